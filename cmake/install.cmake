@@ -9,11 +9,11 @@ install(TARGETS failsim-node DESTINATION libexec/failsim)
 set(made ${PROJECT_BINARY_DIR}/installed)
 add_custom_command(OUTPUT ${made}/failsim.1.gz
   COMMAND ${CMAKE_COMMAND} -E make_directory ${made}
-  COMMAND sh -c "$<TARGET_FILE:failsim> help --man | gzip -9n > ${made}/failsim.1.gz"
+  COMMAND sh -c "\"$1\" help --man | gzip -9n > \"$2\"" sh $<TARGET_FILE:failsim> ${made}/failsim.1.gz
   DEPENDS failsim VERBATIM)
 add_custom_command(OUTPUT ${made}/changelog.gz
   COMMAND ${CMAKE_COMMAND} -E make_directory ${made}
-  COMMAND sh -c "gzip -9n < ${PROJECT_SOURCE_DIR}/cmake/changelog > ${made}/changelog.gz"
+  COMMAND sh -c "gzip -9n < \"$1\" > \"$2\"" sh ${PROJECT_SOURCE_DIR}/cmake/changelog ${made}/changelog.gz
   DEPENDS ${PROJECT_SOURCE_DIR}/cmake/changelog VERBATIM)
 add_custom_target(installed_files ALL DEPENDS ${made}/failsim.1.gz ${made}/changelog.gz)
 install(FILES ${made}/failsim.1.gz DESTINATION ${CMAKE_INSTALL_MANDIR}/man1)
