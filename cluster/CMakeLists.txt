@@ -11,6 +11,7 @@ add_library(cluster STATIC
   resource_invariants.cc
   slot_invariants.cc
   statement_invariants.cc
+  trouble_invariants.cc
   unicode.cc
   units.cc)
 target_link_libraries(cluster PUBLIC project_options PRIVATE ${UTF8PROC})

@@ -6,8 +6,8 @@
 namespace failsim::invariants {
 namespace {
 
-// What may come on top of twice the detection time: elections that are repeated, the sync of a slow
-// disk, the registration at the volume, the boot.
+// What may come on top of the detection time and a lease: elections that are repeated, the sync of
+// a slow disk, the registration at the volume, the boot.
 constexpr Duration kFailoverSlack = 10 * kSecond;
 
 }  // namespace
@@ -197,8 +197,9 @@ void Failovers::formed(const std::vector<NodeId>& nodes) {
   down_.insert(nodes.begin(), nodes.end());
 }
 
-void Failovers::detection_time(Duration length) {
-  detection_time_ = std::max(detection_time_, length);
+void Failovers::times(Duration detection, Duration lease) {
+  detection_time_ = std::max(detection_time_, detection);
+  lease_ = std::max(lease_, lease);
 }
 
 void Failovers::fault_begins(std::uint64_t id, const std::vector<NodeId>& nodes) {
@@ -241,7 +242,7 @@ bool Failovers::all_fit_one_node() const {
   for (const auto& [vm, bytes] : all_vms_) all += bytes;
   return memory_.size() == nodes_.size() &&
          std::all_of(memory_.begin(), memory_.end(),
-                     [&](const auto& node) { return all <= node.second; });
+                     [&](const auto& node) { return all + reserved_ <= node.second; });
 }
 
 void Failovers::process_ended(NodeId node, Time now) {
@@ -285,7 +286,7 @@ void Failovers::stops(const std::string& vm, NodeId node) {
 }
 
 Duration Failovers::bound() const {
-  return 2 * detection_time_ + kFailoverSlack;
+  return detection_time_ + lease_ + kFailoverSlack;
 }
 
 void Failovers::time_passes(Time now, Findings& findings) {

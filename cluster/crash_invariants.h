@@ -78,14 +78,19 @@ class Stores {
   std::map<NodeId, std::deque<std::pair<std::uint64_t, Content>>> states_;
 };
 
-// L5: when a node dies and nothing else is wrong, its VMs execute elsewhere within a bound: twice
-// the detection time (to see it, to wait for its leases) and what an election, a boot and a
+// L5: when a node dies and nothing else is wrong, its VMs execute elsewhere within a bound: the
+// detection time (to see it), a lease (to wait for its end) and what an election, a boot and a
 // registration take. Any other trouble, or an operator who acts on the VM, ends the measurement.
 class Failovers {
  public:
   void formed(const std::vector<NodeId>& nodes);
-  void detection_time(Duration length);
+  void times(Duration detection, Duration lease);
   void memory(NodeId node, std::uint64_t bytes) { memory_[node] = bytes; }
+  // What each node keeps of that for itself (RootMemoryReserved).
+  void reserved(std::uint64_t bytes) {
+    reserved_ = bytes;
+    lost_.clear();
+  }
   void fault_begins(std::uint64_t id, const std::vector<NodeId>& nodes);
   void fault_ends(std::uint64_t id) { faults_.erase(id); }
   void link(NodeId from, NodeId to, bool open);
@@ -114,7 +119,9 @@ class Failovers {
 
   std::vector<NodeId> nodes_;
   Duration detection_time_ = 0;
+  Duration lease_ = 0;
   std::map<NodeId, std::uint64_t> memory_;
+  std::uint64_t reserved_ = 0;
   std::map<std::uint64_t, std::vector<NodeId>> faults_;
   std::set<std::pair<NodeId, NodeId>> cut_;
   std::set<NodeId> down_;

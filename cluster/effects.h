@@ -83,6 +83,7 @@ struct StorageFailed {
 struct ProcessDied {
   NodeId node = kNoNode;
   std::uint32_t instance = 0;  // the low 32 bits of its incarnation
+  bool left = false;           // it was asked to stop
 };
 
 // This process is asked to leave and its guests are stopped already.

@@ -173,6 +173,22 @@ inline constexpr EventKind kKinds[] = {
      {kFromState, kToState, {"reason", kText, "why"}},
      EventLevel::kInformation,
      1062},
+    {"node-isolated",
+     "A node is not heard, and its VMs are left alone for as long as it may be isolated.",
+     {{"for_ms", kNumber, "how long that is", true}},
+     EventLevel::kWarning,
+     1673},
+    {"node-not-isolated",
+     "A node is heard again, or its VMs are left alone no more.",
+     {{"reason", kText, "why", true}},
+     EventLevel::kInformation,
+     1680},
+    {"node-quarantined",
+     "A node failed too often within an hour, and may not join.",
+     {{"for_s", kNumber, "for how long; 4294967295 until it is cleared", true}},
+     EventLevel::kCritical,
+     1672},
+    {"node-quarantine-cleared", "A client lets a node join again.", {}},
     {"node-paused",
      "Nothing is placed on the node any more.",
      {{"drain", kFlag, "its VMs are moved away, too", true}}},
@@ -229,6 +245,8 @@ inline constexpr std::string_view kLiveMigration = "live migration";
 inline constexpr std::string_view kQuickMigration = "quick migration";
 inline constexpr std::string_view kMovedWhileOff = "moved while it was off";
 inline constexpr std::string_view kMovedWithoutVm = "moved";
+// Of a "node-state" by which another process speaks for the node: guests of the former are dead.
+inline constexpr std::string_view kProcessJoined = "a process joined";
 // Of a "group-owner" that is a failover.
 inline constexpr std::string_view kResourceFailedThere = "a resource failed too often there";
 

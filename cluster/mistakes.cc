@@ -101,6 +101,9 @@ const std::vector<PlantedMistake>& planted_mistakes() {
        "Resources: started again as often as RestartThreshold says", "S30"},
       {Mistake::kForgetGroup, "forget-group", "Groups without a VM stay with a node that died.",
        "Failover: whatever was on the node changes hands", "L10"},
+      {Mistake::kForgetQuarantine, "forget-quarantine",
+       "A node that is put in quarantine joins all the same.",
+       "Nodes in trouble: one in quarantine stays out", "S32"},
   };
   return kTable;
 }

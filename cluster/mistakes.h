@@ -51,6 +51,7 @@ enum class Mistake : std::uint8_t {
   kForgetDependency,
   kForgetRestarts,
   kForgetGroup,
+  kForgetQuarantine,
 };
 
 #ifdef FAILSIM_PLANTED_MISTAKES

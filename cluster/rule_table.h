@@ -55,6 +55,10 @@ inline constexpr Rule kRules[] = {
     {"S30",
      "A resource that fails is started again no more often than its RestartThreshold allows"},
     {"S31", "A VM is stopped for another only if that one has a higher Priority"},
+    {"S32",
+     "A node in quarantine is not Up, and no more than a quarter of the nodes, but always one, are "
+     "in it"},
+    {"S33", "The VMs of an isolated node are left alone"},
     {"slots", "A node takes part in no more migrations than MaximumParallelMigrations allows"},
     {"handover", "An ownership changes only by steps that are declared and allowed"},
     {"L1", "After the faults: one leader, every node Up", "only in scenarios"},

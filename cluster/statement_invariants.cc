@@ -20,8 +20,9 @@ void Statements::formed(const std::vector<NodeId>& nodes) {
   nodes_ = nodes.size();
 }
 
-void Statements::detection_time(Duration length) {
-  detection_time_ = std::max(detection_time_, length);
+void Statements::times(Duration detection, Duration lease) {
+  detection_time_ = std::max(detection_time_, detection);
+  lease_ = std::max(lease_, lease);
 }
 
 void Statements::runs(NodeId node, bool runs) {
@@ -61,7 +62,7 @@ void Statements::judge(const std::string& sentence, bool is_so, const std::strin
   Doubt& doubt = doubts_.try_emplace(sentence, Doubt{now, now}).first->second;
   if (now - doubt.last > kForgotten) doubt = {now, now};
   doubt.last = now;
-  if (doubt.is_reported || now - doubt.since <= 2 * detection_time_ + kPatience) return;
+  if (doubt.is_reported || now - doubt.since <= detection_time_ + lease_ + kPatience) return;
   doubt.is_reported = true;
   findings.add("S25", "people are told that " + sentence + ", and " + text);
 }

@@ -38,7 +38,7 @@ struct Statement {
 class Statements {
  public:
   void formed(const std::vector<NodeId>& nodes);
-  void detection_time(Duration length);
+  void times(Duration detection, Duration lease);
   void runs(NodeId node, bool runs);
   void died(NodeId node);
   void leased(NodeId node, Time until) { leased_until_[node] = until; }
@@ -63,6 +63,7 @@ class Statements {
 
   std::size_t nodes_ = 0;
   Duration detection_time_ = 0;  // the longest of all that were told
+  Duration lease_ = 0;           // likewise
   std::set<NodeId> running_;     // processes that live and are not stopped
   std::map<NodeId, Time> leased_until_;
   std::map<std::string, std::map<NodeId, Time>> until_;  // by the VM: who may execute it, how long

@@ -60,6 +60,7 @@ struct Encoder {
   void operator()(const ProcessDied& event) const {
     to.mutable_process_died()->set_node(event.node);
     to.mutable_process_died()->set_instance(event.instance);
+    to.mutable_process_died()->set_left(event.left);
   }
   void operator()(const Leaving&) const { to.mutable_leaving(); }
 };
@@ -116,7 +117,8 @@ std::optional<Event> decode_event(const pb::RecordedEvent& recorded) {
     case pb::RecordedEvent::kStorageFailed:
       return StorageFailed{recorded.storage_failed().reason()};
     case pb::RecordedEvent::kProcessDied:
-      return ProcessDied{recorded.process_died().node(), recorded.process_died().instance()};
+      return ProcessDied{recorded.process_died().node(), recorded.process_died().instance(),
+                         recorded.process_died().left()};
     case pb::RecordedEvent::kLeaving:
       return Leaving{};
     case pb::RecordedEvent::EVENT_NOT_SET:

@@ -20,8 +20,8 @@ bool is_unsettled(const ClusterState& state, const pb::Vm& vm) {
 
 // ---- What is heard ------------------------------------------------------------------------------
 
-void Coordinator::evidence(NodeId node, std::uint32_t instance) {
-  nodes_.evidence(node, instance);
+void Coordinator::evidence(const pb::PeerMessage::Evidence& evidence) {
+  nodes_.evidence(evidence);
   nodes_due_ = true;
   next_look_ = 0;
 }
@@ -117,20 +117,22 @@ void Coordinator::make_all_due(const LeaderView& view) {
   migrations_.forget_ended(view.state);
 }
 
-// A shorter lease may be relied on by a new leader only when no longer one can be in force: when
-// this leader has itself waited the old bound since it saw the shorter setting.
+// Longer leases are granted once the bound is theirs. A shorter one may be relied on by a new
+// leader only when no longer one can be in force: when this leader has itself waited the old bound
+// since it saw the shorter setting.
 void Coordinator::decide_lease_bound(Decision& decision) {
   const LeaderView& view = decision.view();
   const Duration bound = view.state.cluster().lease_bound_ns();
-  if (bound <= decision.detection_time()) {
-    bound_lowered_since_ = kNever;
-    return;
+  const Duration length = view.state.lease_length();
+  if (bound <= length) bound_lowered_since_ = kNever;
+  if (bound == length) return;
+  if (bound > length) {
+    if (bound_lowered_since_ == kNever) bound_lowered_since_ = view.now;
+    if (view.now < bound_lowered_since_ + lengthened(bound)) return;
   }
-  if (bound_lowered_since_ == kNever) bound_lowered_since_ = view.now;
-  if (view.now < bound_lowered_since_ + lengthened(bound)) return;
   pb::Command command;
-  command.mutable_lower_lease_bound()->set_from_ns(bound);
-  command.mutable_lower_lease_bound()->set_to_ns(decision.detection_time());
+  command.mutable_set_lease_bound()->set_from_ns(bound);
+  command.mutable_set_lease_bound()->set_to_ns(length);
   decision.propose("lease-bound", std::move(command));
 }
 

@@ -41,8 +41,8 @@ class Coordinator {
  public:
   // ---- heard by every member, leader or not ----
 
-  // The process (node, instance) is dead, and its guests with it.
-  void evidence(NodeId node, std::uint32_t instance);
+  // A process is dead, and its guests with it.
+  void evidence(const pb::PeerMessage::Evidence& evidence);
 
   // ---- heard by the leader ----
 

@@ -108,10 +108,12 @@ void GuestWatch::decide(Decision& decision, const pb::Vm& vm) {
                        same_epoch(said.guest.epoch(), vm.epoch()) &&
                        said.guest.boot_id() == vm.boot_id();
   if (!current || !owner_lives(decision.state(), vm)) return;
-  if (is_failure(said.guest.condition())) return decide_lost(decision, vm, said);
+  // One that stops while it shuts down is off, as it was to be.
+  const bool shuts_down = vm.want() == pb::GUEST_SHUT_DOWN;
+  if (is_failure(said.guest.condition()) && !shuts_down) return decide_lost(decision, vm, said);
   if (!vm.has_operation()) return;
   const GuestCondition wait = plan_under_way(vm).steps[vm.operation().step()].wait;
-  if (!satisfies(said.guest.condition(), wait)) return;
+  if (!satisfies(said.guest.condition(), wait) && !is_failure(said.guest.condition())) return;
   decision.propose("step/" + vm.name(), step_done(vm));
 }
 

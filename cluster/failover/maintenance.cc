@@ -37,9 +37,9 @@ std::string why_given_up(const ClusterState& state, const pb::Vm& vm, TaskId sin
   return "";
 }
 
-pb::Command change_of_owner(const pb::Vm& vm, const pb::Node& from, const pb::Node& to) {
+pb::Command change_of_owner(const pb::Vm& vm, const pb::Node& to) {
   pb::Command command;
-  command.mutable_failover()->set_reason(from.name() + " is drained");
+  command.mutable_failover()->set_reason(std::string(kMovedWhileOff));
   pb::Command::Failover::Assignment& assignment = *command.mutable_failover()->add_assignments();
   assignment.set_vm(vm.name());
   *assignment.mutable_epoch() = vm.epoch();
@@ -47,6 +47,12 @@ pb::Command change_of_owner(const pb::Vm& vm, const pb::Node& from, const pb::No
   assignment.set_to_incarnation(to.incarnation());
   assignment.set_is_off(true);
   return command;
+}
+
+// Why a group stays; of one that is locked, also what would help.
+std::string told(const Error& refused) {
+  return refused.code == Code::kResourceLocked ? refused.message + " " + refused.next
+                                               : refused.message;
 }
 
 std::string list_of(const std::vector<std::string>& sentences) {
@@ -124,7 +130,7 @@ void Maintenance::move_off(Decision& decision, Placement& placement, const pb::N
     const auto to = placement.place(vm.name(), 0, node.id());
     if (!to || *to == node.id()) return;
     ++rest.moving;
-    return decision.propose("failover/" + vm.name(), change_of_owner(vm, node, *state.node(*to)));
+    return decision.propose("failover/" + vm.name(), change_of_owner(vm, *state.node(*to)));
   }
   if (!needs_memory(vm)) return;  // it was left failed
   if (vm.has_operation() || state.open_migration(vm) != nullptr) {
@@ -145,7 +151,7 @@ void Maintenance::move_group(Decision& decision, Placement& placement, const pb:
                                                      : placement.place_on(target, group.name(), 0);
   const auto locked = group_locked(decision.state(), group.name(), node.drain().force());
   if (!to || *to == node.id() || locked) {
-    rest.stuck.push_back(locked ? locked->message
+    rest.stuck.push_back(locked ? told(*locked)
                                 : "No other node will do for group '" + group.name() + "'.");
     return;
   }
@@ -180,7 +186,7 @@ void Maintenance::move(Decision& decision, Placement& placement, const pb::Node&
   std::string reason = why_given_up(state, vm, node.drain().task());
   if (reason.empty()) {
     const auto refused = migration_refused(state, command.move().migrate());
-    if (refused) reason = refused->message;
+    if (refused) reason = told(*refused);
   }
   const bool is_forced = !reason.empty() && node.drain().force();
   if (is_forced) {
@@ -249,14 +255,11 @@ void Maintenance::follow(Decision& decision, const pb::Vm& vm, const pb::Vm& hea
                          const std::string& rule) {
   const ClusterState& state = decision.state();
   const pb::Task* last = state.last_migration(head.name());
-  const bool has_room = Placement(state, vm.name())
-                            .place_on(head.owner(), vm.name(), vm.config().memory_bytes())
-                            .has_value();
   const pb::Node& target = *state.node(head.owner());
   pb::Command command = move_of(vm, target, usual_move(state, vm),
                                 "VM '" + head.name() + "' is there (SameNodeRules: " + rule + ")");
   const bool is_given_up = !why_given_up(state, vm, last == nullptr ? 0 : last->id()).empty();
-  if (!has_room || is_given_up || migration_refused(state, command.move().migrate())) return;
+  if (is_given_up || migration_refused(state, command.move().migrate())) return;
   decision.propose(move_key(vm), std::move(command));
 }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "cluster/membership/process_start.h"
+#include "cluster/state/node_trouble.h"
 
 namespace failsim {
 
@@ -38,13 +39,17 @@ void NodeWatch::decide(Decision& decision, const pb::Node& node) const {
   // Its next process has spoken, so this one is dead; the next one may be silent again, or dead.
   const bool is_replaced = heard > node.incarnation();
   const std::string key = "node/" + node.name();
+  const bool may_join = !is_quarantined(node, decision.policy_now());
+  if (!may_join) decision.look_again_at_policy_time(node.quarantined_until_ns());
+  if (node.isolated()) end_isolation(decision, node);
   pb::Command command;
-  if (is_replaced && view.detector.hears(node.id(), view.now, decision.detection_time()) &&
-      !is_dead(node.id(), heard)) {
+  const bool is_heard = view.detector.hears(node.id(), view.now, decision.detection_time());
+  if (may_join && is_replaced && is_heard && !is_dead(node.id(), heard)) {
     pb::Command::NodeJoined& joined = *command.mutable_node_joined();
     joined.set_node(node.id());
     joined.set_store_id(node.store_id());
     joined.set_incarnation(heard);
+    joined.set_left(has_left(node));
     return decision.propose(key, std::move(command));
   }
   const bool proven_dead = is_replaced || is_dead(node.id(), node.incarnation());
@@ -60,15 +65,30 @@ void NodeWatch::decide(Decision& decision, const pb::Node& node) const {
     down.set_node(node.id());
     down.set_incarnation(node.incarnation());
     down.set_fenced(proven_dead);
+    down.set_left(has_left(node));
     down.set_reason(*reason);
     return decision.propose(key, std::move(command));
   }
-  if (node.state() == pb::NODE_DOWN && !node.fenced() && is_back(decision, node)) {
+  if (may_join && node.state() == pb::NODE_DOWN && !node.fenced() && is_back(decision, node)) {
     pb::Command::NodeUp& up = *command.mutable_node_up();
     up.set_node(node.id());
     up.set_incarnation(node.incarnation());
     decision.propose(key, std::move(command));
   }
+}
+
+// Whether the agreed process of the node was asked to stop.
+bool NodeWatch::has_left(const pb::Node& node) const {
+  return left_.contains({node.id(), instance_of(node.incarnation())});
+}
+
+void NodeWatch::end_isolation(Decision& decision, const pb::Node& node) {
+  const Time end = decision.view().leases.ends(node.id());
+  if (decision.view().now < end) return decision.look_again_at(end);
+  pb::Command command;
+  command.mutable_isolation_over()->set_node(node.id());
+  command.mutable_isolation_over()->set_incarnation(node.incarnation());
+  decision.propose("isolation/" + node.name(), std::move(command));
 }
 
 bool NodeWatch::is_dead(NodeId node, Incarnation process) const {

@@ -7,6 +7,8 @@
 //   Down -> Up              the process that was only silent is back: it speaks, it hears, and what
 //                           it hears takes effect
 //
+// A node in quarantine stays Down, whatever is heard of it.
+//
 // A process that is proven dead is Down for good (fenced): it has no guest that could run. A leader
 // that is Up does not take itself down.
 #pragma once
@@ -29,7 +31,11 @@ namespace failsim {
 class NodeWatch {
  public:
   // Heard by every member, leader or not: the process (node, instance) is dead, and its guests.
-  void evidence(NodeId node, std::uint32_t instance) { dead_.insert({node, instance}); }
+  void evidence(const pb::PeerMessage::Evidence& evidence) {
+    const std::pair process(evidence.node(), evidence.instance());
+    dead_.insert(process);
+    if (evidence.left()) left_.insert(process);
+  }
 
   // This member was elected, with everything up to `applied` in its state.
   void elected(Index applied);
@@ -45,12 +51,15 @@ class NodeWatch {
   void note_ups(const LeaderView& view);
   void decide(Decision& decision, const pb::Node& node) const;
   bool is_dead(NodeId node, Incarnation process) const;
+  bool has_left(const pb::Node& node) const;
+  static void end_isolation(Decision& decision, const pb::Node& node);
   Time last_leased(const LeaderView& view, const pb::Node& node) const;
   std::size_t silent_votes(const Decision& decision, NodeId of) const;
   std::optional<std::string> why_down(const Decision& decision, const pb::Node& node) const;
   bool is_back(const Decision& decision, const pb::Node& node) const;
 
   std::set<std::pair<NodeId, std::uint32_t>> dead_;    // (node, instance)
+  std::set<std::pair<NodeId, std::uint32_t>> left_;    // those of them that were asked to stop
   std::map<NodeId, std::pair<Incarnation, Time>> up_;  // processes that are Up, since when
   Index nodes_changed_at_ = 0;                         // the last change of a node's row
   Time leased_from_ = 0;                               // since when this leader holds a lease

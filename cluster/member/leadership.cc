@@ -1,5 +1,6 @@
 #include "cluster/member/leadership.h"
 
+#include <algorithm>
 #include <utility>
 
 #include "cluster/state/placement.h"
@@ -105,7 +106,10 @@ std::optional<pb::PeerMessage> Leadership::answer(Time now, const LeaseAsked& as
   if (!holds()) return std::nullopt;
   const pb::Node* node = replica_.state().node(asked.node);
   if (node->incarnation() != asked.incarnation || node->state() != pb::NODE_UP) return std::nullopt;
-  const Duration length = replica_.state().detection_time();
+  // No longer than a new leader would wait for it to end.
+  const ClusterState& state = replica_.state();
+  const Duration length =
+      std::min<Duration>(state.lease_length(), state.cluster().lease_bound_ns());
   grantor_.grant(asked.node, now, length);
   pb::PeerMessage message = peers_.envelope(asked.node);
   pb::PeerMessage::LeaseGrant& grant = *message.mutable_lease_grant();

@@ -38,8 +38,8 @@ class Leadership {
 
   // ---- heard ----
 
-  // The process (node, instance) is dead: remembered whoever leads.
-  void evidence(NodeId node, std::uint32_t instance) { coordinator_.evidence(node, instance); }
+  // A process is dead: remembered whoever leads.
+  void evidence(const pb::PeerMessage::Evidence& evidence) { coordinator_.evidence(evidence); }
   // The rest is ignored unless it holds.
   void report(NodeId from, Incarnation incarnation, const pb::PeerMessage::Report& report);
   void applied(const Applied& applied, Index index);

@@ -13,10 +13,11 @@
 namespace failsim {
 namespace {
 
-pb::PeerMessage::Evidence evidence_of(NodeId node, std::uint32_t instance) {
+pb::PeerMessage::Evidence evidence_of(const ProcessDied& event) {
   pb::PeerMessage::Evidence evidence;
-  evidence.set_node(node);
-  evidence.set_instance(instance);
+  evidence.set_node(event.node);
+  evidence.set_instance(event.instance);
+  evidence.set_left(event.left);
   return evidence;
 }
 
@@ -126,13 +127,13 @@ void Member::Service::take(const StorageFailed& event) {
 }
 
 void Member::Service::take(const ProcessDied& event) {
-  const pb::PeerMessage::Evidence evidence = evidence_of(event.node, event.instance);
+  const pb::PeerMessage::Evidence evidence = evidence_of(event);
   receive_evidence(evidence);
   if (event.node != config_.self) spread(evidence);
 }
 
 void Member::Service::take(const Leaving&) {
-  spread(evidence_of(config_.self, instance_of(config_.incarnation)));
+  spread(evidence_of({config_.self, instance_of(config_.incarnation), true}));
   raft_.step_down(now_, log_);
   leaving_ = true;
 }
@@ -262,7 +263,7 @@ void Member::Service::receive_read_index_reply(NodeId from,
 
 void Member::Service::receive_evidence(const pb::PeerMessage::Evidence& evidence) {
   if (evidence.node() == config_.self) return;  // it lives
-  leadership_.evidence(evidence.node(), evidence.instance());
+  leadership_.evidence(evidence);
 }
 
 void Member::Service::send(pb::PeerMessage message) {

@@ -231,12 +231,13 @@ constexpr PropertySpec kProperties[] = {
         "Groups that share one of these names are kept on one node if possible: where one is moved "
         "the others follow.",
         "New-ClusterAffinityRule -RuleType SameNode (FailoverClusters)", Effect::kInForce),
-    large(
-        number(kGroup, "StatusInformation", kRO, 0, 0x7FF, 0, "bits",
-               "What is going on with the group: 0x1 it is locked, 0x2 it was stopped for another, "
-               "0x4 it waits in the queue for its move, 0x8 no node has room for it, 0x10 it waits "
-               "to be started.",
-               "StatusInformation of groups (MsCS)", Effect::kInForce)),
+    large(number(
+        kGroup, "StatusInformation", kRO, 0, 0x7FF, 0, "bits",
+        "What is going on with the group: 0x1 it is locked, 0x2 it was stopped for another, "
+        "0x4 it waits in the queue for its move, 0x8 no node has room for it, 0x10 it waits "
+        "to be started, 0x20 one of its resources has failed, 0x40 it is kept apart from what "
+        "runs where there is room, 0x100 its node is isolated.",
+        "StatusInformation of groups (MsCS)", Effect::kInForce)),
 
     // Resource
     number(kResource, "DeadlockTimeout", kRW, 1000, kMax, 300'000, "ms",
@@ -331,9 +332,11 @@ constexpr PropertySpec kProperties[] = {
     number(kNode, "ProcessorProfile", kRW, 1, 4, 4, "x86-64-v",
            "The highest microarchitecture level of x86-64 that the node's processors have.", kOwn,
            Effect::kInForce),
-    number(kNode, "StatusInformation", kRO, 0, 0x3F, 0, "bits",
-           "What is going on with the node: 0x4 it is drained, 0x8 it was, 0x10 it could not be.",
-           kNodePage, Effect::kInForce),
+    number(
+        kNode, "StatusInformation", kRO, 0, 0x3F, 0, "bits",
+        "What is going on with the node: 0x1 it is isolated, 0x2 in quarantine, 0x4 it is drained, "
+        "0x8 it was, 0x10 it could not be.",
+        kNodePage, Effect::kInForce),
     text(kNode, "StoragePaths", Format::kMultiSz, kRW, kTextLength,
          "The directories beside the shared volume that the node reaches, with what is below them.",
          kOwn, Effect::kInForce),
@@ -429,10 +432,13 @@ constexpr PropertySpec kProperties[] = {
         Effect::kInForce),
     number(kCluster, "QuarantineDuration", kRW, 0, kMax, 7200, "s",
            "How long a node in quarantine may not join; 4294967295 until it is cleared.",
-           "Cluster common properties (MsCS); default as the product ships, the page says 0"),
-    number(kCluster, "QuarantineThreshold", kRW, 0, kMax, 3, "failures",
-           "How often a node may fail within an hour before it is put in quarantine.",
-           kClusterPage),
+           "Cluster common properties (MsCS); default as the product ships, the page says 0",
+           Effect::kInForce),
+    number(
+        kCluster, "QuarantineThreshold", kRW, 0, kMax, 3, "failures",
+        "How often a node may fail within an hour before it is put in quarantine; 0 for as often "
+        "as it likes, and so it is until somebody sets this.",
+        kClusterPage, Effect::kInForce),
     number(kCluster, "QuorumArbitrationTimeMax", kRW, 1, 3600, 20, "s",
            "The longest time arbitration for the witness may take.", kClusterPage),
     number(kCluster, "QuorumArbitrationTimeMin", kRW, 1, 3600, 7, "s",
@@ -442,11 +448,17 @@ constexpr PropertySpec kProperties[] = {
                "How long a change of the cluster's state waits for the answers of all nodes.",
                "Cluster common properties (MsCS); an event of the product counts it in seconds"),
         "the answers of a majority are enough"),
-    number(kCluster, "ResiliencyDefaultPeriod", kRW, 0, kMax, 240, "s",
-           "How long a node may be isolated before it is down; 0 for not at all.", kClusterPage),
-    number(kCluster, "ResiliencyLevel", kRW, 1, 2, 2, "code",
-           "When a node is isolated rather than down: 1 only if it says so itself, 2 always.",
-           "Cluster common properties (MsCS); default as the product ships, the page says 1"),
+    number(
+        kCluster, "ResiliencyDefaultPeriod", kRW, 0, kMax, 240, "s",
+        "How long the VMs of a node that is not heard are left alone; 0 for not at all, and so it "
+        "is until somebody sets this.",
+        kClusterPage, Effect::kInForce),
+    number(
+        kCluster, "ResiliencyLevel", kRW, 1, 2, 2, "code",
+        "When a node that is not heard is isolated: 1 only if it says so itself, which none does "
+        "here, 2 always.",
+        "Cluster common properties (MsCS); default as the product ships, the page says 1",
+        Effect::kInForce),
     in_force(
         number_or_none(kCluster, "RootMemoryReserved", 64, kMax, "MB",
                        "What each node keeps of its memory for itself; 4294967295 for nothing: "

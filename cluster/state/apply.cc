@@ -36,6 +36,8 @@ void perform(Change& change, const pb::Request& request) {
       return apply_pause_node(change, request.pause_node());
     case pb::Request::kResumeNode:
       return apply_resume_node(change, request.resume_node());
+    case pb::Request::kClearQuarantine:
+      return apply_clear_quarantine(change, request.clear_quarantine());
     case pb::Request::kCreateGroup:
       return apply_create_group(change, request.create_group());
     case pb::Request::kDeleteGroup:
@@ -218,8 +220,11 @@ Applied apply(ClusterState& state, const pb::Command& command, Index index, Mist
     case pb::Command::kKeepRounds:
       apply_keep_rounds(change, command.keep_rounds());
       break;
-    case pb::Command::kLowerLeaseBound:
-      apply_lower_lease_bound(change, command.lower_lease_bound());
+    case pb::Command::kSetLeaseBound:
+      apply_set_lease_bound(change, command.set_lease_bound());
+      break;
+    case pb::Command::kIsolationOver:
+      apply_isolation_over(change, command.isolation_over());
       break;
     case pb::Command::kCheckState:
       break;  // about the state, not of it: the member compares

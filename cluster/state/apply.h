@@ -53,8 +53,11 @@ enum class Rules : std::uint32_t {
   // There are groups without a VM, and resources whose properties say how they behave; a guest that
   // fails is started again as often as RestartThreshold says.
   kFormat4 = 3,
+  // A VM can be shut down; a node that is not heard may be isolated, and one that fails again and
+  // again is put in quarantine.
+  kFormat5 = 4,
 };
-inline constexpr Rules kRules = Rules::kFormat4;
+inline constexpr Rules kRules = Rules::kFormat5;
 
 // The request with the names that its VM, group or resources have, whatever case they were typed
 // in.

@@ -47,13 +47,11 @@ std::optional<Error> move_refused(const ClusterState& state, const pb::Vm& group
 }
 
 // Its resources go offline in their order; then the owner changes, and they come online there.
-void begin_move(Change& change, pb::Vm group, const pb::Node& target, TaskId task,
-                std::string_view reason) {
+void begin_move(Change& change, pb::Vm group, const pb::Node& target, std::string_view reason) {
   change.event("group-moves", "group/" + group.name(), group.owner())
       .text("target", target.name())
       .text("reason", reason);
   group.set_moves_to(target.id());
-  group.set_group_task(task);
   const std::string name = group.name();
   change.put(std::move(group));
   settle_group(change, name);
@@ -89,17 +87,7 @@ Error outcome_of(const ClusterState& state, const std::string& group, std::strin
 }  // namespace
 
 void want_resources(Change& change, const std::string& group, bool online) {
-  for (const pb::Resource* found : change.state().resources_of(group)) {
-    pb::Resource resource = *found;
-    resource.set_wanted(online);
-    // Who gives the order looks after it: it is tried at once, and counts as new.
-    if (resource.state() == pb::RESOURCE_FAILED) {
-      change.turn(resource, pb::RESOURCE_OFFLINE);
-      resource.clear_again_at_ns();
-      resource.clear_restarts_ns();
-    }
-    change.put(std::move(resource));
-  }
+  for (const pb::Resource* one : change.state().resources_of(group)) want(change, *one, online);
 }
 
 TaskId begin_group_task(Change& change, pb::Vm& group, std::string_view kind) {
@@ -154,6 +142,12 @@ void settle_group(Change& change, const std::string& name) {
 void apply_create_group(Change& change, const pb::Request::CreateGroup& request) {
   ClusterState& state = change.state();
   if (const auto error = group_name_refused(request.name())) return change.refuse(*error);
+  if (change.rules() >= Rules::kFormat5 && request.name().find(';') != std::string::npos) {
+    return change.refuse({Code::kInvalidParameter,
+                          "A group cannot be called '" + request.name() +
+                              "': ';' stands between the names of a list.",
+                          "Choose a name without it."});
+  }
   const std::string known = state.vm_name(request.name());
   if (state.group(known) != nullptr) {
     return change.refuse(
@@ -227,9 +221,8 @@ void apply_move_group(Change& change, const pb::Request::MoveGroup& request) {
     return change.refuse(*error);
   }
   pb::Vm group = *found;
-  const TaskId task = begin_group_task(change, group, "move");
-  change.accept(task);
-  begin_move(change, std::move(group), *target, task, "a client asked for it");
+  change.accept(begin_group_task(change, group, "move"));
+  begin_move(change, std::move(group), *target, "a client asked for it");
 }
 
 void move_by_itself(Change& change, const pb::Command::Move& command) {
@@ -246,8 +239,7 @@ void move_by_itself(Change& change, const pb::Command::Move& command) {
     return change.put(std::move(group));
   }
   if (fails_over) note_failover(group, now);
-  const TaskId task = group.group_task();
-  begin_move(change, std::move(group), *target, task, command.reason());
+  begin_move(change, std::move(group), *target, command.reason());
 }
 
 void apply_group_stays(Change& change, const pb::Command::GroupStays& command) {
@@ -291,7 +283,7 @@ void apply_offline_group(Change& change, const pb::Request::OfflineGroup& reques
   if (stops) {
     pb::Request::VmMethod stop;
     stop.set_vm(request.group());
-    stop.set_method(static_cast<std::uint32_t>(way_offline(state, *found)));
+    stop.set_method(static_cast<std::uint32_t>(way_offline(change, *found)));
     return with_its_vm(change, stop, false);
   }
   want_resources(change, request.group(), false);

@@ -8,6 +8,7 @@
 #include "cluster/state/change.h"
 #include "cluster/state/group_rules.h"
 #include "cluster/state/node_state.h"
+#include "cluster/state/node_trouble.h"
 #include "cluster/state/resource_turn.h"
 #include "cluster/state/resource_view.h"
 #include "cluster/units.h"
@@ -196,6 +197,28 @@ void fail_over(Change& change, const pb::Command::Failover::Assignment& assignme
   change.put(std::move(vm));
 }
 
+void begin_isolation(Change& change, pb::Node& node) {
+  const ClusterState& state = change.state();
+  const Duration period = longest_lease(change) - state.detection_time();
+  if (period == 0) return;
+  node.set_isolated(true);
+  change.event("node-isolated", "node/" + node.name(), node.id())
+      .number("for_ms", static_cast<std::uint64_t>(period / kMillisecond));
+}
+
+void end_isolation(Change& change, pb::Node& node, std::string_view reason) {
+  if (!node.isolated()) return;
+  node.set_isolated(false);
+  change.event("node-not-isolated", "node/" + node.name(), node.id()).text("reason", reason);
+}
+
+void count_departure(Change& change, pb::Node& node) {
+  if (change.rules() < Rules::kFormat5 || !note_departure(change.state(), node)) return;
+  change.event("node-quarantined", "node/" + node.name(), node.id())
+      .number("for_s", change.state().cluster_dword("QuarantineDuration"));
+  if (change.makes(Mistake::kForgetQuarantine)) node.clear_quarantined_until_ns();
+}
+
 // Nobody can run it. What a client is waiting for fails; what ran by itself will run again.
 void put_off(Change& change, const pb::Command::OutOfRoom::Of& of) {
   const pb::Vm* found = change.state().vm(of.vm());
@@ -233,17 +256,27 @@ void apply_node_joined(Change& change, const pb::Command::NodeJoined& command) {
   const pb::Node* found = change.state().node(command.node());
   const bool stands = found != nullptr && found->store_id() == command.store_id() &&
                       found->incarnation() < command.incarnation();
-  if (!stands) return change.too_late();
+  if (!stands || is_quarantined(*found, change.state().policy_time())) return change.too_late();
   pb::Node node = *found;
+  // It failed, and was started again before anybody had noticed.
+  if (node.state() == pb::NODE_UP && !command.left()) count_departure(change, node);
+  if (is_quarantined(node, change.state().policy_time())) {
+    end_drain(change, node, DrainStatus::kFailed, node.name() + " went Down while it was drained.");
+    node.set_fenced(true);
+    set_node_state(change, node, pb::NODE_DOWN, "its process is dead");
+    return change.put(std::move(node));
+  }
   node.set_incarnation(command.incarnation());
   node.set_fenced(false);
+  node.clear_quarantined_until_ns();
+  end_isolation(change, node, "its next process joined");
   if (node.paused_until_start()) {
     node.set_paused(false);
     node.set_paused_until_start(false);
     node.clear_drain();
     change.event("node-resumed", "node/" + node.name(), node.id());
   }
-  set_node_state(change, node, pb::NODE_UP, "a process joined");
+  set_node_state(change, node, pb::NODE_UP, kProcessJoined);
   change.put(std::move(node));
 }
 
@@ -255,8 +288,11 @@ void apply_node_down(Change& change, const pb::Command::NodeDown& command) {
   pb::Node node = *found;
   node.set_fenced(node.fenced() || command.fenced());
   end_drain(change, node, DrainStatus::kFailed, node.name() + " went Down while it was drained.");
+  if (command.fenced()) end_isolation(change, node, "its process is dead");
   if (node.state() == pb::NODE_UP) {
     set_node_state(change, node, pb::NODE_DOWN, command.reason());
+    if (!command.fenced()) begin_isolation(change, node);
+    if (!command.left()) count_departure(change, node);
   } else {
     change.event("node-fenced", "node/" + node.name(), node.id()).text("reason", command.reason());
   }
@@ -267,9 +303,37 @@ void apply_node_up(Change& change, const pb::Command::NodeUp& command) {
   const pb::Node* found = change.state().node(command.node());
   const bool stands = found != nullptr && found->incarnation() == command.incarnation() &&
                       found->state() == pb::NODE_DOWN && !found->fenced();
+  if (!stands || is_quarantined(*found, change.state().policy_time())) return change.too_late();
+  pb::Node node = *found;
+  node.clear_quarantined_until_ns();
+  end_isolation(change, node, "heard again");
+  set_node_state(change, node, pb::NODE_UP, "heard again");
+  change.put(std::move(node));
+}
+
+void apply_isolation_over(Change& change, const pb::Command::IsolationOver& command) {
+  const pb::Node* found = change.state().node(command.node());
+  const bool stands =
+      found != nullptr && found->incarnation() == command.incarnation() && found->isolated();
   if (!stands) return change.too_late();
   pb::Node node = *found;
-  set_node_state(change, node, pb::NODE_UP, "heard again");
+  end_isolation(change, node, "not heard for as long as it may be isolated");
+  change.put(std::move(node));
+}
+
+void apply_clear_quarantine(Change& change, const pb::Request::ClearQuarantine& request) {
+  const pb::Node* found = change.state().node(request.node());
+  if (found == nullptr) return change.refuse(no_such_node(node_name(request.node())));
+  if (!is_quarantined(*found, change.state().policy_time())) {
+    return change.refuse({Code::kInvalidState, found->name() + " is not in quarantine.",
+                          "'failsim node show " + found->name() + "' tells what it is."});
+  }
+  pb::Node node = *found;
+  node.clear_quarantined_until_ns();
+  change.event("node-quarantine-cleared", "node/" + node.name(), node.id());
+  const TaskId task = change.create_task("clear-quarantine", "node/" + node.name());
+  change.accept(task);
+  change.complete(task, VMTaskResult::kSuccess);
   change.put(std::move(node));
 }
 
@@ -284,10 +348,15 @@ void apply_out_of_room(Change& change, const pb::Command::OutOfRoom& command) {
   for (const pb::Command::OutOfRoom::Of& of : command.vms()) put_off(change, of);
 }
 
-void apply_lower_lease_bound(Change& change, const pb::Command::LowerLeaseBound& command) {
+Duration longest_lease(const Change& change) {
+  const ClusterState& state = change.state();
+  return change.rules() >= Rules::kFormat5 ? state.lease_length() : state.detection_time();
+}
+
+void apply_set_lease_bound(Change& change, const pb::Command::SetLeaseBound& command) {
   pb::Cluster cluster = change.state().cluster();
-  const bool stands = cluster.lease_bound_ns() == command.from_ns() &&
-                      change.state().detection_time() == command.to_ns();
+  const bool stands =
+      cluster.lease_bound_ns() == command.from_ns() && longest_lease(change) == command.to_ns();
   if (!stands) return change.too_late();
   cluster.set_lease_bound_ns(command.to_ns());
   change.state().put(std::move(cluster));

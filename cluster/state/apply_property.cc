@@ -14,11 +14,11 @@ namespace failsim {
 namespace {
 
 // Longer leases than before bind at once; shorter ones only when a leader has waited (coordinator).
-void raise_lease_bound(ClusterState& state) {
-  pb::Cluster cluster = state.cluster();
+void raise_lease_bound(Change& change) {
+  pb::Cluster cluster = change.state().cluster();
   cluster.set_lease_bound_ns(
-      std::max<std::int64_t>(cluster.lease_bound_ns(), state.detection_time()));
-  state.put(std::move(cluster));
+      std::max<std::int64_t>(cluster.lease_bound_ns(), longest_lease(change)));
+  change.state().put(std::move(cluster));
 }
 
 void write_migration_state(Change& change, const pb::Vm& vm, const Value& value) {
@@ -197,7 +197,7 @@ void apply_set_property(Change& change, const pb::Request::SetProperty& request)
   if (*kind == ObjectKind::kNode) note_transfers(change, *state.node_named(request.object()));
   if (*kind == ObjectKind::kCluster) {
     change.applied().cluster_properties = true;
-    raise_lease_bound(state);
+    raise_lease_bound(change);
   }
   const std::string object =
       request.object().empty() ? request.kind() : request.kind() + "/" + request.object();

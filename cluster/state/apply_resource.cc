@@ -17,11 +17,6 @@ std::string quoted(const std::string& resource) {
   return "Resource '" + resource + "'";
 }
 
-bool depends(const pb::Resource& resource, const std::string& on) {
-  return std::find(resource.depends_on().begin(), resource.depends_on().end(), on) !=
-         resource.depends_on().end();
-}
-
 // Whether `resource` has to wait for `other`, directly or not.
 bool waits_for(const ClusterState& state, const std::string& resource, const std::string& other) {
   if (resource == other) return true;
@@ -86,15 +81,8 @@ const pb::Resource* declared(Change& change, const std::string& name, const std:
 void want_online(Change& change, const std::string& name) {
   const pb::Resource* found = change.state().resource(name);
   if (found == nullptr) return;
-  pb::Resource resource = *found;
-  resource.set_wanted(true);
-  if (resource.state() == pb::RESOURCE_FAILED) {
-    resource.clear_restarts_ns();
-    resource.clear_again_at_ns();
-    change.turn(resource, pb::RESOURCE_OFFLINE);
-  }
-  const std::vector<std::string> needed(resource.depends_on().begin(), resource.depends_on().end());
-  change.put(std::move(resource));
+  const std::vector<std::string> needed(found->depends_on().begin(), found->depends_on().end());
+  want(change, *found, true);
   for (const std::string& one : needed) want_online(change, one);
 }
 
@@ -128,6 +116,17 @@ void remove(Change& change, const pb::Resource& resource) {
 }
 
 }  // namespace
+
+void want(Change& change, pb::Resource resource, bool online) {
+  resource.set_wanted(online);
+  // Who gives the order looks after it: it is tried at once, and counts as new.
+  if (resource.state() == pb::RESOURCE_FAILED) {
+    change.turn(resource, pb::RESOURCE_OFFLINE);
+    resource.clear_again_at_ns();
+    resource.clear_restarts_ns();
+  }
+  change.put(std::move(resource));
+}
 
 void remove_resources(Change& change, const std::string& group) {
   for (const pb::Resource* one : dependents_first(change.state().resources_of(group))) {

@@ -106,13 +106,17 @@ void note_persistent_state(Change& change, const std::string& group, bool online
   state.put_property(ObjectKind::kGroup, group, "PersistentState", Value::dword(online ? 1 : 0));
 }
 
-VmMethod way_offline(const ClusterState& state, const pb::Vm& vm) {
+VmMethod way_offline(const Change& change, const pb::Vm& vm) {
+  constexpr std::uint64_t kTurnOff = 0;
   constexpr std::uint64_t kSave = 1;
-  const bool saves = state.property(ObjectKind::kVm, vm.name(), "OfflineAction").number() == kSave;
-  return saves ? VmMethod::kSave : VmMethod::kTurnOff;
+  const std::uint64_t action =
+      change.state().property(ObjectKind::kVm, vm.name(), "OfflineAction").number();
+  if (action == kSave) return VmMethod::kSave;
+  const bool shuts_down = action != kTurnOff && change.rules() >= Rules::kFormat5;
+  return shuts_down ? VmMethod::kShutdown : VmMethod::kTurnOff;
 }
 
-Error no_room_for(Change& change, const pb::Vm& vm) {
+Error no_room_for(const Change& change, const pb::Vm& vm) {
   const std::string memory = show_mebibytes(vm.config().memory_bytes());
   const pb::Node& owner = *change.state().node(vm.owner());
   const bool has_owner = change.rules() >= Rules::kFormat4 && owner.state() == pb::NODE_UP &&
@@ -246,7 +250,7 @@ void apply_vm_method(Change& change, const pb::Request::VmMethod& request) {
                           "Use start, save, reset, pause, resume or turn-off."});
   }
   if (const auto error = busy(*found)) return change.refuse(*error);
-  const bool is_turned_off = *method == VmMethod::kTurnOff;
+  const bool is_turned_off = *method == VmMethod::kTurnOff || *method == VmMethod::kShutdown;
   if ((found->waits_for_room() && (*method == VmMethod::kStartUp || is_turned_off)) ||
       (found->left_failed() && is_turned_off)) {
     return ask_waiting(change, *found, *method);
@@ -306,7 +310,7 @@ void apply_preempt(Change& change, const pb::Command::Preempt& command) {
   change.vm_event("vm-preempted", vm).text("by", command.by());
   vm.set_is_preempted(true);
   const TaskId no_task = 0;
-  change.begin(vm, way_offline(change.state(), vm), no_task);
+  change.begin(vm, way_offline(change, vm), no_task);
   change.put(std::move(vm));
 }
 

@@ -47,6 +47,7 @@ class Change {
   Change(ClusterState& state, const pb::Command& command, Index index, Mistakes mistakes);
 
   ClusterState& state() { return state_; }
+  const ClusterState& state() const { return state_; }
   const pb::Command& command() const { return command_; }
   Index index() const { return index_; }
   Duration cluster_time() const { return command_.cluster_time_ns(); }
@@ -157,9 +158,9 @@ void stay(pb::Vm& vm);
 void note_departure(const ClusterState& state, pb::Vm& vm, NodeId from);
 
 // How it is taken offline: its OfflineAction.
-VmMethod way_offline(const ClusterState& state, const pb::Vm& vm);
+VmMethod way_offline(const Change& change, const pb::Vm& vm);
 // Why a VM is off that the cluster would run.
-Error no_room_for(Change& change, const pb::Vm& vm);
+Error no_room_for(const Change& change, const pb::Vm& vm);
 // Why the VM cannot be started on this node, which is Up.
 std::optional<Error> start_refused(const ClusterState& state, const pb::Vm& vm,
                                    const pb::Node& node);
@@ -186,6 +187,8 @@ void apply_resource_step(Change& change, const pb::Command::ResourceStep& comman
 void recover_vm(Change& change, pb::Vm& vm);
 void remove_resources(Change& change, const std::string& group);
 
+// The resource is to be online, or not; one that had failed begins anew.
+void want(Change& change, pb::Resource resource, bool online);
 // All resources of the group are to be online, or none.
 void want_resources(Change& change, const std::string& group, bool online);
 // A task that ends when the resources of the group have come to rest. One that was under way is
@@ -207,7 +210,10 @@ void apply_node_down(Change& change, const pb::Command::NodeDown& command);
 void apply_node_up(Change& change, const pb::Command::NodeUp& command);
 void apply_failover(Change& change, const pb::Command::Failover& command);
 void apply_out_of_room(Change& change, const pb::Command::OutOfRoom& command);
-void apply_lower_lease_bound(Change& change, const pb::Command::LowerLeaseBound& command);
+void apply_set_lease_bound(Change& change, const pb::Command::SetLeaseBound& command);
+void apply_isolation_over(Change& change, const pb::Command::IsolationOver& command);
+// As the settings have it.
+Duration longest_lease(const Change& change);
 
 void apply_migrate(Change& change, const pb::Request::Migrate& request);
 void apply_cancel_migration(Change& change, const pb::Request::CancelMigration& request);
@@ -230,6 +236,7 @@ void apply_keep_rounds(Change& change, const pb::Command::KeepRounds& command);
 
 void apply_pause_node(Change& change, const pb::Request::PauseNode& request);
 void apply_resume_node(Change& change, const pb::Request::ResumeNode& request);
+void apply_clear_quarantine(Change& change, const pb::Request::ClearQuarantine& request);
 void apply_drain_step(Change& change, const pb::Command::DrainStep& command);
 void apply_move(Change& change, const pb::Command::Move& command);
 // Nothing happens if the node is not being drained. The row is not put.

@@ -265,9 +265,17 @@ MigrationState ClusterState::migration_state(const std::string& vm) const {
   return *state;
 }
 
+// More than a run lasts, and little enough to count with.
+constexpr std::uint32_t kLongestIsolation = 366 * 86'400;
+
 void ClusterState::read_settings() {
   heartbeat_interval_ = Duration{cluster_dword("SameSubnetDelay")} * kMillisecond;
   detection_time_ = heartbeat_interval_ * cluster_dword("SameSubnetThreshold");
+  constexpr std::uint32_t kIsolatedAlways = 2;
+  const bool isolates = is_set(ObjectKind::kCluster, "", "ResiliencyDefaultPeriod") &&
+                        cluster_dword("ResiliencyLevel") == kIsolatedAlways;
+  const std::uint32_t seconds = isolates ? cluster_dword("ResiliencyDefaultPeriod") : 0;
+  lease_length_ = detection_time_ + std::min(seconds, kLongestIsolation) * kSecond;
 }
 
 std::uint64_t ClusterState::memory_in_use(NodeId node) const {

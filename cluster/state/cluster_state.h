@@ -86,8 +86,11 @@ class ClusterState {
   std::uint32_t cluster_dword(std::string_view name) const;
   MigrationState migration_state(const std::string& vm) const;
 
-  // Detection time: SameSubnetDelay x SameSubnetThreshold. A lease is as long.
+  // SameSubnetDelay x SameSubnetThreshold.
   Duration detection_time() const { return detection_time_; }
+  // How long guests run on without a word from the cluster: the detection time, and for how long a
+  // node may be isolated (node_trouble.h).
+  Duration lease_length() const { return lease_length_; }
   Duration heartbeat_interval() const { return heartbeat_interval_; }  // SameSubnetDelay
   // What policies count in minutes and hours: cluster time, and what clients have let pass.
   Duration policy_time() const { return cluster().time_ns() + cluster().passed_ns(); }
@@ -147,6 +150,7 @@ class ClusterState {
   // Follow from the rows above, and change with them: asked for too often to be looked up.
   Duration heartbeat_interval_ = 0;
   Duration detection_time_ = 0;
+  Duration lease_length_ = 0;
   std::map<NodeId, std::uint64_t> memory_in_use_;
 
   // A changed row by its key, serialized when it is taken; both null = erased.

@@ -170,7 +170,14 @@ void Check::host() {
 }  // namespace
 
 VmMethod method_of(pb::MoveType type) {
-  return type == pb::MOVE_QUICK ? VmMethod::kSave : VmMethod::kTurnOff;
+  switch (type) {
+    case pb::MOVE_QUICK:
+      return VmMethod::kSave;
+    case pb::MOVE_SHUTDOWN:
+      return VmMethod::kShutdown;
+    default:
+      return VmMethod::kTurnOff;
+  }
 }
 
 std::string_view name(CheckReturn value) {

@@ -80,6 +80,10 @@ std::uint64_t observed_link(const ClusterState& state, NodeId one, NodeId other)
 std::optional<Error> migration_refused(const ClusterState& state,
                                        const pb::Request::Migrate& request, Rules rules) {
   const pb::Vm* vm = state.vm(request.vm());
+  if (vm == nullptr && state.group(request.vm()) != nullptr && rules >= Rules::kFormat5) {
+    return Error{Code::kInvalidParameter, "Group '" + request.vm() + "' has no VM.",
+                 "'failsim group move " + quoted_name(request.vm()) + "' moves it."};
+  }
   if (vm == nullptr) return no_such_vm(request.vm());
   if (const auto error = parameters_refused(request.parameters())) return error;
   const auto failed = failed_checks(state, *vm, request, rules);

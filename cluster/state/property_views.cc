@@ -1,14 +1,40 @@
 #include "cluster/state/property_views.h"
 
+#include <algorithm>
+
 #include "cluster/state/cluster_state.h"
 #include "cluster/state/group_status.h"
 #include "cluster/state/job_row.h"
 #include "cluster/state/migration_queue.h"
+#include "cluster/state/node_trouble.h"
+#include "cluster/state/placement.h"
 #include "cluster/state/resource_view.h"
 #include "cluster/vm/vm_state.h"
 
 namespace failsim {
 namespace {
+
+// A resource has failed, and others are online.
+bool has_embedded_failure(const ClusterState& state, const pb::Vm& group) {
+  const auto is_in = [](pb::ResourceState wanted) {
+    return [wanted](const ResourceView& one) { return one.state == wanted; };
+  };
+  if (state.resources_of(group.name()).empty()) return false;
+  const std::vector<ResourceView> all = resources_in(state, group);
+  return std::any_of(all.begin(), all.end(), is_in(pb::RESOURCE_FAILED)) &&
+         std::any_of(all.begin(), all.end(), is_in(pb::RESOURCE_ONLINE));
+}
+
+// It would have a node, if ClusterEnforcedAntiAffinity did not keep it from others.
+bool is_kept_off(const ClusterState& state, const pb::Vm& group) {
+  const bool is_enforced = state.cluster_dword("ClusterEnforcedAntiAffinity") != 0;
+  if (!is_enforced || !group.waits_for_room()) return false;
+  const std::vector<Candidate> nodes =
+      Placement(state, group.name()).candidates(group.name(), group.config().memory_bytes());
+  return std::any_of(nodes.begin(), nodes.end(), [](const Candidate& one) {
+    return one.excluded == Candidate::Exclusion::kKeptApart;
+  });
+}
 
 std::uint32_t status_information(const ClusterState& state, const pb::Vm& group) {
   const pb::Task* task = state.open_migration(group);
@@ -19,6 +45,9 @@ std::uint32_t status_information(const ClusterState& state, const pb::Vm& group)
   if (task != nullptr && waits_for_its_turn(task->job())) bits |= kWaitingInQueueForMove;
   if (group.waits_for_room()) bits |= kPhysicalResourcesLacking;
   if (group.left_failed()) bits |= kWaitingToStart;
+  if (has_embedded_failure(state, group)) bits |= kEmbeddedFailure;
+  if (is_kept_off(state, group)) bits |= kOfflineForAntiAffinity;
+  if (state.node(group.owner())->isolated()) bits |= kUnmonitored;
   return bits;
 }
 
@@ -26,6 +55,11 @@ std::optional<Value> resource_view(const ClusterState& state, const std::string&
                                    std::string_view name) {
   if (name == "Name") return Value::sz(resource);
   if (name == "Type") return Value::sz(std::string(resource_named(state, resource).type));
+  if (name == "StatusInformation") {
+    const pb::Vm* group = state.group(resource_named(state, resource).group);
+    const std::uint32_t bits = group == nullptr ? 0 : status_information(state, *group);
+    return Value::ularge_integer(resource_bits(bits));
+  }
   const pb::Resource* row = state.resource(resource);
   if (name == "PersistentState" && row != nullptr) return Value::dword(row->wanted() ? 1 : 0);
   return std::nullopt;
@@ -37,10 +71,13 @@ Value drain_target(const ClusterState& state, const pb::Node& node) {
   return Value::dword(target == nullptr ? kNone : target->id());
 }
 
-// DrainInProgress, DrainCompleted and DrainFailed.
-Value drain_bits(const pb::Node& node) {
-  const std::uint32_t status = node.drain().status();
-  return Value::dword(status == 0 ? 0 : 2u << status);
+// Isolated, Quarantined, DrainInProgress, DrainCompleted and DrainFailed.
+Value status_of(const ClusterState& state, const pb::Node& node) {
+  const std::uint32_t drain = node.drain().status();
+  std::uint32_t bits = drain == 0 ? 0 : 2u << drain;
+  if (node.isolated()) bits |= kNodeIsolated;
+  if (is_quarantined(node, state.policy_time())) bits |= kNodeQuarantined;
+  return Value::dword(bits);
 }
 
 }  // namespace
@@ -72,7 +109,7 @@ std::optional<Value> property_view(const ClusterState& state, ObjectKind kind,
   if (name == "NodeName") return Value::sz(object);
   if (name == "NodeDrainStatus") return Value::dword(node->drain().status());
   if (name == "NodeDrainTarget") return drain_target(state, *node);
-  if (name == "StatusInformation") return drain_bits(*node);
+  if (name == "StatusInformation") return status_of(state, *node);
   if (name == "DynamicWeight") return Value::dword(1);  // membership is fixed: every node votes
   return std::nullopt;
 }

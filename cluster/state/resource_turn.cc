@@ -54,8 +54,7 @@ bool is_needed(const ClusterState& state, const pb::Resource& resource) {
   return std::any_of(all.begin(), all.end(), [&resource](const pb::Resource* other) {
     const bool is_off =
         other->state() == pb::RESOURCE_OFFLINE || other->state() == pb::RESOURCE_FAILED;
-    return !is_off && std::find(other->depends_on().begin(), other->depends_on().end(),
-                                resource.name()) != other->depends_on().end();
+    return !is_off && depends(*other, resource.name());
   });
 }
 

@@ -128,15 +128,16 @@ pb::ResourceState resource_state(const ClusterState& state, const std::string& n
   return resource_named(state, name).state;
 }
 
+bool depends(const pb::Resource& resource, const std::string& on) {
+  const auto& all = resource.depends_on();
+  return std::find(all.begin(), all.end(), on) != all.end();
+}
+
 std::vector<const pb::Resource*> dependents_first(std::vector<const pb::Resource*> resources) {
-  const auto depends = [](const pb::Resource& one, const pb::Resource& other) {
-    return std::find(one.depends_on().begin(), one.depends_on().end(), other.name()) !=
-           one.depends_on().end();
-  };
   for (auto next = resources.begin(); next != resources.end(); ++next) {
     const auto is_free = [&](const pb::Resource* one) {
       return std::none_of(next, resources.end(),
-                          [&](const pb::Resource* other) { return depends(*other, *one); });
+                          [&](const pb::Resource* other) { return depends(*other, one->name()); });
     };
     std::rotate(next, std::find_if(next, resources.end(), is_free), resources.end());
   }

@@ -41,6 +41,7 @@ std::vector<ResourceView> resources_in(const ClusterState& state, const pb::Vm& 
 ResourceView resource_named(const ClusterState& state, const std::string& name);
 pb::ResourceState resource_state(const ClusterState& state, const std::string& name);
 
+bool depends(const pb::Resource& resource, const std::string& on);
 // None before one that depends on it: the order in which they go offline.
 std::vector<const pb::Resource*> dependents_first(std::vector<const pb::Resource*> resources);
 

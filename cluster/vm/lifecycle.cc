@@ -52,6 +52,10 @@ constexpr Step kTurnOff[] = {
     {kSayTurningOff, GuestWant::kAbsent, GuestCondition::kAbsent},
     {kSayDeleteMachineTurnedOff, GuestWant::kAbsent, GuestCondition::kNone},
 };
+constexpr Step kShutdown[] = {
+    {kSayTurningOff, GuestWant::kShuttingDown, GuestCondition::kAbsent},
+    {kSayDeleteMachineTurnedOff, GuestWant::kAbsent, GuestCondition::kNone},
+};
 
 constexpr Plan kPlans[] = {
     {VmMethod::kStartUp, kTurnedOff, kRunning, kStartFresh},
@@ -63,6 +67,7 @@ constexpr Plan kPlans[] = {
     {VmMethod::kResume, kPaused, kRunning, kResume},
     {VmMethod::kTurnOff, kRunning, kTurnedOff, kTurnOff},
     {VmMethod::kTurnOff, kPaused, kTurnedOff, kTurnOff},
+    {VmMethod::kShutdown, kRunning, kTurnedOff, kShutdown},
 };
 
 struct MethodRow {
@@ -78,6 +83,7 @@ constexpr std::array<MethodRow, kVmMethodCount> kMethods = {{
     {VmMethod::kPause, "Pause", "pause"},
     {VmMethod::kResume, "Resume", "resume"},
     {VmMethod::kTurnOff, "TurnOff", "turn-off"},
+    {VmMethod::kShutdown, "Shutdown", "shutdown"},
 }};
 
 const MethodRow& row_of(VmMethod method) {
@@ -193,6 +199,8 @@ std::string_view name(GuestWant want) {
       return "frozen";
     case GuestWant::kSaving:
       return "saving";
+    case GuestWant::kShuttingDown:
+      return "shutting down";
   }
   assert(false);
   return {};

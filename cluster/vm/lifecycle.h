@@ -8,6 +8,7 @@
 //   Pause     Running           Paused                                           Paused
 //   Resume    Paused            Running                                          Running
 //   TurnOff   Running, Paused   TurningOff, DeleteMachine, TurnedOff             TurnedOff
+//   Shutdown  Running           TurningOff, DeleteMachine, TurnedOff             TurnedOff
 //
 // Source: "Virtual Machine State Diagram" (Virtual Server 2005) and the pages of IVMVirtualMachine.
 // Save is the odd one: its last announcement is TurnedOff while the State property then reads
@@ -30,8 +31,16 @@
 
 namespace failsim {
 
-enum class VmMethod : std::uint8_t { kStartUp, kSave, kReset, kPause, kResume, kTurnOff };
-inline constexpr std::size_t kVmMethodCount = 6;
+enum class VmMethod : std::uint8_t {
+  kStartUp,
+  kSave,
+  kReset,
+  kPause,
+  kResume,
+  kTurnOff,
+  kShutdown
+};
+inline constexpr std::size_t kVmMethodCount = 7;
 
 // What the guest has to be before the next step is entered.
 enum class GuestCondition : std::uint8_t {
@@ -47,7 +56,8 @@ enum class GuestWant : std::uint8_t {
   kAbsent = 0,
   kRunning = 1,
   kFrozen = 2,
-  kSaving = 3  // stop it and write its state to the shared volume
+  kSaving = 3,       // stop it and write its state to the shared volume
+  kShuttingDown = 4  // let it end its work, and then itself
 };
 
 struct Step {
@@ -77,7 +87,7 @@ Result<const Plan*> plan_of(VmMethod method, VmState state, std::string_view vm_
 // The documented name of the method, for example "TurnOff".
 std::string_view name(VmMethod method);
 
-// The verb of the command line: start, save, reset, pause, resume, turn-off.
+// The verb of the command line: start, save, reset, pause, resume, turn-off, shutdown.
 std::string_view verb(VmMethod method);
 std::optional<VmMethod> vm_method_of_verb(std::string_view verb);
 std::optional<VmMethod> vm_method_of(std::uint32_t number);

@@ -1,5 +1,6 @@
 #include "node/api/api.h"
 
+#include <cassert>
 #include <utility>
 
 #include <boost/json/serialize.hpp>
@@ -24,6 +25,8 @@ std::vector<std::string> migrating_vms(const ClusterState& state) {
 }
 
 namespace {
+
+constexpr std::string_view kDeclaredAs = "as ";  // of a route's body: "as vm create"
 
 // The names that stand where the pattern "/v1/vms/{vm}" has a {name}; nothing if the path is another
 // one. Every request asks this of every route.
@@ -80,23 +83,19 @@ Error not_now(Code code, NodeId self) {
 
 }  // namespace
 
-// The handler of each route of routes.cc, by its operation.
+// The handler of each route of routes.cc, by its operation. Null for those that ask the cluster
+// what their body is declared as, and answer with the task.
 Api::Handler Api::handler_of(std::string_view operation) {
   static const std::map<std::string_view, Handler> kHandlers = {
       {"getStatus", &Api::get_status},
+      {"getQuorum", &Api::get_quorum},
       {"listNodes", &Api::get_nodes},
       {"getNode", &Api::get_node},
       {"listVms", &Api::get_vms},
-      {"pauseNode", &Api::pause_node},
-      {"resumeNode", &Api::resume_node},
-      {"createVm", &Api::create_vm},
       {"getVm", &Api::get_vm},
-      {"deleteVm", &Api::delete_vm},
-      {"migrate", &Api::migrate},
       {"forecastMigration", &Api::forecast_migration},
       {"checkMigration", &Api::check_migration},
       {"controlVm", &Api::control_vm},
-      {"cancelMigration", &Api::cancel_migration},
       {"vmMethod", &Api::vm_method},
       {"listMigrations", &Api::get_migrations},
       {"getMigration", &Api::get_migration},
@@ -115,19 +114,8 @@ Api::Handler Api::handler_of(std::string_view operation) {
       {"getPlacement", &Api::get_placement},
       {"listGroups", &Api::get_groups},
       {"getGroup", &Api::get_group},
-      {"createGroup", &Api::create_group},
-      {"deleteGroup", &Api::delete_group},
-      {"moveGroup", &Api::move_group},
-      {"onlineGroup", &Api::online_group},
-      {"offlineGroup", &Api::offline_group},
       {"listResources", &Api::get_resources},
       {"getResource", &Api::get_resource},
-      {"addResource", &Api::add_resource},
-      {"removeResource", &Api::remove_resource},
-      {"onlineResource", &Api::online_resource},
-      {"offlineResource", &Api::offline_resource},
-      {"failResource", &Api::fail_resource},
-      {"dependResource", &Api::depend_resource},
       {"getTime", &Api::get_time},
       {"advanceTime", &Api::advance_time},
       {"reportEvidence", &Api::report_evidence},
@@ -138,7 +126,8 @@ Api::Handler Api::handler_of(std::string_view operation) {
       {"noteFault", &Api::note_fault},
       {"getOpenApi", &Api::get_openapi},
   };
-  return kHandlers.at(operation);
+  const auto found = kHandlers.find(operation);
+  return found == kHandlers.end() ? nullptr : found->second;
 }
 
 Api::Api(NodeService& node)
@@ -158,7 +147,10 @@ void Api::handle(const HttpRequest& request, Respond respond) {
     if (request.method != route.method) continue;
     const auto call = std::make_shared<const Call>(
         Call{request, std::move(*names), std::move(target->query), std::move(respond)});
-    return (this->*handler_of(route.operation))(call);
+    const Handler handler = handler_of(route.operation);
+    if (handler != nullptr) return (this->*handler)(call);
+    assert(route.body.starts_with(kDeclaredAs));
+    return ask_declared(call, route.body.substr(kDeclaredAs.size()));
   }
   if (!allowed.empty()) {
     HttpResponse other = refusal(405, "This path exists, but not with this method.");

@@ -76,27 +76,15 @@ class Api {
   void get_placement(const CallPtr& call);
   void get_time(const CallPtr& call);
   void advance_time(const CallPtr& call);
-  void pause_node(const CallPtr& call);
-  void resume_node(const CallPtr& call);
 
   // Groups and resources (api_groups.cc).
   void get_groups(const CallPtr& call);
   void get_group(const CallPtr& call);
-  void create_group(const CallPtr& call);
-  void delete_group(const CallPtr& call);
-  void move_group(const CallPtr& call);
-  void online_group(const CallPtr& call);
-  void offline_group(const CallPtr& call);
   void get_resources(const CallPtr& call);
   void get_resource(const CallPtr& call);
-  void add_resource(const CallPtr& call);
-  void remove_resource(const CallPtr& call);
-  void online_resource(const CallPtr& call);
-  void offline_resource(const CallPtr& call);
-  void fail_resource(const CallPtr& call);
-  void depend_resource(const CallPtr& call);
 
   // Reads (api_reads.cc).
+  void get_quorum(const CallPtr& call);
   void get_status(const CallPtr& call);
   void get_nodes(const CallPtr& call);
   void get_node(const CallPtr& call);
@@ -110,10 +98,7 @@ class Api {
   void get_events(const CallPtr& call);
 
   // Writes (api_writes.cc).
-  void create_vm(const CallPtr& call);
-  void delete_vm(const CallPtr& call);
   void vm_method(const CallPtr& call);
-  void migrate(const CallPtr& call);
   void forecast_migration(const CallPtr& call);
   pb::Request::Migrate of_known_vm(pb::Request::Migrate asked) const;
   Watched watched(const std::string& vm,
@@ -122,7 +107,6 @@ class Api {
   std::optional<pb::Request> asked(const CallPtr& call, std::string_view verb);
   void ask_declared(const CallPtr& call, std::string_view verb);
   void check_migration(const CallPtr& call);
-  void cancel_migration(const CallPtr& call);
   void cancel_task(const CallPtr& call);
   void report_evidence(const CallPtr& call);
 

@@ -57,48 +57,4 @@ void Api::get_resource(const CallPtr& call) {
   });
 }
 
-void Api::create_group(const CallPtr& call) {
-  ask_declared(call, "group create");
-}
-
-void Api::delete_group(const CallPtr& call) {
-  ask_declared(call, "group delete");
-}
-
-void Api::move_group(const CallPtr& call) {
-  ask_declared(call, "group move");
-}
-
-void Api::online_group(const CallPtr& call) {
-  ask_declared(call, "group online");
-}
-
-void Api::offline_group(const CallPtr& call) {
-  ask_declared(call, "group offline");
-}
-
-void Api::add_resource(const CallPtr& call) {
-  ask_declared(call, "resource add");
-}
-
-void Api::remove_resource(const CallPtr& call) {
-  ask_declared(call, "resource remove");
-}
-
-void Api::online_resource(const CallPtr& call) {
-  ask_declared(call, "resource online");
-}
-
-void Api::offline_resource(const CallPtr& call) {
-  ask_declared(call, "resource offline");
-}
-
-void Api::fail_resource(const CallPtr& call) {
-  ask_declared(call, "resource fail");
-}
-
-void Api::depend_resource(const CallPtr& call) {
-  ask_declared(call, "resource depend");
-}
-
 }  // namespace failsim::node

@@ -68,12 +68,4 @@ void Api::advance_time(const CallPtr& call) {
       [this, call](const pb::Reply&) { answer(call, clock(node_.state())); });
 }
 
-void Api::pause_node(const CallPtr& call) {
-  ask_declared(call, "node pause");
-}
-
-void Api::resume_node(const CallPtr& call) {
-  ask_declared(call, "node resume");
-}
-
 }  // namespace failsim::node

@@ -55,6 +55,15 @@ void Api::get_status(const CallPtr& call) {
                                               node_.has_quorum(), node_.subnet()}));
 }
 
+// As this node sees it, also without a quorum.
+void Api::get_quorum(const CallPtr& call) {
+  Arguments none = Arguments::of_query(call->query);
+  if (!accepts(call, none)) return;
+  const QuorumView view =
+      quorum_view(node_.state(), [this](NodeId node) { return node_.hears(node); });
+  answer(call, render::quorum(node_.state(), view));
+}
+
 void Api::get_nodes(const CallPtr& call) {
   Arguments none = Arguments::of_query(call->query);
   if (!accepts(call, none)) return;

@@ -37,19 +37,11 @@ void Api::ask_declared(const CallPtr& call, std::string_view verb) {
   if (request) ask_for_task(call, std::move(*request));
 }
 
-void Api::create_vm(const CallPtr& call) {
-  ask_declared(call, "vm create");
-}
-
-void Api::delete_vm(const CallPtr& call) {
-  ask_declared(call, "vm delete");
-}
-
 void Api::vm_method(const CallPtr& call) {
   const auto method = vm_method_of_verb(call->names[1]);
   if (!method) {
     return refuse(call, {Code::kNotFound, "A VM has no method of that name.",
-                         "Use start, save, pause, resume, reset, turn-off or migrate."});
+                         "Use start, save, pause, resume, reset, shutdown, turn-off or migrate."});
   }
   Arguments none = Arguments::of_body(call->request.body);
   if (!accepts(call, none)) return;
@@ -57,10 +49,6 @@ void Api::vm_method(const CallPtr& call) {
   request.mutable_vm_method()->set_vm(call->names[0]);
   request.mutable_vm_method()->set_method(static_cast<std::uint32_t>(*method));
   ask_for_task(call, std::move(request));
-}
-
-void Api::migrate(const CallPtr& call) {
-  ask_declared(call, "migrate");
 }
 
 // A read, although it takes what the write takes.
@@ -105,10 +93,6 @@ Watched Api::watched(const std::string& vm,
   return {habit_told(*live, row->config().memory_bytes()), live->link_bytes_per_second()};
 }
 
-void Api::cancel_migration(const CallPtr& call) {
-  ask_declared(call, "migrate cancel");
-}
-
 void Api::cancel_task(const CallPtr& call) {
   const auto id = parse_number(call->names[0], kNoLimit);
   if (id.value_or(0) == 0) return refuse(call, no_such_task(call->names[0]));
@@ -120,10 +104,11 @@ void Api::report_evidence(const CallPtr& call) {
   const std::string name = arguments.required_text("node");
   if (!arguments.has("instance")) arguments.refuse("The argument 'instance' is missing.");
   const auto instance = static_cast<std::uint32_t>(arguments.number("instance", 0, kMost32));
+  const bool left = arguments.flag("left", false);
   if (!accepts(call, arguments)) return;
   const pb::Node* const node = node_.state().node_named(name);
   if (node == nullptr) return refuse(call, no_such_node(name));
-  node_.process_died(node->id(), instance);
+  node_.process_died({node->id(), instance, left});
   answer(call, json::object());
 }
 

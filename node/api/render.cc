@@ -13,6 +13,7 @@
 #include "cluster/state/migration_check.h"
 #include "cluster/state/migration_queue.h"
 #include "cluster/state/node_state.h"
+#include "cluster/state/node_trouble.h"
 #include "cluster/time.h"
 #include "cluster/vm/task_result.h"
 #include "cluster/vm/vm_state.h"
@@ -49,6 +50,12 @@ json::value name_of(const ClusterState& state, NodeId id) {
 json::object node_state(const pb::Node& node) {
   const pb::NodeState state = shown_state(node);
   return {{"value", static_cast<std::uint32_t>(state)}, {"name", word(kNodeStates, state)}};
+}
+
+json::object node_status(const ClusterState& state, const pb::Node& node) {
+  const auto bits = static_cast<std::uint32_t>(
+      state.property(ObjectKind::kNode, node.name(), "StatusInformation").number());
+  return named(bits, node_status_text(bits));
 }
 
 std::int64_t milliseconds(Duration duration) {
@@ -155,6 +162,7 @@ json::object status(const ClusterState& state, const Standing& standing) {
     if (id == standing.self) pid = standing.process_id;
     nodes.push_back(json::object{{"name", row->name()},
                                  {"state", node_state(*row)},
+                                 {"status_information", node_status(state, *row)},
                                  {"pid", pid},
                                  {"address", address_in(standing.subnet, row->address())}});
   }
@@ -162,6 +170,19 @@ json::object status(const ClusterState& state, const Standing& standing) {
           {"quorum", standing.has_quorum},
           {"leader", name_of(state, standing.leader)},
           {"nodes", std::move(nodes)}};
+}
+
+json::object quorum(const ClusterState& state, const QuorumView& view) {
+  json::array nodes;
+  for (const QuorumView::Node& node : view.nodes) {
+    nodes.push_back(json::object{{"name", name_of(state, node.id)},
+                                 {"votes", 1},
+                                 {"is_present", node.is_present},
+                                 {"is_needed", node.is_needed}});
+  }
+  return {{"quorum", view.has_quorum()}, {"votes", view.votes},
+          {"votes_needed", view.needed}, {"votes_present", view.present},
+          {"may_fail", view.may_fail()}, {"nodes", std::move(nodes)}};
 }
 
 json::object node(const ClusterState& state, const pb::Node& node, const std::string& subnet) {
@@ -172,6 +193,7 @@ json::object node(const ClusterState& state, const pb::Node& node, const std::st
   return {{"name", node.name()},
           {"id", node.id()},
           {"state", node_state(node)},
+          {"status_information", node_status(state, node)},
           {"address", address_in(subnet, node.address())},
           {"incarnation", node.incarnation()},
           {"memory_bytes", node.memory_bytes()},

@@ -11,6 +11,7 @@
 #include <boost/json/value.hpp>
 
 #include "cluster/error.h"
+#include "cluster/membership/quorum_view.h"
 #include "cluster/property/property_table.h"
 #include "cluster/proto/message.pb.h"
 #include "cluster/proto/state.pb.h"
@@ -33,6 +34,7 @@ struct Standing {
 using Live = std::optional<pb::PeerMessage::LiveReply>;
 
 boost::json::object status(const ClusterState& state, const Standing& standing);
+boost::json::object quorum(const ClusterState& state, const QuorumView& view);
 boost::json::object node(const ClusterState& state, const pb::Node& node,
                          const std::string& subnet);
 boost::json::object transport(const TransportCounters& counters);

@@ -8,6 +8,8 @@ namespace {
 constexpr HttpRoute kRoutes[] = {
     {"getStatus", "GET", "/v1/status", "the cluster at a glance, without a quorum too", "", "",
      "Status", "/v1/status"},
+    {"getQuorum", "GET", "/v1/quorum", "who votes, and how many nodes may fail", "", "", "Quorum",
+     "/v1/quorum"},
     {"listNodes", "GET", "/v1/nodes", "every node, without a quorum too", "", "", "Node[]",
      "/v1/nodes"},
     {"getNode", "GET", "/v1/nodes/{node}", "one node", "", "", "Node", "/v1/nodes/node-1"},
@@ -39,8 +41,9 @@ constexpr HttpRoute kRoutes[] = {
     {"controlVm", "POST", "/v1/vms/{vm}/control", "a control code of a clustered VM", "",
      "code!: scalar, to: string", "Controlled",
      R"(/v1/vms/web/control {"code": "START_MIGRATION", "to": "node-3"})"},
-    {"vmMethod", "POST", "/v1/vms/{vm}/{method}", "start, save, pause, resume, reset or turn-off",
-     "", "", "Begun", "/v1/vms/web/turn-off"},
+    {"vmMethod", "POST", "/v1/vms/{vm}/{method}",
+     "start, save, pause, resume, reset, shutdown or turn-off", "", "", "Begun",
+     "/v1/vms/web/turn-off"},
     {"deleteVm", "DELETE", "/v1/vms/{vm}", "delete a VM that is off", "", "as vm delete", "Begun",
      "/v1/vms/web"},
     {"listJobs", "GET", "/v1/jobs", "every migration job that is remembered", "", "", "Job[]",
@@ -72,6 +75,8 @@ constexpr HttpRoute kRoutes[] = {
      "as node pause", "Begun", R"(/v1/nodes/node-1/pause {"drain": true})"},
     {"resumeNode", "POST", "/v1/nodes/{node}/resume", "let a paused node take VMs again", "",
      "as node resume", "Begun", "/v1/nodes/node-1/resume"},
+    {"clearQuarantine", "POST", "/v1/nodes/{node}/clear-quarantine",
+     "let a node join that has failed too often", "", "as node clear-quarantine", "Begun", ""},
     {"listGroups", "GET", "/v1/groups", "every group, those of VMs included", "", "", "Group[]",
      "/v1/groups"},
     {"createGroup", "POST", "/v1/groups", "make a group without a VM", "", "as group create",
@@ -116,16 +121,23 @@ constexpr HttpRoute kRoutes[] = {
      "any", "/v1/openapi.json"},
     // Of the launcher alone.
     {"reportEvidence", "POST", "/v1/evidence", "the launcher reaped a process", "",
-     "node!: string, instance!: integer", "Nothing", ""},
+     "node!: string, instance!: integer, left: boolean", "Nothing", ""},
     {"noteFault", "POST", "/v1/fault-notes", "the launcher injected or ended a fault", "",
      "what: string, fault: integer, order!: string, by: string", "Nothing", ""},
 };
 
 constexpr HttpShape kShapes[] = {
     {"Status", "cluster: string, quorum: boolean, leader: string?, nodes: NodeState[]"},
-    {"NodeState", "name: string, state: enumeration, pid: integer?, address: string"},
+    {"Quorum",
+     "quorum: boolean, votes: integer, votes_needed: integer, votes_present: integer, "
+     "may_fail: integer, nodes: Vote[]"},
+    {"Vote", "name: string, votes: integer, is_present: boolean, is_needed: boolean"},
+    {"NodeState",
+     "name: string, state: enumeration, status_information: enumeration, pid: integer?, "
+     "address: string"},
     {"Node",
-     "name: string, id: integer, state: enumeration, address: string, incarnation: integer, "
+     "name: string, id: integer, state: enumeration, status_information: enumeration, "
+     "address: string, incarnation: integer, "
      "memory_bytes: integer, memory_in_use_bytes: integer, vms: string[], drain: Drain?, "
      "transport?: any"},
     {"Drain", "status: enumeration, to: string?, vms: integer, left: integer, task: integer"},

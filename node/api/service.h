@@ -10,6 +10,7 @@
 #include <string>
 #include <vector>
 
+#include "cluster/effects.h"
 #include "cluster/error.h"
 #include "cluster/ids.h"
 #include "cluster/proto/command.pb.h"
@@ -40,6 +41,7 @@ class NodeService {
   virtual const std::string& subnet() const = 0;  // see node/address.h
   virtual NodeId leader() const = 0;
   virtual bool has_quorum() const = 0;
+  virtual bool hears(NodeId node) const = 0;  // within the detection time
   virtual const TransportCounters& transport_counters() const = 0;
 
   // What this node has applied. After a successful read() it contains everything acknowledged
@@ -61,7 +63,7 @@ class NodeService {
   virtual void live_all(const std::vector<std::string>& vms,
                         std::function<void(LiveByVm)> answer) = 0;
 
-  virtual void process_died(NodeId node, std::uint32_t instance) = 0;
+  virtual void process_died(const ProcessDied& event) = 0;
   virtual void call_after(Duration delay, std::function<void()> call) = 0;
   // Null unless the process was started with --faults.
   virtual FaultDesk* fault_desk() = 0;

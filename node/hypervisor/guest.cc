@@ -105,7 +105,18 @@ void Guest::advance() {
     state_bytes_ = encode(model_->state());
     phase_ = Phase::kSaving;
     save_piece();
+  } else if (order_.want == pb::GUEST_SHUT_DOWN && hold_ == Hold::kNone) {
+    shut_down();
   }
+}
+
+// Its last write is at rest.
+void Guest::shut_down() {
+  phase_ = Phase::kGone;
+  drop_memory();
+  view_->exists.store(false);
+  view_->drop_habit();
+  set_condition(pb::CONDITION_ABSENT);
 }
 
 bool Guest::should_execute() const {

@@ -120,6 +120,7 @@ class Guest : public std::enable_shared_from_this<Guest> {
   void append_counter();
   void on_appended(std::uint64_t counter, const pb::VolumeReply& reply);
 
+  void shut_down();
   void save_piece();
   void on_piece_saved(std::uint64_t end, const pb::VolumeReply& reply);
 

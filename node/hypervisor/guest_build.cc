@@ -24,6 +24,7 @@ void Guest::build() {
          "VM '" + order_.vm + "' cannot be saved on " + host_.node() + ": it has no guest there");
     return;
   }
+  if (order_.want == pb::GUEST_SHUT_DOWN) return shut_down();
   if (order_.origin == pb::ORIGIN_IMAGE) {
     if (!is_refused(HypervisorFaults::Step::kResume)) build_image();
     return;

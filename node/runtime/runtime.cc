@@ -72,6 +72,7 @@ class Runtime final : public NodeService {
   const std::string& subnet() const override { return config_.subnet; }
   NodeId leader() const override { return member().leader(); }
   bool has_quorum() const override { return member().has_quorum(boottime_now()); }
+  bool hears(NodeId node) const override { return member().hears(node, boottime_now()); }
   const TransportCounters& transport_counters() const override { return admission_.counters(); }
   const ClusterState& state() const override { return member().state(); }
   std::shared_ptr<const ClusterState> snapshot() override;
@@ -90,9 +91,7 @@ class Runtime final : public NodeService {
                 std::function<void(LiveByVm)> answer) override {
     live_queries_.ask_all(vms, boottime_now(), std::move(answer));
   }
-  void process_died(NodeId node, std::uint32_t instance) override {
-    loop_.post(ProcessDied{node, instance});
-  }
+  void process_died(const ProcessDied& event) override { loop_.post(event); }
   void call_after(Duration delay, std::function<void()> call) override;
   FaultDesk* fault_desk() override { return faults_ == nullptr ? nullptr : &faults_->desk(); }
 

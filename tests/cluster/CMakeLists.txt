@@ -7,6 +7,7 @@ failsim_test(invariants_test
     resource_invariants_test.cc
     slot_invariants_test.cc
     statement_invariants_test.cc
+    trouble_invariants_test.cc
   LIBS cluster
   LABELS unit)
 failsim_test(effects_hash_test SOURCES effects_hash_test.cc LIBS cluster LABELS unit)

@@ -175,7 +175,7 @@ class LostNode : public FindingsStory {
  protected:
   void SetUp() override {
     failovers_.formed({1, 2, 3});
-    failovers_.detection_time(kLease);
+    failovers_.times(kLease, kLease);
     for (const NodeId node : {1u, 2u, 3u}) {
       failovers_.process_started(node);
       failovers_.memory(node, 1000);

@@ -17,7 +17,7 @@ class StatementStory : public FindingsStory {
  protected:
   StatementStory() {
     statements_.formed({1, 2, 3});
-    statements_.detection_time(1 * kSecond);
+    statements_.times(1 * kSecond, 1 * kSecond);
     for (const NodeId node : {1U, 2U, 3U}) {
       statements_.runs(node, true);
       statements_.leased(node, kNever);

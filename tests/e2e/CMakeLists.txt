@@ -18,6 +18,7 @@ add_executable(e2e_test
   outside_test.cc
   post_copy_test.cc
   property_test.cc
+  quorum_test.cc
   readme_test.cc
   record_test.cc
   running_cluster.cc

@@ -137,7 +137,7 @@ TEST_F(Failures, WithoutAQuorumThatIsSaidAndStatusStillAnswers) {
 
 TEST_F(Failures, NodesStartAndStopWithNoOtherAlive) {
   for (const char* node : {"node-1", "node-2", "node-3"}) {
-    EXPECT_EQ(run(std::string("node stop ") + node).exit, 0);
+    EXPECT_EQ(run(std::string("node stop --force ") + node).exit, 0);
   }
   expect_refused("vm list", 69, Code::kConnectionRefused);
   expect_refused("node kill node-2", 1, Code::kNodeDown);

@@ -71,7 +71,7 @@ TEST_F(Lifecycle, TheGuestCountsOnAfterARestore) {
 TEST_F(Lifecycle, AMethodInAStateThatDoesNotAllowItChangesNothing) {
   object("vm create web --memory 16MiB");
   const std::uint64_t before = last_event();
-  for (const char* method : {"pause", "resume", "reset", "save", "turn-off"}) {
+  for (const char* method : {"pause", "resume", "reset", "save", "turn-off", "shutdown"}) {
     const Outcome outcome = run(std::string("vm ") + method + " web");
     EXPECT_EQ(outcome.exit, 1) << method << ": " << outcome.err;
     EXPECT_NE(outcome.err.find("\"name\":\"VM_E_"), std::string::npos) << outcome.err;

@@ -7,6 +7,7 @@
 
 #include "cluster/knowledge.h"
 #include "cluster/request/typed.h"
+#include "cluster/state/node_trouble.h"
 #include "tools/client/nodes.h"
 
 namespace failsim::cli {
@@ -50,6 +51,21 @@ std::vector<View> all_views(Client& client) {
 }
 
 }  // namespace
+
+json::object quorum_of(Client& client) {
+  cluster_view(client);  // the client asks the best node from now on
+  return client.get("/v1/quorum").as_object();
+}
+
+bool is_kept_out(const json::object& node) {
+  return (enum_value_in(node, "status_information") & kNodeQuarantined) != 0;
+}
+
+std::string told_state(const json::object& node) {
+  if (is_kept_out(node)) return "Quarantined";
+  const bool is_isolated = (enum_value_in(node, "status_information") & kNodeIsolated) != 0;
+  return is_isolated ? "Isolated" : plain_in(node, "state");
+}
 
 void judge_nodes(const ClusterDirectory& directory, bool has_quorum, json::value& nodes) {
   add_process_ids(directory, nodes);

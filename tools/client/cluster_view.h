@@ -2,6 +2,8 @@
 // counts.
 #pragma once
 
+#include <string>
+
 #include "tools/client/client.h"
 #include "tools/client/json.h"
 
@@ -17,6 +19,15 @@ namespace failsim::cli {
 // A node without a process is Down, whether or not the cluster has noticed; without a quorum nobody
 // knows the state of the others.
 json::object cluster_view(Client& client);
+
+// GET /v1/quorum of a node that is with the majority, if there is one.
+json::object quorum_of(Client& client);
+
+// Whether the node, as an answer has it, is in quarantine: it runs, and may not join.
+bool is_kept_out(const json::object& node);
+
+// What people are told a node is: "Up", or "Isolated" of one that is Down and left alone.
+std::string told_state(const json::object& node);
 
 // The same judgement of the states in a list of nodes, which gets their process ids.
 void judge_nodes(const ClusterDirectory& directory, bool has_quorum, json::value& nodes);

@@ -162,6 +162,10 @@ void wait_until_up(Client& client, const std::string& node) {
       ended_at_once(client.directory(), node_number(client.description(), node));
     }
     if (!flag_in(cluster_view(client), "quorum") || is_up(client, node)) return;
+    if (is_kept_out(client.get("/v1/nodes/" + node).as_object())) {
+      fail(Code::kNodeNotAvailable, node + " runs, and may not join: it is in quarantine.",
+           "'failsim node clear-quarantine " + node + "' lets it.");
+    }
     std::this_thread::sleep_for(kAskPause);
   }
   fail(Code::kTimeout,

@@ -36,7 +36,7 @@ void draw_maintenance(const Plan& plan, Dice& dice, std::vector<Timed>& steps) {
   steps.push_back(
       {dice.time(plan.safety / 2, plan.safety), request("node resume " + node + failback)});
   if (dice.chance(50)) {
-    const std::string type = dice.chance(50) ? "quick" : "turn-off";
+    const std::string type = dice.pick<std::string>({"quick", "turn-off", "shutdown"});
     steps.push_back(
         {dice.time(0, plan.safety), request("migrate " + any_vm(plan, dice) + " --type " + type)});
   }
@@ -86,6 +86,22 @@ void draw_shortage(const Plan& plan, Dice& dice, std::vector<Timed>& steps) {
   steps.push_back({plan.safety * 3 / 4, request(setting + "4294967295")});
 }
 
+// Nodes that are isolated rather than Down, and nodes that are kept out when they fail too often.
+void draw_trouble(const Plan& plan, Dice& dice, std::vector<Timed>& steps) {
+  const auto set_cluster = [&](Time at, const std::string& name, std::uint64_t value) {
+    steps.push_back({at, request("property set cluster " + name + " " + std::to_string(value))});
+  };
+  if (dice.chance(60)) {
+    const char kPeriod[] = "ResiliencyDefaultPeriod";
+    set_cluster(dice.time(0, plan.safety / 4), kPeriod, dice.between(1, 15));
+    if (dice.chance(50)) set_cluster(dice.time(plan.safety / 4, plan.safety), kPeriod, 0);
+  }
+  if (dice.chance(60)) {
+    set_cluster(0, "QuarantineDuration", dice.between(2, 30));
+    set_cluster(dice.time(0, plan.safety / 4), "QuarantineThreshold", dice.between(1, 3));
+  }
+}
+
 }  // namespace
 
 // Most seeds have none. A VM that may run on few nodes and is kept apart from others might have no
@@ -110,6 +126,7 @@ std::vector<Timed> draw_policies(const Plan& plan, const std::vector<std::string
   if (dice.chance(50)) draw_maintenance(plan, dice, steps);
   if (dice.chance(50)) draw_resources(plan, dice, steps);
   if (dice.chance(70)) draw_shortage(plan, dice, steps);
+  if (dice.chance(50)) draw_trouble(plan, dice, steps);
   for (const std::string& setting : settings) {
     steps.push_back({dice.time(0, plan.safety / 2), request(setting)});
   }

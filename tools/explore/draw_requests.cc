@@ -84,7 +84,9 @@ std::string migrate(const Plan& plan, const std::string& vm, Dice& dice) {
 
 std::string method(const std::string& vm, Dice& dice) {
   if (dice.chance(33)) return "vm start " + vm;
-  return "vm " + dice.pick<std::string>({"start", "save", "reset", "pause", "resume", "turn-off"}) +
+  return "vm " +
+         dice.pick<std::string>(
+             {"start", "save", "reset", "pause", "resume", "turn-off", "shutdown"}) +
          " " + vm;
 }
 

@@ -26,6 +26,7 @@ add_library(failsim_cli STATIC
   node_verbs.cc
   plant.cc
   policy_verbs.cc
+  quorum_verbs.cc
   pages.cc
   property_verbs.cc
   replay_verbs.cc

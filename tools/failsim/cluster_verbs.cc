@@ -15,6 +15,7 @@
 #include "tools/failsim/verb.h"
 #include "tools/failsim/vm_table.h"
 #include "tools/launcher/launcher.h"
+#include "tools/launcher/release_profile.h"
 #include "tools/report/wording.h"
 
 namespace failsim::cli {
@@ -65,7 +66,10 @@ LaunchOptions launch_options(const Context& context, const Arguments& arguments)
   if (options.birth.node_memory_bytes < (std::uint64_t{1} << 20)) {
     fail_usage("--node-memory: a node needs at least 1 MiB.", "Write it like --node-memory 4GiB.");
   }
-  options.birth.properties = arguments.all("--set");
+  if (arguments.given("--profile")) {
+    options.birth.properties = properties_of_release(arguments.text("--profile"));
+  }
+  for (const std::string& set : arguments.all("--set")) options.birth.properties.push_back(set);
   options.name_given = arguments.given("--name");
   options.nodes_given = arguments.given("--nodes");
   options.node_memory_given = arguments.given("--node-memory");
@@ -200,8 +204,8 @@ std::string status_text(const json::object& status) {
   std::vector<std::vector<std::string>> rows;
   for (const json::value& node : array_in(status, "nodes")) {
     const json::object& row = node.as_object();
-    rows.push_back({plain_in(row, "name"), plain_in(row, "state"), plain_in(row, "pid"),
-                    plain_in(row, "address")});
+    rows.push_back(
+        {plain_in(row, "name"), told_state(row), plain_in(row, "pid"), plain_in(row, "address")});
   }
   text += format_table({"NODE", "STATE", "PID", "ADDRESS"}, rows, screen) + other_views(status);
   if (is_null_in(status, "vms")) return text + "\nVM states are unknown: there is no leader.\n";
@@ -214,7 +218,7 @@ std::string status_line(const json::object& status) {
   std::string line =
       "quorum " + plain_in(status, "quorum") + ", leader " + plain_in(status, "leader");
   for (const json::value& node : array_in(status, "nodes")) {
-    line += ", " + plain_in(node.as_object(), "name") + " " + plain_in(node.as_object(), "state");
+    line += ", " + plain_in(node.as_object(), "name") + " " + told_state(node.as_object());
   }
   for (const json::value& vm : array_in(status, "vms")) line += ", " + vm_phrase(vm.as_object());
   return line;
@@ -303,6 +307,9 @@ std::vector<Verb> cluster_verbs() {
         flag("--detach", "Return when every node is Up and there is a leader"),
         flag("--fresh", "Begin anew: remove what the directory keeps of the cluster"),
         repeated_option("--set", "NAME=VALUE", "A property of a new cluster; may be repeated"),
+        option("--profile", "RELEASE",
+               "The defaults of Windows Server 2012R2, 2016, 2019 or 2022 for a new cluster: how "
+               "soon a node is Down, isolation and quarantine"),
         option("--node-memory", "SIZE", "What the VMs of a node of a new cluster may use", "4GiB"),
         flag("--faults", "Let faults be injected into it (the default)"),
         flag("--no-faults", "Let no faults be injected, as for a cluster that others use"),
@@ -318,6 +325,7 @@ std::vector<Verb> cluster_verbs() {
        "  failsim up --detach\n"
        "  failsim up -n 5 --name lab --detach\n"
        "  failsim up --dir ./c1 --set SameSubnetDelay=250 --set SameSubnetThreshold=3\n"
+       "  failsim up --profile 2019 --detach\n"
        "  failsim up --netns --detach\n"
        "  failsim up --listen 0.0.0.0 --no-faults --detach\n"
        "  failsim up --record --detach\n",

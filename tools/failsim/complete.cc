@@ -158,6 +158,12 @@ class Completion {
     const std::string& what = is_option(argument) ? argument.value : argument.name;
     if (what == "VM") return names_at("/v1/vms", "");
     if (what == "NODE") return names_at("/v1/nodes", "");
+    if (what == "NAME") {
+      for (const std::string kind : {"vm", "group", "resource"}) {
+        const bool is_new = path_ == kind + " create" || path_ == kind + " add";
+        if (path_.starts_with(kind + " ") && !is_new) return names_at("/v1/" + kind + "s", "");
+      }
+    }
     if (what == "KIND") return kinds();
     if (what == "OBJECT") return objects();
     if (what == "NAME" && path_.starts_with("property")) return properties();
@@ -172,8 +178,10 @@ class Completion {
 
   Words objects() {
     Words all = {"cluster"};
-    for (const auto& [place, prefix] :
-         {std::pair("/v1/nodes", "node/"), {"/v1/vms", "vm/"}, {"/v1/vms", "group/"}}) {
+    for (const auto& [place, prefix] : {std::pair("/v1/nodes", "node/"),
+                                        {"/v1/vms", "vm/"},
+                                        {"/v1/groups", "group/"},
+                                        {"/v1/resources", "resource/"}}) {
       for (std::string& name : names_at(place, prefix)) all.push_back(std::move(name));
     }
     return all;

@@ -61,19 +61,7 @@ int order(Context& context, const Arguments& arguments, const std::string& verb,
   return for_each_of(context, arguments, "NAME", [&](const Arguments& one) -> Finish {
     const std::uint64_t task = task_in(context.client().write(call_of(request_typed(verb, one))));
     return [&context, task, said = one.text("NAME") + done, waits = !one.flag("--no-wait")] {
-      if (!waits) {
-        if (context.json()) {
-          context.output().data(json::object{{"task", task}});
-        } else {
-          context.output().line(std::to_string(task));
-        }
-        return 0;
-      }
-      const json::object ended = wait_for_task(context.client(), task);
-      if (context.json()) context.output().data(ended);
-      require_success(ended);
-      context.output().message(said);
-      return 0;
+      return finish_task(context, waits, task, said);
     };
   });
 }

@@ -27,6 +27,13 @@ json::array nodes_from_directory(const ClusterDirectory& directory,
   return nodes;
 }
 
+// Without a quorum, or without anybody who could say.
+bool is_absence(const Failure& failure) {
+  const Code code = failure.error.code;
+  return code == Code::kConnectionRefused || code == Code::kNoQuorum || code == Code::kNotReady ||
+         code == Code::kTimeout;
+}
+
 // The fullest list that can be had: of the whole cluster, of one node without quorum, of the files.
 json::array list_of_nodes(Context& context) {
   json::value nodes;
@@ -38,10 +45,7 @@ json::array list_of_nodes(Context& context) {
       nodes = is_full ? context.client().get("/v1/nodes") : array_in(status, "nodes");
       break;
     } catch (const Failure& failure) {
-      const bool absent =
-          failure.error.code == Code::kConnectionRefused || failure.error.code == Code::kNoQuorum ||
-          failure.error.code == Code::kNotReady || failure.error.code == Code::kTimeout;
-      if (!absent) throw;
+      if (!is_absence(failure)) throw;
     }
   }
   if (!nodes.is_array()) nodes = nodes_from_directory(context.directory(), context.description());
@@ -54,7 +58,9 @@ int list_nodes(Context& context, const Arguments&) {
   if (context.json()) {
     context.output().data(nodes);
   } else {
-    context.output().table_of(nodes, {"name", "state", "pid", "address", "vms"});
+    json::array told = nodes;
+    for (json::value& node : told) node.as_object()["state"] = told_state(node.as_object());
+    context.output().table_of(told, {"name", "state", "pid", "address", "vms"});
   }
   return 0;
 }
@@ -90,10 +96,29 @@ int kill(Context& context, const Arguments& arguments) {
   return end(context, arguments, SIGKILL, "was killed");
 }
 
+// Nothing to say against it where there is no quorum to lose.
+void refuse_if_needed(Client& client, const std::string& name) {
+  json::object found;
+  try {
+    found = quorum_of(client);
+  } catch (const Failure& failure) {
+    if (!is_absence(failure)) throw;
+    return;
+  }
+  for (const json::value& one : array_in(found, "nodes")) {
+    const json::object& node = one.as_object();
+    if (text_in(node, "name") != name || !flag_in(node, "is_needed")) continue;
+    fail(Code::kInvalidState,
+         name + " is needed: without it there is no quorum, and every VM stands still.",
+         "Start another node first; '--force' stops it all the same, 'failsim down' stops all.");
+  }
+}
+
 int stop(Context& context, const Arguments& arguments) {
   const std::string name = arguments.text("NODE");
   node_number(context.description(), name);
   if (process_of_node(context.directory(), name)) {
+    if (!arguments.flag("--force")) refuse_if_needed(context.client(), name);
     constexpr std::chrono::hours kAsLongAsItTakes(24);
     const std::string left = drain_for_stop(context.client(), name, kAsLongAsItTakes);
     if (!left.empty()) context.output().message(left);
@@ -101,9 +126,32 @@ int stop(Context& context, const Arguments& arguments) {
   return end(context, arguments, SIGTERM, "has stopped");
 }
 
+json::value clear_quarantine(Context& context, const std::string& node) {
+  return context.client().write("POST", "/v1/nodes/" + node + "/clear-quarantine");
+}
+
+int let_join(Context& context, const Arguments& arguments) {
+  const std::string name = arguments.text("NODE");
+  const json::value answer = clear_quarantine(context, name);
+  if (context.json()) {
+    context.output().data(answer);
+  } else {
+    context.output().line(name + " may join again.");
+  }
+  return 0;
+}
+
 int start(Context& context, const Arguments& arguments) {
   const std::string name = arguments.text("NODE");
   const ClusterDescription description = context.description();
+  if (arguments.flag("--clear-quarantine")) {
+    clear_quarantine(context, name);
+    if (const auto process = process_of_node(context.directory(), name)) {
+      wait_until_up(context.client(), name);
+      report(context, name, process->pid, "has joined");
+      return 0;
+    }
+  }
   const pid_t pid = start_node(context.directory(), description, node_number(description, name),
                                context.options().time_limit);
   if (!arguments.flag("--no-wait")) wait_until_up(context.client(), name);
@@ -180,6 +228,9 @@ std::vector<Verb> node_verbs() {
        "  failsim node pause node-2 --drain\n", pause},
       {"node resume", "Let a paused node take VMs again", arguments_of("node resume", {}),
        "  failsim node resume node-2 --failback immediate\n", resume},
+      {"node clear-quarantine", "Let a node join again that has failed too often",
+       arguments_of("node clear-quarantine", {}), "  failsim node clear-quarantine node-2\n",
+       let_join},
       {"node kill",
        "Kill a node's process (SIGKILL) and wait until it is gone",
        {node},
@@ -187,12 +238,13 @@ std::vector<Verb> node_verbs() {
        kill},
       {"node start",
        "Start a node's process again and wait until it is Up",
-       {node, flag("--no-wait", "Return as soon as it answers")},
+       {node, flag("--no-wait", "Return as soon as it answers"),
+        flag("--clear-quarantine", "Let it join although it has failed too often")},
        "  failsim node start node-2\n",
        start},
       {"node stop",
        "Move a node's VMs away (DrainOnShutdown), end it (SIGTERM) and wait until it is gone",
-       {node},
+       {node, flag("--force", "Although the quorum is lost with it")},
        "  failsim node stop node-2\n",
        stop},
   };

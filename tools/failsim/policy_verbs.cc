@@ -127,7 +127,7 @@ std::vector<Verb> policy_verbs() {
        "Let time pass for policies; heartbeats, leases and migrations do not notice",
        arguments_of("time advance", {}), "  failsim time advance 2h\n", advance_time},
       {"explain",
-       "Why the cluster does what it does: placement, group",
+       "Why the cluster does what it does: placement, group, quorum",
        {},
        "  failsim explain placement web\n",
        nullptr},

@@ -2,6 +2,7 @@
 
 #include "cluster/request/typed.h"
 #include "cluster/units.h"
+#include "tools/client/tasks.h"
 
 namespace failsim::cli {
 namespace {
@@ -167,6 +168,22 @@ std::uint64_t Arguments::count(const std::string& name, std::uint64_t minimum,
   return must(name, parse_count(text(name), minimum, maximum));
 }
 
+int finish_task(Context& context, bool waits, std::uint64_t id, const std::string& done) {
+  if (!waits) {
+    if (context.json()) {
+      context.output().data(json::object{{"task", id}});
+    } else {
+      context.output().line(std::to_string(id));
+    }
+    return 0;
+  }
+  const json::object task = wait_for_task(context.client(), id);
+  if (context.json()) context.output().data(task);
+  require_success(task);
+  context.output().message(done);
+  return 0;
+}
+
 const std::vector<Verb>& all_verbs() {
   static const std::vector<Verb> kVerbs = [] {
     std::vector<Verb> verbs;
@@ -178,6 +195,7 @@ const std::vector<Verb>& all_verbs() {
     append(verbs, property_verbs());
     append(verbs, group_verbs());
     append(verbs, policy_verbs());
+    append(verbs, quorum_verbs());
     append(verbs, task_verbs());
     append(verbs, job_verbs());
     append(verbs, event_verbs());

@@ -85,6 +85,9 @@ using Finish = std::function<int()>;
 int for_each_of(const Context& context, const Arguments& arguments, const std::string& name,
                 const std::function<Finish(const Arguments&)>& begin);
 
+// Waits for the task unless --no-wait, and shows it. `done` is the sentence for people.
+int finish_task(Context& context, bool waits, std::uint64_t id, const std::string& done);
+
 struct Verb {
   std::string path;  // "vm create"
   std::string help;  // one line
@@ -100,6 +103,7 @@ std::vector<Verb> vm_verbs();
 std::vector<Verb> migrate_verbs();
 std::vector<Verb> property_verbs();
 std::vector<Verb> policy_verbs();
+std::vector<Verb> quorum_verbs();
 std::vector<Verb> group_verbs();
 std::vector<Verb> task_verbs();
 std::vector<Verb> job_verbs();

@@ -18,23 +18,6 @@ std::string vm_target(const std::string& name) {
   return "/v1/vms/" + percent_encoded(name);
 }
 
-// Waits for the task unless --no-wait, and shows it. `done` is the sentence for people.
-int finish(Context& context, bool waits, std::uint64_t id, const std::string& done) {
-  if (!waits) {
-    if (context.json()) {
-      context.output().data(json::object{{"task", id}});
-    } else {
-      context.output().line(std::to_string(id));
-    }
-    return 0;
-  }
-  const json::object task = wait_for_task(context.client(), id);
-  if (context.json()) context.output().data(task);
-  require_success(task);
-  context.output().message(done);
-  return 0;
-}
-
 // Asks for the task of each VM that was named, then finishes them. `done` follows its name.
 int for_each_vm(Context& context, const Arguments& arguments, const std::string& done,
                 const std::function<json::value(const std::string&, const Arguments&)>& ask) {
@@ -42,7 +25,7 @@ int for_each_vm(Context& context, const Arguments& arguments, const std::string&
     const std::string name = one.text("NAME");
     const std::uint64_t task = task_in(ask(name, one));
     return [&context, waits = !one.flag("--no-wait"), task, said = name + done] {
-      return finish(context, waits, task, said);
+      return finish_task(context, waits, task, said);
     };
   });
 }
@@ -148,6 +131,7 @@ std::vector<Verb> vm_verbs() {
       method("pause", "Pause a VM", "is paused."),
       method("resume", "Resume a paused VM", "runs again."),
       method("reset", "Turn a VM off and on again", "was reset."),
+      method("shutdown", "Let a VM's guest end its work and turn it off", "is off."),
       method("turn-off", "Turn a VM off at once, without asking its guest", "is off."),
       {"vm control",
        "Give a control code to a VM: START_MIGRATION or CANCEL_MIGRATION",

@@ -15,6 +15,7 @@ add_library(launcher STATIC
   process_faults.cc
   readiness.cc
   readiness_watch.cc
+  release_profile.cc
   shutdown.cc
   store_damage.cc
   supervisor.cc)

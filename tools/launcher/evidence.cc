@@ -33,16 +33,16 @@ bool tell_all(const ClusterDescription& description, HttpRequest& request,
 EvidenceReports::EvidenceReports(ClusterDescription description, node::Secret secret)
     : description_(std::move(description)), secret_(std::move(secret)) {}
 
-void EvidenceReports::report(std::uint32_t dead_node, std::uint32_t instance) {
-  const auto tell = [this, dead_node, instance](const std::stop_token& stop) {
+void EvidenceReports::report(std::uint32_t dead_node, std::uint32_t instance, bool left) {
+  const auto tell = [this, dead_node, instance, left](const std::stop_token& stop) {
     HttpRequest request;
     request.method = "POST";
     request.target = "/v1/evidence";
     request.port = kApiPort;
     request.secret = secret_;
     request.timeout = kReportLimit;
-    request.body = json::serialize(
-        json::object{{"node", "node-" + std::to_string(dead_node)}, {"instance", instance}});
+    request.body = json::serialize(json::object{
+        {"node", "node-" + std::to_string(dead_node)}, {"instance", instance}, {"left", left}});
     std::mutex mutex;
     std::condition_variable_any stopped;
     while (!stop.stop_requested() && !tell_all(description_, request, dead_node)) {

@@ -9,6 +9,7 @@
 #include <unistd.h>
 
 #include "cluster/units.h"
+#include "tools/client/cluster_view.h"
 #include "tools/client/http.h"
 
 namespace failsim::cli {
@@ -59,6 +60,10 @@ std::string missing_in_cluster(const ClusterDescription& description, const node
     const auto instance = static_cast<std::uint32_t>(number_in(node, "incarnation"));
     const auto expected = instances.find(id);
     const std::uint64_t state = enum_value_in(node, "state");
+    if (is_kept_out(node)) {
+      ++up;
+      continue;
+    }
     const bool is_up = (state == kNodeUp || state == kNodePaused) && expected != instances.end() &&
                        expected->second == instance;
     if (!is_up) return text_in(node, "name") + " is " + enum_name_in(node, "state");

@@ -362,7 +362,7 @@ void Supervisor::ended(const Child& child, int status) {
   } else if (child.node == 0) {
     volume_ended(child);
   } else if (!is_silent) {
-    evidence_.report(child.node, child.instance);
+    evidence_.report(child.node, child.instance, exit_status == 0);
   }
 }
 

@@ -144,9 +144,11 @@ void Checker::after_step(const Member& member, const Effects& effects) {
   look_at_orders(member, effects);
   Progress& progress = progress_[member.self()];
   const Duration detection_time = member.state().detection_time();
-  if (detection_time != progress.detection_time) {
+  const Duration lease = member.state().lease_length();
+  if (detection_time != progress.detection_time || lease != progress.lease) {
     progress.detection_time = detection_time;
-    tell(history::DetectionTime{member.self(), detection_time});
+    progress.lease = lease;
+    tell(history::DetectionTime{member.self(), detection_time, lease});
     Duration shortest = detection_time;
     for (const auto& [node, seen] : progress_) {
       if (seen.detection_time > 0) shortest = std::min(shortest, seen.detection_time);

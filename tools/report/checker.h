@@ -102,6 +102,7 @@ class Checker : public Observer {
     Index commit = 0;
     Index hashed = 0;
     Duration detection_time = 0;
+    Duration lease = 0;
     pb::HardState hard_state;
     std::map<Index, EntryPtr>
         entries;  // beyond the commit index: a step may compact what it commits

@@ -33,10 +33,11 @@ struct ClusterFormed {
   std::vector<NodeId> nodes;
   std::vector<std::uint64_t> memory;  // bytes of each
 };
-// The detection time, which is also the length of leases, as this node has applied it.
+// The detection time and the length of leases, as this node has applied them.
 struct DetectionTime {
   NodeId node = kNoNode;
   Duration length = 0;
+  Duration lease = 0;
 };
 struct ProcessStarted {
   NodeId node = kNoNode;

@@ -63,6 +63,7 @@ template <typename Form, Is<DetectionTime> X>
 void describe(Form& form, X& x) {
   form.number("node", x.node);
   form.number("length_ns", x.length);
+  form.added_number("lease_ns", x.lease, x.length);
 }
 
 template <typename Form, Is<Leads> X>

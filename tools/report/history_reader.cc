@@ -41,6 +41,12 @@ class Reading {
     if (found == nullptr) return;
     if (!read_number(*found, value)) note_wrong(name);
   }
+  // One that older histories do not have.
+  template <typename Number>
+  void added_number(std::string_view name, Number& value, Number before) {
+    value = before;
+    if (object_.contains(name)) number(name, value);
+  }
   void identity(std::string_view name, std::uint64_t& value) {
     std::string digits;
     text(name, digits);

@@ -42,6 +42,10 @@ class Writing {
                 std::to_chars(digits.data(), digits.data() + digits.size(), value).ptr);
   }
   void identity(std::string_view name, std::uint64_t value) { text(name, hexadecimal(value)); }
+  template <typename Number>
+  void added_number(std::string_view name, const Number& value, const Number&) {
+    number(name, value);
+  }
   void flag(std::string_view name, bool value) {
     key(name);
     out_ += value ? "true" : "false";

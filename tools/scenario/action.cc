@@ -36,7 +36,7 @@ std::vector<Form> all_forms() {
   const Argument node = argument("NODE", pb::TAKES_NODE);
   std::vector<Form> all = request::forms();
   for (const char* verb :
-       {"vm start", "vm save", "vm pause", "vm resume", "vm reset", "vm turn-off"}) {
+       {"vm start", "vm save", "vm pause", "vm resume", "vm reset", "vm turn-off", "vm shutdown"}) {
     all.push_back(form(verb, {vm}));
   }
   all.push_back(form("vm control", {vm, argument("CODE", pb::TAKES_TEXT)},

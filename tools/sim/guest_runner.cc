@@ -95,6 +95,7 @@ void GuestRunner::reach_want() {
     return;
   }
   if (phase_ == Phase::kSaving) return;
+  if (order_.want == pb::GUEST_SHUT_DOWN) return shut_down();
   if (phase_ == Phase::kFailed || phase_ == Phase::kImageLost) {
     lost_->epoch = order_.epoch;
     return host_.report(*lost_);
@@ -108,6 +109,15 @@ void GuestRunner::reach_want() {
   } else {
     say_pause_reached();
   }
+}
+
+// Its last write is at rest before it is gone.
+void GuestRunner::shut_down() {
+  settle();
+  if (is_appending_) return;
+  destroy();
+  phase_ = Phase::kAbsent;
+  say(pb::CONDITION_ABSENT);
 }
 
 void GuestRunner::say(pb::GuestCondition condition) {
@@ -367,6 +377,7 @@ void GuestRunner::append_answered(const pb::VolumeReply& reply) {
 
 void GuestRunner::drain_ended() {
   say_pause_reached();
+  if (order_.want == pb::GUEST_SHUT_DOWN) shut_down();
   if (phase_ == Phase::kSaving) save();
   if (drained_) std::exchange(drained_, {})();
 }

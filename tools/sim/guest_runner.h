@@ -55,6 +55,7 @@ class GuestRunner {
   enum class Phase { kAbsent, kStarting, kPresent, kSaving, kSaved, kFailed, kImageLost };
 
   void reach_want();
+  void shut_down();
   void start();
   void registered(const pb::VolumeReply& reply);
   void read_saved_state(std::uint64_t last_counter);

@@ -58,6 +58,7 @@ class Process : public std::enable_shared_from_this<Process> {
   void leave();  // SIGTERM: guests are stopped, the member says farewell
   // Dead from now on, whoever is in the middle of performing something.
   void end() { is_gone_ = true; }
+  bool was_asked_to_leave() const { return farewell_until_ != 0; }
   // The clock or the timers of the machine have changed.
   void clock_changed();
 

@@ -3,7 +3,9 @@
 #include <algorithm>
 #include <optional>
 
+#include "cluster/failover/decision.h"
 #include "cluster/state/job_row.h"
+#include "cluster/state/node_trouble.h"
 #include "cluster/state/placement.h"
 #include "cluster/state/resource_turn.h"
 #include "cluster/state/resource_view.h"
@@ -23,10 +25,16 @@ bool stands_still_as_asked(const pb::Task& task) {
   return task.has_job() && stands_still(standing_of(task.job()).state);
 }
 
-// No node will do for the VM as things are set.
+// No node will do for the VM as things are set: it has to wait, also before it is proven that its
+// guest is gone.
 bool waits_for_room(const ClusterState& state, const pb::Vm& vm) {
-  return vm.waits_for_room() &&
+  return !vm.only_group() &&
          !Placement(state, vm.name()).place(vm.name(), vm.config().memory_bytes());
+}
+
+// Its node is away, and no other will do: whatever is asked of it has to wait, too.
+bool is_stranded(const ClusterState& state, const pb::Vm* vm) {
+  return vm != nullptr && !owner_lives(state, *vm) && waits_for_room(state, *vm);
 }
 
 }  // namespace
@@ -136,6 +144,7 @@ void Recovery::look_at_members(const Member& leader, Problems& found) const {
                                  std::to_string(leader.log().commit_index())});
     }
     const pb::Node* row = leader.state().node(node);
+    if (row != nullptr && is_quarantined(*row, leader.state().policy_time())) continue;
     if (row == nullptr || row->state() != pb::NODE_UP ||
         row->incarnation() != member.incarnation()) {
       found.push_back({"L1", node_name(node) + " is not taken for Up although all is healed"});
@@ -149,6 +158,8 @@ void Recovery::look_at_work(const ClusterState& state, Problems& found) const {
                   [](const auto& entry) { return stands_still_as_asked(*entry.second); });
   for (const auto& [id, task] : state.tasks()) {
     if (task->complete() || stands_still_as_asked(*task)) continue;
+    const std::string& object = task->object();
+    if (object.starts_with("vm/") && is_stranded(state, state.vm(object.substr(3)))) continue;
     // It waits for a slot of one that stands still.
     const bool waits = task->has_job() && waits_for_its_turn(task->job());
     if (waits && some_stand_still) continue;
@@ -156,6 +167,7 @@ void Recovery::look_at_work(const ClusterState& state, Problems& found) const {
                                task->object() + ") has not ended"});
   }
   for (const auto& [name, vm] : state.vms()) {
+    if (is_stranded(state, vm.get())) continue;
     if (vm->has_operation()) {
       found.push_back({"L2", "an operation of VM " + name + " has not ended"});
     }
@@ -168,11 +180,8 @@ void Recovery::look_at_work(const ClusterState& state, Problems& found) const {
 
 void Recovery::look_at_groups(const ClusterState& state, Problems& found) {
   for (const pb::Vm* group : state.groups()) {
-    const pb::Node& owner = *state.node(group->owner());
-    const bool is_owned =
-        owner.state() == pb::NODE_UP && owner.incarnation() == group->owner_incarnation();
     const bool is_to_be = is_wanted(state, *group) && !group->left_failed();
-    if (!is_owned && is_to_be && !waits_for_room(state, *group)) {
+    if (!owner_lives(state, *group) && is_to_be && !waits_for_room(state, *group)) {
       found.push_back({"L10", "group " + group->name() + " has no node that is Up"});
     }
   }

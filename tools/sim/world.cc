@@ -171,7 +171,7 @@ void World::ended(NodeId node, Evidence evidence) {
   gone->end();
   seat.disk->kill();
   checker_.process_ended(node, gone->incarnation());
-  if (evidence == Evidence::kReported) report_death(node, gone->incarnation());
+  if (evidence == Evidence::kReported) report_death(node, *gone);
 }
 
 void World::kill(NodeId node, Evidence evidence) {
@@ -185,15 +185,15 @@ void World::power_off(NodeId node, Evidence evidence) {
   if (has_lied) checker_.tell(history::DiskReplaced{node});
 }
 
-void World::report_death(NodeId node, Incarnation incarnation) {
+void World::report_death(NodeId node, const Process& gone) {
+  const ProcessDied death{node, static_cast<std::uint32_t>(gone.incarnation()),
+                          gone.was_asked_to_leave()};
   for (const NodeId told : nodes_) {
     if (told == node) continue;
     const Duration delay =
         kLauncherMin + static_cast<Duration>(random_.below(kLauncherMax - kLauncherMin));
-    queue_.after(delay, [this, told, node, incarnation] {
-      if (Process* running = process(told)) {
-        running->deliver(ProcessDied{node, static_cast<std::uint32_t>(incarnation)});
-      }
+    queue_.after(delay, [this, told, death] {
+      if (Process* running = process(told)) running->deliver(death);
     });
   }
 }

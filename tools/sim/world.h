@@ -142,7 +142,7 @@ class World {
   void hand_over(NodeId to, const std::shared_ptr<const pb::PeerMessage>& message,
                  std::uint64_t id);
   void ended(NodeId node, Evidence evidence);
-  void report_death(NodeId node, Incarnation incarnation);
+  void report_death(NodeId node, const Process& gone);
   HostWorld host_world();
 
   const WorldConfig config_;

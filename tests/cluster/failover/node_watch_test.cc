@@ -5,6 +5,13 @@
 namespace failsim {
 namespace {
 
+pb::PeerMessage::Evidence evidence_of(NodeId node, std::uint32_t instance) {
+  pb::PeerMessage::Evidence evidence;
+  evidence.set_node(node);
+  evidence.set_instance(instance);
+  return evidence;
+}
+
 constexpr std::uint64_t kNotNode3 = 0b011;
 
 class NodeWatchStory : public LeaderStory {
@@ -69,7 +76,7 @@ TEST_F(NodeWatchStory, TheEarsOfANodeThatIsDownDoNotCount) {
 }
 
 TEST_F(NodeWatchStory, AProcessProvenDeadIsFencedAtOnce) {
-  watch.evidence(3, static_cast<std::uint32_t>(process(3)));
+  watch.evidence(evidence_of(3, static_cast<std::uint32_t>(process(3))));
   const auto commands = decide();
   ASSERT_EQ(commands.size(), 1u);
   EXPECT_TRUE(commands.at("node/node-3").node_down().fenced());
@@ -78,7 +85,7 @@ TEST_F(NodeWatchStory, AProcessProvenDeadIsFencedAtOnce) {
 }
 
 TEST_F(NodeWatchStory, EvidenceOfAFormerProcessSaysNothingOfTheNext) {
-  watch.evidence(3, static_cast<std::uint32_t>(process(3, 7)));
+  watch.evidence(evidence_of(3, static_cast<std::uint32_t>(process(3, 7))));
   EXPECT_TRUE(decide().empty());
 }
 
@@ -135,7 +142,7 @@ TEST_F(NodeWatchStory, AFencedNodeComesBackOnlyAsAnotherProcess) {
 
 TEST_F(NodeWatchStory, ANextProcessThatIsDeadAlreadyProvesThatTheFormerOneIs) {
   beat(3, kEverybody, 2);
-  watch.evidence(3, static_cast<std::uint32_t>(process(3, 2)));
+  watch.evidence(evidence_of(3, static_cast<std::uint32_t>(process(3, 2))));
   const auto commands = decide();
   ASSERT_EQ(commands.size(), 1u);
   EXPECT_TRUE(commands.at("node/node-3").node_down().fenced());

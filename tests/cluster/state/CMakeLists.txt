@@ -3,6 +3,7 @@ failsim_test(apply_test
     apply_job_test.cc
     apply_node_test.cc
     maintenance_test.cc
+    node_trouble_test.cc
     memory_in_use_test.cc
     group_rules_test.cc
     migration_check_test.cc

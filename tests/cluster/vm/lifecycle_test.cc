@@ -44,6 +44,8 @@ const std::map<Pair, Events> kDiagram = {
      {VmState::kTurningOff, VmState::kDeleteMachine, VmState::kTurnedOff}},
     {{VmMethod::kTurnOff, VmState::kPaused},
      {VmState::kTurningOff, VmState::kDeleteMachine, VmState::kTurnedOff}},
+    {{VmMethod::kShutdown, VmState::kRunning},
+     {VmState::kTurningOff, VmState::kDeleteMachine, VmState::kTurnedOff}},
 };
 
 // What a method says of a state it is not legal in.
@@ -111,6 +113,7 @@ TEST(Lifecycle, OnlyTheLastStepWaitsForNothingAndTheOthersWaitForWhatTheyWant) {
       {GuestWant::kRunning, GuestCondition::kRunning},
       {GuestWant::kFrozen, GuestCondition::kFrozen},
       {GuestWant::kSaving, GuestCondition::kSaved},
+      {GuestWant::kShuttingDown, GuestCondition::kAbsent},
   };
   for (const Plan& plan : plans()) {
     for (std::size_t i = 0; i < plan.steps.size(); ++i) {
@@ -184,9 +187,13 @@ TEST(Lifecycle, EveryRefusalSaysWhatToDoNext) {
 
 TEST(Lifecycle, MethodsHaveNamesAndVerbs) {
   const std::map<VmMethod, std::pair<std::string, std::string>> expected = {
-      {VmMethod::kStartUp, {"StartUp", "start"}}, {VmMethod::kSave, {"Save", "save"}},
-      {VmMethod::kReset, {"Reset", "reset"}},     {VmMethod::kPause, {"Pause", "pause"}},
-      {VmMethod::kResume, {"Resume", "resume"}},  {VmMethod::kTurnOff, {"TurnOff", "turn-off"}},
+      {VmMethod::kStartUp, {"StartUp", "start"}},
+      {VmMethod::kSave, {"Save", "save"}},
+      {VmMethod::kReset, {"Reset", "reset"}},
+      {VmMethod::kPause, {"Pause", "pause"}},
+      {VmMethod::kResume, {"Resume", "resume"}},
+      {VmMethod::kTurnOff, {"TurnOff", "turn-off"}},
+      {VmMethod::kShutdown, {"Shutdown", "shutdown"}},
   };
   EXPECT_EQ(expected.size(), kVmMethodCount);
   for (const auto& [method, names] : expected) {
@@ -197,7 +204,7 @@ TEST(Lifecycle, MethodsHaveNamesAndVerbs) {
   }
   EXPECT_EQ(vm_method_of_verb("Start"), std::nullopt);
   EXPECT_EQ(vm_method_of_verb("stop"), std::nullopt);
-  EXPECT_EQ(vm_method_of(6), std::nullopt);
+  EXPECT_EQ(vm_method_of(7), std::nullopt);
 }
 
 TEST(Lifecycle, ConditionsAndWantsHaveNames) {
@@ -210,6 +217,7 @@ TEST(Lifecycle, ConditionsAndWantsHaveNames) {
   EXPECT_EQ(name(GuestWant::kRunning), "running");
   EXPECT_EQ(name(GuestWant::kFrozen), "frozen");
   EXPECT_EQ(name(GuestWant::kSaving), "saving");
+  EXPECT_EQ(name(GuestWant::kShuttingDown), "shutting down");
 }
 
 }  // namespace

@@ -31,6 +31,7 @@ class AskedNode final : public NodeService {
   const std::string& subnet() const override { return lives_in; }
   NodeId leader() const override { return leading; }
   bool has_quorum() const override { return read_code == Code::kOk; }
+  bool hears(NodeId) const override { return true; }
   const TransportCounters& transport_counters() const override { return counters; }
   const ClusterState& state() const override { return cluster; }
   void ask(pb::Request request, std::function<void(pb::Reply)> answer) override {
@@ -60,8 +61,8 @@ class AskedNode final : public NodeService {
     return std::make_shared<const ClusterState>(cluster);
   }
   void work_aside(std::function<std::function<void()>()> work) override { work()(); }
-  void process_died(NodeId node, std::uint32_t instance) override {
-    died.emplace_back(node, instance);
+  void process_died(const ProcessDied& event) override {
+    died.emplace_back(event.node, event.instance);
   }
   void call_after(Duration, std::function<void()> call) override { timers.push_back(call); }
   FaultDesk* fault_desk() override { return faults.get(); }

@@ -87,9 +87,11 @@ class Render : public testing::Test {
 
 TEST_F(Render, StatusSaysWhoAnswersAndWhetherThereIsAQuorum) {
   const json::value expected = json::parse(R"({"cluster":"lab","quorum":false,"leader":null,
-      "nodes":[{"name":"node-1","state":{"value":3,"name":"Joining"},"pid":12,
+      "nodes":[{"name":"node-1","state":{"value":3,"name":"Joining"},
+                "status_information":{"value":0,"name":"Normal"},"pid":12,
                 "address":"127.1.1.1"},
-               {"name":"node-2","state":{"value":3,"name":"Joining"},"pid":null,
+               {"name":"node-2","state":{"value":3,"name":"Joining"},
+                "status_information":{"value":0,"name":"Normal"},"pid":null,
                 "address":"127.1.1.2"}]})");
   EXPECT_EQ(json::value(render::status(state_, {1, 12, kNoNode, false})), expected);
   EXPECT_EQ(render::status(state_, {1, 12, 2, true}).at("leader"), "node-2");

@@ -78,6 +78,19 @@ TEST(History, ATornLastLineIsLeftOutAndTold) {
   EXPECT_EQ(end.value().facts, 1u);
 }
 
+// Of a program that knew no isolation: a lease was as long as the detection time.
+TEST(History, AnOlderOneIsReadAsItWasMeant) {
+  std::string history = written({{5, DetectionTime{1, 750, 750}}});
+  const std::string added = ",\"lease_ns\":750";
+  ASSERT_NE(history.find(added), std::string::npos) << history;
+  history.erase(history.find(added), added.size());
+  std::istringstream in(history);
+  std::ostringstream copy;
+  HistoryWriter again(copy, kRun);
+  ASSERT_TRUE(read_history(in, again).ok());
+  EXPECT_NE(copy.str().find(added), std::string::npos) << copy.str();
+}
+
 TEST(History, ADamagedLineIsToldByItsNumber) {
   const std::string history = written({{1, ProcessStarted{1}}});
   for (const char* line :

@@ -50,6 +50,8 @@ const std::set<std::string> kNoActions = {"demo",
                                           "time show",
                                           "explain placement",
                                           "explain group",
+                                          "explain quorum",
+                                          "quorum show",
                                           "group list",
                                           "group show",
                                           "group owners",
@@ -76,11 +78,13 @@ TEST(Actions, AreThoseOfTheCommandLine) {
     ASSERT_NE(declared, nullptr) << verb.verb();
     std::vector<std::string> words;
     std::set<std::string> options;
+    // What the launcher asks for itself.
+    const bool is_of_launcher = verb.verb() == "node start" || verb.verb() == "node stop";
     for (const cli::Argument& argument : declared->arguments) {
       if (is_word(argument)) {
         words.push_back(argument.name);
       } else if (argument.name != "--wait" && argument.name != "--no-wait" &&
-                 argument.name != "--dry-run" && argument.name != "--check") {
+                 argument.name != "--dry-run" && argument.name != "--check" && !is_of_launcher) {
         options.insert(argument.name);
       }
     }

@@ -236,6 +236,21 @@ const std::vector<Row>& rows() {
       {"cluster", "MoveTypeThreshold", "0", "3001",
        "- do: node pause node-1 --drain\n- pause: 8s\n", "migration(web).result == Success",
        "vm(web).owner != node-1 and not migration(web).result == Success"},
+      {"cluster", "QuarantineDuration", "5", "7200",
+       "- do: property set cluster QuarantineThreshold 1\nSET- do: node kill node-1\n- pause: 2s\n"
+       "- do: node start node-1\n- pause: 10s\n",
+       "node(node-1).state == Up", "node(node-1).state == Down"},
+      {"cluster", "QuarantineThreshold", "0", "2",
+       "- do: node kill node-1\n- pause: 5s\n- do: node start node-1\n- pause: 5s\n"
+       "- do: node kill node-1\n- pause: 5s\n- do: node start node-1\n- pause: 5s\n",
+       "node(node-1).state == Up", "node(node-1).state == Down"},
+      {"cluster", "ResiliencyDefaultPeriod", "0", "60",
+       "- pause: 3s\n- fault: isolate node-1 for=60s\n- pause: 15s\n", "vm(web).owner != node-1",
+       "vm(web).owner == node-1 and vm(web).executing"},
+      {"cluster", "ResiliencyLevel", "1", "2",
+       "- do: property set cluster ResiliencyDefaultPeriod 60\n- pause: 3s\n"
+       "- fault: isolate node-1 for=60s\n- pause: 15s\n",
+       "vm(web).owner != node-1", "vm(web).owner == node-1 and vm(web).executing"},
       {"cluster", "RootMemoryReserved", "4294967295", "64",
        "- do: vm create big --memory 60MiB --owner node-2 --start\n  answer: any\n- pause: 2s\n",
        "vm(big).exists", "not vm(big).exists", std::string("node-memory: 100MiB\n") + kVms},

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "cluster/policy_invariants.h"
+
 namespace failsim::history {
 
 void FailoverRules::take(const ClusterFormed& fact) {
@@ -12,8 +14,14 @@ void FailoverRules::take(const ClusterFormed& fact) {
 }
 
 void FailoverRules::take(const EventApplied& fact) {
-  const bool is_gone = standing_.is_first_seen && is_event(fact.event->kind(), "vm-deleted");
-  if (is_gone) failovers_.deleted(vm_of(*fact.event));
+  if (!standing_.is_first_seen) return;
+  const pb::EventRecord& event = *fact.event;
+  if (is_event(event.kind(), "vm-deleted")) failovers_.deleted(vm_of(event));
+  const bool is_reserve = is_event(event.kind(), "property") &&
+                          event_field(event, "name").text() == "RootMemoryReserved";
+  if (!is_reserve) return;
+  const std::uint64_t mebibytes = invariants::number_told(event_field(event, "value").text());
+  failovers_.reserved(mebibytes == 0xFFFFFFFF ? 0 : mebibytes << 20);
 }
 
 }  // namespace failsim::history

@@ -13,7 +13,7 @@ class GuestRules {
   explicit GuestRules(Standing& standing) : standing_(standing) {}
 
   void take(const ClusterFormed& fact) { quorum_contact_.formed(fact.nodes); }
-  void take(const DetectionTime& fact) { quorum_contact_.lease_length(fact.length); }
+  void take(const DetectionTime& fact) { quorum_contact_.lease_length(fact.lease); }
   void take(const ProcessStarted& fact) { runs(fact.node, true); }
   void take(const ProcessEnded& fact);
   void take(const ProcessStopped& fact) { runs(fact.node, false); }

@@ -5,6 +5,7 @@ namespace failsim::history {
 void MembershipRules::take(const EventApplied& fact) {
   if (!standing_.is_first_seen) return;
   const pb::EventRecord& event = *fact.event;
+  take_trouble(event);
   if (is_event(event.kind(), "node-state")) {
     placements_.node_state(event.node(), event_field(event, "to").named().value());
   }
@@ -15,6 +16,31 @@ void MembershipRules::take(const EventApplied& fact) {
   const std::string& reason = event_field(event, "reason").text();
   if (reason == kLiveMigration) return;
   placements_.given(vm_of(event), event.node(), reason, standing_.findings);
+}
+
+void MembershipRules::take_trouble(const pb::EventRecord& event) {
+  const std::string node = node_name(event.node());
+  if (is_event(event.kind(), "node-quarantined")) {
+    troubles_.quarantined(node, event_field(event, "for_s").number(), event.wall_time_ns(),
+                          standing_.findings);
+  } else if (is_event(event.kind(), "node-quarantine-cleared")) {
+    troubles_.cleared(node);
+  } else if (is_event(event.kind(), "node-isolated")) {
+    troubles_.isolated(node);
+  } else if (is_event(event.kind(), "node-not-isolated")) {
+    troubles_.not_isolated(node);
+  } else if (is_event(event.kind(), "node-state")) {
+    const bool is_up = event_field(event, "to").named().value() == pb::NODE_UP;
+    if (is_up) troubles_.is_up(node, event.wall_time_ns(), standing_.findings);
+    if (event_field(event, "reason").text() == kProcessJoined) troubles_.joined(node);
+  } else if (is_event(event.kind(), "vm-created") || is_event(event.kind(), "group-created")) {
+    troubles_.owned(event.object());
+  } else if (is_event(event.kind(), "owner") || is_event(event.kind(), "group-owner")) {
+    if (is_failover(event_field(event, "reason").text())) {
+      troubles_.failed_over(event.object(), event_field(event, "from").text(), standing_.findings);
+    }
+    troubles_.owned(event.object());
+  }
 }
 
 void MembershipRules::take(const HandoverStep& fact) {

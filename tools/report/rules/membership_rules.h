@@ -1,7 +1,8 @@
-// S17, S19, L7: who is a member, who is called Down, and who is given work.
+// S17, S19, S32, S33, L7: who is a member, who is called Down, and who is given work.
 #pragma once
 
 #include "cluster/membership_invariants.h"
+#include "cluster/trouble_invariants.h"
 #include "tools/report/rules/standing.h"
 
 namespace failsim::history {
@@ -10,7 +11,10 @@ class MembershipRules {
  public:
   explicit MembershipRules(Standing& standing) : standing_(standing) {}
 
-  void take(const ClusterFormed& fact) { silences_.formed(fact.nodes.size()); }
+  void take(const ClusterFormed& fact) {
+    silences_.formed(fact.nodes.size());
+    troubles_.formed(fact.nodes.size());
+  }
   void take(const DetectionTime& fact) { silences_.detection_time(fact.node, fact.length); }
   void take(const DiskReplaced& fact) { silences_.replaced(fact.node); }
   void take(const Unheard& fact) {
@@ -33,11 +37,14 @@ class MembershipRules {
   void take(const FaultInjected&) { settling_.fault_begins(); }
 
  private:
+  void take_trouble(const pb::EventRecord& event);
+
   Standing& standing_;
   invariants::Placements placements_;
   invariants::Silences silences_;
   invariants::Incarnations incarnations_;
   invariants::Settling settling_;
+  invariants::Troubles troubles_;
 };
 
 }  // namespace failsim::history

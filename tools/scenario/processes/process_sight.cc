@@ -4,6 +4,7 @@
 #include <array>
 
 #include "cluster/event_table.h"
+#include "tools/client/cluster_view.h"
 
 namespace failsim::cli {
 namespace {
@@ -156,6 +157,11 @@ std::string Sight::leader() const {
     if (node.is_running && node.has_quorum && node.leader == name) return name;
   }
   return "";
+}
+
+bool Sight::is_kept_out(const std::string& node) const {
+  const json::object* row = row_of(node_rows, "name", node);
+  return row != nullptr && cli::is_kept_out(*row);
 }
 
 std::optional<std::string> Sight::look(const std::string& subject, const std::string& object,

@@ -55,6 +55,7 @@ struct Sight {
   std::uint64_t last_task = 0;
   Clock::time_point as_of;  // everything was asked after this moment
 
+  bool is_kept_out(const std::string& node) const;  // in quarantine
   // Canonical text of a field of tools/scenario/field.h; nothing if the object does not exist.
   // Knows all subjects but "fault" and "property".
   std::optional<std::string> look(const std::string& subject, const std::string& object,

@@ -34,15 +34,16 @@ pb::Request creation(const scenario::Vm& vm) {
   return request;
 }
 
-// Everybody is Up and follows one leader; those that stay broken are not asked.
+// Everybody is Up, or in quarantine, and follows one leader; those that stay broken are not asked.
 bool all_follow(const Sight& sight, const std::function<bool(const std::string&)>& is_asked) {
   const std::string leader = sight.leader();
   if (leader.empty()) return false;
   return std::all_of(sight.nodes.begin(), sight.nodes.end(), [&](const auto& entry) {
     const auto& [name, node] = entry;
     if (!is_asked(name)) return true;
+    if (node.leader != leader || !node.has_quorum) return false;
     const auto state = sight.look("node", name, "state");
-    return node.leader == leader && node.has_quorum && (state == "Up" || state == "Paused");
+    return state == "Up" || state == "Paused" || sight.is_kept_out(name);
   });
 }
 

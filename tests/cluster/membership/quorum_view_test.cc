@@ -1,0 +1,37 @@
+#include "cluster/membership/quorum_view.h"
+
+#include <gtest/gtest.h>
+
+#include "tests/cluster/formed_cluster.h"
+
+namespace failsim {
+namespace {
+
+QuorumView of_three(const std::function<bool(NodeId)>& hears) {
+  return quorum_view(ClusterState::born(formed_of(3, 1 << 20)), hears);
+}
+
+TEST(QuorumView, OfThreeNodesOneMayFail) {
+  const QuorumView view = of_three([](NodeId) { return true; });
+  EXPECT_EQ(view.votes, 3u);
+  EXPECT_EQ(view.needed, 2u);
+  EXPECT_EQ(view.may_fail(), 1u);
+  for (const QuorumView::Node& node : view.nodes) EXPECT_FALSE(node.is_needed);
+}
+
+TEST(QuorumView, AfterThatEachOneLeftIsNeeded) {
+  const QuorumView view = of_three([](NodeId node) { return node != 3; });
+  EXPECT_TRUE(view.has_quorum());
+  EXPECT_EQ(view.may_fail(), 0u);
+  for (const QuorumView::Node& node : view.nodes) EXPECT_EQ(node.is_needed, node.id != 3);
+}
+
+TEST(QuorumView, OneAloneHasNone) {
+  const QuorumView view = of_three([](NodeId node) { return node == 1; });
+  EXPECT_FALSE(view.has_quorum());
+  EXPECT_EQ(view.may_fail(), 0u);
+  for (const QuorumView::Node& node : view.nodes) EXPECT_FALSE(node.is_needed);
+}
+
+}  // namespace
+}  // namespace failsim

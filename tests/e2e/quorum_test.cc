@@ -1,0 +1,42 @@
+// What people are told of votes and of nodes in trouble, and what they can do about it.
+#include "tests/e2e/running_cluster.h"
+
+namespace failsim::test {
+namespace {
+
+class Quorum : public ClusterTest {};
+
+TEST_F(Quorum, OfTwoNodesNoneMayFail) {
+  up("-n 2");
+  const json::object quorum = object("quorum show");
+  EXPECT_EQ(number_in(quorum, "votes_needed"), 2u);
+  EXPECT_EQ(number_in(quorum, "may_fail"), 0u);
+  expect_refused("node stop node-2", 1, Code::kInvalidState);
+  ASSERT_EQ(run("node stop node-2 --force").exit, 0);
+  expect_refused("property set cluster Description gone", 106, Code::kNoQuorum);
+  EXPECT_FALSE(flag_in(object("quorum show"), "quorum"));
+  const Outcome why = run_text("explain quorum");
+  EXPECT_NE(why.out.find("Not running: node-2."), std::string::npos) << why.out;
+  EXPECT_EQ(run("node start node-2").exit, 0);
+}
+
+TEST_F(Quorum, ANodeThatFailsTooOftenIsLetInAgain) {
+  up("");
+  object("property set cluster QuarantineThreshold 1");
+  // While there is no leader nobody can say that it may not join.
+  const std::string node = leader() == "node-3" ? "node-2" : "node-3";
+  ASSERT_EQ(run("node kill " + node).exit, 0);
+  expect_refused("node start " + node, 1, Code::kNodeNotAvailable);
+  EXPECT_EQ(enum_name_in(object("node show " + node), "status_information"), "Quarantined");
+  EXPECT_EQ(run("node start --clear-quarantine " + node).exit, 0);
+  EXPECT_EQ(enum_name_in(object("node show " + node), "state"), "Up");
+}
+
+TEST_F(Quorum, AProfileHasTheDefaultsOfItsRelease) {
+  ASSERT_EQ(run("up --detach --profile 2019").exit, 0);
+  EXPECT_EQ(number_in(object("property get cluster SameSubnetThreshold"), "value"), 20u);
+  EXPECT_EQ(number_in(object("property get cluster ResiliencyDefaultPeriod"), "value"), 240u);
+}
+
+}  // namespace
+}  // namespace failsim::test
