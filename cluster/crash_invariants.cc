@@ -15,10 +15,27 @@ constexpr Duration kFailoverSlack = 10 * kSecond;
 // ---- S2 -----------------------------------------------------------------------------------------
 
 void QuorumContact::formed(const std::vector<NodeId>& nodes) {
-  nodes_ = nodes;
   for (const NodeId node : nodes) {
-    for (const NodeId other : nodes) parted_at_[node][other] = unheard_at_[node][other] = 0;
+    add(node);
+    voters_[node] = nodes;
   }
+}
+
+void QuorumContact::add(NodeId node) {
+  if (std::find(nodes_.begin(), nodes_.end(), node) != nodes_.end()) return;
+  nodes_.push_back(node);
+  for (const NodeId other : nodes_) {
+    parted_at_[node][other] = unheard_at_[node][other] = 0;
+    parted_at_[other][node] = unheard_at_[other][node] = 0;
+  }
+}
+
+void QuorumContact::votes(NodeId leader, const std::vector<NodeId>& voters, Time now,
+                          Findings& findings) {
+  add(leader);
+  had_quorum_until_[leader] = std::min(now, lost_at(leader));
+  voters_[leader] = voters;
+  recount(now, findings);
 }
 
 void QuorumContact::lease_length(Duration length) {
@@ -27,6 +44,7 @@ void QuorumContact::lease_length(Duration length) {
 
 void QuorumContact::runs(NodeId node, bool runs, Time now, Findings& findings) {
   if (runs) {
+    add(node);
     running_.insert(node);
     if (dead_.erase(node) == 0) answers_late(node);
   } else {
@@ -111,14 +129,17 @@ void QuorumContact::recount(Time now, Findings& findings) {
 // Since when a majority cannot have answered it; kNever if one can. The answers to one question
 // come one by one, so each node counts until it was out of reach.
 Time QuorumContact::lost_at(NodeId node) const {
+  const auto voters = voters_.find(node);
+  if (voters == voters_.end() || voters->second.empty()) return 0;  // it has never led
   const std::map<NodeId, Time>& parted = parted_at_.at(node);
-  const std::size_t quorum = nodes_.size() / 2 + 1;
-  const std::size_t met = nodes_.size() - parted.size();
-  if (met >= quorum) return kNever;
   std::vector<Time> times;
-  for (const auto& [other, at] : parted) times.push_back(at);
+  for (const NodeId voter : voters->second) {
+    const auto at = parted.find(voter);
+    times.push_back(at == parted.end() ? kNever : at->second);
+  }
   std::sort(times.rbegin(), times.rend());
-  return times[quorum - met - 1];
+  const auto before = had_quorum_until_.find(node);
+  return std::max(times[times.size() / 2], before == had_quorum_until_.end() ? 0 : before->second);
 }
 
 // When it can last have asked a node that could answer, and had a majority then or later: what is
@@ -193,8 +214,25 @@ void Stores::opened(NodeId node, const Content& found, Findings& findings) {
 // ---- L5 -----------------------------------------------------------------------------------------
 
 void Failovers::formed(const std::vector<NodeId>& nodes) {
-  nodes_ = nodes;
+  nodes_ = voters_ = former_voters_ = nodes;
   down_.insert(nodes.begin(), nodes.end());
+}
+
+void Failovers::votes(const std::vector<NodeId>& voters, bool is_change) {
+  former_voters_ = is_change ? voters_ : voters;
+  voters_ = voters;
+  std::erase_if(lost_, [this](const auto& vm) { return !is_survived(vm.second.node); });
+}
+
+// The file share witness may know of an entry that only the lost node had.
+bool Failovers::is_survived(NodeId lost) const {
+  const auto go_on = [lost](const std::vector<NodeId>& voters) {
+    const auto left = std::count_if(voters.begin(), voters.end(), [lost](NodeId voter) {
+      return voter != lost && voter != kShareWitness;
+    });
+    return 2 * static_cast<std::size_t>(left) > voters.size();
+  };
+  return go_on(voters_) && go_on(former_voters_);
 }
 
 void Failovers::times(Duration detection, Duration lease) {
@@ -232,8 +270,8 @@ bool Failovers::nothing_else_is_wrong(NodeId lost) const {
   const bool only_its_faults = std::all_of(faults_.begin(), faults_.end(), [&](const auto& fault) {
     return fault.second == std::vector<NodeId>{lost};
   });
-  return only_its_faults && cut_.empty() && down_.empty() &&
-         (nodes_.size() - 1) * 2 > nodes_.size();
+  const bool all_run = std::includes(evicted_.begin(), evicted_.end(), down_.begin(), down_.end());
+  return only_its_faults && cut_.empty() && all_run && is_survived(lost);
 }
 
 // Otherwise a VM may have to wait for memory, which is right.

@@ -25,6 +25,7 @@ namespace failsim::invariants {
 class QuorumContact {
  public:
   void formed(const std::vector<NodeId>& nodes);
+  void votes(NodeId leader, const std::vector<NodeId>& voters, Time now, Findings& findings);
   // No lease is longer; the longest of all that were told counts.
   void lease_length(Duration length);
   void runs(NodeId node, bool runs, Time now, Findings& findings);
@@ -34,6 +35,7 @@ class QuorumContact {
   void stops(const std::string& vm, NodeId node, Time now);
 
  private:
+  void add(NodeId node);
   void recount(Time now, Findings& findings);
   void answers_late(NodeId node);
   std::map<NodeId, std::set<NodeId>> reached() const;
@@ -42,6 +44,8 @@ class QuorumContact {
   void check(const std::string& vm, NodeId node, Time until, Findings& findings);
 
   std::vector<NodeId> nodes_;
+  std::map<NodeId, std::vector<NodeId>> voters_;  // of each node, if it leads
+  std::map<NodeId, Time> had_quorum_until_;       // of the voters that it had before
   Duration lease_ = 0;
   std::set<NodeId> running_;
   std::set<NodeId> dead_;                                // and not started anew
@@ -84,6 +88,8 @@ class Stores {
 class Failovers {
  public:
   void formed(const std::vector<NodeId>& nodes);
+  void votes(const std::vector<NodeId>& voters, bool is_change);
+  void evicted(NodeId node) { evicted_.insert(node); }
   void times(Duration detection, Duration lease);
   void memory(NodeId node, std::uint64_t bytes) { memory_[node] = bytes; }
   // What each node keeps of that for itself (RootMemoryReserved).
@@ -114,10 +120,14 @@ class Failovers {
     Time since = 0;
   };
   bool nothing_else_is_wrong(NodeId lost) const;
+  bool is_survived(NodeId lost) const;
   bool all_fit_one_node() const;
   Duration bound() const;
 
   std::vector<NodeId> nodes_;
+  std::vector<NodeId> voters_;
+  std::vector<NodeId> former_voters_;  // the change to the others may never be committed
+  std::set<NodeId> evicted_;
   Duration detection_time_ = 0;
   Duration lease_ = 0;
   std::map<NodeId, std::uint64_t> memory_;

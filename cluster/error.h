@@ -46,6 +46,7 @@ enum class Code : std::uint32_t {
   kInvalidState = 5023,
   kNodeNotAvailable = 5036,
   kResourceFailed = 5038,
+  kNodeExists = 5040,
   kNodeNotFound = 5042,
   kNodeDown = 5050,
   kNodeNotPaused = 5058,

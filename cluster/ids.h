@@ -10,6 +10,18 @@ namespace failsim {
 // A node of the cluster: 1..64, shown as "node-<id>". 0 means "no node".
 using NodeId = std::uint32_t;
 inline constexpr NodeId kNoNode = 0;
+inline constexpr NodeId kLastNode = 64;
+
+// A witness is a member that votes and runs nothing. A file share remembers only how far the log
+// has come; a disk keeps a copy of it.
+inline constexpr NodeId kShareWitness = 65;
+inline constexpr NodeId kDiskWitness = 66;
+inline constexpr NodeId kWitnesses[] = {kShareWitness, kDiskWitness};
+inline constexpr NodeId kLastMember = kDiskWitness;
+
+constexpr bool is_witness(NodeId member) {
+  return member == kShareWitness || member == kDiskWitness;
+}
 
 // Random identity of a store, drawn once when it is formatted. A voter is (node, store id): a store
 // formatted anew is another voter and its votes do not count.
@@ -25,8 +37,16 @@ using TaskId = std::uint64_t;
 // Position in the replicated log; the first entry is 1, 0 means "before the log".
 using Index = std::uint64_t;
 
-// Election term; 0 before the first election.
+// Election term; 0 before the first election. Its high half is the recovery epoch that the quorum
+// was last forced with, so whatever compares terms compares that first.
 using Term = std::uint64_t;
+
+constexpr std::uint64_t forced_epoch_of(Term term) {
+  return term >> 32;
+}
+constexpr Term first_term_of(std::uint64_t recovery_epoch) {
+  return recovery_epoch << 32;
+}
 
 // The right to run a VM. Compared lexicographically: forcing a quorum, restoring a backup or
 // re-creating the cluster raises `recovery`, every other grant raises `counter`.
@@ -37,6 +57,7 @@ struct Epoch {
 };
 
 inline std::string node_name(NodeId id) {
+  if (is_witness(id)) return id == kShareWitness ? "share-witness" : "disk-witness";
   return "node-" + std::to_string(id);
 }
 

@@ -21,6 +21,14 @@ std::string migration_name(std::uint32_t number) {
 }  // namespace
 
 void Findings::add(const std::string& label, std::string text) {
+  // What the volume, each store and each process guard by themselves, and that all ends well.
+  constexpr std::string_view kOfAnyHistory[] = {"S8",  "S11", "S12", "S14", "S15",
+                                                "S21", "S23", "S34", "L1",  "L2",
+                                                "L3",  "L4",  "L8",  "L10", "L11"};
+  const bool holds_anyway =
+      find_rule(label) == nullptr ||
+      std::count(std::begin(kOfAnyHistory), std::end(kOfAnyHistory), label) > 0;
+  if (excused_ != nullptr && !holds_anyway) return excused_->add(label, std::move(text));
   violations_.push_back(Violation{label, std::move(text), now_});
 }
 
@@ -43,6 +51,12 @@ void Logs::appended(NodeId node, const pb::LogStart& position, Findings& finding
                              std::to_string(position.index()) + " of term " +
                              std::to_string(position.term()) + " than an earlier holder of it");
   }
+}
+
+bool Logs::forks(const pb::LogStart& position, std::uint64_t forced_epoch) const {
+  const auto found = committed_.find(position.index());
+  if (found == committed_.end() || found->second.first == position.term()) return false;
+  return forced_epoch_of(std::min<Term>(found->second.first, position.term())) < forced_epoch;
 }
 
 void Logs::committed(NodeId node, const pb::LogStart& position, Findings& findings) {

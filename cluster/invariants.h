@@ -37,6 +37,8 @@ class Findings {
  public:
   void set_now(Time now) { now_ = now; }
   void add(const std::string& label, std::string text);
+  // From now on what breaks a rule that rests on one history goes there instead.
+  void history_forked(Findings& excused) { excused_ = &excused; }
   void evaluated(RuleLabel label) { ++evaluations_[std::string(label.text)]; }
 
   const std::vector<Violation>& violations() const { return violations_; }
@@ -44,6 +46,7 @@ class Findings {
 
  private:
   Time now_ = 0;
+  Findings* excused_ = nullptr;
   std::vector<Violation> violations_;
   std::map<std::string, std::uint64_t> evaluations_;
 };
@@ -65,6 +68,8 @@ class Logs {
   // The process has committed up to `position`, whose entry it still has.
   void committed(NodeId node, const pb::LogStart& position, Findings& findings);
   void restarted(NodeId node) { commit_.erase(node); }
+  // Whether another entry was committed in its place, one of the two before this recovery epoch.
+  bool forks(const pb::LogStart& position, std::uint64_t forced_epoch) const;
 
  private:
   std::map<std::pair<Index, Term>, std::uint32_t> appended_;

@@ -13,6 +13,7 @@
 #include "cluster/durable.h"
 #include "cluster/effects.h"
 #include "cluster/ids.h"
+#include "cluster/membership/quorum_view.h"
 #include "cluster/mistakes.h"
 #include "cluster/raft/raft.h"
 #include "cluster/state/cluster_state.h"
@@ -33,7 +34,15 @@ struct MemberConfig {
   std::int64_t wall_time_origin_ns = 0;     // Unix time at Time 0, for display only
   Index compact_every = 10'000;             // log entries kept before the rows take their place
   Index check_state_every = 10'000;         // log entries between two comparisons of the states
+  bool prevents_quorum = false;             // it joins a cluster that runs, and forms none
   [[no_unique_address]] Mistakes mistakes;  // none, in a product
+};
+
+// Why a member takes no part any more, and so what becomes of its node.
+enum class Ending {
+  kFailure,  // somebody has to look after it
+  kEvicted,  // it is never started again
+  kRejoins,  // it has taken the state of a forced quorum, and is started again at once
 };
 
 class Member {
@@ -58,11 +67,15 @@ class Member {
   NodeId leader() const;                    // kNoNode if unknown
   bool has_quorum(Time now) const;          // whether this node is in contact with a quorum
   bool hears(NodeId node, Time now) const;  // within the detection time; itself always
+  QuorumView quorum(Time now) const;
+  std::uint64_t recovery_epoch() const;  // the newest it has heard of
   // Whether it is of a process that this member takes for its node's newest, in a version it knows.
   bool listens_to(const pb::PeerMessage& message) const;
   Time lease_until() const;  // guests here may execute before this time; 0 = never yet
-  // A write failed, or the state is not the leader's: the process ends when the lease is over.
+  // It takes no part any more, as after a write that failed: the process ends when the lease is
+  // over.
   bool is_failed() const;
+  Ending ending() const;
 
  private:
   class Service;

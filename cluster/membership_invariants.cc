@@ -1,6 +1,8 @@
 #include "cluster/membership_invariants.h"
 
 #include <algorithm>
+#include <iterator>
+#include <numeric>
 
 namespace failsim::invariants {
 namespace {
@@ -26,6 +28,17 @@ void Placements::given(const std::string& vm, NodeId node, const std::string& wh
 }
 
 // ---- S19 ----------------------------------------------------------------------------------------
+
+void Silences::formed(std::size_t nodes) {
+  formed_.resize(nodes);
+  std::iota(formed_.begin(), formed_.end(), NodeId{1});
+}
+
+void Silences::votes(NodeId leader, const std::vector<NodeId>& voters, bool is_change) {
+  auto& [newest, former] = voters_.try_emplace(leader, formed_, formed_).first->second;
+  former = is_change ? newest : voters;
+  newest = voters;
+}
 
 void Silences::unheard(NodeId node, NodeId of, Time since, Time until) {
   std::vector<Gap>& gaps = gaps_[std::pair(node, of)];
@@ -64,13 +77,18 @@ bool Silences::may_call_silent(NodeId voter, NodeId node, NodeId leader, Time no
 void Silences::called_down(NodeId leader, NodeId node, Time now, Findings& findings) {
   if (replaced_.contains(node)) return;
   findings.evaluated("S19");
-  std::size_t votes = 0;
-  for (NodeId voter = 1; voter <= nodes_; ++voter) {
-    if (voter != node && may_call_silent(voter, node, leader, now)) ++votes;
-  }
-  if (votes * 2 > nodes_) return;
+  const auto votes_among = [&](const std::vector<NodeId>& voters) {
+    return static_cast<std::size_t>(std::count_if(voters.begin(), voters.end(), [&](NodeId voter) {
+      // The witness is on the side of the leader.
+      return voter != node &&
+             may_call_silent(is_witness(voter) ? leader : voter, node, leader, now);
+    }));
+  };
+  const auto& [voters, former] = voters_.try_emplace(leader, formed_, formed_).first->second;
+  const std::size_t votes = votes_among(voters);
+  if (votes * 2 > voters.size() || votes_among(former) * 2 > former.size()) return;
   findings.add("S19", node_name(leader) + " calls " + node_name(node) + " silent, and only " +
-                          std::to_string(votes) + " of " + std::to_string(nodes_) +
+                          std::to_string(votes) + " of " + std::to_string(voters.size()) +
                           " nodes have not heard it in time");
 }
 
@@ -88,9 +106,29 @@ void Incarnations::restarted(NodeId replica) {
   std::erase_if(newest_, [&](const auto& entry) { return entry.first.first == replica; });
 }
 
+// ---- S34 ----------------------------------------------------------------------------------------
+
+void VoteChanges::changed(NodeId leader, const std::vector<NodeId>& voters, bool is_early,
+                          Findings& findings) {
+  findings.evaluated("S34");
+  const std::vector<NodeId> former =
+      std::exchange(voters_.try_emplace(leader, formed_).first->second, voters);
+  std::vector<NodeId> differ;
+  std::set_symmetric_difference(former.begin(), former.end(), voters.begin(), voters.end(),
+                                std::back_inserter(differ));
+  if (differ.size() > 1) {
+    findings.add("S34", node_name(leader) + " changes " + std::to_string(differ.size()) +
+                            " votes in one entry");
+  } else if (is_early) {
+    findings.add("S34",
+                 node_name(leader) + " changes a vote, and the change before is not committed");
+  }
+}
+
 // ---- L7 -----------------------------------------------------------------------------------------
 
 void Settling::leads(NodeId node, Term term, Time now, Findings& findings) {
+  if (std::exchange(is_handed_over_, is_witness(node))) return;
   if (ended_at_ == kNever || now <= ended_at_ + kSettlingTime) return;
   findings.add("L7", node_name(node) + " is elected in term " + std::to_string(term) + ", " +
                          std::to_string((now - ended_at_) / kMillisecond) +

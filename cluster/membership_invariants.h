@@ -33,7 +33,8 @@ class Placements {
 // has not heard it for a detection time, each at some moment that its news can be of.
 class Silences {
  public:
-  void formed(std::size_t nodes) { nodes_ = nodes; }
+  void formed(std::size_t nodes);
+  void votes(NodeId leader, const std::vector<NodeId>& voters, bool is_change);
   void detection_time(NodeId node, Duration length) { detection_times_[node] = length; }
   // `node` had no newer beat of `of` than from `since`, until `until`; told once it is over, or
   // when somebody is called Down.
@@ -53,7 +54,9 @@ class Silences {
   const Gap* last_gap(NodeId node, NodeId of) const;
   Duration window() const;
 
-  std::size_t nodes_ = 0;
+  std::vector<NodeId> formed_;
+  // Of each leader: its voters, and those before, by which it judges until the change is applied.
+  std::map<NodeId, std::pair<std::vector<NodeId>, std::vector<NodeId>>> voters_;
   std::map<NodeId, Duration> detection_times_;
   std::set<NodeId> replaced_;
   std::map<std::pair<NodeId, NodeId>, std::vector<Gap>> gaps_;  // (who, of whom), oldest first
@@ -70,16 +73,33 @@ class Incarnations {
   std::map<std::pair<NodeId, NodeId>, Incarnation> newest_;
 };
 
+// S34: a leader changes one vote at a time, and the next when that is committed. Otherwise two
+// quorums may have no voter in common.
+class VoteChanges {
+ public:
+  // All lists are in the order of the nodes.
+  void formed(const std::vector<NodeId>& nodes) { formed_ = nodes; }
+  void elected(NodeId leader, const std::vector<NodeId>& voters) { voters_[leader] = voters; }
+  void changed(NodeId leader, const std::vector<NodeId>& voters, bool is_early, Findings& findings);
+
+ private:
+  std::vector<NodeId> formed_;
+  std::map<NodeId, std::vector<NodeId>> voters_;  // by the leader
+};
+
 // L7: once the faults are over the nodes that are whole agree on a leader and keep it, whatever is
 // left broken: nothing that goes on may make them elect for ever.
 class Settling {
  public:
   void faults_ended(Time now, Findings& findings);
   void fault_begins() { ended_at_ = kNever; }
+  // A leader that has given its vote away: one more election is in order.
+  void hands_over() { is_handed_over_ = true; }
   void leads(NodeId node, Term term, Time now, Findings& findings);
 
  private:
   Time ended_at_ = kNever;
+  bool is_handed_over_ = false;
 };
 
 }  // namespace failsim::invariants

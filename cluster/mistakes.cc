@@ -104,6 +104,17 @@ const std::vector<PlantedMistake>& planted_mistakes() {
       {Mistake::kForgetQuarantine, "forget-quarantine",
        "A node that is put in quarantine joins all the same.",
        "Nodes in trouble: one in quarantine stays out", "S32"},
+      {Mistake::kChangeVotesTogether, "change-votes-together",
+       "A leader takes the votes of all silent nodes, and waits for no change to be committed.",
+       "Votes: one changes at a time, the next when that is committed", "S34 raft"},
+      {Mistake::kWitnessForgets, "witness-forgets",
+       "The file share witness acknowledges an entry and does not remember it.",
+       "Votes: the witness refuses who lacks what it has acknowledged", "raft S7"},
+      {Mistake::kKeepVoteAway, "keep-vote-away", "A node that is back does not get its vote back.",
+       "Votes: dynamic quorum gives back what it took", "L11"},
+      {Mistake::kForceInOldEpoch, "force-in-old-epoch",
+       "After a forced quorum VMs are granted in the recovery epoch before it.",
+       "Forced quorum: the recovery epoch rises", "L2"},
   };
   return kTable;
 }

@@ -52,6 +52,11 @@ enum class Mistake : std::uint8_t {
   kForgetRestarts,
   kForgetGroup,
   kForgetQuarantine,
+  // Votes.
+  kChangeVotesTogether,
+  kWitnessForgets,
+  kKeepVoteAway,
+  kForceInOldEpoch,
 };
 
 #ifdef FAILSIM_PLANTED_MISTAKES

@@ -59,6 +59,7 @@ inline constexpr Rule kRules[] = {
      "A node in quarantine is not Up, and no more than a quarter of the nodes, but always one, are "
      "in it"},
     {"S33", "The VMs of an isolated node are left alone"},
+    {"S34", "A leader changes one vote at a time, and the next when that is committed"},
     {"slots", "A node takes part in no more migrations than MaximumParallelMigrations allows"},
     {"handover", "An ownership changes only by steps that are declared and allowed"},
     {"L1", "After the faults: one leader, every node Up", "only in scenarios"},
@@ -72,6 +73,8 @@ inline constexpr Rule kRules[] = {
     {"L9", "Pre-copy that does not converge is bounded, and told"},
     {"L10",
      "After the faults: every group has a node that is Up, and no resource waits for its turn",
+     "never: a look at the end would come a moment too early"},
+    {"L11", "After the faults: the votes are where the settings want them",
      "never: a look at the end would come a moment too early"},
 };
 

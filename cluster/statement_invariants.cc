@@ -17,7 +17,7 @@ constexpr Duration kForgotten = 2 * kSecond;
 }  // namespace
 
 void Statements::formed(const std::vector<NodeId>& nodes) {
-  nodes_ = nodes.size();
+  formed_ = nodes;
 }
 
 void Statements::times(Duration detection, Duration lease) {
@@ -91,11 +91,14 @@ void Statements::judge_vm(const Statement::Vm& vm, Time now, Findings& findings)
 void Statements::told(const Statement& statement, Time now, Findings& findings) {
   // A new leader needs its time to see who is there.
   if (std::exchange(leader_, statement.leader) != statement.leader) doubts_.clear();
-  const bool has_majority = 2 * running_.size() > nodes_;
+  const std::vector<NodeId>& voters = voters_.contains(leader_) ? voters_[leader_] : formed_;
+  const auto running = static_cast<std::size_t>(
+      std::count_if(voters.begin(), voters.end(), [this](NodeId one) { return is_running(one); }));
+  const bool has_majority = 2 * running > voters.size();
   const bool has_leases = std::any_of(leased_until_.begin(), leased_until_.end(),
                                       [now](const auto& lease) { return lease.second > now; });
   judge("there is a quorum", !statement.has_quorum || has_majority,
-        std::to_string(running_.size()) + " of " + std::to_string(nodes_) + " nodes run", now,
+        std::to_string(running) + " of " + std::to_string(voters.size()) + " nodes run", now,
         findings);
   judge("there is no quorum", statement.has_quorum || !has_leases, "nodes are given leases", now,
         findings);

@@ -38,6 +38,7 @@ struct Statement {
 class Statements {
  public:
   void formed(const std::vector<NodeId>& nodes);
+  void votes(NodeId leader, const std::vector<NodeId>& voters) { voters_[leader] = voters; }
   void times(Duration detection, Duration lease);
   void runs(NodeId node, bool runs);
   void died(NodeId node);
@@ -61,10 +62,11 @@ class Statements {
   // Where the VM executes; kNoNode if nowhere.
   NodeId place_of(const std::string& vm, Time now) const;
 
-  std::size_t nodes_ = 0;
-  Duration detection_time_ = 0;  // the longest of all that were told
-  Duration lease_ = 0;           // likewise
-  std::set<NodeId> running_;     // processes that live and are not stopped
+  std::vector<NodeId> formed_;
+  std::map<NodeId, std::vector<NodeId>> voters_;  // of each leader, if they are others than these
+  Duration detection_time_ = 0;                   // the longest of all that were told
+  Duration lease_ = 0;                            // likewise
+  std::set<NodeId> running_;                      // processes that live and are not stopped
   std::map<NodeId, Time> leased_until_;
   std::map<std::string, std::map<NodeId, Time>> until_;  // by the VM: who may execute it, how long
   std::map<std::string, Doubt> doubts_;                  // by the sentence that is not so

@@ -17,6 +17,11 @@ namespace failsim::invariants {
 class Troubles {
  public:
   void formed(std::size_t nodes) { nodes_ = nodes; }
+  void added() { ++nodes_; }
+  void evicted(const std::string& node) {
+    --nodes_;
+    cleared(node);
+  }
   // Times as the events have them: clients may have turned the clock on.
   void quarantined(const std::string& node, std::uint64_t seconds, std::int64_t wall_time,
                    Findings& findings);

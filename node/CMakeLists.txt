@@ -32,6 +32,7 @@ add_library(node_lib STATIC
   api/render.cc
   api/waiters.cc
   runtime/boottime_timer.cc
+  runtime/forced_start.cc
   runtime/live_queries.cc
   runtime/member_loop.cc
   runtime/node_files.cc

@@ -16,12 +16,14 @@
 #include <signal.h>
 #include <sys/stat.h>
 
+#include "cluster/membership/votes.h"
 #include "node/address.h"
 #include "node/faults/faulty_disk.h"
 #include "node/faults/switchboard.h"
 #include "node/guard/certificate.h"
 #include "node/guard/secret.h"
 #include "node/hypervisor/hypervisor.h"
+#include "node/runtime/forced_start.h"
 #include "node/runtime/log.h"
 #include "node/runtime/node_files.h"
 #include "node/runtime/recorder.h"
@@ -40,6 +42,7 @@ struct FormatOptions {
   std::string directory;
   NodeId node = kNoNode;
   std::string bootstrap_file;
+  bool is_added = false;
 };
 
 struct DumpOptions {
@@ -58,6 +61,9 @@ struct RunOptions {
   bool faults = false;
   int api_socket = -1;
   std::string listen;
+  bool forces_quorum = false;
+  bool prevents_quorum = false;
+  std::string backup_file;
 };
 
 int refuse(const Error& error) {
@@ -77,11 +83,23 @@ const pb::Bootstrap::Node* find_node(const pb::Bootstrap& bootstrap, NodeId id) 
   return nullptr;
 }
 
+StoreId store_of_node(const pb::Bootstrap& bootstrap, NodeId node) {
+  const pb::Bootstrap::Node* const born = find_node(bootstrap, node);
+  return born != nullptr ? born->store_id() : store_of_added(bootstrap.cluster_id(), node);
+}
+
+// A witness that is formatted anew is another voter.
+StoreId store_of_witness() {
+  std::random_device device;
+  return (StoreId{device()} << 32) | device() | 1;
+}
+
 int format(const FormatOptions& options) {
   auto bootstrap = read_bootstrap(options.bootstrap_file);
   if (!bootstrap) return refuse(bootstrap.error());
-  const pb::Bootstrap::Node* const own = find_node(bootstrap.value(), options.node);
-  if (own == nullptr) {
+  const bool may_be_added =
+      options.is_added && options.node != kNoNode && options.node <= kLastMember;
+  if (find_node(bootstrap.value(), options.node) == nullptr && !may_be_added) {
     return refuse({Code::kNodeNotFound,
                    "The bootstrap file " + options.bootstrap_file + " has no node " +
                        std::to_string(options.node) + ".",
@@ -99,7 +117,8 @@ int format(const FormatOptions& options) {
   if (!lock) return refuse(lock.error());
   StoreIdentity identity;
   identity.node = options.node;
-  identity.store_id = own->store_id();
+  identity.store_id = is_witness(options.node) ? store_of_witness()
+                                               : store_of_node(bootstrap.value(), options.node);
   identity.bootstrap = bootstrap.value();
   if (auto error = RocksStore::format(store_path(options.directory), identity)) {
     return refuse(*error);
@@ -130,15 +149,16 @@ std::optional<Error> misplaced(const std::string& directory, const std::string& 
 // A directory that was copied or moved must not vote or run guests under a name that is not its
 // own.
 std::optional<Error> wrong_store(const std::string& directory, const StoreIdentity& identity) {
-  const pb::Bootstrap::Node* const own = find_node(identity.bootstrap, identity.node);
-  if (own == nullptr || own->store_id() != identity.store_id) {
+  if (!is_witness(identity.node) &&
+      store_of_node(identity.bootstrap, identity.node) != identity.store_id) {
     return misplaced(directory, "it is not the store its cluster was formed with for " +
                                     node_name(identity.node));
   }
   const auto path = std::filesystem::absolute(directory).lexically_normal();
   const auto place = path.filename().empty() ? path.parent_path() : path;
   const std::string place_name = place.filename().string();
-  if (place_name.rfind("node-", 0) == 0 && place_name != node_name(identity.node)) {
+  const bool is_named = place_name.starts_with("node-") || place_name.ends_with("-witness");
+  if (is_named && place_name != node_name(identity.node)) {
     return misplaced(directory, "it is the one of " + node_name(identity.node));
   }
   const std::string bootstrap_file = (place.parent_path() / "bootstrap.json").string();
@@ -209,8 +229,14 @@ int run(const RunOptions& options) {
   if (!opened) return refuse(opened.error());
   const std::unique_ptr<RocksStore> store = opened.take();
   if (auto error = wrong_store(options.directory, store->identity())) return refuse(*error);
-  const auto recovered = store->recover();
-  if (!recovered) return refuse(recovered.error());
+  auto found = store->recover();
+  if (!found) return refuse(found.error());
+  Recovered recovered = found.take();
+  if (options.forces_quorum) {
+    const auto error = force_quorum_on(config, *store, recovered, options.backup_file);
+    if (error) return refuse(*error);
+  }
+  config.prevents_quorum = options.prevents_quorum;
   if (switchboard) {
     std::vector<NodeId> nodes;
     for (const auto& node : store->identity().bootstrap.nodes()) nodes.push_back(node.id());
@@ -219,7 +245,7 @@ int run(const RunOptions& options) {
   config.incarnation = (store->identity().starts << 32) | instance;
   config.api_socket = options.api_socket;
   if (options.record) config.record_limit_bytes = options.record_limit_bytes;
-  const auto exit_code = run_node(config, *store, recovered.value());
+  const auto exit_code = run_node(config, *store, recovered);
   return exit_code ? exit_code.value() : refuse(exit_code.error());
 }
 
@@ -235,6 +261,8 @@ int main_of(int argc, char** argv) {
   format_verb
       ->add_option("--bootstrap", format_options.bootstrap_file, "The cluster's bootstrap.json")
       ->required();
+  format_verb->add_flag("--added", format_options.is_added,
+                        "Of a node or witness that the cluster was not formed with");
 
   DumpOptions dump_options;
   CLI::App* const dump_verb = app.add_subcommand(
@@ -260,6 +288,15 @@ int main_of(int argc, char** argv) {
                    "Bytes of a recording, at which it stops [268435456]")
       ->check(CLI::PositiveNumber);
 
+  CLI::Option* const forced =
+      run_verb->add_flag("--force-quorum", run_options.forces_quorum,
+                         "What this store holds is the cluster from now on");
+  run_verb
+      ->add_flag("--prevent-quorum", run_options.prevents_quorum,
+                 "Join a cluster that runs, and form none")
+      ->excludes(forced);
+  run_verb->add_option("--backup", run_options.backup_file, "Force it with this backup instead")
+      ->needs(forced);
   run_verb->add_flag("--faults", run_options.faults, "Let faults be injected into this process");
   run_verb
       ->add_option("--api-socket", run_options.api_socket,

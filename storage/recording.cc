@@ -57,7 +57,7 @@ class Pieces {
 pb::RecordingStart start_of(const MemberConfig& config, const Recovered& recovered, Time now) {
   // The mistakes are not: only the virtual world can make any.
   const auto& [self, incarnation, store_id, bootstrap, random_seed, wall_time_origin_ns,
-               compact_every, check_state_every, mistakes] = config;
+               compact_every, check_state_every, prevents_quorum, mistakes] = config;
   const auto& [hard_state, log_start, entries, rows, applied, starts, synced] = recovered;
   pb::RecordingStart start;
   start.set_version(FAILSIM_VERSION);
@@ -70,6 +70,7 @@ pb::RecordingStart start_of(const MemberConfig& config, const Recovered& recover
   start.set_wall_time_origin_ns(wall_time_origin_ns);
   start.set_compact_every(compact_every);
   start.set_check_state_every(check_state_every);
+  start.set_prevents_quorum(prevents_quorum);
   start.set_now_ns(now);
   *start.mutable_hard_state() = hard_state;
   *start.mutable_log_start() = log_start;
@@ -139,6 +140,7 @@ MemberConfig Recording::config() const {
   config.wall_time_origin_ns = start_.wall_time_origin_ns();
   config.compact_every = start_.compact_every();
   config.check_state_every = start_.check_state_every();
+  config.prevents_quorum = start_.prevents_quorum();
   return config;
 }
 

@@ -43,7 +43,8 @@ inline Error superseded_store(const std::string& which) {
       which +
           " is superseded: the other nodes know of promises that its node has made and it "
           "does not hold, so it is an older copy, or its disk has lost what it acknowledged.",
-      "Put the newest store of the node back; without it leave this node out: the others go on."};
+      "Put the newest store of the node back; without it replace the node: 'failsim node evict', "
+      "then 'failsim node add'."};
 }
 
 }  // namespace failsim

@@ -43,6 +43,7 @@ class Coordinator {
 
   // A process is dead, and its guests with it.
   void evidence(const pb::PeerMessage::Evidence& evidence);
+  bool is_dead(NodeId node, Incarnation process) const { return nodes_.is_dead(node, process); }
 
   // ---- heard by the leader ----
 

@@ -15,6 +15,7 @@
 #include "cluster/ids.h"
 #include "cluster/membership/failure_detector.h"
 #include "cluster/membership/lease.h"
+#include "cluster/membership/votes.h"
 #include "cluster/mistakes.h"
 #include "cluster/proto/command.pb.h"
 #include "cluster/state/cluster_state.h"
@@ -29,7 +30,7 @@ struct LeaderView {
   const LeaseGrantor& leases;
   NodeId self;
   Incarnation incarnation;  // of the leader itself
-  std::size_t quorum;       // members that have to agree
+  ContactWith contact;      // how well each member follows the log
   bool leased;              // the leader itself holds a lease: it can be renewed
   Time now;
   Duration cluster_now;  // cluster time

@@ -183,7 +183,9 @@ void Failover::decide(Decision& decision, const MigrationConductor& migrations) 
   for (const pb::Vm* vm : in_order(decision, migrations)) {
     const std::string& name = vm->name();
     const bool has_owner = owner_lives(view.state, *vm);
-    const bool returns = all_started && processes_.at(vm->owner()) == vm->owner_incarnation();
+    const auto known = processes_.find(vm->owner());  // unless it was added since
+    const bool returns =
+        all_started && known != processes_.end() && known->second == vm->owner_incarnation();
     if (returns && !has_owner && waits_for_owner(decision, *vm)) continue;
     const bool goes_back = returns || has_owner;
     if (!placement.has_value()) placement.emplace(view.state);

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "cluster/membership/process_start.h"
+#include "cluster/raft/voters.h"
 #include "cluster/state/node_trouble.h"
 
 namespace failsim {
@@ -18,7 +19,30 @@ void NodeWatch::note_lease(const LeaderView& view) {
 
 void NodeWatch::decide(Decision& decision) {
   note_ups(decision.view());
+  voters_ = voters_of(decision.state());
   for (const auto& [id, node] : decision.state().nodes()) decide(decision, *node);
+  decide_seats(decision);
+}
+
+void NodeWatch::decide_seats(Decision& decision) {
+  const LeaderView& view = decision.view();
+  const auto propose = [&decision](const std::string& key, const pb::Command::ChangeSeat& change) {
+    pb::Command command;
+    *command.mutable_change_seat() = change;
+    decision.propose(key, std::move(command));
+  };
+  if (view.mistakes.has(Mistake::kChangeVotesTogether) && has_dynamic_quorum(view.state)) {
+    for (const NodeId voter : voters_of(view.state)) {
+      pb::Command::ChangeSeat change;
+      change.set_member(voter);
+      change.set_to(pb::SEAT_LEARNS);
+      if (view.contact(voter) < raft::Contact::kAnswers) propose(node_name(voter), change);
+    }
+  }
+  const auto change = next_seat_change(view.state, view.contact);
+  if (!change) return;
+  if (view.mistakes.has(Mistake::kKeepVoteAway) && change->to() == pb::SEAT_VOTES) return;
+  propose("seats", *change);
 }
 
 void NodeWatch::note_ups(const LeaderView& view) {
@@ -102,14 +126,11 @@ Time NodeWatch::last_leased(const LeaderView& view, const pb::Node& node) const 
   return std::max({since, leased_from_, view.leases.held_at(node.id(), node.incarnation())});
 }
 
-// How many call the node silent. A node that is Down may have lost its hearing: it is not asked.
-std::size_t NodeWatch::silent_votes(const Decision& decision, NodeId of) const {
+// A node that is Down may have lost its hearing: it is not asked.
+bool NodeWatch::calls_silent(const Decision& decision, NodeId member, NodeId node) {
   const LeaderView& view = decision.view();
-  std::uint64_t voters = 0;
-  for (const auto& [id, node] : view.state.nodes()) {
-    if (node->state() != pb::NODE_DOWN) voters |= std::uint64_t{1} << (id - 1);
-  }
-  return view.detector.silent_votes(of, voters, view.now, decision.detection_time());
+  const bool is_asked = member == view.self || view.state.node(member)->state() != pb::NODE_DOWN;
+  return is_asked && view.detector.calls_silent(member, node, view.now, decision.detection_time());
 }
 
 // Why a node that is Up has to be called Down; nothing if it has not. A node that is heard and
@@ -118,7 +139,16 @@ std::optional<std::string> NodeWatch::why_down(const Decision& decision,
                                                const pb::Node& node) const {
   const LeaderView& view = decision.view();
   const std::string time = std::to_string(decision.detection_time() / kMillisecond) + " ms";
-  if (silent_votes(decision, node.id()) >= view.quorum) return "silent for " + time;
+  // The witness hears no node itself: it is on the side of the leader that it answers.
+  const auto agrees = [&](NodeId voter) {
+    if (!is_witness(voter)) return calls_silent(decision, voter, node.id());
+    return view.contact(voter) != raft::Contact::kSilent &&
+           calls_silent(decision, view.self, node.id());
+  };
+  // What the others said last may be from before it came.
+  const bool has_just_come = !calls_silent(decision, view.self, node.id()) &&
+                             view.now < up_.at(node.id()).second + decision.detection_time();
+  if (!has_just_come && raft::is_quorum(voters_, agrees)) return "silent for " + time;
   if (view.now < last_leased(view, node) + decision.detection_time()) return std::nullopt;
   return "heard, but without a lease for " + time;
 }
@@ -129,7 +159,9 @@ bool NodeWatch::is_back(const Decision& decision, const pb::Node& node) const {
   // A leader is heard by a quorum; who calls it silent may be deaf. It is not Down for that: Down
   // it has no lease, and without one it could not take the deaf node down.
   if (node.id() == view.self) return true;
-  if (silent_votes(decision, node.id()) != 0) return false;
+  for (const auto& [other, row] : view.state.nodes()) {
+    if (calls_silent(decision, other, node.id())) return false;
+  }
   return view.detector.hears(node.id(), view.now, decision.detection_time()) &&
          view.detector.incarnation(node.id()) == node.incarnation() &&
          view.leases.follows(node.id(), node.incarnation(), nodes_changed_at_,

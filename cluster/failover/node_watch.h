@@ -36,6 +36,7 @@ class NodeWatch {
     dead_.insert(process);
     if (evidence.left()) left_.insert(process);
   }
+  bool is_dead(NodeId node, Incarnation process) const;
 
   // This member was elected, with everything up to `applied` in its state.
   void elected(Index applied);
@@ -44,23 +45,24 @@ class NodeWatch {
 
   // At every look: since when this leader holds its lease without a break.
   void note_lease(const LeaderView& view);
-  // Proposes what has become of each node.
+  // Proposes what has become of each node, and of its vote.
   void decide(Decision& decision);
 
  private:
   void note_ups(const LeaderView& view);
   void decide(Decision& decision, const pb::Node& node) const;
-  bool is_dead(NodeId node, Incarnation process) const;
   bool has_left(const pb::Node& node) const;
   static void end_isolation(Decision& decision, const pb::Node& node);
   Time last_leased(const LeaderView& view, const pb::Node& node) const;
-  std::size_t silent_votes(const Decision& decision, NodeId of) const;
+  static bool calls_silent(const Decision& decision, NodeId member, NodeId node);
+  static void decide_seats(Decision& decision);
   std::optional<std::string> why_down(const Decision& decision, const pb::Node& node) const;
   bool is_back(const Decision& decision, const pb::Node& node) const;
 
   std::set<std::pair<NodeId, std::uint32_t>> dead_;    // (node, instance)
   std::set<std::pair<NodeId, std::uint32_t>> left_;    // those of them that were asked to stop
   std::map<NodeId, std::pair<Incarnation, Time>> up_;  // processes that are Up, since when
+  std::set<NodeId> voters_;                            // at this look
   Index nodes_changed_at_ = 0;                         // the last change of a node's row
   Time leased_from_ = 0;                               // since when this leader holds a lease
 };

@@ -2,6 +2,7 @@ target_sources(cluster PRIVATE
   ${CMAKE_CURRENT_SOURCE_DIR}/bulletins.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/cancel_to_keep.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/client_desk.cc
+  ${CMAKE_CURRENT_SOURCE_DIR}/forced_quorum.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/leadership.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/local_work.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/log_config.cc

@@ -6,6 +6,19 @@
 #include "cluster/state/placement.h"
 
 namespace failsim {
+namespace {
+
+raft::Reconfiguration step_of(const ClusterState& state, const pb::Command::ChangeSeat& change) {
+  using To = raft::Reconfiguration::To;
+  const pb::Node* node = state.node(change.member());
+  return {change.member(),
+          change.to() == pb::SEAT_VOTES    ? To::kVote
+          : change.to() == pb::SEAT_LEARNS ? To::kLearn
+                                           : To::kLeave,
+          node == nullptr ? raft::Voters::kAnyStore : node->store_id()};
+}
+
+}  // namespace
 
 Leadership::Leadership(const MemberConfig& config, const Peers& peers,
                        const FailureDetector& detector, Replica& replica, raft::Raft& log)
@@ -104,8 +117,7 @@ std::optional<Leadership::Question> Leadership::take_question(std::uint64_t numb
 // applied whatever reassignment may be among them.
 std::optional<pb::PeerMessage> Leadership::answer(Time now, const LeaseAsked& asked) {
   if (!holds()) return std::nullopt;
-  const pb::Node* node = replica_.state().node(asked.node);
-  if (node->incarnation() != asked.incarnation || node->state() != pb::NODE_UP) return std::nullopt;
+  if (!lives(replica_.state(), asked.node, asked.incarnation)) return std::nullopt;
   // No longer than a new leader would wait for it to end.
   const ClusterState& state = replica_.state();
   const Duration length =
@@ -138,12 +150,15 @@ pb::PeerMessage Leadership::not_leader(const ReadAsked& asked) const {
 
 void Leadership::decide(Time now, bool leased, raft::Output& out) {
   if (!holds()) return;
+  const auto contact = [this, now](NodeId member) {
+    return log_.contact(member, now, replica_.state().detection_time());
+  };
   const LeaderView view{replica_.state(),
                         detector_,
                         grantor_,
                         config_.self,
                         config_.incarnation,
-                        (peers_.others().size() + 1) / 2 + 1,
+                        contact,
                         leased,
                         now,
                         replica_.cluster_time(now),
@@ -166,7 +181,9 @@ std::optional<Index> Leadership::propose(Time now, pb::Command command, raft::Ou
   command.set_rules(static_cast<std::uint32_t>(kRules));
   if (command.has_request()) choose_place(replica_.state(), *command.mutable_request());
   coordinator_.observe(replica_.state(), command);
-  return log_.propose(now, command.SerializeAsString(), out);
+  if (!command.has_change_seat()) return log_.propose(now, command.SerializeAsString(), out);
+  return log_.reconfigure(now, step_of(replica_.state(), command.change_seat()),
+                          command.SerializeAsString(), out);
 }
 
 }  // namespace failsim

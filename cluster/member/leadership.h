@@ -31,8 +31,8 @@ class Leadership {
   Leadership(const MemberConfig& config, const Peers& peers, const FailureDetector& detector,
              Replica& replica, raft::Raft& log);
 
-  // It leads, and its state contains everything ever acknowledged.
-  bool holds() const { return log_.leads() && log_.leader_ready(); }
+  // It is a node that leads, and its state contains everything ever acknowledged.
+  bool holds() const { return log_.leader_ready() && !is_witness(config_.self); }
   // Whether it holds since now: to be called whenever the log has moved.
   bool begins(Time now, raft::Output& out);
 
@@ -40,6 +40,9 @@ class Leadership {
 
   // A process is dead: remembered whoever leads.
   void evidence(const pb::PeerMessage::Evidence& evidence) { coordinator_.evidence(evidence); }
+  bool is_dead(NodeId node, Incarnation process) const {
+    return coordinator_.is_dead(node, process);
+  }
   // The rest is ignored unless it holds.
   void report(NodeId from, Incarnation incarnation, const pb::PeerMessage::Report& report);
   void applied(const Applied& applied, Index index);

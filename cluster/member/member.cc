@@ -42,11 +42,30 @@ bool Member::hears(NodeId node, Time now) const {
   return service_->detector().hears(node, now, service_->state().detection_time());
 }
 
+QuorumView Member::quorum(Time now) const {
+  QuorumView view = quorum_view(state(), [&](NodeId member) {
+    if (member == self()) return true;
+    const Incarnation heard = service_->detector().incarnation(member);
+    return heard != 0 && !service_->is_dead(member, heard) && hears(member, now);
+  });
+  view.is_prevented = log().prevents_quorum();
+  view.lacks_term = log().lacks().term();
+  view.lacks_index = log().lacks().index();
+  return view;
+}
+
+std::uint64_t Member::recovery_epoch() const {
+  return service_->peers().recovery_epoch();
+}
+
 Time Member::lease_until() const {
   return service_->lease().until();
 }
 bool Member::is_failed() const {
   return service_->failed();
+}
+Ending Member::ending() const {
+  return service_->ending();
 }
 
 }  // namespace failsim

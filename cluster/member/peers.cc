@@ -1,26 +1,35 @@
 #include "cluster/member/peers.h"
 
+#include <algorithm>
+
 #include "cluster/wire/frame.h"
 
 namespace failsim {
 
-Peers::Peers(const pb::Bootstrap& bootstrap, NodeId self, Incarnation incarnation,
-             const ClusterState& state, const Unwritten& unwritten)
-    : cluster_id_(bootstrap.cluster_id()),
-      self_(self),
-      incarnation_(incarnation),
-      state_(state),
-      unwritten_(unwritten) {
-  for (const auto& node : bootstrap.nodes()) {
-    if (node.id() != self) others_.push_back(node.id());
+Peers::Peers(NodeId self, Incarnation incarnation, const ClusterState& state, const raft::Raft& log,
+             const Unwritten& unwritten)
+    : self_(self), incarnation_(incarnation), state_(state), log_(log), unwritten_(unwritten) {}
+
+std::vector<NodeId> Peers::others() const {
+  std::vector<NodeId> others;
+  others.reserve(state_.nodes().size());
+  for (const auto& [id, node] : state_.nodes()) {
+    if (id != self_) others.push_back(id);
   }
+  const NodeId witness = state_.cluster().seated_witness();
+  if (witness != kNoNode && witness != self_) others.push_back(witness);
+  return others;
+}
+
+std::uint64_t Peers::recovery_epoch() const {
+  return std::max<std::uint64_t>(state_.cluster().recovery_epoch(), forced_epoch_of(log_.term()));
 }
 
 pb::PeerMessage Peers::envelope(NodeId to) const {
   pb::PeerMessage message;
   message.set_version(kWireVersion);
-  message.set_cluster_id(cluster_id_);
-  message.set_recovery_epoch(state_.cluster().recovery_epoch());
+  message.set_cluster_id(state_.cluster().cluster_id());
+  message.set_recovery_epoch(recovery_epoch());
   message.set_from(self_);
   message.set_to(to);
   message.set_incarnation(incarnation_);
@@ -30,10 +39,10 @@ pb::PeerMessage Peers::envelope(NodeId to) const {
 
 bool Peers::accepts(const pb::PeerMessage& message) const {
   if (message.version() != kWireVersion) return false;
-  if (message.cluster_id() != cluster_id_) return false;
-  if (message.recovery_epoch() < state_.cluster().recovery_epoch()) return false;
+  if (message.cluster_id() != state_.cluster().cluster_id()) return false;
+  if (message.recovery_epoch() < recovery_epoch()) return false;
   if (message.to() != self_ || message.from() == self_) return false;
-  return state_.node(message.from()) != nullptr;
+  return message.from() != kNoNode && message.from() <= kLastMember;
 }
 
 }  // namespace failsim

@@ -9,31 +9,34 @@
 #include "cluster/member/unwritten.h"
 #include "cluster/proto/message.pb.h"
 #include "cluster/proto/state.pb.h"
+#include "cluster/raft/raft.h"
 #include "cluster/state/cluster_state.h"
 
 namespace failsim {
 
 class Peers {
  public:
-  // `state` gives the recovery epoch and the members, `unwritten` how much is synced; both outlive
-  // this object.
-  Peers(const pb::Bootstrap& bootstrap, NodeId self, Incarnation incarnation,
-        const ClusterState& state, const Unwritten& unwritten);
+  // `state` gives the members, `log` the recovery epoch, `unwritten` how much is synced; all
+  // outlive this object.
+  Peers(NodeId self, Incarnation incarnation, const ClusterState& state, const raft::Raft& log,
+        const Unwritten& unwritten);
 
-  const std::vector<NodeId>& others() const { return others_; }
+  // The nodes, then the witness.
+  std::vector<NodeId> others() const;
+  std::uint64_t recovery_epoch() const;
   // A message of this process without a body.
   pb::PeerMessage envelope(NodeId to) const;
-  // Whether it is from another member, for this one, of this version and this cluster as it was
-  // last recovered. Which of a node's processes it is from is not asked (known_processes.h).
+  // Whether it is for this member, of this version and this cluster as it was last recovered. Its
+  // sender may have been added since this member's last entry; which of a node's processes it is
+  // from is not asked (known_processes.h).
   bool accepts(const pb::PeerMessage& message) const;
 
  private:
-  const std::uint64_t cluster_id_;
   const NodeId self_;
   const Incarnation incarnation_;
   const ClusterState& state_;
+  const raft::Raft& log_;
   const Unwritten& unwritten_;
-  std::vector<NodeId> others_;
 };
 
 }  // namespace failsim

@@ -28,7 +28,7 @@ Member::Service::Service(const MemberConfig& config, const Recovered& recovered,
       replica_(config, recovered, now),
       raft_(log_config(config, state()), recovered, now),
       unwritten_(recovered.synced),
-      peers_(config.bootstrap, config.self, config.incarnation, state(), unwritten_),
+      peers_(config.self, config.incarnation, state(), raft_, unwritten_),
       history_(config.incarnation, recovered.starts),
       processes_(state()),
       detector_(config.self, peers_.others(), now),
@@ -36,7 +36,8 @@ Member::Service::Service(const MemberConfig& config, const Recovered& recovered,
       leadership_(config_, peers_, detector_, replica_, raft_),
       bulletins_({peers_, replica_, raft_, detector_, local_, history_, lease_}, now),
       now_(now),
-      promised_(now) {
+      promised_(now),
+      has_void_state_(raft_.is_void() && raft_.last_index() > 0) {
   for (const EntryPtr& entry : recovered.entries) {
     if (entry->index() > replica_.applied()) processes_.read(*entry);
   }
@@ -66,23 +67,28 @@ void Member::Service::step(Time now, const Event& event, Effects& out) {
 
 void Member::Service::follow_log() {
   settle_log();
-  if (!leaving_) send(bulletins_.beats(now_));
-  if (!leaving_) send_if_any(bulletins_.lease_request(now_));
+  if (serves() && !leaving_) {
+    send(bulletins_.beats(now_));
+    send_if_any(bulletins_.lease_request(now_));
+  }
   serve_clients();
   settle_log();
-  send_if_any(bulletins_.report(now_));
+  if (serves()) send_if_any(bulletins_.report(now_));
   settle_log();
   clients_.expire(now_, raft_.leader() != kNoNode, has_quorum(now_), out_->after);
   local_.hold(clients_.jobs_to_cancel(), state(), lease_, now_, *out_);
   if (failed_) return;
   compact_log();
   hand_over_durable();
+  if (ending_ != Ending::kRejoins) return;
+  failed_ = true;
+  retiring_ = out_->sequence;
 }
 
 Time Member::Service::next_deadline() const {
   if (failed_ || leaving_) return kNever;
   const Time next =
-      std::min({raft_.next_deadline(), bulletins_.next_deadline(now_),
+      std::min({raft_.next_deadline(), serves() ? bulletins_.next_deadline(now_) : kNever,
                 clients_.next_deadline(raft_.leader() != kNoNode), leadership_.next_deadline()});
   return std::max(next, now_);
 }
@@ -99,10 +105,15 @@ void Member::Service::take(const MessageReceived& event) {
   if (failed_ || leaving_) return;
   if (message.version() != kWireVersion) return refuse_version(message);
   if (!peers_.accepts(message)) return;
+  if (message.recovery_epoch() > peers_.recovery_epoch()) enter_epoch(message.recovery_epoch());
+  if (message.has_evicted()) return learn_evicted();
+  const pb::Node* sender = state().node(message.from());
+  if (sender != nullptr && sender->evicted() && !raft_.is_void()) return tell_evicted(sender->id());
   if (message.has_known_process()) return show_process(message.from(), message.known_process());
   if (message.has_goes_on_from()) return processes_.shown(message);
-  if (!processes_.take(message)) return ask_process(message);
-  receive(message);
+  // A witness may be given an empty store, which has no vote until it has learnt.
+  if (!is_witness(message.from()) && !processes_.take(message)) return ask_process(message);
+  if (serves() || message.has_raft() || message.has_heartbeat()) receive(message);
 }
 
 void Member::Service::take(const GuestReport& event) {
@@ -118,11 +129,15 @@ void Member::Service::take(const Persisted& event) {
   if (mark != 0 && !failed_) raft_.persisted(now_, mark, log_);
   if (retiring_ == 0 || event.sequence < retiring_) return;
   retiring_ = 0;
-  fail_superseded();
+  if (ending_ != Ending::kRejoins) return fail_superseded();
+  fail("rejoins",
+       "the quorum was forced on another node; this one has taken that node's state in "
+       "place of its own, and starts anew to join it");
 }
 
 void Member::Service::take(const StorageFailed& event) {
   retiring_ = 0;
+  ending_ = Ending::kFailure;
   fail("storage-failed", event.reason);
 }
 
@@ -154,14 +169,35 @@ void Member::Service::refuse_version(const pb::PeerMessage& message) {
                               ": it is not heard; run the same version on all nodes"});
 }
 
+// The quorum was forced on another node: nothing that this one was granted holds.
+void Member::Service::enter_epoch(std::uint64_t recovery_epoch) {
+  raft_.enter_epoch(now_, recovery_epoch, log_);
+  has_void_state_ = raft_.last_index() > 0;
+  give_lease_up();
+  out_->trace.push_back({"recovery-epoch", std::to_string(recovery_epoch)});
+}
+
+void Member::Service::tell_evicted(NodeId node) {
+  pb::PeerMessage message = peers_.envelope(node);
+  message.mutable_evicted();
+  send(std::move(message));
+}
+
+void Member::Service::learn_evicted() {
+  ending_ = Ending::kEvicted;
+  give_lease_up();
+  fail("evicted", "it was evicted from the cluster; 'failsim node add' makes a new node");
+}
+
 void Member::Service::ask_process(const pb::PeerMessage& message) {
   if (!processes_.asks(message, now_, state().heartbeat_interval())) return;
   const KnownProcess& known = processes_.known(message.from());
   pb::PeerMessage question = peers_.envelope(message.from());
   question.mutable_known_process()->set_incarnation(known.process);
   question.mutable_known_process()->set_synced(known.synced);
-  const pb::Node& row = *state().node(message.from());
-  question.mutable_known_process()->set_agreed(row.incarnation() == known.process);
+  const pb::Node* row = state().node(message.from());
+  question.mutable_known_process()->set_agreed(row != nullptr &&
+                                               row->incarnation() == known.process);
   send(std::move(question));
 }
 
@@ -174,7 +210,7 @@ void Member::Service::show_process(NodeId to, const pb::PeerMessage::KnownProces
   answer.mutable_goes_on_from()->set_incarnation(known.incarnation());
   answer.mutable_goes_on_from()->set_synced(known.synced());
   send(std::move(answer));
-  send(bulletins_.last_beat(to, now_));
+  if (serves()) send(bulletins_.last_beat(to, now_));
   bulletins_.ask_soon();
   bulletins_.report_soon();
 }
@@ -195,7 +231,8 @@ void Member::Service::fail_superseded() {
       "the others know promises of this node that its store does not hold: the store, opened " +
           std::to_string(start_of(config_.incarnation)) +
           " times, is an older copy, or its disk has lost what it acknowledged, or another process "
-          "uses a copy of it; this node stops: put its newest store back");
+          "uses a copy of it; this node stops: put its newest store back, or evict it and add "
+          "a new one");
 }
 
 void Member::Service::receive(const pb::PeerMessage& message) {
@@ -205,10 +242,7 @@ void Member::Service::receive(const pb::PeerMessage& message) {
       for (const auto& entry : message.raft().append().entries()) processes_.read(entry);
       return raft_.receive(now_, from, message.raft(), log_);
     case pb::PeerMessage::kHeartbeat:
-      // A store formatted anew knows nothing of the cluster: its node must not be taken for Up.
-      if (message.heartbeat().store_id() != state().node(from)->store_id()) return;
-      detector_.heard(from, message.incarnation(), message.heartbeat(), now_);
-      return;
+      return receive_heartbeat(message);
     case pb::PeerMessage::kLeaseRequest:
       return send(leadership_.lease_asked(now_, from, message.incarnation(),
                                           message.lease_request(), log_));
@@ -227,6 +261,19 @@ void Member::Service::receive(const pb::PeerMessage& message) {
     default:
       return;  // answered by the world (live queries), or of no meaning here
   }
+}
+
+void Member::Service::receive_heartbeat(const pb::PeerMessage& message) {
+  // A witness need not know the nodes: it answers whoever beats.
+  if (is_witness(config_.self)) {
+    pb::PeerMessage echo = peers_.envelope(message.from());
+    echo.mutable_heartbeat()->set_sequence(message.heartbeat().sequence());
+    return send(std::move(echo));
+  }
+  // A store formatted anew knows nothing of the cluster: its node must not be taken for Up.
+  const pb::Node* row = state().node(message.from());
+  if (row != nullptr && message.heartbeat().store_id() != row->store_id()) return;
+  detector_.heard(message.from(), message.incarnation(), message.heartbeat(), now_);
 }
 
 // To be ordered here; or a cancel of what this node sends, which nobody may be there to order.
@@ -332,10 +379,12 @@ void Member::Service::apply_entry(const pb::LogEntry& entry) {
   if (!agrees) {
     return fail("state-diverged",
                 "the state at entry " + std::to_string(command.check_state().former_index()) +
-                    " is not that of the leader; this node stops: move its directory "
-                    "away and let it join anew");
+                    " is not that of the leader; this node stops: evict it and add a new one");
   }
-  if (applied.nodes) bulletins_.ask_soon();  // this node may have become one that is granted leases
+  if (applied.nodes) {
+    detector_.know(peers_.others(), now_);
+    bulletins_.ask_soon();  // this node may have become one that is granted leases
+  }
   leadership_.applied(applied, entry.index());
   for (const std::string& vm : applied.vms) local_.reconcile(state(), vm, lease_, now_, *out_);
   for (const std::string& vm : applied.vms) local_.row_changed(vm);
@@ -343,7 +392,13 @@ void Member::Service::apply_entry(const pb::LogEntry& entry) {
 
 void Member::Service::install(const raft::InstalledSnapshot& snapshot) {
   replica_.install(snapshot, now_, log_.durable);
+  // Its guests, its clients and all it knows of the others rest on what is gone now.
+  if (has_void_state_) {
+    ending_ = Ending::kRejoins;
+    return;
+  }
   processes_.joined(state());
+  detector_.know(peers_.others(), now_);
   lease_.applied(replica_.applied());
   local_.reconcile_all(state(), lease_, now_, *out_);
   out_->trace.push_back({"snapshot-installed", std::to_string(replica_.applied())});
@@ -371,6 +426,12 @@ void Member::Service::lease_changed(Time before) {
   local_.lease_changed(state(), lease_, now_, *out_);
 }
 
+void Member::Service::give_lease_up() {
+  const Time before = lease_.until();
+  lease_.give_up(now_);
+  lease_changed(before);
+}
+
 // ---- Clients
 // --------------------------------------------------------------------------------------
 
@@ -378,7 +439,7 @@ void Member::Service::serve_clients() {
   const NodeId leader = raft_.leader();
   for (const pb::Request& request : clients_.due_requests(now_)) {
     const pb::Reply* known = state().reply(request.client(), request.sequence());
-    if (known != nullptr) {
+    if (known != nullptr && !raft_.is_void()) {
       clients_.answered(request.client(), request.sequence(), *known, out_->after);
     } else if (leader != kNoNode) {
       hand_over(request, leader);

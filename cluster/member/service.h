@@ -37,11 +37,16 @@ class Member::Service {
   const ClusterState& state() const { return replica_.state(); }
   const raft::Raft& log() const { return raft_; }
   const FailureDetector& detector() const { return detector_; }
+  const Peers& peers() const { return peers_; }
+  bool is_dead(NodeId node, Incarnation process) const {
+    return leadership_.is_dead(node, process);
+  }
   const LeaseHolder& lease() const { return lease_; }
   bool has_quorum(Time now) const { return raft_.has_quorum(now); }
   bool listens_to(const pb::PeerMessage& message) const;
-  // The mark in a superseded store is written first.
+  // Its last batch is written first: the mark in a superseded store, the state it rejoins with.
   bool failed() const { return failed_ && retiring_ == 0; }
+  Ending ending() const { return ending_; }
 
  private:
   // Events.
@@ -58,6 +63,10 @@ class Member::Service {
 
   // Messages.
   void refuse_version(const pb::PeerMessage& message);
+  void enter_epoch(std::uint64_t recovery_epoch);
+  void tell_evicted(NodeId node);
+  void learn_evicted();
+  void receive_heartbeat(const pb::PeerMessage& message);
   void ask_process(const pb::PeerMessage& message);
   void show_process(NodeId to, const pb::PeerMessage::KnownProcess& known);
   void learn_superseded(bool is_agreed);
@@ -73,6 +82,10 @@ class Member::Service {
   void spread(const pb::PeerMessage::Evidence& evidence);
 
   // What is due, in the order of step().
+  // It is a node whose state counts; the others only follow the log.
+  bool serves() const {
+    return !is_witness(config_.self) && !raft_.is_void() && ending_ != Ending::kRejoins;
+  }
   void follow_log();
   void settle_log();
   void apply_committed();
@@ -80,6 +93,7 @@ class Member::Service {
   void install(const raft::InstalledSnapshot& snapshot);
   void notice_leader();
   void lease_changed(Time before);
+  void give_lease_up();
   void serve_clients();
   void hand_over(const pb::Request& request, NodeId to);
   void ask_source(const pb::Request& request);
@@ -110,7 +124,9 @@ class Member::Service {
 
   NodeId known_leader_ = kNoNode;
   std::set<NodeId> refused_versions_;  // that this was said of
-  std::uint64_t retiring_ = 0;         // sequence of the mark, until it is written
+  std::uint64_t retiring_ = 0;         // sequence of the last batch, until it is written
+  Ending ending_ = Ending::kFailure;
+  bool has_void_state_ = false;
   bool failed_ = false;
   bool leaving_ = false;
 };

@@ -16,8 +16,12 @@ std::uint64_t bit(NodeId node) {
 
 FailureDetector::FailureDetector(NodeId self, const std::vector<NodeId>& nodes, Time now)
     : self_(self) {
+  know(nodes, now);
+}
+
+void FailureDetector::know(const std::vector<NodeId>& nodes, Time now) {
   for (const NodeId node : nodes) {
-    if (node != self) peers_[node].last_heard = now;
+    if (node != self_) peers_.try_emplace(node, Peer{.last_heard = now});
   }
 }
 
@@ -44,9 +48,9 @@ bool FailureDetector::hears(NodeId node, Time now, Duration detection_time) cons
 }
 
 std::uint64_t FailureDetector::view(Time now, Duration detection_time) const {
-  std::uint64_t view = bit(self_);
+  std::uint64_t view = ~std::uint64_t{0};
   for (const auto& [node, peer] : peers_) {
-    if (now < peer.last_heard + detection_time) view |= bit(node);
+    if (!is_witness(node) && now >= peer.last_heard + detection_time) view &= ~bit(node);
   }
   return view;
 }
@@ -56,15 +60,12 @@ Incarnation FailureDetector::incarnation(NodeId node) const {
   return peer == peers_.end() ? 0 : peer->second.incarnation;
 }
 
-std::size_t FailureDetector::silent_votes(NodeId node, std::uint64_t voters, Time now,
-                                          Duration detection_time) const {
-  std::size_t votes = hears(node, now, detection_time) ? 0 : 1;
-  for (const auto& [other, peer] : peers_) {
-    const bool says_so =
-        other != node && (voters & bit(other)) != 0 && (peer.view & bit(node)) == 0;
-    if (says_so && now < peer.last_heard + detection_time) ++votes;
-  }
-  return votes;
+bool FailureDetector::calls_silent(NodeId member, NodeId node, Time now,
+                                   Duration detection_time) const {
+  if (member == self_) return !hears(node, now, detection_time);
+  const auto peer = peers_.find(member);
+  return member != node && peer != peers_.end() && (peer->second.view & bit(node)) == 0 &&
+         now < peer->second.last_heard + detection_time;
 }
 
 Time FailureDetector::next_silence(Time now, Duration detection_time) const {

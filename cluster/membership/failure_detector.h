@@ -21,6 +21,8 @@ class FailureDetector {
   // Every node counts as heard at `now`: silence takes a full detection time to establish.
   FailureDetector(NodeId self, const std::vector<NodeId>& nodes, Time now);
 
+  // Those that are new count as heard at `now`, too.
+  void know(const std::vector<NodeId>& nodes, Time now);
   // Takes a beat unless an equal or newer one of that node came before (a delayed or replayed beat
   // must not keep a dead node alive). Returns whether it was taken.
   bool heard(NodeId node, Incarnation incarnation, const pb::PeerMessage::Heartbeat& beat,
@@ -29,14 +31,12 @@ class FailureDetector {
   void forgive(Duration gap);
 
   bool hears(NodeId node, Time now, Duration detection_time) const;
-  // Bit (id - 1) for each node heard, the member itself included.
+  // Bit (id - 1) for each node but those that are known and silent.
   std::uint64_t view(Time now, Duration detection_time) const;
   // The newest incarnation a beat named; 0 if none came.
   Incarnation incarnation(NodeId node) const;
-  // How many of the members this one hears do not hear `node`. Only `voters`, as bits of a view,
-  // are asked, and this member itself.
-  std::size_t silent_votes(NodeId node, std::uint64_t voters, Time now,
-                           Duration detection_time) const;
+  // Whether `member`, which is this one or is heard by it, does not hear `node`.
+  bool calls_silent(NodeId member, NodeId node, Time now, Duration detection_time) const;
   // When the oldest of the beats that still count stops counting; kNever if all are silent.
   Time next_silence(Time now, Duration detection_time) const;
 

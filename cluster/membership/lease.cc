@@ -40,6 +40,13 @@ void LeaseHolder::applied(Index index) {
   }
 }
 
+void LeaseHolder::give_up(Time now) {
+  asked_.clear();
+  waiting_.clear();
+  until_ = std::min(until_, now);
+  newest_until_ = std::min(newest_until_, now);
+}
+
 void LeaseGrantor::elected(Time now, Duration bound) {
   elected_at_ = now;
   all_end_ = now + lengthened(bound);

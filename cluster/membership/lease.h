@@ -36,6 +36,8 @@ class LeaseHolder {
   std::uint64_t ask(Time now);
   void granted(std::uint64_t nonce, Index index, Duration length, Index applied);
   void applied(Index index);
+  // It ends now, and nothing that was asked for renews it.
+  void give_up(Time now);
 
   // Guests may execute before this time; 0 = never granted.
   Time until() const { return until_; }

@@ -1,4 +1,4 @@
-// Who votes, who is there, and what the loss of each node would do.
+// Who votes, who is there, and what the loss of each would do, as one node sees it.
 #pragma once
 
 #include <cstddef>
@@ -11,23 +11,34 @@
 namespace failsim {
 
 struct QuorumView {
-  struct Node {
+  struct Seat {
     NodeId id = kNoNode;
+    bool may_vote = false;  // NodeWeight
+    bool votes = false;     // DynamicWeight
     bool is_present = false;
     bool is_needed = false;  // it is there, and without it there would be no quorum
+    bool may_stop = false;   // it is not needed, or will hand its vote over when it is stopped
   };
 
-  std::size_t votes = 0;  // every node has one
+  std::size_t votes = 0;
   std::size_t needed = 0;
   std::size_t present = 0;
-  std::vector<Node> nodes;
+  std::size_t copies = 0;  // of what is acknowledged now, at least
+  bool is_dynamic = false;
+  bool is_settled = false;  // no vote is about to change
+  std::vector<Seat> seats;  // the nodes, then the witness
 
-  bool has_quorum() const { return present >= needed; }
-  // How many of those that are there may fail before the quorum is lost.
-  std::size_t may_fail() const { return has_quorum() ? present - needed : 0; }
+  // What keeps the node that looks from forming a cluster, whatever votes are there.
+  bool is_prevented = false;
+  Term lacks_term = 0;  // of an entry that the file share witness has acknowledged
+  Index lacks_index = 0;
+
+  bool has_votes() const { return present >= needed; }
+  // How many of the voters that are there may fail at once.
+  std::size_t may_fail() const { return has_votes() ? present - needed : 0; }
 };
 
-// `hears`: whether the node that looks is in contact with this one.
+// `hears`: whether the node that looks is in contact with this member.
 QuorumView quorum_view(const ClusterState& state, const std::function<bool(NodeId)>& hears);
 
 }  // namespace failsim

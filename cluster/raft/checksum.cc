@@ -46,6 +46,11 @@ std::uint32_t chain_checksum(std::uint32_t previous, const pb::LogEntry& entry) 
   std::uint32_t crc = add_number(0, previous);
   crc = add_number(crc, entry.term());
   crc = add_number(crc, entry.index());
+  for (const pb::Voter& voter : entry.configuration().voters()) {
+    crc = add_number(crc, voter.node());
+    crc = add_number(crc, voter.store_id());
+    crc = add_number(crc, voter.learns() ? 1 : 0);
+  }
   return crc32c(crc, entry.command());
 }
 

@@ -13,6 +13,8 @@ void Raft::hear_leader(Time now, NodeId from, Output& out) {
   assert(!leads());
   assert(leader() == kNoNode || leader() == from);
   become_follower(now, term(), from, out);
+  prevents_quorum_ = false;
+  lacks_.Clear();
 }
 
 // What is acknowledged, and what may be committed, is what this very message proves: the entry
@@ -20,7 +22,8 @@ void Raft::hear_leader(Time now, NodeId from, Output& out) {
 void Raft::receive_append(Time now, NodeId from, const pb::RaftMessage::Append& append,
                           Output& out) {
   hear_leader(now, from, out);
-  if (!matches(append.previous_index(), append.previous_term())) {
+  if (config_.self == kShareWitness) return witness(from, append, out);
+  if (is_void() || !matches(append.previous_index(), append.previous_term())) {
     return refuse_append(from, append, out);
   }
   if (!fits_chain(append)) {
@@ -46,7 +49,9 @@ void Raft::refuse_append(NodeId from, const pb::RaftMessage::Append& append, Out
   pb::RaftMessage::AppendReply& reply = *message.mutable_append_reply();
   reply.set_success(false);
   reply.set_round(append.round());
-  if (append.previous_index() > log_.last_index()) {
+  if (is_void()) {
+    reply.set_is_void(true);
+  } else if (append.previous_index() > log_.last_index()) {
     reply.set_conflict_index(log_.last_index() + 1);
   } else {
     reply.set_conflict_term(log_.term_at(append.previous_index()));
@@ -85,6 +90,7 @@ void Raft::store_entries(const pb::RaftMessage::Append& append, Output& out) {
     }
     auto stored = std::make_shared<const pb::LogEntry>(entry);
     log_.append(stored);
+    if (entry.has_configuration()) read_configuration();
     out.durable.append.push_back(std::move(stored));
     changed = true;
   }
@@ -95,6 +101,7 @@ void Raft::store_entries(const pb::RaftMessage::Append& append, Output& out) {
 void Raft::truncate_from(Index index, Output& out) {
   assert(index > commit_index_);
   log_.truncate_from(index);
+  read_configuration();
   persistence_.truncate_from(index);
   DurableBatch& batch = out.durable;
   std::erase_if(batch.append, [&](const EntryPtr& entry) { return entry->index() >= index; });
@@ -121,15 +128,21 @@ void Raft::receive_snapshot(Time now, NodeId from, const pb::RaftMessage::Snapsh
 // Whoever has the snapshot's last entry has all it stands for, and must not throw away
 // acknowledged entries after it.
 bool Raft::contains_snapshot(const pb::RaftMessage::Snapshot& message) const {
+  if (is_void()) return false;
   if (message.last_index() <= commit_index_) return true;
   return log_.knows(message.last_index()) &&
          log_.term_at(message.last_index()) == message.last_term();
 }
 
 void Raft::install(InstalledSnapshot snapshot, Output& out) {
-  assert(snapshot.position.index() > commit_index_);
+  assert(is_void() || snapshot.position.index() > commit_index_);
+  if (is_void()) {  // what it had committed goes, too
+    commit_index_ = log_.start().index();
+    persistence_.truncate_from(1);
+  }
   truncate_from(commit_index_ + 1, out);
   log_.reset(snapshot.position);
+  read_configuration();
   commit_index_ = snapshot.position.index();
   out.committed.clear();
   out.durable.log_start = snapshot.position;

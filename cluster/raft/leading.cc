@@ -13,20 +13,30 @@ void Raft::tick_leader(Time now, Output& out) {
   auto& leader = std::get<Leader>(state_);
   if (leader.heartbeat_at <= now) send_heartbeats(now, out);
   for (auto& [node, progress] : leader.followers) resend_chunk(now, node, progress, out);
+  hand_over(now, out);
 }
 
-Time Raft::quorum_heard_at() const {
-  std::vector<Time> heard = {kNever};  // the leader itself
+template <typename Value>
+Value Raft::reached_by_quorum(Value own, Value Progress::*of_follower) const {
+  std::vector<Value> values;
+  values.reserve(voters_.voting().size());
+  if (is_voter()) values.push_back(own);
   for (const auto& [node, progress] : std::get<Leader>(state_).followers) {
-    heard.push_back(progress.heard_at);
+    if (progress.votes) values.push_back(progress.*of_follower);
   }
-  return voters_.reached_by_quorum(std::move(heard));
+  return voters_.reached_by_quorum(std::move(values));
+}
+
+// kNever if the leader alone is a quorum.
+Time Raft::quorum_heard_at() const {
+  return reached_by_quorum(kNever, &Progress::heard_at);
 }
 
 Time Raft::leader_deadline() const {
   const auto& leader = std::get<Leader>(state_);
   if (leader.followers.empty()) return kNever;
-  Time deadline = std::min(leader.heartbeat_at, quorum_heard_at() + config_.election_timeout);
+  const Duration timeout = config_.election_timeout;
+  Time deadline = std::min(leader.heartbeat_at - timeout, quorum_heard_at()) + timeout;
   for (const auto& [node, progress] : leader.followers) {
     const auto* restoring = std::get_if<Restoring>(&progress.state);
     if (restoring != nullptr) deadline = std::min(deadline, restoring->resend_at);
@@ -48,6 +58,7 @@ void Raft::send_heartbeats(Time now, Output& out) {
 // While replicating, an empty append at the optimistic end finds out whether something was lost;
 // while probing, it repeats the question; while restoring, it matches anything.
 void Raft::send_heartbeat(Time now, NodeId to, Progress& progress, Output& out) {
+  if (to == kShareWitness) return tell_witness(now, out);
   const bool restoring = std::holds_alternative<Restoring>(progress.state);
   if (!restoring && !can_reach(progress)) {
     restore(now, progress, out);
@@ -79,6 +90,7 @@ bool Raft::can_reach(const Progress& progress) const {
 }
 
 void Raft::probe(Time now, NodeId to, Progress& progress, Index next, Output& out) {
+  if (to == kShareWitness) return tell_witness(now, out);
   progress.next = next;
   if (!can_reach(progress)) return restore(now, progress, out);
   progress.state = Probing{std::get<Leader>(state_).round + 1};
@@ -117,11 +129,8 @@ void Raft::spread_commit(Time now, Output& out) {
 // along.
 void Raft::advance_commit(Time now, Output& out) {
   const bool counts_unsynced = config_.mistakes.has(Mistake::kCountOwnUnsynced);
-  std::vector<Index> matches = {counts_unsynced ? log_.last_index() : persistence_.durable_index()};
-  for (const auto& [node, progress] : std::get<Leader>(state_).followers) {
-    matches.push_back(progress.match);
-  }
-  const Index stored = voters_.reached_by_quorum(std::move(matches));
+  const Index stored = reached_by_quorum(
+      counts_unsynced ? log_.last_index() : persistence_.durable_index(), &Progress::match);
   if (stored <= commit_index_) return;
   const bool counts_any_term = config_.mistakes.has(Mistake::kCommitOldTerm);
   if (log_.term_at(stored) != term() && !counts_any_term) return;
@@ -136,7 +145,10 @@ void Raft::receive_append_reply(Time now, NodeId from, const pb::RaftMessage::Ap
   if (leader == nullptr) return;
   Progress& progress = leader->followers.at(from);
   progress.heard(now, reply.round());
-  if (reply.success()) {
+  if (from == kShareWitness) {
+    progress.match = std::max<Index>(progress.match, reply.match_index());
+    advance_commit(now, out);
+  } else if (reply.success()) {
     accept_match(now, from, progress, reply.match_index(), reply.round(), out);
   } else {
     accept_refusal(now, from, progress, reply, out);
@@ -175,6 +187,7 @@ void Raft::accept_refusal(Time now, NodeId from, Progress& progress,
   const bool stale = (probing != nullptr && reply.round() < probing->since) ||
                      (replicating != nullptr && reply.round() < replicating->since);
   if (stale || std::holds_alternative<Restoring>(progress.state)) return;
+  if (reply.is_void()) return restore(now, progress, out);
   Index next = reply.conflict_index();
   const bool shared =
       reply.conflict_term() != 0 && log_.knows(next) && log_.term_at(next) == reply.conflict_term();
@@ -187,9 +200,8 @@ void Raft::advance_confirmations(Time now, Output& out) {
   if (!leader_ready()) return;
   auto& leader = std::get<Leader>(state_);
   const auto take_proven = [&] {
-    std::vector<std::uint64_t> echoed = {std::numeric_limits<std::uint64_t>::max()};  // by itself
-    for (const auto& [node, progress] : leader.followers) echoed.push_back(progress.round);
-    const std::uint64_t reached = voters_.reached_by_quorum(std::move(echoed));
+    const std::uint64_t reached =
+        reached_by_quorum(std::numeric_limits<std::uint64_t>::max(), &Progress::round);
     for (const std::uint64_t nonce : leader.confirmations.take_proven(reached)) {
       out.confirmed.push_back(nonce);
     }

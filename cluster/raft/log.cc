@@ -64,11 +64,22 @@ Index Log::last_within(Index from, std::size_t max_bytes) const {
   return last;
 }
 
-EntryPtr Log::append(Term term, std::string command) {
+const pb::RaftConfiguration* Log::configuration_at(Index index) const {
+  assert(knows(index));
+  const auto later = std::upper_bound(reconfigured_.begin(), reconfigured_.end(), index);
+  if (later != reconfigured_.begin()) return &entry(*(later - 1))->configuration();
+  return start_.has_configuration() ? &start_.configuration() : nullptr;
+}
+
+EntryPtr Log::append(Term term, std::string command, const pb::RaftConfiguration* configuration) {
   auto entry = std::make_shared<pb::LogEntry>();
   entry->set_term(term);
   entry->set_index(last_index() + 1);
   entry->set_command(std::move(command));
+  if (configuration != nullptr) {
+    *entry->mutable_configuration() = *configuration;
+    reconfigured_.push_back(entry->index());
+  }
   entry->set_checksum(chain_checksum(checksum_at(last_index()), *entry));
   entries_.push_back(entry);
   return entry;
@@ -78,17 +89,21 @@ void Log::append(EntryPtr entry) {
   assert(entry->index() == last_index() + 1);
   assert(entry->term() >= last_term());
   assert(entry->checksum() == chain_checksum(checksum_at(last_index()), *entry));
+  if (entry->has_configuration()) reconfigured_.push_back(entry->index());
   entries_.push_back(std::move(entry));
 }
 
 void Log::truncate_from(Index index) {
   assert(index >= first_index());
   while (last_index() >= index) entries_.pop_back();
+  std::erase_if(reconfigured_, [index](Index one) { return one >= index; });
 }
 
 void Log::compact(Index index) {
   assert(knows(index));
-  const pb::LogStart start = position_of(index);
+  pb::LogStart start = position_of(index);
+  if (const auto* in_force = configuration_at(index)) *start.mutable_configuration() = *in_force;
+  std::erase_if(reconfigured_, [index](Index one) { return one <= index; });
   const auto count = static_cast<std::ptrdiff_t>(index - start_.index());
   entries_.erase(entries_.begin(), entries_.begin() + count);
   start_ = start;
@@ -96,6 +111,7 @@ void Log::compact(Index index) {
 
 void Log::reset(const pb::LogStart& start) {
   entries_.clear();
+  reconfigured_.clear();
   start_ = start;
 }
 

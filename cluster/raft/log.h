@@ -41,8 +41,14 @@ class Log {
   // least one entry; `from - 1` when there is none.
   Index last_within(Index from, std::size_t max_bytes) const;
 
+  // The configuration in force at a known index; null if no entry up to there has changed it.
+  const pb::RaftConfiguration* configuration_at(Index index) const;
+  // The last entry that changes it; 0 if none here does.
+  Index last_reconfigured() const { return reconfigured_.empty() ? 0 : reconfigured_.back(); }
+
   // Makes a new last entry.
-  EntryPtr append(Term term, std::string command);
+  EntryPtr append(Term term, std::string command,
+                  const pb::RaftConfiguration* configuration = nullptr);
   // Takes an entry that follows the last one.
   void append(EntryPtr entry);
   void truncate_from(Index index);
@@ -53,7 +59,8 @@ class Log {
 
  private:
   pb::LogStart start_;
-  std::deque<EntryPtr> entries_;  // contiguous after start_
+  std::deque<EntryPtr> entries_;     // contiguous after start_
+  std::vector<Index> reconfigured_;  // those of them that have a configuration
 };
 
 }  // namespace failsim::raft

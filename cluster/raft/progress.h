@@ -23,6 +23,14 @@
 
 namespace failsim::raft {
 
+// How well a member follows its leader, the worst first.
+enum class Contact {
+  kSilent,    // for as long as the one who asks has patience
+  kLate,      // it has not answered lately
+  kAnswers,   // and is behind
+  kCaughtUp,  // a vote of it would hold nothing up
+};
+
 struct Probing {
   std::uint64_t since = 0;  // round of the first message; answers to earlier ones say nothing new
 };
@@ -49,6 +57,8 @@ struct Progress {
   Index next = 0;           // the first entry to send; above match, optimistic while replicating
   std::uint64_t round = 0;  // the highest round it echoed
   Time heard_at = 0;
+  StoreId store_id = 0;  // that has answered; 0 before the first answer
+  bool votes = false;
   std::variant<Probing, Replicating, Restoring> state;
 
   void heard(Time now, std::uint64_t echoed) {

@@ -8,11 +8,11 @@ namespace failsim::raft {
 
 Raft::Raft(const Config& config, const Recovered& recovered, Time now)
     : config_(config),
-      voters_(config.voters),
-      is_voter_(voters_.contains(config.self, config.store_id)),
       random_(config.random_seed ^ (std::uint64_t{config.self} << 32)),
       hard_state_(recovered.hard_state),
       log_(recovered.log_start, recovered.entries),
+      voters_(configuration_at(log_.last_index())),
+      prevents_quorum_(config.prevents_quorum),
       commit_index_(std::max<Index>(recovered.applied, recovered.log_start.index())),
       persistence_(log_.last_index()),
       state_(Follower{kNoNode, now, draw_election_time(now)}) {
@@ -44,7 +44,7 @@ Time Raft::next_deadline() const {
 
 void Raft::receive(Time now, NodeId from, const pb::RaftMessage& message, Output& out) {
   assert(from != config_.self);
-  if (!voters_.contains(from, message.store_id())) return;
+  if (!listens_to(from, message)) return;
   // A pre-vote asks about a term nobody is in yet and disturbs nobody, so its own term is not
   // taken over; the answer is matched by the term asked about.
   const bool about_the_future = message.has_pre_vote() || message.has_pre_vote_reply();
@@ -54,6 +54,7 @@ void Raft::receive(Time now, NodeId from, const pb::RaftMessage& message, Output
   if (message.term() < hard_state_.term() && !about_the_future) {
     refuse_stale(from, message, out);
   } else {
+    note_store(now, from, message.store_id(), out);
     dispatch(now, from, message, out);
   }
   check_invariants();
@@ -77,6 +78,9 @@ void Raft::dispatch(Time now, NodeId from, const pb::RaftMessage& message, Outpu
       return receive_snapshot(now, from, message.snapshot(), out);
     case pb::RaftMessage::kSnapshotReply:
       return receive_snapshot_reply(now, from, message.snapshot_reply(), out);
+    case pb::RaftMessage::kTakeOver:
+      if (leader() == from && may_stand() && can_vote()) start_vote(now, out);
+      return;
     case pb::RaftMessage::KIND_NOT_SET:
       return;
   }
@@ -102,6 +106,7 @@ void Raft::persisted(Time now, std::uint64_t mark, Output& out) {
   persistence_.persisted(mark);
   count_own_vote(now, out);
   if (leads()) advance_commit(now, out);
+  if (leads() && needs_witness(now)) tell_witness(now, out);
   check_invariants();
 }
 
@@ -148,6 +153,17 @@ void Raft::step_down(Time now, Output& out) {
   check_invariants();
 }
 
+void Raft::enter_epoch(Time now, std::uint64_t recovery_epoch, Output& out) {
+  const Term first = first_term_of(recovery_epoch);
+  if (first > term()) become_follower(now, first, kNoNode, out);
+  check_invariants();
+}
+
+bool Raft::is_void() const {
+  return config_.self != kShareWitness &&
+         forced_epoch_of(log_.last_term()) < forced_epoch_of(term());
+}
+
 Role Raft::role() const {
   if (std::holds_alternative<Leader>(state_)) return Role::kLeader;
   if (std::holds_alternative<Candidate>(state_)) return Role::kCandidate;
@@ -163,7 +179,7 @@ bool Raft::leader_ready() const {
 NodeId Raft::leader() const {
   if (leads()) return config_.self;
   const auto* follower = std::get_if<Follower>(&state_);
-  return follower == nullptr ? kNoNode : follower->leader;
+  return follower == nullptr || is_void() ? kNoNode : follower->leader;
 }
 
 Term Raft::term() const {
@@ -191,14 +207,15 @@ Time Raft::elected_at() const {
 }
 
 bool Raft::has_quorum(Time now) const {
-  if (leads()) return voters_.quorum() == 1 || now < quorum_heard_at() + config_.election_timeout;
-  return holds_to_leader(now);
+  if (leads()) return now - config_.election_timeout < quorum_heard_at();
+  return holds_to_leader(now) && !is_void();
 }
 
 Time Raft::draw_election_time(Time now) {
-  if (!is_voter_) return kNever;
   const auto timeout = static_cast<std::uint64_t>(config_.election_timeout);
-  return now + config_.election_timeout + static_cast<Duration>(random_.below(timeout));
+  // The disk witness leads only where no node can: to bring one up to date.
+  const Duration least = (config_.self == kDiskWitness ? 4 : 1) * config_.election_timeout;
+  return now + least + static_cast<Duration>(random_.below(timeout));
 }
 
 // A follower that only learns a higher term keeps its election time: whoever raised the term has
@@ -247,7 +264,7 @@ void Raft::check_invariants() const {
   assert(hard_state_.term() >= log_.last_term());
   assert(persistence_.durable_index() <= log_.last_index());
   if (role() == Role::kFollower || role() == Role::kPreCandidate) return;
-  assert(is_voter_);
+  assert(!is_void());
   assert(hard_state_.voted_for() == config_.self);
 }
 

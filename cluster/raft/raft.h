@@ -37,13 +37,14 @@ namespace failsim::raft {
 struct Config {
   NodeId self = kNoNode;
   StoreId store_id = 0;
-  pb::RaftConfiguration voters;                      // fixed membership, including self
+  pb::RaftConfiguration voters;                      // before any entry has changed them
   Duration election_timeout = 500 * kMillisecond;    // drawn anew from [T, 2T) each time
   Duration heartbeat_interval = 100 * kMillisecond;  // of the leader's empty appends
   std::size_t max_append_bytes = 256 * 1024;         // of entries in one append message
   std::size_t max_in_flight = 64;                    // append messages a follower has not answered
   std::size_t max_uncommitted = 4096;                // proposals beyond it are refused
   std::uint64_t random_seed = 0;                     // of the election timeouts
+  bool prevents_quorum = false;                      // it elects nobody until it has heard a leader
   [[no_unique_address]] Mistakes mistakes;           // none, in a product
 };
 
@@ -63,6 +64,15 @@ struct Output {
   std::vector<std::uint64_t> confirmed;       // nonces of confirm(), leadership proven since
   std::vector<std::uint64_t> confirm_failed;  // nonces that will not be confirmed: not leader
   bool wants_snapshot = false;  // a follower is behind the log: provide one (repeated until then)
+};
+
+// One step from a configuration to the next: a member learns before it votes, and again before it
+// leaves. So the quorums of two configurations in a row always have a voter in common.
+struct Reconfiguration {
+  enum class To { kVote, kLearn, kLeave };
+  NodeId member = kNoNode;
+  To to = To::kLearn;
+  StoreId store_id = Voters::kAnyStore;  // of one that is to learn
 };
 
 enum class Role { kFollower, kPreCandidate, kCandidate, kLeader };
@@ -86,6 +96,12 @@ class Raft {
 
   // Appends a command if this member leads and its queue is not full: its index; else nothing.
   std::optional<Index> propose(Time now, std::string command, Output& out);
+  // The same with a configuration, which is in force at once. Nothing unless an entry of this term
+  // and the configuration before are committed. A leader without a vote hands its office over.
+  std::optional<Index> reconfigure(Time now, const Reconfiguration& step, std::string command,
+                                   Output& out);
+  // Some member has spoken in this recovery epoch: what was written before it is void.
+  void enter_epoch(Time now, std::uint64_t recovery_epoch, Output& out);
   // Asks for proof that this member still leads: a quorum round begun after this call. The nonce
   // comes back in `confirmed` or `confirm_failed`.
   void confirm(Time now, std::uint64_t nonce, Output& out);
@@ -113,6 +129,15 @@ class Raft {
   Time elected_at() const;                      // asserts leads()
   // Whether a quorum was heard within the election timeout (leader), or a leader was (follower).
   bool has_quorum(Time now) const;
+  // As the last entry has them, committed or not.
+  const Voters& voters() const { return voters_; }
+  // Asserts leads().
+  Contact contact(NodeId member, Time now, Duration patience) const;
+  // The quorum was forced elsewhere since its last entry: it waits for a snapshot.
+  bool is_void() const;
+  bool prevents_quorum() const { return prevents_quorum_; }
+  // The entry for whose lack the file share witness refuses its vote; of index 0 if there is none.
+  const pb::LogStart& lacks() const { return lacks_; }
   // The entry, for the checkers; null when compacted or beyond the end.
   EntryPtr entry(Index index) const;
   // Append messages dropped because their entries did not fit the checksum chain.
@@ -134,6 +159,7 @@ class Raft {
   bool is_up_to_date(Index last_index, Term last_term) const;
   bool holds_to_leader(Time now) const;
   bool can_vote() const;
+  bool may_stand() const;
   void start_pre_vote(Time now, Output& out);
   void start_vote(Time now, Output& out);
   void become_leader(Time now, Output& out);
@@ -161,6 +187,8 @@ class Raft {
 
   // Leading (leading.cc).
   void tick_leader(Time now, Output& out);
+  template <typename Value>
+  Value reached_by_quorum(Value own, Value Progress::*of_follower) const;
   Time quorum_heard_at() const;
   Time leader_deadline() const;
   void append_own(std::string command, Output& out);
@@ -188,12 +216,27 @@ class Raft {
   void receive_snapshot_reply(Time now, NodeId from, const pb::RaftMessage::SnapshotReply& reply,
                               Output& out);
 
+  // Configurations (reconfiguring.cc).
+  const pb::RaftConfiguration& configuration_at(Index index) const;
+  void read_configuration();
+  bool is_voter() const { return voters_.votes(config_.self, config_.store_id); }
+  bool listens_to(NodeId from, const pb::RaftMessage& message) const;
+  void seat_followers(Time now, Output& out);
+  void note_store(Time now, NodeId from, StoreId store, Output& out);
+  void hand_over(Time now, Output& out);
+
+  // The file share witness, and what its leader tells it (witnessing.cc).
+  bool needs_witness(Time now) const;
+  void tell_witness(Time now, Output& out);
+  void witness(NodeId leader, const pb::RaftMessage::Append& append, Output& out);
+
   const Config config_;
-  const Voters voters_;
-  const bool is_voter_;  // this very store has a vote; otherwise it never stands for election
   Random random_;
   pb::HardState hard_state_;
   Log log_;
+  Voters voters_;
+  bool prevents_quorum_;
+  pb::LogStart lacks_;
   Index commit_index_;  // also the last entry reported in Output::committed
   Persistence persistence_;
   std::uint64_t hard_state_mark_ = 0;  // of the newest term and vote

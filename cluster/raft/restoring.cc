@@ -23,7 +23,8 @@ void Raft::provide_snapshot(Time now, std::shared_ptr<const SnapshotSource> sour
   if (leader == nullptr) return;
   assert(source->position().index() <= commit_index_);
   assert(source->chunk_count() > 0);
-  const bool too_old = source->position().index() < log_.start().index();
+  const bool too_old = source->position().index() < log_.start().index() ||
+                       forced_epoch_of(source->position().term()) < forced_epoch_of(term());
   for (auto& [node, progress] : leader->followers) {
     auto* restoring = std::get_if<Restoring>(&progress.state);
     if (restoring == nullptr || restoring->source != nullptr) continue;
@@ -48,6 +49,9 @@ void Raft::send_chunk(Time now, NodeId to, Restoring& restoring, Output& out) {
   snapshot.set_last_index(position.index());
   snapshot.set_last_term(position.term());
   snapshot.set_last_checksum(position.checksum());
+  if (const auto* in_force = log_.configuration_at(position.index())) {
+    *snapshot.mutable_configuration() = *in_force;
+  }
   snapshot.set_chunk(restoring.chunk);
   snapshot.set_last_chunk(restoring.chunk + 1 == restoring.source->chunk_count());
   snapshot.set_data(restoring.source->chunk(restoring.chunk));

@@ -10,6 +10,7 @@ pb::LogStart position_in(const pb::RaftMessage::Snapshot& message) {
   position.set_index(message.last_index());
   position.set_term(message.last_term());
   position.set_checksum(message.last_checksum());
+  if (message.has_configuration()) *position.mutable_configuration() = message.configuration();
   return position;
 }
 

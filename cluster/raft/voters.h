@@ -1,4 +1,4 @@
-// Who votes, and what a quorum of them has reached.
+// One configuration: who is sent the log, who of them votes, and what a quorum has reached.
 #pragma once
 
 #include <algorithm>
@@ -6,6 +6,7 @@
 #include <cstddef>
 #include <functional>
 #include <map>
+#include <set>
 #include <vector>
 
 #include "cluster/ids.h"
@@ -13,35 +14,53 @@
 
 namespace failsim::raft {
 
+// Whether it is true of more than half of the voters.
+template <typename Predicate>
+bool is_quorum(const std::set<NodeId>& voters, Predicate is_true_of) {
+  const auto count = std::count_if(voters.begin(), voters.end(), is_true_of);
+  return 2 * static_cast<std::size_t>(count) > voters.size();
+}
+
 class Voters {
  public:
+  static constexpr StoreId kAnyStore = 0;
+
   explicit Voters(const pb::RaftConfiguration& configuration) {
     for (const pb::Voter& voter : configuration.voters()) {
       assert(voter.node() != kNoNode);
       stores_[voter.node()] = voter.store_id();
+      if (!voter.learns()) voting_.insert(voter.node());
     }
   }
 
-  // A voter is (node, store id): a node whose store was formatted anew is not one.
+  // A member is (node, store id): a node whose store was formatted anew is not one.
   bool contains(NodeId node, StoreId store) const {
     const auto found = stores_.find(node);
-    return found != stores_.end() && found->second == store;
+    if (found == stores_.end()) return false;
+    return found->second == store || (found->second == kAnyStore && !voting_.contains(node));
+  }
+  bool votes(NodeId node, StoreId store) const {
+    return voting_.contains(node) && contains(node, store);
   }
 
-  // By node, in its order.
+  // Of all members, by node, in its order.
   const std::map<NodeId, StoreId>& stores() const { return stores_; }
-  std::size_t quorum() const { return stores_.size() / 2 + 1; }
+  const std::set<NodeId>& voting() const { return voting_; }
+  bool is_quorum(const std::set<NodeId>& nodes) const {
+    return raft::is_quorum(voting_, [&nodes](NodeId node) { return nodes.contains(node); });
+  }
 
   // The highest value that a quorum has reached, given one value for each voter.
   template <typename Value>
   Value reached_by_quorum(std::vector<Value> values) const {
-    assert(values.size() == stores_.size());
+    assert(values.size() == voting_.size());
     std::sort(values.begin(), values.end(), std::greater<>());
-    return values[quorum() - 1];
+    return values[values.size() / 2];
   }
 
  private:
   std::map<NodeId, StoreId> stores_;
+  std::set<NodeId> voting_;
 };
 
 }  // namespace failsim::raft

@@ -70,7 +70,8 @@ std::string word_of(const EnumDescriptor& type, int position) {
 }
 
 bool Argument::is_flag() const {
-  return !fields.empty() && fields.front().descriptor().type() == FieldDescriptor::TYPE_BOOL;
+  return fields.empty() ? said.takes() == pb::TAKES_NOTHING
+                        : fields.front().descriptor().type() == FieldDescriptor::TYPE_BOOL;
 }
 
 std::vector<std::string> Argument::choices() const {
@@ -95,7 +96,8 @@ const Form* find_form(std::string_view verb) {
 
 const Form* form_of(const pb::Request& request) {
   const auto is_of = [&request](const Form& form) {
-    return form.words.front().fields.front().path.front()->number() == request.body_case();
+    const Argument& any = form.words.empty() ? form.options.front() : form.words.front();
+    return any.fields.front().path.front()->number() == request.body_case();
   };
   const auto found = std::find_if(forms().begin(), forms().end(), is_of);
   return found == forms().end() ? nullptr : &*found;

@@ -174,6 +174,9 @@ std::string to_text(const Typed& typed) {
 }
 
 NodeId node_named(std::string_view name) {
+  for (const NodeId witness : kWitnesses) {
+    if (name == node_name(witness)) return witness;
+  }
   if (!name.starts_with("node-")) return kNoNode;
   const auto number = parse_count(name.substr(5), 1, 64);
   return number ? static_cast<NodeId>(number.value()) : kNoNode;

@@ -3,6 +3,7 @@ target_sources(cluster PRIVATE
   ${CMAKE_CURRENT_SOURCE_DIR}/apply_drain.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/apply_group.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/apply_job.cc
+  ${CMAKE_CURRENT_SOURCE_DIR}/apply_members.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/apply_migration.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/apply_node.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/apply_note.cc

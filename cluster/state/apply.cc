@@ -38,6 +38,12 @@ void perform(Change& change, const pb::Request& request) {
       return apply_resume_node(change, request.resume_node());
     case pb::Request::kClearQuarantine:
       return apply_clear_quarantine(change, request.clear_quarantine());
+    case pb::Request::kAddNode:
+      return apply_add_node(change, request.add_node());
+    case pb::Request::kEvictNode:
+      return apply_evict_node(change, request.evict_node());
+    case pb::Request::kSetQuorum:
+      return apply_set_quorum(change, request.set_quorum());
     case pb::Request::kCreateGroup:
       return apply_create_group(change, request.create_group());
     case pb::Request::kDeleteGroup:
@@ -226,6 +232,12 @@ Applied apply(ClusterState& state, const pb::Command& command, Index index, Mist
     case pb::Command::kIsolationOver:
       apply_isolation_over(change, command.isolation_over());
       break;
+    case pb::Command::kChangeSeat:
+      apply_change_seat(change, command.change_seat());
+      break;
+    case pb::Command::kForceQuorum:
+      apply_force_quorum(change, command.force_quorum());
+      break;
     case pb::Command::kCheckState:
       break;  // about the state, not of it: the member compares
     case pb::Command::BODY_NOT_SET:
@@ -233,6 +245,7 @@ Applied apply(ClusterState& state, const pb::Command& command, Index index, Mist
       assert(command.body_case() != pb::Command::BODY_NOT_SET);
       break;
   }
+  if (change.applied().nodes) end_forced_quorum(change);
   if (change.slots_noted()) begin_waiting_migrations(change);
   return std::move(change.applied());
 }

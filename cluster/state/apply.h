@@ -54,7 +54,7 @@ enum class Rules : std::uint32_t {
   // fails is started again as often as RestartThreshold says.
   kFormat4 = 3,
   // A VM can be shut down; a node that is not heard may be isolated, and one that fails again and
-  // again is put in quarantine.
+  // again is put in quarantine; members and votes change.
   kFormat5 = 4,
 };
 inline constexpr Rules kRules = Rules::kFormat5;

@@ -34,7 +34,7 @@ bool is_in_use(const ClusterState& state, NodeId node) {
 std::optional<Error> pause_refused(const ClusterState& state,
                                    const pb::Request::PauseNode& request) {
   const pb::Node* node = state.node(request.node());
-  if (node == nullptr) return no_node(request.node());
+  if (node == nullptr || node->evicted()) return no_node(request.node());
   if (node->state() != pb::NODE_UP) {
     return Error{Code::kNodeDown, node->name() + " is not Up: there is nothing to pause.",
                  "See 'failsim node list'."};
@@ -116,7 +116,8 @@ void apply_pause_node(Change& change, const pb::Request::PauseNode& request) {
 
 void apply_resume_node(Change& change, const pb::Request::ResumeNode& request) {
   const pb::Node* found = change.state().node(request.node());
-  if (found == nullptr) return change.refuse(no_node(request.node()));
+  if (found == nullptr || found->evicted()) return change.refuse(no_node(request.node()));
+  if (found->eviction() != 0) return change.refuse(being_evicted(*found));
   if (!found->paused()) {
     return change.refuse({Code::kNodeNotPaused, found->name() + " is not paused.",
                           "'failsim node pause " + found->name() + "' would pause it."});

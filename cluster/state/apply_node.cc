@@ -252,10 +252,16 @@ void note_failover(pb::Vm& group, Duration now) {
     group.mutable_failovers_ns()->erase(group.failovers_ns().begin());
 }
 
+void take_down(Change& change, pb::Node& node, std::string_view reason) {
+  end_drain(change, node, DrainStatus::kFailed, node.name() + " went Down while it was drained.");
+  end_isolation(change, node, reason);
+  if (node.state() == pb::NODE_UP) set_node_state(change, node, pb::NODE_DOWN, reason);
+}
+
 void apply_node_joined(Change& change, const pb::Command::NodeJoined& command) {
   const pb::Node* found = change.state().node(command.node());
   const bool stands = found != nullptr && found->store_id() == command.store_id() &&
-                      found->incarnation() < command.incarnation();
+                      found->incarnation() < command.incarnation() && !found->evicted();
   if (!stands || is_quarantined(*found, change.state().policy_time())) return change.too_late();
   pb::Node node = *found;
   // It failed, and was started again before anybody had noticed.
@@ -302,7 +308,7 @@ void apply_node_down(Change& change, const pb::Command::NodeDown& command) {
 void apply_node_up(Change& change, const pb::Command::NodeUp& command) {
   const pb::Node* found = change.state().node(command.node());
   const bool stands = found != nullptr && found->incarnation() == command.incarnation() &&
-                      found->state() == pb::NODE_DOWN && !found->fenced();
+                      found->state() == pb::NODE_DOWN && !found->fenced() && !found->evicted();
   if (!stands || is_quarantined(*found, change.state().policy_time())) return change.too_late();
   pb::Node node = *found;
   node.clear_quarantined_until_ns();

@@ -185,6 +185,11 @@ void apply_set_property(Change& change, const pb::Request::SetProperty& request)
   if (const auto error = change_refused(state, *kind, request.object(), property, value.value())) {
     return change.refuse(*error);
   }
+  if (change.rules() >= Rules::kFormat5 && property == "NodeWeight" &&
+      value.value().number() == 0) {
+    const auto error = vote_needed(state, *state.node_named(request.object()));
+    if (error) return change.refuse(*error);
+  }
   const PostCopyLimits limits = post_copy_limits(state);
   if (!is_lost(change, property)) {
     state.put_property(*kind, request.object(), property, value.value());

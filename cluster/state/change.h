@@ -205,6 +205,19 @@ void apply_vm_step(Change& change, const pb::Command::VmStep& command);
 void apply_preempt(Change& change, const pb::Command::Preempt& command);
 void apply_vm_step_failed(Change& change, const pb::Command::VmStepFailed& command);
 
+void apply_add_node(Change& change, const pb::Request::AddNode& request);
+void apply_evict_node(Change& change, const pb::Request::EvictNode& request);
+void apply_set_quorum(Change& change, const pb::Request::SetQuorum& request);
+void apply_change_seat(Change& change, const pb::Command::ChangeSeat& command);
+void apply_force_quorum(Change& change, const pb::Command::ForceQuorum& command);
+// If the nodes that are Up would be a quorum without any force.
+void end_forced_quorum(Change& change);
+// Why the cluster cannot do without the vote of this node.
+std::optional<Error> vote_needed(const ClusterState& state, const pb::Node& node);
+Error being_evicted(const pb::Node& node);
+
+// Down by an administrator's word: that is no failure of the node. The row is not put.
+void take_down(Change& change, pb::Node& node, std::string_view reason);
 void apply_node_joined(Change& change, const pb::Command::NodeJoined& command);
 void apply_node_down(Change& change, const pb::Command::NodeDown& command);
 void apply_node_up(Change& change, const pb::Command::NodeUp& command);

@@ -141,7 +141,8 @@ ClusterState ClusterState::from_rows(const std::vector<RowChange>& rows) {
 }
 
 const pb::Node* ClusterState::node(NodeId id) const {
-  return find_row(nodes_, id);
+  const pb::Node* const member = find_row(nodes_, id);
+  return member != nullptr ? member : find_row(evicted_, id);
 }
 
 const pb::Node* ClusterState::node_named(std::string_view name) const {
@@ -311,7 +312,9 @@ std::vector<RowChange> ClusterState::rows() const {
   for (const auto& [name, row] : groups_without_vm_) {
     rows.push_back({group_key(name), row->SerializeAsString()});
   }
-  for (const auto& [id, row] : nodes_) rows.push_back({node_key(id), row->SerializeAsString()});
+  auto all_nodes = nodes_;
+  all_nodes.insert(evicted_.begin(), evicted_.end());
+  for (const auto& [id, row] : all_nodes) rows.push_back({node_key(id), row->SerializeAsString()});
   for (const auto& [key, value] : properties_) {
     rows.push_back({key, encode_value(*value).value()});
   }
@@ -330,6 +333,7 @@ std::uint64_t ClusterState::hash() const {
     for (const auto& [key, row] : rows) hash = hash_number(row.hash(), hash);
   };
   add(nodes_);
+  add(evicted_);
   add(vms_);
   add(groups_without_vm_);
   add(resources_);
@@ -352,7 +356,9 @@ void ClusterState::put(pb::Node row) {
   const NodeId id = row.id();
   RowPtr<pb::Node> shared = share(std::move(row));
   touched_[node_key(id)] = {shared, nullptr};
-  nodes_[id] = std::move(shared);
+  const bool is_evicted = shared->evicted();
+  (is_evicted ? evicted_ : nodes_)[id] = std::move(shared);
+  if (is_evicted) nodes_.erase(id);
 }
 
 void ClusterState::put(pb::Vm row) {

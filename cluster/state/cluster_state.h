@@ -37,7 +37,10 @@ class ClusterState {
   static ClusterState from_rows(const std::vector<RowChange>& rows);
 
   const pb::Cluster& cluster() const { return *cluster_; }
+  // Without those that were evicted.
   const std::map<NodeId, HeldRow<pb::Node>>& nodes() const { return nodes_; }
+  // The highest number that a node ever had.
+  NodeId last_node() const { return static_cast<NodeId>(nodes_.size() + evicted_.size()); }
   const std::map<std::string, HeldRow<pb::Vm>>& vms() const { return vms_; }
   // Each VM has a group of its name; these are the others.
   const std::map<std::string, HeldRow<pb::Vm>>& groups_without_vm() const {
@@ -52,7 +55,7 @@ class ClusterState {
   const std::map<std::uint64_t, HeldRow<pb::EventRecord>>& events() const { return events_; }
 
   // Null if there is none.
-  const pb::Node* node(NodeId id) const;
+  const pb::Node* node(NodeId id) const;  // also one that was evicted: old rows name it
   const pb::Node* node_named(std::string_view name) const;
   const pb::Vm* vm(const std::string& name) const;
   const pb::Vm* group(const std::string& name) const;  // with a VM or without
@@ -133,6 +136,7 @@ class ClusterState {
 
   HeldRow<pb::Cluster> cluster_ = RowPtr<pb::Cluster>(std::make_shared<pb::Cluster>());
   std::map<NodeId, HeldRow<pb::Node>> nodes_;
+  std::map<NodeId, HeldRow<pb::Node>> evicted_;
   std::map<std::string, HeldRow<pb::Vm>> vms_;
   std::map<std::string, HeldRow<pb::Vm>> groups_without_vm_;
   NameIndex group_names_;  // with a VM and without

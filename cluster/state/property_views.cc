@@ -104,13 +104,15 @@ std::optional<Value> property_view(const ClusterState& state, ObjectKind kind,
     return Value::ularge_integer(status_information(state, *group));
   }
   if (kind == ObjectKind::kResource) return resource_view(state, object, name);
+  if (name == "FixQuorum") return Value::dword(state.cluster().is_forced() ? 1 : 0);
+  if (name == "WitnessDynamicWeight") return Value::dword(state.cluster().witness_votes() ? 1 : 0);
   const pb::Node* node = kind == ObjectKind::kNode ? state.node_named(object) : nullptr;
   if (node == nullptr) return std::nullopt;
   if (name == "NodeName") return Value::sz(object);
   if (name == "NodeDrainStatus") return Value::dword(node->drain().status());
   if (name == "NodeDrainTarget") return drain_target(state, *node);
   if (name == "StatusInformation") return status_of(state, *node);
-  if (name == "DynamicWeight") return Value::dword(1);  // membership is fixed: every node votes
+  if (name == "DynamicWeight") return Value::dword(node->seat() == pb::SEAT_VOTES ? 1 : 0);
   return std::nullopt;
 }
 

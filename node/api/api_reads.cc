@@ -59,9 +59,7 @@ void Api::get_status(const CallPtr& call) {
 void Api::get_quorum(const CallPtr& call) {
   Arguments none = Arguments::of_query(call->query);
   if (!accepts(call, none)) return;
-  const QuorumView view =
-      quorum_view(node_.state(), [this](NodeId node) { return node_.hears(node); });
-  answer(call, render::quorum(node_.state(), view));
+  answer(call, render::quorum(node_.state(), node_.quorum(), node_.self(), node_.has_quorum()));
 }
 
 void Api::get_nodes(const CallPtr& call) {

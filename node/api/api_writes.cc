@@ -7,6 +7,7 @@
 
 #include "cluster/migration/job.h"
 #include "cluster/migration/told_habit.h"
+#include "cluster/request/typed.h"
 #include "cluster/state/object_name.h"
 #include "cluster/state/placement.h"
 #include "cluster/state/planned_migration.h"
@@ -106,9 +107,11 @@ void Api::report_evidence(const CallPtr& call) {
   const auto instance = static_cast<std::uint32_t>(arguments.number("instance", 0, kMost32));
   const bool left = arguments.flag("left", false);
   if (!accepts(call, arguments)) return;
-  const pb::Node* const node = node_.state().node_named(name);
-  if (node == nullptr) return refuse(call, no_such_node(name));
-  node_.process_died({node->id(), instance, left});
+  const NodeId member = request::node_named(name);
+  if (node_.state().node(member) == nullptr && !is_witness(member)) {
+    return refuse(call, no_such_node(name));
+  }
+  node_.process_died({member, instance, left});
   answer(call, json::object());
 }
 

@@ -60,7 +60,7 @@ void take(pb::Request& request, const request::Argument& argument, const request
 pb::Request request_in(const request::Form& form, const std::vector<std::string>& names,
                        Arguments& arguments, const ClusterState& state) {
   request::Typed typed{form.verb(), names, {}};
-  if (names.empty()) {
+  if (names.empty() && !form.words.empty()) {
     const request::Argument& word = form.words.front();
     const std::string& json = word.fields.front().json;
     const bool is_time = word.said.takes() == pb::TAKES_DURATION;

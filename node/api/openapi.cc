@@ -79,7 +79,7 @@ json::object schema_of_form(std::string_view verb, std::string_view path) {
     }
   };
   const bool is_in_path = path.find('{') != std::string_view::npos;
-  if (!is_in_path) {
+  if (!is_in_path && !form.words.empty()) {
     add(form.words.front());
     required.push_back(text(form.words.front().fields.front().json));
   }

@@ -172,17 +172,35 @@ json::object status(const ClusterState& state, const Standing& standing) {
           {"nodes", std::move(nodes)}};
 }
 
-json::object quorum(const ClusterState& state, const QuorumView& view) {
+json::object quorum(const ClusterState& state, const QuorumView& view, NodeId self, bool is_led) {
   json::array nodes;
-  for (const QuorumView::Node& node : view.nodes) {
-    nodes.push_back(json::object{{"name", name_of(state, node.id)},
-                                 {"votes", 1},
-                                 {"is_present", node.is_present},
-                                 {"is_needed", node.is_needed}});
+  json::value witness;
+  for (const QuorumView::Seat& seat : view.seats) {
+    (is_witness(seat.id) ? witness : nodes.emplace_back(nullptr)) =
+        json::object{{"name", node_name(seat.id)},  {"weight", seat.may_vote ? 1 : 0},
+                     {"votes", seat.votes ? 1 : 0}, {"is_present", seat.is_present},
+                     {"is_needed", seat.is_needed}, {"may_stop", seat.may_stop}};
   }
-  return {{"quorum", view.has_quorum()}, {"votes", view.votes},
-          {"votes_needed", view.needed}, {"votes_present", view.present},
-          {"may_fail", view.may_fail()}, {"nodes", std::move(nodes)}};
+  json::value lacks;
+  if (view.lacks_index != 0) {
+    lacks = json::object{{"term", view.lacks_term}, {"index", view.lacks_index}};
+  }
+  return {{"quorum", is_led && view.has_votes()},
+          {"seen_by", node_name(self)},
+          {"votes", view.votes},
+          {"votes_needed", view.needed},
+          {"votes_present", view.present},
+          {"may_fail", view.may_fail()},
+          {"copies", view.copies},
+          {"is_dynamic", view.is_dynamic},
+          {"is_settled", view.is_settled},
+          {"is_forced", state.cluster().is_forced()},
+          {"is_prevented", view.is_prevented},
+          {"recovery_epoch", state.cluster().recovery_epoch()},
+          {"lacks", std::move(lacks)},
+          {"next_node", "node-" + std::to_string(state.last_node() + 1)},
+          {"nodes", std::move(nodes)},
+          {"witness", std::move(witness)}};
 }
 
 json::object node(const ClusterState& state, const pb::Node& node, const std::string& subnet) {

@@ -34,7 +34,8 @@ struct Standing {
 using Live = std::optional<pb::PeerMessage::LiveReply>;
 
 boost::json::object status(const ClusterState& state, const Standing& standing);
-boost::json::object quorum(const ClusterState& state, const QuorumView& view);
+boost::json::object quorum(const ClusterState& state, const QuorumView& view, NodeId self,
+                           bool is_led);
 boost::json::object node(const ClusterState& state, const pb::Node& node,
                          const std::string& subnet);
 boost::json::object transport(const TransportCounters& counters);

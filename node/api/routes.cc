@@ -10,9 +10,16 @@ constexpr HttpRoute kRoutes[] = {
      "Status", "/v1/status"},
     {"getQuorum", "GET", "/v1/quorum", "who votes, and how many nodes may fail", "", "", "Quorum",
      "/v1/quorum"},
+    {"setQuorum", "POST", "/v1/quorum",
+     "choose the witness; `failsim node start share-witness` starts its process", "",
+     "as quorum set", "Begun", R"(/v1/quorum {"witness": "none"})"},
     {"listNodes", "GET", "/v1/nodes", "every node, without a quorum too", "", "", "Node[]",
      "/v1/nodes"},
     {"getNode", "GET", "/v1/nodes/{node}", "one node", "", "", "Node", "/v1/nodes/node-1"},
+    {"addNode", "POST", "/v1/nodes", "add a node; `failsim node start` starts its process", "",
+     "as node add", "Begun", ""},
+    {"evictNode", "DELETE", "/v1/nodes/{node}", "take a node without groups out of the cluster", "",
+     "as node evict", "Begun", ""},
     {"createVm", "POST", "/v1/vms", "create a VM", "", "as vm create", "Begun",
      R"(/v1/vms {"name": "web", "memory_bytes": 67108864, "start": true})"},
     {"getTask", "GET", "/v1/tasks/{task}", "one task; may wait for its end", "wait_ms: integer", "",
@@ -129,9 +136,15 @@ constexpr HttpRoute kRoutes[] = {
 constexpr HttpShape kShapes[] = {
     {"Status", "cluster: string, quorum: boolean, leader: string?, nodes: NodeState[]"},
     {"Quorum",
-     "quorum: boolean, votes: integer, votes_needed: integer, votes_present: integer, "
-     "may_fail: integer, nodes: Vote[]"},
-    {"Vote", "name: string, votes: integer, is_present: boolean, is_needed: boolean"},
+     "quorum: boolean, seen_by: string, votes: integer, votes_needed: integer, "
+     "votes_present: integer, may_fail: integer, copies: integer, is_dynamic: boolean, "
+     "is_settled: boolean, "
+     "is_forced: boolean, is_prevented: boolean, recovery_epoch: integer, lacks: Entry?, "
+     "next_node: string, nodes: Vote[], witness: Vote?"},
+    {"Vote",
+     "name: string, weight: integer, votes: integer, is_present: boolean, is_needed: boolean, "
+     "may_stop: boolean"},
+    {"Entry", "term: integer, index: integer"},
     {"NodeState",
      "name: string, state: enumeration, status_information: enumeration, pid: integer?, "
      "address: string"},

@@ -13,6 +13,7 @@
 #include "cluster/effects.h"
 #include "cluster/error.h"
 #include "cluster/ids.h"
+#include "cluster/membership/quorum_view.h"
 #include "cluster/proto/command.pb.h"
 #include "cluster/proto/message.pb.h"
 #include "cluster/state/cluster_state.h"
@@ -41,7 +42,7 @@ class NodeService {
   virtual const std::string& subnet() const = 0;  // see node/address.h
   virtual NodeId leader() const = 0;
   virtual bool has_quorum() const = 0;
-  virtual bool hears(NodeId node) const = 0;  // within the detection time
+  virtual QuorumView quorum() const = 0;
   virtual const TransportCounters& transport_counters() const = 0;
 
   // What this node has applied. After a successful read() it contains everything acknowledged

@@ -69,6 +69,8 @@ class Switchboard {
   Switchboard(std::function<Time()> clock, std::uint64_t seed);
   // Which node of which this is; to be said once, before the first fault and any other thread.
   void set_place(NodeId self, std::vector<NodeId> nodes);
+  // They have changed; on the thread that injects.
+  void set_members(std::vector<NodeId> nodes) { nodes_ = std::move(nodes); }
 
   // ---- what is in force ----
   // Puts a fault in force from now for its lease, or renews it. Errors as of reach_of(), and

@@ -86,7 +86,7 @@ pb::PeerMessage LiveQueries::envelope(NodeId to) const {
   pb::PeerMessage message;
   message.set_version(kWireVersion);
   message.set_cluster_id(config_.cluster_id);
-  message.set_recovery_epoch(member_.state().cluster().recovery_epoch());
+  message.set_recovery_epoch(member_.recovery_epoch());
   message.set_from(member_.self());
   message.set_to(to);
   message.set_incarnation(member_.incarnation());

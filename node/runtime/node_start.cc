@@ -20,8 +20,10 @@ std::int64_t wall_time_origin() {
   return std::chrono::duration_cast<std::chrono::nanoseconds>(unix_time).count() - boottime_now();
 }
 
-MemberConfig member_config(const StoreIdentity& identity, Incarnation incarnation) {
+MemberConfig member_config(const StoreIdentity& identity, Incarnation incarnation,
+                           bool prevents_quorum) {
   MemberConfig config;
+  config.prevents_quorum = prevents_quorum;
   config.self = identity.node;
   config.store_id = identity.store_id;
   config.incarnation = incarnation;
@@ -47,9 +49,9 @@ std::unique_ptr<ObservationLog> observation_log(const StoreIdentity& identity,
 
 NodeStart::NodeStart(const StoreIdentity& identity, Incarnation incarnation,
                      const Recovered& recovered, const std::string& directory,
-                     std::uint64_t record_limit_bytes)
+                     std::uint64_t record_limit_bytes, bool prevents_quorum)
     : observations_(observation_log(identity, incarnation, directory, record_limit_bytes)),
-      member_(member_config(identity, incarnation)),
+      member_(member_config(identity, incarnation, prevents_quorum)),
       at_(boottime_now()),
       recorder_(record_limit_bytes == 0
                     ? Recorder()

@@ -24,7 +24,8 @@ class NodeStart {
   // 0 = nothing is written down. A file that cannot be created is said in the log; the node goes
   // on.
   NodeStart(const StoreIdentity& identity, Incarnation incarnation, const Recovered& recovered,
-            const std::string& directory, std::uint64_t record_limit_bytes);
+            const std::string& directory, std::uint64_t record_limit_bytes,
+            bool prevents_quorum = false);
 
   const MemberConfig& member() const { return member_; }
   Time at() const { return at_; }

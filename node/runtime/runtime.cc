@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <chrono>
 #include <memory>
+#include <numeric>
 #include <optional>
 #include <utility>
 #include <variant>
@@ -19,6 +20,7 @@
 #include "node/api/api.h"
 #include "node/api/http_server.h"
 #include "node/api/service.h"
+#include "node/endings.h"
 #include "node/faults/node_faults.h"
 #include "node/hypervisor/hypervisor.h"
 #include "node/hypervisor/threads.h"
@@ -43,7 +45,16 @@ const pb::Bootstrap::Node& node_of(const pb::Bootstrap& bootstrap, NodeId id) {
                        [id](const auto& node) { return node.id() == id; });
 }
 
+// With every member that the cluster may come to have: its number is the last of its address.
 pb::Bootstrap settled(pb::Bootstrap bootstrap, const std::string& subnet) {
+  const pb::Bootstrap::Node last = *bootstrap.nodes().rbegin();
+  const std::size_t dot = last.address().rfind('.');
+  for (NodeId id = last.id() + 1; id <= kLastMember && dot != std::string::npos; ++id) {
+    pb::Bootstrap::Node& later = *bootstrap.add_nodes();
+    later.set_id(id);
+    later.set_address(last.address().substr(0, dot + 1) + std::to_string(id));
+    later.set_memory_bytes(last.memory_bytes());
+  }
   for (pb::Bootstrap::Node& node : *bootstrap.mutable_nodes()) {
     node.set_address(address_in(subnet, node.address()));
   }
@@ -72,7 +83,7 @@ class Runtime final : public NodeService {
   const std::string& subnet() const override { return config_.subnet; }
   NodeId leader() const override { return member().leader(); }
   bool has_quorum() const override { return member().has_quorum(boottime_now()); }
-  bool hears(NodeId node) const override { return member().hears(node, boottime_now()); }
+  QuorumView quorum() const override { return member().quorum(boottime_now()); }
   const TransportCounters& transport_counters() const override { return admission_.counters(); }
   const ClusterState& state() const override { return member().state(); }
   std::shared_ptr<const ClusterState> snapshot() override;
@@ -110,6 +121,7 @@ class Runtime final : public NodeService {
   void await_farewell(Time until);
   void end_in_time(Time due);
   void drop_pages_of_the_gone();
+  void follow_state();
   void member_failed(const std::string& reason);
   void await_lease_end();
   void end(int exit_code);
@@ -144,10 +156,9 @@ Runtime::Runtime(const RuntimeConfig& config, Store& store, const Recovered& rec
       self_(identity_.node),
       addresses_(settled(identity_.bootstrap, config_.subnet)),
       admission_(
-          self_, addresses_, [this] { return member().state().cluster().recovery_epoch(); },
-          config_.secret),
+          self_, addresses_, [this] { return member().recovery_epoch(); }, config_.secret),
       start_(identity_, config_.incarnation, recovered, config_.directory,
-             config_.record_limit_bytes),
+             config_.record_limit_bytes, config_.prevents_quorum),
       faults_(node_faults()),
       loop_(io_, start_.member(), recovered, start_.at(), store, start_.recorder(), outside()),
       live_queries_(member(), live_config()),
@@ -170,7 +181,7 @@ std::unique_ptr<NodeFaults> Runtime::node_faults() {
   NodeFaults::Config config;
   config.self = self_;
   config.incarnation = config_.incarnation;
-  config.bootstrap = identity_.bootstrap;
+  config.bootstrap = addresses_;
   config.observations = start_.observations();
   config.ask = [this](pb::Request request, std::function<void(pb::Reply)> answer) {
     ask(std::move(request), std::move(answer));
@@ -193,6 +204,7 @@ MemberLoop::Outside Runtime::outside() {
   outside.state_changed = [this] {
     api_->state_changed();
     drop_pages_of_the_gone();
+    follow_state();
   };
   outside.member_failed = [this](const std::string& reason) { member_failed(reason); };
   outside.call_after = [this](Duration delay, std::function<void()> call) {
@@ -200,6 +212,18 @@ MemberLoop::Outside Runtime::outside() {
   };
   if (faults_ != nullptr) faults_->enter(outside);
   return outside;
+}
+
+// The settings of the log, and whom faults may name.
+void Runtime::follow_state() {
+  limit_log(state().cluster_dword("ClusterLogLevel"),
+            std::uint64_t{state().cluster_dword("ClusterLogSize")} << 20);
+  if (config_.faults == nullptr) return;
+  std::vector<NodeId> members(state().last_node());
+  std::iota(members.begin(), members.end(), NodeId{1});
+  const NodeId witness = state().cluster().seated_witness();
+  if (witness != kNoNode) members.push_back(witness);
+  config_.faults->set_members(std::move(members));
 }
 
 // Where a VM that has left this node was deleted or started anew is for others to know: no order
@@ -245,8 +269,9 @@ std::optional<Error> Runtime::open_transport() {
   config.self = self_;
   config.incarnation = config_.incarnation;
   config.bootstrap = addresses_;
+  config.last_known = is_witness(self_) ? kNoNode : state().last_node();
   config.port = kPeerPort;
-  config.recovery_epoch = [this] { return member().state().cluster().recovery_epoch(); };
+  config.recovery_epoch = [this] { return member().recovery_epoch(); };
   config.receive = [this](pb::PeerMessage message) { receive(std::move(message)); };
   config.link_changed = [](NodeId peer, bool is_up) {
     log(Level::kInfo, "link: to " + node_name(peer) + (is_up ? " is up" : " is down"));
@@ -317,6 +342,7 @@ std::optional<Error> Runtime::open_api() {
 }
 
 int Runtime::run() {
+  follow_state();
   if (auto error = write_run_file(config_.directory, process_id(), config_.incarnation)) {
     log(Level::kError, error->message + " " + error->next);
     return kExitRefused;
@@ -388,6 +414,14 @@ void Runtime::end_in_time(Time due) {
 }
 
 void Runtime::member_failed(const std::string& reason) {
+  if (member().ending() != Ending::kFailure) {
+    log(Level::kWarning, node_name(self_) + " ends: " + reason);
+    hypervisor_->stop_guests();
+    if (member().ending() == Ending::kRejoins) return end(kExitRejoins);
+    const auto error = write_file_atomically(config_.directory + "/" + kEvictedFile, "");
+    if (error) log(Level::kError, error->message);
+    return end(error ? kExitStorageFailed : kExitDone);
+  }
   log(Level::kError,
       node_name(self_) + " takes no part any more and ends when its lease is over: " + reason);
   await_lease_end();

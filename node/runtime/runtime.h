@@ -42,6 +42,7 @@ struct RuntimeConfig {
   std::shared_ptr<boost::asio::ssl::context> tls = nullptr;  // with it
   int api_socket = -1;  // listens for the HTTP interface already; -1 = it is opened
   Incarnation incarnation = 0;
+  bool prevents_quorum = false;
   std::uint64_t record_limit_bytes = 0;  // of the recording of this start; 0 = it is not recorded
   Switchboard* faults = nullptr;         // outlives the node; null: no fault can be injected
   FailpointBoard* failpoints = nullptr;  // likewise, and there if and only if `faults` is

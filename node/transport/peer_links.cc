@@ -1,7 +1,6 @@
 #include "node/transport/peer_links.h"
 
 #include <algorithm>
-#include <cassert>
 #include <chrono>
 #include <deque>
 #include <map>
@@ -44,18 +43,16 @@ class Links final : public PeerLinks {
   ~Links() override { close(); }
 
   std::optional<Error> listen() {
-    std::map<NodeId, tcp::endpoint> endpoints;
     for (const auto& node : config_.bootstrap.nodes()) {
       error_code failure;
       const auto address = boost::asio::ip::make_address(node.address(), failure);
       if (failure) return unusable(node.address(), config_.port, node.id(), failure);
-      endpoints[node.id()] = tcp::endpoint(address, config_.port);
+      endpoints_[node.id()] = tcp::endpoint(address, config_.port);
     }
-    const tcp::endpoint own = endpoints.at(config_.self);
-    if (auto error = bind(own)) return error;
+    if (auto error = bind(endpoints_.at(config_.self))) return error;
     accept();
-    for (const auto& [peer, endpoint] : endpoints) {
-      if (peer != config_.self) connect(peer, own, endpoint);
+    for (const auto& [peer, endpoint] : endpoints_) {
+      if (peer != config_.self && peer <= config_.last_known) connect(peer);
     }
     return std::nullopt;
   }
@@ -69,21 +66,19 @@ class Links final : public PeerLinks {
     send_frame(message.to(), encode_frame(payload));
   }
 
-  void send_frame(NodeId peer, std::string frame) override {
-    const auto link = outgoing_.find(peer);
-    assert(link != outgoing_.end());
-    link->second->send(std::move(frame));
-  }
+  void send_frame(NodeId peer, std::string frame) override { link_to(peer).send(std::move(frame)); }
 
   void reset(NodeId from, NodeId to) override {
-    if (from == config_.self) return outgoing_.at(to)->reset();
+    if (from == config_.self && outgoing_.contains(to)) return outgoing_.at(to)->reset();
     const auto links = incoming_;
     for (const auto& link : links) {
       if (link->peer() == from) link->close();
     }
   }
 
-  void try_now(NodeId peer) override { outgoing_.at(peer)->try_now(); }
+  void try_now(NodeId peer) override {
+    if (outgoing_.contains(peer)) outgoing_.at(peer)->try_now();
+  }
 
   bool is_flushed() const override {
     return std::all_of(outgoing_.begin(), outgoing_.end(),
@@ -110,10 +105,15 @@ class Links final : public PeerLinks {
     return unusable(own.address().to_string(), own.port(), config_.self, failure);
   }
 
-  void connect(NodeId peer, const tcp::endpoint& own, const tcp::endpoint& endpoint) {
+  OutgoingLink& link_to(NodeId peer) {
+    if (!outgoing_.contains(peer)) connect(peer);
+    return *outgoing_.at(peer);
+  }
+
+  void connect(NodeId peer) {
     OutgoingLink::Config link;
-    link.from = tcp::endpoint(own.address(), 0);
-    link.to = endpoint;
+    link.from = tcp::endpoint(endpoints_.at(config_.self).address(), 0);
+    link.to = endpoints_.at(peer);
     link.secret = admission_.secret();
     link.hello = [this, peer] { return hello(peer); };
     link.changed = [this, peer](bool is_up) { config_.link_changed(peer, is_up); };
@@ -163,7 +163,7 @@ class Links final : public PeerLinks {
     IncomingLink::Config link;
     link.greeted = [this](const auto& greeted) {
       replace_former(greeted);
-      outgoing_.at(greeted->peer())->peer_heard();
+      link_to(greeted->peer()).peer_heard();
     };
     link.receive = [this](pb::PeerMessage message) { config_.receive(std::move(message)); };
     link.closed = [this](const auto& closed) { incoming_.erase(closed); };
@@ -190,6 +190,7 @@ class Links final : public PeerLinks {
   Admission& admission_;
   tcp::acceptor acceptor_;
   boost::asio::steady_timer accept_pause_;
+  std::map<NodeId, tcp::endpoint> endpoints_;
   std::map<NodeId, std::shared_ptr<OutgoingLink>> outgoing_;
   std::set<std::shared_ptr<IncomingLink>> incoming_;
   std::deque<std::weak_ptr<IncomingLink>> strangers_;  // or were: the newest connections

@@ -31,6 +31,9 @@ struct PeerLinksConfig {
   NodeId self = kNoNode;
   Incarnation incarnation = 0;
   pb::Bootstrap bootstrap;
+  // Of its nodes those with a higher number may not exist: they are connected to when one of the
+  // two has something to say.
+  NodeId last_known = kLastMember;
   std::uint16_t port = 3343;
   // Until a connection that failed is tried again; doubled by each failure, up to a second. A peer
   // that connects by itself is answered at once, whatever this says.

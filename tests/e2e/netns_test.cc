@@ -48,7 +48,7 @@ class Namespaces : public ClusterTest {
   }
   using HttpAnswer = cli::HttpAnswer;
   HttpAnswer ask(const std::string& node, const std::string& target) {
-    return client().ask(description().node_named(node).value(), target,
+    return client().ask(client().directory().member_named(node).value(), target,
                         std::chrono::milliseconds(10'000));
   }
   void wait_for_fault_event(std::uint64_t since, const std::string& kind, std::uint64_t id) {

@@ -20,6 +20,23 @@ TEST_F(Quorum, OfTwoNodesNoneMayFail) {
   EXPECT_EQ(run("node start node-2").exit, 0);
 }
 
+// As Windows Server documents it; where that says 50/50 both outcomes occur.
+TEST_F(Quorum, TheTableOfWhatIsSurvived) {
+  std::vector<std::string> rows;
+  for (const json::value& row : array("quorum table")) {
+    std::string& text = rows.emplace_back(cli::plain_in(row.as_object(), "nodes"));
+    if (flag_in(row.as_object(), "witness")) text += "+";
+    for (const char* failure : {"one", "then_another", "two_at_once"}) {
+      const json::object& cell = object_in(row.as_object(), failure);
+      const std::uint64_t survived = number_in(cell, "survived");
+      text += " " + std::to_string(survived) + "/" + cli::plain_in(cell, "runs");
+    }
+  }
+  EXPECT_EQ(rows, (std::vector<std::string>{"2 1/2 0/2 0/1", "2+ 2/2 0/2 0/1", "3 3/3 3/6 0/3",
+                                            "3+ 3/3 6/6 0/3", "4 4/4 12/12 3/6", "4+ 4/4 12/12 6/6",
+                                            "5 5/5 20/20 10/10"}));
+}
+
 TEST_F(Quorum, ANodeThatFailsTooOftenIsLetInAgain) {
   up("");
   object("property set cluster QuarantineThreshold 1");

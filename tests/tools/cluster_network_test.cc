@@ -83,7 +83,7 @@ class ClusterNetworkTest : public testing::Test {
   void treat(const std::vector<std::string>& orders) {
     PacketTreatments treatments;
     for (const std::string& line : orders) {
-      const auto error = add_order(treatments, fault::parse_order(line).value(), 2);
+      const auto error = add_order(treatments, fault::parse_order(line).value(), {1, 2});
       ASSERT_FALSE(error) << error->message;
     }
     const auto error = network_->treat(treatments);

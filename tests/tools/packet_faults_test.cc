@@ -19,7 +19,7 @@ class PacketFaultsTest : public testing::Test {
     };
     outside.note = [this](const json::object& note) { notes_ += text_in(note, "what") + " "; };
     outside.now = [this] { return now_; };
-    outside.nodes = 3;
+    outside.members = [] { return std::vector<NodeId>{1, 2, 3}; };
     outside.treat = [this](PacketTreatments wanted) -> std::optional<Error> {
       if (is_refused_) return Error{Code::kInvalidState, "Not now.", ""};
       treated_ = std::move(wanted);

@@ -22,11 +22,11 @@ class PacketRules : public testing::Test {
   void order(const std::string& line) {
     const auto parsed = fault::parse_order(line);
     ASSERT_TRUE(parsed) << line << ": " << parsed.error().message;
-    const auto error = add_order(treatments_, parsed.value(), 3);
+    const auto error = add_order(treatments_, parsed.value(), {1, 2, 3});
     ASSERT_FALSE(error) << error->message;
   }
   std::string refusal(const std::string& line) {
-    const auto error = add_order(treatments_, fault::parse_order(line).value(), 3);
+    const auto error = add_order(treatments_, fault::parse_order(line).value(), {1, 2, 3});
     return error ? error->message : "";
   }
   // The commands of the chain of this name, each ending in a line.

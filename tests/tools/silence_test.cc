@@ -17,6 +17,7 @@ class Silence : public testing::Test {
   Silence() {
     description_.name = "lab";
     description_.nodes = 3;
+    directory_.write_description(description_);
     running_.supervisor = mark_of(::getpid()).value();
     for (const char* name : {"node-1", "node-2", "node-3"}) {
       const pid_t child = ::fork();

@@ -1,4 +1,5 @@
-// Migrations whose source, target or leader is killed with -9 at a random moment.
+// Migrations whose source, target or leader is killed with -9 at a random moment, in a cluster
+// whose nodes are replaced meanwhile.
 #include <chrono>
 #include <future>
 #include <map>
@@ -26,6 +27,7 @@ using std::chrono::steady_clock;
 
 constexpr std::uint32_t kKills = 100;
 constexpr std::uint32_t kWriters = 4;
+constexpr std::uint32_t kKillsANode = 10;  // between two replacements
 constexpr std::uint64_t kVmRunning = 5;  // VMVMState
 constexpr milliseconds kRunningLimit{30'000};
 constexpr char kVm[] = "web";
@@ -62,6 +64,7 @@ class Kills {
   };
 
   void learn_duration();
+  void evict_oldest(const std::string& spared);
   Plan plan(std::uint32_t number);
   void carry_out(std::uint32_t number, WriteLedger& ledger);
   void expect_running(const std::string& which);
@@ -72,6 +75,7 @@ class Kills {
   const std::uint32_t count_;
   TestCluster cluster_;
   double undisturbed_ms_ = 0;  // of the verb, from its start to its end
+  std::uint32_t replaced_ = 0;
   std::map<std::string, std::uint32_t> roles_;
   std::map<int, std::uint32_t> outcomes_;
   std::vector<double> recovery_ms_;  // from the kill to the VM seen running
@@ -93,6 +97,14 @@ void Kills::learn_duration() {
     seconds.push_back(std::chrono::duration<double>(steady_clock::now() - begin).count());
   }
   undisturbed_ms_ = median(seconds) * 1e3;
+}
+
+void Kills::evict_oldest(const std::string& spared) {
+  std::vector<std::string> nodes = cluster_.nodes();
+  std::erase(nodes, spared);
+  cluster_.verb({"node", "pause", nodes.front(), "--drain"});
+  cluster_.verb({"node", "evict", nodes.front()});
+  ++replaced_;
 }
 
 // The roles take turns; the moment and the target are drawn.
@@ -120,6 +132,11 @@ void Kills::carry_out(std::uint32_t number, WriteLedger& ledger) {
   auto migration = std::async(std::launch::async, [&] {
     return cluster_.try_verb({"migrate", kVm, "--to", now.target});
   });
+  // The kill hits the addition; the eviction comes while the victim is still dead.
+  const bool replaces = number % kKillsANode == 0 && replaced_ + 3 < kLastNode;
+  auto addition = std::async(std::launch::async, [&] {
+    if (replaces) cluster_.verb({"node", "add"});
+  });
   std::this_thread::sleep_for(now.delay);
   const auto killed_at = steady_clock::now();
   cluster_.kill_node(now.victim);
@@ -140,6 +157,8 @@ void Kills::carry_out(std::uint32_t number, WriteLedger& ledger) {
                        !cli::flag_in(result.answer.get_object(), "digest_match");
   report_.expect(!differs, which + ": no page differs");
 
+  addition.get();
+  if (replaces) evict_oldest(now.victim);
   cluster_.start_node(now.victim);
   expect_running(which + ", after its restart");
   expect_sound_journal(cluster_.directory(), kVm, report_);
@@ -174,6 +193,7 @@ void Kills::add_rows(const WriteLedger& ledger) {
   for (const auto& [exit, times] : outcomes_) {
     report_.add(of, outcome_name(exit), times, "migrations", all);
   }
+  report_.add(of, "replaced", replaced_, "nodes");
   report_.add(of, "running_again_p50", median(recovery_ms_), "ms");
   report_.add(of, "running_again_max", maximum(recovery_ms_), "ms");
   report_.add(of, "acknowledged_writes", static_cast<double>(ledger.acknowledged()), "writes");

@@ -3,6 +3,7 @@
 #include <chrono>
 #include <csignal>
 
+#include "cluster/request/typed.h"
 #include "tools/benchmark/bench.h"
 #include "tools/benchmark/command.h"
 #include "tools/benchmark/process_figures.h"
@@ -20,7 +21,7 @@ constexpr std::chrono::milliseconds kLimit{10'000};
 
 // From the start of the process, without any launcher, until its interface answers.
 double node_start_ms(const TestCluster& cluster, const std::string& name) {
-  const std::uint32_t node = *cluster.description().node_named(name);
+  const std::uint32_t node = request::node_named(name);
   cluster.verb({"node", "stop", name});
   cli::Client client = cluster.new_client();
   const auto begin = Clock::now();

@@ -123,9 +123,7 @@ void TestCluster::up_again() {
 
 std::vector<std::string> TestCluster::nodes() const {
   std::vector<std::string> names;
-  for (std::uint32_t node = 1; node <= description_.nodes; ++node) {
-    names.push_back("node-" + std::to_string(node));
-  }
+  for (const NodeId node : directory_.nodes()) names.push_back(node_name(node));
   return names;
 }
 

@@ -64,7 +64,7 @@ void WriteLedger::write(Writer& writer, const std::stop_token& stop) {
 }
 
 void WriteLedger::expect_kept(Report& report) const {
-  for (std::uint32_t node = 1; node <= cluster_.description().nodes; ++node) {
+  for (const NodeId node : cluster_.directory().nodes()) {
     for (const auto& writer : writers_) expect_kept_by(node, *writer, report);
   }
 }

@@ -6,6 +6,7 @@
 #include <fcntl.h>
 #include <unistd.h>
 
+#include "cluster/request/typed.h"
 #include "tools/benchmark/bench.h"
 #include "tools/benchmark/http_load.h"
 #include "tools/benchmark/statistics.h"
@@ -106,7 +107,7 @@ void bench_writes(const Options& options, Report& report) {
   }
   const std::string leader = cluster.leader();
   const std::string leader_address =
-      cluster.description().node_address(*cluster.description().node_named(leader));
+      cluster.description().node_address(request::node_named(leader));
   std::vector<Case> cases = {
       {"1 writer, at the leader", &cluster, 1, {leader_address}},
       {"64 writers, at the leader", &cluster, 64, {leader_address}},

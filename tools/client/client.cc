@@ -157,10 +157,8 @@ json::value Client::call(HttpRequest request, Milliseconds wait) {
 // The one that answered last, then the others in turn; a stopped process would take the request and
 // never answer, so those are the last to be asked.
 std::vector<std::uint32_t> Client::nodes_to_ask() const {
-  std::vector<std::uint32_t> nodes;
-  for (std::uint32_t i = 0; i < description_.nodes; ++i) {
-    nodes.push_back((preferred_ - 1 + i) % description_.nodes + 1);
-  }
+  std::vector<std::uint32_t> nodes = directory_.nodes();
+  std::rotate(nodes.begin(), std::lower_bound(nodes.begin(), nodes.end(), preferred_), nodes.end());
   std::stable_partition(nodes.begin(), nodes.end(), [this](std::uint32_t node) {
     const auto process = process_of_node(directory_, "node-" + std::to_string(node));
     return !process || !is_stopped(*process);

@@ -9,6 +9,7 @@
 #include "cluster/request/typed.h"
 #include "cluster/state/node_trouble.h"
 #include "tools/client/nodes.h"
+#include "tools/client/output.h"
 
 namespace failsim::cli {
 namespace {
@@ -41,7 +42,7 @@ View look(Client& client, std::uint32_t node) {
 
 std::vector<View> all_views(Client& client) {
   std::vector<std::future<View>> asked;
-  for (std::uint32_t node = 1; node <= client.description().nodes; ++node) {
+  for (const NodeId node : client.directory().nodes()) {
     asked.push_back(std::async(std::launch::async, look, std::ref(client), node));
   }
   std::vector<View> views;
@@ -55,6 +56,26 @@ std::vector<View> all_views(Client& client) {
 json::object quorum_of(Client& client) {
   cluster_view(client);  // the client asks the best node from now on
   return client.get("/v1/quorum").as_object();
+}
+
+std::vector<json::object> seats_in(const json::object& quorum) {
+  std::vector<json::object> seats;
+  for (const json::value& node : array_in(quorum, "nodes")) seats.push_back(node.as_object());
+  if (!is_null_in(quorum, "witness")) seats.push_back(object_in(quorum, "witness"));
+  return seats;
+}
+
+std::string sum_of_votes(const json::object& quorum) {
+  const std::uint64_t present = number_in(quorum, "votes_present");
+  const std::uint64_t needed = number_in(quorum, "votes_needed");
+  const std::uint64_t may_fail = number_in(quorum, "may_fail");
+  const std::string text = std::to_string(present) + " of " +
+                           counted(number_in(quorum, "votes"), "vote") +
+                           (present == 1 ? " is" : " are") + " present, and " +
+                           std::to_string(needed) + (needed == 1 ? " is" : " are") + " needed: ";
+  if (present < needed) return text + "there is no quorum, and every VM stands still.";
+  if (!flag_in(quorum, "quorum")) return text + "but no leader is elected.";
+  return text + (may_fail == 0 ? "no voter" : counted(may_fail, "voter")) + " may fail.";
 }
 
 bool is_kept_out(const json::object& node) {
@@ -82,6 +103,7 @@ void judge_nodes(const ClusterDirectory& directory, bool has_quorum, json::value
 
 json::object cluster_view(Client& client) {
   const std::vector<View> views = all_views(client);
+  if (views.empty()) return client.get("/v1/status").as_object();
   const View& best = *std::max_element(
       views.begin(), views.end(),
       [](const View& one, const View& other) { return one.weight() < other.weight(); });

@@ -22,6 +22,10 @@ json::object cluster_view(Client& client);
 
 // GET /v1/quorum of a node that is with the majority, if there is one.
 json::object quorum_of(Client& client);
+// Its nodes, then the witness.
+std::vector<json::object> seats_in(const json::object& quorum);
+// "3 of 3 votes are present, and 2 are needed: one more may fail."
+std::string sum_of_votes(const json::object& quorum);
 
 // Whether the node, as an answer has it, is in quarantine: it runs, and may not join.
 bool is_kept_out(const json::object& node);

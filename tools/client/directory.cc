@@ -1,8 +1,12 @@
 #include "tools/client/directory.h"
 
+#include <fstream>
+#include <sstream>
+
 #include <boost/json/serialize.hpp>
 #include <sys/stat.h>
 
+#include "node/endings.h"
 #include "tools/client/errors.h"
 
 namespace failsim::cli {
@@ -14,21 +18,10 @@ json::value pid_or_null(const RunningProcesses& processes, const std::string& na
   return child->process.pid;
 }
 
-std::string node_name(std::uint32_t node) {
-  return "node-" + std::to_string(node);
-}
-
 }  // namespace
 
 std::string ClusterDescription::node_address(std::uint32_t node) const {
   return subnet + "." + std::to_string(node);
-}
-
-std::optional<std::uint32_t> ClusterDescription::node_named(const std::string& wanted) const {
-  for (std::uint32_t node = 1; node <= nodes; ++node) {
-    if (node_name(node) == wanted) return node;
-  }
-  return std::nullopt;
 }
 
 const RunningChild* RunningProcesses::find(const std::string& name) const {
@@ -80,6 +73,47 @@ void ClusterDirectory::write_description(const ClusterDescription& description) 
                                {"record_limit_bytes", description.record_limit_bytes},
                                {"place", description.place}};
   replace_file(cluster_file(), json::serialize(object) + "\n");
+}
+
+std::vector<NodeId> ClusterDirectory::nodes() const {
+  // Threads of the supervisor ask, too, and try again: a file that cannot be read names no node.
+  std::ostringstream text;
+  text << std::ifstream(cluster_file()).rdbuf();
+  const std::optional<json::object> described = parse_object(text.str());
+  const std::uint64_t last = described ? number_in(*described, "nodes") : 0;
+  std::vector<NodeId> nodes;
+  for (NodeId node = 1; node <= last && node <= kLastNode; ++node) {
+    if (!is_evicted(node)) nodes.push_back(node);
+  }
+  return nodes;
+}
+
+std::vector<NodeId> ClusterDirectory::members() const {
+  std::vector<NodeId> members = nodes();
+  std::error_code absent;
+  for (const NodeId witness : kWitnesses) {
+    if (fs::exists(node(witness) / "db", absent) && !is_evicted(witness))
+      members.push_back(witness);
+  }
+  return members;
+}
+
+std::optional<NodeId> ClusterDirectory::member_named(const std::string& name) const {
+  for (const NodeId member : members()) {
+    if (node_name(member) == name) return member;
+  }
+  return std::nullopt;
+}
+
+bool ClusterDirectory::is_evicted(NodeId member) const {
+  std::error_code absent;
+  return fs::exists(node(member) / node::kEvictedFile, absent);
+}
+
+void ClusterDirectory::set_evicted(NodeId member, bool is_evicted) const {
+  if (!is_evicted) return remove_file(node(member) / node::kEvictedFile);
+  make_directories(node(member));
+  replace_file(node(member) / node::kEvictedFile, "");
 }
 
 std::optional<RunningProcesses> ClusterDirectory::processes() const {
@@ -136,7 +170,7 @@ node::Secret ClusterDirectory::secret() const {
 json::object endpoints_of(const ClusterDirectory& directory, const ClusterDescription& description,
                           const RunningProcesses& processes) {
   json::array nodes;
-  for (std::uint32_t node = 1; node <= description.nodes; ++node) {
+  for (const NodeId node : directory.nodes()) {
     nodes.push_back(json::object{{"name", node_name(node)},
                                  {"address", description.node_address(node)},
                                  {"api_port", kApiPort},

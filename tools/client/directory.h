@@ -11,6 +11,7 @@
 //   control.sock     where the supervisor takes commands
 //   observed-*.fsobs what the supervisor noted, if the cluster is recorded; the same in volume/
 //   node-K/          store, node.log, run.json and recordings (*.fsrec, *.fsobs) of a node
+//   share-witness/   the same of a witness, as disk-witness/
 //   volume/          the shared volume
 #pragma once
 
@@ -19,6 +20,7 @@
 #include <string>
 #include <vector>
 
+#include "cluster/ids.h"
 #include "node/guard/secret.h"
 #include "tools/client/files.h"
 #include "tools/client/json.h"
@@ -30,21 +32,19 @@ inline constexpr std::uint16_t kPeerPort = 3343;
 inline constexpr std::uint16_t kMigrationPort = 6600;
 inline constexpr std::uint16_t kApiPort = 7080;
 inline constexpr std::uint16_t kVolumePort = 3260;
-inline constexpr std::uint32_t kMaximumNodes = 64;
+inline constexpr std::uint32_t kMaximumNodes = kLastNode;
 inline constexpr std::uint64_t kDefaultNodeMemory = std::uint64_t{4} << 30;
 
 struct ClusterDescription {
   std::string name;
   std::string subnet;  // "127.X.Y"
-  std::uint32_t nodes = 0;
+  std::uint32_t nodes = 0;  // the highest number; ClusterDirectory::nodes() has those there are
   std::uint64_t node_memory_bytes = 0;
   std::uint64_t record_limit_bytes = 0;  // of a recording; 0 = the nodes are not recorded
   std::uint64_t place = 0;  // ClusterDirectory::place() when it was started last; 0 = not noted
 
   std::string node_address(std::uint32_t node) const;
   std::string volume_address() const { return subnet + ".254"; }
-  // The number of "node-K" if the cluster has it.
-  std::optional<std::uint32_t> node_named(const std::string& name) const;
 };
 
 // A child of the supervisor: "node-K" or "volume".
@@ -76,16 +76,25 @@ class ClusterDirectory {
   fs::path certificate_key_file() const { return path_ / "certificate-key.pem"; }
   fs::path endpoints_file() const { return path_ / "endpoints.json"; }
   fs::path processes_file() const { return path_ / "processes.json"; }
+  fs::path backup_file() const { return path_ / "being-restored"; }
   fs::path lock_file() const { return path_ / "lock"; }
   fs::path supervisor_log() const { return path_ / "supervisor.log"; }
   fs::path volume() const { return path_ / "volume"; }
   fs::path volume_log() const { return volume() / "volume.log"; }
-  fs::path node(std::uint32_t node) const { return path_ / ("node-" + std::to_string(node)); }
+  fs::path node(std::uint32_t node) const { return path_ / node_name(node); }
   fs::path node_log(std::uint32_t number) const { return node(number) / "node.log"; }
 
   // Nothing if there is no cluster; a damaged file, or the directory of another user, is a Failure.
   std::optional<ClusterDescription> description() const;
   void write_description(const ClusterDescription& description) const;
+
+  // As they are this moment: with those that were added, without those that were evicted.
+  std::vector<NodeId> nodes() const;
+  // With the witness.
+  std::vector<NodeId> members() const;
+  std::optional<NodeId> member_named(const std::string& name) const;
+  bool is_evicted(NodeId member) const;
+  void set_evicted(NodeId member, bool is_evicted) const;
 
   // What was noted here last; nothing if no supervisor runs or ended without clearing up.
   std::optional<RunningProcesses> processes() const;

@@ -5,6 +5,7 @@
 #include <csignal>
 #include <thread>
 
+#include "cluster/request/typed.h"
 #include "cluster/units.h"
 #include "tools/client/client.h"
 #include "tools/client/cluster_view.h"
@@ -24,10 +25,17 @@ constexpr milliseconds kAskPause{10};
 constexpr milliseconds kDrainPoll{1'000};
 
 [[noreturn]] void ended_at_once(const ClusterDirectory& directory, std::uint32_t node) {
-  const std::string name = "node-" + std::to_string(node);
+  const std::string name = node_name(node);
   fail(Code::kNodeNotAvailable,
        name + " ended as soon as it was started: " + last_line(directory.node_log(node)),
        "Read its log with: failsim logs " + name);
+}
+
+// A node that rejoins after a forced quorum ends once, and is started again: until the supervisor
+// has seen a process end it is listed.
+bool has_ended(const ClusterDirectory& directory, const std::string& name) {
+  const std::optional<RunningProcesses> running = directory.supervised();
+  return !running || running->find(name) == nullptr;
 }
 
 // Whether the cluster has this very process of the node for Up.
@@ -60,12 +68,23 @@ std::uint64_t begin_drain(Client& client, const std::string& node) {
 
 }  // namespace
 
-std::uint32_t node_number(const ClusterDescription& description, const std::string& name) {
-  const std::optional<std::uint32_t> node = description.node_named(name);
-  if (node) return *node;
+std::uint32_t node_number(const ClusterDirectory& directory, const std::string& name) {
+  if (const std::optional<NodeId> member = directory.member_named(name)) return *member;
+  const ClusterDescription description = directory.description().value_or(ClusterDescription{});
+  const NodeId number = request::node_named(name);
+  if (is_witness(number)) {
+    fail(Code::kNodeNotFound, "Cluster " + description.name + " has no " + name + ".",
+         "See: failsim quorum show");
+  }
+  if (number != kNoNode && directory.is_evicted(number)) {
+    fail(Code::kNodeNotFound, name + " was evicted from cluster " + description.name + ".",
+         "'failsim node add' makes a new node.");
+  }
   fail(Code::kNodeNotFound,
        "Cluster " + description.name + " has no node \"" + shortened(name) + "\".",
-       "Its nodes are node-1 to node-" + std::to_string(description.nodes) + ".");
+       directory.nodes().size() == description.nodes
+           ? "Its nodes are node-1 to node-" + std::to_string(description.nodes) + "."
+           : "See: failsim node list");
 }
 
 void add_process_ids(const ClusterDirectory& directory, json::value& nodes) {
@@ -86,8 +105,20 @@ std::optional<ProcessMark> process_of_node(const ClusterDirectory& directory,
   return child->process;
 }
 
+bool wait_for_votes(Client& client) {
+  const auto deadline = steady_clock::now() + client.limit();
+  while (steady_clock::now() < deadline) {
+    const json::object quorum = quorum_of(client);
+    if (number_in(quorum, "votes_present") < number_in(quorum, "votes_needed")) return true;
+    if (flag_in(quorum, "is_settled") && flag_in(quorum, "quorum")) return true;
+    std::this_thread::sleep_for(kAskPause);
+  }
+  return false;
+}
+
 std::string drain_for_stop(Client& client, const std::string& node, milliseconds limit) {
   try {
+    if (is_witness(request::node_named(node))) return "";
     const bool can_move =
         flag_in(cluster_view(client), "quorum") && cluster_setting(client, "DrainOnShutdown") != 0;
     if (!can_move) return "";
@@ -97,6 +128,7 @@ std::string drain_for_stop(Client& client, const std::string& node, milliseconds
     while (steady_clock::now() < deadline) {
       const json::value found = patient_poll(client, task, kDrainPoll);
       if (!flag_in(found.as_object(), "is_complete")) continue;
+      if (!wait_for_votes(client)) return "There was no more time to hand its vote over.";
       return text_in(object_in(found.as_object(), "error"), "message");
     }
     return "There was no more time to move its VMs away (ShutdownTimeoutInMinutes).";
@@ -122,16 +154,18 @@ pid_t end_node(const ClusterDirectory& directory, const std::string& name, int s
 void check_node_directory(const ClusterDirectory& directory, std::uint32_t node) {
   std::error_code error;
   if (fs::is_directory(directory.node(node), error)) return;
-  const std::string name = "node-" + std::to_string(node);
+  const std::string name = node_name(node);
   fail(Code::kNodeNotAvailable,
        "The directory of " + name + ", " + directory.node(node).string() +
            ", is gone, and with it what " + name + " had promised to keep.",
-       "Put it back from a copy, or form a new cluster with `failsim up` and another --dir.");
+       "Put it back from a copy, or replace the node: " +
+           (directory.supervised() ? "" : "'failsim up --without " + name + "', ") +
+           "'failsim node evict " + name + "', then 'failsim node add'.");
 }
 
 pid_t start_node(const ClusterDirectory& directory, const ClusterDescription& description,
-                 std::uint32_t node, milliseconds limit) {
-  const std::string name = "node-" + std::to_string(node);
+                 std::uint32_t node, milliseconds limit, Start how) {
+  const std::string name = node_name(node);
   if (!directory.supervised()) {
     fail(Code::kConnectionRefused,
          "Cluster " + description.name + " is not running, so " + name + " is not started.",
@@ -139,14 +173,18 @@ pid_t start_node(const ClusterDirectory& directory, const ClusterDescription& de
              shell_word(directory.path().string()));
   }
   check_node_directory(directory, node);
-  command_supervisor(directory, {{"command", "start"}, {"node", name}});
+  if (how != Start::kAsUsual && process_of_node(directory, name))
+    end_node(directory, name, SIGTERM);
+  command_supervisor(
+      directory, {{"command", "start"}, {"node", name}, {"how", static_cast<std::uint64_t>(how)}});
   Client client(directory, description, limit);
   const auto deadline = steady_clock::now() + limit;
   while (steady_clock::now() < deadline) {
     const std::optional<ProcessMark> process = process_of_node(directory, name);
-    if (!process) ended_at_once(directory, node);
+    if (has_ended(directory, name)) ended_at_once(directory, node);
     const HttpAnswer answer = client.ask(node, "/v1/status", kAskLimit);
-    if (answer.transport == Transport::kAnswered && answer.status == 200) return process->pid;
+    const bool answers = answer.transport == Transport::kAnswered && answer.status == 200;
+    if (process && answers) return process->pid;
     std::this_thread::sleep_for(kAskPause);
   }
   fail(Code::kTimeout,
@@ -155,11 +193,22 @@ pid_t start_node(const ClusterDirectory& directory, const ClusterDescription& de
        "Read its log with: failsim logs " + name);
 }
 
+void wait_until_led(Client& client, NodeId node) {
+  const auto deadline = steady_clock::now() + client.limit();
+  while (steady_clock::now() < deadline) {
+    const auto status = parse_object(client.ask(node, "/v1/status", kAskLimit).body);
+    if (status && flag_in(*status, "quorum")) return;
+    std::this_thread::sleep_for(kAskPause);
+  }
+  fail(Code::kTimeout, node_name(node) + " runs, and has no leader yet.",
+       "Read its log with: failsim logs " + node_name(node));
+}
+
 void wait_until_up(Client& client, const std::string& node) {
   const auto deadline = steady_clock::now() + client.limit();
   while (steady_clock::now() < deadline) {
-    if (!process_of_node(client.directory(), node)) {
-      ended_at_once(client.directory(), node_number(client.description(), node));
+    if (has_ended(client.directory(), node)) {
+      ended_at_once(client.directory(), node_number(client.directory(), node));
     }
     if (!flag_in(cluster_view(client), "quorum") || is_up(client, node)) return;
     if (is_kept_out(client.get("/v1/nodes/" + node).as_object())) {

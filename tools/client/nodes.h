@@ -13,8 +13,8 @@ namespace failsim::cli {
 
 class Client;  // tools/client/client.h
 
-// The number of "node-K"; a Failure (105) if the cluster has no such node.
-std::uint32_t node_number(const ClusterDescription& description, const std::string& name);
+// The number of "node-K" or of the witness; a Failure (105) if the cluster has no such member.
+std::uint32_t node_number(const ClusterDirectory& directory, const std::string& name);
 
 // Sets "pid" of each node of an array, null where no process runs.
 void add_process_ids(const ClusterDirectory& directory, json::value& nodes);
@@ -36,9 +36,24 @@ std::string drain_for_stop(Client& client, const std::string& node,
 // it does not run or does not end.
 pid_t end_node(const ClusterDirectory& directory, const std::string& name, int signal);
 
+// Returns when no vote is about to change, or there is no quorum that could change one; false if
+// the client's limit is over first.
+bool wait_for_votes(Client& client);
+
+enum class Start {
+  kAsUsual,
+  kForcingQuorum,
+  kPreventingQuorum,
+  kFromBackup,  // the quorum is forced with what ClusterDirectory::backup_file() holds
+};
+
 // Starts the node's process again and returns its id when its interface answers, quorum or not.
+// Unless it is started as usual, one that runs is ended first.
 pid_t start_node(const ClusterDirectory& directory, const ClusterDescription& description,
-                 std::uint32_t node, std::chrono::milliseconds limit);
+                 std::uint32_t node, std::chrono::milliseconds limit, Start how = Start::kAsUsual);
+
+// Returns when the node has a leader; a Failure if it has none in time.
+void wait_until_led(Client& client, NodeId node);
 
 // Returns when this process of the node is Up, or at once if there is no quorum that could say so;
 // a Failure if it ends, or is not Up in time.

@@ -43,14 +43,15 @@ ApiCall call_of(const pb::Request& request) {
   const request::Form* form = request::form_of(request);
   assert(form != nullptr);
   ApiCall call{form->asked.method(), form->asked.path(), {}};
-  const request::Argument& word = form->words.front();
-  const std::size_t gap = call.target.find("{}");
-  if (gap == std::string::npos && word.said.takes() == pb::TAKES_DURATION) {
-    call.body[word.fields.front().json] = number_in(request, word.fields.front()) / kMillisecond;
-  } else if (gap == std::string::npos) {
-    call.body[word.fields.front().json] = word_in(request, word);
-  } else {
-    call.target.replace(gap, 2, percent_encoded(word_in(request, word)));
+  for (const request::Argument& word : form->words) {
+    const std::size_t gap = call.target.find("{}");
+    if (gap == std::string::npos && word.said.takes() == pb::TAKES_DURATION) {
+      call.body[word.fields.front().json] = number_in(request, word.fields.front()) / kMillisecond;
+    } else if (gap == std::string::npos) {
+      call.body[word.fields.front().json] = word_in(request, word);
+    } else {
+      call.target.replace(gap, 2, percent_encoded(word_in(request, word)));
+    }
   }
   for (const request::Argument& option : form->options) {
     for (const request::Field& field : option.fields) {

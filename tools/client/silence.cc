@@ -16,9 +16,9 @@ struct Processes {
   std::string ids_of_standing;  // " 17 18"
 };
 
-Processes processes_of(const ClusterDirectory& directory, const ClusterDescription& description) {
+Processes processes_of(const ClusterDirectory& directory) {
   Processes processes;
-  for (std::uint32_t number = 1; number <= description.nodes; ++number) {
+  for (const NodeId number : directory.nodes()) {
     const std::string node = "node-" + std::to_string(number);
     const std::optional<ProcessMark> process = process_of_node(directory, node);
     if (!process) {
@@ -49,7 +49,7 @@ void add(std::string& text, const std::vector<std::string>& nodes, const char* o
 
 Error silence_of(const ClusterDirectory& directory, const ClusterDescription& description,
                  std::chrono::milliseconds limit, bool may_be_carried_out) {
-  const Processes processes = processes_of(directory, description);
+  const Processes processes = processes_of(directory);
   std::string why;
   add(why, processes.standing_still, " stands still", " stand still");
   add(why, processes.absent, " does not run", " do not run");

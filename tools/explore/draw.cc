@@ -89,6 +89,13 @@ std::vector<std::string> draw_left_broken(const Plan& plan, Dice& dice) {
   return nodes;
 }
 
+// It is survived by a majority that stays the same: a single voter must not forget.
+bool makes_a_disk_forget(const scenario::Effect& effect) {
+  const auto* inject = std::get_if<scenario::Inject>(&effect);
+  return inject != nullptr &&
+         (inject->order.kind->name == "disk-lie" || inject->order.kind->name == "disk-restore");
+}
+
 std::vector<scenario::Step> in_order(std::vector<Timed> timed) {
   std::stable_sort(timed.begin(), timed.end(),
                    [](const Timed& left, const Timed& right) { return left.at < right.at; });
@@ -180,7 +187,14 @@ scenario::Scenario draw(std::uint64_t seed, std::optional<std::uint32_t> nodes) 
   std::move(sequences.steps.begin(), sequences.steps.end(), std::back_inserter(timed));
   std::move(sequences.reactions.begin(), sequences.reactions.end(),
             std::back_inserter(drawn.reactions));
-  drawn.left_broken = draw_left_broken(plan, of_end);
+  if (changes_members(seed)) {
+    Dice of_members = dice.split();
+    std::erase_if(timed, [](const Timed& one) { return makes_a_disk_forget(one.effect); });
+    std::erase_if(drawn.reactions, [](const auto& one) { return makes_a_disk_forget(one.effect); });
+    for (Timed& step : draw_members(plan, of_members)) timed.push_back(std::move(step));
+  } else {
+    drawn.left_broken = draw_left_broken(plan, of_end);
+  }
   for (Timed& setting : draw_policies(plan, drawn.left_broken, of_policies)) {
     timed.push_back(std::move(setting));
   }

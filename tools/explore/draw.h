@@ -22,6 +22,13 @@
 
 namespace failsim::explore {
 
+// Whether nodes are added and evicted and votes change in what the seed draws: in every third, and
+// in all from kFirstSeedOfMembers to twice that, so that a search can keep to them.
+inline constexpr std::uint64_t kFirstSeedOfMembers = 1'000'000'000'000;
+constexpr bool changes_members(std::uint64_t seed) {
+  return seed % 3 == 0 || (seed >= kFirstSeedOfMembers && seed < 2 * kFirstSeedOfMembers);
+}
+
 // The seed draws the number of nodes, too, unless one is given.
 scenario::Scenario draw(std::uint64_t seed, std::optional<std::uint32_t> nodes = std::nullopt);
 

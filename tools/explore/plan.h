@@ -51,6 +51,8 @@ std::vector<scenario::Vm> draw_vms(const Plan& plan, Dice& dice);
 std::vector<Timed> draw_requests(const Plan& plan, Dice& dice);
 std::vector<Timed> draw_policies(const Plan& plan, const std::vector<std::string>& left_broken,
                                  Dice& dice);
+// Nodes that are added and evicted, weights, the witness, dynamic and forced quorum.
+std::vector<Timed> draw_members(const Plan& plan, Dice& dice);
 std::vector<Timed> draw_faults(const Plan& plan, Dice& dice);
 std::vector<scenario::Reaction> draw_reactions(const Plan& plan, Dice& dice);
 // Steps, not in order, and the reactions that belong to them. Needs three nodes; nothing if the

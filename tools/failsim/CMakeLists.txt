@@ -1,6 +1,7 @@
 # The command line. All but main() is a library, so that tests can call it.
 
 add_library(failsim_cli STATIC
+  backup_verbs.cc
   check_verbs.cc
   cluster_verbs.cc
   command_line.cc
@@ -37,6 +38,7 @@ add_library(failsim_cli STATIC
   shell_verbs.cc
   side_by_side.cc
   simulate_verbs.cc
+  store_content.cc
   task_verbs.cc
   verb.cc
   vm_table.cc

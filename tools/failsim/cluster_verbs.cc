@@ -81,6 +81,7 @@ LaunchOptions launch_options(const Context& context, const Arguments& arguments)
   }
   options.outside = outside(arguments);
   options.netns = arguments.flag("--netns");
+  options.without = arguments.all("--without");
   return options;
 }
 
@@ -108,13 +109,22 @@ void show_ready(Context& context, const json::object& endpoints, bool goes_on) {
   const bool only = Registry(state_directory()).running().size() == 1;
   const std::string failsim =
       only ? "  failsim " : "  failsim --dir " + shell_word(text_in(endpoints, "directory")) + " ";
+  const auto is_left_out = [](const json::value& node) {
+    return is_null_in(node.as_object(), "pid");
+  };
+  if (std::any_of(nodes.begin(), nodes.end(), is_left_out)) {
+    return context.output().message("Cluster " + text_in(endpoints, "cluster") +
+                                    " runs in part. Next:\n" + failsim + "explain quorum");
+  }
   context.output().message(
       "Cluster " + text_in(endpoints, "cluster") + " is ready in " +
       text_in(endpoints, "directory") +
       (goes_on ? " and goes on with what it had (begin anew: failsim up --fresh)" : "") +
       ". Next:\n" + failsim + "vm create web --start\n" +
-      (nodes.size() > 1 ? failsim + "migrate web --to node-2\n" : "") + failsim + "status --watch" +
-      from_outside(endpoints));
+      (nodes.size() > 1
+           ? failsim + "migrate web --to " + text_in(nodes[1].as_object(), "name") + "\n"
+           : "") +
+      failsim + "status --watch" + from_outside(endpoints));
 }
 
 int up(Context& context, const Arguments& arguments) {
@@ -285,13 +295,12 @@ void print_log(Context& context, const std::string& node, const std::string& tex
 
 int logs(Context& context, const Arguments& arguments) {
   const ClusterDirectory directory = context.directory();
-  const ClusterDescription description = context.description();
+  context.description();  // or there is no cluster
   const bool all = !arguments.given("NODE");
-  const std::uint32_t only = all ? 0 : node_number(description, arguments.text("NODE"));
-  for (std::uint32_t node = 1; node <= description.nodes; ++node) {
+  const std::uint32_t only = all ? 0 : node_number(directory, arguments.text("NODE"));
+  for (const NodeId node : directory.members()) {
     if (!all && node != only) continue;
-    print_log(context, "node-" + std::to_string(node),
-              read_file(directory.node_log(node)).value_or(""), all);
+    print_log(context, node_name(node), read_file(directory.node_log(node)).value_or(""), all);
   }
   return 0;
 }
@@ -306,10 +315,11 @@ std::vector<Verb> cluster_verbs() {
         option("--name", "NAME", "The name of the cluster (default: failsim)"),
         flag("--detach", "Return when every node is Up and there is a leader"),
         flag("--fresh", "Begin anew: remove what the directory keeps of the cluster"),
+        repeated_option("--without", "NODE", "Do not start this node; may be repeated"),
         repeated_option("--set", "NAME=VALUE", "A property of a new cluster; may be repeated"),
         option("--profile", "RELEASE",
                "The defaults of Windows Server 2012R2, 2016, 2019 or 2022 for a new cluster: how "
-               "soon a node is Down, isolation and quarantine"),
+               "soon a node is Down, isolation, quarantine and dynamic quorum"),
         option("--node-memory", "SIZE", "What the VMs of a node of a new cluster may use", "4GiB"),
         flag("--faults", "Let faults be injected into it (the default)"),
         flag("--no-faults", "Let no faults be injected, as for a cluster that others use"),

@@ -1,21 +1,28 @@
-// node list, show, pause, resume, kill, start and stop.
+// node list, show, add, evict, pause, resume, kill, start and stop.
 #include <csignal>
 
+#include "cluster/request/typed.h"
 #include "cluster/units.h"
 #include "tools/client/cluster_view.h"
 #include "tools/client/nodes.h"
 #include "tools/client/request_call.h"
 #include "tools/client/tasks.h"
 #include "tools/failsim/verb.h"
+#include "tools/launcher/members.h"
 
 namespace failsim::cli {
 namespace {
+
+NodeId member_in(Context& context, const std::string& name) {
+  context.description();  // or there is no cluster
+  return node_number(context.directory(), name);
+}
 
 // Without any answer the processes still tell something: a dead one is Down.
 json::array nodes_from_directory(const ClusterDirectory& directory,
                                  const ClusterDescription& description) {
   json::array nodes;
-  for (std::uint32_t id = 1; id <= description.nodes; ++id) {
+  for (const NodeId id : directory.nodes()) {
     const std::string name = "node-" + std::to_string(id);
     const bool alive = process_of_node(directory, name).has_value();
     nodes.push_back(
@@ -67,7 +74,7 @@ int list_nodes(Context& context, const Arguments&) {
 
 int show_node(Context& context, const Arguments& arguments) {
   const std::string name = arguments.text("NODE");
-  node_number(context.description(), name);
+  member_in(context, name);
   for (const json::value& node : list_of_nodes(context)) {
     if (text_in(node.as_object(), "name") != name) continue;
     if (context.json()) {
@@ -87,7 +94,7 @@ void report(Context& context, const std::string& name, pid_t pid, const std::str
 
 int end(Context& context, const Arguments& arguments, int signal, const std::string& what) {
   const std::string name = arguments.text("NODE");
-  node_number(context.description(), name);
+  member_in(context, name);
   report(context, name, end_node(context.directory(), name, signal), what);
   return 0;
 }
@@ -105,9 +112,8 @@ void refuse_if_needed(Client& client, const std::string& name) {
     if (!is_absence(failure)) throw;
     return;
   }
-  for (const json::value& one : array_in(found, "nodes")) {
-    const json::object& node = one.as_object();
-    if (text_in(node, "name") != name || !flag_in(node, "is_needed")) continue;
+  for (const json::object& seat : seats_in(found)) {
+    if (text_in(seat, "name") != name || flag_in(seat, "may_stop")) continue;
     fail(Code::kInvalidState,
          name + " is needed: without it there is no quorum, and every VM stands still.",
          "Start another node first; '--force' stops it all the same, 'failsim down' stops all.");
@@ -116,7 +122,7 @@ void refuse_if_needed(Client& client, const std::string& name) {
 
 int stop(Context& context, const Arguments& arguments) {
   const std::string name = arguments.text("NODE");
-  node_number(context.description(), name);
+  member_in(context, name);
   if (process_of_node(context.directory(), name)) {
     if (!arguments.flag("--force")) refuse_if_needed(context.client(), name);
     constexpr std::chrono::hours kAsLongAsItTakes(24);
@@ -141,9 +147,32 @@ int let_join(Context& context, const Arguments& arguments) {
   return 0;
 }
 
+Start way_to_start(const Arguments& arguments) {
+  if (arguments.flag("--force-quorum") && arguments.flag("--prevent-quorum")) {
+    fail_usage("A node either forces the quorum or prevents it.", "Leave one of them out.");
+  }
+  if (arguments.flag("--force-quorum")) return Start::kForcingQuorum;
+  return arguments.flag("--prevent-quorum") ? Start::kPreventingQuorum : Start::kAsUsual;
+}
+
+// One that was added over HTTP, or a witness whose directory is gone, has no store yet. Its process
+// if it is such a one.
+std::optional<ProcessMark> start_newcomer(Context& context, const std::string& name) {
+  if (context.directory().member_named(name)) return std::nullopt;
+  try {
+    for (const json::object& seat : seats_in(quorum_of(context.client()))) {
+      if (text_in(seat, "name") == name) follow_members(context.client());
+    }
+  } catch (const Failure& failure) {
+    if (!is_absence(failure)) throw;
+  }
+  return process_of_node(context.directory(), name);
+}
+
 int start(Context& context, const Arguments& arguments) {
   const std::string name = arguments.text("NODE");
   const ClusterDescription description = context.description();
+  const Start how = way_to_start(arguments);
   if (arguments.flag("--clear-quarantine")) {
     clear_quarantine(context, name);
     if (const auto process = process_of_node(context.directory(), name)) {
@@ -152,10 +181,49 @@ int start(Context& context, const Arguments& arguments) {
       return 0;
     }
   }
-  const pid_t pid = start_node(context.directory(), description, node_number(description, name),
-                               context.options().time_limit);
-  if (!arguments.flag("--no-wait")) wait_until_up(context.client(), name);
-  report(context, name, pid, "runs");
+  const std::optional<ProcessMark> newcomer = start_newcomer(context, name);
+  const NodeId member = member_in(context, name);
+  const pid_t pid = newcomer ? newcomer->pid
+                             : start_node(context.directory(), description, member,
+                                          context.options().time_limit, how);
+  if (!arguments.flag("--no-wait") && !is_witness(member)) {
+    if (how == Start::kForcingQuorum) wait_until_led(context.client(), member);
+    wait_until_up(context.client(), name);
+  }
+  const auto now = process_of_node(context.directory(), name);  // another, if it had to rejoin
+  report(context, name, now ? now->pid : pid,
+         how == Start::kForcingQuorum ? "runs, and what it had stored is the cluster now" : "runs");
+  return 0;
+}
+
+int add_node(Context& context, const Arguments& arguments) {
+  Client& client = context.client();
+  const std::string name =
+      arguments.given("NAME") ? arguments.text("NAME") : text_in(quorum_of(client), "next_node");
+  client.write(call_of(request_typed("node add", arguments.with("NAME", name))));
+  follow_members(client);
+  wait_until_up(client, name);
+  wait_for_votes(client);  // the sum tells how far they are
+  if (context.json()) {
+    context.output().data(client.get("/v1/nodes/" + name));
+  } else {
+    context.output().line(name + " has joined. " + sum_of_votes(quorum_of(client)));
+  }
+  return 0;
+}
+
+int evict_node(Context& context, const Arguments& arguments) {
+  Client& client = context.client();
+  const json::value answer = client.write(call_of(request_typed("node evict", arguments)));
+  const auto task = wait_for_task(client, task_in(answer));
+  require_success(task);
+  follow_members(client);
+  if (context.json()) {
+    context.output().data(task);
+  } else {
+    context.output().line(arguments.text("NODE") + " is evicted. " +
+                          sum_of_votes(quorum_of(client)));
+  }
   return 0;
 }
 
@@ -217,12 +285,20 @@ std::vector<Verb> node_verbs() {
   const Argument node = positional("NODE", "The name of a node, for example node-2");
   return {
       {"node",
-       "Nodes: list, show, pause, resume, kill, start, stop",
+       "Nodes: list, show, add, evict, pause, resume, kill, start, stop",
        {},
        "  failsim node list\n",
        nullptr},
       {"node list", "List the nodes", {}, "  failsim node list --output json\n", list_nodes},
       {"node show", "Show one node", {node}, "  failsim node show node-1\n", show_node},
+      {"node add",
+       "Add a node, start it, and wait until it is Up",
+       {optional_positional("NAME", "The name of the node (default: the next)")},
+       "  failsim node add\n",
+       add_node},
+      {"node evict", "Take a node without groups out of the cluster, for good",
+       arguments_of("node evict", {}),
+       "  failsim node pause node-2 --drain\n  failsim node evict node-2\n", evict_node},
       {"node pause", "Place nothing on a node any more, and move its VMs away with --drain",
        arguments_of("node pause", {flag("--no-wait", "Do not wait until it is empty")}),
        "  failsim node pause node-2 --drain\n", pause},
@@ -239,7 +315,9 @@ std::vector<Verb> node_verbs() {
       {"node start",
        "Start a node's process again and wait until it is Up",
        {node, flag("--no-wait", "Return as soon as it answers"),
-        flag("--clear-quarantine", "Let it join although it has failed too often")},
+        flag("--clear-quarantine", "Let it join although it has failed too often"),
+        flag("--force-quorum", "Form the cluster from what this node has stored; all else is lost"),
+        flag("--prevent-quorum", "Join a cluster that runs, and help to form none")},
        "  failsim node start node-2\n",
        start},
       {"node stop",

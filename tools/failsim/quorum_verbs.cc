@@ -1,21 +1,16 @@
-// quorum show and explain quorum: who votes, and what to do when votes are missing.
+// quorum show, set and table, and explain quorum: who votes, and what to do when votes are missing.
+#include <chrono>
+#include <thread>
+
 #include "tools/client/cluster_view.h"
 #include "tools/client/nodes.h"
+#include "tools/client/request_call.h"
 #include "tools/failsim/verb.h"
+#include "tools/launcher/members.h"
+#include "tools/scenario/virtual/survival.h"
 
 namespace failsim::cli {
 namespace {
-
-std::string sum_of(const json::object& quorum) {
-  const std::uint64_t may_fail = number_in(quorum, "may_fail");
-  std::string text = plain_in(quorum, "votes_present") + " of " +
-                     counted(number_in(quorum, "votes"), "vote") + " are present, and " +
-                     plain_in(quorum, "votes_needed") + " are needed: ";
-  if (!flag_in(quorum, "quorum")) return text + "there is no quorum, and every VM stands still.";
-  if (may_fail == 0) return text + "no node may fail.";
-  return text + (may_fail == 1 ? "one more node may fail."
-                               : std::to_string(may_fail) + " more nodes may fail.");
-}
 
 int show_quorum(Context& context, const Arguments&) {
   const json::object quorum = quorum_of(context.client());
@@ -23,40 +18,101 @@ int show_quorum(Context& context, const Arguments&) {
     context.output().data(quorum);
     return 0;
   }
-  context.output().line(sum_of(quorum));
+  context.output().line(sum_of_votes(quorum));
   std::vector<Row> rows;
-  for (const json::value& one : array_in(quorum, "nodes")) {
-    const json::object& node = one.as_object();
-    const bool is_present = flag_in(node, "is_present");
+  for (const json::object& seat : seats_in(quorum)) {
+    const bool is_present = flag_in(seat, "is_present");
     const bool has_more_to_lose = is_present && flag_in(quorum, "quorum");
-    rows.push_back({text_in(node, "name"), plain_in(node, "votes"), is_present ? "yes" : "no",
+    rows.push_back({text_in(seat, "name"), plain_in(seat, "weight"), plain_in(seat, "votes"),
+                    is_present ? "yes" : "no",
                     !has_more_to_lose            ? "-"
-                    : flag_in(node, "is_needed") ? "the quorum is lost"
+                    : flag_in(seat, "is_needed") ? "the quorum is lost"
                                                  : "the cluster goes on"});
   }
-  context.output().table({"NODE", "VOTES", "PRESENT", "IF IT FAILS NOW"}, rows);
+  context.output().table({"NAME", "WEIGHT", "VOTES", "PRESENT", "IF IT FAILS NOW"}, rows);
+  if (flag_in(quorum, "quorum") && number_in(quorum, "copies") == 1) {
+    context.output().line("What is acknowledged now may have 1 copy only.");
+  }
   return 0;
 }
 
-// The nodes that are not there, and what to do about them.
+// The table tells if it has not come in time.
+void wait_for_witness(Client& client) {
+  constexpr std::chrono::milliseconds kLookEvery{20};
+  const auto deadline = std::chrono::steady_clock::now() + client.limit();
+  while (std::chrono::steady_clock::now() < deadline) {
+    const json::object quorum = quorum_of(client);
+    const json::object& witness = object_in(quorum, "witness");
+    if (!process_of_node(client.directory(), text_in(witness, "name"))) return;
+    if (flag_in(witness, "is_present") && flag_in(quorum, "is_settled")) return;
+    std::this_thread::sleep_for(kLookEvery);
+  }
+}
+
+int set_quorum(Context& context, const Arguments& arguments) {
+  context.client().write(call_of(request_typed("quorum set", arguments)));
+  follow_members(context.client());
+  wait_for_witness(context.client());
+  return show_quorum(context, arguments);
+}
+
+// The members that are not there, and what to do about them.
 void tell_missing(Context& context, const json::object& quorum) {
-  std::string dead;
   std::string silent;
-  for (const json::value& one : array_in(quorum, "nodes")) {
-    const json::object& node = one.as_object();
-    if (flag_in(node, "is_present")) continue;
-    const std::string name = text_in(node, "name");
-    std::string& list = process_of_node(context.directory(), name) ? silent : dead;
-    list += (list.empty() ? "" : ", ") + name;
+  for (const json::object& seat : seats_in(quorum)) {
+    if (flag_in(seat, "is_present")) continue;
+    const std::string name = text_in(seat, "name");
+    if (process_of_node(context.directory(), name)) {
+      silent += (silent.empty() ? "" : ", ") + name;
+    } else {
+      context.output().line("Not running: " + (name + ". Start it: failsim node start ") + name);
+    }
   }
-  if (!dead.empty()) {
-    context.output().line("Not running: " + dead + ". 'failsim node start NODE' starts one.");
+  if (silent.empty()) return;
+  context.output().line("Running, and not heard: " + silent +
+                        ". 'failsim fault list' shows what keeps them apart, 'failsim fault "
+                        "heal --all' ends it.");
+}
+
+void tell_weak_spots(Context& context, const json::object& quorum) {
+  if (flag_in(quorum, "is_forced")) {
+    context.output().line(
+        "The quorum was forced. The other nodes drop what they have stored and join by themselves; "
+        "start them with --prevent-quorum where they may not reach this side.");
   }
-  if (!silent.empty()) {
-    context.output().line("Running, and not heard: " + silent +
-                          ". 'failsim fault list' shows what keeps them apart, 'failsim fault "
-                          "heal' ends it.");
+  const std::uint64_t votes = number_in(quorum, "votes");
+  const bool could_tie = votes % 2 == 0 || (votes == 1 && array_in(quorum, "nodes").size() == 2);
+  if (could_tie && is_null_in(quorum, "witness")) {
+    context.output().line(
+        "Half of the votes are no quorum. A witness breaks the tie: failsim quorum set --witness "
+        "share");
   }
+  if (!flag_in(quorum, "is_dynamic") && number_in(quorum, "votes_present") < votes) {
+    context.output().line(
+        "Nodes that are Down keep their votes. To take these away: failsim property set cluster "
+        "DynamicQuorum 1");
+  }
+}
+
+void tell_way_out(Context& context, const json::object& quorum) {
+  const std::string node = text_in(quorum, "seen_by");
+  const json::object& lacks = object_in(quorum, "lacks");
+  if (flag_in(quorum, "is_prevented")) {
+    return context.output().line(node +
+                                 " was started with --prevent-quorum: it waits for a cluster that "
+                                 "runs. To let it form one, stop it and start it as usual.");
+  }
+  if (!lacks.empty()) {
+    context.output().line(node + " has an old database, and the witness refuses it: entry " +
+                          plain_in(lacks, "index") + " of term " + plain_in(lacks, "term") +
+                          " was written without it.");
+  } else if (number_in(quorum, "votes_present") >= number_in(quorum, "votes_needed")) {
+    return context.output().line("An election takes a second or two: ask again.");
+  }
+  context.output().line(
+      "If the others are gone for good, and what only they know may be lost: "
+      "failsim node start " +
+      node + " --force-quorum");
 }
 
 int explain_quorum(Context& context, const Arguments&) {
@@ -65,14 +121,39 @@ int explain_quorum(Context& context, const Arguments&) {
     context.output().data(quorum);
     return 0;
   }
-  context.output().line(sum_of(quorum));
-  const std::uint64_t votes = number_in(quorum, "votes");
-  if (votes % 2 == 0) {
-    context.output().line("More than half of the votes are needed, so " + std::to_string(votes) +
-                          " nodes survive no more failures than " + std::to_string(votes - 1) +
-                          (votes == 2 ? " node does." : " do."));
-  }
+  context.output().line(sum_of_votes(quorum));
   tell_missing(context, quorum);
+  (flag_in(quorum, "quorum") ? tell_weak_spots : tell_way_out)(context, quorum);
+  return 0;
+}
+
+std::string told_survival(const scenario::Survived& survived) {
+  if (survived.times == 0) return "no";
+  if (survived.times == survived.of) return "yes";
+  return std::to_string(survived.times) + " of " + std::to_string(survived.of);
+}
+
+int show_survival(Context& context, const Arguments& arguments) {
+  const auto as_json = [](const scenario::Survived& one) {
+    return json::object{{"survived", one.times}, {"runs", one.of}};
+  };
+  json::array data;
+  std::vector<Row> rows;
+  for (const scenario::Survival& row : scenario::survival_table(!arguments.flag("--fixed-votes"))) {
+    data.push_back(json::object{{"nodes", row.nodes},
+                                {"witness", row.has_witness},
+                                {"one", as_json(row.one)},
+                                {"then_another", as_json(row.then_another)},
+                                {"two_at_once", as_json(row.two_at_once)}});
+    rows.push_back({std::to_string(row.nodes) + (row.has_witness ? " and a witness" : ""),
+                    told_survival(row.one), told_survival(row.then_another),
+                    told_survival(row.two_at_once)});
+  }
+  if (context.json()) {
+    context.output().data(data);
+  } else {
+    context.output().table({"NODES", "ONE FAILS", "THEN ANOTHER", "TWO AT ONCE"}, rows);
+  }
   return 0;
 }
 
@@ -91,6 +172,13 @@ std::vector<Verb> quorum_verbs() {
        {},
        "  failsim quorum show\n",
        show_quorum},
+      {"quorum set", "Choose the witness, which votes where the nodes could tie",
+       arguments_of("quorum set", {}), "  failsim quorum set --witness share\n", set_quorum},
+      {"quorum table",
+       "Kill nodes of small clusters in virtual time, and show what is survived",
+       {flag("--fixed-votes", "Without DynamicQuorum")},
+       "  failsim quorum table\n",
+       show_survival},
   };
 }
 

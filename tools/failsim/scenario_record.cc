@@ -9,9 +9,8 @@
 #include "storage/recording.h"
 #include "tools/client/errors.h"
 #include "tools/client/files.h"
-#include "tools/client/spawn.h"
 #include "tools/explore/archive.h"
-#include "tools/launcher/birth.h"
+#include "tools/failsim/store_content.h"
 #include "tools/report/wording.h"
 #include "tools/scenario/folder.h"
 #include "tools/scenario/new_folder.h"
@@ -23,37 +22,12 @@ namespace {
 using scenario::RecordedSession;
 using scenario::Scenario;
 
-// What the store of a node holds, also while its process runs; the program of the nodes reads it.
-Recording content_of(const ClusterDirectory& directory, std::uint32_t node) {
-  const fs::path file = directory.path() / ("dump-" + random_hex(4) + ".fsrec");
-  run_to_end({node_executable().string(), "dump", "--dir", directory.node(node).string(), "--to",
-              file.string()},
-             "Reading the store of node-" + std::to_string(node), "Try again.");
-  auto content = Recording::read(file.string());
-  remove_file(file);
-  if (!content) fail(content.error());
-  return content.take();
-}
-
 // The log of the node that has got furthest, as far as it is agreed. The cluster may be down.
-scenario::Session session_of(const ClusterDirectory& directory,
-                             const ClusterDescription& description) {
-  std::optional<Recording> furthest;
-  std::optional<Failure> problem;
-  for (std::uint32_t node = 1; node <= description.nodes; ++node) {
-    try {
-      Recording content = content_of(directory, node);
-      const bool is_further =
-          !furthest || content.recovered().applied > furthest->recovered().applied;
-      if (is_further) furthest = std::move(content);
-    } catch (const Failure& failure) {  // another node may still have it
-      problem = failure;
-    }
-  }
-  if (!furthest) throw Failure(*problem);
+scenario::Session session_of(const ClusterDirectory& directory) {
+  const Recording furthest = newest_store_content(directory);
   scenario::Session session;
-  session.bootstrap = furthest->config().bootstrap;
-  const Recovered& recovered = furthest->recovered();
+  session.bootstrap = furthest.config().bootstrap;
+  const Recovered& recovered = furthest.recovered();
   for (const EntryPtr& entry : recovered.entries) {
     if (entry->index() <= recovered.applied) session.entries.push_back(entry);
   }
@@ -80,8 +54,7 @@ int record(Context& context, const Arguments& arguments) {
   const std::string folder = arguments.text("DIR");
   if (const auto refused = scenario::refuse_folder(folder)) fail(*refused);
   const ClusterDescription description = context.description();
-  auto recorded =
-      scenario::record_session(session_of(context.directory(), description), begin_of(arguments));
+  auto recorded = scenario::record_session(session_of(context.directory()), begin_of(arguments));
   if (!recorded) fail(recorded.error());
   const RecordedSession session = recorded.take();
   const auto tried = explore::write_tried(

@@ -196,6 +196,7 @@ const std::vector<Verb>& all_verbs() {
     append(verbs, group_verbs());
     append(verbs, policy_verbs());
     append(verbs, quorum_verbs());
+    append(verbs, backup_verbs());
     append(verbs, task_verbs());
     append(verbs, job_verbs());
     append(verbs, event_verbs());

@@ -10,6 +10,7 @@ add_library(launcher STATIC
   launcher.cc
   launcher_notes.cc
   log_follower.cc
+  members.cc
   network_namespace.cc
   packet_rules.cc
   process_faults.cc

@@ -120,7 +120,7 @@ fs::path marker(const ClusterDirectory& directory) {
 }
 
 void clear_unfinished(const ClusterDirectory& directory) {
-  for (std::uint32_t id = 1; id <= kMaximumNodes; ++id) fs::remove_all(directory.node(id));
+  for (std::uint32_t id = 1; id <= kLastMember; ++id) fs::remove_all(directory.node(id));
   fs::remove_all(directory.volume());
 }
 
@@ -199,6 +199,33 @@ ClusterDescription create_cluster(const ClusterDirectory& directory, const Birth
   directory.write_description(description);
   remove_file(marker(directory));
   return description;
+}
+
+// The store is made beside its place: what is there is whole.
+void make_member(const ClusterDirectory& directory, NodeId member) {
+  const fs::path place = directory.node(member);
+  std::error_code error;
+  if (!fs::exists(place / "db", error)) {
+    const fs::path beside = place / "being-formatted";
+    make_directories(place);
+    fs::remove_all(beside, error);
+    run_to_end({node_executable().string(), "format", "--added", "--dir", beside.string(), "--node",
+                std::to_string(member), "--bootstrap", directory.bootstrap_file().string()},
+               "Formatting the store of " + node_name(member),
+               "Correct that, then: failsim node start " + node_name(member));
+    if (!error) fs::rename(beside / "db", place / "db", error);
+    if (!error) fs::remove_all(beside, error);
+  }
+  if (error) {
+    fail(Code::kWriteFault, place.string() + " cannot be made: " + error.message() + ".",
+         "Correct that, then: failsim node start " + node_name(member));
+  }
+  directory.set_evicted(member, false);
+  if (is_witness(member)) return;
+  std::optional<ClusterDescription> description = directory.description();
+  if (!description || description->nodes >= member) return;
+  description->nodes = member;
+  directory.write_description(*description);
 }
 
 ClusterDescription settle_copy(const ClusterDirectory& directory, ClusterDescription description) {

@@ -28,6 +28,9 @@ void begin_birth(const ClusterDirectory& directory);
 // Creates the cluster; a birth that was interrupted is begun anew. The directory exists.
 ClusterDescription create_cluster(const ClusterDirectory& directory, const BirthOptions& options);
 
+// Makes the store of a node that was added or of a witness, unless it has one.
+void make_member(const ClusterDirectory& directory, NodeId member);
+
 // Gives a cluster whose directory was copied addresses, a secret and a token of its own.
 ClusterDescription settle_copy(const ClusterDirectory& directory, ClusterDescription description);
 

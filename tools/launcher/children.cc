@@ -58,9 +58,9 @@ const Child& Children::start_volume() {
                 std::to_string(description_.record_limit_bytes)});
 }
 
-const Child& Children::start_node(std::uint32_t node) {
+const Child& Children::start_node(std::uint32_t node, Start how) {
   Child child;
-  child.name = "node-" + std::to_string(node);
+  child.name = node_name(node);
   child.node = node;
   child.instance = random_instance();
   child.log = directory_.node_log(node);
@@ -76,7 +76,15 @@ const Child& Children::start_node(std::uint32_t node) {
                    {"--record", "--record-limit", std::to_string(description_.record_limit_bytes)});
   }
   if (faults_) command.push_back("--faults");
-  if (outside_) command.insert(command.end(), {"--listen", outside_of(*outside_, node).text()});
+  if (how == Start::kForcingQuorum) command.push_back("--force-quorum");
+  if (how == Start::kPreventingQuorum) command.push_back("--prevent-quorum");
+  if (how == Start::kFromBackup) {
+    command.insert(command.end(),
+                   {"--force-quorum", "--backup", directory_.backup_file().string()});
+  }
+  if (outside_ && !is_witness(node)) {
+    command.insert(command.end(), {"--listen", outside_of(*outside_, node).text()});
+  }
   if (network_ == nullptr) return start(std::move(child), command);
   const Result<FileDescriptor> listener = listen_on(description_.node_address(node), kApiPort);
   if (!listener) fail(listener.error());
@@ -131,14 +139,6 @@ std::optional<pid_t> Children::process_of(const std::string& name) const {
   const auto found = std::find_if(children_.rbegin(), children_.rend(),
                                   [&](const Child& child) { return child.name == name; });
   return found == children_.rend() ? std::nullopt : std::optional(found->pid);
-}
-
-std::map<std::uint32_t, std::uint32_t> Children::instances() const {
-  std::map<std::uint32_t, std::uint32_t> instances;
-  for (const Child& child : children_) {
-    if (child.node != 0) instances[child.node] = child.instance;
-  }
-  return instances;
 }
 
 RunningProcesses Children::running() const {

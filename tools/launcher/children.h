@@ -13,6 +13,7 @@
 
 #include "node/address.h"
 #include "tools/client/directory.h"
+#include "tools/client/nodes.h"
 #include "tools/client/process.h"
 #include "tools/launcher/cluster_network.h"
 
@@ -45,7 +46,7 @@ class Children {
 
   // A new process, under a new instance if it is a node. A Failure if it cannot be started.
   const Child& start_volume();
-  const Child& start_node(std::uint32_t node);
+  const Child& start_node(std::uint32_t node, Start how = Start::kAsUsual);
 
   struct Ended {
     Child child;
@@ -65,8 +66,6 @@ class Children {
   // The newest process of "node-K" or "volume" that is not reaped; until then one that was killed
   // may still have its files.
   std::optional<pid_t> process_of(const std::string& name) const;
-  // The instances of the nodes' processes.
-  std::map<std::uint32_t, std::uint32_t> instances() const;
   // All of them and this very process.
   RunningProcesses running() const;
 

@@ -71,6 +71,14 @@ std::optional<Error> ClusterNetwork::add_end(NodeId end, const std::string& addr
   return bridge_.run({"tc", "-batch", "-"}, "qdisc add dev " + port + " root handle 1: htb\n");
 }
 
+std::vector<NodeId> ClusterNetwork::members() const {
+  std::vector<NodeId> members;
+  for (NodeId member = 1; member <= kLastMember; ++member) {
+    if (ends_.contains(port_of(member))) members.push_back(member);
+  }
+  return members;
+}
+
 bool ClusterNetwork::knows_netem() const {
   return !bridge_.run({"tc", "-batch", "-"}, "qdisc add dev cluster root netem delay 1ms\n") &&
          !bridge_.run({"tc", "-batch", "-"}, "qdisc del dev cluster root\n");

@@ -33,6 +33,12 @@ class ClusterNetwork {
 
   // Of "node-K" or "volume".
   const NetworkNamespace& of(const std::string& child) const { return ends_.at(child); }
+  // Gives a member that came later a namespace, unless it has one.
+  std::optional<Error> plug_in(NodeId member) {
+    if (ends_.contains(port_of(member))) return std::nullopt;
+    return add_end(member, description_.node_address(member));
+  }
+  std::vector<NodeId> members() const;
   KernelSkills skills() const { return skills_; }
 
   // From now on packets are treated so. If there is an error they go on as before.

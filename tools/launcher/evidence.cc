@@ -16,10 +16,10 @@ constexpr std::chrono::milliseconds kReportLimit{2000};
 constexpr std::chrono::milliseconds kReportPause{50};
 
 // Whether some node accepted it; each is told, so that the news does not hang on one.
-bool tell_all(const ClusterDescription& description, HttpRequest& request,
-              std::uint32_t dead_node) {
+bool tell_all(const ClusterDirectory& directory, const ClusterDescription& description,
+              HttpRequest& request, std::uint32_t dead_node) {
   bool accepted = false;
-  for (std::uint32_t node = 1; node <= description.nodes; ++node) {
+  for (const NodeId node : directory.nodes()) {
     if (node == dead_node) continue;
     request.address = description.node_address(node);
     const HttpAnswer answer = exchange(request);
@@ -30,8 +30,11 @@ bool tell_all(const ClusterDescription& description, HttpRequest& request,
 
 }  // namespace
 
-EvidenceReports::EvidenceReports(ClusterDescription description, node::Secret secret)
-    : description_(std::move(description)), secret_(std::move(secret)) {}
+EvidenceReports::EvidenceReports(ClusterDirectory directory, ClusterDescription description,
+                                 node::Secret secret)
+    : directory_(std::move(directory)),
+      description_(std::move(description)),
+      secret_(std::move(secret)) {}
 
 void EvidenceReports::report(std::uint32_t dead_node, std::uint32_t instance, bool left) {
   const auto tell = [this, dead_node, instance, left](const std::stop_token& stop) {
@@ -41,11 +44,11 @@ void EvidenceReports::report(std::uint32_t dead_node, std::uint32_t instance, bo
     request.port = kApiPort;
     request.secret = secret_;
     request.timeout = kReportLimit;
-    request.body = json::serialize(json::object{
-        {"node", "node-" + std::to_string(dead_node)}, {"instance", instance}, {"left", left}});
+    request.body = json::serialize(
+        json::object{{"node", node_name(dead_node)}, {"instance", instance}, {"left", left}});
     std::mutex mutex;
     std::condition_variable_any stopped;
-    while (!stop.stop_requested() && !tell_all(description_, request, dead_node)) {
+    while (!stop.stop_requested() && !tell_all(directory_, description_, request, dead_node)) {
       std::unique_lock lock(mutex);
       stopped.wait_for(lock, stop, kReportPause, [] { return false; });
     }

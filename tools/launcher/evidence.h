@@ -15,7 +15,7 @@ namespace failsim::cli {
 // it is withdrawn, or this object dies.
 class EvidenceReports {
  public:
-  EvidenceReports(ClusterDescription description, node::Secret secret);
+  EvidenceReports(ClusterDirectory directory, ClusterDescription description, node::Secret secret);
 
   void report(std::uint32_t dead_node, std::uint32_t instance, bool left);
   // A next process of the node is all the evidence that is needed from now on.
@@ -26,6 +26,7 @@ class EvidenceReports {
   void stop();
 
  private:
+  const ClusterDirectory directory_;
   const ClusterDescription description_;
   const node::Secret secret_;
   std::map<std::uint32_t, std::jthread> reports_;  // by the dead node

@@ -9,7 +9,7 @@ namespace failsim::cli {
 FaultCommands::FaultCommands(const ClusterDirectory& directory,
                              const ClusterDescription& description, const node::Secret& secret,
                              ProcessFaults::Outside outside)
-    : teller_(description, secret) {
+    : teller_(directory, description, secret) {
   Result<std::unique_ptr<FailpointBoard>> board = FailpointBoard::create(directory.path().string());
   if (!board) fail(board.error());
   board_ = board.take();

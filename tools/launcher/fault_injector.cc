@@ -28,11 +28,7 @@ class Seen final : public fault::Surroundings {
  public:
   explicit Seen(Client& client) : client_(client) {}
 
-  std::vector<NodeId> nodes() const override {
-    std::vector<NodeId> all;
-    for (std::uint32_t node = 1; node <= client_.description().nodes; ++node) all.push_back(node);
-    return all;
-  }
+  std::vector<NodeId> nodes() const override { return client_.directory().nodes(); }
   NodeId leader() const override { return number_of(text_in(cluster_view(client_), "leader")); }
   bool has_vm(const std::string& vm) const override { return find("/v1/vms/", vm).has_value(); }
   NodeId owner(const std::string& vm) const override {
@@ -44,7 +40,7 @@ class Seen final : public fault::Surroundings {
 
  private:
   NodeId number_of(const std::string& name) const {
-    return client_.description().node_named(name).value_or(kNoNode);
+    return client_.directory().member_named(name).value_or(kNoNode);
   }
   std::optional<json::object> find(const std::string& path, const std::string& name) const {
     try {
@@ -232,7 +228,7 @@ std::vector<FaultPart> FaultInjector::parts_of_volume(const fault::Order& order)
     parts.push_back({0, order});
     return parts;
   }
-  for (std::uint32_t node = 1; node <= client_.description().nodes; ++node) {
+  for (const NodeId node : client_.directory().nodes()) {
     if (is_running(node)) parts.push_back({node, order});
   }
   return parts;
@@ -240,7 +236,7 @@ std::vector<FaultPart> FaultInjector::parts_of_volume(const fault::Order& order)
 
 // ---- what may be hit ----------------------------------------------------------------------------
 
-// Leaves so many out that a majority of all nodes is neither Down nor hit by any fault of nodes.
+// Leaves so many out that a majority of the votes is neither Down nor hit by any fault of nodes.
 std::vector<NodeId> FaultInjector::survivable(std::vector<NodeId> nodes, InjectedFault& fault) {
   std::set<std::string> whole;
   const json::object status = cluster_view(client_);
@@ -255,8 +251,14 @@ std::vector<NodeId> FaultInjector::survivable(std::vector<NodeId> nodes, Injecte
     if (!other || other.value().kind->place != fault::Place::kNode) continue;
     for (const std::string& name : other.value().on.from.names) whole.erase(name);
   }
-  const std::size_t quorum = client_.description().nodes / 2 + 1;
-  std::size_t spare = whole.size() > quorum ? whole.size() - quorum : 0;
+  const json::object quorum = client_.get("/v1/quorum").as_object();
+  for (const json::value& node : array_in(quorum, "nodes")) {
+    if (number_in(node.as_object(), "votes") == 0) whole.erase(text_in(node.as_object(), "name"));
+  }
+  const json::object witness = object_in(quorum, "witness");
+  std::size_t spare =
+      whole.size() + (flag_in(witness, "is_present") ? number_in(witness, "votes") : 0);
+  spare -= std::min<std::size_t>(spare, number_in(quorum, "votes_needed"));
   std::vector<NodeId> hit;
   std::string spared;
   for (const NodeId node : nodes) {
@@ -271,7 +273,7 @@ std::vector<NodeId> FaultInjector::survivable(std::vector<NodeId> nodes, Injecte
   if (hit.empty()) {
     fail(Code::kInvalidState,
          "The quorum cannot take " + std::string(fault.order.kind->name) + " of " + spared +
-             ": of " + counted(client_.description().nodes, "node") + " only " +
+             ": of " + counted(client_.directory().nodes().size(), "node") + " only " +
              std::to_string(whole.size()) + (whole.size() == 1 ? " is whole." : " are whole."),
          "Heal a fault or start a node first, or leave --survivable out.");
   }
@@ -318,7 +320,7 @@ void FaultInjector::check_running(const fault::Order& order,
 json::array FaultInjector::list() {
   json::array rows =
       array_in(command_supervisor(client_.directory(), {{"command", "fault-list"}}), "faults");
-  for (std::uint32_t node = 1; node <= client_.description().nodes; ++node) {
+  for (const NodeId node : client_.directory().nodes()) {
     if (!is_running(node) || stands_still(node)) continue;
     try {
       const json::value of_node = ask_node(node, "GET", "/v1/faults");
@@ -343,7 +345,7 @@ json::array FaultInjector::heal(std::optional<std::uint64_t> id) {
     const json::object& fault = row.as_object();
     if (id && number_in(fault, "id") != *id) continue;
     const std::optional<std::uint32_t> node =
-        client_.description().node_named(text_in(fault, "node"));
+        client_.directory().member_named(text_in(fault, "node"));
     if (!node) continue;
     try {
       ask_node(*node, "DELETE", "/v1/faults/" + std::to_string(number_in(fault, "id")));

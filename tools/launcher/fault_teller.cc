@@ -19,8 +19,10 @@ constexpr std::size_t kUntoldMax = 256;
 
 }  // namespace
 
-FaultTeller::FaultTeller(ClusterDescription description, node::Secret secret)
-    : description_(std::move(description)),
+FaultTeller::FaultTeller(ClusterDirectory directory, ClusterDescription description,
+                         node::Secret secret)
+    : directory_(std::move(directory)),
+      description_(std::move(description)),
       secret_(std::move(secret)),
       client_("launcher-" + random_hex(8)),
       thread_([this](const std::stop_token& stop) { run(stop); }) {}
@@ -64,7 +66,7 @@ bool FaultTeller::post(const std::string& body, std::uint64_t sequence) {
   request.body = body;
   for (const std::chrono::milliseconds limit : kAttemptLimits) {
     request.timeout = limit;
-    for (std::uint32_t node = 1; node <= description_.nodes; ++node) {
+    for (const NodeId node : directory_.nodes()) {
       request.address = description_.node_address(node);
       const HttpAnswer answer = exchange(request);
       if (answer.transport == Transport::kAnswered && answer.status / 100 == 2) return true;

@@ -16,7 +16,7 @@ namespace failsim::cli {
 // One note after the other, each until some node has had it recorded: without a quorum they wait.
 class FaultTeller {
  public:
-  FaultTeller(ClusterDescription description, node::Secret secret);
+  FaultTeller(ClusterDirectory directory, ClusterDescription description, node::Secret secret);
   // What is not told by then stays untold; it stands in the supervisor's log.
   ~FaultTeller();
   FaultTeller(const FaultTeller&) = delete;
@@ -31,6 +31,7 @@ class FaultTeller {
   void run(const std::stop_token& stop);
   bool post(const std::string& body, std::uint64_t sequence);
 
+  const ClusterDirectory directory_;
   const ClusterDescription description_;
   const node::Secret secret_;
   const std::string client_;

@@ -57,8 +57,9 @@ void refuse_contradiction(const LaunchOptions& options, const ClusterDescription
   if (options.name_given && options.birth.name != found.name) {
     fail_usage(there + " is named " + found.name + ", not " + options.birth.name + ".", next);
   }
-  if (options.nodes_given && options.birth.nodes != found.nodes) {
-    fail_usage(there + " has " + counted(found.nodes, "node") + ", not " +
+  const std::size_t nodes = options.directory.nodes().size();
+  if (options.nodes_given && options.birth.nodes != nodes) {
+    fail_usage(there + " has " + counted(nodes, "node") + ", not " +
                    std::to_string(options.birth.nodes) + ".",
                next);
   }
@@ -114,14 +115,20 @@ bool is_copy(const ClusterDirectory& directory, const ClusterDescription& descri
 
 // What a cluster that does not run has put into its directory: VMs, disks, recordings.
 void remove_content(const ClusterDirectory& directory) {
-  std::vector<fs::path> ours = {directory.cluster_file(),       directory.volume(),
-                                directory.bootstrap_file(),     directory.token_file(),
-                                directory.secret_file(),        directory.certificate_file(),
+  std::vector<fs::path> ours = {directory.cluster_file(),
+                                directory.volume(),
+                                directory.bootstrap_file(),
+                                directory.token_file(),
+                                directory.secret_file(),
+                                directory.certificate_file(),
                                 directory.certificate_key_file(),
-                                directory.endpoints_file(),     directory.processes_file(),
-                                directory.supervisor_log(),     directory.path() / "control.sock",
-                                directory.path() / "failpoints"};
-  for (std::uint32_t node = 1; node <= kMaximumNodes; ++node) ours.push_back(directory.node(node));
+                                directory.endpoints_file(),
+                                directory.processes_file(),
+                                directory.supervisor_log(),
+                                directory.path() / "control.sock",
+                                directory.path() / "failpoints",
+                                directory.backup_file()};
+  for (std::uint32_t node = 1; node <= kLastMember; ++node) ours.push_back(directory.node(node));
   std::error_code error;
   for (const fs::directory_entry& entry : fs::directory_iterator(directory.path(), error)) {
     if (entry.path().extension() == ".fsobs") ours.push_back(entry.path());
@@ -144,9 +151,12 @@ ClusterDescription make_or_take_up(const LaunchOptions& options) {
     found.reset();
   }
   if (!found) return remembered(options, create_cluster(options.directory, options.birth));
-  for (std::uint32_t node = 1; node <= found->nodes; ++node) {
-    check_node_directory(options.directory, node);
+  std::vector<NodeId> started = options.directory.nodes();
+  for (const std::string& name : options.without) {
+    std::erase(started, node_number(options.directory, name));
   }
+  if (started.empty()) fail_usage("--without leaves no node to start.", "Name fewer.");
+  for (const NodeId node : started) check_node_directory(options.directory, node);
   kill_leftovers(options.directory);
   options.directory.token();  // a cluster without one is of no use to its clients
   if (is_copy(options.directory, *found)) {
@@ -180,6 +190,9 @@ void check(const LaunchOptions& options) {
     refuse_contradiction(options, *found);
   } else {
     check_birth(options.directory, options.birth);
+  }
+  if (!options.without.empty() && (!found || options.fresh)) {
+    fail_usage("--without is for a cluster that exists: a new one starts whole.", "Leave it out.");
   }
   if (options.netns && options.outside) {
     fail_usage("--listen and --netns exclude each other: a network of its own is reached by no "
@@ -220,6 +233,7 @@ void detach_streams(const ClusterDirectory& directory) {
     supervisor.faults = options.faults;
     supervisor.outside = options.outside;
     supervisor.netns = options.netns;
+    supervisor.without = options.without;
     supervisor.on_ready = [&](const json::object& endpoints) {
       reported = true;
       send_report(channel, {{"ready", endpoints}});
@@ -312,6 +326,7 @@ int launch_in_foreground(const LaunchOptions& options, bool follow_logs,
   supervisor.faults = options.faults;
   supervisor.outside = options.outside;
   supervisor.netns = options.netns;
+  supervisor.without = options.without;
   supervisor.follow_logs = follow_logs;
   supervisor.on_ready = on_ready;
   return supervise(std::move(supervisor));

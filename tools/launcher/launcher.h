@@ -24,6 +24,7 @@ struct LaunchOptions {
   bool netns = false;   // each process in a network namespace of its own; for root
   // Where node-1 serves its interface to other machines, too; node-2 at the next port, and so on.
   std::optional<node::Endpoint> outside = std::nullopt;
+  std::vector<std::string> without = {};  // members that are not started
 };
 
 // How long a cluster in the background lives.

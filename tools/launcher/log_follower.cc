@@ -15,6 +15,7 @@ std::vector<std::string> LogFollower::new_lines() {
   std::vector<std::string> lines;
   const int file = ::open(path_.c_str(), O_RDONLY | O_CLOEXEC);
   if (file < 0) return lines;  // not there yet
+  if (::lseek(file, 0, SEEK_END) < static_cast<off_t>(offset_)) offset_ = 0;  // it was cut
   char buffer[16384];
   ssize_t got = 0;
   while ((got = ::pread(file, buffer, sizeof buffer, static_cast<off_t>(offset_))) > 0) {

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <array>
-#include <numeric>
 #include <sstream>
 #include <utility>
 
@@ -193,9 +192,7 @@ bool PacketTreatment::is_queued() const {
 }
 
 std::optional<Error> add_order(PacketTreatments& treatments, const Order& order,
-                               std::uint32_t nodes) {
-  std::vector<NodeId> all(nodes);
-  std::iota(all.begin(), all.end(), NodeId{1});
+                               const std::vector<NodeId>& all) {
   const auto links = fault::named_links(order, all);
   if (!links) return links.error();
   for (const Link& link : links.value()) {

@@ -59,7 +59,7 @@ using PacketTreatments = std::map<Flow, PacketTreatment>;
 // Adds what the order means among nodes 1 to `nodes`; its selector names them. kInvalidParameter if
 // it does not fit the link of the volume, kNodeNotFound if there is no such node.
 std::optional<Error> add_order(PacketTreatments& treatments, const fault::Order& order,
-                               std::uint32_t nodes);
+                               const std::vector<NodeId>& all);
 
 // The name of an end's port on the bridge: that of its process.
 std::string port_of(NodeId end);

@@ -158,7 +158,7 @@ std::optional<Error> ProcessFaults::treat_packets(const Fault* beginning) {
   for (const Fault& fault : faults_) faults.push_back(&fault);
   for (const Fault* fault : faults) {
     if (fault == nullptr || fault->has_ended || !performs_on_packets(*fault->order.kind)) continue;
-    if (auto error = add_order(treatments, fault->order, outside_.nodes)) return error;
+    if (auto error = add_order(treatments, fault->order, outside_.members())) return error;
   }
   return outside_.treat(std::move(treatments));
 }

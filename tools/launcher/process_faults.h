@@ -48,7 +48,7 @@ class ProcessFaults {
     // they go on as before.
     std::function<std::optional<Error>(PacketTreatments)> treat;
     KernelSkills skills;
-    std::uint32_t nodes = 0;
+    std::function<std::vector<NodeId>()> members;  // that are plugged in
   };
 
   explicit ProcessFaults(Outside outside) : outside_(std::move(outside)) {}

@@ -3,7 +3,6 @@
 
 #include <chrono>
 #include <cstdint>
-#include <map>
 #include <optional>
 #include <stop_token>
 #include <string>
@@ -13,12 +12,12 @@
 
 namespace failsim::cli {
 
-// Blocks until ready, the limit, or a stop request. `instances`: of the processes by node number.
+// Blocks until ready, the limit, or a stop request.
 // Returns nothing when ready, otherwise what is missing.
-std::optional<Error> wait_until_ready(const ClusterDescription& description,
-                                      const node::Secret& secret,
-                                      const std::map<std::uint32_t, std::uint32_t>& instances,
-                                      std::chrono::milliseconds limit, const std::stop_token& stop);
+std::optional<Error> wait_until_ready(const ClusterDirectory& directory,
+                                      const ClusterDescription& description,
+                                      const node::Secret& secret, std::chrono::milliseconds limit,
+                                      const std::stop_token& stop);
 
 // Whether something listens there.
 bool accepts_connections(const std::string& address, std::uint16_t port);

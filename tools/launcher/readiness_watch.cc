@@ -20,10 +20,10 @@ ReadinessWatch::ReadinessWatch() : event_(::eventfd(0, EFD_CLOEXEC | EFD_NONBLOC
   if (event_.get() < 0) fail_errno("Starting the supervisor failed", "Try again.");
 }
 
-void ReadinessWatch::start(const ClusterDescription& description, const node::Secret& secret,
-                           const std::map<std::uint32_t, std::uint32_t>& instances) {
-  thread_ = std::jthread([this, description, secret, instances](const std::stop_token& stop) {
-    missing_ = wait_until_ready(description, secret, instances, kReadyLimit, stop);
+void ReadinessWatch::start(const ClusterDirectory& directory, const ClusterDescription& description,
+                           const node::Secret& secret) {
+  thread_ = std::jthread([this, directory, description, secret](const std::stop_token& stop) {
+    missing_ = wait_until_ready(directory, description, secret, kReadyLimit, stop);
     const std::uint64_t one = 1;
     if (::write(event_.get(), &one, sizeof one) != sizeof one) std::abort();
   });

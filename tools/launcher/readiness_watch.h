@@ -2,7 +2,6 @@
 #pragma once
 
 #include <cstdint>
-#include <map>
 #include <optional>
 #include <string>
 #include <thread>
@@ -17,9 +16,9 @@ class ReadinessWatch {
  public:
   ReadinessWatch();
 
-  // `instances`: of the processes by node number. Once.
-  void start(const ClusterDescription& description, const node::Secret& secret,
-             const std::map<std::uint32_t, std::uint32_t>& instances);
+  // Once.
+  void start(const ClusterDirectory& directory, const ClusterDescription& description,
+             const node::Secret& secret);
   // Readable when the wait is over.
   int descriptor() const { return event_.get(); }
   // Whether it is over; to be asked when the descriptor is readable, true once.

@@ -14,15 +14,16 @@ struct Profile {
 // Isolation, quarantine and balancing came with 2016.
 const std::vector<Profile>& profiles() {
   static const std::vector<std::string> kResilient = {
-      "ResiliencyLevel=2", "ResiliencyDefaultPeriod=240", "QuarantineThreshold=3",
-      "QuarantineDuration=7200", "AutoBalancerMode=2"};
+      "ResiliencyLevel=2",       "ResiliencyDefaultPeriod=240", "QuarantineThreshold=3",
+      "QuarantineDuration=7200", "AutoBalancerMode=2",          "DynamicQuorum=1"};
   const auto since_2016 = [](const char* threshold) {
     std::vector<std::string> all = kResilient;
     all.insert(all.begin(), {"SameSubnetDelay=1000", threshold});
     return all;
   };
   static const std::vector<Profile> kProfiles = {
-      {"2012R2", {"SameSubnetDelay=1000", "SameSubnetThreshold=10", "AutoBalancerMode=0"}},
+      {"2012R2",
+       {"SameSubnetDelay=1000", "SameSubnetThreshold=10", "AutoBalancerMode=0", "DynamicQuorum=1"}},
       {"2016", since_2016("SameSubnetThreshold=10")},
       {"2019", since_2016("SameSubnetThreshold=20")},
       {"2022", since_2016("SameSubnetThreshold=20")},

@@ -11,10 +11,12 @@
 #include <boost/json/serialize.hpp>
 #include <poll.h>
 #include <sys/signalfd.h>
-#include <sys/wait.h>
 #include <sys/stat.h>
+#include <sys/wait.h>
 #include <unistd.h>
 
+#include "cluster/request/typed.h"
+#include "node/endings.h"
 #include "tools/client/control.h"
 #include "tools/client/errors.h"
 #include "tools/client/registry.h"
@@ -57,7 +59,7 @@ class Supervisor {
   void open_faults();
   void start_all();
   void start_volume() { started(children_.start_volume()); }
-  void start_node(std::uint32_t node);
+  void start_node(std::uint32_t node, Start how = Start::kAsUsual);
   void started(const Child& child);
 
   void turn();
@@ -94,7 +96,7 @@ class Supervisor {
   bool interrupted_ = false;
   int quick_deaths_ = 0;                                // of the volume, in a row
   std::optional<steady_clock::time_point> volume_due_;  // it is started again then
-  std::vector<std::pair<std::string, LogFollower>> logs_;
+  std::map<NodeId, LogFollower> logs_;
   std::optional<LauncherNotes> notes_;     // only of a cluster that is recorded
   std::optional<ClusterNetwork> network_;  // only with --netns
   std::optional<FaultCommands> faults_;    // none with --no-faults
@@ -103,9 +105,8 @@ class Supervisor {
 Supervisor::Supervisor(SupervisorOptions options)
     : options_(std::move(options)),
       secret_(options_.directory.secret()),
-      children_(options_.directory, options_.description, options_.faults,
-                options_.outside),
-      evidence_(options_.description, secret_),
+      children_(options_.directory, options_.description, options_.faults, options_.outside),
+      evidence_(options_.directory, options_.description, secret_),
       shutdown_(children_, kEndLimit) {}
 
 Supervisor::~Supervisor() {
@@ -155,11 +156,6 @@ void Supervisor::open() {
   }
   if (options_.netns) open_network();
   if (options_.faults) open_faults();
-  if (!options_.follow_logs) return;
-  for (std::uint32_t node = 1; node <= options_.description.nodes; ++node) {
-    logs_.emplace_back("node-" + std::to_string(node),
-                       LogFollower(options_.directory.node_log(node)));
-  }
 }
 
 void Supervisor::open_network() {
@@ -176,10 +172,11 @@ void Supervisor::open_faults() {
   ProcessFaults::Outside outside;
   outside.process = [this](const std::string& name) { return children_.process_of(name); };
   outside.start = [this](const std::string& name) {
-    if (!shutdown_.has_begun()) start_node(*options_.description.node_named(name));
+    const std::optional<NodeId> member = options_.directory.member_named(name);
+    if (member && !shutdown_.has_begun()) start_node(*member);
   };
   outside.store = [this](const std::string& name) {
-    return options_.directory.node(*options_.description.node_named(name)) / "db";
+    return options_.directory.node(request::node_named(name)) / "db";
   };
   outside.note = [this](const json::object& note) {
     if (notes_) notes_->fault(note);
@@ -188,7 +185,7 @@ void Supervisor::open_faults() {
   };
   outside.now = steady_clock::now;
   if (network_) {
-    outside.nodes = options_.description.nodes;
+    outside.members = [this] { return network_->members(); };
     outside.skills = network_->skills();
     outside.treat = [this](PacketTreatments treatments) {
       auto error = network_->treat(std::move(treatments));
@@ -206,13 +203,18 @@ void Supervisor::start_all() {
          children_.is_volume_alive()) {
     std::this_thread::sleep_for(milliseconds(5));
   }
-  for (std::uint32_t node = 1; node <= options_.description.nodes; ++node) start_node(node);
-  readiness_.start(options_.description, secret_, children_.instances());
+  const std::vector<std::string>& without = options_.without;
+  for (const NodeId member : options_.directory.members()) {
+    if (std::count(without.begin(), without.end(), node_name(member)) == 0) start_node(member);
+  }
+  readiness_.start(options_.directory, options_.description, secret_);
 }
 
-void Supervisor::start_node(std::uint32_t node) {
+void Supervisor::start_node(std::uint32_t node, Start how) {
+  if (const auto error = network_ ? network_->plug_in(node) : std::nullopt) fail(*error);
+  if (options_.follow_logs) logs_.try_emplace(node, options_.directory.node_log(node));
   evidence_.withdraw(node);
-  started(children_.start_node(node));
+  started(children_.start_node(node, how));
 }
 
 void Supervisor::started(const Child& child) {
@@ -305,7 +307,7 @@ json::object Supervisor::obey(const json::object& command) {
 
 json::object Supervisor::obey_about_node(const std::string& verb, const json::object& command) {
   const std::string name = text_in(command, "node");
-  const std::optional<std::uint32_t> node = options_.description.node_named(name);
+  const std::optional<std::uint32_t> node = options_.directory.member_named(name);
   if (verb != "start" || !node) {
     fail(Code::kInvalidParameter, "The supervisor does not know that command.",
          "Use failsim and failsim-node of the same version.");
@@ -320,7 +322,7 @@ json::object Supervisor::obey_about_node(const std::string& verb, const json::ob
          name + " runs already, as process " + std::to_string(child->pid) + ".",
          "See it with: failsim node show " + name);
   }
-  start_node(*node);
+  start_node(*node, static_cast<Start>(number_in(command, "how")));
   return {};
 }
 
@@ -351,13 +353,17 @@ void Supervisor::ended(const Child& child, int status) {
   const int exit_status = WIFEXITED(status) ? WEXITSTATUS(status) : -1;
   const bool is_silent =
       faults_ && faults_->faults().child_ended(child.name, child.pid, exit_status);
-  if (!ready_) {
+  if (child.node != 0 && exit_status == node::kExitRejoins) return start_node(child.node);
+  const bool is_missed = !is_witness(child.node) && !options_.directory.is_evicted(child.node);
+  if (!ready_ && is_missed) {
     const std::string last = last_line(child.log);
-    failure_ = Failure{{Code::kNodeNotAvailable,
-                        child.name + " " + describe_end(status) + " while the cluster started" +
-                            (last.empty() ? "." : ": " + last),
-                        "Its log is " + child.log.string() + "."},
-                       kExitFailed};
+    failure_ = Failure{
+        {Code::kNodeNotAvailable,
+         child.name + " " + describe_end(status) + " while the cluster started" +
+             (last.empty() ? "." : ": " + last),
+         "Its log is " + child.log.string() + "." +
+             (child.node == 0 ? "" : " The others start with: failsim up --without " + child.name)},
+        kExitFailed};
     stop(SIGKILL);
   } else if (child.node == 0) {
     volume_ended(child);
@@ -397,9 +403,9 @@ json::object Supervisor::endpoints(const RunningProcesses& running) const {
   json::object found = endpoints_of(options_.directory, options_.description, running);
   if (!options_.outside) return found;
   found["certificate_file"] = options_.directory.certificate_file().string();
-  std::uint32_t node = 0;
   for (json::value& row : found["nodes"].get_array()) {
-    row.get_object()["outside"] = outside_of(*options_.outside, ++node).text();
+    const NodeId node = request::node_named(text_in(row.get_object(), "name"));
+    row.get_object()["outside"] = outside_of(*options_.outside, node).text();
   }
   return found;
 }
@@ -413,7 +419,8 @@ void Supervisor::publish() {
 }
 
 void Supervisor::follow_logs() {
-  for (auto& [name, log] : logs_) {
+  for (auto& [node, log] : logs_) {
+    const std::string name = node_name(node);
     for (const std::string& line : log.new_lines()) std::cout << name << " | " << line << "\n";
   }
   if (!logs_.empty()) std::cout << std::flush;

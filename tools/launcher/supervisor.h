@@ -21,6 +21,7 @@ struct SupervisorOptions {
   bool faults = false;       // faults may be injected: here, and into the nodes
   bool netns = false;        // each process in a network namespace of its own
   std::optional<node::Endpoint> outside = std::nullopt;  // see LaunchOptions
+  std::vector<std::string> without = {};                 // likewise
   bool follow_logs = false;  // copy the nodes' lines to standard output
   // Called once, with the content of endpoints.json, when every node is Up and there is a leader.
   std::function<void(const json::object&)> on_ready = nullptr;

@@ -50,6 +50,7 @@ std::vector<history::Complaint> complaints_in_logs(const ClusterDirectory& direc
   for (NodeId node = 1; node <= description.nodes; ++node) {
     look_through(node, directory.node_log(node), found);
   }
+  for (const NodeId witness : kWitnesses) look_through(witness, directory.node_log(witness), found);
   look_through(kNoNode, directory.volume_log(), found);
   look_through(kNoNode, directory.supervisor_log(), found);
   return found;

@@ -23,6 +23,9 @@ Retelling::Retelling(const RecordedCluster& cluster, std::vector<SeenFact> seen,
         for (NodeId node = 1; node <= cluster.description.nodes; ++node) {
           nodes.push_back(node);
         }
+        for (const Recording& recording : cluster.recordings) {
+          if (recording.config().self > nodes.back()) nodes.push_back(recording.config().self);
+        }
         return nodes;
       }()) {
   for (const Recording& recording : cluster_.recordings) to_start_.push_back(&recording);
@@ -51,7 +54,11 @@ Retelling::Retelling(const RecordedCluster& cluster, std::vector<SeenFact> seen,
 
 void Retelling::form() {
   history::ClusterFormed formed;
-  for (NodeId node = 1; node <= cluster_.description.nodes; ++node) {
+  const auto born =
+      cluster_.recordings.empty()
+          ? cluster_.description.nodes
+          : static_cast<NodeId>(cluster_.recordings[0].config().bootstrap.nodes_size());
+  for (NodeId node = 1; node <= born; ++node) {
     formed.nodes.push_back(node);
     formed.memory.push_back(cluster_.description.node_memory_bytes);
   }
@@ -166,6 +173,7 @@ void Retelling::tell_rest() {
   for (const RecordedProcess& process : processes_) {
     if (!process.is_running() || process.member().is_failed()) continue;
     const Member& member = process.member();
+    if (is_witness(member.self())) continue;
     checker_.compare_state(member);
     const bool is_newer =
         newest == nullptr || member.log().commit_index() > newest->log().commit_index();

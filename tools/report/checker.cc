@@ -174,6 +174,10 @@ void Checker::look_at_log(const Member& member, const Effects& effects) {
     progress.led_term = log.term();
     coverage_.happened("leader elected");
     tell(history::Leads{node, log.term()});
+    if (have_votes_changed_ || forced_epoch_of(log.term()) != 0) {
+      const std::set<NodeId>& voting = log.voters().voting();
+      tell(history::Votes{node, {voting.begin(), voting.end()}});
+    }
   }
   const DurableBatch& batch = effects.durable;
   if (batch.truncate_from != 0) {
@@ -212,8 +216,21 @@ void Checker::look_at_commit(const Member& member) {
   }
 }
 
+void Checker::look_at_configuration(const Member& leader, const pb::LogEntry& entry) {
+  have_votes_changed_ = true;
+  coverage_.happened("configuration changed");
+  const std::set<NodeId> voting = raft::Voters(entry.configuration()).voting();
+  history::Votes votes{leader.self(), {voting.begin(), voting.end()}, true};
+  for (const auto& [index, earlier] : progress_[leader.self()].entries) {
+    const bool is_open = index > leader.log().commit_index() && index < entry.index();
+    if (is_open && earlier->has_configuration()) votes.is_early = true;
+  }
+  tell(votes);
+}
+
 // A leader that calls a node silent: who has not heard that node lately is told first.
 void Checker::look_at_proposal(const Member& member, const pb::LogEntry& entry) {
+  if (entry.has_configuration()) return look_at_configuration(member, entry);
   pb::Command command;
   if (!command.ParseFromString(entry.command()) || !command.has_node_down()) return;
   const pb::Command::NodeDown& down = command.node_down();

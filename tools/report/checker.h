@@ -111,6 +111,7 @@ class Checker : public Observer {
   void job_step(handover::Step step, const handover::Process& process, const std::string& vm,
                 TaskId job);
   void look_at_log(const Member& member, const Effects& effects);
+  void look_at_configuration(const Member& leader, const pb::LogEntry& entry);
   void look_at_commit(const Member& member);
   void look_at_proposal(const Member& member, const pb::LogEntry& entry);
   void look_at_orders(const Member& member, const Effects& effects);
@@ -129,6 +130,7 @@ class Checker : public Observer {
   std::map<NodeId, Progress> progress_;
   std::vector<pb::EventRecord> events_;
   bool are_slots_told_ = false;
+  bool have_votes_changed_ = false;
   std::uint64_t last_fault_ = 0;
   std::uint64_t last_message_ = 0;
 };

@@ -76,6 +76,14 @@ struct CalledSilent {
   NodeId leader = kNoNode;
   NodeId node = kNoNode;
 };
+// Who votes for a leader: when it is elected, and after each of its changes. Not told while it is
+// those that the cluster was formed with.
+struct Votes {
+  NodeId leader = kNoNode;
+  std::vector<NodeId> voters;
+  bool is_change = false;
+  bool is_early = false;  // the change before it is not committed
+};
 // A frame arrived whose bytes are not those that were sent.
 struct DamagedFrame {
   NodeId from = kNoNode;
@@ -332,16 +340,14 @@ struct Violated {
   std::string text;
 };
 
-using Fact =
-    std::variant<ClusterFormed, DetectionTime, ProcessStarted, ProcessEnded, ProcessStopped,
-                 ProcessContinued, Leads, Appended, Committed, Stored, Synced, StateHash,
-                 RowsReplaced, EventApplied, TaskRow, VmRow, LeaseLasts, GuestsStopped, Executes,
-                 Stops, GuestBegins, ImageOrdered, RoundEnded, ImageVerified, MemoryUsed, VolumeRecord, OwnershipBegan,
-                 HandoverStep, TraceExpected, Sent, Received, FaultInjected, FaultHealed,
-                 LinkChanged, ClockRate, WriteBegan, WriteAcknowledged, WriteRefused, ReadSaw,
-                 Answered, CancelAccepted, DiskReplaced, Held, Expectation, Violated, NodeRow,
-                 Complaint, Unheard, CalledSilent, DamagedFrame, FaultsEnded, SlotsFormed,
-                 Told>;
+using Fact = std::variant<
+    ClusterFormed, DetectionTime, ProcessStarted, ProcessEnded, ProcessStopped, ProcessContinued,
+    Leads, Appended, Committed, Stored, Synced, StateHash, RowsReplaced, EventApplied, TaskRow,
+    VmRow, LeaseLasts, GuestsStopped, Executes, Stops, GuestBegins, ImageOrdered, RoundEnded,
+    ImageVerified, MemoryUsed, VolumeRecord, OwnershipBegan, HandoverStep, TraceExpected, Sent,
+    Received, FaultInjected, FaultHealed, LinkChanged, ClockRate, WriteBegan, WriteAcknowledged,
+    WriteRefused, ReadSaw, Answered, CancelAccepted, DiskReplaced, Held, Expectation, Violated,
+    NodeRow, Complaint, Unheard, CalledSilent, DamagedFrame, FaultsEnded, SlotsFormed, Told, Votes>;
 
 // Who wants to know everything, in the order of one clock.
 class Sink {

@@ -340,6 +340,14 @@ void describe(Form& form, X& x) {
   form.number("node", x.node);
 }
 
+template <typename Form, Is<Votes> X>
+void describe(Form& form, X& x) {
+  form.number("leader", x.leader);
+  form.numbers("voters", x.voters);
+  form.flag("is_change", x.is_change);
+  form.flag("is_early", x.is_early);
+}
+
 template <typename Form, Is<DamagedFrame> X>
 void describe(Form& form, X& x) {
   form.number("from", x.from);
@@ -424,7 +432,8 @@ inline constexpr std::string_view kKindNames[] = {"cluster",
                                                   "damaged-frame",
                                                   "faults-ended",
                                                   "slots-formed",
-                                                  "told"};
+                                                  "told",
+                                                  "votes"};
 static_assert(std::size(kKindNames) == std::variant_size_v<Fact>);
 
 }  // namespace failsim::history

@@ -89,6 +89,8 @@ void Timeline::change_process(NodeId node, bool runs, bool is_frozen) {
 }
 
 void Timeline::draw(const ProcessStarted& fact) {
+  const auto lane = std::lower_bound(nodes_.begin(), nodes_.end(), fact.node);
+  if (lane == nodes_.end() || *lane != fact.node) nodes_.insert(lane, fact.node);
   change_process(fact.node, true, false);
   note(Moment::Class::kProcess, fact.node, node_name(fact.node) + " starts");
 }

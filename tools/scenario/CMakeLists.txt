@@ -21,6 +21,7 @@ add_library(scenario STATIC
   step_reader.cc
   virtual/labelled_faults.cc
   virtual/operator.cc
+  virtual/survival.cc
   virtual/told.cc
   virtual/view.cc
   virtual/virtual_actions.cc

@@ -21,6 +21,10 @@ Argument argument(const char* name, pb::Takes takes) {
   return argument;
 }
 
+Argument switch_of(const char* name) {
+  return argument(name, pb::TAKES_NOTHING);
+}
+
 Form form(const std::string& verb, std::vector<Argument> words,
           std::vector<Argument> options = {}) {
   Form form;
@@ -47,7 +51,10 @@ std::vector<Form> all_forms() {
   all.push_back(form("job request-state-change",
                      {argument("ID", pb::TAKES_TASK), argument("STATE", pb::TAKES_TEXT)},
                      {argument("--timeout", pb::TAKES_TEXT)}));
-  for (const char* verb : kLauncherVerbs) all.push_back(form(verb, {node}));
+  all.push_back(form("node kill", {node}));
+  all.push_back(
+      form("node start", {node}, {switch_of("--force-quorum"), switch_of("--prevent-quorum")}));
+  all.push_back(form("node stop", {node}));
   return all;
 }
 

@@ -48,6 +48,7 @@ class Linter {
   }
 
   const Scenario& scenario_;
+  const NodeId last_node_ = last_node_of(scenario_);
   std::set<std::string> vms_;     // that exist, or that some action creates
   std::set<std::string> labels_;  // of faults
   std::vector<Problem> problems_;
@@ -70,9 +71,9 @@ Linter::Linter(const Scenario& scenario) : scenario_(scenario) {
 
 bool Linter::check_node(const std::string& name, const Position& position) {
   const NodeId node = node_named(name);
-  if (node != kNoNode && node <= scenario_.topology.nodes) return true;
+  if (node != kNoNode && node <= last_node_) return true;
   add(position, "There is no node \"" + shortened(name) + "\".",
-      "The nodes are node-1 to node-" + std::to_string(scenario_.topology.nodes) + ".");
+      "The nodes are node-1 to node-" + std::to_string(last_node_) + ".");
   return false;
 }
 
@@ -144,6 +145,12 @@ void Linter::check_left_broken() {
   for (const std::string& node : scenario_.left_broken)
     check_node(node, scenario_.left_broken_position);
   if (scenario_.left_broken.size() * 2 < scenario_.topology.nodes) return;
+  const std::vector<const Action*> actions = actions_of(scenario_);
+  const bool votes_change = scenario_.topology.settings.contains("DynamicQuorum") ||
+                            std::any_of(actions.begin(), actions.end(), [](const Action* action) {
+                              return action->verb == "quorum set" || action->has("--force-quorum");
+                            });
+  if (votes_change) return;
   if (scenario_.left_broken.empty() || scenario_.recovery == 0) return;
   add(scenario_.left_broken_position,
       "With so many nodes left broken there is no quorum that could recover.",
@@ -217,6 +224,10 @@ void Linter::check_action(const Do& done, const Position& position) {
   }
   check_has_effect(*verb, done.action, position);
   if (done.answer != Do::Answer::kAccepted && !is_of_launcher(done.action.verb)) return;
+  if (done.action.has("--force-quorum") && done.action.has("--prevent-quorum")) {
+    add(position, "A node either forces the quorum or prevents it.", "Leave one of them out.");
+  }
+  if (is_of_launcher(done.action.verb) && is_witness(node_named(done.action.words[0]))) return;
   for (std::size_t i = 0; i < done.action.words.size() && i < verb->words.size(); ++i) {
     check_argument(verb->words[i].said.takes(), done.action.words[i], position);
   }
@@ -234,8 +245,7 @@ void Linter::check_action(const Do& done, const Position& position) {
 void Linter::check_request(const Action& action, const Position& position) {
   const bool is_told = !problems_.empty() && problems_.back().position.line == position.line;
   if (is_told) return;
-  const auto request =
-      request_of(action, scenario_.topology.nodes, [](const std::string&) { return TaskId{1}; });
+  const auto request = request_of(action, last_node_, [](const std::string&) { return TaskId{1}; });
   if (!request) add(position, request.error().message, request.error().next);
 }
 

@@ -147,4 +147,26 @@ struct Scenario {
   Position plant_position;
 };
 
+// Of its steps and reactions.
+inline std::vector<const Action*> actions_of(const Scenario& scenario) {
+  std::vector<const Action*> actions;
+  const auto take = [&actions](const Effect& effect) {
+    if (const auto* done = std::get_if<Do>(&effect)) actions.push_back(&done->action);
+  };
+  for (const Step& step : scenario.steps) take(step.effect);
+  for (const Reaction& reaction : scenario.reactions) take(reaction.effect);
+  return actions;
+}
+
+// The highest number that a node of it may come to have.
+inline NodeId last_node_of(const Scenario& scenario) {
+  NodeId last = scenario.topology.nodes;
+  for (const Action* action : actions_of(scenario)) {
+    const NodeId added =
+        action->verb == "node add" ? request::node_named(action->words[0]) : kNoNode;
+    if (added > last && !is_witness(added)) last = added;
+  }
+  return last;
+}
+
 }  // namespace failsim::scenario

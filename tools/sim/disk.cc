@@ -148,6 +148,11 @@ void Disk::fail_writes(const std::string& error) {
   store_->fail_writes(Error{Code::kWriteFault, "The disk says " + error + ".", ""});
 }
 
+void Disk::write_at_once(const DurableBatch& batch) {
+  assert(is_idle());
+  has_failed_ = store_->write(batch).has_value();
+}
+
 void Disk::submit(DurableBatch batch, std::uint64_t sequence) {
   waiting_.push_back(Waiting{std::move(batch), sequence});
   if (writing_ == 0) begin();

@@ -75,6 +75,8 @@ class Disk {
   void flip_back();
   bool is_flipped() const { return unflipped_ != nullptr; }
 
+  // Part of opening it: it takes no time, and no rule of the disk applies.
+  void write_at_once(const DurableBatch& batch);
   void submit(DurableBatch batch, std::uint64_t sequence);
   bool is_idle() const { return waiting_.empty(); }
 

@@ -245,7 +245,7 @@ FaultActions::Undo FaultActions::grey(const Hit& hit) {
     holds.push_back(LinkRule{.does = Effect::kHold, .only = traffic});
   }
   std::vector<NodeId> others = {kVolumeSite};
-  others.insert(others.end(), world_.nodes().begin(), world_.nodes().end());
+  for (const NodeId member : world_.members()) others.push_back(member);
   const Undo whole = add_rules(fault::links_between(hit.nodes, others), holds);
   const Undo stalls = rule_disks(StorageRule{}, hit);
   const Undo clients = cut_clients(hit);
@@ -283,7 +283,7 @@ Result<FaultActions::Undo> FaultActions::rule_links(const Order& order, const Hi
   if (const auto error = link_refused(order, hit)) return *error;
   std::vector<fault::Link> links = hit.links;
   if (order.kind->place == Place::kNode) {
-    links = fault::links_between(hit.nodes, fault::others_than(hit.nodes, world_.nodes()));
+    links = fault::links_between(hit.nodes, fault::others_than(hit.nodes, world_.members()));
   } else if (order.kind->place == Place::kVolume) {
     for (const NodeId node : world_.nodes()) links.emplace_back(node, kVolumeSite);
   }

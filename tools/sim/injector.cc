@@ -145,14 +145,18 @@ bool Injector::is_out(NodeId node) const {
 std::optional<Error> Injector::weaken(const fault::Order& order, Hit& hit,
                                       std::string& weakened) const {
   if (!order.survivable) return std::nullopt;
-  const std::size_t all = world_.nodes().size();
-  const auto out = static_cast<std::size_t>(std::count_if(
-      world_.nodes().begin(), world_.nodes().end(), [this](NodeId node) { return is_out(node); }));
+  const Member* furthest = world_.furthest();
+  const std::set<NodeId> voters = furthest != nullptr
+                                      ? furthest->log().voters().voting()
+                                      : std::set(world_.nodes().begin(), world_.nodes().end());
+  const std::size_t all = voters.size();
+  const auto out = static_cast<std::size_t>(
+      std::count_if(voters.begin(), voters.end(), [this](NodeId node) { return is_out(node); }));
   std::size_t spare = all - (all / 2 + 1);
   spare -= std::min(spare, out);
   std::vector<NodeId> left;
   for (const NodeId node : hit.nodes) {
-    if (is_out(node)) {
+    if (is_out(node) || !voters.contains(node)) {
       left.push_back(node);  // no worse than it is
     } else if (spare > 0) {
       left.push_back(node);

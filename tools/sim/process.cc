@@ -24,7 +24,8 @@ std::uint64_t number(Time time) {
 }  // namespace
 
 std::shared_ptr<Process> Process::start(const ProcessWorld& world, MemberConfig config, Disk& disk,
-                                        std::uint64_t memory_bytes, std::uint32_t instance) {
+                                        std::uint64_t memory_bytes, std::uint32_t instance,
+                                        const Prepare& prepare) {
   std::shared_ptr<Process> process(new Process(world));
   const std::weak_ptr<Process> weak = process;
   // Weak throughout: what waits for a process must not keep it alive.
@@ -36,7 +37,7 @@ std::shared_ptr<Process> Process::start(const ProcessWorld& world, MemberConfig 
     });
   };
   process->disk_ = &disk;
-  const Recovered recovered = disk.open(
+  Recovered recovered = disk.open(
       instance,
       Disk::User{[in_process](std::uint64_t sequence) {
                    in_process([sequence](Process& self) { self.written(sequence); });
@@ -44,6 +45,7 @@ std::shared_ptr<Process> Process::start(const ProcessWorld& world, MemberConfig 
                  [in_process](const std::string& reason) {
                    in_process([reason](Process& self) { self.deliver(StorageFailed{reason}); });
                  }});
+  if (prepare) prepare(config, recovered);
   world.checker.store_opened(config.self, recovered);
   config.incarnation = (disk.starts() << 32) | instance;
   process->member_ = std::make_unique<Member>(config, recovered, process->local_now());

@@ -42,9 +42,13 @@ class Process : public std::enable_shared_from_this<Process> {
   using Replied = std::function<void(const pb::Reply&)>;
   using ReadAnswered = std::function<void(Code)>;
 
+  // What is done between the opening of the store and the making of the member; may be empty.
+  using Prepare = std::function<void(MemberConfig&, Recovered&)>;
+
   // Opens the disk and forms the member. begin() has to follow.
   static std::shared_ptr<Process> start(const ProcessWorld& world, MemberConfig config, Disk& disk,
-                                        std::uint64_t memory_bytes, std::uint32_t instance);
+                                        std::uint64_t memory_bytes, std::uint32_t instance,
+                                        const Prepare& prepare);
 
   void begin() { deliver(Tick{}); }
   // Handed to the member, now or when the stopped process continues.

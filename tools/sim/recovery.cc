@@ -4,6 +4,7 @@
 #include <optional>
 
 #include "cluster/failover/decision.h"
+#include "cluster/membership/votes.h"
 #include "cluster/state/job_row.h"
 #include "cluster/state/node_trouble.h"
 #include "cluster/state/placement.h"
@@ -47,9 +48,18 @@ void Recovery::begin() {
   watch();
 }
 
+// So is a node that is no member: evicted and not told, or added on the side that a forced quorum
+// has overruled.
+bool Recovery::is_left_broken(NodeId node) const {
+  const Member* furthest = world_.furthest();
+  return left_broken_.contains(node) ||
+         (furthest != nullptr && !furthest->state().nodes().contains(node));
+}
+
 void Recovery::watch() {
-  for (const NodeId node : world_.nodes()) {
-    if (!is_left_broken(node)) world_.start(node);
+  if (const Member* furthest = world_.furthest()) world_.follow_members(furthest->state());
+  for (const NodeId member : world_.members()) {
+    if (!left_broken_.contains(member)) world_.start(member);
   }
   if (!problems().empty()) {
     whole_since_ = kNever;
@@ -114,7 +124,7 @@ void Recovery::check() {
   const Member* leading = leader();
   if (leading == nullptr) return;
   check_deeply(*leading);
-  for (const char* rule : {"L1", "L2", "L3", "L8", "L10"}) {
+  for (const char* rule : {"L1", "L2", "L3", "L8", "L10", "L11"}) {
     if (!broken.contains(rule)) world_.checker().expect(rule, true);
   }
 }
@@ -125,12 +135,21 @@ void Recovery::check_deeply(const Member& leader) {
     const Member& member = world_.member(node);
     const bool is_caught_up = member.log().commit_index() == leader.log().commit_index();
     if (is_caught_up) world_.checker().compare_state(member);
+    // Said apart from S9, which does not hold across a forced quorum.
+    if (is_caught_up && member.state().hash() != leader.state().hash()) {
+      world_.checker().expect("L8", false, node_name(node) + " has another state than its leader");
+    }
     world_.checker().check_leaks(world_.process(node)->host().holdings(), leader.state());
   }
   world_.checker().check_handover_traces(leader.state());
 }
 
 void Recovery::look_at_members(const Member& leader, Problems& found) const {
+  const auto due = next_seat_change(leader.state(), [this](NodeId member) {
+    const bool is_whole = world_.is_running(member) && !left_broken_.contains(member);
+    return is_whole ? raft::Contact::kCaughtUp : raft::Contact::kSilent;
+  });
+  if (due) found.push_back({"L11", "the seat of " + node_name(due->member()) + " has not changed"});
   for (const NodeId node : world_.nodes()) {
     if (is_left_broken(node)) continue;
     const Member& member = world_.member(node);

@@ -43,7 +43,7 @@ class Recovery {
   void look_at_transfers(const ClusterState& state, Problems& found) const;
   // What is looked at only once.
   void check_deeply(const Member& leader);
-  bool is_left_broken(NodeId node) const { return left_broken_.contains(node); }
+  bool is_left_broken(NodeId node) const;
 
   World& world_;
   const std::set<NodeId> left_broken_;

@@ -58,6 +58,14 @@ void SharedVolume::restart() {
   open();
 }
 
+bool SharedVolume::raise_recovery_epoch(std::uint64_t to) {
+  if (rules_.is_stalled() || rules_.is_failing()) return false;
+  pb::VolumeRequest request;
+  request.mutable_raise_recovery_epoch()->set_from(volume_->recovery_epoch());
+  request.mutable_raise_recovery_epoch()->set_to(to);
+  return volume_->handle(request).code() == 0;
+}
+
 void SharedVolume::ask(NodeId from, Incarnation writer, pb::VolumeRequest request,
                        Answered answered) {
   // One shared copy travels; the closures on the way only hold a reference to it.

@@ -41,6 +41,8 @@ class SharedVolume {
   void remove(StorageRules::Id rule);
   // The process dies and is started again: what was not synced is lost.
   void restart();
+  // At once; false if it stalls or fails.
+  bool raise_recovery_epoch(std::uint64_t to);
 
   const Volume& volume() const { return *volume_; }
 

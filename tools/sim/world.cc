@@ -2,6 +2,7 @@
 
 #include <cassert>
 
+#include "cluster/member/forced_quorum.h"
 #include "cluster/property/clusprop.h"
 #include "tools/report/answer.h"
 
@@ -84,12 +85,7 @@ World::World(const WorldConfig& config)
   volume_.set_refused([this](Code code) {
     if (code == Code::kAccessDenied) checker_.coverage().happened("volume refused a stale epoch");
   });
-  for (const pb::Bootstrap::Node& node : bootstrap_.nodes()) {
-    nodes_.push_back(node.id());
-    seats_[node.id()].disk = std::make_unique<Disk>(queue_, stream(config.seed, kDisks + node.id()),
-                                                    node.id(), node.store_id(), bootstrap_);
-    seats_[node.id()].disk->set_quality(config.disk);
-  }
+  for (const pb::Bootstrap::Node& node : bootstrap_.nodes()) add_seat(node.id(), node.store_id());
 }
 
 World::~World() {
@@ -113,6 +109,42 @@ bool World::run_until(const std::function<bool()>& condition, Duration at_most) 
   return condition();
 }
 
+// ---- Members ------------------------------------------------------------------------------------
+
+void World::add_seat(NodeId member, StoreId store_id) {
+  if (!is_witness(member)) nodes_.push_back(member);
+  seats_[member].disk = std::make_unique<Disk>(queue_, stream(config_.seed, kDisks + member),
+                                               member, store_id, bootstrap_);
+  seats_[member].disk->set_quality(config_.disk);
+}
+
+std::vector<NodeId> World::members() const {
+  std::vector<NodeId> members;
+  for (const auto& [member, seat] : seats_) members.push_back(member);
+  return members;
+}
+
+void World::follow_members(const ClusterState& agreed) {
+  for (NodeId node = 1; node <= agreed.last_node(); ++node) {
+    const pb::Node& row = *agreed.node(node);
+    if (row.evicted()) {
+      if (has(node) && !is_running(node)) retire(node);  // one that runs is told by the others
+    } else if (!seats_.contains(node)) {
+      add_seat(node, row.store_id());
+      start(node);
+    }
+  }
+  const NodeId witness = agreed.cluster().witness();
+  if (witness == kNoNode || seats_.contains(witness)) return;
+  add_seat(witness, random_.next());
+  start(witness);
+}
+
+void World::retire(NodeId node) {
+  seats_.at(node).is_evicted = true;
+  std::erase(nodes_, node);
+}
+
 // ---- Processes ----------------------------------------------------------------------------------
 
 HostWorld World::host_world() {
@@ -124,9 +156,9 @@ HostWorld World::host_world() {
                    config_.host, dirty_rates_, host_of, config_.mistakes};
 }
 
-void World::start(NodeId node) {
+void World::start(NodeId node, const Process::Prepare& prepare) {
   Seat& seat = seats_.at(node);
-  if (seat.process != nullptr) return;
+  if (seat.process != nullptr || seat.is_evicted) return;
   if (const auto refused = seat.disk->refused()) {
     trace_.note(now(), node, "store-refused", {}, refused->message);
     checker_.coverage().happened("store refused at its start");
@@ -145,13 +177,53 @@ void World::start(NodeId node) {
   trace_.note(now(), node, "start", {instance});
   checker_.process_started(node);
   const ProcessWorld given{
-      queue_, trace_, checker_, host_world(), seat.machine, failpoints_,
+      queue_,
+      trace_,
+      checker_,
+      host_world(),
+      seat.machine,
+      failpoints_,
       [this](pb::PeerMessage message) { send(std::move(message)); },
       [this](NodeId from, NodeId to) { network_.reset(from, to, Traffic::kControl); },
-      // The launcher reaps what ends by itself.
-      [this](NodeId gone) { ended(gone, Evidence::kReported); }};
-  seat.process = Process::start(given, config, *seat.disk, config_.node_memory_bytes, instance);
+      [this](NodeId gone) { ended_by_itself(gone); }};
+  seat.process =
+      Process::start(given, config, *seat.disk, config_.node_memory_bytes, instance, prepare);
   seat.process->begin();
+}
+
+std::optional<Error> World::start_forcing_quorum(NodeId node) {
+  if (network_.is_cut(node, kVolumeSite) || network_.is_cut(kVolumeSite, node)) {
+    return volume_not_raised(node);
+  }
+  kill(node, Evidence::kReported);
+  std::optional<Error> error = disk(node).refused();
+  start(node, [&](MemberConfig& config, Recovered& recovered) {
+    error = force_refused(config, recovered);
+    if (error) return;
+    const std::uint64_t epoch =
+        next_recovery_epoch(config, recovered, volume_.volume().recovery_epoch());
+    if (!volume_.raise_recovery_epoch(epoch)) {
+      error = volume_not_raised(node);
+      return;
+    }
+    disk(node).write_at_once(
+        force_quorum(config, recovered, epoch, config.wall_time_origin_ns + now()));
+  });
+  return error;
+}
+
+void World::start_preventing_quorum(NodeId node) {
+  kill(node, Evidence::kReported);
+  start(node, [](MemberConfig& config, Recovered&) { config.prevents_quorum = true; });
+}
+
+// The launcher reaps it.
+void World::ended_by_itself(NodeId node) {
+  if (!is_running(node)) return;
+  const Ending ending = member(node).is_failed() ? member(node).ending() : Ending::kFailure;
+  ended(node, Evidence::kReported);
+  if (ending == Ending::kEvicted) retire(node);
+  if (ending == Ending::kRejoins) start(node);
 }
 
 void World::start_all() {
@@ -163,9 +235,7 @@ void World::ended(NodeId node, Evidence evidence) {
   if (seat.process == nullptr) return;
   trace_.note(now(), node, "end", {static_cast<std::uint64_t>(evidence)});
   const Member& last = member(node);
-  if (last.log().commit_index() > memory_.committed) {
-    memory_ = {last.log().commit_index(), last.state()};
-  }
+  if (how_far(last) > memory_.committed) memory_ = {how_far(last), last.state()};
   const std::shared_ptr<Process> gone = std::move(seat.process);
   seat.process = nullptr;
   gone->end();
@@ -242,9 +312,7 @@ const Member* World::furthest() const {
   for (const NodeId node : nodes_) {
     if (!is_running(node)) continue;
     const Member& one = member(node);
-    if (furthest == nullptr || one.log().commit_index() > furthest->log().commit_index()) {
-      furthest = &one;
-    }
+    if (furthest == nullptr || how_far(one) > how_far(*furthest)) furthest = &one;
   }
   return furthest;
 }

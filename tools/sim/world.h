@@ -62,9 +62,19 @@ class World {
   EventQueue& queue() { return queue_; }
 
   // ---- processes ----
+  // Without those that were evicted.
   const std::vector<NodeId>& nodes() const { return nodes_; }
+  // With them, and with the witnesses: whoever has a machine.
+  std::vector<NodeId> members() const;
+  bool has(NodeId member) const { return seats_.contains(member) && !seats_.at(member).is_evicted; }
+  // As a launcher does: nodes that were added and a witness that was chosen get a machine and are
+  // started, nodes that were evicted are never started again.
+  void follow_members(const ClusterState& agreed);
   // Nothing starts where one runs, or where the store is refused.
-  void start(NodeId node);
+  void start(NodeId node) { start(node, {}); }
+  // A process that runs there is ended first.
+  std::optional<Error> start_forcing_quorum(NodeId node);
+  void start_preventing_quorum(NodeId node);
   void start_all();
   enum class Evidence {
     kNone,
@@ -88,9 +98,13 @@ class World {
   const Member& member(NodeId node) const;
   // Of the running members the one that has committed most, as far as it knows; null if none runs.
   const Member* furthest() const;
+  // The recovery epoch of its state, and its commit index.
+  static std::pair<std::uint64_t, Index> how_far(const Member& member) {
+    return {member.state().cluster().recovery_epoch(), member.log().commit_index()};
+  }
   // What was known to the member that had committed most of all whose process has ended.
   struct Memory {
-    Index committed = 0;  // 0 = none has ended
+    std::pair<std::uint64_t, Index> committed;  // see how_far(); zeros: none has ended
     ClusterState state;
   };
   const Memory& memory() const { return memory_; }
@@ -133,11 +147,16 @@ class World {
     Machine machine;
     std::unique_ptr<Disk> disk;
     int client_cuts = 0;
+    bool is_evicted = false;
     std::shared_ptr<Process> process;
   };
 
   bool is_reachable(NodeId node) const { return seats_.at(node).client_cuts == 0; }
   static pb::Bootstrap bootstrap_of(const WorldConfig& config);
+  void add_seat(NodeId member, StoreId store_id);
+  void start(NodeId node, const Process::Prepare& prepare);
+  void ended_by_itself(NodeId node);
+  void retire(NodeId node);
   void send(pb::PeerMessage message);
   void hand_over(NodeId to, const std::shared_ptr<const pb::PeerMessage>& message,
                  std::uint64_t id);

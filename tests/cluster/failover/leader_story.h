@@ -100,7 +100,8 @@ class LeaderStory : public testing::Test {
 
   // ---- what is proposed ----
   LeaderView view() const {
-    return {state, detector, leases, 1, process(1, own_start), 2, leased, now, now, now, {}};
+    const auto contact = [](NodeId) { return raft::Contact::kCaughtUp; };
+    return {state, detector, leases, 1, process(1, own_start), contact, leased, now, now, now, {}};
   }
   // The commands, by the first of their keys.
   template <typename Decide>

@@ -16,21 +16,21 @@ TEST(QuorumView, OfThreeNodesOneMayFail) {
   EXPECT_EQ(view.votes, 3u);
   EXPECT_EQ(view.needed, 2u);
   EXPECT_EQ(view.may_fail(), 1u);
-  for (const QuorumView::Node& node : view.nodes) EXPECT_FALSE(node.is_needed);
+  for (const QuorumView::Seat& node : view.seats) EXPECT_FALSE(node.is_needed);
 }
 
 TEST(QuorumView, AfterThatEachOneLeftIsNeeded) {
   const QuorumView view = of_three([](NodeId node) { return node != 3; });
-  EXPECT_TRUE(view.has_quorum());
+  EXPECT_TRUE(view.has_votes());
   EXPECT_EQ(view.may_fail(), 0u);
-  for (const QuorumView::Node& node : view.nodes) EXPECT_EQ(node.is_needed, node.id != 3);
+  for (const QuorumView::Seat& node : view.seats) EXPECT_EQ(node.is_needed, node.id != 3);
 }
 
 TEST(QuorumView, OneAloneHasNone) {
   const QuorumView view = of_three([](NodeId node) { return node == 1; });
-  EXPECT_FALSE(view.has_quorum());
+  EXPECT_FALSE(view.has_votes());
   EXPECT_EQ(view.may_fail(), 0u);
-  for (const QuorumView::Node& node : view.nodes) EXPECT_FALSE(node.is_needed);
+  for (const QuorumView::Seat& node : view.seats) EXPECT_FALSE(node.is_needed);
 }
 
 }  // namespace

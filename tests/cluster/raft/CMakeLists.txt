@@ -6,6 +6,7 @@ failsim_test(raft_test
     log_test.cc
     persistence_test.cc
     raft_world.cc
+    reconfiguring_test.cc
     replication_test.cc
     snapshot_test.cc
   LIBS cluster

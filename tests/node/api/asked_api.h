@@ -31,7 +31,9 @@ class AskedNode final : public NodeService {
   const std::string& subnet() const override { return lives_in; }
   NodeId leader() const override { return leading; }
   bool has_quorum() const override { return read_code == Code::kOk; }
-  bool hears(NodeId) const override { return true; }
+  QuorumView quorum() const override {
+    return quorum_view(state(), [](NodeId) { return true; });
+  }
   const TransportCounters& transport_counters() const override { return counters; }
   const ClusterState& state() const override { return cluster; }
   void ask(pb::Request request, std::function<void(pb::Reply)> answer) override {

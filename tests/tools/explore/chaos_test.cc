@@ -6,6 +6,7 @@
 
 #include <gtest/gtest.h>
 
+#include "tools/explore/draw.h"
 #include "tools/explore/explore.h"
 
 namespace failsim::explore {
@@ -50,6 +51,25 @@ TEST_P(Chaos, BreaksNoInvariantAndReplays) {
 }
 
 INSTANTIATE_TEST_SUITE_P(Seeds, Chaos, testing::Range<std::uint64_t>(0, 12));
+
+// With every third of those above, three hundred in which members and votes change.
+class ChaosOfMembers : public testing::TestWithParam<std::uint64_t> {};
+
+TEST_P(ChaosOfMembers, BreaksNoInvariant) {
+  std::map<std::string, std::uint64_t> coverage;
+  for (std::uint64_t i = 0; i < kSeedsEach; ++i) {
+    const std::uint64_t seed = kFirstSeedOfMembers + GetParam() * kSeedsEach + i;
+    scenario::Outcome outcome = run_drawn(draw(seed, std::nullopt), nullptr, nullptr);
+    for (const auto& found : outcome.violations) ADD_FAILURE() << seed << ": " << found.text;
+    coverage.merge(outcome.coverage);
+  }
+  for (const char* seen :
+       {"event node-added", "event node-evicted", "event vote", "event witness"}) {
+    EXPECT_TRUE(coverage.contains(seen)) << seen;
+  }
+}
+
+INSTANTIATE_TEST_SUITE_P(Seeds, ChaosOfMembers, testing::Range<std::uint64_t>(0, 8));
 
 class ChaosOfSizes : public testing::TestWithParam<std::uint32_t> {};
 

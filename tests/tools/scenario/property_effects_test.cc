@@ -215,6 +215,15 @@ const std::vector<Row>& rows() {
        "vm(web).executing", "not vm(web).executing"},
       {"cluster", "DrainOnShutdown", "1", "0", "- do: node stop node-1\n- pause: 12s\n",
        "vm(web).owner != node-1 and vm(web).boot == 1", "vm(web).boot == 2"},
+      {"cluster", "DynamicQuorum", "0", "1",
+       "- do: node kill node-3\n- pause: 5s\n- do: node kill node-2\n- pause: 5s\n",
+       "not vm(web).executing", "vm(web).executing"},
+      {"cluster", "LowerQuorumPriorityNodeId", "1", "2",
+       "- do: property set cluster DynamicQuorum 1\n"
+       "- do: node kill node-3\n- pause: 5s\n- do: node kill node-2\n- pause: 5s\n",
+       "not vm(web).executing", "vm(web).executing"},
+      {"node/node-2", "NodeWeight", "0", "1", "- pause: 2s\n- do: node kill node-3\n- pause: 5s\n",
+       "not cluster.quorum", "cluster.quorum"},
       {"cluster", "GroupDependencyTimeout", "2", "600",
        "- do: property set group/web ProviderNames db\n- do: vm turn-off db\n"
        "- expect: vm(db).state == TurnedOff\n  within: 5s\n- do: node kill node-1\n- pause: 10s\n",
@@ -266,6 +275,8 @@ const std::vector<Row>& rows() {
 
 // Those that are in force for what the virtual world does not have, and where they are tested.
 const std::set<std::string_view> kElsewhere = {
+    "ClusterLogLevel",          // tests/e2e/node_log_test.cc
+    "ClusterLogSize",           // the same
     "Description",              // is shown, and nothing follows from it
     "EnableCompression",        // tests/cluster/state/migration_check_test.cc
     "ShutdownTimeoutInMinutes"  // tests/e2e/maintenance_test.cc

@@ -8,7 +8,8 @@ const NODE_COLOURS = ['#4c7fb3', '#d98b3a', '#569c6c', '#b07aa8', '#a07a5f', '#3
                       '#c46a77', '#6b74b8', '#7a9a8c'];
 const nodeIndex = new Map(data.nodes.map((node, i) => [node, i]));
 const nodeColour = (node) => NODE_COLOURS[(nodeIndex.get(node) ?? 0) % NODE_COLOURS.length];
-const nodeName = (node) => node === 0 ? 'the cluster' : node === 1000 ? 'the volume' : 'node-' + node;
+const otherNames = {0: 'the cluster', 65: 'share-witness', 66: 'disk-witness', 1000: 'the volume'};
+const nodeName = (node) => otherNames[node] ?? 'node-' + node;
 
 const nodeNames = data.nodes.map(nodeName);
 

@@ -17,6 +17,7 @@ void FailoverRules::take(const EventApplied& fact) {
   if (!standing_.is_first_seen) return;
   const pb::EventRecord& event = *fact.event;
   if (is_event(event.kind(), "vm-deleted")) failovers_.deleted(vm_of(event));
+  if (is_event(event.kind(), "node-evicted")) failovers_.evicted(event.node());
   const bool is_reserve = is_event(event.kind(), "property") &&
                           event_field(event, "name").text() == "RootMemoryReserved";
   if (!is_reserve) return;

@@ -13,6 +13,7 @@ class FailoverRules {
   void time_passes() { failovers_.time_passes(standing_.now, standing_.findings); }
 
   void take(const ClusterFormed& fact);
+  void take(const Votes& fact) { failovers_.votes(fact.voters, fact.is_change); }
   void take(const DetectionTime& fact) { failovers_.times(fact.length, fact.lease); }
   void take(const ProcessStarted& fact) { failovers_.process_started(fact.node); }
   void take(const ProcessEnded& fact) { failovers_.process_ended(fact.node, standing_.now); }

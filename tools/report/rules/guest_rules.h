@@ -13,6 +13,9 @@ class GuestRules {
   explicit GuestRules(Standing& standing) : standing_(standing) {}
 
   void take(const ClusterFormed& fact) { quorum_contact_.formed(fact.nodes); }
+  void take(const Votes& fact) {
+    quorum_contact_.votes(fact.leader, fact.voters, standing_.now, standing_.of_clocks());
+  }
   void take(const DetectionTime& fact) { quorum_contact_.lease_length(fact.lease); }
   void take(const ProcessStarted& fact) { runs(fact.node, true); }
   void take(const ProcessEnded& fact);

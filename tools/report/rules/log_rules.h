@@ -14,9 +14,7 @@ class LogRules {
   void take(const ProcessStarted& fact) { logs_.restarted(fact.node); }
   void take(const Leads& fact) { elections_.leads(fact.node, fact.term, standing_.findings); }
   void take(const Appended& fact) { logs_.appended(fact.node, fact.position, standing_.findings); }
-  void take(const Committed& fact) {
-    logs_.committed(fact.node, fact.position, standing_.findings);
-  }
+  void take(const Committed& fact);
   void take(const Stored& fact);
   void take(const Synced& fact) { stores_.synced(fact.node, fact.sequence); }
   void take(const DiskReplaced& fact) { stores_.replaced(fact.node); }
@@ -26,6 +24,7 @@ class LogRules {
 
  private:
   Standing& standing_;
+  std::uint64_t forced_epoch_ = 0;  // the newest
   invariants::Elections elections_;
   invariants::Logs logs_;
   invariants::Stores stores_;

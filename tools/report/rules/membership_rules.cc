@@ -18,6 +18,13 @@ void MembershipRules::take(const EventApplied& fact) {
   placements_.given(vm_of(event), event.node(), reason, standing_.findings);
 }
 
+void MembershipRules::take(const Votes& fact) {
+  silences_.votes(fact.leader, fact.voters, fact.is_change);
+  if (std::count(fact.voters.begin(), fact.voters.end(), fact.leader) == 0) settling_.hands_over();
+  if (!fact.is_change) return vote_changes_.elected(fact.leader, fact.voters);
+  vote_changes_.changed(fact.leader, fact.voters, fact.is_early, standing_.findings);
+}
+
 void MembershipRules::take_trouble(const pb::EventRecord& event) {
   const std::string node = node_name(event.node());
   if (is_event(event.kind(), "node-quarantined")) {
@@ -25,6 +32,10 @@ void MembershipRules::take_trouble(const pb::EventRecord& event) {
                           standing_.findings);
   } else if (is_event(event.kind(), "node-quarantine-cleared")) {
     troubles_.cleared(node);
+  } else if (is_event(event.kind(), "node-added")) {
+    troubles_.added();
+  } else if (is_event(event.kind(), "node-evicted")) {
+    troubles_.evicted(node);
   } else if (is_event(event.kind(), "node-isolated")) {
     troubles_.isolated(node);
   } else if (is_event(event.kind(), "node-not-isolated")) {

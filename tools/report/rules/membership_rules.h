@@ -1,4 +1,4 @@
-// S17, S19, S32, S33, L7: who is a member, who is called Down, and who is given work.
+// S17, S19, S32, S33, S34, L7: who is a member and votes, who is called Down, who is given work.
 #pragma once
 
 #include "cluster/membership_invariants.h"
@@ -14,7 +14,9 @@ class MembershipRules {
   void take(const ClusterFormed& fact) {
     silences_.formed(fact.nodes.size());
     troubles_.formed(fact.nodes.size());
+    vote_changes_.formed(fact.nodes);
   }
+  void take(const Votes& fact);
   void take(const DetectionTime& fact) { silences_.detection_time(fact.node, fact.length); }
   void take(const DiskReplaced& fact) { silences_.replaced(fact.node); }
   void take(const Unheard& fact) {
@@ -45,6 +47,7 @@ class MembershipRules {
   invariants::Incarnations incarnations_;
   invariants::Settling settling_;
   invariants::Troubles troubles_;
+  invariants::VoteChanges vote_changes_;
 };
 
 }  // namespace failsim::history

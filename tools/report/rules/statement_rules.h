@@ -11,6 +11,7 @@ class StatementRules {
   explicit StatementRules(Standing& standing) : standing_(standing) {}
 
   void take(const ClusterFormed& fact) { statements_.formed(fact.nodes); }
+  void take(const Votes& fact) { statements_.votes(fact.leader, fact.voters); }
   void take(const DetectionTime& fact) { statements_.times(fact.length, fact.lease); }
   void take(const ProcessStarted& fact) { statements_.runs(fact.node, true); }
   void take(const ProcessEnded& fact) { statements_.died(fact.node); }

@@ -4,6 +4,7 @@
 
 #include "tools/client/errors.h"
 #include "tools/client/nodes.h"
+#include "tools/launcher/members.h"
 #include "tools/scenario/processes/action_requests.h"
 
 namespace failsim::cli {
@@ -11,15 +12,19 @@ namespace {
 
 Performed perform_node_action(const scenario::Action& action, Client& client) {
   const std::string& node = action.words[0];
-  const std::uint32_t number = node_number(client.description(), node);
+  const std::uint32_t number = node_number(client.directory(), node);
   if (action.verb == "node kill") end_node(client.directory(), node, SIGKILL);
   if (action.verb == "node stop") {
     // What is left there is started elsewhere, as the scenario will see.
     drain_for_stop(client, node, std::chrono::milliseconds(scenario::kDrainLimit / kMillisecond));
     end_node(client.directory(), node, SIGTERM);
   }
-  if (action.verb == "node start" && !process_of_node(client.directory(), node)) {
-    start_node(client.directory(), client.description(), number, kActionLimit);
+  const Start how = action.has("--force-quorum")     ? Start::kForcingQuorum
+                    : action.has("--prevent-quorum") ? Start::kPreventingQuorum
+                                                     : Start::kAsUsual;
+  const bool runs_as_asked = how == Start::kAsUsual && process_of_node(client.directory(), node);
+  if (action.verb == "node start" && !runs_as_asked) {
+    start_node(client.directory(), client.description(), number, kActionLimit, how);
   }
   return {};
 }
@@ -34,7 +39,11 @@ Performed perform_action(const scenario::Action& action, const NewestJobs& jobs,
       return job == jobs.end() ? 0 : job->second;
     });
     if (!call) return {call.error().code, call.error().message, nullptr};
-    return {Code::kOk, "", client.write(call.value())};
+    json::value answer = client.write(call.value());
+    if (action.verb == "node add" || action.verb == "node evict" || action.verb == "quorum set") {
+      follow_members(client);
+    }
+    return {Code::kOk, "", std::move(answer)};
   } catch (const Failure& failure) {
     return {failure.error.code, failure.error.message, nullptr};
   }

@@ -377,7 +377,8 @@ ProcessStory run_on_processes(const Scenario& scenario, const ClusterDirectory& 
   SeenFacts facts;
   const Clock::time_point over_at = Clock::now() + timeout;
   try {
-    const ClusterDescription description = launch_stage(scenario, directory, netns);
+    ClusterDescription description = launch_stage(scenario, directory, netns);
+    description.nodes = last_node_of(scenario);  // those that are to come are watched, too
     ProcessRun(scenario, directory, description, over_at, facts).run(story);
   } catch (const Failure& failure) {
     facts.tell(history::Expectation{

@@ -93,7 +93,9 @@ ClusterDescription launch_stage(const scenario::Scenario& scenario,
 // ---- Birth --------------------------------------------------------------------------------------
 
 std::optional<Complaint> ProcessStage::wait_until_whole() {
-  const auto everybody = [](const std::string&) { return true; };
+  const auto everybody = [this](const std::string& name) {
+    return client_.directory().member_named(name).has_value();
+  };
   const ProcessWatch::Clock::time_point now = ProcessWatch::Clock::now();
   const auto is_whole = [&] {
     const Sight sight = watch_.sight();
@@ -112,7 +114,7 @@ std::optional<Complaint> ProcessStage::settle_leader() {
     if (wanted.empty() || leading == wanted) return std::nullopt;
     const auto process = process_of_node(client_.directory(), leading);
     if (!process || !send_signal(*process, SIGSTOP)) continue;
-    const NodeId stopped = node_number(client_.description(), leading);
+    const NodeId stopped = request::node_named(leading);
     facts_.tell(history::ProcessStopped{stopped});
     const bool is_deposed = wait_(
         [&] {
@@ -188,7 +190,7 @@ void ProcessStage::heal(FaultInjector& injector) {
 
 // Also those that end by themselves meanwhile, as `failsim node start` would.
 void ProcessStage::start_ended_nodes() {
-  for (std::uint32_t node = 1; node <= client_.description().nodes; ++node) {
+  for (const NodeId node : client_.directory().members()) {
     const std::string name = node_name(node);
     if (is_left_broken(name) || process_of_node(client_.directory(), name)) continue;
     try {
@@ -224,7 +226,10 @@ std::optional<Complaint> ProcessStage::missing_vm(const Sight& sight, const json
 
 std::optional<Complaint> ProcessStage::missing(const std::map<std::string, bool>& should_run) {
   const Sight sight = watch_.sight();
-  if (!all_follow(sight, [this](const std::string& name) { return !is_left_broken(name); })) {
+  const auto is_asked = [this](const std::string& name) {
+    return !is_left_broken(name) && client_.directory().member_named(name);
+  };
+  if (!all_follow(sight, is_asked)) {
     return Complaint{"L1", "Not every node is Up and follows one leader although all is healed."};
   }
   for (const json::value& task : sight.tasks) {
@@ -236,7 +241,7 @@ std::optional<Complaint> ProcessStage::missing(const std::map<std::string, bool>
   for (const json::value& vm : sight.vms) {
     if (auto complaint = missing_vm(sight, vm.as_object(), should_run)) return complaint;
   }
-  for (std::uint32_t node = 1; node <= client_.description().nodes; ++node) {
+  for (const NodeId node : client_.directory().nodes()) {
     if (is_left_broken(node_name(node))) continue;
     // A read waits until the node has applied what the others have.
     const HttpAnswer answer = client_.ask(node, "/v1/tasks", kAskLimit);

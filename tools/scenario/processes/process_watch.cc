@@ -126,7 +126,7 @@ void ProcessWatch::watch_node(const std::stop_token& stop, std::uint32_t node) {
 
 std::uint32_t ProcessWatch::next_node(std::uint32_t failed) const {
   const std::lock_guard lock(mutex_);
-  const auto leader = description_.node_named(sight_.leader());
+  const auto leader = directory_.member_named(sight_.leader());
   if (leader && *leader != failed) return *leader;
   std::uint32_t next = failed % description_.nodes + 1;
   for (std::uint32_t i = 0; i < description_.nodes; ++i) {

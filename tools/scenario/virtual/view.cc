@@ -33,12 +33,12 @@ std::string without_spaces(std::string_view text) {
 
 std::string result_text(const pb::Task& task) {
   const auto result = task_result_of(task.result());
-  return task.complete() && result ? std::string(name(*result)) : "none";
+  return task.complete() && result ? std::string(failsim::name(*result)) : "none";
 }
 
 std::string job_state_text(std::uint32_t number) {
   const auto state = job_state_of(number);
-  return state ? std::string(name(*state)) : "none";
+  return state ? std::string(failsim::name(*state)) : "none";
 }
 
 std::string digest_text(const pb::MigrationStatistics& statistics) {
@@ -75,7 +75,7 @@ const ClusterState* View::state() const {
   const Member* member = world_.furthest();
   if (member == nullptr) return nullptr;
   const sim::World::Memory& memory = world_.memory();
-  return member->log().commit_index() < memory.committed ? &memory.state : &member->state();
+  return sim::World::how_far(*member) < memory.committed ? &memory.state : &member->state();
 }
 
 NodeId View::leader() const {
@@ -124,7 +124,7 @@ View::Text View::look_at_vm(const std::string& vm, const std::string& field) con
   const pb::Vm* row = state()->vm(vm);
   if (field == "exists") return flag(row != nullptr);
   if (row == nullptr) return std::nullopt;
-  if (field == "state") return std::string(name(*vm_state_of(row->state())));
+  if (field == "state") return std::string(failsim::name(*vm_state_of(row->state())));
   if (field == "owner") return node_or_none(row->owner());
   if (field == "boot") return std::to_string(row->boots());
   const NodeId where = executes_on(vm);
@@ -144,11 +144,11 @@ std::uint32_t View::round_of(const pb::MigrationJob& job, TaskId id) const {
 
 View::Text View::look_at_migration(const std::string& vm, const std::string& field) const {
   if (state()->vm(vm) == nullptr) return std::nullopt;
-  if (field == "state") return without_spaces(name(state()->migration_state(vm)));
+  if (field == "state") return without_spaces(failsim::name(state()->migration_state(vm)));
   if (field == "reason") {
     const Value reason = state()->property(ObjectKind::kVm, vm, "MigrationFailureReason");
     const auto known = migration_failure_of(static_cast<std::uint32_t>(reason.number()));
-    return known ? std::optional<std::string>(name(*known)) : std::nullopt;
+    return known ? std::optional<std::string>(failsim::name(*known)) : std::nullopt;
   }
   const pb::Task* task = state()->last_migration(vm);
   if (task == nullptr) return std::nullopt;
@@ -170,7 +170,7 @@ View::Text View::look_at_group(const std::string& group, const std::string& fiel
   const pb::Vm* row = state()->group(group);
   if (field == "exists") return flag(row != nullptr);
   if (row == nullptr) return std::nullopt;
-  if (field == "state") return std::string(name(group_state(*state(), *row)));
+  if (field == "state") return std::string(failsim::name(group_state(*state(), *row)));
   if (field == "owner") return node_or_none(row->owner());
   return std::nullopt;
 }
@@ -179,7 +179,7 @@ View::Text View::look_at_resource(const std::string& resource, const std::string
   const bool exists = state()->has(ObjectKind::kResource, resource);
   if (field == "exists") return flag(exists);
   if (!exists || field != "state") return std::nullopt;
-  return std::string(name(resource_state(*state(), resource)));
+  return std::string(failsim::name(resource_state(*state(), resource)));
 }
 
 bool View::has_caught_up(NodeId node) const {
@@ -201,7 +201,7 @@ View::Text View::look_at_node(const std::string& name, const std::string& field)
     return flag(world_.has_quorum(node));
   }
   const pb::Node* row = state() == nullptr ? nullptr : state()->node(node);
-  if (row == nullptr) return std::nullopt;
+  if (row == nullptr || row->evicted()) return std::nullopt;
   if (field == "state") return std::string(failsim::name(shown_state(*row)));
   if (field == "memory") return std::to_string(state()->memory_in_use(node));
   return std::nullopt;

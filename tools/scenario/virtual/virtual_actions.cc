@@ -4,10 +4,12 @@
 #include <optional>
 #include <utility>
 
+#include "cluster/membership/quorum_view.h"
 #include "cluster/migration/job.h"
 #include "cluster/state/control_code.h"
 #include "cluster/state/drain_status.h"
 #include "cluster/state/job_row.h"
+#include "cluster/state/object_name.h"
 #include "tools/scenario/requests.h"
 
 namespace failsim::scenario {
@@ -32,12 +34,33 @@ void VirtualActions::wait_for_end(NodeId node, Time give_up_at, const Operator::
                        [this, node, give_up_at, done] { wait_for_end(node, give_up_at, done); });
 }
 
+void VirtualActions::start_node(NodeId node, const Action& action, const Operator::Done& done) {
+  if (action.has("--force-quorum")) {
+    const auto error = world_.start_forcing_quorum(node);
+    if (error) return answer(done, error->code, error->message);
+  } else if (action.has("--prevent-quorum")) {
+    world_.start_preventing_quorum(node);
+  } else {
+    world_.start(node);
+  }
+  answer(done, Code::kOk);
+}
+
+// The launcher does its part when the cluster has answered.
+void VirtualActions::change_members(const pb::Request& request, const Operator::Done& done) {
+  operator_.ask(request, [this, done](const pb::Reply& reply) {
+    if (const ClusterState* agreed = view_.state()) world_.follow_members(*agreed);
+    done(reply);
+  });
+}
+
 void VirtualActions::start_node_action(const Action& action, const Operator::Done& done) {
   const NodeId node = node_named(action.words[0]);
-  if (action.verb == "node start") {
-    world_.start(node);
-    return answer(done, Code::kOk);
+  if (const ClusterState* agreed = view_.state()) world_.follow_members(*agreed);
+  if (!world_.has(node)) {
+    return answer(done, Code::kNodeNotFound, no_such_node(action.words[0]).message);
   }
+  if (action.verb == "node start") return start_node(node, action, done);
   if (!world_.is_running(node)) {
     return answer(done, Code::kNodeDown, node_name(node) + " is not running.");
   }
@@ -74,7 +97,9 @@ void VirtualActions::wait_for_drain(NodeId node, Time give_up_at,
                                     const std::function<void()>& then) {
   const ClusterState* state = view_.state();
   const pb::Node* row = state == nullptr ? nullptr : state->node(node);
-  if (row == nullptr || !is_draining(*row) || world_.now() >= give_up_at) return then();
+  if (row == nullptr || world_.now() >= give_up_at) return then();
+  const auto runs = [this](NodeId member) { return world_.is_running(member); };
+  if (!is_draining(*row) && quorum_view(*state, runs).is_settled) return then();
   world_.queue().after(kEndGlance,
                        [this, node, give_up_at, then] { wait_for_drain(node, give_up_at, then); });
 }
@@ -84,7 +109,7 @@ void VirtualActions::wait_for_drain(NodeId node, Time give_up_at,
 void VirtualActions::answer_malformed_interval(const Action& action, const Operator::Done& done) {
   Action plain = action;
   plain.options.erase("--timeout");
-  const auto nodes = static_cast<std::uint32_t>(world_.nodes().size());
+  const auto nodes = view_.state() == nullptr ? kLastNode : view_.state()->last_node();
   const auto request =
       request_of(plain, nodes, [this](const std::string& vm) { return view_.newest_job(vm); });
   if (!request) return answer(done, request.error().code, request.error().message);
@@ -164,12 +189,15 @@ void VirtualActions::control(const Action& action, const pb::Request& request,
 void VirtualActions::start(const Action& action, const Operator::Done& done) {
   if (is_of_launcher(action.verb)) return start_node_action(action, done);
   if (has_malformed_interval(action)) return answer_malformed_interval(action, done);
-  const auto nodes = static_cast<std::uint32_t>(world_.nodes().size());
+  const auto nodes = view_.state() == nullptr ? kLastNode : view_.state()->last_node();
   const auto request =
       request_of(action, nodes, [this](const std::string& vm) { return view_.newest_job(vm); });
   if (!request) return answer(done, request.error().code, request.error().message);
   if (action.verb == "vm control") return control(action, request.value(), done);
   if (request.value().has_request_state_change()) return request_state(request.value(), done);
+  if (request.value().has_add_node() || request.value().has_set_quorum()) {
+    return change_members(request.value(), done);
+  }
   operator_.ask(request.value(), done);
 }
 

@@ -21,6 +21,8 @@ class VirtualActions {
 
  private:
   void start_node_action(const Action& action, const Operator::Done& done);
+  void start_node(NodeId node, const Action& action, const Operator::Done& done);
+  void change_members(const pb::Request& request, const Operator::Done& done);
   void control(const Action& action, const pb::Request& request, const Operator::Done& done);
   void request_state(const pb::Request& request, const Operator::Done& done);
   void wait_for_state(const pb::Request::RequestStateChange& change, Time give_up_at,

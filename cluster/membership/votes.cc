@@ -1,0 +1,149 @@
+#include "cluster/membership/votes.h"
+
+#include <algorithm>
+#include <string>
+#include <tuple>
+
+#include "cluster/raft/voters.h"
+#include "cluster/random.h"
+
+namespace failsim {
+namespace {
+
+using raft::Contact;
+
+pb::Command::ChangeSeat seat_change(NodeId member, pb::Seat to, const std::string& reason) {
+  pb::Command::ChangeSeat change;
+  change.set_member(member);
+  change.set_to(to);
+  change.set_reason(reason);
+  return change;
+}
+
+bool can_witness(const pb::Cluster& cluster, const ContactWith& contact) {
+  if (cluster.witness() == kNoNode || cluster.witness() != cluster.seated_witness()) return false;
+  return contact(cluster.witness()) >=
+         (cluster.witness_votes() ? Contact::kLate : Contact::kCaughtUp);
+}
+
+NodeId loser_of_tie(const ClusterState& state, const std::set<NodeId>& nodes) {
+  const NodeId lower = state.cluster_dword("LowerQuorumPriorityNodeId");
+  const auto rank = [&](NodeId id) {
+    return std::tuple(state.node(id)->paused(), id == lower, id);
+  };
+  return *std::max_element(nodes.begin(), nodes.end(),
+                           [&](NodeId one, NodeId other) { return rank(one) < rank(other); });
+}
+
+std::set<NodeId> wanted_voters(const ClusterState& state, const ContactWith& contact) {
+  const bool is_dynamic = has_dynamic_quorum(state);
+  std::set<NodeId> wanted;
+  NodeId down_voter = kNoNode;
+  for (const auto& [id, node] : state.nodes()) {
+    if (!may_vote(state, *node)) continue;
+    if (node->seat() != pb::SEAT_VOTES) {
+      if (node->state() == pb::NODE_UP && contact(id) == Contact::kCaughtUp) wanted.insert(id);
+    } else if (is_dynamic && node->state() == pb::NODE_DOWN) {
+      down_voter = id;
+    } else {
+      wanted.insert(id);
+    }
+  }
+  if (wanted.empty()) return voters_of(state);
+  if (can_witness(state.cluster(), contact)) {
+    if (wanted.size() == 1 && down_voter != kNoNode) wanted.insert(down_voter);
+    if (wanted.size() % 2 == 0) wanted.insert(state.cluster().witness());
+  } else if (is_dynamic && wanted.size() % 2 == 0) {
+    wanted.erase(loser_of_tie(state, wanted));
+  }
+  return wanted;
+}
+
+std::string why_no_vote(const ClusterState& state, NodeId member, const ContactWith& contact) {
+  if (is_witness(member)) {
+    if (member != state.cluster().witness()) return "it is the witness no more";
+    return contact(member) == Contact::kSilent ? "it does not answer"
+                                               : "an odd number of nodes votes";
+  }
+  const pb::Node& node = *state.node(member);
+  if (node.eviction() != 0) return "it is evicted";
+  if (!may_vote(state, node)) return "its NodeWeight is 0";
+  return node.state() == pb::NODE_DOWN ? "it is Down" : "an even number of votes could tie";
+}
+
+// Those who come or go without a vote: no quorum changes by it.
+std::optional<pb::Command::ChangeSeat> next_learner_change(const ClusterState& state) {
+  for (const auto& [id, node] : state.nodes()) {
+    const bool leaves = node->eviction() != 0;
+    if (leaves && node->seat() != pb::SEAT_VOTES) return seat_change(id, pb::SEAT_NONE, "");
+    if (node->seat() == pb::SEAT_NONE) return seat_change(id, pb::SEAT_LEARNS, "");
+  }
+  const pb::Cluster& cluster = state.cluster();
+  if (cluster.seated_witness() == cluster.witness() || cluster.witness_votes()) return std::nullopt;
+  return cluster.seated_witness() == kNoNode
+             ? seat_change(cluster.witness(), pb::SEAT_LEARNS, "")
+             : seat_change(cluster.seated_witness(), pb::SEAT_NONE, "");
+}
+
+}  // namespace
+
+std::set<NodeId> voters_of(const ClusterState& state) {
+  std::set<NodeId> voters;
+  for (const auto& [id, node] : state.nodes()) {
+    if (node->seat() == pb::SEAT_VOTES) voters.insert(voters.end(), id);
+  }
+  if (state.cluster().witness_votes()) voters.insert(state.cluster().seated_witness());
+  return voters;
+}
+
+bool may_vote(const ClusterState& state, const pb::Node& node) {
+  return node.eviction() == 0 &&
+         state.property(ObjectKind::kNode, node.name(), "NodeWeight").number() != 0;
+}
+
+bool has_dynamic_quorum(const ClusterState& state) {
+  return state.is_set(ObjectKind::kCluster, "", "DynamicQuorum") &&
+         state.cluster_dword("DynamicQuorum") != 0;
+}
+
+// First the silent lose their votes: who gets one next may have failed with them, unnoticed so far.
+// Those who answer lose theirs last.
+std::optional<pb::Command::ChangeSeat> next_seat_change(const ClusterState& state,
+                                                        const ContactWith& contact) {
+  if (auto change = next_learner_change(state)) return change;
+  const std::set<NodeId> voters = voters_of(state);
+  const std::set<NodeId> wanted = wanted_voters(state, contact);
+  const auto answers = [&](NodeId member) {
+    const bool is_down = !is_witness(member) && state.node(member)->state() == pb::NODE_DOWN;
+    return !is_down && contact(member) >= Contact::kAnswers;
+  };
+  const auto loss = [&](bool of_those_who_answer) -> std::optional<pb::Command::ChangeSeat> {
+    for (const NodeId member : voters) {
+      if (wanted.contains(member) || answers(member) != of_those_who_answer) continue;
+      std::set<NodeId> rest = voters;
+      rest.erase(member);
+      if (!raft::is_quorum(rest, answers)) continue;
+      return seat_change(member, pb::SEAT_LEARNS, why_no_vote(state, member, contact));
+    }
+    return std::nullopt;
+  };
+  if (auto change = loss(false)) return change;
+  for (const NodeId member : wanted) {
+    if (voters.contains(member)) continue;
+    return seat_change(
+        member, pb::SEAT_VOTES,
+        is_witness(member) ? "an even number of nodes votes" : "it is Up and has caught up");
+  }
+  return loss(true);
+}
+
+NodeId member_of(pb::Witness witness) {
+  if (witness == pb::WITNESS_SHARE) return kShareWitness;
+  return witness == pb::WITNESS_DISK ? kDiskWitness : kNoNode;
+}
+
+StoreId store_of_added(std::uint64_t cluster_id, NodeId node) {
+  return Random(cluster_id + node).next() | 1;
+}
+
+}  // namespace failsim

@@ -1,0 +1,43 @@
+// Who has a vote, and who should: weights, the witness, dynamic quorum.
+//
+//   - A node votes if its NodeWeight is 1, once it is Up and has caught up.
+//   - With DynamicQuorum a node that is Down loses its vote, so that failures one after another are
+//     survived. Beside a witness two nodes keep theirs: the last one may fail, and the other
+//     return.
+//   - Where that makes an even number, the witness votes. Without one, DynamicQuorum takes one vote
+//     away: of a paused node, else of LowerQuorumPriorityNodeId, else of the highest number.
+//
+// The way there is one seat at a time, and no step is taken after which those who answer would be
+// no quorum.
+#pragma once
+
+#include <functional>
+#include <optional>
+#include <set>
+
+#include "cluster/ids.h"
+#include "cluster/proto/command.pb.h"
+#include "cluster/raft/progress.h"
+#include "cluster/state/cluster_state.h"
+
+namespace failsim {
+
+using ContactWith = std::function<raft::Contact(NodeId)>;
+
+// Nodes and witness, as it is agreed.
+std::set<NodeId> voters_of(const ClusterState& state);
+// Whether the administrator lets the node vote.
+bool may_vote(const ClusterState& state, const pb::Node& node);
+// Only where somebody has set it.
+bool has_dynamic_quorum(const ClusterState& state);
+
+// Nothing if the seats are as they should be, or as they have to stay for now.
+std::optional<pb::Command::ChangeSeat> next_seat_change(const ClusterState& state,
+                                                        const ContactWith& contact);
+
+// kNoNode for none.
+NodeId member_of(pb::Witness witness);
+// The store that a node is formatted with when it is added: its number is never used again.
+StoreId store_of_added(std::uint64_t cluster_id, NodeId node);
+
+}  // namespace failsim

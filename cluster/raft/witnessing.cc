@@ -1,0 +1,47 @@
+// The file share witness: it votes like a follower that has the log up to some entry, and keeps
+// only the term and index of that entry.
+//
+// It refuses every candidate that lacks the entry. So it is told of one only when the nodes alone
+// are no quorum, and only once the leader has synced it: otherwise the death of the leader would
+// often leave nobody that the witness may vote for.
+#include <utility>
+
+#include "cluster/raft/raft.h"
+
+namespace failsim::raft {
+
+bool Raft::needs_witness(Time now) const {
+  if (!voters_.voting().contains(kShareWitness)) return false;
+  return !is_quorum(voters_.voting(), [&](NodeId voter) {
+    if (voter == config_.self || voter == kShareWitness) return voter == config_.self;
+    const Progress& progress = std::get<Leader>(state_).followers.at(voter);
+    return now < progress.heard_at + config_.election_timeout / 2 &&
+           !std::holds_alternative<Restoring>(progress.state);
+  });
+}
+
+// An append without entries, after the entry that is to be witnessed or after none.
+void Raft::tell_witness(Time now, Output& out) {
+  const Index synced = persistence_.durable_index();
+  const bool counts = synced >= std::get<Leader>(state_).noop_index && log_.knows(synced);
+  const Index told = counts && needs_witness(now) ? synced : 0;
+  send_append(kShareWitness, told + 1, told, out);
+}
+
+void Raft::witness(NodeId leader, const pb::RaftMessage::Append& append, Output& out) {
+  pb::LogStart& witnessed = *hard_state_.mutable_witnessed();
+  const bool is_newer = std::pair(append.previous_term(), append.previous_index()) >
+                        std::pair(witnessed.term(), witnessed.index());
+  if (is_newer && !config_.mistakes.has(Mistake::kWitnessForgets)) {
+    witnessed.set_term(append.previous_term());
+    witnessed.set_index(append.previous_index());
+    set_hard_state(term(), hard_state_.voted_for(), out);
+  }
+  pb::RaftMessage reply = envelope();
+  reply.mutable_append_reply()->set_success(true);
+  reply.mutable_append_reply()->set_match_index(append.previous_index());
+  reply.mutable_append_reply()->set_round(append.round());
+  out.after.push_back({leader, std::move(reply)});
+}
+
+}  // namespace failsim::raft

@@ -1,0 +1,7 @@
+failsim: 1
+nodes: 3
+settings: {DynamicQuorum: 1}
+plant: keep-vote-away
+steps:
+  - do: node kill node-3
+  - pause: 3s

@@ -1,0 +1,50 @@
+#include "tools/failsim/store_content.h"
+
+#include <optional>
+#include <tuple>
+#include <utility>
+
+#include "tools/client/errors.h"
+#include "tools/client/spawn.h"
+#include "tools/launcher/birth.h"
+
+namespace failsim::cli {
+namespace {
+
+std::tuple<Term, Index, Index> end_of_log(const Recording& content) {
+  const Recovered& store = content.recovered();
+  if (store.entries.empty())
+    return {store.log_start.term(), store.log_start.index(), store.applied};
+  return {store.entries.back()->term(), store.entries.back()->index(), store.applied};
+}
+
+}  // namespace
+
+// The program of the nodes reads it.
+Recording store_content(const ClusterDirectory& directory, std::uint32_t node) {
+  const fs::path file = directory.path() / ("dump-" + random_hex(4) + ".fsrec");
+  run_to_end({node_executable().string(), "dump", "--dir", directory.node(node).string(), "--to",
+              file.string()},
+             "Reading the store of node-" + std::to_string(node), "Try again.");
+  auto content = Recording::read(file.string());
+  remove_file(file);
+  if (!content) fail(content.error());
+  return content.take();
+}
+
+Recording newest_store_content(const ClusterDirectory& directory) {
+  std::optional<Recording> newest;
+  Error problem{Code::kNodeNotFound, "The cluster has no node.", ""};
+  for (const NodeId node : directory.nodes()) {
+    try {
+      Recording content = store_content(directory, node);
+      if (!newest || end_of_log(content) > end_of_log(*newest)) newest = std::move(content);
+    } catch (const Failure& failure) {  // another node may still have it
+      problem = failure.error;
+    }
+  }
+  if (!newest) fail(problem);
+  return *std::move(newest);
+}
+
+}  // namespace failsim::cli

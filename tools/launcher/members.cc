@@ -1,0 +1,50 @@
+#include "tools/launcher/members.h"
+
+#include <csignal>
+#include <set>
+
+#include "cluster/request/typed.h"
+#include "tools/client/cluster_view.h"
+#include "tools/client/nodes.h"
+#include "tools/launcher/birth.h"
+
+namespace failsim::cli {
+namespace {
+
+std::set<NodeId> seated_in(const json::object& quorum) {
+  std::set<NodeId> seated;
+  for (const json::object& seat : seats_in(quorum)) {
+    seated.insert(request::node_named(text_in(seat, "name")));
+  }
+  return seated;
+}
+
+void put_aside(Client& client, NodeId member) {
+  // An evicted node may be ending by itself this moment.
+  const auto process = process_of_node(client.directory(), node_name(member));
+  if (process && send_signal(*process, SIGKILL)) wait_until_gone(*process, client.limit());
+  client.directory().set_evicted(member, true);
+}
+
+}  // namespace
+
+void follow_members(Client& client) {
+  const ClusterDirectory& directory = client.directory();
+  if (!wait_for_votes(client)) {
+    fail(Code::kTimeout, "The cluster has agreed, and its votes have not changed yet.",
+         "See what is missing: failsim explain quorum");
+  }
+  const std::vector<NodeId> known = directory.members();
+  client.get("/v1/time");  // any read: the node that answers it has all that was acknowledged
+  const std::set<NodeId> seated = seated_in(client.get("/v1/quorum").as_object());
+  for (const NodeId member : known) {
+    if (!seated.contains(member)) put_aside(client, member);
+  }
+  for (const NodeId member : seated) {
+    if (directory.member_named(node_name(member))) continue;
+    make_member(directory, member);
+    start_node(directory, client.description(), member, client.limit());
+  }
+}
+
+}  // namespace failsim::cli

@@ -1,0 +1,26 @@
+// Which failures small clusters survive, found out by trying: one run in virtual time for each
+// choice of the nodes that fail. A cluster has survived if its VM runs afterwards.
+#pragma once
+
+#include <cstdint>
+#include <vector>
+
+namespace failsim::scenario {
+
+struct Survived {
+  std::uint32_t times = 0;
+  std::uint32_t of = 0;  // runs
+};
+
+struct Survival {
+  std::uint32_t nodes = 0;
+  bool has_witness = false;
+  Survived one = {};
+  Survived then_another = {};  // when the cluster has come to rest
+  Survived two_at_once = {};
+};
+
+// Of two to five nodes, without a file share witness and with one.
+std::vector<Survival> survival_table(bool has_dynamic_quorum);
+
+}  // namespace failsim::scenario
