@@ -35,6 +35,21 @@ Time owner_gone_at(const LeaderView& view, const pb::Vm& vm) {
   return is_off || is_guest_dead(view.state, vm) || !waits ? 0 : view.leases.ends(vm.owner());
 }
 
+// Another node is going Down, or its lease is about to end: one plan for the VMs of both places
+// them by their priorities.
+bool waits_for_one_plan(Decision& decision) {
+  const LeaderView& view = decision.view();
+  for (const auto& [id, node] : view.state.nodes()) {
+    if (node->state() == pb::NODE_UP && decision.is_on_its_way("node/" + node->name())) return true;
+    const Time end = view.leases.ends(id);
+    const bool ends_soon = view.now < end && end <= view.now + view.state.heartbeat_interval();
+    if (node->state() != pb::NODE_DOWN || node->fenced() || !ends_soon) continue;
+    decision.look_again_at(end);
+    return true;
+  }
+  return false;
+}
+
 std::optional<NodeId> new_owner(Placement& placement, const pb::Vm& vm, bool goes_back,
                                 bool stays_off) {
   const bool is_to_run = !stays_off && (needs_memory(vm) || vm.left_failed());
@@ -161,12 +176,15 @@ std::vector<const pb::Vm*> Failover::in_order(Decision& decision,
                                               const MigrationConductor& migrations) const {
   const ClusterState& state = decision.state();
   std::vector<const pb::Vm*> ready;
+  const bool waits = waits_for_one_plan(decision);
   for (const std::string& name : orphans_) {
     const pb::Vm* vm = state.group(name);
     const bool is_forgotten =
         vm != nullptr && vm->only_group() && decision.view().mistakes.has(Mistake::kForgetGroup);
     if (vm == nullptr || is_forgotten || is_left_failed(decision, *vm)) continue;
-    if (may_move(decision, migrations, *vm)) ready.push_back(vm);
+    if (!may_move(decision, migrations, *vm)) continue;
+    // What is proven dead waits for nobody.
+    if (!waits || owner_gone_at(decision.view(), *vm) == 0) ready.push_back(vm);
   }
   return by_priority(state, ready, First::kHighest);
 }

@@ -11,6 +11,7 @@ namespace failsim {
 void NodeWatch::elected(Index applied) {
   nodes_changed_at_ = applied;
   up_.clear();
+  regroups_until_ = 0;
 }
 
 void NodeWatch::note_lease(const LeaderView& view) {
@@ -20,6 +21,7 @@ void NodeWatch::note_lease(const LeaderView& view) {
 void NodeWatch::decide(Decision& decision) {
   note_ups(decision.view());
   voters_ = voters_of(decision.state());
+  note_regroup(decision);
   for (const auto& [id, node] : decision.state().nodes()) decide(decision, *node);
   decide_seats(decision);
 }
@@ -43,6 +45,22 @@ void NodeWatch::decide_seats(Decision& decision) {
   if (!change) return;
   if (view.mistakes.has(Mistake::kKeepVoteAway) && change->to() == pb::SEAT_VOTES) return;
   propose("seats", *change);
+}
+
+void NodeWatch::note_regroup(const Decision& decision) {
+  const LeaderView& view = decision.view();
+  const Duration interval = view.state.heartbeat_interval();
+  bool one_is_due = false;
+  bool one_nearly = false;
+  for (const auto& [id, process] : up_) {
+    if (view.detector.hears(id, view.now, decision.detection_time() - interval)) continue;
+    (why_down(decision, *view.state.node(id)) ? one_is_due : one_nearly) = true;
+  }
+  if (!one_is_due || !one_nearly) {
+    regroups_until_ = 0;
+  } else if (regroups_until_ == 0) {
+    regroups_until_ = view.now + 2 * interval;
+  }
 }
 
 void NodeWatch::note_ups(const LeaderView& view) {
@@ -81,7 +99,7 @@ void NodeWatch::decide(Decision& decision, const pb::Node& node) const {
   if (proven_dead) {
     const bool is_told = node.state() == pb::NODE_DOWN ? node.fenced() : is_self;
     if (!is_told && node.state() != pb::NODE_JOINING) reason = "its process is dead";
-  } else if (node.state() == pb::NODE_UP && !is_self) {
+  } else if (node.state() == pb::NODE_UP && !is_self && view.now >= regroups_until_) {
     reason = why_down(decision, node);
   }
   if (reason.has_value()) {

@@ -9,6 +9,9 @@
 //
 // A node in quarantine stays Down, whatever is heard of it.
 //
+// Nodes that fall silent together go Down together: the first waits a little for those that are
+// nearly silent, so that no VM is given to one of them.
+//
 // A process that is proven dead is Down for good (fenced): it has no guest that could run. A leader
 // that is Up does not take itself down.
 #pragma once
@@ -50,6 +53,7 @@ class NodeWatch {
 
  private:
   void note_ups(const LeaderView& view);
+  void note_regroup(const Decision& decision);
   void decide(Decision& decision, const pb::Node& node) const;
   bool has_left(const pb::Node& node) const;
   static void end_isolation(Decision& decision, const pb::Node& node);
@@ -65,6 +69,7 @@ class NodeWatch {
   std::set<NodeId> voters_;                            // at this look
   Index nodes_changed_at_ = 0;                         // the last change of a node's row
   Time leased_from_ = 0;                               // since when this leader holds a lease
+  Time regroups_until_ = 0;  // no node is called silent before; 0: none is waited for
 };
 
 }  // namespace failsim

@@ -234,9 +234,16 @@ void move_by_itself(Change& change, const pb::Command::Move& command) {
   const bool is_held = fails_over && now < may_fail_over_at(state, group);
   const bool ignores_lock = fails_over || command.migrate().ignore_locked();
   if (is_held || move_refused(state, group, target, ignores_lock)) {
+    const bool is_new = change.rules() >= Rules::kFormat5;
+    // One of the two nodes has gone since this was decided: the leader decides anew.
+    const bool has_nodes = state.node(group.owner())->state() == pb::NODE_UP && target != nullptr &&
+                           target->state() == pb::NODE_UP && !target->paused();
+    if (is_new && fails_over && !has_nodes) return change.too_late();
     stay(group);
     group.set_gives_up(false);
-    return change.put(std::move(group));
+    change.put(std::move(group));
+    if (is_new) settle_group(change, command.migrate().vm());
+    return;
   }
   if (fails_over) note_failover(group, now);
   begin_move(change, std::move(group), *target, command.reason());

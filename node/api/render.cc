@@ -396,6 +396,19 @@ json::object task(const pb::Task& task) {
           {"error", task_error(task)}};
 }
 
+// CLUSTER_RESOURCE_STATE_CHANGE_REASON, of an event that moves a group or fails to; else null.
+static json::value state_change_reason(const pb::EventRecord& event) {
+  if (is_event(event.kind(), "owner") || is_event(event.kind(), "group-owner")) {
+    return is_failover(event_field(event, "reason").text()) ? named(2, "Failover")
+                                                            : named(1, "Move");
+  }
+  const bool has_failed = is_event(event.kind(), "migration-state") &&
+                          event_field(event, "job_id").number() != 0 &&
+                          event_field(event, "to").named().value() ==
+                              static_cast<std::uint32_t>(MigrationState::kFailure);
+  return has_failed ? json::value(named(3, "FailedMove")) : json::value();
+}
+
 json::object event(const pb::EventRecord& event) {
   const EventStanding standing = standing_of(event);
   json::object rendered{
@@ -407,6 +420,9 @@ json::object event(const pb::EventRecord& event) {
       {"level", named(static_cast<std::uint32_t>(standing.level), failsim::name(standing.level))},
       {"event_id", nullptr}};
   if (standing.id != 0) rendered["event_id"] = standing.id;
+  if (json::value reason = state_change_reason(event); !reason.is_null()) {
+    rendered["state_change_reason"] = std::move(reason);
+  }
   if (event.node() != kNoNode) rendered["node"] = node_name(event.node());
   for (const auto& field : event.fields()) rendered[field.name()] = field_value(field);
   return rendered;

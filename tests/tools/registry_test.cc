@@ -57,9 +57,9 @@ TEST_F(RegistryTest, TheDirectoryOfAClusterKeepsWhatIsWrittenThere) {
   const ClusterDescription read = directory.description().value();
   EXPECT_EQ(read.node_address(2), "127.70.1.2");
   EXPECT_EQ(read.volume_address(), "127.70.1.254");
-  EXPECT_EQ(read.node_named("node-3"), 3u);
-  EXPECT_FALSE(read.node_named("node-4").has_value());
-  EXPECT_FALSE(read.node_named("node-03").has_value());
+  EXPECT_EQ(directory.member_named("node-3"), 3u);
+  EXPECT_FALSE(directory.member_named("node-4").has_value());
+  EXPECT_FALSE(directory.member_named("node-03").has_value());
 
   RunningProcesses running;
   running.supervisor = mark_of(::getpid()).value();

@@ -199,7 +199,10 @@ scenario::Scenario draw(std::uint64_t seed, std::optional<std::uint32_t> nodes) 
     timed.push_back(std::move(setting));
   }
   // What stays broken needs time: the lost are waited for before the work they had is ended.
-  drawn.recovery = drawn.left_broken.empty() ? 20 * kSecond : 60 * kSecond;
+  // So does a node that is emptied at the last moment: a large VM may take all its rounds.
+  drawn.recovery = changes_members(seed)       ? 200 * kSecond
+                   : drawn.left_broken.empty() ? 20 * kSecond
+                                               : 60 * kSecond;
   for (Timed& damage : draw_lasting_damage(plan, drawn.left_broken, plan.safety, of_end)) {
     timed.push_back(std::move(damage));
   }

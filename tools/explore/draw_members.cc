@@ -43,7 +43,7 @@ void MemberSteps::add(Time at) {
   const std::string node = node_of(++nodes_);
   ask(at, "node add " + node);
   const Time later = at + dice_.time(0, 2 * kSecond);
-  ask(later, "migrate " + any_vm(plan_, dice_) + " --to " + node);
+  ask(later, "migrate " + any_vm(plan_, dice_) + " --max-rounds 2 --to " + node);
 }
 
 // A node that stays is not left paused: nothing may be lacking in the end.

@@ -4,6 +4,7 @@
 #include "tools/client/nodes.h"
 #include "tools/failsim/store_content.h"
 #include "tools/failsim/verb.h"
+#include "tools/launcher/members.h"
 
 namespace failsim::cli {
 namespace {
@@ -53,6 +54,7 @@ int restore_backup(Context& context, const Arguments& arguments) {
   start_node(directory, description, node, context.options().time_limit, Start::kFromBackup);
   remove_file(directory.backup_file());
   wait_until_led(context.client(), node);
+  follow_members(context.client());
   wait_until_up(context.client(), node_name(node));
   if (context.json()) {
     context.output().data(json::object{{"file", file}, {"node", node_name(node)}});

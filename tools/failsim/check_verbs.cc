@@ -31,6 +31,7 @@ struct Looked {
   std::string known_until;  // a sentence, if not everything is known; then nothing is conclusive
   std::vector<invariants::Violation> violations;
   std::map<std::string, std::uint64_t> evaluations;
+  std::size_t excused = 0;  // findings under an assumption that was broken
 };
 
 // The judge, and what the run itself had found.
@@ -41,6 +42,7 @@ class SecondLook : public history::Sink {
     if (std::holds_alternative<history::Violated>(fact)) ++recorded_;
   }
   const invariants::Findings& findings() const { return judge_.findings(); }
+  std::size_t excused() const { return judge_.broken_assumptions().violations().size(); }
   std::size_t recorded() const { return recorded_; }
 
  private:
@@ -65,7 +67,8 @@ Looked look_at_history(const fs::path& file) {
           end.value().is_torn,
           "",
           look.findings().violations(),
-          look.findings().evaluations()};
+          look.findings().evaluations(),
+          look.excused()};
 }
 
 // Hands on what it gets, and counts.
@@ -97,6 +100,7 @@ Looked look_at_cluster(const ClusterDirectory& directory, const RecordedCluster&
   const invariants::Findings& findings = retelling.checker().findings();
   Looked looked{identity_of(directory, cluster), counting.facts(),      std::nullopt, false, "",
                 findings.violations(),           findings.evaluations()};
+  looked.excused = retelling.checker().broken_assumptions().size();
   if (cluster.known_until_why.empty()) return looked;
   looked.known_until = "What happened is known up to " + history::in_seconds(retelling.now()) +
                        ": " + cluster.known_until_why;
@@ -189,6 +193,10 @@ void tell_what_is_odd(Output& output, const Looked& looked) {
     output.message("The last line of the history is torn: the run was ended while it wrote.");
   }
   if (!looked.known_until.empty()) output.message(looked.known_until);
+  if (looked.excused > 0) {
+    output.message("Not counted: " + counted(looked.excused, "finding") +
+                   ". Clocks ran apart, or the quorum was forced on an old database.");
+  }
   const std::vector<std::string_view> unseen = never_evaluated(looked);
   if (verdict(looked) == history::Verdict::kPass && !unseen.empty()) {
     std::string labels;

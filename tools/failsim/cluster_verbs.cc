@@ -183,6 +183,7 @@ json::object read_status(Context& context) {
   if (!flag_in(status, "quorum") || is_null_in(status, "leader")) return status;
   try {
     status["vms"] = context.client().get("/v1/vms");
+    status["copies"] = number_in(context.client().get("/v1/quorum").as_object(), "copies");
   } catch (const Failure& failure) {  // it was lost this moment
     const Code code = failure.error.code;
     if (code != Code::kNotReady && code != Code::kNoQuorum) throw;
@@ -200,6 +201,9 @@ std::string other_views(const json::object& status) {
   }
   for (const json::value& node : array_in(status, "silent")) {
     text += plain(node) + " does not answer\n";
+  }
+  if (number_in(status, "copies") == 1 && array_in(status, "nodes").size() > 1) {
+    text += "what is acknowledged now may have 1 copy only: see 'failsim quorum show'\n";
   }
   if (is_null_in(status, "volume_pid")) {
     text += "the shared volume does not run: a VM that has to write waits for it\n";

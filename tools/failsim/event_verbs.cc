@@ -23,6 +23,7 @@ std::string details_of(const json::object& event) {
     const std::string key(field.key().data(), field.key().size());
     const bool is_shown = key == "number" || key == "time" || key == "node" || key == "kind" ||
                           key == "object" || key == "vm" || key == "level" || key == "event_id" ||
+                          key == "state_change_reason" ||
                           (changes && (key == "from" || key == "to"));
     if (!is_shown) text += (text.empty() ? "" : ", ") + key + " " + plain(field.value());
   }
@@ -58,11 +59,13 @@ class EventLines {
     }
     const std::string clock = t < time.size() ? time.substr(t + 1, kClock) : "";
     const bool is_news = enum_value_in(event, "level") < kInformation;
-    output.line(
-        as_one_line(padded(plain_in(event, "number"), 6) + padded(clock, kClock + 2) +
-                    padded(plain_in(event, "node"), 9) + padded(plain_in(event, "kind"), 20) +
-                    padded(plain_in(event, "object") + " ", 14) +
-                    (is_news ? enum_name_in(event, "level") + ": " : "") + details_of(event)));
+    const std::string details = details_of(event);
+    const std::string level = is_news ? enum_name_in(event, "level") : "";
+    output.line(as_one_line(padded(plain_in(event, "number"), 6) + padded(clock, kClock + 2) +
+                            padded(plain_in(event, "node"), 9) +
+                            padded(plain_in(event, "kind"), 20) +
+                            padded(plain_in(event, "object") + " ", 14) + level +
+                            (level.empty() || details.empty() ? "" : ": ") + details));
   }
 
  private:

@@ -31,7 +31,7 @@ std::vector<Limit> limits() {
     return show_duration_ms(static_cast<std::uint64_t>(time.count()));
   };
   return {
-      {"nodes of a cluster", std::to_string(kMaximumNodes), kRefused},
+      {"nodes of a cluster, with those evicted", std::to_string(kMaximumNodes), kRefused},
       {"name of a VM",
        std::to_string(kVmNameMax) + " characters, " + std::to_string(kVmNameBytesMax) + " bytes",
        kRefused},

@@ -151,6 +151,9 @@ Start way_to_start(const Arguments& arguments) {
   if (arguments.flag("--force-quorum") && arguments.flag("--prevent-quorum")) {
     fail_usage("A node either forces the quorum or prevents it.", "Leave one of them out.");
   }
+  if (arguments.flag("--force-quorum") && is_witness(request::node_named(arguments.text("NODE")))) {
+    fail_usage("A witness cannot force the quorum.", "Force it on the node that ran last.");
+  }
   if (arguments.flag("--force-quorum")) return Start::kForcingQuorum;
   return arguments.flag("--prevent-quorum") ? Start::kPreventingQuorum : Start::kAsUsual;
 }
@@ -161,7 +164,7 @@ std::optional<ProcessMark> start_newcomer(Context& context, const std::string& n
   if (context.directory().member_named(name)) return std::nullopt;
   try {
     for (const json::object& seat : seats_in(quorum_of(context.client()))) {
-      if (text_in(seat, "name") == name) follow_members(context.client());
+      if (text_in(seat, "name") == name) follow_members(context.client(), name);
     }
   } catch (const Failure& failure) {
     if (!is_absence(failure)) throw;
@@ -187,7 +190,10 @@ int start(Context& context, const Arguments& arguments) {
                              : start_node(context.directory(), description, member,
                                           context.options().time_limit, how);
   if (!arguments.flag("--no-wait") && !is_witness(member)) {
-    if (how == Start::kForcingQuorum) wait_until_led(context.client(), member);
+    if (how == Start::kForcingQuorum) {
+      wait_until_led(context.client(), member);
+      follow_members(context.client());
+    }
     wait_until_up(context.client(), name);
   }
   const auto now = process_of_node(context.directory(), name);  // another, if it had to rejoin
@@ -201,7 +207,7 @@ int add_node(Context& context, const Arguments& arguments) {
   const std::string name =
       arguments.given("NAME") ? arguments.text("NAME") : text_in(quorum_of(client), "next_node");
   client.write(call_of(request_typed("node add", arguments.with("NAME", name))));
-  follow_members(client);
+  follow_members(client, name);
   wait_until_up(client, name);
   wait_for_votes(client);  // the sum tells how far they are
   if (context.json()) {

@@ -5,6 +5,7 @@
 
 #include "cluster/request/typed.h"
 #include "tools/client/cluster_view.h"
+#include "tools/client/control.h"
 #include "tools/client/nodes.h"
 #include "tools/launcher/birth.h"
 
@@ -24,11 +25,12 @@ void put_aside(Client& client, NodeId member) {
   const auto process = process_of_node(client.directory(), node_name(member));
   if (process && send_signal(*process, SIGKILL)) wait_until_gone(*process, client.limit());
   client.directory().set_evicted(member, true);
+  command_supervisor(client.directory(), {{"command", "members-changed"}});
 }
 
 }  // namespace
 
-void follow_members(Client& client) {
+void follow_members(Client& client, const std::string& asked_for) {
   const ClusterDirectory& directory = client.directory();
   if (!wait_for_votes(client)) {
     fail(Code::kTimeout, "The cluster has agreed, and its votes have not changed yet.",
@@ -41,7 +43,10 @@ void follow_members(Client& client) {
     if (!seated.contains(member)) put_aside(client, member);
   }
   for (const NodeId member : seated) {
-    if (directory.member_named(node_name(member))) continue;
+    const std::string name = node_name(member);
+    const bool stays_aside =
+        directory.is_evicted(member) && !is_witness(member) && name != asked_for;
+    if (stays_aside || directory.member_named(name)) continue;
     make_member(directory, member);
     start_node(directory, client.description(), member, client.limit());
   }

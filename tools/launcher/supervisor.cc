@@ -55,6 +55,7 @@ class Supervisor {
 
  private:
   void open();
+  void register_cluster();
   void open_network();
   void open_faults();
   void start_all();
@@ -91,6 +92,7 @@ class Supervisor {
   EvidenceReports evidence_;
   ReadinessWatch readiness_;
   bool ready_ = false;
+  std::uint32_t registered_nodes_ = 0;
   std::optional<Failure> failure_;
   Shutdown shutdown_;
   bool interrupted_ = false;
@@ -148,14 +150,20 @@ void Supervisor::open() {
   remove_file(options_.directory.endpoints_file());
   listener_ = listen_for_commands(options_.directory.path());
   publish();
-  Registry(state_directory())
-      .note({options_.description.name, options_.directory.path(), options_.description.nodes,
-             *mark_of(::getpid())});
+  register_cluster();
   if (options_.description.record_limit_bytes > 0) {
     notes_.emplace(options_.directory.path(), options_.description.record_limit_bytes);
   }
   if (options_.netns) open_network();
   if (options_.faults) open_faults();
+}
+
+// For `failsim ps`; again when the number of its nodes has changed.
+void Supervisor::register_cluster() {
+  const auto nodes = static_cast<std::uint32_t>(options_.directory.nodes().size());
+  if (std::exchange(registered_nodes_, nodes) == nodes) return;
+  Registry(state_directory())
+      .note({options_.description.name, options_.directory.path(), nodes, *mark_of(::getpid())});
 }
 
 void Supervisor::open_network() {
@@ -301,6 +309,10 @@ json::object Supervisor::obey(const json::object& command) {
     stop(SIGTERM);
     return {};
   }
+  if (verb == "members-changed") {
+    publish();
+    return {};
+  }
   if (verb.rfind("fault", 0) == 0) return obey_about_faults(verb, command);
   return obey_about_node(verb, command);
 }
@@ -415,6 +427,7 @@ void Supervisor::publish() {
   const RunningProcesses running = children_.running();
   options_.directory.write_processes(running);
   if (!ready_ || shutdown_.has_begun()) return;
+  register_cluster();
   replace_file(options_.directory.endpoints_file(), json::serialize(endpoints(running)) + "\n");
 }
 

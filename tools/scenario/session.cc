@@ -233,6 +233,10 @@ void Recorder::take(const pb::Command& command, Index index) {
   if (command.has_request()) return take_request(command, index);
   if (command.has_node_down()) take_down(command.node_down());
   if (command.has_node_joined()) take_joined(command.node_joined());
+  if (command.has_force_quorum() && is_on()) {
+    remark("The quorum was forced on " + node_name(command.proposer()) +
+           ": that is left out, and so is what led to it, which no log has.");
+  }
   apply(state_, command, index);
 }
 

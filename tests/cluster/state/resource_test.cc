@@ -61,5 +61,25 @@ TEST_F(Restarts, EndWhenTheThresholdIsReached) {
   EXPECT_EQ(after(3).again_at, now + kHour) << "and no sooner if it stays";
 }
 
+TEST_F(Restarts, AGroupStillHasToLeaveIfTheNodeThatWasChosenHasGone) {
+  pb::Request create;
+  create.mutable_create_group()->set_name("shop");
+  create.mutable_create_group()->set_owner(1);
+  ASSERT_EQ(ask(create).code(), 0u);
+  pb::Vm group = *state.group("shop");
+  group.set_gives_up(true);
+  state.put(group);
+  pb::Node target = *state.node(2);
+  target.set_state(pb::NODE_DOWN);
+  state.put(target);
+
+  pb::Command command;
+  *command.mutable_move()->mutable_epoch() = group.epoch();
+  command.mutable_move()->mutable_migrate()->set_vm("shop");
+  command.mutable_move()->mutable_migrate()->set_target(2);
+  EXPECT_TRUE(perform(command).refused_by_guard);
+  EXPECT_TRUE(state.group("shop")->gives_up());
+}
+
 }  // namespace
 }  // namespace failsim

@@ -205,6 +205,19 @@ TEST_F(Render, ATaskHasAResultOnceItIsComplete) {
   EXPECT_EQ(render::task(task_).at("result"), json::parse(R"({"value":0,"name":"Success"})"));
 }
 
+TEST_F(Render, AChangeOfOwnerHasTheNumberOfItsReason) {
+  pb::EventRecord event;
+  event.set_kind("owner");
+  pb::EventRecord::Field& reason = *event.add_fields();
+  reason.set_name("reason");
+  reason.set_text("live migration");
+  EXPECT_EQ(render::event(event).at("state_change_reason"),
+            json::parse(R"({"value":1,"name":"Move"})"));
+  reason.set_text("its owner is gone");
+  EXPECT_EQ(render::event(event).at("state_change_reason"),
+            json::parse(R"({"value":2,"name":"Failover"})"));
+}
+
 TEST_F(Render, AnEventCarriesItsOwnFields) {
   pb::EventRecord event;
   event.set_number(3);

@@ -41,7 +41,7 @@ Performed perform_action(const scenario::Action& action, const NewestJobs& jobs,
     if (!call) return {call.error().code, call.error().message, nullptr};
     json::value answer = client.write(call.value());
     if (action.verb == "node add" || action.verb == "node evict" || action.verb == "quorum set") {
-      follow_members(client);
+      follow_members(client, action.verb == "node add" ? action.words[0] : "");
     }
     return {Code::kOk, "", std::move(answer)};
   } catch (const Failure& failure) {
