@@ -16,7 +16,7 @@
 #include <signal.h>
 #include <sys/stat.h>
 
-#include "cluster/membership/votes.h"
+#include "cluster/state/votes.h"
 #include "node/address.h"
 #include "node/faults/faulty_disk.h"
 #include "node/faults/switchboard.h"

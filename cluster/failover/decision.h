@@ -15,10 +15,10 @@
 #include "cluster/ids.h"
 #include "cluster/membership/failure_detector.h"
 #include "cluster/membership/lease.h"
-#include "cluster/membership/votes.h"
 #include "cluster/mistakes.h"
 #include "cluster/proto/command.pb.h"
 #include "cluster/state/cluster_state.h"
+#include "cluster/state/votes.h"
 #include "cluster/time.h"
 
 namespace failsim {

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "cluster/membership/votes.h"
+#include "cluster/state/votes.h"
 
 namespace failsim {
 

@@ -27,4 +27,5 @@ target_sources(cluster PRIVATE
   ${CMAKE_CURRENT_SOURCE_DIR}/property_views.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/resource_turn.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/resource_view.cc
-  ${CMAKE_CURRENT_SOURCE_DIR}/row_key.cc)
+  ${CMAKE_CURRENT_SOURCE_DIR}/row_key.cc
+  ${CMAKE_CURRENT_SOURCE_DIR}/votes.cc)

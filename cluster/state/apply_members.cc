@@ -2,16 +2,16 @@
 // that is forced.
 //
 // A request only says what is wanted. The leader then changes one seat after another
-// (membership/votes.h), and the rows follow each configuration when its entry is applied.
+// (state/votes.h), and the rows follow each configuration when its entry is applied.
 
 #include <algorithm>
 #include <string>
 #include <utility>
 
-#include "cluster/membership/votes.h"
 #include "cluster/raft/voters.h"
 #include "cluster/state/change.h"
 #include "cluster/state/object_name.h"
+#include "cluster/state/votes.h"
 #include "cluster/units.h"
 
 namespace failsim {

@@ -12,7 +12,7 @@ constexpr HttpRoute kRoutes[] = {
      "/v1/quorum"},
     {"setQuorum", "POST", "/v1/quorum",
      "choose the witness; `failsim node start share-witness` starts its process", "",
-     "as quorum set", "Begun", R"(/v1/quorum {"witness": "none"})"},
+     "as quorum set", "Begun", ""},
     {"listNodes", "GET", "/v1/nodes", "every node, without a quorum too", "", "", "Node[]",
      "/v1/nodes"},
     {"getNode", "GET", "/v1/nodes/{node}", "one node", "", "", "Node", "/v1/nodes/node-1"},

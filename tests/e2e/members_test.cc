@@ -1,4 +1,6 @@
 // Nodes and witnesses that come and go as processes, and clusters that have lost too much.
+#include <chrono>
+
 #include "tests/e2e/running_cluster.h"
 
 namespace failsim::test {
@@ -6,9 +8,17 @@ namespace {
 
 class Membership : public ClusterTest {
  protected:
+  // As until(), also without a quorum: there are no events to wait for then.
+  static bool comes_true(const std::function<bool()>& holds) {
+    const auto deadline = std::chrono::steady_clock::now() + std::chrono::minutes(1);
+    while (!holds()) {
+      if (std::chrono::steady_clock::now() >= deadline) return false;
+    }
+    return true;
+  }
   // Those that vote, are there, and have a leader.
   bool comes_to_votes(std::uint64_t votes) {
-    return until([&] {
+    return comes_true([&] {
       const json::object quorum = object("quorum show");
       return number_in(quorum, "votes") == votes && number_in(quorum, "votes_present") == votes &&
              flag_in(quorum, "quorum");
@@ -39,7 +49,7 @@ TEST_F(Membership, WhatIsAskedOverHttpTheLauncherFollows) {
   ASSERT_EQ(run("node start node-3").exit, 0);
   ASSERT_TRUE(comes_to_votes(3));
   client().write("DELETE", "/v1/nodes/node-1");
-  EXPECT_TRUE(until([&] { return cluster().is_evicted(1); }));
+  EXPECT_TRUE(comes_true([&] { return cluster().is_evicted(1); }));
   EXPECT_TRUE(comes_to_votes(2));
 }
 
@@ -68,11 +78,11 @@ TEST_F(Membership, TheWitnessNamesTheEntryThatANodeLacks) {
   object("quorum set --witness share");
   ASSERT_TRUE(comes_to_votes(3));
   ASSERT_EQ(run("node kill node-2").exit, 0);
-  ASSERT_TRUE(until([&] { return run("property set cluster Description newer").exit == 0; }));
+  ASSERT_TRUE(comes_true([&] { return run("property set cluster Description newer").exit == 0; }));
   EXPECT_EQ(number_in(object("quorum show"), "copies"), 1u);
   ASSERT_EQ(run("node kill node-1").exit, 0);
   ASSERT_EQ(run("node start node-2").exit, 0);
-  EXPECT_TRUE(until([&] {
+  EXPECT_TRUE(comes_true([&] {
     return run_text("explain quorum").out.find("node-2 has an old database") != std::string::npos;
   }));
   ASSERT_EQ(run("node start node-1").exit, 0);

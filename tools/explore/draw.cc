@@ -79,7 +79,7 @@ scenario::Topology draw_topology(const Plan& plan, Dice& dice) {
 
 // A minority: what is left is a core that has to go on.
 std::vector<std::string> draw_left_broken(const Plan& plan, Dice& dice) {
-  if (plan.nodes < 3 || plan.has_sequences || !dice.chance(35)) return {};
+  if (plan.nodes < 3 || plan.has_sequences || !dice.chance(50)) return {};
   std::vector<std::string> nodes;
   for (std::uint32_t number = 1; number <= plan.nodes; ++number) nodes.push_back(node_of(number));
   const std::uint64_t broken = dice.between(1, (plan.nodes - 1) / 2);

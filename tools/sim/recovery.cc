@@ -4,12 +4,12 @@
 #include <optional>
 
 #include "cluster/failover/decision.h"
-#include "cluster/membership/votes.h"
 #include "cluster/state/job_row.h"
 #include "cluster/state/node_trouble.h"
 #include "cluster/state/placement.h"
 #include "cluster/state/resource_turn.h"
 #include "cluster/state/resource_view.h"
+#include "cluster/state/votes.h"
 #include "cluster/vm/vm_state.h"
 
 namespace failsim::sim {
@@ -48,16 +48,12 @@ void Recovery::begin() {
   watch();
 }
 
-// So is a node that is no member: evicted and not told, or added on the side that a forced quorum
-// has overruled.
-bool Recovery::is_left_broken(NodeId node) const {
-  const Member* furthest = world_.furthest();
-  return left_broken_.contains(node) ||
-         (furthest != nullptr && !furthest->state().nodes().contains(node));
-}
-
 void Recovery::watch() {
-  if (const Member* furthest = world_.furthest()) world_.follow_members(furthest->state());
+  if (const Member* furthest = world_.furthest()) {
+    world_.follow_members(furthest->state());
+    no_members_ = {world_.nodes().begin(), world_.nodes().end()};
+    for (const auto& [id, row] : furthest->state().nodes()) no_members_.erase(id);
+  }
   for (const NodeId member : world_.members()) {
     if (!left_broken_.contains(member)) world_.start(member);
   }

@@ -43,10 +43,14 @@ class Recovery {
   void look_at_transfers(const ClusterState& state, Problems& found) const;
   // What is looked at only once.
   void check_deeply(const Member& leader);
-  bool is_left_broken(NodeId node) const;
+  bool is_left_broken(NodeId node) const {
+    return left_broken_.contains(node) || no_members_.contains(node);
+  }
 
   World& world_;
   const std::set<NodeId> left_broken_;
+  // Evicted and not told, or added on the side that a forced quorum has overruled.
+  std::set<NodeId> no_members_;
   Time whole_since_ = kNever;
 };
 

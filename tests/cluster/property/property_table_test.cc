@@ -274,6 +274,8 @@ TEST(PropertyTable, AClientCannotWriteWhatIsReadOnly) {
                                                 "VmState",
                                                 "Name",
                                                 "DynamicWeight",
+                                                "WitnessDynamicWeight",
+                                                "FixQuorum",
                                                 "NodeName",
                                                 "NodeDrainStatus",
                                                 "NodeDrainTarget",

@@ -93,18 +93,22 @@ TEST(RaftElection, VoteOfAnotherStoreDoesNotCount) {
   EXPECT_TRUE(member.raft.leads());
 }
 
-TEST(RaftElection, StrangersAreIgnored) {
+// It may have been added in an entry that is not here yet.
+TEST(RaftElection, AStrangerMayAskButItsAnswersAreIgnored) {
   OneMember member;
-  member.receive(9, 50, OneMember::vote(100, 50));
+  member.receive(9, 50, OneMember::vote_reply());
   EXPECT_EQ(member.raft.term(), 0u);
-  EXPECT_TRUE(member.out.after.empty());
+  member.receive(9, 50, OneMember::vote(100, 50));
+  EXPECT_TRUE(member.last_answer().vote_reply().granted());
 }
 
 TEST(RaftElection, StoreFormattedAnewNeverStandsForElection) {
   Config config = config_of(1);
   config.store_id = 77;
   OneMember member(config);
-  EXPECT_EQ(member.raft.next_deadline(), kNever);
+  member.time_out();
+  EXPECT_EQ(member.raft.role(), Role::kFollower);
+  EXPECT_TRUE(member.out.send_now.empty());
 }
 
 TEST(RaftElection, MemberVotesOnceATerm) {

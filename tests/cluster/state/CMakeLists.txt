@@ -10,5 +10,6 @@ failsim_test(apply_test
     migration_queue_test.cc
     resource_test.cc
     rules_test.cc
+    votes_test.cc
   LIBS cluster
   LABELS unit)

@@ -52,6 +52,9 @@ const std::set<std::string> kNoActions = {"demo",
                                           "explain group",
                                           "explain quorum",
                                           "quorum show",
+                                          "quorum table",
+                                          "backup",
+                                          "restore",
                                           "group list",
                                           "group show",
                                           "group owners",
@@ -81,10 +84,11 @@ TEST(Actions, AreThoseOfTheCommandLine) {
     // What the launcher asks for itself.
     const bool is_of_launcher = verb.verb() == "node start" || verb.verb() == "node stop";
     for (const cli::Argument& argument : declared->arguments) {
-      if (is_word(argument)) {
+      if (is_word(argument) || argument.kind == cli::Argument::Kind::kOptionalPositional) {
         words.push_back(argument.name);
       } else if (argument.name != "--wait" && argument.name != "--no-wait" &&
-                 argument.name != "--dry-run" && argument.name != "--check" && !is_of_launcher) {
+                 argument.name != "--dry-run" && argument.name != "--check" &&
+                 (!is_of_launcher || argument.name.ends_with("-quorum"))) {
         options.insert(argument.name);
       }
     }

@@ -1,4 +1,4 @@
-#include "cluster/membership/votes.h"
+#include "cluster/state/votes.h"
 
 #include <gtest/gtest.h>
 
