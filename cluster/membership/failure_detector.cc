@@ -30,8 +30,9 @@ bool FailureDetector::heard(NodeId node, Incarnation incarnation,
   const auto found = peers_.find(node);
   if (found == peers_.end()) return false;
   Peer& peer = found->second;
-  const bool newer = incarnation > peer.incarnation ||
-                     (incarnation == peer.incarnation && beat.sequence() > peer.sequence);
+  // A witness echoes this member's own sequence, and counts its starts anew on an empty store.
+  const bool by_sequence = is_witness(node) || incarnation == peer.incarnation;
+  const bool newer = by_sequence ? beat.sequence() > peer.sequence : incarnation > peer.incarnation;
   if (!newer) return false;
   peer = {now, incarnation, beat.sequence(), beat.view()};
   return true;

@@ -38,12 +38,21 @@ bool has_ended(const ClusterDirectory& directory, const std::string& name) {
   return !running || running->find(name) == nullptr;
 }
 
+// Empty if who is asked has not learnt yet that the node was added.
+json::object row_of_node(Client& client, const std::string& node) {
+  try {
+    return client.get("/v1/nodes/" + node).as_object();
+  } catch (const Failure& failure) {
+    if (failure.error.code != Code::kNodeNotFound) throw;
+    return {};
+  }
+}
+
 // Whether the cluster has this very process of the node for Up.
 bool is_up(Client& client, const std::string& node) {
   const std::optional<RunningProcesses> running = client.directory().processes();
   const RunningChild* const child = running ? running->find(node) : nullptr;
-  const json::value found = client.get("/v1/nodes/" + node);
-  const json::object& row = found.as_object();
+  const json::object row = row_of_node(client, node);
   constexpr std::uint64_t kInstance = 0xffff'ffff;  // the low half of an incarnation
   return child != nullptr && (number_in(row, "incarnation") & kInstance) == child->instance &&
          (enum_name_in(row, "state") == "Up" || enum_name_in(row, "state") == "Paused");
@@ -211,7 +220,7 @@ void wait_until_up(Client& client, const std::string& node) {
       ended_at_once(client.directory(), node_number(client.directory(), node));
     }
     if (!flag_in(cluster_view(client), "quorum") || is_up(client, node)) return;
-    if (is_kept_out(client.get("/v1/nodes/" + node).as_object())) {
+    if (is_kept_out(row_of_node(client, node))) {
       fail(Code::kNodeNotAvailable, node + " runs, and may not join: it is in quarantine.",
            "'failsim node clear-quarantine " + node + "' lets it.");
     }

@@ -1,5 +1,6 @@
 #include "tools/launcher/members.h"
 
+#include <chrono>
 #include <csignal>
 #include <set>
 
@@ -20,6 +21,22 @@ std::set<NodeId> seated_in(const json::object& quorum) {
   return seated;
 }
 
+// Of a node that has everything that was acknowledged: it has just answered a read. One that is
+// behind would have a new node put aside.
+json::object agreed_quorum(Client& client) {
+  constexpr std::chrono::milliseconds kReadLimit{3'000};
+  const auto deadline = std::chrono::steady_clock::now() + client.limit();
+  while (std::chrono::steady_clock::now() < deadline) {
+    const NodeId node = request::node_named(text_in(quorum_of(client), "seen_by"));
+    if (client.ask(node, "/v1/time", kReadLimit).status != 200) continue;
+    const HttpAnswer answer = client.ask(node, "/v1/quorum", kReadLimit);
+    const std::optional<json::object> quorum = parse_object(answer.body);
+    if (answer.status == 200 && quorum) return *quorum;
+  }
+  fail(Code::kNoQuorum, "No node can tell who the members are now.",
+       "See what is missing: failsim explain quorum");
+}
+
 void put_aside(Client& client, NodeId member) {
   // An evicted node may be ending by itself this moment.
   const auto process = process_of_node(client.directory(), node_name(member));
@@ -37,8 +54,7 @@ void follow_members(Client& client, const std::string& asked_for) {
          "See what is missing: failsim explain quorum");
   }
   const std::vector<NodeId> known = directory.members();
-  client.get("/v1/time");  // any read: the node that answers it has all that was acknowledged
-  const std::set<NodeId> seated = seated_in(client.get("/v1/quorum").as_object());
+  const std::set<NodeId> seated = seated_in(agreed_quorum(client));
   for (const NodeId member : known) {
     if (!seated.contains(member)) put_aside(client, member);
   }

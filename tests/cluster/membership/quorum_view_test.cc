@@ -2,6 +2,7 @@
 
 #include <gtest/gtest.h>
 
+#include "cluster/membership/failure_detector.h"
 #include "tests/cluster/formed_cluster.h"
 
 namespace failsim {
@@ -24,6 +25,15 @@ TEST(QuorumView, AfterThatEachOneLeftIsNeeded) {
   EXPECT_TRUE(view.has_votes());
   EXPECT_EQ(view.may_fail(), 0u);
   for (const QuorumView::Seat& node : view.seats) EXPECT_EQ(node.is_needed, node.id != 3);
+}
+
+TEST(QuorumView, AWitnessOnAnEmptyStoreIsHeard) {
+  FailureDetector detector(1, {kDiskWitness}, 0);
+  pb::PeerMessage::Heartbeat echo;
+  echo.set_sequence(1);
+  ASSERT_TRUE(detector.heard(kDiskWitness, Incarnation{5} << 32, echo, 0));
+  echo.set_sequence(2);
+  EXPECT_TRUE(detector.heard(kDiskWitness, Incarnation{1} << 32, echo, 0));
 }
 
 TEST(QuorumView, OneAloneHasNone) {
