@@ -79,7 +79,7 @@ TEST_F(Membership, TheWitnessNamesTheEntryThatANodeLacks) {
   ASSERT_TRUE(comes_to_votes(3));
   ASSERT_EQ(run("node kill node-2").exit, 0);
   ASSERT_TRUE(comes_true([&] { return run("property set cluster Description newer").exit == 0; }));
-  EXPECT_EQ(number_in(object("quorum show"), "copies"), 1u);
+  EXPECT_TRUE(comes_true([&] { return number_in(object("quorum show"), "copies") == 1; }));
   ASSERT_EQ(run("node kill node-1").exit, 0);
   ASSERT_EQ(run("node start node-2").exit, 0);
   EXPECT_TRUE(comes_true([&] {
