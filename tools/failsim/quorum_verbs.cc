@@ -56,6 +56,10 @@ int set_quorum(Context& context, const Arguments& arguments) {
   return show_quorum(context, arguments);
 }
 
+std::string not_running(const std::string& member) {
+  return "Not running: " + member + ". Start it: failsim node start " + member;
+}
+
 // The members that are not there, and what to do about them.
 void tell_missing(Context& context, const json::object& quorum) {
   std::string silent;
@@ -65,7 +69,7 @@ void tell_missing(Context& context, const json::object& quorum) {
     if (process_of_node(context.directory(), name)) {
       silent += (silent.empty() ? "" : ", ") + name;
     } else {
-      context.output().line("Not running: " + (name + ". Start it: failsim node start ") + name);
+      context.output().line(not_running(name));
     }
   }
   if (silent.empty()) return;
