@@ -92,6 +92,15 @@ void Silences::called_down(NodeId leader, NodeId node, Time now, Findings& findi
                           " nodes have not heard it in time");
 }
 
+void Silences::called_cut_off(NodeId leader, NodeId node, NodeId from, Time now,
+                              Findings& findings) {
+  if (replaced_.contains(node) || replaced_.contains(from)) return;
+  findings.evaluated("S35");
+  if (may_call_silent(from, node, leader, now) || may_call_silent(node, from, leader, now)) return;
+  findings.add("S35", node_name(leader) + " calls " + node_name(node) + " cut off from " +
+                          node_name(from) + ", and they have heard each other in time");
+}
+
 void Incarnations::node_row(NodeId replica, const pb::Node& node, Findings& findings) {
   findings.evaluated("S19");
   Incarnation& newest = newest_[std::pair(replica, node.id())];

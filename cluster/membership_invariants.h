@@ -43,6 +43,8 @@ class Silences {
   // it any more.
   void replaced(NodeId node) { replaced_.insert(node); }
   void called_down(NodeId leader, NodeId node, Time now, Findings& findings);
+  // S35: one of the two has not heard the other.
+  void called_cut_off(NodeId leader, NodeId node, NodeId from, Time now, Findings& findings);
 
  private:
   struct Gap {
@@ -93,7 +95,7 @@ class Settling {
  public:
   void faults_ended(Time now, Findings& findings);
   void fault_begins() { ended_at_ = kNever; }
-  // A leader that has given its vote away: one more election is in order.
+  // A leader has given its vote or its office away: one more election is in order.
   void hands_over() { is_handed_over_ = true; }
   void leads(NodeId node, Term term, Time now, Findings& findings);
 

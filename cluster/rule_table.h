@@ -60,6 +60,8 @@ inline constexpr Rule kRules[] = {
      "in it"},
     {"S33", "The VMs of an isolated node are left alone"},
     {"S34", "A leader changes one vote at a time, and the next when that is committed"},
+    {"S35",
+     "A node is left out of the connected set only if it and one inside do not hear each other"},
     {"slots", "A node takes part in no more migrations than MaximumParallelMigrations allows"},
     {"handover", "An ownership changes only by steps that are declared and allowed"},
     {"L1", "After the faults: one leader, every node Up", "only in scenarios"},
@@ -75,6 +77,8 @@ inline constexpr Rule kRules[] = {
      "After the faults: every group has a node that is Up, and no resource waits for its turn",
      "never: a look at the end would come a moment too early"},
     {"L11", "After the faults: the votes are where the settings want them",
+     "never: a look at the end would come a moment too early"},
+    {"L12", "After the faults: every network and interface is Up",
      "never: a look at the end would come a moment too early"},
 };
 

@@ -16,6 +16,7 @@
 #include <signal.h>
 #include <sys/stat.h>
 
+#include "cluster/state/cluster_state.h"
 #include "cluster/state/votes.h"
 #include "node/address.h"
 #include "node/faults/faulty_disk.h"
@@ -240,7 +241,8 @@ int run(const RunOptions& options) {
   if (switchboard) {
     std::vector<NodeId> nodes;
     for (const auto& node : store->identity().bootstrap.nodes()) nodes.push_back(node.id());
-    switchboard->set_place(store->identity().node, std::move(nodes));
+    switchboard->set_place(store->identity().node, std::move(nodes),
+                           layout_of(store->identity().bootstrap));
   }
   config.incarnation = (store->identity().starts << 32) | instance;
   config.api_socket = options.api_socket;

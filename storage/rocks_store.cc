@@ -366,8 +366,9 @@ std::optional<Error> RocksStore::load_identity() {
   if (!parse_message(bytes, &record)) return damaged_store(path_, "meta/identity does not parse");
   if (record.format() < kOldestFormat || record.format() > kFormat) {
     return Error{Code::kInvalidData,
-                 "The store in " + path_ + " has disk format " + std::to_string(record.format()) +
-                     "; this program knows format " + std::to_string(kFormat) + ".",
+                 "The store in " + path_ + " has disk format " +
+                     std::to_string(record.format() - 1) + "; this program knows format " +
+                     std::to_string(kStoreFormat) + ".",
                  "Use the version of failsim-node that wrote it."};
   }
   identity_.node = record.node();

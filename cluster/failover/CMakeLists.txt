@@ -7,6 +7,7 @@ target_sources(cluster PRIVATE
   ${CMAKE_CURRENT_SOURCE_DIR}/maintenance.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/migration_conductor.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/move.cc
+  ${CMAKE_CURRENT_SOURCE_DIR}/network_watch.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/node_watch.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/preemption.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/provider_wait.cc

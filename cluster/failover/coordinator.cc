@@ -28,6 +28,7 @@ void Coordinator::evidence(const pb::PeerMessage::Evidence& evidence) {
 
 void Coordinator::elected(const ClusterState& state, Index applied) {
   nodes_.elected(applied);
+  networks_ = {};
   guests_.elected(applied);
   migrations_.elected();
   failover_.elected(state);
@@ -93,6 +94,7 @@ std::vector<Proposal> Coordinator::decide(const LeaderView& view) {
   Decision decision(view, on_their_way_);
   nodes_.note_lease(view);
   if (std::exchange(nodes_due_, false)) nodes_.decide(decision);
+  if (is_tick) networks_.decide(decision);
   for (const std::string& name : std::exchange(due_, {})) {
     const pb::Vm* vm = view.state.vm(name);
     if (vm == nullptr) continue;

@@ -26,6 +26,7 @@
 #include "cluster/failover/guest_watch.h"
 #include "cluster/failover/maintenance.h"
 #include "cluster/failover/migration_conductor.h"
+#include "cluster/failover/network_watch.h"
 #include "cluster/failover/node_watch.h"
 #include "cluster/failover/resource_watch.h"
 #include "cluster/ids.h"
@@ -60,6 +61,7 @@ class Coordinator {
   std::vector<Proposal> decide(const LeaderView& view);
   // When deciding again can bring something new although nothing was heard.
   Time next_deadline() const { return next_look_; }
+  NodeSet better_leaders() const { return networks_.better_leaders(); }
 
  private:
   void look_at(const ClusterState& state, const std::string& vm);
@@ -67,6 +69,7 @@ class Coordinator {
   void decide_lease_bound(Decision& decision);
 
   NodeWatch nodes_;
+  NetworkWatch networks_;
   GuestWatch guests_;
   MigrationConductor migrations_;
   Failover failover_;

@@ -216,10 +216,13 @@ const pb::Node* Maintenance::home_of(const Decision& decision, const pb::Vm& vm)
   if (!may_fail_back(state, vm.name(), decision.view().wall_now)) return nullptr;
   Placement placement(state, vm.name());
   for (const NodeId node : group_rules(state, vm.name()).preferred) {
-    if (node == vm.owner()) break;
+    if (node == vm.owner()) return nullptr;
     if (placement.place_on(node, vm.name(), vm.config().memory_bytes())) return state.node(node);
   }
-  return nullptr;
+  const SiteId site = state.preferred_site(ObjectKind::kGroup, vm.name());
+  if (site == kNoSite || site == state.layout().site_of(vm.owner())) return nullptr;
+  const auto best = placement.place(vm.name(), vm.config().memory_bytes());
+  return best && state.layout().site_of(*best) == site ? state.node(*best) : nullptr;
 }
 
 // Groups that share one of their SameNodeRules follow the one that moved last.

@@ -2,8 +2,10 @@
 
 #include <algorithm>
 
+#include "cluster/failover/network_watch.h"
 #include "cluster/membership/process_start.h"
 #include "cluster/raft/voters.h"
+#include "cluster/state/functional_level.h"
 #include "cluster/state/node_trouble.h"
 
 namespace failsim {
@@ -24,6 +26,22 @@ void NodeWatch::decide(Decision& decision) {
   note_regroup(decision);
   for (const auto& [id, node] : decision.state().nodes()) decide(decision, *node);
   decide_seats(decision);
+  decide_level(decision);
+}
+
+void NodeWatch::decide_level(Decision& decision) {
+  const LeaderView& view = decision.view();
+  std::uint32_t level = kProgramLevel;
+  const auto ask = [&](NodeId member) {
+    if (member != view.self) level = std::min(level, view.detector.program_level(member));
+  };
+  for (const auto& [id, node] : view.state.nodes()) ask(id);
+  if (view.state.cluster().seated_witness() == kDiskWitness)
+    ask(kDiskWitness);  // it applies entries
+  if (level <= functional_level(view.state)) return;
+  pb::Command command;
+  command.mutable_raise_level()->set_to(level);
+  decision.propose("level", std::move(command));
 }
 
 void NodeWatch::decide_seats(Decision& decision) {
@@ -49,11 +67,12 @@ void NodeWatch::decide_seats(Decision& decision) {
 
 void NodeWatch::note_regroup(const Decision& decision) {
   const LeaderView& view = decision.view();
-  const Duration interval = view.state.heartbeat_interval();
+  const Duration interval = view.state.heartbeat_intervals().longest();
   bool one_is_due = false;
   bool one_nearly = false;
   for (const auto& [id, process] : up_) {
-    if (view.detector.hears(id, view.now, decision.detection_time() - interval)) continue;
+    const Duration next_beat = view.state.heartbeat_intervals().between(view.self, id);
+    if (view.detector.hears(id, view.now + next_beat)) continue;
     (why_down(decision, *view.state.node(id)) ? one_is_due : one_nearly) = true;
   }
   if (!one_is_due || !one_nearly) {
@@ -85,7 +104,7 @@ void NodeWatch::decide(Decision& decision, const pb::Node& node) const {
   if (!may_join) decision.look_again_at_policy_time(node.quarantined_until_ns());
   if (node.isolated()) end_isolation(decision, node);
   pb::Command command;
-  const bool is_heard = view.detector.hears(node.id(), view.now, decision.detection_time());
+  const bool is_heard = view.detector.hears(node.id(), view.now);
   if (may_join && is_replaced && is_heard && !is_dead(node.id(), heard)) {
     pb::Command::NodeJoined& joined = *command.mutable_node_joined();
     joined.set_node(node.id());
@@ -148,7 +167,7 @@ Time NodeWatch::last_leased(const LeaderView& view, const pb::Node& node) const 
 bool NodeWatch::calls_silent(const Decision& decision, NodeId member, NodeId node) {
   const LeaderView& view = decision.view();
   const bool is_asked = member == view.self || view.state.node(member)->state() != pb::NODE_DOWN;
-  return is_asked && view.detector.calls_silent(member, node, view.now, decision.detection_time());
+  return is_asked && view.detector.calls_silent(member, node, view.now);
 }
 
 // Why a node that is Up has to be called Down; nothing if it has not. A node that is heard and
@@ -156,7 +175,7 @@ bool NodeWatch::calls_silent(const Decision& decision, NodeId member, NodeId nod
 std::optional<std::string> NodeWatch::why_down(const Decision& decision,
                                                const pb::Node& node) const {
   const LeaderView& view = decision.view();
-  const std::string time = std::to_string(decision.detection_time() / kMillisecond) + " ms";
+  const auto in_ms = [](Duration time) { return std::to_string(time / kMillisecond) + " ms"; };
   // The witness hears no node itself: it is on the side of the leader that it answers.
   const auto agrees = [&](NodeId voter) {
     if (!is_witness(voter)) return calls_silent(decision, voter, node.id());
@@ -166,9 +185,18 @@ std::optional<std::string> NodeWatch::why_down(const Decision& decision,
   // What the others said last may be from before it came.
   const bool has_just_come = !calls_silent(decision, view.self, node.id()) &&
                              view.now < up_.at(node.id()).second + decision.detection_time();
-  if (!has_just_come && raft::is_quorum(voters_, agrees)) return "silent for " + time;
-  if (view.now < last_leased(view, node) + decision.detection_time()) return std::nullopt;
-  return "heard, but without a lease for " + time;
+  if (!has_just_come && raft::is_quorum(voters_, agrees)) {
+    const bool is_heard = view.detector.hears(node.id(), view.now);
+    const TimeByDistance& times = view.state.detection_times();
+    return "silent for " + in_ms(is_heard ? times.shortest() : times.between(view.self, node.id()));
+  }
+  const Duration overdue = view.now - last_leased(view, node) - decision.detection_time();
+  if (overdue < 0) return std::nullopt;
+  // The leader itself may be the one to go: the connected set is chosen first.
+  const std::optional<Duration> pruning = pruning_timeout(view.state);
+  if (pruning && overdue < *pruning + 4 * view.state.heartbeat_intervals().longest())
+    return std::nullopt;
+  return "heard, but without a lease for " + in_ms(decision.detection_time());
 }
 
 // Whether a node that is Down, though its process lives, can do its part again.
@@ -177,10 +205,13 @@ bool NodeWatch::is_back(const Decision& decision, const pb::Node& node) const {
   // A leader is heard by a quorum; who calls it silent may be deaf. It is not Down for that: Down
   // it has no lease, and without one it could not take the deaf node down.
   if (node.id() == view.self) return true;
+  const NodeSet unheard =
+      pruning_timeout(view.state) ? view.detector.unheard_by(node.id(), view.now) : 0;
   for (const auto& [other, row] : view.state.nodes()) {
     if (calls_silent(decision, other, node.id())) return false;
+    if (row->state() == pb::NODE_UP && (unheard & bit_of(other)) != 0) return false;
   }
-  return view.detector.hears(node.id(), view.now, decision.detection_time()) &&
+  return view.detector.hears(node.id(), view.now) &&
          view.detector.incarnation(node.id()) == node.incarnation() &&
          view.leases.follows(node.id(), node.incarnation(), nodes_changed_at_,
                              view.now - decision.detection_time());

@@ -1,9 +1,8 @@
 // Which nodes a leader calls Up and Down: what it hears of them, held against their rows.
 //
-//   not agreed yet -> Up    a newer process than the agreed one is heard, and is not known to be
-//   dead Up   -> Down            its process is dead, or a quorum calls it silent, or it is heard
-//   and was
-//                           without a lease for a detection time: its guests stand still
+//   not agreed yet -> Up    a newer process than the agreed one is heard, and not known to be dead
+//   Up -> Down              its process is dead, or a quorum calls it silent, or it is heard and
+//                           was without a lease for a detection time: its guests stand still
 //   Down -> Up              the process that was only silent is back: it speaks, it hears, and what
 //                           it hears takes effect
 //
@@ -48,7 +47,7 @@ class NodeWatch {
 
   // At every look: since when this leader holds its lease without a break.
   void note_lease(const LeaderView& view);
-  // Proposes what has become of each node, and of its vote.
+  // Proposes what has become of each node and of its vote, and the functional level.
   void decide(Decision& decision);
 
  private:
@@ -60,6 +59,7 @@ class NodeWatch {
   Time last_leased(const LeaderView& view, const pb::Node& node) const;
   static bool calls_silent(const Decision& decision, NodeId member, NodeId node);
   static void decide_seats(Decision& decision);
+  static void decide_level(Decision& decision);
   std::optional<std::string> why_down(const Decision& decision, const pb::Node& node) const;
   bool is_back(const Decision& decision, const pb::Node& node) const;
 

@@ -4,8 +4,10 @@
 #include <array>
 
 #include "cluster/fault/describe.h"
+#include "cluster/layout.h"
 #include "cluster/migration/bandwidth.h"
 #include "cluster/time.h"
+#include "cluster/units.h"
 
 namespace failsim::fault {
 namespace {
@@ -65,7 +67,10 @@ constexpr Parameter every(Duration shortest, Duration longest, Duration usual) {
 
 constexpr std::span<const Parameter> kNone;
 constexpr std::array kEnd = {kEvidence};
-constexpr std::array kCut = {kTraffic};
+constexpr Parameter kOneNetwork =
+    optional("network", Unit::kCount, 0, kLastNetwork, 0, "the only network that is cut; all if 0");
+constexpr std::array kCut = {kTraffic, kOneNetwork};
+constexpr std::array kOfClass = {kTraffic};
 constexpr Parameter kAtLeast =
     required("min", Unit::kDuration, 0, kMinute, "how much longer it takes at least");
 constexpr Parameter kAtMost = optional("max", Unit::kDuration, 0, kMinute, 0,
@@ -81,12 +86,12 @@ constexpr std::array kReorder = {
 constexpr std::array kRate = {
     required("rate", Unit::kRate, std::int64_t{kLeastBandwidth}, kTi, "what passes in a second"),
     Parameter{"class", Unit::kChoice, 0, 3, 3, kClasses, "the traffic that is slowed"}};
-constexpr std::array kFlap = {every(2 * kMillisecond, kMinute, kSecond), kTraffic};
+constexpr std::array kFlap = {every(2 * kMillisecond, kMinute, kSecond), kTraffic, kOneNetwork};
 constexpr std::array kCrashes = {every(20 * kMillisecond, 10 * kMinute, 2 * kSecond), kEvidence};
 constexpr std::array kStutter = {every(20 * kMillisecond, 10 * kMinute, kSecond)};
 constexpr std::array kSlowStop = {
     required("by", Unit::kDuration, kMillisecond, 10 * kMinute, "how much longer its end takes")};
-constexpr Parameter kBy = required("by", Unit::kSignedDuration, -300 * kSecond, 300 * kSecond,
+constexpr Parameter kBy = required("by", Unit::kSignedDuration, -kMaximumDuration, kMaximumDuration,
                                    "how far the wall clock jumps");
 constexpr std::array kJump = {kBy};
 constexpr std::array kStrobe = {kBy, every(2 * kMillisecond, kMinute, kSecond)};
@@ -181,7 +186,7 @@ constexpr std::array kKinds = {
     Kind{"isolate", "network", Place::kNode, Effect::kCut, kCut, kOrFiltered, Costs::kVote, kLasts,
          kLinkWhole,
          "The nodes are cut off from all others, both ways; among themselves they talk."},
-    Kind{"link-hold", "network", Place::kLink, Effect::kHold, kCut, kByNode, Costs::kNothing,
+    Kind{"link-hold", "network", Place::kLink, Effect::kHold, kOfClass, kByNode, Costs::kNothing,
          kLasts, kLetGo, "What is sent waits on the way, and no connection breaks."},
     Kind{"link-delay", "network", Place::kLink, Effect::kDelay, kDelay, kOrNetem, Costs::kNothing,
          kLasts, kLetGo, "Every message takes longer, by a time drawn uniformly."},
@@ -198,7 +203,7 @@ constexpr std::array kKinds = {
     Kind{"link-rate", "network", Place::kLink, Effect::kRate, kRate, kOrQueued, Costs::kNothing,
          kLasts, kLetGo,
          "No more than so many bytes a second of a class pass, over all connections together."},
-    Kind{"link-reset", "network", Place::kLink, Effect::kReset, kCut, kByNode, Costs::kNothing,
+    Kind{"link-reset", "network", Place::kLink, Effect::kReset, kOfClass, kByNode, Costs::kNothing,
          kStrikes, kNothingToUndo, "Connections over this link are reset, once."},
     Kind{"api-cut", "network", Place::kNode, Effect::kCutClients, kNone,
          no("the interface that is cut is the one through which the fault would be healed"),

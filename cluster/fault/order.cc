@@ -83,7 +83,7 @@ Error wrong_place(const Kind& kind, std::string_view on) {
 std::optional<Error> check_node_names(const Members& members) {
   if (members.role != Members::Role::kNames) return std::nullopt;
   for (const std::string& name : members.names) {
-    if (is_node_name(name)) continue;
+    if (is_node_name(name) || is_witness_name(name) || site_named(name) != kNoSite) continue;
     constexpr std::array<std::string_view, 11> kWords = {
         "leader",   "owner(web)",     "source(web)", "target(web)", "one",   "minority",
         "majority", "minority-third", "all",         "node-1",      "volume"};
@@ -91,6 +91,14 @@ std::optional<Error> check_node_names(const Members& members) {
                    meant(nearest(name, kWords), "Nodes are called node-1 to node-64."));
   }
   return std::nullopt;
+}
+
+std::optional<Error> check_witness(const Kind& kind, const Members& members) {
+  const bool names_one = members.role == Members::Role::kNames &&
+                         std::any_of(members.names.begin(), members.names.end(), is_witness_name);
+  if (!names_one || kind.group == "process" || kind.group == "network") return std::nullopt;
+  return refused("The fault " + std::string(kind.name) + " does not hit a witness.",
+                 "Those of processes and of the network do: see 'failsim fault kinds'.");
 }
 
 bool is_volume(const Members& members) {
@@ -120,6 +128,7 @@ std::optional<Error> fit_selector(const Kind& kind, std::string_view text, Selec
       return check_node_names(on.to);
     case Place::kNode:
       if (is_volume(on.from)) return wrong_place(kind, text);
+      if (auto error = check_witness(kind, on.from)) return error;
       return check_node_names(on.from);
     case Place::kVolume:
       if (!is_volume(on.from)) return wrong_place(kind, text);
@@ -301,6 +310,16 @@ Result<Order> parse_order(std::string_view line) {
     words.erase(words.begin());
   }
   return parse_order(kind, on, words);
+}
+
+std::optional<Error> network_refused(const Order& order, const Layout& layout) {
+  if (order.only_network() == 0) return std::nullopt;
+  if (is_volume(order.on.from) || is_volume(order.on.to)) {
+    return refused("The shared volume has a link of its own.", "Leave network out.");
+  }
+  if (order.only_network() <= layout.networks) return std::nullopt;
+  return refused("The cluster has no " + network_name(order.only_network()) + ".",
+                 "Leave network out, or create a cluster with a higher NetworkCount.");
 }
 
 std::string to_text(const Order& order) {

@@ -34,6 +34,8 @@ struct Order {
   std::int64_t value_or(std::string_view parameter, std::int64_t otherwise) const;
   // The only class of traffic that is hit; nothing if all of them are.
   std::optional<Traffic> only_traffic() const;
+  // The only network that is cut; 0 if all are.
+  NetworkId only_network() const { return static_cast<NetworkId>(value_or("network", 0)); }
   bool operator==(const Order&) const = default;
 };
 
@@ -45,6 +47,8 @@ Result<Order> parse_order(std::string_view kind, std::string_view on,
                           const std::vector<std::string>& arguments);
 // The whole line.
 Result<Order> parse_order(std::string_view line);
+// What only a cluster can tell: it has no such network.
+std::optional<Error> network_refused(const Order& order, const Layout& layout);
 // The line that parses back to the same order; parameters at their fallback are left out.
 std::string to_text(const Order& order);
 

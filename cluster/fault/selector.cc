@@ -118,12 +118,22 @@ bool contains(const Nodes& nodes, NodeId node) {
   return std::find(nodes.begin(), nodes.end(), node) != nodes.end();
 }
 
-Result<Nodes> resolve_names(const std::vector<std::string>& names, const Nodes& known) {
+Result<Nodes> resolve_names(const std::vector<std::string>& names, const Surroundings& around) {
+  Nodes known = around.nodes();
+  for (const NodeId witness : around.witnesses()) known.push_back(witness);
+  const Layout layout = around.layout();
   Nodes hit;
   for (const std::string& name : names) {
-    const auto found = std::find_if(known.begin(), known.end(),
-                                    [&name](NodeId node) { return node_name(node) == name; });
-    if (found == known.end()) {
+    const auto is_meant = [&](NodeId node) {
+      return node_name(node) == name ||
+             (layout.sites > 1 && site_name(layout.site_of(node)) == name);
+    };
+    if (std::none_of(known.begin(), known.end(), is_meant)) {
+      if (site_named(name) != kNoSite) {
+        return Error{Code::kNodeNotFound, "There is no " + name + " with nodes here.",
+                     "'failsim up --sites 2' creates a cluster with sites; 'failsim network list' "
+                     "shows them."};
+      }
       std::vector<std::string> written;
       for (const NodeId node : known) written.push_back(node_name(node));
       const std::vector<std::string_view> words(written.begin(), written.end());
@@ -132,7 +142,9 @@ Result<Nodes> resolve_names(const std::vector<std::string>& names, const Nodes& 
           Code::kNodeNotFound, "There is no node \"" + shortened(name) + "\" here.",
           near.empty() ? "List the nodes and name one of them." : "Did you mean \"" + near + "\"?"};
     }
-    if (!contains(hit, *found)) hit.push_back(*found);
+    for (const NodeId node : known) {
+      if (is_meant(node) && !contains(hit, node)) hit.push_back(node);
+    }
   }
   return hit;
 }
@@ -188,7 +200,7 @@ Result<Nodes> resolve_members(const Members& members, const Surroundings& around
   const Nodes known = around.nodes();
   switch (members.role) {
     case Role::kNames:
-      return resolve_names(members.names, known);
+      return resolve_names(members.names, around);
     case Role::kVolume:
       return Nodes{kVolumeEnd};
     case Role::kOwner:
@@ -253,6 +265,10 @@ bool is_node_name(std::string_view name) {
   NodeId id = 0;
   const auto [end, error] = std::from_chars(digits.data(), digits.data() + digits.size(), id);
   return error == std::errc() && end == digits.data() + digits.size() && id <= kLargest;
+}
+
+bool is_witness_name(std::string_view name) {
+  return name == node_name(kShareWitness) || name == node_name(kDiskWitness);
 }
 
 Result<std::vector<NodeId>> resolve_nodes(const Selector& selector, const Surroundings& around,

@@ -1,6 +1,8 @@
 // Which nodes or links a fault hits: by name, by role, or by share.
 //
 //   node-2            that node
+//   site-2            every node of that site
+//   share-witness     the witness, or disk-witness; no role or share includes it
 //   leader            the node that leads the log
 //   owner(web)        the node that owns the VM; source(web), target(web): of its migration
 //   one               a node drawn by chance; minority, majority, minority-third (fewer than a
@@ -21,6 +23,7 @@
 
 #include "cluster/error.h"
 #include "cluster/ids.h"
+#include "cluster/layout.h"
 #include "cluster/random.h"
 
 namespace failsim::fault {
@@ -37,11 +40,30 @@ inline bool is_of_volume(const Link& link) {
 // shared volume and their answers.
 enum class Traffic { kOther, kHeartbeat, kControl, kData };
 
+// The networks of a link that are cut. A heartbeat may keep to one network; all else takes any
+// that is whole. Network 0 stands for all of them.
+class Cuts {
+ public:
+  explicit Cuts(const Layout& layout) : all_(layout.all_networks()) {}
+  void add(NetworkId network) { cut_ |= set_of(network); }
+  bool stop(NetworkId network) const { return (set_of(network) & ~cut_) == 0; }
+
+ private:
+  NetworkSet set_of(NetworkId network) const {
+    return network == 0 || network > kLastNetwork ? all_ : bit_of(network);
+  }
+
+  NetworkSet all_;
+  NetworkSet cut_ = 0;
+};
+
 // What a selector is resolved against: the world as it is at that moment.
 class Surroundings {
  public:
   virtual ~Surroundings() = default;
   virtual std::vector<NodeId> nodes() const = 0;
+  virtual std::vector<NodeId> witnesses() const { return {}; }
+  virtual Layout layout() const { return {}; }
   virtual NodeId leader() const = 0;  // kNoNode if there is none now
   virtual bool has_vm(const std::string& vm) const = 0;
   virtual NodeId owner(const std::string& vm) const = 0;
@@ -83,6 +105,7 @@ Result<Selector> parse_selector(std::string_view text);
 std::string to_text(const Selector& selector);
 // "node-1" to "node-64".
 bool is_node_name(std::string_view name);
+bool is_witness_name(std::string_view name);
 
 // Errors: kNodeNotFound, kResourceNotFound (no such VM), kNotReady (no leader, no migration now):
 // a selector that hits nothing is refused, never ignored. Draws only for one/minority/majority/...

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "cluster/state/functional_level.h"
+
 namespace failsim {
 namespace {
 
@@ -18,13 +20,18 @@ Duration Bulletins::lease_interval() const {
 Time Bulletins::next_deadline(Time now) const {
   const Time request = lease_due_ ? now : parts_.lease.last_asked() + lease_interval();
   const Time report = parts_.local.has_news() ? now : next_report_;
-  return std::min({next_beat_, report, request});
+  return std::min({next_near_beat_, next_far_beat_, report, request});
 }
 
 pb::PeerMessage::Heartbeat Bulletins::beat(Time now) const {
   pb::PeerMessage::Heartbeat beat;
   beat.set_sequence(beat_);
-  beat.set_view(parts_.detector.view(now, parts_.replica.state().detection_time()));
+  beat.set_view(parts_.detector.view(now));
+  const NetworkId networks = parts_.replica.state().layout().networks;
+  for (NetworkId network = 1; networks > 1 && network <= networks; ++network) {
+    beat.add_lost_routes(parts_.detector.lost_routes(parts_.peers.self(), network, now));
+  }
+  beat.set_program_level(kProgramLevel);
   beat.set_store_id(parts_.log.store_id());
   const KnownProcess former = parts_.history.former();
   beat.mutable_former()->set_incarnation(former.process);
@@ -39,13 +46,22 @@ pb::PeerMessage Bulletins::last_beat(NodeId peer, Time now) const {
 }
 
 std::vector<pb::PeerMessage> Bulletins::beats(Time now) {
-  if (now < next_beat_) return {};
-  next_beat_ = now + beat_interval();
+  const TimeByDistance& intervals = parts_.replica.state().heartbeat_intervals();
+  const Layout& layout = intervals.layout;
+  const bool is_near_due = now >= next_near_beat_;
+  const bool is_far_due = now >= next_far_beat_;
+  if (!is_near_due && !is_far_due) return {};
+  if (is_near_due) next_near_beat_ = now + intervals.within_site;
+  if (is_far_due) next_far_beat_ = now + intervals.across_sites;
   ++beat_;
-  const pb::PeerMessage::Heartbeat said = beat(now);
+  pb::PeerMessage::Heartbeat said = beat(now);
   std::vector<pb::PeerMessage> beats;
   for (const NodeId peer : parts_.peers.others()) {
-    *beats.emplace_back(parts_.peers.envelope(peer)).mutable_heartbeat() = said;
+    if (!(layout.are_apart(parts_.peers.self(), peer) ? is_far_due : is_near_due)) continue;
+    for (NetworkId network = 1; network <= layout.networks; ++network) {
+      if (layout.networks > 1) said.set_network(network);
+      *beats.emplace_back(parts_.peers.envelope(peer)).mutable_heartbeat() = said;
+    }
   }
   return beats;
 }

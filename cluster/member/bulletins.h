@@ -35,7 +35,8 @@ class Bulletins {
     LeaseHolder& lease;
   };
 
-  Bulletins(const Parts& parts, Time now) : parts_(parts), next_beat_(now) {}
+  Bulletins(const Parts& parts, Time now)
+      : parts_(parts), next_near_beat_(now), next_far_beat_(now) {}
 
   // ---- something is to be said before its time ----
   void ask_soon() { lease_due_ = true; }
@@ -57,7 +58,8 @@ class Bulletins {
 
   const Parts parts_;
   std::uint64_t beat_ = 0;
-  Time next_beat_;
+  Time next_near_beat_;  // to those of this site
+  Time next_far_beat_;
   Time next_report_ = kNever;
   bool lease_due_ = true;
 };

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "cluster/state/functional_level.h"
 #include "cluster/state/placement.h"
 
 namespace failsim {
@@ -172,13 +173,26 @@ void Leadership::decide(Time now, bool leased, raft::Output& out) {
     const std::optional<Index> index = propose(now, std::move(*check), out);
     if (index.has_value()) replica_.check_proposed(*index);
   }
+  hand_over(now, out);
+}
+
+// Who should lead may be unable to win, and every attempt costs an election: they are rare.
+void Leadership::hand_over(Time now, raft::Output& out) {
+  constexpr Duration kBetweenAttempts = 30 * kSecond;
+  const NodeSet better = coordinator_.better_leaders();
+  if (better == 0 || now < hands_over_from_) return;
+  const auto is_wanted = [&](NodeId node) {
+    return (better & bit_of(node)) != 0 &&
+           log_.contact(node, now, replica_.state().detection_time()) == raft::Contact::kCaughtUp;
+  };
+  if (log_.hand_over(now, is_wanted, out)) hands_over_from_ = now + kBetweenAttempts;
 }
 
 std::optional<Index> Leadership::propose(Time now, pb::Command command, raft::Output& out) {
   command.set_cluster_time_ns(replica_.cluster_time(now));
   command.set_wall_time_ns(config_.wall_time_origin_ns + now);
   command.set_proposer(config_.self);
-  command.set_rules(static_cast<std::uint32_t>(kRules));
+  command.set_rules(static_cast<std::uint32_t>(rules_in_force(replica_.state())));
   if (command.has_request()) choose_place(replica_.state(), *command.mutable_request());
   coordinator_.observe(replica_.state(), command);
   if (!command.has_change_seat()) return log_.propose(now, command.SerializeAsString(), out);

@@ -84,6 +84,7 @@ class Leadership {
     pb::PeerMessage::LeaseRequest request;
   };
 
+  void hand_over(Time now, raft::Output& out);
   void seek_proof(Time now, Question asked, raft::Output& out);
   std::optional<Question> take_question(std::uint64_t number);
   std::optional<pb::PeerMessage> answer(Time now, const LeaseAsked& asked);
@@ -101,6 +102,7 @@ class Leadership {
   std::map<std::uint64_t, Question> questions_;  // by the number the log was given
   std::uint64_t last_question_ = 0;
   Term term_ = 0;  // the term this member last took leadership in
+  Time hands_over_from_ = 0;
 };
 
 }  // namespace failsim

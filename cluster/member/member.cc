@@ -39,7 +39,7 @@ bool Member::listens_to(const pb::PeerMessage& message) const {
 }
 
 bool Member::hears(NodeId node, Time now) const {
-  return service_->detector().hears(node, now, service_->state().detection_time());
+  return service_->detector().hears(node, now);
 }
 
 QuorumView Member::quorum(Time now) const {

@@ -21,6 +21,7 @@ class Peers {
   Peers(NodeId self, Incarnation incarnation, const ClusterState& state, const raft::Raft& log,
         const Unwritten& unwritten);
 
+  NodeId self() const { return self_; }
   // The nodes, then the witness.
   std::vector<NodeId> others() const;
   std::uint64_t recovery_epoch() const;

@@ -8,6 +8,7 @@
 #include "cluster/member/log_config.h"
 #include "cluster/member/state_snapshot.h"
 #include "cluster/membership/process_start.h"
+#include "cluster/state/functional_level.h"
 #include "cluster/wire/frame.h"
 
 namespace failsim {
@@ -31,7 +32,7 @@ Member::Service::Service(const MemberConfig& config, const Recovered& recovered,
       peers_(config.self, config.incarnation, state(), raft_, unwritten_),
       history_(config.incarnation, recovered.starts),
       processes_(state()),
-      detector_(config.self, peers_.others(), now),
+      detector_(config.self, peers_.others(), state().detection_times(), now),
       local_(config.self, config.incarnation, config.mistakes),
       leadership_(config_, peers_, detector_, replica_, raft_),
       bulletins_({peers_, replica_, raft_, detector_, local_, history_, lease_}, now),
@@ -268,6 +269,8 @@ void Member::Service::receive_heartbeat(const pb::PeerMessage& message) {
   if (is_witness(config_.self)) {
     pb::PeerMessage echo = peers_.envelope(message.from());
     echo.mutable_heartbeat()->set_sequence(message.heartbeat().sequence());
+    echo.mutable_heartbeat()->set_network(message.heartbeat().network());
+    echo.mutable_heartbeat()->set_program_level(kProgramLevel);
     return send(std::move(echo));
   }
   // A store formatted anew knows nothing of the cluster: its node must not be taken for Up.
@@ -369,8 +372,10 @@ void Member::Service::apply_committed() {
 }
 
 void Member::Service::apply_entry(const pb::LogEntry& entry) {
+  if (failed_) return;
   const auto [command, applied, agrees] = replica_.apply(entry, now_);
   if (entry.command().empty()) return;
+  check_level();
   out_->new_events.insert(out_->new_events.end(), applied.events.begin(), applied.events.end());
   if (command.has_request()) {
     clients_.answered(command.request().client(), command.request().sequence(), *applied.reply,
@@ -392,6 +397,7 @@ void Member::Service::apply_entry(const pb::LogEntry& entry) {
 
 void Member::Service::install(const raft::InstalledSnapshot& snapshot) {
   replica_.install(snapshot, now_, log_.durable);
+  check_level();
   // Its guests, its clients and all it knows of the others rest on what is gone now.
   if (has_void_state_) {
     ending_ = Ending::kRejoins;
@@ -402,6 +408,15 @@ void Member::Service::install(const raft::InstalledSnapshot& snapshot) {
   lease_.applied(replica_.applied());
   local_.reconcile_all(state(), lease_, now_, *out_);
   out_->trace.push_back({"snapshot-installed", std::to_string(replica_.applied())});
+}
+
+// What follows in the log this program would not apply as the others do.
+void Member::Service::check_level() {
+  if (functional_level(state()) <= kProgramLevel) return;
+  fail("program-too-old", "the cluster has functional level " +
+                              std::to_string(functional_level(state())) +
+                              ", and this program knows " + std::to_string(kProgramLevel) +
+                              ": start the node with a newer one");
 }
 
 void Member::Service::notice_leader() {

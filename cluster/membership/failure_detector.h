@@ -1,16 +1,17 @@
 // Who was heard lately: heartbeats in, views out.
 //
-// A node is silent when none of its beats arrived within the detection time (SameSubnetDelay x
-// SameSubnetThreshold). One node's silence is only an opinion: the leader calls a node Down when a
+// A node is silent when none of its beats arrived, on any network, within the detection time that
+// holds between the two. One node's silence is only an opinion: the leader calls a node Down when a
 // quorum of the members' views agree (node_watch.h).
 #pragma once
 
-#include <cstddef>
+#include <array>
 #include <cstdint>
 #include <map>
 #include <vector>
 
 #include "cluster/ids.h"
+#include "cluster/layout.h"
 #include "cluster/proto/message.pb.h"
 #include "cluster/time.h"
 
@@ -19,7 +20,9 @@ namespace failsim {
 class FailureDetector {
  public:
   // Every node counts as heard at `now`: silence takes a full detection time to establish.
-  FailureDetector(NodeId self, const std::vector<NodeId>& nodes, Time now);
+  // `detection_times` may change, and outlives this object.
+  FailureDetector(NodeId self, const std::vector<NodeId>& nodes,
+                  const TimeByDistance& detection_times, Time now);
 
   // Those that are new count as heard at `now`, too.
   void know(const std::vector<NodeId>& nodes, Time now);
@@ -30,25 +33,38 @@ class FailureDetector {
   // This member itself did not run for `gap`: what others failed to say meanwhile proves nothing.
   void forgive(Duration gap);
 
-  bool hears(NodeId node, Time now, Duration detection_time) const;
-  // Bit (id - 1) for each node but those that are known and silent.
-  std::uint64_t view(Time now, Duration detection_time) const;
-  // The newest incarnation a beat named; 0 if none came.
+  bool hears(NodeId node, Time now) const;
+  // Every node but those that are known and silent.
+  NodeSet view(Time now) const;
+  // What the newest beat named; 0 if none came.
   Incarnation incarnation(NodeId node) const;
-  // Whether `member`, which is this one or is heard by it, does not hear `node`.
-  bool calls_silent(NodeId member, NodeId node, Time now, Duration detection_time) const;
-  // When the oldest of the beats that still count stops counting; kNever if all are silent.
-  Time next_silence(Time now, Duration detection_time) const;
+  std::uint32_t program_level(NodeId node) const;
+
+  // Of `member`, which is this one or is heard by it: whom it does not hear at all, and whom it
+  // hears, but not on this network.
+  NodeSet unheard_by(NodeId member, Time now) const;
+  bool calls_silent(NodeId member, NodeId node, Time now) const;
+  NodeSet lost_routes(NodeId member, NetworkId network, Time now) const;
 
  private:
+  struct Route {
+    Time last_heard = 0;
+    NodeSet lost = 0;  // as the peer says
+  };
   struct Peer {
     Time last_heard = 0;
     Incarnation incarnation = 0;
     std::uint64_t sequence = 0;
-    std::uint64_t view = ~std::uint64_t{0};  // nobody is silent until it says so
+    NodeSet view = ~NodeSet{0};  // nobody is silent until it says so
+    std::uint32_t program_level = 0;
+    std::array<Route, kLastNetwork> routes = {};
   };
+  bool is_recent(NodeId node, Time heard, Time now) const {
+    return now < heard + detection_times_->between(self_, node);
+  }
 
   NodeId self_;
+  const TimeByDistance* detection_times_;
   std::map<NodeId, Peer> peers_;  // without self
 };
 

@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <string_view>
 
+#include "cluster/layout.h"
 #include "cluster/migration/bandwidth.h"
 #include "cluster/property/property_table.h"
 
@@ -70,6 +71,16 @@ constexpr PropertySpec in_force(PropertySpec spec) {
 constexpr PropertySpec read_only(PropertySpec spec) {
   spec.access = Access::kReadOnly;
   return in_force(spec);
+}
+
+constexpr PropertySpec since_level(std::uint32_t level, PropertySpec spec) {
+  spec.level = level;
+  return in_force(spec);
+}
+
+constexpr PropertySpec of_birth(PropertySpec spec) {
+  spec.is_of_birth = true;
+  return since_level(6, spec);
 }
 
 // A rate of migrations, or 0 for "any".
@@ -216,6 +227,10 @@ constexpr PropertySpec kProperties[] = {
     text(kGroup, "PreferredOwners", Format::kMultiSz, kRW, kTextLength,
          "The nodes on which the VM is placed first, in this order.", "SetClusterGroupNodeList",
          Effect::kInForce),
+    since_level(6,
+                text(kGroup, "PreferredSite", Format::kSz, kRW, kNameLength,
+                     "The site where the group is placed if none of its preferred owners takes it.",
+                     kGroupPage)),
     number(kGroup, "Priority", kRW, 0, 3000, 2000, "rank",
            "The order of starting, draining and placing: 0 no automatic start, 1000 low, 2000 "
            "medium, 3000 high.",
@@ -333,6 +348,8 @@ constexpr PropertySpec kProperties[] = {
     number(kNode, "ProcessorProfile", kRW, 1, 4, 4, "x86-64-v",
            "The highest microarchitecture level of x86-64 that the node's processors have.", kOwn,
            Effect::kInForce),
+    since_level(6, text(kNode, "Site", Format::kSz, kRO, kNameLength,
+                        "The site where the node stands.", kOwn)),
     number(
         kNode, "StatusInformation", kRO, 0, 0x3F, 0, "bits",
         "What is going on with the node: 0x1 it is isolated, 0x2 in quarantine, 0x4 it is drained, "
@@ -358,9 +375,16 @@ constexpr PropertySpec kProperties[] = {
                "The memory of a node that caches reads of the shared volumes.",
                "Get-Cluster (FailoverClusters); SharedVolumeBlockCacheSizeInMB of the reference"),
         "nothing caches what guests read"),
+    since_level(6, number(kCluster, "ClusSvcRegroupPruningTimeout", kRW, 1, 30, 5, "s",
+                          "How long some nodes may not hear each other before only one connected "
+                          "set stays Up; for ever until somebody sets it.",
+                          kClusterPage)),
     number(kCluster, "ClusterEnforcedAntiAffinity", kRW, 0, 1, 0, "switch",
            "Whether a group stays offline rather than share a node against its class names.",
            kClusterPage, Effect::kInForce),
+    since_level(6, number(kCluster, "ClusterFunctionalLevel", kRO, 5, kMax, 5, "level",
+                          "The store format that the programs of all members know.",
+                          "Get-Cluster (FailoverClusters); the numbers are failsim's own")),
     number(kCluster, "ClusterGroupWaitDelay", kRW, 0, 3600, 120, "s",
            "How long a group waits for the node it was on when the whole cluster starts; 5 s until "
            "somebody sets it.",
@@ -373,6 +397,14 @@ constexpr PropertySpec kProperties[] = {
            "The greatest size of the log of a node; beyond it the older half is cut.",
            "Cluster common properties (MsCS); the page says at most 1024, people set more",
            Effect::kInForce),
+    since_level(6,
+                number(kCluster, "CrossSiteDelay", kRW, 250, 4000, 1000, "ms",
+                       "The time between heartbeats of nodes in different sites.",
+                       "Cluster common properties (MsCS); the range is that of CrossSubnetDelay")),
+    since_level(
+        6, number(kCluster, "CrossSiteThreshold", kRW, 3, 120, 20, "heartbeats",
+                  "How many heartbeats in a row may be missed between sites.",
+                  "Cluster common properties (MsCS); the range is that of CrossSubnetThreshold")),
     without_meaning(
         number(kCluster, "CrossSubnetDelay", kRW, 250, 4000, 1000, "ms",
                "The time between heartbeats of nodes in different subnets.", kClusterPage),
@@ -441,6 +473,12 @@ constexpr PropertySpec kProperties[] = {
         "unless their DefaultMoveType says otherwise.",
         "Get-ClusterResourceType \"Virtual Machine\" (FailoverClusters), of that type there",
         Effect::kInForce),
+    of_birth(number(kCluster, "NetworkCount", kRW, 1, kLastNetwork, 1, "networks",
+                    "How many networks join the nodes.", kOwn)),
+    since_level(6,
+                text(kCluster, "PreferredSite", Format::kSz, kRW, kNameLength,
+                     "The site that gets new VMs, and that goes on when the sites lose each other.",
+                     kClusterPage)),
     number(kCluster, "QuarantineDuration", kRW, 0, kMax, 7200, "s",
            "How long a node in quarantine may not join; 4294967295 until it is cleared.",
            "Cluster common properties (MsCS); default as the product ships, the page says 0",
@@ -450,10 +488,12 @@ constexpr PropertySpec kProperties[] = {
         "How often a node may fail within an hour before it is put in quarantine; 0 for as often "
         "as it likes, and so it is until somebody sets this.",
         kClusterPage, Effect::kInForce),
-    number(kCluster, "QuorumArbitrationTimeMax", kRW, 1, 3600, 20, "s",
-           "The longest time arbitration for the witness may take.", kClusterPage),
-    number(kCluster, "QuorumArbitrationTimeMin", kRW, 1, 3600, 7, "s",
-           "The shortest time arbitration for the witness takes.", kClusterPage),
+    without_meaning(number(kCluster, "QuorumArbitrationTimeMax", kRW, 1, 3600, 20, "s",
+                           "The longest time arbitration for the witness may take.", kClusterPage),
+                    "the witness votes in an election"),
+    without_meaning(number(kCluster, "QuorumArbitrationTimeMin", kRW, 1, 3600, 7, "s",
+                           "The shortest time arbitration for the witness takes.", kClusterPage),
+                    "the witness votes in an election"),
     without_meaning(
         number(kCluster, "RequestReplyTimeout", kRW, 5, 1440, 60, "minutes",
                "How long a change of the cluster's state waits for the answers of all nodes.",
@@ -477,7 +517,7 @@ constexpr PropertySpec kProperties[] = {
                        kClusterPage)),
     without_meaning(number(kCluster, "RouteHistoryLength", kRW, 0, 40, 10, "heartbeats",
                            "How many missed heartbeats of a route are remembered.", kClusterPage),
-                    "there is one route between two nodes"),
+                    "only the last heartbeat of a route counts"),
     number(kCluster, "SameSubnetDelay", kRW, 250, 2000, 1000, "ms",
            "The time between heartbeats of nodes in one subnet.", kClusterPage, Effect::kInForce),
     number(kCluster, "SameSubnetThreshold", kRW, 3, 120, 10, "heartbeats",
@@ -487,6 +527,10 @@ constexpr PropertySpec kProperties[] = {
     number(kCluster, "ShutdownTimeoutInMinutes", kRW, 0, 1440, 20, "minutes",
            "How long a node that shuts down may take to move its groups away.", kClusterPage,
            Effect::kInForce),
+    of_birth(number(kCluster, "SiteCount", kRW, 1, kLastSite, 1, "sites",
+                    "How many sites the nodes are dealt out to, in turn.", kOwn)),
+    of_birth(number(kCluster, "SiteLatency", kRW, 0, 100, 5, "ms",
+                    "How long a message takes from one site to another.", kOwn)),
     number(kCluster, "WitnessDatabaseWriteTimeout", kRW, 1, 86'400, 300, "s",
            "How long a write to the witness may take.", kClusterPage),
     number(kCluster, "WitnessDynamicWeight", kRO, 0, 1, 0, "votes",

@@ -13,7 +13,9 @@ void Raft::tick_leader(Time now, Output& out) {
   auto& leader = std::get<Leader>(state_);
   if (leader.heartbeat_at <= now) send_heartbeats(now, out);
   for (auto& [node, progress] : leader.followers) resend_chunk(now, node, progress, out);
-  hand_over(now, out);
+  if (!is_voter() || is_witness(config_.self))
+    hand_over(
+        now, [](NodeId) { return true; }, out);
 }
 
 template <typename Value>

@@ -15,6 +15,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
@@ -113,6 +114,9 @@ class Raft {
   void compact(Index index, Output& out);
   // Gives up leadership at once (a stalled disk); no effect on a follower.
   void step_down(Time now, Output& out);
+  // Of a leader: it steps down, and a node that `is_wanted` stands at once. False, and nothing
+  // happens, unless one of them has a vote and was sent everything.
+  bool hand_over(Time now, const std::function<bool(NodeId)>& is_wanted, Output& out);
 
   Role role() const;
   StoreId store_id() const { return config_.store_id; }
@@ -223,7 +227,6 @@ class Raft {
   bool listens_to(NodeId from, const pb::RaftMessage& message) const;
   void seat_followers(Time now, Output& out);
   void note_store(Time now, NodeId from, StoreId store, Output& out);
-  void hand_over(Time now, Output& out);
 
   // The file share witness, and what its leader tells it (witnessing.cc).
   bool needs_witness(Time now) const;

@@ -106,18 +106,19 @@ Contact Raft::contact(NodeId member, Time now, Duration patience) const {
   return keeps_up || member == kShareWitness ? Contact::kCaughtUp : Contact::kAnswers;
 }
 
-// To a node that has a vote and was sent everything. If it does not take over, an election does.
-void Raft::hand_over(Time now, Output& out) {
-  if (is_voter() && !is_witness(config_.self)) return;
-  if (!leader_ready() || log_.last_reconfigured() > commit_index_) return;
+// If the node does not take over, an election does.
+bool Raft::hand_over(Time now, const std::function<bool(NodeId)>& is_wanted, Output& out) {
+  if (!leader_ready() || log_.last_reconfigured() > commit_index_) return false;
   for (const auto& [node, progress] : std::get<Leader>(state_).followers) {
     const bool has_all = progress.match >= commit_index_ && progress.next > log_.last_index();
-    if (!progress.votes || is_witness(node) || !has_all) continue;
+    if (!progress.votes || is_witness(node) || !has_all || !is_wanted(node)) continue;
     pb::RaftMessage message = envelope();
     message.mutable_take_over();
     out.send_now.push_back({node, std::move(message)});
-    return become_follower(now, term(), kNoNode, out);
+    become_follower(now, term(), kNoNode, out);
+    return true;
   }
+  return false;
 }
 
 }  // namespace failsim::raft

@@ -19,6 +19,7 @@ target_sources(cluster PRIVATE
   ${CMAKE_CURRENT_SOURCE_DIR}/job_row.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/migration_check.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/migration_queue.cc
+  ${CMAKE_CURRENT_SOURCE_DIR}/networks.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/node_trouble.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/object_name.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/placement.cc

@@ -238,6 +238,12 @@ Applied apply(ClusterState& state, const pb::Command& command, Index index, Mist
     case pb::Command::kForceQuorum:
       apply_force_quorum(change, command.force_quorum());
       break;
+    case pb::Command::kRaiseLevel:
+      apply_raise_level(change, command.raise_level());
+      break;
+    case pb::Command::kNetworksSeen:
+      apply_networks_seen(change, command.networks_seen());
+      break;
     case pb::Command::kCheckState:
       break;  // about the state, not of it: the member compares
     case pb::Command::BODY_NOT_SET:

@@ -56,8 +56,10 @@ enum class Rules : std::uint32_t {
   // A VM can be shut down; a node that is not heard may be isolated, and one that fails again and
   // again is put in quarantine; members and votes change.
   kFormat5 = 4,
+  // There are sites and networks, and the cluster has a functional level.
+  kFormat6 = 5,
 };
-inline constexpr Rules kRules = Rules::kFormat5;
+inline constexpr Rules kRules = Rules::kFormat6;
 
 // The request with the names that its VM, group or resources have, whatever case they were typed
 // in.

@@ -172,6 +172,14 @@ void apply_set_quorum(Change& change, const pb::Request::SetQuorum& request) {
   done_at_once(change, "set-quorum", "cluster");
 }
 
+void apply_raise_level(Change& change, const pb::Command::RaiseLevel& command) {
+  pb::Cluster cluster = change.state().cluster();
+  if (command.to() <= cluster.functional_level()) return change.too_late();
+  cluster.set_functional_level(command.to());
+  change.state().put(std::move(cluster));
+  change.event("functional-level", "cluster").number("functional_level", command.to());
+}
+
 // It never comes too late: the configuration in its entry is in force, whatever the rows say.
 void apply_change_seat(Change& change, const pb::Command::ChangeSeat& command) {
   const NodeId member = command.member();

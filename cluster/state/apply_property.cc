@@ -137,10 +137,24 @@ bool is_lost(const Change& change, std::string_view property) {
          (property == "FailoverThreshold" && change.makes(Mistake::kLoseFailoverThreshold));
 }
 
+std::optional<Error> site_refused(const Layout& layout, const std::string& name) {
+  const SiteId site = site_named(name);
+  if (name.empty() || (site != kNoSite && site <= layout.sites)) return std::nullopt;
+  return Error{Code::kInvalidData, "The cluster has no site '" + shortened(name) + "'.",
+               layout.sites == 1 ? "'failsim up --sites 2' creates one with site-1 and site-2."
+                                 : "Its sites are site-1 to " + site_name(layout.sites) + "."};
+}
+
 // Where the configuration lies is said once (event 21152 of the documents).
 std::optional<Error> change_refused(const ClusterState& state, ObjectKind kind,
                                     const std::string& object, std::string_view property,
                                     const Value& value) {
+  if (find(kind, property)->is_of_birth) {
+    const std::string name(property);
+    return Error{Code::kPropertyUnchangeable, name + " is fixed when a cluster is created.",
+                 "Create one with: failsim up --set " + name + "=" + to_text(value)};
+  }
+  if (property == "PreferredSite") return site_refused(state.layout(), value.text());
   if (kind == ObjectKind::kResource) return behaviour_refused(state, object, property, value);
   if (kind == ObjectKind::kGroup && property == "ProviderNames") {
     return providers_refused(state, object, value);

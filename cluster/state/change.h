@@ -208,6 +208,8 @@ void apply_vm_step_failed(Change& change, const pb::Command::VmStepFailed& comma
 void apply_add_node(Change& change, const pb::Request::AddNode& request);
 void apply_evict_node(Change& change, const pb::Request::EvictNode& request);
 void apply_set_quorum(Change& change, const pb::Request::SetQuorum& request);
+void apply_raise_level(Change& change, const pb::Command::RaiseLevel& command);
+void apply_networks_seen(Change& change, const pb::Command::NetworksSeen& command);
 void apply_change_seat(Change& change, const pb::Command::ChangeSeat& command);
 void apply_force_quorum(Change& change, const pb::Command::ForceQuorum& command);
 // If the nodes that are Up would be a quorum without any force.

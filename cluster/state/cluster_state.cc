@@ -85,6 +85,7 @@ ClusterState ClusterState::born(const pb::Bootstrap& bootstrap) {
   cluster.set_name(bootstrap.cluster_name());
   cluster.set_recovery_epoch(bootstrap.recovery_epoch());
   cluster.set_first_event(1);
+  cluster.set_functional_level(bootstrap.functional_level());
   state.put(std::move(cluster));
   for (const pb::Bootstrap::Node& birth : bootstrap.nodes()) {
     pb::Node node;
@@ -269,14 +270,24 @@ MigrationState ClusterState::migration_state(const std::string& vm) const {
 // More than a run lasts, and little enough to count with.
 constexpr std::uint32_t kLongestIsolation = 366 * 86'400;
 
+SiteId ClusterState::preferred_site(ObjectKind kind, const std::string& group) const {
+  return layout().sites == 1 ? kNoSite : site_named(property(kind, group, "PreferredSite").text());
+}
+
 void ClusterState::read_settings() {
-  heartbeat_interval_ = Duration{cluster_dword("SameSubnetDelay")} * kMillisecond;
-  detection_time_ = heartbeat_interval_ * cluster_dword("SameSubnetThreshold");
+  const Layout layout{cluster_dword("SiteCount"), cluster_dword("NetworkCount"),
+                      cluster_dword("SiteLatency") * kMillisecond};
+  const std::string far = layout.sites > 1 ? "CrossSite" : "SameSubnet";
+  const Duration near_delay = cluster_dword("SameSubnetDelay") * kMillisecond;
+  const Duration far_delay = cluster_dword(far + "Delay") * kMillisecond;
+  heartbeat_intervals_ = {layout, near_delay, far_delay};
+  detection_times_ = {layout, near_delay * cluster_dword("SameSubnetThreshold"),
+                      far_delay * cluster_dword(far + "Threshold")};
   constexpr std::uint32_t kIsolatedAlways = 2;
   const bool isolates = is_set(ObjectKind::kCluster, "", "ResiliencyDefaultPeriod") &&
                         cluster_dword("ResiliencyLevel") == kIsolatedAlways;
   const std::uint32_t seconds = isolates ? cluster_dword("ResiliencyDefaultPeriod") : 0;
-  lease_length_ = detection_time_ + std::min(seconds, kLongestIsolation) * kSecond;
+  lease_length_ = detection_time() + std::min(seconds, kLongestIsolation) * kSecond;
 }
 
 std::uint64_t ClusterState::memory_in_use(NodeId node) const {

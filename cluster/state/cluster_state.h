@@ -16,6 +16,7 @@
 #include "cluster/durable.h"
 #include "cluster/error.h"
 #include "cluster/ids.h"
+#include "cluster/layout.h"
 #include "cluster/migration/migration_state.h"
 #include "cluster/property/clusprop.h"
 #include "cluster/property/property_table.h"
@@ -89,12 +90,19 @@ class ClusterState {
   std::uint32_t cluster_dword(std::string_view name) const;
   MigrationState migration_state(const std::string& vm) const;
 
-  // SameSubnetDelay x SameSubnetThreshold.
-  Duration detection_time() const { return detection_time_; }
+  const Layout& layout() const { return detection_times_.layout; }
+  // Of the cluster, or of a group; kNoSite if it names none.
+  SiteId preferred_site(ObjectKind kind = ObjectKind::kCluster,
+                        const std::string& group = "") const;
+  // SameSubnetDelay x SameSubnetThreshold, and CrossSiteDelay x CrossSiteThreshold.
+  const TimeByDistance& detection_times() const { return detection_times_; }
+  Duration detection_time() const { return detection_times_.longest(); }
   // How long guests run on without a word from the cluster: the detection time, and for how long a
   // node may be isolated (node_trouble.h).
   Duration lease_length() const { return lease_length_; }
-  Duration heartbeat_interval() const { return heartbeat_interval_; }  // SameSubnetDelay
+  // SameSubnetDelay and CrossSiteDelay.
+  const TimeByDistance& heartbeat_intervals() const { return heartbeat_intervals_; }
+  Duration heartbeat_interval() const { return heartbeat_intervals_.shortest(); }
   // What policies count in minutes and hours: cluster time, and what clients have let pass.
   Duration policy_time() const { return cluster().time_ns() + cluster().passed_ns(); }
 
@@ -152,8 +160,8 @@ class ClusterState {
   std::map<std::string, HeldRow<Value>> properties_;         // by row key; default = no row
 
   // Follow from the rows above, and change with them: asked for too often to be looked up.
-  Duration heartbeat_interval_ = 0;
-  Duration detection_time_ = 0;
+  TimeByDistance heartbeat_intervals_;
+  TimeByDistance detection_times_;
   Duration lease_length_ = 0;
   std::map<NodeId, std::uint64_t> memory_in_use_;
 
@@ -165,6 +173,9 @@ class ClusterState {
   std::map<std::string, Touched> touched_;
 };
 
+inline Layout layout_of(const pb::Bootstrap& bootstrap) {
+  return ClusterState::born(bootstrap).layout();
+}
 // What the node keeps for itself (RootMemoryReserved).
 std::uint64_t reserved_on(const ClusterState& state, const pb::Node& node);
 // Whether its owner has memory for the VM; also in the moment of a reset.

@@ -56,12 +56,14 @@ std::uint64_t hash_repeated(const Message& message, const FieldDescriptor* field
   const Reflection* look = message.GetReflection();
   const int size = look->FieldSize(message, field);
   hash = hash_number(static_cast<std::uint64_t>(size), hash);
-  // Rows repeat messages, times and names only.
+  // Rows and heartbeats repeat messages, times, sets of nodes and names only.
   const auto type = field->cpp_type();
   for (int i = 0; i < size; ++i) {
     if (type == FieldDescriptor::CPPTYPE_INT64) {
       const auto time = static_cast<std::uint64_t>(look->GetRepeatedInt64(message, field, i));
       hash = hash_number(time, hash);
+    } else if (type == FieldDescriptor::CPPTYPE_UINT64) {
+      hash = hash_number(look->GetRepeatedUInt64(message, field, i), hash);
     } else if (type == FieldDescriptor::CPPTYPE_STRING) {
       hash = hash_bytes(look->GetRepeatedString(message, field, i), hash);
     } else {

@@ -58,8 +58,12 @@ void Placement::take(Load& load, const std::string& vm, std::uint64_t bytes) {
 Placement::Seeker Placement::seeker(const std::string& vm, std::uint64_t memory_bytes) const {
   const pb::Vm* group = state_.group(vm);
   const bool has_vm = group == nullptr || !group->only_group();
+  SiteId site = state_.preferred_site(ObjectKind::kGroup, vm);
+  if (site == kNoSite) {
+    site = group == nullptr ? state_.preferred_site() : state_.layout().site_of(group->owner());
+  }
   return {vm, memory_bytes, group_rules(state_, vm),
-          has_vm ? std::optional(needs_of(state_, vm)) : std::nullopt};
+          has_vm ? std::optional(needs_of(state_, vm)) : std::nullopt, site};
 }
 
 Candidate Placement::look_at(const pb::Node& node, const Seeker& seeker) const {
@@ -68,6 +72,8 @@ Candidate Placement::look_at(const pb::Node& node, const Seeker& seeker) const {
   found.node = node.id();
   const auto preferred = std::find(rules.preferred.begin(), rules.preferred.end(), node.id());
   found.preference = static_cast<std::size_t>(preferred - rules.preferred.begin());
+  found.is_in_other_site =
+      seeker.site != kNoSite && seeker.site != state_.layout().site_of(node.id());
   const auto up = nodes_.find(node.id());
   if (up == nodes_.end()) {
     const bool is_up = node.state() == pb::NODE_UP;
@@ -104,7 +110,8 @@ std::vector<Candidate> Placement::candidates(const std::string& vm,
   for (const auto& [id, node] : state_.nodes()) all.push_back(look_at(*node, looking));
   const auto rank = [](const Candidate& one) {
     return std::tuple(one.excluded != Candidate::Exclusion::kNone, one.is_near_others,
-                      !one.is_with_mates, one.preference, one.vms + one.others, one.node);
+                      !one.is_with_mates, one.preference, one.is_in_other_site,
+                      one.vms + one.others, one.node);
   };
   std::sort(all.begin(), all.end(),
             [&](const Candidate& a, const Candidate& b) { return rank(a) < rank(b); });
@@ -237,7 +244,9 @@ std::string reason_of(const Candidate& candidate) {
       candidate.others == 0 ? "" : " and " + std::to_string(candidate.others) + " without a VM";
   return "it carries " + std::to_string(candidate.vms) + (candidate.vms == 1 ? " VM" : " VMs") +
          others + (candidate.is_with_mates ? ", one of which this one is kept with" : "") +
-         (candidate.is_near_others ? ", one of which this one is kept apart from if possible" : "");
+         (candidate.is_near_others ? ", one of which this one is kept apart from if possible"
+                                   : "") +
+         (candidate.is_in_other_site ? ", and is in another site" : "");
 }
 
 }  // namespace failsim

@@ -2,8 +2,9 @@
 //
 // One rule for all: of the nodes that are Up and not paused, may own the VM, offer what it needs
 // and have room for it, first those that have no VM that it is kept apart from, then those with
-// one that it is kept together with, then the first of its preferred owners, then the one that
-// carries the fewest groups, then the lowest number.
+// one that it is kept together with, then the first of its preferred owners, then those of its
+// site, then the one that carries the fewest groups, then the lowest number. Its site is its
+// group's PreferredSite, else where it is now; that of a new VM is the cluster's PreferredSite.
 #pragma once
 
 #include <cstdint>
@@ -38,6 +39,7 @@ struct Candidate {
   std::string_view misfit;      // of its host, if it is unfit (host_fit.h)
   bool is_near_others = false;  // that the VM is kept apart from, if possible
   bool is_with_mates = false;   // that it is kept together with (SameNodeRules)
+  bool is_in_other_site = false;
   std::size_t preference = 0;  // place among the preferred owners; behind all of them if it is none
   std::uint64_t vms = 0;       // that it carries
   std::uint64_t others = 0;    // groups without a VM
@@ -78,6 +80,7 @@ class Placement {
     std::uint64_t memory_bytes = 0;
     GroupRules rules;
     std::optional<HostNeeds> needs;  // of a VM
+    SiteId site = kNoSite;
   };
   Seeker seeker(const std::string& vm, std::uint64_t memory_bytes) const;
   Candidate look_at(const pb::Node& node, const Seeker& seeker) const;

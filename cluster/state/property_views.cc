@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "cluster/state/cluster_state.h"
+#include "cluster/state/functional_level.h"
 #include "cluster/state/group_status.h"
 #include "cluster/state/job_row.h"
 #include "cluster/state/migration_queue.h"
@@ -104,11 +105,13 @@ std::optional<Value> property_view(const ClusterState& state, ObjectKind kind,
     return Value::ularge_integer(status_information(state, *group));
   }
   if (kind == ObjectKind::kResource) return resource_view(state, object, name);
+  if (name == "ClusterFunctionalLevel") return Value::dword(functional_level(state));
   if (name == "FixQuorum") return Value::dword(state.cluster().is_forced() ? 1 : 0);
   if (name == "WitnessDynamicWeight") return Value::dword(state.cluster().witness_votes() ? 1 : 0);
   const pb::Node* node = kind == ObjectKind::kNode ? state.node_named(object) : nullptr;
   if (node == nullptr) return std::nullopt;
   if (name == "NodeName") return Value::sz(object);
+  if (name == "Site") return Value::sz(site_name(state.layout().site_of(node->id())));
   if (name == "NodeDrainStatus") return Value::dword(node->drain().status());
   if (name == "NodeDrainTarget") return drain_target(state, *node);
   if (name == "StatusInformation") return status_of(state, *node);

@@ -27,12 +27,9 @@ bool can_witness(const pb::Cluster& cluster, const ContactWith& contact) {
 }
 
 NodeId loser_of_tie(const ClusterState& state, const std::set<NodeId>& nodes) {
-  const NodeId lower = state.cluster_dword("LowerQuorumPriorityNodeId");
-  const auto rank = [&](NodeId id) {
-    return std::tuple(state.node(id)->paused(), id == lower, id);
-  };
-  return *std::max_element(nodes.begin(), nodes.end(),
-                           [&](NodeId one, NodeId other) { return rank(one) < rank(other); });
+  return *std::min_element(nodes.begin(), nodes.end(), [&](NodeId one, NodeId other) {
+    return gives_way_to(state, one, other);
+  });
 }
 
 std::set<NodeId> wanted_voters(const ClusterState& state, const ContactWith& contact) {
@@ -104,6 +101,16 @@ bool may_vote(const ClusterState& state, const pb::Node& node) {
 bool has_dynamic_quorum(const ClusterState& state) {
   return state.is_set(ObjectKind::kCluster, "", "DynamicQuorum") &&
          state.cluster_dword("DynamicQuorum") != 0;
+}
+
+bool gives_way_to(const ClusterState& state, NodeId one, NodeId other) {
+  const NodeId lower = state.cluster_dword("LowerQuorumPriorityNodeId");
+  const SiteId preferred = state.preferred_site();
+  const auto rank = [&](NodeId id) {
+    return std::tuple(state.node(id)->paused(), id == lower,
+                      state.layout().site_of(id) != preferred, id);
+  };
+  return rank(one) > rank(other);
 }
 
 // First the silent lose their votes: who gets one next may have failed with them, unnoticed so far.

@@ -5,7 +5,7 @@
 //     survived. Beside a witness two nodes keep theirs: the last one may fail, and the other
 //     return.
 //   - Where that makes an even number, the witness votes. Without one, DynamicQuorum takes one vote
-//     away: of a paused node, else of LowerQuorumPriorityNodeId, else of the highest number.
+//     away: see gives_way_to().
 //
 // The way there is one seat at a time, and no step is taken after which those who answer would be
 // no quorum.
@@ -30,6 +30,10 @@ std::set<NodeId> voters_of(const ClusterState& state);
 bool may_vote(const ClusterState& state, const pb::Node& node);
 // Only where somebody has set it.
 bool has_dynamic_quorum(const ClusterState& state);
+
+// Where one of two nodes has to stand back, whether it is the first: a paused node does, else
+// LowerQuorumPriorityNodeId, else one outside the PreferredSite, else the higher number.
+bool gives_way_to(const ClusterState& state, NodeId one, NodeId other);
 
 // Nothing if the seats are as they should be, or as they have to stay for now.
 std::optional<pb::Command::ChangeSeat> next_seat_change(const ClusterState& state,

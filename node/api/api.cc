@@ -89,6 +89,8 @@ Api::Handler Api::handler_of(std::string_view operation) {
   static const std::map<std::string_view, Handler> kHandlers = {
       {"getStatus", &Api::get_status},
       {"getQuorum", &Api::get_quorum},
+      {"listNetworks", &Api::get_networks},
+      {"getNetwork", &Api::get_networks},
       {"listNodes", &Api::get_nodes},
       {"getNode", &Api::get_node},
       {"listVms", &Api::get_vms},

@@ -85,6 +85,7 @@ class Api {
 
   // Reads (api_reads.cc).
   void get_quorum(const CallPtr& call);
+  void get_networks(const CallPtr& call);
   void get_status(const CallPtr& call);
   void get_nodes(const CallPtr& call);
   void get_node(const CallPtr& call);

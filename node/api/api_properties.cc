@@ -6,6 +6,7 @@
 #include <boost/json/value.hpp>
 
 #include "cluster/property/clusprop.h"
+#include "cluster/state/functional_level.h"
 #include "cluster/state/object_name.h"
 #include "cluster/state/resource_view.h"
 #include "cluster/unicode.h"
@@ -116,6 +117,7 @@ void Api::put_property(const CallPtr& call) {
   if (!object) return refuse(call, unknown_kind());
   const auto spec = lookup(object->kind, property_name);
   if (!spec) return refuse(call, spec.error());
+  if (const auto error = level_too_low(node_.state(), *spec.value())) return refuse(call, *error);
   const auto value = parse(*spec.value(), text);
   if (!value) return refuse(call, value.error());
   const auto bytes = encode_value(value.value());

@@ -62,6 +62,22 @@ void Api::get_quorum(const CallPtr& call) {
   answer(call, render::quorum(node_.state(), node_.quorum(), node_.self(), node_.has_quorum()));
 }
 
+// All, or the one that is named.
+void Api::get_networks(const CallPtr& call) {
+  Arguments none = Arguments::of_query(call->query);
+  if (!accepts(call, none)) return;
+  after_read(call, [this, call] {
+    json::array all;
+    for (NetworkId id = 1; id <= node_.state().layout().networks; ++id) {
+      all.push_back(render::network(node_.state(), id));
+      if (call->names == std::vector{network_name(id)}) return answer(call, all.back());
+    }
+    if (call->names.empty()) return answer(call, all);
+    refuse(call, {Code::kNotFound, "There is no network '" + shortened(call->names[0]) + "'.",
+                  "See 'failsim network list'."});
+  });
+}
+
 void Api::get_nodes(const CallPtr& call) {
   Arguments none = Arguments::of_query(call->query);
   if (!accepts(call, none)) return;

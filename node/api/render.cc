@@ -12,6 +12,7 @@
 #include "cluster/state/group_status.h"
 #include "cluster/state/migration_check.h"
 #include "cluster/state/migration_queue.h"
+#include "cluster/state/networks.h"
 #include "cluster/state/node_state.h"
 #include "cluster/state/node_trouble.h"
 #include "cluster/time.h"
@@ -203,6 +204,19 @@ json::object quorum(const ClusterState& state, const QuorumView& view, NodeId se
           {"witness", std::move(witness)}};
 }
 
+json::object network(const ClusterState& state, NetworkId network) {
+  const auto shown = [](auto one) { return named(static_cast<std::uint32_t>(one), name(one)); };
+  json::array interfaces;
+  for (const auto& [id, row] : state.nodes()) {
+    interfaces.push_back(json::object{{"node", row->name()},
+                                      {"site", site_name(state.layout().site_of(id))},
+                                      {"state", shown(interface_state(state, network, id))}});
+  }
+  return {{"name", network_name(network)},
+          {"state", shown(network_state(state, network))},
+          {"interfaces", std::move(interfaces)}};
+}
+
 json::object node(const ClusterState& state, const pb::Node& node, const std::string& subnet) {
   json::array vms;
   for (const auto& [name, row] : state.vms()) {
@@ -213,6 +227,7 @@ json::object node(const ClusterState& state, const pb::Node& node, const std::st
           {"state", node_state(node)},
           {"status_information", node_status(state, node)},
           {"address", address_in(subnet, node.address())},
+          {"site", site_name(state.layout().site_of(node.id()))},
           {"incarnation", node.incarnation()},
           {"memory_bytes", node.memory_bytes()},
           {"memory_in_use_bytes", state.memory_in_use(node.id())},

@@ -38,6 +38,7 @@ boost::json::object quorum(const ClusterState& state, const QuorumView& view, No
                            bool is_led);
 boost::json::object node(const ClusterState& state, const pb::Node& node,
                          const std::string& subnet);
+boost::json::object network(const ClusterState& state, NetworkId network);
 boost::json::object transport(const TransportCounters& counters);
 boost::json::object vm(const ClusterState& state, const pb::Vm& vm, const Live& live);
 boost::json::object group(const ClusterState& state, const pb::Vm& group);

@@ -13,6 +13,10 @@ constexpr HttpRoute kRoutes[] = {
     {"setQuorum", "POST", "/v1/quorum",
      "choose the witness; `failsim node start share-witness` starts its process", "",
      "as quorum set", "Begun", ""},
+    {"listNetworks", "GET", "/v1/networks", "every network, with the interfaces of the nodes", "",
+     "", "Network[]", "/v1/networks"},
+    {"getNetwork", "GET", "/v1/networks/{network}", "one network", "", "", "Network",
+     "/v1/networks/network-1"},
     {"listNodes", "GET", "/v1/nodes", "every node, without a quorum too", "", "", "Node[]",
      "/v1/nodes"},
     {"getNode", "GET", "/v1/nodes/{node}", "one node", "", "", "Node", "/v1/nodes/node-1"},
@@ -145,12 +149,14 @@ constexpr HttpShape kShapes[] = {
      "name: string, weight: integer, votes: integer, is_present: boolean, is_needed: boolean, "
      "may_stop: boolean"},
     {"Entry", "term: integer, index: integer"},
+    {"Network", "name: string, state: enumeration, interfaces: Interface[]"},
+    {"Interface", "node: string, site: string, state: enumeration"},
     {"NodeState",
      "name: string, state: enumeration, status_information: enumeration, pid: integer?, "
      "address: string"},
     {"Node",
      "name: string, id: integer, state: enumeration, status_information: enumeration, "
-     "address: string, incarnation: integer, "
+     "address: string, site: string, incarnation: integer, "
      "memory_bytes: integer, memory_in_use_bytes: integer, vms: string[], drain: Drain?, "
      "transport?: any"},
     {"Drain", "status: enumeration, to: string?, vms: integer, left: integer, task: integer"},

@@ -94,6 +94,7 @@ void FaultDesk::note(pb::Request::NoteFault::What what, const FaultInForce& faul
   const std::string order = fault::to_text(fault.order);
   log(Level::kWarning, "fault: " + std::to_string(fault.id) + " " + text_of(what) + ": " + order);
   observe(what, fault);
+  if (is_witness(self_)) return;  // it serves no client
   pb::Request request;
   request.set_client(client_);
   request.set_sequence(++sequence_);

@@ -99,6 +99,8 @@ class Heartbeats final : public FaultyHeartbeats {
       : socket_(std::move(socket)), self_(self), io_(io), switchboard_(switchboard) {}
 
   void send(const pb::PeerMessage& heartbeat) override {
+    const NetworkId network = heartbeat.heartbeat().network();
+    if (switchboard_.is_cut(self_, heartbeat.to(), Traffic::kHeartbeat, network)) return;
     send_frame(heartbeat.to(), encode_frame(as_spoken(heartbeat, switchboard_)));
   }
   void send_frame(NodeId peer, const std::string& frame) override { queue_to(peer).push(frame); }

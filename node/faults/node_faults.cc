@@ -73,7 +73,8 @@ void NodeFaults::put_around(std::unique_ptr<PeerLinks>& links,
 // speaks another version it is the others who do.
 bool NodeFaults::hears(pb::PeerMessage& message) const {
   const Traffic traffic = message.has_heartbeat() ? Traffic::kHeartbeat : Traffic::kControl;
-  if (switchboard_.is_cut(message.from(), config_.self, traffic)) return false;
+  const NetworkId network = message.heartbeat().network();
+  if (switchboard_.is_cut(message.from(), config_.self, traffic, network)) return false;
   if (switchboard_.speaks_another_version()) message.set_version(message.version() + 1);
   return true;
 }

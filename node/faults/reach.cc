@@ -67,7 +67,7 @@ Result<Reach> reach_of(const fault::Order& order, NodeId self, const std::vector
     if (reach.links.empty()) return not_here(order, self, "Inject it at the node that sends.");
     if (!std::any_of(reach.links.begin(), reach.links.end(), fault::is_of_volume)) return reach;
     if (const auto error = refuse_volume_link(order)) return *error;
-  } else if (order.kind->place == Place::kNode) {
+  } else if (order.kind->place == Place::kNode && order.only_network() == 0) {
     const std::vector<NodeId> hit = fault::named_nodes(order, nodes).value();
     const bool is_hit = std::find(hit.begin(), hit.end(), self) != hit.end();
     if (!is_hit) return not_here(order, self, "Inject it at the node it is to hit.");

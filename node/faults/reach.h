@@ -3,7 +3,8 @@
 //
 // A fault of a link acts at its sender. One of all links of a node acts at that node, in both
 // directions, so that it begins and ends at one place. The volume's ends of links are performed by
-// the node at the other end.
+// the node at the other end. The cut of one network concerns every node: each has to know whether
+// a network is left between it and another.
 #pragma once
 
 #include <string>

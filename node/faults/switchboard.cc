@@ -22,14 +22,15 @@ bool names_vm(const Reach& reach, const std::string& vm) {
 }  // namespace
 
 bool Passage::is_clean() const {
-  return !is_cut && !is_lost && !is_doubled && !is_corrupt && waits.empty();
+  return !is_cut && !is_lost && !is_doubled && !is_corrupt && waits.empty() && latency == 0;
 }
 
 Switchboard::Switchboard(std::function<Time()> clock, std::uint64_t seed)
     : clock_(std::move(clock)), random_(seed) {}
 
-void Switchboard::set_place(NodeId self, std::vector<NodeId> nodes) {
+void Switchboard::set_place(NodeId self, std::vector<NodeId> nodes, const Layout& layout) {
   self_ = self;
+  layout_ = layout;
   nodes_ = std::move(nodes);
 }
 
@@ -37,6 +38,7 @@ void Switchboard::set_place(NodeId self, std::vector<NodeId> nodes) {
 
 Result<FaultInForce> Switchboard::inject(std::uint64_t id, const fault::Order& order,
                                          const std::string& by) {
+  if (const auto error = fault::network_refused(order, layout_)) return *error;
   Result<Reach> reach = reach_of(order, self_, nodes_);
   if (!reach) return reach.error();
   const std::lock_guard lock(mutex_);
@@ -152,13 +154,16 @@ Passage Switchboard::passage(NodeId from, NodeId to, Traffic traffic, std::uint6
   const bool is_datagram = traffic == Traffic::kHeartbeat;
   Passage passage;
   passage.sent = now();
+  passage.latency = layout_.latency(from, to);
+  fault::Cuts cuts(layout_);
   for (Rule& rule : rules_) {
     if (!hits(rule, link, traffic)) continue;
     const fault::Order& order = rule.fault.order;
     const auto wait = [&](Duration time) { passage.waits.push_back({rule.fault.id, time}); };
     switch (order.kind->effect) {
       case Effect::kCut:
-        passage.is_cut = true;
+        cuts.add(order.only_network());
+        passage.is_cut = cuts.stop(0);
         break;
       case Effect::kHold:
         wait(kNever);
@@ -200,7 +205,7 @@ Time Switchboard::due(const Passage& passage) const {
 }
 
 Time Switchboard::due_now(const Passage& passage) const {
-  Duration late = 0;
+  Duration late = passage.latency;
   Duration queued = 0;
   for (const Passage::Wait& wait : passage.waits) {
     for (const Rule& rule : rules_) {
@@ -216,11 +221,16 @@ Time Switchboard::due_now(const Passage& passage) const {
   return passage.sent + queued + late;
 }
 
-bool Switchboard::is_cut(NodeId from, NodeId to, Traffic traffic) const {
+bool Switchboard::is_cut(NodeId from, NodeId to, Traffic traffic, NetworkId network) const {
   const std::lock_guard lock(mutex_);
-  return std::any_of(rules_.begin(), rules_.end(), [&](const Rule& rule) {
-    return rule.fault.order.kind->effect == Effect::kCut && hits(rule, {from, to}, traffic);
-  });
+  fault::Cuts cuts(layout_);
+  for (const Rule& rule : rules_) {
+    const fault::Order& order = rule.fault.order;
+    if (order.kind->effect == Effect::kCut && hits(rule, {from, to}, traffic)) {
+      cuts.add(order.only_network());
+    }
+  }
+  return cuts.stop(network);
 }
 
 std::uint64_t Switchboard::resets(NodeId from, NodeId to, Traffic traffic) const {

@@ -53,6 +53,7 @@ struct Passage {
     bool is_of_rate = false;  // of several the longest counts
   };
   Time sent = 0;
+  Duration latency = 0;  // between sites
   std::vector<Wait> waits;
   bool is_cut = false;
   bool is_lost = false;
@@ -68,7 +69,7 @@ class Switchboard {
   // `clock` is that of leases. `seed` is that of chances.
   Switchboard(std::function<Time()> clock, std::uint64_t seed);
   // Which node of which this is; to be said once, before the first fault and any other thread.
-  void set_place(NodeId self, std::vector<NodeId> nodes);
+  void set_place(NodeId self, std::vector<NodeId> nodes, const Layout& layout = {});
   // They have changed; on the thread that injects.
   void set_members(std::vector<NodeId> nodes) { nodes_ = std::move(nodes); }
 
@@ -90,7 +91,8 @@ class Switchboard {
   Passage passage(NodeId from, NodeId to, Traffic traffic, std::uint64_t bytes);
   // When it may go on, as far as is known now: a fault that is healed lets go of it.
   Time due(const Passage& passage) const;
-  bool is_cut(NodeId from, NodeId to, Traffic traffic) const;
+  // On this network; on all of them if it is 0.
+  bool is_cut(NodeId from, NodeId to, Traffic traffic, NetworkId network = 0) const;
   // How often connections of this direction were reset so far.
   std::uint64_t resets(NodeId from, NodeId to, Traffic traffic) const;
 
@@ -143,6 +145,7 @@ class Switchboard {
 
   NodeId self_ = kNoNode;
   std::vector<NodeId> nodes_;
+  Layout layout_;
   mutable std::mutex mutex_;
   std::condition_variable changed_;
   const std::function<Time()> clock_;

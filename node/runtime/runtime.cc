@@ -219,9 +219,10 @@ void Runtime::follow_state() {
   limit_log(state().cluster_dword("ClusterLogLevel"),
             std::uint64_t{state().cluster_dword("ClusterLogSize")} << 20);
   if (config_.faults == nullptr) return;
-  std::vector<NodeId> members(state().last_node());
+  // A witness need not know the nodes.
+  std::vector<NodeId> members(is_witness(self_) ? kLastNode : state().last_node());
   std::iota(members.begin(), members.end(), NodeId{1});
-  const NodeId witness = state().cluster().seated_witness();
+  const NodeId witness = is_witness(self_) ? self_ : state().cluster().seated_witness();
   if (witness != kNoNode) members.push_back(witness);
   config_.faults->set_members(std::move(members));
 }

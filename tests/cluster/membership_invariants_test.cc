@@ -66,6 +66,15 @@ TEST_F(Silence, ANodeThatOnlyTheLeaderDoesNotHearIsNotDown) {
   EXPECT_EQ(found("S19"), 1u);
 }
 
+TEST_F(Silence, ANodeIsCutOffOnlyFromOneThatItMissesOrIsMissedBy) {
+  missed_by(5, 2, 10 * kSecond, 12 * kSecond);
+  silences_.called_cut_off(1, 5, 2, 12 * kSecond, findings_);
+  silences_.called_cut_off(1, 2, 5, 12 * kSecond, findings_);
+  EXPECT_TRUE(clean());
+  silences_.called_cut_off(1, 5, 3, 12 * kSecond, findings_);
+  EXPECT_EQ(found("S35"), 1u);
+}
+
 TEST_F(Silence, ASilenceOfLongAgoIsNoReason) {
   missed_by(1, 5, 10 * kSecond, 12 * kSecond);
   for (const NodeId node : {2u, 3u}) missed_by(node, 5, 1 * kSecond, 3 * kSecond);

@@ -103,6 +103,46 @@ TEST_F(Membership, AWitnessThatHasLostItsStoreLearnsAnew) {
   EXPECT_EQ(cluster().members(), (std::vector<NodeId>{1, 2}));
 }
 
+TEST_F(Membership, AProgramThatIsInstalledAnewTakesOverWhileTheVmRuns) {
+  const auto install = [this] {
+    for (const char* name : {"failsim", "failsim-node"}) {
+      cli::fs::remove(base_ / name);
+      cli::fs::copy_file(cli::fs::path(FAILSIM_PROGRAM).replace_filename(name), base_ / name);
+    }
+  };
+  const auto installed = [this](const std::string& line) {
+    std::vector<std::string> words = split("--output json " + line);
+    words.insert(words.begin(), {(base_ / "failsim").string(), "--dir", directory_.string()});
+    return run_program(words);
+  };
+  install();
+  ASSERT_EQ(installed("up --detach -n 2").exit, 0);
+  object("vm create web --memory 16MiB --start");
+  const std::uint64_t boot = boot_id("web");
+  install();
+  expect_refused("upgrade", 1, Code::kInvalidState);  // by a program that lies elsewhere
+  EXPECT_EQ(installed("upgrade").exit, 1) << "two nodes need each other";
+  object("quorum set --witness disk");
+  for (const std::size_t outdated : {2u, 0u}) {
+    const Outcome upgrade = installed("upgrade");
+    ASSERT_EQ(upgrade.exit, 0) << upgrade.err;
+    EXPECT_EQ(cli::array_in(cli::parse_object(upgrade.out).value(), "upgraded").size(), outdated);
+  }
+  EXPECT_EQ(boot_id("web"), boot);
+}
+
+TEST_F(Membership, ANodeThatIsAddedHasASiteAndAnInterfaceThatCanFail) {
+  up("-n 2 --sites 2 --networks 2 --set CrossSiteDelay=250 --set CrossSiteThreshold=6");
+  EXPECT_EQ(text_in(object("node add"), "site"), "site-1");
+  EXPECT_NE(run("fault inject isolate site-2 network=3").exit, 0);
+  object("fault inject isolate site-2 network=2");
+  EXPECT_TRUE(until([this] {
+    const json::array interfaces =
+        cli::array_in(array("network list").at(1).as_object(), "interfaces");
+    return enum_name_in(interfaces.at(1).as_object(), "state") == "Failed";
+  }));
+}
+
 TEST_F(Membership, ABackupBringsADeletedVmBackOnEveryNode) {
   up("");
   const std::string file = (base_ / "a backup").string();

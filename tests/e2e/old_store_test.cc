@@ -1,6 +1,7 @@
 // What older programs have stored opens whole. stores/format-N.tar.gz is the directory of a cluster
 // that a program of that format made: three nodes; db was migrated and saved, web runs, another is
 // off.
+#include "cluster/state/functional_level.h"
 #include "tests/e2e/running_cluster.h"
 
 namespace failsim::test {
@@ -31,6 +32,7 @@ TEST_P(OldStores, OpenWholeAndGoOn) {
   EXPECT_EQ(owner("web"), "node-1");
   EXPECT_EQ(array("migrate list").size(), 1u);
 
+  EXPECT_EQ(number_in(object("upgrade"), "functional_level"), kProgramLevel);
   object("vm start db");
   EXPECT_EQ(run("migrate db --to node-3").exit, 0);
   EXPECT_EQ(run("vm delete " + off).exit, 0);
@@ -39,7 +41,7 @@ TEST_P(OldStores, OpenWholeAndGoOn) {
   EXPECT_EQ(array("vm list").size(), 2u);
 }
 
-INSTANTIATE_TEST_SUITE_P(Formats, OldStores, testing::Values(1, 2, 3, 4));
+INSTANTIATE_TEST_SUITE_P(Formats, OldStores, testing::Values(1, 2, 3, 4, 5));
 
 }  // namespace
 }  // namespace failsim::test

@@ -16,7 +16,7 @@ set_tests_properties(scenario.all-are-ready PROPERTIES LABELS scenario)
 # A few of them on processes, as in ../e2e.
 if(TARGET failsim-node)
   foreach(name migration cancel-in-setup owner-killed source-killed-in-move no-quorum-no-answer
-               frozen-guest-goes-on)
+               frozen-guest-goes-on network-one-of-two-fails)
     add_test(NAME scenario-on-processes.${name}
              COMMAND failsim scenario run --on processes ${CMAKE_CURRENT_SOURCE_DIR}/${name})
     set_tests_properties(scenario-on-processes.${name}

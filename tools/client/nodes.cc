@@ -58,9 +58,12 @@ bool is_up(Client& client, const std::string& node) {
          (enum_name_in(row, "state") == "Up" || enum_name_in(row, "state") == "Paused");
 }
 
-std::uint64_t cluster_setting(Client& client, const std::string& name) {
-  const json::value found = client.get("/v1/property?object=cluster&name=" + name);
-  return number_in(found.as_object(), "value");
+// Empty if the member has none.
+json::object seat_of(const json::object& quorum, const std::string& member) {
+  for (const json::object& seat : seats_in(quorum)) {
+    if (text_in(seat, "name") == member) return seat;
+  }
+  return {};
 }
 
 // The task of the drain, which may be under way already.
@@ -76,6 +79,25 @@ std::uint64_t begin_drain(Client& client, const std::string& node) {
 }
 
 }  // namespace
+
+bool comes_true(milliseconds limit, const std::function<bool()>& condition) {
+  const auto deadline = steady_clock::now() + limit;
+  while (!condition()) {
+    if (steady_clock::now() >= deadline) return false;
+    std::this_thread::sleep_for(kAskPause);
+  }
+  return true;
+}
+
+std::uint64_t cluster_setting(Client& client, const std::string& name) {
+  const json::value found = client.get("/v1/property?object=cluster&name=" + name);
+  return number_in(found.as_object(), "value");
+}
+
+bool is_needed_for_quorum(Client& client, const std::string& member) {
+  const json::object seat = seat_of(quorum_of(client), member);
+  return !seat.empty() && !flag_in(seat, "may_stop");
+}
 
 std::uint32_t node_number(const ClusterDirectory& directory, const std::string& name) {
   if (const std::optional<NodeId> member = directory.member_named(name)) return *member;
@@ -115,14 +137,21 @@ std::optional<ProcessMark> process_of_node(const ClusterDirectory& directory,
 }
 
 bool wait_for_votes(Client& client) {
-  const auto deadline = steady_clock::now() + client.limit();
-  while (steady_clock::now() < deadline) {
+  return comes_true(client.limit(), [&client] {
     const json::object quorum = quorum_of(client);
-    if (number_in(quorum, "votes_present") < number_in(quorum, "votes_needed")) return true;
-    if (flag_in(quorum, "is_settled") && flag_in(quorum, "quorum")) return true;
-    std::this_thread::sleep_for(kAskPause);
-  }
-  return false;
+    return number_in(quorum, "votes_present") < number_in(quorum, "votes_needed") ||
+           (flag_in(quorum, "is_settled") && flag_in(quorum, "quorum"));
+  });
+}
+
+void wait_until_counted(Client& client, const std::string& member) {
+  const auto is_counted = [&] {
+    const json::object quorum = quorum_of(client);
+    return flag_in(seat_of(quorum, member), "is_present") && flag_in(quorum, "is_settled");
+  };
+  if (comes_true(client.limit(), is_counted)) return;
+  fail(Code::kTimeout, member + " is a member and runs, and the votes have not followed yet.",
+       "See what is missing: failsim explain quorum");
 }
 
 std::string drain_for_stop(Client& client, const std::string& node, milliseconds limit) {
@@ -187,15 +216,14 @@ pid_t start_node(const ClusterDirectory& directory, const ClusterDescription& de
   command_supervisor(
       directory, {{"command", "start"}, {"node", name}, {"how", static_cast<std::uint64_t>(how)}});
   Client client(directory, description, limit);
-  const auto deadline = steady_clock::now() + limit;
-  while (steady_clock::now() < deadline) {
-    const std::optional<ProcessMark> process = process_of_node(directory, name);
+  std::optional<ProcessMark> process;
+  const auto answers = [&] {
+    process = process_of_node(directory, name);
     if (has_ended(directory, name)) ended_at_once(directory, node);
     const HttpAnswer answer = client.ask(node, "/v1/status", kAskLimit);
-    const bool answers = answer.transport == Transport::kAnswered && answer.status == 200;
-    if (process && answers) return process->pid;
-    std::this_thread::sleep_for(kAskPause);
-  }
+    return process && answer.transport == Transport::kAnswered && answer.status == 200;
+  };
+  if (comes_true(limit, answers)) return process->pid;
   fail(Code::kTimeout,
        name + " was started, but its interface did not answer within " +
            show_duration_ms(static_cast<std::uint64_t>(limit.count())) + ".",
@@ -203,29 +231,28 @@ pid_t start_node(const ClusterDirectory& directory, const ClusterDescription& de
 }
 
 void wait_until_led(Client& client, NodeId node) {
-  const auto deadline = steady_clock::now() + client.limit();
-  while (steady_clock::now() < deadline) {
+  const auto is_led = [&] {
     const auto status = parse_object(client.ask(node, "/v1/status", kAskLimit).body);
-    if (status && flag_in(*status, "quorum")) return;
-    std::this_thread::sleep_for(kAskPause);
-  }
+    return status && flag_in(*status, "quorum");
+  };
+  if (comes_true(client.limit(), is_led)) return;
   fail(Code::kTimeout, node_name(node) + " runs, and has no leader yet.",
        "Read its log with: failsim logs " + node_name(node));
 }
 
 void wait_until_up(Client& client, const std::string& node) {
-  const auto deadline = steady_clock::now() + client.limit();
-  while (steady_clock::now() < deadline) {
+  const auto has_joined = [&] {
     if (has_ended(client.directory(), node)) {
       ended_at_once(client.directory(), node_number(client.directory(), node));
     }
-    if (!flag_in(cluster_view(client), "quorum") || is_up(client, node)) return;
+    if (!flag_in(cluster_view(client), "quorum") || is_up(client, node)) return true;
     if (is_kept_out(row_of_node(client, node))) {
       fail(Code::kNodeNotAvailable, node + " runs, and may not join: it is in quarantine.",
            "'failsim node clear-quarantine " + node + "' lets it.");
     }
-    std::this_thread::sleep_for(kAskPause);
-  }
+    return false;
+  };
+  if (comes_true(client.limit(), has_joined)) return;
   fail(Code::kTimeout,
        node + " runs, and the cluster does not have it for Up after " +
            show_duration_ms(static_cast<std::uint64_t>(client.limit().count())) + ".",

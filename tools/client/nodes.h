@@ -3,6 +3,7 @@
 
 #include <chrono>
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <string>
 
@@ -12,6 +13,17 @@
 namespace failsim::cli {
 
 class Client;  // tools/client/client.h
+
+inline constexpr std::chrono::hours kAsLongAsItTakes(24);
+
+// Asks again and again; false if the limit is over first.
+bool comes_true(std::chrono::milliseconds limit, const std::function<bool()>& condition);
+
+// A property of the cluster that is a number.
+std::uint64_t cluster_setting(Client& client, const std::string& name);
+
+// Whether the quorum would end if this member were stopped.
+bool is_needed_for_quorum(Client& client, const std::string& member);
 
 // The number of "node-K" or of the witness; a Failure (105) if the cluster has no such member.
 std::uint32_t node_number(const ClusterDirectory& directory, const std::string& name);
@@ -39,6 +51,9 @@ pid_t end_node(const ClusterDirectory& directory, const std::string& name, int s
 // Returns when no vote is about to change, or there is no quorum that could change one; false if
 // the client's limit is over first.
 bool wait_for_votes(Client& client);
+
+// Returns when the member is heard and has the vote that it is to have; a Failure if not in time.
+void wait_until_counted(Client& client, const std::string& member);
 
 enum class Start {
   kAsUsual,

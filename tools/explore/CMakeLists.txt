@@ -6,6 +6,7 @@ add_library(explore STATIC
   coverage.cc
   draw.cc
   draw_faults.cc
+  draw_layout.cc
   draw_members.cc
   draw_policies.cc
   draw_reactions.cc

@@ -192,6 +192,9 @@ scenario::Scenario draw(std::uint64_t seed, std::optional<std::uint32_t> nodes) 
     std::erase_if(timed, [](const Timed& one) { return makes_a_disk_forget(one.effect); });
     std::erase_if(drawn.reactions, [](const auto& one) { return makes_a_disk_forget(one.effect); });
     for (Timed& step : draw_members(plan, of_members)) timed.push_back(std::move(step));
+    for (Timed& step : draw_layout(plan, drawn.topology, of_members)) {
+      timed.push_back(std::move(step));
+    }
   } else {
     drawn.left_broken = draw_left_broken(plan, of_end);
   }

@@ -53,6 +53,8 @@ std::vector<Timed> draw_policies(const Plan& plan, const std::vector<std::string
                                  Dice& dice);
 // Nodes that are added and evicted, weights, the witness, dynamic and forced quorum.
 std::vector<Timed> draw_members(const Plan& plan, Dice& dice);
+// Sites, networks and partial partitions; their settings go into the topology.
+std::vector<Timed> draw_layout(const Plan& plan, scenario::Topology& topology, Dice& dice);
 std::vector<Timed> draw_faults(const Plan& plan, Dice& dice);
 std::vector<scenario::Reaction> draw_reactions(const Plan& plan, Dice& dice);
 // Steps, not in order, and the reactions that belong to them. Needs three nodes; nothing if the

@@ -28,6 +28,8 @@ add_library(failsim_cli STATIC
   plant.cc
   policy_verbs.cc
   quorum_verbs.cc
+  network_verbs.cc
+  upgrade_verbs.cc
   pages.cc
   property_verbs.cc
   replay_verbs.cc

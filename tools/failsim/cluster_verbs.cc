@@ -69,6 +69,14 @@ LaunchOptions launch_options(const Context& context, const Arguments& arguments)
   if (arguments.given("--profile")) {
     options.birth.properties = properties_of_release(arguments.text("--profile"));
   }
+  if (arguments.given("--sites")) {
+    const auto sites = arguments.count("--sites", 1, std::min(kLastSite, options.birth.nodes));
+    options.birth.properties.push_back("SiteCount=" + std::to_string(sites));
+  }
+  if (arguments.given("--networks")) {
+    const auto networks = arguments.count("--networks", 1, kLastNetwork);
+    options.birth.properties.push_back("NetworkCount=" + std::to_string(networks));
+  }
   for (const std::string& set : arguments.all("--set")) options.birth.properties.push_back(set);
   options.name_given = arguments.given("--name");
   options.nodes_given = arguments.given("--nodes");
@@ -316,6 +324,8 @@ std::vector<Verb> cluster_verbs() {
       {"up",
        "Start a cluster, and create it if there is none",
        {option("-n,--nodes", "COUNT", "How many nodes a new cluster has", "3"),
+        option("--sites", "COUNT", "How many sites they are dealt out to, in turn", "1"),
+        option("--networks", "COUNT", "How many networks join them", "1"),
         option("--name", "NAME", "The name of the cluster (default: failsim)"),
         flag("--detach", "Return when every node is Up and there is a leader"),
         flag("--fresh", "Begin anew: remove what the directory keeps of the cluster"),

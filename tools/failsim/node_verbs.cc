@@ -105,19 +105,15 @@ int kill(Context& context, const Arguments& arguments) {
 
 // Nothing to say against it where there is no quorum to lose.
 void refuse_if_needed(Client& client, const std::string& name) {
-  json::object found;
   try {
-    found = quorum_of(client);
+    if (!is_needed_for_quorum(client, name)) return;
   } catch (const Failure& failure) {
     if (!is_absence(failure)) throw;
     return;
   }
-  for (const json::object& seat : seats_in(found)) {
-    if (text_in(seat, "name") != name || flag_in(seat, "may_stop")) continue;
-    fail(Code::kInvalidState,
-         name + " is needed: without it there is no quorum, and every VM stands still.",
-         "Start another node first; '--force' stops it all the same, 'failsim down' stops all.");
-  }
+  fail(Code::kInvalidState,
+       name + " is needed: without it there is no quorum, and every VM stands still.",
+       "Start another node first; '--force' stops it all the same, 'failsim down' stops all.");
 }
 
 int stop(Context& context, const Arguments& arguments) {
@@ -125,7 +121,6 @@ int stop(Context& context, const Arguments& arguments) {
   member_in(context, name);
   if (process_of_node(context.directory(), name)) {
     if (!arguments.flag("--force")) refuse_if_needed(context.client(), name);
-    constexpr std::chrono::hours kAsLongAsItTakes(24);
     const std::string left = drain_for_stop(context.client(), name, kAsLongAsItTakes);
     if (!left.empty()) context.output().message(left);
   }
@@ -209,7 +204,7 @@ int add_node(Context& context, const Arguments& arguments) {
   client.write(call_of(request_typed("node add", arguments.with("NAME", name))));
   follow_members(client, name);
   wait_until_up(client, name);
-  wait_for_votes(client);  // the sum tells how far they are
+  wait_until_counted(client, name);
   if (context.json()) {
     context.output().data(client.get("/v1/nodes/" + name));
   } else {

@@ -195,6 +195,7 @@ std::string range_of(const PropertySpec& spec) {
 
 std::string effect_of(const PropertySpec& spec) {
   if (spec.access == Access::kReadOnly) return "shown";
+  if (spec.is_of_birth) return "in force; set at birth only";
   if (!spec.no_meaning.empty()) return "no meaning here: " + std::string(spec.no_meaning);
   return spec.effect == Effect::kInForce ? "in force" : "stored";
 }

@@ -1,7 +1,4 @@
 // quorum show, set and table, and explain quorum: who votes, and what to do when votes are missing.
-#include <chrono>
-#include <thread>
-
 #include "tools/client/cluster_view.h"
 #include "tools/client/nodes.h"
 #include "tools/client/request_call.h"
@@ -36,23 +33,11 @@ int show_quorum(Context& context, const Arguments&) {
   return 0;
 }
 
-// The table tells if it has not come in time.
-void wait_for_witness(Client& client) {
-  constexpr std::chrono::milliseconds kLookEvery{20};
-  const auto deadline = std::chrono::steady_clock::now() + client.limit();
-  while (std::chrono::steady_clock::now() < deadline) {
-    const json::object quorum = quorum_of(client);
-    const json::object& witness = object_in(quorum, "witness");
-    if (!process_of_node(client.directory(), text_in(witness, "name"))) return;
-    if (flag_in(witness, "is_present") && flag_in(quorum, "is_settled")) return;
-    std::this_thread::sleep_for(kLookEvery);
-  }
-}
-
 int set_quorum(Context& context, const Arguments& arguments) {
   context.client().write(call_of(request_typed("quorum set", arguments)));
   follow_members(context.client());
-  wait_for_witness(context.client());
+  const std::string witness = text_in(object_in(quorum_of(context.client()), "witness"), "name");
+  if (process_of_node(context.directory(), witness)) wait_until_counted(context.client(), witness);
   return show_quorum(context, arguments);
 }
 

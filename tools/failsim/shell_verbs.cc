@@ -1,4 +1,5 @@
 // version and complete: for those who install failsim, and for their shells.
+#include "cluster/state/functional_level.h"
 #include "cluster/wire/frame.h"
 #include "storage/rocks_store.h"
 #include "tools/failsim/build_commit.h"
@@ -7,6 +8,8 @@
 
 namespace failsim::cli {
 namespace {
+
+static_assert(kStoreFormat == kProgramLevel);
 
 int show_version(Context& context, const Arguments&) {
   const json::object version = {{"version", FAILSIM_VERSION},

@@ -196,6 +196,8 @@ const std::vector<Verb>& all_verbs() {
     append(verbs, group_verbs());
     append(verbs, policy_verbs());
     append(verbs, quorum_verbs());
+    append(verbs, network_verbs());
+    append(verbs, upgrade_verbs());
     append(verbs, backup_verbs());
     append(verbs, task_verbs());
     append(verbs, job_verbs());

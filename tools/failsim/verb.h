@@ -104,6 +104,8 @@ std::vector<Verb> migrate_verbs();
 std::vector<Verb> property_verbs();
 std::vector<Verb> policy_verbs();
 std::vector<Verb> quorum_verbs();
+std::vector<Verb> network_verbs();
+std::vector<Verb> upgrade_verbs();
 std::vector<Verb> backup_verbs();
 std::vector<Verb> group_verbs();
 std::vector<Verb> task_verbs();

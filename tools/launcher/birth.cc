@@ -15,6 +15,7 @@
 #include "cluster/property/clusprop.h"
 #include "cluster/property/property_table.h"
 #include "cluster/proto/state.pb.h"
+#include "cluster/state/functional_level.h"
 #include "cluster/units.h"
 #include "tools/client/errors.h"
 #include "tools/client/registry.h"
@@ -88,6 +89,7 @@ pb::Bootstrap bootstrap_of(const ClusterDescription& description,
                            const std::vector<pb::Bootstrap::Property>& properties) {
   pb::Bootstrap bootstrap;
   bootstrap.set_format(1);
+  bootstrap.set_functional_level(kProgramLevel);
   bootstrap.set_cluster_id(random_id());
   bootstrap.set_cluster_name(description.name);
   bootstrap.set_recovery_epoch(1);
@@ -199,6 +201,15 @@ ClusterDescription create_cluster(const ClusterDirectory& directory, const Birth
   directory.write_description(description);
   remove_file(marker(directory));
   return description;
+}
+
+Layout layout_in(const ClusterDirectory& directory) {
+  pb::Bootstrap bootstrap;
+  const std::string text = read_file(directory.bootstrap_file()).value_or("");
+  if (google::protobuf::util::JsonStringToMessage(text, &bootstrap).ok())
+    return layout_of(bootstrap);
+  fail(Code::kInvalidData, directory.bootstrap_file().string() + " is missing or damaged.",
+       "Put it back from a copy.");
 }
 
 // The store is made beside its place: what is there is whole.

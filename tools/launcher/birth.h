@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "cluster/layout.h"
 #include "tools/client/directory.h"
 
 namespace failsim::cli {
@@ -27,6 +28,9 @@ void begin_birth(const ClusterDirectory& directory);
 
 // Creates the cluster; a birth that was interrupted is begun anew. The directory exists.
 ClusterDescription create_cluster(const ClusterDirectory& directory, const BirthOptions& options);
+
+// What the cluster was created with.
+Layout layout_in(const ClusterDirectory& directory);
 
 // Makes the store of a node that was added or of a witness, unless it has one.
 void make_member(const ClusterDirectory& directory, NodeId member);

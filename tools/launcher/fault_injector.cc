@@ -12,6 +12,7 @@
 #include "tools/client/control.h"
 #include "tools/client/nodes.h"
 #include "tools/client/output.h"
+#include "tools/launcher/birth.h"
 #include "tools/launcher/process_faults.h"
 
 namespace failsim::cli {
@@ -29,6 +30,10 @@ class Seen final : public fault::Surroundings {
   explicit Seen(Client& client) : client_(client) {}
 
   std::vector<NodeId> nodes() const override { return client_.directory().nodes(); }
+  std::vector<NodeId> witnesses() const override {
+    return fault::others_than(nodes(), client_.directory().members());
+  }
+  Layout layout() const override { return layout_in(client_.directory()); }
   NodeId leader() const override { return number_of(text_in(cluster_view(client_), "leader")); }
   bool has_vm(const std::string& vm) const override { return find("/v1/vms/", vm).has_value(); }
   NodeId owner(const std::string& vm) const override {
@@ -131,6 +136,7 @@ InjectedFault FaultInjector::plan(const fault::Order& order) {
          order.kind->in_virtual.is_performed ? "The virtual world performs it: failsim simulate."
                                              : "List the kinds of faults: failsim fault kinds");
   }
+  if (const auto error = fault::network_refused(order, Seen(client_).layout())) fail(*error);
   InjectedFault fault;
   fault.order = order;
   switch (order.kind->place) {
@@ -153,6 +159,7 @@ InjectedFault FaultInjector::plan(const fault::Order& order) {
 // Whether the launcher performs it on the packets of a cluster with `up --netns`.
 bool FaultInjector::is_on_packets(const fault::Order& order) const {
   if (order.kind->in_processes.on_packets == fault::OnPackets::kNever) return false;
+  if (order.only_network() != 0) return false;  // the kernel has one bridge for all networks
   const json::object command = {{"command", "fault-packets"},
                                 {"kind", std::string(order.kind->name)}};
   return flag_in(command_supervisor(client_.directory(), command), "performed");
@@ -166,7 +173,11 @@ std::vector<FaultPart> FaultInjector::parts_of_nodes(InjectedFault& fault) {
   order.survivable = false;
   if (is_on_packets(order)) return {{0, order}};
   std::vector<FaultPart> parts;
-  if (order.kind->in_processes.by_node) {
+  if (order.only_network() != 0) {  // see node/faults/reach.h
+    for (const NodeId member : client_.directory().members()) {
+      if (is_running(member) && !stands_still(member)) parts.push_back({member, order});
+    }
+  } else if (order.kind->in_processes.by_node) {
     for (const NodeId node : nodes) {
       parts.push_back({node, order});
       // Who is isolated has to know who is with it; all else is each node's own affair.
@@ -185,10 +196,11 @@ std::vector<FaultPart> FaultInjector::parts_of_links(fault::Order order) {
   order.on.to = names_of(ends.to);
   if (is_on_packets(order)) return {{0, order}};
   std::vector<FaultPart> parts;
-  for (const NodeId node : seen.nodes()) {
+  const std::vector<NodeId> members = client_.directory().members();
+  for (const NodeId node : members) {
     std::vector<NodeId> peers;
     bool hears_volume = false;
-    for (const auto& [from, to] : must(fault::named_links(order, seen.nodes(), node))) {
+    for (const auto& [from, to] : must(fault::named_links(order, members, node))) {
       if (from == node) peers.push_back(to);
       hears_volume = hears_volume || from == fault::kVolumeEnd;
     }
@@ -320,7 +332,7 @@ void FaultInjector::check_running(const fault::Order& order,
 json::array FaultInjector::list() {
   json::array rows =
       array_in(command_supervisor(client_.directory(), {{"command", "fault-list"}}), "faults");
-  for (const NodeId node : client_.directory().nodes()) {
+  for (const NodeId node : client_.directory().members()) {
     if (!is_running(node) || stands_still(node)) continue;
     try {
       const json::value of_node = ask_node(node, "GET", "/v1/faults");

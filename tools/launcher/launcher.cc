@@ -68,7 +68,8 @@ void refuse_contradiction(const LaunchOptions& options, const ClusterDescription
   }
   if (!options.birth.properties.empty()) {
     fail_usage(there + " exists already, and --set is for its birth.",
-               "Start it without --set, then use: failsim property set cluster NAME VALUE");
+               "So are --profile, --sites and --networks. Start it without them, then use: "
+               "failsim property set cluster NAME VALUE");
   }
 }
 

@@ -37,7 +37,10 @@ std::vector<std::string> properties_of_release(const std::string& release) {
   std::string typed = failsim::folded(release);
   std::erase(typed, ' ');
   for (const Profile& profile : profiles()) {
-    if (typed == failsim::folded(profile.release)) return profile.properties;
+    if (typed != failsim::folded(profile.release)) continue;
+    std::vector<std::string> properties = profile.properties;
+    properties.emplace_back("ClusSvcRegroupPruningTimeout=5");  // of every release
+    return properties;
   }
   fail_usage("--profile: there is none of '" + release + "'.",
              "Choose 2012R2, 2016, 2019 or 2022.");

@@ -6,7 +6,9 @@
 #include <string_view>
 #include <utility>
 
+#include "cluster/request/typed.h"
 #include "cluster/state/cluster_state.h"
+#include "cluster/state/node_trouble.h"
 
 namespace failsim::history {
 namespace {
@@ -142,13 +144,16 @@ void Checker::after_step(const Member& member, const Effects& effects) {
   }
   look_at_log(member, effects);
   look_at_orders(member, effects);
+  for (const pb::PeerMessage& message : effects.send_now) {
+    if (message.raft().has_take_over()) tell(history::HandsOver{member.self()});
+  }
   Progress& progress = progress_[member.self()];
-  const Duration detection_time = member.state().detection_time();
+  const Duration detection_time = member.state().detection_times().shortest();
   const Duration lease = member.state().lease_length();
   if (detection_time != progress.detection_time || lease != progress.lease) {
     progress.detection_time = detection_time;
     progress.lease = lease;
-    tell(history::DetectionTime{member.self(), detection_time, lease});
+    tell(history::DetectionTime{member.self(), member.state().detection_time(), lease});
     Duration shortest = detection_time;
     for (const auto& [node, seen] : progress_) {
       if (seen.detection_time > 0) shortest = std::min(shortest, seen.detection_time);
@@ -234,13 +239,20 @@ void Checker::look_at_proposal(const Member& member, const pb::LogEntry& entry) 
   pb::Command command;
   if (!command.ParseFromString(entry.command()) || !command.has_node_down()) return;
   const pb::Command::NodeDown& down = command.node_down();
-  // Other reasons than its silence: its process is dead, or it holds no lease.
-  if (down.fenced() || !down.reason().starts_with("silent") || !hearing_.is_known()) return;
+  if (down.fenced() || !hearing_.is_known()) return;
   const NodeId leader = member.self();
-  for (const history::Unheard& gap : hearing_.waiting(leader, down.node(), patience_, now_())) {
-    tell(gap);
+  const auto tell_gaps = [&](NodeId of) {
+    for (const history::Unheard& gap : hearing_.waiting(leader, of, patience_, now_())) tell(gap);
+  };
+  if (down.reason().starts_with("silent")) {
+    tell_gaps(down.node());
+    tell(history::CalledSilent{leader, down.node()});
+  } else if (down.reason().starts_with(kCutOffFrom)) {
+    const NodeId from = request::node_named(down.reason().substr(kCutOffFrom.size()));
+    tell_gaps(down.node());
+    tell_gaps(from);
+    tell(history::CalledCutOff{leader, down.node(), from});
   }
-  tell(history::CalledSilent{leader, down.node()});
 }
 
 void Checker::look_at_orders(const Member& member, const Effects& effects) {

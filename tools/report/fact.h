@@ -76,6 +76,16 @@ struct CalledSilent {
   NodeId leader = kNoNode;
   NodeId node = kNoNode;
 };
+// A leader proposes that this node is Down because it and `from` do not hear each other.
+struct CalledCutOff {
+  NodeId leader = kNoNode;
+  NodeId node = kNoNode;
+  NodeId from = kNoNode;
+};
+// A leader steps down, and tells another to stand.
+struct HandsOver {
+  NodeId leader = kNoNode;
+};
 // Who votes for a leader: when it is elected, and after each of its changes. Not told while it is
 // those that the cluster was formed with.
 struct Votes {
@@ -340,14 +350,16 @@ struct Violated {
   std::string text;
 };
 
-using Fact = std::variant<
-    ClusterFormed, DetectionTime, ProcessStarted, ProcessEnded, ProcessStopped, ProcessContinued,
-    Leads, Appended, Committed, Stored, Synced, StateHash, RowsReplaced, EventApplied, TaskRow,
-    VmRow, LeaseLasts, GuestsStopped, Executes, Stops, GuestBegins, ImageOrdered, RoundEnded,
-    ImageVerified, MemoryUsed, VolumeRecord, OwnershipBegan, HandoverStep, TraceExpected, Sent,
-    Received, FaultInjected, FaultHealed, LinkChanged, ClockRate, WriteBegan, WriteAcknowledged,
-    WriteRefused, ReadSaw, Answered, CancelAccepted, DiskReplaced, Held, Expectation, Violated,
-    NodeRow, Complaint, Unheard, CalledSilent, DamagedFrame, FaultsEnded, SlotsFormed, Told, Votes>;
+using Fact =
+    std::variant<ClusterFormed, DetectionTime, ProcessStarted, ProcessEnded, ProcessStopped,
+                 ProcessContinued, Leads, Appended, Committed, Stored, Synced, StateHash,
+                 RowsReplaced, EventApplied, TaskRow, VmRow, LeaseLasts, GuestsStopped, Executes,
+                 Stops, GuestBegins, ImageOrdered, RoundEnded, ImageVerified, MemoryUsed,
+                 VolumeRecord, OwnershipBegan, HandoverStep, TraceExpected, Sent, Received,
+                 FaultInjected, FaultHealed, LinkChanged, ClockRate, WriteBegan, WriteAcknowledged,
+                 WriteRefused, ReadSaw, Answered, CancelAccepted, DiskReplaced, Held, Expectation,
+                 Violated, NodeRow, Complaint, Unheard, CalledSilent, DamagedFrame, FaultsEnded,
+                 SlotsFormed, Told, Votes, CalledCutOff, HandsOver>;
 
 // Who wants to know everything, in the order of one clock.
 class Sink {

@@ -340,6 +340,18 @@ void describe(Form& form, X& x) {
   form.number("node", x.node);
 }
 
+template <typename Form, Is<CalledCutOff> X>
+void describe(Form& form, X& x) {
+  form.number("leader", x.leader);
+  form.number("node", x.node);
+  form.number("from", x.from);
+}
+
+template <typename Form, Is<HandsOver> X>
+void describe(Form& form, X& x) {
+  form.number("leader", x.leader);
+}
+
 template <typename Form, Is<Votes> X>
 void describe(Form& form, X& x) {
   form.number("leader", x.leader);
@@ -433,7 +445,9 @@ inline constexpr std::string_view kKindNames[] = {"cluster",
                                                   "faults-ended",
                                                   "slots-formed",
                                                   "told",
-                                                  "votes"};
+                                                  "votes",
+                                                  "called-cut-off",
+                                                  "hands-over"};
 static_assert(std::size(kKindNames) == std::variant_size_v<Fact>);
 
 }  // namespace failsim::history

@@ -33,6 +33,8 @@ constexpr std::array<std::string_view, 11> kJobStates = {
 constexpr std::array<std::string_view, 3> kReasons = {"S_OK", "E_BUSY", "E_FAIL"};
 constexpr std::array<std::string_view, 3> kDigests = {"Unknown", "Match", "Mismatch"};
 constexpr std::array<std::string_view, 4> kNodeStates = {"Up", "Down", "Paused", "Joining"};
+constexpr std::array<std::string_view, 4> kNetworkStates = {"Up", "Partitioned", "Down",
+                                                            "Unavailable"};
 
 constexpr std::array<std::string_view, 5> kGroupStates = {"Online", "Offline", "Failed",
                                                           "PartialOnline", "Pending"};
@@ -43,15 +45,11 @@ constexpr std::array<std::string_view, 4> kRoles = {"Follower", "PreCandidate", 
                                                     "Leader"};
 
 constexpr std::array kSubjects = {
-    Subject{"vm", "VM"},
-    Subject{"migration", "VM"},
-    Subject{"group", "GROUP"},
-    Subject{"resource", "RESOURCE"},
-    Subject{"node", "NODE"},
-    Subject{"cluster", ""},
-    Subject{"task", "last or number"},
-    Subject{"answer", ""},
-    Subject{"property", "OBJECT/NAME"},
+    Subject{"vm", "VM"},       Subject{"migration", "VM"},
+    Subject{"group", "GROUP"}, Subject{"resource", "RESOURCE"},
+    Subject{"node", "NODE"},   Subject{"network", "NETWORK"},
+    Subject{"cluster", ""},    Subject{"task", "last or number"},
+    Subject{"answer", ""},     Subject{"property", "OBJECT/NAME"},
     Subject{"fault", "LABEL"},
 };
 
@@ -105,6 +103,7 @@ constexpr std::array kFields = {
     Field{"node", "quorum", FieldType::kFlag, {}, false, "it is in contact with a quorum"},
     Field{
         "node", "memory", FieldType::kNumber, {}, false, "bytes that its VMs use or have reserved"},
+    Field{"network", "state", FieldType::kChoice, kNetworkStates, false, "CLUSTER_NETWORK_STATE"},
     Field{"cluster", "leader", FieldType::kNode, {}, false, "who leads the log now"},
     Field{
         "cluster", "quorum", FieldType::kFlag, {}, false, "some node is in contact with a quorum"},

@@ -42,6 +42,9 @@ class Linter {
   void check_condition(const Condition& condition, const Position& position);
   void check_object(const Comparison& comparison, const Position& position);
   bool check_node(const std::string& name, const Position& position);
+  void check_named_in_fault(const std::string& name, const Position& position);
+  void check_network(const std::string& name, const Position& position);
+  Layout layout() const;
   bool check_vm_name(const std::string& name, const Position& position);
   void add(const Position& position, std::string text, std::string next) {
     problems_.push_back({position, std::move(text), std::move(next)});
@@ -75,6 +78,30 @@ bool Linter::check_node(const std::string& name, const Position& position) {
   add(position, "There is no node \"" + shortened(name) + "\".",
       "The nodes are node-1 to node-" + std::to_string(last_node_) + ".");
   return false;
+}
+
+Layout Linter::layout() const {
+  const auto count = [&settings = scenario_.topology.settings](const char* name) {
+    return static_cast<std::uint32_t>(settings.contains(name) ? std::stoul(settings.at(name)) : 1);
+  };
+  return {count("SiteCount"), count("NetworkCount")};
+}
+
+void Linter::check_named_in_fault(const std::string& name, const Position& position) {
+  const SiteId site = site_named(name);
+  if (site == kNoSite) {
+    if (!fault::is_witness_name(name)) check_node(name, position);
+  } else if (layout().sites == 1 || site > std::min(layout().sites, last_node_)) {
+    add(position, "There is no " + name + " with nodes.", "Raise SiteCount in the settings.");
+  }
+}
+
+void Linter::check_network(const std::string& name, const Position& position) {
+  for (NetworkId id = 1; id <= layout().networks; ++id) {
+    if (name == network_name(id)) return;
+  }
+  add(position, "There is no network \"" + shortened(name) + "\".",
+      "They are called network-1 and so on, up to the NetworkCount in the settings.");
 }
 
 bool Linter::check_vm_name(const std::string& name, const Position& position) {
@@ -261,7 +288,7 @@ void Linter::check_members(const fault::Kind& kind, const fault::Members& member
   const bool names_nodes = members.role == Role::kNames && is_on_nodes;
   for (const std::string& name : members.names) {
     if (names_vms) check_vm_name(name, position);
-    if (names_nodes) check_node(name, position);
+    if (names_nodes) check_named_in_fault(name, position);
   }
   const std::uint32_t nodes = scenario_.topology.nodes;
   const bool hits_nobody = (members.role == Role::kMinority && nodes < 3) ||
@@ -279,7 +306,11 @@ void Linter::check_fault(const fault::Order& order, const Position& position) {
   if (order.on.is_link) check_members(kind, order.on.to, position);
   const bool ends_at_itself = order.on.is_link && order.on.from == order.on.to &&
                               order.on.from.role == fault::Members::Role::kNames &&
-                              order.on.from.names.size() == 1;
+                              order.on.from.names.size() == 1 &&
+                              site_named(order.on.from.names[0]) == kNoSite;
+  if (const auto error = fault::network_refused(order, layout())) {
+    add(position, error->message, error->next);
+  }
   if (ends_at_itself) {
     add(position, "A node has no link to itself, so the fault hits nothing.",
         "Name two nodes: node-1->node-2.");
@@ -305,6 +336,7 @@ void Linter::check_object(const Comparison& comparison, const Position& position
   const std::string& object = comparison.object;
   if (subject == "vm" || subject == "migration") check_vm_name(object, position);
   if (subject == "node") check_node(object, position);
+  if (subject == "network") check_network(object, position);
   if (subject == "fault" && !labels_.contains(object)) {
     const std::vector<std::string_view> known(labels_.begin(), labels_.end());
     add(position, "No fault has the label \"" + shortened(object) + "\".",

@@ -19,6 +19,7 @@ LinkRule link_rule(const Order& order) {
   LinkRule rule;
   rule.does = order.kind->effect;
   rule.only = order.only_traffic();
+  rule.network = order.only_network();
   rule.per_mille = static_cast<std::uint32_t>(order.value_or("share", 0));
   rule.delay_min = order.value_or("min", 0);
   rule.delay_max = order.value_or("max", order.value_or("window", 0));

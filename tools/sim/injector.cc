@@ -53,6 +53,12 @@ const ClusterState* Injector::state() const {
   return furthest == nullptr ? nullptr : &furthest->state();
 }
 
+std::vector<NodeId> Injector::witnesses() const {
+  std::vector<NodeId> found = world_.members();
+  std::erase_if(found, [](NodeId member) { return !is_witness(member); });
+  return found;
+}
+
 NodeId Injector::leader() const {
   return world_.leader(World::Leads::kAtAll);
 }
@@ -86,12 +92,13 @@ NodeId Injector::migration_target(const std::string& vm) const {
 Result<std::vector<NodeId>> Injector::resolve_running(const fault::Order& order) {
   Result<std::vector<NodeId>> resolved = fault::resolve_nodes(order.on, *this, random_);
   if (!resolved) return resolved.error();
-  const bool is_named = order.on.from.role == fault::Members::Role::kNames;
+  const fault::Members& on = order.on.from;
   std::vector<NodeId> running;
   for (const NodeId node : resolved.value()) {
     if (world_.is_running(node)) {
       running.push_back(node);
-    } else if (is_named) {
+    } else if (on.role == fault::Members::Role::kNames &&
+               std::count(on.names.begin(), on.names.end(), node_name(node)) > 0) {
       return Error{Code::kNodeDown,
                    node_name(node) + " is down, so the fault " + std::string(order.kind->name) +
                        " has nothing to hit there.",
@@ -186,6 +193,7 @@ Result<FaultId> Injector::inject(const fault::Order& order) {
                      std::string(order.kind->in_virtual.reason) + ".",
                  "Use a cluster of processes."};
   }
+  if (const auto error = fault::network_refused(order, layout())) return *error;
   Result<Hit> resolved = resolve(order);
   if (!resolved) return resolved.error();
   Hit hit = resolved.take();

@@ -62,6 +62,8 @@ class Injector : private fault::Surroundings {
 
   // ---- fault::Surroundings ----
   std::vector<NodeId> nodes() const override { return world_.nodes(); }
+  std::vector<NodeId> witnesses() const override;
+  Layout layout() const override { return world_.network().layout(); }
   NodeId leader() const override;
   bool has_vm(const std::string& vm) const override;
   NodeId owner(const std::string& vm) const override;

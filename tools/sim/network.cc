@@ -22,6 +22,10 @@ std::uint64_t size_of(const Parcel& parcel) {
   return parcel.message == nullptr ? parcel.bytes : parcel.message->ByteSizeLong();
 }
 
+NetworkId network_of(const Parcel& parcel) {
+  return parcel.message == nullptr ? 0 : parcel.message->heartbeat().network();
+}
+
 }  // namespace
 
 // ---- Rules --------------------------------------------------------------------------------------
@@ -30,15 +34,23 @@ bool Network::concerns(const LinkRule& rule, Traffic traffic) {
   return !rule.only || *rule.only == traffic;
 }
 
-bool Network::has(const Link& link, Does does, Traffic traffic) {
+bool Network::cuts(const Link& link, Traffic traffic, NetworkId network) const {
+  fault::Cuts found(layout_);
+  for (const auto& [id, rule] : link.rules) {
+    if (rule.does == Does::kCut && concerns(rule, traffic)) found.add(rule.network);
+  }
+  return found.stop(network);
+}
+
+bool Network::holds(const Link& link, Traffic traffic) {
   return std::any_of(link.rules.begin(), link.rules.end(), [&](const auto& entry) {
-    return entry.second.does == does && concerns(entry.second, traffic);
+    return entry.second.does == Does::kHold && concerns(entry.second, traffic);
   });
 }
 
 bool Network::passes(NodeId from, NodeId to) {
   const Link& used = link(from, to);
-  return !has(used, Does::kCut, Traffic::kControl) && !has(used, Does::kHold, Traffic::kControl);
+  return !cuts(used, Traffic::kControl) && !holds(used, Traffic::kControl);
 }
 
 RuleId Network::add(NodeId from, NodeId to, const LinkRule& rule) {
@@ -47,7 +59,11 @@ RuleId Network::add(NodeId from, NodeId to, const LinkRule& rule) {
   link(from, to).rules.emplace(id, rule);
   if (changed_ && passed && !passes(from, to)) changed_(from, to, false);
   placed_.emplace(id, Ends(from, to));
-  if (rule.does == Does::kCut) reset(from, to, rule.only);
+  for (const Traffic traffic :
+       {Traffic::kHeartbeat, Traffic::kControl, Traffic::kData, Traffic::kOther}) {
+    const bool is_hit = rule.does == Does::kCut && concerns(rule, traffic);
+    if (is_hit && cuts(link(from, to), traffic)) reset(from, to, traffic);
+  }
   return id;
 }
 
@@ -100,7 +116,7 @@ const Network::Link* Network::find(NodeId from, NodeId to) const {
 
 bool Network::is_cut(NodeId from, NodeId to) const {
   const Link* found = find(from, to);
-  return found != nullptr && has(*found, Does::kCut, Traffic::kControl);
+  return found != nullptr && cuts(*found, Traffic::kControl);
 }
 
 std::uint64_t Network::breaks(NodeId from, NodeId to, Traffic traffic) const {
@@ -146,8 +162,9 @@ Duration Network::draw_delay(Duration from, Duration to) {
   return from + static_cast<Duration>(random_.below(span + 1));
 }
 
-Duration Network::usual_time() {
-  return draw_delay(quality_.delay_min, quality_.delay_max);
+Duration Network::usual_time(Ends ends) {
+  return draw_delay(quality_.delay_min, quality_.delay_max) +
+         layout_.latency(ends.first, ends.second);
 }
 
 Postponed::Added Network::added_by_rules(Link& link, const Parcel& parcel) {
@@ -171,8 +188,8 @@ Postponed::Added Network::added_by_rules(Link& link, const Parcel& parcel) {
 void Network::send_datagram(NodeId from, NodeId to, Parcel parcel) {
   Link& used = link(from, to);
   if (!used.rules.empty()) {
-    if (has(used, Does::kCut, parcel.traffic)) return;
-    if (has(used, Does::kHold, parcel.traffic)) {
+    if (cuts(used, parcel.traffic, network_of(parcel))) return;
+    if (holds(used, parcel.traffic)) {
       used.held.push_back(Held{false, 0, std::move(parcel)});
       return;
     }
@@ -195,7 +212,7 @@ void Network::transmit_datagram(Ends ends, Link& used, Parcel parcel) {
     }
   }
   for (int copies = is_doubled ? 2 : 1; copies > 0; --copies) {
-    const Time when = queue_.now() + usual_time();
+    const Time when = queue_.now() + usual_time(ends);
     Postponed::Added added = added_by_rules(used, parcel);
     if (copies == 1) added.insert(added.end(), late.begin(), late.end());
     used.under_way[index(traffic)].at(queue_, when, std::move(added), parcel.deliver);
@@ -205,11 +222,11 @@ void Network::transmit_datagram(Ends ends, Link& used, Parcel parcel) {
 void Network::send_stream(NodeId from, NodeId to, Parcel parcel) {
   Link& used = link(from, to);
   if (!used.rules.empty()) {
-    if (has(used, Does::kCut, parcel.traffic)) {
-      if (parcel.lost) queue_.after(usual_time(), std::move(parcel.lost));
+    if (cuts(used, parcel.traffic)) {
+      if (parcel.lost) queue_.after(usual_time({from, to}), std::move(parcel.lost));
       return;
     }
-    if (has(used, Does::kHold, parcel.traffic)) {
+    if (holds(used, parcel.traffic)) {
       const std::uint64_t breaks = used.breaks[index(parcel.traffic)];
       used.held.push_back(Held{true, breaks, std::move(parcel)});
       return;
@@ -219,7 +236,7 @@ void Network::send_stream(NodeId from, NodeId to, Parcel parcel) {
 }
 
 void Network::transmit_stream(Ends ends, Link& used, Parcel parcel) {
-  Duration delay = usual_time();
+  Duration delay = usual_time(ends);
   Postponed::Added added = added_by_rules(used, parcel);
   bool is_broken = false;
   if (happens(quality_.loss_per_mille)) delay += kRetransmission;
@@ -262,9 +279,9 @@ void Network::release(Ends ends) {
     const Traffic traffic = one.parcel.traffic;
     if (one.is_stream && changed.breaks[index(traffic)] != one.breaks) {
       if (one.parcel.lost) queue_.after(1, std::move(one.parcel.lost));
-    } else if (!one.is_stream && has(changed, Does::kCut, traffic)) {
+    } else if (!one.is_stream && cuts(changed, traffic, network_of(one.parcel))) {
       continue;
-    } else if (has(changed, Does::kHold, traffic)) {
+    } else if (holds(changed, traffic)) {
       changed.held.push_back(std::move(one));
     } else if (one.is_stream) {
       transmit_stream(ends, changed, std::move(one.parcel));

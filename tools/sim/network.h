@@ -52,6 +52,7 @@ struct LinkRule {
   Duration delay_min = 0;              // delay
   Duration delay_max = 0;              // delay; reorder: how much later at most
   std::uint64_t bytes_per_second = 0;  // rate
+  NetworkId network = 0;               // cut; 0: all of them
 };
 using RuleId = Postponed::RuleId;
 
@@ -76,6 +77,8 @@ class Network {
   // Of every link.
   void set_quality(const LinkQuality& quality) { quality_ = quality; }
   void lose_nothing() { quality_.loss_per_mille = 0; }
+  void set_layout(const Layout& layout) { layout_ = layout; }
+  const Layout& layout() const { return layout_; }
 
   // Told when a direction begins or ceases to pass what members say to each other.
   void set_changed(Changed changed) { changed_ = std::move(changed); }
@@ -125,12 +128,13 @@ class Network {
   const Link* find(NodeId from, NodeId to) const;
   // What members say to each other, heartbeats aside.
   bool passes(NodeId from, NodeId to);
-  static bool has(const Link& link, LinkRule::Does does, Traffic traffic);
+  static bool holds(const Link& link, Traffic traffic);
+  bool cuts(const Link& link, Traffic traffic, NetworkId network = 0) const;
   static bool concerns(const LinkRule& rule, Traffic traffic);
   // Whether one of the rules, each with its own chance, applies to this message.
   bool strikes(const Link& link, LinkRule::Does does, Traffic traffic);
   Duration draw_delay(Duration from, Duration to);
-  Duration usual_time();
+  Duration usual_time(Ends ends);
   Postponed::Added added_by_rules(Link& link, const Parcel& parcel);
   void release(Ends ends);
   void transmit_datagram(Ends ends, Link& link, Parcel parcel);
@@ -142,6 +146,7 @@ class Network {
   EventQueue& queue_;
   Random random_;
   LinkQuality quality_;
+  Layout layout_;
   std::map<Ends, Link> links_;
   std::map<RuleId, Ends> placed_;  // every rule
   RuleId next_rule_ = 1;

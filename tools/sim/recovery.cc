@@ -29,8 +29,7 @@ bool stands_still_as_asked(const pb::Task& task) {
 // No node will do for the VM as things are set: it has to wait, also before it is proven that its
 // guest is gone.
 bool waits_for_room(const ClusterState& state, const pb::Vm& vm) {
-  return !vm.only_group() &&
-         !Placement(state, vm.name()).place(vm.name(), vm.config().memory_bytes());
+  return !Placement(state, vm.name()).place(vm.name(), vm.config().memory_bytes());
 }
 
 // Its node is away, and no other will do: whatever is asked of it has to wait, too.
@@ -120,7 +119,7 @@ void Recovery::check() {
   const Member* leading = leader();
   if (leading == nullptr) return;
   check_deeply(*leading);
-  for (const char* rule : {"L1", "L2", "L3", "L8", "L10", "L11"}) {
+  for (const char* rule : {"L1", "L2", "L3", "L8", "L10", "L11", "L12"}) {
     if (!broken.contains(rule)) world_.checker().expect(rule, true);
   }
 }
@@ -146,6 +145,10 @@ void Recovery::look_at_members(const Member& leader, Problems& found) const {
     return is_whole ? raft::Contact::kCaughtUp : raft::Contact::kSilent;
   });
   if (due) found.push_back({"L11", "the seat of " + node_name(due->member()) + " has not changed"});
+  for (const pb::Network& network : leader.state().cluster().networks()) {
+    if (!left_broken_.empty() || (network.failed() | network.unreachable()) == 0) continue;
+    found.push_back({"L12", "an interface is not taken for Up although all is healed"});
+  }
   for (const NodeId node : world_.nodes()) {
     if (is_left_broken(node)) continue;
     const Member& member = world_.member(node);

@@ -4,6 +4,7 @@
 
 #include "cluster/member/forced_quorum.h"
 #include "cluster/property/clusprop.h"
+#include "cluster/state/functional_level.h"
 #include "tools/report/answer.h"
 
 namespace failsim::sim {
@@ -36,6 +37,7 @@ pb::Bootstrap World::bootstrap_of(const WorldConfig& config) {
   Random random(stream(config.seed, kBootstrap));
   pb::Bootstrap bootstrap;
   bootstrap.set_format(1);
+  bootstrap.set_functional_level(kProgramLevel);
   bootstrap.set_cluster_id(random.next());
   bootstrap.set_cluster_name("virtual");
   for (NodeId id = 1; id <= config.nodes; ++id) {
@@ -69,6 +71,7 @@ World::World(const WorldConfig& config)
   }
   checker_.tell(formed);
   network_.set_quality(config.link);
+  network_.set_layout(layout_of(bootstrap_));
   network_.set_changed([this](NodeId from, NodeId to, bool open) {
     checker_.tell(history::LinkChanged{from, to, open});
   });

@@ -19,7 +19,7 @@ class FailoverDecision : public LeaderStory {
   // The leader was started, too, and has heard nobody yet; node-2 was down before.
   void begin_again() {
     own_start = 2;
-    detector = FailureDetector(1, {1, 2, 3}, now);
+    detector = FailureDetector(1, {1, 2, 3}, state.detection_times(), now);
     take_down(2, true);
   }
   void start_again(NodeId node) {

@@ -20,7 +20,8 @@ class LeaderStory : public testing::Test {
   static constexpr std::uint64_t kEverybody = 0b111;
 
   LeaderStory()
-      : state(ClusterState::born(formed_of(3, 500 * kMebibyte))), detector(1, {1, 2, 3}, now) {
+      : state(ClusterState::born(formed_of(3, 500 * kMebibyte))),
+        detector(1, {1, 2, 3}, state.detection_times(), now) {
     for (const NodeId id : {1u, 2u, 3u}) {
       pb::Command command;
       command.mutable_node_joined()->set_node(id);

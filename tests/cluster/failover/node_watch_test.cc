@@ -51,6 +51,27 @@ TEST_F(NodeWatchStory, ANodeThatAQuorumCallsSilentIsDownAndMayComeBack) {
   EXPECT_EQ(down.reason(), "silent for 10000 ms");
 }
 
+TEST_F(NodeWatchStory, TheLevelRisesWhenTheLastNodeRunsTheNewerProgram) {
+  pb::Cluster older = state.cluster();
+  older.clear_functional_level();
+  state.put(older);
+  const PropertySpec& newer = *find(ObjectKind::kCluster, "CrossSiteDelay");
+  for (const NodeId node : {2u, 3u}) {
+    EXPECT_TRUE(decide().empty());
+    EXPECT_EQ(rules_in_force(state), Rules::kFormat5);
+    EXPECT_TRUE(level_too_low(state, newer));
+    pb::PeerMessage::Heartbeat heartbeat;
+    heartbeat.set_sequence(++beats);
+    heartbeat.set_view(kEverybody);
+    heartbeat.set_program_level(kProgramLevel + 1);  // the leader's own is the lowest
+    detector.heard(node, process(node), heartbeat, now);
+  }
+  perform(decide().at("level"));
+  EXPECT_EQ(rules_in_force(state), kRules);
+  EXPECT_FALSE(level_too_low(state, newer));
+  EXPECT_TRUE(decide().empty());
+}
+
 TEST_F(NodeWatchStory, WhatIsOnItsWayIsNotProposedAgain) {
   pass_time({2}, kNotNode3);
   on_their_way["node/node-3"] = index + 1;

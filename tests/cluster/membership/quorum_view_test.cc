@@ -28,7 +28,8 @@ TEST(QuorumView, AfterThatEachOneLeftIsNeeded) {
 }
 
 TEST(QuorumView, AWitnessOnAnEmptyStoreIsHeard) {
-  FailureDetector detector(1, {kDiskWitness}, 0);
+  const TimeByDistance detection_times{{}, kSecond, kSecond};
+  FailureDetector detector(1, {kDiskWitness}, detection_times, 0);
   pb::PeerMessage::Heartbeat echo;
   echo.set_sequence(1);
   ASSERT_TRUE(detector.heard(kDiskWitness, Incarnation{5} << 32, echo, 0));

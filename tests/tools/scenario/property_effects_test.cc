@@ -41,6 +41,9 @@ const char kLoaded[] =
     "  web: {memory: 35MiB, owner: node-1, dirty-rate: 1MiB/s, working-set: 4MiB}\n"
     "  db: {memory: 35MiB, owner: node-1, dirty-rate: 1MiB/s, working-set: 4MiB}\n";
 
+const char kSites[] = "settings: {SiteCount: 2, CrossSiteDelay: 250, CrossSiteThreshold: 3}\n";
+const char kSiteIsCutOff[] = "- pause: 5s\n- fault: isolate site-2\n- pause: 3s\n";
+
 const char kMigrate[] = "- do: migrate web --to node-2\n  answer: any\n- pause: 3s\n";
 const char kAccepted[] = "vm(web).owner == node-2";
 const char kRefused[] = "vm(web).owner == node-1";
@@ -263,6 +266,17 @@ const std::vector<Row>& rows() {
       {"cluster", "RootMemoryReserved", "4294967295", "64",
        "- do: vm create big --memory 60MiB --owner node-2 --start\n  answer: any\n- pause: 2s\n",
        "vm(big).exists", "not vm(big).exists", std::string("node-memory: 100MiB\n") + kVms},
+      {"cluster", "ClusSvcRegroupPruningTimeout", "1", "30",
+       "- fault: link-cut node-1<->node-2\n- pause: 5s\n", "node(node-2).state == Down",
+       "node(node-2).state == Up"},
+      {"cluster", "CrossSiteDelay", "250", "2000", kSiteIsCutOff, "node(node-2).state == Down",
+       "node(node-2).state == Up", kSites},
+      {"cluster", "CrossSiteThreshold", "3", "60", kSiteIsCutOff, "node(node-2).state == Down",
+       "node(node-2).state == Up", kSites},
+      {"cluster", "PreferredSite", "site-1", "site-2", "- do: vm create web --memory 16MiB\n",
+       "vm(web).owner == node-1", "vm(web).owner == node-2", kSites},
+      {"group/web", "PreferredSite", "site-1", "site-2", "- do: migrate web\n- pause: 3s\n",
+       "vm(web).owner == node-3", "vm(web).owner == node-2", std::string(kSites) + kVms},
       {"cluster", "SameSubnetDelay", "250", "2000",
        "- pause: 10s\n- fault: isolate node-1 for=60s\n- pause: 3s\n", "node(node-1).state == Down",
        "node(node-1).state == Up"},
@@ -319,10 +333,23 @@ std::string test_name(const testing::TestParamInfo<Row>& info) {
 
 INSTANTIATE_TEST_SUITE_P(Of, PropertyEffects, testing::ValuesIn(rows()), test_name);
 
+// The counts of sites and networks, which are set at birth too, have scenarios.
+TEST(PropertyEffects, SiteLatencySlowsOnlyWhatCrossesSites) {
+  const auto migration = [](const std::string& latency, const std::string& to, const char* result) {
+    expect_passes("failsim: 1\nnodes: 3\nleader: node-3\nsettings: {SiteCount: 2, SiteLatency: " +
+                  latency + "}\n" + kVms + "steps:\n- do: migrate web --to " + to +
+                  "\n- pause: 300ms\n- expect: migration(web).result == " + result + "\n");
+  };
+  migration("100", "node-2", "none");
+  migration("100", "node-3", "Success");
+  migration("0", "node-2", "Success");
+}
+
 TEST(PropertyEffects, EveryPropertyInForceHasARow) {
   for (const PropertySpec& spec : all_properties()) {
     const bool acts = spec.effect == failsim::Effect::kInForce &&
-                      spec.access == Access::kReadWrite && !kElsewhere.contains(spec.name);
+                      spec.access == Access::kReadWrite && !spec.is_of_birth &&
+                      !kElsewhere.contains(spec.name);
     const auto is_of_it = [&spec](const Row& row) {
       return row.property == spec.name && parse_object(row.object)->kind == spec.kind;
     };

@@ -1,4 +1,5 @@
-// S17, S19, S32, S33, S34, L7: who is a member and votes, who is called Down, who is given work.
+// S17, S19, S32, S33, S34, S35, L7: who is a member and votes, who is called Down, who is given
+// work.
 #pragma once
 
 #include "cluster/membership_invariants.h"
@@ -25,6 +26,11 @@ class MembershipRules {
   void take(const CalledSilent& fact) {
     silences_.called_down(fact.leader, fact.node, standing_.now, standing_.of_clocks());
   }
+  void take(const CalledCutOff& fact) {
+    silences_.called_cut_off(fact.leader, fact.node, fact.from, standing_.now,
+                             standing_.of_clocks());
+  }
+  void take(const HandsOver&) { settling_.hands_over(); }
   void take(const ProcessStarted& fact) { incarnations_.restarted(fact.node); }
   void take(const RowsReplaced& fact) { incarnations_.restarted(fact.node); }
   void take(const NodeRow& fact) {

@@ -43,12 +43,11 @@ std::optional<std::string> ProcessView::property(const std::string& path) {
   }
 }
 
-// Groups and resources are asked for when somebody looks at them: most scenarios have none.
+// Groups, resources and networks are asked for when somebody looks at them: most scenarios do not.
 std::optional<std::string> ProcessView::row(const std::string& subject, const std::string& object,
                                             const std::string& field) {
   try {
-    const json::value found = client_.get((subject == "group" ? "/v1/groups/" : "/v1/resources/") +
-                                          percent_encoded(object));
+    const json::value found = client_.get("/v1/" + subject + "s/" + percent_encoded(object));
     if (field == "exists") return "true";
     if (field == "owner") return text_in(found.as_object(), "owner_node");
     return word_in(found.as_object(), "state");
@@ -67,7 +66,9 @@ scenario::Look ProcessView::looking(const Announced* announced) {
     }
     if (subject == "fault") return faults_.is_active(object) ? "true" : "false";
     if (subject == "property") return property(object);
-    if (subject == "group" || subject == "resource") return row(subject, object, field);
+    if (subject == "group" || subject == "resource" || subject == "network") {
+      return row(subject, object, field);
+    }
     return sight_.look(subject, object, field);
   };
 }

@@ -6,6 +6,7 @@
 #include "cluster/migration/job.h"
 #include "cluster/migration/migration_state.h"
 #include "cluster/property/property_table.h"
+#include "cluster/state/networks.h"
 #include "cluster/state/node_state.h"
 #include "cluster/state/resource_view.h"
 #include "cluster/units.h"
@@ -105,6 +106,9 @@ std::optional<std::string> View::look(const std::string& subject, const std::str
   if (subject == "resource") return look_at_resource(object, field);
   if (subject == "task") return look_at_task(object, field);
   if (subject == "property") return look_at_property(object);
+  for (NetworkId id = 1; subject == "network" && id <= state()->layout().networks; ++id) {
+    if (object == network_name(id)) return std::string(failsim::name(network_state(*state(), id)));
+  }
   return std::nullopt;
 }
 

@@ -1,0 +1,14 @@
+failsim: 1
+nodes: 2
+settings: {DynamicQuorum: 1}
+vms:
+  web: {memory: 16MiB, owner: node-1, dirty-rate: 1MiB/s}
+steps:
+  - expect: cluster.leader == node-1
+    within: 15s
+  - do: quorum set --witness disk
+  - expect: property(cluster/WitnessDynamicWeight).value == 1
+    within: 15s
+  - fault: link-cut node-1<->node-2,disk-witness
+  - expect: vm(web).executes_on == node-2
+    within: 15s

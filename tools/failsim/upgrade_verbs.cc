@@ -1,0 +1,98 @@
+// upgrade: a cluster that runs goes over to the program that is installed now, member by member.
+#include <chrono>
+#include <csignal>
+
+#include "cluster/state/functional_level.h"
+#include "tools/client/cluster_view.h"
+#include "tools/client/nodes.h"
+#include "tools/failsim/verb.h"
+#include "tools/launcher/birth.h"
+
+namespace failsim::cli {
+namespace {
+
+fs::path program_of(const ProcessMark& process) {
+  return "/proc/" + std::to_string(process.pid) + "/exe";
+}
+
+// Those whose process runs another file than the one that would be started now.
+std::vector<NodeId> outdated_members(const ClusterDirectory& directory) {
+  const fs::path program = node_executable();
+  std::vector<NodeId> outdated;
+  for (const NodeId member : directory.members()) {
+    const std::string name = node_name(member);
+    const std::optional<ProcessMark> process = process_of_node(directory, name);
+    std::error_code gone;
+    const fs::path place =
+        process ? fs::read_symlink(program_of(*process), gone).parent_path() : "";
+    if (place.empty()) {
+      fail(Code::kNodeDown, name + " is not running, and an upgrade needs every member.",
+           "Start it with 'failsim node start " + name + "', or take it out of the cluster.");
+    }
+    if (place != program.parent_path()) {
+      fail(Code::kInvalidState,
+           "The cluster starts its nodes from " + place.string() +
+               ", and this program lies elsewhere.",
+           "Install it there, or: failsim down && failsim up --detach");
+    }
+    if (!fs::equivalent(program_of(*process), program, gone)) outdated.push_back(member);
+  }
+  return outdated;
+}
+
+void start_anew(Client& client, NodeId member) {
+  const std::string name = node_name(member);
+  if (is_needed_for_quorum(client, name)) {
+    fail(Code::kInvalidState,
+         "Without " + name + " there is no quorum, so it cannot be started anew while VMs run.",
+         "Add a node or a witness, or: failsim down && failsim up --detach");
+  }
+  const std::string left = drain_for_stop(client, name, kAsLongAsItTakes);
+  if (!left.empty()) {
+    fail(Code::kInvalidState, name + " is not started anew. " + left,
+         "Empty it and upgrade again, or let it go on: failsim node resume " + name);
+  }
+  end_node(client.directory(), name, SIGTERM);
+  start_node(client.directory(), client.description(), member, client.limit());
+  if (!is_witness(member)) {
+    wait_until_led(client, member);
+    wait_until_up(client, name);
+  }
+  wait_until_counted(client, name);
+}
+
+int upgrade(Context& context, const Arguments&) {
+  Client& client = context.client();
+  json::array upgraded;
+  for (const NodeId member : outdated_members(context.directory())) {
+    start_anew(client, member);
+    context.output().message(node_name(member) + " runs the new program.");
+    upgraded.emplace_back(node_name(member));
+  }
+  if (!comes_true(client.limit(), [&] {
+        return cluster_setting(client, "ClusterFunctionalLevel") >= kProgramLevel;
+      })) {
+    fail(Code::kTimeout,
+         "Every member runs this program, and the leader has not heard all of them.",
+         "See what is missing: failsim explain quorum");
+  }
+  context.output().message("Every member runs this program; the functional level is " +
+                           std::to_string(kProgramLevel) + ".");
+  if (context.json()) {
+    context.output().data(
+        json::object{{"upgraded", upgraded}, {"functional_level", kProgramLevel}});
+  }
+  return 0;
+}
+
+}  // namespace
+
+std::vector<Verb> upgrade_verbs() {
+  return {{"upgrade",
+           "Start the nodes anew with this program, one by one, while the VMs run",
+           {},
+           "  failsim upgrade\n",
+           upgrade}};
+}
+
+}  // namespace failsim::cli
