@@ -24,5 +24,6 @@ endif()
 if(FAILSIM_JOIN_SOURCES)
   # GCC takes what a joined file includes for headers, and warns of anonymous namespaces in them.
   target_compile_options(project_options INTERFACE $<$<CXX_COMPILER_ID:GNU>:-Wno-subobject-linkage>)
+  failsim_precompile(product_headers)
   failsim_join_sources(${PROJECT_SOURCE_DIR})
 endif()

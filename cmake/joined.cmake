@@ -5,6 +5,18 @@
 # shows.
 option(FAILSIM_JOIN_SOURCES "Compile the sources of each folder as one file" ON)
 
+# The headers of libraries that nearly every folder reads are read once for all: for the product, and
+# for the tests.
+function(failsim_precompile name)
+  file(CONFIGURE OUTPUT ${name}.cc CONTENT "")
+  add_library(${name} OBJECT EXCLUDE_FROM_ALL ${CMAKE_CURRENT_BINARY_DIR}/${name}.cc)
+  target_link_libraries(${name} PRIVATE project_options protobuf::libprotobuf)
+  target_precompile_headers(${name} PRIVATE
+    <algorithm> <chrono> <deque> <filesystem> <functional> <map> <memory> <optional> <set> <span>
+    <sstream> <thread> <variant> <vector>
+    <google/protobuf/descriptor.pb.h> <google/protobuf/generated_message_bases.h> ${ARGN})
+endfunction()
+
 function(failsim_join_sources folder)
   get_property(targets DIRECTORY ${folder} PROPERTY BUILDSYSTEM_TARGETS)
   foreach(target ${targets})
@@ -14,6 +26,12 @@ function(failsim_join_sources folder)
       continue()
     endif()
     set_target_properties(${target} PROPERTIES UNITY_BUILD ON UNITY_BUILD_MODE GROUP)
+    get_target_property(libraries ${target} LINK_LIBRARIES)
+    if("GTest::gtest" IN_LIST libraries)
+      target_precompile_headers(${target} REUSE_FROM test_headers)
+    else()
+      target_precompile_headers(${target} REUSE_FROM product_headers)
+    endif()
     get_target_property(sources ${target} SOURCES)
     foreach(source ${sources})
       cmake_path(ABSOLUTE_PATH source BASE_DIRECTORY ${folder} NORMALIZE)

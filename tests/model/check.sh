@@ -58,7 +58,7 @@ case $what in
     grep 'assertion violated' pan.out
     ;;
   reaches)
-    search -O1 "-DNEVER=$1" "${@:2}"
+    search -O0 "-DNEVER=$1" "${@:2}"
     violated '\(([0-9]+)!=\1\)'
     ;;
   *) fail "There is nothing called '$what' to check: it is holds, rejects or reaches." ;;

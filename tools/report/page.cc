@@ -60,7 +60,7 @@ class Json {
   std::string text_;
 };
 
-std::string quoted(std::string_view text) {
+std::string json_string(std::string_view text) {
   std::string result;
   append_quoted(result, text);
   return result;
@@ -77,7 +77,7 @@ class Names {
   }
   void write(Json& json, std::string_view field) const {
     std::string list = "[";
-    for (const std::string& name : names_) list += (list.size() > 1 ? "," : "") + quoted(name);
+    for (const std::string& name : names_) list += (list.size() > 1 ? "," : "") + json_string(name);
     json.field(field, list + "]");
   }
 
@@ -93,11 +93,11 @@ class PageData {
   }
 
   std::string text() {
-    json_.field("title", quoted(account_.run.title));
-    json_.field("replay", quoted(account_.run.replay));
-    json_.field("world", quoted(account_.run.world));
+    json_.field("title", json_string(account_.run.title));
+    json_.field("replay", json_string(account_.run.replay));
+    json_.field("world", json_string(account_.run.world));
     json_.field("options", account_.options.empty() ? "{}" : account_.options);
-    json_.field("scenario", quoted(account_.scenario));
+    json_.field("scenario", json_string(account_.scenario));
     json_.field("end", std::to_string(timeline_.end()));
     std::string nodes = "[";
     for (const NodeId node : timeline_.nodes()) {
