@@ -25,6 +25,7 @@ install(FILES ${completion}/_failsim DESTINATION ${CMAKE_INSTALL_DATADIR}/zsh/ve
 install(FILES ${completion}/failsim.fish DESTINATION ${CMAKE_INSTALL_DATADIR}/fish/vendor_completions.d)
 
 install(FILES ${PROJECT_SOURCE_DIR}/cmake/failsim@.service DESTINATION lib/systemd/system)
+install(DIRECTORY ${PROJECT_SOURCE_DIR}/tools/monitoring DESTINATION ${CMAKE_INSTALL_DATADIR}/failsim)
 
 install(DIRECTORY ${PROJECT_SOURCE_DIR}/tests/scenarios/
   DESTINATION ${CMAKE_INSTALL_DATADIR}/failsim/scenarios)

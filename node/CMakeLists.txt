@@ -28,6 +28,8 @@ add_library(node_lib STATIC
   api/http_session.cc
   api/job_properties.cc
   api/metrics.cc
+  api/exposition.cc
+  api/windows_metrics.cc
   api/openapi.cc
   api/render.cc
   api/waiters.cc

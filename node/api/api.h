@@ -24,6 +24,7 @@
 #include "node/api/arguments.h"
 #include "node/api/common_answers.h"
 #include "node/api/http_server.h"
+#include "node/api/metrics.h"
 #include "node/api/service.h"
 #include "node/api/waiters.h"
 
@@ -137,6 +138,7 @@ class Api {
   NodeService& node_;
   Waiters waiters_;
   CommonAnswers common_answers_;
+  NodeMetrics metrics_;
 };
 
 }  // namespace failsim::node

@@ -14,6 +14,7 @@
 #include "node/api/error_json.h"
 #include "node/api/metrics.h"
 #include "node/api/render.h"
+#include "node/api/windows_metrics.h"
 
 namespace failsim::node {
 namespace {
@@ -160,12 +161,28 @@ void Api::get_migration(const CallPtr& call) {
   });
 }
 
+// Also without a quorum, when they are needed most: then only what the node knows of itself.
 void Api::get_metrics(const CallPtr& call) {
-  answer_list(call, migrating_vms,
-              [](const ClusterState& state, const LiveByVm& live) -> HttpResponse {
-                const auto of_vm = [&live](const std::string& vm) { return live_of(live, vm); };
-                return {200, migration_metrics(state, of_vm), kMetricsContentType};
-              });
+  Arguments none = Arguments::of_query(call->query);
+  if (!accepts(call, none)) return;
+  const auto make = [this, call](Respond respond) {
+    const auto common =
+        std::make_shared<const Call>(Call{call->request, {}, {}, std::move(respond)});
+    const auto serve = [this, common](const std::optional<LiveByVm>& live) {
+      answer_aside(common, [live, own = metrics_.read(node_),
+                            self = node_.self()](const ClusterState& state) {
+        Exposition out = own;
+        if (live) add_cluster_metrics(state, *live, out);
+        add_windows_metrics(state, self, live.has_value(), out);
+        return HttpResponse{200, out.text(), kMetricsContentType};
+      });
+    };
+    if (!node_.has_quorum() || is_witness(node_.self())) return serve(std::nullopt);
+    node_.read([this, serve](Code code) {
+      code == Code::kOk ? node_.live_all(migrating_vms(node_.state()), serve) : serve(std::nullopt);
+    });
+  };
+  common_answers_.ask(call->request.target, make, call->respond);
 }
 
 void Api::get_tasks(const CallPtr& call) {

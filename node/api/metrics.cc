@@ -3,10 +3,14 @@
 #include <cstdint>
 #include <map>
 #include <string_view>
-#include <vector>
 
 #include <boost/json/object.hpp>
 #include <boost/json/value.hpp>
+
+#include "cluster/event_record.h"
+#include "cluster/vm/vm_state.h"
+#include "node/api/render.h"
+#include "node/faults/fault_desk.h"
 
 namespace failsim::node {
 namespace {
@@ -36,65 +40,109 @@ constexpr Metric kMetrics[] = {
     {"downtime_seconds", "How long the guest stood still.", "downtime_ms", true},
 };
 
-std::string escaped(std::string_view text) {
-  std::string escaped;
-  for (const char c : text) {
-    if (c == '\\' || c == '"') escaped += '\\';
-    escaped += c == '\n' ? ' ' : c;
-  }
-  return escaped;
-}
-
 std::string in_seconds(std::int64_t milliseconds) {
   std::string thousandths = std::to_string(milliseconds % 1000);
   thousandths.insert(0, 3 - thousandths.size(), '0');
   return std::to_string(milliseconds / 1000) + "." + thousandths;
 }
 
-std::string sample(std::string_view name, const json::object& migration,
-                   const std::string& number) {
+void add_migration(const json::object& migration, Exposition& out) {
   const auto label = [&](std::string_view field) {
-    return "\"" + escaped(migration.at(field).as_string()) + "\"";
+    return std::string_view(migration.at(field).as_string());
   };
-  return "failsim_migration_" + std::string(name) + "{vm=" + label("vm") +
-         ",from=" + label("from") + ",to=" + label("to") + "} " + number + "\n";
-}
-
-std::string heading(std::string_view name, std::string_view help) {
-  const std::string full = "failsim_migration_" + std::string(name);
-  return "# HELP " + full + " " + std::string(help) + "\n# TYPE " + full + " gauge\n";
+  const std::string of =
+      labels({{"vm", label("vm")}, {"from", label("from")}, {"to", label("to")}});
+  for (const Metric& metric : kMetrics) {
+    const auto number = migration.at(metric.field).to_number<std::int64_t>();
+    out.add("failsim_migration_" + std::string(metric.name), metric.help, of,
+            metric.is_ms ? in_seconds(number) : std::to_string(number));
+  }
+  out.add("failsim_migration_under_way", "1 while it goes on.", of,
+          !migration.at("is_complete").as_bool());
+  out.add("failsim_migration_not_converging", "1 if the rest will not fit the downtime limit.", of,
+          !label("not_converging").empty());
 }
 
 }  // namespace
 
-std::string migration_metrics(const ClusterState& state,
-                              const std::function<render::Live(const std::string& vm)>& live_of) {
-  std::map<std::string, json::object> newest;
-  for (const auto& [id, task] : state.tasks()) {
-    const std::string& vm = task->job().vm();
-    if (!task->has_job() || state.vm(vm) == nullptr) continue;  // of a deleted VM nothing is left
-    const render::Live live = task->complete() ? std::nullopt : live_of(vm);
-    newest[vm] = render::migration(state, *task, live);
+void NodeMetrics::count_events(const ClusterState& state) {
+  for (auto one = state.events().upper_bound(counted_); one != state.events().end(); ++one) {
+    const pb::EventRecord& event = *one->second;
+    ++events_[event.kind()];
+    const bool is_new_owner =
+        is_event(event.kind(), "owner") || is_event(event.kind(), "group-owner");
+    if (is_new_owner && is_failover(event_field(event, "reason").text())) ++failovers_;
   }
-  std::string text;
-  for (const Metric& metric : kMetrics) {
-    text += heading(metric.name, metric.help);
-    for (const auto& [vm, migration] : newest) {
-      const auto number = migration.at(metric.field).to_number<std::int64_t>();
-      text += sample(metric.name, migration,
-                     metric.is_ms ? in_seconds(number) : std::to_string(number));
-    }
+  counted_ = state.cluster().last_event();
+}
+
+Exposition NodeMetrics::read(NodeService& node) {
+  Exposition out;
+  const QuorumView quorum = node.quorum();
+  out.add("failsim_info", "Who answers.",
+          labels({{"cluster", node.state().cluster().name()},
+                  {"node", node_name(node.self())},
+                  {"version", FAILSIM_VERSION}}),
+          1);
+  out.add("failsim_leader", "1 if this node leads.", "", node.leader() == node.self());
+  out.add("failsim_quorum", "1 if this node is in contact with a quorum.", "", node.has_quorum());
+  out.add("failsim_quorum_votes_needed", "Votes that are a quorum.", "", quorum.needed);
+  out.add("failsim_quorum_votes_present", "Votes that this node hears.", "", quorum.present);
+  for (const QuorumView::Seat& seat : quorum.seats) {
+    out.add("failsim_member_heard", "1 if its heartbeats reach this node.",
+            labels({{"member", node_name(seat.id)}}), seat.is_present);
   }
-  text += heading("under_way", "1 while it goes on.");
-  for (const auto& [vm, migration] : newest) {
-    text += sample("under_way", migration, migration.at("is_complete").as_bool() ? "0" : "1");
+  for (const auto& counter : render::transport(node.transport_counters())) {
+    out.add("failsim_transport_" + std::string(counter.key()) + "_total",
+            "Since this process began.", "", counter.value().as_uint64());
   }
-  text += heading("not_converging", "1 if the rest will not fit the downtime limit.");
-  for (const auto& [vm, migration] : newest) {
-    const bool converges = migration.at("not_converging").as_string().empty();
-    text += sample("not_converging", migration, converges ? "0" : "1");
+  if (const std::optional<LogFigures> log = node.log_figures()) {
+    out.add("failsim_log_term", "Rises with every election.", "", log->term);
+    out.add("failsim_log_commit_index", "The last entry known to be agreed.", "",
+            log->commit_index);
+    out.add("failsim_log_entries", "Entries that this node keeps.", "", log->entries);
+    out.add("failsim_store_bytes", "The files of this node's database.", "", log->store_bytes);
   }
-  return text;
+  if (const FaultDesk* desk = node.fault_desk()) {
+    out.add("failsim_faults_active", "Faults that this node performs.", "",
+            desk->in_force().size());
+  }
+  count_events(node.state());
+  for (const EventKind& kind : event_kinds()) {
+    out.add("failsim_events_total", "Events of the cluster.", labels({{"kind", kind.name}}),
+            events_[std::string(kind.name)]);
+  }
+  out.add("failsim_failovers_total", "Groups that were started anew after a failure.", "",
+          failovers_);
+  return out;
+}
+
+void add_cluster_metrics(const ClusterState& state, const LiveByVm& live, Exposition& out) {
+  for (const auto& [id, node] : state.nodes()) {
+    const std::string of =
+        labels({{"node", node->name()}, {"site", site_name(state.layout().site_of(id))}});
+    out.add("failsim_node_memory_bytes", "What its VMs may use.", of, node->memory_bytes());
+    out.add("failsim_node_memory_in_use_bytes", "What they use or have reserved.", of,
+            state.memory_in_use(id));
+  }
+  std::map<std::uint32_t, std::uint64_t> by_state;
+  std::map<MigrationState, std::uint64_t> by_phase;
+  for (const auto& [called, vm] : state.vms()) {
+    ++by_state[vm->state()];
+    ++by_phase[state.migration_state(called)];
+    const pb::Task* task = state.last_migration(called);
+    if (task == nullptr) continue;
+    add_migration(
+        render::migration(state, *task, task->complete() ? std::nullopt : live_of(live, called)),
+        out);
+  }
+  for (std::uint32_t number = 1; const auto one = vm_state_of(number); ++number) {
+    out.add("failsim_vms", "VMs in this state.", labels({{"state", name(*one)}}), by_state[number]);
+  }
+  for (std::uint32_t number = 1; const auto one = migration_state_of(number); ++number) {
+    out.add("failsim_migrations", "VMs with this MigrationState.", labels({{"phase", name(*one)}}),
+            by_phase[*one]);
+  }
 }
 
 }  // namespace failsim::node

@@ -1,19 +1,31 @@
-// Migrations as Prometheus reads them: one sample of each number for the newest migration of each
-// VM, in the text format 0.0.4. The numbers are those of GET /v1/migrations.
+// failsim's own numbers for Prometheus: those of the node that is asked, and those of the cluster.
 #pragma once
 
-#include <functional>
+#include <cstdint>
+#include <map>
 #include <string>
 
 #include "cluster/state/cluster_state.h"
-#include "node/api/render.h"
+#include "node/api/exposition.h"
+#include "node/api/service.h"
 
 namespace failsim::node {
 
-inline constexpr const char* kMetricsContentType = "text/plain; version=0.0.4; charset=utf-8";
+// On the loop's thread. Events are counted when somebody asks, from the oldest that is kept.
+class NodeMetrics {
+ public:
+  Exposition read(NodeService& node);
 
-// `live_of` is asked for the VM of each migration under way.
-std::string migration_metrics(const ClusterState& state,
-                              const std::function<render::Live(const std::string& vm)>& live_of);
+ private:
+  void count_events(const ClusterState& state);
+
+  std::uint64_t counted_ = 0;  // the number of the last event
+  std::map<std::string, std::uint64_t> events_;
+  std::uint64_t failovers_ = 0;
+};
+
+// Nodes, VMs, and the newest migration of each VM as GET /v1/migrations has it. `live` has the VMs
+// that are under way.
+void add_cluster_metrics(const ClusterState& state, const LiveByVm& live, Exposition& out);
 
 }  // namespace failsim::node

@@ -47,7 +47,7 @@ constexpr HttpRoute kRoutes[] = {
      "as migrate cancel", "Begun", "/v1/vms/web/cancel-migration"},
     {"listMigrations", "GET", "/v1/migrations", "every migration that is remembered", "", "",
      "Migration[]", "/v1/migrations"},
-    {"getMetrics", "GET", "/metrics", "the newest migration of each VM, for Prometheus", "", "",
+    {"getMetrics", "GET", "/metrics", "numbers for Prometheus, without a quorum too", "", "",
      "text", "/metrics"},
     {"controlVm", "POST", "/v1/vms/{vm}/control", "a control code of a clustered VM", "",
      "code!: scalar, to: string", "Controlled",

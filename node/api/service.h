@@ -32,6 +32,13 @@ inline std::optional<pb::PeerMessage::LiveReply> live_of(const LiveByVm& live,
   return found == live.end() ? std::nullopt : found->second;
 }
 
+struct LogFigures {
+  Term term = 0;
+  Index commit_index = 0;
+  std::uint64_t entries = 0;
+  std::uint64_t store_bytes = 0;
+};
+
 class NodeService {
  public:
   virtual ~NodeService() = default;
@@ -44,6 +51,8 @@ class NodeService {
   virtual bool has_quorum() const = 0;
   virtual QuorumView quorum() const = 0;
   virtual const TransportCounters& transport_counters() const = 0;
+  // Nothing where no process with a store is behind it.
+  virtual std::optional<LogFigures> log_figures() const { return std::nullopt; }
 
   // What this node has applied. After a successful read() it contains everything acknowledged
   // before read() was called. Valid until control returns to the loop.

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <chrono>
+#include <filesystem>
 #include <memory>
 #include <numeric>
 #include <optional>
@@ -85,6 +86,7 @@ class Runtime final : public NodeService {
   bool has_quorum() const override { return member().has_quorum(boottime_now()); }
   QuorumView quorum() const override { return member().quorum(boottime_now()); }
   const TransportCounters& transport_counters() const override { return admission_.counters(); }
+  std::optional<LogFigures> log_figures() const override;
   const ClusterState& state() const override { return member().state(); }
   std::shared_ptr<const ClusterState> snapshot() override;
   void work_aside(std::function<std::function<void()>()> work) override {
@@ -163,6 +165,17 @@ Runtime::Runtime(const RuntimeConfig& config, Store& store, const Recovered& rec
       loop_(io_, start_.member(), recovered, start_.at(), store, start_.recorder(), outside()),
       live_queries_(member(), live_config()),
       signals_(io_, SIGTERM, SIGINT) {}
+
+std::optional<LogFigures> Runtime::log_figures() const {
+  const raft::Raft& kept = member().log();
+  LogFigures figures{kept.term(), kept.commit_index(), kept.last_index() + 1 - kept.first_index()};
+  std::error_code gone;  // a compaction removes files meanwhile
+  for (const auto& file : std::filesystem::directory_iterator(config_.directory + "/db", gone)) {
+    const std::uint64_t bytes = file.file_size(gone);
+    if (!gone) figures.store_bytes += bytes;
+  }
+  return figures;
+}
 
 // A copy costs the loop a millisecond for each few thousand rows: all who read between two changes
 // share one.

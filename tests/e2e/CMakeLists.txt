@@ -19,8 +19,9 @@ add_executable(e2e_test
   post_copy_test.cc
   property_test.cc
   quorum_test.cc
-    members_test.cc
-    node_log_test.cc
+  members_test.cc
+  node_log_test.cc
+  prometheus_test.cc
   readme_test.cc
   record_test.cc
   running_cluster.cc

@@ -106,6 +106,22 @@ TEST_F(ApiTest, MetricsAreOfTheNewestMigrationOfEachVm) {
             std::string::npos);
 }
 
+TEST_F(ApiTest, MetricsOfTheClusterNeedAQuorumAndKeepNamesAsText) {
+  pb::Cluster cluster = node_.cluster.cluster();
+  cluster.set_name("a\"b\\c\n");
+  node_.cluster.put(cluster);
+  EXPECT_EQ(send("GET", "/metrics"), 200u);
+  for (const char* line : {R"(windows_mscluster_cluster_same_subnet_delay{name="a\"b\\c\n"} 1000)",
+                           R"(windows_mscluster_resourcegroup_failback_window_end{name="web"} -1)",
+                           "# TYPE failsim_failovers_total counter"}) {
+    EXPECT_NE(body_.find(line), std::string::npos) << line;
+  }
+  node_.read_code = Code::kNoQuorum;
+  EXPECT_EQ(send("GET", "/metrics"), 200u);
+  EXPECT_NE(body_.find("\nfailsim_quorum 0\n"), std::string::npos);
+  EXPECT_EQ(body_.find("windows_mscluster"), std::string::npos);
+}
+
 TEST_F(ApiTest, AStateChangeIsAskedByNumberOrName) {
   node_.reply.set_return_value(32770);
   node_.reply.set_job_state(4);

@@ -1,0 +1,38 @@
+# Alert rules for Prometheus; see docs/monitoring.md. Every node tells of the whole cluster, hence "max by".
+groups:
+  - name: failover-cluster
+    rules:
+      - alert: ClusterServiceStopped
+        expr: windows_service_state{name="ClusSvc", state="running"} == 0
+        for: 15s
+        labels: {severity: critical}
+        annotations: {summary: "{{ $labels.instance }} has no quorum."}
+      - alert: ClusterNodeDown
+        expr: max by (job, name) (windows_mscluster_node_state == 1)
+        labels: {severity: critical}
+        annotations: {summary: "{{ $labels.name }} is Down."}
+      - alert: ClusterGroupFailed
+        expr: max by (job, name) (windows_mscluster_resourcegroup_state == 2)
+        for: 30s
+        labels: {severity: critical}
+        annotations: {summary: "Group {{ $labels.name }} has failed."}
+      - alert: ClusterNetworkNotUp
+        expr: max by (job, name) (windows_mscluster_network_state != 3)
+        labels: {severity: warning}
+        annotations: {summary: "{{ $labels.name }} is Down or Partitioned."}
+      - alert: ClusterDrainFailed
+        expr: max by (job, name) (windows_mscluster_node_node_drain_status == 3)
+        labels: {severity: warning}
+        annotations: {summary: "{{ $labels.name }} could not be emptied."}
+  - name: failsim
+    rules:
+      - alert: ClusterHasNoVoteToSpare
+        expr: max by (job) (failsim_quorum_votes_present - failsim_quorum_votes_needed) == 0
+        for: 1m
+        labels: {severity: warning}
+        annotations: {summary: "The next voter that fails ends the quorum."}
+      - alert: MigrationDoesNotConverge
+        expr: max by (job, vm) (failsim_migration_not_converging * failsim_migration_under_way) == 1
+        for: 30s
+        labels: {severity: warning}
+        annotations: {summary: "{{ $labels.vm }} writes faster than its memory is sent."}
