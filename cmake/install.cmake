@@ -28,6 +28,7 @@ install(FILES ${PROJECT_SOURCE_DIR}/cmake/failsim@.service DESTINATION lib/syste
 
 install(DIRECTORY ${PROJECT_SOURCE_DIR}/tests/scenarios/
   DESTINATION ${CMAKE_INSTALL_DATADIR}/failsim/scenarios)
+install(DIRECTORY ${PROJECT_SOURCE_DIR}/tools/powershell DESTINATION ${CMAKE_INSTALL_DATADIR}/failsim)
 install(DIRECTORY ${PROJECT_SOURCE_DIR}/docs/ DESTINATION ${CMAKE_INSTALL_DOCDIR})
 install(FILES ${PROJECT_SOURCE_DIR}/cmake/copyright ${made}/changelog.gz DESTINATION ${CMAKE_INSTALL_DOCDIR})
 

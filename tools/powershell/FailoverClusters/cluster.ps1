@@ -1,0 +1,79 @@
+# The cluster as a whole: quorum, networks and sites.
+
+function Get-Cluster {
+    [CmdletBinding()]
+    param([Parameter(ValueFromPipeline)] [string] $Name)
+    process { Invoke-Step $PSCmdlet { Get-ClusterObject (Get-Connection $Name) Cluster } $Name }
+}
+
+function New-QuorumSetting([object] $Cluster) {
+    [pscustomobject] @{
+        PSTypeName     = 'Microsoft.FailoverClusters.PowerShell.ClusterQuorumSettings'
+        Cluster        = $Cluster
+        QuorumResource = (Get-Related $Cluster ClusterWitness) ?? $null
+        QuorumType     = [Microsoft.FailoverClusters.PowerShell.ClusterQuorumType]::Majority
+    }
+}
+
+function Get-ClusterQuorum {
+    [CmdletBinding()]
+    param([string] $Cluster, [Parameter(ValueFromPipeline)] [psobject] $InputObject)
+    process { Invoke-OnCluster $PSCmdlet Cluster -Unnamed All { New-QuorumSetting $args[0] } }
+}
+
+function Set-ClusterQuorum {
+    [CmdletBinding()]
+    param([Parameter(Mandatory, ParameterSetName = 'none')] [Alias('NodeMajority')] [switch] $NoWitness,
+        [Parameter(Mandatory, ParameterSetName = 'disk')] [Alias('NodeAndDiskMajority')] [string] $DiskWitness,
+        [Parameter(Mandatory, ParameterSetName = 'share')] [Alias('NodeAndFileShareMajority')]
+        [string] $FileShareWitness,
+        [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster)
+    process {
+        Invoke-OnCluster $PSCmdlet Cluster -Unnamed All {
+            $connection = Get-ConnectionOf $args[0]
+            Invoke-Launcher $connection 'quorum', 'set', '--witness', $PSCmdlet.ParameterSetName
+            Wait-Outcome 'the votes are not settled' {
+                $quorum = Read-Agreed $connection quorum
+                $quorum.is_settled -and (-not $quorum.witness -or $quorum.witness.is_present)
+            }
+            if (-not $NoWitness) {
+                Write-Caution $PSCmdlet "The witness is simulated: '$DiskWitness$FileShareWitness' is not used."
+            }
+            New-QuorumSetting $args[0]
+        }
+    }
+}
+
+function Get-ClusterNetwork {
+    [CmdletBinding()]
+    param([string[]] $Name, [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster)
+    process { Invoke-OnCluster $PSCmdlet ClusterNetwork -Unnamed All }
+}
+
+function Get-ClusterNetworkInterface {
+    [CmdletBinding()]
+    param([string[]] $Name, [string[]] $Node, [string[]] $Network,
+        [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster)
+    process {
+        Invoke-OnCluster $PSCmdlet ClusterNetworkInterface -Unnamed All |
+            Where-Object { (-not $Node -or $_.Node -in $Node) -and (-not $Network -or $_.Network -in $Network) }
+    }
+}
+
+function Get-ClusterFaultDomain {
+    [CmdletBinding()]
+    param([string[]] $Name, [ValidateSet('Site', 'Rack', 'Chassis', 'Node')] [string[]] $Type, [psobject] $CimSession = '.')
+    Invoke-Step $PSCmdlet {
+        $nodes = (Get-RowTable (Get-ConnectionOf (Find-Computer $CimSession -EvenDown)) ClusterNode).Values
+        $domains = foreach ($site in $nodes | Group-Object site) {
+            [pscustomobject] @{ Name = $site.Name; Type = 'Site'; ParentName = ''; ChildrenNames = @($site.Group.name) }
+            foreach ($node in $site.Group) {
+                [pscustomobject] @{ Name = $node.name; Type = 'Node'; ParentName = $site.Name; ChildrenNames = @() }
+            }
+        }
+        foreach ($one in $Name ?? '*') {
+            Select-Named $domains.Where({ -not $Type -or $_.Type -in $Type }) $one (
+                New-Refusal ClusterObjectNotFound ObjectNotFound "There is no fault domain '$one'.")
+        }
+    }
+}

@@ -1,0 +1,112 @@
+# Groups, which Windows also calls clustered roles.
+
+function Get-ClusterGroup {
+    [CmdletBinding()]
+    param([string[]] $Name, [guid] $VMId, [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster)
+    process { Invoke-OnCluster $PSCmdlet ClusterGroup -Unnamed All }
+}
+
+function Add-ClusterGroup {
+    [CmdletBinding()]
+    param([Parameter(Mandatory)] [string[]] $Name, [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster)
+    process {
+        foreach ($one in $Name) {
+            Invoke-Step $PSCmdlet {
+                $connection = Get-ConnectionOf $InputObject $Cluster
+                Invoke-Task $connection POST groups @{ name = $one }
+                Find-ClusterObject $connection ClusterGroup $one
+            } $one
+        }
+    }
+}
+
+# A VM has its role since it was made: this finds it.
+function Add-ClusterVirtualMachineRole {
+    [CmdletBinding()]
+    param([Alias('VirtualMachine')] [string] $VMName, [string] $Name, [guid] $VMId,
+        [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster)
+    process {
+        Invoke-OnCluster $PSCmdlet VirtualMachine -By VMName {
+            param([object] $vm)
+            if ($Name -and $Name -ne $vm) {
+                throw (New-Refusal NotSimulated NotImplemented "The role of '$vm' cannot have another name than the VM.")
+            }
+            Get-Related $vm ClusterGroup
+        }
+    }
+}
+
+function Remove-ClusterGroup {
+    [CmdletBinding(SupportsShouldProcess)]
+    param([string[]] $Name, [guid] $VMId, [switch] $Force, [switch] $RemoveResources,
+        [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster)
+    process {
+        Invoke-OnCluster $PSCmdlet ClusterGroup {
+            param([object] $group)
+            if ($group.GroupType -eq 'VirtualMachine') {
+                throw (New-Refusal NotSimulated NotImplemented `
+                        "A VM outside the cluster is not simulated: Remove-VM removes '$group' with its role.")
+            }
+            if (Confirm-Change $PSCmdlet $group -Ask) {
+                Remove-ClusterObject $group groups @{ resources = [bool] $RemoveResources }
+            }
+        }
+    }
+}
+
+# The part of a request that says where to; none leaves it to the cluster.
+function Get-Destination([object] $Object, [string] $Node) {
+    $Node ? @{ to = (Find-ClusterObject (Get-Origin $Object).Connection ClusterNode $Node).Name } : @{}
+}
+
+function Move-ClusterGroup {
+    [CmdletBinding()]
+    param([string] $Name, [string] $Node, [switch] $IgnoreLocked, [ValidateRange('NonNegative')] [Nullable[int]] $Wait,
+        [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster)
+    process {
+        Invoke-OnCluster $PSCmdlet ClusterGroup {
+            param([object] $group)
+            $body = @{ ignore_locked = [bool] $IgnoreLocked } + (Get-Destination $group $Node)
+            if ($group.OwnerNode -ne $Node) { Invoke-Verb $group groups move $body $Wait }
+            $group
+        }
+    }
+}
+
+function Move-ClusterVirtualMachineRole {
+    [CmdletBinding(DefaultParameterSetName = 'Move')]
+    param([Parameter(Position = 0)] [string] $Name, [guid] $VMId,
+        [Parameter(ParameterSetName = 'Move', Position = 1)] [string] $Node,
+        [Parameter(ParameterSetName = 'Move')] [ValidateSet('Live', 'Quick', 'Shutdown', 'ShutdownForce', 'TurnOff')]
+        [string] $MigrationType = 'Live',
+        [Parameter(ParameterSetName = 'Move')] [switch] $IgnoreLocked,
+        [Parameter(ParameterSetName = 'Cancel')] [switch] $Cancel,
+        [ValidateRange('NonNegative')] [Nullable[int]] $Wait,
+        [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster)
+    process {
+        Invoke-OnCluster $PSCmdlet ClusterGroup {
+            param([object] $group)
+            $type = @{ ShutdownForce = 'shutdown'; TurnOff = 'turn-off' }[$MigrationType] ?? $MigrationType
+            $body = @{ type = $type.ToLowerInvariant(); ignore_locked = [bool] $IgnoreLocked }
+            if ($Cancel) { Invoke-Verb $group vms cancel-migration -Seconds $Wait }
+            else { Invoke-Verb $group vms migrate ($body + (Get-Destination $group $Node)) $Wait }
+            $group
+        }
+    }
+}
+
+foreach ($command in 'Start-ClusterGroup', 'Stop-ClusterGroup', 'Start-ClusterResource', 'Stop-ClusterResource') {
+    Add-Command $command {
+        [CmdletBinding()]
+        param([string] $Name, [ValidateRange('NonNegative')] [Nullable[int]] $Wait,
+            [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster)
+        process {
+            $verb, $kind = $MyInvocation.MyCommand.Name.Split('-')
+            $collection = $kind -eq 'ClusterGroup' ? 'groups' : 'resources'
+            Invoke-OnCluster $PSCmdlet $kind {
+                Invoke-Verb $args[0] $collection ($verb -eq 'Start' ? 'online' : 'offline') -Seconds $Wait
+                $args[0]
+            }
+        }
+    }
+}

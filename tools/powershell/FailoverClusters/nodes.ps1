@@ -1,0 +1,68 @@
+# Nodes: pausing, draining, stopping and starting.
+
+function Get-ClusterNode {
+    [CmdletBinding()]
+    param([string[]] $Name, [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster)
+    process { Invoke-OnCluster $PSCmdlet ClusterNode -Unnamed All }
+}
+
+function Suspend-ClusterNode {
+    [CmdletBinding(SupportsShouldProcess)]
+    param([string[]] $Name, [string] $TargetNode, [switch] $Drain, [switch] $ForceDrain, [switch] $Wait,
+        [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster)
+    process {
+        Invoke-OnCluster $PSCmdlet ClusterNode -Unnamed Local {
+            param([object] $node)
+            if (-not (Confirm-Change $PSCmdlet $node)) { return }
+            $body = @{ drain = $Drain -or $ForceDrain; force = [bool] $ForceDrain } + (Get-Destination $node $TargetNode)
+            Invoke-Verb $node nodes pause $body ($Wait ? $null : 0)
+            $node
+        }
+    }
+}
+
+function Resume-ClusterNode {
+    [CmdletBinding()]
+    param([string[]] $Name, [ValidateSet('NoFailback', 'Immediate', 'Policy')] [string] $Failback = 'NoFailback',
+        [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster)
+    process {
+        Invoke-OnCluster $PSCmdlet ClusterNode -Unnamed Local {
+            param([object] $node)
+            Invoke-Verb $node nodes resume @{ failback = $Failback.ToLowerInvariant().Replace('nofailback', 'never') }
+            $node
+        }
+    }
+}
+
+function Stop-ClusterNode {
+    [CmdletBinding(SupportsShouldProcess)]
+    param([string[]] $Name, [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster)
+    process {
+        Invoke-OnCluster $PSCmdlet ClusterNode -Unnamed Local {
+            param([object] $node)
+            if (Confirm-Change $PSCmdlet $node) { Stop-Node $node; $node }
+        }
+    }
+}
+
+# It looks nothing up before it starts the node: there may be no quorum until then.
+function Start-ClusterNode {
+    [CmdletBinding()]
+    param([ValidateNotNullOrEmpty()] [string[]] $Name, [Alias('fq', 'FixQuorum')] [switch] $ForceQuorum,
+        [Alias('cq')] [switch] $ClearQuarantine, [Alias('pq')] [switch] $PreventQuorum,
+        [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster)
+    process {
+        $options = @(
+            if ($ForceQuorum) { '--force-quorum' }
+            if ($ClearQuarantine) { '--clear-quarantine' }
+            if ($PreventQuorum) { '--prevent-quorum' })
+        foreach ($one in $Name ?? $InputObject ?? '.') {
+            Invoke-Step $PSCmdlet {
+                $connection = Get-ConnectionOf $InputObject $Cluster
+                $node = Resolve-ComputerName $connection $one
+                Invoke-NodeVerb $connection start $node $options
+                Find-ClusterObject $connection ClusterNode $node
+            } $one
+        }
+    }
+}

@@ -1,0 +1,68 @@
+# Private properties: those of vm/NAME belong to the resources of a VM, and one to their type.
+
+# The Name of each, with its Owner in /v1/properties.
+function Get-ParameterOwner([object] $Object) {
+    $origin = Get-Origin $Object
+    if (-not $origin) { throw (New-Refusal PSArgument InvalidArgument 'Pipe in an object of the cluster.') }
+    if ($origin.Kind -eq 'ClusterResourceType' -and $Object -eq 'Virtual Machine') {
+        @{ Name = 'MoveTypeThreshold'; Owner = 'cluster' }
+    }
+    if ($origin.Kind -ne 'ClusterResource' -or $origin.Row.type -notlike 'Virtual Machine*') { return }
+    $owner = "vm/$($origin.Row.group)"
+    $names = $origin.Row.vm ? (Get-PropertyTable $origin.Connection $owner).Keys -ne 'VmStoreRootPath' :
+        ('VmId', 'VmStoreRootPath')
+    foreach ($name in $names) { @{ Name = $name; Owner = $owner } }
+}
+
+function Find-Parameter([object] $Object, [string] $Name) {
+    Select-Named @(Get-ParameterOwner $Object) $Name (
+        New-Refusal ClusterObjectNotFound ObjectNotFound "'$Object' has no parameter '$Name'.")
+}
+
+function New-Parameter([object] $Object, [hashtable] $Connection, [hashtable] $Found) {
+    $value = Get-PropertyValue $Connection $Found.Owner $Found.Name
+    [pscustomobject] @{
+        PSTypeName    = 'Microsoft.FailoverClusters.PowerShell.ClusterParameter'
+        ClusterObject = $Object
+        Object        = $Object.Name
+        Name          = $Found.Name
+        Value         = $value
+        Type          = $value.GetType().Name
+        IsReadOnly    = (Get-PropertyTable $Connection $Found.Owner)[$Found.Name].access -eq 'read-only'
+    }
+}
+
+function Get-ClusterParameter {
+    [CmdletBinding()]
+    param([string[]] $Name = '*', [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster)
+    process {
+        foreach ($object in @($InputObject)) {
+            Invoke-Step $PSCmdlet {
+                $connection = Get-ConnectionOf $object $Cluster
+                foreach ($one in $Name) {
+                    foreach ($found in Find-Parameter $object $one) { New-Parameter $object $connection $found }
+                }
+            } $object
+        }
+    }
+}
+
+function Set-ClusterParameter {
+    [CmdletBinding(DefaultParameterSetName = 'One')]
+    param([Parameter(Mandatory, ParameterSetName = 'One', Position = 0)] [string] $Name,
+        [Parameter(Mandatory, ParameterSetName = 'One', Position = 1)] [psobject] $Value,
+        [Parameter(Mandatory, ParameterSetName = 'Several', Position = 0)] [hashtable] $Multiple,
+        [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster)
+    process {
+        foreach ($object in @($InputObject)) {
+            Invoke-Step $PSCmdlet {
+                $connection = Get-ConnectionOf $object $Cluster
+                foreach ($entry in ($Multiple ?? @{ $Name = $Value }).GetEnumerator()) {
+                    foreach ($found in Find-Parameter $object $entry.Key) {
+                        Set-PropertyValue $connection $found.Owner $found.Name $entry.Value
+                    }
+                }
+            } $object
+        }
+    }
+}

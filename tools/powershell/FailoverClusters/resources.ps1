@@ -1,0 +1,80 @@
+# Resources, their types and dependencies. They are started and stopped as groups are (groups.ps1).
+
+function Get-ClusterResource {
+    [CmdletBinding()]
+    param([string[]] $Name, [guid] $VMId, [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster)
+    process { Invoke-OnCluster $PSCmdlet ClusterResource -Unnamed All }
+}
+
+function Get-ClusterResourceType {
+    [CmdletBinding()]
+    param([string[]] $Name, [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster)
+    process { Invoke-OnCluster $PSCmdlet ClusterResourceType -Unnamed All }
+}
+
+function Add-ClusterResource {
+    [CmdletBinding()]
+    param([Parameter(Mandatory)] [string] $Name, [string] $Group,
+        [Parameter(Mandatory)] [Alias('Type')] [ValidateSet('Generic Application',
+            ErrorMessage = "Resources of the type '{0}' are not simulated: add a '{1}'.")] [string] $ResourceType,
+        [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster)
+    process {
+        Invoke-OnCluster $PSCmdlet ClusterGroup -By Group {
+            $connection = Get-ConnectionOf $args[0]
+            Invoke-Task $connection POST resources @{ name = $Name; group = $args[0].Name }
+            Find-ClusterObject $connection ClusterResource $Name
+        }
+    }
+}
+
+function Remove-ClusterResource {
+    [CmdletBinding(SupportsShouldProcess)]
+    param([string[]] $Name, [switch] $Force, [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster)
+    process {
+        Invoke-OnCluster $PSCmdlet ClusterResource {
+            if (Confirm-Change $PSCmdlet $args[0] -Ask) { Remove-ClusterObject $args[0] resources }
+        }
+    }
+}
+
+function Test-ClusterResourceFailure {
+    [CmdletBinding()]
+    param([string] $Name, [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster)
+    process { Invoke-OnCluster $PSCmdlet ClusterResource { Invoke-Verb $args[0] resources fail; $args[0] } }
+}
+
+function Get-ClusterResourceDependency {
+    [CmdletBinding()]
+    param([string[]] $Resource, [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster)
+    process {
+        Invoke-OnCluster $PSCmdlet ClusterResource -By Resource {
+            $terms = (Get-Row $args[0]).depends_on.ForEach({ "([$_])" })
+            [pscustomobject] @{ Resource = $args[0]; DependencyExpression = $terms -join ' and ' }
+        }
+    }
+}
+
+function Set-ClusterResourceDependency {
+    [CmdletBinding()]
+    param([string] $Resource, [Parameter(Mandatory)] [AllowEmptyString()] [string] $Dependency,
+        [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster)
+    process {
+        Invoke-OnCluster $PSCmdlet ClusterResource -By Resource {
+            param([object] $dependent)
+            $term = '[\s(]*\[(?<name>[^]]+)\][\s)]*'
+            $parsed = [regex]::Match($Dependency.Trim(), "(?i)^($term(and$term)*)?$")
+            if (-not $parsed.Success) {
+                throw (New-Refusal PSArgument InvalidArgument "Give dependencies as '[a] and [b]'; 'or' is not simulated.")
+            }
+            $wanted = foreach ($name in $parsed.Groups['name'].Captures) {
+                (Find-ClusterObject (Get-Origin $dependent).Connection ClusterResource $name.Value).Name
+            }
+            $before = (Get-Row $dependent).depends_on
+            foreach ($name in @($wanted) + $before | Select-Object -Unique) {
+                if ($name -in $wanted -and $name -in $before) { continue }
+                Invoke-Verb $dependent resources depend @{ on = $name; remove = $name -in $before }
+            }
+            $dependent
+        }
+    }
+}

@@ -1,0 +1,12 @@
+@{
+    Description       = 'Stand-ins for what cluster scripts ask of Windows'
+    RootModule        = 'Failsim.psm1'
+    ModuleVersion     = '1.0'
+    PowerShellVersion = '7.5'
+    CmdletsToExport   = @()
+    AliasesToExport   = @('gcim', 'gwmi')
+    FunctionsToExport = @(
+        'Get-CimInstance', 'Get-Service', 'Get-WinEvent', 'Get-WmiObject', 'Invoke-Command', 'New-CimSession',
+        'New-PSSession', 'Remove-CimSession', 'Remove-PSSession', 'Restart-Computer', 'Restart-Service',
+        'Start-Service', 'Stop-Service', 'Test-Connection')
+}

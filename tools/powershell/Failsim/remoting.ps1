@@ -1,0 +1,79 @@
+# Commands "on" a node: they run in this process, in a scope of their own, with its $env:COMPUTERNAME.
+
+class NodeSession {
+    [string] $ComputerName
+    [string] $State = 'Opened'
+    hidden [psmoduleinfo] $Scope = [psmoduleinfo]::new($true)
+}
+
+# No warning: programs that send a credential read JSON from the same stream.
+function Write-CredentialNote([pscredential] $Credential) {
+    if ($Credential) { Write-Verbose "The token of the cluster is used in place of $($Credential.UserName)." }
+}
+
+foreach ($noun in 'PSSession', 'CimSession') {
+    Add-Command "New-$noun" {
+        [CmdletBinding()]
+        param([Parameter(ValueFromPipeline)] [psobject[]] $ComputerName, [pscredential] $Credential)
+        process {
+            Write-CredentialNote $Credential
+            Invoke-OnComputer $PSCmdlet { [NodeSession] @{ ComputerName = $args[0].Name } }
+        }
+    }
+    Add-Command "Remove-$noun" {
+        [CmdletBinding()]
+        param([Parameter(Mandatory, ValueFromPipeline)] [Alias('CimSession')] [NodeSession[]] $Session)
+        process { foreach ($one in $Session) { $one.State = 'Closed' } }
+    }
+}
+
+# The block as one of $Scope. Each $using:NAME becomes a variable there: values never become code.
+function Copy-Block([Management.Automation.PSCmdlet] $Cmdlet, [scriptblock] $Block, [psmoduleinfo] $Scope) {
+    $text = $Block.ToString()
+    $uses = [scriptblock]::Create($text).Ast.FindAll({ $args[0] -is [Management.Automation.Language.UsingExpressionAst] }, $true)
+    foreach ($use in $uses | Sort-Object { $_.Extent.StartOffset } -Descending) {
+        $name = $use::ExtractUsingVariable($use).VariablePath.UserPath
+        $variable = $Cmdlet.SessionState.PSVariable.Get($name)
+        if (-not $variable) { throw (New-Refusal UsingVariableIsUndefined InvalidOperation "`$using:$name is not set.") }
+        $Scope.SessionState.PSVariable.Set("using_$name", $variable.Value)
+        $colon = $text.IndexOf([char] ':', $use.Extent.StartOffset)
+        $text = $text.Remove($colon, 1).Insert($colon, '_')
+    }
+    $Scope.NewBoundScriptBlock([scriptblock]::Create($text))
+}
+
+# Gives the output of the block, and among it its errors.
+function Invoke-InSession([NodeSession] $Session, [scriptblock] $Block, [object[]] $Arguments) {
+    $before = $env:COMPUTERNAME
+    $env:COMPUTERNAME = $Session.ComputerName
+    try { . $Session.Scope $Block @Arguments 2>&1 }
+    catch { $_ }
+    finally { $env:COMPUTERNAME = $before }
+}
+
+function Invoke-Command {
+    [CmdletBinding()]
+    param([Alias('Cn', 'Session')] [ValidateNotNullOrEmpty()] [psobject[]] $ComputerName,
+        [Alias('Command')] [scriptblock] $ScriptBlock, [Alias('Args')] [object[]] $ArgumentList = @(),
+        [pscredential] $Credential, [switch] $HideComputerName)
+    if ($ComputerName -and $ComputerName[0] -is [scriptblock]) { return & $ComputerName[0] @ArgumentList }
+    if (-not $ScriptBlock) { return Write-Refusal $PSCmdlet (New-Refusal PSArgument InvalidArgument 'Give -ScriptBlock.') }
+    if (-not $ComputerName) { return & $ScriptBlock @ArgumentList }
+    Write-CredentialNote $Credential
+    foreach ($computer in $ComputerName) {
+        $session, $block = Invoke-Step $PSCmdlet {
+            $node = Find-Computer $computer -EvenDown  # where only the service is stopped, a script starts it this way
+            $session = $computer -is [NodeSession] ? $computer : [NodeSession] @{ ComputerName = $node.Name }
+            if ($session.State -ne 'Opened') {
+                throw (New-Refusal InvalidSessionState InvalidOperation "The session with $node is closed.")
+            }
+            $session, (Copy-Block $PSCmdlet $ScriptBlock $session.Scope)
+        } $computer
+        if (-not $session) { continue }
+        foreach ($result in Invoke-InSession $session $block $ArgumentList) {
+            if ($result -is [Management.Automation.ErrorRecord]) { Write-Record $PSCmdlet $result }
+            elseif ($HideComputerName -or $null -eq $result -or $result -is [ValueType]) { $result }
+            else { Add-Member -InputObject $result PSComputerName $session.ComputerName -Force -PassThru }
+        }
+    }
+}

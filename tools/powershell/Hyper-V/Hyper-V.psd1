@@ -1,0 +1,15 @@
+@{
+    Description       = 'The Hyper-V cmdlets, for a cluster of failsim'
+    RootModule        = 'Hyper-V.psm1'
+    ModuleVersion     = '2.0.0.0'
+    PowerShellVersion = '7.5'
+    CmdletsToExport   = @()
+    AliasesToExport   = @()
+    FunctionsToExport = @(
+        'Add-VMHardDiskDrive', 'Add-VMNetworkAdapter', 'Connect-VMNetworkAdapter', 'Disconnect-VMNetworkAdapter',
+        'Get-VHD', 'Get-VM', 'Get-VMFirmware', 'Get-VMHardDiskDrive', 'Get-VMHost', 'Get-VMIntegrationService',
+        'Get-VMNetworkAdapter', 'Get-VMNetworkAdapterVlan', 'Get-VMReplication', 'Get-VMSnapshot', 'Get-VMSwitch',
+        'New-VHD', 'New-VM', 'New-VMSwitch', 'Remove-VM', 'Remove-VMNetworkAdapter', 'Remove-VMSwitch',
+        'Restart-VM', 'Restore-VMSnapshot', 'Resume-VM', 'Save-VM', 'Set-VM', 'Set-VMNetworkAdapter',
+        'Set-VMProcessor', 'Start-VM', 'Stop-VM', 'Suspend-VM')
+}

@@ -1,0 +1,146 @@
+# Which cluster is meant, and where its nodes listen. The environment is read for every cmdlet, and a
+# cluster may end and be made anew while the module stays loaded.
+
+$Connections = [Collections.Generic.Dictionary[string, hashtable]]::new()
+
+# Runs the command line, for what only the launcher of a cluster knows or does.
+function Invoke-Program([string[]] $Words) {
+    $program = @(Get-Command failsim -CommandType Application -ErrorAction Ignore)
+    if (-not $program) {
+        throw (New-Refusal ProgramNotFound NotInstalled 'failsim is not on the PATH, and FAILSIM_ADDRESS is not set.')
+    }
+    $start = [Diagnostics.ProcessStartInfo]::new($program[0].Source, [string[]] ('--output', 'json' + $Words))
+    $start.RedirectStandardOutput = $start.RedirectStandardError = $true
+    $process = [Diagnostics.Process]::Start($start)
+    try {
+        $messages = $process.StandardError.ReadToEndAsync()
+        $text = $process.StandardOutput.ReadToEnd()
+        $process.WaitForExit()
+        if ($process.ExitCode -eq 0) { return ConvertFrom-Answer $text }
+        if ("$text`n$($messages.Result)" -match '(?m)^\{"error".*') {
+            throw (ConvertTo-Refusal (ConvertFrom-Answer $Matches[0]).error)
+        }
+        throw (New-Refusal ProgramFailed InvalidOperation "failsim $Words failed: $($messages.Result)")
+    }
+    finally { $process.Dispose() }
+}
+
+function New-Connection([string] $Certificate) {
+    $handler = [Net.Http.SocketsHttpHandler] @{ UseProxy = $false; AllowAutoRedirect = $false }
+    $handler.PooledConnectionIdleTimeout = [timespan]::FromSeconds(5)  # a node closes it after 10
+    if ($Certificate) {
+        $policy = [Security.Cryptography.X509Certificates.X509ChainPolicy] @{
+            TrustMode = 'CustomRootTrust'; RevocationMode = 'NoCheck'; DisableCertificateDownloads = $true
+        }
+        $policy.CustomTrustStore.ImportFromPem($Certificate)
+        $handler.SslOptions.CertificateChainPolicy = $policy
+    }
+    $http = [Net.Http.HttpClient]::new($handler)
+    $http.Timeout = [timespan]::FromSeconds(10)
+    @{
+        Http      = $http; Name = ''; Token = ''
+        Directory = ''; Processes = ''  # of a local cluster; the text that Endpoints was made of
+        Endpoints = @(); First = 0      # the one that answered last is asked first
+        Cache     = @{}; Members = @{}  # of Read-Table and New-Member
+    }
+}
+
+function Read-NamedFile([string] $Variable) {
+    $path = [Environment]::GetEnvironmentVariable($Variable)
+    if (-not $path -or -not (Test-Path -LiteralPath $path -PathType Leaf)) {
+        throw (New-Refusal InvalidSetting InvalidArgument "$Variable has to name a file, and is '$path'.")
+    }
+    [IO.File]::ReadAllText((Convert-Path -LiteralPath $path)).Trim()
+}
+
+function Get-RemoteConnection {
+    $token = Read-NamedFile FAILSIM_TOKEN_FILE
+    if ($token -notmatch '^[!-~]+$') {
+        throw (New-Refusal InvalidSetting InvalidArgument 'The file of FAILSIM_TOKEN_FILE holds no token.')
+    }
+    $certificate = $env:FAILSIM_CERTIFICATE ? (Read-NamedFile FAILSIM_CERTIFICATE) : ''
+    $key = "$env:FAILSIM_ADDRESS $token $certificate"
+    if ($Connections.ContainsKey($key)) { return $Connections[$key] }
+    $endpoints = foreach ($address in $env:FAILSIM_ADDRESS.Split(',').Trim()) {
+        $uri = $address -as [uri]
+        if (-not $uri -or -not ($uri.Scheme -eq 'https' -or ($uri.Scheme -eq 'http' -and $uri.IsLoopback))) {
+            throw (New-Refusal InvalidSetting InvalidArgument `
+                    "FAILSIM_ADDRESS has '$address': give https://HOST:PORT, or http:// on the loopback.")
+        }
+        @{ Url = $uri.GetLeftPart('Authority'); Process = $null }
+    }
+    $connection = New-Connection $certificate
+    $connection.Token = $token
+    $connection.Endpoints = @($endpoints)
+    $connection.Name = (Invoke-Api $connection GET status).cluster
+    ($Connections[$key] = $connection)
+}
+
+function Get-LocalConnection([string] $Name) {
+    $key = "$env:XDG_STATE_HOME $Name"
+    $known = $Connections[$key]
+    if ($known) {
+        Update-Endpoint $known
+        if ($known.Endpoints.Where({ Test-Process $_.Process }, 'First')) { return $known }
+    }
+    $running = @(Invoke-Program ps).Where({ -not $Name -or $_.name -eq $Name -or $_.directory -ceq $Name })
+    if (-not $running) {
+        if ($Name -and $Name -ne $env:FAILSIM_CLUSTER) {
+            throw (New-Refusal ClusterNotFound ConnectionError "No cluster called '$Name' runs.")
+        }
+        throw (New-ServiceRefusal 'Start a cluster with: failsim up --detach')
+    }
+    if ($running.Count -gt 1) {
+        throw (New-Refusal AmbiguousCluster InvalidArgument `
+                "Several clusters run: $($running.name -join ', '). Name one in FAILSIM_CLUSTER.")
+    }
+    $directory = $running[0].directory
+    $Connections[$directory] ??= New-Connection
+    $connection = $Connections[$directory]
+    $connection.Name = $running[0].name
+    $connection.Directory = $directory
+    ($Connections[$key] = $connection)
+}
+
+# For the value of -Cluster, where a node stands for its cluster. What was read before is forgotten.
+function Get-Connection([string] $Cluster) {
+    if ($Cluster -match '^(\.|localhost|node-\d+)$') { $Cluster = '' }
+    if ($env:FAILSIM_ADDRESS) {
+        $connection = Get-RemoteConnection
+        if ($Cluster -and $Cluster -ne $connection.Name) {
+            throw (New-Refusal ClusterNotFound ConnectionError `
+                    "The cluster at FAILSIM_ADDRESS is '$($connection.Name)', not '$Cluster'.")
+        }
+    }
+    else { $connection = Get-LocalConnection ($Cluster ? $Cluster : $env:FAILSIM_CLUSTER) }
+    $connection.Cache.Clear()
+    $connection
+}
+
+# Empty if the file is not there, as those of a process or a cluster that has ended.
+function Read-FleetingFile([string] $Path) {
+    try { [IO.File]::Exists($Path) ? [IO.File]::ReadAllText($Path) : '' }
+    catch [IO.IOException] { '' }
+}
+
+function Update-Endpoint([hashtable] $Connection) {
+    $processes = Read-FleetingFile "$($Connection.Directory)/processes.json"
+    $endpoints = Read-FleetingFile "$($Connection.Directory)/endpoints.json"
+    if ($Connection.Processes.Equals("$processes$endpoints")) { return }
+    $Connection.Processes = "$processes$endpoints"
+    $Connection.Endpoints = @()
+    if (-not $processes -or -not $endpoints) { return }
+    $Connection.Token = (Read-FleetingFile "$($Connection.Directory)/token").Trim()
+    $children = (ConvertFrom-Answer $processes).children
+    foreach ($node in (ConvertFrom-Answer $endpoints).nodes) {
+        foreach ($child in $children.Where({ $_.name -eq $node.name -and $_.name -like 'node-*' })) {
+            $Connection.Endpoints += @{ Url = "http://$($node.address):$($node.api_port)"; Process = $child.process }
+        }
+    }
+}
+
+# Whether that very process runs. Anybody may listen at the address of a dead node, and would get the token.
+function Test-Process([hashtable] $Process) {
+    $fields = ((Read-FleetingFile "/proc/$($Process.pid)/stat") -replace '^.*\) ').Split(' ')
+    $fields.Count -gt 19 -and $fields[0] -notin 'Z', 'T' -and $fields[19] -eq $Process.start_ticks
+}

@@ -1,0 +1,9 @@
+# What the three modules share; scripts do not see it. Loading it asks no cluster anything.
+Set-StrictMode -Version 3
+$ErrorActionPreference = 'Stop'
+$WhatIfPreference, $ConfirmPreference, $VerbosePreference = $false, 'High', 'SilentlyContinue'
+
+foreach ($part in 'types', 'errors', 'commands', 'connection', 'requests', 'properties', 'objects', 'kinds', 'views',
+    'targets', 'nodes', 'events') {
+    . "$PSScriptRoot/$part.ps1"
+}

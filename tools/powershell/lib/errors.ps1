@@ -1,0 +1,97 @@
+# A refusal is thrown anywhere below a cmdlet, and becomes the error that Windows' cmdlet would write.
+
+function New-Refusal([string] $Id, [Management.Automation.ErrorCategory] $Category, [string] $Message) {
+    $refusal = [ApplicationException]::new($Message)
+    $refusal.Data['Id'] = $Id
+    $refusal.Data['Category'] = $Category
+    $refusal
+}
+
+# Of an error of the interface or the command line (docs/errors.md).
+function ConvertTo-Refusal([hashtable] $Answer) {
+    $category = switch -Wildcard ($Answer.name) {
+        *_NOT_FOUND { 'ObjectNotFound' }
+        *_EXISTS { 'ResourceExists' }
+        ERROR_ACCESS_DENIED { 'PermissionDenied' }
+        default { 'InvalidOperation' }
+    }
+    $refusal = New-Refusal $Answer.name $category $Answer.message
+    $refusal.HResult = $Answer.code -le 0xFFFF ? 0x80070000 + $Answer.code : $Answer.code - 4GB
+    $refusal.Data['Next'] = $Answer['next']
+    $refusal
+}
+
+# Scripts compare the whole sentence, so the cause stands in RecommendedAction.
+function New-ServiceRefusal([string] $Cause) {
+    $refusal = New-Refusal ClusterEndpointNotRegistered ConnectionError `
+        'The cluster service is not running.  Make sure that the service is running on all nodes in the cluster.'
+    $refusal.Data['Next'] = $Cause
+    $refusal
+}
+
+function Write-Refusal([Management.Automation.PSCmdlet] $Cmdlet, [Exception] $Refusal, [object] $Target) {
+    $command = $Cmdlet.MyInvocation.MyCommand
+    $word = $command.Name.Replace('-', '')
+    $type, $class = switch ($command.ModuleName) {
+        FailoverClusters { $Types.ClusterCmdletException, "$Clustering.${word}Command" }
+        Hyper-V { $Types.VirtualizationException, "$HyperV.Commands.$word" }
+        default { [InvalidOperationException], "Microsoft.PowerShell.Commands.${word}Command" }
+    }
+    $exception = $type::new($Refusal.Message)
+    $exception.HResult = $Refusal.HResult
+    $record = [Management.Automation.ErrorRecord]::new(
+        $exception, $Refusal.Data['Id'], $Refusal.Data['Category'], $Target)
+    $record.ErrorDetails = $Refusal.Message
+    $record.ErrorDetails.RecommendedAction = $Refusal.Data['Next']
+    # The id of a function's error ends in the function's name, and nothing public changes that.
+    $record.GetType().GetField('_serializedFullyQualifiedErrorId', 'NonPublic, Instance').SetValue(
+        $record, "$($Refusal.Data['Id']),$class")
+    Write-Record $Cmdlet $record
+}
+
+# A module does not inherit the preferences of the script that calls it: these three fetch them.
+function Write-Record([Management.Automation.PSCmdlet] $Cmdlet, [Management.Automation.ErrorRecord] $Record) {
+    $ErrorActionPreference = $Cmdlet.GetVariableValue('ErrorActionPreference')
+    $Cmdlet.WriteError($Record)
+}
+
+function Write-Caution([Management.Automation.PSCmdlet] $Cmdlet, [string] $Text) {
+    $WarningPreference = $Cmdlet.GetVariableValue('WarningPreference')
+    $Cmdlet.WriteWarning($Text)
+}
+
+# -WhatIf and -Confirm; with -Ask also the question that -Force spares.
+function Confirm-Change([Management.Automation.PSCmdlet] $Cmdlet, [string] $Target, [switch] $Ask) {
+    $WhatIfPreference = $Cmdlet.GetVariableValue('WhatIfPreference')
+    $ConfirmPreference = $Cmdlet.GetVariableValue('ConfirmPreference')
+    if (-not $Cmdlet.ShouldProcess($Target)) { return $false }
+    $bound = $Cmdlet.MyInvocation.BoundParameters
+    if (-not $Ask -or $bound['Force'] -or $bound.ContainsKey('Confirm')) { return $true }
+    try { $Cmdlet.ShouldContinue("Go on with '$Target'?", $Cmdlet.MyInvocation.MyCommand.Name) }
+    catch [Management.Automation.PSInvalidOperationException] {
+        $global:Error.RemoveAt(0)  # the refusal takes its place
+        throw (New-Refusal NotConfirmed InvalidOperation "Nobody can be asked to confirm for '$Target': add -Force.")
+    }
+}
+
+# Runs a step of a cmdlet. Its output is held back, so that no error of a later command is caught here.
+function Invoke-Step([Management.Automation.PSCmdlet] $Cmdlet, [scriptblock] $Step, [object] $Target) {
+    $variable = $Cmdlet.MyInvocation.BoundParameters['ErrorVariable']
+    $logs = , $global:Error
+    if ($variable) { $logs += , $Cmdlet.SessionState.PSVariable.GetValue($variable.TrimStart('+')) }
+    try { $output = & $Step $Target }
+    catch [ApplicationException] {
+        $refusal = $_.Exception
+        if (-not $refusal.Data['Id']) { throw }
+        # PowerShell notes even what is caught; scripts count one error for one failure.
+        foreach ($log in $logs) {
+            foreach ($noted in @($log)) {
+                $cause = $noted -is [Management.Automation.ErrorRecord] ? $noted.Exception : $noted
+                if ($cause -is [Exception] -and $cause.GetBaseException() -eq $refusal) { $log.Remove($noted) }
+            }
+        }
+        Write-Refusal $Cmdlet $refusal $Target
+        return
+    }
+    $output
+}

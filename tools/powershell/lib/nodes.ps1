@@ -1,0 +1,45 @@
+# A node as a computer. The script itself runs on the one that $env:COMPUTERNAME names.
+
+# The name of the node that a value of -ComputerName or a session means. The cluster's is its leader's.
+function Resolve-ComputerName([hashtable] $Connection, [psobject] $Computer) {
+    $name = $Computer -and $Computer.PSObject.Properties['ComputerName'] ? $Computer.ComputerName : "$Computer"
+    if ($name -in '.', 'localhost') { $name = $env:COMPUTERNAME }
+    $name -eq $Connection.Name ? (Read-Agreed $Connection status).leader : "$name".ToLowerInvariant()
+}
+
+function Find-Computer([psobject] $Computer, [switch] $EvenDown) {
+    $connection = Get-ConnectionOf $Computer
+    $node = Find-ClusterObject $connection ClusterNode (Resolve-ComputerName $connection $Computer)
+    if (-not $EvenDown -and $node.State -eq 'Down') {
+        throw (New-Refusal ComputerDown ConnectionError "The computer '$node' does not answer: the node is Down.")
+    }
+    $node
+}
+
+# Runs $Each with every node that -ComputerName or -CimSession names, or else with the script's own.
+function Invoke-OnComputer([Management.Automation.PSCmdlet] $Cmdlet, [scriptblock] $Each, [switch] $EvenDown) {
+    $bound = $Cmdlet.MyInvocation.BoundParameters
+    foreach ($computer in $bound.ContainsKey('ComputerName') ? @($bound['ComputerName'] ?? '') : '.') {
+        Invoke-Step $Cmdlet { & $Each (Find-Computer $computer -EvenDown:$EvenDown) } $computer
+    }
+}
+
+# Runs a verb of the command line: processes belong to the launcher, which has no HTTP interface.
+function Invoke-Launcher([hashtable] $Connection, [string[]] $Words) {
+    if (-not $Connection.Directory) {
+        throw (New-Refusal NotSimulated NotImplemented 'Only the machine of a cluster starts and stops nodes and witnesses.')
+    }
+    $null = Invoke-Program ('--dir', $Connection.Directory + $Words)
+    $Connection.Cache.Clear()
+}
+
+function Invoke-NodeVerb([hashtable] $Connection, [string] $Verb, [string] $Name, [string[]] $Options = @()) {
+    Invoke-Launcher $Connection ('node', $Verb + $Options + '--', $Name)
+}
+
+# Returns when the others know that it has left.
+function Stop-Node([object] $Node) {
+    if ($Node.State -eq 'Down') { return }
+    Invoke-NodeVerb (Get-Origin $Node).Connection stop $Node
+    Wait-Outcome "$Node is not Down" { (Find-Computer $Node -EvenDown).State -eq 'Down' }
+}

@@ -1,0 +1,116 @@
+# Objects of the cluster. One holds only its name: each property is read when it is asked for, and an
+# assignment is written at once.
+
+$Kinds = @{}
+# Object -> { Connection, Kind, Row }; beside the objects, so that no export of one holds the token.
+$Origins = [Runtime.CompilerServices.ConditionalWeakTable[object, hashtable]]::new()
+
+# Declares a kind of object.
+#   Rows     reads all of them; `name` is the key of a row, `label` the Name where that differs
+#   Links    other kind -> the field that names one of it: what may be piped to what
+#   Owner    the format of its name in /v1/properties, which then are its properties, too
+#   Guids    property -> a field with a GUID. As one of Members, JSON would show it as an object
+#   Members  its other properties
+function Add-Kind([string] $Namespace, [string] $Name, [string] $Noun, [scriptblock] $Rows,
+    [hashtable] $Links = @{}, [string] $Owner, [hashtable] $Guids = @{},
+    [Collections.Specialized.OrderedDictionary] $Members = [ordered] @{}) {
+    Add-NamedType $Namespace $Name
+    $Kinds[$Name] = @{ Noun = $Noun; Rows = $Rows; Links = $Links; Owner = $Owner; Guids = $Guids; Members = $Members }
+}
+
+# The properties that every object of a kind gets; those of $Key tell which the cluster has.
+function New-Member([hashtable] $Connection, [hashtable] $Kind, [string] $Key) {
+    foreach ($name in $Kind.Members.Keys) { [psscriptproperty]::new($name, $Kind.Members[$name]) }
+    if (-not $Kind.Owner) { return }
+    $module = $ExecutionContext.SessionState.Module
+    foreach ($name in (Get-PropertyTable $Connection ($Kind.Owner -f $Key)).Keys) {
+        if ($name -notmatch '^\w+\z' -or $name -eq 'Name' -or $Kind.Members.Contains($name)) { continue }
+        [psscriptproperty]::new($name,
+            $module.NewBoundScriptBlock([scriptblock]::Create("Get-Setting `$this '$name'")),
+            $module.NewBoundScriptBlock([scriptblock]::Create("Set-Setting `$this '$name' `$args[0]")))
+    }
+}
+
+function Get-RowTable([hashtable] $Connection, [string] $Kind) { Read-Table $Connection "all $Kind" $Kinds[$Kind].Rows }
+
+function New-ClusterObject([hashtable] $Connection, [string] $Kind, [hashtable] $Row) {
+    $Connection.Members[$Kind] ??= New-Member $Connection $Kinds[$Kind] $Row.name
+    $object = $Types[$Kind]::new()
+    $object.Name = $Row['label'] ?? $Row.name
+    $properties = $object.PSObject.Properties
+    foreach ($member in $Connection.Members[$Kind]) { $properties.Add($member, $true) }
+    foreach ($id in $Kinds[$Kind].Guids.GetEnumerator()) {
+        $properties.Add([psnoteproperty]::new($id.Key, [guid] $Row[$id.Value]), $true)
+    }
+    $Origins.Add($object, @{ Connection = $Connection; Kind = $Kind; Row = $Row })
+    $object
+}
+
+# All of a kind; what people have named comes in the order of its names.
+function Get-ClusterObject([hashtable] $Connection, [string] $Kind) {
+    $table = Get-RowTable $Connection $Kind
+    $keys = [string[]] @($table.get_Keys())
+    if ($Kind -in 'ClusterGroup', 'ClusterResource', 'VirtualMachine') {
+        [array]::Sort($keys, [StringComparer]::OrdinalIgnoreCase)
+    }
+    foreach ($key in $keys) { New-ClusterObject $Connection $Kind $table[$key] }
+}
+
+# Nothing for what is no object of a cluster.
+function Get-Origin([object] $Object) {
+    $origin = $null
+    if ($null -ne $Object -and $Origins.TryGetValue($Object, [ref] $origin)) { $origin }
+}
+
+# How it is now; of what was removed, how it was seen last.
+function Get-Row([object] $Object) {
+    $origin = Get-Origin $Object
+    ($origin.Row = (Get-RowTable $origin.Connection $origin.Kind)[$origin.Row.name] ?? $origin.Row)
+}
+
+# The objects of $Kind that belong to $Object, or the one that it belongs to.
+function Get-Related([object] $Object, [string] $Kind) {
+    $origin = Get-Origin $Object
+    if ($origin.Kind -eq $Kind) { return $Object }
+    if ('Cluster' -in $origin.Kind, $Kind) { return Get-ClusterObject $origin.Connection $Kind }
+    if ($field = $Kinds[$origin.Kind].Links[$Kind]) {
+        $row = (Get-RowTable $origin.Connection $Kind)["$((Get-Row $Object)[$field])"]
+        if ($row) { New-ClusterObject $origin.Connection $Kind $row }
+    }
+    elseif ($field = $Kinds[$Kind].Links[$origin.Kind]) {
+        foreach ($other in Get-ClusterObject $origin.Connection $Kind) {
+            if ((Get-Origin $other).Row[$field] -eq $origin.Row.name) { $other }
+        }
+    }
+    else {
+        throw (New-Refusal PSArgument InvalidArgument `
+                "The $($Kinds[$origin.Kind].Noun) '$Object' does not stand for a $($Kinds[$Kind].Noun).")
+    }
+}
+
+function Get-Setting([object] $Object, [string] $Name, [string] $Owner) {
+    $origin = Get-Origin $Object
+    Get-PropertyValue $origin.Connection (($Owner ? $Owner : $Kinds[$origin.Kind].Owner) -f $origin.Row.name) $Name
+}
+
+function Set-Setting([object] $Object, [string] $Name, [object] $Value, [string] $Owner) {
+    $origin = Get-Origin $Object
+    Set-PropertyValue $origin.Connection (($Owner ? $Owner : $Kinds[$origin.Kind].Owner) -f $origin.Row.name) $Name $Value
+}
+
+# Asks for /v1/COLLECTION/NAME/VERB, and waits as Invoke-Task does.
+function Invoke-Verb([object] $Object, [string] $Collection, [string] $Verb, [hashtable] $Body = @{},
+    [Nullable[int]] $Seconds) {
+    Invoke-Task (Get-Origin $Object).Connection POST $Collection, $Object.Name, $Verb $Body $Seconds
+}
+
+function Remove-ClusterObject([object] $Object, [string] $Collection, [hashtable] $Body = @{}) {
+    Invoke-Task (Get-Origin $Object).Connection DELETE $Collection, $Object.Name $Body
+}
+
+# A GUID for what has none in the cluster: the same for the same names.
+function Get-DerivedId([object] $Object) {
+    $origin = Get-Origin $Object
+    $names = [Text.Encoding]::UTF8.GetBytes("$($origin.Connection.Name)/$($origin.Kind)/$($origin.Row.name)")
+    [guid]::new([byte[]] [Security.Cryptography.SHA256]::HashData($names)[0..15]).ToString()
+}

@@ -1,0 +1,26 @@
+# The properties of docs/properties.md. Their names and types come from the cluster.
+
+$PropertyTypes = @{ DWORD = [uint32]; ULARGE_INTEGER = [uint64]; SZ = [string]; MULTI_SZ = [string[]] }
+
+# $Owner is "cluster", or as "group/web".
+function Get-PropertyTable([hashtable] $Connection, [string] $Owner) {
+    Read-Table $Connection $Owner { Invoke-Api $args[0] GET properties -Query @{ object = $args[1] } }
+}
+
+function Get-PropertyValue([hashtable] $Connection, [string] $Owner, [string] $Name) {
+    $row = (Get-PropertyTable $Connection $Owner)[$Name]
+    if ($row.type -eq 'MULTI_SZ') { return , $row.value.Split(';', [StringSplitOptions]::RemoveEmptyEntries) }
+    $row.value -as $PropertyTypes[$row.type]
+}
+
+function Set-PropertyValue([hashtable] $Connection, [string] $Owner, [string] $Name, [object] $Value) {
+    $row = (Get-PropertyTable $Connection $Owner)[$Name]
+    if ($row -and $row.type -eq 'MULTI_SZ' -and @($Value) -like '*;*') {
+        throw (New-Refusal PSArgument InvalidArgument "An entry of $Name cannot hold a semicolon.")
+    }
+    if ($row -and $row.type -eq 'DWORD') {
+        if ($Value -is [bool] -or $Value -is [enum]) { $Value = [int] $Value }
+        if ($Value -is [int] -and $Value -eq 0xFFFFFFFF) { $Value = [uint32]::MaxValue }  # PowerShell reads it as -1
+    }
+    $null = Invoke-Api $Connection PUT property @{ value = $Value -join ';' } @{ object = $Owner; name = $Name }
+}

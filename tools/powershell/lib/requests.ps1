@@ -1,0 +1,108 @@
+# Requests to the HTTP interface (docs/http.md).
+
+$PatienceMs = 30000
+$FreshMs = 500
+$Verbatim = [UriCreationOptions] @{ DangerousDisablePathAndQueryCanonicalization = $true }
+
+function ConvertFrom-Answer([string] $Text) { ConvertFrom-Json $Text -AsHashtable -DateKind String }
+
+# $Path is the parts of a path below /v1; they and the values of $Query may be any text.
+function Format-Target([string[]] $Path, [hashtable] $Query = @{}) {
+    $parts = foreach ($part in $Path) { [uri]::EscapeDataString($part) }
+    $pairs = foreach ($key in $Query.Keys) { "$key=" + [uri]::EscapeDataString("$($Query[$key])") }
+    "/v1/$($parts -join '/')?$($pairs -join '&')".TrimEnd('?')
+}
+
+# One attempt at one node: { Value } or { Error }, the latter as the interface would tell it.
+function Send-Request([hashtable] $Connection, [string] $Method, [string] $Url, [hashtable] $Body, [string] $Id) {
+    $request = [Net.Http.HttpRequestMessage]::new($Method, [uri]::new($Url, [ref] $Verbatim))
+    $request.Headers.Add('Authorization', "Bearer $($Connection.Token)")
+    if ($Method -ne 'GET') { $request.Headers.Add('Request-Id', $Id) }
+    if ($Body.Count) { $request.Content = [Net.Http.StringContent]::new((ConvertTo-Json $Body -Compress)) }
+    $sending = $Connection.Http.SendAsync($request)
+    $null = [Threading.Tasks.Task]::WaitAny($sending)
+    if ($sending.IsCompletedSuccessfully) {
+        $text = $sending.Result.Content.ReadAsStringAsync().Result
+        if ($text.StartsWith('{"error":{')) { return @{ Error = (ConvertFrom-Answer $text).error } }
+        if ($sending.Result.IsSuccessStatusCode -and $text -match '^[[{]') { return @{ Value = ConvertFrom-Answer $text } }
+        throw (New-Refusal NoInterface ProtocolError "What answers at $Url is no node of a cluster.")
+    }
+    $failure = $sending.IsFaulted ? $sending.Exception.InnerException : $null
+    if ($failure -is [Net.Http.HttpRequestException]) {
+        $cause = "$($request.RequestUri.Authority): $($failure.GetBaseException().Message)"
+        if ($failure.InnerException -is [Security.Authentication.AuthenticationException]) {
+            throw (New-Refusal UntrustedCertificate SecurityError "FAILSIM_CERTIFICATE does not vouch for $cause")
+        }
+        if ($failure.HttpRequestError -in 'ConnectionError', 'NameResolutionError') {
+            return @{ Error = @{ name = 'ERROR_CONNECTION_REFUSED'; message = $cause } }
+        }
+    }
+    @{ Error = @{ name = 'ERROR_TIMEOUT'; code = 1460; message = 'No answer came; what was asked may be done or not.' } }
+}
+
+# Asks node after node, and through an election, under one id: nothing is done twice.
+function Invoke-Api([hashtable] $Connection, [string] $Method, [string[]] $Path, [hashtable] $Body = @{},
+    [hashtable] $Query = @{}) {
+    $target = Format-Target $Path $Query
+    $id = "$([guid]::NewGuid()):1"
+    $deadline = [Environment]::TickCount64 + $PatienceMs
+    if ($Method -ne 'GET') { $Connection.Cache.Clear() }
+    do {
+        if ($Connection.Directory) { Update-Endpoint $Connection }
+        $passing = $null
+        $cause = 'No node runs.'
+        for ($turn = 0; $turn -lt $Connection.Endpoints.Count; $turn++) {
+            $index = ($Connection.First + $turn) % $Connection.Endpoints.Count
+            $endpoint = $Connection.Endpoints[$index]
+            if ($endpoint.Process -and -not (Test-Process $endpoint.Process)) { continue }
+            $answer = Send-Request $Connection $Method "$($endpoint.Url)$target" $Body $id
+            $problem = $answer['Error']
+            if (-not $problem) {
+                $Connection.First = $index
+                return $answer.Value ?? @()
+            }
+            if ($problem.name -in 'ERROR_NOT_READY', 'ERROR_TIMEOUT') { $passing = $problem }
+            elseif ($problem.name -in 'ERROR_CLUSTER_NO_QUORUM', 'ERROR_CONNECTION_REFUSED') { $cause = $problem.message }
+            else { throw (ConvertTo-Refusal $problem) }
+        }
+        if (-not $passing) { throw (New-ServiceRefusal $cause) }
+        Start-Sleep -Milliseconds 100
+    } while ([Environment]::TickCount64 -lt $deadline)
+    throw (ConvertTo-Refusal $passing)
+}
+
+# Begins a task and waits for its end, or at most $Seconds: then it goes on by itself.
+function Invoke-Task([hashtable] $Connection, [string] $Method, [string[]] $Path, [hashtable] $Body = @{},
+    [Nullable[int]] $Seconds) {
+    $number = (Invoke-Api $Connection $Method $Path $Body).task
+    $deadline = [Environment]::TickCount64 + 1000L * ($Seconds ?? [int]::MaxValue)
+    while ($number -and ($left = $deadline - [Environment]::TickCount64) -gt 0) {
+        $task = Invoke-Api $Connection GET tasks, $number -Query @{ wait_ms = [math]::Min($left, 1000L) }
+        if (-not $task.is_complete) { continue }
+        if ($task.result.name -eq 'Success') { return }
+        if ($task.result.name -like 'Cancel*' -and $Path[-1] -eq 'cancel-migration') { return }
+        if ($task.error) { throw (ConvertTo-Refusal $task.error) }
+        throw (New-Refusal TaskEnded OperationStopped "The task for $($task.object) ended as $($task.result.name).")
+    }
+}
+
+# For what follows an order and has no task.
+function Wait-Outcome([string] $Lack, [scriptblock] $IsReached) {
+    $deadline = [Environment]::TickCount64 + $PatienceMs
+    while (-not (& $IsReached)) {
+        if ([Environment]::TickCount64 -gt $deadline) {
+            throw (New-Refusal ERROR_TIMEOUT OperationTimeout "It was ordered, but $Lack yet.")
+        }
+        Start-Sleep -Milliseconds 100
+    }
+}
+
+# The rows that $Read gives, by name. They are kept for a moment: a table costs one request, not one a cell.
+function Read-Table([hashtable] $Connection, [string] $Key, [scriptblock] $Read) {
+    $kept = $Connection.Cache[$Key]
+    if ($kept -and [Environment]::TickCount64 -lt $kept.Until) { return $kept.Rows }
+    $rows = [ordered] @{}
+    foreach ($row in & $Read $Connection $Key) { $rows[$row.name] = $row }
+    $Connection.Cache[$Key] = @{ Rows = $rows; Until = [Environment]::TickCount64 + $FreshMs }
+    $rows
+}

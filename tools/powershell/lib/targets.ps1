@@ -1,0 +1,99 @@
+# Which objects a cmdlet is about. The parameters that choose them are read here, for all cmdlets:
+# -Name, -VMId, -InputObject and -Cluster; of Hyper-V -Name, -VM, -ComputerName and -CimSession.
+
+# A name that exists is no pattern, and only * and ? make one. A pattern may match nothing.
+function Select-Named([object[]] $Objects, [string] $Name, [Exception] $IfMissing) {
+    $found = foreach ($object in $Objects) { if ($object.Name -eq $Name) { $object } }
+    if ($found) { return $found }
+    if ($Name -notmatch '[*?]') { throw $IfMissing }
+    $pattern = $Name -replace '[][`]', '`$0'
+    foreach ($object in $Objects) { if ($object.Name -like $pattern) { $object } }
+}
+
+function New-MissingRefusal([string] $Kind, [string] $Name) {
+    $noun = $Kinds[$Kind].Noun
+    if ($Types[$Kind].Namespace -eq $HyperV) {
+        return New-Refusal InvalidParameter InvalidArgument "Hyper-V was unable to find a $noun with name `"$Name`"."
+    }
+    New-Refusal ClusterObjectNotFound ObjectNotFound "The $noun '$Name' was not found in the cluster."
+}
+
+function Find-ClusterObject([hashtable] $Connection, [string] $Kind, [string] $Name) {
+    $row = (Get-RowTable $Connection $Kind)[$Name]
+    if (-not $row) { throw (New-MissingRefusal $Kind $Name) }
+    New-ClusterObject $Connection $Kind $row
+}
+
+# That of the object if it is one of a cluster, else that of -Cluster.
+function Get-ConnectionOf([object] $Object, [string] $Cluster) {
+    $origin = Get-Origin $Object
+    if (-not $origin) { return Get-Connection $Cluster }
+    if ($Cluster -and (Get-Connection $Cluster) -ne $origin.Connection) {
+        throw (New-Refusal PSArgument InvalidArgument "'$Object' is not of the cluster '$Cluster'.")
+    }
+    $origin.Connection.Cache.Clear()
+    $origin.Connection
+}
+
+# Runs $Action for each of the $Candidates that the parameter $By names. One error does not end the rest.
+function Invoke-OnNamed([Management.Automation.PSCmdlet] $Cmdlet, [string] $Kind, [string] $By,
+    [object[]] $Candidates, [scriptblock] $Action) {
+    $bound = $Cmdlet.MyInvocation.BoundParameters
+    $chosen = if (-not $bound.ContainsKey($By)) { $Candidates } else {
+        foreach ($name in @($bound[$By] ?? '')) {
+            Invoke-Step $Cmdlet { Select-Named $Candidates $name (New-MissingRefusal $Kind $name) } $name
+        }
+    }
+    foreach ($object in $chosen) { if ($Action) { Invoke-Step $Cmdlet $Action $object } else { $object } }
+}
+
+function Get-ClusterCandidate([hashtable] $Bound, [string] $Kind, [string] $By, [string] $Unnamed) {
+    $hasId = $Bound['VMId'] -and $Bound.VMId -ne [guid]::Empty
+    $isPiped = $Bound.ContainsKey('InputObject')
+    foreach ($source in $isPiped ? @($Bound.InputObject) : @($null)) {
+        $connection = Get-ConnectionOf $source $Bound['Cluster']
+        $isWhole = -not $isPiped -or $source -is $Types.Cluster
+        if ($hasId) {
+            $vm = @(Get-ClusterObject $connection VirtualMachine).Where({ $_.Id -eq $Bound.VMId })
+            if (-not $vm) { throw (New-Refusal PSArgument InvalidArgument "No virtual machine has the id $($Bound.VMId).") }
+            Get-Related $vm[0] $Kind
+        }
+        elseif (-not $isWhole) {
+            if (Get-Origin $source) { Get-Related $source $Kind } else { Find-ClusterObject $connection $Kind $source }
+        }
+        elseif ($Unnamed -eq 'All' -or $Bound.ContainsKey($By)) { Get-ClusterObject $connection $Kind }
+        elseif ($Unnamed -eq 'Local') { Find-ClusterObject $connection $Kind $env:COMPUTERNAME }
+        else { throw (New-Refusal PSArgument InvalidArgument "Name the $($Kinds[$Kind].Noun) with -$By, or pipe it in.") }
+    }
+}
+
+# For a cmdlet of FailoverClusters. $Unnamed says which are meant when none is named.
+function Invoke-OnCluster([Management.Automation.PSCmdlet] $Cmdlet, [string] $Kind, [scriptblock] $Action,
+    [ValidateSet('All', 'Local', 'None')] [string] $Unnamed = 'None', [string] $By = 'Name') {
+    $found = Invoke-Step $Cmdlet { @{ All = @(Get-ClusterCandidate $Cmdlet.MyInvocation.BoundParameters $Kind $By $Unnamed) } }
+    if ($found) { Invoke-OnNamed $Cmdlet $Kind $By $found.All $Action }
+}
+
+# For a cmdlet of Hyper-V: it sees what is on the computers that it names. $From may hold objects instead.
+function Invoke-OnHyperV([Management.Automation.PSCmdlet] $Cmdlet, [string] $Kind, [scriptblock] $Action,
+    [string] $By = 'Name', [object[]] $From) {
+    if ($From -and (Get-Origin $From[0]) -and $Cmdlet.MyInvocation.BoundParameters.ContainsKey('ComputerName')) {
+        return Write-Refusal $Cmdlet (New-Refusal InvalidParameter InvalidArgument 'Give objects or -ComputerName, not both.')
+    }
+    if (-not $From) { $From = @(Invoke-OnComputer $Cmdlet { $args[0] }) }
+    $found = foreach ($source in $From) {
+        Invoke-Step $Cmdlet {
+            $null = Get-ConnectionOf $source
+            if (Get-Origin $source) { return @{ All = @(Get-Related $source $Kind) } }
+            $near = Invoke-OnComputer $Cmdlet { Get-Related $args[0] $Kind }
+            @{ All = @(Select-Named $near $source (New-MissingRefusal $Kind $source)) }
+        } $source
+    }
+    if ($found) { Invoke-OnNamed $Cmdlet $Kind $By @(foreach ($part in $found) { $part.All }) $Action }
+}
+
+# For parameters that scripts always give, about what is not simulated.
+function Write-Unsimulated([Management.Automation.PSCmdlet] $Cmdlet, [string[]] $Parameters) {
+    $given = $Parameters.Where({ $Cmdlet.MyInvocation.BoundParameters.ContainsKey($_) })
+    if ($given) { Write-Caution $Cmdlet "Not simulated, and without effect: -$($given -join ', -')." }
+}

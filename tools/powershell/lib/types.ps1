@@ -1,0 +1,74 @@
+# The .NET types that scripts name in casts and in `catch`. A class of PowerShell cannot have a
+# namespace, so they are emitted, once for a process.
+
+# An object with a name is its name: in strings, comparisons and sorting.
+[NoRunspaceAffinity()]
+class Named : IComparable {
+    [string] $Name
+    [string] ToString() { return $this.Name }
+    [bool] Equals([object] $other) { return $this.Name -eq "$other" }
+    [int] GetHashCode() { return $this.Name.ToUpperInvariant().GetHashCode() }
+    [int] CompareTo([object] $other) { return [string]::Compare($this.Name, "$other", $true) }
+}
+
+$Clustering = 'Microsoft.FailoverClusters.PowerShell'
+$HyperV = 'Microsoft.HyperV.PowerShell'
+
+# By their short names.
+$Types = [AppDomain]::CurrentDomain.GetData('Failsim.Types') ?? [hashtable]::Synchronized(@{})
+[AppDomain]::CurrentDomain.SetData('Failsim.Types', $Types)
+$Emitted = [Reflection.Emit.AssemblyBuilder]::DefineDynamicAssembly(
+    [Reflection.AssemblyName]::new('Failsim'), 'RunAndCollect').DefineDynamicModule('Failsim')
+
+function Add-Enum([string] $Namespace, [string] $Name, [hashtable] $Values, [switch] $Flags) {
+    if ($Types[$Name]) { return }
+    $builder = $Emitted.DefineEnum("$Namespace.$Name", 'Public', [int])
+    foreach ($word in $Values.Keys) { $null = $builder.DefineLiteral($word, $Values[$word]) }
+    if ($Flags) {
+        $builder.SetCustomAttribute([Reflection.Emit.CustomAttributeBuilder]::new(
+                [FlagsAttribute].GetConstructors()[0], @()))
+    }
+    $Types[$Name] = $builder.CreateType()
+}
+
+function Add-Exception([string] $Namespace, [string] $Name) {
+    if ($Types[$Name]) { return }
+    $builder = $Emitted.DefineType("$Namespace.$Name", 'Public', [Exception])
+    $code = $builder.DefineConstructor('Public', 'Standard', [type[]] [string]).GetILGenerator()
+    $code.Emit([Reflection.Emit.OpCodes]::Ldarg_0)
+    $code.Emit([Reflection.Emit.OpCodes]::Ldarg_1)
+    $code.Emit([Reflection.Emit.OpCodes]::Call, [Exception].GetConstructor([type[]] [string]))
+    $code.Emit([Reflection.Emit.OpCodes]::Ret)
+    $Types[$Name] = $builder.CreateType()
+}
+
+function Add-NamedType([string] $Namespace, [string] $Name) {
+    $Types[$Name] ??= $Emitted.DefineType("$Namespace.$Name", 'Public', [Named]).CreateType()
+}
+
+Add-Exception $Clustering ClusterCmdletException
+Add-Exception $HyperV VirtualizationException
+
+Add-Enum $Clustering ClusterNodeState @{ Unknown = -1; Up = 0; Down = 1; Paused = 2; Joining = 3 }
+Add-Enum $Clustering ClusterNodeDrainStatus @{ NotInitiated = 0; InProgress = 1; Completed = 2; Failed = 3 }
+Add-Enum $Clustering ClusterNodeStatusInformation -Flags @{
+    Normal = 0; Isolated = 1; Quarantined = 2; DrainInProgress = 4; DrainCompleted = 8; DrainFailed = 16
+}
+Add-Enum $Clustering ClusterGroupState @{
+    Unknown = -1; Online = 0; Offline = 1; Failed = 2; PartialOnline = 3; Pending = 4
+}
+Add-Enum $Clustering GroupType @{ Cluster = 1; AvailableStorage = 2; VirtualMachine = 111; Unknown = 9999 }
+Add-Enum $Clustering ClusterResourceState @{
+    Unknown = -1; Inherited = 0; Initializing = 1; Online = 2; Offline = 3; Failed = 4
+    Pending = 128; OnlinePending = 129; OfflinePending = 130
+}
+Add-Enum $Clustering ClusterNetworkState @{ Unknown = -1; Unavailable = 0; Down = 1; Partitioned = 2; Up = 3 }
+Add-Enum $Clustering ClusterNetworkRole @{ None = 0; Cluster = 1; ClusterAndClient = 3 }
+Add-Enum $Clustering ClusterNetworkInterfaceState @{
+    Unknown = -1; Unavailable = 0; Failed = 1; Unreachable = 2; Up = 3
+}
+Add-Enum $Clustering ClusterQuorumType @{ Unknown = 0; Majority = 1; DiskOnly = 2 }
+Add-Enum $HyperV VMState @{
+    Other = 1; Running = 2; Off = 3; Stopping = 4; Saved = 6; Paused = 9; Starting = 10; Reset = 11
+    Saving = 32773; Pausing = 32776; Resuming = 32777
+}

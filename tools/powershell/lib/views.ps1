@@ -1,0 +1,35 @@
+# The default columns, of tables and lists alike. A name that ends in (M) shows bytes as MB.
+
+$Views = @{
+    "$Clustering.Cluster"                 = , 'Name'
+    "$Clustering.ClusterNode"             = 'Name', 'ID', 'State'
+    "$Clustering.ClusterGroup"            = 'Name', 'OwnerNode', 'State'
+    "$Clustering.ClusterResource"         = 'Name', 'State', 'OwnerGroup', 'ResourceType'
+    "$Clustering.ClusterNetwork"          = 'Name', 'State', 'Role'
+    "$Clustering.ClusterNetworkInterface" = 'Name', 'Node', 'Network', 'State'
+    "$Clustering.ClusterParameter"        = 'Object', 'Name', 'Value', 'Type'
+    "$Clustering.ClusterQuorumSettings"   = 'Cluster', 'QuorumResource', 'QuorumType'
+    "$HyperV.VirtualMachine"              = 'Name', 'State', 'MemoryAssigned(M)', 'Status', 'Version'
+    "$HyperV.VMNetworkAdapter"            = 'Name', 'VMName', 'SwitchName'
+    "$HyperV.VMSwitch"                    = 'Name', 'ComputerName'
+    "$HyperV.VMHost"                      = 'Name', 'MemoryCapacity(M)', 'VirtualMachineMigrationEnabled'
+    'Failsim.Service'                     = 'Status', 'Name', 'DisplayName'
+    'Failsim.Event'                       = 'TimeCreated', 'Id', 'LevelDisplayName', 'Message'
+}
+
+function Add-View([string] $Type, [string[]] $Columns) {
+    $table = [Management.Automation.TableControl]::Create()
+    $row = $table.StartRowDefinition()
+    foreach ($column in $Columns) {
+        $null = $table.AddHeader('Left', 0, $column), $row.AddScriptBlockColumn('$_.' + $column.Replace('(M)', ' / 1MB'))
+    }
+    Update-TypeData -TypeName $Type -DefaultDisplayPropertySet $Columns.Replace('(M)', '') -Force
+    $definition = [Management.Automation.ExtendedTypeDefinition]::new($Type)
+    $definition.FormatViewDefinition.Add(
+        [Management.Automation.FormatViewDefinition]::new($Type, $row.EndRowDefinition().EndTable()))
+    [runspace]::DefaultRunspace.InitialSessionState.Formats.Add(
+        [Management.Automation.Runspaces.SessionStateFormatEntry]::new($definition))
+}
+
+foreach ($view in $Views.GetEnumerator()) { Add-View $view.Key $view.Value }
+Update-FormatData
