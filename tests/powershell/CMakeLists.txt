@@ -1,0 +1,5 @@
+# One test, in one process: starting PowerShell costs more than most of what it runs.
+add_test(NAME PowerShell
+  COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/run $<TARGET_FILE:failsim> ${CMAKE_CURRENT_BINARY_DIR}/installed)
+set_tests_properties(PowerShell PROPERTIES
+  LABELS e2e RESOURCE_LOCK cluster COST 200 TIMEOUT 900 SKIP_RETURN_CODE 77)

@@ -1,0 +1,103 @@
+# What the scripts do not show: errors, odd names, and changes behind the back of a script.
+Describe 'Cmdlets' {
+    BeforeAll { Restore-Lab }
+
+    It 'write one error for <Call>' -ForEach @(
+        @{ Call = { Get-ClusterGroup -VMId (New-Guid) }; Id = 'PSArgument,*.PowerShell.GetClusterGroupCommand' }
+        @{ Call = { Get-VM old }; Id = 'InvalidParameter,Microsoft.HyperV.PowerShell.Commands.GetVM' }
+        @{ Call = { Get-VM -Id (New-Guid) }; Id = 'ObjectNotFound,Microsoft.HyperV.PowerShell.Commands.GetVM' }
+        @{ Call = { Get-VM web -ComputerName node-9 }; Id = 'ClusterObjectNotFound,*' }
+        @{ Call = { Get-ClusterGroup web | Get-VM -ComputerName node-2 }; Id = 'InvalidParameter,*' }
+        @{ Call = { Get-VMSnapshot none }; Id = 'InvalidParameter,*' }
+        @{ Call = { Get-VHD -Path a.vhdx }; Id = 'NotSimulated,*.GetVHD' }
+        @{ Call = { Resume-ClusterNode node-1 }; Id = 'ERROR_CLUSTER_NODE_NOT_PAUSED,*' }
+        @{ Call = { Start-ClusterNode '--help' }; Id = 'ERROR_CLUSTER_NODE_NOT_FOUND,*' }
+        @{ Call = { Stop-ClusterGroup }; Id = 'PSArgument,*' }
+        @{ Call = { Get-Cluster | Stop-ClusterGroup }; Id = 'PSArgument,*' }
+        @{ Call = { Stop-ClusterGroup -InputObject $null }; Id = 'ClusterObjectNotFound,*' }
+        @{ Call = { Stop-ClusterNode -Name $null }; Id = 'ClusterObjectNotFound,*' }
+        @{ Call = { Remove-ClusterGroup shop -RemoveResources }; Id = 'NotConfirmed,*' }
+        @{ Call = { Remove-ClusterGroup web -RemoveResources -Force }; Id = 'NotSimulated,*' }
+        @{ Call = { Set-ClusterResourceDependency site '[disk] or [site]' }; Id = 'PSArgument,*' }
+        @{ Call = { New-VMSwitch 'a;b' }; Id = 'PSArgument,*' }
+        @{ Call = { Get-ClusterParameter }; Id = 'PSArgument,*' }
+        @{ Call = { Get-CimInstance Win32_Processor }; Id = 'NotSimulated,*' }
+        @{ Call = { Get-CimInstance Win32_Service -Filter 'Name = $(1)' }; Id = 'InvalidQuery,*' }
+        @{ Call = { Restart-Service Spooler }; Id = 'NoServiceFoundForGivenName,*' }
+    ) {
+        $global:Error.Clear()
+        $written = @(& $Call 2>&1)
+        $written | Should -HaveCount 1
+        $written[0].FullyQualifiedErrorId | Should -BeLike $Id
+        $global:Error.Count | Should -Be 1
+    }
+
+    It 'go on after a name that is missing' {
+        "$(Get-ClusterGroup web, none, 'd*', 'x*' -ErrorAction SilentlyContinue -ErrorVariable problems)" | Should -Be 'web db'
+        $problems.TargetObject | Should -Be 'none'
+    }
+
+    It 'take an id of zeros as no filter' { Get-ClusterGroup -VMId ([guid]::Empty) | Should -HaveCount 4 }
+
+    It 'give the number of an error as HRESULT' {
+        (Resume-ClusterNode node-1 2>&1).Exception.HResult | Should -Be (0x80070000 + 5058)
+    }
+
+    It 'keep the name <_> as text' -ForEach 'a&b #1 [x] %41+(''1) é', 'Keys', 'Count' {
+        $group = Add-ClusterGroup $_
+        $group.Description = '2026-01-02T03:04:05Z'
+        (Invoke-Failsim group show $_).name | Should -BeExactly $_
+        (Get-ClusterGroup $_).Description | Should -BeExactly '2026-01-02T03:04:05Z'
+        Remove-ClusterGroup $_ -Force
+        (Invoke-Failsim group list).name | Should -Not -Contain $_
+    }
+
+    It 'write what the command line reads' {
+        $resource = Get-ClusterResource 'Virtual Machine old'
+        $resource | Set-ClusterParameter -Multiple @{ CheckHeartbeat = $true; DefaultMoveType = 0xFFFFFFFF } -ErrorAction Stop
+        (Invoke-Failsim property get vm/old CheckHeartbeat).value | Should -Be 1
+    }
+
+    It 'select by <Where>' -ForEach @(
+        @{ Where = "ElementName like 'w_%'"; Names = 'web' }
+        @{ Where = 'ElementName = "db" or EnabledState > 2 and ElementName <> "db"'; Names = 'db old' }
+    ) {
+        $query = "select ElementName from Msvm_ComputerSystem where $Where"
+        "$((gcim -Namespace root/virtualization/v2 -Query $query -ComputerName node-1, node-3).ElementName)" | Should -Be $Names
+    }
+
+    It 'pass values and errors through Invoke-Command' {
+        $text = '$(throw 1)'
+        Failsim\Invoke-Command node-2 { "<$using:text>" } | Should -Be '<$(throw 1)>'
+        Failsim\Invoke-Command { $args[0] } -ArgumentList 7 | Should -Be 7
+        { Failsim\Invoke-Command node-2 { Get-VM web } -ErrorAction Stop } | Should -Throw '*unable to find*'
+        $env:COMPUTERNAME | Should -Be 'node-1'
+    }
+
+    It 'show ids as text and lists as lists in JSON' {
+        $vm = Get-VM web | Select-Object Id, NetworkAdapters | ConvertTo-Json | ConvertFrom-Json
+        $vm.Id | Should -Be (Invoke-Failsim vm show web).vm_id
+        $vm.NetworkAdapters[0].VMName | Should -Be 'web'
+        Get-ClusterGroup web | Select-Object ProviderNames | ConvertTo-Json -Compress | Should -Be '{"ProviderNames":[]}'
+    }
+
+    It 'export no token' {
+        $token = Get-Content "$env:XDG_STATE_HOME/failsim/lab/token"
+        $exported = (Get-Cluster | ConvertTo-Json), (Get-Cluster | ConvertTo-CliXml)
+        $exported | Should -Match 'SameSubnetDelay'
+        $exported | Should -Not -Match $token
+    }
+
+    It 'follow a failover, and start a node when the quorum is lost' {
+        $web = Get-VM web
+        Invoke-Failsim node kill node-1
+        Wait-Until { $web.ComputerName -in 'node-2', 'node-3' -and $web.State -eq 'Running' }
+        Failsim\Test-Connection node-1, node-2 -Quiet | Should -Be $false, $true
+        { Get-VM -ErrorAction Stop } | Should -Throw -ErrorId 'ComputerDown,*'
+        Invoke-Failsim node kill node-2
+        { Get-ClusterNode -ErrorAction Stop } | Should -Throw 'The cluster service is not running.*'
+        (Get-Service ClusSvc).Status | Should -Be 'Stopped'
+        (Start-ClusterNode node-1, node-2).State | Should -Be 'Up', 'Up'
+        Wait-Until { @(Get-ClusterGroup | Where-Object State -eq Online).Count -eq 3 }
+    }
+}

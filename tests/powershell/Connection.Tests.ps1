@@ -1,0 +1,62 @@
+# How a cluster is found, with a second one, "far", of one node that is also served with TLS.
+Describe 'Connection' {
+    BeforeAll {
+        $far = "$env:XDG_STATE_HOME/failsim/far"
+        $probe = [Net.Sockets.TcpListener]::new([ipaddress]::Loopback, 0)
+        $probe.Start()
+        $address = "$($probe.LocalEndpoint)"
+        $probe.Stop()
+        function Start-Far {
+            $env:FAILSIM_CLUSTER = $null
+            $null = Invoke-Failsim up --detach -n 1 --name far --listen $address
+            $env:FAILSIM_CLUSTER = 'lab'
+        }
+        Start-Far
+    }
+    AfterEach {
+        $env:FAILSIM_CLUSTER = 'lab'
+        $env:FAILSIM_ADDRESS = $env:FAILSIM_TOKEN_FILE = $env:FAILSIM_CERTIFICATE = $null
+    }
+    AfterAll { Invoke-Failsim down --purge --dir $far }
+
+    It 'is chosen by name, directory or object, and never guessed' {
+        Get-ClusterNode -Cluster far | Should -HaveCount 1
+        Get-Cluster $far | Get-ClusterNode | Should -HaveCount 1
+        Get-VM -ComputerName (Get-ClusterNode -Cluster far) | Should -BeNullOrEmpty
+        $env:FAILSIM_CLUSTER = $null
+        { Get-Cluster -ErrorAction Stop } | Should -Throw 'Several clusters run: far, lab.*'
+    }
+
+    It 'goes to an address with the right certificate and token only' {
+        $env:FAILSIM_ADDRESS, $env:FAILSIM_TOKEN_FILE = "https://$address", "$far/../lab/token"
+        { Get-Cluster -ErrorAction Stop } | Should -Throw -ErrorId 'UntrustedCertificate,*'
+        $env:FAILSIM_CERTIFICATE = "$far/certificate.pem"
+        { Get-Cluster -ErrorAction Stop } | Should -Throw -ErrorId 'ERROR_ACCESS_DENIED,*'
+        $env:FAILSIM_TOKEN_FILE = "$far/token"
+        (Add-ClusterGroup remote).Cluster.Name | Should -Be 'far'
+        { Stop-ClusterNode node-1 -ErrorAction Stop } | Should -Throw 'Only the machine of a cluster*'
+        $env:FAILSIM_ADDRESS = $address
+        { Get-Cluster -ErrorAction Stop } | Should -Throw -ErrorId 'InvalidSetting,*'
+    }
+
+    It 'avoids the address of a dead node, and finds a cluster that was made anew' {
+        Get-Cluster far | Should -Be 'far'
+        $node = (Get-Content "$far/endpoints.json" | ConvertFrom-Json).nodes[0]
+        Invoke-Failsim node kill node-1 --dir $far
+        $listener = [Net.Sockets.TcpListener]::new([ipaddress] $node.address, $node.api_port)
+        $listener.Start()
+        try {
+            { Get-Cluster far -ErrorAction Stop } | Should -Throw -ErrorId 'ClusterEndpointNotRegistered,*.GetClusterCommand'
+            $listener.Pending() | Should -BeFalse
+        }
+        finally { $listener.Stop() }
+        Invoke-Failsim down --purge --dir $far
+        Start-Far
+        (Get-ClusterNode -Cluster far).State | Should -Be 'Up'
+    }
+
+    It 'needs no import in a second runspace' {
+        $job = Start-ThreadJob { "$((Get-ClusterNode node-2).State)" }
+        $job | Receive-Job -Wait -AutoRemoveJob -ErrorAction Stop | Should -Be 'Up'
+    }
+}

@@ -1,0 +1,31 @@
+# The lint of the PowerShell files, by PowerShell's own parser.
+using namespace System.Management.Automation.Language
+
+Describe 'Source' {
+    BeforeAll { $root = "$PSScriptRoot/../.." }
+
+    It 'parses, and has typed parameters and approved verbs' {
+        $verbs = (Get-Verb).Verb
+        $files = Get-ChildItem "$root/tools/powershell", $PSScriptRoot -Recurse -Include *.ps1, *.psm1
+        $files.Count | Should -BeGreaterThan 40
+        $findings = foreach ($file in $files) {
+            $errors = $null
+            $tree = [Parser]::ParseFile($file, [ref] $null, [ref] $errors)
+            $errors
+            $tree.FindAll({
+                    param([Ast] $part)
+                    ($part -is [ParameterAst] -and -not $part.Attributes.Where({ $_ -is [TypeConstraintAst] })) -or
+                    ($part -is [FunctionDefinitionAst] -and $part.Name -match '^(\w+)-' -and $Matches[1] -notin $verbs)
+                }, $true)
+        }
+        $findings | ForEach-Object { "$($_.Extent.File):$($_.Extent.StartLineNumber)" } | Should -BeNullOrEmpty
+    }
+
+    It 'of <_> has the cmdlets that its manifest and the manual name' -ForEach 'FailoverClusters', 'Hyper-V', 'Failsim' {
+        $listed = (Import-PowerShellDataFile "$root/tools/powershell/$_/$_.psd1").FunctionsToExport
+        $defined = & (Get-Module $_) { Get-ChildItem function: } | Where-Object ModuleName -eq $_ | Where-Object CmdletBinding
+        Compare-Object $listed $defined.Name | Should -BeNullOrEmpty
+        $manual = Get-Content "$root/docs/powershell.md" -Raw
+        $listed.Where({ -not $manual.Contains("``$_``") }) | Should -BeNullOrEmpty
+    }
+}

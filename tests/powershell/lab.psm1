@@ -1,0 +1,48 @@
+# The cluster "lab" of the tests, made and mended by the command line, so that no cmdlet vouches for itself.
+# node-1 has the VMs db and web, node-2 the group shop (site depends on disk), node-3 the VM old, which is off.
+Set-StrictMode -Version 3
+$ErrorActionPreference = 'Stop'
+
+$Homes = @{ db = 'node-1'; web = 'node-1'; shop = 'node-2'; old = 'node-3' }
+
+function Invoke-Failsim {
+    $text = failsim --output json @args 2>&1
+    if ($LASTEXITCODE) { throw "failsim $args ended with ${LASTEXITCODE}: $text" }
+    foreach ($line in $text) { if ($line -is [string]) { ConvertFrom-Json $line } }
+}
+
+function Wait-Until([scriptblock] $Condition) {
+    $deadline = [Environment]::TickCount64 + 90000
+    while (-not (& $Condition)) {
+        if ([Environment]::TickCount64 -gt $deadline) { throw "It did not come true: $Condition" }
+        Start-Sleep -Milliseconds 200
+    }
+}
+
+function Start-Lab {
+    $null = Invoke-Failsim up --detach --name lab --sites 2 --networks 2 --set SiteLatency=0
+    $env:FAILSIM_CLUSTER = 'lab'
+    $null = @(
+        foreach ($vm in 'db', 'web', 'old') { Invoke-Failsim vm create $vm --modelled --memory 16MiB --owner $Homes[$vm] }
+        Invoke-Failsim group create shop --owner $Homes.shop
+        Invoke-Failsim resource add disk --group shop
+        Invoke-Failsim resource add site --group shop --depends-on disk)
+}
+
+# Puts nodes and groups back; a test that changes a property puts it back itself.
+function Restore-Lab {
+    $null = Invoke-Failsim time show  # `node list` by itself may lag behind a write
+    $null = foreach ($node in Invoke-Failsim node list) {
+        if ($node.state.name -eq 'Down') { Invoke-Failsim node start $node.name }
+        if ($node.state.name -eq 'Paused') { Invoke-Failsim node resume $node.name }
+    }
+    $null = foreach ($group in Invoke-Failsim group list) {
+        $verb = $group.name -in 'db', 'web', 'shop' ? 'online' : 'offline'
+        if ($group.state.name -ne $verb) { Invoke-Failsim group $verb $group.name }
+        if ($Homes[$group.name]) {
+            if ($group.owner_node -ne $Homes[$group.name]) { Invoke-Failsim group move $group.name --to $Homes[$group.name] }
+        }
+        elseif ($group.has_vm) { Invoke-Failsim vm delete $group.name }
+        else { Invoke-Failsim group delete $group.name --resources }
+    }
+}

@@ -1,0 +1,15 @@
+# A role outlives its node, and the event log tells of it.
+$begun = Get-Date
+(Stop-ClusterNode node-2).State.ToString()
+$shop = Get-ClusterGroup shop
+"$($shop.State), elsewhere: $($shop.OwnerNode -ne 'node-2')"
+Get-WinEvent -FilterHashtable @{ LogName = 'System'; Id = 1135, 1177; StartTime = $begun } |
+    ForEach-Object { "$($_.Id) $($_.LevelDisplayName) $($_.Message.Split()[0])" }
+(Start-ClusterNode node-2).State.ToString()
+
+<# prints
+Down
+Online, elsewhere: True
+1135 Critical node/node-2
+Up
+#>

@@ -1,0 +1,6 @@
+# The rows of a page.
+(Get-ClusterGroup | Where-Object State -ne Online | ConvertTo-Html Name, OwnerNode, State -Fragment) -match '<td>'
+
+<# prints
+<tr><td>old</td><td>node-3</td><td>Offline</td></tr>
+#>

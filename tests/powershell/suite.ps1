@@ -1,0 +1,12 @@
+# Started by `run`: one cluster for all tests.
+param([string] $Pester, [string] $Pattern)
+Set-StrictMode -Version 3
+
+Import-Module $Pester, FailoverClusters, Hyper-V, "$PSScriptRoot/lab.psm1" -ErrorAction Stop
+Start-Lab
+$result = Invoke-Pester -Configuration @{
+    Run    = @{ Path = $PSScriptRoot; PassThru = $true }
+    Filter = @{ FullName = $Pattern }
+    Output = @{ Verbosity = 'Detailed' }
+}
+exit [int] ($result.Result -ne 'Passed' -or $result.PassedCount -eq 0)
