@@ -1,5 +1,8 @@
 # The tests themselves measure nothing; what they test is optimised in full.
 add_compile_options($<$<CONFIG:RelWithDebInfo>:-O1>)
+if(SANITIZE)
+  add_compile_options($<$<CONFIG:Debug>:-O0>)
+endif()
 failsim_precompile(test_headers <gtest/gtest.h>)
 target_link_libraries(test_headers PRIVATE GTest::gtest)
 
@@ -26,8 +29,8 @@ function(failsim_test name)
   set_property(DIRECTORY APPEND PROPERTY TEST_INCLUDE_FILES ${labels})
 endfunction()
 
-foreach(part planted lint model cluster storage node sim scenarios tools e2e fuzz)
-  if(part STREQUAL e2e AND SANITIZE)
+foreach(part planted lint model cluster storage node sim scenarios tools e2e powershell fuzz)
+  if(part MATCHES "e2e|powershell" AND SANITIZE)
     continue()  # too slow for a cluster that declares a node Down after 750 ms
   endif()
   if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/${part}/CMakeLists.txt)

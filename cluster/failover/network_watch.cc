@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <bit>
+#include <cassert>
 #include <utility>
 #include <vector>
 
@@ -30,6 +31,7 @@ NodeSet in_preferred_site(const LeaderView& view, const Rifts& rifts) {
   NodeSet found = 0;
   for (const auto& [id, node] : view.state.nodes()) {
     if (rifts.apart_from(id) != 0) return 0;
+    assert(id != kNoNode && id <= kLastNode);
     if (view.state.layout().site_of(id) == site && !node->paused()) found |= bit_of(id);
   }
   return found & rifts.all();

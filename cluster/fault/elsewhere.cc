@@ -26,8 +26,11 @@ constexpr std::array kElsewhere = {
               "or several orders at the same moment"},
     Elsewhere{"Nodes", "cold start, blackout", "power-off all for=5s", ""},
     Elsewhere{"Nodes", "another version of the protocol", "version-skew node-1", ""},
-    Elsewhere{"Nodes", "evict, rejoin; a witness that is lost", "",
-              "the nodes of a cluster are those it was created with, and it has no witness"},
+    Elsewhere{"Nodes", "evict, rejoin", "",
+              "they are requests, `failsim node evict` and `node add`"},
+    Elsewhere{"Nodes", "a witness that is lost", "kill share-witness", ""},
+    Elsewhere{"Nodes", "a site that is lost", "kill site-2", ""},
+    Elsewhere{"Nodes", "a network card that fails", "isolate node-1 network=2", ""},
     // processes
     Elsewhere{"Processes", "kill -9 at any time", "kill one", ""},
     Elsewhere{"Processes", "kill before or after a write, a message, an acknowledgement",

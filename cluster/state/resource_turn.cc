@@ -95,8 +95,8 @@ std::optional<ResourceTurn> fail_a_check(const ClusterState& state, const pb::Re
   const Duration first_look = next_check(
       since, told, is_usual ? kUsualInterval : settings.milliseconds("LooksAlivePollInterval"));
   const Duration deadlock = settings.milliseconds("DeadlockTimeout");
-  const ResourceTurn silent = {pb::RESOURCE_FAILED, first_look + deadlock,
-                               "It did not answer a check (DeadlockTimeout)."};
+  ResourceTurn silent = {pb::RESOURCE_FAILED, first_look + deadlock,
+                         "It did not answer a check (DeadlockTimeout)."};
   if (looks == Answer::kSilence) return silent;
   if (is == Answer::kYes) return std::nullopt;
   const Duration asked =

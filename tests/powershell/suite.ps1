@@ -3,6 +3,7 @@ param([string] $Pester, [string] $Pattern)
 Set-StrictMode -Version 3
 
 Import-Module $Pester, FailoverClusters, Hyper-V, "$PSScriptRoot/lab.psm1" -ErrorAction Stop
+if ((Get-Command Restart-Computer).CommandType -ne 'Function') { throw 'Restart-Computer would restart this machine.' }
 Start-Lab
 $result = Invoke-Pester -Configuration @{
     Run    = @{ Path = $PSScriptRoot; PassThru = $true }

@@ -76,6 +76,7 @@ double plan_ms(const ClusterState& state, NodeId lost) {
 
 double median_plan_ms(const ClusterState& state, NodeId lost) {
   std::vector<double> runs;
+  runs.reserve(kRuns);
   for (std::uint32_t run = 0; run < kRuns; ++run) runs.push_back(plan_ms(state, lost));
   return median(runs);
 }

@@ -97,7 +97,7 @@ TEST(Orders, ThatMakeNoSenseAreRefused) {
            "link-loss node-1->node-2 share=101%",
            "link-loss node-1->node-2 share=1.55%",
            "clock-jump node-1 by=--3s",
-           "clock-jump node-1 by=10min",
+           "clock-jump node-1 by=366d",
            "clock-drift node-1 ppm=0",
            "kill node-1 for=0",
            "kill node-1 for=25h",
