@@ -112,6 +112,7 @@ std::vector<fault::Link> RecordedFaults::cut_links(NodeId performer, const Order
   const fault::Traffic control = fault::Traffic::kControl;
   if (effect != Effect::kCut && effect != Effect::kHold) return {};
   if (order.only_traffic().value_or(control) != control) return {};
+  if (order.only_network() != 0) return {};  // another may be whole; these cuts are not added up
   auto links = fault::named_links(order, nodes_, performer);
   if (!links) return {};
   std::vector<fault::Link> cut = links.take();

@@ -276,6 +276,8 @@ TEST(PropertyTable, AClientCannotWriteWhatIsReadOnly) {
                                                 "DynamicWeight",
                                                 "WitnessDynamicWeight",
                                                 "FixQuorum",
+                                                "ClusterFunctionalLevel",
+                                                "Site",
                                                 "NodeName",
                                                 "NodeDrainStatus",
                                                 "NodeDrainTarget",
