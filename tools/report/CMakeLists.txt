@@ -31,7 +31,7 @@ add_custom_command(
     -P ${CMAKE_CURRENT_SOURCE_DIR}/embed.cmake
   DEPENDS
     ${page}/page.html ${page}/page.css ${page}/model.js ${page}/draw.js ${page}/side.js
-    ${page}/main.js embed.cmake
+    ${page}/lanes.js ${page}/main.js embed.cmake
   VERBATIM)
 
 add_library(report STATIC

@@ -16,7 +16,7 @@ endfunction()
 
 literal(html page.html)
 literal(style page.css)
-literal(script model.js draw.js side.js main.js)
+literal(script lanes.js model.js draw.js side.js main.js)
 file(WRITE ${OUT} "// Generated from tools/report/page.
 #include \"tools/report/page_files.h\"
 

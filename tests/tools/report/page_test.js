@@ -19,7 +19,7 @@ const run = {
   violations: [[0, 'expect', 'vm(web).state == Saved did not come true']],
 };
 
-const page = vm.createContext({document: {getElementById: () => ({textContent: JSON.stringify(run)})}});
+const page = vm.createContext({MS: 1e6, SECOND: 1e9, document: {getElementById: () => ({textContent: JSON.stringify(run)})}});
 vm.runInContext(fs.readFileSync(process.argv[2], 'utf8'), page);
 const ask = (text) => vm.runInContext(text, page);
 

@@ -135,35 +135,14 @@ function messageTip(message) {
       (message[M.TERM] ? ', term ' + message[M.TERM] : '') + (message[M.INDEX] ? ', entry ' + message[M.INDEX] : '');
 }
 
-const lasted = (span) => ((Math.min(span.to, data.end) - span.from) / SECOND).toFixed(3) + ' s';
-
-function tipAt(x, y) {
-  const time = timeOf(x);
-  const covering = covers(time);
-  if (y < NODES_TOP) {
-    const fault = faults.find((one) => covering(one) && Math.floor((y - FAULTS_TOP) / FAULT_ROW) === one.row);
-    return fault && fault.text + '\nfor ' + lasted(fault);
-  }
+function wordsAt(x, y) {
   const message = nearMessage(x, y);
-  if (message) return messageTip(message);
-  const vm = Math.floor((y - vmsTop) / vmLane);
-  if (vm < 0 || vm >= data.vms.length) return null;
-  const depth = y - vmTop(vm);
-  if (depth > 31) {
-    const phase = phases.find((one) => one.vm === vm && covering(one));
-    const round = phase && rounds.filter((one) => one.job === phase.job && one.at <= time).pop();
-    return phase && PHASES[phase.phase] + ' of job ' + phase.job + ', ' + nodeName(phase.source) + ' \u2192 ' +
-        nodeName(phase.target) + '\nfor ' + lasted(phase) + (phase.next > 3 ? ', then ' + PHASES[phase.next] : '') +
-        (round ? '\nround ' + (round.round + 1) + ' sent ' + bytesText(round.sent) + ', ' + bytesText(round.dirty) + ' dirty' : '');
-  }
-  const spans = depth > 21 ? executions : owners;
-  const span = spans.find((one) => one.vm === vm && covering(one));
-  return span && (depth > 21 ? 'executes on ' : 'belongs to ') + nodeName(span.node) + '\nfor ' + lasted(span);
+  return message ? messageTip(message) : tipAt(x, y);
 }
 
 function showTip(event) {
   const tip = byId('tip');
-  const words = event.offsetX > LABELS && !drag?.moved ? tipAt(event.offsetX, event.offsetY) : null;
+  const words = event.offsetX > LABELS && !drag?.moved ? wordsAt(event.offsetX, event.offsetY) : null;
   tip.hidden = !words;
   if (!words) return;
   tip.textContent = words;
@@ -266,6 +245,7 @@ function showLegend() {
   }
 }
 
+setRun({...data, nodeName, processes, leaders, owners, executions, phases, rounds, faults});
 readColours();
 matchMedia('(prefers-color-scheme: dark)').addEventListener('change', () => { readColours(); showRows(); redraw(); });
 new ResizeObserver(() => { redraw(); showRows(); }).observe(document.querySelector('main'));

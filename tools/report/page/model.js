@@ -1,19 +1,10 @@
-'use strict';
 // The run as the page was given it, and what can be asked of it. Times are nanoseconds.
 
 const data = JSON.parse(document.getElementById('data').textContent);
-const MS = 1e6, SECOND = 1e9;
 
-const NODE_COLOURS = ['#4c7fb3', '#d98b3a', '#569c6c', '#b07aa8', '#a07a5f', '#3d9aa6', '#8d9140',
-                      '#c46a77', '#6b74b8', '#7a9a8c'];
-const nodeIndex = new Map(data.nodes.map((node, i) => [node, i]));
-const nodeColour = (node) => NODE_COLOURS[(nodeIndex.get(node) ?? 0) % NODE_COLOURS.length];
 const otherNames = {0: 'the cluster', 65: 'share-witness', 66: 'disk-witness', 1000: 'the volume'};
 const nodeName = (node) => otherNames[node] ?? 'node-' + node;
 
-const nodeNames = data.nodes.map(nodeName);
-
-const PHASES = ['No Migration', 'Setup', 'Data Transfer', 'Move', 'Canceled', 'Failure'];
 const KINDS = ['violation', 'fault', 'event', 'process', 'leader', 'migration', 'client'];
 
 // The spans, with names for their columns.
@@ -98,10 +89,4 @@ function wordsOf(moment) {
 function timeText(time, span = SECOND) {
   const digits = span < 20e3 ? 9 : span < 20e6 ? 6 : 3;
   return (time / SECOND).toFixed(digits) + ' s';
-}
-function bytesText(bytes) {
-  const units = ['B', 'KiB', 'MiB', 'GiB', 'TiB'];
-  let unit = 0;
-  while (bytes >= 1024 && unit + 1 < units.length) { bytes /= 1024; ++unit; }
-  return (unit === 0 || bytes >= 100 ? bytes.toFixed(0) : bytes.toFixed(1)) + ' ' + units[unit];
 }
