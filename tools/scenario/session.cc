@@ -66,6 +66,7 @@ struct Told {
   std::int64_t begins = 0;
   std::int64_t ends = std::numeric_limits<std::int64_t>::max() / 2;
   bool is_healed = false;  // rather than over
+  std::vector<fault::Selector> parts = {};  // each performer tells of what it has hit
 };
 
 bool names(const fault::Order& order, const std::string& node) {
@@ -145,7 +146,9 @@ void Recorder::read_faults(const std::vector<pb::Command>& commands) {
     const std::int64_t at = command.wall_time_ns();
     if (note.what() == pb::Request::NoteFault::INJECTED) {
       const auto order = fault::parse_order(note.order());
-      if (order) faults_.try_emplace(note.fault(), Told{order.value(), at});
+      if (!order) continue;
+      auto& parts = faults_.try_emplace(note.fault(), Told{order.value(), at}).first->second.parts;
+      if (std::ranges::count(parts, order.value().on) == 0) parts.push_back(order.value().on);
       continue;
     }
     const auto found = faults_.find(note.fault());
@@ -280,7 +283,11 @@ void Recorder::take_note(const pb::Request::NoteFault& note) {
     if (lasted > inject.order.lease && lasted < fault::kMaximumLease) {
       inject.order.lease = (lasted / kSecond + 1) * kSecond;
     }
-    return add_step(std::move(inject));
+    for (const fault::Selector& part : told.parts) {
+      inject.order.on = part;
+      add_step(inject);
+    }
+    return;
   }
   const bool is_first = injected_.erase(note.fault()) > 0;
   if (is_first && note.what() == pb::Request::NoteFault::HEALED) {
