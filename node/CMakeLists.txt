@@ -53,6 +53,8 @@ if(TARGET hypervisor)
 endif()
 
 add_subdirectory(faults)
+add_subdirectory(page)
+add_subdirectory(stream)
 
 # Beast's templates under UBSan take minutes; their bugs are lifetimes, which ASan sees.
 if(SANITIZE MATCHES "undefined")

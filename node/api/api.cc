@@ -1,6 +1,5 @@
 #include "node/api/api.h"
 
-#include <cassert>
 #include <utility>
 
 #include <boost/json/serialize.hpp>
@@ -149,7 +148,12 @@ void Api::handle(const HttpRequest& request, Respond respond) {
         Call{request, std::move(*names), std::move(target->query), std::move(respond)});
     const Handler handler = handler_of(route.operation);
     if (handler != nullptr) return (this->*handler)(call);
-    assert(route.body.starts_with(kDeclaredAs));
+    const auto other = delegates_.find(route.operation);
+    if (other != delegates_.end()) return other->second(request, call->respond);
+    if (!route.body.starts_with(kDeclaredAs)) {
+      return refuse(call, {Code::kNotFound, "This cluster does not offer that.",
+                           "GET /v1/openapi.json says what each request is for."});
+    }
     return ask_declared(call, route.body.substr(kDeclaredAs.size()));
   }
   if (!allowed.empty()) {

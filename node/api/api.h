@@ -41,6 +41,10 @@ class Api {
 
   // Answers exactly once, at once or later.
   void handle(const HttpRequest& request, Respond respond);
+  // Leaves an operation of routes.cc to a handler that is no part of this class.
+  void delegate(std::string_view operation, HttpHandler handler) {
+    delegates_[operation] = std::move(handler);
+  }
   // To be called when the node has applied something: long polls look again.
   void state_changed() { waiters_.check(); }
 
@@ -134,6 +138,7 @@ class Api {
   void put_property(const CallPtr& call);
 
   NodeService& node_;
+  std::map<std::string_view, HttpHandler> delegates_;
   Waiters waiters_;
   CommonAnswers common_answers_;
 };

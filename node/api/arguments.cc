@@ -148,6 +148,20 @@ std::string Arguments::required_text(std::string_view name) {
   return text(name);
 }
 
+std::vector<std::string> Arguments::required_texts(std::string_view name) {
+  const boost::json::value* const value = find(name);
+  std::vector<std::string> texts;
+  if (value != nullptr && value->is_array()) {
+    for (const boost::json::value& one : value->get_array()) {
+      const auto* const text = one.if_string();
+      if (text != nullptr && text->find('\0') == text->npos) texts.emplace_back(text->c_str());
+    }
+    if (texts.size() == value->get_array().size()) return texts;
+  }
+  refuse("The argument '" + std::string(name) + "' has to be a list of texts.");
+  return {};
+}
+
 std::uint64_t Arguments::number(std::string_view name, std::uint64_t fallback,
                                 std::uint64_t maximum) {
   const boost::json::value* value = find(name);

@@ -42,6 +42,7 @@ class Arguments {
   bool has(std::string_view name);  // present and not null
   std::string text(std::string_view name, std::string fallback = "");
   std::string required_text(std::string_view name);
+  std::vector<std::string> required_texts(std::string_view name);
   std::uint64_t number(std::string_view name, std::uint64_t fallback, std::uint64_t maximum);
   bool flag(std::string_view name, bool fallback);
   // One of the words; the index of it.

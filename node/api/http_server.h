@@ -9,8 +9,10 @@
 #include <cstddef>
 #include <cstdint>
 #include <functional>
+#include <map>
 #include <memory>
 #include <string>
+#include <string_view>
 #include <utility>
 
 #include "cluster/error.h"
@@ -26,6 +28,8 @@ class context;
 
 namespace failsim::node {
 
+class HttpStream;
+
 // Who asked; gone when nobody waits for the answer any more.
 struct Asker {
   bool is_gone = false;
@@ -37,6 +41,7 @@ struct HttpRequest {
   std::string request_id;  // the header Request-Id; empty if missing
   std::string body;
   std::shared_ptr<const Asker> asker = nullptr;  // null: he waits
+  std::map<std::string, std::string> upgrade = {};  // all headers, if Upgrade is one of them
 };
 
 // The text of an answer, which all who get the same one share.
@@ -58,6 +63,10 @@ struct HttpResponse {
   Body body;
   std::string content_type = "application/json";
   std::string allow = {};  // of a 405: the methods that the path has
+  // What a browser may do with it: unless it is the page, neither run it nor show it in another.
+  std::string_view policy = "default-src 'none'; frame-ancestors 'none'";
+  // If set, it gets the connection, and nothing is answered.
+  std::function<void(std::shared_ptr<HttpStream>)> take_over = nullptr;
 };
 
 // To be called exactly once, on the thread of the loop, at once or later.
@@ -72,6 +81,8 @@ struct HttpServerConfig {
   Secret secret;      // that our own prove to know, and never send
   std::shared_ptr<boost::asio::ssl::context> tls = nullptr;  // null: on the loopback only
   HttpLimits limits;
+  // Who may ask without token or proof; if it is not set, nobody.
+  std::function<bool(std::string_view target, std::string_view authorization)> admits = nullptr;
 };
 
 class HttpServer {

@@ -181,7 +181,10 @@ std::optional<HttpResponse> HttpSession::refusal() const {
                    "The header Origin names a page of somebody else, so the request was refused.",
                    "Ask from a page of this very address, or without a browser.");
   }
-  if (!is_proven_ && !is_bearer_of(shared_->config.token, view(request[http::field::authorization]))) {
+  const HttpServerConfig& config = shared_->config;
+  const std::string_view authorization = view(request[http::field::authorization]);
+  if (!is_proven_ && !is_bearer_of(config.token, authorization) &&
+      !(config.admits && config.admits(view(request.target()), authorization))) {
     return refused(401, Code::kAccessDenied, "The request does not carry the cluster's token.",
                    "Send 'Authorization: Bearer' with the text of the file token in the "
                    "cluster's directory.");
@@ -197,6 +200,11 @@ void HttpSession::serve() {
   request.target = std::string(view(message.target()));
   request.request_id = std::string(view(message["Request-Id"]));
   request.body = std::move(message.body());
+  if (message.count(http::field::upgrade) != 0) {
+    for (const auto& header : message) {
+      request.upgrade.emplace(view(header.name_string()), view(header.value()));
+    }
+  }
   asker_ = std::make_shared<Asker>();
   request.asker = asker_;
   shared_->handler(
@@ -226,6 +234,10 @@ bool HttpSession::has_client_left() {
 void HttpSession::respond(HttpResponse answer, bool keep_alive) {
   asker_.reset();
   if (!stream_.socket().is_open()) return;
+  if (answer.take_over) {
+    leave();
+    return answer.take_over({shared_from_this(), &stream_});
+  }
   if (!shared_->unsent.hold(answer.body)) {
     answer =
         refused(503, Code::kClusterBusy,
@@ -240,9 +252,8 @@ void HttpSession::respond(HttpResponse answer, bool keep_alive) {
   if (!is_head_) response_->body() = {text.data(), text.size()};
   response_->set(http::field::content_type, answer.content_type);
   response_->set(http::field::cache_control, "no-store");
-  // Whatever an answer holds, no browser runs it or shows it inside another page.
   response_->set("X-Content-Type-Options", "nosniff");
-  response_->set("Content-Security-Policy", "default-src 'none'; frame-ancestors 'none'");
+  response_->set("Content-Security-Policy", answer.policy);
   if (answer.status == 401) response_->set(http::field::www_authenticate, "Bearer");
   if (!answer.allow.empty()) response_->set(http::field::allow, answer.allow);
   response_->keep_alive(keep_alive);

@@ -126,6 +126,19 @@ constexpr HttpRoute kRoutes[] = {
     {"healFaults", "DELETE", "/v1/faults", "heal all of them", "", "", "Fault[]", "/v1/faults"},
     {"getOpenApi", "GET", "/v1/openapi.json", "all of this as an OpenAPI 3.1 document", "", "",
      "any", "/v1/openapi.json"},
+    // Of the dashboard: node/page/ and tools/watch/ serve them.
+    {"getStream", "GET", "/v1/stream", "a snapshot; as a WebSocket, all that follows it, too",
+     "since: integer, key: string", "", "Snapshot", "/v1/stream"},
+    {"createTickets", "POST", "/v1/tickets", "a ticket to the page of each node", "", "",
+     "Ticket[]", "/v1/tickets"},
+    {"redeemTicket", "POST", "/v1/keys", "a key to this node for a ticket; needs no token", "",
+     "ticket!: string", "Key", ""},
+    {"runCommand", "POST", "/v1/commands", "run a command as the page does", "",
+     "words!: string[]", "Printed", R"(/v1/commands {"words": ["explain", "quorum"]})"},
+    {"getScenario", "GET", "/v1/scenario", "what was done to the cluster, as a scenario", "", "",
+     "text", ""},
+    {"setPlayback", "PUT", "/v1/playback", "the speed of a virtual run, the moment of a recording",
+     "", "speed_percent: integer, at_ms: integer", "Nothing", ""},
     // Of the launcher alone.
     {"reportEvidence", "POST", "/v1/evidence", "the launcher reaped a process", "",
      "node!: string, instance!: integer, left: boolean", "Nothing", ""},
@@ -227,6 +240,12 @@ constexpr HttpShape kShapes[] = {
     {"Fault",
      "id: integer, node: string, order: string, kind: string, by: string, undo: string, "
      "remaining_ms: integer"},
+    {"Snapshot",
+     "type: string, number: integer, time: string, cluster: any, nodes: any, vms: any, "
+     "migrations: any"},
+    {"Ticket", "node: string, ticket: string"},
+    {"Key", "key: string"},
+    {"Printed", "exit: integer, output: string, messages: string"},
     {"Refusal", "error: Error"},
     {"Error", "code: integer, name: string, message: string, next: string"},
 };

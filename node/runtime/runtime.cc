@@ -24,6 +24,8 @@
 #include "node/faults/node_faults.h"
 #include "node/hypervisor/hypervisor.h"
 #include "node/hypervisor/threads.h"
+#include "node/page/dashboard.h"
+#include "node/page/live_stage.h"
 #include "node/runtime/live_queries.h"
 #include "node/runtime/log.h"
 #include "node/runtime/member_loop.h"
@@ -138,6 +140,8 @@ class Runtime final : public NodeService {
   std::unique_ptr<PeerLinks> links_;
   std::unique_ptr<HeartbeatSocket> heartbeats_;
   std::unique_ptr<Api> api_;
+  std::unique_ptr<Stage> stage_;
+  std::unique_ptr<Dashboard> dashboard_;
   std::unique_ptr<HttpServer> http_;
   std::unique_ptr<HttpServer> outside_;  // for other machines; null: there is none
   MemberLoop loop_;
@@ -318,14 +322,17 @@ std::optional<Error> Runtime::open_hypervisor() {
 
 std::optional<Error> Runtime::open_api() {
   api_ = std::make_unique<Api>(*this);
+  stage_ = std::make_unique<LiveStage>(*this, config_.directory);
+  dashboard_ = std::make_unique<Dashboard>(*api_, *this, *stage_, config_.secret);
   HttpServerConfig config;
+  config.admits = std::bind_front(&Dashboard::admits, dashboard_.get());
   config.address = node_of(addresses_, self_).address();
   config.port = kApiPort;
   config.listener = config_.api_socket;
   config.token = config_.token;
   config.secret = config_.secret;
   const auto handler = [this](const HttpRequest& request, Respond respond) {
-    api_->handle(request, std::move(respond));
+    dashboard_->handle(request, std::move(respond));
   };
   auto server = HttpServer::open(io_, config, handler);
   if (!server) return server.error();

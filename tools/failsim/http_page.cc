@@ -109,6 +109,41 @@ not_converging`. `post_copy`: it would go on at its target before all of its pag
 as its owner has watched it (`is_watched`), or else as configured; the link as the owner's last unlimited
 transfer to that node saw it, or the newest unlimited migration between the two nodes found it, or else the
 bandwidth limit.
+
+## The stream
+
+`ws://ADDRESS:7080/v1/stream` is a WebSocket, opened with the same `Authorization`. It tells what this node
+has applied, and needs no quorum. Each message is a JSON object with `type`, the cluster's `time`, and the
+`number` of the newest event that the node has.
+
+| type | has | comes |
+|---|---|---|
+| `snapshot` | the tables `cluster`, `nodes`, `vms`, `migrations` | first, and when a slow reader reads on |
+| `changes` | the rows of those tables that changed; null for one that is gone | at once |
+| `events` | `events`: up to 200, as of `/v1/events` | in order, without a gap |
+| `missed` | `first` and `last` of events that the cluster keeps no more | in place of them |
+| `heartbeat` | nothing else | every second |
+
+Events begin after the snapshot, or with `?since=N` after event N. All nodes have the same numbers: to resume
+at any of them, give that of the last event you got. A forced quorum may use numbers again, and ends every
+stream. A reader that answers no ping for two minutes is dropped.
+
+A table is an object of rows. `nodes` (without `vms`) and `vms` (`guest` is null) are by name. `migrations`
+are by job id: those that are open, and the newest three that ended. `cluster` has `name`, `leader` if one is
+known, `quorum`, `stage{world, may_ask, may_break, note}`, and `faults` of the whole cluster as soon as the node
+has asked for them, which it does every second while somebody reads. Without processes `stage` also has
+`speed_percent` and `at_ms`, which `PUT /v1/playback` sets, and of a recording `length_ms`.
+
+## For the page
+
+`/` is [the dashboard](dashboard.md). `POST /v1/keys` with `{"ticket": "..."}` answers a `key` that stands
+for the token at this process; a browser gives it to the stream as `?key=`. The first of `/v1/tickets` is
+for the node that answers. `GET /v1/scenario` answers the YAML of `failsim scenario record`.
+
+`/v1/commands` runs `failsim` with the words, and answers its `exit`, `output` and `messages`. It takes `vm`,
+`migrate`, `property`, `explain`, `fault kinds|points`, and the verbs whose request has a path of its own;
+unless the cluster has `--no-faults`, also `fault inject|heal` and `node kill|start|stop`. Eight run at once,
+each for two minutes at most. It knows no `Request-Id`.
 )page";
 
 // As a person types it; `example` is a target and, behind a space, a body.

@@ -7,6 +7,7 @@
 #include "cluster/units.h"
 #include "cluster/vm/vm_config.h"
 #include "node/api/http_limits.h"
+#include "node/stream/outlet.h"
 #include "tools/client/directory.h"
 #include "tools/scenario/scenario.h"
 
@@ -46,6 +47,10 @@ std::vector<Limit> limits() {
            " at the earliest"},
       {"answers kept for repeated requests", std::to_string(kRepliesKept), kOldestGo},
       {"connections to a node", std::to_string(http.connections), "answered with 503"},
+      {"readers of a node's stream, beside those", std::to_string(node::kMostReaders),
+       "answered with 503"},
+      {"messages that a reader has not taken", show_size(node::kMostUnsentBytes),
+       "held back until it reads on"},
       {"head of a request", show_size(http.header_bytes), "answered with 431"},
       {"body of a request", show_size(http.body_bytes), "answered with 413"},
       {"time to send a request", milliseconds(http.request_time), "the connection is closed"},

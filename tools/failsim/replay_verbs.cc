@@ -4,6 +4,7 @@
 
 #include "cluster/core_fingerprint.h"
 #include "tools/failsim/verb.h"
+#include "tools/failsim/watch_verbs.h"
 #include "tools/recording/replay.h"
 #include "tools/recording/replay_text.h"
 
@@ -133,6 +134,11 @@ json::object replay_file(const fs::path& path, const ReplayOptions& options) {
 }
 
 int replay_all(Context& context, const Arguments& arguments) {
+  if (wants_page(arguments, {"--until", "--verbose"})) {
+    watch::watch_recording(ClusterDirectory(arguments.text("RECORDING")),
+                           announcer(context, arguments));
+    return 0;
+  }
   ReplayOptions options;
   if (arguments.given("--until")) {
     options.until = arguments.count("--until", 0, std::numeric_limits<std::uint64_t>::max());
@@ -170,6 +176,8 @@ std::vector<Verb> replay_verbs() {
            "Run what real nodes have recorded again, and compare",
            {positional("RECORDING", "A recording, or a directory with recordings in it"),
             option("--until", "STEP", "End after this step, and show the state then"),
+            flag("--ui", "Watch the directory of a cluster on the dashboard, forwards and back"),
+            print_flag(),
             flag("--verbose", "Print every step: time, event and effects")},
            "  failsim replay ~/.local/state/failsim/failsim\n"
            "  failsim replay c1/node-1/recording-1.fsrec --until 500 --verbose\n",

@@ -7,6 +7,7 @@
 #include "tools/failsim/scenario_record.h"
 #include "tools/failsim/scenario_runs.h"
 #include "tools/failsim/verb.h"
+#include "tools/failsim/watch_verbs.h"
 #include "tools/launcher/cluster_network.h"
 #include "tools/scenario/folder.h"
 #include "tools/scenario/index.h"
@@ -144,6 +145,11 @@ int run(Context& context, const Arguments& arguments) {
   const std::vector<std::string> files = files_of(arguments);
   refuse_lone_files(arguments, files);
   const std::vector<Scenario> scenarios = load_all(context, files);
+  if (wants_page(arguments, {"--on", "--jobs", "--timeout", "--report", "--rewrite",
+                             "--require-events", "--verbose"})) {
+    if (scenarios.size() != 1) fail_usage("--ui shows one scenario.", "Name its folder or file.");
+    return static_cast<int>(watch::watch_virtual(scenarios[0], {}, announcer(context, arguments)));
+  }
   Results results(context.json());
   run_scenarios(scenarios, arguments.text("--on") == "processes", arguments,
                 [&results](json::object result) { results.add(std::move(result)); });
@@ -217,6 +223,7 @@ std::vector<Verb> scenario_verbs() {
                         "Write a report into DIR [runs], as --report=DIR; what fails gets one in "
                         "any case"),
         flag("--netns", "On processes: as of `failsim up`"),
+        flag("--ui", "Watch one scenario on the dashboard, in virtual time"), print_flag(),
         flag("--rewrite", "Renew the expected events of those that pass"),
         flag("--require-events", "Fail where there are no expected events to compare with"),
         flag("--verbose", "Print every line of the trace on standard error")},

@@ -14,6 +14,7 @@
 #include "tools/failsim/run_result.h"
 #include "tools/failsim/side_by_side.h"
 #include "tools/failsim/verb.h"
+#include "tools/failsim/watch_verbs.h"
 #include "tools/report/verdict.h"
 #include "tools/report/wording.h"
 
@@ -139,7 +140,24 @@ int simulate_many(Context& context, const Arguments& arguments, const explore::W
   return explore::exit_status(report, false);
 }
 
+int simulate_on_page(Context& context, const Arguments& arguments) {
+  const bool is_drawn = arguments.given("--seed");
+  const auto nodes = static_cast<std::uint32_t>(
+      arguments.count("--nodes", 1, is_drawn ? kNodesMost : scenario::kMostNodes));
+  if (!is_drawn) {
+    watch::play_virtual(nodes, announcer(context, arguments));
+    return 0;
+  }
+  const auto seed = arguments.count("--seed", 0, std::numeric_limits<std::uint64_t>::max());
+  return static_cast<int>(watch::watch_virtual(
+      explore::draw(seed, nodes), {.skips_refused_faults = true, .stops_at_violation = true},
+      announcer(context, arguments)));
+}
+
 int simulate(Context& context, const Arguments& arguments) {
+  if (wants_page(arguments, {"--seeds", "--timeout", "--report", "--plant", "--verbose"})) {
+    return simulate_on_page(context, arguments);
+  }
   if (listed_mistakes(arguments)) return 0;
   if (arguments.given("--seed") == arguments.given("--seeds")) {
     fail_usage("`failsim simulate` needs either --seeds N or --seed S.",
@@ -171,6 +189,8 @@ std::vector<Verb> simulate_verbs() {
                             "With --seed: write a report into DIR [runs], as --report=DIR; a "
                             "seed that fails gets one in any case"),
             plant_option(),
+            flag("--ui", "On the dashboard: a cluster to play with, or with --seed that run"),
+            print_flag(),
             flag("--verbose",
                  "With --seed: print every line of its trace; with --seeds: what happened")},
            "  failsim simulate --seeds 100\n  failsim simulate --seed 42 --report\n  failsim "

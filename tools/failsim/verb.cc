@@ -189,6 +189,7 @@ const std::vector<Verb>& all_verbs() {
     std::vector<Verb> verbs;
     append(verbs, demo_verbs());
     append(verbs, cluster_verbs());
+    append(verbs, watch_verbs());
     append(verbs, node_verbs());
     append(verbs, vm_verbs());
     append(verbs, migrate_verbs());

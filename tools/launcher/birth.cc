@@ -43,18 +43,6 @@ bool can_bind(const std::string& address, std::uint16_t port, int type) {
   return bound;
 }
 
-std::string free_subnet(const ClusterDirectory& directory, ClusterDescription description) {
-  const auto start = static_cast<std::uint32_t>(stable_hash(directory.path().string()) >> 32);
-  for (std::uint32_t i = 0; i < kNets * 256; ++i) {
-    const std::uint32_t number = (start + i) % (kNets * 256);
-    description.subnet =
-        "127." + std::to_string(kFirstNet + number / 256) + "." + std::to_string(number % 256);
-    if (!port_in_use(description)) return description.subnet;
-  }
-  fail(Code::kNoSystemResources, "No loopback network from 127.64.0 to 127.126.255 is free.",
-       "Stop a cluster with: failsim down");
-}
-
 // One NAME=VALUE, checked against the table of cluster properties.
 pb::Bootstrap::Property parse_property(const std::string& text) {
   const std::size_t equals = text.find('=');
@@ -125,6 +113,18 @@ void clear_unfinished(const ClusterDirectory& directory) {
 }
 
 }  // namespace
+
+std::string free_subnet(const ClusterDirectory& directory, ClusterDescription description) {
+  const auto start = static_cast<std::uint32_t>(stable_hash(directory.path().string()) >> 32);
+  for (std::uint32_t i = 0; i < kNets * 256; ++i) {
+    const std::uint32_t number = (start + i) % (kNets * 256);
+    description.subnet =
+        "127." + std::to_string(kFirstNet + number / 256) + "." + std::to_string(number % 256);
+    if (!port_in_use(description)) return description.subnet;
+  }
+  fail(Code::kNoSystemResources, "No loopback network from 127.64.0 to 127.126.255 is free.",
+       "Stop a cluster with: failsim down");
+}
 
 std::optional<std::string> port_in_use(const ClusterDescription& description) {
   const auto shown = [](const std::string& address, std::uint16_t port) {

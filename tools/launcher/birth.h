@@ -38,6 +38,12 @@ ClusterDescription settle_copy(const ClusterDirectory& directory, ClusterDescrip
 // nothing if all are free.
 std::optional<std::string> port_in_use(const ClusterDescription& description);
 
+// "127.X.Y", where all addresses and ports of such a cluster are free.
+std::string free_subnet(const ClusterDirectory& directory, ClusterDescription description);
+
+// In the directory of a cluster: what `failsim ui` gave to the browser last.
+inline constexpr const char* kLinkFile = "open.html";
+
 // The failsim-node that lies beside this executable, or was installed with it.
 fs::path node_executable();
 

@@ -127,6 +127,7 @@ void remove_content(const ClusterDirectory& directory) {
                                 directory.supervisor_log(),
                                 directory.path() / "control.sock",
                                 directory.path() / "failpoints",
+                                directory.path() / kLinkFile,
                                 directory.backup_file()};
   for (std::uint32_t node = 1; node <= kLastMember; ++node) ours.push_back(directory.node(node));
   std::error_code error;

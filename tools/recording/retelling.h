@@ -35,6 +35,7 @@ class Retelling {
   void tell_rest();
 
   const history::Checker& checker() const { return checker_; }
+  const std::deque<RecordedProcess>& processes() const { return processes_; }
   // On the clock of the run, which is 0 at the first thing that was recorded.
   Time now() const { return now_; }
 

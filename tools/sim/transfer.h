@@ -50,6 +50,7 @@ class Sender {
   // Of a post-copy after the release, else null.
   PageServer* server() { return server_ ? &*server_ : nullptr; }
   std::uint64_t bytes_sent() const { return bytes_sent_; }
+  TransferReport shown() const { return report(status_, 0, ""); }  // to who watches
 
  private:
   void connect();

@@ -12,8 +12,6 @@ namespace {
 // The launcher waits for its children: it knows of a death at once, and tells it over HTTP.
 constexpr Duration kLauncherMin = 1 * kMillisecond;
 constexpr Duration kLauncherMax = 50 * kMillisecond;
-// The first of January 2026: where the wall clocks stand at time 0.
-constexpr std::int64_t kWallTimeOrigin = std::int64_t{1'767'225'600} * kSecond;
 
 // The purposes that draw from streams of their own; those of the nodes follow behind.
 enum Purpose : std::uint64_t {

@@ -30,6 +30,9 @@
 
 namespace failsim::sim {
 
+// The first of January 2026: where the wall clocks stand at time 0.
+inline constexpr std::int64_t kWallTimeOrigin = std::int64_t{1'767'225'600} * kSecond;
+
 struct WorldConfig {
   std::uint64_t seed = 1;
   std::uint32_t nodes = 3;

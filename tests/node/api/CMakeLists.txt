@@ -3,6 +3,7 @@ failsim_test(api_test
     api_test.cc
     arguments_test.cc
     common_answers_test.cc
+    dashboard_test.cc
     declared_request_test.cc
     encrypted_test.cc
     fault_requests_test.cc

@@ -26,6 +26,7 @@ class LabelledFaults {
   bool is_active(const std::string& label) const;
   // "fault kill", "point owner.flip": how often each kind was injected and each named point passed.
   void count(std::map<std::string, std::uint64_t>& coverage) const;
+  sim::Injector& injector() { return injector_; }
 
  private:
   sim::Injector injector_;

@@ -149,6 +149,7 @@ bool VirtualRun::holds_now(const Condition& condition) const {
 }
 
 void VirtualRun::look_around() {
+  if (options_.spectator != nullptr && ready_at_ != 0) options_.spectator->stepped();
   tell_people();
   const std::uint64_t trace = world_.trace().hash();
   const bool has_changed = std::exchange(seen_, trace) != trace;
@@ -354,13 +355,17 @@ Outcome VirtualRun::conclude() {
 }
 
 Outcome VirtualRun::run() {
+  Spectator* const spectator = options_.spectator;
+  if (spectator != nullptr) spectator->seated(world_, faults_.injector(), actions_);
   bool goes_on = begin();
   for (const Step& step : scenario_.steps) {
     if (!goes_on || is_over()) break;
     goes_on = perform(step);
   }
   if (goes_on && !is_over() && scenario_.recovery != 0) recover();
-  return conclude();
+  Outcome outcome = conclude();
+  if (spectator != nullptr) spectator->ended(outcome);
+  return outcome;
 }
 
 }  // namespace

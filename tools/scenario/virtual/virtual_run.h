@@ -9,7 +9,25 @@
 #include "tools/scenario/outcome.h"
 #include "tools/scenario/scenario.h"
 
+namespace failsim::sim {
+class Injector;
+class World;
+}  // namespace failsim::sim
+
 namespace failsim::scenario {
+
+class VirtualActions;
+
+// Looks into a run, and may hold it up for as long as it likes.
+class Spectator {
+ public:
+  virtual ~Spectator() = default;
+  // The three last until ended() returns.
+  virtual void seated(sim::World& world, sim::Injector& faults, VirtualActions& actions) = 0;
+  // After each step of the world, once the cluster is ready.
+  virtual void stepped() = 0;
+  virtual void ended(const Outcome& outcome) = 0;
+};
 
 // What became of the faults of a run, by their place in the scenario that was run: of each, time
 // after time, whether it was injected.
@@ -24,6 +42,7 @@ struct VirtualRunOptions {
   bool stops_at_violation = false;  // of an invariant: ends with the first
   bool encodes_messages = false;    // each travels as bytes, which changes nothing of the run
   FaultCourse* faults = nullptr;    // is told, if somebody asks
+  Spectator* spectator = nullptr;
 };
 
 // The scenario has passed lint. The invariants are checked at every step; the same scenario gives

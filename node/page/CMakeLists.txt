@@ -1,0 +1,25 @@
+# The dashboard. The files of the page are compiled in, as a unit of their own.
+set(files
+  index.html page.css icon.svg actions.js bar.js connection.js dialog.js dom.js faults.js history.js
+  links.js lists.js main.js map.js menus.js migrations.js state.js timeline.js wording.js)
+list(TRANSFORM files PREPEND ${CMAKE_CURRENT_SOURCE_DIR}/files/)
+list(APPEND files ${PROJECT_SOURCE_DIR}/tools/report/page/lanes.js)
+set(embedded ${CMAKE_CURRENT_BINARY_DIR}/files.cc)
+add_custom_command(
+  OUTPUT ${embedded}
+  COMMAND ${CMAKE_COMMAND} "-DFILES=${files}" -DOUT=${embedded} -P ${CMAKE_CURRENT_SOURCE_DIR}/embed.cmake
+  DEPENDS ${files} embed.cmake
+  VERBATIM)
+
+add_library(dashboard STATIC
+  ${embedded}
+  commands.cc
+  dashboard.cc
+  feed.cc
+  live_stage.cc
+  picture.cc
+  tickets.cc)
+target_compile_options(dashboard PRIVATE $<$<CONFIG:RelWithDebInfo>:-O1>)
+# It is made of the interface, and the runtime serves it; both are in node_lib.
+target_link_libraries(dashboard PUBLIC node_lib PRIVATE web_socket)
+target_link_libraries(node_lib PRIVATE dashboard)

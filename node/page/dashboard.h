@@ -1,0 +1,39 @@
+// The page and the requests that are there for it, in front of the rest of the interface.
+#pragma once
+
+#include "node/api/api.h"
+#include "node/page/feed.h"
+#include "node/page/tickets.h"
+
+namespace failsim::node {
+
+class Dashboard {
+ public:
+  // The three outlive it.
+  Dashboard(Api& api, NodeService& node, Stage& stage, const Secret& secret);
+
+  // For HttpServer: the handler, and HttpServerConfig::admits.
+  void handle(const HttpRequest& request, Respond respond);
+  bool admits(std::string_view target, std::string_view authorization) const;
+
+  Feed& feed() { return feed_; }
+  std::string own_ticket() const;
+
+ private:
+  void get_stream(const HttpRequest& request, const Respond& respond);
+  void create_tickets(const HttpRequest& request, const Respond& respond);
+  void redeem_ticket(const HttpRequest& request, const Respond& respond);
+  void run_command(const HttpRequest& request, const Respond& respond);
+  void get_scenario(const HttpRequest& request, const Respond& respond);
+
+  Api& api_;
+  NodeService& node_;
+  Stage& stage_;
+  const NodeId self_;
+  Tickets tickets_;
+  Feed feed_;
+};
+
+HttpResponse response_of(const Error& error);
+
+}  // namespace failsim::node

@@ -1,0 +1,131 @@
+#include "node/page/feed.h"
+
+#include <boost/json/serialize.hpp>
+
+#include "node/api/api.h"
+#include "node/api/render.h"
+#include "node/api/time_text.h"
+
+namespace failsim::node {
+namespace {
+
+// Many readers are told more at once and less often, so that the node has time for its own work.
+constexpr Duration kRoundPause = 10 * kMillisecond;
+constexpr Duration kPauseForReader = 300 * kMicrosecond;
+constexpr std::chrono::milliseconds kLookEvery{100};  // at what changes without an event
+constexpr std::chrono::seconds kHeartbeatEvery{1};
+constexpr std::size_t kEventsInMessage = 200;
+constexpr std::size_t kEventMessagesInRound = 8;
+
+}  // namespace
+
+// The messages of one round, each written when the first reader needs it.
+struct Feed::Round {
+  struct Events {
+    Body message;
+    std::uint64_t last = 0;
+  };
+  std::optional<Body> snapshot;
+  std::optional<Body> changes;
+  std::optional<Body> heartbeat;
+  std::map<std::uint64_t, Events> events;  // by the number that they follow
+};
+
+void Feed::add(std::shared_ptr<Outlet> outlet, std::optional<std::uint64_t> since) {
+  if (readers_.empty()) {
+    live_.clear();
+    tell_later();
+  }
+  look_at_ = {};
+  readers_.push_back({std::move(outlet), since});
+}
+
+void Feed::close_all() {
+  for (const Reader& reader : readers_) {
+    if (reader.has_begun) reader.outlet->close();
+  }
+}
+
+void Feed::tell_later() {
+  node_.call_after(kRoundPause + kPauseForReader * static_cast<Duration>(readers_.size()),
+                   [this] { tell_all(); });
+}
+
+void Feed::tell_all() {
+  look();
+  Round round;
+  if (const std::string changes = picture_.take_changes(); !changes.empty()) {
+    round.changes = message("changes", changes);
+  }
+  if (const auto now = Clock::now(); now >= heartbeat_at_) {
+    heartbeat_at_ += ((now - heartbeat_at_) / kHeartbeatEvery + 1) * kHeartbeatEvery;
+    round.heartbeat = message("heartbeat", "");
+  }
+  for (Reader& reader : readers_) tell(reader, round);
+  readers_.remove_if([](const Reader& reader) { return !reader.outlet->is_open(); });
+  if (!readers_.empty()) tell_later();
+}
+
+void Feed::look() {
+  const ClusterState& state = node_.state();
+  const std::uint64_t epoch = state.cluster().recovery_epoch();
+  if (std::exchange(recovery_epoch_, epoch) != epoch) close_all();
+  last_event_ = last_event_of(state);
+  const bool is_due = Clock::now() >= look_at_;
+  if (is_due) {
+    look_at_ = Clock::now() + kLookEvery;
+    node_.live_all(migrating_vms(state), [this](LiveByVm live) { live_ = std::move(live); });
+  }
+  if (is_due || !picture_.is_whole() || !picture_.has_seen_all_events()) picture_.refresh(live_);
+}
+
+void Feed::tell(Reader& reader, Round& round) {
+  Outlet& outlet = *reader.outlet;
+  if (!outlet.is_open()) return;
+  if (outlet.unsent_bytes() >= kMostUnsentBytes) {
+    reader.has_picture = reader.has_picture && !round.changes;
+    return;
+  }
+  if (!reader.has_picture) {
+    if (!picture_.is_whole()) return;
+    if (!round.snapshot) round.snapshot = message("snapshot", picture_.rows());
+    outlet.send(*round.snapshot);
+    reader.has_begun = reader.has_picture = true;
+  } else if (round.changes) {
+    outlet.send(*round.changes);
+  }
+  if (!reader.told) reader.told = last_event_;
+  if (*reader.told < last_event_) tell_events(outlet, *reader.told, round);
+  if (round.heartbeat) outlet.send(*round.heartbeat);
+}
+
+void Feed::tell_events(Outlet& outlet, std::uint64_t& told, Round& round) {
+  const auto& kept = node_.state().events();
+  auto row = kept.upper_bound(told);
+  if (row->first != told + 1) {
+    outlet.send(message("missed", ",\"first\":" + std::to_string(told + 1) +
+                                      ",\"last\":" + std::to_string(row->first - 1)));
+    told = row->first - 1;
+  }
+  if (!round.events.contains(told)) {
+    if (round.events.size() >= kEventMessagesInRound) return;
+    Round::Events& written = round.events[told];
+    boost::json::array events;
+    for (; row != kept.end() && events.size() < kEventsInMessage; ++row) {
+      events.push_back(render::event(*row->second));
+      written.last = row->first;
+    }
+    written.message = message("events", ",\"events\":" + boost::json::serialize(events));
+  }
+  const Round::Events& events = round.events.at(told);
+  outlet.send(events.message);
+  told = events.last;
+}
+
+Body Feed::message(const std::string& type, const std::string& members) const {
+  const std::int64_t now_ns = stage_.wall_time_ns() + node_.state().cluster().passed_ns();
+  return R"({"type":")" + type + R"(","number":)" + std::to_string(last_event_) + R"(,"time":")" +
+         rfc3339_utc(now_ns) + "\"" + members + "}";
+}
+
+}  // namespace failsim::node

@@ -1,0 +1,55 @@
+// The stream (docs/http.md): tells each reader the picture, its changes, and the events in order.
+//
+// Nothing is queued for a slow reader but the number of its last event: it goes on from the events
+// that the cluster keeps anyway. All readers that keep up share each message.
+#pragma once
+
+#include <chrono>
+#include <list>
+#include <memory>
+#include <optional>
+
+#include "node/page/picture.h"
+#include "node/stream/outlet.h"
+
+namespace failsim::node {
+
+class Feed {
+ public:
+  Feed(NodeService& node, Stage& stage) : node_(node), stage_(stage), picture_(node, stage) {}
+
+  // Its events are those after `since`, or else those after its snapshot.
+  void add(std::shared_ptr<Outlet> outlet, std::optional<std::uint64_t> since);
+  std::size_t readers() const { return readers_.size(); }
+  // What was told holds no more: every reader has to begin again.
+  void close_all();
+
+ private:
+  using Clock = std::chrono::steady_clock;
+  struct Reader {
+    std::shared_ptr<Outlet> outlet;
+    std::optional<std::uint64_t> told;  // the number of its last event
+    bool has_begun = false;
+    bool has_picture = false;  // with all of its changes
+  };
+  struct Round;
+
+  void tell_later();
+  void tell_all();
+  void look();
+  void tell(Reader& reader, Round& round);
+  void tell_events(Outlet& outlet, std::uint64_t& told, Round& round);
+  Body message(const std::string& type, const std::string& members) const;
+
+  NodeService& node_;
+  Stage& stage_;
+  Picture picture_;
+  std::list<Reader> readers_;  // a timer runs while there is one
+  LiveByVm live_;
+  std::uint64_t last_event_ = 0;
+  std::uint64_t recovery_epoch_ = 0;
+  Clock::time_point look_at_;
+  Clock::time_point heartbeat_at_;
+};
+
+}  // namespace failsim::node

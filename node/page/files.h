@@ -1,0 +1,15 @@
+// The files of the page, compiled in.
+#pragma once
+
+#include <span>
+#include <string_view>
+
+namespace failsim::node {
+
+struct PageFile {
+  std::string_view name;
+  std::string_view content;
+};
+std::span<const PageFile> page_files();
+
+}  // namespace failsim::node

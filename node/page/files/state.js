@@ -1,0 +1,73 @@
+// The cluster as the stream has told it (docs/http.md), and what the page has to say.
+
+/**
+ * @typedef {{value: number, name: string}} Named
+ * @typedef {{name: string, id: number, state: Named, status_information: Named, address: string, incarnation: number,
+ *   memory_bytes: number, memory_in_use_bytes: number}} ClusterNode
+ * @typedef {{name: string, state: Named, owner_node: string, memory_bytes: number, dirty_bytes_per_second: number,
+ *   job_id: ?number, migration_state: Named, waits_for_room: boolean}} Vm
+ * @typedef {{number: number, bytes_sent: number, bytes_dirty: number}} Round
+ * @typedef {{vm: string, from: string, to: string, migration_state: Named, result: ?Named, is_complete: boolean,
+ *   not_converging: string, rounds_record: Round[], error: ?{message: string}} & Record<'job_id' | 'rounds' |
+ *   'migration_progress' | 'bytes_sent' | 'bytes_remaining' | 'dirty_bytes_per_second' | 'sent_bytes_per_second' |
+ *   'expected_total_ms' | 'expected_downtime_ms' | 'total_ms' | 'downtime_ms', number>} Migration
+ * @typedef {{id: number, order: string, hit?: string, remaining_ms?: number}} Fault
+ * @typedef {{number: number, time: string, atMs: number, node: ?string, kind: string, object: string, level: Named,
+ *   [field: string]: any}} ClusterEvent
+ * @typedef {{name: string, leader?: ?string, faults?: ?Fault[],
+ *   quorum: {quorum: boolean, seen_by: string, votes: number, votes_present: number, votes_needed: number,
+ *     may_fail: number, nodes: {name: string, is_present: boolean}[]},
+ *   stage: {world: 'processes' | 'virtual' | 'recording', may_ask: boolean, may_break: boolean, note: string,
+ *     speed_percent?: number, at_ms?: number, length_ms?: number}}} Cluster
+ * @typedef {{type: string, time: string, cluster?: Cluster, nodes?: Record<string, ?ClusterNode>,
+ *   vms?: Record<string, ?Vm>, migrations?: Record<string, ?Migration>, events?: ClusterEvent[]}} Message
+ */
+
+const EVENTS_KEPT = 10000;
+
+export const state = {
+  cluster: /** @type {Cluster} */ ({}),
+  nodes: /** @type {Map<string, ClusterNode>} */ (new Map()),
+  vms: /** @type {Map<string, Vm>} */ (new Map()),
+  migrations: /** @type {Map<string, Migration>} */ (new Map()),
+  events: /** @type {ClusterEvent[]} */ ([]),
+  timeMs: 0,
+  trouble: '',  // with the connection
+  notice: '',
+  command: '',  // the last one, and what came of it
+  outcome: '',
+  hasFailed: false,
+};
+
+export const changed = () => dispatchEvent(new Event('changed'));
+/** @param {Partial<typeof state>} news */
+export function tell(news) {
+  Object.assign(state, news);
+  changed();
+}
+
+/** @template Row @param {Map<string, Row>} table @param {Record<string, ?Row>} rows */
+function merge(table, rows = {}) {
+  for (const [key, row] of Object.entries(rows)) {
+    if (row) table.set(key, row); else table.delete(key);
+  }
+}
+
+/** @param {Message} message */
+export function take(message) {
+  if (message.type === 'snapshot') Object.assign(state, {cluster: {}, nodes: new Map(), vms: new Map(), migrations: new Map()});
+  if (message.type === 'missed') state.events = [];  // the timeline is made of events without a gap
+  state.timeMs = Date.parse(message.time);
+  Object.assign(state.cluster, message.cluster);
+  merge(state.nodes, message.nodes);
+  merge(state.vms, message.vms);
+  merge(state.migrations, message.migrations);
+  for (const event of message.events ?? []) state.events.push({...event, atMs: Date.parse(event.time)});
+  if (state.events.length > EVENTS_KEPT) state.events.splice(0, EVENTS_KEPT / 20);
+}
+
+export const allNodes = () => [...state.nodes.values()].sort((one, other) => one.id - other.id);
+export const nodeNames = () => allNodes().map((node) => node.name);
+/** @param {string} name */
+export const isHeard = (name) => state.cluster.quorum.nodes.some((seat) => seat.name === name && seat.is_present);
+export const openMigrations = () => [...state.migrations.values()].filter((migration) => !migration.is_complete);

@@ -1,0 +1,40 @@
+// Events, times and numbers for people.
+
+/** @typedef {import('./state.js').ClusterEvent} ClusterEvent */
+
+export const byName = new Intl.Collator('en', {numeric: true}).compare;
+/** In UTC, as the command line has it.
+ * @param {number} timeMs */
+export const clockText = (timeMs) => new Date(timeMs).toISOString().slice(11, 19);
+/** @param {number} ms */
+export const durationText = (ms) => ms < 1000 ? `${Math.floor(ms)} ms` : ms < 120000 ? `${(ms / 1000).toFixed(1)} s` : `${Math.round(ms / 60000)} min`;
+/** @param {number} count @param {string} noun */
+export const counted = (count, noun) => `${count} ${noun}${count === 1 ? '' : 's'}`;
+/** A field of an answer.
+ * @param {any} value @returns {string} */
+export const plain = (value) => Array.isArray(value) ? value.join(', ') : String(value?.message ?? value?.name ?? value ?? '');
+
+const COMMON_FIELDS = ['number', 'time', 'atMs', 'node', 'kind', 'object', 'level', 'event_id', 'vm', 'state_change_reason'];
+
+/** @type {Record<string, (event: ClusterEvent) => string>} */
+const SENTENCES = {
+  'vm-created': ({vm, node}) => `${vm} was created on ${node}.`,
+  'vm-state': ({vm, to, node}) => `${vm} is ${to.name} on ${node}.`,
+  'owner': ({vm, from, to, reason}) => `${vm} went from ${from} to ${to}: ${reason}.`,
+  'migration-state': ({vm, to}) => `Migration of ${vm}: ${to.value ? to.name : 'over'}.`,
+  'migrated': ({vm, rounds, downtime_us}) => `${vm} stood still for ${durationText(downtime_us / 1000)}, after ${counted(rounds, 'round')}.`,
+  'digest': ({vm, match, detail}) => `The memory of ${vm} ${match ? 'arrived intact' : 'differs: ' + detail}.`,
+  'node-state': ({node, to, reason}) => `${node} is ${to.name}: ${reason}.`,
+  'task': ({task, task_kind, object, result}) => `Task ${task}, ${task_kind} ${object}: ${result.name}.`,
+  'property': ({object, name, value}) => `${name} of ${object} is now ${value}`,
+  'fault-injected': ({order}) => `Injected: ${order}`,
+  'fault-healed': ({order}) => `Healed: ${order}`,
+  'fault-expired': ({order}) => `Over: ${order}`,
+};
+
+/** @param {ClusterEvent} event */
+export function sentenceOf(event) {
+  if (event.kind in SENTENCES) return SENTENCES[event.kind](event);
+  const details = Object.keys(event).filter((field) => !COMMON_FIELDS.includes(field));
+  return [`${event.object}: ${event.kind}`, ...details.map((field) => `${field} ${plain(event[field])}`)].join(', ');
+}

@@ -1,0 +1,106 @@
+#include "node/page/live_stage.h"
+
+#include <cstdlib>
+#include <filesystem>
+#include <sstream>
+
+#include <boost/json/parse.hpp>
+#include <unistd.h>
+
+#include "node/runtime/log.h"
+#include "storage/posix_file.h"
+
+namespace failsim::node {
+namespace {
+
+namespace fs = std::filesystem;
+
+constexpr std::chrono::seconds kListFaultsEvery{1};
+
+// Beside failsim-node where it was built; in bin/ where that is installed in libexec/failsim/.
+std::string command_line_program() {
+  std::error_code unknown;  // then no command starts, and each says so
+  const fs::path folder = fs::read_symlink("/proc/self/exe", unknown).parent_path();
+  return fs::exists(folder / "failsim", unknown) ? folder / "failsim"
+                                                 : folder / "../../bin/failsim";
+}
+
+// With `up --netns` the interfaces of the nodes are reached from where the launcher is.
+std::string network_of_launcher() {
+  const std::string file = "/proc/" + std::to_string(::getppid()) + "/ns/net";
+  std::error_code not_ours;
+  const fs::path theirs = fs::read_symlink(file, not_ours);
+  return not_ours || theirs == fs::read_symlink("/proc/self/ns/net", not_ours) ? "" : file;
+}
+
+// What `scenario record` had to leave out, or found in its trial run, as comments of YAML.
+std::string remarks_in(const std::string& messages) {
+  std::string comments;
+  std::istringstream lines(messages);
+  for (std::string line; std::getline(lines, line);) {
+    if (line.starts_with("failsim: ")) comments += "# " + line + "\n";
+  }
+  return comments;
+}
+
+}  // namespace
+
+LiveStage::LiveStage(NodeService& node, std::string node_directory)
+    : node_(node),
+      node_directory_(std::move(node_directory)),
+      commands_({command_line_program(), directory_above(node_directory_), network_of_launcher(),
+                 std::bind_front(&NodeService::call_after, &node)}) {}
+
+std::int64_t LiveStage::wall_time_ns() const {
+  return std::chrono::nanoseconds(std::chrono::system_clock::now().time_since_epoch()).count();
+}
+
+boost::json::object LiveStage::describe() const {
+  return {{"world", "processes"},
+          {"may_ask", true},
+          {"may_break", node_.fault_desk() != nullptr},
+          {"note", faults_error_}};
+}
+
+// Events tell of faults only once a quorum has heard of them, so their performers are asked.
+boost::json::value LiveStage::faults() {
+  if (node_.fault_desk() == nullptr) return boost::json::array();
+  const auto now = Clock::now();
+  if (now - std::exchange(asked_at_, now) > kListFaultsEvery) faults_ = nullptr;
+  if (!is_listing_ && now >= list_at_) list_faults();
+  return faults_;
+}
+
+void LiveStage::list_faults() {
+  is_listing_ = true;
+  list_at_ = Clock::now() + kListFaultsEvery;
+  commands_.run({"fault", "list", "--output", "json"}, [this](const Printed& printed) {
+    is_listing_ = false;
+    boost::system::error_code failure;
+    faults_ = boost::json::parse(printed.output, failure);
+    faults_error_ = failure ? "The faults in force are not known: " + printed.messages : "";
+  });
+}
+
+void LiveStage::run(const Words& words, Commands::Done done) {
+  commands_.run(words, [this, done = std::move(done)](const Printed& printed) {
+    list_at_ = {};
+    done(printed);
+  });
+}
+
+void LiveStage::write_scenario(std::function<void(Result<std::string>)> done) {
+  std::string folder = node_directory_ + "/scenario-XXXXXX";
+  if (::mkdtemp(folder.data()) == nullptr) return done(system_error("create", folder));
+  commands_.run({"scenario", "record", folder + "/saved"}, [folder, done](const Printed& printed) {
+    const auto text = read_file(folder + "/saved/scenario.yaml");
+    std::error_code failure;
+    fs::remove_all(folder, failure);
+    if (failure) log(Level::kWarning, "page: " + folder + " is left: " + failure.message());
+    if (!text) return done(text.error());
+    if (!text.value()) return done(Error{Code::kInvalidState, printed.messages, ""});
+    done(remarks_in(printed.messages) + *text.value());
+  });
+}
+
+}  // namespace failsim::node

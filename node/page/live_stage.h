@@ -1,0 +1,38 @@
+// The stage of a cluster of processes: the command line beside the node does the work.
+#pragma once
+
+#include <chrono>
+
+#include <boost/json/value.hpp>
+
+#include "node/api/service.h"
+#include "node/page/stage.h"
+
+namespace failsim::node {
+
+class LiveStage final : public Stage {
+ public:
+  LiveStage(NodeService& node, std::string node_directory);
+
+  std::int64_t wall_time_ns() const override;
+  boost::json::object describe() const override;
+  boost::json::value faults() override;
+  void run(const Words& words, Commands::Done done) override;
+  void write_scenario(std::function<void(Result<std::string>)> done) override;
+
+ private:
+  using Clock = std::chrono::steady_clock;
+
+  void list_faults();
+
+  NodeService& node_;
+  const std::string node_directory_;
+  Commands commands_;
+  boost::json::value faults_;  // null: not known
+  std::string faults_error_;   // why not
+  Clock::time_point asked_at_;
+  Clock::time_point list_at_;
+  bool is_listing_ = false;
+};
+
+}  // namespace failsim::node

@@ -1,0 +1,141 @@
+#include "node/page/picture.h"
+
+#include <boost/json/serialize.hpp>
+
+#include "node/api/render.h"
+
+namespace failsim::node {
+namespace {
+
+namespace json = boost::json;
+
+constexpr int kVmsAtOnce = 200;
+constexpr int kEndedMigrationsShown = 3;
+
+std::string member_of(const std::string& name, const std::map<std::string, std::string>& rows) {
+  std::string text = ",\"" + name + "\":{";
+  for (const auto& [key, row] : rows) {
+    if (text.back() != '{') text += ',';
+    text.append(json::serialize(json::string_view(key))).append(":").append(row);
+  }
+  return text + "}";
+}
+
+}  // namespace
+
+std::uint64_t last_event_of(const ClusterState& state) {
+  return state.events().empty() ? 0 : state.events().rbegin()->first;
+}
+
+void Picture::Table::put(const std::string& key, const json::value& row) {
+  std::string text = json::serialize(row);
+  if (rows[key] != text) changed[key] = rows[key] = std::move(text);
+}
+
+void Picture::Table::erase(const std::string& key) {
+  changed[key] = "null";
+  rows.erase(key);
+}
+
+void Picture::Table::replace(const json::object& all) {
+  for (auto row = rows.begin(); row != rows.end();) {
+    const std::string key = (row++)->first;
+    if (!all.contains(key)) erase(key);
+  }
+  for (const auto& row : all) put(row.key(), row.value());
+}
+
+void Picture::refresh(const LiveByVm& live) {
+  refresh_cluster();
+  refresh_migrations(live);
+  refresh_vms();
+}
+
+void Picture::refresh_cluster() {
+  const ClusterState& state = node_.state();
+  json::object cluster;
+  cluster["name"] = state.cluster().name();
+  if (node_.leader() != kNoNode) cluster["leader"] = node_name(node_.leader());
+  cluster["quorum"] = render::quorum(state, node_.quorum(), node_.self(), node_.has_quorum());
+  cluster["stage"] = stage_.describe();
+  if (json::value faults = stage_.faults(); !faults.is_null())
+    cluster["faults"] = std::move(faults);
+  tables_["cluster"].replace(cluster);
+
+  json::object nodes;
+  for (const auto& [id, row] : state.nodes()) {
+    json::object node = render::node(state, *row, node_.subnet());
+    node.erase("vms");  // each names its owner
+    nodes[row->name()] = std::move(node);
+  }
+  tables_["nodes"].replace(nodes);
+}
+
+void Picture::refresh_migrations(const LiveByVm& live) {
+  const ClusterState& state = node_.state();
+  Table& table = tables_["migrations"];
+  std::map<TaskId, RowPtr<pb::Task>> jobs;
+  int ended = 0;
+  for (auto row = state.tasks().rbegin(); row != state.tasks().rend(); ++row) {
+    const auto& [id, task] = *row;
+    if (!task->has_job() || (task->complete() && ++ended > kEndedMigrationsShown)) continue;
+    jobs[id] = task.shared();
+    const bool has_changed = seen_jobs_[id] != task.shared();
+    const bool is_in_flight = !task->complete() && !state.waiting_jobs().contains(id);
+    if (has_changed) stale_vms_.insert(task->job().vm());
+    if (!has_changed && !is_in_flight) continue;
+    const render::Live told = is_in_flight ? live_of(live, task->job().vm()) : std::nullopt;
+    table.put(std::to_string(id), render::migration(state, *task, told));
+  }
+  for (const auto& [id, task] : seen_jobs_) {
+    if (!jobs.contains(id)) table.erase(std::to_string(id));
+  }
+  seen_jobs_ = std::move(jobs);
+}
+
+void Picture::refresh_vms() {
+  const ClusterState& state = node_.state();
+  // Its properties are no part of a VM's row; an event tells when they change.
+  for (auto row = state.events().upper_bound(seen_event_); row != state.events().end(); ++row) {
+    const std::string& object = row->second->object();
+    const std::string name = object.substr(object.find('/') + 1);
+    if (seen_vms_.contains(name)) stale_vms_.insert(name);
+  }
+  seen_event_ = last_event_of(state);
+
+  // Both are in the order of the names.
+  auto seen = seen_vms_.begin();
+  for (const auto& [name, vm] : state.vms()) {
+    for (; seen != seen_vms_.end() && seen->first < name; ++seen) stale_vms_.insert(seen->first);
+    const bool is_known = seen != seen_vms_.end() && seen->first == name;
+    if (!is_known || (seen++)->second != vm.shared()) stale_vms_.insert(name);
+  }
+  for (; seen != seen_vms_.end(); ++seen) stale_vms_.insert(seen->first);
+
+  Table& table = tables_["vms"];
+  for (int i = 0; i < kVmsAtOnce && !stale_vms_.empty(); ++i) {
+    const std::string name = stale_vms_.extract(stale_vms_.begin()).value();
+    if (const auto vm = state.vms().find(name); vm != state.vms().end()) {
+      seen_vms_[name] = vm->second.shared();
+      table.put(name, render::vm(state, *vm->second, std::nullopt));
+    } else if (seen_vms_.erase(name) != 0) {
+      table.erase(name);
+    }
+  }
+}
+
+std::string Picture::rows() const {
+  std::string text;
+  for (const auto& [name, table] : tables_) text += member_of(name, table.rows);
+  return text;
+}
+
+std::string Picture::take_changes() {
+  std::string text;
+  for (auto& [name, table] : tables_) {
+    if (!table.changed.empty()) text += member_of(name, std::exchange(table.changed, {}));
+  }
+  return text;
+}
+
+}  // namespace failsim::node

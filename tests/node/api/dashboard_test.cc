@@ -1,0 +1,157 @@
+// The stream, the tickets and the commands of the page, without a socket.
+#include "node/page/dashboard.h"
+
+#include "node/page/files.h"
+#include "tests/node/api/asked_api.h"
+
+namespace failsim::node {
+namespace {
+
+struct StillStage final : Stage {
+  std::int64_t wall_time_ns() const override { return 0; }
+  json::object describe() const override { return {{"may_ask", true}, {"may_break", false}}; }
+  json::value faults() override { return json::array(); }
+  void run(const Words& words, Commands::Done done) override { done({0, words.back(), ""}); }
+  void write_scenario(std::function<void(Result<std::string>)> done) override {
+    done(std::string());
+  }
+};
+
+struct Listener final : Outlet {
+  void send(const Body& message) override {
+    json::value parsed = json::parse(message.text());
+    if (parsed.at("type") != "heartbeat") heard.push_back(std::move(parsed));
+  }
+  std::size_t unsent_bytes() const override { return is_slow ? kMostUnsentBytes : 0; }
+  bool is_open() const override { return !is_closed; }
+  void close() override { is_closed = true; }
+
+  json::array heard;
+  bool is_slow = false;
+  bool is_closed = false;
+};
+
+class DashboardTest : public ApiTest {
+ protected:
+  void tell_round() {
+    for (const auto& timer : std::exchange(node_.timers, {})) timer();
+  }
+  std::shared_ptr<Listener> listen(std::optional<std::uint64_t> since = std::nullopt) {
+    auto listener = std::make_shared<Listener>();
+    dashboard_.feed().add(listener, since);
+    tell_round();
+    return listener;
+  }
+
+  StillStage stage_;
+  Dashboard dashboard_{api_, node_, stage_, Secret{"secret"}};
+};
+
+TEST_F(DashboardTest, TellsASnapshotAndThenWhatChanges) {
+  add_event(1);
+  const auto reader = listen();
+  node_.cluster.erase_group("web");
+  add_event(2);
+  tell_round();
+  ASSERT_EQ(reader->heard.size(), 3u);
+  EXPECT_EQ(reader->heard[0].at_pointer("/vms/web/owner_node"), "node-1");
+  EXPECT_EQ(reader->heard[1].at("vms"), json::parse(R"({"web": null})"));
+  EXPECT_EQ(reader->heard[2].at_pointer("/events/0/number"), 2);
+}
+
+TEST_F(DashboardTest, ResumesWithoutAGapHoweverMuchIsToBeTold) {
+  for (std::uint64_t number = 1; number <= 450; ++number) add_event(number);
+  const auto reader = listen(7);
+  tell_round();
+  tell_round();
+  int last = 7;
+  for (std::size_t i = 1; i < reader->heard.size(); ++i) {
+    for (const auto& event : reader->heard[i].at("events").as_array()) {
+      ASSERT_EQ(event.at("number"), ++last);
+    }
+  }
+  EXPECT_EQ(last, 450);
+}
+
+TEST_F(DashboardTest, QueuesNothingForASlowReaderAndTellsItWhatItMissed) {
+  const auto reader = listen();
+  reader->is_slow = true;
+  node_.cluster.erase_group("web");
+  for (std::uint64_t number = 1; number <= 5; ++number) {
+    add_event(number);
+    if (number > 2) node_.cluster.erase_event(number - 2);
+    tell_round();
+  }
+  EXPECT_EQ(reader->heard.size(), 1u);
+  reader->is_slow = false;
+  tell_round();
+  ASSERT_EQ(reader->heard.size(), 4u);
+  EXPECT_EQ(reader->heard[1].at("type"), "snapshot");
+  EXPECT_TRUE(reader->heard[1].at("vms").as_object().empty());
+  EXPECT_EQ(reader->heard[2].at("first"), 1);
+  EXPECT_EQ(reader->heard[2].at("last"), 3);
+  EXPECT_EQ(reader->heard[3].at_pointer("/events/0/number"), 4);
+}
+
+TEST_F(DashboardTest, EndsTheStreamWithAForcedQuorumAndThenRests) {
+  const auto reader = listen();
+  pb::Cluster cluster = node_.cluster.cluster();
+  cluster.set_recovery_epoch(cluster.recovery_epoch() + 1);
+  node_.cluster.put(cluster);
+  tell_round();
+  EXPECT_TRUE(reader->is_closed);
+  EXPECT_TRUE(node_.timers.empty());
+}
+
+TEST_F(DashboardTest, TakesOnlySoManyReaders) {
+  for (std::size_t i = 0; i < kMostReaders; ++i) {
+    dashboard_.feed().add(std::make_shared<Listener>(), {});
+  }
+  EXPECT_EQ(send("GET", "/v1/stream"), 503u);
+}
+
+TEST_F(DashboardTest, RunsOnlyTheCommandsOfThePage) {
+  const auto run = [this](const std::string& words) {
+    return send("POST", "/v1/commands", R"({"words": [)" + words + "]}");
+  };
+  ASSERT_EQ(run(R"("vm", "start", "a b")"), 200u);
+  EXPECT_EQ(answer().at("output"), "a b");
+  for (const char* words : {"", R"("down", "--purge")", R"("backup", "file")",
+                            R"("scenario", "record", "x")", R"("node", "kill", "node-1")"}) {
+    run(words);
+    EXPECT_EQ(error_name(), "ERROR_ACCESS_DENIED") << words;
+  }
+  EXPECT_EQ(run(R"("vm", 1)"), 400u);
+  EXPECT_EQ(send("PUT", "/v1/playback"), 404u);
+}
+
+TEST_F(DashboardTest, AdmitsNobodyWithoutAKeyButToThePageAndItsLogin) {
+  EXPECT_TRUE(dashboard_.admits("/", ""));
+  for (const HttpRoute& route : http_routes()) {
+    EXPECT_EQ(dashboard_.admits(route.path, "Bearer "), route.operation == "redeemTicket");
+  }
+}
+
+TEST(Tickets, AreGoodOnceAtOneProcessForAWhile) {
+  Tickets here({"secret"}, 1, 7);
+  const Tickets other({"secret"}, 2, 9);
+  const std::string ticket = other.issue(1, 7, 0);
+  const std::string bearer = "Bearer " + here.redeem(ticket, kTicketLife).value();
+  EXPECT_TRUE(here.admits(bearer));
+  EXPECT_FALSE(other.admits(bearer));
+  EXPECT_FALSE(here.redeem(ticket, kTicketLife));
+  EXPECT_FALSE(here.redeem(other.issue(1, 7, 0), kTicketLife + 1));
+  EXPECT_FALSE(here.redeem(other.issue(1, 6, 0), 0));
+  EXPECT_FALSE(here.redeem(other.issue(2, 7, 0), 0));
+  EXPECT_FALSE(here.redeem(Tickets({"another"}, 1, 7).issue(1, 7, 0), 0));
+  for (const char* nonsense : {"", "0", "00", "zz"}) EXPECT_FALSE(here.redeem(nonsense, 0));
+}
+
+TEST(PageFiles, AreLessThan100KiBInAll) {
+  std::size_t bytes = 0;
+  for (const PageFile& file : page_files()) bytes += file.content.size();
+  EXPECT_LT(bytes, 100u << 10);
+}
+
+}  // namespace
+}  // namespace failsim::node

@@ -1,0 +1,64 @@
+// A cluster without processes, as a node's interface asks for it: what its members have agreed on,
+// seen by the leader, or else by the member that has come furthest. It is only read.
+#pragma once
+
+#include <boost/asio/io_context.hpp>
+
+#include "cluster/member.h"
+#include "node/api/service.h"
+
+namespace failsim::watch {
+
+struct Viewpoint {
+  const Member* member = nullptr;
+  Time now = 0;  // by its clock
+};
+
+class ShownNode final : public node::NodeService {
+ public:
+  using Live = std::optional<pb::PeerMessage::LiveReply>;
+
+  explicit ShownNode(boost::asio::io_context& io) : io_(io) {}
+
+  // Takes what is shown from those members that run. It never goes back, unless forget() is called.
+  void look(const std::vector<Viewpoint>& running);
+  void forget() { reached_.reset(); }
+  void show_transfers(node::LiveByVm live) { live_ = std::move(live); }
+
+  NodeId self() const override { return self_; }
+  Incarnation incarnation() const override { return 0; }
+  std::uint64_t process_id() const override;
+  const std::string& subnet() const override { return subnet_; }
+  NodeId leader() const override { return leader_; }
+  bool has_quorum() const override { return leader_ != kNoNode; }
+  QuorumView quorum() const override { return quorum_; }
+  const node::TransportCounters& transport_counters() const override { return counters_; }
+  const ClusterState& state() const override { return *state_; }
+  std::shared_ptr<const ClusterState> snapshot() override { return state_; }
+  void work_aside(std::function<std::function<void()>()> work) override { call_after(0, work()); }
+  void ask(pb::Request request, std::function<void(pb::Reply)> answer) override;
+  void read(std::function<void(Code)> answer) override;
+  void live(const std::string& vm, NodeId, std::function<void(Live)> answer) override {
+    answer(node::live_of(live_, vm));
+  }
+  void live_all(const std::vector<std::string>&,
+                std::function<void(node::LiveByVm)> answer) override {
+    answer(live_);
+  }
+  void process_died(const ProcessDied&) override {}  // there is no launcher to tell it
+  void call_after(Duration delay, std::function<void()> call) override;
+  node::FaultDesk* fault_desk() override { return nullptr; }
+
+ private:
+  boost::asio::io_context& io_;
+  std::shared_ptr<const ClusterState> state_ = std::make_shared<ClusterState>();
+  std::optional<std::pair<std::uint64_t, Index>> reached_;
+  NodeId self_ = 1;
+  NodeId leader_ = kNoNode;
+  QuorumView quorum_;
+  node::LiveByVm live_;
+  const std::string subnet_;
+  const node::TransportCounters counters_ = {};
+};
+
+}  // namespace failsim::watch

@@ -1,0 +1,106 @@
+#include "tools/watch/theatre.h"
+
+#include <cstdlib>
+#include <iostream>
+
+#include <unistd.h>
+
+#include "cluster/units.h"
+#include "tools/client/errors.h"
+#include "tools/launcher/birth.h"
+
+namespace failsim::watch {
+namespace {
+
+constexpr std::chrono::milliseconds kFrame{20};
+constexpr std::uint64_t kFastestPercent = 100'000;
+
+cli::fs::path new_directory() {
+  std::string path = cli::fs::temp_directory_path() / "failsim-ui-XXXXXX";
+  if (::mkdtemp(path.data()) == nullptr) {
+    cli::fail_errno("Making " + path + " failed", "Set TMPDIR to a directory you may write to.");
+  }
+  return path;
+}
+
+}  // namespace
+
+Theatre::Temporary::Temporary() : ClusterDirectory(new_directory()) {}
+
+Theatre::Temporary::~Temporary() {
+  std::error_code failure;
+  cli::fs::remove_all(path(), failure);
+  if (failure) std::cerr << "failsim: " << path() << " is left: " << failure.message() << '\n';
+}
+
+Theatre::Theatre(node::Stage& stage, bool may_seek, const Announce& announce)
+    : may_seek_(may_seek),
+      dashboard_(api_, node_, stage, directory_.secret()),
+      commands_({cli::fs::read_symlink("/proc/self/exe"), directory_.path(), "",
+                 std::bind_front(&ShownNode::call_after, &node_)}) {
+  api_.delegate("setPlayback", std::bind_front(&Theatre::set_playback, this));
+  signals_.async_wait([this](const auto&, int) { is_closed_ = true; });
+  announce(node::link_to(listen(), cli::kApiPort, dashboard_.own_ticket()), directory_.path());
+}
+
+// Returns the address.
+std::string Theatre::listen() {
+  cli::ClusterDescription description{"shown", "", 1};
+  description.subnet = cli::free_subnet(directory_, description);
+  directory_.write_description(description);
+  const cli::ProcessMark self = cli::mark_of(::getpid()).value();
+  directory_.write_processes({self, {{node_name(1), self}}});
+  node::HttpServerConfig config;
+  config.address = description.node_address(1);
+  config.port = cli::kApiPort;
+  config.token = cli::random_hex(32);
+  cli::replace_file(directory_.token_file(), config.token + "\n");
+  config.secret = directory_.secret();
+  config.admits = std::bind_front(&node::Dashboard::admits, &dashboard_);
+  auto server =
+      node::HttpServer::open(io_, config, std::bind_front(&node::Dashboard::handle, &dashboard_));
+  if (!server) cli::fail(server.error());
+  server_ = server.take();
+  return config.address;
+}
+
+Time Theatre::serve(Time reached) {
+  api_.state_changed();
+  io_.poll();
+  if (reached >= due_) io_.run_until(served_at_ + kFrame);
+  was_opened_ = was_opened_ || feed().readers() > 0;
+  const auto now = Clock::now();
+  const std::chrono::nanoseconds passed = now - std::exchange(served_at_, now);
+  // What a run was too slow for is not made up for.
+  due_ = std::min(due_, reached);
+  if (was_opened_) due_ += passed.count() / 100 * static_cast<Duration>(speed_percent_);
+  return due_;
+}
+
+bool Theatre::is_overdue() const {
+  return Clock::now() > served_at_ + 3 * kFrame;
+}
+
+boost::json::object Theatre::describe(const char* world, bool may_act, Time at,
+                                      const std::string& note) const {
+  return {{"world", world},
+          {"may_ask", may_act},
+          {"may_break", may_act},
+          {"note", note},
+          {"speed_percent", speed_percent_},
+          {"at_ms", at / kMillisecond}};
+}
+
+void Theatre::set_playback(const node::HttpRequest& request, const node::Respond& respond) {
+  auto arguments = node::Arguments::of_body(request.body);
+  const auto speed_percent = arguments.number("speed_percent", speed_percent_, kFastestPercent);
+  const auto at_ms = arguments.number("at_ms", 0, kMaximumDuration / kMillisecond);
+  const bool seeks = arguments.has("at_ms");
+  if (seeks && !may_seek_) arguments.refuse("Only a recording can go to another moment.");
+  if (const auto error = arguments.finish()) return respond(node::response_of(*error));
+  speed_percent_ = speed_percent;
+  if (seeks) seek_ = static_cast<Time>(at_ms) * kMillisecond;
+  respond({200, "{}"});
+}
+
+}  // namespace failsim::watch

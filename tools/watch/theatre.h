@@ -1,0 +1,66 @@
+// Serves the page for a run in this process, and says how far that run should be by now.
+//
+// It has a temporary directory like that of a cluster with one node, so the command line can ask it
+// for explanations and for new links.
+#pragma once
+
+#include <boost/asio/signal_set.hpp>
+
+#include "node/page/dashboard.h"
+#include "tools/watch/shown_node.h"
+#include "tools/watch/watch.h"
+
+namespace failsim::watch {
+
+class Theatre {
+ public:
+  // `may_seek`: the run can go to any moment.
+  Theatre(node::Stage& stage, bool may_seek, const Announce& announce);
+
+  // Answers requests: at once, and for a moment longer if the run, which is at `reached`, has
+  // nothing to do. Returns how far it should be. Its time stands until the page was opened.
+  Time serve(Time reached);
+  bool is_closed() const { return is_closed_; }
+  // Whether serve() is to be called although the run is behind.
+  bool is_overdue() const;
+  // The moment that was asked for since the last call.
+  std::optional<Time> take_seek() { return std::exchange(seek_, std::nullopt); }
+  void go_to(Time time) { due_ = time; }
+  void pause() { speed_percent_ = 0; }
+
+  // The row "stage" of the stream.
+  boost::json::object describe(const char* world, bool may_act, Time at,
+                               const std::string& note) const;
+  ShownNode& node() { return node_; }
+  node::Feed& feed() { return dashboard_.feed(); }
+  node::Commands& commands() { return commands_; }
+
+ private:
+  using Clock = std::chrono::steady_clock;
+  struct Temporary : cli::ClusterDirectory {
+    Temporary();
+    Temporary(const Temporary&) = delete;
+    ~Temporary();
+  };
+
+  std::string listen();
+  void set_playback(const node::HttpRequest& request, const node::Respond& respond);
+
+  const bool may_seek_;
+  boost::asio::io_context io_{1};
+  boost::asio::signal_set signals_{io_, SIGINT, SIGTERM, SIGHUP};
+  const Temporary directory_;
+  ShownNode node_{io_};
+  node::Api api_{node_};
+  node::Dashboard dashboard_;
+  node::Commands commands_;
+  std::unique_ptr<node::HttpServer> server_;
+  bool is_closed_ = false;
+  bool was_opened_ = false;
+  std::uint64_t speed_percent_ = 100;
+  std::optional<Time> seek_;
+  Time due_ = 0;
+  Clock::time_point served_at_ = Clock::now();
+};
+
+}  // namespace failsim::watch

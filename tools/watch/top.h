@@ -1,0 +1,12 @@
+// `failsim top`: the dashboard in a terminal.
+#pragma once
+
+#include "tools/client/client.h"
+#include "tools/client/output.h"
+
+namespace failsim::watch {
+
+// Until q is pressed. Without a terminal, or as JSON, it prints the cluster once.
+void top(cli::Client& client, cli::Output& output);
+
+}  // namespace failsim::watch
