@@ -38,3 +38,5 @@ if(TARGET failsim-node)
 endif()
 gtest_discover_tests(e2e_test DISCOVERY_TIMEOUT 60
   PROPERTIES LABELS e2e RESOURCE_LOCK cluster COST 200 TIMEOUT 180)
+
+add_subdirectory(dashboard)

@@ -18,6 +18,7 @@ add_executable(failsim-bench EXCLUDE_FROM_ALL
   cancel.cc
   cleanup.cc
   command.cc
+  dashboard.cc
   downtime.cc
   event_follower.cc
   failover.cc
@@ -43,6 +44,8 @@ add_executable(failsim-bench EXCLUDE_FROM_ALL
   writes.cc)
 target_link_libraries(failsim-bench PRIVATE bench_lib leftovers failsim_cli matrix sim storage CLI11::CLI11)
 add_dependencies(failsim-bench failsim)
+set_source_files_properties(dashboard.cc PROPERTIES
+  COMPILE_DEFINITIONS FAILSIM_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
 # Each bench has a limit, a case and a number of runs of its own.
 set_target_properties(failsim-bench PROPERTIES UNITY_BUILD OFF)
 if(TARGET failsim-node)

@@ -34,6 +34,7 @@ void bench_migrations(const Options& options, Report& report);
 void bench_kills(const Options& options, Report& report);
 void bench_cancel(const Options& options, Report& report);
 void bench_parallel(const Options& options, Report& report);
+void bench_dashboard(const Options& options, Report& report);
 void bench_soak(const Options& options, Report& report);
 
 inline std::vector<Bench> all_benches() {
@@ -53,6 +54,8 @@ inline std::vector<Bench> all_benches() {
        bench_cancel},
       {"parallel", "200 modelled and 8 real migrations at once: suspicions, shares", true,
        bench_parallel},
+      {"dashboard", "the page under load for --count minutes, and 500 readers of the stream", true,
+       bench_dashboard},
       {"soak", "migrations disturbed at random for --count minutes, each judged", true, bench_soak},
   };
 }
