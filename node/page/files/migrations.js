@@ -50,7 +50,7 @@ function cardOf(migration) {
   const {vm, to, result, job_id, migration_state: {value: phase}} = migration;
   const hasMoved = result?.value === 0, first = forecasts.get(String(job_id));
   const lines = [
-    `${bytesText(migration.bytes_sent)} sent` + (result ? ` in ${counted(migration.rounds, 'round')}.` : `, ${bytesText(migration.bytes_remaining)} to go.`),
+    `${bytesText(migration.bytes_sent)} sent` + (hasMoved ? ` in ${counted(migration.rounds, 'round')}.` : result ? '.' : `, ${bytesText(migration.bytes_remaining)} to go.`),
     migration.sent_bytes_per_second > 0 &&
         `It writes ${bytesText(migration.dirty_bytes_per_second)}/s, the link carries ${bytesText(migration.sent_bytes_per_second)}/s.`,
     first && `Forecast: ${first}.`,

@@ -62,7 +62,7 @@ const tests = {
     await page.audit('form', 360);
     await page.submit({'for=': '10m'});
     await page.see(`[aria-label="${other} to ${own}: cut"]`);
-    await page.see('#news', 'Injected: link-cut');
+    for (const node of [own, other]) await page.see('#news', `Injected: link-cut ${node}`);
     await page.audit('cut', 700, 'dark');
 
     // The node of the VM is that of the page, too.

@@ -124,7 +124,7 @@ async function measureReaders(lab, address, load) {
 async function measureVirtual(lab, page) {
   const server = await lab.serve('simulate', '--nodes', String(NODES));
   await page.visit(server.link);
-  await page.click('#speed [value="20"]');
+  await page.type('#speed', '20');
   const now = () => page.evaluate(async () => [(await import('/state.js')).state.timeMs, Date.now()]);
   await sleep(1000);
   const before = await now(), after = await sleep(10000).then(now);
