@@ -42,7 +42,7 @@ function inSight(id, part) {
   };
 }
 
-drawOnChange(50, showNews, showFooter, showNotices);
+drawOnChange(30, showNews, showFooter, showNotices);
 drawOnChange(200, showBar, showMap, showLinks, showFaults, showMigrations);
 drawOnChange(500, inSight('time', showTimeline));
 drawOnChange(1000, inSight('lists', showList));

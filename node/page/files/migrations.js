@@ -64,7 +64,8 @@ function cardOf(migration) {
           ...[1, 2, 3].map((step) => h('li', {'class': step < phase && 'done', 'aria-current': step === phase && 'step'}, PHASES[step]))),
       plotOf(migration), ...lines.map((line) => line && small(line, 'p')),
       hasMoved ? h('p', {}, `It took ${timesText(migration.total_ms, migration.downtime_ms)}.`)
-               : h('p', {class: 'bad'}, migration.error?.message ?? result?.name ?? migration.not_converging));
+               : h('p', {class: 'bad'}, migration.error?.message ?? result?.name ??
+                   (migration.not_converging && `It does not converge: ${migration.not_converging}.`)));
 }
 
 export function showMigrations() {

@@ -22,6 +22,7 @@ const SENTENCES = {
   'vm-state': ({vm, to, node}) => `${vm} is ${to.name} on ${node}.`,
   'owner': ({vm, from, to, reason}) => `${vm} went from ${from} to ${to}: ${reason}.`,
   'migration-state': ({vm, to}) => `Migration of ${vm}: ${to.value ? to.name : 'over'}.`,
+  'not-converging': ({vm}) => `The migration of ${vm} does not converge.`,
   'migrated': ({vm, rounds, downtime_us}) => `${vm} stood still for ${durationText(downtime_us / 1000)}, after ${counted(rounds, 'round')}.`,
   'digest': ({vm, match, detail}) => `The memory of ${vm} ${match ? 'arrived intact' : 'differs: ' + detail}.`,
   'node-state': ({node, to, reason}) => `${node} is ${to.name}: ${reason}.`,

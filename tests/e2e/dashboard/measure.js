@@ -30,7 +30,7 @@ function processorSeconds(root) {
 
 // Pauses and resumes one VM after another, as fast as makes the wanted number of events.
 async function loadOn(lab, address) {
-  const headers = lab.headers(), load = {number: 0, nodeChanges: 0};
+  const headers = lab.headers(), load = {number: 0, nodeChanges: 0, delays: []};
   const post = async (path, body) => {
     const response = await fetch(`http://${address}:7080/v1/${path}`, {method: 'POST', headers, body: JSON.stringify(body)});
     assert.ok(response.ok, await response.text());
@@ -39,6 +39,7 @@ async function loadOn(lab, address) {
   await until('all VMs run', async () => Object.values((await lab.json('top')).vms).every((vm) => vm.state.name === 'Running'));
   await lab.read(`ws://${address}:7080/v1/stream`, ({number, events = []}) => {
     load.number = number;
+    load.delays.push(...events.map(({time}) => Date.now() - Date.parse(time)));
     load.nodeChanges += events.filter(({kind}) => kind === 'node-state').length;
   });
   await until('a snapshot', () => load.number);
@@ -93,6 +94,7 @@ async function measurePage(lab, page, load, minutes) {
   figure('page', 'events', rate, '1/s');
   figure('page', 'event on the page, median', percentile(delays, .5), 'ms');
   figure('page', 'event on the page, 99th percentile', percentile(delays, .99), 'ms', 100);
+  figure('page', 'event at a reader without a browser, 99th percentile', percentile(load.delays, .99), 'ms');
   figure('page', 'processor, whole browser', percent, '%', 25);
   heaps.forEach((heap, i) => figure('page', `heap after minute ${i + 1}`, heap, 'MiB', i > 3 ? heaps[3] * 1.1 : undefined));
   await page.screenshot('load');
