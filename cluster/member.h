@@ -69,7 +69,7 @@ class Member {
   bool hears(NodeId node, Time now) const;  // within the detection time; itself always
   QuorumView quorum(Time now) const;
   std::uint64_t recovery_epoch() const;  // the newest it has heard of
-  // Whether it is of a process that this member takes for its node's newest, in a version it knows.
+  // Whether it is of its node's newest process, in a known version, and of no past recovery epoch.
   bool listens_to(const pb::PeerMessage& message) const;
   Time lease_until() const;  // guests here may execute before this time; 0 = never yet
   // It takes no part any more, as after a write that failed: the process ends when the lease is

@@ -7,9 +7,11 @@
 
 #include "cluster/failover/move.h"
 #include "cluster/failover/preemption.h"
+#include "cluster/failover/resource_watch.h"
 #include "cluster/migration/migration_state.h"
 #include "cluster/state/group_rules.h"
 #include "cluster/state/placement.h"
+#include "cluster/state/resource_view.h"
 
 namespace failsim {
 namespace {
@@ -59,6 +61,15 @@ std::optional<NodeId> new_owner(Placement& placement, const pb::Vm& vm, bool goe
   return back.has_value()
              ? back
              : placement.place(vm.name(), memory, vm.gives_up() ? vm.owner() : kNoNode);
+}
+
+// They have ended with their node, and no other takes the group. One at a time, in their order.
+void take_resources_offline(Decision& decision, const pb::Vm& group) {
+  for (const pb::Resource* one : dependents_first(decision.state().resources_of(group.name()))) {
+    if (one->state() == pb::RESOURCE_OFFLINE) continue;
+    return propose_turn(decision, *one, pb::RESOURCE_OFFLINE,
+                        "Its node is gone, and no other will do for its group.");
+  }
 }
 
 }  // namespace
@@ -211,6 +222,7 @@ void Failover::decide(Decision& decision, const MigrationConductor& migrations) 
     if (is_held_back(decision, *vm, stays_off)) continue;
     const auto to = new_owner(*placement, *vm, goes_back, stays_off);
     if (!to.has_value()) {
+      if (!has_owner) take_resources_offline(decision, *vm);
       // Nobody can take it: a migration must not wait for that.
       const pb::Task* task = view.state.job_of(*vm);
       if (task != nullptr && task->job().phase() != 0) {

@@ -269,9 +269,12 @@ void Maintenance::follow(Decision& decision, const pb::Vm& vm, const pb::Vm& hea
 void Maintenance::bring_back(Decision& decision, const pb::Vm& vm) {
   const pb::Node* home = home_of(decision, vm);
   if (home == nullptr) return;
-  const std::string reason = vm.goes_back()
-                                 ? home->name() + " was drained and takes VMs again"
-                                 : home->name() + " is its preferred owner (AutoFailbackType)";
+  const std::vector<NodeId> preferred = group_rules(decision.state(), vm.name()).preferred;
+  const char* const by_policy = std::count(preferred.begin(), preferred.end(), home->id()) > 0
+                                    ? " is its preferred owner (AutoFailbackType)"
+                                    : " is at its preferred site (AutoFailbackType)";
+  const std::string reason =
+      home->name() + (vm.goes_back() ? " was drained and takes VMs again" : by_policy);
   decision.propose(move_key(vm), move_of(vm, *home, usual_move(decision.state(), vm), reason));
 }
 

@@ -49,6 +49,17 @@ void leave(Decision& decision, const pb::Vm& group) {
 
 }  // namespace
 
+void propose_turn(Decision& decision, const pb::Resource& resource, pb::ResourceState to,
+                  const std::string& reason) {
+  pb::Command command;
+  pb::Command::ResourceStep& step = *command.mutable_resource_step();
+  step.set_resource(resource.name());
+  step.set_turn(resource.turn());
+  step.set_to(to);
+  step.set_reason(reason);
+  decision.propose("resource/" + resource.name(), std::move(command));
+}
+
 void ResourceWatch::elected() {
   turns_.clear();
   leaving_.clear();
@@ -93,13 +104,7 @@ void ResourceWatch::take_turn(Decision& decision, const pb::Resource& resource) 
   if (!turn || !owner_lives(state, group)) return;
   const bool begins = turn->to == pb::RESOURCE_ONLINE_PENDING;
   if (begins && providers_.holds_back(decision, group)) return;
-  pb::Command command;
-  pb::Command::ResourceStep& step = *command.mutable_resource_step();
-  step.set_resource(resource.name());
-  step.set_turn(resource.turn());
-  step.set_to(turn->to);
-  step.set_reason(turn->reason);
-  decision.propose("resource/" + resource.name(), std::move(command));
+  propose_turn(decision, resource, turn->to, turn->reason);
 }
 
 }  // namespace failsim

@@ -14,6 +14,10 @@
 
 namespace failsim {
 
+// It comes too late if the resource has changed by then.
+void propose_turn(Decision& decision, const pb::Resource& resource, pb::ResourceState to,
+                  const std::string& reason);
+
 class ResourceWatch {
  public:
   // This member was elected: every group is going to be looked at.

@@ -157,7 +157,7 @@ void Member::Service::take(const Leaving&) {
 // ---- Messages -----------------------------------------------------------------------------------
 
 bool Member::Service::listens_to(const pb::PeerMessage& message) const {
-  return message.version() == kWireVersion && processes_.hears(message);
+  return peers_.accepts(message) && processes_.hears(message);
 }
 
 // Said once of each node: it may go on for long.

@@ -61,9 +61,10 @@ std::optional<Value> resource_view(const ClusterState& state, const std::string&
     const std::uint32_t bits = group == nullptr ? 0 : status_information(state, *group);
     return Value::ularge_integer(resource_bits(bits));
   }
-  const pb::Resource* row = state.resource(resource);
-  if (name == "PersistentState" && row != nullptr) return Value::dword(row->wanted() ? 1 : 0);
-  return std::nullopt;
+  if (name != "PersistentState") return std::nullopt;
+  if (const pb::Resource* row = state.resource(resource))
+    return Value::dword(row->wanted() ? 1 : 0);
+  return state.property(ObjectKind::kGroup, resource_named(state, resource).group, name);
 }
 
 Value drain_target(const ClusterState& state, const pb::Node& node) {

@@ -37,6 +37,13 @@ bool is_stranded(const ClusterState& state, const pb::Vm* vm) {
   return vm != nullptr && !owner_lives(state, *vm) && waits_for_room(state, *vm);
 }
 
+// Of "vm/NAME", "group/NAME" or "resource/NAME"; else none.
+const pb::Vm* group_of_object(const ClusterState& state, const std::string& object) {
+  const std::string name = object.substr(object.find('/') + 1);
+  if (object.starts_with("resource/")) return state.group(resource_named(state, name).group);
+  return object.starts_with("vm/") || object.starts_with("group/") ? state.group(name) : nullptr;
+}
+
 }  // namespace
 
 // Loss is a fault, too: where a stream may always be late twice in a row, a leader may always lose
@@ -176,8 +183,7 @@ void Recovery::look_at_work(const ClusterState& state, Problems& found) const {
                   [](const auto& entry) { return stands_still_as_asked(*entry.second); });
   for (const auto& [id, task] : state.tasks()) {
     if (task->complete() || stands_still_as_asked(*task)) continue;
-    const std::string& object = task->object();
-    if (object.starts_with("vm/") && is_stranded(state, state.vm(object.substr(3)))) continue;
+    if (is_stranded(state, group_of_object(state, task->object()))) continue;
     // It waits for a slot of one that stands still.
     const bool waits = task->has_job() && waits_for_its_turn(task->job());
     if (waits && some_stand_still) continue;
@@ -205,7 +211,10 @@ void Recovery::look_at_groups(const ClusterState& state, Problems& found) {
   }
   for (const auto& [name, resource] : state.resources()) {
     const auto turn = next_turn(state, *resource);
-    if (!turn || turn->at + kTurnsTakenWithin > state.policy_time()) continue;
+    const bool is_in_time = !turn || turn->at + kTurnsTakenWithin > state.policy_time();
+    const bool is_off =
+        resource->state() == pb::RESOURCE_OFFLINE || resource->state() == pb::RESOURCE_FAILED;
+    if (is_stranded(state, state.group(resource->group())) ? is_off : is_in_time) continue;
     found.push_back(
         {"L10", "resource " + name + " is still " + std::string(failsim::name(resource->state()))});
   }

@@ -71,6 +71,13 @@ TEST_P(ChaosOfMembers, BreaksNoInvariant) {
 
 INSTANTIATE_TEST_SUITE_P(Seeds, ChaosOfMembers, testing::Range<std::uint64_t>(0, 8));
 
+// The node takes no notice of it, so the judge must not take it for heard.
+TEST(ChaosOfOneSeed, AHeartbeatFromBeforeAForcedQuorumDoesNotCount) {
+  const scenario::Outcome outcome = run_drawn(draw(1000000033391, std::nullopt), nullptr, nullptr);
+  for (const auto& found : outcome.violations) ADD_FAILURE() << found.text;
+  EXPECT_TRUE(outcome.coverage.contains("event quorum-forced"));
+}
+
 class ChaosOfSizes : public testing::TestWithParam<std::uint32_t> {};
 
 TEST_P(ChaosOfSizes, BreaksNoInvariantAndReplays) {
