@@ -22,7 +22,7 @@ Log::Log(const pb::LogStart& start, const std::vector<EntryPtr>& entries) : star
 
 Term Log::term_at(Index index) const {
   assert(knows(index));
-  return index == start_.index() ? start_.term() : entry(index)->term();
+  return index == start_.index() ? start_.term() : entries_[index - first_index()]->term();
 }
 
 std::uint32_t Log::checksum_at(Index index) const {

@@ -230,6 +230,7 @@ class Raft {
 
   // The file share witness, and what its leader tells it (witnessing.cc).
   bool needs_witness(Time now) const;
+  Index last_of_a_candidate() const;
   void tell_witness(Time now, Output& out);
   void witness(NodeId leader, const pb::RaftMessage::Append& append, Output& out);
 

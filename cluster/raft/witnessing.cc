@@ -2,8 +2,9 @@
 // only the term and index of that entry.
 //
 // It refuses every candidate that lacks the entry. So it is told of one only when the nodes alone
-// are no quorum, and only once the leader has synced it: otherwise the death of the leader would
-// often leave nobody that the witness may vote for.
+// are no quorum, and only once a node that votes has synced it: otherwise the death of the leader
+// would often leave nobody that the witness may vote for.
+#include <algorithm>
 #include <utility>
 
 #include "cluster/raft/raft.h"
@@ -20,9 +21,20 @@ bool Raft::needs_witness(Time now) const {
   });
 }
 
+// The newest entry that a node has synced which may stand in an election, and knows that it may. A
+// leader that has given its vote away is no such node.
+Index Raft::last_of_a_candidate() const {
+  if (is_voter()) return persistence_.durable_index();
+  Index last = 0;
+  for (const auto& [node, progress] : std::get<Leader>(state_).followers) {
+    if (progress.votes && node != kShareWitness) last = std::max(last, progress.match);
+  }
+  return last >= log_.last_reconfigured() ? last : 0;
+}
+
 // An append without entries, after the entry that is to be witnessed or after none.
 void Raft::tell_witness(Time now, Output& out) {
-  const Index synced = persistence_.durable_index();
+  const Index synced = last_of_a_candidate();
   const bool counts = synced >= std::get<Leader>(state_).noop_index && log_.knows(synced);
   const Index told = counts && needs_witness(now) ? synced : 0;
   send_append(kShareWitness, told + 1, told, out);

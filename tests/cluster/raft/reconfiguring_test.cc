@@ -118,6 +118,20 @@ TEST(ShareWitness, IsToldOfASyncedEntryWhenTheNodesAreNoQuorum) {
   EXPECT_EQ(leader.raft.commit_index(), 1u);
 }
 
+// Seed 1000000060849: else it refuses the only node that may stand, for ever.
+TEST(ShareWitness, IsNotToldOfWhatOnlyALeaderWithoutAVoteHas) {
+  OneMember leader(of_two_and_a_share(1));
+  leader.lead();
+  leader.sync();
+  leader.receive(2, 1, OneMember::append_reply(1, leader.last_round(2)));
+  ASSERT_TRUE(changes(leader, 1, To::kLearn));
+  leader.raft.propose(leader.now, "only here", leader.out);
+  leader.sync();
+  leader.receive(2, 1, OneMember::append_reply(2, leader.last_round(2)));
+  leader.tick(leader.now + 100 * kMillisecond);
+  EXPECT_EQ(leader.appends_to(kShareWitness).back().append().previous_index(), 2u);
+}
+
 TEST(ShareWitness, RefusesWhoLacksTheNewestEntryThatItWasToldOf) {
   OneMember before(of_two_and_a_share(kShareWitness));
   before.receive(1, 3, OneMember::append(9, 3, {}));
