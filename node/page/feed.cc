@@ -1,5 +1,7 @@
 #include "node/page/feed.h"
 
+#include <algorithm>
+
 #include <boost/json/serialize.hpp>
 
 #include "node/api/api.h"
@@ -47,8 +49,9 @@ void Feed::close_all() {
 }
 
 void Feed::tell_later() {
-  node_.call_after(kRoundPause + kPauseForReader * static_cast<Duration>(readers_.size()),
-                   [this] { tell_all(); });
+  const Duration usual = kRoundPause + kPauseForReader * static_cast<Duration>(readers_.size());
+  const Duration to_heartbeat = std::chrono::nanoseconds(heartbeat_at_ - Clock::now()).count();
+  node_.call_after(std::clamp(to_heartbeat, kRoundPause, usual), [this] { tell_all(); });
 }
 
 void Feed::tell_all() {
@@ -71,12 +74,10 @@ void Feed::look() {
   const std::uint64_t epoch = state.cluster().recovery_epoch();
   if (std::exchange(recovery_epoch_, epoch) != epoch) close_all();
   last_event_ = last_event_of(state);
-  const bool is_due = Clock::now() >= look_at_;
-  if (is_due) {
-    look_at_ = Clock::now() + kLookEvery;
-    node_.live_all(migrating_vms(state), [this](LiveByVm live) { live_ = std::move(live); });
-  }
-  if (is_due || !picture_.is_whole() || !picture_.has_seen_all_events()) picture_.refresh(live_);
+  if (Clock::now() < look_at_) return picture_.follow_events(live_);
+  look_at_ = Clock::now() + kLookEvery;
+  node_.live_all(migrating_vms(state), [this](LiveByVm live) { live_ = std::move(live); });
+  picture_.refresh(live_);
 }
 
 void Feed::tell(Reader& reader, Round& round) {

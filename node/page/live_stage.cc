@@ -1,5 +1,6 @@
 #include "node/page/live_stage.h"
 
+#include <algorithm>
 #include <cstdlib>
 #include <filesystem>
 #include <sstream>
@@ -7,6 +8,7 @@
 #include <boost/json/parse.hpp>
 #include <unistd.h>
 
+#include "node/page/picture.h"
 #include "node/runtime/log.h"
 #include "storage/posix_file.h"
 
@@ -16,6 +18,7 @@ namespace {
 namespace fs = std::filesystem;
 
 constexpr std::chrono::seconds kListFaultsEvery{1};
+constexpr std::chrono::seconds kListFaultsInCalmEvery{30};  // each list costs a process
 
 // Beside failsim-node where it was built; in bin/ where that is installed in libexec/failsim/.
 std::string command_line_program() {
@@ -67,13 +70,25 @@ boost::json::value LiveStage::faults() {
   if (node_.fault_desk() == nullptr) return boost::json::array();
   const auto now = Clock::now();
   if (now - std::exchange(asked_at_, now) > kListFaultsEvery) faults_ = nullptr;
-  if (!is_listing_ && now >= list_at_) list_faults();
+  if (has_news_of_faults()) listed_at_ = {};
+  const QuorumView quorum = node_.quorum();
+  const bool is_calm =
+      faults_ == boost::json::array() && node_.has_quorum() && quorum.present == quorum.votes;
+  const auto every = is_calm ? kListFaultsInCalmEvery : kListFaultsEvery;
+  if (!is_listing_ && now >= listed_at_ + every) list_faults();
   return faults_;
+}
+
+bool LiveStage::has_news_of_faults() {
+  const auto& events = node_.state().events();
+  const std::uint64_t seen = std::exchange(seen_event_, last_event_of(node_.state()));
+  return std::any_of(events.upper_bound(seen), events.end(),
+                     [](const auto& row) { return row.second->kind().starts_with("fault-"); });
 }
 
 void LiveStage::list_faults() {
   is_listing_ = true;
-  list_at_ = Clock::now() + kListFaultsEvery;
+  listed_at_ = Clock::now();
   commands_.run({"fault", "list", "--output", "json"}, [this](const Printed& printed) {
     is_listing_ = false;
     boost::system::error_code failure;
@@ -84,7 +99,7 @@ void LiveStage::list_faults() {
 
 void LiveStage::run(const Words& words, Commands::Done done) {
   commands_.run(words, [this, done = std::move(done)](const Printed& printed) {
-    list_at_ = {};
+    listed_at_ = {};
     done(printed);
   });
 }

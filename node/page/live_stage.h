@@ -23,6 +23,7 @@ class LiveStage final : public Stage {
  private:
   using Clock = std::chrono::steady_clock;
 
+  bool has_news_of_faults();
   void list_faults();
 
   NodeService& node_;
@@ -31,7 +32,8 @@ class LiveStage final : public Stage {
   boost::json::value faults_;  // null: not known
   std::string faults_error_;   // why not
   Clock::time_point asked_at_;
-  Clock::time_point list_at_;
+  Clock::time_point listed_at_;
+  std::uint64_t seen_event_ = 0;
   bool is_listing_ = false;
 };
 

@@ -51,12 +51,27 @@ void Picture::refresh(const LiveByVm& live) {
   refresh_vms();
 }
 
+void Picture::follow_events(const LiveByVm& live) {
+  const auto& events = node_.state().events();
+  const auto first = events.upper_bound(seen_event_);
+  for (auto row = first; row != events.end(); ++row) {
+    const std::string& kind = row->second->kind();
+    if (kind != "vm-state" && kind != "task") return refresh(live);
+  }
+  if (first != events.end() || !is_whole()) refresh_vms();
+}
+
 void Picture::refresh_cluster() {
   const ClusterState& state = node_.state();
   json::object cluster;
   cluster["name"] = state.cluster().name();
   if (node_.leader() != kNoNode) cluster["leader"] = node_name(node_.leader());
   cluster["quorum"] = render::quorum(state, node_.quorum(), node_.self(), node_.has_quorum());
+  cluster["site_latency_ms"] = state.layout().site_latency / kMillisecond;
+  json::array& networks = cluster["networks"].emplace_array();
+  for (NetworkId network = 1; network <= state.layout().networks; ++network) {
+    networks.push_back(render::network(state, network));
+  }
   cluster["stage"] = stage_.describe();
   if (json::value faults = stage_.faults(); !faults.is_null())
     cluster["faults"] = std::move(faults);

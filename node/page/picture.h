@@ -18,8 +18,9 @@ class Picture {
 
   // Looks at the node. So as not to hold up the loop it may leave VMs for the next time.
   void refresh(const LiveByVm& live);
+  // The same, but only at what the new events may have changed.
+  void follow_events(const LiveByVm& live);
   bool is_whole() const { return stale_vms_.empty(); }
-  bool has_seen_all_events() const { return seen_event_ == last_event_of(node_.state()); }
 
   // Members of a JSON object, each behind a comma: all rows, or those changed since the last call.
   std::string rows() const;

@@ -2,6 +2,7 @@
 #include <chrono>
 
 #include "tests/e2e/running_cluster.h"
+#include "tools/client/nodes.h"
 
 namespace failsim::test {
 namespace {
@@ -10,11 +11,7 @@ class Membership : public ClusterTest {
  protected:
   // As until(), also without a quorum: there are no events to wait for then.
   static bool comes_true(const std::function<bool()>& holds) {
-    const auto deadline = std::chrono::steady_clock::now() + std::chrono::minutes(1);
-    while (!holds()) {
-      if (std::chrono::steady_clock::now() >= deadline) return false;
-    }
-    return true;
+    return cli::comes_true(std::chrono::minutes(1), holds);
   }
   // Those that vote, are there, and have a leader.
   bool comes_to_votes(std::uint64_t votes) {

@@ -119,7 +119,7 @@ has applied, and needs no quorum. Each message is a JSON object with `type`, the
 | type | has | comes |
 |---|---|---|
 | `snapshot` | the tables `cluster`, `nodes`, `vms`, `migrations` | first, and when a slow reader reads on |
-| `changes` | the rows of those tables that changed; null for one that is gone | at once |
+| `changes` | the rows of those tables that changed; null for one that is gone | within a tenth of a second |
 | `events` | `events`: up to 200, as of `/v1/events` | in order, without a gap |
 | `missed` | `first` and `last` of events that the cluster keeps no more | in place of them |
 | `heartbeat` | nothing else | every second |
@@ -129,9 +129,10 @@ at any of them, give that of the last event you got. A forced quorum may use num
 stream. A reader that answers no ping for two minutes is dropped.
 
 A table is an object of rows. `nodes` (without `vms`) and `vms` (`guest` is null) are by name. `migrations`
-are by job id: those that are open, and the newest three that ended. `cluster` has `name`, `leader` if one is
-known, `quorum`, `stage{world, may_ask, may_break, note}`, and `faults` of the whole cluster as soon as the node
-has asked for them, which it does every second while somebody reads. Without processes `stage` also has
+are by job id: those that are open, and the newest three that ended. `cluster` has `name`, `networks`,
+`site_latency_ms`, `leader` if one is known, `quorum`, `stage{world, may_ask, may_break, note}`, and `faults` of
+the whole cluster as soon as the node has asked for them. While somebody reads it asks after each event of a
+fault, every second while anything is wrong, and else twice a minute. Without processes `stage` also has
 `speed_percent` and `at_ms`, which `PUT /v1/playback` sets, and of a recording `length_ms`.
 
 ## For the page

@@ -4,7 +4,7 @@ import {ask} from './connection.js';
 import {explain} from './dialog.js';
 import {button, byId, h, inputById, options, show, small} from './dom.js';
 import {faultsById, openFaultForm} from './faults.js';
-import {openNewVm} from './menus.js';
+import {openNewVm, openWitness} from './menus.js';
 import {state, tell} from './state.js';
 import {counted} from './wording.js';
 
@@ -12,13 +12,15 @@ const SPEEDS = ['0.02', '0.1', '0.5', '1', '2', '5', '20', '100'], STEP_MS = 100
 let speed = '1', isSeeking = false;
 
 export function showBar() {
-  const {name, leader, quorum, stage} = state.cluster, faults = faultsById().size;
+  const {name, leader, quorum, stage} = state.cluster, {witness} = quorum, faults = faultsById().size;
   const running = [...state.vms.values()].filter((vm) => vm.state.name === 'Running').length;
   if (document.title !== `${name} · failsim`) document.title = `${name} · failsim`;
   show(byId('bar'), h('h1', {}, name),
       h('button', {id: 'quorum', class: 'plain', title: 'Explain the quorum', onclick: () => explain('quorum')},
           h('b', {class: quorum.quorum ? 'good' : 'bad'}, quorum.quorum ? '● Quorum ' : '▲ No quorum '),
           `${quorum.votes_present} of ${quorum.votes} votes, ${quorum.quorum ? quorum.may_fail + ' may fail' : quorum.votes_needed + ' needed'}`),
+      witness && h('button', {key: 'witness', id: 'witness', class: 'plain', onclick: () => openWitness(witness.name)}, witness.name + ' ',
+          h('b', {class: !witness.is_present && 'bad'}, !witness.is_present ? 'not heard' : witness.votes ? 'votes' : 'has no vote')),
       h('span', {}, 'Leader ', h('b', {}, leader ?? 'none')),
       quorum.quorum && h('span', {}, `${running} of ${counted(state.vms.size, 'VM')} running`),
       h('span', {class: 'small grow'}, `seen from ${quorum.seen_by}`),

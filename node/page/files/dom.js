@@ -24,6 +24,17 @@ export const small = (text, tag = 'span') => h(tag, {class: 'small'}, text);
 /** @param {string[]} values @param {string} [chosen] */
 export const options = (values, chosen) => values.map((value) => h('option', {key: value, value, selected: value === chosen}, value));
 
+/** @type {WeakMap<object, {causes: unknown[], sketch: Sketch}>} */
+const kept = new WeakMap();
+
+/** The sketch of a thing as it was last made, if its causes are the same: showing it again costs nothing.
+ * @param {object} thing @param {unknown[]} causes @param {() => Sketch} make */
+export function unlessSame(thing, causes, make) {
+  let last = kept.get(thing);
+  if (last?.causes.length !== causes.length || last.causes.some((cause, i) => cause !== causes[i])) kept.set(thing, last = {causes, sketch: make()});
+  return last.sketch;
+}
+
 /** @param {Element} parent @param {Part[]} parts */
 export function show(parent, ...parts) {
   const wanted = /** @type {(Sketch | string)[]} */ (parts.filter(Boolean));
@@ -52,6 +63,7 @@ const create = (parent, part) => typeof part === 'string' ? new Text()
 
 /** @param {HTMLElement} element @param {Sketch} sketch */
 function update(element, sketch) {
+  if (sketches.get(element) === sketch) return;
   const before = sketches.get(element)?.traits ?? {};
   sketches.set(element, sketch);
   for (const name in {...before, ...sketch.traits}) {

@@ -2,7 +2,7 @@
 import {outputOf, run} from './actions.js';
 import {openForm} from './dialog.js';
 import {button, byId, h, show, small} from './dom.js';
-import {nodeNames, state} from './state.js';
+import {nodeNames, siteNames, state} from './state.js';
 
 /**
  * @typedef {import('./state.js').Fault} Fault
@@ -58,8 +58,8 @@ export async function openFaultForm(first, where) {
   const kinds = all.filter((kind) => kind[state.cluster.stage.world].performed), names = nodeNames();
   /** @type {Record<string, string[]>} */
   const places = {
-    NODES: [...names, 'leader', 'one', 'minority', 'majority', 'all'],
-    LINKS: [...names.slice(1).map((name) => `${names[0]}<->${name}`), 'leader->all', 'minority<->majority', 'all<->all'],
+    NODES: [...names, ...siteNames(), 'leader', 'one', 'minority', 'majority', 'all'],
+    LINKS: [...[siteNames(), names].flatMap(([one, ...others]) => others.map((other) => `${one}<->${other}`)), 'leader->all', 'minority<->majority', 'all<->all'],
     VMS: [...state.vms.keys()],
     POINT: points,
   };

@@ -18,7 +18,7 @@ function findHarms() {
   harms = new Map();
   for (const fault of state.cluster.faults ?? []) {
     const {kind, links, parameters} = reachOf(fault);
-    const text = [kind === 'isolate' ? 'cut' : kind.replace('link-', ''), ...parameters.map((word) => word.replace('max=', 'to ').replace(/.*=/, ''))].join(' ');
+    const text = [kind === 'isolate' ? 'cut' : kind.replace('link-', ''), ...parameters.map((word) => word.replace('max=', 'to ').replace('network=', 'on network ').replace(/.*=/, ''))].join(' ');
     for (const link of links) harms.set(link, [...harms.get(link) ?? [], {id: fault.id, text}]);
   }
 }
@@ -42,7 +42,8 @@ function showTable() {
   byId('links').classList.toggle('many', !isFew);
   show(byId('links'), h('tr', {}, h('td'), ...heads()), ...nodes.map((from, y) => h('tr', {}, sides[y], ...nodes.map((to, x) => {
     const harm = harmOf(from.name, to.name), isDown = [from, to].some((node) => node.state.name === 'Down');
-    const text = harm || (isDown ? 'down' : state.cluster.faults ? 'ok' : '?'), sign = harm ? (harm.includes('cut') ? '×' : '~') : isDown ? '–' : '·';
+    const sound = from.site === to.site ? 'ok' : `${state.cluster.site_latency_ms} ms`;
+    const text = harm || (isDown ? 'down' : state.cluster.faults ? sound : '?'), sign = harm ? (harm.includes('cut') ? '×' : '~') : isDown ? '–' : '·';
     return h('td', {}, x !== y && button(isFew ? text : sign, () => openLink(from.name, to.name), {
       'class': harm ? 'bad' : isDown ? 'small' : 'good', 'aria-label': `${from.name} to ${to.name}: ${text}`,
       'tabindex': isFew || (x === 1 && y === 0) ? 0 : -1,
@@ -62,6 +63,7 @@ byId('links').onkeydown = (event) => {
 /** Of many nodes, only where something moves or is wrong. */
 function showWires() {
   const names = nodeNames(), moving = openMigrations(), cards = /** @type {HTMLElement[]} */ ([...byId('nodes').children]);
+  if (names.length > FEW_NODES && harms.size + moving.length === 0) return show(byId('wires'));
   /** @param {string} from @param {string} to */
   const newsOf = (from, to) => harmOf(from, to) || (moving.some((one) => one.from === from && one.to === to) ? 'memory' : '');
   show(byId('wires'), ...names.flatMap((from, i) => names.map((to, k) => {

@@ -2,7 +2,7 @@
 import {commandText} from './actions.js';
 import {ask} from './connection.js';
 import {explain, openForm} from './dialog.js';
-import {button, byId, h, inputById, options, show, small} from './dom.js';
+import {button, byId, h, inputById, options, show, small, unlessSame} from './dom.js';
 import {nodeNames, state, tell} from './state.js';
 import {clockText, plain, sentenceOf} from './wording.js';
 
@@ -30,10 +30,14 @@ const DERIVED = {
 let chosen = 'Events', object = 'cluster';
 let fetched = {path: '', number: -1, rows: /** @type {Row[]} */ ([]), error: '', isAsked: false};
 
+// Sketches are kept for the lines of the news, and not for every event.
+const places = Array.from({length: NEWS_MOST}, () => ({}));
+
 export function showNews() {
   const news = state.events.slice(-NEWS_MOST).reverse();
-  show(byId('news'), ...news.map((event) => h('li', {'key': event.number, 'data-number': event.number, 'class': event.level.value < 4 && 'bad'},
-      h('time', {datetime: event.time}, clockText(event.atMs)), sentenceOf(event))));
+  show(byId('news'), ...news.map((event) => unlessSame(places[event.number % NEWS_MOST], [event], () =>
+      h('li', {'key': event.number, 'data-number': event.number, 'class': event.level.value < 4 && 'bad'},
+          h('time', {datetime: event.time}, clockText(event.atMs)), sentenceOf(event)))));
   const notable = news.find((event) => event.level.value < 4 || event.kind === 'owner');
   if (notable) show(byId('spoken'), sentenceOf(notable));
 }

@@ -12,21 +12,34 @@ import {noteForecasts, showMigrations} from './migrations.js';
 import {changed, state, take, tell} from './state.js';
 import {showTimeline} from './timeline.js';
 
+// A frame costs much more than what is in it, so all parts share their frames.
+const FRAME_PAUSE_MS = 70;
+/** @type {{pauseMs: number, parts: (() => void)[], drawnAt: number, isStale: boolean}[]} */
+const groups = [];
+let isPausing = false;
+
 /** After a change it is drawn at once, and then not before the pause is over.
  * @param {number} pauseMs @param {(() => void)[]} parts */
-function drawOnChange(pauseMs, ...parts) {
-  let drawnAt = -Infinity, isDue = false;
-  addEventListener('changed', () => {
-    if (isDue || document.hidden || !state.cluster.stage) return;
-    isDue = true;
-    setTimeout(() => {
-      isDue = false;
-      drawnAt = performance.now();
-      byId('board').hidden = false;
-      for (const part of parts) part();
-    }, Math.max(0, drawnAt + pauseMs - performance.now()));
-  });
+const drawOnChange = (pauseMs, ...parts) => groups.push({pauseMs, parts, drawnAt: -Infinity, isStale: false});
+
+function drawFrame() {
+  const stale = groups.filter(({isStale}) => isStale), now = performance.now();
+  isPausing = stale.length > 0 && !document.hidden;
+  if (!isPausing) return;
+  setTimeout(drawFrame, FRAME_PAUSE_MS);
+  byId('board').hidden = false;
+  for (const group of stale.filter(({drawnAt, pauseMs}) => now >= drawnAt + pauseMs)) {
+    Object.assign(group, {drawnAt: now, isStale: false});
+    for (const part of group.parts) part();
+  }
 }
+
+addEventListener('changed', () => {
+  if (!state.cluster.stage) return showNotices();
+  for (const group of groups) group.isStale = true;
+  if (!isPausing) setTimeout(drawFrame);
+  isPausing = true;
+});
 
 /** Once it was drawn, only while it is in the window.
  * @param {string} id @param {() => void} part */
@@ -42,8 +55,8 @@ function inSight(id, part) {
   };
 }
 
-drawOnChange(30, showNews, showFooter, showNotices);
-drawOnChange(200, showBar, showMap, showLinks, showFaults, showMigrations);
+drawOnChange(0, showNews, showMap);
+drawOnChange(200, showFooter, showNotices, showBar, showLinks, showFaults, showMigrations);
 drawOnChange(500, inSight('time', showTimeline));
 drawOnChange(1000, inSight('lists', showList));
 addEventListener('resize', changed);
@@ -51,7 +64,6 @@ addEventListener('visibilitychange', changed);
 addEventListener('hashchange', () => location.reload());  // a new link, pasted into this tab
 // Whatever a click has set off and fails is told in the footer.
 addEventListener('unhandledrejection', ({reason}) => tell({outcome: reason.message, hasFailed: true}));
-addEventListener('changed', () => state.cluster.stage || showNotices());
 
 logIn().then(() => follow((message) => {
   take(message);

@@ -1,9 +1,9 @@
 // The nodes with their VMs, which are dragged from one to another.
-import {button, byId, h, show, small} from './dom.js';
+import {button, byId, h, show, small, unlessSame} from './dom.js';
 import {reachOf} from './faults.js';
 import {bytesText, nodeColour} from './lanes.js';
 import {move, openNode, openVm} from './menus.js';
-import {allNodes, changed, isHeard, openMigrations, state} from './state.js';
+import {allNodes, changed, isHeard, openMigrations, seatOf, siteNames, state} from './state.js';
 import {byName, counted} from './wording.js';
 
 /** @typedef {import('./state.js').Vm} Vm */
@@ -54,6 +54,10 @@ function chipOf(vm) {
       small(migration ? `to ${migration.to}, ${migration.migration_progress} %` : note));
 }
 
+/** @param {string} name */
+const brokenInterfacesOf = (name) => state.cluster.networks.flatMap((network) => network.interfaces
+    .filter((one) => one.node === name && ['Failed', 'Unreachable'].includes(one.state.name)).map((one) => `${network.name}: ${one.state.name}`));
+
 /** @param {import('./state.js').ClusterNode} node @param {Vm[]} vms @param {string[]} faults */
 function cardOf(node, vms, faults) {
   const {name, status_information: status} = node, most = areMany() ? 3 : 8, isOpen = unfolded.has(name);
@@ -69,7 +73,8 @@ function cardOf(node, vms, faults) {
       h('div', {class: 'row'}, h('h2', {}, button(name, () => openNode(node), {'class': 'plain', 'aria-haspopup': 'dialog'})),
           tag(node.state.name, node.state.name === 'Up' ? '' : 'bad'), state.cluster.leader === name && tag('leads', 'leads'),
           status.value !== 0 && tag(status.name), !isHeard(name) && node.state.name !== 'Down' && tag('not heard'),
-          ...[...new Set(faults)].map((kind) => tag(kind))),
+          ...[...new Set(faults), ...brokenInterfacesOf(name)].map((trouble) => tag(trouble)),
+          siteNames().length > 0 && small(node.site), seatOf(name)?.votes === 0 && small('no vote')),
       h('div', {class: 'meter'}, h('i', {style: `width:${100 * node.memory_in_use_bytes / node.memory_bytes}%`})),
       small(`${counted(vms.length, 'VM')}, ${bytesText(node.memory_in_use_bytes)} of ${bytesText(node.memory_bytes)}`, 'p'),
       ...(isOpen ? vms : vms.slice(0, most)).map(chipOf),
@@ -83,10 +88,15 @@ byId('nodes').onclick = ({target}) => {
 };
 
 export function showMap() {
-  const vms = [...state.vms.values()], faults = state.cluster.faults?.map(reachOf) ?? [];
+  const faults = state.cluster.faults?.map(reachOf) ?? [];
+  const owned = new Map(allNodes().map(({name}) => [name, /** @type {Vm[]} */ ([])]));
+  for (const vm of state.vms.values()) owned.get(vm.owner_node)?.push(vm);
+  const common = [...Object.values(state.cluster), ...state.migrations.values()];
   byId('nodes').classList.toggle('many', areMany());
-  show(byId('nodes'), ...allNodes().map((node) => cardOf(node, vms.filter((vm) => vm.owner_node === node.name),
-      faults.filter(({nodes}) => nodes.includes(node.name)).map(({kind}) => kind))));
+  show(byId('nodes'), ...allNodes().map((node) => {
+    const vms = owned.get(node.name) ?? [], kinds = faults.filter(({nodes}) => nodes.includes(node.name)).map(({kind}) => kind);
+    return unlessSame(node, [...common, unfolded.has(node.name), ...vms], () => cardOf(node, vms, kinds));
+  }));
   show(byId('hint'), state.cluster.stage.may_ask &&
-      (vms.length ? 'Drag a VM to another node to migrate it. Click a VM, a node or a link for more.' : 'No VM yet. Begin with “New VM”.'));
+      (state.vms.size ? 'Drag a VM to another node to migrate it. Click a VM, a node or a link for more.' : 'No VM yet. Begin with “New VM”.'));
 }

@@ -57,8 +57,15 @@ export function openVm(vm) {
           propertiesButton('vm/' + name)));
 }
 
+/** @param {string} name */
+export function openWitness(name) {
+  const {may_break} = state.cluster.stage;
+  openDialog(name, row(may_break && commandButton('Kill', 'node', 'kill', name), may_break && commandButton('Start', 'node', 'start', name),
+      button('Explain the quorum', () => explain('quorum'))));
+}
+
 /** @param {import('./state.js').ClusterNode} node */
-export function openNode({name, state: {name: condition}}) {
+export function openNode({name, state: {name: condition}, status_information: status}) {
   const {stage, quorum} = state.cluster;
   const look = async () => {
     if (!await goTo(name, `This is now the page of ${name}.`)) throw new Error(`${name} does not answer.`);
@@ -66,7 +73,7 @@ export function openNode({name, state: {name: condition}}) {
   openDialog(name,
       stage.may_ask && row(condition === 'Paused' ? commandButton('Resume', 'node', 'resume', name)
                                                   : commandButton('Drain', 'node', 'pause', name, '--drain', '--no-wait'),
-          stage.may_break && commandButton('Start', 'node', 'start', name)),
+          stage.may_break && commandButton('Start', 'node', 'start', name, ...status.name === 'Quarantined' ? ['--clear-quarantine'] : [])),
       stage.may_break && h('div', {class: 'row bad'}, commandButton('Kill', 'node', 'kill', name),
           commandButton('Freeze', 'fault', 'inject', 'freeze', name), commandButton('Isolate', 'fault', 'inject', 'isolate', name),
           button('Other fault…', () => openFaultForm('power-off', name))),

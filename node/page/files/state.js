@@ -3,7 +3,8 @@
 /**
  * @typedef {{value: number, name: string}} Named
  * @typedef {{name: string, id: number, state: Named, status_information: Named, address: string, incarnation: number,
- *   memory_bytes: number, memory_in_use_bytes: number}} ClusterNode
+ *   site: string, memory_bytes: number, memory_in_use_bytes: number}} ClusterNode
+ * @typedef {{name: string, votes: number, is_present: boolean}} Seat
  * @typedef {{name: string, state: Named, owner_node: string, memory_bytes: number, dirty_bytes_per_second: number,
  *   job_id: ?number, migration_state: Named, waits_for_room: boolean}} Vm
  * @typedef {{number: number, bytes_sent: number, bytes_dirty: number}} Round
@@ -14,9 +15,10 @@
  * @typedef {{id: number, order: string, hit?: string, remaining_ms?: number}} Fault
  * @typedef {{number: number, time: string, atMs: number, node: ?string, kind: string, object: string, level: Named,
  *   [field: string]: any}} ClusterEvent
- * @typedef {{name: string, leader?: ?string, faults?: ?Fault[],
+ * @typedef {{name: string, leader?: ?string, faults?: ?Fault[], site_latency_ms: number,
+ *   networks: {name: string, interfaces: {node: string, state: Named}[]}[],
  *   quorum: {quorum: boolean, seen_by: string, votes: number, votes_present: number, votes_needed: number,
- *     may_fail: number, nodes: {name: string, is_present: boolean}[]},
+ *     may_fail: number, nodes: Seat[], witness: ?Seat},
  *   stage: {world: 'processes' | 'virtual' | 'recording', may_ask: boolean, may_break: boolean, note: string,
  *     speed_percent?: number, at_ms?: number, length_ms?: number}}} Cluster
  * @typedef {{type: string, time: string, cluster?: Cluster, nodes?: Record<string, ?ClusterNode>,
@@ -68,6 +70,13 @@ export function take(message) {
 
 export const allNodes = () => [...state.nodes.values()].sort((one, other) => one.id - other.id);
 export const nodeNames = () => allNodes().map((node) => node.name);
+/** None where there is only one. */
+export function siteNames() {
+  const names = [...new Set(allNodes().map((node) => node.site))];
+  return names.length > 1 ? names : [];
+}
 /** @param {string} name */
-export const isHeard = (name) => state.cluster.quorum.nodes.some((seat) => seat.name === name && seat.is_present);
+export const seatOf = (name) => state.cluster.quorum.nodes.find((seat) => seat.name === name);
+/** @param {string} name */
+export const isHeard = (name) => seatOf(name)?.is_present ?? false;
 export const openMigrations = () => [...state.migrations.values()].filter((migration) => !migration.is_complete);

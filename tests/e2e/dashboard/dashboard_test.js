@@ -89,6 +89,29 @@ const tests = {
     await page.see('#node-1.out', 'isolate');
   },
 
+  async SitesNetworksAndMembersAreShown(lab) {
+    await lab.up('--nodes', '4', '--sites', '2', '--networks', '2', '--set', 'SameSubnetDelay=250', '--set', 'CrossSiteDelay=250');
+    await lab.run('quorum', 'set', '--witness', 'share');
+    const page = await pageOf(lab);
+    await page.see('#node-2', 'site-2');
+    await page.see('[aria-label="node-1 to node-2: 5 ms"]');
+    await page.click('#bar button', 'Break something');
+    await page.type('[name=kind]', 'link-cut');
+    await page.submit({'on': 'site-1<->site-2', 'network=': '\uE003' + '1'});
+    await page.see('[aria-label="node-4 to node-1: cut on network 1"]');
+    await page.see('[aria-label="node-4 to node-2: ok"]');
+    await page.see('#node-4 .tag', 'Unreachable');
+    await page.press('#witness', 'votes');
+    await page.press('dialog button', 'Kill');
+    await page.see('#witness', 'not heard');
+    await page.audit('sites');
+    await lab.run('node', 'add');
+    await page.see('#node-5', 'site-1');
+    await lab.run('node', 'evict', 'node-5');
+    await page.gone('#node-5');
+    assert.deepEqual(await page.errors(), []);
+  },
+
   async ALinkWorksOnceAndTextStaysText(lab) {
     const name = "Tom's &amp; Co", markup = '<img src=x onerror=alert(1)>';
     await lab.up('--nodes', '1');

@@ -3,7 +3,10 @@
 //
 //   FAILSIM=PROGRAM node measure.js MINUTES
 const assert = require('node:assert');
+const {once} = require('node:events');
 const fs = require('node:fs');
+const http = require('node:http');
+const {text} = require('node:stream/consumers');
 const {setTimeout: sleep} = require('node:timers/promises');
 const {Browser} = require('./browser');
 const {Lab, until} = require('./cluster');
@@ -31,9 +34,12 @@ function processorSeconds(root) {
 // Pauses and resumes one VM after another, as fast as makes the wanted number of events.
 async function loadOn(lab, address) {
   const headers = lab.headers(), load = {number: 0, nodeChanges: 0, delays: []};
+  // Not by fetch(), which would take a tenth of a core from the cluster.
+  const agent = new http.Agent({keepAlive: true, timeout: 2000});
   const post = async (path, body) => {
-    const response = await fetch(`http://${address}:7080/v1/${path}`, {method: 'POST', headers, body: JSON.stringify(body)});
-    assert.ok(response.ok, await response.text());
+    const request = http.request(`http://${address}:7080/v1/${path}`, {method: 'POST', headers, agent});
+    const [response] = await once(request.end(JSON.stringify(body)), 'response');
+    assert.ok(response.statusCode < 300, await text(response));
   };
   for (let i = 0; i < VMS; ++i) await post('vms', {name: 'vm-' + i, memory_bytes: 64 << 20, modelled: true, start: true});
   await until('all VMs run', async () => Object.values((await lab.json('top')).vms).every((vm) => vm.state.name === 'Running'));
@@ -61,9 +67,19 @@ async function countDelays() {
   const {state} = await import('/state.js'), news = document.getElementById('news');
   let last = state.events.at(-1).number;
   window.delays = new Uint32Array(10000);
+  window.ownDelays = new Uint32Array(10000);  // from the moment at which the node sent it
+  const sentAt = new Map();
+  let noted = last;
+  addEventListener('changed', () => {
+    while (noted < state.events.at(-1).number) sentAt.set(++noted, state.timeMs);
+  });
   new MutationObserver(() => requestAnimationFrame(() => {
     const newest = Number(news.firstChild.dataset.number), first = state.events[0].number;
-    while (last < newest) ++delays[Math.min(9999, Date.now() - state.events[++last - first].atMs)];
+    while (last < newest) {
+      ++delays[Math.min(9999, Date.now() - state.events[++last - first].atMs)];
+      ++ownDelays[Math.min(9999, Date.now() - sentAt.get(last))];
+      sentAt.delete(last);
+    }
   })).observe(news, {childList: true});
 }
 
@@ -90,10 +106,11 @@ async function measurePage(lab, page, load, minutes) {
     await page.devtools('HeapProfiler.collectGarbage');
     heaps.push((await page.devtools('Runtime.getHeapUsage')).usedSize / 2 ** 20);
   }
-  const delays = (await page.evaluate(() => [...delays])).flatMap((count, ms) => Array(count).fill(ms));
+  const [delays, ownDelays] = (await page.evaluate(() => [[...delays], [...ownDelays]])).map((counts) => counts.flatMap((count, ms) => Array(count).fill(ms)));
   figure('page', 'events', rate, '1/s');
   figure('page', 'event on the page, median', percentile(delays, .5), 'ms');
   figure('page', 'event on the page, 99th percentile', percentile(delays, .99), 'ms', 100);
+  figure('page', 'of that, from its node to the frame, 99th percentile', percentile(ownDelays, .99), 'ms');
   figure('page', 'event at a reader without a browser, 99th percentile', percentile(load.delays, .99), 'ms');
   figure('page', 'processor, whole browser', percent, '%', 25);
   heaps.forEach((heap, i) => figure('page', `heap after minute ${i + 1}`, heap, 'MiB', i > 3 ? heaps[3] * 1.1 : undefined));
@@ -142,7 +159,7 @@ Lab.with(async (lab) => {
   });
   await measureVirtual(lab, page);
   await lab.up('--nodes', String(NODES));
-  const [one, other] = (await lab.json('status')).nodes, load = await loadOn(lab, other.address);
+  const [{address}] = (await lab.json('status')).nodes, load = await loadOn(lab, address);
   await measurePage(lab, page, load, Number(process.argv[2]));
-  await measureReaders(lab, one.address, load);
+  await measureReaders(lab, address, load);
 });
