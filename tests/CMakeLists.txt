@@ -1,8 +1,5 @@
 # The tests themselves measure nothing; what they test is optimised in full.
 add_compile_options($<$<CONFIG:RelWithDebInfo>:-O1>)
-if(SANITIZE)
-  add_compile_options($<$<CONFIG:Debug>:-O0>)
-endif()
 failsim_precompile(test_headers <gtest/gtest.h>)
 target_link_libraries(test_headers PRIVATE GTest::gtest)
 

@@ -287,7 +287,7 @@ class NoDescriptors {
 // Before a member is called the undefined-behaviour sanitizer asks the kernel, through a pipe of
 // its own, whether the object can be read; without descriptors it takes every object for a broken
 // one.
-#ifdef __SANITIZE_ADDRESS__
+#ifdef FAILSIM_SANITIZE_UNDEFINED
 constexpr bool kSanitizerNeedsDescriptors = true;
 #else
 constexpr bool kSanitizerNeedsDescriptors = false;
