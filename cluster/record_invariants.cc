@@ -109,7 +109,8 @@ void Transitions::vm_row(NodeId replica, const pb::Vm& vm, std::uint32_t migrati
 }
 
 void Transitions::node_row(NodeId replica, const pb::Node& node, Findings& findings) {
-  compare({replica, "node/" + node.name(), "node-state"}, node.state(), findings);
+  compare({replica, "node/" + node.name(), "node-state"}, static_cast<std::uint64_t>(node.state()),
+          findings);
 }
 
 void Transitions::forget_object(NodeId replica, const std::string& object) {

@@ -49,16 +49,16 @@ constexpr std::array<std::uint64_t, 38> kExponentials = {58403u,
 }  // namespace
 
 std::uint64_t covered_fraction(Wide written, std::uint64_t size) {
-  constexpr std::uint64_t kOne = std::uint64_t{1} << kFractionBits;
-  if (written / 64 >= size) return kOne;
+  constexpr std::uint64_t kWhole = std::uint64_t{1} << kFractionBits;
+  if (written / 64 >= size) return kWhole;
   const Wide exponent = (written << 32) / size;  // below 64 * 2^32
-  std::uint64_t rest = kOne;
+  std::uint64_t rest = kWhole;
   for (unsigned i = 0; i < kExponentials.size(); ++i) {
     const unsigned bit = 37 - i;
     if (((exponent >> bit) & 1) == 0) continue;
     rest = static_cast<std::uint64_t>((Wide{rest} * kExponentials[i]) >> kFractionBits);
   }
-  return kOne - rest;
+  return kWhole - rest;
 }
 
 }  // namespace failsim

@@ -49,7 +49,7 @@ inline std::vector<Bench> all_benches() {
       {"virtual", "virtual seconds per wall second", false, bench_virtual},
       {"startup", "start-up time and memory of a node process", false, bench_startup},
       {"migrations", "200 live migrations back to back, all checked", true, bench_migrations},
-      {"kills", "100 migrations with a node killed at a random moment", true, bench_kills},
+      {"kills", "migrations with a node killed at a random moment", true, bench_kills},
       {"cancel", "300 cancels in each of five situations, how soon they are answered", true,
        bench_cancel},
       {"parallel", "200 modelled and 8 real migrations at once: suspicions, shares", true,
