@@ -49,16 +49,16 @@ constexpr std::array<std::uint64_t, 38> kExponentials = {58403u,
 }  // namespace
 
 std::uint64_t covered_fraction(Wide written, std::uint64_t size) {
-  constexpr std::uint64_t kWhole = std::uint64_t{1} << kFractionBits;
-  if (written / 64 >= size) return kWhole;
+  constexpr std::uint64_t kAll = std::uint64_t{1} << kFractionBits;
+  if (written / 64 >= size) return kAll;
   const Wide exponent = (written << 32) / size;  // below 64 * 2^32
-  std::uint64_t rest = kWhole;
+  std::uint64_t rest = kAll;
   for (unsigned i = 0; i < kExponentials.size(); ++i) {
     const unsigned bit = 37 - i;
     if (((exponent >> bit) & 1) == 0) continue;
     rest = static_cast<std::uint64_t>((Wide{rest} * kExponentials[i]) >> kFractionBits);
   }
-  return kWhole - rest;
+  return kAll - rest;
 }
 
 }  // namespace failsim
