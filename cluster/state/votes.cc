@@ -129,6 +129,8 @@ std::optional<pb::Command::ChangeSeat> next_seat_change(const ClusterState& stat
       if (wanted.contains(member) || answers(member) != of_those_who_answer) continue;
       std::set<NodeId> rest = voters;
       rest.erase(member);
+      // A witness alone would be a quorum in which nobody can be elected to decide anything.
+      if (std::all_of(rest.begin(), rest.end(), is_witness)) continue;
       if (!raft::is_quorum(rest, answers)) continue;
       return seat_change(member, pb::SEAT_LEARNS, why_no_vote(state, member, contact));
     }

@@ -184,8 +184,8 @@ void Recovery::look_at_work(const ClusterState& state, Problems& found) const {
   for (const auto& [id, task] : state.tasks()) {
     if (task->complete() || stands_still_as_asked(*task)) continue;
     if (is_stranded(state, group_of_object(state, task->object()))) continue;
-    // It waits for a slot of one that stands still.
-    const bool waits = task->has_job() && waits_for_its_turn(task->job());
+    // It waits for one that stands still, or for its slot.
+    const bool waits = task->has_job() ? waits_for_its_turn(task->job()) : task->kind() == "drain";
     if (waits && some_stand_still) continue;
     found.push_back({"L3", "task " + std::to_string(id) + " (" + task->kind() + " of " +
                                task->object() + ") has not ended"});

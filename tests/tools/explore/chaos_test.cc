@@ -71,11 +71,23 @@ TEST_P(ChaosOfMembers, BreaksNoInvariant) {
 
 INSTANTIATE_TEST_SUITE_P(Seeds, ChaosOfMembers, testing::Range<std::uint64_t>(0, 8));
 
+void expect_no_violation(std::uint64_t seed, const std::string& seen) {
+  const scenario::Outcome outcome = run_drawn(draw(seed, std::nullopt), nullptr, nullptr);
+  for (const auto& found : outcome.violations) ADD_FAILURE() << seed << ": " << found.text;
+  EXPECT_TRUE(outcome.coverage.contains(seen)) << seed;
+}
+
 // The node takes no notice of it, so the judge must not take it for heard.
 TEST(ChaosOfOneSeed, AHeartbeatFromBeforeAForcedQuorumDoesNotCount) {
-  const scenario::Outcome outcome = run_drawn(draw(1000000033391, std::nullopt), nullptr, nullptr);
-  for (const auto& found : outcome.violations) ADD_FAILURE() << found.text;
-  EXPECT_TRUE(outcome.coverage.contains("event quorum-forced"));
+  expect_no_violation(1000000033391, "event quorum-forced");
+}
+
+TEST(ChaosOfOneSeed, AWitnessIsNeverTheOnlyVoter) {
+  expect_no_violation(1000000079396, "event witness");
+}
+
+TEST(ChaosOfOneSeed, ADrainMayWaitForASuspendedMigration) {
+  expect_no_violation(1000000072167, "event node-paused");
 }
 
 class ChaosOfSizes : public testing::TestWithParam<std::uint32_t> {};
