@@ -308,7 +308,8 @@ json::object group(const ClusterState& state, const pb::Vm& group) {
 
 json::object resource(const ClusterState& state, const ResourceView& resource) {
   return {{"name", resource.name},
-          {"state", named(resource.state, failsim::name(resource.state))},
+          {"state",
+           named(static_cast<std::uint32_t>(resource.state), failsim::name(resource.state))},
           {"owner_node", name_of(state, state.group(resource.group)->owner())},
           {"group", resource.group},
           {"type", text(resource.type)},

@@ -99,7 +99,7 @@ TEST_F(Render, StatusSaysWhoAnswersAndWhetherThereIsAQuorum) {
 
 TEST_F(Render, ANodeListsItsVms) {
   const json::object node = render::node(state_, *state_.node(1), "127.9.9");
-  EXPECT_EQ(node.at("vms"), json::value({"web"}));
+  EXPECT_EQ(node.at("vms"), json::value(json::array(1, "web")));
   EXPECT_EQ(node.at("memory_bytes").to_number<std::uint64_t>(), std::uint64_t{1} << 30);
   EXPECT_EQ(render::node(state_, *state_.node(2), "").at("vms").as_array().size(), 0u);
 }
