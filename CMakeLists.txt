@@ -21,9 +21,17 @@ elseif(PROJECT_IS_TOP_LEVEL)
   message(STATUS "No tests: GoogleTest is missing. `tools/setup tests` installs it.")
 endif()
 
+# Under a sanitizer most code costs more to optimise than to run. These run six times slower without.
+if(SANITIZE)
+  set(FAILSIM_HOT_LIBRARIES cluster storage hypervisor sim history scenario)
+  set_property(TARGET ${FAILSIM_HOT_LIBRARIES} APPEND PROPERTY COMPILE_OPTIONS -O1)
+endif()
+
 if(FAILSIM_JOIN_SOURCES)
   # GCC takes what a joined file includes for headers, and warns of anonymous namespaces in them.
   target_compile_options(project_options INTERFACE $<$<CXX_COMPILER_ID:GNU>:-Wno-subobject-linkage>)
   failsim_precompile(product_headers)
+  failsim_precompile(hot_headers)
+  target_compile_options(hot_headers PRIVATE -O1)
   failsim_join_sources(${PROJECT_SOURCE_DIR})
 endif()

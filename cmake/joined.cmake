@@ -31,6 +31,8 @@ function(failsim_join_sources folder)
     get_target_property(libraries ${target} LINK_LIBRARIES)
     if("GTest::gtest" IN_LIST libraries)
       target_precompile_headers(${target} REUSE_FROM test_headers)
+    elseif(target IN_LIST FAILSIM_HOT_LIBRARIES)
+      target_precompile_headers(${target} REUSE_FROM hot_headers)
     elseif(NOT is_of_tests)  # those are optimised otherwise than the product's header
       target_precompile_headers(${target} REUSE_FROM product_headers)
     endif()
