@@ -16,6 +16,8 @@ namespace {
 const std::set<std::string> kNoActions = {"demo",
                                           "up",
                                           "down",
+                                          "ui",
+                                          "top",
                                           "status",
                                           "ps",
                                           "logs",
