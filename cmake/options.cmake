@@ -8,6 +8,12 @@ if(NOT CMAKE_BUILD_TYPE)
   set(CMAKE_BUILD_TYPE Debug)
 endif()
 
+# Clang 14 does not end the temporaries of a statement that calls a consteval function, and so loses
+# events of record: cluster/state/change.h writes each when its builder ends.
+if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang" AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 19)
+  message(FATAL_ERROR "Clang before 19 is not known to compile failsim rightly: use GCC, or clang++-19.")
+endif()
+
 option(WERROR "Treat warnings as errors (CI turns it on; a newer compiler then breaks nobody)" OFF)
 set(SANITIZE "" CACHE STRING "Comma-separated sanitizers, for example address,undefined")
 
