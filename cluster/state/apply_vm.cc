@@ -13,16 +13,19 @@
 #include "cluster/state/host_fit.h"
 #include "cluster/state/object_name.h"
 #include "cluster/state/placement.h"
+#include "cluster/state/seeded.h"
 #include "cluster/units.h"
 #include "cluster/vm/vm_config.h"
 
 namespace failsim {
 namespace {
 
-// A GUID that every replica derives alike.
-std::string make_vm_id(const ClusterState& state, Index index) {
-  const std::uint64_t high =
-      hash_number(index, hash_number(state.cluster().cluster_id(), kHashSeed));
+// A GUID that every replica derives alike. Which index an entry gets is a matter of timing, so in a
+// cluster of a seed the name stands for it.
+std::string make_vm_id(const ClusterState& state, const std::string& name, Index index) {
+  const std::uint64_t cluster = state.cluster().cluster_id();
+  const std::uint64_t own = is_seeded(cluster) ? hash_bytes(name, kHashSeed) : index;
+  const std::uint64_t high = hash_number(own, hash_number(cluster, kHashSeed));
   const std::uint64_t low = hash_number(high, kHashSeed);
   char text[64];
   std::snprintf(text, sizeof text, "%08X-%04X-4%03X-%04X-%012llX",
@@ -195,7 +198,7 @@ void apply_create_vm(Change& change, const pb::Request::CreateVm& request) {
 
   pb::Vm vm;
   vm.set_name(request.name());
-  vm.set_vm_id(make_vm_id(state, change.index()));
+  vm.set_vm_id(make_vm_id(state, vm.name(), change.index()));
   *vm.mutable_config() = request.config();
   vm.set_owner(owner);
   vm.set_owner_incarnation(node->incarnation());
