@@ -26,8 +26,8 @@ function(failsim_test name)
   set_property(DIRECTORY APPEND PROPERTY TEST_INCLUDE_FILES ${labels})
 endfunction()
 
-foreach(part planted lint model cluster storage node sim scenarios tools e2e powershell fuzz)
-  if(part MATCHES "e2e|powershell" AND SANITIZE)
+foreach(part planted lint model cluster storage node sim scenarios tools e2e powershell clients examples fuzz)
+  if(part MATCHES "e2e|powershell|clients|examples" AND SANITIZE)
     continue()  # too slow for a cluster that declares a node Down after 750 ms
   endif()
   if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/${part}/CMakeLists.txt)

@@ -9,6 +9,9 @@
 //   processes.json   there while a supervisor runs: every process by id and start time
 //   lock             held by the supervisor as long as it lives
 //   control.sock     where the supervisor takes commands
+//   winrm.json       there while the gateway for WinRM listens: endpoint, user, password
+//   strict           there while the cluster refuses loudly what remote clients miss
+//   coverage.json    what remote clients have asked for; remote/ is their disk
 //   observed-*.fsobs what the supervisor noted, if the cluster is recorded; the same in volume/
 //   node-K/          store, node.log, run.json and recordings (*.fsrec, *.fsobs) of a node
 //   share-witness/   the same of a witness, as disk-witness/
@@ -79,6 +82,11 @@ class ClusterDirectory {
   fs::path backup_file() const { return path_ / "being-restored"; }
   fs::path lock_file() const { return path_ / "lock"; }
   fs::path supervisor_log() const { return path_ / "supervisor.log"; }
+  fs::path winrm_file() const { return path_ / "winrm.json"; }
+  fs::path winrm_log() const { return path_ / "winrm.log"; }
+  fs::path strict_file() const { return path_ / "strict"; }
+  fs::path coverage_file() const { return path_ / "coverage.json"; }
+  fs::path remote() const { return path_ / "remote"; }
   fs::path volume() const { return path_ / "volume"; }
   fs::path volume_log() const { return volume() / "volume.log"; }
   fs::path node(std::uint32_t node) const { return path_ / node_name(node); }

@@ -32,6 +32,7 @@ add_library(failsim_cli STATIC
   upgrade_verbs.cc
   pages.cc
   property_verbs.cc
+  remote_verbs.cc
   replay_verbs.cc
   run_result.cc
   scenario_record.cc

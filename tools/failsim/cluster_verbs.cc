@@ -1,4 +1,4 @@
-// up, down, ps, status and logs.
+// up, down, reset, ps, status and logs.
 #include <array>
 #include <chrono>
 #include <iostream>
@@ -14,8 +14,10 @@
 #include "tools/client/registry.h"
 #include "tools/failsim/verb.h"
 #include "tools/failsim/vm_table.h"
+#include "tools/launcher/gateway.h"
 #include "tools/launcher/launcher.h"
 #include "tools/launcher/release_profile.h"
+#include "tools/launcher/reset.h"
 #include "tools/report/wording.h"
 
 namespace failsim::cli {
@@ -53,6 +55,21 @@ std::optional<node::Endpoint> outside(const Arguments& arguments) {
                  "; each further node has the next port.");
 }
 
+std::optional<node::Endpoint> winrm_asked(const Arguments& arguments) {
+  if (!arguments.given("--winrm")) return std::nullopt;
+  const std::string text = arguments.text("--winrm");
+  if (auto endpoint = parse_gateway_endpoint(text)) return endpoint;
+  fail_usage("--winrm \"" + shortened(text) + "\" is neither a port nor an address with a port.",
+             "Write it like --winrm, --winrm 0 for any free port, or --winrm 0.0.0.0:5986.");
+}
+
+fs::path ready_file_asked(const Arguments& arguments) {
+  if (!arguments.given("--ready-file")) return {};
+  const std::string text = arguments.text("--ready-file");
+  if (text.empty()) fail_usage("--ready-file is empty.", "Name a file.");
+  return fs::absolute(text);
+}
+
 LaunchOptions launch_options(const Context& context, const Arguments& arguments) {
   const std::string name = cluster_name(context, arguments);
   check_name("cluster", name);
@@ -78,6 +95,9 @@ LaunchOptions launch_options(const Context& context, const Arguments& arguments)
     options.birth.properties.push_back("NetworkCount=" + std::to_string(networks));
   }
   for (const std::string& set : arguments.all("--set")) options.birth.properties.push_back(set);
+  if (arguments.given("--seed")) {
+    options.birth.seed = static_cast<std::uint32_t>(arguments.count("--seed", 0, UINT32_MAX));
+  }
   options.name_given = arguments.given("--name");
   options.nodes_given = arguments.given("--nodes");
   options.node_memory_given = arguments.given("--node-memory");
@@ -90,6 +110,9 @@ LaunchOptions launch_options(const Context& context, const Arguments& arguments)
   options.outside = outside(arguments);
   options.netns = arguments.flag("--netns");
   options.without = arguments.all("--without");
+  options.winrm = winrm_asked(arguments);
+  options.strict = arguments.flag("--strict");
+  options.ready_file = ready_file_asked(arguments);
   return options;
 }
 
@@ -114,6 +137,11 @@ void show_ready(Context& context, const json::object& endpoints, bool goes_on) {
   if (context.json()) return context.output().data(endpoints);
   const json::array& nodes = array_in(endpoints, "nodes");
   context.output().table_of(nodes, {"name", "address", "api_port", "pid"});
+  if (const json::object& winrm = object_in(endpoints, "winrm"); !winrm.empty()) {
+    context.output().message("WinRM is at " + text_in(winrm, "endpoint") + " for user " +
+                             text_in(winrm, "user") + "; the password is in " +
+                             text_in(winrm, "file") + ".");
+  }
   const bool only = Registry(state_directory()).running().size() == 1;
   const std::string failsim =
       only ? "  failsim " : "  failsim --dir " + shell_word(text_in(endpoints, "directory")) + " ";
@@ -161,6 +189,21 @@ int down(Context& context, const Arguments& arguments) {
                                        {"directory", directory.path().string()},
                                        {"was_running", ran}});
   }
+  return 0;
+}
+
+int reset_verb(Context& context, const Arguments&) {
+  const ResetDone done = reset_cluster(context.client());
+  const json::object counts = {{"faults", done.faults},
+                               {"nodes", done.nodes},
+                               {"groups", done.groups},
+                               {"properties", done.properties}};
+  if (context.json()) context.output().data(counts);
+  context.output().message("Cluster " + context.description().name +
+                           " is reset: " + counted(done.faults, "fault") + " healed, " +
+                           counted(done.nodes, "node") + " brought back, " +
+                           counted(done.groups, "group") + " deleted, " +
+                           counted(done.properties, "setting") + " restored.");
   return 0;
 }
 
@@ -328,6 +371,9 @@ std::vector<Verb> cluster_verbs() {
         option("--networks", "COUNT", "How many networks join them", "1"),
         option("--name", "NAME", "The name of the cluster (default: failsim)"),
         flag("--detach", "Return when every node is Up and there is a leader"),
+        option("--ready-file", "FILE",
+               "Write addresses, token and passwords there, as JSON, while the cluster is ready"),
+        option("--seed", "NUMBER", "A new cluster has the same identifiers for the same number"),
         flag("--fresh", "Begin anew: remove what the directory keeps of the cluster"),
         repeated_option("--without", "NODE", "Do not start this node; may be repeated"),
         repeated_option("--set", "NAME=VALUE", "A property of a new cluster; may be repeated"),
@@ -340,6 +386,10 @@ std::vector<Verb> cluster_verbs() {
         option("--listen", "ADDRESS[:PORT]",
                "Serve the HTTP interface to other machines, too, encrypted; each further node has "
                "the next port (default port: 7443)"),
+        optional_option("--winrm", "[ADDRESS:]PORT",
+                        "Serve clients of WinRM, beyond the loopback encrypted; port 0 is any free "
+                        "one (default: 127.0.0.1:5985)"),
+        flag("--strict", "Refuse loudly what a remote client asks for and is not there"),
         flag("--netns",
              "Give each process a network namespace; faults of the network hit packets (root)"),
         flag("--record", "Record every event of every node from now on, for `failsim replay`"),
@@ -350,6 +400,8 @@ std::vector<Verb> cluster_verbs() {
        "  failsim up -n 5 --name lab --detach\n"
        "  failsim up --dir ./c1 --set SameSubnetDelay=250 --set SameSubnetThreshold=3\n"
        "  failsim up --profile 2019 --detach\n"
+       "  failsim up --winrm --detach\n"
+       "  failsim up --dir ./c1 --seed 7 --ready-file ready.json --detach\n"
        "  failsim up --netns --detach\n"
        "  failsim up --listen 0.0.0.0 --no-faults --detach\n"
        "  failsim up --record --detach\n",
@@ -359,6 +411,11 @@ std::vector<Verb> cluster_verbs() {
        {flag("--purge", "Remove what the directory keeps of it, too")},
        "  failsim down\n  failsim down --cluster lab\n",
        down},
+      {"reset",
+       "Heal faults, bring nodes back, delete every VM and group, restore the properties",
+       {},
+       "  failsim reset\n",
+       reset_verb},
       {"ps", "List the clusters that run", {}, "  failsim ps\n", ps},
       {"status",
        "Show quorum, leader, nodes and VMs",

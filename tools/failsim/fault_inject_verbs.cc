@@ -144,6 +144,7 @@ std::vector<Verb> fault_inject_verbs() {
        "  failsim fault inject link-cut 'node-1->node-2' class=heartbeat\n"
        "  failsim fault inject link-delay 'all<->all' min=20ms max=80ms --for 5m\n"
        "  failsim fault inject disk-fail 'owner(web)' error=ENOSPC\n"
+       "  failsim fault inject answer migrate error=21502 skip=2 count=1\n"
        "  failsim fault inject isolate minority --survivable\n",
        inject},
       {"fault list", "List the faults in force", {}, "  failsim fault list\n", list_faults},

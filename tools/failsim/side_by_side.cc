@@ -23,7 +23,7 @@ namespace {
 using Clock = std::chrono::steady_clock;
 using std::chrono::milliseconds;
 
-struct Child {
+struct Forked {
   pid_t process = 0;
   std::size_t number = 0;
   Clock::time_point until;
@@ -60,7 +60,7 @@ json::object say(const std::function<json::object(std::size_t)>& work, std::size
 }
 
 // The channel on which the child tells its result.
-int begin(Child& child, const std::function<json::object(std::size_t)>& work) {
+int begin(Forked& child, const std::function<json::object(std::size_t)>& work) {
   int channel[2];
   if (::pipe2(channel, O_CLOEXEC) != 0) fail_errno("Opening a pipe failed", "Try again.");
   std::cout << std::flush;
@@ -73,7 +73,7 @@ int begin(Child& child, const std::function<json::object(std::size_t)>& work) {
 }
 
 // True at the end of what the child says.
-bool read_from(int channel, Child& child) {
+bool read_from(int channel, Forked& child) {
   char buffer[4096];
   const ssize_t got = ::read(channel, buffer, sizeof buffer);
   if (got > 0) child.text.append(buffer, static_cast<std::size_t>(got));
@@ -81,7 +81,7 @@ bool read_from(int channel, Child& child) {
 }
 
 // Until one of them says something or has had its time.
-void wait_for_one(const std::map<int, Child>& running) {
+void wait_for_one(const std::map<int, Forked>& running) {
   std::vector<pollfd> channels;
   Clock::time_point until = Clock::time_point::max();
   for (const auto& [channel, child] : running) {
@@ -98,13 +98,13 @@ void wait_for_one(const std::map<int, Child>& running) {
   }
 }
 
-void kill_if_late(Child& child) {
+void kill_if_late(Forked& child) {
   if (child.timed_out || Clock::now() < child.until) return;
   child.timed_out = true;
   ::kill(child.process, SIGKILL);  // our own child that is not reaped yet
 }
 
-ChildEnd end_of(const Child& child) {
+ChildEnd end_of(const Forked& child) {
   int status = 0;
   while (::waitpid(child.process, &status, 0) < 0 && errno == EINTR) {
   }
@@ -126,11 +126,11 @@ ChildEnd end_of(const Child& child) {
 void side_by_side(std::size_t count, std::size_t jobs, milliseconds timeout,
                   const std::function<json::object(std::size_t)>& work,
                   const std::function<void(std::size_t, const ChildEnd&)>& done) {
-  std::map<int, Child> running;  // by channel
+  std::map<int, Forked> running;  // by channel
   std::size_t next = 0;
   while (next < count || !running.empty()) {
     while (next < count && running.size() < jobs) {
-      Child child{0, next++, Clock::now() + timeout, false, ""};
+      Forked child{0, next++, Clock::now() + timeout, false, ""};
       const int channel = begin(child, work);
       running.emplace(channel, std::move(child));
     }

@@ -99,6 +99,7 @@ struct Verb {
 // The families, each in a file of its own.
 std::vector<Verb> cluster_verbs();
 std::vector<Verb> watch_verbs();
+std::vector<Verb> remote_verbs();
 std::vector<Verb> node_verbs();
 std::vector<Verb> vm_verbs();
 std::vector<Verb> migrate_verbs();

@@ -7,6 +7,7 @@ add_library(launcher STATIC
   fault_commands.cc
   fault_injector.cc
   fault_teller.cc
+  gateway.cc
   launcher.cc
   launcher_notes.cc
   log_follower.cc
@@ -17,7 +18,8 @@ add_library(launcher STATIC
   readiness.cc
   readiness_watch.cc
   release_profile.cc
+  reset.cc
   shutdown.cc
   store_damage.cc
   supervisor.cc)
-target_link_libraries(launcher PUBLIC cluster_client storage Threads::Threads)
+target_link_libraries(launcher PUBLIC cluster_client http_routes storage Threads::Threads)

@@ -14,8 +14,9 @@
 
 #include "cluster/property/clusprop.h"
 #include "cluster/property/property_table.h"
-#include "cluster/proto/state.pb.h"
+#include "cluster/random.h"
 #include "cluster/state/functional_level.h"
+#include "cluster/state/seeded.h"
 #include "cluster/units.h"
 #include "tools/client/errors.h"
 #include "tools/client/registry.h"
@@ -73,18 +74,19 @@ std::uint64_t random_id() {
   return id == 0 ? 1 : id;  // 0 means "none" everywhere
 }
 
-pb::Bootstrap bootstrap_of(const ClusterDescription& description,
+pb::Bootstrap bootstrap_of(const ClusterDescription& description, std::optional<std::uint32_t> seed,
                            const std::vector<pb::Bootstrap::Property>& properties) {
+  Random drawn(seed.value_or(0));
   pb::Bootstrap bootstrap;
   bootstrap.set_format(1);
   bootstrap.set_functional_level(kProgramLevel);
-  bootstrap.set_cluster_id(random_id());
+  bootstrap.set_cluster_id(seed ? seeded_cluster_id(*seed) : random_id());
   bootstrap.set_cluster_name(description.name);
   bootstrap.set_recovery_epoch(1);
   for (std::uint32_t id = 1; id <= description.nodes; ++id) {
     pb::Bootstrap::Node* node = bootstrap.add_nodes();
     node->set_id(id);
-    node->set_store_id(random_id());
+    node->set_store_id(seed ? drawn.next() | 1 : random_id());
     node->set_address(description.node_address(id));
     node->set_memory_bytes(description.node_memory_bytes);
   }
@@ -112,6 +114,20 @@ fs::path marker(const ClusterDirectory& directory) {
 void clear_unfinished(const ClusterDirectory& directory) {
   for (std::uint32_t id = 1; id <= kLastMember; ++id) fs::remove_all(directory.node(id));
   fs::remove_all(directory.volume());
+}
+
+fs::path executable_called(const std::string& name) {
+  std::error_code error;
+  const fs::path self = fs::read_symlink("/proc/self/exe", error);
+  const fs::path beside = self.parent_path() / name;
+  const fs::path installed = self.parent_path().parent_path() / "libexec/failsim" / name;
+  for (const fs::path& place : {beside, installed}) {
+    if (!error && ::access(place.c_str(), X_OK) == 0) return place;
+  }
+  fail(Code::kNotFound,
+       "The program " + name + " is missing: it belongs in " + beside.string() + " or " +
+           installed.string() + ".",
+       "Build or install failsim as a whole.");
 }
 
 }  // namespace
@@ -146,17 +162,11 @@ std::optional<std::string> port_in_use(const ClusterDescription& description) {
 }
 
 fs::path node_executable() {
-  std::error_code error;
-  const fs::path self = fs::read_symlink("/proc/self/exe", error);
-  const fs::path beside = self.parent_path() / "failsim-node";
-  const fs::path installed = self.parent_path().parent_path() / "libexec/failsim/failsim-node";
-  for (const fs::path& place : {beside, installed}) {
-    if (!error && ::access(place.c_str(), X_OK) == 0) return place;
-  }
-  fail(Code::kNotFound,
-       "The program failsim-node is missing: it belongs in " + beside.string() + " or " +
-           installed.string() + ".",
-       "Build or install failsim as a whole.");
+  return executable_called("failsim-node");
+}
+
+fs::path remote_executable() {
+  return executable_called("failsim-remote");
 }
 
 void check_birth(const BirthOptions& options) {
@@ -193,7 +203,7 @@ ClusterDescription create_cluster(const ClusterDirectory& directory, const Birth
   begin_birth(directory);
   std::string bootstrap;
   const auto status = google::protobuf::util::MessageToJsonString(
-      bootstrap_of(description, properties), &bootstrap);
+      bootstrap_of(description, options.seed, properties), &bootstrap);
   if (!status.ok()) fail(Code::kInvalidData, "The bootstrap cannot be written as JSON.", "");
   replace_file(directory.bootstrap_file(), bootstrap + "\n");
   replace_file(directory.token_file(), random_hex(32) + "\n");
@@ -203,13 +213,16 @@ ClusterDescription create_cluster(const ClusterDirectory& directory, const Birth
   return description;
 }
 
-Layout layout_in(const ClusterDirectory& directory) {
+pb::Bootstrap bootstrap_in(const ClusterDirectory& directory) {
   pb::Bootstrap bootstrap;
   const std::string text = read_file(directory.bootstrap_file()).value_or("");
-  if (google::protobuf::util::JsonStringToMessage(text, &bootstrap).ok())
-    return layout_of(bootstrap);
+  if (google::protobuf::util::JsonStringToMessage(text, &bootstrap).ok()) return bootstrap;
   fail(Code::kInvalidData, directory.bootstrap_file().string() + " is missing or damaged.",
        "Put it back from a copy.");
+}
+
+Layout layout_in(const ClusterDirectory& directory) {
+  return layout_of(bootstrap_in(directory));
 }
 
 // The store is made beside its place: what is there is whole.

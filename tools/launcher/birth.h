@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "cluster/layout.h"
+#include "cluster/proto/state.pb.h"
 #include "tools/client/directory.h"
 
 namespace failsim::cli {
@@ -16,6 +17,7 @@ struct BirthOptions {
   std::uint32_t nodes = 3;
   std::uint64_t node_memory_bytes = kDefaultNodeMemory;
   std::vector<std::string> properties;  // NAME=VALUE of the cluster
+  std::optional<std::uint32_t> seed = std::nullopt;  // of its identifiers; none: they are random
 };
 
 // A Failure unless every property is known and in its range. Writes nothing.
@@ -30,6 +32,7 @@ void begin_birth(const ClusterDirectory& directory);
 ClusterDescription create_cluster(const ClusterDirectory& directory, const BirthOptions& options);
 
 // What the cluster was created with.
+pb::Bootstrap bootstrap_in(const ClusterDirectory& directory);
 Layout layout_in(const ClusterDirectory& directory);
 
 // Makes the store of a node that was added or of a witness, unless it has one.
@@ -50,5 +53,7 @@ inline constexpr const char* kLinkFile = "open.html";
 
 // The failsim-node that lies beside this executable, or was installed with it.
 fs::path node_executable();
+// The same of failsim-remote.
+fs::path remote_executable();
 
 }  // namespace failsim::cli

@@ -39,7 +39,8 @@ Children::Children(ClusterDirectory directory, ClusterDescription description, b
       program_(node_executable()) {}
 
 const Child& Children::start(Child child, const std::vector<std::string>& command, int listener) {
-  const int network = network_ == nullptr ? -1 : network_->of(child.name).descriptor();
+  const bool is_outside = network_ == nullptr || child.node == kGatewayChild;
+  const int network = is_outside ? -1 : network_->of(child.name).descriptor();
   child.started = std::chrono::steady_clock::now();
   child.pid = spawn(command, child.log, {network, listener});
   // A child that has ended already has no mark; it is reaped in its turn.
@@ -90,6 +91,15 @@ const Child& Children::start_node(std::uint32_t node, Start how) {
   if (!listener) fail(listener.error());
   command.insert(command.end(), {"--api-socket", std::to_string(kInheritedListener)});
   return start(std::move(child), command, listener.value().get());
+}
+
+const Child& Children::start_gateway(const node::Endpoint& at) {
+  Child child;
+  child.name = "gateway";
+  child.node = kGatewayChild;
+  child.log = directory_.winrm_log();
+  return start(std::move(child), {remote_executable().string(), "winrm", "--dir",
+                                  directory_.path().string(), "--listen", at.text()});
 }
 
 bool Children::does_volume_listen() const {
@@ -145,6 +155,7 @@ RunningProcesses Children::running() const {
   RunningProcesses running;
   running.supervisor = *mark_of(::getpid());
   for (const Child& child : children_) {
+    if (child.node == kGatewayChild) continue;
     running.children.push_back({child.name, child.mark, child.instance});
   }
   return running;

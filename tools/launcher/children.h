@@ -1,5 +1,5 @@
-// The processes of a cluster as their parent has them: the volume and the nodes, from their start
-// until they are reaped.
+// The processes of a cluster as their parent has them: the volume, the nodes and the gateway,
+// from their start until they are reaped.
 #pragma once
 
 #include <chrono>
@@ -18,6 +18,9 @@
 #include "tools/launcher/cluster_network.h"
 
 namespace failsim::cli {
+
+// Stands for the number of a node in the child that is the gateway.
+inline constexpr std::uint32_t kGatewayChild = UINT32_MAX;
 
 struct Child {
   std::string name;
@@ -47,6 +50,8 @@ class Children {
   // A new process, under a new instance if it is a node. A Failure if it cannot be started.
   const Child& start_volume();
   const Child& start_node(std::uint32_t node, Start how = Start::kAsUsual);
+  // In the network of its parent. It is signalled and waited for with the nodes.
+  const Child& start_gateway(const node::Endpoint& at);
 
   struct Ended {
     Child child;
@@ -66,7 +71,7 @@ class Children {
   // The newest process of "node-K" or "volume" that is not reaped; until then one that was killed
   // may still have its files.
   std::optional<pid_t> process_of(const std::string& name) const;
-  // All of them and this very process.
+  // All of them but the gateway, and this very process.
   RunningProcesses running() const;
 
  private:

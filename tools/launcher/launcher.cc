@@ -12,6 +12,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "cluster/state/seeded.h"
 #include "cluster/units.h"
 #include "node/guard/certificate.h"
 #include "tools/client/control.h"
@@ -20,6 +21,7 @@
 #include "tools/client/output.h"
 #include "tools/client/registry.h"
 #include "tools/launcher/cluster_network.h"
+#include "tools/launcher/gateway.h"
 #include "tools/launcher/supervisor.h"
 
 namespace failsim::cli {
@@ -66,6 +68,11 @@ void refuse_contradiction(const LaunchOptions& options, const ClusterDescription
   if (options.node_memory_given && options.birth.node_memory_bytes != found.node_memory_bytes) {
     fail_usage(there + " has nodes of " + show_size(found.node_memory_bytes) + " memory.", next);
   }
+  if (options.birth.seed &&
+      bootstrap_in(options.directory).cluster_id() != seeded_cluster_id(*options.birth.seed)) {
+    fail_usage(there + " was not created with --seed " + std::to_string(*options.birth.seed) + ".",
+               "Leave the option out, or begin anew with --fresh.");
+  }
   if (!options.birth.properties.empty()) {
     fail_usage(there + " exists already, and --set is for its birth.",
                "So are --profile, --sites and --networks. Start it without them, then use: "
@@ -89,6 +96,8 @@ bool kill_leftovers(const ClusterDirectory& directory) {
   }
   remove_file(directory.processes_file());
   remove_file(directory.endpoints_file());
+  remove_file(directory.winrm_file());
+  remove_file(directory.strict_file());
   return any;
 }
 
@@ -126,6 +135,11 @@ void remove_content(const ClusterDirectory& directory) {
                                 directory.endpoints_file(),
                                 directory.processes_file(),
                                 directory.supervisor_log(),
+                                directory.winrm_file(),
+                                directory.winrm_log(),
+                                directory.strict_file(),
+                                directory.coverage_file(),
+                                directory.remote(),
                                 directory.path() / "control.sock",
                                 directory.path() / "failpoints",
                                 directory.path() / kLinkFile,
@@ -175,9 +189,25 @@ ClusterDescription make_or_take_up(const LaunchOptions& options) {
   return remembered(options, *found);
 }
 
+// One that a killed cluster has left must not be taken for this one's.
+void clear_ready_file(const fs::path& file) {
+  std::error_code absent;
+  const fs::file_status found = fs::symlink_status(file, absent);
+  if (fs::exists(found) && !fs::is_regular_file(found)) {
+    fail_usage("--ready-file " + file.string() + " exists, and is no plain file.",
+               "Name one that may be replaced.");
+  }
+  if (::access(file.parent_path().c_str(), W_OK) != 0) {
+    fail_errno("--ready-file cannot be written in " + file.parent_path().string(),
+               "Name a file in a directory that you may write.");
+  }
+  remove_file(file);
+}
+
 ClusterDescription prepare(const LaunchOptions& options) {
+  if (!options.ready_file.empty()) clear_ready_file(options.ready_file);
   ClusterDescription description = make_or_take_up(options);
-  if (options.outside) {
+  if (options.outside || (options.winrm && !is_on_loopback(*options.winrm))) {
     if (const auto error = node::make_certificate(options.directory.path().string())) fail(*error);
   }
   return description;
@@ -200,8 +230,21 @@ void check(const LaunchOptions& options) {
     fail_usage("--listen and --netns exclude each other: a network of its own is reached by no "
                "other machine.", "Leave one of them out.");
   }
+  if (options.winrm) remote_executable();
   if (!options.netns) return;
   if (const auto error = ClusterNetwork::try_out()) fail(*error);
+}
+
+SupervisorOptions supervision_of(const LaunchOptions& options, ClusterDescription description) {
+  SupervisorOptions supervisor{options.directory, std::move(description)};
+  supervisor.faults = options.faults;
+  supervisor.outside = options.outside;
+  supervisor.netns = options.netns;
+  supervisor.without = options.without;
+  supervisor.winrm = options.winrm;
+  supervisor.strict = options.strict;
+  supervisor.ready_file = options.ready_file;
+  return supervisor;
 }
 
 void send_report(int channel, const json::object& report) {
@@ -231,11 +274,7 @@ void detach_streams(const ClusterDirectory& directory) {
   int status = 0;
   try {
     detach_streams(options.directory);
-    SupervisorOptions supervisor{options.directory, description};
-    supervisor.faults = options.faults;
-    supervisor.outside = options.outside;
-    supervisor.netns = options.netns;
-    supervisor.without = options.without;
+    SupervisorOptions supervisor = supervision_of(options, description);
     supervisor.on_ready = [&](const json::object& endpoints) {
       reported = true;
       send_report(channel, {{"ready", endpoints}});
@@ -324,11 +363,7 @@ int launch_in_foreground(const LaunchOptions& options, bool follow_logs,
                          const std::function<void(const json::object&)>& on_ready) {
   check(options);
   const DirectoryLock lock(options.directory);
-  SupervisorOptions supervisor{options.directory, prepare(options)};
-  supervisor.faults = options.faults;
-  supervisor.outside = options.outside;
-  supervisor.netns = options.netns;
-  supervisor.without = options.without;
+  SupervisorOptions supervisor = supervision_of(options, prepare(options));
   supervisor.follow_logs = follow_logs;
   supervisor.on_ready = on_ready;
   return supervise(std::move(supervisor));

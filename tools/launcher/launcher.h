@@ -25,6 +25,9 @@ struct LaunchOptions {
   // Where node-1 serves its interface to other machines, too; node-2 at the next port, and so on.
   std::optional<node::Endpoint> outside = std::nullopt;
   std::vector<std::string> without = {};  // members that are not started
+  std::optional<node::Endpoint> winrm = std::nullopt;  // where the gateway listens; none: nowhere
+  bool strict = false;       // what remote clients ask for and is not there is refused loudly
+  fs::path ready_file = {};  // there while the cluster is ready; absolute, or empty
 };
 
 // How long a cluster in the background lives.

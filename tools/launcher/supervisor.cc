@@ -26,9 +26,11 @@
 #include "tools/launcher/cluster_network.h"
 #include "tools/launcher/evidence.h"
 #include "tools/launcher/fault_commands.h"
+#include "tools/launcher/gateway.h"
 #include "tools/launcher/launcher_notes.h"
 #include "tools/launcher/log_follower.h"
 #include "tools/launcher/readiness_watch.h"
+#include "tools/launcher/revival.h"
 #include "tools/launcher/shutdown.h"
 
 namespace failsim::cli {
@@ -39,9 +41,6 @@ using std::chrono::steady_clock;
 
 constexpr milliseconds kEndLimit{5'000};     // of who is asked to end; then SIGKILL
 constexpr milliseconds kVolumeLimit{5'000};  // until a volume that was started listens
-constexpr milliseconds kQuickDeath{1'000};   // of a volume that will not do better at once
-constexpr int kQuickDeathsAllowed = 5;       // then it is started only now and then
-constexpr milliseconds kVolumePause{2'000};  // so soon it may be back when a full disk has room
 constexpr milliseconds kLogPause{100};
 
 class Supervisor {
@@ -66,20 +65,25 @@ class Supervisor {
   void turn();
   void take_signals();
   void take_readiness();
+  void announce_if_ready();
   void take_command();
   json::object obey(const json::object& command);
   json::object obey_about_node(const std::string& verb, const json::object& command);
   json::object obey_about_faults(const std::string& verb, const json::object& command);
   void reap();
   void ended(const Child& child, int status);
-  void volume_ended(const Child& volume);
+  void gateway_ended(const Child& child, int status);
+  void say_that_it_keeps_ending(const Child& child) const;
   void restart_volume_when_due();
+  void look_after_gateway();
 
+  void give_up(Failure failure);
   void stop(int signal);
   int poll_timeout() const;
 
   json::object endpoints(const RunningProcesses& running) const;
   void publish();
+  void write_ready_file(json::object content) const;
   void follow_logs();
   void close_down();
   void say(const std::string& text) const;
@@ -91,17 +95,18 @@ class Supervisor {
   Children children_;
   EvidenceReports evidence_;
   ReadinessWatch readiness_;
-  bool ready_ = false;
+  bool are_nodes_ready_ = false;
+  bool ready_ = false;  // the gateway, too
   std::uint32_t registered_nodes_ = 0;
   std::optional<Failure> failure_;
   Shutdown shutdown_;
   bool interrupted_ = false;
-  int quick_deaths_ = 0;                                // of the volume, in a row
-  std::optional<steady_clock::time_point> volume_due_;  // it is started again then
+  Revival volume_revival_;
   std::map<NodeId, LogFollower> logs_;
   std::optional<LauncherNotes> notes_;     // only of a cluster that is recorded
   std::optional<ClusterNetwork> network_;  // only with --netns
   std::optional<FaultCommands> faults_;    // none with --no-faults
+  std::optional<Gateway> gateway_;         // only with --winrm
 };
 
 Supervisor::Supervisor(SupervisorOptions options)
@@ -122,8 +127,7 @@ int Supervisor::run() {
     open();
     start_all();
   } catch (const Failure& failure) {
-    failure_ = failure;
-    stop(SIGKILL);
+    give_up(failure);
   }
   while (!shutdown_.is_over()) {
     try {
@@ -148,6 +152,9 @@ void Supervisor::open() {
   signals_ = ::signalfd(-1, &caught, SFD_CLOEXEC | SFD_NONBLOCK);
   if (signals_ < 0) fail_errno("Starting the supervisor failed", "Try again.");
   remove_file(options_.directory.endpoints_file());
+  remove_file(options_.directory.winrm_file());
+  remove_file(options_.directory.strict_file());
+  if (options_.strict) replace_file(options_.directory.strict_file(), "");
   listener_ = listen_for_commands(options_.directory.path());
   publish();
   register_cluster();
@@ -215,6 +222,9 @@ void Supervisor::start_all() {
   for (const NodeId member : options_.directory.members()) {
     if (std::count(without.begin(), without.end(), node_name(member)) == 0) start_node(member);
   }
+  if (options_.winrm) {
+    started(gateway_.emplace(options_.directory, *options_.winrm, children_).start());
+  }
   readiness_.start(options_.directory, options_.description, secret_);
 }
 
@@ -240,6 +250,7 @@ void Supervisor::turn() {
   if (waiting[2].revents != 0) take_readiness();
   if (faults_ && !shutdown_.has_begun()) faults_->faults().end_due();
   restart_volume_when_due();
+  look_after_gateway();
   follow_logs();
   shutdown_.advance();
 }
@@ -247,10 +258,12 @@ void Supervisor::turn() {
 int Supervisor::poll_timeout() const {
   if (!shutdown_.has_begun()) {
     const int pause = options_.follow_logs ? static_cast<int>(kLogPause.count()) : -1;
-    auto look = faults_ ? faults_->faults().next_look() : std::nullopt;
-    if (volume_due_) look = std::min(look.value_or(*volume_due_), *volume_due_);
-    if (!look) return pause;
-    const auto rest = std::chrono::ceil<milliseconds>(*look - steady_clock::now()).count();
+    constexpr auto kNoLook = steady_clock::time_point::max();
+    auto look = volume_revival_.due().value_or(kNoLook);
+    if (faults_) look = std::min(look, faults_->faults().next_look().value_or(kNoLook));
+    if (gateway_) look = std::min(look, gateway_->next_look().value_or(kNoLook));
+    if (look == kNoLook) return pause;
+    const auto rest = std::chrono::ceil<milliseconds>(look - steady_clock::now()).count();
     const int until_look = static_cast<int>(std::clamp<std::int64_t>(rest, 0, 1'000));
     return pause < 0 ? until_look : std::min(pause, until_look);
   }
@@ -276,13 +289,19 @@ void Supervisor::take_signals() {
 
 void Supervisor::take_readiness() {
   if (!readiness_.take_end() || shutdown_.has_begun()) return;
-  if (readiness_.missing()) {
-    failure_ = Failure{*readiness_.missing(), kExitTimeout};
-    stop(SIGKILL);
-    return;
-  }
+  if (readiness_.missing()) return give_up({*readiness_.missing(), kExitTimeout});
+  are_nodes_ready_ = true;
+  announce_if_ready();
+}
+
+void Supervisor::announce_if_ready() {
+  if (!are_nodes_ready_ || (gateway_ && !gateway_->access())) return;
   ready_ = true;
-  publish();
+  try {
+    publish();
+  } catch (const Failure& failure) {
+    return give_up(failure);  // whoever waits for its files would wait for ever
+  }
   say("the cluster is ready");
   if (options_.on_ready) {
     const std::optional<RunningProcesses> running = options_.directory.processes();
@@ -360,6 +379,7 @@ void Supervisor::reap() {
 
 void Supervisor::ended(const Child& child, int status) {
   say(child.name + " (process " + std::to_string(child.pid) + ") " + describe_end(status));
+  if (child.node == kGatewayChild) return gateway_ended(child, status);
   if (notes_ && child.node != 0) notes_->node_ended(child, status);
   if (shutdown_.has_begun()) return;
   const int exit_status = WIFEXITED(status) ? WEXITSTATUS(status) : -1;
@@ -378,29 +398,46 @@ void Supervisor::ended(const Child& child, int status) {
         kExitFailed};
     stop(SIGKILL);
   } else if (child.node == 0) {
-    volume_ended(child);
+    if (volume_revival_.ended(child.started, steady_clock::now())) say_that_it_keeps_ending(child);
   } else if (!is_silent) {
     evidence_.report(child.node, child.instance, exit_status == 0);
   }
 }
 
-void Supervisor::volume_ended(const Child& volume) {
-  const bool quick = steady_clock::now() - volume.started < kQuickDeath;
-  quick_deaths_ = quick ? quick_deaths_ + 1 : 0;
-  const bool may_do_better = quick_deaths_ < kQuickDeathsAllowed;
-  volume_due_ = steady_clock::now() + (may_do_better ? milliseconds(0) : kVolumePause);
-  if (quick_deaths_ != kQuickDeathsAllowed) return;
-  say("the volume keeps ending and is started again every " +
-      std::to_string(kVolumePause.count() / 1000) + " s: " + last_line(volume.log));
+void Supervisor::gateway_ended(const Child& child, int status) {
+  if (!ready_ && !shutdown_.has_begun()) {
+    give_up({gateway_->not_started(describe_end(status) + " while the cluster started")});
+  }
+  if (gateway_->ended(child)) say_that_it_keeps_ending(child);
+}
+
+void Supervisor::say_that_it_keeps_ending(const Child& child) const {
+  say("the " + child.name + " keeps ending and is started again every " +
+      std::to_string(Revival::kPause.count()) + " s: " + last_line(child.log));
 }
 
 void Supervisor::restart_volume_when_due() {
-  if (!volume_due_ || shutdown_.has_begun() || steady_clock::now() < *volume_due_) return;
-  if (!children_.is_volume_alive()) {
-    volume_due_ = steady_clock::now() + kVolumePause;  // once more, if this fails
-    start_volume();
+  if (shutdown_.has_begun()) return;
+  volume_revival_.start_when_due(steady_clock::now(), [this] {
+    if (!children_.is_volume_alive()) start_volume();
+  });
+}
+
+void Supervisor::look_after_gateway() {
+  if (!gateway_ || shutdown_.has_begun()) return;
+  if (const Child* child = gateway_->restart_when_due()) started(*child);
+  if (gateway_->has_begun_to_listen()) {
+    say("the gateway listens at " + text_in(*gateway_->access(), "endpoint"));
+    ready_ ? publish() : announce_if_ready();
+  } else if (!ready_ && gateway_->is_overdue()) {
+    give_up({gateway_->not_started("did not begin to listen"), kExitTimeout});
   }
-  volume_due_.reset();
+}
+
+// The cluster does not come up.
+void Supervisor::give_up(Failure failure) {
+  failure_ = std::move(failure);
+  stop(SIGKILL);
 }
 
 void Supervisor::stop(int signal) {
@@ -413,6 +450,11 @@ void Supervisor::stop(int signal) {
 
 json::object Supervisor::endpoints(const RunningProcesses& running) const {
   json::object found = endpoints_of(options_.directory, options_.description, running);
+  if (gateway_ && gateway_->access()) {
+    found["winrm"] = json::object{{"endpoint", text_in(*gateway_->access(), "endpoint")},
+                                  {"user", text_in(*gateway_->access(), "user")},
+                                  {"file", options_.directory.winrm_file().string()}};
+  }
   if (!options_.outside) return found;
   found["certificate_file"] = options_.directory.certificate_file().string();
   for (json::value& row : found["nodes"].get_array()) {
@@ -428,7 +470,16 @@ void Supervisor::publish() {
   options_.directory.write_processes(running);
   if (!ready_ || shutdown_.has_begun()) return;
   register_cluster();
-  replace_file(options_.directory.endpoints_file(), json::serialize(endpoints(running)) + "\n");
+  json::object found = endpoints(running);
+  replace_file(options_.directory.endpoints_file(), json::serialize(found) + "\n");
+  if (!options_.ready_file.empty()) write_ready_file(std::move(found));
+}
+
+// With the secrets, which endpoints.json only points to.
+void Supervisor::write_ready_file(json::object content) const {
+  content["token"] = options_.directory.token();
+  if (gateway_ && gateway_->access()) content["winrm"] = *gateway_->access();
+  replace_file(options_.ready_file, json::serialize(content) + "\n");
 }
 
 void Supervisor::follow_logs() {
@@ -446,6 +497,8 @@ void Supervisor::close_down() {
   readiness_.join();
   follow_logs();
   remove_file(options_.directory.endpoints_file());
+  if (!options_.ready_file.empty()) remove_file(options_.ready_file);
+  remove_file(options_.directory.strict_file());
   remove_file(options_.directory.processes_file());
   remove_file(options_.directory.path() / "control.sock");
   Registry(state_directory()).forget(options_.directory.path());

@@ -4,7 +4,8 @@
 // It runs in the process that calls it until the cluster is down; the caller holds the lock of the
 // directory. Its children are killed with it
 // (PR_SET_PDEATHSIG), are in process groups of their own (a Control-C of the terminal does not
-// reach them) and write into log files. A dead node is not started again by itself; the volume is.
+// reach them) and write into log files. A dead node is not started again by itself; the volume and
+// the gateway are.
 #pragma once
 
 #include <functional>
@@ -22,8 +23,12 @@ struct SupervisorOptions {
   bool netns = false;        // each process in a network namespace of its own
   std::optional<node::Endpoint> outside = std::nullopt;  // see LaunchOptions
   std::vector<std::string> without = {};                 // likewise
+  std::optional<node::Endpoint> winrm = std::nullopt;    // likewise
+  bool strict = false;                                   // likewise
+  fs::path ready_file = {};                              // likewise
   bool follow_logs = false;  // copy the nodes' lines to standard output
-  // Called once, with the content of endpoints.json, when every node is Up and there is a leader.
+  // Called once, with the content of endpoints.json, when every node is Up, there is a leader, and
+  // the gateway listens.
   std::function<void(const json::object&)> on_ready = nullptr;
 };
 

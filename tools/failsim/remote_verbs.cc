@@ -1,0 +1,109 @@
+// ssh-command and coverage: what concerns clients from afar.
+#include <algorithm>
+#include <tuple>
+
+#include <unistd.h>
+
+#include "cluster/unicode.h"
+#include "cluster/units.h"
+#include "tools/failsim/verb.h"
+#include "tools/launcher/birth.h"
+
+namespace failsim::cli {
+namespace {
+
+int ssh_command(Context& context, const Arguments& arguments) {
+  const std::string role = arguments.text("--role");
+  if (role != "read" && role != "operate" && role != "break") {
+    fail_usage("--role cannot be \"" + shortened(role) + "\".", "Give read, operate or break.");
+  }
+  context.description();  // or there is no cluster
+  const std::string directory = context.directory().path().string();
+  const std::string program = remote_executable().string();
+  ::execl(program.c_str(), program.c_str(), "ssh", "--dir", directory.c_str(), "--role",
+          role.c_str(), nullptr);
+  fail_errno("Starting " + program + " failed", "Build or install failsim as a whole.");
+}
+
+// What was not there first, then by kind and name.
+json::array coverage_in(const ClusterDirectory& directory) {
+  const auto parsed = parse_json(read_own_file(directory.coverage_file()).value_or("[]"));
+  const auto is_row = [](const json::value& row) { return row.is_object(); };
+  if (!parsed || !parsed->is_array() ||
+      !std::all_of(parsed->get_array().begin(), parsed->get_array().end(), is_row)) {
+    fail(Code::kInvalidData, directory.coverage_file().string() + " is damaged.",
+         "Begin anew with: failsim coverage --clear");
+  }
+  const auto rank = [](const json::value& value) {
+    const json::object& row = value.get_object();
+    return std::tuple(flag_in(row, "is_there"), text_in(row, "kind"), text_in(row, "name"));
+  };
+  json::array rows = parsed->get_array();
+  std::sort(rows.begin(), rows.end(),
+            [&](const json::value& a, const json::value& b) { return rank(a) < rank(b); });
+  return rows;
+}
+
+void show_coverage(Output& output, const json::array& asked) {
+  std::vector<Row> rows;
+  for (const json::value& value : asked) {
+    const json::object& row = value.get_object();
+    rows.push_back({flag_in(row, "is_there") ? "yes" : "no", as_one_line(text_in(row, "kind")),
+                    std::to_string(number_in(row, "count")), as_one_line(text_in(row, "name"))});
+  }
+  output.table({"THERE", "KIND", "COUNT", "NAME"}, rows);
+}
+
+int remote_coverage(Context& context, const Arguments& arguments) {
+  const ClusterDirectory directory = context.directory();
+  context.description();  // or there is no cluster
+  if (arguments.flag("--clear")) {
+    if (arguments.flag("--missing")) {
+      fail_usage("--clear shows nothing, so --missing means nothing.", "Give one of them.");
+    }
+    remove_file(directory.coverage_file());
+    context.output().message("What remote clients have asked for is forgotten.");
+    if (context.json()) context.output().data(json::array());
+    return 0;
+  }
+  json::array rows = coverage_in(directory);
+  const bool was_asked = !rows.empty();
+  const auto first_there = std::find_if(rows.begin(), rows.end(), [](const json::value& row) {
+    return flag_in(row.get_object(), "is_there");
+  });
+  const auto missing = static_cast<std::uint64_t>(first_there - rows.begin());
+  if (arguments.flag("--missing")) rows.erase(first_there, rows.end());
+  if (context.json()) {
+    context.output().data(rows);
+  } else if (!rows.empty()) {
+    show_coverage(context.output(), rows);
+  } else {
+    context.output().message(was_asked ? "Everything that remote clients asked for was there."
+                                       : "No remote client has asked for anything. They come in "
+                                         "by `failsim up --winrm` and `failsim ssh-command`.");
+  }
+  if (missing == 0 || !fs::exists(directory.strict_file())) return 0;
+  fail(Code::kNotFound,
+       "The cluster is strict, and lacks " + counted(missing, "thing") +
+           " that remote clients asked for.",
+       "List them: failsim coverage --missing. Forget them: failsim coverage --clear");
+}
+
+}  // namespace
+
+std::vector<Verb> remote_verbs() {
+  return {
+      {"ssh-command",
+       "Serve a client of SSH, as the forced command of its key",
+       {option("--role", "ROLE", "What the client may do: read, operate or break", "break")},
+       "  failsim ssh-command --cluster lab --role read\n",
+       ssh_command},
+      {"coverage",
+       "Show what remote clients asked for, and what of it was not there",
+       {flag("--missing", "Only what was not there"), flag("--clear", "Forget all of it")},
+       "  failsim coverage\n  failsim coverage --missing --output json\n",
+       remote_coverage},
+  };
+}
+
+}  // namespace failsim::cli

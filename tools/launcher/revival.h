@@ -1,0 +1,43 @@
+// When a child that has ended is started again: at once, and only now and then if it keeps ending.
+#pragma once
+
+#include <chrono>
+#include <optional>
+
+namespace failsim::cli {
+
+class Revival {
+ public:
+  using Clock = std::chrono::steady_clock;
+
+  // So soon it may be back when a full disk has room.
+  static constexpr std::chrono::seconds kPause{2};
+
+  // True once, when it turns out to keep ending.
+  bool ended(Clock::time_point started, Clock::time_point now) {
+    quick_deaths_ = now - started < kQuickDeath ? quick_deaths_ + 1 : 0;
+    due_ = quick_deaths_ < kQuickDeathsAllowed ? now : now + kPause;
+    return quick_deaths_ == kQuickDeathsAllowed;
+  }
+
+  // Nothing while it runs.
+  std::optional<Clock::time_point> due() const { return due_; }
+
+  // Calls `start` if the time has come; if that throws, it is due again after the pause.
+  template <typename Start>
+  void start_when_due(Clock::time_point now, const Start& start) {
+    if (!due_ || now < *due_) return;
+    due_ = now + kPause;
+    start();
+    due_.reset();
+  }
+
+ private:
+  static constexpr std::chrono::seconds kQuickDeath{1};  // of one that will not do better at once
+  static constexpr int kQuickDeathsAllowed = 5;
+
+  int quick_deaths_ = 0;  // in a row
+  std::optional<Clock::time_point> due_;
+};
+
+}  // namespace failsim::cli
