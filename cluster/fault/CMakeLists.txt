@@ -1,4 +1,5 @@
 target_sources(cluster PRIVATE
+  ${CMAKE_CURRENT_SOURCE_DIR}/answer.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/describe.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/elsewhere.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/failpoint.cc

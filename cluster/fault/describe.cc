@@ -4,6 +4,7 @@
 #include <array>
 #include <string_view>
 
+#include "cluster/fault/answer.h"
 #include "cluster/fault/elsewhere.h"
 #include "cluster/fault/failpoint.h"
 #include "cluster/fault/value.h"
@@ -11,8 +12,8 @@
 namespace failsim::fault {
 namespace {
 
-std::string_view place_word(Place place) {
-  switch (place) {
+std::string_view place_word(const Kind& kind) {
+  switch (kind.place) {
     case Place::kNode:
       return " NODES";
     case Place::kLink:
@@ -20,7 +21,7 @@ std::string_view place_word(Place place) {
     case Place::kGuest:
       return " VMS";
     case Place::kPoint:
-      return " POINT";
+      return is_answer(kind) ? " OPERATION" : " POINT";
     case Place::kVolume:
     case Place::kCluster:
       break;
@@ -144,6 +145,27 @@ a point was passed.
   `after-persist`, `before-send`, `after-send`
 - `round.N.begin`, `round.N.end`, N from 1 to )";
 
+constexpr std::string_view kAnswersText = R"(
+## Scripted answers
+
+`answer` hits an operation of [the HTTP interface](http.md#operations), and so the command line,
+PowerShell and remote clients, which all ask through it.
+
+| to | order |
+|---|---|
+| fail the third migration, as Hyper-V's event 21502 does | `answer migrate error=21502 skip=2 count=1` |
+| deny every new VM | `answer createVm error=5` |
+| answer the next list after two seconds | `answer listVms delay=2s count=1` |
+
+* Requests are counted from the injection, over the whole cluster; `failsim fault list` shows how many
+  came and how many were hit. A client that tries again, as the command line does after error 21 or
+  five seconds of silence, is counted again.
+* `error` is any number; [a known one](errors.md) brings its name and HTTP status, another has 409.
+  The request is not performed: there is no task, job or event. To break a migration under way, use a
+  named point.
+* With `delay` alone the request is performed at once, and only its answer is late.
+)";
+
 std::string orders_text(std::string_view orders) {
   std::string text;
   while (!orders.empty()) {
@@ -179,7 +201,7 @@ bool is_over_at_once(const Kind& kind) {
 }
 
 std::string usage(const Kind& kind) {
-  std::string text = std::string(kind.name) + std::string(place_word(kind.place));
+  std::string text = std::string(kind.name) + std::string(place_word(kind));
   for (const Parameter& parameter : kind.parameters) {
     const std::string one = std::string(parameter.name) + "=...";
     text += parameter.fallback ? " [" + one + "]" : " " + one;
@@ -203,7 +225,7 @@ std::string markdown() {
   text += std::string(kTermsText) + std::to_string(kNamedRounds) +
           "\n- `prepared`, `converged`, `blackout.begin`, `blackout.released`, `blackout.held`,\n"
           "  `blackout.end`, `owner.flip`, `arrived`, `verified`\n";
-  text += elsewhere_text();
+  text += std::string(kAnswersText) + elsewhere_text();
   return text;
 }
 

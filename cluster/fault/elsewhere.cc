@@ -102,6 +102,8 @@ constexpr std::array kElsewhere = {
               "failsim property set cluster SameSubnetDelay 2000", ""},
     Elsewhere{"Operators", "two migrations of one VM, target is the source, unknown or down",
               "failsim migrate web --to node-2", "refused before there is a job"},
+    Elsewhere{"Operators", "a method that fails or is slow, as in a mock of the management server",
+              "answer migrate error=21502 skip=2 count=1\nanswer listVms delay=2s", ""},
     Elsewhere{"Operators", "request repeated, or to a node that does not lead", "",
               "every client does both; `failsim simulate` and `writers` of a scenario"},
 };

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "cluster/event_table.h"
+#include "cluster/fault/answer.h"
 #include "cluster/fault/kind.h"
 #include "cluster/migration/job.h"
 #include "cluster/migration/migration_state.h"
@@ -270,7 +271,7 @@ std::span<const std::string> point_names() {
 std::optional<PointId> find_point(std::string_view name) {
   const std::span<const std::string> names = point_names();
   const auto found = std::find(names.begin(), names.end(), name);
-  if (found == names.end()) return std::nullopt;
+  if (found == names.end()) return find_operation_point(name);
   return static_cast<PointId>(found - names.begin());
 }
 

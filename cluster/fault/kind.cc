@@ -126,6 +126,12 @@ constexpr std::array kPressure = {
     required("bytes", Unit::kSize, kMi, kTi, "memory of the node that is taken away")};
 constexpr std::array kTerms = {Parameter{
     "terms", Unit::kTerms, 0, 0, std::nullopt, {}, "what happens there, for example 1*kill"}};
+constexpr std::array kScript = {
+    optional("error", Unit::kCount, 0, UINT32_MAX, 0,
+             "the code that the request is refused with; it is performed if 0"),
+    optional("delay", Unit::kDuration, 0, kMinute, 0, "how long the answer is held back"),
+    optional("skip", Unit::kCount, 0, 1'000'000, 0, "how many requests are spared first"),
+    optional("count", Unit::kCount, 0, 1'000'000, 0, "how many are hit then; all if 0")};
 
 // ---- The table ----------------------------------------------------------------------------------
 
@@ -299,6 +305,10 @@ constexpr std::array kKinds = {
     Kind{"failpoint", "point", Place::kPoint, Effect::kArm, kTerms, kByLauncher, Costs::kNothing,
          kLasts, "The point is disarmed.",
          "What the terms say happens when a migration passes the named point."},
+    Kind{"answer", "point", Place::kPoint, Effect::kArm, kScript, kByLauncher, Costs::kNothing,
+         kLasts, "Requests are answered as usual; an answer that is held back keeps its time.",
+         "Requests for an operation of the HTTP interface are refused, or answered late.",
+         no("its clients ask the members themselves, without an HTTP interface")},
 };
 
 }  // namespace

@@ -5,6 +5,7 @@
 #include <cassert>
 #include <optional>
 
+#include "cluster/fault/answer.h"
 #include "cluster/fault/failpoint.h"
 #include "cluster/fault/value.h"
 #include "cluster/request/words.h"
@@ -56,8 +57,9 @@ Error unknown_parameter(const Kind& kind, std::string_view name) {
 
 // ---- The selector and the place -----------------------------------------------------------------
 
-std::string place_text(Place place) {
-  switch (place) {
+std::string place_text(const Kind& kind) {
+  if (is_answer(kind)) return "an operation of the HTTP interface, such as migrate or listVms";
+  switch (kind.place) {
     case Place::kNode:
       return "nodes, such as node-2, leader or owner(web)";
     case Place::kLink:
@@ -75,8 +77,8 @@ std::string place_text(Place place) {
 }
 
 Error wrong_place(const Kind& kind, std::string_view on) {
-  return refused("The fault " + std::string(kind.name) + " hits " + place_text(kind.place) +
-                     ", not \"" + shortened(on) + "\".",
+  return refused("The fault " + std::string(kind.name) + " hits " + place_text(kind) + ", not \"" +
+                     shortened(on) + "\".",
                  "Name what it hits.");
 }
 
@@ -112,7 +114,11 @@ void take_as_name(Members& members) {
 }
 
 std::optional<Error> check_point(const Selector& on) {
-  if (on.from.names.size() == 1 && find_point(on.from.names.front())) return std::nullopt;
+  const std::span<const std::string> points = point_names();
+  if (on.from.names.size() == 1 &&
+      std::count(points.begin(), points.end(), on.from.names[0]) != 0) {
+    return std::nullopt;
+  }
   const std::string text = to_text(on);
   return refused("There is no point \"" + shortened(text) + "\" to fail at.",
                  meant(nearest_point(text), "See the points with 'failsim fault points'."));
@@ -137,7 +143,7 @@ std::optional<Error> fit_selector(const Kind& kind, std::string_view text, Selec
     case Place::kPoint:
       take_as_name(on.from);
       if (on.from.role != Members::Role::kNames) return wrong_place(kind, text);
-      return kind.place == Place::kPoint ? check_point(on) : std::nullopt;
+      return kind.place == Place::kPoint && !is_answer(kind) ? check_point(on) : std::nullopt;
     case Place::kCluster:
       break;
   }
@@ -152,7 +158,7 @@ std::optional<Error> set_selector(std::string_view text, Order& order) {
       return std::nullopt;
     }
     return refused("The fault " + std::string(order.kind->name) + " does not say what it hits.",
-                   "It hits " + place_text(order.kind->place) + ".");
+                   "It hits " + place_text(*order.kind) + ".");
   }
   Result<Selector> selector = parse_selector(text);
   if (!selector) return selector.error();
@@ -293,6 +299,7 @@ Result<Order> parse_order(std::string_view kind, std::string_view on,
     if (auto error = taken.take(argument)) return *error;
   }
   if (auto error = taken.check_complete()) return *error;
+  if (auto error = answer_refused(order)) return *error;
   return order;
 }
 

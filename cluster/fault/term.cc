@@ -52,8 +52,9 @@ Error unknown_action(std::string_view text, std::string_view word) {
 
 bool is_word(std::string_view word) {
   return !word.empty() && word.size() <= kLongestWord &&
-         std::all_of(word.begin(), word.end(),
-                     [](char c) { return (c >= 'A' && c <= 'Z') || c == '_'; });
+         std::all_of(word.begin(), word.end(), [](char c) {
+           return (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '_';
+         });
 }
 
 // "20%" or "3*" at the front of `rest`.

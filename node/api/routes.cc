@@ -120,6 +120,7 @@ constexpr HttpRoute kRoutes[] = {
     {"listEvents", "GET", "/v1/events", "events; may wait for new ones",
      "since: integer, limit: integer, wait_ms: integer", "", "Event[]",
      "/v1/events?since=10&wait_ms=1000"},
+    // From here on no fault scripts an answer.
     {"injectFault", "POST", "/v1/faults", "inject a fault into this node, or renew it", "",
      "order!: string, id: integer, by: string", "Fault",
      R"(/v1/faults {"order": "disk-slow node-1 min=5ms for=10s", "id": 7})"},
@@ -291,6 +292,21 @@ const HttpRoute* find_route(std::string_view method, std::string_view target) {
     if (route.method == method && fits(route.path, target)) return &route;
   }
   return nullptr;
+}
+
+std::span<const HttpRoute> scriptable_routes() {
+  static const HttpRoute* const kEnd =
+      std::find_if(std::begin(kRoutes), std::end(kRoutes),
+                   [](const HttpRoute& route) { return route.operation == "injectFault"; });
+  return {kRoutes, static_cast<std::size_t>(kEnd - kRoutes)};
+}
+
+std::optional<std::size_t> scriptable_number(std::string_view operation) {
+  const std::span<const HttpRoute> routes = scriptable_routes();
+  for (std::size_t number = 0; number < routes.size(); ++number) {
+    if (routes[number].operation == operation) return number;
+  }
+  return std::nullopt;
 }
 
 std::span<const HttpShape> http_shapes() {

@@ -2,6 +2,8 @@
 // page of the interface are made from it. Nothing else lists a path.
 #pragma once
 
+#include <cstddef>
+#include <optional>
 #include <span>
 #include <string>
 #include <string_view>
@@ -22,6 +24,10 @@ struct HttpRoute {
 std::span<const HttpRoute> http_routes();
 // The first that serves this path, which may have a query; null if none does.
 const HttpRoute* find_route(std::string_view method, std::string_view target);
+// Those whose answers a fault may script: all that concern the cluster itself, and none by which a
+// fault is healed. The number of one is its position; nothing for the others.
+std::span<const HttpRoute> scriptable_routes();
+std::optional<std::size_t> scriptable_number(std::string_view operation);
 
 // An object that is answered: "name: string, guest: Guest?". A type is string, integer, boolean,
 // enumeration ({value, name}), any, or a shape; "?" says that it may be null, "[]" that it is a

@@ -23,10 +23,12 @@
 #include "node/api/service.h"
 #include "node/endings.h"
 #include "node/faults/node_faults.h"
+#include "node/faults/scripted_answers.h"
 #include "node/hypervisor/hypervisor.h"
 #include "node/hypervisor/threads.h"
 #include "node/page/dashboard.h"
 #include "node/page/live_stage.h"
+#include "node/runtime/first_beats.h"
 #include "node/runtime/live_queries.h"
 #include "node/runtime/log.h"
 #include "node/runtime/member_loop.h"
@@ -141,6 +143,7 @@ class Runtime final : public NodeService {
   std::unique_ptr<Hypervisor> hypervisor_;
   std::unique_ptr<PeerLinks> links_;
   std::unique_ptr<HeartbeatSocket> heartbeats_;
+  FirstBeats first_beats_;
   std::unique_ptr<Api> api_;
   std::unique_ptr<Stage> stage_;
   std::unique_ptr<Dashboard> dashboard_;
@@ -291,8 +294,10 @@ std::optional<Error> Runtime::open_transport() {
   config.port = kPeerPort;
   config.recovery_epoch = [this] { return member().recovery_epoch(); };
   config.receive = [this](pb::PeerMessage message) { receive(std::move(message)); };
-  config.link_changed = [](NodeId peer, bool is_up) {
+  config.link_changed = [this](NodeId peer, bool is_up) {
     log(Level::kInfo, "link: to " + node_name(peer) + (is_up ? " is up" : " is down"));
+    if (!is_up) return;
+    for (const auto& [network, beat] : first_beats_.link_is_up(peer)) heartbeats_->send(beat);
   };
   if (faults_ != nullptr) faults_->enter(config);
   auto links = PeerLinks::open(io_, config, admission_);
@@ -345,9 +350,13 @@ std::optional<Error> Runtime::open_api() {
   config.listener = config_.api_socket;
   config.token = config_.token;
   config.secret = config_.secret;
-  const auto handler = [this](const HttpRequest& request, Respond respond) {
+  HttpHandler handler = [this](const HttpRequest& request, Respond respond) {
     dashboard_->handle(request, std::move(respond));
   };
+  if (faults_ != nullptr) {
+    handler = with_scripted_answers(std::move(handler), *config_.failpoints,
+                                    std::bind_front(&Runtime::call_after, this));
+  }
   auto server = HttpServer::open(io_, config, handler);
   if (!server) return server.error();
   http_ = server.take();
@@ -388,6 +397,7 @@ void Runtime::call_after(Duration delay, std::function<void()> call) {
 
 void Runtime::send(const pb::PeerMessage& message) {
   if (message.has_heartbeat()) {
+    first_beats_.said(message);
     heartbeats_->send(message);
   } else {
     links_->send(message);

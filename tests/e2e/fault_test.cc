@@ -233,7 +233,8 @@ TEST_F(Faults, EveryKindThatProcessesPerformIsInjectedAndHealed) {
     if (kind.name == "disk-swap") words += ",node-2";  // stores change places
     if (kind.place == fault::Place::kLink) words += " node-1<->node-2";
     if (kind.place == fault::Place::kGuest) words += " web";
-    if (kind.place == fault::Place::kPoint) words += " owner.flip";
+    if (kind.name == "failpoint") words += " owner.flip";
+    if (kind.name == "answer") words += " migrate error=5";
     for (const fault::Parameter& parameter : kind.parameters) {
       if (parameter.fallback) continue;
       if (parameter.name == "terms") {

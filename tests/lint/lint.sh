@@ -42,7 +42,7 @@ layers=(
   'tools/report: tools/report/ cluster/'
   'tools/sim: tools/sim/ tools/report/ storage/ cluster/'
   'tools/client: tools/client/ tools/report/wording.h node/guard/ node/endings.h cluster/'
-  'tools/launcher: tools/launcher/ tools/client/ node/guard/ node/address.h node/endings.h storage/ cluster/'
+  'tools/launcher: tools/launcher/ tools/client/ node/guard/ node/address.h node/api/routes.h node/endings.h storage/ cluster/'
   'tools/recording: tools/recording/ node/runtime/release_queue.h tools/client/ tools/report/ storage/ cluster/'
   'tools/scenario: tools/scenario/ tools/launcher/ tools/recording/ tools/client/ tools/sim/ tools/report/ storage/ cluster/'
   'tools/scenario/virtual: tools/scenario/ tools/sim/ tools/report/ storage/ cluster/'

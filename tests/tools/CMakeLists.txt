@@ -5,6 +5,7 @@ failsim_test(failsim_cli_test
     cluster_network_test.cc
     command_line_test.cc
     complete_test.cc
+    gateway_test.cc
     named_verb_test.cc
     node_logs_test.cc
     output_test.cc

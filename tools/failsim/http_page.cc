@@ -161,6 +161,17 @@ std::string curl_line(const node::HttpRoute& route) {
   return line;
 }
 
+std::string operations_text() {
+  std::string text =
+      "\n## Operations\n\nThe names of the OpenAPI document, by which a fault "
+      "[scripts an answer](faults.md#scripted-answers).\n\n| operation | request |\n|---|---|\n";
+  for (const node::HttpRoute& route : node::scriptable_routes()) {
+    text += "| `" + std::string(route.operation) + "` | `" + std::string(route.method) + " " +
+            std::string(route.path) + "` |\n";
+  }
+  return text;
+}
+
 }  // namespace
 
 std::string http_page() {
@@ -169,7 +180,7 @@ std::string http_page() {
     if (route.example.empty()) continue;
     text += "| " + std::string(route.purpose) + " | `" + curl_line(route) + "` |\n";
   }
-  return text + std::string(kRules) + std::string(kAnswers);
+  return text + std::string(kRules) + std::string(kAnswers) + operations_text();
 }
 
 }  // namespace failsim::cli

@@ -6,8 +6,11 @@
 #include <sys/resource.h>
 #include <sys/wait.h>
 
+#include "cluster/fault/answer.h"
 #include "cluster/fault/describe.h"
 #include "cluster/fault/value.h"
+#include "cluster/units.h"
+#include "node/api/routes.h"
 #include "tools/client/errors.h"
 
 namespace failsim::cli {
@@ -25,6 +28,22 @@ bool may_end_node(const fault::Order& order) {
 
 bool is_point(const fault::Order& order) {
   return order.kind->effect == Effect::kArm;
+}
+
+// What stands on the board for it.
+fault::Order as_armed(const fault::Order& order) {
+  if (!fault::is_answer(*order.kind)) return order;
+  const std::string& operation = order.on.from.names.front();
+  if (const auto number = node::scriptable_number(operation)) {
+    return fault::failpoint_of(order, *number);
+  }
+  std::vector<std::string_view> known;
+  for (const node::HttpRoute& route : node::scriptable_routes()) known.push_back(route.operation);
+  const std::string near = nearest(operation, known);
+  fail(Code::kInvalidParameter,
+       "There is no operation \"" + shortened(operation) + "\" whose answer can be scripted.",
+       near.empty() ? "They are listed at the end of: failsim help --markdown http"
+                    : "Did you mean \"" + near + "\"?");
 }
 
 bool damages_store(const fault::Order& order) {
@@ -144,7 +163,7 @@ void ProcessFaults::perform(Fault& fault) {
     return;
   }
   if (is_point(order)) {
-    if (const auto error = outside_.board->arm(fault.id, order)) fail(*error);
+    if (const auto error = outside_.board->arm(fault.id, as_armed(order))) fail(*error);
   }
   for (const Victim& victim : fault.victims) hit(order, victim.process);
   if (fault::find_parameter(*order.kind, "every") != nullptr) {
@@ -405,7 +424,8 @@ json::object ProcessFaults::shown(const Fault& fault) const {
   if (is_point(fault.order)) {
     const FailpointBoard::Counts counts = outside_.board->counts(fault.id);
     row["hits"] = counts.hits;
-    row["performed"] = counts.performed;
+    const auto spared = static_cast<std::uint64_t>(fault.order.value_or("skip", 0));
+    row["performed"] = counts.performed - std::min(counts.performed, spared);
   }
   return row;
 }

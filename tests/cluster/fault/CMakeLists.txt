@@ -1,5 +1,6 @@
 failsim_test(fault_test
   SOURCES
+    answer_test.cc
     kind_test.cc
     order_fuzz_test.cc
     order_test.cc

@@ -1,0 +1,79 @@
+#include "cluster/fault/answer.h"
+
+#include <cassert>
+#include <string>
+
+#include "cluster/units.h"
+
+namespace failsim::fault {
+namespace {
+
+constexpr std::string_view kOperationPoint = "operation.";
+// No error of Win32: the event by which Hyper-V tells it.
+constexpr std::uint64_t kLiveMigrationFailed = 21502;
+
+std::string meaning_of_scripted(Code code) {
+  if (static_cast<std::uint64_t>(code) == kLiveMigrationFailed)
+    return " The live migration failed.";
+  for (const DeclaredError& error : declared_errors()) {
+    if (error.code == code) return " " + std::string(error.meaning);
+  }
+  return "";
+}
+
+}  // namespace
+
+bool is_answer(const Kind& kind) {
+  return kind.effect == Effect::kArm && find_parameter(kind, "terms") == nullptr;
+}
+
+std::optional<Error> answer_refused(const Order& order) {
+  if (!is_answer(*order.kind)) return std::nullopt;
+  if (order.on.from.names.size() != 1) {
+    return Error{Code::kInvalidParameter, "The fault answer is for one operation.",
+                 "Inject one for each."};
+  }
+  if (order.value("error") != 0 || order.value("delay") != 0) return std::nullopt;
+  return Error{Code::kInvalidParameter,
+               "The fault answer changes nothing without an error or a delay.",
+               "Write it like: answer migrate error=21502"};
+}
+
+PointId point_of_operation(std::size_t operation) {
+  assert(operation < kMostOperations);
+  return static_cast<PointId>(point_names().size() + operation);
+}
+
+std::optional<PointId> find_operation_point(std::string_view name) {
+  if (!name.starts_with(kOperationPoint)) return std::nullopt;
+  const auto number = parse_count(name.substr(kOperationPoint.size()), 0, kMostOperations - 1);
+  return number ? std::optional(point_of_operation(number.value())) : std::nullopt;
+}
+
+Order failpoint_of(const Order& answer, std::size_t operation) {
+  Order armed = answer;
+  armed.on.from.names = {std::string(kOperationPoint) + std::to_string(operation)};
+  armed.lease = answer.value("delay");
+  if (answer.value("skip") != 0) {
+    armed.terms.emplace_back().times = static_cast<std::uint32_t>(answer.value("skip"));
+  }
+  Term& term = armed.terms.emplace_back();
+  term.times = static_cast<std::uint32_t>(answer.value("count"));
+  term.action = Term::Action::kReturn;
+  term.word = std::to_string(answer.value("error"));
+  return armed;
+}
+
+std::optional<Error> scripted_error(const Term& term, std::string_view operation,
+                                    std::uint64_t fault) {
+  const auto number = parse_count(term.word, 1, UINT32_MAX);
+  if (!number) return std::nullopt;
+  const auto code = static_cast<Code>(number.value());
+  const std::string id = std::to_string(fault);
+  return Error{code,
+               "Fault " + id + " refuses " + std::string(operation) + " with " + term.word + "." +
+                   meaning_of_scripted(code),
+               "End that with: failsim fault heal " + id};
+}
+
+}  // namespace failsim::fault
