@@ -29,7 +29,8 @@ function Add-ClusterVirtualMachineRole {
         Invoke-OnCluster $PSCmdlet VirtualMachine -By VMName {
             param([object] $vm)
             if ($Name -and $Name -ne $vm) {
-                throw (New-Refusal NotSimulated NotImplemented "The role of '$vm' cannot have another name than the VM.")
+                throw (New-Lack parameter 'Add-ClusterVirtualMachineRole -Name' `
+                        "The role of '$vm' cannot have another name than the VM.")
             }
             Get-Related $vm ClusterGroup
         }

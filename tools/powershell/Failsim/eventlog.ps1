@@ -33,7 +33,7 @@ function Get-WinEvent {
                 '^StartTime$' { { $_.TimeCreated -ge $entry.Value } }
                 '^EndTime$' { { $_.TimeCreated -le $entry.Value } }
                 '^(LogName|ProviderName|Id|Level)$' { { foreach ($one in $entry.Value) { if ($_.($entry.Key) -like $one) { $true } } } }
-                default { throw (New-Refusal NotSimulated NotImplemented "The filter '$_' is not simulated.") }
+                default { throw (New-Lack parameter "Get-WinEvent -FilterHashtable $_" "The filter '$_' is not simulated.") }
             }
             $records = $records.Where($test)
         }

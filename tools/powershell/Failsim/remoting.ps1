@@ -23,6 +23,7 @@ foreach ($noun in 'PSSession', 'CimSession') {
     Add-Command "Remove-$noun" {
         [CmdletBinding()]
         param([Parameter(Mandatory, ValueFromPipeline)] [Alias('CimSession')] [NodeSession[]] $Session)
+        begin { Add-Asked cmdlet $MyInvocation.MyCommand.Name }
         process { foreach ($one in $Session) { $one.State = 'Closed' } }
     }
 }
@@ -56,6 +57,7 @@ function Invoke-Command {
     param([Alias('Cn', 'Session')] [ValidateNotNullOrEmpty()] [psobject[]] $ComputerName,
         [Alias('Command')] [scriptblock] $ScriptBlock, [Alias('Args')] [object[]] $ArgumentList = @(),
         [pscredential] $Credential, [switch] $HideComputerName)
+    Add-Asked cmdlet Invoke-Command
     if ($ComputerName -and $ComputerName[0] -is [scriptblock]) { return & $ComputerName[0] @ArgumentList }
     if (-not $ScriptBlock) { return Write-Refusal $PSCmdlet (New-Refusal PSArgument InvalidArgument 'Give -ScriptBlock.') }
     if (-not $ComputerName) { return & $ScriptBlock @ArgumentList }

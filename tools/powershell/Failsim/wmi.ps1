@@ -63,7 +63,7 @@ foreach ($command in 'Get-CimInstance', 'Get-WmiObject') {
             }
             $read = $Classes["$($Namespace.Replace('\', '/'))/$ClassName"]
             if (-not $read) {
-                throw (New-Refusal NotSimulated NotImplemented "The class $ClassName of $Namespace is not simulated.")
+                throw (New-Lack class $ClassName "The class $ClassName of $Namespace is not simulated.")
             }
             $terms = if ($Filter) { ConvertFrom-Condition $Filter }
             foreach ($instance in & $read $node) {

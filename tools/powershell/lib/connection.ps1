@@ -3,6 +3,11 @@
 
 $Connections = [Collections.Generic.Dictionary[string, hashtable]]::new()
 
+function New-ProgramRefusal([string[]] $Words, [string] $Output, [string] $Messages) {
+    if ("$Output`n$Messages" -match '(?m)^\{"error".*') { return ConvertTo-Refusal (ConvertFrom-Answer $Matches[0]).error }
+    New-Refusal ProgramFailed InvalidOperation "failsim $Words failed: $Messages"
+}
+
 # Runs the command line, for what only the launcher of a cluster knows or does.
 function Invoke-Program([string[]] $Words) {
     $program = @(Get-Command failsim -CommandType Application -ErrorAction Ignore)
@@ -17,15 +22,12 @@ function Invoke-Program([string[]] $Words) {
         $text = $process.StandardOutput.ReadToEnd()
         $process.WaitForExit()
         if ($process.ExitCode -eq 0) { return ConvertFrom-Answer $text }
-        if ("$text`n$($messages.Result)" -match '(?m)^\{"error".*') {
-            throw (ConvertTo-Refusal (ConvertFrom-Answer $Matches[0]).error)
-        }
-        throw (New-Refusal ProgramFailed InvalidOperation "failsim $Words failed: $($messages.Result)")
+        throw (New-ProgramRefusal $Words $text $messages.Result)
     }
     finally { $process.Dispose() }
 }
 
-function New-Connection([string] $Certificate) {
+function New-HttpClient([string] $Certificate) {
     $handler = [Net.Http.SocketsHttpHandler] @{ UseProxy = $false; AllowAutoRedirect = $false }
     $handler.PooledConnectionIdleTimeout = [timespan]::FromSeconds(5)  # a node closes it after 10
     if ($Certificate) {
@@ -37,8 +39,13 @@ function New-Connection([string] $Certificate) {
     }
     $http = [Net.Http.HttpClient]::new($handler)
     $http.Timeout = [timespan]::FromSeconds(10)
+    $http
+}
+
+# Without $Http it is that of the gateway.
+function New-Connection([Net.Http.HttpClient] $Http) {
     @{
-        Http      = $http; Name = ''; Token = ''
+        Http      = $Http; Name = ''; Token = ''
         Directory = ''; Processes = ''  # of a local cluster; the text that Endpoints was made of
         Endpoints = @(); First = 0      # the one that answered last is asked first
         Cache     = @{}; Members = @{}  # of Read-Table and New-Member
@@ -69,11 +76,18 @@ function Get-RemoteConnection {
         }
         @{ Url = $uri.GetLeftPart('Authority'); Process = $null }
     }
-    $connection = New-Connection $certificate
+    $connection = New-Connection (New-HttpClient $certificate)
     $connection.Token = $token
     $connection.Endpoints = @($endpoints)
     $connection.Name = (Invoke-Api $connection GET status).cluster
     ($Connections[$key] = $connection)
+}
+
+function Get-GatewayConnection {
+    if ($Connections.ContainsKey('gateway')) { return $Connections['gateway'] }
+    $connection = New-Connection
+    $connection.Name = (Invoke-Api $connection GET status).cluster
+    ($Connections['gateway'] = $connection)
 }
 
 function Get-LocalConnection([string] $Name) {
@@ -95,7 +109,7 @@ function Get-LocalConnection([string] $Name) {
                 "Several clusters run: $($running.name -join ', '). Name one in FAILSIM_CLUSTER.")
     }
     $directory = $running[0].directory
-    $Connections[$directory] ??= New-Connection
+    $Connections[$directory] ??= New-Connection (New-HttpClient)
     $connection = $Connections[$directory]
     $connection.Name = $running[0].name
     $connection.Directory = $directory
@@ -105,11 +119,11 @@ function Get-LocalConnection([string] $Name) {
 # For the value of -Cluster, where a node stands for its cluster. What was read before is forgotten.
 function Get-Connection([string] $Cluster) {
     if ($Cluster -match '^(\.|localhost|node-\d+)$') { $Cluster = '' }
-    if ($env:FAILSIM_ADDRESS) {
-        $connection = Get-RemoteConnection
+    if ($env:FAILSIM_CHANNEL -or $env:FAILSIM_ADDRESS) {
+        $connection = $env:FAILSIM_CHANNEL ? (Get-GatewayConnection) : (Get-RemoteConnection)
         if ($Cluster -and $Cluster -ne $connection.Name) {
             throw (New-Refusal ClusterNotFound ConnectionError `
-                    "The cluster at FAILSIM_ADDRESS is '$($connection.Name)', not '$Cluster'.")
+                    "The cluster that answers is '$($connection.Name)', not '$Cluster'.")
         }
     }
     else { $connection = Get-LocalConnection ($Cluster ? $Cluster : $env:FAILSIM_CLUSTER) }

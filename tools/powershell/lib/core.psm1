@@ -3,7 +3,7 @@ Set-StrictMode -Version 3
 $ErrorActionPreference = 'Stop'
 $WhatIfPreference, $ConfirmPreference, $VerbosePreference = $false, 'High', 'SilentlyContinue'
 
-foreach ($part in 'types', 'errors', 'commands', 'connection', 'requests', 'properties', 'objects', 'kinds', 'views',
-    'targets', 'nodes', 'events') {
+foreach ($part in 'types', 'asked', 'errors', 'commands', 'channel', 'connection', 'requests', 'properties', 'objects',
+    'kinds', 'views', 'targets', 'nodes', 'events') {
     . "$PSScriptRoot/$part.ps1"
 }

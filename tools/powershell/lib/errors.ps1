@@ -7,6 +7,13 @@ function New-Refusal([string] $Id, [Management.Automation.ErrorCategory] $Catego
     $refusal
 }
 
+# For a class or a parameter that is not simulated. Any other NotSimulated counts against its cmdlet.
+function New-Lack([string] $Kind, [string] $Name, [string] $Message) {
+    $refusal = New-Refusal NotSimulated NotImplemented $Message
+    $refusal.Data['Lack'] = $Kind, $Name
+    $refusal
+}
+
 # Of an error of the interface or the command line (docs/errors.md).
 function ConvertTo-Refusal([hashtable] $Answer) {
     $category = switch -Wildcard ($Answer.name) {
@@ -31,6 +38,11 @@ function New-ServiceRefusal([string] $Cause) {
 
 function Write-Refusal([Management.Automation.PSCmdlet] $Cmdlet, [Exception] $Refusal, [object] $Target) {
     $command = $Cmdlet.MyInvocation.MyCommand
+    Add-Asked cmdlet $command.Name
+    if ($Refusal.Data['Id'] -eq 'NotSimulated') {
+        $kind, $name = $Refusal.Data['Lack'] ?? ('cmdlet', $command.Name)
+        Add-Asked $kind $name -Missing
+    }
     $word = $command.Name.Replace('-', '')
     $type, $class = switch ($command.ModuleName) {
         FailoverClusters { $Types.ClusterCmdletException, "$Clustering.${word}Command" }
@@ -68,7 +80,8 @@ function Confirm-Change([Management.Automation.PSCmdlet] $Cmdlet, [string] $Targ
     $bound = $Cmdlet.MyInvocation.BoundParameters
     if (-not $Ask -or $bound['Force'] -or $bound.ContainsKey('Confirm')) { return $true }
     try { $Cmdlet.ShouldContinue("Go on with '$Target'?", $Cmdlet.MyInvocation.MyCommand.Name) }
-    catch [Management.Automation.PSInvalidOperationException] {
+    catch {
+        if ($_.Exception.GetBaseException() -isnot [Management.Automation.PSInvalidOperationException]) { throw }
         $global:Error.RemoveAt(0)  # the refusal takes its place
         throw (New-Refusal NotConfirmed InvalidOperation "Nobody can be asked to confirm for '$Target': add -Force.")
     }
@@ -76,6 +89,7 @@ function Confirm-Change([Management.Automation.PSCmdlet] $Cmdlet, [string] $Targ
 
 # Runs a step of a cmdlet. Its output is held back, so that no error of a later command is caught here.
 function Invoke-Step([Management.Automation.PSCmdlet] $Cmdlet, [scriptblock] $Step, [object] $Target) {
+    Add-Asked cmdlet $Cmdlet.MyInvocation.MyCommand.Name
     $variable = $Cmdlet.MyInvocation.BoundParameters['ErrorVariable']
     $logs = , $global:Error
     if ($variable) { $logs += , $Cmdlet.SessionState.PSVariable.GetValue($variable.TrimStart('+')) }

@@ -24,8 +24,14 @@ function Invoke-OnComputer([Management.Automation.PSCmdlet] $Cmdlet, [scriptbloc
     }
 }
 
-# Runs a verb of the command line: processes belong to the launcher, which has no HTTP interface.
+# Runs a verb of the command line: processes belong to the launcher. Behind the gateway a node runs it.
 function Invoke-Launcher([hashtable] $Connection, [string[]] $Words) {
+    if (-not $Connection.Http) {
+        $line = $Words[0, 1] + '--output', 'json' + @($Words | Select-Object -Skip 2)
+        $printed = Invoke-Api $Connection POST commands @{ words = [string[]] $line }
+        if ($printed.exit) { throw (New-ProgramRefusal $Words $printed.output $printed.messages) }
+        return
+    }
     if (-not $Connection.Directory) {
         throw (New-Refusal NotSimulated NotImplemented 'Only the machine of a cluster starts and stops nodes and witnesses.')
     }

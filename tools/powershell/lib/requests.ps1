@@ -2,6 +2,7 @@
 
 $PatienceMs = 30000
 $FreshMs = 500
+$Unserved = 'ERROR_CLUSTER_NO_QUORUM', 'ERROR_CONNECTION_REFUSED'
 $Verbatim = [UriCreationOptions] @{ DangerousDisablePathAndQueryCanonicalization = $true }
 
 function ConvertFrom-Answer([string] $Text) { ConvertFrom-Json $Text -AsHashtable -DateKind String }
@@ -40,13 +41,24 @@ function Send-Request([hashtable] $Connection, [string] $Method, [string] $Url, 
     @{ Error = @{ name = 'ERROR_TIMEOUT'; code = 1460; message = 'No answer came; what was asked may be done or not.' } }
 }
 
+# Asks once: the gateway goes from node to node, and gives the request its id.
+function Invoke-Gateway([string] $Method, [string] $Target, [hashtable] $Body) {
+    $ask = @{ method = $Method; target = $Target; body = $Body.Count ? (ConvertTo-Json $Body -Compress) : '' }
+    $answer = Use-Channel { Write-Message $args[0] @{ ask = $ask }; Read-Message $args[0] }
+    if (-not $answer) { throw (New-ServiceRefusal 'The gateway has hung up.') }
+    if ($answer.status -lt 400) { return (ConvertFrom-Answer $answer.body) ?? @() }
+    $problem = (ConvertFrom-Answer $answer.body).error
+    throw ($problem.name -in $Unserved ? (New-ServiceRefusal $problem.message) : (ConvertTo-Refusal $problem))
+}
+
 # Asks node after node, and through an election, under one id: nothing is done twice.
 function Invoke-Api([hashtable] $Connection, [string] $Method, [string[]] $Path, [hashtable] $Body = @{},
     [hashtable] $Query = @{}) {
     $target = Format-Target $Path $Query
+    if ($Method -ne 'GET') { $Connection.Cache.Clear() }
+    if (-not $Connection.Http) { return Invoke-Gateway $Method $target $Body }
     $id = "$([guid]::NewGuid()):1"
     $deadline = [Environment]::TickCount64 + $PatienceMs
-    if ($Method -ne 'GET') { $Connection.Cache.Clear() }
     do {
         if ($Connection.Directory) { Update-Endpoint $Connection }
         $passing = $null
@@ -62,7 +74,7 @@ function Invoke-Api([hashtable] $Connection, [string] $Method, [string[]] $Path,
                 return $answer.Value ?? @()
             }
             if ($problem.name -in 'ERROR_NOT_READY', 'ERROR_TIMEOUT') { $passing = $problem }
-            elseif ($problem.name -in 'ERROR_CLUSTER_NO_QUORUM', 'ERROR_CONNECTION_REFUSED') { $cause = $problem.message }
+            elseif ($problem.name -in $Unserved) { $cause = $problem.message }
             else { throw (ConvertTo-Refusal $problem) }
         }
         if (-not $passing) { throw (New-ServiceRefusal $cause) }

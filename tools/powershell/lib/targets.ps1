@@ -95,5 +95,6 @@ function Invoke-OnHyperV([Management.Automation.PSCmdlet] $Cmdlet, [string] $Kin
 # For parameters that scripts always give, about what is not simulated.
 function Write-Unsimulated([Management.Automation.PSCmdlet] $Cmdlet, [string[]] $Parameters) {
     $given = $Parameters.Where({ $Cmdlet.MyInvocation.BoundParameters.ContainsKey($_) })
+    foreach ($name in $given) { Add-Asked parameter "$($Cmdlet.MyInvocation.MyCommand.Name) -$name" -Missing }
     if ($given) { Write-Caution $Cmdlet "Not simulated, and without effect: -$($given -join ', -')." }
 }

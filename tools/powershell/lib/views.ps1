@@ -18,7 +18,7 @@ $Views = @{
 }
 
 function Add-View([string] $Type, [string[]] $Columns) {
-    $table = [Management.Automation.TableControl]::Create()
+    $table = [Management.Automation.TableControl]::Create($false, [bool] $env:FAILSIM_CHANNEL, $false)  # for programs no cell is cut
     $row = $table.StartRowDefinition()
     foreach ($column in $Columns) {
         $null = $table.AddHeader('Left', 0, $column), $row.AddScriptBlockColumn('$_.' + $column.Replace('(M)', ' / 1MB'))

@@ -1,0 +1,114 @@
+# host.ps1 and the channel: one process for all of these, as behind the gateway.
+Describe 'Host' {
+    BeforeAll {
+        Restore-Lab
+        Import-Module "$PSScriptRoot/gateway.psm1"
+        $gateway = Start-Gateway (New-Item "$TestDrive/disk" -ItemType Directory)
+    }
+    AfterAll { Stop-Gateway $gateway }
+
+    It 'answers <Case>' -ForEach @(
+        @{ Case = 'every way to print'; Out = 'abc|WARNING: w|é|'
+            Job = @{ script = 'Write-Host a -NoNewline -f Red; [Console]::Write("b"); "c"; Write-Warning w; Write-Progress p; "é"' } }
+        @{ Case = 'preludes in silence'; Out = '1|'; Job = @{ script = @'
+Set-ExecutionPolicy Bypass -Scope Process -Force; [Console]::OutputEncoding = [Text.Encoding]::UTF8; Clear-Host
+$Host.UI.RawUI.BufferSize = New-Object Management.Automation.Host.Size (4096, 25); [Console]::WriteLine(1)
+'@ } }
+        @{ Case = 'a wide table'; Out = "|a$(' ' * 200)b|-$(' ' * 200)-|$('x' * 200) y||"
+            Job = @{ script = '[pscustomobject] @{ a = "x" * 200; b = "y" }' } }
+        @{ Case = 'deep JSON without a warning'; Out = '{"a":"1 2"}|'
+            Job = @{ script = '@{ a = 1, 2 } | ConvertTo-Json -Depth 0 -Compress' } }
+        @{ Case = 'exit'; Job = @{ script = '1; exit 7; 2' }; Out = '1|'; Code = 7 }
+        @{ Case = 'an error at the end'; Job = @{ script = 'Get-VM old' }; Code = 1
+            Err = '*unable to find*+ CategoryInfo*+ FullyQualifiedErrorId : InvalidParameter,*GetVM|' }
+        @{ Case = 'an error before the end'; Job = @{ script = 'Write-Error no; $?' }; Out = 'False|'; Err = '*no|*' }
+        @{ Case = 'a throw'; Job = @{ script = 'throw "no"; 1' }; Code = 1; Err = 'no|*' }
+        @{ Case = 'what does not parse'; Job = @{ script = '1; if (' }; Code = 1; Err = '*ParserError*' }
+        @{ Case = 'a question'; Job = @{ script = 'Remove-VM web' }; Code = 1; Err = '*NotConfirmed*' }
+        @{ Case = 'with stdin and environment'; Out = 'a=|b=|'
+            Job = @{ script = '$input | % { "$_$env:SIGN" }'; stdin = "a`r`nb`n"; environment = @{ SIGN = '=' } } }
+        @{ Case = 'whether it is an administrator'; Out = 'node-1\operator|True|'; Job = @{ script = @'
+($me = [Security.Principal.WindowsIdentity]::GetCurrent()).Name
+([Security.Principal.WindowsPrincipal] $me).IsInRole([Security.Principal.WindowsBuiltInRole]::Administrator)
+'@ } }
+        @{ Case = 'an inner powershell'; Out = '<2>|4|'
+            Job = @{ script = '$x = 1; "<$(powershell.exe -nop -c ''$x + 2; exit 4'')>"; $LASTEXITCODE' } }
+        @{ Case = 'joints of cmd'; Job = @{ cmd = 'echo %computername%^&%NO%&& whoami || hostname & exit 3' }
+            Out = 'node-1&%NO%|node-1\operator|'; Code = 3 }
+        @{ Case = 'files of cmd'; Out = 'b|'; Code = 1; Err = '*find file*'
+            Job = @{ cmd = 'mkdir C:\d && echo a>C:\d\f && echo b>"C:\d\f"&& del C:\d\x 2>nul & type C:\d\f & del /q C:\d\* & type C:\d\f' }
+        }
+        @{ Case = 'an unknown program'; Job = @{ cmd = 'ipconfig /all && echo no' }; Code = 1; Err = "'ipconfig' is not recognized*" }
+        @{ Case = 'a cmdlet sent to cmd'; Job = @{ cmd = 'Get-ClusterNode node-2 | % Name' }; Out = 'node-2|' }
+        @{ Case = 'from threads and a child at once'; Out = 'node-1|node-2|node-3|'; Job = @{ script = @'
+$jobs = (Start-Job { (Get-ClusterNode node-1).Name }), (Start-ThreadJob { (Get-ClusterNode node-2).Name })
+(Get-ClusterNode node-3).Name, ($jobs | Receive-Job -Wait) | % { $_ } | sort
+'@ } }
+        @{ Case = 'a stop and a start of a node'; Out = 'Down|Up|'
+            Job = @{ script = '"$((Stop-ClusterNode node-3).State)"; "$((Start-ClusterNode node-3).State)"' } }
+    ) {
+        $outcome = Send-Job $gateway $Job
+        $outcome.stderr.Replace("`r`n", '|') | Should -BeLike "$($_['Err'])"
+        $outcome.stdout.Replace("`r`n", '|') | Should -BeExactly "$($_['Out'])"
+        $outcome.exit | Should -Be ([int] $_['Code'])
+    }
+
+    It 'writes errors and warnings as CLIXML' {
+        $outcome = Send-Job $gateway @{ script = 'Write-Warning w; throw "<a_x0041_>"'; errors = 'clixml' }
+        $head, $document = $outcome.stderr -split "`r`n"
+        $head | Should -Be '#< CLIXML'
+        $lines = ([xml] $document).Objs.S
+        "$($lines[0].S) $($lines[0].'#text') $($lines[1].S) $($lines[1].'#text')" |
+            Should -Be 'Warning w Error <a_x005F_x0041_>_x000D__x000A_'
+        $outcome.stdout | Should -BeNullOrEmpty
+    }
+
+    It 'sends much output in lines of at most 1 MiB' {
+        $outcome = Send-Job $gateway @{ script = '"x" + "😀" * 400000' }
+        $outcome.stdout.Equals("x$('😀' * 400000)`r`n") | Should -BeTrue
+        $outcome.longest | Should -BeLessThan 1MB
+    }
+
+    It 'shows a job nothing of <Case>' -ForEach @(
+        @{ Case = 'what the last one added'; Script = @'
+$x = $global:y = $env:Z = 1; function f { }; Set-Alias g f; Set-Location C:\Windows; Set-StrictMode -Version 3
+$WarningPreference = 'Stop'; $null = Start-ThreadJob { while ($true) { Start-Sleep 1 } }
+'@ }
+        @{ Case = 'what the last one changed'; Script = 'function Get-VM { }; Remove-Module FailoverClusters' }
+    ) {
+        (Send-Job $gateway @{ script = $Script }).exit | Should -Be 0
+        (Send-Job $gateway @{ script = @'
+"$x$y$env:Z$(Get-Job)$(Get-Command f, g -ErrorAction Ignore) $WarningPreference $("$PWD" -eq $HOME) $(Get-VM web) $(Get-Cluster)"
+'@ }).stdout | Should -Be " Continue True web lab`r`n"
+    }
+
+    It 'runs what was uploaded in pieces' {
+        foreach ($piece in 'param([string] $Word, [switch] $Loud) ', '"$Word $Loud $args"; exit 3') {
+            $text = [Convert]::ToBase64String([Text.Encoding]::UTF8.GetBytes($piece))
+            (Send-Job $gateway @{ cmd = "echo $text >> `"%TEMP%\pieces`"" }).exit | Should -Be 0
+        }
+        (Send-Job $gateway @{ script = @'
+$file = [IO.File]::Create([System.IO.Path]::GetFullPath('C:\Windows\Temp\up.ps1'))
+foreach ($line in [IO.File]::ReadAllLines("$env:TEMP\pieces")) { $file.Write([byte[]] ($b = [Convert]::FromBase64String($line)), 0, $b.Length) }
+$file.Close(); rm $env:TEMP\pieces
+'@ }).stderr | Should -BeNullOrEmpty
+        (Get-ChildItem "$TestDrive/disk/C" -File -Recurse).Name | Should -Be 'up.ps1'
+        $called = Send-Job $gateway @{ script = '& "c:/Windows/Temp/up.ps1" a; exit $LastExitCode' }
+        $called.stdout, $called.exit | Should -Be "a False `r`n", 3
+        $filed = Send-Job $gateway @{ file = 'C:\Windows\Temp\up.ps1'; arguments = '-Loud', '-Word', '$(1) b', '; 2' }
+        $filed.stdout, $filed.exit | Should -Be "`$(1) b True ; 2`r`n", 3
+    }
+
+    It 'tells what was asked for, caught or not' {
+        $asked = (Send-Job $gateway @{ script = @'
+foreach ($call in { Get-ClusterNode }, { Get-Disk }, { gwmi Win32_Fan -ea Stop }, { Get-VM -AsJob }) { try { & $call } catch { } }
+'@ }).asked
+        $asked.ForEach({ "$($_.kind) $($_.name) $($_.is_there)" }) | Sort-Object | Should -Be 'class Win32_Fan False',
+            'cmdlet Get-ClusterNode True', 'cmdlet Get-Disk False', 'cmdlet Get-WmiObject True', 'parameter Get-VM -AsJob False'
+    }
+
+    It 'passes a refusal of the gateway on' {
+        $gateway.MayWrite = $false
+        (Send-Job $gateway @{ script = 'Stop-VM web' }).stderr | Should -BeLike '*PermissionDenied*ERROR_ACCESS_DENIED,*'
+    }
+}

@@ -1,0 +1,113 @@
+# As much of cmd.exe as clients use: %NAME%, quotes and ^, the joints & && ||, redirection, and a few commands.
+
+function Resolve-DiskPath([string] $Path) { $ExecutionContext.SessionState.Path.GetUnresolvedProviderPathFromPSPath($Path) }
+
+function Expand-Variable([string] $Line) {
+    $values = @{}
+    foreach ($entry in [Environment]::GetEnvironmentVariables().GetEnumerator()) { $values[$entry.Key] = $entry.Value }
+    $Line -replace '%([^%\s]+)%', { $values[$_.Groups[1].Value] ?? $_.Value }
+}
+
+# One { Joint, Text, Targets } for each command. Targets: stream -> { Path, Appends }.
+function Split-CommandLine([string] $Line) {
+    $command = @{ Joint = '&'; Text = ''; Targets = @{} }
+    $tokens = '(?s)(?<joint>&&?|\|\|)|(?<stream>(?<!\S)[12])?(?<arrow>>>?)\s*(?<path>&[12]|(?:"[^"]*"|[^\s"&|<>])+)|' +
+        '(?<other>[|<>])|\^(?<text>.?)|(?<text>"[^"]*"?|[^"^&|<>\s]+|\s)'
+    foreach ($token in [regex]::Matches($Line, $tokens)) {
+        $found = $token.Groups
+        if ($found['other'].Success) { throw [FormatException] "'$token' is not simulated at this place." }
+        if ($found['joint'].Success) {
+            $command
+            $command = @{ Joint = $token.Value; Text = ''; Targets = @{} }
+        }
+        elseif ($found['arrow'].Success) {
+            $command.Targets[$found['stream'].Value -eq '2' ? 'stderr' : 'stdout'] =
+                @{ Path = $found['path'].Value.Replace('"', ''); Appends = $found['arrow'].Length -eq 2 }
+        }
+        else { $command.Text += $found['text'].Value }
+    }
+    $command
+}
+
+# As a program of Windows reads its arguments.
+function Split-Argument([string] $Text) {
+    foreach ($word in [regex]::Matches($Text, '(?:\\"|"(?:\\"|[^"])*"?|[^\s"])+')) { $word.Value -replace '\\(")|"', '$1' }
+}
+
+function Get-Operand([string] $Text) {
+    $paths = @([regex]::Matches($Text, '(?:"[^"]*"?|[^\s"])+').ForEach({ $_.Value.Replace('"', '') })) -notmatch '^/[a-z]$'
+    if (-not $paths) { throw [FormatException] 'The syntax of the command is incorrect.' }
+    foreach ($path in $paths) { Resolve-DiskPath $path }
+}
+
+# Each gets the text behind its name, and gives its output or { stdout, stderr, exit }.
+$Builtins = @{
+    echo       = { "$($args[0] -replace '(?s)^.')`r`n" }
+    hostname   = { "$env:COMPUTERNAME`r`n" }
+    whoami     = { "$env:COMPUTERNAME\$env:USERNAME`r`n".ToLowerInvariant() }
+    type       = { foreach ($path in Get-Operand $args[0]) { [IO.File]::ReadAllText($path) } }
+    mkdir      = { foreach ($path in Get-Operand $args[0]) { $null = [IO.Directory]::CreateDirectory($path) } }
+    del        = {
+        foreach ($path in Get-Operand $args[0]) {
+            $files = [IO.Directory]::GetFiles([IO.Path]::GetDirectoryName($path), [IO.Path]::GetFileName($path))
+            if (-not $files) { return @{ stdout = ''; stderr = "Could Not Find $path`r`n"; exit = 0 } }
+            foreach ($file in $files) { [IO.File]::Delete($file) }
+        }
+    }
+    cmd        = { Invoke-CommandLine ($args[0] -replace '^(\s*/[a-z]\b)*\s*' -replace '(?s)^"(.*)"\s*$', '$1') $args[1] }
+    powershell = { Invoke-PowerShell @(Split-Argument $args[0]) $args[1] }
+}
+$Builtins.md, $Builtins.erase, $Builtins.pwsh = $Builtins.mkdir, $Builtins.del, $Builtins.powershell
+
+function Invoke-Builtin([string] $Text, [string] $Stdin) {
+    $null = $Text -match '(?s)^[\s@]*(echo(?=\.)|"[^"]*"|\S*)(.*)'
+    $word, $rest = $Matches[1], $Matches[2]
+    $name = $word.Trim('"') -replace '^.*\\|\.exe$'
+    if (-not $Builtins.ContainsKey($name)) {
+        Add-Asked cmdlet $name -Missing
+        $message = "'$word' is not recognized as an internal or external command,`r`noperable program or batch file.`r`n"
+        return @{ stdout = ''; stderr = $message; exit = 1 }
+    }
+    $result = & $Builtins[$name] $rest $Stdin
+    $result -is [hashtable] ? $result : @{ stdout = -join $result; stderr = ''; exit = 0 }
+}
+
+function Invoke-Redirected([hashtable] $Command, [string] $Stdin) {
+    $printed = Invoke-Builtin $Command.Text $Stdin
+    foreach ($stream in 'stdout', 'stderr') {
+        $other = $Command.Targets[$stream] ? @{ '&1' = 'stdout'; '&2' = 'stderr' }[$Command.Targets[$stream].Path] : $null
+        if ($other -and $other -ne $stream) { $printed[$other], $printed[$stream] = ($printed[$other] + $printed[$stream]), '' }
+    }
+    foreach ($stream in $Command.Targets.Keys) {
+        $target = $Command.Targets[$stream]
+        if ($target.Path -like '&?') { continue }
+        if ($target.Path -ne 'nul') {
+            $method = $target.Appends ? 'AppendAllText' : 'WriteAllText'
+            [IO.File]::$method((Resolve-DiskPath $target.Path), [string] $printed[$stream])
+        }
+        $printed[$stream] = ''
+    }
+    $printed
+}
+
+# Gives { stdout, stderr, exit }.
+function Invoke-CommandLine([string] $Line, [string] $Stdin) {
+    $all = @{ stdout = ''; stderr = ''; exit = 0 }
+    try { $commands = Split-CommandLine (Expand-Variable $Line) }
+    catch [FormatException] { return @{ stdout = ''; stderr = "$($_.Exception.Message)`r`n"; exit = 1 } }
+    foreach ($command in $commands) {
+        if (-not $command.Text.Trim() -or $command.Joint -eq ($all.exit ? '&&' : '||')) { continue }
+        if ($command.Text -match '^\s*exit(?:\s+/b)?(?:\s+(-?\d{1,9}))?\s*$') {
+            $all.exit = [int] ($Matches[1] ?? $all.exit)
+            break
+        }
+        try { $printed = Invoke-Redirected $command $Stdin }
+        catch [IO.IOException], [UnauthorizedAccessException], [FormatException], [Management.Automation.DriveNotFoundException] {
+            $printed = @{ stdout = ''; stderr = "$($_.Exception.GetBaseException().Message)`r`n"; exit = 1 }
+        }
+        $all.stdout += $printed.stdout
+        $all.stderr += $printed.stderr
+        $all.exit = $printed.exit
+    }
+    $all
+}

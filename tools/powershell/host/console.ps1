@@ -1,0 +1,100 @@
+# The $Host of a job: a console that nobody sits at. It keeps what is written until output.ps1 takes it.
+using namespace System.Collections.ObjectModel
+using namespace System.Management.Automation
+using namespace System.Management.Automation.Host
+
+# So wide that no table is cut, whatever size a script asks for.
+[NoRunspaceAffinity()]
+class JobScreen : PSHostRawUserInterface {
+    [Size] get_BufferSize() { return [Size]::new(4096, 3000) }
+    [Size] get_WindowSize() { return [Size]::new(4096, 50) }
+    [Size] get_MaxWindowSize() { return $this.WindowSize }
+    [Size] get_MaxPhysicalWindowSize() { return $this.WindowSize }
+    [ConsoleColor] get_ForegroundColor() { return 'Gray' }
+    [ConsoleColor] get_BackgroundColor() { return 'Black' }
+    [Coordinates] get_CursorPosition() { return [Coordinates]::new(0, 0) }
+    [Coordinates] get_WindowPosition() { return [Coordinates]::new(0, 0) }
+    [int] get_CursorSize() { return 25 }
+    [string] get_WindowTitle() { return '' }
+    [bool] get_KeyAvailable() { return $false }
+    [void] set_BufferSize([Size] $value) { }
+    [void] set_WindowSize([Size] $value) { }
+    [void] set_ForegroundColor([ConsoleColor] $value) { }
+    [void] set_BackgroundColor([ConsoleColor] $value) { }
+    [void] set_CursorPosition([Coordinates] $value) { }
+    [void] set_WindowPosition([Coordinates] $value) { }
+    [void] set_CursorSize([int] $value) { }
+    [void] set_WindowTitle([string] $value) { }
+    [void] FlushInputBuffer() { }
+    [void] SetBufferContents([Coordinates] $origin, [BufferCell[, ]] $contents) { }
+    [void] SetBufferContents([Rectangle] $area, [BufferCell] $fill) { }
+    [void] ScrollBufferContents([Rectangle] $source, [Coordinates] $to, [Rectangle] $clip, [BufferCell] $fill) { }
+    [BufferCell[, ]] GetBufferContents([Rectangle] $area) { throw [NotImplementedException]::new() }
+    [KeyInfo] ReadKey([ReadKeyOptions] $options) { throw [JobConsole]::Unanswered() }
+}
+
+# Text that one thread writes and another takes. The writer locks itself.
+[NoRunspaceAffinity()]
+class JobText {
+    [Text.StringBuilder] $Kept = [Text.StringBuilder]::new()
+    [IO.TextWriter] $Writer
+    JobText() { $this.Writer = [IO.TextWriter]::Synchronized([IO.StringWriter]::new($this.Kept)) }
+}
+
+[NoRunspaceAffinity()]
+class JobConsole : PSHostUserInterface {
+    [JobText] $Out = [JobText]::new()
+    [JobText] $Err = [JobText]::new()  # of [Console]::Error
+    [Collections.Concurrent.ConcurrentQueue[string[]]] $Records = [Collections.Concurrent.ConcurrentQueue[string[]]]::new()
+    [bool] $IsClixml
+    hidden [JobScreen] $Screen = [JobScreen]::new()
+
+    [PSHostRawUserInterface] get_RawUI() { return $this.Screen }
+    [void] Write([string] $text) { $this.Out.Writer.Write($text) }
+    [void] Write([ConsoleColor] $front, [ConsoleColor] $back, [string] $text) { $this.Out.Writer.Write($text) }
+    [void] WriteLine([string] $text) { $this.Out.Writer.WriteLine($text) }
+    [void] WriteErrorLine([string] $text) { $this.Records.Enqueue(('Error', "$text`n")) }
+    [void] WriteWarningLine([string] $text) { $this.Remark('Warning', $text) }
+    [void] WriteVerboseLine([string] $text) { $this.Remark('Verbose', $text) }
+    [void] WriteDebugLine([string] $text) { $this.Remark('Debug', $text) }
+    [void] WriteProgress([long] $source, [ProgressRecord] $record) { }
+
+    hidden [void] Remark([string] $stream, [string] $text) {
+        if ($this.IsClixml) { $this.Records.Enqueue(($stream, $text)) }
+        else { $this.Out.Writer.WriteLine("$($stream.ToUpperInvariant()): $text") }
+    }
+
+    static [Exception] Unanswered() { return [PSInvalidOperationException]::new('Nobody is there to answer a prompt.') }
+    [string] ReadLine() { throw [JobConsole]::Unanswered() }
+    [securestring] ReadLineAsSecureString() { throw [JobConsole]::Unanswered() }
+    [Collections.Generic.Dictionary[string, psobject]] Prompt([string] $caption, [string] $message,
+        [Collection[FieldDescription]] $fields) { throw [JobConsole]::Unanswered() }
+    [int] PromptForChoice([string] $caption, [string] $message, [Collection[ChoiceDescription]] $choices, [int] $default) {
+        throw [JobConsole]::Unanswered()
+    }
+    [pscredential] PromptForCredential([string] $caption, [string] $message, [string] $user, [string] $target) {
+        throw [JobConsole]::Unanswered()
+    }
+    [pscredential] PromptForCredential([string] $caption, [string] $message, [string] $user, [string] $target,
+        [PSCredentialTypes] $types, [PSCredentialUIOptions] $options) { throw [JobConsole]::Unanswered() }
+}
+
+[NoRunspaceAffinity()]
+class JobHost : PSHost {
+    [JobConsole] $Console = [JobConsole]::new()
+    [Nullable[int]] $ExitCode
+    hidden [guid] $Id = [guid]::NewGuid()
+    hidden [cultureinfo] $Culture = [cultureinfo]::CurrentCulture
+
+    [string] get_Name() { return 'ConsoleHost' }
+    [version] get_Version() { return $global:PSVersionTable.PSVersion }
+    [guid] get_InstanceId() { return $this.Id }
+    [PSHostUserInterface] get_UI() { return $this.Console }
+    [cultureinfo] get_CurrentCulture() { return $this.Culture }
+    [cultureinfo] get_CurrentUICulture() { return $this.Culture }
+    [void] SetShouldExit([int] $code) { $this.ExitCode = $code }
+    [void] EnterNestedPrompt() { throw [JobConsole]::Unanswered() }
+    [void] ExitNestedPrompt() { }
+    [void] NotifyBeginApplication() { }
+    [void] NotifyEndApplication() { }
+}

@@ -1,0 +1,44 @@
+# powershell.exe called by a job: another job, in a session of its own.
+
+$Inner = @{ Session = $null }
+
+# Switch -> the fewest letters that name it.
+$Switches = [ordered] @{
+    command = 1; file = 1; encodedcommand = 1; ec = 2; executionpolicy = 2; ep = 2; inputformat = 1; outputformat = 1
+    windowstyle = 1; version = 1; noprofile = 3; nologo = 3; noninteractive = 4; sta = 1; mta = 1
+}
+
+function ConvertTo-Job([string[]] $Words, [string] $Stdin) {
+    for ($index = 0; $index -lt $Words.Count -and $Words[$index] -match '^[-/](\w+)$'; $index++) {
+        $typed = $Matches[1]
+        $name = "$($Switches.Keys.Where({ $_ -like "$typed*" -and $typed.Length -ge $Switches[$_] }, 'First'))"
+        if (-not $name) { throw [FormatException] "powershell has no switch $($Words[$index])." }
+        if ($name -match '^(no|sta|mta)') { continue }
+        if (++$index -eq $Words.Count) { throw [FormatException] "-$name needs a value." }
+        if ($name -eq 'command') { break }
+        if ($name -eq 'file') { return @{ file = $Words[$index]; arguments = @($Words | Select-Object -Skip ($index + 1)); stdin = $Stdin } }
+        if ($name -in 'encodedcommand', 'ec') {
+            return @{ script = [Text.Encoding]::Unicode.GetString([Convert]::FromBase64String($Words[$index])); stdin = $Stdin }
+        }
+    }
+    $script = @($Words | Select-Object -Skip $index) -join ' '
+    $script -in '', '-' ? @{ script = $Stdin } : @{ script = $script; stdin = $Stdin }
+}
+
+# Gives { stdout, stderr, exit }.
+function Invoke-PowerShell([string[]] $Words, [string] $Stdin) {
+    try { $job = ConvertTo-Job $Words $Stdin }
+    catch [FormatException] { return @{ stdout = ''; stderr = "$($_.Exception.GetBaseException().Message)`r`n"; exit = 1 } }
+    $job.folder = $ExecutionContext.SessionState.Path.CurrentFileSystemLocation.ProviderPath
+    $written = @{ stdout = [Text.StringBuilder]::new(); stderr = [Text.StringBuilder]::new() }
+    $Inner.Session ??= Open-Session
+    $code = Invoke-Job $Inner.Session $job { foreach ($stream in $args[0].Keys) { $null = $written[$stream].Append($args[0][$stream]) } }
+    $Inner.Session = Reset-Session $Inner.Session
+    @{ stdout = "$($written.stdout)"; stderr = "$($written.stderr)"; exit = $code }
+}
+
+# As PowerShell hands on what a program has printed: line by line.
+function Write-Printed([hashtable] $Printed) {
+    if ($Printed.stderr) { $Host.UI.WriteErrorLine($Printed.stderr -replace '\r?\n\z') }
+    if ($Printed.stdout) { $Printed.stdout -replace '\r?\n\z' -split '\r?\n' }
+}

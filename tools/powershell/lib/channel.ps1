@@ -1,0 +1,47 @@
+# The socket to the gateway, which FAILSIM_CHANNEL names by its descriptor: one JSON object a line.
+# Threads and child processes share it. Whoever holds its mutex may write, and reads the answer.
+
+function Get-Channel {
+    $channel = [AppDomain]::CurrentDomain.GetData('Failsim.Channel')
+    if ($channel) { return $channel }
+    $descriptor = [int] $env:FAILSIM_CHANNEL
+    $socket = [IO.FileInfo]::new("/proc/self/fd/$descriptor").LinkTarget
+    if ($socket -notlike 'socket:*') { throw "FAILSIM_CHANNEL is $descriptor, and that is no socket." }
+    $stream = [IO.FileStream]::new([Microsoft.Win32.SafeHandles.SafeFileHandle]::new($descriptor, $false), 'ReadWrite', 0)
+    $channel = @{
+        Descriptor = $descriptor
+        Stream     = $stream
+        Reader     = [IO.StreamReader]::new($stream, [Text.UTF8Encoding]::new($false), $false, 64KB)
+        Mutex      = [Threading.Mutex]::new($false, "failsim-channel-$($socket -replace '\D')")
+    }
+    [AppDomain]::CurrentDomain.SetData('Failsim.Channel', $channel)
+    $channel
+}
+
+# Runs $Turn with the channel to itself.
+function Use-Channel([scriptblock] $Turn) {
+    $channel = Get-Channel
+    $isHeld = $false
+    try { while (-not $isHeld) { $isHeld = $channel.Mutex.WaitOne(100) } }
+    catch [Threading.AbandonedMutexException] {
+        # Nobody knows whose the next answer is. The gateway sees the end, and starts another process.
+        [Net.Sockets.Socket]::new([Net.Sockets.SafeSocketHandle]::new($channel.Descriptor, $false)).Shutdown('Both')
+        $channel.Mutex.ReleaseMutex()
+        throw
+    }
+    # What stands in `finally` is not cut short by Stop-Job, which would leave an answer unread.
+    finally { if ($isHeld) { try { $result = & $Turn $channel } finally { $channel.Mutex.ReleaseMutex() } } }
+    $result
+}
+
+function Write-Message([hashtable] $Channel, [hashtable] $Message) {
+    $bytes = [Text.Encoding]::UTF8.GetBytes((ConvertTo-Json $Message -Compress -Depth 3) + "`n")
+    if ($bytes.Length -gt 1MB) { throw 'The gateway takes no message of more than 1 MiB.' }
+    $Channel.Stream.Write($bytes, 0, $bytes.Length)
+}
+
+# Nothing when the gateway has hung up.
+function Read-Message([hashtable] $Channel) {
+    $line = $Channel.Reader.ReadLine()
+    if ($line) { ConvertFrom-Json $line -AsHashtable -DateKind String }
+}
