@@ -3,7 +3,7 @@ include(GNUInstallDirs)
 
 install(TARGETS failsim)
 # Started by failsim, not by people: tools/launcher/birth.cc looks for it here.
-install(TARGETS failsim-node DESTINATION libexec/failsim)
+install(TARGETS failsim-node failsim-remote DESTINATION libexec/failsim)
 
 # The manual page is what the program says of itself.
 set(made ${PROJECT_BINARY_DIR}/installed)
@@ -43,7 +43,8 @@ set(CPACK_STRIP_FILES ON)
 set(CPACK_DEBIAN_FILE_NAME DEB-DEFAULT)
 set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)
 set(CPACK_DEBIAN_PACKAGE_SECTION admin)
-set(CPACK_DEBIAN_PACKAGE_RECOMMENDS "iproute2, nftables")  # of `failsim up --netns`
+# For `failsim up --netns` and `--winrm`.
+set(CPACK_DEBIAN_PACKAGE_RECOMMENDS "iproute2, nftables, bubblewrap, gss-ntlmssp")
 set(CPACK_PACKAGE_DESCRIPTION_SUMMARY "failover cluster you can break")
 set(CPACK_DEBIAN_PACKAGE_DESCRIPTION
 "Runs a failover cluster of simulated Hyper-V virtual machines on one machine,

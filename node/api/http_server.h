@@ -6,6 +6,7 @@
 // JSON error of the interface, and the connection is closed when its place in the stream is lost.
 #pragma once
 
+#include <any>
 #include <cstddef>
 #include <cstdint>
 #include <functional>
@@ -14,6 +15,7 @@
 #include <string>
 #include <string_view>
 #include <utility>
+#include <vector>
 
 #include "cluster/error.h"
 #include "node/api/http_limits.h"
@@ -42,6 +44,11 @@ struct HttpRequest {
   std::string body;
   std::shared_ptr<const Asker> asker = nullptr;  // null: he waits
   std::map<std::string, std::string> upgrade = {};  // all headers, if Upgrade is one of them
+  // For a handler that lets clients in by itself: two headers, and a place for what it keeps as long
+  // as the connection lasts.
+  std::string authorization = {};
+  std::string content_type = {};
+  std::shared_ptr<std::any> connection = nullptr;
 };
 
 // The text of an answer, which all who get the same one share.
@@ -67,6 +74,7 @@ struct HttpResponse {
   std::string_view policy = "default-src 'none'; frame-ancestors 'none'";
   // If set, it gets the connection, and nothing is answered.
   std::function<void(std::shared_ptr<HttpStream>)> take_over = nullptr;
+  std::vector<std::string> challenges = {};  // WWW-Authenticate; of a 401 without any: Bearer
 };
 
 // To be called exactly once, on the thread of the loop, at once or later.

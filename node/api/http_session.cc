@@ -200,6 +200,9 @@ void HttpSession::serve() {
   request.target = std::string(view(message.target()));
   request.request_id = std::string(view(message["Request-Id"]));
   request.body = std::move(message.body());
+  request.authorization = std::string(view(message[http::field::authorization]));
+  request.content_type = std::string(view(message[http::field::content_type]));
+  request.connection = of_handler_;
   if (message.count(http::field::upgrade) != 0) {
     for (const auto& header : message) {
       request.upgrade.emplace(view(header.name_string()), view(header.value()));
@@ -254,7 +257,10 @@ void HttpSession::respond(HttpResponse answer, bool keep_alive) {
   response_->set(http::field::cache_control, "no-store");
   response_->set("X-Content-Type-Options", "nosniff");
   response_->set("Content-Security-Policy", answer.policy);
-  if (answer.status == 401) response_->set(http::field::www_authenticate, "Bearer");
+  if (answer.status == 401 && answer.challenges.empty()) answer.challenges = {"Bearer"};
+  for (const std::string& challenge : answer.challenges) {
+    response_->insert(http::field::www_authenticate, challenge);
+  }
   if (!answer.allow.empty()) response_->set(http::field::allow, answer.allow);
   response_->keep_alive(keep_alive);
   response_->content_length(text.size());

@@ -69,6 +69,7 @@ class HttpSession : public std::enable_shared_from_this<HttpSession> {
   boost::asio::steady_timer timer_;
   boost::beast::flat_buffer buffer_;
   std::optional<Parser> parser_;
+  const std::shared_ptr<std::any> of_handler_ = std::make_shared<std::any>();
   std::shared_ptr<Asker> asker_;      // set while the handler has the request
   std::optional<Response> response_;  // set while it is being written
   Body body_;                         // of the response

@@ -1,0 +1,97 @@
+"""Commands over WinRS, as the clients wrap them."""
+import base64
+import json
+import pathlib
+
+import pytest
+import winrm
+
+from lab import encoded
+
+pytestmark = pytest.mark.usefixtures("powershell")
+
+
+def test_pywinrm_script(lab):
+    """python3-winrm: run_ps reads the cluster, and migrates a VM"""
+    answer = lab.session().run_ps("Get-ClusterNode | Select-Object Name, State | ConvertTo-Json")
+    assert json.loads(answer.std_out) == [{"Name": f"node-{n}", "State": 0} for n in (1, 2, 3)]
+    assert lab.script("(Move-ClusterVirtualMachineRole web -Node node-2).OwnerNode.Name") == ["node-2"]
+    assert lab.vm()["owner_node"] == "node-2"
+
+
+def test_pywinrm_command(lab):
+    """python3-winrm: run_cmd with a cmdlet, and with a command of cmd"""
+    answer = lab.session().run_cmd("Get-ClusterGroup", ["-Name", "web"])
+    assert answer.std_out.split()[-3:] == [b"web", b"node-1", b"Online"]
+    assert lab.session().run_cmd("hostname").std_out == b"node-1\r\n"
+
+
+def test_pywinrm_errors(lab):
+    """python3-winrm: exit codes, errors in CLIXML, code page 437"""
+    session = lab.session()
+    assert session.run_ps("exit 3").status_code == 3
+    failed = session.run_cmd("powershell -enc " + encoded("Get-VM nobody"))
+    assert (failed.status_code, failed.std_out) == (1, b"")
+    assert failed.std_err.startswith(b"#< CLIXML\r\n<Objs")
+    assert b"Hyper-V was unable to find a virtual machine with name" in failed.std_err
+    assert session.run_ps("'Büro 東'").std_out == b"B\x81ro ?\r\n"
+
+
+def test_pywinrm_waits_and_takes_much(lab):
+    """python3-winrm: a command that outlasts the timeout, and writes megabytes"""
+    session = lab.session(operation_timeout_sec=1, read_timeout_sec=60)
+    answer = session.run_ps("Start-Sleep -Milliseconds 1200; 1..300 | ForEach-Object { 'x' * 9998 }")
+    assert (answer.status_code, answer.std_out) == (0, (b"x" * 9998 + b"\r\n") * 300)
+
+
+def test_a_command_is_ended_by_its_client(lab):
+    protocol = lab.session().protocol
+    shell = protocol.open_shell()
+    command = protocol.run_command(shell, "powershell -c \"'begun'; while ($true) {}\"")
+    assert protocol._raw_get_command_output(shell, command)[0] == b"begun\r\n"
+    protocol.cleanup_command(shell, command)
+    protocol.close_shell(shell)
+    with pytest.raises(winrm.exceptions.WinRMError, match="That shell is closed"):
+        protocol.run_command(shell, "hostname")
+    assert lab.script("1 + 1") == ["2"]
+
+
+def test_an_upload_is_run(lab):
+    """python3-winrm: a script uploaded with echo, and run as a file"""
+    session = lab.session()
+    text = base64.b64encode(b"(Get-VM web).Name; exit 4").decode()
+    assert session.run_cmd(f'echo {text} >> "%TEMP%\\upload.tmp"').status_code == 0
+    lab.script("""$bytes = [Convert]::FromBase64String((Get-Content "$env:TEMP\\upload.tmp").Trim())
+                  Set-Content "$env:TEMP\\upload.ps1" $bytes -AsByteStream""")
+    answer = session.run_cmd('powershell -NoProfile -ExecutionPolicy Bypass "& $env:TEMP\\upload.ps1; exit $LastExitCode"')
+    assert (answer.status_code, answer.std_out, answer.std_err) == (4, b"web\r\n", b"")
+
+
+def test_go(lab):
+    """masterzen/winrm (Go): Basic and NTLM, UTF-8, a script on standard input"""
+    source = pathlib.Path(__file__).parent / "go" / "main.go"
+    go = {"GO111MODULE": "off", "GOPATH": "/usr/share/gocode", "CGO_ENABLED": "0"}
+    done = lab.run("go", "run", source, lab.port, environment=dict(go, WINRM_PASSWORD=lab.password))
+    assert done.stderr == ""
+    assert done.stdout.splitlines() == ['0 "node-1\\r\\n" ""', '7 "Büro 東\\r\\n" ""'] * 2
+
+
+def ansible(lab, *words):
+    variables = {"ansible_connection": "winrm", "ansible_port": lab.port, "ansible_winrm_scheme": "http",
+                 "ansible_winrm_transport": "basic", "ansible_user": lab.user, "ansible_password": lab.password}
+    return lab.run("/usr/bin/ansible", "all", "-i", "127.0.0.1,", "-e", json.dumps(variables), *words)
+
+
+def test_ansible_raw(lab):
+    """ansible-core: raw over WinRM drains a node"""
+    done = ansible(lab, "-m", "raw", "-a", "(Suspend-ClusterNode node-1 -Drain -Wait).State")
+    assert (done.returncode, done.stdout.split()[-1]) == (0, "Paused"), done.stdout + done.stderr
+    assert lab.vm()["owner_node"] != "node-1"
+
+
+def test_ansible_module(lab):
+    """ansible-core: a Windows module is refused in one sentence"""
+    (lab.home / "win_hello.ps1").write_text("#!powershell\n#Requires -Module Ansible.ModuleUtils.Legacy\nExit-Json @{}\n")
+    done = ansible(lab, "-M", lab.home, "-m", "win_hello")
+    assert done.returncode != 0
+    assert "need Windows itself, so give failsim's cmdlets to the module raw" in done.stdout

@@ -1,0 +1,74 @@
+// The parsers of what remote clients send; the first byte chooses one. Each refuses in a sentence
+// or gives something that can be used, and all that is answered is XML. Stops the process if not.
+
+#include <string>
+
+#include "tests/fuzz/target.h"
+#include "tools/remote/shell/single_cmdlet.h"
+#include "tools/remote/text.h"
+#include "tools/remote/wmi/wql.h"
+#include "tools/remote/wsman/envelope.h"
+#include "tools/remote/wsman/login.h"
+
+namespace failsim::remote {
+namespace {
+
+void try_envelope(const std::string& text) {
+  try {
+    const Request request = parse_request(text);
+    properties_in(request.content());
+    require(parse_xml(answer_to({}, reference_xml(request.resource, {}))).ok());
+  } catch (const Fault& fault) {
+    require(!fault.reason.empty() && parse_xml(fault_to({}, fault)).ok());
+  }
+}
+
+void try_query(const std::string& text) {
+  const Result<Query> query = parse_query(text);
+  if (!query) return require(!query.error().message.empty());
+  const Properties properties = {text_property("Name", "Büro 1"), number_property("State", 2)};
+  const Condition& condition = query.value().condition;
+  require(holds(condition, properties) !=
+          holds({Condition::Kind::kNot, "", "", {condition}}, properties));
+}
+
+void try_command_line(const std::string& text) {
+  const Result<Command> command = parse_command_line(text);
+  if (!command) return require(!command.error().message.empty());
+  require(command.value().needs_input() || !command.value().is_read_from_input());
+}
+
+void try_cmdlet(const std::string& text) {
+  const auto call = parse_cmdlet_call(text);
+  require(!call || (!call->name.empty() && call->name.find('$') == std::string::npos));
+}
+
+void try_sealed(const std::string& text) {
+  const auto part = sealed_part(text);
+  require(!part || (part->size() >= 16 && part->size() < text.size()));
+}
+
+void try_base64(const std::string& text) {
+  require(bytes_of_base64(base64_of(text)) == text);
+  require(bytes_of_base64(text).value_or("").size() <= text.size());
+}
+
+void try_escaping(const std::string& text) {
+  const std::string xml = leaf("a b=\"" + escaped(text) + "\"", text);
+  const Result<Element> read = parse_xml(xml);
+  if (xml.size() > kLongestXmlBytes) return require(!read.ok());
+  require(read.ok() && read.value().children.empty());
+  require(read.value().text == read.value().attribute("b"));
+  require(escaped(read.value().text) == escaped(text));
+}
+
+}  // namespace
+}  // namespace failsim::remote
+
+extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+  using namespace failsim::remote;
+  constexpr void (*kParsers[])(const std::string&) = {
+      try_envelope, try_query, try_command_line, try_cmdlet, try_sealed, try_base64, try_escaping};
+  if (size > 0) kParsers[data[0] % std::size(kParsers)]({data + 1, data + size});
+  return 0;
+}

@@ -1,0 +1,21 @@
+# For the scripts that run tests with PowerShell.
+# shellcheck shell=bash
+
+export DOTNET_CLI_TELEMETRY_OPTOUT=1 DOTNET_NOLOGO=1 DOTNET_CLI_WORKLOAD_UPDATE_NOTIFY_DISABLE=1
+export DOTNET_GENERATE_ASPNET_CERTIFICATE=false POWERSHELL_TELEMETRY_OPTOUT=1 POWERSHELL_UPDATECHECK=Off
+export DOTNET_TieredPGO=0  # too short a run to earn its profiling back
+
+# install_powershell FOLDER: puts PowerShell and Pester there, and their paths into `pwsh` and `pester`.
+# Fails, and says so, on a machine without .NET; ends the script if they cannot be installed.
+install_powershell() {
+  local folder version=7.6.10 pester_version=6.2.0
+  folder=$(realpath -m "$1")
+  if ! command -v dotnet >/dev/null || [[ $(dotnet --list-sdks) != *10.0.* ]]; then
+    echo "Skipped: what runs in PowerShell needs the .NET 10 SDK (dotnet)."
+    return 1
+  fi
+  pwsh=$folder/powershell/$version/pwsh
+  pester=$folder/pester/$pester_version/tools/Pester.psd1
+  [[ -x $pwsh ]] || dotnet tool install PowerShell --version "$version" --tool-path "${pwsh%/*}" || exit
+  [[ -f $pester ]] || dotnet package download "Pester@$pester_version" --output "$folder" --verbosity minimal || exit
+}

@@ -1,0 +1,39 @@
+// Which role a request needs.
+#include "tools/remote/access.h"
+
+#include <gtest/gtest.h>
+
+#include "node/api/routes.h"
+
+namespace failsim::remote {
+namespace {
+
+TEST(RemoteRoles, AReaderChangesNothing) {
+  for (const node::HttpRoute& route : node::http_routes()) {
+    const bool reads = route.method == "GET" || route.operation == "checkMigration" ||
+                       route.operation == "forecastMigration";
+    const auto needed = role_needed(std::string(route.method), std::string(route.path), {});
+    EXPECT_TRUE(reads || needed != Role::kRead) << route.operation;
+  }
+}
+
+TEST(RemoteRoles, ACommandNeedsWhatItsVerbDoes) {
+  const auto of = [](const char* first, const char* second) {
+    return role_needed("POST", "/v1/commands", {{"words", json::array{first, second}}});
+  };
+  EXPECT_EQ(of("explain", "quorum"), Role::kRead);
+  EXPECT_EQ(of("vm", "start"), Role::kOperate);
+  EXPECT_EQ(of("node", "kill"), Role::kBreak);
+  EXPECT_EQ(of("fault", "inject"), Role::kBreak);
+}
+
+TEST(RemoteRoles, NobodyGetsAKeyOrWritesAHeader) {
+  EXPECT_EQ(role_needed("POST", "/v1/tickets", {}), std::nullopt);
+  EXPECT_EQ(role_needed("POST", "/v1/evidence", {}), std::nullopt);
+  EXPECT_EQ(role_needed("GET", "/v1/vms/a HTTP/1.1\r\nHost: b", {}), std::nullopt);
+  EXPECT_EQ(role_needed("POST", "/v1/%66aults", {}), std::nullopt);
+  EXPECT_EQ(role_needed("GET", path_of("vms", "a b/\r\n"), {}), Role::kRead);
+}
+
+}  // namespace
+}  // namespace failsim::remote

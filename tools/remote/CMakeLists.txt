@@ -1,0 +1,37 @@
+# What clients of Windows connect to: WinRM and SSH.
+find_package(EXPAT REQUIRED)
+find_library(GSSAPI gssapi_krb5 REQUIRED)
+
+add_library(remote STATIC
+  access.cc
+  accounts.cc
+  coverage.cc
+  text.cc
+  xml.cc
+  shell/command_line.cc
+  shell/host.cc
+  shell/hosts.cc
+  shell/job.cc
+  shell/sandbox.cc
+  shell/single_cmdlet.cc
+  shell/ssh.cc
+  wmi/classes.cc
+  wmi/cluster_classes.cc
+  wmi/hyperv_classes.cc
+  wmi/property.cc
+  wmi/wql.cc
+  wsman/envelope.cc
+  wsman/login.cc
+  wsman/objects.cc
+  wsman/shells.cc
+  wsman/winrm.cc)
+target_link_libraries(remote
+  PUBLIC cluster_client storage project_options
+  PRIVATE dashboard EXPAT::EXPAT OpenSSL::Crypto ${GSSAPI})
+
+add_executable(failsim-remote main.cc)
+target_link_libraries(failsim-remote PRIVATE remote launcher)
+
+# Where it looks for the PowerShell modules, as in an installation.
+file(MAKE_DIRECTORY ${PROJECT_BINARY_DIR}/share/failsim)
+file(CREATE_LINK ${PROJECT_SOURCE_DIR}/tools/powershell ${PROJECT_BINARY_DIR}/share/failsim/powershell SYMBOLIC)

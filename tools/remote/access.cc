@@ -1,0 +1,90 @@
+#include "tools/remote/access.h"
+
+#include <algorithm>
+#include <map>
+
+#include "cluster/units.h"
+#include "node/api/routes.h"
+#include "node/page/commands.h"
+#include "tools/client/tasks.h"
+
+namespace failsim::remote {
+namespace {
+
+constexpr std::chrono::seconds kPatience{30};
+
+Role role_of_command(const json::object& body) {
+  node::Words words;
+  for (const json::value& word : cli::array_in(body, "words")) words.push_back(cli::plain(word));
+  const auto effect = node::effect_of(words);
+  if (effect == node::CommandEffect::kReads) return Role::kRead;
+  return effect == node::CommandEffect::kAsks ? Role::kOperate : Role::kBreak;
+}
+
+cli::ClusterDescription described(const cli::ClusterDirectory& directory) {
+  auto description = directory.description();
+  if (!description) cli::fail(Code::kNotFound, "The cluster is gone.", "Start one: failsim up");
+  return std::move(*description);
+}
+
+}  // namespace
+
+std::optional<Role> role_needed(const std::string& method, const std::string& target,
+                                const json::object& body) {
+  // Of the others, what reads needs kRead and the rest kOperate.
+  static const std::map<std::string_view, std::optional<Role>> kSpecial = {
+      {"checkMigration", Role::kRead},  {"forecastMigration", Role::kRead},
+      {"injectFault", Role::kBreak},    {"healFault", Role::kBreak},
+      {"healFaults", Role::kBreak},     {"failResource", Role::kBreak},
+      {"advanceTime", Role::kBreak},    {"createTickets", std::nullopt},
+      {"redeemTicket", std::nullopt},   {"getStream", std::nullopt},
+      {"reportEvidence", std::nullopt}, {"noteFault", std::nullopt}};
+  // It becomes the first line of a request.
+  const bool is_plain =
+      std::all_of(target.begin(), target.end(), [](char c) { return c > ' ' && c <= '~'; });
+  const node::HttpRoute* const route = is_plain ? node::find_route(method, target) : nullptr;
+  if (route == nullptr) return std::nullopt;
+  if (route->operation == "runCommand") return role_of_command(body);
+  const auto special = kSpecial.find(route->operation);
+  if (special != kSpecial.end()) return special->second;
+  return method == "GET" ? Role::kRead : Role::kOperate;
+}
+
+std::string path_of(std::string_view collection, const std::string& name) {
+  return "/v1/" + std::string(collection) + "/" + cli::percent_encoded(name);
+}
+
+Access::Access(const cli::ClusterDirectory& directory, Account account)
+    : account_(std::move(account)), client_(directory, described(directory), kPatience) {}
+
+json::value Access::ask(const std::string& method, const std::string& target,
+                        const json::object& body) {
+  const std::optional<Role> needed = role_needed(method, target, body);
+  if (!needed) {
+    cli::fail(Code::kAccessDenied,
+              "No remote client may ask for " + shortened(method + " " + target) + ".", "");
+  }
+  if (*needed > account_.role) {
+    cli::fail(Code::kAccessDenied,
+              "Access is denied: " + account_.user + " may not " + std::string(name(*needed)) +
+                  " the cluster.",
+              "Log in as " + account_of(*needed).user + ".");
+  }
+  return method == "GET" ? client_.get(target) : client_.write(method, target, body);
+}
+
+std::vector<json::object> Access::all(std::string_view collection) {
+  // Nodes are told without a quorum, too; the clock is not.
+  if (collection == "nodes") ask("GET", "/v1/time");
+  json::value list = ask("GET", "/v1/" + std::string(collection));
+  std::vector<json::object> rows;
+  for (json::value& row : list.as_array()) rows.push_back(std::move(row.as_object()));
+  return rows;
+}
+
+void Access::perform(const std::string& target, const json::object& body) {
+  const std::uint64_t task = cli::number_in(ask("POST", target, body).as_object(), "task");
+  if (task != 0) cli::require_success(cli::wait_for_task(client_, task));
+}
+
+}  // namespace failsim::remote

@@ -1,0 +1,59 @@
+// One PowerShell process in its sandbox, and the channel to it: a JSON object a line.
+//
+//   to it     an order (Job::order); {"status", "body"} for each request
+//   from it   {"ready"}; {"ask": {"method", "target", "body"}}, a request to the cluster;
+//             {"stdout"} and {"stderr"}; {"exit", "asked"} at the end of an order
+//
+// A script can write to the channel, so nothing that comes is trusted. For the thread that has made
+// it; whatever is thrown, a cli::Failure, the process is of no more use.
+#pragma once
+
+#include <chrono>
+#include <memory>
+#include <optional>
+#include <string>
+
+#include "tools/remote/access.h"
+#include "tools/remote/shell/job.h"
+#include "tools/remote/shell/sandbox.h"
+
+namespace failsim::remote {
+
+class Host {
+ public:
+  enum class Use {
+    kOrders,   // tools/powershell/host; it is ready when the constructor returns
+    kRemoting  // PowerShell's own remoting, on our standard input and output
+  };
+
+  Host(const Sandbox& sandbox, cli::ClusterDirectory directory, Account account, Use use);
+
+  // Returns when the job is over, or canceled; false if the process is of no more use then.
+  bool run(Job& job);
+  // Of remoting: returns the status with which it has ended.
+  int serve();
+  // Between jobs: whether it runs, and what these have left behind keeps to the limits.
+  bool is_well();
+
+ private:
+  using Clock = std::chrono::steady_clock;
+
+  // The next message that is no request; nothing when the process has ended or the job is canceled.
+  std::optional<json::object> next(Job& job, Clock::time_point deadline);
+  bool read_more(Job& job);
+  void pass_on_output(Job& job);
+  void answer(const json::object& request);
+  void send(const json::object& message);
+  void finish(Job& job, const json::object& message);
+
+  const cli::ClusterDirectory directory_;
+  const Account account_;
+  FileDescriptor channel_;
+  FileDescriptor output_;  // what its processes write past PowerShell
+  FileDescriptor errors_;
+  std::unique_ptr<Confined> process_;
+  std::string unread_;
+  Clock::time_point next_look_;
+};
+
+}  // namespace failsim::remote

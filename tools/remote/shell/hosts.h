@@ -1,0 +1,47 @@
+// The commands of one account, and the threads that run them: each keeps a PowerShell warm.
+// The threads last as long as the process, and so has this to.
+#pragma once
+
+#include <condition_variable>
+#include <deque>
+#include <memory>
+#include <mutex>
+
+#include "tools/remote/access.h"
+#include "tools/remote/shell/job.h"
+#include "tools/remote/shell/sandbox.h"
+
+namespace failsim::remote {
+
+class Hosts {
+ public:
+  // Without a sandbox single cmdlets are answered, and the rest with its error.
+  Hosts(cli::ClusterDirectory directory, Account account, Result<Sandbox> sandbox);
+
+  const cli::ClusterDirectory& directory() const { return directory_; }
+  const Account& account() const { return account_; }
+
+  // Starts one PowerShell before anybody asks.
+  void keep_warm();
+  // The job runs as soon as it has its input and a PowerShell is free.
+  std::shared_ptr<Job> begin(std::string_view line, json::object environment,
+                             std::uint64_t code_page);
+  void feed(const std::shared_ptr<Job>& job, std::string_view bytes, bool is_end);
+
+ private:
+  void add_thread();
+  void work();
+  std::shared_ptr<Job> take();
+
+  const cli::ClusterDirectory directory_;
+  const Account account_;
+  const Result<Sandbox> sandbox_;
+
+  std::mutex mutex_;
+  std::condition_variable queued_;
+  std::deque<std::shared_ptr<Job>> queue_;
+  std::size_t threads_ = 0;
+  std::size_t busy_ = 0;
+};
+
+}  // namespace failsim::remote

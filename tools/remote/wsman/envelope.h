@@ -1,0 +1,85 @@
+// The messages of WS-Management (DSP0226, MS-WSMV): what a request says, and the envelope around
+// an answer or a fault. Answers use the prefixes that Windows uses, since clients search for them.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include "cluster/time.h"
+#include "tools/remote/wmi/property.h"
+#include "tools/remote/xml.h"
+
+namespace failsim::remote {
+
+inline constexpr std::string_view kTransfer = "http://schemas.xmlsoap.org/ws/2004/09/transfer";
+inline constexpr std::string_view kEnumeration =
+    "http://schemas.xmlsoap.org/ws/2004/09/enumeration";
+inline constexpr std::string_view kShell =
+    "http://schemas.microsoft.com/wbem/wsman/1/windows/shell";
+inline constexpr std::string_view kWmi = "http://schemas.microsoft.com/wbem/wsman/1/wmi";
+
+struct FaultKind {
+  std::string_view subcode;
+  std::uint32_t number;  // of WSManFault, as in wsmerror.h
+  bool is_of_sender = true;
+};
+
+// Thrown, and answered with status 500.
+struct Fault {
+  using Kind = FaultKind;
+  static constexpr Kind kAccessDenied{"w:AccessDenied", 5};
+  static constexpr Kind kNotFound{"a:DestinationUnreachable", 0x80338000};
+  static constexpr Kind kNotUnderstood{"", 0x80338010};
+  static constexpr Kind kActionNotSupported{"a:ActionNotSupported", 0x80338013};
+  static constexpr Kind kUnknownDialect{"n:FilterDialectRequestedUnavailable", 0x80338019};
+  static constexpr Kind kInvalidFilter{"n:CannotProcessFilter", 0x8033801A};
+  static constexpr Kind kInvalidContext{"n:InvalidEnumerationContext", 0x8033801B, false};
+  static constexpr Kind kTimedOut{"w:TimedOut", 0x80338029, false};
+  static constexpr Kind kInvalidOptions{"w:InvalidOptions", 0x80338039};
+  static constexpr Kind kInvalidParameter{"w:InvalidParameter", 0x8033803A};
+  static constexpr Kind kQuotaLimit{"w:QuotaLimit", 0x8033803F};
+  static constexpr Kind kInvalidXml{"w:SchemaValidationError", 0x80338041};
+  static constexpr Kind kInvalidSelectors{"w:InvalidSelectors", 0x8033805B};
+
+  Kind kind;
+  std::string reason;
+};
+
+// Of a refusal of the cluster, whose number it carries as an HRESULT.
+Fault fault_of(const Error& error);
+
+struct Request {
+  std::string action;
+  std::string resource;  // its URI
+  std::string message_id;
+  Properties selectors;
+  Properties options;
+  Duration timeout = 60 * kSecond;
+  std::size_t most_answer_bytes = kLongestXmlBytes;
+  std::string not_understood;  // a header that has to be obeyed, and is not known
+  Element body;
+
+  // Whether the action is "SPACE/verb".
+  bool asks(std::string_view space, std::string_view verb) const;
+  // The first element in the body.
+  const Element& content() const;
+};
+
+// Throws a Fault.
+Request parse_request(std::string_view xml);
+// Of "PT60S" or "P1DT2H3M4.5S".
+std::optional<Duration> parse_xml_duration(std::string_view text);
+
+std::string answer_to(const Request& request, std::string_view body);
+std::string fault_to(const Request& request, const Fault& fault);
+
+// The children of an element as properties, and back with the prefix "p:".
+Properties properties_in(const Element& element);
+Properties selectors_in(const Element& selector_set);
+std::string xml_of(const Properties& properties);
+// What an endpoint reference holds.
+std::string reference_xml(std::string_view resource, const Properties& selectors);
+
+}  // namespace failsim::remote
