@@ -23,6 +23,7 @@ constexpr std::int64_t kMax = 0xFFFFFFFF;
 // The documents leave the length of a text to the implementation; these are ours.
 constexpr std::int64_t kNameLength = 255;
 constexpr std::int64_t kTextLength = 1024;
+constexpr std::int64_t kJsonLength = 16'384;
 
 constexpr PropertySpec number(ObjectKind kind, std::string_view name, Access access,
                               std::int64_t minimum, std::int64_t maximum,
@@ -116,10 +117,19 @@ constexpr std::string_view kNodePage = "Node common properties (MsCS)";
 constexpr std::string_view kClusterPage = "Cluster common properties (MsCS)";
 constexpr std::string_view kOwn = "failsim's own";
 
+// What the PowerShell modules keep in the cluster, so that every client sees it.
+constexpr PropertySpec of_cmdlets(ObjectKind kind, std::string_view name, std::int64_t maximum,
+                                  std::string_view description) {
+  PropertySpec spec = text(kind, name, Format::kSz, kRW, maximum, description, kOwn);
+  spec.level = 6;
+  return spec;
+}
+
 constexpr PropertySpec kProperties[] = {
     // Virtual machine
     number(kVm, "CheckHeartbeat", kRW, 0, 1, 0, "switch",
            "Whether loss of the guest's heartbeat counts as a failure of the VM.", kVmPage),
+    of_cmdlets(kVm, "Checkpoints", kJsonLength, "The checkpoints of Checkpoint-VM, as JSON."),
     number(kVm, "ConfigurationVersion", kRW, 5, 255, 9, "version",
            "The version of the VM's configuration, which its node has to support.",
            "failsim's own; newer builds have a VmVersion whose values no document gives",
@@ -131,6 +141,8 @@ constexpr PropertySpec kProperties[] = {
            "Virtual Machine private properties (MsCS); type, range and default as seen in the "
            "field",
            Effect::kInForce),
+    of_cmdlets(kVm, "Hardware", kJsonLength,
+               "What Hyper-V's cmdlets have set: processors, drives, adapters and more, as JSON."),
     number(kVm, "MigrationFailureReason", kRO, 0, kMax, 0, "HRESULT",
            "Why the last migration failed: 0 it did not, 0x800700AA another was under way, "
            "0x80004005 anything else.",
@@ -524,6 +536,8 @@ constexpr PropertySpec kProperties[] = {
            "How many heartbeats in a row may be missed before a node counts as unreachable.",
            "Cluster common properties (MsCS); default as the product ships, the page says 5",
            Effect::kInForce),
+    of_cmdlets(kCluster, "SharedVolumeOwner", kNameLength,
+               "The node that Move-ClusterSharedVolume has named."),
     number(kCluster, "ShutdownTimeoutInMinutes", kRW, 0, 1440, 20, "minutes",
            "How long a node that shuts down may take to move its groups away.", kClusterPage,
            Effect::kInForce),
@@ -531,6 +545,7 @@ constexpr PropertySpec kProperties[] = {
                     "How many sites the nodes are dealt out to, in turn.", kOwn)),
     of_birth(number(kCluster, "SiteLatency", kRW, 0, 100, 5, "ms",
                     "How long a message takes from one site to another.", kOwn)),
+    of_cmdlets(kCluster, "VirtualHardDisks", kJsonLength, "The disks of New-VHD, as JSON."),
     number(kCluster, "WitnessDatabaseWriteTimeout", kRW, 1, 86'400, 300, "s",
            "How long a write to the witness may take.", kClusterPage),
     number(kCluster, "WitnessDynamicWeight", kRO, 0, 1, 0, "votes",

@@ -9,7 +9,13 @@ Describe 'Cmdlets' {
         @{ Call = { Get-VM web -ComputerName node-9 }; Id = 'ClusterObjectNotFound,*' }
         @{ Call = { Get-ClusterGroup web | Get-VM -ComputerName node-2 }; Id = 'InvalidParameter,*' }
         @{ Call = { Get-VMSnapshot none }; Id = 'InvalidParameter,*' }
-        @{ Call = { Get-VHD -Path a.vhdx }; Id = 'NotSimulated,*.GetVHD' }
+        @{ Call = { Get-VHD -Path a.vhdx }; Id = 'ObjectNotFound,*.GetVHD' }
+        @{ Call = { New-VHD a.vhdx 11TB -Fixed }; Id = 'ERROR_DISK_FULL,*' }
+        @{ Call = { Set-VM web -MemoryStartupBytes 1GB }; Id = 'NotSimulated,*.SetVM' }
+        @{ Call = { Set-VM web -DynamicMemory }; Id = 'NotSimulated,*.SetVM' }
+        @{ Call = { Add-VMNetworkAdapter web -StaticMacAddress 12 }; Id = 'InvalidParameter,*' }
+        @{ Call = { Remove-VMHardDiskDrive web }; Id = 'InvalidParameter,*' }
+        @{ Call = { Restore-VMSnapshot none web }; Id = 'InvalidParameter,*' }
         @{ Call = { Resume-ClusterNode node-1 }; Id = 'ERROR_CLUSTER_NODE_NOT_PAUSED,*' }
         @{ Call = { Start-ClusterNode '--help' }; Id = 'ERROR_CLUSTER_NODE_NOT_FOUND,*' }
         @{ Call = { Stop-ClusterGroup }; Id = 'PSArgument,*' }
@@ -21,7 +27,7 @@ Describe 'Cmdlets' {
         @{ Call = { Set-ClusterResourceDependency site '[disk] or [site]' }; Id = 'PSArgument,*' }
         @{ Call = { New-VMSwitch 'a;b' }; Id = 'PSArgument,*' }
         @{ Call = { Get-ClusterParameter }; Id = 'PSArgument,*' }
-        @{ Call = { Get-CimInstance Win32_Processor }; Id = 'NotSimulated,*' }
+        @{ Call = { Get-CimInstance Win32_Fan }; Id = 'NotSimulated,*' }
         @{ Call = { Get-CimInstance Win32_Service -Filter 'Name = $(1)' }; Id = 'InvalidQuery,*' }
         @{ Call = { Restart-Service Spooler }; Id = 'NoServiceFoundForGivenName,*' }
     ) {

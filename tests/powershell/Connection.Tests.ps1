@@ -55,6 +55,12 @@ Describe 'Connection' {
         (Get-ClusterNode -Cluster far).State | Should -Be 'Up'
     }
 
+    It 'follows nodes that are added and evicted' {
+        "$((Add-ClusterNode node-2 -Cluster far -NoStorage).State)" | Should -Be 'Up'
+        Remove-ClusterNode node-2 -Cluster far -Force -ErrorAction Stop
+        "$(Get-ClusterNode -Cluster far)" | Should -Be 'node-1'
+    }
+
     It 'needs no import in a second runspace' {
         $job = Start-ThreadJob { "$((Get-ClusterNode node-2).State)" }
         $job | Receive-Job -Wait -AutoRemoveJob -ErrorAction Stop | Should -Be 'Up'

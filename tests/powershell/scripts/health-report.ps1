@@ -12,6 +12,6 @@ foreach ($part in $parts.Keys) {
 
 <# prints
 Nodes: 0 in trouble
-Volumes: Get-ClusterSharedVolume is not simulated: the shared volume has no name, owner or size.
+Volumes: 0 in trouble
 Roles: 1 in trouble
 #>

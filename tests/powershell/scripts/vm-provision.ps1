@@ -9,7 +9,6 @@ Get-VM build -ComputerName node-2 -ErrorAction SilentlyContinue -ErrorVariable p
 $problems.Exception.Message
 
 <# prints
-Not simulated, and without effect: -Generation.
 build is Online on node-2 with 2 GB at priority 3000
 Hyper-V was unable to find a virtual machine with name "build".
 #>

@@ -1,4 +1,4 @@
-# The cluster as a whole: quorum, networks and sites.
+# The cluster as a whole: quorum, networks, sites and accounts.
 
 function Get-Cluster {
     [CmdletBinding()]
@@ -74,6 +74,24 @@ function Get-ClusterFaultDomain {
         foreach ($one in $Name ?? '*') {
             Select-Named $domains.Where({ -not $Type -or $_.Type -in $Type }) $one (
                 New-Refusal ClusterObjectNotFound ObjectNotFound "There is no fault domain '$one'.")
+        }
+    }
+}
+
+# The accounts of the gateway.
+function Get-ClusterAccess {
+    [CmdletBinding()]
+    param([string[]] $User = '*', [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster)
+    process {
+        Invoke-OnCluster $PSCmdlet Cluster -Unnamed All {
+            $accounts = @{ Name = 'Administrator'; Rights = 'Full' }, @{ Name = 'operator'; Rights = 'Full' },
+                @{ Name = 'reader'; Rights = 'Read' }
+            foreach ($name in $User) {
+                $missing = New-Refusal ClusterObjectNotFound ObjectNotFound "There is no account '$name'."
+                foreach ($account in Select-Named $accounts $name $missing) {
+                    [pscustomobject] @{ IdentityReference = $account.Name; AccessControlType = 'Allow'; ClusterRights = $account.Rights }
+                }
+            }
         }
     }
 }

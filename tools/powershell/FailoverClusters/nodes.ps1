@@ -1,4 +1,4 @@
-# Nodes: pausing, draining, stopping and starting.
+# Nodes: pausing, draining, stopping, starting, adding and evicting.
 
 function Get-ClusterNode {
     [CmdletBinding()]
@@ -63,6 +63,33 @@ function Start-ClusterNode {
                 Invoke-NodeVerb $connection start $node $options
                 Find-ClusterObject $connection ClusterNode $node
             } $one
+        }
+    }
+}
+
+# A node brings no disks, so each is added as with -NoStorage.
+function Add-ClusterNode {
+    [CmdletBinding()]
+    param([Parameter(Mandatory)] [string[]] $Name, [switch] $NoStorage,
+        [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster)
+    process {
+        foreach ($one in $Name) {
+            Invoke-Step $PSCmdlet {
+                $connection = Get-ConnectionOf $InputObject $Cluster
+                $node = Resolve-ComputerName $connection $one
+                Invoke-NodeVerb $connection add $node
+                Find-ClusterObject $connection ClusterNode $node
+            } $one
+        }
+    }
+}
+
+function Remove-ClusterNode {
+    [CmdletBinding(SupportsShouldProcess)]
+    param([string[]] $Name, [switch] $Force, [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster)
+    process {
+        Invoke-OnCluster $PSCmdlet ClusterNode {
+            if (Confirm-Change $PSCmdlet $args[0] -Ask) { Invoke-NodeVerb (Get-Origin $args[0]).Connection evict $args[0] }
         }
     }
 }

@@ -9,8 +9,8 @@ function Get-ParameterOwner([object] $Object) {
     }
     if ($origin.Kind -ne 'ClusterResource' -or $origin.Row.type -notlike 'Virtual Machine*') { return }
     $owner = "vm/$($origin.Row.group)"
-    $names = $origin.Row.vm ? (Get-PropertyTable $origin.Connection $owner).Keys -ne 'VmStoreRootPath' :
-        ('VmId', 'VmStoreRootPath')
+    $names = -not $origin.Row.vm ? ('VmId', 'VmStoreRootPath') :
+        (Get-PropertyTable $origin.Connection $owner).Keys.Where({ $_ -notin $StoredProperties + 'VmStoreRootPath' })
     foreach ($name in $names) { @{ Name = $name; Owner = $owner } }
 }
 

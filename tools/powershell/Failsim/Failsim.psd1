@@ -6,7 +6,7 @@
     CmdletsToExport   = @()
     AliasesToExport   = @('gcim', 'gwmi')
     FunctionsToExport = @(
-        'Get-CimInstance', 'Get-Service', 'Get-WinEvent', 'Get-WmiObject', 'Invoke-Command', 'New-CimSession',
-        'New-PSSession', 'Remove-CimSession', 'Remove-PSSession', 'Restart-Computer', 'Restart-Service',
-        'Start-Service', 'Stop-Service', 'Test-Connection')
+        'Get-CimAssociatedInstance', 'Get-CimInstance', 'Get-Service', 'Get-WinEvent', 'Get-WmiObject',
+        'Invoke-Command', 'New-CimSession', 'New-PSSession', 'Remove-CimSession', 'Remove-PSSession',
+        'Restart-Computer', 'Restart-Service', 'Start-Service', 'Stop-Service', 'Test-Connection')
 }

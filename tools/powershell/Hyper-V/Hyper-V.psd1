@@ -6,10 +6,12 @@
     CmdletsToExport   = @()
     AliasesToExport   = @()
     FunctionsToExport = @(
-        'Add-VMHardDiskDrive', 'Add-VMNetworkAdapter', 'Connect-VMNetworkAdapter', 'Disconnect-VMNetworkAdapter',
-        'Get-VHD', 'Get-VM', 'Get-VMFirmware', 'Get-VMHardDiskDrive', 'Get-VMHost', 'Get-VMIntegrationService',
-        'Get-VMNetworkAdapter', 'Get-VMNetworkAdapterVlan', 'Get-VMReplication', 'Get-VMSnapshot', 'Get-VMSwitch',
-        'New-VHD', 'New-VM', 'New-VMSwitch', 'Remove-VM', 'Remove-VMNetworkAdapter', 'Remove-VMSwitch',
-        'Restart-VM', 'Restore-VMSnapshot', 'Resume-VM', 'Save-VM', 'Set-VM', 'Set-VMNetworkAdapter',
-        'Set-VMProcessor', 'Start-VM', 'Stop-VM', 'Suspend-VM')
+        'Add-VMHardDiskDrive', 'Add-VMNetworkAdapter', 'Checkpoint-VM', 'Connect-VMNetworkAdapter',
+        'Disable-VMIntegrationService', 'Disconnect-VMNetworkAdapter', 'Enable-VMIntegrationService', 'Get-VHD',
+        'Get-VM', 'Get-VMFirmware', 'Get-VMHardDiskDrive', 'Get-VMHost', 'Get-VMIntegrationService',
+        'Get-VMNetworkAdapter', 'Get-VMNetworkAdapterVlan', 'Get-VMProcessor', 'Get-VMReplication',
+        'Get-VMSnapshot', 'Get-VMSwitch', 'New-VHD', 'New-VM', 'New-VMSwitch', 'Remove-VM',
+        'Remove-VMHardDiskDrive', 'Remove-VMNetworkAdapter', 'Remove-VMSnapshot', 'Remove-VMSwitch', 'Restart-VM',
+        'Restore-VMSnapshot', 'Resume-VM', 'Save-VM', 'Set-VM', 'Set-VMFirmware', 'Set-VMNetworkAdapter',
+        'Set-VMNetworkAdapterVlan', 'Set-VMProcessor', 'Start-VM', 'Stop-VM', 'Suspend-VM')
 }

@@ -6,16 +6,17 @@ function Get-VMHost {
     process { Invoke-OnHyperV $PSCmdlet VMHost }
 }
 
+function New-MissingIdRefusal([guid] $Id) {
+    New-Refusal ObjectNotFound ObjectNotFound "Hyper-V was unable to find a virtual machine with id `"$Id`"."
+}
+
 function Get-VM {
     [CmdletBinding()]
     param([Alias('VMName')] [string[]] $Name, [Alias('VMId')] [guid] $Id, [Alias('CimSession')] [psobject[]] $ComputerName,
         [Parameter(ValueFromPipeline)] [ValidateNotNull()] [psobject[]] $ClusterObject)
     process {
         $vms = @(Invoke-OnHyperV $PSCmdlet VirtualMachine -From $ClusterObject).Where({ -not $Id -or $_.Id -eq $Id })
-        if ($Id -and -not $vms) {
-            Write-Refusal $PSCmdlet -Target $Id (
-                New-Refusal ObjectNotFound ObjectNotFound "Hyper-V was unable to find a virtual machine with id `"$Id`".")
-        }
+        if ($Id -and -not $vms) { Write-Refusal $PSCmdlet (New-MissingIdRefusal $Id) $Id }
         $vms
     }
 }
@@ -24,19 +25,30 @@ function Get-VM {
 function New-VM {
     [CmdletBinding(SupportsShouldProcess)]
     param([Alias('VMName')] [string] $Name = 'New Virtual Machine', [long] $MemoryStartupBytes = 1GB,
-        [int16] $Generation, [string] $SwitchName, [string] $Path, [string] $VHDPath, [string] $NewVHDPath,
-        [uint64] $NewVHDSizeBytes, [switch] $NoVHD, [Alias('CimSession')] [psobject[]] $ComputerName)
-    Write-Unsimulated $PSCmdlet Generation, Path, VHDPath, NewVHDPath, NewVHDSizeBytes
+        [ValidateRange(1, 2)] [int16] $Generation, [string] $SwitchName, [string] $Path, [string] $VHDPath,
+        [string] $NewVHDPath, [uint64] $NewVHDSizeBytes = 127GB, [switch] $NoVHD,
+        [Alias('CimSession')] [psobject[]] $ComputerName)
     Invoke-OnComputer $PSCmdlet {
         param([object] $node)
-        $switch = if ($SwitchName) { Find-Switch $node $SwitchName }
-        if (-not (Confirm-Change $PSCmdlet $Name)) { return }
         $connection = Get-ConnectionOf $node
+        if (@($VHDPath, $NewVHDPath, $NoVHD).Where({ $_ }).Count -gt 1) {
+            throw (New-Refusal InvalidParameter InvalidArgument 'Give one of -VHDPath, -NewVHDPath and -NoVHD.')
+        }
+        $switch = if ($SwitchName) { Find-Switch $node $SwitchName }
+        $disk = if ($NewVHDPath) { New-Disk $connection $NewVHDPath $NewVHDSizeBytes Dynamic }
+        $file = $disk ? $disk.Path : $VHDPath ? (ConvertTo-DiskPath $VHDPath) : (Get-OwnDiskPath $Name)
+        if (-not (Confirm-Change $PSCmdlet $Name)) { return }
         Invoke-Task $connection POST vms @{
             name = $Name; memory_bytes = $MemoryStartupBytes; owner = $node.Name; modelled = $true
         }
         $vm = Find-ClusterObject $connection VirtualMachine $Name
-        if ($switch) { Set-Switch $vm $switch }
+        $hardware = Get-Given $PSCmdlet Generation
+        if ($Path) { $hardware.Path = "$($Path.TrimEnd('\'))\$Name" }
+        if ($NoVHD) { $hardware.Drives = @() }
+        elseif ($disk -or $VHDPath -or $Generation -eq 1) { $hardware.Drives = , (New-Drive @() $file ($Generation -eq 1 ? 'IDE' : 'SCSI')) }
+        if ($disk) { Add-Disk $connection $disk }
+        Set-Hardware $vm $hardware
+        if ($switch) { Set-Adapter (Get-Part $vm VMNetworkAdapter) @{ Switch = $switch.Name } }
         $vm
     }
 }
@@ -49,17 +61,17 @@ function Remove-VM {
         [Microsoft.HyperV.PowerShell.VirtualMachine[]] $VM, [switch] $Force)
     process {
         Invoke-OnHyperV $PSCmdlet VirtualMachine -From $VM {
-            if (Confirm-Change $PSCmdlet $args[0] -Ask) { Remove-ClusterObject $args[0] vms }
+            if (-not (Confirm-Change $PSCmdlet $args[0] -Ask)) { return }
+            $paths = foreach ($drive in (Get-VmSetting $args[0]).Drives) { $drive.Path }
+            Remove-ClusterObject $args[0] vms
+            Remove-UnusedDisk (Get-Origin $args[0]).Connection $paths
         }
     }
 }
 
-# No VM has a checkpoint or a replica: the answer is none, or that there is no such VM.
-foreach ($command in 'Get-VMSnapshot', 'Get-VMReplication') {
-    Add-Command $command {
-        [CmdletBinding()]
-        param([string[]] $VMName, [Alias('CimSession')] [psobject[]] $ComputerName,
-            [Parameter(ValueFromPipeline)] [psobject[]] $VM)
-        process { $null = Invoke-OnHyperV $PSCmdlet VirtualMachine -By VMName -From $VM }
-    }
+# No VM has a replica: the answer is none, or that there is no such VM.
+function Get-VMReplication {
+    [CmdletBinding()]
+    param([Parameter(ValueFromPipeline)] [Alias('VM')] [psobject[]] $VMName, [Alias('CimSession')] [psobject[]] $ComputerName)
+    process { $null = Invoke-OnVm $PSCmdlet }
 }

@@ -25,8 +25,9 @@ function Get-Asked {
 $session = Open-Session
 foreach ($job in @(
         @{ script = 'Get-ClusterNode; Get-Cluster | Format-List; Write-Host warm' }
-        @{ script = 'Get-VM | ConvertTo-Json; Get-ClusterGroup | Where-Object State | Select-Object Name | ConvertTo-Json' }
+        @{ script = 'Get-VM; Get-ClusterGroup | Select-Object -First 4 | Where-Object State | Select-Object Name | ConvertTo-Json' }
         @{ script = 'Get-VM "?*?" -Id (New-Guid); Get-Nothing'; errors = 'clixml' }
+        @{ script = 'Get-ClusterGroup | Select-Object -First 4 | Get-VM | ConvertTo-Json' }
         @{ cmd = 'echo warm > nul' })) {
     $null = Invoke-Job $session $job { }
     $session = Reset-Session $session

@@ -49,6 +49,7 @@ function New-Connection([Net.Http.HttpClient] $Http) {
         Directory = ''; Processes = ''  # of a local cluster; the text that Endpoints was made of
         Endpoints = @(); First = 0      # the one that answered last is asked first
         Cache     = @{}; Members = @{}  # of Read-Table and New-Member
+        Starts    = $null               # of Read-StartTime
     }
 }
 
@@ -116,8 +117,14 @@ function Get-LocalConnection([string] $Name) {
     ($Connections[$key] = $connection)
 }
 
+# Scripts put the domain behind the names of clusters and nodes.
+function Get-ShortName([string] $Name) {
+    $Name.EndsWith(".$($Constants.Domain)", 'OrdinalIgnoreCase') ? $Name.Remove($Name.Length - $Constants.Domain.Length - 1) : $Name
+}
+
 # For the value of -Cluster, where a node stands for its cluster. What was read before is forgotten.
 function Get-Connection([string] $Cluster) {
+    $Cluster = Get-ShortName $Cluster
     if ($Cluster -match '^(\.|localhost|node-\d+)$') { $Cluster = '' }
     if ($env:FAILSIM_CHANNEL -or $env:FAILSIM_ADDRESS) {
         $connection = $env:FAILSIM_CHANNEL ? (Get-GatewayConnection) : (Get-RemoteConnection)

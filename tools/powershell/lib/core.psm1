@@ -4,6 +4,8 @@ $ErrorActionPreference = 'Stop'
 $WhatIfPreference, $ConfirmPreference, $VerbosePreference = $false, 'High', 'SilentlyContinue'
 
 foreach ($part in 'types', 'asked', 'errors', 'commands', 'channel', 'connection', 'requests', 'properties', 'objects',
-    'kinds', 'views', 'targets', 'nodes', 'events') {
+    'hardware', 'kinds', 'parts', 'views', 'targets', 'nodes', 'events') {
     . "$PSScriptRoot/$part.ps1"
 }
+
+Export-ModuleMember -Function * -Variable Constants, HardwareDefaults, StoredProperties

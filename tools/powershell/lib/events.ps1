@@ -15,3 +15,31 @@ function Get-ClusterEvent([hashtable] $Connection) {
         $since = $page[-1].number
     }
 }
+
+# VM -> when it was last started or restored. Only the events since the last call are read.
+function Read-StartTime([hashtable] $Connection) {
+    $known = ($Connection.Starts ??= @{ Number = 0L; Time = ''; Oldest = $null; Of = @{} })
+    $page = @(Invoke-Api $Connection GET events -Query @{ since = [math]::Max(0L, $known.Number - 1) })
+    if ($known.Number -and (-not $page -or $page[0].time -ne $known.Time)) {  # the cluster may be another by now
+        $Connection.Starts = $null
+        return Read-StartTime $Connection
+    }
+    while ($page -and $page[-1].number -gt $known.Number) {
+        $known.Oldest ??= $page[0].time
+        foreach ($row in $page) {
+            if ($row.kind -eq 'vm-state' -and $row.to.name -eq 'Running' -and $row.from.name -in 'TurningOn', 'Restoring') {
+                $known.Of[$row.vm] = $row.time
+            }
+        }
+        $known.Number, $known.Time = $page[-1].number, $page[-1].time
+        $page = @(Invoke-Api $Connection GET events -Query @{ since = $known.Number })
+    }
+    $known
+}
+
+# Of a start that is forgotten, the age of the oldest event.
+function Get-TimeRunning([object] $Machine) {
+    $known = (Read-Table $Origins.GetOrCreateValue($Machine).Connection starts { @{ name = 'all'; known = Read-StartTime $args[0] } }).all.known
+    $time = [DateTimeOffset]::Now - [DateTimeOffset] ($known.Of[$Machine.Name] ?? $known.Oldest)
+    $time.Ticks -gt 0 ? $time : [timespan]::Zero
+}

@@ -9,7 +9,12 @@ function Read-Agreed([hashtable] $Connection, [string] $Path) {
 }
 
 Add-Kind $Clustering Cluster cluster { @{ name = (Read-Agreed $args[0] status).cluster } } -Owner cluster `
-    -Members ([ordered] @{ Id = $OfCluster.Id })
+    -Members ([ordered] @{
+        Id                = $OfCluster.Id
+        Domain            = { $Constants.Domain }
+        SharedVolumesRoot = { $Constants.VolumesRoot }
+        S2DEnabled        = { [uint32] 0 }
+    })
 
 Add-Kind $Clustering ClusterNode node { Read-Agreed $args[0] nodes } -Owner 'node/{0}' -Members ([ordered] @{
         Cluster           = $OfCluster.Cluster
@@ -17,6 +22,9 @@ Add-Kind $Clustering ClusterNode node { Read-Agreed $args[0] nodes } -Owner 'nod
         State             = { (Get-Row $this).state.value -as $Types.ClusterNodeState }
         DrainStatus       = { (Get-Setting $this NodeDrainStatus) -as $Types.ClusterNodeDrainStatus }
         StatusInformation = { (Get-Row $this).status_information.value -as $Types.ClusterNodeStatusInformation }
+        NodeInstanceID    = { '00000000-0000-0000-0000-{0:x12}' -f (Get-Row $this).id }
+        MajorVersion      = { [uint32] 10 }
+        MinorVersion      = { [uint32] 0 }
     })
 
 Add-Kind $Clustering ClusterGroup 'clustered role' { Invoke-Api $args[0] GET groups } -Owner 'group/{0}' `
@@ -52,6 +60,8 @@ Add-Kind $Clustering ClusterNetwork network { Invoke-Api $args[0] GET networks }
         Role        = { $Types.ClusterNetworkRole::ClusterAndClient }
         Address     = { @(Get-Related $this ClusterNetworkInterface)[0].Address -replace '\d+$', '0' }
         AddressMask = { '255.255.255.0' }
+        Metric      = { [uint32] (70383 + ($this.Name -replace '\D')) }
+        AutoMetric  = { $true }
     })
 
 Add-Kind $Clustering ClusterNetworkInterface 'network interface' {
@@ -63,6 +73,7 @@ Add-Kind $Clustering ClusterNetworkInterface 'network interface' {
         Network = { Get-Related $this ClusterNetwork }
         State   = { (Get-Row $this).state.value -as $Types.ClusterNetworkInterfaceState }
         Address = { (Get-Row $this.Node).address }
+        Adapter = { "Ethernet $((Get-Row $this).network -replace '\D')" }
     })
 
 Add-Kind $Clustering ClusterWitness witness {
@@ -73,35 +84,69 @@ Add-Kind $Clustering ClusterWitness witness {
         ResourceType = { (Get-Row $this).name -eq 'disk-witness' ? 'Physical Disk' : $this.Name }
     })
 
+# Its owner is the node that was named last while that is Up, and else the first that is, or that is not Down.
+Add-Kind $Clustering ClusterSharedVolume 'shared volume' {
+    $named = Get-PropertyValue $args[0] cluster SharedVolumeOwner
+    $nodes = (Get-RowTable $args[0] ClusterNode).Values |
+        Sort-Object { $_.state.name -eq 'Down' }, { $_.state.name -ne 'Up' }, { $_.name -ne $named } -Stable
+    @{ name = 'Cluster Disk 2'; owner_node = @($nodes)[0].name }
+} -Links @{ ClusterNode = 'owner_node' } -Members ($OfCluster + [ordered] @{
+        State            = { $Types.ClusterResourceState::Online }
+        OwnerNode        = { Get-Related $this ClusterNode }
+        SharedVolumeInfo = {
+            $used = Get-VolumeUse (Get-Origin $this).Connection
+            $free = [uint64] ($Constants.VolumeBytes - $used)
+            $partition = [pscustomobject] @{
+                Name = "\\?\Volume{$($this.Id)}\"; FileSystem = 'CSVFS'; Size = [uint64] $Constants.VolumeBytes
+                UsedSpace = $used; FreeSpace = $free; PercentFree = [float] (100 * $free / $Constants.VolumeBytes)
+            }
+            , @([pscustomobject] @{
+                    FriendlyVolumeName = $Constants.Volume; Partition = $partition
+                    FaultState = 'NoFaults'; MaintenanceMode = $false; RedirectedAccess = $false
+                })
+        }
+    })
+
 $VmStates = @{
     TurnedOff = 'Off'; TurningOn = 'Starting'; Restoring = 'Starting'
     TurningOff = 'Stopping'; MergingDrives = 'Stopping'; DeleteMachine = 'Stopping'
 }
 $OfVm = [ordered] @{
-    VMName       = { (Get-Origin $this).Row.name }
+    VMName       = { $Origins.GetOrCreateValue($this).Row.name }
     ComputerName = { (Get-Row $this).owner_node }
 }
 
 Add-Kind $HyperV VirtualMachine 'virtual machine' { Invoke-Api $args[0] GET vms } -Guids @{ Id = 'vm_id'; VMId = 'vm_id' } `
-    -Links @{ ClusterNode = 'owner_node'; ClusterGroup = 'name'; VMNetworkAdapter = 'name' } -Members ($OfVm + [ordered] @{
-        State                = { $word = (Get-Row $this).state.name; ($VmStates[$word] ?? $word) -as $Types.VMState }
-        Status               = {
+    -Links @{ ClusterNode = 'owner_node'; ClusterGroup = 'name' } -Members ($OfVm + [ordered] @{
+        State                       = { $word = (Get-Row $this).state.name; ($VmStates[$word] ?? $word) -as $Types.VMState }
+        Status                      = {
             (Get-Row $this).migration_state.value -in 1..3 ? 'Migrating virtual machine' : 'Operating normally'
         }
-        MemoryStartup        = { (Get-Row $this).memory_bytes }
-        MemoryAssigned       = { "$($this.State)" -in 'Off', 'Saved' ? 0L : $this.MemoryStartup }
-        DynamicMemoryEnabled = { $false }
-        IsClustered          = { $true }
-        Version              = { "$(Get-Setting $this ConfigurationVersion 'vm/{0}').0" }
-        Path                 = { Get-Setting $this VmStoreRootPath 'vm/{0}' }
-        NetworkAdapters      = { , [psobject[]] @(Get-Related $this VMNetworkAdapter) }
-    })
-
-Add-Kind $HyperV VMNetworkAdapter 'network adapter' {
-    foreach ($row in (Get-RowTable $args[0] VirtualMachine).get_Values()) { $row + @{ label = 'Network Adapter' } }
-} -Guids @{ VMId = 'vm_id' } -Links @{ VirtualMachine = 'name' } -Members ($OfVm + [ordered] @{
-        SwitchName = { Get-Setting $this VirtualSwitch 'vm/{0}' }
-        Connected  = { [bool] $this.SwitchName }
+        Uptime                      = {
+            "$($this.State)" -in 'Running', 'Paused' ? (Get-TimeRunning $this) : [timespan]::Zero
+        }
+        MemoryStartup               = { (Get-Row $this).memory_bytes }
+        MemoryAssigned              = { "$($this.State)" -in 'Off', 'Saved' ? 0L : $this.MemoryStartup }
+        DynamicMemoryEnabled        = { $false }
+        CPUUsage                    = { 0 }
+        IsClustered                 = { $true }
+        ResourceMeteringEnabled     = { $false }
+        ReplicationState            = { $Types.VMReplicationState::Disabled }
+        Version                     = { (Get-VmSetting $this).Version }
+        Path                        = { (Get-VmSetting $this).Path }
+        ConfigurationLocation       = { $this.Path }
+        Generation                  = { [int] (Get-VmSetting $this).Generation }
+        ProcessorCount              = { [long] (Get-VmSetting $this).ProcessorCount }
+        Notes                       = { (Get-VmSetting $this).Notes }
+        AutomaticStartAction        = { (Get-VmSetting $this).AutomaticStartAction -as $Types.StartAction }
+        AutomaticStartDelay         = { [int] (Get-VmSetting $this).AutomaticStartDelay }
+        AutomaticStopAction         = { (Get-VmSetting $this).AutomaticStopAction -as $Types.StopAction }
+        CheckpointType              = { (Get-VmSetting $this).CheckpointType -as $Types.CheckpointType }
+        AutomaticCheckpointsEnabled = { (Get-VmSetting $this).AutomaticCheckpointsEnabled }
+        ParentSnapshotId            = { (Get-VmSetting $this).Checkpoints.Current }
+        ParentSnapshotName          = { if ($id = $this.ParentSnapshotId) { Get-CheckpointName $this $id } }
+        NetworkAdapters             = { , [psobject[]] @(Get-Part $this VMNetworkAdapter) }
+        HardDrives                  = { , [psobject[]] @(Get-Part $this HardDiskDrive) }
     })
 
 Add-Kind $HyperV VMSwitch 'virtual switch' {
@@ -113,8 +158,13 @@ Add-Kind $HyperV VMSwitch 'virtual switch' {
 } -Links @{ ClusterNode = 'node' } -Members ([ordered] @{ Id = $OfCluster.Id; ComputerName = { (Get-Row $this).node } })
 
 Add-Kind $HyperV VMHost host $Kinds.ClusterNode.Rows -Links @{ ClusterNode = 'name' } -Members ([ordered] @{
-        ComputerName                    = { $this.Name }
-        MemoryCapacity                  = { (Get-Row $this).memory_bytes }
-        VirtualMachineMigrationEnabled  = { [bool] (Get-Setting $this EnableVirtualSystemMigration 'node/{0}') }
-        MaximumVirtualMachineMigrations = { Get-Setting $this MaximumParallelMigrations cluster }
+        ComputerName                              = { $this.Name }
+        FullyQualifiedDomainName                  = { $Constants.Domain }
+        LogicalProcessorCount                     = { $Constants.Processors }
+        MemoryCapacity                            = { (Get-Row $this).memory_bytes }
+        VirtualMachinePath                        = { $Constants.Volume }
+        VirtualHardDiskPath                       = { $Constants.Volume }
+        VirtualMachineMigrationEnabled            = { [bool] (Get-Setting $this EnableVirtualSystemMigration 'node/{0}') }
+        VirtualMachineMigrationAuthenticationType = { 'Kerberos' }
+        MaximumVirtualMachineMigrations           = { Get-Setting $this MaximumParallelMigrations cluster }
     })

@@ -3,6 +3,7 @@
 # The name of the node that a value of -ComputerName or a session means. The cluster's is its leader's.
 function Resolve-ComputerName([hashtable] $Connection, [psobject] $Computer) {
     $name = $Computer -and $Computer.PSObject.Properties['ComputerName'] ? $Computer.ComputerName : "$Computer"
+    $name = Get-ShortName $name
     if ($name -in '.', 'localhost') { $name = $env:COMPUTERNAME }
     $name -eq $Connection.Name ? (Read-Agreed $Connection status).leader : "$name".ToLowerInvariant()
 }

@@ -24,7 +24,7 @@ function New-Member([hashtable] $Connection, [hashtable] $Kind, [string] $Key) {
     if (-not $Kind.Owner) { return }
     $module = $ExecutionContext.SessionState.Module
     foreach ($name in (Get-PropertyTable $Connection ($Kind.Owner -f $Key)).Keys) {
-        if ($name -notmatch '^\w+\z' -or $name -eq 'Name' -or $Kind.Members.Contains($name)) { continue }
+        if ($name -notmatch '^\w+\z' -or $name -in $StoredProperties + 'Name' -or $Kind.Members.Contains($name)) { continue }
         [psscriptproperty]::new($name,
             $module.NewBoundScriptBlock([scriptblock]::Create("Get-Setting `$this '$name'")),
             $module.NewBoundScriptBlock([scriptblock]::Create("Set-Setting `$this '$name' `$args[0]")))
@@ -46,14 +46,16 @@ function New-ClusterObject([hashtable] $Connection, [string] $Kind, [hashtable] 
     $object
 }
 
-# All of a kind; what people have named comes in the order of its names.
-function Get-ClusterObject([hashtable] $Connection, [string] $Kind) {
+# All of a kind, or those with $Value in $Field; what people have named comes in the order of its names.
+function Get-ClusterObject([hashtable] $Connection, [string] $Kind, [string] $Field, [string] $Value) {
     $table = Get-RowTable $Connection $Kind
     $keys = [string[]] @($table.get_Keys())
     if ($Kind -in 'ClusterGroup', 'ClusterResource', 'VirtualMachine') {
         [array]::Sort($keys, [StringComparer]::OrdinalIgnoreCase)
     }
-    foreach ($key in $keys) { New-ClusterObject $Connection $Kind $table[$key] }
+    foreach ($key in $keys) {
+        if (-not $Field -or $table[$key][$Field] -eq $Value) { New-ClusterObject $Connection $Kind $table[$key] }
+    }
 }
 
 # Nothing for what is no object of a cluster.
@@ -62,10 +64,13 @@ function Get-Origin([object] $Object) {
     if ($null -ne $Object -and $Origins.TryGetValue($Object, [ref] $origin)) { $origin }
 }
 
-# How it is now; of what was removed, how it was seen last.
+# How it is now; of what was removed, how it was seen last. Nearly every property comes here, and a call of a
+# function costs more than all the rest: so it looks into the cache of Read-Table itself.
 function Get-Row([object] $Object) {
-    $origin = Get-Origin $Object
-    ($origin.Row = (Get-RowTable $origin.Connection $origin.Kind)[$origin.Row.name] ?? $origin.Row)
+    $origin = $Origins.GetOrCreateValue($Object)
+    $kept = $origin.Connection.Cache["all $($origin.Kind)"]
+    $rows = $kept -and [Environment]::TickCount64 -lt $kept.Until ? $kept.Rows : (Get-RowTable $origin.Connection $origin.Kind)
+    ($origin.Row = $rows[$origin.Row.name] ?? $origin.Row)
 }
 
 # The objects of $Kind that belong to $Object, or the one that it belongs to.
@@ -78,9 +83,7 @@ function Get-Related([object] $Object, [string] $Kind) {
         if ($row) { New-ClusterObject $origin.Connection $Kind $row }
     }
     elseif ($field = $Kinds[$Kind].Links[$origin.Kind]) {
-        foreach ($other in Get-ClusterObject $origin.Connection $Kind) {
-            if ((Get-Origin $other).Row[$field] -eq $origin.Row.name) { $other }
-        }
+        Get-ClusterObject $origin.Connection $Kind $field $origin.Row.name
     }
     else {
         throw (New-Refusal PSArgument InvalidArgument `

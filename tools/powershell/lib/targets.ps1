@@ -92,6 +92,30 @@ function Invoke-OnHyperV([Management.Automation.PSCmdlet] $Cmdlet, [string] $Kin
     if ($found) { Invoke-OnNamed $Cmdlet $Kind $By @(foreach ($part in $found) { $part.All }) $Action }
 }
 
+# For a cmdlet whose -VMName takes names, VMs and parts of VMs alike.
+function Invoke-OnVm([Management.Automation.PSCmdlet] $Cmdlet, [scriptblock] $Action) {
+    Invoke-OnHyperV $Cmdlet VirtualMachine $Action -By None -From $Cmdlet.MyInvocation.BoundParameters['VMName']
+}
+
+# Runs $Each for the parts of those VMs that the parameter $Among names; a part that was given stands for itself.
+function Invoke-OnPart([Management.Automation.PSCmdlet] $Cmdlet, [string] $Kind, [scriptblock] $Each, [string] $Among = 'Name') {
+    $given = $Cmdlet.MyInvocation.BoundParameters['VMName']
+    if ($given -and $given[0] -is $Types[$Kind]) { return Invoke-OnHyperV $Cmdlet $Kind $Each -By $Among -From $given }
+    foreach ($machine in Invoke-OnVm $Cmdlet) {
+        $found = Invoke-Step $Cmdlet { @{ All = @(Get-Part $args[0] $Kind) } } $machine
+        if ($found) { Invoke-OnNamed $Cmdlet $Kind $Among $found.All $Each }
+    }
+}
+
+# Those of these parameters that were given, as they are stored.
+function Get-Given([Management.Automation.PSCmdlet] $Cmdlet, [string[]] $Parameters) {
+    $given, $bound = @{}, $Cmdlet.MyInvocation.BoundParameters
+    foreach ($name in $Parameters) {
+        if ($bound.ContainsKey($name)) { $given[$name] = $bound[$name] -is [enum] ? "$($bound[$name])" : $bound[$name] }
+    }
+    $given
+}
+
 # For parameters that scripts always give, about what is not simulated.
 function Write-Unsimulated([Management.Automation.PSCmdlet] $Cmdlet, [string[]] $Parameters) {
     $given = $Parameters.Where({ $Cmdlet.MyInvocation.BoundParameters.ContainsKey($_) })

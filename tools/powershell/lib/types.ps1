@@ -72,3 +72,13 @@ Add-Enum $HyperV VMState @{
     Other = 1; Running = 2; Off = 3; Stopping = 4; Saved = 6; Paused = 9; Starting = 10; Reset = 11
     Saving = 32773; Pausing = 32776; Resuming = 32777
 }
+Add-Enum $HyperV StartAction @{ Nothing = 2; StartIfRunning = 3; Start = 4 }
+Add-Enum $HyperV StopAction @{ TurnOff = 2; Save = 3; ShutDown = 4 }
+Add-Enum $HyperV CheckpointType @{ Disabled = 2; Production = 3; ProductionOnly = 4; Standard = 5 }
+Add-Enum $HyperV SnapshotType @{ Standard = 0 }
+Add-Enum $HyperV VMReplicationState @{ Disabled = 0 }
+Add-Enum $HyperV OnOffState @{ On = 0; Off = 1 }
+Add-Enum $HyperV ControllerType @{ IDE = 0; SCSI = 1 }
+Add-Enum $HyperV VMNetworkAdapterVlanMode @{ Untagged = 0; Access = 1 }
+Add-Enum Microsoft.Vhd.PowerShell VhdType @{ Fixed = 2; Dynamic = 3; Differencing = 4 }
+Add-Enum Microsoft.Vhd.PowerShell VhdFormat @{ VHD = 2; VHDX = 3 }

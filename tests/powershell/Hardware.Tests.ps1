@@ -1,0 +1,95 @@
+# What cmdlets keep in the cluster: settings, adapters, disks and checkpoints of a VM "new" on node-1; the shared volume.
+Describe 'Hardware' {
+    BeforeAll {
+        Restore-Lab
+        $ErrorActionPreference = 'Stop'
+        $volume = 'C:\ClusterStorage\Volume1'
+    }
+    BeforeEach { $vm = New-VM new 16MB }
+    AfterEach { $vm | Stop-VM -TurnOff -Passthru -WarningAction Ignore | Remove-VM -Force }
+
+    It 'keeps settings in the cluster' {
+        "$($vm.ProcessorCount) $($vm.Generation) $($vm.Path)" | Should -Be "1 2 $volume\new"
+        Set-VM new -ProcessorCount 2 -Notes 'a "b"; 2026-01-02T03:04:05Z' -AutomaticStartAction Start -MemoryStartupBytes 16MB
+        $vm | Set-VMProcessor -Count 4 -CompatibilityForMigrationEnabled $true
+        Set-VMFirmware $vm -EnableSecureBoot Off
+        Get-VMIntegrationService new VSS | Disable-VMIntegrationService
+        Enable-VMIntegrationService 'Guest*' new
+        "$($vm.ProcessorCount) $($vm.AutomaticStartAction) $($vm.Notes)" | Should -Be '4 Start a "b"; 2026-01-02T03:04:05Z'
+        "$((Get-VMProcessor new).CompatibilityForMigrationEnabled) $((Get-VMFirmware new).SecureBoot)" | Should -Be 'True Off'
+        "$($vm | Get-VMIntegrationService | Where-Object Enabled -eq $false)" | Should -Be 'VSS'
+        ((Invoke-Failsim property get vm/new Hardware).value | ConvertFrom-Json).ProcessorCount | Should -Be 4
+        (Get-ClusterResource 'Virtual Machine new' | Get-ClusterParameter).Name | Should -Not -Contain Hardware
+    }
+
+    It 'counts the time since the start, and changes no processors meanwhile' {
+        $vm.Uptime | Should -Be ([timespan]::Zero)
+        Start-VM $vm
+        $vm.Uptime | Should -BeGreaterThan ([timespan]::Zero)
+        $vm.Uptime | Should -BeLessThan (Get-VM db).Uptime
+        { Set-VMProcessor new -Count 2 } | Should -Throw -ErrorId 'InvalidState,*'
+    }
+
+    It 'has adapters, of which the first binds it to a switch' {
+        $switch = New-VMSwitch lan
+        $second = Add-VMNetworkAdapter new -Name second -SwitchName lan -Passthru
+        (Invoke-Failsim property get vm/new VirtualSwitch).value | Should -Be ''
+        $vm.NetworkAdapters.MacAddress | Select-Object -Unique | Should -HaveCount 2
+        $second | Set-VMNetworkAdapter -StaticMacAddress 00-15-5d-01-02-03 -MacAddressSpoofing On
+        Set-VMNetworkAdapterVlan new -VMNetworkAdapterName second -Access -VlanId 7
+        (Get-VMNetworkAdapterVlan new).ForEach({ "$($_.OperationMode) $($_.AccessVlanId)" }) | Should -Be 'Untagged 0', 'Access 7'
+        Connect-VMNetworkAdapter new lan -Name 'Network Adapter'
+        (Invoke-Failsim property get vm/new VirtualSwitch).value | Should -Be 'lan'
+        Remove-VMNetworkAdapter new 'Network Adapter'
+        (Invoke-Failsim property get vm/new VirtualSwitch).value | Should -Be ''
+        Get-VMNetworkAdapter new | ForEach-Object { "$_ $($_.SwitchName) $($_.MacAddress) $($_.MacAddressSpoofing)" } |
+            Should -Be 'second lan 00155D010203 On'
+        $second | Remove-VMNetworkAdapter
+        $vm.NetworkAdapters | Should -HaveCount 0
+        $switch | Remove-VMSwitch -Force
+    }
+
+    It 'has disks, which take room on the shared volume until their VM is removed' {
+        $free = { (Get-ClusterSharedVolume).SharedVolumeInfo.Partition.FreeSpace }
+        $before = & $free
+        $other = New-VM other 16MB -Generation 1 -Path D:\vms -NewVHDPath D:\vms\boot.vhd -NewVHDSizeBytes 1GB
+        $data = New-VHD "$volume\data.vhdx" 5GB -Fixed
+        Add-VMHardDiskDrive other -Path $data.Path -ControllerLocation 3
+        $before - (& $free) | Should -Be 5GB
+        Start-VM other
+        $other.HardDrives.ForEach({ "$($_.ControllerType) $($_.ControllerLocation)" }) | Should -Be 'IDE 0', 'SCSI 3'
+        (Get-VHD -VMId $other.Id).ForEach({ "$($_.VhdFormat) $($_.VhdType) $($_.Size / 1GB) $($_.Attached)" }) |
+            Should -Be 'VHD Dynamic 1 True', 'VHDX Fixed 5 True'
+        { New-VHD $data.Path.ToUpper() 1GB } | Should -Throw -ErrorId 'ERROR_FILE_EXISTS,*'
+        { Add-VMHardDiskDrive other SCSI 0 3 x.vhdx } | Should -Throw '*location*'
+        { Get-VMFirmware other } | Should -Throw '*generation 1*'
+        $child = New-VHD child.vhdx -ParentPath "$volume\new\new.vhdx"
+        $vm | Add-VMHardDiskDrive -Path $child.Path
+        Get-VMHardDiskDrive new -ControllerLocation 0 | Remove-VMHardDiskDrive
+        ($vm | Get-VMHardDiskDrive | Get-VHD).ParentPath | Should -Be "$volume\new\new.vhdx"
+        $other | Stop-VM -TurnOff -Passthru | Remove-VM -Force
+        & $free | Should -Be $before
+    }
+
+    It 'goes back to a checkpoint' {
+        Checkpoint-VM new first
+        Set-VM new -ProcessorCount 2
+        Start-VM new
+        $second = $vm | Checkpoint-VM -SnapshotName second -Passthru
+        $second.ParentSnapshotName | Should -Be 'first'
+        Restore-VMSnapshot -VMName new -Name first -Confirm:$false
+        "$($vm.State) $($vm.ProcessorCount) $($vm.ParentSnapshotName)" | Should -Be 'Off 1 first'
+        Remove-VMSnapshot new first
+        ($vm | Get-VMSnapshot | ForEach-Object { "$_<$($_.ParentSnapshotName)$($vm.ParentSnapshotId)>" }) | Should -Be 'second<>'
+        $second | Restore-VMSnapshot
+        $vm.ProcessorCount | Should -Be 2
+        $second | Remove-VMSnapshot
+        { $second | Restore-VMSnapshot } | Should -Throw '*unable to find a checkpoint*'
+    }
+
+    It 'refuses what is no JSON' {
+        Invoke-Failsim property set vm/new Checkpoints '{'
+        { Get-VMSnapshot new } | Should -Throw -ErrorId 'ERROR_INVALID_DATA,*'
+        Invoke-Failsim property set vm/new Checkpoints '{}'
+    }
+}
