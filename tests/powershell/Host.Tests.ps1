@@ -27,6 +27,7 @@ $Host.UI.RawUI.BufferSize = New-Object Management.Automation.Host.Size (4096, 25
         @{ Case = 'a question'; Job = @{ script = 'Remove-VM web' }; Code = 1; Err = '*NotConfirmed*' }
         @{ Case = 'with stdin and environment'; Out = 'a=|b=|'
             Job = @{ script = '$input | % { "$_$env:SIGN" }'; stdin = "a`r`nb`n"; environment = @{ SIGN = '=' } } }
+        @{ Case = 'a variable that cannot be'; Job = @{ script = '1'; environment = @{ 'a=b' = 'c' } }; Code = 1; Err = '*name*' }
         @{ Case = 'whether it is an administrator'; Out = 'node-1\operator|True|'; Job = @{ script = @'
 ($me = [Security.Principal.WindowsIdentity]::GetCurrent()).Name
 ([Security.Principal.WindowsPrincipal] $me).IsInRole([Security.Principal.WindowsBuiltInRole]::Administrator)
@@ -72,7 +73,7 @@ $jobs = (Start-Job { (Get-ClusterNode node-1).Name }), (Start-ThreadJob { (Get-C
     It 'shows a job nothing of <Case>' -ForEach @(
         @{ Case = 'what the last one added'; Script = @'
 $x = $global:y = $env:Z = 1; function f { }; Set-Alias g f; Set-Location C:\Windows; Set-StrictMode -Version 3
-$WarningPreference = 'Stop'; $null = Start-ThreadJob { while ($true) { Start-Sleep 1 } }
+$WarningPreference = 'Stop'; $null = Start-ThreadJob { while ($true) { Wait-Event } }; Start-Transcript $HOME/log
 '@ }
         @{ Case = 'what the last one changed'; Script = 'function Get-VM { }; Remove-Module FailoverClusters' }
     ) {

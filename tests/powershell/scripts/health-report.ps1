@@ -3,6 +3,7 @@ $ErrorActionPreference = 'Stop'
 $parts = [ordered] @{
     Nodes   = { Get-ClusterNode | Where-Object State -ne Up }
     Volumes = { Get-ClusterSharedVolume -Cluster lab | Where-Object State -ne Online }
+    Backup  = { Get-ClusterResource backup | Where-Object State -ne Online }
     Roles   = { Get-ClusterGroup | Where-Object State -ne Online }
 }
 foreach ($part in $parts.Keys) {
@@ -13,5 +14,6 @@ foreach ($part in $parts.Keys) {
 <# prints
 Nodes: 0 in trouble
 Volumes: 0 in trouble
+Backup: The resource 'backup' was not found in the cluster.
 Roles: 1 in trouble
 #>

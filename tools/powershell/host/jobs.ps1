@@ -84,6 +84,10 @@ function Invoke-Job([hashtable] $Session, [hashtable] $Job, [scriptblock] $Send)
     }
     $console, $progress, $variables = $Session.Host.Console, @{ HasBegun = $false }, $Session.Runspace.SessionStateProxy
     $console.IsClixml = $Job['errors'] -eq 'clixml' -and -not $Job.ContainsKey('cmd')
+    if ($Job['environment'] -and (@($Job.environment.get_Keys()) -notmatch '^[^=\0]+\z').Count) {
+        & $Send @{ stderr = "The name of an environment variable is empty, or has '=' or NUL in it.`r`n" }
+        return 1
+    }
     $Session.Host.ExitCode = $null
     $environment, $folder = [Environment]::GetEnvironmentVariables(), [Environment]::CurrentDirectory
     $out, $err = [Console]::Out, [Console]::Error

@@ -37,6 +37,10 @@ function Clear-Runspace([runspace] $Runspace) {
         Microsoft.PowerShell.Core\Set-StrictMode -Off
         foreach ($subscriber in @($ExecutionContext.Events.Subscribers)) { $ExecutionContext.Events.UnsubscribeEvent($subscriber) }
         Microsoft.PowerShell.Core\Get-Job | Microsoft.PowerShell.Core\Remove-Job -Force
+        if (Microsoft.PowerShell.Core\Get-Module Microsoft.PowerShell.Host) {  # only its error tells that no transcript is left
+            try { while ($true) { $null = Microsoft.PowerShell.Host\Stop-Transcript -ErrorAction Stop } }
+            catch [Management.Automation.PSInvalidOperationException] { }
+        }
         $Error.Clear()
         $ExecutionContext.SessionState.Path.LocationStack($null).Count
         $ExecutionContext.SessionState.Drive.GetAll().Root
