@@ -68,8 +68,8 @@ def test_remoting(lab, sshd, powershell):
     """PowerShell: Invoke-Command -HostName returns objects, from inside the sandbox"""
     options = "; ".join(f"{key} = '{value}'" for key, value in sshd.items())
     done = lab.run(powershell, "-NoProfile", "-OutputFormat", "Text", "-EncodedCommand", encoded(f"""
-        $nodes, $sees = Invoke-Command -HostName {lab.address} -Options @{{ {options} }} {{
-            , @(Get-ClusterNode); Test-Path '{lab.directory}'
+        $sees, $nodes = Invoke-Command -HostName {lab.address} -Options @{{ {options} }} {{
+            Test-Path '{lab.directory}'; Get-ClusterNode
         }}
-        "$($nodes.Name) $($nodes[0].State) $sees" """))
+        "$($nodes.Name) $($nodes[0].State.Value) $sees" """))
     assert (done.stdout, done.stderr) == ("node-1 node-2 node-3 Up False\n", "")

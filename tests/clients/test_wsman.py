@@ -46,15 +46,15 @@ def test_wsl_reads(lab):
 
 
 def test_wsl_cancels(lab):
-    """wsl: invoke RequestStateChange ends a migration; put resets MigrationState"""
+    """wsl: invoke RequestStateChange ends a migration"""
     lab.failsim("migrate", "web", "--to", "node-2", "--bandwidth", "64KiB/s", "--no-wait")
     status, answer = wsl(lab, "invoke", HYPERV + "MigrationJob", "RequestStateChange", "RequestedState=4",
                          "-filter", "select * from Msvm_MigrationJob where JobState != 7 and JobState != 8")
     assert (status, texts(answer, "ReturnValue")) == (0, ["0"])
     eventually(lambda: migration_state(lab) == "Canceled")
-    # Its status says nothing here: it looks for the answer of a method.
-    _, answer = wsl(lab, "put", CLUSTER + "Resource", "MigrationState=0",
-                    "-filter", f"select * from MSCluster_Resource where Name = '{RESOURCE}'")
+    answer = lab.soap(TRANSFER + "Put", CLUSTER + "Resource", header=selectors(Name=RESOURCE), body="""
+        <p:MSCluster_Resource><p:PrivateProperties><p:MigrationState>0</p:MigrationState></p:PrivateProperties>
+        </p:MSCluster_Resource>""")
     assert (texts(answer, "MigrationState"), migration_state(lab)) == (["0"], "No Migration")
 
 

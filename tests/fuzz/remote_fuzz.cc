@@ -43,7 +43,9 @@ void try_cmdlet(const std::string& text) {
   require(!call || (!call->name.empty() && call->name.find('$') == std::string::npos));
 }
 
-void try_sealed(const std::string& text) {
+void try_login(const std::string& text) {
+  const std::string token = with_room_for_version(text);
+  require(token.size() >= text.size() && token.starts_with(text.substr(0, 16)));
   const auto part = sealed_part(text);
   require(!part || (part->size() >= 16 && part->size() < text.size()));
 }
@@ -68,7 +70,7 @@ void try_escaping(const std::string& text) {
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   using namespace failsim::remote;
   constexpr void (*kParsers[])(const std::string&) = {
-      try_envelope, try_query, try_command_line, try_cmdlet, try_sealed, try_base64, try_escaping};
+      try_envelope, try_query, try_command_line, try_cmdlet, try_login, try_base64, try_escaping};
   if (size > 0) kParsers[data[0] % std::size(kParsers)]({data + 1, data + size});
   return 0;
 }

@@ -9,10 +9,8 @@
 namespace failsim::remote {
 namespace {
 
-constexpr char kBehindNamespace = '\n';
-
 std::string local_name(std::string_view name) {
-  return std::string(name.substr(name.rfind(kBehindNamespace) + 1));
+  return std::string(name.substr(name.rfind(':') + 1));
 }
 
 struct Tree {
@@ -39,6 +37,7 @@ void begin_element(void* data, const char* name, const char** attributes) {
   Element& element = tree.open.emplace_back();
   element.name = local_name(name);
   for (; *attributes != nullptr; attributes += 2) {
+    if (std::string_view(attributes[0]).starts_with("xmlns")) continue;
     element.attributes[local_name(attributes[0])] = attributes[1];
   }
 }
@@ -81,8 +80,8 @@ Result<Element> parse_xml(std::string_view text) {
   if (text.size() > kLongestXmlBytes) {
     return not_read("it is longer than " + std::to_string(kLongestXmlBytes) + " bytes");
   }
-  const std::unique_ptr<XML_ParserStruct, void (*)(XML_Parser)> parser(
-      XML_ParserCreateNS(nullptr, kBehindNamespace), XML_ParserFree);
+  const std::unique_ptr<XML_ParserStruct, void (*)(XML_Parser)> parser(XML_ParserCreate(nullptr),
+                                                                       XML_ParserFree);
   if (parser == nullptr) throw std::bad_alloc();
   Tree tree{parser.get()};
   XML_SetUserData(parser.get(), &tree);

@@ -15,7 +15,8 @@ inline constexpr std::size_t kLongestXmlBytes = 512000;  // MaxEnvelopeSizekb of
 inline constexpr std::size_t kDeepestXml = 32;
 inline constexpr std::size_t kMostXmlElements = 10000;
 
-// Names are those without a prefix: no client says two things that differ in the namespace only.
+// Names are those without a prefix: no client says two things that differ in the namespace only,
+// and some paste parts of an answer into a request without declaring its prefixes.
 struct Element {
   std::string name;
   std::string text;

@@ -25,7 +25,8 @@ TEST(WindowsCommandLine, IsSplitAsAProgramGetsIt) {
 
 TEST(WindowsCommandLine, HasAnEncodedScriptHoweverItIsSpelled) {
   for (const std::string start :
-       {"powershell -encodedcommand ", "pwsh /e ", "cmd.exe /c PowerShell.EXE -nop -noni -enc ",
+       {"powershell -encodedcommand ", "pwsh /e ", "chcp.com 65001 > $null ; pwsh -e ",
+        "cmd.exe /c PowerShell.EXE -nop -noni -enc ",
         R"("C:\Program Files\PowerShell\7\pwsh.exe" -ex Bypass -ec )"}) {
     const Command command = parse_command_line(start + encoded("'Büro'")).value();
     EXPECT_EQ(command.kind, Command::Kind::kScript) << start;

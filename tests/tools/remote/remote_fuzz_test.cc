@@ -20,7 +20,8 @@ TEST(RemoteFuzz, HoldsForChangedRequests) {
       R"(select a, b from C where not (Name like '%[^a-ü]_%' or State >= -1) and b = "\"")",
       R"(cmd /c "powershell.exe -nop -of text -enc MQA= -c "a \"b\\" ""c")",
       "$ProgressPreference = 1;Get-VM -Name 'a b' c | ConvertTo-Json",
-      std::string("Content-Type: application/octet-stream\r\n\x10") + std::string(23, '\0') +
+      std::string("NTLMSSP\0\3\0\0\0\0\0\0\0@\0\0\0", 20) +
+          std::string("Content-Type: application/octet-stream\r\n\x10") + std::string(23, '\0') +
           "--Encrypted Boundary--\r\n",
       "QsO8\r\ncm8=",
       "<a b=\"c\">\t\x01ü\xEF\xBF\xBF\xff&"};

@@ -1,5 +1,6 @@
 # A PowerShell process that is kept warm: it runs the jobs of remote clients that the gateway sends over the
 # channel, one after the other (docs/powershell.md, "Behind the gateway").
+param([switch] $WarmUp)  # nobody waits for it yet
 Set-StrictMode -Version 3
 $ErrorActionPreference = 'Stop'
 
@@ -17,18 +18,19 @@ $MostAsked, $LongestName = 500, 200
 function Get-Asked {
     foreach ($entry in $Asked.ToArray() | Select-Object -First $MostAsked) {
         $kind, $name = $entry.Key.Split(' ', 2)
-        @{ kind = $kind; name = $name.Substring(0, [math]::Min($name.Length, $LongestName)); is_there = $entry.Value }
+    @{ kind = $kind; name = $name.Substring(0, [math]::Min($name.Length, $LongestName)); is_there = $entry.Value }
     }
 }
 
 # What these answer does not matter: they make .NET compile the code that the first client would wait for.
 $session = Open-Session
-foreach ($job in @(
-        @{ script = 'Get-ClusterNode; Get-Cluster | Format-List; Write-Host warm' }
-        @{ script = 'Get-VM; Get-ClusterGroup | Select-Object -First 4 | Where-Object State | Select-Object Name | ConvertTo-Json' }
-        @{ script = 'Get-VM "?*?" -Id (New-Guid); Get-Nothing'; errors = 'clixml' }
-        @{ script = 'Get-ClusterGroup | Select-Object -First 4 | Get-VM | ConvertTo-Json' }
-        @{ cmd = 'echo warm > nul' })) {
+$practice = @(
+    @{ script = 'Get-ClusterNode; Get-Cluster | Format-List; Write-Host warm' }
+    @{ script = 'Get-VM; Get-ClusterGroup | Select-Object -First 4 | Where-Object State | Select-Object Name | ConvertTo-Json' }
+    @{ script = 'Get-VM "?*?" -Id (New-Guid); Get-Nothing'; errors = 'clixml' }
+    @{ script = 'Get-ClusterGroup | Select-Object -First 4 | Get-VM | ConvertTo-Json' }
+    @{ cmd = 'echo warm > nul' })
+foreach ($job in $WarmUp ? $practice : @()) {
     $null = Invoke-Job $session $job { }
     $session = Reset-Session $session
 }

@@ -62,6 +62,12 @@ std::string_view behind_cmd(std::string_view line) {
   return is_quoted ? rest.substr(1, rest.size() - 2) : rest;
 }
 
+// Ansible begins with "chcp.com 65001 > $null ;" over SSH, where all is UTF-8 anyway.
+std::string_view behind_chcp(std::string_view line) {
+  const std::size_t end = std::min(line.find(" ; "), line.find("&& "));
+  return line.starts_with("chcp.com 65001 ") && end != line.npos ? line.substr(end + 3) : line;
+}
+
 Result<std::string> decoded_script(const std::string& word) {
   if (const auto bytes = bytes_of_base64(word)) {
     if (auto text = utf8_of_utf16le(*bytes)) return text;
@@ -149,7 +155,7 @@ std::vector<std::string> words_of_line(std::string_view line) {
 }
 
 Result<Command> parse_command_line(std::string_view line) {
-  Command command{Command::Kind::kCmd, std::string(behind_cmd(trimmed(line)))};
+  Command command{Command::Kind::kCmd, std::string(behind_cmd(behind_chcp(trimmed(line))))};
   // Ansible encodes a line that calls PowerShell with an encoded script once more.
   for (int wrappers = 0; wrappers < kMostWrappers; ++wrappers) {
     const std::vector<std::string> words = words_of_line(trimmed(command.text));

@@ -64,9 +64,11 @@ Host::Host(const Sandbox& sandbox, cli::ClusterDirectory directory, Account acco
     FileDescriptor errors;
     std::tie(output_, output) = connected_pair();
     std::tie(errors_, errors) = connected_pair();
-    process_ = sandbox.start(
-        account_, {"-NoLogo", "-NoProfile", "-NonInteractive", "-File", "/failsim/host/host.ps1"},
-        {input.get(), output.get(), errors.get(), channel.get()});
+    std::vector<std::string> words = {"-NoProfile", "-NonInteractive", "-File",
+                                      "/failsim/host/host.ps1"};
+    if (use == Use::kWarmOrders) words.emplace_back("-WarmUp");
+    process_ =
+        sandbox.start(account_, words, {input.get(), output.get(), errors.get(), channel.get()});
   }
   Job start = nobodys_job();
   if (next(start, Clock::now() + kLongestStart)) return;

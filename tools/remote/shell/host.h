@@ -22,8 +22,9 @@ namespace failsim::remote {
 class Host {
  public:
   enum class Use {
-    kOrders,   // tools/powershell/host; it is ready when the constructor returns
-    kRemoting  // PowerShell's own remoting, on our standard input and output
+    kOrders,      // tools/powershell/host; it is ready when the constructor returns
+    kWarmOrders,  // the same, after it has run a few commands for practice
+    kRemoting     // PowerShell's own remoting, on our standard input and output
   };
 
   Host(const Sandbox& sandbox, cli::ClusterDirectory directory, Account account, Use use);

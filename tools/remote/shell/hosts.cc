@@ -68,7 +68,8 @@ void Hosts::work() {
     if (host == nullptr && !missing) {
       missing = attempt([&] {
         if (!sandbox_) cli::fail(sandbox_.error());
-        host = std::make_unique<Host>(sandbox_.value(), directory_, account_, Host::Use::kOrders);
+        host = std::make_unique<Host>(sandbox_.value(), directory_, account_,
+                                      is_awaited() ? Host::Use::kOrders : Host::Use::kWarmOrders);
       });
       if (missing && sandbox_) node::log(node::Level::kError, missing->message);
     }
@@ -91,6 +92,11 @@ void Hosts::work() {
     const std::lock_guard lock(mutex_);
     --busy_;
   }
+}
+
+bool Hosts::is_awaited() {
+  const std::lock_guard lock(mutex_);
+  return !queue_.empty();
 }
 
 // Null if none comes for a while.

@@ -31,6 +31,7 @@ class Hosts {
  private:
   void add_thread();
   void work();
+  bool is_awaited();
   std::shared_ptr<Job> take();
 
   const cli::ClusterDirectory directory_;

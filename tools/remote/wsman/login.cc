@@ -1,10 +1,12 @@
 #include "tools/remote/wsman/login.h"
 
+#include <algorithm>
 #include <cstdlib>
 
 #include <gssapi/gssapi.h>
 #include <openssl/crypto.h>
 
+#include "cluster/little_endian.h"
 #include "tools/client/errors.h"
 #include "tools/remote/text.h"
 
@@ -55,6 +57,28 @@ Login::Verdict verdict_for(const Account* account) {
 
 }  // namespace
 
+// The layouts are those of MS-NLMP 2.2.1.1 and 2.2.1.3.
+std::string with_room_for_version(std::string token) {
+  constexpr std::string_view kNegotiate{"NTLMSSP\0\1", 9};
+  constexpr std::string_view kAuthenticate{"NTLMSSP\0\3", 9};
+  constexpr std::size_t kNegotiateBytes = 40;
+  constexpr std::size_t kOffsets[] = {16, 24, 32, 40, 48, 56};  // of the six parts of the payload
+  constexpr std::uint32_t kVersionAt = 64;
+  constexpr std::uint32_t kVersionAndMicBytes = 24;
+  if (token.starts_with(kNegotiate)) token.resize(std::max(token.size(), kNegotiateBytes));
+  if (!token.starts_with(kAuthenticate) || token.size() < kVersionAt) return token;
+  const auto offset = [&](std::size_t at) { return load_u32(token.substr(at, 4)); };
+  if (std::ranges::none_of(kOffsets, [&](std::size_t at) { return offset(at) == kVersionAt; })) {
+    return token;
+  }
+  for (const std::size_t at : kOffsets) {
+    std::string moved;
+    append_u32(moved, offset(at) + kVersionAndMicBytes);
+    token.replace(at, moved.size(), moved);
+  }
+  return token.insert(kVersionAt, kVersionAndMicBytes, '\0');
+}
+
 void prepare_ntlm(const cli::ClusterDirectory& directory, const std::vector<Account>& accounts) {
   // DOMAIN:USER:PASSWORD. A client may name no domain, the cluster or a node.
   std::string lines;
@@ -97,6 +121,7 @@ Login::Verdict Login::check(const std::vector<Account>& accounts, std::string_vi
 Login::Verdict Login::negotiate(const std::vector<Account>& accounts, std::string_view scheme,
                                 std::string token) {
   if (account_ != nullptr) forget();  // it logs in anew
+  token = with_room_for_version(std::move(token));
   gss_buffer_desc input{token.size(), token.data()};
   GssBuffer output;
   gss_name_t client = nullptr;

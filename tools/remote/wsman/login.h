@@ -21,6 +21,10 @@ inline constexpr std::string_view kSealedType =
 // Tells GSSAPI of the accounts. Once, before there are threads.
 void prepare_ntlm(const cli::ClusterDirectory& directory, const std::vector<Account>& accounts);
 
+// A message of NTLM may leave its version out, as those of curl and Go do, but gss-ntlmssp 1.2
+// wants room for it. Other tokens stay as they are.
+std::string with_room_for_version(std::string token);
+
 // What is sealed in a multipart body: the signature, and the message behind it.
 std::optional<std::string_view> sealed_part(std::string_view body);
 
