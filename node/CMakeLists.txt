@@ -32,6 +32,7 @@ add_library(node_lib STATIC
   api/windows_metrics.cc
   api/openapi.cc
   api/render.cc
+  api/vm_list.cc
   api/waiters.cc
   runtime/boottime_timer.cc
   runtime/forced_start.cc

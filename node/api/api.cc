@@ -223,22 +223,28 @@ void Api::ask_for_task(const CallPtr& call, pb::Request request) {
   });
 }
 
-// Asks the owners of all of them at once; an owner that does not answer costs its limit once.
-// Of what is said this moment only of these VMs. A list may be long: another thread writes it, once
-// for all who wait for it, while the loop goes on.
+// A list may be long: another thread writes it, while the loop goes on.
 void Api::answer_list(const CallPtr& call, std::vector<std::string> (*vms)(const ClusterState&),
                       HttpResponse (*list)(const ClusterState&, const LiveByVm&)) {
+  with_live(call, vms, [this, list](const CallPtr& common, LiveByVm live) {
+    answer_aside(common, [list, live = std::move(live)](const ClusterState& state) {
+      return list(state, live);
+    });
+  });
+}
+
+// Asks the owners of these VMs what they do this moment, all at once: an owner that does not answer
+// costs its limit once. `serve` answers once for all who wait for the same.
+void Api::with_live(const CallPtr& call, std::vector<std::string> (*vms)(const ClusterState&),
+                    std::function<void(const CallPtr& common, LiveByVm)> serve) {
   Arguments none = Arguments::of_query(call->query);
   if (!accepts(call, none)) return;
-  const auto make = [this, call, vms, list](Respond respond) {
+  const auto make = [this, call, vms, serve = std::move(serve)](Respond respond) {
     const auto common =
         std::make_shared<const Call>(Call{call->request, {}, {}, std::move(respond)});
-    after_read(common, [this, common, vms, list] {
-      node_.live_all(vms(node_.state()), [this, common, list](LiveByVm live) {
-        answer_aside(common, [list, live = std::move(live)](const ClusterState& state) {
-          return list(state, live);
-        });
-      });
+    after_read(common, [this, common, vms, serve] {
+      node_.live_all(vms(node_.state()),
+                     [common, serve](LiveByVm live) { serve(common, std::move(live)); });
     });
   };
   common_answers_.ask(call->request.target, make, call->respond);

@@ -30,6 +30,8 @@
 
 namespace failsim::node {
 
+class VmList;  // vm_list.h
+
 // Of which VMs a list says what they do this moment: of none, or of those that migrate, since only
 // of them there is more to say.
 std::vector<std::string> no_vm(const ClusterState& state);
@@ -73,6 +75,8 @@ class Api {
   void ask_for_task(const CallPtr& call, pb::Request request);
   void answer_list(const CallPtr& call, std::vector<std::string> (*vms)(const ClusterState&),
                    HttpResponse (*list)(const ClusterState&, const LiveByVm&));
+  void with_live(const CallPtr& call, std::vector<std::string> (*vms)(const ClusterState&),
+                 std::function<void(const CallPtr& common, LiveByVm)> serve);
   void answer_aside(const CallPtr& call, std::function<HttpResponse(const ClusterState&)> make);
 
   void get_openapi(const CallPtr& call);
@@ -95,6 +99,7 @@ class Api {
   void get_nodes(const CallPtr& call);
   void get_node(const CallPtr& call);
   void get_vms(const CallPtr& call);
+  void answer_vms(const CallPtr& call, LiveByVm live);
   void get_vm(const CallPtr& call);
   void get_migrations(const CallPtr& call);
   void get_migration(const CallPtr& call);
@@ -143,6 +148,7 @@ class Api {
   std::map<std::string_view, HttpHandler> delegates_;
   Waiters waiters_;
   CommonAnswers common_answers_;
+  std::shared_ptr<const VmList> vm_list_;  // the newest, if it is short
   NodeMetrics metrics_;
 };
 

@@ -14,6 +14,7 @@
 #include "node/api/error_json.h"
 #include "node/api/metrics.h"
 #include "node/api/render.h"
+#include "node/api/vm_list.h"
 #include "node/api/windows_metrics.h"
 
 namespace failsim::node {
@@ -104,12 +105,25 @@ void Api::get_node(const CallPtr& call) {
 }
 
 void Api::get_vms(const CallPtr& call) {
-  answer_list(call, every_vm, [](const ClusterState& state, const LiveByVm& live) -> HttpResponse {
-    json::array vms;
-    for (const auto& [name, vm] : state.vms()) {
-      vms.push_back(render::vm(state, *vm, live_of(live, name)));
-    }
-    return {200, json::serialize(vms)};
+  with_live(call, every_vm,
+            [this](const CallPtr& common, LiveByVm live) { answer_vms(common, std::move(live)); });
+}
+
+// To fill in a short list costs the loop less than to wake another thread.
+void Api::answer_vms(const CallPtr& call, LiveByVm live) {
+  constexpr std::size_t kShortList = 256;
+  std::shared_ptr<const ClusterState> state = node_.snapshot();
+  if (vm_list_ != nullptr && vm_list_->state() == state) {
+    return call->respond({200, vm_list_->text(live)});
+  }
+  node_.work_aside([this, call, state = std::move(state), live = std::move(live)] {
+    auto list = std::make_shared<const VmList>(state);
+    const HttpResponse answer{200, list->text(live)};
+    if (state->vms().size() > kShortList) list.reset();
+    return [this, call, list, answer] {
+      vm_list_ = list;
+      call->respond(answer);
+    };
   });
 }
 

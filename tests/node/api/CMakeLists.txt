@@ -13,6 +13,7 @@ failsim_test(api_test
     migration_requests_test.cc
     openapi_test.cc
     render_test.cc
+    vm_list_test.cc
     waiters_test.cc
   LIBS node_lib cluster_client OpenSSL::SSL
   LABELS unit threads)

@@ -1,0 +1,61 @@
+#include "node/api/vm_list.h"
+
+#include <cassert>
+#include <string_view>
+#include <utility>
+
+#include <boost/json/serialize.hpp>
+
+#include "node/api/render.h"
+
+namespace failsim::node {
+namespace {
+
+constexpr std::string_view kGuestKey = "\"guest\":";
+constexpr std::string_view kNoGuest = "null";
+constexpr std::size_t kRoomOfGuest = 96;
+
+// As render::vm has it, which a test compares; an object of JSON would cost ten times as much.
+void append_guest(std::string& text, const pb::PeerMessage::LiveReply& live) {
+  text += "{\"counter\":";
+  text += std::to_string(live.counter());
+  text += ",\"boot_id\":";
+  text += std::to_string(live.boot_id());
+  text += live.executing() ? ",\"executing\":true}" : ",\"executing\":false}";
+}
+
+}  // namespace
+
+VmList::VmList(std::shared_ptr<const ClusterState> state) : state_(std::move(state)) {
+  for (const auto& [name, row] : state_->vms()) {
+    const pb::Vm& vm = *row;
+    std::string text = boost::json::serialize(render::vm(*state_, vm, std::nullopt));
+    const std::size_t key = text.rfind(kGuestKey);
+    assert(key != std::string::npos);
+    bytes_ += text.size() + kRoomOfGuest;
+    vms_.push_back({&vm, std::move(text), key + kGuestKey.size()});
+  }
+}
+
+std::string VmList::text(const LiveByVm& live) const {
+  std::string text = "[";
+  text.reserve(bytes_);
+  for (const Written& written : vms_) {
+    if (text.size() > 1) text += ',';
+    const auto found = live.find(written.vm->name());
+    const auto* const said = found != live.end() && found->second ? &*found->second : nullptr;
+    if (said != nullptr && said->has_transfer()) {  // its progress is new, too
+      text += boost::json::serialize(render::vm(*state_, *written.vm, *said));
+    } else if (said != nullptr && said->has_guest()) {
+      text.append(written.text, 0, written.guest);
+      append_guest(text, *said);
+      text.append(written.text, written.guest + kNoGuest.size());
+    } else {
+      text += written.text;
+    }
+  }
+  text += ']';
+  return text;
+}
+
+}  // namespace failsim::node

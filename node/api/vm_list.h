@@ -1,0 +1,36 @@
+// The answer to GET /v1/vms, written once for a state: between two changes only what the owners say
+// of their guests is new in it.
+#pragma once
+
+#include <cstddef>
+#include <memory>
+#include <string>
+#include <vector>
+
+#include "cluster/state/cluster_state.h"
+#include "node/api/service.h"
+
+namespace failsim::node {
+
+// For any thread.
+class VmList {
+ public:
+  explicit VmList(std::shared_ptr<const ClusterState> state);
+
+  const std::shared_ptr<const ClusterState>& state() const { return state_; }
+  // The array of render::vm of each VM.
+  std::string text(const LiveByVm& live) const;
+
+ private:
+  struct Written {
+    const pb::Vm* vm = nullptr;
+    std::string text;       // without a guest
+    std::size_t guest = 0;  // where its null stands
+  };
+
+  std::shared_ptr<const ClusterState> state_;
+  std::vector<Written> vms_;
+  std::size_t bytes_ = 0;
+};
+
+}  // namespace failsim::node
