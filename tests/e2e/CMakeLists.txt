@@ -8,6 +8,7 @@ add_executable(e2e_test
   failpoint_test.cc
   failure_test.cc
   fault_test.cc
+  fixture_test.cc
   found_in_use_test.cc
   leftovers_test.cc
   lifecycle_test.cc
