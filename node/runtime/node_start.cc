@@ -33,6 +33,15 @@ MemberConfig member_config(const StoreIdentity& identity, Incarnation incarnatio
   return config;
 }
 
+// A member waits for a leader before it stands itself, and a new cluster has none to wait for. So
+// on its first start a founder is as if it had begun earlier, and stood still since. What is left
+// of the wait lets the links come up.
+Time time_of_start(const StoreIdentity& identity) {
+  constexpr Duration kHeadStart = 350 * kMillisecond;
+  const bool is_founder = identity.node <= static_cast<NodeId>(identity.bootstrap.nodes_size());
+  return boottime_now() - (is_founder && identity.starts == 1 ? kHeadStart : 0);
+}
+
 std::unique_ptr<ObservationLog> observation_log(const StoreIdentity& identity,
                                                 Incarnation incarnation,
                                                 const std::string& directory,
@@ -52,7 +61,7 @@ NodeStart::NodeStart(const StoreIdentity& identity, Incarnation incarnation,
                      std::uint64_t record_limit_bytes, bool prevents_quorum)
     : observations_(observation_log(identity, incarnation, directory, record_limit_bytes)),
       member_(member_config(identity, incarnation, prevents_quorum)),
-      at_(boottime_now()),
+      at_(time_of_start(identity)),
       recorder_(record_limit_bytes == 0
                     ? Recorder()
                     : Recorder(directory + "/" + recording_name(identity.starts),

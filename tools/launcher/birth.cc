@@ -3,6 +3,8 @@
 #include <array>
 #include <cerrno>
 #include <charconv>
+#include <deque>
+#include <future>
 
 #include <arpa/inet.h>
 #include <fcntl.h>
@@ -98,12 +100,21 @@ pb::Bootstrap bootstrap_of(const ClusterDescription& description, std::optional<
 
 void format_stores(const ClusterDirectory& directory, const ClusterDescription& description) {
   const std::string node_program = node_executable().string();
-  for (std::uint32_t id = 1; id <= description.nodes; ++id) {
+  const auto format = [&](std::uint32_t id) {
     run_to_end({node_program, "format", "--dir", directory.node(id).string(), "--node",
                 std::to_string(id), "--bootstrap", directory.bootstrap_file().string()},
                "Formatting the store of node-" + std::to_string(id),
                "Correct that and run `failsim up` again.");
+  };
+  constexpr std::size_t kAtOnce = 4;  // most of it is waiting for the disk
+  std::deque<std::future<void>> formatting;
+  for (std::uint32_t id = 1; id <= description.nodes; ++id) {
+    formatting.push_back(std::async(std::launch::async, format, id));
+    if (formatting.size() < kAtOnce) continue;
+    formatting.front().get();
+    formatting.pop_front();
   }
+  for (std::future<void>& one : formatting) one.get();
 }
 
 // A marker says that what else lies there is ours, from a birth that did not end.

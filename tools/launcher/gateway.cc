@@ -94,7 +94,7 @@ Error Gateway::not_started(const std::string& what) const {
   }
   std::string last;
   for (std::size_t i = lines.size() - std::min(lines.size(), kLinesOfLog); i < lines.size(); ++i) {
-    last += " " + lines[i];
+    last += " " + lines[i] + (lines[i].ends_with('.') ? "" : ".");
   }
   return {Code::kNodeNotAvailable,
           "The gateway for WinRM at " + at_.text() + " " + what + (last.empty() ? "." : ":" + last),
