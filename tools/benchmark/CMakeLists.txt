@@ -34,6 +34,7 @@ add_executable(failsim-bench EXCLUDE_FROM_ALL
   placement.cc
   process_figures.cc
   qemu_peer.cc
+  reads.cc
   report.cc
   soak.cc
   startup.cc

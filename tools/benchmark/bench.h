@@ -26,6 +26,7 @@ struct Bench {
 void bench_migration(const Options& options, Report& report);
 void bench_downtime(const Options& options, Report& report);
 void bench_writes(const Options& options, Report& report);
+void bench_reads(const Options& options, Report& report);
 void bench_failover(const Options& options, Report& report);
 void bench_placement(const Options& options, Report& report);
 void bench_virtual(const Options& options, Report& report);
@@ -56,6 +57,7 @@ inline std::vector<Bench> all_benches() {
        bench_parallel},
       {"dashboard", "the page under load for --count minutes, and 500 readers of the stream", true,
        bench_dashboard},
+      {"reads", "the list of 64 VMs under wrk, for seconds or --count minutes", true, bench_reads},
       {"soak", "migrations disturbed at random for --count minutes, each judged", true, bench_soak},
   };
 }
