@@ -1,0 +1,7 @@
+# The examples of docs/testing.md, each run as its user would.
+foreach(example pytest go pester shell container)
+  add_test(NAME Example.${example} COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/run ${example}
+    $<TARGET_FILE:failsim> ${PROJECT_BINARY_DIR}/tests/powershell/installed)
+  set_tests_properties(Example.${example} PROPERTIES
+    LABELS e2e RESOURCE_LOCK cluster COST 200 TIMEOUT 300 SKIP_RETURN_CODE 77)
+endforeach()
