@@ -18,7 +18,6 @@ add_executable(failsim-bench EXCLUDE_FROM_ALL
   cancel.cc
   cleanup.cc
   command.cc
-  dashboard.cc
   downtime.cc
   event_follower.cc
   failover.cc
@@ -36,6 +35,7 @@ add_executable(failsim-bench EXCLUDE_FROM_ALL
   qemu_peer.cc
   reads.cc
   report.cc
+  scripted.cc
   soak.cc
   startup.cc
   statistics.cc
@@ -45,8 +45,8 @@ add_executable(failsim-bench EXCLUDE_FROM_ALL
   writes.cc)
 target_link_libraries(failsim-bench PRIVATE bench_lib leftovers failsim_cli matrix sim storage CLI11::CLI11)
 add_dependencies(failsim-bench failsim)
-set_source_files_properties(dashboard.cc PROPERTIES
-  COMPILE_DEFINITIONS FAILSIM_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
+set_property(SOURCE scripted.cc PROPERTY COMPILE_DEFINITIONS FAILSIM_SOURCE_DIR="${PROJECT_SOURCE_DIR}"
+  FAILSIM_POWERSHELL_DIR="${PROJECT_BINARY_DIR}/tests/powershell/installed")
 # Each bench has a limit, a case and a number of runs of its own.
 set_target_properties(failsim-bench PROPERTIES UNITY_BUILD OFF)
 if(TARGET failsim-node)

@@ -36,6 +36,7 @@ void bench_kills(const Options& options, Report& report);
 void bench_cancel(const Options& options, Report& report);
 void bench_parallel(const Options& options, Report& report);
 void bench_dashboard(const Options& options, Report& report);
+void bench_winrm(const Options& options, Report& report);
 void bench_soak(const Options& options, Report& report);
 
 inline std::vector<Bench> all_benches() {
@@ -58,6 +59,8 @@ inline std::vector<Bench> all_benches() {
       {"dashboard", "the page under load for --count minutes, and 500 readers of the stream", true,
        bench_dashboard},
       {"reads", "the list of 64 VMs under wrk, for seconds or --count minutes", true, bench_reads},
+      {"winrm", "warm commands over WinRM; with --count, so many minutes of them", true,
+       bench_winrm},
       {"soak", "migrations disturbed at random for --count minutes, each judged", true, bench_soak},
   };
 }
