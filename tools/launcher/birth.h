@@ -16,7 +16,7 @@ struct BirthOptions {
   std::string name;
   std::uint32_t nodes = 3;
   std::uint64_t node_memory_bytes = kDefaultNodeMemory;
-  std::vector<std::string> properties;  // NAME=VALUE of the cluster
+  std::vector<std::string> properties;               // NAME=VALUE of the cluster
   std::optional<std::uint32_t> seed = std::nullopt;  // of its identifiers; none: they are random
 };
 
