@@ -72,7 +72,7 @@ def test_go(lab):
     source = pathlib.Path(__file__).parent / "go" / "main.go"
     go = {"GO111MODULE": "off", "GOPATH": "/usr/share/gocode", "CGO_ENABLED": "0"}
     done = lab.run("go", "run", source, lab.port, environment=dict(go, WINRM_PASSWORD=lab.password))
-    assert done.stderr == ""
+    assert done.stderr == "", done.stdout
     assert done.stdout.splitlines() == ['0 "node-1\\r\\n" ""', '7 "Büro 東\\r\\n" ""'] * 2
 
 

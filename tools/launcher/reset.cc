@@ -85,7 +85,8 @@ class Resetting {
 
   ResetDone run() {
     const std::uint64_t faults = heal();
-    if (!comes_true(client_.limit(), [this] { return is_nothing_left(); })) {
+    // One round mends nearly everything, so the second follows without a pause.
+    if (!is_nothing_left() && !comes_true(client_.limit(), [this] { return is_nothing_left(); })) {
       fail(Code::kTimeout,
            "The cluster is not reset after " +
                show_duration_ms(static_cast<std::uint64_t>(client_.limit().count())) + ": " + left_,

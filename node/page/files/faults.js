@@ -62,6 +62,7 @@ export async function openFaultForm(first, where) {
     LINKS: [...[siteNames(), names].flatMap(([one, ...others]) => others.map((other) => `${one}<->${other}`)), 'leader->all', 'minority<->majority', 'all<->all'],
     VMS: [...state.vms.keys()],
     POINT: points,
+    OPERATION: ['migrate', 'createVm', 'listVms', 'pauseNode'],
   };
   const kindOf = (name = first) => kinds.find(({kind}) => kind === name) ?? kinds[0];
   const placeOf = (name = first) => kindOf(name).usage.split(' ')[1];

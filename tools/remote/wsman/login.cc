@@ -80,17 +80,17 @@ std::string with_room_for_version(std::string token) {
 }
 
 void prepare_ntlm(const cli::ClusterDirectory& directory, const std::vector<Account>& accounts) {
-  // DOMAIN:USER:PASSWORD. A client may name no domain, the cluster or a node.
+  // DOMAIN:USER:PASSWORD. The domain is part of the proof: clients name none, or ours as we spell
+  // it.
+  const std::string computer = "NODE-1";
   std::string lines;
-  for (const std::string& domain : {directory.description().value().name, std::string("node-1")}) {
-    for (const Account& account : accounts) {
-      lines += domain + ":" + account.user + ":" + account.password + "\n";
-    }
+  for (const Account& account : accounts) {
+    lines += computer + ":" + account.user + ":" + account.password + "\n";
   }
   const cli::fs::path file = remote_folder(directory) / "ntlm-users";
   cli::replace_file(file, lines);
   ::setenv("NTLM_USER_FILE", file.c_str(), 1);
-  ::setenv("NETBIOS_COMPUTER_NAME", "NODE-1", 1);
+  ::setenv("NETBIOS_COMPUTER_NAME", computer.c_str(), 1);
 }
 
 std::optional<std::string_view> sealed_part(std::string_view body) {
