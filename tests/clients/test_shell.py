@@ -56,6 +56,12 @@ def test_a_command_is_ended_by_its_client(lab):
     assert lab.script("1 + 1") == ["2"]
 
 
+def test_a_script_outlives_its_node(lab):
+    told = lab.script("""$null = Stop-ClusterNode node-1; (Get-ClusterGroup web).OwnerNode -eq 'node-1'
+                         (Start-ClusterNode node-1).State""")
+    assert told == ["False", "Up"]
+
+
 def test_an_upload_is_run(lab):
     """python3-winrm: a script uploaded with echo, and run as a file"""
     session = lab.session()

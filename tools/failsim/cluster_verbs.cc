@@ -141,6 +141,8 @@ void show_ready(Context& context, const json::object& endpoints, bool goes_on) {
     context.output().message("WinRM is at " + text_in(winrm, "endpoint") + " for user " +
                              text_in(winrm, "user") + "; the password is in " +
                              text_in(winrm, "file") + ".");
+    const std::string lack = text_in(winrm, "no_scripts");
+    if (!lack.empty()) context.output().message("It answers single cmdlets only. " + lack);
   }
   const bool only = Registry(state_directory()).running().size() == 1;
   const std::string failsim =

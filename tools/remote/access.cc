@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <map>
 
+#include <boost/json/serialize.hpp>
+
 #include "cluster/units.h"
 #include "node/api/routes.h"
 #include "node/page/commands.h"
@@ -12,6 +14,9 @@ namespace failsim::remote {
 namespace {
 
 constexpr std::chrono::seconds kPatience{30};
+constexpr std::chrono::seconds kSignOfLife{3};
+constexpr std::chrono::seconds kLongestRun{125};  // a node ends a command before that
+constexpr const char* kCommands = "/v1/commands";
 
 Role role_of_command(const json::object& body) {
   node::Words words;
@@ -70,7 +75,32 @@ json::value Access::ask(const std::string& method, const std::string& target,
                   " the cluster.",
               "Log in as " + account_of(*needed).user + ".");
   }
+  if (target.starts_with(kCommands)) return run_command(body);
   return method == "GET" ? client_.get(target) : client_.write(method, target, body);
+}
+
+// A command has no request id, so it is sent once: to a node that answers, and if possible to none
+// that it names, which it may stop.
+json::value Access::run_command(const json::object& body) {
+  const json::array& words = cli::array_in(body, "words");
+  std::vector<NodeId> nodes = directory().nodes();
+  std::stable_partition(nodes.begin(), nodes.end(), [&](NodeId node) {
+    return std::count(words.begin(), words.end(), json::value(node_name(node))) == 0;
+  });
+  const auto node = std::find_if(nodes.begin(), nodes.end(), [this](NodeId one) {
+    return client_.ask(one, "/v1/status", kSignOfLife).transport == cli::Transport::kAnswered;
+  });
+  if (node == nodes.end()) {
+    cli::fail(Code::kConnectionRefused, "No node answers.", "Start one: failsim node start NODE");
+  }
+  const auto answer = cli::parse_object(
+      client_.ask(*node, "POST", kCommands, json::serialize(body), kLongestRun).body);
+  if (!answer) {
+    cli::fail(Code::kTimeout, node_name(*node) + " took the command and did not answer.",
+              "Look whether it was done.");
+  }
+  if (answer->contains("error")) cli::fail(cli::error_from_json(cli::object_in(*answer, "error")));
+  return *answer;
 }
 
 std::vector<json::object> Access::all(std::string_view collection) {

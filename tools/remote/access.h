@@ -35,6 +35,8 @@ class Access {
   void perform(const std::string& target, const json::object& body = {});
 
  private:
+  json::value run_command(const json::object& body);
+
   const Account account_;
   cli::Client client_;
 };
