@@ -26,6 +26,8 @@ target_compile_definitions(project_options INTERFACE FAILSIM_VERSION="${PROJECT_
 target_compile_options(project_options INTERFACE
   -Wall -Wextra -Wpedantic -Wshadow -Wconversion -Wsign-conversion
   -Wnon-virtual-dtor -Woverloaded-virtual -Wold-style-cast -Wimplicit-fallthrough)
+# Clang tells of what stable_sort uses inside GCC 12's library; GCC's own builds have the warning.
+target_compile_options(project_options INTERFACE $<$<CXX_COMPILER_ID:Clang>:-Wno-deprecated-declarations>)
 if(WERROR)
   target_compile_options(project_options INTERFACE -Werror)
 endif()
