@@ -39,8 +39,8 @@ bool Job::feed(std::string_view bytes, bool is_end) {
               "The input of a command is " + show_size(kLongestInputBytes) + " at most.", "");
   }
   input_ += bytes;
-  has_input_ = is_end || !command_.needs_input() ||
-               (command_.is_read_from_input() && ends_in_exit(input_));
+  has_input_ =
+      is_end || !command_.needs_input() || (command_.is_read_from_input() && ends_in_exit(input_));
   if (has_input_) input_ = from_code_page(input_, code_page_);
   return has_input_;
 }
