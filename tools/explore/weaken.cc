@@ -141,7 +141,7 @@ std::vector<Scenario> smaller_clusters(const Scenario& scenario) {
   // The worlds that all scenarios begin with.
   const scenario::Topology plain;
   for (const auto& [name, value] : scenario.topology.settings) {
-    variants.add([name = name](Scenario& smaller) {
+    variants.add([name](Scenario& smaller) {
       // A cluster with the heartbeats of its tests, not with those of a slow network.
       if (name == "SameSubnetDelay") return false;
       if (name != "SameSubnetThreshold") return smaller.topology.settings.erase(name) > 0;
