@@ -12,11 +12,13 @@ namespace failsim {
 namespace {
 
 TEST(RemoteFuzz, HoldsForChangedRequests) {
-  // In the order of the parsers of the target.
-  const std::vector<std::string> seeds = {
+  const std::string envelope =
       "<s:Envelope xmlns:s='s'><Header><OperationTimeout>PT6.5S</OperationTimeout><SelectorSet>"
       "<Selector Name='a'><ReferenceParameters/></Selector></SelectorSet></Header><Body><In><T>"
-      "<Interval>P1DT2M</Interval></T></In></Body></s:Envelope>",
+      "<Interval>P1DT2M</Interval></T></In></Body></s:Envelope>";
+  // In the order of the parsers of the target.
+  const std::vector<std::string> seeds = {
+      envelope,
       R"(select a, b from C where not (Name like '%[^a-ü]_%' or State >= -1) and b = "\"")",
       R"(cmd /c "powershell.exe -nop -of text -enc MQA= -c "a \"b\\" ""c")",
       "$ProgressPreference = 1;Get-VM -Name 'a b' c | ConvertTo-Json",

@@ -76,7 +76,8 @@ std::optional<json::object> bound(const Cmdlet& cmdlet, const std::vector<std::s
       if (!word->starts_with('-')) return std::nullopt;
       if (!key.empty()) values[key] = true;
     } else {
-      if (word->starts_with('-') && ++word == words.end()) return std::nullopt;
+      if (word->starts_with('-')) ++word;
+      if (word == words.end()) return std::nullopt;
       values[key] = key == "failback" ? folded(*word) : *word;
     }
   }

@@ -196,7 +196,7 @@ bool is_like(std::string_view text, std::string_view pattern) {
   return pattern.find_first_not_of('%') == pattern.npos;
 }
 
-std::optional<std::int64_t> integer_in(std::string_view text) {
+std::optional<std::int64_t> integer_in(const std::string& text) {
   std::int64_t number = 0;
   const char* const end = text.data() + text.size();
   const auto [stop, error] = std::from_chars(text.data(), end, number);

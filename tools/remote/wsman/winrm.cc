@@ -148,7 +148,7 @@ node::HttpServerConfig server_config(const cli::ClusterDirectory& directory,
 }
 
 json::object told_of(const cli::ClusterDirectory& directory, const std::vector<Account>& accounts,
-                     node::Endpoint at, bool is_encrypted) {
+                     const node::Endpoint& at, bool is_encrypted) {
   const bool is_everywhere = boost::asio::ip::make_address(at.address).is_unspecified();
   const std::string host =
       is_everywhere ? boost::asio::ip::host_name() + ":" + std::to_string(at.port) : at.text();
