@@ -61,7 +61,13 @@ void Recovery::watch() {
     for (const auto& [id, row] : furthest->state().nodes()) no_members_.erase(id);
   }
   for (const NodeId member : world_.members()) {
-    if (!left_broken_.contains(member)) world_.start(member);
+    if (left_broken_.contains(member)) continue;
+    world_.start(member);
+    // A process whose disk has failed stays until its lease is over, and so long does that fault
+    // last: nobody can start the next one.
+    if (world_.is_running(member) && world_.member(member).is_failed()) {
+      world_.checker().tell(history::FaultsEnded());
+    }
   }
   if (!problems().empty()) {
     whole_since_ = kNever;
