@@ -73,6 +73,8 @@ void QuorumContact::died(NodeId node, Time now, Findings& findings) {
 void QuorumContact::link(NodeId from, NodeId to, bool open, Time now, Findings& findings) {
   if (open) {
     cut_.erase(std::pair(from, to));
+    // What the link has held back arrives now, also if its sender has died since.
+    unheard_at_[from].erase(to);
   } else {
     cut_.emplace(std::pair(from, to), now);
   }

@@ -126,6 +126,9 @@ std::vector<NodeId> World::members() const {
 }
 
 void World::follow_members(const ClusterState& agreed) {
+  // What was agreed before the quorum was forced does not count: it may have evicted the very node
+  // that is the cluster now.
+  if (agreed.cluster().recovery_epoch() < volume_.volume().recovery_epoch()) return;
   for (NodeId node = 1; node <= agreed.last_node(); ++node) {
     const pb::Node& row = *agreed.node(node);
     if (row.evicted()) {
