@@ -23,6 +23,7 @@
 #include "cluster/proto/message.pb.h"
 #include "cluster/proto/state.pb.h"
 #include "cluster/time.h"
+#include "cluster/vm/machine_kind.h"
 
 namespace failsim {
 
@@ -123,6 +124,7 @@ struct GuestOrder {
   TaskId image_job = 0;  // for ORIGIN_IMAGE
   std::uint64_t image_attempt = 0;
   pb::VmConfig config;
+  MachineKind machine = {};  // where a saved state is written or read
 };
 
 enum class TransferRole { kSource, kTarget };

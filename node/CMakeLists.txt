@@ -15,6 +15,7 @@ add_library(node_lib STATIC
   api/api_faults.cc
   api/api_jobs.cc
   api/api_groups.cc
+  api/api_volumes.cc
   api/api_policies.cc
   api/api_properties.cc
   api/api_reads.cc

@@ -33,7 +33,7 @@ class WriteBatch;
 namespace failsim {
 
 // As docs/design.md counts them.
-inline constexpr std::uint32_t kStoreFormat = 6;
+inline constexpr std::uint32_t kStoreFormat = 7;
 
 struct RocksStoreOptions {
   rocksdb::Env* env = nullptr;  // of the caller, for tests; null = the machine's

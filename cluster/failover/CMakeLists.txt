@@ -11,4 +11,5 @@ target_sources(cluster PRIVATE
   ${CMAKE_CURRENT_SOURCE_DIR}/node_watch.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/preemption.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/provider_wait.cc
-  ${CMAKE_CURRENT_SOURCE_DIR}/resource_watch.cc)
+  ${CMAKE_CURRENT_SOURCE_DIR}/resource_watch.cc
+  ${CMAKE_CURRENT_SOURCE_DIR}/turn_watch.cc)

@@ -37,7 +37,7 @@ std::vector<const pb::Vm*> movable(const ClusterState& state, const pb::Node& no
 
 // Nothing if it would only load another node.
 const pb::Node* place_for(const ClusterState& state, const pb::Vm& vm, std::uint64_t loaded) {
-  const std::uint64_t memory = vm.config().memory_bytes();
+  const std::uint64_t memory = assigned_memory(vm);
   for (const Candidate& one : Placement(state, vm.name()).candidates(vm.name(), memory)) {
     if (one.excluded != Candidate::Exclusion::kNone) break;
     const pb::Node* node = state.node(one.node);

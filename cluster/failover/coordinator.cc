@@ -33,6 +33,7 @@ void Coordinator::elected(const ClusterState& state, Index applied) {
   migrations_.elected();
   failover_.elected(state);
   resources_.elected();
+  turns_.elected(state);
   maintenance_.elected();
   balancer_.elected();
   on_their_way_.clear();
@@ -52,6 +53,7 @@ void Coordinator::look_at(const ClusterState& state, const std::string& name) {
   if (vm != nullptr && is_unsettled(state, *vm)) unsettled_.insert(name);
   failover_.vm_changed(state, name);
   resources_.group_changed(state, name);
+  turns_.vm_changed(state, name);
   maintenance_.vm_changed(state, name);
 }
 
@@ -73,6 +75,7 @@ void Coordinator::applied(const ClusterState& state, const Applied& applied, Ind
     guests_.vm_changed(vm, index, state.vm(vm) != nullptr);
     look_at(state, vm);
   }
+  if (applied.nodes || applied.volumes) turns_.volumes_changed(state);
   if (!applied.nodes) return;
   nodes_.nodes_changed(index);
   failover_.nodes_changed(state);
@@ -103,6 +106,7 @@ std::vector<Proposal> Coordinator::decide(const LeaderView& view) {
   }
   failover_.decide(decision, migrations_);
   resources_.decide(decision);
+  turns_.decide(decision);
   maintenance_.decide(decision);
   if (is_tick) balancer_.decide(decision);
   decide_lease_bound(decision);

@@ -6,6 +6,7 @@
 //   migration_conductor.h  migrations whose next condition has come
 //   failover.h             VMs without a living owner
 //   resource_watch.h       resources whose properties say how they behave
+//   turn_watch.h           what takes time for a VM, and shared volumes
 //   maintenance.h          nodes that are emptied, and VMs that return to theirs
 //   balancer.h             nodes that are short of memory
 //
@@ -29,6 +30,7 @@
 #include "cluster/failover/network_watch.h"
 #include "cluster/failover/node_watch.h"
 #include "cluster/failover/resource_watch.h"
+#include "cluster/failover/turn_watch.h"
 #include "cluster/ids.h"
 #include "cluster/proto/command.pb.h"
 #include "cluster/proto/message.pb.h"
@@ -74,6 +76,7 @@ class Coordinator {
   MigrationConductor migrations_;
   Failover failover_;
   ResourceWatch resources_;
+  TurnWatch turns_;
   Maintenance maintenance_;
   Balancer balancer_;
 

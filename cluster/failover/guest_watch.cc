@@ -6,6 +6,7 @@
 #include "cluster/state/placement.h"
 #include "cluster/state/resource_turn.h"
 #include "cluster/state/resource_view.h"
+#include "cluster/state/vm_turn.h"
 
 namespace failsim {
 namespace {
@@ -48,7 +49,9 @@ pb::Command step_failed(const pb::Vm& vm, const pb::PeerMessage::Report::Guest& 
   *failed.mutable_epoch() = vm.epoch();
   failed.set_boot_id(vm.boot_id());
   failed.set_step(vm.operation().step());
-  failed.set_task_result(guest.task_result());
+  // A guest that has lost its image names no result.
+  const bool has_result = guest.task_result() != number(VMTaskResult::kSuccess);
+  failed.set_task_result(has_result ? guest.task_result() : number(VMTaskResult::kUnexpectedError));
   failed.set_message(guest.error());
   return command;
 }
@@ -109,11 +112,15 @@ void GuestWatch::decide(Decision& decision, const pb::Vm& vm) {
                        said.guest.boot_id() == vm.boot_id();
   if (!current || !owner_lives(decision.state(), vm)) return;
   // One that stops while it shuts down is off, as it was to be.
-  const bool shuts_down = vm.want() == pb::GUEST_SHUT_DOWN;
-  if (is_failure(said.guest.condition()) && !shuts_down) return decide_lost(decision, vm, said);
+  const bool is_ending = vm.want() == pb::GUEST_SHUT_DOWN || work_under_way(vm) == Work::kShutdown;
+  const pb::GuestCondition condition = said.guest.condition();
+  if (is_failure(condition) && !is_ending) return decide_lost(decision, vm, said);
   if (!vm.has_operation()) return;
+  // One that hangs is as much running as it is going to be.
+  const bool hangs = vm.is_hung() && condition == pb::CONDITION_FROZEN;
   const GuestCondition wait = plan_under_way(vm).steps[vm.operation().step()].wait;
-  if (!satisfies(said.guest.condition(), wait) && !is_failure(said.guest.condition())) return;
+  const bool has_come = satisfies(condition, wait) || (hangs && wait == GuestCondition::kRunning);
+  if ((!has_come || vm.operation().has_wait()) && !is_failure(condition)) return;
   decision.propose("step/" + vm.name(), step_done(vm));
 }
 

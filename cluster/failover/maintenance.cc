@@ -12,6 +12,7 @@
 #include "cluster/state/drain_status.h"
 #include "cluster/state/group_rules.h"
 #include "cluster/state/planned_migration.h"
+#include "cluster/state/vm_turn.h"
 
 namespace failsim {
 namespace {
@@ -125,6 +126,10 @@ void Maintenance::move_off(Decision& decision, Placement& placement, const pb::N
   if (vm.only_group() && is_wanted(state, vm)) {
     return move_group(decision, placement, node, vm, rest);
   }
+  if (vm.has_storage_move() || work_under_way(vm) == Work::kMerge) {
+    ++rest.moving;
+    return;
+  }
   if (is_off(vm)) {
     // Where it is does no harm, if no other node may own it.
     const auto to = placement.place(vm.name(), 0, node.id());
@@ -165,7 +170,7 @@ void Maintenance::move_group(Decision& decision, Placement& placement, const pb:
 void Maintenance::move(Decision& decision, Placement& placement, const pb::Node& node,
                        const pb::Vm& vm, Rest& rest) {
   const ClusterState& state = decision.state();
-  const std::uint64_t memory = vm.config().memory_bytes();
+  const std::uint64_t memory = assigned_memory(vm);
   const std::uint32_t at_once = state.cluster_dword("MaximumParallelMigrations");
   if (rest.moving >= at_once) {
     ++rest.moving;  // its turn comes
@@ -217,11 +222,11 @@ const pb::Node* Maintenance::home_of(const Decision& decision, const pb::Vm& vm)
   Placement placement(state, vm.name());
   for (const NodeId node : group_rules(state, vm.name()).preferred) {
     if (node == vm.owner()) return nullptr;
-    if (placement.place_on(node, vm.name(), vm.config().memory_bytes())) return state.node(node);
+    if (placement.place_on(node, vm.name(), assigned_memory(vm))) return state.node(node);
   }
   const SiteId site = state.preferred_site(ObjectKind::kGroup, vm.name());
   if (site == kNoSite || site == state.layout().site_of(vm.owner())) return nullptr;
-  const auto best = placement.place(vm.name(), vm.config().memory_bytes());
+  const auto best = placement.place(vm.name(), assigned_memory(vm));
   return best && state.layout().site_of(*best) == site ? state.node(*best) : nullptr;
 }
 

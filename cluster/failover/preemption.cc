@@ -43,7 +43,7 @@ RoomPlan plan_on(const ClusterState& state, const Candidate& node, const pb::Vm&
   auto room = static_cast<std::int64_t>(row.memory_bytes() - reserved_on(state, row)) -
               static_cast<std::int64_t>(state.memory_in_use(node.node));
   const auto memory_of = [](const pb::Vm& one) {
-    return static_cast<std::int64_t>(one.config().memory_bytes());
+    return static_cast<std::int64_t>(assigned_memory(one));
   };
   for (const auto& [name, other] : state.vms()) {
     if (other->owner() != node.node || !holds_memory(*other)) continue;

@@ -28,7 +28,7 @@ void leave(Decision& decision, const pb::Vm& group) {
                        state.open_migration(group) != nullptr;
   if (is_busy || group.left_failed() || !owner_lives(state, group)) return;
   Placement placement(state, group.name());
-  const std::uint64_t memory = holds_memory(group) ? group.config().memory_bytes() : 0;
+  const std::uint64_t memory = holds_memory(group) ? assigned_memory(group) : 0;
   const std::optional<NodeId> to = placement.place(group.name(), memory, group.owner());
   const std::string stays = "stays/" + group.name();
   if (!to || *to == group.owner()) {

@@ -10,6 +10,7 @@
 #include "cluster/migration/progress.h"
 #include "cluster/state/change.h"
 #include "cluster/state/job_row.h"
+#include "cluster/state/vm_turn.h"
 
 namespace failsim {
 namespace {
@@ -149,11 +150,14 @@ void LocalWork::order_guest(const ClusterState& state, const std::string& name, 
   if (vm != nullptr && owns(*vm)) {
     order.epoch = epoch_of(vm->epoch());
     order.boot_id = vm->boot_id();
-    order.want = vm->want();
+    order.want = is_held_still(state, *vm) ? pb::GUEST_FROZEN : vm->want();
     order.origin = vm->origin();
     order.image_job = vm->image_job();
     order.image_attempt = vm->image_attempt();
     order.config = vm->config();
+    if (order.want == pb::GUEST_SAVED || order.origin == pb::ORIGIN_SAVED_STATE) {
+      order.machine = machine_of(state, *vm);
+    }
   } else {
     // Not ours: no guest may be left of it here.
     if (last == guests_.end()) return;

@@ -15,6 +15,7 @@ constexpr auto kGroup = ObjectKind::kGroup;
 constexpr auto kResource = ObjectKind::kResource;
 constexpr auto kNode = ObjectKind::kNode;
 constexpr auto kCluster = ObjectKind::kCluster;
+constexpr auto kVolume = ObjectKind::kVolume;
 constexpr auto kRO = Access::kReadOnly;
 constexpr auto kRW = Access::kReadWrite;
 
@@ -125,24 +126,52 @@ constexpr PropertySpec of_cmdlets(ObjectKind kind, std::string_view name, std::i
   return spec;
 }
 
+// Of the life of a VM and of volumes, which came with functional level 7.
+constexpr PropertySpec of_life(ObjectKind kind, std::string_view name, std::int64_t minimum,
+                               std::int64_t maximum, std::int64_t default_number,
+                               std::string_view unit, std::string_view description,
+                               std::string_view source = kOwn) {
+  return since_level(
+      7, number(kind, name, kRW, minimum, maximum, default_number, unit, description, source));
+}
+
 constexpr PropertySpec kProperties[] = {
     // Virtual machine
+    of_life(
+        kVm, "AutomaticCriticalErrorActionTimeout", 1, 1440, 30, "minutes",
+        "How long the guest stands still for a volume that is Unavailable, before the VM fails.",
+        "Set-VM (Hyper-V)"),
+    of_life(kVm, "BootTime", 0, kMax, 0, "ms",
+            "How long the guest boots, beside reading its working set from its volume."),
+    of_life(kVm, "CheckApplicationHealth", 0, 1, 0, "switch",
+            "Whether an application that has failed in the guest counts as a failure of the VM.",
+            "Virtual Machine private properties (MsCS); type and default are ours"),
     number(kVm, "CheckHeartbeat", kRW, 0, 1, 0, "switch",
-           "Whether loss of the guest's heartbeat counts as a failure of the VM.", kVmPage),
+           "Whether loss of the guest's heartbeat counts as a failure of the VM.", kVmPage,
+           Effect::kInForce),
     of_cmdlets(kVm, "Checkpoints", kJsonLength, "The checkpoints of Checkpoint-VM, as JSON."),
     number(kVm, "ConfigurationVersion", kRW, 5, 255, 9, "version",
            "The version of the VM's configuration, which its node has to support.",
            "failsim's own; newer builds have a VmVersion whose values no document gives",
            Effect::kInForce),
     number(kVm, "DefaultMoveType", kRW, 0, kMax, kMax, "code",
-           "How the cluster moves the VM: 0 turned off, 1 quick, 4294967295 as MoveTypeThreshold "
-           "says, "
-           "anything else live.",
+           "How the cluster moves the VM: 0 turned off, 1 quick, 2 shut down, 3 the same by force, "
+           "4294967295 as MoveTypeThreshold says, anything else live.",
            "Virtual Machine private properties (MsCS); type, range and default as seen in the "
            "field",
            Effect::kInForce),
+    of_life(kVm, "DiskSize", 0, kMax, 10'240, "MB", "What its disks take of its volume."),
     of_cmdlets(kVm, "Hardware", kJsonLength,
                "What Hyper-V's cmdlets have set: processors, drives, adapters and more, as JSON."),
+    number(kVm, "Heartbeat", kRO, 0, 65536, 12, "code",
+           "What the guest says of itself: 2 it is well, 12 nothing, as it is off or boots, 13 "
+           "nothing, as it hangs, 15 it stands still, 32782 an application has failed.",
+           "OperationalStatus of Msvm_HeartbeatComponent"),
+    of_life(kVm, "HeartbeatTimeout", 0, kMax, 120'000, "ms",
+            "For how long CheckHeartbeat and CheckApplicationHealth bear with the guest.",
+            "failsim's own; the default is the 12 attempts of 10 s of Virtual Server"),
+    of_life(kVm, "MaximumMemory", 0, kMax, 0, "MB",
+            "To what its memory may grow; 0 for all that its node has.", "Set-VMMemory (Hyper-V)"),
     number(kVm, "MigrationFailureReason", kRO, 0, kMax, 0, "HRESULT",
            "Why the last migration failed: 0 it did not, 0x800700AA another was under way, "
            "0x80004005 anything else.",
@@ -153,21 +182,39 @@ constexpr PropertySpec kProperties[] = {
            "0 none, 1 Setup, 2 Data Transfer, 3 Move, 4 Canceled, 5 Failure; write 0 to reset the "
            "last two.",
            "MigrationState (MsCS)", Effect::kInForce),
-    number(
-        kVm, "OfflineAction", kRW, 0, 3, 1, "code",
-        "What 'failsim group offline' and a VM of a higher priority do to it: 1 save it, else turn "
-        "it off; guests do not shut down by themselves.",
-        kVmPage, Effect::kInForce),
+    since_level(7, number_or_none(kVm, "NextOfflineAction", 0, 3, "code",
+                                  "Takes the place of OfflineAction, once; 4294967295 for none.",
+                                  "CLUSCTL_RESOURCE_VM_SET_NEXT_OFFLINE_ACTION (MsCS)")),
+    number(kVm, "OfflineAction", kRW, 0, 3, 1, "code",
+           "What 'failsim group offline' and a VM of a higher priority do to it: 0 turn it off, 1 "
+           "save it, 2 shut it down, 3 the same by force.",
+           kVmPage, Effect::kInForce),
     number(kVm, "ProcessorProfile", kRW, 1, 4, 1, "x86-64-v",
            "The microarchitecture level of x86-64 that the guest was started with and needs.", kOwn,
            Effect::kInForce),
     number(kVm, "ShutdownAction", kRW, 0, 1, 0, "code",
-           "When the guest stops by itself: 0 take the VM offline, 1 let it fail.", kVmPage),
+           "When the guest shuts down by itself: 0 take the VM offline, 1 let it fail.", kVmPage,
+           Effect::kInForce),
+    of_life(kVm, "ShutdownBlocked", 0, 1, 0, "switch",
+            "Whether an application in the guest refuses a shutdown that is not forced."),
+    of_life(kVm, "ShutdownTime", 0, kMax, 0, "ms",
+            "How long the guest shuts down, beside writing its working set to its volume."),
+    of_life(kVm, "ShutdownTimeout", 0, kMax, 300'000, "ms",
+            "How long a shutdown may take. Then it has failed, or the VM is turned off if it was "
+            "forced.",
+            "failsim's own; the default is the five minutes of Stop-VM"),
     without_meaning(
         number(kVm, "StartMemory", kRW, 0, kMax, 1, "MB",
                "The memory the VM starts with, as placement sees it.",
                "Virtual Machine private properties (MsCS); the unit is ours, the page has none"),
         "VMs start with all of their memory"),
+    of_life(kVm, "Undoable", 0, 1, 0, "switch", "Whether what the guest writes goes to undo disks.",
+            "IVMVirtualMachine (Virtual Server)"),
+    of_life(kVm, "UndoAction", 0, 2, 1, "code",
+            "What becomes of the undo disks when the VM is turned off or shut down: 0 they are "
+            "discarded, 1 kept, 2 merged.",
+            "VMUndoAction (Virtual Server)"),
+    number(kVm, "UndoDiskSize", kRO, 0, kMax, 0, "MB", "What its undo disks hold.", kOwn),
     without_meaning(number(kVm, "VirtualNumaCount", kRW, 1, 64, 1, "nodes",
                            "The number of virtual NUMA nodes of the VM.", kVmPage),
                     "guests have no processors"),
@@ -188,6 +235,8 @@ constexpr PropertySpec kProperties[] = {
         "Virtual Machine Configuration private properties (MsCS), of that resource there; the page "
         "requires it",
         Effect::kInForce),
+    text(kVm, "Volume", Format::kSz, kRO, kNameLength, "The shared volume that holds its files.",
+         "DependsOnSharedVolumes of Virtual Machine Configuration (MsCS)"),
 
     // Group
     text(kGroup, "AntiAffinityClassNames", Format::kMultiSz, kRW, kTextLength,
@@ -343,6 +392,9 @@ constexpr PropertySpec kProperties[] = {
            "Whether VMs may migrate live from the node and to it.",
            "Msvm_VirtualSystemMigrationServiceSettingData; default as on nodes of a cluster",
            Effect::kInForce),
+    of_life(kNode, "MaximumStorageMigrations", 1, 1000, 2, "migrations",
+            "For how many of its VMs the node moves files at a time; more are refused.",
+            "Set-VMHost (Hyper-V)"),
     bandwidth_or_any(kNode, "MigrationBandwidthLimit",
                      "What all migrations from the node may send together, each the same share, "
                      "which is 65536 at least; 0 for any.",
@@ -536,8 +588,9 @@ constexpr PropertySpec kProperties[] = {
            "How many heartbeats in a row may be missed before a node counts as unreachable.",
            "Cluster common properties (MsCS); default as the product ships, the page says 5",
            Effect::kInForce),
-    of_cmdlets(kCluster, "SharedVolumeOwner", kNameLength,
-               "The node that Move-ClusterSharedVolume has named."),
+    without_meaning(of_cmdlets(kCluster, "SharedVolumeOwner", kNameLength,
+                               "The node that Move-ClusterSharedVolume named in older releases."),
+                    "each volume has its OwnerNode"),
     number(kCluster, "ShutdownTimeoutInMinutes", kRW, 0, 1440, 20, "minutes",
            "How long a node that shuts down may take to move its groups away.", kClusterPage,
            Effect::kInForce),
@@ -552,6 +605,24 @@ constexpr PropertySpec kProperties[] = {
            "The vote the witness has at present.", kClusterPage),
     number(kCluster, "WitnessRestartInterval", kRW, 5, 1440, 15, "minutes",
            "How long a failed witness waits before it is started again.", kClusterPage),
+
+    // Shared volume
+    text(kVolume, "OwnerNode", Format::kSz, kRO, kNameLength, "Its coordinator.",
+         "Get-ClusterSharedVolume (FailoverClusters)"),
+    of_life(kVolume, "PauseTime", 0, kMax, 500, "ms",
+            "How long it is Paused when it gets another coordinator, or comes back."),
+    of_life(kVolume, "RedirectedAccess", 0, 1, 0, "switch",
+            "Whether all nodes read and write through the coordinator, at half the Speed.",
+            "Suspend-ClusterResource (FailoverClusters)"),
+    of_life(kVolume, "Size", 0, kMax, 0, "MB",
+            "What it holds of disks, undo disks and saved states; 0 for any amount."),
+    of_life(kVolume, "Speed", 0, kMax, 0, "MB/s",
+            "How fast each VM is read from it and written to it; 0 for no time at all."),
+    number(kVolume, "State", kRO, 0, 4, 2, "code",
+           "0 Unavailable, 1 Paused, 2 Active, 3 ActiveRedirected, 4 ActiveVolumeRedirected.",
+           "CLUSTER_SHARED_VOLUME_STATE (clusapi.h)"),
+    since_level(7, text(kVolume, "UnreachableFrom", Format::kMultiSz, kRW, kTextLength,
+                        "The nodes that have lost their own way to its disk.", kOwn)),
 };
 
 }  // namespace failsim::property_rows

@@ -52,6 +52,8 @@ std::string_view name(ObjectKind kind) {
       return "node";
     case ObjectKind::kCluster:
       return "cluster";
+    case ObjectKind::kVolume:
+      return "volume";
   }
   assert(false);
   return {};

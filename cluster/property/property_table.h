@@ -1,9 +1,8 @@
 // Every property the cluster keeps, declared once: type, range, default, unit, meaning, source.
 //
 // Whoever stores, checks, prints or documents a property asks this table. A property that is not
-// listed does not exist. Not listed on purpose: properties whose type no document gives
-// (CheckApplicationHealth), those of networks between nodes (MigrationNetworkOrder), and what has
-// calls of its own (renaming).
+// listed does not exist. Not listed on purpose: properties of networks between nodes
+// (MigrationNetworkOrder), and what has calls of its own (renaming).
 #pragma once
 
 #include <cstdint>
@@ -17,10 +16,10 @@
 
 namespace failsim {
 
-enum class ObjectKind : std::uint8_t { kVm, kGroup, kResource, kNode, kCluster };
-inline constexpr ObjectKind kObjectKinds[] = {ObjectKind::kVm, ObjectKind::kGroup,
+enum class ObjectKind : std::uint8_t { kVm, kGroup, kResource, kNode, kCluster, kVolume };
+inline constexpr ObjectKind kObjectKinds[] = {ObjectKind::kVm,       ObjectKind::kGroup,
                                               ObjectKind::kResource, ObjectKind::kNode,
-                                              ObjectKind::kCluster};
+                                              ObjectKind::kCluster,  ObjectKind::kVolume};
 
 struct ObjectName {
   ObjectKind kind;
@@ -57,10 +56,11 @@ struct PropertySpec {
   bool is_of_birth = false;          // it is set when the cluster is created, or never
 };
 
-// The kinds as the command line and messages say them: vm, group, resource, node, cluster.
+// The kinds as the command line and messages say them: vm, group, resource, node, cluster, volume.
 std::string_view name(ObjectKind kind);
 std::optional<ObjectKind> object_kind_named(std::string_view name);
-// Of "vm/web", "group/web", "resource/disk", "node/node-1", "cluster", or "web", which is a VM.
+// Of "vm/web", "group/web", "resource/disk", "node/node-1", "volume/Volume1", "cluster", or "web",
+// which is a VM.
 std::optional<ObjectName> parse_object(std::string_view text);
 
 std::span<const PropertySpec> all_properties();

@@ -2,6 +2,7 @@ target_sources(cluster PRIVATE
   ${CMAKE_CURRENT_SOURCE_DIR}/apply.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/apply_drain.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/apply_group.cc
+  ${CMAKE_CURRENT_SOURCE_DIR}/apply_guest.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/apply_job.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/apply_members.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/apply_migration.cc
@@ -10,6 +11,8 @@ target_sources(cluster PRIVATE
   ${CMAKE_CURRENT_SOURCE_DIR}/apply_property.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/apply_resource.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/apply_vm.cc
+  ${CMAKE_CURRENT_SOURCE_DIR}/apply_volume.cc
+  ${CMAKE_CURRENT_SOURCE_DIR}/apply_work.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/change.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/cluster_state.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/control_code.cc
@@ -29,4 +32,6 @@ target_sources(cluster PRIVATE
   ${CMAKE_CURRENT_SOURCE_DIR}/resource_turn.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/resource_view.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/row_key.cc
+  ${CMAKE_CURRENT_SOURCE_DIR}/vm_turn.cc
+  ${CMAKE_CURRENT_SOURCE_DIR}/volumes.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/votes.cc)

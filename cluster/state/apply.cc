@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "cluster/state/change.h"
+#include "cluster/state/functional_level.h"
 #include "cluster/state/migration_queue.h"
 #include "cluster/state/resource_view.h"
 
@@ -11,7 +12,9 @@ namespace failsim {
 namespace {
 
 void perform(Change& change, const pb::Request& request) {
-  switch (request.body_case()) {
+  // As a program does that does not know it.
+  const bool is_known = change.rules() >= Rules::kFormat7 || !needs_level_7(request);
+  switch (is_known ? request.body_case() : pb::Request::BODY_NOT_SET) {
     case pb::Request::kCreateVm:
       return apply_create_vm(change, request.create_vm());
     case pb::Request::kDeleteVm:
@@ -66,6 +69,30 @@ void perform(Change& change, const pb::Request& request) {
       return apply_fail_resource(change, request.fail_resource());
     case pb::Request::kDependResource:
       return apply_depend_resource(change, request.depend_resource());
+    case pb::Request::kHangGuest:
+      return apply_hang_guest(change, request.hang_guest());
+    case pb::Request::kFailApplication:
+      return apply_fail_application(change, request.fail_application());
+    case pb::Request::kRecoverGuest:
+      return apply_recover_guest(change, request.recover_guest());
+    case pb::Request::kRestartGuest:
+      return apply_restart_guest(change, request.restart_guest());
+    case pb::Request::kShutDownGuest:
+      return apply_shut_down_guest(change, request.shut_down_guest());
+    case pb::Request::kGrowGuest:
+      return apply_grow_guest(change, request.grow_guest());
+    case pb::Request::kAddVolume:
+      return apply_add_volume(change, request.add_volume());
+    case pb::Request::kRemoveVolume:
+      return apply_remove_volume(change, request.remove_volume());
+    case pb::Request::kOnlineVolume:
+      return apply_online_volume(change, request.online_volume());
+    case pb::Request::kOfflineVolume:
+      return apply_offline_volume(change, request.offline_volume());
+    case pb::Request::kMoveVolume:
+      return apply_move_volume(change, request.move_volume());
+    case pb::Request::kMoveStorage:
+      return apply_move_storage(change, request.move_storage());
     case pb::Request::BODY_NOT_SET:
       return change.refuse({Code::kInvalidParameter, "The request asks for nothing.",
                             "Send a request with a body this version knows."});
@@ -98,6 +125,20 @@ std::string* group_in(pb::Request& request) {
       return request.mutable_offline_group()->mutable_group();
     case pb::Request::kAddResource:
       return request.mutable_add_resource()->mutable_group();
+    case pb::Request::kHangGuest:
+      return request.mutable_hang_guest()->mutable_vm();
+    case pb::Request::kFailApplication:
+      return request.mutable_fail_application()->mutable_vm();
+    case pb::Request::kRecoverGuest:
+      return request.mutable_recover_guest()->mutable_vm();
+    case pb::Request::kRestartGuest:
+      return request.mutable_restart_guest()->mutable_vm();
+    case pb::Request::kShutDownGuest:
+      return request.mutable_shut_down_guest()->mutable_vm();
+    case pb::Request::kGrowGuest:
+      return request.mutable_grow_guest()->mutable_vm();
+    case pb::Request::kMoveStorage:
+      return request.mutable_move_storage()->mutable_vm();
     default:
       return nullptr;
   }
@@ -157,6 +198,10 @@ void apply_request(Change& change, const pb::Request& request) {
 pb::Request with_known_names(const ClusterState& state, pb::Request request) {
   if (std::string* group = group_in(request)) *group = state.vm_name(*group);
   for (std::string* resource : resources_in(request)) *resource = resource_called(state, *resource);
+  if (request.set_property().kind() == name(ObjectKind::kVolume)) {
+    request.mutable_set_property()->set_object(
+        volume_called(state, request.set_property().object()));
+  }
   return request;
 }
 
@@ -243,6 +288,9 @@ Applied apply(ClusterState& state, const pb::Command& command, Index index, Mist
       break;
     case pb::Command::kNetworksSeen:
       apply_networks_seen(change, command.networks_seen());
+      break;
+    case pb::Command::kTurns:
+      apply_turns(change, command.turns());
       break;
     case pb::Command::kCheckState:
       break;  // about the state, not of it: the member compares

@@ -22,6 +22,7 @@ struct Applied {
   std::set<std::string> vms;
   bool nodes = false;
   bool cluster_properties = false;
+  bool volumes = false;
   std::vector<std::uint64_t> events;
   bool refused_by_guard = false;   // the no-op of a command that came too late
   std::optional<pb::Reply> reply;  // of a client's request
@@ -58,8 +59,10 @@ enum class Rules : std::uint32_t {
   kFormat5 = 4,
   // There are sites and networks, and the cluster has a functional level.
   kFormat6 = 5,
+  // What a VM does takes time; guests hang, restart and grow; there are undo disks and volumes.
+  kFormat7 = 6,
 };
-inline constexpr Rules kRules = Rules::kFormat6;
+inline constexpr Rules kRules = Rules::kFormat7;
 
 // The request with the names that its VM, group or resources have, whatever case they were typed
 // in.

@@ -291,7 +291,9 @@ void apply_offline_group(Change& change, const pb::Request::OfflineGroup& reques
     pb::Request::VmMethod stop;
     stop.set_vm(request.group());
     stop.set_method(static_cast<std::uint32_t>(way_offline(change, *found)));
-    return with_its_vm(change, stop, false);
+    with_its_vm(change, stop, false);
+    if (change.applied().reply->code() == 0) use_up_next_offline_action(change, request.group());
+    return;
   }
   want_resources(change, request.group(), false);
   pb::Vm group = *found;

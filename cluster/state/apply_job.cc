@@ -177,11 +177,15 @@ void apply_cancel_task(Change& change, const pb::Request::CancelTask& request) {
     migration.set_vm(task->job().vm());
     return apply_cancel_migration(change, migration);
   }
-  change.refuse({Code::kInvalidState,
-                 "Task " + std::to_string(task->id()) + " (" + task->kind() + " of " +
-                     task->object() + ") " +
-                     (task->complete() ? "has ended." : "cannot be canceled."),
-                 "Only a migration that has not reached Move can be canceled."});
+  const bool knows_work = change.rules() >= Rules::kFormat7;
+  if (knows_work && !task->complete() && cancel_work(change, *task)) return;
+  change.refuse(
+      {Code::kInvalidState,
+       "Task " + std::to_string(task->id()) + " (" + task->kind() + " of " + task->object() + ") " +
+           (task->complete() ? "has ended." : "cannot be canceled."),
+       knows_work ? "What can be canceled: a migration before Move, a move of files, and a "
+                    "boot, save, restore or merge while it takes its time."
+                  : "Only a migration that has not reached Move can be canceled."});
 }
 
 }  // namespace failsim

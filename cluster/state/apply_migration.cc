@@ -93,7 +93,12 @@ void move_stopped(Change& change, const pb::Request::Migrate& request) {
     change.complete(task, VMTaskResult::kSuccess);
   } else {
     vm.set_moves_to(target.id());
-    change.begin(vm, method_of(request.type()), task);
+    constexpr std::uint64_t kShutdownForce = 3;
+    const bool is_forced =
+        request.type() == pb::MOVE_SHUTDOWN && change.rules() >= Rules::kFormat7 &&
+        change.state().property(ObjectKind::kVm, vm.name(), "DefaultMoveType").number() ==
+            kShutdownForce;
+    change.begin(vm, is_forced ? VmMethod::kForceShutdown : method_of(request.type()), task);
   }
   change.put(std::move(vm));
 }

@@ -40,11 +40,15 @@ void cold_restart(Change& change, pb::Vm& vm, TaskId task) {
 void restart_operation(Change& change, pb::Vm& vm, bool owner_lives) {
   const Plan& plan = plan_under_way(vm);
   const GuestCondition wait = plan.steps[vm.operation().step()].wait;
-  if (wait == GuestCondition::kAbsent) return;  // the guest is gone: the new owner will say so
+  // The guest is gone: the new owner will say so.
+  if (wait == GuestCondition::kAbsent) {
+    return plan.method == VmMethod::kMergeUndoDisks ? begin_work(change, vm) : end_work(vm);
+  }
   if (is_starting(vm)) {
     // Its owner has looked: the saved state is older than the disk.
     if (owner_lives && is_restoring(vm)) return cold_restart(change, vm, vm.operation().task());
-    return change.begin_boot(vm);
+    change.begin_boot(vm);
+    return begin_work(change, vm);
   }
   change.abandon(vm, VMTaskResult::kUnexpectedError,
                  {Code::kOperationAborted,
@@ -72,6 +76,7 @@ void take_off(Change& change, pb::Vm& vm) {
   if (state_of(vm) != VmState::kTurnedOff) change.announce(vm, VmState::kTurnedOff);
   if (vm.has_saved_state()) vm.set_state(static_cast<std::uint32_t>(VmState::kSaved));
   vm.set_want(pb::GUEST_ABSENT);
+  close_undo_disks(change, vm);
 }
 
 // What a client has asked to start is none of the cluster's failovers.
@@ -182,6 +187,7 @@ void fail_over(Change& change, const pb::Command::Failover::Assignment& assignme
   vm.set_failed_until_ns(0);
   vm.set_gives_up(false);
   vm.set_asked_to_fail(false);
+  vm.clear_fails_because();
   if (vm.only_group()) vm.clear_moves_to();
   if (is_restart) note_restart(*vm.mutable_restarts_ns(), now);
   const bool is_to_start = !vm.has_operation() && has_to_run && !vm.only_group();

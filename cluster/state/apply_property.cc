@@ -7,6 +7,7 @@
 #include "cluster/state/group_rules.h"
 #include "cluster/state/object_name.h"
 #include "cluster/state/post_copy_deadline.h"
+#include "cluster/state/vm_turn.h"
 #include "cluster/unicode.h"
 #include "cluster/units.h"
 
@@ -93,6 +94,8 @@ Error no_such_object(ObjectKind kind, const std::string& name) {
       return no_such_vm(name);
     case ObjectKind::kResource:
       return no_such_resource(name);
+    case ObjectKind::kVolume:
+      return no_such_volume(name);
     case ObjectKind::kNode:
       return no_such_node(name);
     default:
@@ -102,12 +105,7 @@ Error no_such_object(ObjectKind kind, const std::string& name) {
 
 // How the resource of a VM behaves is up to its guest.
 std::optional<Error> behaviour_refused(const ClusterState& state, const std::string& resource,
-                                       std::string_view property, const Value& value) {
-  if (property == "FailingNodes") {
-    for (const std::string& node : value.texts()) {
-      if (state.node_named(node) == nullptr) return no_such_node(node);
-    }
-  }
+                                       std::string_view property) {
   const bool is_free = property.starts_with("Restart") || property == "Description" ||
                        property == "RetryPeriodOnFailure" || property == "SeparateMonitor";
   if (is_free || state.resource(resource) != nullptr) return std::nullopt;
@@ -145,6 +143,19 @@ std::optional<Error> site_refused(const Layout& layout, const std::string& name)
                                  : "Its sites are site-1 to " + site_name(layout.sites) + "."};
 }
 
+// Disks are not exchanged under a guest, and what undo disks hold is not lost by the way.
+std::optional<Error> undoable_refused(const ClusterState& state, const pb::Vm& vm,
+                                      const Value& value) {
+  if (is_undoable(state, vm) == (value.number() != 0)) return std::nullopt;
+  if (!is_off(vm) || vm.has_saved_state()) {
+    return Error{Code::kVmRunning, "Undoable changes only while VM '" + vm.name() + "' is off.",
+                 "Turn it off first."};
+  }
+  if (vm.undo_bytes() == 0) return std::nullopt;
+  return Error{Code::kNotEmpty, "The undo disks of VM '" + vm.name() + "' are not empty.",
+               "Use 'failsim vm merge-undo-disks' or 'discard-undo-disks' first."};
+}
+
 // Where the configuration lies is said once (event 21152 of the documents).
 std::optional<Error> change_refused(const ClusterState& state, ObjectKind kind,
                                     const std::string& object, std::string_view property,
@@ -155,7 +166,13 @@ std::optional<Error> change_refused(const ClusterState& state, ObjectKind kind,
                  "Create one with: failsim up --set " + name + "=" + to_text(value)};
   }
   if (property == "PreferredSite") return site_refused(state.layout(), value.text());
-  if (kind == ObjectKind::kResource) return behaviour_refused(state, object, property, value);
+  if (property == "FailingNodes" || property == "UnreachableFrom") {
+    for (const std::string& node : value.texts()) {
+      if (state.node_named(node) == nullptr) return no_such_node(node);
+    }
+  }
+  if (kind == ObjectKind::kResource) return behaviour_refused(state, object, property);
+  if (property == "Undoable") return undoable_refused(state, *state.vm(object), value);
   if (kind == ObjectKind::kGroup && property == "ProviderNames") {
     return providers_refused(state, object, value);
   }
@@ -204,6 +221,7 @@ void apply_set_property(Change& change, const pb::Request::SetProperty& request)
     const auto error = vote_needed(state, *state.node_named(request.object()));
     if (error) return change.refuse(*error);
   }
+  if (*kind == ObjectKind::kVolume) settle_volume(change, request.object());  // as it was until now
   const PostCopyLimits limits = post_copy_limits(state);
   if (!is_lost(change, property)) {
     state.put_property(*kind, request.object(), property, value.value());
@@ -221,6 +239,8 @@ void apply_set_property(Change& change, const pb::Request::SetProperty& request)
   const std::string object =
       request.object().empty() ? request.kind() : request.kind() + "/" + request.object();
   change.event("property", object).text("name", property).text("value", to_text(value.value()));
+  if (*kind == ObjectKind::kVolume) settle_volume(change, request.object());
+  if (*kind == ObjectKind::kVm) change.applied().vms.insert(request.object());  // its next turn
   change.accept();
 }
 

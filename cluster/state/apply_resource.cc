@@ -230,7 +230,8 @@ void recover_vm(Change& change, pb::Vm& vm) {
       .named("from", pb::RESOURCE_ONLINE)
       .named("to", pb::RESOURCE_FAILED)
       .text("group", vm.name())
-      .text("reason", "A client let it fail.");
+      .text("reason", vm.fails_because().empty() ? "A client let it fail." : vm.fails_because());
+  vm.clear_fails_because();
   vm.set_asked_to_fail(false);
   vm.set_left_failed(true);
   vm.set_gives_up(recovery.leaves);

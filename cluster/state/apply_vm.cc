@@ -14,6 +14,7 @@
 #include "cluster/state/object_name.h"
 #include "cluster/state/placement.h"
 #include "cluster/state/seeded.h"
+#include "cluster/state/vm_turn.h"
 #include "cluster/units.h"
 #include "cluster/vm/vm_config.h"
 
@@ -72,7 +73,51 @@ std::optional<Error> no_room(const ClusterState& state, const pb::Node& node, st
                "Choose another node, a smaller --memory, or stop a VM there."};
 }
 
-std::optional<Error> busy(const pb::Vm& vm) {
+// The VM is off although the cluster would run it: it can be told to stay off. Where there is no
+// room there is nothing to start.
+void ask_waiting(Change& change, pb::Vm vm, VmMethod method) {
+  if (method == VmMethod::kStartUp) return change.refuse(no_room_for(change, vm));
+  const TaskId task = change.create_task(verb(method), "vm/" + vm.name());
+  vm.set_waits_for_room(false);
+  vm.set_left_failed(false);
+  change.put(std::move(vm));
+  change.accept(task);
+  change.complete(task, VMTaskResult::kSuccess);
+}
+
+// What its files have to say against the method.
+std::optional<Error> refused_by_files(const ClusterState& state, const pb::Vm& vm,
+                                      VmMethod method) {
+  if (method == VmMethod::kSave && undo_action(state, vm) == UndoAction::kDiscard) {
+    return Error{
+        Code::kInvalidState,
+        "VM '" + vm.name() + "' cannot be saved: its UndoAction discards what it has written.",
+        "Turn it off, or set UndoAction to 1."};
+  }
+  const bool needs_files = method == VmMethod::kStartUp || method == VmMethod::kSave ||
+                           method == VmMethod::kMergeUndoDisks;
+  return needs_files ? volume_unavailable(state, volume_of(vm)) : std::nullopt;
+}
+
+// No group waits for one that is no more.
+void forget_provider(Change& change, const std::string& gone) {
+  ClusterState& state = change.state();
+  for (const std::string& group : state.groups_with("ProviderNames")) {
+    std::vector<std::string> names =
+        state.property(ObjectKind::kGroup, group, "ProviderNames").texts();
+    const auto is_gone = [&](const std::string& name) { return state.vm_name(name) == gone; };
+    if (std::erase_if(names, is_gone) == 0) continue;
+    const Value left = Value::multi_sz(std::move(names));
+    state.put_property(ObjectKind::kGroup, group, "ProviderNames", left);
+    change.event("property", "group/" + group)
+        .text("name", "ProviderNames")
+        .text("value", to_text(left));
+  }
+}
+
+}  // namespace
+
+std::optional<Error> vm_busy(const pb::Vm& vm) {
   if (vm.has_operation()) {
     return Error{Code::kInvalidState,
                  "VM '" + vm.name() + "' is " + std::string(name(state_of(vm))) +
@@ -85,22 +130,14 @@ std::optional<Error> busy(const pb::Vm& vm) {
         "VM '" + vm.name() + "' is being migrated (job " + std::to_string(vm.job()) + ").",
         "Wait for the migration, or 'failsim migrate cancel " + quoted_name(vm.name()) + "'."};
   }
+  if (vm.has_storage_move()) {
+    const std::string task = std::to_string(vm.storage_move().task());
+    return Error{Code::kInvalidState,
+                 "The files of VM '" + vm.name() + "' are being moved (task " + task + ").",
+                 "Wait for that, or 'failsim task cancel " + task + "'."};
+  }
   return std::nullopt;
 }
-
-// The VM is off although the cluster would run it: it can be told to stay off. Where there is no room
-// there is nothing to start.
-void ask_waiting(Change& change, pb::Vm vm, VmMethod method) {
-  if (method == VmMethod::kStartUp) return change.refuse(no_room_for(change, vm));
-  const TaskId task = change.create_task(verb(method), "vm/" + vm.name());
-  vm.set_waits_for_room(false);
-  vm.set_left_failed(false);
-  change.put(std::move(vm));
-  change.accept(task);
-  change.complete(task, VMTaskResult::kSuccess);
-}
-
-}  // namespace
 
 void note_persistent_state(Change& change, const std::string& group, bool online) {
   ClusterState& state = change.state();
@@ -110,13 +147,22 @@ void note_persistent_state(Change& change, const std::string& group, bool online
 }
 
 VmMethod way_offline(const Change& change, const pb::Vm& vm) {
-  constexpr std::uint64_t kTurnOff = 0;
-  constexpr std::uint64_t kSave = 1;
-  const std::uint64_t action =
-      change.state().property(ObjectKind::kVm, vm.name(), "OfflineAction").number();
-  if (action == kSave) return VmMethod::kSave;
-  const bool shuts_down = action != kTurnOff && change.rules() >= Rules::kFormat5;
-  return shuts_down ? VmMethod::kShutdown : VmMethod::kTurnOff;
+  constexpr VmMethod kByAction[] = {VmMethod::kTurnOff, VmMethod::kSave, VmMethod::kShutdown,
+                                    VmMethod::kForceShutdown};
+  const auto action = [&](std::string_view property) {
+    return change.state().property(ObjectKind::kVm, vm.name(), property).number();
+  };
+  const std::uint64_t next = action("NextOfflineAction");
+  const VmMethod method = kByAction[next < std::size(kByAction) ? next : action("OfflineAction")];
+  if (!shuts_down(method) || change.rules() >= Rules::kFormat7) return method;
+  return change.rules() >= Rules::kFormat5 ? VmMethod::kShutdown : VmMethod::kTurnOff;
+}
+
+void use_up_next_offline_action(Change& change, const std::string& vm) {
+  constexpr std::string_view kNext = "NextOfflineAction";
+  if (!change.state().is_set(ObjectKind::kVm, vm, kNext)) return;
+  change.state().put_property(ObjectKind::kVm, vm, kNext,
+                              default_value(*find(ObjectKind::kVm, kNext)));
 }
 
 Error no_room_for(const Change& change, const pb::Vm& vm) {
@@ -221,7 +267,7 @@ void apply_create_vm(Change& change, const pb::Request::CreateVm& request) {
 void apply_delete_vm(Change& change, const pb::Request::DeleteVm& request) {
   const pb::Vm* vm = change.state().vm(request.vm());
   if (vm == nullptr) return change.refuse(no_such_vm(request.vm()));
-  if (const auto error = busy(*vm)) return change.refuse(*error);
+  if (const auto error = vm_busy(*vm)) return change.refuse(*error);
   if (vm->want() != pb::GUEST_ABSENT) {
     return change.refuse({Code::kVmRunning,
                           "VM '" + vm->name() + "' is " + std::string(name(state_of(*vm))) +
@@ -238,6 +284,7 @@ void apply_delete_vm(Change& change, const pb::Request::DeleteVm& request) {
                   {Code::kOperationAborted, "VM '" + vm->name() + "' was deleted.", ""});
   change.applied().vms.insert(vm->name());
   remove_resources(change, request.vm());
+  if (change.rules() >= Rules::kFormat7) forget_provider(change, request.vm());
   change.state().erase_group(request.vm());
   change.accept(task);
   change.complete(task, VMTaskResult::kSuccess);
@@ -247,19 +294,33 @@ void apply_vm_method(Change& change, const pb::Request::VmMethod& request) {
   const pb::Vm* found = change.state().vm(request.vm());
   if (found == nullptr) return change.refuse(no_such_vm(request.vm()));
   const auto method = vm_method_of(request.method());
-  if (!method.has_value()) {
+  const bool is_known = change.rules() >= Rules::kFormat7 || method < VmMethod::kForceShutdown;
+  if (!method.has_value() || !is_known || !is_asked_for(*method)) {
     return change.refuse({Code::kInvalidParameter,
                           "There is no method " + std::to_string(request.method()) + ".",
                           "Use start, save, reset, pause, resume or turn-off."});
   }
-  if (const auto error = busy(*found)) return change.refuse(*error);
-  const bool is_turned_off = *method == VmMethod::kTurnOff || *method == VmMethod::kShutdown;
+  const Work work = work_under_way(*found);
+  if (*method == VmMethod::kTurnOff && work != Work::kNone && work != Work::kMerge) {
+    return turn_off_at_work(change, *found);
+  }
+  if (const auto error = vm_busy(*found)) return change.refuse(*error);
+  const bool is_turned_off = *method == VmMethod::kTurnOff || shuts_down(*method);
   if ((found->waits_for_room() && (*method == VmMethod::kStartUp || is_turned_off)) ||
       (found->left_failed() && is_turned_off)) {
     return ask_waiting(change, *found, *method);
   }
   const Result<const Plan*> plan = plan_of(*method, state_of(*found), found->name());
   if (!plan.ok()) return change.refuse(plan.error());
+  if (const auto error = refused_by_files(change.state(), *found, *method)) {
+    return change.refuse(*error);
+  }
+  // The cluster is going to start it, and would not wait for a merge.
+  if (!holds_memory(*found) && *method != VmMethod::kStartUp && !is_off(*found)) {
+    return change.refuse(
+        {Code::kInvalidState, "VM '" + found->name() + "' waits to be started.",
+         "'failsim vm turn-off " + quoted_name(found->name()) + "' lets it stay off."});
+  }
   const pb::Node* place = change.state().node(found->owner());
   if (*method == VmMethod::kStartUp) {
     const pb::Node* const chosen = change.state().node(request.place());
@@ -314,6 +375,7 @@ void apply_preempt(Change& change, const pb::Command::Preempt& command) {
   vm.set_is_preempted(true);
   const TaskId no_task = 0;
   change.begin(vm, way_offline(change, vm), no_task);
+  use_up_next_offline_action(change, vm.name());
   change.put(std::move(vm));
 }
 
@@ -325,23 +387,6 @@ void apply_vm_step(Change& change, const pb::Command::VmStep& command) {
   change.put(std::move(vm));
   settle_group(change, command.vm());
 }
-
-namespace {
-
-Code code_of(VMTaskResult result) {
-  switch (result) {
-    case VMTaskResult::kOutOfMemoryError:
-      return Code::kNoSystemResources;
-    case VMTaskResult::kDiskRelatedError:
-      return Code::kWriteFault;
-    case VMTaskResult::kTimeOutError:
-      return Code::kTimeout;
-    default:
-      return Code::kOperationAborted;
-  }
-}
-
-}  // namespace
 
 // A start that failed leaves the VM off, with its saved state if it had one; a save that failed
 // leaves it running.
@@ -356,7 +401,12 @@ void apply_vm_step_failed(Change& change, const pb::Command::VmStepFailed& comma
       .text("method", name(plan.method))
       .text("reason", command.message());
   const bool saving = plan.method == VmMethod::kSave;
-  change.abandon(vm, result, {code_of(result), command.message(), "See 'failsim events'."});
+  const bool is_incompatible =
+      result == VMTaskResult::kIncompatibleSavedStateError && change.rules() >= Rules::kFormat7;
+  const std::string next = is_incompatible ? "'failsim vm discard-saved-state " +
+                                                 quoted_name(vm.name()) + "' lets it boot anew."
+                                           : "See 'failsim events'.";
+  change.abandon(vm, result, error_of(failure_of(result, command.message(), next)));
   change.announce(vm, saving ? VmState::kRunning : VmState::kTurnedOff);
   vm.set_want(saving ? pb::GUEST_RUNNING : pb::GUEST_ABSENT);
   if (vm.has_saved_state()) vm.set_state(static_cast<std::uint32_t>(VmState::kSaved));

@@ -58,12 +58,41 @@ void note_departure(const ClusterState& state, pb::Vm& vm, NodeId from) {
 bool is_starting(const pb::Vm& vm) {
   if (!vm.has_operation()) return false;
   const VmMethod method = plan_under_way(vm).method;
-  return method == VmMethod::kStartUp || method == VmMethod::kReset;
+  return method == VmMethod::kStartUp || method == VmMethod::kReset || method == VmMethod::kRestart;
 }
 
 bool is_restoring(const pb::Vm& vm) {
   return vm.has_operation() && plan_under_way(vm).method == VmMethod::kStartUp &&
          plan_under_way(vm).from == VmState::kSaved;
+}
+
+pb::Failure failure_of(VMTaskResult result, std::string message, std::string next) {
+  pb::Failure failure;
+  failure.set_result(number(result));
+  failure.set_message(std::move(message));
+  failure.set_next(std::move(next));
+  return failure;
+}
+
+VMTaskResult result_of(const pb::Failure& failure) {
+  return task_result_of(failure.result()).value_or(VMTaskResult::kUnexpectedError);
+}
+
+Error error_of(const pb::Failure& failure) {
+  const auto with = [&failure](Code code) {
+    return Error{code, failure.message(), failure.next()};
+  };
+  if (failure.result() == 0 && failure.message().empty()) return {};
+  switch (result_of(failure)) {
+    case VMTaskResult::kOutOfMemoryError:
+      return with(Code::kNoSystemResources);
+    case VMTaskResult::kDiskRelatedError:
+      return with(Code::kWriteFault);
+    case VMTaskResult::kTimeOutError:
+      return with(Code::kTimeout);
+    default:
+      return with(Code::kOperationAborted);
+  }
 }
 
 EventBuilder::EventBuilder(Change& change, EventKindName kind, std::string object, NodeId node,
@@ -149,6 +178,7 @@ EventBuilder Change::group_event(EventKindName with_vm, EventKindName without_vm
 }
 
 void Change::put(pb::Vm vm) {
+  if (!holds_memory(vm)) vm.clear_grown_bytes();
   applied_.vms.insert(vm.name());
   state_.put(std::move(vm));
 }
@@ -211,6 +241,14 @@ void Change::give(pb::Vm& vm, const pb::Node& to, std::string_view reason) {
   const NodeId from = vm.owner();
   const bool is_same_process = from == to.id() && vm.owner_incarnation() == to.incarnation();
   if (!is_same_process) lose_resources(vm);
+  if (!is_same_process && vm.has_storage_move()) {
+    end_storage_move(*this, vm,
+                     failure_of(VMTaskResult::kUnexpectedError,
+                                "The files of VM '" + vm.name() + "' stay on '" + volume_of(vm) +
+                                    "': the VM has left the node that moved them.",
+                                "Move them again."));
+  }
+  vm.clear_grown_bytes();
   if (from != to.id()) forget_failures(vm);
   if (!makes(Mistake::kReuseEpoch)) set_epoch(vm.mutable_epoch(), next_epoch());
   vm.set_owner(to.id());
@@ -321,33 +359,43 @@ void Change::begin(pb::Vm& vm, VmMethod method, TaskId task) {
 void Change::enter_step(pb::Vm& vm, const Plan& plan, std::uint32_t number) {
   assert(number < plan.steps.size());
   const Step& step = plan.steps[number];
-  const auto announces = [&](VmState state) {
-    return std::find(step.events.begin(), step.events.end(), state) != step.events.end();
-  };
   for (const VmState state : step.events) announce(vm, state);
   vm.set_want(static_cast<pb::GuestWant>(step.want));
   vm.set_keeps_memory(rules() >= Rules::kFormat3 && plan.method == VmMethod::kReset &&
                       step.want == GuestWant::kAbsent);
-  if (announces(VmState::kRestoring)) {
-    vm.set_origin(pb::ORIGIN_SAVED_STATE);
-  } else if (announces(VmState::kTurningOn)) {
+  if (step.takes == Work::kRestore) vm.set_origin(pb::ORIGIN_SAVED_STATE);
+  if (step.takes == Work::kBoot) {
     vm.set_origin(pb::ORIGIN_FRESH);
     begin_boot(vm);
+    make_well(vm);
+    vm.clear_grown_bytes();
   }
+  // A guest that is gone before its time is over cannot fail to be.
+  if (vm.operation().has_wait()) vm.mutable_operation()->clear_failure();
+  vm.mutable_operation()->clear_wait();
+  if (step.wait == GuestCondition::kNone) {
+    assert(number + 1 == plan.steps.size());
+    return enter_last_step(vm, plan);
+  }
+  vm.mutable_operation()->set_step(number);
+  progress(vm.operation().task(), number * 100 / static_cast<std::uint32_t>(plan.steps.size()));
+  begin_work(*this, vm);
+}
+
+void Change::enter_last_step(pb::Vm& vm, const Plan& plan) {
   const TaskId task = vm.operation().task();
-  if (step.wait != GuestCondition::kNone) {
-    vm.mutable_operation()->set_step(number);
-    progress(task, number * 100 / static_cast<std::uint32_t>(plan.steps.size()));
-    return;
-  }
-  assert(number + 1 == plan.steps.size());
+  const pb::Failure failure = vm.operation().failure();
   vm.set_state(static_cast<std::uint32_t>(plan.final_state));
   const bool is_online =
       plan.final_state == VmState::kRunning || plan.final_state == VmState::kPaused;
+  if (!is_online) close_undo_disks(*this, vm);
   if (!is_online) vm.clear_online_since_ns();
   if (is_online && vm.online_since_ns() == 0 && rules() >= Rules::kFormat4) {
     vm.set_online_since_ns(state_.policy_time());
   }
+  // The time in which it did not run is not held against a guest.
+  if (vm.unwell_since_ns() != 0) vm.set_unwell_since_ns(state_.policy_time());
+  if (plan.final_state == VmState::kTurnedOff) make_well(vm);
   vm.set_has_saved_state(plan.final_state == VmState::kSaved);
   // It was stopped for another, and not by an administrator.
   const bool is_put_off = vm.is_preempted() && !is_online;
@@ -356,7 +404,15 @@ void Change::enter_step(pb::Vm& vm, const Plan& plan, std::uint32_t number) {
   const pb::Node* const moves_to = state_.node(vm.moves_to());
   end_operation(vm);
   if (moves_to != nullptr) return start_elsewhere(vm, *moves_to, task);
-  complete(task, VMTaskResult::kSuccess);
+  const bool was_turned_off = plan.method == VmMethod::kTurnOff || shuts_down(plan.method) ||
+                              (plan.method == VmMethod::kCutShort && failure.result() == 0);
+  const bool stays_off = was_turned_off && is_off(vm) && !vm.has_saved_state();
+  const UndoAction undo = stays_off ? undo_action(state_, vm) : UndoAction::kKeep;
+  if (undo == UndoAction::kMerge) return begin(vm, VmMethod::kMergeUndoDisks, task);
+  if (undo == UndoAction::kDiscard || plan.method == VmMethod::kDiscardUndoDisks) {
+    empty_undo_disks(*this, vm, "discarded");
+  }
+  complete(task, result_of(failure), error_of(failure));
 }
 
 // It was saved or turned off for that. If the node will not do any more it goes on where it was.

@@ -10,6 +10,7 @@
 #include "cluster/state/drain_status.h"
 #include "cluster/state/node_state.h"
 #include "cluster/state/resource_view.h"
+#include "cluster/state/volumes.h"
 #include "cluster/vm/lifecycle.h"
 #include "cluster/vm/task_result.h"
 #include "cluster/vm/vm_state.h"
@@ -114,6 +115,7 @@ class Change {
  private:
   friend class EventBuilder;
   void end_operation(pb::Vm& vm);
+  void enter_last_step(pb::Vm& vm, const Plan& plan);
   void start_elsewhere(pb::Vm& vm, const pb::Node& node, TaskId task);
   // As people's clocks show it, if they live by the clock of policies.
   std::int64_t wall_time() const { return command_.wall_time_ns() + state_.cluster().passed_ns(); }
@@ -145,6 +147,13 @@ bool is_starting(const pb::Vm& vm);
 // It is being started from its saved state.
 bool is_restoring(const pb::Vm& vm);
 
+// A task that is to end otherwise than well, and back; an empty one is a success.
+pb::Failure failure_of(VMTaskResult result, std::string message, std::string next);
+VMTaskResult result_of(const pb::Failure& failure);
+Error error_of(const pb::Failure& failure);
+// Why nothing more can be asked of the VM now.
+std::optional<Error> vm_busy(const pb::Vm& vm);
+
 // What an administrator did last says whether the group is to run when the cluster forms.
 void note_persistent_state(Change& change, const std::string& group, bool online);
 // A failover that counts for FailoverThreshold.
@@ -157,8 +166,10 @@ void stay(pb::Vm& vm);
 // Remembers where the VM was if that node is being drained.
 void note_departure(const ClusterState& state, pb::Vm& vm, NodeId from);
 
-// How it is taken offline: its OfflineAction.
+// How it is taken offline: its NextOfflineAction, or else its OfflineAction.
 VmMethod way_offline(const Change& change, const pb::Vm& vm);
+// It is being taken offline in that way.
+void use_up_next_offline_action(Change& change, const std::string& vm);
 // Why a VM is off that the cluster would run.
 Error no_room_for(const Change& change, const pb::Vm& vm);
 // Why the VM cannot be started on this node, which is Up.
@@ -182,8 +193,8 @@ void apply_offline_resource(Change& change, const pb::Request::OfflineResource& 
 void apply_fail_resource(Change& change, const pb::Request::FailResource& request);
 void apply_depend_resource(Change& change, const pb::Request::DependResource& request);
 void apply_resource_step(Change& change, const pb::Command::ResourceStep& command);
-// A client has let the guest fail, and it is off: started again on its node, elsewhere, or not, as
-// the properties of its resource say.
+// A client or a check has let the guest fail, and it is off: started again on its node, elsewhere,
+// or not, as the properties of its resource say.
 void recover_vm(Change& change, pb::Vm& vm);
 void remove_resources(Change& change, const std::string& group);
 
@@ -204,6 +215,44 @@ void apply_vm_step(Change& change, const pb::Command::VmStep& command);
 // It is stopped, and starts again when there is room.
 void apply_preempt(Change& change, const pb::Command::Preempt& command);
 void apply_vm_step_failed(Change& change, const pb::Command::VmStepFailed& command);
+
+// The step that was entered takes its time, from now on; or does so no longer.
+void begin_work(Change& change, pb::Vm& vm);
+void end_work(pb::Vm& vm);
+// In the place of its operation, the VM is turned off. `task` ends with that.
+void cut_short(Change& change, pb::Vm& vm, TaskId task);
+void turn_off_at_work(Change& change, pb::Vm vm);
+// False if the task is none that can be canceled so.
+bool cancel_work(Change& change, const pb::Task& task);
+void take_turn(Change& change, const pb::Vm& found);
+
+// VMUndoAction. That of a VM that is not Undoable is to keep what there is.
+enum class UndoAction : std::uint8_t { kDiscard, kKeep, kMerge };
+UndoAction undo_action(const ClusterState& state, const pb::Vm& vm);
+// The guest writes no more.
+void close_undo_disks(Change& change, pb::Vm& vm);
+void empty_undo_disks(Change& change, pb::Vm& vm, std::string_view how);
+
+void apply_hang_guest(Change& change, const pb::Request::HangGuest& request);
+void apply_fail_application(Change& change, const pb::Request::FailApplication& request);
+void apply_recover_guest(Change& change, const pb::Request::RecoverGuest& request);
+void apply_restart_guest(Change& change, const pb::Request::RestartGuest& request);
+void apply_shut_down_guest(Change& change, const pb::Request::ShutDownGuest& request);
+void apply_grow_guest(Change& change, const pb::Request::GrowGuest& request);
+void make_well(pb::Vm& vm);
+
+void apply_add_volume(Change& change, const pb::Request::AddVolume& request);
+void apply_remove_volume(Change& change, const pb::Request::RemoveVolume& request);
+void apply_online_volume(Change& change, const pb::Request::OnlineVolume& request);
+void apply_offline_volume(Change& change, const pb::Request::OfflineVolume& request);
+void apply_move_volume(Change& change, const pb::Request::MoveVolume& request);
+// The volume has a row from now on, and takes the turns whose time has come.
+void settle_volume(Change& change, const std::string& name);
+std::optional<Error> volume_unavailable(const ClusterState& state, const std::string& name);
+void apply_move_storage(Change& change, const pb::Request::MoveStorage& request);
+void finish_storage_move(Change& change, pb::Vm& vm);
+void end_storage_move(Change& change, pb::Vm& vm, const pb::Failure& failure);
+void apply_turns(Change& change, const pb::Command::Turns& command);
 
 void apply_add_node(Change& change, const pb::Request::AddNode& request);
 void apply_evict_node(Change& change, const pb::Request::EvictNode& request);

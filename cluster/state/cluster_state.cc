@@ -9,6 +9,7 @@
 #include "cluster/state/job_row.h"
 #include "cluster/state/property_views.h"
 #include "cluster/state/resource_view.h"
+#include "cluster/state/volumes.h"
 
 namespace failsim {
 namespace {
@@ -123,6 +124,8 @@ ClusterState ClusterState::from_rows(const std::vector<RowChange>& rows) {
       state.put(parsed<pb::Vm>(*row.value));
     } else if (starts_with(key, "resource/")) {
       state.put(parsed<pb::Resource>(*row.value));
+    } else if (starts_with(key, "volume/")) {
+      state.put(parsed<pb::SharedVolume>(*row.value));
     } else if (starts_with(key, "task/")) {
       state.put(parsed<pb::Task>(*row.value));
     } else if (starts_with(key, "event/")) {
@@ -223,6 +226,8 @@ bool ClusterState::has(ObjectKind kind, const std::string& object) const {
       return node_named(object) != nullptr;
     case ObjectKind::kCluster:
       return object.empty();
+    case ObjectKind::kVolume:
+      return object == kFirstVolume || volumes_.contains(object);
   }
   return false;
 }
@@ -302,15 +307,15 @@ std::uint64_t ClusterState::memory_free(const pb::Node& node) const {
 
 void ClusterState::hold_memory(const pb::Vm& vm) {
   for (const NodeId node : holders_of(vm, job_of(vm))) {
-    memory_in_use_[node] += vm.config().memory_bytes();
+    memory_in_use_[node] += assigned_memory(vm);
   }
 }
 
 void ClusterState::release_memory(const pb::Vm& vm) {
   for (const NodeId node : holders_of(vm, job_of(vm))) {
     std::uint64_t& bytes = memory_in_use_[node];
-    assert(bytes >= vm.config().memory_bytes());
-    bytes -= vm.config().memory_bytes();
+    assert(bytes >= assigned_memory(vm));
+    bytes -= assigned_memory(vm);
   }
 }
 
@@ -335,6 +340,9 @@ std::vector<RowChange> ClusterState::rows() const {
   }
   for (const auto& [id, row] : tasks_) rows.push_back({task_key(id), row->SerializeAsString()});
   for (const auto& [name, row] : vms_) rows.push_back({vm_key(name), row->SerializeAsString()});
+  for (const auto& [name, row] : volumes_) {
+    rows.push_back({volume_key(name), row->SerializeAsString()});
+  }
   return rows;
 }
 
@@ -348,6 +356,7 @@ std::uint64_t ClusterState::hash() const {
   add(vms_);
   add(groups_without_vm_);
   add(resources_);
+  add(volumes_);
   add(tasks_);
   add(events_);
   add(replies_);
@@ -395,6 +404,13 @@ void ClusterState::put(pb::Resource row) {
   RowPtr<pb::Resource> shared = share(std::move(row));
   touched_[resource_key(name)] = {shared, nullptr};
   resources_[name] = std::move(shared);
+}
+
+void ClusterState::put(pb::SharedVolume row) {
+  const std::string name = row.name();
+  RowPtr<pb::SharedVolume> shared = share(std::move(row));
+  touched_[volume_key(name)] = {shared, nullptr};
+  volumes_[name] = std::move(shared);
 }
 
 void ClusterState::put(pb::Task row) {
@@ -470,6 +486,12 @@ void ClusterState::erase_resource(const std::string& name) {
   resource_names_.remove(name);
   touched_[resource_key(name)] = {};
   erase_properties(ObjectKind::kResource, name);
+}
+
+void ClusterState::erase_volume(const std::string& name) {
+  volumes_.erase(name);
+  touched_[volume_key(name)] = {};
+  erase_properties(ObjectKind::kVolume, name);
 }
 
 void ClusterState::erase_task(TaskId id) {

@@ -52,6 +52,8 @@ class ClusterState {
   std::vector<const pb::Vm*> groups_on(NodeId node) const;
   // Those whose properties say how they behave; the others follow from the VMs (resource_view.h).
   const std::map<std::string, HeldRow<pb::Resource>>& resources() const { return resources_; }
+  // Without the first one, as long as nobody has said anything of it (volumes.h).
+  const std::map<std::string, HeldRow<pb::SharedVolume>>& volumes() const { return volumes_; }
   const std::map<TaskId, HeldRow<pb::Task>>& tasks() const { return tasks_; }
   const std::map<std::uint64_t, HeldRow<pb::EventRecord>>& events() const { return events_; }
 
@@ -121,6 +123,7 @@ class ClusterState {
   void put(pb::Node row);
   void put(pb::Vm row);
   void put(pb::Resource row);
+  void put(pb::SharedVolume row);
   void put(pb::Task row);
   void put(pb::EventRecord row);
   void put(pb::StoredReply row);
@@ -129,6 +132,7 @@ class ClusterState {
   // With its resources and all their properties; its VM, too.
   void erase_group(const std::string& name);
   void erase_resource(const std::string& name);
+  void erase_volume(const std::string& name);
   void erase_task(TaskId id);
   void erase_event(std::uint64_t number);
   void trim_replies(std::size_t keep);
@@ -151,6 +155,7 @@ class ClusterState {
   std::map<std::string, HeldRow<pb::Resource>> resources_;
   std::map<std::string, std::set<std::string>> resources_by_group_;
   NameIndex resource_names_;
+  std::map<std::string, HeldRow<pb::SharedVolume>> volumes_;
   std::map<TaskId, HeldRow<pb::Task>> tasks_;
   std::set<TaskId> waiting_jobs_;
   std::map<std::string, std::set<TaskId>> migrations_;  // of each VM, those that are kept
@@ -178,6 +183,10 @@ inline Layout layout_of(const pb::Bootstrap& bootstrap) {
 }
 // What the node keeps for itself (RootMemoryReserved).
 std::uint64_t reserved_on(const ClusterState& state, const pb::Node& node);
+// What it was started with, and what its guest has got since.
+inline std::uint64_t assigned_memory(const pb::Vm& vm) {
+  return vm.config().memory_bytes() + vm.grown_bytes();
+}
 // Whether its owner has memory for the VM; also in the moment of a reset.
 bool holds_memory(const pb::Vm& vm);
 // Whether a node has to keep memory for the VM; not while one is off, unless it waits for room.

@@ -11,11 +11,13 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <string_view>
 
 #include "cluster/error.h"
 #include "cluster/property/property_table.h"
 #include "cluster/state/apply.h"
 #include "cluster/state/cluster_state.h"
+#include "cluster/vm/lifecycle.h"
 
 namespace failsim {
 
@@ -31,14 +33,30 @@ inline Rules rules_in_force(const ClusterState& state) {
   return static_cast<Rules>(functional_level(state) - 1);
 }
 
-// To be asked before the write is sent on: an older program would refuse what a newer one stores.
-inline std::optional<Error> level_too_low(const ClusterState& state, const PropertySpec& property) {
-  if (property.level <= functional_level(state)) return std::nullopt;
+inline bool needs_level_7(const pb::Request& request) {
+  return request.body_case() >= pb::Request::kHangGuest;
+}
+
+// To be asked before a write is sent on: an older program would refuse what a newer one stores.
+inline std::optional<Error> level_too_low(const ClusterState& state, std::string_view what,
+                                          std::uint32_t level) {
+  if (level <= functional_level(state)) return std::nullopt;
   return Error{Code::kInvalidState,
-               std::string(property.name) + " needs ClusterFunctionalLevel " +
-                   std::to_string(property.level) +
+               std::string(what) + " needs ClusterFunctionalLevel " + std::to_string(level) +
                    ", and not every member has run a program that knows it.",
                "Start or evict those that are Down, then: failsim upgrade"};
+}
+
+inline std::optional<Error> level_too_low(const ClusterState& state, const PropertySpec& property) {
+  return level_too_low(state, property.name, property.level);
+}
+
+inline std::optional<Error> level_too_low(const ClusterState& state, const pb::Request& request) {
+  const bool is_new_method =
+      request.vm_method().method() >= static_cast<std::uint32_t>(VmMethod::kForceShutdown);
+  const bool is_new_property = request.set_property().name() == "NextOfflineAction";
+  const bool is_new = needs_level_7(request) || is_new_method || is_new_property;
+  return level_too_low(state, "This request", is_new ? 7 : 0);
 }
 
 }  // namespace failsim

@@ -83,6 +83,10 @@ void Check::vm_state() {
              std::to_string(task->id()) + ").",
          "Wait for it, or 'failsim migrate cancel " + quoted_name(vm_.name()) + "'.");
   }
+  if (vm_.has_storage_move()) {
+    const Error error = *vm_busy(vm_);
+    fail("migrations", CheckReturn::kInvalidState, Code::kClusterBusy, error.message, error.next);
+  }
   if (may_be_off()) return;
   const auto state = vm_state_of(vm_.state()).value_or(VmState::kInvalid);
   if (!is_live()) {
@@ -154,10 +158,10 @@ void Check::memory() {
       target_.id() == vm_.owner() || (job != nullptr && job->job().target() == target_.id());
   if (is_there) return;
   const std::uint64_t free = state_.memory_free(target_);
-  if (vm_.config().memory_bytes() <= free) return;
+  if (assigned_memory(vm_) <= free) return;
   fail("memory", CheckReturn::kFailed, Code::kNoSystemResources,
        target_.name() + " has " + show_mebibytes(free) + " of memory free and " + vm() + " needs " +
-           show_mebibytes(vm_.config().memory_bytes()) + ".",
+           show_mebibytes(assigned_memory(vm_)) + ".",
        "Choose another node or stop a VM there.");
 }
 

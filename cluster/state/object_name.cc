@@ -61,6 +61,10 @@ std::optional<Error> resource_name_refused(std::string_view name) {
   return name_refused(name, "resource");
 }
 
+std::optional<Error> volume_name_refused(std::string_view name) {
+  return name_refused(name, "volume");
+}
+
 Error no_such_vm(const std::string& name) {
   return {Code::kGroupNotFound,
           "There is no VM called '" + std::string(cut_to_bytes(name, 80)) + "'.",
@@ -77,6 +81,12 @@ Error no_such_resource(const std::string& name) {
   return {Code::kResourceNotFound,
           "There is no resource called '" + std::string(cut_to_bytes(name, 80)) + "'.",
           "See 'failsim resource list'."};
+}
+
+Error no_such_volume(const std::string& name) {
+  return {Code::kResourceNotFound,
+          "There is no volume called '" + std::string(cut_to_bytes(name, 80)) + "'.",
+          "See 'failsim volume list'."};
 }
 
 Error no_such_node(const std::string& name) {

@@ -17,10 +17,12 @@ inline constexpr std::size_t kVmNameBytesMax = 200;  // a file on the volume is 
 std::optional<Error> vm_name_refused(std::string_view name);
 std::optional<Error> group_name_refused(std::string_view name);
 std::optional<Error> resource_name_refused(std::string_view name);
+std::optional<Error> volume_name_refused(std::string_view name);
 
 Error no_such_vm(const std::string& name);
 Error no_such_group(const std::string& name);
 Error no_such_resource(const std::string& name);
+Error no_such_volume(const std::string& name);
 Error no_such_node(const std::string& name);
 Error no_such_task(const std::string& id);
 Error no_such_job(const std::string& id);

@@ -26,7 +26,7 @@ Placement::Placement(const ClusterState& state, const std::string& except)
   };
   for (const auto& [name, vm] : state.vms()) {
     if (name == except) continue;
-    const std::uint64_t memory = vm->config().memory_bytes();
+    const std::uint64_t memory = assigned_memory(*vm);
     // The guests of a former process of the node are gone: they hold nothing of what is placed now.
     const pb::Node* owner = state.node(vm->owner());
     const bool held = owner != nullptr && owner->incarnation() == vm->owner_incarnation();
@@ -154,7 +154,7 @@ std::optional<NodeId> Placement::emptiest(std::uint64_t memory_bytes) const {
 void choose_place(const ClusterState& state, pb::Request::Migrate& request) {
   const pb::Vm* vm = state.vm(state.vm_name(request.vm()));
   if (request.target() != kNoNode || !request.target_name().empty() || vm == nullptr) return;
-  const std::uint64_t memory = is_off(*vm) ? 0 : vm->config().memory_bytes();
+  const std::uint64_t memory = is_off(*vm) ? 0 : assigned_memory(*vm);
   for (const Candidate& best : Placement(state, vm->name()).candidates(vm->name(), memory)) {
     if (best.excluded != Candidate::Exclusion::kNone) return;
     if (best.node == vm->owner()) continue;

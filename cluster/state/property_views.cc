@@ -10,6 +10,9 @@
 #include "cluster/state/node_trouble.h"
 #include "cluster/state/placement.h"
 #include "cluster/state/resource_view.h"
+#include "cluster/state/vm_turn.h"
+#include "cluster/state/volumes.h"
+#include "cluster/units.h"
 #include "cluster/vm/vm_state.h"
 
 namespace failsim {
@@ -67,6 +70,29 @@ std::optional<Value> resource_view(const ClusterState& state, const std::string&
   return state.property(ObjectKind::kGroup, resource_named(state, resource).group, name);
 }
 
+std::optional<Value> vm_view(const ClusterState& state, const std::string& object,
+                             std::string_view name) {
+  const bool is_view =
+      name == "VmState" || name == "Heartbeat" || name == "Volume" || name == "UndoDiskSize";
+  const pb::Vm* vm = is_view ? state.vm(object) : nullptr;
+  if (vm == nullptr) return std::nullopt;
+  if (name == "Heartbeat")
+    return Value::dword(static_cast<std::uint32_t>(heartbeat_of(state, *vm)));
+  if (name == "Volume") return Value::sz(volume_of(*vm));
+  if (name == "UndoDiskSize") {
+    return Value::dword(static_cast<std::uint32_t>(undo_bytes(state, *vm) / kMebibyte));
+  }
+  return Value::dword(enabled_state(vm_state_of(vm->state()).value_or(VmState::kInvalid)));
+}
+
+std::optional<Value> volume_view(const ClusterState& state, const std::string& object,
+                                 std::string_view name) {
+  if (name != "State" && name != "OwnerNode") return std::nullopt;
+  const pb::SharedVolume volume = volume_named(state, object);
+  if (name == "State") return Value::dword(static_cast<std::uint32_t>(volume.state()));
+  return Value::sz(node_name(volume.coordinator()));
+}
+
 Value drain_target(const ClusterState& state, const pb::Node& node) {
   constexpr std::uint32_t kNone = 0xFFFFFFFF;
   const pb::Node* target = state.node(node.drain().target());
@@ -95,11 +121,8 @@ Value usual_value(const ClusterState& state, const std::string& object, const Pr
 
 std::optional<Value> property_view(const ClusterState& state, ObjectKind kind,
                                    const std::string& object, std::string_view name) {
-  if (kind == ObjectKind::kVm && name == "VmState") {
-    const pb::Vm* vm = state.vm(object);
-    if (vm == nullptr) return std::nullopt;
-    return Value::dword(enabled_state(vm_state_of(vm->state()).value_or(VmState::kInvalid)));
-  }
+  if (kind == ObjectKind::kVm) return vm_view(state, object, name);
+  if (kind == ObjectKind::kVolume) return volume_view(state, object, name);
   const pb::Vm* group = kind == ObjectKind::kGroup ? state.group(object) : nullptr;
   if (group != nullptr && name == "Name") return Value::sz(object);
   if (group != nullptr && name == "StatusInformation") {

@@ -28,6 +28,9 @@ std::string group_key(const std::string& name) {
 std::string resource_key(const std::string& name) {
   return "resource/" + name;
 }
+std::string volume_key(const std::string& name) {
+  return "volume/" + name;
+}
 std::string task_key(TaskId id) {
   return "task/" + padded(id, 20);
 }

@@ -21,23 +21,24 @@ constexpr VmState kSayTurningOffDeleteMachine[] = {kTurningOff, kDeleteMachine};
 constexpr VmState kSayDeleteMachineTurningOn[] = {kDeleteMachine, kTurningOn};
 constexpr VmState kSayDeleteMachineTurnedOff[] = {kDeleteMachine, kTurnedOff};
 constexpr VmState kSayTurnedOff[] = {kTurnedOff};
+constexpr VmState kSayMergingDrives[] = {kMergingDrives};
 
 constexpr Step kStartFresh[] = {
-    {kSayTurningOn, GuestWant::kRunning, GuestCondition::kRunning},
+    {kSayTurningOn, GuestWant::kRunning, GuestCondition::kRunning, Work::kBoot},
     {kSayRunning, GuestWant::kRunning, GuestCondition::kNone},
 };
 constexpr Step kStartSaved[] = {
-    {kSayTurningOnRestoring, GuestWant::kRunning, GuestCondition::kRunning},
+    {kSayTurningOnRestoring, GuestWant::kRunning, GuestCondition::kRunning, Work::kRestore},
     {kSayRunning, GuestWant::kRunning, GuestCondition::kNone},
 };
 constexpr Step kSave[] = {
-    {kSaySaving, GuestWant::kSaving, GuestCondition::kSaved},
+    {kSaySaving, GuestWant::kSaving, GuestCondition::kSaved, Work::kSave},
     {kSayTurningOffDeleteMachine, GuestWant::kAbsent, GuestCondition::kAbsent},
     {kSayTurnedOff, GuestWant::kAbsent, GuestCondition::kNone},
 };
 constexpr Step kReset[] = {
     {kSayTurningOff, GuestWant::kAbsent, GuestCondition::kAbsent},
-    {kSayDeleteMachineTurningOn, GuestWant::kRunning, GuestCondition::kRunning},
+    {kSayDeleteMachineTurningOn, GuestWant::kRunning, GuestCondition::kRunning, Work::kBoot},
     {kSayRunning, GuestWant::kRunning, GuestCondition::kNone},
 };
 constexpr Step kPause[] = {
@@ -53,8 +54,20 @@ constexpr Step kTurnOff[] = {
     {kSayDeleteMachineTurnedOff, GuestWant::kAbsent, GuestCondition::kNone},
 };
 constexpr Step kShutdown[] = {
-    {kSayTurningOff, GuestWant::kShuttingDown, GuestCondition::kAbsent},
+    {kSayTurningOff, GuestWant::kShuttingDown, GuestCondition::kAbsent, Work::kShutdown},
     {kSayDeleteMachineTurnedOff, GuestWant::kAbsent, GuestCondition::kNone},
+};
+constexpr Step kMerge[] = {
+    {kSayMergingDrives, GuestWant::kAbsent, GuestCondition::kAbsent, Work::kMerge},
+    {kSayTurnedOff, GuestWant::kAbsent, GuestCondition::kNone},
+};
+constexpr Step kDiscardUndo[] = {{{}, GuestWant::kAbsent, GuestCondition::kNone}};
+constexpr Step kDiscardSaved[] = {{kSayTurnedOff, GuestWant::kAbsent, GuestCondition::kNone}};
+// The machine stays on.
+constexpr Step kRestart[] = {
+    {{}, GuestWant::kShuttingDown, GuestCondition::kAbsent, Work::kShutdown},
+    {{}, GuestWant::kRunning, GuestCondition::kRunning, Work::kBoot},
+    {{}, GuestWant::kRunning, GuestCondition::kNone},
 };
 
 constexpr Plan kPlans[] = {
@@ -68,6 +81,14 @@ constexpr Plan kPlans[] = {
     {VmMethod::kTurnOff, kRunning, kTurnedOff, kTurnOff},
     {VmMethod::kTurnOff, kPaused, kTurnedOff, kTurnOff},
     {VmMethod::kShutdown, kRunning, kTurnedOff, kShutdown},
+    {VmMethod::kForceShutdown, kRunning, kTurnedOff, kShutdown},
+    {VmMethod::kMergeUndoDisks, kTurnedOff, kTurnedOff, kMerge},
+    {VmMethod::kMergeUndoDisks, kSaved, kSaved, kMerge},
+    {VmMethod::kDiscardUndoDisks, kTurnedOff, kTurnedOff, kDiscardUndo},
+    {VmMethod::kDiscardSavedState, kSaved, kTurnedOff, kDiscardSaved},
+    {VmMethod::kRestart, kRunning, kRunning, kRestart},
+    {VmMethod::kCutShort, kTurnedOff, kTurnedOff, kTurnOff},
+    {VmMethod::kCutShort, kSaved, kSaved, kTurnOff},
 };
 
 struct MethodRow {
@@ -84,6 +105,12 @@ constexpr std::array<MethodRow, kVmMethodCount> kMethods = {{
     {VmMethod::kResume, "Resume", "resume"},
     {VmMethod::kTurnOff, "TurnOff", "turn-off"},
     {VmMethod::kShutdown, "Shutdown", "shutdown"},
+    {VmMethod::kForceShutdown, "ShutdownForce", "force-shutdown"},
+    {VmMethod::kMergeUndoDisks, "MergeUndoDisks", "merge-undo-disks"},
+    {VmMethod::kDiscardUndoDisks, "DiscardUndoDisks", "discard-undo-disks"},
+    {VmMethod::kDiscardSavedState, "DiscardSavedState", "discard-saved-state"},
+    {VmMethod::kRestart, "Restart", "restart"},
+    {VmMethod::kCutShort, "CutShort", "cut-short"},
 }};
 
 const MethodRow& row_of(VmMethod method) {
@@ -111,7 +138,19 @@ struct Refusal {
   std::string_view next;
 };
 
-Refusal refusal_in(VmState state) {
+bool is_about_files(VmMethod method) {
+  return method == VmMethod::kMergeUndoDisks || method == VmMethod::kDiscardUndoDisks ||
+         method == VmMethod::kDiscardSavedState;
+}
+
+Refusal refusal_about_files(VmState state) {
+  if (state == kTurnedOff) return {Code::kVmNoSavedState, "Nothing has to be done."};
+  if (state == kSaved) return {Code::kInvalidState, "Its saved state rests on them: discard that."};
+  return {Code::kVmRunning, "Turn it off first."};
+}
+
+Refusal refusal_in(VmMethod method, VmState state) {
+  if (is_about_files(method) && is_settled(state)) return refusal_about_files(state);
   switch (state) {
     case kTurnedOff:
     case kSaved:
@@ -137,10 +176,10 @@ Result<const Plan*> plan_of(VmMethod method, VmState state, std::string_view vm_
   for (const Plan& plan : kPlans) {
     if (plan.method == method && plan.from == state) return &plan;
   }
-  const Refusal refusal = refusal_in(state);
+  const Refusal refusal = refusal_in(method, state);
   std::string message = "Cannot ";
   message += verb(method);
-  message += " VM '";
+  message += is_about_files(method) ? " of VM '" : " VM '";
   message += vm_name;
   message += "': it is ";
   message += name(state);
@@ -162,7 +201,7 @@ std::string_view verb(VmMethod method) {
 
 std::optional<VmMethod> vm_method_of_verb(std::string_view verb) {
   for (const MethodRow& row : kMethods) {
-    if (row.verb == verb) return row.method;
+    if (row.verb == verb && is_asked_for(row.method)) return row.method;
   }
   return std::nullopt;
 }
@@ -170,6 +209,16 @@ std::optional<VmMethod> vm_method_of_verb(std::string_view verb) {
 std::optional<VmMethod> vm_method_of(std::uint32_t number) {
   if (number >= kMethods.size()) return std::nullopt;
   return static_cast<VmMethod>(number);
+}
+
+GuestWant want_meanwhile(Work work) {
+  if (work == Work::kBoot || work == Work::kShutdown) return GuestWant::kRunning;
+  return work == Work::kMerge ? GuestWant::kAbsent : GuestWant::kFrozen;
+}
+
+std::string_view name(Work work) {
+  constexpr std::string_view kNames[] = {"", "boot", "restore", "save", "shutdown", "merge"};
+  return kNames[static_cast<std::size_t>(work)];
 }
 
 std::string_view name(GuestCondition condition) {

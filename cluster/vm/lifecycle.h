@@ -1,23 +1,14 @@
 // What the methods of a virtual machine do: the state diagram as one table.
 //
-//   method    legal in          state changes announced                          rests in
-//   StartUp   TurnedOff         TurningOn, Running                               Running
-//   StartUp   Saved             TurningOn, Restoring, Running                    Running
-//   Save      Running           Saving, TurningOff, DeleteMachine, TurnedOff     Saved
-//   Reset     Running, Paused   TurningOff, DeleteMachine, TurningOn, Running    Running
-//   Pause     Running           Paused                                           Paused
-//   Resume    Paused            Running                                          Running
-//   TurnOff   Running, Paused   TurningOff, DeleteMachine, TurnedOff             TurnedOff
-//   Shutdown  Running           TurningOff, DeleteMachine, TurnedOff             TurnedOff
-//
-// Source: "Virtual Machine State Diagram" (Virtual Server 2005) and the pages of IVMVirtualMachine.
-// Save is the odd one: its last announcement is TurnedOff while the State property then reads
-// Saved, hence Plan::final_state beside the events.
+// docs/vm-states.md is printed from it. Source: "Virtual Machine State Diagram" (Virtual Server
+// 2005) and the pages of IVMVirtualMachine. Save is the odd one: its last announcement is TurnedOff
+// while the State property then reads Saved, hence Plan::final_state beside the events.
 //
 // How to perform a Plan: enter the steps in order. Entering a step announces its events in order
 // and makes `want` the wanted guest; the next step is entered once the guest reports `wait`. When
 // the last step has been entered the property takes `final_state`. A plan is named by (method,
-// from), so a replica stores those two and the number of the step.
+// from), so a replica stores those two and the number of the step. A step that `takes` time is
+// entered like any other, but its guest is kept as `want_meanwhile` says until that time is over.
 #pragma once
 
 #include <cstddef>
@@ -38,9 +29,24 @@ enum class VmMethod : std::uint8_t {
   kPause,
   kResume,
   kTurnOff,
-  kShutdown
+  kShutdown,
+  // From here on: since functional level 7.
+  kForceShutdown,
+  kMergeUndoDisks,
+  kDiscardUndoDisks,
+  kDiscardSavedState,
+  // No client asks for these.
+  kRestart,  // the guest does, from within
+  kCutShort  // what is left to do of an operation that was given up in the middle
 };
-inline constexpr std::size_t kVmMethodCount = 7;
+inline constexpr std::size_t kVmMethodCount = 13;
+
+constexpr bool is_asked_for(VmMethod method) {
+  return method < VmMethod::kRestart;
+}
+constexpr bool shuts_down(VmMethod method) {
+  return method == VmMethod::kShutdown || method == VmMethod::kForceShutdown;
+}
 
 // What the guest has to be before the next step is entered.
 enum class GuestCondition : std::uint8_t {
@@ -60,10 +66,20 @@ enum class GuestWant : std::uint8_t {
   kShuttingDown = 4  // let it end its work, and then itself
 };
 
+// The work in a step that takes time.
+enum class Work : std::uint8_t { kNone, kBoot, kRestore, kSave, kShutdown, kMerge };
+
+GuestWant want_meanwhile(Work work);
+// Hyper-V lets nobody take a shutdown back.
+constexpr bool may_be_canceled(Work work) {
+  return work != Work::kNone && work != Work::kShutdown;
+}
+
 struct Step {
   std::span<const VmState> events;  // announced in this order on entry; may be empty
   GuestWant want = GuestWant::kAbsent;
   GuestCondition wait = GuestCondition::kNone;
+  Work takes = Work::kNone;
 };
 
 struct Plan {
@@ -73,13 +89,14 @@ struct Plan {
   std::span<const Step> steps;              // at least one; only the last waits for kNone
 };
 
-// Every plan there is, in the order of the table above. Lives as long as the program.
+// Every plan there is, in the order of the methods. Lives as long as the program.
 std::span<const Plan> plans();
 
 // The plan of `method` for a VM whose State property is `state`; never null.
 // Errors, each saying what was refused, where, why and what to do next:
 //   kVmNotRunning  the VM is TurnedOff or Saved and the method needs a guest
-//   kVmRunning     StartUp or Resume of a running VM
+//   kVmRunning     the VM runs, and the method is not for one that does
+//   kVmNoSavedState  DiscardSavedState of a VM that is TurnedOff
 //   kVmPaused      StartUp, Save or Pause of a paused VM
 //   kInvalidState  the VM is between two settled states, or in none
 Result<const Plan*> plan_of(VmMethod method, VmState state, std::string_view vm_name);
@@ -87,12 +104,14 @@ Result<const Plan*> plan_of(VmMethod method, VmState state, std::string_view vm_
 // The documented name of the method, for example "TurnOff".
 std::string_view name(VmMethod method);
 
-// The verb of the command line: start, save, reset, pause, resume, turn-off, shutdown.
+// The verb of the command line, for example "turn-off".
 std::string_view verb(VmMethod method);
+// Of those that clients ask for.
 std::optional<VmMethod> vm_method_of_verb(std::string_view verb);
 std::optional<VmMethod> vm_method_of(std::uint32_t number);
 
 std::string_view name(GuestCondition condition);
 std::string_view name(GuestWant want);
+std::string_view name(Work work);
 
 }  // namespace failsim

@@ -5,6 +5,7 @@
 #include <boost/json/serialize.hpp>
 #include <boost/json/value.hpp>
 
+#include "cluster/state/functional_level.h"
 #include "node/api/error_json.h"
 #include "node/api/openapi.h"
 #include "node/api/routes.h"
@@ -117,6 +118,8 @@ Api::Handler Api::handler_of(std::string_view operation) {
       {"getGroup", &Api::get_group},
       {"listResources", &Api::get_resources},
       {"getResource", &Api::get_resource},
+      {"listVolumes", &Api::get_volumes},
+      {"getVolume", &Api::get_volume},
       {"getTime", &Api::get_time},
       {"advanceTime", &Api::advance_time},
       {"reportEvidence", &Api::report_evidence},
@@ -212,6 +215,7 @@ void Api::ask_any(const CallPtr& call, pb::Request request,
                          "digits, '-', '_' and '.', a colon and a whole number.",
                          "Correct it, or leave it out."});
   }
+  if (const auto error = level_too_low(node_.state(), request)) return refuse(call, *error);
   request.set_client(client_of(node_.state(), *id));
   request.set_sequence(id->sequence);
   node_.ask(std::move(request), std::move(replied));

@@ -86,6 +86,10 @@ class Api {
   void get_time(const CallPtr& call);
   void advance_time(const CallPtr& call);
 
+  // Shared volumes (api_volumes.cc).
+  void get_volumes(const CallPtr& call);
+  void get_volume(const CallPtr& call);
+
   // Groups and resources (api_groups.cc).
   void get_groups(const CallPtr& call);
   void get_group(const CallPtr& call);

@@ -197,7 +197,8 @@ Api::CallPtr Api::within(const CallPtr& call, Duration period, TaskId job) {
 void Api::control_vm(const CallPtr& call) {
   Arguments arguments = Arguments::of_body(call->request.body);
   const std::string asked = arguments.required_scalar("code");
-  const std::string target = arguments.text("to");
+  const std::string action = arguments.has("action") ? arguments.required_scalar("action") : "";
+  const std::string target = control_input(asked, arguments.text("to"), action);
   const auto code = control_code_of(asked);
   if (auto error = control_refused(asked, target)) arguments.refuse(std::move(*error));
   if (!accepts(call, arguments)) return;

@@ -47,7 +47,7 @@ void Api::get_placement(const CallPtr& call) {
     const pb::Vm* const vm = state.group(name);
     if (vm == nullptr) return refuse(call, no_such_vm(name));
     const pb::Node* const owner = state.node(vm->owner());
-    const auto candidates = Placement(state, name).candidates(name, vm->config().memory_bytes());
+    const auto candidates = Placement(state, name).candidates(name, assigned_memory(*vm));
     answer(call, json::object{
                      {"vm", name},
                      {"owner_node", owner == nullptr ? json::value(nullptr) : text(owner->name())},

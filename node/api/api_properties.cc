@@ -9,6 +9,7 @@
 #include "cluster/state/functional_level.h"
 #include "cluster/state/object_name.h"
 #include "cluster/state/resource_view.h"
+#include "cluster/state/volumes.h"
 #include "cluster/unicode.h"
 #include "node/api/api.h"
 #include "node/api/render.h"
@@ -20,10 +21,10 @@ namespace {
 constexpr std::string_view kVolatile = "MigrationProgress";
 
 Error unknown_kind() {
-  return {
-      Code::kInvalidParameter,
-      "The argument 'object' has to be vm/NAME, group/NAME, resource/NAME, node/NAME or cluster.",
-      "Correct the request."};
+  return {Code::kInvalidParameter,
+          "The argument 'object' has to be vm/NAME, group/NAME, resource/NAME, node/NAME, "
+          "volume/NAME or cluster.",
+          "Correct the request."};
 }
 
 // By the name it has, whatever case its letters were typed in.
@@ -31,6 +32,7 @@ ObjectName known(const ClusterState& state, ObjectName object) {
   const bool is_vm = object.kind == ObjectKind::kVm || object.kind == ObjectKind::kGroup;
   if (is_vm) object.name = state.vm_name(object.name);
   if (object.kind == ObjectKind::kResource) object.name = resource_called(state, object.name);
+  if (object.kind == ObjectKind::kVolume) object.name = volume_called(state, object.name);
   return object;
 }
 
@@ -38,6 +40,7 @@ std::optional<Error> missing(const ClusterState& state, const ObjectName& object
   if (state.has(object.kind, object.name)) return std::nullopt;
   if (object.kind == ObjectKind::kNode) return no_such_node(object.name);
   if (object.kind == ObjectKind::kResource) return no_such_resource(object.name);
+  if (object.kind == ObjectKind::kVolume) return no_such_volume(object.name);
   if (object.kind == ObjectKind::kGroup) return no_such_group(object.name);
   return Error{Code::kGroupNotFound,
                "There is no VM called '" + std::string(cut_to_bytes(object.name, 80)) + "'.",

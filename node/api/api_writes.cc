@@ -42,7 +42,7 @@ void Api::vm_method(const CallPtr& call) {
   const auto method = vm_method_of_verb(call->names[1]);
   if (!method) {
     return refuse(call, {Code::kNotFound, "A VM has no method of that name.",
-                         "Use start, save, pause, resume, reset, shutdown, turn-off or migrate."});
+                         "GET /v1/openapi.json lists them: start, save, turn-off and so on."});
   }
   Arguments none = Arguments::of_body(call->request.body);
   if (!accepts(call, none)) return;

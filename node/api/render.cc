@@ -15,6 +15,8 @@
 #include "cluster/state/networks.h"
 #include "cluster/state/node_state.h"
 #include "cluster/state/node_trouble.h"
+#include "cluster/state/vm_turn.h"
+#include "cluster/state/volumes.h"
 #include "cluster/time.h"
 #include "cluster/vm/task_result.h"
 #include "cluster/vm/vm_state.h"
@@ -266,6 +268,9 @@ json::object vm(const ClusterState& state, const pb::Vm& vm, const Live& live) {
   if (const pb::Task* const open = state.open_migration(vm)) job = open->id();
   const std::uint64_t status =
       state.property(ObjectKind::kGroup, vm.name(), "StatusInformation").number();
+  const Heartbeat heartbeat = heartbeat_of(state, vm);
+  const pb::Task* const task =
+      state.task(vm.has_storage_move() ? vm.storage_move().task() : vm.operation().task());
   return {{"name", vm.name()},
           {"vm_id", vm.vm_id()},
           {"state", named(vm.state(), vm_state_of(vm.state()))},
@@ -285,7 +290,12 @@ json::object vm(const ClusterState& state, const pb::Vm& vm, const Live& live) {
           {"status_information", named(static_cast<std::uint32_t>(status), status_text(status))},
           {"job_id", job},
           {"guest", guest(live)},
-          {"left_failed", vm.left_failed()}};
+          {"left_failed", vm.left_failed()},
+          {"assigned_memory_bytes", holds_memory(vm) ? assigned_memory(vm) : 0},
+          {"heartbeat", named(static_cast<std::uint32_t>(heartbeat), failsim::name(heartbeat))},
+          {"volume", volume_of(vm)},
+          {"waits_for_volume", holds_memory(vm) && !is_usable(state, volume_of(vm))},
+          {"task", task == nullptr ? json::value() : json::value(render::task(*task))}};
 }
 
 json::object group(const ClusterState& state, const pb::Vm& group) {

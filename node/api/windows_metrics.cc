@@ -154,7 +154,7 @@ void collect_hyperv(const ClusterState& state, const pb::Node& host, Exposition&
     ++health[vm->left_failed() ? "critical" : "ok"];
     if (!holds_memory(*vm)) continue;
     const std::string of_vm = labels({{"vm", name}});
-    const std::uint64_t bytes = vm->config().memory_bytes();
+    const std::uint64_t bytes = assigned_memory(*vm);
     out.add("windows_hyperv_dynamic_memory_vm_physical_bytes", "What it holds of this node.", of_vm,
             bytes);
     out.add("windows_hyperv_dynamic_memory_vm_guest_visible_physical_memory_bytes",

@@ -5,6 +5,7 @@
 
 #include "cluster/error.h"
 #include "cluster/state/change.h"
+#include "cluster/vm/saved_state.h"
 #include "node/hypervisor/hypervisor.h"
 #include "node/hypervisor/volume_answer.h"
 
@@ -102,7 +103,7 @@ void Guest::advance() {
   if (order_.want == pb::GUEST_FROZEN) {
     set_condition(pb::CONDITION_FROZEN);
   } else if (order_.want == pb::GUEST_SAVED && hold_ == Hold::kNone) {
-    state_bytes_ = encode(model_->state());
+    state_bytes_ = encode_saved_state(model_->state(), order_.machine);
     phase_ = Phase::kSaving;
     save_piece();
   } else if (order_.want == pb::GUEST_SHUT_DOWN && hold_ == Hold::kNone) {

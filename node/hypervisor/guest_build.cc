@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "cluster/error.h"
+#include "cluster/vm/saved_state.h"
 #include "node/hypervisor/guest.h"
 #include "node/hypervisor/host_memory.h"
 #include "node/hypervisor/hypervisor.h"
@@ -96,18 +97,14 @@ void Guest::on_saved_state(const pb::VolumeReply& reply) {
     }
     return;
   }
-  std::optional<DeviceState> state = decode_device_state(state_bytes_, order_.config);
+  Result<DeviceState> state = decode_saved_state(state_bytes_, order_.config, order_.machine);
   state_bytes_.clear();
-  const bool backed = !order_.config.modelled();
-  if (!state || state->write_counts.empty() == backed) {
-    fail(VMTaskResult::kIncompatibleSavedStateError,
-         what + " does not fit its configuration; delete the saved state by turning the VM off");
-    return;
-  }
-  if (backed) {
-    stamp_pages(std::move(*state));
+  if (!state) {
+    fail(VMTaskResult::kIncompatibleSavedStateError, what + " " + state.error().message);
+  } else if (order_.config.modelled()) {
+    become_ready(state.take());
   } else {
-    become_ready(std::move(*state));
+    stamp_pages(state.take());
   }
 }
 

@@ -170,7 +170,7 @@ void Guest::suffer_faults() {
   model_->set_dirty_rate(
       host_.faults()->dirty_rate(order_.vm).value_or(order_.config.dirty_bytes_per_second()));
   if (!host_.faults()->crashes(order_.vm)) return;
-  fail(VMTaskResult::kUnexpectedError,
+  fail(VMTaskResult::kThreadCrashError,
        "the guest of VM '" + order_.vm + "' on " + host_.node() + " stopped with a stop error");
 }
 

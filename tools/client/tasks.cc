@@ -111,14 +111,24 @@ json::array events_after(Client& client, std::uint64_t since, milliseconds wait)
 }
 
 json::object wait_for_task(Client& client, std::uint64_t id) {
+  Progress none(false);
+  return follow_task(client, id, none);
+}
+
+json::object follow_task(Client& client, std::uint64_t id, Progress& progress) {
   const std::string target = "/v1/tasks/" + std::to_string(id);
   set_interrupt_note("Task " + std::to_string(id) +
                      " goes on; wait for it with: failsim task wait " + std::to_string(id) + "\n");
   while (true) {
-    json::object task = as_object(patient_poll(client, target, kLongWait));
-    if (!flag_in(task, "is_complete")) continue;
-    set_interrupt_note("");
-    return task;
+    const milliseconds wait = progress.on_terminal() ? kLineWait : kLongWait;
+    json::object task = as_object(patient_poll(client, target, wait));
+    if (flag_in(task, "is_complete")) {
+      progress.clear();
+      set_interrupt_note("");
+      return task;
+    }
+    progress.draw("Task " + std::to_string(id) + ", " + plain_in(task, "kind") + " of " +
+                  plain_in(task, "object") + ": " + plain_in(task, "progress") + " %");
   }
 }
 

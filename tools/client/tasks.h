@@ -31,6 +31,8 @@ json::array events_after(Client& client, std::uint64_t since,
 
 // The task when it is complete.
 json::object wait_for_task(Client& client, std::uint64_t id);
+// The same; meanwhile a terminal shows how far one is that takes its time.
+json::object follow_task(Client& client, std::uint64_t id, Progress& progress);
 // A Failure unless the complete task ended in Success.
 void require_success(const json::object& task);
 // The error of a task that did not end in Success.

@@ -7,6 +7,7 @@ add_library(explore STATIC
   draw.cc
   draw_faults.cc
   draw_layout.cc
+  draw_life.cc
   draw_members.cc
   draw_policies.cc
   draw_reactions.cc

@@ -201,6 +201,8 @@ scenario::Scenario draw(std::uint64_t seed, std::optional<std::uint32_t> nodes) 
   for (Timed& setting : draw_policies(plan, drawn.left_broken, of_policies)) {
     timed.push_back(std::move(setting));
   }
+  Dice of_life = dice.split();
+  for (Timed& step : draw_life(plan, of_life)) timed.push_back(std::move(step));
   // What stays broken needs time: the lost are waited for before the work they had is ended.
   // So does a node that is emptied at the last moment: a large VM may take all its rounds.
   drawn.recovery = changes_members(seed)       ? 200 * kSecond

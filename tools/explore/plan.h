@@ -55,6 +55,8 @@ std::vector<Timed> draw_policies(const Plan& plan, const std::vector<std::string
 std::vector<Timed> draw_members(const Plan& plan, Dice& dice);
 // Sites, networks and partial partitions; their settings go into the topology.
 std::vector<Timed> draw_layout(const Plan& plan, scenario::Topology& topology, Dice& dice);
+// Most seeds have none of it.
+std::vector<Timed> draw_life(const Plan& plan, Dice& dice);
 std::vector<Timed> draw_faults(const Plan& plan, Dice& dice);
 std::vector<scenario::Reaction> draw_reactions(const Plan& plan, Dice& dice);
 // Steps, not in order, and the reactions that belong to them. Needs three nodes; nothing if the

@@ -17,6 +17,7 @@ add_library(failsim_cli STATIC
   fault_verbs.cc
   group_story.cc
   group_verbs.cc
+  guest_verbs.cc
   http_page.cc
   job_verbs.cc
   limits.cc
@@ -45,7 +46,9 @@ add_library(failsim_cli STATIC
   task_verbs.cc
   verb.cc
   vm_table.cc
+  vm_page.cc
   vm_verbs.cc
+  volume_verbs.cc
   watch_verbs.cc)
 # Looked up with every build, and written only when it is another one.
 set(commit ${CMAKE_CURRENT_BINARY_DIR}/build_commit.cc)

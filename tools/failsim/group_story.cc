@@ -32,7 +32,7 @@ std::string change_of_owner(const json::object& event) {
 std::optional<std::string> rest(const json::object& event) {
   const std::string state = enum_name_in(event, "to");
   if (state == "Running") return "It runs on " + text_in(event, "node") + ".";
-  if (state == "Turned Off") return "It is off.";
+  if (state == "TurnedOff") return "It is off.";
   if (state == "Paused") return "It is paused.";
   return std::nullopt;
 }
@@ -54,6 +54,8 @@ std::optional<std::string> sentence(const json::object& event) {
     return "It was created on " + text_in(event, "node") + ".";
   if (kind == "owner" || kind == "group-owner") return change_of_owner(event);
   if (kind == "vm-state") return rest(event);
+  if (kind == "guest") return "Its guest, by itself: " + text_in(event, "does") + ".";
+  if (kind == "storage-moved") return "Its files lie on " + text_in(event, "to") + ".";
   if (kind == "migration-state") return end_of_migration(event);
   if (kind == "vm-moves" || kind == "group-moves") {
     const bool is_asked = text_in(event, "reason") == "a client asked for it";

@@ -1,7 +1,5 @@
 // group and resource: what a VM's group holds, and groups without a VM.
 #include "cluster/units.h"
-#include "tools/client/request_call.h"
-#include "tools/client/tasks.h"
 #include "tools/failsim/verb.h"
 
 namespace failsim::cli {
@@ -55,26 +53,6 @@ int show_resource(Context& context, const Arguments& arguments) {
   return 0;
 }
 
-// Asks, waits for the task, and says what was done. `NAME` may stand for several.
-int order(Context& context, const Arguments& arguments, const std::string& verb,
-          const std::string& done) {
-  return for_each_of(context, arguments, "NAME", [&](const Arguments& one) -> Finish {
-    const std::uint64_t task = task_in(context.client().write(call_of(request_typed(verb, one))));
-    return [&context, task, said = one.text("NAME") + done, waits = !one.flag("--no-wait")] {
-      return finish_task(context, waits, task, said);
-    };
-  });
-}
-
-Verb verb_of(const std::string& verb, const std::string& help, const std::string& done,
-             const std::string& example) {
-  const Argument no_wait = flag("--no-wait", "Print the task id and return at once");
-  return {verb, help, arguments_of(verb, {no_wait}), "  failsim " + verb + " " + example + "\n",
-          [verb, done](Context& context, const Arguments& arguments) {
-            return order(context, arguments, verb, done);
-          }};
-}
-
 int move_group(Context& context, const Arguments& arguments) {
   const std::string name = arguments.text("NAME");
   const auto owner = [&] {
@@ -85,7 +63,7 @@ int move_group(Context& context, const Arguments& arguments) {
     context.output().message(name + " is on " + arguments.text("--to") + ".");
     return 0;
   }
-  const int status = order(context, arguments, "group move", " has moved.");
+  const int status = task_verb("group move", "", " has moved.", "").run(context, arguments);
   const bool is_there = status == 0 && !arguments.flag("--no-wait") && !context.json();
   if (is_there) context.output().message("It is on " + owner() + ".");
   return status;
@@ -123,10 +101,10 @@ int owners(Context& context, const Arguments& arguments) {
 
 std::vector<Verb> verbs_of_groups() {
   const Argument name = positional("NAME", "The name of the group");
-  Verb move = verb_of("group move",
-                      "Move a group to another node: a VM live, resources one after "
-                      "another",
-                      "", "web --to node-2");
+  Verb move = task_verb("group move",
+                        "Move a group to another node: a VM live, resources one after "
+                        "another",
+                        "", "web --to node-2");
   move.run = move_group;
   return {
       {"group",
@@ -136,13 +114,14 @@ std::vector<Verb> verbs_of_groups() {
        nullptr},
       {"group list", "List the groups", {}, "  failsim group list\n", list_groups},
       {"group show", "Show one group", {name}, "  failsim group show web\n", show_group},
-      verb_of("group create", "Make a group without a VM", " was created.", "shop"),
-      verb_of("group delete", "Delete a group without a VM", " was deleted.", "shop --resources"),
+      task_verb("group create", "Make a group without a VM", " was created.", "shop"),
+      task_verb("group delete", "Delete a group without a VM", " was deleted.", "shop --resources"),
       std::move(move),
-      verb_of("group online", "Start the VM of a group, and bring its resources online",
-              " is online.", "shop"),
-      verb_of("group offline", "Take the VM of a group offline (OfflineAction), and its resources",
-              " is offline.", "shop"),
+      task_verb("group online", "Start the VM of a group, and bring its resources online",
+                " is online.", "shop"),
+      task_verb("group offline",
+                "Take the VM of a group offline (OfflineAction), and its resources", " is offline.",
+                "shop"),
       {"group owners",
        "Show the nodes that may own a group and those it prefers, or set them",
        {name, option("--preferred", "NODES", "In their order, separated by ';'; empty for none"),
@@ -180,17 +159,17 @@ std::vector<Verb> group_verbs() {
        {positional("NAME", "The name of the resource")},
        "  failsim resource show disk\n",
        show_resource},
-      verb_of("resource add", "Add a resource to a group", " was added.",
-              "site --group shop --depends-on disk"),
-      verb_of("resource remove", "Remove a resource that is offline", " was removed.", "disk"),
-      verb_of("resource online", "Bring a resource online, and first those it depends on",
-              " is online.", "disk"),
-      verb_of("resource offline", "Take a resource offline, after those that depend on it",
-              " is offline.", "disk"),
-      verb_of("resource fail", "Let a resource fail, to see what becomes of it", " has failed.",
-              "disk"),
-      verb_of("resource depend", "Say which resource has to be online first", " has been told.",
-              "site --on disk"),
+      task_verb("resource add", "Add a resource to a group", " was added.",
+                "site --group shop --depends-on disk"),
+      task_verb("resource remove", "Remove a resource that is offline", " was removed.", "disk"),
+      task_verb("resource online", "Bring a resource online, and first those it depends on",
+                " is online.", "disk"),
+      task_verb("resource offline", "Take a resource offline, after those that depend on it",
+                " is offline.", "disk"),
+      task_verb("resource fail", "Let a resource fail, to see what becomes of it", " has failed.",
+                "disk"),
+      task_verb("resource depend", "Say which resource has to be online first", " has been told.",
+                "site --on disk"),
   };
   verbs.insert(verbs.end(), of_resources.begin(), of_resources.end());
   return verbs;

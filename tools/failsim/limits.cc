@@ -4,6 +4,7 @@
 #include "cluster/migration/precopy.h"
 #include "cluster/state/apply.h"
 #include "cluster/state/object_name.h"
+#include "cluster/state/volumes.h"
 #include "cluster/units.h"
 #include "cluster/vm/vm_config.h"
 #include "node/api/http_limits.h"
@@ -18,7 +19,6 @@ constexpr const char* kRefused = "refused";
 constexpr const char* kOldestGo = "the oldest are forgotten";
 
 std::string duration(Duration time) {
-  constexpr Duration kHour = 3600 * kSecond;
   if (time % (24 * kHour) == 0)
     return counted(static_cast<std::uint64_t>(time / (24 * kHour)), "day");
   return show_duration_ms(static_cast<std::uint64_t>(time / kMillisecond));
@@ -37,6 +37,7 @@ std::vector<Limit> limits() {
        std::to_string(kVmNameMax) + " characters, " + std::to_string(kVmNameBytesMax) + " bytes",
        kRefused},
       {"memory of a VM", show_size(kVmMemoryMax), kRefused},
+      {"shared volumes", std::to_string(kVolumesMax), kRefused},
       {"a size", show_size(kMaximumSize), kRefused},
       {"a duration", duration(kMaximumDuration), kRefused},
       {"streams of a migration", std::to_string(kStreamsMax), kRefused},

@@ -16,27 +16,10 @@
 #include "tools/failsim/exit_codes.h"
 #include "tools/failsim/http_page.h"
 #include "tools/failsim/limits.h"
+#include "tools/failsim/vm_page.h"
 
 namespace failsim::cli {
 namespace {
-
-std::string page_row(std::initializer_list<std::string_view> cells) {
-  std::string text = "|";
-  for (const std::string_view cell : cells) {
-    text += (cell.empty() ? "" : " ") + std::string(cell) + " |";
-  }
-  return text + "\n";
-}
-
-std::string page_head(std::initializer_list<std::string_view> cells) {
-  std::string text = page_row(cells) + "|";
-  for (std::size_t i = 0; i < cells.size(); ++i) text += "---|";
-  return text + "\n";
-}
-
-std::string in_code(std::string_view text) {
-  return "`" + std::string(text) + "`";
-}
 
 // ---- Errors -------------------------------------------------------------------------------------
 
@@ -175,7 +158,7 @@ std::string invariants_page() {
 
 constexpr std::string_view kPropertiesHead = R"(# Properties
 
-What can be set for a VM, its group, a node and the cluster: `failsim property list vm/web`,
+What can be set for a VM, its group, a node, a volume and the cluster: `failsim property list vm/web`,
 `failsim property set cluster SameSubnetDelay 500`. This page is printed by
 `failsim help --markdown properties`, from `cluster/property/property_table.cc`; a test compares them.
 
@@ -233,9 +216,28 @@ std::string limits_page() {
 constexpr Page kPages[] = {{"commands", command_page}, {"errors", errors_page},
                            {"events", events_page},    {"faults", fault::markdown},
                            {"http", http_page},        {"invariants", invariants_page},
-                           {"limits", limits_page},    {"properties", properties_page}};
+                           {"limits", limits_page},    {"properties", properties_page},
+                           {"vm-states", vm_page}};
 
 }  // namespace
+
+std::string page_row(std::initializer_list<std::string_view> cells) {
+  std::string text = "|";
+  for (const std::string_view cell : cells) {
+    text += (cell.empty() ? "" : " ") + std::string(cell) + " |";
+  }
+  return text + "\n";
+}
+
+std::string page_head(std::initializer_list<std::string_view> cells) {
+  std::string text = page_row(cells) + "|";
+  for (std::size_t i = 0; i < cells.size(); ++i) text += "---|";
+  return text + "\n";
+}
+
+std::string in_code(std::string_view text) {
+  return "`" + std::string(text) + "`";
+}
 
 std::span<const Page> pages() {
   return kPages;

@@ -1,6 +1,7 @@
 // Pages of docs/ that are made from the tables of the code: `failsim help --markdown NAME`.
 #pragma once
 
+#include <initializer_list>
 #include <span>
 #include <string>
 #include <string_view>
@@ -16,5 +17,10 @@ std::span<const Page> pages();
 
 // Throws if there is no page of this name.
 std::string page_called(const std::string& name);
+
+// Markdown: the lines of a table, and a word in code.
+std::string page_head(std::initializer_list<std::string_view> cells);
+std::string page_row(std::initializer_list<std::string_view> cells);
+std::string in_code(std::string_view text);
 
 }  // namespace failsim::cli

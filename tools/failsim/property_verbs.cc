@@ -11,8 +11,9 @@ std::string object_of(const std::string& text) {
   const auto object = failsim::parse_object(text);
   if (object)
     return std::string(name(object->kind)) + (object->name.empty() ? "" : "/" + object->name);
-  fail_usage("\"" + shortened(text) + "\" names no object of the cluster.",
-             "Give vm/NAME, group/NAME, node/NAME, cluster, or the bare name of a VM.");
+  fail_usage(
+      "\"" + shortened(text) + "\" names no object of the cluster.",
+      "Give vm/NAME, group/NAME, node/NAME, volume/NAME, cluster, or the bare name of a VM.");
 }
 
 std::string property_target(const Arguments& arguments) {

@@ -43,7 +43,8 @@ int show_task(Context& context, const Arguments& arguments) {
 
 int wait(Context& context, const Arguments& arguments) {
   const std::uint64_t id = task_id(arguments);
-  const json::object task = wait_for_task(context.client(), id);
+  Progress progress(!context.json());
+  const json::object task = follow_task(context.client(), id, progress);
   print_task(context, task);
   const bool migration = text_in(task, "kind") == "migrate";
   if (!migration || enum_value_in(task, "result") == kResultSuccess) {

@@ -2,6 +2,7 @@
 
 #include "cluster/request/typed.h"
 #include "cluster/units.h"
+#include "tools/client/request_call.h"
 #include "tools/client/tasks.h"
 
 namespace failsim::cli {
@@ -177,11 +178,27 @@ int finish_task(Context& context, bool waits, std::uint64_t id, const std::strin
     }
     return 0;
   }
-  const json::object task = wait_for_task(context.client(), id);
+  Progress progress(!context.json());
+  const json::object task = follow_task(context.client(), id, progress);
   if (context.json()) context.output().data(task);
   require_success(task);
   context.output().message(done);
   return 0;
+}
+
+Verb task_verb(const std::string& verb, const std::string& help, const std::string& done,
+               const std::string& example) {
+  const auto run = [verb, done](Context& context, const Arguments& arguments) {
+    return for_each_of(context, arguments, "NAME", [&](const Arguments& one) -> Finish {
+      const std::uint64_t task = task_in(context.client().write(call_of(request_typed(verb, one))));
+      return [&context, task, said = one.text("NAME") + done, waits = !one.flag("--no-wait")] {
+        return finish_task(context, waits, task, said);
+      };
+    });
+  };
+  const Argument no_wait = flag("--no-wait", "Print the task id and return at once");
+  return {verb, help, arguments_of(verb, {no_wait}), "  failsim " + verb + " " + example + "\n",
+          run};
 }
 
 const std::vector<Verb>& all_verbs() {
@@ -192,6 +209,8 @@ const std::vector<Verb>& all_verbs() {
     append(verbs, watch_verbs());
     append(verbs, node_verbs());
     append(verbs, vm_verbs());
+    append(verbs, guest_verbs());
+    append(verbs, volume_verbs());
     append(verbs, migrate_verbs());
     append(verbs, property_verbs());
     append(verbs, group_verbs());

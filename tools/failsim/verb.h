@@ -96,12 +96,19 @@ struct Verb {
   std::function<int(Context&, const Arguments&)> run;  // the exit status; empty for a mere group
 };
 
+// The verb of a declared request that names one or more objects: it asks, waits for the task, and
+// says NAME and `done`.
+Verb task_verb(const std::string& verb, const std::string& help, const std::string& done,
+               const std::string& example);
+
 // The families, each in a file of its own.
 std::vector<Verb> cluster_verbs();
 std::vector<Verb> watch_verbs();
 std::vector<Verb> remote_verbs();
 std::vector<Verb> node_verbs();
 std::vector<Verb> vm_verbs();
+std::vector<Verb> guest_verbs();
+std::vector<Verb> volume_verbs();
 std::vector<Verb> migrate_verbs();
 std::vector<Verb> property_verbs();
 std::vector<Verb> policy_verbs();

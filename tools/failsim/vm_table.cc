@@ -4,6 +4,7 @@
 
 #include "cluster/migration/migration_state.h"
 #include "cluster/state/group_status.h"
+#include "cluster/state/vm_turn.h"
 #include "cluster/units.h"
 #include "cluster/vm/vm_state.h"
 
@@ -24,15 +25,33 @@ std::string migration_of(const json::object& vm) {
 // disk does not answer, and nobody knows while the node is silent.
 std::string doubt_about(const json::object& vm) {
   const json::object& guest = object_in(vm, "guest");
+  if (flag_in(vm, "waits_for_volume")) return ", waits for its volume";
   if (enum_value_in(vm, "state") != static_cast<std::uint64_t>(VmState::kRunning)) return "";
   if (guest.empty()) return ", does not answer";
+  const auto heartbeat = static_cast<Heartbeat>(enum_value_in(vm, "heartbeat"));
+  if (heartbeat == Heartbeat::kLostCommunication) return ", hangs";
+  if (heartbeat == Heartbeat::kApplicationCritical) return ", an application has failed";
   return flag_in(guest, "executing") ? "" : ", stands still";
 }
 
+// How far what takes its time has come.
+std::string work_of(const json::object& vm) {
+  const json::object& task = object_in(vm, "task");
+  if (task.empty()) return "";
+  const std::string percent = plain_in(task, "progress") + " %";
+  return (text_in(task, "kind") == "move-storage" ? ", moves its files, " : ", ") + percent;
+}
+
 std::string state_of(const json::object& vm) {
-  return plain_in(vm, "state") + (flag_in(vm, "waits_for_room") ? ", waits for room" : "") +
-         (flag_in(vm, "left_failed") ? ", failed over too often" : "") +
-         doubt_about(vm);
+  return plain_in(vm, "state") + work_of(vm) +
+         (flag_in(vm, "waits_for_room") ? ", waits for room" : "") +
+         (flag_in(vm, "left_failed") ? ", failed over too often" : "") + doubt_about(vm);
+}
+
+std::string memory_of(const json::object& vm) {
+  const std::uint64_t first = number_in(vm, "memory_bytes");
+  const std::uint64_t now = number_in(vm, "assigned_memory_bytes");
+  return now > first ? show_size(now) + ", grown from " + show_size(first) : show_size(first);
 }
 
 std::string guest_of(const json::object& vm) {
@@ -53,7 +72,8 @@ std::vector<Row> vm_lines(const json::object& vm) {
   return {{"name", plain_in(vm, "name")},
           {"state", state_of(vm)},
           {"owner node", plain_in(vm, "owner_node")},
-          {"memory", show_size(number_in(vm, "memory_bytes"))},
+          {"memory", memory_of(vm)},
+          {"volume", plain_in(vm, "volume")},
           {"guest writes", writes},
           {"guest", guest_of(vm)},
           {"migration", migration_of(vm)},
@@ -64,8 +84,8 @@ std::string vm_table(const json::array& vms, const Screen& screen) {
   std::vector<std::vector<std::string>> rows;
   for (const json::value& one : vms) {
     const json::object& vm = one.as_object();
-    rows.push_back({plain_in(vm, "name"), state_of(vm), plain_in(vm, "owner_node"),
-                    show_size(number_in(vm, "memory_bytes")), migration_of(vm)});
+    rows.push_back({plain_in(vm, "name"), state_of(vm), plain_in(vm, "owner_node"), memory_of(vm),
+                    migration_of(vm)});
   }
   return format_table({"NAME", "STATE", "OWNER NODE", "MEMORY", "MIGRATION"}, rows, screen);
 }

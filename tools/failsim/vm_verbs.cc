@@ -77,11 +77,12 @@ int remove(Context& context, const Arguments& arguments) {
 
 // A control code answers with a number, which is the exit status' affair as any other error's.
 int control(Context& context, const Arguments& arguments) {
-  if (const auto error = control_refused(arguments.text("CODE"), arguments.text("--to"))) {
-    fail_usage(error->message, error->next);
-  }
-  json::object body = {{"code", arguments.text("CODE")}};
+  const std::string code = arguments.text("CODE");
+  const std::string input = control_input(code, arguments.text("--to"), arguments.text("--action"));
+  if (const auto error = control_refused(code, input)) fail_usage(error->message, error->next);
+  json::object body = {{"code", code}};
   if (arguments.given("--to")) body["to"] = arguments.text("--to");
+  if (arguments.given("--action")) body["action"] = arguments.text("--action");
   const json::value answer =
       context.client().write("POST", vm_target(arguments.text("NAME")) + "/control", body);
   const json::object told = answer.is_object() ? answer.get_object() : json::object{};
@@ -132,12 +133,26 @@ std::vector<Verb> vm_verbs() {
       method("resume", "Resume a paused VM", "runs again."),
       method("reset", "Turn a VM off and on again", "was reset."),
       method("shutdown", "Let a VM's guest end its work and turn it off", "is off."),
+      method("force-shutdown",
+             "Shut a VM down whatever its applications say, or turn it off after ShutdownTimeout",
+             "is off."),
       method("turn-off", "Turn a VM off at once, without asking its guest", "is off."),
+      method("discard-saved-state", "Forget a VM's saved state, so that it boots anew", "is off."),
+      method("merge-undo-disks", "Merge the undo disks of a VM that is off or saved into its disks",
+             "has empty undo disks."),
+      method("discard-undo-disks", "Empty the undo disks of a VM that is off",
+             "has empty undo disks."),
+      task_verb("vm move-storage", "Move the files of a VM to another volume, also while it runs",
+                " has moved its files.", "web --to fast"),
       {"vm control",
-       "Give a control code to a VM: START_MIGRATION or CANCEL_MIGRATION",
+       "Give a control code to a VM: START_MIGRATION, CANCEL_MIGRATION or "
+       "SET_NEXT_OFFLINE_ACTION",
        {name, positional("CODE", "The name or the number of the control code"),
-        option("--to", "NODE", "The node START_MIGRATION moves it to")},
+        option("--to", "NODE", "The node START_MIGRATION moves it to"),
+        option("--action", "ACTION",
+               "The next offline action: TurnOff, Save, Shutdown or ShutdownForce")},
        "  failsim vm control web START_MIGRATION --to node-2\n"
+       "  failsim vm control web SET_NEXT_OFFLINE_ACTION --action TurnOff\n"
        "  failsim vm control web 0x01600008\n",
        control},
       {"vm delete", "Delete a VM that is off", arguments_of("vm delete", {no_wait}),

@@ -42,6 +42,13 @@ void remove_vm(Client& client, const json::object& vm) {
     client.write("POST", path + "/cancel-migration");
     wait_a_while_for(client, number_in(vm, "job_id"));
   }
+  const json::object& task = object_in(vm, "task");
+  const bool is_merging =
+      static_cast<VmState>(enum_value_in(vm, "state")) == VmState::kMergingDrives;
+  if (text_in(task, "kind") == "move-storage" || (is_merging && !task.empty())) {
+    client.write("POST", "/v1/tasks/" + plain_in(task, "id") + "/cancel");
+    return;
+  }
   const auto state = static_cast<VmState>(enum_value_in(vm, "state"));
   if (state != VmState::kTurnedOff && state != VmState::kSaved) {
     wait_a_while_for(client, task_in(client.write("POST", path + "/turn-off")));
@@ -141,6 +148,7 @@ class Resetting {
   bool look_at_cluster(const RunningProcesses& running) {
     try {
       look_at_groups();
+      look_at_volumes();
       look_at_properties(ObjectKind::kCluster, "cluster");
       const json::value nodes = client_.get("/v1/nodes");
       for (const json::value& node : nodes.as_array()) look_at_node(node.as_object(), running);
@@ -166,6 +174,15 @@ class Resetting {
       groups_.insert(name);
       ask("group '" + name + "' is there", "DELETE", "/v1/groups/" + percent_encoded(name),
           {{"resources", true}});
+    }
+  }
+
+  void look_at_volumes() {
+    const json::value volumes = client_.get("/v1/volumes");
+    for (const json::value& volume : volumes.as_array()) {
+      if (flag_in(volume.as_object(), "is_as_at_birth")) continue;
+      const std::string name = text_in(volume.as_object(), "name");
+      ask("volume '" + name + "' is there", "DELETE", "/v1/volumes/" + percent_encoded(name));
     }
   }
 

@@ -5,6 +5,7 @@
 
 #include "cluster/request/words.h"
 #include "cluster/units.h"
+#include "cluster/vm/lifecycle.h"
 
 namespace failsim::scenario {
 namespace {
@@ -39,12 +40,12 @@ std::vector<Form> all_forms() {
   const Argument vm = argument("NAME", pb::TAKES_VM);
   const Argument node = argument("NODE", pb::TAKES_NODE);
   std::vector<Form> all = request::forms();
-  for (const char* verb :
-       {"vm start", "vm save", "vm pause", "vm resume", "vm reset", "vm turn-off", "vm shutdown"}) {
-    all.push_back(form(verb, {vm}));
+  for (std::uint32_t number = 0; number < kVmMethodCount; ++number) {
+    const auto method = static_cast<VmMethod>(number);
+    if (is_asked_for(method)) all.push_back(form("vm " + std::string(verb(method)), {vm}));
   }
   all.push_back(form("vm control", {vm, argument("CODE", pb::TAKES_TEXT)},
-                     {argument("--to", pb::TAKES_NODE)}));
+                     {argument("--to", pb::TAKES_NODE), argument("--action", pb::TAKES_TEXT)}));
   all.push_back(
       form("property set", {argument("OBJECT", pb::TAKES_TEXT), argument("NAME", pb::TAKES_TEXT),
                             argument("VALUE", pb::TAKES_TEXT)}));

@@ -39,7 +39,7 @@ Action state_change_action(const pb::Request::RequestStateChange& request,
 
 std::optional<Action> vm_method(const pb::Request::VmMethod& request) {
   const auto method = vm_method_of(request.method());
-  if (!method) return std::nullopt;
+  if (!method || !is_asked_for(*method)) return std::nullopt;
   return action("vm " + std::string(verb(*method)), {request.vm()});
 }
 

@@ -25,7 +25,7 @@ Result<pb::Request> set_property(const Action& action) {
   const auto object = parse_object(action.words[0]);
   if (!object) {
     return Error{Code::kInvalidParameter, "\"" + shortened(action.words[0]) + "\" is no object.",
-                 "Give vm/NAME, group/NAME, node/NAME or cluster."};
+                 "Give vm/NAME, group/NAME, node/NAME, volume/NAME or cluster."};
   }
   const ObjectKind kind = object->kind;
   const auto spec = lookup(kind, action.words[1]);
@@ -65,10 +65,12 @@ std::string lower_case(std::string text) {
   return text;
 }
 
-pb::Request control(const Action& action, std::uint32_t nodes) {
-  const std::string named = action.option("--to");
+Result<pb::Request> control(const Action& action, std::uint32_t nodes) {
+  const std::string& code = action.words[1];
+  const std::string named = control_input(code, action.option("--to"), action.option("--action"));
+  if (auto error = control_refused(code, named)) return *error;
   const NodeId target = node_named(named);
-  return control_request(*control_code_of(action.words[1]), action.words[0],
+  return control_request(*control_code_of(code), action.words[0],
                          target <= nodes ? target : kNoNode, named);
 }
 

@@ -4,6 +4,7 @@
 #include <cassert>
 #include <utility>
 
+#include "cluster/vm/saved_state.h"
 #include "cluster/vm/task_result.h"
 #include "tools/sim/transfer.h"
 
@@ -59,7 +60,7 @@ bool GuestRunner::crash() {
   if (guest_ == nullptr) return false;
   settle();
   destroy();
-  fail(number(VMTaskResult::kUnexpectedError), "the guest has stopped by itself");
+  fail(number(VMTaskResult::kThreadCrashError), "the guest has stopped by itself");
   return true;
 }
 
@@ -216,16 +217,20 @@ void GuestRunner::read_saved_state(std::uint64_t last_counter) {
   pb::VolumeRequest asked = request();
   asked.mutable_read_state()->set_length(std::uint32_t{1} << 20);
   ask(std::move(asked), [this, last_counter](const pb::VolumeReply& reply) {
-    std::optional<DeviceState> state;
-    if (is_done(reply)) state = decode_device_state(reply.data(), order_.config);
-    if (!state) {
-      return fail(number(VMTaskResult::kIncompatibleSavedStateError),
+    if (!is_done(reply)) {
+      return fail(number(VMTaskResult::kDiskRelatedError),
                   "its saved state cannot be read: " + reply.message());
     }
+    Result<DeviceState> read = decode_saved_state(reply.data(), order_.config, order_.machine);
+    if (!read) {
+      return fail(number(VMTaskResult::kIncompatibleSavedStateError),
+                  "its saved state " + read.error().message);
+    }
+    DeviceState state = read.take();
     // A former owner, who died before anybody knew, restored the guest and it has worked since.
-    if (state->counter != last_counter) return lose_image("its disk is ahead of its saved state");
-    state->boot_id = order_.boot_id;
-    present(std::move(*state));
+    if (state.counter != last_counter) return lose_image("its disk is ahead of its saved state");
+    state.boot_id = order_.boot_id;
+    present(std::move(state));
   });
 }
 
@@ -407,7 +412,8 @@ void GuestRunner::save() {
     phase_ = Phase::kPresent;
     return fail(number(VMTaskResult::kDiskRelatedError), "its saved state cannot be written");
   }
-  write_state(std::make_shared<const std::string>(encode(guest_->device())), 0);
+  std::string bytes = encode_saved_state(guest_->device(), order_.machine);
+  write_state(std::make_shared<const std::string>(std::move(bytes)), 0);
 }
 
 void GuestRunner::write_state(std::shared_ptr<const std::string> bytes, std::uint64_t offset) {

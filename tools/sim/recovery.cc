@@ -9,6 +9,8 @@
 #include "cluster/state/placement.h"
 #include "cluster/state/resource_turn.h"
 #include "cluster/state/resource_view.h"
+#include "cluster/state/vm_turn.h"
+#include "cluster/state/volumes.h"
 #include "cluster/state/votes.h"
 #include "cluster/vm/vm_state.h"
 
@@ -35,6 +37,13 @@ bool waits_for_room(const ClusterState& state, const pb::Vm& vm) {
 // Its node is away, and no other will do: whatever is asked of it has to wait, too.
 bool is_stranded(const ClusterState& state, const pb::Vm* vm) {
   return vm != nullptr && !owner_lives(state, *vm) && waits_for_room(state, *vm);
+}
+
+// As its properties and its volume have it.
+bool takes_its_time(const ClusterState& state, const pb::Vm* vm, Duration policy_now) {
+  if (vm == nullptr || (!vm->has_operation() && !vm->has_storage_move())) return false;
+  const std::optional<VmTurn> turn = next_turn(state, *vm);
+  return turn ? turn->at + kTurnsTakenWithin > policy_now : !is_usable(state, volume_of(*vm));
 }
 
 // Of "vm/NAME", "group/NAME" or "resource/NAME"; else none.
@@ -184,12 +193,18 @@ void Recovery::look_at_members(const Member& leader, Problems& found) const {
 }
 
 void Recovery::look_at_work(const ClusterState& state, Problems& found) const {
+  const auto is_excused = [&state, now = policy_now(state)](const pb::Vm* vm) {
+    return is_stranded(state, vm) || takes_its_time(state, vm, now);
+  };
   const bool some_stand_still =
       std::any_of(state.tasks().begin(), state.tasks().end(),
-                  [](const auto& entry) { return stands_still_as_asked(*entry.second); });
+                  [](const auto& entry) { return stands_still_as_asked(*entry.second); }) ||
+      std::any_of(state.vms().begin(), state.vms().end(), [&](const auto& entry) {
+        return takes_its_time(state, entry.second.get(), policy_now(state));
+      });
   for (const auto& [id, task] : state.tasks()) {
     if (task->complete() || stands_still_as_asked(*task)) continue;
-    if (is_stranded(state, group_of_object(state, task->object()))) continue;
+    if (is_excused(group_of_object(state, task->object()))) continue;
     // It waits for one that stands still, or for its slot.
     const bool waits = task->has_job() ? waits_for_its_turn(task->job()) : task->kind() == "drain";
     if (waits && some_stand_still) continue;
@@ -197,7 +212,7 @@ void Recovery::look_at_work(const ClusterState& state, Problems& found) const {
                                task->object() + ") has not ended"});
   }
   for (const auto& [name, vm] : state.vms()) {
-    if (is_stranded(state, vm.get())) continue;
+    if (is_excused(vm.get())) continue;
     if (vm->has_operation()) {
       found.push_back({"L2", "an operation of VM " + name + " has not ended"});
     }
@@ -208,7 +223,22 @@ void Recovery::look_at_work(const ClusterState& state, Problems& found) const {
   }
 }
 
-void Recovery::look_at_groups(const ClusterState& state, Problems& found) {
+// Nothing is stamped while nothing happens, so the state cannot tell.
+Duration Recovery::policy_now(const ClusterState& state) const {
+  if (state.cluster().time_ns() != stamped_) {
+    stamped_ = state.cluster().time_ns();
+    stamp_seen_at_ = world_.now();
+  }
+  return state.policy_time() + world_.now() - stamp_seen_at_;
+}
+
+void Recovery::look_at_groups(const ClusterState& state, Problems& found) const {
+  for (const auto& [name, volume] : state.volumes()) {
+    const auto turn = next_turn(state, *volume);
+    if (!turn || turn->at + kTurnsTakenWithin > policy_now(state)) continue;
+    found.push_back(
+        {"L10", "volume " + name + " is still " + std::string(failsim::name(volume->state()))});
+  }
   for (const pb::Vm* group : state.groups()) {
     const bool is_to_be = is_wanted(state, *group) && !group->left_failed();
     if (!owner_lives(state, *group) && is_to_be && !waits_for_room(state, *group)) {
@@ -232,7 +262,9 @@ void Recovery::look_at_guests(const ClusterState& state, Problems& found) const 
     const Process* owner = world_.process(vm->owner());
     const bool runs = owner != nullptr && owner->host().is_executing(name);
     const std::string where = " on " + node_name(vm->owner());
-    if (should_run(*vm) && !runs && !waits_for_room(state, *vm))
+    const bool is_still = is_held_still(state, *vm);
+    if (is_still && runs) found.push_back({"L2", "VM " + name + " does not stand still" + where});
+    if (should_run(*vm) && !runs && !is_still && !waits_for_room(state, *vm))
       found.push_back({"L2", "VM " + name + " does not run" + where});
     if (!should_run(*vm) && runs) {
       found.push_back({"L2", "VM " + name + " runs" + where + " and should not"});

@@ -39,7 +39,8 @@ class Recovery {
   void look_at_members(const Member& leader, Problems& found) const;
   void look_at_work(const ClusterState& state, Problems& found) const;
   void look_at_guests(const ClusterState& state, Problems& found) const;
-  static void look_at_groups(const ClusterState& state, Problems& found);
+  Duration policy_now(const ClusterState& state) const;
+  void look_at_groups(const ClusterState& state, Problems& found) const;
   void look_at_transfers(const ClusterState& state, Problems& found) const;
   // What is looked at only once.
   void check_deeply(const Member& leader);
@@ -51,6 +52,8 @@ class Recovery {
   const std::set<NodeId> left_broken_;
   // Evicted and not told, or added on the side that a forced quorum has overruled.
   std::set<NodeId> no_members_;
+  mutable Duration stamped_ = 0;  // the time of the last entry, and when that was first seen
+  mutable Time stamp_seen_at_ = 0;
   Time whole_since_ = kNever;
 };
 

@@ -43,7 +43,9 @@ std::string requested_state(const std::string& typed) {
 
 ApiCall control(const Action& action) {
   return {"POST", vm_target(action.words[0]) + "/control",
-          json::object{{"code", action.words[1]}, {"to", action.option("--to")}}};
+          json::object{{"code", action.words[1]},
+                       {"to", action.option("--to")},
+                       {"action", action.option("--action")}}};
 }
 
 Result<ApiCall> request_state_change(const Action& action, const NewestJob& newest_job) {

@@ -1,0 +1,74 @@
+// Cluster shared volumes: where the files of VMs lie, who coordinates each, and what comes next.
+//
+//   Active, ActiveRedirected, ActiveVolumeRedirected <--PauseTime-- Paused <-- another coordinator
+//                                                                     ^
+//   taken offline, or no node that is Up reaches its disk --> Unavailable
+//
+// Like a resource (resource_turn.h) a volume has no process: its properties say how it behaves, and
+// one function of the state decides. The files of all volumes are kept by the one process of the
+// shared volume. While a volume is Paused or Unavailable the guests on it stand still (vm_turn.h).
+//
+// The first volume is always there. It has a row only once somebody has said something of volumes;
+// until then it is Active whatever happens, and no event tells of it.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "cluster/proto/state.pb.h"
+#include "cluster/state/cluster_state.h"
+#include "cluster/time.h"
+
+namespace failsim {
+
+inline constexpr std::string_view kFirstVolume = "Volume1";
+inline constexpr std::size_t kVolumesMax = 256;
+
+std::string_view name(pb::VolumeState state);
+
+// The first one first.
+std::vector<std::string> volume_names(const ClusterState& state);
+// The name that is meant: letters may be typed in another case. As typed if none is.
+std::string volume_called(const ClusterState& state, const std::string& typed);
+// Of one that there is.
+pb::SharedVolume volume_named(const ClusterState& state, const std::string& name);
+std::string volume_of(const pb::Vm& vm);
+
+// Whether guests can read and write there.
+bool is_usable(const ClusterState& state, const std::string& volume);
+// As this node has it.
+pb::VolumeState state_on(const ClusterState& state, const pb::SharedVolume& volume, NodeId node);
+// How long this node needs to read or write so much there.
+Duration time_to_pass(const ClusterState& state, const std::string& volume, NodeId node,
+                      std::uint64_t bytes);
+
+// What its guest has written while the VM was Undoable, as of the last entry.
+std::uint64_t undo_bytes(const ClusterState& state, const pb::Vm& vm);
+// Its disks, undo disks and saved state.
+std::uint64_t bytes_of_files(const ClusterState& state, const pb::Vm& vm);
+// With the files that are on their way there.
+std::uint64_t bytes_used(const ClusterState& state, const std::string& volume);
+// A sentence, if the volume cannot take so much more.
+std::optional<std::string> lacks_space(const ClusterState& state, const std::string& volume,
+                                       std::uint64_t bytes);
+
+// Whether the node is Up and has its own way to the disk.
+bool reaches(const ClusterState& state, NodeId node, const std::string& volume);
+// Of those that reach it, but for one: not a paused one if possible, and the one that coordinates
+// the fewest. kNoNode if there is none.
+NodeId best_coordinator(const ClusterState& state, const std::string& volume, NodeId but);
+
+struct VolumeTurn {
+  pb::VolumeState to = pb::VOLUME_UNAVAILABLE;
+  NodeId coordinator = kNoNode;
+  Duration at = 0;  // as policies count time
+  std::string reason;
+};
+// Nothing if it stays as it is.
+std::optional<VolumeTurn> next_turn(const ClusterState& state, const pb::SharedVolume& volume);
+
+}  // namespace failsim

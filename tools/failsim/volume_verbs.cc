@@ -1,0 +1,90 @@
+// volume: the cluster shared volumes that hold the files of VMs.
+#include "cluster/units.h"
+#include "tools/failsim/verb.h"
+
+namespace failsim::cli {
+namespace {
+
+std::string state_of_volume(const json::object& volume) {
+  return enum_name_in(volume, "state") + (flag_in(volume, "is_offline") ? ", taken offline" : "");
+}
+
+std::string space_of_volume(const json::object& volume) {
+  const std::string used = show_size(number_in(volume, "used_bytes"));
+  if (is_null_in(volume, "size_bytes")) return used;
+  return used + " of " + show_size(number_in(volume, "size_bytes"));
+}
+
+std::string speed_of_volume(const json::object& volume) {
+  if (is_null_in(volume, "bytes_per_second")) return "any";
+  return show_rate(number_in(volume, "bytes_per_second"));
+}
+
+int list_volumes(Context& context, const Arguments&) {
+  const json::value volumes = context.client().get("/v1/volumes");
+  if (context.json()) {
+    context.output().data(volumes);
+    return 0;
+  }
+  std::vector<Row> rows;
+  for (const json::value& one : volumes.as_array()) {
+    const json::object& volume = one.as_object();
+    rows.push_back({plain_in(volume, "name"), state_of_volume(volume),
+                    text_in(volume, "owner_node"), space_of_volume(volume), speed_of_volume(volume),
+                    std::to_string(array_in(volume, "vms").size())});
+  }
+  context.output().table({"NAME", "STATE", "OWNER NODE", "USED", "SPEED", "VMS"}, rows);
+  return 0;
+}
+
+int show_volume(Context& context, const Arguments& arguments) {
+  const json::value answer =
+      context.client().get("/v1/volumes/" + percent_encoded(arguments.text("NAME")));
+  if (context.json()) {
+    context.output().data(answer);
+    return 0;
+  }
+  const json::object& volume = answer.as_object();
+  std::vector<Row> lines = {{"name", plain_in(volume, "name")},
+                            {"state", state_of_volume(volume)},
+                            {"owner node", text_in(volume, "owner_node")},
+                            {"used", space_of_volume(volume)},
+                            {"speed", speed_of_volume(volume)},
+                            {"VMs", plain_in(volume, "vms")}};
+  for (const json::value& one : array_in(volume, "nodes")) {
+    const json::object& node = one.as_object();
+    lines.push_back({"on " + text_in(node, "name"),
+                     enum_name_in(node, "state") +
+                         (flag_in(node, "reaches_disk") ? "" : ", does not reach the disk")});
+  }
+  context.output().lines(lines);
+  return 0;
+}
+
+}  // namespace
+
+std::vector<Verb> volume_verbs() {
+  return {
+      {"volume",
+       "Shared volumes: where the files of VMs lie",
+       {},
+       "  failsim volume add fast\n  failsim property set volume/fast Speed 500\n",
+       nullptr},
+      {"volume list", "List the shared volumes", {}, "  failsim volume list\n", list_volumes},
+      {"volume show",
+       "Show one volume, and how each node has it",
+       {positional("NAME", "The name of the volume")},
+       "  failsim volume show Volume1\n",
+       show_volume},
+      task_verb("volume add", "Add a shared volume", " was added.", "fast"),
+      task_verb("volume remove", "Remove a volume that holds no VM; Volume1 is as at birth then",
+                " was removed.", "fast"),
+      task_verb("volume move", "Give a volume another coordinator; it is Paused for a moment",
+                " has moved.", "fast --to node-2"),
+      task_verb("volume offline", "Take a volume offline: the guests on it stand still",
+                " is offline.", "fast"),
+      task_verb("volume online", "Bring a volume online", " is brought online.", "fast"),
+  };
+}
+
+}  // namespace failsim::cli
