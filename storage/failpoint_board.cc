@@ -17,7 +17,6 @@
 namespace failsim {
 namespace {
 
-constexpr std::size_t kPointsMax = 256;
 constexpr std::size_t kSlots = 1024;  // used once each, so that no reader meets a writer
 constexpr std::size_t kTermsMax = 16;
 constexpr std::size_t kTextBytes = 1024;
@@ -29,7 +28,7 @@ struct Slot {
   Counter id;  // written last; 0: free
   std::atomic<std::uint32_t> is_armed;
   std::uint32_t point;
-  std::uint64_t hits_before;
+  Counter hits;
   std::int64_t lease_ns;
   std::array<char, kTextBytes> terms;
   std::array<Counter, kTermsMax> used;
@@ -58,7 +57,8 @@ bool take(Counter& used, std::uint32_t times) {
 
 // As a new file has it: all zero.
 struct FailpointBoard::Shared {
-  std::array<Counter, kPointsMax> hits;
+  // The launcher of an older program, which stays during an upgrade, has its counts here.
+  std::array<Counter, 256> unused;
   std::array<Slot, kSlots> slots;
   std::array<Note, kNodesMax + 1> notes;
 
@@ -73,7 +73,6 @@ struct FailpointBoard::Shared {
 };
 
 Result<std::unique_ptr<FailpointBoard>> FailpointBoard::map(const std::string& path, int flags) {
-  assert(fault::point_names().size() <= kPointsMax);
   const auto failed = [&path] {
     return Error{
         Code::kWriteFault,
@@ -122,7 +121,6 @@ std::optional<Error> FailpointBoard::arm(std::uint64_t id, const fault::Order& o
   const std::optional<fault::PointId> point = fault::find_point(order.on.from.names.front());
   assert(point.has_value());
   free->point = *point;
-  free->hits_before = shared_->hits[*point].load();
   free->lease_ns = order.lease;
   std::copy(terms.begin(), terms.end(), free->terms.begin());
   free->is_armed.store(1);
@@ -138,7 +136,7 @@ FailpointBoard::Counts FailpointBoard::counts(std::uint64_t id) const {
   const Slot* slot = shared_->find(id);
   if (slot == nullptr) return {};
   Counts counts;
-  counts.hits = shared_->hits[slot->point].load() - slot->hits_before;
+  counts.hits = slot->hits.load();
   for (const Counter& used : slot->used) counts.performed += used.load();
   return counts;
 }
@@ -147,12 +145,13 @@ FailpointBoard::Counts FailpointBoard::counts(std::uint64_t id) const {
 
 std::vector<FailpointBoard::Drawn> FailpointBoard::pass(
     fault::PointId point, const std::function<std::uint64_t(std::uint64_t)>& random_below) {
-  ++shared_->hits[point];
   std::vector<Drawn> drawn;
   for (Slot& slot : shared_->slots) {
     const std::uint64_t id = slot.id.load(std::memory_order_acquire);
     if (id == 0) break;
-    if (slot.point != point || slot.is_armed.load() == 0) continue;
+    if (slot.point != point) continue;
+    ++slot.hits;
+    if (slot.is_armed.load() == 0) continue;
     const Result<std::vector<fault::Term>> terms = fault::parse_terms(slot.terms.data());
     assert(terms.ok());
     for (std::size_t i = 0; i < terms.value().size(); ++i) {

@@ -15,8 +15,8 @@
 
 namespace failsim::fault {
 
-// What the board of the points has room for.
-inline constexpr std::size_t kMostOperations = 63;
+// More than the interface has.
+inline constexpr std::size_t kMostOperations = 256;
 
 bool is_answer(const Kind& kind);
 // Nothing unless the order is an answer that names no operation, or changes nothing.

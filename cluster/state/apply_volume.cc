@@ -118,7 +118,7 @@ std::optional<Error> volume_unavailable(const ClusterState& state, const std::st
   if (is_usable(state, name) || volume_named(state, name).state() == pb::VOLUME_PAUSED) {
     return std::nullopt;
   }
-  return Error{Code::kResourceNotRunning, of_volume_called(name) + " is Unavailable.",
+  return Error{Code::kInvalidState, of_volume_called(name) + " is Unavailable.",
                "'failsim volume show " + quoted_name(name) + "' says why."};
 }
 

@@ -12,6 +12,7 @@ failsim_test(failsim_cli_test
     packet_faults_test.cc
     packet_rules_test.cc
     pages_test.cc
+    vm_page_test.cc
     process_faults_test.cc
     process_test.cc
     program.cc

@@ -43,7 +43,6 @@ TEST(Revival, IsAtOnceUntilTheChildKeepsEnding) {
 
 TEST(ScriptableRoutes, FitTheBoardAndLeaveFaultsHealable) {
   EXPECT_LE(node::scriptable_routes().size(), fault::kMostOperations);
-  EXPECT_LT(fault::point_of_operation(fault::kMostOperations - 1), 256U);
   for (const node::HttpRoute& route : node::scriptable_routes()) {
     EXPECT_EQ(route.path.find("/v1/fault"), std::string_view::npos) << route.operation;
   }

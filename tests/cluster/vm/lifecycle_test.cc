@@ -46,10 +46,27 @@ const std::map<Pair, Events> kDiagram = {
      {VmState::kTurningOff, VmState::kDeleteMachine, VmState::kTurnedOff}},
     {{VmMethod::kShutdown, VmState::kRunning},
      {VmState::kTurningOff, VmState::kDeleteMachine, VmState::kTurnedOff}},
+    // What the pages of the methods add, and what no client asks for.
+    {{VmMethod::kForceShutdown, VmState::kRunning},
+     {VmState::kTurningOff, VmState::kDeleteMachine, VmState::kTurnedOff}},
+    {{VmMethod::kMergeUndoDisks, VmState::kTurnedOff},
+     {VmState::kMergingDrives, VmState::kTurnedOff}},
+    {{VmMethod::kMergeUndoDisks, VmState::kSaved}, {VmState::kMergingDrives, VmState::kTurnedOff}},
+    {{VmMethod::kDiscardUndoDisks, VmState::kTurnedOff}, {}},
+    {{VmMethod::kDiscardSavedState, VmState::kSaved}, {VmState::kTurnedOff}},
+    {{VmMethod::kRestart, VmState::kRunning}, {}},
+    {{VmMethod::kCutShort, VmState::kTurnedOff},
+     {VmState::kTurningOff, VmState::kDeleteMachine, VmState::kTurnedOff}},
+    {{VmMethod::kCutShort, VmState::kSaved},
+     {VmState::kTurningOff, VmState::kDeleteMachine, VmState::kTurnedOff}},
 };
 
 // What a method says of a state it is not legal in.
-Code refusal(VmState state) {
+Code refusal(VmMethod method, VmState state) {
+  if (method >= VmMethod::kMergeUndoDisks && method <= VmMethod::kDiscardSavedState) {
+    if (state == VmState::kRunning || state == VmState::kPaused) return Code::kVmRunning;
+    return state == VmState::kTurnedOff ? Code::kVmNoSavedState : Code::kInvalidState;
+  }
   switch (state) {
     case VmState::kTurnedOff:
     case VmState::kSaved:
@@ -77,7 +94,7 @@ TEST(Lifecycle, EveryMethodInEveryStateAnnouncesWhatTheDiagramSaysOrIsRefused) {
         EXPECT_EQ(result.value()->method, method);
         EXPECT_EQ(result.value()->from, state);
       } else {
-        EXPECT_EQ(result.error().code, refusal(state));
+        EXPECT_EQ(result.error().code, refusal(method, state));
       }
     }
   }
@@ -124,15 +141,11 @@ TEST(Lifecycle, OnlyTheLastStepWaitsForNothingAndTheOthersWaitForWhatTheyWant) {
   }
 }
 
-TEST(Lifecycle, TheLastEventIsTheFinalStateExceptForSave) {
+TEST(Lifecycle, TheLastEventIsTheFinalStateExceptThatSavedIsNeverAnnounced) {
   for (const Plan& plan : plans()) {
-    const VmState last = events_of(plan).back();
-    if (plan.method == VmMethod::kSave) {
-      EXPECT_EQ(last, VmState::kTurnedOff);
-      EXPECT_EQ(plan.final_state, VmState::kSaved);
-    } else {
-      EXPECT_EQ(last, plan.final_state);
-    }
+    const Events events = events_of(plan);
+    const VmState last = events.empty() ? plan.from : events.back();
+    EXPECT_EQ(last, plan.final_state == VmState::kSaved ? VmState::kTurnedOff : plan.final_state);
   }
 }
 
@@ -194,8 +207,14 @@ TEST(Lifecycle, MethodsHaveNamesAndVerbs) {
       {VmMethod::kResume, {"Resume", "resume"}},
       {VmMethod::kTurnOff, {"TurnOff", "turn-off"}},
       {VmMethod::kShutdown, {"Shutdown", "shutdown"}},
+      {VmMethod::kForceShutdown, {"ShutdownForce", "force-shutdown"}},
+      {VmMethod::kMergeUndoDisks, {"MergeUndoDisks", "merge-undo-disks"}},
+      {VmMethod::kDiscardUndoDisks, {"DiscardUndoDisks", "discard-undo-disks"}},
+      {VmMethod::kDiscardSavedState, {"DiscardSavedState", "discard-saved-state"}},
   };
-  EXPECT_EQ(expected.size(), kVmMethodCount);
+  EXPECT_EQ(expected.size() + 2, kVmMethodCount);
+  EXPECT_EQ(vm_method_of_verb(verb(VmMethod::kRestart)), std::nullopt);
+  EXPECT_EQ(vm_method_of_verb(verb(VmMethod::kCutShort)), std::nullopt);
   for (const auto& [method, names] : expected) {
     EXPECT_EQ(name(method), names.first);
     EXPECT_EQ(verb(method), names.second);
@@ -204,7 +223,7 @@ TEST(Lifecycle, MethodsHaveNamesAndVerbs) {
   }
   EXPECT_EQ(vm_method_of_verb("Start"), std::nullopt);
   EXPECT_EQ(vm_method_of_verb("stop"), std::nullopt);
-  EXPECT_EQ(vm_method_of(7), std::nullopt);
+  EXPECT_EQ(vm_method_of(kVmMethodCount), std::nullopt);
 }
 
 TEST(Lifecycle, ConditionsAndWantsHaveNames) {

@@ -13,7 +13,7 @@ steps:
   - expect: property(volume/fast/State).value == 0 and not vm(web).executing
     within: 5s
   - do: vm save web
-    refused: ERROR_RESMON_INVALID_STATE
+    refused: ERROR_INVALID_STATE
   - do: volume remove fast
     refused: ERROR_DIR_NOT_EMPTY
   - do: time advance 29m

@@ -71,6 +71,21 @@ const char kFailback[] =
 const char kBack[] = "vm(web).owner == node-1";
 const char kAway[] = "vm(web).owner != node-1";
 
+const char kBooted[] = "vm(web).boot == 2";
+const char kNotBooted[] = "vm(web).boot == 1";
+const char kShutDown[] = "- do: vm shutdown web\n- pause: 3s\n";
+const char kSave[] = "- do: vm save web\n- pause: 12s\n";
+const char kUndoable[] =
+    "- do: vm turn-off web\n- pause: 1s\n- do: property set web Undoable 1\nSET"
+    "- do: vm start web\n- pause: 3s\n- do: vm turn-off web\n- pause: 1s\n";
+const char kHasUndo[] = "property(web/UndoDiskSize).value != 0";
+const char kHasNoUndo[] = "property(web/UndoDiskSize).value == 0";
+const char kIsSaved[] = "vm(web).state == Saved";
+
+std::string first(const std::string& object, const std::string& setting, const std::string& then) {
+  return "- do: property set " + object + " " + setting + "\n" + then;
+}
+
 // What is set for a resource that was made before.
 std::string site(const std::string& settings, const std::string& then = "") {
   std::string steps = kSite;
@@ -102,6 +117,48 @@ const std::vector<Row>& rows() {
       {"vm/web", "VmStoreRootPath", "/a", "/b",
        std::string("- do: property set node/node-2 StoragePaths /a\n") + kMigrate, kAccepted,
        kRefused},
+      {"vm/web", "AutomaticCriticalErrorActionTimeout", "1", "30",
+       "- do: volume offline Volume1\n- do: time advance 2m\n- pause: 3s\n", kBooted, kNotBooted},
+      {"vm/web", "BootTime", "0", "9000", "- do: vm reset web\n- pause: 3s\n", kRuns,
+       "vm(web).state == TurningOn"},
+      {"vm/web", "CheckApplicationHealth", "1", "0",
+       "- do: guest fail-application web\n- do: time advance 3m\n- pause: 3s\n", kBooted,
+       kNotBooted},
+      {"vm/web", "CheckHeartbeat", "1", "0",
+       "- do: guest hang web\n- do: time advance 3m\n- pause: 3s\n", kBooted, kNotBooted},
+      {"vm/web", "DiskSize", "1", "10240", first("volume/Volume1", "Size 11000", kSave), kIsSaved,
+       kRuns},
+      {"vm/web", "HeartbeatTimeout", "1000", "9000",
+       first("web", "CheckHeartbeat 1", "- do: guest hang web\n- pause: 3s\n"), kBooted,
+       kNotBooted},
+      {"vm/web", "MaximumMemory", "16", "15", "- do: vm reset web\n- pause: 3s\n", kRuns, kIsOff},
+      {"vm/web", "NextOfflineAction", "1", "0", "- do: group offline web\n- pause: 3s\n", kIsSaved,
+       kIsOff},
+      {"vm/web", "ShutdownAction", "1", "0", "- do: guest shutdown web\n- pause: 3s\n", kRuns,
+       kIsOff},
+      {"vm/web", "ShutdownBlocked", "1", "0", kShutDown, kRuns, kIsOff},
+      {"vm/web", "ShutdownTime", "0", "9000", kShutDown, kIsOff, "vm(web).state == TurningOff"},
+      {"vm/web", "ShutdownTimeout", "1000", "9000", first("web", "ShutdownTime 2000", kShutDown),
+       kRuns, kIsOff},
+      {"vm/web", "Undoable", "1", "0", kUndoable, kHasUndo, kHasNoUndo},
+      {"vm/web", "UndoAction", "1", "2", kUndoable, kHasUndo, kHasNoUndo},
+      // Volume
+      {"volume/Volume1", "PauseTime", "0", "9000", "- do: volume move Volume1\n- pause: 3s\n",
+       "vm(web).executing", "not vm(web).executing"},
+      {"volume/Volume1", "RedirectedAccess", "0", "1",
+       first("volume/Volume1", "Speed 2",
+             std::string("- do: volume move Volume1\n- pause: 1s\n") + kSave),
+       kIsSaved, "vm(web).state == Saving"},
+      {"volume/Volume1", "Size", "0", "20480", kSave, kIsSaved, kRuns},
+      {"volume/Volume1", "Speed", "2", "1", kSave, kIsSaved, "vm(web).state == Saving"},
+      {"volume/Volume1", "UnreachableFrom", "node-1", "node-1;node-2;node-3", "- pause: 3s\n",
+       "vm(web).executing", "not vm(web).executing"},
+      {"node/node-1", "MaximumStorageMigrations", "1", "2",
+       "- do: volume add fast\n" +
+           first("volume/fast", "Speed 10000",
+                 "- do: vm move-storage db --to fast\n- do: vm move-storage web --to fast\n"
+                 "  answer: any\n- pause: 3s\n"),
+       "property(web/Volume).value == Volume1", "property(web/Volume).value == fast"},
       // Group
       {"group/web", "AntiAffinityClassNames", "mail", "sql",
        std::string("- do: property set cluster ClusterEnforcedAntiAffinity 1\n"
