@@ -22,6 +22,25 @@ Describe 'Hardware' {
         (Get-ClusterResource 'Virtual Machine new' | Get-ClusterParameter).Name | Should -Not -Contain Hardware
     }
 
+    It 'moves files, and tells how the guest and its volume are' {
+        Invoke-Failsim volume add fast | Out-Null
+        Start-VM $vm
+        Move-VMStorage new C:\ClusterStorage\fast\new
+        { Move-VMStorage new D:\new } | Should -Throw -ErrorId 'InvalidParameter,*'
+        (Get-ClusterSharedVolume fast).SharedVolumeInfo.Partition.UsedSpace | Should -Be 10GB
+        Invoke-Failsim property set vm/new ShutdownBlocked 1 | Out-Null
+        Invoke-Failsim guest fail-application new | Out-Null
+        Invoke-Failsim property set volume/fast UnreachableFrom node-3 | Out-Null
+        { Stop-VM new } | Should -Throw '*refused the shutdown*'
+        (Get-VM new).Heartbeat | Should -Be OkApplicationsCritical
+        "$((Get-ClusterSharedVolumeState fast).StateInfo)" | Should -Be 'Direct Direct BlockRedirected'
+        Stop-VM new -Force
+        Start-VM new
+        Save-VM new
+        Remove-VMSavedState new
+        $vm.State | Should -Be Off
+    }
+
     It 'counts the time since the start, and changes no processors meanwhile' {
         $vm.Uptime | Should -Be ([timespan]::Zero)
         Start-VM $vm

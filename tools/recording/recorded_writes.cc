@@ -13,7 +13,7 @@ constexpr const char* kDoesNot = "does not exist";
 
 }  // namespace
 
-// MigrationState is left out: the cluster writes it, too.
+// MigrationState and NextOfflineAction are left out: the cluster writes them, too.
 std::optional<RecordedWrites::Write> RecordedWrites::write_of(const pb::Request& request) {
   if (request.has_create_vm()) {
     return Write{{ObjectKind::kVm, request.create_vm().name(), ""}, kExists};
@@ -27,7 +27,10 @@ std::optional<RecordedWrites::Write> RecordedWrites::write_of(const pb::Request&
   const auto value = decode_value(set.value());
   if (!kind || !value) return std::nullopt;
   const auto spec = lookup(*kind, set.name());
-  if (!spec || spec.value()->name == "MigrationState") return std::nullopt;
+  if (!spec || spec.value()->name == "MigrationState" ||
+      spec.value()->name == "NextOfflineAction") {
+    return std::nullopt;
+  }
   return Write{{*kind, set.object(), std::string(spec.value()->name)}, to_text(value.value())};
 }
 
@@ -43,11 +46,14 @@ std::string RecordedWrites::value_in(const ClusterState& state, const Place& pla
 }
 
 bool RecordedWrites::is_deleted(const Place& place) const {
+  if (place.kind == ObjectKind::kVolume) return was_volume_removed_;
+  if (place.property == "ProviderNames") return !vms_deleted_.empty();  // one of them may be named
   const bool is_of_vm = place.kind == ObjectKind::kVm || place.kind == ObjectKind::kGroup;
   return is_of_vm && !place.property.empty() && vms_deleted_.contains(place.object);
 }
 
 void RecordedWrites::asked(const pb::Request& request, history::Checker& checker) {
+  if (request.has_remove_volume()) was_volume_removed_ = true;
   const auto write = write_of(request);
   if (!write || !begun_.insert({request.client(), request.sequence()}).second) return;
   places_[write->place].last_call = ++calls_;

@@ -54,6 +54,7 @@ class RecordedWrites {
   std::uint64_t calls_ = 0;
   std::map<Place, Standing> places_;
   std::set<std::string> vms_deleted_;  // their properties are gone with them
+  bool was_volume_removed_ = false;
   std::set<std::pair<std::string, std::uint64_t>> begun_;
   std::map<std::pair<handover::Process, std::uint64_t>, std::uint64_t> reads_;  // when they began
   Place next_;                                                                  // to be looked at

@@ -5,8 +5,8 @@ foreach ($info in $volume.SharedVolumeInfo) {
 }
 $volume | Get-ClusterSharedVolumeState -Node node-3 | ForEach-Object { "$($_.Node) $($_.StateInfo)" }
 $volume | Move-ClusterSharedVolume -Node node-3
-Suspend-ClusterNode node-3 | Out-Null
-"paused: $($volume.OwnerNode.Name)"
+Suspend-ClusterNode node-3 -Drain -Wait | Out-Null
+"drained: $($volume.OwnerNode.Name)"
 Move-ClusterSharedVolume $volume.Name node-3 2>&1 | ForEach-Object { "$_" }
 (Move-ClusterSharedVolume $volume.Name).OwnerNode.Name
 
@@ -16,7 +16,7 @@ node-3 Direct
 Name           State  OwnerNode
 ----           -----  ---------
 Cluster Disk 2 Online node-3
-paused: node-1
-'Cluster Disk 2' moves only to a node that is Up.
+drained: node-1
+Volume 'Volume1' moves only to a node that is Up, not paused, and reaches its disk. See 'failsim volume show Volume1'.
 node-2
 #>

@@ -20,8 +20,9 @@ steps:
   - expect: vm(web).state == Saved
     within: 5s
   - do: vm start web
-  - hold: vm(web).state == Restoring and not vm(web).executing
+  - hold: vm(web).state == Restoring
     for: 2s
+  - expect: not vm(web).executing
   - do: task cancel 4
   - expect: task(last).result == Cancelled and vm(web).state == Saved
     within: 10s

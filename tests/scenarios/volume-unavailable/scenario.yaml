@@ -22,8 +22,9 @@ steps:
   - do: time advance 1m
   - expect: vm(web).state == TurningOn
     within: 5s
-  - hold: vm(web).state == TurningOn and not vm(web).executing
+  - hold: vm(web).state == TurningOn
     for: 1s
+  - expect: not vm(web).executing
   - do: property set volume/fast UnreachableFrom node-3
   - expect: vm(web).state == Running and vm(web).executing and vm(web).boot == 2
     within: 5s

@@ -1,4 +1,6 @@
-# The one shared volume.
+# Shared volumes.
+
+$StateInfos = @{ Active = 'Direct'; ActiveRedirected = 'FileSystemRedirected'; ActiveVolumeRedirected = 'BlockRedirected' }
 
 function Get-ClusterSharedVolume {
     [CmdletBinding()]
@@ -14,14 +16,16 @@ function Get-ClusterSharedVolumeState {
             param([object] $volume)
             $connection = (Get-Origin $volume).Connection
             $members = $Node ? $Node.ForEach({ Find-ClusterObject $connection ClusterNode $_ }) : (Get-ClusterObject $connection ClusterNode)
+            $row = Get-Row $volume
             foreach ($member in $members) {
+                $state = $row.nodes.Where({ $_.name -eq $member.Name })[0].state.name
                 [pscustomobject] @{
                     Name                         = $volume.Name
-                    VolumeFriendlyName           = $Constants.Volume.Split('\')[-1]
+                    VolumeFriendlyName           = $row.name
                     Node                         = $member.Name
-                    StateInfo                    = $member.State -eq 'Down' ? 'Unavailable' : 'Direct'
-                    FileSystemRedirectedIOReason = 'NotFileSystemRedirected'
-                    BlockRedirectedIOReason      = 'NotBlockRedirected'
+                    StateInfo                    = $StateInfos[$state] ?? $state
+                    FileSystemRedirectedIOReason = $state -eq 'ActiveRedirected' ? 'UserRequest' : 'NotFileSystemRedirected'
+                    BlockRedirectedIOReason      = $state -eq 'ActiveVolumeRedirected' ? 'NoDiskConnectivity' : 'NotBlockRedirected'
                 }
             }
         }
@@ -37,13 +41,8 @@ function Move-ClusterSharedVolume {
         Invoke-OnCluster $PSCmdlet ClusterSharedVolume {
             param([object] $volume)
             $connection = (Get-Origin $volume).Connection
-            $nodes = $Node ? (Find-ClusterObject $connection ClusterNode $Node) :
-                (@(Get-ClusterObject $connection ClusterNode) -ne $volume.OwnerNode)
-            $able = @($nodes).Where({ $_.State -eq 'Up' })
-            if (-not $able) {
-                throw (New-Refusal ERROR_HOST_NODE_NOT_AVAILABLE InvalidOperation "'$volume' moves only to a node that is Up.")
-            }
-            Set-PropertyValue $connection cluster SharedVolumeOwner $able[0].Name
+            $body = $Node ? @{ to = (Find-ClusterObject $connection ClusterNode $Node).Name } : @{}
+            Invoke-Task $connection POST volumes, (Get-Row $volume).name, move $body
             $volume
         }
     }

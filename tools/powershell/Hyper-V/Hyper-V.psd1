@@ -10,8 +10,8 @@
         'Disable-VMIntegrationService', 'Disconnect-VMNetworkAdapter', 'Enable-VMIntegrationService', 'Get-VHD',
         'Get-VM', 'Get-VMFirmware', 'Get-VMHardDiskDrive', 'Get-VMHost', 'Get-VMIntegrationService',
         'Get-VMNetworkAdapter', 'Get-VMNetworkAdapterVlan', 'Get-VMProcessor', 'Get-VMReplication',
-        'Get-VMSnapshot', 'Get-VMSwitch', 'New-VHD', 'New-VM', 'New-VMSwitch', 'Remove-VM',
-        'Remove-VMHardDiskDrive', 'Remove-VMNetworkAdapter', 'Remove-VMSnapshot', 'Remove-VMSwitch', 'Restart-VM',
-        'Restore-VMSnapshot', 'Resume-VM', 'Save-VM', 'Set-VM', 'Set-VMFirmware', 'Set-VMNetworkAdapter',
-        'Set-VMNetworkAdapterVlan', 'Set-VMProcessor', 'Start-VM', 'Stop-VM', 'Suspend-VM')
+        'Get-VMSnapshot', 'Get-VMSwitch', 'Move-VMStorage', 'New-VHD', 'New-VM', 'New-VMSwitch', 'Remove-VM',
+        'Remove-VMHardDiskDrive', 'Remove-VMNetworkAdapter', 'Remove-VMSavedState', 'Remove-VMSnapshot',
+        'Remove-VMSwitch', 'Restart-VM', 'Restore-VMSnapshot', 'Resume-VM', 'Save-VM', 'Set-VM', 'Set-VMFirmware',
+        'Set-VMNetworkAdapter', 'Set-VMNetworkAdapterVlan', 'Set-VMProcessor', 'Start-VM', 'Stop-VM', 'Suspend-VM')
 }

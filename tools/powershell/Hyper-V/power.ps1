@@ -1,6 +1,6 @@
-# Starting, stopping, saving and pausing VMs.
+# Starting, stopping, saving and pausing VMs, and moving their files.
 
-$StateAfter = @{ start = 'Running'; resume = 'Running'; pause = 'Paused'; save = 'Saved'; shutdown = 'Off'; 'turn-off' = 'Off' }
+$StateAfter = @{ start = 'Running'; resume = 'Running'; pause = 'Paused'; save = 'Saved'; shutdown = 'Off'; 'force-shutdown' = 'Off'; 'turn-off' = 'Off' }
 
 function Invoke-VmMethod([Management.Automation.PSCmdlet] $Cmdlet, [string] $Method) {
     $bound = $Cmdlet.MyInvocation.BoundParameters
@@ -13,7 +13,10 @@ function Invoke-VmMethod([Management.Automation.PSCmdlet] $Cmdlet, [string] $Met
     }
 }
 
-$Methods = @{ 'Start-VM' = 'start'; 'Save-VM' = 'save'; 'Suspend-VM' = 'pause'; 'Resume-VM' = 'resume' }
+$Methods = @{
+    'Start-VM' = 'start'; 'Save-VM' = 'save'; 'Suspend-VM' = 'pause'; 'Resume-VM' = 'resume'
+    'Remove-VMSavedState' = 'discard-saved-state'
+}
 foreach ($command in $Methods.Keys) {
     Add-Command $command {
         [CmdletBinding(SupportsShouldProcess, DefaultParameterSetName = 'Name')]
@@ -25,7 +28,6 @@ foreach ($command in $Methods.Keys) {
     }
 }
 
-# No guest holds a shutdown up, so each is one with -Force.
 function Stop-VM {
     [CmdletBinding(SupportsShouldProcess, DefaultParameterSetName = 'Name')]
     param([Parameter(Mandatory, ParameterSetName = 'Name', Position = 0, ValueFromPipeline)] [Alias('VMName')] [string[]] $Name,
@@ -37,7 +39,7 @@ function Stop-VM {
         if ($Save -and $TurnOff) {
             return Write-Refusal $PSCmdlet (New-Refusal InvalidParameter InvalidArgument 'Give -Save or -TurnOff, not both.')
         }
-        Invoke-VmMethod $PSCmdlet ($Save ? 'save' : $TurnOff ? 'turn-off' : 'shutdown')
+        Invoke-VmMethod $PSCmdlet ($Save ? 'save' : $TurnOff ? 'turn-off' : $Force ? 'force-shutdown' : 'shutdown')
     }
 }
 
@@ -49,4 +51,25 @@ function Restart-VM {
         [Microsoft.HyperV.PowerShell.VirtualMachine[]] $VM,
         [switch] $Force, [switch] $Passthru)
     process { Invoke-VmMethod $PSCmdlet reset }
+}
+
+# All files of the VM go to the volume that the path lies on.
+function Move-VMStorage {
+    [CmdletBinding(SupportsShouldProcess, DefaultParameterSetName = 'Name')]
+    param([Parameter(Mandatory, ParameterSetName = 'Name', Position = 0, ValueFromPipeline)] [Alias('VMName')] [string[]] $Name,
+        [Parameter(ParameterSetName = 'Name')] [Alias('CimSession')] [psobject[]] $ComputerName,
+        [Parameter(Mandatory, ParameterSetName = 'Object', Position = 0, ValueFromPipeline)]
+        [Microsoft.HyperV.PowerShell.VirtualMachine[]] $VM,
+        [Parameter(Mandatory, Position = 1)] [string] $DestinationStoragePath)
+    process {
+        $cmdlet = $PSCmdlet
+        Invoke-OnHyperV $cmdlet VirtualMachine -From $VM {
+            param([object] $machine)
+            if ($DestinationStoragePath -notmatch "^$([regex]::Escape($Constants.VolumesRoot))\\([^\\]+)") {
+                throw (New-Refusal InvalidParameter InvalidArgument "'$DestinationStoragePath' is not below $($Constants.VolumesRoot).")
+            }
+            $body = @{ to = $Matches[1] }
+            if (Confirm-Change $cmdlet $machine) { Invoke-Verb $machine vms move-storage $body }
+        }
+    }
 }

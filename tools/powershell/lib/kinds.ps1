@@ -84,29 +84,34 @@ Add-Kind $Clustering ClusterWitness witness {
         ResourceType = { (Get-Row $this).name -eq 'disk-witness' ? 'Physical Disk' : $this.Name }
     })
 
-# Its owner is the node that was named last while that is Up, and else the first that is, or that is not Down.
+# The first volume is called as the second disk of a cluster is; its folder has its own name.
 Add-Kind $Clustering ClusterSharedVolume 'shared volume' {
-    $named = Get-PropertyValue $args[0] cluster SharedVolumeOwner
-    $nodes = (Get-RowTable $args[0] ClusterNode).Values |
-        Sort-Object { $_.state.name -eq 'Down' }, { $_.state.name -ne 'Up' }, { $_.name -ne $named } -Stable
-    @{ name = 'Cluster Disk 2'; owner_node = @($nodes)[0].name }
+    foreach ($row in Invoke-Api $args[0] GET volumes) { $row + @{ label = $row.name -eq 'Volume1' ? 'Cluster Disk 2' : $row.name } }
 } -Links @{ ClusterNode = 'owner_node' } -Members ($OfCluster + [ordered] @{
-        State            = { $Types.ClusterResourceState::Online }
+        State            = {
+            $row = Get-Row $this
+            ($row.is_offline ? 'Offline' : $row.state.name -eq 'Unavailable' ? 'Failed' : 'Online') -as $Types.ClusterResourceState
+        }
         OwnerNode        = { Get-Related $this ClusterNode }
         SharedVolumeInfo = {
-            $used = Get-VolumeUse (Get-Origin $this).Connection
-            $free = [uint64] ($Constants.VolumeBytes - $used)
+            $row = Get-Row $this
+            $size = [uint64] ($row.size_bytes ?? $Constants.VolumeBytes)
+            $isOfCmdlets = $row.name -eq 'Volume1' -and -not $row.size_bytes
+            $used = [uint64] ($isOfCmdlets ? (Get-VolumeUse (Get-Origin $this).Connection) : $row.used_bytes)
+            $free = $size - [math]::Min($size, $used)
             $partition = [pscustomobject] @{
-                Name = "\\?\Volume{$($this.Id)}\"; FileSystem = 'CSVFS'; Size = [uint64] $Constants.VolumeBytes
-                UsedSpace = $used; FreeSpace = $free; PercentFree = [float] (100 * $free / $Constants.VolumeBytes)
+                Name = "\\?\Volume{$($this.Id)}\"; FileSystem = 'CSVFS'; Size = $size
+                UsedSpace = $used; FreeSpace = [uint64] $free; PercentFree = [float] (100 * $free / $size)
             }
             , @([pscustomobject] @{
-                    FriendlyVolumeName = $Constants.Volume; Partition = $partition
-                    FaultState = 'NoFaults'; MaintenanceMode = $false; RedirectedAccess = $false
+                    FriendlyVolumeName = "$($Constants.VolumesRoot)\$($row.name)"; Partition = $partition
+                    FaultState = @{ Unavailable = 'NoAccess'; ActiveVolumeRedirected = 'NoDirectIO' }[$row.state.name] ?? 'NoFaults'
+                    MaintenanceMode = $false; RedirectedAccess = $row.state.name -eq 'ActiveRedirected'
                 })
         }
     })
 
+$Heartbeats = @{ OK = 'OkApplicationsHealthy'; ApplicationCritical = 'OkApplicationsCritical' }
 $VmStates = @{
     TurnedOff = 'Off'; TurningOn = 'Starting'; Restoring = 'Starting'
     TurningOff = 'Stopping'; MergingDrives = 'Stopping'; DeleteMachine = 'Stopping'
@@ -118,7 +123,15 @@ $OfVm = [ordered] @{
 
 Add-Kind $HyperV VirtualMachine 'virtual machine' { Invoke-Api $args[0] GET vms } -Guids @{ Id = 'vm_id'; VMId = 'vm_id' } `
     -Links @{ ClusterNode = 'owner_node'; ClusterGroup = 'name' } -Members ($OfVm + [ordered] @{
-        State                       = { $word = (Get-Row $this).state.name; ($VmStates[$word] ?? $word) -as $Types.VMState }
+        State                       = {
+            $row = Get-Row $this
+            $word = $row.state.name -eq 'Running' -and $row.waits_for_volume ? 'PausedCritical' : $row.state.name
+            ($VmStates[$word] ?? $word) -as $Types.VMState
+        }
+        Heartbeat                   = {
+            $row = Get-Row $this
+            if ($row.assigned_memory_bytes) { $Heartbeats[$row.heartbeat.name] ?? $row.heartbeat.name }
+        }
         Status                      = {
             (Get-Row $this).migration_state.value -in 1..3 ? 'Migrating virtual machine' : 'Operating normally'
         }
@@ -126,7 +139,7 @@ Add-Kind $HyperV VirtualMachine 'virtual machine' { Invoke-Api $args[0] GET vms 
             "$($this.State)" -in 'Running', 'Paused' ? (Get-TimeRunning $this) : [timespan]::Zero
         }
         MemoryStartup               = { (Get-Row $this).memory_bytes }
-        MemoryAssigned              = { "$($this.State)" -in 'Off', 'Saved' ? 0L : $this.MemoryStartup }
+        MemoryAssigned              = { [long] (Get-Row $this).assigned_memory_bytes }
         DynamicMemoryEnabled        = { $false }
         CPUUsage                    = { 0 }
         IsClustered                 = { $true }
@@ -165,6 +178,7 @@ Add-Kind $HyperV VMHost host $Kinds.ClusterNode.Rows -Links @{ ClusterNode = 'na
         VirtualMachinePath                        = { $Constants.Volume }
         VirtualHardDiskPath                       = { $Constants.Volume }
         VirtualMachineMigrationEnabled            = { [bool] (Get-Setting $this EnableVirtualSystemMigration 'node/{0}') }
+        MaximumStorageMigrations                  = { Get-Setting $this MaximumStorageMigrations 'node/{0}' }
         VirtualMachineMigrationAuthenticationType = { 'Kerberos' }
         MaximumVirtualMachineMigrations           = { Get-Setting $this MaximumParallelMigrations cluster }
     })

@@ -70,7 +70,7 @@ Add-Enum $Clustering ClusterNetworkInterfaceState @{
 Add-Enum $Clustering ClusterQuorumType @{ Unknown = 0; Majority = 1; DiskOnly = 2 }
 Add-Enum $HyperV VMState @{
     Other = 1; Running = 2; Off = 3; Stopping = 4; Saved = 6; Paused = 9; Starting = 10; Reset = 11
-    Saving = 32773; Pausing = 32776; Resuming = 32777
+    Saving = 32773; Pausing = 32776; Resuming = 32777; PausedCritical = 32789
 }
 Add-Enum $HyperV StartAction @{ Nothing = 2; StartIfRunning = 3; Start = 4 }
 Add-Enum $HyperV StopAction @{ TurnOff = 2; Save = 3; ShutDown = 4 }

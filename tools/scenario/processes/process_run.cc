@@ -205,9 +205,13 @@ void ProcessRun::note_wanted(const scenario::Action& action) {
   if (action.verb == "vm start" || action.verb == "vm resume" || action.verb == "vm reset") {
     should_run_[action.words[0]] = true;
   }
-  const bool ends = action.verb == "vm save" || action.verb == "vm pause" ||
-                    action.verb == "vm turn-off" || action.verb == "vm delete";
-  if (ends) should_run_[action.words[0]] = false;
+  for (const std::string_view ends :
+       {"vm save", "vm pause", "vm turn-off", "vm shutdown", "vm force-shutdown", "vm delete",
+        "group offline", "guest shutdown"}) {
+    if (action.verb == ends) should_run_[action.words[0]] = false;
+  }
+  // That may have been the start of any of them.
+  if (action.verb == "task cancel" && !action.words[0].starts_with("job(")) should_run_.clear();
   // Its group may say that it stays off when the cluster forms: then nobody can tell here.
   constexpr std::string_view kGroup = "group/";
   const bool is_of_group = action.verb == "property set" && action.words[0].starts_with(kGroup);

@@ -208,6 +208,10 @@ std::optional<Complaint> ProcessStage::missing_vm(const Sight& sight, const json
   constexpr std::array<std::string_view, 4> kSettled = {"TurnedOff", "Saved", "Running", "Paused"};
   const std::string name = text_in(vm, "name");
   const std::string state = word_in(vm, "state");
+  // It stands still, as the scenario has left it.
+  if (flag_in(vm, "waits_for_volume") || word_in(vm, "heartbeat") == "LostCommunication") {
+    return std::nullopt;
+  }
   if (std::find(kSettled.begin(), kSettled.end(), state) == kSettled.end()) {
     return Complaint{"L2", "VM " + name + " rests in state " + state + "."};
   }
