@@ -84,7 +84,10 @@ void Statements::judge_vm(const Statement::Vm& vm, Time now, Findings& findings)
   judge(of_vm + " runs", !runs || place != kNoNode, "it executes nowhere", now, findings);
   judge(of_vm + " runs on " + node_name(vm.owner), !runs || place == kNoNode || place == vm.owner,
         "it executes on " + node_name(place), now, findings);
-  judge(of_vm + " does not run", runs || place == kNoNode, "it executes on " + node_name(place),
+  // A guest executes while it boots, and while it shuts down.
+  const bool may_run = runs || vm.state == static_cast<std::uint32_t>(VmState::kTurningOn) ||
+                       vm.state == static_cast<std::uint32_t>(VmState::kTurningOff);
+  judge(of_vm + " does not run", may_run || place == kNoNode, "it executes on " + node_name(place),
         now, findings);
 }
 
