@@ -281,6 +281,11 @@ TEST(PropertyTable, AClientCannotWriteWhatIsReadOnly) {
                                                 "NodeName",
                                                 "NodeDrainStatus",
                                                 "NodeDrainTarget",
+                                                "Heartbeat",
+                                                "UndoDiskSize",
+                                                "Volume",
+                                                "OwnerNode",
+                                                "State",
                                                 "Type"};
   for (const PropertySpec& row : all_properties()) {
     SCOPED_TRACE(row.name);

@@ -1,5 +1,6 @@
 #include "node/api/api.h"
 
+#include "cluster/state/functional_level.h"
 #include "tests/node/api/asked_api.h"
 
 namespace failsim::node {
@@ -78,7 +79,12 @@ TEST_F(ApiTest, AMalformedRequestIsNeverAsked) {
 }
 
 TEST_F(ApiTest, EveryMethodOfTheStateDiagramHasItsPath) {
-  for (std::size_t i = 0; i < kVmMethodCount; ++i) {
+  EXPECT_EQ(send("POST", "/v1/vms/web/force-shutdown"), 409u) << "an older member does not know it";
+  pb::Cluster upgraded = node_.cluster.cluster();
+  upgraded.set_functional_level(kProgramLevel);
+  node_.cluster.put(upgraded);
+  EXPECT_EQ(send("POST", "/v1/vms/web/cut-short"), 404u);
+  for (std::size_t i = 0; is_asked_for(static_cast<VmMethod>(i)); ++i) {
     const auto method = static_cast<VmMethod>(i);
     EXPECT_EQ(send("POST", "/v1/vms/web/" + std::string(verb(method))), 200u);
     EXPECT_EQ(asked().vm_method().method(), static_cast<std::uint32_t>(method));

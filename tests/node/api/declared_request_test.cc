@@ -3,6 +3,7 @@
 
 #include <boost/json/serialize.hpp>
 
+#include "cluster/state/functional_level.h"
 #include "tests/cluster/request/drawn.h"
 #include "tests/node/api/asked_api.h"
 #include "tools/client/request_call.h"
@@ -13,6 +14,9 @@ namespace {
 class DeclaredRequests : public ApiTest {};
 
 TEST_F(DeclaredRequests, ArriveAsTheyWereMade) {
+  pb::Cluster upgraded = node_.cluster.cluster();
+  upgraded.set_functional_level(kProgramLevel);
+  node_.cluster.put(upgraded);
   const request::Names names = {request::node_named, [](const std::string&) { return TaskId{7}; }};
   Random random(2);
   for (const request::Form& form : request::forms()) {
