@@ -39,6 +39,8 @@ Describe 'Hardware' {
         Save-VM new
         Remove-VMSavedState new
         $vm.State | Should -Be Off
+        Move-VMStorage new $volume
+        Invoke-Failsim volume remove fast | Out-Null
     }
 
     It 'counts the time since the start, and changes no processors meanwhile' {
