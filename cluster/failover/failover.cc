@@ -206,6 +206,7 @@ void Failover::decide(Decision& decision, const MigrationConductor& migrations) 
   if (orphans_.empty()) return;
   const bool all_started = was_all_started(view);
   std::optional<Placement> placement;
+  Preemption preemption(decision);
   Batch gone("its owner is gone");
   Batch put_off_before("it was off and may run again");
   std::vector<const pb::Vm*> without_room;
@@ -227,7 +228,8 @@ void Failover::decide(Decision& decision, const MigrationConductor& migrations) 
       const pb::Task* task = view.state.job_of(*vm);
       if (task != nullptr && task->job().phase() != 0) {
         decision.propose(migration_key(name), abort_without_owner(*vm, *task));
-      } else if (!make_room(decision, *vm) && holds_memory(*vm) && is_guest_dead(view.state, *vm)) {
+      } else if (!preemption.make_room(*vm) && holds_memory(*vm) &&
+                 is_guest_dead(view.state, *vm)) {
         without_room.push_back(vm);
       }
       continue;

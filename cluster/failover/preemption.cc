@@ -7,7 +7,6 @@
 
 #include "cluster/failover/move.h"
 #include "cluster/state/change.h"
-#include "cluster/state/placement.h"
 
 namespace failsim {
 namespace {
@@ -26,43 +25,8 @@ std::uint64_t lowest_priority(const ClusterState& state) {
   return lowest;
 }
 
-// Who has to go from a node, and what that costs.
-struct RoomPlan {
-  std::vector<const pb::Vm*> stopped;
-  std::uint64_t highest = 0;  // of their priorities
-  bool is_enough = false;
-};
-
-RoomPlan plan_on(const ClusterState& state, const Candidate& node, const pb::Vm& vm) {
-  const std::uint64_t most = std::min<std::uint64_t>(
-      priority_of(state, vm), state.cluster_dword("MinimumNeverPreemptPriority"));
-  std::vector<const pb::Vm*> lower;
-  // Less than nothing if the node is to keep more for itself than it has left.
-  const pb::Node& row = *state.node(node.node);
-  const auto wanted = static_cast<std::int64_t>(vm.config().memory_bytes());
-  auto room = static_cast<std::int64_t>(row.memory_bytes() - reserved_on(state, row)) -
-              static_cast<std::int64_t>(state.memory_in_use(node.node));
-  const auto memory_of = [](const pb::Vm& one) {
-    return static_cast<std::int64_t>(one.config().memory_bytes());
-  };
-  for (const auto& [name, other] : state.vms()) {
-    if (other->owner() != node.node || !holds_memory(*other)) continue;
-    if (other->is_preempted()) {
-      room += memory_of(*other);  // it is being stopped
-    } else if (priority_of(state, *other) < most && !other->has_operation() && other->job() == 0 &&
-               state_of(*other) == VmState::kRunning) {
-      lower.push_back(other.get());
-    }
-  }
-  RoomPlan plan;
-  for (const pb::Vm* other : by_priority(state, lower, First::kLowest)) {
-    if (room >= wanted) break;
-    room += memory_of(*other);
-    plan.highest = std::max(plan.highest, priority_of(state, *other));
-    plan.stopped.push_back(other);
-  }
-  plan.is_enough = room >= wanted;
-  return plan;
+std::int64_t memory_of(const pb::Vm& vm) {
+  return static_cast<std::int64_t>(vm.config().memory_bytes());
 }
 
 pb::Command stop(const pb::Vm& vm, const pb::Vm& by) {
@@ -75,25 +39,66 @@ pb::Command stop(const pb::Vm& vm, const pb::Vm& by) {
 
 }  // namespace
 
-bool make_room(Decision& decision, const pb::Vm& vm) {
-  const ClusterState& state = decision.state();
+bool Preemption::make_room(const pb::Vm& vm) {
+  const ClusterState& state = decision_.state();
   const std::uint64_t priority = priority_of(state, vm);
-  const bool may = priority >= state.cluster_dword("MinimumPreemptorPriority");
-  if (!may || priority <= lowest_priority(state)) return false;
-  RoomPlan best;
-  const std::uint64_t memory = vm.config().memory_bytes();
-  for (const Candidate& node : Placement(state, vm.name()).candidates(vm.name(), memory)) {
-    if (node.excluded != Candidate::Exclusion::kNoRoom) continue;
-    const RoomPlan plan = plan_on(state, node, vm);
-    const auto cost = [](const RoomPlan& one) {
-      return std::pair(one.highest, one.stopped.size());
-    };
-    if (plan.is_enough && (!best.is_enough || cost(plan) < cost(best))) best = plan;
+  if (priority < state.cluster_dword("MinimumPreemptorPriority")) return false;
+  if (!lowest_priority_) lowest_priority_ = lowest_priority(state);
+  if (priority <= *lowest_priority_) return false;
+  if (!placement_) {
+    placement_.emplace(state);
+    look_at_nodes();
   }
+  RoomPlan best = cheapest(*placement_, vm);
+  // Between equal plans the order of the nodes decides, for which its own does not carry it.
+  if (best.is_enough && owner_lives(state, vm)) best = cheapest(Placement(state, vm.name()), vm);
   for (const pb::Vm* other : best.stopped) {
-    decision.propose("preempt/" + other->name(), stop(*other, vm));
+    decision_.propose("preempt/" + other->name(), stop(*other, vm));
   }
   return best.is_enough;
+}
+
+void Preemption::look_at_nodes() {
+  const ClusterState& state = decision_.state();
+  for (const auto& [id, node] : state.nodes()) {
+    yields_[id].room = static_cast<std::int64_t>(node->memory_bytes() - reserved_on(state, *node)) -
+                       static_cast<std::int64_t>(state.memory_in_use(id));
+  }
+  std::vector<const pb::Vm*> stoppable;
+  for (const auto& [name, vm] : state.vms()) {
+    if (!holds_memory(*vm)) continue;
+    if (vm->is_preempted()) {
+      yields_[vm->owner()].room += memory_of(*vm);  // it is being stopped
+    } else if (!vm->has_operation() && vm->job() == 0 && state_of(*vm) == VmState::kRunning) {
+      stoppable.push_back(vm.get());
+    }
+  }
+  for (const pb::Vm* vm : by_priority(state, stoppable, First::kLowest)) {
+    yields_[vm->owner()].stoppable.emplace_back(priority_of(state, *vm), vm);
+  }
+}
+
+Preemption::RoomPlan Preemption::cheapest(const Placement& placement, const pb::Vm& vm) const {
+  const ClusterState& state = decision_.state();
+  const std::uint64_t most = std::min<std::uint64_t>(
+      priority_of(state, vm), state.cluster_dword("MinimumNeverPreemptPriority"));
+  const auto cost = [](const RoomPlan& one) { return std::pair(one.highest, one.stopped.size()); };
+  RoomPlan best;
+  for (const Candidate& node : placement.candidates(vm.name(), vm.config().memory_bytes())) {
+    if (node.excluded != Candidate::Exclusion::kNoRoom) continue;
+    const Yield& yield = yields_.at(node.node);
+    std::int64_t room = yield.room;
+    RoomPlan plan;
+    for (const auto& [priority, other] : yield.stoppable) {
+      if (room >= memory_of(vm) || priority >= most) break;
+      room += memory_of(*other);
+      plan.highest = priority;
+      plan.stopped.push_back(other);
+    }
+    plan.is_enough = room >= memory_of(vm);
+    if (plan.is_enough && (!best.is_enough || cost(plan) < cost(best))) best = plan;
+  }
+  return best;
 }
 
 }  // namespace failsim

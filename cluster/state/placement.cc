@@ -84,7 +84,9 @@ Candidate Placement::look_at(const pb::Node& node, const Seeker& seeker) const {
   found.vms = load.vms;
   found.others = load.others;
   found.memory_free = load.memory_free;
+  const bool minds_others = !rules.apart.empty() || !rules.together.empty();
   for (const std::string& other : load.running) {
+    if (!minds_others) break;
     if (other == seeker.vm) continue;
     found.is_near_others = found.is_near_others || rules.is_apart_from(ruled_.at(other));
     found.is_with_mates = found.is_with_mates || rules.is_with(ruled_.at(other));

@@ -47,6 +47,7 @@ layers=(
   'tools/scenario: tools/scenario/ tools/launcher/ tools/recording/ tools/client/ tools/sim/ tools/report/ storage/ cluster/'
   'tools/scenario/virtual: tools/scenario/ tools/sim/ tools/report/ storage/ cluster/'
   'tools/explore: tools/explore/ tools/scenario/ tools/sim/ tools/report/ storage/ cluster/'
+  'tools/whatif: tools/whatif/ tools/scenario/ tools/launcher/ tools/client/ tools/sim/ tools/report/ cluster/'
   'tools/remote: tools/remote/ tools/launcher/ tools/client/ node/ storage/ cluster/'
   'tools/watch: tools/watch/ tools/scenario/ tools/launcher/ tools/recording/ tools/client/ tools/sim/ node/ cluster/'
 )

@@ -12,6 +12,7 @@
 #include "tools/client/cluster_view.h"
 #include "tools/client/nodes.h"
 #include "tools/client/registry.h"
+#include "tools/failsim/import_option.h"
 #include "tools/failsim/verb.h"
 #include "tools/failsim/vm_table.h"
 #include "tools/launcher/gateway.h"
@@ -165,7 +166,16 @@ void show_ready(Context& context, const json::object& endpoints, bool goes_on) {
       failsim + "status --watch" + from_outside(endpoints));
 }
 
+int up_from_file(Context& context, const Arguments& arguments) {
+  const whatif::ClusterFile file = file_to_import(arguments);
+  const bool is_named = arguments.given("--name") || !context.options().cluster.empty();
+  const LaunchOptions options =
+      launch_options(context, is_named ? arguments : arguments.with("--name", file.name));
+  return launch_imported(context, file, options, arguments.flag("--detach"));
+}
+
 int up(Context& context, const Arguments& arguments) {
+  if (arguments.given("--import")) return up_from_file(context, arguments);
   const LaunchOptions options = launch_options(context, arguments);
   const bool goes_on = options.directory.description().has_value() && !options.fresh;
   const auto ready = [&](const json::object& endpoints) {
@@ -372,6 +382,8 @@ std::vector<Verb> cluster_verbs() {
         option("--sites", "COUNT", "How many sites they are dealt out to, in turn", "1"),
         option("--networks", "COUNT", "How many networks join them", "1"),
         option("--name", "NAME", "The name of the cluster (default: failsim)"),
+        option("--import", "FILE",
+               "A new cluster is as this file says: see 'failsim export' and docs/whatif.md"),
         flag("--detach", "Return when every node is Up and there is a leader"),
         option("--ready-file", "FILE",
                "Write addresses, token and passwords there, as JSON, while the cluster is ready"),
@@ -402,6 +414,7 @@ std::vector<Verb> cluster_verbs() {
        "  failsim up -n 5 --name lab --detach\n"
        "  failsim up --dir ./c1 --set SameSubnetDelay=250 --set SameSubnetThreshold=3\n"
        "  failsim up --profile 2019 --detach\n"
+       "  failsim up --import cluster.yaml --detach\n"
        "  failsim up --winrm --detach\n"
        "  failsim up --dir ./c1 --seed 7 --ready-file ready.json --detach\n"
        "  failsim up --netns --detach\n"

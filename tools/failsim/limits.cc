@@ -10,6 +10,7 @@
 #include "node/stream/outlet.h"
 #include "tools/client/directory.h"
 #include "tools/scenario/scenario.h"
+#include "tools/whatif/cluster_file.h"
 
 namespace failsim::cli {
 namespace {
@@ -62,6 +63,8 @@ std::vector<Limit> limits() {
       {"writers of a scenario", std::to_string(scenario::kMostWriters), kRefused},
       {"parentheses in parentheses of a condition", std::to_string(scenario::kDeepestCondition),
        kRefused},
+      {"the file of a cluster", show_size(whatif::kLongestClusterFile), kRefused},
+      {"its VMs, groups and resources", std::to_string(whatif::kMostObjects), kRefused},
   };
 }
 

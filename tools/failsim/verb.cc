@@ -200,6 +200,7 @@ const std::vector<Verb>& all_verbs() {
     append(verbs, network_verbs());
     append(verbs, upgrade_verbs());
     append(verbs, backup_verbs());
+    append(verbs, whatif_verbs());
     append(verbs, task_verbs());
     append(verbs, job_verbs());
     append(verbs, event_verbs());

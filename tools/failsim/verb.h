@@ -109,6 +109,7 @@ std::vector<Verb> quorum_verbs();
 std::vector<Verb> network_verbs();
 std::vector<Verb> upgrade_verbs();
 std::vector<Verb> backup_verbs();
+std::vector<Verb> whatif_verbs();
 std::vector<Verb> group_verbs();
 std::vector<Verb> task_verbs();
 std::vector<Verb> job_verbs();

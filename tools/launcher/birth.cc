@@ -76,8 +76,10 @@ std::uint64_t random_id() {
   return id == 0 ? 1 : id;  // 0 means "none" everywhere
 }
 
-pb::Bootstrap bootstrap_of(const ClusterDescription& description, std::optional<std::uint32_t> seed,
+pb::Bootstrap bootstrap_of(const ClusterDescription& description, const BirthOptions& options,
                            const std::vector<pb::Bootstrap::Property>& properties) {
+  const std::optional<std::uint32_t> seed = options.seed;
+  const std::vector<std::uint64_t>& sizes = options.memory_bytes_by_node;
   Random drawn(seed.value_or(0));
   pb::Bootstrap bootstrap;
   bootstrap.set_format(1);
@@ -90,7 +92,7 @@ pb::Bootstrap bootstrap_of(const ClusterDescription& description, std::optional<
     node->set_id(id);
     node->set_store_id(seed ? drawn.next() | 1 : random_id());
     node->set_address(description.node_address(id));
-    node->set_memory_bytes(description.node_memory_bytes);
+    node->set_memory_bytes(id <= sizes.size() ? sizes[id - 1] : description.node_memory_bytes);
   }
   for (const pb::Bootstrap::Property& property : properties) {
     *bootstrap.add_properties() = property;
@@ -214,7 +216,7 @@ ClusterDescription create_cluster(const ClusterDirectory& directory, const Birth
   begin_birth(directory);
   std::string bootstrap;
   const auto status = google::protobuf::util::MessageToJsonString(
-      bootstrap_of(description, options.seed, properties), &bootstrap);
+      bootstrap_of(description, options, properties), &bootstrap);
   if (!status.ok()) fail(Code::kInvalidData, "The bootstrap cannot be written as JSON.", "");
   replace_file(directory.bootstrap_file(), bootstrap + "\n");
   replace_file(directory.token_file(), random_hex(32) + "\n");

@@ -18,6 +18,8 @@ struct BirthOptions {
   std::uint64_t node_memory_bytes = kDefaultNodeMemory;
   std::vector<std::string> properties;               // NAME=VALUE of the cluster
   std::optional<std::uint32_t> seed = std::nullopt;  // of its identifiers; none: they are random
+  // Of node-1, node-2 and so on, where they differ; the others have `node_memory_bytes`.
+  std::vector<std::uint64_t> memory_bytes_by_node = {};
 };
 
 // A Failure unless every property is known and in its range. Writes nothing.
@@ -50,6 +52,8 @@ std::string free_subnet(const ClusterDirectory& directory, ClusterDescription de
 
 // In the directory of a cluster: what `failsim ui` gave to the browser last.
 inline constexpr const char* kLinkFile = "open.html";
+// There, too: what its nodes, sites and networks were called in the file that was imported.
+inline constexpr const char* kNamesFile = "names.json";
 
 // The failsim-node that lies beside this executable, or was installed with it.
 fs::path node_executable();

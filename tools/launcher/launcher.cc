@@ -143,6 +143,7 @@ void remove_content(const ClusterDirectory& directory) {
                                 directory.path() / "control.sock",
                                 directory.path() / "failpoints",
                                 directory.path() / kLinkFile,
+                                directory.path() / kNamesFile,
                                 directory.backup_file()};
   for (std::uint32_t node = 1; node <= kLastMember; ++node) ours.push_back(directory.node(node));
   std::error_code error;

@@ -54,14 +54,15 @@ Retelling::Retelling(const RecordedCluster& cluster, std::vector<SeenFact> seen,
 
 void Retelling::form() {
   history::ClusterFormed formed;
-  const auto born =
-      cluster_.recordings.empty()
-          ? cluster_.description.nodes
-          : static_cast<NodeId>(cluster_.recordings[0].config().bootstrap.nodes_size());
-  for (NodeId node = 1; node <= born; ++node) {
-    formed.nodes.push_back(node);
-    formed.memory.push_back(cluster_.description.node_memory_bytes);
+  if (cluster_.recordings.empty()) {
+    formed.memory.assign(cluster_.description.nodes, cluster_.description.node_memory_bytes);
+  } else {
+    const pb::Bootstrap bootstrap = cluster_.recordings[0].config().bootstrap;
+    for (const pb::Bootstrap::Node& node : bootstrap.nodes()) {
+      formed.memory.push_back(node.memory_bytes());
+    }
   }
+  for (NodeId node = 1; node <= formed.memory.size(); ++node) formed.nodes.push_back(node);
   checker_.tell(formed);
 }
 

@@ -83,35 +83,6 @@ Result<std::string> any_text(const std::string& text) {
   return text;
 }
 
-// What looks like a space or like nothing, and is a letter to YAML: pages and chats leave it in
-// what is copied from them.
-std::vector<Problem> invisible_in(std::string_view text) {
-  struct Invisible {
-    std::string_view bytes;
-    std::string_view name;
-  };
-  static constexpr Invisible kInvisible[] = {{"\xC2\xA0", "a no-break space"},
-                                             {"\xE2\x80\xAF", "a narrow no-break space"},
-                                             {"\xE3\x80\x80", "a wide space"},
-                                             {"\xE2\x80\x8B", "a space without width"},
-                                             {"\xEF\xBB\xBF", "a byte order mark"}};
-  std::vector<Problem> problems;
-  std::uint32_t line = 1;
-  for (std::size_t begin = 0; begin < text.size(); ++line) {
-    const std::size_t end = std::min(text.find('\n', begin), text.size());
-    const std::string_view row = text.substr(begin, end - begin);
-    for (const Invisible& one : kInvisible) {
-      const std::size_t at = row.find(one.bytes);
-      if (at == std::string_view::npos || begin + at == 0) continue;
-      problems.push_back({{line, static_cast<std::uint32_t>(at + 1)},
-                          "There is " + std::string(one.name) + " here, which nobody sees.",
-                          "Write an ordinary space instead."});
-    }
-    begin = end + 1;
-  }
-  return problems;
-}
-
 class Reader {
  public:
   Reading read(std::string_view text);
@@ -321,25 +292,9 @@ Reading Reader::read(std::string_view text) {
   if (text.size() > kLongestFile) {
     return {std::nullopt, {{{1, 1}, "The file is too long for a scenario.", "Shorten it."}}};
   }
-  try {
-    const std::vector<YAML::Node> documents = load_documents(std::string(text));
-    read_scenario(documents.empty() ? YAML::Node() : documents.front());
-    for (std::size_t i = 1; i < documents.size(); ++i) {
-      if (documents[i].IsNull()) continue;
-      problems_.add(position_of(documents[i]),
-                    "A second document begins here, and a file holds one scenario.",
-                    "Take the line --- away, or write the rest into another file.");
-    }
-  } catch (const YAML::Exception& error) {
-    const bool has_tab = text.find("\n\t") != std::string_view::npos;
-    problems_.add(position_of(error.mark), "This is not YAML: " + error.msg + ".",
-                  has_tab ? "Indent with spaces: YAML knows no tabs there." : "Correct the line.");
-  }
-  if (!problems_.empty()) {
-    std::vector<Problem> problems = invisible_in(text);  // first: they are the cause of others
-    for (Problem& problem : problems_.take()) problems.push_back(std::move(problem));
-    return {std::nullopt, std::move(problems)};
-  }
+  std::vector<Problem> problems = read_document(
+      text, "scenario", problems_, [this](const YAML::Node& root) { read_scenario(root); });
+  if (!problems.empty()) return {std::nullopt, std::move(problems)};
   return {std::move(scenario_), {}};
 }
 

@@ -1,0 +1,106 @@
+#include "tools/failsim/import_option.h"
+
+#include <algorithm>
+#include <fstream>
+
+#include "tools/client/nodes.h"
+#include "tools/whatif/import.h"
+
+namespace failsim::cli {
+namespace {
+
+constexpr std::size_t kMostProblemsTold = 20;
+
+// No more than it takes to see that it is too long.
+std::string beginning_of(const std::string& path) {
+  std::ifstream in(path == "-" ? "/dev/stdin" : path, std::ios::binary);
+  std::string bytes(whatif::kLongestClusterFile + 1, '\0');
+  if (!in || in.read(bytes.data(), static_cast<std::streamsize>(bytes.size())).bad()) {
+    const Code code = errno == ENOENT ? Code::kNotFound : Code::kInvalidParameter;
+    fail(code, path + " cannot be read: " + std::generic_category().message(errno) + ".",
+         "Name a file that 'failsim export' or Export-FailsimCluster.ps1 has written.");
+  }
+  bytes.resize(static_cast<std::size_t>(in.gcount()));
+  return bytes;
+}
+
+void show_imported(Context& context, const whatif::ClusterFile& file,
+                   const ClusterDirectory& directory) {
+  const ClusterDescription description = directory.description().value_or(ClusterDescription());
+  json::object endpoints =
+      endpoints_of(directory, description, directory.processes().value_or(RunningProcesses()));
+  for (json::value& node : endpoints["nodes"].as_array()) {
+    const NodeId id = node_number(directory, text_in(node.as_object(), "name"));
+    node.as_object()["imported_as"] = file.names.nodes.at(id);
+    node.as_object()["memory_bytes"] = file.node_memory_bytes[id - 1];
+  }
+  if (context.json()) return context.output().data(endpoints);
+  std::vector<Row> rows;
+  for (const auto& [id, name] : file.names.nodes) {
+    rows.push_back({node_name(id), name, show_size(file.node_memory_bytes[id - 1]),
+                    std::to_string(file.state.groups_on(id).size())});
+  }
+  context.output().table({"NAME", "IN THE FILE", "MEMORY", "GROUPS"}, rows);
+  const bool has_own_names =
+      std::any_of(rows.begin(), rows.end(), [](const Row& row) { return row[0] != row[1]; });
+  context.output().message(
+      "Cluster " + description.name + " is ready in " + directory.path().string() + "." +
+      (has_own_names ? "\n'export' and 'whatif' use the names of the file; all else says node-1, "
+                       "site-1, network-1."
+                     : ""));
+}
+
+}  // namespace
+
+whatif::ClusterFile cluster_in_file(const std::string& path) {
+  whatif::ClusterReading reading = whatif::read_cluster_file(beginning_of(path));
+  if (reading.cluster) return std::move(*reading.cluster);
+  std::string lines;
+  const std::size_t told = std::min(reading.problems.size(), kMostProblemsTold);
+  for (std::size_t i = 0; i < told; ++i) {
+    lines += (i == 0 ? "" : "\n") + scenario::to_line(path, reading.problems[i]);
+  }
+  const std::size_t more = reading.problems.size() - told;
+  fail_usage(lines + (more == 0 ? "" : "\nAnd " + counted(more, "more problem") + "."), "");
+}
+
+whatif::ClusterFile file_to_import(const Arguments& arguments) {
+  for (const char* option : {"--nodes", "--sites", "--networks", "--node-memory"}) {
+    if (!arguments.given(option)) continue;
+    fail_usage(std::string(option) + " contradicts --import: the file says that.", "Leave it out.");
+  }
+  if (arguments.given("--ready-file")) {
+    fail_usage("--ready-file would be there before the VMs of --import are.",
+               "Use --detach, which returns when they run.");
+  }
+  return cluster_in_file(arguments.text("--import"));
+}
+
+int launch_imported(Context& context, const whatif::ClusterFile& file, LaunchOptions options,
+                    bool detaches) {
+  const ClusterDirectory& directory = options.directory;
+  if (directory.description() && !options.fresh) {
+    fail(Code::kAlreadyExists,
+         "There is a cluster in " + directory.path().string() + ", and --import makes a new one.",
+         "Replace it with --fresh, or choose another --name or --dir.");
+  }
+  whatif::take_birth_from(file, options.birth);
+  launch_in_background(options, detaches ? Life::kUntilDown : Life::kUntilCallerEnds);
+  try {
+    Client client(directory, directory.description().value_or(ClusterDescription()),
+                  context.options().time_limit);
+    whatif::set_up(client, file);
+  } catch (const Failure&) {  // half a cluster would be taken for the whole
+    take_down(directory);
+    purge(directory);
+    throw;
+  }
+  show_imported(context, file, directory);
+  const std::optional<RunningProcesses> running = directory.processes();
+  for (bool is_over = detaches || !running; !is_over;) {
+    is_over = wait_until_gone(running->supervisor, kAsLongAsItTakes);
+  }
+  return 0;
+}
+
+}  // namespace failsim::cli

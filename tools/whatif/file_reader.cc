@@ -1,0 +1,335 @@
+#include "tools/whatif/file_reader.h"
+
+#include <algorithm>
+#include <functional>
+#include <map>
+#include <set>
+
+#include "cluster/request/typed.h"
+#include "cluster/request/words.h"
+#include "cluster/state/object_name.h"
+#include "cluster/unicode.h"
+#include "cluster/vm/lifecycle.h"
+#include "tools/scenario/yaml_documents.h"
+#include "tools/whatif/file_entries.h"
+#include "tools/whatif/keys.h"
+
+namespace failsim::whatif {
+namespace {
+
+using scenario::Position;
+
+// The requests are made in this order, each kind when those before it have ended. Rules come when
+// all runs where the file says: a cluster may well be as they would not let it become.
+enum class Stage : std::uint8_t {
+  kMembers,
+  kSavedVms,  // one by one: each needs its memory for a moment
+  kGroups,
+  kResources,
+  kDependencies,
+  kStates,
+  kProperties,
+  kCompany,  // SameNodeRules, by which VMs move at once
+  kPausedNodes,
+};
+
+class FileReader {
+ public:
+  explicit FileReader(ClusterFile& file) : file_(file) {}
+  std::vector<scenario::Problem> read(std::string_view text);
+
+ private:
+  void read_cluster(const YAML::Node& node);
+  void read_layout(const Entry* entry, const char* count, std::size_t most,
+                   std::vector<std::string>& names);
+  void read_nodes(const Entry& all);
+  void read_node(const Entry& entry, Entries& fields, NodeId id);
+  void read_group(const Entry& entry, bool has_vm);
+  void read_vm(const Entry& entry, Entries& fields, NodeId owner);
+  void read_resource(const Entry& entry, const std::string& group);
+  void read_properties(const Entries& fields, const std::vector<ObjectKind>& kinds,
+                       const std::string& object);
+  void each_in(const Entry* all, const std::function<void(const Entry&)>& read_one);
+
+  // Nothing if there is no such entry, or a problem with it.
+  template <typename Parse>
+  auto parsed(const Entry* entry, Parse parse) {
+    using Type = std::decay_t<decltype(parse("").value())>;
+    if (entry == nullptr) return std::optional<Type>();
+    const Result<std::string> text = text_in(*entry);
+    Result<Type> result = text ? parse(text.value()) : Result<Type>(text.error());
+    if (result) return std::optional<Type>(result.take());
+    refuse(*entry, result.error());
+    return std::optional<Type>();
+  }
+  // The first of the words, unless the entry says another.
+  std::string_view choice(const Entry* entry, const std::vector<std::string_view>& words);
+  const Entry* needed(Entries& fields, const std::string& key, const Entry& of);
+  void refuse(const Entry& entry, const Error& error) {
+    problems_.add(entry.position, shortened(entry.key) + ": " + error.message, error.next);
+  }
+  pb::Request& add(Stage stage, Position position) {
+    return steps_[stage].emplace_back(SetupStep{{}, position}).request;
+  }
+
+  ClusterFile& file_;
+  scenario::Problems problems_;
+  std::map<Stage, std::vector<SetupStep>> steps_;
+  std::size_t objects_ = 0;
+};
+
+std::vector<scenario::Problem> FileReader::read(std::string_view text) {
+  std::vector<scenario::Problem> problems = scenario::read_document(
+      text, "cluster", problems_, [this](const YAML::Node& root) { read_cluster(root); });
+  for (auto& [stage, steps] : steps_) {
+    for (SetupStep& step : steps) {
+      step.waits = stage <= Stage::kSavedVms || &step == &steps.front();
+      file_.steps.push_back(std::move(step));
+    }
+  }
+  return problems;
+}
+
+void FileReader::read_cluster(const YAML::Node& node) {
+  Entries root(node, "The file of a cluster", problems_);
+  const Entry* version = root.take("failsim-cluster");
+  if (version == nullptr) {
+    if (!problems_.empty()) return;
+    return problems_.add({1, 1}, "This is not the file of a cluster: it lacks failsim-cluster: 1.",
+                         "'failsim export' writes one.");
+  }
+  choice(version, {"1"});
+  file_.name = parsed(root.take("name"), [](const std::string& name) -> Result<std::string> {
+                 if (const auto error = group_name_refused(name)) {
+                   return Error{error->code, "A cluster cannot be called so.", error->next};
+                 }
+                 return name;
+               }).value_or(file_.name);
+  file_.names = {{}, {site_name(1)}, {network_name(1)}};
+  read_layout(root.take("sites"), "SiteCount", kLastSite, file_.names.sites);
+  read_layout(root.take("networks"), "NetworkCount", kLastNetwork, file_.names.networks);
+  if (const Entry* nodes = root.take("nodes")) read_nodes(*nodes);
+  if (file_.names.nodes.empty()) {
+    return problems_.add(version->position, "The cluster has no nodes.",
+                         "Write them like nodes: {HV01: {memory: 512GiB}}.");
+  }
+  const Entry* witness = root.take("witness");
+  if (const auto request = parsed(witness, witness_request)) {
+    add(Stage::kMembers, witness->position) = *request;
+  }
+  if (const Entry* settings = root.take("settings")) {
+    read_properties(Entries(settings->value, "settings", problems_), {ObjectKind::kCluster}, "");
+  }
+  each_in(root.take("vms"), [this](const Entry& vm) { read_group(vm, true); });
+  each_in(root.take("groups"), [this](const Entry& group) { read_group(group, false); });
+  read_properties(root, {}, "");
+}
+
+void FileReader::read_layout(const Entry* entry, const char* count, std::size_t most,
+                             std::vector<std::string>& names) {
+  if (entry == nullptr) return;
+  const Result<std::vector<std::string>> texts = texts_in(*entry);
+  if (!texts) return refuse(*entry, texts.error());
+  std::set<std::string> distinct;
+  for (const std::string& text : texts.value()) {
+    if (!text.empty() && !has_invisible(text)) distinct.insert(folded(text));
+  }
+  if (distinct.empty() || distinct.size() > most || distinct.size() != texts.value().size()) {
+    return refuse(*entry, {Code::kInvalidData,
+                           "A cluster has 1 to " + std::to_string(most) + ", each with a name.",
+                           "Write them like [East, West]."});
+  }
+  names = texts.value();
+  const auto size = static_cast<std::uint32_t>(names.size());
+  if (size > 1) file_.settings.emplace_back(count, Value::dword(size));
+}
+
+// A number tells the site (cluster/layout.h). A node that is called by one that fits keeps it, and
+// the others get the lowest that are free in their sites.
+void FileReader::read_nodes(const Entry& all) {
+  const Entries nodes(all.value, "nodes", problems_);
+  const Layout layout{static_cast<std::uint32_t>(file_.names.sites.size())};
+  std::map<NodeId, std::pair<const Entry*, Entries>> numbered;
+  for (const bool by_name : {true, false}) {
+    for (const Entry* entry : nodes.rest()) {
+      NodeId id = request::node_named(entry->key);
+      const bool is_numbered = id != kNoNode && id <= kLastNode && entry->key == node_name(id);
+      if (is_numbered != by_name) continue;
+      if (entry->key.empty() || has_invisible(entry->key) || entry->key == "0" ||
+          entry->key.find(';') != std::string::npos) {
+        refuse(*entry, {Code::kInvalidData, "A node cannot be called so.", ""});
+      }
+      Entries fields(entry->value, "A node", problems_);
+      const bool says_site = layout.sites > 1 && !by_name;
+      const auto site = parsed(says_site ? needed(fields, "site", *entry) : fields.take("site"),
+                               [&](const auto& name) { return file_.names.site_called(name); });
+      if (!by_name || (site && *site != layout.site_of(id))) id = site.value_or(1);
+      while (numbered.contains(id)) id += layout.sites;
+      if (id > kLastNode) {
+        const std::string most = std::to_string(kLastNode / layout.sites);
+        return refuse(*entry, {Code::kInvalidData, "A site has " + most + " nodes at most.", ""});
+      }
+      numbered.emplace(id, std::pair(entry, std::move(fields)));
+      file_.names.nodes[id] = entry->key;
+    }
+  }
+  if (numbered.empty()) return;
+  file_.node_memory_bytes.assign(numbered.rbegin()->first, kMebibyte);
+  for (NodeId id = 1; id < numbered.rbegin()->first; ++id) {
+    if (numbered.contains(id)) continue;
+    add(Stage::kMembers, all.position).mutable_evict_node()->set_node(id);
+  }
+  for (auto& [id, node] : numbered) read_node(*node.first, node.second, id);
+}
+
+void FileReader::read_node(const Entry& entry, Entries& fields, NodeId id) {
+  const auto memory = parsed(needed(fields, "memory", entry), parse_node_memory);
+  file_.node_memory_bytes[id - 1] = memory.value_or(kMebibyte);
+  if (choice(fields.take("state"), {"up", "paused"}) == "paused") {
+    add(Stage::kPausedNodes, entry.position).mutable_pause_node()->set_node(id);
+  }
+  read_properties(fields, {ObjectKind::kNode}, node_name(id));
+}
+
+void FileReader::read_group(const Entry& entry, bool has_vm) {
+  Entries fields(entry.value, has_vm ? "A VM" : "A group", problems_);
+  const NodeId owner = parsed(needed(fields, "owner", entry), [this](const std::string& name) {
+                         return file_.names.node_called(name);
+                       }).value_or(kNoNode);
+  if (has_vm) {
+    read_vm(entry, fields, owner);
+  } else {
+    auto& create = *add(Stage::kGroups, entry.position).mutable_create_group();
+    create.set_name(entry.key);
+    create.set_owner(owner);
+  }
+  each_in(fields.take("resources"), [&](const Entry& one) { read_resource(one, entry.key); });
+  std::vector kinds = {ObjectKind::kGroup};
+  if (has_vm) kinds.push_back(ObjectKind::kVm);
+  read_properties(fields, kinds, entry.key);
+}
+
+// Its keys are the options of `vm create`.
+void FileReader::read_vm(const Entry& entry, Entries& fields, NodeId owner) {
+  const request::Form& form = *request::find_form("vm create");
+  request::Typed typed{form.verb(), {entry.key}, {}};
+  for (const request::Argument& option : form.options) {
+    if (!is_of_config(option) || option.is_flag()) continue;
+    const std::string key = option.name().substr(2);
+    const Entry* given = key == "memory" ? needed(fields, key, entry) : fields.take(key);
+    const auto text = parsed(given, [&](const std::string& word) -> Result<std::string> {
+      const std::string said = option.choices().empty() ? word : folded(word);
+      if (const auto error = request::value_refused(option, said)) return *error;
+      return said;
+    });
+    if (text) typed.options[option.name()] = *text;
+  }
+  const bool is_modelled = choice(fields.take("modelled"), {"true", "false"}) == "true";
+  const auto state = choice(fields.take("state"), {"running", "off", "saved", "paused"});
+  Result<pb::Request> made = request::request_of(form, typed, {});
+  if (!made) return problems_.add(entry.position, made.error().message, made.error().next);
+  pb::Request& create = add(state == "saved" ? Stage::kSavedVms : Stage::kGroups, entry.position);
+  create = made.take();
+  create.mutable_create_vm()->mutable_config()->set_modelled(is_modelled);
+  create.mutable_create_vm()->set_owner(owner);
+  create.mutable_create_vm()->set_start(state != "off");
+  if (state == "running" || state == "off") return;
+  const bool is_saved = state == "saved";
+  auto& then =
+      *add(is_saved ? Stage::kSavedVms : Stage::kStates, entry.position).mutable_vm_method();
+  then.set_vm(entry.key);
+  then.set_method(static_cast<std::uint32_t>(is_saved ? VmMethod::kSave : VmMethod::kPause));
+}
+
+// Those of a VM are there, and have only properties.
+void FileReader::read_resource(const Entry& entry, const std::string& group) {
+  Entries fields(entry.value, "A resource", problems_);
+  const std::vector<std::string> of_vm = resources_of_vm(group);
+  const auto is_this = [&entry](const std::string& one) {
+    return folded(one) == folded(entry.key);
+  };
+  if (std::none_of(of_vm.begin(), of_vm.end(), is_this)) {
+    auto& resource = *add(Stage::kResources, entry.position).mutable_add_resource();
+    resource.set_name(entry.key);
+    resource.set_group(group);
+    if (choice(fields.take("state"), {"online", "offline"}) == "online") {
+      add(Stage::kStates, entry.position).mutable_online_resource()->set_resource(entry.key);
+    }
+    if (const Entry* depends = fields.take("depends-on")) {
+      const Result<std::vector<std::string>> others = texts_in(*depends);
+      if (!others) return refuse(*depends, others.error());
+      objects_ += others.value().size();
+      for (const std::string& other : others.value()) {
+        auto& depend = *add(Stage::kDependencies, depends->position).mutable_depend_resource();
+        depend.set_resource(entry.key);
+        depend.set_on(other);
+      }
+    }
+  }
+  read_properties(fields, {ObjectKind::kResource}, entry.key);
+}
+
+// Every key that was not taken is a property of one of these kinds.
+void FileReader::read_properties(const Entries& fields, const std::vector<ObjectKind>& kinds,
+                                 const std::string& object) {
+  for (const Entry* entry : fields.rest()) {
+    const Result<const PropertySpec*> found = property_called(entry->key, kinds, fields.known());
+    if (!found) {
+      problems_.add(entry->position, found.error().message, found.error().next);
+      continue;
+    }
+    const PropertySpec& spec = *found.value();
+    const Result<std::vector<std::string>> texts = texts_in(*entry);
+    const Result<Value> value = texts ? value_of(spec, texts.value(), file_.names) : texts.error();
+    if (!value) {
+      refuse(*entry, value.error());
+    } else if (is_layout(spec)) {
+      refuse(*entry, {Code::kInvalidData, "It follows from sites and networks.", "Leave it out."});
+    } else if (spec.kind == ObjectKind::kCluster) {
+      file_.settings.emplace_back(spec.name, value.value());
+    } else {
+      add(spec.name == "SameNodeRules" ? Stage::kCompany : Stage::kProperties, entry->position) =
+          property_request(spec, object, value.value());
+    }
+  }
+}
+
+// By aliases a short file may have very many.
+void FileReader::each_in(const Entry* all, const std::function<void(const Entry&)>& read_one) {
+  if (all == nullptr || objects_ > kMostObjects) return;
+  const Entries entries(all->value, all->key, problems_);
+  for (const Entry* entry : entries.rest()) {
+    ++objects_;
+    if (objects_ > kMostObjects) {
+      const std::string most = std::to_string(kMostObjects);
+      return problems_.add(entry->position,
+                           "A file has " + most + " VMs, groups and resources at most.", "");
+    }
+    read_one(*entry);
+  }
+}
+
+std::string_view FileReader::choice(const Entry* entry,
+                                    const std::vector<std::string_view>& words) {
+  const auto chosen = parsed(entry, [&](const std::string& text) -> Result<std::string_view> {
+    const auto found = std::find(words.begin(), words.end(), folded(text));
+    if (found != words.end()) return *found;
+    return Error{Code::kInvalidData, "\"" + shortened(text) + "\" is not known.",
+                 did_you_mean(text, words, "Known: " + list_of(words) + ".")};
+  });
+  return chosen.value_or(words.front());
+}
+
+const Entry* FileReader::needed(Entries& fields, const std::string& key, const Entry& of) {
+  const Entry* entry = fields.take(key);
+  if (entry == nullptr) refuse(of, {Code::kInvalidData, "Its " + key + " is missing.", ""});
+  return entry;
+}
+
+}  // namespace
+
+std::vector<scenario::Problem> read_steps(std::string_view text, ClusterFile& file) {
+  return FileReader(file).read(text);
+}
+
+}  // namespace failsim::whatif

@@ -1,0 +1,15 @@
+// From the YAML of a cluster to what it is born with, and the requests that follow.
+#pragma once
+
+#include <string_view>
+#include <vector>
+
+#include "tools/whatif/cluster_file.h"
+
+namespace failsim::whatif {
+
+// Fills all but the state. It checks the form of everything; whether the parts go together is the
+// cluster's to say.
+std::vector<scenario::Problem> read_steps(std::string_view text, ClusterFile& file);
+
+}  // namespace failsim::whatif

@@ -1,0 +1,182 @@
+// to_cluster_file: a line for each node, VM and resource, and nothing that holds anyway.
+#include <algorithm>
+
+#include <boost/json/serialize.hpp>
+#include <boost/json/value.hpp>
+
+#include "cluster/request/typed.h"
+#include "cluster/state/change.h"
+#include "cluster/unicode.h"
+#include "tools/whatif/cluster_file.h"
+#include "tools/whatif/keys.h"
+
+namespace failsim::whatif {
+namespace {
+
+using Fields = std::vector<std::string>;  // each "key: value"
+
+// In quotes, unless every reader of YAML takes it for this text anyway.
+std::string scalar(const std::string& text) {
+  const auto is_letter = [](char c) { return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z'); };
+  const auto is_plain = [&](char c) {
+    return is_letter(c) || (c >= '0' && c <= '9') || c == '-' || c == '_' || c == '.' || c == ' ';
+  };
+  constexpr std::string_view kWords[] = {"null", "true", "false", "yes", "no",
+                                         "on",   "off",  "y",     "n"};
+  const bool stands = !text.empty() && is_letter(text.front()) && text.back() != ' ' &&
+                      std::all_of(text.begin(), text.end(), is_plain) &&
+                      std::count(std::begin(kWords), std::end(kWords), folded(text)) == 0;
+  return stands ? text : boost::json::serialize(boost::json::value(text));
+}
+
+std::string between(char open, const std::vector<std::string>& parts, char close) {
+  std::string text(1, open);
+  for (const std::string& part : parts) text += (text.size() == 1 ? "" : ", ") + part;
+  return text + close;
+}
+
+std::string sequence(std::vector<std::string> texts) {
+  for (std::string& text : texts) text = scalar(text);
+  return between('[', texts, ']');
+}
+
+std::string indented(const Fields& lines) {
+  std::string text;
+  for (const std::string& line : lines) {
+    text += "\n  ";
+    for (const char c : line) text += c == '\n' ? std::string("\n  ") : std::string(1, c);
+  }
+  return text;
+}
+
+std::string on_one_line(const std::string& name, const Fields& fields) {
+  return scalar(name) + ": " + between('{', fields, '}');
+}
+
+class FileWriter {
+ public:
+  FileWriter(const ClusterState& state, const Names& names) : state_(state), names_(names) {}
+  std::string write() const;
+
+ private:
+  std::string node(const pb::Node& row) const;
+  std::string group(const pb::Vm& row) const;
+  Fields resources(const pb::Vm& row) const;
+  void add_properties(ObjectKind kind, const std::string& object, Fields& fields) const;
+  bool is_its_own(const PropertySpec& spec, const std::string& object, const Value& value) const;
+
+  const ClusterState& state_;
+  const Names& names_;
+};
+
+std::string FileWriter::write() const {
+  const NodeId witness = state_.cluster().witness();
+  const char* const kind = witness == kShareWitness ? "share" : "disk";
+  std::string text = "failsim-cluster: 1\nname: " + scalar(state_.cluster().name()) +
+                     "\nwitness: " + (witness == kNoNode ? "none" : kind) + "\n";
+  if (names_.sites != std::vector{site_name(1)}) text += "sites: " + sequence(names_.sites) + "\n";
+  text += "networks: " + sequence(names_.networks) + "\n";
+  const auto section = [&text](const char* key, const Fields& lines) {
+    if (!lines.empty()) text += std::string("\n") + key + ":" + indented(lines) + "\n";
+  };
+  const auto lines_of = [this](const auto& rows, auto line_of) {
+    Fields lines;
+    for (const auto& [key, row] : rows) lines.push_back((this->*line_of)(*row));
+    return lines;
+  };
+  Fields settings;
+  add_properties(ObjectKind::kCluster, "", settings);
+  section("settings", settings);
+  section("nodes", lines_of(state_.nodes(), &FileWriter::node));
+  section("vms", lines_of(state_.vms(), &FileWriter::group));
+  section("groups", lines_of(state_.groups_without_vm(), &FileWriter::group));
+  return text;
+}
+
+std::string FileWriter::node(const pb::Node& row) const {
+  Fields fields = {"memory: " + exact_size(row.memory_bytes())};
+  if (names_.sites.size() > 1) {
+    fields.push_back("site: " + scalar(names_.sites[state_.layout().site_of(row.id()) - 1]));
+  }
+  if (row.paused()) fields.emplace_back("state: paused");
+  add_properties(ObjectKind::kNode, row.name(), fields);
+  return on_one_line(names_.nodes.at(row.id()), fields);
+}
+
+void add_vm(const pb::Vm& vm, Fields& fields) {
+  const request::Form& form = *request::find_form("vm create");
+  pb::Request request;
+  *request.mutable_create_vm()->mutable_config() = vm.config();
+  const request::Typed typed = request::typed_of(form, request, nullptr);
+  fields.push_back("memory: " + exact_size(vm.config().memory_bytes()));
+  for (const auto& [option, value] : typed.options) {
+    if (option == "--memory" || option == "--modelled") continue;
+    fields.push_back(option.substr(2) + ": " + value);
+  }
+  if (!vm.config().modelled()) fields.emplace_back("modelled: false");
+  if (state_of(vm) == VmState::kPaused) fields.emplace_back("state: paused");
+  if (holds_memory(vm)) return;
+  fields.emplace_back(vm.has_saved_state() ? "state: saved" : "state: off");
+}
+
+std::string FileWriter::group(const pb::Vm& row) const {
+  Fields fields = {"owner: " + scalar(names_.nodes.at(row.owner()))};
+  if (!row.only_group()) add_vm(row, fields);
+  add_properties(ObjectKind::kGroup, row.name(), fields);
+  add_properties(ObjectKind::kVm, row.name(), fields);
+  const Fields lines = resources(row);
+  if (lines.empty()) return on_one_line(row.name(), fields);
+  fields.push_back("resources:" + indented(lines));
+  return scalar(row.name()) + ":" + indented(fields);
+}
+
+Fields FileWriter::resources(const pb::Vm& row) const {
+  Fields lines;
+  for (const ResourceView& view : resources_in(state_, row)) {
+    const pb::Resource* own = state_.resource(view.name);  // those of a VM have no row
+    Fields fields;
+    if (own != nullptr && !own->wanted()) fields.emplace_back("state: offline");
+    if (own != nullptr && !view.depends_on.empty()) {
+      fields.push_back("depends-on: " + sequence(view.depends_on));
+    }
+    add_properties(ObjectKind::kResource, view.name, fields);
+    if (own != nullptr || !fields.empty()) lines.push_back(on_one_line(view.name, fields));
+  }
+  return lines;
+}
+
+void FileWriter::add_properties(ObjectKind kind, const std::string& object, Fields& fields) const {
+  for (const PropertySpec& spec : properties_of(kind)) {
+    if (spec.access == Access::kReadOnly || !state_.is_set(kind, object, spec.name)) continue;
+    const Value value = state_.property(kind, object, spec.name);
+    if (is_layout(spec) || is_its_own(spec, object, value)) continue;
+    std::vector<std::string> texts = texts_of(spec, value, names_);
+    if (spec.name == "ProviderNames") {
+      std::erase_if(texts, [this](const auto& one) { return !state_.group(state_.vm_name(one)); });
+    }
+    const bool is_count = is_number(spec.format) && texts.front() == to_text(value);
+    const std::string shown = spec.format == Format::kMultiSz ? sequence(texts)
+                              : is_count                      ? texts.front()
+                                                              : scalar(texts.front());
+    fields.push_back(std::string(spec.name) + ": " + shown);
+  }
+}
+
+// Whether the cluster has written it, and not a client; or the file says it by a state.
+bool FileWriter::is_its_own(const PropertySpec& spec, const std::string& object,
+                            const Value& value) const {
+  if (spec.kind == ObjectKind::kResource) return spec.name == "PersistentState";
+  if (spec.kind != ObjectKind::kVm) return false;
+  const pb::Vm& vm = *state_.vm(object);
+  if (spec.name == "VmId") return value.text() == vm.vm_id();
+  if (spec.name == "StartMemory") return value.number() == vm.config().memory_bytes() / kMebibyte;
+  return spec.name == "MigrationState";
+}
+
+}  // namespace
+
+std::string to_cluster_file(const ClusterState& state, const Names& names) {
+  return FileWriter(state, names).write();
+}
+
+}  // namespace failsim::whatif

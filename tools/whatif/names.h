@@ -1,0 +1,43 @@
+// What people call their nodes, sites and networks.
+//
+// A cluster numbers them: node-1, site-1, network-1. A file may call them otherwise, and so does
+// all that is told of it.
+#pragma once
+
+#include <map>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "cluster/error.h"
+#include "cluster/property/property_table.h"
+#include "cluster/state/cluster_state.h"
+
+namespace failsim::whatif {
+
+struct Names {
+  std::map<NodeId, std::string> nodes;
+  std::vector<std::string> sites;  // site-1 first
+  std::vector<std::string> networks;
+
+  // Whatever the case of its letters; the error names the nearest one.
+  Result<NodeId> node_called(const std::string& typed) const;
+  Result<SiteId> site_called(const std::string& typed) const;
+};
+
+// Of everything that the cluster has now: as `known` has it, else by its number.
+Names names_of(const ClusterState& state, const Names& known = {});
+
+// The value of a property, which may name nodes or a site, from what people wrote; and back,
+// without nodes that are gone. Only a list has more or less than one text.
+Result<Value> value_of(const PropertySpec& spec, const std::vector<std::string>& texts,
+                       const Names& names);
+std::vector<std::string> texts_of(const PropertySpec& spec, const Value& value, const Names& names);
+
+// In the order in which people list them: HV2 before HV10.
+bool is_before(const std::string& one, const std::string& other);
+
+// A sentence of the cluster with these names for those of its nodes.
+std::string with_own_names(std::string_view sentence, const Names& names);
+
+}  // namespace failsim::whatif

@@ -1,0 +1,231 @@
+#include "tools/whatif/phrases.h"
+
+#include <algorithm>
+#include <map>
+#include <set>
+
+#include "cluster/request/words.h"
+#include "tools/report/wording.h"
+
+namespace failsim::whatif {
+namespace {
+
+using history::counted;
+
+// In whole seconds: nothing is known more exactly.
+std::string about(Duration time) {
+  const Duration seconds = std::max<Duration>(1, (time + kSecond / 2) / kSecond);
+  if (time == 0) return "-";
+  if (seconds < 120) return std::to_string(seconds) + " s";
+  const std::string rest = seconds % 60 == 0 ? "" : " " + std::to_string(seconds % 60) + " s";
+  return std::to_string(seconds / 60) + " min" + rest;
+}
+
+std::size_t moved(const Outcome& outcome) {
+  return outcome.count(Fate::Kind::kRestarts) + outcome.count(Fate::Kind::kMoves);
+}
+
+std::string rules_of(const Outcome& outcome, Fate::Kind kind) {
+  std::set<std::string_view> rules;
+  for (const Fate& fate : outcome.fates) {
+    if (fate.kind == kind) rules.insert(fate.rule);
+  }
+  return list_of({rules.begin(), rules.end()});
+}
+
+std::string answer_of(const std::map<Verdict, std::size_t>& counts, std::size_t cases) {
+  constexpr std::string_view kWhat[] = {"", "VMs share a node that should be apart",
+                                        "the node cannot be emptied", "some VMs stay down",
+                                        "the whole cluster stops"};
+  std::string answer;
+  for (auto one = counts.rbegin(); one != counts.rend() && one->first != Verdict::kFine; ++one) {
+    answer += (answer.empty() ? "" : "; ") + std::string(kWhat[static_cast<int>(one->first)]);
+    if (one->second == cases) continue;
+    answer += " in " + std::to_string(one->second) + " of " + std::to_string(cases) + " cases";
+  }
+  return answer;
+}
+
+// The groups whose fates differ: the first by its name, and how many more.
+std::string first_difference(const Outcome& before, const Outcome& after, const Names& names) {
+  std::map<std::string, std::pair<std::string, std::string>> ends;
+  const auto end_of = [&names](const Fate& fate) {
+    const bool is_there = fate.kind != Fate::Kind::kDown && fate.kind != Fate::Kind::kStuck;
+    return is_there ? "on " + names.nodes.at(fate.to) : std::string(name(fate.kind));
+  };
+  for (const Fate& fate : before.fates) ends[fate.group].first = end_of(fate);
+  for (const Fate& fate : after.fates) ends[fate.group].second = end_of(fate);
+  std::erase_if(ends, [](const auto& one) { return one.second.first == one.second.second; });
+  if (ends.empty() || before.has_quorum != after.has_quorum) return "-";
+  constexpr std::size_t kNamed = 3;
+  std::string text;
+  std::size_t named = 0;
+  for (const auto& [group, end] : ends) {
+    if (named == kNamed) return text + " and " + std::to_string(ends.size() - named) + " more";
+    text += (named == 0 ? "" : ", ") + group + " " + (end.second.empty() ? "runs on" : end.second);
+    ++named;
+  }
+  return text;
+}
+
+}  // namespace
+
+Verdict verdict_of(const Outcome& outcome) {
+  if (!outcome.has_quorum) return Verdict::kNoQuorum;
+  if (outcome.down() > 0) return Verdict::kDown;
+  if (outcome.count(Fate::Kind::kStuck) > 0) return Verdict::kStuck;
+  const bool is_crowded = std::any_of(outcome.fates.begin(), outcome.fates.end(),
+                                      [](const Fate& fate) { return !fate.rule.empty(); });
+  return is_crowded ? Verdict::kCrowded : Verdict::kFine;
+}
+
+bool is_worse(const Outcome* one, const Outcome* other) {
+  return std::pair(verdict_of(*one), one->down()) > std::pair(verdict_of(*other), other->down());
+}
+
+std::string_view name(Verdict verdict) {
+  constexpr std::string_view kNames[] = {"fine", "crowded", "stuck", "down", "no-quorum"};
+  return kNames[static_cast<std::size_t>(verdict)];
+}
+
+std::string_view name(Fate::Kind kind) {
+  constexpr std::string_view kNames[] = {"restarts", "moves", "stays-off", "down", "stuck"};
+  return kNames[static_cast<std::size_t>(kind)];
+}
+
+std::string summary_of(const Outlook& outlook) {
+  const ClusterState& state = outlook.state;
+  std::uint64_t bytes = 0;
+  std::uint64_t used_bytes = 0;
+  std::string absent;
+  for (const auto& [id, node] : state.nodes()) {
+    bytes += node->memory_bytes();
+    used_bytes += state.memory_in_use(id);
+    if (node->state() == pb::NODE_UP && !node->paused()) continue;
+    absent += "; " + outlook.names.nodes.at(id) +
+              (node->state() == pb::NODE_UP ? " is paused" : " is Down");
+  }
+  const std::size_t others = state.groups_without_vm().size();
+  const NodeId witness = state.cluster().witness();
+  const char* const kind = witness == kShareWitness ? "a file share" : "a disk";
+  return counted(state.nodes().size(), "node") + ", " + counted(state.vms().size(), "VM") + ", " +
+         (others == 0 ? "" : counted(others, "other group") + ", ") + show_size(used_bytes) +
+         " of " + show_size(bytes) + " in use, " + (witness == kNoNode ? "no" : kind) + " witness" +
+         absent;
+}
+
+std::string_view question_of(CaseKind kind) {
+  constexpr std::string_view kQuestions[] = {"One node is lost", "Two nodes are lost at once",
+                                             "A site is lost", "A network is lost",
+                                             "A node is drained and stopped"};
+  return kQuestions[static_cast<std::size_t>(kind)];
+}
+
+std::string changes_of(const std::vector<std::string>& changes) {
+  return list_of({changes.begin(), changes.end()});
+}
+
+std::string title_of(const Case& one) {
+  if (one.kind == CaseKind::kPair) return one.of.front() + " and " + one.of.back() + " are lost";
+  if (one.kind == CaseKind::kDrain) return one.of.front() + " is drained";
+  const bool says_kind = one.kind == CaseKind::kNode || one.of.front().starts_with(name(one.kind));
+  return (says_kind ? "" : std::string(name(one.kind)) + " ") + one.of.front() + " is lost";
+}
+
+std::string result_of(const Outcome& outcome) {
+  const bool is_drain = outcome.of.kind == CaseKind::kDrain;
+  switch (verdict_of(outcome)) {
+    case Verdict::kNoQuorum:
+      return is_drain ? "no quorum once it is stopped" : "no quorum: everything stops";
+    case Verdict::kDown:
+      return std::to_string(outcome.down()) + " down: " + rules_of(outcome, Fate::Kind::kDown);
+    case Verdict::kStuck:
+      return std::to_string(outcome.count(Fate::Kind::kStuck)) +
+             " cannot leave: " + rules_of(outcome, Fate::Kind::kStuck);
+    case Verdict::kCrowded:
+      return "everything runs, but not apart";
+    case Verdict::kFine:
+      break;
+  }
+  return "everything runs";
+}
+
+std::vector<Tally> tallies_of(const Outlook& outlook) {
+  std::vector<Tally> tallies;
+  for (const CaseKind kind : kCaseKinds) {
+    std::map<Verdict, std::size_t> counts;
+    std::size_t cases = 0;
+    Duration longest = 0;
+    for (const Outcome& outcome : outlook.outcomes) {
+      if (outcome.of.kind != kind) continue;
+      ++counts[verdict_of(outcome)];
+      ++cases;
+      longest = std::max(longest, outcome.recovery);
+    }
+    if (cases == 0) continue;
+    Tally tally{std::string(question_of(kind)), answer_of(counts, cases), counts.rbegin()->first};
+    if (tally.worst == Verdict::kFine) {
+      const char* const after = kind == CaseKind::kDrain ? "it is empty" : "everything runs again";
+      tally.answer = longest == 0 ? "nothing stops" : after + (" within " + about(longest));
+    }
+    tallies.push_back(std::move(tally));
+  }
+  return tallies;
+}
+
+Cells outcome_headings() {
+  return {"If", "Votes left", "Moved", "Takes", "Spare memory", "Then"};
+}
+
+Cells cells_of(const Outcome& outcome) {
+  const bool stands_still = !outcome.has_quorum && outcome.of.kind != CaseKind::kDrain;
+  return {title_of(outcome.of),
+          std::to_string(outcome.votes_left) + " of " + std::to_string(outcome.votes),
+          stands_still ? "-" : std::to_string(moved(outcome)),
+          about(outcome.recovery),
+          stands_still ? "-" : show_size(outcome.spare_bytes),
+          result_of(outcome)};
+}
+
+Cells fate_headings() {
+  return {"Group", "Fate", "From", "To", "After", "Why"};
+}
+
+Cells cells_of(const Fate& fate, const Names& names) {
+  const bool is_nowhere = fate.kind == Fate::Kind::kDown || fate.kind == Fate::Kind::kStuck;
+  return {fate.group,
+          std::string(name(fate.kind)),
+          names.nodes.at(fate.from),
+          is_nowhere ? "-" : names.nodes.at(fate.to),
+          about(fate.after),
+          fate.rule.empty() ? "" : fate.rule + ": " + fate.reason};
+}
+
+bool differ(const Outcome& one, const Outcome& other) {
+  const auto is_same = [](const Fate& a, const Fate& b) {
+    return a.group == b.group && a.kind == b.kind && a.to == b.to && a.rule == b.rule;
+  };
+  return one.has_quorum != other.has_quorum || about(one.recovery) != about(other.recovery) ||
+         !std::equal(one.fates.begin(), one.fates.end(), other.fates.begin(), other.fates.end(),
+                     is_same);
+}
+
+Cells difference_headings() {
+  return {"If", "As it is", "With the change", "What is otherwise"};
+}
+
+std::vector<Cells> differences_of(const Outlook& before, const Outlook& after) {
+  const auto told = [](const Outcome& one) {
+    return result_of(one) + (one.recovery == 0 ? "" : " (" + about(one.recovery) + ")");
+  };
+  std::vector<Cells> rows;
+  for (std::size_t i = 0; i < before.outcomes.size(); ++i) {
+    const Outcome& was = before.outcomes[i];
+    const Outcome& is = after.outcomes[i];
+    if (!differ(was, is)) continue;
+    rows.push_back({title_of(was.of), told(was), told(is), first_difference(was, is, after.names)});
+  }
+  return rows;
+}
+
+}  // namespace failsim::whatif

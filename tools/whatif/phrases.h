@@ -1,0 +1,54 @@
+// The words that the table, the JSON and the page of an outlook share.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "tools/whatif/outlook.h"
+
+namespace failsim::whatif {
+
+using Cells = std::vector<std::string>;
+
+// The worst last.
+enum class Verdict : std::uint8_t { kFine, kCrowded, kStuck, kDown, kNoQuorum };
+Verdict verdict_of(const Outcome& outcome);
+bool is_worse(const Outcome* one, const Outcome* other);
+// "fine", "crowded", "stuck", "down", "no-quorum".
+std::string_view name(Verdict verdict);
+// "restarts", "moves", "stays-off", "down", "stuck".
+std::string_view name(Fate::Kind kind);
+
+// "3 nodes with 768 GiB, 12 VMs that use 400 GiB, a file share witness".
+std::string summary_of(const Outlook& outlook);
+// "One node is lost".
+std::string_view question_of(CaseKind kind);
+// One after the other, as they were typed.
+std::string changes_of(const std::vector<std::string>& changes);
+// "HV01 and HV02 are lost".
+std::string title_of(const Case& one);
+// "2 down: memory".
+std::string result_of(const Outcome& outcome);
+
+// How the cases of one kind end.
+struct Tally {
+  std::string question;
+  std::string answer;  // "some VMs stay down in 1 of 3 cases"
+  Verdict worst = Verdict::kFine;
+};
+std::vector<Tally> tallies_of(const Outlook& outlook);
+
+Cells outcome_headings();
+Cells cells_of(const Outcome& outcome);
+Cells fate_headings();
+Cells cells_of(const Fate& fate, const Names& names);
+
+// Whether anybody would notice; memory to spare does not count.
+bool differ(const Outcome& one, const Outcome& other);
+// The cases of two outlooks that do, a row each.
+Cells difference_headings();
+std::vector<Cells> differences_of(const Outlook& before, const Outlook& after);
+
+}  // namespace failsim::whatif

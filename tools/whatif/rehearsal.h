@@ -1,0 +1,84 @@
+// A leader without a world: it decides and applies as a cluster does, and every host does as it is
+// told.
+//
+// Those who decide are the cluster's own (cluster/failover/), and so is what their commands do
+// (cluster/state/apply.h). There are no heartbeats and no log, and the clock jumps to whatever
+// comes next. The balancer does not take part: it looks every half an hour.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "cluster/failover/failover.h"
+#include "cluster/failover/maintenance.h"
+#include "cluster/failover/resource_watch.h"
+#include "cluster/state/apply.h"
+#include "cluster/state/cluster_state.h"
+#include "tools/whatif/durations.h"
+
+namespace failsim::whatif {
+
+// Whether the group serves: on a node that is Up, and neither starting nor failed.
+bool runs(const ClusterState& state, const pb::Vm& group);
+
+// A copy goes on by itself.
+class Rehearsal {
+ public:
+  // When a group was touched last, and since when it runs; kNever while it does not.
+  struct Trace {
+    Time touched_at = 0;
+    Time runs_since = kNever;
+  };
+
+  // Nodes that have not joined do so.
+  explicit Rehearsal(ClusterState state,
+                     std::uint64_t link_bytes_per_second = kUsualLinkBytesPerSecond);
+
+  const ClusterState& state() const { return state_; }
+  Time now() const { return now_; }
+  // Of the groups that were touched since forget_past().
+  const std::map<std::string, Trace>& traces() const { return traces_; }
+
+  // As a client does. Nothing if it is accepted.
+  std::optional<Error> ask(const pb::Request& request);
+  // They fall silent now, and the clock goes on until their leases are over.
+  void lose(const std::vector<NodeId>& nodes);
+  // Until nothing more happens, or only what is far off or goes on for ever.
+  void settle();
+  // Events, answers and ended tasks, which make a copy slow; and the traces.
+  void forget_past();
+
+ private:
+  // What a host will have done, and the commands that say so.
+  struct Work {
+    std::string vm;
+    std::vector<pb::Command> commands;
+  };
+
+  Applied perform(pb::Command command);
+  void note(const std::string& name);
+  void begin_work(const pb::Vm& vm);
+  void end_work();
+  void change_seats();
+  // Whether that has changed anything. `next_look`: when it may, although no work has ended.
+  bool decide(bool with_maintenance, Time& next_look);
+
+  ClusterState state_;
+  std::uint64_t link_bytes_per_second_;
+  Time now_;
+  Index index_ = 0;
+  Failover failover_;
+  ResourceWatch resources_;
+  Maintenance maintenance_;
+  std::multimap<Time, Work> work_;
+  std::set<std::string> stepping_;       // VMs whose step is among that work
+  std::set<TaskId> carried_;             // migrations that are, or were
+  std::map<NodeId, Time> link_free_at_;  // migrations from a node share its link
+  std::map<std::string, Trace> traces_;
+};
+
+}  // namespace failsim::whatif
