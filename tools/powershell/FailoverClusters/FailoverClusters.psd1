@@ -7,7 +7,8 @@
     AliasesToExport   = @()
     FunctionsToExport = @(
         'Add-ClusterGroup', 'Add-ClusterNode', 'Add-ClusterResource', 'Add-ClusterVirtualMachineRole',
-        'Get-Cluster', 'Get-ClusterAccess', 'Get-ClusterFaultDomain', 'Get-ClusterGroup', 'Get-ClusterLog',
+        'Get-Cluster', 'Get-ClusterAccess', 'Get-ClusterAffinityRule',
+        'Get-ClusterFaultDomain', 'Get-ClusterGroup', 'Get-ClusterLog',
         'Get-ClusterNetwork', 'Get-ClusterNetworkInterface', 'Get-ClusterNode', 'Get-ClusterOwnerNode',
         'Get-ClusterParameter', 'Get-ClusterQuorum', 'Get-ClusterResource', 'Get-ClusterResourceDependency',
         'Get-ClusterResourceType', 'Get-ClusterSharedVolume', 'Get-ClusterSharedVolumeState', 'Move-ClusterGroup',

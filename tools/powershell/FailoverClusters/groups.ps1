@@ -111,3 +111,21 @@ foreach ($command in 'Start-ClusterGroup', 'Stop-ClusterGroup', 'Start-ClusterRe
         }
     }
 }
+
+# The names in the SameNodeRules of groups. Those that keep groups apart are their AntiAffinityClassNames.
+function Get-ClusterAffinityRule {
+    [CmdletBinding()]
+    param([string[]] $Name = '*', [psobject] $CimSession = '.')
+    Invoke-Step $PSCmdlet {
+        $groups = [ordered] @{}
+        foreach ($group in Get-ClusterObject (Get-ConnectionOf (Find-Computer $CimSession -EvenDown)) ClusterGroup) {
+            foreach ($rule in (Get-Setting $group SameNodeRules)) { $groups[$rule] += @($group.Name) }
+        }
+        $rules = foreach ($rule in $groups.GetEnumerator()) {
+            [pscustomobject] @{ Name = $rule.Key; RuleType = 'SameNode'; Groups = $rule.Value; Enabled = [uint32] 1 }
+        }
+        foreach ($one in $Name) {
+            Select-Named @($rules) $one (New-Refusal ClusterObjectNotFound ObjectNotFound "There is no affinity rule '$one'.")
+        }
+    }
+}
