@@ -122,6 +122,7 @@ std::string why_it_waits(const ClusterState& state, const pb::Task& task) {
 }
 
 void begin_waiting_migrations(Change& change) {
+  if (change.state().waiting_jobs().empty()) return;
   Slots slots(change.state());
   const std::vector<TaskId> waiting(change.state().waiting_jobs().begin(),
                                     change.state().waiting_jobs().end());

@@ -29,6 +29,7 @@ Duration post_copy_limit(const ClusterState& state, const pb::Vm& vm, const pb::
 
 PostCopyLimits post_copy_limits(const ClusterState& state) {
   PostCopyLimits limits;
+  if (state.tasks().empty()) return limits;
   for (const auto& [name, vm] : state.vms()) {
     const pb::Task* task = state.job_of(*vm);
     if (task == nullptr || !pages_follow(*vm, *task)) continue;

@@ -10,6 +10,7 @@ add_executable(e2e_test
   fault_test.cc
   fixture_test.cc
   found_in_use_test.cc
+  import_test.cc
   leftovers_test.cc
   lifecycle_test.cc
   maintenance_test.cc

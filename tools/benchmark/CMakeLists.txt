@@ -29,6 +29,7 @@ add_executable(failsim-bench EXCLUDE_FROM_ALL
   migration.cc
   migration_series.cc
   migrations.cc
+  pacemaker_peer.cc
   parallel.cc
   placement.cc
   process_figures.cc
@@ -41,9 +42,10 @@ add_executable(failsim-bench EXCLUDE_FROM_ALL
   statistics.cc
   test_cluster.cc
   virtual.cc
+  whatif.cc
   write_ledger.cc
   writes.cc)
-target_link_libraries(failsim-bench PRIVATE bench_lib leftovers failsim_cli matrix sim storage CLI11::CLI11)
+target_link_libraries(failsim-bench PRIVATE bench_lib leftovers failsim_cli matrix whatif_trial sim storage CLI11::CLI11)
 add_dependencies(failsim-bench failsim)
 set_property(SOURCE scripted.cc PROPERTY COMPILE_DEFINITIONS FAILSIM_SOURCE_DIR="${PROJECT_SOURCE_DIR}"
   FAILSIM_POWERSHELL_DIR="${PROJECT_BINARY_DIR}/tests/powershell/installed")

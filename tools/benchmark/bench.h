@@ -29,6 +29,9 @@ void bench_writes(const Options& options, Report& report);
 void bench_reads(const Options& options, Report& report);
 void bench_failover(const Options& options, Report& report);
 void bench_placement(const Options& options, Report& report);
+void bench_whatif(const Options& options, Report& report);
+void bench_played(const Options& options, Report& report);
+void bench_foretold(const Options& options, Report& report);
 void bench_virtual(const Options& options, Report& report);
 void bench_startup(const Options& options, Report& report);
 void bench_migrations(const Options& options, Report& report);
@@ -61,6 +64,11 @@ inline std::vector<Bench> all_benches() {
       {"reads", "the list of 64 VMs under wrk, for seconds or --count minutes", true, bench_reads},
       {"winrm", "warm commands over WinRM; with --count, so many minutes of them", true,
        bench_winrm},
+      {"whatif", "every case of 64 nodes with 8,000 VMs; 16 with 500 beside Pacemaker", true,
+       bench_whatif},
+      {"played", "drawn cases of whatif, played in virtual time and compared", true, bench_played},
+      {"foretold", "50 drawn clusters of processes lose a node, as whatif has said", true,
+       bench_foretold},
       {"soak", "migrations disturbed at random for --count minutes, each judged", true, bench_soak},
   };
 }

@@ -2,16 +2,11 @@
 #include "cluster/state/placement.h"
 
 #include <chrono>
-#include <filesystem>
-#include <fstream>
-#include <sstream>
 #include <string>
-
-#include <unistd.h>
 
 #include "cluster/vm/vm_state.h"
 #include "tools/benchmark/bench.h"
-#include "tools/benchmark/command.h"
+#include "tools/benchmark/pacemaker_peer.h"
 #include "tools/benchmark/statistics.h"
 
 namespace failsim::bench {
@@ -19,7 +14,6 @@ namespace {
 
 constexpr std::uint64_t kMebibyte = std::uint64_t{1} << 20;
 constexpr std::uint32_t kRuns = 21;
-constexpr std::uint32_t kPeerRuns = 1;
 
 std::string vm_name(std::uint32_t number) {
   return "vm-" + std::to_string(number);
@@ -81,62 +75,6 @@ double median_plan_ms(const ClusterState& state, NodeId lost) {
   return median(runs);
 }
 
-// The same cluster in Pacemaker's words: every VM has to be started, and takes memory.
-std::string pacemaker_cluster(std::uint32_t nodes, std::uint32_t vms) {
-  std::ostringstream text;
-  text << R"(<cib validate-with="pacemaker-3.0" epoch="1" num_updates="0" admin_epoch="0">)"
-       << R"(<configuration><crm_config><cluster_property_set id="options">)"
-       << R"(<nvpair id="o1" name="stonith-enabled" value="false"/>)"
-       << R"(<nvpair id="o2" name="no-quorum-policy" value="ignore"/>)"
-       << R"(<nvpair id="o3" name="placement-strategy" value="balanced"/>)"
-       << "</cluster_property_set></crm_config><nodes>";
-  const auto memory = [&text](const std::string& of, std::uint32_t mebibytes) {
-    text << "<utilization id=\"" << of << "-u\"><nvpair id=\"" << of
-         << "-m\" name=\"memory\" value=\"" << mebibytes << "\"/></utilization>";
-  };
-  for (std::uint32_t id = 1; id <= nodes; ++id) {
-    text << "<node id=\"" << id << "\" uname=\"" << node_name(id) << "\">";
-    memory(node_name(id), vms * 64);
-    text << "</node>";
-  }
-  text << "</nodes><resources>";
-  for (std::uint32_t number = 0; number < vms; ++number) {
-    text << "<primitive id=\"" << vm_name(number)
-         << R"(" class="ocf" provider="pacemaker" type="Dummy">)";
-    memory(vm_name(number), 64);
-    text << "</primitive>";
-  }
-  text << "</resources><constraints/></configuration><status>";
-  for (std::uint32_t id = 1; id <= nodes; ++id) {
-    text << "<node_state id=\"" << id << "\" uname=\"" << node_name(id)
-         << R"(" in_ccm="true" crmd="online" join="member" expected="member"><lrm id=")" << id
-         << R"("><lrm_resources/></lrm></node_state>)";
-  }
-  text << "</status></cib>";
-  return text.str();
-}
-
-// Processor seconds of the scheduler, in milliseconds; nothing if it is not installed.
-std::optional<double> pacemaker_ms(std::uint32_t nodes, std::uint32_t vms, const Report& report) {
-  const auto file = std::filesystem::temp_directory_path() /
-                    ("failsim-placement-" + std::to_string(::getpid()) + ".xml");
-  std::ofstream(file) << pacemaker_cluster(nodes, vms);
-  std::vector<double> runs;
-  for (std::uint32_t run = 0; run < kPeerRuns; ++run) {
-    const CommandResult planned = run_command(
-        {"crm_simulate", "--save-graph", "/dev/null", "--quiet", "--xml-file", file.string()});
-    if (planned.exit != 0) {
-      report.say("crm_simulate says nothing (exit " + std::to_string(planned.exit) +
-                 "): install pacemaker-cli-utils to compare with it. " + planned.errors);
-      break;
-    }
-    runs.push_back(planned.cpu_seconds * 1000);
-  }
-  std::filesystem::remove(file);
-  if (runs.empty()) return std::nullopt;
-  return median(runs);
-}
-
 }  // namespace
 
 void bench_placement(const Options&, Report& report) {
@@ -150,7 +88,7 @@ void bench_placement(const Options&, Report& report) {
   report.expect(after_loss <= kMostMs, "all VMs of a lost node are placed within 50 ms");
 
   const double all = median_plan_ms(cluster_of(32, 1000, false), kNoNode);
-  const std::optional<double> peer = pacemaker_ms(32, 1000, report);
+  const std::optional<double> peer = pacemaker_start_ms(32, 1000, report);
   report.add("1,000 VMs on 32 nodes", "plan_p50", all, "ms",
              peer ? std::optional(Peer{"crm_simulate", *peer}) : std::nullopt);
   if (peer) {

@@ -101,9 +101,9 @@ TestCluster::~TestCluster() {
 }
 
 void TestCluster::up(std::uint32_t nodes, const std::vector<std::string>& more) {
-  std::vector<std::string> words = {
-      "up",       "-n",    std::to_string(nodes), "--name", "bench",
-      "--detach", "--set", "SameSubnetDelay=250", "--set",  "SameSubnetThreshold=3"};
+  std::vector<std::string> words = {"up",    "--name", "bench", "--detach", "--set",
+                                    "SameSubnetDelay=250", "--set", "SameSubnetThreshold=3"};
+  if (nodes != kAsImported) words.insert(words.end(), {"-n", std::to_string(nodes)});
   words.insert(words.end(), more.begin(), more.end());
   const VerbResult result = try_verb(words);
   if (result.exit != 0) cli::fail(Code::kNodeNotAvailable, result.message, "");

@@ -19,6 +19,8 @@ namespace json = boost::json;
 // Of every cluster here: heartbeats each 250 ms, and a node is Down after three without one.
 inline constexpr double kDetectionMs = 250 * 3;
 
+inline constexpr std::uint32_t kAsImported = 0;  // nodes: the file of --import says how many
+
 struct VerbResult {
   int exit = 0;
   json::value answer;   // what stood on standard output; null if that was not JSON

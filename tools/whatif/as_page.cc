@@ -138,7 +138,7 @@ std::string details_of(const Outcome& outcome, const Names& names) {
   for (const Fate& fate : fates) rows += html_row(cells_of(fate, names), "td");
   const std::string lack = outcome.lacking_bytes == 0
                                ? ""
-                               : "; VMs of " + show_size(outcome.lacking_bytes) + " find no room";
+                               : "; " + show_size(outcome.lacking_bytes) + " of VMs find no room";
   const std::string summary =
       html_of(title_of(outcome.of)) + ": " + element("b", html_of(result_of(outcome)) + lack);
   return element("details",

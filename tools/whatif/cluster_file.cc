@@ -45,6 +45,7 @@ ClusterReading read_cluster_file(std::string_view bytes) {
     if (step.waits) {
       if (!problems.empty()) break;  // more would follow from these
       rehearsal.settle();
+      rehearsal.forget_past();
     }
     const std::optional<Error> refused = rehearsal.ask(step.request);
     if (refused) problems.push_back(problem_of(step, *refused, file.names));

@@ -1,6 +1,7 @@
 #include "tools/whatif/phrases.h"
 
 #include <algorithm>
+#include <array>
 #include <map>
 #include <set>
 
@@ -19,6 +20,10 @@ std::string about(Duration time) {
   if (seconds < 120) return std::to_string(seconds) + " s";
   const std::string rest = seconds % 60 == 0 ? "" : " " + std::to_string(seconds % 60) + " s";
   return std::to_string(seconds / 60) + " min" + rest;
+}
+
+bool is_nowhere(const Fate& fate) {
+  return fate.kind == Fate::Kind::kDown || fate.kind == Fate::Kind::kStuck;
 }
 
 std::size_t moved(const Outcome& outcome) {
@@ -46,26 +51,30 @@ std::string answer_of(const std::map<Verdict, std::size_t>& counts, std::size_t 
   return answer;
 }
 
-// The groups whose fates differ: the first by its name, and how many more.
-std::string first_difference(const Outcome& before, const Outcome& after, const Names& names) {
-  std::map<std::string, std::pair<std::string, std::string>> ends;
-  const auto end_of = [&names](const Fate& fate) {
-    const bool is_there = fate.kind != Fate::Kind::kDown && fate.kind != Fate::Kind::kStuck;
-    return is_there ? "on " + names.nodes.at(fate.to) : std::string(name(fate.kind));
-  };
-  for (const Fate& fate : before.fates) ends[fate.group].first = end_of(fate);
-  for (const Fate& fate : after.fates) ends[fate.group].second = end_of(fate);
-  std::erase_if(ends, [](const auto& one) { return one.second.first == one.second.second; });
-  if (ends.empty() || before.has_quorum != after.has_quorum) return "-";
-  constexpr std::size_t kNamed = 3;
-  std::string text;
-  std::size_t named = 0;
-  for (const auto& [group, end] : ends) {
-    if (named == kNamed) return text + " and " + std::to_string(ends.size() - named) + " more";
-    text += (named == 0 ? "" : ", ") + group + " " + (end.second.empty() ? "runs on" : end.second);
-    ++named;
+// The groups that end otherwise: first those that run with the change and not without, or the other
+// way round.
+std::string ends_that_differ(const Outcome& before, const Outcome& after, const Names& names) {
+  if (before.has_quorum != after.has_quorum) return "-";
+  std::map<std::string, std::array<NodeId, 2>> ends;  // kNoNode: it is not where it should be
+  for (const std::size_t side : {0U, 1U}) {
+    for (const Fate& fate : (side == 0 ? before : after).fates) {
+      auto& end = ends.try_emplace(fate.group, std::array{fate.from, fate.from}).first->second;
+      end[side] = is_nowhere(fate) ? kNoNode : fate.to;
+    }
   }
-  return text;
+  const char* const nowhere = after.of.kind == CaseKind::kDrain ? " stuck" : " down";
+  std::vector<std::string> told;
+  for (const bool is_grave : {true, false}) {
+    for (const auto& [group, end] : ends) {
+      if (end[0] == end[1] || is_grave != (end[0] == kNoNode || end[1] == kNoNode)) continue;
+      told.push_back(group + (end[1] == kNoNode ? nowhere : " on " + names.nodes.at(end[1])));
+    }
+  }
+  constexpr std::size_t kNamed = 3;
+  const std::size_t more = told.size() - std::min(told.size(), kNamed);
+  told.resize(told.size() - more);
+  if (more > 0) told.push_back("and " + std::to_string(more) + " more");
+  return told.empty() ? "-" : list_of({told.begin(), told.end()});
 }
 
 }  // namespace
@@ -192,13 +201,12 @@ Cells fate_headings() {
 }
 
 Cells cells_of(const Fate& fate, const Names& names) {
-  const bool is_nowhere = fate.kind == Fate::Kind::kDown || fate.kind == Fate::Kind::kStuck;
   return {fate.group,
           std::string(name(fate.kind)),
           names.nodes.at(fate.from),
-          is_nowhere ? "-" : names.nodes.at(fate.to),
+          is_nowhere(fate) ? "-" : names.nodes.at(fate.to),
           about(fate.after),
-          fate.rule.empty() ? "" : fate.rule + ": " + fate.reason};
+          fate.rule.empty() ? "-" : fate.rule + ": " + fate.reason};
 }
 
 bool differ(const Outcome& one, const Outcome& other) {
@@ -223,7 +231,7 @@ std::vector<Cells> differences_of(const Outlook& before, const Outlook& after) {
     const Outcome& was = before.outcomes[i];
     const Outcome& is = after.outcomes[i];
     if (!differ(was, is)) continue;
-    rows.push_back({title_of(was.of), told(was), told(is), first_difference(was, is, after.names)});
+    rows.push_back({title_of(was.of), told(was), told(is), ends_that_differ(was, is, after.names)});
   }
   return rows;
 }

@@ -1,0 +1,24 @@
+// Whatever the bytes: they are a cluster or there are problems with a sentence; and a cluster can
+// be rehearsed, and is written as a file that is read again. Stops the process if not.
+
+#include <string>
+
+#include "tests/fuzz/target.h"
+#include "tools/whatif/cluster_file.h"
+#include "tools/whatif/outlook.h"
+
+extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+  using namespace failsim;
+  using namespace failsim::whatif;
+  const ClusterReading reading = read_cluster_file(std::string(data, data + size));
+  require(reading.cluster.has_value() == reading.problems.empty());
+  for (const scenario::Problem& problem : reading.problems) require(!problem.text.empty());
+  if (!reading.cluster) return 0;
+  const ClusterFile& file = *reading.cluster;
+  require(read_cluster_file(to_cluster_file(file.state, file.names)).problems.empty());
+  for (const CaseKind kind : {CaseKind::kNode, CaseKind::kDrain}) {
+    const Case first = cases_of(file.state, file.names, kind).front();
+    require(look_ahead(file.state, file.names, {first}).outcomes.front().votes > 0);
+  }
+  return 0;
+}

@@ -1,0 +1,38 @@
+failsim-cluster: 1
+name: all
+witness: share
+sites: [East, "West: #2"]
+networks: [LAN, "1"]
+
+settings:
+  DynamicQuorum: 1
+  LowerQuorumPriorityNodeId: HV02
+  PreferredSite: East
+
+nodes:
+  HV01: {memory: 64GiB, site: East, VirtualSwitches: [LAN]}
+  "Knoten ä": {memory: 32GiB, site: "West: #2", state: paused}
+  HV02: {memory: 96GiB, site: East, Description: "a \"b\"\nc", VirtualSwitches: [LAN]}
+  HV03: {memory: 64GiB, site: East, NodeWeight: 0}
+
+vms:
+  db:
+    owner: HV01
+    memory: 16GiB
+    Priority: 3000
+    resources:
+      Virtual Machine db: {RestartThreshold: 1}
+      watch: {depends-on: [Virtual Machine db]}
+  "no": {owner: HV03, memory: 2GiB, state: off}
+  old: {owner: HV02, memory: 90GiB, state: saved}
+  small: {owner: HV03, memory: 64MiB, dirty-rate: 1MiB/s, modelled: false, state: paused}
+  web: {owner: HV02, memory: 8GiB, PossibleOwners: [HV01, HV02], ProviderNames: [db], VirtualSwitch: LAN}
+
+groups:
+  shop:
+    owner: "Knoten ä"
+    PreferredSite: "West: #2"
+    resources:
+      disk: {OnlineTime: 2000}
+      spare: {state: offline}
+      store: {depends-on: [disk], FailingNodes: [HV03]}

@@ -1,0 +1,125 @@
+#include <array>
+
+#include <gtest/gtest.h>
+
+#include "cluster/property/utf16.h"
+#include "cluster/random.h"
+#include "tests/file_content.h"
+#include "tests/fuzz/target.h"
+#include "tests/tools/whatif/read_cluster.h"
+
+namespace failsim::whatif {
+namespace {
+
+std::string everything() {
+  return content_of(FAILSIM_SOURCE_DIR "/tests/fuzz/seeds/cluster_file_fuzz/everything.yaml");
+}
+
+std::string written_again(const std::string& text) {
+  const ClusterFile file = cluster_of(text);
+  return to_cluster_file(file.state, file.names);
+}
+
+std::string replaced(std::string text, const std::string& from, const std::string& to) {
+  for (std::size_t at = text.find(from); at != std::string::npos;) {
+    text.replace(at, from.size(), to);
+    at = text.find(from, at + to.size());
+  }
+  return text;
+}
+
+std::string problems_of(const std::string& text) {
+  std::string lines;
+  for (const auto& problem : read_cluster_file(text).problems) {
+    lines += scenario::to_line("f", problem);
+  }
+  return lines;
+}
+
+TEST(ClusterFile, IsWrittenAsItWasRead) {
+  EXPECT_EQ(written_again(everything()), everything());
+}
+
+TEST(ClusterFile, NumbersNodesByTheirSitesAndEvictsWhatIsBetween) {
+  const ClusterFile file = cluster_of(everything());
+  const std::map<NodeId, std::string> expected = {
+      {1, "HV01"}, {2, "Knoten ä"}, {3, "HV02"}, {5, "HV03"}};
+  EXPECT_EQ(file.names.nodes, expected);
+  EXPECT_TRUE(file.state.node(4)->evicted());
+  EXPECT_EQ(file.state.cluster_dword("LowerQuorumPriorityNodeId"), 3U);
+}
+
+TEST(ClusterFile, CarriesEveryPropertyThatAClientCanSet) {
+  const std::map<ObjectKind, std::pair<std::string, std::string>> places = {
+      {ObjectKind::kCluster, {"", "settings: {@}"}},
+      {ObjectKind::kVm, {"v", "vms: {v: {owner: node-1, memory: 1GiB, @}}"}},
+      {ObjectKind::kGroup, {"v", "vms: {v: {owner: node-1, memory: 1GiB, @}}"}},
+      {ObjectKind::kResource, {"r", "groups: {g: {owner: node-1, resources: {r: {@}}}}"}}};
+  for (const auto& [kind, place] : places) {
+    for (const PropertySpec& spec : properties_of(kind)) {
+      const bool is_said_otherwise =
+          spec.name == "MigrationState" || spec.name.ends_with("Count") ||
+          (kind == ObjectKind::kResource && spec.name == "PersistentState");
+      if (spec.access == Access::kReadOnly || is_said_otherwise) continue;
+      const std::string field = std::string(spec.name) + ": '" + to_text(default_value(spec)) + "'";
+      const std::string text = "failsim-cluster: 1\nnodes: {node-1: {memory: 8GiB}}\n" +
+                               replaced(place.second, "@", field);
+      EXPECT_TRUE(cluster_of(written_again(text)).state.is_set(kind, place.first, spec.name))
+          << field;
+    }
+  }
+}
+
+TEST(ClusterFile, IsTheSameHoweverItWasSaved) {
+  const std::string text = everything();
+  const std::string of_windows = "\xEF\xBB\xBF" + replaced(text, "\n", "\r\n");
+  const std::string little = utf16le_of_utf8(of_windows).take();
+  std::string big = little;
+  for (std::size_t at = 0; at < big.size(); at += 2) std::swap(big[at], big[at + 1]);
+  const std::string shouted =
+      replaced(replaced(replaced(text, "memory", "Memory"), "owner: HV", "OWNER: hv"),
+               "state: paused", "State: Paused");
+  for (const std::string& saved : {of_windows, little, little.substr(2), big, shouted,
+                                   replaced(text, "\n", "\r"), replaced(text, "\n", "  \n\n")}) {
+    EXPECT_EQ(written_again(saved), text);
+  }
+}
+
+TEST(ClusterFile, TellsWhatIsWrongAndWhere) {
+  const std::vector<std::array<std::string, 3>> mistakes = {
+      {"Priority:", "Prioritty:",
+       "f:22:5: There is no \"Prioritty\" here. Did you mean \"Priority\"?"},
+      {"owner: HV01", "owner: HV1",
+       "f:20:5: owner: There is no node \"HV1\". Did you mean \"HV01\"?"},
+      {"    memory: 16GiB\n", "", "f:19:3: db: Its memory is missing."},
+      {"16GiB", "65GiB", "f:19:3: HV01 has 65536 MiB of memory free and the VM needs 66560 MiB."},
+      {"[HV01, HV02]", "[HV01]", "VM 'web' is on HV02"},
+      {"  old:", "  WEB:", "f:29:3: \"web\" is given twice, in another case."},
+      {"ä", "\xE4", "f:14:1: This line is neither UTF-8 nor UTF-16. Save it as UTF-8."},
+      {"failsim-cluster", "failsim", "f:1:1: This is not the file of a cluster"},
+      {"name: all", "name: " + std::string(kLongestClusterFile, 'a'), "8 MiB at most"}};
+  for (const auto& [from, to, told] : mistakes) {
+    const std::string problems = problems_of(replaced(everything(), from, to));
+    EXPECT_NE(problems.find(told), std::string::npos) << problems;
+  }
+}
+
+TEST(ClusterFile, HoldsForTruncationsAndRandomChanges) {
+  const std::string text = everything();
+  const auto feed = [](const std::string& input) {
+    const std::vector<std::uint8_t> data(input.begin(), input.end());
+    EXPECT_EQ(LLVMFuzzerTestOneInput(data.data(), data.size()), 0);
+  };
+  for (std::size_t size = 0; size <= text.size(); size += 5) feed(text.substr(0, size));
+  constexpr std::string_view kSigns = "{}[]:,#&*'\" \n0;aZ";
+  Random random(1);
+  for (int round = 0; round < 600; ++round) {
+    const std::string piece = random.below(2) == 0
+                                  ? std::string(kSigns.substr(random.below(kSigns.size()), 1))
+                                  : text.substr(random.below(text.size()), random.below(30));
+    feed(std::string(text).replace(random.below(text.size()), random.below(4), piece));
+  }
+}
+
+}  // namespace
+}  // namespace failsim::whatif

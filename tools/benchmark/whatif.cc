@@ -1,0 +1,185 @@
+// How long `failsim whatif` takes, and whether a cluster does as it says: the benches whatif,
+// played and foretold.
+#include <fstream>
+#include <stdexcept>
+
+#include <unistd.h>
+
+#include "cluster/random.h"
+#include "cluster/request/typed.h"
+#include "tools/benchmark/bench.h"
+#include "tools/benchmark/command.h"
+#include "tools/benchmark/pacemaker_peer.h"
+#include "tools/benchmark/test_cluster.h"
+#include "tools/client/cluster_view.h"
+#include "tools/whatif/phrases.h"
+#include "tools/whatif/trial/drawn_cluster.h"
+#include "tools/whatif/trial/played.h"
+
+namespace failsim::bench {
+namespace {
+
+using whatif::CaseKind;
+
+constexpr whatif::DrawnShape kLargest{.nodes = 64, .vms = 8000, .percent_in_use = 80, .sites = 2};
+constexpr whatif::DrawnShape kMiddle{.nodes = 16, .vms = 500, .percent_in_use = 80, .sites = 2};
+
+std::string name_of(const whatif::DrawnShape& shape) {
+  return std::to_string(shape.nodes) + " nodes, " + std::to_string(shape.vms) + " VMs";
+}
+
+// On disk, for as long as it lives.
+class DrawnFile {
+ public:
+  DrawnFile(std::uint64_t seed, const whatif::DrawnShape& shape)
+      : text_(whatif::drawn_cluster(seed, shape)),
+        path_(cli::fs::temp_directory_path() / ("failsim-whatif-" + cli::random_hex(4) + ".yaml")),
+        undo_([path = path_] { cli::remove_file(path); }) {
+    std::ofstream(path_) << text_;
+  }
+
+  const std::string& path() const { return path_; }
+  whatif::ClusterFile read() const {
+    whatif::ClusterReading reading = whatif::read_cluster_file(text_);
+    if (!reading.cluster) throw std::runtime_error(to_line(path_, reading.problems.front()));
+    return std::move(*reading.cluster);
+  }
+  // The whole command, which reads the file, too.
+  CommandResult ask(const std::string& option, const std::string& value) const {
+    CommandResult result = run_command({beside("failsim"), "whatif", path_, option, value});
+    if (result.exit != 0) throw std::runtime_error(result.errors);
+    return result;
+  }
+
+ private:
+  const std::string text_;
+  const std::string path_;
+  Undo undo_;
+};
+
+// In a child, so that the cluster is set up once for all cases.
+bool goes_as_foretold(whatif::PlayedCluster& cluster, const whatif::Places& foretold,
+                      const whatif::Outcome& outcome, const Report& report) {
+  const pid_t child = ::fork();
+  if (child < 0) throw std::runtime_error("A process could not be started.");
+  if (child > 0) return wait_for_command(child) == 0;
+  std::string surprise;
+  try {
+    surprise = whatif::first_surprise(foretold, cluster.play(outcome.of).places);
+  } catch (const std::runtime_error& error) {
+    surprise = error.what();
+  }
+  if (!surprise.empty()) report.say(title_of(outcome.of) + ": " + surprise);
+  ::_exit(surprise.empty() ? 0 : 1);
+}
+
+void play_sample(const whatif::DrawnShape& shape, std::uint32_t count, std::uint64_t seed,
+                 Report& report) {
+  const whatif::ClusterFile file = DrawnFile(seed, shape).read();
+  Random random(seed);
+  std::vector<whatif::Case> cases = cases_of(file.state, file.names, CaseKind::kNode);
+  for (const whatif::Case& pair : cases_of(file.state, file.names, CaseKind::kPair)) {
+    cases.push_back(pair);
+  }
+  std::vector<whatif::Case> sample;
+  while (sample.size() < count && !cases.empty()) {
+    std::swap(cases[random.below(cases.size())], cases.back());
+    sample.push_back(cases.back());
+    cases.pop_back();
+  }
+  const whatif::Outlook outlook = look_ahead(file.state, file.names, sample);
+  whatif::PlayedCluster cluster(file, seed);
+  std::size_t alike = 0;
+  for (const whatif::Outcome& outcome : outlook.outcomes) {
+    if (goes_as_foretold(cluster, places_foretold(file.state, outcome), outcome, report)) ++alike;
+  }
+  report.add(name_of(shape), "as_foretold", static_cast<double>(alike), "cases",
+             Peer{"played", static_cast<double>(sample.size())});
+  report.expect(alike == sample.size(), name_of(shape) + ": every VM is where it was foretold");
+}
+
+// When nothing has changed for a while; none without a quorum.
+whatif::Places places_at_rest(const TestCluster& cluster, const std::string& lost) {
+  using Clock = std::chrono::steady_clock;
+  cli::Client client = cluster.new_client();
+  whatif::Places places;
+  Clock::time_point changed_at = Clock::now();
+  const auto is_at_rest = [&] {
+    const json::object view = cli::cluster_view(client);
+    if (!cli::flag_in(view, "quorum")) places.clear();
+    if (!cli::flag_in(view, "quorum")) return Clock::now() > changed_at + std::chrono::seconds(3);
+    const VerbResult groups = cluster.try_verb({"group", "list"});
+    if (groups.exit != 0) return false;
+    whatif::Places found;
+    for (const json::value& group : groups.answer.as_array()) {
+      const std::string owner = cli::text_in(group.as_object(), "owner_node");
+      if (owner == lost || cli::enum_name_in(group.as_object(), "state") != "Online") continue;
+      found[cli::text_in(group.as_object(), "name")] = request::node_named(owner);
+    }
+    if (std::exchange(places, found) != found) changed_at = Clock::now();
+    return Clock::now() > changed_at + std::chrono::seconds(2);
+  };
+  if (!wait_until(is_at_rest, std::chrono::minutes(1))) {
+    throw std::runtime_error("The cluster does not come to rest.");
+  }
+  return places;
+}
+
+}  // namespace
+
+void bench_whatif(const Options& options, Report& report) {
+  const DrawnFile largest(options.seed, kLargest);
+  const std::map<CaseKind, double> most_seconds = {{CaseKind::kNode, 10}, {CaseKind::kPair, 60}};
+  for (const CaseKind kind : whatif::kCaseKinds) {
+    const CommandResult result = largest.ask("--only", std::string(name(kind)));
+    const std::string of = name_of(kLargest) + ", every " + std::string(name(kind));
+    const auto most = most_seconds.find(kind);
+    const bool has_limit = most != most_seconds.end();
+    report.add(of, "time", result.seconds, "s",
+               has_limit ? std::optional(Peer{"limit", most->second}) : std::nullopt);
+    report.add(of, "cpu", result.cpu_seconds, "s");
+    if (has_limit) report.expect(result.seconds <= most->second, of + " is within its limit");
+  }
+  const DrawnFile middle(options.seed, kMiddle);
+  const std::optional<double> peer = pacemaker_loss_ms(kMiddle.nodes, kMiddle.vms, report);
+  report.add(name_of(kMiddle) + ", one node", "cpu", middle.ask("--lose", "HV1").cpu_seconds * 1000,
+             "ms", peer ? std::optional(Peer{"crm_simulate", *peer}) : std::nullopt);
+  report.add(name_of(kMiddle) + ", every node", "cpu",
+             middle.ask("--only", "node").cpu_seconds * 1000, "ms");
+}
+
+void bench_played(const Options& options, Report& report) {
+  constexpr std::uint32_t kSample = 100;
+  play_sample(kMiddle, kSample, options.seed, report);
+  if (!options.is_short)
+    play_sample(kLargest, options.count.value_or(kSample), options.seed, report);
+}
+
+void bench_foretold(const Options& options, Report& report) {
+  const std::uint32_t count = options.count.value_or(50);
+  std::map<whatif::Verdict, double> verdicts;
+  std::uint32_t alike = 0;
+  for (std::uint64_t seed = options.seed; seed < options.seed + count; ++seed) {
+    whatif::DrawnShape shape = whatif::small_shape(seed);
+    shape.has_equal_nodes = false;
+    const DrawnFile drawn(seed, shape);
+    const whatif::ClusterFile file = drawn.read();
+    const whatif::Case one = cases_of(file.state, file.names, CaseKind::kNode)[seed % shape.nodes];
+    const whatif::Outcome outcome = look_ahead(file.state, file.names, {one}).outcomes.front();
+    ++verdicts[verdict_of(outcome)];
+    const TestCluster cluster(kAsImported, {"--import", drawn.path()});
+    const std::string lost = node_name(one.nodes.front());
+    cluster.kill_node(lost);
+    const std::string surprise =
+        whatif::first_surprise(places_foretold(file.state, outcome), places_at_rest(cluster, lost));
+    if (surprise.empty()) ++alike;
+    report.expect(surprise.empty(), "seed " + std::to_string(seed) + ": " + surprise);
+  }
+  report.add("one node is killed", "as_foretold", alike, "clusters",
+             Peer{"drawn", static_cast<double>(count)});
+  for (const auto& [verdict, times] : verdicts) {
+    report.add("one node is killed", std::string(name(verdict)), times, "clusters");
+  }
+}
+
+}  // namespace failsim::bench
