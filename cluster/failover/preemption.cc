@@ -26,7 +26,7 @@ std::uint64_t lowest_priority(const ClusterState& state) {
 }
 
 std::int64_t memory_of(const pb::Vm& vm) {
-  return static_cast<std::int64_t>(vm.config().memory_bytes());
+  return static_cast<std::int64_t>(assigned_memory(vm));
 }
 
 pb::Command stop(const pb::Vm& vm, const pb::Vm& by) {
@@ -83,6 +83,7 @@ Preemption::RoomPlan Preemption::cheapest(const Placement& placement, const pb::
   const std::uint64_t most = std::min<std::uint64_t>(
       priority_of(state, vm), state.cluster_dword("MinimumNeverPreemptPriority"));
   const auto cost = [](const RoomPlan& one) { return std::pair(one.highest, one.stopped.size()); };
+  const auto wanted = static_cast<std::int64_t>(vm.config().memory_bytes());
   RoomPlan best;
   for (const Candidate& node : placement.candidates(vm.name(), vm.config().memory_bytes())) {
     if (node.excluded != Candidate::Exclusion::kNoRoom) continue;
@@ -90,12 +91,12 @@ Preemption::RoomPlan Preemption::cheapest(const Placement& placement, const pb::
     std::int64_t room = yield.room;
     RoomPlan plan;
     for (const auto& [priority, other] : yield.stoppable) {
-      if (room >= memory_of(vm) || priority >= most) break;
+      if (room >= wanted || priority >= most) break;
       room += memory_of(*other);
       plan.highest = priority;
       plan.stopped.push_back(other);
     }
-    plan.is_enough = room >= memory_of(vm);
+    plan.is_enough = room >= wanted;
     if (plan.is_enough && (!best.is_enough || cost(plan) < cost(best))) best = plan;
   }
   return best;
