@@ -5,7 +5,6 @@ add_library(whatif STATIC
   as_page.cc
   as_text.cc
   cluster_file.cc
-  durations.cc
   fates.cc
   file_entries.cc
   file_reader.cc

@@ -189,7 +189,7 @@ std::string as_page(const Answer& answer) {
   for (const CaseKind kind : kCaseKinds) body += section_of(outlook, kind);
   body += element("footer",
                   "Made by failsim whatif, by the rules of failsim. Windows may choose other nodes "
-                  "where several will do. Only memory counts, not processors or storage. The time "
+                  "where several will do. Only memory counts, not processors. The time "
                   "of a loss is that until the VMs are started; that of a drain is their memory "
                   "over the speed of the link.");
   return "<!doctype html>\n<html lang=\"en\"><head><meta charset=\"utf-8\">"

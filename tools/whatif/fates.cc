@@ -8,6 +8,7 @@
 #include "cluster/state/group_rules.h"
 #include "cluster/state/placement.h"
 #include "cluster/state/planned_migration.h"
+#include "cluster/state/volumes.h"
 
 namespace failsim::whatif {
 namespace {
@@ -47,6 +48,8 @@ void Explainer::why_not(const pb::Vm& group, Fate& fate) {
     tell(fate, "FailoverThreshold", "it may not fail over once more");
   } else if (group.is_preempted()) {
     tell(fate, kRuleOfPreemption, "it is stopped to make room for a VM of a higher priority");
+  } else if (!group.only_group() && !is_usable(state_, volume_of(group))) {
+    tell(fate, "volume", "no node that is left reaches " + volume_of(group));
   } else if (fate.kind == Fate::Kind::kDown && owner_lives(state_, group) &&
              !group.waits_for_room()) {
     tell(fate, "resources", "one of its resources does not come online");

@@ -8,6 +8,7 @@
 #include "cluster/request/typed.h"
 #include "cluster/request/words.h"
 #include "cluster/state/object_name.h"
+#include "cluster/state/volumes.h"
 #include "cluster/unicode.h"
 #include "cluster/vm/lifecycle.h"
 #include "tools/scenario/yaml_documents.h"
@@ -23,15 +24,21 @@ using scenario::Position;
 // all runs where the file says: a cluster may well be as they would not let it become.
 enum class Stage : std::uint8_t {
   kMembers,
+  kVolumes,
   kSavedVms,  // one by one: each needs its memory for a moment
   kGroups,
+  kFiles,  // one by one: a node moves those of few VMs at a time
   kResources,
   kDependencies,
   kStates,
   kProperties,
   kCompany,  // SameNodeRules, by which VMs move at once
-  kPausedNodes,
+  kOutOfService,
 };
+
+bool is_first_volume(const std::string& name) {
+  return folded(name) == folded(kFirstVolume);
+}
 
 class FileReader {
  public:
@@ -44,6 +51,7 @@ class FileReader {
                    std::vector<std::string>& names);
   void read_nodes(const Entry& all);
   void read_node(const Entry& entry, Entries& fields, NodeId id);
+  void read_volume(const Entry& entry);
   void read_group(const Entry& entry, bool has_vm);
   void read_vm(const Entry& entry, Entries& fields, NodeId owner);
   void read_resource(const Entry& entry, const std::string& group);
@@ -83,7 +91,7 @@ std::vector<scenario::Problem> FileReader::read(std::string_view text) {
       text, "cluster", problems_, [this](const YAML::Node& root) { read_cluster(root); });
   for (auto& [stage, steps] : steps_) {
     for (SetupStep& step : steps) {
-      step.waits = stage <= Stage::kSavedVms || &step == &steps.front();
+      step.waits = stage <= Stage::kSavedVms || stage == Stage::kFiles || &step == &steps.front();
       file_.steps.push_back(std::move(step));
     }
   }
@@ -120,6 +128,7 @@ void FileReader::read_cluster(const YAML::Node& node) {
   if (const Entry* settings = root.take("settings")) {
     read_properties(Entries(settings->value, "settings", problems_), {ObjectKind::kCluster}, "");
   }
+  each_in(root.take("volumes"), [this](const Entry& volume) { read_volume(volume); });
   each_in(root.take("vms"), [this](const Entry& vm) { read_group(vm, true); });
   each_in(root.take("groups"), [this](const Entry& group) { read_group(group, false); });
   read_properties(root, {}, "");
@@ -186,9 +195,20 @@ void FileReader::read_node(const Entry& entry, Entries& fields, NodeId id) {
   const auto memory = parsed(needed(fields, "memory", entry), parse_node_memory);
   file_.node_memory_bytes[id - 1] = memory.value_or(kMebibyte);
   if (choice(fields.take("state"), {"up", "paused"}) == "paused") {
-    add(Stage::kPausedNodes, entry.position).mutable_pause_node()->set_node(id);
+    add(Stage::kOutOfService, entry.position).mutable_pause_node()->set_node(id);
   }
   read_properties(fields, {ObjectKind::kNode}, node_name(id));
+}
+
+void FileReader::read_volume(const Entry& entry) {
+  Entries fields(entry.value, "A volume", problems_);
+  if (!is_first_volume(entry.key)) {
+    add(Stage::kVolumes, entry.position).mutable_add_volume()->set_name(entry.key);
+  }
+  if (choice(fields.take("state"), {"online", "offline"}) == "offline") {
+    add(Stage::kOutOfService, entry.position).mutable_offline_volume()->set_volume(entry.key);
+  }
+  read_properties(fields, {ObjectKind::kVolume}, entry.key);
 }
 
 void FileReader::read_group(const Entry& entry, bool has_vm) {
@@ -223,6 +243,13 @@ void FileReader::read_vm(const Entry& entry, Entries& fields, NodeId owner) {
       return said;
     });
     if (text) typed.options[option.name()] = *text;
+  }
+  const Entry* volume = fields.take("volume");
+  const auto stored_on = parsed(volume, [](const std::string& name) { return Result(name); });
+  if (stored_on && !is_first_volume(*stored_on)) {
+    auto& move = *add(Stage::kFiles, volume->position).mutable_move_storage();
+    move.set_vm(entry.key);
+    move.set_volume(*stored_on);
   }
   const bool is_modelled = choice(fields.take("modelled"), {"true", "false"}) == "true";
   const auto state = choice(fields.take("state"), {"running", "off", "saved", "paused"});

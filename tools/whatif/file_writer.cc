@@ -6,6 +6,7 @@
 
 #include "cluster/request/typed.h"
 #include "cluster/state/change.h"
+#include "cluster/state/volumes.h"
 #include "cluster/unicode.h"
 #include "tools/whatif/cluster_file.h"
 #include "tools/whatif/keys.h"
@@ -60,6 +61,7 @@ class FileWriter {
 
  private:
   std::string node(const pb::Node& row) const;
+  Fields volumes() const;
   std::string group(const pb::Vm& row) const;
   Fields resources(const pb::Vm& row) const;
   void add_properties(ObjectKind kind, const std::string& object, Fields& fields) const;
@@ -88,6 +90,7 @@ std::string FileWriter::write() const {
   add_properties(ObjectKind::kCluster, "", settings);
   section("settings", settings);
   section("nodes", lines_of(state_.nodes(), &FileWriter::node));
+  section("volumes", volumes());
   section("vms", lines_of(state_.vms(), &FileWriter::group));
   section("groups", lines_of(state_.groups_without_vm(), &FileWriter::group));
   return text;
@@ -103,6 +106,17 @@ std::string FileWriter::node(const pb::Node& row) const {
   return on_one_line(names_.nodes.at(row.id()), fields);
 }
 
+Fields FileWriter::volumes() const {
+  Fields lines;
+  for (const std::string& name : volume_names(state_)) {
+    Fields fields;
+    if (volume_named(state_, name).is_offline()) fields.emplace_back("state: offline");
+    add_properties(ObjectKind::kVolume, name, fields);
+    if (name != kFirstVolume || !fields.empty()) lines.push_back(on_one_line(name, fields));
+  }
+  return lines;
+}
+
 void add_vm(const pb::Vm& vm, Fields& fields) {
   const request::Form& form = *request::find_form("vm create");
   pb::Request request;
@@ -113,6 +127,7 @@ void add_vm(const pb::Vm& vm, Fields& fields) {
     if (option == "--memory" || option == "--modelled") continue;
     fields.push_back(option.substr(2) + ": " + value);
   }
+  if (volume_of(vm) != kFirstVolume) fields.push_back("volume: " + scalar(volume_of(vm)));
   if (!vm.config().modelled()) fields.emplace_back("modelled: false");
   if (state_of(vm) == VmState::kPaused) fields.emplace_back("state: paused");
   if (holds_memory(vm)) return;

@@ -16,9 +16,9 @@ enum class Naming : std::uint8_t { kNothing, kNodes, kNodeNumber, kSite };
 Naming naming_of(const PropertySpec& spec) {
   if (spec.unit == "node") return Naming::kNodeNumber;
   if (spec.name == "PreferredSite") return Naming::kSite;
-  const bool has_nodes =
-      spec.name.ends_with("Owners") || spec.name.ends_with("Owner") || spec.name.ends_with("Nodes");
-  return has_nodes && !is_number(spec.format) ? Naming::kNodes : Naming::kNothing;
+  const bool has_nodes = spec.name.ends_with("Owners") || spec.name == "SharedVolumeOwner" ||
+                         spec.name == "FailingNodes" || spec.name == "UnreachableFrom";
+  return has_nodes ? Naming::kNodes : Naming::kNothing;
 }
 
 Error none_called(Code code, const std::string& what, const std::string& typed,

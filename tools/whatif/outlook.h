@@ -8,8 +8,8 @@
 #include <vector>
 
 #include "cluster/state/cluster_state.h"
-#include "tools/whatif/durations.h"
 #include "tools/whatif/names.h"
+#include "tools/whatif/rehearsal.h"
 
 namespace failsim::whatif {
 

@@ -5,6 +5,7 @@
 
 #include "cluster/state/functional_level.h"
 #include "cluster/state/resource_view.h"
+#include "cluster/state/volumes.h"
 #include "cluster/state/votes.h"
 
 namespace failsim::whatif {
@@ -15,6 +16,20 @@ constexpr Duration kLooksAhead = 15 * 60 * kSecond;
 // A resource that fails wherever it is moves for ever.
 constexpr std::size_t kRoundsAtLeast = 1000;
 constexpr std::size_t kRoundsAGroup = 20;
+
+// Of a guest, beside what properties say (cluster/state/vm_turn.h).
+constexpr Duration kStepTakes = 2 * kMillisecond;
+
+// Until the VM's memory has left its node once, if it has the link for itself.
+Duration time_of_migration(const ClusterState& state, const pb::Vm& vm,
+                           std::uint64_t link_bytes_per_second) {
+  constexpr std::uint64_t kLongestMilliseconds = 24 * kHour / kMillisecond;
+  const std::uint64_t limit =
+      state.property(ObjectKind::kNode, node_name(vm.owner()), "MigrationBandwidthLimit").number();
+  const std::uint64_t rate = std::min(link_bytes_per_second, limit == 0 ? UINT64_MAX : limit);
+  const std::uint64_t milliseconds = assigned_memory(vm) * 1000 / rate;
+  return static_cast<Duration>(std::min(milliseconds, kLongestMilliseconds)) * kMillisecond;
+}
 
 pb::Command end_of_step(const pb::Vm& vm) {
   pb::Command command;
@@ -50,6 +65,9 @@ std::vector<pb::Command> course_of_migration(const pb::Task& task) {
 
 bool runs(const ClusterState& state, const pb::Vm& group) {
   if (!owner_lives(state, group)) return false;
+  const bool has_no_files = !group.only_group() && state.volumes().contains(volume_of(group)) &&
+                            state.volumes().at(volume_of(group))->state() == pb::VOLUME_UNAVAILABLE;
+  if (has_no_files) return false;
   const GroupState found = group_state(state, group);
   return found == GroupState::kOnline || found == GroupState::kPartialOnline;
 }
@@ -68,6 +86,7 @@ Rehearsal::Rehearsal(ClusterState state, std::uint64_t link_bytes_per_second)
     perform(std::move(command));
   }
   failover_.elected(state_);
+  turns_.elected(state_);
   for (const pb::Vm* group : state_.groups()) note(group->name());
 }
 
@@ -99,18 +118,18 @@ void Rehearsal::settle() {
   Time worked_at = now_;
   bool has_work_ended = true;
   for (std::size_t round = 0; round < most; ++round) {
-    Time next_look = kNever;
     // A drain looks at every VM, and has nothing new to say before a move has ended.
-    if (decide(std::exchange(has_work_ended, false) || work_.empty(), next_look)) continue;
-    if (!work_.empty() && work_.begin()->first <= next_look) {
-      end_work();
-      worked_at = now_;
-      has_work_ended = true;
-    } else if (!work_.empty() || next_look <= worked_at + kLooksAhead) {
-      now_ = std::max(next_look, now_ + 1);
-    } else {
-      return;
-    }
+    const Decided decided = decide(has_work_ended || work_.empty());
+    has_work_ended = false;
+    if (decided.has_changed) continue;
+    const Time work_ends =
+        std::min(decided.next_turn, work_.empty() ? kNever : work_.begin()->first);
+    if (work_ends == kNever && decided.next_look > worked_at + kLooksAhead) return;
+    now_ = std::max(now_, std::min(work_ends, decided.next_look));
+    if (now_ < work_ends) continue;
+    end_work();
+    worked_at = now_;
+    has_work_ended = true;
   }
 }
 
@@ -130,6 +149,7 @@ Applied Rehearsal::perform(pb::Command command) {
   ++index_;
   Applied applied = failsim::apply(state_, command, index_);
   for (const std::string& name : applied.vms) note(name);
+  if (applied.nodes || applied.volumes) turns_.volumes_changed(state_);
   maintenance_.look_again();
   return applied;
 }
@@ -138,6 +158,7 @@ void Rehearsal::note(const std::string& name) {
   failover_.vm_changed(state_, name);
   resources_.group_changed(state_, name);
   maintenance_.vm_changed(state_, name);
+  turns_.vm_changed(state_, name);
   const pb::Vm* group = state_.group(name);
   if (group == nullptr) return;
   Trace& trace = traces_[name];
@@ -147,8 +168,8 @@ void Rehearsal::note(const std::string& name) {
 }
 
 void Rehearsal::begin_work(const pb::Vm& vm) {
-  if (vm.has_operation() && stepping_.insert(vm.name()).second) {
-    work_.emplace(now_ + time_of_step(state_, vm), Work{vm.name(), {end_of_step(vm)}});
+  if (vm.has_operation() && !vm.operation().has_wait() && stepping_.insert(vm.name()).second) {
+    work_.emplace(now_ + kStepTakes, Work{vm.name(), {end_of_step(vm)}});
   }
   const pb::Task* job = state_.job_of(vm);
   if (job == nullptr || !carried_.insert(job->id()).second) return;
@@ -157,12 +178,14 @@ void Rehearsal::begin_work(const pb::Vm& vm) {
   work_.emplace(free_at, Work{vm.name(), course_of_migration(*job)});
 }
 
-// All that ends first, at the same moment.
 void Rehearsal::end_work() {
-  now_ = std::max(now_, work_.begin()->first);
   while (!work_.empty() && work_.begin()->first <= now_) {
     Work work = std::move(work_.extract(work_.begin()).mapped());
     stepping_.erase(work.vm);
+    // A step that takes its time is ended by its turn.
+    const pb::Vm* vm = state_.vm(work.vm);
+    if (work.commands.front().has_vm_step() && vm != nullptr && vm->operation().has_wait())
+      continue;
     for (pb::Command& command : work.commands) perform(std::move(command));
     note(work.vm);  // it may have come to another step meanwhile
   }
@@ -180,11 +203,11 @@ void Rehearsal::change_seats() {
   }
 }
 
-bool Rehearsal::decide(bool with_maintenance, Time& next_look) {
+Rehearsal::Decided Rehearsal::decide(bool with_maintenance) {
   const auto self = std::find_if(state_.nodes().begin(), state_.nodes().end(), [](const auto& one) {
     return one.second->state() == pb::NODE_UP;
   });
-  if (self == state_.nodes().end()) return false;
+  if (self == state_.nodes().end()) return {};
   const FailureDetector detector(self->first, {}, state_.detection_times(), now_);
   const LeaseGrantor leases;  // none is in force
   const LeaderView view{state_,  detector, leases, self->first, self->second->incarnation(),
@@ -192,16 +215,18 @@ bool Rehearsal::decide(bool with_maintenance, Time& next_look) {
                         {}};
   const std::map<std::string, Index> on_their_way;  // everything is applied at once
   Decision decision(view, on_their_way);
+  Decided decided;
+  turns_.decide(decision);
+  decided.next_turn = decision.next_look();
   failover_.decide(decision, MigrationConductor());
   resources_.decide(decision);
   if (with_maintenance) maintenance_.decide(decision);
-  next_look = decision.next_look();
-  bool has_changed = false;
+  decided.next_look = decision.next_look();
   for (Proposal& proposal : decision.take_proposals()) {
     const Applied applied = perform(std::move(proposal.command));
-    has_changed = has_changed || applied.nodes || !applied.vms.empty();
+    if (applied.nodes || applied.volumes || !applied.vms.empty()) decided.has_changed = true;
   }
-  return has_changed;
+  return decided;
 }
 
 }  // namespace failsim::whatif

@@ -16,13 +16,17 @@
 #include "cluster/failover/failover.h"
 #include "cluster/failover/maintenance.h"
 #include "cluster/failover/resource_watch.h"
+#include "cluster/failover/turn_watch.h"
 #include "cluster/state/apply.h"
 #include "cluster/state/cluster_state.h"
-#include "tools/whatif/durations.h"
+#include "cluster/units.h"
 
 namespace failsim::whatif {
 
-// Whether the group serves: on a node that is Up, and neither starting nor failed.
+// About what a link of 10 Gbit/s carries.
+inline constexpr std::uint64_t kUsualLinkBytesPerSecond = kGibibyte;
+
+// Whether the group serves: on a node that is Up, with its volume, and neither starting nor failed.
 bool runs(const ClusterState& state, const pb::Vm& group);
 
 // A copy goes on by itself.
@@ -64,8 +68,13 @@ class Rehearsal {
   void begin_work(const pb::Vm& vm);
   void end_work();
   void change_seats();
-  // Whether that has changed anything. `next_look`: when it may, although no work has ended.
-  bool decide(bool with_maintenance, Time& next_look);
+  // Whether that has changed anything; and when the next look may.
+  struct Decided {
+    bool has_changed = false;
+    Time next_turn = kNever;  // of a VM or a volume that takes its time
+    Time next_look = kNever;  // of any other kind
+  };
+  Decided decide(bool with_maintenance);
 
   ClusterState state_;
   std::uint64_t link_bytes_per_second_;
@@ -74,6 +83,7 @@ class Rehearsal {
   Failover failover_;
   ResourceWatch resources_;
   Maintenance maintenance_;
+  TurnWatch turns_;
   std::multimap<Time, Work> work_;
   std::set<std::string> stepping_;       // VMs whose step is among that work
   std::set<TaskId> carried_;             // migrations that are, or were

@@ -54,6 +54,7 @@ TEST(ClusterFile, CarriesEveryPropertyThatAClientCanSet) {
       {ObjectKind::kCluster, {"", "settings: {@}"}},
       {ObjectKind::kVm, {"v", "vms: {v: {owner: node-1, memory: 1GiB, @}}"}},
       {ObjectKind::kGroup, {"v", "vms: {v: {owner: node-1, memory: 1GiB, @}}"}},
+      {ObjectKind::kVolume, {"Data", "volumes: {Data: {@}}"}},
       {ObjectKind::kResource, {"r", "groups: {g: {owner: node-1, resources: {r: {@}}}}"}}};
   for (const auto& [kind, place] : places) {
     for (const PropertySpec& spec : properties_of(kind)) {
@@ -88,13 +89,13 @@ TEST(ClusterFile, IsTheSameHoweverItWasSaved) {
 TEST(ClusterFile, TellsWhatIsWrongAndWhere) {
   const std::vector<std::array<std::string, 3>> mistakes = {
       {"Priority:", "Prioritty:",
-       "f:22:5: There is no \"Prioritty\" here. Did you mean \"Priority\"?"},
+       "f:27:5: There is no \"Prioritty\" here. Did you mean \"Priority\"?"},
       {"owner: HV01", "owner: HV1",
-       "f:20:5: owner: There is no node \"HV1\". Did you mean \"HV01\"?"},
-      {"    memory: 16GiB\n", "", "f:19:3: db: Its memory is missing."},
-      {"16GiB", "65GiB", "f:19:3: HV01 has 65536 MiB of memory free and the VM needs 66560 MiB."},
+       "f:25:5: owner: There is no node \"HV1\". Did you mean \"HV01\"?"},
+      {"    memory: 16GiB\n", "", "f:24:3: db: Its memory is missing."},
+      {"16GiB", "65GiB", "f:24:3: HV01 has 65536 MiB of memory free and the VM needs 66560 MiB."},
       {"[HV01, HV02]", "[HV01]", "VM 'web' is on HV02"},
-      {"  old:", "  WEB:", "f:29:3: \"web\" is given twice, in another case."},
+      {"  old:", "  WEB:", "f:34:3: \"web\" is given twice, in another case."},
       {"ä", "\xE4", "f:14:1: This line is neither UTF-8 nor UTF-16. Save it as UTF-8."},
       {"failsim-cluster", "failsim", "f:1:1: This is not the file of a cluster"},
       {"name: all", "name: " + std::string(kLongestClusterFile, 'a'), "8 MiB at most"}};

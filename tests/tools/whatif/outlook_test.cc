@@ -79,6 +79,15 @@ TEST(Whatif, TheTimeHasDetectionIsolationAndResources) {
   EXPECT_EQ(when("A is lost", text), std::vector<std::string>{"store restarts B 60 s "});
 }
 
+TEST(Whatif, AVmTakesItsBootTimeAndNeedsItsVolume) {
+  const std::string text = three_nodes(
+      "volumes: {Local: {UnreachableFrom: [B, C]}}\n"
+      "vms: {slow: {owner: A, memory: 1GiB, BootTime: 1200000},\n"
+      "      tied: {owner: B, memory: 1GiB, volume: Local}}");
+  EXPECT_EQ(when("A is lost", text),
+            (std::vector<std::string>{"slow restarts C 20 min 10 s ", "tied down - - volume"}));
+}
+
 TEST(Whatif, NamesWhatKeepsAGroupDown) {
   const std::string text = three_nodes(
       "vms: {once: {owner: A, memory: 1GiB, FailoverThreshold: 0}}\n"

@@ -15,6 +15,11 @@ nodes:
   HV02: {memory: 96GiB, site: East, Description: "a \"b\"\nc", VirtualSwitches: [LAN]}
   HV03: {memory: 64GiB, site: East, NodeWeight: 0}
 
+volumes:
+  Volume1: {Speed: 500}
+  Archive: {state: offline}
+  Fast: {UnreachableFrom: [HV03]}
+
 vms:
   db:
     owner: HV01
@@ -26,7 +31,7 @@ vms:
   "no": {owner: HV03, memory: 2GiB, state: off}
   old: {owner: HV02, memory: 90GiB, state: saved}
   small: {owner: HV03, memory: 64MiB, dirty-rate: 1MiB/s, modelled: false, state: paused}
-  web: {owner: HV02, memory: 8GiB, PossibleOwners: [HV01, HV02], ProviderNames: [db], VirtualSwitch: LAN}
+  web: {owner: HV02, memory: 8GiB, volume: Fast, PossibleOwners: [HV01, HV02], ProviderNames: [db], VirtualSwitch: LAN}
 
 groups:
   shop:
