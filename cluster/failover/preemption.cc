@@ -29,6 +29,10 @@ std::int64_t memory_of(const pb::Vm& vm) {
   return static_cast<std::int64_t>(assigned_memory(vm));
 }
 
+bool lacks_only_room(const Candidate& node) {
+  return node.excluded == Candidate::Exclusion::kNoRoom;
+}
+
 pb::Command stop(const pb::Vm& vm, const pb::Vm& by) {
   pb::Command command;
   command.mutable_preempt()->set_vm(vm.name());
@@ -45,13 +49,17 @@ bool Preemption::make_room(const pb::Vm& vm) {
   if (priority < state.cluster_dword("MinimumPreemptorPriority")) return false;
   if (!lowest_priority_) lowest_priority_ = lowest_priority(state);
   if (priority <= *lowest_priority_) return false;
-  if (!placement_) {
-    placement_.emplace(state);
-    look_at_nodes();
-  }
-  RoomPlan best = cheapest(*placement_, vm);
+  if (!placement_) placement_.emplace(state);
+  const std::vector<Candidate> nodes =
+      placement_->candidates(vm.name(), vm.config().memory_bytes());
+  if (std::none_of(nodes.begin(), nodes.end(), lacks_only_room)) return false;
+  if (yields_.empty()) look_at_nodes();
+  RoomPlan best = cheapest(nodes, vm);
   // Between equal plans the order of the nodes decides, for which its own does not carry it.
-  if (best.is_enough && owner_lives(state, vm)) best = cheapest(Placement(state, vm.name()), vm);
+  if (best.is_enough && owner_lives(state, vm)) {
+    best =
+        cheapest(Placement(state, vm.name()).candidates(vm.name(), vm.config().memory_bytes()), vm);
+  }
   for (const pb::Vm* other : best.stopped) {
     decision_.propose("preempt/" + other->name(), stop(*other, vm));
   }
@@ -78,15 +86,16 @@ void Preemption::look_at_nodes() {
   }
 }
 
-Preemption::RoomPlan Preemption::cheapest(const Placement& placement, const pb::Vm& vm) const {
+Preemption::RoomPlan Preemption::cheapest(const std::vector<Candidate>& nodes,
+                                          const pb::Vm& vm) const {
   const ClusterState& state = decision_.state();
   const std::uint64_t most = std::min<std::uint64_t>(
       priority_of(state, vm), state.cluster_dword("MinimumNeverPreemptPriority"));
   const auto cost = [](const RoomPlan& one) { return std::pair(one.highest, one.stopped.size()); };
   const auto wanted = static_cast<std::int64_t>(vm.config().memory_bytes());
   RoomPlan best;
-  for (const Candidate& node : placement.candidates(vm.name(), vm.config().memory_bytes())) {
-    if (node.excluded != Candidate::Exclusion::kNoRoom) continue;
+  for (const Candidate& node : nodes) {
+    if (!lacks_only_room(node)) continue;
     const Yield& yield = yields_.at(node.node);
     std::int64_t room = yield.room;
     RoomPlan plan;

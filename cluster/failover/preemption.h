@@ -38,12 +38,12 @@ class Preemption {
   };
 
   void look_at_nodes();
-  RoomPlan cheapest(const Placement& placement, const pb::Vm& vm) const;
+  RoomPlan cheapest(const std::vector<Candidate>& nodes, const pb::Vm& vm) const;
 
   Decision& decision_;
   std::optional<std::uint64_t> lowest_priority_;
   std::optional<Placement> placement_;
-  std::map<NodeId, Yield> yields_;  // made with it
+  std::map<NodeId, Yield> yields_;
 };
 
 }  // namespace failsim

@@ -15,9 +15,11 @@ Placement::Placement(const ClusterState& state, const std::string& except)
     nodes_[id].memory_free = node->memory_bytes() - reserved_on(state, *node);
     nodes_[id].offer = offer_of(state, *node);
   }
-  for (const char* rule : {"AntiAffinityClassNames", "SameNodeRules"}) {
+  for (const auto& [rule, names] : {std::pair("AntiAffinityClassNames", &GroupRules::apart),
+                                    std::pair("SameNodeRules", &GroupRules::together)}) {
     for (const std::string& group : state.groups_with(rule)) {
-      ruled_.emplace(group, group_rules(state, group));
+      // Of others only their company counts.
+      ruled_[group].*names = state.property(ObjectKind::kGroup, group, rule).texts();
     }
   }
   const auto add = [&](NodeId node, const std::string& vm, std::uint64_t bytes) {

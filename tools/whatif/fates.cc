@@ -104,6 +104,7 @@ void Explainer::why_not_there(const pb::Vm& group, NodeId target, Fate& fate) co
 
 void Explainer::wish_not_met(const pb::Vm& group, Fate& fate) {
   if (!state_.is_set(ObjectKind::kGroup, group.name(), "AntiAffinityClassNames")) return;
+  if (state_.cluster_dword("ClusterEnforcedAntiAffinity") != 0) return;  // it is no mere wish
   for (const Candidate& node : candidates(group, 0)) {
     if (node.node != group.owner() || !node.is_near_others) continue;
     tell(fate, "AntiAffinityClassNames",

@@ -13,6 +13,17 @@
 namespace failsim::whatif {
 namespace {
 
+// Every VM has two such properties, and every case copies them all.
+ClusterState without_what_has_no_meaning(const ClusterState& state) {
+  std::vector<RowChange> rows = state.rows();
+  std::erase_if(rows, [](const RowChange& row) {
+    if (!row.key.starts_with("property/vm/")) return false;
+    const PropertySpec* spec = find(ObjectKind::kVm, row.key.substr(row.key.rfind('/') + 1));
+    return spec != nullptr && !spec->no_meaning.empty();
+  });
+  return ClusterState::from_rows(rows);
+}
+
 std::vector<NodeId> nodes_up(const ClusterState& state) {
   std::vector<NodeId> up;
   for (const auto& [id, node] : state.nodes()) {
@@ -123,7 +134,7 @@ std::size_t Outcome::count(Fate::Kind kind) const {
 
 Outlook look_ahead(const ClusterState& state, const Names& names, const std::vector<Case>& cases,
                    std::uint64_t link_bytes_per_second) {
-  Rehearsal before(state, link_bytes_per_second);
+  Rehearsal before(without_what_has_no_meaning(state), link_bytes_per_second);
   before.settle();
   before.forget_past();
   const std::vector<const pb::Vm*> groups = before.state().groups();
