@@ -36,6 +36,7 @@ void show_imported(Context& context, const whatif::ClusterFile& file,
   }
   if (context.json()) return context.output().data(endpoints);
   std::vector<Row> rows;
+  rows.reserve(file.names.nodes.size());
   for (const auto& [id, name] : file.names.nodes) {
     rows.push_back({node_name(id), name, show_size(file.node_memory_bytes[id - 1]),
                     std::to_string(file.state.groups_on(id).size())});
@@ -90,9 +91,11 @@ int launch_imported(Context& context, const whatif::ClusterFile& file, LaunchOpt
     Client client(directory, directory.description().value_or(ClusterDescription()),
                   context.options().time_limit);
     whatif::set_up(client, file);
-  } catch (const Failure&) {  // half a cluster would be taken for the whole
+  } catch (Failure& failure) {  // half a cluster that runs would be taken for the whole
     take_down(directory);
-    purge(directory);
+    failure.error.message = "The import has failed: " + failure.error.message;
+    failure.error.next =
+        "The logs are in " + directory.path().string() + ". Try again with --fresh.";
     throw;
   }
   show_imported(context, file, directory);

@@ -12,7 +12,7 @@ namespace failsim::whatif {
 namespace {
 
 // Longer than groups wait for each other unless somebody says so; shorter than they stay Failed.
-constexpr Duration kLooksAhead = 15 * 60 * kSecond;
+constexpr Duration kLooksAhead = kHour / 4;
 // A resource that fails wherever it is moves for ever.
 constexpr std::size_t kRoundsAtLeast = 1000;
 constexpr std::size_t kRoundsAGroup = 20;
