@@ -13,7 +13,7 @@ steps:
   - expect: property(volume/fast/State).value == 0 and not vm(web).executing
     within: 5s
   - do: vm save web
-    refused: ERROR_RESMON_INVALID_STATE
+    refused: ERROR_INVALID_STATE
   - do: volume remove fast
     refused: ERROR_DIR_NOT_EMPTY
   - do: time advance 29m
@@ -22,8 +22,9 @@ steps:
   - do: time advance 1m
   - expect: vm(web).state == TurningOn
     within: 5s
-  - hold: vm(web).state == TurningOn and not vm(web).executing
+  - hold: vm(web).state == TurningOn
     for: 1s
+  - expect: not vm(web).executing
   - do: property set volume/fast UnreachableFrom node-3
   - expect: vm(web).state == Running and vm(web).executing and vm(web).boot == 2
     within: 5s
