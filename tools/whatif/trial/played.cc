@@ -8,7 +8,8 @@
 namespace failsim::whatif {
 namespace {
 
-constexpr Duration kPatience = kHour;
+constexpr Duration kPatience = kHour;            // of a drain, whose VMs have real sizes
+constexpr Duration kRestsWithin = 20 * kSecond;  // when no task is open
 constexpr Duration kGlance = 50 * kMillisecond;
 constexpr std::uint64_t kAskedAtOnce = 256;
 
@@ -110,6 +111,7 @@ void PlayedCluster::ask(pb::Request request) {
 Time PlayedCluster::come_to_rest(Duration quiet) {
   const Time limit = world_.now() + kPatience;
   Time changed_at = world_.now();
+  Time busy_at = world_.now();
   std::uint64_t last_event = state().cluster().last_event();
   const auto is_busy = [this] {
     const auto& tasks = state().tasks();
@@ -118,7 +120,9 @@ Time PlayedCluster::come_to_rest(Duration quiet) {
            });
   };
   while (world_.now() < changed_at + quiet || is_busy()) {
-    if (world_.now() > limit) throw std::runtime_error("The cluster does not come to rest.");
+    if (is_busy()) busy_at = world_.now();
+    if (world_.now() > std::min(limit, busy_at + quiet + kRestsWithin))
+      throw std::runtime_error("The cluster does not come to rest.");
     world_.run_for(kGlance);
     world_.follow_members(state());
     const std::uint64_t newest = state().cluster().last_event();
