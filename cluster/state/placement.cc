@@ -15,9 +15,11 @@ Placement::Placement(const ClusterState& state, const std::string& except)
     nodes_[id].memory_free = node->memory_bytes() - reserved_on(state, *node);
     nodes_[id].offer = offer_of(state, *node);
   }
-  for (const char* rule : {"AntiAffinityClassNames", "SameNodeRules"}) {
+  for (const auto& [rule, names] : {std::pair("AntiAffinityClassNames", &GroupRules::apart),
+                                    std::pair("SameNodeRules", &GroupRules::together)}) {
     for (const std::string& group : state.groups_with(rule)) {
-      ruled_.emplace(group, group_rules(state, group));
+      // Of others only their company counts.
+      ruled_[group].*names = state.property(ObjectKind::kGroup, group, rule).texts();
     }
   }
   const auto add = [&](NodeId node, const std::string& vm, std::uint64_t bytes) {
@@ -84,7 +86,9 @@ Candidate Placement::look_at(const pb::Node& node, const Seeker& seeker) const {
   found.vms = load.vms;
   found.others = load.others;
   found.memory_free = load.memory_free;
+  const bool minds_others = !rules.apart.empty() || !rules.together.empty();
   for (const std::string& other : load.running) {
+    if (!minds_others) break;
     if (other == seeker.vm) continue;
     found.is_near_others = found.is_near_others || rules.is_apart_from(ruled_.at(other));
     found.is_with_mates = found.is_with_mates || rules.is_with(ruled_.at(other));

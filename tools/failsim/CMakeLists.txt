@@ -19,6 +19,7 @@ add_library(failsim_cli STATIC
   group_verbs.cc
   guest_verbs.cc
   http_page.cc
+  import_option.cc
   job_verbs.cc
   limits.cc
   man_page.cc
@@ -49,7 +50,8 @@ add_library(failsim_cli STATIC
   vm_page.cc
   vm_verbs.cc
   volume_verbs.cc
-  watch_verbs.cc)
+  watch_verbs.cc
+  whatif_verbs.cc)
 # Looked up with every build, and written only when it is another one.
 set(commit ${CMAKE_CURRENT_BINARY_DIR}/build_commit.cc)
 add_custom_target(build_commit
@@ -58,7 +60,7 @@ add_custom_target(build_commit
   BYPRODUCTS ${commit} VERBATIM)
 target_sources(failsim_cli PRIVATE ${commit})
 target_link_libraries(failsim_cli
-  PUBLIC process_stage report matrix explore watch http_routes CLI11::CLI11)
+  PUBLIC process_stage report matrix explore whatif watch http_routes CLI11::CLI11)
 
 add_executable(failsim main.cc)
 target_link_libraries(failsim PRIVATE failsim_cli)
