@@ -207,6 +207,7 @@ void Failover::decide(Decision& decision, const MigrationConductor& migrations) 
   const bool all_started = was_all_started(view);
   std::optional<Placement> placement;
   Preemption preemption(decision);
+  bool is_room_made = false;  // for one of a higher priority than those that follow
   Batch gone("its owner is gone");
   Batch put_off_before("it was off and may run again");
   std::vector<const pb::Vm*> without_room;
@@ -221,6 +222,8 @@ void Failover::decide(Decision& decision, const MigrationConductor& migrations) 
     if (!placement.has_value()) placement.emplace(view.state);
     const bool stays_off = returns && !starts_with_cluster(view.state, name);
     if (is_held_back(decision, *vm, stays_off)) continue;
+    // Else the first of those that are stopped takes its room back before the last has given its.
+    if (is_room_made && has_owner && vm->is_preempted()) continue;
     const auto to = new_owner(*placement, *vm, goes_back, stays_off);
     if (!to.has_value()) {
       if (!has_owner) take_resources_offline(decision, *vm);
@@ -228,8 +231,9 @@ void Failover::decide(Decision& decision, const MigrationConductor& migrations) 
       const pb::Task* task = view.state.job_of(*vm);
       if (task != nullptr && task->job().phase() != 0) {
         decision.propose(migration_key(name), abort_without_owner(*vm, *task));
-      } else if (!preemption.make_room(*vm) && holds_memory(*vm) &&
-                 is_guest_dead(view.state, *vm)) {
+      } else if (preemption.make_room(*vm)) {
+        is_room_made = true;
+      } else if (holds_memory(*vm) && is_guest_dead(view.state, *vm)) {
         without_room.push_back(vm);
       }
       continue;

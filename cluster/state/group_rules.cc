@@ -144,7 +144,10 @@ Duration starts_after_providers(const ClusterState& state, const std::string& gr
   for (const std::string& name : providers.texts()) {
     const pb::Vm* provider = state.group(state.vm_name(name));
     if (provider == nullptr) continue;  // it was deleted
-    if (group_state(state, *provider) != GroupState::kOnline) return kNever;
+    // One whose node is gone reads Online until it has failed over.
+    const bool is_lost =
+        is_guest_dead(state, *provider) || state.node(provider->owner())->state() != pb::NODE_UP;
+    if (is_lost || group_state(state, *provider) != GroupState::kOnline) return kNever;
     Duration since = provider->online_since_ns();
     for (const pb::Resource* resource : state.resources_of(provider->name())) {
       since = std::max<Duration>(since, resource->since_ns());

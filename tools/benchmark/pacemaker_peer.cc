@@ -14,14 +14,25 @@
 namespace failsim::bench {
 namespace {
 
-// A cluster in Pacemaker's words: every VM has to be started, and takes memory.
-std::string pacemaker_cluster(std::uint32_t nodes, std::uint32_t vms) {
+// The record of a start that has succeeded; the digest is that of no parameters.
+std::string runs_already(std::uint32_t number) {
+  const std::string vm = "vm-" + std::to_string(number);
+  const std::string key = "1:1:0:00000000-0000-0000-0000-000000000000";
+  return "<lrm_resource id=\"" + vm + R"(" class="ocf" provider="pacemaker" type="Dummy">)" +
+         "<lrm_rsc_op id=\"" + vm + R"(_last_0" operation="start" transition-key=")" + key +
+         R"(" transition-magic="0:0;)" + key + R"(" call-id="1" rc-code="0" op-status="0" )" +
+         R"(interval="0" op-digest="f2317cad3d54cec5d7d7aa7d0bf35cf8"/></lrm_resource>)";
+}
+
+// A cluster in Pacemaker's words: every VM takes memory, and runs or has to be started.
+std::string pacemaker_cluster(std::uint32_t nodes, std::uint32_t vms, bool all_run) {
   std::ostringstream text;
   text << R"(<cib validate-with="pacemaker-3.0" epoch="1" num_updates="0" admin_epoch="0">)"
        << R"(<configuration><crm_config><cluster_property_set id="options">)"
        << R"(<nvpair id="o1" name="stonith-enabled" value="false"/>)"
        << R"(<nvpair id="o2" name="no-quorum-policy" value="ignore"/>)"
        << R"(<nvpair id="o3" name="placement-strategy" value="balanced"/>)"
+       << (all_run ? R"(<nvpair id="o4" name="enable-startup-probes" value="false"/>)" : "")
        << "</cluster_property_set></crm_config><nodes>";
   const auto memory = [&text](const std::string& of, std::uint32_t mebibytes) {
     text << "<utilization id=\"" << of << "-u\"><nvpair id=\"" << of
@@ -39,11 +50,17 @@ std::string pacemaker_cluster(std::uint32_t nodes, std::uint32_t vms) {
     memory("vm-" + std::to_string(number), 64);
     text << "</primitive>";
   }
-  text << "</resources><constraints/></configuration><status>";
+  text << R"(</resources><constraints/><rsc_defaults><meta_attributes id="defaults">)"
+       << R"(<nvpair id="d1" name="resource-stickiness" value="100"/>)"
+       << "</meta_attributes></rsc_defaults></configuration><status>";
   for (std::uint32_t id = 1; id <= nodes; ++id) {
     text << "<node_state id=\"" << id << "\" uname=\"" << node_name(id)
          << R"(" in_ccm="true" crmd="online" join="member" expected="member"><lrm id=")" << id
-         << R"("><lrm_resources/></lrm></node_state>)";
+         << R"("><lrm_resources>)";
+    for (std::uint32_t number = id - 1; all_run && number < vms; number += nodes) {
+      text << runs_already(number);
+    }
+    text << "</lrm_resources></lrm></node_state>";
   }
   text << "</status></cib>";
   return text.str();
@@ -53,16 +70,11 @@ std::optional<double> plan_ms(std::uint32_t nodes, std::uint32_t vms, bool loses
                               const Report& report) {
   const std::string file = std::filesystem::temp_directory_path() /
                            ("failsim-placement-" + std::to_string(::getpid()) + ".xml");
-  std::ofstream(file) << pacemaker_cluster(nodes, vms);
+  std::ofstream(file) << pacemaker_cluster(nodes, vms, loses_node);
   std::vector<std::string> words = {"crm_simulate", "--save-graph", "/dev/null",
                                     "--quiet",      "--xml-file",   file};
-  CommandResult planned;
-  if (loses_node) {
-    planned =
-        run_command({"crm_simulate", "--quiet", "--simulate", "--in-place", "--xml-file", file});
-    words.insert(words.end(), {"--node-down", node_name(1)});
-  }
-  if (planned.exit == 0) planned = run_command(words);
+  if (loses_node) words.insert(words.end(), {"--node-down", node_name(1)});
+  const CommandResult planned = run_command(words);
   std::filesystem::remove(file);
   if (planned.exit == 0) return planned.cpu_seconds * 1000;
   report.say("crm_simulate says nothing (exit " + std::to_string(planned.exit) +

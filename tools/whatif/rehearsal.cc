@@ -16,8 +16,6 @@ constexpr Duration kLooksAhead = kHour / 4;
 // A resource that fails wherever it is moves for ever.
 constexpr std::size_t kRoundsAtLeast = 1000;
 constexpr std::size_t kRoundsAGroup = 20;
-// A VM that was stopped for another may get the room back, and be stopped again, for ever.
-constexpr int kMostPreemptions = 3;
 
 // Of a guest, beside what properties say (cluster/state/vm_turn.h).
 constexpr Duration kStepTakes = 2 * kMillisecond;
@@ -143,7 +141,6 @@ void Rehearsal::forget_past() {
   state_.trim_replies(0);
   state_.take_changes();
   traces_.clear();
-  preemptions_.clear();
 }
 
 Applied Rehearsal::perform(pb::Command command) {
@@ -226,11 +223,6 @@ Rehearsal::Decided Rehearsal::decide(bool with_maintenance) {
   if (with_maintenance) maintenance_.decide(decision);
   decided.next_look = decision.next_look();
   for (Proposal& proposal : decision.take_proposals()) {
-    if (proposal.command.has_preempt()) {
-      int& times = preemptions_[proposal.command.preempt().vm()];
-      if (times == kMostPreemptions) continue;
-      ++times;
-    }
     const Applied applied = perform(std::move(proposal.command));
     if (applied.nodes || applied.volumes || !applied.vms.empty()) decided.has_changed = true;
   }

@@ -89,7 +89,6 @@ class Rehearsal {
   std::set<TaskId> carried_;             // migrations that are, or were
   std::map<NodeId, Time> link_free_at_;  // migrations from a node share its link
   std::map<std::string, Trace> traces_;
-  std::map<std::string, int> preemptions_;  // of each VM
 };
 
 }  // namespace failsim::whatif

@@ -17,6 +17,6 @@ Name           State  OwnerNode
 ----           -----  ---------
 Cluster Disk 2 Online node-3
 drained: node-1
-Volume 'Volume1' moves only to a node that is Up, not paused, and reaches its disk. See 'failsim volume show Volume1'.
+Volume 'Volume1' moves only to a node that is Up, not paused, and reaches its disk.
 node-2
 #>
