@@ -36,8 +36,8 @@ std::string names_of(const ClusterState& state, const std::vector<NodeId>& nodes
 
 // A VM that runs on the node, or is on its way there, and is kept apart from this one; null if
 // there is none.
-const pb::Vm* conflict_on(const ClusterState& state, const pb::Vm& vm, NodeId node) {
-  const GroupRules rules = group_rules(state, vm.name());
+const pb::Vm* conflict_on(const ClusterState& state, const pb::Vm& vm, const GroupRules& rules,
+                          NodeId node) {
   if (rules.apart.empty()) return nullptr;
   for (const std::string& name : state.groups_with("AntiAffinityClassNames")) {
     const pb::Vm* other = state.group(name);
@@ -112,7 +112,7 @@ std::optional<Error> place_refused(const ClusterState& state, const pb::Vm& vm,
                  "Choose one of them, or change PossibleOwners of its group."};
   }
   const bool is_enforced = state.cluster_dword("ClusterEnforcedAntiAffinity") != 0;
-  const pb::Vm* other = is_enforced ? conflict_on(state, vm, node.id()) : nullptr;
+  const pb::Vm* other = is_enforced ? conflict_on(state, vm, rules, node.id()) : nullptr;
   if (other == nullptr) return std::nullopt;
   return Error{Code::kNoPossibleOwner,
                subject(vm) + " is kept apart from " + called(*other) + ", which runs on " +

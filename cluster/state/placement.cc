@@ -1,12 +1,25 @@
 #include "cluster/state/placement.h"
 
 #include <algorithm>
+#include <array>
 #include <tuple>
 
 #include "cluster/state/change.h"
 #include "cluster/units.h"
 
 namespace failsim {
+namespace {
+
+bool is_better_place(const Candidate& a, const Candidate& b) {
+  const auto rank = [](const Candidate& one) {
+    return std::tuple(one.excluded != Candidate::Exclusion::kNone, one.is_near_others,
+                      !one.is_with_mates, one.preference, one.is_in_other_site,
+                      one.vms + one.others, one.node);
+  };
+  return rank(a) < rank(b);
+}
+
+}  // namespace
 
 Placement::Placement(const ClusterState& state, const std::string& except)
     : state_(state), is_apart_enforced_(state.cluster_dword("ClusterEnforcedAntiAffinity") != 0) {
@@ -22,20 +35,31 @@ Placement::Placement(const ClusterState& state, const std::string& except)
       ruled_[group].*names = state.property(ObjectKind::kGroup, group, rule).texts();
     }
   }
-  const auto add = [&](NodeId node, const std::string& vm, std::uint64_t bytes) {
-    const auto load = nodes_.find(node);
-    if (load != nodes_.end()) take(load->second, vm, bytes);
+  // This runs over every VM for every plan, so nothing in it is looked up by its name or number.
+  struct Host {
+    Load* load = nullptr;
+    Incarnation incarnation = 0;
   };
+  std::array<Host, kLastNode + 1> hosts;
+  for (auto& [id, load] : nodes_) hosts[id] = {&load, state.node(id)->incarnation()};
+  auto ruled = ruled_.begin();
   for (const auto& [name, vm] : state.vms()) {
     if (name == except) continue;
+    while (ruled != ruled_.end() && ruled->first < name) ++ruled;
+    const bool is_ruled = ruled != ruled_.end() && ruled->first == name;
+    const auto add = [&](NodeId node, std::uint64_t bytes) {
+      Load* const load = hosts[node].load;
+      if (load == nullptr) return;
+      load->memory_free -= std::min(load->memory_free, bytes);
+      ++load->vms;
+      if (bytes > 0 && is_ruled) load->running.push_back(ruled->first);
+    };
     const std::uint64_t memory = assigned_memory(*vm);
     // The guests of a former process of the node are gone: they hold nothing of what is placed now.
-    const pb::Node* owner = state.node(vm->owner());
-    const bool held = owner != nullptr && owner->incarnation() == vm->owner_incarnation();
-    if (held) add(vm->owner(), name, holds_memory(*vm) ? memory : 0);
+    const bool held = hosts[vm->owner()].incarnation == vm->owner_incarnation();
+    if (held) add(vm->owner(), holds_memory(*vm) ? memory : 0);
     const pb::Task* job = state.job_of(*vm);
-    if (job != nullptr && job->job().target() != vm->owner())
-      add(job->job().target(), name, memory);
+    if (job != nullptr && job->job().target() != vm->owner()) add(job->job().target(), memory);
   }
   for (const auto& [name, group] : state.groups_without_vm()) {
     if (name != except) take_group(*group);
@@ -112,26 +136,22 @@ std::vector<Candidate> Placement::candidates(const std::string& vm,
   std::vector<Candidate> all;
   all.reserve(state_.nodes().size());
   for (const auto& [id, node] : state_.nodes()) all.push_back(look_at(*node, looking));
-  const auto rank = [](const Candidate& one) {
-    return std::tuple(one.excluded != Candidate::Exclusion::kNone, one.is_near_others,
-                      !one.is_with_mates, one.preference, one.is_in_other_site,
-                      one.vms + one.others, one.node);
-  };
-  std::sort(all.begin(), all.end(),
-            [&](const Candidate& a, const Candidate& b) { return rank(a) < rank(b); });
+  std::sort(all.begin(), all.end(), is_better_place);
   return all;
 }
 
 std::optional<NodeId> Placement::place(const std::string& vm, std::uint64_t memory_bytes,
                                        NodeId except) {
-  std::optional<NodeId> best;
-  for (const Candidate& candidate : candidates(vm, memory_bytes)) {
-    if (candidate.excluded != Candidate::Exclusion::kNone) break;
-    if (!best || best == except) best = candidate.node;
-    if (best != except) break;
+  const Seeker looking = seeker(vm, memory_bytes);
+  std::optional<Candidate> best;
+  for (const auto& [id, node] : state_.nodes()) {
+    const Candidate one = look_at(*node, looking);
+    if (one.excluded != Candidate::Exclusion::kNone) continue;
+    if (!best || best->node == except || (id != except && is_better_place(one, *best))) best = one;
   }
-  if (best) take(nodes_.at(*best), vm, memory_bytes);
-  return best;
+  if (!best) return std::nullopt;
+  take(nodes_.at(best->node), vm, memory_bytes);
+  return best->node;
 }
 
 std::optional<NodeId> Placement::place_on(NodeId node, const std::string& vm,
