@@ -101,7 +101,7 @@ void turn_off_at_work(Change& change, pb::Vm vm) {
 }
 
 bool cancel_work(Change& change, const pb::Task& task) {
-  const std::string object = task.object();
+  const std::string& object = task.object();
   const pb::Vm* found = change.state().vm(object.substr(object.find('/') + 1));
   if (found == nullptr) return false;
   const TaskId id = task.id();

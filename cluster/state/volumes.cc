@@ -15,7 +15,7 @@ namespace {
 
 constexpr int kMegabyteShift = 20;
 // Nothing takes longer, however large it is and however slow its volume.
-constexpr Duration kLongestPassing = 365 * 24 * kHour;
+constexpr Duration kLongestPassing = 365 * (24 * kHour);
 
 std::uint64_t of_volume(const ClusterState& state, const std::string& volume,
                         std::string_view property) {

@@ -1,10 +1,10 @@
 // Each row of the page of states names a scenario; that one has to show what the row says.
 #include "tools/failsim/vm_page.h"
 
+#include <sstream>
 #include <string>
 #include <vector>
 
-#include <boost/algorithm/string.hpp>
 #include <gtest/gtest.h>
 
 #include "cluster/vm/lifecycle.h"
@@ -16,18 +16,23 @@ namespace {
 
 using PageCells = std::vector<std::string>;
 
+std::vector<std::string> parts_between(const std::string& text, char separator) {
+  std::vector<std::string> parts;
+  std::istringstream stream(text);
+  for (std::string part; std::getline(stream, part, separator);) parts.push_back(part);
+  return parts;
+}
+
 std::vector<PageCells> rows_under(const std::string& heading) {
   const std::string page = vm_page();
   const std::size_t begin = page.find("## " + heading);
-  std::vector<std::string> lines;
-  boost::split(lines, page.substr(begin, page.find("\n## ", begin) - begin),
-               boost::is_any_of("\n"));
+  const std::string section = page.substr(begin, page.find("\n## ", begin) - begin);
   std::vector<PageCells> rows;
-  for (const std::string& line : lines) {
+  for (const std::string& line : parts_between(section, '\n')) {
     if (line.find("](../tests/scenarios/") == std::string::npos) continue;
-    PageCells& cells = rows.emplace_back();
-    boost::split(cells, line.substr(1, line.size() - 2), boost::is_any_of("|"));
-    for (std::string& cell : cells) boost::trim(cell);
+    rows.push_back(parts_between(line.substr(1), '|'));
+    // A blank stands on either side; an empty cell has one in all.
+    for (std::string& cell : rows.back()) cell = cell == " " ? "" : cell.substr(1, cell.size() - 2);
   }
   return rows;
 }
@@ -40,10 +45,8 @@ std::string file_of_row(const PageCells& row, const std::string& file) {
 
 // "TurningOn, Running, ...": what was announced, in its order.
 std::string states_announced(const PageCells& row) {
-  std::vector<std::string> lines;
-  boost::split(lines, file_of_row(row, "events.expected"), boost::is_any_of("\n"));
   std::string states;
-  for (const std::string& line : lines) {
+  for (const std::string& line : parts_between(file_of_row(row, "events.expected"), '\n')) {
     if (!line.starts_with("vm-state")) continue;
     const std::size_t to = line.find("-> ") + 3;
     states += line.substr(to, line.find(' ', to) - to) + ", ";
@@ -67,8 +70,8 @@ TEST(VmPage, EveryTransitionIsAskedForAndAnnouncedInItsScenario) {
   ASSERT_EQ(rows.size(), plans().size());
   for (const PageCells& row : rows) {
     EXPECT_NE(states_announced(row).find(row[2]), std::string::npos) << row[0];
-    const std::string verb = boost::trim_copy_if(row[0], boost::is_any_of("`"));
-    const std::string action = verb == row[0] ? "task cancel" : verb;
+    const std::string action =
+        row[0][0] == '`' ? row[0].substr(1, row[0].size() - 2) : "task cancel";
     EXPECT_NE(file_of_row(row, "scenario.yaml").find("do: " + action), std::string::npos) << row[0];
   }
 }

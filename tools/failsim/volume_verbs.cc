@@ -10,7 +10,7 @@ std::string state_of_volume(const json::object& volume) {
 }
 
 std::string space_of_volume(const json::object& volume) {
-  const std::string used = show_size(number_in(volume, "used_bytes"));
+  std::string used = show_size(number_in(volume, "used_bytes"));
   if (is_null_in(volume, "size_bytes")) return used;
   return used + " of " + show_size(number_in(volume, "size_bytes"));
 }

@@ -52,7 +52,7 @@ TEST_F(VmTurns, ANodeThatGoesThroughTheCoordinatorHasHalfTheSpeed) {
   set(ObjectKind::kVolume, "Volume1", "UnreachableFrom", "node-2");
   EXPECT_EQ(time_to_pass(state, "Volume1", 2, kMebibyte), 2 * kSecond);
   EXPECT_EQ(time_to_pass(state, "Volume1", 3, kMebibyte), kSecond);
-  EXPECT_EQ(time_to_pass(state, "Volume1", 3, std::uint64_t{1} << 60), 365 * 24 * kHour);
+  EXPECT_EQ(time_to_pass(state, "Volume1", 3, std::uint64_t{1} << 60), 365 * (24 * kHour));
 }
 
 TEST_F(VmTurns, VolumesAreRowsLikeAnyOther) {
