@@ -74,6 +74,7 @@ void GuestMemory::begin_write(std::uint64_t page) {
 
 void GuestMemory::end_write(std::uint64_t page) {
   dirty_->set(page);
+  last_written_.store(page, std::memory_order_relaxed);
   writing_.store(kNoPage, std::memory_order_release);
 }
 

@@ -41,6 +41,7 @@ class GuestMemory {
   // Around each write to a page while senders may read it; by the one thread that writes.
   void begin_write(std::uint64_t page);
   void end_write(std::uint64_t page);
+  std::uint64_t last_written() const { return last_written_.load(std::memory_order_relaxed); }
   // For a sender that took the page, had it sent and has read it again since: false if the two may
   // have seen different bytes. The page is dirty again then, or is about to be.
   bool is_settled(std::uint64_t page) const;
@@ -56,6 +57,7 @@ class GuestMemory {
   std::byte* memory_ = nullptr;
   std::optional<DirtyBitmap> dirty_;
   std::atomic<std::uint64_t> writing_ = kNoPage;
+  std::atomic<std::uint64_t> last_written_ = 0;
 };
 
 }  // namespace failsim::node

@@ -30,6 +30,13 @@ Duration thread_time() {
   return used.tv_sec * kSecond + used.tv_nsec;
 }
 
+// A guest that writes in order comes back last to what it has just written: who follows it through
+// its pages sends each when it will keep longest. With some distance, so as not to overtake it.
+std::uint64_t behind_writer(std::uint64_t written, std::uint64_t first, std::uint64_t last) {
+  const std::uint64_t pages = last - first + 1;
+  return first + (std::clamp(written, first, last) - first + pages - pages / 8) % pages;
+}
+
 template <typename Each>
 void for_each_page(const PageRuns& runs, Each each) {
   for (const PageRun& run : runs.runs) {
@@ -48,6 +55,40 @@ RoundSender::RoundSender(PageSender& sender, SharedLink& link, GuestMemory& memo
 }
 
 Io RoundSender::send_round(const Hooks& hooks) {
+  return send_all(memory_.dirty(), hooks, {});
+}
+
+Io RoundSender::send_first_round(DirtyBitmap& unsent, const Hooks& hooks) {
+  DirtyBitmap& dirty = memory_.dirty();
+  // Sends those that are wanted, and leaves the others unsent.
+  const auto send_those = [&](auto is_wanted) {
+    return send_all(unsent, hooks, [&](PageRuns& piece) {
+      rest_.clear();
+      for_each_page(piece, [&](std::uint64_t page) {
+        is_wanted(page) ? rest_.append(page) : unsent.set(page);
+      });
+      piece.clear();
+      for (const PageRun& run : rest_.runs) {
+        dirty.take_runs(run.first, run.count, piece, run.first + run.count);
+      }
+      std::swap(piece, rest_);
+    });
+  };
+  std::uint64_t first_left = memory_.pages();
+  std::uint64_t last_left = 0;
+  Io sent = send_those([&](std::uint64_t page) {
+    if (!dirty.test(page)) return true;
+    first_left = std::min(first_left, page);
+    last_left = page;
+    return false;
+  });
+  if (sent != Io::kDone || first_left > last_left) return sent;
+  const std::uint64_t start = behind_writer(memory_.last_written(), first_left, last_left);
+  sent = send_those([start](std::uint64_t page) { return page >= start; });
+  return sent == Io::kDone ? send_those([](std::uint64_t) { return true; }) : sent;
+}
+
+Io RoundSender::send_all(DirtyBitmap& pages, const Hooks& hooks, const Choose& choose) {
   PrecopyRound round(place_.stream, place_.streams);
   for (;;) {
     if (hooks.before_piece) {
@@ -56,12 +97,13 @@ Io RoundSender::send_round(const Hooks& hooks) {
     }
     if (hooks.ends_early && hooks.ends_early()) break;
     piece_.clear();
-    if (!round.take(memory_.dirty(), sender_.frame_budget(), piece_)) break;
-    const std::uint64_t pages = piece_.pages;
+    if (!round.take(pages, sender_.frame_budget(), piece_)) break;
+    if (choose) choose(piece_);
+    const std::uint64_t taken = piece_.pages;
     if (hooks.edit) hooks.edit(piece_);
     const Io sent = send_piece(piece_);
     if (sent != Io::kDone) return sent;
-    if (hooks.after_piece) hooks.after_piece(place_.stream, pages);
+    if (hooks.after_piece) hooks.after_piece(place_.stream, taken);
   }
   const Io sent = send_zero();
   return sent == Io::kDone ? sender_.flush() : sent;

@@ -40,8 +40,15 @@ class RoundSender {
 
   // Every page of this stream that is dirty; everything is on its way when this returns.
   Io send_round(const Hooks& hooks);
+  // The same for the pages that the target has never had, each once. Those that the guest has
+  // written lately are likely to be written again: they go last.
+  Io send_first_round(DirtyBitmap& unsent, const Hooks& hooks);
 
  private:
+  // What becomes of a piece between being taken and being sent; may be empty.
+  using Choose = std::function<void(PageRuns& piece)>;
+
+  Io send_all(DirtyBitmap& pages, const Hooks& hooks, const Choose& choose);
   Io send_piece(const PageRuns& runs);
   void sort_out(const PageRuns& runs);
   Io send_written(const PageRuns& written);

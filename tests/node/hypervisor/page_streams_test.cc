@@ -111,6 +111,30 @@ class PageStreams : public testing::Test {
   std::optional<PageReceiver> receiver;
 };
 
+TEST_F(PageStreams, TheFirstRoundSendsEachPageOnceAndThoseWrittenLatelyLastBehindTheWriter) {
+  for (std::uint64_t page = 8; page < 24; ++page) write(page, std::byte{1});
+  write(15, std::byte{2});
+  DirtyBitmap unsent(source.pages());
+  unsent.set_all();
+  std::vector<std::uint64_t> order;
+  RoundSender::Hooks hooks;
+  hooks.edit = [&order](const PageRuns& piece) {
+    for (const PageRun& run : piece.runs) {
+      for (std::uint64_t i = 0; i < run.count; ++i) order.push_back(run.first + i);
+    }
+  };
+  std::thread receiving([this] { EXPECT_TRUE(receive_round()) << receiver->fault().what; });
+  EXPECT_EQ(rounds->send_first_round(unsent, hooks), Io::kDone);
+  EXPECT_EQ(sender->send_header({FrameType::kRoundEnd}), Io::kDone);
+  receiving.join();
+  ASSERT_EQ(order.size(), source.pages());
+  EXPECT_EQ(
+      std::vector(order.end() - 16, order.end()),
+      (std::vector<std::uint64_t>{13, 14, 15, 16, 17, 18, 19, 20, 21, 22, 23, 8, 9, 10, 11, 12}));
+  EXPECT_EQ(unsent.count() + source.dirty().count(), 0u);
+  EXPECT_EQ(std::memcmp(source.page(0), target.page(0), source.pages() * kPageBytes), 0);
+}
+
 TEST_F(PageStreams, ZeroPagesAreSaidAndNotSent) {
   stamp(kStreamedPages - 1, 1);
   source.dirty().set_all();
