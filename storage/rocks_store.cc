@@ -1,9 +1,9 @@
 #include "storage/rocks_store.h"
 
+#include <algorithm>
 #include <cassert>
 #include <charconv>
 #include <cstdarg>
-#include <cstdio>
 #include <map>
 #include <utility>
 #include <vector>
@@ -12,6 +12,7 @@
 #include <rocksdb/db.h>
 #include <rocksdb/env.h>
 #include <rocksdb/listener.h>
+#include <rocksdb/memtablerep.h>
 #include <rocksdb/table.h>
 #include <rocksdb/write_batch.h>
 
@@ -49,9 +50,9 @@ constexpr const char* kRowEnd = "row0";
 constexpr std::size_t kLogBytes = std::size_t{1} << 20;  // then a new write-ahead log begins
 
 std::string numbered_key(std::string_view prefix, std::uint64_t number) {
-  char key[32];
-  std::snprintf(key, sizeof key, "%020llu", static_cast<unsigned long long>(number));
-  return std::string(prefix) + key;
+  constexpr std::size_t kDigits = 20;
+  const std::string digits = std::to_string(number);
+  return std::string(prefix).append(kDigits - digits.size(), '0').append(digits);
 }
 
 std::string log_key(Index index) {
@@ -101,6 +102,9 @@ rocksdb::Options options_for(const RocksStoreOptions& given) {
   options.write_buffer_size = 64 * kLogBytes;  // never full: begin_new_log()
   options.arena_block_size = std::size_t{16} << 10;
   options.max_background_jobs = 1;
+  // Nothing is read while the node runs: what one thread writes is sorted only for a table.
+  options.memtable_factory = std::make_shared<rocksdb::VectorRepFactory>();
+  options.allow_concurrent_memtable_write = false;
   options.max_open_files = 64;
   options.max_file_opening_threads = 1;
   options.compression = rocksdb::kNoCompression;
@@ -273,12 +277,24 @@ void add_log(const DurableBatch& batch, rocksdb::WriteBatch* out) {
   }
 }
 
+// Of each row the last change: many entries in one batch change the same few.
+std::vector<const RowChange*> last_changes(const std::vector<RowChange>& rows) {
+  std::vector<const RowChange*> last;
+  last.reserve(rows.size());
+  for (auto row = rows.rbegin(); row != rows.rend(); ++row) last.push_back(&*row);
+  const auto key = [](const RowChange* row) -> const std::string& { return row->key; };
+  std::ranges::stable_sort(last, {}, key);
+  last.erase(std::ranges::unique(last, {}, key).begin(), last.end());
+  return last;
+}
+
 void add_rows(const DurableBatch& batch, rocksdb::WriteBatch* out) {
   if (batch.replace_rows) out->DeleteRange(kRowBegin, kRowEnd);
-  for (const RowChange& row : batch.rows) {
-    const std::string key = std::string(kRowPrefix) + row.key;
-    if (row.value)
-      out->Put(key, *row.value);
+  std::string key;
+  for (const RowChange* row : last_changes(batch.rows)) {
+    key.assign(kRowPrefix).append(row->key);
+    if (row->value)
+      out->Put(key, *row->value);
     else
       out->Delete(key);
   }
