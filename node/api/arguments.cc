@@ -73,7 +73,7 @@ bool is_client_character(char c) {
 }
 
 std::string random_client() {
-  std::random_device device;
+  thread_local std::random_device device;  // to make one costs more than the request
   char text[32];
   std::snprintf(text, sizeof text, "api-%08x%08x", device(), device());
   return text;

@@ -2,13 +2,14 @@
 
 #include <array>
 #include <cstring>
+#include <memory>
 #include <stdexcept>
 #include <utility>
 
 #include <boost/endian/conversion.hpp>
+#include <openssl/core_names.h>
 #include <openssl/crypto.h>
 #include <openssl/evp.h>
-#include <openssl/hmac.h>
 #include <openssl/rand.h>
 
 namespace failsim::node {
@@ -24,13 +25,49 @@ std::string nonce() {
   return {reinterpret_cast<const char*>(bytes.data()), bytes.size()};
 }
 
+// HMAC-SHA-256. To find the algorithm and take the key costs ten times what a heartbeat's bytes do,
+// so both are kept.
+class Prover {
+ public:
+  std::string prove(const std::string& key, std::string_view of) {
+    std::array<unsigned char, kProofBytes> bytes;
+    const bool is_done = begin(key) &&
+                         EVP_MAC_update(context_.get(), bytes_of(of), of.size()) == 1 &&
+                         EVP_MAC_final(context_.get(), bytes.data(), nullptr, bytes.size()) == 1;
+    if (!is_done) throw std::runtime_error("OpenSSL cannot compute a proof.");
+    return {reinterpret_cast<const char*>(bytes.data()), bytes.size()};
+  }
+
+ private:
+  static const unsigned char* bytes_of(std::string_view text) {
+    return reinterpret_cast<const unsigned char*>(text.data());
+  }
+
+  bool begin(const std::string& key) {
+    if (key_ == key) return EVP_MAC_init(context_.get(), nullptr, 0, nullptr) == 1;
+    key_.reset();
+    EVP_MAC* const hmac = EVP_MAC_fetch(nullptr, OSSL_MAC_NAME_HMAC, nullptr);
+    if (hmac == nullptr) return false;
+    context_.reset(EVP_MAC_CTX_new(hmac));
+    EVP_MAC_free(hmac);
+    char digest[] = OSSL_DIGEST_NAME_SHA2_256;
+    const OSSL_PARAM parameters[] = {
+        OSSL_PARAM_construct_utf8_string(OSSL_MAC_PARAM_DIGEST, digest, 0),
+        OSSL_PARAM_construct_end()};
+    if (!context_ || EVP_MAC_init(context_.get(), bytes_of(key), key.size(), parameters) != 1) {
+      return false;
+    }
+    key_ = key;
+    return true;
+  }
+
+  std::unique_ptr<EVP_MAC_CTX, decltype(&EVP_MAC_CTX_free)> context_{nullptr, EVP_MAC_CTX_free};
+  std::optional<std::string> key_;  // that the context has
+};
+
 std::string proof(const Secret& secret, std::string_view of) {
-  std::array<unsigned char, kProofBytes> bytes;
-  const auto* const result =
-      HMAC(EVP_sha256(), secret.key.data(), static_cast<int>(secret.key.size()),
-           reinterpret_cast<const unsigned char*>(of.data()), of.size(), bytes.data(), nullptr);
-  if (result == nullptr) throw std::runtime_error("OpenSSL cannot compute a proof.");
-  return {reinterpret_cast<const char*>(bytes.data()), bytes.size()};
+  thread_local Prover prover;
+  return prover.prove(secret.key, of);
 }
 
 // In a time that tells nothing of where they differ.

@@ -66,6 +66,13 @@ pb::Bootstrap settled(pb::Bootstrap bootstrap, const std::string& subnet) {
   return bootstrap;
 }
 
+// To wake for each beat costs a large cluster more than all else that it does at rest. A beat that
+// is read a little late makes nobody silent: the threshold is three intervals or more.
+Duration heartbeats_rest(const ClusterState& state) {
+  constexpr std::size_t kLarge = 16;  // nodes
+  return state.nodes().size() < kLarge ? 0 : std::min(state.heartbeat_interval(), kSecond) / 4;
+}
+
 void mask_leaving(int how) {
   sigset_t signals;
   ::sigemptyset(&signals);
@@ -304,7 +311,8 @@ std::optional<Error> Runtime::open_transport() {
   if (!links) return links.error();
   links_ = links.take();
   auto heartbeats =
-      HeartbeatSocket::open(io_, self_, addresses_, kPeerPort, admission_, config.receive);
+      HeartbeatSocket::open(io_, self_, addresses_, kPeerPort, admission_, config.receive,
+                            [this] { return heartbeats_rest(state()); });
   if (!heartbeats) return heartbeats.error();
   heartbeats_ = heartbeats.take();
   if (faults_ != nullptr) faults_->put_around(links_, heartbeats_);

@@ -10,6 +10,7 @@
 #include "cluster/ids.h"
 #include "cluster/proto/message.pb.h"
 #include "cluster/proto/state.pb.h"
+#include "cluster/time.h"
 #include "node/transport/admission.h"
 
 namespace boost::asio {
@@ -21,13 +22,16 @@ namespace failsim::node {
 class HeartbeatSocket {
  public:
   using Receive = std::function<void(pb::PeerMessage)>;
+  // How long the socket is not looked at after it was read, so that one wake-up takes many beats.
+  // Empty, or 0: each is taken when it comes.
+  using Rest = std::function<Duration()>;
 
   // Binds the address the bootstrap gives this node; an error names address and port. `admission`
   // outlives the socket.
   static Result<std::unique_ptr<HeartbeatSocket>> open(boost::asio::io_context& io, NodeId self,
                                                        const pb::Bootstrap& bootstrap,
                                                        std::uint16_t port, Admission& admission,
-                                                       Receive receive);
+                                                       Receive receive, Rest rest = {});
   virtual ~HeartbeatSocket() = default;
 
   // Sends at once or not at all: a beat that cannot leave now is worth nothing later.

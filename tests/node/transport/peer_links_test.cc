@@ -201,5 +201,30 @@ TEST_F(PeerLinksTest, AHeartbeatIsOneDatagram) {
   EXPECT_EQ(second.counters().heartbeats_received, 1u);
 }
 
+TEST_F(PeerLinksTest, HeartbeatsThatComeWhileTheSocketRestsAreTakenTogether) {
+  std::vector<int> rests_before;  // of each beat
+  int rests = 0;
+  Admission first(
+      1, bootstrap_, [] { return 1; }, Secret());
+  Admission second(
+      2, bootstrap_, [] { return 1; }, Secret());
+  auto sender = HeartbeatSocket::open(io_, 1, bootstrap_, port_, first, [](pb::PeerMessage) {});
+  auto receiver = HeartbeatSocket::open(
+      io_, 2, bootstrap_, port_, second, [&](pb::PeerMessage) { rests_before.push_back(rests); },
+      [&] { return ++rests * kMillisecond; });
+  ASSERT_TRUE(sender.ok());
+  ASSERT_TRUE(receiver.ok());
+  pb::PeerMessage beat = query(1, 2, "");
+  beat.mutable_heartbeat();
+  sender.value()->send(beat);
+  wait_until([&] { return rests == 1; });
+  for (int i = 0; i < 3; ++i) sender.value()->send(beat);
+  wait_until([&] { return rests == 2; });
+  io_.run_one();  // the rest ends, nothing has come, and the socket is watched again
+  sender.value()->send(beat);
+  wait_until([&] { return rests == 3; });
+  EXPECT_EQ(rests_before, (std::vector<int>{0, 1, 1, 1, 2}));
+}
+
 }  // namespace
 }  // namespace failsim::node
