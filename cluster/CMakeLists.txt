@@ -14,7 +14,7 @@ add_library(cluster STATIC
   trouble_invariants.cc
   unicode.cc
   units.cc)
-target_link_libraries(cluster PUBLIC project_options PRIVATE ${UTF8PROC})
+target_link_libraries(cluster PUBLIC project_options PRIVATE ${ISAL} ${UTF8PROC})
 if(FAILSIM_PLANTED_MISTAKES)
   target_sources(cluster PRIVATE mistakes.cc)
   target_compile_definitions(cluster PUBLIC FAILSIM_PLANTED_MISTAKES)

@@ -159,14 +159,21 @@ Time QuorumContact::last_asked(NodeId node, const std::map<NodeId, Time>& lost) 
   return last;
 }
 
-void QuorumContact::executes(const std::string& vm, NodeId node, Time until, Findings& findings) {
+void QuorumContact::executes(const std::string& vm, NodeId node, const Until& until,
+                             Findings& findings) {
   until_[node][vm] = until;
   check(vm, node, until, findings);
 }
 
+void QuorumContact::leased(NodeId node, Findings& findings) {
+  const auto asked = last_asked_.find(node);
+  if (asked == last_asked_.end() || asked->second == kNever) return;
+  for (const auto& [vm, until] : until_[node]) check(vm, node, until, findings);
+}
+
 void QuorumContact::stops(const std::string& vm, NodeId node, Time now) {
   const auto found = until_[node].find(vm);
-  if (found != until_[node].end()) found->second = std::min(found->second, now);
+  if (found != until_[node].end()) found->second = std::min<Time>(found->second, now);
 }
 
 void QuorumContact::check(const std::string& vm, NodeId node, Time until, Findings& findings) {
@@ -315,7 +322,8 @@ void Failovers::deleted(const std::string& vm) {
   lost_.erase(vm);
 }
 
-void Failovers::executes(const std::string& vm, NodeId node, Time until, Findings& findings) {
+void Failovers::executes(const std::string& vm, NodeId node, const Until& until,
+                         Findings& findings) {
   executions_[vm] = Execution{node, until};
   if (lost_.erase(vm) > 0) findings.evaluated("L5");
 }

@@ -31,7 +31,9 @@ class QuorumContact {
   void runs(NodeId node, bool runs, Time now, Findings& findings);
   void died(NodeId node, Time now, Findings& findings);  // with its guests
   void link(NodeId from, NodeId to, bool open, Time now, Findings& findings);
-  void executes(const std::string& vm, NodeId node, Time until, Findings& findings);
+  void executes(const std::string& vm, NodeId node, const Until& until, Findings& findings);
+  // The lease that its guests follow is another.
+  void leased(NodeId node, Findings& findings);
   void stops(const std::string& vm, NodeId node, Time now);
 
  private:
@@ -53,7 +55,7 @@ class QuorumContact {
   std::map<NodeId, std::map<NodeId, Time>> parted_at_;   // whom a node does not reach, since when
   std::map<NodeId, std::map<NodeId, Time>> unheard_at_;  // who does not hear a node, since when
   std::map<NodeId, Time> last_asked_;                    // kNever: it can ask now
-  std::map<NodeId, std::map<std::string, Time>> until_;
+  std::map<NodeId, std::map<std::string, Until>> until_;
 };
 
 // S8: a store that is opened again holds what one of its synced states was: nothing that was
@@ -106,14 +108,14 @@ class Failovers {
   void process_continued(NodeId node);
   void vm_row(const pb::Vm& vm);
   void deleted(const std::string& vm);
-  void executes(const std::string& vm, NodeId node, Time until, Findings& findings);
+  void executes(const std::string& vm, NodeId node, const Until& until, Findings& findings);
   void stops(const std::string& vm, NodeId node);
   void time_passes(Time now, Findings& findings);
 
  private:
   struct Execution {
     NodeId node = kNoNode;
-    Time until = 0;
+    Until until;
   };
   struct Lost {
     NodeId node = kNoNode;

@@ -2,14 +2,17 @@
 // world (the node process in node/, the virtual world in tools/sim/).
 //
 // A world performs the effects of a step in this way:
-//  1. `send_now` leaves at once; `lease_until`, then `transfers`, then `guests` are handed over at
-//     once, in this order: an order that stops something never waits for a disk.
+//  1. `send_now` leaves at once, to each receiver (audience.h); `lease_until`, then `transfers`,
+//  then
+//     `guests` are handed over at once, in this order: an order that stops something never waits
+//     for a disk.
 //  2. `durable`, if not empty, is written as one atomic batch under `sequence`, synced when
 //     durable.needs_sync(). Batches are written in order.
 //  3. When the batch is written, and every earlier one, the world delivers Persisted{sequence} and
 //     then performs `after` of that step, in order. A step without a durable part has its `after`
 //     performed once all earlier batches are written (at once if none is pending).
-// Several steps may be united in one batch if the order of everything above is kept.
+// Several steps may be united in one batch if the order of everything above is kept. Nothing has to
+// wait for a batch that needs no sync: the log derives it again.
 #pragma once
 
 #include <cstdint>
@@ -96,6 +99,11 @@ struct Tick {};
 using Event = std::variant<Tick, MessageReceived, ClientAsks, ClientReads, GuestReport,
                            TransferReport, Persisted, StorageFailed, ProcessDied, Leaving>;
 
+inline bool is_heartbeat(const Event& event) {
+  const auto* received = std::get_if<MessageReceived>(&event);
+  return received != nullptr && received->message.has_heartbeat();
+}
+
 // ---- What a member wants done -------------------------------------------------------------------
 
 struct ReplyToClient {
@@ -170,6 +178,10 @@ struct Effects {
   std::vector<std::uint64_t> new_events;  // numbers of event records applied in this step
 
   void clear() { *this = Effects(); }
+  bool empty() const {
+    return send_now.empty() && durable.empty() && after.empty() && guests.empty() &&
+           transfers.empty() && !lease_until && trace.empty() && new_events.empty();
+  }
 };
 
 }  // namespace failsim

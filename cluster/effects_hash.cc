@@ -5,6 +5,7 @@
 #include <type_traits>
 #include <vector>
 
+#include "cluster/audience.h"
 #include "cluster/state/field_hash.h"
 
 namespace failsim {
@@ -21,7 +22,7 @@ class EffectsHash {
   void add(const Effects& effects) {
     const auto& [send_now, durable, sequence, after, guests, transfers, lease_until, trace,
                  new_events] = effects;
-    add_all(send_now);
+    add_as_sent(send_now);
     add(durable);
     add(sequence);
     add_all(after);
@@ -57,6 +58,12 @@ class EffectsHash {
   void add_optional(const std::optional<Item>& item) {
     add(item.has_value());
     if (item) add(*item);
+  }
+
+  // Whether one message was made for many is not seen.
+  void add_as_sent(const std::vector<pb::PeerMessage>& messages) {
+    add(count_sent(messages));
+    for_each_sent(messages, [this](const pb::PeerMessage& one) { add(one); });
   }
 
   void add(const DurableBatch& batch) {

@@ -32,6 +32,14 @@ void Findings::add(const std::string& label, std::string text) {
   violations_.push_back(Violation{label, std::move(text), now_});
 }
 
+std::map<std::string, std::uint64_t> Findings::evaluations() const {
+  std::map<std::string, std::uint64_t> counts;
+  for (std::size_t row = 0; row < evaluations_.size(); ++row) {
+    if (evaluations_[row] > 0) counts.emplace(kRules[row].label, evaluations_[row]);
+  }
+  return counts;
+}
+
 // ---- raft ---------------------------------------------------------------------------------------
 
 void Elections::leads(NodeId node, Term term, Findings& findings) {
@@ -78,7 +86,7 @@ void Logs::committed(NodeId node, const pb::LogStart& position, Findings& findin
 
 // ---- S1 -----------------------------------------------------------------------------------------
 
-void Executions::executes(const std::string& vm, NodeId node, Time now, Time until,
+void Executions::executes(const std::string& vm, NodeId node, Time now, const Until& until,
                           Findings& findings) {
   if (until <= now) return;
   findings.evaluated("S1");
@@ -97,7 +105,7 @@ void Executions::stops(const std::string& vm, NodeId node, Time now) {
   const auto found = spans_.find(vm);
   if (found == spans_.end()) return;
   const auto span = found->second.find(node);
-  if (span != found->second.end()) span->second.until = std::min(span->second.until, now);
+  if (span != found->second.end()) span->second.until = std::min<Time>(span->second.until, now);
 }
 
 void Executions::node_died(NodeId node, Time now) {

@@ -6,6 +6,7 @@
 // facts, not opinions.
 #pragma once
 
+#include <array>
 #include <cstddef>
 #include <cstdint>
 #include <limits>
@@ -22,6 +23,7 @@
 #include "cluster/proto/state.pb.h"
 #include "cluster/rule_table.h"
 #include "cluster/time.h"
+#include "cluster/until.h"
 
 namespace failsim::invariants {
 
@@ -39,16 +41,17 @@ class Findings {
   void add(const std::string& label, std::string text);
   // From now on what breaks a rule that rests on one history goes there instead.
   void history_forked(Findings& excused) { excused_ = &excused; }
-  void evaluated(RuleLabel label) { ++evaluations_[std::string(label.text)]; }
+  void evaluated(RuleLabel label) { ++evaluations_[label.row]; }
 
   const std::vector<Violation>& violations() const { return violations_; }
-  const std::map<std::string, std::uint64_t>& evaluations() const { return evaluations_; }
+  // By label, of those that were evaluated.
+  std::map<std::string, std::uint64_t> evaluations() const;
 
  private:
   Time now_ = 0;
   Findings* excused_ = nullptr;
   std::vector<Violation> violations_;
-  std::map<std::string, std::uint64_t> evaluations_;
+  std::array<std::uint64_t, std::size(kRules)> evaluations_ = {};
 };
 
 // raft: at most one leader a term.
@@ -82,7 +85,8 @@ class Logs {
 class Executions {
  public:
   // Also when a lease is renewed while it lasts: then `until` is only moved.
-  void executes(const std::string& vm, NodeId node, Time now, Time until, Findings& findings);
+  void executes(const std::string& vm, NodeId node, Time now, const Until& until,
+                Findings& findings);
   void stops(const std::string& vm, NodeId node, Time now);
   void node_died(NodeId node, Time now);
   bool is_executing(const std::string& vm, Time now) const;
@@ -90,7 +94,7 @@ class Executions {
  private:
   struct Span {
     Time from = 0;
-    Time until = 0;
+    Until until;
   };
   std::map<std::string, std::map<NodeId, Span>> spans_;
 };

@@ -15,6 +15,7 @@
 #include "cluster/ids.h"
 #include "cluster/membership/quorum_view.h"
 #include "cluster/mistakes.h"
+#include "cluster/pace.h"
 #include "cluster/raft/raft.h"
 #include "cluster/state/cluster_state.h"
 #include "cluster/time.h"
@@ -35,6 +36,7 @@ struct MemberConfig {
   Index compact_every = 10'000;             // log entries kept before the rows take their place
   Index check_state_every = 10'000;         // log entries between two comparisons of the states
   bool prevents_quorum = false;             // it joins a cluster that runs, and forms none
+  Pace pace = Pace::kQuick;
   [[no_unique_address]] Mistakes mistakes;  // none, in a product
 };
 

@@ -2,6 +2,7 @@
 // (tools/report/judge.h) hands them the facts, and docs/invariants.md is made from this table.
 #pragma once
 
+#include <cstddef>
 #include <span>
 #include <string_view>
 
@@ -96,14 +97,12 @@ constexpr const Rule* find_rule(std::string_view label) {
 
 // The label of a rule. One that is written in the code is looked up by the compiler.
 struct RuleLabel {
-  consteval RuleLabel(const char* label) : text(label) {  // NOLINT: implicit by design
-    for (const Rule& rule : kRules) {
-      if (rule.label == text) return;
-    }
-    throw "There is no such rule.";
+  consteval RuleLabel(const char* label) {  // NOLINT: implicit by design
+    while (row < std::size(kRules) && kRules[row].label != label) ++row;
+    if (row == std::size(kRules)) throw "There is no such rule.";
   }
-  explicit constexpr RuleLabel(const Rule& rule) : text(rule.label) {}
-  std::string_view text;
+  explicit constexpr RuleLabel(const Rule& rule) : row(static_cast<std::size_t>(&rule - kRules)) {}
+  std::size_t row = 0;  // of kRules
 };
 
 }  // namespace failsim::invariants

@@ -43,7 +43,9 @@ class Statements {
   void runs(NodeId node, bool runs);
   void died(NodeId node);
   void leased(NodeId node, Time until) { leased_until_[node] = until; }
-  void executes(const std::string& vm, NodeId node, Time until) { until_[vm][node] = until; }
+  void executes(const std::string& vm, NodeId node, const Until& until) {
+    until_[vm][node] = until;
+  }
   void stops(const std::string& vm, NodeId node);
   void told(const Statement& statement, Time now, Findings& findings);
 
@@ -68,9 +70,9 @@ class Statements {
   Duration lease_ = 0;                            // likewise
   std::set<NodeId> running_;                      // processes that live and are not stopped
   std::map<NodeId, Time> leased_until_;
-  std::map<std::string, std::map<NodeId, Time>> until_;  // by the VM: who may execute it, how long
-  std::map<std::string, Doubt> doubts_;                  // by the sentence that is not so
-  NodeId leader_ = kNoNode;                              // as it was told last
+  std::map<std::string, std::map<NodeId, Until>> until_;  // by the VM: who may execute it, how long
+  std::map<std::string, Doubt> doubts_;                   // by the sentence that is not so
+  NodeId leader_ = kNoNode;                               // as it was told last
 };
 
 }  // namespace failsim::invariants

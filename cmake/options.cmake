@@ -68,4 +68,11 @@ find_package(yaml-cpp 0.7 REQUIRED)
 find_library(ISAL isal REQUIRED)
 find_library(ZSTD zstd REQUIRED)
 find_library(UTF8PROC utf8proc REQUIRED)
+# What the programs allocate with: a third more writes a second than with the C library's. A sanitizer
+# brings its own.
+add_library(allocator INTERFACE)
+if(NOT SANITIZE)
+  find_library(MIMALLOC mimalloc REQUIRED)
+  target_link_libraries(allocator INTERFACE ${MIMALLOC})
+endif()
 include(GoogleTest)

@@ -41,6 +41,7 @@ add_library(node_lib STATIC
   runtime/member_loop.cc
   runtime/node_files.cc
   runtime/node_start.cc
+  runtime/outbox.cc
   runtime/recorder.cc
   runtime/runtime.cc
   runtime/storage_writer.cc
@@ -69,5 +70,5 @@ endif()
 if(TARGET volume_lib AND TARGET hypervisor)
   add_executable(failsim-node main.cc)
   target_link_libraries(failsim-node
-    PRIVATE node_lib volume_lib CLI11::CLI11 RocksDB::rocksdb-shared)
+    PRIVATE allocator node_lib volume_lib CLI11::CLI11 RocksDB::rocksdb-shared)
 endif()

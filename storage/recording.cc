@@ -57,7 +57,7 @@ class Pieces {
 pb::RecordingStart start_of(const MemberConfig& config, const Recovered& recovered, Time now) {
   // The mistakes are not: only the virtual world can make any.
   const auto& [self, incarnation, store_id, bootstrap, random_seed, wall_time_origin_ns,
-               compact_every, check_state_every, prevents_quorum, mistakes] = config;
+               compact_every, check_state_every, prevents_quorum, pace, mistakes] = config;
   const auto& [hard_state, log_start, entries, rows, applied, starts, synced] = recovered;
   pb::RecordingStart start;
   start.set_version(FAILSIM_VERSION);
@@ -71,6 +71,7 @@ pb::RecordingStart start_of(const MemberConfig& config, const Recovered& recover
   start.set_compact_every(compact_every);
   start.set_check_state_every(check_state_every);
   start.set_prevents_quorum(prevents_quorum);
+  start.set_is_quick(pace == Pace::kQuick);
   start.set_now_ns(now);
   *start.mutable_hard_state() = hard_state;
   *start.mutable_log_start() = log_start;
@@ -141,6 +142,7 @@ MemberConfig Recording::config() const {
   config.compact_every = start_.compact_every();
   config.check_state_every = start_.check_state_every();
   config.prevents_quorum = start_.prevents_quorum();
+  config.pace = start_.is_quick() ? Pace::kQuick : Pace::kPlain;
   return config;
 }
 

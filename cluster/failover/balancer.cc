@@ -47,9 +47,7 @@ const pb::Node* place_for(const ClusterState& state, const pb::Vm& vm, std::uint
 }
 
 bool is_migrating(const ClusterState& state) {
-  return !state.waiting_jobs().empty() ||
-         std::any_of(state.vms().begin(), state.vms().end(),
-                     [](const auto& entry) { return entry.second->job() != 0; });
+  return !state.waiting_jobs().empty() || !state.jobs_in_flight().empty();
 }
 
 // Whether there is more to do.

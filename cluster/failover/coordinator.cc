@@ -71,6 +71,7 @@ void Coordinator::report(NodeId from, Incarnation incarnation,
 
 void Coordinator::applied(const ClusterState& state, const Applied& applied, Index index) {
   std::erase_if(on_their_way_, [&](const auto& entry) { return entry.second <= index; });
+  failover_.state_changed();
   for (const std::string& vm : applied.vms) {
     guests_.vm_changed(vm, index, state.vm(vm) != nullptr);
     look_at(state, vm);

@@ -73,6 +73,7 @@ class Decision {
   }
 
   std::vector<Proposal> take_proposals() { return std::move(proposals_); }
+  std::size_t proposed() const { return proposals_.size(); }
   Time next_look() const { return look_again_at_; }
 
  private:

@@ -76,6 +76,7 @@ void take_resources_offline(Decision& decision, const pb::Vm& group) {
 
 void Failover::elected(const ClusterState& state) {
   orphans_.clear();
+  stranded_.clear();
   led_since_ = kNever;
   processes_.clear();
   providers_.elected();
@@ -205,23 +206,30 @@ void Failover::decide(Decision& decision, const MigrationConductor& migrations) 
   if (led_since_ == kNever) led_since_ = view.now;
   if (orphans_.empty()) return;
   const bool all_started = was_all_started(view);
+  const std::vector<const pb::Vm*> ready = in_order(decision, migrations);
+  if (ready == stranded_ && all_started == were_all_started_) return;
+  const std::size_t proposed_before = decision.proposed();
+  bool one_waits = false;  // for a time
   std::optional<Placement> placement;
   Preemption preemption(decision);
   bool is_room_made = false;  // for one of a higher priority than those that follow
   Batch gone("its owner is gone");
   Batch put_off_before("it was off and may run again");
   std::vector<const pb::Vm*> without_room;
-  for (const pb::Vm* vm : in_order(decision, migrations)) {
+  for (const pb::Vm* vm : ready) {
     const std::string& name = vm->name();
     const bool has_owner = owner_lives(view.state, *vm);
     const auto known = processes_.find(vm->owner());  // unless it was added since
     const bool returns =
         all_started && known != processes_.end() && known->second == vm->owner_incarnation();
-    if (returns && !has_owner && waits_for_owner(decision, *vm)) continue;
     const bool goes_back = returns || has_owner;
-    if (!placement.has_value()) placement.emplace(view.state);
     const bool stays_off = returns && !starts_with_cluster(view.state, name);
-    if (is_held_back(decision, *vm, stays_off)) continue;
+    if ((returns && !has_owner && waits_for_owner(decision, *vm)) ||
+        is_held_back(decision, *vm, stays_off)) {
+      one_waits = true;
+      continue;
+    }
+    if (!placement.has_value()) placement.emplace(view.state);
     // Else the first of those that are stopped takes its room back before the last has given its.
     if (is_room_made && has_owner && vm->is_preempted()) continue;
     const auto to = new_owner(*placement, *vm, goes_back, stays_off);
@@ -256,6 +264,9 @@ void Failover::decide(Decision& decision, const MigrationConductor& migrations) 
       decision.propose_all(std::move(batch->keys), std::move(batch->command));
     }
   }
+  stranded_.clear();
+  were_all_started_ = all_started;
+  if (!one_waits && decision.proposed() == proposed_before) stranded_ = ready;
 }
 
 }  // namespace failsim

@@ -33,6 +33,8 @@ class Failover {
   void vm_changed(const ClusterState& state, const std::string& vm);
 
   // Proposes the move of all that may move now, one command for as many as fit.
+  // Some entry was applied.
+  void state_changed() { stranded_.clear(); }
   void decide(Decision& decision, const MigrationConductor& migrations);
 
  private:
@@ -52,6 +54,10 @@ class Failover {
   std::map<NodeId, Incarnation> processes_;  // of the nodes, as the election found them
   ProviderWait providers_;
   Time led_since_ = kNever;  // since the first decision after the election
+  // Those for which the last plan could do nothing. A plan looks at every VM: there is no other
+  // until these or the state have changed.
+  std::vector<const pb::Vm*> stranded_;
+  bool were_all_started_ = false;  // at that plan
 };
 
 }  // namespace failsim

@@ -10,6 +10,8 @@ namespace {
 
 // A source that waits for a lease asks this often.
 constexpr Duration kUrgentLeaseInterval = 2 * kMillisecond;
+// A quorum round for each lease costs the square of the nodes: from so many on they are shared.
+constexpr std::size_t kNodesThatShareRounds = 8;
 
 }  // namespace
 
@@ -58,6 +60,10 @@ std::vector<pb::PeerMessage> Bulletins::beats(Time now) {
   std::vector<pb::PeerMessage> beats;
   for (const NodeId peer : parts_.peers.others()) {
     if (!(layout.are_apart(parts_.peers.self(), peer) ? is_far_due : is_near_due)) continue;
+    if (layout.networks == 1 && !beats.empty() && !is_witness(peer)) {
+      beats.front().set_also_to(beats.front().also_to() | bit_of(peer));
+      continue;
+    }
     for (NetworkId network = 1; network <= layout.networks; ++network) {
       if (layout.networks > 1) said.set_network(network);
       *beats.emplace_back(parts_.peers.envelope(peer)).mutable_heartbeat() = said;
@@ -73,7 +79,8 @@ std::optional<pb::PeerMessage> Bulletins::lease_request(Time now) {
   if (!lease_due_ && !is_urgent && now < lease.last_asked() + lease_interval()) {
     return std::nullopt;
   }
-  lease_due_ = false;
+  const bool only_renews =
+      !std::exchange(lease_due_, false) && lease.in_force(now) && !parts_.local.wants_lease();
   const std::uint64_t nonce = lease.ask(now);
   if (parts_.log.leader() == kNoNode) return std::nullopt;
   pb::PeerMessage message = parts_.peers.envelope(parts_.log.leader());
@@ -81,6 +88,8 @@ std::optional<pb::PeerMessage> Bulletins::lease_request(Time now) {
   request.set_nonce(nonce);
   request.set_held(lease.in_force(now));
   request.set_applied_index(parts_.replica.applied());
+  request.set_may_wait(only_renews && pace_ == Pace::kQuick &&
+                       parts_.replica.state().nodes().size() >= kNodesThatShareRounds);
   return message;
 }
 

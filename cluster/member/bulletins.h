@@ -16,6 +16,7 @@
 #include "cluster/membership/failure_detector.h"
 #include "cluster/membership/lease.h"
 #include "cluster/membership/store_history.h"
+#include "cluster/pace.h"
 #include "cluster/proto/message.pb.h"
 #include "cluster/raft/raft.h"
 #include "cluster/time.h"
@@ -35,8 +36,8 @@ class Bulletins {
     LeaseHolder& lease;
   };
 
-  Bulletins(const Parts& parts, Time now)
-      : parts_(parts), next_near_beat_(now), next_far_beat_(now) {}
+  Bulletins(const Parts& parts, Pace pace, Time now)
+      : parts_(parts), pace_(pace), next_near_beat_(now), next_far_beat_(now) {}
 
   // ---- something is to be said before its time ----
   void ask_soon() { lease_due_ = true; }
@@ -57,6 +58,7 @@ class Bulletins {
   Duration lease_interval() const;
 
   const Parts parts_;
+  const Pace pace_;
   std::uint64_t beat_ = 0;
   Time next_near_beat_;  // to those of this site
   Time next_far_beat_;

@@ -7,25 +7,49 @@
 
 namespace failsim {
 
+template <typename Change>
+void ClientDesk::change(const Id& id, Change change) {
+  const auto [found, is_new] = asked_.try_emplace(id);
+  if (!is_new) by_time_.erase({found->second.look_at(), id});
+  change(found->second);
+  by_time_.emplace(found->second.look_at(), id);
+}
+
+void ClientDesk::forget(std::map<Id, Asked>::iterator asked) {
+  by_time_.erase({asked->second.look_at(), asked->first});
+  kept_.erase(asked->first);
+  asked_.erase(asked);
+}
+
+std::set<ClientDesk::Id> ClientDesk::ripe(Time now) const {
+  std::set<Id> ids;
+  for (auto one = by_time_.begin(); one != by_time_.end() && one->first <= now; ++one) {
+    ids.insert(one->second);
+  }
+  return ids;
+}
+
 void ClientDesk::ask(Time now, std::uint64_t token, pb::Request request) {
-  Asked& asked = asked_[{request.client(), request.sequence()}];
-  asked.tokens.push_back(token);
-  asked.due_at = now;
-  if (asked.canceled != 0) return keep_from(now, asked);
-  asked.request = std::move(request);
-  asked.expires_at = now + kClientPatience;
+  change({request.client(), request.sequence()}, [&](Asked& asked) {
+    asked.tokens.push_back(token);
+    asked.due_at = now;
+    if (asked.canceled != 0) return keep_from(now, asked);
+    asked.request = std::move(request);
+    asked.expires_at = now + kClientPatience;
+  });
 }
 
 bool ClientDesk::keep(Time now, const CancelToKeep& cancel) {
-  const auto [found, is_new] =
-      asked_.try_emplace({cancel.request.client(), cancel.request.sequence()});
-  Asked& asked = found->second;
-  if (asked.canceled != 0) return false;
-  asked.canceled = cancel.job;
-  asked.request = cancel.request;
-  asked.pending = cancel.reply;
-  if (is_new) asked.due_at = now;
-  keep_from(now, asked);
+  const Id id(cancel.request.client(), cancel.request.sequence());
+  if (!kept_.insert(id).second) return false;
+  const bool is_new = !asked_.contains(id);
+  change(id, [&](Asked& asked) {
+    asked.canceled = cancel.job;
+    asked.request = cancel.request;
+    asked.pending = cancel.reply;
+    if (is_new) asked.due_at = now;
+    keep_from(now, asked);
+  });
   return true;
 }
 
@@ -36,9 +60,7 @@ void ClientDesk::keep_from(Time now, Asked& asked) {
 
 std::set<TaskId> ClientDesk::jobs_to_cancel() const {
   std::set<TaskId> jobs;
-  for (const auto& [id, asked] : asked_) {
-    if (asked.canceled != 0) jobs.insert(asked.canceled);
-  }
+  for (const Id& id : kept_) jobs.insert(asked_.at(id).canceled);
   return jobs;
 }
 
@@ -48,10 +70,12 @@ void ClientDesk::read(Time now, std::uint64_t token) {
 
 std::vector<pb::Request> ClientDesk::due_requests(Time now) {
   std::vector<pb::Request> due;
-  for (auto& [id, asked] : asked_) {
-    if (now < asked.due_at) continue;
-    asked.due_at = now + kClientRetry;
-    due.push_back(asked.request);
+  for (const Id& id : ripe(now)) {
+    change(id, [&](Asked& asked) {
+      if (now < asked.due_at) return;
+      asked.due_at = now + kClientRetry;
+      due.push_back(asked.request);
+    });
   }
   return due;
 }
@@ -70,7 +94,7 @@ std::uint64_t ClientDesk::due_question(Time now) {
 }
 
 void ClientDesk::leader_changed() {
-  for (auto& [id, asked] : asked_) asked.due_at = 0;
+  for (const Id& id : ripe(kNever)) change(id, [](Asked& asked) { asked.due_at = 0; });
   question_due_ = 0;
 }
 
@@ -81,7 +105,7 @@ void ClientDesk::answered(const std::string& client, std::uint64_t sequence, con
   for (const std::uint64_t token : asked->second.tokens) {
     out.push_back(ReplyToClient{token, reply});
   }
-  asked_.erase(asked);
+  forget(asked);
 }
 
 void ClientDesk::read_index(std::uint64_t question, Index index) {
@@ -115,17 +139,17 @@ Time ClientDesk::pending_at(const Asked& asked, bool has_leader) {
 
 void ClientDesk::expire(Time now, bool has_leader, bool has_quorum, std::vector<After>& out) {
   const Code code = has_quorum ? Code::kNotReady : Code::kNoQuorum;
-  for (auto asked = asked_.begin(); asked != asked_.end();) {
+  std::set<Id> ids = ripe(now);
+  ids.insert(kept_.begin(), kept_.end());
+  for (const Id& id : ids) {
+    const auto asked = asked_.find(id);
     if (now >= pending_at(asked->second, has_leader)) {
       for (const std::uint64_t token : asked->second.tokens) {
         out.push_back(ReplyToClient{token, asked->second.pending});
       }
       asked->second.tokens.clear();
     }
-    if (now < asked->second.expires_at) {
-      ++asked;
-      continue;
-    }
+    if (now < asked->second.expires_at) continue;
     pb::Reply reply;
     reply.set_code(static_cast<std::uint32_t>(code));
     reply.set_message(has_quorum ? "No leader confirmed the request in time; it may still happen."
@@ -135,7 +159,7 @@ void ClientDesk::expire(Time now, bool has_leader, bool has_quorum, std::vector<
     for (const std::uint64_t token : asked->second.tokens) {
       out.push_back(ReplyToClient{token, reply});
     }
-    asked = asked_.erase(asked);
+    forget(asked);
   }
   const auto expired = [&](const Read& read) {
     if (now < read.expires_at) return false;
@@ -148,10 +172,8 @@ void ClientDesk::expire(Time now, bool has_leader, bool has_quorum, std::vector<
 }
 
 Time ClientDesk::next_deadline(bool has_leader) const {
-  Time next = kNever;
-  for (const auto& [id, asked] : asked_) {
-    next = std::min({next, asked.due_at, asked.expires_at, pending_at(asked, has_leader)});
-  }
+  Time next = by_time_.empty() ? kNever : by_time_.begin()->first;
+  for (const Id& id : kept_) next = std::min(next, pending_at(asked_.at(id), has_leader));
   if (!new_reads_.empty() || !questions_.empty()) next = std::min(next, question_due_);
   for (const Read& read : new_reads_) next = std::min(next, read.expires_at);
   for (const auto& [index, read] : waiting_) next = std::min(next, read.expires_at);

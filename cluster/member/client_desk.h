@@ -8,6 +8,7 @@
 // A cancel that nobody can order is kept beyond the answer, see cancel_to_keep.h.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <map>
 #include <set>
@@ -53,8 +54,12 @@ class ClientDesk {
   // Gives up on what has waited too long, and says of a cancel that it is not ordered yet.
   void expire(Time now, bool has_leader, bool has_quorum, std::vector<After>& out);
   Time next_deadline(bool has_leader) const;
+  bool empty() const {
+    return asked_.empty() && new_reads_.empty() && questions_.empty() && waiting_.empty();
+  }
 
  private:
+  using Id = std::pair<std::string, std::uint64_t>;  // client, sequence
   struct Asked {
     std::vector<std::uint64_t> tokens;
     pb::Request request;
@@ -63,16 +68,27 @@ class ClientDesk {
     TaskId canceled = 0;  // the job that this cancel is kept for; 0 = it is not kept
     pb::Reply pending;    // of a kept one
     Time kept_at = 0;     // or asked for again since then
+
+    Time look_at() const { return std::min(due_at, expires_at); }
   };
   struct Read {
     std::uint64_t token = 0;
     Time expires_at = 0;
   };
 
+  // Calls `change` with the request, which is made if there is none.
+  template <typename Change>
+  void change(const Id& id, Change change);
+  void forget(std::map<Id, Asked>::iterator asked);
+  // Those that are due or have expired.
+  std::set<Id> ripe(Time now) const;
   static void keep_from(Time now, Asked& asked);
   static Time pending_at(const Asked& asked, bool has_leader);
 
-  std::map<std::pair<std::string, std::uint64_t>, Asked> asked_;
+  std::map<Id, Asked> asked_;
+  // A step looks at none of the others, however many wait.
+  std::set<std::pair<Time, Id>> by_time_;  // all, by look_at()
+  std::set<Id> kept_;
   std::vector<Read> new_reads_;                           // no question asked for them yet
   std::map<std::uint64_t, std::vector<Read>> questions_;  // at most one on its way
   std::multimap<Index, Read> waiting_;                    // until this index is applied

@@ -63,14 +63,15 @@ std::vector<pb::PeerMessage> Leadership::lease_asked(Time now, NodeId from, Inca
     const auto grant = answer(now, asked);
     return grant.has_value() ? std::vector{*grant} : std::vector<pb::PeerMessage>();
   }
-  seek_proof(now, asked, out);
+  // It is asked for when a quarter of the former has passed, at the latest.
+  seek_proof(now, asked, out, request.may_wait() ? replica_.state().detection_time() / 4 : 0);
   return {};
 }
 
-void Leadership::seek_proof(Time now, Question asked, raft::Output& out) {
+void Leadership::seek_proof(Time now, Question asked, raft::Output& out, Duration patience) {
   const std::uint64_t number = ++last_question_;
   questions_[number] = asked;
-  log_.confirm(now, number, out);
+  log_.confirm(now, number, out, patience);
 }
 
 std::vector<pb::PeerMessage> Leadership::read_asked(Time now, NodeId from, std::uint64_t question,

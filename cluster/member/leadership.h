@@ -85,7 +85,7 @@ class Leadership {
   };
 
   void hand_over(Time now, raft::Output& out);
-  void seek_proof(Time now, Question asked, raft::Output& out);
+  void seek_proof(Time now, Question asked, raft::Output& out, Duration patience = 0);
   std::optional<Question> take_question(std::uint64_t number);
   std::optional<pb::PeerMessage> answer(Time now, const LeaseAsked& asked);
   std::optional<pb::PeerMessage> answer(Time now, const ReadAsked& asked) const;

@@ -14,6 +14,9 @@
 namespace failsim {
 namespace {
 
+// Time for one to be elected: two round trips and two syncs.
+constexpr Duration kBetweenCandidates = 15 * kMillisecond;
+
 pb::PeerMessage::Evidence evidence_of(const ProcessDied& event) {
   pb::PeerMessage::Evidence evidence;
   evidence.set_node(event.node);
@@ -35,7 +38,7 @@ Member::Service::Service(const MemberConfig& config, const Recovered& recovered,
       detector_(config.self, peers_.others(), state().detection_times(), now),
       local_(config.self, config.incarnation, config.mistakes),
       leadership_(config_, peers_, detector_, replica_, raft_),
-      bulletins_({peers_, replica_, raft_, detector_, local_, history_, lease_}, now),
+      bulletins_({peers_, replica_, raft_, detector_, local_, history_, lease_}, config.pace, now),
       now_(now),
       promised_(now),
       has_void_state_(raft_.is_void() && raft_.last_index() > 0) {
@@ -54,16 +57,29 @@ void Member::Service::step(Time now, const Event& event, Effects& out) {
   now_ = now;
   const Duration missed = gap > state().heartbeat_interval() ? gap : 0;
   detector_.forgive(missed);
-  if (!failed_ && !leaving_) raft_.tick(now_, missed, log_);  // who leaves is no candidate
+  const bool is_at_rest = only_hears(now, event);
+  // Who leaves is no candidate.
+  if (!is_at_rest && !failed_ && !leaving_) raft_.tick(now_, missed, log_);
   std::visit([this](const auto& what) { take(what); }, event);
+  if (is_at_rest && out.empty()) {
+    out_ = nullptr;
+    return;
+  }
   if (!failed_) follow_log();
   if (failed_) {  // before this step or in it: nothing is said any more
     log_ = raft::Output();
     out.send_now.clear();
     out.after.clear();
   }
-  promised_ = next_deadline();
+  promised_ = earliest_deadline();
   out_ = nullptr;
+}
+
+// Most steps are of this kind: a heartbeat comes to a follower at which nothing is due. Unless it
+// is answered, nothing follows from it.
+bool Member::Service::only_hears(Time now, const Event& event) const {
+  return is_heartbeat(event) && now < promised_ && !leaving_ && !raft_.leads() &&
+         clients_.empty() && !local_.wants_lease();
 }
 
 void Member::Service::follow_log() {
@@ -86,7 +102,7 @@ void Member::Service::follow_log() {
   retiring_ = out_->sequence;
 }
 
-Time Member::Service::next_deadline() const {
+Time Member::Service::earliest_deadline() const {
   if (failed_ || leaving_) return kNever;
   const Time next =
       std::min({raft_.next_deadline(), serves() ? bulletins_.next_deadline(now_) : kNever,
@@ -114,7 +130,8 @@ void Member::Service::take(const MessageReceived& event) {
   if (message.has_goes_on_from()) return processes_.shown(message);
   // A witness may be given an empty store, which has no vote until it has learnt.
   if (!is_witness(message.from()) && !processes_.take(message)) return ask_process(message);
-  if (serves() || message.has_raft() || message.has_heartbeat()) receive(message);
+  const bool is_for_witness = is_witness(config_.self) && message.has_evidence();
+  if (serves() || message.has_raft() || message.has_heartbeat() || is_for_witness) receive(message);
 }
 
 void Member::Service::take(const GuestReport& event) {
@@ -241,7 +258,8 @@ void Member::Service::receive(const pb::PeerMessage& message) {
   switch (message.body_case()) {
     case pb::PeerMessage::kRaft:
       for (const auto& entry : message.raft().append().entries()) processes_.read(entry);
-      return raft_.receive(now_, from, message.raft(), log_);
+      raft_.receive(now_, from, message.raft(), log_);
+      return replace_killed_leader();  // what it said last may come after the news of its death
     case pb::PeerMessage::kHeartbeat:
       return receive_heartbeat(message);
     case pb::PeerMessage::kLeaseRequest:
@@ -314,6 +332,22 @@ void Member::Service::receive_read_index_reply(NodeId from,
 void Member::Service::receive_evidence(const pb::PeerMessage::Evidence& evidence) {
   if (evidence.node() == config_.self) return;  // it lives
   leadership_.evidence(evidence);
+  // One that was asked to stop may be the first of all: nobody is to take its VMs in a hurry.
+  if (evidence.left() || config_.pace != Pace::kQuick) return;
+  killed_.emplace(evidence.node(), evidence.instance());
+  replace_killed_leader();
+}
+
+// The nodes stand one after the other, by their numbers, so that they do not split the vote.
+void Member::Service::replace_killed_leader() {
+  const NodeId leader = raft_.leader();
+  if (!killed_.contains({leader, instance_of(processes_.known(leader).process)})) return;
+  const std::set<NodeId>& voters = raft_.voters().voting();
+  const auto before_this = std::count_if(voters.begin(), voters.end(), [this](NodeId node) {
+    return node < config_.self && detector_.hears(node, now_) &&
+           !is_dead(node, processes_.known(node).process);
+  });
+  raft_.lose_leader(is_witness(config_.self) ? kNever : now_ + before_this * kBetweenCandidates);
 }
 
 void Member::Service::send(pb::PeerMessage message) {

@@ -6,6 +6,7 @@
 #include <optional>
 #include <set>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "cluster/effects.h"
@@ -18,9 +19,9 @@
 #include "cluster/member/replica.h"
 #include "cluster/member/unwritten.h"
 #include "cluster/membership/failure_detector.h"
+#include "cluster/membership/known_processes.h"
 #include "cluster/membership/lease.h"
 #include "cluster/membership/store_history.h"
-#include "cluster/membership/known_processes.h"
 #include "cluster/raft/raft.h"
 #include "cluster/state/cluster_state.h"
 
@@ -31,7 +32,7 @@ class Member::Service {
   Service(const MemberConfig& config, const Recovered& recovered, Time now);
 
   void step(Time now, const Event& event, Effects& out);
-  Time next_deadline() const;
+  Time next_deadline() const { return promised_; }
 
   const MemberConfig& config() const { return config_; }
   const ClusterState& state() const { return replica_.state(); }
@@ -76,6 +77,7 @@ class Member::Service {
   void receive_lease_grant(const pb::PeerMessage::LeaseGrant& grant);
   void receive_read_index_reply(NodeId from, const pb::PeerMessage::ReadIndexReply& reply);
   void receive_evidence(const pb::PeerMessage::Evidence& evidence);
+  void replace_killed_leader();
   void send(pb::PeerMessage message);  // at once, to this very member as well
   void send(std::vector<pb::PeerMessage> messages);
   void send_if_any(std::optional<pb::PeerMessage> message);
@@ -86,6 +88,8 @@ class Member::Service {
   bool serves() const {
     return !is_witness(config_.self) && !raft_.is_void() && ending_ != Ending::kRejoins;
   }
+  bool only_hears(Time now, const Event& event) const;
+  Time earliest_deadline() const;
   void follow_log();
   void settle_log();
   void apply_committed();
@@ -124,6 +128,7 @@ class Member::Service {
   raft::Output log_;        // of the step under way
 
   NodeId known_leader_ = kNoNode;
+  std::set<std::pair<NodeId, std::uint32_t>> killed_;  // (node, instance)
   std::set<NodeId> refused_versions_;  // that this was said of
   std::uint64_t retiring_ = 0;         // sequence of the last batch, until it is written
   Ending ending_ = Ending::kFailure;

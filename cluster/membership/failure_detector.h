@@ -7,7 +7,6 @@
 
 #include <array>
 #include <cstdint>
-#include <map>
 #include <vector>
 
 #include "cluster/ids.h"
@@ -57,15 +56,23 @@ class FailureDetector {
     std::uint64_t sequence = 0;
     NodeSet view = ~NodeSet{0};  // nobody is silent until it says so
     std::uint32_t program_level = 0;
-    std::array<Route, kLastNetwork> routes = {};
+    bool is_known = false;  // never of this member itself
   };
+  using Routes = std::array<Route, kLastNetwork>;
+
+  // Null unless it is known.
+  const Peer* find(NodeId node) const {
+    return node < peers_.size() && peers_[node].is_known ? &peers_[node] : nullptr;
+  }
   bool is_recent(NodeId node, Time heard, Time now) const {
     return now < heard + detection_times_->between(self_, node);
   }
 
   NodeId self_;
   const TimeByDistance* detection_times_;
-  std::map<NodeId, Peer> peers_;  // without self
+  // By the number of the member: each beat of each of them looks here.
+  std::vector<Peer> peers_;
+  std::vector<Routes> routes_;
 };
 
 }  // namespace failsim

@@ -4,7 +4,7 @@
 // who has heard only of an earlier one asks, and the process shows it or stops.
 #pragma once
 
-#include <map>
+#include <array>
 
 #include "cluster/ids.h"
 #include "cluster/membership/store_history.h"
@@ -31,7 +31,7 @@ class KnownProcesses {
   bool asks(const pb::PeerMessage& message, Time now, Duration every);
   // The sender shows what its store goes on from.
   void shown(const pb::PeerMessage& message);
-  const KnownProcess& known(NodeId node) { return nodes_[node].known; }
+  const KnownProcess& known(NodeId node) { return nodes_.at(node).known; }
 
  private:
   struct Node {
@@ -41,7 +41,7 @@ class KnownProcesses {
   };
   void joined(NodeId node, Incarnation process);
 
-  std::map<NodeId, Node> nodes_;
+  std::array<Node, kLastMember + 1> nodes_ = {};  // by number
 };
 
 }  // namespace failsim

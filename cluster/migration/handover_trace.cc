@@ -76,7 +76,7 @@ void HandoverTrace::let_lease_end(Followed& followed, Time now) {
 // ---- Steps --------------------------------------------------------------------------------------
 
 void HandoverTrace::executes(const std::string& vm, const Process& process, const Epoch& epoch,
-                             Time now, Time until) {
+                             Time now, const Until& until) {
   if (until <= now) return;
   Action action;
   action.step = Step::kExecute;

@@ -13,6 +13,7 @@
 #include "cluster/invariants.h"
 #include "cluster/migration/handover.h"
 #include "cluster/time.h"
+#include "cluster/until.h"
 
 namespace failsim::invariants {
 
@@ -30,7 +31,7 @@ class HandoverTrace {
 
   // The guest executes until it stops or until its lease is over; also when that is only moved.
   void executes(const std::string& vm, const handover::Process& process, const Epoch& epoch,
-                Time now, Time until);
+                Time now, const Until& until);
   void stops(const std::string& vm, const handover::Process& process, Time now);
   // Any other step. The leases of the action are filled in.
   void takes(const std::string& vm, handover::Action action, Time now);
@@ -45,7 +46,7 @@ class HandoverTrace {
   struct Followed {
     handover::Agreed agreed;
     handover::World world;
-    Time runs_until = 0;  // of world.runner
+    Until runs_until;  // of world.runner
     std::uint64_t steps = 0;
     bool has_executed = false;
   };

@@ -91,10 +91,11 @@ std::span<const PropertySpec> properties_of(ObjectKind kind) {
 }
 
 const PropertySpec* find(ObjectKind kind, std::string_view name) {
-  for (const PropertySpec& spec : properties_of(kind)) {
-    if (compare_ignoring_case(spec.name, name) == 0) return &spec;
-  }
-  return nullptr;
+  const std::span<const PropertySpec> specs = properties_of(kind);
+  const auto found = std::partition_point(specs.begin(), specs.end(), [name](const auto& spec) {
+    return compare_ignoring_case(spec.name, name) < 0;
+  });
+  return found != specs.end() && compare_ignoring_case(found->name, name) == 0 ? &*found : nullptr;
 }
 
 Result<const PropertySpec*> lookup(ObjectKind kind, std::string_view property) {

@@ -1,26 +1,15 @@
 #include "cluster/raft/checksum.h"
 
+#include <algorithm>
 #include <array>
+
+#include <isa-l/crc.h>
 
 namespace failsim::raft {
 namespace {
 
-using Table = std::array<std::uint32_t, 256>;
-
-constexpr Table make_table() {
-  constexpr std::uint32_t kReversedPolynomial = 0x82f63b78;
-  Table table{};
-  for (std::uint32_t byte = 0; byte < 256; ++byte) {
-    std::uint32_t crc = byte;
-    for (int bit = 0; bit < 8; ++bit) {
-      crc = (crc & 1) != 0 ? (crc >> 1) ^ kReversedPolynomial : crc >> 1;
-    }
-    table[byte] = crc;
-  }
-  return table;
-}
-
-constexpr Table kTable = make_table();
+// The library counts bytes in an int.
+constexpr std::size_t kCallBytesMax = std::size_t{1} << 30;
 
 // Least significant byte first, whatever the machine.
 std::uint32_t add_number(std::uint32_t crc, std::uint64_t number) {
@@ -36,8 +25,12 @@ std::uint32_t add_number(std::uint32_t crc, std::uint64_t number) {
 
 std::uint32_t crc32c(std::uint32_t crc, std::string_view bytes) {
   crc = ~crc;
-  for (const char byte : bytes) {
-    crc = kTable[(crc ^ static_cast<unsigned char>(byte)) & 0xff] ^ (crc >> 8);
+  while (!bytes.empty()) {
+    const std::size_t now = std::min(bytes.size(), kCallBytesMax);
+    // It only reads, whatever its signature says.
+    auto* from = const_cast<unsigned char*>(reinterpret_cast<const unsigned char*>(bytes.data()));
+    crc = crc32_iscsi(from, static_cast<int>(now), crc);
+    bytes.remove_prefix(now);
   }
   return ~crc;
 }

@@ -11,8 +11,14 @@ namespace failsim::raft {
 void Raft::tick_leader(Time now, Output& out) {
   if (!has_quorum(now)) return become_follower(now, term(), kNoNode, out);
   auto& leader = std::get<Leader>(state_);
+  if (leader.heartbeat_at <= now && leader.confirmations.hurry()) advance_confirmations(now, out);
   if (leader.heartbeat_at <= now) send_heartbeats(now, out);
-  for (auto& [node, progress] : leader.followers) resend_chunk(now, node, progress, out);
+  if (leader.quorum_heard_since < leader.heartbeat_at - config_.election_timeout) {
+    leader.quorum_heard_since = quorum_heard_at();
+  }
+  if (std::exchange(leader.may_restore, false)) {
+    for (auto& [node, progress] : leader.followers) resend_chunk(now, node, progress, out);
+  }
   if (!is_voter() || is_witness(config_.self))
     hand_over(
         now, [](NodeId) { return true; }, out);
@@ -38,7 +44,11 @@ Time Raft::leader_deadline() const {
   const auto& leader = std::get<Leader>(state_);
   if (leader.followers.empty()) return kNever;
   const Duration timeout = config_.election_timeout;
-  Time deadline = std::min(leader.heartbeat_at - timeout, quorum_heard_at()) + timeout;
+  Time deadline = leader.heartbeat_at;
+  if (leader.quorum_heard_since < deadline - timeout) {
+    deadline = std::min(deadline - timeout, quorum_heard_at()) + timeout;
+  }
+  if (!leader.may_restore) return deadline;
   for (const auto& [node, progress] : leader.followers) {
     const auto* restoring = std::get_if<Restoring>(&progress.state);
     if (restoring != nullptr) deadline = std::min(deadline, restoring->resend_at);
@@ -130,6 +140,7 @@ void Raft::spread_commit(Time now, Output& out) {
 // Only entries of the leader's own term are committed by counting; they take the earlier ones
 // along.
 void Raft::advance_commit(Time now, Output& out) {
+  if (commit_index_ == log_.last_index()) return;
   const bool counts_unsynced = config_.mistakes.has(Mistake::kCountOwnUnsynced);
   const Index stored = reached_by_quorum(
       counts_unsynced ? log_.last_index() : persistence_.durable_index(), &Progress::match);
@@ -202,6 +213,7 @@ void Raft::advance_confirmations(Time now, Output& out) {
   if (!leader_ready()) return;
   auto& leader = std::get<Leader>(state_);
   const auto take_proven = [&] {
+    if (!leader.confirmations.is_in_round()) return;
     const std::uint64_t reached =
         reached_by_quorum(std::numeric_limits<std::uint64_t>::max(), &Progress::round);
     for (const std::uint64_t nonce : leader.confirmations.take_proven(reached)) {

@@ -121,13 +121,15 @@ std::optional<Index> Raft::propose(Time now, std::string command, Output& out) {
   return log_.last_index();
 }
 
-void Raft::confirm(Time now, std::uint64_t nonce, Output& out) {
+void Raft::confirm(Time now, std::uint64_t nonce, Output& out, Duration patience) {
   auto* leader = std::get_if<Leader>(&state_);
   if (leader == nullptr) {
     out.confirm_failed.push_back(nonce);
     return;
   }
-  leader->confirmations.add(nonce);
+  const bool can_wait =
+      patience > 0 && !leader->followers.empty() && leader->heartbeat_at <= now + patience;
+  leader->confirmations.add(nonce, !can_wait);
   advance_confirmations(now, out);
   check_invariants();
 }
@@ -153,6 +155,13 @@ void Raft::step_down(Time now, Output& out) {
   check_invariants();
 }
 
+void Raft::lose_leader(Time stands_at) {
+  auto* follower = std::get_if<Follower>(&state_);
+  if (follower == nullptr) return;
+  follower->leader = kNoNode;
+  follower->election_at = std::min(follower->election_at, stands_at);
+}
+
 void Raft::enter_epoch(Time now, std::uint64_t recovery_epoch, Output& out) {
   const Term first = first_term_of(recovery_epoch);
   if (first > term()) become_follower(now, first, kNoNode, out);
@@ -160,7 +169,7 @@ void Raft::enter_epoch(Time now, std::uint64_t recovery_epoch, Output& out) {
 }
 
 bool Raft::is_void() const {
-  return config_.self != kShareWitness &&
+  return config_.self != kShareWitness && forced_epoch_of(term()) != 0 &&
          forced_epoch_of(log_.last_term()) < forced_epoch_of(term());
 }
 
@@ -182,15 +191,6 @@ NodeId Raft::leader() const {
   return follower == nullptr || is_void() ? kNoNode : follower->leader;
 }
 
-Term Raft::term() const {
-  return hard_state_.term();
-}
-Index Raft::last_index() const {
-  return log_.last_index();
-}
-Index Raft::commit_index() const {
-  return commit_index_;
-}
 Index Raft::first_index() const {
   return log_.first_index();
 }
@@ -207,8 +207,10 @@ Time Raft::elected_at() const {
 }
 
 bool Raft::has_quorum(Time now) const {
-  if (leads()) return now - config_.election_timeout < quorum_heard_at();
-  return holds_to_leader(now) && !is_void();
+  const auto* leader = std::get_if<Leader>(&state_);
+  if (leader == nullptr) return holds_to_leader(now) && !is_void();
+  const Time too_old = now - config_.election_timeout;
+  return too_old < leader->quorum_heard_since || too_old < quorum_heard_at();
 }
 
 Time Raft::draw_election_time(Time now) {

@@ -104,8 +104,11 @@ class Raft {
   // Some member has spoken in this recovery epoch: what was written before it is void.
   void enter_epoch(Time now, std::uint64_t recovery_epoch, Output& out);
   // Asks for proof that this member still leads: a quorum round begun after this call. The nonce
-  // comes back in `confirmed` or `confirm_failed`.
-  void confirm(Time now, std::uint64_t nonce, Output& out);
+  // comes back in `confirmed` or `confirm_failed`. The round is that of the next heartbeat if
+  // that leaves within `patience`.
+  void confirm(Time now, std::uint64_t nonce, Output& out, Duration patience = 0);
+  // Of a follower: its leader is dead. It stands at this time, unless another has by then.
+  void lose_leader(Time stands_at);
 
   // Answers wants_snapshot.
   void provide_snapshot(Time now, std::shared_ptr<const SnapshotSource> source, Output& out);
@@ -120,14 +123,14 @@ class Raft {
 
   Role role() const;
   StoreId store_id() const { return config_.store_id; }
-  bool leads() const { return role() == Role::kLeader; }
+  bool leads() const { return std::holds_alternative<Leader>(state_); }
   // True when an entry of the leader's own term is committed: only then does its state contain
   // everything ever acknowledged.
   bool leader_ready() const;
   NodeId leader() const;  // as far as this member knows; kNoNode if unknown
-  Term term() const;
-  Index last_index() const;  // of the log, durable or not
-  Index commit_index() const;
+  Term term() const { return hard_state_.term(); }
+  Index last_index() const { return log_.last_index(); }  // durable or not
+  Index commit_index() const { return commit_index_; }
   Index first_index() const;                    // of the log after compaction
   pb::LogStart position_of(Index index) const;  // of an entry in the log or at its start
   Time elected_at() const;                      // asserts leads()

@@ -66,6 +66,7 @@ std::optional<Index> Raft::reconfigure(Time now, const Reconfiguration& step, st
 
 // One follower for each other member; a new one is offered the last entry.
 void Raft::seat_followers(Time now, Output& out) {
+  std::get<Leader>(state_).quorum_heard_since = Leader().quorum_heard_since;  // of other voters
   auto& followers = std::get<Leader>(state_).followers;
   std::erase_if(followers,
                 [this](const auto& one) { return !voters_.stores().contains(one.first); });

@@ -9,6 +9,7 @@ namespace failsim::raft {
 
 void Raft::restore(Time now, Progress& progress, Output& out) {
   progress.state = Restoring{};
+  std::get<Leader>(state_).may_restore = true;
   want_snapshot(now, progress, out);
 }
 
@@ -62,7 +63,9 @@ void Raft::send_chunk(Time now, NodeId to, Restoring& restoring, Output& out) {
 
 void Raft::resend_chunk(Time now, NodeId to, Progress& progress, Output& out) {
   auto* restoring = std::get_if<Restoring>(&progress.state);
-  if (restoring == nullptr || restoring->resend_at > now) return;
+  if (restoring == nullptr) return;
+  std::get<Leader>(state_).may_restore = true;
+  if (restoring->resend_at > now) return;
   if (now < progress.heard_at + config_.election_timeout) {
     send_chunk(now, to, *restoring, out);
   } else {

@@ -9,6 +9,7 @@
 #pragma once
 
 #include <cstdint>
+#include <limits>
 #include <map>
 #include <set>
 #include <variant>
@@ -42,6 +43,9 @@ struct Leader {
   Index noop_index = 0;     // its term's first entry
   std::uint64_t round = 0;  // of the last message sent
   Time heartbeat_at = 0;
+  // What saves a look at every follower in each step.
+  Time quorum_heard_since = std::numeric_limits<Time>::min();  // at this time or later
+  bool may_restore = false;                                    // false: no follower is Restoring
   std::map<NodeId, Progress> followers;
   Confirmations confirmations;
 };

@@ -54,8 +54,9 @@ class Voters {
   template <typename Value>
   Value reached_by_quorum(std::vector<Value> values) const {
     assert(values.size() == voting_.size());
-    std::sort(values.begin(), values.end(), std::greater<>());
-    return values[values.size() / 2];
+    const auto middle = values.begin() + static_cast<std::ptrdiff_t>(values.size() / 2);
+    std::nth_element(values.begin(), middle, values.end(), std::greater<>());
+    return *middle;
   }
 
  private:

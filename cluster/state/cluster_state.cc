@@ -144,11 +144,6 @@ ClusterState ClusterState::from_rows(const std::vector<RowChange>& rows) {
   return state;
 }
 
-const pb::Node* ClusterState::node(NodeId id) const {
-  const pb::Node* const member = find_row(nodes_, id);
-  return member != nullptr ? member : find_row(evicted_, id);
-}
-
 const pb::Node* ClusterState::node_named(std::string_view name) const {
   for (const auto& [id, row] : nodes_) {
     if (row->name() == name) return row.get();
@@ -377,6 +372,7 @@ void ClusterState::put(pb::Node row) {
   RowPtr<pb::Node> shared = share(std::move(row));
   touched_[node_key(id)] = {shared, nullptr};
   const bool is_evicted = shared->evicted();
+  node_by_number_.at(id) = shared.get();
   (is_evicted ? evicted_ : nodes_)[id] = std::move(shared);
   if (is_evicted) nodes_.erase(id);
 }
@@ -392,9 +388,13 @@ void ClusterState::put(pb::Vm row) {
   }
   touched_[vm_key(name)] = {shared, nullptr};
   HeldRow<pb::Vm>& place = vms_[name];
-  if (place.get() != nullptr) release_memory(*place);
+  if (place.get() != nullptr) {
+    release_memory(*place);
+    jobs_in_flight_.erase(place->job());
+  }
   place = std::move(shared);
   hold_memory(*place);
+  if (place->job() != 0) jobs_in_flight_.insert(place->job());
 }
 
 void ClusterState::put(pb::Resource row) {
@@ -470,6 +470,7 @@ void ClusterState::erase_group(const std::string& name) {
   const auto erased = vms_.find(name);
   if (erased != vms_.end()) {
     release_memory(*erased->second);
+    jobs_in_flight_.erase(erased->second->job());
     vms_.erase(erased);
   }
   touched_[groups_without_vm_.erase(name) == 0 ? vm_key(name) : group_key(name)] = {};

@@ -5,6 +5,7 @@
 // store; the commands that use them are in apply.h.
 #pragma once
 
+#include <array>
 #include <cstdint>
 #include <map>
 #include <memory>
@@ -58,7 +59,9 @@ class ClusterState {
   const std::map<std::uint64_t, HeldRow<pb::EventRecord>>& events() const { return events_; }
 
   // Null if there is none.
-  const pb::Node* node(NodeId id) const;  // also one that was evicted: old rows name it
+  const pb::Node* node(NodeId id) const {  // also one that was evicted: old rows name it
+    return id <= kLastNode ? node_by_number_[id] : nullptr;
+  }
   const pb::Node* node_named(std::string_view name) const;
   const pb::Vm* vm(const std::string& name) const;
   const pb::Vm* group(const std::string& name) const;  // with a VM or without
@@ -74,6 +77,8 @@ class ClusterState {
   // As job_of, or the migration of this VM that waits for its turn, also while the one before it
   // comes to its end.
   const pb::Task* open_migration(const pb::Vm& vm) const;
+  // The migrations that the row of a VM names.
+  const std::set<TaskId>& jobs_in_flight() const { return jobs_in_flight_; }
   // Migrations that wait for their turn, longest first.
   const std::set<TaskId>& waiting_jobs() const { return waiting_jobs_; }
   // The latest migration of this VM, in flight or ended, as long as its task is kept.
@@ -169,6 +174,8 @@ class ClusterState {
   TimeByDistance detection_times_;
   Duration lease_length_ = 0;
   std::map<NodeId, std::uint64_t> memory_in_use_;
+  std::array<const pb::Node*, kLastNode + 1> node_by_number_ = {};  // a copy shares the rows
+  std::set<TaskId> jobs_in_flight_;
 
   // A changed row by its key, serialized when it is taken; both null = erased.
   struct Touched {

@@ -52,8 +52,8 @@ class Slots {
  public:
   explicit Slots(const ClusterState& state)
       : most_(state.cluster_dword("MaximumParallelMigrations")) {
-    for (const auto& [name, vm] : state.vms()) {
-      const pb::Task* task = state.job_of(*vm);
+    for (const TaskId job : state.jobs_in_flight()) {
+      const pb::Task* task = state.task(job);
       if (task == nullptr) continue;
       ++taken_[task->job().source()];
       ++taken_[task->job().target()];

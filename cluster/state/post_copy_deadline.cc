@@ -29,10 +29,10 @@ Duration post_copy_limit(const ClusterState& state, const pb::Vm& vm, const pb::
 
 PostCopyLimits post_copy_limits(const ClusterState& state) {
   PostCopyLimits limits;
-  if (state.tasks().empty()) return limits;
-  for (const auto& [name, vm] : state.vms()) {
-    const pb::Task* task = state.job_of(*vm);
-    if (task == nullptr || !pages_follow(*vm, *task)) continue;
+  for (const TaskId job : state.jobs_in_flight()) {
+    const pb::Task* task = state.task(job);
+    const pb::Vm* vm = task == nullptr ? nullptr : state.vm(task->job().vm());
+    if (vm == nullptr || !pages_follow(*vm, *task)) continue;
     limits[task->id()] = post_copy_limit(state, *vm, task->job());
   }
   return limits;

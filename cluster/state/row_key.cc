@@ -1,14 +1,13 @@
 #include "cluster/state/row_key.h"
 
-#include <cstdio>
+#include <algorithm>
 
 namespace failsim {
 namespace {
 
-std::string padded(std::uint64_t number, int width) {
-  char text[32];
-  std::snprintf(text, sizeof text, "%0*llu", width, static_cast<unsigned long long>(number));
-  return text;
+std::string padded(std::uint64_t number, std::size_t width) {
+  const std::string digits = std::to_string(number);
+  return std::string(width - std::min(width, digits.size()), '0') + digits;
 }
 
 }  // namespace

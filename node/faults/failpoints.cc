@@ -100,6 +100,8 @@ class Failpoints final : public StepPoints {
     pass(fault::passages(waiting.step.following, Stage::kAfterSend));
   }
 
+  bool lie_ahead() const override { return writes_alone() || !waiting_.empty(); }
+
  private:
   // What a step brings into the log.
   struct Step {

@@ -2,7 +2,6 @@
 add_library(hypervisor STATIC
   boottime.cc
   channel.cc
-  checksum.cc
   data_listener.cc
   following_frames.cc
   frames.cc
@@ -47,4 +46,4 @@ set_source_files_properties(page_stamp.cc PROPERTIES COMPILE_OPTIONS "-O2")
 set_source_files_properties(page_stamp.cc PROPERTIES SKIP_PRECOMPILE_HEADERS ON)
 target_link_libraries(hypervisor
   PUBLIC cluster storage guard project_options Threads::Threads
-  PRIVATE volume_lib ${ISAL} ${ZSTD})
+  PRIVATE volume_lib ${ZSTD})

@@ -19,6 +19,8 @@ class BoottimeTimer {
 
   // Replaces the former time; kNever disarms.
   void arm(Time at);
+  // kNever when it has fired.
+  Time armed_at() const { return armed_at_; }
 
  private:
   void wait();

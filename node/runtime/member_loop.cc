@@ -5,6 +5,7 @@
 
 #include <boost/asio/post.hpp>
 
+#include "cluster/audience.h"
 #include "node/hypervisor/hypervisor.h"
 #include "node/runtime/log.h"
 #include "node/runtime/unite.h"
@@ -16,7 +17,9 @@ constexpr Duration kShortestTick = kMillisecond;
 // How long a client waits for a leader, and for an answer of one.
 constexpr Duration kLeaderLimit = 3 * kSecond;
 constexpr Duration kAnswerLimit = 10 * kSecond;
-constexpr Duration kLimitCheck = 250 * kMillisecond;
+constexpr Duration kLimitCheck = 50 * kMillisecond;
+// Nothing waits for rows, and the next entry is often about to come: one write takes both.
+constexpr Duration kRowsWait = 2 * kMillisecond;
 
 pb::Reply reply_of(const Error& error) {
   pb::Reply reply;
@@ -71,8 +74,10 @@ void MemberLoop::turn() {
     if (outside_.points == nullptr || passes_receive_points(event)) step(event);
   }
   recorder_.flush();
-  submit_gathered();
+  if (gathered_.needs_sync() || boottime_now() >= gathered_until_) submit_gathered();
+  send_outbox();
   release();
+  send_outbox();
   arm_timer();
   if (has_applied_) outside_.state_changed();
   if (!events_.empty()) schedule();
@@ -112,7 +117,7 @@ bool MemberLoop::passes_receive_points(const Event& event) {
 // What waits for nothing.
 void MemberLoop::perform(Effects& effects) {
   if (outside_.points != nullptr) outside_.points->stepped(member_, effects);
-  for (const pb::PeerMessage& message : effects.send_now) outside_.send(message);
+  for (pb::PeerMessage& message : effects.send_now) send(std::move(message));
   if (outside_.points != nullptr) outside_.points->sent();
   if (effects.lease_until) outside_.set_lease(*effects.lease_until);
   for (const TransferOrder& order : effects.transfers) outside_.transfer(order);
@@ -124,6 +129,18 @@ void MemberLoop::perform(Effects& effects) {
   }
 }
 
+// A recording is judged by whether each message that came was sent just so.
+void MemberLoop::send(pb::PeerMessage message) {
+  if (message.has_heartbeat()) return for_each_receiver(message, std::cref(outside_.send));
+  outbox_.add(std::move(message));
+  const bool passes_points = outside_.points != nullptr && outside_.points->lie_ahead();
+  if (passes_points || recorder_.is_recording()) send_outbox();
+}
+
+void MemberLoop::send_outbox() {
+  for (const pb::PeerMessage& message : outbox_.take()) outside_.send(message);
+}
+
 // What waits for the disk.
 void MemberLoop::gather(Effects& effects) {
   if (!effects.durable.empty()) {
@@ -132,8 +149,10 @@ void MemberLoop::gather(Effects& effects) {
       outside_.points->before_write();
     }
     if (gathered_sequence_ != 0 && !can_unite(gathered_, effects.durable)) submit_gathered();
+    if (effects.durable.needs_sync()) synced_sequence_ = effects.sequence;
     if (gathered_sequence_ == 0) {
       gathered_ = std::move(effects.durable);
+      gathered_until_ = boottime_now() + kRowsWait;
     } else {
       unite(gathered_, std::move(effects.durable));
     }
@@ -142,12 +161,13 @@ void MemberLoop::gather(Effects& effects) {
   const std::uint64_t first =
       std::exchange(releases_added_, releases_added_ + effects.after.size());
   if (outside_.points != nullptr) outside_.points->awaits(effects.sequence, first, releases_added_);
-  releases_.add(std::max(gathered_sequence_, submitted_), std::move(effects.after));
+  releases_.add(synced_sequence_, std::move(effects.after));
 }
 
 void MemberLoop::submit_gathered() {
   if (gathered_sequence_ == 0) return;
   submitted_ = std::exchange(gathered_sequence_, 0);
+  gathered_until_ = kNever;
   writer_.submit(submitted_, std::exchange(gathered_, {}));
 }
 
@@ -165,7 +185,7 @@ void MemberLoop::release() {
 
 void MemberLoop::say(After& item) {
   if (auto* message = std::get_if<pb::PeerMessage>(&item)) {
-    outside_.send(*message);
+    send(std::move(*message));
   } else if (auto* reply = std::get_if<ReplyToClient>(&item)) {
     replies_.give(reply->token, std::move(reply->reply));
   } else {
@@ -175,10 +195,12 @@ void MemberLoop::say(After& item) {
 }
 
 void MemberLoop::arm_timer() {
-  const Time deadline = member_.next_deadline();
-  if (deadline == kNever) return timer_.arm(kNever);
+  const Time deadline = std::min(member_.next_deadline(), gathered_until_);
+  if (deadline == kNever) return;
   const Duration lateness = outside_.timer_lateness ? outside_.timer_lateness() : 0;
-  timer_.arm(std::max(deadline, boottime_now() + kShortestTick) + lateness);
+  // A tick that comes too early does no harm, and costs less than setting the timer in each turn.
+  const Time at = std::max(deadline, boottime_now() + kShortestTick) + lateness;
+  if (at < timer_.armed_at()) timer_.arm(at);
 }
 
 void MemberLoop::ask(pb::Request request, std::function<void(pb::Reply)> answer) {
@@ -194,24 +216,36 @@ void MemberLoop::ask(pb::Request request, std::function<void(pb::Reply)> answer)
     return;
   }
   post(ClientAsks{token, std::move(request)});
-  limit_wait(token, boottime_now());
+  limit_wait(token);
 }
 
 void MemberLoop::read(std::function<void(Code)> answer) {
   const std::uint64_t token = ++last_token_;
   reads_.await(token, std::move(answer));
   post(ClientReads{token});
-  limit_wait(token, boottime_now());
+  limit_wait(token);
 }
 
-void MemberLoop::limit_wait(std::uint64_t token, Time asked_at) {
-  outside_.call_after(kLimitCheck, [this, token, asked_at] {
-    if (!replies_.awaits(token) && !reads_.awaits(token)) return;
-    const auto error = waited_too_long(asked_at);
-    if (!error) return limit_wait(token, asked_at);
-    if (replies_.awaits(token)) return replies_.give(token, reply_of(*error));
-    reads_.give(token, error->code);
+void MemberLoop::limit_wait(std::uint64_t token) {
+  if (asked_at_.empty()) outside_.call_after(kLimitCheck, [this] { end_long_waits(); });
+  asked_at_.emplace_back(token, boottime_now());
+}
+
+// Who is answered may ask again at once.
+void MemberLoop::end_long_waits() {
+  std::vector<std::pair<std::uint64_t, Error>> ended;
+  std::erase_if(asked_at_, [&](const auto& asked) {
+    const auto& [token, at] = asked;
+    if (!replies_.awaits(token) && !reads_.awaits(token)) return true;
+    const auto error = waited_too_long(at);
+    if (error) ended.emplace_back(token, *error);
+    return error.has_value();
   });
+  if (!asked_at_.empty()) outside_.call_after(kLimitCheck, [this] { end_long_waits(); });
+  for (const auto& [token, error] : ended) {
+    replies_.give(token, reply_of(error));
+    reads_.give(token, error.code);
+  }
 }
 
 std::optional<Error> MemberLoop::waited_too_long(Time asked_at) const {

@@ -7,6 +7,7 @@
 #include <functional>
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include <boost/asio/io_context.hpp>
@@ -17,6 +18,7 @@
 #include "cluster/time.h"
 #include "node/runtime/answers.h"
 #include "node/runtime/boottime_timer.h"
+#include "node/runtime/outbox.h"
 #include "node/runtime/recorder.h"
 #include "node/runtime/release_queue.h"
 #include "node/runtime/step_points.h"
@@ -57,7 +59,10 @@ class MemberLoop {
   // How often the member's state has changed.
   std::uint64_t changes() const { return changes_; }
   // Nothing is left to be stepped through, written or said.
-  bool is_idle() const { return events_.empty() && releases_.empty() && written_ == submitted_; }
+  bool is_idle() const {
+    return events_.empty() && releases_.empty() && gathered_sequence_ == 0 &&
+           written_ == submitted_;
+  }
 
  private:
   void schedule();
@@ -66,12 +71,15 @@ class MemberLoop {
   void tell_failure(const Event& event);
   bool passes_receive_points(const Event& event);
   void perform(Effects& effects);
+  void send(pb::PeerMessage message);
+  void send_outbox();
   void gather(Effects& effects);
   void submit_gathered();
   void release();
   void say(After& item);
   void arm_timer();
-  void limit_wait(std::uint64_t token, Time asked_at);
+  void limit_wait(std::uint64_t token);
+  void end_long_waits();
   std::optional<Error> waited_too_long(Time asked_at) const;
   bool is_overloaded() const { return writer_.is_full(); }
 
@@ -86,8 +94,11 @@ class MemberLoop {
   std::uint64_t changes_ = 0;
   bool is_failure_told_ = false;
   Effects effects_;
-  DurableBatch gathered_;  // of this turn
+  Outbox outbox_;
+  DurableBatch gathered_;  // of this turn; rows alone wait a moment for more
   std::uint64_t gathered_sequence_ = 0;
+  Time gathered_until_ = kNever;
+  std::uint64_t synced_sequence_ = 0;  // of the last batch that needs a sync
   std::uint64_t submitted_ = 0;
   std::uint64_t written_ = 0;
   ReleaseQueue releases_;
@@ -96,6 +107,7 @@ class MemberLoop {
   std::uint64_t last_token_ = 0;
   Answers<pb::Reply> replies_;
   Answers<Code> reads_;
+  std::vector<std::pair<std::uint64_t, Time>> asked_at_;  // by token; some have their answer
   StorageWriter writer_;  // last: its thread ends before anything it calls is gone
 };
 

@@ -32,6 +32,9 @@ class StepPoints {
   // The `after` item of this number is about to be performed. False: it is lost instead.
   virtual bool may_say(std::uint64_t number) = 0;
   virtual void said(std::uint64_t number) = 0;
+  // Whether points lie ahead of what is being performed or waits: then each message leaves in its
+  // very moment.
+  virtual bool lie_ahead() const = 0;
 };
 
 }  // namespace failsim::node

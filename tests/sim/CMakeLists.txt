@@ -14,6 +14,7 @@ failsim_test(sim_test
     migration_failure_test.cc
     migration_test.cc
     network_test.cc
+    pace_test.cc
     post_copy_test.cc
     property_test.cc
   LIBS story

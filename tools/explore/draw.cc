@@ -176,6 +176,7 @@ scenario::Scenario draw(std::uint64_t seed, std::optional<std::uint32_t> nodes) 
   drawn.seed = dice.seed() >> 16;
   Dice of_policies = dice.split();
   drawn.topology = draw_topology(plan, of_topology);
+  if (seed % 4 == 1) drawn.topology.pace = Pace::kQuick;
   drawn.vms = draw_vms(plan, of_vms);
   drawn.writers = static_cast<std::uint32_t>(of_requests.between(0, 2));
   if (plan.has_sequences) drawn.writers = std::min(plan.nodes, drawn.writers + 2);

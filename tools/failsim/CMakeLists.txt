@@ -63,7 +63,7 @@ target_link_libraries(failsim_cli
   PUBLIC process_stage report matrix explore whatif watch http_routes CLI11::CLI11)
 
 add_executable(failsim main.cc)
-target_link_libraries(failsim PRIVATE failsim_cli)
+target_link_libraries(failsim PRIVATE allocator failsim_cli)
 
 # The launcher looks for failsim-node beside itself.
 set_target_properties(failsim PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/bin)

@@ -3,6 +3,7 @@
 #include <functional>
 #include <utility>
 
+#include "cluster/audience.h"
 #include "cluster/effects_hash.h"
 #include "cluster/state/field_hash.h"
 #include "cluster/wire/frame.h"
@@ -159,13 +160,13 @@ void RecordedProcess::look_at_event(const Event& event, history::Checker& checke
 void RecordedProcess::look_at_effects(const Effects& effects, Duration clock_ahead,
                                       history::Checker& checker, RecordedGuests& guests,
                                       RecordedMail& mail) {
-  for (const pb::PeerMessage& message : effects.send_now) say(message, checker, mail);
+  for_each_sent(effects.send_now, [&](const pb::PeerMessage& one) { say(one, checker, mail); });
   if (effects.lease_until) {
     guests.lease_lasts(process_, *effects.lease_until - clock_ahead - origin_);
   }
   checker.after_step(*member_, effects);
   applied_ = effects.durable.applied.value_or(applied_);
-  if (!effects.durable.empty()) submitted_ = effects.sequence;
+  if (effects.durable.needs_sync()) submitted_ = effects.sequence;
   releases_.add(submitted_, effects.after);
   for (const After& said : releases_.take(written_)) say(said, checker, mail);
 }

@@ -1,5 +1,6 @@
 #include "tools/recording/replay_text.h"
 
+#include "cluster/audience.h"
 #include "cluster/proto/command.pb.h"
 
 namespace failsim::cli {
@@ -133,7 +134,7 @@ std::string event_text(const Event& event) {
 
 std::string effects_summary(const Effects& effects) {
   std::string text;
-  count(text, effects.send_now.size(), "message", "messages");
+  count(text, count_sent(effects.send_now), "message", "messages");
   count(text, effects.durable.append.size(), "entry", "entries");
   count(text, effects.durable.rows.size(), "row", "rows");
   count(text, effects.after.size(), "answer", "answers");
@@ -152,9 +153,8 @@ std::string effects_summary(const Effects& effects) {
 
 std::vector<std::string> effects_lines(const Effects& effects) {
   std::vector<std::string> lines;
-  for (const pb::PeerMessage& message : effects.send_now) {
-    lines.push_back("now " + AfterText{}(message));
-  }
+  for_each_sent(effects.send_now,
+                [&](const auto& one) { lines.push_back("now " + AfterText{}(one)); });
   if (effects.lease_until) {
     lines.push_back("lease until " + seconds_text(*effects.lease_until));
   }

@@ -17,7 +17,7 @@ namespace {
 // walks over all of its rows.
 Index hash_every(const ClusterState& state) {
   constexpr Index kAtLeast = 32;
-  constexpr Index kRowsAnEntry = 64;
+  constexpr Index kRowsAnEntry = 8;
   const std::size_t rows = state.vms().size() + state.tasks().size() + state.events().size();
   return std::max(kAtLeast, Index{rows} / kRowsAnEntry);
 }
@@ -322,6 +322,18 @@ void Checker::guest_executes(const handover::Process& process, const std::string
                              const Epoch& epoch, Time until) {
   tell(history::Executes{process.node, vm, until, process.incarnation, epoch});
   coverage_.guest_executes(process.node, vm, now_(), until);
+}
+
+// A history names each renewal for each guest; the judge alone does not need that.
+void Checker::guest_runs(const handover::Process& process, const std::string& vm,
+                         const Epoch& epoch, Time until) {
+  tell(history::Executes{process.node, vm, until, process.incarnation, epoch, !is_recorded()});
+  coverage_.guest_executes(process.node, vm, now_(), until);
+}
+
+void Checker::guest_runs_on(const handover::Process& process, const std::string& vm,
+                            const Epoch& epoch, Time until) {
+  if (is_recorded()) guest_executes(process, vm, epoch, until);
 }
 
 void Checker::lease_lasts(const handover::Process& process, Time until) {

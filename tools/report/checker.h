@@ -45,9 +45,15 @@ class Checker : public Observer {
     return judge_.broken_assumptions().violations();
   }
 
-  // Observer.
+  // Until then, whatever becomes of its lease.
   void guest_executes(const handover::Process& process, const std::string& vm, const Epoch& epoch,
-                      Time until) override;
+                      Time until);
+
+  // Observer.
+  void guest_runs(const handover::Process& process, const std::string& vm, const Epoch& epoch,
+                  Time until) override;
+  void guest_runs_on(const handover::Process& process, const std::string& vm, const Epoch& epoch,
+                     Time until) override;
   void guest_stops(const handover::Process& process, const std::string& vm) override;
   void source_paused(const handover::Process& process, const std::string& vm, TaskId job) override;
   void target_holds_all(const handover::Process& process, const std::string& vm,

@@ -176,6 +176,8 @@ struct Executes {
   Time until = 0;
   Incarnation incarnation = 0;
   Epoch epoch;
+  // `until` moves with each LeaseLasts that comes before it. Never in a history.
+  bool follows_lease = false;
 };
 struct Stops {
   NodeId node = kNoNode;

@@ -28,6 +28,12 @@ void Judge::note(const EventApplied& fact) {
   if (standing_.is_first_seen) last_event_ = fact.event->number();
 }
 
+void Judge::note(const LeaseLasts& fact) {
+  std::shared_ptr<Time>& end = standing_.leases[fact.process];
+  if (end == nullptr || *end <= standing_.now) end = std::make_shared<Time>();
+  *end = fact.until;
+}
+
 void Judge::note(const ClockRate& fact) {
   clock_ppm_[fact.node] = fact.ppm;
   const auto less = [](const auto& one, const auto& other) { return one.second < other.second; };

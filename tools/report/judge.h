@@ -49,6 +49,7 @@ class Judge {
   template <typename Kind>
   void note(const Kind&) {}
   void note(const EventApplied& fact);
+  void note(const LeaseLasts& fact);
   void note(const ClockRate& fact);
   void note(const Expectation& fact);
 

@@ -16,8 +16,11 @@ class Observer {
   virtual ~Observer() = default;
 
   // The guest executes under this epoch from now on, until it stops or until its lease is over.
-  virtual void guest_executes(const handover::Process& process, const std::string& vm,
-                              const Epoch& epoch, Time until) = 0;
+  virtual void guest_runs(const handover::Process& process, const std::string& vm,
+                          const Epoch& epoch, Time until) = 0;
+  // Its lease was renewed before it was over.
+  virtual void guest_runs_on(const handover::Process& process, const std::string& vm,
+                             const Epoch& epoch, Time until) = 0;
   virtual void guest_stops(const handover::Process& process, const std::string& vm) = 0;
   // The source's guest stands still for the Move of this job.
   virtual void source_paused(const handover::Process& process, const std::string& vm,

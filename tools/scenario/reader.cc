@@ -44,6 +44,12 @@ Result<bool> flag(const std::string& text) {
   return refused("\"" + shortened(text) + "\" is neither true nor false.", "Give one of them.");
 }
 
+Result<Pace> pace(const std::string& text) {
+  if (text == "plain") return Pace::kPlain;
+  if (text == "quick") return Pace::kQuick;
+  return refused("\"" + shortened(text) + "\" is no pace.", "Give plain or quick.");
+}
+
 // "1%" or "2.5%" as per mille.
 Result<std::uint64_t> share(const std::string& text) {
   const std::string next = "Write it like 2% or 0.5%.";
@@ -194,6 +200,7 @@ void Reader::read_topology(Mapping& root) {
                       [&](Duration quantum) { topology.guest_quantum = quantum; });
   root.read<std::uint64_t>("compact-every", count(1, 1'000'000),
                            [&](std::uint64_t entries) { topology.compact_every = entries; });
+  root.read<Pace>("pace", pace, [&](Pace chosen) { topology.pace = chosen; });
   read_settings(root.take("settings"));
   read_network(root.take("network"));
   read_disk(root.take("disk"));
@@ -283,9 +290,10 @@ void Reader::read_scenario(const YAML::Node& node) {
   scenario_.steps = read_steps(root.take("steps"), problems_);
   scenario_.reactions = read_reactions(root.take("reactions"), problems_);
   read_end(root);
-  root.finish({"failsim", "seed", "nodes", "leader", "node-memory", "settings", "network", "disk",
-               "guest-quantum", "prepare-rate", "compact-every", "vms", "writers", "steps",
-               "reactions", "recovery", "left-broken", "virtual-only", "plant"});
+  root.finish({"failsim",       "seed",     "nodes",       "leader",        "node-memory",
+               "settings",      "network",  "disk",        "guest-quantum", "prepare-rate",
+               "compact-every", "pace",     "vms",         "writers",       "steps",
+               "reactions",     "recovery", "left-broken", "virtual-only",  "plant"});
 }
 
 Reading Reader::read(std::string_view text) {

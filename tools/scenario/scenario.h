@@ -15,6 +15,7 @@
 #include <vector>
 
 #include "cluster/fault/order.h"
+#include "cluster/pace.h"
 #include "cluster/proto/state.pb.h"
 #include "cluster/time.h"
 #include "tools/scenario/action.h"
@@ -60,6 +61,7 @@ struct Topology {
   Duration guest_quantum = 10 * kMillisecond;
   std::uint64_t prepare_bytes_per_second = std::uint64_t{1} << 30;  // how long Setup takes
   std::uint64_t compact_every = 10'000;
+  Pace pace = Pace::kPlain;
 };
 
 // A VM that exists, and runs if `start`, before the first step.

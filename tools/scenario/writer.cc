@@ -129,6 +129,7 @@ void Writer::topology() {
   if (topology.compact_every != usual.compact_every) {
     line("compact-every", std::to_string(topology.compact_every));
   }
+  if (topology.pace == Pace::kQuick) line("pace", "quick");
 }
 
 Writer::Entries Writer::vm_entries(const Vm& vm) {

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "cluster/time.h"
+#include "cluster/wide.h"
 
 namespace failsim::sim {
 
@@ -22,40 +23,51 @@ class EventQueue {
   // At equal times the action that was asked for first runs first.
   void at(Time when, Action action) {
     assert(when >= now_);
-    heap_.push_back(Entry{when, next_order_++, std::move(action)});
-    std::push_heap(heap_.begin(), heap_.end(), later);
+    if (free_.empty()) {
+      free_.push_back(actions_.size());
+      actions_.emplace_back();
+    }
+    const std::uint64_t slot = free_.back();
+    free_.pop_back();
+    actions_[slot] = std::move(action);
+    assert(slot <= kSlotMask);
+    heap_.push_back(Key{static_cast<std::uint64_t>(when)} << 64 | next_order_++ << kSlotBits |
+                    slot);
+    std::push_heap(heap_.begin(), heap_.end(), std::greater<>());
   }
   void after(Duration delay, Action action) { at(now_ + delay, std::move(action)); }
 
   // Runs the earliest action that is due by `end`. False when there is none: then it is `end`.
   bool run_next(Time end) {
-    if (heap_.empty() || heap_.front().when > end) {
+    if (heap_.empty() || time_of(heap_.front()) > end) {
       now_ = std::max(now_, end);
       return false;
     }
-    std::pop_heap(heap_.begin(), heap_.end(), later);
-    Entry entry = std::move(heap_.back());
+    std::pop_heap(heap_.begin(), heap_.end(), std::greater<>());
+    const Key key = heap_.back();
     heap_.pop_back();
-    now_ = entry.when;
+    free_.push_back(static_cast<std::uint64_t>(key) & kSlotMask);
+    const Action action = std::exchange(actions_[free_.back()], nullptr);
+    now_ = time_of(key);
     ++executed_;
-    entry.action();
+    action();
     return true;
   }
 
  private:
-  struct Entry {
-    Time when = 0;
-    std::uint64_t order = 0;
-    Action action;
-  };
-  static bool later(const Entry& left, const Entry& right) {
-    return left.when != right.when ? left.when > right.when : left.order > right.order;
-  }
+  // One number that sorts as the actions run: the time, the order of asking, and where the action
+  // lies. The heap moves nothing else.
+  using Key = Wide;
+  static constexpr unsigned kSlotBits = 24;
+  static constexpr std::uint64_t kSlotMask = (std::uint64_t{1} << kSlotBits) - 1;
+  static Time time_of(Key key) { return static_cast<Time>(key >> 64); }
 
   Time now_ = 0;
   std::uint64_t next_order_ = 0;
   std::uint64_t executed_ = 0;
-  std::vector<Entry> heap_;
+  std::vector<Key> heap_;
+  std::vector<Action> actions_;      // by slot
+  std::vector<std::uint64_t> free_;  // slots
 };
 
 }  // namespace failsim::sim

@@ -293,8 +293,10 @@ void GuestRunner::settle() {
   if (!std::exchange(has_begun_, true)) {
     host_.observer().guest_begins(host_.self(), vm_, guest_->counter());
   }
-  if (!executed || executes_until_ != host_.lease_until()) {
-    host_.observer().guest_executes(host_.process(), vm_, order_.epoch, host_.lease_until());
+  if (!executed) {
+    host_.observer().guest_runs(host_.process(), vm_, order_.epoch, host_.lease_until());
+  } else if (executes_until_ != host_.lease_until()) {
+    host_.observer().guest_runs_on(host_.process(), vm_, order_.epoch, host_.lease_until());
   }
   is_executing_ = true;
   executes_until_ = host_.lease_until();

@@ -186,7 +186,7 @@ Postponed::Added Network::added_by_rules(Link& link, const Parcel& parcel) {
 // ---- Sending ------------------------------------------------------------------------------------
 
 void Network::send_datagram(NodeId from, NodeId to, Parcel parcel) {
-  Link& used = link(from, to);
+  Link& used = placed_.empty() ? without_rules_ : link(from, to);
   if (!used.rules.empty()) {
     if (cuts(used, parcel.traffic, network_of(parcel))) return;
     if (holds(used, parcel.traffic)) {
@@ -215,7 +215,8 @@ void Network::transmit_datagram(Ends ends, Link& used, Parcel parcel) {
     const Time when = queue_.now() + usual_time(ends);
     Postponed::Added added = added_by_rules(used, parcel);
     if (copies == 1) added.insert(added.end(), late.begin(), late.end());
-    used.under_way[index(traffic)].at(queue_, when, std::move(added), parcel.deliver);
+    used.under_way[index(traffic)].at(queue_, when, std::move(added),
+                                      copies == 1 ? std::move(parcel.deliver) : parcel.deliver);
   }
 }
 

@@ -148,6 +148,7 @@ class Network {
   LinkQuality quality_;
   Layout layout_;
   std::map<Ends, Link> links_;
+  Link without_rules_;             // carries all datagrams for as long as no link has a rule
   std::map<RuleId, Ends> placed_;  // every rule
   RuleId next_rule_ = 1;
   std::uint64_t corrupted_ = 0;

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "cluster/audience.h"
+
 namespace failsim::sim {
 namespace {
 
@@ -70,9 +72,9 @@ void Process::post(std::function<void()> action) {
   }
 }
 
-void Process::deliver(Event event) {
-  if (!is_held()) return receive(std::move(event));
-  postponed_.push_back([weak = weak_from_this(), event = std::move(event)] {
+void Process::deliver(const Event& event) {
+  if (!is_held()) return receive(event);
+  postponed_.push_back([weak = weak_from_this(), event] {
     if (const std::shared_ptr<Process> alive = weak.lock()) alive->deliver(event);
   });
 }
@@ -174,13 +176,14 @@ void Process::at_points(const std::vector<fault::Passage>& passed, Next next) {
   });
 }
 
-void Process::receive(Event event) {
+void Process::receive(const Event& event) {
+  if (is_heartbeat(event)) return step(event);
   std::vector<fault::Passage> passed =
       fault::passages(fault::carried(*member_, event), fault::Stage::kOnReceive);
   for (fault::Passage& one : fault::passages(*member_, event, rounds_))
     passed.push_back(std::move(one));
   if (passed.empty()) return step(event);
-  at_points(passed, [this, event = std::move(event)](const Passing& passing) {
+  at_points(passed, [this, event](const Passing& passing) {
     if (!passing.is_dropped) return step(event);
     const auto* received = std::get_if<MessageReceived>(&event);
     if (received != nullptr) world_.reset(received->message.from(), member_->self());
@@ -189,9 +192,11 @@ void Process::receive(Event event) {
 
 void Process::step(const Event& event) {
   note(event);
-  const auto work = std::make_shared<Work>();
-  member_->step(local_now(), event, work->effects);
-  note(work->effects);
+  Effects effects;
+  member_->step(local_now(), event, effects);
+  note(effects);
+  if (is_heartbeat(event) && effects.empty()) return wake_at(due(member_->next_deadline()));
+  const auto work = std::make_shared<Work>(Work{std::move(effects), {}, {}});
   world_.checker.after_step(*member_, work->effects);
   for (fault::Carried& one : fault::carried(*member_, work->effects.durable.append)) {
     (one.leads ? work->leading : work->following).push_back(std::move(one));
@@ -378,7 +383,7 @@ void Process::note(const Effects& effects) {
   const Time now = world_.queue.now();
   const NodeId self = member_->self();
   world_.trace.note(now, self, "effects",
-                    {effects.send_now.size(), effects.sequence, effects.durable.append.size(),
+                    {count_sent(effects.send_now), effects.sequence, effects.durable.append.size(),
                      effects.durable.rows.size(), effects.after.size(), effects.guests.size(),
                      effects.transfers.size(), number(effects.lease_until.value_or(0))});
   for (const GuestOrder& order : effects.guests) {

@@ -52,7 +52,7 @@ class Process : public std::enable_shared_from_this<Process> {
 
   void begin() { deliver(Tick{}); }
   // Handed to the member, now or when the stopped process continues.
-  void deliver(Event event);
+  void deliver(const Event& event);
   // The answer comes while this process lives, or never.
   void ask(const pb::Request& request, Replied replied);
   void read(ReadAnswered answered);
@@ -97,7 +97,7 @@ class Process : public std::enable_shared_from_this<Process> {
   template <typename Next>
   void at_points(const std::vector<fault::Passage>& passed, Next next);
 
-  void receive(Event event);
+  void receive(const Event& event);
   void step(const Event& event);
   void send(const std::shared_ptr<Work>& work, bool is_dropped);
   void hand_over(Effects& effects);

@@ -14,11 +14,6 @@ std::string seconds_text(Time time) {
 
 }  // namespace
 
-void Trace::mix(std::uint64_t number) {
-  hash_ = (hash_ ^ number) * 0xff51afd7ed558ccdu;
-  hash_ ^= hash_ >> 32;
-}
-
 void Trace::mix(std::string_view text) {
   mix(text.size());
   std::uint64_t word = 0;
@@ -34,14 +29,8 @@ void Trace::mix(std::string_view text) {
   if (filled > 0) mix(word);
 }
 
-void Trace::note(Time now, NodeId node, std::string_view kind,
-                 std::initializer_list<std::uint64_t> numbers, std::string_view text) {
-  mix(static_cast<std::uint64_t>(now));
-  mix(node);
-  mix(kind);
-  for (const std::uint64_t number : numbers) mix(number);
-  if (!text.empty()) mix(text);
-  if (lines_ == nullptr) return;
+void Trace::write(Time now, NodeId node, std::string_view kind,
+                  std::initializer_list<std::uint64_t> numbers, std::string_view text) {
   *lines_ << seconds_text(now) << ' ' << (node == kNoNode ? "world" : node_name(node)) << ' '
           << kind;
   for (const std::uint64_t number : numbers) *lines_ << ' ' << number;

@@ -18,14 +18,26 @@ class Trace {
 
   // A fact: what happened to which node (kNoNode: to none), and the numbers that make it this one.
   void note(Time now, NodeId node, std::string_view kind,
-            std::initializer_list<std::uint64_t> numbers, std::string_view text = {});
+            std::initializer_list<std::uint64_t> numbers, std::string_view text = {}) {
+    mix(static_cast<std::uint64_t>(now));
+    mix(node);
+    mix(kind);
+    for (const std::uint64_t number : numbers) mix(number);
+    if (!text.empty()) mix(text);
+    if (lines_ != nullptr) write(now, node, kind, numbers, text);
+  }
 
   std::uint64_t hash() const { return hash_; }
   bool is_read() const { return lines_ != nullptr; }
 
  private:
-  void mix(std::uint64_t number);
+  void mix(std::uint64_t number) {
+    hash_ = (hash_ ^ number) * 0xff51afd7ed558ccdu;
+    hash_ ^= hash_ >> 32;
+  }
   void mix(std::string_view text);
+  void write(Time now, NodeId node, std::string_view kind,
+             std::initializer_list<std::uint64_t> numbers, std::string_view text);
 
   std::uint64_t hash_ = 0x9e3779b97f4a7c15u;
   std::ostream* lines_;

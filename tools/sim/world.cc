@@ -2,6 +2,7 @@
 
 #include <cassert>
 
+#include "cluster/audience.h"
 #include "cluster/member/forced_quorum.h"
 #include "cluster/property/clusprop.h"
 #include "cluster/state/functional_level.h"
@@ -27,6 +28,10 @@ enum Purpose : std::uint64_t {
 
 std::uint64_t stream(std::uint64_t seed, std::uint64_t purpose) {
   return Random(seed * 0x2545f4914f6cdd1du + purpose).next();
+}
+
+pb::PeerMessage& message_in(Event& letter) {
+  return std::get<MessageReceived>(letter).message;
 }
 
 }  // namespace
@@ -117,6 +122,7 @@ void World::add_seat(NodeId member, StoreId store_id) {
   seats_[member].disk = std::make_unique<Disk>(queue_, stream(config_.seed, kDisks + member),
                                                member, store_id, bootstrap_);
   seats_[member].disk->set_quality(config_.disk);
+  seat_by_number_.at(member) = &seats_[member];
 }
 
 std::vector<NodeId> World::members() const {
@@ -175,6 +181,7 @@ void World::start(NodeId node, const Process::Prepare& prepare) {
   config.bootstrap = bootstrap_;
   config.compact_every = config_.compact_every;
   config.check_state_every = config_.check_state_every;
+  config.pace = config_.pace;
   config.wall_time_origin_ns = kWallTimeOrigin + seat.machine.clock.wall_offset();
   const auto instance = static_cast<std::uint32_t>(random_.next());
   config.random_seed = stream(config_.seed, kMembers + node) ^ instance;
@@ -301,11 +308,6 @@ bool World::has_quorum(NodeId node) const {
   return member(node).has_quorum(seats_.at(node).machine.clock.local(now()));
 }
 
-Process* World::process(NodeId node) const {
-  const auto found = seats_.find(node);
-  return found == seats_.end() ? nullptr : found->second.process.get();
-}
-
 const Member& World::member(NodeId node) const {
   assert(is_running(node));
   return process(node)->member();
@@ -364,55 +366,50 @@ bool World::read(NodeId node, Process::ReadAnswered answered) {
 // ---- Messages -----------------------------------------------------------------------------------
 
 void World::send(pb::PeerMessage message) {
-  const NodeId from = message.from();
-  const NodeId to = message.to();
-  if (speaks_another_version(from) != speaks_another_version(to)) {
-    message.set_version(message.version() + 1);
-  }
-  auto shared = std::make_shared<pb::PeerMessage>();
   if (config_.encode_messages) {
-    const std::string bytes = message.SerializeAsString();
-    const bool parsed = shared->ParseFromString(bytes);
+    const bool parsed = message.ParseFromString(message.SerializeAsString());
     assert(parsed);
     static_cast<void>(parsed);
-  } else {
-    *shared = std::move(message);
   }
-  const std::uint64_t id = checker_.is_recorded() ? checker_.message_sent(*shared) : 0;
-  if (shared->has_heartbeat()) {
-    network_.send_datagram(from, to,
-                           Parcel{Traffic::kHeartbeat,
-                                  [this, to, shared, id, sent = now()] {
-                                    if (is_running(to) && member(to).listens_to(*shared)) {
-                                      checker_.heartbeat_heard(to, shared->from(), sent);
-                                    }
-                                    hand_over(to, shared, id);
-                                  },
-                                  {},
-                                  0,
-                                  shared});
-    return;
-  }
-  // A connection ends with either process: nothing of it reaches the next one.
-  const auto seat = seats_.find(to);
-  if (seat == seats_.end()) return;
-  network_.send_stream(
-      from, to,
-      Parcel{Traffic::kControl,
-             [this, to, shared, id, listener = std::weak_ptr<Process>(seat->second.process)] {
-               if (!listener.expired()) hand_over(to, shared, id);
-             },
-             {},
-             0,
-             shared});
+  const Letter letter = std::make_shared<Event>(MessageReceived{std::move(message)});
+  for_each_receiver(message_in(*letter), [&](const pb::PeerMessage& one) {
+    if (speaks_another_version(one.from()) == speaks_another_version(one.to())) return post(letter);
+    const Letter foreign = std::make_shared<Event>(*letter);
+    message_in(*foreign).set_version(one.version() + 1);
+    post(foreign);
+  });
 }
 
-void World::hand_over(NodeId to, const std::shared_ptr<const pb::PeerMessage>& message,
-                      std::uint64_t id) {
+void World::post(const Letter& letter) {
+  const pb::PeerMessage& message = message_in(*letter);
+  const NodeId from = message.from();
+  const NodeId to = message.to();
+  const std::uint64_t id = checker_.is_recorded() ? checker_.message_sent(message) : 0;
+  Parcel parcel{.deliver = {}, .message = {letter, &message}};
+  if (message.has_heartbeat()) {
+    parcel.traffic = Traffic::kHeartbeat;
+    parcel.deliver = [this, to, letter, id, sent = now()] { hand_over(to, *letter, id, sent); };
+    return network_.send_datagram(from, to, std::move(parcel));
+  }
+  if (seat(to) == nullptr) return;
+  // A connection ends with either process: nothing of it reaches the next one.
+  parcel.deliver = [this, to, letter, id, sent = now(),
+                    listener = std::weak_ptr<Process>(seat(to)->process)] {
+    if (!listener.expired()) hand_over(to, *letter, id, sent);
+  };
+  network_.send_stream(from, to, std::move(parcel));
+}
+
+void World::hand_over(NodeId to, Event& letter, std::uint64_t id, Time sent) {
   Process* running = process(to);
   if (running == nullptr) return;
+  pb::PeerMessage& message = message_in(letter);
+  message.set_to(to);
+  if (message.has_heartbeat() && running->member().listens_to(message)) {
+    checker_.heartbeat_heard(to, message.from(), sent);
+  }
   if (checker_.is_recorded()) checker_.message_received(id);
-  running->deliver(MessageReceived{*message});
+  running->deliver(letter);
 }
 
 void World::partition(const std::vector<NodeId>& one, const std::vector<NodeId>& other) {

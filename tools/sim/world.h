@@ -4,6 +4,7 @@
 // machine. Faults belong to the world; the members know nothing of them.
 #pragma once
 
+#include <array>
 #include <cstdint>
 #include <functional>
 #include <map>
@@ -15,6 +16,7 @@
 
 #include "cluster/ids.h"
 #include "cluster/mistakes.h"
+#include "cluster/pace.h"
 #include "cluster/random.h"
 #include "cluster/time.h"
 #include "tools/report/checker.h"
@@ -45,6 +47,7 @@ struct WorldConfig {
   HostQuality host;
   Index compact_every = 10'000;
   Index check_state_every = 200;
+  Pace pace = Pace::kPlain;
   bool encode_messages = false;  // every message travels as bytes
   [[no_unique_address]] Mistakes mistakes;
   std::ostream* trace_lines = nullptr;
@@ -97,7 +100,9 @@ class World {
   // Whether its process runs, is not stopped and is in contact with a quorum, by its own clock.
   bool has_quorum(NodeId node) const;
   // Null if no process runs there.
-  Process* process(NodeId node) const;
+  Process* process(NodeId node) const {
+    return seat(node) == nullptr ? nullptr : seat(node)->process.get();
+  }
   const Member& member(NodeId node) const;
   // Of the running members the one that has committed most, as far as it knows; null if none runs.
   const Member* furthest() const;
@@ -134,8 +139,7 @@ class World {
   Failpoints& failpoints() { return failpoints_; }
   // Cuts are counted: clients reach the node again when each is taken back.
   bool speaks_another_version(NodeId node) const {
-    const auto seat = seats_.find(node);
-    return seat != seats_.end() && seat->second.machine.other_versions > 0;
+    return seat(node) != nullptr && seat(node)->machine.other_versions > 0;
   }
   void cut_clients(NodeId node) { ++seats_.at(node).client_cuts; }
   void heal_clients(NodeId node) { --seats_.at(node).client_cuts; }
@@ -154,6 +158,13 @@ class World {
     std::shared_ptr<Process> process;
   };
 
+  // A message as its receiver takes it. Those who get the same heartbeat share one.
+  using Letter = std::shared_ptr<Event>;
+
+  // Null if the member has no machine.
+  const Seat* seat(NodeId member) const {
+    return member <= kLastMember ? seat_by_number_[member] : nullptr;
+  }
   bool is_reachable(NodeId node) const { return seats_.at(node).client_cuts == 0; }
   static pb::Bootstrap bootstrap_of(const WorldConfig& config);
   void add_seat(NodeId member, StoreId store_id);
@@ -161,8 +172,8 @@ class World {
   void ended_by_itself(NodeId node);
   void retire(NodeId node);
   void send(pb::PeerMessage message);
-  void hand_over(NodeId to, const std::shared_ptr<const pb::PeerMessage>& message,
-                 std::uint64_t id);
+  void post(const Letter& letter);
+  void hand_over(NodeId to, Event& letter, std::uint64_t id, Time sent);
   void ended(NodeId node, Evidence evidence);
   void report_death(NodeId node, const Process& gone);
   HostWorld host_world();
@@ -179,6 +190,7 @@ class World {
   Random random_;  // of what the world itself draws: instances, the launcher's delays
   std::vector<NodeId> nodes_;
   std::map<NodeId, Seat> seats_;
+  std::array<const Seat*, kLastMember + 1> seat_by_number_ = {};
   Memory memory_;
 };
 

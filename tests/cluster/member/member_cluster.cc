@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "cluster/audience.h"
 #include "cluster/membership/process_start.h"
 
 namespace failsim {
@@ -115,7 +116,7 @@ void MemberCluster::step(NodeId id, const Event& event) {
 
 void MemberCluster::perform(NodeId id, Effects& effects) {
   Node& node = nodes_[id];
-  for (auto& message : effects.send_now) network_.push_back(std::move(message));
+  for_each_sent(effects.send_now, [this](const auto& one) { network_.push_back(one); });
   for (const TransferOrder& order : effects.transfers) node.transfers[order.vm][order.role] = order;
   for (const GuestOrder& order : effects.guests) obey(id, order);
   if (!effects.durable.empty()) {

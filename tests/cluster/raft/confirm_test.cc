@@ -37,6 +37,32 @@ TEST(RaftConfirm, EchoOfAnEarlierMessageProvesNothing) {
   EXPECT_EQ(member.out.confirmed, std::vector<std::uint64_t>{42});
 }
 
+TEST(RaftConfirm, WhoCanWaitGoesWithTheNextHeartbeat) {
+  OneMember member;
+  member.lead();
+  member.sync();
+  member.all_follow();
+  const std::uint64_t before = member.last_round(2);
+  member.raft.confirm(member.now, 42, member.out, kSecond);
+  EXPECT_EQ(member.last_round(2), before);
+  member.receive(2, 1, OneMember::append_reply(1, before));
+  EXPECT_TRUE(member.out.confirmed.empty());
+  member.now = member.raft.next_deadline();
+  member.raft.tick(member.now, 0, member.out);
+  member.receive(2, 1, OneMember::append_reply(1, member.last_round(2)));
+  EXPECT_EQ(member.out.confirmed, std::vector<std::uint64_t>{42});
+}
+
+TEST(RaftConfirm, WhoCannotWaitSoLongBeginsARound) {
+  OneMember member;
+  member.lead();
+  member.sync();
+  member.all_follow();
+  const std::uint64_t before = member.last_round(2);
+  member.raft.confirm(member.now, 42, member.out, kMillisecond);
+  EXPECT_GT(member.last_round(2), before);
+}
+
 TEST(RaftConfirm, LeaderThatIsNotReadyWaits) {
   OneMember member;
   member.lead();

@@ -4,6 +4,7 @@ failsim_test(runtime_test
     live_queries_test.cc
     node_files_test.cc
     node_start_test.cc
+    outbox_test.cc
     recorder_test.cc
     release_queue_test.cc
     storage_writer_test.cc

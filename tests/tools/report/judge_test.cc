@@ -327,5 +327,56 @@ TEST(Judge, WhatTheRunItselfSawIsFound) {
                     })));
 }
 
+// A guest that is said once to execute with the lease of its process, which lasts for a second.
+class FollowedLease : public testing::Test {
+ protected:
+  FollowedLease() {
+    judge_.take(0, ClusterFormed{{1, 2, 3}, {}});
+    for (const NodeId node : {1u, 2u, 3u}) {
+      judge_.take(0, ProcessStarted{node});
+      judge_.take(0, DetectionTime{node, kSecond, kSecond});
+    }
+    renew(0);
+    judge_.take(0, Executes{1, "web", kSecond, 7, {}, true});
+  }
+  void renew(Time now) { judge_.take(now, LeaseLasts{{1, 7}, now + kSecond}); }
+  void execute_elsewhere(Time now) { judge_.take(now, Executes{2, "web", now + kSecond, 8, {}}); }
+  bool is_broken(const std::string& rule) const {
+    return std::ranges::count(judge_.findings().violations(), rule, &invariants::Violation::label) >
+           0;
+  }
+
+  Judge judge_;
+};
+
+TEST_F(FollowedLease, ExecutesForAsLongAsThatIsRenewed) {
+  renew(900 * kMillisecond);
+  execute_elsewhere(1500 * kMillisecond);
+  EXPECT_TRUE(is_broken("S1"));
+}
+
+TEST_F(FollowedLease, DoesNotGoOnWithALeaseAfterABreak) {
+  renew(1100 * kMillisecond);
+  execute_elsewhere(1500 * kMillisecond);
+  EXPECT_FALSE(is_broken("S1"));
+}
+
+TEST_F(FollowedLease, DoesNotGoOnWhenItHasStopped) {
+  judge_.take(500 * kMillisecond, Stops{1, "web", 7});
+  renew(900 * kMillisecond);
+  execute_elsewhere(1500 * kMillisecond);
+  EXPECT_FALSE(is_broken("S1"));
+}
+
+TEST_F(FollowedLease, IsNotRenewedWithoutAQuorum) {
+  for (const NodeId other : {2u, 3u}) {
+    judge_.take(100 * kMillisecond, LinkChanged{1, other, false});
+    judge_.take(100 * kMillisecond, LinkChanged{other, 1, false});
+  }
+  EXPECT_FALSE(is_broken("S2"));
+  renew(900 * kMillisecond);
+  EXPECT_TRUE(is_broken("S2"));
+}
+
 }  // namespace
 }  // namespace failsim::history

@@ -22,7 +22,7 @@ class FailoverRules {
   void take(const EventApplied& fact);
   void take(const VmRow& fact) { failovers_.vm_row(*fact.vm); }
   void take(const Executes& fact) {
-    failovers_.executes(fact.vm, fact.node, fact.until, standing_.findings);
+    failovers_.executes(fact.vm, fact.node, standing_.until(fact), standing_.findings);
   }
   void take(const Stops& fact) { failovers_.stops(fact.vm, fact.node); }
   void take(const FaultInjected& fact) { failovers_.fault_begins(fact.id, fact.nodes); }

@@ -15,8 +15,9 @@ void GuestRules::take(const LinkChanged& fact) {
 }
 
 void GuestRules::take(const Executes& fact) {
-  executions_.executes(fact.vm, fact.node, standing_.now, fact.until, standing_.of_clocks());
-  quorum_contact_.executes(fact.vm, fact.node, fact.until, standing_.of_clocks());
+  const invariants::Until until = standing_.until(fact);
+  executions_.executes(fact.vm, fact.node, standing_.now, until, standing_.of_clocks());
+  quorum_contact_.executes(fact.vm, fact.node, until, standing_.of_clocks());
 }
 
 void GuestRules::take(const Stops& fact) {

@@ -22,6 +22,9 @@ class GuestRules {
   void take(const ProcessStopped& fact) { runs(fact.node, false); }
   void take(const ProcessContinued& fact) { runs(fact.node, true); }
   void take(const LinkChanged& fact);
+  void take(const LeaseLasts& fact) {
+    quorum_contact_.leased(fact.process.node, standing_.of_clocks());
+  }
   void take(const Executes& fact);
   void take(const Stops& fact);
   void take(const GuestBegins& fact) {

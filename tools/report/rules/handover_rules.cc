@@ -17,7 +17,8 @@ void HandoverRules::gone(const handover::Process& process) {
 
 void HandoverRules::take(const Executes& fact) {
   if (!is_judged()) return;
-  trace_.executes(fact.vm, {fact.node, fact.incarnation}, fact.epoch, standing_.now, fact.until);
+  trace_.executes(fact.vm, {fact.node, fact.incarnation}, fact.epoch, standing_.now,
+                  standing_.until(fact));
 }
 
 void HandoverRules::take(const Stops& fact) {

@@ -6,6 +6,8 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <map>
+#include <memory>
 #include <string>
 #include <string_view>
 
@@ -28,6 +30,13 @@ struct Standing {
   bool clocks_are_bounded = true;
   // Of the event of record that is being judged: no replica has applied it before.
   bool is_first_seen = false;
+  // When the lease of each process ends; after a break it is another one.
+  std::map<handover::Process, std::shared_ptr<Time>> leases;
+
+  invariants::Until until(const Executes& fact) const {
+    if (!fact.follows_lease) return fact.until;
+    return invariants::Until(leases.at({fact.node, fact.incarnation}));
+  }
 
   // Of rules that rest on clocks.
   invariants::Findings& of_clocks() { return clocks_are_bounded ? findings : broken_assumptions; }

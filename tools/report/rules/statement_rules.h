@@ -18,7 +18,9 @@ class StatementRules {
   void take(const ProcessStopped& fact) { statements_.runs(fact.node, false); }
   void take(const ProcessContinued& fact) { statements_.runs(fact.node, true); }
   void take(const LeaseLasts& fact) { statements_.leased(fact.process.node, fact.until); }
-  void take(const Executes& fact) { statements_.executes(fact.vm, fact.node, fact.until); }
+  void take(const Executes& fact) {
+    statements_.executes(fact.vm, fact.node, standing_.until(fact));
+  }
   void take(const Stops& fact) { statements_.stops(fact.vm, fact.node); }
   void take(const Told& fact) {
     statements_.told(fact.statement, standing_.now, standing_.findings);

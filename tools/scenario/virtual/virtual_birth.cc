@@ -39,6 +39,7 @@ sim::WorldConfig world_config(const Scenario& scenario, const VirtualRunOptions&
   config.host.link_bytes_per_second = topology.link_bytes_per_second;
   config.host.prepare_bytes_per_second = topology.prepare_bytes_per_second;
   config.compact_every = topology.compact_every;
+  config.pace = topology.pace;
   config.encode_messages = options.encodes_messages;
   config.trace_lines = options.trace_lines;
   config.sink = options.sink;

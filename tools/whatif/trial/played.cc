@@ -23,7 +23,10 @@ sim::WorldConfig world_of(const ClusterFile& file, std::uint64_t seed) {
     config.properties.emplace_back(name, static_cast<std::uint32_t>(value.number()));
   }
   config.check_state_every = 10'000;  // as a node does
-  config.host.quantum = kSecond;      // what guests write is of no interest
+  config.pace = Pace::kQuick;         // likewise
+  // What guests write is of no interest. The volume takes a thousand writes a second: with more
+  // than that, a guest that starts would wait for seconds behind those that count.
+  config.host.quantum = 60 * kSecond;
   return config;
 }
 

@@ -1,0 +1,48 @@
+// One message for many: a heartbeat is made once, and names all nodes that are to get it.
+#pragma once
+
+#include <bit>
+#include <cstddef>
+#include <vector>
+
+#include "cluster/ids.h"
+#include "cluster/layout.h"
+#include "cluster/proto/message.pb.h"
+
+namespace failsim {
+
+// Calls `send` with the message as each of its receivers is to get it, in the order of their
+// numbers.
+template <typename Send>
+void for_each_receiver(pb::PeerMessage& message, Send send) {
+  NodeSet rest = message.also_to();
+  message.clear_also_to();
+  send(message);
+  for (; rest != 0; rest &= rest - 1) {
+    message.set_to(static_cast<NodeId>(std::countr_zero(rest)) + 1);
+    send(message);
+  }
+}
+
+// The same for each of these, which stay as they are.
+template <typename Send>
+void for_each_sent(const std::vector<pb::PeerMessage>& messages, Send send) {
+  for (const pb::PeerMessage& message : messages) {
+    if (message.also_to() == 0) {
+      send(message);
+      continue;
+    }
+    pb::PeerMessage copy = message;
+    for_each_receiver(copy, send);
+  }
+}
+
+inline std::size_t count_sent(const std::vector<pb::PeerMessage>& messages) {
+  std::size_t count = messages.size();
+  for (const pb::PeerMessage& message : messages) {
+    count += static_cast<std::size_t>(std::popcount(message.also_to()));
+  }
+  return count;
+}
+
+}  // namespace failsim
