@@ -1,5 +1,6 @@
 failsim_test(failsim_cli_test
   SOURCES
+    bench_figures_test.cc
     check_test.cc
     children_test.cc
     cluster_network_test.cc
@@ -30,7 +31,7 @@ failsim_test(failsim_cli_test
     table_test.cc
     group_story_test.cc
     vm_table_test.cc
-  LIBS failsim_cli http_routes
+  LIBS bench_figures failsim_cli http_routes
   LABELS unit)
 target_compile_definitions(failsim_cli_test PRIVATE
   FAILSIM_DOCS="${PROJECT_SOURCE_DIR}/docs"

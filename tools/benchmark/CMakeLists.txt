@@ -6,6 +6,10 @@ add_library(bench_lib STATIC
   zero_scan.cc)
 target_link_libraries(bench_lib PUBLIC hypervisor project_options)
 
+# Figures: what is said about them, how they are written, and how two results differ.
+add_library(bench_figures STATIC compare.cc report.cc statistics.cc)
+target_link_libraries(bench_figures PUBLIC failsim_cli project_options)
+
 # What a node process holds; also looked at by the end-to-end tests.
 add_library(leftovers STATIC leftovers.cc)
 target_link_libraries(leftovers PUBLIC failsim_cli project_options)
@@ -15,37 +19,43 @@ target_link_libraries(failsim-mover PRIVATE bench_lib)
 
 # The benches, through the executables beside it. Only tools/bench, tools/soak and CI build them.
 add_executable(failsim-bench EXCLUDE_FROM_ALL
+  busy_world.cc
   cancel.cc
   cleanup.cc
   command.cc
+  curves.cc
   downtime.cc
+  etcd_peer.cc
   event_follower.cc
   failover.cc
   guest_watch.cc
   http_load.cc
   journals.cc
   kills.cc
+  log.cc
   main.cc
   migration.cc
   migration_series.cc
   migrations.cc
+  own_network.cc
   pacemaker_peer.cc
   parallel.cc
   placement.cc
   process_figures.cc
   qemu_peer.cc
   reads.cc
-  report.cc
+  rewriting.cc
   scripted.cc
   soak.cc
   startup.cc
-  statistics.cc
+  suspicions.cc
   test_cluster.cc
   virtual.cc
   whatif.cc
   write_ledger.cc
   writes.cc)
-target_link_libraries(failsim-bench PRIVATE bench_lib leftovers failsim_cli matrix whatif_trial sim storage CLI11::CLI11)
+target_link_libraries(failsim-bench PRIVATE allocator bench_lib bench_figures leftovers matrix whatif_trial sim node_lib
+  CLI11::CLI11 RocksDB::rocksdb-shared)
 add_dependencies(failsim-bench failsim)
 set_property(SOURCE scripted.cc PROPERTY COMPILE_DEFINITIONS FAILSIM_SOURCE_DIR="${PROJECT_SOURCE_DIR}"
   FAILSIM_POWERSHELL_DIR="${PROJECT_BINARY_DIR}/tests/powershell/installed")

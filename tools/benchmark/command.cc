@@ -141,6 +141,10 @@ int wait_for_command(pid_t child) {
   return exit_of(status);
 }
 
+bool is_installed(const std::string& program) {
+  return run_command({"sh", "-c", R"(command -v "$0")", program}).exit == 0;
+}
+
 std::string beside(const std::string& program) {
   return (std::filesystem::read_symlink("/proc/self/exe").parent_path() / program).string();
 }

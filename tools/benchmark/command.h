@@ -26,6 +26,9 @@ pid_t start_command(const std::vector<std::string>& words);
 // The exit status, when it has ended.
 int wait_for_command(pid_t child);
 
+// Whether PATH knows it.
+bool is_installed(const std::string& program);
+
 // The path of a program that lies beside this one.
 std::string beside(const std::string& program);
 

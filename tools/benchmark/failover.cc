@@ -14,6 +14,7 @@ namespace {
 constexpr std::uint32_t kRuns = 5;
 constexpr std::uint64_t kVmRunning = 5;  // VMVMState
 constexpr std::chrono::milliseconds kLimit{60'000};
+constexpr double kWantedMs = 60;
 constexpr char kVm[] = "mail";
 
 struct Case {
@@ -104,9 +105,11 @@ void bench_failover(const Options& options, Report& report) {
   }
   const Peer detection{"detection", kDetectionMs};
   for (const Case& measured : cases) {
-    report.add(measured.name, "down_p50", median(measured.detections_ms), "ms", detection);
-    report.add(measured.name, "outage_p50", median(measured.outages_ms), "ms", detection);
+    report.add(measured.name, "down_p50", measured.detections_ms, "ms", detection);
+    report.add(measured.name, "outage_p50", measured.outages_ms, "ms", detection);
     report.add(measured.name, "outage_max", maximum(measured.outages_ms), "ms", detection);
+    report.expect(!measured.reaped || median(measured.outages_ms) <= kWantedMs,
+                  measured.name + ": the VM runs elsewhere after 60 ms");
   }
 }
 

@@ -11,6 +11,7 @@
 #include "tools/benchmark/bench.h"
 #include "tools/benchmark/command.h"
 #include "tools/benchmark/mover.h"
+#include "tools/benchmark/own_network.h"
 #include "tools/benchmark/qemu_peer.h"
 #include "tools/benchmark/statistics.h"
 #include "tools/benchmark/zero_scan.h"
@@ -23,10 +24,9 @@ namespace {
 constexpr std::uint32_t kRuns = 5;
 constexpr std::uint32_t kShortRuns = 2;
 constexpr std::uint32_t kRepeatsOfLarge = 3;
-constexpr double kWantedOfMover[] = {0.65, 0.6};  // with 1 and 2 streams
-constexpr double kWantedOfQemu = 2;
-constexpr double kWantedCpuOfQemu = 0.5;
-constexpr double kWantedCpuSecondsPerGib = 0.4;  // both sides
+constexpr double kWantedOfMover = 0.9;
+constexpr double kWantedCpuOfMover = 1.15;  // both sides
+constexpr double kWantedOfIperf3 = 0.97;
 constexpr double kWantedOfWalk = 0.6;
 constexpr double kWantedZeroBytes = 0.005;
 constexpr double kWantedOfOneGib = 0.7;  // of the rate of 1 GiB, for 4 GiB
@@ -75,7 +75,7 @@ struct Series {
 
 // GiB/s of iperf3 with one stream between the same addresses; nothing if it is not there.
 std::optional<double> iperf3_rate(const BulkOptions& options) {
-  if (run_command({"sh", "-c", "command -v iperf3"}).exit != 0) return std::nullopt;
+  if (!is_installed("iperf3")) return std::nullopt;
   const std::string port = std::to_string(options.port);
   const pid_t server =
       start_command({"iperf3", "-s", "-1", "-B", options.target_address, "-p", port});
@@ -114,15 +114,15 @@ class Comparison {
     }
     const Series& ours = sides_.front();
     add("rate", "GiB/s", &Series::gib_per_second);
-    report_.add(of_, "source_cpu_per_gib", median(ours.source_cpu), "s");
-    report_.add(of_, "target_cpu_per_gib", median(ours.target_cpu), "s");
+    report_.add(of_, "source_cpu_per_gib", ours.source_cpu, "s");
+    report_.add(of_, "target_cpu_per_gib", ours.target_cpu, "s");
     add("cpu_per_gib", "s", &Series::cpu);
   }
   void add(const std::string& metric, const std::string& unit, std::vector<double> Series::*of) {
-    const double ours = median(sides_.front().*of);
+    const std::vector<double>& ours = sides_.front().*of;
     if (sides_.size() == 1) report_.add(of_, metric, ours, unit);
     for (std::size_t i = 1; i < sides_.size(); ++i) {
-      report_.add(of_, metric, ours, unit, Peer{sides_[i].name, median(sides_[i].*of)});
+      report_.add(of_, metric, ours, unit, peer_of(sides_[i].name, sides_[i].*of));
     }
   }
   double of(std::size_t side, std::vector<double> Series::*figures) const {
@@ -177,18 +177,10 @@ class MigrationBench {
       const double rate = comparison.of(0, &Series::gib_per_second);
       const double cpu = comparison.of(0, &Series::cpu);
       if (streams == 1) one_gib_rate_ = rate;
-      if (streams > 2) continue;
-      const double share = kWantedOfMover[streams - 1];
-      report_.expect(rate >= share * comparison.of(mover_side(), &Series::gib_per_second),
-                     of + ": a migration has " + (streams == 1 ? "0.65" : "0.6") +
-                         " of the mover's rate or more");
-      report_.expect(cpu <= kWantedCpuSecondsPerGib,
-                     of + ": a migration takes at most 0.4 CPU seconds a GiB, both sides together");
-      if (!qemu_) continue;
-      report_.expect(rate >= kWantedOfQemu * comparison.of(1, &Series::gib_per_second),
-                     of + ": a migration is at least twice as fast as QEMU's");
-      report_.expect(cpu <= kWantedCpuOfQemu * comparison.of(1, &Series::cpu),
-                     of + ": a migration takes at most half the CPU of QEMU's");
+      report_.expect(rate >= kWantedOfMover * comparison.of(mover_side(), &Series::gib_per_second),
+                     of + ": a migration has 0.9 of the mover's rate or more");
+      report_.expect(cpu <= kWantedCpuOfMover * comparison.of(mover_side(), &Series::cpu),
+                     of + ": a migration takes at most 1.15 times the mover's processor time");
     }
   }
 
@@ -267,6 +259,30 @@ class MigrationBench {
 
 void bench_migration(const Options& options, Report& report) {
   MigrationBench(options, report).run();
+}
+
+void bench_shaped(const Options& options, Report& report) {
+  if (!is_installed("iperf3")) return report.say("iperf3 is not installed: nothing is measured");
+  const OwnNetwork network;
+  if (!network.exists()) return report.say("only root may shape a link: nothing is measured");
+  for (const std::uint32_t gigabits : {1u, 10u}) {
+    network.shape(gigabits);
+    BulkOptions bulk;
+    bulk.bytes = (std::uint64_t{256} << 20) * gigabits;  // two seconds
+    Series ours{"migration", measure_migration};
+    std::vector<double> of_iperf3;
+    for (std::uint32_t run = 0; run < options.count.value_or(kRepeatsOfLarge); ++run) {
+      ours.run(bulk);
+      const std::optional<double> rate = iperf3_rate(bulk);
+      if (!rate) cli::fail(Code::kOperationAborted, "iperf3 measured nothing.", "");
+      of_iperf3.push_back(*rate);
+    }
+    const std::string of = std::to_string(gigabits) + " Gbit/s";
+    report.add(of, "rate", ours.gib_per_second, "GiB/s", peer_of("iperf3", of_iperf3));
+    report.add(of, "cpu_per_gib", ours.cpu, "s");
+    report.expect(median(ours.gib_per_second) >= kWantedOfIperf3 * median(of_iperf3),
+                  of + ": a migration has 97 % of the rate of iperf3");
+  }
 }
 
 }  // namespace failsim::bench

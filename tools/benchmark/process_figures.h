@@ -13,5 +13,7 @@ double cpu_seconds(pid_t process);
 double own_cpu_seconds();
 // Resident memory; 0 if the process is gone.
 std::uint64_t resident_bytes(pid_t process);
+// The same, with each page divided among the processes that share it.
+std::uint64_t proportional_bytes(pid_t process);
 
 }  // namespace failsim::bench

@@ -14,9 +14,6 @@
 #include <boost/json/object.hpp>
 #include <boost/json/serialize.hpp>
 #include <fcntl.h>
-#include <net/if.h>
-#include <sched.h>
-#include <sys/ioctl.h>
 #include <sys/mman.h>
 #include <sys/socket.h>
 #include <sys/un.h>
@@ -25,6 +22,7 @@
 #include "cluster/random.h"
 #include "cluster/units.h"
 #include "tools/benchmark/command.h"
+#include "tools/benchmark/own_network.h"
 #include "tools/benchmark/process_figures.h"
 #include "tools/benchmark/process_pair.h"
 #include "tools/client/json.h"
@@ -55,33 +53,6 @@ bool await(Test is_so) {
   }
   return true;
 }
-
-// A network with nothing but loopback, where the default congestion control is that of the other
-// measurements; what is started while it exists lives in it.
-class OwnNetwork {
- public:
-  OwnNetwork() : former_(::open("/proc/self/ns/net", O_RDONLY | O_CLOEXEC)) {
-    if (former_ < 0 || ::unshare(CLONE_NEWNET) != 0) return;
-    is_own_ = true;
-    const int any = ::socket(AF_INET, SOCK_DGRAM | SOCK_CLOEXEC, 0);
-    ifreq request{};
-    std::strcpy(request.ifr_name, "lo");
-    request.ifr_flags = IFF_UP | IFF_RUNNING;
-    ::ioctl(any, SIOCSIFFLAGS, &request);
-    ::close(any);
-    std::ofstream("/proc/sys/net/ipv4/tcp_congestion_control") << "reno";
-  }
-  ~OwnNetwork() {
-    if (is_own_) ::setns(former_, CLONE_NEWNET);
-    if (former_ >= 0) ::close(former_);
-  }
-  OwnNetwork(const OwnNetwork&) = delete;
-  OwnNetwork& operator=(const OwnNetwork&) = delete;
-
- private:
-  int former_;
-  bool is_own_ = false;
-};
 
 // QEMU's monitor: one command at a time.
 class Monitor {

@@ -8,6 +8,7 @@
 #include <boost/json/object.hpp>
 #include <boost/json/serialize.hpp>
 
+#include "tools/benchmark/statistics.h"
 #include "tools/client/output.h"
 
 namespace failsim::bench {
@@ -15,17 +16,14 @@ namespace {
 
 namespace json = boost::json;
 
-// Four significant digits, whole numbers whole.
-std::string shown(double value) {
-  char text[64];
-  const bool whole = value == std::floor(value) && std::abs(value) < 1e15;
-  std::snprintf(text, sizeof text, whole ? "%.0f" : "%.4g", value);
-  return text;
-}
-
 std::optional<double> ratio_of(const Row& row) {
   if (!row.peer || row.peer->value == 0) return std::nullopt;
   return row.value / row.peer->value;
+}
+
+std::optional<double> spread_of(const Row& row) {
+  if (row.runs.size() < 2) return std::nullopt;
+  return spread(row.runs);
 }
 
 json::value number_or_null(const std::optional<double>& number) {
@@ -35,6 +33,17 @@ json::value number_or_null(const std::optional<double>& number) {
 
 }  // namespace
 
+std::string shown(double value) {
+  char text[64];
+  const bool whole = value == std::floor(value) && std::abs(value) < 1e15;
+  std::snprintf(text, sizeof text, whole ? "%.0f" : "%.4g", value);
+  return text;
+}
+
+Peer peer_of(const std::string& name, const std::vector<double>& runs) {
+  return {name, median(runs), runs};
+}
+
 void Report::begin(const std::string& bench) {
   bench_ = bench;
 }
@@ -42,6 +51,11 @@ void Report::begin(const std::string& bench) {
 void Report::add(const std::string& of, const std::string& metric, double value,
                  const std::string& unit, std::optional<Peer> peer) {
   rows_.push_back({bench_, of, metric, value, unit, std::move(peer)});
+}
+
+void Report::add(const std::string& of, const std::string& metric, const std::vector<double>& runs,
+                 const std::string& unit, std::optional<Peer> peer) {
+  rows_.push_back({bench_, of, metric, median(runs), unit, std::move(peer), runs});
 }
 
 void Report::expect(bool met, const std::string& claim) {
@@ -61,7 +75,11 @@ std::string to_json(const std::vector<Row>& rows) {
                            {"metric", row.metric},  {"value", row.value},
                            {"unit", row.unit},      {"peer", nullptr},
                            {"peer_value", nullptr}, {"ratio", number_or_null(ratio_of(row))}};
+    object["spread"] = number_or_null(spread_of(row));
+    object["runs"] = json::array(row.runs.begin(), row.runs.end());
+    object["peer_runs"] = json::array();
     if (row.peer) {
+      object["peer_runs"] = json::array(row.peer->runs.begin(), row.peer->runs.end());
       object["peer"] = row.peer->name;
       object["peer_value"] = row.peer->value;
     }
@@ -74,12 +92,14 @@ std::string to_table(const std::vector<Row>& rows) {
   std::vector<std::vector<std::string>> lines;
   for (const Row& row : rows) {
     const std::optional<double> ratio = ratio_of(row);
+    const std::optional<double> apart = spread_of(row);
     lines.push_back({row.bench, row.of, row.metric, shown(row.value), row.unit,
                      row.peer ? row.peer->name : "-", row.peer ? shown(row.peer->value) : "-",
-                     ratio ? shown(*ratio) : "-"});
+                     ratio ? shown(*ratio) : "-",
+                     apart ? shown(std::round(*apart * 100)) + " %" : "-"});
   }
   return cli::format_table(
-      {"BENCH", "CASE", "METRIC", "VALUE", "UNIT", "PEER", "PEER VALUE", "RATIO"}, lines);
+      {"BENCH", "CASE", "METRIC", "VALUE", "UNIT", "PEER", "PEER VALUE", "RATIO", "SPREAD"}, lines);
 }
 
 }  // namespace failsim::bench

@@ -13,7 +13,11 @@ namespace failsim::bench {
 struct Peer {
   std::string name;
   double value = 0;
+  std::vector<double> runs = {};  // whose median it is; none if it was measured once
 };
+
+// Measured several times, in turns with ours.
+Peer peer_of(const std::string& name, const std::vector<double>& runs);
 
 struct Row {
   std::string bench;
@@ -22,6 +26,7 @@ struct Row {
   double value = 0;
   std::string unit;
   std::optional<Peer> peer;
+  std::vector<double> runs = {};  // as of a peer
 };
 
 class Report {
@@ -31,6 +36,9 @@ class Report {
 
   void add(const std::string& of, const std::string& metric, double value, const std::string& unit,
            std::optional<Peer> peer = std::nullopt);
+  // The median of the runs, with their spread.
+  void add(const std::string& of, const std::string& metric, const std::vector<double>& runs,
+           const std::string& unit, std::optional<Peer> peer = std::nullopt);
   // An expectation that is not met is told at once and makes the process end with status 1.
   void expect(bool met, const std::string& claim);
   // For people, on standard error.
@@ -45,10 +53,12 @@ class Report {
   std::vector<std::string> missed_;
 };
 
-// One array of objects `bench, case, metric, value, unit, peer, peer_value, ratio`; the ratio is
-// value / peer_value.
+// One array of objects `bench, case, metric, value, unit, peer, peer_value, ratio, spread, runs,
+// peer_runs`; the ratio is value / peer_value.
 std::string to_json(const std::vector<Row>& rows);
 // The same as columns.
 std::string to_table(const std::vector<Row>& rows);
+// Four significant digits, whole numbers whole.
+std::string shown(double value);
 
 }  // namespace failsim::bench

@@ -26,18 +26,6 @@ constexpr milliseconds kUpLimit{30'000};
 constexpr milliseconds kAnswerLimit{60'000};
 constexpr std::uint64_t kNodeUp = 0;  // CLUSTER_NODE_STATE
 
-// /var/tmp is on a disk where /tmp may be memory, and what is measured here is fsynced.
-cli::fs::path new_directory() {
-  const char* chosen = std::getenv("TMPDIR");
-  const cli::fs::path parent = chosen != nullptr ? chosen : "/var/tmp";
-  std::string pattern = (parent / "failsim-bench-XXXXXX").string();
-  if (::mkdtemp(pattern.data()) == nullptr) {
-    cli::fail_errno("Creating a temporary directory failed",
-                    "Set TMPDIR to one that can be written.");
-  }
-  return pattern;
-}
-
 constexpr int kDownAttempts = 3;
 
 // The verb on this cluster. What it notes of running clusters stays out of the user's own notes.
@@ -55,12 +43,6 @@ CommandResult run_failsim(const cli::ClusterDirectory& directory,
                      {"XDG_STATE_HOME=" + (directory.path().parent_path() / "state").string()});
 }
 
-void discard(const cli::fs::path& place) {
-  std::error_code error;
-  cli::fs::remove_all(place, error);
-  if (error) std::cerr << place.string() << ": " << error.message() << "\n";
-}
-
 std::string error_message(const CommandResult& result) {
   const std::optional<json::object> errors = cli::parse_object(result.errors);
   return errors ? cli::text_in(cli::object_in(*errors, "error"), "message") : result.errors;
@@ -74,7 +56,25 @@ std::string sentence_of(const std::vector<std::string>& words) {
 
 }  // namespace
 
-TestCluster::TestCluster(std::uint32_t nodes, const std::vector<std::string>& more)
+// /var/tmp is on a disk where /tmp may be memory, and what is measured here is fsynced.
+cli::fs::path new_directory() {
+  const char* chosen = std::getenv("TMPDIR");
+  const cli::fs::path parent = chosen != nullptr ? chosen : "/var/tmp";
+  std::string pattern = (parent / "failsim-bench-XXXXXX").string();
+  if (::mkdtemp(pattern.data()) == nullptr) {
+    cli::fail_errno("Creating a temporary directory failed",
+                    "Set TMPDIR to one that can be written.");
+  }
+  return pattern;
+}
+
+void discard(const cli::fs::path& place) {
+  std::error_code error;
+  cli::fs::remove_all(place, error);
+  if (error) std::cerr << place.string() << ": " << error.message() << "\n";
+}
+
+TestCluster::TestCluster(std::uint32_t nodes, const std::vector<std::string>& more, Beats beats)
     : place_(new_directory()), directory_(place_ / "cluster"), undo_([this] {
         // The signal that ends this program may go to every program it starts, too.
         for (int attempt = 0; attempt < kDownAttempts; ++attempt) {
@@ -82,7 +82,7 @@ TestCluster::TestCluster(std::uint32_t nodes, const std::vector<std::string>& mo
         }
       }) {
   try {
-    up(nodes, more);
+    up(nodes, more, beats);
   } catch (...) {
     run_failsim(directory_, {"down"});
     std::cerr << "The logs are in " << directory_.path().string() << ".\n";
@@ -100,9 +100,11 @@ TestCluster::~TestCluster() {
   discard(place_);
 }
 
-void TestCluster::up(std::uint32_t nodes, const std::vector<std::string>& more) {
-  std::vector<std::string> words = {"up",    "--name", "bench", "--detach", "--set",
-                                    "SameSubnetDelay=250", "--set", "SameSubnetThreshold=3"};
+void TestCluster::up(std::uint32_t nodes, const std::vector<std::string>& more, Beats beats) {
+  std::vector<std::string> words = {"up", "--name", "bench", "--detach"};
+  if (beats == Beats::kFrequent) {
+    words.insert(words.end(), {"--set", "SameSubnetDelay=250", "--set", "SameSubnetThreshold=3"});
+  }
   if (nodes != kAsImported) words.insert(words.end(), {"-n", std::to_string(nodes)});
   words.insert(words.end(), more.begin(), more.end());
   const VerbResult result = try_verb(words);

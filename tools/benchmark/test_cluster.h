@@ -16,7 +16,8 @@ namespace failsim::bench {
 
 namespace json = boost::json;
 
-// Of every cluster here: heartbeats each 250 ms, and a node is Down after three without one.
+// Frequent: heartbeats each 250 ms, and a node is Down after three without one.
+enum class Beats { kFrequent, kDefault };
 inline constexpr double kDetectionMs = 250 * 3;
 
 inline constexpr std::uint32_t kAsImported = 0;  // nodes: the file of --import says how many
@@ -32,7 +33,8 @@ struct VerbResult {
 class TestCluster {
  public:
   // Up, with `nodes` nodes, all of them Up and a leader elected; `more` are further words of `up`.
-  explicit TestCluster(std::uint32_t nodes = 3, const std::vector<std::string>& more = {});
+  explicit TestCluster(std::uint32_t nodes = 3, const std::vector<std::string>& more = {},
+                       Beats beats = Beats::kFrequent);
   // Takes it down, and removes its directory unless an exception is on its way.
   ~TestCluster();
   TestCluster(const TestCluster&) = delete;
@@ -69,7 +71,7 @@ class TestCluster {
   double cpu_seconds() const;
 
  private:
-  void up(std::uint32_t nodes, const std::vector<std::string>& more);
+  void up(std::uint32_t nodes, const std::vector<std::string>& more, Beats beats);
   cli::RunningChild child(const std::string& node) const;
 
   cli::fs::path place_;  // the cluster's directory, and notes that are not the user's
@@ -78,6 +80,10 @@ class TestCluster {
   cli::ClusterDescription description_;
   double up_seconds_ = 0;
 };
+
+// For what is synced; and its end, with all that is in it.
+cli::fs::path new_directory();
+void discard(const cli::fs::path& place);
 
 // Asks again and again until it holds; false after `limit`.
 bool wait_until(const std::function<bool()>& holds, std::chrono::milliseconds limit);

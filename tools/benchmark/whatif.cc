@@ -1,12 +1,13 @@
 // How long `failsim whatif` takes, and whether a cluster does as it says: the benches whatif,
 // played and foretold.
+#include <deque>
 #include <fstream>
 #include <stdexcept>
-
-#include <unistd.h>
+#include <thread>
 
 #include "cluster/random.h"
 #include "cluster/request/typed.h"
+#include "tools/benchmark/apart.h"
 #include "tools/benchmark/bench.h"
 #include "tools/benchmark/command.h"
 #include "tools/benchmark/pacemaker_peer.h"
@@ -57,12 +58,8 @@ class DrawnFile {
   Undo undo_;
 };
 
-// In a child, so that the cluster is set up once for all cases.
 bool goes_as_foretold(whatif::PlayedCluster& cluster, const whatif::Places& foretold,
                       const whatif::Outcome& outcome, const Report& report) {
-  const pid_t child = ::fork();
-  if (child < 0) throw std::runtime_error("A process could not be started.");
-  if (child > 0) return wait_for_command(child) == 0;
   std::string surprise;
   try {
     surprise = whatif::first_surprise(foretold, cluster.play(outcome.of).places);
@@ -70,7 +67,7 @@ bool goes_as_foretold(whatif::PlayedCluster& cluster, const whatif::Places& fore
     surprise = error.what();
   }
   if (!surprise.empty()) report.say(title_of(outcome.of) + ": " + surprise);
-  ::_exit(surprise.empty() ? 0 : 1);
+  return surprise.empty();
 }
 
 void play_sample(const whatif::DrawnShape& shape, std::uint32_t count, std::uint64_t seed,
@@ -89,10 +86,22 @@ void play_sample(const whatif::DrawnShape& shape, std::uint32_t count, std::uint
   }
   const whatif::Outlook outlook = look_ahead(file.state, file.names, sample);
   whatif::PlayedCluster cluster(file, seed);
+  std::size_t played = 0;
   std::size_t alike = 0;
+  // Each in a child, so that the cluster is set up once for all cases.
+  std::deque<Apart<bool>> children;
+  const auto await_oldest = [&] {
+    if (children.front().take("A case")) ++alike;
+    children.pop_front();
+    if (++played % 10 == 0) report.say(name_of(shape) + ": " + std::to_string(played) + " played");
+  };
   for (const whatif::Outcome& outcome : outlook.outcomes) {
-    if (goes_as_foretold(cluster, places_foretold(file.state, outcome), outcome, report)) ++alike;
+    children.emplace_back([&] {
+      return goes_as_foretold(cluster, places_foretold(file.state, outcome), outcome, report);
+    });
+    if (children.size() >= std::thread::hardware_concurrency()) await_oldest();
   }
+  while (!children.empty()) await_oldest();
   report.add(name_of(shape), "as_foretold", static_cast<double>(alike), "cases",
              Peer{"played", static_cast<double>(sample.size())});
   report.expect(alike == sample.size(), name_of(shape) + ": every VM is where it was foretold");
@@ -150,9 +159,9 @@ void bench_whatif(const Options& options, Report& report) {
 
 void bench_played(const Options& options, Report& report) {
   constexpr std::uint32_t kSample = 100;
-  play_sample(kMiddle, kSample, options.seed, report);
-  if (!options.is_short)
-    play_sample(kLargest, options.count.value_or(kSample), options.seed, report);
+  const std::uint32_t count = options.count.value_or(kSample);
+  if (!options.is_short) play_sample(kLargest, count, options.seed, report);
+  play_sample(kMiddle, count, options.seed, report);
 }
 
 void bench_foretold(const Options& options, Report& report) {

@@ -1,4 +1,5 @@
 // Property writes a second: each is replicated, and fsynced by a majority, before it is answered.
+// Beside them those of etcd, if it is installed, in turns.
 #include <cstdio>
 
 #include <boost/json/object.hpp>
@@ -8,6 +9,7 @@
 
 #include "cluster/request/typed.h"
 #include "tools/benchmark/bench.h"
+#include "tools/benchmark/etcd_peer.h"
 #include "tools/benchmark/http_load.h"
 #include "tools/benchmark/statistics.h"
 #include "tools/benchmark/test_cluster.h"
@@ -53,15 +55,30 @@ std::string put_request(const std::string& address, const std::string& token,
          "\r\n\r\n" + body;
 }
 
+// A value for each run.
+struct Figures {
+  std::vector<double> rates;
+  std::vector<double> p50;
+  std::vector<double> p99;
+  std::vector<double> cpu_ms;  // of all nodes, for a write
+
+  void add(const LoadResult& result, double cpu_seconds) {
+    const auto count = static_cast<double>(result.latencies_ms.size());
+    rates.push_back(count / result.seconds);
+    p50.push_back(percentile(result.latencies_ms, 50));
+    p99.push_back(percentile(result.latencies_ms, 99));
+    cpu_ms.push_back(cpu_seconds * 1e3 / count);
+  }
+};
+
 struct Case {
   std::string name;
   const TestCluster* cluster;
   std::uint32_t writers;
   std::vector<std::string> addresses;
-  std::vector<double> rates = {};
-  std::vector<double> p50 = {};
-  std::vector<double> p99 = {};
-  std::vector<double> cpu_ms = {};  // of all nodes, for a write
+  double wanted_of_etcd = 0;  // its rate; 0: it is not compared
+  Figures ours = {};
+  Figures etcd = {};
 };
 
 std::vector<std::string> addresses_of(const TestCluster& cluster) {
@@ -89,12 +106,32 @@ void run_case(Case& measured, Report& report) {
   report.expect(result.refused == 0, measured.name + ": every write is acknowledged (" +
                                          std::to_string(result.refused) +
                                          " were not, the first: " + result.first_refusal + ")");
-  if (result.latencies_ms.empty()) return;
-  const auto count = static_cast<double>(result.latencies_ms.size());
-  measured.rates.push_back(count / result.seconds);
-  measured.p50.push_back(percentile(result.latencies_ms, 50));
-  measured.p99.push_back(percentile(result.latencies_ms, 99));
-  measured.cpu_ms.push_back(cpu * 1e3 / count);
+  if (!result.latencies_ms.empty()) measured.ours.add(result, cpu);
+}
+
+void run_case(Case& measured, const EtcdPeer& etcd) {
+  const double cpu_before = etcd.cpu_seconds();
+  const LoadResult result = etcd.write(measured.writers, kDuration);
+  measured.etcd.add(result, etcd.cpu_seconds() - cpu_before);
+}
+
+void tell(const Case& measured, Report& report) {
+  if (measured.ours.rates.empty()) return;
+  const bool is_compared = !measured.etcd.rates.empty();
+  const auto add = [&](const char* metric, std::vector<double> Figures::*of, const char* unit) {
+    report.add(measured.name, metric, measured.ours.*of, unit,
+               is_compared ? std::optional(peer_of("etcd", measured.etcd.*of)) : std::nullopt);
+  };
+  add("rate", &Figures::rates, "writes/s");
+  add("latency_p50", &Figures::p50, "ms");
+  add("latency_p99", &Figures::p99, "ms");
+  add("cpu_per_write", &Figures::cpu_ms, "ms");
+  if (!is_compared) return;
+  report.expect(
+      median(measured.ours.rates) >= measured.wanted_of_etcd * median(measured.etcd.rates),
+      measured.name + ": " + shown(measured.wanted_of_etcd) + " times the rate of etcd");
+  report.expect(median(measured.ours.p99) < median(measured.etcd.p99),
+                measured.name + ": the 99th percentile is below that of etcd");
 }
 
 }  // namespace
@@ -109,24 +146,25 @@ void bench_writes(const Options& options, Report& report) {
   const std::string leader_address =
       cluster.description().node_address(request::node_named(leader));
   std::vector<Case> cases = {
-      {"1 writer, at the leader", &cluster, 1, {leader_address}},
-      {"64 writers, at the leader", &cluster, 64, {leader_address}},
+      {"1 writer, at the leader", &cluster, 1, {leader_address}, 1.5},
+      {"64 writers, at the leader", &cluster, 64, {leader_address}, 3},
       {"64 writers, at all nodes", &cluster, 64, addresses_of(cluster)},
       {"64 writers, at all nodes, recorded", &recorded, 64, addresses_of(recorded)}};
   std::vector<double> fsyncs;
+  const bool has_etcd = EtcdPeer::is_there();
+  if (!has_etcd) report.say("etcd is not installed, so the writes are not compared with its own");
   for (std::uint32_t run = 0; run < options.count.value_or(kRuns); ++run) {
     fsyncs.push_back(fsync_ms(cluster.directory().path()));
-    for (Case& measured : cases) run_case(measured, report);
+    for (Case& measured : cases) {
+      run_case(measured, report);
+      if (!has_etcd || measured.wanted_of_etcd == 0) continue;
+      // A new one each time: at rest it would take processor time from ours.
+      run_case(measured, EtcdPeer(cluster.directory().path().parent_path() / cli::random_hex(4)));
+    }
   }
   report.expect(cluster.leader() == leader, "the leader stays the leader");
-  report.add("the disk alone, a small append", "fdatasync_p50", median(fsyncs), "ms");
-  for (const Case& measured : cases) {
-    if (measured.rates.empty()) continue;
-    report.add(measured.name, "rate", median(measured.rates), "writes/s");
-    report.add(measured.name, "latency_p50", median(measured.p50), "ms");
-    report.add(measured.name, "latency_p99", median(measured.p99), "ms");
-    report.add(measured.name, "cpu_per_write", median(measured.cpu_ms), "ms");
-  }
+  report.add("the disk alone, a small append", "fdatasync_p50", fsyncs, "ms");
+  for (const Case& measured : cases) tell(measured, report);
 }
 
 }  // namespace failsim::bench
