@@ -25,6 +25,22 @@ TEST_F(ClusterTest, AClusterThatIsImportedIsExportedAsItsFileAndFailsOverAsForet
   EXPECT_EQ(run({"up", "--detach", "--import", kEveryKey}).exit, kExitExists);
 }
 
+// The first cannot be online before all others are, so the order for the second overtakes it.
+TEST_F(ClusterTest, ResourcesThatWaitForEachOtherAreImported) {
+  constexpr int kResources = 30;
+  const std::string file = (base_ / "chain.yaml").string();
+  std::ofstream text(file);
+  text << "failsim-cluster: 1\nnodes:\n  A: {memory: 1GiB}\n  B: {memory: 1GiB}\n"
+       << "groups:\n  shop:\n    owner: B\n    resources:\n";
+  for (int link = 1; link < kResources; ++link) {
+    text << "      r" << link << ": {depends-on: [r" << link + 1 << "]}\n";
+  }
+  text << "      r" << kResources << ": {}" << std::endl;
+  const Outcome imported = run({"up", "--detach", "--import", file});
+  ASSERT_EQ(imported.exit, 0) << imported.err;
+  EXPECT_EQ(object("resource show r1").at("state").at("name"), "Online");
+}
+
 TEST_F(ClusterTest, AFileWithAMistakeStartsNothing) {
   const std::string file = (base_ / "wrong.yaml").string();
   std::ofstream(file) << "failsim-cluster: 1\nnodes:\n  A: {memory: lots}\n";

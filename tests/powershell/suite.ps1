@@ -10,4 +10,6 @@ $result = Invoke-Pester -Configuration @{
     Filter = @{ FullName = $Pattern }
     Output = @{ Verbosity = 'Detailed' }
 }
+# Once more at the end, which is all that a report of a long run keeps.
+foreach ($test in $result.Failed) { "[-] $($test.ExpandedPath)", "$($test.ErrorRecord)", $test.ErrorRecord.ScriptStackTrace }
 exit [int] ($result.Result -ne 'Passed' -or $result.PassedCount -eq 0)

@@ -1,5 +1,7 @@
 #include "tools/whatif/import.h"
 
+#include <set>
+
 #include <boost/json/serialize.hpp>
 
 #include "cluster/request/typed.h"
@@ -37,6 +39,19 @@ void keep_names(const cli::ClusterDirectory& directory, const Names& names) {
   cli::replace_file(directory.path() / cli::kNamesFile, boost::json::serialize(all) + "\n");
 }
 
+// An order for a resource ends the task of the one before it in the same group, if that is still at
+// work. Its own task then tells of both.
+void wait_for_last_of_each(cli::Client& client, const std::vector<std::uint64_t>& tasks) {
+  std::set<std::string> objects;
+  for (auto id = tasks.rbegin(); id != tasks.rend(); ++id) {
+    const boost::json::object task = cli::wait_for_task(client, *id);
+    const bool is_last = objects.insert(cli::text_in(task, "object")).second;
+    if (is_last || cli::enum_value_in(task, "result") != cli::kResultCancelled) {
+      cli::require_success(task);
+    }
+  }
+}
+
 }  // namespace
 
 void take_birth_from(const ClusterFile& file, cli::BirthOptions& birth) {
@@ -51,11 +66,7 @@ void take_birth_from(const ClusterFile& file, cli::BirthOptions& birth) {
 void set_up(cli::Client& client, const ClusterFile& file) {
   keep_names(client.directory(), file.names);
   std::vector<std::uint64_t> tasks;
-  const auto wait = [&] {
-    for (const std::uint64_t task : std::exchange(tasks, {})) {
-      cli::require_success(cli::wait_for_task(client, task));
-    }
-  };
+  const auto wait = [&] { wait_for_last_of_each(client, std::exchange(tasks, {})); };
   for (const SetupStep& step : file.steps) {
     if (step.waits || tasks.size() == kTasksAtOnce) wait();
     const boost::json::value answer = client.write(call_for(step.request));
