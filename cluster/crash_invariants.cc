@@ -1,6 +1,8 @@
 #include "cluster/crash_invariants.h"
 
 #include <algorithm>
+#include <functional>
+#include <iterator>
 #include <utility>
 
 namespace failsim::invariants {
@@ -9,6 +11,11 @@ namespace {
 // What may come on top of the detection time and a lease: elections that are repeated, the sync of
 // a slow disk, the registration at the volume, the boot.
 constexpr Duration kFailoverSlack = 10 * kSecond;
+
+// The shared volume is none, and a history that is read from a file may name anything.
+bool is_member(NodeId node) {
+  return node != kNoNode && node <= kLastMember;
+}
 
 }  // namespace
 
@@ -22,16 +29,17 @@ void QuorumContact::formed(const std::vector<NodeId>& nodes) {
 }
 
 void QuorumContact::add(NodeId node) {
-  if (std::find(nodes_.begin(), nodes_.end(), node) != nodes_.end()) return;
+  if (!is_member(node) || std::find(nodes_.begin(), nodes_.end(), node) != nodes_.end()) return;
   nodes_.push_back(node);
   for (const NodeId other : nodes_) {
-    parted_at_[node][other] = unheard_at_[node][other] = 0;
-    parted_at_[other][node] = unheard_at_[other][node] = 0;
+    parted_at_(node, other) = unheard_at_(node, other) = 0;
+    parted_at_(other, node) = unheard_at_(other, node) = 0;
   }
 }
 
 void QuorumContact::votes(NodeId leader, const std::vector<NodeId>& voters, Time now,
                           Findings& findings) {
+  if (!is_member(leader)) return;
   add(leader);
   had_quorum_until_[leader] = std::min(now, lost_at(leader));
   voters_[leader] = voters;
@@ -43,6 +51,7 @@ void QuorumContact::lease_length(Duration length) {
 }
 
 void QuorumContact::runs(NodeId node, bool runs, Time now, Findings& findings) {
+  if (!is_member(node)) return;
   if (runs) {
     add(node);
     running_.insert(node);
@@ -55,11 +64,11 @@ void QuorumContact::runs(NodeId node, bool runs, Time now, Findings& findings) {
 
 // It goes on, and answers what it was told while it stood still, until its links were cut.
 void QuorumContact::answers_late(NodeId node) {
-  for (const auto& [link, at] : cut_) {
-    if (link.first != node && link.second != node) continue;
-    for (const auto& [one, other] : {link, std::pair(link.second, link.first)}) {
-      const auto parted = parted_at_[one].find(other);
-      if (parted != parted_at_[one].end()) parted->second = std::max(parted->second, at);
+  for (const NodeId other : nodes_) {
+    for (const Time at : {cut_(node, other), cut_(other, node)}) {
+      if (at == kNever) continue;
+      parted_at_(node, other) = std::max(parted_at_(node, other), at);
+      parted_at_(other, node) = std::max(parted_at_(other, node), at);
     }
   }
 }
@@ -71,20 +80,17 @@ void QuorumContact::died(NodeId node, Time now, Findings& findings) {
 }
 
 void QuorumContact::link(NodeId from, NodeId to, bool open, Time now, Findings& findings) {
-  if (open) {
-    cut_.erase(std::pair(from, to));
-    // What the link has held back arrives now, also if its sender has died since.
-    unheard_at_[from].erase(to);
-  } else {
-    cut_.emplace(std::pair(from, to), now);
-  }
+  if (!is_member(from) || !is_member(to)) return;
+  cut_(from, to) = open ? kNever : std::min(cut_(from, to), now);
+  // What the link has held back arrives now, also if its sender has died since.
+  if (open) unheard_at_(from, to) = kNever;
   recount(now, findings);
 }
 
-// Whom each running node reaches, itself included. A quorum round needs an answer: only links that
-// are open both ways count, so those who reach each other are one group.
-std::map<NodeId, std::set<NodeId>> QuorumContact::reached() const {
-  std::map<NodeId, std::set<NodeId>> reached;
+// For each running node one of those that it reaches, the same for all of them. A quorum round
+// needs an answer: only links that are open both ways count.
+QuorumContact::ByMember<NodeId> QuorumContact::groups() const {
+  ByMember<NodeId> groups = {};
   std::vector<NodeId> left(running_.begin(), running_.end());
   while (!left.empty()) {
     std::vector<NodeId> group = {left.back()};
@@ -92,34 +98,30 @@ std::map<NodeId, std::set<NodeId>> QuorumContact::reached() const {
     for (std::size_t i = 0; i < group.size(); ++i) {
       const NodeId here = group[i];
       const auto met = std::partition(left.begin(), left.end(), [&](NodeId other) {
-        return cut_.contains({here, other}) || cut_.contains({other, here});
+        return cut_(here, other) != kNever || cut_(other, here) != kNever;
       });
       group.insert(group.end(), met, left.end());
       left.erase(met, left.end());
     }
-    for (const NodeId node : group) reached[node] = {group.begin(), group.end()};
+    for (const NodeId node : group) groups[node] = group.front();
   }
-  return reached;
+  return groups;
 }
 
 void QuorumContact::recount(Time now, Findings& findings) {
-  const std::map<NodeId, std::set<NodeId>> all = reached();
-  const auto note = [now](std::map<NodeId, Time>& since, NodeId other, bool is_met) {
-    if (is_met) {
-      since.erase(other);
-    } else {
-      since.emplace(other, now);
-    }
+  const ByMember<NodeId> group = groups();
+  const auto note = [now](Time& since, bool is_met) {
+    if (is_met || since == kNever) since = is_met ? kNever : now;
   };
   for (const NodeId node : nodes_) {
-    const auto group = all.find(node);
+    const bool runs = group[node] != kNoNode;
     for (const NodeId other : nodes_) {
-      note(parted_at_[node], other, group != all.end() && group->second.contains(other));
+      note(parted_at_(node, other), runs && group[node] == group[other]);
       // What a frozen process is told it hears later.
-      note(unheard_at_[node], other, running_.contains(node) && !cut_.contains({node, other}));
+      note(unheard_at_(node, other), runs && cut_(node, other) == kNever);
     }
   }
-  std::map<NodeId, Time> lost;
+  ByMember<Time> lost = {};
   for (const NodeId node : nodes_) lost[node] = lost_at(node);
   for (const NodeId node : nodes_) {
     const Time asked = last_asked(node, lost);
@@ -133,28 +135,24 @@ void QuorumContact::recount(Time now, Findings& findings) {
 Time QuorumContact::lost_at(NodeId node) const {
   const auto voters = voters_.find(node);
   if (voters == voters_.end() || voters->second.empty()) return 0;  // it has never led
-  const std::map<NodeId, Time>& parted = parted_at_.at(node);
   std::vector<Time> times;
+  times.reserve(voters->second.size());
   for (const NodeId voter : voters->second) {
-    const auto at = parted.find(voter);
-    times.push_back(at == parted.end() ? kNever : at->second);
+    times.push_back(is_member(voter) ? parted_at_(node, voter) : kNever);
   }
-  std::sort(times.rbegin(), times.rend());
+  const auto middle = times.begin() + std::ssize(times) / 2;
+  std::nth_element(times.begin(), middle, times.end(), std::greater<>());
   const auto before = had_quorum_until_.find(node);
-  return std::max(times[times.size() / 2], before == had_quorum_until_.end() ? 0 : before->second);
+  return std::max(*middle, before == had_quorum_until_.end() ? 0 : before->second);
 }
 
 // When it can last have asked a node that could answer, and had a majority then or later: what is
 // asked before a link is cut may be granted after it, and a lease is counted from the question.
-Time QuorumContact::last_asked(NodeId node, const std::map<NodeId, Time>& lost) const {
-  const auto unheard = [this](NodeId from, NodeId to) {
-    const std::map<NodeId, Time>& since = unheard_at_.at(from);
-    const auto found = since.find(to);
-    return found == since.end() ? kNever : found->second;
-  };
+Time QuorumContact::last_asked(NodeId node, const ByMember<Time>& lost) const {
   Time last = 0;
-  for (const auto& [leader, lost_at] : lost) {
-    last = std::max(last, std::min({lost_at, unheard(node, leader), unheard(leader, node)}));
+  for (const NodeId leader : nodes_) {
+    last = std::max(last,
+                    std::min({lost[leader], unheard_at_(node, leader), unheard_at_(leader, node)}));
   }
   return last;
 }
@@ -338,16 +336,12 @@ Duration Failovers::bound() const {
 }
 
 void Failovers::time_passes(Time now, Findings& findings) {
-  for (auto entry = lost_.begin(); entry != lost_.end();) {
-    const auto& [vm, lost] = *entry;
-    if (now <= lost.since + bound()) {
-      ++entry;
-      continue;
-    }
+  // All were lost at one moment: the death of a second node ends the measurement.
+  if (lost_.empty() || now <= lost_.begin()->second.since + bound()) return;
+  for (const auto& [vm, lost] : std::exchange(lost_, {})) {
     findings.evaluated("L5");
     findings.add("L5", "VM " + vm + " of " + node_name(lost.node) + ", which died, executes " +
                            "nowhere after " + std::to_string(bound() / kMillisecond) + " ms");
-    entry = lost_.erase(entry);
   }
 }
 

@@ -2,6 +2,7 @@
 // reach whom. In the manner of invariants.h.
 #pragma once
 
+#include <array>
 #include <cstdint>
 #include <deque>
 #include <map>
@@ -37,12 +38,26 @@ class QuorumContact {
   void stops(const std::string& vm, NodeId node, Time now);
 
  private:
+  // Since when something holds of an ordered pair of members; kNever while it does not. All pairs
+  // are looked at whenever one link changes.
+  class Since {
+   public:
+    Time& operator()(NodeId one, NodeId other) { return times_.at(one * kMembers + other); }
+    Time operator()(NodeId one, NodeId other) const { return times_.at(one * kMembers + other); }
+
+   private:
+    std::vector<Time> times_ = std::vector<Time>(kMembers * kMembers, kNever);
+  };
+  static constexpr std::size_t kMembers = kLastMember + 1;
+  template <typename Value>
+  using ByMember = std::array<Value, kMembers>;
+
   void add(NodeId node);
   void recount(Time now, Findings& findings);
   void answers_late(NodeId node);
-  std::map<NodeId, std::set<NodeId>> reached() const;
+  ByMember<NodeId> groups() const;
   Time lost_at(NodeId node) const;
-  Time last_asked(NodeId node, const std::map<NodeId, Time>& lost) const;
+  Time last_asked(NodeId node, const ByMember<Time>& lost) const;
   void check(const std::string& vm, NodeId node, Time until, Findings& findings);
 
   std::vector<NodeId> nodes_;
@@ -50,11 +65,11 @@ class QuorumContact {
   std::map<NodeId, Time> had_quorum_until_;       // of the voters that it had before
   Duration lease_ = 0;
   std::set<NodeId> running_;
-  std::set<NodeId> dead_;                                // and not started anew
-  std::map<std::pair<NodeId, NodeId>, Time> cut_;        // since when
-  std::map<NodeId, std::map<NodeId, Time>> parted_at_;   // whom a node does not reach, since when
-  std::map<NodeId, std::map<NodeId, Time>> unheard_at_;  // who does not hear a node, since when
-  std::map<NodeId, Time> last_asked_;                    // kNever: it can ask now
+  std::set<NodeId> dead_;  // and not started anew
+  Since cut_;
+  Since parted_at_;                    // the one does not reach the other
+  Since unheard_at_;                   // the other does not hear the one
+  std::map<NodeId, Time> last_asked_;  // kNever: it can ask now
   std::map<NodeId, std::map<std::string, Until>> until_;
 };
 

@@ -37,6 +37,7 @@ void Coordinator::elected(const ClusterState& state, Index applied) {
   maintenance_.elected();
   balancer_.elected();
   on_their_way_.clear();
+  keys_by_entry_.clear();
   due_.clear();
   unsettled_.clear();
   for (const pb::Vm* group : state.groups()) look_at(state, group->name());
@@ -70,7 +71,11 @@ void Coordinator::report(NodeId from, Incarnation incarnation,
 }
 
 void Coordinator::applied(const ClusterState& state, const Applied& applied, Index index) {
-  std::erase_if(on_their_way_, [&](const auto& entry) { return entry.second <= index; });
+  while (!keys_by_entry_.empty() && keys_by_entry_.begin()->first <= index) {
+    const auto key = on_their_way_.find(keys_by_entry_.begin()->second);
+    if (key != on_their_way_.end() && key->second <= index) on_their_way_.erase(key);
+    keys_by_entry_.erase(keys_by_entry_.begin());
+  }
   failover_.state_changed();
   for (const std::string& vm : applied.vms) {
     guests_.vm_changed(vm, index, state.vm(vm) != nullptr);
@@ -87,7 +92,10 @@ void Coordinator::applied(const ClusterState& state, const Applied& applied, Ind
 }
 
 void Coordinator::proposed(const Proposal& proposal, Index index) {
-  for (const std::string& key : proposal.keys) on_their_way_[key] = index;
+  for (const std::string& key : proposal.keys) {
+    on_their_way_[key] = index;
+    keys_by_entry_.emplace(index, key);
+  }
 }
 
 // ---- What is proposed ---------------------------------------------------------------------------

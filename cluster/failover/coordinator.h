@@ -81,6 +81,7 @@ class Coordinator {
   Balancer balancer_;
 
   std::map<std::string, Index> on_their_way_;  // keys of proposals not applied yet
+  std::multimap<Index, std::string> keys_by_entry_;  // the same
   std::set<std::string> due_;                  // VMs to look at now
   std::set<std::string> unsettled_;            // VMs with an operation, job or open digest
   bool nodes_due_ = true;

@@ -76,11 +76,17 @@ void take_resources_offline(Decision& decision, const pb::Vm& group) {
 
 void Failover::elected(const ClusterState& state) {
   orphans_.clear();
+  proposed_.clear();
   stranded_.clear();
   led_since_ = kNever;
   processes_.clear();
   providers_.elected();
   for (const auto& [id, node] : state.nodes()) processes_[id] = node->incarnation();
+}
+
+void Failover::state_changed() {
+  stranded_.clear();
+  orphans_.merge(proposed_);
 }
 
 void Failover::nodes_changed(const ClusterState& state) {
@@ -173,7 +179,6 @@ void Failover::put_off(Decision& decision, const std::vector<const pb::Vm*>& vms
 bool Failover::may_move(Decision& decision, const MigrationConductor& migrations,
                         const pb::Vm& vm) const {
   const pb::Task* task = decision.state().job_of(vm);
-  if (decision.is_on_its_way("failover/" + vm.name())) return false;
   if (task != nullptr && decision.is_on_its_way(migration_key(vm.name()))) return false;
   const Time gone_at = owner_gone_at(decision.view(), vm);
   if (decision.view().now < gone_at) {
@@ -185,12 +190,17 @@ bool Failover::may_move(Decision& decision, const MigrationConductor& migrations
 
 // Those that may move now, the highest priority first.
 std::vector<const pb::Vm*> Failover::in_order(Decision& decision,
-                                              const MigrationConductor& migrations) const {
+                                              const MigrationConductor& migrations) {
   const ClusterState& state = decision.state();
   std::vector<const pb::Vm*> ready;
   const bool waits = waits_for_one_plan(decision);
-  for (const std::string& name : orphans_) {
-    const pb::Vm* vm = state.group(name);
+  for (auto next = orphans_.begin(); next != orphans_.end();) {
+    const auto name = next++;
+    if (decision.is_on_its_way("failover/" + *name)) {
+      proposed_.insert(orphans_.extract(name));
+      continue;
+    }
+    const pb::Vm* vm = state.group(*name);
     const bool is_forgotten =
         vm != nullptr && vm->only_group() && decision.view().mistakes.has(Mistake::kForgetGroup);
     if (vm == nullptr || is_forgotten || is_left_failed(decision, *vm)) continue;

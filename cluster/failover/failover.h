@@ -32,17 +32,17 @@ class Failover {
   // This VM's row was changed, or erased.
   void vm_changed(const ClusterState& state, const std::string& vm);
 
-  // Proposes the move of all that may move now, one command for as many as fit.
   // Some entry was applied.
-  void state_changed() { stranded_.clear(); }
+  void state_changed();
+
+  // Proposes the move of all that may move now, one command for as many as fit.
   void decide(Decision& decision, const MigrationConductor& migrations);
 
  private:
   bool waits_for_target(Decision& decision, const MigrationConductor& migrations,
                         const pb::Task* task) const;
   bool may_move(Decision& decision, const MigrationConductor& migrations, const pb::Vm& vm) const;
-  std::vector<const pb::Vm*> in_order(Decision& decision,
-                                      const MigrationConductor& migrations) const;
+  std::vector<const pb::Vm*> in_order(Decision& decision, const MigrationConductor& migrations);
   bool is_left_failed(Decision& decision, const pb::Vm& vm) const;
   bool was_all_started(const LeaderView& view) const;
   bool is_held_back(Decision& decision, const pb::Vm& vm, bool stays_off);
@@ -51,6 +51,7 @@ class Failover {
 
   std::set<std::string>
       orphans_;  // groups whose owner is not Up, or that are off until they may run
+  std::set<std::string> proposed_;           // orphans that nobody looks at before the next entry
   std::map<NodeId, Incarnation> processes_;  // of the nodes, as the election found them
   ProviderWait providers_;
   Time led_since_ = kNever;  // since the first decision after the election

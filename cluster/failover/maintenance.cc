@@ -66,17 +66,24 @@ std::string list_of(const std::vector<std::string>& sentences) {
 
 void Maintenance::elected() {
   returning_.clear();
+  looked_at_.clear();
   is_due_ = true;
 }
 
 void Maintenance::vm_changed(const ClusterState& state, const std::string& name) {
   const pb::Vm* vm = state.group(name);
   is_due_ = true;
+  looked_at_.erase(name);
   if (vm != nullptr && (vm->goes_back() || vm->fails_back())) {
     returning_.insert(name);
   } else {
     returning_.erase(name);
   }
+}
+
+void Maintenance::look_again() {
+  is_due_ = true;
+  returning_.merge(looked_at_);
 }
 
 void Maintenance::decide(Decision& decision) {
@@ -88,6 +95,7 @@ void Maintenance::decide(Decision& decision) {
     const pb::Vm* vm = decision.state().group(name);
     if (vm != nullptr) bring_back(decision, *vm);
   }
+  looked_at_.merge(returning_);
   keep_together(decision);
 }
 

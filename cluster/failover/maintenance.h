@@ -29,7 +29,7 @@ class Maintenance {
   // This VM's row was changed, or erased.
   void vm_changed(const ClusterState& state, const std::string& vm);
   // Some node's row was changed, or time has passed.
-  void look_again() { is_due_ = true; }
+  void look_again();
 
   void decide(Decision& decision);
 
@@ -54,7 +54,10 @@ class Maintenance {
   static const pb::Node* home_of(const Decision& decision, const pb::Vm& vm);
   static void bring_back(Decision& decision, const pb::Vm& vm);
 
-  std::set<std::string> returning_;  // VMs that go back as soon as they may
+  // VMs that go back as soon as they may. After a failover they are thousands, and each entry
+  // concerns few: the others are looked at with the next heartbeat, or when a node changes.
+  std::set<std::string> returning_;
+  std::set<std::string> looked_at_;
   bool is_due_ = true;
 };
 

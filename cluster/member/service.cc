@@ -25,6 +25,12 @@ pb::PeerMessage::Evidence evidence_of(const ProcessDied& event) {
   return evidence;
 }
 
+// Asked for each message. Most clusters have evicted nobody, and rows are seldom in the cache.
+bool is_evicted(const ClusterState& state, NodeId node) {
+  const bool are_all_there = state.last_node() == state.nodes().size();
+  return !are_all_there && state.node(node) != nullptr && state.node(node)->evicted();
+}
+
 }  // namespace
 
 Member::Service::Service(const MemberConfig& config, const Recovered& recovered, Time now)
@@ -124,8 +130,7 @@ void Member::Service::take(const MessageReceived& event) {
   if (!peers_.accepts(message)) return;
   if (message.recovery_epoch() > peers_.recovery_epoch()) enter_epoch(message.recovery_epoch());
   if (message.has_evicted()) return learn_evicted();
-  const pb::Node* sender = state().node(message.from());
-  if (sender != nullptr && sender->evicted() && !raft_.is_void()) return tell_evicted(sender->id());
+  if (is_evicted(state(), message.from()) && !raft_.is_void()) return tell_evicted(message.from());
   if (message.has_known_process()) return show_process(message.from(), message.known_process());
   if (message.has_goes_on_from()) return processes_.shown(message);
   // A witness may be given an empty store, which has no vote until it has learnt.
@@ -292,7 +297,8 @@ void Member::Service::receive_heartbeat(const pb::PeerMessage& message) {
     return send(std::move(echo));
   }
   // A store formatted anew knows nothing of the cluster: its node must not be taken for Up.
-  const pb::Node* row = state().node(message.from());
+  const bool is_new = detector_.incarnation(message.from()) != message.incarnation();
+  const pb::Node* row = is_new ? state().node(message.from()) : nullptr;
   if (row != nullptr && message.heartbeat().store_id() != row->store_id()) return;
   detector_.heard(message.from(), message.incarnation(), message.heartbeat(), now_);
 }

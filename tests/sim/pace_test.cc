@@ -83,5 +83,20 @@ TEST_F(PaceStory, ALargeClusterRenewsItsLeasesWithFewerMessages) {
   EXPECT_LT(events_of_a_second_at_rest(Pace::kQuick), plain * 9 / 10);
 }
 
+TEST_F(PaceStory, AHeartbeatReachesManyAtOnceUntilALinkHasAFault) {
+  constexpr std::uint32_t kNodes = 24;
+  constexpr std::uint64_t kHeartbeatsOfASecond = std::uint64_t{4} * kNodes * (kNodes - 1);
+  begin_at(Pace::kQuick, kNodes);
+  const std::uint64_t before = world().queue().executed();
+  pass(kSecond);
+  EXPECT_LT(world().queue().executed() - before, kHeartbeatsOfASecond);
+  EXPECT_TRUE(world().member(kNodes).hears(1, world().now()));
+
+  world().network().cut(1, kNodes);
+  pass(kSecond);
+  EXPECT_FALSE(world().member(kNodes).hears(1, world().now()));
+  EXPECT_TRUE(world().member(kNodes - 1).hears(1, world().now()));
+}
+
 }  // namespace
 }  // namespace failsim::sim

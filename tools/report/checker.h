@@ -74,7 +74,7 @@ class Checker : public Observer {
   // ---- messages, for who records the run: the number names the message when it arrives ----
   // What is torn down after a run is no part of it.
   void end_recording() { sink_ = nullptr; }
-  bool is_recorded() const { return sink_ != nullptr; }
+  bool is_recorded() const final { return sink_ != nullptr; }
   std::uint64_t message_sent(const pb::PeerMessage& message);
   void message_received(std::uint64_t id) { tell(history::Received{id}); }
   // A heartbeat that was sent then has reached a process of `node`.

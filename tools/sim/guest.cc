@@ -1,5 +1,6 @@
 #include "tools/sim/guest.h"
 
+#include <algorithm>
 #include <limits>
 #include <utility>
 
@@ -20,10 +21,13 @@ void Guest::execute(Duration elapsed) {
     if (dirty_pieces_) dirty_pieces_->execute(elapsed);
     return;
   }
-  model_.execute(elapsed, std::numeric_limits<std::uint64_t>::max(),
-                 [this](std::uint64_t page, std::uint32_t) {
-                   if (dirty_pages_) dirty_pages_->set(page);
-                 });
+  // The model owes no more than the writes of a second, and nobody may have looked for longer.
+  for (Duration rest = elapsed; rest > 0; rest -= kSecond) {
+    model_.execute(std::min(rest, kSecond), std::numeric_limits<std::uint64_t>::max(),
+                   [this](std::uint64_t page, std::uint32_t) {
+                     if (dirty_pages_) dirty_pages_->set(page);
+                   });
+  }
 }
 
 std::optional<std::uint64_t> Guest::execute(

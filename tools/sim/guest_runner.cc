@@ -303,9 +303,9 @@ void GuestRunner::settle() {
   if (!has_quantum_) await_quantum();
 }
 
-void GuestRunner::catch_up() {
+void GuestRunner::catch_up(Time to) {
   if (!is_executing_) return;
-  const Time end = std::min(host_.now(), executes_until_);
+  const Time end = std::min({to, host_.now(), executes_until()});
   if (end <= executed_to_) return;
   const Duration hundredths =
       (end - std::exchange(executed_to_, end)) * (100 - Duration{throttle_percent_}) +
@@ -451,7 +451,8 @@ pb::VolumeRequest GuestRunner::request() const {
 // them may be performed twice. A guest waits for its disk.
 void GuestRunner::ask(pb::VolumeRequest request,
                       std::function<void(const pb::VolumeReply&)> answered) {
-  host_.ask_volume(request, [this, work = work_, request, answered](const pb::VolumeReply* reply) {
+  host_.ask_volume(request, [this, work = work_, request,
+                             answered = std::move(answered)](const pb::VolumeReply* reply) {
     if (work != work_) return;
     if (reply != nullptr && !is_disk_broken(*reply)) return answered(*reply);
     host_.later(kVolumeRetry, [this, work, request, answered] {

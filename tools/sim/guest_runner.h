@@ -4,6 +4,7 @@
 //             Starting -> Failed | ImageLost             each -> Absent when the order says so
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <memory>
 #include <optional>
@@ -32,8 +33,8 @@ class GuestRunner {
   void dirty_rate_changed();
   // Compares what may execute with what does.
   void settle();
-  // Its pages are written up to this moment.
-  void catch_up();
+  // Its pages are written up to this moment, or an earlier one.
+  void catch_up(Time to = kNever);
 
   // A transfer takes so much of its time from the guest, until it sets 0 again.
   void throttle(std::uint32_t percent);
@@ -48,12 +49,13 @@ class GuestRunner {
   const Guest* guest() const { return guest_.get(); }
   std::uint64_t boot_id() const { return order_.boot_id; }
   bool is_held() const { return held_by_ != 0; }
-  bool is_executing() const { return is_executing_ && host_.now() < executes_until_; }
+  bool is_executing() const { return is_executing_ && host_.now() < executes_until(); }
   Time paused_at() const { return executed_to_; }
 
  private:
   enum class Phase { kAbsent, kStarting, kPresent, kSaving, kSaved, kFailed, kImageLost };
 
+  Time executes_until() const { return std::max(executes_until_, host_.settled_until()); }
   void reach_want();
   void shut_down();
   void start();
@@ -96,7 +98,7 @@ class GuestRunner {
   std::function<void()> drained_;
 
   bool has_begun_ = false;     // the guest present has executed before
-  bool is_executing_ = false;  // until executes_until_
+  bool is_executing_ = false;  // until executes_until()
   Time executes_until_ = 0;
   Time executed_to_ = 0;
   bool has_quantum_ = false;  // one is under way

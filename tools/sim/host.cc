@@ -29,10 +29,14 @@ void Host::order(const GuestOrder& order) {
   std::unique_ptr<GuestRunner>& runner = runners_[order.vm];
   if (runner == nullptr) runner = std::make_unique<GuestRunner>(*this, order.vm);
   runner->order(order);
+  ordered_.insert(order.vm);
 }
 
 void Host::order(const TransferOrder& order) {
   if (has_stopped_) return;
+  ordered_.insert(order.vm);
+  // The transfer finds it as if it had been settled each time, as it is when the run is recorded.
+  if (GuestRunner* guest = runner(order.vm)) guest->catch_up(settled_at_);
   if (order.role == TransferRole::kSource) {
     std::unique_ptr<Sender>& kept = senders_[order.vm];
     if (kept != nullptr && !kept->is(order.job, order.attempt)) {
@@ -64,6 +68,23 @@ void Host::order(const TransferOrder& order) {
 
 void Host::settle() {
   for (const auto& [vm, runner] : runners_) runner->settle();
+  ordered_.clear();
+  settled_until_ = lease_until();
+  settled_at_ = now();
+}
+
+void Host::follow_orders() {
+  const Time until = lease_until();
+  const bool is_renewed = until > settled_until_ && !world_.observer.is_recorded();
+  if (now() >= settled_until_ || (until != settled_until_ && !is_renewed)) return settle();
+  settled_until_ = until;
+  settled_at_ = now();
+  // A transfer sees when its guest writes.
+  for (const auto& [vm, sender] : senders_) ordered_.insert(vm);
+  for (const auto& [vm, receiver] : receivers_) ordered_.insert(vm);
+  for (const std::string& vm : std::exchange(ordered_, {})) {
+    if (GuestRunner* guest = runner(vm)) guest->settle();
+  }
 }
 
 void Host::stop_guests() {

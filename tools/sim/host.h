@@ -10,6 +10,7 @@
 #include <functional>
 #include <map>
 #include <memory>
+#include <set>
 #include <string>
 #include <variant>
 
@@ -72,8 +73,10 @@ class Host : public std::enable_shared_from_this<Host> {
   void order(const GuestOrder& order);
   // On the clock of the machine.
   void set_lease(Time until) { lease_until_ = until; }
-  // After the orders of one step, and when the clock changes: guests start and stop executing.
+  // When the clock changes: guests start and stop executing.
   void settle();
+  // The same after the orders of one step. A lease that only goes on costs nothing for each guest.
+  void follow_orders();
   void stop_guests();
   void suspend();
   void resume();
@@ -93,6 +96,8 @@ class Host : public std::enable_shared_from_this<Host> {
   Time now() const { return world_.queue.now(); }
   // In true time.
   Time lease_until() const { return machine_.clock.when(lease_until_); }
+  // The same, as the guests have last been told.
+  Time settled_until() const { return settled_until_; }
   bool is_suspended() const { return is_suspended_; }
   NodeId self() const { return self_; }
   handover::Process process() const { return {self_, incarnation_}; }
@@ -135,6 +140,9 @@ class Host : public std::enable_shared_from_this<Host> {
   Random random_;
   const Report report_;
   Time lease_until_ = 0;
+  Time settled_until_ = 0;
+  Time settled_at_ = 0;
+  std::set<std::string> ordered_;  // VMs, since the guests were settled
   bool is_suspended_ = false;
   bool has_stopped_ = false;  // for good: the process ends
   std::uint64_t used_bytes_ = 0;

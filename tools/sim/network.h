@@ -97,6 +97,11 @@ class Network {
   // next.
   std::uint64_t breaks(NodeId from, NodeId to, Traffic traffic) const;
   bool has_cuts() const;
+  // No link differs from another, and none loses or doubles anything.
+  bool is_flawless() const {
+    return placed_.empty() && layout_.sites == 1 && quality_.loss_per_mille == 0 &&
+           quality_.duplicate_per_mille == 0;
+  }
   // Of the slowest rule; the largest number if there is none.
   std::uint64_t rate(NodeId from, NodeId to, Traffic traffic) const;
 

@@ -239,7 +239,7 @@ void Process::hand_over(Effects& effects) {
   for (const TransferOrder& order : effects.transfers) host_->order(order);
   for (const GuestOrder& order : effects.guests) host_->order(order);
   if (effects.lease_until || !effects.transfers.empty() || !effects.guests.empty()) {
-    host_->settle();
+    host_->follow_orders();
   }
 }
 

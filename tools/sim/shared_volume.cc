@@ -68,38 +68,38 @@ bool SharedVolume::raise_recovery_epoch(std::uint64_t to) {
 
 void SharedVolume::ask(NodeId from, Incarnation writer, pb::VolumeRequest request,
                        Answered answered) {
-  // One shared copy travels; the closures on the way only hold a reference to it.
-  auto question = std::make_shared<pb::VolumeRequest>(std::move(request));
-  auto arrive = [this, from, writer, question, answered] {
+  const auto question =
+      std::make_shared<Question>(Question{from, writer, std::move(request), std::move(answered)});
+  auto arrive = [this, question] {
     const Duration sync = kSyncMin + static_cast<Duration>(random_.below(kSyncMax - kSyncMin + 1));
     busy_until_ = std::max(queue_.now(), busy_until_) + sync;
-    queue_.at(busy_until_, [this, from, writer, question, answered, starts = starts_] {
-      when_not_stalled([this, from, writer, question, answered, starts] {
-        if (starts != starts_) return answered(nullptr);
-        perform(from, writer, *question, answered);
+    queue_.at(busy_until_, [this, question, starts = starts_] {
+      when_not_stalled([this, question, starts] {
+        if (starts != starts_) return question->answered(nullptr);
+        perform(question);
       });
     });
   };
-  const std::uint64_t bytes = question->ByteSizeLong();
   network_.send_stream(
       from, kVolumeSite,
-      Parcel{Traffic::kOther, std::move(arrive), [answered] { answered(nullptr); }, bytes});
+      Parcel{Traffic::kOther, std::move(arrive), [question] { question->answered(nullptr); },
+             question->request.ByteSizeLong()});
 }
 
-void SharedVolume::perform(NodeId from, Incarnation writer, const pb::VolumeRequest& request,
-                           Answered answered) {
+void SharedVolume::perform(const std::shared_ptr<Question>& question) {
+  auto& [from, writer, request, answered, reply] = *question;
   const VolumeVm* before = volume_->vm(request.vm());
   const Epoch epoch = before == nullptr ? Epoch{} : before->epoch;
   const std::uint64_t counter = before == nullptr ? 0 : before->last_counter;
-  auto reply = std::make_shared<pb::VolumeReply>(volume_->handle(request));
-  if (reply->code() != 0 && refused_) refused_(static_cast<Code>(reply->code()));
+  reply = volume_->handle(request);
+  if (reply.code() != 0 && refused_) refused_(static_cast<Code>(reply.code()));
   const VolumeVm* after = volume_->vm(request.vm());
   const bool changed =
       after != nullptr && (after->epoch != epoch || after->last_counter != counter);
   if (changed && is_recorded(request) && recorded_) recorded_(request, from, writer);
   network_.send_stream(kVolumeSite, from,
-                       Parcel{Traffic::kOther, [answered, reply] { answered(reply.get()); },
-                              [answered] { answered(nullptr); }, reply->ByteSizeLong()});
+                       Parcel{Traffic::kOther, [question] { question->answered(&question->reply); },
+                              [question] { question->answered(nullptr); }, reply.ByteSizeLong()});
 }
 
 }  // namespace failsim::sim

@@ -47,8 +47,16 @@ class SharedVolume {
   const Volume& volume() const { return *volume_; }
 
  private:
-  void perform(NodeId from, Incarnation writer, const pb::VolumeRequest& request,
-               Answered answered);
+  // It is made once; the closures on its way share it.
+  struct Question {
+    NodeId from = kNoNode;
+    Incarnation writer = 0;
+    pb::VolumeRequest request;
+    Answered answered;
+    pb::VolumeReply reply = {};
+  };
+
+  void perform(const std::shared_ptr<Question>& question);
   void open();
   void when_not_stalled(std::function<void()> action);
 

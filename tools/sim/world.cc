@@ -1,5 +1,7 @@
 #include "tools/sim/world.h"
 
+#include <algorithm>
+#include <bit>
 #include <cassert>
 
 #include "cluster/audience.h"
@@ -372,12 +374,37 @@ void World::send(pb::PeerMessage message) {
     static_cast<void>(parsed);
   }
   const Letter letter = std::make_shared<Event>(MessageReceived{std::move(message)});
+  if (reaches_all_at_once(message_in(*letter))) return broadcast(letter);
   for_each_receiver(message_in(*letter), [&](const pb::PeerMessage& one) {
     if (speaks_another_version(one.from()) == speaks_another_version(one.to())) return post(letter);
     const Letter foreign = std::make_shared<Event>(*letter);
     message_in(*foreign).set_version(one.version() + 1);
     post(foreign);
   });
+}
+
+// Heartbeats grow with the square of the nodes, and their ways cost more than what comes of them.
+bool World::reaches_all_at_once(const pb::PeerMessage& message) const {
+  constexpr int kLargeAudience = 16;
+  return config_.pace == Pace::kQuick && std::popcount(message.also_to()) >= kLargeAudience &&
+         network_.is_flawless() && std::none_of(nodes_.begin(), nodes_.end(), [this](NodeId node) {
+           return speaks_another_version(node);
+         });
+}
+
+void World::broadcast(const Letter& letter) {
+  pb::PeerMessage& message = message_in(*letter);
+  const NodeId from = message.from();
+  const NodeId first = message.to();
+  std::vector<std::pair<NodeId, std::uint64_t>> receivers;  // with the number of the message
+  receivers.reserve(nodes_.size());
+  for_each_receiver(message, [&](const pb::PeerMessage& one) {
+    receivers.emplace_back(one.to(), checker_.is_recorded() ? checker_.message_sent(one) : 0);
+  });
+  auto deliver = [this, letter, receivers = std::move(receivers), sent = now()] {
+    for (const auto& [to, id] : receivers) hand_over(to, *letter, id, sent);
+  };
+  network_.send_datagram(from, first, {Traffic::kHeartbeat, std::move(deliver)});
 }
 
 void World::post(const Letter& letter) {

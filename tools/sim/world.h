@@ -172,6 +172,8 @@ class World {
   void ended_by_itself(NodeId node);
   void retire(NodeId node);
   void send(pb::PeerMessage message);
+  bool reaches_all_at_once(const pb::PeerMessage& message) const;
+  void broadcast(const Letter& letter);
   void post(const Letter& letter);
   void hand_over(NodeId to, Event& letter, std::uint64_t id, Time sent);
   void ended(NodeId node, Evidence evidence);
