@@ -1,0 +1,137 @@
+// The words in which property_rows.h writes its rows: each makes a PropertySpec, or amends one.
+#pragma once
+
+#include <cstdint>
+#include <string_view>
+
+#include "cluster/migration/bandwidth.h"
+#include "cluster/property/property_table.h"
+
+namespace failsim::property_rows {
+
+constexpr auto kVm = ObjectKind::kVm;
+constexpr auto kGroup = ObjectKind::kGroup;
+constexpr auto kResource = ObjectKind::kResource;
+constexpr auto kNode = ObjectKind::kNode;
+constexpr auto kCluster = ObjectKind::kCluster;
+constexpr auto kVolume = ObjectKind::kVolume;
+constexpr auto kRO = Access::kReadOnly;
+constexpr auto kRW = Access::kReadWrite;
+
+constexpr std::int64_t kMax = 0xFFFFFFFF;
+
+// The documents leave the length of a text to the implementation; these are ours.
+constexpr std::int64_t kNameLength = 255;
+constexpr std::int64_t kTextLength = 1024;
+constexpr std::int64_t kJsonLength = 16'384;
+
+constexpr PropertySpec number(ObjectKind kind, std::string_view name, Access access,
+                              std::int64_t minimum, std::int64_t maximum,
+                              std::int64_t default_number, std::string_view unit,
+                              std::string_view description, std::string_view source,
+                              Effect effect = Effect::kStored) {
+  return {.name = name,
+          .kind = kind,
+          .format = Format::kDword,
+          .access = access,
+          .effect = effect,
+          .minimum = minimum,
+          .maximum = maximum,
+          .also = minimum,
+          .default_number = default_number,
+          .unit = unit,
+          .description = description,
+          .source = source};
+}
+
+constexpr PropertySpec large(PropertySpec spec) {
+  spec.format = Format::kUlargeInteger;
+  return spec;
+}
+
+// A number whose default, 0xFFFFFFFF, lies outside its range and means "none".
+constexpr PropertySpec number_or_none(ObjectKind kind, std::string_view name, std::int64_t minimum,
+                                      std::int64_t maximum, std::string_view unit,
+                                      std::string_view description, std::string_view source) {
+  PropertySpec spec = number(kind, name, kRW, minimum, maximum, kMax, unit, description, source);
+  spec.also = kMax;
+  return spec;
+}
+
+// It is kept for those who set it on a real cluster.
+constexpr PropertySpec without_meaning(PropertySpec spec, std::string_view reason) {
+  spec.no_meaning = reason;
+  return spec;
+}
+
+constexpr PropertySpec in_force(PropertySpec spec) {
+  spec.effect = Effect::kInForce;
+  return spec;
+}
+
+constexpr PropertySpec read_only(PropertySpec spec) {
+  spec.access = Access::kReadOnly;
+  return in_force(spec);
+}
+
+constexpr PropertySpec since_level(std::uint32_t level, PropertySpec spec) {
+  spec.level = level;
+  return in_force(spec);
+}
+
+constexpr PropertySpec of_birth(PropertySpec spec) {
+  spec.is_of_birth = true;
+  return since_level(6, spec);
+}
+
+// A rate of migrations, or 0 for "any".
+constexpr PropertySpec bandwidth_or_any(ObjectKind kind, std::string_view name,
+                                        std::string_view description, std::string_view source) {
+  PropertySpec spec = number(kind, name, kRW, std::int64_t{kLeastBandwidth}, kMax, 0, "bytes/s",
+                             description, source, Effect::kInForce);
+  spec.also = 0;
+  return spec;
+}
+
+constexpr PropertySpec text(ObjectKind kind, std::string_view name, Format format, Access access,
+                            std::int64_t maximum, std::string_view description,
+                            std::string_view source, Effect effect = Effect::kStored) {
+  return {.name = name,
+          .kind = kind,
+          .format = format,
+          .access = access,
+          .effect = effect,
+          .minimum = 0,
+          .maximum = maximum,
+          .also = 0,
+          .default_number = 0,
+          .unit = "text",
+          .description = description,
+          .source = source};
+}
+
+constexpr std::string_view kVmPage = "Virtual Machine private properties (MsCS)";
+constexpr std::string_view kGroupPage = "Group common properties (MsCS)";
+constexpr std::string_view kResourcePage = "Resource common properties (MsCS)";
+constexpr std::string_view kNodePage = "Node common properties (MsCS)";
+constexpr std::string_view kClusterPage = "Cluster common properties (MsCS)";
+constexpr std::string_view kOwn = "failsim's own";
+
+// What the PowerShell modules keep in the cluster, so that every client sees it.
+constexpr PropertySpec of_cmdlets(ObjectKind kind, std::string_view name, std::int64_t maximum,
+                                  std::string_view description) {
+  PropertySpec spec = text(kind, name, Format::kSz, kRW, maximum, description, kOwn);
+  spec.level = 6;
+  return spec;
+}
+
+// Of the life of a VM and of volumes, which came with functional level 7.
+constexpr PropertySpec of_life(ObjectKind kind, std::string_view name, std::int64_t minimum,
+                               std::int64_t maximum, std::int64_t default_number,
+                               std::string_view unit, std::string_view description,
+                               std::string_view source = kOwn) {
+  return since_level(
+      7, number(kind, name, kRW, minimum, maximum, default_number, unit, description, source));
+}
+
+}  // namespace failsim::property_rows
