@@ -60,7 +60,11 @@ TEST(History, AJudgeOfTheHistoryFindsWhatTheRunFound) {
 }
 
 TEST(History, RecordingARunDoesNotChangeIt) {
-  EXPECT_EQ(explore::run_drawn(explore::draw(5, 3)).trace_hash, record_seed(5).result.trace_hash);
+  // In 55 a modelled VM begins to migrate between two renewals of its lease.
+  for (const std::uint64_t seed : {5u, 55u}) {
+    EXPECT_EQ(explore::run_drawn(explore::draw(seed, 3)).trace_hash,
+              record_seed(seed).result.trace_hash);
+  }
 }
 
 TEST(History, ItsFirstLineTellsTheRun) {
