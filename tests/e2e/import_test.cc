@@ -35,7 +35,8 @@ TEST_F(ClusterTest, ResourcesThatWaitForEachOtherAreImported) {
   for (int link = 1; link < kResources; ++link) {
     text << "      r" << link << ": {depends-on: [r" << link + 1 << "]}\n";
   }
-  text << "      r" << kResources << ": {}" << std::endl;
+  text << "      r" << kResources << ": {}\n";
+  text.close();
   const Outcome imported = run({"up", "--detach", "--import", file});
   ASSERT_EQ(imported.exit, 0) << imported.err;
   EXPECT_EQ(object("resource show r1").at("state").at("name"), "Online");

@@ -18,9 +18,9 @@ class Observer {
   // The guest executes under this epoch from now on, until it stops or until its lease is over.
   virtual void guest_runs(const handover::Process& process, const std::string& vm,
                           const Epoch& epoch, Time until) = 0;
-  // Its lease was renewed before it was over. Only who records a run has to hear that of each
-  // guest.
+  // Whether the next has to be told of each guest.
   virtual bool is_recorded() const = 0;
+  // Its lease was renewed before it was over.
   virtual void guest_runs_on(const handover::Process& process, const std::string& vm,
                              const Epoch& epoch, Time until) = 0;
   virtual void guest_stops(const handover::Process& process, const std::string& vm) = 0;
