@@ -26,17 +26,17 @@ std::uint64_t seed_of(std::uint64_t boot_id, std::uint64_t number, std::uint32_t
 // before a sanitizer is ready.
 #if defined(__x86_64__) && __GNUC__ >= 12 && !defined(__SANITIZE_THREAD__) && \
     !defined(__SANITIZE_ADDRESS__)
-#define FAILSIM_WIDE gnu::target_clones("arch=x86-64-v4", "avx2", "default")
+#define FAILSIM_WIDE target_clones("arch=x86-64-v4", "avx2", "default")
 #else
-#define FAILSIM_WIDE gnu::noinline
+#define FAILSIM_WIDE noinline
 #endif
 
-[[FAILSIM_WIDE, gnu::no_sanitize("thread")]] void fill_words(std::uint64_t* words,
-                                                             std::uint64_t state) {
+__attribute__((FAILSIM_WIDE, no_sanitize("thread"))) void fill_words(std::uint64_t* words,
+                                                                     std::uint64_t state) {
   for (std::uint64_t i = 0; i < kWordsPerPage; ++i) words[i] = mix(state += kStep);
 }
 
-[[FAILSIM_WIDE]] bool has_words(const std::uint64_t* words, std::uint64_t state) {
+__attribute__((FAILSIM_WIDE)) bool has_words(const std::uint64_t* words, std::uint64_t state) {
   std::uint64_t differences = 0;
   for (std::uint64_t i = 0; i < kWordsPerPage; ++i) differences |= words[i] ^ mix(state += kStep);
   return differences == 0;
