@@ -16,6 +16,8 @@
 
 namespace failsim {
 
+class ClusterState;
+
 // Entries are immutable and shared between the log, the batches and the messages that carry them.
 using EntryPtr = std::shared_ptr<const pb::LogEntry>;
 
@@ -23,6 +25,12 @@ using EntryPtr = std::shared_ptr<const pb::LogEntry>;
 struct RowChange {
   std::string key;
   std::optional<std::string> value;
+};
+
+// Rows that the replicas of a virtual world have in common (member/lineage.h).
+struct SharedRows {
+  std::vector<RowChange> changed;           // ordered by key
+  std::shared_ptr<const ClusterState> all;  // with them: a store in memory keeps just this
 };
 
 // Performed in the order of the members.
@@ -36,7 +44,11 @@ struct DurableBatch {
   std::optional<Index> applied;  // the rows now contain entries up to here
   std::uint64_t synced = 0;      // if it is synced: how many such batches the store has with it
   bool retired = false;          // the store is superseded: nobody may open it again
+  std::shared_ptr<const SharedRows> shared;  // if not null, in place of `rows`
 
+  const std::vector<RowChange>& changed_rows() const {
+    return shared == nullptr ? rows : shared->changed;
+  }
   bool needs_sync() const {
     return hard_state.has_value() || truncate_from != 0 || !append.empty() ||
            log_start.has_value() || replace_rows || synced != 0 || retired;

@@ -68,13 +68,13 @@ class EffectsHash {
 
   void add(const DurableBatch& batch) {
     const auto& [hard_state, truncate_from, append, log_start, replace_rows, rows, applied, synced,
-                 retired] = batch;
+                 retired, shared] = batch;
     add_optional(hard_state);
     add(truncate_from);
     add_all(append);
     add_optional(log_start);
     add(replace_rows);
-    add_all(rows);
+    add_all(batch.changed_rows());
     add_optional(applied);
     add(synced);
     add(retired);

@@ -13,6 +13,7 @@
 #include "cluster/durable.h"
 #include "cluster/effects.h"
 #include "cluster/ids.h"
+#include "cluster/member/entry_cache.h"
 #include "cluster/membership/quorum_view.h"
 #include "cluster/mistakes.h"
 #include "cluster/pace.h"
@@ -21,6 +22,8 @@
 #include "cluster/time.h"
 
 namespace failsim {
+
+class Lineage;
 
 struct MemberConfig {
   NodeId self = kNoNode;
@@ -37,6 +40,7 @@ struct MemberConfig {
   Index check_state_every = 10'000;         // log entries between two comparisons of the states
   bool prevents_quorum = false;             // it joins a cluster that runs, and forms none
   Pace pace = Pace::kQuick;
+  Lineage* lineage = nullptr;  // of the members of one virtual world, which it outlives
   [[no_unique_address]] Mistakes mistakes;  // none, in a product
 };
 
@@ -63,6 +67,8 @@ class Member {
   // What is agreed, as far as applied here. Valid until the next step.
   const ClusterState& state() const;
   const raft::Raft& log() const;
+  // Of any entry, in the log or not; null if it has none.
+  CommandPtr command_of(const pb::LogEntry& entry) const;
 
   NodeId self() const;
   Incarnation incarnation() const;

@@ -4,6 +4,7 @@
 #include <cassert>
 #include <utility>
 
+#include "cluster/state/cluster_state.h"
 #include "storage/log_damage.h"
 
 namespace failsim {
@@ -49,7 +50,8 @@ Result<Recovered> MemoryStore::recover() {
 
 Recovered MemoryStore::read() const {
   Image image = image_;
-  for (DurableBatch batch : unsynced_) perform(std::move(batch), image);
+  for (const DurableBatch& batch : unsynced_) perform(batch, image);
+  own_rows(image);
 
   Recovered recovered;
   recovered.hard_state = image.hard_state;
@@ -113,8 +115,12 @@ std::optional<Error> MemoryStore::write(const DurableBatch& batch) {
     if (failure_->after == 0) return failure_->error;
     --failure_->after;
   }
-  unsynced_.push_back(batch);
-  if (batch.needs_sync() && !is_lying_) settle(unsynced_.size());
+  if (batch.needs_sync() && !is_lying_) {
+    settle(unsynced_.size());
+    perform(batch, image_);
+  } else {
+    unsynced_.push_back(batch);
+  }
   return std::nullopt;
 }
 
@@ -131,22 +137,29 @@ std::size_t MemoryStore::promised() const {
 
 void MemoryStore::settle(std::size_t batches) {
   for (; batches > 0; --batches) {
-    perform(std::move(unsynced_.front()), image_);
+    perform(unsynced_.front(), image_);
     unsynced_.pop_front();
   }
 }
 
-void MemoryStore::perform(DurableBatch&& batch, Image& image) {
+void MemoryStore::own_rows(Image& image) {
+  if (image.state == nullptr) return;
+  for (RowChange& row : std::exchange(image.state, nullptr)->rows()) {
+    image.rows.emplace(std::move(row.key), *std::move(row.value));
+  }
+}
+
+void MemoryStore::perform(const DurableBatch& batch, Image& image) {
   std::deque<EntryPtr>& entries = image.entries;
   if (batch.hard_state) image.hard_state = *batch.hard_state;
   if (batch.truncate_from != 0) {
     while (!entries.empty() && entries.back()->index() >= batch.truncate_from) entries.pop_back();
   }
-  for (EntryPtr& entry : batch.append) {
+  for (const EntryPtr& entry : batch.append) {
     const Index last = entries.empty() ? image.log_start.index() : entries.back()->index();
     // A snapshot that takes the place of the log may come with entries that follow it.
     assert(entry->index() == last + 1 || batch.log_start);
-    entries.push_back(std::move(entry));
+    entries.push_back(entry);
   }
   if (batch.log_start) {
     image.log_start = *batch.log_start;
@@ -154,12 +167,18 @@ void MemoryStore::perform(DurableBatch&& batch, Image& image) {
       entries.pop_front();
     }
   }
-  if (batch.replace_rows) image.rows.clear();
-  for (RowChange& row : batch.rows) {
-    if (row.value)
-      image.rows[row.key] = std::move(*row.value);
-    else
-      image.rows.erase(row.key);
+  if (batch.replace_rows || batch.shared != nullptr) {
+    image.rows.clear();
+    image.state = batch.shared == nullptr ? nullptr : batch.shared->all;
+  }
+  if (!batch.rows.empty()) {
+    own_rows(image);
+    for (const RowChange& row : batch.rows) {
+      if (row.value)
+        image.rows[row.key] = *row.value;
+      else
+        image.rows.erase(row.key);
+    }
   }
   if (batch.applied) image.applied = *batch.applied;
   if (batch.synced != 0) image.synced = batch.synced;

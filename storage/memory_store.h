@@ -70,6 +70,7 @@ class MemoryStore : public Store {
     pb::LogStart log_start;
     std::deque<EntryPtr> entries;  // contiguous after log_start
     std::map<std::string, std::string> rows;
+    std::shared_ptr<const ClusterState> state;  // in their place, as long as batches bring one
     Index applied = 0;
     std::uint64_t synced = 0;
     bool is_retired = false;
@@ -80,7 +81,8 @@ class MemoryStore : public Store {
   };
 
   Recovered read() const;
-  static void perform(DurableBatch&& batch, Image& image);
+  static void perform(const DurableBatch& batch, Image& image);
+  static void own_rows(Image& image);
   void settle(std::size_t batches);  // the first of the unsynced ones become part of the image
 
   StoreIdentity identity_;

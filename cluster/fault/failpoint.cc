@@ -88,10 +88,8 @@ Sides sides_of_attempt(const Member& member, const std::string& vm, TaskId job,
   Sides sides;
   if (const pb::Vm* row = member.state().vm(vm)) sides.source = row->owner();
   const EntryPtr entry = member.log().entry(attempt);
-  pb::Command command;
-  if (entry != nullptr && command.ParseFromString(entry->command())) {
-    sides.target = command.request().migrate().target();
-  }
+  const CommandPtr command = entry == nullptr ? nullptr : member.command_of(*entry);
+  if (command != nullptr) sides.target = command->request().migrate().target();
   return sides;
 }
 
@@ -151,10 +149,7 @@ std::optional<Carried> read_step(const Member& member, Transition transition, co
               sides_of_attempt(member, step.vm(), step.job(), step.attempt()));
 }
 
-std::optional<Carried> read(const Member& member, const pb::LogEntry& entry) {
-  if (entry.command().empty()) return std::nullopt;
-  pb::Command command;
-  if (!command.ParseFromString(entry.command())) return std::nullopt;
+std::optional<Carried> read(const Member& member, const pb::Command& command) {
   switch (command.body_case()) {
     case pb::Command::kRequest:
       return read(member, command.request());
@@ -177,6 +172,11 @@ std::optional<Carried> read(const Member& member, const pb::LogEntry& entry) {
     default:
       return std::nullopt;
   }
+}
+
+std::optional<Carried> read(const Member& member, const pb::LogEntry& entry) {
+  const CommandPtr command = member.command_of(entry);
+  return command == nullptr ? std::nullopt : read(member, *command);
 }
 
 void add_received(const Member& member, const pb::RaftMessage& message,
@@ -295,7 +295,7 @@ std::vector<Carried> carried(const Member& member, const std::vector<EntryPtr>& 
     std::optional<Carried> one = read(member, *entry);
     if (!one) continue;
     one->leads = member.log().leads() && entry->term() == member.log().term();
-    found.push_back(std::move(*one));
+    if (one->leads || one->is_source || one->is_target) found.push_back(std::move(*one));
   }
   return found;
 }

@@ -87,7 +87,8 @@ struct Carried {
   bool is_target = false;
 };
 
-// The transitions in these entries, which the member has appended or is about to.
+// The transitions in these entries, which the member has appended or is about to; only those in
+// which it has a part.
 std::vector<Carried> carried(const Member& member, const std::vector<EntryPtr>& entries);
 // Those that `event`, not delivered yet, brings or acknowledges.
 std::vector<Carried> carried(const Member& member, const Event& event);

@@ -12,7 +12,8 @@ pb::RaftConfiguration first_configuration(const pb::Bootstrap& bootstrap) {
   return configuration;
 }
 
-raft::Config log_config(const MemberConfig& config, const ClusterState& state) {
+raft::Config log_config(const MemberConfig& config, const Replica& replica) {
+  const ClusterState& state = replica.state();
   raft::Config log;
   log.self = config.self;
   log.store_id = config.store_id;
@@ -26,6 +27,9 @@ raft::Config log_config(const MemberConfig& config, const ClusterState& state) {
   log.heartbeat_interval = log.election_timeout / 5;
   log.random_seed = config.random_seed;
   log.mistakes = config.mistakes;
+  log.copy_of = [&entries = replica.entries()](const pb::LogEntry& entry) {
+    return entries.keep(entry).entry;
+  };
   return log;
 }
 

@@ -2,8 +2,8 @@
 #pragma once
 
 #include "cluster/member.h"
+#include "cluster/member/replica.h"
 #include "cluster/raft/raft.h"
-#include "cluster/state/cluster_state.h"
 
 namespace failsim {
 
@@ -11,6 +11,6 @@ namespace failsim {
 pb::RaftConfiguration first_configuration(const pb::Bootstrap& bootstrap);
 
 // `state`: what the member starts with; a later change of a timer counts from the next start.
-raft::Config log_config(const MemberConfig& config, const ClusterState& state);
+raft::Config log_config(const MemberConfig& config, const Replica& replica);
 
 }  // namespace failsim

@@ -21,6 +21,9 @@ const ClusterState& Member::state() const {
 const raft::Raft& Member::log() const {
   return service_->log();
 }
+CommandPtr Member::command_of(const pb::LogEntry& entry) const {
+  return service_->replica().entries().keep(entry).command;
+}
 NodeId Member::self() const {
   return service_->config().self;
 }

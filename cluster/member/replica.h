@@ -2,11 +2,14 @@
 // snapshot, and compared with the leader's now and then.
 #pragma once
 
+#include <memory>
 #include <optional>
+#include <vector>
 
 #include "cluster/durable.h"
 #include "cluster/ids.h"
 #include "cluster/member.h"
+#include "cluster/member/lineage.h"
 #include "cluster/member/state_audit.h"
 #include "cluster/proto/command.pb.h"
 #include "cluster/state/apply.h"
@@ -17,13 +20,6 @@ namespace failsim {
 
 class Replica {
  public:
-  // What applying one entry did.
-  struct Outcome {
-    pb::Command command;  // empty: the first entry of a term
-    Applied applied;
-    bool agrees = true;  // false: the state has turned out to differ from the leader's
-  };
-
   Replica(const MemberConfig& config, const Recovered& recovered, Time now);
 
   const ClusterState& state() const { return state_; }
@@ -31,8 +27,12 @@ class Replica {
   // Cluster time as this node sees it at `now`.
   Duration cluster_time(Time now) const { return state_.cluster().time_ns() + (now - applied_at_); }
 
-  // The entry after the last applied one.
-  Outcome apply(const pb::LogEntry& entry, Time now);
+  EntryCache& entries() const { return lineage_ != nullptr ? lineage_->entries() : *entries_; }
+
+  // The entry after the last applied one. The outcome is valid until the next call of any kind.
+  const EntryOutcome& apply(const EntryPtr& entry, Time now);
+  // False: the state has turned out to differ from the leader's.
+  bool agrees() const { return agrees_; }
   // Replaces everything; what has to be stored goes into `durable`.
   void install(const raft::InstalledSnapshot& snapshot, Time now, DurableBatch& durable);
   // The rows changed since the last call go into `durable`.
@@ -43,10 +43,21 @@ class Replica {
   void check_proposed(Index index) { audit_.proposed(index); }
 
  private:
+  EntryOutcome work_out(const pb::LogEntry& entry);
+  bool goes_with_lineage(const pb::LogEntry& entry) const;
+  const EntryOutcome& step_in_lineage(const EntryPtr& entry);
+  std::shared_ptr<const SharedRows> take_unstored();
+
   ClusterState state_;
   Index applied_;
   Time applied_at_;  // local time of the newest cluster time
   StateAudit audit_;
+  bool agrees_ = true;
+  EntryOutcome outcome_;  // of the last entry, if it was not a step of the lineage
+  Lineage* lineage_;
+  std::unique_ptr<EntryCache> entries_;     // unless there is a lineage
+  std::shared_ptr<Lineage::Inbox> inbox_;   // null: it applies by itself
+  std::vector<Lineage::StepPtr> unstored_;  // whose rows are not handed over yet
   [[no_unique_address]] Mistakes mistakes_;
 };
 

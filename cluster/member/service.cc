@@ -36,7 +36,7 @@ bool is_evicted(const ClusterState& state, NodeId node) {
 Member::Service::Service(const MemberConfig& config, const Recovered& recovered, Time now)
     : config_(config),
       replica_(config, recovered, now),
-      raft_(log_config(config, state()), recovered, now),
+      raft_(log_config(config, replica_), recovered, now),
       unwritten_(recovered.synced),
       peers_(config.self, config.incarnation, state(), raft_, unwritten_),
       history_(config.incarnation, recovered.starts),
@@ -49,7 +49,7 @@ Member::Service::Service(const MemberConfig& config, const Recovered& recovered,
       promised_(now),
       has_void_state_(raft_.is_void() && raft_.last_index() > 0) {
   for (const EntryPtr& entry : recovered.entries) {
-    if (entry->index() > replica_.applied()) processes_.read(*entry);
+    if (entry->index() > replica_.applied()) note_joining(*entry);
   }
 }
 
@@ -262,7 +262,7 @@ void Member::Service::receive(const pb::PeerMessage& message) {
   const NodeId from = message.from();
   switch (message.body_case()) {
     case pb::PeerMessage::kRaft:
-      for (const auto& entry : message.raft().append().entries()) processes_.read(entry);
+      for (const auto& entry : message.raft().append().entries()) note_joining(entry);
       raft_.receive(now_, from, message.raft(), log_);
       return replace_killed_leader();  // what it said last may come after the news of its death
     case pb::PeerMessage::kHeartbeat:
@@ -285,6 +285,11 @@ void Member::Service::receive(const pb::PeerMessage& message) {
     default:
       return;  // answered by the world (live queries), or of no meaning here
   }
+}
+
+void Member::Service::note_joining(const pb::LogEntry& entry) {
+  const CommandPtr& command = replica_.entries().keep(entry).command;
+  if (command != nullptr) processes_.read(*command);
 }
 
 void Member::Service::receive_heartbeat(const pb::PeerMessage& message) {
@@ -402,7 +407,7 @@ void Member::Service::settle_log() {
 
 void Member::Service::apply_committed() {
   const std::vector<EntryPtr> committed = std::exchange(log_.committed, {});
-  for (const EntryPtr& entry : committed) apply_entry(*entry);
+  for (const EntryPtr& entry : committed) apply_entry(entry);
   if (committed.empty()) return;
   const Time before = lease_.until();
   lease_.applied(replica_.applied());
@@ -411,26 +416,26 @@ void Member::Service::apply_committed() {
   replica_.store(log_.durable);
 }
 
-void Member::Service::apply_entry(const pb::LogEntry& entry) {
+void Member::Service::apply_entry(const EntryPtr& entry) {
   if (failed_) return;
-  const auto [command, applied, agrees] = replica_.apply(entry, now_);
-  if (entry.command().empty()) return;
+  const auto& [command, applied] = replica_.apply(entry, now_);
+  if (command == nullptr) return;
   check_level();
   out_->new_events.insert(out_->new_events.end(), applied.events.begin(), applied.events.end());
-  if (command.has_request()) {
-    clients_.answered(command.request().client(), command.request().sequence(), *applied.reply,
+  if (command->has_request()) {
+    clients_.answered(command->request().client(), command->request().sequence(), *applied.reply,
                       out_->after);
   }
-  if (!agrees) {
+  if (!replica_.agrees()) {
     return fail("state-diverged",
-                "the state at entry " + std::to_string(command.check_state().former_index()) +
+                "the state at entry " + std::to_string(command->check_state().former_index()) +
                     " is not that of the leader; this node stops: evict it and add a new one");
   }
   if (applied.nodes) {
     detector_.know(peers_.others(), now_);
     bulletins_.ask_soon();  // this node may have become one that is granted leases
   }
-  leadership_.applied(applied, entry.index());
+  leadership_.applied(applied, entry->index());
   for (const std::string& vm : applied.vms) local_.reconcile(state(), vm, lease_, now_, *out_);
   for (const std::string& vm : applied.vms) local_.row_changed(vm);
 }

@@ -37,6 +37,7 @@ class Member::Service {
   const MemberConfig& config() const { return config_; }
   const ClusterState& state() const { return replica_.state(); }
   const raft::Raft& log() const { return raft_; }
+  const Replica& replica() const { return replica_; }
   const FailureDetector& detector() const { return detector_; }
   const Peers& peers() const { return peers_; }
   bool is_dead(NodeId node, Incarnation process) const {
@@ -67,6 +68,7 @@ class Member::Service {
   void enter_epoch(std::uint64_t recovery_epoch);
   void tell_evicted(NodeId node);
   void learn_evicted();
+  void note_joining(const pb::LogEntry& entry);
   void receive_heartbeat(const pb::PeerMessage& message);
   void ask_process(const pb::PeerMessage& message);
   void show_process(NodeId to, const pb::PeerMessage::KnownProcess& known);
@@ -93,7 +95,7 @@ class Member::Service {
   void follow_log();
   void settle_log();
   void apply_committed();
-  void apply_entry(const pb::LogEntry& entry);
+  void apply_entry(const EntryPtr& entry);
   void install(const raft::InstalledSnapshot& snapshot);
   void check_level();
   void notice_leader();

@@ -2,17 +2,13 @@
 
 #include <algorithm>
 
-#include "cluster/proto/command.pb.h"
-
 namespace failsim {
 
 void KnownProcesses::joined(const ClusterState& state) {
   for (const auto& [id, node] : state.nodes()) joined(id, node->incarnation());
 }
 
-void KnownProcesses::read(const pb::LogEntry& entry) {
-  pb::Command command;
-  if (entry.command().empty() || !command.ParseFromString(entry.command())) return;
+void KnownProcesses::read(const pb::Command& command) {
   if (!command.has_node_joined() || command.node_joined().node() > kLastNode) return;
   joined(command.node_joined().node(), command.node_joined().incarnation());
 }

@@ -8,8 +8,8 @@
 
 #include "cluster/ids.h"
 #include "cluster/membership/store_history.h"
+#include "cluster/proto/command.pb.h"
 #include "cluster/proto/message.pb.h"
-#include "cluster/proto/raft.pb.h"
 #include "cluster/state/cluster_state.h"
 #include "cluster/time.h"
 
@@ -21,8 +21,8 @@ class KnownProcesses {
   explicit KnownProcesses(const ClusterState& state) { joined(state); }
   // Those of a state that took the place of the former one.
   void joined(const ClusterState& state);
-  // An entry of the log, agreed or not: of a process that joins, its leader has listened to it.
-  void read(const pb::LogEntry& entry);
+  // A command in the log, agreed or not: of a process that joins, its leader has listened to it.
+  void read(const pb::Command& command);
   // Whether its sender is listened to. The first process of a node that is heard of is.
   bool hears(const pb::PeerMessage& message) const;
   // The same; if it is, it is known from now on.

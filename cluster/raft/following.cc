@@ -1,7 +1,6 @@
 // The follower's side: entries and snapshots of the leader.
 #include <algorithm>
 #include <cassert>
-#include <memory>
 #include <utility>
 
 #include "cluster/raft/checksum.h"
@@ -88,7 +87,7 @@ void Raft::store_entries(const pb::RaftMessage::Append& append, Output& out) {
       if (log_.term_at(entry.index()) == entry.term()) continue;
       truncate_from(entry.index(), out);
     }
-    auto stored = std::make_shared<const pb::LogEntry>(entry);
+    EntryPtr stored = config_.copy_of(entry);
     log_.append(stored);
     if (entry.has_configuration()) read_configuration();
     out.durable.append.push_back(std::move(stored));

@@ -35,6 +35,16 @@ Value Raft::reached_by_quorum(Value own, Value Progress::*of_follower) const {
   return voters_.reached_by_quorum(std::move(values));
 }
 
+// The same as a comparison with reached_by_quorum(), and much cheaper: most answers move nothing.
+bool Raft::quorum_exceeds(std::uint64_t bound, std::uint64_t own,
+                          std::uint64_t Progress::*of_follower) const {
+  std::size_t count = own > bound && is_voter() ? 1 : 0;
+  for (const auto& [node, progress] : std::get<Leader>(state_).followers) {
+    count += progress.votes && progress.*of_follower > bound ? 1 : 0;
+  }
+  return 2 * count > voters_.voting().size();
+}
+
 // kNever if the leader alone is a quorum.
 Time Raft::quorum_heard_at() const {
   return reached_by_quorum(kNever, &Progress::heard_at);
@@ -142,9 +152,9 @@ void Raft::spread_commit(Time now, Output& out) {
 void Raft::advance_commit(Time now, Output& out) {
   if (commit_index_ == log_.last_index()) return;
   const bool counts_unsynced = config_.mistakes.has(Mistake::kCountOwnUnsynced);
-  const Index stored = reached_by_quorum(
-      counts_unsynced ? log_.last_index() : persistence_.durable_index(), &Progress::match);
-  if (stored <= commit_index_) return;
+  const Index own = counts_unsynced ? log_.last_index() : persistence_.durable_index();
+  if (!quorum_exceeds(commit_index_, own, &Progress::match)) return;
+  const Index stored = reached_by_quorum(own, &Progress::match);
   const bool counts_any_term = config_.mistakes.has(Mistake::kCommitOldTerm);
   if (log_.term_at(stored) != term() && !counts_any_term) return;
   commit_to(stored, out);

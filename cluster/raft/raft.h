@@ -47,6 +47,10 @@ struct Config {
   std::uint64_t random_seed = 0;                     // of the election timeouts
   bool prevents_quorum = false;                      // it elects nobody until it has heard a leader
   [[no_unique_address]] Mistakes mistakes;           // none, in a product
+  // Of an entry in a message, for the log. The owner may have one already.
+  std::function<EntryPtr(const pb::LogEntry&)> copy_of = [](const pb::LogEntry& entry) {
+    return std::make_shared<const pb::LogEntry>(entry);
+  };
 };
 
 struct Outgoing {
@@ -196,6 +200,8 @@ class Raft {
   void tick_leader(Time now, Output& out);
   template <typename Value>
   Value reached_by_quorum(Value own, Value Progress::*of_follower) const;
+  bool quorum_exceeds(std::uint64_t bound, std::uint64_t own,
+                      std::uint64_t Progress::*of_follower) const;
   Time quorum_heard_at() const;
   Time leader_deadline() const;
   void append_own(std::string command, Output& out);

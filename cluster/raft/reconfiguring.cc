@@ -68,15 +68,15 @@ std::optional<Index> Raft::reconfigure(Time now, const Reconfiguration& step, st
 void Raft::seat_followers(Time now, Output& out) {
   std::get<Leader>(state_).quorum_heard_since = Leader().quorum_heard_since;  // of other voters
   auto& followers = std::get<Leader>(state_).followers;
-  std::erase_if(followers,
-                [this](const auto& one) { return !voters_.stores().contains(one.first); });
+  followers.keep_only([this](NodeId node) { return voters_.stores().contains(node); });
   std::vector<NodeId> newcomers;
   for (const auto& [node, store] : voters_.stores()) {
     if (node == config_.self) continue;
-    const auto [follower, is_new] = followers.try_emplace(node);
-    follower->second.votes = voters_.voting().contains(node);
+    const bool is_new = !followers.contains(node);
+    Progress& follower = followers[node];
+    follower.votes = voters_.voting().contains(node);
     if (!is_new) continue;
-    follower->second.heard_at = now;
+    follower.heard_at = now;
     newcomers.push_back(node);
   }
   for (const NodeId node : newcomers) probe(now, node, followers.at(node), log_.last_index(), out);
@@ -96,9 +96,9 @@ Contact Raft::contact(NodeId member, Time now, Duration patience) const {
   assert(leads());
   if (member == config_.self) return Contact::kCaughtUp;
   const auto& followers = std::get<Leader>(state_).followers;
-  const auto found = followers.find(member);
-  if (found == followers.end() || now >= found->second.heard_at + patience) return Contact::kSilent;
-  const Progress& progress = found->second;
+  const Progress* found = followers.find(member);
+  if (found == nullptr || now >= found->heard_at + patience) return Contact::kSilent;
+  const Progress& progress = *found;
   if (progress.round == 0 || now >= progress.heard_at + config_.election_timeout / 2) {
     return Contact::kLate;
   }

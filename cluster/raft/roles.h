@@ -10,11 +10,11 @@
 
 #include <cstdint>
 #include <limits>
-#include <map>
 #include <set>
 #include <variant>
 
 #include "cluster/ids.h"
+#include "cluster/member_map.h"
 #include "cluster/raft/confirmations.h"
 #include "cluster/raft/progress.h"
 #include "cluster/time.h"
@@ -46,7 +46,7 @@ struct Leader {
   // What saves a look at every follower in each step.
   Time quorum_heard_since = std::numeric_limits<Time>::min();  // at this time or later
   bool may_restore = false;                                    // false: no follower is Restoring
-  std::map<NodeId, Progress> followers;
+  MemberMap<Progress> followers;
   Confirmations confirmations;
 };
 

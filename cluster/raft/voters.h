@@ -5,11 +5,11 @@
 #include <cassert>
 #include <cstddef>
 #include <functional>
-#include <map>
 #include <set>
 #include <vector>
 
 #include "cluster/ids.h"
+#include "cluster/member_map.h"
 #include "cluster/proto/raft.pb.h"
 
 namespace failsim::raft {
@@ -35,16 +35,16 @@ class Voters {
 
   // A member is (node, store id): a node whose store was formatted anew is not one.
   bool contains(NodeId node, StoreId store) const {
-    const auto found = stores_.find(node);
-    if (found == stores_.end()) return false;
-    return found->second == store || (found->second == kAnyStore && !voting_.contains(node));
+    const StoreId* found = stores_.find(node);
+    if (found == nullptr) return false;
+    return *found == store || (*found == kAnyStore && !voting_.contains(node));
   }
   bool votes(NodeId node, StoreId store) const {
     return voting_.contains(node) && contains(node, store);
   }
 
   // Of all members, by node, in its order.
-  const std::map<NodeId, StoreId>& stores() const { return stores_; }
+  const MemberMap<StoreId>& stores() const { return stores_; }
   const std::set<NodeId>& voting() const { return voting_; }
   bool is_quorum(const std::set<NodeId>& nodes) const {
     return raft::is_quorum(voting_, [&nodes](NodeId node) { return nodes.contains(node); });
@@ -60,7 +60,7 @@ class Voters {
   }
 
  private:
-  std::map<NodeId, StoreId> stores_;
+  MemberMap<StoreId> stores_;
   std::set<NodeId> voting_;
 };
 

@@ -217,7 +217,7 @@ void apply_force_quorum(Change& change, const pb::Command::ForceQuorum& command)
   change.state().put(std::move(cluster));
   change.event("quorum-forced", "cluster", forced)
       .number("recovery_epoch", command.recovery_epoch());
-  for (const auto& [id, row] : change.state().nodes()) {
+  for (const auto& [id, row] : SharedMap(change.state().nodes())) {
     pb::Node node = *row;
     take_down(change, node, "the quorum was forced");
     if (node.seat() == pb::SEAT_VOTES) node.set_seat(pb::SEAT_LEARNS);

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 #include <cassert>
+#include <iterator>
+#include <limits>
 #include <utility>
 
 #include "cluster/migration/post_copy.h"
@@ -35,6 +37,15 @@ template <typename Map, typename Key>
 auto find_row(const Map& map, const Key& key) -> const typename Map::mapped_type::element_type* {
   const auto found = map.find(key);
   return found == map.end() ? nullptr : found->second.get();
+}
+
+void set_member(std::shared_ptr<std::set<TaskId>>& jobs, TaskId job, bool is_member) {
+  if (jobs->contains(job) == is_member) return;
+  if (is_member) {
+    unshared(jobs).insert(job);
+  } else {
+    unshared(jobs).erase(job);
+  }
 }
 
 // The nodes that hold the memory of a VM, or have reserved it for the migration in flight.
@@ -136,7 +147,7 @@ ClusterState ClusterState::from_rows(const std::vector<RowChange>& rows) {
       assert(starts_with(key, "property/"));
       Result<Value> value = decode_value(*row.value);
       assert(value.ok());
-      state.properties_[key] = share(value.take());
+      state.properties_.put(key, share(value.take()));
     }
   }
   state.touched_.clear();
@@ -177,9 +188,10 @@ const pb::Resource* ClusterState::resource(const std::string& name) const {
 
 std::vector<const pb::Resource*> ClusterState::resources_of(const std::string& group) const {
   std::vector<const pb::Resource*> resources;
-  const auto names = resources_by_group_.find(group);
-  if (names == resources_by_group_.end()) return resources;
-  for (const std::string& name : names->second) resources.push_back(resource(name));
+  for (auto one = resources_by_group_.lower_bound({group, ""});
+       one != resources_by_group_.end() && one->first.first == group; ++one) {
+    resources.push_back(resource(one->first.second));
+  }
   return resources;
 }
 const pb::Task* ClusterState::task(TaskId id) const {
@@ -193,15 +205,17 @@ const pb::Task* ClusterState::job_of(const pb::Vm& vm) const {
 const pb::Task* ClusterState::open_migration(const pb::Vm& vm) const {
   const pb::Task* job = job_of(vm);
   if (job != nullptr && job->job().phase() != 0) return job;
-  for (const TaskId id : waiting_jobs_) {
+  for (const TaskId id : waiting_jobs()) {
     if (tasks_.at(id)->job().vm() == vm.name()) return tasks_.at(id).get();
   }
   return job;
 }
 
 const pb::Task* ClusterState::last_migration(const std::string& vm) const {
-  const auto kept = migrations_.find(vm);
-  return kept == migrations_.end() ? nullptr : task(*kept->second.rbegin());
+  const auto behind = migrations_.upper_bound({vm, std::numeric_limits<TaskId>::max()});
+  if (behind == migrations_.begin()) return nullptr;
+  const auto& [of, id] = std::prev(behind)->first;
+  return of == vm ? task(id) : nullptr;
 }
 
 const pb::Reply* ClusterState::reply(const std::string& client, std::uint64_t sequence) const {
@@ -290,11 +304,6 @@ void ClusterState::read_settings() {
   lease_length_ = detection_time() + std::min(seconds, kLongestIsolation) * kSecond;
 }
 
-std::uint64_t ClusterState::memory_in_use(NodeId node) const {
-  const auto found = memory_in_use_.find(node);
-  return found == memory_in_use_.end() ? 0 : found->second;
-}
-
 std::uint64_t ClusterState::memory_free(const pb::Node& node) const {
   const std::uint64_t taken = memory_in_use(node.id()) + reserved_on(*this, node);
   return node.memory_bytes() - std::min(taken, node.memory_bytes());
@@ -302,13 +311,13 @@ std::uint64_t ClusterState::memory_free(const pb::Node& node) const {
 
 void ClusterState::hold_memory(const pb::Vm& vm) {
   for (const NodeId node : holders_of(vm, job_of(vm))) {
-    memory_in_use_[node] += assigned_memory(vm);
+    memory_in_use_.at(node) += assigned_memory(vm);
   }
 }
 
 void ClusterState::release_memory(const pb::Vm& vm) {
   for (const NodeId node : holders_of(vm, job_of(vm))) {
-    std::uint64_t& bytes = memory_in_use_[node];
+    std::uint64_t& bytes = memory_in_use_.at(node);
     assert(bytes >= assigned_memory(vm));
     bytes -= assigned_memory(vm);
   }
@@ -324,7 +333,7 @@ std::vector<RowChange> ClusterState::rows() const {
     rows.push_back({group_key(name), row->SerializeAsString()});
   }
   auto all_nodes = nodes_;
-  all_nodes.insert(evicted_.begin(), evicted_.end());
+  for (const auto& [id, row] : evicted_) all_nodes.put(id, row);
   for (const auto& [id, row] : all_nodes) rows.push_back({node_key(id), row->SerializeAsString()});
   for (const auto& [key, value] : properties_) {
     rows.push_back({key, encode_value(*value).value()});
@@ -342,6 +351,12 @@ std::vector<RowChange> ClusterState::rows() const {
 }
 
 std::uint64_t ClusterState::hash() const {
+  if (hash_ == nullptr || !touched_.empty()) return hash_rows();
+  if (!hash_->has_value()) *hash_ = hash_rows();
+  return **hash_;
+}
+
+std::uint64_t ClusterState::hash_rows() const {
   std::uint64_t hash = cluster_.hash();
   const auto add = [&hash](const auto& rows) {
     for (const auto& [key, row] : rows) hash = hash_number(row.hash(), hash);
@@ -373,7 +388,7 @@ void ClusterState::put(pb::Node row) {
   touched_[node_key(id)] = {shared, nullptr};
   const bool is_evicted = shared->evicted();
   node_by_number_.at(id) = shared.get();
-  (is_evicted ? evicted_ : nodes_)[id] = std::move(shared);
+  (is_evicted ? evicted_ : nodes_).put(id, std::move(shared));
   if (is_evicted) nodes_.erase(id);
 }
 
@@ -383,49 +398,46 @@ void ClusterState::put(pb::Vm row) {
   RowPtr<pb::Vm> shared = share(std::move(row));
   if (shared->only_group()) {
     touched_[group_key(name)] = {shared, nullptr};
-    groups_without_vm_[name] = std::move(shared);
+    groups_without_vm_.put(name, std::move(shared));
     return;
   }
   touched_[vm_key(name)] = {shared, nullptr};
-  HeldRow<pb::Vm>& place = vms_[name];
-  if (place.get() != nullptr) {
-    release_memory(*place);
-    jobs_in_flight_.erase(place->job());
+  if (const pb::Vm* former = vm(name)) {
+    release_memory(*former);
+    if (former->job() != shared->job()) set_member(jobs_in_flight_, former->job(), false);
   }
-  place = std::move(shared);
-  hold_memory(*place);
-  if (place->job() != 0) jobs_in_flight_.insert(place->job());
+  hold_memory(*shared);
+  if (shared->job() != 0) set_member(jobs_in_flight_, shared->job(), true);
+  vms_.put(name, std::move(shared));
 }
 
 void ClusterState::put(pb::Resource row) {
   const std::string name = row.name();
   resource_names_.add(name);
-  resources_by_group_[row.group()].insert(name);
+  resources_by_group_.put({row.group(), name});
   RowPtr<pb::Resource> shared = share(std::move(row));
   touched_[resource_key(name)] = {shared, nullptr};
-  resources_[name] = std::move(shared);
+  resources_.put(name, std::move(shared));
 }
 
 void ClusterState::put(pb::SharedVolume row) {
   const std::string name = row.name();
   RowPtr<pb::SharedVolume> shared = share(std::move(row));
   touched_[volume_key(name)] = {shared, nullptr};
-  volumes_[name] = std::move(shared);
+  volumes_.put(name, std::move(shared));
 }
 
 void ClusterState::put(pb::Task row) {
   const TaskId id = row.id();
-  if (row.has_job() && waits_for_its_turn(row.job())) {
-    waiting_jobs_.insert(id);
-  } else {
-    waiting_jobs_.erase(id);
+  set_member(waiting_jobs_, id, row.has_job() && waits_for_its_turn(row.job()));
+  if (row.has_job() && !migrations_.contains({row.job().vm(), id})) {
+    migrations_.put({row.job().vm(), id});
   }
-  if (row.has_job()) migrations_[row.job().vm()].insert(id);
   RowPtr<pb::Task> shared = share(std::move(row));
   touched_[task_key(id)] = {shared, nullptr};
   const pb::Vm* moved = vm(shared->job().vm());  // null unless it is a migration
   if (moved != nullptr) release_memory(*moved);
-  tasks_[id] = std::move(shared);
+  tasks_.put(id, std::move(shared));
   if (moved != nullptr) hold_memory(*moved);
 }
 
@@ -433,15 +445,15 @@ void ClusterState::put(pb::EventRecord row) {
   const std::uint64_t number = row.number();
   RowPtr<pb::EventRecord> shared = share(std::move(row));
   touched_[event_key(number)] = {shared, nullptr};
-  events_[number] = std::move(shared);
+  events_.put(number, std::move(shared));
 }
 
 void ClusterState::put(pb::StoredReply row) {
   const std::string key = reply_key(row.client(), row.sequence());
-  replies_by_order_[row.order()] = key;
+  replies_by_order_.put(row.order(), key);
   RowPtr<pb::StoredReply> shared = share(std::move(row));
   touched_[key] = {shared, nullptr};
-  replies_[key] = std::move(shared);
+  replies_.put(key, std::move(shared));
 }
 
 void ClusterState::put_property(ObjectKind kind, const std::string& object, std::string_view name,
@@ -452,38 +464,38 @@ void ClusterState::put_property(ObjectKind kind, const std::string& object, std:
   const std::string key = property_key(kind, object, spec->name);
   RowPtr<Value> shared = share(value);
   touched_[key] = {nullptr, shared};
-  properties_[key] = std::move(shared);
+  properties_.put(key, std::move(shared));
   if (kind == ObjectKind::kCluster) read_settings();
 }
 
 void ClusterState::erase_properties(ObjectKind kind, const std::string& object) {
   const std::string prefix = property_key(kind, object, "");
-  auto row = properties_.lower_bound(prefix);
-  while (row != properties_.end() && starts_with(row->first, prefix)) {
+  for (auto row = properties_.lower_bound(prefix);
+       row != properties_.end() && starts_with(row->first, prefix);
+       row = properties_.lower_bound(prefix)) {
     touched_[row->first] = {};
-    row = properties_.erase(row);
+    properties_.erase(row->first);
   }
 }
 
 void ClusterState::erase_group(const std::string& name) {
   for (const pb::Resource* resource : resources_of(name)) erase_resource(resource->name());
-  const auto erased = vms_.find(name);
-  if (erased != vms_.end()) {
-    release_memory(*erased->second);
-    jobs_in_flight_.erase(erased->second->job());
-    vms_.erase(erased);
+  if (const pb::Vm* erased = vm(name)) {
+    release_memory(*erased);
+    set_member(jobs_in_flight_, erased->job(), false);
+    vms_.erase(name);
   }
-  touched_[groups_without_vm_.erase(name) == 0 ? vm_key(name) : group_key(name)] = {};
+  touched_[groups_without_vm_.erase(name) ? group_key(name) : vm_key(name)] = {};
   group_names_.remove(name);
   erase_properties(ObjectKind::kVm, name);
   erase_properties(ObjectKind::kGroup, name);
 }
 
 void ClusterState::erase_resource(const std::string& name) {
-  const auto erased = resources_.find(name);
-  if (erased == resources_.end()) return;
-  resources_by_group_[erased->second->group()].erase(name);
-  resources_.erase(erased);
+  if (!resources_.contains(name)) return;
+  const HeldRow<pb::Resource> erased = resources_.at(name);  // `name` may be its own
+  resources_by_group_.erase({erased->group(), name});
+  resources_.erase(name);
   resource_names_.remove(name);
   touched_[resource_key(name)] = {};
   erase_properties(ObjectKind::kResource, name);
@@ -496,19 +508,15 @@ void ClusterState::erase_volume(const std::string& name) {
 }
 
 void ClusterState::erase_task(TaskId id) {
-  const auto erased = tasks_.find(id);
-  if (erased != tasks_.end()) {
-    const std::string of = erased->second->job().vm();  // empty unless it is a migration
+  if (const pb::Task* erased = task(id)) {
+    const std::string of = erased->job().vm();  // empty unless it is a migration
     const pb::Vm* moved = vm(of);
     if (moved != nullptr) release_memory(*moved);
-    tasks_.erase(erased);
-    if (const auto kept = migrations_.find(of); kept != migrations_.end()) {
-      kept->second.erase(id);
-      if (kept->second.empty()) migrations_.erase(kept);
-    }
+    tasks_.erase(id);
+    migrations_.erase({of, id});
     if (moved != nullptr) hold_memory(*moved);
   }
-  waiting_jobs_.erase(id);
+  set_member(waiting_jobs_, id, false);
   touched_[task_key(id)] = {};
 }
 
@@ -519,10 +527,10 @@ void ClusterState::erase_event(std::uint64_t number) {
 
 void ClusterState::trim_replies(std::size_t keep) {
   while (replies_by_order_.size() > keep) {
-    const auto oldest = replies_by_order_.begin();
-    replies_.erase(oldest->second);
-    touched_[oldest->second] = {};
-    replies_by_order_.erase(oldest);
+    const auto& [order, key] = *replies_by_order_.begin();
+    replies_.erase(key);
+    touched_[key] = {};
+    replies_by_order_.erase(order);
   }
 }
 
@@ -535,6 +543,7 @@ std::vector<RowChange> ClusterState::take_changes() {
     if (touched.value != nullptr) change.value = encode_value(*touched.value).take();
     changes.push_back(std::move(change));
   }
+  if (!touched_.empty()) hash_ = std::make_shared<std::optional<std::uint64_t>>();
   touched_.clear();
   return changes;
 }

@@ -1,17 +1,19 @@
 // What the cluster has agreed on: nodes, VMs, tasks and jobs, properties, events of record.
 //
-// Rows are immutable and shared: a copy of a ClusterState costs pointers, not rows. It changes only
-// through its editing functions, which remember the touched rows until they are taken for the
-// store; the commands that use them are in apply.h.
+// Rows are immutable, and copies share them and their tables (shared_map.h): a copy costs the same
+// however large the state is. It changes only through its editing functions, which remember the
+// touched rows until they are taken for the store; the commands that use them are in apply.h.
 #pragma once
 
 #include <array>
 #include <cstdint>
 #include <map>
 #include <memory>
+#include <optional>
 #include <set>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "cluster/durable.h"
@@ -25,9 +27,13 @@
 #include "cluster/state/held_row.h"
 #include "cluster/state/name_index.h"
 #include "cluster/state/row_key.h"
+#include "cluster/state/shared_map.h"
 #include "cluster/time.h"
 
 namespace failsim {
+
+template <typename Key, typename Row>
+using Table = SharedMap<Key, HeldRow<Row>>;
 
 class ClusterState {
  public:
@@ -40,23 +46,21 @@ class ClusterState {
 
   const pb::Cluster& cluster() const { return *cluster_; }
   // Without those that were evicted.
-  const std::map<NodeId, HeldRow<pb::Node>>& nodes() const { return nodes_; }
+  const Table<NodeId, pb::Node>& nodes() const { return nodes_; }
   // The highest number that a node ever had.
   NodeId last_node() const { return static_cast<NodeId>(nodes_.size() + evicted_.size()); }
-  const std::map<std::string, HeldRow<pb::Vm>>& vms() const { return vms_; }
+  const Table<std::string, pb::Vm>& vms() const { return vms_; }
   // Each VM has a group of its name; these are the others.
-  const std::map<std::string, HeldRow<pb::Vm>>& groups_without_vm() const {
-    return groups_without_vm_;
-  }
+  const Table<std::string, pb::Vm>& groups_without_vm() const { return groups_without_vm_; }
   // With a VM and without.
   std::vector<const pb::Vm*> groups() const;
   std::vector<const pb::Vm*> groups_on(NodeId node) const;
   // Those whose properties say how they behave; the others follow from the VMs (resource_view.h).
-  const std::map<std::string, HeldRow<pb::Resource>>& resources() const { return resources_; }
+  const Table<std::string, pb::Resource>& resources() const { return resources_; }
   // Without the first one, as long as nobody has said anything of it (volumes.h).
-  const std::map<std::string, HeldRow<pb::SharedVolume>>& volumes() const { return volumes_; }
-  const std::map<TaskId, HeldRow<pb::Task>>& tasks() const { return tasks_; }
-  const std::map<std::uint64_t, HeldRow<pb::EventRecord>>& events() const { return events_; }
+  const Table<std::string, pb::SharedVolume>& volumes() const { return volumes_; }
+  const Table<TaskId, pb::Task>& tasks() const { return tasks_; }
+  const Table<std::uint64_t, pb::EventRecord>& events() const { return events_; }
 
   // Null if there is none.
   const pb::Node* node(NodeId id) const {  // also one that was evicted: old rows name it
@@ -78,9 +82,9 @@ class ClusterState {
   // comes to its end.
   const pb::Task* open_migration(const pb::Vm& vm) const;
   // The migrations that the row of a VM names.
-  const std::set<TaskId>& jobs_in_flight() const { return jobs_in_flight_; }
+  const std::set<TaskId>& jobs_in_flight() const { return *jobs_in_flight_; }
   // Migrations that wait for their turn, longest first.
-  const std::set<TaskId>& waiting_jobs() const { return waiting_jobs_; }
+  const std::set<TaskId>& waiting_jobs() const { return *waiting_jobs_; }
   // The latest migration of this VM, in flight or ended, as long as its task is kept.
   const pb::Task* last_migration(const std::string& vm) const;
   const pb::Reply* reply(const std::string& client, std::uint64_t sequence) const;
@@ -114,7 +118,9 @@ class ClusterState {
   Duration policy_time() const { return cluster().time_ns() + cluster().passed_ns(); }
 
   // Memory that VMs owned by the node and migrations to it hold or have reserved.
-  std::uint64_t memory_in_use(NodeId node) const;
+  std::uint64_t memory_in_use(NodeId node) const {
+    return node <= kLastNode ? memory_in_use_[node] : 0;
+  }
   std::uint64_t memory_free(const pb::Node& node) const;
 
   // Every row, ordered by key: what a snapshot carries.
@@ -145,37 +151,43 @@ class ClusterState {
   std::vector<RowChange> take_changes();
 
  private:
+  using Jobs = std::shared_ptr<std::set<TaskId>>;  // few: copied whole when they change
+
   void read_settings();
+  std::uint64_t hash_rows() const;
   const Value* stored_property(const std::string& key) const;
   void erase_properties(ObjectKind kind, const std::string& object);
   void hold_memory(const pb::Vm& vm);
   void release_memory(const pb::Vm& vm);
 
   HeldRow<pb::Cluster> cluster_ = RowPtr<pb::Cluster>(std::make_shared<pb::Cluster>());
-  std::map<NodeId, HeldRow<pb::Node>> nodes_;
-  std::map<NodeId, HeldRow<pb::Node>> evicted_;
-  std::map<std::string, HeldRow<pb::Vm>> vms_;
-  std::map<std::string, HeldRow<pb::Vm>> groups_without_vm_;
+  Table<NodeId, pb::Node> nodes_;
+  Table<NodeId, pb::Node> evicted_;
+  Table<std::string, pb::Vm> vms_;
+  Table<std::string, pb::Vm> groups_without_vm_;
   NameIndex group_names_;  // with a VM and without
-  std::map<std::string, HeldRow<pb::Resource>> resources_;
-  std::map<std::string, std::set<std::string>> resources_by_group_;
+  Table<std::string, pb::Resource> resources_;
+  SharedMap<std::pair<std::string, std::string>> resources_by_group_;
   NameIndex resource_names_;
-  std::map<std::string, HeldRow<pb::SharedVolume>> volumes_;
-  std::map<TaskId, HeldRow<pb::Task>> tasks_;
-  std::set<TaskId> waiting_jobs_;
-  std::map<std::string, std::set<TaskId>> migrations_;  // of each VM, those that are kept
-  std::map<std::uint64_t, HeldRow<pb::EventRecord>> events_;
-  std::map<std::string, HeldRow<pb::StoredReply>> replies_;  // by row key
-  std::map<std::uint64_t, std::string> replies_by_order_;    // oldest first
-  std::map<std::string, HeldRow<Value>> properties_;         // by row key; default = no row
+  Table<std::string, pb::SharedVolume> volumes_;
+  Table<TaskId, pb::Task> tasks_;
+  Jobs waiting_jobs_ = std::make_shared<std::set<TaskId>>();
+  SharedMap<std::pair<std::string, TaskId>> migrations_;  // of each VM, those that are kept
+  Table<std::uint64_t, pb::EventRecord> events_;
+  Table<std::string, pb::StoredReply> replies_;             // by row key
+  SharedMap<std::uint64_t, std::string> replies_by_order_;  // oldest first
+  Table<std::string, Value> properties_;                    // by row key; default = no row
 
   // Follow from the rows above, and change with them: asked for too often to be looked up.
   TimeByDistance heartbeat_intervals_;
   TimeByDistance detection_times_;
   Duration lease_length_ = 0;
-  std::map<NodeId, std::uint64_t> memory_in_use_;
+  std::array<std::uint64_t, kLastNode + 1> memory_in_use_ = {};
   std::array<const pb::Node*, kLastNode + 1> node_by_number_ = {};  // a copy shares the rows
-  std::set<TaskId> jobs_in_flight_;
+  Jobs jobs_in_flight_ = std::make_shared<std::set<TaskId>>();
+  // Of the rows as they were when the changes were taken last, if anybody has asked: one for all
+  // copies. Null before that.
+  std::shared_ptr<std::optional<std::uint64_t>> hash_;
 
   // A changed row by its key, serialized when it is taken; both null = erased.
   struct Touched {

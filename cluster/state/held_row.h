@@ -22,7 +22,8 @@ inline std::uint64_t hash_of_row(const Value& row) {
   return hash_bytes(encode_value(row).value(), kHashSeed);
 }
 
-// A copy shares the row. Of one thread, as the state is.
+// A copy shares the row. While a thread asks for a hash, no other may hash or change a copy of that
+// state; reading is free.
 template <typename Row>
 class HeldRow {
  public:

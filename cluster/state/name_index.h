@@ -1,10 +1,11 @@
 // Names that people find whatever case they type them in.
 #pragma once
 
-#include <map>
-#include <set>
 #include <string>
+#include <utility>
+#include <vector>
 
+#include "cluster/state/shared_map.h"
 #include "cluster/unicode.h"
 
 namespace failsim {
@@ -12,23 +13,35 @@ namespace failsim {
 class NameIndex {
  public:
   void add(const std::string& name) {
-    if (names_.insert(name).second) folded_.emplace(folded(name), name);
+    if (names_.contains(name)) return;
+    names_.put(name);
+    std::vector<std::string> alike = spellings(name);
+    alike.push_back(name);
+    folded_.put(folded(name), std::move(alike));
   }
   void remove(const std::string& name) {
-    if (names_.erase(name) == 0) return;
-    std::erase_if(folded_, [&name](const auto& entry) { return entry.second == name; });
+    if (!names_.erase(name)) return;
+    std::vector<std::string> alike = spellings(name);
+    std::erase(alike, name);
+    folded_.erase(folded(name));
+    if (!alike.empty()) folded_.put(folded(name), std::move(alike));
   }
   // The name that is meant; as typed if there is none. A store of the first format may have two
   // that differ in their case alone: each is found by its own spelling.
   std::string find(const std::string& typed) const {
     if (names_.contains(typed)) return typed;
-    const auto found = folded_.find(folded(typed));
-    return found == folded_.end() ? typed : found->second;
+    const std::vector<std::string> alike = spellings(typed);
+    return alike.empty() ? typed : alike.front();
   }
 
  private:
-  std::set<std::string> names_;
-  std::multimap<std::string, std::string> folded_;
+  std::vector<std::string> spellings(const std::string& name) const {
+    const auto found = folded_.find(folded(name));
+    return found == folded_.end() ? std::vector<std::string>() : found->second;
+  }
+
+  SharedMap<std::string> names_;
+  SharedMap<std::string, std::vector<std::string>> folded_;  // the oldest spelling first
 };
 
 }  // namespace failsim

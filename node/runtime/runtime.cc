@@ -191,8 +191,7 @@ std::optional<LogFigures> Runtime::log_figures() const {
   return figures;
 }
 
-// A copy costs the loop a millisecond for each few thousand rows: all who read between two changes
-// share one.
+// All who read between two changes share one.
 std::shared_ptr<const ClusterState> Runtime::snapshot() {
   auto shared = snapshot_.lock();
   if (shared == nullptr || snapshot_change_ != loop_.changes()) {

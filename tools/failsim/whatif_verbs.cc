@@ -29,7 +29,7 @@ NamedCluster stored_cluster(const Context& context) {
   const Recording content = newest_store_content(context.directory());
   Replica replica(content.config(), content.recovered(), 0);
   for (const EntryPtr& entry : content.recovered().entries) {
-    if (entry->index() > replica.applied()) replica.apply(*entry, 0);
+    if (entry->index() > replica.applied()) replica.apply(entry, 0);
   }
   return {replica.state(),
           whatif::names_of(replica.state(), whatif::imported_names(context.directory()))};

@@ -41,7 +41,7 @@ Duration patience(Duration detection_time) {
 }
 
 template <typename Key, typename Row>
-history::RowPtr<Row> row_in(const std::map<Key, HeldRow<Row>>& rows, const Key& key) {
+history::RowPtr<Row> row_in(const Table<Key, Row>& rows, const Key& key) {
   const auto found = rows.find(key);
   return found == rows.end() ? nullptr : found->second.shared();
 }
@@ -160,10 +160,25 @@ void Checker::after_step(const Member& member, const Effects& effects) {
     }
     patience_ = patience(shortest);
   }
+  if (effects.durable.applied || !effects.new_events.empty()) look_at_state(member, effects);
+}
+
+// Rows that replicas share are judged once, at the first that has them.
+void Checker::look_at_state(const Member& member, const Effects& effects) {
+  Progress& progress = progress_[member.self()];
   const DurableBatch& batch = effects.durable;
-  if (batch.replace_rows) tell(history::RowsReplaced{member.self()});
+  if (batch.shared != nullptr) {
+    if (*batch.applied <= shared_through_) {
+      progress.has_untold_rows = true;
+      return;
+    }
+    shared_through_ = *batch.applied;
+  }
+  if (std::exchange(progress.has_untold_rows, false) || batch.replace_rows) {
+    tell(history::RowsReplaced{member.self()});
+  }
   look_at_events(member, effects);
-  if (!batch.rows.empty()) look_at_rows(member, batch);
+  if (!batch.changed_rows().empty()) look_at_rows(member, batch);
   if (!batch.applied) return;
   const Index every = hash_every(member.state());
   if (*batch.applied / every == progress.hashed / every) return;
@@ -236,9 +251,9 @@ void Checker::look_at_configuration(const Member& leader, const pb::LogEntry& en
 // A leader that calls a node silent: who has not heard that node lately is told first.
 void Checker::look_at_proposal(const Member& member, const pb::LogEntry& entry) {
   if (entry.has_configuration()) return look_at_configuration(member, entry);
-  pb::Command command;
-  if (!command.ParseFromString(entry.command()) || !command.has_node_down()) return;
-  const pb::Command::NodeDown& down = command.node_down();
+  const CommandPtr command = member.command_of(entry);
+  if (command == nullptr || !command->has_node_down()) return;
+  const pb::Command::NodeDown& down = command->node_down();
   if (down.fenced() || !hearing_.is_known()) return;
   const NodeId leader = member.self();
   const auto tell_gaps = [&](NodeId of) {
@@ -267,7 +282,7 @@ void Checker::look_at_orders(const Member& member, const Effects& effects) {
 void Checker::look_at_rows(const Member& member, const DurableBatch& batch) {
   const ClusterState& state = member.state();
   std::set<std::string> vms;
-  for (const RowChange& row : batch.rows) {
+  for (const RowChange& row : batch.changed_rows()) {
     if (row.key.starts_with(kVmRow)) vms.insert(row.key.substr(kVmRow.size()));
     if (row.key.starts_with(kNodeRow)) {
       const auto node = row_in(state.nodes(), number_in_key<NodeId>(row.key, kNodeRow));

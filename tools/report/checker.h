@@ -12,6 +12,7 @@
 #include "cluster/effects.h"
 #include "cluster/invariants.h"
 #include "cluster/member.h"
+#include "cluster/member_map.h"
 #include "cluster/migration/handover.h"
 #include "tools/report/coverage.h"
 #include "tools/report/fact.h"
@@ -107,6 +108,7 @@ class Checker : public Observer {
     Term led_term = 0;
     Index commit = 0;
     Index hashed = 0;
+    bool has_untold_rows = false;
     Duration detection_time = 0;
     Duration lease = 0;
     pb::HardState hard_state;
@@ -121,6 +123,7 @@ class Checker : public Observer {
   void look_at_commit(const Member& member);
   void look_at_proposal(const Member& member, const pb::LogEntry& entry);
   void look_at_orders(const Member& member, const Effects& effects);
+  void look_at_state(const Member& member, const Effects& effects);
   void look_at_rows(const Member& member, const DurableBatch& batch);
   NodeId look_at_vm(const Member& member, const std::string& name);
   void look_at_events(const Member& member, const Effects& effects);
@@ -133,7 +136,8 @@ class Checker : public Observer {
   Coverage coverage_;
   Hearing hearing_;
   Duration patience_ = 0;  // what is waited for a heartbeat before that is told
-  std::map<NodeId, Progress> progress_;
+  MemberMap<Progress> progress_;
+  Index shared_through_ = 0;  // the last entry whose shared rows were told
   std::vector<pb::EventRecord> events_;
   bool are_slots_told_ = false;
   bool have_votes_changed_ = false;

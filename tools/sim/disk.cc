@@ -13,7 +13,7 @@ constexpr std::size_t kCopies = 8;
 std::uint64_t size_of(const DurableBatch& batch) {
   std::uint64_t bytes = 0;
   for (const EntryPtr& entry : batch.append) bytes += entry->ByteSizeLong();
-  for (const RowChange& row : batch.rows) {
+  for (const RowChange& row : batch.changed_rows()) {
     bytes += row.key.size() + (row.value ? row.value->size() : 0);
   }
   return bytes + 1;  // no write is free

@@ -48,6 +48,12 @@ bool Network::holds(const Link& link, Traffic traffic) {
   });
 }
 
+Network::Link& Network::link(NodeId from, NodeId to) {
+  Link*& known = links_by_ends_[from][to];
+  if (known == nullptr) known = &links_[Ends(from, to)];
+  return *known;
+}
+
 bool Network::passes(NodeId from, NodeId to) {
   const Link& used = link(from, to);
   return !cuts(used, Traffic::kControl) && !holds(used, Traffic::kControl);
@@ -248,15 +254,14 @@ void Network::transmit_stream(Ends ends, Link& used, Parcel parcel) {
   if (is_broken) flip(ends, parcel);
   Postponed& under_way = used.under_way[index(parcel.traffic)];
   under_way.at(queue_, queue_.now() + delay, std::move(added),
-               arrival(ends, used, std::move(parcel), is_broken));
+               arrival(used, std::move(parcel), is_broken));
 }
 
 // The checksum catches a flipped bit where the message arrives: the connection ends there.
-Parcel::Action Network::arrival(Ends ends, const Link& used, Parcel parcel, bool is_broken) {
+Parcel::Action Network::arrival(Link& used, Parcel parcel, bool is_broken) {
   const std::size_t traffic = index(parcel.traffic);
-  return [this, ends, traffic, is_broken, breaks = used.breaks[traffic],
+  return [&now = used.breaks[traffic], is_broken, breaks = used.breaks[traffic],
           deliver = std::move(parcel.deliver), lost = std::move(parcel.lost)] {
-    std::uint64_t& now = links_.at(ends).breaks[traffic];
     if (now == breaks && !is_broken) return deliver();
     if (now == breaks) ++now;
     if (lost) lost();

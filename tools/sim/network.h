@@ -23,6 +23,7 @@
 #include "cluster/fault/kind.h"
 #include "cluster/fault/selector.h"
 #include "cluster/ids.h"
+#include "cluster/member_map.h"
 #include "cluster/proto/message.pb.h"
 #include "cluster/random.h"
 #include "cluster/time.h"
@@ -129,7 +130,7 @@ class Network {
   };
   using Ends = fault::Link;
 
-  Link& link(NodeId from, NodeId to) { return links_[Ends(from, to)]; }
+  Link& link(NodeId from, NodeId to);
   const Link* find(NodeId from, NodeId to) const;
   // What members say to each other, heartbeats aside.
   bool passes(NodeId from, NodeId to);
@@ -145,7 +146,7 @@ class Network {
   void transmit_datagram(Ends ends, Link& link, Parcel parcel);
   void transmit_stream(Ends ends, Link& link, Parcel parcel);
   void flip(Ends ends, const Parcel& parcel);
-  Parcel::Action arrival(Ends ends, const Link& link, Parcel parcel, bool is_broken);
+  Parcel::Action arrival(Link& link, Parcel parcel, bool is_broken);
   bool happens(std::uint32_t per_mille);
 
   EventQueue& queue_;
@@ -153,6 +154,7 @@ class Network {
   LinkQuality quality_;
   Layout layout_;
   std::map<Ends, Link> links_;
+  MemberMap<MemberMap<Link*>> links_by_ends_;  // the same: each message looks here
   Link without_rules_;             // carries all datagrams for as long as no link has a rule
   std::map<RuleId, Ends> placed_;  // every rule
   RuleId next_rule_ = 1;

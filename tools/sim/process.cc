@@ -384,8 +384,9 @@ void Process::note(const Effects& effects) {
   const NodeId self = member_->self();
   world_.trace.note(now, self, "effects",
                     {count_sent(effects.send_now), effects.sequence, effects.durable.append.size(),
-                     effects.durable.rows.size(), effects.after.size(), effects.guests.size(),
-                     effects.transfers.size(), number(effects.lease_until.value_or(0))});
+                     effects.durable.changed_rows().size(), effects.after.size(),
+                     effects.guests.size(), effects.transfers.size(),
+                     number(effects.lease_until.value_or(0))});
   for (const GuestOrder& order : effects.guests) {
     world_.trace.note(now, self, "order-guest",
                       {order.epoch.counter, order.boot_id, static_cast<std::uint64_t>(order.want)},

@@ -15,6 +15,7 @@
 #include <vector>
 
 #include "cluster/ids.h"
+#include "cluster/member/lineage.h"
 #include "cluster/mistakes.h"
 #include "cluster/pace.h"
 #include "cluster/random.h"
@@ -48,6 +49,9 @@ struct WorldConfig {
   Index compact_every = 10'000;
   Index check_state_every = 200;
   Pace pace = Pace::kPlain;
+  // From so many nodes on an entry is applied once for all (cluster/member/lineage.h). The run is
+  // the same either way; where each applies it, S9 also shows that applying is deterministic.
+  std::uint32_t lineage_from_nodes = 16;
   bool encode_messages = false;  // every message travels as bytes
   [[no_unique_address]] Mistakes mistakes;
   std::ostream* trace_lines = nullptr;
@@ -189,6 +193,7 @@ class World {
   history::Checker checker_;
   Failpoints failpoints_;
   DirtyRates dirty_rates_;
+  Lineage lineage_;
   Random random_;  // of what the world itself draws: instances, the launcher's delays
   std::vector<NodeId> nodes_;
   std::map<NodeId, Seat> seats_;

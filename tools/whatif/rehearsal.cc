@@ -77,7 +77,7 @@ Rehearsal::Rehearsal(ClusterState state, std::uint64_t link_bytes_per_second)
       link_bytes_per_second_(link_bytes_per_second),
       now_(std::max<Time>(kSecond, state_.cluster().time_ns())) {
   forget_past();
-  for (const auto& [id, node] : std::map(state_.nodes())) {
+  for (const auto& [id, node] : SharedMap(state_.nodes())) {
     if (node->state() != pb::NODE_JOINING) continue;
     pb::Command command;
     command.mutable_node_joined()->set_node(id);
@@ -135,7 +135,7 @@ void Rehearsal::settle() {
 
 void Rehearsal::forget_past() {
   while (!state_.events().empty()) state_.erase_event(state_.events().begin()->first);
-  for (const auto& [id, task] : std::map(state_.tasks())) {
+  for (const auto& [id, task] : SharedMap(state_.tasks())) {
     if (task->complete()) state_.erase_task(id);
   }
   state_.trim_replies(0);

@@ -33,13 +33,11 @@ pb::PeerMessage shown(NodeId node, Incarnation by, const KnownProcess& from) {
   return message;
 }
 
-pb::LogEntry joining(NodeId node, Incarnation incarnation) {
+pb::Command joining(NodeId node, Incarnation incarnation) {
   pb::Command command;
   command.mutable_node_joined()->set_node(node);
   command.mutable_node_joined()->set_incarnation(incarnation);
-  pb::LogEntry entry;
-  entry.set_command(command.SerializeAsString());
-  return entry;
+  return command;
 }
 
 ClusterState state_that_names(NodeId id, Incarnation incarnation) {
@@ -106,13 +104,11 @@ TEST(KnownProcesses, AJoiningInTheLogCountsBeforeItIsCommitted) {
 
 TEST(KnownProcesses, OtherEntriesSayNothing) {
   KnownProcesses processes{ClusterState()};
-  processes.read(pb::LogEntry());
+  processes.read(pb::Command());
   pb::Command command;
   command.mutable_node_down()->set_node(2);
   command.mutable_node_down()->set_incarnation(process(9, 9));
-  pb::LogEntry entry;
-  entry.set_command(command.SerializeAsString());
-  processes.read(entry);
+  processes.read(command);
   EXPECT_TRUE(processes.take(said(2, process(1, 1))));
 }
 

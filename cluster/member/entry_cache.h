@@ -1,0 +1,50 @@
+// The entries that were looked at last, with their commands. An entry is read when it comes, at the
+// named points of faults and when it is applied: it is copied and parsed once for all of that, and
+// for all members that share the cache. Of one thread.
+#pragma once
+
+#include <array>
+#include <cstddef>
+#include <memory>
+#include <utility>
+
+#include "cluster/durable.h"
+#include "cluster/proto/command.pb.h"
+
+namespace failsim {
+
+using CommandPtr = std::shared_ptr<const pb::Command>;
+
+class EntryCache {
+ public:
+  struct Kept {
+    EntryPtr entry;
+    CommandPtr command;  // null if it has none, as the first of a term, or its bytes are none
+  };
+
+  // Of an entry that is equal to this one. Valid until the next call.
+  const Kept& keep(const pb::LogEntry& entry) {
+    Kept& kept = kept_[entry.index() % kEntriesKept];
+    if (kept.entry != nullptr && is_same(*kept.entry, entry)) return kept;
+    auto command = std::make_shared<pb::Command>();
+    const bool is_one = !entry.command().empty() && command->ParseFromString(entry.command());
+    kept = {std::make_shared<const pb::LogEntry>(entry), is_one ? std::move(command) : nullptr};
+    return kept;
+  }
+
+  static bool is_same(const pb::LogEntry& one, const pb::LogEntry& other) {
+    if (&one == &other) return true;
+    if (one.has_configuration() || other.has_configuration()) {
+      return one.SerializeAsString() == other.SerializeAsString();
+    }
+    return one.index() == other.index() && one.term() == other.term() &&
+           one.checksum() == other.checksum() && one.command() == other.command();
+  }
+
+ private:
+  static constexpr std::size_t kEntriesKept = 256;
+
+  std::array<Kept, kEntriesKept> kept_;  // by the index of the entry
+};
+
+}  // namespace failsim
