@@ -1,16 +1,16 @@
 // Replicas in one process that have applied the same entries from the first on: they have the same
 // state, so the first to come to an entry applies it, and the others take over what came of it.
 //
-// That is all that makes a large virtual cluster cheaper than its nodes together. A replica leaves
-// for good when its way parts from that of the others: it has another entry, takes a snapshot, ends,
-// or lags too far. From then on it applies by itself, as every replica of a node process does. Of
-// one thread, as a world is.
+// So a large virtual cluster takes the time and the memory of one state. A replica leaves for good
+// when its way parts from that of the others: it has another entry, takes a snapshot, ends, or lags
+// too far. From then on it applies by itself, as every replica of a node process does. Of one
+// thread, as a world is.
 #pragma once
 
 #include <cstddef>
 #include <deque>
+#include <map>
 #include <memory>
-#include <utility>
 #include <vector>
 
 #include "cluster/durable.h"
@@ -32,9 +32,8 @@ class Lineage {
     EntryPtr entry;
     EntryOutcome outcome;
     std::shared_ptr<const SharedRows> rows;  // after it
-    // The same, with the changes of the steps before it from this index on: most replicas apply
-    // the same entries at a time.
-    mutable std::pair<Index, std::shared_ptr<const SharedRows>> united;
+    // The same for so many steps that end with this one, once a replica has stored them together.
+    mutable std::map<std::size_t, std::shared_ptr<const SharedRows>> united;
   };
   using StepPtr = std::shared_ptr<const Step>;
 

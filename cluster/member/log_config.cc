@@ -1,6 +1,12 @@
 #include "cluster/member/log_config.h"
 
 namespace failsim {
+namespace {
+
+// From here on it is the messages that an entry costs, and no longer its sync.
+constexpr std::size_t kNodesThatBundleEntries = 16;
+
+}  // namespace
 
 pb::RaftConfiguration first_configuration(const pb::Bootstrap& bootstrap) {
   pb::RaftConfiguration configuration;
@@ -27,6 +33,9 @@ raft::Config log_config(const MemberConfig& config, const Replica& replica) {
   log.heartbeat_interval = log.election_timeout / 5;
   log.random_seed = config.random_seed;
   log.mistakes = config.mistakes;
+  log.only_tells_commits = config.pace == Pace::kQuick;
+  log.bundles_entries =
+      config.pace == Pace::kQuick && state.nodes().size() >= kNodesThatBundleEntries;
   log.copy_of = [&entries = replica.entries()](const pb::LogEntry& entry) {
     return entries.keep(entry).entry;
   };

@@ -10,7 +10,7 @@ namespace failsim {
 // Every node that the cluster was formed with votes.
 pb::RaftConfiguration first_configuration(const pb::Bootstrap& bootstrap);
 
-// `state`: what the member starts with; a later change of a timer counts from the next start.
+// By the state that the member starts with: a later change of a timer counts from the next start.
 raft::Config log_config(const MemberConfig& config, const Replica& replica);
 
 }  // namespace failsim

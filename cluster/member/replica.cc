@@ -15,15 +15,30 @@ ClusterState recovered_state(const pb::Bootstrap& bootstrap, const Recovered& re
                                 : ClusterState::from_rows(recovered.rows);
 }
 
-// Of changes in the order of their time: each row once, with its newest value, ordered by key.
-std::vector<RowChange> newest_of(std::vector<RowChange> changes) {
-  std::reverse(changes.begin(), changes.end());
+// Of changes, the newest first: each row once, with its newest value, ordered by key.
+std::vector<RowChange> newest_of(std::vector<const RowChange*> changes) {
   std::ranges::stable_sort(changes, {}, &RowChange::key);
   changes.erase(std::ranges::unique(changes, {}, &RowChange::key).begin(), changes.end());
-  return changes;
+  std::vector<RowChange> newest;
+  newest.reserve(changes.size());
+  for (const RowChange* change : changes) newest.push_back(*change);
+  return newest;
+}
+
+// With the steps that came before the changes `newer`.
+std::vector<RowChange> united(const std::vector<Lineage::StepPtr>& steps,
+                              const std::vector<RowChange>& newer = {}) {
+  std::vector<const RowChange*> changes;
+  changes.reserve(newer.size());
+  for (const RowChange& change : newer) changes.push_back(&change);
+  for (auto step = steps.rbegin(); step != steps.rend(); ++step) {
+    for (const RowChange& change : (*step)->rows->changed) changes.push_back(&change);
+  }
+  return newest_of(std::move(changes));
 }
 
 void append(std::vector<RowChange>& rows, std::vector<RowChange> more) {
+  if (rows.empty()) return rows.swap(more);
   rows.insert(rows.end(), std::make_move_iterator(more.begin()),
               std::make_move_iterator(more.end()));
 }
@@ -45,8 +60,8 @@ const EntryOutcome& Replica::apply(const EntryPtr& entry, Time now) {
   assert(entry->index() == applied_ + 1);
   applied_ = entry->index();
   if (!goes_with_lineage(*entry)) inbox_ = nullptr;
-  const EntryOutcome& outcome =
-      inbox_ != nullptr ? step_in_lineage(entry) : outcome_ = work_out(*entry);
+  if (inbox_ == nullptr) outcome_ = work_out(*entry);
+  const EntryOutcome& outcome = inbox_ == nullptr ? outcome_ : step_in_lineage(entry);
   if (outcome.command == nullptr) return outcome;
   applied_at_ = now;
   if (outcome.command->has_check_state()) {
@@ -74,7 +89,7 @@ const EntryOutcome& Replica::step_in_lineage(const EntryPtr& entry) {
     rows->changed = state_.take_changes();
     rows->all = std::make_shared<const ClusterState>(state_);
     unstored_.push_back(std::make_shared<const Lineage::Step>(
-        Lineage::Step{entry, std::move(outcome), rows, {entry->index(), rows}}));
+        Lineage::Step{entry, std::move(outcome), rows, {}}));
     lineage_->tell(*inbox_, unstored_.back());
   } else {
     unstored_.push_back(std::move(inbox_->steps.front()));
@@ -98,31 +113,28 @@ void Replica::install(const raft::InstalledSnapshot& snapshot, Time now, Durable
   durable.applied = applied_;
 }
 
-std::shared_ptr<const SharedRows> Replica::take_unstored() {
+std::shared_ptr<const SharedRows> Replica::unstored_rows() const {
   const Lineage::Step& last = *unstored_.back();
-  const Index first = unstored_.front()->entry->index();
-  if (last.united.first != first) {
-    std::vector<RowChange> changes;
-    for (const Lineage::StepPtr& step : unstored_) append(changes, step->rows->changed);
-    last.united = {first, std::make_shared<const SharedRows>(
-                              SharedRows{newest_of(std::move(changes)), last.rows->all})};
+  if (unstored_.size() == 1) return last.rows;
+  std::shared_ptr<const SharedRows>& rows = last.united[unstored_.size()];
+  if (rows == nullptr) {
+    rows = std::make_shared<const SharedRows>(SharedRows{united(unstored_), last.rows->all});
   }
-  std::shared_ptr<const SharedRows> rows = last.united.second;
-  unstored_.clear();
   return rows;
 }
 
 void Replica::store(DurableBatch& durable) {
   durable.applied = applied_;
+  // A batch has either kind of rows, and most have been given none before.
   if (durable.shared != nullptr) durable.rows = std::exchange(durable.shared, nullptr)->changed;
-  if (unstored_.empty()) return append(durable.rows, state_.take_changes());
-  if (inbox_ != nullptr && durable.rows.empty()) {
-    durable.shared = take_unstored();
-    return;
+  if (unstored_.empty()) {
+    append(durable.rows, state_.take_changes());
+  } else if (inbox_ != nullptr && durable.rows.empty()) {
+    durable.shared = unstored_rows();
+  } else {
+    append(durable.rows, united(unstored_, state_.take_changes()));
   }
-  std::vector<RowChange> changes = take_unstored()->changed;
-  append(changes, state_.take_changes());
-  append(durable.rows, newest_of(std::move(changes)));
+  unstored_.clear();
 }
 
 }  // namespace failsim

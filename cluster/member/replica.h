@@ -46,7 +46,7 @@ class Replica {
   EntryOutcome work_out(const pb::LogEntry& entry);
   bool goes_with_lineage(const pb::LogEntry& entry) const;
   const EntryOutcome& step_in_lineage(const EntryPtr& entry);
-  std::shared_ptr<const SharedRows> take_unstored();
+  std::shared_ptr<const SharedRows> unstored_rows() const;
 
   ClusterState state_;
   Index applied_;

@@ -30,11 +30,9 @@ class Confirmations {
     round_ = round;
   }
 
-  // The nonces proven when a quorum has echoed `reached`.
-  std::vector<std::uint64_t> take_proven(std::uint64_t reached) {
-    if (reached < round_) return {};
-    return std::exchange(in_round_, {});
-  }
+  std::uint64_t round() const { return round_; }
+  // A quorum has echoed it.
+  std::vector<std::uint64_t> take_proven() { return std::exchange(in_round_, {}); }
 
   // Every nonce not answered yet.
   std::vector<std::uint64_t> take_all() {

@@ -34,6 +34,7 @@ void Raft::receive_append(Time now, NodeId from, const pb::RaftMessage::Append& 
   const Index proven =
       config_.mistakes.has(Mistake::kCommitBeyondMatch) ? log_.last_index() : match;
   commit_to(std::min<Index>(append.commit_index(), proven), out);
+  if (append.only_tells()) return;
   pb::RaftMessage reply = envelope();
   reply.mutable_append_reply()->set_success(true);
   reply.mutable_append_reply()->set_match_index(

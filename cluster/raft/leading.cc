@@ -74,7 +74,10 @@ void Raft::append_own(std::string command, Output& out) {
 void Raft::send_heartbeats(Time now, Output& out) {
   auto& leader = std::get<Leader>(state_);
   leader.heartbeat_at = now + config_.heartbeat_interval;
-  for (auto& [node, progress] : leader.followers) send_heartbeat(now, node, progress, out);
+  for (auto& [node, progress] : leader.followers) {
+    if (holds_entries_back(progress) && send_entries_now(now, node, progress, out)) continue;
+    send_heartbeat(now, node, progress, out);
+  }
 }
 
 // While replicating, an empty append at the optimistic end finds out whether something was lost;
@@ -119,8 +122,18 @@ void Raft::probe(Time now, NodeId to, Progress& progress, Index next, Output& ou
   send_append(to, next, log_.last_within(next, config_.max_append_bytes), out);
 }
 
-// Returns whether anything was sent.
+bool Raft::holds_entries_back(const Progress& progress) const {
+  if (!config_.bundles_entries || progress.next > log_.last_index()) return false;
+  const auto* replicating = std::get_if<Replicating>(&progress.state);
+  return replicating != nullptr && !replicating->in_flight.empty();
+}
+
+// Both return whether anything was sent.
 bool Raft::send_entries(Time now, NodeId to, Progress& progress, Output& out) {
+  return !holds_entries_back(progress) && send_entries_now(now, to, progress, out);
+}
+
+bool Raft::send_entries_now(Time now, NodeId to, Progress& progress, Output& out) {
   auto* replicating = std::get_if<Replicating>(&progress.state);
   if (replicating == nullptr) return false;
   bool sent = false;
@@ -138,12 +151,13 @@ bool Raft::send_entries(Time now, NodeId to, Progress& progress, Output& out) {
   return sent;
 }
 
-// A new commit index is told at once, with entries if there are any to send.
+// A new commit index is told with the entries that are to be sent, or else at once.
 void Raft::spread_commit(Time now, Output& out) {
   for (auto& [node, progress] : std::get<Leader>(state_).followers) {
-    if (send_entries(now, node, progress, out)) continue;
-    if (!std::holds_alternative<Replicating>(progress.state)) continue;
-    if (can_reach(progress)) send_append(node, progress.next, progress.next - 1, out);
+    if (holds_entries_back(progress) || send_entries(now, node, progress, out)) continue;
+    if (!std::holds_alternative<Replicating>(progress.state) || !can_reach(progress)) continue;
+    send_append(node, progress.next, progress.next - 1, out);
+    out.send_now.back().message.mutable_append()->set_only_tells(config_.only_tells_commits);
   }
 }
 
@@ -224,9 +238,9 @@ void Raft::advance_confirmations(Time now, Output& out) {
   auto& leader = std::get<Leader>(state_);
   const auto take_proven = [&] {
     if (!leader.confirmations.is_in_round()) return;
-    const std::uint64_t reached =
-        reached_by_quorum(std::numeric_limits<std::uint64_t>::max(), &Progress::round);
-    for (const std::uint64_t nonce : leader.confirmations.take_proven(reached)) {
+    constexpr std::uint64_t kOwn = std::numeric_limits<std::uint64_t>::max();
+    if (!quorum_exceeds(leader.confirmations.round() - 1, kOwn, &Progress::round)) return;
+    for (const std::uint64_t nonce : leader.confirmations.take_proven()) {
       out.confirmed.push_back(nonce);
     }
   };

@@ -47,6 +47,11 @@ struct Config {
   std::uint64_t random_seed = 0;                     // of the election timeouts
   bool prevents_quorum = false;                      // it elects nobody until it has heard a leader
   [[no_unique_address]] Mistakes mistakes;           // none, in a product
+  // Fewer messages. The news of a commit wants no answer.
+  bool only_tells_commits = false;
+  // Entries wait for the answer to those before them, at most until the next heartbeat, and then go
+  // together.
+  bool bundles_entries = false;
   // Of an entry in a message, for the log. The owner may have one already.
   std::function<EntryPtr(const pb::LogEntry&)> copy_of = [](const pb::LogEntry& entry) {
     return std::make_shared<const pb::LogEntry>(entry);
@@ -211,6 +216,8 @@ class Raft {
   bool can_reach(const Progress& progress) const;
   void probe(Time now, NodeId to, Progress& progress, Index next, Output& out);
   bool send_entries(Time now, NodeId to, Progress& progress, Output& out);
+  bool send_entries_now(Time now, NodeId to, Progress& progress, Output& out);
+  bool holds_entries_back(const Progress& progress) const;
   void spread_commit(Time now, Output& out);
   void advance_commit(Time now, Output& out);
   void receive_append_reply(Time now, NodeId from, const pb::RaftMessage::AppendReply& reply,

@@ -30,6 +30,7 @@ void extend(pb::RaftMessage::Append& first, pb::RaftMessage::Append& next) {
   for (pb::LogEntry& entry : *next.mutable_entries()) *first.add_entries() = std::move(entry);
   first.set_commit_index(next.commit_index());
   first.set_round(next.round());
+  first.set_only_tells(first.only_tells() && next.only_tells());
 }
 
 }  // namespace

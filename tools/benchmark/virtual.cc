@@ -26,6 +26,7 @@ constexpr Duration kLongest = 60 * kSecond;  // measured, of virtual time
 constexpr double kLongestWall = 5;           // seconds
 // The shared volume takes about a thousand writes a second: very many guests count once a second.
 constexpr std::uint32_t kMany = 1'000;  // VMs
+constexpr std::uint32_t kMost = 100'000;
 constexpr Duration kQuantumOfMany = 1 * kSecond;
 
 // Figures of one run, handed from its process to the bench's.
@@ -58,6 +59,7 @@ std::string name_of(const Case& one) {
 double wanted_speed(const Case& one) {
   if (one.nodes != kLastNode || one.load == Load::kChaos) return 0;
   if (one.load == Load::kMigrations) return 5;
+  if (one.vms == kMost) return 1;
   return one.vms == 0 ? 200 : one.vms >= kMany ? 20 : 0;
 }
 
@@ -159,6 +161,7 @@ void bench_virtual(const Options& options, Report& report) {
   if (options.is_short) return;
   // Most of their time goes by until all VMs have started.
   for (const std::uint32_t nodes : kNodes) run_case({nodes, 8'000, Load::kIdle}, options, report);
+  run_case({kLastNode, kMost, Load::kIdle}, options, report);
 }
 
 }  // namespace failsim::bench

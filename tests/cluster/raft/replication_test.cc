@@ -196,6 +196,47 @@ TEST(RaftReplication, MessagesInFlightAreBounded) {
   EXPECT_EQ(next.entries_size(), 16) << "what waited goes in one message";
 }
 
+TEST(RaftReplication, BundledEntriesWaitForTheAnswerToThoseBeforeThem) {
+  Config config = config_of(1);
+  config.bundles_entries = true;
+  OneMember member(config);
+  member.lead();
+  member.all_follow();
+  const std::size_t before = member.appends_to(2).size();
+  for (int i = 0; i < 5; ++i) member.raft.propose(member.now, "command", member.out);
+  ASSERT_EQ(member.appends_to(2).size(), before + 1);
+  const auto first = member.appends_to(2).back().append();
+  member.sync();
+  member.receive(2, 1, OneMember::append_reply(first.previous_index() + 1, first.round()));
+  ASSERT_EQ(member.appends_to(2).size(), before + 2);
+  EXPECT_EQ(member.appends_to(2).back().append().entries_size(), 4);
+  EXPECT_EQ(member.appends_to(2).back().append().commit_index(), first.previous_index() + 1);
+
+  EXPECT_EQ(member.appends_to(3).back().append().entries_size(), 1);
+  member.tick(member.now + config.heartbeat_interval);
+  EXPECT_EQ(member.appends_to(3).back().append().entries_size(), 4) << "a slow disk gets them, too";
+}
+
+TEST(RaftReplication, TheNewsOfACommitIsAnsweredOnlyToBeRefused) {
+  Config config = config_of(1);
+  config.only_tells_commits = true;
+  OneMember leader(config);
+  leader.lead();
+  leader.all_follow();
+  leader.sync();
+  const pb::RaftMessage news = leader.appends_to(2).back();
+  ASSERT_TRUE(news.append().only_tells());
+
+  OneMember follower(config_of(2));
+  follower.receive(1, 1, news);
+  ASSERT_EQ(follower.out.after.size(), 1u);
+  EXPECT_FALSE(follower.last_answer().append_reply().success());
+  follower.receive(1, 1, OneMember::append(0, 0, {leader.raft.entry(1)}));
+  follower.receive(1, 1, news);
+  EXPECT_EQ(follower.raft.commit_index(), 1u);
+  EXPECT_EQ(follower.out.after.size(), 2u);
+}
+
 TEST(RaftReplication, UncommittedProposalsAreBounded) {
   Config config = config_of(1);
   config.max_uncommitted = 10;

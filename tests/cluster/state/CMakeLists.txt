@@ -10,6 +10,7 @@ failsim_test(apply_test
     migration_queue_test.cc
     resource_test.cc
     rules_test.cc
+    shared_map_test.cc
     vm_turn_test.cc
     votes_test.cc
   LIBS cluster
