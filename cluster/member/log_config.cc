@@ -4,7 +4,7 @@ namespace failsim {
 namespace {
 
 // From here on it is the messages that an entry costs, and no longer its sync.
-constexpr std::size_t kNodesThatBundleEntries = 16;
+constexpr std::size_t kNodesThatSaveMessages = 16;
 
 }  // namespace
 
@@ -33,9 +33,8 @@ raft::Config log_config(const MemberConfig& config, const Replica& replica) {
   log.heartbeat_interval = log.election_timeout / 5;
   log.random_seed = config.random_seed;
   log.mistakes = config.mistakes;
-  log.only_tells_commits = config.pace == Pace::kQuick;
-  log.bundles_entries =
-      config.pace == Pace::kQuick && state.nodes().size() >= kNodesThatBundleEntries;
+  log.saves_messages =
+      config.pace == Pace::kQuick && state.nodes().size() >= kNodesThatSaveMessages;
   log.copy_of = [&entries = replica.entries()](const pb::LogEntry& entry) {
     return entries.keep(entry).entry;
   };

@@ -123,7 +123,7 @@ void Raft::probe(Time now, NodeId to, Progress& progress, Index next, Output& ou
 }
 
 bool Raft::holds_entries_back(const Progress& progress) const {
-  if (!config_.bundles_entries || progress.next > log_.last_index()) return false;
+  if (!config_.saves_messages || progress.next > log_.last_index()) return false;
   const auto* replicating = std::get_if<Replicating>(&progress.state);
   return replicating != nullptr && !replicating->in_flight.empty();
 }
@@ -157,7 +157,7 @@ void Raft::spread_commit(Time now, Output& out) {
     if (holds_entries_back(progress) || send_entries(now, node, progress, out)) continue;
     if (!std::holds_alternative<Replicating>(progress.state) || !can_reach(progress)) continue;
     send_append(node, progress.next, progress.next - 1, out);
-    out.send_now.back().message.mutable_append()->set_only_tells(config_.only_tells_commits);
+    out.send_now.back().message.mutable_append()->set_only_tells(config_.saves_messages);
   }
 }
 

@@ -47,11 +47,9 @@ struct Config {
   std::uint64_t random_seed = 0;                     // of the election timeouts
   bool prevents_quorum = false;                      // it elects nobody until it has heard a leader
   [[no_unique_address]] Mistakes mistakes;           // none, in a product
-  // Fewer messages. The news of a commit wants no answer.
-  bool only_tells_commits = false;
-  // Entries wait for the answer to those before them, at most until the next heartbeat, and then go
-  // together.
-  bool bundles_entries = false;
+  // For many followers. Entries wait for the answer to those before them, at most until the next
+  // heartbeat, and then go together; the news of a commit wants no answer.
+  bool saves_messages = false;
   // Of an entry in a message, for the log. The owner may have one already.
   std::function<EntryPtr(const pb::LogEntry&)> copy_of = [](const pb::LogEntry& entry) {
     return std::make_shared<const pb::LogEntry>(entry);

@@ -25,8 +25,7 @@ WorldOptions options_of(std::uint64_t seed) {
   options.keep_entries = random.below(6);
   options.max_append_bytes = 64 + random.below(400);
   options.max_in_flight = 1 + random.below(8);
-  options.only_tells_commits = random.below(2) == 0;
-  options.bundles_entries = random.below(3) == 0;
+  options.saves_messages = random.below(3) == 0;
   return options;
 }
 

@@ -139,8 +139,7 @@ void RaftWorld::start(NodeId id) {
   config.voters = voters_;
   config.max_append_bytes = options_.max_append_bytes;
   config.max_in_flight = options_.max_in_flight;
-  config.only_tells_commits = options_.only_tells_commits;
-  config.bundles_entries = options_.bundles_entries;
+  config.saves_messages = options_.saves_messages;
   config.max_uncommitted = 64;
   config.random_seed = random_.next();
   const Recovered& content = member.store.content;

@@ -38,8 +38,7 @@ struct WorldOptions {
   Duration extra_tick_every = 0;
   std::size_t max_append_bytes = 256 * 1024;
   std::size_t max_in_flight = 64;
-  bool only_tells_commits = false;
-  bool bundles_entries = false;
+  bool saves_messages = false;
 };
 
 // What synced batches have written.

@@ -198,7 +198,7 @@ TEST(RaftReplication, MessagesInFlightAreBounded) {
 
 TEST(RaftReplication, BundledEntriesWaitForTheAnswerToThoseBeforeThem) {
   Config config = config_of(1);
-  config.bundles_entries = true;
+  config.saves_messages = true;
   OneMember member(config);
   member.lead();
   member.all_follow();
@@ -219,7 +219,7 @@ TEST(RaftReplication, BundledEntriesWaitForTheAnswerToThoseBeforeThem) {
 
 TEST(RaftReplication, TheNewsOfACommitIsAnsweredOnlyToBeRefused) {
   Config config = config_of(1);
-  config.only_tells_commits = true;
+  config.saves_messages = true;
   OneMember leader(config);
   leader.lead();
   leader.all_follow();

@@ -52,6 +52,14 @@ TEST(Outbox, AppendsThatGoOnAreOneWithTheNewestCommitAndRound) {
   EXPECT_EQ(append.round(), 7u);
 }
 
+TEST(Outbox, AUnitedAppendWantsAnAnswerIfAPartOfItDid) {
+  pb::PeerMessage news = append_to(2, 4, 0);
+  news.mutable_raft()->mutable_append()->set_only_tells(true);
+  EXPECT_TRUE(united({news, news}).at(0).raft().append().only_tells());
+  EXPECT_FALSE(united({news, append_to(2, 4, 1)}).at(0).raft().append().only_tells());
+  EXPECT_FALSE(united({append_to(2, 3, 1), news}).at(0).raft().append().only_tells());
+}
+
 TEST(Outbox, NothingIsUnitedOverAGapATermOrAnotherMessage) {
   pb::PeerMessage other;
   other.set_to(2);
