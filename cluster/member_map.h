@@ -48,12 +48,13 @@ class MemberMap {
     return *found;
   }
 
-  // Numbers count from 1 and have few gaps: a member stands at its number, or a little before it.
+  // Numbers have few gaps: a member stands at its number, or a little before it.
   template <typename Entries>
   static auto find_in(Entries& entries, NodeId member) -> decltype(&entries[0].second) {
-    std::size_t behind = std::min<std::size_t>(member, entries.size());
+    std::size_t behind = std::min(std::size_t{member} + 1, entries.size());
     while (behind > 0 && entries[behind - 1].first > member) --behind;
-    return behind > 0 && entries[behind - 1].first == member ? &entries[behind - 1].second : nullptr;
+    if (behind == 0 || entries[behind - 1].first != member) return nullptr;
+    return &entries[behind - 1].second;
   }
 
   std::vector<Entry> entries_;

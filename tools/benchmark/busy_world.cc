@@ -1,5 +1,6 @@
 #include "tools/benchmark/busy_world.h"
 
+#include <algorithm>
 #include <stdexcept>
 #include <utility>
 
@@ -14,6 +15,8 @@ constexpr Duration kSettlingTime = 10 * kSecond;
 constexpr Duration kPatience = 300 * kSecond;
 constexpr Duration kGlance = 10 * kMillisecond;
 constexpr std::uint32_t kAskedAtOnce = 64;
+// Each guest that waits for the volume is reported with every heartbeat.
+constexpr std::uint32_t kStartedAtOnce = 10'000;
 
 std::string vm_name(std::uint32_t number) {
   return "vm-" + std::to_string(number);
@@ -63,8 +66,13 @@ void BusyWorld::ask_each(std::uint32_t count, const Make& make) {
 }
 
 void BusyWorld::create(std::uint32_t vms) {
-  vms_ = vms;
-  ask_each(vms, [this](std::uint32_t number) {
+  while (vms_ < vms) create_more(std::min(vms - vms_, kStartedAtOnce));
+}
+
+void BusyWorld::create_more(std::uint32_t vms) {
+  const std::uint32_t before = std::exchange(vms_, vms_ + vms);
+  ask_each(vms, [this, before](std::uint32_t among_these) {
+    const std::uint32_t number = before + among_these;
     pb::Request request;
     pb::Request::CreateVm& create = *request.mutable_create_vm();
     create.set_name(vm_name(number));

@@ -37,6 +37,7 @@ class BusyWorld {
   NodeId node_for(std::uint32_t number) const;
   void ask(NodeId node, pb::Request request, sim::Process::Replied replied);
   void ask_each(std::uint32_t count, const Make& make);
+  void create_more(std::uint32_t vms);
   void migrate(Duration rest);
   void await_job(NodeId asked, TaskId job, Duration rest);
 

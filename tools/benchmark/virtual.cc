@@ -26,8 +26,9 @@ constexpr Duration kLongest = 60 * kSecond;  // measured, of virtual time
 constexpr double kLongestWall = 5;           // seconds
 // The shared volume takes about a thousand writes a second: very many guests count once a second.
 constexpr std::uint32_t kMany = 1'000;  // VMs
-constexpr std::uint32_t kMost = 100'000;
 constexpr Duration kQuantumOfMany = 1 * kSecond;
+constexpr std::uint32_t kMost = 100'000;
+constexpr Duration kQuantumOfMost = 200 * kSecond;
 
 // Figures of one run, handed from its process to the bench's.
 struct Figures {
@@ -81,6 +82,7 @@ void measure(Figures& figures, RunSlice run_slice) {
 Figures run_cluster(const Case& one, std::uint64_t seed) {
   sim::WorldConfig config = BusyWorld::config_of(one.nodes, seed);
   if (one.vms >= kMany) config.host.quantum = kQuantumOfMany;
+  if (one.vms >= kMost) config.host.quantum = kQuantumOfMost;
   BusyWorld busy(config);
   sim::World& world = busy.world();
   busy.create(one.vms);
