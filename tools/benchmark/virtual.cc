@@ -28,7 +28,7 @@ constexpr double kLongestWall = 5;           // seconds
 constexpr std::uint32_t kMany = 1'000;  // VMs
 constexpr Duration kQuantumOfMany = 1 * kSecond;
 constexpr std::uint32_t kMost = 100'000;
-constexpr Duration kQuantumOfMost = 200 * kSecond;
+constexpr Duration kQuantumOfMost = 120 * kSecond;
 
 // Figures of one run, handed from its process to the bench's.
 struct Figures {
@@ -86,7 +86,7 @@ Figures run_cluster(const Case& one, std::uint64_t seed) {
   BusyWorld busy(config);
   sim::World& world = busy.world();
   busy.create(one.vms);
-  world.run_for(kSlice);
+  world.run_for(std::max(kSlice, config.host.quantum));  // until all guests count
   const std::uint64_t events_before = world.queue().executed();
   if (one.load == Load::kMigrations) busy.keep_migrating(std::min(one.vms, one.nodes));
   Figures figures;
