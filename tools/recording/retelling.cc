@@ -150,6 +150,7 @@ void Retelling::step(RecordedProcess& process) {
 }
 
 void Retelling::end(RecordedProcess& process) {
+  if (before_end_) before_end_();
   process.end(checker_, guests_);
   faults_.process_ended(process.process());
 }

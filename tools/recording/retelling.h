@@ -4,8 +4,10 @@
 
 #include <cstddef>
 #include <deque>
+#include <functional>
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "tools/recording/recorded_cluster.h"
@@ -26,6 +28,9 @@ class Retelling {
  public:
   // `cluster` outlives it, and so does `sink`, if any, which gets every fact. `seen` is in order.
   Retelling(const RecordedCluster& cluster, std::vector<SeenFact> seen, history::Sink* sink);
+
+  // What a member knew is gone with its process: `look` is called just before each one ends.
+  void before_each_end(std::function<void()> look) { before_end_ = std::move(look); }
 
   // Tells what happened before this time (the kernel's), as far as it is known, and everything that
   // was seen until then.
@@ -57,6 +62,7 @@ class Retelling {
 
   const RecordedCluster& cluster_;
   const std::vector<SeenFact> seen_;
+  std::function<void()> before_end_;
   Time now_ = 0;
   history::Checker checker_;
   RecordedGuests guests_;

@@ -42,25 +42,22 @@ class RecordedStage final : public node::Stage, public history::Sink {
     if (!retelling_ || time < now_) {
       faults_.clear();
       retelling_.emplace(cluster_, std::vector<cli::SeenFact>(), this);
+      retelling_->before_each_end([this] { look(retelling_->now()); });
       theatre_.node().forget();
       theatre_.feed().close_all();
-      now_ = 0;
     }
-    // In strides, because what a member knew is gone when its process has ended.
-    while (now_ < time) {
-      now_ = std::min(time, now_ + 100 * kMillisecond);
-      retelling_->tell_until(cluster_.began_at + now_);
-      look();
-    }
+    now_ = time;
+    retelling_->tell_until(cluster_.began_at + now_);
+    look(now_);
     theatre_.go_to(now_);
     if (now_ >= length_) theatre_.pause();
   }
 
-  void look() {
+  void look(Time at) {
     std::vector<Viewpoint> running;
     for (const cli::RecordedProcess& process : retelling_->processes()) {
       if (!process.is_running() || is_witness(process.process().node)) continue;
-      running.push_back({&process.member(), cluster_.began_at + now_});
+      running.push_back({&process.member(), cluster_.began_at + at});
     }
     theatre_.node().look(running);
   }
