@@ -12,16 +12,34 @@ namespace {
 // a slow disk, the registration at the volume, the boot.
 constexpr Duration kFailoverSlack = 10 * kSecond;
 
-// The shared volume is none, and a history that is read from a file may name anything.
-bool is_member(NodeId node) {
-  return node != kNoNode && node <= kLastMember;
-}
-
 }  // namespace
 
 // ---- S2 -----------------------------------------------------------------------------------------
 
+// The shared volume is none, and a history that is read from a file may name anything.
+bool QuorumContact::is_member(NodeId node) const {
+  return node <= last_member_ && (is_node_number(node) || is_witness(node));
+}
+
+// A partition of a ring changes half a million links at one moment, and a count takes milliseconds:
+// there changes of one kind and moment are counted together, before anything else is looked at.
+template <typename Make>
+void QuorumContact::change(const Change& change, Findings& findings, Make make) {
+  if (uncounted_ != change) count_changes(findings);
+  make();
+  uncounted_ = change;
+  if (last_member_ == kLastMember) count_changes(findings);
+}
+
+void QuorumContact::count_changes(Findings& findings) {
+  if (uncounted_) recount(std::exchange(uncounted_, std::nullopt)->at, findings);
+}
+
 void QuorumContact::formed(const std::vector<NodeId>& nodes) {
+  if (nodes_.empty() && Ring::of(nodes.size())) {
+    last_member_ = nth_node(std::min(static_cast<std::uint32_t>(nodes.size()), kMostNodesOfRing));
+    cut_ = parted_at_ = unheard_at_ = Since(last_member_ + 1);
+  }
   for (const NodeId node : nodes) {
     add(node);
     voters_[node] = nodes;
@@ -40,6 +58,7 @@ void QuorumContact::add(NodeId node) {
 void QuorumContact::votes(NodeId leader, const std::vector<NodeId>& voters, Time now,
                           Findings& findings) {
   if (!is_member(leader)) return;
+  count_changes(findings);
   add(leader);
   had_quorum_until_[leader] = std::min(now, lost_at(leader));
   voters_[leader] = voters;
@@ -52,14 +71,15 @@ void QuorumContact::lease_length(Duration length) {
 
 void QuorumContact::runs(NodeId node, bool runs, Time now, Findings& findings) {
   if (!is_member(node)) return;
-  if (runs) {
-    add(node);
-    running_.insert(node);
-    if (dead_.erase(node) == 0) answers_late(node);
-  } else {
-    running_.erase(node);
-  }
-  recount(now, findings);
+  change({now, runs}, findings, [&] {
+    if (runs) {
+      add(node);
+      running_.insert(node);
+      if (dead_.erase(node) == 0) answers_late(node);
+    } else {
+      running_.erase(node);
+    }
+  });
 }
 
 // It goes on, and answers what it was told while it stood still, until its links were cut.
@@ -81,16 +101,17 @@ void QuorumContact::died(NodeId node, Time now, Findings& findings) {
 
 void QuorumContact::link(NodeId from, NodeId to, bool open, Time now, Findings& findings) {
   if (!is_member(from) || !is_member(to)) return;
-  cut_(from, to) = open ? kNever : std::min(cut_(from, to), now);
-  // What the link has held back arrives now, also if its sender has died since.
-  if (open) unheard_at_(from, to) = kNever;
-  recount(now, findings);
+  change({now, open}, findings, [&] {
+    cut_(from, to) = open ? kNever : std::min(cut_(from, to), now);
+    // What the link has held back arrives now, also if its sender has died since.
+    if (open) unheard_at_(from, to) = kNever;
+  });
 }
 
 // For each running node one of those that it reaches, the same for all of them. A quorum round
 // needs an answer: only links that are open both ways count.
 QuorumContact::ByMember<NodeId> QuorumContact::groups() const {
-  ByMember<NodeId> groups = {};
+  ByMember<NodeId> groups(last_member_ + 1);
   std::vector<NodeId> left(running_.begin(), running_.end());
   while (!left.empty()) {
     std::vector<NodeId> group = {left.back()};
@@ -121,7 +142,7 @@ void QuorumContact::recount(Time now, Findings& findings) {
       note(unheard_at_(node, other), runs && cut_(node, other) == kNever);
     }
   }
-  ByMember<Time> lost = {};
+  ByMember<Time> lost(last_member_ + 1);
   for (const NodeId node : nodes_) lost[node] = lost_at(node);
   for (const NodeId node : nodes_) {
     const Time asked = last_asked(node, lost);
@@ -159,11 +180,13 @@ Time QuorumContact::last_asked(NodeId node, const ByMember<Time>& lost) const {
 
 void QuorumContact::executes(const std::string& vm, NodeId node, const Until& until,
                              Findings& findings) {
+  count_changes(findings);
   until_[node][vm] = until;
   check(vm, node, until, findings);
 }
 
 void QuorumContact::leased(NodeId node, Findings& findings) {
+  count_changes(findings);
   const auto asked = last_asked_.find(node);
   if (asked == last_asked_.end() || asked->second == kNever) return;
   for (const auto& [vm, until] : until_[node]) check(vm, node, until, findings);

@@ -2,7 +2,6 @@
 // reach whom. In the manner of invariants.h.
 #pragma once
 
-#include <array>
 #include <cstdint>
 #include <deque>
 #include <map>
@@ -16,6 +15,7 @@
 #include "cluster/invariants.h"
 #include "cluster/proto/raft.pb.h"
 #include "cluster/proto/state.pb.h"
+#include "cluster/ring.h"
 #include "cluster/time.h"
 
 namespace failsim::invariants {
@@ -42,16 +42,28 @@ class QuorumContact {
   // are looked at whenever one link changes.
   class Since {
    public:
-    Time& operator()(NodeId one, NodeId other) { return times_.at(one * kMembers + other); }
-    Time operator()(NodeId one, NodeId other) const { return times_.at(one * kMembers + other); }
+    explicit Since(std::size_t numbers = kLastMember + 1)
+        : numbers_(numbers), times_(numbers * numbers, kNever) {}
+    Time& operator()(NodeId one, NodeId other) { return times_.at(one * numbers_ + other); }
+    Time operator()(NodeId one, NodeId other) const { return times_.at(one * numbers_ + other); }
 
    private:
-    std::vector<Time> times_ = std::vector<Time>(kMembers * kMembers, kNever);
+    std::size_t numbers_;
+    std::vector<Time> times_;
   };
-  static constexpr std::size_t kMembers = kLastMember + 1;
   template <typename Value>
-  using ByMember = std::array<Value, kMembers>;
+  using ByMember = std::vector<Value>;
+  // Links open or processes run again, or the opposite, at one moment.
+  struct Change {
+    Time at = 0;
+    bool is_gain = false;
+    bool operator==(const Change&) const = default;
+  };
 
+  bool is_member(NodeId node) const;
+  template <typename Make>
+  void change(const Change& change, Findings& findings, Make make);
+  void count_changes(Findings& findings);
   void add(NodeId node);
   void recount(Time now, Findings& findings);
   void answers_late(NodeId node);
@@ -60,6 +72,8 @@ class QuorumContact {
   Time last_asked(NodeId node, const ByMember<Time>& lost) const;
   void check(const std::string& vm, NodeId node, Time until, Findings& findings);
 
+  NodeId last_member_ = kLastMember;
+  std::optional<Change> uncounted_;
   std::vector<NodeId> nodes_;
   std::map<NodeId, std::vector<NodeId>> voters_;  // of each node, if it leads
   std::map<NodeId, Time> had_quorum_until_;       // of the voters that it had before

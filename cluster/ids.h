@@ -7,7 +7,7 @@
 
 namespace failsim {
 
-// A node of the cluster: 1..64, shown as "node-<id>". 0 means "no node".
+// A node of the cluster: 1..64, or more in a ring (ring.h); shown as "node-<id>". 0: "no node".
 using NodeId = std::uint32_t;
 inline constexpr NodeId kNoNode = 0;
 inline constexpr NodeId kLastNode = 64;
@@ -18,6 +18,8 @@ inline constexpr NodeId kShareWitness = 65;
 inline constexpr NodeId kDiskWitness = 66;
 inline constexpr NodeId kWitnesses[] = {kShareWitness, kDiskWitness};
 inline constexpr NodeId kLastMember = kDiskWitness;
+// The shared volume is no member, but an end of links.
+inline constexpr NodeId kVolumeNumber = 1000;
 
 constexpr bool is_witness(NodeId member) {
   return member == kShareWitness || member == kDiskWitness;

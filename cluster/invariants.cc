@@ -53,8 +53,9 @@ void Elections::leads(NodeId node, Term term, Findings& findings) {
 
 void Logs::appended(NodeId node, const pb::LogStart& position, Findings& findings) {
   const auto key = std::pair(position.index(), position.term());
-  const auto [found, added] = appended_.emplace(key, position.checksum());
-  if (!added && found->second != position.checksum()) {
+  const auto found = appended_.try_emplace(next_appended_, key, position.checksum());
+  next_appended_ = std::next(found);
+  if (found->second != position.checksum()) {
     findings.add("raft", node_name(node) + " has another history up to entry " +
                              std::to_string(position.index()) + " of term " +
                              std::to_string(position.term()) + " than an earlier holder of it");
@@ -76,8 +77,9 @@ void Logs::committed(NodeId node, const pb::LogStart& position, Findings& findin
   }
   last = std::max(last, position.index());
   const auto content = std::pair(position.term(), position.checksum());
-  const auto [found, added] = committed_.emplace(position.index(), content);
-  if (!added && found->second != content) {
+  const auto found = committed_.try_emplace(next_committed_, position.index(), content);
+  next_committed_ = std::next(found);
+  if (found->second != content) {
     findings.add("raft", "entry " + std::to_string(position.index()) +
                              " was committed with another content than the one " + node_name(node) +
                              " commits");

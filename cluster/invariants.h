@@ -67,6 +67,10 @@ class Elections {
 // checksum chain); what is committed at an index never changes; a process's commit never goes back.
 class Logs {
  public:
+  Logs() = default;
+  Logs(const Logs&) = delete;
+  Logs& operator=(const Logs&) = delete;
+
   void appended(NodeId node, const pb::LogStart& position, Findings& findings);
   // The process has committed up to `position`, whose entry it still has.
   void committed(NodeId node, const pb::LogStart& position, Findings& findings);
@@ -77,6 +81,9 @@ class Logs {
  private:
   std::map<std::pair<Index, Term>, std::uint32_t> appended_;
   std::map<Index, std::pair<Term, std::uint32_t>> committed_;
+  // Each node goes through the entries in their order: the next is mostly the one after the last.
+  decltype(appended_)::iterator next_appended_ = appended_.end();
+  decltype(committed_)::iterator next_committed_ = committed_.end();
   std::map<NodeId, Index> commit_;
 };
 

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <iterator>
-#include <numeric>
 
 namespace failsim::invariants {
 namespace {
@@ -30,8 +29,9 @@ void Placements::given(const std::string& vm, NodeId node, const std::string& wh
 // ---- S19 ----------------------------------------------------------------------------------------
 
 void Silences::formed(std::size_t nodes) {
-  formed_.resize(nodes);
-  std::iota(formed_.begin(), formed_.end(), NodeId{1});
+  formed_.clear();
+  for (std::uint32_t place = 1; place <= nodes; ++place) formed_.push_back(nth_node(place));
+  ring_ = Ring::of(nodes);
 }
 
 void Silences::votes(NodeId leader, const std::vector<NodeId>& voters, bool is_change) {
@@ -77,6 +77,7 @@ bool Silences::may_call_silent(NodeId voter, NodeId node, NodeId leader, Time no
 void Silences::called_down(NodeId leader, NodeId node, Time now, Findings& findings) {
   if (replaced_.contains(node)) return;
   findings.evaluated("S19");
+  if (ring_) return called_down_in_ring(leader, node, now, findings);
   const auto votes_among = [&](const std::vector<NodeId>& voters) {
     return static_cast<std::size_t>(std::count_if(voters.begin(), voters.end(), [&](NodeId voter) {
       // The witness is on the side of the leader.
@@ -90,6 +91,17 @@ void Silences::called_down(NodeId leader, NodeId node, Time now, Findings& findi
   findings.add("S19", node_name(leader) + " calls " + node_name(node) + " silent, and only " +
                           std::to_string(votes) + " of " + std::to_string(voters.size()) +
                           " nodes have not heard it in time");
+}
+
+void Silences::called_down_in_ring(NodeId leader, NodeId node, Time now, Findings& findings) const {
+  const auto [before, after] = ring_->neighbours(node);
+  for (const NodeId watcher : {leader, before, after}) {
+    const bool is_unheard =
+        replaced_.contains(watcher) || may_call_silent(leader, watcher, leader, now);
+    if (may_call_silent(watcher, node, leader, now) || (watcher != leader && is_unheard)) continue;
+    return findings.add("S19", node_name(leader) + " calls " + node_name(node) + " silent, and " +
+                                   node_name(watcher) + " has heard it in time");
+  }
 }
 
 void Silences::called_cut_off(NodeId leader, NodeId node, NodeId from, Time now,

@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <utility>
@@ -12,6 +13,7 @@
 #include "cluster/ids.h"
 #include "cluster/invariants.h"
 #include "cluster/proto/state.pb.h"
+#include "cluster/ring.h"
 #include "cluster/time.h"
 
 namespace failsim::invariants {
@@ -30,7 +32,8 @@ class Placements {
 
 // S19: a node that got its heartbeats through is not called Down for being silent. Whoever looks at
 // the whole world knows who did not hear whom; a leader may call a node silent only when a quorum
-// has not heard it for a detection time, each at some moment that its news can be of.
+// has not heard it for a detection time, each at some moment that its news can be of. In a ring:
+// when the leader has not heard it, and each neighbour has not, or was not heard itself.
 class Silences {
  public:
   void formed(std::size_t nodes);
@@ -51,12 +54,14 @@ class Silences {
     Time since = 0;
     Time until = 0;
   };
+  void called_down_in_ring(NodeId leader, NodeId node, Time now, Findings& findings) const;
   bool may_call_silent(NodeId voter, NodeId node, NodeId leader, Time now) const;
   // The gap of these two that ended last, or goes on; null if there was none.
   const Gap* last_gap(NodeId node, NodeId of) const;
   Duration window() const;
 
   std::vector<NodeId> formed_;
+  std::optional<Ring> ring_;
   // Of each leader: its voters, and those before, by which it judges until the change is applied.
   std::map<NodeId, std::pair<std::vector<NodeId>, std::vector<NodeId>>> voters_;
   std::map<NodeId, Duration> detection_times_;

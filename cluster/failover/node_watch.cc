@@ -170,22 +170,35 @@ bool NodeWatch::calls_silent(const Decision& decision, NodeId member, NodeId nod
   return is_asked && view.detector.calls_silent(member, node, view.now);
 }
 
+// Of a node that is Up.
+bool NodeWatch::is_silent(const Decision& decision, NodeId node) const {
+  const LeaderView& view = decision.view();
+  const bool is_unheard = calls_silent(decision, view.self, node);
+  // What the others said last may be from before it came; and in a ring it did not speak to this
+  // member before the election.
+  const bool has_just_come = view.now < up_.at(node).second + decision.detection_time();
+  if (const std::optional<Ring> ring = view.state.ring()) {
+    const auto hears_it = [&](NodeId neighbour) {
+      return view.detector.hears(neighbour, view.now) &&
+             !view.detector.calls_silent(neighbour, node, view.now);
+    };
+    return is_unheard && !has_just_come && std::ranges::none_of(ring->neighbours(node), hears_it);
+  }
+  // The witness hears no node itself: it is on the side of the leader that it answers.
+  const auto agrees = [&](NodeId voter) {
+    if (!is_witness(voter)) return calls_silent(decision, voter, node);
+    return view.contact(voter) != raft::Contact::kSilent && is_unheard;
+  };
+  return (is_unheard || !has_just_come) && raft::is_quorum(voters_, agrees);
+}
+
 // Why a node that is Up has to be called Down; nothing if it has not. A node that is heard and
 // holds no lease is as good as silent: its guests stand still, whatever it says of itself.
 std::optional<std::string> NodeWatch::why_down(const Decision& decision,
                                                const pb::Node& node) const {
   const LeaderView& view = decision.view();
   const auto in_ms = [](Duration time) { return std::to_string(time / kMillisecond) + " ms"; };
-  // The witness hears no node itself: it is on the side of the leader that it answers.
-  const auto agrees = [&](NodeId voter) {
-    if (!is_witness(voter)) return calls_silent(decision, voter, node.id());
-    return view.contact(voter) != raft::Contact::kSilent &&
-           calls_silent(decision, view.self, node.id());
-  };
-  // What the others said last may be from before it came.
-  const bool has_just_come = !calls_silent(decision, view.self, node.id()) &&
-                             view.now < up_.at(node.id()).second + decision.detection_time();
-  if (!has_just_come && raft::is_quorum(voters_, agrees)) {
+  if (is_silent(decision, node.id())) {
     const bool is_heard = view.detector.hears(node.id(), view.now);
     const TimeByDistance& times = view.state.detection_times();
     return "silent for " + in_ms(is_heard ? times.shortest() : times.between(view.self, node.id()));
@@ -205,16 +218,18 @@ bool NodeWatch::is_back(const Decision& decision, const pb::Node& node) const {
   // A leader is heard by a quorum; who calls it silent may be deaf. It is not Down for that: Down
   // it has no lease, and without one it could not take the deaf node down.
   if (node.id() == view.self) return true;
+  const bool follows = view.detector.hears(node.id(), view.now) &&
+                       view.detector.incarnation(node.id()) == node.incarnation() &&
+                       view.leases.follows(node.id(), node.incarnation(), nodes_changed_at_,
+                                           view.now - decision.detection_time());
+  if (!follows) return false;
   const NodeSet unheard =
       pruning_timeout(view.state) ? view.detector.unheard_by(node.id(), view.now) : 0;
   for (const auto& [other, row] : view.state.nodes()) {
     if (calls_silent(decision, other, node.id())) return false;
-    if (row->state() == pb::NODE_UP && (unheard & bit_of(other)) != 0) return false;
+    if (row->state() == pb::NODE_UP && unheard != 0 && (unheard & bit_of(other)) != 0) return false;
   }
-  return view.detector.hears(node.id(), view.now) &&
-         view.detector.incarnation(node.id()) == node.incarnation() &&
-         view.leases.follows(node.id(), node.incarnation(), nodes_changed_at_,
-                             view.now - decision.detection_time());
+  return true;
 }
 
 }  // namespace failsim

@@ -6,6 +6,9 @@
 //   Down -> Up              the process that was only silent is back: it speaks, it hears, and what
 //                           it hears takes effect
 //
+// In a ring (ring.h) it is not a quorum that calls a node silent: the leader does, and no neighbour
+// that it hears says otherwise.
+//
 // A node in quarantine stays Down, whatever is heard of it.
 //
 // Nodes that fall silent together go Down together: the first waits a little for those that are
@@ -58,6 +61,7 @@ class NodeWatch {
   static void end_isolation(Decision& decision, const pb::Node& node);
   Time last_leased(const LeaderView& view, const pb::Node& node) const;
   static bool calls_silent(const Decision& decision, NodeId member, NodeId node);
+  bool is_silent(const Decision& decision, NodeId node) const;
   static void decide_seats(Decision& decision);
   static void decide_level(Decision& decision);
   std::optional<std::string> why_down(const Decision& decision, const pb::Node& node) const;

@@ -90,7 +90,7 @@ std::optional<Error> check_node_names(const Members& members) {
         "leader",   "owner(web)",     "source(web)", "target(web)", "one",   "minority",
         "majority", "minority-third", "all",         "node-1",      "volume"};
     return refused("\"" + shortened(name) + "\" is not a node, a role or a share.",
-                   meant(nearest(name, kWords), "Nodes are called node-1 to node-64."));
+                   meant(nearest(name, kWords), "Nodes are called node-1, node-2 and so on."));
   }
   return std::nullopt;
 }

@@ -4,8 +4,10 @@
 #include <array>
 #include <charconv>
 #include <optional>
+#include <set>
 
 #include "cluster/fault/kind.h"
+#include "cluster/ring.h"
 #include "cluster/state/object_name.h"
 #include "cluster/units.h"
 
@@ -258,13 +260,12 @@ std::string to_text(const Selector& selector) {
 
 bool is_node_name(std::string_view name) {
   constexpr std::string_view kPrefix = "node-";
-  constexpr NodeId kLargest = 64;
   if (!name.starts_with(kPrefix)) return false;
   const std::string_view digits = name.substr(kPrefix.size());
   if (digits.empty() || digits.front() == '0') return false;
   NodeId id = 0;
   const auto [end, error] = std::from_chars(digits.data(), digits.data() + digits.size(), id);
-  return error == std::errc() && end == digits.data() + digits.size() && id <= kLargest;
+  return error == std::errc() && end == digits.data() + digits.size() && is_node_number(id);
 }
 
 bool is_witness_name(std::string_view name) {
@@ -291,11 +292,10 @@ Result<std::vector<Link>> resolve_links(const Selector& selector, const Surround
   const Result<LinkEnds> ends = resolve_ends(selector, around, random);
   if (!ends) return ends.error();
   std::vector<Link> links;
-  const auto add = [&links](NodeId left, NodeId right) {
+  std::set<Link> known;
+  const auto add = [&](NodeId left, NodeId right) {
     const Link link(left, right);
-    if (left != right && std::find(links.begin(), links.end(), link) == links.end()) {
-      links.push_back(link);
-    }
+    if (left != right && known.insert(link).second) links.push_back(link);
   };
   for (const NodeId left : ends.value().from) {
     for (const NodeId right : ends.value().to) {

@@ -29,7 +29,7 @@
 namespace failsim::fault {
 
 // The place of the shared volume as an end of a link.
-inline constexpr NodeId kVolumeEnd = 1000;
+inline constexpr NodeId kVolumeEnd = kVolumeNumber;
 
 using Link = std::pair<NodeId, NodeId>;  // from, to
 inline bool is_of_volume(const Link& link) {
@@ -103,7 +103,7 @@ struct Selector {
 // kInvalidParameter with a sentence that names the nearest valid word.
 Result<Selector> parse_selector(std::string_view text);
 std::string to_text(const Selector& selector);
-// "node-1" to "node-64".
+// "node-1" and so on, as far as a cluster can have them.
 bool is_node_name(std::string_view name);
 bool is_witness_name(std::string_view name);
 

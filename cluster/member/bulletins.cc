@@ -58,9 +58,10 @@ std::vector<pb::PeerMessage> Bulletins::beats(Time now) {
   ++beat_;
   pb::PeerMessage::Heartbeat said = beat(now);
   std::vector<pb::PeerMessage> beats;
-  for (const NodeId peer : parts_.peers.others()) {
+  const bool is_one_for_all = layout.networks == 1 && !parts_.replica.state().ring();
+  for (const NodeId peer : parts_.peers.watchers()) {
     if (!(layout.are_apart(parts_.peers.self(), peer) ? is_far_due : is_near_due)) continue;
-    if (layout.networks == 1 && !beats.empty() && !is_witness(peer)) {
+    if (is_one_for_all && !beats.empty() && !is_witness(peer)) {
       beats.front().set_also_to(beats.front().also_to() | bit_of(peer));
       continue;
     }

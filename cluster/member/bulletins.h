@@ -1,5 +1,5 @@
-// What a member says again and again, asked or not: that it lives, to everybody; to the leader,
-// that it wants a lease, and how its guests and transfers are.
+// What a member says again and again, asked or not: that it lives, to its watchers; to the
+// leader, that it wants a lease, and how its guests and transfers are.
 //
 // None of it is acknowledged. What is lost is said again: a beat and a request at the next
 // interval, a report until the state has moved on.
@@ -40,6 +40,7 @@ class Bulletins {
       : parts_(parts), pace_(pace), next_near_beat_(now), next_far_beat_(now) {}
 
   // ---- something is to be said before its time ----
+  void beat_soon() { next_near_beat_ = 0; }
   void ask_soon() { lease_due_ = true; }
   void report_soon() { next_report_ = 0; }
 

@@ -3,10 +3,10 @@
 // for all members that share the cache. Of one thread.
 #pragma once
 
-#include <array>
 #include <cstddef>
 #include <memory>
 #include <utility>
+#include <vector>
 
 #include "cluster/durable.h"
 #include "cluster/proto/command.pb.h"
@@ -22,9 +22,11 @@ class EntryCache {
     CommandPtr command;  // null if it has none, as the first of a term, or its bytes are none
   };
 
+  explicit EntryCache(std::size_t entries = 256) : kept_(entries) {}
+
   // Of an entry that is equal to this one. Valid until the next call.
   const Kept& keep(const pb::LogEntry& entry) {
-    Kept& kept = kept_[entry.index() % kEntriesKept];
+    Kept& kept = kept_[entry.index() % kept_.size()];
     if (kept.entry != nullptr && is_same(*kept.entry, entry)) return kept;
     auto command = std::make_shared<pb::Command>();
     const bool is_one = !entry.command().empty() && command->ParseFromString(entry.command());
@@ -42,9 +44,7 @@ class EntryCache {
   }
 
  private:
-  static constexpr std::size_t kEntriesKept = 256;
-
-  std::array<Kept, kEntriesKept> kept_;  // by the index of the entry
+  std::vector<Kept> kept_;  // by the index of the entry
 };
 
 }  // namespace failsim

@@ -24,6 +24,7 @@ namespace failsim {
 struct EntryOutcome {
   CommandPtr command;  // null: the first entry of a term
   Applied applied;
+  std::vector<NodeId> hosts;  // that own one of its VMs now, send it or receive it
 };
 
 class Lineage {
@@ -72,7 +73,7 @@ class Lineage {
  private:
   std::vector<std::weak_ptr<Inbox>> inboxes_;
   bool has_begun_ = false;
-  EntryCache entries_;
+  EntryCache entries_{kStepsKept};
 };
 
 }  // namespace failsim

@@ -83,6 +83,11 @@ bool LocalWork::owns(const pb::Vm& vm) const {
   return vm.owner() == self_ && vm.owner_incarnation() == incarnation_;
 }
 
+bool LocalWork::has_orders_for(const std::set<std::string>& vms) const {
+  return !transfers_.empty() ||  // they share the bandwidth
+         std::ranges::any_of(vms, [this](const std::string& vm) { return guests_.contains(vm); });
+}
+
 void LocalWork::reconcile(const ClusterState& state, const std::string& vm,
                           const LeaseHolder& lease, Time now, Effects& out) {
   order_transfers(state, vm, lease, now, out);

@@ -26,6 +26,8 @@ class LocalWork {
  public:
   LocalWork(NodeId self, Incarnation incarnation, Mistakes mistakes);
 
+  // Whether a change of these VMs may touch a guest or a transfer that has been ordered here.
+  bool has_orders_for(const std::set<std::string>& vms) const;
   // Brings the orders for one VM in line with the state.
   void reconcile(const ClusterState& state, const std::string& vm, const LeaseHolder& lease,
                  Time now, Effects& out);

@@ -1,5 +1,7 @@
 #include "cluster/member/log_config.h"
 
+#include <algorithm>
+
 namespace failsim {
 namespace {
 
@@ -31,6 +33,8 @@ raft::Config log_config(const MemberConfig& config, const Replica& replica) {
   log.prevents_quorum = config.prevents_quorum;
   log.election_timeout = Duration{state.cluster_dword("LogElectionTimeout")} * kMillisecond;
   log.heartbeat_interval = log.election_timeout / 5;
+  // Candidates come no closer after each other than among 64 nodes: they would split the vote.
+  log.election_spread = std::max(1u, place_of(state.last_node()) / kLastNode);
   log.random_seed = config.random_seed;
   log.mistakes = config.mistakes;
   log.saves_messages =

@@ -21,6 +21,24 @@ std::vector<NodeId> Peers::others() const {
   return others;
 }
 
+std::vector<NodeId> Peers::watchers() const {
+  const std::optional<Ring> ring = state_.ring();
+  if (!ring) return others();
+  std::vector<NodeId> watchers;
+  const auto add = [&](NodeId member) {
+    const bool is_known = std::ranges::find(watchers, member) != watchers.end();
+    if (member != kNoNode && member != self_ && !is_known) watchers.push_back(member);
+  };
+  if (!is_witness(self_)) {
+    for (const NodeId neighbour : ring->neighbours(self_)) {
+      if (!state_.node(neighbour)->evicted()) add(neighbour);
+    }
+  }
+  add(log_.leader());
+  add(state_.cluster().seated_witness());
+  return watchers;
+}
+
 std::uint64_t Peers::recovery_epoch() const {
   return std::max<std::uint64_t>(state_.cluster().recovery_epoch(), forced_epoch_of(log_.term()));
 }
@@ -42,7 +60,7 @@ bool Peers::accepts(const pb::PeerMessage& message) const {
   if (message.cluster_id() != state_.cluster().cluster_id()) return false;
   if (message.recovery_epoch() < recovery_epoch()) return false;
   if (message.to() != self_ || message.from() == self_) return false;
-  return message.from() != kNoNode && message.from() <= kLastMember;
+  return message.from() != kNoNode && message.from() <= last_member(state_);
 }
 
 }  // namespace failsim

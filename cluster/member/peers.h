@@ -24,6 +24,9 @@ class Peers {
   NodeId self() const { return self_; }
   // The nodes, then the witness.
   std::vector<NodeId> others() const;
+  // Those who are told that this member lives: the others, or in a ring its two neighbours, the
+  // leader and the witness.
+  std::vector<NodeId> watchers() const;
   std::uint64_t recovery_epoch() const;
   // A message of this process without a body.
   pb::PeerMessage envelope(NodeId to) const;

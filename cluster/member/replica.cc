@@ -15,8 +15,16 @@ ClusterState recovered_state(const pb::Bootstrap& bootstrap, const Recovered& re
                                 : ClusterState::from_rows(recovered.rows);
 }
 
-// Of changes, the newest first: each row once, with its newest value, ordered by key.
-std::vector<RowChange> newest_of(std::vector<const RowChange*> changes) {
+// With the steps that came before the changes `newer`: each row once, with its newest value,
+// ordered by key.
+std::vector<RowChange> united(const std::vector<Lineage::StepPtr>& steps,
+                              const std::vector<RowChange>& newer = {}) {
+  std::vector<const RowChange*> changes;  // the newest first
+  changes.reserve(newer.size());
+  for (const RowChange& change : newer) changes.push_back(&change);
+  for (auto step = steps.rbegin(); step != steps.rend(); ++step) {
+    for (const RowChange& change : (*step)->rows->changed) changes.push_back(&change);
+  }
   std::ranges::stable_sort(changes, {}, &RowChange::key);
   changes.erase(std::ranges::unique(changes, {}, &RowChange::key).begin(), changes.end());
   std::vector<RowChange> newest;
@@ -25,16 +33,17 @@ std::vector<RowChange> newest_of(std::vector<const RowChange*> changes) {
   return newest;
 }
 
-// With the steps that came before the changes `newer`.
-std::vector<RowChange> united(const std::vector<Lineage::StepPtr>& steps,
-                              const std::vector<RowChange>& newer = {}) {
-  std::vector<const RowChange*> changes;
-  changes.reserve(newer.size());
-  for (const RowChange& change : newer) changes.push_back(&change);
-  for (auto step = steps.rbegin(); step != steps.rend(); ++step) {
-    for (const RowChange& change : (*step)->rows->changed) changes.push_back(&change);
+std::vector<NodeId> hosts_of(const ClusterState& state, const std::set<std::string>& vms) {
+  std::vector<NodeId> hosts;
+  for (const std::string& name : vms) {
+    const pb::Vm* vm = state.vm(name);
+    if (vm == nullptr) continue;
+    hosts.push_back(vm->owner());
+    for (const pb::Task* task : {state.job_of(*vm), state.task(vm->image_job())}) {
+      if (task != nullptr) hosts.insert(hosts.end(), {task->job().source(), task->job().target()});
+    }
   }
-  return newest_of(std::move(changes));
+  return hosts;
 }
 
 void append(std::vector<RowChange>& rows, std::vector<RowChange> more) {
@@ -74,7 +83,9 @@ EntryOutcome Replica::work_out(const pb::LogEntry& entry) {
   if (entry.command().empty()) return {};  // the no-op of a new term
   const CommandPtr command = entries().keep(entry).command;
   assert(command != nullptr);
-  return {command, failsim::apply(state_, *command, entry.index(), mistakes_)};
+  Applied applied = failsim::apply(state_, *command, entry.index(), mistakes_);
+  std::vector<NodeId> hosts = hosts_of(state_, applied.vms);
+  return {command, std::move(applied), std::move(hosts)};
 }
 
 bool Replica::goes_with_lineage(const pb::LogEntry& entry) const {

@@ -27,8 +27,7 @@ pb::PeerMessage::Evidence evidence_of(const ProcessDied& event) {
 
 // Asked for each message. Most clusters have evicted nobody, and rows are seldom in the cache.
 bool is_evicted(const ClusterState& state, NodeId node) {
-  const bool are_all_there = state.last_node() == state.nodes().size();
-  return !are_all_there && state.node(node) != nullptr && state.node(node)->evicted();
+  return state.has_evicted() && state.node(node) != nullptr && state.node(node)->evicted();
 }
 
 }  // namespace
@@ -41,7 +40,7 @@ Member::Service::Service(const MemberConfig& config, const Recovered& recovered,
       peers_(config.self, config.incarnation, state(), raft_, unwritten_),
       history_(config.incarnation, recovered.starts),
       processes_(state()),
-      detector_(config.self, peers_.others(), state().detection_times(), now),
+      detector_(config.self, peers_.others(), state().detection_times(), now, state().ring()),
       local_(config.self, config.incarnation, config.mistakes),
       leadership_(config_, peers_, detector_, replica_, raft_),
       bulletins_({peers_, replica_, raft_, detector_, local_, history_, lease_}, config.pace, now),
@@ -349,13 +348,19 @@ void Member::Service::receive_evidence(const pb::PeerMessage::Evidence& evidence
   replace_killed_leader();
 }
 
+// In a ring a follower hears hardly anybody.
+bool Member::Service::seems_to_live(NodeId member) const {
+  const pb::Node* row = state().ring() ? state().node(member) : nullptr;
+  return row != nullptr ? row->state() == pb::NODE_UP : detector_.hears(member, now_);
+}
+
 // The nodes stand one after the other, by their numbers, so that they do not split the vote.
 void Member::Service::replace_killed_leader() {
   const NodeId leader = raft_.leader();
   if (!killed_.contains({leader, instance_of(processes_.known(leader).process)})) return;
   const std::set<NodeId>& voters = raft_.voters().voting();
   const auto before_this = std::count_if(voters.begin(), voters.end(), [this](NodeId node) {
-    return node < config_.self && detector_.hears(node, now_) &&
+    return node < config_.self && seems_to_live(node) &&
            !is_dead(node, processes_.known(node).process);
   });
   raft_.lose_leader(is_witness(config_.self) ? kNever : now_ + before_this * kBetweenCandidates);
@@ -374,9 +379,10 @@ void Member::Service::send_if_any(std::optional<pb::PeerMessage> message) {
   if (message.has_value()) send(*std::move(message));
 }
 
-// To all but the node it is about.
+// Not to the node it is about. Everybody hears what the launcher says: in a ring it is enough to
+// pass that on to the watchers.
 void Member::Service::spread(const pb::PeerMessage::Evidence& evidence) {
-  for (const NodeId peer : peers_.others()) {
+  for (const NodeId peer : evidence.node() == config_.self ? peers_.others() : peers_.watchers()) {
     if (peer == evidence.node()) continue;
     pb::PeerMessage message = peers_.envelope(peer);
     *message.mutable_evidence() = evidence;
@@ -407,8 +413,15 @@ void Member::Service::settle_log() {
 
 void Member::Service::apply_committed() {
   const std::vector<EntryPtr> committed = std::exchange(log_.committed, {});
-  for (const EntryPtr& entry : committed) apply_entry(entry);
   if (committed.empty()) return;
+  const auto members = [this] {
+    return std::pair(state().last_node(), state().cluster().seated_witness());
+  };
+  for (const EntryPtr& entry : committed) {
+    const auto former = members();
+    apply_entry(entry);
+    if (members() != former) detector_.know(peers_.others(), now_);
+  }
   const Time before = lease_.until();
   lease_.applied(replica_.applied());
   lease_changed(before);
@@ -418,7 +431,7 @@ void Member::Service::apply_committed() {
 
 void Member::Service::apply_entry(const EntryPtr& entry) {
   if (failed_) return;
-  const auto& [command, applied] = replica_.apply(entry, now_);
+  const auto& [command, applied, hosts] = replica_.apply(entry, now_);
   if (command == nullptr) return;
   check_level();
   out_->new_events.insert(out_->new_events.end(), applied.events.begin(), applied.events.end());
@@ -431,11 +444,11 @@ void Member::Service::apply_entry(const EntryPtr& entry) {
                 "the state at entry " + std::to_string(command->check_state().former_index()) +
                     " is not that of the leader; this node stops: evict it and add a new one");
   }
-  if (applied.nodes) {
-    detector_.know(peers_.others(), now_);
-    bulletins_.ask_soon();  // this node may have become one that is granted leases
-  }
+  if (applied.nodes) bulletins_.ask_soon();  // this node may have become one that is granted leases
   leadership_.applied(applied, entry->index());
+  // In a large cluster most entries are none of this node's business.
+  const bool is_host = std::ranges::find(hosts, config_.self) != hosts.end();
+  if (!is_host && !local_.has_orders_for(applied.vms)) return;
   for (const std::string& vm : applied.vms) local_.reconcile(state(), vm, lease_, now_, *out_);
   for (const std::string& vm : applied.vms) local_.row_changed(vm);
 }
@@ -474,6 +487,7 @@ void Member::Service::notice_leader() {
     clients_.leader_changed();
     bulletins_.ask_soon();
     bulletins_.report_soon();
+    if (state().ring()) bulletins_.beat_soon();  // the leader has not heard this node so far
   }
   // A disk that does not answer: let another lead.
   const bool stalled = unwritten_.oldest_waits(now_) > state().detection_time();

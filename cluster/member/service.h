@@ -79,6 +79,7 @@ class Member::Service {
   void receive_lease_grant(const pb::PeerMessage::LeaseGrant& grant);
   void receive_read_index_reply(NodeId from, const pb::PeerMessage::ReadIndexReply& reply);
   void receive_evidence(const pb::PeerMessage::Evidence& evidence);
+  bool seems_to_live(NodeId member) const;
   void replace_killed_leader();
   void send(pb::PeerMessage message);  // at once, to this very member as well
   void send(std::vector<pb::PeerMessage> messages);

@@ -1,10 +1,13 @@
 #include "cluster/membership/failure_detector.h"
 
+#include <cassert>
+
 namespace failsim {
 
 FailureDetector::FailureDetector(NodeId self, const std::vector<NodeId>& nodes,
-                                 const TimeByDistance& detection_times, Time now)
-    : self_(self), detection_times_(&detection_times) {
+                                 const TimeByDistance& detection_times, Time now,
+                                 std::optional<Ring> ring)
+    : self_(self), detection_times_(&detection_times), ring_(ring) {
   know(nodes, now);
 }
 
@@ -53,8 +56,20 @@ bool FailureDetector::hears(NodeId node, Time now) const {
   return peer != nullptr && is_recent(node, peer->last_heard, now);
 }
 
+NodeSet FailureDetector::bit_in_view(NodeId member, NodeId node) const {
+  if (!ring_) return bit_of(node);
+  const auto [before, after] = ring_->neighbours(member);
+  return (node == before ? bit_of(1) : 0) | (node == after ? bit_of(2) : 0);
+}
+
 NodeSet FailureDetector::view(Time now) const {
   NodeSet view = ~NodeSet{0};
+  if (ring_) {
+    for (const NodeId node : ring_->neighbours(self_)) {
+      if (!hears(node, now)) view &= ~bit_in_view(self_, node);
+    }
+    return view;
+  }
   for (NodeId node = 1; node < peers_.size() && !is_witness(node); ++node) {
     if (peers_[node].is_known && !hears(node, now)) view &= ~bit_of(node);
   }
@@ -72,15 +87,19 @@ std::uint32_t FailureDetector::program_level(NodeId node) const {
 }
 
 NodeSet FailureDetector::unheard_by(NodeId member, Time now) const {
+  assert(!ring_);
   if (member == self_) return ~view(now);
   return hears(member, now) ? ~peers_[member].view & ~bit_of(member) : 0;
 }
 
 bool FailureDetector::calls_silent(NodeId member, NodeId node, Time now) const {
-  return member == self_ ? !hears(node, now) : (unheard_by(member, now) & bit_of(node)) != 0;
+  if (member == self_) return !hears(node, now);
+  return member != node && hears(member, now) &&
+         (~peers_[member].view & bit_in_view(member, node)) != 0;
 }
 
 NodeSet FailureDetector::lost_routes(NodeId member, NetworkId network, Time now) const {
+  assert(!ring_);
   if (member != self_) return hears(member, now) ? routes_[member][network - 1].lost : 0;
   NodeSet lost = 0;
   for (NodeId node = 1; node < peers_.size() && !is_witness(node); ++node) {

@@ -2,16 +2,19 @@
 //
 // A node is silent when none of its beats arrived, on any network, within the detection time that
 // holds between the two. One node's silence is only an opinion: the leader calls a node Down when a
-// quorum of the members' views agree (node_watch.h).
+// quorum of the members' views agree (node_watch.h). In a ring (ring.h) a view has the two
+// neighbours only.
 #pragma once
 
 #include <array>
 #include <cstdint>
+#include <optional>
 #include <vector>
 
 #include "cluster/ids.h"
 #include "cluster/layout.h"
 #include "cluster/proto/message.pb.h"
+#include "cluster/ring.h"
 #include "cluster/time.h"
 
 namespace failsim {
@@ -21,7 +24,8 @@ class FailureDetector {
   // Every node counts as heard at `now`: silence takes a full detection time to establish.
   // `detection_times` may change, and outlives this object.
   FailureDetector(NodeId self, const std::vector<NodeId>& nodes,
-                  const TimeByDistance& detection_times, Time now);
+                  const TimeByDistance& detection_times, Time now,
+                  std::optional<Ring> ring = std::nullopt);
 
   // Those that are new count as heard at `now`, too.
   void know(const std::vector<NodeId>& nodes, Time now);
@@ -33,17 +37,18 @@ class FailureDetector {
   void forgive(Duration gap);
 
   bool hears(NodeId node, Time now) const;
-  // Every node but those that are known and silent.
+  // Every node but those that are known and silent; in a ring a bit for each neighbour.
   NodeSet view(Time now) const;
   // What the newest beat named; 0 if none came.
   Incarnation incarnation(NodeId node) const;
   std::uint32_t program_level(NodeId node) const;
 
   // Of `member`, which is this one or is heard by it: whom it does not hear at all, and whom it
-  // hears, but not on this network.
+  // hears, but not on this network. Nobody knows that of a ring.
   NodeSet unheard_by(NodeId member, Time now) const;
-  bool calls_silent(NodeId member, NodeId node, Time now) const;
   NodeSet lost_routes(NodeId member, NetworkId network, Time now) const;
+  // False if `member` is not heard itself, or in a ring is no neighbour of the node.
+  bool calls_silent(NodeId member, NodeId node, Time now) const;
 
  private:
   struct Route {
@@ -64,12 +69,15 @@ class FailureDetector {
   const Peer* find(NodeId node) const {
     return node < peers_.size() && peers_[node].is_known ? &peers_[node] : nullptr;
   }
+  // Of the node in a view of `member`; 0 if that says nothing of it.
+  NodeSet bit_in_view(NodeId member, NodeId node) const;
   bool is_recent(NodeId node, Time heard, Time now) const {
     return now < heard + detection_times_->between(self_, node);
   }
 
   NodeId self_;
   const TimeByDistance* detection_times_;
+  std::optional<Ring> ring_;
   // By the number of the member: each beat of each of them looks here.
   std::vector<Peer> peers_;
   std::vector<Routes> routes_;

@@ -9,8 +9,9 @@ void KnownProcesses::joined(const ClusterState& state) {
 }
 
 void KnownProcesses::read(const pb::Command& command) {
-  if (!command.has_node_joined() || command.node_joined().node() > kLastNode) return;
-  joined(command.node_joined().node(), command.node_joined().incarnation());
+  const NodeId node = command.node_joined().node();
+  if (!is_node_number(node) || node >= nodes_.size()) return;
+  joined(node, command.node_joined().incarnation());
 }
 
 // A log that is read late names processes that have been replaced since.

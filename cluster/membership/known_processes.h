@@ -4,7 +4,7 @@
 // who has heard only of an earlier one asks, and the process shows it or stops.
 #pragma once
 
-#include <array>
+#include <vector>
 
 #include "cluster/ids.h"
 #include "cluster/membership/store_history.h"
@@ -18,7 +18,9 @@ namespace failsim {
 class KnownProcesses {
  public:
   // Those whose joining is in the state.
-  explicit KnownProcesses(const ClusterState& state) { joined(state); }
+  explicit KnownProcesses(const ClusterState& state) : nodes_(last_member(state) + 1) {
+    joined(state);
+  }
   // Those of a state that took the place of the former one.
   void joined(const ClusterState& state);
   // A command in the log, agreed or not: of a process that joins, its leader has listened to it.
@@ -41,7 +43,7 @@ class KnownProcesses {
   };
   void joined(NodeId node, Incarnation process);
 
-  std::array<Node, kLastMember + 1> nodes_ = {};  // by number
+  std::vector<Node> nodes_;  // by number
 };
 
 }  // namespace failsim

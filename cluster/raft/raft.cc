@@ -217,7 +217,7 @@ Time Raft::draw_election_time(Time now) {
   const auto timeout = static_cast<std::uint64_t>(config_.election_timeout);
   // The disk witness leads only where no node can: to bring one up to date.
   const Duration least = (config_.self == kDiskWitness ? 4 : 1) * config_.election_timeout;
-  return now + least + static_cast<Duration>(random_.below(timeout));
+  return now + least + static_cast<Duration>(random_.below(timeout * config_.election_spread));
 }
 
 // A follower that only learns a higher term keeps its election time: whoever raised the term has

@@ -40,6 +40,7 @@ struct Config {
   StoreId store_id = 0;
   pb::RaftConfiguration voters;                      // before any entry has changed them
   Duration election_timeout = 500 * kMillisecond;    // drawn anew from [T, 2T) each time
+  std::uint32_t election_spread = 1;                 // from [T, T + spread T) instead
   Duration heartbeat_interval = 100 * kMillisecond;  // of the leader's empty appends
   std::size_t max_append_bytes = 256 * 1024;         // of entries in one append message
   std::size_t max_in_flight = 64;                    // append messages a follower has not answered

@@ -6,6 +6,7 @@
 
 #include "cluster/request/values.h"
 #include "cluster/request/words.h"
+#include "cluster/ring.h"
 #include "cluster/units.h"
 #include "cluster/vm/vm_config.h"
 
@@ -178,8 +179,9 @@ NodeId node_named(std::string_view name) {
     if (name == node_name(witness)) return witness;
   }
   if (!name.starts_with("node-")) return kNoNode;
-  const auto number = parse_count(name.substr(5), 1, 64);
-  return number ? static_cast<NodeId>(number.value()) : kNoNode;
+  const auto number = parse_count(name.substr(5), 1, nth_node(kMostNodesOfRing));
+  const NodeId node = number ? static_cast<NodeId>(number.value()) : kNoNode;
+  return is_node_number(node) ? node : kNoNode;
 }
 
 std::optional<Error> value_refused(const Argument& argument, const std::string& text) {

@@ -28,6 +28,11 @@ std::optional<Error> addition_refused(const ClusterState& state, const std::stri
     return Error{Code::kNodeExists, name + " is a node of the cluster already.",
                  "If it does not run: 'failsim node start " + name + "'."};
   }
+  if (state.ring()) {
+    return Error{Code::kNoSystemResources,
+                 "No node is added to a cluster of more than " + std::to_string(kLastNode) + ".",
+                 "Form a new cluster."};
+  }
   if (state.last_node() == kLastNode) {
     return Error{Code::kNoSystemResources,
                  "The cluster has given all its " + std::to_string(kLastNode) +

@@ -166,6 +166,12 @@ std::optional<Error> change_refused(const ClusterState& state, ObjectKind kind,
                  "Create one with: failsim up --set " + name + "=" + to_text(value)};
   }
   if (property == "PreferredSite") return site_refused(state.layout(), value.text());
+  if (property == "ClusSvcRegroupPruningTimeout" && state.ring()) {
+    return Error{Code::kPropertyUnchangeable,
+                 "A cluster of more than " + std::to_string(kLastNode) +
+                     " nodes prunes nobody: its nodes do not know who reaches whom.",
+                 "Use a smaller cluster."};
+  }
   if (property == "FailingNodes" || property == "UnreachableFrom") {
     for (const std::string& node : value.texts()) {
       if (state.node_named(node) == nullptr) return no_such_node(node);

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cassert>
+#include <charconv>
 #include <iterator>
 #include <limits>
 #include <utility>
@@ -156,10 +157,12 @@ ClusterState ClusterState::from_rows(const std::vector<RowChange>& rows) {
 }
 
 const pb::Node* ClusterState::node_named(std::string_view name) const {
-  for (const auto& [id, row] : nodes_) {
-    if (row->name() == name) return row.get();
-  }
-  return nullptr;
+  // Its name ends with its number.
+  const std::string_view digits = name.substr(name.rfind('-') + 1);
+  NodeId id = kNoNode;
+  std::from_chars(digits.data(), digits.data() + digits.size(), id);
+  const pb::Node* row = node(id);
+  return row != nullptr && !row->evicted() && row->name() == name ? row : nullptr;
 }
 
 const pb::Vm* ClusterState::vm(const std::string& name) const {
@@ -309,15 +312,22 @@ std::uint64_t ClusterState::memory_free(const pb::Node& node) const {
   return node.memory_bytes() - std::min(taken, node.memory_bytes());
 }
 
+ClusterState::OfNode& ClusterState::to_change(NodeId node) {
+  std::vector<OfNode>& all = unshared(by_number_);
+  assert(node <= nth_node(kMostNodesOfRing));
+  if (all.size() <= node) all.resize(node + 1);
+  return all[node];
+}
+
 void ClusterState::hold_memory(const pb::Vm& vm) {
   for (const NodeId node : holders_of(vm, job_of(vm))) {
-    memory_in_use_.at(node) += assigned_memory(vm);
+    to_change(node).memory_in_use += assigned_memory(vm);
   }
 }
 
 void ClusterState::release_memory(const pb::Vm& vm) {
   for (const NodeId node : holders_of(vm, job_of(vm))) {
-    std::uint64_t& bytes = memory_in_use_.at(node);
+    std::uint64_t& bytes = to_change(node).memory_in_use;
     assert(bytes >= assigned_memory(vm));
     bytes -= assigned_memory(vm);
   }
@@ -387,7 +397,7 @@ void ClusterState::put(pb::Node row) {
   RowPtr<pb::Node> shared = share(std::move(row));
   touched_[node_key(id)] = {shared, nullptr};
   const bool is_evicted = shared->evicted();
-  node_by_number_.at(id) = shared.get();
+  to_change(id).row = shared.get();
   (is_evicted ? evicted_ : nodes_).put(id, std::move(shared));
   if (is_evicted) nodes_.erase(id);
 }

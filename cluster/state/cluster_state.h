@@ -5,7 +5,6 @@
 // touched rows until they are taken for the store; the commands that use them are in apply.h.
 #pragma once
 
-#include <array>
 #include <cstdint>
 #include <map>
 #include <memory>
@@ -24,6 +23,7 @@
 #include "cluster/property/clusprop.h"
 #include "cluster/property/property_table.h"
 #include "cluster/proto/state.pb.h"
+#include "cluster/ring.h"
 #include "cluster/state/held_row.h"
 #include "cluster/state/name_index.h"
 #include "cluster/state/row_key.h"
@@ -48,7 +48,9 @@ class ClusterState {
   // Without those that were evicted.
   const Table<NodeId, pb::Node>& nodes() const { return nodes_; }
   // The highest number that a node ever had.
-  NodeId last_node() const { return static_cast<NodeId>(nodes_.size() + evicted_.size()); }
+  NodeId last_node() const { return nth_node(nodes_ever()); }
+  bool has_evicted() const { return !evicted_.empty(); }
+  std::optional<Ring> ring() const { return Ring::of(nodes_ever()); }
   const Table<std::string, pb::Vm>& vms() const { return vms_; }
   // Each VM has a group of its name; these are the others.
   const Table<std::string, pb::Vm>& groups_without_vm() const { return groups_without_vm_; }
@@ -64,7 +66,7 @@ class ClusterState {
 
   // Null if there is none.
   const pb::Node* node(NodeId id) const {  // also one that was evicted: old rows name it
-    return id <= kLastNode ? node_by_number_[id] : nullptr;
+    return id < by_number_->size() ? (*by_number_)[id].row : nullptr;
   }
   const pb::Node* node_named(std::string_view name) const;
   const pb::Vm* vm(const std::string& name) const;
@@ -119,7 +121,7 @@ class ClusterState {
 
   // Memory that VMs owned by the node and migrations to it hold or have reserved.
   std::uint64_t memory_in_use(NodeId node) const {
-    return node <= kLastNode ? memory_in_use_[node] : 0;
+    return node < by_number_->size() ? (*by_number_)[node].memory_in_use : 0;
   }
   std::uint64_t memory_free(const pb::Node& node) const;
 
@@ -152,7 +154,15 @@ class ClusterState {
 
  private:
   using Jobs = std::shared_ptr<std::set<TaskId>>;  // few: copied whole when they change
+  struct OfNode {
+    const pb::Node* row = nullptr;  // a copy shares the rows
+    std::uint64_t memory_in_use = 0;
+  };
 
+  std::uint32_t nodes_ever() const {
+    return static_cast<std::uint32_t>(nodes_.size() + evicted_.size());
+  }
+  OfNode& to_change(NodeId node);
   void read_settings();
   std::uint64_t hash_rows() const;
   const Value* stored_property(const std::string& key) const;
@@ -182,8 +192,7 @@ class ClusterState {
   TimeByDistance heartbeat_intervals_;
   TimeByDistance detection_times_;
   Duration lease_length_ = 0;
-  std::array<std::uint64_t, kLastNode + 1> memory_in_use_ = {};
-  std::array<const pb::Node*, kLastNode + 1> node_by_number_ = {};  // a copy shares the rows
+  std::shared_ptr<std::vector<OfNode>> by_number_ = std::make_shared<std::vector<OfNode>>();
   Jobs jobs_in_flight_ = std::make_shared<std::set<TaskId>>();
   // Of the rows as they were when the changes were taken last, if anybody has asked: one for all
   // copies. Null before that.
@@ -197,6 +206,10 @@ class ClusterState {
   std::map<std::string, Touched> touched_;
 };
 
+// The highest number that a member of it can come to have.
+inline NodeId last_member(const ClusterState& state) {
+  return state.ring() ? state.last_node() : kLastMember;
+}
 inline Layout layout_of(const pb::Bootstrap& bootstrap) {
   return ClusterState::born(bootstrap).layout();
 }

@@ -10,6 +10,7 @@ namespace {
 
 InterfaceState state_on(const pb::Network& network, const pb::Node& node) {
   if (node.state() != pb::NODE_UP) return InterfaceState::kUnavailable;
+  if (node.id() > kLastNode) return InterfaceState::kUp;  // a ring has one network
   if ((network.failed() & bit_of(node.id())) != 0) return InterfaceState::kFailed;
   const bool reaches_all = (network.unreachable() & bit_of(node.id())) == 0;
   return reaches_all ? InterfaceState::kUp : InterfaceState::kUnreachable;

@@ -1,8 +1,8 @@
 #include "cluster/state/placement.h"
 
 #include <algorithm>
-#include <array>
 #include <tuple>
+#include <vector>
 
 #include "cluster/state/change.h"
 #include "cluster/units.h"
@@ -40,7 +40,7 @@ Placement::Placement(const ClusterState& state, const std::string& except)
     Load* load = nullptr;
     Incarnation incarnation = 0;
   };
-  std::array<Host, kLastNode + 1> hosts;
+  std::vector<Host> hosts(last_member(state) + 1);
   for (auto& [id, load] : nodes_) hosts[id] = {&load, state.node(id)->incarnation()};
   auto ruled = ruled_.begin();
   for (const auto& [name, vm] : state.vms()) {

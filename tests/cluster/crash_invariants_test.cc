@@ -90,6 +90,22 @@ TEST_F(WithoutQuorum, AMajorityMayAnswerOneByOne) {
   EXPECT_EQ(found("S2"), 1u);
 }
 
+TEST_F(WithoutQuorum, ARingIsJudgedAsOfTheMomentOfItsChanges) {
+  std::vector<NodeId> nodes;
+  for (std::uint32_t place = 1; place <= 70; ++place) nodes.push_back(nth_node(place));
+  QuorumContact ring;
+  ring.formed(nodes);
+  ring.lease_length(kLease);
+  for (const NodeId node : nodes) ring.runs(node, true, 0, findings_);
+  for (const NodeId node : nodes) ring.link(72, node, false, 500 * kMillisecond, findings_);
+  for (const NodeId node : nodes) ring.link(72, node, true, 1 * kSecond, findings_);
+  for (const NodeId node : nodes) ring.link(72, node, false, 2 * kSecond, findings_);
+  ring.executes("web", 72, 5 * kSecond, findings_);
+  EXPECT_TRUE(clean());
+  ring.executes("web", 72, 5 * kSecond + 1, findings_);
+  EXPECT_EQ(found("S2"), 1u);
+}
+
 // Node 2 heard the question, and grants it when node 3 is back. Node 1 hears that, though
 // nobody hears node 1 any more.
 TEST_F(WithoutQuorum, WhatWasAskedBeforeACutMayBeGrantedAfterIt) {

@@ -66,6 +66,26 @@ TEST_F(Silence, ANodeThatOnlyTheLeaderDoesNotHearIsNotDown) {
   EXPECT_EQ(found("S19"), 1u);
 }
 
+TEST_F(Silence, InARingTheLeaderAndBothNeighboursHaveToMissIt) {
+  silences_.formed(70);
+  for (const NodeId node : {64u, 68u}) missed_by(node, 67, 10 * kSecond, 12 * kSecond);
+  silences_.called_down(1, 67, 12 * kSecond, findings_);
+  EXPECT_EQ(found("S19"), 1u);
+  missed_by(1, 67, 10 * kSecond, 12 * kSecond);
+  silences_.called_down(1, 67, 12 * kSecond, findings_);
+  EXPECT_EQ(found("S19"), 1u);
+}
+
+TEST_F(Silence, InARingANeighbourVouchesUnlessItIsMissedItself) {
+  silences_.formed(70);
+  for (const NodeId node : {1u, 64u}) missed_by(node, 67, 10 * kSecond, 12 * kSecond);
+  silences_.called_down(1, 67, 12 * kSecond, findings_);
+  EXPECT_EQ(found("S19"), 1u);
+  missed_by(1, 68, 10 * kSecond, 13 * kSecond);
+  silences_.called_down(1, 67, 13 * kSecond, findings_);
+  EXPECT_EQ(found("S19"), 1u);
+}
+
 TEST_F(Silence, ANodeIsCutOffOnlyFromOneThatItMissesOrIsMissedBy) {
   missed_by(5, 2, 10 * kSecond, 12 * kSecond);
   silences_.called_cut_off(1, 5, 2, 12 * kSecond, findings_);

@@ -14,7 +14,9 @@ constexpr std::uint64_t kNodeBytes = std::uint64_t{1} << 40;
 constexpr Duration kSettlingTime = 10 * kSecond;
 constexpr Duration kPatience = 300 * kSecond;
 constexpr Duration kGlance = 10 * kMillisecond;
-constexpr std::uint32_t kAskedAtOnce = 64;
+constexpr std::uint32_t kAskedAtOnce = 64;  // at least; in a ring one for every fourth node
+// A bundle of entries costs four events a node: while a ring is filled, slow disks keep them few.
+constexpr sim::DiskQuality kDisksThatBundle = {50 * kMillisecond, 60 * kMillisecond};
 // Each guest that waits for the volume is reported with every heartbeat.
 constexpr std::uint32_t kStartedAtOnce = 10'000;
 
@@ -34,7 +36,7 @@ sim::WorldConfig BusyWorld::config_of(std::uint32_t nodes, std::uint64_t seed) {
   return config;
 }
 
-BusyWorld::BusyWorld(const sim::WorldConfig& config) : world_(config) {
+BusyWorld::BusyWorld(const sim::WorldConfig& config) : world_(config), disks_(config.disk) {
   world_.start_all();
   world_.run_for(kSettlingTime);
 }
@@ -55,8 +57,10 @@ void BusyWorld::ask_each(std::uint32_t count, const Make& make) {
     if (world_.run_until([&] { return answered >= answers; }, kPatience)) return;
     throw std::runtime_error("A virtual cluster does not answer.");
   };
+  const auto nodes = static_cast<std::uint32_t>(world_.nodes().size());
+  const std::uint32_t at_once = std::max(kAskedAtOnce, nodes / 4);
   for (std::uint32_t number = 1; number <= count; ++number) {
-    if (number > kAskedAtOnce) await(number - kAskedAtOnce);
+    if (number > at_once) await(number - at_once);
     ask(node_for(number), make(number), [&answered](const pb::Reply& reply) {
       if (reply.code() != 0) throw std::runtime_error(reply.message());
       ++answered;
@@ -66,7 +70,13 @@ void BusyWorld::ask_each(std::uint32_t count, const Make& make) {
 }
 
 void BusyWorld::create(std::uint32_t vms) {
+  const bool is_ring = Ring::of(world_.nodes().size()).has_value();
+  const auto set_disks = [this](const sim::DiskQuality& quality) {
+    for (const NodeId node : world_.nodes()) world_.disk(node).set_quality(quality);
+  };
+  if (is_ring) set_disks(kDisksThatBundle);
   while (vms_ < vms) create_more(std::min(vms - vms_, kStartedAtOnce));
+  if (is_ring) set_disks(disks_);
 }
 
 void BusyWorld::create_more(std::uint32_t vms) {
@@ -86,8 +96,9 @@ void BusyWorld::create_more(std::uint32_t vms) {
 }
 
 void BusyWorld::await_guests() {
-  const auto executes = [this](std::uint32_t number) {
-    const pb::Vm* vm = world_.furthest()->state().vm(vm_name(number));
+  const Member* furthest = world_.furthest();
+  const auto executes = [&](std::uint32_t number) {
+    const pb::Vm* vm = furthest->state().vm(vm_name(number));
     const sim::Process* owner = vm == nullptr ? nullptr : world_.process(vm->owner());
     return owner != nullptr && !vm->has_operation() && owner->host().is_executing(vm->name());
   };
@@ -96,6 +107,7 @@ void BusyWorld::await_guests() {
     while (!executes(number)) {
       if (world_.now() > limit) throw std::runtime_error(vm_name(number) + " does not execute.");
       world_.run_for(kGlance);
+      furthest = world_.furthest();
     }
   }
 }

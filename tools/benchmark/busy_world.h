@@ -42,6 +42,7 @@ class BusyWorld {
   void await_job(NodeId asked, TaskId job, Duration rest);
 
   sim::World world_;
+  const sim::DiskQuality disks_;
   std::uint32_t vms_ = 0;
   std::uint64_t sequence_ = 0;
   std::uint64_t asked_to_migrate_ = 0;

@@ -1,5 +1,5 @@
 // How fast a virtual world runs, with its checkers on: clusters of 3, 16 and 64 nodes with no, some
-// and very many modelled VMs, at rest, while VMs migrate, and under chaos.
+// and very many modelled VMs, at rest, while VMs migrate, and under chaos; and the largest of all.
 //
 // Each case is measured in a process of its own, so that its memory is its own, too.
 #include <algorithm>
@@ -58,9 +58,9 @@ std::string name_of(const Case& one) {
 
 // Times real time; 0 where nothing is asked.
 double wanted_speed(const Case& one) {
+  if (one.vms == kMost) return 1;
   if (one.nodes != kLastNode || one.load == Load::kChaos) return 0;
   if (one.load == Load::kMigrations) return 5;
-  if (one.vms == kMost) return 1;
   return one.vms == 0 ? 200 : one.vms >= kMany ? 20 : 0;
 }
 
@@ -163,7 +163,7 @@ void bench_virtual(const Options& options, Report& report) {
   if (options.is_short) return;
   // Most of their time goes by until all VMs have started.
   for (const std::uint32_t nodes : kNodes) run_case({nodes, 8'000, Load::kIdle}, options, report);
-  run_case({kLastNode, kMost, Load::kIdle}, options, report);
+  run_case({kMostNodesOfRing, kMost, Load::kIdle}, options, report);
 }
 
 }  // namespace failsim::bench

@@ -61,6 +61,7 @@ std::vector<Limit> limits() {
        "answered with 503"},
       {"a scenario", show_size(scenario::kLongestFile), kRefused},
       {"nodes of a scenario", std::to_string(scenario::kMostNodes), kRefused},
+      {"nodes of a scenario that is virtual-only", std::to_string(kMostNodesOfRing), kRefused},
       {"writers of a scenario", std::to_string(scenario::kMostWriters), kRefused},
       {"parentheses in parentheses of a condition", std::to_string(scenario::kDeepestCondition),
        kRefused},

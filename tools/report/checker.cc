@@ -125,7 +125,7 @@ void Checker::guests_stopped(NodeId node, Incarnation incarnation) {
 void Checker::store_opened(NodeId node, const Recovered& recovered) {
   Progress& progress = progress_[node];
   progress.hard_state = recovered.hard_state;
-  for (const EntryPtr& entry : recovered.entries) progress.entries[entry->index()] = entry;
+  progress.entries.assign(recovered.entries.begin(), recovered.entries.end());
   tell(history::Stored{node, 0, recovered.hard_state, last_entry(recovered)});
 }
 
@@ -200,12 +200,12 @@ void Checker::look_at_log(const Member& member, const Effects& effects) {
     }
   }
   const DurableBatch& batch = effects.durable;
-  if (batch.truncate_from != 0) {
-    progress.entries.erase(progress.entries.lower_bound(batch.truncate_from),
-                           progress.entries.end());
+  while (batch.truncate_from != 0 && !progress.entries.empty() &&
+         progress.entries.back()->index() >= batch.truncate_from) {
+    progress.entries.pop_back();
   }
   for (const EntryPtr& entry : batch.append) {
-    progress.entries[entry->index()] = entry;
+    progress.entries.push_back(entry);
     tell(history::Appended{node, position_of(*entry)});
     if (log.leads() && entry->term() == log.term()) look_at_proposal(member, *entry);
   }
@@ -227,9 +227,9 @@ void Checker::look_at_commit(const Member& member) {
     tell(history::Committed{member.self(), log.position_of(commit)});
   }
   progress.commit = commit;
-  while (!progress.entries.empty() && progress.entries.begin()->first <= commit) {
-    const EntryPtr entry = std::move(progress.entries.begin()->second);
-    progress.entries.erase(progress.entries.begin());
+  while (!progress.entries.empty() && progress.entries.front()->index() <= commit) {
+    const EntryPtr entry = std::move(progress.entries.front());
+    progress.entries.pop_front();
     tell(history::Committed{member.self(), position_of(*entry)});
     const bool changes_owner = handover_feed_.committed(*entry);
     if (changes_owner && entry->index() < log.first_index()) coverage_.happened(kCompactedAtOnce);
@@ -241,7 +241,8 @@ void Checker::look_at_configuration(const Member& leader, const pb::LogEntry& en
   coverage_.happened("configuration changed");
   const std::set<NodeId> voting = raft::Voters(entry.configuration()).voting();
   history::Votes votes{leader.self(), {voting.begin(), voting.end()}, true};
-  for (const auto& [index, earlier] : progress_[leader.self()].entries) {
+  for (const EntryPtr& earlier : progress_[leader.self()].entries) {
+    const Index index = earlier->index();
     const bool is_open = index > leader.log().commit_index() && index < entry.index();
     if (is_open && earlier->has_configuration()) votes.is_early = true;
   }

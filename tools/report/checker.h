@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <deque>
 #include <functional>
 #include <map>
 #include <string>
@@ -112,8 +113,7 @@ class Checker : public Observer {
     Duration detection_time = 0;
     Duration lease = 0;
     pb::HardState hard_state;
-    std::map<Index, EntryPtr>
-        entries;  // beyond the commit index: a step may compact what it commits
+    std::deque<EntryPtr> entries;  // beyond the commit index: a step may compact what it commits
   };
 
   void job_step(handover::Step step, const handover::Process& process, const std::string& vm,

@@ -5,6 +5,8 @@
 #include <limits>
 
 #include "cluster/migration/migration_state.h"
+#include "cluster/request/typed.h"
+#include "cluster/ring.h"
 #include "cluster/units.h"
 #include "cluster/vm/vm_state.h"
 
@@ -142,7 +144,7 @@ std::optional<std::string> canonical_choice(const Field& field, std::string_view
 }
 
 bool is_node_name(std::string_view text) {
-  return text.starts_with("node-") && parse_count(text.substr(5), 1, 64).ok();
+  return is_node_number(request::node_named(text));
 }
 
 }  // namespace

@@ -25,6 +25,7 @@ class Linter {
   std::vector<Problem> run();
 
  private:
+  void check_size();
   void check_topology();
   void check_plant();
   void check_vm(const Vm& vm);
@@ -74,9 +75,12 @@ Linter::Linter(const Scenario& scenario) : scenario_(scenario) {
 
 bool Linter::check_node(const std::string& name, const Position& position) {
   const NodeId node = node_named(name);
-  if (node != kNoNode && node <= last_node_) return true;
+  if (is_node_number(node) && node <= last_node_) return true;
+  const std::string without = last_node_ > kVolumeNumber ? ", without 65, 66 and 1000"
+                              : last_node_ > kLastNode   ? ", without 65 and 66"
+                                                         : "";
   add(position, "There is no node \"" + shortened(name) + "\".",
-      "The nodes are node-1 to node-" + std::to_string(last_node_) + ".");
+      "The nodes are node-1 to node-" + std::to_string(last_node_) + without + ".");
   return false;
 }
 
@@ -127,7 +131,25 @@ void Linter::check_vm(const Vm& vm) {
   }
 }
 
+void Linter::check_size() {
+  const Topology& topology = scenario_.topology;
+  if (topology.nodes > kMostNodes && !scenario_.virtual_only) {
+    add(topology.nodes_position,
+        "Only the virtual world plays more than " + std::to_string(kMostNodes) + " nodes.",
+        "Choose fewer, or write virtual-only: true and the reason in the README.");
+  }
+  const bool needs_all_views = layout().sites > 1 || layout().networks > 1 ||
+                               topology.settings.contains("ClusSvcRegroupPruningTimeout");
+  if (Ring::of(topology.nodes) && needs_all_views) {
+    add(topology.nodes_position,
+        "A cluster of more than " + std::to_string(kLastNode) +
+            " nodes has one site and one network, and prunes nobody.",
+        "Choose fewer, or leave out SiteCount, NetworkCount and ClusSvcRegroupPruningTimeout.");
+  }
+}
+
 void Linter::check_topology() {
+  check_size();
   if (!scenario_.topology.leader.empty()) {
     check_node(scenario_.topology.leader, scenario_.topology.leader_position);
   }

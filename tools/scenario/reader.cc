@@ -187,9 +187,10 @@ void Reader::read_disk(const YAML::Node& node) {
 
 void Reader::read_topology(Mapping& root) {
   Topology& topology = scenario_.topology;
-  root.read<std::uint64_t>("nodes", count(1, kMostNodes), [&](std::uint64_t nodes) {
+  root.read<std::uint64_t>("nodes", count(1, kMostNodesOfRing), [&](std::uint64_t nodes) {
     topology.nodes = static_cast<std::uint32_t>(nodes);
   });
+  topology.nodes_position = root.position_of_key("nodes");
   topology.leader = root.text("leader").value_or("");
   topology.leader_position = root.position_of_key("leader");
   root.read<std::uint64_t>("node-memory", size,

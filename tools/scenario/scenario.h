@@ -17,6 +17,7 @@
 #include "cluster/fault/order.h"
 #include "cluster/pace.h"
 #include "cluster/proto/state.pb.h"
+#include "cluster/ring.h"
 #include "cluster/time.h"
 #include "tools/scenario/action.h"
 #include "tools/scenario/condition.h"
@@ -26,7 +27,7 @@ namespace failsim::scenario {
 inline constexpr std::uint32_t kVersion = 1;  // of the language; another one is refused
 
 inline constexpr std::size_t kLongestFile = std::size_t{1} << 20;
-inline constexpr std::uint64_t kMostNodes = 16;
+inline constexpr std::uint64_t kMostNodes = 16;  // unless it is virtual-only
 inline constexpr std::uint64_t kMostWriters = 8;
 
 // Where something stands in its file; 0 when it was not read from one.
@@ -43,6 +44,7 @@ inline const std::map<std::string, std::string> kSettings = {{"SameSubnetDelay",
 // The cluster, and what the virtual world is made of. On processes the machine decides the latter.
 struct Topology {
   std::uint32_t nodes = 3;
+  Position nodes_position;
   std::uint64_t node_memory_bytes = std::uint64_t{4} << 30;
   // The node that leads the log when the steps begin; empty: any. Leaders that are not it are
   // stopped for a while before there are VMs.
@@ -162,11 +164,11 @@ inline std::vector<const Action*> actions_of(const Scenario& scenario) {
 
 // The highest number that a node of it may come to have.
 inline NodeId last_node_of(const Scenario& scenario) {
-  NodeId last = scenario.topology.nodes;
+  NodeId last = nth_node(scenario.topology.nodes);
   for (const Action* action : actions_of(scenario)) {
     const NodeId added =
         action->verb == "node add" ? request::node_named(action->words[0]) : kNoNode;
-    if (added > last && !is_witness(added)) last = added;
+    if (added > last && added <= kLastNode) last = added;
   }
   return last;
 }

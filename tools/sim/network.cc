@@ -49,8 +49,8 @@ bool Network::holds(const Link& link, Traffic traffic) {
 }
 
 Network::Link& Network::link(NodeId from, NodeId to) {
-  Link*& known = links_by_ends_[from][to];
-  if (known == nullptr) known = &links_[Ends(from, to)];
+  std::unique_ptr<Link>& known = links_[from][to];
+  if (known == nullptr) known = std::make_unique<Link>();
   return *known;
 }
 
@@ -79,7 +79,7 @@ void Network::remove(RuleId rule) {
   const Ends ends = placed->second;
   const bool passed = passes(ends.first, ends.second);
   placed_.erase(placed);
-  Link& changed = links_.at(ends);
+  Link& changed = link(ends.first, ends.second);
   if (changed.rules.at(rule).does == Does::kRate) changed.busy_until = {};
   changed.rules.erase(rule);
   for (Postponed& under_way : changed.under_way) under_way.forget(queue_, rule);
@@ -111,13 +111,14 @@ void Network::heal(NodeId from, NodeId to) {
 }
 
 void Network::heal_all() {
-  for (auto& [ends, changed] : links_) changed.cut.reset();
+  for (const auto& [rule, ends] : placed_) link(ends.first, ends.second).cut.reset();
   while (!placed_.empty()) remove(placed_.begin()->first);
 }
 
 const Network::Link* Network::find(NodeId from, NodeId to) const {
-  const auto found = links_.find(Ends(from, to));
-  return found == links_.end() ? nullptr : &found->second;
+  const auto* of_sender = links_.find(from);
+  const auto* found = of_sender == nullptr ? nullptr : of_sender->find(to);
+  return found == nullptr ? nullptr : found->get();
 }
 
 bool Network::is_cut(NodeId from, NodeId to) const {
@@ -131,9 +132,9 @@ std::uint64_t Network::breaks(NodeId from, NodeId to, Traffic traffic) const {
 }
 
 bool Network::has_cuts() const {
-  return std::any_of(links_.begin(), links_.end(), [](const auto& entry) {
-    return std::any_of(entry.second.rules.begin(), entry.second.rules.end(),
-                       [](const auto& rule) { return rule.second.does == Does::kCut; });
+  return std::any_of(placed_.begin(), placed_.end(), [this](const auto& placed) {
+    const auto& [rule, ends] = placed;
+    return find(ends.first, ends.second)->rules.at(rule).does == Does::kCut;
   });
 }
 
@@ -279,8 +280,8 @@ void Network::flip(Ends ends, const Parcel& parcel) {
 
 // What no rule holds any more goes on, in its order; what was on a broken connection is lost.
 void Network::release(Ends ends) {
-  Link& changed = links_.at(ends);
-  std::deque<Held> held = std::exchange(changed.held, {});
+  Link& changed = link(ends.first, ends.second);
+  std::vector<Held> held = std::exchange(changed.held, {});
   for (Held& one : held) {
     const Traffic traffic = one.parcel.traffic;
     if (one.is_stream && changed.breaks[index(traffic)] != one.breaks) {

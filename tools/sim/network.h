@@ -12,7 +12,6 @@
 
 #include <array>
 #include <cstdint>
-#include <deque>
 #include <functional>
 #include <map>
 #include <memory>
@@ -125,7 +124,7 @@ class Network {
     // By traffic; only heartbeats are datagrams, and overtake each other.
     std::array<Postponed, kTraffics> under_way = {Postponed(true), Postponed(false),
                                                   Postponed(true), Postponed(true)};
-    std::deque<Held> held;
+    std::vector<Held> held;
     std::optional<RuleId> cut;  // by cut()
   };
   using Ends = fault::Link;
@@ -153,8 +152,7 @@ class Network {
   Random random_;
   LinkQuality quality_;
   Layout layout_;
-  std::map<Ends, Link> links_;
-  MemberMap<MemberMap<Link*>> links_by_ends_;  // the same: each message looks here
+  MemberMap<MemberMap<std::unique_ptr<Link>>> links_;  // from, to
   Link without_rules_;             // carries all datagrams for as long as no link has a rule
   std::map<RuleId, Ends> placed_;  // every rule
   RuleId next_rule_ = 1;

@@ -4,7 +4,7 @@
 #pragma once
 
 #include <cstdint>
-#include <deque>
+#include <list>
 #include <memory>
 #include <utility>
 #include <vector>
@@ -42,7 +42,7 @@ class Postponed {
   const bool is_in_order_;
   Time last_ = 0;
   Time last_before_ = 0;  // of those before the first that waits
-  std::deque<std::shared_ptr<Waiting>> waiting_;
+  std::list<std::shared_ptr<Waiting>> waiting_;  // unlike a deque, it takes no memory while empty
 };
 
 }  // namespace failsim::sim

@@ -399,11 +399,12 @@ void Process::note(const Effects& effects) {
                       order.vm);
   }
   for (const Fact& fact : effects.trace) world_.trace.note(now, self, fact.kind, {}, fact.text);
-  for (const std::uint64_t event : effects.new_events) {
-    const auto found = member_->state().events().find(event);
-    if (found != member_->state().events().end()) {
-      world_.trace.note(now, self, "event", {event}, found->second->kind());
-    }
+  if (effects.new_events.empty()) return;
+  // They are numbered in turn, and the oldest may have been trimmed in the same step.
+  const auto& events = member_->state().events();
+  for (auto row = events.lower_bound(effects.new_events.front());
+       row != events.end() && row->first <= effects.new_events.back(); ++row) {
+    world_.trace.note(now, self, "event", {row->first}, row->second->kind());
   }
 }
 

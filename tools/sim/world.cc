@@ -45,7 +45,8 @@ pb::Bootstrap World::bootstrap_of(const WorldConfig& config) {
   bootstrap.set_functional_level(kProgramLevel);
   bootstrap.set_cluster_id(random.next());
   bootstrap.set_cluster_name("virtual");
-  for (NodeId id = 1; id <= config.nodes; ++id) {
+  for (std::uint32_t place = 1; place <= config.nodes; ++place) {
+    const NodeId id = nth_node(place);
     pb::Bootstrap::Node& node = *bootstrap.add_nodes();
     node.set_id(id);
     node.set_store_id(random.next());
@@ -111,7 +112,12 @@ void World::run_until(Time end) {
 bool World::run_until(const std::function<bool()>& condition, Duration at_most) {
   const Time end = now() + at_most;
   if (condition()) return true;
+  // Most conditions walk over all nodes, and a ring has fifty events in a millisecond.
+  const Duration pause = Ring::of(config_.nodes) ? kMillisecond : 0;
+  Time look_at = now() + pause;
   while (queue_.run_next(end)) {
+    if (now() < look_at) continue;
+    look_at = now() + pause;
     if (condition()) return true;
   }
   return condition();
@@ -124,7 +130,8 @@ void World::add_seat(NodeId member, StoreId store_id) {
   seats_[member].disk = std::make_unique<Disk>(queue_, stream(config_.seed, kDisks + member),
                                                member, store_id, bootstrap_);
   seats_[member].disk->set_quality(config_.disk);
-  seat_by_number_.at(member) = &seats_[member];
+  if (seat_by_number_.size() <= member) seat_by_number_.resize(member + 1);
+  seat_by_number_[member] = &seats_[member];
 }
 
 std::vector<NodeId> World::members() const {
@@ -138,6 +145,7 @@ void World::follow_members(const ClusterState& agreed) {
   // that is the cluster now.
   if (agreed.cluster().recovery_epoch() < volume_.volume().recovery_epoch()) return;
   for (NodeId node = 1; node <= agreed.last_node(); ++node) {
+    if (!is_node_number(node)) continue;
     const pb::Node& row = *agreed.node(node);
     if (row.evicted()) {
       if (has(node) && !is_running(node)) retire(node);  // one that runs is told by the others
@@ -183,7 +191,7 @@ void World::start(NodeId node, const Process::Prepare& prepare) {
   config.bootstrap = bootstrap_;
   config.compact_every = config_.compact_every;
   config.check_state_every = config_.check_state_every;
-  config.pace = config_.pace;
+  config.pace = Ring::of(config_.nodes) ? Pace::kQuick : config_.pace;
   if (config_.nodes >= config_.lineage_from_nodes) config.lineage = &lineage_;
   config.wall_time_origin_ns = kWallTimeOrigin + seat.machine.clock.wall_offset();
   const auto instance = static_cast<std::uint32_t>(random_.next());

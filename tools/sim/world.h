@@ -4,7 +4,6 @@
 // machine. Faults belong to the world; the members know nothing of them.
 #pragma once
 
-#include <array>
 #include <cstdint>
 #include <functional>
 #include <map>
@@ -38,7 +37,7 @@ inline constexpr std::int64_t kWallTimeOrigin = std::int64_t{1'767'225'600} * kS
 
 struct WorldConfig {
   std::uint64_t seed = 1;
-  std::uint32_t nodes = 3;
+  std::uint32_t nodes = 3;  // more than 64 are a ring (cluster/ring.h), and have the quick pace
   std::uint64_t node_memory_bytes = std::uint64_t{4} << 30;
   // Of the cluster, at birth: heartbeats every 250 ms, a node is Down after three of them.
   std::vector<std::pair<std::string, std::uint32_t>> properties = {{"SameSubnetDelay", 250},
@@ -67,7 +66,8 @@ class World {
   Time now() const { return queue_.now(); }
   void run_until(Time end);
   void run_for(Duration duration) { run_until(now() + duration); }
-  // Stops as soon as the condition holds; false if it does not within the time.
+  // Stops as soon as the condition holds; false if it does not within the time. In a ring it is
+  // looked at once a millisecond.
   bool run_until(const std::function<bool()>& condition, Duration at_most);
   EventQueue& queue() { return queue_; }
 
@@ -167,7 +167,7 @@ class World {
 
   // Null if the member has no machine.
   const Seat* seat(NodeId member) const {
-    return member <= kLastMember ? seat_by_number_[member] : nullptr;
+    return member < seat_by_number_.size() ? seat_by_number_[member] : nullptr;
   }
   bool is_reachable(NodeId node) const { return seats_.at(node).client_cuts == 0; }
   static pb::Bootstrap bootstrap_of(const WorldConfig& config);
@@ -197,7 +197,7 @@ class World {
   Random random_;  // of what the world itself draws: instances, the launcher's delays
   std::vector<NodeId> nodes_;
   std::map<NodeId, Seat> seats_;
-  std::array<const Seat*, kLastMember + 1> seat_by_number_ = {};
+  std::vector<const Seat*> seat_by_number_;
   Memory memory_;
 };
 

@@ -1,6 +1,7 @@
 // A virtual run on the page: it is held up between two steps until the wall clock has caught up.
 #include "cluster/migration/progress.h"
 #include "cluster/units.h"
+#include "tools/client/errors.h"
 #include "tools/scenario/requests.h"
 #include "tools/scenario/yaml.h"
 #include "tools/sim/transfer.h"
@@ -154,6 +155,11 @@ void play_virtual(std::uint32_t nodes, const Announce& announce) {
 
 scenario::Verdict watch_virtual(const scenario::Scenario& scenario,
                                 scenario::VirtualRunOptions options, const Announce& announce) {
+  if (Ring::of(scenario.topology.nodes)) {
+    cli::fail(Code::kInvalidParameter,
+              "The page shows " + std::to_string(kLastNode) + " nodes at most.",
+              "Run this scenario without --ui.");
+  }
   return VirtualStage(scenario, false, announce).play(options);
 }
 

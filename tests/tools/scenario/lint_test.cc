@@ -49,6 +49,16 @@ TEST(Lint, KnowsTheNamesOfTheCluster) {
   expect_problem("leader: node-5\n", "s:4:9: There is no node");
 }
 
+TEST(Lint, KnowsWhatLargeClustersLack) {
+  expect_problem("nodes: 17\n", "s:4:8: Only the virtual world plays more than 16 nodes.");
+  const std::string ring = "nodes: 1000\nvirtual-only: true\n";
+  expect_fine(ring + "steps:\n  - fault: kill node-1003\n");
+  expect_problem(ring + "settings: {SiteCount: 2}\n", "s:4:8: A cluster of more than 64 nodes");
+  expect_problem(ring + "leader: node-1000\n",
+                 "s:6:9: There is no node \"node-1000\". The nodes are node-1 to node-1003, "
+                 "without 65, 66 and 1000.");
+}
+
 TEST(Lint, KnowsWhatThisBuildCanPlant) {
   expect_problem("plant: skip-lease-weight\n",
                  kMistakesCanBePlanted ? "s:4:8: There is no mistake \"skip-lease-weight\""

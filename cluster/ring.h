@@ -1,0 +1,59 @@
+// A cluster of more than 64 nodes, which only the virtual world has.
+//
+// Heartbeats from each node to every other grow with the square of the nodes. Here the nodes stand
+// in a ring, by their numbers, and each tells only its two neighbours and the leader that it lives.
+// So only the leader hears everybody, and nobody knows who reaches whom: such a cluster has one
+// site and one network, and prunes nobody. Its size is fixed at birth; an evicted node keeps its
+// place.
+#pragma once
+
+#include <array>
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+
+#include "cluster/ids.h"
+
+namespace failsim {
+
+inline constexpr std::uint32_t kMostNodesOfRing = 1'000;
+
+// The number of the first, second ... node. Those of the witnesses and of the shared volume are
+// left out, because stores and histories have them: the 1,000th node is node-1003.
+constexpr NodeId nth_node(std::uint32_t place) {
+  const NodeId number = place <= kLastNode ? place : place + (kLastMember - kLastNode);
+  return number < kVolumeNumber ? number : number + 1;
+}
+
+constexpr std::uint32_t place_of(NodeId node) {
+  const NodeId number = node < kVolumeNumber ? node : node - 1;
+  return number <= kLastNode ? number : number - (kLastMember - kLastNode);
+}
+
+// Whether a node of some cluster has it.
+constexpr bool is_node_number(NodeId number) {
+  return number != kNoNode && number <= nth_node(kMostNodesOfRing) &&
+         nth_node(place_of(number)) == number;
+}
+
+class Ring {
+ public:
+  // Of a cluster that has had so many nodes; nothing if each of them hears every other.
+  static constexpr std::optional<Ring> of(std::size_t nodes) {
+    if (nodes <= kLastNode) return std::nullopt;
+    return Ring(static_cast<std::uint32_t>(nodes));
+  }
+
+  // The one before it and the one after it.
+  constexpr std::array<NodeId, 2> neighbours(NodeId node) const {
+    const std::uint32_t place = place_of(node);
+    return {nth_node(place == 1 ? nodes_ : place - 1), nth_node(place == nodes_ ? 1 : place + 1)};
+  }
+
+ private:
+  explicit constexpr Ring(std::uint32_t nodes) : nodes_(nodes) {}
+
+  std::uint32_t nodes_;
+};
+
+}  // namespace failsim

@@ -1,0 +1,13 @@
+failsim: 1
+nodes: 70
+virtual-only: true
+vms:
+  web: {memory: 64MiB, modelled: true, owner: node-40}
+steps:
+  - fault: kill leader for=3s
+  - hold: node(node-40).state != Down and vm(web).owner == node-40
+    for: 5s
+  - fault: freeze leader for=3s
+  - hold: node(node-40).state != Down and vm(web).owner == node-40
+    for: 5s
+  - expect: cluster.quorum and vm(web).executing
