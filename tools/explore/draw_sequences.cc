@@ -126,20 +126,16 @@ void SequenceDrawer::heal(Duration after, const std::string& label) {
 // Answers reach the leader later and later, but never so much at once that it misses the quorum;
 // then it reaches nobody. It believes for a while that it leads, and others elect another.
 Duration SequenceDrawer::depose() {
-  const std::uint64_t stairs = dice_.between(3, 5);
-  Duration after = 0;
-  Duration late = 200 * kMillisecond;
-  for (std::uint64_t stair = 1; stair <= stairs; ++stair) {
-    const Duration length = stair < stairs ? late + 300 * kMillisecond : 5 * kSecond;
-    add(after,
-        "link-delay all->leader min=" + in_text(late) + " max=" + in_text(late + 50 * kMillisecond),
-        length);
-    if (stair == stairs) break;
-    after += length;
-    late += 250 * kMillisecond;
-  }
-  const Duration cut = after + dice_.time(late, late + kSecond);
+  constexpr Duration kStair = 250 * kMillisecond;
+  const auto stairs = static_cast<Duration>(dice_.between(3, 5));
+  const Duration late = stairs * kStair;
+  const Duration cut = 2 * late + dice_.time(late, late + kSecond);
   const Duration length = dice_.time(2 * kSecond, 4 * kSecond);
+  // They add up, and end together: a delay that ends lets go of all that it holds.
+  for (Duration after = 0; after < 2 * late; after += 2 * kStair) {
+    add(after, "link-delay all->leader min=" + in_text(kStair) + " max=" + in_text(kStair),
+        cut + length - after);
+  }
   add(cut, "link-cut leader->all", length);
   return cut + length;
 }
