@@ -41,7 +41,7 @@ class Postponed {
 
   const bool is_in_order_;
   Time last_ = 0;
-  Time last_before_ = 0;  // of those before the first that waits
+  Time last_before_ = 0;                         // of those before the first that waits
   std::list<std::shared_ptr<Waiting>> waiting_;  // unlike a deque, it takes no memory while empty
 };
 
