@@ -6,7 +6,7 @@
 #include <chrono>
 #include <vector>
 
-#include <unistd.h>
+#include <sys/resource.h>
 
 #include "tools/benchmark/apart.h"
 #include "tools/benchmark/bench.h"
@@ -115,7 +115,10 @@ Figures run_chaos(const Case& one, std::uint64_t seed) {
 Figures run_apart(const Case& one, std::uint64_t seed) {
   const Apart<Figures> child([&] {
     Figures figures = one.load == Load::kChaos ? run_chaos(one, seed) : run_cluster(one, seed);
-    figures.resident_bytes = static_cast<double>(resident_bytes(::getpid()));
+    // At its peak: the world is gone by now.
+    rusage usage = {};
+    ::getrusage(RUSAGE_SELF, &usage);
+    figures.resident_bytes = static_cast<double>(usage.ru_maxrss) * 1024;
     return figures;
   });
   return child.take(name_of(one));
