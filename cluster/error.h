@@ -3,7 +3,7 @@
 // Expected failures are values of this type; broken invariants assert. The numbers are those of the
 // Win32 error list where Windows has one (learn.microsoft.com, "System Error Codes"), so that a
 // client written against a real cluster recognises them. What belongs to a number is declared once,
-// in error.cc; docs/errors.md is made from that.
+// in error.cc; docs/reference/errors.md is made from that.
 #pragma once
 
 #include <cassert>

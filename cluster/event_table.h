@@ -1,7 +1,8 @@
 // Events of record: what people are told of the cluster, each kind with its fields declared once.
 //
 // Applying a command writes them (state/change.h); invariants, reports, scenarios and clients read
-// them. A name that this table does not have does not compile. docs/events.md is made from it.
+// them. A name that this table does not have does not compile. docs/reference/events.md is made
+// from it.
 #pragma once
 
 #include <cstdint>

@@ -1,5 +1,6 @@
 // The rules that a run is held to, declared once. The checkers (*invariants.h) name them, the judge
-// (tools/report/judge.h) hands them the facts, and docs/invariants.md is made from this table.
+// (tools/report/judge.h) hands them the facts, and docs/reference/invariants.md is made from this
+// table.
 #pragma once
 
 #include <cstddef>

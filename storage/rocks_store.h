@@ -32,7 +32,7 @@ class WriteBatch;
 
 namespace failsim {
 
-// As docs/design.md counts them.
+// As docs/internals/design.md counts them.
 inline constexpr std::uint32_t kStoreFormat = 7;
 
 struct RocksStoreOptions {

@@ -74,7 +74,7 @@ goes on at once.
 | `owner(web)`, `source(web)`, `target(web)` | the owner of a VM; the sides of its migration |
 | `one`, `minority`, `majority`, `minority-third`, `all` | so many nodes, drawn |
 | `A->B`, `A<->B` | the links from every node of A to every other of B, one way or both; shares do not overlap, so `minority<->majority` is a split |
-| `site-2` | every node of that [site](networks.md) |
+| `site-2` | every node of that [site](../how-to/networks.md) |
 | `share-witness`, `disk-witness` | the witness, for faults of processes and of the network; `all` leaves it out |
 | `volume` | the shared volume, as an end of a link |
 | `web` | the guest of that VM |

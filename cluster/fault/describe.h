@@ -1,4 +1,4 @@
-// The table of faults as a document: docs/faults.md is this text.
+// The table of faults as a document: docs/reference/faults.md is this text.
 #pragma once
 
 #include <string>

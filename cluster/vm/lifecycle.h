@@ -1,6 +1,6 @@
 // What the methods of a virtual machine do: the state diagram as one table.
 //
-// docs/vm-states.md is printed from it. Source: "Virtual Machine State Diagram" (Virtual Server
+// docs/reference/vm-states.md is printed from it. Source: "Virtual Machine State Diagram" (Virtual Server
 // 2005) and the pages of IVMVirtualMachine. Save is the odd one: its last announcement is TurnedOff
 // while the State property then reads Saved, hence Plan::final_state beside the events.
 //

@@ -1,4 +1,5 @@
-// The stream (docs/http.md): tells each reader the picture, its changes, and the events in order.
+// The stream (docs/reference/http.md): tells each reader the picture, its changes, and the events
+// in order.
 //
 // Nothing is queued for a slow reader but the number of its last event: it goes on from the events
 // that the cluster keeps anyway. All readers that keep up share each message.

@@ -18,7 +18,7 @@ class Stage {
 
   // The Unix time by which events are dated, without what `time advance` has added.
   virtual std::int64_t wall_time_ns() const = 0;
-  // The rows "stage" and "faults" of the stream's table "cluster" (docs/http.md).
+  // The rows "stage" and "faults" of the stream's table "cluster" (docs/reference/http.md).
   virtual boost::json::object describe() const = 0;
   virtual boost::json::value faults() = 0;
 

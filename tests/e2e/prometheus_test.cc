@@ -14,7 +14,7 @@ class Prometheus : public ClusterTest {
   // Of the cluster's own addresses one that nobody has.
   std::string server() const { return description().subnet + ".253:7080"; }
   std::string configure() {
-    const std::string page = shipped("docs/monitoring.md");
+    const std::string page = shipped("docs/how-to/monitoring.md");
     const std::size_t begin = page.find("    rule_files");
     std::string text = page.substr(begin, page.find("\n\n", begin) - begin);
     const auto put = [&text](const std::string& word, const std::string& value) {

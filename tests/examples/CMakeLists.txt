@@ -1,4 +1,4 @@
-# The examples of docs/testing.md, each run as its user would.
+# The examples of docs/how-to/testing.md, each run as its user would.
 foreach(example pytest go pester shell container)
   add_test(NAME Example.${example} COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/run ${example}
     $<TARGET_FILE:failsim> ${PROJECT_BINARY_DIR}/tests/powershell/installed)

@@ -25,7 +25,7 @@ Describe 'Source' {
         $listed = (Import-PowerShellDataFile "$root/tools/powershell/$_/$_.psd1").FunctionsToExport
         $defined = & (Get-Module $_) { Get-ChildItem function: } | Where-Object ModuleName -eq $_ | Where-Object CmdletBinding
         Compare-Object $listed $defined.Name | Should -BeNullOrEmpty
-        $manual = Get-Content "$root/docs/powershell.md" -Raw
+        $manual = Get-Content "$root/docs/how-to/powershell.md" -Raw
         $listed.Where({ -not $manual.Contains("``$_``") }) | Should -BeNullOrEmpty
     }
 }

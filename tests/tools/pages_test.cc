@@ -11,8 +11,8 @@ namespace {
 TEST(Pages, AreWhatTheTablesSay) {
   for (const Page& page : pages()) {
     const std::string name(page.name);
-    EXPECT_EQ(content_of(FAILSIM_DOCS "/" + name + ".md"), page.text())
-        << "Renew it: failsim help --markdown " << name << " > docs/" << name << ".md";
+    EXPECT_EQ(content_of(FAILSIM_DOCS "/reference/" + name + ".md"), page.text())
+        << "Renew it: failsim help --markdown " << name << " > docs/reference/" << name << ".md";
   }
 }
 

@@ -94,7 +94,7 @@ TEST(Promises, EveryAnswerHasItsFields) {
       answered.insert(std::string(shape.name) + " " + std::string(field.name));
     }
   }
-  // Events have further fields, by their kind (docs/events.md).
+  // Events have further fields, by their kind (docs/reference/events.md).
   const std::set<std::string> of_kind = {"from", "to", "reason"};
   expect_kept("answer", [&](const Promise& answer) {
     return std::all_of(answer.parts.begin(), answer.parts.end(), [&](const std::string& field) {

@@ -29,7 +29,7 @@ std::vector<PageCells> rows_under(const std::string& heading) {
   const std::string section = page.substr(begin, page.find("\n## ", begin) - begin);
   std::vector<PageCells> rows;
   for (const std::string& line : parts_between(section, '\n')) {
-    if (line.find("](../tests/scenarios/") == std::string::npos) continue;
+    if (line.find("](../../tests/scenarios/") == std::string::npos) continue;
     rows.push_back(parts_between(line.substr(1), '|'));
     // A blank stands on either side; an empty cell has one in all.
     for (std::string& cell : rows.back()) cell = cell == " " ? "" : cell.substr(1, cell.size() - 2);

@@ -383,7 +383,7 @@ std::vector<Verb> cluster_verbs() {
         option("--networks", "COUNT", "How many networks join them", "1"),
         option("--name", "NAME", "The name of the cluster (default: failsim)"),
         option("--import", "FILE",
-               "A new cluster is as this file says: see 'failsim export' and docs/whatif.md"),
+               "A new cluster is as this file says: see 'failsim export' and docs/how-to/whatif.md"),
         flag("--detach", "Return when every node is Up and there is a leader"),
         option("--ready-file", "FILE",
                "Write addresses, token and passwords there, as JSON, while the cluster is ready"),

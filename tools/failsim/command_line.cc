@@ -74,7 +74,7 @@ class CommandLine {
                          option("--markdown", "PAGE", "Print a page of docs/, for example errors"),
                          flag("--man", "Print the manual page")},
                         "  failsim help vm create\n  failsim help exit-codes\n  failsim help "
-                        "--markdown errors > docs/errors.md\n",
+                        "--markdown errors > docs/reference/errors.md\n",
                         nullptr};
   CLI::App root_{"failsim: a failover cluster you can break", "failsim"};
   std::vector<DeclaredVerb> verbs_;

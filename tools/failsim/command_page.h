@@ -1,4 +1,5 @@
-// The page docs/commands.md: every verb with its arguments, and what a request is called over HTTP.
+// The page docs/reference/commands.md: every verb with its arguments, and what a request is called
+// over HTTP.
 #pragma once
 
 #include <string>

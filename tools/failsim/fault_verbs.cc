@@ -75,7 +75,7 @@ std::vector<Verb> fault_verbs() {
            nullptr},
           {"fault kinds",
            "List the kinds of faults with their parameters",
-           {flag("--markdown", "As the page docs/faults.md")},
+           {flag("--markdown", "As the page docs/reference/faults.md")},
            "  failsim fault kinds --output json\n",
            kinds},
           {"fault points",

@@ -52,7 +52,7 @@ constexpr std::string_view kAnswers = R"page(
 A cancel that finds no leader (cancel-migration, tasks/ID/cancel, the control code CANCEL_MIGRATION,
 Terminate and Kill) is answered as soon as the node has known of none for 250 ms: accepted, and not
 ordered yet. The answer is 202 with `error` 997, of a state change with `return_value` 4096, too; the
-control code answers 200 with `return_value` 997. What becomes of it stands in [the page of migrations](migration.md#a-cancel-without-a-leader).
+control code answers 200 with `return_value` 997. What becomes of it stands in [the page of migrations](../internals/migration.md#a-cancel-without-a-leader).
 
 Limits left out of a body are those of the command line. Every read but those of status and nodes
 waits until the node has applied what was acknowledged before; a long poll does so once, at its
@@ -137,7 +137,7 @@ fault, every second while anything is wrong, and else twice a minute. Without pr
 
 ## For the page
 
-`/` is [the dashboard](dashboard.md). `POST /v1/keys` with `{"ticket": "..."}` answers a `key` that stands
+`/` is [the dashboard](../how-to/dashboard.md). `POST /v1/keys` with `{"ticket": "..."}` answers a `key` that stands
 for the token at this process; a browser gives it to the stream as `?key=`. The first of `/v1/tickets` is
 for the node that answers. `GET /v1/scenario` answers the YAML of `failsim scenario record`.
 

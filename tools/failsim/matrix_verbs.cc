@@ -103,9 +103,9 @@ std::vector<Verb> matrix_verbs() {
             option("--every", "N", "Only every Nth of them", "1"),
             option("--jobs", "COUNT", "Cases that run at a time", "1"),
             flag("--list", "Name the cases, run none"),
-            flag("--markdown", "Print the page docs/migration-outcomes.md"),
+            flag("--markdown", "Print the page docs/reference/migration-outcomes.md"),
             flag("--verbose", "Print what each case came to")},
-           "  failsim matrix --jobs 2 --markdown > docs/migration-outcomes.md\n  failsim matrix "
+           "  failsim matrix --jobs 2 --markdown > docs/reference/migration-outcomes.md\n  failsim matrix "
            "--only 'kill source at blackout.held' --verbose\n",
            run_matrix}};
 }

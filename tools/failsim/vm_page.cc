@@ -12,7 +12,7 @@ namespace {
 
 constexpr std::string_view kVmPageHead = R"(# States of a VM, and results of its tasks
 
-[The life of a VM](vms.md) explains them. This page is printed by `failsim help --markdown vm-states`, from
+[The life of a VM](../how-to/vms.md) explains them. This page is printed by `failsim help --markdown vm-states`, from
 the tables of `cluster/vm/`; a test compares them, and looks in each scenario for what its row says.
 
 )";
@@ -55,7 +55,7 @@ constexpr std::array<Cause, kVMTaskResultCount> kCausesOfResults = {{
 }};
 
 std::string link_to(std::string_view scenario) {
-  return "[" + std::string(scenario) + "](../tests/scenarios/" + std::string(scenario) + ")";
+  return "[" + std::string(scenario) + "](../../tests/scenarios/" + std::string(scenario) + ")";
 }
 
 std::string_view scenario_of(const Plan& plan) {

@@ -1,4 +1,4 @@
-// docs/migration-outcomes.md, made from what the cases came to.
+// docs/reference/migration-outcomes.md, made from what the cases came to.
 #pragma once
 
 #include <string>

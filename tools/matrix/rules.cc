@@ -23,7 +23,7 @@ constexpr Ends kFR = End::kFailedRestarted;
 // By Phase, up to kFinished.
 using Row = std::array<Ends, 12>;
 
-// The protocol in one table (docs/migration.md). Two ends in one place are a race that
+// The protocol in one table (docs/internals/migration.md). Two ends in one place are a race that
 // the moment does not decide: whether an entry was replicated before its leader was lost, whether
 // the last parcel had left.
 // clang-format off

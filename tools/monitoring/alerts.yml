@@ -1,4 +1,4 @@
-# Alert rules for Prometheus; see docs/monitoring.md. Every node tells of the whole cluster, hence "max by".
+# Alert rules for Prometheus; see docs/how-to/monitoring.md. Every node tells of the whole cluster, hence "max by".
 groups:
   - name: failover-cluster
     rules:

@@ -89,7 +89,7 @@ std::string index_page(const std::vector<Scenario>& scenarios) {
   std::string page =
       "# Scenarios\n\nWhat a cluster goes through, and what has to come of it: " +
       std::to_string(scenarios.size()) +
-      " stories in the language of\n[scenarios](../../docs/scenarios.md). Run one with "
+      " stories in the language of\n[scenarios](../../docs/reference/scenarios.md). Run one with "
       "`failsim scenario run tests/scenarios/NAME`,\non processes with `--on processes`. This page "
       "is printed by `failsim scenario list tests/scenarios\n--markdown`; a test compares them.\n";
   for (const Theme& theme : kThemes) {

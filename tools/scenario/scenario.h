@@ -3,7 +3,7 @@
 //
 // This is the parsed form. It is written by hand (tests/scenarios), recorded from an interactive
 // session, or drawn from a seed by the search, which also makes it smaller; all are run by the same
-// runners. docs/scenarios.md describes the language.
+// runners. docs/reference/scenarios.md describes the language.
 #pragma once
 
 #include <cstdint>

@@ -1,5 +1,5 @@
-// A cluster as one file of YAML (docs/whatif.md): read into the requests that make it, and written
-// from a state.
+// A cluster as one file of YAML (docs/how-to/whatif.md): read into the requests that make it, and
+// written from a state.
 //
 // The same requests make it in a rehearsal, on processes and in virtual time. So a file is refused
 // for whatever a cluster would refuse, before anything is started.

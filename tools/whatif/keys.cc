@@ -32,7 +32,7 @@ Result<const PropertySpec*> property_called(const std::string& key,
   for (const ObjectKind kind : kinds) {
     for (const PropertySpec& spec : properties_of(kind)) known.push_back(spec.name);
   }
-  next += "docs/properties.md lists the properties.";
+  next += "docs/reference/properties.md lists the properties.";
   return Error{Code::kNotFound, "There is no \"" + shortened(key) + "\" here.",
                did_you_mean(key, known, next)};
 }

@@ -1,4 +1,4 @@
-// The cluster as the stream has told it (docs/http.md), and what the page has to say.
+// The cluster as the stream has told it (docs/reference/http.md), and what the page has to say.
 
 /**
  * @typedef {{value: number, name: string}} Named

@@ -1,4 +1,4 @@
-// A live migration as the members see it: the table of docs/migration.md, row by row.
+// A live migration as the members see it: the table of docs/internals/migration.md, row by row.
 
 #include <gtest/gtest.h>
 

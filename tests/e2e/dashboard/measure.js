@@ -1,5 +1,5 @@
 'use strict';
-// What `tools/bench dashboard` measures; docs/dashboard.md tells the method. No test runs it.
+// What `tools/bench dashboard` measures; docs/how-to/dashboard.md tells the method. No test runs it.
 //
 //   FAILSIM=PROGRAM node measure.js MINUTES
 const assert = require('node:assert');

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# A cluster in a container of the image "failsim" (docs/services.md), for as long as the test runs.
+# A cluster in a container of the image "failsim" (docs/how-to/services.md), for as long as the test runs.
 set -euo pipefail
 
 engine=${ENGINE:-docker}

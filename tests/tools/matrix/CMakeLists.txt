@@ -5,4 +5,4 @@ failsim_test(matrix_test
   COST 100
   LABELS sim)
 target_compile_definitions(matrix_test PRIVATE
-  FAILSIM_OUTCOMES_PAGE="${PROJECT_SOURCE_DIR}/docs/migration-outcomes.md")
+  FAILSIM_OUTCOMES_PAGE="${PROJECT_SOURCE_DIR}/docs/reference/migration-outcomes.md")

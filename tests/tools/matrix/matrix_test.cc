@@ -22,7 +22,7 @@ std::string page_on_disk() {
 
 class Matrix : public testing::TestWithParam<Placement> {};
 
-// After a change: failsim matrix --jobs 2 --markdown > docs/migration-outcomes.md
+// After a change: failsim matrix --jobs 2 --markdown > docs/reference/migration-outcomes.md
 TEST_P(Matrix, EndsAsDocumentedAndThePageSaysSo) {
   std::vector<Judged> all;
   for (std::size_t course = 0; course < kCourses; ++course) {

@@ -113,7 +113,7 @@ TEST(ScenarioFile, ReadsBackAsItIsWritten) {
 }
 
 TEST(ScenarioFile, ReadsTheExampleOfTheReadme) {
-  const std::string all = content_of(FAILSIM_SOURCE_DIR "/docs/scenarios.md");
+  const std::string all = content_of(FAILSIM_SOURCE_DIR "/docs/reference/scenarios.md");
   const std::size_t begin = all.find("```yaml\n");
   ASSERT_NE(begin, std::string::npos);
   const std::size_t end = all.find("```\n", begin + 8);

@@ -1,5 +1,5 @@
 # A PowerShell process that is kept warm: it runs the jobs of remote clients that the gateway sends over the
-# channel, one after the other (docs/powershell.md, "Behind the gateway").
+# channel, one after the other (docs/how-to/powershell.md, "Behind the gateway").
 param([switch] $WarmUp)  # nobody waits for it yet
 Set-StrictMode -Version 3
 $ErrorActionPreference = 'Stop'

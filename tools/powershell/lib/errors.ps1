@@ -14,7 +14,7 @@ function New-Lack([string] $Kind, [string] $Name, [string] $Message) {
     $refusal
 }
 
-# Of an error of the interface or the command line (docs/errors.md).
+# Of an error of the interface or the command line (docs/reference/errors.md).
 function ConvertTo-Refusal([hashtable] $Answer) {
     $category = switch -Wildcard ($Answer.name) {
         *_NOT_FOUND { 'ObjectNotFound' }

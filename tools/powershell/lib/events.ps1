@@ -1,4 +1,4 @@
-# The events of the cluster (docs/events.md), oldest first, each with its fields as one line of text.
+# The events of the cluster (docs/reference/events.md), oldest first, each with its fields as one line of text.
 
 function Get-ClusterEvent([hashtable] $Connection) {
     $since = 0

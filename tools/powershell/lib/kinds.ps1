@@ -54,7 +54,7 @@ Add-Kind $Clustering ClusterResourceType 'resource type' {
     foreach ($name in 'Generic Application', 'Virtual Machine', 'Virtual Machine Configuration') { @{ name = $name } }
 } -Members ([ordered] @{ DisplayName = { $this.Name } })
 
-# Every network carries everything, in the subnet of the nodes (docs/networks.md).
+# Every network carries everything, in the subnet of the nodes (docs/how-to/networks.md).
 Add-Kind $Clustering ClusterNetwork network { Invoke-Api $args[0] GET networks } -Members ($OfCluster + [ordered] @{
         State       = { (Get-Row $this).state.value -as $Types.ClusterNetworkState }
         Role        = { $Types.ClusterNetworkRole::ClusterAndClient }

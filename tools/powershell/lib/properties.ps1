@@ -1,4 +1,4 @@
-# The properties of docs/properties.md. Their names and types come from the cluster.
+# The properties of docs/reference/properties.md. Their names and types come from the cluster.
 
 $PropertyTypes = @{ DWORD = [uint32]; ULARGE_INTEGER = [uint64]; SZ = [string]; MULTI_SZ = [string[]] }
 

@@ -1,4 +1,4 @@
-# Requests to the HTTP interface (docs/http.md).
+# Requests to the HTTP interface (docs/reference/http.md).
 
 $PatienceMs = 30000
 $FreshMs = 500
