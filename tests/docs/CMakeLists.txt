@@ -1,0 +1,24 @@
+# The manual is README.md, CONTRIBUTING.md and docs/. Each hand-written page is one test, which checks its
+# code blocks and types its examples. The pages that the program generates show synopses, not examples;
+# other tests compare them with the program. The README files of source folders are not typed.
+set(generated commands errors events faults http invariants limits migration-outcomes properties vm-states)
+list(TRANSFORM generated REPLACE ".+" "docs/reference/\\0.md")
+file(GLOB_RECURSE pages CONFIGURE_DEPENDS RELATIVE ${PROJECT_SOURCE_DIR} ${PROJECT_SOURCE_DIR}/docs/*.md)
+list(REMOVE_ITEM pages ${generated})
+
+set(type_page ${CMAKE_CURRENT_SOURCE_DIR}/type-page $<TARGET_FILE:failsim>
+  --powershell ${PROJECT_BINARY_DIR}/tests/powershell/installed)
+foreach(page README.md CONTRIBUTING.md ${pages})
+  set(twice "")
+  if(page STREQUAL "README.md")
+    set(twice --twice)
+  endif()
+  add_test(NAME Manual.${page} COMMAND ${type_page} ${PROJECT_SOURCE_DIR}/${page} ${twice})
+  set_tests_properties(Manual.${page} PROPERTIES LABELS e2e TIMEOUT 300 SKIP_RETURN_CODE 77)
+endforeach()
+
+add_test(NAME Manual.HasNoDeadLink COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/check-links ${PROJECT_SOURCE_DIR})
+add_test(NAME Manual.CheckersFindWhatTheyAreFor
+  COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/self_test.py $<TARGET_FILE:failsim>
+          ${PROJECT_BINARY_DIR}/tests/powershell/installed)
+set_tests_properties(Manual.HasNoDeadLink Manual.CheckersFindWhatTheyAreFor PROPERTIES LABELS e2e TIMEOUT 300)

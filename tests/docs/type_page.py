@@ -1,0 +1,198 @@
+"""Types the examples of one page of the manual, in order, in an empty temporary directory.
+
+Every code block must be fenced, start in the first column and name its language:
+
+  sh                  All such blocks form one bash script with `set -e`. A line that starts with
+                      "! " must fail.
+  powershell          Runs in pwsh and stops at the first error. Blocks with no sh or file= block
+                      between them share one session. PSModulePath names failsim's modules.
+  LANG file=NAME      Is saved as NAME, and not run.
+  LANG tested-by=PATH Is not run. PATH is the test or script in the repository that runs it.
+  text, yaml, ...     Is not run.
+
+The page sees none of the user's clusters, and fails if it leaves one of its own running.
+Exits with 0 if the page works, 1 if it does not, and 77 if it needs a PowerShell that is missing.
+"""
+import argparse
+import json
+import os
+import re
+import shlex
+import shutil
+import signal
+import subprocess
+import sys
+import tempfile
+from pathlib import Path
+
+import fences
+
+ROOT = Path(__file__).resolve().parents[2]
+LANGUAGES = ("sh powershell text yaml json csv ini toml xml http python go javascript cpp proto "
+             "cmake dockerfile").split()
+SKIPPED = 77
+
+# Both preludes are one line long, so that a line of a script has its number on the page.
+BASH_PRELUDE = (
+    "set -e; "
+    "page_failed() { echo \"$TYPED_PAGE:$1: $2\" >&2; exit 1; }; "
+    "page_refused() { case $2 in 0 | 126 | 127) "
+    "page_failed \"$1\" \"this command must be refused, but it exited with $2\";; esac; }; "
+    "trap 'page_failed $LINENO \"exit status $?: $BASH_COMMAND\"' ERR; ")
+POWERSHELL_PRELUDE = (
+    "$ErrorActionPreference = 'Stop'; $PSNativeCommandUseErrorActionPreference = $true; ")
+
+
+def language_and_marks(block):
+    language, *marks = block.info.split() or [""]
+    return language, dict(mark.partition("=")[::2] for mark in marks)
+
+
+def format_errors(prose, blocks):
+    """Yields (line, message) for each code block that breaks the rules above."""
+    for number, (before, line) in enumerate(zip([""] + prose, prose), 1):
+        if re.match(r"( {4}|\t)\s*\S", line) and (not before.strip() or before.startswith("#")):
+            yield number, "indented code block; fence it and name its language"
+    for block in blocks:
+        language, marks = language_and_marks(block)
+        if block.indent:
+            yield block.line, "indented code block; start the fence in the first column"
+        if not block.closed:
+            yield block.line, "the code block is never closed"
+        if not language:
+            yield block.line, "the code block names no language"
+        elif language not in LANGUAGES:
+            yield block.line, f"unknown language '{language}'; use one of: {' '.join(LANGUAGES)}"
+        for mark, value in marks.items():
+            if mark not in ("file", "tested-by"):
+                yield block.line, f"unknown mark '{mark}'; use file= or tested-by="
+            elif not value or Path(value).is_absolute() or ".." in Path(value).parts:
+                yield block.line, f"{mark}= needs a relative path without '..'"
+            elif mark == "tested-by" and not (ROOT / value).exists():
+                yield block.line, f"tested-by={value} does not exist in the repository"
+
+
+def write_script(blocks, page_length, folder):
+    """Writes the page as a bash script into the folder. Returns it and whether it needs pwsh."""
+    script = [""] * (page_length + 1)
+    sessions, session = {}, None
+    for block in blocks:
+        language, marks = language_and_marks(block)
+        body = slice(block.line, block.line + len(block.lines))
+        if "file" in marks:
+            session = None
+            saved = folder / f"line-{block.line}"
+            saved.write_text("".join(line + "\n" for line in block.lines))
+            mode = "755" if saved.read_text().startswith("#!") else "644"
+            script[block.line - 1] = shlex.join(["install", "-DTm", mode, str(saved), marks["file"]])
+        elif "tested-by" in marks:
+            continue
+        elif language == "sh":
+            session = None
+            script[body] = block.lines
+            for first, line in enumerate(block.lines, block.line):
+                if line.lstrip().startswith("! "):
+                    last = first
+                    while script[last].endswith(("\\", "|")):
+                        last += 1
+                    check = f'page_refused {first + 1} "${{PIPESTATUS[-1]}}"; '
+                    script[last + 1] = check + script[last + 1]
+        elif language == "powershell":
+            if session is None:
+                path = folder / f"line-{block.line}.ps1"
+                session = sessions[path] = [POWERSHELL_PRELUDE] + [""] * page_length
+                script[block.line - 1] = shlex.join(
+                    ["pwsh", "-NoProfile", "-NonInteractive", "-File", str(path)])
+            session[body] = block.lines
+    for path, lines in sessions.items():
+        path.write_text("\n".join(lines))
+    path = folder / "page.sh"
+    path.write_text(BASH_PRELUDE + "\n".join(script))
+    return path, bool(sessions)
+
+
+def find_powershell(folder):
+    """Returns the path of pwsh: the pinned version in the folder, or else the one on PATH."""
+    if folder is None:
+        return shutil.which("pwsh") or sys.exit("The page needs pwsh on PATH, or --powershell FOLDER.")
+    install = f'source "$1"; install_powershell "$2" >&2 || exit {SKIPPED}; printf %s "$pwsh"'
+    installed = subprocess.run(["bash", "-c", install, "-", ROOT / "tests/powershell/install.sh", folder],
+                               stdout=subprocess.PIPE, text=True)
+    return installed.stdout if installed.returncode == 0 else sys.exit(installed.returncode)
+
+
+def isolated_environment(scratch, programs, page):
+    environment = {name: value for name, value in os.environ.items()
+                   if not name.startswith(("FAILSIM_", "XDG_")) and name != "COMPUTERNAME"}
+    for name in "HOME", "TMPDIR":
+        environment[name] = str(scratch / name.lower())
+        os.mkdir(environment[name])
+    path = [str(Path(program).parent) for program in programs] + [os.environ["PATH"]]
+    return environment | {
+        "PATH": os.pathsep.join(path), "TYPED_PAGE": str(page), "BROWSER": "true", "NO_COLOR": "1",
+        "LC_ALL": "C.UTF-8", "PSModulePath": str(ROOT / "tools/powershell"),
+        "POWERSHELL_TELEMETRY_OPTOUT": "1", "POWERSHELL_UPDATECHECK": "Off"}
+
+
+def run_script(script, directory, environment, seconds):
+    """Returns whether the script succeeded in time. Ends its background jobs."""
+    bash = subprocess.Popen(["bash", script], cwd=directory, env=environment, stdin=subprocess.DEVNULL,
+                            start_new_session=True)
+    try:
+        return bash.wait(seconds) == 0
+    except subprocess.TimeoutExpired:
+        print(f"{environment['TYPED_PAGE']}: not finished after {seconds} s", file=sys.stderr)
+        return False
+    finally:
+        try:
+            os.killpg(bash.pid, signal.SIGKILL)
+        except ProcessLookupError:
+            pass  # The script has ended and left no job.
+        bash.wait()
+
+
+def stop_clusters(failsim, scratch, environment):
+    """Stops the clusters that the page left running, and returns their directories."""
+    listed = subprocess.check_output([failsim, "ps", "--output", "json"], env=environment)
+    running = {Path(cluster["directory"]) for cluster in json.loads(listed)}
+    # A page that sets XDG_STATE_HOME has clusters which this `ps` does not list.
+    running |= {endpoints.parent for endpoints in scratch.rglob("endpoints.json")}
+    for directory in running:
+        subprocess.run([failsim, "down", "--dir", directory], env=environment)
+    return running
+
+
+def main():
+    parser = argparse.ArgumentParser("type-page", description=__doc__,
+                                     formatter_class=argparse.RawTextHelpFormatter)
+    parser.add_argument("failsim", type=lambda path: Path(path).absolute(), help="the program")
+    parser.add_argument("page", type=Path, help="a Markdown file")
+    parser.add_argument("--twice", action="store_true", help="type the page again in the same directory")
+    parser.add_argument("--powershell", metavar="FOLDER", help="install pwsh there, instead of using PATH")
+    parser.add_argument("--timeout", metavar="SECONDS", type=float, default=120, help="for typing it once")
+    options = parser.parse_args()
+    signal.signal(signal.SIGTERM, lambda *_: sys.exit(1))
+
+    prose, blocks = fences.split(options.page.read_text())
+    if errors := sorted(format_errors(prose, blocks)):
+        sys.exit("\n".join(f"{options.page}:{line}: {message}" for line, message in errors))
+
+    with tempfile.TemporaryDirectory(prefix="page-") as name:
+        scratch = Path(name)
+        script, needs_powershell = write_script(blocks, len(prose), scratch)
+        programs = [options.failsim] + ([find_powershell(options.powershell)] if needs_powershell else [])
+        environment = isolated_environment(scratch, programs, options.page)
+        (scratch / "work").mkdir()
+        for _ in range(2 if options.twice else 1):
+            try:
+                passed = run_script(script, scratch / "work", environment, options.timeout)
+            finally:
+                left_running = stop_clusters(options.failsim, scratch, environment)
+            if not passed:
+                sys.exit(1)
+            if left_running:
+                sys.exit(f"{options.page}: leaves a cluster running; end with `failsim down --purge`")
+
+
+if __name__ == "__main__":
+    main()
