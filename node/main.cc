@@ -104,7 +104,7 @@ int format(const FormatOptions& options) {
     return refuse({Code::kNodeNotFound,
                    "The bootstrap file " + options.bootstrap_file + " has no node " +
                        std::to_string(options.node) + ".",
-                   "Give the number of a node it has."});
+                   "Give the number of a node that is listed in that file."});
   }
   std::error_code failure;
   std::filesystem::create_directories(options.directory, failure);
@@ -143,8 +143,8 @@ int dump(const DumpOptions& options) {
 
 std::optional<Error> misplaced(const std::string& directory, const std::string& why) {
   return Error{Code::kInvalidData,
-               "The store in " + directory + " does not belong here: " + why + ".",
-               "Put each node's directory back to its own place, or format a new store."};
+               "The cluster database in " + directory + " does not belong here: " + why + ".",
+               "Move each node's directory back to its original place, or format a new database."};
 }
 
 // A directory that was copied or moved must not vote or run guests under a name that is not its
@@ -152,7 +152,7 @@ std::optional<Error> misplaced(const std::string& directory, const std::string& 
 std::optional<Error> wrong_store(const std::string& directory, const StoreIdentity& identity) {
   if (!is_witness(identity.node) &&
       store_of_node(identity.bootstrap, identity.node) != identity.store_id) {
-    return misplaced(directory, "it is not the store its cluster was formed with for " +
+    return misplaced(directory, "it is not the database that the cluster was created with for " +
                                     node_name(identity.node));
   }
   const auto path = std::filesystem::absolute(directory).lexically_normal();
@@ -160,15 +160,15 @@ std::optional<Error> wrong_store(const std::string& directory, const StoreIdenti
   const std::string place_name = place.filename().string();
   const bool is_named = place_name.starts_with("node-") || place_name.ends_with("-witness");
   if (is_named && place_name != node_name(identity.node)) {
-    return misplaced(directory, "it is the one of " + node_name(identity.node));
+    return misplaced(directory, "it belongs to " + node_name(identity.node));
   }
   const std::string bootstrap_file = (place.parent_path() / "bootstrap.json").string();
   if (!std::filesystem::exists(bootstrap_file)) return std::nullopt;
   const auto bootstrap = read_bootstrap(bootstrap_file);
   if (!bootstrap) return bootstrap.error();
   if (bootstrap.value().cluster_id() != identity.bootstrap.cluster_id()) {
-    return misplaced(directory, "it is of the cluster '" + identity.bootstrap.cluster_name() +
-                                    "', not of the one described in " + bootstrap_file);
+    return misplaced(directory, "it belongs to the cluster '" + identity.bootstrap.cluster_name() +
+                                    "', not to the one described in " + bootstrap_file);
   }
   return std::nullopt;
 }
@@ -205,8 +205,9 @@ int run(const RunOptions& options) {
     config.tls = certificate.take();
   }
   if (!std::filesystem::is_directory(options.directory)) {
-    return refuse({Code::kNotFound, "There is no node directory " + options.directory + ".",
-                   "Format a store there with 'failsim-node format', or check the path."});
+    return refuse(
+        {Code::kNotFound, "There is no node directory " + options.directory + ".",
+         "Create a cluster database there with 'failsim-node format', or check the path."});
   }
   auto lock = DirectoryLock::acquire(options.directory, "a node");
   if (!lock) return refuse(lock.error());
@@ -257,49 +258,54 @@ int main_of(int argc, char** argv) {
   app.require_subcommand(1);
 
   FormatOptions format_options;
-  CLI::App* const format_verb = app.add_subcommand("format", "Format the store of a node, once");
+  CLI::App* const format_verb =
+      app.add_subcommand("format", "Create a node's copy of the cluster database");
   format_verb->add_option("--dir", format_options.directory, "Directory of the node")->required();
   format_verb->add_option("--node", format_options.node, "Number of the node")->required();
   format_verb
       ->add_option("--bootstrap", format_options.bootstrap_file, "The cluster's bootstrap.json")
       ->required();
   format_verb->add_flag("--added", format_options.is_added,
-                        "Of a node or witness that the cluster was not formed with");
+                        "Format for a node or witness that is added to an existing cluster");
 
   DumpOptions dump_options;
   CLI::App* const dump_verb = app.add_subcommand(
-      "dump", "Write what the store of a node holds into a file, as the beginning of a recording");
+      "dump", "Write a node's cluster database to a file, in the format that starts a recording");
   dump_verb->add_option("--dir", dump_options.directory, "Directory of the node")->required();
-  dump_verb->add_option("--to", dump_options.file, "The file")->required();
+  dump_verb->add_option("--to", dump_options.file, "The file to write")->required();
 
   RunOptions run_options;
   CLI::App* const run_verb = app.add_subcommand("run", "Run a node in the foreground");
   run_verb->add_option("--dir", run_options.directory, "Directory of the node")->required();
-  run_verb->add_option("--token-file", run_options.token_file, "File with the interface's token")
+  run_verb
+      ->add_option("--token-file", run_options.token_file,
+                   "File that contains the token of the HTTP API")
       ->required();
   run_verb->add_option("--volume", run_options.volume, "ADDRESS:PORT of the shared volume")
       ->required();
   run_verb->add_option("--subnet", run_options.subnet,
-                       "127.X.Y where the cluster lives, if not where it was formatted");
+                       "The cluster's subnet (127.X.Y), if it has changed since formatting");
   run_verb->add_option("--instance", run_options.instance,
-                       "Number of this start, by which its end is reported");
+                       "Instance number of this process, used to report its exit");
   run_verb->add_flag("--record", run_options.record,
                      "Record every event in the node's directory, for 'failsim replay'");
   run_verb
       ->add_option("--record-limit", run_options.record_limit_bytes,
-                   "Bytes of a recording, at which it stops [268435456]")
+                   "Maximum size of a recording in bytes [268435456]")
       ->check(CLI::PositiveNumber);
 
-  CLI::Option* const forced =
-      run_verb->add_flag("--force-quorum", run_options.forces_quorum,
-                         "What this store holds is the cluster from now on");
+  CLI::Option* const forced = run_verb->add_flag(
+      "--force-quorum", run_options.forces_quorum,
+      "Force quorum: this node's copy of the cluster database becomes authoritative");
   run_verb
       ->add_flag("--prevent-quorum", run_options.prevents_quorum,
-                 "Join a cluster that runs, and form none")
+                 "Prevent quorum: join a running cluster, but never form one")
       ->excludes(forced);
-  run_verb->add_option("--backup", run_options.backup_file, "Force it with this backup instead")
+  run_verb
+      ->add_option("--backup", run_options.backup_file,
+                   "Force quorum with this backup instead of the node's own database")
       ->needs(forced);
-  run_verb->add_flag("--faults", run_options.faults, "Let faults be injected into this process");
+  run_verb->add_flag("--faults", run_options.faults, "Allow fault injection into this process");
   run_verb
       ->add_option("--api-socket", run_options.api_socket,
                    "Descriptor of an inherited socket that listens for the HTTP interface")
@@ -336,7 +342,7 @@ int main(int argc, char** argv) {
     return failsim::node::main_of(argc, argv);
   } catch (const std::exception& exception) {
     failsim::node::log(failsim::node::Level::kError,
-                       std::string("The process cannot go on: ") + exception.what());
+                       std::string("The process cannot continue: ") + exception.what());
     return failsim::node::kExitRefused;
   }
 }

@@ -12,14 +12,15 @@ namespace failsim {
 inline Result<Recording> read_backup(const std::string& path, const pb::Bootstrap& cluster) {
   Result<Recording> backup = Recording::read(path);
   if (!backup) {
-    return Error{backup.error().code, "That is no whole backup. " + backup.error().message,
+    return Error{backup.error().code,
+                 "The file is not a complete backup. " + backup.error().message,
                  "Give a file that 'failsim backup' wrote."};
   }
   const pb::Bootstrap of_backup = backup.value().config().bootstrap;
   if (of_backup.cluster_id() == cluster.cluster_id()) return backup;
   return Error{Code::kInvalidData,
                path + " is a backup of another cluster, called '" + of_backup.cluster_name() + "'.",
-               "A backup goes back into the cluster that it was taken from."};
+               "A backup can be restored only to the cluster that it was taken from."};
 }
 
 }  // namespace failsim

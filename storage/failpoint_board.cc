@@ -74,10 +74,9 @@ struct FailpointBoard::Shared {
 
 Result<std::unique_ptr<FailpointBoard>> FailpointBoard::map(const std::string& path, int flags) {
   const auto failed = [&path] {
-    return Error{
-        Code::kWriteFault,
-        "The file of the named points, " + path + ", cannot be used: " + std::strerror(errno) + ".",
-        "See that its directory can be written to, or start with --no-faults."};
+    return Error{Code::kWriteFault,
+                 "The failpoint file, " + path + ", cannot be used: " + std::strerror(errno) + ".",
+                 "Make its directory writable, or start with --no-faults."};
   };
   const FileDescriptor file(::open(path.c_str(), O_RDWR | O_CREAT | O_CLOEXEC | flags, 0600));
   if (file.get() < 0 || ::ftruncate(file.get(), sizeof(Shared)) != 0) return failed();
@@ -115,8 +114,8 @@ std::optional<Error> FailpointBoard::arm(std::uint64_t id, const fault::Order& o
     return Error{Code::kClusterBusy,
                  std::to_string(kSlots) +
                      " failpoints were armed since the cluster was started; "
-                     "there is no room for another.",
-                 "Take the cluster down and up again."};
+                     "that is the limit.",
+                 "Restart the cluster: failsim down && failsim up --detach"};
   }
   const std::optional<fault::PointId> point = fault::find_point(order.on.from.names.front());
   assert(point.has_value());

@@ -22,7 +22,7 @@ std::string encoded(const pb::Observation& observation) {
 
 Error damaged_observations(const std::string& path, const std::string& how) {
   return {Code::kInvalidData, "The observations '" + path + "' " + how + ".",
-          "Leave the file out; what it holds is not known then."};
+          "Remove the file to continue without the observations in it."};
 }
 
 }  // namespace

@@ -28,7 +28,7 @@ Result<Recording> Recording::read(const std::string& path) {
   if (!file) return file.error();
   if (file.value() == nullptr) {
     return Error{Code::kNotFound, "There is no recording " + path + ".",
-                 "A cluster is recorded with: failsim up --record"};
+                 "To record a cluster, start it with: failsim up --record"};
   }
   return RecordingDecoder().decode(file.value()->bytes(), file.value(), path);
 }
@@ -38,7 +38,7 @@ Result<Recording> RecordingDecoder::decode(std::string_view bytes,
                                            const std::string& path) {
   constexpr std::size_t kFrontBytes = kRecordingMagic.size() + 4;
   if (bytes.size() < kFrontBytes || !bytes.starts_with(kRecordingMagic)) {
-    return refused(path, "it does not begin as a recording does",
+    return refused(path, "it has no recording header",
                    "Name a file that 'failsim up --record' made.");
   }
   const std::uint32_t format = load_u32(bytes.substr(kRecordingMagic.size(), 4));
@@ -60,7 +60,7 @@ Result<Recording> RecordingDecoder::decode(std::string_view bytes,
         "Use an undamaged copy of it.");
   }
   if (!has_start_ || !is_start_whole()) {
-    return refused(path, "it ends before it says how the node began", "Use a whole copy of it.");
+    return refused(path, "it ends before the node's initial state", "Use a complete copy of it.");
   }
   recording_.torn_bytes_ = records.size() - scan.whole_bytes;
   return std::move(recording_);

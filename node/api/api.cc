@@ -70,14 +70,14 @@ Error not_now(Code code, NodeId self) {
   if (code == Code::kNoQuorum) {
     return {code,
             node_name(self) +
-                " is not in contact with a majority of the cluster's nodes, so what "
-                "it knows may be out of date.",
+                " is not in contact with a majority of the cluster's nodes, so its data may be out "
+                "of date.",
             "Start more nodes; 'failsim status' works without a quorum."};
   }
   if (code == Code::kNotReady) {
     return {code, "The cluster is electing a leader.", "Try again in a moment."};
   }
-  return {code, node_name(self) + " could not make sure that it is up to date.",
+  return {code, node_name(self) + " could not confirm that its data is up to date.",
           "Try again, or ask another node."};
 }
 
@@ -156,13 +156,13 @@ void Api::handle(const HttpRequest& request, Respond respond) {
     const auto other = delegates_.find(route.operation);
     if (other != delegates_.end()) return other->second(request, call->respond);
     if (!route.body.starts_with(kDeclaredAs)) {
-      return refuse(call, {Code::kNotFound, "This cluster does not offer that.",
-                           "GET /v1/openapi.json says what each request is for."});
+      return refuse(call, {Code::kNotFound, "This cluster does not support this request.",
+                           "GET /v1/openapi.json describes each request."});
     }
     return ask_declared(call, route.body.substr(kDeclaredAs.size()));
   }
   if (!allowed.empty()) {
-    HttpResponse other = refusal(405, "This path exists, but not with this method.");
+    HttpResponse other = refusal(405, "This path does not support this HTTP method.");
     if (allowed.find("GET") != std::string::npos) allowed += ", HEAD";
     other.allow = allowed;
     return respond(std::move(other));

@@ -40,11 +40,10 @@ json::array render(NodeId node, const std::vector<FaultInForce>& faults) {
 FaultDesk* Api::desk_or_refuse(const CallPtr& call) {
   FaultDesk* const desk = node_.fault_desk();
   if (desk == nullptr) {
-    refuse(call,
-           {Code::kInvalidState,
-            node_name(node_.self()) +
-                " was started with --no-faults, so no fault can be injected into it.",
-            "Start the cluster again without that: failsim down && failsim up --detach"});
+    refuse(call, {Code::kInvalidState,
+                  node_name(node_.self()) +
+                      " was started with --no-faults, so no fault can be injected into it.",
+                  "Restart the cluster without that option: failsim down && failsim up --detach"});
   }
   return desk;
 }

@@ -124,7 +124,8 @@ void Api::request_state_change(const CallPtr& call) {
   const std::string timeout = arguments.text("timeout");
   const auto requested = requested_state_of_text(asked);
   if (!requested)
-    arguments.refuse("The argument 'requested_state' is no state a job can be asked for.");
+    arguments.refuse(
+        "The argument 'requested_state' is not a state that can be requested for a job.");
   if (!accepts(call, arguments)) return;
   const auto job = parse_number(call->names[0], kNoLimit);
   if (!job) return refuse(call, no_such_job(call->names[0]));

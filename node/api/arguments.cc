@@ -139,7 +139,7 @@ std::string Arguments::text(std::string_view name, std::string fallback) {
   const boost::json::value* value = find(name);
   if (value == nullptr) return fallback;
   if (const auto* text = value->if_string()) return std::string(text->data(), text->size());
-  refuse("The argument '" + std::string(name) + "' has to be a text.");
+  refuse("The argument '" + std::string(name) + "' has to be a string.");
   return fallback;
 }
 
@@ -158,7 +158,7 @@ std::vector<std::string> Arguments::required_texts(std::string_view name) {
     }
     if (texts.size() == value->get_array().size()) return texts;
   }
-  refuse("The argument '" + std::string(name) + "' has to be a list of texts.");
+  refuse("The argument '" + std::string(name) + "' has to be a list of strings.");
   return {};
 }
 
@@ -209,7 +209,7 @@ std::string Arguments::required_scalar(std::string_view name) {
   if (value != nullptr && (value->is_int64() || value->is_uint64())) {
     return boost::json::serialize(*value);
   }
-  refuse("The argument '" + std::string(name) + "' has to be a text or a whole number.");
+  refuse("The argument '" + std::string(name) + "' has to be a string or a whole number.");
   return "";
 }
 

@@ -26,18 +26,23 @@ struct Metric {
   bool is_ms = false;
 };
 constexpr Metric kMetrics[] = {
-    {"progress_percent", "How far it is; never falls.", "migration_progress"},
-    {"rounds", "Rounds of pre-copy that have ended.", "rounds"},
+    {"progress_percent", "Progress of the migration; never decreases.", "migration_progress"},
+    {"rounds", "Completed pre-copy rounds.", "rounds"},
     {"sent_bytes", "Bytes sent.", "bytes_sent"},
-    {"remaining_bytes", "Bytes to be sent, as far as it is known now.", "bytes_remaining"},
-    {"dirty_bytes_per_second", "What the guest writes at full speed.", "dirty_bytes_per_second"},
-    {"working_set_bytes", "In so much memory.", "working_set_bytes"},
-    {"link_bytes_per_second", "What the link carries.", "sent_bytes_per_second"},
-    {"throttle_percent", "Of the guest's time taken from it.", "throttle_percent"},
-    {"expected_total_seconds", "Of the whole; 0 = not known yet.", "expected_total_ms", true},
-    {"expected_downtime_seconds", "Of a switch; 0 = not known yet.", "expected_downtime_ms", true},
-    {"total_seconds", "How long it took; 0 = it goes on.", "total_ms", true},
-    {"downtime_seconds", "How long the guest stood still.", "downtime_ms", true},
+    {"remaining_bytes", "Estimated bytes that remain to be sent.", "bytes_remaining"},
+    {"dirty_bytes_per_second", "Rate at which the unthrottled guest dirties memory.",
+     "dirty_bytes_per_second"},
+    {"working_set_bytes", "Size of the memory that the guest writes to.", "working_set_bytes"},
+    {"link_bytes_per_second", "Measured throughput of the migration link.",
+     "sent_bytes_per_second"},
+    {"throttle_percent", "Share of the guest's CPU time removed by throttling.",
+     "throttle_percent"},
+    {"expected_total_seconds", "Predicted duration; 0 if not known yet.", "expected_total_ms",
+     true},
+    {"expected_downtime_seconds", "Predicted downtime; 0 if not known yet.", "expected_downtime_ms",
+     true},
+    {"total_seconds", "Duration of the migration; 0 while it is in progress.", "total_ms", true},
+    {"downtime_seconds", "How long the guest was paused.", "downtime_ms", true},
 };
 
 std::string in_seconds(std::int64_t milliseconds) {
@@ -57,9 +62,10 @@ void add_migration(const json::object& migration, Exposition& out) {
     out.add("failsim_migration_" + std::string(metric.name), metric.help, of,
             metric.is_ms ? in_seconds(number) : std::to_string(number));
   }
-  out.add("failsim_migration_under_way", "1 while it goes on.", of,
+  out.add("failsim_migration_under_way", "1 while the migration is in progress.", of,
           !migration.at("is_complete").as_bool());
-  out.add("failsim_migration_not_converging", "1 if the rest will not fit the downtime limit.", of,
+  out.add("failsim_migration_not_converging",
+          "1 if the remaining memory cannot be sent within the downtime limit.", of,
           !label("not_converging").empty());
 }
 
@@ -79,32 +85,34 @@ void NodeMetrics::count_events(const ClusterState& state) {
 Exposition NodeMetrics::read(NodeService& node) {
   Exposition out;
   const QuorumView quorum = node.quorum();
-  out.add("failsim_info", "Who answers.",
+  out.add("failsim_info", "The cluster, node and version that serve these metrics.",
           labels({{"cluster", node.state().cluster().name()},
                   {"node", node_name(node.self())},
                   {"version", FAILSIM_VERSION}}),
           1);
-  out.add("failsim_leader", "1 if this node leads.", "", node.leader() == node.self());
+  out.add("failsim_leader", "1 if this node is the leader.", "", node.leader() == node.self());
   out.add("failsim_quorum", "1 if this node is in contact with a quorum.", "", node.has_quorum());
-  out.add("failsim_quorum_votes_needed", "Votes that are a quorum.", "", quorum.needed);
-  out.add("failsim_quorum_votes_present", "Votes that this node hears.", "", quorum.present);
+  out.add("failsim_quorum_votes_needed", "Votes needed for quorum.", "", quorum.needed);
+  out.add("failsim_quorum_votes_present", "Votes that are reachable from this node.", "",
+          quorum.present);
   for (const QuorumView::Seat& seat : quorum.seats) {
-    out.add("failsim_member_heard", "1 if its heartbeats reach this node.",
+    out.add("failsim_member_heard", "1 if the member's heartbeats reach this node.",
             labels({{"member", node_name(seat.id)}}), seat.is_present);
   }
   for (const auto& counter : render::transport(node.transport_counters())) {
     out.add("failsim_transport_" + std::string(counter.key()) + "_total",
-            "Since this process began.", "", counter.value().as_uint64());
+            "Transport counter, since this process started.", "", counter.value().as_uint64());
   }
   if (const std::optional<LogFigures> log = node.log_figures()) {
-    out.add("failsim_log_term", "Rises with every election.", "", log->term);
-    out.add("failsim_log_commit_index", "The last entry known to be agreed.", "",
-            log->commit_index);
-    out.add("failsim_log_entries", "Entries that this node keeps.", "", log->entries);
-    out.add("failsim_store_bytes", "The files of this node's database.", "", log->store_bytes);
+    out.add("failsim_log_term", "The Raft term, which rises with every election.", "", log->term);
+    out.add("failsim_log_commit_index", "Index of the last Raft log entry known to be committed.",
+            "", log->commit_index);
+    out.add("failsim_log_entries", "Raft log entries that this node keeps.", "", log->entries);
+    out.add("failsim_store_bytes", "Size of this node's copy of the cluster database.", "",
+            log->store_bytes);
   }
   if (const FaultDesk* desk = node.fault_desk()) {
-    out.add("failsim_faults_active", "Faults that this node performs.", "",
+    out.add("failsim_faults_active", "Active faults in this node's process.", "",
             desk->in_force().size());
   }
   count_events(node.state());
@@ -112,8 +120,7 @@ Exposition NodeMetrics::read(NodeService& node) {
     out.add("failsim_events_total", "Events of the cluster.", labels({{"kind", kind.name}}),
             events_[std::string(kind.name)]);
   }
-  out.add("failsim_failovers_total", "Groups that were started anew after a failure.", "",
-          failovers_);
+  out.add("failsim_failovers_total", "Groups that were restarted after a failure.", "", failovers_);
   return out;
 }
 
@@ -121,9 +128,10 @@ void add_cluster_metrics(const ClusterState& state, const LiveByVm& live, Exposi
   for (const auto& [id, node] : state.nodes()) {
     const std::string of =
         labels({{"node", node->name()}, {"site", site_name(state.layout().site_of(id))}});
-    out.add("failsim_node_memory_bytes", "What its VMs may use.", of, node->memory_bytes());
-    out.add("failsim_node_memory_in_use_bytes", "What they use or have reserved.", of,
-            state.memory_in_use(id));
+    out.add("failsim_node_memory_bytes", "Memory of the node that is available to VMs.", of,
+            node->memory_bytes());
+    out.add("failsim_node_memory_in_use_bytes", "Memory that the node's VMs use or have reserved.",
+            of, state.memory_in_use(id));
   }
   std::map<std::uint32_t, std::uint64_t> by_state;
   std::map<MigrationState, std::uint64_t> by_phase;

@@ -122,7 +122,7 @@ json::array parameters_of(const HttpRoute& route) {
 }
 
 json::object refused() {
-  return {{"description", "refused, or not now"},
+  return {{"description", "the request was rejected, or the cluster is temporarily unavailable"},
           {"content", content("application/json", reference("Refusal"))}};
 }
 
@@ -173,11 +173,12 @@ json::object openapi_document() {
   }
   return {
       {"openapi", "3.1.0"},
-      {"info", json::object{{"title", "failsim"},
-                            {"version", FAILSIM_VERSION},
-                            {"description", "A node of a failover cluster. Any node answers."},
-                            {"license",
-                             json::object{{"name", "Apache-2.0"}, {"identifier", "Apache-2.0"}}}}},
+      {"info",
+       json::object{
+           {"title", "failsim"},
+           {"version", FAILSIM_VERSION},
+           {"description", "A node of a failover cluster. Every node accepts every request."},
+           {"license", json::object{{"name", "Apache-2.0"}, {"identifier", "Apache-2.0"}}}}},
       {"servers", json::array{json::object{{"url", "/"}}}},
       {"security", json::array{json::object{{"token", json::array()}}}},
       {"paths", std::move(paths)},
@@ -185,12 +186,13 @@ json::object openapi_document() {
        json::object{
            {"schemas", schemas()},
            {"parameters",
-            json::object{{"RequestId",
-                          json::object{{"name", "Request-Id"},
-                                       {"in", "header"},
-                                       {"description",
-                                        "CLIENT:SEQUENCE; the same again returns the first answer"},
-                                       {"schema", json::object{{"type", "string"}}}}}}},
+            json::object{
+                {"RequestId",
+                 json::object{{"name", "Request-Id"},
+                              {"in", "header"},
+                              {"description",
+                               "CLIENT:SEQUENCE; a repeated request returns the first response"},
+                              {"schema", json::object{{"type", "string"}}}}}}},
            {"securitySchemes",
             json::object{{"token", json::object{{"type", "http"}, {"scheme", "bearer"}}}}}}}};
 }

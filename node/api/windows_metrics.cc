@@ -98,7 +98,7 @@ struct Collected {
     const std::size_t groups = state.vms().size() + state.groups_without_vm().size();
     for (const auto& [id, node] : state.nodes()) {
       if (id != owner && groups * state.nodes().size() > kMostPairs) continue;
-      out.add(name_of("OwnerNode"), "1 for the node that owns it.",
+      out.add(name_of("OwnerNode"), "1 for the owner node.",
               labelled + "," + labels({{"node_name", node->name()}}), id == owner);
     }
   }
@@ -127,7 +127,7 @@ void collect_cluster(const ClusterState& state, Exposition& out) {
   const Collected cluster{state, out, "cluster", labels({{"name", state.cluster().name()}})};
   const NodeId witness = state.cluster().witness();
   cluster.add_properties(ObjectKind::kCluster, "", kOfCluster);
-  cluster.add("DynamicQuorumEnabled", "Whether nodes that are Down lose their votes.",
+  cluster.add("DynamicQuorumEnabled", "1 if nodes that are Down lose their votes.",
               has_dynamic_quorum(state));
   cluster.add("MaxNumberOfNodes", "How many nodes a cluster can have.", kLastNode);
   cluster.add("QuorumTypeValue", "1 without a witness, 2 with a file share, 3 with a disk.",
@@ -155,20 +155,20 @@ void collect_hyperv(const ClusterState& state, const pb::Node& host, Exposition&
     if (!holds_memory(*vm)) continue;
     const std::string of_vm = labels({{"vm", name}});
     const std::uint64_t bytes = assigned_memory(*vm);
-    out.add("windows_hyperv_dynamic_memory_vm_physical_bytes", "What it holds of this node.", of_vm,
-            bytes);
+    out.add("windows_hyperv_dynamic_memory_vm_physical_bytes",
+            "Physical memory assigned to the VM.", of_vm, bytes);
     out.add("windows_hyperv_dynamic_memory_vm_guest_visible_physical_memory_bytes",
-            "What its guest sees.", of_vm, bytes);
-    out.add("windows_hyperv_vid_physical_pages_allocated", "What it holds, in pages of 4 KiB.",
+            "Memory visible to the guest.", of_vm, bytes);
+    out.add("windows_hyperv_vid_physical_pages_allocated", "Pages of 4 KiB assigned to the VM.",
             of_vm, bytes / kBytesOfPage);
   }
   for (const auto& [word, vms] : health) {
     out.add("windows_hyperv_virtual_machine_health_total_count",
-            "VMs of this node; critical are those that were left Failed.",
+            "VMs of this node; a VM that was left Failed counts as critical.",
             labels({{"state", word}}), vms);
   }
   out.add("windows_hyperv_dynamic_memory_balancer_available_memory_bytes",
-          "What this node has left for VMs.", labels({{"balancer", "System Balancer"}}),
+          "Free memory for VMs on this node.", labels({{"balancer", "System Balancer"}}),
           state.memory_free(host));
 }
 

@@ -74,7 +74,7 @@ Result<FaultInForce> FaultDesk::heal(std::uint64_t id) {
   const std::optional<FaultInForce> fault = switchboard_.heal(id);
   if (!fault) {
     return Error{Code::kNotFound,
-                 "No fault " + std::to_string(id) + " is in force on " + node_name(self_) + ".",
+                 "No fault " + std::to_string(id) + " is active on " + node_name(self_) + ".",
                  "See 'failsim fault list'."};
   }
   note(pb::Request::NoteFault::HEALED, *fault);

@@ -45,7 +45,7 @@ Result<FaultInForce> Switchboard::inject(std::uint64_t id, const fault::Order& o
   if (healed_.contains(id)) {
     return Error{Code::kOperationAborted,
                  "The fault " + std::to_string(id) + " was healed on " + node_name(self_) + ".",
-                 "Inject it again under another number if it is still wanted."};
+                 "To inject it again, use another number."};
   }
   const Time until = now() + order.lease;
   if (Rule* const known = numbered(id)) {
@@ -53,7 +53,7 @@ Result<FaultInForce> Switchboard::inject(std::uint64_t id, const fault::Order& o
     former.lease = order.lease;
     if (former != order) {
       return Error{Code::kInvalidState,
-                   "The number " + std::to_string(id) + " is that of another fault on " +
+                   "The number " + std::to_string(id) + " is already used by another fault on " +
                        node_name(self_) + ": " + fault::to_text(known->fault.order) + ".",
                    "Choose another number."};
     }

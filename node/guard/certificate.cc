@@ -49,8 +49,8 @@ std::string key_path(const std::string& directory) {
 
 Error bad_certificate(const std::string& path, const std::string& why) {
   return {Code::kAccessDenied, "The certificate " + path + " cannot be used: " + why + ".",
-          "Remove certificate.pem and certificate-key.pem, so that new ones are made, or put "
-          "yours there."};
+          "Remove certificate.pem and certificate-key.pem, to have new ones generated, or replace "
+          "them with your own."};
 }
 
 std::string last_openssl_error() {

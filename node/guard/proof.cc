@@ -20,7 +20,7 @@ constexpr std::size_t kSealBytes = 16;
 std::string nonce() {
   std::array<unsigned char, kNonceBytes> bytes;
   if (RAND_bytes(bytes.data(), bytes.size()) != 1) {
-    throw std::runtime_error("OpenSSL has no random numbers.");
+    throw std::runtime_error("OpenSSL cannot generate random numbers.");
   }
   return {reinterpret_cast<const char*>(bytes.data()), bytes.size()};
 }

@@ -20,22 +20,23 @@ constexpr std::size_t kSecretBytes = 32;
 Error unusable(const std::string& path, const std::string& why) {
   return {Code::kAccessDenied,
           "The secret of the cluster, " + path + ", cannot be used: " + why + ".",
-          "See who may write to its directory; a cluster of your own is made with: failsim up"};
+          "Check the permissions of its directory, or create your own cluster with: failsim up"};
 }
 
 // Nothing if there is no such file.
 Result<std::optional<Secret>> read_secret(const std::string& path) {
   const FileDescriptor file(::open(path.c_str(), O_RDONLY | O_CLOEXEC | O_NOFOLLOW));
   if (file.get() < 0 && errno == ENOENT) return std::optional<Secret>();
-  if (file.get() < 0) return unusable(path, errno == ELOOP ? "it is a link" : std::strerror(errno));
+  if (file.get() < 0)
+    return unusable(path, errno == ELOOP ? "it is a symbolic link" : std::strerror(errno));
   struct stat found = {};
   if (::fstat(file.get(), &found) != 0) return unusable(path, std::strerror(errno));
-  if (!S_ISREG(found.st_mode)) return unusable(path, "it is no file");
+  if (!S_ISREG(found.st_mode)) return unusable(path, "it is not a regular file");
   if (found.st_uid != ::geteuid()) return unusable(path, "it belongs to another user");
   if ((found.st_mode & 077) != 0) return unusable(path, "other users may read it");
   std::array<char, kSecretBytes> key;
   if (::read(file.get(), key.data(), key.size()) != static_cast<ssize_t>(key.size())) {
-    return unusable(path, "it is cut short");
+    return unusable(path, "it is truncated");
   }
   return std::optional(Secret{{key.data(), key.size()}});
 }
@@ -49,7 +50,8 @@ Result<Secret> open_secret(const std::string& cluster_directory) {
   if (found.value()) return *found.value();
 
   std::array<unsigned char, kSecretBytes> key;
-  if (RAND_bytes(key.data(), key.size()) != 1) return unusable(path, "there are no random numbers");
+  if (RAND_bytes(key.data(), key.size()) != 1)
+    return unusable(path, "random numbers cannot be generated");
   // Whole before it has its name, which the first one gives.
   const std::string draft = path + ".new-" + std::to_string(::getpid());
   const FileDescriptor file(

@@ -9,7 +9,7 @@ namespace failsim::node {
 void Strangers::turned_away() {
   const std::uint64_t count = ++count_;
   if (!std::has_single_bit(count)) return;
-  log(Level::kWarning, "stranger: " + port_ + " was spoken to " + std::to_string(count) +
+  log(Level::kWarning, "stranger: " + port_ + " was contacted " + std::to_string(count) +
                            (count == 1 ? " time" : " times") +
                            " by a program that does not know the secret of this cluster");
 }

@@ -60,8 +60,8 @@ struct Commands::Child {
 
 void Commands::run(const Words& words, Done done) {
   if (running_ >= kMostCommands) {
-    return done(printed_of({Code::kClusterBusy, "Too many commands run at this node.",
-                            "Try again when one has ended."}));
+    return done(printed_of({Code::kClusterBusy, "Too many commands are running on this node.",
+                            "Try again when a command has finished."}));
   }
   const auto child = std::make_shared<Child>();
   child->done = std::move(done);
@@ -115,7 +115,7 @@ void Commands::await(const std::shared_ptr<Child>& child) {
   --running_;
   if (ended < 0) return child->done(printed_of(system_error("wait for", config_.program)));
   if (!WIFEXITED(status)) {
-    return child->done(printed_of({Code::kOperationAborted, "The command did not come to its end.",
+    return child->done(printed_of({Code::kOperationAborted, "The command did not finish.",
                                    "Run it in a terminal, where it has no time limit."}));
   }
   child->done({WEXITSTATUS(status), content_of(child->output), content_of(child->messages)});

@@ -104,9 +104,9 @@ void Dashboard::get_stream(const HttpRequest& request, const Respond& respond) {
   if (arguments.has("since")) since = arguments.number("since", 0, kNoLimit);
   if (const auto error = arguments.finish()) return respond(response_of(*error));
   if (feed_.readers() >= kMostReaders) {
-    return respond(response_of({Code::kClusterBusy,
-                                "The stream of this node has all the readers that it takes.",
-                                "Read that of another node."}));
+    return respond(
+        response_of({Code::kClusterBusy, "This node has reached its limit of stream clients.",
+                     "Connect to another node."}));
   }
   if (request.upgrade.empty()) return feed_.add(std::make_shared<OneAnswer>(respond), {});
   HttpResponse response;
@@ -140,7 +140,7 @@ void Dashboard::redeem_ticket(const HttpRequest& request, const Respond& respond
   if (const auto error = arguments.finish()) return respond(response_of(*error));
   const auto key = tickets_.redeem(ticket, ticket_time());
   if (key) return respond({200, json::serialize(json::object{{"key", *key}})});
-  respond(response_of({Code::kAccessDenied, "This link was used before, or is out of date.",
+  respond(response_of({Code::kAccessDenied, "This link has expired or was already used.",
                        "Get a new one with: failsim ui"}));
 }
 
@@ -154,8 +154,8 @@ void Dashboard::run_command(const HttpRequest& request, const Respond& respond) 
       (effect == CommandEffect::kReads ||
        stage_.describe()[effect == CommandEffect::kAsks ? "may_ask" : "may_break"] == true);
   if (!is_allowed) {
-    return respond(response_of({Code::kAccessDenied, "This command is not run over HTTP here.",
-                                "The page of the HTTP interface says which are."}));
+    return respond(response_of({Code::kAccessDenied, "This command cannot be run over HTTP here.",
+                                "For the commands that can, see: failsim help --markdown http"}));
   }
   stage_.run(words, [respond](const Printed& printed) {
     respond({200, json::serialize(json::object{{"exit", printed.exit},

@@ -93,7 +93,7 @@ void LiveStage::list_faults() {
     is_listing_ = false;
     boost::system::error_code failure;
     faults_ = boost::json::parse(printed.output, failure);
-    faults_error_ = failure ? "The faults in force are not known: " + printed.messages : "";
+    faults_error_ = failure ? "The active faults cannot be listed: " + printed.messages : "";
   });
 }
 
@@ -111,7 +111,8 @@ void LiveStage::write_scenario(std::function<void(Result<std::string>)> done) {
     const auto text = read_file(folder + "/saved/scenario.yaml");
     std::error_code failure;
     fs::remove_all(folder, failure);
-    if (failure) log(Level::kWarning, "page: " + folder + " is left: " + failure.message());
+    if (failure)
+      log(Level::kWarning, "page: " + folder + " could not be removed: " + failure.message());
     if (!text) return done(text.error());
     if (!text.value()) return done(Error{Code::kInvalidState, printed.messages, ""});
     done(remarks_in(printed.messages) + *text.value());

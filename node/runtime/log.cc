@@ -59,8 +59,8 @@ void cut_if_full() {
   if (next < 0) return;
   ::dup2(next, STDERR_FILENO);
   ::close(next);
-  write_line(Level::kWarning,
-             "log: the lines before are in " + older + "; older ones are cut (ClusterLogSize)");
+  write_line(Level::kWarning, "log: earlier lines are in " + older +
+                                  "; older lines were discarded (ClusterLogSize)");
 }
 
 }  // namespace

@@ -101,7 +101,7 @@ void MemberLoop::tell_failure(const Event& event) {
   const auto* disk = std::get_if<StorageFailed>(&event);
   if (disk != nullptr) {
     return outside_.member_failed("its disk failed: " + disk->reason +
-                                  " Start it again when its disk is in order.");
+                                  " Restart the node when its disk is healthy.");
   }
   outside_.member_failed(effects_.trace.empty() ? "" : effects_.trace.back().text + ".");
 }

@@ -50,7 +50,7 @@ std::unique_ptr<ObservationLog> observation_log(const StoreIdentity& identity,
   auto created = ObservationLog::create(directory + "/" + observations_name(identity.starts),
                                         limit_bytes, identity.node, incarnation);
   if (created) return created.take();
-  log(Level::kWarning, "record: what guests do is not written down: " + created.error().message);
+  log(Level::kWarning, "record: guest activity is not recorded: " + created.error().message);
   return nullptr;
 }
 

@@ -73,8 +73,8 @@ void Recorder::end(const std::string& why) {
 
 void Recorder::stop(const std::string& why) {
   file_ = FileDescriptor();
-  log(Level::kWarning, "record: nothing more goes to " + path_ + ": " + why +
-                           " The node goes on; its next start is recorded again.");
+  log(Level::kWarning, "record: stopped recording to " + path_ + ": " + why +
+                           " The node keeps running, and recording resumes when it restarts.");
 }
 
 }  // namespace failsim::node

@@ -281,10 +281,11 @@ std::optional<Error> Runtime::open() {
   error_code failure;
   const auto address = boost::asio::ip::make_address(own, failure);
   if (!failure && !address.is_loopback()) {
-    return Error{Code::kInvalidParameter,
-                 node_name(self_) + " does not listen on " + own +
-                     ": its connections are not encrypted, and stay on this machine.",
-                 "Form the cluster with loopback addresses, as 'failsim up' does."};
+    return Error{
+        Code::kInvalidParameter,
+        node_name(self_) + " does not listen on " + own +
+            ": connections between nodes are not encrypted, so they must stay on this machine.",
+        "Form the cluster with loopback addresses, as 'failsim up' does."};
   }
   if (auto error = open_transport()) return error;
   if (auto error = open_hypervisor()) return error;
@@ -461,7 +462,7 @@ void Runtime::member_failed(const std::string& reason) {
     return end(error ? kExitStorageFailed : kExitDone);
   }
   log(Level::kError,
-      node_name(self_) + " takes no part any more and ends when its lease is over: " + reason);
+      node_name(self_) + " has left the cluster and exits when its lease expires: " + reason);
   await_lease_end();
 }
 

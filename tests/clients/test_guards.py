@@ -86,7 +86,7 @@ def test_a_script_that_takes_too_much_memory_is_ended(lab, powershell):
     answer = lab.session().run_cmd("powershell -c", ["""
         $bytes = [byte[]]::new(50MB); $native = [Runtime.InteropServices.Marshal]
         1..25 | ForEach-Object { $native::Copy($bytes, 0, $native::AllocHGlobal(50MB), 50MB) }; while ($true) {}"""])
-    assert (answer.status_code, answer.std_err) == (1, b"PowerShell was ended. It used more than 1 GiB of memory.\r\n")
+    assert (answer.status_code, answer.std_err) == (1, b"PowerShell was terminated. It used more than 1 GiB of memory.\r\n")
     assert lab.script("'again'") == ["again"]
 
 
@@ -101,7 +101,7 @@ def test_coverage(lab, powershell):
         answer = lab.session().run_cmd('powershell "try { Get-ADUser x } catch {}"')
     finally:
         (lab.directory / "strict").unlink()
-    assert answer.status_code == 1 and b"does not have the cmdlet Get-ADUser" in answer.std_err
+    assert answer.status_code == 1 and b"does not simulate the cmdlet Get-ADUser" in answer.std_err
 
 
 def test_without_powershell(tmp_path):
@@ -121,5 +121,5 @@ def test_without_powershell(tmp_path):
             answer = lab.session().run_cmd('powershell "Get-VM | Where-Object State -eq Off"')
             assert answer.status_code == 1 and b"dotnet tool install --global PowerShell" in answer.std_err
             loud = lab.soap(TRANSFER + "Get", CLUSTER + "Node", header=selectors(Colour="red"))
-            assert "this cluster is strict" in texts(loud, "Text")[0]
+            assert "this cluster runs in strict mode" in texts(loud, "Text")[0]
         assert lab.try_failsim("coverage").returncode != 0

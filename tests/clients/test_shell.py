@@ -100,4 +100,4 @@ def test_ansible_module(lab):
     (lab.home / "win_hello.ps1").write_text("#!powershell\n#Requires -Module Ansible.ModuleUtils.Legacy\nExit-Json @{}\n")
     done = ansible(lab, "-M", lab.home, "-m", "win_hello")
     assert done.returncode != 0
-    assert "need Windows itself, so give failsim's cmdlets to the module raw" in done.stdout
+    assert "need Windows itself, so run failsim's cmdlets with the 'raw' module" in done.stdout

@@ -155,7 +155,7 @@ TEST_F(Membership, ABackupBringsADeletedVmBackOnEveryNode) {
   cli::fs::resize_file(file, cli::fs::file_size(file) - 1);
   const Outcome cut = run(std::vector<std::string>{"restore", file});
   EXPECT_NE(cut.exit, 0);
-  EXPECT_NE((cut.out + cut.err).find("no whole backup"), std::string::npos) << cut.err;
+  EXPECT_NE((cut.out + cut.err).find("not a complete backup"), std::string::npos) << cut.err;
 }
 
 }  // namespace

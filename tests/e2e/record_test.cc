@@ -78,7 +78,8 @@ TEST_F(Recorded, AClusterIsHeldToTheInvariantsWhileItRunsAndAfterwards) {
   EXPECT_EQ(live.exit, 3) << live.err << "what goes on is not known";
   const json::object running = cli::parse_object(live.out).value_or(json::object{});
   EXPECT_TRUE(cli::array_in(running, "violations").empty()) << live.out;
-  EXPECT_NE(text_in(running, "known_until").find("goes on"), std::string::npos) << live.out;
+  EXPECT_NE(text_in(running, "known_until").find("is still running"), std::string::npos)
+      << live.out;
 
   ASSERT_EQ(run("node kill node-2").exit, 0);
   wait_for_restart_elsewhere("web", "node-2");
@@ -117,7 +118,7 @@ TEST_F(Recorded, AClusterThatWasNotRecordedFromItsBirthIsNotJudged) {
   ASSERT_EQ(run("down").exit, 0);
   const Outcome late = run("check " + directory_.string());
   EXPECT_EQ(late.exit, exit_code(Code::kInvalidState)) << late.err;
-  EXPECT_NE(late.err.find("what happened meanwhile is not known"), std::string::npos) << late.err;
+  EXPECT_NE(late.err.find("the history is incomplete"), std::string::npos) << late.err;
 }
 
 TEST_F(Recorded, TheClusterGoesOnBeingRecordedUntilItIsToldNotTo) {

@@ -216,7 +216,7 @@ TEST_F(OtherDirectory, WithALinkInItIsRefused) {
   cli::fs::create_directory_symlink(base_ / "elsewhere", directory_ / "volume");
   const Outcome outcome = run_text("up --detach");
   EXPECT_NE(outcome.exit, 0);
-  EXPECT_NE(outcome.err.find("volume is a link"), std::string::npos) << outcome.err;
+  EXPECT_NE(outcome.err.find("volume is a symbolic link"), std::string::npos) << outcome.err;
 }
 
 }  // namespace

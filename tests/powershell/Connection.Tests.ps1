@@ -24,7 +24,7 @@ Describe 'Connection' {
         Get-Cluster $far | Get-ClusterNode | Should -HaveCount 1
         Get-VM -ComputerName (Get-ClusterNode -Cluster far) | Should -BeNullOrEmpty
         $env:FAILSIM_CLUSTER = $null
-        { Get-Cluster -ErrorAction Stop } | Should -Throw 'Several clusters run: far, lab.*'
+        { Get-Cluster -ErrorAction Stop } | Should -Throw 'Several clusters are running: far, lab.*'
     }
 
     It 'goes to an address with the right certificate and token only' {
@@ -34,7 +34,7 @@ Describe 'Connection' {
         { Get-Cluster -ErrorAction Stop } | Should -Throw -ErrorId 'ERROR_ACCESS_DENIED,*'
         $env:FAILSIM_TOKEN_FILE = "$far/token"
         (Add-ClusterGroup remote).Cluster.Name | Should -Be 'far'
-        { Stop-ClusterNode node-1 -ErrorAction Stop } | Should -Throw 'Only the machine of a cluster*'
+        { Stop-ClusterNode node-1 -ErrorAction Stop } | Should -Throw '*only on the machine that runs the cluster*'
         $env:FAILSIM_ADDRESS = $address
         { Get-Cluster -ErrorAction Stop } | Should -Throw -ErrorId 'InvalidSetting,*'
     }

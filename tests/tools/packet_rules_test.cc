@@ -91,8 +91,8 @@ TEST_F(PacketRules, TheLinkOfTheVolumeHasNoClasses) {
   EXPECT_TRUE(is_cut(1, fault::kVolumeEnd, Traffic::kOther));
   EXPECT_TRUE(is_cut(fault::kVolumeEnd, 1, Traffic::kOther));
   EXPECT_THAT(filter(), HasSubstr("ip saddr 127.70.5.254 ip daddr 127.70.5.1 goto"));
-  EXPECT_THAT(refusal("link-cut node-1->volume class=data"), HasSubstr("no classes"));
-  EXPECT_THAT(refusal("link-reorder node-1->volume share=5%"), HasSubstr("no classes"));
+  EXPECT_THAT(refusal("link-cut node-1->volume class=data"), HasSubstr("no traffic classes"));
+  EXPECT_THAT(refusal("link-reorder node-1->volume share=5%"), HasSubstr("no traffic classes"));
   EXPECT_EQ(refusal("link-rate node-1->volume rate=1MiB/s"), "");
 }
 

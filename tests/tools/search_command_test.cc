@@ -80,7 +80,7 @@ TEST(SearchCommand, AScenarioThatCannotBeWrittenLeavesNoFolder) {
   EXPECT_EQ(refused.exit, 70) << refused.err;
   EXPECT_EQ(refused.err, "failsim: \"" + folder +
                              "/scenario.yaml\" cannot be written: File too large. Choose another "
-                             "folder, or make room. [ERROR_WRITE_FAULT]\n");
+                             "folder, or free some disk space. [ERROR_WRITE_FAULT]\n");
   EXPECT_TRUE(fs::is_empty(base.path()));
 }
 

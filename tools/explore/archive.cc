@@ -73,10 +73,12 @@ Result<std::vector<std::uint64_t>> read_seeds(const fs::path& file) {
 std::string readme_of(const Minimised& smallest, const Failure& failure) {
   std::string text = smallest.scenario.sentence + "\n\nFound by " +
                      (failure.replay.empty() ? failure.name : "`" + failure.replay + "`") +
-                     " and made smaller in " + history::counted(smallest.runs, "run");
-  text += smallest.is_minimal ? "; nothing of it can be left out.\n" : "; the time ran out.\n";
+                     " and minimized in " + history::counted(smallest.runs, "run");
+  text += smallest.is_minimal ? "; no step can be removed.\n" : "; the time ran out.\n";
   if (smallest.scenario.virtual_only) {
-    text += "\nVirtual only: what fails here depends on delays that the seed of the world draws.\n";
+    text +=
+        "\nVirtual only: the failure depends on random delays that are generated from the "
+        "simulation's seed.\n";
   }
   return text;
 }

@@ -152,7 +152,7 @@ void print_points(const Counts& coverage, std::ostream& out) {
   const auto cell = [&out](const std::string& text) {
     out << std::string(text.size() < 16 ? 16 - text.size() : 1, ' ') << text;
   };
-  out << "Named points, how often each was passed\n" << std::string(18, ' ');
+  out << "Failpoints, and how often each was reached\n" << std::string(18, ' ');
   for (const std::string_view stage : kStages) cell(std::string(stage));
   out << '\n';
   for (const std::string& point : points_to_pass()) {
@@ -198,7 +198,7 @@ void print_coverage(const Report& report, std::ostream& out) {
     print_count(count_of(report.coverage, one.key), one.what, out);
   }
   print_points(report.coverage, out);
-  out << "Invariants, how often each was put to the test\n";
+  out << "Invariants, and how often each was evaluated\n";
   for (const std::string_view label : invariant_labels()) {
     print_count(count_of(report.evaluations, label), label, out);
   }
@@ -232,8 +232,8 @@ std::optional<Error> merge(Report& into, const Report& more, const std::string& 
   if (into.parts.empty()) into.campaign = more.campaign;
   if (into.campaign != more.campaign) {
     return Error{Code::kInvalidData,
-                 source + " is of another campaign: " + show(more.campaign) + ", and before it " +
-                     show(into.campaign) + ".",
+                 source + " belongs to another campaign: " + show(more.campaign) +
+                     ", and before it " + show(into.campaign) + ".",
                  "Merge the parts of one campaign, all run with the same options."};
   }
   for (const std::uint64_t part : more.parts) {
@@ -300,7 +300,7 @@ Result<Report> report_from_json(const std::string& text, const std::string& sour
     // What the library says of it names a place in the library, which helps nobody.
   }
   return Error{Code::kInvalidData,
-               source + " is no whole result of `failsim explore --output json`.",
+               source + " is not a complete result of `failsim explore --output json`.",
                "Give the files that the shards have printed."};
 }
 
@@ -316,7 +316,7 @@ void print(const Report& report, bool requires_coverage, std::ostream& out, std:
       << " virtual seconds a second\n";
   for (const std::uint64_t part : missing_parts(report)) {
     err << "Part " << part_name(part, report.campaign)
-        << " is missing: what its seeds have shown is not known.\n";
+        << " is missing, so the results of its seeds are unknown.\n";
   }
   const Gaps missing = gaps(report.coverage, report.evaluations);
   if (!requires_coverage || missing.empty()) return;

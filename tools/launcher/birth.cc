@@ -105,7 +105,7 @@ void format_stores(const ClusterDirectory& directory, const ClusterDescription& 
   const auto format = [&](std::uint32_t id) {
     run_to_end({node_program, "format", "--dir", directory.node(id).string(), "--node",
                 std::to_string(id), "--bootstrap", directory.bootstrap_file().string()},
-               "Formatting the store of node-" + std::to_string(id),
+               "Creating the cluster database of node-" + std::to_string(id),
                "Correct that and run `failsim up` again.");
   };
   constexpr std::size_t kAtOnce = 4;  // most of it is waiting for the disk
@@ -140,7 +140,7 @@ fs::path executable_called(const std::string& name) {
   fail(Code::kNotFound,
        "The program " + name + " is missing: it belongs in " + beside.string() + " or " +
            installed.string() + ".",
-       "Build or install failsim as a whole.");
+       "Build or install all of failsim.");
 }
 
 }  // namespace
@@ -199,7 +199,8 @@ void check_birth(const ClusterDirectory& directory, const BirthOptions& options)
     const fs::path name = entry.path().filename();
     if (name == "lock" || name == "supervisor.log") continue;
     fail(Code::kAlreadyExists,
-         "The directory " + directory.path().string() + " is not empty and holds no cluster.",
+         "The directory " + directory.path().string() +
+             " is not empty and does not contain a cluster.",
          "Choose an empty directory with --dir.");
   }
 }
@@ -231,7 +232,7 @@ pb::Bootstrap bootstrap_in(const ClusterDirectory& directory) {
   const std::string text = read_file(directory.bootstrap_file()).value_or("");
   if (google::protobuf::util::JsonStringToMessage(text, &bootstrap).ok()) return bootstrap;
   fail(Code::kInvalidData, directory.bootstrap_file().string() + " is missing or damaged.",
-       "Put it back from a copy.");
+       "Restore it from a copy.");
 }
 
 Layout layout_in(const ClusterDirectory& directory) {
@@ -248,13 +249,13 @@ void make_member(const ClusterDirectory& directory, NodeId member) {
     fs::remove_all(beside, error);
     run_to_end({node_executable().string(), "format", "--added", "--dir", beside.string(), "--node",
                 std::to_string(member), "--bootstrap", directory.bootstrap_file().string()},
-               "Formatting the store of " + node_name(member),
+               "Creating the cluster database of " + node_name(member),
                "Correct that, then: failsim node start " + node_name(member));
     if (!error) fs::rename(beside / "db", place / "db", error);
     if (!error) fs::remove_all(beside, error);
   }
   if (error) {
-    fail(Code::kWriteFault, place.string() + " cannot be made: " + error.message() + ".",
+    fail(Code::kWriteFault, place.string() + " cannot be created: " + error.message() + ".",
          "Correct that, then: failsim node start " + node_name(member));
   }
   directory.set_evicted(member, false);

@@ -86,8 +86,9 @@ bool ClusterNetwork::knows_netem() const {
 
 std::optional<Error> ClusterNetwork::try_out() {
   if (::geteuid() != 0) {
-    return Error{Code::kAccessDenied, "Only root may make network namespaces for --netns.",
-                 "Run it as root, or leave --netns out: then the processes perform the faults."};
+    return Error{
+        Code::kAccessDenied, "Only root can create network namespaces for --netns.",
+        "Run it as root, or omit --netns to have the node processes simulate network faults."};
   }
   for (const auto& [program, package] :
        {std::pair("ip", "iproute2"), std::pair("tc", "iproute2"), std::pair("nft", "nftables")}) {

@@ -131,9 +131,9 @@ void FaultInjector::perform(const FaultPart& part, std::uint64_t id) {
 InjectedFault FaultInjector::plan(const fault::Order& order) {
   if (!order.kind->in_processes.is_performed) {
     fail(Code::kInvalidState,
-         "The fault " + std::string(order.kind->name) + " is not performed on processes: " +
+         "The fault " + std::string(order.kind->name) + " is not supported on real processes: " +
              std::string(order.kind->in_processes.reason) + ".",
-         order.kind->in_virtual.is_performed ? "The virtual world performs it: failsim simulate."
+         order.kind->in_virtual.is_performed ? "Use it in a simulation: failsim simulate."
                                              : "List the kinds of faults: failsim fault kinds");
   }
   if (const auto error = fault::network_refused(order, Seen(client_).layout())) fail(*error);
@@ -284,13 +284,14 @@ std::vector<NodeId> FaultInjector::survivable(std::vector<NodeId> nodes, Injecte
   }
   if (hit.empty()) {
     fail(Code::kInvalidState,
-         "The quorum cannot take " + std::string(fault.order.kind->name) + " of " + spared +
-             ": of " + counted(client_.directory().nodes().size(), "node") + " only " +
-             std::to_string(whole.size()) + (whole.size() == 1 ? " is whole." : " are whole."),
+         "The cluster would lose quorum with " + std::string(fault.order.kind->name) + " of " +
+             spared + ": only " + std::to_string(whole.size()) + " of " +
+             counted(client_.directory().nodes().size(), "node") +
+             (whole.size() == 1 ? " is healthy." : " are healthy."),
          "Heal a fault or start a node first, or leave --survivable out.");
   }
   if (!spared.empty()) {
-    fault.weakened = "Weakened to what the quorum can take: " + spared +
+    fault.weakened = "The fault was reduced to preserve quorum: " + spared +
                      (spared.find(',') == std::string::npos ? " is spared." : " are spared.");
   }
   return hit;
@@ -312,14 +313,14 @@ void FaultInjector::check_running(const fault::Order& order,
     if (part.node == 0) continue;
     if (stands_still(part.node)) {
       fail(Code::kNodeNotAvailable,
-           node_name(part.node) + " stands still, so " + std::string(order.kind->name) +
+           node_name(part.node) + " is frozen, so " + std::string(order.kind->name) +
                " cannot be injected there.",
-           "Heal that first. List active faults: failsim fault list");
+           "Heal that fault first. List active faults: failsim fault list");
     }
     if (is_running(part.node)) continue;
     fail(Code::kNodeDown,
          node_name(part.node) + " is not running, so " + std::string(order.kind->name) +
-             " cannot hit it.",
+             " cannot be injected there.",
          "Start it with: failsim node start " + node_name(part.node));
   }
   if (parts.empty()) {
@@ -369,7 +370,7 @@ json::array FaultInjector::heal(std::optional<std::uint64_t> id) {
     }
   }
   if (id && healed.empty()) {
-    fail(Code::kNotFound, "No fault " + std::to_string(*id) + " is in force.",
+    fail(Code::kNotFound, "No fault " + std::to_string(*id) + " is active.",
          "List active faults: failsim fault list");
   }
   return healed;
@@ -381,13 +382,13 @@ json::value FaultInjector::ask_node(std::uint32_t node, const std::string& metho
   const HttpAnswer answer =
       client_.ask(node, method, target, body.empty() ? "" : json::serialize(body), kNodeLimit);
   if (answer.transport == Transport::kRefused) {
-    fail(Code::kNodeDown, node_name(node) + " does not listen now.",
+    fail(Code::kNodeDown, node_name(node) + " is not accepting connections.",
          "List the nodes: failsim node list");
   }
   if (answer.transport != Transport::kAnswered) {
     // Killed while it was asked: its connections end before it does.
     if (!process || wait_until_gone(*process, kHealLimit)) {
-      fail(Code::kNodeDown, node_name(node) + " ended before it answered.",
+      fail(Code::kNodeDown, node_name(node) + " exited before it answered.",
            "List the nodes: failsim node list");
     }
     fail(Code::kConnectionRefused, node_name(node) + " does not answer: " + answer.detail + ".",

@@ -99,7 +99,7 @@ Error Gateway::not_started(const std::string& what) const {
   return {Code::kNodeNotAvailable,
           "The gateway for WinRM at " + at_.text() + " " + what + (last.empty() ? "." : ":" + last),
           "Its log is " + directory_.winrm_log().string() +
-              ". Any free port is taken by: failsim up --winrm 0"};
+              ". To use any free port, run: failsim up --winrm 0"};
 }
 
 }  // namespace failsim::cli

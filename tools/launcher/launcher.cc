@@ -38,11 +38,12 @@ class DirectoryLock {
     descriptor_ = ::open(directory.lock_file().c_str(), O_RDWR | O_CREAT | O_CLOEXEC | O_NOFOLLOW, 0600);
     if (descriptor_ < 0) {
       fail_errno("Opening " + directory.lock_file().string() + " failed",
-                 "Choose a directory that you may write.");
+                 "Choose a writable directory.");
     }
     if (::flock(descriptor_, LOCK_EX | LOCK_NB) == 0) return;
     ::close(descriptor_);
-    fail(Code::kAlreadyExists, "The cluster in " + directory.path().string() + " runs already.",
+    fail(Code::kAlreadyExists,
+         "The cluster in " + directory.path().string() + " is already running.",
          "Use it, stop it with `failsim down`, or choose another directory with --dir.");
   }
   ~DirectoryLock() { ::close(descriptor_); }
@@ -71,11 +72,12 @@ void refuse_contradiction(const LaunchOptions& options, const ClusterDescription
   if (options.birth.seed &&
       bootstrap_in(options.directory).cluster_id() != seeded_cluster_id(*options.birth.seed)) {
     fail_usage(there + " was not created with --seed " + std::to_string(*options.birth.seed) + ".",
-               "Leave the option out, or begin anew with --fresh.");
+               "Leave the option out, or create a new cluster with --fresh.");
   }
   if (!options.birth.properties.empty()) {
-    fail_usage(there + " exists already, and --set is for its birth.",
-               "So are --profile, --sites and --networks. Start it without them, then use: "
+    fail_usage(there + " already exists, and --set applies only at creation.",
+               "The same is true of --profile, --sites and --networks. Start the cluster without "
+               "them, then use: "
                "failsim property set cluster NAME VALUE");
   }
 }
@@ -91,8 +93,8 @@ bool kill_leftovers(const ClusterDirectory& directory) {
   for (const RunningChild& child : running->children) {
     if (wait_until_gone(child.process, kKillLimit)) continue;
     fail(Code::kTimeout,
-         child.name + " (process " + std::to_string(child.process.pid) + ") does not end.",
-         "See what holds it with: ps -o stat,wchan " + std::to_string(child.process.pid));
+         child.name + " (process " + std::to_string(child.process.pid) + ") does not exit.",
+         "See what blocks it with: ps -o stat,wchan " + std::to_string(child.process.pid));
   }
   remove_file(directory.processes_file());
   remove_file(directory.endpoints_file());
@@ -172,20 +174,20 @@ ClusterDescription make_or_take_up(const LaunchOptions& options) {
   for (const std::string& name : options.without) {
     std::erase(started, node_number(options.directory, name));
   }
-  if (started.empty()) fail_usage("--without leaves no node to start.", "Name fewer.");
+  if (started.empty()) fail_usage("--without leaves no node to start.", "Name fewer nodes.");
   for (const NodeId node : started) check_node_directory(options.directory, node);
   kill_leftovers(options.directory);
   options.directory.token();  // a cluster without one is of no use to its clients
   if (is_copy(options.directory, *found)) {
     found = settle_copy(options.directory, *found);
     std::cerr << "failsim: " << options.directory.path().string()
-              << " was copied: its cluster has addresses and a token of its own now.\n";
+              << " was copied: its cluster was given new addresses and a new token.\n";
   }
   if (const std::optional<std::string> taken = port_in_use(*found)) {
     fail(Code::kNodeNotAvailable,
          "The cluster in " + options.directory.path().string() + " cannot start: " + *taken +
              " is in use by another process.",
-         "End that process; `failsim ps` shows the clusters that run.");
+         "End that process; `failsim ps` lists the running clusters.");
   }
   return remembered(options, *found);
 }
@@ -195,12 +197,12 @@ void clear_ready_file(const fs::path& file) {
   std::error_code absent;
   const fs::file_status found = fs::symlink_status(file, absent);
   if (fs::exists(found) && !fs::is_regular_file(found)) {
-    fail_usage("--ready-file " + file.string() + " exists, and is no plain file.",
-               "Name one that may be replaced.");
+    fail_usage("--ready-file " + file.string() + " exists and is not a regular file.",
+               "Name a file that can be replaced.");
   }
   if (::access(file.parent_path().c_str(), W_OK) != 0) {
     fail_errno("--ready-file cannot be written in " + file.parent_path().string(),
-               "Name a file in a directory that you may write.");
+               "Name a file in a writable directory.");
   }
   remove_file(file);
 }
@@ -225,11 +227,14 @@ void check(const LaunchOptions& options) {
     check_birth(options.directory, options.birth);
   }
   if (!options.without.empty() && (!found || options.fresh)) {
-    fail_usage("--without is for a cluster that exists: a new one starts whole.", "Leave it out.");
+    fail_usage("--without applies only to an existing cluster: a new cluster starts all its nodes.",
+               "Leave it out.");
   }
   if (options.netns && options.outside) {
-    fail_usage("--listen and --netns exclude each other: a network of its own is reached by no "
-               "other machine.", "Leave one of them out.");
+    fail_usage(
+        "--listen and --netns cannot be combined: other machines cannot reach a private network "
+        "namespace.",
+        "Leave one of them out.");
   }
   if (options.winrm) remote_executable();
   if (!options.netns) return;
@@ -353,7 +358,7 @@ json::object launch_in_background(const LaunchOptions& options, Life life) {
     const ClusterDescription description = prepare(options);
     channel = fork_supervisor(options, description, life);
   }
-  set_interrupt_note("The cluster goes on starting; stop it with: failsim down --dir " +
+  set_interrupt_note("The cluster is still starting; stop it with: failsim down --dir " +
                      shell_word(options.directory.path().string()) + "\n");
   json::object endpoints = receive_report(channel, options.directory);
   set_interrupt_note("");

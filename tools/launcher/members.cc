@@ -33,7 +33,7 @@ json::object agreed_quorum(Client& client) {
     const std::optional<json::object> quorum = parse_object(answer.body);
     if (answer.status == 200 && quorum) return *quorum;
   }
-  fail(Code::kNoQuorum, "No node can tell who the members are now.",
+  fail(Code::kNoQuorum, "No node can report the current cluster membership.",
        "See what is missing: failsim explain quorum");
 }
 
@@ -50,7 +50,7 @@ void put_aside(Client& client, NodeId member) {
 void follow_members(Client& client, const std::string& asked_for) {
   const ClusterDirectory& directory = client.directory();
   if (!wait_for_votes(client)) {
-    fail(Code::kTimeout, "The cluster has agreed, and its votes have not changed yet.",
+    fail(Code::kTimeout, "The change was accepted, but the quorum votes have not changed yet.",
          "See what is missing: failsim explain quorum");
   }
   const std::vector<NodeId> known = directory.members();

@@ -50,7 +50,7 @@ Result<FileDescriptor> input_of(const std::string& script) {
   FileDescriptor input(::memfd_create("script", MFD_CLOEXEC));
   if (input.get() < 0) return refused("Opening a file in memory");
   if (auto error = append_all(input, "a file in memory", script)) return *error;
-  if (::lseek(input.get(), 0, SEEK_SET) != 0) return refused("Going back in a file in memory");
+  if (::lseek(input.get(), 0, SEEK_SET) != 0) return refused("Rewinding a file in memory");
   return input;
 }
 
@@ -81,7 +81,7 @@ Result<NetworkNamespace> NetworkNamespace::create() {
   // A thread has a namespace of its own as soon as it says so; its handle outlives the thread.
   std::thread([&made] {
     if (::unshare(CLONE_NEWNET) != 0) {
-      made = refused("Making a network namespace");
+      made = refused("Creating a network namespace");
     } else {
       made = open_file("/proc/thread-self/ns/net", O_RDONLY | O_CLOEXEC);
     }
@@ -128,8 +128,8 @@ std::optional<Error> NetworkNamespace::run(const std::vector<std::string>& comma
   if (WIFEXITED(status) && WEXITSTATUS(status) == 0) return std::nullopt;
   return Error{Code::kInvalidState,
                "The kernel or " + name + " refused a change of the cluster's network: " +
-                   (printed.empty() ? "it did not say why" : printed) + ".",
-               "Leave --netns out to have faults performed by the processes."};
+                   (printed.empty() ? "no reason was given" : printed) + ".",
+               "Omit --netns to have the node processes simulate network faults."};
 }
 
 }  // namespace failsim::cli

@@ -21,8 +21,8 @@ constexpr std::uint64_t kShortestQueue = 64 * 1024;  // bytes
 constexpr std::uint64_t kQueuesPerSecond = 10;       // a queue holds a tenth of one
 
 Error no_classes() {
-  return {Code::kInvalidParameter, "The link to the shared volume has no classes of traffic.",
-          "Leave class out."};
+  return {Code::kInvalidParameter, "The link to the shared volume has no traffic classes.",
+          "Omit the parameter class."};
 }
 
 // ---- from orders to treatments ------------------------------------------------------------------

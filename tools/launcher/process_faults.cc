@@ -89,9 +89,9 @@ std::optional<Error> terms_refused_by_processes(const fault::Order& order) {
   for (const fault::Term& term : order.terms) {
     if (term.action != fault::Term::Action::kPowerOff) continue;
     return Error{Code::kInvalidState,
-                 "A process cannot lose its power at a point: what it has written the kernel has "
-                 "already taken.",
-                 "Use kill, or the virtual world: failsim simulate."};
+                 "A real process cannot lose power at a failpoint, because the kernel has already "
+                 "accepted its writes.",
+                 "Use kill, or a simulation: failsim simulate."};
   }
   return std::nullopt;
 }
@@ -103,7 +103,7 @@ json::object ProcessFaults::inject(std::uint64_t id, const std::string& order_li
   const fault::Order& order = parsed.value();
   if (!order.kind->in_processes.by_launcher && !performs_on_packets(*order.kind)) {
     fail(Code::kInvalidState,
-         "The launcher does not perform the fault " + std::string(order.kind->name) + ".",
+         "The supervisor does not support the fault " + std::string(order.kind->name) + ".",
          "Use failsim and failsim-node of the same version.");
   }
   if (const auto refused = terms_refused_by_processes(order)) fail(*refused);
@@ -112,7 +112,7 @@ json::object ProcessFaults::inject(std::uint64_t id, const std::string& order_li
   const auto until = outside_.now() + clock_duration(lease);
   if (healed_.contains(id)) {
     fail(Code::kOperationAborted, "The fault " + std::to_string(id) + " was healed.",
-         "Inject it again if it is still wanted.");
+         "Inject it again if you still need it.");
   }
   for (Fault& known : faults_) {
     if (known.id != id || known.has_ended) continue;
@@ -147,7 +147,8 @@ std::vector<ProcessFaults::Victim> ProcessFaults::victims_of(const fault::Order&
     const std::optional<pid_t> process = outside_.process(child);
     if (!process) {
       fail(Code::kNodeDown,
-           child + " is not running, so " + std::string(order.kind->name) + " cannot hit it.",
+           child + " is not running, so " + std::string(order.kind->name) +
+               " cannot be injected there.",
            "List the nodes: failsim node list");
     }
     victims.push_back({child, *process});
@@ -211,8 +212,7 @@ void ProcessFaults::damage_stores(Fault& fault) {
   std::vector<std::filesystem::path> stores;
   for (const Victim& victim : fault.victims) stores.push_back(outside_.store(victim.child));
   if (effect == Effect::kSwapStores && stores.size() < 2) {
-    fail(Code::kInvalidParameter,
-         "The fault disk-swap needs two nodes: a store has no other place to go.",
+    fail(Code::kInvalidParameter, "The fault disk-swap needs two nodes, whose disks it exchanges.",
          "Name them, as in: disk-swap node-1,node-2");
   }
   for (const Victim& victim : fault.victims) {

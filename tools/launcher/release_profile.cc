@@ -42,7 +42,7 @@ std::vector<std::string> properties_of_release(const std::string& release) {
     properties.emplace_back("ClusSvcRegroupPruningTimeout=5");  // of every release
     return properties;
   }
-  fail_usage("--profile: there is none of '" + release + "'.",
+  fail_usage("--profile: there is no profile '" + release + "'.",
              "Choose 2012R2, 2016, 2019 or 2022.");
 }
 

@@ -95,9 +95,10 @@ class Resetting {
     // One round mends nearly everything, so the second follows without a pause.
     if (!is_nothing_left() && !comes_true(client_.limit(), [this] { return is_nothing_left(); })) {
       fail(Code::kTimeout,
-           "The cluster is not reset after " +
+           "The cluster has not finished resetting after " +
                show_duration_ms(static_cast<std::uint64_t>(client_.limit().count())) + ": " + left_,
-           "See it with `failsim status`, or begin anew: failsim down && failsim up --fresh");
+           "Check it with `failsim status`, or create a new cluster: failsim down && failsim up "
+           "--fresh");
     }
     remove_file(client_.directory().coverage_file());
     return {faults, nodes_.size(), groups_.size(), properties_.size()};
@@ -120,7 +121,7 @@ class Resetting {
     const auto running = client_.directory().supervised();
     if (!running) {
       fail(Code::kConnectionRefused, "Cluster " + client_.description().name + " does not run.",
-           "Begin anew with: failsim up --fresh --detach");
+           "Create a new cluster with: failsim up --fresh --detach");
     }
     chores_.clear();
     look_at_processes(*running);

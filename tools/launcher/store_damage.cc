@@ -42,7 +42,7 @@ std::optional<fs::path> newest(const fs::path& store, std::string_view extension
 class OpenFile {
  public:
   explicit OpenFile(const fs::path& path) : fd_(::open(path.c_str(), O_RDWR | O_CLOEXEC)) {
-    if (fd_ < 0) fail_errno("Opening " + path.string() + " failed", "Look at its directory.");
+    if (fd_ < 0) fail_errno("Opening " + path.string() + " failed", "Check its directory.");
   }
   OpenFile(const OpenFile&) = delete;
   OpenFile& operator=(const OpenFile&) = delete;
@@ -54,12 +54,12 @@ class OpenFile {
     bool is_done = ::pread(fd_, &byte, 1, at) == 1;
     byte ^= kBit;
     is_done = is_done && ::pwrite(fd_, &byte, 1, at) == 1;
-    if (!is_done) fail_errno("Changing a byte of a store failed", "Look at the disk.");
+    if (!is_done) fail_errno("Corrupting a byte of the cluster database failed", "Check the disk.");
   }
   void append(std::string_view bytes) const {
     const off_t end = ::lseek(fd_, 0, SEEK_END);
     if (end < 0 || ::write(fd_, bytes.data(), bytes.size()) != static_cast<ssize_t>(bytes.size())) {
-      fail_errno("Writing to a store failed", "Look at the disk.");
+      fail_errno("Writing to the cluster database failed", "Check the disk.");
     }
   }
 
@@ -68,7 +68,7 @@ class OpenFile {
 };
 
 [[noreturn]] void fail_missing(const fs::path& store, const std::string& what) {
-  fail(Code::kInvalidState, "The store in " + store.string() + " has " + what + ".",
+  fail(Code::kInvalidState, "The cluster database in " + store.string() + " has " + what + ".",
        "Let the cluster write something first, or damage another part.");
 }
 

@@ -1,4 +1,4 @@
-# Alert rules for Prometheus; see docs/how-to/monitoring.md. Every node tells of the whole cluster, hence "max by".
+# Alert rules for Prometheus; see docs/how-to/monitoring.md. Every node reports on the whole cluster, hence "max by".
 groups:
   - name: failover-cluster
     rules:
@@ -23,16 +23,16 @@ groups:
       - alert: ClusterDrainFailed
         expr: max by (job, name) (windows_mscluster_node_node_drain_status == 3)
         labels: {severity: warning}
-        annotations: {summary: "{{ $labels.name }} could not be emptied."}
+        annotations: {summary: "{{ $labels.name }} could not be drained."}
   - name: failsim
     rules:
       - alert: ClusterHasNoVoteToSpare
         expr: max by (job) (failsim_quorum_votes_present - failsim_quorum_votes_needed) == 0
         for: 1m
         labels: {severity: warning}
-        annotations: {summary: "The next voter that fails ends the quorum."}
+        annotations: {summary: "The cluster loses quorum if one more voter fails."}
       - alert: MigrationDoesNotConverge
         expr: max by (job, vm) (failsim_migration_not_converging * failsim_migration_under_way) == 1
         for: 30s
         labels: {severity: warning}
-        annotations: {summary: "{{ $labels.vm }} writes faster than its memory is sent."}
+        annotations: {summary: "{{ $labels.vm }} dirties memory faster than the live migration can copy it."}

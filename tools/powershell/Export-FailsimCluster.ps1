@@ -1,23 +1,23 @@
 <#
 .SYNOPSIS
-Writes a failover cluster as the file that `failsim whatif` and `failsim up --import` read.
+Exports a failover cluster to the file that `failsim whatif` and `failsim up --import` read.
 
 .DESCRIPTION
-It only reads: every cmdlet of the cluster that it calls is a Get. It needs the modules FailoverClusters and
+The script changes nothing: it calls only the Get cmdlets of the cluster. It needs the modules FailoverClusters and
 Hyper-V, and Windows PowerShell 5.1 or PowerShell 7. Run it on a node, as an administrator.
 
-The file has names, sizes of memory, owners and the settings that decide where VMs run. It has no addresses,
-paths, accounts or notes. Comments in it explain each field. What is left out is told as a warning: nodes that
+The file has names, memory sizes, owners and the settings that decide where VMs run. It has no addresses,
+paths, accounts or notes. Comments in it explain each field. A warning lists what is left out: nodes that
 are Down with their roles, and sites and networks beyond four.
 
 .PARAMETER Path
-The file to write, as UTF-8. Without it the lines are the output.
+The file to write, as UTF-8. Without it, the script writes to the pipeline.
 
 .PARAMETER Cluster
-The name of the cluster, if it is not that of this node.
+The name of the cluster, if it is not the local cluster.
 
 .PARAMETER Anonymize
-Replaces every name by a number: host1, vm1, switch1. -Verbose tells which is which.
+Replaces every name by a number: host1, vm1, switch1. -Verbose prints the mapping.
 
 .EXAMPLE
 .\Export-FailsimCluster.ps1 -Path cluster.yaml -Anonymize
@@ -31,24 +31,24 @@ $ErrorActionPreference = 'Stop'
 $MostOfEach = 4  # sites and networks
 $None = [uint32]::MaxValue
 $ClusterSettings = [ordered] @{
-    AutoBalancerLevel           = 'when a node counts as loaded'
+    AutoBalancerLevel           = 'the load at which VMs are moved off a node'
     AutoBalancerMode            = 'when VMs are balanced'
-    ClusterEnforcedAntiAffinity = '1: a VM stays off rather than share a node against its class names'
-    CrossSiteDelay              = 'milliseconds between heartbeats of two sites'
-    CrossSiteThreshold          = 'how many of those may be missed'
-    DrainOnShutdown             = '1: a node is emptied before it stops'
+    ClusterEnforcedAntiAffinity = '1: a VM stays off rather than violate anti-affinity'
+    CrossSiteDelay              = 'milliseconds between heartbeats across sites'
+    CrossSiteThreshold          = 'how many of these heartbeats may be missed'
+    DrainOnShutdown             = '1: a node is drained before it stops'
     DynamicQuorum               = '1: nodes that are Down lose their votes'
     GroupDependencyTimeout      = 'seconds that a role waits for those it depends on'
-    MaximumParallelMigrations   = 'migrations of a node at a time'
-    MinimumNeverPreemptPriority = 'VMs of this priority are never stopped for others'
-    MinimumPreemptorPriority    = 'VMs of this priority may have lower ones stopped'
+    MaximumParallelMigrations   = 'simultaneous live migrations per node'
+    MinimumNeverPreemptPriority = 'VMs of this priority are never preempted'
+    MinimumPreemptorPriority    = 'VMs of this priority may preempt lower ones'
     QuarantineDuration          = 'seconds that a node in quarantine may not join'
-    QuarantineThreshold         = 'failures an hour that put it there'
-    ResiliencyDefaultPeriod     = 'seconds that the VMs of a silent node are left alone'
-    ResiliencyLevel             = '2: every silent node gets that time'
+    QuarantineThreshold         = 'failures per hour after which a node is quarantined'
+    ResiliencyDefaultPeriod     = 'seconds before the VMs of an isolated node fail over'
+    ResiliencyLevel             = '2: every unreachable node is isolated first'
     RootMemoryReserved          = 'megabytes that each node keeps for itself; 4294967295: none'
     SameSubnetDelay             = 'milliseconds between heartbeats'
-    SameSubnetThreshold         = 'how many of those may be missed'
+    SameSubnetThreshold         = 'how many of these heartbeats may be missed'
 }
 # With what holds if they are not written.
 $GroupSettings = [ordered] @{
@@ -84,7 +84,7 @@ function Format-Name([string] $Kind, [string] $Name) {
         $new = $wanted
         for ($number = 2; $Taken[$Kind].ContainsKey($new); $number++) { $new = "$wanted $number" }
         if ($Anonymize) { Write-Verbose "$new is $Name" }
-        elseif ($new -cne $Name) { Write-Warning "'$Name' is called '$new' in the file: failsim takes no such name." }
+        elseif ($new -cne $Name) { Write-Warning "'$Name' is called '$new' in the file: failsim does not accept the original name." }
         $Called[$Kind][$Name] = $new
         $Taken[$Kind][$new] = $true
     }
@@ -146,10 +146,10 @@ function Format-Setting {
         foreach ($value in Get-Number $TheCluster $name) { "${name}: $value  # $($ClusterSettings[$name])" }
     }
     foreach ($site in Get-Field $TheCluster PreferredSite | Where-Object { $_ -in $Sites }) {
-        "PreferredSite: $(Format-Name site $site)  # goes on when the sites lose each other"
+        "PreferredSite: $(Format-Name site $site)  # keeps quorum when the sites are partitioned"
     }
     foreach ($node in $Nodes | Where-Object { $_.Id -eq (Get-Number $TheCluster LowerQuorumPriorityNodeId) }) {
-        "LowerQuorumPriorityNodeId: $(Format-Name host $node.Name)  # gives up its vote where votes could tie"
+        "LowerQuorumPriorityNodeId: $(Format-Name host $node.Name)  # loses its vote to break a tie"
     }
 }
 
@@ -240,25 +240,25 @@ $lines = @(
     "witness: $(Format-Witness)  # none, disk or share; a cloud witness is a share"
     Format-NameList sites site $Sites | ForEach-Object { "$_  # the fault domains of the type Site" }
     Format-NameList networks network @($Networks | Select-Object -First $MostOfEach) |
-        ForEach-Object { "$_  # those that carry heartbeats" }
+        ForEach-Object { "$_  # the networks that carry heartbeats" }
     ''
     '# Properties of the cluster, as Get-Cluster shows them.'
     'settings:'
     Format-Setting | ForEach-Object { "  $_" }
     ''
-    '# memory: all that is installed. state: up, unless it is paused. NodeWeight 0: it has no vote.'
+    '# memory: installed memory. state: up, unless it is paused. NodeWeight 0: it has no vote.'
     '# EnableVirtualSystemMigration 0: no live migration. VirtualSwitches: a VM runs only where its switch is.'
     'nodes:'
     $Nodes | ForEach-Object { "  $(Format-Node $_)" }
     ''
-    '# owner: its node now. memory: what it has now, or would start with. state: running, unless off, saved or paused.'
-    '# Priority: 3000 high, 2000 medium, 1000 low, 0 no automatic start. VirtualSwitch: that of its first adapter.'
-    '# PossibleOwners: it runs nowhere else. PreferredOwners, PreferredSite: it goes there first.'
-    '# AntiAffinityClassNames: apart from VMs with one of these names. SameNodeRules: together with them.'
-    '# FailoverThreshold, FailoverPeriod: how often it may fail over in so many hours.'
+    '# owner: the current node. memory: assigned memory, or startup memory. state: running, unless off, saved or paused.'
+    '# Priority: 3000 high, 2000 medium, 1000 low, 0 no automatic start. VirtualSwitch: the switch of its first adapter.'
+    '# PossibleOwners: the only nodes that may run the VM. PreferredOwners, PreferredSite: tried first.'
+    '# AntiAffinityClassNames: VMs that share a name are kept apart. SameNodeRules: they are kept together.'
+    '# FailoverThreshold, FailoverPeriod: the maximum number of failovers, and the period in hours.'
     '# AutoFailbackType 1: it returns to its preferred owner, from the hour FailbackWindowStart to FailbackWindowEnd.'
     '# ColdStartSetting 1: it stays off when the cluster starts. LockedFromMoving 1: nobody may move it.'
-    '# DefaultMoveType: 0 turned off, 1 saved, 2 and 3 shut down, else live. What is not written is as usual.'
+    '# DefaultMoveType: 0 turned off, 1 saved, 2 and 3 shut down, else live. Omitted settings have their defaults.'
     'vms:'
     $Groups | Where-Object { "$($_.GroupType)" -eq 'VirtualMachine' } | ForEach-Object { Format-Vm $_ } |
         ForEach-Object { "  $_" }

@@ -95,18 +95,18 @@ void require_whole(const RecordedCluster& cluster) {
       newest = start_of(recording);
       if (recording.started_at() < ended) {
         fail(Code::kInvalidState,
-             "The machine was started anew while " + node_name(node) +
-                 " was recorded, and its clock with it: the recordings cannot be put in one order.",
-             "Judge a cluster that was created since.");
+             "The machine was rebooted while " + node_name(node) +
+                 " was recorded, which reset its clock, so the recordings cannot be ordered.",
+             "Check a cluster that was created after the reboot.");
       }
       ended = last_step_of(recording);
     }
     if (newest - recorded <= ends_without_recording(cluster, node)) continue;
     fail(Code::kInvalidState,
-         "Of " + std::to_string(newest) + " starts of " + node_name(node) + " only " +
-             std::to_string(recorded) +
-             " were recorded: what happened meanwhile is not known, so nothing can be judged.",
-         "Record a cluster from its birth: failsim up --record in a new directory.");
+         "Only " + std::to_string(recorded) + " of " + std::to_string(newest) + " starts of " +
+             node_name(node) +
+             " were recorded, so the history is incomplete and cannot be checked.",
+         "Record a cluster from its creation: failsim up --record in a new directory.");
   }
 }
 
@@ -135,7 +135,7 @@ void find_end_of_knowledge(RecordedCluster& cluster) {
                  is_end_of(seen.what.open().process_ended(), process);
         });
     if (is_newest && !has_ended) {
-      know_until(cluster, last_step_of(recording), "The process of " + name + " goes on.");
+      know_until(cluster, last_step_of(recording), "The process of " + name + " is still running.");
     }
   }
   for (const Observed& seen : cluster.observed) {
@@ -143,7 +143,7 @@ void find_end_of_knowledge(RecordedCluster& cluster) {
     know_until(
         cluster, seen.at,
         "The observations of " +
-            (seen.by.node == kNoNode ? "the volume or the launcher" : node_name(seen.by.node)) +
+            (seen.by.node == kNoNode ? "the volume or the supervisor" : node_name(seen.by.node)) +
             " were stopped: " + seen.what.open().ended().reason() + ".");
   }
 }
@@ -175,7 +175,7 @@ RecordedCluster read_recorded_cluster(const ClusterDirectory& directory) {
   cluster.observed = read_observed(directory);
   if (cluster.recordings.empty()) {
     fail(Code::kNotFound, "The cluster in " + directory.path().string() + " was not recorded.",
-         "A cluster is recorded with: failsim up --record");
+         "To record a cluster, start it with: failsim up --record");
   }
   require_whole(cluster);
   cluster.began_at = std::numeric_limits<Time>::max();

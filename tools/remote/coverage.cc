@@ -62,9 +62,9 @@ void note_asked(const cli::ClusterDirectory& directory, const std::vector<Asked>
       std::find_if(asked.begin(), asked.end(), [](const Asked& one) { return !one.is_there; });
   if (missing == asked.end() || !cli::fs::exists(directory.strict_file())) return;
   cli::fail(Code::kNotFound,
-            "failsim does not have the " + kept_text(missing->kind) + " " +
-                kept_text(missing->name) + ", and this cluster is strict.",
-            "'failsim coverage' lists all that was missed.");
+            "failsim does not simulate the " + kept_text(missing->kind) + " " +
+                kept_text(missing->name) + ", and this cluster runs in strict mode.",
+            "'failsim coverage' lists everything that was requested but is not simulated.");
 }
 
 }  // namespace failsim::remote

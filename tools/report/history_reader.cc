@@ -204,10 +204,10 @@ class Reader {
   std::optional<Error> take_header(const json::object& object) {
     const json::value* version = object.if_contains(kHistoryKey);
     if (version == nullptr || !version->is_number()) {
-      return Error{
-          Code::kInvalidParameter,
-          "This is no history: its first line does not say '" + std::string(kHistoryKey) + "'.",
-          "Give the history.jsonl of a run, or the directory of the run."};
+      return Error{Code::kInvalidParameter,
+                   "This is not a history file: its first line does not contain '" +
+                       std::string(kHistoryKey) + "'.",
+                   "Give the history.jsonl of a run, or the directory of the run."};
     }
     if (version->to_number<std::uint64_t>(failed_) != kHistoryVersion || failed_) {
       return Error{Code::kInvalidData,

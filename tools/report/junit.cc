@@ -45,7 +45,7 @@ std::string test_case(const Account& account, const std::string& label, std::str
               escaped(account.run.replay) + "</failure>\n";
   }
   if (may_be_skipped && !account.evaluations.contains(label)) {
-    result += "      <skipped message=\"never put to the test\"/>\n";
+    result += "      <skipped message=\"never evaluated\"/>\n";
   }
   return result + "    </testcase>\n";
 }

@@ -28,7 +28,7 @@ Error cannot(const std::string& what, const fs::path& path, const std::error_cod
   return Error{Code::kWriteFault,
                "The report cannot be written: " + what + " '" + path.string() +
                    "' failed: " + why.message() + ".",
-               "Make room or choose another directory."};
+               "Free some disk space or choose another directory."};
 }
 
 // Whoever reads `latest` sees the former run or this one.

@@ -38,10 +38,10 @@ Result<fs::path> RunRecorder::finish(const std::vector<invariants::Violation>& v
   account_.timeline.close();
   history_.close();
   if (!history_) {
-    return Error{
-        Code::kWriteFault,
-        "The history '" + (directory_ / "history.jsonl").string() + "' could not be written whole.",
-        "Make room or choose another directory."};
+    return Error{Code::kWriteFault,
+                 "The history '" + (directory_ / "history.jsonl").string() +
+                     "' could not be written completely.",
+                 "Free some disk space or choose another directory."};
   }
   const std::array<std::pair<const char*, std::string>, 5> files = {
       {{"options.json", account_.options + "\n"},

@@ -111,7 +111,7 @@ void Timeline::draw(const ProcessContinued& fact) {
   const auto open = open_process_.find(fact.node);
   if (open == open_process_.end() || !processes_[open->second].is_frozen) return;
   change_process(fact.node, true, false);
-  note(Moment::Class::kProcess, fact.node, node_name(fact.node) + " goes on");
+  note(Moment::Class::kProcess, fact.node, node_name(fact.node) + " resumes");
 }
 
 void Timeline::end_leadership() {
@@ -122,7 +122,7 @@ void Timeline::draw(const Leads& fact) {
   end_leadership();
   leaders_.push_back(LeaderSpan{fact.node, fact.term, {now_, kNever}});
   note(Moment::Class::kLeader, fact.node,
-       node_name(fact.node) + " leads in term " + std::to_string(fact.term));
+       node_name(fact.node) + " is the leader in term " + std::to_string(fact.term));
 }
 
 // ---- VMs ----------------------------------------------------------------------------------------
@@ -201,12 +201,12 @@ void Timeline::draw(const TaskRow& fact) {
 
 void Timeline::draw(const RoundEnded& fact) {
   rounds_.emplace_back(now_, fact);
-  const char* decision = fact.is_decided                                   ? "waits for the switch"
-                         : fact.decision == PrecopyDecision::kContinue     ? "goes on"
-                         : fact.decision == PrecopyDecision::kSwitchForced ? "is switched by force"
-                         : fact.decision == PrecopyDecision::kFail         ? "is given up"
-                         : fact.decision == PrecopyDecision::kPostCopy     ? "goes on in post-copy"
-                                                                           : "is switched";
+  const char* decision = fact.is_decided                               ? "waits for the switchover"
+                         : fact.decision == PrecopyDecision::kContinue ? "continues"
+                         : fact.decision == PrecopyDecision::kSwitchForced ? "forces the switchover"
+                         : fact.decision == PrecopyDecision::kFail         ? "is aborted"
+                         : fact.decision == PrecopyDecision::kPostCopy ? "continues in post-copy"
+                                                                       : "switches over";
   note(Moment::Class::kRound, fact.node,
        "round " + std::to_string(fact.round + 1) + " of job " + std::to_string(fact.job) +
            " sent " + show_size(fact.bytes_sent) + ", " + show_size(fact.dirty_bytes) +
@@ -217,7 +217,7 @@ void Timeline::draw(const RoundEnded& fact) {
 void Timeline::draw(const ImageVerified& fact) {
   note(Moment::Class::kRound, fact.node,
        "the memory after job " + std::to_string(fact.job) +
-           (fact.match ? " is as it was" : " is NOT as it was"),
+           (fact.match ? " is intact" : " is NOT intact"),
        fact.vm);
 }
 

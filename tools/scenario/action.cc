@@ -82,7 +82,7 @@ Error unknown_verb(const std::vector<std::string>& words) {
   std::string next = did_you_mean(typed, known, "");
   if (next.empty())
     next = did_you_mean(words[0], known, "The actions are: " + list_of(known) + ".");
-  return bad_action("\"" + shortened(typed) + "\" is no action of an operator.", next);
+  return bad_action("\"" + shortened(typed) + "\" is not an action that a scenario can run.", next);
 }
 
 const Argument* find_option(const Form& verb, std::string_view name) {
@@ -94,8 +94,9 @@ const Argument* find_option(const Form& verb, std::string_view name) {
 
 Error unknown_option(const Form& verb, const std::string& typed) {
   if (typed == "--wait" || typed == "--no-wait") {
-    return bad_action("A scenario never waits for a task, so " + typed + " is not needed.",
-                      "Expect what has to come of it, for example: task(last).result == Success");
+    return bad_action(
+        "A scenario never waits for a task, so " + typed + " is not needed.",
+        "Add an expect step for the result, for example: task(last).result == Success");
   }
   std::vector<std::string_view> known;
   for (const Argument& option : verb.options) known.push_back(option.name());
@@ -137,7 +138,7 @@ std::optional<Error> Line::take_option(const Form& verb, Action& action) {
   if (option == nullptr) return unknown_option(verb, name);
   if (action.has(name)) return bad_action(name + " is given twice.", "Give it once.");
   if (option->is_flag()) {
-    if (value) return bad_action(name + " takes no value.", "Leave out what follows it.");
+    if (value) return bad_action(name + " takes no value.", "Remove the value.");
     action.options[name] = "";
     ++next_;
     return std::nullopt;
@@ -158,8 +159,9 @@ std::optional<Error> Line::take(const Form& verb, Action& action) {
   const std::string& word = words_[next_];
   if (word.starts_with("--")) return take_option(verb, action);
   if (action.words.size() == verb.words.size()) {
-    return bad_action("`" + verb.verb() + "` has no place for \"" + shortened(word) + "\".",
-                      "Leave it out.");
+    return bad_action(
+        "`" + verb.verb() + "` does not take the extra argument \"" + shortened(word) + "\".",
+        "Leave it out.");
   }
   if (auto error = request::value_refused(verb.words[action.words.size()], word)) return error;
   action.words.push_back(word);

@@ -90,8 +90,8 @@ std::optional<Condition> Parser::parse() {
   if (!condition) return std::nullopt;
   skip_spaces();
   if (next_ == text_.size()) return condition;
-  return failed("Nothing is expected at \"" + shortened(text_.substr(next_)) + "\".",
-                "Join conditions with and, or.");
+  return failed("The condition has unexpected text at \"" + shortened(text_.substr(next_)) + "\".",
+                "Join conditions with 'and' or 'or'.");
 }
 
 std::optional<Condition> Parser::joined(Condition::Form form, std::string_view separator,
@@ -153,8 +153,8 @@ bool Parser::subject(Comparison& comparison) {
   }
   const Subject* subject = find_subject(name);
   if (subject == nullptr) {
-    return fail(begin, "Conditions know no \"" + shortened(name) + "\".",
-                did_you_mean(name, known, "They know " + list_of(known) + "."));
+    return fail(begin, "A condition cannot refer to \"" + shortened(name) + "\".",
+                did_you_mean(name, known, "The subjects are " + list_of(known) + "."));
   }
   comparison.subject = name;
   const bool has_object = next_ < text_.size() && text_[next_] == '(';
@@ -192,8 +192,10 @@ bool Parser::operation(const Field& field, Comparison& comparison) {
     if (op == "in" && next_ + 2 < text_.size() && is_letter(text_[next_ + 2])) continue;
     const bool orders = op[0] == '<' || op[0] == '>';
     if (orders && field.type != FieldType::kNumber) {
-      return fail(next_, "\"" + std::string(field.name) + "\" is no number, so it has no order.",
-                  "Compare it with ==, != or in.");
+      return fail(
+          next_,
+          "\"" + std::string(field.name) + "\" is not a number, so it cannot be compared by size.",
+          "Compare it with ==, != or in.");
     }
     comparison.op = op;
     next_ += op.size();
@@ -226,10 +228,10 @@ bool Parser::value(const Field& field, Comparison& comparison) {
     if (field.type == FieldType::kChoice) range = "It is one of: " + list_of(known) + ".";
     if (field.type == FieldType::kNumber) range = "Give a whole number.";
     if (field.type == FieldType::kNode) range = "Give the name of a node, or none.";
-    return fail(
-        begin,
-        comparison.subject + "." + comparison.field + " is never \"" + shortened(typed) + "\".",
-        did_you_mean(typed, known, range));
+    return fail(begin,
+                comparison.subject + "." + comparison.field + " cannot have the value \"" +
+                    shortened(typed) + "\".",
+                did_you_mean(typed, known, range));
   }
   comparison.values.push_back(*text);
   return true;
@@ -249,7 +251,8 @@ std::optional<Condition> Parser::comparison() {
   Condition condition;
   Comparison& made = condition.comparison;
   if (!subject(made)) return std::nullopt;
-  if (!take('.')) return failed("A field of " + made.subject + " is missing.", "Add .state, say.");
+  if (!take('.'))
+    return failed("A field of " + made.subject + " is missing.", "Add a field, such as .state.");
   const std::size_t begin = next_;
   const std::string_view name = word();
   const Field* field = find_field(made.subject, name);
@@ -259,7 +262,7 @@ std::optional<Condition> Parser::comparison() {
       if (other.subject == made.subject) known.push_back(other.name);
     }
     fail(begin, "\"" + made.subject + "\" has no field \"" + shortened(name) + "\".",
-         did_you_mean(name, known, "It has " + list_of(known) + "."));
+         did_you_mean(name, known, "Its fields are " + list_of(known) + "."));
     return std::nullopt;
   }
   made.field = name;

@@ -33,17 +33,17 @@ std::vector<Problem> contradictions(const Scenario& scenario) {
     const Condition* needed = needed_at_once(step);
     if (needed != nullptr && step.when && contradict(*step.when, *needed)) {
       problems.push_back(
-          {step.position, "What is asked here contradicts the step's own trigger.",
-           "It begins in the moment in which the trigger holds; give it a time: within."});
+          {step.position, "This condition contradicts the step's own trigger.",
+           "The step starts as soon as the trigger is true. Give it a deadline with 'within'."});
     }
     const Condition* known = before == nullptr ? nullptr : holds_after(*before);
     const bool follows_at_once = known != nullptr && !step.when && !step.at;
     if (needed != nullptr && follows_at_once && contradict(*known, *needed)) {
-      problems.push_back(
-          {step.position,
-           "This contradicts the step above it, and no time passes in between: both ask for " +
-               to_text(*known) + " and " + to_text(*needed) + ".",
-           "Give it a time (within), or change one of them."});
+      problems.push_back({step.position,
+                          "This contradicts the step above it, and no time passes in between: "
+                          "together they require " +
+                              to_text(*known) + " and " + to_text(*needed) + ".",
+                          "Give it a deadline with 'within', or change one of the steps."});
     }
     before = &step;
   }

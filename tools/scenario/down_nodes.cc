@@ -44,8 +44,8 @@ class Follower {
   void perform(const Inject& inject, const Position& position);
   void pass(Duration at_most);
   void refuse(const Position& position, const std::string& what, const std::string& node) {
-    problems_.push_back({position, what + " on " + node + " has nothing to hit: the node is down.",
-                         "Start it before, or choose another node."});
+    problems_.push_back({position, what + " on " + node + " has no target: the node is down.",
+                         "Start the node first, or choose another node."});
   }
   bool reactions_may_start_nodes() const;
 

@@ -65,7 +65,7 @@ Result<std::vector<std::string>> find_scenarios(const std::vector<std::string>& 
     }
     if (files.size() == before) {
       return Error{Code::kNotFound, "There is no scenario at \"" + path + "\".",
-                   "Name a folder that holds scenario.yaml, or a tree of such folders."};
+                   "Name a folder that contains scenario.yaml, or a tree of such folders."};
     }
   }
   std::sort(files.begin(), files.end());
@@ -125,8 +125,8 @@ std::optional<std::string> check_events(const std::string& file, Outcome& outcom
     const std::string wanted = i < expected.size() ? expected[i] : "the end";
     const std::string happened = i < outcome.events.size() ? outcome.events[i] : "the end";
     if (wanted == happened) continue;
-    outcome.add("events", path.string() + ":" + std::to_string(i + 1) + ":1: Expected was " +
-                              wanted + ", and there came " + happened +
+    outcome.add("events", path.string() + ":" + std::to_string(i + 1) + ":1: Expected " + wanted +
+                              ", but got " + happened +
                               ". Look at the difference with --rewrite and git diff.");
     break;
   }

@@ -18,16 +18,16 @@ struct Theme {
 // In the order of the page. The last group that a scenario has names its theme: nearly everything
 // is tried with killed processes, so that comes first and names what has nothing else.
 constexpr std::array kThemes = {
-    Theme{"life", "The life of a VM, and properties"},
-    Theme{"migration", "Migrations and jobs, with nothing broken"},
-    Theme{"nodes", "Nodes stopped, killed and started by people"},
-    Theme{"process", "Nodes that die, stop or hang"},
+    Theme{"life", "VM life cycle and properties"},
+    Theme{"migration", "Migrations and jobs without faults"},
+    Theme{"nodes", "Nodes stopped, killed and started by an administrator"},
+    Theme{"process", "Nodes that crash, stop or hang"},
     Theme{"network", "Networks"},
     Theme{"guest", "Guests and hosts"},
     Theme{"clock", "Clocks"},
     Theme{"disk", "Disks of nodes"},
     Theme{"volume", "The shared volume"},
-    Theme{"point", "Named points of a migration"},
+    Theme{"point", "Failpoints in a migration"},
 };
 
 struct Content {
@@ -87,10 +87,13 @@ std::string index_page(const std::vector<Scenario>& scenarios) {
     rows[theme_of(content)][scenario.name] = row_of(scenario, content);
   }
   std::string page =
-      "# Scenarios\n\nWhat a cluster goes through, and what has to come of it: " +
+      "# Scenarios\n\nEach scenario describes requests, faults and the expected result. There "
+      "are " +
       std::to_string(scenarios.size()) +
-      " stories in the language of\n[scenarios](../../docs/reference/scenarios.md). Run one with "
-      "`failsim scenario run tests/scenarios/NAME`,\non processes with `--on processes`. This page "
+      " of them, written in the language of\n[scenarios](../../docs/reference/scenarios.md). Run "
+      "one with "
+      "`failsim scenario run tests/scenarios/NAME`,\nor on real processes with `--on processes`. "
+      "This page "
       "is printed by `failsim scenario list tests/scenarios\n--markdown`; a test compares them.\n";
   for (const Theme& theme : kThemes) {
     const auto found = rows.find(theme.group);

@@ -31,20 +31,20 @@ std::optional<Complaint> judge(const Do& done, Code code, const std::string& mes
     const bool is_late = code == Code::kNotReady || code == Code::kNoQuorum ||
                          code == Code::kTimeout || code == Code::kConnectionRefused;
     return Complaint{is_late ? "expect" : "answer",
-                     "`" + to_text(done.action) + "` was to be accepted and was answered with " +
+                     "`" + to_text(done.action) + "` should have been accepted, but returned " +
                          answer + " at " + now + "."};
   }
   const bool is_as_asked = done.answer == Do::Answer::kAccepted ||
                            (done.code.empty() ? code != Code::kOk : code_name(code) == done.code);
   if (is_as_asked) return std::nullopt;
-  return Complaint{"answer", "`" + to_text(done.action) + "` was to be refused" +
+  return Complaint{"answer", "`" + to_text(done.action) + "` should have been refused" +
                                  (done.code.empty() ? "" : " with " + done.code) +
-                                 " and was answered with " + answer + " at " + now + "."};
+                                 ", but returned " + answer + " at " + now + "."};
 }
 
 Complaint too_late(const Expect& expect, const std::string& now, const Look& look) {
   const std::string time =
-      expect.within == 0 ? "does not hold" : "did not come true within " + shown(expect.within);
+      expect.within == 0 ? "does not hold" : "did not become true within " + shown(expect.within);
   return {"expect", to_text(expect.condition) + " " + time + ", at " + now +
                         shown(expect.condition, look) + "."};
 }
@@ -56,7 +56,7 @@ Complaint broken(const Hold& hold, const std::string& now, const Look& look) {
 
 Complaint never_came(const Condition& when, Duration within, const std::string& now,
                      const Look& look) {
-  return {"trigger", "The trigger " + to_text(when) + " did not come within " + shown(within) +
+  return {"trigger", "The trigger " + to_text(when) + " did not fire within " + shown(within) +
                          ", at " + now + shown(when, look) + "."};
 }
 

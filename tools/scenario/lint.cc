@@ -135,7 +135,7 @@ void Linter::check_size() {
   const Topology& topology = scenario_.topology;
   if (topology.nodes > kMostNodes && !scenario_.virtual_only) {
     add(topology.nodes_position,
-        "Only the virtual world plays more than " + std::to_string(kMostNodes) + " nodes.",
+        "Only a simulation can run more than " + std::to_string(kMostNodes) + " nodes.",
         "Choose fewer, or write virtual-only: true and the reason in the README.");
   }
   const bool needs_all_views = layout().sites > 1 || layout().networks > 1 ||
@@ -143,7 +143,7 @@ void Linter::check_size() {
   if (Ring::of(topology.nodes) && needs_all_views) {
     add(topology.nodes_position,
         "A cluster of more than " + std::to_string(kLastNode) +
-            " nodes has one site and one network, and prunes nobody.",
+            " nodes has one site and one network, and does not prune nodes.",
         "Choose fewer, or leave out SiteCount, NetworkCount and ClusSvcRegroupPruningTimeout.");
   }
 }
@@ -174,9 +174,8 @@ void Linter::check_plant() {
   if (scenario_.plant.empty() || mistake_named(scenario_.plant)) return;
   std::vector<std::string_view> known;
   for (const PlantedMistake& row : planted_mistakes()) known.push_back(row.name);
-  add(scenario_.plant_position,
-      "There is no mistake \"" + shortened(scenario_.plant) + "\" that could be planted.",
-      did_you_mean(scenario_.plant, known, "The mistakes are " + list_of(known) + "."));
+  add(scenario_.plant_position, "There is no planted bug \"" + shortened(scenario_.plant) + "\".",
+      did_you_mean(scenario_.plant, known, "The planted bugs are " + list_of(known) + "."));
 }
 
 #else
@@ -184,7 +183,7 @@ void Linter::check_plant() {
 void Linter::check_plant() {
   if (scenario_.plant.empty()) return;
   add(scenario_.plant_position,
-      "This build cannot plant the mistake \"" + shortened(scenario_.plant) + "\".",
+      "This build cannot plant the bug \"" + shortened(scenario_.plant) + "\".",
       "Use a build of the preset planted, or leave plant out.");
 }
 
@@ -202,7 +201,7 @@ void Linter::check_left_broken() {
   if (votes_change) return;
   if (scenario_.left_broken.empty() || scenario_.recovery == 0) return;
   add(scenario_.left_broken_position,
-      "With so many nodes left broken there is no quorum that could recover.",
+      "So many nodes are left broken that the cluster cannot regain quorum.",
       "Leave fewer broken, or write recovery: 0s.");
 }
 
@@ -214,7 +213,7 @@ void Linter::check_order_of_times() {
     if (!step.at) continue;
     if (before && *step.at < *before) {
       add(step.position,
-          "The step is to begin at " +
+          "The step starts at " +
               show_duration_ms(static_cast<std::uint64_t>(*step.at / kMillisecond)) +
               ", before the step above it.",
           "Steps are performed one after another: order them by time.");
@@ -261,7 +260,7 @@ void Linter::check_has_effect(const request::Form& verb, const Action& action,
   for (const request::Argument& option : verb.options) {
     if (!option.said.processes_only() || !action.has(option.name())) continue;
     add(position, option.name() + " does nothing in virtual time.",
-        "Leave it out, or let processes play this too, without virtual-only.");
+        "Leave it out, or remove virtual-only so that the scenario also runs on real processes.");
   }
 }
 
@@ -269,12 +268,13 @@ void Linter::check_has_effect(const request::Form& verb, const Action& action,
 void Linter::check_action(const Do& done, const Position& position) {
   const request::Form* verb = find_action(done.action.verb);
   if (verb == nullptr) {
-    return add(position, "\"" + shortened(done.action.verb) + "\" is no action.", "Correct it.");
+    return add(position, "\"" + shortened(done.action.verb) + "\" is not an action.",
+               "Correct it.");
   }
   check_has_effect(*verb, done.action, position);
   if (done.answer != Do::Answer::kAccepted && !is_of_launcher(done.action.verb)) return;
   if (done.action.has("--force-quorum") && done.action.has("--prevent-quorum")) {
-    add(position, "A node either forces the quorum or prevents it.", "Leave one of them out.");
+    add(position, "A node cannot both force quorum and prevent quorum.", "Leave one of them out.");
   }
   if (is_of_launcher(done.action.verb) && is_witness(node_named(done.action.words[0]))) return;
   for (std::size_t i = 0; i < done.action.words.size() && i < verb->words.size(); ++i) {
@@ -317,7 +317,8 @@ void Linter::check_members(const fault::Kind& kind, const fault::Members& member
                            (members.role == Role::kMinorityThird && nodes < 4);
   if (hits_nobody) {
     add(position,
-        "Of " + history::counted(nodes, "node") + " that is none, so the fault hits nothing.",
+        "With " + history::counted(nodes, "node") +
+            " this selector matches no node, so the fault has no target.",
         "Choose another selector, or more nodes.");
   }
 }
@@ -334,18 +335,18 @@ void Linter::check_fault(const fault::Order& order, const Position& position) {
     add(position, error->message, error->next);
   }
   if (ends_at_itself) {
-    add(position, "A node has no link to itself, so the fault hits nothing.",
+    add(position, "A node has no link to itself, so the fault has no target.",
         "Name two nodes: node-1->node-2.");
   }
   if (!kind.in_virtual.is_performed) {
     add(position,
-        "The virtual world does not perform " + std::string(kind.name) + ": " +
+        "The simulation does not support " + std::string(kind.name) + ": " +
             std::string(kind.in_virtual.reason) + ".",
         "Choose another fault.");
   }
   if (!kind.in_processes.is_performed && !scenario_.virtual_only) {
     add(position,
-        "Only the virtual world performs " + std::string(kind.name) + ": on processes " +
+        "Only the simulation supports " + std::string(kind.name) + ": on real processes " +
             std::string(kind.in_processes.reason) + ".",
         "Choose another fault, or write virtual-only: true and the reason in the README.");
   }
@@ -369,7 +370,8 @@ void Linter::check_object(const Comparison& comparison, const Position& position
         "Write task(last).");
   }
   if (subject == "property" && object.find('/') == std::string::npos) {
-    add(position, "A property is named with its object.", "Write property(web/StartMemory), say.");
+    add(position, "A property has to be named together with its object.",
+        "Write it like property(web/StartMemory).");
   }
 }
 
@@ -384,8 +386,8 @@ void Linter::check_condition(const Condition& condition, const Position& positio
     }
     if (field->is_virtual_only && !scenario_.virtual_only) {
       add(position,
-          "Only the virtual world shows " + comparison->subject + "." + comparison->field + ".",
-          "Ask for something else, or write virtual-only: true and the reason in the README.");
+          "Only the simulation can observe " + comparison->subject + "." + comparison->field + ".",
+          "Use another field, or write virtual-only: true and the reason in the README.");
     }
     if (field->type != FieldType::kNode) continue;
     for (const std::string& value : comparison->values) {

@@ -36,7 +36,7 @@ class Created {
 Error unwritable(const fs::path& path, const std::error_code& reason) {
   return {Code::kWriteFault,
           "\"" + path.string() + "\" cannot be written: " + reason.message() + ".",
-          "Choose another folder, or make room."};
+          "Choose another folder, or free some disk space."};
 }
 
 std::optional<Error> make_folders(const fs::path& folder, Created& created) {
@@ -81,9 +81,10 @@ Result<Scenario> read_as_folder(const std::string& folder, const FolderContent& 
   const std::string file = (fs::path(folder) / kScenarioFile).string();
   Loaded read = read_scenario(file, to_yaml(content.scenario), content.readme);
   if (read.scenario) return std::move(*read.scenario);
-  return Error{Code::kInvalidData,
-               "Nothing was written, for what was made is no scenario: " + read.problems.front(),
-               "Please report it."};
+  return Error{
+      Code::kInvalidData,
+      "Nothing was written, because the generated scenario is invalid: " + read.problems.front(),
+      "Please report it."};
 }
 
 std::optional<Error> write_folder(const std::string& folder, const FolderContent& content) {

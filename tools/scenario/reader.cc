@@ -47,21 +47,22 @@ Result<bool> flag(const std::string& text) {
 Result<Pace> pace(const std::string& text) {
   if (text == "plain") return Pace::kPlain;
   if (text == "quick") return Pace::kQuick;
-  return refused("\"" + shortened(text) + "\" is no pace.", "Give plain or quick.");
+  return refused("\"" + shortened(text) + "\" is not a pace.", "Give plain or quick.");
 }
 
 // "1%" or "2.5%" as per mille.
 Result<std::uint64_t> share(const std::string& text) {
   const std::string next = "Write it like 2% or 0.5%.";
   const std::size_t point = text.find('.');
-  if (!text.ends_with("%")) return refused("\"" + shortened(text) + "\" is no share.", next);
+  if (!text.ends_with("%"))
+    return refused("\"" + shortened(text) + "\" is not a percentage.", next);
   const std::string whole = text.substr(0, std::min(point, text.size() - 1));
   const std::string tenth =
       point == std::string::npos ? "0" : text.substr(point + 1, text.size() - point - 2);
   const auto percent = parse_count(whole, 0, 100);
   const auto tenths = parse_count(tenth, 0, 9);
   if (!percent || !tenths || tenth.size() != 1 || percent.value() * 10 + tenths.value() > 1000) {
-    return refused("\"" + shortened(text) + "\" is no share from 0% to 100%.", next);
+    return refused("\"" + shortened(text) + "\" is not a percentage from 0% to 100%.", next);
   }
   return percent.value() * 10 + tenths.value();
 }
@@ -80,7 +81,8 @@ Result<Range> range(const std::string& text) {
   const auto max = parse_duration(text.substr(dots + 2));
   if (!max) return max.error();
   if (max.value() < min.value()) {
-    return refused("\"" + shortened(text) + "\" goes backwards.", "Write the shorter one first.");
+    return refused("\"" + shortened(text) + "\" is a range that ends before it starts.",
+                   "Write the shorter duration first.");
   }
   return Range{min.value(), max.value()};
 }
@@ -148,7 +150,7 @@ void Reader::read_settings(const YAML::Node& node) {
     if (unwritable) {
       problems_.add(entry.second, *unwritable);
     } else if (value.value().format() != Format::kDword) {
-      problems_.add(entry.second, refused(name + " cannot be set at birth.",
+      problems_.add(entry.second, refused(name + " cannot be set when the cluster is created.",
                                           "Set it in a step: do: property set cluster ..."));
     } else {
       scenario_.topology.settings[std::string(spec.value()->name)] = to_text(value.value());

@@ -24,7 +24,8 @@ using NewestJob = std::function<TaskId(const std::string&)>;
 Result<pb::Request> set_property(const Action& action) {
   const auto object = parse_object(action.words[0]);
   if (!object) {
-    return Error{Code::kInvalidParameter, "\"" + shortened(action.words[0]) + "\" is no object.",
+    return Error{Code::kInvalidParameter,
+                 "\"" + shortened(action.words[0]) + "\" is not an object.",
                  "Give vm/NAME, group/NAME, node/NAME, volume/NAME or cluster."};
   }
   const ObjectKind kind = object->kind;
@@ -85,7 +86,8 @@ Result<pb::Request> request_state_change(const Action& action, const NewestJob& 
     if (lower_case(std::string(requested_state_name(named))) == lower_case(typed)) state = named;
   }
   if (state == 0 && !number) {
-    return Error{Code::kInvalidParameter, "\"" + shortened(typed) + "\" is no requested state.",
+    return Error{Code::kInvalidParameter,
+                 "\"" + shortened(typed) + "\" is not a state that can be requested.",
                  "Give a number, or Start, Suspend, Terminate, Kill or Service."};
   }
   change.set_requested_state(state);

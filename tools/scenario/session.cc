@@ -131,8 +131,8 @@ Result<std::vector<pb::Command>> Recorder::read_commands() {
   for (const EntryPtr& entry : session_.entries) {
     pb::Command command;
     if (entry->index() != expected++ || !command.ParseFromString(entry->command())) {
-      return Error{Code::kInvalidData, "The log does not go back to its first entry.",
-                   "A session can be recorded until its cluster has compacted its log."};
+      return Error{Code::kInvalidData, "The Raft log no longer starts at its first entry.",
+                   "A session can be recorded only until the cluster first compacts its Raft log."};
     }
     commands.push_back(std::move(command));
   }
@@ -238,7 +238,7 @@ void Recorder::take(const pb::Command& command, Index index) {
   if (command.has_node_joined()) take_joined(command.node_joined());
   if (command.has_force_quorum() && is_on()) {
     remark("The quorum was forced on " + node_name(command.proposer()) +
-           ": that is left out, and so is what led to it, which no log has.");
+           ": this is left out, as are the events that led to it, which are not in the Raft log.");
   }
   apply(state_, command, index);
 }
@@ -252,7 +252,7 @@ void Recorder::take_request(const pb::Command& command, Index index) {
   if (request.has_note_fault()) return take_note(request.note_fault());
   const auto action = action_of(request, [this](TaskId task) { return task_word(task); });
   if (!action || !applied.reply) {
-    return remark("A request that no command line makes is left out.");
+    return remark("A request that has no equivalent command is left out.");
   }
   Do done{*action, Do::Answer::kAccepted, ""};
   const auto code = static_cast<Code>(applied.reply->code());
@@ -315,7 +315,7 @@ void Recorder::take_down(const pb::Command::NodeDown& down) {
   if (!is_news || down_.contains(down.node())) return;
   if (!down.fenced()) {
     return remark(node_name(down.node()) +
-                  " fell silent and no fault says why; nothing is recorded of it.");
+                  " became unreachable without an injected fault; this is not in the scenario.");
   }
   down_.insert(down.node());
   add_step(Do{{"node kill", {node_name(down.node())}, {}}, Do::Answer::kAccepted, ""});

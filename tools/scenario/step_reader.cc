@@ -57,8 +57,8 @@ std::optional<Effect> StepReader::action(Mapping& step) {
   }
   Do done{parsed.take(), Do::Answer::kAccepted, ""};
   if (step.has("refused") && step.has("answer")) {
-    problems_.add(step.position(), "An action is either refused or answered in any way.",
-                  "Keep one of refused and answer.");
+    problems_.add(step.position(), "A step cannot have both 'refused' and 'answer'.",
+                  "Remove one of them.");
   }
   if (const auto code = step.text("refused")) {
     done.answer = Do::Answer::kRefused;
@@ -108,15 +108,15 @@ std::optional<Effect> StepReader::hold(Mapping& step) {
   Hold hold{std::move(*asked), 0};
   step.read<Duration>("for", parse_duration, [&](Duration time) { hold.throughout = time; });
   if (!step.has("for")) {
-    problems_.add(step.position(), "A hold needs its time.", "Add for: 5s, say.");
+    problems_.add(step.position(), "A hold step needs a duration.", "Add one, such as for: 5s.");
   }
   return hold;
 }
 
 void StepReader::only_beside(Mapping& step, const std::string& key, const std::string& beside) {
   if (!step.has(key) || step.has(beside)) return;
-  problems_.add(position_of(step.take(key)), "\"" + key + "\" belongs to \"" + beside + "\".",
-                "Leave it out here.");
+  problems_.add(position_of(step.take(key)),
+                "\"" + key + "\" can be used only with \"" + beside + "\".", "Leave it out here.");
 }
 
 std::optional<Effect> StepReader::effect(Mapping& step, Position& position) {
@@ -180,7 +180,7 @@ std::optional<Reaction> StepReader::reaction(const YAML::Node& node) {
   Reaction read;
   std::optional<Condition> when = condition(mapping, "when");
   if (!mapping.has("when")) {
-    problems_.add(mapping.position(), "A reaction needs its condition.", "Add when: ...");
+    problems_.add(mapping.position(), "A reaction needs a condition.", "Add when: ...");
   }
   mapping.read<Duration>("after", parse_duration, [&](Duration delay) { read.delay = delay; });
   const auto times = [](const std::string& text) { return parse_count(text, 1, 1000); };

@@ -41,7 +41,7 @@ std::vector<Problem> invisible_in(std::string_view text) {
   static constexpr Invisible kInvisible[] = {{"\xC2\xA0", "a no-break space"},
                                              {"\xE2\x80\xAF", "a narrow no-break space"},
                                              {"\xE3\x80\x80", "a wide space"},
-                                             {"\xE2\x80\x8B", "a space without width"},
+                                             {"\xE2\x80\x8B", "a zero-width space"},
                                              {"\xEF\xBB\xBF", "a byte order mark"}};
   std::vector<Problem> problems;
   std::uint32_t line = 1;
@@ -52,7 +52,7 @@ std::vector<Problem> invisible_in(std::string_view text) {
       const std::size_t at = row.find(one.bytes);
       if (at == std::string_view::npos || begin + at == 0) continue;
       problems.push_back({{line, static_cast<std::uint32_t>(at + 1)},
-                          "There is " + std::string(one.name) + " here, which nobody sees.",
+                          "There is an invisible character here: " + std::string(one.name) + ".",
                           "Write an ordinary space instead."});
     }
     begin = end + 1;
@@ -82,13 +82,14 @@ std::vector<Problem> read_document(std::string_view text, const std::string& wha
     for (std::size_t i = 1; i < documents.size(); ++i) {
       if (documents[i].IsNull()) continue;
       problems.add(position_of(documents[i]),
-                   "A second document begins here, and a file holds one " + what + ".",
-                   "Take the line --- away, or write the rest into another file.");
+                   "A second document begins here, but a file can contain only one " + what + ".",
+                   "Remove the line ---, or move the rest to another file.");
     }
   } catch (const YAML::Exception& error) {
     const bool has_tab = text.find("\n\t") != std::string_view::npos;
-    problems.add(position_of(error.mark), "This is not YAML: " + error.msg + ".",
-                 has_tab ? "Indent with spaces: YAML knows no tabs there." : "Correct the line.");
+    problems.add(
+        position_of(error.mark), "This is not YAML: " + error.msg + ".",
+        has_tab ? "Indent with spaces: YAML does not allow tabs there." : "Correct the line.");
   }
   if (problems.empty()) return {};
   std::vector<Problem> all = invisible_in(text);  // first: they are the cause of others

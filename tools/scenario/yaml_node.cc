@@ -70,7 +70,7 @@ Mapping::Mapping(const YAML::Node& node, std::string what, Problems& problems)
   for (const auto& entry : node_) {
     if (!entry.first.IsScalar()) {
       is_valid_ = false;
-      problems_.add(position_of(entry.first), "A key of " + what_ + " is no word.",
+      problems_.add(position_of(entry.first), "A key of " + what_ + " is not a plain string.",
                     "Write it as KEY: VALUE.");
     } else if (!seen.insert(entry.first.Scalar()).second) {
       problems_.add(position_of(entry.first),
@@ -96,7 +96,7 @@ std::optional<std::string> Mapping::text(const std::string& key) {
   if (!has(key)) return std::nullopt;
   const YAML::Node value = node_[key];
   if (value.IsScalar()) return value.Scalar();
-  problems_.add(position_of(value), "The value of \"" + key + "\" has to be a single text.",
+  problems_.add(position_of(value), "The value of \"" + key + "\" has to be a single string.",
                 "Write it on the line of its key.");
   return std::nullopt;
 }
@@ -107,7 +107,7 @@ void Mapping::finish(const std::vector<std::string_view>& known) {
     const std::string& key = entry.first.Scalar();
     if (std::find(known.begin(), known.end(), key) != known.end()) continue;
     problems_.add(position_of(entry.first), what_ + " has no \"" + shortened(key) + "\".",
-                  did_you_mean(key, known, "Known are " + list_of(known) + "."));
+                  did_you_mean(key, known, "The valid keys are " + list_of(known) + "."));
   }
 }
 

@@ -101,12 +101,12 @@ Result<std::vector<NodeId>> Injector::resolve_running(const fault::Order& order)
                std::count(on.names.begin(), on.names.end(), node_name(node)) > 0) {
       return Error{Code::kNodeDown,
                    node_name(node) + " is down, so the fault " + std::string(order.kind->name) +
-                       " has nothing to hit there.",
+                       " has no target there.",
                    "Start the node first, or name another one."};
     }
   }
   if (!running.empty()) return running;
-  return Error{Code::kNodeDown, "Of \"" + to_text(order.on) + "\" no node is up.",
+  return Error{Code::kNodeDown, "No node that matches \"" + to_text(order.on) + "\" is up.",
                "Start a node first."};
 }
 
@@ -172,13 +172,13 @@ std::optional<Error> Injector::weaken(const fault::Order& order, Hit& hit,
   }
   if (left.empty()) {
     return Error{Code::kNoQuorum,
-                 "The quorum survives no more: " + std::to_string(out) + " of " +
-                     std::to_string(all) + " nodes are out already.",
+                 "Another failure would lose quorum: " + std::to_string(out) + " of " +
+                     std::to_string(all) + " nodes are already unavailable.",
                  "Heal a fault first, or leave survivable out."};
   }
   if (left.size() < hit.nodes.size()) {
-    weakened = "Hits " + std::to_string(left.size()) + " instead of " +
-               std::to_string(hit.nodes.size()) + " nodes: the quorum survives no more.";
+    weakened = "The fault targets " + std::to_string(left.size()) + " instead of " +
+               std::to_string(hit.nodes.size()) + " nodes, to preserve quorum.";
     hit.nodes = left;
   }
   return std::nullopt;
@@ -189,9 +189,9 @@ std::optional<Error> Injector::weaken(const fault::Order& order, Hit& hit,
 Result<FaultId> Injector::inject(const fault::Order& order) {
   if (!order.kind->in_virtual.is_performed) {
     return Error{Code::kInvalidParameter,
-                 "The virtual world cannot do " + std::string(order.kind->name) + ": " +
+                 "The simulation does not support " + std::string(order.kind->name) + ": " +
                      std::string(order.kind->in_virtual.reason) + ".",
-                 "Use a cluster of processes."};
+                 "Use a cluster of real processes."};
   }
   if (const auto error = fault::network_refused(order, layout())) return *error;
   Result<Hit> resolved = resolve(order);
@@ -228,8 +228,8 @@ void Injector::keep(FaultId id, const fault::Order& order, const Hit& hit,
 std::optional<Error> Injector::heal(FaultId id) {
   auto found = in_force_.extract(id);
   if (found.empty()) {
-    return Error{Code::kNotFound, "No fault " + std::to_string(id) + " is in force.",
-                 "List the faults; its lease may be over."};
+    return Error{Code::kNotFound, "No fault " + std::to_string(id) + " is active.",
+                 "List the active faults; this one may have expired."};
   }
   world_.trace().note(world_.now(), kNoNode, "healed", {id});
   found.mapped().undo();

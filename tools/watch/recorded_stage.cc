@@ -98,7 +98,7 @@ class RecordedStage final : public node::Stage, public history::Sink {
   }
 
   void write_scenario(std::function<void(Result<std::string>)> done) override {
-    done(Error{Code::kInvalidState, "A scenario is made of a cluster, not of its recording.",
+    done(Error{Code::kInvalidState, "A scenario cannot be saved while a recording is played back.",
                "Use: failsim scenario record"});
   }
 

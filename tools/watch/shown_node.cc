@@ -35,8 +35,8 @@ std::uint64_t ShownNode::process_id() const {
 void ShownNode::ask(pb::Request, std::function<void(pb::Reply)> answer) {
   pb::Reply reply;
   reply.set_code(static_cast<std::uint32_t>(Code::kInvalidState));
-  reply.set_message("This cluster has no processes, and takes no request this way.");
-  reply.set_next("Use its page, or POST /v1/commands.");
+  reply.set_message("A simulated or recorded cluster does not accept this request.");
+  reply.set_next("Use its dashboard, or POST /v1/commands.");
   call_after(0, [reply, answer = std::move(answer)] { answer(reply); });
 }
 

@@ -18,7 +18,7 @@ constexpr std::uint64_t kFastestPercent = 100'000;
 cli::fs::path new_directory() {
   std::string path = cli::fs::temp_directory_path() / "failsim-ui-XXXXXX";
   if (::mkdtemp(path.data()) == nullptr) {
-    cli::fail_errno("Making " + path + " failed", "Set TMPDIR to a directory you may write to.");
+    cli::fail_errno("Creating " + path + " failed", "Set TMPDIR to a directory you may write to.");
   }
   return path;
 }
@@ -30,7 +30,8 @@ Theatre::Temporary::Temporary() : ClusterDirectory(new_directory()) {}
 Theatre::Temporary::~Temporary() {
   std::error_code failure;
   cli::fs::remove_all(path(), failure);
-  if (failure) std::cerr << "failsim: " << path() << " is left: " << failure.message() << '\n';
+  if (failure)
+    std::cerr << "failsim: " << path() << " could not be removed: " << failure.message() << '\n';
 }
 
 Theatre::Theatre(node::Stage& stage, bool may_seek, const Announce& announce)
@@ -96,7 +97,7 @@ void Theatre::set_playback(const node::HttpRequest& request, const node::Respond
   const auto speed_percent = arguments.number("speed_percent", speed_percent_, kFastestPercent);
   const auto at_ms = arguments.number("at_ms", 0, kMaximumDuration / kMillisecond);
   const bool seeks = arguments.has("at_ms");
-  if (seeks && !may_seek_) arguments.refuse("Only a recording can go to another moment.");
+  if (seeks && !may_seek_) arguments.refuse("Seeking is possible only in a recording.");
   if (const auto error = arguments.finish()) return respond(node::response_of(*error));
   speed_percent_ = speed_percent;
   if (seeks) seek_ = static_cast<Time>(at_ms) * kMillisecond;

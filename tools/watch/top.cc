@@ -95,7 +95,7 @@ class Top {
   void draw() const {
     const std::size_t height = std::max<std::size_t>(Terminal::height(), 8);
     std::vector<std::string> lines = top_head(snapshot_);
-    if (is_lost_) lines[0] = "No node answers. This is what was seen last.";
+    if (is_lost_) lines[0] = "No node is reachable. This is the last known state.";
     if (lines.size() > height / 4) {
       lines.resize(height / 4);
       lines.back() = "For all faults: failsim fault list";

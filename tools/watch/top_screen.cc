@@ -82,7 +82,7 @@ std::vector<TopRow> top_rows(const json::object& snapshot) {
                     padded(name, 18) + padded(enum_name_in(node, "state"), 11) +
                         show_size(number_in(node, "memory_in_use_bytes")) + " of " +
                         show_size(number_in(node, "memory_bytes")) +
-                        (flag_in(seat.as_object(), "is_present") ? "" : ", not heard")});
+                        (flag_in(seat.as_object(), "is_present") ? "" : ", unreachable")});
     rows.insert(rows.end(), vms[name].begin(), vms[name].end());
   }
   return rows;

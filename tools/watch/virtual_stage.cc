@@ -157,7 +157,7 @@ scenario::Verdict watch_virtual(const scenario::Scenario& scenario,
                                 scenario::VirtualRunOptions options, const Announce& announce) {
   if (Ring::of(scenario.topology.nodes)) {
     cli::fail(Code::kInvalidParameter,
-              "The page shows " + std::to_string(kLastNode) + " nodes at most.",
+              "The dashboard shows " + std::to_string(kLastNode) + " nodes at most.",
               "Run this scenario without --ui.");
   }
   return VirtualStage(scenario, false, announce).play(options);

@@ -17,7 +17,7 @@ Result<ClusterState> with_memory(ClusterState state, NodeId id, const std::strin
   const std::uint64_t in_use = state.memory_in_use(id) + reserved_on(state, node);
   if (in_use > bytes.value()) {
     return Error{Code::kNoSystemResources, "The node has " + show_size(in_use) + " in use.",
-                 "Give it at least that."};
+                 "Give the node at least that much memory."};
   }
   state.put(std::move(node));
   return state;

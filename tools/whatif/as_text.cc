@@ -96,7 +96,7 @@ std::string comparison(const Answer& answer, const Outlook& changed, const cli::
   std::string text = "\nAs it is:\n" + tally_lines(answer.as_it_is) + "\nWith " + changes + ":\n" +
                      tally_lines(changed);
   std::vector<Cells> rows = differences_of(answer.as_it_is, changed);
-  if (rows.empty()) return text + "\nIt makes no difference in any case.\n";
+  if (rows.empty()) return text + "\nThe change makes no difference in any case.\n";
   const std::string more = cut_rows(rows, kMostDifferenceLines, "more case");
   return text + text_table(difference_headings(), rows, {}) + more;
 }

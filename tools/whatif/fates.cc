@@ -45,11 +45,11 @@ std::vector<Candidate> Explainer::candidates(const pb::Vm& group, std::uint64_t 
 
 void Explainer::why_not(const pb::Vm& group, Fate& fate) {
   if (group.left_failed()) {
-    tell(fate, "FailoverThreshold", "it may not fail over once more");
+    tell(fate, "FailoverThreshold", "it has reached its failover limit");
   } else if (group.is_preempted()) {
-    tell(fate, kRuleOfPreemption, "it is stopped to make room for a VM of a higher priority");
+    tell(fate, kRuleOfPreemption, "it is stopped to free memory for a VM of a higher priority");
   } else if (!group.only_group() && !is_usable(state_, volume_of(group))) {
-    tell(fate, "volume", "no node that is left reaches " + volume_of(group));
+    tell(fate, "volume", "no remaining node can reach " + volume_of(group));
   } else if (fate.kind == Fate::Kind::kDown && owner_lives(state_, group) &&
              !group.waits_for_room()) {
     tell(fate, "resources", "one of its resources does not come online");
@@ -72,18 +72,17 @@ void Explainer::why_nowhere(const pb::Vm& group, Fate& fate) {
   switch (closest.excluded) {
     case Exclusion::kNoRoom:
       return tell(fate, kRuleOfMemory,
-                  "it needs " + show_size(memory) + "; of the nodes that may take it, " + node +
+                  "it needs " + show_size(memory) + "; of the eligible nodes, " + node +
                       " has the most free: " + show_size(closest.memory_free));
     case Exclusion::kKeptApart:
       return tell(fate, "AntiAffinityClassNames",
-                  "each node that may take it runs a group that it is kept apart from");
+                  "every eligible node runs a group of the same anti-affinity class");
     case Exclusion::kUnfit:
-      return tell(fate, closest.misfit,
-                  "no node that may take it has its " + std::string(closest.misfit));
+      return tell(fate, closest.misfit, "no eligible node has its " + std::string(closest.misfit));
     case Exclusion::kNotPossible:
       return tell(fate, "PossibleOwners", "none of its possible owners is left");
     default:
-      return tell(fate, "nodes", "no node is left that is Up and not paused");
+      return tell(fate, "nodes", "every remaining node is Down or paused");
   }
 }
 
@@ -108,7 +107,8 @@ void Explainer::wish_not_met(const pb::Vm& group, Fate& fate) {
   for (const Candidate& node : candidates(group, 0)) {
     if (node.node != group.owner() || !node.is_near_others) continue;
     tell(fate, "AntiAffinityClassNames",
-         "it shares " + names_.nodes.at(node.node) + " with a group that it should be apart from");
+         "it shares " + names_.nodes.at(node.node) +
+             " with a group of the same anti-affinity class");
   }
 }
 

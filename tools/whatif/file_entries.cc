@@ -19,7 +19,8 @@ Entries::Entries(const YAML::Node& node, const std::string& what, scenario::Prob
     const scenario::Position position = scenario::position_of(entry.first);
     if (!spellings.insert(key).second) continue;
     if (!keys.insert(folded(key)).second) {
-      problems.add(position, "\"" + shortened(key) + "\" is given twice, in another case.",
+      problems.add(position,
+                   "\"" + shortened(key) + "\" is given twice; keys are not case-sensitive.",
                    "Keep one of them.");
       continue;
     }
@@ -51,8 +52,8 @@ Result<std::vector<std::string>> texts_in(const Entry& entry) {
       entry.value.IsSequence() && std::all_of(entry.value.begin(), entry.value.end(),
                                               [](const YAML::Node& one) { return one.IsScalar(); });
   if (!is_list) {
-    return Error{Code::kInvalidData, "This is no text, and no list of texts.",
-                 "Put a text that has a ':' or a bracket in quotes."};
+    return Error{Code::kInvalidData, "This value has to be a string or a list of strings.",
+                 "Put a string that contains a ':' or a bracket in quotes."};
   }
   std::vector<std::string> texts;
   for (const YAML::Node& one : entry.value) texts.push_back(one.Scalar());
@@ -63,7 +64,7 @@ Result<std::string> text_in(const Entry& entry) {
   const Result<std::vector<std::string>> texts = texts_in(entry);
   if (!texts) return texts.error();
   if (texts.value().size() == 1) return texts.value().front();
-  return Error{Code::kInvalidData, "This is no list.", "Give one value."};
+  return Error{Code::kInvalidData, "This value cannot be a list.", "Give one value."};
 }
 
 }  // namespace failsim::whatif

@@ -103,13 +103,13 @@ void FileReader::read_cluster(const YAML::Node& node) {
   const Entry* version = root.take("failsim-cluster");
   if (version == nullptr) {
     if (!problems_.empty()) return;
-    return problems_.add({1, 1}, "This is not the file of a cluster: it lacks failsim-cluster: 1.",
+    return problems_.add({1, 1}, "This is not a cluster file: it lacks failsim-cluster: 1.",
                          "'failsim export' writes one.");
   }
   choice(version, {"1"});
   file_.name = parsed(root.take("name"), [](const std::string& name) -> Result<std::string> {
                  if (const auto error = group_name_refused(name)) {
-                   return Error{error->code, "A cluster cannot be called so.", error->next};
+                   return Error{error->code, "This is not a valid cluster name.", error->next};
                  }
                  return name;
                }).value_or(file_.name);
@@ -166,7 +166,7 @@ void FileReader::read_nodes(const Entry& all) {
       if (is_numbered != by_name) continue;
       if (entry->key.empty() || has_invisible(entry->key) || entry->key == "0" ||
           entry->key.find(';') != std::string::npos) {
-        refuse(*entry, {Code::kInvalidData, "A node cannot be called so.", ""});
+        refuse(*entry, {Code::kInvalidData, "This is not a valid node name.", ""});
       }
       Entries fields(entry->value, "A node", problems_);
       const bool says_site = layout.sites > 1 && !by_name;
@@ -311,7 +311,8 @@ void FileReader::read_properties(const Entries& fields, const std::vector<Object
     if (!value) {
       refuse(*entry, value.error());
     } else if (is_layout(spec)) {
-      refuse(*entry, {Code::kInvalidData, "It follows from sites and networks.", "Leave it out."});
+      refuse(*entry, {Code::kInvalidData, "This property is derived from 'sites' and 'networks'.",
+                      "Leave it out."});
     } else if (spec.kind == ObjectKind::kCluster) {
       file_.settings.emplace_back(spec.name, value.value());
     } else {

@@ -26,10 +26,10 @@ Result<std::string> as_utf8(std::string bytes) {
 std::optional<scenario::Problem> decode_text(std::string_view bytes, std::string& text) {
   const std::string next = "Save it as UTF-8.";
   if (bytes.size() > kLongestClusterFile) {
-    return {{{}, "The file of a cluster has " + show_size(kLongestClusterFile) + " at most.", ""}};
+    return {{{}, "A cluster file can have " + show_size(kLongestClusterFile) + " at most.", ""}};
   }
   const Result<std::string> whole = as_utf8(std::string(bytes));
-  if (!whole) return {{{}, "The file begins as UTF-16, and does not go on so.", next}};
+  if (!whole) return {{{}, "The file starts as UTF-16 but is not valid UTF-16.", next}};
   std::string_view rest = whole.value();
   if (rest.starts_with("\xEF\xBB\xBF")) rest.remove_prefix(3);
   for (std::uint32_t number = 1; !rest.empty(); ++number) {

@@ -80,7 +80,7 @@ void set_up(cli::Client& client, const ClusterFile& file) {
   const NodeId witness = file.state.cluster().witness();
   if (witness != kNoNode) cli::wait_until_counted(client, node_name(witness));
   if (!cli::wait_for_votes(client)) {
-    cli::fail(Code::kTimeout, "The votes of the cluster have not come to rest.",
+    cli::fail(Code::kTimeout, "The votes of the cluster are still changing.",
               "See what is missing: failsim explain quorum");
   }
 }

@@ -28,7 +28,7 @@ Result<const PropertySpec*> property_called(const std::string& key,
     if (const PropertySpec* spec = find(kind, key)) return spec;
   }
   std::vector<std::string_view> known(other.begin(), other.end());
-  std::string next = other.empty() ? "" : "Known are " + list_of(known) + ". ";
+  std::string next = other.empty() ? "" : "The valid keys are " + list_of(known) + ". ";
   for (const ObjectKind kind : kinds) {
     for (const PropertySpec& spec : properties_of(kind)) known.push_back(spec.name);
   }

@@ -79,7 +79,8 @@ Result<Value> value_of(const PropertySpec& spec, const std::vector<std::string>&
                        const Names& names) {
   const bool is_list = spec.format == Format::kMultiSz;
   if (!is_list && texts.size() != 1) {
-    return Error{Code::kInvalidData, std::string(spec.name) + " is no list.", "Give one value."};
+    return Error{Code::kInvalidData, std::string(spec.name) + " cannot be a list.",
+                 "Give one value."};
   }
   std::string joined;
   for (const std::string& text : texts) {

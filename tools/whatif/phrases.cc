@@ -39,8 +39,8 @@ std::string rules_of(const Outcome& outcome, Fate::Kind kind) {
 }
 
 std::string answer_of(const std::map<Verdict, std::size_t>& counts, std::size_t cases) {
-  constexpr std::string_view kWhat[] = {"", "VMs share a node that should be apart",
-                                        "the node cannot be emptied", "some VMs stay down",
+  constexpr std::string_view kWhat[] = {"", "anti-affinity is violated",
+                                        "the node cannot be drained", "some VMs stay down",
                                         "the whole cluster stops"};
   std::string answer;
   for (auto one = counts.rbegin(); one != counts.rend() && one->first != Verdict::kFine; ++one) {
@@ -152,7 +152,7 @@ std::string result_of(const Outcome& outcome) {
       return std::to_string(outcome.count(Fate::Kind::kStuck)) +
              " cannot leave: " + rules_of(outcome, Fate::Kind::kStuck);
     case Verdict::kCrowded:
-      return "everything runs, but not apart";
+      return "everything runs, but anti-affinity is violated";
     case Verdict::kFine:
       break;
   }
@@ -174,7 +174,8 @@ std::vector<Tally> tallies_of(const Outlook& outlook) {
     if (cases == 0) continue;
     Tally tally{std::string(question_of(kind)), answer_of(counts, cases), counts.rbegin()->first};
     if (tally.worst == Verdict::kFine) {
-      const char* const after = kind == CaseKind::kDrain ? "it is empty" : "everything runs again";
+      const char* const after =
+          kind == CaseKind::kDrain ? "the drain completes" : "everything runs again";
       tally.answer = longest == 0 ? "nothing stops" : after + (" within " + about(longest));
     }
     tallies.push_back(std::move(tally));
@@ -219,7 +220,7 @@ bool differ(const Outcome& one, const Outcome& other) {
 }
 
 Cells difference_headings() {
-  return {"If", "As it is", "With the change", "What is otherwise"};
+  return {"If", "As it is", "With the change", "Difference"};
 }
 
 std::vector<Cells> differences_of(const Outlook& before, const Outlook& after) {

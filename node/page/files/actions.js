@@ -19,18 +19,18 @@ export async function outputOf(...words) {
 /** @param {string[]} words */
 export async function run(...words) {
   const command = commandText(words);
-  tell({command, outcome: state.cluster.stage.speed_percent === 0 ? 'Waits until time goes on.' : 'Runs…', hasFailed: false});
+  tell({command, outcome: state.cluster.stage.speed_percent === 0 ? 'Waiting for the simulation to resume.' : 'Running…', hasFailed: false});
   const output = await outputOf(...words);
   if (state.command === command) tell({outcome: 'Done.'});
   return output;
 }
 
 async function saveScenario() {
-  tell({command: commandText(['scenario', 'run', 'dashboard.yaml']), outcome: 'Saves…', hasFailed: false});
+  tell({command: commandText(['scenario', 'run', 'dashboard.yaml']), outcome: 'Saving…', hasFailed: false});
   const href = URL.createObjectURL(new Blob([await ask('scenario')], {type: 'application/yaml'}));
   Object.assign(document.createElement('a'), {href, download: 'dashboard.yaml'}).click();
   setTimeout(() => URL.revokeObjectURL(href), 60000);
-  tell({outcome: 'Saved among your downloads; this command runs it.'});
+  tell({outcome: 'The scenario was downloaded. This command runs it.'});
 }
 
 async function copy() {
@@ -40,7 +40,7 @@ async function copy() {
 
 export function showFooter() {
   show(byId('footer'),
-      small(state.command ? 'The same by hand:' : 'Each click shows its command here.'),
+      small(state.command ? 'Equivalent command:' : 'Each click shows its command here.'),
       state.command && h('code', {id: 'command'}, state.command),
       state.command && button('Copy', copy),
       h('span', {id: 'outcome', role: 'status', class: state.hasFailed ? 'grow bad' : 'grow small'}, state.outcome),

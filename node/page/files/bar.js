@@ -20,7 +20,7 @@ export function showBar() {
           h('b', {class: quorum.quorum ? 'good' : 'bad'}, quorum.quorum ? '● Quorum ' : '▲ No quorum '),
           `${quorum.votes_present} of ${quorum.votes} votes, ${quorum.quorum ? quorum.may_fail + ' may fail' : quorum.votes_needed + ' needed'}`),
       witness && h('button', {key: 'witness', id: 'witness', class: 'plain', onclick: () => openWitness(witness.name)}, witness.name + ' ',
-          h('b', {class: !witness.is_present && 'bad'}, !witness.is_present ? 'not heard' : witness.votes ? 'votes' : 'has no vote')),
+          h('b', {class: !witness.is_present && 'bad'}, !witness.is_present ? 'unreachable' : witness.votes ? 'has a vote' : 'has no vote')),
       h('span', {}, 'Leader ', h('b', {}, leader ?? 'none')),
       quorum.quorum && h('span', {}, `${running} of ${counted(state.vms.size, 'VM')} running`),
       h('span', {class: 'small grow'}, `seen from ${quorum.seen_by}`),
@@ -44,8 +44,8 @@ function showPlayback() {
   show(byId('playback'), h('b', {}, length_ms ? 'Recording' : 'Virtual time'),
       button(speed_percent ? 'Stop time' : 'Play', () => play(speed_percent ? '0' : speed)),
       h('label', {}, 'Speed × ', h('select', {id: 'speed', onchange: () => play(inputById('speed').value)}, ...options([...new Set([...SPEEDS, speed])], speed))),
-      ...length_ms ? [button('Back', () => seek(at_ms - STEP_MS)), button('Forwards', () => seek(at_ms + STEP_MS)),
-        h('input', {'id': 'moment', 'class': 'grow', 'type': 'range', 'max': length_ms + 1, 'step': 'any', 'aria-label': 'Moment, in milliseconds',
+      ...length_ms ? [button('Back', () => seek(at_ms - STEP_MS)), button('Forward', () => seek(at_ms + STEP_MS)),
+        h('input', {'id': 'moment', 'class': 'grow', 'type': 'range', 'max': length_ms + 1, 'step': 'any', 'aria-label': 'Position, in milliseconds',
                     'oninput': () => { isSeeking = true; }, 'onchange': () => seek(inputById('moment').valueAsNumber)})] : [],
       small(`${(at_ms / 1000).toFixed(1)} s`));
   if (length_ms && !isSeeking) inputById('moment').valueAsNumber = at_ms;
@@ -56,7 +56,7 @@ export function showNotices() {
   const isAlone = stage?.world === 'processes' && !quorum.quorum;
   document.body.classList.toggle('stale', state.trouble !== '');
   show(byId('notices'),
-      h('p', {class: 'bad'}, state.trouble || isAlone && `${quorum.seen_by} has no quorum, so this may be out of date. Click another node to look from there.`),
+      h('p', {class: 'bad'}, state.trouble || isAlone && `${quorum.seen_by} has no quorum, so this may be out of date. Click another node to open its dashboard.`),
       h('p', {}, stage?.note),
       state.notice && h('p', {class: 'row'}, h('span', {class: 'grow'}, state.notice), button('OK', () => tell({notice: ''}))));
 }

@@ -86,7 +86,7 @@ export function follow(take) {
 async function recover(resume) {
   const own = tickets[0]?.node ?? 'failsim';
   try {
-    if (!await answers(location.origin)) throw new Error(`${own} does not answer. This is what it showed last.`);
+    if (!await answers(location.origin)) throw new Error(`${own} does not answer. This is the last known state.`);
     await ask('stream');
     return resume();
   } catch (error) {
@@ -99,7 +99,7 @@ async function recover(resume) {
  * @param {string} reason */
 async function goOn(reason) {
   for (const {node} of tickets.slice(1).sort((one, other) => +isHeard(other.node) - +isHeard(one.node))) {
-    if (await goTo(node, `${reason} This is now the page of ${node}.`)) return true;
+    if (await goTo(node, `${reason} This is now the dashboard of ${node}.`)) return true;
   }
   return false;
 }

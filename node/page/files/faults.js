@@ -47,7 +47,7 @@ export function showFaults() {
         leftMs !== undefined && small(`${Math.ceil(leftMs / 1000)} s`),
         state.cluster.stage.may_break && button('Heal', () => run('fault', 'heal', String(id)), {'aria-label': `Heal ${orders[0]}`}));
   });
-  show(byId('faults'), ...rows.length ? [h('h2', {class: 'bad'}, 'Faults in force'), h('ul', {}, ...rows)] : [],
+  show(byId('faults'), ...rows.length ? [h('h2', {class: 'bad'}, 'Active faults'), h('ul', {}, ...rows)] : [],
       faults.length > FAULTS_SHOWN && small(`and ${faults.length - FAULTS_SHOWN} older ones`));
 }
 
@@ -70,13 +70,13 @@ export async function openFaultForm(first, where) {
     const {kind, help, undo, parameters} = kindOf(values.kind), place = placeOf(kind), suggestions = places[place];
     return [
       {name: 'kind', label: 'Fault', choices: kinds.map((one) => one.kind), value: first, help},
-      ...suggestions ? [{name: 'on', key: place, label: 'Where', required: true, suggestions, value: place === placeOf() ? where : '',
+      ...suggestions ? [{name: 'on', key: place, label: 'Target', required: true, suggestions, value: place === placeOf() ? where : '',
                          help: 'For example ' + suggestions.slice(0, 4).join(', ')}] : [],
       ...parameters.map(({name, range, help, default: usual}) => ({
         name: name + '=', key: kind, label: name, value: usual ?? '', required: usual === null, help: `${help} (${range})`,
         choices: range.match(/^one of (.*)/)?.[1].split(', '),
       })),
-      {name: 'for=', label: 'For how long', help: `Optional, for example 20s. Then: ${undo}`},
+      {name: 'for=', label: 'Duration', help: `Optional, for example 20s. When the fault ends: ${undo}`},
     ];
   }, ({kind, on, ...rest}) => {
     const usual = kindOf(kind).parameters.map((one) => `${one.name}=${one.default}`);

@@ -27,7 +27,7 @@ function findHarms() {
 function openLink(from, to) {
   const ways = [[from, to], [to, from]], {may_break} = state.cluster.stage;
   const ids = new Set(ways.flatMap((way) => harms.get(way.join('->')) ?? []).map(({id}) => String(id)));
-  openDialog(`Link of ${from} and ${to}`,
+  openDialog(`Link between ${from} and ${to}`,
       ...ways.map(([one, other]) => small(`${one} → ${other}: ${harmOf(one, other) || 'no fault'}`)),
       may_break && h('div', {class: 'row bad'}, commandButton('Cut both ways', 'fault', 'inject', 'link-cut', `${from}<->${to}`),
           ...ways.map((way) => commandButton('Cut ' + way.join(' → '), 'fault', 'inject', 'link-cut', way.join('->'))),

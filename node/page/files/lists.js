@@ -61,7 +61,7 @@ export const propertiesButton = (of) => button('Properties', () => {
 /** @param {Row} row */
 function editProperty(row) {
   openForm(`${row.name} of ${object}`, 'Set', () => [{
-    name: 'value', label: 'Value', value: String(row.value), help: `Takes ${DERIVED.range(row)}; the default is “${row.default}”. ${row.no_meaning ?? ''}`,
+    name: 'value', label: 'Value', value: String(row.value), help: `Accepts ${DERIVED.range(row)}; the default is “${row.default}”. ${row.no_meaning ?? ''}`,
   }], ({value}) => ['property', 'set', object, row.name, value]);
 }
 
@@ -98,7 +98,7 @@ export function showList() {
   showObjects();
   show(byId('list'), h('p', {class: 'bad'}, fetched.error),
       rows.length > 0 && h('table', {}, h('tr', {}, ...columns.map((column) => h('th', {scope: 'col'}, column.replace('_', ' ')))), ...rows),
-      small(rows.length === ROWS_MOST ? `${ROWS_MOST} are shown; the filter finds the others.` : rows.length ? '' : 'Nothing to show.', 'p'));
+      small(rows.length === ROWS_MOST ? `${ROWS_MOST} rows are shown. Use the filter to find others.` : rows.length ? '' : 'Nothing to show.', 'p'));
 }
 
 function showObjects() {

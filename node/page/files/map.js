@@ -46,8 +46,8 @@ function drag(down, vm) {
 /** @param {Vm} vm */
 function chipOf(vm) {
   const migration = state.migrations.get(String(vm.job_id)), runs = vm.state.name === 'Running';
-  const [mark, look, note] = !runs ? ['■', 'small', vm.waits_for_room ? 'waits for room' : vm.state.name]
-      : !isHeard(vm.owner_node) ? ['?', 'bad', 'not heard'] : ['►', 'good', bytesText(vm.memory_bytes)];
+  const [mark, look, note] = !runs ? ['■', 'small', vm.waits_for_room ? 'waiting for free memory' : vm.state.name]
+      : !isHeard(vm.owner_node) ? ['?', 'bad', 'unreachable'] : ['►', 'good', bytesText(vm.memory_bytes)];
   return h('button', {key: vm.name, title: vm.name, class: migration ? 'vm moving' : 'vm', onclick: () => openVm(vm),
                       onpointerdown: (/** @type {PointerEvent} */ event) => drag(event, vm)},
       h('span', {'class': look, 'aria-hidden': true}, mark), h('span', {class: 'grow'}, vm.name),
@@ -71,8 +71,8 @@ function cardOf(node, vms, faults) {
   const arriving = openMigrations().filter(({to, vm}) => to === name && state.vms.get(vm)?.owner_node !== name);
   return h('article', {key: name, id: name, class: isHeard(name) ? 'node' : 'node out', style: `border-top-color:${nodeColour(node.id)}`},
       h('div', {class: 'row'}, h('h2', {}, button(name, () => openNode(node), {'class': 'plain', 'aria-haspopup': 'dialog'})),
-          tag(node.state.name, node.state.name === 'Up' ? '' : 'bad'), state.cluster.leader === name && tag('leads', 'leads'),
-          status.value !== 0 && tag(status.name), !isHeard(name) && node.state.name !== 'Down' && tag('not heard'),
+          tag(node.state.name, node.state.name === 'Up' ? '' : 'bad'), state.cluster.leader === name && tag('leader', 'leads'),
+          status.value !== 0 && tag(status.name), !isHeard(name) && node.state.name !== 'Down' && tag('unreachable'),
           ...[...new Set(faults), ...brokenInterfacesOf(name)].map((trouble) => tag(trouble)),
           siteNames().length > 0 && small(node.site), seatOf(name)?.votes === 0 && small('no vote')),
       h('div', {class: 'meter'}, h('i', {style: `width:${100 * node.memory_in_use_bytes / node.memory_bytes}%`})),

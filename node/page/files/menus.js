@@ -19,9 +19,9 @@ const optionsIn = (values) => Object.entries(values).filter(([name, value]) => n
 export function openNewVm() {
   openForm('New VM', 'Create and start', () => [
     {name: 'name', label: 'Name', required: true},
-    {name: '--owner', label: 'Node', choices: ['', ...nodeNames()], help: 'Without one the cluster chooses.'},
+    {name: '--owner', label: 'Node', choices: ['', ...nodeNames()], help: 'Leave it empty to let the cluster choose.'},
     {name: '--memory', label: 'Memory', help: 'Optional, for example 512MiB.'},
-    {name: '--dirty-rate', label: 'Writes to its memory', help: 'Optional, for example 100MiB/s. A busy VM is harder to migrate.'},
+    {name: '--dirty-rate', label: 'Memory dirty rate', help: 'Optional, for example 100MiB/s. A busy VM is harder to migrate.'},
   ], (values) => ['vm', 'create', values.name, ...optionsIn(values), '--start', '--no-wait']);
 }
 
@@ -36,8 +36,8 @@ function openMove(vm) {
   }
   openForm(`Migrate ${vm.name}`, 'Migrate', () => [
     {name: '--to', label: 'To', choices: targets},
-    {name: '--bandwidth', label: 'Bandwidth', help: 'Optional. With 32MiB/s there is time to watch.'},
-    {name: '--downtime-limit', label: 'Longest pause', help: 'Optional, for example 50ms.'},
+    {name: '--bandwidth', label: 'Bandwidth', help: 'Optional. A low value such as 32MiB/s gives you time to watch.'},
+    {name: '--downtime-limit', label: 'Downtime limit', help: 'Optional, for example 50ms.'},
     {name: '--on-no-convergence', label: 'If it does not converge', help: 'Optional, for example throttle or post-copy.'},
   ], (values) => ['migrate', vm.name, ...optionsIn(values), '--no-wait']);
 }
@@ -68,7 +68,7 @@ export function openWitness(name) {
 export function openNode({name, state: {name: condition}, status_information: status}) {
   const {stage, quorum} = state.cluster;
   const look = async () => {
-    if (!await goTo(name, `This is now the page of ${name}.`)) throw new Error(`${name} does not answer.`);
+    if (!await goTo(name, `This is now the dashboard of ${name}.`)) throw new Error(`${name} does not answer.`);
   };
   openDialog(name,
       stage.may_ask && row(condition === 'Paused' ? commandButton('Resume', 'node', 'resume', name)
@@ -77,5 +77,5 @@ export function openNode({name, state: {name: condition}, status_information: st
       stage.may_break && h('div', {class: 'row bad'}, commandButton('Kill', 'node', 'kill', name),
           commandButton('Freeze', 'fault', 'inject', 'freeze', name), commandButton('Isolate', 'fault', 'inject', 'isolate', name),
           button('Other fault…', () => openFaultForm('power-off', name))),
-      row(propertiesButton('node/' + name), stage.world === 'processes' && name !== quorum.seen_by && button('Look from this node', look)));
+      row(propertiesButton('node/' + name), stage.world === 'processes' && name !== quorum.seen_by && button('Open the dashboard of this node', look)));
 }

@@ -21,7 +21,7 @@ export function noteForecasts() {
 }
 
 /** @param {number} totalMs @param {number} downtimeMs */
-const timesText = (totalMs, downtimeMs) => `${durationText(totalMs)}, with a pause of ${durationText(downtimeMs)}`;
+const timesText = (totalMs, downtimeMs) => `${durationText(totalMs)}, with a downtime of ${durationText(downtimeMs)}`;
 /** @param {Migration} migration */
 const forecastOf = (migration) => timesText(migration.expected_total_ms, migration.expected_downtime_ms);
 
@@ -52,12 +52,12 @@ function cardOf(migration) {
   const lines = [
     `${bytesText(migration.bytes_sent)} sent` + (hasMoved ? ` in ${counted(migration.rounds, 'round')}.` : result ? '.' : `, ${bytesText(migration.bytes_remaining)} to go.`),
     migration.sent_bytes_per_second > 0 &&
-        `It writes ${bytesText(migration.dirty_bytes_per_second)}/s, the link carries ${bytesText(migration.sent_bytes_per_second)}/s.`,
+        `The guest dirties ${bytesText(migration.dirty_bytes_per_second)}/s, and the link carries ${bytesText(migration.sent_bytes_per_second)}/s.`,
     first && `Forecast: ${first}.`,
     migration.expected_total_ms > 0 && first !== forecastOf(migration) && `Latest forecast: ${forecastOf(migration)}.`,
   ];
   return h('article', {key: job_id},
-      h('div', {class: 'row'}, h('h2', {class: 'grow'}, `${vm} ${hasMoved ? 'moved' : result ? 'did not move' : 'moves'} to ${to}`),
+      h('div', {class: 'row'}, h('h2', {class: 'grow'}, `${vm} ${hasMoved ? 'moved' : result ? 'did not move' : 'is moving'} to ${to}`),
           !result && state.cluster.stage.may_ask &&
               button('Cancel', () => run('migrate', 'cancel', vm), {'aria-label': `Cancel the migration of ${vm}`})),
       !result && h('ol', {class: 'steps small'},
@@ -65,7 +65,7 @@ function cardOf(migration) {
       plotOf(migration), ...lines.map((line) => line && small(line, 'p')),
       hasMoved ? h('p', {}, `It took ${timesText(migration.total_ms, migration.downtime_ms)}.`)
                : h('p', {class: 'bad'}, migration.error?.message ?? result?.name ??
-                   (migration.not_converging && `It does not converge: ${migration.not_converging}.`)));
+                   (migration.not_converging && `The migration does not converge: ${migration.not_converging}.`)));
 }
 
 export function showMigrations() {

@@ -20,15 +20,15 @@ const COMMON_FIELDS = ['number', 'time', 'atMs', 'node', 'kind', 'object', 'leve
 const SENTENCES = {
   'vm-created': ({vm, node}) => `${vm} was created on ${node}.`,
   'vm-state': ({vm, to, node}) => `${vm} is ${to.name} on ${node}.`,
-  'owner': ({vm, from, to, reason}) => `${vm} went from ${from} to ${to}: ${reason}.`,
-  'migration-state': ({vm, to}) => `Migration of ${vm}: ${to.value ? to.name : 'over'}.`,
+  'owner': ({vm, from, to, reason}) => `${vm} moved from ${from} to ${to}: ${reason}.`,
+  'migration-state': ({vm, to}) => `Migration of ${vm}: ${to.value ? to.name : 'ended'}.`,
   'not-converging': ({vm}) => `The migration of ${vm} does not converge.`,
-  'migrated': ({vm, rounds, downtime_us}) => `${vm} stood still for ${durationText(downtime_us / 1000)}, after ${counted(rounds, 'round')}.`,
+  'migrated': ({vm, rounds, downtime_us}) => `${vm} was migrated with ${durationText(downtime_us / 1000)} of downtime, after ${counted(rounds, 'round')}.`,
   'digest': ({vm, match, detail}) => `The memory of ${vm} ${match ? 'arrived intact' : 'differs: ' + detail}.`,
-  'guest': ({vm, does}) => `The guest of ${vm}, by itself: ${does}.`,
-  'storage-moves': ({vm, from, to}) => `The files of ${vm} move from ${from} to ${to}.`,
-  'storage-moved': ({vm, to}) => `The files of ${vm} lie on ${to}.`,
-  'volume-state': ({object, to, coordinator, reason}) => `${object} is ${to.name} with ${coordinator}: ${reason}.`,
+  'guest': ({vm, does}) => `Guest event in ${vm}: ${does}.`,
+  'storage-moves': ({vm, from, to}) => `The files of ${vm} are moving from ${from} to ${to}.`,
+  'storage-moved': ({vm, to}) => `The files of ${vm} are now on ${to}.`,
+  'volume-state': ({object, to, coordinator, reason}) => `${object} is ${to.name} with coordinator ${coordinator}: ${reason}.`,
   'node-state': ({node, to, reason}) => `${node} is ${to.name}: ${reason}.`,
   'vote': ({of, weight, reason}) => `${of} has ${weight ? 'a' : 'no'} vote: ${reason}.`,
   'resource-state': ({object, to, node, reason}) => `${object} is ${to.name} on ${node}. ${reason}`,
@@ -41,7 +41,7 @@ const SENTENCES = {
   'property': ({object, name, value}) => `${name} of ${object} is now ${value}`,
   'fault-injected': ({order}) => `Injected: ${order}`,
   'fault-healed': ({order}) => `Healed: ${order}`,
-  'fault-expired': ({order}) => `Over: ${order}`,
+  'fault-expired': ({order}) => `Expired: ${order}`,
 };
 
 /** @param {ClusterEvent} event */

@@ -39,7 +39,7 @@ const tests = {
     // The link that is cut is none of the leader's, so every node goes on learning what happens.
     const {leader} = await lab.json('status'), [other, own] = ['node-1', 'node-2', 'node-3'].filter((name) => name !== leader);
     await page.see('#links .good', 'ok');
-    await leaveBy(page, own, 'Look from this node');
+    await leaveBy(page, own, 'Open the dashboard of this node');
     await page.click('#bar button', 'New VM');
     await page.submit({'name': 'web', '--owner': leader, '--memory': '32MiB'});
     await page.see(`#${leader} .vm`, '32.0 MiB');
@@ -101,9 +101,9 @@ const tests = {
     await page.see('[aria-label="node-4 to node-1: cut on network 1"]');
     await page.see('[aria-label="node-4 to node-2: ok"]');
     await page.see('#node-4 .tag', 'Unreachable');
-    await page.press('#witness', 'votes');
+    await page.press('#witness', 'has a vote');
     await page.press('dialog button', 'Kill');
-    await page.see('#witness', 'not heard');
+    await page.see('#witness', 'unreachable');
     await page.audit('sites');
     await lab.run('node', 'add');
     await page.see('#node-5', 'site-1');
@@ -138,7 +138,7 @@ const tests = {
     await page.type('[name=name]', name + '\uE007');
     await page.see('#refusal', 'ERROR_ALREADY_EXISTS');
     await page.visit(link);
-    await page.see('#notices', 'This link was used before');
+    await page.see('#notices', 'This link has expired or was already used');
   },
 
   async VirtualClustersArePlayedWithAndWatched(lab) {

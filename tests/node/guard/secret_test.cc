@@ -44,13 +44,13 @@ TEST_F(SecretTest, ThatOthersMayReadIsNone) {
 TEST_F(SecretTest, ALinkIsNotFollowed) {
   std::ofstream(directory_.path() + "/elsewhere") << std::string(32, 'x');
   std::filesystem::create_symlink(directory_.path() + "/elsewhere", file());
-  EXPECT_NE(refusal().find("it is a link"), std::string::npos);
+  EXPECT_NE(refusal().find("it is a symbolic link"), std::string::npos);
 }
 
 TEST_F(SecretTest, ACutOneIsRefused) {
   std::ofstream(file()) << "short";
   ASSERT_EQ(::chmod(file().c_str(), 0600), 0);
-  EXPECT_NE(refusal().find("it is cut short"), std::string::npos);
+  EXPECT_NE(refusal().find("it is truncated"), std::string::npos);
 }
 
 TEST_F(SecretTest, OfAnotherUserIsRefused) {

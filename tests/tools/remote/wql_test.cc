@@ -40,7 +40,7 @@ TEST(Wql, SelectsByItsCondition) {
 
 TEST(Wql, SaysWhereItIsWrong) {
   EXPECT_EQ(parse_query("select * from C where Name = web").error().message,
-            "The query has \"web\" where a number or a text in quotes belongs.");
+            "The query has \"web\" where a number or a quoted string is expected.");
   const std::string start = "select * from C where ";
   for (const std::string& text :
        {std::string(), std::string("selectName from C"), start + "a = 'b", start + "a = 1 b",

@@ -166,7 +166,7 @@ TEST(Actions, AreRefusedWithThePlaceAndTheNearestWord) {
   expect_refused("migrate web --to node-2 --wait", 24, "never waits");
   expect_refused("migrate web --to node-2 --bandwidth fast", 36, "--bandwidth");
   expect_refused("vm create web --pattern unifrom", 24, "Did you mean \"uniform\"?");
-  expect_refused("vm start web db", 13, "no place for \"db\"");
+  expect_refused("vm start web db", 13, "does not take the extra argument \"db\"");
   expect_refused("task cancel web", 12, "job(web)");
   expect_refused("vm start \"web", 0, "quote");
 }

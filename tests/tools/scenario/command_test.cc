@@ -70,7 +70,7 @@ TEST_F(ScenarioCommand, PinsTheEventsAndShowsTheFirstDifference) {
   write("one/events.expected", "something else\n");
   const Outcome changed = run({"run"}, "one");
   EXPECT_EQ(changed.exit, 1);
-  EXPECT_NE(changed.err.find("events.expected:1:1: Expected was something else"), std::string::npos)
+  EXPECT_NE(changed.err.find("events.expected:1:1: Expected something else"), std::string::npos)
       << changed.err;
 }
 
@@ -137,7 +137,7 @@ TEST_F(ScenarioCommand, StartsNothingWhenOneOfThemIsWrong) {
   const Outcome outcome = run({"run", "--rewrite"}, "");
   EXPECT_EQ(outcome.exit, 64);
   EXPECT_EQ(outcome.out, "");
-  EXPECT_NE(outcome.err.find("wrong/scenario.yaml:6:9: \"vm puase\" is no action"),
+  EXPECT_NE(outcome.err.find("wrong/scenario.yaml:6:9: \"vm puase\" is not an action"),
             std::string::npos)
       << outcome.err;
   EXPECT_FALSE(fs::exists(root_ / "good/events.expected"));
@@ -168,8 +168,9 @@ TEST_F(ScenarioCommand, SaysWhatProcessesCannotPlay) {
         std::string("virtual-only: true\n") + kHead + "  - fault: power-off node-1\n");
   const Outcome outcome = run({"run", "--on", "processes"}, "one");
   EXPECT_EQ(outcome.exit, 0) << outcome.err;
-  EXPECT_NE(outcome.out.find("skipped  one: the fault power-off is not performed there"),
-            std::string::npos)
+  EXPECT_NE(
+      outcome.out.find("skipped  one: the fault power-off is not supported on real processes"),
+      std::string::npos)
       << outcome.out;
 }
 

@@ -100,7 +100,7 @@ TEST(Conditions, AreRefusedWithThePlaceAndTheNearestWord) {
   expect_condition_refused("vm(web).stat == Running", 8, "Did you mean \"state\"?");
   expect_condition_refused("vm(web).state Running", 14, "comparison");
   expect_condition_refused("vm(web).state == Runing", 17, "Did you mean \"Running\"?");
-  expect_condition_refused("vm(web).state > Running", 14, "no number");
+  expect_condition_refused("vm(web).state > Running", 14, "not a number");
   expect_condition_refused("migration(web).round > many", 23, "whole number");
   expect_condition_refused("vm(web).state in Running", 17, "A list is missing");
   expect_condition_refused("vm(web).state in [Running", 25, "not closed");

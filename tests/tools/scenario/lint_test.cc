@@ -50,7 +50,7 @@ TEST(Lint, KnowsTheNamesOfTheCluster) {
 }
 
 TEST(Lint, KnowsWhatLargeClustersLack) {
-  expect_problem("nodes: 17\n", "s:4:8: Only the virtual world plays more than 16 nodes.");
+  expect_problem("nodes: 17\n", "s:4:8: Only a simulation can run more than 16 nodes.");
   const std::string ring = "nodes: 1000\nvirtual-only: true\n";
   expect_fine(ring + "steps:\n  - fault: kill node-1003\n");
   expect_problem(ring + "settings: {SiteCount: 2}\n", "s:4:8: A cluster of more than 64 nodes");
@@ -61,8 +61,8 @@ TEST(Lint, KnowsWhatLargeClustersLack) {
 
 TEST(Lint, KnowsWhatThisBuildCanPlant) {
   expect_problem("plant: skip-lease-weight\n",
-                 kMistakesCanBePlanted ? "s:4:8: There is no mistake \"skip-lease-weight\""
-                                       : "s:4:8: This build cannot plant the mistake");
+                 kMistakesCanBePlanted ? "s:4:8: There is no planted bug \"skip-lease-weight\""
+                                       : "s:4:8: This build cannot plant the bug");
 }
 
 TEST(Lint, KnowsWhatNoClusterAccepts) {
@@ -70,14 +70,16 @@ TEST(Lint, KnowsWhatNoClusterAccepts) {
                  "s:5:9: There is no cluster property 'SameSubnetDely'. Did you mean");
   expect_problem("steps:\n  - do: property set cluster SameSubnetDelay 1\n", "s:5:9: ");
   expect_problem("steps:\n  - do: job request-state-change job(web) Terminat\n",
-                 "s:5:9: \"Terminat\" is no requested state.");
+                 "s:5:9: \"Terminat\" is not a state that can be requested.");
   expect_fine("steps:\n  - do: property set cluster SameSubnetDelay 1\n    refused: any\n");
   expect_fine("steps:\n  - do: job request-state-change job(web) Kill --timeout 0:0\n");
 }
 
 TEST(Lint, RefusesSelectorsThatMatchNothing) {
-  expect_problem("nodes: 2\nsteps:\n  - fault: kill minority\n", "s:6:12: Of 2 nodes that is none");
-  expect_problem("steps:\n  - fault: kill minority-third\n", "s:5:12: Of 3 nodes that is none");
+  expect_problem("nodes: 2\nsteps:\n  - fault: kill minority\n",
+                 "s:6:12: With 2 nodes this selector matches no node");
+  expect_problem("steps:\n  - fault: kill minority-third\n",
+                 "s:5:12: With 3 nodes this selector matches no node");
   expect_problem("steps:\n  - fault: link-cut node-1->node-1\n",
                  "s:5:12: A node has no link to itself");
   expect_fine("steps:\n  - fault: kill minority\n");
@@ -94,7 +96,7 @@ TEST(Lint, KnowsTheFormerNameOfAnError) {
 
 TEST(Lint, RefusesTimesThatGoBackwards) {
   expect_problem("steps:\n  - {at: 3s, pause: 0s}\n  - {at: 2s, pause: 0s}\n",
-                 "s:6:21: The step is to begin at 2 s, before the step above it.");
+                 "s:6:21: The step starts at 2 s, before the step above it.");
   expect_fine("steps:\n  - {at: 3s, pause: 0s}\n  - {at: 3s, pause: 0s}\n");
 }
 
@@ -107,7 +109,7 @@ TEST(Lint, RefusesExpectationsThatContradictEachOther) {
   expect_problem(
       "steps:\n  - when: vm(web).state == Running\n    hold: vm(web).state == Paused\n    for: "
       "1s\n",
-      "s:6:11: What is asked here contradicts the step's own trigger.");
+      "s:6:11: This condition contradicts the step's own trigger.");
   expect_fine(
       "steps:\n  - expect: vm(web).state == Running\n"
       "  - expect: vm(web).state == Paused\n    within: 1s\n");
@@ -115,7 +117,7 @@ TEST(Lint, RefusesExpectationsThatContradictEachOther) {
 
 TEST(Lint, RefusesFaultsOnANodeThatIsDown) {
   expect_problem("steps:\n  - do: node kill node-2\n  - fault: freeze node-2\n",
-                 "s:6:12: freeze on node-2 has nothing to hit: the node is down.");
+                 "s:6:12: freeze on node-2 has no target: the node is down.");
   expect_problem("steps:\n  - fault: kill node-2 for=20s\n  - pause: 19s\n  - fault: kill node-2\n",
                  "s:7:12: ");
   expect_problem("steps:\n  - do: node stop node-2\n  - do: node kill node-2\n", "s:6:9: ");
@@ -128,8 +130,8 @@ TEST(Lint, RefusesFaultsOnANodeThatIsDown) {
 
 TEST(Lint, RefusesWhatOneWorldCannotDo) {
   expect_problem("steps:\n  - fault: power-off node-1\n",
-                 "s:5:12: Only the virtual world performs power-off");
-  expect_problem("steps:\n  - expect: node(node-1).caught_up\n", "s:5:13: Only the virtual world");
+                 "s:5:12: Only the simulation supports power-off");
+  expect_problem("steps:\n  - expect: node(node-1).caught_up\n", "s:5:13: Only the simulation");
   expect_fine("virtual-only: true\nsteps:\n  - fault: power-off node-1\n");
   const std::string migrate = "steps:\n  - do: migrate web --to node-2 --streams 2\n";
   expect_problem("virtual-only: true\n" + migrate, "s:6:9: --streams does nothing in virtual time");
@@ -138,7 +140,7 @@ TEST(Lint, RefusesWhatOneWorldCannotDo) {
 
 TEST(Lint, RefusesAClusterThatCannotBe) {
   expect_problem("node-memory: 8MiB\n", "s:3:3: VM \"web\" needs 16 MiB");
-  expect_problem("left-broken: [node-1, node-2]\n", "s:4:14: With so many nodes left broken");
+  expect_problem("left-broken: [node-1, node-2]\n", "s:4:14: So many nodes are left broken");
 }
 
 }  // namespace

@@ -68,7 +68,7 @@ TEST(VirtualRun, IsTheSameEveryTime) {
 TEST(VirtualRun, FailsLivenessWhenAnExpectationDoesNotComeTrue) {
   expect_verdict("steps:\n  - expect: vm(web).state == Paused\n    within: 2s\n",
                  Verdict::kLiveness, "expect",
-                 "story:5:13: vm(web).state == Paused did not come true within 2 s, at 2 s: "
+                 "story:5:13: vm(web).state == Paused did not become true within 2 s, at 2 s: "
                  "vm(web).state is Running.");
   expect_verdict("steps:\n  - expect: vm(web).state == Paused\n", Verdict::kLiveness, "expect",
                  "does not hold");
@@ -84,14 +84,14 @@ TEST(VirtualRun, FailsSafetyWhenSomethingDoesNotHold) {
 TEST(VirtualRun, FailsSafetyWhenAnAnswerIsNotTheExpectedOne) {
   expect_verdict("steps:\n  - do: vm resume web\n", Verdict::kSafety, "answer", "VM_E_VM_RUNNING");
   expect_verdict("steps:\n  - do: vm pause web\n    refused: any\n", Verdict::kSafety, "answer",
-                 "was to be refused");
+                 "should have been refused");
   expect_verdict("steps:\n  - do: vm resume web\n    refused: VM_E_VM_PAUSED\n", Verdict::kSafety,
-                 "answer", "was to be refused with VM_E_VM_PAUSED");
+                 "answer", "should have been refused with VM_E_VM_PAUSED");
 }
 
 TEST(VirtualRun, IsInconclusiveWhenATriggerNeverComesOrAFaultHitsNothing) {
   expect_verdict("steps:\n  - when: vm(web).state == Paused\n    when-within: 1s\n    heal: all\n",
-                 Verdict::kInconclusive, "trigger", "did not come within 1 s");
+                 Verdict::kInconclusive, "trigger", "did not fire within 1 s");
   expect_verdict("steps:\n  - fault: kill source(web)\n", Verdict::kInconclusive, "inject",
                  "was not injected");
 }

@@ -174,7 +174,7 @@ TEST(ScenarioFile, NamesWhatNobodySees) {
 }
 
 TEST(ScenarioFile, TellsWhichStepIsWrong) {
-  expect_step_problem("do: migrat web", "s.yaml:3:9: \"migrat web\" is no action");
+  expect_step_problem("do: migrat web", "s.yaml:3:9: \"migrat web\" is not an action");
   expect_step_problem("do: migrate web --too node-2", "s.yaml:3:21: ");
   expect_step_problem("do: \"migrate web --too node-2\"", "s.yaml:3:22: ");
   expect_step_problem("{do: vm start web, refused: ERROR_INVALID_STAT}",
@@ -182,11 +182,11 @@ TEST(ScenarioFile, TellsWhichStepIsWrong) {
                       "\"ERROR_INVALID_STATE\"?");
   expect_step_problem("{do: vm start web, answer: maybe}", "s.yaml:3:32: ");
   expect_step_problem("{do: vm start web, within: 3s}",
-                      "s.yaml:3:32: \"within\" belongs to \"expect\".");
+                      "s.yaml:3:32: \"within\" can be used only with \"expect\".");
   expect_step_problem("fault: kil node-2", "s.yaml:3:12: ");
   expect_step_problem("expect: vm(web).state == Runing", "s.yaml:3:30: ");
   expect_step_problem("{expect: vm(web).executing, within: soon}", "s.yaml:3:41: within: ");
-  expect_step_problem("hold: vm(web).executing", "s.yaml:3:5: A hold needs its time.");
+  expect_step_problem("hold: vm(web).executing", "s.yaml:3:5: A hold step needs a duration.");
   expect_step_problem("{pause: 1s, do: vm start web}", "s.yaml:3:");
   expect_step_problem("{at: 1s}", "s.yaml:3:5: A step does nothing.");
   expect_step_problem("{pause: 1s, whem: vm(web).executing}",

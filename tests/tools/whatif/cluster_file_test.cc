@@ -95,9 +95,9 @@ TEST(ClusterFile, TellsWhatIsWrongAndWhere) {
       {"    memory: 16GiB\n", "", "f:24:3: db: Its memory is missing."},
       {"16GiB", "65GiB", "f:24:3: HV01 has 65536 MiB of memory free and the VM needs 66560 MiB."},
       {"[HV01, HV02]", "[HV01]", "VM 'web' is on HV02"},
-      {"  old:", "  WEB:", "f:34:3: \"web\" is given twice, in another case."},
+      {"  old:", "  WEB:", "f:34:3: \"web\" is given twice; keys are not case-sensitive."},
       {"ä", "\xE4", "f:14:1: This line is neither UTF-8 nor UTF-16. Save it as UTF-8."},
-      {"failsim-cluster", "failsim", "f:1:1: This is not the file of a cluster"},
+      {"failsim-cluster", "failsim", "f:1:1: This is not a cluster file"},
       {"name: all", "name: " + std::string(kLongestClusterFile, 'a'), "8 MiB at most"}};
   for (const auto& [from, to, told] : mistakes) {
     const std::string problems = problems_of(replaced(everything(), from, to));

@@ -1,5 +1,5 @@
 @{
-    Description       = 'The cluster cmdlets, for a cluster of failsim'
+    Description       = 'The cluster cmdlets for a failsim cluster'
     RootModule        = 'FailoverClusters.psm1'
     ModuleVersion     = '2.0.0.0'
     PowerShellVersion = '7.5'

@@ -30,7 +30,7 @@ function Add-ClusterVirtualMachineRole {
             param([object] $vm)
             if ($Name -and $Name -ne $vm) {
                 throw (New-Lack parameter 'Add-ClusterVirtualMachineRole -Name' `
-                        "The role of '$vm' cannot have another name than the VM.")
+                        "The role of '$vm' must have the same name as the VM.")
             }
             Get-Related $vm ClusterGroup
         }

@@ -3,7 +3,7 @@
 # The Name of each, with its Owner in /v1/properties.
 function Get-ParameterOwner([object] $Object) {
     $origin = Get-Origin $Object
-    if (-not $origin) { throw (New-Refusal PSArgument InvalidArgument 'Pipe in an object of the cluster.') }
+    if (-not $origin) { throw (New-Refusal PSArgument InvalidArgument 'Pipe in a cluster object.') }
     if ($origin.Kind -eq 'ClusterResourceType' -and $Object -eq 'Virtual Machine') {
         @{ Name = 'MoveTypeThreshold'; Owner = 'cluster' }
     }

@@ -1,5 +1,5 @@
 @{
-    Description       = 'Stand-ins for what cluster scripts ask of Windows'
+    Description       = 'Replacements for the Windows cmdlets that cluster scripts use'
     RootModule        = 'Failsim.psm1'
     ModuleVersion     = '1.0'
     PowerShellVersion = '7.5'

@@ -1,5 +1,5 @@
 @{
-    Description       = 'The Hyper-V cmdlets, for a cluster of failsim'
+    Description       = 'The Hyper-V cmdlets for a failsim cluster'
     RootModule        = 'Hyper-V.psm1'
     ModuleVersion     = '2.0.0.0'
     PowerShellVersion = '7.5'

@@ -1,7 +1,7 @@
 # Virtual disks. One is an entry in a list of the cluster, and no file.
 
 function ConvertTo-DiskPath([string] $Path) {
-    if ($Path -notmatch '\.vhdx?\z') { throw (New-Refusal InvalidParameter InvalidArgument "'$Path' ends neither in .vhdx nor in .vhd.") }
+    if ($Path -notmatch '\.vhdx?\z') { throw (New-Refusal InvalidParameter InvalidArgument "'$Path' has to end in .vhdx or .vhd.") }
     $Path = $Path.Replace('/', '\')
     $Path -match '^(\w:|\\)' ? $Path : "$($Constants.Volume)\$($Path -replace '^\.\\')"
 }
@@ -32,9 +32,9 @@ function Get-Holder([hashtable] $Connection, [string] $Path) {
 function New-Disk([hashtable] $Connection, [string] $Path, [uint64] $Size, [string] $Type, [string] $Parent) {
     $disk = @{ Path = ConvertTo-DiskPath $Path; Size = $Size; Type = $Type; Parent = $Parent }
     if (Get-DiskAt $Connection $disk.Path) { throw (New-Refusal ERROR_FILE_EXISTS ResourceExists "The file '$Path' exists.") }
-    if ($Size -lt 3MB -or $Size -gt 64TB) { throw (New-Refusal InvalidParameter InvalidArgument 'A disk has from 3MB to 64TB.') }
+    if ($Size -lt 3MB -or $Size -gt 64TB) { throw (New-Refusal InvalidParameter InvalidArgument 'The size of a disk has to be between 3MB and 64TB.') }
     if ($Type -eq 'Fixed' -and $disk.Path -like "$($Constants.Volume)\*" -and $Size -gt $Constants.VolumeBytes - (Get-VolumeUse $Connection)) {
-        throw (New-Refusal ERROR_DISK_FULL LimitsExceeded "The shared volume has no room for '$Path'.")
+        throw (New-Refusal ERROR_DISK_FULL LimitsExceeded "The Cluster Shared Volume has insufficient free space for '$Path'.")
     }
     $disk
 }

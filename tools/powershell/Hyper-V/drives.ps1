@@ -12,7 +12,7 @@ function New-Drive([object[]] $Drives, [string] $Path, [string] $Type, [hashtabl
             if ((Test-Place $drive $Place) -and -not $Drives.Where({ Test-Place $_ $drive })) { return $drive + @{ Path = $Path } }
         }
     }
-    throw (New-Refusal InvalidParameter InvalidArgument "No such location of a $Type controller is free.")
+    throw (New-Refusal InvalidParameter InvalidArgument "No matching location on a $Type controller is free.")
 }
 
 function Test-Place([object] $Drive, [hashtable] $Place) { -not $Place.Keys.Where({ $_ -ne 'Path' -and $Drive.$_ -ne $Place[$_] }) }

@@ -49,7 +49,7 @@ function Set-VM {
             foreach ($given in (Get-Given $PSCmdlet $kept.Keys).GetEnumerator()) {
                 if ($kept[$given.Key] -eq $given.Value) { continue }
                 throw (New-Lack parameter "Set-VM -$($given.Key)" `
-                        "-$($given.Key) is not simulated: a VM keeps the name and the memory that it was made with.")
+                        "-$($given.Key) is not simulated: a VM keeps the name and the memory that it was created with.")
             }
             Set-VmHardware $PSCmdlet $machine (Get-Given $PSCmdlet $HardwareDefaults.Keys)
             if ($Passthru) { $machine }

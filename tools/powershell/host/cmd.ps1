@@ -15,7 +15,7 @@ function Split-CommandLine([string] $Line) {
         '(?<other>[|<>])|\^(?<text>.?)|(?<text>"[^"]*"?|[^"^&|<>\s]+|\s)'
     foreach ($token in [regex]::Matches($Line, $tokens)) {
         $found = $token.Groups
-        if ($found['other'].Success) { throw [FormatException] "'$token' is not simulated at this place." }
+        if ($found['other'].Success) { throw [FormatException] "'$token' is not simulated in this position." }
         if ($found['joint'].Success) {
             $command
             $command = @{ Joint = $token.Value; Text = ''; Targets = @{} }

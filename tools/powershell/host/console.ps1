@@ -64,7 +64,7 @@ class JobConsole : PSHostUserInterface {
         else { $this.Out.Writer.WriteLine("$($stream.ToUpperInvariant()): $text") }
     }
 
-    static [Exception] Unanswered() { return [PSInvalidOperationException]::new('Nobody is there to answer a prompt.') }
+    static [Exception] Unanswered() { return [PSInvalidOperationException]::new('This session is not interactive and cannot show a prompt.') }
     [string] ReadLine() { throw [JobConsole]::Unanswered() }
     [securestring] ReadLineAsSecureString() { throw [JobConsole]::Unanswered() }
     [Collections.Generic.Dictionary[string, psobject]] Prompt([string] $caption, [string] $message,

@@ -6,7 +6,7 @@ function Get-Channel {
     if ($channel) { return $channel }
     $descriptor = [int] $env:FAILSIM_CHANNEL
     $socket = [IO.FileInfo]::new("/proc/self/fd/$descriptor").LinkTarget
-    if ($socket -notlike 'socket:*') { throw "FAILSIM_CHANNEL is $descriptor, and that is no socket." }
+    if ($socket -notlike 'socket:*') { throw "FAILSIM_CHANNEL is $descriptor, which is not a socket." }
     $stream = [IO.FileStream]::new([Microsoft.Win32.SafeHandles.SafeFileHandle]::new($descriptor, $false), 'ReadWrite', 0)
     $channel = @{
         Descriptor = $descriptor
@@ -36,7 +36,7 @@ function Use-Channel([scriptblock] $Turn) {
 
 function Write-Message([hashtable] $Channel, [hashtable] $Message) {
     $bytes = [Text.Encoding]::UTF8.GetBytes((ConvertTo-Json $Message -Compress -Depth 3) + "`n")
-    if ($bytes.Length -gt 1MB) { throw 'The gateway takes no message of more than 1 MiB.' }
+    if ($bytes.Length -gt 1MB) { throw 'The gateway does not accept messages larger than 1 MiB.' }
     $Channel.Stream.Write($bytes, 0, $bytes.Length)
 }
 

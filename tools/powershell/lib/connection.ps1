@@ -56,7 +56,7 @@ function New-Connection([Net.Http.HttpClient] $Http) {
 function Read-NamedFile([string] $Variable) {
     $path = [Environment]::GetEnvironmentVariable($Variable)
     if (-not $path -or -not (Test-Path -LiteralPath $path -PathType Leaf)) {
-        throw (New-Refusal InvalidSetting InvalidArgument "$Variable has to name a file, and is '$path'.")
+        throw (New-Refusal InvalidSetting InvalidArgument "$Variable has to name a file, but is '$path'.")
     }
     [IO.File]::ReadAllText((Convert-Path -LiteralPath $path)).Trim()
 }
@@ -64,7 +64,7 @@ function Read-NamedFile([string] $Variable) {
 function Get-RemoteConnection {
     $token = Read-NamedFile FAILSIM_TOKEN_FILE
     if ($token -notmatch '^[!-~]+$') {
-        throw (New-Refusal InvalidSetting InvalidArgument 'The file of FAILSIM_TOKEN_FILE holds no token.')
+        throw (New-Refusal InvalidSetting InvalidArgument 'The file named by FAILSIM_TOKEN_FILE contains no token.')
     }
     $certificate = $env:FAILSIM_CERTIFICATE ? (Read-NamedFile FAILSIM_CERTIFICATE) : ''
     $key = "$env:FAILSIM_ADDRESS $token $certificate"
@@ -101,13 +101,13 @@ function Get-LocalConnection([string] $Name) {
     $running = @(Invoke-Program ps).Where({ -not $Name -or $_.name -eq $Name -or $_.directory -ceq $Name })
     if (-not $running) {
         if ($Name -and $Name -ne $env:FAILSIM_CLUSTER) {
-            throw (New-Refusal ClusterNotFound ConnectionError "No cluster called '$Name' runs.")
+            throw (New-Refusal ClusterNotFound ConnectionError "No cluster named '$Name' is running.")
         }
         throw (New-ServiceRefusal 'Start a cluster with: failsim up --detach')
     }
     if ($running.Count -gt 1) {
         throw (New-Refusal AmbiguousCluster InvalidArgument `
-                "Several clusters run: $($running.name -join ', '). Name one in FAILSIM_CLUSTER.")
+                "Several clusters are running: $($running.name -join ', '). Name one in FAILSIM_CLUSTER.")
     }
     $directory = $running[0].directory
     $Connections[$directory] ??= New-Connection (New-HttpClient)

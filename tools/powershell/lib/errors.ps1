@@ -79,11 +79,11 @@ function Confirm-Change([Management.Automation.PSCmdlet] $Cmdlet, [string] $Targ
     if (-not $Cmdlet.ShouldProcess($Target)) { return $false }
     $bound = $Cmdlet.MyInvocation.BoundParameters
     if (-not $Ask -or $bound['Force'] -or $bound.ContainsKey('Confirm')) { return $true }
-    try { $Cmdlet.ShouldContinue("Go on with '$Target'?", $Cmdlet.MyInvocation.MyCommand.Name) }
+    try { $Cmdlet.ShouldContinue("Continue with '$Target'?", $Cmdlet.MyInvocation.MyCommand.Name) }
     catch {
         if ($_.Exception.GetBaseException() -isnot [Management.Automation.PSInvalidOperationException]) { throw }
         $global:Error.RemoveAt(0)  # the refusal takes its place
-        throw (New-Refusal NotConfirmed InvalidOperation "Nobody can be asked to confirm for '$Target': add -Force.")
+        throw (New-Refusal NotConfirmed InvalidOperation "Cannot prompt for confirmation of '$Target' in this session: add -Force.")
     }
 }
 

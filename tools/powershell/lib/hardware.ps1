@@ -26,7 +26,7 @@ function ConvertFrom-Stored([hashtable] $Row, [string] $Owner) {
     $parsed = try { ConvertFrom-Answer $Row.value }
     catch [ArgumentException] { $global:Error.RemoveAt(0) }  # the refusal takes its place
     if ($parsed -is [hashtable]) { return $parsed }
-    throw (New-Refusal ERROR_INVALID_DATA InvalidData "The property $($Row.name) of $Owner holds no JSON object: empty it.")
+    throw (New-Refusal ERROR_INVALID_DATA InvalidData "The property $($Row.name) of $Owner does not contain a JSON object: clear the property.")
 }
 
 function Get-Stored([hashtable] $Connection, [string] $Owner, [string] $Name) {

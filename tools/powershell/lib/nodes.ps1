@@ -34,7 +34,7 @@ function Invoke-Launcher([hashtable] $Connection, [string[]] $Words) {
         return
     }
     if (-not $Connection.Directory) {
-        throw (New-Refusal NotSimulated NotImplemented 'Only the machine of a cluster starts and stops nodes and witnesses.')
+        throw (New-Refusal NotSimulated NotImplemented 'Nodes and witnesses can be started and stopped only on the machine that runs the cluster.')
     }
     $null = Invoke-Program ('--dir', $Connection.Directory + $Words)
     $Connection.Cache.Clear()

@@ -87,7 +87,7 @@ function Get-Related([object] $Object, [string] $Kind) {
     }
     else {
         throw (New-Refusal PSArgument InvalidArgument `
-                "The $($Kinds[$origin.Kind].Noun) '$Object' does not stand for a $($Kinds[$Kind].Noun).")
+                "The $($Kinds[$origin.Kind].Noun) '$Object' cannot be used as a $($Kinds[$Kind].Noun).")
     }
 }
 

@@ -16,7 +16,7 @@ function Get-PropertyValue([hashtable] $Connection, [string] $Owner, [string] $N
 function Set-PropertyValue([hashtable] $Connection, [string] $Owner, [string] $Name, [object] $Value) {
     $row = (Get-PropertyTable $Connection $Owner)[$Name]
     if ($row -and $row.type -eq 'MULTI_SZ' -and @($Value) -like '*;*') {
-        throw (New-Refusal PSArgument InvalidArgument "An entry of $Name cannot hold a semicolon.")
+        throw (New-Refusal PSArgument InvalidArgument "An entry of $Name cannot contain a semicolon.")
     }
     if ($row -and $row.type -eq 'DWORD') {
         if ($Value -is [bool] -or $Value -is [enum]) { $Value = [int] $Value }

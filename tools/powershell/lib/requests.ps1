@@ -26,7 +26,7 @@ function Send-Request([hashtable] $Connection, [string] $Method, [string] $Url, 
         $text = $sending.Result.Content.ReadAsStringAsync().Result
         if ($text.StartsWith('{"error":{')) { return @{ Error = (ConvertFrom-Answer $text).error } }
         if ($sending.Result.IsSuccessStatusCode -and $text -match '^[[{]') { return @{ Value = ConvertFrom-Answer $text } }
-        throw (New-Refusal NoInterface ProtocolError "What answers at $Url is no node of a cluster.")
+        throw (New-Refusal NoInterface ProtocolError "The server at $Url is not a cluster node.")
     }
     $failure = $sending.IsFaulted ? $sending.Exception.InnerException : $null
     if ($failure -is [Net.Http.HttpRequestException]) {
@@ -38,14 +38,14 @@ function Send-Request([hashtable] $Connection, [string] $Method, [string] $Url, 
             return @{ Error = @{ name = 'ERROR_CONNECTION_REFUSED'; message = $cause } }
         }
     }
-    @{ Error = @{ name = 'ERROR_TIMEOUT'; code = 1460; message = 'No answer came; what was asked may be done or not.' } }
+    @{ Error = @{ name = 'ERROR_TIMEOUT'; code = 1460; message = 'The request timed out; it may or may not have been performed.' } }
 }
 
 # Asks once: the gateway goes from node to node, and gives the request its id.
 function Invoke-Gateway([string] $Method, [string] $Target, [hashtable] $Body) {
     $ask = @{ method = $Method; target = $Target; body = $Body.Count ? (ConvertTo-Json $Body -Compress) : '' }
     $answer = Use-Channel { Write-Message $args[0] @{ ask = $ask }; Read-Message $args[0] }
-    if (-not $answer) { throw (New-ServiceRefusal 'The gateway has hung up.') }
+    if (-not $answer) { throw (New-ServiceRefusal 'The gateway closed the connection.') }
     if ($answer.status -lt 400) { return (ConvertFrom-Answer $answer.body) ?? @() }
     $problem = (ConvertFrom-Answer $answer.body).error
     throw ($problem.name -in $Unserved ? (New-ServiceRefusal $problem.message) : (ConvertTo-Refusal $problem))
@@ -62,7 +62,7 @@ function Invoke-Api([hashtable] $Connection, [string] $Method, [string[]] $Path,
     do {
         if ($Connection.Directory) { Update-Endpoint $Connection }
         $passing = $null
-        $cause = 'No node runs.'
+        $cause = 'No node is running.'
         for ($turn = 0; $turn -lt $Connection.Endpoints.Count; $turn++) {
             $index = ($Connection.First + $turn) % $Connection.Endpoints.Count
             $endpoint = $Connection.Endpoints[$index]
@@ -103,7 +103,7 @@ function Wait-Outcome([string] $Lack, [scriptblock] $IsReached) {
     $deadline = [Environment]::TickCount64 + $PatienceMs
     while (-not (& $IsReached)) {
         if ([Environment]::TickCount64 -gt $deadline) {
-            throw (New-Refusal ERROR_TIMEOUT OperationTimeout "It was ordered, but $Lack yet.")
+            throw (New-Refusal ERROR_TIMEOUT OperationTimeout "The request was accepted, but $Lack yet.")
         }
         Start-Sleep -Milliseconds 100
     }

@@ -29,7 +29,7 @@ function Get-ConnectionOf([object] $Object, [string] $Cluster) {
     $origin = Get-Origin $Object
     if (-not $origin) { return Get-Connection $Cluster }
     if ($Cluster -and (Get-Connection $Cluster) -ne $origin.Connection) {
-        throw (New-Refusal PSArgument InvalidArgument "'$Object' is not of the cluster '$Cluster'.")
+        throw (New-Refusal PSArgument InvalidArgument "'$Object' does not belong to the cluster '$Cluster'.")
     }
     $origin.Connection.Cache.Clear()
     $origin.Connection
@@ -120,5 +120,5 @@ function Get-Given([Management.Automation.PSCmdlet] $Cmdlet, [string[]] $Paramet
 function Write-Unsimulated([Management.Automation.PSCmdlet] $Cmdlet, [string[]] $Parameters) {
     $given = $Parameters.Where({ $Cmdlet.MyInvocation.BoundParameters.ContainsKey($_) })
     foreach ($name in $given) { Add-Asked parameter "$($Cmdlet.MyInvocation.MyCommand.Name) -$name" -Missing }
-    if ($given) { Write-Caution $Cmdlet "Not simulated, and without effect: -$($given -join ', -')." }
+    if ($given) { Write-Caution $Cmdlet "These parameters are not simulated and are ignored: -$($given -join ', -')." }
 }

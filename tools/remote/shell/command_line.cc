@@ -169,8 +169,8 @@ Result<Command> parse_command_line(std::string_view line) {
   // The first lines of Ansible's modules cut their payload at four NULs.
   if (command.text.find("`0`0`0`0") != std::string::npos) {
     return Error{Code::kInvalidParameter,
-                 "Ansible's Windows modules need Windows itself, so give failsim's cmdlets to the "
-                 "module raw.",
+                 "Ansible's Windows modules need Windows itself, so run failsim's cmdlets with the "
+                 "'raw' module.",
                  ""};
   }
   return command;

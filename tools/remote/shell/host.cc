@@ -22,7 +22,7 @@ constexpr std::size_t kLongestLineBytes = std::size_t{2} << 20;
 constexpr std::size_t kMostAsked = 500;
 
 [[noreturn]] void give_up(const std::string& why) {
-  cli::fail(Code::kOperationAborted, "PowerShell was ended. " + why, "");
+  cli::fail(Code::kOperationAborted, "PowerShell was terminated. " + why, "");
 }
 
 // Ours, which never blocks a read, and its.
@@ -109,18 +109,19 @@ std::optional<json::object> Host::next(Job& job, Clock::time_point deadline) {
   while (!job.is_canceled()) {
     if (Clock::now() >= next_look_) {
       if (const auto excess = process_->excess()) give_up(*excess);
-      if (Clock::now() >= deadline) give_up("Its time was over.");
+      if (Clock::now() >= deadline) give_up("It exceeded its time limit.");
       next_look_ = Clock::now() + kBetweenLooks;
     }
     const std::size_t end = unread_.find('\n');
     if (end == std::string::npos) {
-      if (unread_.size() > kLongestLineBytes) give_up("It wrote too long a line to its channel.");
+      if (unread_.size() > kLongestLineBytes)
+        give_up("It sent the gateway a line that was too long.");
       if (!read_more(job)) break;
       continue;
     }
     std::optional<json::object> message = cli::parse_object(unread_.substr(0, end));
     unread_.erase(0, end + 1);
-    if (!message) give_up("It wrote something else than JSON to its channel.");
+    if (!message) give_up("It sent the gateway a line that was not JSON.");
     if (!message->contains("ask")) return message;
     answer(cli::object_in(*message, "ask"));
   }
@@ -172,7 +173,7 @@ void Host::send(const json::object& message) {
   for (std::string_view rest = line; !rest.empty();) {
     const ssize_t count = ::send(channel_.get(), rest.data(), rest.size(), MSG_NOSIGNAL);
     if (count < 0 && errno == EINTR) continue;
-    if (count < 0) give_up("It did not read its channel.");
+    if (count < 0) give_up("It stopped reading from the gateway.");
     rest.remove_prefix(static_cast<std::size_t>(count));
   }
 }

@@ -80,7 +80,7 @@ Result<fs::path> modules_folder() {
     if (fs::exists(folder)) return fs::canonical(folder);
   }
   return Error{Code::kNotFound, "The PowerShell modules of failsim are missing.",
-               "Build or install failsim as a whole."};
+               "Build or install all of failsim."};
 }
 
 Words system_mounts() {
@@ -236,7 +236,7 @@ Result<Sandbox> Sandbox::prepare(const cli::ClusterDirectory& directory,
     return Error{
         Code::kAccessDenied,
         std::string("Scripts need namespaces for their sandbox: ") + std::strerror(errno) + ".",
-        "Run the cluster where its user may make them; most containers forbid it."};
+        "Run the cluster where its user may create namespaces; most containers forbid it."};
   }
   Words& words = sandbox.command_;
   words = {*bubblewrap,        "--unshare-all", "--unshare-user",

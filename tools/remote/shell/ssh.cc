@@ -36,7 +36,7 @@ void feed_input(Hosts& hosts, const std::shared_ptr<Job>& job) {
 void serve_ssh(const cli::ClusterDirectory& directory, Role role) {
   const char* const line = std::getenv("SSH_ORIGINAL_COMMAND");
   if (line == nullptr) {
-    cli::fail_usage("There is no prompt here.",
+    cli::fail_usage("Interactive SSH sessions are not supported.",
                     "Give ssh a command, such as Get-ClusterNode, or use Enter-PSSession.");
   }
   const Account account = account_of(role);

@@ -65,7 +65,8 @@ std::uint64_t Call::number(std::string_view parameter) const {
   const auto number = parse_count(text, 0, std::numeric_limits<std::uint32_t>::max());
   if (!number) {
     cli::fail(Code::kInvalidParameter,
-              "The parameter " + std::string(parameter) + " is no number: " + shortened(text), "");
+              "The parameter " + std::string(parameter) + " is not a number: " + shortened(text),
+              "");
   }
   return number.value();
 }

@@ -144,7 +144,7 @@ Properties resume_node(const Call& call) {
   constexpr const char* kFailback[] = {"never", "immediate", "policy"};
   const std::uint64_t type = call.number("FailbackType");
   if (type >= std::size(kFailback)) {
-    cli::fail(Code::kInvalidParameter, "FailbackType is 0, 1 or 2.", "");
+    cli::fail(Code::kInvalidParameter, "FailbackType has to be 0, 1 or 2.", "");
   }
   call.access.ask("POST", path_of("nodes", call.name()) + "/resume",
                   {{"failback", kFailback[type]}});

@@ -44,7 +44,7 @@ class QueryReader {
   [[noreturn]] void refuse(std::string_view wanted) const {
     throw Error{Code::kInvalidParameter,
                 "The query has " + (rest_.empty() ? "its end" : "\"" + shortened(rest_) + "\"") +
-                    " where " + std::string(wanted) + " belongs.",
+                    " where " + std::string(wanted) + " is expected.",
                 "Write it as SELECT * FROM CLASS WHERE Name = 'text'."};
   }
 
@@ -80,9 +80,9 @@ class QueryReader {
       const std::string_view bare = rest_.substr(0, word_length());
       const bool is_number = bare.find_first_not_of("-0123456789") == bare.npos;
       if (!is_number && !is_same_word(bare, "TRUE") && !is_same_word(bare, "FALSE")) {
-        refuse("a number or a text in quotes");
+        refuse("a number or a quoted string");
       }
-      return word("a number or a text in quotes");
+      return word("a number or a quoted string");
     }
     std::string text;
     for (std::size_t i = 1; i < rest_.size(); ++i) {
@@ -93,7 +93,7 @@ class QueryReader {
       if (rest_[i] == '\\' && i + 1 < rest_.size()) ++i;
       text += rest_[i];
     }
-    refuse("a text with both its quotes");
+    refuse("a string with a closing quote");
   }
 
   Condition any(int depth) {
@@ -219,7 +219,7 @@ Result<Query> parse_query(std::string_view text) {
   if (text.size() > kLongestQueryBytes) {
     return Error{Code::kInvalidParameter,
                  "The query is longer than " + std::to_string(kLongestQueryBytes) + " bytes.",
-                 "Ask in several."};
+                 "Split it into several queries."};
   }
   try {
     return QueryReader(text).query();

@@ -124,7 +124,7 @@ Request parse_request(std::string_view xml) {
   if (!read) throw Fault{Fault::kInvalidXml, read.error().message};
   const Element& root = read.value();
   if (root.name != "Envelope" || !root.has("Body")) {
-    throw Fault{Fault::kInvalidXml, "The request is no SOAP envelope with a body."};
+    throw Fault{Fault::kInvalidXml, "The request is not a SOAP envelope with a body."};
   }
   const Element& header = root["Header"];
   Request request;
@@ -136,12 +136,13 @@ Request parse_request(std::string_view xml) {
   request.body = root["Body"];
   if (header.has("OperationTimeout")) {
     const auto timeout = parse_xml_duration(trimmed(header["OperationTimeout"].text));
-    if (!timeout) throw Fault{Fault::kInvalidXml, "OperationTimeout is no duration like PT60S."};
+    if (!timeout)
+      throw Fault{Fault::kInvalidXml, "OperationTimeout is not a duration such as PT60S."};
     request.timeout = *timeout;
   }
   if (header.has("MaxEnvelopeSize")) {
     const auto size = parse_count(trimmed(header["MaxEnvelopeSize"].text), 1, kMaximumSize);
-    if (!size) throw Fault{Fault::kInvalidXml, "MaxEnvelopeSize is no number of bytes."};
+    if (!size) throw Fault{Fault::kInvalidXml, "MaxEnvelopeSize is not a number of bytes."};
     request.most_answer_bytes =
         std::clamp<std::size_t>(size.value(), kLeastEnvelopeBytes, kLongestXmlBytes);
   }

@@ -161,7 +161,7 @@ std::string Login::seal(std::string_view message) {
   GssBuffer output;
   OM_uint32 minor = 0;
   if (gss_wrap(&minor, context_, 1, 0, &input, nullptr, &output) != GSS_S_COMPLETE) {
-    cli::fail(Code::kInvalidState, "An answer could not be sealed.", "Log in again.");
+    cli::fail(Code::kInvalidState, "A response could not be encrypted.", "Log in again.");
   }
   return "--Encrypted Boundary\r\n\tContent-Type: application/HTTP-SPNEGO-session-encrypted\r\n"
          "\tOriginalContent: type=application/soap+xml;charset=UTF-8;Length=" +

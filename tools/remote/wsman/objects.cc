@@ -21,7 +21,7 @@ constexpr std::string_view kNamespaceSelector = "__cimnamespace";
 
 [[noreturn]] void miss(const Access& access, const Asked& asked, const Fault::Kind& kind) {
   note_asked(access.directory(), {asked});
-  throw Fault{kind, "failsim does not have the " + asked.kind + " " +
+  throw Fault{kind, "failsim does not simulate the " + asked.kind + " " +
                         std::string(cut_to_bytes(asked.name, 200)) + "."};
 }
 
@@ -45,8 +45,9 @@ Resource resource_of(const Access& access, const Request& request, const std::st
   const bool is_any = path.substr(last) == "*";
   const std::string name = is_any ? queried : path.substr(last);
   if (name.empty() || (!queried.empty() && !is_same_word(queried, name))) {
-    throw Fault{Fault::kInvalidFilter,
-                "The resource URI has to end in the class of the query, or in * beside a query."};
+    throw Fault{
+        Fault::kInvalidFilter,
+        "The resource URI has to end in the class name, or in * if the request has a query."};
   }
   const WmiClass* const found = find_class(space, name);
   if (found == nullptr) miss(access, {"class", space + "/" + name, false}, Fault::kNotFound);
@@ -69,11 +70,11 @@ Instance selected_instance(Access& access, const Request& request, const WmiClas
   std::vector<Instance> found = select(access, of, {"", {}, condition_of(request.selectors)});
   if (found.size() > 1) {
     throw Fault{Fault::kInvalidSelectors, "Several instances of " + std::string(of.name) +
-                                              " fit: give " + std::string(of.keys) + "."};
+                                              " match: specify " + std::string(of.keys) + "."};
   }
   if (found.empty() || !complete(access, found.front())) {
     throw Fault{Fault::kNotFound,
-                "No instance of " + std::string(of.name) + " fits the selectors."};
+                "No instance of " + std::string(of.name) + " matches the selectors."};
   }
   return std::move(found.front());
 }
@@ -166,7 +167,7 @@ std::string Objects::next_items(Access& access, const Request& request, Cursor c
                                 const std::string& prefix) {
   const Element& asked = request.content()["MaxElements"];
   const auto most = parse_count(asked.name.empty() ? "1" : trimmed(asked.text), 1, kMaximumSize);
-  if (!most) throw Fault{Fault::kInvalidXml, "MaxElements is no number above 0."};
+  if (!most) throw Fault{Fault::kInvalidXml, "MaxElements is not a positive number."};
   std::string items;
   for (std::uint64_t count = 0; count < most.value() && !cursor.left.empty();
        cursor.left.pop_front()) {
@@ -213,7 +214,7 @@ Objects::Cursor Objects::take(const Access& access, const Request& request) {
   const auto found =
       cursors_.find(std::string(trimmed(request.content()["EnumerationContext"].text)));
   if (found == cursors_.end() || found->second.user != access.account().user) {
-    throw Fault{Fault::kInvalidContext, "That enumeration is over. Begin another."};
+    throw Fault{Fault::kInvalidContext, "The enumeration has ended. Start a new one."};
   }
   return std::move(cursors_.extract(found).mapped());
 }

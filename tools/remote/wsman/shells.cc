@@ -79,7 +79,7 @@ std::string Shells::serve(Hosts& hosts, const Request& request) {
     return "";
   }
   note_asked(hosts.directory(), {{"action", request.action, false}});
-  throw Fault{Fault::kActionNotSupported, "A shell does not know that action."};
+  throw Fault{Fault::kActionNotSupported, "Shells do not support this action."};
 }
 
 std::string Shells::create(const std::string& user, const Request& request) {
@@ -90,7 +90,7 @@ std::string Shells::create(const std::string& user, const Request& request) {
     });
     if (now - oldest->second.used < kForgottenAfter) {
       throw Fault{Fault::kQuotaLimit,
-                  std::to_string(kMostShells) + " shells are open, and no more can be. Close one."};
+                  std::to_string(kMostShells) + " shells are open, which is the limit. Close one."};
     }
     for (const auto& [id, job] : oldest->second.commands) job->cancel();
     shells_.erase(oldest);
@@ -129,7 +129,7 @@ std::string Shells::begin(Hosts& hosts, Shell& shell, const Request& request) {
   }
   if (shell.commands.size() >= kMostCommandsOfShell) {
     throw Fault{Fault::kQuotaLimit, "This shell has " + std::to_string(kMostCommandsOfShell) +
-                                        " commands whose output was not taken."};
+                                        " commands whose output has not been received."};
   }
   std::string line = request.content()["Command"].text;
   for (const Element& part : request.content().children) {

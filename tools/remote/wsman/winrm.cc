@@ -76,7 +76,8 @@ class Winrm {
     if (!message) return answer({400, "", kSoapType});
     if (message->empty()) return answer({200, "", kSoapType});  // it has only logged in
     if (running_ >= kMostRequestsAtOnce) {
-      return answer(soap_fault({}, {Fault::kQuotaLimit, "Too many requests run. Ask again."}));
+      return answer(
+          soap_fault({}, {Fault::kQuotaLimit, "Too many requests are in progress. Try again."}));
     }
     std::thread([this, answer, role = verdict.account->role, xml = *message] {
       boost::asio::post(io_, [this, answer, response = serve(hosts_.at(role), xml)] {
@@ -115,8 +116,9 @@ class Winrm {
     }
     if (begins_with_word(request.resource, "http://schemas.microsoft.com/powershell/")) {
       note_asked(hosts.directory(), {{"resource", request.resource, false}});
-      throw Fault{Fault::kNotFound,
-                  "PowerShell's own remoting is served over SSH only. Use that, or the shell cmd."};
+      throw Fault{
+          Fault::kNotFound,
+          "PowerShell's own remoting is served over SSH only. Use SSH, or the WinRM cmd shell."};
     }
     Access access(hosts.directory(), hosts.account());
     return objects_.serve(access, request);

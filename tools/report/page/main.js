@@ -205,11 +205,11 @@ function showHeader() {
   byId('title').textContent = data.title;
   byId('replay').textContent = data.replay;
   const rules = [...new Set(violations.map((violation) => violation.rule))];
-  byId('verdict').textContent = rules.length ? rules.join(', ') + ' violated' : 'every rule held';
+  byId('verdict').textContent = rules.length ? rules.join(', ') + ' violated' : 'every invariant held';
   byId('verdict').classList.toggle('bad', rules.length > 0);
   const counted = (number, noun) => number + ' ' + noun + (number === 1 ? '' : 's');
   byId('facts').textContent = [counted(data.nodes.length, 'node'), counted(data.vms.length, 'VM'),
-    (data.end / SECOND).toFixed(1) + (data.world === 'virtual' ? ' s of virtual time' : ' s on processes'),
+    (data.end / SECOND).toFixed(1) + (data.world === 'virtual' ? ' s of virtual time' : ' s on real processes'),
     counted(faults.length, 'fault')].join(' \u00b7 ');
   byId('first').hidden = !violations.length;
 }

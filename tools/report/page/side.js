@@ -121,7 +121,7 @@ function showState() {
 function showRules() {
   const table = element('table');
   const head = element('tr');
-  for (const name of ['Rule', 'Evaluated', 'What it says']) head.append(element('th', name));
+  for (const name of ['Invariant', 'Evaluated', 'Description']) head.append(element('th', name));
   table.append(head);
   for (const [label, says, times] of data.rules) {
     const broken = violations.filter((violation) => violation.rule === label).length;

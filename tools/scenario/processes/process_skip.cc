@@ -26,17 +26,18 @@ const char* first_virtual_field(const Condition& condition) {
 std::optional<std::string> reason_of(const Effect& effect) {
   if (const auto* injected = std::get_if<Inject>(&effect)) {
     const fault::Kind& kind = *injected->order.kind;
-    if (terms_refused_by_processes(injected->order)) return "a process cannot power-off at a point";
+    if (terms_refused_by_processes(injected->order))
+      return "a real process cannot lose power at a failpoint";
     if (kind.in_processes.is_performed) return std::nullopt;
     return "the fault " + std::string(kind.name) +
-           " is not performed there: " + std::string(kind.in_processes.reason);
+           " is not supported on real processes: " + std::string(kind.in_processes.reason);
   }
   const Condition* condition = nullptr;
   if (const auto* asked = std::get_if<Expect>(&effect)) condition = &asked->condition;
   if (const auto* asked = std::get_if<Hold>(&effect)) condition = &asked->condition;
   const char* field = condition == nullptr ? nullptr : first_virtual_field(*condition);
   if (field == nullptr) return std::nullopt;
-  return "processes do not show " + std::string(field);
+  return "real processes do not expose " + std::string(field);
 }
 
 }  // namespace
@@ -45,16 +46,16 @@ std::optional<std::string> reason_to_skip(const Scenario& scenario) {
   for (const Step& step : scenario.steps) {
     if (auto reason = reason_of(step.effect)) return reason;
     if (step.when && first_virtual_field(*step.when) != nullptr) {
-      return "processes do not show " + std::string(first_virtual_field(*step.when));
+      return "real processes do not expose " + std::string(first_virtual_field(*step.when));
     }
   }
   for (const Reaction& reaction : scenario.reactions) {
     if (auto reason = reason_of(reaction.effect)) return reason;
     if (const char* field = first_virtual_field(reaction.when)) {
-      return "processes do not show " + std::string(field);
+      return "real processes do not expose " + std::string(field);
     }
   }
-  if (!scenario.plant.empty()) return "processes have no planted mistakes";
+  if (!scenario.plant.empty()) return "real processes have no planted bugs";
   if (scenario.virtual_only) return "it is virtual-only; its README says why";
   return std::nullopt;
 }
