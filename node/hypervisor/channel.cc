@@ -309,6 +309,7 @@ Result<Fd> listen_on(const std::string& address, std::uint16_t port) {
   return Result<Fd>(std::move(socket_fd));
 }
 
+// Buffer sizes are left to the kernel: every fixed size from 256 KiB to 4 MiB is slower.
 void tune_for_bulk(int socket_number) {
   const int on = 1;
   setsockopt(socket_number, IPPROTO_TCP, TCP_NODELAY, &on, sizeof on);

@@ -11,8 +11,8 @@
 // absence of quanta: it waits for nothing.
 //
 // The hold of a transfer: from freeze_for() on, only drop_hold() and *after it* an order that wants
-// the guest running let it execute again (safety.md C1: a released guest runs again only when the
-// node has applied a committed abort). A lease never does, nor the failure of the transfer.
+// the guest running let it execute again (a released guest runs again only when the node has
+// applied a committed abort). A lease never does, nor the failure of the transfer.
 #pragma once
 
 #include <atomic>

@@ -44,6 +44,7 @@ Io PageSender::send_pages(GuestMemory& memory, const PageRuns& runs) {
 }
 
 // The kernel has copied the pages, so they are in the cache and are not read from memory again.
+// Sending by reference (vmsplice) would save only a tenth, and lets pages change in the kernel.
 void PageSender::seal(const GuestMemory& memory, const PageRuns& runs) {
   seals_.clear();
   for (const PageRun& run : runs.runs) {

@@ -92,7 +92,7 @@ TEST(PrecopyRound, APageDirtiedBehindTheRoundWaitsForTheNext) {
   EXPECT_EQ(dirty.count(), 1u);
 }
 
-// The order of safety.md C14 against a running guest: the copy never misses the last write.
+// The copy never misses the last write of a running guest.
 TEST(DirtyBitmap, AWriterThatRunsBesideTheSenderLosesNothing) {
   constexpr std::uint64_t kPages = 97;
   DirtyBitmap dirty(kPages);

@@ -20,7 +20,7 @@ void read_and_write(const std::string& input) {
 
 std::string example() {
   const std::string all = content_of(FAILSIM_SOURCE_DIR "/docs/reference/scenarios.md");
-  const std::size_t begin = all.find("```yaml\n") + 8;
+  const std::size_t begin = all.find('\n', all.find("```yaml")) + 1;
   return all.substr(begin, all.find("```\n", begin) - begin);
 }
 

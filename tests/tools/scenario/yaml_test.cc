@@ -114,10 +114,10 @@ TEST(ScenarioFile, ReadsBackAsItIsWritten) {
 
 TEST(ScenarioFile, ReadsTheExampleOfTheReadme) {
   const std::string all = content_of(FAILSIM_SOURCE_DIR "/docs/reference/scenarios.md");
-  const std::size_t begin = all.find("```yaml\n");
-  ASSERT_NE(begin, std::string::npos);
-  const std::size_t end = all.find("```\n", begin + 8);
-  const Scenario scenario = read(all.substr(begin + 8, end - begin - 8));
+  const std::size_t fence = all.find("```yaml");
+  ASSERT_NE(fence, std::string::npos);
+  const std::size_t begin = all.find('\n', fence) + 1;
+  const Scenario scenario = read(all.substr(begin, all.find("```\n", begin) - begin));
   EXPECT_EQ(scenario.steps.size(), 8u);
 }
 
