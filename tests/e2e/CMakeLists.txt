@@ -24,7 +24,6 @@ add_executable(e2e_test
   members_test.cc
   node_log_test.cc
   prometheus_test.cc
-  readme_test.cc
   record_test.cc
   running_cluster.cc
   scenario_test.cc

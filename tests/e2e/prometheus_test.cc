@@ -15,8 +15,8 @@ class Prometheus : public ClusterTest {
   std::string server() const { return description().subnet + ".253:7080"; }
   std::string configure() {
     const std::string page = shipped("docs/how-to/monitoring.md");
-    const std::size_t begin = page.find("    rule_files");
-    std::string text = page.substr(begin, page.find("\n\n", begin) - begin);
+    const std::size_t begin = page.find("rule_files");
+    std::string text = page.substr(begin, page.find("```", begin) - begin);
     const auto put = [&text](const std::string& word, const std::string& value) {
       text.replace(text.find(word), word.size(), value);
     };
@@ -24,8 +24,7 @@ class Prometheus : public ClusterTest {
     put("DIRECTORY", directory_.string());
     put("ADDRESS", description().node_address(1));
     cli::replace_file(base_ / "alerts.yml", shipped("tools/monitoring/alerts.yml"));
-    cli::replace_file(base_ / "prometheus.yml",
-                      text + "\n    global: {evaluation_interval: 500ms}\n");
+    cli::replace_file(base_ / "prometheus.yml", text + "global: {evaluation_interval: 500ms}\n");
     return (base_ / "prometheus.yml").string();
   }
   bool finds(const std::string& query) {
