@@ -35,15 +35,15 @@ std::optional<Error> link_refused(const Order& order, const Hit& hit) {
   const std::string name(order.kind->name);
   if (heartbeats_only && only && *only != Traffic::kHeartbeat) {
     return Error{Code::kInvalidParameter,
-                 "The fault " + name + " affects only heartbeats, not TCP streams.",
+                 "The fault " + name + " does nothing to streams, only to heartbeats.",
                  "Omit the parameter class."};
   }
   const bool hits_volume = std::any_of(hit.links.begin(), hit.links.end(), fault::is_of_volume);
   if (!hits_volume || (!heartbeats_only && !only)) return std::nullopt;
   return Error{Code::kInvalidParameter,
                "The fault " + name +
-                   " has no target on the links of the shared volume, whose traffic is one stream "
-                   "without a class.",
+                   " hits nothing on the links of the shared volume: its "
+                   "traffic is a stream of no class.",
                heartbeats_only ? "Use link-delay or link-loss." : "Use class=all."};
 }
 

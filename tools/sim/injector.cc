@@ -101,12 +101,12 @@ Result<std::vector<NodeId>> Injector::resolve_running(const fault::Order& order)
                std::count(on.names.begin(), on.names.end(), node_name(node)) > 0) {
       return Error{Code::kNodeDown,
                    node_name(node) + " is down, so the fault " + std::string(order.kind->name) +
-                       " has no target there.",
+                       " has nothing to hit there.",
                    "Start the node first, or name another one."};
     }
   }
   if (!running.empty()) return running;
-  return Error{Code::kNodeDown, "No node that matches \"" + to_text(order.on) + "\" is up.",
+  return Error{Code::kNodeDown, "Of \"" + to_text(order.on) + "\" no node is up.",
                "Start a node first."};
 }
 
@@ -172,13 +172,13 @@ std::optional<Error> Injector::weaken(const fault::Order& order, Hit& hit,
   }
   if (left.empty()) {
     return Error{Code::kNoQuorum,
-                 "Another failure would lose quorum: " + std::to_string(out) + " of " +
-                     std::to_string(all) + " nodes are already unavailable.",
+                 "The quorum survives no more: " + std::to_string(out) + " of " +
+                     std::to_string(all) + " nodes are out already.",
                  "Heal a fault first, or leave survivable out."};
   }
   if (left.size() < hit.nodes.size()) {
-    weakened = "The fault targets " + std::to_string(left.size()) + " instead of " +
-               std::to_string(hit.nodes.size()) + " nodes, to preserve quorum.";
+    weakened = "Hits " + std::to_string(left.size()) + " instead of " +
+               std::to_string(hit.nodes.size()) + " nodes: the quorum survives no more.";
     hit.nodes = left;
   }
   return std::nullopt;
@@ -189,7 +189,7 @@ std::optional<Error> Injector::weaken(const fault::Order& order, Hit& hit,
 Result<FaultId> Injector::inject(const fault::Order& order) {
   if (!order.kind->in_virtual.is_performed) {
     return Error{Code::kInvalidParameter,
-                 "The simulation does not support " + std::string(order.kind->name) + ": " +
+                 "The virtual world cannot do " + std::string(order.kind->name) + ": " +
                      std::string(order.kind->in_virtual.reason) + ".",
                  "Use a cluster of real processes."};
   }

@@ -64,8 +64,7 @@ std::optional<Error> FaultActions::already_changed(const Hit& hit) const {
     const Disk& disk = world_.disk(node);
     if (!disk.is_replaced() && !disk.is_flipped() && !disk.is_lying()) continue;
     return Error{Code::kInvalidState,
-                 "The disk of " + node_name(node) +
-                     " is already replaced, damaged or dropping acknowledged writes.",
+                 "The disk of " + node_name(node) + " is replaced, damaged or lying already.",
                  "Heal that fault first, or name another node."};
   }
   return std::nullopt;
@@ -83,7 +82,7 @@ Result<FaultActions::Undo> FaultActions::lie_about_syncs(const Hit& hit) {
   if (lying >= nodes.size() / 2 + 1) {
     return Error{Code::kInvalidState,
                  "The disks of " + std::to_string(lying) +
-                     " nodes, a quorum, would drop writes: acknowledged changes could be lost, and "
+                     " nodes would lie, which is a quorum: what was acknowledged may be lost, and "
                      "no protocol could prevent it.",
                  "Name fewer nodes."};
   }
@@ -127,12 +126,12 @@ std::optional<Error> FaultActions::restore_refused(NodeId node, std::size_t age,
   };
   const auto knowing = static_cast<std::size_t>(std::count_if(nodes.begin(), nodes.end(), knows));
   if (nodes.size() - knowing < nodes.size() / 2 + 1) return std::nullopt;
-  return Error{
-      Code::kInvalidState,
-      "Only " + std::to_string(knowing) + " of the other nodes know that " + node_name(node) +
-          " has started since the copy was made, so the remaining nodes would trust the outdated "
-          "copy: acknowledged changes could be lost, and no protocol could prevent it.",
-      "Wait until the others have caught up, or name fewer nodes."};
+  return Error{Code::kInvalidState,
+               "Only " + std::to_string(knowing) + " of the other nodes know that " +
+                   node_name(node) +
+                   " has started since the copy was made, so the rest of them would take its word: "
+                   "what was acknowledged may be lost, and no protocol could prevent it.",
+               "Wait until the others have caught up, or name fewer nodes."};
 }
 
 std::optional<Error> FaultActions::change_refused(const Order& order, const Hit& hit) const {
@@ -140,7 +139,7 @@ std::optional<Error> FaultActions::change_refused(const Order& order, const Hit&
   if (order.kind->effect == Effect::kSwapStores && hit.nodes.size() < 2) {
     return Error{Code::kInvalidParameter,
                  "The fault " + std::string(order.kind->name) +
-                     " needs two nodes, whose disks it exchanges.",
+                     " needs two nodes: a store has no other place to go.",
                  "Name them, as in: disk-swap node-1,node-2"};
   }
   if (order.kind->effect != Effect::kRestoreStore) return std::nullopt;
