@@ -98,8 +98,8 @@ std::string index_page(const std::vector<Scenario>& scenarios) {
   for (const Theme& theme : kThemes) {
     const auto found = rows.find(theme.group);
     if (found == rows.end()) continue;
-    page += "\n## " + std::string(theme.title) + "\n\n| scenario | shows | faults | worlds |\n" +
-            "|---|---|---|---|\n";
+    page += "\n## " + std::string(theme.title) +
+            "\n\n| scenario | description | faults | mode |\n" + "|---|---|---|---|\n";
     for (const auto& [name, row] : found->second) page += row;
   }
   return page;

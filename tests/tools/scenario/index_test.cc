@@ -34,15 +34,15 @@ TEST(Index, NamesAThemeByWhatIsRarest) {
       index_page({scenario("one", "  - do: migrate web --to node-2\n"),
                   scenario("two", "  - fault: kill one\n  - fault: disk-stall one\n")});
   EXPECT_EQ(page.substr(page.find("\n## ")), R"(
-## Migrations and jobs, with nothing broken
+## Migrations and jobs without faults
 
-| scenario | shows | faults | worlds |
+| scenario | description | faults | mode |
 |---|---|---|---|
 | [one](one/scenario.yaml) | It shows a \| b. |  | both |
 
 ## Disks of nodes
 
-| scenario | shows | faults | worlds |
+| scenario | description | faults | mode |
 |---|---|---|---|
 | [two](two/scenario.yaml) | It shows a \| b. | `disk-stall`, `kill` | both |
 )");
