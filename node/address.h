@@ -1,4 +1,4 @@
-// Addresses: where the nodes of a cluster are, and how people write one with its port.
+// Network addresses of the nodes of a cluster, and parsing of ADDRESS:PORT.
 #pragma once
 
 #include <cstdint>
@@ -7,9 +7,8 @@
 
 namespace failsim::node {
 
-// A cluster whose directory was copied lives in a subnet of its own: its nodes keep the last number
-// of the addresses that they were formatted with. `subnet` is "127.X.Y", or empty: where it was
-// formatted.
+// Returns `address` moved into `subnet` ("127.X.Y"), keeping its last number. A cluster whose
+// directory was copied runs in a new subnet. An empty `subnet` leaves the address unchanged.
 inline std::string address_in(const std::string& subnet, const std::string& address) {
   return subnet.empty() ? address : subnet + address.substr(address.rfind('.'));
 }
@@ -21,8 +20,8 @@ struct Endpoint {
   std::string text() const;  // "127.1.1.254:3260", "[::]:7443"
 };
 
-// Of "127.1.1.254:3260" or "[::]:7443"; without a port `usual_port` holds, unless that is 0.
-// Nothing if the text is no such thing.
+// Parses "127.1.1.254:3260" or "[::]:7443". A missing port defaults to `usual_port`, unless that is
+// 0. Returns nothing if the text is invalid.
 std::optional<Endpoint> parse_endpoint(const std::string& text, std::uint16_t usual_port = 0);
 
 }  // namespace failsim::node

@@ -1,13 +1,13 @@
-// How a node process tells its launcher what is to become of it.
+// How a node process tells the supervisor whether to restart it.
 #pragma once
 
 namespace failsim::node {
 
-// It has taken the state of a forced quorum, and is to be started again at once.
+// Exit code: the node has adopted the state of a forced quorum and must be restarted immediately.
 inline constexpr int kExitRejoins = 75;
 
-// A file in the directory of a node that was evicted, or of a witness that is none any more: it is
-// not started.
+// Marker file in the directory of an evicted node or a former witness. The supervisor does not
+// start such a member.
 inline constexpr const char* kEvictedFile = "evicted";
 
 }  // namespace failsim::node

@@ -1,7 +1,7 @@
-// Whether the other end of a TCP connection is gone, or only slow.
+// Distinguishes a dead TCP peer from a slow one.
 //
-// TCP_USER_TIMEOUT cannot tell: it also ends a connection whose peer is alive and reads nothing for
-// a while. The kernel of such a peer answers all the same.
+// TCP_USER_TIMEOUT is not suitable: it also closes a connection whose peer is alive but does not
+// read for a while. The kernel of such a peer still acknowledges probes.
 #pragma once
 
 #include <netinet/in.h>
@@ -10,8 +10,8 @@
 
 namespace failsim::node {
 
-// Whether what was sent has been sent again and again, 3 s in all where answers are fast, and
-// nobody has answered. TCP itself would go on for a quarter of an hour, with ever longer pauses.
+// Returns true after four unanswered retransmissions or probes, which take about 3 s on a fast
+// network. TCP itself would keep retrying for about 15 minutes.
 inline bool is_peer_gone(int socket) {
   constexpr int kUnanswered = 4;
   tcp_info info = {};

@@ -1,5 +1,5 @@
-// A backup of the cluster's database: what the store of one node held, in the form of a recording
-// without steps (recording.h). The disks of the VMs are not in it.
+// Reads a backup of the cluster database. A backup is one node's copy of the database, stored as a
+// recording without steps (recording.h). It does not include the disks of the VMs.
 #pragma once
 
 #include <string>
@@ -8,7 +8,7 @@
 
 namespace failsim {
 
-// An error unless the file is whole and of this cluster.
+// Returns an error unless the file is complete and belongs to this cluster.
 inline Result<Recording> read_backup(const std::string& path, const pb::Bootstrap& cluster) {
   Result<Recording> backup = Recording::read(path);
   if (!backup) {

@@ -43,7 +43,7 @@ Result<std::map<std::string, RedoLog::Tail>> RedoLog::read() const {
     return Error{Code::kInvalidData,
                  path_ + " is damaged: the record at byte " + std::to_string(scan.whole_bytes) +
                      " makes no sense, but it is not the last one or was written so.",
-                 "Put back a copy of the volume's directory, or form the cluster anew."};
+                 "Restore a copy of the volume's directory, or create a new cluster."};
   }
   return tails;
 }

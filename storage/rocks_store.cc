@@ -70,10 +70,9 @@ Error failed(const std::string& what, const std::string& path, const rocksdb::St
 }
 
 Error damaged_store(const std::string& path, const std::string& what) {
-  return {
-      Code::kInvalidData, "The store in " + path + " is damaged: " + what + ".",
-      "Leave this node out: the others go on without it. A store that is formatted in its place, "
-      "or an older copy of it, has no say any more."};
+  return {Code::kInvalidData, "The store in " + path + " is damaged: " + what + ".",
+          "Leave this node stopped; the cluster continues without it. A newly formatted database "
+          "or an older copy cannot rejoin in its place."};
 }
 
 // The database's own log is not kept: writing it to a full disk would end the process in an

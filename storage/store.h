@@ -38,13 +38,12 @@ class Store {
 
 // Why a store that was superseded is not opened; `which`: "The store in ...".
 inline Error superseded_store(const std::string& which) {
-  return {
-      Code::kInvalidState,
-      which +
-          " is superseded: the other nodes know of promises that its node has made and it "
-          "does not hold, so it is an older copy, or its disk has lost what it acknowledged.",
-      "Put the newest store of the node back; without it replace the node: 'failsim node evict', "
-      "then 'failsim node add'."};
+  return {Code::kInvalidState,
+          which +
+              " is superseded: the other nodes know of promises that its node has made and it does "
+              "not hold, so it is an older copy, or its disk has lost what it acknowledged.",
+          "Restore the node's latest database, or replace the node: 'failsim node evict', "
+          "then 'failsim node add'."};
 }
 
 }  // namespace failsim

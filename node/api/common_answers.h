@@ -1,7 +1,8 @@
-// Answers that many ask for at once, such as long lists.
+// Request coalescing for expensive responses, such as long lists. Api uses it so that concurrent
+// requests for the same response share one computation.
 //
-// Each is made once for all who wait for it. Who asks while one is being made gets the next one,
-// which sees everything that was acknowledged before he asked.
+// A request that arrives while a response is being computed waits for the next computation. Its
+// response therefore reflects every write that was acknowledged before the request arrived.
 #pragma once
 
 #include <functional>
@@ -15,10 +16,10 @@ namespace failsim::node {
 
 class CommonAnswers {
  public:
-  // Gives the answer exactly once, at once or later.
+  // Computes the response and passes it on exactly once, either immediately or later.
   using Make = std::function<void(Respond)>;
 
-  // `what` names the answer: whoever gives the same name may get the same answer.
+  // `what` is the coalescing key: requests with the same key may share a response.
   void ask(const std::string& what, const Make& make, Respond respond);
 
  private:

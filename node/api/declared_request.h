@@ -1,4 +1,4 @@
-// The requests that cluster/request/form.h declares, as they come over HTTP.
+// Converts an HTTP request into the pb::Request that cluster/request/form.h declares for it.
 #pragma once
 
 #include <string>
@@ -10,7 +10,7 @@
 
 namespace failsim::node {
 
-// `names`: those of the path, in order. What is wrong is refused in the arguments.
+// `names` are the path parameters, in order. Invalid input is reported through `arguments`.
 pb::Request request_in(const request::Form& form, const std::vector<std::string>& names,
                        Arguments& arguments, const ClusterState& state);
 

@@ -1,5 +1,5 @@
-// The text that Prometheus reads, format 0.0.4. Samples may come in any order: those of one name
-// are kept together, as the format demands.
+// Writes the Prometheus text format 0.0.4 for GET /metrics. Samples may be added in any order; the
+// output groups them by metric name, as the format requires.
 #pragma once
 
 #include <concepts>
@@ -13,7 +13,7 @@ namespace failsim::node {
 
 inline constexpr const char* kMetricsContentType = "text/plain; version=0.0.4; charset=utf-8";
 
-// As they stand between the braces. Values are any text.
+// Formats labels as they appear between the braces. Values are escaped.
 std::string labels(std::initializer_list<std::pair<std::string_view, std::string_view>> pairs);
 
 class Exposition {

@@ -1,4 +1,5 @@
-// What an HTTP connection is made of: a socket of the loopback, or TLS over one from beyond it.
+// The transport of an HTTP connection: plain TCP on the loopback, or TLS for remote clients. It
+// lets the HTTP session use both through one Asio stream type.
 #pragma once
 
 #include <memory>
@@ -16,7 +17,7 @@ class HttpStream {
   using Socket = boost::asio::ip::tcp::socket;
   using executor_type = Socket::executor_type;
 
-  // `tls`: null for the loopback.
+  // `tls` is null for a loopback connection.
   HttpStream(Socket socket, const std::shared_ptr<boost::asio::ssl::context>& tls)
       : socket_(std::move(socket)) {
     if (tls != nullptr) tls_.emplace(socket_, *tls);
@@ -26,7 +27,7 @@ class HttpStream {
   Socket& socket() { return socket_; }
   bool is_encrypted() const { return tls_.has_value(); }
 
-  // Of an encrypted one.
+  // The handshake and the shutdown require is_encrypted().
   template <typename Handler>
   void async_handshake(Handler&& handler) {
     tls_->async_handshake(boost::asio::ssl::stream_base::server, std::forward<Handler>(handler));

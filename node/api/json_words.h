@@ -1,4 +1,4 @@
-// Words in the JSON of the interface.
+// Helpers that write strings and enumerations in the JSON of the HTTP API.
 #pragma once
 
 #include <cstdint>

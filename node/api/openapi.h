@@ -1,4 +1,4 @@
-// The node's interface as an OpenAPI 3.1 document, for programs that make clients from one.
+// Describes the node's HTTP API as an OpenAPI 3.1 document, for client generators.
 #pragma once
 
 #include <boost/json/object.hpp>

@@ -1,4 +1,5 @@
-// How much of the answers their readers have not taken yet: the memory that slow readers hold.
+// Tracks the memory of HTTP responses that clients have not read yet, so that slow clients cannot
+// exhaust the node's memory.
 #pragma once
 
 #include <cstddef>
@@ -12,7 +13,8 @@ class UnsentAnswers {
  public:
   explicit UnsentAnswers(std::size_t most) : most_(most) {}
 
-  // False if there would be too much; an answer that several readers share counts once.
+  // Returns false if the body would exceed the limit. A body that several clients share counts
+  // once.
   bool hold(const Body& body) {
     const std::string* const text = &body.text();
     if (const auto held = readers_.find(text); held != readers_.end()) return ++held->second > 0;
@@ -21,7 +23,7 @@ class UnsentAnswers {
     readers_[text] = 1;
     return true;
   }
-  // Its reader has it, or is gone.
+  // Called when a client has received the body or has disconnected.
   void release(const Body& body) {
     const auto held = readers_.find(&body.text());
     if (held == readers_.end() || --held->second > 0) return;

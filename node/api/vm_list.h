@@ -1,5 +1,5 @@
-// The answer to GET /v1/vms, written once for a state: between two changes only what the owners say
-// of their guests is new in it.
+// Caches the response to GET /v1/vms for one version of the cluster state. The JSON is rendered
+// once; each request only fills in the live guest data that the owner nodes report.
 #pragma once
 
 #include <cstddef>
@@ -12,13 +12,13 @@
 
 namespace failsim::node {
 
-// For any thread.
+// Thread-safe.
 class VmList {
  public:
   explicit VmList(std::shared_ptr<const ClusterState> state);
 
   const std::shared_ptr<const ClusterState>& state() const { return state_; }
-  // The array of render::vm of each VM.
+  // Returns a JSON array with render::vm of each VM.
   std::string text(const LiveByVm& live) const;
 
  private:

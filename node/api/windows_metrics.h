@@ -1,5 +1,6 @@
-// The cluster under the names, labels and types of windows_exporter, so that boards and alerts made
-// for a real one work. What failsim has no value for is left out.
+// Exports the cluster with the metric names, labels and types of windows_exporter, so that
+// dashboards and alerts written for a real cluster work. Metrics that failsim does not simulate are
+// omitted.
 #pragma once
 
 #include "cluster/state/cluster_state.h"

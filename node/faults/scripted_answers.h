@@ -1,4 +1,5 @@
-// The decorator of the HTTP interface: refuses or holds back what a fault `answer` names.
+// Implements the fault `answer`: wraps the HTTP handler, and rejects or delays the requests that
+// the fault names.
 #pragma once
 
 #include <functional>
@@ -9,8 +10,8 @@
 
 namespace failsim::node {
 
-// The board outlives the handler. A request that is refused does not reach `serve`; one that is
-// only delayed reaches it at once, and its answer waits.
+// `board` must outlive the handler. A rejected request does not reach `serve`. A delayed request
+// reaches it immediately, and only the response is delayed.
 HttpHandler with_scripted_answers(HttpHandler serve, FailpointBoard& board,
                                   std::function<void(Duration, std::function<void()>)> call_after);
 

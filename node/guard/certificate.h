@@ -1,8 +1,8 @@
-// The certificate by which others know the nodes of a cluster that is reached from other machines.
+// The TLS certificate that the nodes of a cluster present to clients on other machines.
 //
-// It lies in the cluster's directory, as certificate.pem and certificate-key.pem. One that is
-// missing is made and signs itself; clients take it for true because its owner gave it to them.
-// Whoever has one of an authority puts both files there before the cluster starts.
+// It is stored in the cluster's directory as certificate.pem and certificate-key.pem. If it is
+// missing, a self-signed certificate is generated, which the cluster's owner has to give to the
+// clients. To use a certificate from a CA, put both files there before the cluster starts.
 #pragma once
 
 #include <memory>
@@ -16,10 +16,10 @@ class context;
 
 namespace failsim::node {
 
-// Makes one if there is none, for this machine by its name and its addresses.
+// Generates a certificate for this machine's name and addresses, unless one exists.
 std::optional<Error> make_certificate(const std::string& cluster_directory);
 
-// What connections are encrypted with: TLS 1.2 or 1.3.
+// Returns the TLS context (TLS 1.2 or 1.3) for the cluster's certificate.
 Result<std::shared_ptr<boost::asio::ssl::context>> open_certificate(
     const std::string& cluster_directory);
 

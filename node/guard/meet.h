@@ -1,7 +1,8 @@
-// The proofs of proof.h over a connection of Asio. `met` gets permission_denied where the other
-// side does not know the secret, and protocol_not_supported where it is a program older than
-// secrets. The stream has to outlive the call, for which `met` may care; time limits are the
-// caller's.
+// Runs the authentication handshake of proof.h over an Asio connection.
+//
+// The completion handler gets permission_denied if the peer does not know the cluster secret, and
+// protocol_not_supported if the peer is an older version without authentication. The stream must
+// outlive the handshake; the handler may own it. The caller enforces timeouts.
 #pragma once
 
 #include <array>
@@ -28,11 +29,11 @@ inline std::string text_of(const boost::asio::ip::tcp::endpoint& endpoint) {
   return endpoint.address().to_string() + ":" + std::to_string(endpoint.port());
 }
 
-// On a socket that was accepted.
+// Runs the server side, on an accepted socket.
 void meet_as_callee(boost::asio::ip::tcp::socket& socket, const Secret& secret, Service service,
                     Met met);
 
-// On a stream that has just been connected to `to`.
+// Runs the client side, on a stream that has just connected to `to`.
 template <typename Stream>
 void meet_as_caller(Stream& stream, const boost::asio::ip::tcp::endpoint& to, const Secret& secret,
                     Service service, Met met) {

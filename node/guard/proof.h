@@ -1,16 +1,16 @@
-// How two programs of a cluster recognise each other on a new connection, before anything else is
-// said on it:
+// Mutual authentication between two processes of a cluster. This handshake is the first thing sent
+// on every new connection:
 //
 //   caller -> "\xF5fs1", nonce (16)
 //   callee -> nonce (16), proof (32)
 //   caller -> proof (32)
 //
-// A proof is HMAC-SHA-256 by the cluster's secret (secret.h) over who proves, what the connection
-// is for, the callee's address and both nonces. So it is worth nothing on another connection, and
-// who passes a conversation on from one port to another is found out. What follows is not
-// encrypted: on this machine's loopback nobody can read or write a connection of others.
+// A proof is an HMAC-SHA-256, keyed with the cluster secret (secret.h), of the prover's role, the
+// service, the callee's address and both nonces. It cannot be replayed on another connection or
+// relayed to another port. Later traffic is not encrypted, because unprivileged users cannot read
+// or modify each other's loopback connections.
 //
-// Without input and output; meet.h does it over a socket.
+// This file does no I/O; meet.h runs the handshake over a socket.
 #pragma once
 
 #include <cstddef>
@@ -41,7 +41,7 @@ class Caller {
   Caller(Secret secret, Service service, const std::string& address);
 
   const std::string& opening() const { return opening_; }
-  // The caller's proof; nothing if who answered does not know the secret.
+  // Returns the caller's proof, or nothing if the callee does not know the secret.
   std::optional<std::string> answer(std::string_view reply) const;
 
  private:
@@ -55,7 +55,7 @@ class Callee {
   // `address`: where the caller has reached this process.
   Callee(Secret secret, Service service, const std::string& address);
 
-  // Nothing if this is no opening.
+  // Returns the callee's reply, or nothing if `opening` is malformed.
   std::optional<std::string> reply(std::string_view opening);
   bool is_proven(std::string_view proof) const;
 
@@ -72,10 +72,10 @@ struct Unsealed {
   Time sent = 0;
 };
 
-// The datagram with the time and a proof of both behind it. All who read it have one clock: by it
-// they tell what was caught and is played back from what is sent.
+// Appends the send time and an HMAC of both to the datagram. All receivers share one clock, so they
+// can use the time to detect replayed datagrams.
 std::string sealed(const Secret& secret, const std::string& datagram, Time sent);
-// What was sealed; nothing if it was not by this secret.
+// Returns the datagram and its send time, or nothing if the HMAC does not match.
 std::optional<Unsealed> unsealed(const Secret& secret, std::string_view datagram);
 
 }  // namespace failsim::node

@@ -1,4 +1,5 @@
-// The secret of a cluster: whoever knows it belongs to the cluster, or to the user who owns it.
+// The shared secret of a cluster. It authenticates the cluster's processes and the user who owns
+// the cluster.
 #pragma once
 
 #include <string>
@@ -7,14 +8,14 @@
 
 namespace failsim::node {
 
-// Never leaves the process: who knows it shows so by a proof (proof.h).
+// The key is never sent. A process proves that it knows the key with an HMAC (proof.h).
 struct Secret {
   std::string key;
 };
 
-// The file "secret" in the directory of a cluster. One that is missing, because the cluster is
-// older than secrets, is made; of several processes that do so at once all get the same. Refused if
-// it belongs to another user, or is more than a file of its own.
+// Reads the file "secret" in the cluster's directory, and creates it if it is missing (as in
+// clusters of older versions). Processes that create it concurrently all get the same secret. Fails
+// unless the file is a regular file that is private to this user.
 Result<Secret> open_secret(const std::string& cluster_directory);
 
 }  // namespace failsim::node

@@ -1,5 +1,5 @@
-// Those who speak to a port and cannot prove that they belong to the cluster: each costs a count
-// and nothing else, however many come.
+// Counts and logs failed authentications on one port. Logging is rate-limited, so a flood of
+// unauthenticated connections cannot fill the node log.
 #pragma once
 
 #include <atomic>
@@ -11,10 +11,10 @@ namespace failsim::node {
 
 class Strangers {
  public:
-  // `port`: what they speak to, for the log: "the shared volume".
+  // `port` names the service in the node log, for example "the shared volume".
   explicit Strangers(std::string port) : port_(std::move(port)) {}
 
-  // From any thread. The log tells of the first, the second, the fourth, the eighth and so on.
+  // Counts one failure. Thread-safe. Logs the 1st, 2nd, 4th, 8th failure and so on.
   void turned_away();
 
  private:

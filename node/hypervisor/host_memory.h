@@ -1,5 +1,5 @@
-// What the machine can give. A process that touches more than there is, or more than its control
-// group may have, is killed by the kernel, and a node with it: so it looks first.
+// Checks the free memory of the host before a guest's memory is allocated. Without the check, the
+// kernel's OOM killer would end the node when the host or its cgroup runs out of memory.
 #pragma once
 
 #include <cstdint>
@@ -8,10 +8,11 @@
 
 namespace failsim::node {
 
-// MemAvailable, or less if a control group (version 2) has less left. `root` is "" but for tests.
+// Returns MemAvailable, or the remainder of a cgroup v2 limit if that is less. Only tests set
+// `root`.
 std::uint64_t host_memory_free(const std::string& root = "");
 
-// Why a guest cannot have so much memory filled on this host; nothing if it can.
+// Returns the reason why the host cannot provide `bytes` for a guest, or nothing if it can.
 std::optional<std::string> host_memory_refusal(const std::string& node, const std::string& vm,
                                                std::uint64_t bytes);
 

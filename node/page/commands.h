@@ -1,4 +1,5 @@
-// The page does everything by the command line, so the command it shows is the one that ran.
+// Runs failsim commands for the dashboard. The dashboard performs every action through the command
+// line, so the command that it displays is the one that ran.
 #pragma once
 
 #include <functional>
@@ -15,7 +16,8 @@ namespace failsim::node {
 using Words = std::vector<std::string>;  // what follows "failsim"
 
 enum class CommandEffect { kReads, kAsks, kBreaks };
-// Nothing for a verb that the page may not run: those that name files, or other clusters.
+// Returns nothing for commands that the dashboard may not run: those that name files or other
+// clusters.
 std::optional<CommandEffect> effect_of(const Words& words);
 
 struct Printed {
@@ -23,7 +25,7 @@ struct Printed {
   std::string output;
   std::string messages;
 };
-// As the command line would end in this error.
+// Returns the exit code and the message that the command line would produce for `error`.
 Printed printed_of(const Error& error);
 
 class Commands {
@@ -38,7 +40,8 @@ class Commands {
 
   explicit Commands(Config config) : config_(std::move(config)) {}
 
-  // In a process that outlives this one, which it may be told to kill. Calls back exactly once.
+  // Runs the command in a process that can outlive this one, because the command may kill this
+  // node. Calls `done` exactly once.
   void run(const Words& words, Done done);
 
  private:

@@ -1,4 +1,5 @@
-// The page and the requests that are there for it, in front of the rest of the interface.
+// The outermost HTTP handler of a node. It serves the dashboard's files and routes (stream,
+// tickets, commands), and passes all other requests to Api.
 #pragma once
 
 #include "node/api/api.h"
@@ -9,7 +10,7 @@ namespace failsim::node {
 
 class Dashboard {
  public:
-  // The three outlive it.
+  // The API, the node and the backend must outlive the dashboard.
   Dashboard(Api& api, NodeService& node, Stage& stage, const Secret& secret);
 
   // For HttpServer: the handler, and HttpServerConfig::admits.

@@ -1,8 +1,8 @@
-// The stream (docs/reference/http.md): tells each reader the picture, its changes, and the events
-// in order.
+// Implements GET /v1/stream (docs/reference/http.md). Each client receives a snapshot of the
+// cluster, then its changes and events in order.
 //
-// Nothing is queued for a slow reader but the number of its last event: it goes on from the events
-// that the cluster keeps anyway. All readers that keep up share each message.
+// Nothing is queued for a slow client. The feed remembers the number of its last event and resumes
+// from the events that the cluster keeps anyway. Clients that keep up share each message.
 #pragma once
 
 #include <chrono>
@@ -19,10 +19,11 @@ class Feed {
  public:
   Feed(NodeService& node, Stage& stage) : node_(node), stage_(stage), picture_(node, stage) {}
 
-  // Its events are those after `since`, or else those after its snapshot.
+  // Adds a client. It receives the events after `since`, or by default those after its snapshot.
   void add(std::shared_ptr<Outlet> outlet, std::optional<std::uint64_t> since);
   std::size_t readers() const { return readers_.size(); }
-  // What was told holds no more: every reader has to begin again.
+  // Disconnects all clients, so that they fetch a new snapshot. Used when the history that they
+  // received is no longer valid, as after a forced quorum.
   void close_all();
 
  private:

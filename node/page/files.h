@@ -1,4 +1,4 @@
-// The files of the page, compiled in.
+// The static files of the dashboard, which are compiled into the program.
 #pragma once
 
 #include <span>

@@ -1,4 +1,5 @@
-// The stage of a cluster of processes: the command line beside the node does the work.
+// The dashboard backend for a cluster of real processes. It performs actions by running the failsim
+// command that is installed beside the node.
 #pragma once
 
 #include <chrono>

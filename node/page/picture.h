@@ -1,4 +1,5 @@
-// The cluster as the stream shows it: four tables of rows, each kept as the JSON it is sent as.
+// The view of the cluster that Feed sends to stream clients: four tables whose rows are cached as
+// JSON, so that only changed rows are rendered and sent.
 #pragma once
 
 #include <map>
@@ -16,13 +17,15 @@ class Picture {
  public:
   Picture(NodeService& node, Stage& stage) : node_(node), stage_(stage) {}
 
-  // Looks at the node. So as not to hold up the loop it may leave VMs for the next time.
+  // Updates the rows from the node. To avoid blocking the event loop, it may defer some VMs to the
+  // next call.
   void refresh(const LiveByVm& live);
-  // The same, but only at what the new events may have changed.
+  // Like refresh(), but updates only the rows that new events may have changed.
   void follow_events(const LiveByVm& live);
   bool is_whole() const { return stale_vms_.empty(); }
 
-  // Members of a JSON object, each behind a comma: all rows, or those changed since the last call.
+  // These return members of a JSON object, each preceded by a comma: all rows, or the rows changed
+  // since the last call.
   std::string rows() const;
   std::string take_changes();
 

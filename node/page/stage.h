@@ -1,5 +1,6 @@
-// What the dashboard needs beyond a node: of processes, of a virtual run or of a recording.
-// Everything is called, and calls back, on the event loop's thread.
+// The interface through which the dashboard controls what it displays. There is one implementation
+// each for real processes, a simulation and a recording. All calls and callbacks run on the event
+// loop's thread.
 #pragma once
 
 #include <cstdint>
@@ -16,13 +17,13 @@ class Stage {
  public:
   virtual ~Stage() = default;
 
-  // The Unix time by which events are dated, without what `time advance` has added.
+  // Returns the Unix time used for event timestamps, without the offset from `time advance`.
   virtual std::int64_t wall_time_ns() const = 0;
   // The rows "stage" and "faults" of the stream's table "cluster" (docs/reference/http.md).
   virtual boost::json::object describe() const = 0;
   virtual boost::json::value faults() = 0;
 
-  // Of words that effect_of() knows.
+  // Runs a command. `words` must be accepted by effect_of().
   virtual void run(const Words& words, Commands::Done done) = 0;
   virtual void write_scenario(std::function<void(Result<std::string>)> done) = 0;
 };

@@ -1,7 +1,8 @@
-// How a browser gets in without the cluster's token: a ticket is changed for a key, once.
+// Logs a browser in without giving it the cluster's token: the browser exchanges a one-time ticket
+// for a session key.
 //
-// Both are good at one process only. So a stranger who listens at the address of a dead node learns
-// nothing of use from a page that asks there.
+// Tickets and keys are valid for one node process only. An attacker who takes over the address of a
+// dead node therefore learns nothing useful from a dashboard that still connects there.
 #pragma once
 
 #include <deque>
@@ -18,18 +19,20 @@ namespace failsim::node {
 
 inline constexpr Duration kTicketLife = 600 * kSecond;
 
-// What opens the page of the interface at this address and port.
+// Returns the URL that opens the dashboard at this address and port.
 std::string link_to(const std::string& address, std::uint16_t port, const std::string& ticket);
 
 class Tickets {
  public:
   Tickets(const Secret& secret, NodeId self, Incarnation incarnation);
 
-  // For any process of the cluster; `now` is by a clock that all of them have.
+  // Issues a ticket for any node process of the cluster. `now` is from a clock that all of them
+  // share.
   std::string issue(NodeId node, Incarnation incarnation, Time now) const;
-  // A key; nothing if the ticket is false, old, used, or for another process.
+  // Returns a session key, or nothing if the ticket is forged, expired, used, or for another
+  // process.
   std::optional<std::string> redeem(const std::string& ticket, Time now);
-  // Whether it is "Bearer KEY".
+  // Returns true if `authorization` is "Bearer KEY" with a valid session key.
   bool admits(std::string_view authorization) const;
 
  private:

@@ -1,5 +1,6 @@
-// Heartbeats that were said before their receiver listened. Of nodes that start together the first
-// would be heard only an interval later; so its newest ones are sent again when the link comes up.
+// Keeps the latest heartbeats for each peer that is not listening yet, so that the runtime can
+// resend them when the link comes up. Otherwise, when nodes start together, the first one would be
+// detected a full heartbeat interval late.
 #pragma once
 
 #include <map>
@@ -19,7 +20,7 @@ class FirstBeats {
     if (!met_.contains(beat.to())) unheard_[beat.to()][beat.heartbeat().network()] = beat;
   }
 
-  // What is to be sent again; nothing but the first time.
+  // Returns the heartbeats to resend. Only the first call for a peer returns any.
   ByNetwork link_is_up(NodeId peer) {
     met_.insert(peer);
     return std::exchange(unheard_[peer], {});

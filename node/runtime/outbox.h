@@ -1,10 +1,9 @@
-// What the steps of one turn of the loop have to say to other nodes, in as few messages as say the
-// same.
+// Batches the messages that one iteration of the event loop sends to other nodes.
 //
-// A leader sends each entry by itself, and a follower answers each message. Under load one turn has
-// dozens of them: appends to one follower that go on where the one before ends become one append,
-// and of the acknowledgements to one leader the last is enough. Each is a message that the log
-// could have sent itself, and the order on each link stays.
+// A Raft leader sends each entry separately, and a follower acknowledges each message, so one
+// iteration produces dozens of messages under load. The outbox merges consecutive appends to the
+// same follower, and keeps only the last acknowledgement to a leader. Every resulting message is
+// one that Raft could have sent itself, and the order on each link is preserved.
 #pragma once
 
 #include <cstddef>
@@ -18,11 +17,11 @@ namespace failsim::node {
 
 class Outbox {
  public:
-  // Of the commands in one append, unless a single message has more.
+  // The maximum size of the commands in a merged append. A single message may be larger.
   static constexpr std::size_t kUnitedBytes = std::size_t{256} << 10;
 
   void add(pb::PeerMessage message);
-  // All that was added, oldest first.
+  // Removes and returns all messages, oldest first.
   std::vector<pb::PeerMessage> take();
 
  private:

@@ -1,4 +1,5 @@
-// Work in a process of its own: its memory is its own, and several can use the cores side by side.
+// Runs a measurement in a child process, so that its memory use is isolated and several
+// measurements can run in parallel.
 #pragma once
 
 #include <csignal>
@@ -21,7 +22,7 @@ class Apart {
   static_assert(std::is_trivially_copyable_v<Figures>);
 
  public:
-  // Begins at once. `work` returns the figures.
+  // Starts the child immediately. `work` returns the figures.
   template <typename Work>
   explicit Apart(Work work) {
     int ends[2] = {};
@@ -42,7 +43,7 @@ class Apart {
     }
   }
 
-  // Once, when it has ended; `what` names it if that was not well.
+  // Waits for the child and returns its figures; call it once. `what` names the work in errors.
   Figures take(const std::string& what) const {
     Figures figures = {};
     const bool is_told = ::read(answer_.get(), &figures, sizeof figures) == sizeof figures;

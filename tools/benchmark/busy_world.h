@@ -1,5 +1,5 @@
-// A virtual cluster with modelled VMs and clients that keep it busy, with all checkers on. Its
-// members are set as those of node processes are.
+// A simulated cluster under load, for benchmarks: it has modelled VMs, clients that keep it busy,
+// and all checkers enabled. Its members are configured like those of real node processes.
 #pragma once
 
 #include <cstdint>
@@ -12,22 +12,22 @@ namespace failsim::bench {
 
 class BusyWorld {
  public:
-  // Its nodes have room for any number of VMs.
+  // Returns a configuration whose nodes have enough memory for any number of VMs.
   static sim::WorldConfig config_of(std::uint32_t nodes, std::uint64_t seed);
 
-  // All nodes are Up. Whatever does not come about, here and below, is a std::runtime_error.
+  // Returns when all nodes are Up. This and the methods below throw std::runtime_error on failure.
   explicit BusyWorld(const sim::WorldConfig& config);
 
   sim::World& world() { return world_; }
 
-  // So many VMs of 64 MiB, dealt out to the nodes; they execute when this returns.
+  // Creates VMs of 64 MiB, spread over the nodes. Returns when they are running.
   void create(std::uint32_t vms);
-  // Until every VM executes on a node that runs.
+  // Waits until every VM runs on a running node.
   void await_guests();
-  // So many writes of a property, 64 at a time; they are acknowledged when this returns.
+  // Writes a property `count` times, 64 at a time. Returns when all writes are acknowledged.
   void write(std::uint32_t count);
-  // From now on one VM after another migrates to the next node, so many at a time; each mover
-  // rests between two of them.
+  // Keeps migrating one VM after another to the next node, with `movers` migrations in parallel and
+  // a pause of `rest` after each.
   void keep_migrating(std::uint32_t movers, Duration rest = 0);
   std::uint64_t migrations() const { return migrations_; }  // that have ended
 

@@ -1,9 +1,9 @@
-// Two results of `tools/bench --output json` side by side: which differences are beyond noise.
+// Compares two results of `tools/bench --output json` and reports which differences exceed noise.
 //
-// Where a peer was measured in turns with us, the ratios to it are compared: machines drift. A
-// difference is beyond noise if it is 5 % or more, and every run of one result lies beyond every
-// run of the other. Chance does that in one of ten rows of three runs each, and in one of 126 of
-// five.
+// If a peer system was measured alternately with failsim, the ratios to the peer are compared,
+// because machine speed drifts. A difference exceeds noise if it is 5 % or more and the runs of the
+// two results do not overlap. That happens by chance in 1 of 10 rows with three runs each, and in 1
+// of 126 with five.
 #pragma once
 
 #include <string>
@@ -24,9 +24,9 @@ struct Difference {
   Verdict verdict = Verdict::kTooFewRuns;
 };
 
-// What to_json() wrote; anything else is a cli::Failure that names `file`.
+// Parses the output of to_json(). Throws a cli::Failure that names `file` for anything else.
 std::vector<Row> rows_in(std::string_view text, const std::string& file);
-// Of the rows that both have, in the order of `after`.
+// Compares the rows that both results have, in the order of `after`.
 std::vector<Difference> compare(const std::vector<Row>& before, const std::vector<Row>& after);
 
 std::string to_json(const std::vector<Difference>& differences);

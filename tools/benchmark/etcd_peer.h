@@ -1,5 +1,5 @@
-// Three members of etcd on this machine, with its defaults, and clients that write to their leader
-// by gRPC, as etcd's own do. Gone with the object.
+// The baseline for write benchmarks: a local three-member etcd cluster with default settings, and
+// clients that write to its leader over gRPC, as etcd's own clients do. The destructor stops it.
 #pragma once
 
 #include <chrono>
@@ -15,7 +15,7 @@
 
 namespace failsim::bench {
 
-// The methods end in a cli::Failure when what they ask for does not come about.
+// The methods throw a cli::Failure on error.
 class EtcdPeer {
  public:
   static bool is_there();

@@ -1,6 +1,6 @@
-// A network with nothing but loopback, where the default congestion control is that of the other
-// measurements. The thread that makes it lives there for as long as the object does, and so does
-// what it starts meanwhile.
+// A private network namespace with only a loopback device, and the same default congestion control
+// as the other measurements. The constructing thread, and everything that it starts, stays in the
+// namespace for the lifetime of the object.
 #pragma once
 
 #include <cstdint>
@@ -16,9 +16,9 @@ class OwnNetwork {
   OwnNetwork(const OwnNetwork&) = delete;
   OwnNetwork& operator=(const OwnNetwork&) = delete;
 
-  // False if this process may not make one: then it is where it was.
+  // Returns false if this process may not create a namespace; it then stays in its original one.
   bool exists() const { return exists_; }
-  // From now on its loopback carries no more than this. A cli::Failure unless it exists.
+  // Limits the bandwidth of the loopback device. Throws a cli::Failure unless exists().
   void shape(std::uint32_t gigabits_per_second) const;
 
  private:

@@ -1,7 +1,8 @@
-// The scheduler of Pacemaker, for as many nodes and VMs, which have one size and no rules.
+// The baseline for placement benchmarks: Pacemaker's scheduler, given the same number of nodes and
+// equally sized VMs without constraints.
 //
-// Each figure is the processor time of one run of crm_simulate, in milliseconds; nothing if that is
-// not installed, which the report is told.
+// Each function returns the CPU time of one run of crm_simulate in milliseconds. If crm_simulate is
+// not installed, it notes that in the report and returns nothing.
 #pragma once
 
 #include <cstdint>
@@ -11,10 +12,10 @@
 
 namespace failsim::bench {
 
-// The plan that starts every VM.
+// Measures the plan that starts every VM.
 std::optional<double> pacemaker_start_ms(std::uint32_t nodes, std::uint32_t vms,
                                          const Report& report);
-// The plan when they run, and the first node is lost.
+// Measures the plan after the first node fails while all VMs run.
 std::optional<double> pacemaker_loss_ms(std::uint32_t nodes, std::uint32_t vms,
                                         const Report& report);
 

@@ -1,4 +1,5 @@
-// Creating a cluster: its addresses, its bootstrap, its token and the store of every node.
+// Creates a cluster on disk for `failsim up`: its addresses, bootstrap file and token, and each
+// node's copy of the cluster database.
 #pragma once
 
 #include <cstdint>
@@ -22,42 +23,41 @@ struct BirthOptions {
   std::vector<std::uint64_t> memory_bytes_by_node = {};
 };
 
-// A Failure unless every property is known and in its range. Writes nothing.
+// Throws a Failure unless every property is known and in range. Writes nothing.
 void check_birth(const BirthOptions& options);
-// The same, and the directory has to be one that a cluster may be created in: missing, empty, or
-// holding a birth that has begun.
+// Also checks that the directory is missing, is empty, or contains an interrupted creation.
 void check_birth(const ClusterDirectory& directory, const BirthOptions& options);
-// From now on the directory holds a birth that has begun, whatever else lies there.
+// Marks the directory as containing a cluster that is being created, regardless of other files.
 void begin_birth(const ClusterDirectory& directory);
 
-// Creates the cluster; a birth that was interrupted is begun anew. The directory exists.
+// Creates the cluster in an existing directory. An interrupted creation starts over.
 ClusterDescription create_cluster(const ClusterDirectory& directory, const BirthOptions& options);
 
-// What the cluster was created with.
+// Returns the settings that the cluster was created with.
 pb::Bootstrap bootstrap_in(const ClusterDirectory& directory);
 Layout layout_in(const ClusterDirectory& directory);
 
-// Makes the store of a node that was added or of a witness, unless it has one.
+// Creates the database of an added node or a witness, unless it exists.
 void make_member(const ClusterDirectory& directory, NodeId member);
 
-// Gives a cluster whose directory was copied addresses, a secret and a token of its own.
+// Assigns new addresses, a new secret and a new token to a cluster whose directory was copied.
 ClusterDescription settle_copy(const ClusterDirectory& directory, ClusterDescription description);
 
 // The first address and port of the cluster that something else uses, as "127.X.Y.1 port 7080";
 // nothing if all are free.
 std::optional<std::string> port_in_use(const ClusterDescription& description);
 
-// "127.X.Y", where all addresses and ports of such a cluster are free.
+// Returns a subnet "127.X.Y" in which all addresses and ports of the cluster are free.
 std::string free_subnet(const ClusterDirectory& directory, ClusterDescription description);
 
-// In the directory of a cluster: what `failsim ui` gave to the browser last.
+// A file in the cluster's directory: the page that `failsim ui` last opened in the browser.
 inline constexpr const char* kLinkFile = "open.html";
-// There, too: what its nodes, sites and networks were called in the file that was imported.
+// A file in the cluster's directory: the names of nodes, sites and networks in the imported file.
 inline constexpr const char* kNamesFile = "names.json";
 
-// The failsim-node that lies beside this executable, or was installed with it.
+// Returns the path of failsim-node, which is beside this executable or was installed with it.
 fs::path node_executable();
-// The same of failsim-remote.
+// Returns the path of failsim-remote, which is found in the same way.
 fs::path remote_executable();
 
 }  // namespace failsim::cli

@@ -1,6 +1,7 @@
-// The gateway for clients of WinRM, as the supervisor has it: a child that is no node.
+// The supervisor's handle on the WinRM gateway, a child process that is restarted when it exits.
 //
-// It says that it listens by writing winrm.json, and removes that when it ends.
+// The gateway signals that it is listening by writing winrm.json, and removes the file when it
+// exits.
 #pragma once
 
 #include <chrono>
@@ -17,8 +18,8 @@ namespace failsim::cli {
 
 inline constexpr std::uint16_t kWinrmPort = 5985;
 
-// Of "", "PORT", "ADDRESS" or "ADDRESS:PORT"; port 0 is any free one. Nothing if it is none of
-// them.
+// Parses "", "PORT", "ADDRESS" or "ADDRESS:PORT"; port 0 means any free port. Returns nothing if
+// the text is invalid.
 std::optional<node::Endpoint> parse_gateway_endpoint(const std::string& text);
 bool is_on_loopback(const node::Endpoint& endpoint);
 
@@ -26,24 +27,25 @@ class Gateway {
  public:
   using Clock = Revival::Clock;
 
-  // The children outlive it, and reap its process.
+  // `children` must outlive the gateway; it reaps the gateway's process.
   Gateway(ClusterDirectory directory, node::Endpoint at, Children& children);
 
   const Child& start();
-  // Its process was reaped. True once, when it turns out to keep ending.
+  // Called when the process was reaped. Returns true once, when a crash loop is detected.
   bool ended(const Child& child);
-  // The child, if it was time to start it again.
+  // Restarts the process if a restart is due, and returns the new child.
   const Child* restart_when_due();
-  // Whether it has begun to listen since this was asked last.
+  // Returns true if the gateway has started listening since the last call.
   bool has_begun_to_listen();
-  // When one of the two above is to be asked.
+  // Returns when restart_when_due() or has_begun_to_listen() should be called next.
   std::optional<Clock::time_point> next_look() const;
 
-  // What winrm.json holds; nothing while it does not listen.
+  // The content of winrm.json, or nothing while the gateway is not listening.
   const std::optional<json::object>& access() const { return access_; }
-  // It runs, and should listen by now.
+  // Returns true if the process is running and should be listening by now.
   bool is_overdue() const;
-  // That it did `what` instead of listening, with the end of its log.
+  // Returns an error that says the gateway did `what` instead of listening, with the end of its
+  // log.
   Error not_started(const std::string& what) const;
 
  private:

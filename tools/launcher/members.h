@@ -1,17 +1,17 @@
-// The launcher's half of a change of members: the cluster has agreed on it, and stores and
-// processes follow.
+// The local part of a membership change: after the cluster has committed the change, this creates
+// or retires the databases and processes of the affected members.
 #pragma once
 
 #include "tools/client/client.h"
 
 namespace failsim::cli {
 
-// Waits until the seats have changed as the cluster wants them. Then nodes that were added and the
-// witness get a store and a process; those of an evicted node and of a former witness are put
-// aside. Whatever was left undone, by a command that was interrupted or a request over HTTP, is
-// done too.
-// A forced quorum may have undone an eviction: a node that was put aside comes back only if it is
-// the one that is `asked_for`.
+// Waits until the cluster has finished changing its voters and learners. Then gives added nodes and
+// the witness a database and a process, and retires those of evicted nodes and former witnesses. It
+// also completes changes left by an interrupted command or requested over HTTP.
+//
+// A forced quorum may have undone an eviction. A retired node is restored only if it is
+// `asked_for`.
 void follow_members(Client& client, const std::string& asked_for = "");
 
 }  // namespace failsim::cli

@@ -1,4 +1,4 @@
-// The defaults of a release of Windows Server, where they differ from ours.
+// Implements `up --profile`: the defaults of a Windows Server release that differ from failsim's.
 #pragma once
 
 #include <string>
@@ -6,7 +6,7 @@
 
 namespace failsim::cli {
 
-// As NAME=VALUE of cluster properties; a Failure if there is no profile of this release.
+// Returns cluster properties as NAME=VALUE. Throws a Failure if the release has no profile.
 std::vector<std::string> properties_of_release(const std::string& release);
 
 }  // namespace failsim::cli

@@ -1,7 +1,7 @@
-// Brings a running cluster back to what it was after its birth, by requests that anybody may make.
+// Implements `failsim reset`: returns a running cluster to its state at creation, using only public
+// API requests.
 //
-// What a cluster cannot take back stays: its members and witness, its events and tasks, the clock
-// of its policies.
+// The members, the witness, the events, the tasks and the cluster time are not reset.
 #pragma once
 
 #include <cstdint>
@@ -17,8 +17,8 @@ struct ResetDone {
   std::uint64_t properties = 0;  // written
 };
 
-// Returns when nothing is left to do. After the limit of the client that is a Failure, which says
-// what.
+// Returns when the reset is complete. If the client's time limit expires first, throws a Failure
+// that names what remains.
 ResetDone reset_cluster(Client& client);
 
 }  // namespace failsim::cli

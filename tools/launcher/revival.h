@@ -1,4 +1,5 @@
-// When a child that has ended is started again: at once, and only now and then if it keeps ending.
+// The supervisor's restart policy for a child process: restart it immediately, but pause between
+// attempts if it is in a crash loop.
 #pragma once
 
 #include <chrono>
@@ -10,17 +11,17 @@ class Revival {
  public:
   using Clock = std::chrono::steady_clock;
 
-  // So soon it may be back when a full disk has room.
+  // The pause is short so that the child recovers soon after a full disk has free space again.
   static constexpr std::chrono::seconds kPause{2};
 
-  // True once, when it turns out to keep ending.
+  // Records an exit. Returns true once, when a crash loop is detected.
   bool ended(Clock::time_point started, Clock::time_point now) {
     quick_deaths_ = now - started < kQuickDeath ? quick_deaths_ + 1 : 0;
     due_ = quick_deaths_ < kQuickDeathsAllowed ? now : now + kPause;
     return quick_deaths_ == kQuickDeathsAllowed;
   }
 
-  // Nothing while it runs.
+  // The time of the next restart, or nothing while the child is running.
   std::optional<Clock::time_point> due() const { return due_; }
 
   // Calls `start` if the time has come; if that throws, it is due again after the pause.

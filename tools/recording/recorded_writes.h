@@ -1,8 +1,8 @@
-// What clients wrote to a recorded cluster, and what others read of it later: for S7, the rule that
-// what was acknowledged is kept.
+// Extracts client writes and reads from the recordings of a cluster and passes them to the checker
+// for invariant S7 (acknowledged writes are durable).
 //
-// The nodes' recordings have all of it: what each was asked, what it answered, and the state that
-// it had when it let a client read. So no client has to write anything down.
+// The recordings contain each request, each reply, and the node's state at each read, so clients do
+// not have to keep a history.
 #pragma once
 
 #include <cstdint>
@@ -22,7 +22,7 @@ namespace failsim::cli {
 
 class RecordedWrites {
  public:
-  // A request may be asked again, at another node, too: that is one write.
+  // A request that is retried, even on another node, counts as one write.
   void asked(const pb::Request& request, history::Checker& checker);
   void answered(const pb::Request& request, const pb::Reply& reply, history::Checker& checker);
   void read_begins(const handover::Process& process, std::uint64_t token);

@@ -1,4 +1,4 @@
-// Who may come from afar: one account for each role.
+// The accounts with which remote clients log in to the gateway: one account for each role.
 #pragma once
 
 #include <optional>
@@ -10,7 +10,7 @@
 
 namespace failsim::remote {
 
-// Each may do what those before it may.
+// Each role includes the permissions of the roles before it.
 enum class Role { kRead, kOperate, kBreak };
 
 std::string_view name(Role role);
@@ -22,12 +22,12 @@ struct Account {
   Role role = Role::kRead;
 };
 
-// DIR/remote, made if it is missing.
+// Returns DIR/remote, and creates it if it is missing.
 cli::fs::path remote_folder(const cli::ClusterDirectory& directory);
 
-// Without a password: for a client whom somebody else has let in.
+// Returns an account without a password, for a client that sshd has already authenticated.
 Account account_of(Role role);
-// The one that may do most comes first. Passwords are drawn once, and last as long as the cluster.
+// Returns all accounts, the most privileged first. Passwords are generated once per cluster.
 std::vector<Account> accounts_of(const cli::ClusterDirectory& directory);
 
 }  // namespace failsim::remote

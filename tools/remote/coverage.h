@@ -1,4 +1,5 @@
-// What remote clients have asked for, and whether it was there: `failsim coverage` prints it.
+// Records which Windows features remote clients have requested, and whether failsim simulates them.
+// `failsim coverage` prints the result.
 #pragma once
 
 #include <string>
@@ -14,8 +15,8 @@ struct Asked {
   bool is_there = true;
 };
 
-// Counts them in DIR/coverage.json. Any thread of any process may call it. Throws where the
-// cluster is strict and one of them is not there.
+// Counts the requests in DIR/coverage.json. Safe to call from any thread of any process. Throws if
+// the cluster runs in strict mode and one of the features is not simulated.
 void note_asked(const cli::ClusterDirectory& directory, const std::vector<Asked>& asked);
 
 }  // namespace failsim::remote

@@ -15,8 +15,8 @@ inline constexpr std::size_t kLongestXmlBytes = 512000;  // MaxEnvelopeSizekb of
 inline constexpr std::size_t kDeepestXml = 32;
 inline constexpr std::size_t kMostXmlElements = 10000;
 
-// Names are those without a prefix: no client says two things that differ in the namespace only,
-// and some paste parts of an answer into a request without declaring its prefixes.
+// Element names are stored without their prefix. No client sends two elements that differ only in
+// namespace, and some copy parts of a response into a request without declaring the prefixes.
 struct Element {
   std::string name;
   std::string text;
@@ -33,11 +33,11 @@ struct Element {
 // UTF-8 or UTF-16. A document type is refused, and with it every entity that one could declare.
 Result<Element> parse_xml(std::string_view text);
 
-// For content and attributes alike. What XML cannot hold becomes '?'.
+// Escapes text for use in content or attributes. Characters that XML forbids become '?'.
 std::string escaped(std::string_view text);
 // "<a:To>TEXT</a:To>", the text escaped.
 std::string leaf(std::string_view tag, std::string_view text);
-// The same around XML. The tag may have attributes behind its name.
+// Like leaf(), but does not escape `xml`. `tag` may include attributes after the name.
 std::string around(std::string_view tag, std::string_view xml);
 
 }  // namespace failsim::remote

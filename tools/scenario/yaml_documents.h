@@ -1,4 +1,5 @@
-// The one document of a YAML file, of which yaml-cpp would read some for ever.
+// Reads a YAML file that must contain exactly one document. It guards against inputs on which
+// yaml-cpp would loop forever.
 #pragma once
 
 #include <functional>
@@ -10,8 +11,8 @@
 
 namespace failsim::scenario {
 
-// Gives the document to `read`, which adds to `problems`. Returns them, with what is wrong with the
-// text as YAML. `what` the file holds: "scenario".
+// Passes the document to `read`, which adds to `problems`. Returns those problems and any YAML
+// syntax errors. `what` names the file's content in messages, for example "scenario".
 std::vector<Problem> read_document(std::string_view text, const std::string& what,
                                    Problems& problems,
                                    const std::function<void(const YAML::Node&)>& read);

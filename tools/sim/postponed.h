@@ -1,6 +1,6 @@
-// Actions at times that rules of faults put off. What a rule has added is known by the number of
-// the rule: when that is taken away, each action happens as if there had been no such rule, or at
-// once.
+// Schedules simulated actions that faults delay. Each delay is tracked by the id of the fault rule
+// that added it. When the rule is removed, each action runs at the time it would have had without
+// the rule, or immediately if that time has passed.
 #pragma once
 
 #include <cstdint>
@@ -19,10 +19,10 @@ class Postponed {
   using RuleId = std::uint64_t;
   using Added = std::vector<std::pair<RuleId, Duration>>;
 
-  // In order: an action happens after all that were asked for before it.
+  // If `is_in_order`, an action runs only after all actions that were scheduled before it.
   explicit Postponed(bool is_in_order) : is_in_order_(is_in_order) {}
 
-  // At `when`, and later by all that was added.
+  // Schedules `action` for `when` plus all delays in `added`.
   void at(EventQueue& queue, Time when, Added added, EventQueue::Action action);
   void forget(EventQueue& queue, RuleId rule);
 

@@ -1,4 +1,4 @@
-// An event as people read it in a terminal.
+// Formats a cluster event as one line for the terminal.
 #pragma once
 
 #include <string>

@@ -1,5 +1,6 @@
-// A cluster without processes, as a node's interface asks for it: what its members have agreed on,
-// seen by the leader, or else by the member that has come furthest. It is only read.
+// A read-only NodeService for a simulated or recorded cluster, so that the node's HTTP API and
+// dashboard can display it. It shows the committed state as seen by the leader or, without a
+// leader, by the most up-to-date member.
 #pragma once
 
 #include <boost/asio/io_context.hpp>
@@ -20,7 +21,8 @@ class ShownNode final : public node::NodeService {
 
   explicit ShownNode(boost::asio::io_context& io) : io_(io) {}
 
-  // Takes what is shown from those members that run. It never goes back, unless forget() is called.
+  // Updates the view from the running members. The view never moves back in time unless forget() is
+  // called.
   void look(const std::vector<Viewpoint>& running);
   void forget() { reached_.reset(); }
   void show_transfers(node::LiveByVm live) { live_ = std::move(live); }

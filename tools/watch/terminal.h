@@ -1,4 +1,5 @@
-// The whole terminal, key by key; it is given back as it was.
+// Full-screen, unbuffered access to the terminal for `failsim top`. The destructor restores the
+// terminal's settings.
 #pragma once
 
 #include <chrono>
@@ -20,9 +21,9 @@ class Terminal {
   ~Terminal();
 
   static std::size_t height();
-  // Whatever the lines hold is text. One of them stands out.
+  // Draws the lines as plain text, and highlights line number `marked`.
   static void draw(const std::vector<std::string>& lines, std::size_t marked);
-  // Those pressed within the time. Control-C, SIGTERM and the end of the input are kQuit.
+  // Returns the keys pressed within `wait`. Control-C, SIGTERM and the end of input yield kQuit.
   static std::string keys(std::chrono::milliseconds wait);
 
  private:

@@ -1,7 +1,8 @@
-// Serves the page for a run in this process, and says how far that run should be by now.
+// Serves the dashboard for a simulation or recording that runs in this process, and paces the run
+// against the wall clock.
 //
-// It has a temporary directory like that of a cluster with one node, so the command line can ask it
-// for explanations and for new links.
+// It creates a temporary directory that looks like that of a one-node cluster, so that the command
+// line can connect to it for explanations and new login links.
 #pragma once
 
 #include <boost/asio/signal_set.hpp>
@@ -14,16 +15,17 @@ namespace failsim::watch {
 
 class Theatre {
  public:
-  // `may_seek`: the run can go to any moment.
+  // `may_seek` is true if the run can jump to any point in time.
   Theatre(node::Stage& stage, bool may_seek, const Announce& announce);
 
-  // Answers requests: at once, and for a moment longer if the run, which is at `reached`, has
-  // nothing to do. Returns how far it should be. Its time stands until the page was opened.
+  // Serves pending requests, and waits briefly for more if the run, now at `reached`, has nothing
+  // to do. Returns the time that the run should advance to. Time does not advance until the
+  // dashboard has been opened.
   Time serve(Time reached);
   bool is_closed() const { return is_closed_; }
-  // Whether serve() is to be called although the run is behind.
+  // Returns true if serve() should be called now, even though the run is behind.
   bool is_overdue() const;
-  // The moment that was asked for since the last call.
+  // Returns the seek position requested since the last call, if any.
   std::optional<Time> take_seek() { return std::exchange(seek_, std::nullopt); }
   void go_to(Time time) { due_ = time; }
   void pause() { speed_percent_ = 0; }

@@ -6,7 +6,7 @@
 
 namespace failsim::watch {
 
-// Until q is pressed. Without a terminal, or as JSON, it prints the cluster once.
+// Runs until q is pressed. Without a terminal, or with JSON output, it prints the cluster once.
 void top(cli::Client& client, cli::Output& output);
 
 }  // namespace failsim::watch

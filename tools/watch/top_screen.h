@@ -1,4 +1,4 @@
-// What `failsim top` shows of a snapshot of the stream, and what its keys mean.
+// Renders a stream snapshot as the lines of `failsim top`, and maps its keys to commands.
 #pragma once
 
 #include <string>

@@ -1,4 +1,4 @@
-// The commands of the page, done in the virtual world and kept as the steps of a scenario.
+// Executes the dashboard's commands in a simulation, and records them as scenario steps.
 #pragma once
 
 #include "node/page/commands.h"

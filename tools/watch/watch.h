@@ -1,4 +1,5 @@
-// Virtual runs and recordings on the page. Each serves it until Control-C or SIGTERM.
+// Entry points that show a simulation or a recording on the dashboard. Each serves the dashboard
+// until Control-C or SIGTERM.
 #pragma once
 
 #include <functional>
@@ -9,12 +10,13 @@
 
 namespace failsim::watch {
 
-// Gets the link to the page, and the directory by which `failsim --dir` reads the cluster.
+// Receives the dashboard's URL, and the directory that `failsim --dir` can use to read the cluster.
 using Announce = std::function<void(const std::string& link, const cli::fs::path& directory)>;
 
-// A cluster with two VMs on each node, to which nothing happens but what is done on the page.
+// Simulates a cluster with two VMs per node, controlled only from the dashboard.
 void play_virtual(std::uint32_t nodes, const Announce& announce);
-// The page only watches. The verdict is inconclusive if the run is left before its end.
+// Runs a scenario with a read-only dashboard. The verdict is inconclusive if the run is
+// interrupted.
 scenario::Verdict watch_virtual(const scenario::Scenario& scenario,
                                 scenario::VirtualRunOptions options, const Announce& announce);
 void watch_recording(const cli::ClusterDirectory& directory, const Announce& announce);

@@ -1,5 +1,5 @@
-// One setting, otherwise: "group/web Priority 3000", "cluster witness share", "node/HV01 memory
-// 1TiB".
+// Applies one `whatif --change`, such as "group/web Priority 3000", "cluster witness share" or
+// "node/HV01 memory 1TiB".
 #pragma once
 
 #include <string>
@@ -10,7 +10,7 @@
 
 namespace failsim::whatif {
 
-// The cluster when it has come to rest after that; or why it would refuse it.
+// Returns the state once the cluster has settled after the change, or the error that rejects it.
 Result<ClusterState> altered(const ClusterState& state, const Names& names,
                              const std::string& typed);
 

@@ -1,4 +1,4 @@
-// What `failsim whatif` has found, in its three forms.
+// The result of `failsim whatif`, and its output as text, JSON and HTML.
 #pragma once
 
 #include <iosfwd>
@@ -17,9 +17,9 @@ struct Answer {
   std::optional<Outlook> changed;    // the same cases with them
 };
 
-// Of a single case every group; of several a line each, and what goes wrong.
+// Lists every group for a single case. For several cases, prints one line each, then the problems.
 std::string as_text(const Answer& answer, const cli::Screen& screen = {});
-// One line with every fate, which may be very many.
+// Writes one line of JSON with the result of every group; it can be very long.
 void write_json(const Answer& answer, std::ostream& out);
 // HTML that needs no other file and no script.
 std::string as_page(const Answer& answer);

@@ -1,8 +1,9 @@
-// A cluster as one file of YAML (docs/how-to/whatif.md): read into the requests that make it, and
-// written from a state.
+// Reads and writes the YAML cluster file (docs/how-to/whatif.md). Reading yields the requests that
+// create the cluster; writing starts from a cluster state.
 //
-// The same requests make it in a rehearsal, on processes and in virtual time. So a file is refused
-// for whatever a cluster would refuse, before anything is started.
+// The same requests create the cluster for a what-if analysis, on real processes and in a
+// simulation. A file is therefore rejected for anything that a cluster would reject, before
+// anything is started.
 #pragma once
 
 #include <cstdint>
@@ -32,22 +33,23 @@ struct SetupStep {
 struct ClusterFile {
   std::string name = "failsim";
   Names names;
-  // Of node-1, node-2 and so on. Where the sites are not of one size some numbers have no name:
-  // those nodes are evicted first.
+  // The memory of node-1, node-2 and so on. If the sites differ in size, some node numbers have no
+  // name; those nodes are evicted first.
   std::vector<std::uint64_t> node_memory_bytes;
   std::vector<std::pair<std::string, Value>> settings;  // of the cluster, at its birth
   std::vector<SetupStep> steps;
   ClusterState state;  // what comes of them
 };
 
-// With problems there is no cluster. The bytes may be UTF-8 or UTF-16.
+// `cluster` is empty if there are problems. The input may be UTF-8 or UTF-16.
 struct ClusterReading {
   std::optional<ClusterFile> cluster;
   std::vector<scenario::Problem> problems;
 };
 ClusterReading read_cluster_file(std::string_view bytes);
 
-// As if every node were Up. A VM that waits for room, or was left Failed, is off there.
+// Writes every node as Up. A VM that is waiting for free memory, or was left Failed, is written as
+// off.
 std::string to_cluster_file(const ClusterState& state, const Names& names);
 
 }  // namespace failsim::whatif

@@ -1,4 +1,5 @@
-// A mapping of the file of a cluster: keys whatever their case, each value with its place.
+// Reads one YAML mapping of a cluster file. Keys are case-insensitive, and each value keeps its
+// position for error messages.
 #pragma once
 
 #include <optional>
@@ -9,7 +10,7 @@
 
 namespace failsim::whatif {
 
-// Assigning to a YAML::Node would change the document, so an entry is only ever made.
+// The fields are const, because assigning to a YAML::Node would modify the document.
 struct Entry {
   const std::string key;
   const scenario::Position position;  // of the key
@@ -18,12 +19,12 @@ struct Entry {
 
 class Entries {
  public:
-  // Where nothing stands behind a key there are none. `what` names it in messages: "A node".
+  // A null `node` has no entries. `what` names the mapping in messages, for example "A node".
   Entries(const YAML::Node& node, const std::string& what, scenario::Problems& problems);
 
   // Null if there is none. `key` is in lower case.
   const Entry* take(const std::string& key);
-  // Those that nobody has taken, in the order of the file.
+  // Returns the entries that take() was not called for, in file order.
   std::vector<const Entry*> rest() const;
   // The keys that were asked for.
   const std::vector<std::string>& known() const { return known_; }

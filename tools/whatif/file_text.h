@@ -1,4 +1,4 @@
-// The text of a file, however it was saved.
+// Decodes a cluster file, whichever encoding and line endings it was saved with.
 #pragma once
 
 #include <optional>
@@ -9,8 +9,8 @@
 
 namespace failsim::whatif {
 
-// Makes UTF-8 with '\n' at the end of its lines of UTF-8 or UTF-16, with a byte order mark or
-// without. Anything else is a problem, and so is more than kLongestClusterFile.
+// Converts UTF-8 or UTF-16, with or without a byte order mark, to UTF-8 with '\n' line endings.
+// Returns a problem for other encodings and for input longer than kLongestClusterFile.
 std::optional<scenario::Problem> decode_text(std::string_view bytes, std::string& text);
 
 }  // namespace failsim::whatif

@@ -1,4 +1,4 @@
-// A cluster of processes as its file says.
+// Implements `failsim up --import`: creates a cluster of real processes from a cluster file.
 #pragma once
 
 #include "tools/client/client.h"
@@ -7,13 +7,15 @@
 
 namespace failsim::whatif {
 
-// Nodes, sizes and settings. Properties that `birth` has already win over those of the file.
+// Copies the nodes, sizes and settings. Properties that are already set take precedence over the
+// file.
 void take_birth_from(const ClusterFile& file, cli::BirthOptions& birth);
 
-// Of a cluster that was just born so. Returns when everything runs; else it is a cli::Failure.
+// Sets up a cluster that was just created from `file`. Returns when everything runs, or throws a
+// cli::Failure.
 void set_up(cli::Client& client, const ClusterFile& file);
 
-// Those of the file that the cluster was imported from; none if it was not.
+// Returns the names in the file that the cluster was imported from; empty if it was not imported.
 Names imported_names(const cli::ClusterDirectory& directory);
 
 }  // namespace failsim::whatif

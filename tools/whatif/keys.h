@@ -1,5 +1,5 @@
-// What the keys of the file of a cluster stand for, beside those that give it its shape: options of
-// `vm create`, and properties. `whatif --change` takes the same.
+// Maps the non-structural keys of a cluster file to options of `vm create` and to properties.
+// `whatif --change` accepts the same keys.
 #pragma once
 
 #include <cstdint>
@@ -13,14 +13,15 @@
 
 namespace failsim::whatif {
 
-// Whether this option of `vm create` says what the VM is like.
+// Returns true if this option of `vm create` is part of the VM's configuration.
 bool is_of_config(const request::Argument& option);
-// Whether the file says it by its lists of sites and networks.
+// Returns true if the property is derived from the file's lists of sites and networks.
 bool is_layout(const PropertySpec& spec);
-// The two that every VM has.
+// Returns the names of the two resources that every VM has.
 std::vector<std::string> resources_of_vm(const std::string& vm);
 
-// Of one of these kinds. The error names the nearest of them, or of the `other` keys.
+// Finds a property of one of these object kinds. The error suggests the nearest property or `other`
+// key.
 Result<const PropertySpec*> property_called(const std::string& key,
                                             const std::vector<ObjectKind>& kinds,
                                             const std::vector<std::string>& other);

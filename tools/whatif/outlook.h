@@ -1,5 +1,5 @@
-// What becomes of a cluster in each case: a node, two nodes, a site or a network is lost, or a node
-// is drained and then stopped. Each is rehearsed by itself, from the cluster as it is.
+// Computes what happens to a cluster in each what-if case: a node, two nodes, a site or a network
+// fails, or a node is drained and then stopped. Each case starts from the current state.
 #pragma once
 
 #include <cstdint>
@@ -25,10 +25,11 @@ struct Case {
   std::vector<NodeId> nodes;    // that the cluster has to do without
 };
 
-// Of the nodes that are Up. A cluster in one place has no case of a site.
+// Returns the cases of this kind among the nodes that are Up. A single-site cluster has no site
+// case.
 std::vector<Case> cases_of(const ClusterState& state, const Names& names, CaseKind kind);
 
-// Of a group for which something changes.
+// The result for one group that the case affects.
 struct Fate {
   enum class Kind : std::uint8_t {
     kRestarts,  // its node is lost, or it made room for another: it starts anew
@@ -42,8 +43,8 @@ struct Fate {
   NodeId from = kNoNode;
   NodeId to = kNoNode;
   Duration after = 0;  // until it runs there
-  // The property, or "memory", that keeps it from running; of one that runs, the wish that is not
-  // met. And the same for people.
+  // `rule` is the property, or "memory", that keeps the group from running; for a running group,
+  // the preference that is violated. `reason` explains it in words.
   std::string rule;
   std::string reason;
 
@@ -72,7 +73,7 @@ struct Outlook {
   std::vector<Outcome> outcomes;  // in the order of the cases
 };
 
-// On all processors.
+// Evaluates the cases in parallel on all processors.
 Outlook look_ahead(const ClusterState& state, const Names& names, const std::vector<Case>& cases,
                    std::uint64_t link_bytes_per_second = kUsualLinkBytesPerSecond);
 

@@ -1,4 +1,4 @@
-// The words that the table, the JSON and the page of an outlook share.
+// The wording that the text, JSON and HTML outputs of `failsim whatif` share.
 #pragma once
 
 #include <cstdint>
@@ -12,7 +12,7 @@ namespace failsim::whatif {
 
 using Cells = std::vector<std::string>;
 
-// The worst last.
+// Ordered from best to worst.
 enum class Verdict : std::uint8_t { kFine, kCrowded, kStuck, kDown, kNoQuorum };
 Verdict verdict_of(const Outcome& outcome);
 bool is_worse(const Outcome* one, const Outcome* other);
@@ -45,9 +45,9 @@ Cells cells_of(const Outcome& outcome);
 Cells fate_headings();
 Cells cells_of(const Fate& fate, const Names& names);
 
-// Whether anybody would notice; memory to spare does not count.
+// Returns true if the outcomes differ in a way that users notice. Spare memory is ignored.
 bool differ(const Outcome& one, const Outcome& other);
-// The cases of two outlooks that do, a row each.
+// The table of the cases whose outcomes differ, one row for each case.
 Cells difference_headings();
 std::vector<Cells> differences_of(const Outlook& before, const Outlook& after);
 

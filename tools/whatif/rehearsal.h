@@ -1,9 +1,9 @@
-// A leader without a world: it decides and applies as a cluster does, and every host does as it is
-// told.
+// A dry run of the cluster's leader for `failsim whatif`: it makes and applies decisions as a real
+// cluster does, and assumes that every host carries them out.
 //
-// Those who decide are the cluster's own (cluster/failover/), and so is what their commands do
-// (cluster/state/apply.h). There are no heartbeats and no log, and the clock jumps to whatever
-// comes next. The balancer does not take part: it looks every half an hour.
+// It uses the cluster's own policies (cluster/failover/) and state machine (cluster/state/apply.h).
+// There are no heartbeats and no Raft log, and the clock jumps to the next deadline. The balancer
+// is left out, because it runs only every 30 minutes.
 #pragma once
 
 #include <cstdint>

@@ -1,4 +1,4 @@
-// Whatever the page does is a command line: run at the node, and shown in the footer.
+// Runs the dashboard's actions. Each action is a failsim command that the node runs and the footer displays.
 import {ask} from './connection.js';
 import {button, byId, h, show, small} from './dom.js';
 import {state, tell} from './state.js';

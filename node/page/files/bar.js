@@ -1,4 +1,4 @@
-// The head of the page: the cluster at a glance, the time of a run without processes, notices.
+// The dashboard's header: the cluster summary, the playback controls of simulations and recordings, and notices.
 import {run} from './actions.js';
 import {ask} from './connection.js';
 import {explain} from './dialog.js';

@@ -1,4 +1,4 @@
-// The way to the node: the key, requests, the stream, and going on with another node.
+// The connection to the node: login, requests, the event stream, and switching to another node when this one fails.
 import {allNodes, isHeard, state, tell} from './state.js';
 
 const SILENCE_MS = 3500, PROBE_MS = 1500, TICKETS_EVERY_MS = 60000;

@@ -1,4 +1,4 @@
-// The one dialog: a choice of commands, a form that makes one, or what one printed.
+// The dashboard's single dialog. It shows a menu of commands, a form that builds a command, or a command's output.
 import {commandText, run} from './actions.js';
 import {button, byId, h, options, show, small} from './dom.js';
 

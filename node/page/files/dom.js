@@ -1,5 +1,5 @@
-// Elements are described, then brought in line with their description: focus and selection stay.
-// A string is always text.
+// A minimal virtual DOM: elements are updated in place to match a description, so focus and selection are preserved.
+// Strings are always inserted as text, never as HTML.
 
 /**
  * @typedef {{tag: string, traits: Record<string, any>, parts: Part[]}} Sketch

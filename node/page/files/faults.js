@@ -1,4 +1,4 @@
-// The faults in force, and the form for one more, made from `failsim fault kinds`.
+// The list of active faults, and the form that injects a fault, which is built from `failsim fault kinds`.
 import {outputOf, run} from './actions.js';
 import {openForm} from './dialog.js';
 import {button, byId, h, show, small} from './dom.js';

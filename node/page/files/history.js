@@ -1,4 +1,4 @@
-// The past as the timeline takes it: read back from the present, along the events.
+// Builds the timeline's data by working backwards from the current state through the events.
 import {faultsById, reachOf} from './faults.js';
 import {MS} from './lanes.js';
 import {allNodes, state} from './state.js';
@@ -11,7 +11,7 @@ import {clockText} from './wording.js';
 
 const SPANS_KEPT = 200;
 
-// No event tells of leaders, and those of faults wait for a quorum: both are noted as they are seen.
+// Leader changes have no event, and fault events need a quorum, so both are recorded when they are observed.
 /** @type {Run['leaders']} */
 let leaders = [];
 /** @type {Map<number, Run['faults'][0]>} */

@@ -1,4 +1,4 @@
-// Logs in, follows the stream, and draws each part of the page as often as it is worth.
+// The dashboard's entry point: logs in, follows the stream, and redraws each part at its own rate.
 import {showFooter} from './actions.js';
 import {showBar, showNotices} from './bar.js';
 import {follow, logIn} from './connection.js';
@@ -62,7 +62,7 @@ drawOnChange(1000, inSight('lists', showList));
 addEventListener('resize', changed);
 addEventListener('visibilitychange', changed);
 addEventListener('hashchange', () => location.reload());  // a new link, pasted into this tab
-// Whatever a click has set off and fails is told in the footer.
+// Errors of actions are shown in the footer.
 addEventListener('unhandledrejection', ({reason}) => tell({outcome: reason.message, hasFailed: true}));
 
 logIn().then(() => follow((message) => {

@@ -1,4 +1,4 @@
-// The cluster as the stream has told it (docs/reference/http.md), and what the page has to say.
+// The dashboard's state: the cluster as received from the stream (docs/reference/http.md), and the current messages.
 
 /**
  * @typedef {{value: number, name: string}} Named

@@ -1,4 +1,4 @@
-// The last minutes, drawn by the report's code: it follows the present, or is held and moved.
+// The timeline, drawn by the run report's code. It follows the current time, or can be paused and scrolled.
 import {byId, inputById, show} from './dom.js';
 import {runOf} from './history.js';
 import {LABELS, MS, SECOND, colours, drawLanes, drawNames, readColours, setRun, timeOf, tipAt, view, xOf} from './lanes.js';

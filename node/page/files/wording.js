@@ -1,4 +1,4 @@
-// Events, times and numbers for people.
+// Formats events, times and numbers for display.
 
 /** @typedef {import('./state.js').ClusterEvent} ClusterEvent */
 

@@ -1,4 +1,4 @@
-# Shared volumes.
+# Cluster Shared Volumes (CSV).
 
 $StateInfos = @{ Active = 'Direct'; ActiveRedirected = 'FileSystemRedirected'; ActiveVolumeRedirected = 'BlockRedirected' }
 

@@ -1,4 +1,4 @@
-# The events that have a number in Windows, as its event logs. Every node has all of them.
+# Presents the cluster events that have a Windows event ID as event logs. Every node returns all of them.
 
 function ConvertTo-EventRecord([hashtable] $Row, [string] $Node) {
     $isHyperV = $Row.event_id -ge 21000

@@ -1,4 +1,4 @@
-# Checkpoints. One holds the settings of its VM, and nothing of the guest. They are read as other parts are.
+# Checkpoints. A checkpoint stores the settings of its VM, but no guest state. They are read like other VM parts.
 
 function Set-Checkpoint([object] $Object, [hashtable] $Changes) {
     $origin = Get-Origin $Object

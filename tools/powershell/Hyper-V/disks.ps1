@@ -1,4 +1,4 @@
-# Virtual disks. One is an entry in a list of the cluster, and no file.
+# Virtual hard disks. A disk is an entry in a list that the cluster stores, not a file.
 
 function ConvertTo-DiskPath([string] $Path) {
     if ($Path -notmatch '\.vhdx?\z') { throw (New-Refusal InvalidParameter InvalidArgument "'$Path' has to end in .vhdx or .vhd.") }

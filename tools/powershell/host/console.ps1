@@ -1,4 +1,4 @@
-# The $Host of a job: a console that nobody sits at. It keeps what is written until output.ps1 takes it.
+# The non-interactive $Host of a job. It buffers what the job writes until output.ps1 collects it.
 using namespace System.Collections.ObjectModel
 using namespace System.Management.Automation
 using namespace System.Management.Automation.Host

@@ -1,5 +1,5 @@
-# A runspace with the modules loaded, which serves job after job. Opening one costs many times what a job does,
-# so what a job has added is taken away again; only after one that has changed what was there is another opened.
+# A reusable runspace with the modules loaded. Opening a runspace costs far more than running a job, so whatever a job
+# adds is removed afterwards. A new runspace is opened only after a job has changed something that existed before it.
 
 $Modules = 'Microsoft.PowerShell.Management', 'Microsoft.PowerShell.Utility', "$PSScriptRoot/../FailoverClusters",
     "$PSScriptRoot/../Hyper-V", "$PSScriptRoot/windows.psm1"

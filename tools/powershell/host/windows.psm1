@@ -1,4 +1,4 @@
-# What a job finds in its session because it would on Windows: drive C:, aliases, and a few programs.
+# Gives a job's session what scripts expect on Windows: drive C:, aliases, and a few programs.
 Set-StrictMode -Version 3
 $ErrorActionPreference = 'Stop'
 

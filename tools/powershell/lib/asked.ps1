@@ -1,4 +1,5 @@
-# What scripts have asked for, and whether it was there: "KIND NAME" -> bool. Only host/ keeps this list.
+# Records the features that scripts request, and whether they are simulated: "KIND NAME" -> bool. Only host/ keeps this
+# list.
 
 $Asked = [AppDomain]::CurrentDomain.GetData('Failsim.Asked')
 

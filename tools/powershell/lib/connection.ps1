@@ -1,5 +1,5 @@
-# Which cluster is meant, and where its nodes listen. The environment is read for every cmdlet, and a
-# cluster may end and be made anew while the module stays loaded.
+# Selects the cluster and finds the addresses of its nodes. Every cmdlet reads the environment again, because a cluster
+# may be removed and created again while the module stays loaded.
 
 $Connections = [Collections.Generic.Dictionary[string, hashtable]]::new()
 

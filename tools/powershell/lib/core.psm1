@@ -1,4 +1,4 @@
-# What the three modules share; scripts do not see it. Loading it asks no cluster anything.
+# Private code that the three modules share. Loading it does not contact a cluster.
 Set-StrictMode -Version 3
 $ErrorActionPreference = 'Stop'
 $WhatIfPreference, $ConfirmPreference, $VerbosePreference = $false, 'High', 'SilentlyContinue'

@@ -1,4 +1,4 @@
-# A refusal is thrown anywhere below a cmdlet, and becomes the error that Windows' cmdlet would write.
+# Error handling. Code below a cmdlet throws a refusal, which is converted to the error that the Windows cmdlet writes.
 
 function New-Refusal([string] $Id, [Management.Automation.ErrorCategory] $Category, [string] $Message) {
     $refusal = [ApplicationException]::new($Message)

@@ -1,4 +1,4 @@
-# The parts of a VM: adapters, drives, checkpoints and so on. One tells how it was when it was asked for.
+# The parts of a VM: adapters, drives, checkpoints and so on. Each object is a snapshot from when it was requested.
 
 # $Read gives the properties of each part of a VM. An Entry among them is what is stored of it, for cmdlets.
 function Add-Part([string] $Name, [string] $Noun, [scriptblock] $Read,

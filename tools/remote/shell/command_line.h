@@ -1,4 +1,5 @@
-// The line that a client gives to Windows: which of it is for PowerShell, and how it is meant.
+// Parses the Windows command line that a remote client sends, and determines whether it runs a
+// PowerShell script, a script file or a cmd command.
 #pragma once
 
 #include <string>
@@ -18,11 +19,11 @@ struct Command {
   bool has_errors_in_clixml = false;
 
   bool is_read_from_input() const { return kind != Kind::kCmd && text == "-"; }
-  // Whether it cannot begin before the client has sent all of its input.
+  // Returns true if the command cannot start until the client has sent all its input.
   bool needs_input() const;
 };
 
-// The words of a line, as a program of Windows gets them.
+// Splits a command line into arguments by the rules of Windows.
 std::vector<std::string> words_of_line(std::string_view line);
 
 Result<Command> parse_command_line(std::string_view line);

@@ -1,11 +1,11 @@
-// One PowerShell process in its sandbox, and the channel to it: a JSON object a line.
+// One sandboxed PowerShell process, and the channel to it, which carries one JSON object per line.
 //
 //   to it     an order (Job::order); {"status", "body"} for each request
 //   from it   {"ready"}; {"ask": {"method", "target", "body"}}, a request to the cluster;
 //             {"stdout"} and {"stderr"}; {"exit", "asked"} at the end of an order
 //
-// A script can write to the channel, so nothing that comes is trusted. For the thread that has made
-// it; whatever is thrown, a cli::Failure, the process is of no more use.
+// A script can write to the channel, so no incoming message is trusted. Only the thread that
+// created a Host may use it. After it throws a cli::Failure, its process is unusable.
 #pragma once
 
 #include <chrono>
@@ -29,11 +29,12 @@ class Host {
 
   Host(const Sandbox& sandbox, cli::ClusterDirectory directory, Account account, Use use);
 
-  // Returns when the job is over, or canceled; false if the process is of no more use then.
+  // Returns when the job has finished or was canceled. Returns false if the process is now
+  // unusable.
   bool run(Job& job);
-  // Of remoting: returns the status with which it has ended.
+  // Serves PowerShell remoting, and returns the exit status of the process.
   int serve();
-  // Between jobs: whether it runs, and what these have left behind keeps to the limits.
+  // Called between jobs. Returns true if the process is running and within its resource limits.
   bool is_well();
 
  private:

@@ -1,5 +1,5 @@
-// The commands of one account, and the threads that run them: each keeps a PowerShell warm.
-// The threads last as long as the process, and so has this to.
+// A pool of worker threads that run the commands of one account. Each worker keeps a PowerShell
+// process ready. The threads run until the process exits, so the pool must live that long too.
 #pragma once
 
 #include <condition_variable>
@@ -15,13 +15,14 @@ namespace failsim::remote {
 
 class Hosts {
  public:
-  // Without a sandbox single cmdlets are answered, and the rest with its error.
+  // If `sandbox` is an error, single cmdlets still work and all other commands fail with that
+  // error.
   Hosts(cli::ClusterDirectory directory, Account account, Result<Sandbox> sandbox);
 
   const cli::ClusterDirectory& directory() const { return directory_; }
   const Account& account() const { return account_; }
 
-  // Starts one PowerShell before anybody asks.
+  // Starts one PowerShell process ahead of the first request.
   void keep_warm();
   // The job runs as soon as it has its input and a PowerShell is free.
   std::shared_ptr<Job> begin(std::string_view line, json::object environment,

@@ -1,4 +1,5 @@
-// One command, between the client that waits for it and the thread that runs it.
+// One remote command. It carries input, output and the exit code between the client's thread and
+// the worker thread that runs the command.
 #pragma once
 
 #include <chrono>
@@ -26,26 +27,26 @@ class Job {
   Job(Command command, cli::json::object environment, std::uint64_t code_page);
 
   // ---- For the client ----
-  // True once: when the command has all the input that it needs, and can begin. Throws beyond
-  // kLongestInputBytes.
+  // Adds input. Returns true once, when the command has enough input to start. Throws if the input
+  // exceeds kLongestInputBytes.
   bool feed(std::string_view bytes, bool is_end);
-  // Waits so long for anything at all.
+  // Returns the pending output, waiting up to `wait` if there is none.
   Output take(std::chrono::nanoseconds wait, std::size_t most_bytes);
   bool is_collected() const;
   void cancel();
 
-  // ---- For who runs it ----
-  // A script that came as input stands in its text.
+  // ---- For the worker ----
+  // If the script was sent as input, the returned command contains it as its text.
   Command command() const;
-  // As tools/powershell/host takes it.
+  // Returns the job in the format that tools/powershell/host reads.
   cli::json::object order() const;
-  // The client does not keep up: nothing more is to be written for now.
+  // Returns true if the output buffer is full; the worker should stop writing until it drains.
   bool is_full() const;
   bool is_canceled() const;
-  // Both do nothing after its end.
+  // write() and finish() do nothing once the job has finished.
   void write(Stream stream, std::string_view text);
   void finish(std::int64_t exit);
-  // Says it on standard error, and ends with 1.
+  // Prints the error to standard error and finishes with exit code 1.
   void fail(const Error& error);
 
  private:

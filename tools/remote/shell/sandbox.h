@@ -1,6 +1,6 @@
-// Where the scripts of remote clients run: bubblewrap, with namespaces of their own for users,
-// processes, mounts and the network. They see the system's libraries, PowerShell, our modules and
-// the disk of their account. Their only way to the cluster is the channel that they inherit.
+// The sandbox in which the scripts of remote clients run: bubblewrap, with private user, PID, mount
+// and network namespaces. Scripts see the system's libraries, PowerShell, failsim's modules and
+// their account's disk. They can reach the cluster only through the inherited channel.
 #pragma once
 
 #include <array>
@@ -25,9 +25,9 @@ class Confined {
   Confined(const Confined&) = delete;
   Confined& operator=(const Confined&) = delete;
 
-  // What it has too much of, memory or processes, in a sentence.
+  // Returns a message if the sandbox exceeds its memory or process limit.
   std::optional<std::string> excess();
-  // When it has closed its channel: the status that it ends with.
+  // Returns the exit status. Call it after the process has closed its channel.
   int exit_status();
 
  private:

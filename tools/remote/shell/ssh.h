@@ -1,4 +1,5 @@
-// The forced command of an SSH key: sshd has let the client in, and says what he asked for.
+// Implements the forced command of an SSH key. sshd has authenticated the client and passes on the
+// command that the client requested.
 #pragma once
 
 #include "tools/remote/accounts.h"

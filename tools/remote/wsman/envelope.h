@@ -1,5 +1,5 @@
-// The messages of WS-Management (DSP0226, MS-WSMV): what a request says, and the envelope around
-// an answer or a fault. Answers use the prefixes that Windows uses, since clients search for them.
+// Parses WS-Management requests (DSP0226, MS-WSMV) and builds the SOAP envelopes of responses and
+// faults. Responses use the same XML prefixes as Windows, because some clients search for them.
 #pragma once
 
 #include <cstdint>
@@ -47,7 +47,7 @@ struct Fault {
   std::string reason;
 };
 
-// Of a refusal of the cluster, whose number it carries as an HRESULT.
+// Converts a cluster error into a fault that carries its code as an HRESULT.
 Fault fault_of(const Error& error);
 
 struct Request {
@@ -61,7 +61,7 @@ struct Request {
   std::string not_understood;  // a header that has to be obeyed, and is not known
   Element body;
 
-  // Whether the action is "SPACE/verb".
+  // Returns true if the action is "SPACE/verb".
   bool asks(std::string_view space, std::string_view verb) const;
   // The first element in the body.
   const Element& content() const;
@@ -69,7 +69,7 @@ struct Request {
 
 // Throws a Fault.
 Request parse_request(std::string_view xml);
-// Of "PT60S" or "P1DT2H3M4.5S".
+// Parses a duration such as "PT60S" or "P1DT2H3M4.5S".
 std::optional<Duration> parse_xml_duration(std::string_view text);
 
 std::string answer_to(const Request& request, std::string_view body);
@@ -79,7 +79,7 @@ std::string fault_to(const Request& request, const Fault& fault);
 Properties properties_in(const Element& element);
 Properties selectors_in(const Element& selector_set);
 std::string xml_of(const Properties& properties);
-// What an endpoint reference holds.
+// Returns the content of an endpoint reference.
 std::string reference_xml(std::string_view resource, const Properties& selectors);
 
 }  // namespace failsim::remote

@@ -1,6 +1,6 @@
-// Who is at the other end of one connection: by Basic with each request, or by NTLM once for all.
-// NTLM is GSSAPI's, and so is the sealing of messages that clients ask for without TLS
-// (MS-WSMV 2.2.9.1.1).
+// Authenticates one WinRM connection, with Basic on each request or with NTLM once per connection.
+// GSSAPI provides NTLM and the message encryption (sealing) that clients use without TLS (MS-WSMV
+// 2.2.9.1.1).
 #pragma once
 
 #include <optional>
@@ -18,14 +18,14 @@ inline constexpr std::string_view kSealedType =
     "multipart/encrypted;protocol=\"application/HTTP-SPNEGO-session-encrypted\";"
     "boundary=\"Encrypted Boundary\"";
 
-// Tells GSSAPI of the accounts. Once, before there are threads.
+// Registers the accounts with GSSAPI. Call it once, before any thread is started.
 void prepare_ntlm(const cli::ClusterDirectory& directory, const std::vector<Account>& accounts);
 
-// A message of NTLM may leave its version out, as those of curl and Go do, but gss-ntlmssp 1.2
-// wants room for it. Other tokens stay as they are.
+// An NTLM message may omit its version field, as those of curl and Go do, but gss-ntlmssp 1.2
+// requires space for it. Returns other tokens unchanged.
 std::string with_room_for_version(std::string token);
 
-// What is sealed in a multipart body: the signature, and the message behind it.
+// Returns the encrypted part of a multipart body: the signature, followed by the message.
 std::optional<std::string_view> sealed_part(std::string_view body);
 
 class Login {
@@ -42,9 +42,9 @@ class Login {
 
   Verdict check(const std::vector<Account>& accounts, std::string_view authorization);
 
-  // Nothing unless it was sealed by who has logged in here with NTLM.
+  // Decrypts a body. Returns nothing unless this connection's NTLM client encrypted it.
   std::optional<std::string> unseal(std::string_view body);
-  // Only after something was unsealed.
+  // Encrypts a response. Requires an earlier successful unseal().
   std::string seal(std::string_view message);
 
  private:

@@ -1,4 +1,4 @@
-// The classes of WMI over WS-Management: Get, Put, Enumerate, Pull, Release and methods.
+// Serves the WMI classes over WS-Management: Get, Put, Enumerate, Pull, Release and method calls.
 #pragma once
 
 #include <chrono>
@@ -13,7 +13,7 @@ namespace failsim::remote {
 
 class Objects {
  public:
-  // The body of the answer. For any thread; throws a Fault or a cli::Failure.
+  // Returns the body of the response. Thread-safe. Throws a Fault or a cli::Failure.
   std::string serve(Access& access, const Request& request);
 
  private:

@@ -13,7 +13,7 @@ namespace failsim::remote {
 
 class Shells {
  public:
-  // The body of the answer. For any thread; throws a Fault or a cli::Failure.
+  // Returns the body of the response. Thread-safe. Throws a Fault or a cli::Failure.
   std::string serve(Hosts& hosts, const Request& request);
 
  private:

@@ -6,8 +6,8 @@
 
 namespace failsim::remote {
 
-// Serves until SIGTERM or SIGINT, and ends the process then. DIR/winrm.json is there meanwhile.
-// Beyond the loopback it speaks TLS only. To be called before there are threads.
+// Serves until SIGTERM or SIGINT, then exits the process. DIR/winrm.json exists while it listens.
+// Addresses other than the loopback require TLS. Call it before any thread is started.
 [[noreturn]] void serve_winrm(const cli::ClusterDirectory& directory, const node::Endpoint& at);
 
 }  // namespace failsim::remote

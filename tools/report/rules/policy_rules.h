@@ -1,4 +1,4 @@
-// S18, S26 to S28, S31: whether the cluster does what the settings of its groups say.
+// Checks invariants S18, S26 to S28 and S31: the cluster obeys the settings of its groups.
 #pragma once
 
 #include "cluster/policy_invariants.h"

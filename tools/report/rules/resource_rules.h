@@ -1,4 +1,5 @@
-// S29 and S30: whether resources come and go in their order, and restart as often as they may.
+// Checks invariants S29 and S30: resources go online and offline in dependency order, and restart
+// within their limits.
 #pragma once
 
 #include "cluster/resource_invariants.h"

@@ -1,4 +1,4 @@
-// S25: what people are told of the cluster is so.
+// Checks invariant S25: the status that the cluster reports to users is true.
 #pragma once
 
 #include "cluster/statement_invariants.h"

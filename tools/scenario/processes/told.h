@@ -1,4 +1,4 @@
-// What people would be told of the cluster of processes at the moment of a look.
+// Samples the status that a cluster of real processes reports to users, for invariant S25.
 #pragma once
 
 #include <optional>
@@ -8,7 +8,8 @@
 
 namespace failsim::cli {
 
-// As `failsim status` and `failsim vm list` put it together. Nothing if no node answers.
+// Builds the status as `failsim status` and `failsim vm list` do. Returns nothing if no node is
+// reachable.
 std::optional<invariants::Statement> statement_of(const Sight& sight);
 
 }  // namespace failsim::cli

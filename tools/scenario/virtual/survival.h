@@ -1,5 +1,5 @@
-// Which failures small clusters survive, found out by trying: one run in virtual time for each
-// choice of the nodes that fail. A cluster has survived if its VM runs afterwards.
+// Determines which node failures small clusters survive, by running one simulation for each choice
+// of failing nodes. A cluster has survived if its VM runs afterwards.
 #pragma once
 
 #include <cstdint>
@@ -20,7 +20,7 @@ struct Survival {
   Survived two_at_once = {};
 };
 
-// Of two to five nodes, without a file share witness and with one.
+// Covers clusters of two to five nodes, with and without a file share witness.
 std::vector<Survival> survival_table(bool has_dynamic_quorum);
 
 }  // namespace failsim::scenario

@@ -1,4 +1,4 @@
-// What people would be told of the virtual cluster at this moment.
+// Samples the status that a simulated cluster reports to users, for invariant S25.
 #pragma once
 
 #include <optional>
@@ -8,8 +8,8 @@
 
 namespace failsim::scenario {
 
-// As `failsim status` and `failsim vm list` put it together: of the nodes that answer, the one that
-// knows most is believed, and the VMs are as the leader has them. Nothing if no node answers.
+// Builds the status as `failsim status` and `failsim vm list` do: from the most up-to-date
+// reachable node, with the VMs as the leader has them. Returns nothing if no node is reachable.
 std::optional<invariants::Statement> statement_of(const sim::World& world);
 
 }  // namespace failsim::scenario

@@ -1,4 +1,4 @@
-// Clusters by chance, as their files.
+// Generates random cluster files for tests and benchmarks.
 #pragma once
 
 #include <cstdint>
@@ -14,8 +14,8 @@ struct DrawnShape {
   bool has_equal_nodes = true;  // as those of the virtual world are
 };
 
-// VMs of four sizes, of which some are off and a third have a priority, owners or others to be
-// apart from. A node is Down after 750 ms.
+// Generates VMs of four sizes. Some are off, and a third have a priority, owner lists or
+// anti-affinity. A node is declared Down after 750 ms.
 std::string drawn_cluster(std::uint64_t seed, const DrawnShape& shape);
 
 // 2 to 6 nodes, from half empty to nearly full.

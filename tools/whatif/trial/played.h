@@ -1,4 +1,5 @@
-// The cases of an outlook in virtual time: with heartbeats, elections, a log and guests.
+// Runs what-if cases in a full simulation, with heartbeats, elections, a Raft log and guests, so
+// that tests and benchmarks can check the predictions of `failsim whatif`.
 #pragma once
 
 #include <cstdint>
@@ -11,25 +12,25 @@
 
 namespace failsim::whatif {
 
-// Where each group runs; none that does not.
+// The node of each running group.
 using Places = std::map<std::string, NodeId>;
 Places places_in(const ClusterState& state);
-// As the outcome has it, which began with this state.
+// Returns the placement that `outcome` predicts, starting from the state `before`.
 Places places_foretold(const ClusterState& before, const Outcome& outcome);
-// The first group that is not where it was foretold, for people; empty if there is none.
+// Describes the first group that is not where it was predicted to be; empty if there is none.
 std::string first_surprise(const Places& foretold, const Places& found);
 
-// What cannot be set up or does not come to rest is a std::runtime_error.
+// Throws std::runtime_error if the cluster cannot be set up or does not settle.
 class PlayedCluster {
  public:
-  // Its nodes are of one size, and its settings are numbers.
+  // The file's nodes must have equal memory, and its settings must be numeric.
   PlayedCluster(const ClusterFile& file, std::uint64_t seed);
 
   struct Played {
     Places places;  // none without a quorum
     Duration recovery = 0;
   };
-  // The nodes lose their power, or are drained. A cluster plays one case.
+  // Powers off or drains the nodes of the case. Call it only once for each cluster.
   Played play(const Case& one);
 
  private:
