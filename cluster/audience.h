@@ -1,4 +1,7 @@
-// One message for many: a heartbeat is made once, and names all nodes that are to get it.
+// Expands multicast peer messages.
+//
+// A member builds a heartbeat once and lists its additional receivers in the bit set `also_to`.
+// Code that sends or hashes messages uses these helpers to see one message for each receiver.
 #pragma once
 
 #include <bit>
@@ -24,7 +27,7 @@ void for_each_receiver(pb::PeerMessage& message, Send send) {
   }
 }
 
-// The same for each of these, which stay as they are.
+// Like for_each_receiver(), for a list of messages, which are not modified.
 template <typename Send>
 void for_each_sent(const std::vector<pb::PeerMessage>& messages, Send send) {
   for (const pb::PeerMessage& message : messages) {

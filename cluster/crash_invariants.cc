@@ -233,9 +233,10 @@ void Stores::opened(NodeId node, const Content& found, Findings& findings) {
   if (!states.empty()) {
     findings.evaluated("S8");
     if (!is_known) {
-      findings.add("S8", "the store of " + node_name(node) + " opens with term " +
+      findings.add("S8", "the cluster database of " + node_name(node) + " opens with term " +
                              std::to_string(found.term) + " and a log that ends at entry " +
-                             std::to_string(found.index) + ", which it never held or has lost");
+                             std::to_string(found.index) +
+                             ", which it never contained or which lacks synced entries");
     }
   }
   states = {{0, found}};

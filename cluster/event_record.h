@@ -1,4 +1,5 @@
-// An event of record as it is stored, read by the names of its table.
+// Accessors for a stored cluster event (pb::EventRecord). Field names are checked at compile time
+// against the declarations in event_table.h.
 #pragma once
 
 #include <initializer_list>
@@ -9,7 +10,7 @@
 
 namespace failsim {
 
-// Whether the record has a declared kind and exactly its fields.
+// Returns true if the record has a declared kind and exactly that kind's fields.
 bool is_as_declared(const pb::EventRecord& event);
 
 bool has_fields(const pb::EventRecord& event, std::initializer_list<EventFieldName> names);
@@ -17,7 +18,7 @@ bool has_fields(const pb::EventRecord& event, std::initializer_list<EventFieldNa
 const pb::EventRecord::Field& event_field(const pb::EventRecord& event, EventFieldName name);
 // For people: "5", "Running", "true".
 std::string field_text(const pb::EventRecord::Field& field);
-// How grave the event is, and its number in the logs of a real cluster, or 0.
+// The severity of an event, and its Windows event ID (0 if it has none).
 struct EventStanding {
   EventLevel level = EventLevel::kInformation;
   std::uint16_t id = 0;

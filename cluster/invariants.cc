@@ -56,9 +56,10 @@ void Logs::appended(NodeId node, const pb::LogStart& position, Findings& finding
   const auto found = appended_.try_emplace(next_appended_, key, position.checksum());
   next_appended_ = std::next(found);
   if (found->second != position.checksum()) {
-    findings.add("raft", node_name(node) + " has another history up to entry " +
+    findings.add("raft", node_name(node) + " has a different Raft log up to entry " +
                              std::to_string(position.index()) + " of term " +
-                             std::to_string(position.term()) + " than an earlier holder of it");
+                             std::to_string(position.term()) +
+                             " than another node that had this entry");
   }
 }
 
@@ -81,7 +82,7 @@ void Logs::committed(NodeId node, const pb::LogStart& position, Findings& findin
   next_committed_ = std::next(found);
   if (found->second != content) {
     findings.add("raft", "entry " + std::to_string(position.index()) +
-                             " was committed with another content than the one " + node_name(node) +
+                             " was committed with different content than " + node_name(node) +
                              " commits");
   }
 }
@@ -229,7 +230,7 @@ void Jobs::task_row(NodeId replica, const pb::Task& task, Findings& findings) {
     findings.add("S20", task_name + " has made " + std::to_string(task.progress()) + " percent");
   }
   if (task.progress() < seen.progress)
-    findings.add("S20", "the progress of " + task_name + " falls");
+    findings.add("S20", "the progress of " + task_name + " decreases");
   if (seen.complete) {
     const bool same = task.complete() && task.result() == seen.result &&
                       (!task.has_job() || task.job().job_state() == seen.job_state);
@@ -262,7 +263,7 @@ void Answers::answered(const std::string& request, const std::string& answer, Fi
   findings.evaluated("S20");
   const auto [known, added] = answers_.emplace(request, answer);
   if (!added && known->second != answer) {
-    findings.add("S20", "request " + request + " was answered in two ways");
+    findings.add("S20", "request " + request + " got two different responses");
   }
 }
 
@@ -315,7 +316,7 @@ void Rounds::reported(TaskId job, bool forced, Findings& findings) {
   findings.evaluated("L9");
   if (!forced) {
     findings.add("L9", "job " + std::to_string(job) +
-                           " was switched at its round limit, and nobody was told");
+                           " was switched over at its round limit without a report");
   }
 }
 
@@ -398,7 +399,7 @@ void check_digest(const std::string& vm, TaskId job, bool match, Findings& findi
   findings.evaluated("S10");
   if (!match) {
     findings.add("S10", "the memory of VM " + vm + " after job " + std::to_string(job) +
-                            " is not what it was at the pause");
+                            " differs from its memory at the pause");
   }
 }
 
@@ -506,7 +507,7 @@ void check_leaks(const Holdings& holdings, const std::map<std::string, pb::Vm>& 
     const auto vm = vms.find(guest.vm);
     if (vm == vms.end() || vm->second.owner() != holdings.node ||
         vm->second.boot_id() != guest.boot_id) {
-      findings.add("S14", "a guest of " + where + " is left that is not its owner's");
+      findings.add("S14", "a guest of " + where + " remains on a node that does not own the VM");
     } else if (guest.held_by_transfer && vm->second.job() == 0) {
       findings.add("S13", where + " is still held by a migration that has ended");
     }
@@ -514,7 +515,7 @@ void check_leaks(const Holdings& holdings, const std::map<std::string, pb::Vm>& 
   for (const Holdings::Transfer& transfer : holdings.transfers) {
     if (in_flight.contains(transfer.job)) continue;
     findings.add("S14", "job " + std::to_string(transfer.job) + " of VM " + transfer.vm +
-                            " has ended and is not forgotten on " + node_name(holdings.node));
+                            " has ended but is still present on " + node_name(holdings.node));
   }
   check_memory_left(holdings, vms, findings);
 }

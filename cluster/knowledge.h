@@ -1,13 +1,13 @@
-// Whom to believe when nodes disagree about the cluster.
+// Ranks the nodes' views of the cluster, so that a client can pick the most current one when nodes
+// disagree.
 #pragma once
 
 #include "cluster/ids.h"
 
 namespace failsim {
 
-// How much a node knows that sees a quorum and this leader: the one that knows most is believed.
-// The leader itself comes first, for another one may follow it and be behind, as with a disk that
-// stalls.
+// Returns the rank of a node's view; the highest rank wins. The leader ranks above its followers,
+// because a follower may lag behind, for example when its disk stalls.
 constexpr int knowledge(NodeId node, bool has_quorum, NodeId leader) {
   return !has_quorum ? 1 : leader == kNoNode ? 2 : leader != node ? 3 : 4;
 }

@@ -1,7 +1,8 @@
-// Where the nodes stand and what joins them. It is fixed when the cluster is born.
+// The topology of a cluster: its sites, its networks and the latency between sites. The topology is
+// fixed when the cluster is created.
 //
-// The nodes are dealt out to the sites in turn, so a number tells the site, of a node that is added
-// later too. A witness stands apart from all sites. Every network joins all members.
+// Nodes are assigned to sites round-robin, so a node's ID determines its site, even if the node is
+// added later. A witness belongs to no site. Every network connects all members.
 #pragma once
 
 #include <algorithm>
@@ -53,14 +54,14 @@ struct Layout {
   constexpr bool are_apart(NodeId one, NodeId other) const {
     return sites > 1 && site_of(one) != site_of(other);
   }
-  // What a message takes longer. The shared volume, which is no member, is near to all.
+  // Returns the added latency of a message. The shared volume is not a member and adds none.
   constexpr Duration latency(NodeId from, NodeId to) const {
     return std::max(from, to) <= kLastMember && are_apart(from, to) ? site_latency : 0;
   }
   constexpr NetworkSet all_networks() const { return bit_of(networks + 1) - 1; }
 };
 
-// A time that is set once for members of one site and once for those of two.
+// A duration that has one value within a site and another between sites.
 struct TimeByDistance {
   Layout layout;
   Duration within_site = 0;

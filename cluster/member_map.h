@@ -1,6 +1,5 @@
-// Something of each of some members, in the order of their numbers: a map whose values lie side by
-// side, for what is looked up or walked over with every message. References end when a member comes
-// or goes.
+// A flat map from member ID to a value, sorted by ID. It is meant for per-member data that is
+// looked up or iterated for every message. Inserting or erasing a member invalidates references.
 #pragma once
 
 #include <algorithm>

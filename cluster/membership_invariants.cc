@@ -22,8 +22,8 @@ void Placements::given(const std::string& vm, NodeId node, const std::string& wh
   findings.evaluated("S17");
   const auto found = states_.find(node);
   if (found != states_.end() && found->second == pb::NODE_UP) return;
-  findings.add("S17",
-               "VM " + vm + " is given to " + node_name(node) + ", which is not Up (" + why + ")");
+  findings.add(
+      "S17", "VM " + vm + " is assigned to " + node_name(node) + ", which is not Up (" + why + ")");
 }
 
 // ---- S19 ----------------------------------------------------------------------------------------
@@ -88,9 +88,9 @@ void Silences::called_down(NodeId leader, NodeId node, Time now, Findings& findi
   const auto& [voters, former] = voters_.try_emplace(leader, formed_, formed_).first->second;
   const std::size_t votes = votes_among(voters);
   if (votes * 2 > voters.size() || votes_among(former) * 2 > former.size()) return;
-  findings.add("S19", node_name(leader) + " calls " + node_name(node) + " silent, and only " +
-                          std::to_string(votes) + " of " + std::to_string(voters.size()) +
-                          " nodes have not heard it in time");
+  findings.add("S19", node_name(leader) + " declares " + node_name(node) +
+                          " unreachable, but only " + std::to_string(votes) + " of " +
+                          std::to_string(voters.size()) + " nodes have missed its heartbeats");
 }
 
 void Silences::called_down_in_ring(NodeId leader, NodeId node, Time now, Findings& findings) const {
@@ -99,8 +99,9 @@ void Silences::called_down_in_ring(NodeId leader, NodeId node, Time now, Finding
     const bool is_unheard =
         replaced_.contains(watcher) || may_call_silent(leader, watcher, leader, now);
     if (may_call_silent(watcher, node, leader, now) || (watcher != leader && is_unheard)) continue;
-    return findings.add("S19", node_name(leader) + " calls " + node_name(node) + " silent, and " +
-                                   node_name(watcher) + " has heard it in time");
+    return findings.add("S19", node_name(leader) + " declares " + node_name(node) +
+                                   " unreachable, but " + node_name(watcher) +
+                                   " received its heartbeat in time");
   }
 }
 
@@ -109,8 +110,8 @@ void Silences::called_cut_off(NodeId leader, NodeId node, NodeId from, Time now,
   if (replaced_.contains(node) || replaced_.contains(from)) return;
   findings.evaluated("S35");
   if (may_call_silent(from, node, leader, now) || may_call_silent(node, from, leader, now)) return;
-  findings.add("S35", node_name(leader) + " calls " + node_name(node) + " cut off from " +
-                          node_name(from) + ", and they have heard each other in time");
+  findings.add("S35", node_name(leader) + " declares " + node_name(node) + " cut off from " +
+                          node_name(from) + ", but they received each other's heartbeats in time");
 }
 
 void Incarnations::node_row(NodeId replica, const pb::Node& node, Findings& findings) {
@@ -142,7 +143,7 @@ void VoteChanges::changed(NodeId leader, const std::vector<NodeId>& voters, bool
                             " votes in one entry");
   } else if (is_early) {
     findings.add("S34",
-                 node_name(leader) + " changes a vote, and the change before is not committed");
+                 node_name(leader) + " changes a vote before the previous change is committed");
   }
 }
 

@@ -1,14 +1,15 @@
-// How much members hurry. Either pace is safe, and members of both work together.
+// Selects the timing optimizations that a member uses. Both settings are safe, and members with
+// different settings can be in the same cluster.
 #pragma once
 
 namespace failsim {
 
 enum class Pace {
-  // A leader is replaced when nobody has heard it for the election timeout, and each request for a
-  // lease has a quorum round begun at once. The events that scenarios expect rest on this.
+  // A leader is replaced only after the election timeout, and each lease request starts a quorum
+  // round immediately. The expected events of scenarios depend on this setting.
   kPlain,
-  // Of node processes. A leader that is known to be killed is replaced at once; in a large cluster
-  // leases are renewed with the heartbeats that the leader sends anyway, and entries go in bundles.
+  // Used by real nodes. A leader that is known to be dead is replaced immediately. In a large
+  // cluster, lease renewals ride on the leader's heartbeats, and entries are batched.
   kQuick,
 };
 

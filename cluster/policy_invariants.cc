@@ -67,7 +67,7 @@ void Policies::preempted(const std::string& vm, const std::string& by, Findings&
   findings.evaluated("S31");
   if (stopped->second.priority < other->second.priority) return;
   std::string text = "VM " + vm;
-  text.append(" was stopped for ").append(by).append(", the priority of which is no higher");
+  text.append(" was preempted by ").append(by).append(", whose priority is not higher");
   findings.add("S31", text);
 }
 
@@ -81,7 +81,7 @@ void Policies::count(const std::string& vm, Group& group, std::int64_t wall_time
   findings.evaluated("S18");
   if (static_cast<std::uint64_t>(recent) <= group.threshold) return;
   findings.add("S18", "VM " + vm + " has failed over " + std::to_string(recent) + " times in " +
-                          std::to_string(group.period_hours) + " hours, and may " +
+                          std::to_string(group.period_hours) + " hours, but the limit is " +
                           std::to_string(group.threshold) + " times");
 }
 
@@ -90,7 +90,7 @@ void Policies::drained(const std::string& node, Findings& findings) const {
   for (const auto& [vm, group] : groups_) {
     if (group.owner != node || !runs(group.state)) continue;
     std::string text = "VM " + vm;
-    text.append(" runs on ").append(node).append(", the drain of which is complete");
+    text.append(" runs on ").append(node).append(", which is drained");
     findings.add("S28", text);
   }
 }
@@ -102,7 +102,7 @@ void Policies::check_pause(const std::string& vm, const Group& group, bool is_fa
   const auto paused = paused_.find(group.owner);
   if (paused == paused_.end()) return;
   if (!is_failover && group.pauses_at_start < paused->second) return;
-  findings.add("S28", "VM " + vm + " is given to " + group.owner + ", which is paused");
+  findings.add("S28", "VM " + vm + " is assigned to " + group.owner + ", which is paused");
 }
 
 void Policies::given(const std::string& vm, const std::string& node, bool is_failover,
@@ -117,7 +117,8 @@ void Policies::given(const std::string& vm, const std::string& node, bool is_fai
   if (!group.possible.empty()) {
     findings.evaluated("S26");
     if (!contains(group.possible, node)) {
-      findings.add("S26", "VM " + vm + " is given to " + node + ", which is no possible owner");
+      findings.add("S26",
+                   "VM " + vm + " is assigned to " + node + ", which is not a possible owner");
     }
   }
   const bool is_as_it_was = is_failover || group.settings_at_start == settings_;
@@ -127,13 +128,13 @@ void Policies::given(const std::string& vm, const std::string& node, bool is_fai
     return std::any_of(group.apart.begin(), group.apart.end(),
                        [&other](const std::string& one) { return contains(other.apart, one); });
   };
-  const std::string given = "VM " + vm + " is given to " + node;
+  const std::string given = "VM " + vm + " is assigned to " + node;
   for (const auto& [name, other] : groups_) {
     const bool is_there =
         name != vm && other.owner == node && runs(other.state) && !other.is_left_behind;
     if (!is_there || !is_apart(other)) continue;
     std::string text = given;
-    text.append(", where ").append(name).append(" runs, which it is kept apart from");
+    text.append(", where ").append(name).append(" runs, in violation of anti-affinity");
     findings.add("S27", text);
   }
 }

@@ -1,5 +1,6 @@
-// What must hold of the settings of groups, whoever decides: the checker knows only what people
-// were told (properties, owners, states). In the manner of invariants.h.
+// Checks the invariants of placement and failover policies. The checker sees only what clients can
+// see (properties, owners and states), so it is independent of the code that makes the decisions.
+// invariants.h describes how checkers are used.
 #pragma once
 
 #include <cstdint>

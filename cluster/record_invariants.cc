@@ -46,10 +46,11 @@ void check_state_of_vm(const pb::Vm& vm, Findings& findings) {
   const std::optional<VmState> state = vm_state_of(vm.state());
   const std::optional<pb::GuestWant> wanted = state ? wanted_at_rest(*state) : std::nullopt;
   if (!wanted) {
-    findings.add("S16", "VM " + vm.name() + " rests in state " + state_text(vm.state()));
+    findings.add("S16", "VM " + vm.name() + " has no operation in progress but is in state " +
+                            state_text(vm.state()));
   } else if (*wanted != vm.want()) {
     findings.add("S16", "VM " + vm.name() + " is " + state_text(vm.state()) +
-                            " and its guest is wanted to be otherwise (" +
+                            " but the desired state of its guest is different (" +
                             pb::GuestWant_Name(vm.want()) + ")");
   } else if (vm.has_saved_state() != (*state == VmState::kSaved)) {
     findings.add("S16", "VM " + vm.name() + " is " + state_text(vm.state()) + " and " +
@@ -63,9 +64,9 @@ void Transitions::moves(const Place& place, std::uint64_t number, std::uint64_t 
                         std::uint64_t to, Findings& findings) {
   const auto [known, added] = told_.emplace(place, to);
   if (!added && !is_same_state(place.aspect, known->second, from)) {
-    findings.add("S22", "event " + std::to_string(number) + " tells that the " + place.aspect +
+    findings.add("S22", "event " + std::to_string(number) + " reports that the " + place.aspect +
                             " of " + place.object + " leaves " + std::to_string(from) +
-                            ", and the event before it left " + std::to_string(known->second));
+                            ", but the previous event left it at " + std::to_string(known->second));
   }
   known->second = to;
 }
@@ -82,7 +83,7 @@ void Transitions::event(NodeId replica, const pb::EventRecord& event, Findings& 
   if (!is_transition) return;
   if (!has_fields(event, {"from", "to"})) {
     findings.add("S22", "event " + std::to_string(event.number()) +
-                            " tells of a change and does not say from what to what");
+                            " reports a change without its old and new values");
     return;
   }
   moves({replica, event.object(), event.kind()}, event.number(),
@@ -97,7 +98,7 @@ void Transitions::compare(const Place& place, std::uint64_t row, Findings& findi
   if (is_same_state(place.aspect, known->second, row)) return;
   findings.add("S22", "at " + node_name(place.replica) + " the " + place.aspect + " of " +
                           place.object + " is " + std::to_string(row) +
-                          ", and the last event told " + std::to_string(known->second));
+                          ", but the last event reported " + std::to_string(known->second));
 }
 
 void Transitions::vm_row(NodeId replica, const pb::Vm& vm, std::uint32_t migration_state,
@@ -128,8 +129,8 @@ void Transitions::restarted(NodeId replica) {
 void check_damaged_frame(NodeId from, NodeId to, bool is_accepted, Findings& findings) {
   findings.evaluated("S21");
   if (!is_accepted) return;
-  findings.add("S21", node_name(to) + " takes a frame of " + node_name(from) +
-                          " for whole that was damaged on the way");
+  findings.add("S21", node_name(to) + " accepts a frame from " + node_name(from) +
+                          " that was corrupted in transit");
 }
 
 void check_process(NodeId node, const std::string& complaint, Findings& findings) {

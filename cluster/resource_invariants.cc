@@ -40,8 +40,8 @@ void Resources::count(const std::string& name, Resource& resource, std::int64_t 
                                     [&](std::int64_t at) { return at > wall_time - period; });
   findings.evaluated("S30");
   if (static_cast<std::uint64_t>(recent) <= resource.threshold) return;
-  findings.add("S30", "Resource " + name + " was started again " + std::to_string(recent) +
-                          " times in its RestartPeriod, and may be " +
+  findings.add("S30", "Resource " + name + " was restarted " + std::to_string(recent) +
+                          " times in its RestartPeriod, but the limit is " +
                           std::to_string(resource.threshold) + " times");
 }
 

@@ -1,4 +1,5 @@
-// What must hold of resources, as people are told of them. In the manner of invariants.h.
+// Checks the invariants of resources (dependencies and restart limits), using only what clients can
+// see. invariants.h describes how checkers are used.
 #pragma once
 
 #include <cstdint>

@@ -1,10 +1,10 @@
-// A cluster of more than 64 nodes, which only the virtual world has.
+// The heartbeat topology for clusters of more than 64 nodes, which exist only in simulation.
 //
-// Heartbeats from each node to every other grow with the square of the nodes. Here the nodes stand
-// in a ring, by their numbers, and each tells only its two neighbours and the leader that it lives.
-// So only the leader hears everybody, and nobody knows who reaches whom: such a cluster has one
-// site and one network, and prunes nobody. Its size is fixed at birth; an evicted node keeps its
-// place.
+// All-to-all heartbeats grow quadratically with the number of nodes. In a ring, the nodes are
+// ordered by ID, and each sends heartbeats only to its two neighbors and to the leader. No node
+// knows the full reachability matrix, so such a cluster has one site and one network, and does not
+// prune partial partitions. The size of the ring is fixed at creation; an evicted node keeps its
+// position.
 #pragma once
 
 #include <array>
@@ -30,7 +30,7 @@ constexpr std::uint32_t place_of(NodeId node) {
   return number <= kLastNode ? number : number - (kLastMember - kLastNode);
 }
 
-// Whether a node of some cluster has it.
+// Returns true if this ID can belong to a node.
 constexpr bool is_node_number(NodeId number) {
   return number != kNoNode && number <= nth_node(kMostNodesOfRing) &&
          nth_node(place_of(number)) == number;
@@ -38,7 +38,8 @@ constexpr bool is_node_number(NodeId number) {
 
 class Ring {
  public:
-  // Of a cluster that has had so many nodes; nothing if each of them hears every other.
+  // Returns the ring for this many nodes (including evicted ones), or nullopt if the cluster is
+  // small enough for all-to-all heartbeats.
   static constexpr std::optional<Ring> of(std::size_t nodes) {
     if (nodes <= kLastNode) return std::nullopt;
     return Ring(static_cast<std::uint32_t>(nodes));

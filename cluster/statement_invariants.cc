@@ -64,7 +64,7 @@ void Statements::judge(const std::string& sentence, bool is_so, const std::strin
   doubt.last = now;
   if (doubt.is_reported || now - doubt.since <= detection_time_ + lease_ + kPatience) return;
   doubt.is_reported = true;
-  findings.add("S25", "people are told that " + sentence + ", and " + text);
+  findings.add("S25", "clients are told that " + sentence + ", but " + text);
 }
 
 void Statements::judge_node(const Statement::Node& node, Time now, Findings& findings) {
@@ -105,7 +105,8 @@ void Statements::told(const Statement& statement, Time now, Findings& findings) 
         findings);
   judge("there is no quorum", statement.has_quorum || !has_leases, "nodes are given leases", now,
         findings);
-  judge("a node that has gone leads", statement.leader == kNoNode || is_running(statement.leader),
+  judge("a node that has stopped is the leader",
+        statement.leader == kNoNode || is_running(statement.leader),
         node_name(statement.leader) + " does not run", now, findings);
   for (const Statement::Node& node : statement.nodes) judge_node(node, now, findings);
   for (const Statement::Vm& vm : statement.vms) judge_vm(vm, now, findings);

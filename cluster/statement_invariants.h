@@ -1,4 +1,5 @@
-// What people are told of a cluster, held against what is so. In the manner of invariants.h.
+// Checks that the status which nodes report to clients matches the actual state of the cluster.
+// invariants.h describes how checkers are used.
 #pragma once
 
 #include <cstdint>

@@ -15,9 +15,8 @@ void Troubles::quarantined(const std::string& node, std::uint64_t seconds, std::
   std::erase_if(quarantined_until_,
                 [&](const auto& entry) { return entry.second <= wall_time + kClocksApart; });
   if (quarantined_until_.size() >= std::max<std::size_t>(1, nodes_ / 4)) {
-    findings.add("S32", node + " is put in quarantine, and " +
-                            std::to_string(quarantined_until_.size()) + " of " +
-                            std::to_string(nodes_) + " nodes are there already");
+    findings.add("S32", node + " is quarantined, but " + std::to_string(quarantined_until_.size()) +
+                            " of " + std::to_string(nodes_) + " nodes are already quarantined");
   }
   quarantined_until_[node] = seconds == kUntilCleared
                                  ? std::numeric_limits<std::int64_t>::max()
@@ -28,7 +27,7 @@ void Troubles::is_up(const std::string& node, std::int64_t wall_time, Findings& 
   const auto found = quarantined_until_.find(node);
   if (found == quarantined_until_.end()) return;
   if (wall_time + kClocksApart < found->second) {
-    findings.add("S32", node + " is Up, and it is in quarantine");
+    findings.add("S32", node + " is Up while it is quarantined");
   }
   quarantined_until_.erase(found);
 }

@@ -1,4 +1,5 @@
-// What must hold of nodes in trouble, as people are told of them. In the manner of invariants.h.
+// Checks the invariants of node isolation and quarantine, using only what clients can see.
+// invariants.h describes how checkers are used.
 #pragma once
 
 #include <cstddef>

@@ -1,5 +1,5 @@
-// Text of any language as people take it: letters whatever their case, and the columns of a
-// terminal.
+// UTF-8 helpers for names and terminal output: case folding, validation, safe truncation and
+// display width.
 #pragma once
 
 #include <cstddef>
@@ -14,12 +14,12 @@ std::string folded(std::string_view text);
 
 // How many characters it has; nothing if it is no UTF-8.
 std::optional<std::size_t> characters_in(std::string_view text);
-// Whether something in it cannot be seen: control and format characters, spaces but for ' '. Those
-// that join letters in some scripts are no such thing.
+// Returns true if the text contains control characters, format characters, or spaces other than '
+// '. Joiners that some scripts need do not count.
 bool has_invisible(std::string_view text);
 
-// The beginning of at most so many bytes that cuts no character in two: half a one is no text, and
-// a row that held it could not be read back.
+// Truncates to at most `bytes` bytes at a character boundary. A row that contained a partial
+// character could not be parsed again.
 std::string_view cut_to_bytes(std::string_view text, std::size_t bytes);
 
 // The same with a '?' for each control character: a line stays a line, and no terminal obeys it.

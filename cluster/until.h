@@ -1,5 +1,6 @@
-// Until when a guest may execute, as the checkers know it: a fixed time, or the end of a lease that
-// may still be renewed. With the second a renewal is one fact, however many guests the node has.
+// The time until which a guest may run, as the invariant checkers track it. It is either a fixed
+// time or a reference to the end of a renewable lease. With the reference, one renewal updates all
+// guests of a node at once.
 #pragma once
 
 #include <memory>

@@ -30,12 +30,11 @@ bool is_answer(const Kind& kind) {
 std::optional<Error> answer_refused(const Order& order) {
   if (!is_answer(*order.kind)) return std::nullopt;
   if (order.on.from.names.size() != 1) {
-    return Error{Code::kInvalidParameter, "The fault answer is for one operation.",
-                 "Inject one for each."};
+    return Error{Code::kInvalidParameter, "The fault answer takes a single operation.",
+                 "Inject one fault for each operation."};
   }
   if (order.value("error") != 0 || order.value("delay") != 0) return std::nullopt;
-  return Error{Code::kInvalidParameter,
-               "The fault answer changes nothing without an error or a delay.",
+  return Error{Code::kInvalidParameter, "The fault answer needs an error or a delay.",
                "Write it like: answer migrate error=21502"};
 }
 
@@ -73,7 +72,7 @@ std::optional<Error> scripted_error(const Term& term, std::string_view operation
   return Error{code,
                "Fault " + id + " refuses " + std::string(operation) + " with " + term.word + "." +
                    meaning_of_scripted(code),
-               "End that with: failsim fault heal " + id};
+               "Heal it with: failsim fault heal " + id};
 }
 
 }  // namespace failsim::fault

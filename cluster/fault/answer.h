@@ -1,7 +1,8 @@
-// Scripted answers. Each operation of the HTTP interface is a point that its requests pass, behind
-// the named points of migrations; a fault `answer` is a failpoint there, and counted like one.
+// Implements the fault `answer`, which rejects or delays requests to the HTTP API.
 //
-// Which operations there are is the affair of the interface: here they have numbers.
+// Each API operation has a failpoint, numbered after the named points of migrations, so an `answer`
+// fault is armed and counted like any other failpoint. The HTTP API defines the operations; this
+// file knows them only by index.
 #pragma once
 
 #include <cstddef>
@@ -15,7 +16,7 @@
 
 namespace failsim::fault {
 
-// More than the interface has.
+// An upper bound on the number of API operations.
 inline constexpr std::size_t kMostOperations = 256;
 
 bool is_answer(const Kind& kind);
@@ -23,11 +24,10 @@ bool is_answer(const Kind& kind);
 std::optional<Error> answer_refused(const Order& order);
 
 PointId point_of_operation(std::size_t operation);
-// Of the name that failpoint_of() gives it.
+// Looks up a point by the name that failpoint_of() gives it.
 std::optional<PointId> find_operation_point(std::string_view name);
 
-// The failpoint that performs the answer. Its lease, which each who passes it is told, is the
-// delay.
+// Returns the failpoint that implements the fault. Its duration field carries the response delay.
 Order failpoint_of(const Order& answer, std::size_t operation);
 
 // The refusal that a term of such a failpoint stands for; nothing if the request is to be served.

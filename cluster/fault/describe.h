@@ -8,7 +8,7 @@
 
 namespace failsim::fault {
 
-inline constexpr std::string_view kNothingToUndo = "Nothing has to be undone.";
+inline constexpr std::string_view kNothingToUndo = "There is nothing to undo.";
 // Once it is injected it is over: its lease means nothing, and there is nothing to heal.
 bool is_over_at_once(const Kind& kind);
 

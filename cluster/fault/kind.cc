@@ -40,15 +40,16 @@ constexpr Parameter kTraffic{"class",
                              3,
                              0,
                              kClasses,
-                             "the traffic that is hit; data is that of migrations"};
+                             "the class of traffic that is affected (data is migration traffic)"};
 constexpr std::array<std::string_view, 2> kEvidences = {"reported", "silent"};
-constexpr Parameter kEvidence{"evidence",
-                              Unit::kChoice,
-                              0,
-                              1,
-                              0,
-                              kEvidences,
-                              "whether the launcher tells the cluster that it reaped the process"};
+constexpr Parameter kEvidence{
+    "evidence",
+    Unit::kChoice,
+    0,
+    1,
+    0,
+    kEvidences,
+    "reported if the supervisor notifies the cluster that the process exited"};
 
 constexpr Parameter required(std::string_view name, Unit unit, std::int64_t minimum,
                              std::int64_t maximum, std::string_view help) {
@@ -62,82 +63,83 @@ constexpr Parameter optional(std::string_view name, Unit unit, std::int64_t mini
 // The fault begins and ends again and again.
 constexpr Parameter every(Duration shortest, Duration longest, Duration usual) {
   return optional("every", Unit::kDuration, shortest, longest, usual,
-                  "how often it begins; it lasts half of that time");
+                  "the period of the cycle (the fault is active for half of each period)");
 }
 
 constexpr std::span<const Parameter> kNone;
 constexpr std::array kEnd = {kEvidence};
-constexpr Parameter kOneNetwork =
-    optional("network", Unit::kCount, 0, kLastNetwork, 0, "the only network that is cut; all if 0");
+constexpr Parameter kOneNetwork = optional("network", Unit::kCount, 0, kLastNetwork, 0,
+                                           "the network to cut, or 0 for all networks");
 constexpr std::array kCut = {kTraffic, kOneNetwork};
 constexpr std::array kOfClass = {kTraffic};
 constexpr Parameter kAtLeast =
-    required("min", Unit::kDuration, 0, kMinute, "how much longer it takes at least");
+    required("min", Unit::kDuration, 0, kMinute, "the minimum added delay");
 constexpr Parameter kAtMost = optional("max", Unit::kDuration, 0, kMinute, 0,
-                                       "how much longer at most; the least if smaller");
+                                       "the maximum added delay (min is used if this is smaller)");
 constexpr std::array kSlow = {kAtLeast, kAtMost};
 constexpr std::array kDelay = {kAtLeast, kAtMost, kTraffic};
 constexpr std::array kShare = {
-    required("share", Unit::kPerMille, 1, 1000, "how many of the messages"), kTraffic};
+    required("share", Unit::kPerMille, 1, 1000, "the percentage of messages that are affected"),
+    kTraffic};
 constexpr std::array kReorder = {
-    required("share", Unit::kPerMille, 1, 1000, "how many of the heartbeats"),
+    required("share", Unit::kPerMille, 1, 1000, "the percentage of heartbeats that are affected"),
     optional("window", Unit::kDuration, kMillisecond, kMinute, 500 * kMillisecond,
-             "how much later they arrive at most")};
+             "the maximum delay of a reordered heartbeat")};
 constexpr std::array kRate = {
-    required("rate", Unit::kRate, std::int64_t{kLeastBandwidth}, kTi, "what passes in a second"),
-    Parameter{"class", Unit::kChoice, 0, 3, 3, kClasses, "the traffic that is slowed"}};
+    required("rate", Unit::kRate, std::int64_t{kLeastBandwidth}, kTi, "the bandwidth limit"),
+    Parameter{"class", Unit::kChoice, 0, 3, 3, kClasses, "the class of traffic that is limited"}};
 constexpr std::array kFlap = {every(2 * kMillisecond, kMinute, kSecond), kTraffic, kOneNetwork};
 constexpr std::array kCrashes = {every(20 * kMillisecond, 10 * kMinute, 2 * kSecond), kEvidence};
 constexpr std::array kStutter = {every(20 * kMillisecond, 10 * kMinute, kSecond)};
-constexpr std::array kSlowStop = {
-    required("by", Unit::kDuration, kMillisecond, 10 * kMinute, "how much longer its end takes")};
+constexpr std::array kSlowStop = {required("by", Unit::kDuration, kMillisecond, 10 * kMinute,
+                                           "how much longer the process takes to exit")};
 constexpr Parameter kBy = required("by", Unit::kSignedDuration, -kMaximumDuration, kMaximumDuration,
                                    "how far the wall clock jumps");
 constexpr std::array kJump = {kBy};
 constexpr std::array kStrobe = {kBy, every(2 * kMillisecond, kMinute, kSecond)};
 constexpr std::array<std::string_view, 2> kDirections = {"fast", "slow"};
 constexpr std::array kDrift = {
-    required("ppm", Unit::kCount, 1, 100'000, "how much faster, in millionths"),
-    Parameter{"direction", Unit::kChoice, 0, 1, 0, kDirections,
-              "whether the clock runs fast or slow"}};
+    required("ppm", Unit::kCount, 1, 100'000, "the drift in parts per million"),
+    Parameter{"direction", Unit::kChoice, 0, 1, 0, kDirections, "the direction of the drift"}};
 constexpr std::array kLate = {
     required("by", Unit::kDuration, kMillisecond, kMinute, "how late timers fire")};
-constexpr std::array kStall = {optional("stall", Unit::kDuration, kMillisecond, 10 * kMinute, 0,
-                                        "how long it stands still; the whole lease if 0")};
+constexpr std::array kStall = {
+    optional("stall", Unit::kDuration, kMillisecond, 10 * kMinute, 0,
+             "the length of the stall, or 0 for the whole duration of the fault")};
 constexpr std::array<std::string_view, 3> kDiskErrors = {"EIO", "ENOSPC", "EROFS"};
 constexpr std::array kDiskError = {
-    Parameter{"error", Unit::kChoice, 0, 2, 0, kDiskErrors, "what the writes fail with"},
-    optional("after", Unit::kSize, 0, kTi, 0, "the bytes that still succeed")};
+    Parameter{"error", Unit::kChoice, 0, 2, 0, kDiskErrors, "the error that writes return"},
+    optional("after", Unit::kSize, 0, kTi, 0,
+             "the number of bytes that are written before the failures start")};
 constexpr std::array<std::string_view, 2> kParts = {"log", "table"};
-constexpr std::array kFlip = {
-    Parameter{"part", Unit::kChoice, 0, 1, 0, kParts,
-              "where: in what was written last, or in what has been settled into tables"},
-    kEvidence};
+constexpr std::array kFlip = {Parameter{"part", Unit::kChoice, 0, 1, 0, kParts,
+                                        "the part to corrupt (log is the most recent writes, table "
+                                        "is data already flushed to tables)"},
+                              kEvidence};
 constexpr std::array kRestore = {
-    optional("age", Unit::kCount, 1, 8, 1,
-             "which copy: the one made before so many starts of the node"),
+    optional("age", Unit::kCount, 1, 8, 1, "the age of the copy, counted in starts of the node"),
     kEvidence};
 constexpr std::array<std::string_view, 4> kSteps = {"prepare", "start", "save", "resume"};
 constexpr std::array kRefusal = {
     Parameter{"step", Unit::kChoice, 0, 3, std::nullopt, kSteps, "the step that fails, once"}};
-constexpr std::array kDirty = {
-    required("rate", Unit::kRate, 0, kTi, "the new rate of distinct page writes")};
+constexpr std::array kDirty = {required("rate", Unit::kRate, 0, kTi, "the new dirty rate")};
 constexpr std::array kPressure = {
-    required("bytes", Unit::kSize, kMi, kTi, "memory of the node that is taken away")};
+    required("bytes", Unit::kSize, kMi, kTi, "the amount of memory to take from the node")};
 constexpr std::array kTerms = {Parameter{
-    "terms", Unit::kTerms, 0, 0, std::nullopt, {}, "what happens there, for example 1*kill"}};
+    "terms", Unit::kTerms, 0, 0, std::nullopt, {}, "the action at the point, for example 1*kill"}};
 constexpr std::array kScript = {
     optional("error", Unit::kCount, 0, UINT32_MAX, 0,
-             "the code that the request is refused with; it is performed if 0"),
-    optional("delay", Unit::kDuration, 0, kMinute, 0, "how long the answer is held back"),
-    optional("skip", Unit::kCount, 0, 1'000'000, 0, "how many requests are spared first"),
-    optional("count", Unit::kCount, 0, 1'000'000, 0, "how many are hit then; all if 0")};
+             "the error code to return, or 0 to perform the request"),
+    optional("delay", Unit::kDuration, 0, kMinute, 0, "how long the response is delayed"),
+    optional("skip", Unit::kCount, 0, 1'000'000, 0, "the number of requests to let through first"),
+    optional("count", Unit::kCount, 0, 1'000'000, 0,
+             "the number of requests to affect, or 0 for all")};
 
 // ---- The table ----------------------------------------------------------------------------------
 
-constexpr std::string_view kStarted = "The process is started again.";
-constexpr std::string_view kLinkWhole = "The link is whole again.";
-constexpr std::string_view kLetGo = "What waits is delivered at once, in order.";
+constexpr std::string_view kStarted = "The process is restarted.";
+constexpr std::string_view kLinkWhole = "The link works normally again.";
+constexpr std::string_view kLetGo = "Delayed messages are delivered immediately, in order.";
 constexpr bool kLasts = true;
 constexpr bool kStrikes = false;
 
@@ -145,170 +147,179 @@ constexpr std::array kKinds = {
     // process
     Kind{"kill", "process", Place::kNode, Effect::kKill, kEnd, kByLauncher, Costs::kProcess,
          kStrikes, kStarted,
-         "kill -9 of the node process; what it had not handed to the disk is lost."},
+         "Kills the node process with SIGKILL. Data that it had not yet passed to the kernel is "
+         "lost."},
     Kind{"power-off", "process", Place::kNode, Effect::kPowerOff, kEnd,
-         no("a process cannot lose what the kernel has already taken"), Costs::kProcess, kStrikes,
-         kStarted,
-         "The machine loses its power: the process dies and what was not synced is lost."},
+         no("a killed process does not lose writes that the kernel has accepted"), Costs::kProcess,
+         kStrikes, kStarted,
+         "Cuts the machine's power. The process dies, and unsynced writes are lost."},
     Kind{"crash-loop", "process", Place::kNode, Effect::kKill, kCrashes, kByLauncher, Costs::kVote,
-         kLasts, kStarted, "The node process is killed and started, again and again."},
+         kLasts, kStarted, "Kills and restarts the node process repeatedly."},
     Kind{"terminate", "process", Place::kNode, Effect::kTerminate, kNone, kByLauncher,
          Costs::kProcess, kStrikes, kStarted,
-         "SIGTERM: the node stops its guests and says farewell."},
+         "Sends SIGTERM. The node stops its guests and notifies the other nodes that it is "
+         "leaving."},
     Kind{"freeze", "process", Place::kNode, Effect::kFreeze, kNone, kByLauncher, Costs::kVote,
-         kLasts, "The process continues.",
-         "SIGSTOP: the node does nothing at all, its connections stay open."},
+         kLasts, "The process resumes.",
+         "Sends SIGSTOP. The node does nothing, but its connections stay open."},
     Kind{"stutter", "process", Place::kNode, Effect::kFreeze, kStutter, kByLauncher, Costs::kVote,
-         kLasts, "The process continues.",
-         "The node stops and goes on, again and again, as a virtual machine does on a host that is "
-         "overloaded or takes snapshots of it."},
+         kLasts, "The process resumes.",
+         "Freezes and resumes the node repeatedly, like a virtual machine whose host is overloaded "
+         "or is taking snapshots of it."},
     Kind{"grey", "process", Place::kNode, Effect::kGrey, kNone,
-         no("the heartbeats of a process leave from the loop that hangs"), Costs::kVote, kLasts,
-         "The loop goes on.",
-         "Grey failure: heartbeats go on while the node's other messages wait, its disk stands "
-         "still and its clients get no answer."},
+         no("a real node sends its heartbeats from the event loop that would hang"), Costs::kVote,
+         kLasts, "The event loop resumes.",
+         "Causes a grey failure. The node keeps sending heartbeats, but its other messages are "
+         "held, its disk stalls, and its clients get no response."},
     Kind{"slow-stop", "process", Place::kNode, Effect::kStopSlowly, kSlowStop, kByNode,
-         Costs::kNothing, kLasts, "It ends in time again.",
-         "A node that is asked to stop takes its time: its guests are stopped and its farewell is "
-         "said, and its process is still there."},
+         Costs::kNothing, kLasts, "The node exits without delay again.",
+         "Delays the exit of a node that is asked to stop. The node stops its guests and announces "
+         "that it is leaving, but its process lingers."},
     Kind{"no-descriptors", "process", Place::kNode, Effect::kOpenNothing, kNone, kByLauncher,
          Costs::kNothing, kLasts,
-         "It opens files and connections again; it is started if it has ended.",
-         "The node has no file descriptor left: no client and no migration can connect to it or "
-         "from it. Of processes what is open stays open; in the virtual world the connections of "
-         "migrations break."},
+         "The node can open files and connections again, and is restarted if it has exited.",
+         "Exhausts the node's file descriptors, so that no client or migration connection can be "
+         "opened to or from it. A real process keeps its open connections; in simulation, "
+         "migration connections break."},
     Kind{"version-skew", "process", Place::kNode, Effect::kOtherVersion, kNone, kByNode,
-         Costs::kVote, kLasts, "It speaks as the others do.",
-         "The node speaks another version of the protocol than the others, as after an upgrade "
-         "that was only half done: both sides refuse what they hear, and say so."},
+         Costs::kVote, kLasts, "The node uses the common protocol version again.",
+         "Makes the node use a different protocol version, as after an incomplete upgrade. Both "
+         "sides reject each other's messages and report the mismatch."},
     // network
     Kind{"link-cut", "network", Place::kLink, Effect::kCut, kCut, kOrFiltered, Costs::kNothing,
          kLasts, kLinkWhole,
-         "Nothing passes this direction of the link; connections over it break."},
+         "Drops all traffic in the given direction of the link. Connections over the link break."},
     Kind{"link-flap", "network", Place::kLink, Effect::kCut, kFlap,
-         no("a node process cuts a link from one time to another, and knows no timetable"),
-         Costs::kNothing, kLasts, kLinkWhole,
-         "The link is cut and whole again, in turn, as with a loose plug."},
+         no("a real node supports only one continuous cut for each fault"), Costs::kNothing, kLasts,
+         kLinkWhole, "Cuts and restores the link repeatedly, like a loose cable."},
     Kind{"isolate", "network", Place::kNode, Effect::kCut, kCut, kOrFiltered, Costs::kVote, kLasts,
          kLinkWhole,
-         "The nodes are cut off from all others, both ways; among themselves they talk."},
+         "Cuts the nodes off from all other nodes in both directions. The isolated nodes can still "
+         "reach each other."},
     Kind{"link-hold", "network", Place::kLink, Effect::kHold, kOfClass, kByNode, Costs::kNothing,
-         kLasts, kLetGo, "What is sent waits on the way, and no connection breaks."},
+         kLasts, kLetGo, "Holds all messages in transit without breaking any connection."},
     Kind{"link-delay", "network", Place::kLink, Effect::kDelay, kDelay, kOrNetem, Costs::kNothing,
-         kLasts, kLetGo, "Every message takes longer, by a time drawn uniformly."},
+         kLasts, kLetGo, "Delays every message by a uniformly distributed random time."},
     Kind{"link-loss", "network", Place::kLink, Effect::kLoss, kShare, kOrFiltered, Costs::kNothing,
          kLasts, kLinkWhole,
-         "Heartbeats are lost; a stream loses nothing, but is late by a retransmission."},
+         "Drops heartbeats. A TCP stream loses no data, but is delayed by retransmission."},
     Kind{"link-duplicate", "network", Place::kLink, Effect::kDuplicate, kShare, kByNode,
-         Costs::kNothing, kLasts, kLinkWhole, "Heartbeats arrive twice; streams are not affected."},
+         Costs::kNothing, kLasts, kLinkWhole,
+         "Delivers heartbeats twice. TCP streams are not affected."},
     Kind{"link-reorder", "network", Place::kLink, Effect::kReorder, kReorder, kOrNetem,
-         Costs::kNothing, kLasts, kLetGo, "Heartbeats are overtaken by later ones."},
+         Costs::kNothing, kLasts, kLetGo, "Delivers heartbeats out of order."},
     Kind{"link-corrupt", "network", Place::kLink, Effect::kCorrupt, kShare, kOrNetem,
          Costs::kNothing, kLasts, kLinkWhole,
-         "A bit of the message is flipped; the checksum has to catch it."},
+         "Flips one bit in a message. The checksum must detect the corruption."},
     Kind{"link-rate", "network", Place::kLink, Effect::kRate, kRate, kOrQueued, Costs::kNothing,
          kLasts, kLetGo,
-         "No more than so many bytes a second of a class pass, over all connections together."},
+         "Limits the total bandwidth of one class of traffic over all connections on the link."},
     Kind{"link-reset", "network", Place::kLink, Effect::kReset, kOfClass, kByNode, Costs::kNothing,
-         kStrikes, kNothingToUndo, "Connections over this link are reset, once."},
+         kStrikes, kNothingToUndo, "Resets the connections over the link once."},
     Kind{"api-cut", "network", Place::kNode, Effect::kCutClients, kNone,
-         no("the interface that is cut is the one through which the fault would be healed"),
-         Costs::kNothing, kLasts, "Clients reach the node again.",
-         "No client reaches the interface of the node; what it has taken it goes on with."},
+         no("the fault could not be healed, because healing uses the API that it cuts"),
+         Costs::kNothing, kLasts, "Clients can reach the node again.",
+         "Makes the node's API unreachable for clients. The node still processes the requests that "
+         "it has accepted."},
     // clock
     Kind{"clock-jump", "clock", Place::kNode, Effect::kJumpClock, kJump,
-         no("a node process reads the wall clock only when it starts, so it cannot notice"),
-         Costs::kNothing, kLasts, "The wall clock jumps back to the true time.",
-         "The wall clock of the node jumps; a process reads it once, at its start, to date what it "
-         "does, and leases must not notice."},
+         no("a real node reads the wall clock only at startup, so it would not notice"),
+         Costs::kNothing, kLasts, "The wall clock returns to the correct time.",
+         "Steps the node's wall clock. A node reads the wall clock once at startup, for "
+         "timestamps; leases must not be affected."},
     Kind{"clock-strobe", "clock", Place::kNode, Effect::kJumpClock, kStrobe,
-         no("a node process reads the wall clock only when it starts, so it cannot notice"),
-         Costs::kNothing, kLasts, "The wall clock shows the true time again.",
-         "The wall clock of the node jumps there and back, again and again."},
+         no("a real node reads the wall clock only at startup, so it would not notice"),
+         Costs::kNothing, kLasts, "The wall clock returns to the correct time.",
+         "Steps the node's wall clock back and forth repeatedly."},
     Kind{"clock-drift", "clock", Place::kNode, Effect::kDriftClock, kDrift, kByNode,
-         Costs::kNothing, kLasts, "The clock runs at its true rate again; what it gained stays.",
-         "The monotone clock of the node runs too fast or too slow; where two nodes are further "
-         "apart than leases allow, 1000 ppm, an assumption is broken, and reported as such."},
+         Costs::kNothing, kLasts,
+         "The clock runs at the correct rate again, but keeps the accumulated offset.",
+         "Makes the node's monotonic clock run fast or slow. Leases tolerate 1000 ppm between two "
+         "nodes; a larger difference is reported as a violated assumption."},
     Kind{"timer-late", "clock", Place::kNode, Effect::kDelayTimers, kLate, kByNode, Costs::kNothing,
-         kLasts, "Timers fire in time again.",
-         "Timers of the node fire late, as on a host that is starved."},
+         kLasts, "Timers fire on time again.",
+         "Makes the node's timers fire late, as on a CPU-starved host."},
     // disk
     Kind{"disk-stall", "disk", Place::kNode, Effect::kStall, kStall, kByNode, Costs::kVote, kLasts,
-         "Writes go on.", "The disk of the node writes nothing for a while."},
+         "Writes resume.", "Stalls all writes to the node's disk."},
     Kind{"disk-slow", "disk", Place::kNode, Effect::kSlowSyncs, kSlow, kByNode, Costs::kNothing,
-         kLasts, "Syncs take their usual time again.",
-         "Every sync of the node's disk takes longer."},
+         kLasts, "Syncs take their usual time again.", "Slows down every sync of the node's disk."},
     Kind{"disk-fail", "disk", Place::kNode, Effect::kFailWrites, kDiskError, kByBoth, Costs::kVote,
-         kLasts, "The disk accepts writes again, and the process is started again if it ended.",
-         "Writes to the node's disk fail: its part ends, and the process after its lease."},
+         kLasts, "The disk accepts writes again, and the process is restarted if it has exited.",
+         "Makes writes to the node's disk fail. The node stops taking part in the cluster, and its "
+         "process exits when its lease expires."},
     Kind{"disk-lie", "disk", Place::kNode, Effect::kLieAboutSyncs, kNone,
-         no("what a process has written the kernel keeps, synced or not, when the process dies"),
+         no("the kernel keeps a killed process's writes whether or not they were synced"),
          Costs::kVote, kLasts,
-         "Syncs are true again; of a node that was found out the store with all it had "
-         "acknowledged comes back, and it is started.",
-         "The disk says that it has synced what it has not: when the machine loses its power, some "
-         "of what was acknowledged last is gone. Who has heard more of the node than its store "
-         "holds must not listen to it, and it stops."},
+         "Syncs are durable again. If the data loss was detected, the node gets its complete "
+         "database back and is restarted.",
+         "Makes the disk acknowledge syncs without performing them, so that a power failure loses "
+         "recently acknowledged writes. Peers that detect the loss must ignore the node, and the "
+         "node stops."},
     Kind{"disk-replace", "disk", Place::kNode, Effect::kReplaceStore, kEnd,
-         no("the launcher formats the store of a node once, when the cluster is created"),
-         Costs::kVote, kLasts, "The old disk comes back; the process is started again.",
-         "The machine loses its power and the node's disk is replaced by an empty one, formatted "
-         "with another store id: what starts on it has no vote."},
+         no("the supervisor formats a node's database only once, when the cluster is created"),
+         Costs::kVote, kLasts, "The original disk is put back, and the process is restarted.",
+         "Cuts the machine's power and replaces its disk with an empty one that has a different "
+         "database ID. A node that starts from that disk has no vote."},
     Kind{"disk-tear", "disk", Place::kNode, Effect::kTearStore, kEnd, kByLauncher, Costs::kProcess,
          kStrikes, kStarted,
-         "The process dies in the middle of a write: behind the last whole record the disk holds a "
-         "part of the next one. It is cut off when the store is opened, and nothing else is lost."},
+         "Kills the process in the middle of a write, leaving a partial record after the last "
+         "complete one. The partial record is truncated when the database is opened, and nothing "
+         "else is lost."},
     Kind{"disk-flip", "disk", Place::kNode, Effect::kFlipBit, kFlip, kByLauncher, Costs::kProcess,
-         kLasts, "The bit is flipped back, and the process is started if it does not run.",
-         "The process dies and a bit flips in its store: it is started, and must refuse the store "
-         "with a sentence; it neither votes nor serves."},
+         kLasts, "The bit is flipped back, and the process is started if it is not running.",
+         "Kills the process, flips a bit in its database and restarts it. The node must reject the "
+         "database with an error message, and must neither vote nor serve clients."},
     Kind{"disk-restore", "disk", Place::kNode, Effect::kRestoreStore, kRestore,
-         no("nobody keeps copies of a node's directory"), Costs::kVote, kLasts,
-         "The newest store comes back; the process is started again.",
-         "The machine loses its power, and its store is an older copy of itself: what starts on it "
-         "does not know what it has promised. The others must not listen to it, and it stops."},
+         no("no earlier copies of a real node's directory are kept"), Costs::kVote, kLasts,
+         "The latest database is put back, and the process is restarted.",
+         "Cuts the machine's power and replaces its database with an older copy, so that the node "
+         "forgets its votes and acknowledgements. The other nodes must ignore it, and it stops."},
     Kind{"disk-swap", "disk", Place::kNode, Effect::kSwapStores, kEnd, kByLauncher, Costs::kProcess,
-         kLasts, "Each node has its own store again; the processes are started.",
-         "The processes die and each finds the store of the next one in its place: they must "
-         "refuse to start, lest a node speaks under the name of another."},
+         kLasts, "Each node gets its own database back, and the processes are restarted.",
+         "Kills the processes and gives each node the database of the next one. The nodes must "
+         "refuse to start, so that no node assumes another node's identity."},
     // the shared volume
     Kind{"volume-stall", "volume", Place::kVolume, Effect::kStall, kStall, kByLauncher,
-         Costs::kNothing, kLasts, "The volume answers again.",
-         "The shared volume answers nothing for a while."},
+         Costs::kNothing, kLasts, "The volume responds again.",
+         "Stalls all requests to the Cluster Shared Volume."},
     Kind{"volume-slow", "volume", Place::kVolume, Effect::kDelay, kSlow, kByNode, Costs::kNothing,
-         kLasts, "The volume takes its usual time again.",
-         "Every request to the shared volume takes longer."},
+         kLasts, "The volume responds at its usual speed again.",
+         "Slows down every request to the Cluster Shared Volume."},
     Kind{"volume-restart", "volume", Place::kVolume, Effect::kKill, kNone, kByLauncher,
          Costs::kNothing, kStrikes, kNothingToUndo,
-         "The process of the shared volume is killed and started again."},
+         "Kills and restarts the process that serves the Cluster Shared Volume."},
     Kind{"volume-fail", "volume", Place::kVolume, Effect::kFailWrites, kNone, kByNode,
          Costs::kNothing, kLasts, "The volume accepts writes again.",
-         "The shared volume refuses every write."},
+         "Makes every write to the Cluster Shared Volume fail."},
     // guests
     Kind{"guest-fail", "guest", Place::kNode, Effect::kFailStep, kRefusal, kByNode, Costs::kNothing,
          kLasts, "The step succeeds again.",
-         "The next such step of a guest on the node fails, with a reason of the host."},
+         "Makes the given step fail with a host error the next time that a guest on the node "
+         "performs it."},
     Kind{"guest-crash", "guest", Place::kGuest, Effect::kCrashGuest, kNone, kByNode,
          Costs::kNothing, kStrikes, kNothingToUndo,
-         "The guest stops by itself, as after a stop error."},
+         "Crashes the guest, as a stop error (blue screen) does."},
     Kind{"guest-dirty", "guest", Place::kGuest, Effect::kDirtyRate, kDirty, kByNode,
          Costs::kNothing, kLasts, "The guest writes at its configured rate again.",
-         "The guest dirties its memory at another rate."},
+         "Changes the rate at which the guest dirties its memory."},
     Kind{"forget-page", "guest", Place::kNode, Effect::kForgetPage, kNone, kByNode, Costs::kNothing,
-         kLasts, "The next migration loses nothing.",
-         "The sender of the next migration from the node loses one dirty page: the check of the "
-         "pages has to notice."},
+         kLasts, "The next migration loses no page.",
+         "Makes the next migration from the node skip one dirty page. Page verification must "
+         "detect the missing page."},
     Kind{"memory-pressure", "guest", Place::kNode, Effect::kTakeMemory, kPressure, kByNode,
          Costs::kNothing, kLasts, "The memory is free again.",
-         "Memory of the node is taken by somebody else."},
+         "Takes memory away from the node, as another process on the host would."},
     // named points
     Kind{"failpoint", "point", Place::kPoint, Effect::kArm, kTerms, kByLauncher, Costs::kNothing,
-         kLasts, "The point is disarmed.",
-         "What the terms say happens when a migration passes the named point."},
+         kLasts, "The failpoint is removed.",
+         "Performs the action given in terms when a migration reaches the named point."},
     Kind{"answer", "point", Place::kPoint, Effect::kArm, kScript, kByLauncher, Costs::kNothing,
-         kLasts, "Requests are answered as usual; an answer that is held back keeps its time.",
-         "Requests for an operation of the HTTP interface are refused, or answered late.",
-         no("its clients ask the members themselves, without an HTTP interface")},
+         kLasts,
+         "Requests are handled normally again. A response that is already being delayed keeps its "
+         "delay.",
+         "Rejects or delays requests for one operation of the HTTP API.",
+         no("simulated clients call the nodes directly, without the HTTP API")},
 };
 
 }  // namespace

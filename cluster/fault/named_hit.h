@@ -1,5 +1,7 @@
-// What an order hits whose selector names its nodes, or says "all" or "volume". Roles and shares
-// were resolved before, by whoever injects the fault.
+// Computes the nodes and links that a fault affects on real processes.
+//
+// The fault's selector must consist of node names, "all" or "volume". The injector has already
+// resolved roles such as "leader" and random subsets such as "minority".
 #pragma once
 
 #include <vector>
@@ -19,9 +21,10 @@ std::vector<NodeId> others_than(const std::vector<NodeId>& nodes, const std::vec
 
 // `all` are the nodes of the cluster. kNodeNotFound if one that is named is none of them.
 Result<std::vector<NodeId>> named_nodes(const Order& order, const std::vector<NodeId>& all);
-// The links that are hit: those named, those of the nodes to all others, or all to the volume.
-// Each node performs a fault on what it sends, and what it hears of the volume; a fault of nodes is
-// performed by them both ways. Given are the links of this `performer`, all if it is kNoNode.
+// Returns the affected links: the named links, the links from the named nodes to all others, or all
+// links to the volume. A node applies a fault to what it sends and to what it receives from the
+// volume; a fault that targets nodes is applied by those nodes in both directions. Only the links
+// of `performer` are returned, or all links if it is kNoNode.
 Result<std::vector<Link>> named_links(const Order& order, const std::vector<NodeId>& all,
                                       NodeId performer = kNoNode);
 

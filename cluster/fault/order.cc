@@ -16,9 +16,13 @@ namespace {
 
 constexpr std::string_view kLeaseName = "for";
 constexpr std::string_view kSurvivableName = "survivable";
-constexpr Parameter kLease{kLeaseName,         Unit::kDuration, kMillisecond,
-                           kMaximumLease,      kDefaultLease,   {},
-                           "how long it lasts"};
+constexpr Parameter kLease{kLeaseName,
+                           Unit::kDuration,
+                           kMillisecond,
+                           kMaximumLease,
+                           kDefaultLease,
+                           {},
+                           "the duration of the fault"};
 
 Error refused(const std::string& what, const std::string& next) {
   return {Code::kInvalidParameter, what, next};
@@ -32,15 +36,15 @@ Error unknown_kind(std::string_view name) {
   std::vector<std::string_view> words;
   for (const Kind& kind : kinds()) words.push_back(kind.name);
   return refused("There is no fault \"" + shortened(name) + "\".",
-                 meant(nearest(name, words), "See the kinds with 'failsim fault kinds'."));
+                 meant(nearest(name, words), "List the kinds with 'failsim fault kinds'."));
 }
 
 // Somebody names several nodes as a shell would.
 Error second_place(const Order& order, std::string_view name) {
   const std::string first = to_text(order.on);
-  return refused("The fault " + std::string(order.kind->name) + " is to hit " + first + ", and \"" +
-                     shortened(name) + "\" is one word too many.",
-                 "Name several in one word: " + first + "," + std::string(name) + ".");
+  return refused("The fault " + std::string(order.kind->name) + " already has the target " + first +
+                     ", and \"" + shortened(name) + "\" is one argument too many.",
+                 "Separate several targets with commas: " + first + "," + std::string(name) + ".");
 }
 
 Error unknown_parameter(const Kind& kind, std::string_view name) {
@@ -58,16 +62,16 @@ Error unknown_parameter(const Kind& kind, std::string_view name) {
 // ---- The selector and the place -----------------------------------------------------------------
 
 std::string place_text(const Kind& kind) {
-  if (is_answer(kind)) return "an operation of the HTTP interface, such as migrate or listVms";
+  if (is_answer(kind)) return "an operation of the HTTP API, such as migrate or listVms";
   switch (kind.place) {
     case Place::kNode:
       return "nodes, such as node-2, leader or owner(web)";
     case Place::kLink:
       return "links between nodes, such as node-1->node-2 or leader<->all";
     case Place::kVolume:
-      return "the shared volume, which needs no name";
+      return "the Cluster Shared Volume, which needs no name";
     case Place::kGuest:
-      return "the guests of VMs, by the names of the VMs";
+      return "guests, given by the names of their VMs";
     case Place::kPoint:
       return "a named point, such as source.move.after-persist";
     case Place::kCluster:
@@ -77,9 +81,9 @@ std::string place_text(const Kind& kind) {
 }
 
 Error wrong_place(const Kind& kind, std::string_view on) {
-  return refused("The fault " + std::string(kind.name) + " hits " + place_text(kind) + ", not \"" +
-                     shortened(on) + "\".",
-                 "Name what it hits.");
+  return refused("The fault " + std::string(kind.name) + " applies to " + place_text(kind) +
+                     ", not \"" + shortened(on) + "\".",
+                 "Give a target of that kind.");
 }
 
 std::optional<Error> check_node_names(const Members& members) {
@@ -89,7 +93,7 @@ std::optional<Error> check_node_names(const Members& members) {
     constexpr std::array<std::string_view, 11> kWords = {
         "leader",   "owner(web)",     "source(web)", "target(web)", "one",   "minority",
         "majority", "minority-third", "all",         "node-1",      "volume"};
-    return refused("\"" + shortened(name) + "\" is not a node, a role or a share.",
+    return refused("\"" + shortened(name) + "\" is not a node, a role or a subset of the nodes.",
                    meant(nearest(name, kWords), "Nodes are called node-1, node-2 and so on."));
   }
   return std::nullopt;
@@ -99,8 +103,8 @@ std::optional<Error> check_witness(const Kind& kind, const Members& members) {
   const bool names_one = members.role == Members::Role::kNames &&
                          std::any_of(members.names.begin(), members.names.end(), is_witness_name);
   if (!names_one || kind.group == "process" || kind.group == "network") return std::nullopt;
-  return refused("The fault " + std::string(kind.name) + " does not hit a witness.",
-                 "Those of processes and of the network do: see 'failsim fault kinds'.");
+  return refused("The fault " + std::string(kind.name) + " does not apply to a witness.",
+                 "Only process and network faults do: see 'failsim fault kinds'.");
 }
 
 bool is_volume(const Members& members) {
@@ -120,8 +124,8 @@ std::optional<Error> check_point(const Selector& on) {
     return std::nullopt;
   }
   const std::string text = to_text(on);
-  return refused("There is no point \"" + shortened(text) + "\" to fail at.",
-                 meant(nearest_point(text), "See the points with 'failsim fault points'."));
+  return refused("There is no named point \"" + shortened(text) + "\".",
+                 meant(nearest_point(text), "List the points with 'failsim fault points'."));
 }
 
 std::optional<Error> fit_selector(const Kind& kind, std::string_view text, Selector& on) {
@@ -157,8 +161,8 @@ std::optional<Error> set_selector(std::string_view text, Order& order) {
       order.on.from.role = Members::Role::kVolume;
       return std::nullopt;
     }
-    return refused("The fault " + std::string(order.kind->name) + " does not say what it hits.",
-                   "It hits " + place_text(*order.kind) + ".");
+    return refused("The fault " + std::string(order.kind->name) + " needs a target.",
+                   "It applies to " + place_text(*order.kind) + ".");
   }
   Result<Selector> selector = parse_selector(text);
   if (!selector) return selector.error();
@@ -217,9 +221,10 @@ class Arguments {
     if (has_survivable_) return twice(kSurvivableName);
     has_survivable_ = true;
     if (order_.kind->place != Place::kNode) {
-      return refused("The fault " + std::string(order_.kind->name) +
-                         " cannot be weakened to fewer nodes: it does not hit nodes.",
-                     "Leave survivable out.");
+      return refused(
+          "The fault " + std::string(order_.kind->name) +
+              " cannot be limited to fewer nodes, because its target is not a set of nodes.",
+          "Leave survivable out.");
     }
     if (value != "true" && value != "false") {
       return refused("survivable=" + shortened(value) + " is neither true nor false.",
@@ -308,7 +313,7 @@ Result<Order> parse_order(std::string_view line) {
   if (!split) return split.error();
   std::vector<std::string> words = split.take();
   if (words.empty())
-    return refused("No fault is named.", "See the kinds with 'failsim fault kinds'.");
+    return refused("No fault was given.", "List the kinds with 'failsim fault kinds'.");
   const std::string kind = words.front();
   words.erase(words.begin());
   std::string on;
@@ -322,7 +327,8 @@ Result<Order> parse_order(std::string_view line) {
 std::optional<Error> network_refused(const Order& order, const Layout& layout) {
   if (order.only_network() == 0) return std::nullopt;
   if (is_volume(order.on.from) || is_volume(order.on.to)) {
-    return refused("The shared volume has a link of its own.", "Leave network out.");
+    return refused("The Cluster Shared Volume is not reached through a cluster network.",
+                   "Leave network out.");
   }
   if (order.only_network() <= layout.networks) return std::nullopt;
   return refused("The cluster has no " + network_name(order.only_network()) + ".",

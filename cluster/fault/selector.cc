@@ -50,13 +50,13 @@ std::string_view word_of(Role role) {
 
 Error bad_selector(std::string_view text, const std::string& why, std::string_view near = {}) {
   return {Code::kInvalidParameter, "\"" + shortened(text) + "\" " + why + ".",
-          near.empty() ? "Name nodes, a role such as leader or owner(web), or a share such as "
-                         "minority."
-                       : "Did you mean \"" + std::string(near) + "\"?"};
+          near.empty()
+              ? "Name nodes, a role such as leader or owner(web), or a subset such as minority."
+              : "Did you mean \"" + std::string(near) + "\"?"};
 }
 
 Result<std::string> parse_name(std::string_view text) {
-  if (text.empty()) return bad_selector(text, "names nothing");
+  if (text.empty()) return bad_selector(text, "is empty");
   std::string name(text);
   if (vm_name_refused(name)) return bad_selector(text, "is neither a node nor a VM nor a role");
   return name;
@@ -69,7 +69,8 @@ Result<Members> parse_role_of_vm(std::string_view text) {
   if (role == nullptr || !role->takes_vm) {
     constexpr std::array<std::string_view, 3> kOfVm = {"owner", "source", "target"};
     const std::string near = nearest(word, kOfVm);
-    return bad_selector(text, "is no role of a VM", near.empty() ? "owner(web)" : near + "(web)");
+    return bad_selector(text, "is not a role of a VM",
+                        near.empty() ? "owner(web)" : near + "(web)");
   }
   if (text.back() != ')') return bad_selector(text, "lacks its closing parenthesis");
   const Result<std::string> vm = parse_name(text.substr(open + 1, text.size() - open - 2));
@@ -82,7 +83,7 @@ Result<Members> parse_names(std::string_view text) {
   for (std::size_t begin = 0; begin <= text.size();) {
     const std::size_t end = std::min(text.find(',', begin), text.size());
     const std::string_view part = text.substr(begin, end - begin);
-    if (find_role(part) != nullptr) return bad_selector(text, "joins a role to names");
+    if (find_role(part) != nullptr) return bad_selector(text, "mixes a role with names");
     const Result<std::string> name = parse_name(part);
     if (!name) return name.error();
     members.names.push_back(name.value());
@@ -99,7 +100,7 @@ Result<Members> parse_members(std::string_view text) {
   const RoleName* role = find_role(text);
   if (role == nullptr) return parse_names(text);
   if (role->takes_vm) {
-    return bad_selector(text, "lacks its VM", std::string(text) + "(web)");
+    return bad_selector(text, "needs a VM in parentheses", std::string(text) + "(web)");
   }
   return Members{role->role, {}};
 }
@@ -155,7 +156,7 @@ Result<Nodes> resolve_role_of_vm(const Members& members, const Surroundings& aro
   const std::string& vm = members.names.front();
   if (!around.has_vm(vm)) {
     return Error{Code::kResourceNotFound,
-                 "There is no VM \"" + vm + "\", so " + to_text(members) + " hits nothing.",
+                 "There is no VM \"" + vm + "\", so " + to_text(members) + " matches no node.",
                  "List the VMs and name one."};
   }
   NodeId node = kNoNode;
@@ -165,8 +166,8 @@ Result<Nodes> resolve_role_of_vm(const Members& members, const Surroundings& aro
   if (node != kNoNode) return Nodes{node};
   const char* lacks = members.role == Role::kOwner ? " has no owner" : " is not being migrated";
   return Error{Code::kNotReady,
-               "VM \"" + vm + "\"" + lacks + " now, so " + to_text(members) + " hits nothing.",
-               "Wait until it is so, or name a node."};
+               "VM \"" + vm + "\"" + lacks + " now, so " + to_text(members) + " matches no node.",
+               "Try again later, or name a node."};
 }
 
 // `count` of them, drawn, in the order of their names.
@@ -211,7 +212,7 @@ Result<Nodes> resolve_members(const Members& members, const Surroundings& around
       return resolve_role_of_vm(members, around);
     case Role::kLeader:
       if (around.leader() != kNoNode) return Nodes{around.leader()};
-      return Error{Code::kNotReady, "There is no leader now, so \"leader\" hits nothing.",
+      return Error{Code::kNotReady, "There is no leader now, so \"leader\" matches no node.",
                    "Wait for the election, or name a node."};
     case Role::kAll:
       return known;
@@ -224,10 +225,10 @@ Result<Nodes> resolve_members(const Members& members, const Surroundings& around
   }
   Nodes drawn = draw(candidates, share(members.role, known.size()), random);
   if (!drawn.empty()) return drawn;
-  return Error{Code::kInvalidParameter,
-               "\"" + to_text(members) + "\" of " + std::to_string(known.size()) +
-                   " nodes is no node at all.",
-               "Name a node, or use a larger share."};
+  return Error{
+      Code::kInvalidParameter,
+      "\"" + to_text(members) + "\" of " + std::to_string(known.size()) + " nodes matches no node.",
+      "Name a node, or use a larger subset."};
 }
 
 bool is_share(Role role) {

@@ -46,7 +46,7 @@ Error unknown_action(std::string_view text, std::string_view word) {
     all += (all.empty() ? "" : ", ") + std::string(known.word);
   }
   const std::string near = nearest(word, words);
-  return bad_term(text, "does nothing we know",
+  return bad_term(text, "is not a known action",
                   near.empty() ? "Use one of " + all + "." : "Did you mean \"" + near + "\"?");
 }
 
@@ -66,7 +66,7 @@ std::optional<Error> take_modifier(std::string_view text, std::string_view& rest
   if (is_chance) {
     const Result<std::int64_t> chance = parse_per_mille(rest.substr(0, end + 1));
     if (!chance || chance.value() == 0) {
-      return bad_term(text, "has no chance from 0.1% to 100%", "Write it like 20%kill.");
+      return bad_term(text, "needs a probability from 0.1% to 100%", "Write it like 20%kill.");
     }
     term.per_mille = static_cast<std::uint32_t>(chance.value());
   } else {
@@ -86,14 +86,14 @@ std::optional<Error> take_argument(std::string_view text, Takes takes, std::stri
       return bad_term(text, "takes no argument", "Leave the parentheses out.");
     case Takes::kWord:
       if (!is_word(argument)) {
-        return bad_term(text, "lacks the word it returns", "Write it like return(NO_MEMORY).");
+        return bad_term(text, "needs the value to return", "Write it like return(NO_MEMORY).");
       }
       term.word = std::string(argument);
       return std::nullopt;
     case Takes::kDuration: {
       const Result<Duration> duration = parse_duration(argument);
       if (!duration || duration.value() == 0 || duration.value() > kLongest) {
-        return bad_term(text, "lacks its time, which is more than 0 and at most an hour",
+        return bad_term(text, "needs a duration greater than 0 and of at most an hour",
                         "Write it like delay(2s).");
       }
       term.duration = duration.value();
@@ -136,7 +136,7 @@ Result<std::vector<Term>> parse_terms(std::string_view text) {
     if (!term) return term.error();
     terms.push_back(term.take());
     if (terms.size() > kMostTerms) {
-      return bad_term(text, "is one too many of a chain", "Use at most 16 terms.");
+      return bad_term(text, "makes the chain too long", "Use at most 16 terms.");
     }
     if (arrow == std::string_view::npos) return terms;
     text.remove_prefix(arrow + 2);

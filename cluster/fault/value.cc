@@ -88,7 +88,7 @@ std::string exact_per_mille(std::int64_t per_mille) {
 
 Result<std::int64_t> parse_per_mille(std::string_view text) {
   const Error refused{Code::kInvalidParameter,
-                      "\"" + shortened(text) + "\" is not a share from 0% to 100%.",
+                      "\"" + shortened(text) + "\" is not a percentage from 0% to 100%.",
                       "Write it like 20% or 2.5%."};
   if (!text.ends_with('%')) return refused;
   text.remove_suffix(1);
@@ -111,7 +111,7 @@ Result<std::int64_t> parse_value(const Parameter& parameter, std::string_view te
   if (!value) {
     return Error{
         value.error().code,
-        "The parameter " + std::string(parameter.name) + " is wrong: " + value.error().message,
+        "The parameter " + std::string(parameter.name) + " is invalid: " + value.error().message,
         value.error().next};
   }
   if (value.value() >= parameter.minimum && value.value() <= parameter.maximum) return value;

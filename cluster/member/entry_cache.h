@@ -1,6 +1,8 @@
-// The entries that were looked at last, with their commands. An entry is read when it comes, at the
-// named points of faults and when it is applied: it is copied and parsed once for all of that, and
-// for all members that share the cache. Of one thread.
+// Caches recently used Raft log entries together with their parsed commands.
+//
+// A member inspects an entry when it arrives, at failpoints, and when it is applied. With this
+// cache the entry is copied and parsed once for all of those uses, and for all members that share
+// the cache. Not thread-safe.
 #pragma once
 
 #include <cstddef>
@@ -24,7 +26,7 @@ class EntryCache {
 
   explicit EntryCache(std::size_t entries = 256) : kept_(entries) {}
 
-  // Of an entry that is equal to this one. Valid until the next call.
+  // Returns the cached copy of this entry, adding it if needed. Valid until the next call.
   const Kept& keep(const pb::LogEntry& entry) {
     Kept& kept = kept_[entry.index() % kept_.size()];
     if (kept.entry != nullptr && is_same(*kept.entry, entry)) return kept;

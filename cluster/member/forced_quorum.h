@@ -1,13 +1,13 @@
-// Forced quorum: an administrator says that what one node has stored is the cluster from now on.
+// Forced quorum: an administrator makes one node's copy of the cluster database authoritative.
 //
-// It is done to the store before its member is made. A world
-//   1. asks force_refused(),
-//   2. raises the recovery epoch of the shared volume to next_recovery_epoch(), by
-//   compare-and-swap:
-//      no two forces have the same epoch, and whoever still runs a VM can write to it no more,
-//   3. writes what force_quorum() returns.
-// The node is then the only voter, in a term above all before. The others learn that their logs are
-// void, take a snapshot, start anew and get their votes back.
+// The node process or the simulation changes the database before it constructs the Member:
+//   1. It calls force_refused() to check that quorum may be forced.
+//   2. It raises the shared volume's recovery epoch to next_recovery_epoch() by compare-and-swap.
+//      This gives each forced quorum its own epoch, and fences nodes that still run a VM.
+//   3. It writes the batch that force_quorum() returns.
+//
+// The node is then the only voter, in a term higher than any before. The other nodes discard their
+// Raft logs, install a snapshot, restart, and regain their votes.
 #pragma once
 
 #include <cstdint>
@@ -20,7 +20,7 @@
 namespace failsim {
 
 std::optional<Error> force_refused(const MemberConfig& config, const Recovered& recovered);
-// The second step has failed.
+// Returns the error to report when step 2 fails.
 Error volume_not_raised(NodeId node);
 
 std::uint64_t next_recovery_epoch(const MemberConfig& config, const Recovered& recovered,

@@ -1,10 +1,12 @@
-// Replicas in one process that have applied the same entries from the first on: they have the same
-// state, so the first to come to an entry applies it, and the others take over what came of it.
+// Shares the work of applying Raft log entries among the replicas of one simulation.
 //
-// So a large virtual cluster takes the time and the memory of one state. A replica leaves for good
-// when its way parts from that of the others: it has another entry, takes a snapshot, ends, or lags
-// too far. From then on it applies by itself, as every replica of a node process does. Of one
-// thread, as a world is.
+// Replicas that have applied the same entries from the start have the same state. The first replica
+// to reach an entry applies it, and the others reuse the result, so a large simulated cluster needs
+// the time and memory of a single state.
+//
+// A replica leaves the lineage permanently if it sees a different entry, installs a snapshot,
+// stops, or lags too far behind. It then applies entries itself, as the replica of a real node
+// always does. Not thread-safe.
 #pragma once
 
 #include <cstddef>
@@ -47,10 +49,10 @@ class Lineage {
   // Every step that waits holds a state: a replica that lags further is left behind.
   static constexpr std::size_t kStepsKept = 1'024;
 
-  // Of all replicas of the world, those that have left too.
+  // The cache for all replicas of the simulation, including those that left the lineage.
   EntryCache& entries() { return entries_; }
 
-  // For a replica that is as it was born. Null when the others have begun without it.
+  // Adds a replica that has applied nothing yet. Returns null if the others have already started.
   std::shared_ptr<Inbox> join() {
     if (has_begun_) return nullptr;
     auto inbox = std::make_shared<Inbox>();
@@ -58,7 +60,8 @@ class Lineage {
     return inbox;
   }
 
-  // The replica of this inbox, which is empty, has taken the step first.
+  // Publishes a step to the other replicas. `first` is the empty inbox of the replica that applied
+  // it.
   void tell(const Inbox& first, const StepPtr& step) {
     has_begun_ = true;
     std::erase_if(inboxes_, [&](const std::weak_ptr<Inbox>& one) {

@@ -1,5 +1,5 @@
-// What follows from knowing which nodes do not reach each other: the set that stays together, and
-// the interfaces that are to blame.
+// Analyzes a partial partition. Given the pairs of nodes that cannot communicate, it finds the
+// largest fully connected set of nodes, and infers which network interfaces have failed.
 #pragma once
 
 #include <array>
@@ -12,24 +12,24 @@
 
 namespace failsim {
 
-// Pairs of which at least one does not hear the other.
+// The pairs of nodes in which at least one node misses the other's heartbeats.
 class Rifts {
  public:
-  // Among `nodes`; who stands first gives way first. `unheard_by` may name others, too.
+  // Nodes that come earlier in `nodes` are pruned first. `unheard_by` may also return other nodes.
   Rifts(std::vector<NodeId> nodes, const std::function<NodeSet(NodeId)>& unheard_by);
 
   NodeSet all() const { return all_; }
   NodeSet apart_from(NodeId node) const { return apart_[node]; }
 
-  // The largest set without a rift that `suffices`; empty if there is none. What is added to a set
-  // that suffices must not spoil it. The search is bounded: where more than a dozen nodes have
-  // rifts, a larger set may be overlooked.
+  // Returns the largest fully connected set for which `suffices` is true, or an empty set.
+  // `suffices` must stay true when nodes are added. The search is bounded: if more than a dozen
+  // nodes have broken links, it may miss a larger set.
   NodeSet largest_connected(const std::function<bool(NodeSet)>& suffices) const;
-  // Where these are the rifts of one network.
+  // Infers the interface states, if these are the broken links of a single network.
   pb::Network interfaces() const;
 
  private:
-  // Who has the most rifts within the set; kNoNode if it has none.
+  // Returns the node with the most broken links within the set, or kNoNode if there are none.
   NodeId most_apart(NodeSet set) const;
 
   std::vector<NodeId> nodes_;

@@ -1,4 +1,5 @@
-// Who votes, who is there, and what the loss of each would do, as one node sees it.
+// One node's view of quorum: which members vote, which are reachable, and whether quorum would
+// survive the loss of each. `failsim quorum show` and `failsim explain quorum` report it.
 #pragma once
 
 #include <cstddef>
@@ -28,7 +29,7 @@ struct QuorumView {
   bool is_settled = false;  // no vote is about to change
   std::vector<Seat> seats;  // the nodes, then the witness
 
-  // What keeps the node that looks from forming a cluster, whatever votes are there.
+  // Conditions that stop this node from forming a cluster, regardless of the votes.
   bool is_prevented = false;
   Term lacks_term = 0;  // of an entry that the file share witness has acknowledged
   Index lacks_index = 0;
@@ -38,7 +39,7 @@ struct QuorumView {
   std::size_t may_fail() const { return has_votes() ? present - needed : 0; }
 };
 
-// `hears`: whether the node that looks is in contact with this member.
+// `hears` returns true if this node can reach the given member.
 QuorumView quorum_view(const ClusterState& state, const std::function<bool(NodeId)>& hears);
 
 }  // namespace failsim

@@ -120,7 +120,7 @@ void HandoverTrace::take(const std::string& vm, Followed& followed, const Action
 void HandoverTrace::expect_trace(const std::string& vm, bool runs) {
   const auto found = vms_.find(vm);
   if (found == vms_.end() || found->second.steps == 0) {
-    findings_.add("handover", "VM " + vm + " has an empty trace: nobody watched its ownership");
+    findings_.add("handover", "VM " + vm + " has an empty trace: no ownership change was observed");
   } else if (runs && !found->second.has_executed) {
     findings_.add("handover", "VM " + vm + " runs and its trace does not say since when");
   }

@@ -1,4 +1,4 @@
-// The words in which property_rows.h writes its rows: each makes a PropertySpec, or amends one.
+// Constexpr helpers for property_rows.h. Each one builds a PropertySpec or modifies one.
 #pragma once
 
 #include <cstdint>

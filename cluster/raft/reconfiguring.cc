@@ -1,7 +1,8 @@
-// Members that come and go, and votes that are given and taken: one step an entry.
+// Raft membership changes. Each log entry adds or removes one member, or grants or revokes one
+// vote.
 //
-// A configuration is in force from the moment its entry is in the log, and is looked up there: a
-// truncation takes it back.
+// A configuration takes effect as soon as its entry is appended. It is always read from the log, so
+// truncating the entry reverts the change.
 #include <algorithm>
 #include <cassert>
 #include <utility>

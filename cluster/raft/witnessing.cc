@@ -1,9 +1,9 @@
-// The file share witness: it votes like a follower that has the log up to some entry, and keeps
-// only the term and index of that entry.
+// The file share witness. It stores only the term and index of one log entry, and votes like a
+// follower whose log ends with that entry.
 //
-// It refuses every candidate that lacks the entry. So it is told of one only when the nodes alone
-// are no quorum, and only once a node that votes has synced it: otherwise the death of the leader
-// would often leave nobody that the witness may vote for.
+// The witness rejects every candidate that lacks the entry. The leader therefore sends it an entry
+// only when the nodes alone do not form a quorum, and only after a voting node has synced that
+// entry. Otherwise a leader failure would often leave no candidate that the witness could vote for.
 #include <algorithm>
 #include <utility>
 

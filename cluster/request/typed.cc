@@ -24,14 +24,14 @@ Result<std::uint64_t> position_of(const std::vector<std::string>& choices,
   const auto found = std::find(choices.begin(), choices.end(), text);
   if (found != choices.end()) return static_cast<std::uint64_t>(found - choices.begin());
   const std::vector<std::string_view> known(choices.begin(), choices.end());
-  return invalid("\"" + shortened(text) + "\" is not possible.",
+  return invalid("\"" + shortened(text) + "\" is not a valid choice.",
                  did_you_mean(text, known, "Give one of: " + list_of(known) + "."));
 }
 
 Result<std::uint64_t> at_least(std::uint64_t least, const Result<std::uint64_t>& number,
                                std::string (*shown)(std::uint64_t)) {
   if (!number || number.value() >= least) return number;
-  return invalid(shown(number.value()) + " is too little.", "Give at least " + shown(least) + ".");
+  return invalid(shown(number.value()) + " is too small.", "Give at least " + shown(least) + ".");
 }
 
 Result<TaskId> task_of(const std::string& word, const Names& names) {
@@ -39,8 +39,8 @@ Result<TaskId> task_of(const std::string& word, const Names& names) {
     return names.newest_job(word.substr(4, word.size() - 5));
   }
   if (auto number = parse_count(word, 1, kAny)) return number;
-  return invalid("\"" + shortened(word) + "\" is neither the number of a task nor job(VM).",
-                 "Write job(web) for the newest migration of web.");
+  return invalid("\"" + shortened(word) + "\" is neither a task ID nor job(VM).",
+                 "Write job(web) for the latest migration of web.");
 }
 
 bool is_small_number(const std::string& text) {
@@ -57,7 +57,7 @@ Result<std::uint64_t> number_of(const Argument& argument, std::string text) {
   switch (argument.said.takes()) {
     case pb::TAKES_SIZE:
       if (argument.said.wants_unit() && is_small_number(text)) {
-        return invalid("\"" + text + "\" without a unit is so many bytes.",
+        return invalid("\"" + text + "\" has no unit, so it would mean bytes.",
                        "Did you mean " + text + "MiB?");
       }
       return at_least(least, parse_size(text), exact_size);

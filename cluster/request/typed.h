@@ -1,4 +1,5 @@
-// A request as it is typed, and back.
+// Converts between a pb::Request and its command-line form, such as "migrate web --to node-2". The
+// command line and scenarios share this conversion, so they accept the same arguments.
 #pragma once
 
 #include <functional>

@@ -1,4 +1,5 @@
-// The values of a request's fields, whichever they are.
+// Reads and writes the fields of a pb::Request by reflection, for code that handles every kind of
+// request in the same way.
 #pragma once
 
 #include <cstdint>
@@ -25,8 +26,7 @@ std::string node_in(const pb::Request& request, const Field& field);
 std::optional<Error> set_node(pb::Request& request, const Field& field, NodeId node,
                               const std::string& name);
 
-// To be called when all else is set: the working set of a VM is no larger than its memory, unless
-// somebody asked for it.
+// Call this after all fields are set. It caps a VM's default working set at its memory size.
 void settle(pb::Request& request, bool is_working_set_given);
 
 }  // namespace failsim::request

@@ -1,4 +1,5 @@
-// What a saved state is made for: it is restored on no other kind of virtual machine.
+// The VM properties that a saved state depends on. A saved state can be restored only on a VM with
+// the same values.
 #pragma once
 
 #include <cstdint>

@@ -1,6 +1,8 @@
-// The file of a saved VM: a head that says for which machine it is, with a checksum, and the state
-// of the guest. That has the write count of every page, from which the page is made again, bit for
-// bit.
+// Encodes and decodes the file of a saved VM.
+//
+// The file has a header with the MachineKind and a checksum, followed by the guest state. The guest
+// state contains the write count of every page, from which the page's contents are regenerated
+// exactly.
 #pragma once
 
 #include <cstdint>

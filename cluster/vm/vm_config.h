@@ -1,4 +1,4 @@
-// What the configuration of a VM has to keep.
+// Validates the configuration of a VM: its memory size, working set and dirty rate.
 #pragma once
 
 #include <cstdint>

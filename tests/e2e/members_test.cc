@@ -80,7 +80,8 @@ TEST_F(Membership, TheWitnessNamesTheEntryThatANodeLacks) {
   ASSERT_EQ(run("node kill node-1").exit, 0);
   ASSERT_EQ(run("node start node-2").exit, 0);
   EXPECT_TRUE(comes_true([&] {
-    return run_text("explain quorum").out.find("node-2 has an old database") != std::string::npos;
+    return run_text("explain quorum").out.find("node-2 has an outdated cluster database") !=
+           std::string::npos;
   }));
   ASSERT_EQ(run("node start node-1").exit, 0);
   ASSERT_TRUE(comes_to_votes(3));

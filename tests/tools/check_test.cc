@@ -35,7 +35,7 @@ TEST_F(CheckTest, ShowsHowOftenEachRuleWasPutToTheTest) {
   std::string last = check.out.substr(0, check.out.size() - 1);
   last = last.substr(last.rfind('\n') + 1);
   EXPECT_EQ(check.exit == 3, last.starts_with("inconclusive: ")) << last;
-  EXPECT_EQ(check.exit == 3, last.find(" never put to the test; ") != std::string::npos) << last;
+  EXPECT_EQ(check.exit == 3, last.find(" never exercised; ") != std::string::npos) << last;
   EXPECT_EQ(check.exit == 0, last.starts_with("pass: ")) << last;
   EXPECT_TRUE(check.exit == 0 || check.exit == 3) << check.err;
   EXPECT_NE(check.out.find("S12"), std::string::npos) << check.out;
@@ -49,7 +49,7 @@ TEST_F(CheckTest, FindsAPlantedFactAndSaysThatTheRunDidNot) {
   const Outcome check = failsim({"check", history().string()});
   EXPECT_EQ(check.exit, 1);
   EXPECT_NE(check.out.find("S10 at 60.000 s"), std::string::npos) << check.out;
-  EXPECT_NE(check.err.find("The run itself had found 0"), std::string::npos) << check.err;
+  EXPECT_NE(check.err.find("The original run found 0"), std::string::npos) << check.err;
 }
 
 TEST_F(CheckTest, TheLastLineSaysWhyARunIsInconclusive) {

@@ -9,6 +9,7 @@
 #include "tests/tools/program.h"
 #include "tools/client/files.h"
 #include "tools/client/json.h"
+#include "tools/failsim/command_groups.h"
 #include "tools/failsim/exit_codes.h"
 
 namespace failsim::cli {
@@ -64,6 +65,32 @@ TEST_F(CommandLineTest, HelpStartsWithExamplesAndSucceeds) {
   EXPECT_EQ(run("--version").out, "failsim 0.1.0\n");
 }
 
+TEST(CommandGroups, ContainEveryCommandExactlyOnce) {
+  std::set<std::string> declared = {"help"};
+  for (const Verb& verb : all_verbs()) declared.insert(split(verb.path).front());
+  std::set<std::string> grouped;
+  for (const CommandGroup& group : command_groups()) {
+    for (const std::string& command : group.commands) {
+      EXPECT_TRUE(grouped.insert(command).second) << command;
+    }
+  }
+  EXPECT_EQ(grouped, declared);
+}
+
+TEST_F(CommandLineTest, HelpListsTheCommandsInTheirGroups) {
+  const std::string help = run("--help").out;
+  std::size_t at = 0;
+  for (const CommandGroup& group : command_groups()) {
+    at = help.find("\n" + group.title + ":\n", at);
+    ASSERT_NE(at, std::string::npos) << group.title << "\n" << help;
+    for (const std::string& command : group.commands) {
+      at = help.find("\n  " + command + " ", at);
+      ASSERT_NE(at, std::string::npos) << command << "\n" << help;
+    }
+  }
+  EXPECT_NE(run("vm --help").out.find("\nSubcommands:\n  create "), std::string::npos);
+}
+
 TEST_F(CommandLineTest, HelpIsAVerbToo) {
   EXPECT_EQ(run("help").out, run("--help").out);
   EXPECT_EQ(run("help vm create").out, run("vm create --help").out);
@@ -109,7 +136,7 @@ TEST_F(CommandLineTest, AMistypedVerbOrOptionIsToldTheNearestOne) {
 }
 
 TEST_F(CommandLineTest, MissingAndSuperfluousWordsAreUsageErrors) {
-  expect_refused("vm", 64, "needs a verb");
+  expect_refused("vm", 64, "needs a subcommand");
   expect_refused("vm create", 64, "needs NAME");
   expect_refused("migrate", 64, "needs VM");
   expect_refused("migrate cancel", 64, "needs VM");

@@ -25,10 +25,10 @@ TEST(GroupStory, TellsOfTheVmAndOfTheNodeItIsOn) {
   std::string told;
   for (const StoryLine& line : story_of("web", events)) told += line.time + " " + line.text + "\n";
   EXPECT_EQ(told,
-            "1 It was created on node-1.\n"
-            "4 Its node node-1 is Down: its process is dead.\n"
-            "5 It was started anew from node-1 to node-3: its owner is gone.\n"
-            "7 It runs on node-3.\n");
+            "1 The group was created on node-1.\n"
+            "4 Owner node node-1 is Down: its process is dead.\n"
+            "5 The group was restarted from node-1 to node-3: its owner is gone.\n"
+            "7 The VM is running on node-3.\n");
 }
 
 }  // namespace

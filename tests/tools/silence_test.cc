@@ -60,22 +60,20 @@ TEST_F(Silence, OfNodesThatAreBusyAsksForPatience) {
   EXPECT_EQ(error.code, Code::kTimeout);
   EXPECT_EQ(
       error.message,
-      "No node of cluster lab answered within 2 s: node-1, node-2 and node-3 run and have not "
-      "answered.");
-  EXPECT_EQ(error.next,
-            "Wait longer with --time-limit, or see what the nodes say with: failsim logs");
+      "No node of cluster lab answered within 2 s: node-1, node-2 and node-3 are running but have "
+      "not responded.");
+  EXPECT_EQ(error.next, "Wait longer with --time-limit, or read the node logs with: failsim logs");
 }
 
 TEST_F(Silence, OfAFrozenMajorityNamesItAndHowItGoesOn) {
   let_stand_still("node-1");
   let_stand_still("node-3");
   const Error error = silence();
-  EXPECT_EQ(
-      error.message,
-      "No node of cluster lab answered within 2 s: node-1 and node-3 stand still, node-2 runs "
-      "and has not answered.");
+  EXPECT_EQ(error.message,
+            "No node of cluster lab answered within 2 s: node-1 and node-3 are frozen, node-2 is "
+            "running but has not responded.");
   EXPECT_EQ(error.next,
-            "Continue them with: failsim fault heal --all, or where no fault stopped them with: "
+            "Resume them with: failsim fault heal --all, or, if no fault froze them, with: "
             "kill -CONT " +
                 id_of("node-1") + " " + id_of("node-3"));
 }
@@ -85,8 +83,9 @@ TEST_F(Silence, OfAWriteLeavesOpenWhatBecomesOfIt) {
   end(running_.children.back());
   EXPECT_EQ(
       silence(true).message,
-      "No node of cluster lab answered within 2 s, so it is not known whether this is carried "
-      "out: node-2 stands still, node-3 does not run, node-1 runs and has not answered.");
+      "No node of cluster lab answered within 2 s, so it is not known whether the request was "
+      "performed: node-2 is frozen, node-3 is not running, node-1 is running but has not "
+      "responded.");
 }
 
 }  // namespace

@@ -25,20 +25,20 @@ TEST(VmTable, TellsHowFarAMigrationIs) {
 TEST(VmTable, TellsThatAGuestStandsStill) {
   json::object frozen = vm(0, "No Migration");
   frozen["guest"] = {{"counter", 7}, {"executing", false}};
-  EXPECT_EQ(vm_phrase(frozen), "web Running, stands still on node-1");
+  EXPECT_EQ(vm_phrase(frozen), "web Running, frozen on node-1");
 }
 
 TEST(VmTable, TellsThatItsNodeIsSilent) {
   json::object silent = vm(0, "No Migration");
   silent["guest"] = nullptr;
-  EXPECT_EQ(vm_phrase(silent), "web Running, does not answer on node-1");
+  EXPECT_EQ(vm_phrase(silent), "web Running, not responding on node-1");
 }
 
 TEST(VmTable, TellsWhyAVmIsOff) {
   json::object off = vm(0, "No Migration");
   off["state"] = {{"value", 1}, {"name", "Turned Off"}};
   off["waits_for_room"] = true;
-  EXPECT_EQ(vm_phrase(off), "web Turned Off, waits for room on node-1");
+  EXPECT_EQ(vm_phrase(off), "web Turned Off, waiting for memory on node-1");
 }
 
 TEST(VmTable, TellsHowTheNewestEndedIfNotWell) {

@@ -29,15 +29,15 @@ Failure failure_of(const HttpAnswer& answer) {
   if (error.code == Code::kOk) {
     error = {Code::kInvalidData,
              "A node answered with HTTP status " + std::to_string(answer.status) +
-                 " and nothing this command understands.",
+                 " and a body that this command cannot parse.",
              "Check that failsim and failsim-node are of the same version."};
   }
   return {error, exit_code(error.code)};
 }
 
 std::string asked_again(const std::string& request_id) {
-  return "The same command with --request-id " + request_id +
-         " asks again, and it is done only once.";
+  return "Repeat the command with --request-id " + request_id +
+         " to retry it; the cluster performs it only once.";
 }
 
 }  // namespace
@@ -67,8 +67,8 @@ void Client::set_request_id(const std::string& id) {
   const auto number = parse_count(colon == std::string::npos ? "" : id.substr(colon + 1), 1,
                                   std::uint64_t{1} << 62);
   if (!number || colon == 0) {
-    fail_usage("\"" + shortened(id) + "\" is not the id of a request.",
-               "Give the one that was told, for example 00c0ffee:1.");
+    fail_usage("\"" + shortened(id) + "\" is not a request ID.",
+               "Give the ID that the failed command printed, for example 00c0ffee:1.");
   }
   client_id_ = id.substr(0, colon);
   sequence_ = number.value() - 1;
@@ -139,8 +139,8 @@ json::value Client::call(HttpRequest request, Milliseconds wait) {
     const bool may_be_done = is_taken && !request.request_id.empty();
     if (round.no_quorum && !round.election && may_be_done) {
       fail(Code::kTimeout,
-           "A node took the request and did not answer, and the others have no quorum: it is not "
-           "known whether this is carried out.",
+           "A node accepted the request but did not respond, and the other nodes have no quorum. "
+           "It is not known whether the request was performed.",
            asked_again(request.request_id));
     }
     if (round.no_quorum && !round.election) throw *round.no_quorum;

@@ -1,5 +1,5 @@
-// What the nodes say of the cluster, put together: each is asked, and what the majority knows
-// counts.
+// Builds the cluster status that the command line shows. It queries every node and prefers the view
+// of a node that has quorum, so the result is useful during a partition too.
 #pragma once
 
 #include <string>
@@ -27,13 +27,13 @@ std::vector<json::object> seats_in(const json::object& quorum);
 // "3 of 3 votes are present, and 2 are needed: one more may fail."
 std::string sum_of_votes(const json::object& quorum);
 
-// Whether the node, as an answer has it, is in quarantine: it runs, and may not join.
+// Returns true if the node, as the API reports it, is running but quarantined.
 bool is_kept_out(const json::object& node);
 
-// What people are told a node is: "Up", or "Isolated" of one that is Down and left alone.
+// Returns the state to display, such as "Up", or "Isolated" for an isolated node that is Down.
 std::string told_state(const json::object& node);
 
-// The same judgement of the states in a list of nodes, which gets their process ids.
+// Corrects the states in a list of nodes as cluster_view() does, and adds their process IDs.
 void judge_nodes(const ClusterDirectory& directory, bool has_quorum, json::value& nodes);
 
 }  // namespace failsim::cli

@@ -40,7 +40,7 @@ void ClusterDirectory::refuse_others() const {
   struct stat found = {};
   if (::stat(path_.c_str(), &found) != 0 || found.st_uid == ::geteuid()) return;
   fail(Code::kAccessDenied, "The directory " + path_.string() + " belongs to another user.",
-       "Ask as that user, or choose a directory of your own with --dir.");
+       "Run the command as that user, or choose your own directory with --dir.");
 }
 
 std::optional<ClusterDescription> ClusterDirectory::description() const {

@@ -34,14 +34,14 @@ void write_all(int file, std::string_view content, const fs::path& path) {
 std::optional<std::string> strangeness_of(const fs::path& path) {
   struct stat found = {};
   if (::lstat(path.c_str(), &found) != 0) return std::nullopt;
-  if (S_ISLNK(found.st_mode)) return "is a link";
+  if (S_ISLNK(found.st_mode)) return "is a symbolic link";
   if (found.st_uid != ::geteuid()) return "belongs to another user";
   return std::nullopt;
 }
 
 [[noreturn]] void refuse_strange(const fs::path& path, const std::string& strange) {
-  fail(Code::kAccessDenied, path.string() + " " + strange + ", and is not used.",
-       "See who has put it there, and remove it; or choose another directory with --dir.");
+  fail(Code::kAccessDenied, path.string() + " " + strange + ", so failsim does not use it.",
+       "Find out who created it and remove it, or choose another directory with --dir.");
 }
 
 }  // namespace
@@ -87,7 +87,7 @@ void replace_file(const fs::path& path, std::string_view content) {
 
 void claim_directory(const fs::path& path) {
   if (::chmod(path.c_str(), 0700) != 0) {
-    fail_errno("Closing " + path.string() + " to other users failed", "Choose another one.");
+    fail_errno("Restricting " + path.string() + " to its owner failed", "Choose another one.");
   }
   std::error_code error;
   for (fs::recursive_directory_iterator entry(path, error), end; !error && entry != end;
@@ -123,7 +123,7 @@ void make_directories(const fs::path& path) {
   make_directories(path.parent_path());
   if (::mkdir(path.c_str(), 0700) != 0 && errno != EEXIST) {
     fail_errno("Creating the directory " + path.string() + " failed",
-               "Choose a directory that you may write.");
+               "Choose a writable directory.");
   }
   if (!fs::is_directory(path)) {
     errno = ENOTDIR;

@@ -27,7 +27,7 @@ constexpr milliseconds kDrainPoll{1'000};
 [[noreturn]] void ended_at_once(const ClusterDirectory& directory, std::uint32_t node) {
   const std::string name = node_name(node);
   fail(Code::kNodeNotAvailable,
-       name + " ended as soon as it was started: " + last_line(directory.node_log(node)),
+       name + " exited immediately after it was started: " + last_line(directory.node_log(node)),
        "Read its log with: failsim logs " + name);
 }
 
@@ -109,7 +109,7 @@ std::uint32_t node_number(const ClusterDirectory& directory, const std::string& 
   }
   if (number != kNoNode && directory.is_evicted(number)) {
     fail(Code::kNodeNotFound, name + " was evicted from cluster " + description.name + ".",
-         "'failsim node add' makes a new node.");
+         "'failsim node add' adds a new node.");
   }
   fail(Code::kNodeNotFound,
        "Cluster " + description.name + " has no node \"" + shortened(name) + "\".",
@@ -150,7 +150,7 @@ void wait_until_counted(Client& client, const std::string& member) {
     return flag_in(seat_of(quorum, member), "is_present") && flag_in(quorum, "is_settled");
   };
   if (comes_true(client.limit(), is_counted)) return;
-  fail(Code::kTimeout, member + " is a member and runs, and the votes have not followed yet.",
+  fail(Code::kTimeout, member + " is a running member, but the votes have not been adjusted yet.",
        "See what is missing: failsim explain quorum");
 }
 
@@ -166,10 +166,11 @@ std::string drain_for_stop(Client& client, const std::string& node, milliseconds
     while (steady_clock::now() < deadline) {
       const json::value found = patient_poll(client, task, kDrainPoll);
       if (!flag_in(found.as_object(), "is_complete")) continue;
-      if (!wait_for_votes(client)) return "There was no more time to hand its vote over.";
+      if (!wait_for_votes(client))
+        return "The time limit expired before the node's vote was transferred.";
       return text_in(object_in(found.as_object(), "error"), "message");
     }
-    return "There was no more time to move its VMs away (ShutdownTimeoutInMinutes).";
+    return "The time limit expired before the node was drained (ShutdownTimeoutInMinutes).";
   } catch (const Failure& failure) {
     return failure.error.message;
   }
@@ -178,15 +179,15 @@ std::string drain_for_stop(Client& client, const std::string& node, milliseconds
 pid_t end_node(const ClusterDirectory& directory, const std::string& name, int signal) {
   const std::optional<ProcessMark> process = process_of_node(directory, name);
   if (!process || !send_signal(*process, signal)) {
-    fail(Code::kNodeDown, name + " is not running, so there is no process to end.",
+    fail(Code::kNodeDown, name + " is not running, so there is no process to stop.",
          "Start it with: failsim node start " + name);
   }
   if (signal != SIGKILL) send_signal(*process, SIGCONT);  // a stopped one would not notice
   if (wait_until_gone(*process, kEndLimit)) return process->pid;
   fail(Code::kTimeout,
-       name + " (process " + std::to_string(process->pid) + ") did not end within " +
+       name + " (process " + std::to_string(process->pid) + ") did not exit within " +
            show_duration_ms(static_cast<std::uint64_t>(kEndLimit.count())) + ".",
-       "End it with: failsim node kill " + name);
+       "Kill it with: failsim node kill " + name);
 }
 
 void check_node_directory(const ClusterDirectory& directory, std::uint32_t node) {
@@ -195,8 +196,9 @@ void check_node_directory(const ClusterDirectory& directory, std::uint32_t node)
   const std::string name = node_name(node);
   fail(Code::kNodeNotAvailable,
        "The directory of " + name + ", " + directory.node(node).string() +
-           ", is gone, and with it what " + name + " had promised to keep.",
-       "Put it back from a copy, or replace the node: " +
+           ", is missing. It contained the copy of the cluster database that " + name +
+           " needs to rejoin.",
+       "Restore the directory from a copy, or replace the node: " +
            (directory.supervised() ? "" : "'failsim up --without " + name + "', ") +
            "'failsim node evict " + name + "', then 'failsim node add'.");
 }
@@ -206,7 +208,7 @@ pid_t start_node(const ClusterDirectory& directory, const ClusterDescription& de
   const std::string name = node_name(node);
   if (!directory.supervised()) {
     fail(Code::kConnectionRefused,
-         "Cluster " + description.name + " is not running, so " + name + " is not started.",
+         "Cluster " + description.name + " is not running, so " + name + " cannot be started.",
          "Start the whole cluster with: failsim up --detach --dir " +
              shell_word(directory.path().string()));
   }
@@ -225,7 +227,7 @@ pid_t start_node(const ClusterDirectory& directory, const ClusterDescription& de
   };
   if (comes_true(limit, answers)) return process->pid;
   fail(Code::kTimeout,
-       name + " was started, but its interface did not answer within " +
+       name + " was started, but its HTTP API did not respond within " +
            show_duration_ms(static_cast<std::uint64_t>(limit.count())) + ".",
        "Read its log with: failsim logs " + name);
 }
@@ -236,7 +238,7 @@ void wait_until_led(Client& client, NodeId node) {
     return status && flag_in(*status, "quorum");
   };
   if (comes_true(client.limit(), is_led)) return;
-  fail(Code::kTimeout, node_name(node) + " runs, and has no leader yet.",
+  fail(Code::kTimeout, node_name(node) + " is running but has no leader yet.",
        "Read its log with: failsim logs " + node_name(node));
 }
 
@@ -247,16 +249,16 @@ void wait_until_up(Client& client, const std::string& node) {
     }
     if (!flag_in(cluster_view(client), "quorum") || is_up(client, node)) return true;
     if (is_kept_out(row_of_node(client, node))) {
-      fail(Code::kNodeNotAvailable, node + " runs, and may not join: it is in quarantine.",
-           "'failsim node clear-quarantine " + node + "' lets it.");
+      fail(Code::kNodeNotAvailable, node + " is running but cannot join: it is in quarantine.",
+           "'failsim node clear-quarantine " + node + "' clears the quarantine.");
     }
     return false;
   };
   if (comes_true(client.limit(), has_joined)) return;
   fail(Code::kTimeout,
-       node + " runs, and the cluster does not have it for Up after " +
+       node + " is running, but the cluster still does not report it as Up after " +
            show_duration_ms(static_cast<std::uint64_t>(client.limit().count())) + ".",
-       "See what keeps them apart: failsim fault list, failsim logs " + node);
+       "Look for the cause with: failsim fault list, failsim logs " + node);
 }
 
 }  // namespace failsim::cli

@@ -1,4 +1,5 @@
-// The nodes of a cluster as processes, whether or not the cluster can say anything about them.
+// Starts, stops and waits for the node processes of a local cluster. Commands such as `failsim node
+// start` use these functions; starting and stopping a process works without quorum.
 #pragma once
 
 #include <chrono>
@@ -16,13 +17,13 @@ class Client;  // tools/client/client.h
 
 inline constexpr std::chrono::hours kAsLongAsItTakes(24);
 
-// Asks again and again; false if the limit is over first.
+// Polls the condition until it is true. Returns false if the time limit expires first.
 bool comes_true(std::chrono::milliseconds limit, const std::function<bool()>& condition);
 
 // A property of the cluster that is a number.
 std::uint64_t cluster_setting(Client& client, const std::string& name);
 
-// Whether the quorum would end if this member were stopped.
+// Returns true if stopping this member would lose quorum.
 bool is_needed_for_quorum(Client& client, const std::string& member);
 
 // The number of "node-K" or of the witness; a Failure (105) if the cluster has no such member.
@@ -38,9 +39,8 @@ void check_node_directory(const ClusterDirectory& directory, std::uint32_t node)
 std::optional<ProcessMark> process_of_node(const ClusterDirectory& directory,
                                            const std::string& name);
 
-// Moves the VMs of a node that is about to stop away, if DrainOnShutdown says so and a quorum can
-// do it, for as long as ShutdownTimeoutInMinutes and the limit allow. Why some are left, or
-// nothing.
+// Drains a node that is about to stop, if DrainOnShutdown is set and there is quorum. It waits no
+// longer than ShutdownTimeoutInMinutes or `limit`. Returns why VMs remain, or an empty string.
 std::string drain_for_stop(Client& client, const std::string& node,
                            std::chrono::milliseconds limit);
 
@@ -52,7 +52,7 @@ pid_t end_node(const ClusterDirectory& directory, const std::string& name, int s
 // the client's limit is over first.
 bool wait_for_votes(Client& client);
 
-// Returns when the member is heard and has the vote that it is to have; a Failure if not in time.
+// Waits until the member is reachable and has its intended vote. Throws a Failure on timeout.
 void wait_until_counted(Client& client, const std::string& member);
 
 enum class Start {

@@ -1,4 +1,4 @@
-// The requests that cluster/request/form.h declares, as calls of a node's interface.
+// Translates a request that cluster/request/form.h declares into a call of the HTTP API.
 #pragma once
 
 #include <string>

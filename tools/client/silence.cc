@@ -51,20 +51,21 @@ Error silence_of(const ClusterDirectory& directory, const ClusterDescription& de
                  std::chrono::milliseconds limit, bool may_be_carried_out) {
   const Processes processes = processes_of(directory);
   std::string why;
-  add(why, processes.standing_still, " stands still", " stand still");
-  add(why, processes.absent, " does not run", " do not run");
-  add(why, processes.running, " runs and has not answered", " run and have not answered");
+  add(why, processes.standing_still, " is frozen", " are frozen");
+  add(why, processes.absent, " is not running", " are not running");
+  add(why, processes.running, " is running but has not responded",
+      " are running but have not responded");
   const bool any_stands_still = !processes.standing_still.empty();
-  return {Code::kTimeout,
-          "No node of cluster " + description.name + " answered within " +
-              show_duration_ms(static_cast<std::uint64_t>(limit.count())) +
-              (may_be_carried_out ? ", so it is not known whether this is carried out: " : ": ") +
-              why + ".",
-          any_stands_still ? "Continue them with: failsim fault heal --all, or where no fault "
-                             "stopped them with: kill -CONT" +
-                                 processes.ids_of_standing
-                           : "Wait longer with --time-limit, or see what the nodes say with: "
-                             "failsim logs"};
+  return {
+      Code::kTimeout,
+      "No node of cluster " + description.name + " answered within " +
+          show_duration_ms(static_cast<std::uint64_t>(limit.count())) +
+          (may_be_carried_out ? ", so it is not known whether the request was performed: " : ": ") +
+          why + ".",
+      any_stands_still ? "Resume them with: failsim fault heal --all, or, if no fault froze them, "
+                         "with: kill -CONT" +
+                             processes.ids_of_standing
+                       : "Wait longer with --time-limit, or read the node logs with: failsim logs"};
 }
 
 }  // namespace failsim::cli

@@ -51,8 +51,7 @@ constexpr std::string_view kYellow = "\x1b[33m";
 
 constexpr std::string_view kGood[] = {"Up", "Running", "Success", "Completed"};
 constexpr std::string_view kAtRest[] = {"-", "", "TurnedOff", "Saved", "Canceled", "No Migration"};
-constexpr std::string_view kBad[] = {"Down",  "Fail",         "Exception",
-                                     "Error", "stands still", "Killed"};
+constexpr std::string_view kBad[] = {"Down", "Fail", "Exception", "Error", "frozen", "Killed"};
 
 bool tells_state(std::string_view heading) {
   return heading.find("STATE") != std::string_view::npos || heading == "MIGRATION" ||

@@ -1,4 +1,4 @@
-// Columns of text under their headings, as wide as a terminal shows them.
+// Formats tables and wraps text to fit the width of a terminal.
 #pragma once
 
 #include <cstddef>

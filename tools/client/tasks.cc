@@ -26,7 +26,7 @@ constexpr std::uint64_t kVmRunning = 5;
 
 json::object as_object(json::value value) {
   if (value.is_object()) return std::move(value.get_object());
-  fail(Code::kInvalidData, "A node gave another kind of answer than was asked for.",
+  fail(Code::kInvalidData, "A node returned an unexpected kind of response.",
        "Use failsim and failsim-node of the same version.");
 }
 
@@ -54,7 +54,7 @@ json::object wait_for_digest(Client& client, const std::string& vm, std::uint64_
     if (steady_clock::now() >= deadline) {
       fail(Code::kTimeout,
            vm + " moved to " + text_in(migration, "to") +
-               ", but the check of its pages there has not answered.",
+               ", but the verification of its pages has not finished.",
            "See it later with: failsim migrate show " + shell_word(vm));
     }
     std::this_thread::sleep_for(milliseconds(20));
@@ -118,7 +118,8 @@ json::object wait_for_task(Client& client, std::uint64_t id) {
 json::object follow_task(Client& client, std::uint64_t id, Progress& progress) {
   const std::string target = "/v1/tasks/" + std::to_string(id);
   set_interrupt_note("Task " + std::to_string(id) +
-                     " goes on; wait for it with: failsim task wait " + std::to_string(id) + "\n");
+                     " continues; wait for it with: failsim task wait " + std::to_string(id) +
+                     "\n");
   while (true) {
     const milliseconds wait = progress.on_terminal() ? kLineWait : kLongWait;
     json::object task = as_object(patient_poll(client, target, wait));
@@ -166,8 +167,7 @@ json::object migration_of_job(Client& client, const std::string& vm, std::uint64
       }
     }
   }
-  fail(Code::kNotFound,
-       "The migration with job " + std::to_string(job) + " is no longer remembered.",
+  fail(Code::kNotFound, "The migration with job " + std::to_string(job) + " is no longer retained.",
        "List the migrations: failsim migrate list");
 }
 
@@ -190,8 +190,8 @@ void PhaseLines::print(const json::object& event) {
     progress_.phase(vm + ": Not converging: " + text_in(event, "detail"));
   }
   if (is_event(kind, "post-copy")) {
-    progress_.phase(vm + ": Post-copy: it goes on at its target, and " +
-                    show_size(number_in(event, "missing_bytes")) + " follow");
+    progress_.phase(vm + ": Post-copy: the VM is running on the target, with " +
+                    show_size(number_in(event, "missing_bytes")) + " still to copy");
   }
   if (is_event(kind, "queued")) progress_.phase(text_in(event, "detail"));
   if (is_event(kind, "job-state")) progress_.phase(vm + ": job " + enum_name_in(event, "to"));
@@ -208,13 +208,13 @@ std::string throttle_text(const json::object& migration) {
 std::string expectation_text(const json::object& migration) {
   const std::uint64_t total = number_in(migration, "expected_total_ms");
   if (total == 0) return "";
-  return ", about " + show_duration_ms(total) + " in all with " +
+  return ", about " + show_duration_ms(total) + " in total with " +
          show_duration_ms(number_in(migration, "expected_downtime_ms")) + " of downtime";
 }
 
 std::string progress_line(const json::object& migration) {
   const std::string state = enum_name_in(migration, "job_state");
-  if (state == "New") return text_in(migration, "vm") + ": waits for its turn";
+  if (state == "New") return text_in(migration, "vm") + ": queued";
   const bool stands_still = state == "Suspended" || state == "Service";
   return (stands_still ? "(" + state + ") " : "") + text_in(migration, "vm") + ": " +
          enum_name_in(migration, "migration_state") + "  " +
@@ -235,7 +235,7 @@ json::object follow_migration(Client& client, const std::string& vm, std::uint64
   const milliseconds wait = progress.on_terminal()       ? kTerminalWait
                             : progress.enabled() || each ? kLineWait
                                                          : kLongWait;
-  set_interrupt_note("The migration goes on; cancel it with: failsim migrate cancel " +
+  set_interrupt_note("The migration continues; cancel it with: failsim migrate cancel " +
                      shell_word(vm) + "\n");
   while (true) {
     const json::object task = as_object(patient_poll(client, target, wait));
@@ -281,25 +281,26 @@ std::string migration_sentence(const json::object& migration) {
              show_duration_ms(number_in(migration, "downtime_ms")) + " downtime, " +
              (flag_in(migration, "post_copy")
                   ? show_duration_ms(number_in(migration, "stalled_ms")) +
-                        " more in which it waited for pages that followed, "
+                        " stalled on post-copy page faults, "
                   : "") +
              (is_null_in(migration, "digest_match")
-                  ? "its pages not checked: it was lost there meanwhile."
-                  : "every page checked.") +
+                  ? "pages not verified because the VM was lost on the target first."
+                  : "every page verified.") +
              (flag_in(migration, "forced_switch") && !text_in(migration, "not_converging").empty()
-                  ? " It was switched over without having converged: " +
+                  ? " The switchover was forced before pre-copy converged: " +
                         text_in(migration, "not_converging") + "."
                   : "");
     case kExitFailed:
-      return vm + " moved from " + route + ", but a page there differs from what was sent.";
+      return vm + " moved from " + route +
+             ", but a page on the target differs from the page that was sent.";
     case kExitCanceled:
       return "The migration of " + vm + " from " + route + " was canceled; it stays on " +
              text_in(migration, "from") + ".";
     case kExitElsewhere:
       return "The migration of " + vm + " from " + route +
              (flag_in(migration, "post_copy")
-                  ? " failed in post-copy: what it had in memory is lost, and it was started again."
-                  : " failed, and it was started again.");
+                  ? " failed in post-copy: the VM lost its memory and was restarted."
+                  : " failed, and the VM was restarted.");
     default:
       return "The migration of " + vm + " from " + route + " failed (" +
              enum_name_in(migration, "result") + "); it is on " + text_in(migration, "from") + ".";

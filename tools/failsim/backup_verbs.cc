@@ -1,4 +1,4 @@
-// backup and restore: the database of the cluster as a file.
+// The commands `backup` and `restore`, which copy the cluster database to and from a file.
 #include "cluster/member/forced_quorum.h"
 #include "storage/backup.h"
 #include "tools/client/nodes.h"
@@ -18,7 +18,8 @@ int back_up(Context& context, const Arguments& arguments) {
   const std::string file = arguments.text("FILE");
   std::error_code absent;
   if (fs::exists(file, absent)) {
-    fail(Code::kAlreadyExists, file + " exists already.", "Choose another name, or remove it.");
+    fail(Code::kAlreadyExists, file + " already exists.",
+         "Choose another name, or remove the file.");
   }
   const Recording content = newest_store_content(context.directory());
   replace_file(fs::absolute(file), file_of(content));
@@ -26,8 +27,8 @@ int back_up(Context& context, const Arguments& arguments) {
   if (context.json()) {
     context.output().data(json::object{{"file", file}, {"node", node}});
   } else {
-    context.output().line(file + " holds the database of cluster " + cluster + ", as " + node +
-                          " has it; not the disks of its VMs.");
+    context.output().line(file + " contains the database of cluster " + cluster + ", copied from " +
+                          node + ". It does not contain the disks of the VMs.");
   }
   return 0;
 }
@@ -38,7 +39,7 @@ NodeId node_to_restore(const ClusterDirectory& directory, const Recording& backu
     if (!process_of_node(directory, node_name(node))) continue;
     if (!force_refused(store_content(directory, node).config(), backup.recovered())) return node;
   }
-  fail(Code::kNodeDown, "No node runs that the backup knows.",
+  fail(Code::kNodeDown, "None of the nodes in the backup is running.",
        "Start the cluster with 'failsim up --detach', or a node with 'failsim node start NODE'.");
 }
 
@@ -59,8 +60,9 @@ int restore_backup(Context& context, const Arguments& arguments) {
   if (context.json()) {
     context.output().data(json::object{{"file", file}, {"node", node_name(node)}});
   } else {
-    context.output().line("Cluster " + description.name + " goes on from " + file + ", on " +
-                          node_name(node) + ". The other nodes follow, and VMs start anew.");
+    context.output().line("Cluster " + description.name + " was restored from " + file + ", on " +
+                          node_name(node) +
+                          ". The other nodes copy the restored database, and the VMs restart.");
   }
   return 0;
 }
@@ -70,13 +72,13 @@ int restore_backup(Context& context, const Arguments& arguments) {
 std::vector<Verb> backup_verbs() {
   return {
       {"backup",
-       "Write the database of the cluster into a file, running or not",
-       {positional("FILE", "A file that does not exist yet")},
+       "Back up the cluster database to a file; the cluster may be running or stopped",
+       {positional("FILE", "The backup file to create; it must not exist yet")},
        "  failsim backup monday.backup\n",
        back_up},
       {"restore",
-       "Take the cluster back to a backup; what was changed since is lost",
-       {positional("FILE", "What 'failsim backup' wrote")},
+       "Restore the cluster database from a backup; later changes are lost",
+       {positional("FILE", "A file written by 'failsim backup'")},
        "  failsim restore monday.backup\n",
        restore_backup},
   };

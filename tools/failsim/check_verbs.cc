@@ -53,10 +53,9 @@ class SecondLook : public history::Sink {
 Looked look_at_history(const fs::path& file) {
   std::ifstream in(file);
   if (!in) {
-    fail(
-        Code::kNotFound, "There is no history at '" + file.string() + "'.",
-        "Give the directory of a run, for example runs/latest, its history.jsonl, or the directory "
-        "of a cluster that was started with --record.");
+    fail(Code::kNotFound, "There is no history at '" + file.string() + "'.",
+         "Give the directory of a run (for example runs/latest), its history.jsonl, or the "
+         "directory of a cluster that was started with --record.");
   }
   SecondLook look;
   const Result<history::HistoryEnd> end = history::read_history(in, look);
@@ -102,8 +101,8 @@ Looked look_at_cluster(const ClusterDirectory& directory, const RecordedCluster&
                 findings.violations(),           findings.evaluations()};
   looked.excused = retelling.checker().broken_assumptions().size();
   if (cluster.known_until_why.empty()) return looked;
-  looked.known_until = "What happened is known up to " + history::in_seconds(retelling.now()) +
-                       ": " + cluster.known_until_why;
+  looked.known_until = "The recordings are complete only up to " +
+                       history::in_seconds(retelling.now()) + ": " + cluster.known_until_why;
   return looked;
 }
 
@@ -179,23 +178,25 @@ std::string verdict_text(const Looked& looked) {
   const history::Verdict found = verdict(looked);
   std::string text = std::string(name(found)) + ": ";
   if (found != history::Verdict::kInconclusive) return text;
-  if (!looked.known_until.empty()) text += "not everything that happened is known; ";
+  if (!looked.known_until.empty()) text += "the recordings are incomplete; ";
   const std::vector<std::string_view> unseen = never_evaluated(looked);
   for (const std::string_view label : unseen) {
     text += (label == unseen.front() ? "" : ", ") + std::string(label);
   }
   if (unseen.empty()) return text;
-  return text + (unseen.size() == 1 ? " was" : " were") + " never put to the test; ";
+  return text + (unseen.size() == 1 ? " was" : " were") + " never exercised; ";
 }
 
 void tell_what_is_odd(Output& output, const Looked& looked) {
   if (looked.is_torn) {
-    output.message("The last line of the history is torn: the run was ended while it wrote.");
+    output.message(
+        "The last line of the history is incomplete: the run was interrupted while writing it.");
   }
   if (!looked.known_until.empty()) output.message(looked.known_until);
   if (looked.excused > 0) {
     output.message("Not counted: " + counted(looked.excused, "finding") +
-                   ". Clocks ran apart, or the quorum was forced on an old database.");
+                   ". Clock drift exceeded what leases tolerate, or quorum was forced on an "
+                   "outdated database.");
   }
   const std::vector<std::string_view> unseen = never_evaluated(looked);
   if (verdict(looked) == history::Verdict::kPass && !unseen.empty()) {
@@ -203,12 +204,11 @@ void tell_what_is_odd(Output& output, const Looked& looked) {
     for (const std::string_view label : unseen) {
       labels += (labels.empty() ? "" : ", ") + std::string(label);
     }
-    output.message("Never put to the test: " + labels + ".");
+    output.message("Invariants that were never exercised: " + labels + ".");
   }
   if (looked.recorded && *looked.recorded != looked.violations.size()) {
-    output.message("The run itself had found " + counted(*looked.recorded, "violation") +
-                   ": these rules are not the ones it was held to, or its history is not "
-                   "complete.");
+    output.message("The original run found " + counted(*looked.recorded, "violation") +
+                   ": it was checked against different invariants, or its history is incomplete.");
   }
 }
 
@@ -258,8 +258,9 @@ int check_recordings(Context& context, const Arguments& arguments) {
   } else {
     looked = look_at_history(history_file(given));
     if (arguments.given("--report")) {
-      fail_usage("--report is for the directory of a cluster: this run has its report already.",
-                 "Open " + (given / "report.html").string() + ".");
+      fail_usage(
+          "--report applies only to the directory of a cluster. This run already has a report.",
+          "Open " + (given / "report.html").string() + ".");
     }
   }
   show_verdict(context, looked);
@@ -269,17 +270,18 @@ int check_recordings(Context& context, const Arguments& arguments) {
 }  // namespace
 
 std::vector<Verb> check_verbs() {
-  return {{"check",
-           "Hold a run, or a cluster that was recorded, to the invariants",
-           {positional("RUN",
-                       "The directory of a run, its history, or the directory of a cluster "
-                       "started with --record"),
-            optional_option("--report", "DIR",
-                            "Of a cluster: write a report into DIR [runs], as --report=DIR")},
-           "  failsim check runs/latest\n"
-           "  failsim check runs/latest/history.jsonl --output json\n"
-           "  failsim check c1 --report\n",
-           check_recordings}};
+  return {
+      {"check",
+       "Check a run or a recorded cluster against the invariants",
+       {positional("RUN",
+                   "The directory of a run, its history file, or the directory of a cluster "
+                   "started with --record"),
+        optional_option("--report", "DIR",
+                        "For a cluster: write a report into DIR [runs]; type it as --report=DIR")},
+       "  failsim check runs/latest\n"
+       "  failsim check runs/latest/history.jsonl --output json\n"
+       "  failsim check c1 --report\n",
+       check_recordings}};
 }
 
 }  // namespace failsim::cli

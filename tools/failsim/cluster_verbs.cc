@@ -51,9 +51,9 @@ std::optional<node::Endpoint> outside(const Arguments& arguments) {
   const std::string text = arguments.text("--listen");
   const auto endpoint = node::parse_endpoint(text, kOutsidePort);
   if (endpoint && endpoint->port + kMaximumNodes <= 65536) return endpoint;
-  fail_usage("--listen \"" + shortened(text) + "\" is no address of this machine with a port.",
+  fail_usage("--listen \"" + shortened(text) + "\" is not a local address with a port.",
              "Write it like --listen 0.0.0.0:" + std::to_string(kOutsidePort) +
-                 "; each further node has the next port.");
+                 "; each additional node uses the next port.");
 }
 
 std::optional<node::Endpoint> winrm_asked(const Arguments& arguments) {
@@ -128,10 +128,10 @@ std::string from_outside(const json::object& endpoints) {
   const std::string host = is_any && has_name
                                ? std::string(machine.data()) + ":" + std::to_string(at->port)
                                : at->text();
-  return "\nFrom other machines, with these two files: " + text_in(endpoints, "token_file") + " and " +
-         text_in(endpoints, "certificate_file") +
-         "\n  curl --cacert certificate.pem -H \"Authorization: Bearer $(cat token)\" https://" + host +
-         "/v1/status";
+  return "\nClients on other machines need these two files: " + text_in(endpoints, "token_file") +
+         " and " + text_in(endpoints, "certificate_file") +
+         "\n  curl --cacert certificate.pem -H \"Authorization: Bearer $(cat token)\" https://" +
+         host + "/v1/status";
 }
 
 void show_ready(Context& context, const json::object& endpoints, bool goes_on) {
@@ -143,7 +143,7 @@ void show_ready(Context& context, const json::object& endpoints, bool goes_on) {
                              text_in(winrm, "user") + "; the password is in " +
                              text_in(winrm, "file") + ".");
     const std::string lack = text_in(winrm, "no_scripts");
-    if (!lack.empty()) context.output().message("It answers single cmdlets only. " + lack);
+    if (!lack.empty()) context.output().message("Only single cmdlets are supported. " + lack);
   }
   const bool only = Registry(state_directory()).running().size() == 1;
   const std::string failsim =
@@ -153,12 +153,13 @@ void show_ready(Context& context, const json::object& endpoints, bool goes_on) {
   };
   if (std::any_of(nodes.begin(), nodes.end(), is_left_out)) {
     return context.output().message("Cluster " + text_in(endpoints, "cluster") +
-                                    " runs in part. Next:\n" + failsim + "explain quorum");
+                                    " is only partly running. Next:\n" + failsim +
+                                    "explain quorum");
   }
   context.output().message(
       "Cluster " + text_in(endpoints, "cluster") + " is ready in " +
       text_in(endpoints, "directory") +
-      (goes_on ? " and goes on with what it had (begin anew: failsim up --fresh)" : "") +
+      (goes_on ? " and has kept its previous state (to start over: failsim up --fresh)" : "") +
       ". Next:\n" + failsim + "vm create web --start\n" +
       (nodes.size() > 1
            ? failsim + "migrate web --to " + text_in(nodes[1].as_object(), "name") + "\n"
@@ -193,7 +194,7 @@ int down(Context& context, const Arguments& arguments) {
   const bool is_purged = arguments.flag("--purge");
   if (is_purged) purge(directory);
   context.output().message("Cluster " + description.name + (ran ? " is down" : " was not running") +
-                           (is_purged ? ", and what it had is removed."
+                           (is_purged ? ", and its data has been removed."
                             : ran     ? "; " + directory.path().string() + " keeps its state."
                                       : "."));
   if (context.json()) {
@@ -259,17 +260,18 @@ std::string other_views(const json::object& status) {
   std::string text;
   for (const json::value& view : array_in(status, "disagree")) {
     const json::object& row = view.as_object();
-    text += plain_in(row, "node") + " sees it differently: quorum " + plain_in(row, "quorum") +
+    text += plain_in(row, "node") + " has a different view: quorum " + plain_in(row, "quorum") +
             ", leader " + plain_in(row, "leader") + "\n";
   }
   for (const json::value& node : array_in(status, "silent")) {
-    text += plain(node) + " does not answer\n";
+    text += plain(node) + " does not respond\n";
   }
   if (number_in(status, "copies") == 1 && array_in(status, "nodes").size() > 1) {
-    text += "what is acknowledged now may have 1 copy only: see 'failsim quorum show'\n";
+    text += "changes acknowledged now may have only 1 copy: see 'failsim quorum show'\n";
   }
   if (is_null_in(status, "volume_pid")) {
-    text += "the shared volume does not run: a VM that has to write waits for it\n";
+    text +=
+        "the Cluster Shared Volume process is not running: VMs that write to disk wait for it\n";
   }
   return text;
 }
@@ -377,38 +379,48 @@ int logs(Context& context, const Arguments& arguments) {
 std::vector<Verb> cluster_verbs() {
   return {
       {"up",
-       "Start a cluster, and create it if there is none",
-       {option("-n,--nodes", "COUNT", "How many nodes a new cluster has", "3"),
-        option("--sites", "COUNT", "How many sites they are dealt out to, in turn", "1"),
-        option("--networks", "COUNT", "How many networks join them", "1"),
+       "Start a cluster, creating it if it does not exist",
+       {option("-n,--nodes", "COUNT", "The number of nodes in a new cluster", "3"),
+        option("--sites", "COUNT", "The number of sites; nodes are assigned to them round-robin",
+               "1"),
+        option("--networks", "COUNT", "The number of networks that connect the nodes", "1"),
         option("--name", "NAME", "The name of the cluster (default: failsim)"),
         option("--import", "FILE",
-               "A new cluster is as this file says: see 'failsim export' and docs/how-to/whatif.md"),
-        flag("--detach", "Return when every node is Up and there is a leader"),
+               "Create the cluster from this cluster file; see 'failsim export' and "
+               "docs/how-to/whatif.md"),
+        flag("--detach",
+             "Run in the background; return when every node is Up and a leader is elected"),
         option("--ready-file", "FILE",
-               "Write addresses, token and passwords there, as JSON, while the cluster is ready"),
-        option("--seed", "NUMBER", "A new cluster has the same identifiers for the same number"),
-        flag("--fresh", "Begin anew: remove what the directory keeps of the cluster"),
+               "Write the addresses, token and passwords to this JSON file, which exists while the "
+               "cluster is ready"),
+        option("--seed", "NUMBER",
+               "The random seed of a new cluster; the same seed gives the same identifiers"),
+        flag("--fresh", "Delete the cluster's existing data and create a new cluster"),
         repeated_option("--without", "NODE", "Do not start this node; may be repeated"),
-        repeated_option("--set", "NAME=VALUE", "A property of a new cluster; may be repeated"),
+        repeated_option("--set", "NAME=VALUE", "Set a property of a new cluster; may be repeated"),
         option("--profile", "RELEASE",
-               "The defaults of Windows Server 2012R2, 2016, 2019 or 2022 for a new cluster: how "
-               "soon a node is Down, isolation, quarantine and dynamic quorum"),
-        option("--node-memory", "SIZE", "What the VMs of a node of a new cluster may use", "4GiB"),
-        flag("--faults", "Let faults be injected into it (the default)"),
-        flag("--no-faults", "Let no faults be injected, as for a cluster that others use"),
+               "Give a new cluster the heartbeat, isolation, quarantine and dynamic quorum "
+               "defaults of Windows Server 2012R2, 2016, 2019 or 2022"),
+        option("--node-memory", "SIZE", "The memory available to VMs on each node of a new cluster",
+               "4GiB"),
+        flag("--faults", "Allow fault injection (the default)"),
+        flag("--no-faults", "Disable fault injection, for example on a shared cluster"),
         option("--listen", "ADDRESS[:PORT]",
-               "Serve the HTTP interface to other machines, too, encrypted; each further node has "
-               "the next port (default port: 7443)"),
+               "Also serve the HTTP API to other machines, over TLS; each additional node uses the "
+               "next port (default port: 7443)"),
         optional_option("--winrm", "[ADDRESS:]PORT",
-                        "Serve clients of WinRM, beyond the loopback encrypted; port 0 is any free "
-                        "one (default: 127.0.0.1:5985)"),
-        flag("--strict", "Refuse loudly what a remote client asks for and is not there"),
+                        "Serve WinRM clients, over TLS unless the address is loopback; port 0 "
+                        "picks a free port (default: 127.0.0.1:5985)"),
+        flag("--strict",
+             "Return an error when a remote client asks for something that is not simulated"),
         flag("--netns",
-             "Give each process a network namespace; faults of the network hit packets (root)"),
-        flag("--record", "Record every event of every node from now on, for `failsim replay`"),
-        option("--record-limit", "SIZE", "As --record; a node's recording stops at this size",
-               "256MiB"),
+             "Run each process in its own network namespace, so that network faults act on real "
+             "packets (needs root)"),
+        flag("--record",
+             "Record the inputs of every node from now on, for `failsim replay` and `failsim "
+             "check`"),
+        option("--record-limit", "SIZE",
+               "Like --record, but stop each node's recording at this size", "256MiB"),
         flag("--no-record", "Stop recording")},
        "  failsim up --detach\n"
        "  failsim up -n 5 --name lab --detach\n"
@@ -422,24 +434,25 @@ std::vector<Verb> cluster_verbs() {
        "  failsim up --record --detach\n",
        up},
       {"down",
-       "Stop every process of a cluster; its directory is kept",
-       {flag("--purge", "Remove what the directory keeps of it, too")},
+       "Stop every process of a cluster and keep its data",
+       {flag("--purge", "Also delete the cluster's data")},
        "  failsim down\n  failsim down --cluster lab\n",
        down},
       {"reset",
-       "Heal faults, bring nodes back, delete every VM and group, restore the properties",
+       "Heal all faults, bring back all nodes, delete every VM and group, and restore the "
+       "properties",
        {},
        "  failsim reset\n",
        reset_verb},
-      {"ps", "List the clusters that run", {}, "  failsim ps\n", ps},
+      {"ps", "List the running clusters", {}, "  failsim ps\n", ps},
       {"status",
        "Show quorum, leader, nodes and VMs",
        {flag("--watch", "Keep running and show every change")},
        "  failsim status\n  failsim status --watch\n  failsim status --output json\n",
        status},
       {"logs",
-       "Print the logs of the nodes",
-       {optional_positional("NODE", "Only this node")},
+       "Print the node logs",
+       {optional_positional("NODE", "Print only the log of this node")},
        "  failsim logs\n  failsim logs node-2\n",
        logs},
   };

@@ -10,6 +10,7 @@
 #include <unistd.h>
 
 #include "cluster/units.h"
+#include "tools/failsim/command_groups.h"
 #include "tools/failsim/exit_codes.h"
 #include "tools/failsim/limits.h"
 #include "tools/failsim/man_page.h"
@@ -68,14 +69,15 @@ class CommandLine {
   void explain(const CLI::ParseError& error, int count, const char* const* words) const;
   int help(Context& context, const Arguments& arguments) const;
 
-  const Verb help_verb_{"help",
-                        "Help on a verb, on exit-codes: what the exit status means, or on limits",
-                        {repeated_positional("TOPIC", "The words of a verb, exit-codes or limits"),
-                         option("--markdown", "PAGE", "Print a page of docs/, for example errors"),
-                         flag("--man", "Print the manual page")},
-                        "  failsim help vm create\n  failsim help exit-codes\n  failsim help "
-                        "--markdown errors > docs/reference/errors.md\n",
-                        nullptr};
+  const Verb help_verb_{
+      "help",
+      "Show help on a command, on exit-codes or on limits",
+      {repeated_positional("TOPIC", "A command, exit-codes or limits"),
+       option("--markdown", "PAGE", "Print a page of docs/reference, for example errors"),
+       flag("--man", "Print the manual page")},
+      "  failsim help vm create\n  failsim help exit-codes\n  failsim help "
+      "--markdown errors > docs/reference/errors.md\n",
+      nullptr};
   CLI::App root_{"failsim: a failover cluster you can break", "failsim"};
   std::vector<DeclaredVerb> verbs_;
   std::string directory_;
@@ -88,19 +90,23 @@ class CommandLine {
 CommandLine::CommandLine() {
   root_.formatter(std::make_shared<ExamplesFirst>());
   root_.footer(
-      "  failsim demo                            see a migration, a cancel and a failover\n"
-      "  failsim up --detach                     three nodes, in the background\n"
+      "  failsim demo                            see a live migration and a failover\n"
+      "  failsim up --detach                     start three nodes in the background\n"
       "  failsim vm create web --start\n"
       "  failsim migrate web --to node-2\n"
       "  failsim node kill node-2\n"
       "  failsim status --watch\n"
-      "  failsim help exit-codes                 what the exit status says\n"
-      "  failsim help limits                     how much of everything there may be\n");
+      "  failsim help exit-codes                 list the exit codes\n"
+      "  failsim help limits                     list the limits\n");
   root_.set_help_flag("-h,--help", "Print this help");
   root_.set_version_flag("--version", "failsim " FAILSIM_VERSION);
   root_.require_subcommand(1);
   root_.fallthrough();
   declare_globals();
+  // CLI11 lists commands and their groups in the order in which the commands are created.
+  for (const CommandGroup& group : command_groups()) {
+    for (const std::string& command : group.commands) app_of(command)->group(group.title);
+  }
   for (const Verb& verb : all_verbs()) declare(verb);
   declare(help_verb_);
 }
@@ -109,12 +115,15 @@ void CommandLine::declare_globals() {
   root_.add_option("--dir", directory_, "The directory of the cluster")->type_name("DIR");
   root_.add_option("--cluster", cluster_, "The name of a running cluster (or FAILSIM_CLUSTER)")
       ->type_name("NAME");
-  root_.add_option("--output", output_, "text or json [text]")->type_name("FORMAT");
-  root_.add_option("--time-limit", time_limit_, "How long an answer of the cluster may take [30s]")
+  root_.add_option("--output", output_, "The output format: text or json [text]")
+      ->type_name("FORMAT");
+  root_
+      .add_option("--time-limit", time_limit_,
+                  "How long to wait for a response from the cluster [30s]")
       ->type_name("DURATION");
   root_
       .add_option("--request-id", request_id_,
-                  "Ask again what was asked under this id: it is done only once")
+                  "Retry the request with this ID; the cluster performs it only once")
       ->type_name("ID");
 }
 
@@ -135,6 +144,8 @@ void CommandLine::declare(const Verb& verb) {
   app->description(verb.help);
   app->footer(verb.examples);
   app->fallthrough();
+  // A subcommand would otherwise inherit the group title of its parent.
+  if (app->get_parent() != &root_) app->group("Subcommands");
   for (const Argument& argument : verb.arguments) declare(*app, argument);
   // A group needs one of its verbs; "migrate" is a verb and a group at once.
   CLI::App* group = app->get_parent();
@@ -179,7 +190,7 @@ const DeclaredVerb& CommandLine::chosen() const {
   for (const DeclaredVerb& declared : verbs_) {
     if (declared.app == app) return declared;
   }
-  fail_usage("No verb was given.", "See the verbs with: failsim --help");
+  fail_usage("No command was given.", "List the commands with: failsim --help");
 }
 
 Arguments CommandLine::arguments_of(const DeclaredVerb& declared) const {
@@ -248,7 +259,7 @@ void CommandLine::explain(const CLI::ParseError& error, int count, const char* c
     if (declared.app == app && declared.verb->run) arguments_of(declared);  // says what is missing
   }
   if (app->get_require_subcommand_min() > 0) {
-    fail_usage("`failsim" + path_of(app) + "` needs a verb.",
+    fail_usage("`failsim" + path_of(app) + "` needs a subcommand.",
                "See: failsim" + path_of(app) + " --help");
   }
   std::string sentence = error.what();

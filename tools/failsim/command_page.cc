@@ -5,12 +5,13 @@
 #include <vector>
 
 #include "cluster/request/form.h"
+#include "tools/failsim/command_groups.h"
 #include "tools/failsim/verb.h"
 
 namespace failsim::cli {
 namespace {
 
-// A bar would end the cell of a table.
+// Escapes "|", which would end a cell of a Markdown table.
 std::string cell(std::string text) {
   for (std::size_t bar = text.find('|'); bar != std::string::npos; bar = text.find('|', bar + 2)) {
     text.insert(bar, "\\");
@@ -22,17 +23,15 @@ std::string code(const std::string& text) {
   return text.empty() ? "" : "`" + text + "`";
 }
 
-// Four blanks before a line make it code.
+// Returns the examples, which are indented for --help, as a fenced code block.
 std::string as_code(const std::string& lines) {
   std::istringstream in(lines);
   std::string text;
-  for (std::string line; std::getline(in, line);) {
-    if (!line.empty()) text += "  " + line + "\n";
-  }
-  return text;
+  for (std::string line; std::getline(in >> std::ws, line);) text += line + "\n";
+  return "```sh\n" + text + "```\n";
 }
 
-// By the name of the argument: what it is called in the JSON of the request.
+// Maps the name of each argument to its fields in the JSON body of the request.
 std::map<std::string, std::string> json_names(const request::Form& form) {
   std::map<std::string, std::string> names;
   for (const std::vector<request::Argument>* list : {&form.words, &form.options}) {
@@ -51,7 +50,7 @@ std::string arguments(const Verb& verb) {
   const request::Form* form = request::find_form(verb.path);
   std::map<std::string, std::string> json;
   if (form != nullptr) json = json_names(*form);
-  std::string text = "| argument | default | meaning |" + std::string(form ? " over HTTP |" : "") +
+  std::string text = "| argument | default | meaning |" + std::string(form ? " JSON field |" : "") +
                      "\n|---|---|---|" + (form ? "---|" : "") + "\n";
   for (const Argument& argument : verb.arguments) {
     const std::string typed = argument.name + (argument.value.empty() ? "" : " " + argument.value);
@@ -64,12 +63,12 @@ std::string arguments(const Verb& verb) {
 }
 
 std::string section(const Verb& verb) {
-  std::string text = "\n## failsim " + verb.path + "\n\n" + verb.help + ".\n";
+  std::string text = "\n### failsim " + verb.path + "\n\n" + verb.help + ".\n";
   if (const request::Form* form = request::find_form(verb.path)) {
     std::string path = form->asked.path();
     const std::size_t gap = path.find("{}");
     if (gap != std::string::npos) path.replace(gap, 2, form->words.front().name());
-    text += "Over HTTP: " + code(form->asked.method() + " " + path) + ".\n";
+    text += "HTTP request: " + code(form->asked.method() + " " + path) + ".\n";
   }
   text += "\n" + as_code(verb.examples);
   if (!verb.arguments.empty()) text += "\n" + arguments(verb);
@@ -79,17 +78,22 @@ std::string section(const Verb& verb) {
 }  // namespace
 
 std::string command_page() {
-  std::string text =
-      "# The commands\n\n"
-      "Every verb of `failsim`, as `failsim help VERB` tells it. Verbs that make a request also "
-      "say how programs make the same over HTTP ([the interface](http.md)); their "
-      "arguments are the keys and actions of scenarios, too. Durations are milliseconds there, "
-      "sizes bytes, rates bytes a second.\n\n"
-      "All verbs take `--dir DIR` or `--cluster NAME` (which cluster), `--output json` and "
-      "`--time-limit DURATION`; those that change something take `--request-id ID`, under which "
-      "they are done only once.\n";
-  for (const Verb& verb : all_verbs()) {
-    if (verb.run) text += section(verb);
+  std::string text = R"(# Commands
+
+This page lists every `failsim` command, with the same text as `failsim help COMMAND`. It is generated
+by `failsim help --markdown commands`.
+
+Every command accepts `--dir DIR` or `--cluster NAME` to select the cluster, `--output json`, and
+`--time-limit DURATION`. A command that changes something also accepts `--request-id ID`. The cluster
+performs a request only once, however often it is retried with the same ID.
+
+Where a command sends a single request, its entry also shows the equivalent call of the
+[HTTP API](http.md). Scenarios use the same arguments in their keys and actions. In JSON, durations
+are in milliseconds, sizes in bytes, and rates in bytes per second.
+)";
+  for (const CommandGroup& group : command_groups()) {
+    text += "\n## " + group.title + "\n";
+    for (const Verb* verb : runnable_commands(group)) text += section(*verb);
   }
   return text;
 }

@@ -1,5 +1,4 @@
-// The page docs/reference/commands.md: every verb with its arguments, and what a request is called
-// over HTTP.
+// Generates docs/reference/commands.md: every command with its arguments and its HTTP equivalent.
 #pragma once
 
 #include <string>

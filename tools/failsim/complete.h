@@ -1,4 +1,4 @@
-// What a word may become, for the completion of a shell.
+// Computes shell completions for `failsim complete`, which the scripts in completion/ call.
 #pragma once
 
 #include <string>

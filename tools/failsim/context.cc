@@ -24,7 +24,7 @@ fs::path directory_named(const std::string& name, const std::vector<RunningClust
   }
   if (matching.size() == 1) return matching.front().directory;
   if (matching.size() > 1) {
-    fail_usage("Several clusters named " + name + " run: " + names_of(matching) + ".",
+    fail_usage("Several clusters named " + name + " are running: " + names_of(matching) + ".",
                "Choose one with --dir.");
   }
   const fs::path kept = default_directory(name);
@@ -52,7 +52,7 @@ ClusterDirectory Context::directory() const {
   if (running.empty()) {
     fail(Code::kConnectionRefused, "No cluster is running.", "Start one with: failsim up --detach");
   }
-  fail_usage("Several clusters run: " + names_of(running) + ".",
+  fail_usage("Several clusters are running: " + names_of(running) + ".",
              "Choose one with --cluster or --dir.");
 }
 
@@ -85,7 +85,7 @@ void check_name(const std::string& what, const std::string& name) {
   if (name.empty()) fail_usage("A " + what + " needs a name that is not empty.", next);
   if (name.size() > 64) fail_usage(shown + ": it is longer than 64 bytes.", next);
   if (!std::all_of(name.begin(), name.end(), is_name_byte)) {
-    fail_usage(shown + ": it holds a byte that is not allowed there.", next);
+    fail_usage(shown + ": it contains a character that is not allowed.", next);
   }
   if (name.front() == '.' || name.front() == '_' || name.front() == '-') {
     fail_usage(shown + ": it begins with a punctuation mark.", next);

@@ -33,7 +33,7 @@ fs::path choose_directory(bool keep) {
   }
   std::string pattern = (fs::temp_directory_path() / "failsim-demo-XXXXXX").string();
   if (::mkdtemp(pattern.data()) == nullptr) {
-    fail_errno("Creating a temporary directory failed", "Set TMPDIR to one that can be written.");
+    fail_errno("Creating a temporary directory failed", "Set TMPDIR to a writable directory.");
   }
   return pattern;
 }
@@ -133,7 +133,7 @@ void Demo::tell_story() {
 
 void Demo::require(bool holds, const std::string& claim) {
   if (holds) return;
-  fail(Code::kInvalidState, "The demo expected otherwise: " + claim + ".",
+  fail(Code::kInvalidState, "A check of the demo failed. Expected: " + claim + ".",
        "The logs are in " + directory_.path().string() + ".");
 }
 
@@ -147,7 +147,7 @@ std::string Demo::bring_up() {
   const json::value status = client_->get("/v1/status");
   const std::string leader = text_in(status.as_object(), "leader");
   require(!leader.empty(), "a cluster that is ready has a leader");
-  return "all Up, " + leader + " leads";
+  return "all Up, " + leader + " is the leader";
 }
 
 std::string Demo::create_vms() {
@@ -205,7 +205,7 @@ std::string Demo::migrate_one() {
   PhaseLines phases(*client_, job, progress_);
   const json::object migration = follow_migration(*client_, "web", job, phases);
   if (migration_exit(migration) != 0) fail(migration_error(migration));
-  require(flag_in(migration, "digest_match"), "every page was checked and matches");
+  require(flag_in(migration, "digest_match"), "every page was verified and matches");
   const json::object after = vm("web");
   require(text_in(after, "owner_node") == "node-2", "web is on node-2");
   require(enum_value_in(after, "state") == kVmRunning, "web is Running");
@@ -215,7 +215,7 @@ std::string Demo::migrate_one() {
   wait_for_counter_above("web", number_in(guest, "counter"));
   return show_size(number_in(migration, "bytes_sent")) + " in " +
          counted(number_in(migration, "rounds"), "round") + ", " +
-         show_duration_ms(number_in(migration, "downtime_ms")) + " downtime, every page checked";
+         show_duration_ms(number_in(migration, "downtime_ms")) + " downtime, every page verified";
 }
 
 std::string Demo::cancel_one() {
@@ -246,7 +246,7 @@ std::string Demo::cancel_one() {
   require(number_in(object_in(after, "guest"), "boot_id") == number_in(guest, "boot_id"),
           "db was not booted again");
   wait_for_counter_above("db", number_in(guest, "counter"));
-  return "Canceled; db never stopped counting on node-1";
+  return "Canceled; db kept running on node-1";
 }
 
 std::string Demo::kill_owner() {
@@ -264,12 +264,12 @@ std::string Demo::kill_owner() {
       std::chrono::duration_cast<milliseconds>(steady_clock::now() - killed).count();
   const json::object& guest = object_in(before, "guest");
   require(number_in(object_in(after, "guest"), "boot_id") != number_in(guest, "boot_id"),
-          "mail was booted anew, since its memory died with node-3");
+          "mail was rebooted, because its memory was lost with node-3");
   wait_for_counter_above("mail", number_in(guest, "counter"));
   const std::string owner = text_in(after, "owner_node");
   progress_.phase("mail: Running on " + owner);
-  return "mail runs on " + owner + " after " +
-         show_duration_ms(static_cast<std::uint64_t>(outage)) + " and counts on from its disk";
+  return "mail failed over to " + owner + " in " +
+         show_duration_ms(static_cast<std::uint64_t>(outage)) + " and restarted from its disk";
 }
 
 std::string Demo::restart_node() {
@@ -311,9 +311,11 @@ void Demo::conclude(const std::optional<Failure>& failure) {
   if (!keep_ && !failure) {
     fs::remove_all(directory_.path());
     context_.output().message(
-        "A cluster of your own:\n  failsim up --detach\n  failsim vm create web --owner node-1 "
-        "--start\n"
-        "  failsim migrate web --to node-2\n  failsim down");
+        "To start your own cluster:\n"
+        "  failsim up --detach\n"
+        "  failsim vm create web --owner node-1 --start\n"
+        "  failsim migrate web --to node-2\n"
+        "  failsim down");
   }
   if (keep_ && !failure) {
     const std::string failsim = "  failsim --dir " + shell_word(directory_.path().string()) + " ";

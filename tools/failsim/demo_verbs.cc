@@ -5,13 +5,14 @@
 namespace failsim::cli {
 
 std::vector<Verb> demo_verbs() {
-  return {{"demo",
-           "Show a migration, a cancel and a failover on a cluster of its own",
-           {flag("--keep", "Leave the cluster up")},
-           "  failsim demo\n  failsim demo --keep\n",
-           [](Context& context, const Arguments& arguments) {
-             return run_demo(context, arguments.flag("--keep"));
-           }}};
+  return {
+      {"demo",
+       "Demonstrate a live migration, a canceled migration and a failover on a temporary cluster",
+       {flag("--keep", "Leave the cluster running afterwards")},
+       "  failsim demo\n  failsim demo --keep\n",
+       [](Context& context, const Arguments& arguments) {
+         return run_demo(context, arguments.flag("--keep"));
+       }}};
 }
 
 }  // namespace failsim::cli

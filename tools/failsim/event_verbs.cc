@@ -107,17 +107,20 @@ int events(Context& context, const Arguments& arguments) {
 }  // namespace
 
 std::vector<Verb> event_verbs() {
-  return {{"events",
-           "Print what happened in the cluster, one event a line",
-           {option("--since", "NUMBER",
-                   "Only events with a greater number, or of the last 10m or 2h", "0"),
-            option("--level", "LEVEL", "Only critical, error, warning: that and graver ones",
-                   "information"),
-            option("--group", "VM", "Only events of this VM and its group"),
-            flag("--follow", "Keep running and print each new event")},
-           "  failsim events\n  failsim events --level error --since 2h\n"
-           "  failsim events --group web --follow\n",
-           events}};
+  return {
+      {"events",
+       "Print the cluster events, one per line",
+       {option("--since", "NUMBER",
+               "Only events after this event number, or from a recent period such as 10m or 2h",
+               "0"),
+        option("--level", "LEVEL",
+               "Only events of this severity or higher: critical, error, warning or information",
+               "information"),
+        option("--group", "VM", "Only events of this VM and its group"),
+        flag("--follow", "Keep running and print each new event")},
+       "  failsim events\n  failsim events --level error --since 2h\n"
+       "  failsim events --group web --follow\n",
+       events}};
 }
 
 }  // namespace failsim::cli

@@ -14,27 +14,30 @@ constexpr int of(history::Verdict verdict) {
 }
 
 constexpr ExitCode kExitCodes[] = {
-    {0, "done; of a run that was judged: every rule held"},
+    {0, "success; for a checked run, every invariant held"},
     {kExitFailed,
-     "refused or failed, as the message says; of a run that was judged: an invariant, an "
-     "expectation or the events did not hold"},
-    {of(history::Verdict::kLiveness), "of a run that was judged: something came too late"},
+     "the command was rejected or failed; for a checked run, an invariant, an expectation or the "
+     "expected events were violated"},
+    {of(history::Verdict::kLiveness),
+     "a checked run violated a liveness requirement: something did not happen in time"},
     {of(history::Verdict::kInconclusive),
-     "of a run that was judged: inconclusive, because a trigger, a fault or a rule never came to "
-     "its turn"},
-    {kExitDiverged, "two runs of the same differ: a replay that diverged, a seed with two traces"},
-    {kExitCanceled, "the migration was canceled; the VM is on its source"},
-    {kExitOnSource, "the migration failed; the VM is on its source"},
-    {kExitElsewhere, "the migration failed, and the VM was started again from its disk"},
-    {kExitUsage, "usage: a verb, an option or a value makes no sense, or is out of its range"},
-    {kExitNotReachable, "no node of the cluster answers"},
-    {kExitInternal, "what should not have happened: a defect, or a recording that is damaged"},
-    {kExitTryAgain, "not now: an election is under way, or nobody could order it yet"},
+     "a checked run was inconclusive: a trigger never fired, or a fault or an invariant was never "
+     "exercised"},
+    {kExitDiverged,
+     "the run was not deterministic: a replay diverged, or one seed produced two different traces"},
+    {kExitCanceled, "the migration was canceled; the VM is on the source node"},
+    {kExitOnSource, "the migration failed; the VM is on the source node"},
+    {kExitElsewhere, "the migration failed, and the VM was restarted from its disk"},
+    {kExitUsage, "usage error: a command, an option or a value is invalid or out of range"},
+    {kExitNotReachable, "no node of the cluster responds"},
+    {kExitInternal, "internal error: a bug in failsim, or a damaged recording"},
+    {kExitTryAgain,
+     "try again: an election is in progress, or no leader has committed the request yet"},
     {kExitNotFound, "there is no such VM, node, task, property, fault or cluster"},
     {kExitNoQuorum, "the cluster has no quorum"},
-    {kExitExists, "it exists already"},
+    {kExitExists, "the object already exists"},
     {kExitNoOwner, "no node can own the VM"},
-    {kExitTimeout, "no answer or no end in time; the outcome may be unknown"},
+    {kExitTimeout, "timeout; the outcome of the request may be unknown"},
     {kExitInterrupted, "interrupted by Control-C"},
 };
 

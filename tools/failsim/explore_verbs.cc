@@ -25,7 +25,7 @@ void set_shard(const std::string& text, explore::CampaignOptions& campaign) {
       campaign.shards <= explore::kShardsMost) {
     return;
   }
-  fail_usage("--shard \"" + text + "\" does not name a part of a campaign, which has at most " +
+  fail_usage("--shard \"" + text + "\" is not a valid shard; the number of shards can be at most " +
                  std::to_string(explore::kShardsMost) + ".",
              "Write it like: --shard 2/8");
 }
@@ -34,14 +34,15 @@ void refuse_contradictions_of_search(const Arguments& arguments) {
   const bool is_one = arguments.given("--seed");
   for (const char* of_one : {"--write", "--verbose"}) {
     if (is_one || !arguments.given(of_one)) continue;
-    fail_usage(std::string(of_one) + " is of one seed.",
+    fail_usage(std::string(of_one) + " requires --seed.",
                std::string("Write it like: failsim explore --seed 7 ") + of_one +
-                   (std::string(of_one) == "--write" ? " drawn" : ""));
+                   (std::string(of_one) == "--write" ? " generated" : ""));
   }
   for (const char* of_many : {"--seeds", "--first-seed", "--budget", "--jobs", "--corpus",
                               "--shard", "--stop", "--require-coverage"}) {
     if (!is_one || !arguments.given(of_many)) continue;
-    fail_usage(std::string(of_many) + " is of a search through many seeds, and --seed replays one.",
+    fail_usage(std::string(of_many) +
+                   " applies to a search over many seeds, but --seed replays a single seed.",
                "Leave out one of them.");
   }
 }
@@ -90,32 +91,36 @@ int run_merge(Context& context, const Arguments& arguments) {
 
 std::vector<Verb> explore_verbs() {
   const Argument require_coverage =
-      flag("--require-coverage", "Fail when something never happened or was never checked");
+      flag("--require-coverage",
+           "Fail if a coverage point was never reached or an invariant was never exercised");
   return {
       {"explore",
-       "Search for failures: each seed draws a cluster, work and faults of its own",
-       {option("--budget", "DURATION", "Search for so long, on the wall clock", "60s"),
-        option("--seeds", "COUNT", "Search so many seeds (default: until the budget is spent)"),
-        option("--first-seed", "SEED", "The seed to begin with", "1"),
-        option("--jobs", "COUNT", "How many run side by side", "2"),
-        option("--corpus", "DIR", "Scenarios, and a file of seeds, that are run first"),
-        option("--keep", "DIR", "Where failures are saved, each made as small as it gets",
+       "Search for bugs with random clusters, workloads and faults, one scenario per seed",
+       {option("--budget", "DURATION", "How long to search, in wall-clock time", "60s"),
+        option("--seeds", "COUNT",
+               "The number of seeds to run (default: until the time budget is spent)"),
+        option("--first-seed", "SEED", "The first seed to run", "1"),
+        option("--jobs", "COUNT", "The number of seeds to run in parallel", "2"),
+        option("--corpus", "DIR",
+               "A directory of scenarios and a seed file to run before the search"),
+        option("--keep", "DIR",
+               "The directory in which failing scenarios are saved after they are minimized",
                "failures"),
-        option("--smaller-for", "DURATION", "Make each failure smaller for so long at most",
+        option("--smaller-for", "DURATION", "The time limit for minimizing each failing scenario",
                "120s"),
-        option("--shard", "I/N", "Take only every N-th seed, the I-th of them first"),
-        plant_option(), option("--seed", "SEED", "Replay this seed, twice"),
-        option("--write", "DIR",
-               "With --seed: write the scenario that it draws into this new folder"),
+        option("--shard", "I/N", "Run shard I of N: every Nth seed, starting with the Ith"),
+        plant_option(), option("--seed", "SEED", "Run this seed twice and compare the traces"),
+        option("--write", "DIR", "With --seed: write the generated scenario into this new folder"),
         flag("--stop", "Stop at the first failure"), require_coverage,
-        flag("--verbose", "With --seed: print every line of its trace")},
+        flag("--verbose", "With --seed: print the full trace")},
        "  failsim explore --budget 10m\n"
-       "  failsim explore --seed 42 --write drawn\n"
+       "  failsim explore --seed 42 --write generated\n"
        "  failsim explore --seeds 1000 --shard 1/4 --output json > 1.json\n",
        run_explore},
       {"explore merge",
-       "Put the results of shards together",
-       {repeated_positional("FILE", "What a shard printed with --output json"), require_coverage},
+       "Merge the results of several shards",
+       {repeated_positional("FILE", "The output of a shard that ran with --output json"),
+        require_coverage},
        "  failsim explore merge 1.json 2.json 3.json 4.json\n",
        run_merge}};
 }

@@ -68,7 +68,8 @@ void show_fault(Context& context, const InjectedFault& fault) {
                         (is_over ? ", done" : ", until " + time_text(until)));
   context.output().table_of(hits, {"node", "order"});
   if (!fault.weakened.empty()) context.output().message(fault.weakened);
-  if (is_over) return context.output().message("It has happened; there is nothing to heal.");
+  if (is_over)
+    return context.output().message("This was a one-time fault; there is nothing to heal.");
   context.output().message("Heal it with: failsim fault heal " + std::to_string(fault.id));
 }
 
@@ -111,21 +112,21 @@ void show_rows(Context& context, json::array rows, const std::string& none) {
 }
 
 int list_faults(Context& context, const Arguments&) {
-  show_rows(context, injector(context).list(), "No fault is in force.");
+  show_rows(context, injector(context).list(), "No fault is active.");
   return 0;
 }
 
 int heal(Context& context, const Arguments& arguments) {
   const bool all = arguments.flag("--all");
   if (all == arguments.given("ID")) {
-    fail_usage("Say which fault is to be healed, or --all.",
+    fail_usage("Give the ID of the fault to heal, or --all.",
                "List active faults: failsim fault list");
   }
   std::optional<std::uint64_t> id;
   if (!all) id = arguments.count("ID", 1, std::uint64_t{1} << 32);
   json::array healed = injector(context).heal(id);
   if (!context.json() && !healed.empty()) context.output().message("Healed:");
-  show_rows(context, std::move(healed), "No fault was in force.");
+  show_rows(context, std::move(healed), "No fault was active.");
   return 0;
 }
 
@@ -134,12 +135,17 @@ int heal(Context& context, const Arguments& arguments) {
 std::vector<Verb> fault_inject_verbs() {
   return {
       {"fault inject",
-       "Inject a fault for a while",
-       {positional("KIND", "What is to be broken, for example link-cut"),
-        repeated_positional("ON", "Where, and NAME=VALUE of the kind's parameters"),
-        option("--for", "DURATION", "How long it lasts; then it is undone", "60s"),
-        flag("--survivable", "Hit no more nodes than the quorum can take"),
-        flag("--hold", "Go on until it is over; the fault ends soon after this command does")},
+       "Inject a fault for a limited time",
+       {positional("KIND", "The kind of fault, for example link-cut; see 'failsim fault kinds'"),
+        repeated_positional("ON",
+                            "The target of the fault, followed by its parameters as NAME=VALUE"),
+        option("--for", "DURATION", "The duration of the fault, after which it heals automatically",
+               "60s"),
+        flag("--survivable",
+             "Affect only as many nodes as the cluster can lose without losing quorum"),
+        flag("--hold",
+             "Wait until the fault ends; if this command is interrupted, the fault ends soon "
+             "after")},
        "  failsim fault inject freeze leader --for 5s\n"
        "  failsim fault inject link-cut 'node-1->node-2' class=heartbeat\n"
        "  failsim fault inject link-delay 'all<->all' min=20ms max=80ms --for 5m\n"
@@ -147,11 +153,10 @@ std::vector<Verb> fault_inject_verbs() {
        "  failsim fault inject answer migrate error=21502 skip=2 count=1\n"
        "  failsim fault inject isolate minority --survivable\n",
        inject},
-      {"fault list", "List the faults in force", {}, "  failsim fault list\n", list_faults},
+      {"fault list", "List the active faults", {}, "  failsim fault list\n", list_faults},
       {"fault heal",
-       "End a fault, or all of them, before its time",
-       {optional_positional("ID", "The number of the fault"),
-        flag("--all", "Heal every fault that is in force")},
+       "Heal one fault, or all faults, before they expire",
+       {optional_positional("ID", "The ID of the fault"), flag("--all", "Heal every active fault")},
        "  failsim fault heal 3\n  failsim fault heal --all\n",
        heal},
   };

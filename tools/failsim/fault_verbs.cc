@@ -30,7 +30,7 @@ json::value parameters(const fault::Kind& kind) {
 int kinds(Context& context, const Arguments& arguments) {
   if (arguments.flag("--markdown")) {
     if (context.json()) {
-      fail_usage("--markdown and --output json are two forms of one list.", "Give one of them.");
+      fail_usage("--markdown cannot be combined with --output json.", "Give one of them.");
     }
     std::cout << fault::markdown();
     return 0;
@@ -68,18 +68,14 @@ int points(Context& context, const Arguments&) {
 }  // namespace
 
 std::vector<Verb> fault_verbs() {
-  return {{"fault",
-           "Break the cluster on purpose: kinds, points, inject, list, heal",
-           {},
-           "  failsim fault kinds\n",
-           nullptr},
+  return {{"fault", "Inject, list and heal faults", {}, "  failsim fault kinds\n", nullptr},
           {"fault kinds",
            "List the kinds of faults with their parameters",
-           {flag("--markdown", "As the page docs/reference/faults.md")},
+           {flag("--markdown", "Print the page docs/reference/faults.md")},
            "  failsim fault kinds --output json\n",
            kinds},
           {"fault points",
-           "List the named points of a migration at which a failpoint can be placed",
+           "List the named points of a migration at which a failpoint can be set",
            {},
            "  failsim fault points\n  failsim fault inject failpoint owner.flip terms=1*kill\n",
            points}};

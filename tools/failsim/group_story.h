@@ -1,4 +1,5 @@
-// What became of a group, told in sentences from the events of its VM and of its nodes.
+// Turns the events of a group and of its owner nodes into the history that `failsim explain group`
+// prints.
 #pragma once
 
 #include <string>

@@ -1,4 +1,4 @@
-// group and resource: what a VM's group holds, and groups without a VM.
+// The commands `group` and `resource`.
 #include "cluster/units.h"
 #include "tools/failsim/verb.h"
 
@@ -31,7 +31,8 @@ void show_one(Context& context, const json::value& row) {
 int list_groups(Context& context, const Arguments&) {
   show_list(context, context.client().get("/v1/groups"),
             {"name", "state", "owner_node", "priority", "resources"},
-            "There are no groups. A VM brings one along, and 'failsim group create' makes one.");
+            "There are no groups. Each VM gets a group, and 'failsim group create' creates one "
+            "without a VM.");
   return 0;
 }
 
@@ -65,7 +66,7 @@ int move_group(Context& context, const Arguments& arguments) {
   }
   const int status = task_verb("group move", "", " has moved.", "").run(context, arguments);
   const bool is_there = status == 0 && !arguments.flag("--no-wait") && !context.json();
-  if (is_there) context.output().message("It is on " + owner() + ".");
+  if (is_there) context.output().message("The group is on " + owner() + ".");
   return status;
 }
 
@@ -80,8 +81,8 @@ int lock(Context& context, const Arguments& arguments, bool is_locked) {
   const std::string name = arguments.text("NAME");
   const json::value written = write_of(context, name, "LockedFromMoving", is_locked ? "1" : "0");
   if (context.json()) context.output().data(written);
-  context.output().message(
-      name + (is_locked ? " is locked: nobody may move it." : " may be moved again."));
+  context.output().message(name +
+                           (is_locked ? " is locked and cannot be moved." : " is unlocked."));
   return 0;
 }
 
@@ -102,39 +103,42 @@ int owners(Context& context, const Arguments& arguments) {
 std::vector<Verb> verbs_of_groups() {
   const Argument name = positional("NAME", "The name of the group");
   Verb move = task_verb("group move",
-                        "Move a group to another node: a VM live, resources one after "
-                        "another",
+                        "Move a group to another node; a running VM is live-migrated, and other "
+                        "resources are restarted there",
                         "", "web --to node-2");
   move.run = move_group;
   return {
       {"group",
-       "Groups: the VM and the resources that move together",
+       "Manage groups (clustered roles): a VM and resources that move together",
        {},
        "  failsim group list\n",
        nullptr},
       {"group list", "List the groups", {}, "  failsim group list\n", list_groups},
       {"group show", "Show one group", {name}, "  failsim group show web\n", show_group},
-      task_verb("group create", "Make a group without a VM", " was created.", "shop"),
+      task_verb("group create", "Create a group without a VM", " was created.", "shop"),
       task_verb("group delete", "Delete a group without a VM", " was deleted.", "shop --resources"),
       std::move(move),
-      task_verb("group online", "Start the VM of a group, and bring its resources online",
+      task_verb("group online", "Start the VM of a group and bring its resources online",
                 " is online.", "shop"),
       task_verb("group offline",
-                "Take the VM of a group offline (OfflineAction), and its resources", " is offline.",
-                "shop"),
+                "Take a group's resources offline and stop its VM according to OfflineAction",
+                " is offline.", "shop"),
       {"group owners",
-       "Show the nodes that may own a group and those it prefers, or set them",
-       {name, option("--preferred", "NODES", "In their order, separated by ';'; empty for none"),
-        option("--possible", "NODES", "Separated by ';'; empty for every node")},
+       "Show or set the possible owners and preferred owners of a group",
+       {name,
+        option("--preferred", "NODES",
+               "The preferred owners in order, separated by ';'; empty for none"),
+        option("--possible", "NODES",
+               "The possible owners, separated by ';'; empty for all nodes")},
        "  failsim group owners web --preferred 'node-2;node-1'\n",
        owners},
       {"group lock",
-       "Let nobody move a group; it fails over all the same",
+       "Lock a group so that it cannot be moved; it can still fail over",
        {name},
        "  failsim group lock web\n",
        [](Context& context, const Arguments& arguments) { return lock(context, arguments, true); }},
       {"group unlock",
-       "Let a group be moved again",
+       "Unlock a group so that it can be moved again",
        {name},
        "  failsim group unlock web\n",
        [](Context& context, const Arguments& arguments) {
@@ -149,7 +153,7 @@ std::vector<Verb> group_verbs() {
   std::vector<Verb> verbs = verbs_of_groups();
   const std::vector<Verb> of_resources = {
       {"resource",
-       "Resources of groups: their properties say how they behave",
+       "Manage simulated cluster resources, whose behavior is set by their properties",
        {},
        "  failsim resource add disk --group shop\n",
        nullptr},
@@ -162,14 +166,15 @@ std::vector<Verb> group_verbs() {
       task_verb("resource add", "Add a resource to a group", " was added.",
                 "site --group shop --depends-on disk"),
       task_verb("resource remove", "Remove a resource that is offline", " was removed.", "disk"),
-      task_verb("resource online", "Bring a resource online, and first those it depends on",
-                " is online.", "disk"),
-      task_verb("resource offline", "Take a resource offline, after those that depend on it",
-                " is offline.", "disk"),
-      task_verb("resource fail", "Let a resource fail, to see what becomes of it", " has failed.",
+      task_verb("resource online",
+                "Bring a resource online, after the resources that it depends on", " is online.",
                 "disk"),
-      task_verb("resource depend", "Say which resource has to be online first", " has been told.",
-                "site --on disk"),
+      task_verb("resource offline",
+                "Take a resource offline, after the resources that depend on it", " is offline.",
+                "disk"),
+      task_verb("resource fail", "Simulate a failure of a resource", " has failed.", "disk"),
+      task_verb("resource depend", "Add or remove a dependency between two resources",
+                " has updated dependencies.", "site --on disk"),
   };
   verbs.insert(verbs.end(), of_resources.begin(), of_resources.end());
   return verbs;

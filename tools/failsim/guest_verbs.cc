@@ -1,4 +1,4 @@
-// guest: what the operating system in a VM does by itself.
+// The command `guest`, which simulates what the operating system inside a VM does.
 #include "tools/failsim/verb.h"
 
 namespace failsim::cli {
@@ -6,23 +6,25 @@ namespace failsim::cli {
 std::vector<Verb> guest_verbs() {
   return {
       {"guest",
-       "What the system in a VM does by itself: hang, restart, shut down, need memory",
+       "Simulate what happens inside a guest: hang, restart, shutdown, memory growth",
        {},
        "  failsim guest hang web\n",
        nullptr},
-      task_verb("guest hang", "Let a guest do nothing and give no heartbeat (CheckHeartbeat)",
-                " hangs.", "web"),
+      task_verb(
+          "guest hang",
+          "Hang a guest, so that it stops working and sending heartbeats (see CheckHeartbeat)",
+          " is hung.", "web"),
       task_verb("guest fail-application",
-                "Let an application in a guest fail (CheckApplicationHealth)",
-                " has an application that has failed.", "web"),
-      task_verb("guest recover", "Let a guest go on, and its applications work", " is well.",
-                "web"),
-      task_verb("guest restart", "Let a guest restart from within: the VM stays Running",
-                " restarts.", "web"),
-      task_verb("guest shutdown", "Let a guest shut down from within (ShutdownAction)",
-                " shuts down.", "web"),
-      task_verb("guest grow", "Let a guest need more memory than it started with (MaximumMemory)",
-                " has the memory.", "web --to 1GiB"),
+                "Fail an application in a guest (see CheckApplicationHealth)",
+                " has a failed application.", "web"),
+      task_verb("guest recover", "Recover a guest from a hang or an application failure",
+                " has recovered.", "web"),
+      task_verb("guest restart", "Restart a guest from inside; the VM stays Running",
+                " is restarting.", "web"),
+      task_verb("guest shutdown", "Shut down a guest from inside (see ShutdownAction)",
+                " is shutting down.", "web"),
+      task_verb("guest grow", "Increase the memory demand of a guest (see MaximumMemory)",
+                " now has the requested memory.", "web --to 1GiB"),
   };
 }
 

@@ -1,4 +1,4 @@
-// The page of the HTTP interface: a line for curl of each thing that can be asked.
+// Generates docs/reference/http.md, with a curl example for each route.
 #pragma once
 
 #include <string>

@@ -18,7 +18,7 @@ std::string beginning_of(const std::string& path) {
   if (!in || in.read(bytes.data(), static_cast<std::streamsize>(bytes.size())).bad()) {
     const Code code = errno == ENOENT ? Code::kNotFound : Code::kInvalidParameter;
     fail(code, path + " cannot be read: " + std::generic_category().message(errno) + ".",
-         "Name a file that 'failsim export' or Export-FailsimCluster.ps1 has written.");
+         "Name a file written by 'failsim export' or Export-FailsimCluster.ps1.");
   }
   bytes.resize(static_cast<std::size_t>(in.gcount()));
   return bytes;
@@ -44,11 +44,12 @@ void show_imported(Context& context, const whatif::ClusterFile& file,
   context.output().table({"NAME", "IN THE FILE", "MEMORY", "GROUPS"}, rows);
   const bool has_own_names =
       std::any_of(rows.begin(), rows.end(), [](const Row& row) { return row[0] != row[1]; });
-  context.output().message(
-      "Cluster " + description.name + " is ready in " + directory.path().string() + "." +
-      (has_own_names ? "\n'export' and 'whatif' use the names of the file; all else says node-1, "
-                       "site-1, network-1."
-                     : ""));
+  context.output().message("Cluster " + description.name + " is ready in " +
+                           directory.path().string() + "." +
+                           (has_own_names ? "\n"
+                                            "'export' and 'whatif' use the names from the file; "
+                                            "all other commands use node-1, site-1, network-1."
+                                          : ""));
 }
 
 }  // namespace
@@ -68,11 +69,14 @@ whatif::ClusterFile cluster_in_file(const std::string& path) {
 whatif::ClusterFile file_to_import(const Arguments& arguments) {
   for (const char* option : {"--nodes", "--sites", "--networks", "--node-memory"}) {
     if (!arguments.given(option)) continue;
-    fail_usage(std::string(option) + " contradicts --import: the file says that.", "Leave it out.");
+    fail_usage(std::string(option) + " cannot be combined with --import, because the file sets it.",
+               "Leave it out.");
   }
   if (arguments.given("--ready-file")) {
-    fail_usage("--ready-file would be there before the VMs of --import are.",
-               "Use --detach, which returns when they run.");
+    fail_usage(
+        "--ready-file cannot be combined with --import: the file would appear before the VMs "
+        "exist.",
+        "Use --detach, which returns when the VMs are running.");
   }
   return cluster_in_file(arguments.text("--import"));
 }
@@ -82,7 +86,7 @@ int launch_imported(Context& context, const whatif::ClusterFile& file, LaunchOpt
   const ClusterDirectory& directory = options.directory;
   if (directory.description() && !options.fresh) {
     fail(Code::kAlreadyExists,
-         "There is a cluster in " + directory.path().string() + ", and --import makes a new one.",
+         "There is a cluster in " + directory.path().string() + ", and --import creates a new one.",
          "Replace it with --fresh, or choose another --name or --dir.");
   }
   whatif::take_birth_from(file, options.birth);
@@ -93,7 +97,7 @@ int launch_imported(Context& context, const whatif::ClusterFile& file, LaunchOpt
     whatif::set_up(client, file);
   } catch (Failure& failure) {  // half a cluster that runs would be taken for the whole
     take_down(directory);
-    failure.error.message = "The import has failed: " + failure.error.message;
+    failure.error.message = "The import failed: " + failure.error.message;
     failure.error.next =
         "The logs are in " + directory.path().string() + ". Try again with --fresh.";
     throw;

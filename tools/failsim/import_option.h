@@ -1,4 +1,4 @@
-// The file of a cluster on the command line, and `up --import`.
+// Reads a cluster file named on the command line, and implements `failsim up --import`.
 #pragma once
 
 #include <string>
@@ -12,7 +12,7 @@ namespace failsim::cli {
 // "-" is standard input. What is wrong with it is a Failure, with a line for each problem.
 whatif::ClusterFile cluster_in_file(const std::string& path);
 
-// That of --import, unless other options contradict it.
+// Returns the file named by --import. A usage error if other options contradict it.
 whatif::ClusterFile file_to_import(const Arguments& arguments);
 
 // Returns the exit status: when everything runs if it `detaches`, else when the cluster is down.

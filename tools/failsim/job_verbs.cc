@@ -29,7 +29,7 @@ std::uint64_t requested_state(const Arguments& arguments) {
   if (parse_count(text, 0, std::numeric_limits<std::uint32_t>::max())) {
     return arguments.count("STATE", 0, std::numeric_limits<std::uint32_t>::max());
   }
-  fail_usage("STATE: \"" + shortened(text) + "\" is no requested state.",
+  fail_usage("STATE: \"" + shortened(text) + "\" is not a valid requested state.",
              "Give a number, or Start, Suspend, Terminate, Kill or Service.");
 }
 
@@ -56,7 +56,7 @@ int list_jobs(Context& context, const Arguments&) {
                                "cancellable", "elapsed_time", "job_status"});
   } else {
     context.output().message(
-        "There are no jobs. A migration has one: failsim migrate VM --to NODE");
+        "There are no jobs. Each migration creates one: failsim migrate VM --to NODE");
   }
   return 0;
 }
@@ -113,16 +113,16 @@ int request_state_change(Context& context, const Arguments& arguments) {
 }  // namespace
 
 std::vector<Verb> job_verbs() {
-  const Argument id = positional("ID", "The job id of a migration");
+  const Argument id = positional("ID", "The job ID of a migration");
   return {
       {"job",
-       "Migration jobs as Msvm_MigrationJob: list, show, get-error, request-state-change",
+       "Inspect and control migration jobs (Msvm_MigrationJob)",
        {},
        "  failsim job list\n  failsim job request-state-change 7 Suspend\n",
        nullptr},
       {"job list", "List the migration jobs", {}, "  failsim job list\n", list_jobs},
       {"job show",
-       "Show a migration job, and what became of each request",
+       "Show a migration job and the outcome of each state change request",
        {id},
        "  failsim job show 7\n",
        show_job},
@@ -132,10 +132,11 @@ std::vector<Verb> job_verbs() {
        "  failsim job get-error 7\n",
        get_error},
       {"job request-state-change",
-       "Ask a migration job for another state (Msvm_MigrationJob.RequestStateChange)",
+       "Request a state change of a migration job (Msvm_MigrationJob.RequestStateChange)",
        {id, positional("STATE", "Start, Suspend, Terminate, Kill, Service, or a number"),
         option("--timeout", "PERIOD",
-               "Wait so long for the state: a duration, or an interval ddddddddhhmmss.mmmmmm:000")},
+               "How long to wait for the new state: a duration, or a CIM interval "
+               "ddddddddhhmmss.mmmmmm:000")},
        "  failsim job request-state-change 7 Suspend --timeout 5s\n"
        "  failsim job request-state-change 7 Start\n"
        "  failsim job request-state-change 7 5 --timeout 2s\n",

@@ -17,7 +17,7 @@ namespace failsim::cli {
 namespace {
 
 constexpr const char* kRefused = "refused";
-constexpr const char* kOldestGo = "the oldest are forgotten";
+constexpr const char* kOldestGo = "the oldest are discarded";
 
 std::string duration(Duration time) {
   if (time % (24 * kHour) == 0)
@@ -33,40 +33,40 @@ std::vector<Limit> limits() {
     return show_duration_ms(static_cast<std::uint64_t>(time.count()));
   };
   return {
-      {"nodes of a cluster, with those evicted", std::to_string(kMaximumNodes), kRefused},
+      {"nodes in a cluster, including evicted nodes", std::to_string(kMaximumNodes), kRefused},
       {"name of a VM",
        std::to_string(kVmNameMax) + " characters, " + std::to_string(kVmNameBytesMax) + " bytes",
        kRefused},
       {"memory of a VM", show_size(kVmMemoryMax), kRefused},
-      {"shared volumes", std::to_string(kVolumesMax), kRefused},
+      {"Cluster Shared Volumes", std::to_string(kVolumesMax), kRefused},
       {"a size", show_size(kMaximumSize), kRefused},
       {"a duration", duration(kMaximumDuration), kRefused},
       {"streams of a migration", std::to_string(kStreamsMax), kRefused},
-      {"time of a fault", duration(fault::kMaximumLease), kRefused},
-      {"events that are kept", std::to_string(kEventsKept), kOldestGo},
-      {"ended tasks that are kept", std::to_string(kTasksKept),
-       std::string(kOldestGo) + "; a migration after " + duration(kJobsKeptFor) +
-           " at the earliest"},
-      {"answers kept for repeated requests", std::to_string(kRepliesKept), kOldestGo},
-      {"connections to a node", std::to_string(http.connections), "answered with 503"},
-      {"readers of a node's stream, beside those", std::to_string(node::kMostReaders),
-       "answered with 503"},
-      {"messages that a reader has not taken", show_size(node::kMostUnsentBytes),
-       "held back until it reads on"},
-      {"head of a request", show_size(http.header_bytes), "answered with 431"},
-      {"body of a request", show_size(http.body_bytes), "answered with 413"},
+      {"duration of a fault", duration(fault::kMaximumLease), kRefused},
+      {"retained events", std::to_string(kEventsKept), kOldestGo},
+      {"retained finished tasks", std::to_string(kTasksKept),
+       std::string(kOldestGo) + "; a migration is kept for at least " + duration(kJobsKeptFor) +
+           " after it ends"},
+      {"responses retained for retried requests", std::to_string(kRepliesKept), kOldestGo},
+      {"connections to a node", std::to_string(http.connections), "rejected with 503"},
+      {"additional WebSocket clients of a node", std::to_string(node::kMostReaders),
+       "rejected with 503"},
+      {"unsent messages for one WebSocket client", show_size(node::kMostUnsentBytes),
+       "held back until the client reads again"},
+      {"headers of a request", show_size(http.header_bytes), "rejected with 431"},
+      {"body of a request", show_size(http.body_bytes), "rejected with 413"},
       {"time to send a request", milliseconds(http.request_time), "the connection is closed"},
-      {"time to take an answer", milliseconds(http.response_time), "the connection is closed"},
-      {"answers of a node that nobody has taken", show_size(http.unsent_bytes),
-       "answered with 503"},
-      {"a scenario", show_size(scenario::kLongestFile), kRefused},
-      {"nodes of a scenario", std::to_string(scenario::kMostNodes), kRefused},
-      {"nodes of a scenario that is virtual-only", std::to_string(kMostNodesOfRing), kRefused},
-      {"writers of a scenario", std::to_string(scenario::kMostWriters), kRefused},
-      {"parentheses in parentheses of a condition", std::to_string(scenario::kDeepestCondition),
+      {"time to read a response", milliseconds(http.response_time), "the connection is closed"},
+      {"unsent responses of a node", show_size(http.unsent_bytes), "rejected with 503"},
+      {"size of a scenario file", show_size(scenario::kLongestFile), kRefused},
+      {"nodes in a scenario", std::to_string(scenario::kMostNodes), kRefused},
+      {"nodes in a virtual-only scenario", std::to_string(kMostNodesOfRing), kRefused},
+      {"writers in a scenario", std::to_string(scenario::kMostWriters), kRefused},
+      {"nesting depth of parentheses in a condition", std::to_string(scenario::kDeepestCondition),
        kRefused},
-      {"the file of a cluster", show_size(whatif::kLongestClusterFile), kRefused},
-      {"its VMs, groups and resources", std::to_string(whatif::kMostObjects), kRefused},
+      {"size of a cluster file", show_size(whatif::kLongestClusterFile), kRefused},
+      {"VMs, groups and resources in a cluster file", std::to_string(whatif::kMostObjects),
+       kRefused},
   };
 }
 

@@ -1,4 +1,4 @@
-// How much of everything failsim takes, and what becomes of more: `failsim help limits`.
+// Collects the program's limits for `failsim help limits` and docs/reference/limits.md.
 #pragma once
 
 #include <string>

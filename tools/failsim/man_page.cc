@@ -2,13 +2,14 @@
 
 #include <sstream>
 
+#include "tools/failsim/command_groups.h"
 #include "tools/failsim/exit_codes.h"
 #include "tools/failsim/verb.h"
 
 namespace failsim::cli {
 namespace {
 
-// As troff reads it: a backslash and a hyphen mean something else, a dot or quote begins a request.
+// Escapes text for troff: backslashes, hyphens, and a dot or quote at the start of a line.
 std::string man_text(const std::string& text) {
   std::string result;
   for (const char character : text) {
@@ -68,13 +69,15 @@ std::string man_page() {
   std::string text =
       ".TH FAILSIM 1 \"\" \"failsim " FAILSIM_VERSION
       "\" \"User Commands\"\n"
-      ".SH NAME\nfailsim \\- a failover cluster you can break\n"
-      ".SH SYNOPSIS\n.B failsim\n[\\fIglobal option\\fR ...] \\fIverb\\fR [\\fIargument\\fR ...]\n"
+      ".SH NAME\n"
+      "failsim \\- a failover cluster you can break\n"
+      ".SH SYNOPSIS\n"
+      ".B failsim\n"
+      "[\\fIglobal option\\fR ...] \\fIcommand\\fR [\\fIargument\\fR ...]\n"
       ".SH DESCRIPTION\n"
-      "Runs a failover cluster of simulated Hyper\\-V virtual machines on this machine: real node "
-      "processes that migrate them, fail over and can be broken in every way there is; and the "
-      "same "
-      "cluster in virtual time.\n";
+      "Runs a failover cluster of simulated Hyper\\-V virtual machines on this machine. The nodes "
+      "are real processes that live\\-migrate the VMs, fail them over, and accept injected faults. "
+      "The same cluster also runs as a deterministic simulation in virtual time.\n";
   text += ".PP\n.nf\n" +
           man_text(
               "  failsim up --detach\n  failsim vm create web --start\n"
@@ -83,14 +86,15 @@ std::string man_page() {
   text += man_entry(man_bold("--dir") + " \\fIDIR\\fR", "The directory of the cluster");
   text += man_entry(man_bold("--cluster") + " \\fINAME\\fR",
                     "The name of a running cluster (or FAILSIM_CLUSTER)");
-  text += man_entry(man_bold("--output") + " \\fIFORMAT\\fR", "text or json [text]");
+  text +=
+      man_entry(man_bold("--output") + " \\fIFORMAT\\fR", "The output format: text or json [text]");
   text += man_entry(man_bold("--time-limit") + " \\fIDURATION\\fR",
-                    "How long an answer of the cluster may take [30s]");
+                    "How long to wait for a response from the cluster [30s]");
   text += man_entry(man_bold("--request-id") + " \\fIID\\fR",
-                    "Ask again what was asked under this id: it is done only once");
-  text += ".SH VERBS\n";
-  for (const Verb& verb : all_verbs()) {
-    if (verb.run) text += man_section(verb);
+                    "Retry the request with this ID; the cluster performs it only once");
+  text += ".SH COMMANDS\n";
+  for (const CommandGroup& group : command_groups()) {
+    for (const Verb* verb : runnable_commands(group)) text += man_section(*verb);
   }
   text += ".SH EXIT STATUS\n";
   for (const ExitCode& code : exit_codes()) {

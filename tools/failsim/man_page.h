@@ -1,4 +1,4 @@
-// The manual page failsim(1), from the verbs as they are declared: `failsim help --man`.
+// Generates the manual page failsim(1) from the command declarations, for `failsim help --man`.
 #pragma once
 
 #include <string>

@@ -64,11 +64,11 @@ int list_cases(Context& context, const std::vector<matrix::Case>& cases) {
 void refuse_contradictions_of_matrix(const Context& context, const Arguments& arguments) {
   for (const char* of_a_run : {"--markdown", "--verbose", "--jobs"}) {
     if (!arguments.flag("--list") || !arguments.given(of_a_run)) continue;
-    fail_usage("--list runs no case, and " + std::string(of_a_run) + " is of runs.",
+    fail_usage("--list runs no cases, so " + std::string(of_a_run) + " does not apply.",
                "Give one of them.");
   }
   if (arguments.flag("--markdown") && context.json()) {
-    fail_usage("--markdown and --output json are two forms of one result.", "Give one of them.");
+    fail_usage("--markdown cannot be combined with --output json.", "Give one of them.");
   }
 }
 
@@ -90,7 +90,7 @@ int run_matrix(Context& context, const Arguments& arguments) {
   }
   if (context.json()) context.output().data(rows);
   context.output().message(counted(all.size(), "case") + ", " + std::to_string(wrong) +
-                           " otherwise than documented");
+                           " with an undocumented outcome");
   return wrong == 0 ? 0 : kExitFailed;
 }
 
@@ -98,14 +98,15 @@ int run_matrix(Context& context, const Arguments& arguments) {
 
 std::vector<Verb> matrix_verbs() {
   return {{"matrix",
-           "Disturb a migration at every moment in every way, in virtual time",
-           {option("--only", "TEXT", "Only cases with this in their name"),
-            option("--every", "N", "Only every Nth of them", "1"),
-            option("--jobs", "COUNT", "Cases that run at a time", "1"),
-            flag("--list", "Name the cases, run none"),
+           "Inject every kind of disruption at every point of a migration, in simulation",
+           {option("--only", "TEXT", "Run only the cases whose name contains this text"),
+            option("--every", "N", "Run only every Nth case", "1"),
+            option("--jobs", "COUNT", "The number of cases to run in parallel", "1"),
+            flag("--list", "List the cases without running them"),
             flag("--markdown", "Print the page docs/reference/migration-outcomes.md"),
-            flag("--verbose", "Print what each case came to")},
-           "  failsim matrix --jobs 2 --markdown > docs/reference/migration-outcomes.md\n  failsim matrix "
+            flag("--verbose", "Print the outcome of each case")},
+           "  failsim matrix --jobs 2 --markdown > docs/reference/migration-outcomes.md\n  failsim "
+           "matrix "
            "--only 'kill source at blackout.held' --verbose\n",
            run_matrix}};
 }

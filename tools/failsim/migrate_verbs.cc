@@ -29,21 +29,22 @@ std::string forecast_sentence(const json::object& told) {
       text_in(told, "vm") + " from " + text_in(told, "from") + " to " + text_in(told, "to");
   const std::string reason = text_in(told, "not_converging");
   if (!flag_in(told, "succeeds")) {
-    return "The migration of " + route + " would be given up after " +
+    return "The migration of " + route + " would be aborted after " +
            show_duration_ms(number_in(told, "total_ms")) + ": " + reason + ".";
   }
   return "The migration of " + route + " would take " +
          show_duration_ms(number_in(told, "total_ms")) + " and " +
          counted(number_in(told, "rounds"), "round") + ", send " +
-         show_size(number_in(told, "bytes_sent")) + ", and stop the guest for " +
+         show_size(number_in(told, "bytes_sent")) + ", and pause the guest for " +
          show_duration_ms(number_in(told, "downtime_ms")) +
          (number_in(told, "throttle_percent") == 0
               ? ""
-              : ", after it was throttled by " + plain_in(told, "throttle_percent") + " %") +
+              : ", after throttling it by " + plain_in(told, "throttle_percent") + " %") +
          (flag_in(told, "converges") ? "."
           : flag_in(told, "post_copy")
-              ? "; it would not converge, and so it would go on in post-copy, the guest at " +
-                    text_in(told, "to") + " and the rest of its pages after it: " + reason + "."
+              ? "; it would not converge, so it would switch to post-copy, with the guest running "
+                "on " +
+                    text_in(told, "to") + " while its remaining pages are copied: " + reason + "."
               : "; it would not converge: " + reason + ".");
 }
 
@@ -54,11 +55,11 @@ int dry_run(Context& context, const std::string& vm, const json::object& body) {
     context.output().data(told);
   } else {
     const json::object& forecast = told.get_object();
-    context.output().line(
-        forecast_sentence(forecast) +
-        (flag_in(forecast, "is_watched")
-             ? ""
-             : " Nobody has watched the guest yet; its configuration is believed."));
+    context.output().line(forecast_sentence(forecast) +
+                          (flag_in(forecast, "is_watched")
+                               ? ""
+                               : " The guest's dirty rate has not been measured yet, so the "
+                                 "forecast uses the configured rate."));
   }
   return 0;
 }
@@ -74,7 +75,7 @@ int check_migration(Context& context, const std::string& vm, const json::object&
   } else if (is_migratable) {
     context.output().line(vm + " can be migrated to " + text_in(told, "to") +
                           (flag_in(told, "would_wait")
-                               ? "; it would wait for its turn (MaximumParallelMigrations)."
+                               ? "; the migration would be queued (MaximumParallelMigrations)."
                                : "."));
   } else {
     context.output().line(vm + " cannot be migrated to " + text_in(told, "to") + " (" +
@@ -159,7 +160,8 @@ Finish begin(Context& context, const Arguments& arguments) {
 
 int migrate(Context& context, const Arguments& arguments) {
   if (arguments.flag("--wait") && arguments.flag("--no-wait")) {
-    fail_usage("--wait and --no-wait exclude each other.", "Give one of them; --wait is usual.");
+    fail_usage("--wait and --no-wait exclude each other.",
+               "Give one of them; --wait is the default.");
   }
   return for_each_of(context, arguments, "VM",
                      [&context](const Arguments& one) { return begin(context, one); });
@@ -235,12 +237,14 @@ int watch(Context& context, const Arguments& arguments) {
 std::vector<Verb> migrate_verbs() {
   const Argument vm = positional("VM", "The name of the VM");
   return {
-      {"migrate", "Move a running VM to another node without stopping it",
-       arguments_of("migrate",
-                    {flag("--check", "Only check: list everything that prevents it"),
-                     flag("--dry-run", "Only forecast its duration and downtime"),
-                     flag("--wait", "Wait for the end and the check of every page (the default)"),
-                     flag("--no-wait", "Print the job id and return at once")}),
+      {"migrate", "Live-migrate a VM to another node",
+       arguments_of(
+           "migrate",
+           {flag("--check", "Do not migrate; list everything that would prevent the migration"),
+            flag("--dry-run", "Do not migrate; forecast the duration and the downtime"),
+            flag("--wait",
+                 "Wait until the migration has ended and every page is verified (the default)"),
+            flag("--no-wait", "Print the job ID and return immediately")}),
        "  failsim migrate web --to node-2\n"
        "  failsim migrate web-1 web-2 web-3 --to node-2\n"
        "  failsim migrate web --to node-3 --bandwidth 100MiB/s --downtime-limit 50ms\n"
@@ -248,7 +252,7 @@ std::vector<Verb> migrate_verbs() {
        "  failsim migrate web --to node-2 --on-no-convergence throttle --throttle 10,5,80\n"
        "  failsim migrate cancel web\n",
        migrate},
-      {"migrate cancel", "Cancel the migration of a VM; it stays where it is",
+      {"migrate cancel", "Cancel the migration of a VM; the VM stays on the source node",
        arguments_of("migrate cancel", {}), "  failsim migrate cancel web\n", cancel_migration},
       {"migrate list",
        "List the migrations, newest last",
@@ -256,12 +260,12 @@ std::vector<Verb> migrate_verbs() {
        "  failsim migrate list\n",
        list_migrations},
       {"migrate show",
-       "Show the newest migration of a VM",
+       "Show the latest migration of a VM",
        {vm},
        "  failsim migrate show web\n",
        show_migration},
       {"migrate watch",
-       "Follow the newest migration of a VM to its end",
+       "Follow the latest migration of a VM until it ends",
        {vm},
        "  failsim migrate watch web\n"
        "  failsim migrate watch web --output json\n",

@@ -1,4 +1,4 @@
-// network list: where the nodes stand, and which of their ways to each other are lacking.
+// The command `network list`, which shows the state of each network and of each node's interfaces.
 #include "tools/failsim/verb.h"
 
 namespace failsim::cli {
@@ -28,9 +28,9 @@ int list_networks(Context& context, const Arguments&) {
 
 std::vector<Verb> network_verbs() {
   return {
-      {"network", "The networks between the nodes", {}, "  failsim network list\n", nullptr},
+      {"network", "Show the cluster networks", {}, "  failsim network list\n", nullptr},
       {"network list",
-       "List the networks, with the site and the interface of each node",
+       "List the networks, with each node's site and interface state",
        {},
        "  failsim network list\n",
        list_networks},

@@ -112,8 +112,9 @@ void refuse_if_needed(Client& client, const std::string& name) {
     return;
   }
   fail(Code::kInvalidState,
-       name + " is needed: without it there is no quorum, and every VM stands still.",
-       "Start another node first; '--force' stops it all the same, 'failsim down' stops all.");
+       name + " cannot be stopped: the cluster would lose quorum, and every VM would be frozen.",
+       "Start another node first. '--force' stops the node anyway, and 'failsim down' stops the "
+       "whole cluster.");
 }
 
 int stop(Context& context, const Arguments& arguments) {
@@ -144,10 +145,11 @@ int let_join(Context& context, const Arguments& arguments) {
 
 Start way_to_start(const Arguments& arguments) {
   if (arguments.flag("--force-quorum") && arguments.flag("--prevent-quorum")) {
-    fail_usage("A node either forces the quorum or prevents it.", "Leave one of them out.");
+    fail_usage("--force-quorum cannot be combined with --prevent-quorum.",
+               "Leave one of them out.");
   }
   if (arguments.flag("--force-quorum") && is_witness(request::node_named(arguments.text("NODE")))) {
-    fail_usage("A witness cannot force the quorum.", "Force it on the node that ran last.");
+    fail_usage("A witness cannot force quorum.", "Force quorum on the node that ran last.");
   }
   if (arguments.flag("--force-quorum")) return Start::kForcingQuorum;
   return arguments.flag("--prevent-quorum") ? Start::kPreventingQuorum : Start::kAsUsual;
@@ -193,7 +195,9 @@ int start(Context& context, const Arguments& arguments) {
   }
   const auto now = process_of_node(context.directory(), name);  // another, if it had to rejoin
   report(context, name, now ? now->pid : pid,
-         how == Start::kForcingQuorum ? "runs, and what it had stored is the cluster now" : "runs");
+         how == Start::kForcingQuorum
+             ? "is running, and its copy of the cluster database is now authoritative"
+             : "runs");
   return 0;
 }
 
@@ -232,7 +236,7 @@ std::string drain_sentence(const json::object& node) {
   const json::object drain = object_in(node, "drain");
   const std::uint64_t vms = number_in(drain, "vms");
   return text_in(node, "name") + " is paused" +
-         (vms == 0 ? " and has no VM." : " and empty: " + counted(vms, "VM") + " moved away.");
+         (vms == 0 ? " and has no VM." : " and drained: " + counted(vms, "VM") + " moved away.");
 }
 
 // Shows how many are left while they move.
@@ -263,7 +267,8 @@ int pause(Context& context, const Arguments& arguments) {
   } else if (waits && arguments.flag("--drain")) {
     context.output().line(drain_sentence(node.as_object()));
   } else {
-    context.output().line(name + " is paused" + (waits ? "." : ": its VMs are moved away."));
+    context.output().line(name + " is paused" +
+                          (waits ? "." : "; its VMs are being moved to other nodes."));
   }
   return 0;
 }
@@ -275,7 +280,7 @@ int resume(Context& context, const Arguments& arguments) {
   if (context.json()) {
     context.output().data(answer);
   } else {
-    context.output().line(name + " takes VMs again.");
+    context.output().line(name + " is resumed and accepts VMs again.");
   }
   return 0;
 }
@@ -286,7 +291,7 @@ std::vector<Verb> node_verbs() {
   const Argument node = positional("NODE", "The name of a node, for example node-2");
   return {
       {"node",
-       "Nodes: list, show, add, evict, pause, resume, kill, start, stop",
+       "List, add, evict, pause, drain, resume, start, stop and kill nodes",
        {},
        "  failsim node list\n",
        nullptr},
@@ -294,36 +299,40 @@ std::vector<Verb> node_verbs() {
       {"node show", "Show one node", {node}, "  failsim node show node-1\n", show_node},
       {"node add",
        "Add a node, start it, and wait until it is Up",
-       {optional_positional("NAME", "The name of the node (default: the next)")},
+       {optional_positional("NAME", "The name of the node (default: node-N with the next number)")},
        "  failsim node add\n",
        add_node},
-      {"node evict", "Take a node without groups out of the cluster, for good",
+      {"node evict", "Permanently remove a node from the cluster; it must not own any groups",
        arguments_of("node evict", {}),
        "  failsim node pause node-2 --drain\n  failsim node evict node-2\n", evict_node},
-      {"node pause", "Place nothing on a node any more, and move its VMs away with --drain",
-       arguments_of("node pause", {flag("--no-wait", "Do not wait until it is empty")}),
+      {"node pause",
+       "Pause a node so that no VMs are placed on it; --drain also moves its VMs away",
+       arguments_of("node pause", {flag("--no-wait", "Do not wait for the drain to finish")}),
        "  failsim node pause node-2 --drain\n", pause},
-      {"node resume", "Let a paused node take VMs again", arguments_of("node resume", {}),
-       "  failsim node resume node-2 --failback immediate\n", resume},
-      {"node clear-quarantine", "Let a node join again that has failed too often",
+      {"node resume", "Resume a paused node so that it accepts VMs again",
+       arguments_of("node resume", {}), "  failsim node resume node-2 --failback immediate\n",
+       resume},
+      {"node clear-quarantine", "Clear the quarantine of a node so that it can rejoin the cluster",
        arguments_of("node clear-quarantine", {}), "  failsim node clear-quarantine node-2\n",
        let_join},
       {"node kill",
-       "Kill a node's process (SIGKILL) and wait until it is gone",
+       "Kill a node's process (SIGKILL) and wait until it has exited",
        {node},
        "  failsim node kill node-2\n",
        kill},
       {"node start",
-       "Start a node's process again and wait until it is Up",
-       {node, flag("--no-wait", "Return as soon as it answers"),
-        flag("--clear-quarantine", "Let it join although it has failed too often"),
-        flag("--force-quorum", "Form the cluster from what this node has stored; all else is lost"),
-        flag("--prevent-quorum", "Join a cluster that runs, and help to form none")},
+       "Start a stopped node and wait until it is Up",
+       {node, flag("--no-wait", "Return as soon as the node responds"),
+        flag("--clear-quarantine", "Clear the node's quarantine so that it can join"),
+        flag("--force-quorum",
+             "Force quorum: this node's copy of the cluster database becomes authoritative, and "
+             "changes that it lacks are lost"),
+        flag("--prevent-quorum", "Only join a running cluster; never help to form one")},
        "  failsim node start node-2\n",
        start},
       {"node stop",
-       "Move a node's VMs away (DrainOnShutdown), end it (SIGTERM) and wait until it is gone",
-       {node, flag("--force", "Although the quorum is lost with it")},
+       "Drain a node (DrainOnShutdown), stop its process (SIGTERM) and wait until it has exited",
+       {node, flag("--force", "Stop the node even if the cluster loses quorum")},
        "  failsim node stop node-2\n",
        stop},
   };

@@ -1,4 +1,5 @@
-// Pages of docs/ that are made from the tables of the code: `failsim help --markdown NAME`.
+// The pages of docs/reference that are generated from tables in the code. `failsim help --markdown
+// NAME` prints a page, and a test checks that the committed copy is current.
 #pragma once
 
 #include <initializer_list>
@@ -9,7 +10,7 @@
 namespace failsim::cli {
 
 struct Page {
-  std::string_view name;  // of docs/NAME.md
+  std::string_view name;  // of docs/reference/NAME.md
   std::string (*text)();
 };
 

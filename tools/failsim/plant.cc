@@ -7,7 +7,8 @@
 namespace failsim::cli {
 
 Argument plant_option() {
-  return option("--plant", "NAME", "Make this mistake on purpose (preset planted only)");
+  return option("--plant", "NAME",
+                "Enable this planted bug (only in builds of the preset 'planted')");
 }
 
 #ifdef FAILSIM_PLANTED_MISTAKES
@@ -15,7 +16,8 @@ Argument plant_option() {
 std::string plant_of(const Arguments& arguments) {
   const std::string plant = arguments.text("--plant");
   if (!plant.empty() && !mistake_named(plant)) {
-    fail_usage("There is no mistake called '" + plant + "'.", "See: failsim simulate --plant list");
+    fail_usage("There is no planted bug called '" + plant + "'.",
+               "See: failsim simulate --plant list");
   }
   return plant;
 }
@@ -33,7 +35,8 @@ bool listed_mistakes(const Arguments& arguments) {
 
 std::string plant_of(const Arguments& arguments) {
   if (arguments.text("--plant").empty()) return "";
-  fail_usage("This failsim makes no mistakes on purpose.", "Build the preset planted for that.");
+  fail_usage("This build of failsim contains no planted bugs.",
+             "Build the preset 'planted' to use them.");
 }
 
 bool listed_mistakes(const Arguments&) {

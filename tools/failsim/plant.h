@@ -1,4 +1,4 @@
-// --plant: a mistake that is made on purpose, in builds that can.
+// The option --plant, which enables a planted bug in builds that contain them.
 #pragma once
 
 #include <string>
@@ -8,9 +8,9 @@
 namespace failsim::cli {
 
 Argument plant_option();
-// The name of the mistake; empty if none is asked for. A usage error if it cannot be made.
+// Returns the name of the planted bug, or an empty string. A usage error if this build lacks it.
 std::string plant_of(const Arguments& arguments);
-// Whether --plant asked for the list of all mistakes, which is then printed.
+// If --plant asked for the list of planted bugs, prints it and returns true.
 bool listed_mistakes(const Arguments& arguments);
 
 }  // namespace failsim::cli

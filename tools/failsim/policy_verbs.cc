@@ -1,4 +1,4 @@
-// time and explain: what the cluster does by its settings, and the clock that they count by.
+// The commands `time`, `explain placement` and `explain group`.
 #include <boost/json/value_from.hpp>
 
 #include "cluster/units.h"
@@ -18,8 +18,8 @@ int show(Context& context, const json::value& clock) {
   const json::object& row = clock.as_object();
   const std::uint64_t advanced = number_in(row, "advanced_ms");
   context.output().line(
-      "The clock of the cluster's policies says " + text_in(row, "time") +
-      (advanced == 0 ? "." : ": it was turned on by " + show_duration_ms(advanced) + "."));
+      "Cluster time is " + text_in(row, "time") +
+      (advanced == 0 ? "." : ". It has been advanced by " + show_duration_ms(advanced) + "."));
   return 0;
 }
 
@@ -47,7 +47,7 @@ int explain_placement(Context& context, const Arguments& arguments) {
     rows.push_back(
         {will_do ? std::to_string(++rank) : "-", text_in(node, "name"),
          text_in(node, "reason") + (text_in(node, "name") == text_in(placement, "owner_node")
-                                        ? "; it is there now"
+                                        ? "; it is the current owner"
                                         : "")});
   }
   context.output().table({"RANK", "NODE", "BECAUSE"}, rows);
@@ -118,27 +118,27 @@ int explain_group(Context& context, const Arguments& arguments) {
 std::vector<Verb> policy_verbs() {
   return {
       {"time",
-       "The clock by which policies count minutes and hours: show, advance",
+       "Show or advance cluster time, the clock that failover and failback policies use",
        {},
        "  failsim time advance 2h\n",
        nullptr},
-      {"time show", "Show that clock", {}, "  failsim time show\n", show_time},
+      {"time show", "Show the cluster time", {}, "  failsim time show\n", show_time},
       {"time advance",
-       "Let time pass for policies; heartbeats, leases and migrations do not notice",
+       "Advance cluster time for policies; heartbeats, leases and migrations are not affected",
        arguments_of("time advance", {}), "  failsim time advance 2h\n", advance_time},
       {"explain",
-       "Why the cluster does what it does: placement, group, quorum",
+       "Explain placement decisions, the history of a group, or the state of quorum",
        {},
        "  failsim explain placement web\n",
        nullptr},
       {"explain placement",
-       "Which node a VM would be placed on, and what speaks against the others",
-       {positional("VM", "The name of the VM, or of a group without one")},
+       "Show which node a VM would be placed on, and why the other nodes rank lower",
+       {positional("VM", "The name of the VM, or of a group without a VM")},
        "  failsim explain placement web\n",
        explain_placement},
       {"explain group",
-       "What became of a VM and its group, and by which settings",
-       {positional("VM", "The name of the VM, or of a group without one")},
+       "Show the history of a VM and its group, and the settings that apply to it",
+       {positional("VM", "The name of the VM, or of a group without a VM")},
        "  failsim explain group web\n",
        explain_group},
   };

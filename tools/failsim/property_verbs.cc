@@ -11,9 +11,9 @@ std::string object_of(const std::string& text) {
   const auto object = failsim::parse_object(text);
   if (object)
     return std::string(name(object->kind)) + (object->name.empty() ? "" : "/" + object->name);
-  fail_usage(
-      "\"" + shortened(text) + "\" names no object of the cluster.",
-      "Give vm/NAME, group/NAME, node/NAME, volume/NAME, cluster, or the bare name of a VM.");
+  fail_usage("\"" + shortened(text) + "\" is not the name of a cluster object.",
+             "Give vm/NAME, group/NAME, resource/NAME, node/NAME, volume/NAME, cluster, or the "
+             "bare name of a VM.");
 }
 
 std::string property_target(const Arguments& arguments) {
@@ -41,7 +41,7 @@ int set(Context& context, const Arguments& arguments) {
     show_property(context, written);
     const std::string reason = text_in(written.as_object(), "no_meaning");
     if (!reason.empty())
-      context.output().message("It is kept, and does nothing here: " + reason + ".");
+      context.output().message("The value is stored but has no effect in failsim: " + reason + ".");
   } catch (Failure& refused) {  // a value that is out of its range is as wrong as an option's
     if (refused.error.code == Code::kInvalidData) refused.exit = kExitUsage;
     throw;
@@ -65,12 +65,13 @@ int list_properties(Context& context, const Arguments& arguments) {
 }  // namespace
 
 std::vector<Verb> property_verbs() {
-  const Argument object =
-      positional("OBJECT", "vm/NAME, group/NAME, node/NAME or cluster; a bare name is a VM");
+  const Argument object = positional(
+      "OBJECT",
+      "vm/NAME, group/NAME, resource/NAME, node/NAME, volume/NAME or cluster; a bare name is a VM");
   const Argument name = positional("NAME", "The name of the property");
   return {
       {"property",
-       "Properties of VMs, groups, nodes and the cluster: get, set, list",
+       "Get and set properties of VMs, groups, resources, nodes, volumes and the cluster",
        {},
        "  failsim property get vm/web MigrationState\n",
        nullptr},
@@ -82,7 +83,7 @@ std::vector<Verb> property_verbs() {
        get},
       {"property set",
        "Set a property",
-       {object, name, positional("VALUE", "The new value; texts of a list are separated by ';'")},
+       {object, name, positional("VALUE", "The new value; separate the items of a list with ';'")},
        "  failsim property set web MigrationState 0\n",
        set},
       {"property list",

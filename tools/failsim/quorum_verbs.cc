@@ -1,4 +1,4 @@
-// quorum show, set and table, and explain quorum: who votes, and what to do when votes are missing.
+// The commands `quorum show`, `quorum set`, `quorum table` and `explain quorum`.
 #include "tools/client/cluster_view.h"
 #include "tools/client/nodes.h"
 #include "tools/client/request_call.h"
@@ -23,12 +23,12 @@ int show_quorum(Context& context, const Arguments&) {
     rows.push_back({text_in(seat, "name"), plain_in(seat, "weight"), plain_in(seat, "votes"),
                     is_present ? "yes" : "no",
                     !has_more_to_lose            ? "-"
-                    : flag_in(seat, "is_needed") ? "the quorum is lost"
-                                                 : "the cluster goes on"});
+                    : flag_in(seat, "is_needed") ? "quorum is lost"
+                                                 : "quorum is kept"});
   }
   context.output().table({"NAME", "WEIGHT", "VOTES", "PRESENT", "IF IT FAILS NOW"}, rows);
   if (flag_in(quorum, "quorum") && number_in(quorum, "copies") == 1) {
-    context.output().line("What is acknowledged now may have 1 copy only.");
+    context.output().line("Changes acknowledged now may have only 1 copy.");
   }
   return 0;
 }
@@ -58,28 +58,29 @@ void tell_missing(Context& context, const json::object& quorum) {
     }
   }
   if (silent.empty()) return;
-  context.output().line("Running, and not heard: " + silent +
-                        ". 'failsim fault list' shows what keeps them apart, 'failsim fault "
-                        "heal --all' ends it.");
+  context.output().line(
+      "Running but unreachable: " + silent +
+      ". 'failsim fault list' shows the active faults, and 'failsim fault heal --all' heals them.");
 }
 
 void tell_weak_spots(Context& context, const json::object& quorum) {
   if (flag_in(quorum, "is_forced")) {
     context.output().line(
-        "The quorum was forced. The other nodes drop what they have stored and join by themselves; "
-        "start them with --prevent-quorum where they may not reach this side.");
+        "Quorum was forced. The other nodes discard their copies of the cluster database and "
+        "rejoin automatically; start them with --prevent-quorum if they might not reach this "
+        "partition.");
   }
   const std::uint64_t votes = number_in(quorum, "votes");
   const bool could_tie = votes % 2 == 0 || (votes == 1 && array_in(quorum, "nodes").size() == 2);
   if (could_tie && is_null_in(quorum, "witness")) {
     context.output().line(
-        "Half of the votes are no quorum. A witness breaks the tie: failsim quorum set --witness "
-        "share");
+        "Exactly half of the votes is not a quorum. A witness breaks the tie: failsim quorum set "
+        "--witness share");
   }
   if (!flag_in(quorum, "is_dynamic") && number_in(quorum, "votes_present") < votes) {
     context.output().line(
-        "Nodes that are Down keep their votes. To take these away: failsim property set cluster "
-        "DynamicQuorum 1");
+        "Nodes that are Down keep their votes. To remove those votes automatically: failsim "
+        "property set cluster DynamicQuorum 1");
   }
 }
 
@@ -87,19 +88,22 @@ void tell_way_out(Context& context, const json::object& quorum) {
   const std::string node = text_in(quorum, "seen_by");
   const json::object& lacks = object_in(quorum, "lacks");
   if (flag_in(quorum, "is_prevented")) {
-    return context.output().line(node +
-                                 " was started with --prevent-quorum: it waits for a cluster that "
-                                 "runs. To let it form one, stop it and start it as usual.");
+    return context.output().line(
+        node +
+        " was started with --prevent-quorum, so it only joins a running cluster. To let it form a "
+        "cluster, stop it and start it without that option.");
   }
   if (!lacks.empty()) {
-    context.output().line(node + " has an old database, and the witness refuses it: entry " +
+    context.output().line(node +
+                          " has an outdated cluster database, so the witness refuses to vote for "
+                          "it: Raft log entry " +
                           plain_in(lacks, "index") + " of term " + plain_in(lacks, "term") +
-                          " was written without it.");
+                          " was committed without this node.");
   } else if (number_in(quorum, "votes_present") >= number_in(quorum, "votes_needed")) {
-    return context.output().line("An election takes a second or two: ask again.");
+    return context.output().line("An election takes a second or two. Try again.");
   }
   context.output().line(
-      "If the others are gone for good, and what only they know may be lost: "
+      "If the other nodes are permanently lost, and you accept losing changes that only they have: "
       "failsim node start " +
       node + " --force-quorum");
 }
@@ -151,21 +155,25 @@ int show_survival(Context& context, const Arguments& arguments) {
 std::vector<Verb> quorum_verbs() {
   return {
       {"explain quorum",
-       "Whether the cluster may act, and what to do if not",
+       "Show whether the cluster has quorum, and how to regain it if not",
        {},
        "  failsim explain quorum\n",
        explain_quorum},
-      {"quorum", "Who votes, and how many nodes may fail", {}, "  failsim quorum show\n", nullptr},
+      {"quorum",
+       "Show and configure quorum: votes and the witness",
+       {},
+       "  failsim quorum show\n",
+       nullptr},
       {"quorum show",
-       "Show who votes, and what the loss of each node would do",
+       "Show the votes, and whether quorum survives the loss of each node",
        {},
        "  failsim quorum show\n",
        show_quorum},
-      {"quorum set", "Choose the witness, which votes where the nodes could tie",
+      {"quorum set", "Configure the witness, which breaks ties between the nodes",
        arguments_of("quorum set", {}), "  failsim quorum set --witness share\n", set_quorum},
       {"quorum table",
-       "Kill nodes of small clusters in virtual time, and show what is survived",
-       {flag("--fixed-votes", "Without DynamicQuorum")},
+       "Simulate node failures in small clusters and show which failures each cluster survives",
+       {flag("--fixed-votes", "Simulate with DynamicQuorum turned off")},
        "  failsim quorum table\n",
        show_survival},
   };

@@ -1,4 +1,4 @@
-// ssh-command and coverage: what concerns clients from afar.
+// The commands `ssh-command` and `coverage`, which support remote (WinRM and SSH) clients.
 #include <algorithm>
 #include <tuple>
 
@@ -22,7 +22,7 @@ int ssh_command(Context& context, const Arguments& arguments) {
   const std::string program = remote_executable().string();
   ::execl(program.c_str(), program.c_str(), "ssh", "--dir", directory.c_str(), "--role",
           role.c_str(), nullptr);
-  fail_errno("Starting " + program + " failed", "Build or install failsim as a whole.");
+  fail_errno("Starting " + program + " failed", "Build or install all of failsim's programs.");
 }
 
 // What was not there first, then by kind and name.
@@ -32,7 +32,7 @@ json::array coverage_in(const ClusterDirectory& directory) {
   if (!parsed || !parsed->is_array() ||
       !std::all_of(parsed->get_array().begin(), parsed->get_array().end(), is_row)) {
     fail(Code::kInvalidData, directory.coverage_file().string() + " is damaged.",
-         "Begin anew with: failsim coverage --clear");
+         "Reset it with: failsim coverage --clear");
   }
   const auto rank = [](const json::value& value) {
     const json::object& row = value.get_object();
@@ -59,10 +59,10 @@ int remote_coverage(Context& context, const Arguments& arguments) {
   context.description();  // or there is no cluster
   if (arguments.flag("--clear")) {
     if (arguments.flag("--missing")) {
-      fail_usage("--clear shows nothing, so --missing means nothing.", "Give one of them.");
+      fail_usage("--clear cannot be combined with --missing.", "Give one of them.");
     }
     remove_file(directory.coverage_file());
-    context.output().message("What remote clients have asked for is forgotten.");
+    context.output().message("The record of remote client requests was cleared.");
     if (context.json()) context.output().data(json::array());
     return 0;
   }
@@ -78,15 +78,16 @@ int remote_coverage(Context& context, const Arguments& arguments) {
   } else if (!rows.empty()) {
     show_coverage(context.output(), rows);
   } else {
-    context.output().message(was_asked ? "Everything that remote clients asked for was there."
-                                       : "No remote client has asked for anything. They come in "
-                                         "by `failsim up --winrm` and `failsim ssh-command`.");
+    context.output().message(was_asked
+                                 ? "Everything that remote clients requested is simulated."
+                                 : "No remote client has made a request. Remote clients connect "
+                                   "through `failsim up --winrm` or `failsim ssh-command`.");
   }
   if (missing == 0 || !fs::exists(directory.strict_file())) return 0;
   fail(Code::kNotFound,
-       "The cluster is strict, and lacks " + counted(missing, "thing") +
-           " that remote clients asked for.",
-       "List them: failsim coverage --missing. Forget them: failsim coverage --clear");
+       "The cluster runs with --strict and does not simulate " + counted(missing, "thing") +
+           " that remote clients requested.",
+       "List them: failsim coverage --missing. Clear the record: failsim coverage --clear");
 }
 
 }  // namespace
@@ -94,13 +95,14 @@ int remote_coverage(Context& context, const Arguments& arguments) {
 std::vector<Verb> remote_verbs() {
   return {
       {"ssh-command",
-       "Serve a client of SSH, as the forced command of its key",
-       {option("--role", "ROLE", "What the client may do: read, operate or break", "break")},
+       "Serve an SSH client; use this as the forced command of its key in authorized_keys",
+       {option("--role", "ROLE", "The client's permissions: read, operate or break", "break")},
        "  failsim ssh-command --cluster lab --role read\n",
        ssh_command},
       {"coverage",
-       "Show what remote clients asked for, and what of it was not there",
-       {flag("--missing", "Only what was not there"), flag("--clear", "Forget all of it")},
+       "Show what remote clients requested, and which requests are not simulated",
+       {flag("--missing", "Show only the requests that are not simulated"),
+        flag("--clear", "Clear the record of requests")},
        "  failsim coverage\n  failsim coverage --missing --output json\n",
        remote_coverage},
   };

@@ -22,7 +22,7 @@ std::vector<fs::path> recordings_of(const fs::path& given) {
   std::vector<fs::path> found = files_below(given, kRecordingExtension);
   if (found.empty()) {
     fail(Code::kNotFound, "There is no recording (*.fsrec) below " + given.string() + ".",
-         "A cluster is recorded with: failsim up --record");
+         "Record a cluster with: failsim up --record");
   }
   return found;
 }
@@ -96,8 +96,8 @@ void print_outcome(const json::object& outcome) {
             << " steps, " << seconds_text(static_cast<Duration>(number_in(outcome, "span_ns")))
             << "; the recording " << text_in(outcome, "recording") << "\n";
   if (!flag_in(outcome, "same_core")) {
-    std::cout << "  recorded by another build of the core (" << text_in(outcome, "core")
-              << "; this is " << core_fingerprint() << "): differences may come from that\n";
+    std::cout << "  recorded by a different build of the core (" << text_in(outcome, "core")
+              << "; this is " << core_fingerprint() << "): this may explain differences\n";
   }
   if (!is_null_in(outcome, "crash")) {
     print_crash(object_in(outcome, "crash"), verdict == "crashed");
@@ -146,12 +146,11 @@ int replay_all(Context& context, const Arguments& arguments) {
   const std::vector<fs::path> paths = recordings_of(arguments.text("RECORDING"));
   if (arguments.flag("--verbose")) {
     if (context.json()) {
-      fail_usage("--verbose prints lines for people, so --output json does not go with it.",
-                 "Give one of them.");
+      fail_usage("--verbose cannot be combined with --output json.", "Give one of them.");
     }
     if (paths.size() > 1) {
-      fail_usage("--verbose is for one recording, and " + arguments.text("RECORDING") + " holds " +
-                     std::to_string(paths.size()) + ".",
+      fail_usage("--verbose needs a single recording, but " + arguments.text("RECORDING") +
+                     " contains " + std::to_string(paths.size()) + ".",
                  "Name one: " + paths.front().string());
     }
     options.lines = &std::cout;
@@ -173,12 +172,11 @@ int replay_all(Context& context, const Arguments& arguments) {
 
 std::vector<Verb> replay_verbs() {
   return {{"replay",
-           "Run what real nodes have recorded again, and compare",
-           {positional("RECORDING", "A recording, or a directory with recordings in it"),
-            option("--until", "STEP", "End after this step, and show the state then"),
-            flag("--ui", "Watch the directory of a cluster on the dashboard, forwards and back"),
-            print_flag(),
-            flag("--verbose", "Print every step: time, event and effects")},
+           "Replay the recordings of real nodes and check that they produce the same effects",
+           {positional("RECORDING", "A recording, or a directory that contains recordings"),
+            option("--until", "STEP", "Stop after this step and show the state at that point"),
+            flag("--ui", "Play back a recorded cluster on the dashboard, forwards and backwards"),
+            print_flag(), flag("--verbose", "Print every step: time, event and effects")},
            "  failsim replay ~/.local/state/failsim/failsim\n"
            "  failsim replay c1/node-1/recording-1.fsrec --until 500 --verbose\n",
            replay_all}};

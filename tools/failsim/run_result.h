@@ -1,4 +1,4 @@
-// What the command line tells of a run that was judged, in either world.
+// Produces the JSON result and the report of a checked run, simulated or on real processes.
 #pragma once
 
 #include <functional>

@@ -86,9 +86,9 @@ int record(Context& context, const Arguments& arguments) {
 
 Verb scenario_record_verb() {
   return {"scenario record",
-          "Make a scenario of what was done to a cluster, and try it in virtual time",
-          {positional("DIR", "The scenario's folder, which is created"),
-           option("--since", "DURATION", "Only what was done since so long ago, for example 10m")},
+          "Turn the history of a running cluster into a scenario, and run it in simulation",
+          {positional("DIR", "The folder to create for the scenario"),
+           option("--since", "DURATION", "Include only this recent period, for example 10m")},
           "  failsim scenario record my-scenario\n"
           "  failsim scenario record my-scenario --since 10m\n"
           "  failsim scenario run my-scenario --on processes\n",

@@ -84,7 +84,7 @@ fs::path temporary_directory() {
   std::string pattern =
       fs::path(chosen != nullptr ? chosen : "/var/tmp") / "failsim-scenario-XXXXXX";
   if (::mkdtemp(pattern.data()) == nullptr) {
-    fail_errno("Creating a temporary directory failed", "Set TMPDIR to one that can be written.");
+    fail_errno("Creating a temporary directory failed", "Set TMPDIR to a writable directory.");
   }
   return pattern;
 }

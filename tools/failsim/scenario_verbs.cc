@@ -1,7 +1,10 @@
 // scenario run, lint and list; record is in scenario_record.cc.
+#include <algorithm>
 #include <iostream>
+#include <optional>
 #include <utility>
 
+#include "cluster/request/words.h"
 #include "cluster/unicode.h"
 #include "cluster/units.h"
 #include "tools/failsim/scenario_record.h"
@@ -20,11 +23,49 @@ using scenario::Loaded;
 using scenario::Scenario;
 using scenario::Verdict;
 
+// Returns share/failsim/scenarios of the installation or build tree that contains this program.
+std::optional<fs::path> bundled_scenarios() {
+  std::error_code error;
+  const fs::path prefix = fs::read_symlink("/proc/self/exe", error).parent_path().parent_path();
+  if (error) return std::nullopt;
+  const fs::path folder = fs::canonical(prefix / "share/failsim/scenarios", error);
+  if (error) return std::nullopt;
+  return folder;
+}
+
+// Returns the folder of the bundled scenario with this name. Anything that exists or contains a
+// slash is a path, and is returned unchanged.
+std::string resolve_name(const std::string& name) {
+  std::error_code error;
+  if (name.find('/') != std::string::npos || fs::exists(name, error)) return name;
+  const std::optional<fs::path> bundled = bundled_scenarios();
+  if (!bundled) return name;
+  std::vector<std::string> names;
+  for (const fs::directory_entry& entry : fs::directory_iterator(*bundled, error)) {
+    if (!fs::exists(entry.path() / scenario::kScenarioFile, error)) continue;
+    if (entry.path().filename() == name) return entry.path().string();
+    names.push_back(entry.path().filename().string());
+  }
+  std::sort(names.begin(), names.end());
+  const std::string list =
+      "List the bundled scenarios with: failsim scenario list " + shell_word(bundled->string());
+  const std::string guess = did_you_mean(name, {names.begin(), names.end()}, "");
+  throw Failure{{Code::kNotFound,
+                 "There is no scenario at \"" + shortened(name) +
+                     "\", and no bundled scenario has that name.",
+                 guess.empty() ? list : guess + " " + list},
+                kExitUsage};
+}
+
 std::vector<std::string> files_of(const Arguments& arguments) {
   if (arguments.all("PATH").empty()) {
-    fail_usage("Which scenarios is not said.", "Name a folder, like tests/scenarios.");
+    fail_usage(
+        "No scenario was given.",
+        "Give a folder, a YAML file or the name of a bundled scenario, such as link-cut-in-move.");
   }
-  auto files = scenario::find_scenarios(arguments.all("PATH"));
+  std::vector<std::string> paths;
+  for (const std::string& given : arguments.all("PATH")) paths.push_back(resolve_name(given));
+  auto files = scenario::find_scenarios(paths);
   if (!files) throw Failure{files.error(), kExitUsage};
   return files.take();
 }
@@ -113,14 +154,14 @@ void refuse_contradictions(const Arguments& arguments) {
   }
   for (const char* virtual_only : {"--rewrite", "--verbose", "--require-events"}) {
     if (!on_processes || !arguments.flag(virtual_only)) continue;
-    fail_usage(std::string(virtual_only) + " is of the virtual world.",
+    fail_usage(std::string(virtual_only) + " works only in simulation.",
                "Leave it out, or leave out --on processes.");
   }
   if (arguments.flag("--rewrite") && arguments.flag("--require-events")) {
-    fail_usage("--rewrite writes the events that --require-events asks for.", "Give one of them.");
+    fail_usage("--rewrite cannot be combined with --require-events.", "Give one of them.");
   }
   if (arguments.flag("--netns") && !on_processes) {
-    fail_usage("--netns is of processes.", "Give --on processes, too.");
+    fail_usage("--netns works only on real processes.", "Add --on processes.");
   }
 }
 
@@ -130,9 +171,9 @@ void refuse_lone_files(const Arguments& arguments, const std::vector<std::string
     if (!arguments.flag(option)) continue;
     for (const std::string& file : files) {
       if (scenario::pins_events(file)) continue;
-      fail_usage(std::string(option) + " is of a scenario.yaml in a folder of its own, not of " +
-                     file + ".",
-                 "Leave it out, or give the file a folder.");
+      fail_usage(
+          std::string(option) + " needs a scenario.yaml in its own folder, not " + file + ".",
+          "Leave the option out, or move the file into its own folder as scenario.yaml.");
     }
   }
 }
@@ -179,7 +220,7 @@ int lint(Context& context, const Arguments& arguments) {
 
 int list_scenarios(Context& context, const Arguments& arguments) {
   if (arguments.flag("--markdown") && context.json()) {
-    fail_usage("--markdown and --output json are two forms of one list.", "Give one of them.");
+    fail_usage("--markdown cannot be combined with --output json.", "Give one of them.");
   }
   const std::vector<Scenario> scenarios = load_all(context, files_of(arguments));
   if (arguments.flag("--markdown")) {
@@ -206,40 +247,42 @@ int list_scenarios(Context& context, const Arguments& arguments) {
 }  // namespace
 
 std::vector<Verb> scenario_verbs() {
-  const Argument paths =
-      repeated_positional("PATH", "A scenario's folder, a tree of them, or a YAML file");
+  const Argument paths = repeated_positional(
+      "PATH",
+      "A scenario folder, a tree of such folders, a YAML file, or the name of a bundled scenario");
   return {
       {"scenario",
-       "Scenarios: run, lint, list, record",
+       "Run, lint, list and record test scenarios",
        {},
-       "  failsim scenario run tests/scenarios/cancel-in-setup\n",
+       "  failsim scenario run link-cut-in-move\n",
        nullptr},
       {"scenario run",
-       "Run scenarios, in virtual time (each twice) or on processes, and judge them",
-       {paths, option("--on", "WORLD", "virtual or processes", "virtual"),
-        option("--jobs", "COUNT", "How many run side by side", "1"),
-        option("--timeout", "DURATION", "How long one may take, on the wall clock", "10m"),
+       "Run scenarios, in simulation (each twice) or on real processes, and check the results",
+       {paths,
+        option("--on", "WORLD", "Where to run: virtual (simulation) or processes", "virtual"),
+        option("--jobs", "COUNT", "The number of scenarios to run in parallel", "1"),
+        option("--timeout", "DURATION", "The wall-clock time limit for each scenario", "10m"),
         optional_option("--report", "DIR",
-                        "Write a report into DIR [runs], as --report=DIR; what fails gets one in "
-                        "any case"),
-        flag("--netns", "On processes: as of `failsim up`"),
-        flag("--ui", "Watch one scenario on the dashboard, in virtual time"), print_flag(),
-        flag("--rewrite", "Renew the expected events of those that pass"),
-        flag("--require-events", "Fail where there are no expected events to compare with"),
-        flag("--verbose", "Print every line of the trace on standard error")},
-       "  failsim scenario run tests/scenarios/cancel-in-setup\n"
-       "  failsim scenario run tests/scenarios/cancel-in-setup --report\n"
-       "  failsim scenario run tests/scenarios --output json\n"
-       "  failsim scenario run tests/scenarios/owner-killed --on processes\n",
+                        "Write a report into DIR [runs]; type it as --report=DIR. A failed run "
+                        "always gets a report"),
+        flag("--netns", "With --on processes: use network namespaces, like `failsim up --netns`"),
+        flag("--ui", "Watch one simulated scenario on the dashboard"), print_flag(),
+        flag("--rewrite", "Update events.expected for the scenarios that pass"),
+        flag("--require-events", "Fail a scenario that has no events.expected"),
+        flag("--verbose", "Print the full trace on standard error")},
+       "  failsim scenario run link-cut-in-move\n"
+       "  failsim scenario run cancel-in-setup --report\n"
+       "  failsim scenario run owner-killed --on processes\n"
+       "  failsim scenario run tests/scenarios --output json\n",
        run},
       {"scenario lint",
-       "Say what is wrong with scenarios, without running them",
+       "Check scenarios for errors without running them",
        {paths},
        "  failsim scenario lint tests/scenarios\n",
        lint},
       {"scenario list",
        "List scenarios",
-       {paths, flag("--markdown", "As a page, by what is broken")},
+       {paths, flag("--markdown", "Print a Markdown page, grouped by kind of fault")},
        "  failsim scenario list tests/scenarios\n",
        list_scenarios},
       scenario_record_verb(),

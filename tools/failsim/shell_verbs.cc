@@ -1,4 +1,4 @@
-// version and complete: for those who install failsim, and for their shells.
+// The commands `version` and `complete`.
 #include "cluster/state/functional_level.h"
 #include "cluster/wire/frame.h"
 #include "storage/rocks_store.h"
@@ -38,16 +38,17 @@ int complete(Context& context, const Arguments& arguments) {
 }  // namespace
 
 std::vector<Verb> shell_verbs() {
-  return {{"version",
-           "Show the version, its commit, and the formats of the store and of the wire",
-           {},
-           "  failsim version\n",
-           show_version},
-          {"complete",
-           "Print what the last word may become; the completions of bash, zsh and fish ask it",
-           {repeated_positional("WORD", "The words behind failsim, the last one as far as typed")},
-           "  failsim complete -- migrate web --to no\n",
-           complete}};
+  return {
+      {"version",
+       "Show the version, the commit, and the database and wire format versions",
+       {},
+       "  failsim version\n",
+       show_version},
+      {"complete",
+       "Print completions for the last word; used by the bash, zsh and fish completion scripts",
+       {repeated_positional("WORD", "The words after 'failsim'; the last one may be incomplete")},
+       "  failsim complete -- migrate web --to no\n",
+       complete}};
 }
 
 }  // namespace failsim::cli

@@ -43,7 +43,7 @@ int in_child(const Arguments& arguments, const std::function<int()>& work) {
                     kExitTimeout};
     } else {
       throw Failure{{Code::kOperationAborted, "The process of the simulation " + end.how + ".",
-                     "See what it said before, and the seed that it names."},
+                     "See the output above, which names the seed."},
                     kExitFailed};
     }
   });
@@ -164,8 +164,9 @@ int simulate(Context& context, const Arguments& arguments) {
                "Write it like: failsim simulate --seeds 100");
   }
   if (arguments.given("--seeds") && arguments.given("--report")) {
-    fail_usage("--report is of one seed; of many, those that fail get a report in any case.",
-               "Leave it out, or give --seed S instead of --seeds.");
+    fail_usage(
+        "--report requires --seed. With --seeds, every failing seed gets a report automatically.",
+        "Leave it out, or give --seed S instead of --seeds.");
   }
   const auto nodes = static_cast<std::uint32_t>(arguments.count("--nodes", 1, kNodesMost));
   const explore::Worlds worlds =
@@ -179,23 +180,25 @@ int simulate(Context& context, const Arguments& arguments) {
 }  // namespace
 
 std::vector<Verb> simulate_verbs() {
-  return {{"simulate",
-           "Run seeded chaos in virtual time and check the invariants",
-           {option("--seeds", "COUNT", "Run the seeds 1 to COUNT, each twice"),
-            option("--seed", "SEED", "Run or replay one seed"),
-            option("--nodes", "COUNT", "How many nodes the cluster has", "3"),
-            option("--timeout", "DURATION", "How long all of it may take [for ever]"),
-            optional_option("--report", "DIR",
-                            "With --seed: write a report into DIR [runs], as --report=DIR; a "
-                            "seed that fails gets one in any case"),
-            plant_option(),
-            flag("--ui", "On the dashboard: a cluster to play with, or with --seed that run"),
-            print_flag(),
-            flag("--verbose",
-                 "With --seed: print every line of its trace; with --seeds: what happened")},
-           "  failsim simulate --seeds 100\n  failsim simulate --seed 42 --report\n  failsim "
-           "simulate --seed 42 --output json\n",
-           simulate}};
+  return {
+      {"simulate",
+       "Simulate a cluster under random faults and check the invariants",
+       {option("--seeds", "COUNT", "Run the seeds 1 to COUNT, each twice"),
+        option("--seed", "SEED", "Run or replay one seed"),
+        option("--nodes", "COUNT", "The number of nodes in the cluster", "3"),
+        option("--timeout", "DURATION", "The time limit for the whole command (default: none)"),
+        optional_option("--report", "DIR",
+                        "With --seed: write a report into DIR [runs]; type it as --report=DIR. A "
+                        "failing seed always gets a report"),
+        plant_option(),
+        flag("--ui",
+             "Open an interactive simulated cluster on the dashboard; with --seed, watch that run"),
+        print_flag(),
+        flag("--verbose",
+             "With --seed: print the full trace; with --seeds: print what the runs covered")},
+       "  failsim simulate --seeds 100\n  failsim simulate --seed 42 --report\n  failsim "
+       "simulate --seed 42 --output json\n",
+       simulate}};
 }
 
 }  // namespace failsim::cli

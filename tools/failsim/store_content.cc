@@ -25,7 +25,7 @@ Recording store_content(const ClusterDirectory& directory, std::uint32_t node) {
   const fs::path file = directory.path() / ("dump-" + random_hex(4) + ".fsrec");
   run_to_end({node_executable().string(), "dump", "--dir", directory.node(node).string(), "--to",
               file.string()},
-             "Reading the store of node-" + std::to_string(node), "Try again.");
+             "Reading the cluster database of node-" + std::to_string(node), "Try again.");
   auto content = Recording::read(file.string());
   remove_file(file);
   if (!content) fail(content.error());

@@ -1,4 +1,4 @@
-// What the stores of a cluster hold, whether it runs or not.
+// Reads a node's copy of the cluster database, whether or not the node is running.
 #pragma once
 
 #include "storage/recording.h"
@@ -9,7 +9,7 @@ namespace failsim::cli {
 // As a recording without steps. A Failure if the store cannot be read.
 Recording store_content(const ClusterDirectory& directory, NodeId node);
 
-// Of the node whose log would win an election: it has everything that was acknowledged.
+// Reads the node whose Raft log would win an election, and so has every acknowledged change.
 Recording newest_store_content(const ClusterDirectory& directory);
 
 }  // namespace failsim::cli

@@ -72,9 +72,9 @@ int cancel_task(Context& context, const Arguments& arguments) {
 }  // namespace
 
 std::vector<Verb> task_verbs() {
-  const Argument id = positional("ID", "The number of the task");
+  const Argument id = positional("ID", "The ID of the task");
   return {
-      {"task", "Tasks: list, show, wait, cancel", {}, "  failsim task list\n", nullptr},
+      {"task", "List, show, wait for and cancel tasks", {}, "  failsim task list\n", nullptr},
       {"task list", "List the tasks", {}, "  failsim task list --output json\n", list_tasks},
       {"task show", "Show a task", {id}, "  failsim task show 7\n", show_task},
       {"task wait", "Wait until a task has ended", {id}, "  failsim task wait 7\n", wait},

@@ -1,4 +1,5 @@
-// upgrade: a cluster that runs goes over to the program that is installed now, member by member.
+// The command `upgrade`: a rolling upgrade that restarts one member at a time with the installed
+// version.
 #include <chrono>
 #include <csignal>
 
@@ -27,12 +28,12 @@ std::vector<NodeId> outdated_members(const ClusterDirectory& directory) {
         process ? fs::read_symlink(program_of(*process), gone).parent_path() : "";
     if (place.empty()) {
       fail(Code::kNodeDown, name + " is not running, and an upgrade needs every member.",
-           "Start it with 'failsim node start " + name + "', or take it out of the cluster.");
+           "Start it with 'failsim node start " + name + "', or evict it.");
     }
     if (place != program.parent_path()) {
       fail(Code::kInvalidState,
            "The cluster starts its nodes from " + place.string() +
-               ", and this program lies elsewhere.",
+               ", but this program is installed elsewhere.",
            "Install it there, or: failsim down && failsim up --detach");
     }
     if (!fs::equivalent(program_of(*process), program, gone)) outdated.push_back(member);
@@ -44,13 +45,14 @@ void start_anew(Client& client, NodeId member) {
   const std::string name = node_name(member);
   if (is_needed_for_quorum(client, name)) {
     fail(Code::kInvalidState,
-         "Without " + name + " there is no quorum, so it cannot be started anew while VMs run.",
+         "Without " + name +
+             " the cluster has no quorum, so it cannot be restarted while VMs are running.",
          "Add a node or a witness, or: failsim down && failsim up --detach");
   }
   const std::string left = drain_for_stop(client, name, kAsLongAsItTakes);
   if (!left.empty()) {
-    fail(Code::kInvalidState, name + " is not started anew. " + left,
-         "Empty it and upgrade again, or let it go on: failsim node resume " + name);
+    fail(Code::kInvalidState, name + " was not restarted. " + left,
+         "Drain the node and upgrade again, or resume it: failsim node resume " + name);
   }
   end_node(client.directory(), name, SIGTERM);
   start_node(client.directory(), client.description(), member, client.limit());
@@ -66,17 +68,18 @@ int upgrade(Context& context, const Arguments&) {
   json::array upgraded;
   for (const NodeId member : outdated_members(context.directory())) {
     start_anew(client, member);
-    context.output().message(node_name(member) + " runs the new program.");
+    context.output().message(node_name(member) + " is running the new version.");
     upgraded.emplace_back(node_name(member));
   }
   if (!comes_true(client.limit(), [&] {
         return cluster_setting(client, "ClusterFunctionalLevel") >= kProgramLevel;
       })) {
     fail(Code::kTimeout,
-         "Every member runs this program, and the leader has not heard all of them.",
+         "Every member is running this version, but the leader has not received heartbeats from "
+         "all of them.",
          "See what is missing: failsim explain quorum");
   }
-  context.output().message("Every member runs this program; the functional level is " +
+  context.output().message("Every member is running this version; the functional level is " +
                            std::to_string(kProgramLevel) + ".");
   if (context.json()) {
     context.output().data(
@@ -89,7 +92,8 @@ int upgrade(Context& context, const Arguments&) {
 
 std::vector<Verb> upgrade_verbs() {
   return {{"upgrade",
-           "Start the nodes anew with this program, one by one, while the VMs run",
+           "Perform a rolling upgrade: restart the nodes one at a time with this version while the "
+           "VMs keep running",
            {},
            "  failsim upgrade\n",
            upgrade}};

@@ -1,4 +1,4 @@
-// The page of the states of a VM, its methods and the results of its tasks, from cluster/vm/.
+// Generates docs/reference/vm-states.md from the tables in cluster/vm/.
 #pragma once
 
 #include <string>

@@ -25,13 +25,13 @@ std::string migration_of(const json::object& vm) {
 // disk does not answer, and nobody knows while the node is silent.
 std::string doubt_about(const json::object& vm) {
   const json::object& guest = object_in(vm, "guest");
-  if (flag_in(vm, "waits_for_volume")) return ", waits for its volume";
+  if (flag_in(vm, "waits_for_volume")) return ", waiting for storage";
   if (enum_value_in(vm, "state") != static_cast<std::uint64_t>(VmState::kRunning)) return "";
-  if (guest.empty()) return ", does not answer";
+  if (guest.empty()) return ", not responding";
   const auto heartbeat = static_cast<Heartbeat>(enum_value_in(vm, "heartbeat"));
-  if (heartbeat == Heartbeat::kLostCommunication) return ", hangs";
-  if (heartbeat == Heartbeat::kApplicationCritical) return ", an application has failed";
-  return flag_in(guest, "executing") ? "" : ", stands still";
+  if (heartbeat == Heartbeat::kLostCommunication) return ", hung";
+  if (heartbeat == Heartbeat::kApplicationCritical) return ", application failed";
+  return flag_in(guest, "executing") ? "" : ", frozen";
 }
 
 // How far what takes its time has come.
@@ -39,12 +39,12 @@ std::string work_of(const json::object& vm) {
   const json::object& task = object_in(vm, "task");
   if (task.empty()) return "";
   const std::string percent = plain_in(task, "progress") + " %";
-  return (text_in(task, "kind") == "move-storage" ? ", moves its files, " : ", ") + percent;
+  return (text_in(task, "kind") == "move-storage" ? ", moving storage, " : ", ") + percent;
 }
 
 std::string state_of(const json::object& vm) {
   return plain_in(vm, "state") + work_of(vm) +
-         (flag_in(vm, "waits_for_room") ? ", waits for room" : "") +
+         (flag_in(vm, "waits_for_room") ? ", waiting for memory" : "") +
          (flag_in(vm, "left_failed") ? ", failed over too often" : "") + doubt_about(vm);
 }
 
@@ -58,8 +58,8 @@ std::string guest_of(const json::object& vm) {
   const json::object& guest = object_in(vm, "guest");
   const auto state = static_cast<VmState>(enum_value_in(vm, "state"));
   const bool is_off = state == VmState::kTurnedOff || state == VmState::kSaved;
-  if (guest.empty()) return is_off ? "-" : "does not answer";
-  return std::string(flag_in(guest, "executing") ? "executes" : "stands still") + ", counter " +
+  if (guest.empty()) return is_off ? "-" : "not responding";
+  return std::string(flag_in(guest, "executing") ? "executes" : "frozen") + ", counter " +
          plain_in(guest, "counter") + ", boot " + plain_in(vm, "boots");
 }
 

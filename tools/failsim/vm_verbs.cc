@@ -35,7 +35,7 @@ int create(Context& context, const Arguments& arguments) {
   std::string names;
   for (const std::string& name : arguments.all("NAME")) names += " " + shell_word(name);
   const int status =
-      for_each_vm(context, arguments, arguments.flag("--start") ? " runs." : " was created.",
+      for_each_vm(context, arguments, arguments.flag("--start") ? " is running." : " was created.",
                   [&](const std::string&, const Arguments& one) {
                     const ApiCall call = call_of(request_typed("vm create", one));
                     return context.client().write(call);
@@ -99,7 +99,7 @@ Verb method(const std::string& word, const std::string& help, const std::string&
   return {"vm " + word,
           help,
           {some_positionals("NAME", "The name of the VM"),
-           flag("--no-wait", "Print the task id and return at once")},
+           flag("--no-wait", "Print the task ID and return immediately")},
           "  failsim vm " + word + " web\n",
           [word, done](Context& context, const Arguments& arguments) {
             return for_each_vm(
@@ -113,42 +113,47 @@ Verb method(const std::string& word, const std::string& help, const std::string&
 
 std::vector<Verb> vm_verbs() {
   const Argument name = positional("NAME", "The name of the VM");
-  const Argument no_wait = flag("--no-wait", "Print the task id and return at once");
+  const Argument no_wait = flag("--no-wait", "Print the task ID and return immediately");
   return {
       {"vm",
-       "Virtual machines: create, show, and the methods of the state diagram",
+       "Create, list, start, stop, save and delete virtual machines",
        {},
        "  failsim vm create web --start\n  failsim vm list\n",
        nullptr},
-      {"vm create", "Create a VM, and start it with --start", arguments_of("vm create", {no_wait}),
+      {"vm create", "Create a VM; --start also starts it", arguments_of("vm create", {no_wait}),
        "  failsim vm create web --start\n"
        "  failsim vm create web-1 web-2 \"SQL Server\" --start\n"
        "  failsim vm create db --memory 1GiB --dirty-rate 100MiB/s --owner node-2 --start\n",
        create},
       {"vm list", "List the VMs", {}, "  failsim vm list --output json\n", list_vms},
-      {"vm show", "Show one VM, its guest included", {name}, "  failsim vm show web\n", show_vm},
+      {"vm show",
+       "Show a VM and the state of its guest",
+       {name},
+       "  failsim vm show web\n",
+       show_vm},
       method("start", "Start a VM, from its saved state if it has one", "runs."),
       method("save", "Save a VM's state and turn it off", "is saved."),
       method("pause", "Pause a VM", "is paused."),
-      method("resume", "Resume a paused VM", "runs again."),
-      method("reset", "Turn a VM off and on again", "was reset."),
-      method("shutdown", "Let a VM's guest end its work and turn it off", "is off."),
+      method("resume", "Resume a paused VM", "is running again."),
+      method("reset", "Reset a VM: turn it off and start it again", "was reset."),
+      method("shutdown", "Shut down the guest operating system and turn the VM off", "is off."),
       method("force-shutdown",
-             "Shut a VM down whatever its applications say, or turn it off after ShutdownTimeout",
+             "Shut down a VM even if applications object; turn it off after ShutdownTimeout",
              "is off."),
-      method("turn-off", "Turn a VM off at once, without asking its guest", "is off."),
-      method("discard-saved-state", "Forget a VM's saved state, so that it boots anew", "is off."),
-      method("merge-undo-disks", "Merge the undo disks of a VM that is off or saved into its disks",
+      method("turn-off", "Turn a VM off immediately, without shutting down its guest", "is off."),
+      method("discard-saved-state",
+             "Delete a VM's saved state, so that its next start is a cold boot", "is off."),
+      method("merge-undo-disks",
+             "Merge a VM's undo disks into its disks; the VM must be off or saved",
              "has empty undo disks."),
-      method("discard-undo-disks", "Empty the undo disks of a VM that is off",
+      method("discard-undo-disks", "Discard the changes in a VM's undo disks; the VM must be off",
              "has empty undo disks."),
-      task_verb("vm move-storage", "Move the files of a VM to another volume, also while it runs",
-                " has moved its files.", "web --to fast"),
+      task_verb("vm move-storage", "Move a VM's storage to another volume; the VM may be running",
+                " has moved its storage.", "web --to fast"),
       {"vm control",
-       "Give a control code to a VM: START_MIGRATION, CANCEL_MIGRATION or "
-       "SET_NEXT_OFFLINE_ACTION",
+       "Send a control code to a VM: START_MIGRATION, CANCEL_MIGRATION or SET_NEXT_OFFLINE_ACTION",
        {name, positional("CODE", "The name or the number of the control code"),
-        option("--to", "NODE", "The node START_MIGRATION moves it to"),
+        option("--to", "NODE", "The target node for START_MIGRATION"),
         option("--action", "ACTION",
                "The next offline action: TurnOff, Save, Shutdown or ShutdownForce")},
        "  failsim vm control web START_MIGRATION --to node-2\n"

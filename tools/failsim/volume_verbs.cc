@@ -1,4 +1,4 @@
-// volume: the cluster shared volumes that hold the files of VMs.
+// The command `volume`, which manages Cluster Shared Volumes.
 #include "cluster/units.h"
 #include "tools/failsim/verb.h"
 
@@ -55,7 +55,7 @@ int show_volume(Context& context, const Arguments& arguments) {
     const json::object& node = one.as_object();
     lines.push_back({"on " + text_in(node, "name"),
                      enum_name_in(node, "state") +
-                         (flag_in(node, "reaches_disk") ? "" : ", does not reach the disk")});
+                         (flag_in(node, "reaches_disk") ? "" : ", no direct access to the disk")});
   }
   context.output().lines(lines);
   return 0;
@@ -66,24 +66,30 @@ int show_volume(Context& context, const Arguments& arguments) {
 std::vector<Verb> volume_verbs() {
   return {
       {"volume",
-       "Shared volumes: where the files of VMs lie",
+       "Manage Cluster Shared Volumes (CSV), which store the files of VMs",
        {},
        "  failsim volume add fast\n  failsim property set volume/fast Speed 500\n",
        nullptr},
-      {"volume list", "List the shared volumes", {}, "  failsim volume list\n", list_volumes},
+      {"volume list",
+       "List the Cluster Shared Volumes",
+       {},
+       "  failsim volume list\n",
+       list_volumes},
       {"volume show",
-       "Show one volume, and how each node has it",
+       "Show a volume and its state on each node",
        {positional("NAME", "The name of the volume")},
        "  failsim volume show Volume1\n",
        show_volume},
-      task_verb("volume add", "Add a shared volume", " was added.", "fast"),
-      task_verb("volume remove", "Remove a volume that holds no VM; Volume1 is as at birth then",
+      task_verb("volume add", "Add a Cluster Shared Volume", " was added.", "fast"),
+      task_verb("volume remove",
+                "Remove a volume that contains no VMs; Volume1 is reset to its defaults instead",
                 " was removed.", "fast"),
-      task_verb("volume move", "Give a volume another coordinator; it is Paused for a moment",
+      task_verb("volume move",
+                "Move a volume to another coordinator node; the volume is briefly Paused",
                 " has moved.", "fast --to node-2"),
-      task_verb("volume offline", "Take a volume offline: the guests on it stand still",
+      task_verb("volume offline", "Take a volume offline; the VMs on it pause until it is back",
                 " is offline.", "fast"),
-      task_verb("volume online", "Bring a volume online", " is brought online.", "fast"),
+      task_verb("volume online", "Bring a volume online", " is coming online.", "fast"),
   };
 }
 

@@ -1,4 +1,4 @@
-// ui and top: a cluster as it moves.
+// The commands `ui` and `top`, which show a cluster live.
 #include "tools/failsim/watch_verbs.h"
 
 #include <cstdlib>
@@ -70,16 +70,17 @@ int show_top(Context& context, const Arguments&) {
 }  // namespace
 
 Argument print_flag() {
-  return flag("--print", "Only print the link to the page; open no browser");
+  return flag("--print", "Print the link to the dashboard instead of opening a browser");
 }
 
 bool wants_page(const Arguments& arguments, const std::vector<std::string>& excluded) {
   if (!arguments.flag("--ui")) {
-    if (arguments.flag("--print")) fail_usage("--print is of --ui.", "Give both, or neither.");
+    if (arguments.flag("--print")) fail_usage("--print requires --ui.", "Give both, or neither.");
     return false;
   }
   for (const std::string& name : excluded) {
-    if (arguments.given(name)) fail_usage(name + " does not go with --ui.", "Give one of them.");
+    if (arguments.given(name))
+      fail_usage(name + " cannot be combined with --ui.", "Give one of them.");
   }
   return true;
 }
@@ -88,19 +89,21 @@ watch::Announce announcer(Context& context, const Arguments& arguments) {
   return [&context, &arguments](const std::string& link, const fs::path& directory) {
     show_link(context, arguments, link, directory);
     context.output().message(
-        "It begins when the page is open; Control-C ends it. Another link: failsim ui --dir " +
+        "The run starts when the page is open; Control-C stops it. For a new link: failsim ui "
+        "--dir " +
         shell_word(directory.string()));
   };
 }
 
 std::vector<Verb> watch_verbs() {
   return {{"ui",
-           "Open the dashboard in a browser, by a link that works once",
+           "Open the dashboard in a browser with a single-use link",
            {print_flag()},
            "  failsim ui\n  failsim ui --print\n",
            open_page},
           {"top",
-           "Watch, migrate and break in a terminal; without one, print the cluster once",
+           "Watch the cluster, migrate VMs and inject faults in a terminal; without a terminal, "
+           "print the status once",
            {},
            "  failsim top\n",
            show_top}};

@@ -1,4 +1,4 @@
-// What the verbs share that open the page.
+// Helpers for the commands that open the dashboard with --ui.
 #pragma once
 
 #include "tools/failsim/verb.h"
@@ -7,7 +7,8 @@
 namespace failsim::cli {
 
 Argument print_flag();
-// Whether --ui was given. A usage error with one of `excluded`, and for --print without it.
+// Returns true if --ui was given. A usage error if it is combined with one of `excluded`, or if
+// --print is given without it.
 bool wants_page(const Arguments& arguments, const std::vector<std::string>& excluded);
 // Prints the link of a run in this process, and opens it unless --print.
 watch::Announce announcer(Context& context, const Arguments& arguments);

@@ -1,4 +1,5 @@
-// export and whatif: a cluster as a file, and what becomes of it when something is lost.
+// The commands `export`, which writes a cluster file, and `whatif`, which predicts the effect of
+// failures on that cluster.
 #include <algorithm>
 #include <fstream>
 #include <iostream>
@@ -53,8 +54,8 @@ NamedCluster cluster_asked_about(const Context& context, const Arguments& argume
     return {std::move(file.state), std::move(file.names)};
   }
   if (context.directory().supervised()) return stored_cluster(context);
-  fail(Code::kConnectionRefused, "Cluster " + context.description().name + " does not run.",
-       "Start it, or ask about its file: failsim export | failsim whatif -");
+  fail(Code::kConnectionRefused, "Cluster " + context.description().name + " is not running.",
+       "Start it, or analyze its export: failsim export | failsim whatif -");
 }
 
 // Nodes, a site or a network by their names; or a node that is drained.
@@ -76,7 +77,8 @@ whatif::Case named_case(const NamedCluster& cluster, const std::vector<std::stri
   for (const std::string& name : typed) {
     const auto is_it = [&](const std::string& one) { return is_same(one, name); };
     if (std::any_of(known.begin(), known.end(), is_it)) continue;
-    fail(Code::kNotFound, "Nothing that is Up is called \"" + shortened(name) + "\".",
+    fail(Code::kNotFound,
+         "No node, site or network that is Up is called \"" + shortened(name) + "\".",
          did_you_mean(name, words, "There are " + list_of(words) + "."));
   }
   fail_usage("--lose takes a node, two different nodes, a site or a network.",
@@ -116,7 +118,7 @@ std::vector<whatif::Case> cases_asked_for(const NamedCluster& cluster, const Arg
 
 int what_if(Context& context, const Arguments& arguments) {
   const std::uint64_t rate = arguments.rate("--bandwidth");
-  if (rate == 0) fail_usage("--bandwidth: nothing would ever arrive.", "Give a larger rate.");
+  if (rate == 0) fail_usage("--bandwidth must be greater than 0.", "Give a larger rate.");
   const NamedCluster cluster = cluster_asked_about(context, arguments);
   const std::vector<whatif::Case> cases = cases_asked_for(cluster, arguments);
   whatif::Answer answer{{}, arguments.all("--change"), std::nullopt};
@@ -136,7 +138,7 @@ int what_if(Context& context, const Arguments& arguments) {
   if (arguments.given("--page")) {
     const std::string page = arguments.text("--page");
     if (!(std::ofstream(page) << whatif::as_page(answer) << std::flush)) {
-      fail_errno("Writing " + page + " failed", "Name a file that you may write.");
+      fail_errno("Writing " + page + " failed", "Choose a writable file.");
     }
   }
   if (context.json()) {
@@ -152,22 +154,26 @@ int what_if(Context& context, const Arguments& arguments) {
 std::vector<Verb> whatif_verbs() {
   return {
       {"export",
-       "Print the cluster as a file for 'up --import' and 'whatif', running or not",
+       "Print a cluster file for 'up --import' and 'whatif'; the cluster may be running or stopped",
        {},
        "  failsim export > cluster.yaml\n",
        export_cluster},
       {"whatif",
-       "Tell what becomes of the VMs if a node, two nodes, a site or a network is lost",
-       {optional_positional("FILE", "The file of a cluster, or - (default: the cluster that runs)"),
+       "Predict what happens to the VMs if a node, two nodes, a site or a network fails",
+       {optional_positional(
+            "FILE", "A cluster file, or - for standard input (default: the running cluster)"),
         repeated_option("--lose", "NAME",
-                        "Only this node, site or network, with every VM; twice for two nodes"),
-        option("--drain", "NODE", "Only the drain of this node, with every VM"),
-        repeated_option("--only", "KIND", "Only cases of a node, pair, site, network or drain"),
-        repeated_option("--change", "\"OBJECT NAME VALUE\"",
-                        "Compare with this property, witness or memory of a node; may be repeated"),
-        option("--bandwidth", "RATE", "How fast the VMs of a drained node leave it",
+                        "Analyze only the loss of this node, site or network, listing every VM; "
+                        "give it twice for two nodes"),
+        option("--drain", "NODE", "Analyze only the drain of this node, listing every VM"),
+        repeated_option("--only", "KIND",
+                        "Analyze only this kind of case: node, pair, site, network or drain"),
+        repeated_option(
+            "--change", "\"OBJECT NAME VALUE\"",
+            "Compare the results with a changed property, witness or node memory; may be repeated"),
+        option("--bandwidth", "RATE", "The migration bandwidth used to estimate drain times",
                exact_rate(whatif::kUsualLinkBytesPerSecond)),
-        option("--page", "FILE", "Write it as a page of HTML, too")},
+        option("--page", "FILE", "Also write the results to this HTML file")},
        "  failsim whatif\n"
        "  failsim whatif cluster.yaml --page whatif.html\n"
        "  failsim whatif cluster.yaml --lose HV01 --lose HV02\n"

@@ -86,13 +86,13 @@ Judged judge_case(const Case& one) {
   if (!result.violations.empty()) {
     judged.wrong = result.violations.front().label + ": " + result.violations.front().text;
   } else if (!result.was_struck) {
-    judged.wrong = "the moment did not come, or what happens there was refused";
+    judged.wrong = "the migration never reached this point, or the disruption was rejected";
   } else if (!judged.allowed.contains(result.end)) {
-    judged.wrong = "it ended as " + std::string(name(result.end)) + ", documented is " +
-                   to_text(judged.allowed);
+    judged.wrong = "it ended as " + std::string(name(result.end)) +
+                   ", but the documented outcome is " + to_text(judged.allowed);
   } else if (one.disturbance->ask != Ask::kNothing &&
              !is_allowed_answer(one, result.answer, result.end)) {
-    judged.wrong = "the answer was " +
+    judged.wrong = "the response was " +
                    (result.answer ? std::to_string(*result.answer) : std::string("none")) +
                    ", and it ended as " + std::string(name(result.end));
   }

@@ -23,7 +23,7 @@ TEST(ScriptedAnswer, RefusesWithItsCodeUnlessItOnlyDelays) {
   const std::optional<Error> denied = error_of("answer createVm error=5");
   ASSERT_TRUE(denied);
   EXPECT_EQ(denied->code, Code::kAccessDenied);
-  EXPECT_EQ(denied->next, "End that with: failsim fault heal 7");
+  EXPECT_EQ(denied->next, "Heal it with: failsim fault heal 7");
   EXPECT_FALSE(error_of("answer createVm delay=1s"));
 }
 

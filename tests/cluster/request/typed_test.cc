@@ -61,9 +61,9 @@ TEST(Requests, NameTheArgumentThatIsWrong) {
     return request.ok() ? "" : request.error().message + " " + request.error().next;
   };
   EXPECT_EQ(refused("--bandwidth", "1KiB/s"),
-            "--bandwidth: 1KiB/s is too little. Give at least 64KiB/s.");
+            "--bandwidth: 1KiB/s is too small. Give at least 64KiB/s.");
   EXPECT_EQ(refused("--compression", "zst"),
-            "--compression: \"zst\" is not possible. Did you mean \"zstd\"?");
+            "--compression: \"zst\" is not a valid choice. Did you mean \"zstd\"?");
   EXPECT_EQ(refused("--max-downtime", "2s"), "");
 }
 

@@ -37,6 +37,13 @@ class ScenarioCommand : public testing::Test {
     all.push_back((root_ / path).string());
     return test::run_program(all);
   }
+  // Runs `failsim scenario` with the temporary directory as its working directory.
+  Outcome run_in_root(const std::vector<std::string>& words) {
+    std::vector<std::string> all = {"/usr/bin/env", "-C", root_.string(), FAILSIM_PROGRAM,
+                                    "scenario"};
+    all.insert(all.end(), words.begin(), words.end());
+    return test::run_program(all);
+  }
   int exit_of(const std::string& steps) {
     write_scenario("one", steps);
     run({"run", "--rewrite"}, "one");
@@ -52,6 +59,27 @@ TEST_F(ScenarioCommand, ExitsWithTheVerdict) {
   EXPECT_EQ(exit_of("  - do: vm resume web\n"), 1);
   EXPECT_EQ(exit_of("  - expect: vm(web).state == Saved\n    within: 1s\n"), 2);
   EXPECT_EQ(exit_of("  - fault: kill source(web)\n"), 3);
+}
+
+TEST_F(ScenarioCommand, FindsABundledScenarioByName) {
+  const Outcome bundled = run_in_root({"run", "--require-events", "cancel-in-setup"});
+  EXPECT_EQ(bundled.exit, 0) << bundled.err;
+  EXPECT_TRUE(bundled.out.starts_with("pass  cancel-in-setup  ")) << bundled.out;
+}
+
+TEST_F(ScenarioCommand, AnExistingPathTakesPrecedenceOverABundledName) {
+  write_scenario("cancel-in-setup", "  - do: vm resume web\n");
+  const Outcome local = run_in_root({"run", "cancel-in-setup"});
+  EXPECT_EQ(local.exit, 1) << local.out << local.err;
+}
+
+TEST_F(ScenarioCommand, AnUnknownNameGetsASuggestionAndTheWayToListTheBundledOnes) {
+  const Outcome typo = run_in_root({"run", "cancel-in-setpu"});
+  EXPECT_EQ(typo.exit, 64);
+  EXPECT_NE(typo.err.find("Did you mean \"cancel-in-setup\"?"), std::string::npos) << typo.err;
+  EXPECT_NE(typo.err.find("failsim scenario list "), std::string::npos) << typo.err;
+  // A path is never looked up among the bundled scenarios.
+  EXPECT_EQ(run_in_root({"run", "./cancel-in-setup"}).exit, 64);
 }
 
 TEST_F(ScenarioCommand, PinsTheEventsAndShowsTheFirstDifference) {
@@ -84,7 +112,7 @@ TEST_F(ScenarioCommand, ALoneFileHasItsOwnNameAndNoExpectedEvents) {
   EXPECT_EQ(solo.err, "");
   const Outcome pinned = run({"run", "--rewrite"}, "box/solo.yaml");
   EXPECT_EQ(pinned.exit, 64);
-  EXPECT_NE(pinned.err.find("of a scenario.yaml in a folder of its own"), std::string::npos);
+  EXPECT_NE(pinned.err.find("needs a scenario.yaml in its own folder"), std::string::npos);
   EXPECT_EQ(text_of("box/events.expected"), "of nobody\n");
 }
 
