@@ -1,4 +1,4 @@
-// What the cluster does by its settings, the clock that they count by, and nodes under maintenance.
+// The routes for placement policies, the cluster time that they use, and node maintenance.
 #include <chrono>
 
 #include <boost/json/array.hpp>

@@ -6,49 +6,50 @@ namespace {
 using boost::asio::ip::tcp;
 using boost::system::error_code;
 
-struct Talk {
+struct Handshake {
   tcp::socket& socket;
   Callee callee;
-  Met met;
+  HandshakeHandler done;
   std::array<char, kOpeningBytes> opening = {};
   std::string reply = {};
   std::array<char, kProofBytes> proof = {};
 };
 
-void refuse(const Talk& talk) {
-  talk.met(make_error_code(boost::system::errc::permission_denied));
+void refuse(const Handshake& handshake) {
+  handshake.done(make_error_code(boost::system::errc::permission_denied));
 }
 
-void hear_proof(const std::shared_ptr<Talk>& talk) {
+void read_proof(const std::shared_ptr<Handshake>& handshake) {
   boost::asio::async_read(
-      talk->socket, boost::asio::buffer(talk->proof),
-      [talk](const error_code& error, std::size_t bytes) {
-        if (error) return talk->met(error);
-        const bool is_ours = talk->callee.is_proven({talk->proof.data(), bytes});
-        is_ours ? talk->met({}) : refuse(*talk);
+      handshake->socket, boost::asio::buffer(handshake->proof),
+      [handshake](const error_code& error, std::size_t bytes) {
+        if (error) return handshake->done(error);
+        const bool is_ours = handshake->callee.is_proven({handshake->proof.data(), bytes});
+        is_ours ? handshake->done({}) : refuse(*handshake);
       });
 }
 
 }  // namespace
 
-void meet_as_callee(tcp::socket& socket, const Secret& secret, Service service, Met met) {
+void meet_as_callee(tcp::socket& socket, const Secret& secret, Service service,
+                    HandshakeHandler done) {
   error_code gone;
   const tcp::endpoint here = socket.local_endpoint(gone);
-  if (gone) return met(gone);
-  const auto talk =
-      std::make_shared<Talk>(Talk{socket, Callee(secret, service, text_of(here)), std::move(met)});
-  boost::asio::async_read(socket, boost::asio::buffer(talk->opening),
-                          [talk](const error_code& error, std::size_t bytes) {
-                            if (error) return talk->met(error);
-                            const auto reply = talk->callee.reply({talk->opening.data(), bytes});
-                            if (!reply) return refuse(*talk);
-                            talk->reply = *reply;
-                            boost::asio::async_write(talk->socket, boost::asio::buffer(talk->reply),
-                                                     [talk](const error_code& failed, std::size_t) {
-                                                       failed ? talk->met(failed)
-                                                              : hear_proof(talk);
-                                                     });
-                          });
+  if (gone) return done(gone);
+  const auto handshake = std::make_shared<Handshake>(
+      Handshake{socket, Callee(secret, service, text_of(here)), std::move(done)});
+  boost::asio::async_read(
+      socket, boost::asio::buffer(handshake->opening),
+      [handshake](const error_code& error, std::size_t bytes) {
+        if (error) return handshake->done(error);
+        const auto reply = handshake->callee.reply({handshake->opening.data(), bytes});
+        if (!reply) return refuse(*handshake);
+        handshake->reply = *reply;
+        boost::asio::async_write(handshake->socket, boost::asio::buffer(handshake->reply),
+                                 [handshake](const error_code& failed, std::size_t) {
+                                   failed ? handshake->done(failed) : read_proof(handshake);
+                                 });
+      });
 }
 
 }  // namespace failsim::node

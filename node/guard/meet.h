@@ -22,7 +22,7 @@
 
 namespace failsim::node {
 
-using Met = std::function<void(const boost::system::error_code&)>;
+using HandshakeHandler = std::function<void(const boost::system::error_code&)>;
 
 // "127.64.0.1:6600".
 inline std::string text_of(const boost::asio::ip::tcp::endpoint& endpoint) {
@@ -31,37 +31,38 @@ inline std::string text_of(const boost::asio::ip::tcp::endpoint& endpoint) {
 
 // Runs the server side, on an accepted socket.
 void meet_as_callee(boost::asio::ip::tcp::socket& socket, const Secret& secret, Service service,
-                    Met met);
+                    HandshakeHandler done);
 
 // Runs the client side, on a stream that has just connected to `to`.
 template <typename Stream>
 void meet_as_caller(Stream& stream, const boost::asio::ip::tcp::endpoint& to, const Secret& secret,
-                    Service service, Met met) {
-  struct Talk {
+                    Service service, HandshakeHandler done) {
+  struct Handshake {
     Caller caller;
-    Met met;
+    HandshakeHandler done;
     std::array<char, kReplyBytes> reply = {};
     std::string proof = {};
   };
   using boost::system::error_code;
-  const auto talk =
-      std::make_shared<Talk>(Talk{Caller(secret, service, text_of(to)), std::move(met)});
-  const auto prove = [&stream, talk](const error_code& error, std::size_t bytes) {
-    const std::string_view reply(talk->reply.data(), bytes);
+  const auto handshake =
+      std::make_shared<Handshake>(Handshake{Caller(secret, service, text_of(to)), std::move(done)});
+  const auto prove = [&stream, handshake](const error_code& error, std::size_t bytes) {
+    const std::string_view reply(handshake->reply.data(), bytes);
     if (reply.starts_with("HTTP/")) {
-      return talk->met(make_error_code(boost::system::errc::protocol_not_supported));
+      return handshake->done(make_error_code(boost::system::errc::protocol_not_supported));
     }
-    if (error) return talk->met(error);
-    const auto proof = talk->caller.answer(reply);
-    if (!proof) return talk->met(make_error_code(boost::system::errc::permission_denied));
-    talk->proof = *proof;
-    boost::asio::async_write(stream, boost::asio::buffer(talk->proof),
-                             [talk](const error_code& failed, std::size_t) { talk->met(failed); });
+    if (error) return handshake->done(error);
+    const auto proof = handshake->caller.answer(reply);
+    if (!proof) return handshake->done(make_error_code(boost::system::errc::permission_denied));
+    handshake->proof = *proof;
+    boost::asio::async_write(
+        stream, boost::asio::buffer(handshake->proof),
+        [handshake](const error_code& failed, std::size_t) { handshake->done(failed); });
   };
-  boost::asio::async_write(stream, boost::asio::buffer(talk->caller.opening()),
-                           [&stream, talk, prove](const error_code& error, std::size_t) {
-                             if (error) return talk->met(error);
-                             boost::asio::async_read(stream, boost::asio::buffer(talk->reply),
+  boost::asio::async_write(stream, boost::asio::buffer(handshake->caller.opening()),
+                           [&stream, handshake, prove](const error_code& error, std::size_t) {
+                             if (error) return handshake->done(error);
+                             boost::asio::async_read(stream, boost::asio::buffer(handshake->reply),
                                                      prove);
                            });
 }

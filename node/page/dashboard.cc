@@ -66,13 +66,13 @@ HttpResponse response_of(const Error& error) {
   return {http_status(error.code), error_body(error)};
 }
 
-Dashboard::Dashboard(Api& api, NodeService& node, Stage& stage, const Secret& secret)
+Dashboard::Dashboard(Api& api, NodeService& node, DashboardBackend& backend, const Secret& secret)
     : api_(api),
       node_(node),
-      stage_(stage),
+      backend_(backend),
       self_(node.self()),
       tickets_(secret, self_, node.incarnation()),
-      feed_(node, stage) {
+      feed_(node, backend) {
   api.delegate("getStream", std::bind_front(&Dashboard::get_stream, this));
   api.delegate("createTickets", std::bind_front(&Dashboard::create_tickets, this));
   api.delegate("redeemTicket", std::bind_front(&Dashboard::redeem_ticket, this));
@@ -152,12 +152,12 @@ void Dashboard::run_command(const HttpRequest& request, const Respond& respond) 
   const bool is_allowed =
       effect &&
       (effect == CommandEffect::kReads ||
-       stage_.describe()[effect == CommandEffect::kAsks ? "may_ask" : "may_break"] == true);
+       backend_.describe()[effect == CommandEffect::kAsks ? "may_ask" : "may_break"] == true);
   if (!is_allowed) {
     return respond(response_of({Code::kAccessDenied, "This command cannot be run over HTTP here.",
                                 "For the commands that can, see: failsim help --markdown http"}));
   }
-  stage_.run(words, [respond](const Printed& printed) {
+  backend_.run(words, [respond](const Printed& printed) {
     respond({200, json::serialize(json::object{{"exit", printed.exit},
                                                {"output", printed.output},
                                                {"messages", printed.messages}})});
@@ -166,7 +166,7 @@ void Dashboard::run_command(const HttpRequest& request, const Respond& respond) 
 
 void Dashboard::get_scenario(const HttpRequest& request, const Respond& respond) {
   if (const auto error = query_of(request.target).finish()) return respond(response_of(*error));
-  stage_.write_scenario([respond](const Result<std::string>& text) {
+  backend_.write_scenario([respond](const Result<std::string>& text) {
     if (!text) return respond(response_of(text.error()));
     respond({200, text.value(), "text/plain; charset=utf-8"});
   });

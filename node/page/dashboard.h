@@ -11,7 +11,7 @@ namespace failsim::node {
 class Dashboard {
  public:
   // The API, the node and the backend must outlive the dashboard.
-  Dashboard(Api& api, NodeService& node, Stage& stage, const Secret& secret);
+  Dashboard(Api& api, NodeService& node, DashboardBackend& backend, const Secret& secret);
 
   // For HttpServer: the handler, and HttpServerConfig::admits.
   void handle(const HttpRequest& request, Respond respond);
@@ -29,7 +29,7 @@ class Dashboard {
 
   Api& api_;
   NodeService& node_;
-  Stage& stage_;
+  DashboardBackend& backend_;
   const NodeId self_;
   Tickets tickets_;
   Feed feed_;

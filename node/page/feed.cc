@@ -57,7 +57,7 @@ void Feed::tell_later() {
 void Feed::tell_all() {
   look();
   Round round;
-  if (const std::string changes = picture_.take_changes(); !changes.empty()) {
+  if (const std::string changes = view_.take_changes(); !changes.empty()) {
     round.changes = message("changes", changes);
   }
   if (const auto now = Clock::now(); now >= heartbeat_at_) {
@@ -74,24 +74,24 @@ void Feed::look() {
   const std::uint64_t epoch = state.cluster().recovery_epoch();
   if (std::exchange(recovery_epoch_, epoch) != epoch) close_all();
   last_event_ = last_event_of(state);
-  if (Clock::now() < look_at_) return picture_.follow_events(live_);
+  if (Clock::now() < look_at_) return view_.follow_events(live_);
   look_at_ = Clock::now() + kLookEvery;
   node_.live_all(migrating_vms(state), [this](LiveByVm live) { live_ = std::move(live); });
-  picture_.refresh(live_);
+  view_.refresh(live_);
 }
 
 void Feed::tell(Reader& reader, Round& round) {
   Outlet& outlet = *reader.outlet;
   if (!outlet.is_open()) return;
   if (outlet.unsent_bytes() >= kMostUnsentBytes) {
-    reader.has_picture = reader.has_picture && !round.changes;
+    reader.has_snapshot = reader.has_snapshot && !round.changes;
     return;
   }
-  if (!reader.has_picture) {
-    if (!picture_.is_whole()) return;
-    if (!round.snapshot) round.snapshot = message("snapshot", picture_.rows());
+  if (!reader.has_snapshot) {
+    if (!view_.is_whole()) return;
+    if (!round.snapshot) round.snapshot = message("snapshot", view_.rows());
     outlet.send(*round.snapshot);
-    reader.has_begun = reader.has_picture = true;
+    reader.has_begun = reader.has_snapshot = true;
   } else if (round.changes) {
     outlet.send(*round.changes);
   }
@@ -124,7 +124,7 @@ void Feed::tell_events(Outlet& outlet, std::uint64_t& told, Round& round) {
 }
 
 Body Feed::message(const std::string& type, const std::string& members) const {
-  const std::int64_t now_ns = stage_.wall_time_ns() + node_.state().cluster().passed_ns();
+  const std::int64_t now_ns = backend_.wall_time_ns() + node_.state().cluster().passed_ns();
   return R"({"type":")" + type + R"(","number":)" + std::to_string(last_event_) + R"(,"time":")" +
          rfc3339_utc(now_ns) + "\"" + members + "}";
 }

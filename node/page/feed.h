@@ -17,7 +17,8 @@ namespace failsim::node {
 
 class Feed {
  public:
-  Feed(NodeService& node, Stage& stage) : node_(node), stage_(stage), picture_(node, stage) {}
+  Feed(NodeService& node, DashboardBackend& backend)
+      : node_(node), backend_(backend), view_(node, backend) {}
 
   // Adds a client. It receives the events after `since`, or by default those after its snapshot.
   void add(std::shared_ptr<Outlet> outlet, std::optional<std::uint64_t> since);
@@ -32,7 +33,7 @@ class Feed {
     std::shared_ptr<Outlet> outlet;
     std::optional<std::uint64_t> told;  // the number of its last event
     bool has_begun = false;
-    bool has_picture = false;  // with all of its changes
+    bool has_snapshot = false;  // with all of its changes
   };
   struct Round;
 
@@ -44,8 +45,8 @@ class Feed {
   Body message(const std::string& type, const std::string& members) const;
 
   NodeService& node_;
-  Stage& stage_;
-  Picture picture_;
+  DashboardBackend& backend_;
+  StreamView view_;
   std::list<Reader> readers_;  // a timer runs while there is one
   LiveByVm live_;
   std::uint64_t last_event_ = 0;

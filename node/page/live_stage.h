@@ -11,7 +11,7 @@
 
 namespace failsim::node {
 
-class LiveStage final : public Stage {
+class LiveStage final : public DashboardBackend {
  public:
   LiveStage(NodeService& node, std::string node_directory);
 

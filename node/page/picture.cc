@@ -27,17 +27,17 @@ std::uint64_t last_event_of(const ClusterState& state) {
   return state.events().empty() ? 0 : state.events().rbegin()->first;
 }
 
-void Picture::Table::put(const std::string& key, const json::value& row) {
+void StreamView::Table::put(const std::string& key, const json::value& row) {
   std::string text = json::serialize(row);
   if (rows[key] != text) changed[key] = rows[key] = std::move(text);
 }
 
-void Picture::Table::erase(const std::string& key) {
+void StreamView::Table::erase(const std::string& key) {
   changed[key] = "null";
   rows.erase(key);
 }
 
-void Picture::Table::replace(const json::object& all) {
+void StreamView::Table::replace(const json::object& all) {
   for (auto row = rows.begin(); row != rows.end();) {
     const std::string key = (row++)->first;
     if (!all.contains(key)) erase(key);
@@ -45,13 +45,13 @@ void Picture::Table::replace(const json::object& all) {
   for (const auto& row : all) put(row.key(), row.value());
 }
 
-void Picture::refresh(const LiveByVm& live) {
+void StreamView::refresh(const LiveByVm& live) {
   refresh_cluster();
   refresh_migrations(live);
   refresh_vms();
 }
 
-void Picture::follow_events(const LiveByVm& live) {
+void StreamView::follow_events(const LiveByVm& live) {
   const auto& events = node_.state().events();
   const auto first = events.upper_bound(seen_event_);
   for (auto row = first; row != events.end(); ++row) {
@@ -61,7 +61,7 @@ void Picture::follow_events(const LiveByVm& live) {
   if (first != events.end() || !is_whole()) refresh_vms();
 }
 
-void Picture::refresh_cluster() {
+void StreamView::refresh_cluster() {
   const ClusterState& state = node_.state();
   json::object cluster;
   cluster["name"] = state.cluster().name();
@@ -72,8 +72,8 @@ void Picture::refresh_cluster() {
   for (NetworkId network = 1; network <= state.layout().networks; ++network) {
     networks.push_back(render::network(state, network));
   }
-  cluster["stage"] = stage_.describe();
-  if (json::value faults = stage_.faults(); !faults.is_null())
+  cluster["stage"] = backend_.describe();
+  if (json::value faults = backend_.faults(); !faults.is_null())
     cluster["faults"] = std::move(faults);
   tables_["cluster"].replace(cluster);
 
@@ -86,7 +86,7 @@ void Picture::refresh_cluster() {
   tables_["nodes"].replace(nodes);
 }
 
-void Picture::refresh_migrations(const LiveByVm& live) {
+void StreamView::refresh_migrations(const LiveByVm& live) {
   const ClusterState& state = node_.state();
   Table& table = tables_["migrations"];
   std::map<TaskId, RowPtr<pb::Task>> jobs;
@@ -108,7 +108,7 @@ void Picture::refresh_migrations(const LiveByVm& live) {
   seen_jobs_ = std::move(jobs);
 }
 
-void Picture::refresh_vms() {
+void StreamView::refresh_vms() {
   const ClusterState& state = node_.state();
   // Its properties are no part of a VM's row; an event tells when they change.
   for (auto row = state.events().upper_bound(seen_event_); row != state.events().end(); ++row) {
@@ -139,13 +139,13 @@ void Picture::refresh_vms() {
   }
 }
 
-std::string Picture::rows() const {
+std::string StreamView::rows() const {
   std::string text;
   for (const auto& [name, table] : tables_) text += member_of(name, table.rows);
   return text;
 }
 
-std::string Picture::take_changes() {
+std::string StreamView::take_changes() {
   std::string text;
   for (auto& [name, table] : tables_) {
     if (!table.changed.empty()) text += member_of(name, std::exchange(table.changed, {}));

@@ -13,9 +13,9 @@ namespace failsim::node {
 
 std::uint64_t last_event_of(const ClusterState& state);
 
-class Picture {
+class StreamView {
  public:
-  Picture(NodeService& node, Stage& stage) : node_(node), stage_(stage) {}
+  StreamView(NodeService& node, DashboardBackend& backend) : node_(node), backend_(backend) {}
 
   // Updates the rows from the node. To avoid blocking the event loop, it may defer some VMs to the
   // next call.
@@ -45,7 +45,7 @@ class Picture {
   void refresh_vms();
 
   NodeService& node_;
-  Stage& stage_;
+  DashboardBackend& backend_;
   std::map<std::string, Table> tables_;
   std::map<std::string, RowPtr<pb::Vm>> seen_vms_;
   std::map<TaskId, RowPtr<pb::Task>> seen_jobs_;

@@ -13,9 +13,9 @@
 
 namespace failsim::node {
 
-class Stage {
+class DashboardBackend {
  public:
-  virtual ~Stage() = default;
+  virtual ~DashboardBackend() = default;
 
   // Returns the Unix time used for event timestamps, without the offset from `time advance`.
   virtual std::int64_t wall_time_ns() const = 0;

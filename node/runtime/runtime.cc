@@ -152,7 +152,7 @@ class Runtime final : public NodeService {
   std::unique_ptr<HeartbeatSocket> heartbeats_;
   FirstBeats first_beats_;
   std::unique_ptr<Api> api_;
-  std::unique_ptr<Stage> stage_;
+  std::unique_ptr<DashboardBackend> backend_;
   std::unique_ptr<Dashboard> dashboard_;
   std::unique_ptr<HttpServer> http_;
   std::unique_ptr<HttpServer> outside_;  // for other machines; null: there is none
@@ -349,8 +349,8 @@ std::optional<Error> Runtime::open_hypervisor() {
 
 std::optional<Error> Runtime::open_api() {
   api_ = std::make_unique<Api>(*this);
-  stage_ = std::make_unique<LiveStage>(*this, config_.directory);
-  dashboard_ = std::make_unique<Dashboard>(*api_, *this, *stage_, config_.secret);
+  backend_ = std::make_unique<LiveStage>(*this, config_.directory);
+  dashboard_ = std::make_unique<Dashboard>(*api_, *this, *backend_, config_.secret);
   HttpServerConfig config;
   config.admits = std::bind_front(&Dashboard::admits, dashboard_.get());
   config.address = node_of(addresses_, self_).address();

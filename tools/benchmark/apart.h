@@ -18,13 +18,13 @@
 namespace failsim::bench {
 
 template <typename Figures>
-class Apart {
+class ForkedWork {
   static_assert(std::is_trivially_copyable_v<Figures>);
 
  public:
   // Starts the child immediately. `work` returns the figures.
   template <typename Work>
-  explicit Apart(Work work) {
+  explicit ForkedWork(Work work) {
     int ends[2] = {};
     if (::pipe(ends) != 0) throw std::runtime_error("A pipe could not be made.");
     answer_ = FileDescriptor(ends[0]);

@@ -58,7 +58,7 @@ void draw_curves(const std::string& things, const std::vector<double>& sizes, Co
   std::vector<Costs> points;
   points.reserve(sizes.size());
   for (const double size : sizes) {
-    const Apart<Costs> child([&] { return costs_at(static_cast<std::uint32_t>(size)); });
+    const ForkedWork<Costs> child([&] { return costs_at(static_cast<std::uint32_t>(size)); });
     points.push_back(child.take(shown(size) + " " + things));
   }
   for (std::size_t work = 0; work < kWorks.size(); ++work) {

@@ -1,4 +1,4 @@
-// Where VMs go: how long the plan takes, beside that of Pacemaker's scheduler.
+// Measures how long VM placement takes, compared with Pacemaker's scheduler.
 #include "cluster/state/placement.h"
 
 #include <chrono>

@@ -1,4 +1,4 @@
-// The list of 64 running VMs, asked for by wrk as fast as a node answers.
+// Measures the throughput of listing 64 running VMs, with wrk as the client.
 #include <algorithm>
 #include <chrono>
 #include <cstdlib>

@@ -1,4 +1,4 @@
-// How much is sent for a VM of 512 MiB that rewrites half of it as fast as the link carries.
+// Measures the bytes sent to migrate a VM of 512 MiB that rewrites half its memory at link speed.
 #include <thread>
 
 #include "tools/benchmark/bench.h"

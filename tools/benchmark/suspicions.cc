@@ -1,5 +1,5 @@
-// Whether a node that lives is ever called Down, in many virtual hours of three nodes that work,
-// stand still for moments and lose messages. They give a node up after 750 ms of silence.
+// Measures false failure detections: how often a live node is declared Down in many simulated hours
+// of three nodes with load, brief freezes and message loss. The detection time is 750 ms.
 #include <deque>
 #include <thread>
 
@@ -73,7 +73,7 @@ Counts one_hour(std::uint64_t seed) {
 void bench_suspicions(const Options& options, Report& report) {
   const std::uint32_t hours = options.count.value_or(options.is_short ? kShortHours : kHours);
   const std::uint32_t cores = std::max(std::thread::hardware_concurrency(), 1u);
-  std::deque<Apart<Counts>> children;
+  std::deque<ForkedWork<Counts>> children;
   for (std::uint32_t core = 0; core < cores; ++core) {
     children.emplace_back([&] {
       Counts counts;
@@ -84,7 +84,7 @@ void bench_suspicions(const Options& options, Report& report) {
     });
   }
   Counts all;
-  for (const Apart<Counts>& child : children) all.add(child.take("An hour"));
+  for (const ForkedWork<Counts>& child : children) all.add(child.take("An hour"));
   const std::string of = std::to_string(hours) + " virtual hours";
   report.add(of, "called_down", static_cast<double>(all.downs), "nodes");
   report.add(of, "new_leaders", static_cast<double>(all.elections), "elections");

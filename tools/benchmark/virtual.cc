@@ -113,7 +113,7 @@ Figures run_chaos(const Case& one, std::uint64_t seed) {
 
 // In a child, whose memory tells what the case takes.
 Figures run_apart(const Case& one, std::uint64_t seed) {
-  const Apart<Figures> child([&] {
+  const ForkedWork<Figures> child([&] {
     Figures figures = one.load == Load::kChaos ? run_chaos(one, seed) : run_cluster(one, seed);
     // At its peak: the world is gone by now.
     rusage usage = {};

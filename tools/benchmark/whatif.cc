@@ -1,5 +1,5 @@
-// How long `failsim whatif` takes, and whether a cluster does as it says: the benches whatif,
-// played and foretold.
+// Measures how long `failsim whatif` takes, and whether a cluster behaves as it predicts: the
+// benchmarks whatif, played and foretold.
 #include <deque>
 #include <fstream>
 #include <stdexcept>
@@ -89,7 +89,7 @@ void play_sample(const whatif::DrawnShape& shape, std::uint32_t count, std::uint
   std::size_t played = 0;
   std::size_t alike = 0;
   // Each in a child, so that the cluster is set up once for all cases.
-  std::deque<Apart<bool>> children;
+  std::deque<ForkedWork<bool>> children;
   const auto await_oldest = [&] {
     if (children.front().take("A case")) ++alike;
     children.pop_front();

@@ -1,4 +1,4 @@
-// Sites and networks, what breaks between them, and the choice of one connected set.
+// Generates random sites and networks, faults between them, and settings for partial partitions.
 #include <algorithm>
 #include <string>
 #include <vector>

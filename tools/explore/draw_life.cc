@@ -1,4 +1,4 @@
-// VMs whose work takes time, guests that do things by themselves, and volumes that come and go.
+// Generates random steps for slow VM operations, guest events and volume outages.
 #include <string>
 #include <vector>
 

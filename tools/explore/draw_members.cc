@@ -1,4 +1,4 @@
-// Members and votes that change while everything else goes on.
+// Generates random membership and vote changes, which run concurrently with the other steps.
 #include <string>
 #include <vector>
 

@@ -1,4 +1,4 @@
-// Settings of groups, which the cluster has to obey whatever breaks.
+// Generates random group settings, which the cluster has to obey under every fault.
 #include <algorithm>
 #include <utility>
 

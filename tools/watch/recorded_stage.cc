@@ -1,4 +1,4 @@
-// A recorded cluster on the page. To go back, its members take their steps again from the start.
+// The dashboard backend for a recording. To seek backwards, it replays the members from the start.
 #include "tools/client/errors.h"
 #include "tools/recording/retelling.h"
 #include "tools/watch/theatre.h"
@@ -12,10 +12,10 @@ Duration length_of(const cli::RecordedCluster& cluster) {
   return whole.now();
 }
 
-class RecordedStage final : public node::Stage, public history::Sink {
+class RecordedStage final : public node::DashboardBackend, public history::Sink {
  public:
   RecordedStage(const cli::RecordedCluster& cluster, const Announce& announce)
-      : cluster_(cluster), length_(length_of(cluster)), theatre_(*this, true, announce) {
+      : cluster_(cluster), length_(length_of(cluster)), server_(*this, true, announce) {
     for (const Recording& recording : cluster.recordings) {
       first_start_ = std::min(first_start_, recording.started_at() - cluster.began_at + 1);
     }
@@ -29,9 +29,9 @@ class RecordedStage final : public node::Stage, public history::Sink {
 
   void play() {
     Time due = 0;
-    while (!theatre_.is_closed()) {
-      go_to(std::max(first_start_, std::min(theatre_.take_seek().value_or(due), length_)));
-      due = theatre_.serve(now_);
+    while (!server_.is_closed()) {
+      go_to(std::max(first_start_, std::min(server_.take_seek().value_or(due), length_)));
+      due = server_.serve(now_);
     }
   }
 
@@ -43,14 +43,14 @@ class RecordedStage final : public node::Stage, public history::Sink {
       faults_.clear();
       retelling_.emplace(cluster_, std::vector<cli::SeenFact>(), this);
       retelling_->before_each_end([this] { look(retelling_->now()); });
-      theatre_.node().forget();
-      theatre_.feed().close_all();
+      server_.node().forget();
+      server_.feed().close_all();
     }
     now_ = time;
     retelling_->tell_until(cluster_.began_at + now_);
     look(now_);
-    theatre_.go_to(now_);
-    if (now_ >= length_) theatre_.pause();
+    server_.go_to(now_);
+    if (now_ >= length_) server_.pause();
   }
 
   void look(Time at) {
@@ -59,7 +59,7 @@ class RecordedStage final : public node::Stage, public history::Sink {
       if (!process.is_running() || is_witness(process.process().node)) continue;
       running.push_back({&process.member(), cluster_.began_at + at});
     }
-    theatre_.node().look(running);
+    server_.node().look(running);
   }
 
   // A fact names only one part of a fault; the observations of that moment have them all.
@@ -78,7 +78,7 @@ class RecordedStage final : public node::Stage, public history::Sink {
   }
 
   boost::json::object describe() const override {
-    auto row = theatre_.describe("recording", false, now_, cluster_.known_until_why);
+    auto row = server_.describe("recording", false, now_, cluster_.known_until_why);
     row["length_ms"] = length_ / kMillisecond;
     return row;
   }
@@ -94,7 +94,7 @@ class RecordedStage final : public node::Stage, public history::Sink {
   }
 
   void run(const node::Words& words, node::Commands::Done done) override {
-    theatre_.commands().run(words, std::move(done));
+    server_.commands().run(words, std::move(done));
   }
 
   void write_scenario(std::function<void(Result<std::string>)> done) override {
@@ -104,7 +104,7 @@ class RecordedStage final : public node::Stage, public history::Sink {
 
   const cli::RecordedCluster& cluster_;
   const Duration length_;
-  Theatre theatre_;
+  Theatre server_;
   std::map<Time, std::uint64_t> beginnings_;
   std::map<std::uint64_t, Orders> orders_;  // by the numbers of the cluster
   std::map<std::uint64_t, Orders> faults_;  // in force, by the numbers of the facts

@@ -34,9 +34,9 @@ Theatre::Temporary::~Temporary() {
     std::cerr << "failsim: " << path() << " could not be removed: " << failure.message() << '\n';
 }
 
-Theatre::Theatre(node::Stage& stage, bool may_seek, const Announce& announce)
+Theatre::Theatre(node::DashboardBackend& backend, bool may_seek, const Announce& announce)
     : may_seek_(may_seek),
-      dashboard_(api_, node_, stage, directory_.secret()),
+      dashboard_(api_, node_, backend, directory_.secret()),
       commands_({cli::fs::read_symlink("/proc/self/exe"), directory_.path(), "",
                  std::bind_front(&ShownNode::call_after, &node_)}) {
   api_.delegate("setPlayback", std::bind_front(&Theatre::set_playback, this));

@@ -16,7 +16,7 @@ namespace failsim::watch {
 class Theatre {
  public:
   // `may_seek` is true if the run can jump to any point in time.
-  Theatre(node::Stage& stage, bool may_seek, const Announce& announce);
+  Theatre(node::DashboardBackend& backend, bool may_seek, const Announce& announce);
 
   // Serves pending requests, and waits briefly for more if the run, now at `reached`, has nothing
   // to do. Returns the time that the run should advance to. Time does not advance until the

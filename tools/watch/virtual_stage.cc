@@ -1,4 +1,4 @@
-// A virtual run on the page: it is held up between two steps until the wall clock has caught up.
+// The dashboard backend for a simulation. It pauses between steps until the wall clock catches up.
 #include "cluster/migration/progress.h"
 #include "cluster/units.h"
 #include "tools/client/errors.h"
@@ -34,10 +34,10 @@ node::LiveByVm transfers_in(sim::World& world, const ClusterState& state) {
   return live;
 }
 
-class VirtualStage final : public node::Stage, public scenario::Spectator {
+class VirtualStage final : public node::DashboardBackend, public scenario::Spectator {
  public:
   VirtualStage(const scenario::Scenario& script, bool may_act, const Announce& announce)
-      : script_(script), may_act_(may_act), theatre_(*this, false, announce) {}
+      : script_(script), may_act_(may_act), server_(*this, false, announce) {}
 
   scenario::Verdict play(scenario::VirtualRunOptions options) {
     options.spectator = this;
@@ -53,22 +53,22 @@ class VirtualStage final : public node::Stage, public scenario::Spectator {
               scenario::VirtualActions& actions) override {
     world_ = &world;
     faults_ = &faults;
-    hands_.emplace(faults, actions);
+    commands_.emplace(faults, actions);
     if (may_act_) keep_time();
   }
 
   void stepped() override {
-    if (ready_at_ == 0) theatre_.go_to(ready_at_ = world_->now());
-    while (world_->now() >= due_ || theatre_.is_overdue()) {
+    if (ready_at_ == 0) server_.go_to(ready_at_ = world_->now());
+    while (world_->now() >= due_ || server_.is_overdue()) {
       serve();
-      if (theatre_.is_closed()) throw Left();
+      if (server_.is_closed()) throw Left();
     }
   }
 
   void ended(const scenario::Outcome& outcome) override {
     verdict_ = "The run is over: " + std::string(name(outcome.verdict)) + ". ";
-    while (!theatre_.is_closed()) {
-      theatre_.pause();
+    while (!server_.is_closed()) {
+      server_.pause();
       serve();
     }
   }
@@ -84,18 +84,18 @@ class VirtualStage final : public node::Stage, public scenario::Spectator {
       if (!world_->is_running(id) || world_->is_stopped(id)) continue;
       running.push_back({&world_->member(id), world_->machine(id).clock.local(world_->now())});
     }
-    ShownNode& shown = theatre_.node();
+    ShownNode& shown = server_.node();
     shown.look(running);
     shown.show_transfers(transfers_in(*world_, shown.state()));
-    due_ = theatre_.serve(world_->now());
+    due_ = server_.serve(world_->now());
   }
 
   std::int64_t wall_time_ns() const override { return sim::kWallTimeOrigin + world_->now(); }
 
   boost::json::object describe() const override {
     const auto& broken = world_->checker().violations();
-    return theatre_.describe("virtual", may_act_, world_->now() - ready_at_,
-                             verdict_ + (broken.empty() ? "" : history::violation_line(broken[0])));
+    return server_.describe("virtual", may_act_, world_->now() - ready_at_,
+                            verdict_ + (broken.empty() ? "" : history::violation_line(broken[0])));
   }
 
   boost::json::value faults() override {
@@ -112,24 +112,24 @@ class VirtualStage final : public node::Stage, public scenario::Spectator {
 
   void run(const node::Words& words, node::Commands::Done done) override {
     if (node::effect_of(words) == node::CommandEffect::kReads) {
-      return theatre_.commands().run(words, std::move(done));
+      return server_.commands().run(words, std::move(done));
     }
-    hands_->run(words, world_->now() - ready_at_, done);
+    commands_->run(words, world_->now() - ready_at_, done);
   }
 
   void write_scenario(std::function<void(Result<std::string>)> done) override {
     scenario::Scenario saved = script_;
-    if (may_act_) saved.steps = hands_->steps();
+    if (may_act_) saved.steps = commands_->steps();
     if (!saved.steps.empty()) return done(to_yaml(saved));
     done(Error{Code::kNotFound, "Nothing was done to the cluster yet.", "Do something first."});
   }
 
   const scenario::Scenario& script_;
   const bool may_act_;
-  Theatre theatre_;
+  Theatre server_;
   sim::World* world_ = nullptr;
   sim::Injector* faults_ = nullptr;
-  std::optional<VirtualHands> hands_;
+  std::optional<VirtualHands> commands_;
   Time ready_at_ = 0;
   Time due_ = 0;
   std::string verdict_;

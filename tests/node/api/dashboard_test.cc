@@ -7,7 +7,7 @@
 namespace failsim::node {
 namespace {
 
-struct StillStage final : Stage {
+struct IdleBackend final : DashboardBackend {
   std::int64_t wall_time_ns() const override { return 0; }
   json::object describe() const override { return {{"may_ask", true}, {"may_break", false}}; }
   json::value faults() override { return json::array(); }
@@ -43,8 +43,8 @@ class DashboardTest : public ApiTest {
     return listener;
   }
 
-  StillStage stage_;
-  Dashboard dashboard_{api_, node_, stage_, Secret{"secret"}};
+  IdleBackend backend_;
+  Dashboard dashboard_{api_, node_, backend_, Secret{"secret"}};
 };
 
 TEST_F(DashboardTest, TellsASnapshotAndThenWhatChanges) {
