@@ -25,16 +25,40 @@ install(FILES ${completion}/_failsim DESTINATION ${CMAKE_INSTALL_DATADIR}/zsh/ve
 install(FILES ${completion}/failsim.fish DESTINATION ${CMAKE_INSTALL_DATADIR}/fish/vendor_completions.d)
 
 install(FILES ${PROJECT_SOURCE_DIR}/cmake/failsim@.service DESTINATION lib/systemd/system)
-install(DIRECTORY ${PROJECT_SOURCE_DIR}/tools/monitoring DESTINATION ${CMAKE_INSTALL_DATADIR}/failsim)
 
-install(DIRECTORY ${PROJECT_SOURCE_DIR}/tests/scenarios/
-  DESTINATION ${CMAKE_INSTALL_DATADIR}/failsim/scenarios)
-install(DIRECTORY ${PROJECT_SOURCE_DIR}/tools/whatif/clusters DESTINATION ${CMAKE_INSTALL_DATADIR}/failsim)
-install(DIRECTORY ${PROJECT_SOURCE_DIR}/tools/powershell DESTINATION ${CMAKE_INSTALL_DATADIR}/failsim)
-install(DIRECTORY ${PROJECT_SOURCE_DIR}/docs/ DESTINATION ${CMAKE_INSTALL_DOCDIR})
+# The manual and the data files link to each other, so cmake/stage-files adapts the links to this layout.
+# It runs at install time, so that editing a page never triggers a build.
+set(data ${CMAKE_INSTALL_DATADIR}/failsim)
+set(shared_files
+  README.md
+  docs
+  tests/examples=${CMAKE_INSTALL_DOCDIR}/examples
+  tests/scenarios=${data}/scenarios
+  tools/explore/campaign=${data}/campaign
+  tools/monitoring=${data}/monitoring
+  tools/powershell=${data}/powershell
+  tools/whatif/clusters=${data}/clusters)
+string(CONFIGURE [[
+  execute_process(COMMAND mktemp -d
+    OUTPUT_VARIABLE stage OUTPUT_STRIP_TRAILING_WHITESPACE COMMAND_ERROR_IS_FATAL ANY)
+  set(files "@shared_files@")
+  execute_process(COMMAND "@PROJECT_SOURCE_DIR@/cmake/stage-files" ${stage} "@CMAKE_INSTALL_DOCDIR@" ${files}
+    COMMAND_ERROR_IS_FATAL ANY)
+  foreach(folder "@CMAKE_INSTALL_DOCDIR@" "@data@")
+    cmake_path(ABSOLUTE_PATH folder BASE_DIRECTORY "${CMAKE_INSTALL_PREFIX}/" OUTPUT_VARIABLE destination)
+    file(INSTALL "${stage}/${folder}/" DESTINATION "${destination}" USE_SOURCE_PERMISSIONS)
+  endforeach()
+  file(REMOVE_RECURSE ${stage})
+]] install_shared_files @ONLY)
+install(CODE "${install_shared_files}")
 install(FILES ${PROJECT_SOURCE_DIR}/cmake/copyright ${made}/changelog.gz DESTINATION ${CMAKE_INSTALL_DOCDIR})
 
 # ---- The Debian package -------------------------------------------------------------------------
+
+# A project that includes failsim keeps its own packaging.
+if(NOT PROJECT_IS_TOP_LEVEL)
+  return()
+endif()
 
 set(CPACK_GENERATOR DEB)
 set(CPACK_PACKAGE_CONTACT "The failsim authors <failsim@packages.invalid>"
