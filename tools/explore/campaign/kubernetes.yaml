@@ -24,14 +24,17 @@ spec:
         app: failsim-explore
     spec:
       restartPolicy: Never
+      # The image's user, which must be able to write to the volume.
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: 1000
+        fsGroup: 1000
       containers:
         - name: shard
-          image: failsim
-          command: ["/opt/failsim/shard"]
+          image: failsim  # The default image of cmake/Containerfile, under its name in your registry.
+          command: ["/usr/share/failsim/campaign/shard"]
           args: ["/campaign", "--seeds", "100000", "--jobs", "2"]
           env:
-            - name: FAILSIM
-              value: /opt/failsim/failsim
             - name: CAMPAIGN_SHARDS
               value: "16"
           resources:

@@ -3,11 +3,16 @@
 #
 #   sbatch [--array=1-N] tools/explore/campaign/slurm.sbatch OUT [OPTION OF failsim explore...]
 #
-# Submitted from the top of the source tree, which every machine has to see at the same place.
+# A job that is submitted from the top of a clone uses that clone, which every machine must see at the
+# same path. Any other job uses the package, which must be installed on every machine.
 #SBATCH --job-name=failsim-explore
 #SBATCH --array=1-16
 #SBATCH --ntasks=1
 #SBATCH --cpus-per-task=2
 #SBATCH --output=/dev/null
 set -euo pipefail
-exec "$SLURM_SUBMIT_DIR/tools/explore/campaign/shard" "$@" --jobs "${SLURM_CPUS_PER_TASK:-1}"
+
+# Slurm runs a copy of this script, so `shard` is not next to it.
+shard=$SLURM_SUBMIT_DIR/tools/explore/campaign/shard
+[[ -x $shard ]] || shard=/usr/share/failsim/campaign/shard
+exec "$shard" "$@" --jobs "${SLURM_CPUS_PER_TASK:-1}"
