@@ -11,6 +11,9 @@
 
 namespace failsim::node {
 
+// What an account of a remote client may do. Each role includes the roles before it.
+enum class Role { kRead, kOperate, kBreak };
+
 struct HttpRoute {
   std::string_view operation;  // its name in the OpenAPI document: "getStatus"
   std::string_view method;
@@ -20,6 +23,9 @@ struct HttpRoute {
   std::string_view body;    // the same, or "as migrate": what that verb of the command line takes
   std::string_view answer;  // a shape, "Vm[]" for a list of them, or "text"
   std::string_view example;  // what stands for it on the page: target and body; empty: nothing
+  // The role that a remote client needs, whether it sends this request or runs the command that
+  // sends it. Without a role, no remote client may send it.
+  std::optional<Role> role = method == "GET" ? Role::kRead : Role::kOperate;
 };
 std::span<const HttpRoute> http_routes();
 // The first that serves this path, which may have a query; null if none does.

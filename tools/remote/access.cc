@@ -1,10 +1,10 @@
 #include "tools/remote/access.h"
 
 #include <algorithm>
-#include <map>
 
 #include <boost/json/serialize.hpp>
 
+#include "cluster/request/form.h"
 #include "cluster/units.h"
 #include "node/api/routes.h"
 #include "node/page/commands.h"
@@ -18,9 +18,14 @@ constexpr std::chrono::seconds kSignOfLife{3};
 constexpr std::chrono::seconds kLongestRun{125};  // a node ends a command before that
 constexpr const char* kCommands = "/v1/commands";
 
-Role role_of_command(const json::object& body) {
+// A command that sends a request needs the role of that request.
+std::optional<Role> role_of_command(const json::object& body) {
   node::Words words;
   for (const json::value& word : cli::array_in(body, "words")) words.push_back(cli::plain(word));
+  if (const auto* form =
+          words.size() < 2 ? nullptr : request::find_form(words[0] + " " + words[1])) {
+    return node::find_route(form->asked.method(), form->asked.path())->role;
+  }
   const auto effect = node::effect_of(words);
   if (effect == node::CommandEffect::kReads) return Role::kRead;
   return effect == node::CommandEffect::kAsks ? Role::kOperate : Role::kBreak;
@@ -36,23 +41,12 @@ cli::ClusterDescription described(const cli::ClusterDirectory& directory) {
 
 std::optional<Role> role_needed(const std::string& method, const std::string& target,
                                 const json::object& body) {
-  // Of the others, what reads needs kRead and the rest kOperate.
-  static const std::map<std::string_view, std::optional<Role>> kSpecial = {
-      {"checkMigration", Role::kRead},  {"forecastMigration", Role::kRead},
-      {"injectFault", Role::kBreak},    {"healFault", Role::kBreak},
-      {"healFaults", Role::kBreak},     {"failResource", Role::kBreak},
-      {"advanceTime", Role::kBreak},    {"createTickets", std::nullopt},
-      {"redeemTicket", std::nullopt},   {"getStream", std::nullopt},
-      {"reportEvidence", std::nullopt}, {"noteFault", std::nullopt}};
   // It becomes the first line of a request.
   const bool is_plain =
       std::all_of(target.begin(), target.end(), [](char c) { return c > ' ' && c <= '~'; });
   const node::HttpRoute* const route = is_plain ? node::find_route(method, target) : nullptr;
   if (route == nullptr) return std::nullopt;
-  if (route->operation == "runCommand") return role_of_command(body);
-  const auto special = kSpecial.find(route->operation);
-  if (special != kSpecial.end()) return special->second;
-  return method == "GET" ? Role::kRead : Role::kOperate;
+  return route->operation == "runCommand" ? role_of_command(body) : route->role;
 }
 
 std::string path_of(std::string_view collection, const std::string& name) {

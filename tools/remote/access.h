@@ -1,5 +1,6 @@
-// The cluster as one account may use it. All that a remote client reads or changes passes here, so
-// roles are checked in one place. For one thread; what goes wrong is thrown as a cli::Failure.
+// Access is the gateway's client of the cluster on behalf of one account. Every request of a remote
+// client passes through it, so roles are checked in this one place. It is not thread-safe, and it
+// throws a cli::Failure when a request is denied or fails.
 #pragma once
 
 #include <string>
@@ -11,7 +12,7 @@ namespace failsim::remote {
 
 namespace json = boost::json;
 
-// Nothing for what no remote client may ask, and for what is no request of the interface.
+// Returns no role if the request is unknown, or if no remote client may send it.
 std::optional<Role> role_needed(const std::string& method, const std::string& target,
                                 const json::object& body);
 

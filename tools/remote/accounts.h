@@ -6,12 +6,12 @@
 #include <string_view>
 #include <vector>
 
+#include "node/api/routes.h"
 #include "tools/client/directory.h"
 
 namespace failsim::remote {
 
-// Each role includes the permissions of the roles before it.
-enum class Role { kRead, kOperate, kBreak };
+using node::Role;
 
 std::string_view name(Role role);
 std::optional<Role> role_named(std::string_view name);

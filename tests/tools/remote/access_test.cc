@@ -1,8 +1,12 @@
 // Which role a request needs.
 #include "tools/remote/access.h"
 
+#include <set>
+#include <sstream>
+
 #include <gtest/gtest.h>
 
+#include "cluster/request/form.h"
 #include "node/api/routes.h"
 
 namespace failsim::remote {
@@ -25,6 +29,30 @@ TEST(RemoteRoles, ACommandNeedsWhatItsVerbDoes) {
   EXPECT_EQ(of("vm", "start"), Role::kOperate);
   EXPECT_EQ(of("node", "kill"), Role::kBreak);
   EXPECT_EQ(of("fault", "inject"), Role::kBreak);
+}
+
+TEST(RemoteRoles, EveryRequestNeedsTheSameRoleByRouteAndByCommand) {
+  const std::set<std::string> breaking = {"time advance", "resource fail", "node add",
+                                          "node evict"};
+  std::size_t breaking_seen = 0;
+  for (const request::Form& form : request::forms()) {
+    json::array words;
+    std::istringstream verb(form.verb());
+    for (std::string word; verb >> word;) words.emplace_back(word);
+    words.emplace_back("web");
+    breaking_seen += breaking.count(form.verb());
+    const Role expected = breaking.contains(form.verb()) ? Role::kBreak : Role::kOperate;
+    EXPECT_EQ(role_needed(form.asked.method(), form.asked.path(), {}), expected) << form.verb();
+    EXPECT_EQ(role_needed("POST", "/v1/commands", {{"words", words}}), expected) << form.verb();
+  }
+  EXPECT_EQ(breaking_seen, breaking.size());
+}
+
+TEST(RemoteRoles, AnOptionBeforeACommandDoesNotLowerItsRole) {
+  for (const json::array& words : {json::array{"--output", "json", "time", "advance", "2h"},
+                                   json::array{"time", "--output=json", "advance", "2h"}}) {
+    EXPECT_EQ(role_needed("POST", "/v1/commands", {{"words", words}}), Role::kBreak);
+  }
 }
 
 TEST(RemoteRoles, NobodyGetsAKeyOrWritesAHeader) {
