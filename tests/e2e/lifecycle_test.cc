@@ -129,10 +129,34 @@ TEST_F(Lifecycle, OneCommandDoesItForSeveralVms) {
   EXPECT_EQ(array("vm list").size(), 2u);
   EXPECT_EQ(run("migrate a b --to node-2").exit, 0);
   EXPECT_EQ(owner("a") + owner("b"), "node-2node-2");
-  const Outcome some = run("vm turn-off a nobody b");
-  EXPECT_EQ(some.exit, 105) << "of the one that failed";
-  EXPECT_NE(some.err.find("nobody"), std::string::npos);
-  EXPECT_EQ(enum_name_in(vm("b"), "state"), "TurnedOff");
+  EXPECT_EQ(run("vm turn-off a").exit, 0);
+  EXPECT_NE(run("vm pause a b").exit, 0) << "a VM that is off cannot be paused";
+  EXPECT_EQ(enum_name_in(vm("b"), "state"), "Paused");
+}
+
+TEST_F(Lifecycle, ACommandThatNamesAnUnknownObjectDoesNothing) {
+  object("vm create web --memory 4MiB --owner node-1 --start");
+  object("group create shop");
+  object("resource add disk --group shop");
+  object("volume add fast");
+  const std::uint64_t tasks = array("task list").size();
+  const Outcome migrated = run("migrate web node-3");
+  EXPECT_EQ(migrated.exit, 105);
+  EXPECT_NE(migrated.err.find("--to node-3"), std::string::npos) << migrated.err;
+  for (const std::string words :
+       {"vm turn-off web", "vm delete web", "guest hang web", "group online shop",
+        "resource remove disk", "volume offline fast"}) {
+    const Outcome outcome = run(words + " nobody");
+    EXPECT_NE(outcome.exit, 0) << words;
+    EXPECT_NE(outcome.err.find("nobody"), std::string::npos) << outcome.err;
+  }
+  EXPECT_EQ(array("task list").size(), tasks);
+  const json::object owners = object("group owners web");
+  EXPECT_NE(run("group owners web --preferred node-2 --possible node-1;node-9").exit, 0);
+  EXPECT_NE(run("group owners web --preferred node-2;node-9 --possible node-1").exit, 0);
+  EXPECT_EQ(object("group owners web"), owners);
+  EXPECT_EQ(owner("web"), "node-1");
+  EXPECT_EQ(enum_name_in(vm("web"), "state"), "Running");
 }
 
 TEST_F(Lifecycle, AVmMayHaveAnyNameAndIsFoundInAnyCase) {

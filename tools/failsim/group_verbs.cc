@@ -1,4 +1,6 @@
 // The commands `group` and `resource`.
+#include <sstream>
+
 #include "cluster/units.h"
 #include "tools/failsim/verb.h"
 
@@ -88,10 +90,20 @@ int lock(Context& context, const Arguments& arguments, bool is_locked) {
 
 int owners(Context& context, const Arguments& arguments) {
   const std::string name = arguments.text("NAME");
-  json::object shown;
+  // Neither list is written if one of them is refused. A list of preferred owners is refused only
+  // for an unknown node, so that is checked first, and the list is written last.
+  if (arguments.given("--preferred") && arguments.given("--possible")) {
+    std::istringstream nodes(arguments.text("--preferred"));
+    for (std::string node; std::getline(nodes, node, ';');) {
+      if (!node.empty()) context.client().get("/v1/nodes/" + percent_encoded(node));
+    }
+  }
   for (const auto& [option, property] :
-       {std::pair{"--preferred", "PreferredOwners"}, std::pair{"--possible", "PossibleOwners"}}) {
+       {std::pair{"--possible", "PossibleOwners"}, std::pair{"--preferred", "PreferredOwners"}}) {
     if (arguments.given(option)) write_of(context, name, property, arguments.text(option));
+  }
+  json::object shown;
+  for (const char* property : {"PreferredOwners", "PossibleOwners"}) {
     const json::value now = context.client().get(
         "/v1/property?object=" + percent_encoded("group/" + name) + "&name=" + property);
     shown[property] = text_in(now.as_object(), "value");

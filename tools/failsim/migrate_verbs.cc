@@ -163,7 +163,7 @@ int migrate(Context& context, const Arguments& arguments) {
     fail_usage("--wait and --no-wait exclude each other.",
                "Give one of them; --wait is the default.");
   }
-  return for_each_of(context, arguments, "VM",
+  return for_each_of(context, "migrate", arguments, "VM",
                      [&context](const Arguments& one) { return begin(context, one); });
 }
 

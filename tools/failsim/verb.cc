@@ -46,6 +46,31 @@ std::string help_of(const request::Argument& argument) {
   return help;
 }
 
+// Fails if the command's arguments are malformed for the object `name`, or if it does not exist.
+void check_object(Context& context, const std::string& verb, const Arguments& arguments,
+                  const std::string& name) {
+  std::string collection = "/v1/vms/";  // the methods of a VM have no form
+  if (const request::Form* form = request::find_form(verb)) {
+    request_typed(verb, arguments);
+    const std::string& path = form->asked.path();
+    const std::size_t gap = path.find("{}");
+    const bool creates = gap == std::string::npos;
+    const bool may_be_deleted_already =
+        form->asked.method() == "DELETE" && !context.options().request_id.empty();
+    if (creates || may_be_deleted_already) return;
+    if (form->words.front().said.takes() != pb::TAKES_VM) collection = path.substr(0, gap);
+  }
+  try {
+    context.client().get(collection + percent_encoded(name));
+  } catch (Failure& failure) {
+    if (verb == "migrate" && request::node_named(name) != kNoNode) {
+      failure.error.next = "Name the target node with an option: --to " + name;
+    }
+    failure.error.message += " Nothing was done.";
+    throw;
+  }
+}
+
 void append(std::vector<Verb>& verbs, std::vector<Verb> more) {
   for (Verb& verb : more) verbs.push_back(std::move(verb));
 }
@@ -114,10 +139,13 @@ pb::Request request_typed(const std::string& verb, const Arguments& arguments) {
   return request.take();
 }
 
-int for_each_of(const Context& context, const Arguments& arguments, const std::string& name,
-                const std::function<Finish(const Arguments&)>& begin) {
+int for_each_of(Context& context, const std::string& verb, const Arguments& arguments,
+                const std::string& name, const std::function<Finish(const Arguments&)>& begin) {
   const std::vector<std::string>& values = arguments.all(name);
   if (values.size() == 1) return begin(arguments)();
+  for (const std::string& value : values) {
+    check_object(context, verb, arguments.with(name, value), value);
+  }
   int status = 0;
   const auto attempt = [&](const std::function<int()>& act) {
     int exit = 0;
@@ -189,7 +217,7 @@ int finish_task(Context& context, bool waits, std::uint64_t id, const std::strin
 Verb task_verb(const std::string& verb, const std::string& help, const std::string& done,
                const std::string& example) {
   const auto run = [verb, done](Context& context, const Arguments& arguments) {
-    return for_each_of(context, arguments, "NAME", [&](const Arguments& one) -> Finish {
+    return for_each_of(context, verb, arguments, "NAME", [&](const Arguments& one) -> Finish {
       const std::uint64_t task = task_in(context.client().write(call_of(request_typed(verb, one))));
       return [&context, task, said = one.text("NAME") + done, waits = !one.flag("--no-wait")] {
         return finish_task(context, waits, task, said);

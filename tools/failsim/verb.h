@@ -80,10 +80,12 @@ pb::Request request_typed(const std::string& verb, const Arguments& arguments);
 
 // What is left to do of something that was begun; returns the exit status.
 using Finish = std::function<int()>;
-// Begins it for each value of the argument, then finishes all of them. One that fails keeps no
-// other from it, and the exit status is that of the first failure.
-int for_each_of(const Context& context, const Arguments& arguments, const std::string& name,
-                const std::function<Finish(const Arguments&)>& begin);
+// Begins the command `verb` for each value of the argument `name`, then finishes all of them.
+// Nothing begins unless every value is well-formed and names an object that exists. After that, a
+// failure for one object does not stop the others, and the exit status is that of the first
+// failure.
+int for_each_of(Context& context, const std::string& verb, const Arguments& arguments,
+                const std::string& name, const std::function<Finish(const Arguments&)>& begin);
 
 // Waits for the task unless --no-wait, and shows it. `done` is the sentence for people.
 int finish_task(Context& context, bool waits, std::uint64_t id, const std::string& done);

@@ -19,9 +19,10 @@ std::string vm_target(const std::string& name) {
 }
 
 // Asks for the task of each VM that was named, then finishes them. `done` follows its name.
-int for_each_vm(Context& context, const Arguments& arguments, const std::string& done,
+int for_each_vm(Context& context, const std::string& verb, const Arguments& arguments,
+                const std::string& done,
                 const std::function<json::value(const std::string&, const Arguments&)>& ask) {
-  return for_each_of(context, arguments, "NAME", [&](const Arguments& one) -> Finish {
+  return for_each_of(context, verb, arguments, "NAME", [&](const Arguments& one) -> Finish {
     const std::string name = one.text("NAME");
     const std::uint64_t task = task_in(ask(name, one));
     return [&context, waits = !one.flag("--no-wait"), task, said = name + done] {
@@ -34,12 +35,12 @@ int create(Context& context, const Arguments& arguments) {
   for (const std::string& name : arguments.all("NAME")) check_vm_name(name);
   std::string names;
   for (const std::string& name : arguments.all("NAME")) names += " " + shell_word(name);
-  const int status =
-      for_each_vm(context, arguments, arguments.flag("--start") ? " is running." : " was created.",
-                  [&](const std::string&, const Arguments& one) {
-                    const ApiCall call = call_of(request_typed("vm create", one));
-                    return context.client().write(call);
-                  });
+  const int status = for_each_vm(context, "vm create", arguments,
+                                 arguments.flag("--start") ? " is running." : " was created.",
+                                 [&](const std::string&, const Arguments& one) {
+                                   const ApiCall call = call_of(request_typed("vm create", one));
+                                   return context.client().write(call);
+                                 });
   const bool are_off = status == 0 && !arguments.flag("--start") && !arguments.flag("--no-wait");
   if (are_off) context.output().message("Start with: failsim vm start" + names);
   return status;
@@ -68,7 +69,7 @@ int show_vm(Context& context, const Arguments& arguments) {
 }
 
 int remove(Context& context, const Arguments& arguments) {
-  return for_each_vm(context, arguments, " was deleted.",
+  return for_each_vm(context, "vm delete", arguments, " was deleted.",
                      [&](const std::string&, const Arguments& one) {
                        const ApiCall call = call_of(request_typed("vm delete", one));
                        return context.client().write(call);
@@ -102,10 +103,11 @@ Verb method(const std::string& word, const std::string& help, const std::string&
            flag("--no-wait", "Print the task ID and return immediately")},
           "  failsim vm " + word + " web\n",
           [word, done](Context& context, const Arguments& arguments) {
-            return for_each_vm(
-                context, arguments, " " + done, [&](const std::string& name, const Arguments&) {
-                  return context.client().write("POST", vm_target(name) + "/" + word);
-                });
+            return for_each_vm(context, "vm " + word, arguments, " " + done,
+                               [&](const std::string& name, const Arguments&) {
+                                 return context.client().write("POST",
+                                                               vm_target(name) + "/" + word);
+                               });
           }};
 }
 
