@@ -38,6 +38,23 @@ Describe 'Cmdlets' {
         $global:Error.Count | Should -Be 1
     }
 
+    It 'refuse to assign <Property> of the object of <Call>' -ForEach @(
+        @{ Call = { Get-ClusterGroup shop }; Property = 'Name' }
+        @{ Call = { Get-ClusterNode node-1 }; Property = 'Name' }
+        @{ Call = { Get-ClusterResource disk }; Property = 'Name' }
+        @{ Call = { Get-Cluster }; Property = 'Name' }
+        @{ Call = { Get-VM web }; Property = 'Name' }
+        @{ Call = { Get-VM web }; Property = 'Id' }
+        @{ Call = { Get-VMProcessor web }; Property = 'Name' }
+        @{ Call = { Get-VMProcessor web }; Property = 'Count' }
+    ) {
+        $object = & $Call
+        $before = $object.$Property
+        $before | Should -Not -BeNullOrEmpty
+        { $object.$Property = 'other' } | Should -Throw '*read*only*'
+        $object.$Property | Should -Be $before
+    }
+
     It 'go on after a name that is missing' {
         "$(Get-ClusterGroup web, none, 'd*', 'x*' -ErrorAction SilentlyContinue -ErrorVariable problems)" | Should -Be 'web db'
         $problems.TargetObject | Should -Be 'none'

@@ -36,11 +36,11 @@ function Get-RowTable([hashtable] $Connection, [string] $Kind) { Read-Table $Con
 function New-ClusterObject([hashtable] $Connection, [string] $Kind, [hashtable] $Row) {
     $Connection.Members[$Kind] ??= New-Member $Connection $Kinds[$Kind] $Row.name
     $object = $Types[$Kind]::new()
-    $object.Name = $Row['label'] ?? $Row.name
+    $NameField.SetValue($object, [string] ($Row['label'] ?? $Row.name))
     $properties = $object.PSObject.Properties
     foreach ($member in $Connection.Members[$Kind]) { $properties.Add($member, $true) }
     foreach ($id in $Kinds[$Kind].Guids.GetEnumerator()) {
-        $properties.Add([psnoteproperty]::new($id.Key, [guid] $Row[$id.Value]), $true)
+        $properties.Add([Management.Automation.PSVariableProperty]::new([psvariable]::new($id.Key, [guid] $Row[$id.Value], 'ReadOnly')), $true)
     }
     $Origins.Add($object, @{ Connection = $Connection; Kind = $Kind; Row = $Row })
     $object

@@ -14,9 +14,9 @@ function Get-Part([object] $Machine, [string] $Kind) {
         $part = New-ClusterObject $origin.Connection $Kind $origin.Row
         $properties = $part.PSObject.Properties
         foreach ($field in $fields.GetEnumerator()) {
-            if ($field.Key -eq 'Name') { $part.Name = $field.Value }
+            if ($field.Key -eq 'Name') { $NameField.SetValue($part, [string] $field.Value) }
             elseif ($field.Key -eq 'Entry') { $Origins.GetOrCreateValue($part).Entry = $field.Value }
-            else { $properties.Add([psnoteproperty]::new($field.Key, $field.Value), $true) }
+            else { $properties.Add([Management.Automation.PSVariableProperty]::new([psvariable]::new($field.Key, $field.Value, 'ReadOnly')), $true) }
         }
         $part
     }

@@ -4,7 +4,6 @@
 # An object with a name is its name: in strings, comparisons and sorting.
 [NoRunspaceAffinity()]
 class Named : IComparable {
-    [string] $Name
     [string] ToString() { return $this.Name }
     [bool] Equals([object] $other) { return $this.Name -eq "$other" }
     [int] GetHashCode() { return $this.Name.ToUpperInvariant().GetHashCode() }
@@ -42,8 +41,23 @@ function Add-Exception([string] $Namespace, [string] $Name) {
     $Types[$Name] = $builder.CreateType()
 }
 
+# Cmdlets find an object by its Name, so a script must not be able to change it. A class of PowerShell cannot have a
+# read-only property, so this emitted base type adds it. The modules set the name through $NameField.
+if (-not $Types['NamedObject']) {
+    $builder = $Emitted.DefineType('Failsim.NamedObject', 'Public', [Named])
+    $getter = $builder.DefineMethod('get_Name', 'Public, SpecialName, HideBySig', [string], [type[]] @())
+    $code = $getter.GetILGenerator()
+    $code.Emit([Reflection.Emit.OpCodes]::Ldarg_0)
+    $code.Emit([Reflection.Emit.OpCodes]::Ldfld, $builder.DefineField('name', [string], 'Private'))
+    $code.Emit([Reflection.Emit.OpCodes]::Ret)
+    $builder.DefineProperty('Name', 'None', [string], [type[]] @()).SetGetMethod($getter)
+    $Types.NamedObject = $builder.CreateType()
+    Remove-Variable builder, getter, code
+}
+$NameField = $Types.NamedObject.GetField('name', [Reflection.BindingFlags] 'NonPublic, Instance')
+
 function Add-NamedType([string] $Namespace, [string] $Name) {
-    $Types[$Name] ??= $Emitted.DefineType("$Namespace.$Name", 'Public', [Named]).CreateType()
+    $Types[$Name] ??= $Emitted.DefineType("$Namespace.$Name", 'Public', $Types.NamedObject).CreateType()
 }
 
 Add-Exception $Clustering ClusterCmdletException
