@@ -1,10 +1,15 @@
 #include "tools/client/process.h"
 
 #include <csignal>
+#include <thread>
 
 #include <gtest/gtest.h>
+#include <sys/syscall.h>
 #include <sys/wait.h>
 #include <unistd.h>
+
+#include "tools/client/files.h"
+#include "tools/client/nodes.h"
 
 namespace failsim::cli {
 namespace {
@@ -25,6 +30,7 @@ TEST(Process, AMarkNamesAProcessUntilItEnds) {
   const std::optional<ProcessMark> mark = mark_of(child);
   ASSERT_TRUE(mark.has_value());
   EXPECT_TRUE(is_alive(*mark));
+  EXPECT_FALSE(is_ending(*mark));
   EXPECT_FALSE(wait_until_gone(*mark, milliseconds(0)));
   EXPECT_TRUE(send_signal(*mark, SIGKILL));
   EXPECT_TRUE(wait_until_gone(*mark, milliseconds(10'000)));
@@ -32,6 +38,36 @@ TEST(Process, AMarkNamesAProcessUntilItEnds) {
   ::waitpid(child, nullptr, 0);
   EXPECT_FALSE(is_alive(*mark));
   EXPECT_FALSE(send_signal(*mark, SIGKILL));
+}
+
+// A killed node whose storage thread still waits for the disk looks like this.
+TEST(Process, IsAliveUntilItsLastThreadHasExited) {
+  int ends[2];
+  ASSERT_EQ(::pipe(ends), 0);
+  const pid_t child = ::fork();
+  if (child == 0) {
+    std::thread([main_thread = ::pthread_self(), report = ends[1]] {
+      ::pthread_join(main_thread, nullptr);
+      ::close(report);
+      while (true) ::pause();
+    }).detach();
+    ::syscall(SYS_exit, 0);  // ends only the main thread
+  }
+  ::close(ends[1]);
+  char nothing = 0;
+  ASSERT_EQ(::read(ends[0], &nothing, 1), 0);
+  ::close(ends[0]);
+  const std::string stat = "/proc/" + std::to_string(child) + "/stat";
+  EXPECT_TRUE(comes_true(milliseconds(10'000),
+                         [&] { return read_file(stat)->find(") Z ") != std::string::npos; }));
+
+  const ProcessMark mark = mark_of(child).value_or(ProcessMark{});
+  EXPECT_TRUE(is_alive(mark));
+  EXPECT_TRUE(is_ending(mark));
+  EXPECT_FALSE(wait_until_gone(mark, milliseconds(0)));
+  ::kill(child, SIGKILL);
+  EXPECT_TRUE(wait_until_gone(mark, milliseconds(10'000)));
+  EXPECT_EQ(::waitpid(child, nullptr, WNOHANG), child) << "a process that is gone can be reaped";
 }
 
 TEST(Process, AStoppedProcessIsToldFromOneThatWaits) {

@@ -38,6 +38,14 @@ bool has_ended(const ClusterDirectory& directory, const std::string& name) {
   return !running || running->find(name) == nullptr;
 }
 
+void wait_for_end(const std::string& name, const ProcessMark& process) {
+  if (wait_until_gone(process, kEndLimit)) return;
+  fail(Code::kTimeout,
+       name + " (process " + std::to_string(process.pid) + ") did not exit within " +
+           show_duration_ms(static_cast<std::uint64_t>(kEndLimit.count())) + ".",
+       "Kill it with: failsim node kill " + name);
+}
+
 // Empty if who is asked has not learnt yet that the node was added.
 json::object row_of_node(Client& client, const std::string& node) {
   try {
@@ -183,11 +191,8 @@ pid_t end_node(const ClusterDirectory& directory, const std::string& name, int s
          "Start it with: failsim node start " + name);
   }
   if (signal != SIGKILL) send_signal(*process, SIGCONT);  // a stopped one would not notice
-  if (wait_until_gone(*process, kEndLimit)) return process->pid;
-  fail(Code::kTimeout,
-       name + " (process " + std::to_string(process->pid) + ") did not exit within " +
-           show_duration_ms(static_cast<std::uint64_t>(kEndLimit.count())) + ".",
-       "Kill it with: failsim node kill " + name);
+  wait_for_end(name, *process);
+  return process->pid;
 }
 
 void check_node_directory(const ClusterDirectory& directory, std::uint32_t node) {
@@ -213,8 +218,13 @@ pid_t start_node(const ClusterDirectory& directory, const ClusterDescription& de
              shell_word(directory.path().string()));
   }
   check_node_directory(directory, node);
-  if (how != Start::kAsUsual && process_of_node(directory, name))
-    end_node(directory, name, SIGTERM);
+  if (const std::optional<ProcessMark> former = process_of_node(directory, name)) {
+    if (is_ending(*former)) {
+      wait_for_end(name, *former);
+    } else if (how != Start::kAsUsual) {
+      end_node(directory, name, SIGTERM);
+    }
+  }
   command_supervisor(
       directory, {{"command", "start"}, {"node", name}, {"how", static_cast<std::uint64_t>(how)}});
   Client client(directory, description, limit);

@@ -1,5 +1,6 @@
 #include "tools/client/process.h"
 
+#include <array>
 #include <cerrno>
 #include <csignal>
 #include <sstream>
@@ -63,6 +64,11 @@ namespace {
 struct ProcessStat {
   std::string state;  // "R", "S", "T", "Z", ...
   std::uint64_t start_ticks = 0;
+  // The state is that of the main thread, which is a zombie as soon as it has exited. Another
+  // thread may still wait for the disk, and until it returns the process keeps its files and locks
+  // and cannot be reaped.
+  bool has_ended = false;
+  bool is_ending = false;  // the main thread was killed, or has begun to exit
 };
 
 std::optional<ProcessStat> stat_of(pid_t pid) {
@@ -79,10 +85,16 @@ std::optional<ProcessStat> stat_of(pid_t pid) {
   std::istringstream fields(stat->substr(name_end + 1));
   ProcessStat read;
   fields >> read.state;
-  std::string field;
-  for (int number = 4; number <= 22; ++number) fields >> field;
+  std::array<std::string, 32> field;  // numbered as in proc_pid_stat(5)
+  for (std::size_t number = 4; number < field.size(); ++number) fields >> field[number];
   if (!fields) return std::nullopt;
-  read.start_ticks = std::stoull(field);
+  constexpr std::uint64_t kExiting = 4;  // PF_EXITING among the kernel's flags
+  const std::uint64_t flags = std::stoull(field[9]);
+  const std::uint64_t threads = std::stoull(field[20]);
+  const std::uint64_t pending_signals = std::stoull(field[31]);
+  read.start_ticks = std::stoull(field[22]);
+  read.has_ended = (read.state == "Z" || read.state == "X") && threads <= 1;
+  read.is_ending = (flags & kExiting) != 0 || (pending_signals & (1U << (SIGKILL - 1))) != 0;
   return read;
 }
 
@@ -90,7 +102,7 @@ std::optional<ProcessStat> stat_of(pid_t pid) {
 
 std::optional<ProcessMark> mark_of(pid_t pid) {
   const std::optional<ProcessStat> stat = stat_of(pid);
-  if (!stat || stat->state == "Z" || stat->state == "X") return std::nullopt;
+  if (!stat || stat->has_ended) return std::nullopt;
   return ProcessMark{pid, stat->start_ticks, boot_id()};
 }
 
@@ -98,6 +110,12 @@ bool is_stopped(const ProcessMark& mark) {
   if (!is_alive(mark)) return false;
   const std::optional<ProcessStat> stat = stat_of(mark.pid);
   return stat && stat->state == "T";
+}
+
+bool is_ending(const ProcessMark& mark) {
+  if (!is_alive(mark)) return false;
+  const std::optional<ProcessStat> stat = stat_of(mark.pid);
+  return stat && stat->is_ending;
 }
 
 bool is_alive(const ProcessMark& mark) {

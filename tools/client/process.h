@@ -24,11 +24,13 @@ struct ProcessMark {
 json::object to_json(const ProcessMark& mark);
 ProcessMark mark_from_json(const json::object& object);
 
-// The mark of a process that exists and is not a zombie.
+// The mark of a process that still has a thread that has not exited.
 std::optional<ProcessMark> mark_of(pid_t pid);
 bool is_alive(const ProcessMark& mark);
 // It exists and does nothing: SIGSTOP.
 bool is_stopped(const ProcessMark& mark);
+// The process is alive, but it was killed or has begun to exit. A slow disk can keep it so.
+bool is_ending(const ProcessMark& mark);
 
 // Sends the signal to that very process; false if it is gone.
 bool send_signal(const ProcessMark& mark, int signal);
