@@ -3,10 +3,15 @@ project(failsim VERSION 0.1.0 DESCRIPTION "A failover cluster you can break" LAN
 
 include(cmake/options.cmake)
 include(cmake/protobuf.cmake)
-include(cmake/joined.cmake)
+include(cmake/compile.cmake)
 
 # The executables lie side by side: failsim starts the failsim-node next to it.
 set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/bin)
+
+# The programs find the PowerShell modules and the bundled scenarios as they do in an installation.
+file(MAKE_DIRECTORY ${PROJECT_BINARY_DIR}/share/failsim)
+file(CREATE_LINK ${PROJECT_SOURCE_DIR}/tools/powershell ${PROJECT_BINARY_DIR}/share/failsim/powershell SYMBOLIC)
+file(CREATE_LINK ${PROJECT_SOURCE_DIR}/tests/scenarios ${PROJECT_BINARY_DIR}/share/failsim/scenarios SYMBOLIC)
 
 add_subdirectory(cluster)
 add_subdirectory(storage)
@@ -21,17 +26,6 @@ elseif(PROJECT_IS_TOP_LEVEL)
   message(STATUS "No tests: GoogleTest is missing. `tools/setup tests` installs it.")
 endif()
 
-# Under a sanitizer most code costs more to optimise than to run. These run six times slower without.
-if(SANITIZE)
-  set(FAILSIM_HOT_LIBRARIES cluster storage hypervisor sim history scenario)
-  set_property(TARGET ${FAILSIM_HOT_LIBRARIES} APPEND PROPERTY COMPILE_OPTIONS -O1)
-endif()
-
-if(FAILSIM_JOIN_SOURCES)
-  # GCC takes what a joined file includes for headers, and warns of anonymous namespaces in them.
-  target_compile_options(project_options INTERFACE $<$<CXX_COMPILER_ID:GNU>:-Wno-subobject-linkage>)
-  failsim_precompile(product_headers)
-  failsim_precompile(hot_headers)
-  target_compile_options(hot_headers PRIVATE -O1)
-  failsim_join_sources(${PROJECT_SOURCE_DIR})
-endif()
+# The libraries whose speed matters: the core, storage, the data path of writes and migrations, and the simulator.
+set(FAILSIM_HOT_LIBRARIES cluster storage asio guard hypervisor volume_lib node_lib history sim scenario)
+failsim_configure_compilation()

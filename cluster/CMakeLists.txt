@@ -6,6 +6,7 @@ add_library(cluster STATIC
   event_record.cc
   invariants.cc
   membership_invariants.cc
+  mistakes.cc
   policy_invariants.cc
   record_invariants.cc
   resource_invariants.cc
@@ -15,10 +16,6 @@ add_library(cluster STATIC
   unicode.cc
   units.cc)
 target_link_libraries(cluster PUBLIC project_options PRIVATE ${ISAL} ${UTF8PROC})
-if(FAILSIM_PLANTED_MISTAKES)
-  target_sources(cluster PRIVATE mistakes.cc)
-  target_compile_definitions(cluster PUBLIC FAILSIM_PLANTED_MISTAKES)
-endif()
 failsim_proto(cluster
   cluster/proto/said.proto
   cluster/proto/raft.proto

@@ -41,7 +41,7 @@ struct MemberConfig {
   bool prevents_quorum = false;             // it joins a cluster that runs, and forms none
   Pace pace = Pace::kQuick;
   Lineage* lineage = nullptr;  // of the members of one virtual world, which it outlives
-  [[no_unique_address]] Mistakes mistakes;  // none, in a product
+  Mistakes mistakes;           // none, in a product
 };
 
 // Why a member takes no part any more, and so what becomes of its node.

@@ -1,10 +1,9 @@
-// Well-known protocol mistakes that a build of its own can make on purpose, to show that the
-// virtual world finds them.
+// Well-known protocol bugs that can be planted on purpose, to show that the simulation finds them.
 //
-// The product makes none: without FAILSIM_PLANTED_MISTAKES a Mistakes is empty, has() is a constant
-// false, and what stands behind it is not compiled. With it, the one mistake chosen travels in the
-// configurations of members and worlds, never in a global. What each is, which rule it breaks and
-// which invariants are expected to find it is declared once, in mistakes.cc.
+// The planted bug travels in the configurations of members and simulations, never in a global. It
+// can only be chosen by name from a table, and the table (tests/planted/table.cc) is linked only
+// into failsim-planted and the tests. So the installed programs cannot plant a bug, and the code
+// in which the tests plant one is the very code that is installed.
 #pragma once
 
 #include <cstdint>
@@ -59,21 +58,6 @@ enum class Mistake : std::uint8_t {
   kForceInOldEpoch,
 };
 
-#ifdef FAILSIM_PLANTED_MISTAKES
-
-inline constexpr bool kMistakesCanBePlanted = true;
-
-// None, or the one that is made.
-class Mistakes {
- public:
-  constexpr Mistakes() = default;
-  constexpr explicit Mistakes(Mistake planted) : planted_(planted) {}
-  constexpr bool has(Mistake mistake) const { return planted_ == mistake; }
-
- private:
-  std::optional<Mistake> planted_;
-};
-
 struct PlantedMistake {
   Mistake mistake;
   std::string_view name;       // for --plant
@@ -82,20 +66,19 @@ struct PlantedMistake {
   std::string_view caught_by;  // labels of the invariants expected to find it
 };
 
-// Every one, in the order of the enumeration.
+// The table, in the order of the enumeration. It is empty in a program that cannot plant bugs.
 const std::vector<PlantedMistake>& planted_mistakes();
-// Nothing if there is none of this name.
-std::optional<Mistakes> mistake_named(std::string_view name);
 
-#else
-
-inline constexpr bool kMistakesCanBePlanted = false;
-
+// No bug, or the one that is planted.
 class Mistakes {
  public:
-  static constexpr bool has(Mistake) { return false; }
-};
+  // Returns nothing if the table has no bug of this name.
+  static std::optional<Mistakes> named(std::string_view name);
 
-#endif
+  constexpr bool has(Mistake mistake) const { return planted_ == mistake; }
+
+ private:
+  std::optional<Mistake> planted_;
+};
 
 }  // namespace failsim

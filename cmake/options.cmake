@@ -17,12 +17,11 @@ endif()
 option(WERROR "Treat warnings as errors (CI turns it on; a newer compiler then breaks nobody)" OFF)
 set(SANITIZE "" CACHE STRING "Comma-separated sanitizers, for example address,undefined")
 
-option(FAILSIM_PLANTED_MISTAKES
-  "Build a failsim that can make known protocol mistakes on purpose (never a product)" OFF)
-
 add_library(project_options INTERFACE)
 target_include_directories(project_options INTERFACE ${PROJECT_SOURCE_DIR})
-target_compile_definitions(project_options INTERFACE FAILSIM_VERSION="${PROJECT_VERSION}")
+target_include_directories(project_options SYSTEM INTERFACE ${PROJECT_BINARY_DIR}/generated)
+target_compile_definitions(project_options INTERFACE FAILSIM_VERSION="${PROJECT_VERSION}"
+  BOOST_ASIO_SEPARATE_COMPILATION BOOST_BEAST_SEPARATE_COMPILATION)  # see node/asio.cc
 target_compile_options(project_options INTERFACE
   -Wall -Wextra -Wpedantic -Wshadow -Wconversion -Wsign-conversion
   -Wnon-virtual-dtor -Woverloaded-virtual -Wold-style-cast -Wimplicit-fallthrough)
@@ -52,7 +51,7 @@ endif()
 find_program(CCACHE ccache)
 if(CCACHE)
   # What it needs to know a source again in another clone, and one that has a precompiled header.
-  set(CMAKE_CXX_COMPILER_LAUNCHER env CCACHE_SLOPPINESS=pch_defines,time_macros ${CCACHE})
+  set(CMAKE_CXX_COMPILER_LAUNCHER ${CMAKE_CXX_COMPILER_LAUNCHER} env CCACHE_SLOPPINESS=pch_defines,time_macros ${CCACHE})
   add_compile_options(-fmacro-prefix-map=${PROJECT_SOURCE_DIR}/=
     "$<IF:$<CXX_COMPILER_ID:GNU>,-fpch-preprocess,SHELL:-Xclang -fno-pch-timestamp>")
 endif()

@@ -1,5 +1,8 @@
 # The processes: a node of the cluster, and the shared volume.
 
+add_library(asio STATIC asio.cc)
+target_link_libraries(asio PUBLIC Boost::headers OpenSSL::SSL Threads::Threads project_options)
+
 foreach(part guard hypervisor volume)
   if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/${part}/CMakeLists.txt)
     add_subdirectory(${part})
@@ -27,6 +30,7 @@ add_library(node_lib STATIC
   api/http_checks.cc
   api/http_server.cc
   api/http_session.cc
+  api/http_stream.cc
   api/job_properties.cc
   api/metrics.cc
   api/exposition.cc
@@ -52,7 +56,7 @@ add_library(node_lib STATIC
   transport/outgoing_link.cc
   transport/peer_links.cc)
 target_link_libraries(node_lib
-  PUBLIC cluster storage guard http_routes Boost::headers Boost::json Threads::Threads project_options)
+  PUBLIC cluster storage guard http_routes asio Boost::json Threads::Threads project_options)
 if(TARGET hypervisor)
   target_link_libraries(node_lib PUBLIC hypervisor)
 endif()
@@ -70,5 +74,5 @@ endif()
 if(TARGET volume_lib AND TARGET hypervisor)
   add_executable(failsim-node main.cc)
   target_link_libraries(failsim-node
-    PRIVATE allocator node_lib volume_lib CLI11::CLI11 RocksDB::rocksdb-shared)
+    PRIVATE allocator node_lib volume_main CLI11::CLI11 RocksDB::rocksdb-shared)
 endif()

@@ -75,7 +75,7 @@ class Volume {
   pb::VolumeReply broken(const Error& error);
 
   VolumeDisk& disk_;
-  [[no_unique_address]] Mistakes mistakes_;
+  Mistakes mistakes_;
   VolumeContents contents_;
   std::optional<Error> failure_;
 };

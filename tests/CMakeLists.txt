@@ -1,8 +1,3 @@
-# The tests themselves measure nothing; what they test is optimised in full.
-add_compile_options($<$<CONFIG:RelWithDebInfo>:-O1>)
-failsim_precompile(test_headers <gtest/gtest.h>)
-target_link_libraries(test_headers PRIVATE GTest::gtest)
-
 # One executable per folder of the source tree; ctest still sees each test. The labels are set by a
 # file of their own: gtest_discover_tests cannot hand on a list, so a second label would be lost. Tests
 # of a COST begin before those of less, so that no long one is left to the end.

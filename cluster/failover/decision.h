@@ -35,7 +35,7 @@ struct LeaderView {
   Time now;
   Duration cluster_now;  // cluster time
   std::int64_t wall_now;  // Unix time, as clients have turned it on
-  [[no_unique_address]] Mistakes mistakes;
+  Mistakes mistakes;
 };
 
 // A command to propose, and the names under which it is not proposed again while it is on its way.

@@ -67,7 +67,7 @@ class LocalWork {
 
   NodeId self_;
   Incarnation incarnation_;
-  [[no_unique_address]] Mistakes mistakes_;
+  Mistakes mistakes_;
   std::map<std::string, GuestOrder> guests_;  // the last order of each guest here
   std::set<std::string> reissue_;             // guests to be ordered again, unchanged
   std::map<std::string, GuestReport> guest_reports_;

@@ -58,7 +58,7 @@ class Replica {
   std::unique_ptr<EntryCache> entries_;     // unless there is a lineage
   std::shared_ptr<Lineage::Inbox> inbox_;   // null: it applies by itself
   std::vector<Lineage::StepPtr> unstored_;  // whose rows are not handed over yet
-  [[no_unique_address]] Mistakes mistakes_;
+  Mistakes mistakes_;
 };
 
 }  // namespace failsim

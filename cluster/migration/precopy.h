@@ -61,7 +61,7 @@ class DirtyBitmap {
 
  private:
   std::uint64_t pages_;
-  [[no_unique_address]] Mistakes mistakes_;
+  Mistakes mistakes_;
   std::vector<std::atomic<std::uint64_t>> words_;
 };
 

@@ -47,7 +47,7 @@ struct Config {
   std::size_t max_uncommitted = 4096;                // proposals beyond it are refused
   std::uint64_t random_seed = 0;                     // of the election timeouts
   bool prevents_quorum = false;                      // it elects nobody until it has heard a leader
-  [[no_unique_address]] Mistakes mistakes;           // none, in a product
+  Mistakes mistakes;                                 // none, in a product
   // For many followers. Entries wait for the answer to those before them, at most until the next
   // heartbeat, and then go together; the news of a commit wants no answer.
   bool saves_messages = false;

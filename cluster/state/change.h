@@ -124,7 +124,7 @@ class Change {
   ClusterState& state_;
   const pb::Command& command_;
   Index index_;
-  [[no_unique_address]] Mistakes mistakes_;
+  Mistakes mistakes_;
   bool slots_noted_ = false;
   Applied applied_;
 };

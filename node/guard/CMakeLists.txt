@@ -9,5 +9,5 @@ add_library(guard STATIC
   secret.cc
   strangers.cc)
 target_link_libraries(guard
-  PUBLIC cluster Boost::headers project_options
+  PUBLIC cluster asio project_options
   PRIVATE storage OpenSSL::SSL OpenSSL::Crypto)

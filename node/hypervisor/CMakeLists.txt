@@ -42,7 +42,7 @@ failsim_proto(hypervisor node/hypervisor/transfer.proto)
 # Writing and checking pages is all arithmetic; without this a debug build would spend its time
 # there and every test would take three times as long.
 set_source_files_properties(page_stamp.cc PROPERTIES COMPILE_OPTIONS "-O2")
-# GCC 12 crashes on it where a precompiled header was optimised otherwise.
+# A precompiled header fits only files that are optimised in the same way.
 set_source_files_properties(page_stamp.cc PROPERTIES SKIP_PRECOMPILE_HEADERS ON)
 target_link_libraries(hypervisor
   PUBLIC cluster storage guard project_options Threads::Threads

@@ -19,7 +19,6 @@ add_library(dashboard STATIC
   live_stage.cc
   picture.cc
   tickets.cc)
-target_compile_options(dashboard PRIVATE $<$<CONFIG:RelWithDebInfo>:-O1>)
 # It is made of the interface, and the runtime serves it; both are in node_lib.
 target_link_libraries(dashboard PUBLIC node_lib PRIVATE web_socket)
 target_link_libraries(node_lib PRIVATE dashboard)

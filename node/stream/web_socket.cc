@@ -2,7 +2,6 @@
 
 #include <deque>
 #include <utility>
-#include <vector>
 
 #include <boost/beast/core/flat_buffer.hpp>
 #include <boost/beast/http/empty_body.hpp>
@@ -11,59 +10,32 @@
 #include "node/api/http_stream.h"
 
 namespace failsim::node {
-namespace {
 
 namespace asio = boost::asio;
 namespace beast = boost::beast;
 using boost::system::error_code;
 
-constexpr std::size_t kLongestHeardBytes = 1024;
-constexpr std::chrono::seconds kLongestSilence{120};  // a ping is sent after half of it
-
-// Hides the types of Beast's handlers from the connection: TLS is compiled once, not for each.
-struct Wire {
-  using executor_type = HttpStream::executor_type;
-  using Done = std::function<void(const error_code&, std::size_t)>;
-
-  executor_type get_executor() { return connection->get_executor(); }
-
-  template <typename Handler>
-  static Done erased(Handler handler) {
-    return [held = std::make_shared<Handler>(std::move(handler))](
-               const error_code& error, std::size_t bytes) { (*held)(error, bytes); };
-  }
-  template <typename Buffers, typename Handler>
-  void async_read_some(const Buffers& buffers, Handler&& handler) {
-    const std::vector<asio::mutable_buffer> plain(asio::buffer_sequence_begin(buffers),
-                                                  asio::buffer_sequence_end(buffers));
-    connection->async_read_some(plain, erased(std::forward<Handler>(handler)));
-  }
-  template <typename Buffers, typename Handler>
-  void async_write_some(const Buffers& buffers, Handler&& handler) {
-    const std::vector<asio::const_buffer> plain(asio::buffer_sequence_begin(buffers),
-                                                asio::buffer_sequence_end(buffers));
-    connection->async_write_some(plain, erased(std::forward<Handler>(handler)));
-  }
-
-  std::shared_ptr<HttpStream> connection;
-};
-
-// Beast finds these two by their names.
-void beast_close_socket(Wire& wire) {
-  beast::close_socket(wire.connection->socket());
+// Beast finds these two functions by argument-dependent lookup.
+void beast_close_socket(HttpStream& stream) {
+  beast::close_socket(stream.socket());
 }
 
 template <typename Handler>
-void async_teardown(beast::role_type, Wire& wire, Handler&& handler) {
-  beast_close_socket(wire);
-  asio::post(wire.get_executor(),
+void async_teardown(beast::role_type, HttpStream& stream, Handler&& handler) {
+  beast_close_socket(stream);
+  asio::post(stream.get_executor(),
              beast::bind_front_handler(std::forward<Handler>(handler), error_code()));
 }
+
+namespace {
+
+constexpr std::size_t kLongestHeardBytes = 1024;
+constexpr std::chrono::seconds kLongestSilence{120};  // a ping is sent after half of it
 
 class WebSocket final : public Outlet, public std::enable_shared_from_this<WebSocket> {
  public:
   explicit WebSocket(std::shared_ptr<HttpStream> connection)
-      : socket_(Wire{std::move(connection)}) {}
+      : connection_(std::move(connection)), socket_(*connection_) {}
 
   void accept(const std::map<std::string, std::string>& headers) {
     beast::http::request<beast::http::empty_body> request(beast::http::verb::get, "/", 11);
@@ -85,8 +57,8 @@ class WebSocket final : public Outlet, public std::enable_shared_from_this<WebSo
     if (!is_writing_) write();
   }
   std::size_t unsent_bytes() const override { return unsent_bytes_; }
-  bool is_open() const override { return socket_.next_layer().connection->socket().is_open(); }
-  void close() override { beast_close_socket(socket_.next_layer()); }
+  bool is_open() const override { return connection_->socket().is_open(); }
+  void close() override { beast_close_socket(*connection_); }
 
  private:
   void read() {
@@ -108,7 +80,8 @@ class WebSocket final : public Outlet, public std::enable_shared_from_this<WebSo
                         });
   }
 
-  beast::websocket::stream<Wire, false> socket_;
+  const std::shared_ptr<HttpStream> connection_;
+  beast::websocket::stream<HttpStream&, false> socket_;
   beast::flat_buffer heard_;
   std::deque<Body> unsent_;
   std::size_t unsent_bytes_ = 0;

@@ -2,8 +2,10 @@
 add_library(volume_lib STATIC
   volume_client.cc
   volume_frame.cc
-  volume_main.cc
   volume_server.cc)
 target_link_libraries(volume_lib
   PUBLIC storage guard Threads::Threads project_options
-  PRIVATE Boost::headers CLI11::CLI11)
+  PRIVATE asio)
+
+add_library(volume_main STATIC volume_main.cc)
+target_link_libraries(volume_main PUBLIC volume_lib PRIVATE CLI11::CLI11)

@@ -4,12 +4,8 @@ add_test(NAME Lint.PureCodeIsPureAndLayersPointDown
   COMMAND ${BASH} ${CMAKE_CURRENT_SOURCE_DIR}/lint.sh ${PROJECT_SOURCE_DIR})
 add_test(NAME Lint.FindsWhatItIsFor
   COMMAND ${BASH} ${CMAKE_CURRENT_SOURCE_DIR}/lint_test.sh ${CMAKE_CURRENT_SOURCE_DIR}/lint.sh)
-if(NOT FAILSIM_PLANTED_MISTAKES)
-  add_test(NAME Lint.TheProductMakesNoPlantedMistake
-    COMMAND ${BASH} ${CMAKE_CURRENT_SOURCE_DIR}/no_mistakes.sh
-            ${PROJECT_SOURCE_DIR}/cluster/mistakes.cc
-            $<TARGET_FILE:failsim> $<TARGET_FILE:failsim-node>)
-  set_tests_properties(Lint.TheProductMakesNoPlantedMistake PROPERTIES LABELS unit)
-endif()
+add_test(NAME Lint.TheProductMakesNoPlantedMistake
+  COMMAND ${BASH} ${CMAKE_CURRENT_SOURCE_DIR}/no_mistakes.sh ${PROJECT_SOURCE_DIR}/tests/planted/table.cc
+    $<TARGET_FILE:failsim> $<TARGET_FILE:failsim-node>)
 set_tests_properties(Lint.PureCodeIsPureAndLayersPointDown Lint.FindsWhatItIsFor
-  PROPERTIES LABELS unit)
+  Lint.TheProductMakesNoPlantedMistake PROPERTIES LABELS unit)

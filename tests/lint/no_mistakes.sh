@@ -1,13 +1,11 @@
 #!/usr/bin/env bash
-# The product was compiled without the mistakes that can be planted: no executable holds the table of
-# them, or anything that would look at it.
+# The installed programs cannot plant a bug: none of them contains the table of planted bugs.
 #
 #   no_mistakes.sh TABLE EXECUTABLE...
 set -euo pipefail
 table=$1
 shift
 mapfile -t words < <(grep -oP '\{Mistake::k\w+, "\K[a-z-]+' "$table")
-words+=(planted_mistakes mistake_named)
 ((${#words[@]} > 15)) || { echo "$table: not the table of the mistakes"; exit 1; }
 status=0
 for executable in "$@"; do

@@ -3,7 +3,7 @@
 #
 #   check.sh MODEL holds [-DBOUND=N...]     no step that is not allowed, and the VM always comes back
 #   check.sh MODEL rejects MISTAKE [-D...]  the model with this mistake is found out
-#   check.sh MODEL reaches STEP [-D...]     the step is taken in some history
+#   check.sh MODEL reaches STEP,... [-D...] each of the steps is taken in some history
 #
 # A search that did not see every state is a failure, whatever it found.
 set -euo pipefail
@@ -25,12 +25,17 @@ fail() {
   exit 1
 }
 
-# search OPTIMISATION FLAG...: compiles the model and runs the search, its report in pan.out.
-search() {
+# compile OPTIMISATION FLAG...: makes the verifier, ./pan.
+compile() {
   local optimisation=$1
   shift
   spin -a "$@" "$model" >spin.out 2>&1 || fail "spin does not take the model: $(cat spin.out)"
-  gcc "$optimisation" -w -DSAFETY -DNOREDUCE -DMEMLIM="$memory_mib" -o pan pan.c
+  gcc "$optimisation" -w -DSAFETY -DNOREDUCE -DPRINTF -DMEMLIM="$memory_mib" -o pan pan.c
+}
+
+# search OPTIMISATION FLAG...: compiles the model and runs the search, its report in pan.out.
+search() {
+  compile "$@"
   ./pan -m"$depth" -w24 >pan.out 2>&1 || fail "the search ended with exit code $?"
   if grep -qE 'max search depth too small|out of memory|aborted|hash-compact|bit-state' pan.out; then
     fail "the search has not seen every state"
@@ -58,8 +63,12 @@ case $what in
     grep 'assertion violated' pan.out
     ;;
   reaches)
-    search -O0 "-DNEVER=$1" "${@:2}"
-    violated '\(([0-9]+)!=\1\)'
+    # The search ends, by a broken pipe, as soon as every step has been seen.
+    compile -O0 -DPRINT_STEPS "${@:2}"
+    awk -v steps="$1" '
+      BEGIN { left = split(steps, names, ","); for (i in names) missing[names[i]] }
+      $1 == "step" && $2 in missing { print; delete missing[$2]; if (--left == 0) exit }
+      END { for (name in missing) print "never taken: " name; exit left > 0 }' < <(./pan -m"$depth" -w24)
     ;;
   *) fail "There is nothing called '$what' to check: it is holds, rejects or reaches." ;;
 esac

@@ -67,9 +67,10 @@
 #else
 #define must(required) assert(required)
 #endif
-// -DNEVER=Step claims that a step never takes effect: to be refuted, or the rest proves nothing.
-#ifdef NEVER
-#define taken(name) assert(name != NEVER)
+// -DPRINT_STEPS prints each step that takes effect: a step that never does proves nothing.
+#ifdef PRINT_STEPS
+#define quoted(text) #text
+#define taken(name) printf(quoted(step name\n))
 #else
 #define taken(name) skip
 #endif

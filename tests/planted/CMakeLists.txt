@@ -1,16 +1,11 @@
-# That chaos finds mistakes made on purpose: only in a build that can make them.
-set(label scenario)
-if(FAILSIM_PLANTED_MISTAKES)
-  set(label planted)
-  failsim_test(planted_test
-    SOURCES planted_test.cc
-    LIBS explore
-    LABELS planted)
-endif()
+# The table that lets a program plant bugs (cluster/mistakes.h), and the command line with that table.
+add_library(planted_table OBJECT table.cc)
+target_link_libraries(planted_table PRIVATE project_options)
+add_executable(failsim-planted ${PROJECT_SOURCE_DIR}/tools/failsim/main.cc)
+target_link_libraries(failsim-planted PRIVATE allocator planted_table failsim_cli)
 
-# The scenarios of the mistakes: in every build they pass without them.
-failsim_test(planted_scenarios_test
-  SOURCES scenarios_test.cc
-  LIBS scenario
-  LABELS ${label})
-target_compile_definitions(planted_scenarios_test PRIVATE FAILSIM_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
+failsim_test(planted_test
+  SOURCES planted_test.cc scenarios_test.cc
+  LIBS planted_table explore
+  LABELS planted)
+target_compile_definitions(planted_test PRIVATE FAILSIM_SOURCE_DIR="${PROJECT_SOURCE_DIR}")

@@ -5,7 +5,7 @@
 #
 # Each seed runs in a process of its own: some mistakes end in an assertion.
 set -euo pipefail
-failsim=${FAILSIM:-$(dirname "$0")/../../build/planted/bin/failsim}
+failsim=${FAILSIM:-$(dirname "$0")/../../build/release/bin/failsim-planted}
 first=${2:-1}
 seeds=${3:-3000}
 said=$(mktemp)

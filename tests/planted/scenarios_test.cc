@@ -62,8 +62,6 @@ TEST_P(PlantedScenario, PassesWithoutTheMistake) {
   }
 }
 
-#ifdef FAILSIM_PLANTED_MISTAKES
-
 // With the delays that its seed draws, or, when the core has changed since, with those of another:
 // what the scenario says is then still enough.
 bool breaks(Scenario scenario, const std::string& label) {
@@ -95,8 +93,6 @@ TEST(PlantedScenarios, ThereIsOneForEachMistake) {
   }
   EXPECT_EQ(found.size(), planted_mistakes().size());
 }
-
-#endif
 
 std::string test_name(const testing::TestParamInfo<std::string>& info) {
   std::string name = info.param;

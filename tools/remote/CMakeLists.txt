@@ -31,7 +31,3 @@ target_link_libraries(remote
 
 add_executable(failsim-remote main.cc)
 target_link_libraries(failsim-remote PRIVATE remote launcher)
-
-# Where it looks for the PowerShell modules, as in an installation.
-file(MAKE_DIRECTORY ${PROJECT_BINARY_DIR}/share/failsim)
-file(CREATE_LINK ${PROJECT_SOURCE_DIR}/tools/powershell ${PROJECT_BINARY_DIR}/share/failsim/powershell SYMBOLIC)

@@ -168,26 +168,18 @@ void Linter::check_topology() {
   }
 }
 
-#ifdef FAILSIM_PLANTED_MISTAKES
-
 void Linter::check_plant() {
-  if (scenario_.plant.empty() || mistake_named(scenario_.plant)) return;
+  if (scenario_.plant.empty() || Mistakes::named(scenario_.plant)) return;
+  if (planted_mistakes().empty()) {
+    return add(scenario_.plant_position,
+               "This build cannot plant the bug \"" + shortened(scenario_.plant) + "\".",
+               "Use failsim-planted, which is built with the tests, or remove the key plant.");
+  }
   std::vector<std::string_view> known;
   for (const PlantedMistake& row : planted_mistakes()) known.push_back(row.name);
   add(scenario_.plant_position, "There is no planted bug \"" + shortened(scenario_.plant) + "\".",
       did_you_mean(scenario_.plant, known, "The planted bugs are " + list_of(known) + "."));
 }
-
-#else
-
-void Linter::check_plant() {
-  if (scenario_.plant.empty()) return;
-  add(scenario_.plant_position,
-      "This build cannot plant the bug \"" + shortened(scenario_.plant) + "\".",
-      "Use a build of the preset planted, or leave plant out.");
-}
-
-#endif
 
 void Linter::check_left_broken() {
   for (const std::string& node : scenario_.left_broken)

@@ -44,7 +44,7 @@ class Guest {
 
  private:
   pb::VmConfig config_;
-  [[no_unique_address]] Mistakes mistakes_;
+  Mistakes mistakes_;
   GuestModel model_;
   std::unique_ptr<DirtyBitmap> dirty_pages_;
   std::optional<DirtyPieces> dirty_pieces_;

@@ -50,7 +50,7 @@ struct HostWorld {
   const HostQuality& quality;
   const DirtyRates& dirty_rates;
   std::function<std::shared_ptr<Host>(NodeId)> host_of;  // null when no process runs there
-  [[no_unique_address]] Mistakes mistakes;
+  Mistakes mistakes;
 };
 
 // The machine of a host; it outlives the process.

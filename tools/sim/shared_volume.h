@@ -63,7 +63,7 @@ class SharedVolume {
   EventQueue& queue_;
   Network& network_;
   Random random_;
-  [[no_unique_address]] Mistakes mistakes_;
+  Mistakes mistakes_;
   VolumeMemory disk_;
   std::unique_ptr<Volume> volume_;
   Recorded recorded_;

@@ -52,7 +52,7 @@ struct WorldConfig {
   // the same either way; where each applies it, S9 also shows that applying is deterministic.
   std::uint32_t lineage_from_nodes = 16;
   bool encode_messages = false;  // every message travels as bytes
-  [[no_unique_address]] Mistakes mistakes;
+  Mistakes mistakes;
   std::ostream* trace_lines = nullptr;
   history::Sink* sink = nullptr;  // gets every fact of the run
 };

@@ -2,5 +2,5 @@ failsim_test(volume_test
   SOURCES
     volume_client_test.cc
     volume_main_test.cc
-  LIBS volume_lib
+  LIBS volume_main
   LABELS unit threads)

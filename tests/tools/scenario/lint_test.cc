@@ -60,9 +60,7 @@ TEST(Lint, KnowsWhatLargeClustersLack) {
 }
 
 TEST(Lint, KnowsWhatThisBuildCanPlant) {
-  expect_problem("plant: skip-lease-weight\n",
-                 kMistakesCanBePlanted ? "s:4:8: There is no planted bug \"skip-lease-weight\""
-                                       : "s:4:8: This build cannot plant the bug");
+  expect_problem("plant: skip-lease-weight\n", "s:4:8: This build cannot plant the bug");
 }
 
 TEST(Lint, KnowsWhatNoClusterAccepts) {

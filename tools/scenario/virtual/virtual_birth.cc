@@ -43,9 +43,7 @@ sim::WorldConfig world_config(const Scenario& scenario, const VirtualRunOptions&
   config.encode_messages = options.encodes_messages;
   config.trace_lines = options.trace_lines;
   config.sink = options.sink;
-#ifdef FAILSIM_PLANTED_MISTAKES
-  if (!scenario.plant.empty()) config.mistakes = mistake_named(scenario.plant).value();
-#endif
+  if (!scenario.plant.empty()) config.mistakes = Mistakes::named(scenario.plant).value();
   return config;
 }
 

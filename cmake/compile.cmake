@@ -1,0 +1,120 @@
+# How each target is compiled. Three things keep the build short:
+#
+# 1. Only the libraries in FAILSIM_HOT_LIBRARIES get the flags of FAILSIM_HOT_FLAGS. Optimising costs two to
+#    three times as much as compiling, and most code runs too rarely to earn that back.
+# 2. The sources of a folder are compiled as one unit, so that each template is instantiated once for the folder.
+#    A name in an anonymous namespace must therefore be unique in its folder.
+# 3. Widely used headers are precompiled, with their templates instantiated.
+#
+# The preset `dev` does without 2 and 3: it rebuilds one changed file fastest, and it shows a missing include.
+option(FAILSIM_JOIN_SOURCES "Compile the sources of each folder as one unit, with precompiled headers" ON)
+set(FAILSIM_HOT_FLAGS "" CACHE STRING "Compiler flags for the libraries whose speed matters, for example -O2")
+separate_arguments(hot_flags UNIX_COMMAND "${FAILSIM_HOT_FLAGS}")
+
+set(standard_headers
+  <algorithm> <array> <chrono> <condition_variable> <deque> <filesystem> <fstream> <functional> <iostream>
+  <map> <memory> <mutex> <optional> <set> <span> <sstream> <thread> <variant> <vector>)
+set(core_headers
+  cluster/effects.h cluster/fault/order.h cluster/invariants.h cluster/member.h cluster/random.h
+  cluster/state/change.h cluster/units.h)
+set(json_headers <boost/json/parse.hpp> <boost/json/serialize.hpp> <boost/json/value.hpp>)
+set(simulation_headers tools/scenario/outcome.h tools/scenario/scenario.h tools/sim/world.h)
+set(client_headers tools/client/client.h tools/client/errors.h tools/client/output.h)
+set(asio_headers
+  <boost/asio/io_context.hpp> <boost/asio/ip/tcp.hpp> <boost/asio/post.hpp> <boost/asio/read.hpp>
+  <boost/asio/steady_timer.hpp> <boost/asio/write.hpp>)
+
+# Adds the target `name`, which precompiles the headers that follow.
+function(failsim_precompile name)
+  file(CONFIGURE OUTPUT ${name}.cc CONTENT "")
+  add_library(${name} OBJECT EXCLUDE_FROM_ALL ${CMAKE_CURRENT_BINARY_DIR}/${name}.cc)
+  target_link_libraries(${name} PRIVATE project_options protobuf::libprotobuf Boost::json)
+  add_dependencies(${name} cluster_proto storage_proto)
+  list(TRANSFORM ARGN PREPEND ${PROJECT_SOURCE_DIR}/ REGEX "^[a-z]" OUTPUT_VARIABLE headers)
+  target_precompile_headers(${name} PRIVATE ${headers})
+endfunction()
+
+# Returns the libraries and programs of `folder` and of all folders below it.
+function(failsim_targets_below folder result)
+  get_property(targets DIRECTORY ${folder} PROPERTY BUILDSYSTEM_TARGETS)
+  set(found "")
+  foreach(target ${targets})
+    get_target_property(type ${target} TYPE)
+    if(type MATCHES "^(STATIC_LIBRARY|EXECUTABLE)$")
+      list(APPEND found ${target})
+    endif()
+  endforeach()
+  get_property(parts DIRECTORY ${folder} PROPERTY SUBDIRECTORIES)
+  foreach(part ${parts})
+    failsim_targets_below(${part} more)
+    list(APPEND found ${more})
+  endforeach()
+  set(${result} ${found} PARENT_SCOPE)
+endfunction()
+
+function(failsim_optimise library)
+  target_compile_options(${library} PRIVATE ${hot_flags})
+  # The linker keeps the first copy that it sees of an inline function or template. Optimised libraries come
+  # first, so that they never call a copy that was compiled without optimisation.
+  target_link_options(${library} INTERFACE
+    "SHELL:-Wl,--whole-archive $<TARGET_FILE:${library}> -Wl,--no-whole-archive")
+endfunction()
+
+function(failsim_join_sources target)
+  set_target_properties(${target} PROPERTIES UNITY_BUILD ON UNITY_BUILD_MODE GROUP)
+  get_target_property(folder ${target} SOURCE_DIR)
+  get_target_property(sources ${target} SOURCES)
+  foreach(source ${sources})
+    cmake_path(ABSOLUTE_PATH source BASE_DIRECTORY ${folder} NORMALIZE)
+    cmake_path(GET source PARENT_PATH group)
+    cmake_path(RELATIVE_PATH group BASE_DIRECTORY ${PROJECT_SOURCE_DIR})
+    string(MAKE_C_IDENTIFIER "${group}" group)
+    set_source_files_properties(${source} TARGET_DIRECTORY ${target} PROPERTIES UNITY_GROUP ${group})
+  endforeach()
+endfunction()
+
+# Called once, after all targets exist.
+function(failsim_configure_compilation)
+  if(hot_flags)
+    foreach(library ${FAILSIM_HOT_LIBRARIES})
+      failsim_optimise(${library})
+    endforeach()
+  endif()
+  if(NOT FAILSIM_JOIN_SOURCES)
+    return()
+  endif()
+  # GCC takes what a joined file includes for headers, and warns of anonymous namespaces in them.
+  target_compile_options(project_options INTERFACE $<$<CXX_COMPILER_ID:GNU>:-Wno-subobject-linkage>)
+
+  set(common ${standard_headers} ${core_headers})
+  failsim_precompile(core_pch ${common})
+  failsim_precompile(node_pch ${common} ${json_headers} ${asio_headers})
+  failsim_precompile(tools_pch ${common} ${json_headers} ${client_headers} ${simulation_headers})
+  target_compile_options(core_pch PRIVATE ${hot_flags})
+  target_compile_options(node_pch PRIVATE ${hot_flags})
+  if(TARGET GTest::gtest)
+    failsim_precompile(tests_pch ${common} ${json_headers} <gtest/gtest.h>)
+    target_link_libraries(tests_pch PRIVATE GTest::gtest)
+  endif()
+
+  failsim_targets_below(${PROJECT_SOURCE_DIR} targets)
+  foreach(target ${targets})
+    get_property(is_decided TARGET ${target} PROPERTY UNITY_BUILD SET)
+    if(NOT is_decided)
+      failsim_join_sources(${target})
+    endif()
+    get_target_property(libraries ${target} LINK_LIBRARIES)
+    if(target STREQUAL "asio")
+      continue()
+    elseif("GTest::gtest" IN_LIST libraries)
+      set(headers tests_pch)
+    elseif(NOT target IN_LIST FAILSIM_HOT_LIBRARIES)
+      set(headers tools_pch)
+    elseif("asio" IN_LIST libraries)
+      set(headers node_pch)
+    else()
+      set(headers core_pch)
+    endif()
+    target_precompile_headers(${target} REUSE_FROM ${headers})
+  endforeach()
+endfunction()
