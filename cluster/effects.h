@@ -2,7 +2,7 @@
 // world (the node process in node/, the virtual world in tools/sim/).
 //
 // A world performs the effects of a step in this way:
-//  1. `send_now` leaves at once, to each receiver (audience.h); `lease_until`, then `transfers`,
+//  1. `send_now` leaves at once, to each receiver (multicast.h); `lease_until`, then `transfers`,
 //  then
 //     `guests` are handed over at once, in this order: an order that stops something never waits
 //     for a disk.

@@ -5,7 +5,7 @@
 #include <type_traits>
 #include <vector>
 
-#include "cluster/audience.h"
+#include "cluster/multicast.h"
 #include "cluster/state/field_hash.h"
 
 namespace failsim {

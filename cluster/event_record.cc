@@ -68,14 +68,14 @@ std::string vm_of(const pb::EventRecord& event) {
   return event.object().starts_with("vm/") ? event.object().substr(3) : "";
 }
 
-EventStanding standing_of(const pb::EventRecord& event) {
-  for (const event_fields::GraverEvent& graver : event_fields::kGraver) {
+EventSeverity standing_of(const pb::EventRecord& event) {
+  for (const event_fields::SeverityOverride& graver : event_fields::kSeverityOverrides) {
     if (graver.kind != event.kind()) continue;
     const pb::EventRecord::Field* field = find_field(event, graver.field);
     if (field != nullptr && field_text(*field) == graver.value) return {graver.level, graver.id};
   }
   const EventKind* kind = find_event_kind(event.kind());
-  return kind == nullptr ? EventStanding() : EventStanding{kind->level, kind->id};
+  return kind == nullptr ? EventSeverity() : EventSeverity{kind->level, kind->id};
 }
 
 }  // namespace failsim

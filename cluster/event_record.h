@@ -19,11 +19,11 @@ const pb::EventRecord::Field& event_field(const pb::EventRecord& event, EventFie
 // For people: "5", "Running", "true".
 std::string field_text(const pb::EventRecord::Field& field);
 // The severity of an event, and its Windows event ID (0 if it has none).
-struct EventStanding {
+struct EventSeverity {
   EventLevel level = EventLevel::kInformation;
   std::uint16_t id = 0;
 };
-EventStanding standing_of(const pb::EventRecord& event);
+EventSeverity standing_of(const pb::EventRecord& event);
 // The VM that the event is about; empty if it is about something else.
 std::string vm_of(const pb::EventRecord& event);
 

@@ -312,14 +312,14 @@ inline constexpr EventKind kKinds[] = {
 };
 
 // Overrides the severity and ID of an event when one of its fields has a particular value.
-struct GraverEvent {
+struct SeverityOverride {
   std::string_view kind;
   std::string_view field;
   std::string_view value;
   EventLevel level;
   std::uint16_t id;
 };
-inline constexpr GraverEvent kGraver[] = {
+inline constexpr SeverityOverride kSeverityOverrides[] = {
     {"node-state", "to", "Down", EventLevel::kCritical, 1135},
     {"resource-state", "to", "Failed", EventLevel::kError, 1069},
     {"migration-state", "to", "Failure", EventLevel::kError, 21111},

@@ -24,7 +24,7 @@ add_library(node_lib STATIC
   api/api_reads.cc
   api/api_writes.cc
   api/arguments.cc
-  api/common_answers.cc
+  api/request_coalescer.cc
   api/declared_request.cc
   api/error_json.cc
   api/http_checks.cc

@@ -25,7 +25,7 @@ std::vector<NodeId> nodes_up(const ClusterState& state) {
 }
 
 // Nobody if the leader is there itself, or some nodes do not hear each other.
-NodeSet in_preferred_site(const LeaderView& view, const Rifts& rifts) {
+NodeSet in_preferred_site(const LeaderView& view, const BrokenLinks& rifts) {
   const SiteId site = view.state.preferred_site();
   if (view.state.layout().site_of(view.self) == site) return 0;
   NodeSet found = 0;
@@ -51,8 +51,9 @@ void NetworkWatch::decide(Decision& decision) {
   better_leaders_ = 0;
   const std::optional<Duration> timeout = pruning_timeout(view.state);
   if (!timeout && view.state.preferred_site() == kNoSite) return;
-  const Rifts rifts(nodes_up(view.state),
-                    [&view](NodeId node) { return view.detector.unheard_by(node, view.now); });
+  const BrokenLinks rifts(nodes_up(view.state), [&view](NodeId node) {
+    return view.detector.unheard_by(node, view.now);
+  });
   better_leaders_ = in_preferred_site(view, rifts);
   if (timeout) prune(decision, rifts, *timeout);
 }
@@ -64,7 +65,7 @@ void NetworkWatch::note_networks(Decision& decision) {
   bool is_news = false;
   for (NetworkId id = 1; id <= view.state.layout().networks; ++id) {
     const auto lost = [&](NodeId node) { return view.detector.lost_routes(node, id, view.now); };
-    const pb::Network seen = Rifts(up, lost).interfaces();
+    const pb::Network seen = BrokenLinks(up, lost).interfaces();
     const pb::Network& agreed = agreed_network(view.state, id);
     if (seen.failed() != agreed.failed() || seen.unreachable() != agreed.unreachable())
       is_news = true;
@@ -76,7 +77,7 @@ void NetworkWatch::note_networks(Decision& decision) {
   }
 }
 
-void NetworkWatch::prune(Decision& decision, const Rifts& rifts, Duration timeout) {
+void NetworkWatch::prune(Decision& decision, const BrokenLinks& rifts, Duration timeout) {
   const LeaderView& view = decision.view();
   const std::set<NodeId> voters = voters_of(view.state);
   const NodeSet stays = rifts.largest_connected([&](NodeSet set) {

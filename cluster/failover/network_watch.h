@@ -44,7 +44,7 @@ class NetworkWatch {
   };
 
   void note_networks(Decision& decision);
-  void prune(Decision& decision, const Rifts& rifts, Duration timeout);
+  void prune(Decision& decision, const BrokenLinks& rifts, Duration timeout);
 
   Steady<std::string> networks_;  // as the bytes of their command
   Steady<NodeSet> outside_;

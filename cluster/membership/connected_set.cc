@@ -5,7 +5,8 @@
 
 namespace failsim {
 
-Rifts::Rifts(std::vector<NodeId> nodes, const std::function<NodeSet(NodeId)>& unheard_by)
+BrokenLinks::BrokenLinks(std::vector<NodeId> nodes,
+                         const std::function<NodeSet(NodeId)>& unheard_by)
     : nodes_(std::move(nodes)) {
   for (const NodeId node : nodes_) all_ |= bit_of(node);
   for (const NodeId node : nodes_) {
@@ -17,7 +18,7 @@ Rifts::Rifts(std::vector<NodeId> nodes, const std::function<NodeSet(NodeId)>& un
   }
 }
 
-NodeId Rifts::most_apart(NodeSet set) const {
+NodeId BrokenLinks::most_apart(NodeSet set) const {
   NodeId found = kNoNode;
   int most = 0;
   for (const NodeId node : nodes_) {
@@ -30,7 +31,7 @@ NodeId Rifts::most_apart(NodeSet set) const {
 }
 
 // Either a node goes, which is tried first, or all go that are apart from it.
-NodeSet Rifts::largest_connected(const std::function<bool(NodeSet)>& suffices) const {
+NodeSet BrokenLinks::largest_connected(const std::function<bool(NodeSet)>& suffices) const {
   constexpr int kMostSets = 10'000;
   NodeSet best = 0;
   std::vector<NodeSet> open = {all_};
@@ -49,7 +50,7 @@ NodeSet Rifts::largest_connected(const std::function<bool(NodeSet)>& suffices) c
   return best;
 }
 
-pb::Network Rifts::interfaces() const {
+pb::Network BrokenLinks::interfaces() const {
   NodeSet failed = 0;
   NodeSet unreachable = 0;
   for (const NodeId node : nodes_) {

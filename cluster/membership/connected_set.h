@@ -13,10 +13,10 @@
 namespace failsim {
 
 // The pairs of nodes in which at least one node misses the other's heartbeats.
-class Rifts {
+class BrokenLinks {
  public:
   // Nodes that come earlier in `nodes` are pruned first. `unheard_by` may also return other nodes.
-  Rifts(std::vector<NodeId> nodes, const std::function<NodeSet(NodeId)>& unheard_by);
+  BrokenLinks(std::vector<NodeId> nodes, const std::function<NodeSet(NodeId)>& unheard_by);
 
   NodeSet all() const { return all_; }
   NodeSet apart_from(NodeId node) const { return apart_[node]; }

@@ -82,7 +82,7 @@ constexpr PropertySpec kProperties[] = {
             "The time limit for a shutdown. When it expires, a normal shutdown fails and a forced "
             "shutdown turns the VM off.",
             "failsim's own; the default matches the five minutes of Stop-VM"),
-    without_meaning(number(kVm, "StartMemory", kRW, 0, kMax, 1, "MB",
+    ignored_because(number(kVm, "StartMemory", kRW, 0, kMax, 1, "MB",
                            "The startup memory of the VM that placement takes into account.",
                            "Virtual Machine private properties (MsCS); the documentation gives no "
                            "unit, so the unit is failsim's own"),
@@ -94,13 +94,13 @@ constexpr PropertySpec kProperties[] = {
             "keep, 2 merge.",
             "VMUndoAction (Virtual Server)"),
     number(kVm, "UndoDiskSize", kRO, 0, kMax, 0, "MB", "The size of the VM's undo disks.", kOwn),
-    without_meaning(number(kVm, "VirtualNumaCount", kRW, 1, 64, 1, "nodes",
+    ignored_because(number(kVm, "VirtualNumaCount", kRW, 1, 64, 1, "nodes",
                            "The number of virtual NUMA nodes of the VM.", kVmPage),
                     "processors are not simulated"),
     text(kVm, "VirtualSwitch", Format::kSz, kRW, kNameLength,
          "The name of the virtual switch that the VM is connected to; empty for none.", kOwn,
          Effect::kInForce),
-    without_meaning(text(kVm, "VmId", Format::kSz, kRW, 38, "The GUID of the VM.",
+    ignored_because(text(kVm, "VmId", Format::kSz, kRW, 38, "The GUID of the VM.",
                          "Virtual Machine private properties (MsCS)"),
                     "a VM keeps the GUID it was created with"),
     number(kVm, "VmState", kRO, 0, 65536, 0, "code",
@@ -250,7 +250,7 @@ constexpr PropertySpec kProperties[] = {
            "How long the cluster waits before it retries a resource that was left Failed; "
            "4294967295 for never.",
            kResourcePage, Effect::kInForce),
-    without_meaning(
+    ignored_because(
         number(kResource, "SeparateMonitor", kRW, 0, 1, 0, "switch",
                "If 1, the resource runs in its own resource monitor process.", kResourcePage),
         "there are no resource monitor processes"),
@@ -319,7 +319,7 @@ constexpr PropertySpec kProperties[] = {
            "When VM load balancing runs: 0 never, 1 when a node joins, 2 when a node joins and "
            "every 30 minutes.",
            "Get-Cluster (FailoverClusters)", Effect::kInForce),
-    without_meaning(
+    ignored_because(
         number(kCluster, "BlockCacheSize", kRW, 0, kMax, 1024, "MB",
                "The memory that each node uses for the CSV read cache.",
                "Get-Cluster (FailoverClusters); documented as SharedVolumeBlockCacheSizeInMB"),
@@ -358,17 +358,17 @@ constexpr PropertySpec kProperties[] = {
         6, number(kCluster, "CrossSiteThreshold", kRW, 3, 120, 20, "heartbeats",
                   "The number of consecutive heartbeats that may be missed between sites.",
                   "Cluster common properties (MsCS); the range is that of CrossSubnetThreshold")),
-    without_meaning(
+    ignored_because(
         number(kCluster, "CrossSubnetDelay", kRW, 250, 4000, 1000, "ms",
                "The interval between heartbeats of nodes in different subnets.", kClusterPage),
         "all nodes are in one subnet"),
-    without_meaning(
+    ignored_because(
         number(kCluster, "CrossSubnetThreshold", kRW, 3, 120, 20, "heartbeats",
                "The number of consecutive heartbeats that may be missed between subnets.",
                "Cluster common properties (MsCS); the documented default is 5, but Windows Server "
                "ships with this one"),
         "all nodes are in one subnet"),
-    without_meaning(
+    ignored_because(
         number(kCluster, "DatabaseReadWriteMode", kRW, 0, 2, 0, "code",
                "How the cluster database is accessed: 0 write to all nodes and read locally, 1 "
                "write to and read from a majority, 2 write to a majority and read locally.",
@@ -376,7 +376,7 @@ constexpr PropertySpec kProperties[] = {
         "reads and writes always use a majority"),
     text(kCluster, "Description", Format::kSz, kRW, kTextLength,
          "A free-form description of the cluster.", kClusterPage, Effect::kInForce),
-    without_meaning(
+    ignored_because(
         number(kCluster, "DisableGroupPreferredOwnerRandomization", kRW, 0, 1, 0, "switch",
                "If 1, a group without preferred owners goes to the first node instead of a random "
                "node.",
@@ -395,7 +395,7 @@ constexpr PropertySpec kProperties[] = {
     number(kCluster, "GroupDependencyTimeout", kRW, 0, kMax, 600, "s",
            "The longest time that a group waits for the groups in its ProviderNames.", kClusterPage,
            Effect::kInForce),
-    without_meaning(number(kCluster, "HangRecoveryAction", kRW, 0, 6, 6, "code",
+    ignored_because(number(kCluster, "HangRecoveryAction", kRW, 0, 6, 6, "code",
                            "What the watchdog does when the cluster service hangs.", kClusterPage),
                     "a hung node is treated as a failed node"),
     number(kCluster, "IgnorePersistentStateOnStartup", kRW, 0, 1, 0, "switch",
@@ -429,8 +429,8 @@ constexpr PropertySpec kProperties[] = {
            "Get-ClusterResourceType \"Virtual Machine\" (FailoverClusters), where it is a property "
            "of the resource type",
            Effect::kInForce),
-    of_birth(number(kCluster, "NetworkCount", kRW, 1, kLastNetwork, 1, "networks",
-                    "The number of networks that connect the nodes.", kOwn)),
+    creation_only(number(kCluster, "NetworkCount", kRW, 1, kLastNetwork, 1, "networks",
+                         "The number of networks that connect the nodes.", kOwn)),
     since_level(6, text(kCluster, "PreferredSite", Format::kSz, kRW, kNameLength,
                         "The site that receives new VMs, and that keeps running when the link "
                         "between the sites fails.",
@@ -445,13 +445,13 @@ constexpr PropertySpec kProperties[] = {
            "The number of failures within an hour after which a node is quarantined; 0 turns "
            "quarantine off. Quarantine is also off until this property is set.",
            kClusterPage, Effect::kInForce),
-    without_meaning(number(kCluster, "QuorumArbitrationTimeMax", kRW, 1, 3600, 20, "s",
+    ignored_because(number(kCluster, "QuorumArbitrationTimeMax", kRW, 1, 3600, 20, "s",
                            "The maximum time allowed for witness arbitration.", kClusterPage),
                     "the witness votes in Raft elections instead"),
-    without_meaning(number(kCluster, "QuorumArbitrationTimeMin", kRW, 1, 3600, 7, "s",
+    ignored_because(number(kCluster, "QuorumArbitrationTimeMin", kRW, 1, 3600, 7, "s",
                            "The minimum time that witness arbitration takes.", kClusterPage),
                     "the witness votes in Raft elections instead"),
-    without_meaning(
+    ignored_because(
         number(kCluster, "RequestReplyTimeout", kRW, 5, 1440, 60, "minutes",
                "How long a cluster state update waits for replies from all nodes.",
                "Cluster common properties (MsCS); a Windows Server event reports it in seconds"),
@@ -470,7 +470,7 @@ constexpr PropertySpec kProperties[] = {
                             "The memory that each node reserves for the host; 4294967295 reserves "
                             "none, so VMs may use all of the node's memory.",
                             kClusterPage)),
-    without_meaning(
+    ignored_because(
         number(kCluster, "RouteHistoryLength", kRW, 0, 40, 10, "heartbeats",
                "The number of missed heartbeats that are remembered for each route.", kClusterPage),
         "only the last heartbeat of a route counts"),
@@ -483,17 +483,17 @@ constexpr PropertySpec kProperties[] = {
            "Cluster common properties (MsCS); the documented default is 5, but Windows Server "
            "ships with this one",
            Effect::kInForce),
-    without_meaning(
+    ignored_because(
         of_cmdlets(kCluster, "SharedVolumeOwner", kNameLength,
                    "The node that Move-ClusterSharedVolume recorded in older releases of failsim."),
         "each volume has its own OwnerNode"),
     number(kCluster, "ShutdownTimeoutInMinutes", kRW, 0, 1440, 20, "minutes",
            "The time limit for draining a node that is shutting down.", kClusterPage,
            Effect::kInForce),
-    of_birth(number(kCluster, "SiteCount", kRW, 1, kLastSite, 1, "sites",
-                    "The number of sites. Nodes are assigned to them round-robin.", kOwn)),
-    of_birth(number(kCluster, "SiteLatency", kRW, 0, 100, 5, "ms",
-                    "The one-way network latency between sites.", kOwn)),
+    creation_only(number(kCluster, "SiteCount", kRW, 1, kLastSite, 1, "sites",
+                         "The number of sites. Nodes are assigned to them round-robin.", kOwn)),
+    creation_only(number(kCluster, "SiteLatency", kRW, 0, 100, 5, "ms",
+                         "The one-way network latency between sites.", kOwn)),
     of_cmdlets(kCluster, "VirtualHardDisks", kJsonLength, "The disks created by New-VHD, as JSON."),
     number(kCluster, "WitnessDatabaseWriteTimeout", kRW, 1, 86'400, 300, "s",
            "The time limit for a write to the witness.", kClusterPage),

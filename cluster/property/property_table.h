@@ -53,7 +53,7 @@ struct PropertySpec {
   std::string_view source;  // the document the row is taken from, and where we depart from it
   std::string_view no_meaning = {};  // why it never does anything here; empty if it may
   std::uint32_t level = 0;           // the ClusterFunctionalLevel that a write needs
-  bool is_of_birth = false;          // it is set when the cluster is created, or never
+  bool is_creation_only = false;     // it is set when the cluster is created, or never
 };
 
 // The kinds as the command line and messages say them: vm, group, resource, node, cluster, volume.

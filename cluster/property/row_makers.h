@@ -59,7 +59,7 @@ constexpr PropertySpec number_or_none(ObjectKind kind, std::string_view name, st
 }
 
 // It is kept for those who set it on a real cluster.
-constexpr PropertySpec without_meaning(PropertySpec spec, std::string_view reason) {
+constexpr PropertySpec ignored_because(PropertySpec spec, std::string_view reason) {
   spec.no_meaning = reason;
   return spec;
 }
@@ -79,8 +79,8 @@ constexpr PropertySpec since_level(std::uint32_t level, PropertySpec spec) {
   return in_force(spec);
 }
 
-constexpr PropertySpec of_birth(PropertySpec spec) {
-  spec.is_of_birth = true;
+constexpr PropertySpec creation_only(PropertySpec spec) {
+  spec.is_creation_only = true;
   return since_level(6, spec);
 }
 

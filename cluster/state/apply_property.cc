@@ -160,7 +160,7 @@ std::optional<Error> undoable_refused(const ClusterState& state, const pb::Vm& v
 std::optional<Error> change_refused(const ClusterState& state, ObjectKind kind,
                                     const std::string& object, std::string_view property,
                                     const Value& value) {
-  if (find(kind, property)->is_of_birth) {
+  if (find(kind, property)->is_creation_only) {
     const std::string name(property);
     return Error{Code::kPropertyUnchangeable, name + " is fixed when a cluster is created.",
                  "Create one with: failsim up --set " + name + "=" + to_text(value)};

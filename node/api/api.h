@@ -22,9 +22,9 @@
 #include "cluster/proto/message.pb.h"
 #include "cluster/state/planned_migration.h"
 #include "node/api/arguments.h"
-#include "node/api/common_answers.h"
 #include "node/api/http_server.h"
 #include "node/api/metrics.h"
+#include "node/api/request_coalescer.h"
 #include "node/api/service.h"
 #include "node/api/waiters.h"
 
@@ -151,7 +151,7 @@ class Api {
   NodeService& node_;
   std::map<std::string_view, HttpHandler> delegates_;
   Waiters waiters_;
-  CommonAnswers common_answers_;
+  RequestCoalescer common_answers_;
   std::shared_ptr<const VmList> vm_list_;  // the newest, if it is short
   NodeMetrics metrics_;
 };

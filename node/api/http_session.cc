@@ -12,7 +12,7 @@
 
 #include "node/api/error_json.h"
 #include "node/api/http_checks.h"
-#include "node/guard/meet.h"
+#include "node/guard/handshake.h"
 
 namespace failsim::node {
 namespace {
@@ -80,12 +80,12 @@ void HttpSession::encrypt() {
 }
 
 void HttpSession::meet() {
-  meet_as_callee(stream_.socket(), shared_->config.secret, Service::kInterface,
-                 [self = shared_from_this()](const error_code& error) {
-                   if (error) return self->close();
-                   self->is_proven_ = true;
-                   self->read();
-                 });
+  handshake_as_callee(stream_.socket(), shared_->config.secret, Service::kInterface,
+                      [self = shared_from_this()](const error_code& error) {
+                        if (error) return self->close();
+                        self->is_proven_ = true;
+                        self->read();
+                      });
 }
 
 void HttpSession::read() {

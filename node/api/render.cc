@@ -436,7 +436,7 @@ static json::value state_change_reason(const pb::EventRecord& event) {
 }
 
 json::object event(const pb::EventRecord& event) {
-  const EventStanding standing = standing_of(event);
+  const EventSeverity standing = standing_of(event);
   json::object rendered{
       {"number", event.number()},
       {"time", rfc3339_utc(event.wall_time_ns())},

@@ -4,10 +4,10 @@ add_library(guard STATIC
   ../api/time_text.cc
   ../runtime/log.cc
   certificate.cc
-  meet.cc
+  handshake.cc
   proof.cc
   secret.cc
-  strangers.cc)
+  auth_failure_log.cc)
 target_link_libraries(guard
   PUBLIC cluster asio project_options
   PRIVATE storage OpenSSL::SSL OpenSSL::Crypto)

@@ -10,7 +10,7 @@
 // relayed to another port. Later traffic is not encrypted, because unprivileged users cannot read
 // or modify each other's loopback connections.
 //
-// This file does no I/O; meet.h runs the handshake over a socket.
+// This file does no I/O; handshake.h runs the handshake over a socket.
 #pragma once
 
 #include <cstddef>

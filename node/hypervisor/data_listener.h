@@ -11,8 +11,8 @@
 
 #include "cluster/error.h"
 #include "cluster/time.h"
+#include "node/guard/auth_failure_log.h"
 #include "node/guard/proof.h"
-#include "node/guard/strangers.h"
 #include "node/hypervisor/channel.h"
 #include "node/hypervisor/frames.h"
 #include "node/hypervisor/transfer.pb.h"
@@ -57,7 +57,7 @@ class DataListener {
   const std::string address_;
   const Secret secret_;
   const Accept accept_;
-  Strangers strangers_{"the data port"};
+  AuthFailureLog strangers_{"the data port"};
   Signal signal_;
   std::list<Visitor> visitors_;
   std::thread thread_;

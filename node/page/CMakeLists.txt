@@ -16,8 +16,8 @@ add_library(dashboard STATIC
   commands.cc
   dashboard.cc
   feed.cc
-  live_stage.cc
-  picture.cc
+  process_backend.cc
+  stream_view.cc
   tickets.cc)
 # It is made of the interface, and the runtime serves it; both are in node_lib.
 target_link_libraries(dashboard PUBLIC node_lib PRIVATE web_socket)

@@ -10,7 +10,7 @@
 #include <memory>
 #include <optional>
 
-#include "node/page/picture.h"
+#include "node/page/stream_view.h"
 #include "node/stream/outlet.h"
 
 namespace failsim::node {

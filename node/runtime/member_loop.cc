@@ -5,7 +5,7 @@
 
 #include <boost/asio/post.hpp>
 
-#include "cluster/audience.h"
+#include "cluster/multicast.h"
 #include "node/hypervisor/hypervisor.h"
 #include "node/runtime/log.h"
 #include "node/runtime/unite.h"

@@ -27,8 +27,8 @@
 #include "node/hypervisor/hypervisor.h"
 #include "node/hypervisor/threads.h"
 #include "node/page/dashboard.h"
-#include "node/page/live_stage.h"
-#include "node/runtime/first_beats.h"
+#include "node/page/process_backend.h"
+#include "node/runtime/initial_heartbeats.h"
 #include "node/runtime/live_queries.h"
 #include "node/runtime/log.h"
 #include "node/runtime/member_loop.h"
@@ -150,7 +150,7 @@ class Runtime final : public NodeService {
   std::unique_ptr<Hypervisor> hypervisor_;
   std::unique_ptr<PeerLinks> links_;
   std::unique_ptr<HeartbeatSocket> heartbeats_;
-  FirstBeats first_beats_;
+  InitialHeartbeats first_beats_;
   std::unique_ptr<Api> api_;
   std::unique_ptr<DashboardBackend> backend_;
   std::unique_ptr<Dashboard> dashboard_;
@@ -349,7 +349,7 @@ std::optional<Error> Runtime::open_hypervisor() {
 
 std::optional<Error> Runtime::open_api() {
   api_ = std::make_unique<Api>(*this);
-  backend_ = std::make_unique<LiveStage>(*this, config_.directory);
+  backend_ = std::make_unique<ProcessBackend>(*this, config_.directory);
   dashboard_ = std::make_unique<Dashboard>(*api_, *this, *backend_, config_.secret);
   HttpServerConfig config;
   config.admits = std::bind_front(&Dashboard::admits, dashboard_.get());

@@ -12,8 +12,8 @@
 #include "cluster/proto/state.pb.h"
 #include "cluster/time.h"
 #include "cluster/wire/frame.h"
+#include "node/guard/auth_failure_log.h"
 #include "node/guard/secret.h"
-#include "node/guard/strangers.h"
 
 namespace failsim::node {
 
@@ -65,7 +65,7 @@ class Admission {
   pb::Bootstrap bootstrap_;
   std::function<std::uint64_t()> recovery_epoch_;
   const Secret secret_;
-  Strangers strangers_{"the port of the nodes"};
+  AuthFailureLog strangers_{"the port of the nodes"};
   TransportCounters counters_;
   std::set<NodeId> told_;  // that they speak another version
 };

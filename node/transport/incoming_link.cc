@@ -5,7 +5,7 @@
 
 #include <boost/asio/buffer.hpp>
 
-#include "node/guard/meet.h"
+#include "node/guard/handshake.h"
 
 namespace failsim::node {
 namespace {
@@ -27,15 +27,15 @@ void IncomingLink::start() {
   greeting_limit_.async_wait([self = shared_from_this()](const error_code& canceled) {
     if (!canceled && self->peer_ == kNoNode) self->close();
   });
-  meet_as_callee(socket_, admission_.secret(), Service::kPeer,
-                 [self = shared_from_this()](const error_code& error) {
-                   if (self->is_closed_) return;
-                   if (!error) return self->read();
-                   if (error == boost::system::errc::permission_denied) {
-                     self->admission_.turned_away();
-                   }
-                   self->close();
-                 });
+  handshake_as_callee(socket_, admission_.secret(), Service::kPeer,
+                      [self = shared_from_this()](const error_code& error) {
+                        if (self->is_closed_) return;
+                        if (!error) return self->read();
+                        if (error == boost::system::errc::permission_denied) {
+                          self->admission_.turned_away();
+                        }
+                        self->close();
+                      });
 }
 
 void IncomingLink::close() {

@@ -6,7 +6,7 @@
 #include <boost/asio/buffer.hpp>
 #include <boost/asio/write.hpp>
 
-#include "node/guard/meet.h"
+#include "node/guard/handshake.h"
 #include "node/peer_silence.h"
 #include "node/runtime/log.h"
 
@@ -95,12 +95,12 @@ void OutgoingLink::connect() {
 }
 
 void OutgoingLink::introduce() {
-  meet_as_caller(socket_, config_.to, config_.secret, Service::kPeer,
-                 [self = shared_from_this(), attempt = attempt_](const error_code& error) {
-                   if (attempt != self->attempt_) return;
-                   if (error == boost::system::errc::permission_denied) self->tell_stranger();
-                   error ? self->fail() : self->connected();
-                 });
+  handshake_as_caller(socket_, config_.to, config_.secret, Service::kPeer,
+                      [self = shared_from_this(), attempt = attempt_](const error_code& error) {
+                        if (attempt != self->attempt_) return;
+                        if (error == boost::system::errc::permission_denied) self->tell_stranger();
+                        error ? self->fail() : self->connected();
+                      });
 }
 
 // Once: it is tried again and again.

@@ -16,8 +16,8 @@
 #include <boost/asio/steady_timer.hpp>
 #include <boost/asio/write.hpp>
 
-#include "node/guard/meet.h"
-#include "node/guard/strangers.h"
+#include "node/guard/auth_failure_log.h"
+#include "node/guard/handshake.h"
 #include "node/volume/volume_frame.h"
 
 namespace failsim::node {
@@ -49,18 +49,19 @@ class Connection : public std::enable_shared_from_this<Connection> {
       : socket_(std::move(socket)), desk_(desk), greeting_limit_(socket_.get_executor()) {}
 
   // Nothing is heard before the other side has proven that it belongs here.
-  void begin(const Secret& secret, Strangers& strangers) {
+  void begin(const Secret& secret, AuthFailureLog& strangers) {
     greeting_limit_.expires_after(kGreetingLimit);
     greeting_limit_.async_wait([weak = weak_from_this()](error_code canceled) {
       const auto self = weak.lock();
       if (!canceled && self) self->leave();
     });
-    meet_as_callee(socket_, secret, node::Service::kVolume,
-                   [self = shared_from_this(), &strangers](error_code error) {
-                     self->greeting_limit_.cancel();
-                     if (error == boost::system::errc::permission_denied) strangers.turned_away();
-                     error ? self->leave() : self->read();
-                   });
+    handshake_as_callee(socket_, secret, node::Service::kVolume,
+                        [self = shared_from_this(), &strangers](error_code error) {
+                          self->greeting_limit_.cancel();
+                          if (error == boost::system::errc::permission_denied)
+                            strangers.turned_away();
+                          error ? self->leave() : self->read();
+                        });
   }
 
   void read() {
@@ -273,7 +274,7 @@ class VolumeServer::Service : public Desk {
 
   Volume& volume_;
   const Secret secret_;
-  Strangers strangers_{"the shared volume"};
+  AuthFailureLog strangers_{"the shared volume"};
   ObservationLog* const observations_;
   asio::io_context context_{1};  // outlives everything that has a place in it
   tcp::acceptor acceptor_{context_};

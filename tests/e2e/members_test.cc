@@ -10,12 +10,12 @@ namespace {
 class Membership : public ClusterTest {
  protected:
   // As until(), also without a quorum: there are no events to wait for then.
-  static bool comes_true(const std::function<bool()>& holds) {
-    return cli::comes_true(std::chrono::minutes(1), holds);
+  static bool poll_until_true(const std::function<bool()>& holds) {
+    return cli::poll_until_true(std::chrono::minutes(1), holds);
   }
   // Those that vote, are there, and have a leader.
   bool comes_to_votes(std::uint64_t votes) {
-    return comes_true([&] {
+    return poll_until_true([&] {
       const json::object quorum = object("quorum show");
       return number_in(quorum, "votes") == votes && number_in(quorum, "votes_present") == votes &&
              flag_in(quorum, "quorum");
@@ -46,7 +46,7 @@ TEST_F(Membership, WhatIsAskedOverHttpTheLauncherFollows) {
   ASSERT_EQ(run("node start node-3").exit, 0);
   ASSERT_TRUE(comes_to_votes(3));
   client().write("DELETE", "/v1/nodes/node-1");
-  EXPECT_TRUE(comes_true([&] { return cluster().is_evicted(1); }));
+  EXPECT_TRUE(poll_until_true([&] { return cluster().is_evicted(1); }));
   EXPECT_TRUE(comes_to_votes(2));
 }
 
@@ -75,11 +75,12 @@ TEST_F(Membership, TheWitnessNamesTheEntryThatANodeLacks) {
   object("quorum set --witness share");
   ASSERT_TRUE(comes_to_votes(3));
   ASSERT_EQ(run("node kill node-2").exit, 0);
-  ASSERT_TRUE(comes_true([&] { return run("property set cluster Description newer").exit == 0; }));
-  EXPECT_TRUE(comes_true([&] { return number_in(object("quorum show"), "copies") == 1; }));
+  ASSERT_TRUE(
+      poll_until_true([&] { return run("property set cluster Description newer").exit == 0; }));
+  EXPECT_TRUE(poll_until_true([&] { return number_in(object("quorum show"), "copies") == 1; }));
   ASSERT_EQ(run("node kill node-1").exit, 0);
   ASSERT_EQ(run("node start node-2").exit, 0);
-  EXPECT_TRUE(comes_true([&] {
+  EXPECT_TRUE(poll_until_true([&] {
     return run_text("explain quorum").out.find("node-2 has an outdated cluster database") !=
            std::string::npos;
   }));

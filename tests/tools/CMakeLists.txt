@@ -29,7 +29,7 @@ failsim_test(failsim_cli_test
     simulate_test.cc
     store_damage_test.cc
     table_test.cc
-    group_story_test.cc
+    group_history_test.cc
     vm_table_test.cc
   LIBS bench_figures failsim_cli http_routes
   LABELS unit)

@@ -23,9 +23,9 @@ TEST(GatewayEndpoint, IsOnTheLoopbackUnlessAnAddressIsGiven) {
   }
 }
 
-TEST(Revival, IsAtOnceUntilTheChildKeepsEnding) {
-  Revival revival;
-  const Revival::Clock::time_point now = Revival::Clock::now();
+TEST(RestartBackoff, IsAtOnceUntilTheChildKeepsEnding) {
+  RestartBackoff revival;
+  const RestartBackoff::Clock::time_point now = RestartBackoff::Clock::now();
   for (int death = 1; death < 5; ++death) {
     EXPECT_FALSE(revival.ended(now, now));
     EXPECT_EQ(revival.due(), now);
@@ -34,7 +34,7 @@ TEST(Revival, IsAtOnceUntilTheChildKeepsEnding) {
   int starts = 0;
   revival.start_when_due(now, [&] { ++starts; });
   EXPECT_EQ(starts, 0);
-  revival.start_when_due(now + Revival::kPause, [&] { ++starts; });
+  revival.start_when_due(now + RestartBackoff::kPause, [&] { ++starts; });
   EXPECT_EQ(starts, 1);
   EXPECT_FALSE(revival.due());
   EXPECT_FALSE(revival.ended(now - std::chrono::minutes(1), now));

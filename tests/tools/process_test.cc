@@ -58,8 +58,8 @@ TEST(Process, IsAliveUntilItsLastThreadHasExited) {
   ASSERT_EQ(::read(ends[0], &nothing, 1), 0);
   ::close(ends[0]);
   const std::string stat = "/proc/" + std::to_string(child) + "/stat";
-  EXPECT_TRUE(comes_true(milliseconds(10'000),
-                         [&] { return read_file(stat)->find(") Z ") != std::string::npos; }));
+  EXPECT_TRUE(poll_until_true(milliseconds(10'000),
+                              [&] { return read_file(stat)->find(") Z ") != std::string::npos; }));
 
   const ProcessMark mark = mark_of(child).value_or(ProcessMark{});
   EXPECT_TRUE(is_alive(mark));

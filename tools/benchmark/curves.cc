@@ -3,9 +3,9 @@
 // and 1.2 over these VMs.
 #include <array>
 
-#include "tools/benchmark/apart.h"
 #include "tools/benchmark/bench.h"
 #include "tools/benchmark/busy_world.h"
+#include "tools/benchmark/forked_work.h"
 #include "tools/benchmark/process_figures.h"
 #include "tools/benchmark/statistics.h"
 

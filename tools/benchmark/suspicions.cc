@@ -4,9 +4,9 @@
 #include <thread>
 
 #include "cluster/random.h"
-#include "tools/benchmark/apart.h"
 #include "tools/benchmark/bench.h"
 #include "tools/benchmark/busy_world.h"
+#include "tools/benchmark/forked_work.h"
 
 namespace failsim::bench {
 namespace {

@@ -8,9 +8,9 @@
 
 #include <sys/resource.h>
 
-#include "tools/benchmark/apart.h"
 #include "tools/benchmark/bench.h"
 #include "tools/benchmark/busy_world.h"
+#include "tools/benchmark/forked_work.h"
 #include "tools/benchmark/process_figures.h"
 #include "tools/benchmark/statistics.h"
 #include "tools/explore/draw.h"

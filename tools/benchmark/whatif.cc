@@ -7,9 +7,9 @@
 
 #include "cluster/random.h"
 #include "cluster/request/typed.h"
-#include "tools/benchmark/apart.h"
 #include "tools/benchmark/bench.h"
 #include "tools/benchmark/command.h"
+#include "tools/benchmark/forked_work.h"
 #include "tools/benchmark/pacemaker_peer.h"
 #include "tools/benchmark/test_cluster.h"
 #include "tools/client/cluster_view.h"
@@ -22,17 +22,19 @@ namespace {
 
 using whatif::CaseKind;
 
-constexpr whatif::DrawnShape kLargest{.nodes = 64, .vms = 8000, .percent_in_use = 80, .sites = 2};
-constexpr whatif::DrawnShape kMiddle{.nodes = 16, .vms = 500, .percent_in_use = 80, .sites = 2};
+constexpr whatif::RandomClusterShape kLargest{
+    .nodes = 64, .vms = 8000, .percent_in_use = 80, .sites = 2};
+constexpr whatif::RandomClusterShape kMiddle{
+    .nodes = 16, .vms = 500, .percent_in_use = 80, .sites = 2};
 
-std::string name_of(const whatif::DrawnShape& shape) {
+std::string name_of(const whatif::RandomClusterShape& shape) {
   return std::to_string(shape.nodes) + " nodes, " + std::to_string(shape.vms) + " VMs";
 }
 
 // On disk, for as long as it lives.
 class DrawnFile {
  public:
-  DrawnFile(std::uint64_t seed, const whatif::DrawnShape& shape)
+  DrawnFile(std::uint64_t seed, const whatif::RandomClusterShape& shape)
       : text_(whatif::drawn_cluster(seed, shape)),
         path_(cli::fs::temp_directory_path() / ("failsim-whatif-" + cli::random_hex(4) + ".yaml")),
         undo_([path = path_] { cli::remove_file(path); }) {
@@ -58,11 +60,11 @@ class DrawnFile {
   Undo undo_;
 };
 
-bool goes_as_foretold(whatif::PlayedCluster& cluster, const whatif::Places& foretold,
+bool goes_as_foretold(whatif::SimulatedCluster& cluster, const whatif::Places& foretold,
                       const whatif::Outcome& outcome, const Report& report) {
   std::string surprise;
   try {
-    surprise = whatif::first_surprise(foretold, cluster.play(outcome.of).places);
+    surprise = whatif::first_misprediction(foretold, cluster.play(outcome.of).places);
   } catch (const std::runtime_error& error) {
     surprise = error.what();
   }
@@ -70,7 +72,7 @@ bool goes_as_foretold(whatif::PlayedCluster& cluster, const whatif::Places& fore
   return surprise.empty();
 }
 
-void play_sample(const whatif::DrawnShape& shape, std::uint32_t count, std::uint64_t seed,
+void play_sample(const whatif::RandomClusterShape& shape, std::uint32_t count, std::uint64_t seed,
                  Report& report) {
   const whatif::ClusterFile file = DrawnFile(seed, shape).read();
   Random random(seed);
@@ -85,7 +87,7 @@ void play_sample(const whatif::DrawnShape& shape, std::uint32_t count, std::uint
     cases.pop_back();
   }
   const whatif::Outlook outlook = look_ahead(file.state, file.names, sample);
-  whatif::PlayedCluster cluster(file, seed);
+  whatif::SimulatedCluster cluster(file, seed);
   std::size_t played = 0;
   std::size_t alike = 0;
   // Each in a child, so that the cluster is set up once for all cases.
@@ -97,7 +99,7 @@ void play_sample(const whatif::DrawnShape& shape, std::uint32_t count, std::uint
   };
   for (const whatif::Outcome& outcome : outlook.outcomes) {
     children.emplace_back([&] {
-      return goes_as_foretold(cluster, places_foretold(file.state, outcome), outcome, report);
+      return goes_as_foretold(cluster, places_predicted(file.state, outcome), outcome, report);
     });
     if (children.size() >= std::thread::hardware_concurrency()) await_oldest();
   }
@@ -169,7 +171,7 @@ void bench_foretold(const Options& options, Report& report) {
   std::map<whatif::Verdict, double> verdicts;
   std::uint32_t alike = 0;
   for (std::uint64_t seed = options.seed; seed < options.seed + count; ++seed) {
-    whatif::DrawnShape shape = whatif::small_shape(seed);
+    whatif::RandomClusterShape shape = whatif::small_shape(seed);
     shape.has_equal_nodes = false;
     const DrawnFile drawn(seed, shape);
     const whatif::ClusterFile file = drawn.read();
@@ -179,8 +181,8 @@ void bench_foretold(const Options& options, Report& report) {
     const TestCluster cluster(kAsImported, {"--import", drawn.path()});
     const std::string lost = node_name(one.nodes.front());
     cluster.kill_node(lost);
-    const std::string surprise =
-        whatif::first_surprise(places_foretold(file.state, outcome), places_at_rest(cluster, lost));
+    const std::string surprise = whatif::first_misprediction(places_predicted(file.state, outcome),
+                                                             places_at_rest(cluster, lost));
     if (surprise.empty()) ++alike;
     report.expect(surprise.empty(), "seed " + std::to_string(seed) + ": " + surprise);
   }

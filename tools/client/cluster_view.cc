@@ -5,9 +5,9 @@
 #include <string>
 #include <vector>
 
-#include "cluster/knowledge.h"
 #include "cluster/request/typed.h"
 #include "cluster/state/node_trouble.h"
+#include "cluster/view_rank.h"
 #include "tools/client/nodes.h"
 #include "tools/client/output.h"
 
@@ -58,7 +58,7 @@ json::object quorum_of(Client& client) {
   return client.get("/v1/quorum").as_object();
 }
 
-std::vector<json::object> seats_in(const json::object& quorum) {
+std::vector<json::object> quorum_members_in(const json::object& quorum) {
   std::vector<json::object> seats;
   for (const json::value& node : array_in(quorum, "nodes")) seats.push_back(node.as_object());
   if (!is_null_in(quorum, "witness")) seats.push_back(object_in(quorum, "witness"));
@@ -82,13 +82,13 @@ bool is_kept_out(const json::object& node) {
   return (enum_value_in(node, "status_information") & kNodeQuarantined) != 0;
 }
 
-std::string told_state(const json::object& node) {
+std::string displayed_node_state(const json::object& node) {
   if (is_kept_out(node)) return "Quarantined";
   const bool is_isolated = (enum_value_in(node, "status_information") & kNodeIsolated) != 0;
   return is_isolated ? "Isolated" : plain_in(node, "state");
 }
 
-void judge_nodes(const ClusterDirectory& directory, bool has_quorum, json::value& nodes) {
+void annotate_nodes(const ClusterDirectory& directory, bool has_quorum, json::value& nodes) {
   add_process_ids(directory, nodes);
   if (!nodes.is_array()) return;
   for (json::value& value : nodes.get_array()) {
@@ -111,7 +111,7 @@ json::object cluster_view(Client& client) {
   if (!best.status) return client.get("/v1/status").as_object();
   client.prefer(best.node);
   json::object status = *best.status;
-  judge_nodes(client.directory(), best.has_quorum(), status["nodes"]);
+  annotate_nodes(client.directory(), best.has_quorum(), status["nodes"]);
   json::array disagree;
   json::array silent;
   for (const View& view : views) {

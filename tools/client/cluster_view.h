@@ -23,7 +23,7 @@ json::object cluster_view(Client& client);
 // GET /v1/quorum of a node that is with the majority, if there is one.
 json::object quorum_of(Client& client);
 // Its nodes, then the witness.
-std::vector<json::object> seats_in(const json::object& quorum);
+std::vector<json::object> quorum_members_in(const json::object& quorum);
 // "3 of 3 votes are present, and 2 are needed: one more may fail."
 std::string sum_of_votes(const json::object& quorum);
 
@@ -31,9 +31,9 @@ std::string sum_of_votes(const json::object& quorum);
 bool is_kept_out(const json::object& node);
 
 // Returns the state to display, such as "Up", or "Isolated" for an isolated node that is Down.
-std::string told_state(const json::object& node);
+std::string displayed_node_state(const json::object& node);
 
 // Corrects the states in a list of nodes as cluster_view() does, and adds their process IDs.
-void judge_nodes(const ClusterDirectory& directory, bool has_quorum, json::value& nodes);
+void annotate_nodes(const ClusterDirectory& directory, bool has_quorum, json::value& nodes);
 
 }  // namespace failsim::cli

@@ -7,7 +7,7 @@
 #include <boost/beast/core/tcp_stream.hpp>
 #include <boost/beast/http.hpp>
 
-#include "node/guard/meet.h"
+#include "node/guard/handshake.h"
 #include "tools/client/errors.h"
 
 namespace failsim::cli {
@@ -51,13 +51,14 @@ class Exchange {
     // The proof and the request follow each other: neither waits for the other to be acknowledged.
     beast::error_code ignored;  // then it is slower
     stream_.socket().set_option(asio::ip::tcp::no_delay(true), ignored);
-    node::meet_as_caller(stream_, endpoint_, secret_, node::Service::kInterface,
-                         [this](const beast::error_code& e) { met(e); });
+    node::handshake_as_caller(stream_, endpoint_, secret_, node::Service::kInterface,
+                              [this](const beast::error_code& e) { met(e); });
   }
 
   void met(beast::error_code error) {
     if (error == boost::system::errc::protocol_not_supported) {
-      fail(Code::kInvalidState, "The cluster runs with an older failsim, which this one cannot ask.",
+      fail(Code::kInvalidState,
+           "The cluster runs with an older failsim, which this one cannot ask.",
            "Stop it with: failsim down; then start it again with: failsim up");
     }
     if (error == beast::error::timeout) return ended(error, Transport::kTimeout);

@@ -68,7 +68,7 @@ bool is_up(Client& client, const std::string& node) {
 
 // Empty if the member has none.
 json::object seat_of(const json::object& quorum, const std::string& member) {
-  for (const json::object& seat : seats_in(quorum)) {
+  for (const json::object& seat : quorum_members_in(quorum)) {
     if (text_in(seat, "name") == member) return seat;
   }
   return {};
@@ -88,7 +88,7 @@ std::uint64_t begin_drain(Client& client, const std::string& node) {
 
 }  // namespace
 
-bool comes_true(milliseconds limit, const std::function<bool()>& condition) {
+bool poll_until_true(milliseconds limit, const std::function<bool()>& condition) {
   const auto deadline = steady_clock::now() + limit;
   while (!condition()) {
     if (steady_clock::now() >= deadline) return false;
@@ -145,7 +145,7 @@ std::optional<ProcessMark> process_of_node(const ClusterDirectory& directory,
 }
 
 bool wait_for_votes(Client& client) {
-  return comes_true(client.limit(), [&client] {
+  return poll_until_true(client.limit(), [&client] {
     const json::object quorum = quorum_of(client);
     return number_in(quorum, "votes_present") < number_in(quorum, "votes_needed") ||
            (flag_in(quorum, "is_settled") && flag_in(quorum, "quorum"));
@@ -157,7 +157,7 @@ void wait_until_counted(Client& client, const std::string& member) {
     const json::object quorum = quorum_of(client);
     return flag_in(seat_of(quorum, member), "is_present") && flag_in(quorum, "is_settled");
   };
-  if (comes_true(client.limit(), is_counted)) return;
+  if (poll_until_true(client.limit(), is_counted)) return;
   fail(Code::kTimeout, member + " is a running member, but the votes have not been adjusted yet.",
        "See what is missing: failsim explain quorum");
 }
@@ -235,19 +235,19 @@ pid_t start_node(const ClusterDirectory& directory, const ClusterDescription& de
     const HttpAnswer answer = client.ask(node, "/v1/status", kAskLimit);
     return process && answer.transport == Transport::kAnswered && answer.status == 200;
   };
-  if (comes_true(limit, answers)) return process->pid;
+  if (poll_until_true(limit, answers)) return process->pid;
   fail(Code::kTimeout,
        name + " was started, but its HTTP API did not respond within " +
            show_duration_ms(static_cast<std::uint64_t>(limit.count())) + ".",
        "Read its log with: failsim logs " + name);
 }
 
-void wait_until_led(Client& client, NodeId node) {
+void wait_for_known_leader(Client& client, NodeId node) {
   const auto is_led = [&] {
     const auto status = parse_object(client.ask(node, "/v1/status", kAskLimit).body);
     return status && flag_in(*status, "quorum");
   };
-  if (comes_true(client.limit(), is_led)) return;
+  if (poll_until_true(client.limit(), is_led)) return;
   fail(Code::kTimeout, node_name(node) + " is running but has no leader yet.",
        "Read its log with: failsim logs " + node_name(node));
 }
@@ -264,7 +264,7 @@ void wait_until_up(Client& client, const std::string& node) {
     }
     return false;
   };
-  if (comes_true(client.limit(), has_joined)) return;
+  if (poll_until_true(client.limit(), has_joined)) return;
   fail(Code::kTimeout,
        node + " is running, but the cluster still does not report it as Up after " +
            show_duration_ms(static_cast<std::uint64_t>(client.limit().count())) + ".",

@@ -15,10 +15,10 @@ namespace failsim::cli {
 
 class Client;  // tools/client/client.h
 
-inline constexpr std::chrono::hours kAsLongAsItTakes(24);
+inline constexpr std::chrono::hours kNoTimeLimit(24);
 
 // Polls the condition until it is true. Returns false if the time limit expires first.
-bool comes_true(std::chrono::milliseconds limit, const std::function<bool()>& condition);
+bool poll_until_true(std::chrono::milliseconds limit, const std::function<bool()>& condition);
 
 // A property of the cluster that is a number.
 std::uint64_t cluster_setting(Client& client, const std::string& name);
@@ -68,7 +68,7 @@ pid_t start_node(const ClusterDirectory& directory, const ClusterDescription& de
                  std::uint32_t node, std::chrono::milliseconds limit, Start how = Start::kAsUsual);
 
 // Returns when the node has a leader; a Failure if it has none in time.
-void wait_until_led(Client& client, NodeId node);
+void wait_for_known_leader(Client& client, NodeId node);
 
 // Returns when this process of the node is Up, or at once if there is no quorum that could say so;
 // a Failure if it ends, or is not Up in time.

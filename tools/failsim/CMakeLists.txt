@@ -15,7 +15,7 @@ add_library(failsim_cli STATIC
   explore_verbs.cc
   fault_inject_verbs.cc
   fault_verbs.cc
-  group_story.cc
+  group_history.cc
   group_verbs.cc
   guest_verbs.cc
   http_page.cc

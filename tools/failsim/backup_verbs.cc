@@ -54,7 +54,7 @@ int restore_backup(Context& context, const Arguments& arguments) {
   replace_file(directory.backup_file(), file_of(backup.value()));
   start_node(directory, description, node, context.options().time_limit, Start::kFromBackup);
   remove_file(directory.backup_file());
-  wait_until_led(context.client(), node);
+  wait_for_known_leader(context.client(), node);
   follow_members(context.client());
   wait_until_up(context.client(), node_name(node));
   if (context.json()) {

@@ -283,8 +283,8 @@ std::string status_text(const json::object& status) {
   std::vector<std::vector<std::string>> rows;
   for (const json::value& node : array_in(status, "nodes")) {
     const json::object& row = node.as_object();
-    rows.push_back(
-        {plain_in(row, "name"), told_state(row), plain_in(row, "pid"), plain_in(row, "address")});
+    rows.push_back({plain_in(row, "name"), displayed_node_state(row), plain_in(row, "pid"),
+                    plain_in(row, "address")});
   }
   text += format_table({"NODE", "STATE", "PID", "ADDRESS"}, rows, screen) + other_views(status);
   if (is_null_in(status, "vms")) return text + "\nVM states are unknown: there is no leader.\n";
@@ -297,7 +297,8 @@ std::string status_line(const json::object& status) {
   std::string line =
       "quorum " + plain_in(status, "quorum") + ", leader " + plain_in(status, "leader");
   for (const json::value& node : array_in(status, "nodes")) {
-    line += ", " + plain_in(node.as_object(), "name") + " " + told_state(node.as_object());
+    line +=
+        ", " + plain_in(node.as_object(), "name") + " " + displayed_node_state(node.as_object());
   }
   for (const json::value& vm : array_in(status, "vms")) line += ", " + vm_phrase(vm.as_object());
   return line;

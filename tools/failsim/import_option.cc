@@ -89,7 +89,7 @@ int launch_imported(Context& context, const whatif::ClusterFile& file, LaunchOpt
          "There is a cluster in " + directory.path().string() + ", and --import creates a new one.",
          "Replace it with --fresh, or choose another --name or --dir.");
   }
-  whatif::take_birth_from(file, options.birth);
+  whatif::take_creation_options_from(file, options.birth);
   launch_in_background(options, detaches ? Life::kUntilDown : Life::kUntilCallerEnds);
   try {
     Client client(directory, directory.description().value_or(ClusterDescription()),
@@ -105,7 +105,7 @@ int launch_imported(Context& context, const whatif::ClusterFile& file, LaunchOpt
   show_imported(context, file, directory);
   const std::optional<RunningProcesses> running = directory.processes();
   for (bool is_over = detaches || !running; !is_over;) {
-    is_over = wait_until_gone(running->supervisor, kAsLongAsItTakes);
+    is_over = wait_until_gone(running->supervisor, kNoTimeLimit);
   }
   return 0;
 }

@@ -17,7 +17,7 @@ namespace failsim::cli {
 namespace {
 
 constexpr const char* kRefused = "refused";
-constexpr const char* kOldestGo = "the oldest are discarded";
+constexpr const char* kOldestDiscarded = "the oldest are discarded";
 
 std::string duration(Duration time) {
   if (time % (24 * kHour) == 0)
@@ -43,11 +43,11 @@ std::vector<Limit> limits() {
       {"a duration", duration(kMaximumDuration), kRefused},
       {"streams of a migration", std::to_string(kStreamsMax), kRefused},
       {"duration of a fault", duration(fault::kMaximumLease), kRefused},
-      {"retained events", std::to_string(kEventsKept), kOldestGo},
+      {"retained events", std::to_string(kEventsKept), kOldestDiscarded},
       {"retained finished tasks", std::to_string(kTasksKept),
-       std::string(kOldestGo) + "; a migration is kept for at least " + duration(kJobsKeptFor) +
-           " after it ends"},
-      {"responses retained for retried requests", std::to_string(kRepliesKept), kOldestGo},
+       std::string(kOldestDiscarded) + "; a migration is kept for at least " +
+           duration(kJobsKeptFor) + " after it ends"},
+      {"responses retained for retried requests", std::to_string(kRepliesKept), kOldestDiscarded},
       {"connections to a node", std::to_string(http.connections), "rejected with 503"},
       {"additional WebSocket clients of a node", std::to_string(node::kMostReaders),
        "rejected with 503"},

@@ -56,7 +56,7 @@ json::array list_of_nodes(Context& context) {
     }
   }
   if (!nodes.is_array()) nodes = nodes_from_directory(context.directory(), context.description());
-  judge_nodes(context.directory(), has_quorum, nodes);
+  annotate_nodes(context.directory(), has_quorum, nodes);
   return nodes.get_array();
 }
 
@@ -66,7 +66,8 @@ int list_nodes(Context& context, const Arguments&) {
     context.output().data(nodes);
   } else {
     json::array told = nodes;
-    for (json::value& node : told) node.as_object()["state"] = told_state(node.as_object());
+    for (json::value& node : told)
+      node.as_object()["state"] = displayed_node_state(node.as_object());
     context.output().table_of(told, {"name", "state", "pid", "address", "vms"});
   }
   return 0;
@@ -122,7 +123,7 @@ int stop(Context& context, const Arguments& arguments) {
   member_in(context, name);
   if (process_of_node(context.directory(), name)) {
     if (!arguments.flag("--force")) refuse_if_needed(context.client(), name);
-    const std::string left = drain_for_stop(context.client(), name, kAsLongAsItTakes);
+    const std::string left = drain_for_stop(context.client(), name, kNoTimeLimit);
     if (!left.empty()) context.output().message(left);
   }
   return end(context, arguments, SIGTERM, "has stopped");
@@ -160,7 +161,7 @@ Start way_to_start(const Arguments& arguments) {
 std::optional<ProcessMark> start_newcomer(Context& context, const std::string& name) {
   if (context.directory().member_named(name)) return std::nullopt;
   try {
-    for (const json::object& seat : seats_in(quorum_of(context.client()))) {
+    for (const json::object& seat : quorum_members_in(quorum_of(context.client()))) {
       if (text_in(seat, "name") == name) follow_members(context.client(), name);
     }
   } catch (const Failure& failure) {
@@ -188,7 +189,7 @@ int start(Context& context, const Arguments& arguments) {
                                           context.options().time_limit, how);
   if (!arguments.flag("--no-wait") && !is_witness(member)) {
     if (how == Start::kForcingQuorum) {
-      wait_until_led(context.client(), member);
+      wait_for_known_leader(context.client(), member);
       follow_members(context.client());
     }
     wait_until_up(context.client(), name);

@@ -107,11 +107,11 @@ std::string_view value_word(EventValue value) {
 }
 
 // " (Error, 1069)"
-std::string standing_text(const EventKind& kind) {
+std::string severity_text(const EventKind& kind) {
   std::string text;
   if (kind.level != EventLevel::kInformation) text = name(kind.level);
   if (kind.id != 0) text += (text.empty() ? "" : ", ") + std::to_string(kind.id);
-  for (const event_fields::GraverEvent& graver : event_fields::kGraver) {
+  for (const event_fields::SeverityOverride& graver : event_fields::kSeverityOverrides) {
     if (graver.kind != kind.name) continue;
     text += (text.empty() ? "" : "; ") + std::string(graver.value) + ": " +
             std::string(name(graver.level)) +
@@ -124,7 +124,7 @@ std::string events_page() {
   std::string text(kEventsHead);
   for (const EventKind& kind : event_kinds()) {
     text +=
-        "- " + in_code(kind.name) + standing_text(kind) + ": " + std::string(kind.meaning) + "\n";
+        "- " + in_code(kind.name) + severity_text(kind) + ": " + std::string(kind.meaning) + "\n";
     for (const EventField& field : kind.fields()) {
       text += "  - " + in_code(field.name) + (field.is_pinned ? "\\*" : "") + " (" +
               std::string(value_word(field.value)) + "): " + std::string(field.meaning) + "\n";
@@ -194,7 +194,7 @@ std::string range_of(const PropertySpec& spec) {
 
 std::string effect_of(const PropertySpec& spec) {
   if (spec.access == Access::kReadOnly) return "read-only";
-  if (spec.is_of_birth) return "effective; set at cluster creation only";
+  if (spec.is_creation_only) return "effective; set at cluster creation only";
   if (!spec.no_meaning.empty()) return "ignored: " + std::string(spec.no_meaning);
   return spec.effect == Effect::kInForce ? "effective" : "ignored";
 }

@@ -23,7 +23,7 @@ std::string plant_of(const Arguments& arguments) {
   return plant;
 }
 
-bool listed_mistakes(const Arguments& arguments) {
+bool listed_planted_bugs(const Arguments& arguments) {
   if (arguments.text("--plant") != "list" || planted_mistakes().empty()) return false;
   for (const PlantedMistake& row : planted_mistakes()) {
     std::cout << row.name << "\n  " << row.what << "\n  breaks: " << row.rule

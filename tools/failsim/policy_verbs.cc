@@ -4,7 +4,7 @@
 #include "cluster/units.h"
 #include "tools/client/request_call.h"
 #include "tools/client/tasks.h"
-#include "tools/failsim/group_story.h"
+#include "tools/failsim/group_history.h"
 #include "tools/failsim/verb.h"
 
 namespace failsim::cli {
@@ -88,10 +88,10 @@ int explain_group(Context& context, const Arguments& arguments) {
   const std::string name = text_in(vm, "name");
   const auto settings = settings_of(
       context.client().get("/v1/properties?object=" + percent_encoded("group/" + name)));
-  const std::vector<StoryLine> story = story_of(name, all_events(context.client()));
+  const std::vector<GroupHistoryLine> story = group_history(name, all_events(context.client()));
   if (context.json()) {
     json::array lines;
-    for (const StoryLine& line : story) {
+    for (const GroupHistoryLine& line : story) {
       lines.push_back(json::object{{"time", line.time}, {"text", line.text}});
     }
     context.output().data(json::object{{"vm", name},
@@ -108,7 +108,7 @@ int explain_group(Context& context, const Arguments& arguments) {
   if (!list.empty()) context.output().line("Settings of its group: " + list + ".");
   std::vector<Row> rows;
   rows.reserve(story.size());
-  for (const StoryLine& line : story) rows.push_back({line.time, line.text});
+  for (const GroupHistoryLine& line : story) rows.push_back({line.time, line.text});
   context.output().table({"TIME", "WHAT HAPPENED"}, rows);
   return 0;
 }

@@ -17,7 +17,7 @@ int show_quorum(Context& context, const Arguments&) {
   }
   context.output().line(sum_of_votes(quorum));
   std::vector<Row> rows;
-  for (const json::object& seat : seats_in(quorum)) {
+  for (const json::object& seat : quorum_members_in(quorum)) {
     const bool is_present = flag_in(seat, "is_present");
     const bool has_more_to_lose = is_present && flag_in(quorum, "quorum");
     rows.push_back({text_in(seat, "name"), plain_in(seat, "weight"), plain_in(seat, "votes"),
@@ -48,7 +48,7 @@ std::string not_running(const std::string& member) {
 // The members that are not there, and what to do about them.
 void tell_missing(Context& context, const json::object& quorum) {
   std::string silent;
-  for (const json::object& seat : seats_in(quorum)) {
+  for (const json::object& seat : quorum_members_in(quorum)) {
     if (flag_in(seat, "is_present")) continue;
     const std::string name = text_in(seat, "name");
     if (process_of_node(context.directory(), name)) {
@@ -120,7 +120,7 @@ int explain_quorum(Context& context, const Arguments&) {
   return 0;
 }
 
-std::string told_survival(const scenario::Survived& survived) {
+std::string survival_text(const scenario::Survived& survived) {
   if (survived.times == 0) return "no";
   if (survived.times == survived.of) return "yes";
   return std::to_string(survived.times) + " of " + std::to_string(survived.of);
@@ -139,8 +139,8 @@ int show_survival(Context& context, const Arguments& arguments) {
                                 {"then_another", as_json(row.then_another)},
                                 {"two_at_once", as_json(row.two_at_once)}});
     rows.push_back({std::to_string(row.nodes) + (row.has_witness ? " and a witness" : ""),
-                    told_survival(row.one), told_survival(row.then_another),
-                    told_survival(row.two_at_once)});
+                    survival_text(row.one), survival_text(row.then_another),
+                    survival_text(row.two_at_once)});
   }
   if (context.json()) {
     context.output().data(data);

@@ -158,7 +158,7 @@ int simulate(Context& context, const Arguments& arguments) {
   if (wants_page(arguments, {"--seeds", "--timeout", "--report", "--plant", "--verbose"})) {
     return simulate_on_page(context, arguments);
   }
-  if (listed_mistakes(arguments)) return 0;
+  if (listed_planted_bugs(arguments)) return 0;
   if (arguments.given("--seed") == arguments.given("--seeds")) {
     fail_usage("`failsim simulate` needs either --seeds N or --seed S.",
                "Write it like: failsim simulate --seeds 100");

@@ -49,7 +49,7 @@ void start_anew(Client& client, NodeId member) {
              " the cluster has no quorum, so it cannot be restarted while VMs are running.",
          "Add a node or a witness, or: failsim down && failsim up --detach");
   }
-  const std::string left = drain_for_stop(client, name, kAsLongAsItTakes);
+  const std::string left = drain_for_stop(client, name, kNoTimeLimit);
   if (!left.empty()) {
     fail(Code::kInvalidState, name + " was not restarted. " + left,
          "Drain the node and upgrade again, or resume it: failsim node resume " + name);
@@ -57,7 +57,7 @@ void start_anew(Client& client, NodeId member) {
   end_node(client.directory(), name, SIGTERM);
   start_node(client.directory(), client.description(), member, client.limit());
   if (!is_witness(member)) {
-    wait_until_led(client, member);
+    wait_for_known_leader(client, member);
     wait_until_up(client, name);
   }
   wait_until_counted(client, name);
@@ -71,7 +71,7 @@ int upgrade(Context& context, const Arguments&) {
     context.output().message(node_name(member) + " is running the new version.");
     upgraded.emplace_back(node_name(member));
   }
-  if (!comes_true(client.limit(), [&] {
+  if (!poll_until_true(client.limit(), [&] {
         return cluster_setting(client, "ClusterFunctionalLevel") >= kProgramLevel;
       })) {
     fail(Code::kTimeout,

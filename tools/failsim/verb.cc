@@ -42,7 +42,7 @@ std::string help_of(const request::Argument& argument) {
   for (const std::string& choice : argument.choices())
     choices += (choices.empty() ? "" : "|") + choice;
   if (!choices.empty()) help += ": " + choices;
-  if (argument.said.processes_only()) help += " (nothing in virtual time)";
+  if (argument.said.processes_only()) help += " (no effect in simulation)";
   return help;
 }
 
@@ -224,7 +224,7 @@ Verb task_verb(const std::string& verb, const std::string& help, const std::stri
       };
     });
   };
-  const Argument no_wait = flag("--no-wait", "Print the task id and return at once");
+  const Argument no_wait = flag("--no-wait", "Print the task ID and return immediately");
   return {verb, help, arguments_of(verb, {no_wait}), "  failsim " + verb + " " + example + "\n",
           run};
 }

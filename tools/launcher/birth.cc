@@ -76,7 +76,7 @@ std::uint64_t random_id() {
   return id == 0 ? 1 : id;  // 0 means "none" everywhere
 }
 
-pb::Bootstrap bootstrap_of(const ClusterDescription& description, const BirthOptions& options,
+pb::Bootstrap bootstrap_of(const ClusterDescription& description, const CreationOptions& options,
                            const std::vector<pb::Bootstrap::Property>& properties) {
   const std::optional<std::uint32_t> seed = options.seed;
   const std::vector<std::uint64_t>& sizes = options.memory_bytes_by_node;
@@ -182,17 +182,17 @@ fs::path remote_executable() {
   return executable_called("failsim-remote");
 }
 
-void check_birth(const BirthOptions& options) {
+void check_creation(const CreationOptions& options) {
   for (const std::string& text : options.properties) parse_property(text);
   node_executable();
 }
 
-void begin_birth(const ClusterDirectory& directory) {
+void begin_creation(const ClusterDirectory& directory) {
   replace_file(marker(directory), "");
 }
 
-void check_birth(const ClusterDirectory& directory, const BirthOptions& options) {
-  check_birth(options);
+void check_creation(const ClusterDirectory& directory, const CreationOptions& options) {
+  check_creation(options);
   std::error_code error;
   if (fs::exists(marker(directory), error)) return;
   for (const fs::directory_entry& entry : fs::directory_iterator(directory.path(), error)) {
@@ -205,8 +205,9 @@ void check_birth(const ClusterDirectory& directory, const BirthOptions& options)
   }
 }
 
-ClusterDescription create_cluster(const ClusterDirectory& directory, const BirthOptions& options) {
-  check_birth(directory, options);
+ClusterDescription create_cluster(const ClusterDirectory& directory,
+                                  const CreationOptions& options) {
+  check_creation(directory, options);
   clear_unfinished(directory);
   std::vector<pb::Bootstrap::Property> properties;
   for (const std::string& text : options.properties) properties.push_back(parse_property(text));
@@ -214,7 +215,7 @@ ClusterDescription create_cluster(const ClusterDirectory& directory, const Birth
   description.place = directory.place();
   description.subnet = free_subnet(directory, description);
 
-  begin_birth(directory);
+  begin_creation(directory);
   std::string bootstrap;
   const auto status = google::protobuf::util::MessageToJsonString(
       bootstrap_of(description, options, properties), &bootstrap);

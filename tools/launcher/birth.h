@@ -13,7 +13,7 @@
 
 namespace failsim::cli {
 
-struct BirthOptions {
+struct CreationOptions {
   std::string name;
   std::uint32_t nodes = 3;
   std::uint64_t node_memory_bytes = kDefaultNodeMemory;
@@ -24,14 +24,15 @@ struct BirthOptions {
 };
 
 // Throws a Failure unless every property is known and in range. Writes nothing.
-void check_birth(const BirthOptions& options);
+void check_creation(const CreationOptions& options);
 // Also checks that the directory is missing, is empty, or contains an interrupted creation.
-void check_birth(const ClusterDirectory& directory, const BirthOptions& options);
+void check_creation(const ClusterDirectory& directory, const CreationOptions& options);
 // Marks the directory as containing a cluster that is being created, regardless of other files.
-void begin_birth(const ClusterDirectory& directory);
+void begin_creation(const ClusterDirectory& directory);
 
 // Creates the cluster in an existing directory. An interrupted creation starts over.
-ClusterDescription create_cluster(const ClusterDirectory& directory, const BirthOptions& options);
+ClusterDescription create_cluster(const ClusterDirectory& directory,
+                                  const CreationOptions& options);
 
 // Returns the settings that the cluster was created with.
 pb::Bootstrap bootstrap_in(const ClusterDirectory& directory);

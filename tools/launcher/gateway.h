@@ -12,7 +12,7 @@
 #include "node/address.h"
 #include "tools/client/directory.h"
 #include "tools/launcher/children.h"
-#include "tools/launcher/revival.h"
+#include "tools/launcher/restart_backoff.h"
 
 namespace failsim::cli {
 
@@ -25,7 +25,7 @@ bool is_on_loopback(const node::Endpoint& endpoint);
 
 class Gateway {
  public:
-  using Clock = Revival::Clock;
+  using Clock = RestartBackoff::Clock;
 
   // `children` must outlive the gateway; it reaps the gateway's process.
   Gateway(ClusterDirectory directory, node::Endpoint at, Children& children);
@@ -52,7 +52,7 @@ class Gateway {
   const ClusterDirectory directory_;
   node::Endpoint at_;
   Children& children_;
-  Revival revival_;
+  RestartBackoff revival_;
   std::optional<Clock::time_point> starting_since_;
   std::uintmax_t log_begin_ = 0;  // of what its newest process has written
   std::optional<json::object> access_;

@@ -35,7 +35,8 @@ class DirectoryLock {
  public:
   explicit DirectoryLock(const ClusterDirectory& directory) {
     make_directories(directory.path());
-    descriptor_ = ::open(directory.lock_file().c_str(), O_RDWR | O_CREAT | O_CLOEXEC | O_NOFOLLOW, 0600);
+    descriptor_ =
+        ::open(directory.lock_file().c_str(), O_RDWR | O_CREAT | O_CLOEXEC | O_NOFOLLOW, 0600);
     if (descriptor_ < 0) {
       fail_errno("Opening " + directory.lock_file().string() + " failed",
                  "Choose a writable directory.");
@@ -165,7 +166,7 @@ ClusterDescription make_or_take_up(const LaunchOptions& options) {
   std::optional<ClusterDescription> found = options.directory.description();
   if (found && options.fresh) {
     kill_leftovers(options.directory);
-    begin_birth(options.directory);
+    begin_creation(options.directory);
     remove_content(options.directory);
     found.reset();
   }
@@ -220,11 +221,11 @@ ClusterDescription prepare(const LaunchOptions& options) {
 void check(const LaunchOptions& options) {
   const std::optional<ClusterDescription> found = options.directory.description();
   if (found && options.fresh) {
-    check_birth(options.birth);
+    check_creation(options.birth);
   } else if (found) {
     refuse_contradiction(options, *found);
   } else {
-    check_birth(options.directory, options.birth);
+    check_creation(options.directory, options.birth);
   }
   if (!options.without.empty() && (!found || options.fresh)) {
     fail_usage("--without applies only to an existing cluster: a new cluster starts all its nodes.",

@@ -12,7 +12,7 @@ namespace failsim::cli {
 
 struct LaunchOptions {
   ClusterDirectory directory;
-  BirthOptions birth;  // used if the directory holds no cluster yet
+  CreationOptions birth;  // used if the directory holds no cluster yet
   // What was asked for in so many words: it has to agree with a cluster that exists.
   bool name_given = false;
   bool nodes_given = false;
@@ -20,11 +20,11 @@ struct LaunchOptions {
   bool fresh = false;  // what the directory keeps of a cluster is removed first
   // Whether the nodes are recorded from now on, and how much (0 = not at all); nothing = as before.
   std::optional<std::uint64_t> record_limit_bytes = std::nullopt;
-  bool faults = true;   // faults may be injected into it
-  bool netns = false;   // each process in a network namespace of its own; for root
+  bool faults = true;  // faults may be injected into it
+  bool netns = false;  // each process in a network namespace of its own; for root
   // Where node-1 serves its interface to other machines, too; node-2 at the next port, and so on.
   std::optional<node::Endpoint> outside = std::nullopt;
-  std::vector<std::string> without = {};  // members that are not started
+  std::vector<std::string> without = {};               // members that are not started
   std::optional<node::Endpoint> winrm = std::nullopt;  // where the gateway listens; none: nowhere
   bool strict = false;       // what remote clients ask for and is not there is refused loudly
   fs::path ready_file = {};  // there while the cluster is ready; absolute, or empty

@@ -15,7 +15,7 @@ namespace {
 
 std::set<NodeId> seated_in(const json::object& quorum) {
   std::set<NodeId> seated;
-  for (const json::object& seat : seats_in(quorum)) {
+  for (const json::object& seat : quorum_members_in(quorum)) {
     seated.insert(request::node_named(text_in(seat, "name")));
   }
   return seated;

@@ -93,7 +93,8 @@ class Resetting {
   ResetDone run() {
     const std::uint64_t faults = heal();
     // One round mends nearly everything, so the second follows without a pause.
-    if (!is_nothing_left() && !comes_true(client_.limit(), [this] { return is_nothing_left(); })) {
+    if (!is_nothing_left() &&
+        !poll_until_true(client_.limit(), [this] { return is_nothing_left(); })) {
       fail(Code::kTimeout,
            "The cluster has not finished resetting after " +
                show_duration_ms(static_cast<std::uint64_t>(client_.limit().count())) + ": " + left_,
@@ -210,7 +211,7 @@ class Resetting {
       const json::object& property = value.as_object();
       const std::string name = text_in(property, "name");
       const PropertySpec* const spec = find(kind, name);
-      if (spec == nullptr || spec->access == Access::kReadOnly || spec->is_of_birth) continue;
+      if (spec == nullptr || spec->access == Access::kReadOnly || spec->is_creation_only) continue;
       const bool was_set = kind == ObjectKind::kCluster && set_at_birth_.contains(name);
       const std::string born = was_set ? set_at_birth_.at(name) : to_text(default_value(*spec));
       const json::value& now = property.at("value");

@@ -30,7 +30,7 @@
 #include "tools/launcher/launcher_notes.h"
 #include "tools/launcher/log_follower.h"
 #include "tools/launcher/readiness_watch.h"
-#include "tools/launcher/revival.h"
+#include "tools/launcher/restart_backoff.h"
 #include "tools/launcher/shutdown.h"
 
 namespace failsim::cli {
@@ -101,7 +101,7 @@ class Supervisor {
   std::optional<Failure> failure_;
   Shutdown shutdown_;
   bool interrupted_ = false;
-  Revival volume_revival_;
+  RestartBackoff volume_revival_;
   std::map<NodeId, LogFollower> logs_;
   std::optional<LauncherNotes> notes_;     // only of a cluster that is recorded
   std::optional<ClusterNetwork> network_;  // only with --netns
@@ -413,7 +413,7 @@ void Supervisor::gateway_ended(const Child& child, int status) {
 
 void Supervisor::say_that_it_keeps_ending(const Child& child) const {
   say("the " + child.name + " keeps ending and is started again every " +
-      std::to_string(Revival::kPause.count()) + " s: " + last_line(child.log));
+      std::to_string(RestartBackoff::kPause.count()) + " s: " + last_line(child.log));
 }
 
 void Supervisor::restart_volume_when_due() {

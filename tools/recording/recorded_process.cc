@@ -3,8 +3,8 @@
 #include <functional>
 #include <utility>
 
-#include "cluster/audience.h"
 #include "cluster/effects_hash.h"
+#include "cluster/multicast.h"
 #include "cluster/state/field_hash.h"
 #include "cluster/wire/frame.h"
 #include "tools/report/answer.h"

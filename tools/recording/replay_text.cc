@@ -1,6 +1,6 @@
 #include "tools/recording/replay_text.h"
 
-#include "cluster/audience.h"
+#include "cluster/multicast.h"
 #include "cluster/proto/command.pb.h"
 
 namespace failsim::cli {

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "cluster/audience.h"
+#include "cluster/multicast.h"
 
 namespace failsim::sim {
 namespace {

@@ -4,8 +4,8 @@
 #include <bit>
 #include <cassert>
 
-#include "cluster/audience.h"
 #include "cluster/member/forced_quorum.h"
+#include "cluster/multicast.h"
 #include "cluster/property/clusprop.h"
 #include "cluster/state/functional_level.h"
 #include "tools/report/answer.h"

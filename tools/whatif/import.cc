@@ -54,7 +54,7 @@ void wait_for_last_of_each(cli::Client& client, const std::vector<std::uint64_t>
 
 }  // namespace
 
-void take_birth_from(const ClusterFile& file, cli::BirthOptions& birth) {
+void take_creation_options_from(const ClusterFile& file, cli::CreationOptions& birth) {
   birth.nodes = static_cast<std::uint32_t>(file.node_memory_bytes.size());
   birth.memory_bytes_by_node = file.node_memory_bytes;
   birth.node_memory_bytes = file.node_memory_bytes.back();  // as those that are added later

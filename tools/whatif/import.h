@@ -9,7 +9,7 @@ namespace failsim::whatif {
 
 // Copies the nodes, sizes and settings. Properties that are already set take precedence over the
 // file.
-void take_birth_from(const ClusterFile& file, cli::BirthOptions& birth);
+void take_creation_options_from(const ClusterFile& file, cli::CreationOptions& birth);
 
 // Sets up a cluster that was just created from `file`. Returns when everything runs, or throws a
 // cli::Failure.

@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "cluster/audience.h"
 #include "cluster/membership/process_start.h"
+#include "cluster/multicast.h"
 
 namespace failsim {
 

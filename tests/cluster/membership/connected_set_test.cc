@@ -12,17 +12,17 @@ namespace failsim {
 namespace {
 
 // The highest number gives way first.
-Rifts rifts_of(NodeId count, std::map<NodeId, NodeSet> unheard) {
+BrokenLinks rifts_of(NodeId count, std::map<NodeId, NodeSet> unheard) {
   std::vector<NodeId> nodes(count);
   std::iota(nodes.rbegin(), nodes.rend(), NodeId{1});
-  return Rifts(nodes, [&unheard](NodeId node) { return unheard[node]; });
+  return BrokenLinks(nodes, [&unheard](NodeId node) { return unheard[node]; });
 }
 
 bool any_set(NodeSet) {
   return true;
 }
 
-bool is_connected(const Rifts& rifts, NodeSet set) {
+bool is_connected(const BrokenLinks& rifts, NodeSet set) {
   for (NodeSet rest = set; rest != 0; rest &= rest - 1) {
     if ((rifts.apart_from(static_cast<NodeId>(std::countr_zero(rest)) + 1) & set) != 0)
       return false;
@@ -43,7 +43,7 @@ TEST(ConnectedSet, IsAsLargeAsTryingEverySetMakesIt) {
     for (NodeId node = 1; node <= count; ++node) {
       unheard[node] = random.next() & random.next() & random.next() & ~bit_of(node);
     }
-    const Rifts rifts = rifts_of(count, unheard);
+    const BrokenLinks rifts = rifts_of(count, unheard);
     const NodeSet voters = random.next() & rifts.all();
     const auto is_quorum = [voters](NodeSet set) {
       return 2 * std::popcount(set & voters) > std::popcount(voters);

@@ -2,7 +2,7 @@ failsim_test(api_test
   SOURCES
     api_test.cc
     arguments_test.cc
-    common_answers_test.cc
+    request_coalescer_test.cc
     dashboard_test.cc
     declared_request_test.cc
     encrypted_test.cc

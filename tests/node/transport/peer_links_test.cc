@@ -13,7 +13,7 @@
 #include <gtest/gtest.h>
 
 #include "cluster/wire/frame.h"
-#include "node/guard/meet.h"
+#include "node/guard/handshake.h"
 #include "node/transport/heartbeat_socket.h"
 #include "tests/node/transport/loopback_nodes.h"
 
@@ -78,8 +78,8 @@ class PeerLinksTest : public testing::Test {
     stranger.connect(to);
     bool is_introduced = !knows_secret;
     if (knows_secret) {
-      meet_as_caller(stranger, to, Secret(), Service::kPeer,
-                     [&](const auto& error) { is_introduced = !error.failed(); });
+      handshake_as_caller(stranger, to, Secret(), Service::kPeer,
+                          [&](const auto& error) { is_introduced = !error.failed(); });
     }
     wait_until([&] { return is_introduced; });
     boost::asio::write(stranger, boost::asio::buffer(bytes));

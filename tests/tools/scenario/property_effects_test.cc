@@ -405,7 +405,7 @@ TEST(PropertyEffects, SiteLatencySlowsOnlyWhatCrossesSites) {
 TEST(PropertyEffects, EveryPropertyInForceHasARow) {
   for (const PropertySpec& spec : all_properties()) {
     const bool acts = spec.effect == failsim::Effect::kInForce &&
-                      spec.access == Access::kReadWrite && !spec.is_of_birth &&
+                      spec.access == Access::kReadWrite && !spec.is_creation_only &&
                       !kElsewhere.contains(spec.name);
     const auto is_of_it = [&spec](const Row& row) {
       return row.property == spec.name && parse_object(row.object)->kind == spec.kind;

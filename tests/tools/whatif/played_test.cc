@@ -22,8 +22,8 @@ TEST(Whatif, ForetellsWhatDrawnClustersDoInVirtualTime) {
       const Case& one = cases[Random(seed).below(cases.size())];
       const Outcome outcome = look_ahead(file.state, file.names, {one}).outcomes.front();
       verdicts.insert(verdict_of(outcome));
-      EXPECT_EQ(first_surprise(places_foretold(file.state, outcome),
-                               PlayedCluster(file, seed).play(one).places),
+      EXPECT_EQ(first_misprediction(places_predicted(file.state, outcome),
+                                    SimulatedCluster(file, seed).play(one).places),
                 "")
           << "seed " << seed << ": " << title_of(one);
     }

@@ -99,7 +99,7 @@ int Host::serve() {
   return process_->exit_status();
 }
 
-bool Host::is_well() {
+bool Host::is_healthy() {
   Job job = nobodys_job();
   pass_on_output(job);
   return arrived(channel_) == "" && !process_->excess();

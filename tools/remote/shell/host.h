@@ -35,7 +35,7 @@ class Host {
   // Serves PowerShell remoting, and returns the exit status of the process.
   int serve();
   // Called between jobs. Returns true if the process is running and within its resource limits.
-  bool is_well();
+  bool is_healthy();
 
  private:
   using Clock = std::chrono::steady_clock;
@@ -53,7 +53,7 @@ class Host {
   FileDescriptor channel_;
   FileDescriptor output_;  // what its processes write past PowerShell
   FileDescriptor errors_;
-  std::unique_ptr<Confined> process_;
+  std::unique_ptr<SandboxProcess> process_;
   std::string unread_;
   Clock::time_point next_look_;
 };

@@ -77,7 +77,7 @@ void Hosts::work() {
     bool is_usable = false;
     const std::optional<Error> error = attempt([&] {
       if (job == nullptr || job->is_canceled()) {
-        is_usable = host != nullptr && host->is_well();
+        is_usable = host != nullptr && host->is_healthy();
       } else if (host != nullptr) {
         is_usable = host->run(*job);
       } else {

@@ -168,16 +168,16 @@ bool mount_disk(const fs::path& folder, const Account& account) {
 
 }  // namespace
 
-Confined::Confined(pid_t pid, FileDescriptor information)
+SandboxProcess::SandboxProcess(pid_t pid, FileDescriptor information)
     : pid_(pid), information_(std::move(information)) {}
 
-Confined::~Confined() {
+SandboxProcess::~SandboxProcess() {
   if (pid_ == 0) return;
   ::kill(pid_, SIGKILL);
   ::waitpid(pid_, nullptr, 0);
 }
 
-std::optional<std::string> Confined::excess() {
+std::optional<std::string> SandboxProcess::excess() {
   if (root_.empty()) {
     const auto told = cli::parse_object(
         cli::read_file("/proc/self/fd/" + std::to_string(information_.get())).value_or(""));
@@ -204,7 +204,7 @@ std::optional<std::string> Confined::excess() {
   return "It used more than " + show_size(kMostMemoryBytes) + " of memory.";
 }
 
-int Confined::exit_status() {
+int SandboxProcess::exit_status() {
   constexpr int kLooks = 100;
   int status = 0;
   // It may have closed the channel and live on.
@@ -250,8 +250,8 @@ Result<Sandbox> Sandbox::prepare(const cli::ClusterDirectory& directory,
   return sandbox;
 }
 
-std::unique_ptr<Confined> Sandbox::start(const Account& account, const Words& arguments,
-                                         const Descriptors& descriptors) const {
+std::unique_ptr<SandboxProcess> Sandbox::start(const Account& account, const Words& arguments,
+                                               const Descriptors& descriptors) const {
   const fs::path place = folder_ / account.user;
   Words words = command_;
   append(words,
@@ -269,7 +269,7 @@ std::unique_ptr<Confined> Sandbox::start(const Account& account, const Words& ar
     const auto [input, output, error, channel] = descriptors;
     become_sandbox(pointers.data(), {input, output, error, channel, information.get()});
   }
-  return std::make_unique<Confined>(pid, std::move(information));
+  return std::make_unique<SandboxProcess>(pid, std::move(information));
 }
 
 }  // namespace failsim::remote

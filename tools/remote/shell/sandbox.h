@@ -18,12 +18,12 @@
 namespace failsim::remote {
 
 // A running sandbox. It ends with this object, or with the thread that has started it.
-class Confined {
+class SandboxProcess {
  public:
-  Confined(pid_t pid, FileDescriptor information);
-  ~Confined();
-  Confined(const Confined&) = delete;
-  Confined& operator=(const Confined&) = delete;
+  SandboxProcess(pid_t pid, FileDescriptor information);
+  ~SandboxProcess();
+  SandboxProcess(const SandboxProcess&) = delete;
+  SandboxProcess& operator=(const SandboxProcess&) = delete;
 
   // Returns a message if the sandbox exceeds its memory or process limit.
   std::optional<std::string> excess();
@@ -47,8 +47,9 @@ class Sandbox {
                                  const std::vector<Account>& accounts);
 
   // Runs pwsh with these arguments; a Failure if it cannot.
-  std::unique_ptr<Confined> start(const Account& account, const std::vector<std::string>& arguments,
-                                  const Descriptors& descriptors) const;
+  std::unique_ptr<SandboxProcess> start(const Account& account,
+                                        const std::vector<std::string>& arguments,
+                                        const Descriptors& descriptors) const;
 
  private:
   cli::fs::path folder_;              // of the disks

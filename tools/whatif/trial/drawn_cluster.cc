@@ -12,7 +12,7 @@ std::string drawn_node(std::uint64_t index) {
   return "HV" + std::to_string(index + 1);
 }
 
-std::string drawn_rules(Random& random, const DrawnShape& shape, std::uint64_t owner) {
+std::string drawn_rules(Random& random, const RandomClusterShape& shape, std::uint64_t owner) {
   const std::string other = drawn_node(random.below(shape.nodes));
   switch (random.below(15)) {
     case 0:
@@ -35,7 +35,7 @@ std::string drawn_rules(Random& random, const DrawnShape& shape, std::uint64_t o
 
 }  // namespace
 
-std::string drawn_cluster(std::uint64_t seed, const DrawnShape& shape) {
+std::string drawn_cluster(std::uint64_t seed, const RandomClusterShape& shape) {
   Random random(seed);
   std::vector<std::uint64_t> used_gibibytes(shape.nodes);
   std::string vms;
@@ -66,12 +66,12 @@ std::string drawn_cluster(std::uint64_t seed, const DrawnShape& shape) {
   return text + "vms:\n" + vms;
 }
 
-DrawnShape small_shape(std::uint64_t seed) {
+RandomClusterShape small_shape(std::uint64_t seed) {
   Random random(~seed);
   const auto between = [&random](std::uint32_t least, std::uint32_t most) {
     return least + static_cast<std::uint32_t>(random.below(most - least + 1));
   };
-  DrawnShape shape;
+  RandomClusterShape shape;
   shape.nodes = between(2, 6);
   shape.vms = shape.nodes * between(2, 6);
   shape.percent_in_use = between(50, 95);

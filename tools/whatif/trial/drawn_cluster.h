@@ -6,7 +6,7 @@
 
 namespace failsim::whatif {
 
-struct DrawnShape {
+struct RandomClusterShape {
   std::uint32_t nodes = 3;
   std::uint32_t vms = 10;
   std::uint32_t percent_in_use = 60;  // of the memory of a node, about
@@ -16,9 +16,9 @@ struct DrawnShape {
 
 // Generates VMs of four sizes. Some are off, and a third have a priority, owner lists or
 // anti-affinity. A node is declared Down after 750 ms.
-std::string drawn_cluster(std::uint64_t seed, const DrawnShape& shape);
+std::string drawn_cluster(std::uint64_t seed, const RandomClusterShape& shape);
 
 // 2 to 6 nodes, from half empty to nearly full.
-DrawnShape small_shape(std::uint64_t seed);
+RandomClusterShape small_shape(std::uint64_t seed);
 
 }  // namespace failsim::whatif

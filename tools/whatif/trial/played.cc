@@ -40,7 +40,7 @@ Places places_in(const ClusterState& state) {
   return places;
 }
 
-Places places_foretold(const ClusterState& before, const Outcome& outcome) {
+Places places_predicted(const ClusterState& before, const Outcome& outcome) {
   if (!outcome.has_quorum && outcome.of.kind != CaseKind::kDrain) return {};
   Places places = places_in(before);
   for (const Fate& fate : outcome.fates) {
@@ -53,7 +53,7 @@ Places places_foretold(const ClusterState& before, const Outcome& outcome) {
   return places;
 }
 
-std::string first_surprise(const Places& foretold, const Places& found) {
+std::string first_misprediction(const Places& foretold, const Places& found) {
   const auto [one, other] =
       std::mismatch(foretold.begin(), foretold.end(), found.begin(), found.end());
   if (one == foretold.end() && other == found.end()) return "";
@@ -65,7 +65,7 @@ std::string first_surprise(const Places& foretold, const Places& found) {
   return group + " is " + place(found) + ", and not " + place(foretold);
 }
 
-PlayedCluster::PlayedCluster(const ClusterFile& file, std::uint64_t seed)
+SimulatedCluster::SimulatedCluster(const ClusterFile& file, std::uint64_t seed)
     : world_(world_of(file, seed)) {
   world_.start_all();
   come_to_rest(2 * kSecond);
@@ -76,7 +76,7 @@ PlayedCluster::PlayedCluster(const ClusterFile& file, std::uint64_t seed)
   come_to_rest(kSecond);
 }
 
-PlayedCluster::Played PlayedCluster::play(const Case& one) {
+SimulatedCluster::Played SimulatedCluster::play(const Case& one) {
   const Time begin = world_.now();
   const Duration lease = state().lease_length();
   if (one.kind == CaseKind::kDrain) {
@@ -97,7 +97,7 @@ PlayedCluster::Played PlayedCluster::play(const Case& one) {
   return {places_in(state()), end - begin};
 }
 
-void PlayedCluster::ask(pb::Request request) {
+void SimulatedCluster::ask(pb::Request request) {
   const auto may_ask = [this] {
     return asked_ - answered_ < kAskedAtOnce && world_.leader(sim::World::Leads::kReady) != kNoNode;
   };
@@ -111,7 +111,7 @@ void PlayedCluster::ask(pb::Request request) {
   });
 }
 
-Time PlayedCluster::come_to_rest(Duration quiet) {
+Time SimulatedCluster::come_to_rest(Duration quiet) {
   const Time limit = world_.now() + kPatience;
   Time changed_at = world_.now();
   Time busy_at = world_.now();

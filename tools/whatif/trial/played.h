@@ -16,15 +16,15 @@ namespace failsim::whatif {
 using Places = std::map<std::string, NodeId>;
 Places places_in(const ClusterState& state);
 // Returns the placement that `outcome` predicts, starting from the state `before`.
-Places places_foretold(const ClusterState& before, const Outcome& outcome);
+Places places_predicted(const ClusterState& before, const Outcome& outcome);
 // Describes the first group that is not where it was predicted to be; empty if there is none.
-std::string first_surprise(const Places& foretold, const Places& found);
+std::string first_misprediction(const Places& foretold, const Places& found);
 
 // Throws std::runtime_error if the cluster cannot be set up or does not settle.
-class PlayedCluster {
+class SimulatedCluster {
  public:
   // The file's nodes must have equal memory, and its settings must be numeric.
-  PlayedCluster(const ClusterFile& file, std::uint64_t seed);
+  SimulatedCluster(const ClusterFile& file, std::uint64_t seed);
 
   struct Played {
     Places places;  // none without a quorum

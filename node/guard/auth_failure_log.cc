@@ -1,4 +1,4 @@
-#include "node/guard/strangers.h"
+#include "node/guard/auth_failure_log.h"
 
 #include <bit>
 
@@ -6,7 +6,7 @@
 
 namespace failsim::node {
 
-void Strangers::turned_away() {
+void AuthFailureLog::turned_away() {
   const std::uint64_t count = ++count_;
   if (!std::has_single_bit(count)) return;
   log(Level::kWarning, "stranger: " + port_ + " was contacted " + std::to_string(count) +

@@ -1,5 +1,5 @@
 // The story of a group, from events as the interface gives them.
-#include "tools/failsim/group_story.h"
+#include "tools/failsim/group_history.h"
 
 #include <boost/json/parse.hpp>
 #include <gtest/gtest.h>
@@ -23,7 +23,8 @@ TEST(GroupStory, TellsOfTheVmAndOfTheNodeItIsOn) {
      "to":{"value":5,"name":"Running"}}])")
                                  .as_array();
   std::string told;
-  for (const StoryLine& line : story_of("web", events)) told += line.time + " " + line.text + "\n";
+  for (const GroupHistoryLine& line : group_history("web", events))
+    told += line.time + " " + line.text + "\n";
   EXPECT_EQ(told,
             "1 The group was created on node-1.\n"
             "4 Owner node node-1 is Down: its process is dead.\n"

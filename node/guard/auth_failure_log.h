@@ -9,10 +9,10 @@
 
 namespace failsim::node {
 
-class Strangers {
+class AuthFailureLog {
  public:
   // `port` names the service in the node log, for example "the shared volume".
-  explicit Strangers(std::string port) : port_(std::move(port)) {}
+  explicit AuthFailureLog(std::string port) : port_(std::move(port)) {}
 
   // Counts one failure. Thread-safe. Logs the 1st, 2nd, 4th, 8th failure and so on.
   void turned_away();

@@ -15,11 +15,11 @@ struct Viewpoint {
   Time now = 0;  // by its clock
 };
 
-class ShownNode final : public node::NodeService {
+class ReadOnlyNode final : public node::NodeService {
  public:
   using Live = std::optional<pb::PeerMessage::LiveReply>;
 
-  explicit ShownNode(boost::asio::io_context& io) : io_(io) {}
+  explicit ReadOnlyNode(boost::asio::io_context& io) : io_(io) {}
 
   // Updates the view from the running members. The view never moves back in time unless forget() is
   // called.

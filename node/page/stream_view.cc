@@ -1,4 +1,4 @@
-#include "node/page/picture.h"
+#include "node/page/stream_view.h"
 
 #include <boost/json/serialize.hpp>
 

@@ -1,7 +1,7 @@
 // The dashboard backend for a recording. To seek backwards, it replays the members from the start.
 #include "tools/client/errors.h"
 #include "tools/recording/retelling.h"
-#include "tools/watch/theatre.h"
+#include "tools/watch/playback_server.h"
 
 namespace failsim::watch {
 namespace {
@@ -12,9 +12,9 @@ Duration length_of(const cli::RecordedCluster& cluster) {
   return whole.now();
 }
 
-class RecordedStage final : public node::DashboardBackend, public history::Sink {
+class RecordingBackend final : public node::DashboardBackend, public history::Sink {
  public:
-  RecordedStage(const cli::RecordedCluster& cluster, const Announce& announce)
+  RecordingBackend(const cli::RecordedCluster& cluster, const Announce& announce)
       : cluster_(cluster), length_(length_of(cluster)), server_(*this, true, announce) {
     for (const Recording& recording : cluster.recordings) {
       first_start_ = std::min(first_start_, recording.started_at() - cluster.began_at + 1);
@@ -104,7 +104,7 @@ class RecordedStage final : public node::DashboardBackend, public history::Sink 
 
   const cli::RecordedCluster& cluster_;
   const Duration length_;
-  Theatre server_;
+  PlaybackServer server_;
   std::map<Time, std::uint64_t> beginnings_;
   std::map<std::uint64_t, Orders> orders_;  // by the numbers of the cluster
   std::map<std::uint64_t, Orders> faults_;  // in force, by the numbers of the facts
@@ -121,7 +121,7 @@ void watch_recording(const cli::ClusterDirectory& directory, const Announce& ann
     cli::fail(Code::kNotFound, "No node of this cluster has left a recording.",
               "Start a cluster with: failsim up --record");
   }
-  RecordedStage(cluster, announce).play();
+  RecordingBackend(cluster, announce).play();
 }
 
 }  // namespace failsim::watch

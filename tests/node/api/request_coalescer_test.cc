@@ -1,4 +1,4 @@
-#include "node/api/common_answers.h"
+#include "node/api/request_coalescer.h"
 
 #include <string>
 #include <vector>
@@ -8,7 +8,7 @@
 namespace failsim::node {
 namespace {
 
-class CommonAnswersTest : public testing::Test {
+class RequestCoalescerTest : public testing::Test {
  protected:
   void ask(const std::string& what) {
     answers_.ask(
@@ -18,10 +18,10 @@ class CommonAnswersTest : public testing::Test {
 
   std::vector<Respond> made_;  // asked to be made, to be answered by the test
   std::vector<std::string> got_;
-  CommonAnswers answers_;
+  RequestCoalescer answers_;
 };
 
-TEST_F(CommonAnswersTest, WhoAsksWhileOneIsMadeGetsTheNextTogetherWithTheOthers) {
+TEST_F(RequestCoalescerTest, WhoAsksWhileOneIsMadeGetsTheNextTogetherWithTheOthers) {
   for (int i = 0; i < 3; ++i) ask("vms");
   ASSERT_EQ(made_.size(), 1u);
   made_[0]({200, "old"});
@@ -33,7 +33,7 @@ TEST_F(CommonAnswersTest, WhoAsksWhileOneIsMadeGetsTheNextTogetherWithTheOthers)
   EXPECT_EQ(made_.size(), 3u) << "nothing is kept for those who come later";
 }
 
-TEST_F(CommonAnswersTest, DifferentAnswersDoNotWaitForEachOther) {
+TEST_F(RequestCoalescerTest, DifferentAnswersDoNotWaitForEachOther) {
   ask("vms");
   ask("tasks");
   ASSERT_EQ(made_.size(), 2u);

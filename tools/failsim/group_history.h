@@ -9,12 +9,12 @@
 
 namespace failsim::cli {
 
-struct StoryLine {
+struct GroupHistoryLine {
   std::string time;  // as the event has it
   std::string text;
 };
 
 // `events` in their order, of the whole cluster.
-std::vector<StoryLine> story_of(const std::string& vm, const json::array& events);
+std::vector<GroupHistoryLine> group_history(const std::string& vm, const json::array& events);
 
 }  // namespace failsim::cli

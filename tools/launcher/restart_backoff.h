@@ -7,7 +7,7 @@
 
 namespace failsim::cli {
 
-class Revival {
+class RestartBackoff {
  public:
   using Clock = std::chrono::steady_clock;
 

@@ -1,4 +1,4 @@
-#include "tools/failsim/group_story.h"
+#include "tools/failsim/group_history.h"
 
 #include <optional>
 
@@ -76,8 +76,8 @@ std::optional<std::string> sentence(const json::object& event) {
 
 }  // namespace
 
-std::vector<StoryLine> story_of(const std::string& vm, const json::array& events) {
-  std::vector<StoryLine> story;
+std::vector<GroupHistoryLine> group_history(const std::string& vm, const json::array& events) {
+  std::vector<GroupHistoryLine> story;
   std::string owner;
   for (const json::value& value : events) {
     const json::object& event = value.as_object();

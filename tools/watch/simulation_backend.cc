@@ -5,8 +5,8 @@
 #include "tools/scenario/requests.h"
 #include "tools/scenario/yaml.h"
 #include "tools/sim/transfer.h"
-#include "tools/watch/theatre.h"
-#include "tools/watch/virtual_hands.h"
+#include "tools/watch/playback_server.h"
+#include "tools/watch/simulation_commands.h"
 
 namespace failsim::watch {
 namespace {
@@ -34,9 +34,9 @@ node::LiveByVm transfers_in(sim::World& world, const ClusterState& state) {
   return live;
 }
 
-class VirtualStage final : public node::DashboardBackend, public scenario::Spectator {
+class SimulationBackend final : public node::DashboardBackend, public scenario::Spectator {
  public:
-  VirtualStage(const scenario::Scenario& script, bool may_act, const Announce& announce)
+  SimulationBackend(const scenario::Scenario& script, bool may_act, const Announce& announce)
       : script_(script), may_act_(may_act), server_(*this, false, announce) {}
 
   scenario::Verdict play(scenario::VirtualRunOptions options) {
@@ -84,7 +84,7 @@ class VirtualStage final : public node::DashboardBackend, public scenario::Spect
       if (!world_->is_running(id) || world_->is_stopped(id)) continue;
       running.push_back({&world_->member(id), world_->machine(id).clock.local(world_->now())});
     }
-    ShownNode& shown = server_.node();
+    ReadOnlyNode& shown = server_.node();
     shown.look(running);
     shown.show_transfers(transfers_in(*world_, shown.state()));
     due_ = server_.serve(world_->now());
@@ -126,10 +126,10 @@ class VirtualStage final : public node::DashboardBackend, public scenario::Spect
 
   const scenario::Scenario& script_;
   const bool may_act_;
-  Theatre server_;
+  PlaybackServer server_;
   sim::World* world_ = nullptr;
   sim::Injector* faults_ = nullptr;
-  std::optional<VirtualHands> commands_;
+  std::optional<SimulationCommands> commands_;
   Time ready_at_ = 0;
   Time due_ = 0;
   std::string verdict_;
@@ -150,7 +150,7 @@ void play_virtual(std::uint32_t nodes, const Announce& announce) {
     vm.config = scenario::request_of(create, nodes, nullptr).value().create_vm().config();
   }
   quiet.steps.emplace_back().effect = scenario::Pause{kMaximumDuration};
-  VirtualStage(quiet, true, announce).play({});
+  SimulationBackend(quiet, true, announce).play({});
 }
 
 scenario::Verdict watch_virtual(const scenario::Scenario& scenario,
@@ -160,7 +160,7 @@ scenario::Verdict watch_virtual(const scenario::Scenario& scenario,
               "The dashboard shows " + std::to_string(kLastNode) + " nodes at most.",
               "Run this scenario without --ui.");
   }
-  return VirtualStage(scenario, false, announce).play(options);
+  return SimulationBackend(scenario, false, announce).play(options);
 }
 
 }  // namespace failsim::watch

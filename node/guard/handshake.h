@@ -30,13 +30,13 @@ inline std::string text_of(const boost::asio::ip::tcp::endpoint& endpoint) {
 }
 
 // Runs the server side, on an accepted socket.
-void meet_as_callee(boost::asio::ip::tcp::socket& socket, const Secret& secret, Service service,
-                    HandshakeHandler done);
+void handshake_as_callee(boost::asio::ip::tcp::socket& socket, const Secret& secret,
+                         Service service, HandshakeHandler done);
 
 // Runs the client side, on a stream that has just connected to `to`.
 template <typename Stream>
-void meet_as_caller(Stream& stream, const boost::asio::ip::tcp::endpoint& to, const Secret& secret,
-                    Service service, HandshakeHandler done) {
+void handshake_as_caller(Stream& stream, const boost::asio::ip::tcp::endpoint& to,
+                         const Secret& secret, Service service, HandshakeHandler done) {
   struct Handshake {
     Caller caller;
     HandshakeHandler done;

@@ -8,15 +8,15 @@
 #include <boost/asio/signal_set.hpp>
 
 #include "node/page/dashboard.h"
-#include "tools/watch/shown_node.h"
+#include "tools/watch/read_only_node.h"
 #include "tools/watch/watch.h"
 
 namespace failsim::watch {
 
-class Theatre {
+class PlaybackServer {
  public:
   // `may_seek` is true if the run can jump to any point in time.
-  Theatre(node::DashboardBackend& backend, bool may_seek, const Announce& announce);
+  PlaybackServer(node::DashboardBackend& backend, bool may_seek, const Announce& announce);
 
   // Serves pending requests, and waits briefly for more if the run, now at `reached`, has nothing
   // to do. Returns the time that the run should advance to. Time does not advance until the
@@ -33,7 +33,7 @@ class Theatre {
   // The row "stage" of the stream.
   boost::json::object describe(const char* world, bool may_act, Time at,
                                const std::string& note) const;
-  ShownNode& node() { return node_; }
+  ReadOnlyNode& node() { return node_; }
   node::Feed& feed() { return dashboard_.feed(); }
   node::Commands& commands() { return commands_; }
 
@@ -52,7 +52,7 @@ class Theatre {
   boost::asio::io_context io_{1};
   boost::asio::signal_set signals_{io_, SIGINT, SIGTERM, SIGHUP};
   const Temporary directory_;
-  ShownNode node_{io_};
+  ReadOnlyNode node_{io_};
   node::Api api_{node_};
   node::Dashboard dashboard_;
   node::Commands commands_;

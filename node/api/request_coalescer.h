@@ -14,7 +14,7 @@
 
 namespace failsim::node {
 
-class CommonAnswers {
+class RequestCoalescer {
  public:
   // Computes the response and passes it on exactly once, either immediately or later.
   using Make = std::function<void(Respond)>;

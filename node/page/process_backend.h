@@ -7,13 +7,13 @@
 #include <boost/json/value.hpp>
 
 #include "node/api/service.h"
-#include "node/page/stage.h"
+#include "node/page/backend.h"
 
 namespace failsim::node {
 
-class LiveStage final : public DashboardBackend {
+class ProcessBackend final : public DashboardBackend {
  public:
-  LiveStage(NodeService& node, std::string node_directory);
+  ProcessBackend(NodeService& node, std::string node_directory);
 
   std::int64_t wall_time_ns() const override;
   boost::json::object describe() const override;

@@ -1,4 +1,4 @@
-#include "node/page/live_stage.h"
+#include "node/page/process_backend.h"
 
 #include <algorithm>
 #include <cstdlib>
@@ -8,7 +8,7 @@
 #include <boost/json/parse.hpp>
 #include <unistd.h>
 
-#include "node/page/picture.h"
+#include "node/page/stream_view.h"
 #include "node/runtime/log.h"
 #include "storage/posix_file.h"
 
@@ -48,17 +48,17 @@ std::string remarks_in(const std::string& messages) {
 
 }  // namespace
 
-LiveStage::LiveStage(NodeService& node, std::string node_directory)
+ProcessBackend::ProcessBackend(NodeService& node, std::string node_directory)
     : node_(node),
       node_directory_(std::move(node_directory)),
       commands_({command_line_program(), directory_above(node_directory_), network_of_launcher(),
                  std::bind_front(&NodeService::call_after, &node)}) {}
 
-std::int64_t LiveStage::wall_time_ns() const {
+std::int64_t ProcessBackend::wall_time_ns() const {
   return std::chrono::nanoseconds(std::chrono::system_clock::now().time_since_epoch()).count();
 }
 
-boost::json::object LiveStage::describe() const {
+boost::json::object ProcessBackend::describe() const {
   return {{"world", "processes"},
           {"may_ask", true},
           {"may_break", node_.fault_desk() != nullptr},
@@ -66,7 +66,7 @@ boost::json::object LiveStage::describe() const {
 }
 
 // Events tell of faults only once a quorum has heard of them, so their performers are asked.
-boost::json::value LiveStage::faults() {
+boost::json::value ProcessBackend::faults() {
   if (node_.fault_desk() == nullptr) return boost::json::array();
   const auto now = Clock::now();
   if (now - std::exchange(asked_at_, now) > kListFaultsEvery) faults_ = nullptr;
@@ -79,14 +79,14 @@ boost::json::value LiveStage::faults() {
   return faults_;
 }
 
-bool LiveStage::has_news_of_faults() {
+bool ProcessBackend::has_news_of_faults() {
   const auto& events = node_.state().events();
   const std::uint64_t seen = std::exchange(seen_event_, last_event_of(node_.state()));
   return std::any_of(events.upper_bound(seen), events.end(),
                      [](const auto& row) { return row.second->kind().starts_with("fault-"); });
 }
 
-void LiveStage::list_faults() {
+void ProcessBackend::list_faults() {
   is_listing_ = true;
   listed_at_ = Clock::now();
   commands_.run({"fault", "list", "--output", "json"}, [this](const Printed& printed) {
@@ -97,14 +97,14 @@ void LiveStage::list_faults() {
   });
 }
 
-void LiveStage::run(const Words& words, Commands::Done done) {
+void ProcessBackend::run(const Words& words, Commands::Done done) {
   commands_.run(words, [this, done = std::move(done)](const Printed& printed) {
     listed_at_ = {};
     done(printed);
   });
 }
 
-void LiveStage::write_scenario(std::function<void(Result<std::string>)> done) {
+void ProcessBackend::write_scenario(std::function<void(Result<std::string>)> done) {
   std::string folder = node_directory_ + "/scenario-XXXXXX";
   if (::mkdtemp(folder.data()) == nullptr) return done(system_error("create", folder));
   commands_.run({"scenario", "record", folder + "/saved"}, [folder, done](const Printed& printed) {

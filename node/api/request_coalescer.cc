@@ -1,16 +1,16 @@
-#include "node/api/common_answers.h"
+#include "node/api/request_coalescer.h"
 
 #include <utility>
 
 namespace failsim::node {
 
-void CommonAnswers::ask(const std::string& what, const Make& make, Respond respond) {
+void RequestCoalescer::ask(const std::string& what, const Make& make, Respond respond) {
   Line& line = lines_[what];
   line.next.push_back(std::move(respond));
   if (!line.is_made) make_next(what, make);
 }
 
-void CommonAnswers::make_next(const std::string& what, const Make& make) {
+void RequestCoalescer::make_next(const std::string& what, const Make& make) {
   Line& line = lines_[what];
   line.is_made = true;
   make([this, what, make, askers = std::exchange(line.next, {})](const HttpResponse& answer) {

@@ -1,4 +1,4 @@
-#include "tools/watch/virtual_hands.h"
+#include "tools/watch/simulation_commands.h"
 
 #include <limits>
 #include <span>
@@ -21,7 +21,7 @@ std::string label_of(sim::FaultId id) {
 
 }  // namespace
 
-void VirtualHands::run(node::Words words, Time at, const node::Commands::Done& done) {
+void SimulationCommands::run(node::Words words, Time at, const node::Commands::Done& done) {
   if (words[0] == "fault") {
     const std::string rest = line_of(std::span(words).subspan(2));
     auto effect = words[1] == "inject" ? inject(rest) : heal(rest);
@@ -40,7 +40,7 @@ void VirtualHands::run(node::Words words, Time at, const node::Commands::Done& d
   });
 }
 
-Result<scenario::Effect> VirtualHands::inject(const std::string& line) {
+Result<scenario::Effect> SimulationCommands::inject(const std::string& line) {
   const auto order = fault::parse_order(line);
   if (!order) return order.error();
   const auto id = faults_.inject(order.value());
@@ -48,7 +48,7 @@ Result<scenario::Effect> VirtualHands::inject(const std::string& line) {
   return scenario::Effect(scenario::Inject{order.value(), label_of(id.value())});
 }
 
-Result<scenario::Effect> VirtualHands::heal(const std::string& which) {
+Result<scenario::Effect> SimulationCommands::heal(const std::string& which) {
   if (which == "--all") {
     faults_.heal_all();
     return scenario::Effect(scenario::Heal{});
@@ -60,7 +60,7 @@ Result<scenario::Effect> VirtualHands::heal(const std::string& which) {
 }
 
 // An answer may come after a later step; the times of steps never fall.
-void VirtualHands::keep(scenario::Effect effect, Time at) {
+void SimulationCommands::keep(scenario::Effect effect, Time at) {
   const Time before = steps_.empty() ? 0 : steps_.back().at.value_or(0);
   scenario::Step& step = steps_.emplace_back();
   step.at = std::max(before, at / kMillisecond * kMillisecond);

@@ -12,7 +12,7 @@
 
 namespace failsim::node {
 
-class FirstBeats {
+class InitialHeartbeats {
  public:
   using ByNetwork = std::map<std::uint32_t, pb::PeerMessage>;
 

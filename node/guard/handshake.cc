@@ -1,4 +1,4 @@
-#include "node/guard/meet.h"
+#include "node/guard/handshake.h"
 
 namespace failsim::node {
 namespace {
@@ -31,8 +31,8 @@ void read_proof(const std::shared_ptr<Handshake>& handshake) {
 
 }  // namespace
 
-void meet_as_callee(tcp::socket& socket, const Secret& secret, Service service,
-                    HandshakeHandler done) {
+void handshake_as_callee(tcp::socket& socket, const Secret& secret, Service service,
+                         HandshakeHandler done) {
   error_code gone;
   const tcp::endpoint here = socket.local_endpoint(gone);
   if (gone) return done(gone);

@@ -1,4 +1,4 @@
-#include "tools/watch/theatre.h"
+#include "tools/watch/playback_server.h"
 
 #include <cstdlib>
 #include <iostream>
@@ -25,27 +25,28 @@ cli::fs::path new_directory() {
 
 }  // namespace
 
-Theatre::Temporary::Temporary() : ClusterDirectory(new_directory()) {}
+PlaybackServer::Temporary::Temporary() : ClusterDirectory(new_directory()) {}
 
-Theatre::Temporary::~Temporary() {
+PlaybackServer::Temporary::~Temporary() {
   std::error_code failure;
   cli::fs::remove_all(path(), failure);
   if (failure)
     std::cerr << "failsim: " << path() << " could not be removed: " << failure.message() << '\n';
 }
 
-Theatre::Theatre(node::DashboardBackend& backend, bool may_seek, const Announce& announce)
+PlaybackServer::PlaybackServer(node::DashboardBackend& backend, bool may_seek,
+                               const Announce& announce)
     : may_seek_(may_seek),
       dashboard_(api_, node_, backend, directory_.secret()),
       commands_({cli::fs::read_symlink("/proc/self/exe"), directory_.path(), "",
-                 std::bind_front(&ShownNode::call_after, &node_)}) {
-  api_.delegate("setPlayback", std::bind_front(&Theatre::set_playback, this));
+                 std::bind_front(&ReadOnlyNode::call_after, &node_)}) {
+  api_.delegate("setPlayback", std::bind_front(&PlaybackServer::set_playback, this));
   signals_.async_wait([this](const auto&, int) { is_closed_ = true; });
   announce(node::link_to(listen(), cli::kApiPort, dashboard_.own_ticket()), directory_.path());
 }
 
 // Returns the address.
-std::string Theatre::listen() {
+std::string PlaybackServer::listen() {
   cli::ClusterDescription description{"shown", "", 1};
   description.subnet = cli::free_subnet(directory_, description);
   directory_.write_description(description);
@@ -65,7 +66,7 @@ std::string Theatre::listen() {
   return config.address;
 }
 
-Time Theatre::serve(Time reached) {
+Time PlaybackServer::serve(Time reached) {
   api_.state_changed();
   io_.poll();
   if (reached >= due_) io_.run_until(served_at_ + kFrame);
@@ -78,12 +79,12 @@ Time Theatre::serve(Time reached) {
   return due_;
 }
 
-bool Theatre::is_overdue() const {
+bool PlaybackServer::is_overdue() const {
   return Clock::now() > served_at_ + 3 * kFrame;
 }
 
-boost::json::object Theatre::describe(const char* world, bool may_act, Time at,
-                                      const std::string& note) const {
+boost::json::object PlaybackServer::describe(const char* world, bool may_act, Time at,
+                                             const std::string& note) const {
   return {{"world", world},
           {"may_ask", may_act},
           {"may_break", may_act},
@@ -92,7 +93,7 @@ boost::json::object Theatre::describe(const char* world, bool may_act, Time at,
           {"at_ms", at / kMillisecond}};
 }
 
-void Theatre::set_playback(const node::HttpRequest& request, const node::Respond& respond) {
+void PlaybackServer::set_playback(const node::HttpRequest& request, const node::Respond& respond) {
   auto arguments = node::Arguments::of_body(request.body);
   const auto speed_percent = arguments.number("speed_percent", speed_percent_, kFastestPercent);
   const auto at_ms = arguments.number("at_ms", 0, kMaximumDuration / kMillisecond);

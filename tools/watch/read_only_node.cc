@@ -1,4 +1,4 @@
-#include "tools/watch/shown_node.h"
+#include "tools/watch/read_only_node.h"
 
 #include <boost/asio/steady_timer.hpp>
 #include <unistd.h>
@@ -7,7 +7,7 @@
 
 namespace failsim::watch {
 
-void ShownNode::look(const std::vector<Viewpoint>& running) {
+void ReadOnlyNode::look(const std::vector<Viewpoint>& running) {
   const auto rank = [](const Viewpoint& one) {
     const Member& member = *one.member;
     return std::pair(member.leader() == member.self() && member.has_quorum(one.now),
@@ -28,11 +28,11 @@ void ShownNode::look(const std::vector<Viewpoint>& running) {
   state_ = std::make_shared<ClusterState>(best->member->state());
 }
 
-std::uint64_t ShownNode::process_id() const {
+std::uint64_t ReadOnlyNode::process_id() const {
   return static_cast<std::uint64_t>(::getpid());
 }
 
-void ShownNode::ask(pb::Request, std::function<void(pb::Reply)> answer) {
+void ReadOnlyNode::ask(pb::Request, std::function<void(pb::Reply)> answer) {
   pb::Reply reply;
   reply.set_code(static_cast<std::uint32_t>(Code::kInvalidState));
   reply.set_message("A simulated or recorded cluster does not accept this request.");
@@ -40,11 +40,11 @@ void ShownNode::ask(pb::Request, std::function<void(pb::Reply)> answer) {
   call_after(0, [reply, answer = std::move(answer)] { answer(reply); });
 }
 
-void ShownNode::read(std::function<void(Code)> answer) {
+void ReadOnlyNode::read(std::function<void(Code)> answer) {
   call_after(0, [answer = std::move(answer)] { answer(Code::kOk); });
 }
 
-void ShownNode::call_after(Duration delay, std::function<void()> call) {
+void ReadOnlyNode::call_after(Duration delay, std::function<void()> call) {
   auto timer = std::make_shared<boost::asio::steady_timer>(io_, std::chrono::nanoseconds(delay));
   timer->async_wait([timer, call = std::move(call)](const auto&) { call(); });
 }

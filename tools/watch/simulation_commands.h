@@ -8,9 +8,9 @@
 
 namespace failsim::watch {
 
-class VirtualHands {
+class SimulationCommands {
  public:
-  VirtualHands(sim::Injector& faults, scenario::VirtualActions& actions)
+  SimulationCommands(sim::Injector& faults, scenario::VirtualActions& actions)
       : faults_(faults), actions_(actions) {}
 
   // `at`: the time since the cluster was ready.

@@ -7,7 +7,7 @@
 #include <string>
 
 #include "node/api/service.h"
-#include "node/page/stage.h"
+#include "node/page/backend.h"
 
 namespace failsim::node {
 
