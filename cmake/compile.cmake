@@ -9,14 +9,13 @@
 # The preset `dev` does without 2 and 3: it rebuilds one changed file fastest, and it shows a missing include.
 option(FAILSIM_JOIN_SOURCES "Compile the sources of each folder as one unit, with precompiled headers" ON)
 set(FAILSIM_HOT_FLAGS "" CACHE STRING "Compiler flags for the libraries whose speed matters, for example -O2")
-separate_arguments(hot_flags UNIX_COMMAND "${FAILSIM_HOT_FLAGS}")
 
 set(standard_headers
   <algorithm> <array> <chrono> <condition_variable> <deque> <filesystem> <fstream> <functional> <iostream>
   <map> <memory> <mutex> <optional> <set> <span> <sstream> <thread> <variant> <vector>)
 set(core_headers
   cluster/effects.h cluster/fault/order.h cluster/invariants.h cluster/member.h cluster/random.h
-  cluster/state/change.h cluster/units.h)
+  cluster/units.h)
 set(json_headers <boost/json/parse.hpp> <boost/json/serialize.hpp> <boost/json/value.hpp>)
 set(simulation_headers tools/scenario/outcome.h tools/scenario/scenario.h tools/sim/world.h)
 set(client_headers tools/client/client.h tools/client/errors.h tools/client/output.h)
@@ -53,7 +52,7 @@ function(failsim_targets_below folder result)
 endfunction()
 
 function(failsim_optimise library)
-  target_compile_options(${library} PRIVATE ${hot_flags})
+  target_compile_options(${library} PRIVATE "SHELL:${FAILSIM_HOT_FLAGS}")
   # The linker keeps the first copy that it sees of an inline function or template. Optimised libraries come
   # first, so that they never call a copy that was compiled without optimisation.
   target_link_options(${library} INTERFACE
@@ -75,7 +74,7 @@ endfunction()
 
 # Called once, after all targets exist.
 function(failsim_configure_compilation)
-  if(hot_flags)
+  if(FAILSIM_HOT_FLAGS)
     foreach(library ${FAILSIM_HOT_LIBRARIES})
       failsim_optimise(${library})
     endforeach()
@@ -86,14 +85,12 @@ function(failsim_configure_compilation)
   # GCC takes what a joined file includes for headers, and warns of anonymous namespaces in them.
   target_compile_options(project_options INTERFACE $<$<CXX_COMPILER_ID:GNU>:-Wno-subobject-linkage>)
 
-  set(common ${standard_headers} ${core_headers})
-  failsim_precompile(core_pch ${common})
-  failsim_precompile(node_pch ${common} ${json_headers} ${asio_headers})
-  failsim_precompile(tools_pch ${common} ${json_headers} ${client_headers} ${simulation_headers})
-  target_compile_options(core_pch PRIVATE ${hot_flags})
-  target_compile_options(node_pch PRIVATE ${hot_flags})
+  set(common ${standard_headers} ${core_headers} ${json_headers})
+  failsim_precompile(hot_pch ${common} ${asio_headers})
+  target_compile_options(hot_pch PRIVATE "SHELL:${FAILSIM_HOT_FLAGS}")
+  failsim_precompile(cold_pch ${common} ${client_headers} ${simulation_headers})
   if(TARGET GTest::gtest)
-    failsim_precompile(tests_pch ${common} ${json_headers} <gtest/gtest.h>)
+    failsim_precompile(tests_pch ${common} <gtest/gtest.h>)
     target_link_libraries(tests_pch PRIVATE GTest::gtest)
   endif()
 
@@ -104,16 +101,12 @@ function(failsim_configure_compilation)
       failsim_join_sources(${target})
     endif()
     get_target_property(libraries ${target} LINK_LIBRARIES)
-    if(target STREQUAL "asio")
-      continue()
-    elseif("GTest::gtest" IN_LIST libraries)
+    if("GTest::gtest" IN_LIST libraries)
       set(headers tests_pch)
-    elseif(NOT target IN_LIST FAILSIM_HOT_LIBRARIES)
-      set(headers tools_pch)
-    elseif("asio" IN_LIST libraries)
-      set(headers node_pch)
+    elseif(target IN_LIST FAILSIM_HOT_LIBRARIES)
+      set(headers hot_pch)
     else()
-      set(headers core_pch)
+      set(headers cold_pch)
     endif()
     target_precompile_headers(${target} REUSE_FROM ${headers})
   endforeach()

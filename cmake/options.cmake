@@ -21,7 +21,7 @@ add_library(project_options INTERFACE)
 target_include_directories(project_options INTERFACE ${PROJECT_SOURCE_DIR})
 target_include_directories(project_options SYSTEM INTERFACE ${PROJECT_BINARY_DIR}/generated)
 target_compile_definitions(project_options INTERFACE FAILSIM_VERSION="${PROJECT_VERSION}"
-  BOOST_ASIO_SEPARATE_COMPILATION BOOST_BEAST_SEPARATE_COMPILATION)  # see node/asio.cc
+  BOOST_ASIO_SEPARATE_COMPILATION)  # see node/asio.cc
 target_compile_options(project_options INTERFACE
   -Wall -Wextra -Wpedantic -Wshadow -Wconversion -Wsign-conversion
   -Wnon-virtual-dtor -Woverloaded-virtual -Wold-style-cast -Wimplicit-fallthrough)

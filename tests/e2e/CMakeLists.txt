@@ -1,6 +1,5 @@
-# Real processes. Each test has a cluster of its own, one at a time: a node that gets no processor for
-# 750 ms is Down, and rightly so. They wait more than they compute, so other tests run beside them, and
-# they begin first.
+# Real processes. Each test has a cluster of its own, on a loopback subnet of its own, so they run side by side.
+# They wait more than they compute, so they begin first.
 add_executable(e2e_test
   ../tools/program.cc
   bad_input_test.cc
@@ -39,6 +38,6 @@ if(TARGET failsim-node)
   add_dependencies(e2e_test failsim-node)
 endif()
 gtest_discover_tests(e2e_test DISCOVERY_TIMEOUT 60
-  PROPERTIES LABELS e2e RESOURCE_LOCK cluster COST 200 TIMEOUT 180)
+  PROPERTIES LABELS e2e COST 200 TIMEOUT 180)
 
 add_subdirectory(dashboard)

@@ -5,7 +5,7 @@
 namespace failsim::test {
 namespace {
 
-class Failpoints : public ClusterTest {
+class Failpoints : public QuickDetectionTest {
  protected:
   // The VM goes from a follower to another one, so that each side is a node of its own.
   void SetUp() override {

@@ -6,6 +6,8 @@ namespace {
 
 class Failures : public RunningCluster {
  protected:
+  Failures() { missed_heartbeats_ = 3; }
+
   void create(const std::string& name, const std::string& owner) {
     object("vm create " + name + " --memory 32MiB --working-set 8MiB --owner " + owner +
            " --start");

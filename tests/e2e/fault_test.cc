@@ -10,7 +10,7 @@
 namespace failsim::test {
 namespace {
 
-class Faults : public ClusterTest {
+class Faults : public QuickDetectionTest {
  protected:
   void SetUp() override {
     ClusterTest::SetUp();

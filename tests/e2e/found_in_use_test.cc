@@ -6,7 +6,7 @@
 namespace failsim::test {
 namespace {
 
-using FoundInUse = ClusterTest;
+using FoundInUse = QuickDetectionTest;
 
 // One node's view is not the cluster's.
 TEST_F(FoundInUse, WhileANodeIsCutOffStatusShowsWhatTheMajoritySees) {

@@ -8,7 +8,7 @@ namespace {
 
 constexpr const char* kNodes[] = {"node-1", "node-2", "node-3"};
 
-class Leftovers : public ClusterTest {
+class Leftovers : public QuickDetectionTest {
  protected:
   void SetUp() override {
     ClusterTest::SetUp();

@@ -7,7 +7,7 @@
 namespace failsim::test {
 namespace {
 
-class Membership : public ClusterTest {
+class Membership : public QuickDetectionTest {
  protected:
   // As until(), also without a quorum: there are no events to wait for then.
   static bool poll_until_true(const std::function<bool()>& holds) {

@@ -26,7 +26,7 @@ std::set<std::string> namespaces() {
   return found;
 }
 
-class Namespaces : public ClusterTest {
+class Namespaces : public QuickDetectionTest {
  protected:
   void SetUp() override {
     ClusterTest::SetUp();

@@ -4,7 +4,7 @@
 namespace failsim::test {
 namespace {
 
-class PostCopy : public ClusterTest {
+class PostCopy : public QuickDetectionTest {
  protected:
   void SetUp() override {
     ClusterTest::SetUp();

@@ -6,7 +6,7 @@
 namespace failsim::test {
 namespace {
 
-class Prometheus : public ClusterTest {
+class Prometheus : public QuickDetectionTest {
  protected:
   static std::string shipped(const std::string& name) {
     return cli::read_file(cli::fs::path(FAILSIM_SOURCE_DIR) / name).value();

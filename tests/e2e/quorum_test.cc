@@ -4,7 +4,7 @@
 namespace failsim::test {
 namespace {
 
-class Quorum : public ClusterTest {};
+class Quorum : public QuickDetectionTest {};
 
 TEST_F(Quorum, OfTwoNodesNoneMayFail) {
   up("-n 2");

@@ -7,7 +7,7 @@
 namespace failsim::test {
 namespace {
 
-class Recorded : public ClusterTest {
+class Recorded : public QuickDetectionTest {
  protected:
   std::vector<std::string> recordings() const {
     std::vector<std::string> names;

@@ -96,7 +96,7 @@ void ClusterTest::expect_refused(const std::string& words, int exit, Code code) 
 
 void ClusterTest::up(const std::string& words) {
   const Outcome outcome =
-      run("up --detach --set SameSubnetDelay=250 --set SameSubnetThreshold=3 " + words);
+      run("up --detach --set SameSubnetDelay=250 --set SameSubnetThreshold=" + std::to_string(missed_heartbeats_) + " " + words);
   ASSERT_EQ(outcome.exit, 0) << outcome.err;
 }
 

@@ -49,7 +49,7 @@ class ClusterTest : public testing::Test {
   // Expects the verb to be refused with this exit status and Win32 code, in one sentence.
   void expect_refused(const std::string& words, int exit, Code code);
 
-  // `up` with three nodes that are Down after 750 ms of silence, and these words.
+  // `up` with three nodes, a heartbeat every 250 ms, and these words.
   void up(const std::string& words = "");
 
   cli::Client& client();
@@ -84,11 +84,20 @@ class ClusterTest : public testing::Test {
   const TemporaryDirectory temporary_;
   const cli::fs::path base_{temporary_.path()};
   cli::fs::path directory_;
+  // How many missed heartbeats make a node Down. Ten seconds are far more than a busy machine
+  // delays a process, so the load of other tests does not change what happens in this one.
+  int missed_heartbeats_ = 40;
 
  private:
   void print_logs() const;
 
   std::optional<cli::Client> client_;
+};
+
+// A test that waits for the cluster to notice an unreachable node, which then takes 750 ms.
+class QuickDetectionTest : public ClusterTest {
+ protected:
+  QuickDetectionTest() { missed_heartbeats_ = 3; }
 };
 
 // A test with a running cluster.

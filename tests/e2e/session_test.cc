@@ -5,7 +5,7 @@
 namespace failsim::test {
 namespace {
 
-class SessionTest : public ClusterTest {
+class SessionTest : public QuickDetectionTest {
  protected:
   std::string folder() const { return (base_ / "recorded").string(); }
   json::object record() { return object("scenario record " + folder()); }

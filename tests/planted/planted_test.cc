@@ -1,7 +1,12 @@
-// Chaos finds every mistake that can be planted, from seeds nobody has chosen for it.
+// The search finds every planted bug within its first seeds.
+//
+// seeds.txt remembers the seed that found each bug last time, and the test begins there. When the
+// core has changed, that seed may find nothing; the test then tries all the others, which is only
+// slower. tests/planted/renew-seeds makes it fast again.
 
 #include <csignal>
 #include <cstdlib>
+#include <fstream>
 #include <string>
 
 #include <gtest/gtest.h>
@@ -14,9 +19,19 @@ namespace {
 
 constexpr std::uint64_t kSeedsAtMost = 3'000;
 
+std::uint64_t remembered_seed(std::string_view mistake) {
+  std::ifstream file(FAILSIM_SOURCE_DIR "/tests/planted/seeds.txt");
+  std::string name;
+  for (std::uint64_t seed = 0; file >> name >> seed;) {
+    if (name == mistake) return seed;
+  }
+  return 1;
+}
+
 bool is_found(std::string_view mistake) {
-  for (std::uint64_t seed = 1; seed <= kSeedsAtMost; ++seed) {
-    scenario::Scenario drawn = draw(seed);
+  const std::uint64_t first = remembered_seed(mistake);
+  for (std::uint64_t tried = 0; tried < kSeedsAtMost; ++tried) {
+    scenario::Scenario drawn = draw(1 + (first - 1 + tried) % kSeedsAtMost);
     drawn.plant = mistake;
     if (!run_drawn(drawn).violations.empty()) return true;
   }

@@ -16,6 +16,10 @@ install_powershell() {
   fi
   pwsh=$folder/powershell/$version/pwsh
   pester=$folder/pester/$pester_version/tools/Pester.psd1
-  [[ -x $pwsh ]] || dotnet tool install PowerShell --version "$version" --tool-path "${pwsh%/*}" || exit
-  [[ -f $pester ]] || dotnet package download "Pester@$pester_version" --output "$folder" --verbosity minimal || exit
+  mkdir -p "$folder"
+  (
+    flock 9  # tests run side by side
+    [[ -x $pwsh ]] || dotnet tool install PowerShell --version "$version" --tool-path "${pwsh%/*}" 9>&- || exit
+    [[ -f $pester ]] || dotnet package download "Pester@$pester_version" --output "$folder" --verbosity minimal 9>&-
+  ) 9>"$folder/lock" || exit
 }

@@ -20,6 +20,6 @@ if(TARGET failsim-node)
     add_test(NAME scenario-on-processes.${name}
              COMMAND failsim scenario run --on processes ${CMAKE_CURRENT_SOURCE_DIR}/${name})
     set_tests_properties(scenario-on-processes.${name}
-      PROPERTIES LABELS e2e RESOURCE_LOCK cluster COST 200 TIMEOUT 120)
+      PROPERTIES LABELS e2e COST 200 TIMEOUT 120)
   endforeach()
 endif()

@@ -70,7 +70,7 @@ const CLI::App* named_verb(const CLI::App& program, int count, const char* const
     if (is_one_of(word, known)) {
       app = app->get_subcommand(word);
     } else if (app->get_require_subcommand_min() > 0) {
-      unknown_word("verb", word, known, app);
+      unknown_word("command", word, known, app);
     }
   }
   return app;
@@ -80,7 +80,7 @@ const CLI::App* verb_called(const CLI::App& program, const std::vector<std::stri
   const CLI::App* app = &program;
   for (const std::string& name : names) {
     const std::vector<std::string> known = verb_names(app);
-    if (!is_one_of(name, known)) unknown_word("verb", name, known, app);
+    if (!is_one_of(name, known)) unknown_word("command", name, known, app);
     app = app->get_subcommand(name);
   }
   return app;

@@ -50,7 +50,8 @@ TEST_P(Chaos, BreaksNoInvariantAndReplays) {
   }
 }
 
-INSTANTIATE_TEST_SUITE_P(Seeds, Chaos, testing::Range<std::uint64_t>(0, 12));
+INSTANTIATE_TEST_SUITE_P(Seeds, Chaos, testing::Range<std::uint64_t>(0, 2));
+INSTANTIATE_TEST_SUITE_P(Deep, Chaos, testing::Range<std::uint64_t>(2, 12));
 
 // With every third of those above, three hundred in which members and votes change.
 class ChaosOfMembers : public testing::TestWithParam<std::uint64_t> {};
@@ -69,7 +70,8 @@ TEST_P(ChaosOfMembers, BreaksNoInvariant) {
   }
 }
 
-INSTANTIATE_TEST_SUITE_P(Seeds, ChaosOfMembers, testing::Range<std::uint64_t>(0, 8));
+INSTANTIATE_TEST_SUITE_P(Seeds, ChaosOfMembers, testing::Range<std::uint64_t>(0, 2));
+INSTANTIATE_TEST_SUITE_P(Deep, ChaosOfMembers, testing::Range<std::uint64_t>(2, 8));
 
 void expect_no_violation(std::uint64_t seed, const std::string& seen) {
   const scenario::Outcome outcome = run_drawn(draw(seed, std::nullopt), nullptr, nullptr);

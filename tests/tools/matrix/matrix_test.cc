@@ -46,9 +46,24 @@ std::string test_name(const testing::TestParamInfo<Placement>& info) {
   return text;
 }
 
-INSTANTIATE_TEST_SUITE_P(WhereverTheLeaderIs, Matrix,
+INSTANTIATE_TEST_SUITE_P(Deep, Matrix,
                          testing::Values(Placement::kApart, Placement::kSource, Placement::kTarget),
                          test_name);
+
+// The deep run has every case. The stride is a prime, so that it meets every disturbance.
+TEST(MatrixCases, EndAsDocumentedInASample) {
+  constexpr std::size_t kStride = 23;
+  std::size_t number = 0;
+  for (const Placement placement : {Placement::kApart, Placement::kSource, Placement::kTarget}) {
+    for (std::size_t course = 0; course < kCourses; ++course) {
+      for (const Case& one : cases(static_cast<Course>(course), placement)) {
+        if (number++ % kStride != 0) continue;
+        EXPECT_EQ(judge_case(one).wrong, "") << name(one);
+      }
+    }
+  }
+  EXPECT_GT(number / kStride, 100u);
+}
 
 TEST(MatrixCases, AreTheSameTwice) {
   const std::vector<Case> all = cases(Course::kCompletes, Placement::kApart);

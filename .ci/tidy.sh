@@ -1,0 +1,89 @@
+# Runs clang-tidy for .ci/lint, without paying again for what has not changed.
+#
+# The new files of a folder are joined into one unit, and the headers of libraries are precompiled once for all
+# units. A unit that passed is remembered under a hash of everything that decides its result: its text, every
+# header of ours that it includes, the libraries' headers, the flags, the checks and the version of clang-tidy.
+# The results are kept in $XDG_CACHE_HOME/failsim/lint, so every clone shares them.
+# shellcheck shell=bash disable=SC2154
+
+tidy_folder=build/lint
+tidy_cache=${XDG_CACHE_HOME:-$HOME/.cache}/failsim/lint
+# Version 22 skips the libraries' headers, which makes it several times faster.
+tidy_version=$(command -v clang-tidy-22 >/dev/null && echo 22 || echo 19)
+# The analyzer spends all that it may on most functions with a loop or an assertion, so it gets a tenth of its
+# usual steps. FAILSIM_ANALYZER_STEPS=225000 gives it all of them.
+tidy_steps=${FAILSIM_ANALYZER_STEPS:-22500}
+
+# join_files FILE...: prints one unit. The text of sources is copied in, because the analyzer looks only at the
+# functions of the main file. A header that several of them include is included once.
+join_files() {
+  awk 'FNR == 1 && FILENAME ~ /\.h$/ { headers[++count] = FILENAME; nextfile }
+       FNR == 1 { print "#line 1 \"" FILENAME "\""; delete in_this_file }
+       /^#include/ && !in_this_file[$0]++ && joined[$0]++ { $0 = "" }
+       { print }
+       END {
+         for (i = 1; i <= count; i++) {
+           line = "#include \"" headers[i] "\""
+           if (!(line in joined)) print line
+         }
+       }' "$@"
+}
+
+# prepare_tidy FILE...: writes the units of the C++ files among these into $tidy_folder/units.
+prepare_tidy() {
+  local folder
+  local -a sources joined
+  quietly configure-lint cmake --preset dev -B "$tidy_folder"
+  quietly headers cmake --build "$tidy_folder" --target cluster_proto storage_proto hypervisor_proto
+  mapfile -t sources < <(printf '%s\n' "$@" | grep -E '\.(cc|h)$')
+  rm -rf "$tidy_folder/units"
+  mkdir -p "$tidy_folder/units" "$tidy_cache"
+  while IFS= read -r folder; do
+    mapfile -t joined < <(printf '%s\n' "${sources[@]}" | grep -xE "$folder/[^/]+")
+    join_files "${joined[@]}" >"$tidy_folder/units/${folder//\//-}.cc"
+  done < <(dirname "${sources[@]}" | sort -u)
+
+  # Every unit gets the definitions of all targets; of a path, the first value will do.
+  { printf '%s\n' -std=c++20 -I. -isystem "$tidy_folder/generated" -Wno-deprecated-declarations
+    grep -oP ' \K-D\w+(=\S+)?' "$tidy_folder/compile_commands.json" | sed -E 's/=.*".*/="\\"text\\""/' | sort -u
+  } >"$tidy_folder/flags"
+  { git grep -hE '^#include <[a-z_]+>' -- '*.cc' '*.h' | grep -oE '^#include <[a-z_]+>' | sort -u
+    printf '#include <%s>\n' boost/json/{parse,serialize,value}.hpp gtest/gtest.h cluster/proto/message.pb.h \
+      boost/asio/{io_context,ip/tcp,read,steady_timer,write}.hpp
+  } >"$tidy_folder/libraries.h"
+
+  tidy_headers="(^|/)($(printf '%s\n' "${sources[@]}" | grep '\.h$' | paste -sd '|'))\$"
+  tidy_context=$({
+    "clang-tidy-$tidy_version" --version | grep version
+    echo "$tidy_steps"
+    dpkg-query -W '*-dev'
+    cat .clang-tidy .ci/tidy.sh "$tidy_folder"/{flags,libraries.h}
+    git ls-files '*.proto' | xargs cat
+  } | sha256sum)
+  rm -f "$tidy_folder/libraries.pch"
+  export tidy_folder tidy_cache tidy_version tidy_steps tidy_headers tidy_context
+  export -f tidy
+}
+
+# tidy UNIT: checks the unit, unless it has passed before as it is now.
+tidy() {
+  local ours passed
+  local -a flags
+  set -o pipefail
+  mapfile -t flags < <(xargs -n 1 <"$tidy_folder/flags")
+  ours=$("clang++-$tidy_version" -I. -nostdinc -MM -MG -w "$1" | tr -s ' \\' '\n' | sort -u |
+    while IFS= read -r path; do [[ ! -f $path ]] || echo "$path"; done) || return
+  passed=$tidy_cache/$({ echo "$tidy_context"; xargs sha256sum <<<"$ours"; grep -E "$tidy_headers" <<<"$ours" || true; } |
+    sha256sum | cut -c 1-64)
+  [[ ! -f $passed ]] || return 0
+
+  (
+    flock 9
+    [[ -f $tidy_folder/libraries.pch ]] ||
+      "clang++-$tidy_version" "${flags[@]}" -fpch-instantiate-templates -Xclang -setup-static-analyzer \
+        -x c++-header "$tidy_folder/libraries.h" -o "$tidy_folder/libraries.pch"
+  ) 9>"$tidy_folder/lock" || return
+  "clang-tidy-$tidy_version" --quiet --warnings-as-errors='*' --header-filter="$tidy_headers" "$1" -- \
+    "${flags[@]}" -include-pch "$tidy_folder/libraries.pch" -Xclang -analyzer-config -Xclang "max-nodes=$tidy_steps" &&
+    touch "$passed"
+}
