@@ -13,6 +13,8 @@
 
 namespace failsim::explore {
 
+// Never generate two values in the arguments of one call or operator: compilers evaluate arguments
+// in different orders, and a seed would then give different runs. Use a variable for all but one.
 class Dice {
  public:
   explicit Dice(std::uint64_t seed) : random_(seed) {}

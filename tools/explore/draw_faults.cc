@@ -123,14 +123,17 @@ std::vector<Timed> FaultDrawer::draw() {
 
 void FaultDrawer::kill() {
   const std::string kind = dice_.chance(20) ? "power-off " : "kill ";
-  add(kind + node() + evidence(), lease(50 * kMillisecond, 9 * kSecond));
+  const Duration duration = lease(50 * kMillisecond, 9 * kSecond);
+  const std::string report = evidence();
+  add(kind + node() + report, duration);
 }
 
 void FaultDrawer::terminate() {
   if (dice_.chance(15)) {
-    return add("crash-loop " + node() +
-                   " every=" + in_text(dice_.time(300 * kMillisecond, 4 * kSecond)) + evidence(),
-               lease(2 * kSecond, 10 * kSecond));
+    const Duration duration = lease(2 * kSecond, 10 * kSecond);
+    const std::string report = evidence();
+    const Duration every = dice_.time(300 * kMillisecond, 4 * kSecond);
+    return add("crash-loop " + node() + " every=" + in_text(every) + report, duration);
   }
   const std::string leaving = node();
   if (dice_.chance(20)) {
@@ -146,8 +149,10 @@ void FaultDrawer::blackout() {
   const bool takes_all = dice_.chance(60);
   for (std::uint32_t number = 1; number <= plan_.nodes; ++number) {
     if (!takes_all && dice_.chance(40)) continue;
-    add(kind + node_of(number) + evidence(), lease(50 * kMillisecond, 3 * kSecond),
-        dice_.time(0, 30 * kMillisecond));
+    const Duration after = dice_.time(0, 30 * kMillisecond);
+    const Duration duration = lease(50 * kMillisecond, 3 * kSecond);
+    const std::string report = evidence();
+    add(kind + node_of(number) + report, duration, after);
   }
 }
 
@@ -157,22 +162,32 @@ void FaultDrawer::freeze() {
   for (const failsim::fault::Kind& kind : failsim::fault::kinds()) {
     if (kind.effect == failsim::fault::Effect::kFreeze) kinds.emplace_back(kind.name);
   }
-  add(dice_.pick(kinds) + " " + node(), lease(5 * kMillisecond, 7 * kSecond));
+  const Duration duration = lease(5 * kMillisecond, 7 * kSecond);
+  const std::string target = node();
+  add(dice_.pick(kinds) + " " + target, duration);
 }
 
 void FaultDrawer::grey() {
-  add("grey " + node(), lease(500 * kMillisecond, 6 * kSecond));
+  const Duration duration = lease(500 * kMillisecond, 6 * kSecond);
+  add("grey " + node(), duration);
 }
 
 // ---- Network ------------------------------------------------------------------------------------
 
 void FaultDrawer::cut_link() {
-  add("link-cut " + link() + traffic(), lease(20 * kMillisecond, 6 * kSecond));
+  const Duration duration = lease(20 * kMillisecond, 6 * kSecond);
+  const std::string only = traffic();
+  add("link-cut " + link() + only, duration);
 }
 
 void FaultDrawer::isolate() {
-  if (dice_.chance(10)) return add("version-skew " + node(), lease(20 * kMillisecond, 8 * kSecond));
-  add("isolate " + node() + traffic(), lease(20 * kMillisecond, 8 * kSecond));
+  if (dice_.chance(10)) {
+    const Duration duration = lease(20 * kMillisecond, 8 * kSecond);
+    return add("version-skew " + node(), duration);
+  }
+  const Duration duration = lease(20 * kMillisecond, 8 * kSecond);
+  const std::string only = traffic();
+  add("isolate " + node() + only, duration);
 }
 
 void FaultDrawer::split() {
@@ -183,8 +198,8 @@ void FaultDrawer::split() {
     side += (side.empty() ? "" : ",") + node_of(number);
   }
   if (one.empty() || other.empty()) return isolate();
-  add("link-cut " + one + (dice_.chance(75) ? "<->" : "->") + other,
-      lease(100 * kMillisecond, 8 * kSecond));
+  const Duration duration = lease(100 * kMillisecond, 8 * kSecond);
+  add("link-cut " + one + (dice_.chance(75) ? "<->" : "->") + other, duration);
 }
 
 // One after the other is cut off, and they come back in another order.
@@ -212,14 +227,18 @@ void FaultDrawer::silence() {
 void FaultDrawer::slow_link() {
   if (dice_.chance(30)) {
     const std::uint64_t kibibytes = std::uint64_t{64} << dice_.between(0, 10);
+    const Duration duration = lease(500 * kMillisecond, 6 * kSecond);
+    const bool is_for_all = dice_.chance(50);
     return add("link-rate " + link() + " rate=" + std::to_string(kibibytes) + "KiB/s" +
-                   (dice_.chance(50) ? " class=all" : ""),
-               lease(500 * kMillisecond, 6 * kSecond));
+                   (is_for_all ? " class=all" : ""),
+               duration);
   }
   const Duration longest = dice_.time(2 * kMillisecond, 400 * kMillisecond);
-  add("link-delay " + link() + " min=" + in_text(dice_.time(0, longest)) +
-          " max=" + in_text(longest) + traffic(),
-      lease(100 * kMillisecond, 6 * kSecond));
+  const Duration duration = lease(100 * kMillisecond, 6 * kSecond);
+  const std::string only = traffic();
+  const Duration shortest = dice_.time(0, longest);
+  add("link-delay " + link() + " min=" + in_text(shortest) + " max=" + in_text(longest) + only,
+      duration);
 }
 
 void FaultDrawer::lossy_link() {
@@ -247,47 +266,53 @@ void FaultDrawer::lossy_link() {
 
 void FaultDrawer::hold_link() {
   if (dice_.chance(25)) {
-    return add("link-flap " + link() +
-                   " every=" + in_text(dice_.time(20 * kMillisecond, 2 * kSecond)) + traffic(),
-               lease(500 * kMillisecond, 8 * kSecond));
+    const Duration duration = lease(500 * kMillisecond, 8 * kSecond);
+    const std::string only = traffic();
+    const Duration every = dice_.time(20 * kMillisecond, 2 * kSecond);
+    return add("link-flap " + link() + " every=" + in_text(every) + only, duration);
   }
-  add("link-hold " + link() + traffic(), lease(100 * kMillisecond, 5 * kSecond));
+  const Duration duration = lease(100 * kMillisecond, 5 * kSecond);
+  const std::string only = traffic();
+  add("link-hold " + link() + only, duration);
 }
 
 void FaultDrawer::reset_link() {
-  add("link-reset " + link(), lease(100 * kMillisecond, kSecond));
+  const Duration duration = lease(100 * kMillisecond, kSecond);
+  add("link-reset " + link(), duration);
 }
 
 void FaultDrawer::cut_clients() {
   const std::string kind = dice_.chance(30) ? "no-descriptors " : "api-cut ";
-  add(kind + node(), lease(100 * kMillisecond, 5 * kSecond));
+  const Duration duration = lease(100 * kMillisecond, 5 * kSecond);
+  add(kind + node(), duration);
 }
 
 void FaultDrawer::cut_volume() {
   const std::string at = node();
-  add("link-cut " + (dice_.chance(50) ? at + "->volume" : "volume->" + at),
-      lease(20 * kMillisecond, 4 * kSecond));
+  const Duration duration = lease(20 * kMillisecond, 4 * kSecond);
+  add("link-cut " + (dice_.chance(50) ? at + "->volume" : "volume->" + at), duration);
 }
 
 // ---- Disks and the volume -----------------------------------------------------------------------
 
 void FaultDrawer::stall_disk() {
-  add("disk-stall " + node(), lease(20 * kMillisecond, 5 * kSecond));
+  const Duration duration = lease(20 * kMillisecond, 5 * kSecond);
+  add("disk-stall " + node(), duration);
 }
 
 void FaultDrawer::slow_disk() {
   const Duration longest = dice_.time(10 * kMillisecond, 700 * kMillisecond);
-  add("disk-slow " + node() + " min=" + in_text(dice_.time(0, longest)) +
-          " max=" + in_text(longest),
-      lease(500 * kMillisecond, 6 * kSecond));
+  const Duration duration = lease(500 * kMillisecond, 6 * kSecond);
+  const Duration shortest = dice_.time(0, longest);
+  add("disk-slow " + node() + " min=" + in_text(shortest) + " max=" + in_text(longest), duration);
 }
 
 void FaultDrawer::fail_disk() {
   const std::string after =
       dice_.chance(50) ? " after=" + std::to_string(dice_.between(1, 20'000)) + "B" : "";
-  add("disk-fail " + node() + " error=" + dice_.pick<std::string>({"EIO", "ENOSPC", "EROFS"}) +
-          after,
-      lease(2 * kSecond, 8 * kSecond));
+  const Duration duration = lease(2 * kSecond, 8 * kSecond);
+  const std::string error = dice_.pick<std::string>({"EIO", "ENOSPC", "EROFS"});
+  add("disk-fail " + node() + " error=" + error + after, duration);
 }
 
 // Once in a run: a node with a blank, damaged or older store has no vote, and the others have to be
@@ -296,8 +321,9 @@ void FaultDrawer::replace_disk() {
   if (std::exchange(is_disk_replaced_, true)) return;
   if (plan_.nodes > 2 && dice_.chance(15)) {
     const std::string one = node();
-    return add("disk-swap " + one + "," + another_node(plan_, one, dice_) + evidence(),
-               lease(500 * kMillisecond, 4 * kSecond));
+    const Duration duration = lease(500 * kMillisecond, 4 * kSecond);
+    const std::string report = evidence();
+    return add("disk-swap " + one + "," + another_node(plan_, one, dice_) + report, duration);
   }
   const std::string kind = dice_.pick<std::string>(
       {"disk-replace", "disk-replace", "disk-flip", "disk-restore", "disk-restore", "disk-tear"});
@@ -318,9 +344,10 @@ void FaultDrawer::stall_volume() {
     return add("volume-fail volume", lease(20 * kMillisecond, 2 * kSecond));
   }
   if (dice_.chance(30)) {
+    const Duration duration = lease(500 * kMillisecond, 5 * kSecond);
     return add("volume-slow volume min=5ms max=" +
                    in_text(dice_.time(10 * kMillisecond, 400 * kMillisecond)),
-               lease(500 * kMillisecond, 5 * kSecond));
+               duration);
   }
   add("volume-stall volume", lease(20 * kMillisecond, 3 * kSecond));
 }
@@ -332,44 +359,55 @@ void FaultDrawer::restart_volume() {
 // ---- Guests, clocks, memory ---------------------------------------------------------------------
 
 void FaultDrawer::fail_guest() {
-  add("guest-fail " + node() +
-          " step=" + dice_.pick<std::string>({"prepare", "start", "save", "resume"}),
-      lease(500 * kMillisecond, 30 * kSecond));
+  const Duration duration = lease(500 * kMillisecond, 30 * kSecond);
+  const std::string step = dice_.pick<std::string>({"prepare", "start", "save", "resume"});
+  add("guest-fail " + node() + " step=" + step, duration);
 }
 
 void FaultDrawer::trouble_guest() {
   const std::string vm = any_vm(plan_, dice_);
   if (dice_.chance(50)) return add("guest-crash " + vm, kSecond);
-  add("guest-dirty " + vm + " rate=" + std::to_string(dice_.between(0, 256)) + "MiB/s",
-      lease(500 * kMillisecond, 8 * kSecond));
+  const Duration duration = lease(500 * kMillisecond, 8 * kSecond);
+  add("guest-dirty " + vm + " rate=" + std::to_string(dice_.between(0, 256)) + "MiB/s", duration);
 }
 
 // The rates of two clocks nearly always differ by no more than leases allow for.
 void FaultDrawer::trouble_clock() {
   switch (dice_.between(0, 2)) {
-    case 0:
-      return add("clock-drift " + node() +
-                     " ppm=" + std::to_string(dice_.between(50, dice_.chance(4) ? 100'000 : 500)) +
-                     " direction=" + dice_.pick<std::string>({"fast", "slow"}),
-                 lease(kSecond, 20 * kSecond));
-    case 1:
-      return add("timer-late " + node() + " by=" + in_text(dice_.time(kMillisecond, 2 * kSecond)),
-                 lease(500 * kMillisecond, 6 * kSecond));
+    case 0: {
+      const Duration duration = lease(kSecond, 20 * kSecond);
+      const std::string direction = dice_.pick<std::string>({"fast", "slow"});
+      const auto ppm = dice_.between(50, dice_.chance(4) ? 100'000 : 500);
+      return add(
+          "clock-drift " + node() + " ppm=" + std::to_string(ppm) + " direction=" + direction,
+          duration);
+    }
+    case 1: {
+      const Duration duration = lease(500 * kMillisecond, 6 * kSecond);
+      const Duration by = dice_.time(kMillisecond, 2 * kSecond);
+      return add("timer-late " + node() + " by=" + in_text(by), duration);
+    }
     default:
       if (dice_.chance(25)) {
-        return add("clock-strobe " + node() + " by=" + std::to_string(dice_.between(1, 60)) +
-                       "s every=" + in_text(dice_.time(10 * kMillisecond, kSecond)),
-                   lease(500 * kMillisecond, 6 * kSecond));
+        const Duration duration = lease(500 * kMillisecond, 6 * kSecond);
+        const Duration every = dice_.time(10 * kMillisecond, kSecond);
+        const auto by = dice_.between(1, 60);
+        return add(
+            "clock-strobe " + node() + " by=" + std::to_string(by) + "s every=" + in_text(every),
+            duration);
       }
-      return add("clock-jump " + node() + " by=" + (dice_.chance(50) ? "-" : "") +
-                     in_text(dice_.time(kMillisecond, 300 * kSecond)),
-                 lease(500 * kMillisecond, 6 * kSecond));
+      const Duration duration = lease(500 * kMillisecond, 6 * kSecond);
+      const Duration by = dice_.time(kMillisecond, 300 * kSecond);
+      const bool is_backward = dice_.chance(50);
+      return add("clock-jump " + node() + " by=" + (is_backward ? "-" : "") + in_text(by),
+                 duration);
   }
 }
 
 void FaultDrawer::take_memory() {
-  add("memory-pressure " + node() + " bytes=" + std::to_string(dice_.between(1, 12) * 128) + "MiB",
-      lease(500 * kMillisecond, 8 * kSecond));
+  const Duration duration = lease(500 * kMillisecond, 8 * kSecond);
+  const auto mebibytes = dice_.between(1, 12) * 128;
+  add("memory-pressure " + node() + " bytes=" + std::to_string(mebibytes) + "MiB", duration);
 }
 
 // What can be done at a point; some of it only where something is written, sent or reserved.
@@ -400,7 +438,8 @@ void FaultDrawer::arm_point() {
   std::string point = points[dice_.between(0, points.size() - 1)];
   while (is_late(point)) point = points[dice_.between(0, points.size() - 1)];
   const std::string times = dice_.pick<std::string>({"1*", "2*", "50%"});
-  add("failpoint " + point + " terms=" + times + term_at(point), lease(2 * kSecond, 15 * kSecond));
+  const Duration duration = lease(2 * kSecond, 15 * kSecond);
+  add("failpoint " + point + " terms=" + times + term_at(point), duration);
 }
 
 }  // namespace

@@ -93,12 +93,14 @@ void draw_trouble(const Plan& plan, Dice& dice, std::vector<Timed>& steps) {
   };
   if (dice.chance(60)) {
     const char kPeriod[] = "ResiliencyDefaultPeriod";
-    set_cluster(dice.time(0, plan.safety / 4), kPeriod, dice.between(1, 15));
+    const auto seconds = dice.between(1, 15);
+    set_cluster(dice.time(0, plan.safety / 4), kPeriod, seconds);
     if (dice.chance(50)) set_cluster(dice.time(plan.safety / 4, plan.safety), kPeriod, 0);
   }
   if (dice.chance(60)) {
     set_cluster(0, "QuarantineDuration", dice.between(2, 30));
-    set_cluster(dice.time(0, plan.safety / 4), "QuarantineThreshold", dice.between(1, 3));
+    const auto failures = dice.between(1, 3);
+    set_cluster(dice.time(0, plan.safety / 4), "QuarantineThreshold", failures);
   }
 }
 
@@ -113,7 +115,8 @@ std::vector<Timed> draw_policies(const Plan& plan, const std::vector<std::string
   const std::string vm = any_vm(plan, dice);
   if (dice.chance(50)) {
     settings.push_back(set(vm, "PossibleOwners", possible_owners(plan, left_broken, dice)));
-    settings.push_back(set(any_vm(plan, dice), "PreferredOwners", some_nodes(plan, dice)));
+    const std::string owners = some_nodes(plan, dice);
+    settings.push_back(set(any_vm(plan, dice), "PreferredOwners", owners));
   } else if (plan.vms > 1) {
     settings.push_back("property set cluster ClusterEnforcedAntiAffinity 1");
     settings.push_back(set(vm_of(1), "AntiAffinityClassNames", "sql"));

@@ -69,9 +69,11 @@ scenario::Effect meddle(const Plan& plan, const std::string& vm, Dice& dice) {
       return request("vm " +
                      dice.pick<std::string>({"turn-off", "save", "pause", "reset", "delete"}) +
                      " " + vm);
-    default:
+    default: {
+      const bool verifies = dice.chance(50);
       return request("migrate " + vm + " --max-rounds 2 --to " + any_node(plan, dice) +
-                     (dice.chance(50) ? " --verify before-resume" : ""));
+                     (verifies ? " --verify before-resume" : ""));
+    }
   }
 }
 

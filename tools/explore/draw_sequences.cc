@@ -215,13 +215,14 @@ Duration SequenceDrawer::vote_twice() {
   const Duration length = dice_.time(3 * kSecond, 5 * kSecond);
   add(0, "link-cut " + roles[1] + "<->" + roles[2], length, apart);
   add(0, "disk-slow " + voter + " min=100ms max=300ms", length);
+  const Duration off = dice_.time(50 * kMillisecond, 700 * kMillisecond);
   add(dice_.time(50 * kMillisecond, 300 * kMillisecond), "power-off " + voter + " evidence=silent",
-      dice_.time(50 * kMillisecond, 700 * kMillisecond));
+      off);
   for (const std::string& one : {roles[1], roles[2]}) {
+    const Duration brief = dice_.time(10 * kMillisecond, 100 * kMillisecond);
     react(active(apart) + " and " + role(one, "Candidate"),
           dice_.time(5 * kMillisecond, 120 * kMillisecond),
-          "power-off " + voter + " evidence=silent",
-          dice_.time(10 * kMillisecond, 100 * kMillisecond));
+          "power-off " + voter + " evidence=silent", brief);
     react(active(apart) + " and " + role(one, "Leader"), 0, "isolate " + one,
           dice_.time(kSecond, 3 * kSecond));
   }
