@@ -34,4 +34,8 @@ inline constexpr std::string_view kEllipsis = "…";
 // The beginning that fits so many columns, with kEllipsis at its end if that is not all.
 std::string cut_to_columns(std::string_view text, std::size_t columns);
 
+constexpr char ascii_lower(char c) {
+  return c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
+}
+
 }  // namespace failsim

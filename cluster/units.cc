@@ -46,18 +46,14 @@ std::optional<std::uint64_t> take_number(std::string_view& text) {
   return number;
 }
 
-char lower(char c) {
-  return c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
-}
-
 bool is_letter(char c) {
-  return lower(c) >= 'a' && lower(c) <= 'z';
+  return ascii_lower(c) >= 'a' && ascii_lower(c) <= 'z';
 }
 
 const Unit* find_unit(std::span<const Unit> units, std::string_view name) {
   const auto is_named = [name](const Unit& unit) {
     return std::equal(name.begin(), name.end(), unit.name.begin(), unit.name.end(),
-                      [](char one, char other) { return lower(one) == lower(other); });
+                      [](char one, char other) { return ascii_lower(one) == ascii_lower(other); });
   };
   const auto found = std::find_if(units.begin(), units.end(), is_named);
   return found == units.end() ? nullptr : &*found;
@@ -149,7 +145,8 @@ std::size_t distance(std::string_view one, std::string_view other) {
     std::size_t diagonal = row[0];
     row[0] = i;
     for (std::size_t j = 1; j <= other.size(); ++j) {
-      const std::size_t changed = diagonal + (lower(one[i - 1]) == lower(other[j - 1]) ? 0 : 1);
+      const std::size_t changed =
+          diagonal + (ascii_lower(one[i - 1]) == ascii_lower(other[j - 1]) ? 0 : 1);
       diagonal = row[j];
       row[j] = std::min({changed, row[j] + 1, row[j - 1] + 1});
     }

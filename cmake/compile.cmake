@@ -2,12 +2,12 @@
 #
 # 1. Only the libraries in FAILSIM_HOT_LIBRARIES get the flags of FAILSIM_HOT_FLAGS. Optimising costs two to
 #    three times as much as compiling, and most code runs too rarely to earn that back.
-# 2. The sources of a folder are compiled as one unit, so that each template is instantiated once for the folder.
-#    A name in an anonymous namespace must therefore be unique in its folder.
+# 2. The sources of a library or program are compiled as one unit, so that each template is instantiated and
+#    optimised once. A name in an anonymous namespace must therefore be unique in its target.
 # 3. Widely used headers are precompiled, with their templates instantiated.
 #
 # The preset `dev` does without 2 and 3: it rebuilds one changed file fastest, and it shows a missing include.
-option(FAILSIM_JOIN_SOURCES "Compile the sources of each folder as one unit, with precompiled headers" ON)
+option(FAILSIM_JOIN_SOURCES "Compile the sources of each target as one unit, with precompiled headers" ON)
 set(FAILSIM_HOT_FLAGS "" CACHE STRING "Compiler flags for the libraries whose speed matters, for example -O2")
 
 set(standard_headers
@@ -19,9 +19,6 @@ set(core_headers
 set(json_headers <boost/json/parse.hpp> <boost/json/serialize.hpp> <boost/json/value.hpp>)
 set(simulation_headers tools/scenario/outcome.h tools/scenario/scenario.h tools/sim/world.h)
 set(client_headers tools/client/client.h tools/client/errors.h tools/client/output.h)
-set(asio_headers
-  <boost/asio/io_context.hpp> <boost/asio/ip/tcp.hpp> <boost/asio/post.hpp> <boost/asio/read.hpp>
-  <boost/asio/steady_timer.hpp> <boost/asio/write.hpp>)
 
 # Adds the target `name`, which precompiles the headers that follow.
 function(failsim_precompile name)
@@ -59,19 +56,6 @@ function(failsim_optimise library)
     "SHELL:-Wl,--whole-archive $<TARGET_FILE:${library}> -Wl,--no-whole-archive")
 endfunction()
 
-function(failsim_join_sources target)
-  set_target_properties(${target} PROPERTIES UNITY_BUILD ON UNITY_BUILD_MODE GROUP)
-  get_target_property(folder ${target} SOURCE_DIR)
-  get_target_property(sources ${target} SOURCES)
-  foreach(source ${sources})
-    cmake_path(ABSOLUTE_PATH source BASE_DIRECTORY ${folder} NORMALIZE)
-    cmake_path(GET source PARENT_PATH group)
-    cmake_path(RELATIVE_PATH group BASE_DIRECTORY ${PROJECT_SOURCE_DIR})
-    string(MAKE_C_IDENTIFIER "${group}" group)
-    set_source_files_properties(${source} TARGET_DIRECTORY ${target} PROPERTIES UNITY_GROUP ${group})
-  endforeach()
-endfunction()
-
 # Called once, after all targets exist.
 function(failsim_configure_compilation)
   if(FAILSIM_HOT_FLAGS)
@@ -85,12 +69,12 @@ function(failsim_configure_compilation)
   # GCC takes what a joined file includes for headers, and warns of anonymous namespaces in them.
   target_compile_options(project_options INTERFACE $<$<CXX_COMPILER_ID:GNU>:-Wno-subobject-linkage>)
 
-  set(common ${standard_headers} ${core_headers} ${json_headers})
-  failsim_precompile(hot_pch ${common} ${asio_headers})
+  set(common ${standard_headers} ${core_headers})
+  failsim_precompile(hot_pch ${common})
   target_compile_options(hot_pch PRIVATE "SHELL:${FAILSIM_HOT_FLAGS}")
-  failsim_precompile(cold_pch ${common} ${client_headers} ${simulation_headers})
+  failsim_precompile(cold_pch ${common} ${json_headers} ${client_headers} ${simulation_headers})
   if(TARGET GTest::gtest)
-    failsim_precompile(tests_pch ${common} <gtest/gtest.h>)
+    failsim_precompile(tests_pch ${common} ${json_headers} <gtest/gtest.h>)
     target_link_libraries(tests_pch PRIVATE GTest::gtest)
   endif()
 
@@ -98,7 +82,7 @@ function(failsim_configure_compilation)
   foreach(target ${targets})
     get_property(is_decided TARGET ${target} PROPERTY UNITY_BUILD SET)
     if(NOT is_decided)
-      failsim_join_sources(${target})
+      set_target_properties(${target} PROPERTIES UNITY_BUILD ON UNITY_BUILD_BATCH_SIZE 0)
     endif()
     get_target_property(libraries ${target} LINK_LIBRARIES)
     if("GTest::gtest" IN_LIST libraries)

@@ -72,7 +72,7 @@ if(SANITIZE MATCHES "undefined")
 endif()
 
 if(TARGET volume_lib AND TARGET hypervisor)
-  add_executable(failsim-node main.cc)
+  add_executable(failsim-node main.cc volume/volume_main.cc)
   target_link_libraries(failsim-node
-    PRIVATE allocator node_lib volume_main CLI11::CLI11 RocksDB::rocksdb-shared)
+    PRIVATE allocator node_lib volume_lib CLI11::CLI11 RocksDB::rocksdb-shared)
 endif()

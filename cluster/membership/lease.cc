@@ -6,14 +6,14 @@ namespace failsim {
 namespace {
 
 // Requests answered later than so many newer ones are of no use any more.
-constexpr std::size_t kRequestsKept = 64;
+constexpr std::size_t kLeaseRequestsKept = 64;
 
 }  // namespace
 
 std::uint64_t LeaseHolder::ask(Time now) {
   const std::uint64_t nonce = next_nonce_++;
   asked_[nonce] = now;
-  if (asked_.size() > kRequestsKept) asked_.erase(asked_.begin());
+  if (asked_.size() > kLeaseRequestsKept) asked_.erase(asked_.begin());
   last_asked_ = now;
   return nonce;
 }

@@ -10,7 +10,7 @@ namespace {
 
 using enum MigrationState;
 
-constexpr std::array<std::string_view, kMigrationStateCount> kNames = {
+constexpr std::array<std::string_view, kMigrationStateCount> kMigrationStateNames = {
     "No Migration", "Setup", "Data Transfer", "Move", "Canceled", "Failure"};
 
 struct Move {
@@ -49,12 +49,12 @@ constexpr FailureRow kFailures[] = {
 }  // namespace
 
 std::string_view name(MigrationState state) {
-  assert(static_cast<std::size_t>(state) < kNames.size());
-  return kNames[static_cast<std::size_t>(state)];
+  assert(static_cast<std::size_t>(state) < kMigrationStateNames.size());
+  return kMigrationStateNames[static_cast<std::size_t>(state)];
 }
 
 std::optional<MigrationState> migration_state_of(std::uint32_t number) {
-  if (number >= kNames.size()) return std::nullopt;
+  if (number >= kMigrationStateNames.size()) return std::nullopt;
   return static_cast<MigrationState>(number);
 }
 

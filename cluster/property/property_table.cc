@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "cluster/property/property_rows.h"
+#include "cluster/unicode.h"
 #include "cluster/units.h"
 
 namespace failsim {
@@ -14,13 +15,11 @@ namespace {
 
 using property_rows::kProperties;
 
-constexpr char lower(char c) {
-  return c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
-}
-
 constexpr int compare_ignoring_case(std::string_view a, std::string_view b) {
   for (std::size_t i = 0; i < a.size() && i < b.size(); ++i) {
-    if (lower(a[i]) != lower(b[i])) return lower(a[i]) < lower(b[i]) ? -1 : 1;
+    if (a[i] == b[i]) continue;
+    if (ascii_lower(a[i]) != ascii_lower(b[i]))
+      return ascii_lower(a[i]) < ascii_lower(b[i]) ? -1 : 1;
   }
   return a.size() == b.size() ? 0 : (a.size() < b.size() ? -1 : 1);
 }

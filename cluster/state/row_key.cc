@@ -40,7 +40,11 @@ std::string reply_key(const std::string& client, std::uint64_t sequence) {
   return "reply/" + client + "/" + padded(sequence, 20);
 }
 std::string property_key(ObjectKind kind, const std::string& object, std::string_view name) {
-  return "property/" + std::string(failsim::name(kind)) + "/" + object + "/" + std::string(name);
+  std::string key;
+  key.reserve(object.size() + name.size() + 24);  // every read of a property makes a key
+  key.append("property/").append(failsim::name(kind)).append("/").append(object).append("/");
+  key.append(name);
+  return key;
 }
 
 }  // namespace failsim

@@ -18,10 +18,10 @@ std::string as_spoken(const pb::PeerMessage& message, const Switchboard& switchb
   return other.SerializeAsString();
 }
 
-class Links final : public FaultyLinks {
+class LinksWithFaults final : public FaultyLinks {
  public:
-  Links(std::unique_ptr<PeerLinks> links, NodeId self, const pb::Bootstrap& bootstrap,
-        boost::asio::io_context& io, Switchboard& switchboard)
+  LinksWithFaults(std::unique_ptr<PeerLinks> links, NodeId self, const pb::Bootstrap& bootstrap,
+                  boost::asio::io_context& io, Switchboard& switchboard)
       : links_(std::move(links)), self_(self), switchboard_(switchboard) {
     for (const auto& node : bootstrap.nodes()) {
       if (node.id() == self) continue;
@@ -140,7 +140,7 @@ std::unique_ptr<FaultyLinks> FaultyLinks::around(std::unique_ptr<PeerLinks> link
                                                  const pb::Bootstrap& bootstrap,
                                                  boost::asio::io_context& io,
                                                  Switchboard& switchboard) {
-  return std::make_unique<Links>(std::move(links), self, bootstrap, io, switchboard);
+  return std::make_unique<LinksWithFaults>(std::move(links), self, bootstrap, io, switchboard);
 }
 
 std::unique_ptr<FaultyHeartbeats> FaultyHeartbeats::around(std::unique_ptr<HeartbeatSocket> socket,

@@ -22,7 +22,8 @@ using boost::asio::ip::tcp;
 using boost::system::error_code;
 
 constexpr std::size_t kStrangersMost = 256;
-constexpr std::chrono::milliseconds kAcceptPause{50};  // when the process has no descriptor left
+constexpr std::chrono::milliseconds kPeerAcceptPause{
+    50};  // when the process has no descriptor left
 
 Error unusable(const std::string& address, std::uint16_t port, NodeId node,
                const error_code& failure) {
@@ -146,7 +147,7 @@ class Links final : public PeerLinks {
   }
 
   void accept_later() {
-    accept_pause_.expires_after(kAcceptPause);
+    accept_pause_.expires_after(kPeerAcceptPause);
     accept_pause_.async_wait([this](const error_code& canceled) {
       if (!canceled) accept();
     });

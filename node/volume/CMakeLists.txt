@@ -6,6 +6,3 @@ add_library(volume_lib STATIC
 target_link_libraries(volume_lib
   PUBLIC storage guard Threads::Threads project_options
   PRIVATE asio)
-
-add_library(volume_main STATIC volume_main.cc)
-target_link_libraries(volume_main PUBLIC volume_lib PRIVATE CLI11::CLI11)

@@ -22,14 +22,14 @@ namespace {
 constexpr int kExitRefused = 1;
 constexpr int kExitDiskFailed = 74;
 
-int refuse(const Error& error, int exit_code = kExitRefused) {
+int refuse_to_start(const Error& error, int exit_code = kExitRefused) {
   std::fprintf(stderr, "failsim-node: %s %s\n", error.message.c_str(), error.next.c_str());
   return exit_code;
 }
 
 int check(const std::string& directory) {
   const auto journals = VolumeFiles::read_journals(directory);
-  if (!journals) return refuse(journals.error());
+  if (!journals) return refuse_to_start(journals.error());
   std::size_t records = 0;
   int exit_code = 0;
   for (const auto& [vm, journal] : journals.value()) {
@@ -56,23 +56,23 @@ Result<std::unique_ptr<ObservationLog>> observation_log(const std::string& direc
 int serve(const std::string& directory, const Endpoint& endpoint,
           std::uint64_t record_limit_bytes) {
   auto disk = VolumeFiles::open(directory);
-  if (!disk) return refuse(disk.error());
+  if (!disk) return refuse_to_start(disk.error());
   auto opened = Volume::open(*disk.value());
-  if (!opened) return refuse(opened.error());
+  if (!opened) return refuse_to_start(opened.error());
   const std::unique_ptr<Volume> volume = opened.take();
   const auto observations = observation_log(directory, record_limit_bytes);
-  if (!observations) return refuse(observations.error());
+  if (!observations) return refuse_to_start(observations.error());
   const auto secret = open_secret(directory_above(directory));
-  if (!secret) return refuse(secret.error());
+  if (!secret) return refuse_to_start(secret.error());
   auto server = VolumeServer::open(*volume, endpoint.address, endpoint.port, secret.value(),
                                    observations.value().get());
-  if (!server) return refuse(server.error());
+  if (!server) return refuse_to_start(server.error());
 
   server.value()->stop_on_signals();
   std::printf("volume ready on %s:%u, pid %ld, %zu VMs\n", endpoint.address.c_str(),
               unsigned{server.value()->port()}, static_cast<long>(::getpid()), volume->vm_count());
   std::fflush(stdout);
-  if (const auto error = server.value()->run()) return refuse(*error, kExitDiskFailed);
+  if (const auto error = server.value()->run()) return refuse_to_start(*error, kExitDiskFailed);
   return 0;
 }
 
@@ -99,9 +99,9 @@ int volume_main(int argc, char** argv) {
   if (only_check) return check(directory);
   const std::optional<Endpoint> endpoint = parse_endpoint(listen);
   if (!endpoint) {
-    return refuse({Code::kInvalidParameter, "'" + listen + "' is not ADDRESS:PORT.",
-                   "Give for example --listen 127.0.0.1:3260."},
-                  kExitUsage);
+    return refuse_to_start({Code::kInvalidParameter, "'" + listen + "' is not ADDRESS:PORT.",
+                            "Give for example --listen 127.0.0.1:3260."},
+                           kExitUsage);
   }
   return serve(directory, *endpoint, record_limit_bytes);
 }

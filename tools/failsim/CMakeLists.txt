@@ -59,6 +59,7 @@ add_custom_target(build_commit
     -P ${PROJECT_SOURCE_DIR}/cmake/build_commit.cmake
   BYPRODUCTS ${commit} VERBATIM)
 target_sources(failsim_cli PRIVATE ${commit})
+set_source_files_properties(${commit} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)  # it changes with every commit
 target_link_libraries(failsim_cli
   PUBLIC process_stage report matrix explore whatif watch http_routes CLI11::CLI11)
 

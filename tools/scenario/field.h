@@ -42,4 +42,11 @@ const Field* find_field(std::string_view subject, std::string_view name);
 // "DataTransfer". Nothing if the field cannot have it.
 std::optional<std::string> canonical(const Field& field, std::string_view typed);
 
+// Returns the name of a state as a condition spells it: "Data Transfer" becomes "DataTransfer".
+inline std::string without_spaces(std::string_view text) {
+  std::string word(text);
+  std::erase(word, ' ');
+  return word;
+}
+
 }  // namespace failsim::scenario

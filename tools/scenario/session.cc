@@ -11,6 +11,7 @@
 #include "cluster/state/apply.h"
 #include "cluster/vm/task_result.h"
 #include "cluster/vm/vm_state.h"
+#include "tools/scenario/field.h"
 #include "tools/scenario/request_text.h"
 
 namespace failsim::scenario {
@@ -29,12 +30,6 @@ using Sight = std::map<std::string, std::string>;
 bool is_settled_state(const std::string& name) {
   static const std::set<std::string> kSettled = {"Running", "Paused", "Saved", "TurnedOff"};
   return kSettled.contains(name);
-}
-
-std::string without_spaces(std::string_view text) {
-  std::string word(text);
-  std::erase(word, ' ');
-  return word;
 }
 
 std::string node_state_name(pb::NodeState state) {

@@ -12,6 +12,7 @@
 #include "cluster/units.h"
 #include "cluster/vm/task_result.h"
 #include "cluster/vm/vm_state.h"
+#include "tools/scenario/field.h"
 #include "tools/scenario/requests.h"
 #include "tools/sim/transfer.h"
 
@@ -24,12 +25,6 @@ std::string flag(bool value) {
 
 std::string node_or_none(NodeId node) {
   return node == kNoNode ? "none" : node_name(node);
-}
-
-std::string without_spaces(std::string_view text) {
-  std::string word(text);
-  std::erase(word, ' ');
-  return word;
 }
 
 std::string result_text(const pb::Task& task) {
