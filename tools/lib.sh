@@ -81,6 +81,7 @@ run_tests() {
   rm -f "$report"
   env -C "$root" ctest --preset "$preset" --output-junit "$report" "$@" || status=$?
   [[ -f $report ]] || die "ctest wrote no report for preset $preset; its message is above."
+  _failed_output "$preset" >>"$logs/failed-tests.log"
   _count_results "$report"
   return "$status"
 }
@@ -105,9 +106,9 @@ _count_results() {
     END { printf "%d passed, %d failed\n", passed, failed }' "$1"
 }
 
-# what_failed PRESET: the end of the output of each test that failed in the last run of build/PRESET, so
+# _failed_output PRESET: the end of the output of each test that failed in the last run of build/PRESET, so
 # that it can be read at the end of a long log; nothing where nothing failed.
-what_failed() {
+_failed_output() {
   local report=$root/build/$1/junit.xml
   [[ -f $report ]] || return 0
   awk -v preset="$1" -v most=60 '

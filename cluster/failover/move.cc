@@ -7,17 +7,17 @@ namespace failsim {
 
 pb::MoveType usual_move(const ClusterState& state, const pb::Vm& vm) {
   // VM_RESDLL_CONTEXT
-  constexpr std::uint64_t kTurnOff = 0;
+  constexpr std::uint64_t kActionTurnOff = 0;
   constexpr std::uint64_t kQuick = 1;
-  constexpr std::uint64_t kShutdown = 2;
+  constexpr std::uint64_t kActionShutdown = 2;
   constexpr std::uint64_t kShutdownForce = 3;
   constexpr std::uint64_t kByPriority = 0xFFFFFFFF;
   const std::uint64_t type = state.property(ObjectKind::kVm, vm.name(), "DefaultMoveType").number();
   const bool is_low = state.property(ObjectKind::kGroup, vm.name(), "Priority").number() <
                       state.cluster_dword("MoveTypeThreshold");
   if (type == kQuick || (type == kByPriority && is_low)) return pb::MOVE_QUICK;
-  if (type == kShutdown || type == kShutdownForce) return pb::MOVE_SHUTDOWN;
-  return type == kTurnOff ? pb::MOVE_TURN_OFF : pb::MOVE_LIVE;
+  if (type == kActionShutdown || type == kShutdownForce) return pb::MOVE_SHUTDOWN;
+  return type == kActionTurnOff ? pb::MOVE_TURN_OFF : pb::MOVE_LIVE;
 }
 
 pb::Command move_of(const pb::Vm& vm, const pb::Node& target, pb::MoveType type,

@@ -19,7 +19,7 @@ using namespace failsim::history;
 class Copy : public Sink {
  public:
   explicit Copy(const RunIdentity& run) : writer_(out_, run) {}
-  void take(Time now, const Fact& fact) override {
+  void take(Time now, const history::Fact& fact) override {
     judge_.take(now, fact);
     writer_.take(now, fact);
   }
