@@ -74,7 +74,7 @@ TEST_F(CheckTest, ALivenessViolationHasItsOwnStatus) {
 TEST_F(CheckTest, ATornHistoryIsReadUpToThere) {
   append("{\"time_ns\":600000");
   const Outcome check = failsim({"check", history().string()});
-  EXPECT_NE(check.err.find("torn"), std::string::npos) << check.err;
+  EXPECT_NE(check.err.find("incomplete"), std::string::npos) << check.err;
 }
 
 TEST_F(CheckTest, ADamagedHistoryIsRefusedWithTheNumberOfTheLine) {

@@ -52,7 +52,7 @@ std::vector<Problem> invisible_in(std::string_view text) {
       const std::size_t at = row.find(one.bytes);
       if (at == std::string_view::npos || begin + at == 0) continue;
       problems.push_back({{line, static_cast<std::uint32_t>(at + 1)},
-                          "There is an invisible character here: " + std::string(one.name) + ".",
+                          "There is " + std::string(one.name) + " here, which is invisible.",
                           "Write an ordinary space instead."});
     }
     begin = end + 1;

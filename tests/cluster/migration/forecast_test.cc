@@ -82,17 +82,17 @@ TEST(Forecast, IsRightOfAGuestThatWritesEvenly) {
   expect_right(score(pb::PATTERN_UNIFORM, of_configuration));
 }
 
-TEST(Forecast, IsRightOfAWatchedGuestThatWritesEvenly) {
+TEST(DeepForecast, IsRightOfAWatchedGuestThatWritesEvenly) {
   expect_right(score(pb::PATTERN_UNIFORM, of_watched_guest));
 }
 
-TEST(Forecast, IsRightOfAWatchedGuestWithAHotSet) {
+TEST(DeepForecast, IsRightOfAWatchedGuestWithAHotSet) {
   expect_right(score(pb::PATTERN_HOT_SET, of_watched_guest));
 }
 
 // It begins at this moment: whether a round happens to end with little left depends on the place
 // where the guest writes.
-TEST(Forecast, IsRightOfAWatchedGuestThatSweeps) {
+TEST(DeepForecast, IsRightOfAWatchedGuestThatSweeps) {
   expect_right(score(pb::PATTERN_SEQUENTIAL, of_watched_guest));
 }
 

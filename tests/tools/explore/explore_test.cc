@@ -32,7 +32,9 @@ class Explore : public testing::Test {
 };
 
 // And everything that has to happen sometimes does: each kind of fault, each end of a migration.
-TEST_F(Explore, FindsNothingInTheCodeAsItIs) {
+using DeepExplore = Explore;
+
+TEST_F(DeepExplore, FindsNothingInTheCodeAsItIs) {
   ExploreOptions options;
   options.campaign.first_seed = 301;  // those before are run by chaos_test
   options.campaign.seeds = 300;
