@@ -27,7 +27,9 @@ inline constexpr Rule kRules[] = {
     {"S5",
      "The MigrationState values Failure and Canceled persist until they are reset or the next "
      "migration starts"},
-    {"S6", "A VM has at most one migration, which exists exactly while MigrationState reports it"},
+    {"S6",
+     "A VM has at most one migration, and MigrationState reports a migration exactly when one is "
+     "in progress"},
     {"S7", "A change that was acknowledged to a client is never lost"},
     {"S8", "A reopened cluster database contains everything that was synced"},
     {"S9", "Replicas that have applied the same entries have the same state"},

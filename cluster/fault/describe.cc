@@ -35,8 +35,8 @@ std::string world(const Support& support) {
 
 std::string parameter_text(const Parameter& parameter) {
   std::string text = "  - `" + std::string(parameter.name) + "`: " + std::string(parameter.help) +
-                     "; " + range_text(parameter);
-  if (parameter.fallback) text += "; " + value_text(parameter, *parameter.fallback) + " by default";
+                     ". Values: " + range_text(parameter) + ".";
+  if (parameter.fallback) text += " Default: " + value_text(parameter, *parameter.fallback) + ".";
   return text + "\n";
 }
 
@@ -64,7 +64,7 @@ failpoint source.move.after-persist terms=1*kill
 Every fault has a duration, `for`, which is 60 s by default and at most one day. When the duration expires, the
 fault heals automatically. `survivable` limits a node fault to as many nodes as the cluster can lose without
 losing quorum, and failsim reports when it does so. Faults may overlap. Healing one fault undoes only that
-fault's effects, and immediately releases whatever no other fault is blocking.
+fault's effects. Traffic and writes that it blocked continue immediately, unless another fault also blocks them.
 
 ## Targets
 
@@ -73,8 +73,8 @@ fault's effects, and immediately releases whatever no other fault is blocking.
 | `node-2`, `node-1,node-2` | the named nodes |
 | `leader` | the Raft leader |
 | `owner(web)`, `source(web)`, `target(web)` | the owner node of a VM, or the source or target node of its migration |
-| `one`, `minority`, `majority`, `minority-third`, `all` | a random subset of the nodes of that size |
-| `A->B`, `A<->B` | the links from every node in A to every other node in B, in one direction or both; random subsets do not overlap, so `minority<->majority` partitions the cluster |
+| `one`, `minority`, `majority`, `minority-third`, `all` | that many nodes, chosen at random |
+| `A->B`, `A<->B` | The links from the nodes in A to the nodes in B, in one direction or both. Random subsets do not overlap, so `minority<->majority` partitions the cluster. |
 | `site-2` | every node in that [site](../how-to/networks.md) |
 | `share-witness`, `disk-witness` | the witness, for process and network faults; `all` does not include it |
 | `volume` | the Cluster Shared Volume (CSV), as one end of a link |
@@ -84,10 +84,10 @@ A fault that matches no target is rejected, and so is a fault that names a node 
 has one of three classes: `heartbeat`, `control` (Raft messages, requests and reports) or `data` (migrations).
 Traffic to the Cluster Shared Volume belongs to no class.
 
-## Who performs a fault of the network
+## How network faults are applied
 
 By default, the node processes apply network faults themselves: the sending node delays, drops or corrupts its
-own frames. This needs no privileges. With `failsim up --netns`, which needs root, each process runs in its own
+own frames, which needs no privileges. With `failsim up --netns`, which needs root, each process runs in its own
 network namespace. The supervisor then applies the following faults to real packets, on the bridge that connects
 the namespaces:
 
@@ -103,7 +103,7 @@ packets behave differently from faults on frames:
 * A fault affects every packet in its direction, including TCP acknowledgements. After `link-cut node-1->node-2`,
   a stream in the opposite direction delivers one TCP window and then stalls, while heartbeats in that direction
   still arrive. To drop only heartbeats, add `class=heartbeat`.
-* The unit that is dropped or queued is a packet as the kernel assembles it, which can carry up to 64 KiB of a stream.
+* Faults drop or queue whole kernel packets, and one such packet can carry up to 64 KiB of a TCP stream.
 * When netem flips a bit, the TCP or UDP checksum detects it first, and the packet is dropped. Without `--netns`,
   the frame's own checksum must detect it.
 * Network faults stay active when a node dies and restarts. Faults at named points are always applied by the
@@ -142,8 +142,8 @@ The actions are `kill`, `power-off`, `freeze(TIME)`, `cut(TIME)`, `delay(TIME)` 
 (the migration is canceled), `off`, and `return(WORD)`. WORD is `EIO` or `ENOSPC` at before-persist, `DROP` at
 on-receive and before-send, and `NO_MEMORY` at the points of target.setup.
 
-Counts apply to the whole cluster. A node that a failpoint kills is restarted after the fault's duration, measured
-from the kill. Real processes have the same points as the simulation, but do not support `power-off`.
+A count such as `1*` is shared by all nodes. A node that a failpoint kills is restarted after the fault's
+duration, measured from the kill. Real processes have the same points as the simulation, but do not support `power-off`.
 `failsim fault list` shows how often a point was reached. The points are:
 
 - `SIDE.TRANSITION.STAGE`, where SIDE is `leader`, `source` or `target`; TRANSITION is `setup`, `transfer`, `move`,
@@ -164,7 +164,7 @@ command line, PowerShell and remote clients, because they all use that API.
 | delay the next VM list by two seconds | `answer listVms delay=2s count=1` |
 
 * Requests are counted across the whole cluster, starting when the fault is injected. `failsim fault list` shows
-  how many requests arrived and how many were affected. Each retry counts as a new request; the command line
+  how many requests arrived and how many were affected. Each retry counts as a new request. The command line
   retries after error 21 or after five seconds without a response.
 * `error` can be any number. [A known error](errors.md) is returned with its name and HTTP status, and any other
   number with status 409. The request is not performed, so it creates no task, job or event. To fail a migration
@@ -195,8 +195,8 @@ std::string elsewhere_text() {
     }
     const std::string orders = orders_text(row.here);
     const std::string remark(row.remark);
-    text += "| " + std::string(row.called) + " | " + (orders.empty() ? "nothing" : orders) +
-            (remark.empty() ? "" : (orders.empty() ? ": " : "; ") + remark) + " |\n";
+    text += "| " + std::string(row.called) + " | " + (orders.empty() ? "no such fault" : orders) +
+            (remark.empty() ? "" : " (" + remark + ")") + " |\n";
   }
   return text;
 }

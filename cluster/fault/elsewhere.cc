@@ -9,8 +9,8 @@ constexpr std::array kElsewhere = {
     // nodes
     Elsewhere{"Nodes", "power off, power cycle", "power-off node-1 for=10s", ""},
     Elsewhere{"Nodes", "drain, shut down", "terminate node-1",
-              "or `failsim node pause node-1 --drain`; `failsim node stop` drains and then stops "
-              "the node"},
+              "`failsim node pause node-1 --drain` drains a node, and `failsim node stop` drains "
+              "and stops it"},
     Elsewhere{"Nodes", "freeze and thaw, pause", "freeze node-1 for=5s", ""},
     Elsewhere{"Nodes", "CPU steal time, VM stun during a snapshot", "stutter node-1 every=800ms",
               ""},
@@ -42,7 +42,7 @@ constexpr std::array kElsewhere = {
     Elsewhere{"Processes", "slow close, slow shutdown", "slow-stop node-1 by=20s\nterminate node-1",
               ""},
     // network
-    Elsewhere{"Network", "partition: one, half, in a ring, with a bridge",
+    Elsewhere{"Network", "partition (single node, halves, ring or bridge)",
               "isolate one\nlink-cut minority<->majority\nlink-cut node-1<->node-2", ""},
     Elsewhere{"Network", "asymmetric (one-way) partition", "link-cut node-1->node-2", ""},
     Elsewhere{"Network", "partial partition, affecting one class of traffic",
@@ -51,7 +51,7 @@ constexpr std::array kElsewhere = {
     Elsewhere{"Network", "loss, duplicates, reordering, replay of old messages",
               "link-loss all->all share=5%\nlink-duplicate all->all share=5%\n"
               "link-reorder all->all share=20% window=3s",
-              "these affect heartbeats; a TCP stream is delayed instead"},
+              "these faults affect heartbeats, and only delay a TCP stream"},
     Elsewhere{"Network", "corruption, truncation", "link-corrupt node-1->node-2 share=1%", ""},
     Elsewhere{"Network", "bandwidth, rate", "link-rate node-1->node-2 rate=1MiB/s", ""},
     Elsewhere{"Network", "clog, hold, half-open connection", "link-hold node-1->node-2 for=5s", ""},
@@ -77,15 +77,16 @@ constexpr std::array kElsewhere = {
               "disk-flip node-1 part=log\ndisk-flip node-1 part=table",
               "the node rejects its database, whichever part is damaged"},
     Elsewhere{"Disks", "fsync that does not persist", "disk-lie node-1\npower-off node-1",
-              "on a minority of the nodes; the other nodes' syncs are assumed to be durable"},
+              "inject these faults on only a minority of the nodes, because a majority must have "
+              "durable syncs"},
     Elsewhere{"Disks", "disks swapped between nodes", "disk-swap node-1,node-2", ""},
     Elsewhere{
         "Disks", "shared disk slow, offline, unreachable from one node",
         "volume-slow min=50ms\nvolume-stall for=5s\nvolume-fail for=5s\nlink-cut node-1<->volume",
         ""},
     Elsewhere{"Disks", "lost reservation, two writers", "",
-              "the volume accepts only the writer with the newest epoch; `volume-restart` and "
-              "`isolate` test this"},
+              "the volume accepts only the writer with the newest epoch, which `volume-restart` "
+              "and `isolate` test"},
     // guests
     Elsewhere{"Guests", "dirty rate above the link bandwidth", "guest-dirty web rate=10GiB/s", ""},
     Elsewhere{"Guests", "crash, stop error", "guest-crash web", ""},
@@ -95,7 +96,7 @@ constexpr std::array kElsewhere = {
     Elsewhere{"Guests", "saved state cannot be written", "guest-fail node-1 step=save", ""},
     Elsewhere{"Guests", "image cannot be resumed", "guest-fail node-2 step=resume", ""},
     Elsewhere{"Guests", "hung guest", "",
-              "use the command `failsim guest hang web`; see the property CheckHeartbeat"},
+              "use the command `failsim guest hang web` with the property CheckHeartbeat"},
     // operators
     Elsewhere{"Operators", "cancel at any point, twice, too late", "failsim migrate cancel web",
               "to cancel at an exact point, use `failpoint` with the term `cancel`"},
@@ -104,12 +105,13 @@ constexpr std::array kElsewhere = {
               "failsim property set cluster SameSubnetDelay 2000", ""},
     Elsewhere{"Operators", "two migrations of one VM, or a target node that is unknown or down",
               "failsim migrate web --to node-2",
-              "the request is rejected before a job is created; `failsim migrate` to the current "
+              "such a request is rejected before a job is created, but a migration to the current "
               "owner succeeds and does nothing"},
     Elsewhere{"Operators", "a method that fails or is slow, as in a mock of the management server",
               "answer migrate error=21502 skip=2 count=1\nanswer listVms delay=2s", ""},
     Elsewhere{"Operators", "repeated request, or request to a node that is not the leader", "",
-              "every client does both; `failsim simulate` and a scenario's `writers` test this"},
+              "failsim's clients already send such requests, also in `failsim simulate` and as a "
+              "scenario's `writers`"},
 };
 
 }  // namespace

@@ -49,7 +49,7 @@ constexpr Parameter kEvidence{
     1,
     0,
     kEvidences,
-    "reported if the supervisor notifies the cluster that the process exited"};
+    "whether the supervisor reports the death of the process to the other nodes"};
 
 constexpr Parameter required(std::string_view name, Unit unit, std::int64_t minimum,
                              std::int64_t maximum, std::string_view help) {
@@ -63,7 +63,7 @@ constexpr Parameter optional(std::string_view name, Unit unit, std::int64_t mini
 // The fault begins and ends again and again.
 constexpr Parameter every(Duration shortest, Duration longest, Duration usual) {
   return optional("every", Unit::kDuration, shortest, longest, usual,
-                  "the period of the cycle (the fault is active for half of each period)");
+                  "the length of one cycle, in which the fault is active half of the time");
 }
 
 constexpr std::span<const Parameter> kNone;
@@ -74,8 +74,9 @@ constexpr std::array kCut = {kTraffic, kOneNetwork};
 constexpr std::array kOfClass = {kTraffic};
 constexpr Parameter kAtLeast =
     required("min", Unit::kDuration, 0, kMinute, "the minimum added delay");
-constexpr Parameter kAtMost = optional("max", Unit::kDuration, 0, kMinute, 0,
-                                       "the maximum added delay (min is used if this is smaller)");
+constexpr Parameter kAtMost =
+    optional("max", Unit::kDuration, 0, kMinute, 0,
+             "the maximum added delay, which is raised to min if it is smaller");
 constexpr std::array kSlow = {kAtLeast, kAtMost};
 constexpr std::array kDelay = {kAtLeast, kAtMost, kTraffic};
 constexpr std::array kShare = {
@@ -112,12 +113,12 @@ constexpr std::array kDiskError = {
     optional("after", Unit::kSize, 0, kTi, 0,
              "the number of bytes that are written before the failures start")};
 constexpr std::array<std::string_view, 2> kParts = {"log", "table"};
-constexpr std::array kFlip = {Parameter{"part", Unit::kChoice, 0, 1, 0, kParts,
-                                        "the part to corrupt (log is the most recent writes, table "
-                                        "is data already flushed to tables)"},
-                              kEvidence};
+constexpr std::array kFlip = {
+    Parameter{"part", Unit::kChoice, 0, 1, 0, kParts,
+              "the part of the database to corrupt, either its write-ahead log or a table file"},
+    kEvidence};
 constexpr std::array kRestore = {
-    optional("age", Unit::kCount, 1, 8, 1, "the age of the copy, counted in starts of the node"),
+    optional("age", Unit::kCount, 1, 8, 1, "how many node starts ago the copy was made"),
     kEvidence};
 constexpr std::array<std::string_view, 4> kSteps = {"prepare", "start", "save", "resume"};
 constexpr std::array kRefusal = {
@@ -179,7 +180,7 @@ constexpr std::array kKinds = {
          Costs::kNothing, kLasts,
          "The node can open files and connections again, and is restarted if it has exited.",
          "Exhausts the node's file descriptors, so that no client or migration connection can be "
-         "opened to or from it. A real process keeps its open connections; in simulation, "
+         "opened to or from it. A real process keeps its open connections. In simulation, "
          "migration connections break."},
     Kind{"version-skew", "process", Place::kNode, Effect::kOtherVersion, kNone, kByNode,
          Costs::kVote, kLasts, "The node uses the common protocol version again.",
@@ -226,7 +227,7 @@ constexpr std::array kKinds = {
          no("a real node reads the wall clock only at startup, so it would not notice"),
          Costs::kNothing, kLasts, "The wall clock returns to the correct time.",
          "Steps the node's wall clock. A node reads the wall clock once at startup, for "
-         "timestamps; leases must not be affected."},
+         "timestamps. Leases must not be affected."},
     Kind{"clock-strobe", "clock", Place::kNode, Effect::kJumpClock, kStrobe,
          no("a real node reads the wall clock only at startup, so it would not notice"),
          Costs::kNothing, kLasts, "The wall clock returns to the correct time.",
@@ -235,7 +236,7 @@ constexpr std::array kKinds = {
          Costs::kNothing, kLasts,
          "The clock runs at the correct rate again, but keeps the accumulated offset.",
          "Makes the node's monotonic clock run fast or slow. Leases tolerate 1000 ppm between two "
-         "nodes; a larger difference is reported as a violated assumption."},
+         "nodes. A larger difference is reported as a violated assumption."},
     Kind{"timer-late", "clock", Place::kNode, Effect::kDelayTimers, kLate, kByNode, Costs::kNothing,
          kLasts, "Timers fire on time again.",
          "Makes the node's timers fire late, as on a CPU-starved host."},
@@ -274,7 +275,8 @@ constexpr std::array kKinds = {
          no("no earlier copies of a real node's directory are kept"), Costs::kVote, kLasts,
          "The latest database is put back, and the process is restarted.",
          "Cuts the machine's power and replaces its database with an older copy, so that the node "
-         "forgets its votes and acknowledgements. The other nodes must ignore it, and it stops."},
+         "forgets its votes and acknowledgements. The other nodes must ignore the node, which then "
+         "stops."},
     Kind{"disk-swap", "disk", Place::kNode, Effect::kSwapStores, kEnd, kByLauncher, Costs::kProcess,
          kLasts, "Each node gets its own database back, and the processes are restarted.",
          "Kills the processes and gives each node the database of the next one. The nodes must "

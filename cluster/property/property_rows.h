@@ -29,7 +29,8 @@ constexpr PropertySpec kProperties[] = {
            Effect::kInForce),
     number(kVm, "DefaultMoveType", kRW, 0, kMax, kMax, "code",
            "How the cluster moves the VM: 0 turn off, 1 quick migration, 2 shut down, 3 forced "
-           "shutdown, 4294967295 as decided by MoveTypeThreshold, any other value live migration.",
+           "shutdown. With 4294967295, MoveTypeThreshold decides. Any other value means live "
+           "migration.",
            "Virtual Machine private properties (MsCS); type, range and default as observed on real "
            "clusters",
            Effect::kInForce),
@@ -108,8 +109,8 @@ constexpr PropertySpec kProperties[] = {
            "32773 saving, 32774 stopping.",
            "Virtual Machine private properties (MsCS); the documentation does not list the values"),
     text(kVm, "VmStoreRootPath", Format::kSz, kRW, kTextLength,
-         "The directory of the VM's configuration, which its node must be able to access; empty "
-         "for the Cluster Shared Volume.",
+         "The directory of the VM's configuration, which the owner node must be able to access. An "
+         "empty value means the Cluster Shared Volume.",
          "Virtual Machine Configuration private properties (MsCS), where it is a required property "
          "of the configuration resource",
          Effect::kInForce),
@@ -156,8 +157,8 @@ constexpr PropertySpec kProperties[] = {
     text(kGroup, "Name", Format::kSz, kRO, kNameLength,
          "The name of the group. A VM and its group have the same name.", kGroupPage),
     number(kGroup, "PersistentState", kRW, 0, 1, 0, "switch",
-           "If 1, the group is brought online when the cluster forms. Starting its VM sets 1, and "
-           "stopping it sets 0.",
+           "If 1, the group is brought online when the cluster forms. Starting the group's VM sets "
+           "the property to 1, and stopping the VM sets it to 0.",
            kGroupPage, Effect::kInForce),
     text(kGroup, "PossibleOwners", Format::kMultiSz, kRW, kTextLength,
          "The nodes on which the group may run; empty for all nodes.",
@@ -277,8 +278,8 @@ constexpr PropertySpec kProperties[] = {
             "are rejected.",
             "Set-VMHost (Hyper-V)"),
     bandwidth_or_any(kNode, "MigrationBandwidthLimit",
-                     "The total bandwidth for migrations from this node. They share it equally, "
-                     "and each gets at least 65536; 0 for no limit.",
+                     "The total bandwidth for migrations from this node, or 0 for no limit. Each "
+                     "migration gets an equal share of at least 64 KiB/s.",
                      kOwn),
     number(kNode, "NodeDrainStatus", kRO, 0, 3, 0, "code",
            "The drain status of the node: 0 not initiated, 1 in progress, 2 completed, 3 failed.",
@@ -290,8 +291,8 @@ constexpr PropertySpec kProperties[] = {
     text(kNode, "NodeName", Format::kSz, kRO, kNameLength, "The name of the node.", kNodePage),
     number(kNode, "NodeWeight", kRW, 0, 1, 1, "votes",
            "The vote that the administrator assigns to the node.",
-           "Node common properties (MsCS); the documented default is 0, but Windows Server ships "
-           "with this one",
+           "Node common properties (MsCS); the documented default is 0, but failsim uses the "
+           "default that Windows Server ships with",
            Effect::kInForce),
     number(kNode, "ProcessorProfile", kRW, 1, 4, 4, "x86-64-v",
            "The highest x86-64 microarchitecture level that the node's processors support.", kOwn,
@@ -365,8 +366,8 @@ constexpr PropertySpec kProperties[] = {
     ignored_because(
         number(kCluster, "CrossSubnetThreshold", kRW, 3, 120, 20, "heartbeats",
                "The number of consecutive heartbeats that may be missed between subnets.",
-               "Cluster common properties (MsCS); the documented default is 5, but Windows Server "
-               "ships with this one"),
+               "Cluster common properties (MsCS); the documented default is 5, but failsim uses "
+               "the default that Windows Server ships with"),
         "all nodes are in one subnet"),
     ignored_because(
         number(kCluster, "DatabaseReadWriteMode", kRW, 0, 2, 0, "code",
@@ -390,7 +391,7 @@ constexpr PropertySpec kProperties[] = {
            "is set.",
            kClusterPage, Effect::kInForce),
     number(kCluster, "FixQuorum", kRO, 0, 1, 0, "switch",
-           "Is 1 while quorum is forced and a majority of the nodes has not rejoined.",
+           "1 from the moment that quorum is forced until a majority of the nodes has rejoined.",
            kClusterPage),
     number(kCluster, "GroupDependencyTimeout", kRW, 0, kMax, 600, "s",
            "The longest time that a group waits for the groups in its ProviderNames.", kClusterPage,
@@ -413,15 +414,15 @@ constexpr PropertySpec kProperties[] = {
     number(kCluster, "MaximumParallelMigrations", kRW, 1, 1000, 1, "migrations",
            "The maximum number of simultaneous migrations on a node, as source or target; further "
            "migrations are queued.",
-           "KB5017381 and KB5017382; the range is failsim's own, and the default is the one "
-           "observed on clusters that have the property (hosts without it allow 2)",
+           "KB5017381 and KB5017382. The range is failsim's own. The default was observed on real "
+           "clusters. Hosts that lack this property allow 2 migrations.",
            Effect::kInForce),
     number(kCluster, "MinimumNeverPreemptPriority", kRW, 0, 4999, 3000, "rank",
            "VMs whose group has at least this Priority are never preempted.", kClusterPage,
            Effect::kInForce),
     number(kCluster, "MinimumPreemptorPriority", kRW, 0, 4999, 1, "rank",
-           "VMs whose group has at least this Priority may preempt VMs with a lower priority when "
-           "they fail over and no node has enough free memory.",
+           "The lowest Priority that lets a VM preempt lower-priority VMs when its failover finds "
+           "insufficient memory.",
            kClusterPage, Effect::kInForce),
     number(kCluster, "MoveTypeThreshold", kRW, 0, kMax, 0, "rank",
            "The cluster uses quick migration for VMs whose group has a lower Priority than this, "
@@ -438,8 +439,8 @@ constexpr PropertySpec kProperties[] = {
     number(kCluster, "QuarantineDuration", kRW, 0, kMax, 7200, "s",
            "How long a quarantined node is prevented from joining; 4294967295 means until the "
            "quarantine is cleared.",
-           "Cluster common properties (MsCS); the documented default is 0, but Windows Server "
-           "ships with this one",
+           "Cluster common properties (MsCS); the documented default is 0, but failsim uses the "
+           "default that Windows Server ships with",
            Effect::kInForce),
     number(kCluster, "QuarantineThreshold", kRW, 0, kMax, 3, "failures",
            "The number of failures within an hour after which a node is quarantined; 0 turns "
@@ -463,8 +464,8 @@ constexpr PropertySpec kProperties[] = {
     number(kCluster, "ResiliencyLevel", kRW, 1, 2, 2, "code",
            "When an unreachable node is isolated: 1 only if the node reported a known cause, which "
            "never happens in failsim; 2 always.",
-           "Cluster common properties (MsCS); the documented default is 1, but Windows Server "
-           "ships with this one",
+           "Cluster common properties (MsCS); the documented default is 1, but failsim uses the "
+           "default that Windows Server ships with",
            Effect::kInForce),
     in_force(number_or_none(kCluster, "RootMemoryReserved", 64, kMax, "MB",
                             "The memory that each node reserves for the host; 4294967295 reserves "
@@ -480,13 +481,13 @@ constexpr PropertySpec kProperties[] = {
     number(kCluster, "SameSubnetThreshold", kRW, 3, 120, 10, "heartbeats",
            "The number of consecutive heartbeats that may be missed before a node is considered "
            "unreachable.",
-           "Cluster common properties (MsCS); the documented default is 5, but Windows Server "
-           "ships with this one",
+           "Cluster common properties (MsCS); the documented default is 5, but failsim uses the "
+           "default that Windows Server ships with",
            Effect::kInForce),
-    ignored_because(
-        of_cmdlets(kCluster, "SharedVolumeOwner", kNameLength,
-                   "The node that Move-ClusterSharedVolume recorded in older releases of failsim."),
-        "each volume has its own OwnerNode"),
+    ignored_because(of_cmdlets(kCluster, "SharedVolumeOwner", kNameLength,
+                               "The coordinator node that Move-ClusterSharedVolume stored in older "
+                               "releases of failsim."),
+                    "each volume has its own OwnerNode"),
     number(kCluster, "ShutdownTimeoutInMinutes", kRW, 0, 1440, 20, "minutes",
            "The time limit for draining a node that is shutting down.", kClusterPage,
            Effect::kInForce),

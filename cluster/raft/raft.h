@@ -2,7 +2,7 @@
 //
 // A Raft is told the time and what arrived; it says what to send, what to make durable and what is
 // committed. It never performs anything. The rules it follows beyond the dissertation are listed in
-// docs/internals/safety.md, "The log".
+// docs/internals/safety.md, "The Raft log".
 //
 // Durability contract. What a call adds to Output::durable belongs to the next atomic batch.
 // Output::mark, when not 0, numbers that addition; once the batch holding it is synced the owner

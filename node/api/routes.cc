@@ -27,7 +27,7 @@ constexpr HttpRoute kRoutes[] = {
      "as node evict", "Begun", "", Role::kBreak},
     {"createVm", "POST", "/v1/vms", "create a VM", "", "as vm create", "Begun",
      R"(/v1/vms {"name": "web", "memory_bytes": 67108864, "start": true})"},
-    {"getTask", "GET", "/v1/tasks/{task}", "one task; can wait until the task ends",
+    {"getTask", "GET", "/v1/tasks/{task}", "one task, optionally waiting until it ends",
      "wait_ms: integer", "", "Task", "/v1/tasks/1?wait_ms=60000"},
     {"listVms", "GET", "/v1/vms", "every VM", "", "", "Vm[]", "/v1/vms"},
     {"getVm", "GET", "/v1/vms/{vm}", "one VM", "", "", "Vm", "/v1/vms/web"},
@@ -149,7 +149,7 @@ constexpr HttpRoute kRoutes[] = {
      "as volume online", "Begun", "/v1/volumes/fast/online"},
     {"removeVolume", "DELETE", "/v1/volumes/{volume}", "remove a volume that contains no VM", "",
      "as volume remove", "Begun", "/v1/volumes/fast"},
-    {"listEvents", "GET", "/v1/events", "cluster events; can wait for new events",
+    {"listEvents", "GET", "/v1/events", "the cluster events, optionally waiting for new ones",
      "since: integer, limit: integer, wait_ms: integer", "", "Event[]",
      "/v1/events?since=10&wait_ms=1000"},
     // From here on no fault scripts an answer.
@@ -166,7 +166,7 @@ constexpr HttpRoute kRoutes[] = {
      "/v1/openapi.json"},
     // Of the dashboard: node/page/ and tools/watch/ serve them.
     {"getStream", "GET", "/v1/stream",
-     "a snapshot of the cluster; over a WebSocket, also every later change",
+     "a snapshot of the cluster, followed by every change if the client opens a WebSocket",
      "since: integer, key: string", "", "Snapshot", "/v1/stream", std::nullopt},
     {"createTickets", "POST", "/v1/tickets",
      "create a one-time dashboard login ticket for each node", "", "", "Ticket[]", "/v1/tickets",

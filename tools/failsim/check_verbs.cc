@@ -276,8 +276,9 @@ std::vector<Verb> check_verbs() {
        {positional("RUN",
                    "The directory of a run, its history file, or the directory of a cluster "
                    "started with --record"),
-        optional_option("--report", "DIR",
-                        "For a cluster: write a report into DIR [runs]; type it as --report=DIR")},
+        optional_option(
+            "--report", "DIR",
+            "For a cluster: write a report into the folder runs, or into DIR with --report=DIR")},
        "  failsim check runs/latest\n"
        "  failsim check runs/latest/history.jsonl --output json\n"
        "  failsim check c1 --report\n",

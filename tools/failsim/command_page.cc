@@ -87,6 +87,9 @@ Every command accepts `--dir DIR` or `--cluster NAME` to select the cluster, `--
 `--time-limit DURATION`. A command that changes something also accepts `--request-id ID`. The cluster
 performs a request only once, however often it is retried with the same ID.
 
+If a command names several objects and one of them is unknown, the command does nothing. After that
+check, a failure for one object does not stop the work on the other objects.
+
 Where a command sends a single request, its entry also shows the equivalent call of the
 [HTTP API](http.md). Scenarios use the same arguments in their keys and actions. In JSON, durations
 are in milliseconds, sizes in bytes, and rates in bytes per second.

@@ -36,8 +36,8 @@ constexpr std::string_view kRules = R"page(
   permissions, and [limits](limits.md) lists the size and connection limits.
 * The `Host` header must be a loopback address or `localhost`. An `Origin` header, if present, must match
   the address of the request.
-* A list includes every change that was acknowledged before the request. The node builds it outside the
-  event loop, once for all clients that are waiting for it. A client that disconnects frees its
+* A list includes every change that was acknowledged before the request. The node builds each list outside
+  its event loop, and shares the result among all waiting clients. A client that disconnects frees its
   connection slot immediately.
 * HEAD works wherever GET does. A 405 response lists the methods of the path in `Allow`.
 * A write may carry the header `Request-Id: CLIENT:SEQUENCE`. A retry with the same ID returns the first
@@ -55,8 +55,8 @@ constexpr std::string_view kAnswers = R"page(
 
 Migration limits that a request omits have the same defaults as on the command line. Every read, except for
 the status and the nodes, waits until the node has applied all changes acknowledged before the request. A
-long poll waits for this once, when it starts. The `result` and `error` of a task are null until the task
-has them. `digest_match` is null until every page has been verified. `epoch` has the form "RECOVERY.COUNTER".
+long poll catches up only once, when it starts. The `result` and `error` of a task are null until they
+are known. `digest_match` is null until every page has been verified. `epoch` has the form "RECOVERY.COUNTER".
 
 ### Canceling without a leader
 
@@ -103,9 +103,9 @@ dirty_bytes_per_second, throttle_percent, decision}], error`.
 * `total_ms` is longer than the rounds plus the downtime. It includes Setup, in which the target node
   allocates all of the VM's memory.
 * `expected_total_ms` and `expected_downtime_ms` are estimates for the whole migration, from the first byte
-  until the guest resumes, or 0 if there is no estimate yet. They are available before the first byte is
+  until the guest resumes, or 0 if there is no estimate yet. The estimates exist before the first byte is
   sent if the guest's dirty rate has been measured and the link has been used before.
-* The two rates and the working set are estimates from the end of the latest round.
+* The dirty rate, the send rate and the working set are estimated at the end of each round.
 * `not_converging` is empty, or explains why the remaining memory cannot be copied within the downtime
   limit and what would help.
 * `zero_pages` and `duplicate_pages` count pages that were sent as a number or a reference instead of their
@@ -122,7 +122,7 @@ requests`. Intervals use the CIM interval format.
 
 `requests` contains the latest 16 RequestStateChange calls, each with `requested_state, return_value, time,
 deadline, outcome`. `outcome` is empty while the call is in progress, and afterwards describes its result. A
-job is retained for at least five minutes after it ends, and beyond that until 2,000 newer tasks replace it.
+job is retained for at least five minutes after it ends, and then until there are 2,000 newer tasks.
 
 ### Migration checks
 
@@ -161,7 +161,7 @@ that this node has applied, and works without quorum. Each message is a JSON obj
 
 Events start after the snapshot, or after event N if the URL has `?since=N`. Event numbers are the same on all
 nodes, so a client can resume on any node with the number of the last event that it received. Forcing quorum
-closes every stream and may reuse event numbers. A client that responds to no ping for two minutes is
+closes every stream and may reuse event numbers. A client that does not respond to pings for two minutes is
 disconnected.
 
 Each table is a JSON object of rows:
@@ -174,12 +174,12 @@ Each table is a JSON object of rows:
 `faults` lists the faults of the whole cluster, once the node has collected them. While a client is connected,
 the node refreshes the list after each fault event, every second while the cluster is unhealthy, and otherwise
 every 30 seconds. For a simulation or a recording, `stage` also has `speed_percent` and `at_ms`, which
-`PUT /v1/playback` sets. For a recording it also has `length_ms`.
+`PUT /v1/playback` sets. For a recording, `stage` also has `length_ms`.
 
 ## Routes for the dashboard
 
 `/` serves [the dashboard](../how-to/dashboard.md). `POST /v1/keys` with `{"ticket": "..."}` returns a `key`,
-which this process accepts in place of the token. A browser passes the key to the stream as `?key=`. The first
+which this node process accepts in place of the token. A browser passes the key to the stream as `?key=`. The first
 ticket that `/v1/tickets` returns is for the responding node. `GET /v1/scenario` returns the same YAML as
 `failsim scenario record`.
 

@@ -262,9 +262,10 @@ std::vector<Verb> scenario_verbs() {
         option("--on", "WORLD", "Where to run: virtual (simulation) or processes", "virtual"),
         option("--jobs", "COUNT", "The number of scenarios to run in parallel", "1"),
         option("--timeout", "DURATION", "The wall-clock time limit for each scenario", "10m"),
-        optional_option("--report", "DIR",
-                        "Write a report into DIR [runs]; type it as --report=DIR. A failed run "
-                        "always gets a report"),
+        optional_option(
+            "--report", "DIR",
+            "Write a report into the folder runs, or into DIR with --report=DIR. A failed run "
+            "always gets a report"),
         flag("--netns", "With --on processes: use network namespaces, like `failsim up --netns`"),
         flag("--ui", "Watch one simulated scenario on the dashboard"), print_flag(),
         flag("--rewrite", "Update events.expected for the scenarios that pass"),

@@ -187,9 +187,10 @@ std::vector<Verb> simulate_verbs() {
         option("--seed", "SEED", "Run or replay one seed"),
         option("--nodes", "COUNT", "The number of nodes in the cluster", "3"),
         option("--timeout", "DURATION", "The time limit for the whole command (default: none)"),
-        optional_option("--report", "DIR",
-                        "With --seed: write a report into DIR [runs]; type it as --report=DIR. A "
-                        "failing seed always gets a report"),
+        optional_option(
+            "--report", "DIR",
+            "With --seed: write a report into the folder runs, or into DIR with --report=DIR. A "
+            "failing seed always gets a report"),
         plant_option(),
         flag("--ui",
              "Open an interactive simulated cluster on the dashboard; with --seed, watch that run"),

@@ -30,7 +30,7 @@ resumes. The tables group the points into these phases:
 | rounds | the pre-copy rounds run |
 | converged | the source node has decided to switch over, but has not reported it yet |
 | Move ordered | the change to Move is being committed, and the guest is still running |
-| blackout | the guest is paused, and the last pages, the guest state and the release are in transit |
+| blackout | the guest is paused, and the source node is sending the last pages and the device state |
 | held | the target node has the complete VM, but ownership has not changed |
 | completing | the change of ownership is being committed |
 | owned | the target node owns the VM, but the guest has not resumed |
@@ -47,8 +47,8 @@ resumes. The tables group the points into these phases:
 | source | the migration fails, and the VM keeps running on the source node (MigrationState 5) |
 | restart | the migration fails, and the VM loses its memory and restarts (MigrationState 5) |
 | no job | the leader failed before it replicated the request, so no migration started |
-| restart, request | the source node, which was also the leader, failed; the VM restarted, and the request was then performed |
-| X, restart | the migration ended as X; the VM's node failed afterwards, and the VM restarted |
+| restart, request | The source node failed while it was the leader. The VM restarted, and the migration request was performed afterwards. |
+| X, restart | the migration ended with outcome X, and the VM later restarted because its node failed |
 
 A number after an outcome is the return code of the disrupting request. `(waits)` means that the migration is not
 decided until the fault ends. Where a cell has two outcomes, the result depends on the exact point within the phase.
@@ -56,6 +56,21 @@ In these runs, a node is declared Down after 750 ms of missed heartbeats.
 
 There is one table for each position of the Raft leader: on the third node ("leader apart"), on the source node, or
 on the target node.
+
+The case names, which `failsim matrix --only` accepts, use these words:
+
+| words | meaning |
+|---|---|
+| unseen | The supervisor does not report the killed process, so the other nodes must detect it by missed heartbeats. |
+| stop | The node process is frozen for the given time. |
+| cut data, cut control, cut all | The link between the source and target nodes drops migration traffic, control messages, or all traffic. |
+| here | The fault affects the node that reaches the named point. |
+| loop hangs | The node's event loop hangs for 2 s. |
+| no memory | The target node has insufficient memory. |
+| volume refuses, stalls, dies | The Cluster Shared Volume fails writes, stops responding, or has its process restarted. |
+| cancel, nobody to order it | The migration is canceled while all control links are cut, so no leader can commit the cancel. |
+| job terminate, job kill | RequestStateChange is called with Terminate or Kill. |
+| job suspend, start | The job is suspended and then resumed. |
 )";
 
 constexpr std::array<std::string_view, kEnds> kWords = {"no job",
