@@ -26,6 +26,8 @@ elseif(PROJECT_IS_TOP_LEVEL)
   message(STATUS "No tests: GoogleTest is missing. `tools/setup tests` installs it.")
 endif()
 
-# The libraries whose speed matters: the core, storage, the data path of writes and migrations, and the simulator.
-set(FAILSIM_HOT_LIBRARIES cluster storage asio guard hypervisor volume_lib node_lib history sim scenario)
+# The code whose speed matters: the core, storage, the data path of writes and migrations, the simulator, and what
+# the benchmarks measure with.
+set(FAILSIM_HOT_LIBRARIES cluster storage asio guard hypervisor volume_lib node_lib history sim scenario bench_lib
+  benchmarks)
 failsim_configure_compilation()

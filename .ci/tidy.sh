@@ -1,6 +1,6 @@
 # Runs clang-tidy for .ci/lint, without paying again for what has not changed.
 #
-# The new files of a folder are joined into one unit, and the headers of libraries are precompiled once for all
+# The new files of a library are joined into one unit, and the headers of libraries are precompiled once for all
 # units. A unit that passed is remembered under a hash of everything that decides its result: its text, every
 # header of ours that it includes, the libraries' headers, the flags, the checks and the version of clang-tidy.
 # The results are kept in $XDG_CACHE_HOME/failsim/lint, so every clone shares them.
@@ -10,9 +10,20 @@ tidy_folder=build/lint
 tidy_cache=${XDG_CACHE_HOME:-$HOME/.cache}/failsim/lint
 # Version 22 skips the libraries' headers, which makes it several times faster.
 tidy_version=$(command -v clang-tidy-22 >/dev/null && echo 22 || echo 19)
-# The analyzer spends all that it may on most functions with a loop or an assertion, so it gets a tenth of its
-# usual steps. FAILSIM_ANALYZER_STEPS=225000 gives it all of them.
-tidy_steps=${FAILSIM_ANALYZER_STEPS:-22500}
+# The analyzer spends all the steps that it may on most functions with a loop or an assertion. The deep run gives it
+# ten times as many; its own default is 225000.
+tidy_steps=${FAILSIM_ANALYZER_STEPS:-2250}
+
+# unit_of FILE: the name of the unit that the file is checked in. Files share a unit where the build joins them, too.
+unit_of() {
+  case $1 in
+    tools/benchmark/*.cc | tests/fuzz/*.cc) echo "${1%.cc}" ;;
+    cluster/*) echo cluster ;;
+    node/api/* | node/faults/* | node/runtime/*) echo node ;;
+    tools/remote/* | tools/report/* | tools/scenario/*) cut -d / -f 1,2 <<<"$1" ;;
+    *) echo "${1%/*}" ;;
+  esac
+}
 
 # join_files FILE...: prints one unit. The text of sources is copied in, because the analyzer looks only at the
 # functions of the main file. A header that several of them include is included once.
@@ -31,21 +42,23 @@ join_files() {
 
 # prepare_tidy FILE...: writes the units of the C++ files among these into $tidy_folder/units.
 prepare_tidy() {
-  local folder
-  local -a sources joined
+  local file unit
+  local -a sources
+  local -A files_of
   quietly configure-lint cmake --preset dev -B "$tidy_folder"
   quietly headers cmake --build "$tidy_folder" --target cluster_proto storage_proto hypervisor_proto
   mapfile -t sources < <(printf '%s\n' "$@" | grep -E '\.(cc|h)$')
   rm -rf "$tidy_folder/units"
   mkdir -p "$tidy_folder/units" "$tidy_cache"
-  while IFS= read -r folder; do
-    mapfile -t joined < <(printf '%s\n' "${sources[@]}" | grep -xE "$folder/[^/]+")
-    join_files "${joined[@]}" >"$tidy_folder/units/${folder//\//-}.cc"
-  done < <(dirname "${sources[@]}" | sort -u)
+  for file in "${sources[@]}"; do files_of[$(unit_of "$file")]+=" $file"; done
+  for unit in "${!files_of[@]}"; do
+    # shellcheck disable=SC2086  # paths in this repository have no spaces
+    join_files ${files_of[$unit]} >"$tidy_folder/units/${unit//\//-}.cc"
+  done
 
-  # Every unit gets the definitions of all targets; of a path, the first value will do.
+  # Every unit gets the definitions of all targets; the value of a string does not matter.
   { printf '%s\n' -std=c++20 -I. -isystem "$tidy_folder/generated" -Wno-deprecated-declarations
-    grep -oP ' \K-D\w+(=\S+)?' "$tidy_folder/compile_commands.json" | sed -E 's/=.*".*/="\\"text\\""/' | sort -u
+    grep -oP ' \K-D\w+(=\S+)?' "$tidy_folder/compile_commands.json" | sed -E 's/=.*".*/="text"/' | sort -u
   } >"$tidy_folder/flags"
   { git grep -hE '^#include <[a-z_]+>' -- '*.cc' '*.h' | grep -oE '^#include <[a-z_]+>' | sort -u
     printf '#include <%s>\n' boost/json/{parse,serialize,value}.hpp gtest/gtest.h cluster/proto/message.pb.h \
@@ -70,7 +83,7 @@ tidy() {
   local ours passed
   local -a flags
   set -o pipefail
-  mapfile -t flags < <(xargs -n 1 <"$tidy_folder/flags")
+  mapfile -t flags <"$tidy_folder/flags"
   ours=$("clang++-$tidy_version" -I. -nostdinc -MM -MG -w "$1" | tr -s ' \\' '\n' | sort -u |
     while IFS= read -r path; do [[ ! -f $path ]] || echo "$path"; done) || return
   passed=$tidy_cache/$({ echo "$tidy_context"; xargs sha256sum <<<"$ours"; grep -E "$tidy_headers" <<<"$ours" || true; } |

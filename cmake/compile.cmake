@@ -6,8 +6,8 @@
 #    optimised once. A name in an anonymous namespace must therefore be unique in its target.
 # 3. Widely used headers are precompiled, with their templates instantiated.
 #
-# The preset `dev` does without 2 and 3: it rebuilds one changed file fastest, and it shows a missing include.
-option(FAILSIM_JOIN_SOURCES "Compile the sources of each target as one unit, with precompiled headers" ON)
+# The preset `dev` does without 1 and 2, and so rebuilds one changed file fastest.
+option(FAILSIM_JOIN_SOURCES "Compile the sources of each target as one unit" ON)
 set(FAILSIM_HOT_FLAGS "" CACHE STRING "Compiler flags for the libraries whose speed matters, for example -O2")
 
 set(standard_headers
@@ -63,9 +63,6 @@ function(failsim_configure_compilation)
       failsim_optimise(${library})
     endforeach()
   endif()
-  if(NOT FAILSIM_JOIN_SOURCES)
-    return()
-  endif()
   # GCC takes what a joined file includes for headers, and warns of anonymous namespaces in them.
   target_compile_options(project_options INTERFACE $<$<CXX_COMPILER_ID:GNU>:-Wno-subobject-linkage>)
 
@@ -81,7 +78,7 @@ function(failsim_configure_compilation)
   failsim_targets_below(${PROJECT_SOURCE_DIR} targets)
   foreach(target ${targets})
     get_property(is_decided TARGET ${target} PROPERTY UNITY_BUILD SET)
-    if(NOT is_decided)
+    if(FAILSIM_JOIN_SOURCES AND NOT is_decided)
       set_target_properties(${target} PROPERTIES UNITY_BUILD ON UNITY_BUILD_BATCH_SIZE 0)
     endif()
     get_target_property(libraries ${target} LINK_LIBRARIES)

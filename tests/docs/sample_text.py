@@ -20,14 +20,14 @@ def passages(page):
     text = re.sub(r"^```.*?^```", "", page.read_text(), flags=re.S | re.M)
     text = re.sub(r"!?\[([^]]*)\]\([^)]*\)", r"\1", text)
     heading = ""
-    for block in re.split(r"\n\s*\n|\n(?=[#|*-] ?|\d+\. )", text):
+    for block in re.split(r"\n\s*\n|\n(?=[#|]| *[*-] |\d+\. )", text):
         if block.startswith("#"):
             heading = block.strip("# \n")
         elif block.startswith("|"):
             cells = [cell.strip() for cell in re.split(r"(?<!\\)\|", block)[1:-1]]
             yield from ((f"{heading}, row {cells[0]}", cell) for cell in cells)
         elif not block.startswith("    "):
-            yield heading, " ".join(block.split())
+            yield heading, " ".join(block.split()).lstrip("*- ")
 
 
 def sentences(folder):
@@ -36,7 +36,7 @@ def sentences(folder):
     for page in [folder / "README.md", *sorted((folder / "docs").rglob("*.md"))]:
         for context, text in passages(page):
             for sentence in re.split(r"(?<=[.?!])\s+(?=[A-Z`])", text):
-                if len(re.findall(r"[A-Za-z]{2,}", re.sub(r"`[^`]*`", "", sentence))) >= FEWEST_WORDS:
+                if len(re.findall(r"[A-Za-z][\w'-]+", re.sub(r"`[^`]*`", "", sentence))) >= FEWEST_WORDS:
                     found.setdefault(sentence, f"{page.stem}: {context}")
     return found
 

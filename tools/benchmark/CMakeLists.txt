@@ -1,5 +1,5 @@
 # What the benchmarks measure, as functions; the command that runs them is tools/bench.
-add_library(bench_lib STATIC
+add_library(bench_lib STATIC EXCLUDE_FROM_ALL
   migration_bench.cc
   mover.cc
   process_pair.cc
@@ -14,11 +14,11 @@ target_link_libraries(bench_figures PUBLIC failsim_cli project_options)
 add_library(leftovers STATIC leftovers.cc)
 target_link_libraries(leftovers PUBLIC failsim_cli project_options)
 
-add_executable(failsim-mover mover_main.cc)
+add_executable(failsim-mover EXCLUDE_FROM_ALL mover_main.cc)
 target_link_libraries(failsim-mover PRIVATE bench_lib)
 
-# The benches, through the executables beside it. Only tools/bench, tools/soak and CI build them.
-add_executable(failsim-bench EXCLUDE_FROM_ALL
+# The benchmarks, which run the executables beside them. Only tools/bench and tools/soak build them.
+add_library(benchmarks STATIC EXCLUDE_FROM_ALL
   busy_world.cc
   cancel.cc
   cleanup.cc
@@ -33,7 +33,6 @@ add_executable(failsim-bench EXCLUDE_FROM_ALL
   journals.cc
   kills.cc
   log.cc
-  main.cc
   migration.cc
   migration_series.cc
   migrations.cc
@@ -54,13 +53,13 @@ add_executable(failsim-bench EXCLUDE_FROM_ALL
   whatif.cc
   write_ledger.cc
   writes.cc)
-target_link_libraries(failsim-bench PRIVATE allocator bench_lib bench_figures leftovers matrix whatif_trial sim node_lib
-  CLI11::CLI11 RocksDB::rocksdb-shared)
-add_dependencies(failsim-bench failsim)
+target_link_libraries(benchmarks PUBLIC bench_lib bench_figures leftovers matrix whatif_trial sim node_lib
+  RocksDB::rocksdb-shared)
 set_property(SOURCE scripted.cc PROPERTY COMPILE_DEFINITIONS FAILSIM_SOURCE_DIR="${PROJECT_SOURCE_DIR}"
   FAILSIM_POWERSHELL_DIR="${PROJECT_BINARY_DIR}/tests/powershell/installed")
 # Each bench has a limit, a case and a number of runs of its own.
-set_target_properties(failsim-bench PROPERTIES UNITY_BUILD OFF)
-if(TARGET failsim-node)
-  add_dependencies(failsim-bench failsim-node)
-endif()
+set_target_properties(benchmarks PROPERTIES UNITY_BUILD OFF)
+
+add_executable(failsim-bench EXCLUDE_FROM_ALL main.cc)
+target_link_libraries(failsim-bench PRIVATE allocator benchmarks)
+add_dependencies(failsim-bench failsim failsim-node failsim-mover)
