@@ -19,7 +19,7 @@ run_parts() {
   local name output status passed failed rest clock user system rows=() all_passed=0 all_failed=0
   local TIMEFORMAT='%0R %0U %0S'
   mkdir -p "$logs"
-  rm -f "$root"/build/*/junit.xml "$logs/failed-tests.log"
+  rm -f "$logs/failed-tests.log"
   for name in "$@"; do
     say "== $name"
     output=$logs/part-$name.log

@@ -2,8 +2,8 @@
 # file of their own: gtest_discover_tests cannot hand on a list, so a second label would be lost. Tests
 # of a COST begin before those of less, so that no long one is left to the end.
 #
-# The target threaded_tests is those labelled "threads": what the thread sanitizer is for.
-add_custom_target(threaded_tests)
+# The target LABEL_tests builds the tests of a label. The sanitizers use "engine", which every test of the core,
+# the storage and the node has, and "threads".
 function(failsim_test name)
   cmake_parse_arguments(T "" "COST" "SOURCES;LIBS;LABELS" ${ARGN})
   add_executable(${name} ${T_SOURCES})
@@ -12,9 +12,16 @@ function(failsim_test name)
     set(T_COST 0)
   endif()
   gtest_discover_tests(${name} TEST_LIST ${name}_list DISCOVERY_TIMEOUT 60 PROPERTIES COST ${T_COST})
-  if("threads" IN_LIST T_LABELS)
-    add_dependencies(threaded_tests ${name})
+  file(RELATIVE_PATH folder ${PROJECT_SOURCE_DIR} ${CMAKE_CURRENT_SOURCE_DIR})
+  if(folder MATCHES "^tests/(cluster|storage|node)")
+    list(APPEND T_LABELS engine)
   endif()
+  foreach(label ${T_LABELS})
+    if(NOT TARGET ${label}_tests)
+      add_custom_target(${label}_tests)
+    endif()
+    add_dependencies(${label}_tests ${name})
+  endforeach()
   set(labels ${CMAKE_CURRENT_BINARY_DIR}/${name}_labels.cmake)
   file(CONFIGURE OUTPUT ${labels} @ONLY CONTENT
     "if(@name@_list)\n  set_tests_properties(\${@name@_list} PROPERTIES LABELS \"@T_LABELS@\")\nendif()\n")

@@ -72,11 +72,11 @@ build() {
     quietly "build-$preset" env -C "$root" cmake --build --preset "$preset" "${targets[@]}"
 }
 
-# run_tests PRESET [CTEST ARGUMENT...]: runs the tests of build/PRESET and prints, as its last line,
+# run_tests PRESET [CTEST ARGUMENT...]: runs the tests of a test preset and prints, as its last line,
 # "N passed, N failed". Fails if a test failed, or if no test was found.
 run_tests() {
   local preset=$1 status=0
-  local report=$root/build/$preset/junit.xml
+  local report=$logs/junit-$preset.xml
   shift
   rm -f "$report"
   env -C "$root" ctest --preset "$preset" --output-junit "$report" "$@" || status=$?
@@ -106,10 +106,10 @@ _count_results() {
     END { printf "%d passed, %d failed\n", passed, failed }' "$1"
 }
 
-# _failed_output PRESET: the end of the output of each test that failed in the last run of build/PRESET, so
+# _failed_output PRESET: the end of the output of each test that failed in the last run of the preset, so
 # that it can be read at the end of a long log; nothing where nothing failed.
 _failed_output() {
-  local report=$root/build/$1/junit.xml
+  local report=$logs/junit-$1.xml
   [[ -f $report ]] || return 0
   awk -v preset="$1" -v most=60 '
     /<testcase / && / status="fail"/ {
