@@ -67,6 +67,8 @@ build() {
   read -ra arguments <<<"${FAILSIM_CMAKE_ARGS:-}"
   if (($# > 0)); then targets=(--target "$@"); fi
   export CCACHE_BASEDIR=${CCACHE_BASEDIR:-$root} CCACHE_NOHASHDIR=${CCACHE_NOHASHDIR:-1}
+  # When the compiler changes, CMake discards the whole cache, including what the preset has just set.
+  if ! grep -qs '^CMAKE_CXX_COMPILER:.*clang' "$root/build/$preset/CMakeCache.txt"; then arguments+=(--fresh); fi
   # Presets are looked for in the current directory; the caller's stays what it is.
   quietly "configure-$preset" env -C "$root" cmake --preset "$preset" "${arguments[@]}" &&
     quietly "build-$preset" env -C "$root" cmake --build --preset "$preset" "${targets[@]}"
