@@ -1,7 +1,6 @@
 // Msvm_MigrationJob: the properties of a migration job, declared once.
 //
-// The interface answers with them in this order, the command line prints what it answers, and
-// README.md beside this file lists them (a test compares).
+// The interface answers with them in this order, and the command line prints what it answers.
 #pragma once
 
 #include <span>

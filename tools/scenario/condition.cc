@@ -44,7 +44,7 @@ std::uint64_t number_or_zero(const std::string& text) {
 
 bool holds(const Comparison& comparison, const std::string& is) {
   const std::vector<std::string>& values = comparison.values;
-  const std::string& op = comparison.op;
+  const std::string_view op = comparison.op;
   if (op == "in") return std::find(values.begin(), values.end(), is) != values.end();
   const std::string& asked = values.front();
   if (op == "==") return is == asked;

@@ -1,4 +1,4 @@
-// A scenario as YAML; README.md describes the language.
+// A scenario as YAML; docs/reference/scenarios.md describes the language.
 #pragma once
 
 #include <optional>

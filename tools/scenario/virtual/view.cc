@@ -89,8 +89,8 @@ void View::answered(const pb::Reply& reply) {
   if (reply.code() == 0 && reply.task() != 0) last_task_ = reply.task();
 }
 
-std::optional<std::string> View::look(const std::string& subject, const std::string& object,
-                                      const std::string& field) const {
+std::optional<std::string> View::look(std::string_view subject, const std::string& object,
+                                      std::string_view field) const {
   if (subject == "answer") return look_at_answer(field);
   if (subject == "node") return look_at_node(object, field);
   if (subject == "cluster") return look_at_cluster(field);
@@ -119,7 +119,7 @@ NodeId View::executes_on(const std::string& vm) const {
   return kNoNode;
 }
 
-View::Text View::look_at_vm(const std::string& vm, const std::string& field) const {
+View::Text View::look_at_vm(const std::string& vm, std::string_view field) const {
   const pb::Vm* row = state()->vm(vm);
   if (field == "exists") return flag(row != nullptr);
   if (row == nullptr) return std::nullopt;
@@ -141,7 +141,7 @@ std::uint32_t View::round_of(const pb::MigrationJob& job, TaskId id) const {
   return std::max(job.statistics().rounds(), sender == nullptr ? 0 : sender->rounds());
 }
 
-View::Text View::look_at_migration(const std::string& vm, const std::string& field) const {
+View::Text View::look_at_migration(const std::string& vm, std::string_view field) const {
   if (state()->vm(vm) == nullptr) return std::nullopt;
   if (field == "state") return without_spaces(failsim::name(state()->migration_state(vm)));
   if (field == "reason") {
@@ -165,7 +165,7 @@ View::Text View::look_at_migration(const std::string& vm, const std::string& fie
   return std::nullopt;
 }
 
-View::Text View::look_at_group(const std::string& group, const std::string& field) const {
+View::Text View::look_at_group(const std::string& group, std::string_view field) const {
   const pb::Vm* row = state()->group(group);
   if (field == "exists") return flag(row != nullptr);
   if (row == nullptr) return std::nullopt;
@@ -174,7 +174,7 @@ View::Text View::look_at_group(const std::string& group, const std::string& fiel
   return std::nullopt;
 }
 
-View::Text View::look_at_resource(const std::string& resource, const std::string& field) const {
+View::Text View::look_at_resource(const std::string& resource, std::string_view field) const {
   const bool exists = state()->has(ObjectKind::kResource, resource);
   if (field == "exists") return flag(exists);
   if (!exists || field != "state") return std::nullopt;
@@ -187,7 +187,7 @@ bool View::has_caught_up(NodeId node) const {
   return world_.member(node).log().commit_index() == world_.member(leading).log().commit_index();
 }
 
-View::Text View::look_at_node(const std::string& name, const std::string& field) const {
+View::Text View::look_at_node(const std::string& name, std::string_view field) const {
   const NodeId node = node_named(name);
   const bool runs = world_.is_running(node);
   if (field == "running") return flag(runs && !world_.is_stopped(node));
@@ -206,7 +206,7 @@ View::Text View::look_at_node(const std::string& name, const std::string& field)
   return std::nullopt;
 }
 
-View::Text View::look_at_cluster(const std::string& field) const {
+View::Text View::look_at_cluster(std::string_view field) const {
   if (field == "leader") return node_or_none(leader());
   if (field == "compacted_at_once") {
     const auto& counts = world_.checker().coverage().counts();
@@ -218,7 +218,7 @@ View::Text View::look_at_cluster(const std::string& field) const {
                           [this](NodeId node) { return world_.has_quorum(node); }));
 }
 
-View::Text View::look_at_task(const std::string& text, const std::string& field) const {
+View::Text View::look_at_task(const std::string& text, std::string_view field) const {
   TaskId id = last_task_;
   if (text != "last") {
     const auto number = parse_count(text, 1, std::numeric_limits<std::uint64_t>::max());
@@ -232,7 +232,7 @@ View::Text View::look_at_task(const std::string& text, const std::string& field)
   return std::nullopt;
 }
 
-View::Text View::look_at_answer(const std::string& field) const {
+View::Text View::look_at_answer(std::string_view field) const {
   if (field == "code") return code_name(static_cast<Code>(answer_.code()));
   if (field == "return_value") return std::to_string(answer_.return_value());
   if (field == "job_state") return job_state_text(answer_.job_state());

@@ -4,6 +4,7 @@
 
 #include <optional>
 #include <string>
+#include <string_view>
 
 #include "cluster/member.h"
 #include "cluster/proto/state.pb.h"
@@ -17,8 +18,8 @@ class View {
 
   // Canonical text of a field of field.h; nothing if the object does not exist. Knows all subjects
   // but "fault".
-  std::optional<std::string> look(const std::string& subject, const std::string& object,
-                                  const std::string& field) const;
+  std::optional<std::string> look(std::string_view subject, const std::string& object,
+                                  std::string_view field) const;
 
   // What the cluster has agreed on, as far as any member has ever applied it: it does not go back
   // when the furthest one dies. Null if none runs.
@@ -34,14 +35,14 @@ class View {
  private:
   using Text = std::optional<std::string>;
 
-  Text look_at_vm(const std::string& vm, const std::string& field) const;
-  Text look_at_migration(const std::string& vm, const std::string& field) const;
-  Text look_at_group(const std::string& group, const std::string& field) const;
-  Text look_at_resource(const std::string& resource, const std::string& field) const;
-  Text look_at_node(const std::string& node, const std::string& field) const;
-  Text look_at_cluster(const std::string& field) const;
-  Text look_at_task(const std::string& task, const std::string& field) const;
-  Text look_at_answer(const std::string& field) const;
+  Text look_at_vm(const std::string& vm, std::string_view field) const;
+  Text look_at_migration(const std::string& vm, std::string_view field) const;
+  Text look_at_group(const std::string& group, std::string_view field) const;
+  Text look_at_resource(const std::string& resource, std::string_view field) const;
+  Text look_at_node(const std::string& node, std::string_view field) const;
+  Text look_at_cluster(std::string_view field) const;
+  Text look_at_task(const std::string& task, std::string_view field) const;
+  Text look_at_answer(std::string_view field) const;
   Text look_at_property(const std::string& path) const;
   NodeId executes_on(const std::string& vm) const;
   std::uint32_t round_of(const pb::MigrationJob& job, TaskId id) const;
