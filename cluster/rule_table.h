@@ -21,28 +21,29 @@ inline constexpr Rule kRules[] = {
      "Each term has at most one leader, Raft logs match, and committed entries are never lost"},
     {"S1", "A VM runs on at most one node at a time"},
     {"S2", "Without quorum, no guest runs for longer than one lease period",
-     "link cuts are timed by their injection, not by their observed effect"},
+     "the check measures from the time that a link cut is injected, not from the time that the cut "
+     "takes effect"},
     {"S3", "The epoch of a VM only increases, and each epoch has one owner"},
     {"S4", "MigrationState changes only by its documented transitions"},
     {"S5",
-     "The MigrationState values Failure and Canceled persist until they are reset or the next "
-     "migration starts"},
+     "The MigrationState values Failure and Canceled persist until a client resets them or the "
+     "next migration starts"},
     {"S6",
-     "A VM has at most one migration, and MigrationState reports a migration exactly when one is "
-     "in progress"},
+     "A VM has at most one migration at a time. `MigrationState` reports a migration if and only "
+     "if a migration is in progress"},
     {"S7", "A change that was acknowledged to a client is never lost"},
     {"S8", "A reopened cluster database contains everything that was synced"},
     {"S9", "Replicas that have applied the same entries have the same state"},
-    {"S10", "The guest's memory when it resumes equals its memory when it was paused"},
+    {"S10", "A guest resumes with the same memory contents that it had when it was paused"},
     {"S11", "The counter that a guest writes to disk never skips, forks or repeats"},
     {"S12", "Only one process writes in each epoch, and epochs on shared storage only increase"},
     {"S13",
-     "A migration with an accepted cancel request ends as canceled, and an unsuccessful migration "
+     "A migration ends as canceled if a cancel request was accepted. An unsuccessful migration "
      "leaves the VM on its source node"},
     {"S14", "A finished migration leaves no resources behind",
-     "checked only in scenarios, once, at the end of a run in which the cluster recovered"},
-    {"S15", "The VMs on a node fit into its memory",
-     "uses the memory sizes in the cluster database"},
+     "checked only at the end of a scenario, and only if the cluster recovered"},
+    {"S15", "The VMs on a node fit into the node's memory",
+     "the check uses the memory sizes in the cluster database"},
     {"S16",
      "When no operation is in progress, the state of a VM matches the desired state of its guest"},
     {"S17", "A VM is assigned only to a node that is Up"},
@@ -50,14 +51,16 @@ inline constexpr Rule kRules[] = {
     {"S19", "A node is declared unreachable only after a quorum has missed its heartbeats",
      "a heartbeat counts as received when the event loop reads it"},
     {"S20",
-     "A job ends exactly once, its progress never decreases, and each request has one outcome"},
+     "A job ends exactly once, and its progress never decreases. Each request to change a job's "
+     "state has one outcome"},
     {"S21", "A frame that was corrupted in transit is discarded",
-     "checked for messages between members during a `link-corrupt`"},
+     "checked for messages between cluster members while the fault `link-corrupt` is active"},
     {"S22",
      "Cluster events have no gaps, are the same on every node, and agree with the cluster "
      "database"},
     {"S23", "No process exits unexpectedly unless its disk fails",
-     "detected from the node log and from failed assertions (`crash`)"},
+     "unexpected exits are detected from the node log and from failed assertions (reported as "
+     "`crash`)"},
     {"S25", "The status reported to clients is true, or was true a moment earlier",
      "checked only in scenarios"},
     {"S26", "A VM is assigned only to a possible owner"},
@@ -69,13 +72,13 @@ inline constexpr Rule kRules[] = {
     {"S30", "A failed resource is restarted no more often than its RestartThreshold allows"},
     {"S31", "A VM is preempted only by a VM with a higher Priority"},
     {"S32",
-     "A quarantined node is not Up, and at most a quarter of the nodes (or one node, if that is "
-     "more) are quarantined"},
+     "A quarantined node is never Up. At most a quarter of the nodes are quarantined, or one node "
+     "in a cluster of fewer than four"},
     {"S33", "The VMs of an isolated node do not fail over"},
     {"S34", "A leader changes one vote at a time, and only after the previous change is committed"},
     {"S35",
-     "A node is pruned from the connected set only if it cannot communicate with a node in that "
-     "set"},
+     "In a partial partition, a node is removed only if it cannot communicate with one of the "
+     "nodes that remain"},
     {"slots", "A node takes part in no more migrations than MaximumParallelMigrations allows"},
     {"handover", "Ownership of a VM changes only by the steps of the handover protocol"},
     {"L1", "After all faults are healed, there is one leader and every node is Up",
@@ -88,10 +91,13 @@ inline constexpr Rule kRules[] = {
     {"L5", "The VMs of a failed node run on another node within the time limit"},
     {"L7",
      "After fault injection stops, the cluster keeps a stable leader, even if some faults remain",
-     "not checked: an overloaded machine also loses leaders, and recordings do not show the cause"},
+     "not checked: overload of the machine can also cause a leader change, and the recordings do "
+     "not show the cause of a change"},
     {"L8", "After all faults are healed, every node catches up with the Raft log",
      "checked only in scenarios"},
-    {"L9", "Pre-copy that does not converge is reported and ends within its limits"},
+    {"L9",
+     "If pre-copy does not converge, the migration reports the problem and ends within its "
+     "configured limits"},
     {"L10",
      "After all faults are healed, every group is on a node that is Up, and no resource has a "
      "pending transition",

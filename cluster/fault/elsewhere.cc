@@ -51,7 +51,7 @@ constexpr std::array kElsewhere = {
     Elsewhere{"Network", "loss, duplicates, reordering, replay of old messages",
               "link-loss all->all share=5%\nlink-duplicate all->all share=5%\n"
               "link-reorder all->all share=20% window=3s",
-              "these faults affect heartbeats, and only delay a TCP stream"},
+              "these faults act on heartbeats; a TCP stream is at most delayed"},
     Elsewhere{"Network", "corruption, truncation", "link-corrupt node-1->node-2 share=1%", ""},
     Elsewhere{"Network", "bandwidth, rate", "link-rate node-1->node-2 rate=1MiB/s", ""},
     Elsewhere{"Network", "clog, hold, half-open connection", "link-hold node-1->node-2 for=5s", ""},
@@ -85,8 +85,8 @@ constexpr std::array kElsewhere = {
         "volume-slow min=50ms\nvolume-stall for=5s\nvolume-fail for=5s\nlink-cut node-1<->volume",
         ""},
     Elsewhere{"Disks", "lost reservation, two writers", "",
-              "the volume accepts only the writer with the newest epoch, which `volume-restart` "
-              "and `isolate` test"},
+              "the volume accepts writes only from the newest epoch; use `volume-restart` or "
+              "`isolate` to test this fencing"},
     // guests
     Elsewhere{"Guests", "dirty rate above the link bandwidth", "guest-dirty web rate=10GiB/s", ""},
     Elsewhere{"Guests", "crash, stop error", "guest-crash web", ""},
@@ -105,13 +105,13 @@ constexpr std::array kElsewhere = {
               "failsim property set cluster SameSubnetDelay 2000", ""},
     Elsewhere{"Operators", "two migrations of one VM, or a target node that is unknown or down",
               "failsim migrate web --to node-2",
-              "such a request is rejected before a job is created, but a migration to the current "
-              "owner succeeds and does nothing"},
+              "the cluster rejects the request without creating a job; a migration to the current "
+              "owner node succeeds and does nothing"},
     Elsewhere{"Operators", "a method that fails or is slow, as in a mock of the management server",
               "answer migrate error=21502 skip=2 count=1\nanswer listVms delay=2s", ""},
     Elsewhere{"Operators", "repeated request, or request to a node that is not the leader", "",
-              "failsim's clients already send such requests, also in `failsim simulate` and as a "
-              "scenario's `writers`"},
+              "failsim's own clients send such requests in normal operation, including in "
+              "simulations and scenarios"},
 };
 
 }  // namespace

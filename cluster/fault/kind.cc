@@ -34,13 +34,14 @@ constexpr Support no(std::string_view reason) {
 // ---- Parameters that several kinds share --------------------------------------------------------
 
 constexpr std::array<std::string_view, 4> kClasses = {"all", "heartbeat", "control", "data"};
-constexpr Parameter kTraffic{"class",
-                             Unit::kChoice,
-                             0,
-                             3,
-                             0,
-                             kClasses,
-                             "the class of traffic that is affected (data is migration traffic)"};
+constexpr Parameter kTraffic{
+    "class",
+    Unit::kChoice,
+    0,
+    3,
+    0,
+    kClasses,
+    "the class of traffic that is affected, where `data` means migration traffic"};
 constexpr std::array<std::string_view, 2> kEvidences = {"reported", "silent"};
 constexpr Parameter kEvidence{
     "evidence",
@@ -63,7 +64,7 @@ constexpr Parameter optional(std::string_view name, Unit unit, std::int64_t mini
 // The fault begins and ends again and again.
 constexpr Parameter every(Duration shortest, Duration longest, Duration usual) {
   return optional("every", Unit::kDuration, shortest, longest, usual,
-                  "the length of one cycle, in which the fault is active half of the time");
+                  "the length of one on/off cycle (the fault is active for half of each cycle)");
 }
 
 constexpr std::span<const Parameter> kNone;
@@ -76,7 +77,7 @@ constexpr Parameter kAtLeast =
     required("min", Unit::kDuration, 0, kMinute, "the minimum added delay");
 constexpr Parameter kAtMost =
     optional("max", Unit::kDuration, 0, kMinute, 0,
-             "the maximum added delay, which is raised to min if it is smaller");
+             "the maximum added delay (a value below `min` is treated as `min`)");
 constexpr std::array kSlow = {kAtLeast, kAtMost};
 constexpr std::array kDelay = {kAtLeast, kAtMost, kTraffic};
 constexpr std::array kShare = {
@@ -118,7 +119,8 @@ constexpr std::array kFlip = {
               "the part of the database to corrupt, either its write-ahead log or a table file"},
     kEvidence};
 constexpr std::array kRestore = {
-    optional("age", Unit::kCount, 1, 8, 1, "how many node starts ago the copy was made"),
+    optional("age", Unit::kCount, 1, 8, 1,
+             "the age of the database copy, counted in starts of the node"),
     kEvidence};
 constexpr std::array<std::string_view, 4> kSteps = {"prepare", "start", "save", "resume"};
 constexpr std::array kRefusal = {
@@ -148,8 +150,8 @@ constexpr std::array kKinds = {
     // process
     Kind{"kill", "process", Place::kNode, Effect::kKill, kEnd, kByLauncher, Costs::kProcess,
          kStrikes, kStarted,
-         "Kills the node process with SIGKILL. Data that it had not yet passed to the kernel is "
-         "lost."},
+         "Kills the node process with SIGKILL. Data that the process had not yet passed to the "
+         "kernel is lost."},
     Kind{"power-off", "process", Place::kNode, Effect::kPowerOff, kEnd,
          no("a killed process does not lose writes that the kernel has accepted"), Costs::kProcess,
          kStrikes, kStarted,
@@ -165,8 +167,8 @@ constexpr std::array kKinds = {
          "Sends SIGSTOP. The node does nothing, but its connections stay open."},
     Kind{"stutter", "process", Place::kNode, Effect::kFreeze, kStutter, kByLauncher, Costs::kVote,
          kLasts, "The process resumes.",
-         "Freezes and resumes the node repeatedly, like a virtual machine whose host is overloaded "
-         "or is taking snapshots of it."},
+         "Freezes and resumes the node repeatedly, as if the node were a virtual machine on an "
+         "overloaded host."},
     Kind{"grey", "process", Place::kNode, Effect::kGrey, kNone,
          no("a real node sends its heartbeats from the event loop that would hang"), Costs::kVote,
          kLasts, "The event loop resumes.",
@@ -179,13 +181,13 @@ constexpr std::array kKinds = {
     Kind{"no-descriptors", "process", Place::kNode, Effect::kOpenNothing, kNone, kByLauncher,
          Costs::kNothing, kLasts,
          "The node can open files and connections again, and is restarted if it has exited.",
-         "Exhausts the node's file descriptors, so that no client or migration connection can be "
-         "opened to or from it. A real process keeps its open connections. In simulation, "
-         "migration connections break."},
+         "Exhausts the node's file descriptors, so that the node cannot open or accept client or "
+         "migration connections. On real processes, existing connections stay open. In simulation, "
+         "existing migration connections break."},
     Kind{"version-skew", "process", Place::kNode, Effect::kOtherVersion, kNone, kByNode,
          Costs::kVote, kLasts, "The node uses the common protocol version again.",
-         "Makes the node use a different protocol version, as after an incomplete upgrade. Both "
-         "sides reject each other's messages and report the mismatch."},
+         "Makes the node use a different protocol version, as after an incomplete upgrade. The "
+         "node and its peers reject each other's messages and report the mismatch."},
     // network
     Kind{"link-cut", "network", Place::kLink, Effect::kCut, kCut, kOrFiltered, Costs::kNothing,
          kLasts, kLinkWhole,
@@ -226,8 +228,8 @@ constexpr std::array kKinds = {
     Kind{"clock-jump", "clock", Place::kNode, Effect::kJumpClock, kJump,
          no("a real node reads the wall clock only at startup, so it would not notice"),
          Costs::kNothing, kLasts, "The wall clock returns to the correct time.",
-         "Steps the node's wall clock. A node reads the wall clock once at startup, for "
-         "timestamps. Leases must not be affected."},
+         "Steps the node's wall clock. A node reads the wall clock only at startup, and uses the "
+         "value only for timestamps. Leases must not be affected."},
     Kind{"clock-strobe", "clock", Place::kNode, Effect::kJumpClock, kStrobe,
          no("a real node reads the wall clock only at startup, so it would not notice"),
          Costs::kNothing, kLasts, "The wall clock returns to the correct time.",
@@ -235,8 +237,9 @@ constexpr std::array kKinds = {
     Kind{"clock-drift", "clock", Place::kNode, Effect::kDriftClock, kDrift, kByNode,
          Costs::kNothing, kLasts,
          "The clock runs at the correct rate again, but keeps the accumulated offset.",
-         "Makes the node's monotonic clock run fast or slow. Leases tolerate 1000 ppm between two "
-         "nodes. A larger difference is reported as a violated assumption."},
+         "Makes the node's monotonic clock run fast or slow. Leases tolerate a clock rate "
+         "difference of 1000 ppm between two nodes. A larger rate difference is reported as a "
+         "violation of the cluster's clock assumption."},
     Kind{"timer-late", "clock", Place::kNode, Effect::kDelayTimers, kLate, kByNode, Costs::kNothing,
          kLasts, "Timers fire on time again.",
          "Makes the node's timers fire late, as on a CPU-starved host."},
@@ -261,16 +264,16 @@ constexpr std::array kKinds = {
          no("the supervisor formats a node's database only once, when the cluster is created"),
          Costs::kVote, kLasts, "The original disk is put back, and the process is restarted.",
          "Cuts the machine's power and replaces its disk with an empty one that has a different "
-         "database ID. A node that starts from that disk has no vote."},
+         "database ID. A node that starts from the empty disk has no vote."},
     Kind{"disk-tear", "disk", Place::kNode, Effect::kTearStore, kEnd, kByLauncher, Costs::kProcess,
          kStrikes, kStarted,
          "Kills the process in the middle of a write, leaving a partial record after the last "
-         "complete one. The partial record is truncated when the database is opened, and nothing "
-         "else is lost."},
+         "complete one. When the database is next opened, the partial record is discarded, and no "
+         "other data is lost."},
     Kind{"disk-flip", "disk", Place::kNode, Effect::kFlipBit, kFlip, kByLauncher, Costs::kProcess,
          kLasts, "The bit is flipped back, and the process is started if it is not running.",
-         "Kills the process, flips a bit in its database and restarts it. The node must reject the "
-         "database with an error message, and must neither vote nor serve clients."},
+         "Kills the process, flips a bit in its database, and restarts the process. The node must "
+         "reject the database with an error message, and must neither vote nor serve clients."},
     Kind{"disk-restore", "disk", Place::kNode, Effect::kRestoreStore, kRestore,
          no("no earlier copies of a real node's directory are kept"), Costs::kVote, kLasts,
          "The latest database is put back, and the process is restarted.",
@@ -279,8 +282,9 @@ constexpr std::array kKinds = {
          "stops."},
     Kind{"disk-swap", "disk", Place::kNode, Effect::kSwapStores, kEnd, kByLauncher, Costs::kProcess,
          kLasts, "Each node gets its own database back, and the processes are restarted.",
-         "Kills the processes and gives each node the database of the next one. The nodes must "
-         "refuse to start, so that no node assumes another node's identity."},
+         "Kills the processes of the selected nodes, and gives each node the database of the next "
+         "selected node. The nodes must refuse to start, so that no node assumes another node's "
+         "identity."},
     // the shared volume
     Kind{"volume-stall", "volume", Place::kVolume, Effect::kStall, kStall, kByLauncher,
          Costs::kNothing, kLasts, "The volume responds again.",
@@ -297,8 +301,7 @@ constexpr std::array kKinds = {
     // guests
     Kind{"guest-fail", "guest", Place::kNode, Effect::kFailStep, kRefusal, kByNode, Costs::kNothing,
          kLasts, "The step succeeds again.",
-         "Makes the given step fail with a host error the next time that a guest on the node "
-         "performs it."},
+         "Makes the next guest operation of the kind `step` on the node fail with a host error."},
     Kind{"guest-crash", "guest", Place::kGuest, Effect::kCrashGuest, kNone, kByNode,
          Costs::kNothing, kStrikes, kNothingToUndo,
          "Crashes the guest, as a stop error (blue screen) does."},
@@ -315,11 +318,12 @@ constexpr std::array kKinds = {
     // named points
     Kind{"failpoint", "point", Place::kPoint, Effect::kArm, kTerms, kByLauncher, Costs::kNothing,
          kLasts, "The failpoint is removed.",
-         "Performs the action given in terms when a migration reaches the named point."},
+         "Performs the action that the parameter `terms` specifies when a migration reaches the "
+         "named point."},
     Kind{"answer", "point", Place::kPoint, Effect::kArm, kScript, kByLauncher, Costs::kNothing,
          kLasts,
-         "Requests are handled normally again. A response that is already being delayed keeps its "
-         "delay.",
+         "Requests are handled normally again. A response that is already delayed is not sent "
+         "earlier.",
          "Rejects or delays requests for one operation of the HTTP API.",
          no("simulated clients call the nodes directly, without the HTTP API")},
 };

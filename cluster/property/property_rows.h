@@ -13,26 +13,28 @@ constexpr PropertySpec kProperties[] = {
             "How long the guest stays paused on an Unavailable volume before the VM fails.",
             "Set-VM (Hyper-V)"),
     of_life(kVm, "BootTime", 0, kMax, 0, "ms",
-            "How long the guest takes to boot, in addition to reading its working set from its "
-            "volume."),
+            "How long the guest takes to boot, not counting the time to read its working set from "
+            "the volume."),
     of_life(kVm, "CheckApplicationHealth", 0, 1, 0, "switch",
             "If 1, a failed application in the guest counts as a failure of the VM.",
-            "Virtual Machine private properties (MsCS); the type and default are failsim's own"),
+            "Virtual Machine private properties (MsCS). The type and the default are specific to "
+            "failsim."),
     number(kVm, "CheckHeartbeat", kRW, 0, 1, 0, "switch",
            "If 1, loss of the guest's heartbeat counts as a failure of the VM.", kVmPage,
            Effect::kInForce),
     of_cmdlets(kVm, "Checkpoints", kJsonLength,
                "The checkpoints created by Checkpoint-VM, as JSON."),
     number(kVm, "ConfigurationVersion", kRW, 5, 255, 9, "version",
-           "The configuration version of the VM, which its node must support.",
-           "failsim's own; newer Windows builds have a VmVersion with undocumented values",
+           "The configuration version of the VM. The owner node must support the VM's version.",
+           "Specific to failsim. Newer Windows builds have a property `VmVersion` whose values are "
+           "undocumented.",
            Effect::kInForce),
     number(kVm, "DefaultMoveType", kRW, 0, kMax, kMax, "code",
            "How the cluster moves the VM: 0 turn off, 1 quick migration, 2 shut down, 3 forced "
-           "shutdown. With 4294967295, MoveTypeThreshold decides. Any other value means live "
-           "migration.",
-           "Virtual Machine private properties (MsCS); type, range and default as observed on real "
-           "clusters",
+           "shutdown. If the value is 4294967295, the property `MoveTypeThreshold` determines the "
+           "kind of move. Any value that is not listed selects live migration.",
+           "Virtual Machine private properties (MsCS). The type, range and default were observed "
+           "on real clusters.",
            Effect::kInForce),
     of_life(kVm, "DiskSize", 0, kMax, 10'240, "MB",
             "The space that the VM's disks use on its volume."),
@@ -44,21 +46,23 @@ constexpr PropertySpec kProperties[] = {
            "communication (hung), 15 paused, 32782 an application has failed.",
            "OperationalStatus of Msvm_HeartbeatComponent"),
     of_life(kVm, "HeartbeatTimeout", 0, kMax, 120'000, "ms",
-            "How long a guest may be unhealthy before CheckHeartbeat or CheckApplicationHealth "
-            "fails the VM.",
-            "failsim's own; the default matches Virtual Server's 12 attempts of 10 s"),
+            "How long a guest may be unhealthy before the VM counts as failed, if `CheckHeartbeat` "
+            "or `CheckApplicationHealth` is 1.",
+            "Specific to failsim. The default matches Virtual Server, which waits for 12 heartbeat "
+            "intervals of 10 s."),
     of_life(kVm, "MaximumMemory", 0, kMax, 0, "MB",
-            "The most memory that the VM may grow to; 0 means up to the memory of its node.",
+            "The maximum size to which the VM's memory may grow. With 0, the only limit is the "
+            "memory of the owner node.",
             "Set-VMMemory (Hyper-V)"),
     number(kVm, "MigrationFailureReason", kRO, 0, kMax, 0, "HRESULT",
-           "Why the last migration failed: 0 it did not fail, 0x800700AA another migration was in "
-           "progress, 0x80004005 any other cause.",
+           "Why the last migration failed: 0 (no failure), 0x800700AA (another migration was in "
+           "progress) or 0x80004005 (any other cause).",
            kVmPage),
     number(kVm, "MigrationProgress", kRO, 0, 100, 0, "%", "The progress of the current migration.",
            kVmPage),
     number(kVm, "MigrationState", kRW, 0, 5, 0, "code",
            "The state of the VM's migration: 0 none, 1 Setup, 2 Data Transfer, 3 Move, 4 Canceled, "
-           "5 Failure. Write 0 to reset Canceled or Failure.",
+           "5 Failure. Set the property to 0 to clear the state Canceled or Failure.",
            "MigrationState (MsCS)", Effect::kInForce),
     since_level(7, number_or_none(kVm, "NextOfflineAction", 0, 3, "code",
                                   "Overrides OfflineAction for the next offline operation only; "
@@ -69,24 +73,25 @@ constexpr PropertySpec kProperties[] = {
            "2 shut down, 3 forced shutdown.",
            kVmPage, Effect::kInForce),
     number(kVm, "ProcessorProfile", kRW, 1, 4, 1, "x86-64-v",
-           "The x86-64 microarchitecture level that the guest was started with and requires.", kOwn,
-           Effect::kInForce),
+           "The x86-64 microarchitecture level that the guest requires, because the guest was "
+           "started at that level.",
+           kOwn, Effect::kInForce),
     number(kVm, "ShutdownAction", kRW, 0, 1, 0, "code",
            "What happens when the guest shuts itself down: 0 the VM goes offline, 1 the VM fails.",
            kVmPage, Effect::kInForce),
     of_life(kVm, "ShutdownBlocked", 0, 1, 0, "switch",
             "If 1, an application in the guest blocks any shutdown that is not forced."),
     of_life(kVm, "ShutdownTime", 0, kMax, 0, "ms",
-            "How long the guest takes to shut down, in addition to writing its working set to its "
-            "volume."),
+            "How long the guest takes to shut down, not counting the time to write its working set "
+            "to the volume."),
     of_life(kVm, "ShutdownTimeout", 0, kMax, 300'000, "ms",
-            "The time limit for a shutdown. When it expires, a normal shutdown fails and a forced "
-            "shutdown turns the VM off.",
-            "failsim's own; the default matches the five minutes of Stop-VM"),
+            "The time limit for a shutdown. When the time limit expires, a normal shutdown fails, "
+            "and a forced shutdown turns the VM off.",
+            "Specific to failsim. The default matches the five-minute timeout of `Stop-VM`."),
     ignored_because(number(kVm, "StartMemory", kRW, 0, kMax, 1, "MB",
-                           "The startup memory of the VM that placement takes into account.",
-                           "Virtual Machine private properties (MsCS); the documentation gives no "
-                           "unit, so the unit is failsim's own"),
+                           "The amount of memory that placement assumes the VM needs at startup.",
+                           "Virtual Machine private properties (MsCS). The documentation gives no "
+                           "unit, so failsim uses MB."),
                     "VMs start with all of their memory"),
     of_life(kVm, "Undoable", 0, 1, 0, "switch", "If 1, the guest's writes go to undo disks.",
             "IVMVirtualMachine (Virtual Server)"),
@@ -104,32 +109,34 @@ constexpr PropertySpec kProperties[] = {
     ignored_because(text(kVm, "VmId", Format::kSz, kRW, 38, "The GUID of the VM.",
                          "Virtual Machine private properties (MsCS)"),
                     "a VM keeps the GUID it was created with"),
-    number(kVm, "VmState", kRO, 0, 65536, 0, "code",
-           "EnabledState of the VM: 2 running, 3 off, 32768 paused, 32769 saved, 32770 starting, "
-           "32773 saving, 32774 stopping.",
-           "Virtual Machine private properties (MsCS); the documentation does not list the values"),
+    number(
+        kVm, "VmState", kRO, 0, 65536, 0, "code",
+        "The `EnabledState` value of the VM: 2 running, 3 off, 32768 paused, 32769 saved, 32770 "
+        "starting, 32773 saving, 32774 stopping.",
+        "Virtual Machine private properties (MsCS). The documentation does not list the values."),
     text(kVm, "VmStoreRootPath", Format::kSz, kRW, kTextLength,
-         "The directory of the VM's configuration, which the owner node must be able to access. An "
-         "empty value means the Cluster Shared Volume.",
-         "Virtual Machine Configuration private properties (MsCS), where it is a required property "
-         "of the configuration resource",
+         "The directory that contains the VM's configuration. The owner node must be able to "
+         "access the directory. An empty value means the Cluster Shared Volume.",
+         "Virtual Machine Configuration private properties (MsCS). On Windows, the property "
+         "belongs to the configuration resource and is required.",
          Effect::kInForce),
     text(kVm, "Volume", Format::kSz, kRO, kNameLength,
          "The Cluster Shared Volume that contains the VM's files.",
-         "DependsOnSharedVolumes of Virtual Machine Configuration (MsCS)"),
+         "The property `DependsOnSharedVolumes` of the Virtual Machine Configuration resource "
+         "(MsCS)"),
 
     // Group
     text(kGroup, "AntiAffinityClassNames", Format::kMultiSz, kRW, kTextLength,
-         "Groups that share one of these class names are kept on different nodes where possible, "
-         "or always if ClusterEnforcedAntiAffinity is 1.",
+         "Groups that share one of these class names are kept on different nodes where possible. "
+         "If `ClusterEnforcedAntiAffinity` is 1, such groups never share a node.",
          kGroupPage, Effect::kInForce),
     number(kGroup, "AutoFailbackType", kRW, 0, 1, 0, "code",
            "Controls failback to the preferred owner after a failover: 0 prevent failback, 1 allow "
            "failback.",
            kGroupPage, Effect::kInForce),
     number(kGroup, "ColdStartSetting", kRW, 0, 2, 0, "code",
-           "What happens at a cold start of the cluster: with 0 or 2 the group starts if its "
-           "PersistentState is 1; with 1 it stays offline.",
+           "What happens to the group at a cold start of the cluster. With the value 0 or 2, the "
+           "group starts if its `PersistentState` is 1. With the value 1, the group stays offline.",
            kGroupPage, Effect::kInForce),
     text(kGroup, "Description", Format::kSz, kRW, kTextLength,
          "A free-form description of the group.", kGroupPage, Effect::kInForce),
@@ -144,15 +151,17 @@ constexpr PropertySpec kProperties[] = {
            "The period over which failovers are counted for FailoverThreshold.", kGroupPage,
            Effect::kInForce),
     number(kGroup, "FailoverThreshold", kRW, 0, kMax, kMax, "failovers",
-           "The maximum number of failovers within FailoverPeriod, after which the group is left "
-           "Failed; 4294967295 for no limit.",
-           "Group common properties (MsCS), where the default is the number of nodes minus one",
+           "The maximum number of failovers within `FailoverPeriod`; 4294967295 means no limit. A "
+           "group that fails again after reaching the maximum stays in the state Failed.",
+           "Group common properties (MsCS). On Windows, the default is one less than the number of "
+           "nodes.",
            Effect::kInForce),
     number(kGroup, "GroupStartDelay", kRW, 0, 1'800'000, 0, "ms",
-           "How long dependent groups (see ProviderNames) wait after this group has started.",
+           "How long the groups that depend on this group wait after this group has started. The "
+           "property `ProviderNames` defines the dependencies.",
            kGroupPage, Effect::kInForce),
     number(kGroup, "LockedFromMoving", kRW, 0, 1, 0, "switch",
-           "If 1, the group cannot be moved. It can still fail over.",
+           "If 1, the group cannot be moved. A locked group can still fail over.",
            "Get-ClusterGroup (FailoverClusters)", Effect::kInForce),
     text(kGroup, "Name", Format::kSz, kRO, kNameLength,
          "The name of the group. A VM and its group have the same name.", kGroupPage),
@@ -162,28 +171,30 @@ constexpr PropertySpec kProperties[] = {
            kGroupPage, Effect::kInForce),
     text(kGroup, "PossibleOwners", Format::kMultiSz, kRW, kTextLength,
          "The nodes on which the group may run; empty for all nodes.",
-         "AddClusterResourceNode, which sets them for each resource", Effect::kInForce),
+         "The function `AddClusterResourceNode`. Windows sets the possible owners separately for "
+         "each resource.",
+         Effect::kInForce),
     text(kGroup, "PreferredOwners", Format::kMultiSz, kRW, kTextLength,
          "The nodes that are preferred for the group, in order.", "SetClusterGroupNodeList",
          Effect::kInForce),
-    since_level(
-        6,
-        text(kGroup, "PreferredSite", Format::kSz, kRW, kNameLength,
-             "The site in which the group is placed if none of its preferred owners can host it.",
-             kGroupPage)),
+    since_level(6, text(kGroup, "PreferredSite", Format::kSz, kRW, kNameLength,
+                        "The site in which the group is placed if none of its preferred owners can "
+                        "host the group.",
+                        kGroupPage)),
     number(kGroup, "Priority", kRW, 0, 3000, 2000, "rank",
            "The priority for starting, draining and placing the group: 0 no automatic start, 1000 "
            "low, 2000 medium, 3000 high.",
            kGroupPage, Effect::kInForce),
     text(kGroup, "ProviderNames", Format::kMultiSz, kRW, kTextLength,
          "The groups that must be online before the cluster starts this group.",
-         "Add-ClusterGroupSetDependency (FailoverClusters), where it applies to group sets",
+         "Add-ClusterGroupSetDependency (FailoverClusters). On Windows, dependencies connect group "
+         "sets rather than single groups.",
          Effect::kInForce),
     number(kGroup, "ResiliencyPeriod", kRW, 0, kMax, 0, "s",
            "How long the group stays on an isolated node.", kGroupPage),
     text(kGroup, "SameNodeRules", Format::kMultiSz, kRW, kTextLength,
-         "Groups that share one of these rule names are kept on the same node where possible; when "
-         "one group is moved, the others follow.",
+         "Groups that share one of these rule names are kept on the same node where possible. When "
+         "one group is moved, the other groups with the same rule name follow.",
          "New-ClusterAffinityRule -RuleType SameNode (FailoverClusters)", Effect::kInForce),
     large(number(kGroup, "StatusInformation", kRO, 0, 0x7FF, 0, "bits",
                  "Status flags of the group: 0x1 locked, 0x2 preempted, 0x4 queued for a move, 0x8 "
@@ -196,8 +207,7 @@ constexpr PropertySpec kProperties[] = {
         kResource, "DeadlockTimeout", kRW, 1000, kMax, 300'000, "ms",
         "How long the cluster waits for an unresponsive resource before it marks the resource as "
         "failed.",
-        "Resource common properties (MsCS); the default is the one that Windows Server ships with",
-        Effect::kInForce),
+        "Resource common properties (MsCS). The default matches Windows Server.", Effect::kInForce),
     text(kResource, "Description", Format::kSz, kRW, kTextLength,
          "A free-form description of the resource.", kResourcePage, Effect::kInForce),
     text(kResource, "FailingNodes", Format::kMultiSz, kRW, kTextLength,
@@ -213,8 +223,8 @@ constexpr PropertySpec kProperties[] = {
            "immediately), 2 no response.",
            kOwn, Effect::kInForce),
     number(kResource, "LooksAlivePollInterval", kRW, 10, kMax, kMax, "ms",
-           "The interval between LooksAlive (basic) health checks; 4294967295 for the resource "
-           "type's default, 5000.",
+           "The interval between LooksAlive (basic) health checks. The value 4294967295 selects "
+           "the resource type's default of 5000 ms.",
            kResourcePage, Effect::kInForce),
     text(kResource, "Name", Format::kSz, kRO, kNameLength, "The name of the resource.",
          kResourcePage),
@@ -233,13 +243,14 @@ constexpr PropertySpec kProperties[] = {
            "The state that an administrator last requested: 1 online, 0 offline.", kResourcePage,
            Effect::kInForce),
     number(kResource, "RestartAction", kRW, 0, 2, 2, "code",
-           "What happens after a failure: 0 the resource stays Failed, 1 it restarts on the same "
-           "node, 2 it restarts and its group fails over once RestartThreshold is reached.",
+           "What happens after the resource fails. With the value 0, the resource stays Failed. "
+           "With the value 1, the resource restarts on the same node. With the value 2, the "
+           "resource restarts until `RestartThreshold` is reached, and then its group fails over.",
            kResourcePage, Effect::kInForce),
     number(kResource, "RestartDelay", kRW, 0, kMax, 500, "ms",
            "How long the cluster waits before it restarts a failed resource.",
-           "Resource common properties (MsCS); documented as read-only, but writable in Windows "
-           "Server",
+           "Resource common properties (MsCS). The property is documented as read-only, but is "
+           "writable in Windows Server.",
            Effect::kInForce),
     number(kResource, "RestartPeriod", kRW, 0, kMax, 900'000, "ms",
            "The period over which restarts are counted for RestartThreshold.", kResourcePage,
@@ -271,28 +282,30 @@ constexpr PropertySpec kProperties[] = {
            "Msvm_VirtualSystemMigrationServiceSettingData", Effect::kInForce),
     number(kNode, "EnableVirtualSystemMigration", kRW, 0, 1, 1, "switch",
            "If 1, VMs can be live-migrated to and from this node.",
-           "Msvm_VirtualSystemMigrationServiceSettingData; the default is that of a clustered host",
+           "Msvm_VirtualSystemMigrationServiceSettingData. The default matches a clustered Hyper-V "
+           "host.",
            Effect::kInForce),
     of_life(kNode, "MaximumStorageMigrations", 1, 1000, 2, "migrations",
             "The maximum number of simultaneous storage migrations on the node; further requests "
             "are rejected.",
             "Set-VMHost (Hyper-V)"),
-    bandwidth_or_any(kNode, "MigrationBandwidthLimit",
-                     "The total bandwidth for migrations from this node, or 0 for no limit. Each "
-                     "migration gets an equal share of at least 64 KiB/s.",
-                     kOwn),
+    bandwidth_or_any(
+        kNode, "MigrationBandwidthLimit",
+        "The total bandwidth for migrations from this node, or 0 for no limit. The migrations "
+        "share the bandwidth equally, but each migration gets at least 64 KiB/s.",
+        kOwn),
     number(kNode, "NodeDrainStatus", kRO, 0, 3, 0, "code",
            "The drain status of the node: 0 not initiated, 1 in progress, 2 completed, 3 failed.",
            kNodePage, Effect::kInForce),
-    read_only(number_or_none(
-        kNode, "NodeDrainTarget", 1, 64, "node",
-        "The node to which a drain moves the VMs; 4294967295 chooses the best node for each VM.",
-        kNodePage)),
+    read_only(number_or_none(kNode, "NodeDrainTarget", 1, 64, "node",
+                             "The node to which a drain moves the VMs. The value 4294967295 means "
+                             "that the cluster chooses the best node for each VM.",
+                             kNodePage)),
     text(kNode, "NodeName", Format::kSz, kRO, kNameLength, "The name of the node.", kNodePage),
     number(kNode, "NodeWeight", kRW, 0, 1, 1, "votes",
            "The vote that the administrator assigns to the node.",
-           "Node common properties (MsCS); the documented default is 0, but failsim uses the "
-           "default that Windows Server ships with",
+           "Node common properties (MsCS). The documentation gives 0 as the default, but failsim "
+           "uses the actual default of Windows Server.",
            Effect::kInForce),
     number(kNode, "ProcessorProfile", kRW, 1, 4, 4, "x86-64-v",
            "The highest x86-64 microarchitecture level that the node's processors support.", kOwn,
@@ -304,8 +317,7 @@ constexpr PropertySpec kProperties[] = {
            "drain completed, 0x10 drain failed.",
            kNodePage, Effect::kInForce),
     text(kNode, "StoragePaths", Format::kMultiSz, kRW, kTextLength,
-         "The directories, including their subdirectories, that the node can access in addition to "
-         "the Cluster Shared Volume.",
+         "The directory trees that the node can access in addition to the Cluster Shared Volume.",
          kOwn, Effect::kInForce),
     text(kNode, "VirtualSwitches", Format::kMultiSz, kRW, kTextLength,
          "The names of the node's virtual switches.", kOwn, Effect::kInForce),
@@ -314,51 +326,56 @@ constexpr PropertySpec kProperties[] = {
     number(kCluster, "AddEvictDelay", kRW, 0, 600, 60, "s",
            "How long a node must wait to join after another node was evicted.", kClusterPage),
     number(kCluster, "AutoBalancerLevel", kRW, 1, 3, 1, "code",
-           "The load at which the balancer moves VMs off a node: 1 at 80 %, 2 at 70 %, 3 at 60 %.",
+           "The load at which the balancer moves VMs off a node: 1 means 80 %, 2 means 70 %, and 3 "
+           "means 60 %.",
            "Get-Cluster (FailoverClusters)", Effect::kInForce),
     number(kCluster, "AutoBalancerMode", kRW, 0, 2, 2, "code",
            "When VM load balancing runs: 0 never, 1 when a node joins, 2 when a node joins and "
            "every 30 minutes.",
            "Get-Cluster (FailoverClusters)", Effect::kInForce),
-    ignored_because(
-        number(kCluster, "BlockCacheSize", kRW, 0, kMax, 1024, "MB",
-               "The memory that each node uses for the CSV read cache.",
-               "Get-Cluster (FailoverClusters); documented as SharedVolumeBlockCacheSizeInMB"),
-        "guest reads are not cached"),
-    since_level(
-        6,
-        number(kCluster, "ClusSvcRegroupPruningTimeout", kRW, 1, 30, 5, "s",
-               "How long a partial partition may last before the cluster keeps one fully connected "
-               "set of nodes and removes the rest. Pruning is off until this property is set.",
-               kClusterPage)),
+    ignored_because(number(kCluster, "BlockCacheSize", kRW, 0, kMax, 1024, "MB",
+                           "The memory that each node uses for the CSV read cache.",
+                           "Get-Cluster (FailoverClusters). The documentation calls the property "
+                           "`SharedVolumeBlockCacheSizeInMB`."),
+                    "guest reads are not cached"),
+    since_level(6, number(kCluster, "ClusSvcRegroupPruningTimeout", kRW, 1, 30, 5, "s",
+                          "How long a partial partition may last before the cluster is pruned. "
+                          "Pruning keeps one fully connected set of nodes and removes the other "
+                          "nodes. Pruning is off until you set this property explicitly.",
+                          kClusterPage)),
     number(kCluster, "ClusterEnforcedAntiAffinity", kRW, 0, 1, 0, "switch",
            "If 1, a group stays offline rather than violate its AntiAffinityClassNames.",
            kClusterPage, Effect::kInForce),
-    since_level(6, number(kCluster, "ClusterFunctionalLevel", kRO, 5, kMax, 5, "level",
-                          "The database format version that all members support.",
-                          "Get-Cluster (FailoverClusters); the numbers are failsim's own")),
+    since_level(
+        6, number(kCluster, "ClusterFunctionalLevel", kRO, 5, kMax, 5, "level",
+                  "The database format version that all members support.",
+                  "Get-Cluster (FailoverClusters). The level numbers are specific to failsim.")),
     number(kCluster, "ClusterGroupWaitDelay", kRW, 0, 3600, 120, "s",
-           "How long a group waits for its previous owner at a cold start of the cluster. The wait "
-           "is 5 s until this property is set.",
+           "How long a group waits for its previous owner at a cold start of the cluster. Until "
+           "you set this property explicitly, a group waits only 5 s.",
            kClusterPage, Effect::kInForce),
     number(kCluster, "ClusterLogLevel", kRW, 0, 5, 3, "level",
            "The detail of the node logs: 0 nothing, 1 errors, 2 errors and warnings, 3 or more "
            "everything.",
-           "Set-ClusterLog (FailoverClusters); the property documentation gives 0 or 3",
+           "Set-ClusterLog (FailoverClusters). Microsoft's documentation gives both 0 and 3 as the "
+           "default.",
            Effect::kInForce),
     number(kCluster, "ClusterLogSize", kRW, 8, kMax, 300, "MB",
-           "The maximum size of a node log. When the log exceeds it, the older half is discarded.",
-           "Cluster common properties (MsCS); the documented maximum is 1024, but larger values "
+           "The maximum size of a node log. When a node log exceeds the maximum size, the older "
+           "half of the log is discarded.",
+           "Cluster common properties (MsCS). The documented maximum is 1024, but larger values "
            "are used in practice",
            Effect::kInForce),
-    since_level(6,
-                number(kCluster, "CrossSiteDelay", kRW, 250, 4000, 1000, "ms",
-                       "The interval between heartbeats of nodes in different sites.",
-                       "Cluster common properties (MsCS); the range is that of CrossSubnetDelay")),
     since_level(
-        6, number(kCluster, "CrossSiteThreshold", kRW, 3, 120, 20, "heartbeats",
-                  "The number of consecutive heartbeats that may be missed between sites.",
-                  "Cluster common properties (MsCS); the range is that of CrossSubnetThreshold")),
+        6,
+        number(
+            kCluster, "CrossSiteDelay", kRW, 250, 4000, 1000, "ms",
+            "The interval between heartbeats of nodes in different sites.",
+            "Cluster common properties (MsCS). The range is the same as for `CrossSubnetDelay`.")),
+    since_level(6, number(kCluster, "CrossSiteThreshold", kRW, 3, 120, 20, "heartbeats",
+                          "The number of consecutive heartbeats that may be missed between sites.",
+                          "Cluster common properties (MsCS). The range is the same as for "
+                          "`CrossSubnetThreshold`.")),
     ignored_because(
         number(kCluster, "CrossSubnetDelay", kRW, 250, 4000, 1000, "ms",
                "The interval between heartbeats of nodes in different subnets.", kClusterPage),
@@ -366,8 +383,8 @@ constexpr PropertySpec kProperties[] = {
     ignored_because(
         number(kCluster, "CrossSubnetThreshold", kRW, 3, 120, 20, "heartbeats",
                "The number of consecutive heartbeats that may be missed between subnets.",
-               "Cluster common properties (MsCS); the documented default is 5, but failsim uses "
-               "the default that Windows Server ships with"),
+               "Cluster common properties (MsCS). The documentation gives 5 as the default, but "
+               "failsim uses the actual default of Windows Server."),
         "all nodes are in one subnet"),
     ignored_because(
         number(kCluster, "DatabaseReadWriteMode", kRW, 0, 2, 0, "code",
@@ -387,11 +404,12 @@ constexpr PropertySpec kProperties[] = {
            "If 1, 'failsim node stop' drains the node before stopping it.", kClusterPage,
            Effect::kInForce),
     number(kCluster, "DynamicQuorum", kRW, 0, 1, 1, "switch",
-           "If 1, nodes that are Down lose their votes. Dynamic quorum is off until this property "
-           "is set.",
+           "If 1, nodes that are Down lose their votes. Dynamic quorum is off until you set this "
+           "property explicitly.",
            kClusterPage, Effect::kInForce),
     number(kCluster, "FixQuorum", kRO, 0, 1, 0, "switch",
-           "1 from the moment that quorum is forced until a majority of the nodes has rejoined.",
+           "The value is 1 from the moment that quorum is forced until a majority of the nodes has "
+           "rejoined.",
            kClusterPage),
     number(kCluster, "GroupDependencyTimeout", kRW, 0, kMax, 600, "s",
            "The longest time that a group waits for the groups in its ProviderNames.", kClusterPage,
@@ -402,49 +420,49 @@ constexpr PropertySpec kProperties[] = {
     number(kCluster, "IgnorePersistentStateOnStartup", kRW, 0, 1, 0, "switch",
            "If 1, groups stay offline when the cluster forms, regardless of their PersistentState.",
            kClusterPage, Effect::kInForce),
-    number(
-        kCluster, "LogElectionTimeout", kRW, 100, 60'000, 500, "ms",
-        "The Raft election timeout. A follower waits for a random time between this value and "
-        "twice this value before it starts an election. A node reads this property when it starts.",
-        kOwn, Effect::kInForce),
+    number(kCluster, "LogElectionTimeout", kRW, 100, 60'000, 500, "ms",
+           "The Raft election timeout. Before starting an election, a follower waits for a random "
+           "time between one and two election timeouts. A node reads this property when it starts.",
+           kOwn, Effect::kInForce),
     number(kCluster, "LowerQuorumPriorityNodeId", kRW, 0, 64, 0, "node",
-           "The node whose vote dynamic quorum removes to prevent a tie; 0 for the node with the "
-           "highest ID.",
+           "The node that loses its vote when dynamic quorum has to prevent a tie. The value 0 "
+           "selects the node with the highest ID.",
            "Get-Cluster (FailoverClusters)", Effect::kInForce),
     number(kCluster, "MaximumParallelMigrations", kRW, 1, 1000, 1, "migrations",
            "The maximum number of simultaneous migrations on a node, as source or target; further "
            "migrations are queued.",
-           "KB5017381 and KB5017382. The range is failsim's own. The default was observed on real "
-           "clusters. Hosts that lack this property allow 2 migrations.",
+           "KB5017381 and KB5017382. The range is specific to failsim. The default was observed on "
+           "real clusters. Windows hosts without `MaximumParallelMigrations` allow two "
+           "simultaneous migrations.",
            Effect::kInForce),
     number(kCluster, "MinimumNeverPreemptPriority", kRW, 0, 4999, 3000, "rank",
-           "VMs whose group has at least this Priority are never preempted.", kClusterPage,
-           Effect::kInForce),
+           "A VM is never preempted if the `Priority` of its group is at least this value.",
+           kClusterPage, Effect::kInForce),
     number(kCluster, "MinimumPreemptorPriority", kRW, 0, 4999, 1, "rank",
-           "The lowest Priority that lets a VM preempt lower-priority VMs when its failover finds "
-           "insufficient memory.",
+           "The minimum `Priority` that a VM needs to preempt lower-priority VMs. A VM preempts "
+           "others only if there is insufficient memory for its failover.",
            kClusterPage, Effect::kInForce),
     number(kCluster, "MoveTypeThreshold", kRW, 0, kMax, 0, "rank",
-           "The cluster uses quick migration for VMs whose group has a lower Priority than this, "
-           "unless their DefaultMoveType specifies otherwise.",
-           "Get-ClusterResourceType \"Virtual Machine\" (FailoverClusters), where it is a property "
-           "of the resource type",
+           "The cluster moves a VM by quick migration if the `Priority` of its group is below this "
+           "threshold. The VM's `DefaultMoveType` can override the threshold.",
+           "Get-ClusterResourceType \"Virtual Machine\" (FailoverClusters). On Windows, the "
+           "property belongs to the resource type.",
            Effect::kInForce),
     creation_only(number(kCluster, "NetworkCount", kRW, 1, kLastNetwork, 1, "networks",
                          "The number of networks that connect the nodes.", kOwn)),
     since_level(6, text(kCluster, "PreferredSite", Format::kSz, kRW, kNameLength,
-                        "The site that receives new VMs, and that keeps running when the link "
-                        "between the sites fails.",
+                        "The site in which new VMs are placed. The preferred site also keeps "
+                        "running when the link between the sites fails.",
                         kClusterPage)),
     number(kCluster, "QuarantineDuration", kRW, 0, kMax, 7200, "s",
            "How long a quarantined node is prevented from joining; 4294967295 means until the "
            "quarantine is cleared.",
-           "Cluster common properties (MsCS); the documented default is 0, but failsim uses the "
-           "default that Windows Server ships with",
+           "Cluster common properties (MsCS). The documentation gives 0 as the default, but "
+           "failsim uses the actual default of Windows Server.",
            Effect::kInForce),
     number(kCluster, "QuarantineThreshold", kRW, 0, kMax, 3, "failures",
            "The number of failures within an hour after which a node is quarantined; 0 turns "
-           "quarantine off. Quarantine is also off until this property is set.",
+           "quarantine off. Quarantine is off until you set this property explicitly.",
            kClusterPage, Effect::kInForce),
     ignored_because(number(kCluster, "QuorumArbitrationTimeMax", kRW, 1, 3600, 20, "s",
                            "The maximum time allowed for witness arbitration.", kClusterPage),
@@ -452,25 +470,27 @@ constexpr PropertySpec kProperties[] = {
     ignored_because(number(kCluster, "QuorumArbitrationTimeMin", kRW, 1, 3600, 7, "s",
                            "The minimum time that witness arbitration takes.", kClusterPage),
                     "the witness votes in Raft elections instead"),
-    ignored_because(
-        number(kCluster, "RequestReplyTimeout", kRW, 5, 1440, 60, "minutes",
-               "How long a cluster state update waits for replies from all nodes.",
-               "Cluster common properties (MsCS); a Windows Server event reports it in seconds"),
-        "replies from a majority are enough"),
+    ignored_because(number(kCluster, "RequestReplyTimeout", kRW, 5, 1440, 60, "minutes",
+                           "How long a cluster state update waits for replies from all nodes.",
+                           "Cluster common properties (MsCS). A Windows Server event reports the "
+                           "timeout in seconds instead of minutes."),
+                    "replies from a majority are enough"),
     number(kCluster, "ResiliencyDefaultPeriod", kRW, 0, kMax, 240, "s",
            "How long an unreachable node stays isolated before its VMs fail over; 0 turns "
-           "isolation off. Isolation is also off until this property is set.",
+           "isolation off. Isolation is off until you set this property explicitly.",
            kClusterPage, Effect::kInForce),
     number(kCluster, "ResiliencyLevel", kRW, 1, 2, 2, "code",
-           "When an unreachable node is isolated: 1 only if the node reported a known cause, which "
-           "never happens in failsim; 2 always.",
-           "Cluster common properties (MsCS); the documented default is 1, but failsim uses the "
-           "default that Windows Server ships with",
+           "Controls when an unreachable node is isolated. With the value 2, an unreachable node "
+           "is always isolated. With the value 1, a node is isolated only if it reported a known "
+           "cause, which failsim's nodes never do.",
+           "Cluster common properties (MsCS). The documentation gives 1 as the default, but "
+           "failsim uses the actual default of Windows Server.",
            Effect::kInForce),
-    in_force(number_or_none(kCluster, "RootMemoryReserved", 64, kMax, "MB",
-                            "The memory that each node reserves for the host; 4294967295 reserves "
-                            "none, so VMs may use all of the node's memory.",
-                            kClusterPage)),
+    in_force(
+        number_or_none(kCluster, "RootMemoryReserved", 64, kMax, "MB",
+                       "The memory that each node reserves for the host. With the value "
+                       "4294967295, nothing is reserved and VMs may use all of the node's memory.",
+                       kClusterPage)),
     ignored_because(
         number(kCluster, "RouteHistoryLength", kRW, 0, 40, 10, "heartbeats",
                "The number of missed heartbeats that are remembered for each route.", kClusterPage),
@@ -481,18 +501,19 @@ constexpr PropertySpec kProperties[] = {
     number(kCluster, "SameSubnetThreshold", kRW, 3, 120, 10, "heartbeats",
            "The number of consecutive heartbeats that may be missed before a node is considered "
            "unreachable.",
-           "Cluster common properties (MsCS); the documented default is 5, but failsim uses the "
-           "default that Windows Server ships with",
+           "Cluster common properties (MsCS). The documentation gives 5 as the default, but "
+           "failsim uses the actual default of Windows Server.",
            Effect::kInForce),
     ignored_because(of_cmdlets(kCluster, "SharedVolumeOwner", kNameLength,
-                               "The coordinator node that Move-ClusterSharedVolume stored in older "
-                               "releases of failsim."),
+                               "In older releases of failsim, `Move-ClusterSharedVolume` stored "
+                               "the coordinator node in this property."),
                     "each volume has its own OwnerNode"),
     number(kCluster, "ShutdownTimeoutInMinutes", kRW, 0, 1440, 20, "minutes",
            "The time limit for draining a node that is shutting down.", kClusterPage,
            Effect::kInForce),
     creation_only(number(kCluster, "SiteCount", kRW, 1, kLastSite, 1, "sites",
-                         "The number of sites. Nodes are assigned to them round-robin.", kOwn)),
+                         "The number of sites. Nodes are assigned to the sites round-robin.",
+                         kOwn)),
     creation_only(number(kCluster, "SiteLatency", kRW, 0, 100, 5, "ms",
                          "The one-way network latency between sites.", kOwn)),
     of_cmdlets(kCluster, "VirtualHardDisks", kJsonLength, "The disks created by New-VHD, as JSON."),
@@ -507,9 +528,11 @@ constexpr PropertySpec kProperties[] = {
     text(kVolume, "OwnerNode", Format::kSz, kRO, kNameLength, "The coordinator node of the volume.",
          "Get-ClusterSharedVolume (FailoverClusters)"),
     of_life(kVolume, "PauseTime", 0, kMax, 500, "ms",
-            "How long the volume is Paused when its coordinator changes or it comes back online."),
+            "How long the volume stays Paused after it changes its coordinator node or comes back "
+            "online."),
     of_life(kVolume, "RedirectedAccess", 0, 1, 0, "switch",
-            "If 1, all nodes redirect their I/O through the coordinator node, at half the Speed.",
+            "If 1, all nodes redirect their I/O through the coordinator node. Redirected I/O runs "
+            "at half of the volume's `Speed`.",
             "Suspend-ClusterResource (FailoverClusters)"),
     of_life(kVolume, "Size", 0, kMax, 0, "MB",
             "The capacity for disks, undo disks and saved states; 0 for no limit."),

@@ -77,7 +77,7 @@ std::vector<Verb> backup_verbs() {
        "  failsim backup monday.backup\n",
        back_up},
       {"restore",
-       "Restore the cluster database from a backup; later changes are lost",
+       "Restore the cluster database from a backup. Changes made after the backup are lost",
        {positional("FILE", "A file written by 'failsim backup'")},
        "  failsim restore monday.backup\n",
        restore_backup},

@@ -270,19 +270,18 @@ int check_recordings(Context& context, const Arguments& arguments) {
 }  // namespace
 
 std::vector<Verb> check_verbs() {
-  return {
-      {"check",
-       "Check a run or a recorded cluster against the invariants",
-       {positional("RUN",
-                   "The directory of a run, its history file, or the directory of a cluster "
-                   "started with --record"),
-        optional_option(
-            "--report", "DIR",
-            "For a cluster: write a report into the folder runs, or into DIR with --report=DIR")},
-       "  failsim check runs/latest\n"
-       "  failsim check runs/latest/history.jsonl --output json\n"
-       "  failsim check c1 --report\n",
-       check_recordings}};
+  return {{"check",
+           "Check a run or a recorded cluster against the invariants",
+           {positional("RUN",
+                       "The directory or history file of a run, or the directory of a cluster that "
+                       "was started with `--record`"),
+            optional_option("--report", "DIR",
+                            "When checking a cluster, write a report into the folder `runs`, or "
+                            "into the folder given as `--report=DIR`")},
+           "  failsim check runs/latest\n"
+           "  failsim check runs/latest/history.jsonl --output json\n"
+           "  failsim check c1 --report\n",
+           check_recordings}};
 }
 
 }  // namespace failsim::cli

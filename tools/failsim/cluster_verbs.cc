@@ -387,31 +387,33 @@ std::vector<Verb> cluster_verbs() {
         option("--networks", "COUNT", "The number of networks that connect the nodes", "1"),
         option("--name", "NAME", "The name of the cluster (default: failsim)"),
         option("--import", "FILE",
-               "Create the cluster from this cluster file; see 'failsim export' and "
-               "docs/how-to/whatif.md"),
+               "Create the cluster from a cluster file, such as one written by `failsim export` "
+               "(see docs/how-to/whatif.md)"),
         flag("--detach",
              "Run in the background; return when every node is Up and a leader is elected"),
         option("--ready-file", "FILE",
-               "Write the addresses, token and passwords to this JSON file, which exists while the "
-               "cluster is ready"),
+               "Write the cluster's addresses, token and passwords to this JSON file. The file "
+               "exists only while the cluster is ready"),
         option("--seed", "NUMBER",
-               "The random seed of a new cluster; the same seed gives the same identifiers"),
+               "The random seed of a new cluster; clusters with the same seed generate the same "
+               "identifiers"),
         flag("--fresh", "Delete the cluster's existing data and create a new cluster"),
         repeated_option("--without", "NODE", "Do not start this node; may be repeated"),
         repeated_option("--set", "NAME=VALUE", "Set a property of a new cluster; may be repeated"),
-        option("--profile", "RELEASE",
-               "Give a new cluster the heartbeat, isolation, quarantine and dynamic quorum "
-               "defaults of Windows Server 2012R2, 2016, 2019 or 2022"),
+        option(
+            "--profile", "RELEASE",
+            "Create the cluster with the defaults of a Windows Server release: 2012R2, 2016, 2019 "
+            "or 2022. The defaults cover heartbeats, isolation, quarantine and dynamic quorum"),
         option("--node-memory", "SIZE", "The memory available to VMs on each node of a new cluster",
                "4GiB"),
         flag("--faults", "Allow fault injection (the default)"),
         flag("--no-faults", "Disable fault injection, for example on a shared cluster"),
         option("--listen", "ADDRESS[:PORT]",
-               "Also serve the HTTP API to other machines, over TLS; each additional node uses the "
-               "next port (default port: 7443)"),
+               "Also serve the HTTP API to other machines over TLS. The first node listens on PORT "
+               "(default: 7443), and the other nodes listen on the following ports"),
         optional_option("--winrm", "[ADDRESS:]PORT",
-                        "Serve WinRM clients, over TLS unless the address is loopback; port 0 "
-                        "picks a free port (default: 127.0.0.1:5985)"),
+                        "Serve WinRM clients at this address (default: 127.0.0.1:5985). An address "
+                        "other than loopback uses TLS. Port 0 selects a free port"),
         flag("--strict",
              "Return an error when a remote client asks for something that is not simulated"),
         flag("--netns",
@@ -420,8 +422,10 @@ std::vector<Verb> cluster_verbs() {
         flag("--record",
              "Record the inputs of every node from now on, for `failsim replay` and `failsim "
              "check`"),
-        option("--record-limit", "SIZE",
-               "Like --record, but stop each node's recording at this size", "256MiB"),
+        option(
+            "--record-limit", "SIZE",
+            "Record as with `--record`, but stop each node's recording when it reaches this size",
+            "256MiB"),
         flag("--no-record", "Stop recording")},
        "  failsim up --detach\n"
        "  failsim up -n 5 --name lab --detach\n"
@@ -440,8 +444,7 @@ std::vector<Verb> cluster_verbs() {
        "  failsim down\n  failsim down --cluster lab\n",
        down},
       {"reset",
-       "Heal all faults, bring back all nodes, delete every VM and group, and restore the "
-       "properties",
+       "Heal all faults, bring all nodes back, delete every VM and group, and reset the properties",
        {},
        "  failsim reset\n",
        reset_verb},

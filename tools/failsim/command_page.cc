@@ -80,19 +80,19 @@ std::string section(const Verb& verb) {
 std::string command_page() {
   std::string text = R"(# Commands
 
-This page lists every `failsim` command, with the same text as `failsim help COMMAND`. It is generated
+This page lists every `failsim` command, with the same text as `failsim help COMMAND`. The page is generated
 by `failsim help --markdown commands`.
 
-Every command accepts `--dir DIR` or `--cluster NAME` to select the cluster, `--output json`, and
-`--time-limit DURATION`. A command that changes something also accepts `--request-id ID`. The cluster
-performs a request only once, however often it is retried with the same ID.
+Every command accepts `--dir DIR` or `--cluster NAME` to select the cluster. Every command also accepts
+`--output json` and `--time-limit DURATION`. A command that changes something also accepts `--request-id ID`.
+The cluster performs a request only once, however often it is retried with the same ID.
 
-If a command names several objects and one of them is unknown, the command does nothing. After that
-check, a failure for one object does not stop the work on the other objects.
+If a command names several objects and one of them is unknown, the command does nothing. If all the named
+objects exist and the command fails for one of them, the command continues with the others.
 
-Where a command sends a single request, its entry also shows the equivalent call of the
-[HTTP API](http.md). Scenarios use the same arguments in their keys and actions. In JSON, durations
-are in milliseconds, sizes in bytes, and rates in bytes per second.
+Where a command sends a single request, its entry also shows the equivalent call of the [HTTP API](http.md).
+The keys and actions of a scenario file take the same arguments as the commands. In JSON, durations are in
+milliseconds, sizes in bytes, and rates in bytes per second.
 )";
   for (const CommandGroup& group : command_groups()) {
     text += "\n## " + group.title + "\n";

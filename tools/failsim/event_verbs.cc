@@ -111,12 +111,14 @@ std::vector<Verb> event_verbs() {
       {"events",
        "Print the cluster events, one per line",
        {option("--since", "NUMBER",
-               "Only events after this event number, or from a recent period such as 10m or 2h",
+               "Print only the events after this event number, or the events of a recent period "
+               "such as 10m or 2h",
                "0"),
-        option("--level", "LEVEL",
-               "Only events of this severity or higher: critical, error, warning or information",
-               "information"),
-        option("--group", "VM", "Only events of this VM and its group"),
+        option(
+            "--level", "LEVEL",
+            "Print only events of this severity or higher: critical, error, warning or information",
+            "information"),
+        option("--group", "VM", "Print only the events of this VM and its group"),
         flag("--follow", "Keep running and print each new event")},
        "  failsim events\n  failsim events --level error --since 2h\n"
        "  failsim events --group web --follow\n",

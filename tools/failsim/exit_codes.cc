@@ -14,10 +14,10 @@ constexpr int of(history::Verdict verdict) {
 }
 
 constexpr ExitCode kExitCodes[] = {
-    {0, "success; for a checked run, every invariant held"},
+    {0, "the command succeeded, and any invariants that it checked held"},
     {kExitFailed,
-     "the command was rejected or failed; for a checked run, an invariant, an expectation or the "
-     "expected events were violated"},
+     "the command was rejected or failed, or a checked run violated an invariant, failed an "
+     "expectation or produced unexpected events"},
     {of(history::Verdict::kLiveness),
      "a checked run violated a liveness requirement: something did not happen in time"},
     {of(history::Verdict::kInconclusive),

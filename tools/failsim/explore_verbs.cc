@@ -95,20 +95,23 @@ std::vector<Verb> explore_verbs() {
            "Fail if a coverage point was never reached or an invariant was never exercised");
   return {
       {"explore",
-       "Search for bugs with random clusters, workloads and faults, one scenario per seed",
+       "Search for bugs by running random scenarios. Each seed generates one scenario with a "
+       "random cluster, workload and faults",
        {option("--budget", "DURATION", "How long to search, in wall-clock time", "60s"),
         option("--seeds", "COUNT",
                "The number of seeds to run (default: until the time budget is spent)"),
         option("--first-seed", "SEED", "The first seed to run", "1"),
         option("--jobs", "COUNT", "The number of seeds to run in parallel", "2"),
         option("--corpus", "DIR",
-               "A directory of scenarios and a seed file to run before the search"),
+               "A directory with scenarios and a list of seeds, which all run before the search "
+               "starts"),
         option("--keep", "DIR",
                "The directory in which failing scenarios are saved after they are minimized",
                "failures"),
         option("--smaller-for", "DURATION", "The time limit for minimizing each failing scenario",
                "120s"),
-        option("--shard", "I/N", "Run shard I of N: every Nth seed, starting with the Ith"),
+        option("--shard", "I/N",
+               "Divide the seeds round-robin into N shards, and run only shard number I"),
         plant_option(), option("--seed", "SEED", "Run this seed twice and compare the traces"),
         option("--write", "DIR", "With --seed: write the generated scenario into this new folder"),
         flag("--stop", "Stop at the first failure"), require_coverage,

@@ -144,8 +144,8 @@ std::vector<Verb> fault_inject_verbs() {
         flag("--survivable",
              "Affect only as many nodes as the cluster can lose without losing quorum"),
         flag("--hold",
-             "Wait until the fault ends; if this command is interrupted, the fault ends soon "
-             "after")},
+             "Wait until the fault ends. If the command is interrupted, the fault ends shortly "
+             "afterwards")},
        "  failsim fault inject freeze leader --for 5s\n"
        "  failsim fault inject link-cut 'node-1->node-2' class=heartbeat\n"
        "  failsim fault inject link-delay 'all<->all' min=20ms max=80ms --for 5m\n"

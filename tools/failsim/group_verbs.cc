@@ -115,8 +115,8 @@ int owners(Context& context, const Arguments& arguments) {
 std::vector<Verb> verbs_of_groups() {
   const Argument name = positional("NAME", "The name of the group");
   Verb move = task_verb("group move",
-                        "Move a group to another node; a running VM is live-migrated, and other "
-                        "resources are restarted there",
+                        "Move a group to another node. A running VM is live-migrated, and the "
+                        "group's other resources restart on the target node",
                         "", "web --to node-2");
   move.run = move_group;
   return {
@@ -133,19 +133,22 @@ std::vector<Verb> verbs_of_groups() {
       task_verb("group online", "Start the VM of a group and bring its resources online",
                 " is online.", "shop"),
       task_verb("group offline",
-                "Take a group's resources offline and stop its VM according to OfflineAction",
+                "Take a group's resources offline and stop its VM as the property `OfflineAction` "
+                "specifies",
                 " is offline.", "shop"),
       {"group owners",
        "Show or set the possible owners and preferred owners of a group",
        {name,
         option("--preferred", "NODES",
-               "The preferred owners in order, separated by ';'; empty for none"),
-        option("--possible", "NODES",
-               "The possible owners, separated by ';'; empty for all nodes")},
+               "The preferred owner nodes in order, separated by semicolons. An empty value means "
+               "no preferred owners"),
+        option(
+            "--possible", "NODES",
+            "The possible owner nodes, separated by semicolons. An empty value allows all nodes")},
        "  failsim group owners web --preferred 'node-2;node-1'\n",
        owners},
       {"group lock",
-       "Lock a group so that it cannot be moved; it can still fail over",
+       "Lock a group so that it cannot be moved. A locked group can still fail over",
        {name},
        "  failsim group lock web\n",
        [](Context& context, const Arguments& arguments) { return lock(context, arguments, true); }},
@@ -179,11 +182,11 @@ std::vector<Verb> group_verbs() {
                 "site --group shop --depends-on disk"),
       task_verb("resource remove", "Remove a resource that is offline", " was removed.", "disk"),
       task_verb("resource online",
-                "Bring a resource online, after the resources that it depends on", " is online.",
+                "Bring a resource online, first bringing its dependencies online", " is online.",
                 "disk"),
       task_verb("resource offline",
-                "Take a resource offline, after the resources that depend on it", " is offline.",
-                "disk"),
+                "Take a resource offline, first taking its dependent resources offline",
+                " is offline.", "disk"),
       task_verb("resource fail", "Simulate a failure of a resource", " has failed.", "disk"),
       task_verb("resource depend", "Add or remove a dependency between two resources",
                 " has updated dependencies.", "site --on disk"),

@@ -45,14 +45,14 @@ std::vector<Limit> limits() {
       {"duration of a fault", duration(fault::kMaximumLease), kRefused},
       {"retained events", std::to_string(kEventsKept), kOldestDiscarded},
       {"retained finished tasks", std::to_string(kTasksKept),
-       std::string(kOldestDiscarded) + "; a migration is kept for at least " +
+       std::string(kOldestDiscarded) + ", but the task of a migration is kept for at least " +
            duration(kJobsKeptFor) + " after it ends"},
       {"responses retained for retried requests", std::to_string(kRepliesKept), kOldestDiscarded},
       {"connections to a node", std::to_string(http.connections), "rejected with 503"},
       {"additional WebSocket clients of a node", std::to_string(node::kMostReaders),
        "rejected with 503"},
       {"unsent messages for one WebSocket client", show_size(node::kMostUnsentBytes),
-       "held back until the client reads again"},
+       "further messages are held back until the client reads again"},
       {"headers of a request", show_size(http.header_bytes), "rejected with 431"},
       {"body of a request", show_size(http.body_bytes), "rejected with 413"},
       {"time to send a request", milliseconds(http.request_time), "the connection is closed"},

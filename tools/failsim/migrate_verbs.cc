@@ -243,7 +243,8 @@ std::vector<Verb> migrate_verbs() {
            {flag("--check", "Do not migrate; list everything that would prevent the migration"),
             flag("--dry-run", "Do not migrate; forecast the duration and the downtime"),
             flag("--wait",
-                 "Wait until the migration has ended and every page is verified (the default)"),
+                 "Wait until the migration has ended and every memory page is verified (the "
+                 "default)"),
             flag("--no-wait", "Print the job ID and return immediately")}),
        "  failsim migrate web --to node-2\n"
        "  failsim migrate web-1 web-2 web-3 --to node-2\n"

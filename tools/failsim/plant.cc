@@ -7,7 +7,8 @@
 namespace failsim::cli {
 
 Argument plant_option() {
-  return option("--plant", "NAME", "Enable this planted bug (only in failsim-planted)");
+  return option("--plant", "NAME",
+                "Enable this planted bug (only in the test program `failsim-planted`)");
 }
 
 std::string plant_of(const Arguments& arguments) {

@@ -124,7 +124,8 @@ std::vector<Verb> policy_verbs() {
        nullptr},
       {"time show", "Show the cluster time", {}, "  failsim time show\n", show_time},
       {"time advance",
-       "Advance cluster time for policies; heartbeats, leases and migrations are not affected",
+       "Advance the cluster time that time-based policies use. Heartbeats, leases and migrations "
+       "are not affected",
        arguments_of("time advance", {}), "  failsim time advance 2h\n", advance_time},
       {"explain",
        "Explain placement decisions, the history of a group, or the state of quorum",
@@ -137,7 +138,7 @@ std::vector<Verb> policy_verbs() {
        "  failsim explain placement web\n",
        explain_placement},
       {"explain group",
-       "Show the history of a VM and its group, and the settings that apply to it",
+       "Show the history of a VM and its group, and the settings that apply to the VM",
        {positional("VM", "The name of the VM, or of a group without a VM")},
        "  failsim explain group web\n",
        explain_group},

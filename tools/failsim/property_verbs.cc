@@ -65,9 +65,10 @@ int list_properties(Context& context, const Arguments& arguments) {
 }  // namespace
 
 std::vector<Verb> property_verbs() {
-  const Argument object = positional(
-      "OBJECT",
-      "vm/NAME, group/NAME, resource/NAME, node/NAME, volume/NAME or cluster; a bare name is a VM");
+  const Argument object =
+      positional("OBJECT",
+                 "The object: `vm/NAME`, `group/NAME`, `resource/NAME`, `node/NAME`, `volume/NAME` "
+                 "or `cluster`. A name without a prefix refers to a VM");
   const Argument name = positional("NAME", "The name of the property");
   return {
       {"property",
@@ -83,7 +84,8 @@ std::vector<Verb> property_verbs() {
        get},
       {"property set",
        "Set a property",
-       {object, name, positional("VALUE", "The new value; separate the items of a list with ';'")},
+       {object, name,
+        positional("VALUE", "The new value; separate the items of a list with semicolons")},
        "  failsim property set web MigrationState 0\n",
        set},
       {"property list",

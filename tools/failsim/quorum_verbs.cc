@@ -155,7 +155,7 @@ int show_survival(Context& context, const Arguments& arguments) {
 std::vector<Verb> quorum_verbs() {
   return {
       {"explain quorum",
-       "Show whether the cluster has quorum, and how to regain it if not",
+       "Show whether the cluster has quorum, and how to regain lost quorum",
        {},
        "  failsim explain quorum\n",
        explain_quorum},
@@ -165,7 +165,7 @@ std::vector<Verb> quorum_verbs() {
        "  failsim quorum show\n",
        nullptr},
       {"quorum show",
-       "Show the votes, and whether quorum survives the loss of each node",
+       "Show the votes, and show for each node whether the cluster would keep quorum without it",
        {},
        "  failsim quorum show\n",
        show_quorum},

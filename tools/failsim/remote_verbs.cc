@@ -95,8 +95,11 @@ int remote_coverage(Context& context, const Arguments& arguments) {
 std::vector<Verb> remote_verbs() {
   return {
       {"ssh-command",
-       "Serve an SSH client; use this as the forced command of its key in authorized_keys",
-       {option("--role", "ROLE", "The client's permissions: read, operate or break", "break")},
+       "Serve an SSH client. Set `failsim ssh-command` as the forced command of the client's key "
+       "in `authorized_keys`",
+       {option("--role", "ROLE",
+               "The role that sets the client's permissions: `read`, `operate` or `break`",
+               "break")},
        "  failsim ssh-command --cluster lab --role read\n",
        ssh_command},
       {"coverage",

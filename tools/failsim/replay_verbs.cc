@@ -171,15 +171,17 @@ int replay_all(Context& context, const Arguments& arguments) {
 }  // namespace
 
 std::vector<Verb> replay_verbs() {
-  return {{"replay",
-           "Replay the recordings of real nodes and check that they produce the same effects",
-           {positional("RECORDING", "A recording, or a directory that contains recordings"),
-            option("--until", "STEP", "Stop after this step and show the state at that point"),
-            flag("--ui", "Play back a recorded cluster on the dashboard, forwards and backwards"),
-            print_flag(), flag("--verbose", "Print every step: time, event and effects")},
-           "  failsim replay ~/.local/state/failsim/failsim\n"
-           "  failsim replay c1/node-1/recording-1.fsrec --until 500 --verbose\n",
-           replay_all}};
+  return {
+      {"replay",
+       "Replay the recorded inputs of real nodes, and check that the replay produces the recorded "
+       "effects",
+       {positional("RECORDING", "A recording, or a directory that contains recordings"),
+        option("--until", "STEP", "Stop after this step and show the state at that point"),
+        flag("--ui", "Play back a recorded cluster on the dashboard, forwards and backwards"),
+        print_flag(), flag("--verbose", "Print the time, the event and the effects of every step")},
+       "  failsim replay ~/.local/state/failsim/failsim\n"
+       "  failsim replay c1/node-1/recording-1.fsrec --until 500 --verbose\n",
+       replay_all}};
 }
 
 }  // namespace failsim::cli

@@ -85,14 +85,15 @@ int record(Context& context, const Arguments& arguments) {
 }  // namespace
 
 Verb scenario_record_verb() {
-  return {"scenario record",
-          "Turn the history of a running cluster into a scenario, and run it in simulation",
-          {positional("DIR", "The folder to create for the scenario"),
-           option("--since", "DURATION", "Include only this recent period, for example 10m")},
-          "  failsim scenario record my-scenario\n"
-          "  failsim scenario record my-scenario --since 10m\n"
-          "  failsim scenario run my-scenario --on processes\n",
-          record};
+  return {
+      "scenario record",
+      "Turn the history of a running cluster into a scenario, and run the scenario in simulation",
+      {positional("DIR", "The folder to create for the scenario"),
+       option("--since", "DURATION", "Include only this recent period, for example 10m")},
+      "  failsim scenario record my-scenario\n"
+      "  failsim scenario record my-scenario --since 10m\n"
+      "  failsim scenario run my-scenario --on processes\n",
+      record};
 }
 
 }  // namespace failsim::cli

@@ -257,19 +257,19 @@ std::vector<Verb> scenario_verbs() {
        "  failsim scenario run link-cut-in-move\n",
        nullptr},
       {"scenario run",
-       "Run scenarios, in simulation (each twice) or on real processes, and check the results",
+       "Run scenarios in simulation or on real processes, and check the results. In simulation, "
+       "each scenario runs twice",
        {paths,
         option("--on", "WORLD", "Where to run: virtual (simulation) or processes", "virtual"),
         option("--jobs", "COUNT", "The number of scenarios to run in parallel", "1"),
         option("--timeout", "DURATION", "The wall-clock time limit for each scenario", "10m"),
-        optional_option(
-            "--report", "DIR",
-            "Write a report into the folder runs, or into DIR with --report=DIR. A failed run "
-            "always gets a report"),
+        optional_option("--report", "DIR",
+                        "Write a report into the folder `runs`, or into the folder given as "
+                        "`--report=DIR`. A failed run always gets a report"),
         flag("--netns", "With --on processes: use network namespaces, like `failsim up --netns`"),
         flag("--ui", "Watch one simulated scenario on the dashboard"), print_flag(),
-        flag("--rewrite", "Update events.expected for the scenarios that pass"),
-        flag("--require-events", "Fail a scenario that has no events.expected"),
+        flag("--rewrite", "Update the file `events.expected` for the scenarios that pass"),
+        flag("--require-events", "Fail a scenario that has no file `events.expected`"),
         flag("--verbose", "Print the full trace on standard error")},
        "  failsim scenario run link-cut-in-move\n"
        "  failsim scenario run cancel-in-setup --report\n"

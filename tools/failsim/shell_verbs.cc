@@ -45,7 +45,8 @@ std::vector<Verb> shell_verbs() {
        "  failsim version\n",
        show_version},
       {"complete",
-       "Print completions for the last word; used by the bash, zsh and fish completion scripts",
+       "Print completions for the last word of a command line. The bash, zsh and fish completion "
+       "scripts call this command",
        {repeated_positional("WORD", "The words after 'failsim'; the last one may be incomplete")},
        "  failsim complete -- migrate web --to no\n",
        complete}};

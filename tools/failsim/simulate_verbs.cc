@@ -183,20 +183,20 @@ std::vector<Verb> simulate_verbs() {
   return {
       {"simulate",
        "Simulate a cluster under random faults and check the invariants",
-       {option("--seeds", "COUNT", "Run the seeds 1 to COUNT, each twice"),
+       {option("--seeds", "COUNT", "Run every seed from 1 to COUNT twice"),
         option("--seed", "SEED", "Run or replay one seed"),
         option("--nodes", "COUNT", "The number of nodes in the cluster", "3"),
         option("--timeout", "DURATION", "The time limit for the whole command (default: none)"),
-        optional_option(
-            "--report", "DIR",
-            "With --seed: write a report into the folder runs, or into DIR with --report=DIR. A "
-            "failing seed always gets a report"),
+        optional_option("--report", "DIR",
+                        "With `--seed`, write a report into the folder `runs`, or into the folder "
+                        "given as `--report=DIR`. A failing seed always gets a report"),
         plant_option(),
         flag("--ui",
-             "Open an interactive simulated cluster on the dashboard; with --seed, watch that run"),
+             "Open an interactive simulated cluster on the dashboard. With `--seed`, the dashboard "
+             "shows the run of the given seed"),
         print_flag(),
         flag("--verbose",
-             "With --seed: print the full trace; with --seeds: print what the runs covered")},
+             "Print the full trace (with `--seed`) or the coverage of the runs (with `--seeds`)")},
        "  failsim simulate --seeds 100\n  failsim simulate --seed 42 --report\n  failsim "
        "simulate --seed 42 --output json\n",
        simulate}};

@@ -122,7 +122,7 @@ std::vector<Verb> vm_verbs() {
        {},
        "  failsim vm create web --start\n  failsim vm list\n",
        nullptr},
-      {"vm create", "Create a VM; --start also starts it", arguments_of("vm create", {no_wait}),
+      {"vm create", "Create a VM, and optionally start it", arguments_of("vm create", {no_wait}),
        "  failsim vm create web --start\n"
        "  failsim vm create web-1 web-2 \"SQL Server\" --start\n"
        "  failsim vm create db --memory 1GiB --dirty-rate 100MiB/s --owner node-2 --start\n",
@@ -140,7 +140,8 @@ std::vector<Verb> vm_verbs() {
       method("reset", "Reset a VM: turn it off and start it again", "was reset."),
       method("shutdown", "Shut down the guest operating system and turn the VM off", "is off."),
       method("force-shutdown",
-             "Shut down a VM even if applications object; turn it off after ShutdownTimeout",
+             "Shut down a VM even if an application blocks the shutdown. The VM is turned off if "
+             "its `ShutdownTimeout` expires",
              "is off."),
       method("turn-off", "Turn a VM off immediately, without shutting down its guest", "is off."),
       method("discard-saved-state",

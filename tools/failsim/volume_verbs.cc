@@ -82,12 +82,14 @@ std::vector<Verb> volume_verbs() {
        show_volume},
       task_verb("volume add", "Add a Cluster Shared Volume", " was added.", "fast"),
       task_verb("volume remove",
-                "Remove a volume that contains no VMs; Volume1 is reset to its defaults instead",
+                "Remove a volume that contains no VMs. The default volume, `Volume1`, is reset to "
+                "its defaults instead of being removed",
                 " was removed.", "fast"),
       task_verb("volume move",
                 "Move a volume to another coordinator node; the volume is briefly Paused",
                 " has moved.", "fast --to node-2"),
-      task_verb("volume offline", "Take a volume offline; the VMs on it pause until it is back",
+      task_verb("volume offline",
+                "Take a volume offline. Its VMs pause until the volume is online again",
                 " is offline.", "fast"),
       task_verb("volume online", "Bring a volume online", " is coming online.", "fast"),
   };

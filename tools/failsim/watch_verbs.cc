@@ -102,8 +102,8 @@ std::vector<Verb> watch_verbs() {
            "  failsim ui\n  failsim ui --print\n",
            open_page},
           {"top",
-           "Watch the cluster, migrate VMs and inject faults in a terminal; without a terminal, "
-           "print the status once",
+           "Watch the cluster, migrate VMs and inject faults in an interactive terminal view. "
+           "Without a terminal, the command prints the status once",
            {},
            "  failsim top\n",
            show_top}};

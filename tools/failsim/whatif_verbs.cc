@@ -154,7 +154,8 @@ int what_if(Context& context, const Arguments& arguments) {
 std::vector<Verb> whatif_verbs() {
   return {
       {"export",
-       "Print a cluster file for 'up --import' and 'whatif'; the cluster may be running or stopped",
+       "Print a description of a running or stopped cluster, as input for `failsim up --import` or "
+       "`failsim whatif`",
        {},
        "  failsim export > cluster.yaml\n",
        export_cluster},
@@ -163,14 +164,14 @@ std::vector<Verb> whatif_verbs() {
        {optional_positional(
             "FILE", "A cluster file, or - for standard input (default: the running cluster)"),
         repeated_option("--lose", "NAME",
-                        "Analyze only the loss of this node, site or network, listing every VM; "
-                        "give it twice for two nodes"),
-        option("--drain", "NODE", "Analyze only the drain of this node, listing every VM"),
+                        "Analyze only the loss of this node, site or network, and list every VM. "
+                        "Repeat the option to analyze the loss of two nodes"),
+        option("--drain", "NODE", "Analyze only the drain of this node, and list every VM"),
         repeated_option("--only", "KIND",
                         "Analyze only this kind of case: node, pair, site, network or drain"),
-        repeated_option(
-            "--change", "\"OBJECT NAME VALUE\"",
-            "Compare the results with a changed property, witness or node memory; may be repeated"),
+        repeated_option("--change", "\"OBJECT NAME VALUE\"",
+                        "Show how the results differ after a change to a property, the witness or "
+                        "a node's memory; may be repeated"),
         option("--bandwidth", "RATE", "The migration bandwidth used to estimate drain times",
                exact_rate(whatif::kUsualLinkBytesPerSecond)),
         option("--page", "FILE", "Also write the results to this HTML file")},
