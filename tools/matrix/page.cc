@@ -136,7 +136,7 @@ std::string what_is_lost(const std::vector<Judged>& all) {
     if (disturbance.ask != Ask::kNothing) continue;
     std::string& listed = names[std::string(name(disturbance.loss))];
     if (listed.empty()) order.emplace_back(name(disturbance.loss));
-    listed += (listed.empty() ? "" : ", ") + disturbance.name;
+    listed += (listed.empty() ? "`" : ", `") + disturbance.name + "`";
   }
   std::string text = "\n## Disruptions\n\n| effect | disruptions |\n|---|---|\n";
   for (const std::string& loss : order) text += "| " + loss + " | " + names[loss] + " |\n";
@@ -164,7 +164,7 @@ std::string section(Placement placement, const std::vector<Judged>& all) {
   for (const Line& line : lines) {
     text += "| " + line.name + " |";
     for (const std::set<std::string>& outcomes : line.outcomes) {
-      text += outcomes.empty() ? " |" : " " + joined(outcomes, " or ") + " |";
+      text += outcomes.empty() ? " |" : " `" + joined(outcomes, "` or `") + "` |";
     }
     text += " " + std::to_string(line.cases) + " |\n";
   }
