@@ -247,7 +247,7 @@ void Reader::read_vm(const std::string& name, const YAML::Node& node, const Posi
 
 void Reader::read_vms(const YAML::Node& node) {
   if (!node.IsDefined()) return;
-  Mapping vms(node, "The VMs", problems_);
+  Mapping vms(node, "The section vms", problems_);
   if (!vms.is_valid()) return;
   for (const auto& entry : vms.node()) {
     read_vm(entry.first.Scalar(), entry.second, position_of(entry.first));

@@ -150,7 +150,11 @@ Writer::Entries Writer::vm_entries(const Vm& vm) {
 void Writer::vms() {
   if (scenario_.vms.empty()) return;
   text_ += "vms:\n";
-  for (const Vm& vm : scenario_.vms) flow("  " + scalar(vm.name), vm_entries(vm));
+  for (const Vm& vm : scenario_.vms) {
+    const std::string key = "  " + scalar(vm.name);
+    const Entries entries = vm_entries(vm);
+    entries.empty() ? line(key, "{}") : flow(key, entries);
+  }
 }
 
 void Writer::add_effect(const Effect& effect, Entries& entries) {

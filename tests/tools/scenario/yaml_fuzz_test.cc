@@ -27,7 +27,7 @@ std::string example() {
 TEST(ScenarioFuzz, HoldsForEveryTruncation) {
   const std::string text = example();
   ASSERT_GT(text.size(), 500u);
-  for (std::size_t size = 0; size <= text.size(); size += 3) read_and_write(text.substr(0, size));
+  for (std::size_t size = 0; size <= text.size(); ++size) read_and_write(text.substr(0, size));
 }
 
 TEST(ScenarioFuzz, HoldsForRandomChanges) {

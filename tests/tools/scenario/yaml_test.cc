@@ -121,6 +121,12 @@ TEST(ScenarioFile, ReadsTheExampleOfTheReadme) {
   EXPECT_EQ(scenario.steps.size(), 8u);
 }
 
+TEST(ScenarioFile, AVmWithOnlyDefaultsIsWrittenToo) {
+  const Scenario again = read(to_yaml(read("failsim: 1\nvms:\n  web:\n  db: {memory: 1GiB}\n")));
+  ASSERT_EQ(again.vms.size(), 2u);
+  EXPECT_EQ(again.vms[0].name, "web");
+}
+
 void expect_yaml_problem(const std::string& text, const std::string& line) {
   SCOPED_TRACE(text);
   const Reading reading = read_yaml(text);
