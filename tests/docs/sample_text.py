@@ -27,7 +27,7 @@ def passages(page):
             cells = [cell.strip() for cell in re.split(r"(?<!\\)\|", block)[1:-1]]
             yield from ((f"{heading}, row {cells[0]}", cell) for cell in cells)
         elif not block.startswith("    "):
-            yield heading, " ".join(block.split()).lstrip("*- ")
+            yield heading, " ".join(block.split()).removeprefix("* ").removeprefix("- ")
 
 
 def sentences(folder):
