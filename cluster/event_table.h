@@ -51,7 +51,8 @@ inline constexpr EventField kJob{"job_id", kNumber, "the task ID of the migratio
 inline constexpr EventField kFromState{"from", kNamed, "the previous state", true};
 inline constexpr EventField kToState{"to", kNamed, "the new state", true};
 inline constexpr EventField kFault{"fault", kNumber, "the ID of the fault", true};
-inline constexpr EventField kOrder{"order", kText, "the one-line specification of the fault", true};
+inline constexpr EventField kOrder{
+    "order", kText, "the fault's kind, target and parameters, written as one line", true};
 inline constexpr EventField kBy{"by", kText, "who injected the fault", true};
 inline constexpr EventField kOnNetwork{"network", kText, "the name of the network", true};
 
@@ -69,15 +70,15 @@ inline constexpr EventKind kKinds[] = {
      EventLevel::kError,
      1069},
     {"vm-waits-for-room",
-     "A VM lost its node, and no other node has enough free memory. The VM stays off until a node "
-     "has enough free memory.",
+     "The owner node of a VM failed, and no other node has enough free memory for the VM. The VM "
+     "stays off until a node has enough free memory.",
      {kVm, {"reason", kText, "how much memory the VM needs"}},
      EventLevel::kError,
      1205},
     {"vm-left-failed",
      "A VM reached the `FailoverThreshold` of its group. The VM stays off until the threshold "
      "allows another failover.",
-     {kVm, {"reason", kText, "the limit that was reached"}},
+     {kVm, {"reason", kText, "the failover limit that the VM reached"}},
      EventLevel::kError,
      1254},
     {"owner",
@@ -85,8 +86,13 @@ inline constexpr EventKind kKinds[] = {
      {kVm,
       {"from", kText, "the previous owner node", true},
       {"to", kText, "the new owner node", true},
-      {"epoch", kText, "the ownership epoch, as RECOVERY.COUNTER"},
-      {"reason", kText, "\"live migration\", another kind of move, or the cause of the failover"}},
+      {"epoch", kText,
+       "the ownership epoch, which is two numbers joined by a dot, such as `1.7`. The first number "
+       "increases when quorum is forced or the cluster is restored or re-created. The second "
+       "number increases whenever a node takes ownership."},
+      {"reason", kText,
+       "why the owner changed: either the kind of move, such as \"live migration\", or the cause "
+       "of a failover"}},
      EventLevel::kInformation,
      1641},
     {"vm-moves",
@@ -137,8 +143,12 @@ inline constexpr EventKind kKinds[] = {
      "ownership again.",
      {{"from", kText, "the previous owner node", true},
       {"to", kText, "the new owner node", true},
-      {"epoch", kText, "the ownership epoch, as RECOVERY.COUNTER"},
-      {"reason", kText, "\"moved\", or the cause of the failover"}},
+      {"epoch", kText,
+       "the ownership epoch, which is two numbers joined by a dot, such as `1.7`. The first number "
+       "increases when quorum is forced or the cluster is restored or re-created. The second "
+       "number increases whenever a node takes ownership."},
+      {"reason", kText,
+       "why the owner changed: either \"moved\" for a planned move, or the cause of a failover"}},
      EventLevel::kInformation,
      1641},
     {"group-moves",
@@ -154,7 +164,7 @@ inline constexpr EventKind kKinds[] = {
     {"resource-added", "A resource was added to a group.", {{"group", kText, "the group", true}}},
     {"resource-depends",
      "A dependency between two resources was added or removed.",
-     {{"on", kText, "the resource that must be online first", true},
+     {{"on", kText, "the resource that the other resource depends on", true},
       {"no_more", kFlag, "true if the dependency was removed", true}}},
     {"resource-removed",
      "A resource was removed.",
@@ -171,8 +181,8 @@ inline constexpr EventKind kKinds[] = {
      "A migration was queued.",
      {kVm, kJob, {"detail", kText, "what the migration is waiting for"}}},
     {"migration-state",
-     "The MigrationState of a VM changed. The field `job_id` is 0 if a client set `MigrationState` "
-     "directly.",
+     "The `MigrationState` of a VM changed. The field `job_id` is 0 if a client set "
+     "`MigrationState` directly.",
      {kVm, kFromState, kToState, kJob}},
     {"job-state",
      "A migration job was suspended, was resumed, is being terminated, or left the queue.",
@@ -188,21 +198,22 @@ inline constexpr EventKind kKinds[] = {
      "has arrived.",
      {kVm,
       kJob,
-      {"from", kText, "the node that has the remaining pages"},
-      {"missing_bytes", kNumber, "the size of the remaining pages"}}},
+      {"from", kText, "the node that has the memory pages that are not yet copied"},
+      {"missing_bytes", kNumber, "the total size of the memory pages that are not yet copied"}}},
     {"pages-complete",
      "Post-copy finished: all memory has arrived on the target node.",
      {kVm,
       kJob,
       {"followed_pages", kNumber, "the number of pages copied after the switchover"},
       {"requested_pages", kNumber, "the number of pages that the guest had to wait for"},
-      {"stalled_us", kNumber, "the total time that the guest waited"}}},
+      {"stalled_us", kNumber,
+       "the total time that the guest waited for memory pages, in microseconds"}}},
     {"migrated",
      "A live migration succeeded.",
      {kVm,
       kJob,
       {"rounds", kNumber, "the number of pre-copy rounds"},
-      {"bytes_sent", kNumber, "the bytes sent to the target node"},
+      {"bytes_sent", kNumber, "the number of bytes sent to the target node"},
       {"downtime_us", kNumber, "the downtime (blackout) of the guest"}},
      EventLevel::kInformation,
      21301},
@@ -210,7 +221,8 @@ inline constexpr EventKind kKinds[] = {
      "Every memory page was verified after a migration.",
      {kVm,
       kJob,
-      {"match", kFlag, "true if the memory on the target matches the source", true},
+      {"match", kFlag,
+       "true if the guest's memory is the same on the target node as on the source node", true},
       {"detail", kText, "the first difference"}}},
     {"node-state",
      "The state of a node changed: it joined, came Up or went Down.",
@@ -224,8 +236,7 @@ inline constexpr EventKind kKinds[] = {
      EventLevel::kWarning,
      1673},
     {"node-not-isolated",
-     "The isolation of a node ended. Either the node is reachable again, or its VMs may now fail "
-     "over.",
+     "The isolation of a node ended. If the node is still unreachable, its VMs may now fail over.",
      {{"reason", kText, "why", true}},
      EventLevel::kInformation,
      1680},
@@ -233,7 +244,8 @@ inline constexpr EventKind kKinds[] = {
      "A node was quarantined because it failed too often within an hour. A quarantined node cannot "
      "join the cluster.",
      {{"for_s", kNumber,
-       "the duration of the quarantine; 4294967295 means until a client clears the quarantine",
+       "the duration of the quarantine in seconds. The value 4294967295 means that the quarantine "
+       "lasts until a client clears it.",
        true}},
      EventLevel::kCritical,
      1672},
@@ -248,19 +260,20 @@ inline constexpr EventKind kKinds[] = {
     {"vote",
      "A node or the witness gained or lost its vote.",
      {{"of", kText, "the name of the node or witness", true},
-      {"weight", kNumber, "the new weight of its vote: 1 or 0", true},
+      {"weight", kNumber, "1 if the node or witness now has a vote, otherwise 0", true},
       {"votes", kNumber, "the new total number of votes", true},
       {"reason", kText, "why"}}},
     {"quorum-forced",
-     "Quorum was forced. This node's copy of the cluster database is authoritative, and the node "
-     "is the only voter.",
+     "Quorum was forced. The node on which quorum was forced is now the only voter. That node's "
+     "copy of the cluster database is authoritative.",
      {{"recovery_epoch", kNumber,
-       "the new recovery epoch; shared storage rejects owners from earlier epochs"}},
+       "the new recovery epoch, a number that increases whenever quorum is forced. Shared storage "
+       "rejects VM owners from earlier recovery epochs."}},
      EventLevel::kCritical},
     {"quorum-not-forced", "Forced quorum ended, because a majority of the nodes is Up again.", {}},
     {"functional-level",
-     "The cluster functional level was raised, because every member runs a newer version.",
-     {{"functional_level", kNumber, "the new ClusterFunctionalLevel", true}}},
+     "The cluster functional level was raised, because every node runs a newer version.",
+     {{"functional_level", kNumber, "the new value of `ClusterFunctionalLevel`", true}}},
     {"interface-up",
      "A node can reach the other nodes on this network again.",
      {kOnNetwork},

@@ -62,9 +62,9 @@ failpoint source.move.after-persist terms=1*kill
 ```
 
 The parameter `for` sets the duration of a fault, which is 60 s by default and at most one day. When the
-duration expires, the fault heals automatically. The keyword `survivable` limits a node fault to as many nodes
-as the cluster can lose without losing quorum. failsim reports when `survivable` has reduced the number of
-affected nodes. Faults may overlap. Healing one fault undoes only that fault's effects. When a fault heals,
+duration expires, the fault heals automatically. The keyword `survivable` limits the number of nodes that
+a fault affects, so that the cluster keeps quorum. If `survivable` reduces the number of affected nodes,
+failsim reports the reduction. Faults may overlap. Healing one fault undoes only that fault's effects. When a fault heals,
 blocked traffic and writes continue immediately, unless another fault also blocks them.
 
 ## Targets
@@ -74,15 +74,15 @@ blocked traffic and writes continue immediately, unless another fault also block
 | `node-2`, `node-1,node-2` | the named nodes |
 | `leader` | the Raft leader |
 | `owner(web)`, `source(web)`, `target(web)` | the owner node of a VM, or the source or target node of its migration |
-| `one`, `minority`, `majority`, `minority-third`, `all` | the given number or fraction of the nodes, chosen at random |
-| `A->B`, `A<->B` | The links from the nodes in A to the nodes in B, in one direction or both. Random subsets do not overlap, so `minority<->majority` partitions the cluster. |
+| `one`, `minority`, `majority`, `minority-third`, `all` | Randomly chosen nodes: one node, a minority, a majority, fewer than a third of the nodes, or all nodes. |
+| `A->B`, `A<->B` | `A->B` selects the links from the nodes in A to the nodes in B. `A<->B` selects the links in both directions. If A and B are chosen at random, they have no node in common. For example, cutting `minority<->majority` partitions the cluster. |
 | `site-2` | every node in that [site](../how-to/networks.md) |
-| `share-witness`, `disk-witness` | The witness, as the target of a process or network fault. The selector `all` does not include the witness. |
+| `share-witness`, `disk-witness` | These selectors name the witness, which can be the target of a process fault or a network fault. The selector `all` does not include the witness. |
 | `volume` | the Cluster Shared Volume (CSV), as one end of a link |
 | `web` | the guest of that VM |
 
-A fault that matches no target is rejected, and so is a fault that names a node that is down. Traffic on a
-link has one of three classes: `heartbeat`, `control` (Raft messages, requests and reports) or `data`
+A fault that matches no target is rejected. A fault that names a node that is down is also rejected. Traffic
+on a link has one of three classes: `heartbeat`, `control` (Raft messages, requests and reports) or `data`
 (migrations). Traffic to the Cluster Shared Volume is not in any traffic class.
 
 ## How network faults are applied
@@ -95,20 +95,21 @@ bridge that connects the namespaces:
 )";
 
 constexpr std::string_view kPacketsText =
-    R"(`failsim fault inject` and `failsim fault list` show which process applies each part of a fault. Faults that
-act on real packets differ from faults that the node processes apply:
+    R"(`failsim fault inject` and `failsim fault list` show which process applies each part of a fault. With
+`--netns`, network faults act on real packets and therefore behave differently in these ways:
 
-* A cut does not break connections immediately. TCP retransmits the lost packets, so a short cut only delays a
-  stream. If nothing is acknowledged for three seconds, a node closes the connection and tries to reconnect
-  every second. The three-second limit also applies to a node's connection to the Cluster Shared Volume.
+* A link cut does not break connections immediately. TCP retransmits the lost packets, so a short cut only delays a
+  stream. If a node gets no TCP acknowledgement for three seconds, the node closes the connection. The node
+  then tries to reconnect every second. A node's connection to the Cluster Shared Volume has the same
+  three-second timeout.
 * A fault affects every packet in its direction, including TCP acknowledgements. After
   `link-cut node-1->node-2`, a stream in the opposite direction delivers one TCP window and then stalls.
   Heartbeats from `node-2` to `node-1` still arrive. To drop only heartbeats, add `class=heartbeat`.
-* Faults drop or queue whole kernel packets, and one such packet can carry up to 64 KiB of a TCP stream.
+* A fault drops or queues whole packets. Inside the kernel, one packet can carry up to 64 KiB of a TCP stream.
 * When netem flips a bit, the TCP or UDP checksum detects the error, and the packet is dropped. Without
   `--netns`, the checksum of failsim's message frame must detect the flipped bit.
-* Network faults stay active when a node dies and restarts. Faults at named points are always applied by the
-  process that reaches the point.
+* Network faults stay active when a node dies and restarts. A failpoint is always applied by the process that
+  reaches the named point, even with `--netns`.
 
 )";
 
@@ -137,8 +138,8 @@ constexpr std::string_view kTermsText = R"(
 
 A failpoint triggers an action when a migration reaches a named point. `cluster/fault/failpoint.h` defines the
 exact moment of each point. The parameter `terms` uses the syntax of gofail, the failpoint library of etcd.
-For example, `1*kill` triggers once, and `20%delay(2s)` triggers with a probability of 20%. In a chain of
-terms such as `a->b`, the first term that applies is used.
+For example, `1*kill` triggers once, and `20%delay(2s)` triggers with a probability of 20%. If you chain
+several actions with `->`, the failpoint performs the first action whose count and probability allow it.
 
 The actions are `kill`, `power-off`, `freeze(TIME)`, `cut(TIME)`, `delay(TIME)` (the event loop hangs),
 `cancel` (the migration is canceled), `off`, and `return(WORD)`. At a `before-persist` point, `return` accepts
@@ -147,12 +148,12 @@ the errors `EIO` and `ENOSPC`. At an `on-receive` or `before-send` point, `retur
 
 A trigger count such as `1*` applies to the whole cluster, not to each node. If a failpoint kills a node, the
 node stays down for the fault's duration and is then restarted. Real processes have the same named points as
-the simulation, but do not support the action `power-off`. `failsim fault list` shows how often a point was
+the simulation, but do not support the action `power-off`. `failsim fault list` shows how often each named point was
 reached. The points are:
 
-- `SIDE.TRANSITION.STAGE`, where SIDE is `leader`, `source` or `target`; TRANSITION is `setup`, `transfer`, `move`,
-  `complete`, `pages`, `cancel`, `fail` or `finish`; and STAGE is `on-receive`, `before-persist`, `after-persist`,
-  `before-send` or `after-send`
+- Points with a name of the form `SIDE.TRANSITION.STAGE`. `SIDE` is `leader`, `source` or `target`. `TRANSITION`
+  is `setup`, `transfer`, `move`, `complete`, `pages`, `cancel`, `fail` or `finish`. `STAGE` is `on-receive`,
+  `before-persist`, `after-persist`, `before-send` or `after-send`.
 - `round.N.begin` and `round.N.end`, for N from 1 to )";
 
 constexpr std::string_view kAnswersText = R"(
@@ -165,11 +166,11 @@ affects the command line, PowerShell and remote clients, because they all use th
 |---|---|
 | fail the third migration with Hyper-V's error 21502 | `answer migrate error=21502 skip=2 count=1` |
 | deny every request to create a VM | `answer createVm error=5` |
-| delay the next VM list by two seconds | `answer listVms delay=2s count=1` |
+| delay the response to the next request to list VMs by two seconds | `answer listVms delay=2s count=1` |
 
 * Requests are counted across the whole cluster, starting when the fault is injected. `failsim fault list` shows
   how many requests arrived and how many were affected. Each retry counts as a new request. The command line
-  retries after error 21 or after five seconds without a response.
+  retries a request if it gets error 21, or if it gets no response within five seconds.
 * The parameter `error` can be any number. [A known error](errors.md) is returned with its name and HTTP
   status. An unknown error number is returned with status 409. A rejected request is not performed, so it
   creates no task, job or event. To fail a migration that is in progress, use a failpoint.

@@ -63,8 +63,9 @@ constexpr Parameter optional(std::string_view name, Unit unit, std::int64_t mini
 
 // The fault begins and ends again and again.
 constexpr Parameter every(Duration shortest, Duration longest, Duration usual) {
-  return optional("every", Unit::kDuration, shortest, longest, usual,
-                  "the length of one on/off cycle (the fault is active for half of each cycle)");
+  return optional(
+      "every", Unit::kDuration, shortest, longest, usual,
+      "the time between repetitions of the fault. The fault is active for half of that time");
 }
 
 constexpr std::span<const Parameter> kNone;
@@ -118,23 +119,30 @@ constexpr std::array kFlip = {
     Parameter{"part", Unit::kChoice, 0, 1, 0, kParts,
               "the part of the database to corrupt, either its write-ahead log or a table file"},
     kEvidence};
-constexpr std::array kRestore = {
-    optional("age", Unit::kCount, 1, 8, 1,
-             "the age of the database copy, counted in starts of the node"),
-    kEvidence};
+constexpr std::array kRestore = {optional("age", Unit::kCount, 1, 8, 1,
+                                          "which earlier copy of the database to restore, given as "
+                                          "the number of node starts to go back"),
+                                 kEvidence};
 constexpr std::array<std::string_view, 4> kSteps = {"prepare", "start", "save", "resume"};
-constexpr std::array kRefusal = {
-    Parameter{"step", Unit::kChoice, 0, 3, std::nullopt, kSteps, "the step that fails, once"}};
+constexpr std::array kRefusal = {Parameter{"step", Unit::kChoice, 0, 3, std::nullopt, kSteps,
+                                           "the guest operation that fails once"}};
 constexpr std::array kDirty = {required("rate", Unit::kRate, 0, kTi, "the new dirty rate")};
 constexpr std::array kPressure = {
     required("bytes", Unit::kSize, kMi, kTi, "the amount of memory to take from the node")};
 constexpr std::array kTerms = {Parameter{
-    "terms", Unit::kTerms, 0, 0, std::nullopt, {}, "the action at the point, for example 1*kill"}};
+    "terms",
+    Unit::kTerms,
+    0,
+    0,
+    std::nullopt,
+    {},
+    "the action to perform when a migration reaches the named point, for example `1*kill`"}};
 constexpr std::array kScript = {
     optional("error", Unit::kCount, 0, UINT32_MAX, 0,
-             "the error code to return, or 0 to perform the request"),
+             "the error code to return. With the value 0, the request is performed normally"),
     optional("delay", Unit::kDuration, 0, kMinute, 0, "how long the response is delayed"),
-    optional("skip", Unit::kCount, 0, 1'000'000, 0, "the number of requests to let through first"),
+    optional("skip", Unit::kCount, 0, 1'000'000, 0,
+             "the number of requests that are handled normally before the fault takes effect"),
     optional("count", Unit::kCount, 0, 1'000'000, 0,
              "the number of requests to affect, or 0 for all")};
 
@@ -173,7 +181,7 @@ constexpr std::array kKinds = {
          no("a real node sends its heartbeats from the event loop that would hang"), Costs::kVote,
          kLasts, "The event loop resumes.",
          "Causes a grey failure. The node keeps sending heartbeats, but its other messages are "
-         "held, its disk stalls, and its clients get no response."},
+         "held back. The node's disk stalls, and its clients get no response."},
     Kind{"slow-stop", "process", Place::kNode, Effect::kStopSlowly, kSlowStop, kByNode,
          Costs::kNothing, kLasts, "The node exits without delay again.",
          "Delays the exit of a node that is asked to stop. The node stops its guests and announces "
@@ -181,8 +189,8 @@ constexpr std::array kKinds = {
     Kind{"no-descriptors", "process", Place::kNode, Effect::kOpenNothing, kNone, kByLauncher,
          Costs::kNothing, kLasts,
          "The node can open files and connections again, and is restarted if it has exited.",
-         "Exhausts the node's file descriptors, so that the node cannot open or accept client or "
-         "migration connections. On real processes, existing connections stay open. In simulation, "
+         "Exhausts the node's file descriptors. The node cannot open or accept connections for "
+         "clients or migrations. On real processes, existing connections stay open. In simulation, "
          "existing migration connections break."},
     Kind{"version-skew", "process", Place::kNode, Effect::kOtherVersion, kNone, kByNode,
          Costs::kVote, kLasts, "The node uses the common protocol version again.",
@@ -213,7 +221,7 @@ constexpr std::array kKinds = {
          Costs::kNothing, kLasts, kLetGo, "Delivers heartbeats out of order."},
     Kind{"link-corrupt", "network", Place::kLink, Effect::kCorrupt, kShare, kOrNetem,
          Costs::kNothing, kLasts, kLinkWhole,
-         "Flips one bit in a message. The checksum must detect the corruption."},
+         "Flips one bit in a message. The checksum of the message must detect the flipped bit."},
     Kind{"link-rate", "network", Place::kLink, Effect::kRate, kRate, kOrQueued, Costs::kNothing,
          kLasts, kLetGo,
          "Limits the total bandwidth of one class of traffic over all connections on the link."},
@@ -238,8 +246,8 @@ constexpr std::array kKinds = {
          Costs::kNothing, kLasts,
          "The clock runs at the correct rate again, but keeps the accumulated offset.",
          "Makes the node's monotonic clock run fast or slow. Leases tolerate a clock rate "
-         "difference of 1000 ppm between two nodes. A larger rate difference is reported as a "
-         "violation of the cluster's clock assumption."},
+         "difference of 1000 ppm between two nodes. If the clock rates differ by more than 1000 "
+         "ppm, failsim reports that the cluster's assumption about clocks was violated."},
     Kind{"timer-late", "clock", Place::kNode, Effect::kDelayTimers, kLate, kByNode, Costs::kNothing,
          kLasts, "Timers fire on time again.",
          "Makes the node's timers fire late, as on a CPU-starved host."},
@@ -255,16 +263,16 @@ constexpr std::array kKinds = {
     Kind{"disk-lie", "disk", Place::kNode, Effect::kLieAboutSyncs, kNone,
          no("the kernel keeps a killed process's writes whether or not they were synced"),
          Costs::kVote, kLasts,
-         "Syncs are durable again. If the data loss was detected, the node gets its complete "
-         "database back and is restarted.",
+         "Syncs are durable again. If other nodes detected that the node lost writes, failsim "
+         "restores the lost writes and restarts the node.",
          "Makes the disk acknowledge syncs without performing them, so that a power failure loses "
-         "recently acknowledged writes. Peers that detect the loss must ignore the node, and the "
-         "node stops."},
+         "recently acknowledged writes. Other nodes that detect the lost writes must ignore the "
+         "faulty node. The faulty node then stops."},
     Kind{"disk-replace", "disk", Place::kNode, Effect::kReplaceStore, kEnd,
          no("the supervisor formats a node's database only once, when the cluster is created"),
          Costs::kVote, kLasts, "The original disk is put back, and the process is restarted.",
-         "Cuts the machine's power and replaces its disk with an empty one that has a different "
-         "database ID. A node that starts from the empty disk has no vote."},
+         "Cuts the machine's power and replaces the machine's disk with an empty disk. The new "
+         "disk has a different database ID. A node that starts from the empty disk has no vote."},
     Kind{"disk-tear", "disk", Place::kNode, Effect::kTearStore, kEnd, kByLauncher, Costs::kProcess,
          kStrikes, kStarted,
          "Kills the process in the middle of a write, leaving a partial record after the last "
@@ -273,13 +281,15 @@ constexpr std::array kKinds = {
     Kind{"disk-flip", "disk", Place::kNode, Effect::kFlipBit, kFlip, kByLauncher, Costs::kProcess,
          kLasts, "The bit is flipped back, and the process is started if it is not running.",
          "Kills the process, flips a bit in its database, and restarts the process. The node must "
-         "reject the database with an error message, and must neither vote nor serve clients."},
-    Kind{"disk-restore", "disk", Place::kNode, Effect::kRestoreStore, kRestore,
-         no("no earlier copies of a real node's directory are kept"), Costs::kVote, kLasts,
-         "The latest database is put back, and the process is restarted.",
-         "Cuts the machine's power and replaces its database with an older copy, so that the node "
-         "forgets its votes and acknowledgements. The other nodes must ignore the node, which then "
-         "stops."},
+         "reject the corrupt database with an error message. The node must neither vote nor serve "
+         "clients."},
+    Kind{
+        "disk-restore", "disk", Place::kNode, Effect::kRestoreStore, kRestore,
+        no("no earlier copies of a real node's directory are kept"), Costs::kVote, kLasts,
+        "The latest database is put back, and the process is restarted.",
+        "Cuts the machine's power and replaces its database with an older copy. The node therefore "
+        "forgets its recent Raft votes and the log entries that it recently acknowledged. The "
+        "other nodes must ignore the restored node. The restored node then stops."},
     Kind{"disk-swap", "disk", Place::kNode, Effect::kSwapStores, kEnd, kByLauncher, Costs::kProcess,
          kLasts, "Each node gets its own database back, and the processes are restarted.",
          "Kills the processes of the selected nodes, and gives each node the database of the next "
@@ -300,8 +310,9 @@ constexpr std::array kKinds = {
          "Makes every write to the Cluster Shared Volume fail."},
     // guests
     Kind{"guest-fail", "guest", Place::kNode, Effect::kFailStep, kRefusal, kByNode, Costs::kNothing,
-         kLasts, "The step succeeds again.",
-         "Makes the next guest operation of the kind `step` on the node fail with a host error."},
+         kLasts, "The guest operation succeeds again.",
+         "Makes one guest operation on the node fail with a host error. The parameter `step` "
+         "selects the operation."},
     Kind{"guest-crash", "guest", Place::kGuest, Effect::kCrashGuest, kNone, kByNode,
          Costs::kNothing, kStrikes, kNothingToUndo,
          "Crashes the guest, as a stop error (blue screen) does."},
@@ -318,12 +329,12 @@ constexpr std::array kKinds = {
     // named points
     Kind{"failpoint", "point", Place::kPoint, Effect::kArm, kTerms, kByLauncher, Costs::kNothing,
          kLasts, "The failpoint is removed.",
-         "Performs the action that the parameter `terms` specifies when a migration reaches the "
-         "named point."},
+         "Performs an action when a migration reaches the named point. The parameter `terms` "
+         "specifies the action."},
     Kind{"answer", "point", Place::kPoint, Effect::kArm, kScript, kByLauncher, Costs::kNothing,
          kLasts,
-         "Requests are handled normally again. A response that is already delayed is not sent "
-         "earlier.",
+         "Requests are handled normally again. A response that is already being delayed still "
+         "waits for its full delay.",
          "Rejects or delays requests for one operation of the HTTP API.",
          no("simulated clients call the nodes directly, without the HTTP API")},
 };
