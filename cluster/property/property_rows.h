@@ -17,13 +17,13 @@ constexpr PropertySpec kProperties[] = {
             "the volume."),
     of_life(kVm, "CheckApplicationHealth", 0, 1, 0, "switch",
             "If 1, a failed application in the guest counts as a failure of the VM.",
-            "Virtual Machine private properties (MsCS). The type and the default are specific to "
-            "failsim."),
+            "Virtual Machine private properties (MsCS). The property's data type and default value "
+            "are specific to failsim."),
     number(kVm, "CheckHeartbeat", kRW, 0, 1, 0, "switch",
            "If 1, loss of the guest's heartbeat counts as a failure of the VM.", kVmPage,
            Effect::kInForce),
     of_cmdlets(kVm, "Checkpoints", kJsonLength,
-               "The checkpoints created by Checkpoint-VM, as JSON."),
+               "A JSON description of the checkpoints that the cmdlet `Checkpoint-VM` created."),
     number(kVm, "ConfigurationVersion", kRW, 5, 255, 9, "version",
            "The configuration version of the VM. The owner node must support the VM's version.",
            "Specific to failsim. Newer Windows builds have a property `VmVersion` whose values are "
@@ -32,23 +32,24 @@ constexpr PropertySpec kProperties[] = {
     number(kVm, "DefaultMoveType", kRW, 0, kMax, kMax, "code",
            "How the cluster moves the VM: 0 turn off, 1 quick migration, 2 shut down, 3 forced "
            "shutdown. If the value is 4294967295, the property `MoveTypeThreshold` determines the "
-           "kind of move. Any value that is not listed selects live migration.",
-           "Virtual Machine private properties (MsCS). The type, range and default were observed "
-           "on real clusters.",
+           "kind of move. Any value from 4 to 4294967294 selects live migration.",
+           "Virtual Machine private properties (MsCS). The property's data type, range and default "
+           "value were observed on Windows clusters.",
            Effect::kInForce),
     of_life(kVm, "DiskSize", 0, kMax, 10'240, "MB",
             "The space that the VM's disks use on its volume."),
     of_cmdlets(kVm, "Hardware", kJsonLength,
-               "The virtual hardware set by the Hyper-V cmdlets (processors, drives, adapters and "
-               "more), as JSON."),
+               "A JSON description of the VM's virtual hardware, such as processors, drives and "
+               "adapters. The Hyper-V cmdlets set this property."),
     number(kVm, "Heartbeat", kRO, 0, 65536, 12, "code",
            "The guest's heartbeat status: 2 OK, 12 no contact (off or booting), 13 lost "
            "communication (hung), 15 paused, 32782 an application has failed.",
            "OperationalStatus of Msvm_HeartbeatComponent"),
     of_life(kVm, "HeartbeatTimeout", 0, kMax, 120'000, "ms",
-            "How long a guest may be unhealthy before the VM counts as failed, if `CheckHeartbeat` "
-            "or `CheckApplicationHealth` is 1.",
-            "Specific to failsim. The default matches Virtual Server, which waits for 12 heartbeat "
+            "How long a guest may be unhealthy before the VM counts as failed. The timeout applies "
+            "only if `CheckHeartbeat` or `CheckApplicationHealth` is 1.",
+            "Specific to failsim. The default matches Microsoft Virtual Server, which waits for 12 "
+            "heartbeat "
             "intervals of 10 s."),
     of_life(kVm, "MaximumMemory", 0, kMax, 0, "MB",
             "The maximum size to which the VM's memory may grow. With 0, the only limit is the "
@@ -65,16 +66,15 @@ constexpr PropertySpec kProperties[] = {
            "5 Failure. Set the property to 0 to clear the state Canceled or Failure.",
            "MigrationState (MsCS)", Effect::kInForce),
     since_level(7, number_or_none(kVm, "NextOfflineAction", 0, 3, "code",
-                                  "Overrides OfflineAction for the next offline operation only; "
-                                  "4294967295 means no override.",
+                                  "Overrides `OfflineAction` the next time that the VM is taken "
+                                  "offline. The value 4294967295 means no override.",
                                   "CLUSCTL_RESOURCE_VM_SET_NEXT_OFFLINE_ACTION (MsCS)")),
     number(kVm, "OfflineAction", kRW, 0, 3, 1, "code",
            "How the VM is stopped by 'failsim group offline' or by preemption: 0 turn off, 1 save, "
            "2 shut down, 3 forced shutdown.",
            kVmPage, Effect::kInForce),
     number(kVm, "ProcessorProfile", kRW, 1, 4, 1, "x86-64-v",
-           "The x86-64 microarchitecture level that the guest requires, because the guest was "
-           "started at that level.",
+           "The x86-64 microarchitecture level that the guest requires of a node's processors.",
            kOwn, Effect::kInForce),
     number(kVm, "ShutdownAction", kRW, 0, 1, 0, "code",
            "What happens when the guest shuts itself down: 0 the VM goes offline, 1 the VM fails.",
@@ -90,8 +90,8 @@ constexpr PropertySpec kProperties[] = {
             "Specific to failsim. The default matches the five-minute timeout of `Stop-VM`."),
     ignored_because(number(kVm, "StartMemory", kRW, 0, kMax, 1, "MB",
                            "The amount of memory that placement assumes the VM needs at startup.",
-                           "Virtual Machine private properties (MsCS). The documentation gives no "
-                           "unit, so failsim uses MB."),
+                           "Virtual Machine private properties (MsCS). Microsoft's documentation "
+                           "gives no unit for `StartMemory`, so failsim uses MB."),
                     "VMs start with all of their memory"),
     of_life(kVm, "Undoable", 0, 1, 0, "switch", "If 1, the guest's writes go to undo disks.",
             "IVMVirtualMachine (Virtual Server)"),
@@ -109,26 +109,29 @@ constexpr PropertySpec kProperties[] = {
     ignored_because(text(kVm, "VmId", Format::kSz, kRW, 38, "The GUID of the VM.",
                          "Virtual Machine private properties (MsCS)"),
                     "a VM keeps the GUID it was created with"),
-    number(
-        kVm, "VmState", kRO, 0, 65536, 0, "code",
-        "The `EnabledState` value of the VM: 2 running, 3 off, 32768 paused, 32769 saved, 32770 "
-        "starting, 32773 saving, 32774 stopping.",
-        "Virtual Machine private properties (MsCS). The documentation does not list the values."),
+    number(kVm, "VmState", kRO, 0, 65536, 0, "code",
+           "The `EnabledState` value of the VM: 2 running, 3 off, 32768 paused, 32769 saved, 32770 "
+           "starting, 32773 saving, 32774 stopping.",
+           "Virtual Machine private properties (MsCS). Microsoft's documentation does not list the "
+           "values of `VmState`."),
     text(kVm, "VmStoreRootPath", Format::kSz, kRW, kTextLength,
          "The directory that contains the VM's configuration. The owner node must be able to "
-         "access the directory. An empty value means the Cluster Shared Volume.",
-         "Virtual Machine Configuration private properties (MsCS). On Windows, the property "
+         "access the directory. If the value is empty, the configuration is on the Cluster Shared "
+         "Volume.",
+         "Microsoft documents the property under Virtual Machine Configuration private properties "
+         "(MsCS). On Windows, the property "
          "belongs to the configuration resource and is required.",
          Effect::kInForce),
     text(kVm, "Volume", Format::kSz, kRO, kNameLength,
          "The Cluster Shared Volume that contains the VM's files.",
-         "The property `DependsOnSharedVolumes` of the Virtual Machine Configuration resource "
-         "(MsCS)"),
+         "The Windows equivalent is the property `DependsOnSharedVolumes` of the VM's "
+         "configuration resource (MsCS)."),
 
     // Group
     text(kGroup, "AntiAffinityClassNames", Format::kMultiSz, kRW, kTextLength,
          "Groups that share one of these class names are kept on different nodes where possible. "
-         "If `ClusterEnforcedAntiAffinity` is 1, such groups never share a node.",
+         "If `ClusterEnforcedAntiAffinity` is 1, groups with a common class name never share a "
+         "node.",
          kGroupPage, Effect::kInForce),
     number(kGroup, "AutoFailbackType", kRW, 0, 1, 0, "code",
            "Controls failback to the preferred owner after a failover: 0 prevent failback, 1 allow "
@@ -148,16 +151,18 @@ constexpr PropertySpec kProperties[] = {
         "The hour (UTC) at which the failback window starts; 4294967295 for no window.",
         kGroupPage)),
     number(kGroup, "FailoverPeriod", kRW, 0, 1193, 6, "hours",
-           "The period over which failovers are counted for FailoverThreshold.", kGroupPage,
+           "The period over which failovers are counted toward `FailoverThreshold`.", kGroupPage,
            Effect::kInForce),
-    number(kGroup, "FailoverThreshold", kRW, 0, kMax, kMax, "failovers",
-           "The maximum number of failovers within `FailoverPeriod`; 4294967295 means no limit. A "
-           "group that fails again after reaching the maximum stays in the state Failed.",
-           "Group common properties (MsCS). On Windows, the default is one less than the number of "
-           "nodes.",
-           Effect::kInForce),
+    number(
+        kGroup, "FailoverThreshold", kRW, 0, kMax, kMax, "failovers",
+        "The maximum number of failovers within `FailoverPeriod`; 4294967295 means no limit. A "
+        "group that fails again after the maximum number of failovers stays in the state Failed.",
+        "Group common properties (MsCS). On Windows, the default is one less than the number of "
+        "nodes.",
+        Effect::kInForce),
     number(kGroup, "GroupStartDelay", kRW, 0, 1'800'000, 0, "ms",
-           "How long the groups that depend on this group wait after this group has started. The "
+           "The delay between the start of this group and the start of the groups that depend on "
+           "it. The "
            "property `ProviderNames` defines the dependencies.",
            kGroupPage, Effect::kInForce),
     number(kGroup, "LockedFromMoving", kRW, 0, 1, 0, "switch",
@@ -178,8 +183,8 @@ constexpr PropertySpec kProperties[] = {
          "The nodes that are preferred for the group, in order.", "SetClusterGroupNodeList",
          Effect::kInForce),
     since_level(6, text(kGroup, "PreferredSite", Format::kSz, kRW, kNameLength,
-                        "The site in which the group is placed if none of its preferred owners can "
-                        "host the group.",
+                        "If none of the group's preferred owners can host the group, the cluster "
+                        "places the group in this site.",
                         kGroupPage)),
     number(kGroup, "Priority", kRW, 0, 3000, 2000, "rank",
            "The priority for starting, draining and placing the group: 0 no automatic start, 1000 "
@@ -253,14 +258,14 @@ constexpr PropertySpec kProperties[] = {
            "writable in Windows Server.",
            Effect::kInForce),
     number(kResource, "RestartPeriod", kRW, 0, kMax, 900'000, "ms",
-           "The period over which restarts are counted for RestartThreshold.", kResourcePage,
+           "The period over which restarts are counted toward `RestartThreshold`.", kResourcePage,
            Effect::kInForce),
     number(kResource, "RestartThreshold", kRW, 0, kMax, 3, "restarts",
-           "The maximum number of restarts on one node within RestartPeriod.", kResourcePage,
+           "The maximum number of restarts on one node within `RestartPeriod`.", kResourcePage,
            Effect::kInForce),
     number(kResource, "RetryPeriodOnFailure", kRW, 0, kMax, 3'600'000, "ms",
-           "How long the cluster waits before it retries a resource that was left Failed; "
-           "4294967295 for never.",
+           "How long the cluster waits before it retries a resource that stayed in the state "
+           "Failed. The value 4294967295 means that the cluster never retries.",
            kResourcePage, Effect::kInForce),
     ignored_because(
         number(kResource, "SeparateMonitor", kRW, 0, 1, 0, "switch",
@@ -278,7 +283,8 @@ constexpr PropertySpec kProperties[] = {
          "A free-form description of the node.", kNodePage, Effect::kInForce),
     number(kNode, "DynamicWeight", kRO, 0, 1, 0, "votes", "The node's current vote.", kNodePage),
     number(kNode, "EnableCompression", kRW, 0, 1, 1, "switch",
-           "If 1, migrations from this node compress memory pages when compression is requested.",
+           "If 1, migrations from this node compress memory pages if the migration request asks "
+           "for compression.",
            "Msvm_VirtualSystemMigrationServiceSettingData", Effect::kInForce),
     number(kNode, "EnableVirtualSystemMigration", kRW, 0, 1, 1, "switch",
            "If 1, VMs can be live-migrated to and from this node.",
@@ -326,7 +332,8 @@ constexpr PropertySpec kProperties[] = {
     number(kCluster, "AddEvictDelay", kRW, 0, 600, 60, "s",
            "How long a node must wait to join after another node was evicted.", kClusterPage),
     number(kCluster, "AutoBalancerLevel", kRW, 1, 3, 1, "code",
-           "The load at which the balancer moves VMs off a node: 1 means 80 %, 2 means 70 %, and 3 "
+           "The node load above which VM load balancing moves VMs to other nodes: 1 means 80 %, 2 "
+           "means 70 %, and 3 "
            "means 60 %.",
            "Get-Cluster (FailoverClusters)", Effect::kInForce),
     number(kCluster, "AutoBalancerMode", kRW, 0, 2, 2, "code",
@@ -339,21 +346,24 @@ constexpr PropertySpec kProperties[] = {
                            "`SharedVolumeBlockCacheSizeInMB`."),
                     "guest reads are not cached"),
     since_level(6, number(kCluster, "ClusSvcRegroupPruningTimeout", kRW, 1, 30, 5, "s",
-                          "How long a partial partition may last before the cluster is pruned. "
+                          "How long a partial network partition may last before the cluster prunes "
+                          "its membership. "
                           "Pruning keeps one fully connected set of nodes and removes the other "
                           "nodes. Pruning is off until you set this property explicitly.",
                           kClusterPage)),
     number(kCluster, "ClusterEnforcedAntiAffinity", kRW, 0, 1, 0, "switch",
-           "If 1, a group stays offline rather than violate its AntiAffinityClassNames.",
+           "If 1, a group stays offline rather than violate the anti-affinity rules in its "
+           "`AntiAffinityClassNames`.",
            kClusterPage, Effect::kInForce),
     since_level(
         6, number(kCluster, "ClusterFunctionalLevel", kRO, 5, kMax, 5, "level",
                   "The database format version that all members support.",
                   "Get-Cluster (FailoverClusters). The level numbers are specific to failsim.")),
-    number(kCluster, "ClusterGroupWaitDelay", kRW, 0, 3600, 120, "s",
-           "How long a group waits for its previous owner at a cold start of the cluster. Until "
-           "you set this property explicitly, a group waits only 5 s.",
-           kClusterPage, Effect::kInForce),
+    number(
+        kCluster, "ClusterGroupWaitDelay", kRW, 0, 3600, 120, "s",
+        "How long a group waits for its previous owner node at a cold start of the cluster. Until "
+        "you set this property explicitly, a group waits only 5 s.",
+        kClusterPage, Effect::kInForce),
     number(kCluster, "ClusterLogLevel", kRW, 0, 5, 3, "level",
            "The detail of the node logs: 0 nothing, 1 errors, 2 errors and warnings, 3 or more "
            "everything.",
@@ -363,8 +373,8 @@ constexpr PropertySpec kProperties[] = {
     number(kCluster, "ClusterLogSize", kRW, 8, kMax, 300, "MB",
            "The maximum size of a node log. When a node log exceeds the maximum size, the older "
            "half of the log is discarded.",
-           "Cluster common properties (MsCS). The documented maximum is 1024, but larger values "
-           "are used in practice",
+           "Cluster common properties (MsCS). Microsoft documents a maximum of 1024 MB, but real "
+           "clusters use larger values.",
            Effect::kInForce),
     since_level(
         6,
@@ -396,8 +406,8 @@ constexpr PropertySpec kProperties[] = {
          "A free-form description of the cluster.", kClusterPage, Effect::kInForce),
     ignored_because(
         number(kCluster, "DisableGroupPreferredOwnerRandomization", kRW, 0, 1, 0, "switch",
-               "If 1, a group without preferred owners goes to the first node instead of a random "
-               "node.",
+               "If 1, a group without preferred owners is placed on the first node instead of a "
+               "random node.",
                kClusterPage),
         "placement is never random"),
     number(kCluster, "DrainOnShutdown", kRW, 0, 1, 1, "switch",
@@ -412,14 +422,16 @@ constexpr PropertySpec kProperties[] = {
            "rejoined.",
            kClusterPage),
     number(kCluster, "GroupDependencyTimeout", kRW, 0, kMax, 600, "s",
-           "The longest time that a group waits for the groups in its ProviderNames.", kClusterPage,
-           Effect::kInForce),
+           "The longest time that a group waits for the groups that it depends on (see "
+           "`ProviderNames`).",
+           kClusterPage, Effect::kInForce),
     ignored_because(number(kCluster, "HangRecoveryAction", kRW, 0, 6, 6, "code",
                            "What the watchdog does when the cluster service hangs.", kClusterPage),
                     "a hung node is treated as a failed node"),
-    number(kCluster, "IgnorePersistentStateOnStartup", kRW, 0, 1, 0, "switch",
-           "If 1, groups stay offline when the cluster forms, regardless of their PersistentState.",
-           kClusterPage, Effect::kInForce),
+    number(
+        kCluster, "IgnorePersistentStateOnStartup", kRW, 0, 1, 0, "switch",
+        "If 1, groups stay offline when the cluster forms, regardless of their `PersistentState`.",
+        kClusterPage, Effect::kInForce),
     number(kCluster, "LogElectionTimeout", kRW, 100, 60'000, 500, "ms",
            "The Raft election timeout. Before starting an election, a follower waits for a random "
            "time between one and two election timeouts. A node reads this property when it starts.",
@@ -431,8 +443,8 @@ constexpr PropertySpec kProperties[] = {
     number(kCluster, "MaximumParallelMigrations", kRW, 1, 1000, 1, "migrations",
            "The maximum number of simultaneous migrations on a node, as source or target; further "
            "migrations are queued.",
-           "KB5017381 and KB5017382. The range is specific to failsim. The default was observed on "
-           "real clusters. Windows hosts without `MaximumParallelMigrations` allow two "
+           "KB5017381 and KB5017382. The range is specific to failsim. The default value was "
+           "observed on Windows clusters. Windows versions that lack this property allow two "
            "simultaneous migrations.",
            Effect::kInForce),
     number(kCluster, "MinimumNeverPreemptPriority", kRW, 0, 4999, 3000, "rank",
@@ -440,19 +452,20 @@ constexpr PropertySpec kProperties[] = {
            kClusterPage, Effect::kInForce),
     number(kCluster, "MinimumPreemptorPriority", kRW, 0, 4999, 1, "rank",
            "The minimum `Priority` that a VM needs to preempt lower-priority VMs. A VM preempts "
-           "others only if there is insufficient memory for its failover.",
+           "other VMs only when it fails over and there is insufficient free memory.",
            kClusterPage, Effect::kInForce),
-    number(kCluster, "MoveTypeThreshold", kRW, 0, kMax, 0, "rank",
-           "The cluster moves a VM by quick migration if the `Priority` of its group is below this "
-           "threshold. The VM's `DefaultMoveType` can override the threshold.",
-           "Get-ClusterResourceType \"Virtual Machine\" (FailoverClusters). On Windows, the "
-           "property belongs to the resource type.",
-           Effect::kInForce),
+    number(
+        kCluster, "MoveTypeThreshold", kRW, 0, kMax, 0, "rank",
+        "The cluster moves a VM by quick migration if the `Priority` of its group is below this "
+        "threshold. A VM's property `DefaultMoveType` takes precedence over `MoveTypeThreshold`.",
+        "Get-ClusterResourceType \"Virtual Machine\" (FailoverClusters). On Windows, the property "
+        "belongs to the resource type Virtual Machine rather than to the cluster.",
+        Effect::kInForce),
     creation_only(number(kCluster, "NetworkCount", kRW, 1, kLastNetwork, 1, "networks",
                          "The number of networks that connect the nodes.", kOwn)),
     since_level(6, text(kCluster, "PreferredSite", Format::kSz, kRW, kNameLength,
-                        "The site in which new VMs are placed. The preferred site also keeps "
-                        "running when the link between the sites fails.",
+                        "The site in which new VMs are placed. If the link between the sites "
+                        "fails, the preferred site keeps running.",
                         kClusterPage)),
     number(kCluster, "QuarantineDuration", kRW, 0, kMax, 7200, "s",
            "How long a quarantined node is prevented from joining; 4294967295 means until the "
@@ -472,8 +485,8 @@ constexpr PropertySpec kProperties[] = {
                     "the witness votes in Raft elections instead"),
     ignored_because(number(kCluster, "RequestReplyTimeout", kRW, 5, 1440, 60, "minutes",
                            "How long a cluster state update waits for replies from all nodes.",
-                           "Cluster common properties (MsCS). A Windows Server event reports the "
-                           "timeout in seconds instead of minutes."),
+                           "Cluster common properties (MsCS). The documented unit is minutes, but "
+                           "an event in the Windows event log gives this timeout in seconds."),
                     "replies from a majority are enough"),
     number(kCluster, "ResiliencyDefaultPeriod", kRW, 0, kMax, 240, "s",
            "How long an unreachable node stays isolated before its VMs fail over; 0 turns "
@@ -481,8 +494,8 @@ constexpr PropertySpec kProperties[] = {
            kClusterPage, Effect::kInForce),
     number(kCluster, "ResiliencyLevel", kRW, 1, 2, 2, "code",
            "Controls when an unreachable node is isolated. With the value 2, an unreachable node "
-           "is always isolated. With the value 1, a node is isolated only if it reported a known "
-           "cause, which failsim's nodes never do.",
+           "is always isolated. With the value 1, a node is isolated only if it reported why it "
+           "became unreachable. In failsim, nodes never report such a reason.",
            "Cluster common properties (MsCS). The documentation gives 1 as the default, but "
            "failsim uses the actual default of Windows Server.",
            Effect::kInForce),
@@ -491,10 +504,11 @@ constexpr PropertySpec kProperties[] = {
                        "The memory that each node reserves for the host. With the value "
                        "4294967295, nothing is reserved and VMs may use all of the node's memory.",
                        kClusterPage)),
-    ignored_because(
-        number(kCluster, "RouteHistoryLength", kRW, 0, 40, 10, "heartbeats",
-               "The number of missed heartbeats that are remembered for each route.", kClusterPage),
-        "only the last heartbeat of a route counts"),
+    ignored_because(number(kCluster, "RouteHistoryLength", kRW, 0, 40, 10, "heartbeats",
+                           "The number of missed heartbeats that the cluster remembers for each "
+                           "network route between two nodes.",
+                           kClusterPage),
+                    "only the last heartbeat of a route counts"),
     number(kCluster, "SameSubnetDelay", kRW, 250, 2000, 1000, "ms",
            "The interval between heartbeats of nodes in the same subnet.", kClusterPage,
            Effect::kInForce),
@@ -516,7 +530,8 @@ constexpr PropertySpec kProperties[] = {
                          kOwn)),
     creation_only(number(kCluster, "SiteLatency", kRW, 0, 100, 5, "ms",
                          "The one-way network latency between sites.", kOwn)),
-    of_cmdlets(kCluster, "VirtualHardDisks", kJsonLength, "The disks created by New-VHD, as JSON."),
+    of_cmdlets(kCluster, "VirtualHardDisks", kJsonLength,
+               "A JSON description of the disks that the cmdlet `New-VHD` created."),
     number(kCluster, "WitnessDatabaseWriteTimeout", kRW, 1, 86'400, 300, "s",
            "The time limit for a write to the witness.", kClusterPage),
     number(kCluster, "WitnessDynamicWeight", kRO, 0, 1, 0, "votes", "The witness's current vote.",
@@ -535,7 +550,8 @@ constexpr PropertySpec kProperties[] = {
             "at half of the volume's `Speed`.",
             "Suspend-ClusterResource (FailoverClusters)"),
     of_life(kVolume, "Size", 0, kMax, 0, "MB",
-            "The capacity for disks, undo disks and saved states; 0 for no limit."),
+            "The capacity of the volume, which stores disks, undo disks and saved states. The "
+            "value 0 means no limit."),
     of_life(kVolume, "Speed", 0, kMax, 0, "MB/s",
             "The read and write throughput for each VM; 0 makes I/O instantaneous."),
     number(kVolume, "State", kRO, 0, 4, 2, "code",

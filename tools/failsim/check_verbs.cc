@@ -273,8 +273,8 @@ std::vector<Verb> check_verbs() {
   return {{"check",
            "Check a run or a recorded cluster against the invariants",
            {positional("RUN",
-                       "The directory or history file of a run, or the directory of a cluster that "
-                       "was started with `--record`"),
+                       "The run to check, given as its directory or history file. You can also "
+                       "give the directory of a cluster that was started with `--record`"),
             optional_option("--report", "DIR",
                             "When checking a cluster, write a report into the folder `runs`, or "
                             "into the folder given as `--report=DIR`")},

@@ -403,7 +403,8 @@ std::vector<Verb> cluster_verbs() {
         option(
             "--profile", "RELEASE",
             "Create the cluster with the defaults of a Windows Server release: 2012R2, 2016, 2019 "
-            "or 2022. The defaults cover heartbeats, isolation, quarantine and dynamic quorum"),
+            "or 2022. The profile sets the properties for heartbeats, node isolation, quarantine "
+            "and dynamic quorum"),
         option("--node-memory", "SIZE", "The memory available to VMs on each node of a new cluster",
                "4GiB"),
         flag("--faults", "Allow fault injection (the default)"),
@@ -422,10 +423,10 @@ std::vector<Verb> cluster_verbs() {
         flag("--record",
              "Record the inputs of every node from now on, for `failsim replay` and `failsim "
              "check`"),
-        option(
-            "--record-limit", "SIZE",
-            "Record as with `--record`, but stop each node's recording when it reaches this size",
-            "256MiB"),
+        option("--record-limit", "SIZE",
+               "Record the inputs of every node, and stop a node's recording when it reaches this "
+               "size",
+               "256MiB"),
         flag("--no-record", "Stop recording")},
        "  failsim up --detach\n"
        "  failsim up -n 5 --name lab --detach\n"

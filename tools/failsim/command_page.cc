@@ -90,8 +90,8 @@ The cluster performs a request only once, however often it is retried with the s
 If a command names several objects and one of them is unknown, the command does nothing. If all the named
 objects exist and the command fails for one of them, the command continues with the others.
 
-Where a command sends a single request, its entry also shows the equivalent call of the [HTTP API](http.md).
-The keys and actions of a scenario file take the same arguments as the commands. In JSON, durations are in
+If a command sends a single request to the [HTTP API](http.md), this page also shows that request.
+In a scenario file, each key or action takes the same arguments as the corresponding command. In JSON, durations are in
 milliseconds, sizes in bytes, and rates in bytes per second.
 )";
   for (const CommandGroup& group : command_groups()) {

@@ -14,14 +14,15 @@ constexpr int of(history::Verdict verdict) {
 }
 
 constexpr ExitCode kExitCodes[] = {
-    {0, "the command succeeded, and any invariants that it checked held"},
+    {0, "the command succeeded and found no invariant violation"},
     {kExitFailed,
-     "the command was rejected or failed, or a checked run violated an invariant, failed an "
-     "expectation or produced unexpected events"},
+     "the command was rejected or failed. For a scenario or simulation, the run violated an "
+     "invariant, failed an expectation or produced unexpected events"},
     {of(history::Verdict::kLiveness),
-     "a checked run violated a liveness requirement: something did not happen in time"},
+     "a scenario or simulation violated a liveness requirement: something did not happen in time"},
     {of(history::Verdict::kInconclusive),
-     "a checked run was inconclusive: a trigger never fired, or a fault or an invariant was never "
+     "a scenario or simulation was inconclusive: a trigger never fired, or a fault or an invariant "
+     "was never "
      "exercised"},
     {kExitDiverged,
      "the run was not deterministic: a replay diverged, or one seed produced two different traces"},

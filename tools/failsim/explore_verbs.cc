@@ -92,7 +92,8 @@ int run_merge(Context& context, const Arguments& arguments) {
 std::vector<Verb> explore_verbs() {
   const Argument require_coverage =
       flag("--require-coverage",
-           "Fail if a coverage point was never reached or an invariant was never exercised");
+           "Fail if the search never reached one of the coverage points in the code, or never "
+           "exercised one of the invariants");
   return {
       {"explore",
        "Search for bugs by running random scenarios. Each seed generates one scenario with a "
@@ -103,8 +104,7 @@ std::vector<Verb> explore_verbs() {
         option("--first-seed", "SEED", "The first seed to run", "1"),
         option("--jobs", "COUNT", "The number of seeds to run in parallel", "2"),
         option("--corpus", "DIR",
-               "A directory with scenarios and a list of seeds, which all run before the search "
-               "starts"),
+               "A directory of saved scenarios and seeds to run before the search starts"),
         option("--keep", "DIR",
                "The directory in which failing scenarios are saved after they are minimized",
                "failures"),

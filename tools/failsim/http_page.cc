@@ -8,7 +8,7 @@ namespace {
 constexpr std::string_view kHead = R"page(# The HTTP API
 
 Every node serves a JSON API over HTTP, and a client can use any node. The node forwards writes to the leader.
-A read that starts after a write was acknowledged sees that write, whichever node serves the read. The
+After a write is acknowledged, every later read on any node sees that write. The
 `failsim` command uses the same API, and prints the same objects with `--output json`.
 
 ```sh
@@ -36,12 +36,13 @@ constexpr std::string_view kRules = R"page(
   describes the permissions. [The limits page](limits.md) lists the size and connection limits.
 * The `Host` header must be a loopback address or `localhost`. An `Origin` header, if present, must match
   the address of the request.
-* The response to a list request reflects every change that was acknowledged before the request. The node
-  builds a list response outside its event loop, and sends the same response to all clients that are waiting
-  for that list. A client that disconnects frees its connection slot immediately.
+* The response to a list request reflects every change that was acknowledged before the request. Clients
+  that request the same list at the same time share one response.
+  The node builds a list response outside its event loop. A closed connection immediately stops counting toward
+  the connection limit.
 * Every path that supports GET also supports HEAD. In a 405 response, the `Allow` header lists the methods
   that the path supports.
-* A write may carry the header `Request-Id: CLIENT:SEQUENCE`. A retry with the same ID returns the first
+* A write may carry the header `Request-Id: CLIENT:SEQUENCE`. A retry with the same `Request-Id` returns the first
   response and does not repeat the operation. If the first response was 503, the retry attempts the operation
   again.
 * An error has the form `{"error":{"code":5023,"name":"ERROR_INVALID_STATE","message":"...","next":"..."}}`,
@@ -55,31 +56,35 @@ constexpr std::string_view kRules = R"page(
 constexpr std::string_view kAnswers = R"page(
 ## Responses
 
-If a migration request omits a limit, the limit has the same default as on the command line. Before it serves
-a read, a node waits until it has applied all changes that were acknowledged before the request. Reads of the
-status and of the nodes do not wait for acknowledged changes. A long poll waits for acknowledged changes only
-once, when the poll starts. The `result` and `error` of a task are null until they are known. `digest_match`
-is null until every memory page has been verified. `epoch` has the form "RECOVERY.COUNTER".
+A parameter that a migration request omits has the same default as in `failsim migrate`. Before it serves
+a read, a node waits until it has applied all changes that were acknowledged before the request. `GET /v1/status` and
+`GET /v1/nodes` respond immediately, so their data may be stale. For a long poll, the node catches up with
+the leader only once, at the start of the request. The `result` and `error` of a task are null until they are known. `digest_match`
+is null until every memory page has been verified.
+
+The field `epoch` is the ownership epoch of a VM, written as two numbers with a dot between them. The first
+number increases when quorum is forced, a backup is restored or the cluster is re-created. The second number
+increases each time that the cluster grants a node the right to run the VM.
 
 ### Canceling without a leader
 
-A node accepts a cancel request even if there is no leader. The cancel requests are the routes
-`cancel-migration` and `tasks/ID/cancel`, the control code `CANCEL_MIGRATION`, and the job state changes
-`Terminate` and `Kill`. After 250 ms without a leader, the node responds that the request is accepted but not
-yet committed. The response has HTTP status 202 and `error` 997. The response to a job state change also has
-`return_value` 4096. The response to the control code `CANCEL_MIGRATION` has HTTP status 200 and
+A node accepts a cancel request even if there is no leader. A client can cancel a migration with the routes
+`cancel-migration` and `tasks/ID/cancel`, with the control code `CANCEL_MIGRATION`, or by requesting the job
+state `Terminate` or `Kill`. After 250 ms without a leader, the node responds that the request is accepted but not
+yet committed. The response to an uncommitted cancel request has HTTP status 202 and the error code 997.
+If the client requested a job state change, the response also has `return_value` 4096. The response to the control code `CANCEL_MIGRATION` has HTTP status 200 and
 `return_value` 997. [The page on migration internals](../internals/migration.md#a-cancel-without-a-leader)
 describes how the cluster completes the cancel request.
 
 ### Faults
 
-A fault has the fields `id, node, order, kind, by, undo, remaining_ms`. `order` is the one-line
+A fault has the fields `id, node, order, kind, by, undo, remaining_ms`. The field `order` is the one-line
 specification of the fault, for example `link-delay node-1->node-2 min=20ms for=30s`.
 `failsim fault kinds` lists the kinds and their parameters.
 
 Faults are local to a node. Send the POST request to the node that must apply the fault. Specify nodes by
-name, because only `failsim fault inject` resolves selectors such as `leader`. A fault needs no quorum, and
-ends when the node's process exits. If the request has no `id`, the node assigns an ID to the fault. A cluster
+name, because only `failsim fault inject` resolves selectors such as `leader`. You can inject a fault without quorum.
+A fault ends when the process of its node exits. If the request has no `id`, the node assigns an ID to the fault. A cluster
 that was started with `--no-faults` rejects fault requests with status 409.
 
 ### VMs
@@ -88,9 +93,10 @@ A VM has the fields `name, vm_id, state, waits_for_room, owner_node, boots, epoc
 dirty_bytes_per_second, working_set_bytes, pattern, fill, modelled, migration_state, migration_progress,
 migration_failure_reason, status_information, job_id, guest{counter,boot_id,executing}`.
 
-* `guest` is fetched from the owner node for each request, and is null if the owner does not respond.
+* The field `guest` contains live data from the VM's owner node. The field `guest` is null if the owner node
+  does not respond.
 * `waits_for_room` is true if the VM is off because its node failed and no other node has enough free
-  memory. The VM starts automatically when memory becomes available.
+  memory. A VM that is waiting for memory starts automatically when a node has enough free memory.
 * VM names in paths and bodies are case-insensitive.
 
 ### Migrations
@@ -107,35 +113,35 @@ dirty_bytes_per_second, throttle_percent, decision}], error`.
 * `total_ms` is longer than the pre-copy rounds plus the downtime, because `total_ms` also includes the Setup
   phase. During Setup, the target node allocates all of the VM's memory.
 * `expected_total_ms` and `expected_downtime_ms` are estimates for the whole migration, from the first byte
-  until the guest resumes. Both estimates are 0 until enough measurements exist. If the guest's dirty rate and
+  until the guest resumes. The expected duration and downtime are 0 until enough measurements exist. If the guest's dirty rate and
   the link's speed were measured earlier, the estimates are available before the transfer starts.
 * The dirty rate, the send rate and the working set are estimated at the end of each round.
 * `not_converging` is normally empty. If the remaining memory cannot be copied within the downtime limit,
   `not_converging` gives the reason and suggests a remedy.
-* `zero_pages` and `duplicate_pages` count pages that were sent as a number or a reference instead of their
-  contents. `compressed_pages` counts pages that were sent compressed. `kept_pages` counts pages that were
+* `zero_pages` counts all-zero memory pages, whose contents were not sent. `duplicate_pages` counts pages that
+  were sent as a reference to an identical page. `compressed_pages` counts pages that were sent compressed. `kept_pages` counts pages that were
   not sent, because the target node still had them from the last time that it hosted the VM.
 
 ### Jobs
 
-A job has the properties of Msvm_MigrationJob: `instance_id, job_id, vm, job_state, job_status,
+A job has the properties of the WMI class `Msvm_MigrationJob`: `instance_id, job_id, vm, job_state, job_status,
 percent_complete, cancellable, virtual_system_name, destination_host, migration_type, job_type,
 time_submitted, start_time, elapsed_time, time_of_last_state_change, error_code, error_description,
 error_summary_description, time_before_removal, delete_on_completion, operational_status, health_state,
-requests`. Intervals use the CIM interval format.
+requests`. Durations such as `elapsed_time` use the CIM interval format.
 
-`requests` contains the latest 16 RequestStateChange calls, each with
+The field `requests` lists the latest 16 calls of `RequestStateChange`. Each entry has the fields
 `requested_state, return_value, time, deadline, outcome`. The field `outcome` describes the result of the
-call, and is empty while the call is in progress. A finished job is discarded once five minutes have passed
-and 2,000 newer tasks exist.
+call, and is empty while the call is in progress. A finished job is kept for at least five minutes. After
+five minutes, the job is discarded as soon as 2,000 newer tasks exist.
 
 ### Migration checks
 
 A check has the fields `vm, from, to, is_migratable, return_value, would_wait, failed_checks[]{check,
-return_value, message, next}`. `return_value` is the result of CheckVirtualSystemIsMigratableToHost (0 to 6)
-for the first check that fails. A migration request that fails a check is rejected with the message of that
+return_value, message, next}`. `return_value` identifies the first check that fails. The values 0 to 6 are the return
+values of the WMI method `CheckVirtualSystemIsMigratableToHost`. A migration request that fails a check is rejected with the message of that
 check. `would_wait` is true if the migration is possible but would be queued because of
-MaximumParallelMigrations.
+the limit `MaximumParallelMigrations`.
 
 ### Forecasts
 
@@ -145,31 +151,32 @@ not_converging`. `post_copy` is true if the guest would resume on the target nod
 arrived.
 
 If `is_watched` is true, the forecast uses the guest behavior that the owner node has measured. If
-`is_watched` is false, the forecast uses the VM's configuration. The link speed is the first available of
-these values:
+`is_watched` is false, the forecast uses the VM's configuration. For the link speed, the forecast uses the
+first of the following values that is known:
 
-1. the speed of the owner's last unlimited transfer to the target node
-2. the speed of the latest unlimited migration between the two nodes
+1. the speed of the last transfer from the owner node to the target node without a bandwidth limit
+2. the speed of the latest migration between the owner node and the target node without a bandwidth limit
 3. the bandwidth limit
 
 ## The stream
 
-`ws://ADDRESS:7080/v1/stream` is a WebSocket that uses the same `Authorization` header. The stream reports the
+`ws://ADDRESS:7080/v1/stream` is a WebSocket that needs the same `Authorization` header as the other routes.
+The stream reports the
 changes that the serving node has applied. The stream also works without quorum. Each message is a JSON object
 with a `type`, the cluster `time`, and the `number` of the node's latest event.
 
 | type | content | when it is sent |
 |---|---|---|
-| `snapshot` | the tables `cluster`, `nodes`, `vms`, `migrations` | at the start of the stream, and when a slow client resumes reading |
-| `changes` | the changed entries of the snapshot's tables; a deleted entry is null | within 100 ms of the change |
-| `events` | `events`: up to 200 events, in the format of `/v1/events` | in order, without gaps |
-| `missed` | `first` and `last`: a range of events that the cluster no longer retains | in place of the discarded events |
-| `heartbeat` | no further fields | every second |
+| `snapshot` | The message contains the tables `cluster`, `nodes`, `vms` and `migrations`. | The message is sent when the stream starts, and when a slow client resumes reading. |
+| `changes` | The message contains the table entries that have changed. A deleted entry is null. | The message is sent within 100 ms of the change. |
+| `events` | The field `events` contains up to 200 events, in the same format as `/v1/events`. | Events are sent in order and without gaps. |
+| `missed` | The fields `first` and `last` give the range of event numbers that the cluster has already discarded. | The message is sent when events that the client needs have been discarded. |
+| `heartbeat` | The message has no further fields. | The message is sent every second. |
 
 By default, the stream sends the events that follow the snapshot. If the URL has `?since=N`, the stream sends
 the events that follow event number N. Event numbers are the same on all nodes, so a client can resume on any
-node with the number of the last event that it received. Forcing quorum closes every stream and may reuse
-event numbers. A client that does not respond to pings for two minutes is disconnected.
+node with the number of the last event that it received. Forcing quorum closes every stream. After quorum
+is forced, the cluster may reuse event numbers. A client that does not respond to pings for two minutes is disconnected.
 
 Each table in a stream message is a JSON object:
 
@@ -180,23 +187,24 @@ Each table in a stream message is a JSON object:
 * `cluster` has `name`, `networks`, `site_latency_ms`, `leader` (if known), `quorum`,
   `stage{world, may_ask, may_break, note}` and `faults`.
 
-The field `faults` lists the faults of the whole cluster, which the serving node collects while a client is
-connected. The node refreshes the fault list after each fault event and every 30 seconds. While the cluster is
-unhealthy, the node refreshes the fault list every second. For a simulation or a recording, `stage` also has
-`speed_percent` and `at_ms`, which `PUT /v1/playback` sets. For a recording, `stage` also has `length_ms`.
+The field `faults` lists the faults of the whole cluster. The serving node collects the faults from the other
+nodes while a client is connected. The node refreshes the fault list after each fault event and every 30 seconds. While the cluster is
+unhealthy, the node refreshes the fault list every second. For a simulation or a recording, the object
+`stage` also gives the playback speed (`speed_percent`) and position (`at_ms`). `PUT /v1/playback` sets the
+playback speed and position. For a recording, `stage` also has `length_ms`.
 
 ## Routes for the dashboard
 
 `/` serves [the dashboard](../how-to/dashboard.md). `POST /v1/keys` with `{"ticket": "..."}` returns a `key`.
-The node process that issued the key accepts it in place of the bearer token. A browser passes the key to the
+The key replaces the bearer token, but only for the node process that issued the key. A browser passes the key to the
 stream as `?key=`. `/v1/tickets` returns one login ticket for each node, starting with the responding node.
 `GET /v1/scenario` returns the same YAML as `failsim scenario record`.
 
 `/v1/commands` runs `failsim` with the given arguments and returns its `exit`, `output` and `messages`. The
-route accepts the commands `vm`, `migrate`, `property`, `explain`, `fault kinds|points`, and every command
+route `/v1/commands` accepts the commands `vm`, `migrate`, `property`, `explain`, `fault kinds|points`, and every command
 that has its own HTTP route. Unless the cluster was started with `--no-faults`, `/v1/commands` also accepts
-`fault inject|heal` and `node kill|start|stop`. Up to eight commands run at a time, each for at most two
-minutes. `/v1/commands` does not support the `Request-Id` header.
+`fault inject|heal` and `node kill|start|stop`. `/v1/commands` runs up to eight commands at a time. Each command
+may run for at most two minutes. `/v1/commands` does not support the `Request-Id` header.
 )page";
 
 // Returns the shell command for a route. `example` is a URL path, then optionally a space and a
@@ -218,8 +226,9 @@ std::string operations_text() {
   std::string text =
       "\n"
       "## Operations\n\n"
-      "The following table lists the operation names in the OpenAPI document. The fault `answer` "
-      "takes an operation name to [script a response](faults.md#scripted-answers).\n\n"
+      "The following table lists the operation names in the OpenAPI document. The fault kind "
+      "`answer` uses these operation names to [make a node return a scripted "
+      "response](faults.md#scripted-answers).\n\n"
       "| operation | request |\n"
       "|---|---|\n";
   for (const node::HttpRoute& route : node::scriptable_routes()) {

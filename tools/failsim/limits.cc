@@ -52,7 +52,7 @@ std::vector<Limit> limits() {
       {"additional WebSocket clients of a node", std::to_string(node::kMostReaders),
        "rejected with 503"},
       {"unsent messages for one WebSocket client", show_size(node::kMostUnsentBytes),
-       "further messages are held back until the client reads again"},
+       "the node sends no further messages until the client resumes reading"},
       {"headers of a request", show_size(http.header_bytes), "rejected with 431"},
       {"body of a request", show_size(http.body_bytes), "rejected with 413"},
       {"time to send a request", milliseconds(http.request_time), "the connection is closed"},

@@ -124,8 +124,8 @@ std::vector<Verb> policy_verbs() {
        nullptr},
       {"time show", "Show the cluster time", {}, "  failsim time show\n", show_time},
       {"time advance",
-       "Advance the cluster time that time-based policies use. Heartbeats, leases and migrations "
-       "are not affected",
+       "Advance the cluster time, which is the clock for policies such as failback windows. "
+       "Advancing the time does not affect heartbeats, leases or migrations",
        arguments_of("time advance", {}), "  failsim time advance 2h\n", advance_time},
       {"explain",
        "Explain placement decisions, the history of a group, or the state of quorum",

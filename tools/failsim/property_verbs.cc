@@ -68,7 +68,7 @@ std::vector<Verb> property_verbs() {
   const Argument object =
       positional("OBJECT",
                  "The object: `vm/NAME`, `group/NAME`, `resource/NAME`, `node/NAME`, `volume/NAME` "
-                 "or `cluster`. A name without a prefix refers to a VM");
+                 "or `cluster`. A name without a prefix such as `node/` refers to a VM");
   const Argument name = positional("NAME", "The name of the property");
   return {
       {"property",

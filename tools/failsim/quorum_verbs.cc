@@ -165,7 +165,7 @@ std::vector<Verb> quorum_verbs() {
        "  failsim quorum show\n",
        nullptr},
       {"quorum show",
-       "Show the votes, and show for each node whether the cluster would keep quorum without it",
+       "Show each node's vote, and whether the cluster would keep quorum if that node failed",
        {},
        "  failsim quorum show\n",
        show_quorum},

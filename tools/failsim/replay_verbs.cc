@@ -173,8 +173,8 @@ int replay_all(Context& context, const Arguments& arguments) {
 std::vector<Verb> replay_verbs() {
   return {
       {"replay",
-       "Replay the recorded inputs of real nodes, and check that the replay produces the recorded "
-       "effects",
+       "Replay the recorded inputs of real nodes, and check that each node behaves as it did in "
+       "the recording",
        {positional("RECORDING", "A recording, or a directory that contains recordings"),
         option("--until", "STEP", "Stop after this step and show the state at that point"),
         flag("--ui", "Play back a recorded cluster on the dashboard, forwards and backwards"),

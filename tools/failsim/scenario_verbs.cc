@@ -247,9 +247,9 @@ int list_scenarios(Context& context, const Arguments& arguments) {
 }  // namespace
 
 std::vector<Verb> scenario_verbs() {
-  const Argument paths = repeated_positional(
-      "PATH",
-      "A scenario folder, a tree of such folders, a YAML file, or the name of a bundled scenario");
+  const Argument paths = repeated_positional("PATH",
+                                             "A scenario folder, a directory of scenario folders, "
+                                             "a YAML file, or the name of a bundled scenario");
   return {
       {"scenario",
        "Run, lint, list and record test scenarios",
@@ -283,7 +283,9 @@ std::vector<Verb> scenario_verbs() {
        lint},
       {"scenario list",
        "List scenarios",
-       {paths, flag("--markdown", "Print a Markdown page, grouped by kind of fault")},
+       {paths,
+        flag("--markdown",
+             "Print the list as a Markdown page, with the scenarios grouped by kind of fault")},
        "  failsim scenario list tests/scenarios\n",
        list_scenarios},
       scenario_record_verb(),

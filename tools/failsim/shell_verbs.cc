@@ -47,7 +47,9 @@ std::vector<Verb> shell_verbs() {
       {"complete",
        "Print completions for the last word of a command line. The bash, zsh and fish completion "
        "scripts call this command",
-       {repeated_positional("WORD", "The words after 'failsim'; the last one may be incomplete")},
+       {repeated_positional(
+           "WORD",
+           "The words of the command line after `failsim`; the last word may be incomplete")},
        "  failsim complete -- migrate web --to no\n",
        complete}};
 }

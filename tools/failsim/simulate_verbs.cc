@@ -183,7 +183,8 @@ std::vector<Verb> simulate_verbs() {
   return {
       {"simulate",
        "Simulate a cluster under random faults and check the invariants",
-       {option("--seeds", "COUNT", "Run every seed from 1 to COUNT twice"),
+       {option("--seeds", "COUNT",
+               "Run the seeds 1 to COUNT, and run each seed twice to check determinism"),
         option("--seed", "SEED", "Run or replay one seed"),
         option("--nodes", "COUNT", "The number of nodes in the cluster", "3"),
         option("--timeout", "DURATION", "The time limit for the whole command (default: none)"),
@@ -195,8 +196,9 @@ std::vector<Verb> simulate_verbs() {
              "Open an interactive simulated cluster on the dashboard. With `--seed`, the dashboard "
              "shows the run of the given seed"),
         print_flag(),
-        flag("--verbose",
-             "Print the full trace (with `--seed`) or the coverage of the runs (with `--seeds`)")},
+        flag(
+            "--verbose",
+            "With `--seed`, print the full trace. With `--seeds`, print the coverage of the runs")},
        "  failsim simulate --seeds 100\n  failsim simulate --seed 42 --report\n  failsim "
        "simulate --seed 42 --output json\n",
        simulate}};

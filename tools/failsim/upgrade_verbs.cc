@@ -92,8 +92,8 @@ int upgrade(Context& context, const Arguments&) {
 
 std::vector<Verb> upgrade_verbs() {
   return {{"upgrade",
-           "Perform a rolling upgrade: restart the nodes one at a time with this version of "
-           "failsim while the VMs keep running",
+           "Perform a rolling upgrade to this version of failsim. The nodes restart one at a time "
+           "while the VMs keep running",
            {},
            "  failsim upgrade\n",
            upgrade}};

@@ -31,8 +31,8 @@ constexpr std::array<Cause, kVmStateCount> kCausesOfStates = {{
      "state.",
      "vm-deleted-with-what-depends-on-it"},
     {"The VM was created, turned off or shut down.", "vm-every-method"},
-    {"The VM was saved. No event reports the state `Saved`, because the last event of a save "
-     "reports `TurnedOff`.",
+    {"The VM was saved. When a save finishes, the event reports the state `TurnedOff` instead of "
+     "`Saved`.",
      "vm-every-method"},
     {"The guest is booting.", "vm-boot-takes-its-time"},
     {"The saved state is being read.", "vm-save-and-restore-canceled"},

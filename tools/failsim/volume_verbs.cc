@@ -88,9 +88,10 @@ std::vector<Verb> volume_verbs() {
       task_verb("volume move",
                 "Move a volume to another coordinator node; the volume is briefly Paused",
                 " has moved.", "fast --to node-2"),
-      task_verb("volume offline",
-                "Take a volume offline. Its VMs pause until the volume is online again",
-                " is offline.", "fast"),
+      task_verb(
+          "volume offline",
+          "Take a volume offline. The VMs on the volume pause until the volume is online again",
+          " is offline.", "fast"),
       task_verb("volume online", "Bring a volume online", " is coming online.", "fast"),
   };
 }

@@ -170,8 +170,8 @@ std::vector<Verb> whatif_verbs() {
         repeated_option("--only", "KIND",
                         "Analyze only this kind of case: node, pair, site, network or drain"),
         repeated_option("--change", "\"OBJECT NAME VALUE\"",
-                        "Show how the results differ after a change to a property, the witness or "
-                        "a node's memory; may be repeated"),
+                        "Show how the predictions would differ if you changed a property, the "
+                        "witness or a node's memory; may be repeated"),
         option("--bandwidth", "RATE", "The migration bandwidth used to estimate drain times",
                exact_rate(whatif::kUsualLinkBytesPerSecond)),
         option("--page", "FILE", "Also write the results to this HTML file")},
