@@ -55,6 +55,16 @@ Describe 'Cmdlets' {
         $object.$Property | Should -Be $before
     }
 
+    It 'act on the group of an object whose Name a script has replaced' {
+        $group = Get-ClusterGroup shop | Add-Member Name web -Force -PassThru
+        try {
+            $null = $group | Stop-ClusterGroup
+            (Get-ClusterGroup shop).State | Should -Be Offline
+            (Get-ClusterGroup web).State | Should -Be Online
+        }
+        finally { Restore-Lab }
+    }
+
     It 'go on after a name that is missing' {
         "$(Get-ClusterGroup web, none, 'd*', 'x*' -ErrorAction SilentlyContinue -ErrorVariable problems)" | Should -Be 'web db'
         $problems.TargetObject | Should -Be 'none'

@@ -21,7 +21,7 @@ function Add-ClusterResource {
     process {
         Invoke-OnCluster $PSCmdlet ClusterGroup -By Group {
             $connection = Get-ConnectionOf $args[0]
-            Invoke-Task $connection POST resources @{ name = $Name; group = $args[0].Name }
+            Invoke-Task $connection POST resources @{ name = $Name; group = (Get-Origin $args[0]).Row.name }
             Find-ClusterObject $connection ClusterResource $Name
         }
     }

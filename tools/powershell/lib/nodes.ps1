@@ -47,6 +47,6 @@ function Invoke-NodeVerb([hashtable] $Connection, [string] $Verb, [string] $Name
 # Returns when the others know that it has left.
 function Stop-Node([object] $Node) {
     if ($Node.State -eq 'Down') { return }
-    Invoke-NodeVerb (Get-Origin $Node).Connection stop $Node
+    Invoke-NodeVerb (Get-Origin $Node).Connection stop (Get-Origin $Node).Row.name
     Wait-Outcome "$Node is not Down" { (Find-Computer $Node -EvenDown).State -eq 'Down' }
 }

@@ -104,11 +104,13 @@ function Set-Setting([object] $Object, [string] $Name, [object] $Value, [string]
 # Asks for /v1/COLLECTION/NAME/VERB, and waits as Invoke-Task does.
 function Invoke-Verb([object] $Object, [string] $Collection, [string] $Verb, [hashtable] $Body = @{},
     [Nullable[int]] $Seconds) {
-    Invoke-Task (Get-Origin $Object).Connection POST $Collection, $Object.Name, $Verb $Body $Seconds
+    $origin = Get-Origin $Object
+    Invoke-Task $origin.Connection POST $Collection, $origin.Row.name, $Verb $Body $Seconds
 }
 
 function Remove-ClusterObject([object] $Object, [string] $Collection, [hashtable] $Body = @{}) {
-    Invoke-Task (Get-Origin $Object).Connection DELETE $Collection, $Object.Name $Body
+    $origin = Get-Origin $Object
+    Invoke-Task $origin.Connection DELETE $Collection, $origin.Row.name $Body
 }
 
 # A GUID for what has none in the cluster: the same for the same names.
