@@ -53,6 +53,11 @@ inline constexpr EventField kToState{"to", kNamed, "the new state", true};
 inline constexpr EventField kFault{"fault", kNumber, "the ID of the fault", true};
 inline constexpr EventField kOrder{
     "order", kText, "the fault's kind, target and parameters, written as one line", true};
+inline constexpr EventField kEpoch{
+    "epoch", kText,
+    "the ownership epoch, which is two numbers joined by a dot, such as `1.7`. The first number "
+    "increases when quorum is forced or the cluster is restored or re-created. The second "
+    "number increases whenever a node takes ownership."};
 inline constexpr EventField kBy{"by", kText, "who injected the fault", true};
 inline constexpr EventField kOnNetwork{"network", kText, "the name of the network", true};
 
@@ -86,10 +91,7 @@ inline constexpr EventKind kKinds[] = {
      {kVm,
       {"from", kText, "the previous owner node", true},
       {"to", kText, "the new owner node", true},
-      {"epoch", kText,
-       "the ownership epoch, which is two numbers joined by a dot, such as `1.7`. The first number "
-       "increases when quorum is forced or the cluster is restored or re-created. The second "
-       "number increases whenever a node takes ownership."},
+      kEpoch,
       {"reason", kText,
        "why the owner changed: either the kind of move, such as \"live migration\", or the cause "
        "of a failover"}},
@@ -143,10 +145,7 @@ inline constexpr EventKind kKinds[] = {
      "ownership again.",
      {{"from", kText, "the previous owner node", true},
       {"to", kText, "the new owner node", true},
-      {"epoch", kText,
-       "the ownership epoch, which is two numbers joined by a dot, such as `1.7`. The first number "
-       "increases when quorum is forced or the cluster is restored or re-created. The second "
-       "number increases whenever a node takes ownership."},
+      kEpoch,
       {"reason", kText,
        "why the owner changed: either \"moved\" for a planned move, or the cause of a failover"}},
      EventLevel::kInformation,

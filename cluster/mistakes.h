@@ -62,7 +62,7 @@ struct PlantedMistake {
   Mistake mistake;
   std::string_view name;       // for --plant
   std::string_view what;       // what is done wrong, one sentence
-  std::string_view rule;       // of docs/internals/design.md that it breaks
+  std::string_view rule;       // the rule of the protocol that the bug breaks
   std::string_view caught_by;  // labels of the invariants expected to find it
 };
 

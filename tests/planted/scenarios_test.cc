@@ -1,6 +1,5 @@
-// The smallest scenarios with which the search has found the mistakes that can be planted. Where
-// mistakes can be made, each of them breaks the invariant that the README begins with; without the
-// mistake, in any build, it passes.
+// The smallest scenario with which the search has found each planted bug. With the bug, the
+// scenario violates the invariant that its README begins with. Without the bug, it passes.
 
 #include <algorithm>
 #include <csignal>

@@ -10,7 +10,7 @@
 namespace failsim::cli {
 
 struct Page {
-  std::string_view name;  // of docs/reference/NAME.md
+  std::string_view name;  // the page is docs/reference/NAME.md
   std::string (*text)();
 };
 
