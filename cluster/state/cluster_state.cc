@@ -278,8 +278,10 @@ std::uint32_t ClusterState::cluster_dword(std::string_view name) const {
 }
 
 MigrationState ClusterState::migration_state(const std::string& vm) const {
-  const Value value = property(ObjectKind::kVm, vm, "MigrationState");
-  const auto state = migration_state_of(static_cast<std::uint32_t>(value.number()));
+  // Scenarios read this after every event, so the lookup in the property table is skipped.
+  const Value* value = stored_property(property_key(ObjectKind::kVm, vm, "MigrationState"));
+  if (value == nullptr) return MigrationState::kNoMigration;
+  const auto state = migration_state_of(static_cast<std::uint32_t>(value->number()));
   assert(state.has_value());
   return *state;
 }
