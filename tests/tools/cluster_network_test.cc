@@ -1,6 +1,7 @@
 // Real packets through the network of a cluster: what rules and queues do to them. Needs root.
 #include "tools/launcher/cluster_network.h"
 
+#include <cerrno>
 #include <chrono>
 #include <string>
 
@@ -59,9 +60,14 @@ class ClusterNetworkTest : public testing::Test {
     receiver_ = FileDescriptor(::accept(listener.get(), nullptr, nullptr));
     ASSERT_GE(receiver_.get(), 0);
   }
+  // Never blocks: the same thread has to receive. receive() sends what did not fit into the buffer.
   void send(const std::string& bytes) {
-    ASSERT_EQ(::send(sender_.get(), bytes.data(), bytes.size(), MSG_NOSIGNAL),
-              static_cast<ssize_t>(bytes.size()));
+    unsent_ += bytes;
+    if (unsent_.empty()) return;
+    const ssize_t sent =
+        ::send(sender_.get(), unsent_.data(), unsent_.size(), MSG_NOSIGNAL | MSG_DONTWAIT);
+    ASSERT_TRUE(sent >= 0 || errno == EAGAIN) << "errno " << errno;
+    if (sent > 0) unsent_.erase(0, static_cast<std::size_t>(sent));
   }
   // How many packets of the connection were.
   std::uint32_t sent_again() const {
@@ -71,7 +77,8 @@ class ClusterNetworkTest : public testing::Test {
     return info.tcpi_total_retrans;
   }
   // What arrives within the time; empty if nothing does.
-  static std::string receive(const FileDescriptor& socket, int at_most_ms) {
+  std::string receive(const FileDescriptor& socket, int at_most_ms) {
+    send("");
     pollfd waiting{socket.get(), POLLIN, 0};
     if (::poll(&waiting, 1, at_most_ms) <= 0) return "";
     std::string bytes(64 * 1024, '\0');
@@ -94,6 +101,7 @@ class ClusterNetworkTest : public testing::Test {
   std::optional<ClusterNetwork> network_;
   FileDescriptor sender_;
   FileDescriptor receiver_;
+  std::string unsent_;
 };
 
 TEST_F(ClusterNetworkTest, NothingOfItIsInTheNamespaceOfTheHost) {
