@@ -9,6 +9,7 @@
 #include "cluster/state/group_rules.h"
 #include "cluster/state/node_state.h"
 #include "cluster/state/node_trouble.h"
+#include "cluster/state/object_name.h"
 #include "cluster/state/resource_turn.h"
 #include "cluster/state/resource_view.h"
 #include "cluster/units.h"
