@@ -112,7 +112,18 @@ std::string in_code_page(std::string_view text, std::uint64_t code_page) {
 }
 
 std::string from_code_page(std::string_view bytes, std::uint64_t code_page) {
-  return recoded(bytes, code_page, kUtf8CodePage).value();
+  std::string text = recoded(bytes, code_page, kUtf8CodePage).value();
+  // glibc also accepts the obsolete forms of UTF-8 for numbers above U+10FFFF.
+  std::size_t kept = 0;
+  for (std::size_t next = 0; next < text.size();) {
+    const std::string_view rest = std::string_view(text).substr(next);
+    const bool is_too_high = rest >= "\xF4\x90";
+    text[kept++] = is_too_high ? '?' : text[next];
+    ++next;
+    while (is_too_high && next < text.size() && (text[next] & 0xC0) == 0x80) ++next;
+  }
+  text.resize(kept);
+  return text;
 }
 
 std::string random_guid() {
