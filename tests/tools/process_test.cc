@@ -42,21 +42,13 @@ TEST(Process, AMarkNamesAProcessUntilItEnds) {
 
 // A killed node whose storage thread still waits for the disk looks like this.
 TEST(Process, IsAliveUntilItsLastThreadHasExited) {
-  int ends[2];
-  ASSERT_EQ(::pipe(ends), 0);
   const pid_t child = ::fork();
   if (child == 0) {
-    std::thread([main_thread = ::pthread_self(), report = ends[1]] {
-      ::pthread_join(main_thread, nullptr);
-      ::close(report);
+    std::thread([] {
       while (true) ::pause();
     }).detach();
     ::syscall(SYS_exit, 0);  // ends only the main thread
   }
-  ::close(ends[1]);
-  char nothing = 0;
-  ASSERT_EQ(::read(ends[0], &nothing, 1), 0);
-  ::close(ends[0]);
   const std::string stat = "/proc/" + std::to_string(child) + "/stat";
   EXPECT_TRUE(poll_until_true(milliseconds(10'000),
                               [&] { return read_file(stat)->find(") Z ") != std::string::npos; }));
