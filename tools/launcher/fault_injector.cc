@@ -270,11 +270,14 @@ std::vector<NodeId> FaultInjector::survivable(std::vector<NodeId> nodes, Injecte
   const json::object witness = object_in(quorum, "witness");
   std::size_t spare =
       whole.size() + (flag_in(witness, "is_present") ? number_in(witness, "votes") : 0);
+  // Without a healthy majority, the node that answered may be the one that is cut off. The nodes
+  // that it reports as Down may then be the majority.
+  const bool is_reliable = spare >= number_in(quorum, "votes_needed");
   spare -= std::min<std::size_t>(spare, number_in(quorum, "votes_needed"));
   std::vector<NodeId> hit;
   std::string spared;
   for (const NodeId node : nodes) {
-    const bool costs = whole.contains(node_name(node));
+    const bool costs = !is_reliable || whole.contains(node_name(node));
     if (!costs || spare > 0) {
       if (costs) --spare;
       hit.push_back(node);
