@@ -14,7 +14,8 @@ add_library(cluster STATIC
   statement_invariants.cc
   trouble_invariants.cc
   unicode.cc
-  units.cc)
+  units.cc
+  windows_log.cc)
 target_link_libraries(cluster PUBLIC project_options PRIVATE ${ISAL} ${UTF8PROC})
 failsim_proto(cluster
   cluster/proto/said.proto
@@ -24,7 +25,7 @@ failsim_proto(cluster
   cluster/proto/command.proto
   cluster/proto/message.proto)
 
-foreach(part request vm property state raft membership migration failover fault member wire)
+foreach(part request vm property state planner raft membership migration failover fault member wire)
   if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/${part}/CMakeLists.txt)
     add_subdirectory(${part})
   endif()

@@ -318,7 +318,8 @@ void Failovers::process_ended(NodeId node, Time now) {
   lost_.clear();
   if (nothing_else_is_wrong(node) && all_fit_one_node()) {
     for (const auto& [vm, execution] : executions_) {
-      if (execution.node == node && execution.until > now && undisturbed_.contains(vm)) {
+      if (execution.node == node && execution.until > now && undisturbed_.contains(vm) &&
+          has_to_fail_over(vm, node)) {
         lost_[vm] = Lost{node, now};
       }
     }
@@ -338,7 +339,50 @@ void Failovers::vm_row(const pb::Vm& vm) {
   }
 }
 
+void Failovers::property(const std::string& object, const std::string& name,
+                         const std::string& value) {
+  constexpr std::string_view kRestrictions[] = {"ClusterEnforcedAntiAffinity",
+                                                "ConfigurationVersion",
+                                                "ConfigurationVersionMaximum",
+                                                "ConfigurationVersionMinimum",
+                                                "ProcessorProfile",
+                                                "ProviderNames",
+                                                "VirtualSwitch",
+                                                "VmStoreRootPath"};
+  const bool is_about_vm = object.starts_with("vm/") || object.starts_with("group/");
+  const std::string vm = is_about_vm ? object.substr(object.find('/') + 1) : "";
+  if (name == "PossibleOwners") {
+    possible_owners_[vm] = value;
+  } else if (std::ranges::count(kRestrictions, name) != 0 || (name == "Priority" && value == "0")) {
+    restricted_.insert(vm);
+  } else {
+    return;
+  }
+  lost_.clear();
+}
+
+void Failovers::paused(NodeId node, bool is_paused) {
+  if (is_paused) {
+    paused_.insert(node);
+    lost_.clear();
+  } else {
+    paused_.erase(node);
+  }
+}
+
+bool Failovers::has_to_fail_over(const std::string& vm, NodeId lost) const {
+  if (restricted_.contains("") || restricted_.contains(vm)) return false;
+  const auto owners = possible_owners_.find(vm);
+  return std::ranges::any_of(nodes_, [&](NodeId node) {
+    const bool may_own = owners == possible_owners_.end() || owners->second.empty() ||
+                         (owners->second + ";").find(node_name(node) + ";") != std::string::npos;
+    return node != lost && may_own && !paused_.contains(node) && !evicted_.contains(node);
+  });
+}
+
 void Failovers::deleted(const std::string& vm) {
+  possible_owners_.erase(vm);
+  restricted_.erase(vm);
   all_vms_.erase(vm);
   undisturbed_.erase(vm);
   lost_.erase(vm);

@@ -137,6 +137,9 @@ class Failovers {
   void process_continued(NodeId node);
   void vm_row(const pb::Vm& vm);
   void deleted(const std::string& vm);
+  // `object` and `value` are as the event `property` has them.
+  void property(const std::string& object, const std::string& name, const std::string& value);
+  void paused(NodeId node, bool is_paused);
   void executes(const std::string& vm, NodeId node, const Until& until, Findings& findings);
   void stops(const std::string& vm, NodeId node);
   void time_passes(Time now, Findings& findings);
@@ -153,6 +156,7 @@ class Failovers {
   bool nothing_else_is_wrong(NodeId lost) const;
   bool is_survived(NodeId lost) const;
   bool all_fit_one_node() const;
+  bool has_to_fail_over(const std::string& vm, NodeId lost) const;
   Duration bound() const;
 
   std::vector<NodeId> nodes_;
@@ -170,6 +174,10 @@ class Failovers {
   std::map<std::string, std::uint64_t> undisturbed_;  // VMs that should run, with their memory
   std::map<std::string, std::uint64_t> all_vms_;      // memory
   std::map<std::string, Lost> lost_;
+  std::set<NodeId> paused_;
+  std::map<std::string, std::string> possible_owners_;  // by VM
+  // The VMs with another setting that may keep them down. The empty name stands for all VMs.
+  std::set<std::string> restricted_;
 };
 
 }  // namespace failsim::invariants

@@ -75,14 +75,14 @@ inline constexpr EventKind kKinds[] = {
      EventLevel::kError,
      1069},
     {"vm-waits-for-room",
-     "The owner node of a VM failed, and no other node has enough free memory for the VM. The VM "
-     "stays off until a node has enough free memory.",
+     "The owner node of a VM failed, and no other node can take the VM. The VM stays off until a "
+     "node can.",
      {kVm, {"reason", kText, "how much memory the VM needs"}},
      EventLevel::kError,
      1205},
     {"vm-left-failed",
-     "A VM reached the `FailoverThreshold` of its group. The VM stays off until the threshold "
-     "allows another failover.",
+     "A VM reached the `FailoverThreshold` of its group, or has failed on every node. The VM stays "
+     "off until it is retried.",
      {kVm, {"reason", kText, "the failover limit that the VM reached"}},
      EventLevel::kError,
      1254},
@@ -160,6 +160,12 @@ inline constexpr EventKind kKinds[] = {
      {{"reason", kText, "why the group cannot fail over"}},
      EventLevel::kError,
      1254},
+    {"group-cannot-leave",
+     "A group cannot leave a node that is stopping or is drained by force. The group is taken "
+     "offline, and starts again as soon as a node can take it.",
+     {{"reason", kText, "why the group cannot move"}},
+     EventLevel::kError,
+     1137},
     {"resource-added", "A resource was added to a group.", {{"group", kText, "the group", true}}},
     {"resource-depends",
      "A dependency between two resources was added or removed.",
@@ -358,6 +364,12 @@ inline constexpr std::string_view kLiveMigration = "live migration";
 inline constexpr std::string_view kQuickMigration = "quick migration";
 inline constexpr std::string_view kMovedWhileOff = "moved while it was off";
 inline constexpr std::string_view kMovedWithoutVm = "moved";
+// The reasons of an "owner" event after a node failure, and for a group that had to wait.
+inline constexpr std::string_view kOwnerGone = "its owner is gone";
+inline constexpr std::string_view kMayRunAgain = "it was off and may run again";
+// How the reason of a "vm-moves" or "group-moves" event ends if the group fails back.
+inline constexpr std::string_view kWasResumed = " was drained and takes VMs again";
+inline constexpr std::string_view kByFailbackPolicy = " (AutoFailbackType)";
 // The reason of a "node-state" event for a restarted node, whose previous guests are dead.
 inline constexpr std::string_view kProcessJoined = "a process joined";
 // The reason of a "group-owner" event that is a failover.

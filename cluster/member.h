@@ -84,6 +84,9 @@ class Member {
   // over.
   bool is_failed() const;
   Ending ending() const;
+  // Returns false if this member leads, and a leader that had just been elected would propose other
+  // starts, stops or moves. Only the invariant S36 uses this; it takes O(groups).
+  bool plans_like_successor(Time now) const;
 
  private:
   class Service;

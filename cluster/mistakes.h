@@ -51,6 +51,11 @@ enum class Mistake : std::uint8_t {
   kForgetRestarts,
   kForgetGroup,
   kForgetQuarantine,
+  // The planner.
+  kForgetAttempts,
+  kShowDeadVmOnline,
+  kForgetColdStart,
+  kForgetWaitingVm,
   // Votes.
   kChangeVotesTogether,
   kWitnessForgets,

@@ -96,11 +96,15 @@ inline constexpr Rule kRules[] = {
     {"S35",
      "In a partial partition, a node is removed only if it cannot communicate with one of the "
      "nodes that remain"},
+    {"S36", "A new leader would make the same plan as the current leader",
+     "This invariant is checked only in the simulation"},
     {"slots", "A node takes part in no more migrations than `MaximumParallelMigrations` allows"},
     {"handover", "Ownership of a VM changes only by the steps of the handover protocol"},
     {"L1", "After all faults are healed, there is one leader and every node is Up",
      "This invariant is checked only in scenarios"},
-    {"L2", "After all faults are healed, every VM that should be running is running",
+    {"L2",
+     "After all faults are healed, every VM that should be running is running, if any node can run "
+     "it",
      "This invariant is checked only in scenarios"},
     {"L3", "After all faults are healed, every task finishes",
      "This invariant is checked only in scenarios"},
@@ -132,6 +136,10 @@ inline constexpr Rule kRules[] = {
     {"L12", "After all faults are healed, every network and interface is Up",
      "This invariant is not checked, because the run may end just before the cluster has "
      "recovered"},
+    {"L13", "After all faults are healed and the last request has ended, no group keeps moving",
+     "This invariant is checked only in the simulation"},
+    {"L14", "No VM is shown as running on a node that is Down and whose lease has ended",
+     "This invariant is checked only in the simulation"},
 };
 
 constexpr std::span<const Rule> rules() {

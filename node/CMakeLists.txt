@@ -19,6 +19,7 @@ add_library(node_lib STATIC
   api/api_jobs.cc
   api/api_groups.cc
   api/api_volumes.cc
+  api/api_event_log.cc
   api/api_policies.cc
   api/api_properties.cc
   api/api_reads.cc
@@ -42,6 +43,7 @@ add_library(node_lib STATIC
   runtime/boottime_timer.cc
   runtime/forced_start.cc
   runtime/live_queries.cc
+  runtime/local_events.cc
   runtime/member_loop.cc
   runtime/node_files.cc
   runtime/node_start.cc

@@ -1,15 +1,12 @@
 target_sources(cluster PRIVATE
-  ${CMAKE_CURRENT_SOURCE_DIR}/balancer.cc
+  ${CMAKE_CURRENT_SOURCE_DIR}/cold_start.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/coordinator.cc
-  ${CMAKE_CURRENT_SOURCE_DIR}/failover.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/guest_watch.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/job_steps.cc
-  ${CMAKE_CURRENT_SOURCE_DIR}/maintenance.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/migration_conductor.cc
-  ${CMAKE_CURRENT_SOURCE_DIR}/move.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/network_watch.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/node_watch.cc
-  ${CMAKE_CURRENT_SOURCE_DIR}/preemption.cc
-  ${CMAKE_CURRENT_SOURCE_DIR}/provider_wait.cc
+  ${CMAKE_CURRENT_SOURCE_DIR}/plan_commands.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/resource_watch.cc
+  ${CMAKE_CURRENT_SOURCE_DIR}/scheduler.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/turn_watch.cc)

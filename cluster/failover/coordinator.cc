@@ -31,11 +31,10 @@ void Coordinator::elected(const ClusterState& state, Index applied) {
   networks_ = {};
   guests_.elected(applied);
   migrations_.elected();
-  failover_.elected(state);
+  cold_start_.elected(state);
+  scheduler_.elected(state);
   resources_.elected();
   turns_.elected(state);
-  maintenance_.elected();
-  balancer_.elected();
   on_their_way_.clear();
   keys_by_entry_.clear();
   due_.clear();
@@ -52,10 +51,8 @@ void Coordinator::look_at(const ClusterState& state, const std::string& name) {
   due_.insert(name);
   unsettled_.erase(name);
   if (vm != nullptr && is_unsettled(state, *vm)) unsettled_.insert(name);
-  failover_.vm_changed(state, name);
   resources_.group_changed(state, name);
   turns_.vm_changed(state, name);
-  maintenance_.vm_changed(state, name);
 }
 
 void Coordinator::report(NodeId from, Incarnation incarnation,
@@ -76,7 +73,7 @@ void Coordinator::applied(const ClusterState& state, const Applied& applied, Ind
     if (key != on_their_way_.end() && key->second <= index) on_their_way_.erase(key);
     keys_by_entry_.erase(keys_by_entry_.begin());
   }
-  failover_.state_changed();
+  scheduler_.applied(state, applied);
   for (const std::string& vm : applied.vms) {
     guests_.vm_changed(vm, index, state.vm(vm) != nullptr);
     look_at(state, vm);
@@ -84,8 +81,6 @@ void Coordinator::applied(const ClusterState& state, const Applied& applied, Ind
   if (applied.nodes || applied.volumes) turns_.volumes_changed(state);
   if (!applied.nodes) return;
   nodes_.nodes_changed(index);
-  failover_.nodes_changed(state);
-  maintenance_.look_again();
   nodes_due_ = true;
   due_.insert(unsettled_.begin(), unsettled_.end());
   next_look_ = 0;
@@ -105,30 +100,49 @@ std::vector<Proposal> Coordinator::decide(const LeaderView& view) {
   if (is_tick) make_all_due(view);
   Decision decision(view, on_their_way_);
   nodes_.note_lease(view);
+  if (cold_start_.update(decision)) scheduler_.review_all();
   if (std::exchange(nodes_due_, false)) nodes_.decide(decision);
   if (is_tick) networks_.decide(decision);
   for (const std::string& name : std::exchange(due_, {})) {
     const pb::Vm* vm = view.state.vm(name);
     if (vm == nullptr) continue;
     migrations_.decide(decision, *vm);
-    guests_.decide(decision, *vm);
+    if (auto failure = guests_.decide(decision, *vm))
+      scheduler_.guest_failed(name, *std::move(failure));
+    // Its failover may be waiting for a report of the migration's target.
+    if (vm->job() != 0 && !owner_lives(view.state, *vm)) scheduler_.reconsider(view.state, name);
   }
-  failover_.decide(decision, migrations_);
+  scheduler_.decide(decision, migrations_, cold_start_.formation());
   resources_.decide(decision);
   turns_.decide(decision);
-  maintenance_.decide(decision);
-  if (is_tick) balancer_.decide(decision);
   decide_lease_bound(decision);
   next_look_ = std::min(next_look_, decision.next_look());
   return decision.take_proposals();
+}
+
+bool Coordinator::plans_like_successor(const LeaderView& view) const {
+  const auto proposals_of = [&](Scheduler scheduler, ColdStart cold_start) {
+    Decision decision(view, on_their_way_);
+    if (cold_start.update(decision)) scheduler.review_all();
+    scheduler.review();
+    scheduler.decide(decision, migrations_, cold_start.formation());
+    std::vector<std::string> commands;
+    for (const Proposal& one : decision.take_proposals()) {
+      commands.push_back(one.command.SerializeAsString());
+    }
+    return commands;
+  };
+  ColdStart seen_by_successor;
+  seen_by_successor.elected(view.state);
+  return proposals_of(scheduler_, cold_start_) ==
+         proposals_of(scheduler_.successor(view.state), seen_by_successor);
 }
 
 void Coordinator::make_all_due(const LeaderView& view) {
   next_look_ = view.now + view.state.heartbeat_interval();
   nodes_due_ = true;
   due_.insert(unsettled_.begin(), unsettled_.end());
-  guests_.add_waiting(due_);
-  maintenance_.look_again();
+  scheduler_.review();
   migrations_.forget_ended(view.state);
 }
 

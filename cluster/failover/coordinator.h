@@ -4,11 +4,9 @@
 //   node_watch.h           nodes that come and go
 //   guest_watch.h          operations of VMs, and guests that were lost
 //   migration_conductor.h  migrations whose next condition has come
-//   failover.h             VMs without a living owner
+//   scheduler.h            every start, stop and move of a group, as the planner decides it
 //   resource_watch.h       resources whose properties say how they behave
 //   turn_watch.h           what takes time for a VM, and shared volumes
-//   maintenance.h          nodes that are emptied, and VMs that return to theirs
-//   balancer.h             nodes that are short of memory
 //
 // They only propose. Every command carries what it was decided on, and apply compares, so deciding
 // twice, or by two leaders, is harmless; whatever is seen missing is proposed again. It looks at
@@ -21,15 +19,14 @@
 #include <string>
 #include <vector>
 
-#include "cluster/failover/balancer.h"
+#include "cluster/failover/cold_start.h"
 #include "cluster/failover/decision.h"
-#include "cluster/failover/failover.h"
 #include "cluster/failover/guest_watch.h"
-#include "cluster/failover/maintenance.h"
 #include "cluster/failover/migration_conductor.h"
 #include "cluster/failover/network_watch.h"
 #include "cluster/failover/node_watch.h"
 #include "cluster/failover/resource_watch.h"
+#include "cluster/failover/scheduler.h"
 #include "cluster/failover/turn_watch.h"
 #include "cluster/ids.h"
 #include "cluster/proto/command.pb.h"
@@ -55,14 +52,17 @@ class Coordinator {
   void report(NodeId from, Incarnation incarnation, const pb::PeerMessage::Report& report);
   void applied(const ClusterState& state, const Applied& applied, Index index);
   void proposed(const Proposal& proposal, Index index);
-  // Adds to a command about to be proposed how far the migrations are that it may end.
+  // Adds to a command about to be proposed how far the migrations are that it may end, and the
+  // cold start that it belongs to.
   void observe(const ClusterState& state, pb::Command& command) const {
     migrations_.observe(state, command);
+    cold_start_.add_to(command);
   }
 
   std::vector<Proposal> decide(const LeaderView& view);
   // When deciding again can bring something new although nothing was heard.
   Time next_deadline() const { return next_look_; }
+  bool plans_like_successor(const LeaderView& view) const;
   NodeSet better_leaders() const { return networks_.better_leaders(); }
 
  private:
@@ -74,11 +74,10 @@ class Coordinator {
   NetworkWatch networks_;
   GuestWatch guests_;
   MigrationConductor migrations_;
-  Failover failover_;
+  ColdStart cold_start_;
+  Scheduler scheduler_;
   ResourceWatch resources_;
   TurnWatch turns_;
-  Maintenance maintenance_;
-  Balancer balancer_;
 
   std::map<std::string, Index> on_their_way_;  // keys of proposals not applied yet
   std::multimap<Index, std::string> keys_by_entry_;  // the same

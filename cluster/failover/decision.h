@@ -1,6 +1,6 @@
 // One look of a leader at what it sees, and the commands it leads to.
 //
-// Who decides (node_watch.h, guest_watch.h, failover.h, migration_conductor.h) reads the view and
+// Who decides (node_watch.h, guest_watch.h, scheduler.h, migration_conductor.h) reads the view and
 // proposes. Every command has a key: while one is on its way, no other is proposed under its key.
 #pragma once
 
@@ -72,7 +72,13 @@ class Decision {
     if (time != kNever) look_again_at(view_.now + std::max<Duration>(0, time - policy_now()));
   }
 
-  std::vector<Proposal> take_proposals() { return std::move(proposals_); }
+  // Moves come last: the groups that are offline have first claim on memory.
+  std::vector<Proposal> take_proposals() {
+    std::ranges::stable_partition(proposals_, [](const Proposal& proposal) {
+      return !proposal.command.has_move() && !proposal.command.has_drain_step();
+    });
+    return std::move(proposals_);
+  }
   std::size_t proposed() const { return proposals_.size(); }
   Time next_look() const { return look_again_at_; }
 
@@ -83,15 +89,5 @@ class Decision {
   std::vector<Proposal> proposals_;
   Time look_again_at_ = kNever;
 };
-
-// Whether this process of the node is Up.
-inline bool lives(const ClusterState& state, NodeId id, Incarnation incarnation) {
-  const pb::Node* node = state.node(id);
-  return node != nullptr && node->state() == pb::NODE_UP && node->incarnation() == incarnation;
-}
-
-inline bool owner_lives(const ClusterState& state, const pb::Vm& vm) {
-  return lives(state, vm.owner(), vm.owner_incarnation());
-}
 
 }  // namespace failsim

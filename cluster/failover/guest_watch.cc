@@ -2,10 +2,8 @@
 
 #include <utility>
 
+#include "cluster/failover/plan_commands.h"
 #include "cluster/state/change.h"
-#include "cluster/state/placement.h"
-#include "cluster/state/resource_turn.h"
-#include "cluster/state/resource_view.h"
 #include "cluster/state/vm_turn.h"
 
 namespace failsim {
@@ -75,7 +73,6 @@ void GuestWatch::elected(Index applied) {
   said_.clear();
   changed_at_.clear();
   elected_at_ = applied;
-  retry_at_.clear();
 }
 
 void GuestWatch::vm_changed(const std::string& vm, Index index, bool exists) {
@@ -84,7 +81,6 @@ void GuestWatch::vm_changed(const std::string& vm, Index index, bool exists) {
     changed_at_[vm] = index;
   } else {
     changed_at_.erase(vm);
-    retry_at_.erase(vm);
   }
 }
 
@@ -99,74 +95,45 @@ bool GuestWatch::report(NodeId from, Incarnation incarnation,
   return true;
 }
 
-void GuestWatch::add_waiting(std::set<std::string>& vms) const {
-  for (const auto& [vm, at] : retry_at_) vms.insert(vm);
-}
-
-void GuestWatch::decide(Decision& decision, const pb::Vm& vm) {
+std::optional<planner::GuestFailure> GuestWatch::decide(Decision& decision, const pb::Vm& vm) {
   const auto found = said_.find(vm.name());
-  if (found == said_.end()) return;
+  if (found == said_.end()) return std::nullopt;
   const Said& said = found->second;
   const bool current = said.from == vm.owner() && said.incarnation == vm.owner_incarnation() &&
                        same_epoch(said.guest.epoch(), vm.epoch()) &&
                        said.guest.boot_id() == vm.boot_id();
-  if (!current || !owner_lives(decision.state(), vm)) return;
+  if (!current || !owner_lives(decision.state(), vm)) return std::nullopt;
   // One that stops while it shuts down is off, as it was to be.
   const bool is_ending = vm.want() == pb::GUEST_SHUT_DOWN || work_under_way(vm) == Work::kShutdown;
   const pb::GuestCondition condition = said.guest.condition();
   if (is_failure(condition) && !is_ending) return decide_lost(decision, vm, said);
-  if (!vm.has_operation()) return;
+  if (!vm.has_operation()) return std::nullopt;
   // One that hangs is as much running as it is going to be.
   const bool hangs = vm.is_hung() && condition == pb::CONDITION_FROZEN;
   const GuestCondition wait = plan_under_way(vm).steps[vm.operation().step()].wait;
   const bool has_come = satisfies(condition, wait) || (hangs && wait == GuestCondition::kRunning);
-  if ((!has_come || vm.operation().has_wait()) && !is_failure(condition)) return;
+  if ((!has_come || vm.operation().has_wait()) && !is_failure(condition)) return std::nullopt;
   decision.propose("step/" + vm.name(), step_done(vm));
+  return std::nullopt;
 }
 
 // A user's operation fails, except that a restore whose saved state is older than the disk goes on
 // as a cold start.
-void GuestWatch::decide_lost(Decision& decision, const pb::Vm& vm, const Said& said) {
+std::optional<planner::GuestFailure> GuestWatch::decide_lost(Decision& decision, const pb::Vm& vm,
+                                                             const Said& said) {
   const LeaderView& view = decision.view();
   const bool image_lost = said.guest.condition() == pb::CONDITION_IMAGE_LOST;
   const bool starts_cold = image_lost && is_restoring(vm);
   if (vm.has_operation() && vm.operation().task() != 0 && !starts_cold) {
-    return decision.propose("step/" + vm.name(), step_failed(vm, said.guest));
+    decision.propose("step/" + vm.name(), step_failed(vm, said.guest));
+    return std::nullopt;
   }
   if (starts_cold) {
-    return decision.propose("failover/" + vm.name(),
-                            restart(vm, *view.state.node(vm.owner()), said.guest.error()));
+    decision.propose(planner::key_of(vm),
+                     restart(vm, *view.state.node(vm.owner()), said.guest.error()));
+    return std::nullopt;
   }
-  recover(decision, vm, said.guest.error(), image_lost);
-}
-
-// As RestartAction, RestartThreshold and the others of its resource say: on its node, elsewhere, or
-// not for now. Where it cannot go anywhere else it goes on trying here, unless somebody has set a
-// RetryPeriodOnFailure.
-void GuestWatch::recover(Decision& decision, const pb::Vm& vm, const std::string& why,
-                         bool at_once) {
-  const ClusterState& state = decision.state();
-  const std::string resource = vm_resource(vm.name());
-  const Recovery recovery = recovery_of(state, resource, vm.restarts_ns(), decision.policy_now());
-  const Duration delay =
-      recovery.restarts ? recovery.again_at - decision.policy_now() : decision.detection_time();
-  const Time now = decision.view().now;
-  const auto [retry, first] = retry_at_.try_emplace(vm.name(), now + delay);
-  if (!at_once && now < retry->second) return decision.look_again_at(retry->second);
-  retry_at_.erase(retry);
-  const std::uint64_t memory = vm.config().memory_bytes();
-  Placement placement(state, vm.name());
-  std::optional<NodeId> to;
-  if (recovery.restarts) to = placement.place_on(vm.owner(), vm.name(), memory);
-  if (!to && (recovery.restarts || recovery.leaves)) {
-    to = placement.place(vm.name(), memory, vm.owner());
-  }
-  const bool may_wait = state.is_set(ObjectKind::kResource, resource, "RetryPeriodOnFailure");
-  const bool goes_on =
-      recovery.restarts || (to && *to != vm.owner()) || (recovery.leaves && !may_wait);
-  pb::Command command = restart(vm, *state.node(to.value_or(vm.owner())), why);
-  command.mutable_failover()->mutable_assignments(0)->set_stays_failed(!goes_on);
-  decision.propose("failover/" + vm.name(), std::move(command));
+  return planner::GuestFailure{said.guest.error(), decision.policy_now(), image_lost};
 }
 
 }  // namespace failsim

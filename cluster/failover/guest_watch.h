@@ -1,16 +1,17 @@
 // What a leader makes of what owners say about their guests: the next step of an operation, the
-// failure of one, or the restart of a guest that was lost.
+// failure of one, or a failed guest that the planner has to restart.
 //
 // Owners repeat what they say while it matters, so a report is forgotten whenever the VM's row
 // changes, and one that belongs to another owner, process, epoch or boot changes nothing.
 #pragma once
 
 #include <map>
-#include <set>
+#include <optional>
 #include <string>
 
 #include "cluster/failover/decision.h"
 #include "cluster/ids.h"
+#include "cluster/planner/plan.h"
 #include "cluster/proto/message.pb.h"
 #include "cluster/proto/state.pb.h"
 #include "cluster/time.h"
@@ -28,9 +29,8 @@ class GuestWatch {
   bool report(NodeId from, Incarnation incarnation, const pb::PeerMessage::Report::Guest& guest,
               Index applied);
 
-  void decide(Decision& decision, const pb::Vm& vm);
-  // Adds the VMs whose guest was lost and is started again when a while has passed.
-  void add_waiting(std::set<std::string>& vms) const;
+  // Returns the failure of the guest, if it is for the planner to deal with.
+  std::optional<planner::GuestFailure> decide(Decision& decision, const pb::Vm& vm);
 
  private:
   struct Said {
@@ -39,13 +39,12 @@ class GuestWatch {
     pb::PeerMessage::Report::Guest guest;
   };
 
-  void decide_lost(Decision& decision, const pb::Vm& vm, const Said& said);
-  void recover(Decision& decision, const pb::Vm& vm, const std::string& why, bool at_once);
+  static std::optional<planner::GuestFailure> decide_lost(Decision& decision, const pb::Vm& vm,
+                                                          const Said& said);
 
   std::map<std::string, Said> said_;         // by VM
   std::map<std::string, Index> changed_at_;  // last change of a VM's row since the election
   Index elected_at_ = 0;                     // what was applied then
-  std::map<std::string, Time> retry_at_;     // VMs that could not be started
 };
 
 }  // namespace failsim

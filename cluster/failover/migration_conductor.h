@@ -12,7 +12,7 @@
 //   1, 2           somebody asked for another state      (job_steps.h)
 //   any but 0      target dead, a side failed, phase over its deadline -> aborted
 //
-// A source that died is for the failover to deal with (failover.h). After the end the verdict of
+// A source that died is for the failover to deal with (scheduler.h). After the end the verdict of
 // the target's page check is recorded.
 #pragma once
 

@@ -40,9 +40,8 @@ NodeSet in_preferred_site(const LeaderView& view, const BrokenLinks& rifts) {
 }  // namespace
 
 std::optional<Duration> pruning_timeout(const ClusterState& state) {
-  constexpr std::string_view kName = "ClusSvcRegroupPruningTimeout";
-  if (!state.is_set(ObjectKind::kCluster, "", kName)) return std::nullopt;
-  return state.cluster_dword(kName) * kSecond;
+  const std::uint32_t seconds = state.cluster_dword("ClusSvcRegroupPruningTimeout");
+  return seconds == 0 ? std::nullopt : std::optional(seconds * kSecond);
 }
 
 void NetworkWatch::decide(Decision& decision) {

@@ -130,7 +130,10 @@ void NodeWatch::decide(Decision& decision, const pb::Node& node) const {
     down.set_reason(*reason);
     return decision.propose(key, std::move(command));
   }
-  if (may_join && node.state() == pb::NODE_DOWN && !node.fenced() && is_back(decision, node)) {
+  const bool has_survived = node.state() == pb::NODE_UP && heard == node.incarnation() &&
+                            heard == node.cold_incarnation();
+  if (has_survived ||
+      (may_join && node.state() == pb::NODE_DOWN && !node.fenced() && is_back(decision, node))) {
     pb::Command::NodeUp& up = *command.mutable_node_up();
     up.set_node(node.id());
     up.set_incarnation(node.incarnation());

@@ -1,14 +1,11 @@
 // When it is time for a resource whose properties say how it behaves: to come online, to fail, to
-// be started again (state/resource_turn.h). And groups that leave a node on which a resource of
-// theirs failed too often.
+// be started again (state/resource_turn.h).
 #pragma once
 
 #include <map>
-#include <set>
 #include <string>
 
 #include "cluster/failover/decision.h"
-#include "cluster/failover/provider_wait.h"
 #include "cluster/state/cluster_state.h"
 #include "cluster/time.h"
 
@@ -28,11 +25,9 @@ class ResourceWatch {
   void decide(Decision& decision);
 
  private:
-  void take_turn(Decision& decision, const pb::Resource& resource);
+  static void take_turn(Decision& decision, const pb::Resource& resource);
 
   std::map<std::string, Duration> turns_;  // when each resource has its next one, for policies
-  std::set<std::string> leaving_;          // groups that do not stay where they are
-  ProviderWait providers_;
 };
 
 }  // namespace failsim

@@ -8,9 +8,9 @@ namespace {
 constexpr std::array kElsewhere = {
     // nodes
     Elsewhere{"Nodes", "power off, power cycle", "power-off node-1 for=10s", ""},
-    Elsewhere{"Nodes", "drain, shut down", "terminate node-1",
-              "`failsim node pause node-1 --drain` drains a node, and `failsim node stop` drains "
-              "and stops it"},
+    Elsewhere{"Nodes", "drain, shut down",
+              "failsim node pause node-1 --drain\nfailsim node stop node-1",
+              "these are commands, not faults. In a scenario, run them with `do`"},
     Elsewhere{"Nodes", "freeze and thaw, pause", "freeze node-1 for=5s", ""},
     Elsewhere{"Nodes",
               "short pauses of a node, such as CPU steal time or a VM stun during a snapshot",

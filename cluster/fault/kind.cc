@@ -169,7 +169,7 @@ constexpr std::array kKinds = {
     Kind{"terminate", "process", Place::kNode, Effect::kTerminate, kNone, kByLauncher,
          Costs::kProcess, kStrikes, kStarted,
          "Sends SIGTERM. The node stops its guests and notifies the other nodes that it is "
-         "leaving."},
+         "leaving. The node is not drained, so its VMs restart on other nodes."},
     Kind{"freeze", "process", Place::kNode, Effect::kFreeze, kNone, kByLauncher, Costs::kVote,
          kLasts, "The process resumes.",
          "Sends SIGSTOP. The node does nothing, but its connections stay open."},

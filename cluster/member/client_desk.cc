@@ -108,6 +108,21 @@ void ClientDesk::answered(const std::string& client, std::uint64_t sequence, con
   forget(asked);
 }
 
+void ClientDesk::hold(Time now, const pb::Request& request, const pb::Reply& reply) {
+  const auto asked = asked_.find({request.client(), request.sequence()});
+  if (asked == asked_.end()) return;
+  for (const std::uint64_t token : asked->second.tokens) {
+    held_.emplace(now + kReplyHeldAtMost, ReplyToClient{token, reply});
+  }
+  forget(asked);
+}
+
+void ClientDesk::release(Time now, bool is_effective, std::vector<After>& out) {
+  while (!held_.empty() && (is_effective || held_.begin()->first <= now)) {
+    out.emplace_back(std::move(held_.extract(held_.begin()).mapped()));
+  }
+}
+
 void ClientDesk::read_index(std::uint64_t question, Index index) {
   const auto reads = questions_.find(question);
   if (reads == questions_.end()) return;
@@ -173,6 +188,7 @@ void ClientDesk::expire(Time now, bool has_leader, bool has_quorum, std::vector<
 
 Time ClientDesk::next_deadline(bool has_leader) const {
   Time next = by_time_.empty() ? kNever : by_time_.begin()->first;
+  if (!held_.empty()) next = std::min(next, held_.begin()->first);
   for (const Id& id : kept_) next = std::min(next, pending_at(asked_.at(id), has_leader));
   if (!new_reads_.empty() || !questions_.empty()) next = std::min(next, question_due_);
   for (const Read& read : new_reads_) next = std::min(next, read.expires_at);

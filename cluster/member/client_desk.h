@@ -28,6 +28,8 @@ namespace failsim {
 inline constexpr Duration kClientPatience = 10 * kSecond;
 // A request is handed to the leader again after this long.
 inline constexpr Duration kClientRetry = 500 * kMillisecond;
+// A reply is held back at most this long, because a member that is needed may be unreachable.
+inline constexpr Duration kReplyHeldAtMost = 3 * kSecond;
 
 class ClientDesk {
  public:
@@ -47,6 +49,11 @@ class ClientDesk {
 
   void answered(const std::string& client, std::uint64_t sequence, const pb::Reply& reply,
                 std::vector<After>& out);
+  // The same, but the clients get the reply only from release(), when the change is effective.
+  void hold(Time now, const pb::Request& request, const pb::Reply& reply);
+  bool holds_replies() const { return !held_.empty(); }
+  // Sends all held replies if `is_effective`, and otherwise those that have waited too long.
+  void release(Time now, bool is_effective, std::vector<After>& out);
   void read_index(std::uint64_t question, Index index);
   void question_failed(std::uint64_t question);
   void applied(Index index, std::vector<After>& out);
@@ -55,7 +62,8 @@ class ClientDesk {
   void expire(Time now, bool has_leader, bool has_quorum, std::vector<After>& out);
   Time next_deadline(bool has_leader) const;
   bool empty() const {
-    return asked_.empty() && new_reads_.empty() && questions_.empty() && waiting_.empty();
+    return asked_.empty() && new_reads_.empty() && questions_.empty() && waiting_.empty() &&
+           held_.empty();
   }
 
  private:
@@ -89,6 +97,7 @@ class ClientDesk {
   // A step looks at none of the others, however many wait.
   std::set<std::pair<Time, Id>> by_time_;  // all, by look_at()
   std::set<Id> kept_;
+  std::multimap<Time, ReplyToClient> held_;  // by the time at which they are sent anyway
   std::vector<Read> new_reads_;                           // no question asked for them yet
   std::map<std::uint64_t, std::vector<Read>> questions_;  // at most one on its way
   std::multimap<Index, Read> waiting_;                    // until this index is applied

@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "cluster/planner/requests.h"
 #include "cluster/state/functional_level.h"
-#include "cluster/state/placement.h"
 
 namespace failsim {
 namespace {
@@ -150,23 +150,26 @@ pb::PeerMessage Leadership::not_leader(const ReadAsked& asked) const {
 
 // ---- What is proposed ---------------------------------------------------------------------------
 
-void Leadership::decide(Time now, bool leased, raft::Output& out) {
-  if (!holds()) return;
+LeaderView Leadership::view_at(Time now, bool leased) const {
   const auto contact = [this, now](NodeId member) {
     return log_.contact(member, now, replica_.state().detection_time());
   };
-  const LeaderView view{replica_.state(),
-                        detector_,
-                        grantor_,
-                        config_.self,
-                        config_.incarnation,
-                        contact,
-                        leased,
-                        now,
-                        replica_.cluster_time(now),
-                        config_.wall_time_origin_ns + now + replica_.state().cluster().passed_ns(),
-                        config_.mistakes};
-  for (Proposal& proposal : coordinator_.decide(view)) {
+  return {replica_.state(),
+          detector_,
+          grantor_,
+          config_.self,
+          config_.incarnation,
+          contact,
+          leased,
+          now,
+          replica_.cluster_time(now),
+          config_.wall_time_origin_ns + now + replica_.state().cluster().passed_ns(),
+          config_.mistakes};
+}
+
+void Leadership::decide(Time now, bool leased, raft::Output& out) {
+  if (!holds()) return;
+  for (Proposal& proposal : coordinator_.decide(view_at(now, leased))) {
     const std::optional<Index> index = propose(now, std::move(proposal.command), out);
     if (index.has_value()) coordinator_.proposed(proposal, *index);
   }
@@ -194,7 +197,7 @@ std::optional<Index> Leadership::propose(Time now, pb::Command command, raft::Ou
   command.set_wall_time_ns(config_.wall_time_origin_ns + now);
   command.set_proposer(config_.self);
   command.set_rules(static_cast<std::uint32_t>(rules_in_force(replica_.state())));
-  if (command.has_request()) choose_place(replica_.state(), *command.mutable_request());
+  if (command.has_request()) planner::choose_place(replica_.state(), *command.mutable_request());
   coordinator_.observe(replica_.state(), command);
   if (!command.has_change_seat()) return log_.propose(now, command.SerializeAsString(), out);
   return log_.reconfigure(now, step_of(replica_.state(), command.change_seat()),

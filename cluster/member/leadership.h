@@ -63,8 +63,13 @@ class Leadership {
   std::optional<Index> propose(Time now, pb::Command command, raft::Output& out);
   // When deciding again can bring something new although nothing was heard.
   Time next_deadline() const { return holds() ? coordinator_.next_deadline() : kNever; }
+  bool plans_like_successor(Time now) const {
+    return !holds() || coordinator_.plans_like_successor(view_at(now, true));
+  }
 
  private:
+  LeaderView view_at(Time now, bool leased) const;
+
   // Who waits for a proof of leadership.
   struct LeaseAsked {
     NodeId node;

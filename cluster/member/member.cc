@@ -67,6 +67,9 @@ Time Member::lease_until() const {
 bool Member::is_failed() const {
   return service_->failed();
 }
+bool Member::plans_like_successor(Time now) const {
+  return service_->leadership().plans_like_successor(now);
+}
 Ending Member::ending() const {
   return service_->ending();
 }

@@ -9,6 +9,7 @@
 #include "cluster/member/state_snapshot.h"
 #include "cluster/membership/process_start.h"
 #include "cluster/state/functional_level.h"
+#include "cluster/state/votes.h"
 #include "cluster/wire/frame.h"
 
 namespace failsim {
@@ -97,6 +98,7 @@ void Member::Service::follow_log() {
   settle_log();
   if (serves()) send_if_any(bulletins_.report(now_));
   settle_log();
+  if (clients_.holds_replies()) clients_.release(now_, votes_are_settled(state()), out_->after);
   clients_.expire(now_, raft_.leader() != kNoNode, has_quorum(now_), out_->after);
   local_.hold(clients_.jobs_to_cancel(), state(), lease_, now_, *out_);
   if (failed_) return;
@@ -436,8 +438,12 @@ void Member::Service::apply_entry(const EntryPtr& entry) {
   check_level();
   out_->new_events.insert(out_->new_events.end(), applied.events.begin(), applied.events.end());
   if (command->has_request()) {
-    clients_.answered(command->request().client(), command->request().sequence(), *applied.reply,
-                      out_->after);
+    const pb::Request& request = command->request();
+    if (applied.reply->code() == 0 && changes_votes(request) && !votes_are_settled(state())) {
+      clients_.hold(now_, request, *applied.reply);
+    } else {
+      clients_.answered(request.client(), request.sequence(), *applied.reply, out_->after);
+    }
   }
   if (!replica_.agrees()) {
     return fail("state-diverged",

@@ -43,6 +43,7 @@ class Member::Service {
   bool is_dead(NodeId node, Incarnation process) const {
     return leadership_.is_dead(node, process);
   }
+  const Leadership& leadership() const { return leadership_; }
   const LeaseHolder& lease() const { return lease_; }
   bool has_quorum(Time now) const { return raft_.has_quorum(now); }
   bool listens_to(const pb::PeerMessage& message) const;

@@ -70,7 +70,8 @@ constexpr PropertySpec kProperties[] = {
                                   "offline. The value 4294967295 means no override.",
                                   "CLUSCTL_RESOURCE_VM_SET_NEXT_OFFLINE_ACTION (MsCS)")),
     number(kVm, "OfflineAction", kRW, 0, 3, 1, "code",
-           "How the VM is stopped by 'failsim group offline' or by preemption: 0 turn off, 1 save, "
+           "How the VM is stopped by 'failsim group offline', by preemption, or if it cannot leave "
+           "a stopping node: 0 turn off, 1 save, "
            "2 shut down, 3 forced shutdown.",
            kVmPage, Effect::kInForce),
     number(kVm, "ProcessorProfile", kRW, 1, 4, 1, "x86-64-v",
@@ -155,11 +156,10 @@ constexpr PropertySpec kProperties[] = {
            Effect::kInForce),
     number(
         kGroup, "FailoverThreshold", kRW, 0, kMax, kMax, "failovers",
-        "The maximum number of failovers within `FailoverPeriod`; 4294967295 means no limit. A "
+        "The maximum number of failovers within `FailoverPeriod`. The value 4294967295 means one "
+        "less than the number of nodes, or no limit in the profile `fast`. A "
         "group that fails again after the maximum number of failovers stays in the state Failed.",
-        "Group common properties (MsCS). On Windows, the default is one less than the number of "
-        "nodes.",
-        Effect::kInForce),
+        kGroupPage, Effect::kInForce),
     number(kGroup, "GroupStartDelay", kRW, 0, 1'800'000, 0, "ms",
            "The delay between the start of this group and the start of the groups that depend on "
            "it. The "
@@ -263,10 +263,14 @@ constexpr PropertySpec kProperties[] = {
     number(kResource, "RestartThreshold", kRW, 0, kMax, 3, "restarts",
            "The maximum number of restarts on one node within `RestartPeriod`.", kResourcePage,
            Effect::kInForce),
-    number(kResource, "RetryPeriodOnFailure", kRW, 0, kMax, 3'600'000, "ms",
-           "How long the cluster waits before it retries a resource that stayed in the state "
-           "Failed. The value 4294967295 means that the cluster never retries.",
-           kResourcePage, Effect::kInForce),
+    number(
+        kResource, "RetryPeriodOnFailure", kRW, 0, kMax, 3'600'000, "ms",
+        "How long the cluster waits before it retries a resource that stayed in the state "
+        "Failed. The value 4294967295 means that the cluster never retries. In the profile `fast`, "
+        "the default for a VM is 0, which has a meaning of its own: the VM keeps restarting if it "
+        "has failed on every node, waits for `FailoverPeriod` at its failover limit, and is "
+        "otherwise retried after an hour.",
+        kResourcePage, Effect::kInForce),
     ignored_because(
         number(kResource, "SeparateMonitor", kRW, 0, 1, 0, "switch",
                "If 1, the resource runs in its own resource monitor process.", kResourcePage),
@@ -345,12 +349,12 @@ constexpr PropertySpec kProperties[] = {
                            "Get-Cluster (FailoverClusters). The documentation calls the property "
                            "`SharedVolumeBlockCacheSizeInMB`."),
                     "guest reads are not cached"),
-    since_level(6, number(kCluster, "ClusSvcRegroupPruningTimeout", kRW, 1, 30, 5, "s",
+    since_level(6, number(kCluster, "ClusSvcRegroupPruningTimeout", kRW, 0, 30, 0, "s",
                           "How long a partial network partition may last before the cluster prunes "
                           "its membership. "
                           "Pruning keeps one fully connected set of nodes and removes the other "
-                          "nodes. Pruning is off until you set this property explicitly.",
-                          kClusterPage)),
+                          "nodes. The value 0 turns pruning off.",
+                          "Cluster common properties (MsCS). The value 0 is specific to failsim.")),
     number(kCluster, "ClusterEnforcedAntiAffinity", kRW, 0, 1, 0, "switch",
            "If 1, a group stays offline rather than violate the anti-affinity rules in its "
            "`AntiAffinityClassNames`.",
@@ -359,11 +363,9 @@ constexpr PropertySpec kProperties[] = {
         6, number(kCluster, "ClusterFunctionalLevel", kRO, 5, kMax, 5, "level",
                   "The database format version that all members support.",
                   "Get-Cluster (FailoverClusters). The level numbers are specific to failsim.")),
-    number(
-        kCluster, "ClusterGroupWaitDelay", kRW, 0, 3600, 120, "s",
-        "How long a group waits for its previous owner node at a cold start of the cluster. Until "
-        "you set this property explicitly, a group waits only 5 s.",
-        kClusterPage, Effect::kInForce),
+    number(kCluster, "ClusterGroupWaitDelay", kRW, 0, 3600, 5, "s",
+           "How long a group waits for its previous owner node at a cold start of the cluster.",
+           kClusterPage, Effect::kInForce),
     number(kCluster, "ClusterLogLevel", kRW, 0, 5, 3, "level",
            "The detail of the node logs: 0 nothing, 1 errors, 2 errors and warnings, 3 or more "
            "everything.",
@@ -413,10 +415,8 @@ constexpr PropertySpec kProperties[] = {
     number(kCluster, "DrainOnShutdown", kRW, 0, 1, 1, "switch",
            "If 1, 'failsim node stop' drains the node before stopping it.", kClusterPage,
            Effect::kInForce),
-    number(kCluster, "DynamicQuorum", kRW, 0, 1, 1, "switch",
-           "If 1, nodes that are Down lose their votes. Dynamic quorum is off until you set this "
-           "property explicitly.",
-           kClusterPage, Effect::kInForce),
+    number(kCluster, "DynamicQuorum", kRW, 0, 1, 0, "switch",
+           "If 1, nodes that are Down lose their votes.", kClusterPage, Effect::kInForce),
     number(kCluster, "FixQuorum", kRO, 0, 1, 0, "switch",
            "The value is 1 from the moment that quorum is forced until a majority of the nodes has "
            "rejoined.",
@@ -452,7 +452,7 @@ constexpr PropertySpec kProperties[] = {
            kClusterPage, Effect::kInForce),
     number(kCluster, "MinimumPreemptorPriority", kRW, 0, 4999, 1, "rank",
            "The minimum `Priority` that a VM needs to preempt lower-priority VMs. A VM preempts "
-           "other VMs only when it fails over and there is insufficient free memory.",
+           "other VMs when it has to start and no node has enough free memory.",
            kClusterPage, Effect::kInForce),
     number(
         kCluster, "MoveTypeThreshold", kRW, 0, kMax, 0, "rank",
@@ -467,15 +467,19 @@ constexpr PropertySpec kProperties[] = {
                         "The site in which new VMs are placed. If the link between the sites "
                         "fails, the preferred site keeps running.",
                         kClusterPage)),
+    since_level(8, creation_only(text(kCluster, "Profile", Format::kSz, kRW, kNameLength,
+                                      "The set of default values: `fast`, or those of Windows "
+                                      "Server 2012R2, 2016, 2019, 2022 or 2025.",
+                                      kOwn))),
     number(kCluster, "QuarantineDuration", kRW, 0, kMax, 7200, "s",
            "How long a quarantined node is prevented from joining; 4294967295 means until the "
            "quarantine is cleared.",
            "Cluster common properties (MsCS). The documentation gives 0 as the default, but "
            "failsim uses the actual default of Windows Server.",
            Effect::kInForce),
-    number(kCluster, "QuarantineThreshold", kRW, 0, kMax, 3, "failures",
+    number(kCluster, "QuarantineThreshold", kRW, 0, kMax, 0, "failures",
            "The number of failures within an hour after which a node is quarantined; 0 turns "
-           "quarantine off. Quarantine is off until you set this property explicitly.",
+           "quarantine off.",
            kClusterPage, Effect::kInForce),
     ignored_because(number(kCluster, "QuorumArbitrationTimeMax", kRW, 1, 3600, 20, "s",
                            "The maximum time allowed for witness arbitration.", kClusterPage),
@@ -488,9 +492,9 @@ constexpr PropertySpec kProperties[] = {
                            "Cluster common properties (MsCS). The documented unit is minutes, but "
                            "an event in the Windows event log gives this timeout in seconds."),
                     "replies from a majority are enough"),
-    number(kCluster, "ResiliencyDefaultPeriod", kRW, 0, kMax, 240, "s",
+    number(kCluster, "ResiliencyDefaultPeriod", kRW, 0, kMax, 0, "s",
            "How long an unreachable node stays isolated before its VMs fail over; 0 turns "
-           "isolation off. Isolation is off until you set this property explicitly.",
+           "isolation off.",
            kClusterPage, Effect::kInForce),
     number(kCluster, "ResiliencyLevel", kRW, 1, 2, 2, "code",
            "Controls when an unreachable node is isolated. With the value 2, an unreachable node "

@@ -6,6 +6,7 @@
 #include <utility>
 #include <vector>
 
+#include "cluster/property/profile.h"
 #include "cluster/property/property_table.h"
 #include "cluster/property/utf16.h"
 
@@ -29,6 +30,7 @@ bool in_range(const PropertySpec& spec, std::int64_t number) {
 std::string range_text(const PropertySpec& spec) {
   if (!is_number(spec)) {
     if (spec.name == "VmId") return "a GUID, or empty";
+    if (spec.name == "Profile") return profile_names();
     return "at most " + std::to_string(spec.maximum) + " characters of UTF-16";
   }
   std::string range = std::to_string(spec.minimum) + ".." + std::to_string(spec.maximum);
@@ -144,6 +146,9 @@ std::optional<Error> validate(const PropertySpec& spec, const Value& value) {
   if (spec.name == "VmId" && !value.text().empty() && !is_guid(value.text())) {
     return invalid(spec, "is not a GUID");
   }
+  if (spec.name == "Profile" && find_profile(value.text()) == nullptr) {
+    return invalid(spec, "names no profile");
+  }
   return std::nullopt;
 }
 
@@ -173,6 +178,7 @@ std::string to_text(const Value& value) {
 
 Value default_value(const PropertySpec& spec) {
   if (is_number(spec)) return number_of(spec, spec.default_number);
+  if (spec.name == "Profile") return Value::sz(std::string(kFastProfile));
   return spec.format == Format::kSz ? Value::sz("") : Value::multi_sz({});
 }
 

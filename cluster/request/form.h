@@ -35,6 +35,8 @@ struct Argument {
   pb::Said said;
   // One, or several that take the parts of "20,10,99" in turn; none where no field is meant.
   std::vector<Field> fields;
+  // The placeholder that the help shows for the value of an option without a field: "NODES".
+  std::string placeholder = {};
 
   const std::string& name() const { return said.name(); }
   bool is_flag() const;

@@ -17,6 +17,14 @@ Result<std::vector<std::string>> split_words(std::string_view line,
 // The word as split_words reads it: in quotes if it needs them.
 std::string quoted_word(const std::string& word);
 
+// Splits a line as a POSIX shell does, with single quotes, double quotes and backslashes. Nothing
+// is expanded, and characters such as ';' and '>' are ordinary. Errors and `at` are as in
+// split_words.
+Result<std::vector<std::string>> split_shell_words(std::string_view line,
+                                                   std::vector<std::size_t>* at = nullptr);
+// Joins words into a line that split_shell_words splits into the same words.
+std::string join_shell_words(const std::vector<std::string>& words);
+
 // "Did you mean \"x\"?", or `otherwise` when nothing is near.
 std::string did_you_mean(std::string_view typed, const std::vector<std::string_view>& known,
                          const std::string& otherwise);

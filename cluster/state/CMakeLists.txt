@@ -3,6 +3,7 @@ target_sources(cluster PRIVATE
   ${CMAKE_CURRENT_SOURCE_DIR}/apply_drain.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/apply_group.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/apply_guest.cc
+  ${CMAKE_CURRENT_SOURCE_DIR}/apply_intent.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/apply_job.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/apply_members.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/apply_migration.cc
@@ -13,11 +14,14 @@ target_sources(cluster PRIVATE
   ${CMAKE_CURRENT_SOURCE_DIR}/apply_vm.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/apply_volume.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/apply_work.cc
+  ${CMAKE_CURRENT_SOURCE_DIR}/attempts.cc
+  ${CMAKE_CURRENT_SOURCE_DIR}/balancing.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/change.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/cluster_state.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/control_code.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/field_hash.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/group_rules.cc
+  ${CMAKE_CURRENT_SOURCE_DIR}/homes.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/host_fit.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/job_row.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/migration_check.cc
@@ -25,10 +29,12 @@ target_sources(cluster PRIVATE
   ${CMAKE_CURRENT_SOURCE_DIR}/networks.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/node_trouble.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/object_name.cc
-  ${CMAKE_CURRENT_SOURCE_DIR}/placement.cc
+  ${CMAKE_CURRENT_SOURCE_DIR}/placement_demand.cc
+  ${CMAKE_CURRENT_SOURCE_DIR}/placement_filters.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/planned_migration.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/post_copy_deadline.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/property_views.cc
+  ${CMAKE_CURRENT_SOURCE_DIR}/references.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/resource_turn.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/resource_view.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/row_key.cc

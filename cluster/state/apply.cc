@@ -3,6 +3,7 @@
 #include <cassert>
 #include <utility>
 
+#include "cluster/state/balancing.h"
 #include "cluster/state/change.h"
 #include "cluster/state/functional_level.h"
 #include "cluster/state/migration_queue.h"
@@ -206,6 +207,7 @@ pb::Request with_known_names(const ClusterState& state, pb::Request request) {
 }
 
 Applied apply(ClusterState& state, const pb::Command& command, Index index, Mistakes mistakes) {
+  const Duration time_before = state.policy_time();
   Change change(state, command, index, mistakes);
   switch (command.body_case()) {
     case pb::Command::kRequest:
@@ -292,6 +294,15 @@ Applied apply(ClusterState& state, const pb::Command& command, Index index, Mist
     case pb::Command::kTurns:
       apply_turns(change, command.turns());
       break;
+    case pb::Command::kStartGroup:
+      apply_start_group(change, command.start_group());
+      break;
+    case pb::Command::kStopGroup:
+      apply_stop_group(change, command.stop_group());
+      break;
+    case pb::Command::kEndBalancing:
+      apply_end_balancing(change);
+      break;
     case pb::Command::kCheckState:
       break;  // about the state, not of it: the member compares
     case pb::Command::BODY_NOT_SET:
@@ -301,6 +312,7 @@ Applied apply(ClusterState& state, const pb::Command& command, Index index, Mist
   }
   if (change.applied().nodes) end_forced_quorum(change);
   if (change.slots_noted()) begin_waiting_migrations(change);
+  begin_balancing_if_due(change, time_before);
   return std::move(change.applied());
 }
 

@@ -20,6 +20,7 @@ namespace failsim {
 // What applying touched: whoever acts on the state looks at these and no further.
 struct Applied {
   std::set<std::string> vms;
+  std::set<std::string> replanned;  // groups whose change concerns only the planner
   bool nodes = false;
   bool cluster_properties = false;
   bool volumes = false;
@@ -61,8 +62,11 @@ enum class Rules : std::uint32_t {
   kFormat6 = 5,
   // What a VM does takes time; guests hang, restart and grow; there are undo disks and volumes.
   kFormat7 = 6,
+  // The rows record what the planner needs: failed attempts, the homes of drained groups, deferred
+  // starts and stops, cold starts and rounds of balancing. A cluster has a profile.
+  kFormat8 = 7,
 };
-inline constexpr Rules kRules = Rules::kFormat7;
+inline constexpr Rules kRules = Rules::kFormat8;
 
 // The request with the names that its VM, group or resources have, whatever case they were typed
 // in.

@@ -4,8 +4,10 @@
 #include <string>
 #include <utility>
 
+#include "cluster/state/attempts.h"
 #include "cluster/state/change.h"
 #include "cluster/state/drain_status.h"
+#include "cluster/state/homes.h"
 #include "cluster/state/object_name.h"
 #include "cluster/state/planned_migration.h"
 
@@ -16,19 +18,25 @@ Error no_node(NodeId node) {
   return no_such_node(node_name(node));
 }
 
-std::uint32_t groups_on(const ClusterState& state, NodeId node) {
-  return static_cast<std::uint32_t>(state.groups_on(node).size());
+// Returns true if a group runs on the node or is on its way there.
+bool is_in_use(const ClusterState& state, NodeId node, Rules rules) {
+  const auto stays = [&](const pb::Vm* group) { return keeps_node_in_use(state, *group, rules); };
+  const auto arrives = [&](TaskId id) {
+    const pb::MigrationJob& job = state.task(id)->job();
+    return job.target() == node && state.vm(job.vm())->owner() != node;
+  };
+  return std::ranges::any_of(state.groups_on(node), stays) ||
+         std::ranges::any_of(state.jobs_in_flight(), arrives);
 }
 
-// Whether a VM runs there or may soon.
-bool is_in_use(const ClusterState& state, NodeId node) {
-  const std::vector<const pb::Vm*> groups = state.groups();
-  return std::any_of(groups.begin(), groups.end(), [&](const pb::Vm* group) {
-    const pb::Vm& vm = *group;
-    const pb::Task* job = state.job_of(vm);
-    return (vm.owner() == node && is_wanted(state, vm)) ||
-           (job != nullptr && job->job().target() == node && vm.owner() != node);
-  });
+// A new drain is a new reason to try every node.
+void forget_failed_moves_on(Change& change, NodeId node) {
+  std::vector<pb::Vm> changed;
+  for (const pb::Vm* group : change.state().groups_on(node)) {
+    if (group->attempts().empty()) continue;
+    if (pb::Vm row = *group; forget_failed_moves(row)) changed.push_back(std::move(row));
+  }
+  for (pb::Vm& row : changed) change.state().put(std::move(row));
 }
 
 std::optional<Error> pause_refused(const ClusterState& state,
@@ -49,7 +57,7 @@ std::optional<Error> pause_refused(const ClusterState& state,
         Code::kNodePaused, node->name() + " is paused already.",
         "Add --drain to move its VMs away, or 'failsim node resume " + node->name() + "'."};
   }
-  if (!request.drain() && (request.target() != kNoNode || request.force())) {
+  if (!request.drain() && (request.target() != kNoNode || request.force() || request.offline())) {
     return Error{Code::kInvalidParameter, "Without --drain nothing is moved.", "Add --drain."};
   }
   if (request.target() == kNoNode) return std::nullopt;
@@ -106,7 +114,9 @@ void apply_pause_node(Change& change, const pb::Request::PauseNode& request) {
     drain.set_task(task);
     drain.set_target(request.target());
     drain.set_force(request.force());
-    drain.set_vms(groups_on(change.state(), node.id()));
+    drain.set_stops(request.offline());
+    forget_failed_moves_on(change, node.id());
+    drain.set_vms(change.state().count_groups_on(node.id()));
     drain.set_left(drain.vms());
   } else {
     change.complete(task, VMTaskResult::kSuccess);
@@ -128,22 +138,7 @@ void apply_resume_node(Change& change, const pb::Request::ResumeNode& request) {
   node.set_paused_until_start(false);
   node.clear_drain();
   change.event("node-resumed", "node/" + node.name(), node.id());
-  std::vector<std::string> drained;
-  for (const pb::Vm* group : change.state().groups()) {
-    if (group->drained_from() == node.id()) drained.push_back(group->name());
-  }
-  for (const std::string& name : drained) {
-    pb::Vm vm = *change.state().group(name);
-    const bool may_return =
-        request.failback() == pb::FAILBACK_IMMEDIATE ||
-        (request.failback() == pb::FAILBACK_POLICY &&
-         change.state().property(ObjectKind::kGroup, name, "AutoFailbackType").number() != 0);
-    vm.set_goes_back(may_return);
-    vm.set_goes_back_by_policy(change.rules() >= Rules::kFormat4 && may_return &&
-                               request.failback() == pb::FAILBACK_POLICY);
-    if (!may_return) vm.clear_drained_from();
-    change.put(std::move(vm));
-  }
+  note_resume(change, node.id(), request.failback());
   const TaskId task = change.create_task("resume", "node/" + node.name());
   change.accept(task);
   change.complete(task, VMTaskResult::kSuccess);
@@ -156,7 +151,8 @@ void apply_drain_step(Change& change, const pb::Command::DrainStep& command) {
       found != nullptr && is_draining(*found) && found->drain().task() == command.task();
   const auto status = static_cast<DrainStatus>(command.status());
   const bool is_done = status == DrainStatus::kCompleted;
-  if (!stands || (is_done && is_in_use(change.state(), command.node()))) return change.too_late();
+  if (!stands || (is_done && is_in_use(change.state(), command.node(), change.rules())))
+    return change.too_late();
   pb::Node node = *found;
   pb::Node::Drain& drain = *node.mutable_drain();
   drain.set_left(command.left());
@@ -175,9 +171,13 @@ void apply_move(Change& change, const pb::Command::Move& command) {
   const pb::Vm* found = change.state().group(migrate.vm());
   if (found == nullptr || !same_epoch(found->epoch(), command.epoch())) return change.too_late();
   if (found->only_group()) return move_by_itself(change, command);
-  if (migration_refused(change.state(), migrate, change.rules())) {
+  if (const auto error = migration_refused(change.state(), migrate, change.rules())) {
     pb::Vm vm = *found;
-    stay(vm);
+    // The VM may be busy with an operator's move, whose trigger has to be kept.
+    const pb::Trigger before = vm.moved_by();
+    change.set_trigger(vm, command.trigger());
+    note_failed_move(change, vm, migrate.target(), error->message, false);
+    change.set_trigger(vm, before);
     return change.put(std::move(vm));
   }
   change.vm_event("vm-moves", *found)
@@ -189,7 +189,7 @@ void apply_move(Change& change, const pb::Command::Move& command) {
     note_failover(vm, change.state().policy_time());
     change.put(std::move(vm));
   }
-  apply_migrate(change, migrate);
+  apply_migrate(change, migrate, command.trigger());
   change.applied().reply.reset();
 }
 

@@ -3,9 +3,13 @@
 #include <algorithm>
 #include <utility>
 
+#include "cluster/state/attempts.h"
 #include "cluster/state/change.h"
 #include "cluster/state/group_rules.h"
+#include "cluster/state/homes.h"
 #include "cluster/state/object_name.h"
+#include "cluster/state/placement_filters.h"
+#include "cluster/state/references.h"
 #include "cluster/state/resource_turn.h"
 #include "cluster/state/resource_view.h"
 #include "cluster/units.h"
@@ -13,8 +17,10 @@
 namespace failsim {
 namespace {
 
-std::optional<Error> move_refused(const ClusterState& state, const pb::Vm& group,
-                                  const pb::Node* target, bool ignores_lock) {
+std::optional<Error> move_refused(const Change& change, const pb::Vm& group, const pb::Node* target,
+                                  bool ignores_lock) {
+  using enum planner::FilterId;
+  const ClusterState& state = change.state();
   const std::string name = "Group '" + group.name() + "'";
   if (target == nullptr) {
     return Error{Code::kNoPossibleOwner, "No other node will do for group '" + group.name() + "'.",
@@ -24,16 +30,10 @@ std::optional<Error> move_refused(const ClusterState& state, const pb::Vm& group
     return Error{Code::kInvalidParameter, name + " is on " + target->name() + " already.",
                  "Choose another node: 'failsim node list'."};
   }
-  if (target->state() != pb::NODE_UP) {
-    return Error{Code::kNodeNotAvailable,
-                 name + " cannot be moved to " + target->name() + ": it is not Up.",
-                 "Choose another node: 'failsim node list'."};
-  }
-  if (target->paused()) {
-    return Error{Code::kNodePaused,
-                 name + " cannot be moved to " + target->name() + ": it is paused.",
-                 "Choose another node, or 'failsim node resume " + target->name() + "'."};
-  }
+  planner::Demand demand(state, &group, pb::TRIGGER_MOVE, planner::Way::kOwnership, change.rules());
+  demand.ignores_lock = ignores_lock;
+  const std::vector<planner::Refusal> refusals = planner::refusals(demand, *target);
+  if (auto error = planner::first_of(refusals, {kNodeUp, kNotPaused})) return error;
   const pb::Node& owner = *state.node(group.owner());
   if (owner.state() != pb::NODE_UP || owner.incarnation() != group.owner_incarnation()) {
     return Error{Code::kNodeNotAvailable, "The owner of group '" + group.name() + "' is not Up.",
@@ -42,8 +42,7 @@ std::optional<Error> move_refused(const ClusterState& state, const pb::Vm& group
   if (group.moves_to() != kNoNode) {
     return Error{Code::kGroupMoving, name + " is moving already.", "Wait for it."};
   }
-  if (auto error = group_locked(state, group.name(), ignores_lock)) return error;
-  return place_refused(state, group, *target);
+  return refusals.empty() ? std::nullopt : std::optional(refusals.front().error);
 }
 
 // Its resources go offline in their order; then the owner changes, and they come online there.
@@ -61,16 +60,30 @@ void begin_move(Change& change, pb::Vm group, const pb::Node& target, std::strin
 void with_its_vm(Change& change, const pb::Request::VmMethod& method, bool online) {
   apply_vm_method(change, method);
   const bool is_all = change.state().resources_of(method.vm()).empty();
-  if (change.applied().reply->code() != 0 || is_all) return;
-  want_resources(change, method.vm(), online);
+  if (change.applied().reply->code() != 0) return;
   pb::Vm group = *change.state().vm(method.vm());
+  const bool is_deferred = group.requested() == pb::REQUESTED_ONLINE;
+  if (online && !is_deferred && change.rules() >= Rules::kFormat8) {
+    // If this start fails, the restart policy applies.
+    group.set_requested(pb::REQUESTED_ONLINE);
+    change.state().put(group);
+  }
+  if (is_all) return;
+  want_resources(change, method.vm(), online);
+  if (is_deferred) return;
   change.accept(begin_group_task(change, group, online ? "online" : "offline"));
   change.put(std::move(group));
 }
 
 // What became of what administrators asked for.
-Error outcome_of(const ClusterState& state, const std::string& group, std::string_view order) {
+Error outcome_of(const Change& change, const std::string& group, std::string_view order) {
+  const ClusterState& state = change.state();
   const pb::Vm* vm = state.vm(group);
+  if (vm != nullptr && order == "offline" && holds_memory(*vm) &&
+      change.rules() >= Rules::kFormat8) {
+    return {Code::kResourceFailed, "VM '" + group + "' could not be stopped.",
+            "'failsim explain group " + quoted_name(group) + "' tells what happened."};
+  }
   if (vm != nullptr && order == "online" && !holds_memory(*vm)) {
     return {Code::kResourceFailed, "VM '" + group + "' does not run.",
             "'failsim explain group " + quoted_name(group) + "' tells what happened."};
@@ -82,6 +95,17 @@ Error outcome_of(const ClusterState& state, const std::string& group, std::strin
             "'failsim explain group " + quoted_name(group) + "' tells what happened."};
   }
   return {};
+}
+
+// A group that has come online may try every node again after its next failure.
+void note_recovery(Change& change, const pb::Vm& group) {
+  if (group.attempts().empty() || group.gives_up() || group.has_operation()) return;
+  const bool is_online =
+      is_active(change.state(), group) &&
+      std::ranges::all_of(change.state().resources_of(group.name()), [](const pb::Resource* one) {
+        return !one->wanted() || one->state() == pb::RESOURCE_ONLINE;
+      });
+  if (pb::Vm row = group; is_online && begin_retry_round(row)) change.state().put(std::move(row));
 }
 
 }  // namespace
@@ -96,13 +120,15 @@ TaskId begin_group_task(Change& change, pb::Vm& group, std::string_view kind) {
       {Code::kOperationAborted, "A later order for group '" + group.name() + "' came.", ""});
   const TaskId task = change.create_task(kind, "group/" + group.name());
   group.set_group_task(task);
+  change.begin_wait(group);
   return task;
 }
 
 void settle_group(Change& change, const std::string& name) {
   const ClusterState& state = change.state();
+  if (state.group(name) == nullptr) return;
+  note_recovery(change, *state.group(name));
   const pb::Vm* found = state.group(name);
-  if (found == nullptr) return;
   const std::vector<const pb::Resource*> resources = state.resources_of(name);
   if (found->only_group() && found->moves_to() != kNoNode) {
     const bool are_off = std::all_of(resources.begin(), resources.end(), [](const auto* one) {
@@ -126,6 +152,7 @@ void settle_group(Change& change, const std::string& name) {
     return settle_group(change, name);
   }
   const bool are_at_rest = !found->gives_up() && !found->has_operation() &&
+                           found->requested() == pb::REQUESTED_NOTHING &&
                            std::all_of(resources.begin(), resources.end(),
                                        [&](const auto* one) { return is_at_rest(state, *one); });
   if (found->group_task() == 0 || !are_at_rest) return;
@@ -133,7 +160,7 @@ void settle_group(Change& change, const std::string& name) {
   const TaskId task = group.group_task();
   group.clear_group_task();
   change.put(std::move(group));
-  const Error error = outcome_of(state, name, state.task(task)->kind());
+  const Error error = outcome_of(change, name, state.task(task)->kind());
   change.complete(task,
                   error.code == Code::kOk ? VMTaskResult::kSuccess : VMTaskResult::kUnexpectedError,
                   error);
@@ -196,6 +223,7 @@ void apply_delete_group(Change& change, const pb::Request::DeleteGroup& request)
   remove_resources(change, name);
   change.event("group-deleted", "group/" + name, group->owner());
   change.applied().vms.insert(name);
+  if (change.rules() >= Rules::kFormat8) forget_provider(change, name);
   state.erase_group(name);
   change.accept(task);
   change.complete(task, VMTaskResult::kSuccess);
@@ -217,10 +245,11 @@ void apply_move_group(Change& change, const pb::Request::MoveGroup& request) {
   if (target == nullptr && !request.target_name().empty()) {
     return change.refuse(no_such_node(request.target_name()));
   }
-  if (const auto error = move_refused(state, *found, target, request.ignore_locked())) {
+  if (const auto error = move_refused(change, *found, target, request.ignore_locked())) {
     return change.refuse(*error);
   }
   pb::Vm group = *found;
+  change.set_trigger(group, pb::TRIGGER_MOVE);
   change.accept(begin_group_task(change, group, "move"));
   begin_move(change, std::move(group), *target, "a client asked for it");
 }
@@ -233,7 +262,10 @@ void move_by_itself(Change& change, const pb::Command::Move& command) {
   const Duration now = state.policy_time();
   const bool is_held = fails_over && now < may_fail_over_at(state, group);
   const bool ignores_lock = fails_over || command.migrate().ignore_locked();
-  if (is_held || move_refused(state, group, target, ignores_lock)) {
+  const std::optional<Error> error = move_refused(change, group, target, ignores_lock);
+  // The planner sees the same obstacle now, and decides again.
+  if ((is_held || error) && change.rules() >= Rules::kFormat8) return change.too_late();
+  if (is_held || error) {
     const bool is_new = change.rules() >= Rules::kFormat5;
     // One of the two nodes has gone since this was decided: the leader decides anew.
     const bool has_nodes = state.node(group.owner())->state() == pb::NODE_UP && target != nullptr &&
@@ -246,6 +278,7 @@ void move_by_itself(Change& change, const pb::Command::Move& command) {
     return;
   }
   if (fails_over) note_failover(group, now);
+  change.set_trigger(group, command.trigger());
   begin_move(change, std::move(group), *target, command.reason());
 }
 
@@ -256,6 +289,10 @@ void apply_group_stays(Change& change, const pb::Command::GroupStays& command) {
   if (!stands) return change.too_late();
   pb::Vm group = *found;
   group.set_gives_up(false);
+  begin_retry_round(group);
+  if (group.left_failed() && change.rules() >= Rules::kFormat8) {
+    group.set_failed_until_ns(group.retry_at_ns() == 0 ? kNever : group.retry_at_ns());
+  }
   change.event("group-left-failed", "group/" + group.name(), group.owner())
       .text("reason", command.reason());
   change.put(std::move(group));
@@ -271,14 +308,18 @@ void apply_online_group(Change& change, const pb::Request::OnlineGroup& request)
     start.set_vm(request.group());
     start.set_method(static_cast<std::uint32_t>(VmMethod::kStartUp));
     start.set_place(request.place());
+    start.set_preempts(request.preempts());
     return with_its_vm(change, start, true);
   }
   want_resources(change, request.group(), true);
   pb::Vm group = *found;
   group.set_left_failed(false);
+  if (group.requested() == pb::REQUESTED_OFFLINE) group.clear_requested();
+  begin_retry_round(group);
   note_persistent_state(change, group.name(), true);
   change.accept(begin_group_task(change, group, "online"));
   change.put(std::move(group));
+  request_providers(change, request.group());
   settle_group(change, request.group());
 }
 
@@ -287,16 +328,22 @@ void apply_offline_group(Change& change, const pb::Request::OfflineGroup& reques
   const pb::Vm* found = state.group(request.group());
   if (found == nullptr) return change.refuse(no_such_group(request.group()));
   const bool stops = !found->only_group() && (needs_memory(*found) || found->left_failed());
+  const bool is_special = change.rules() >= Rules::kFormat8 &&
+                          (vm_busy(*found) || state_of(*found) != VmState::kRunning);
   if (stops) {
     pb::Request::VmMethod stop;
     stop.set_vm(request.group());
     stop.set_method(static_cast<std::uint32_t>(way_offline(change, *found)));
     with_its_vm(change, stop, false);
-    if (change.applied().reply->code() == 0) use_up_next_offline_action(change, request.group());
-    return;
+    if (change.applied().reply->code() == 0) {
+      return use_up_next_offline_action(change, request.group());
+    }
+    // A VM that is busy, paused, failed or waiting goes offline, too, but not with this method.
+    if (!is_special) return;
   }
   want_resources(change, request.group(), false);
   pb::Vm group = *found;
+  if (change.rules() >= Rules::kFormat8) request_stop(group);
   note_persistent_state(change, group.name(), false);
   change.accept(begin_group_task(change, group, "offline"));
   change.put(std::move(group));

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "cluster/migration/job_refusal.h"
+#include "cluster/state/attempts.h"
 #include "cluster/state/change.h"
 #include "cluster/state/job_row.h"
 #include "cluster/state/object_name.h"
@@ -122,6 +123,13 @@ void end_waiting_migration(Change& change, const pb::Vm& vm, MigrationState outc
   }
   const TaskId id = task.id();
   change.note_slots();  // they may have been kept for it
+  if (change.rules() >= Rules::kFormat8) {
+    pb::Vm row = vm;
+    note_failed_move(change, row, job.target(), error.message,
+                     outcome == MigrationState::kCanceled);
+    change.applied().replanned.insert(row.name());
+    change.state().put(std::move(row));
+  }
   change.state().put(std::move(task));
   change.complete(id, result, error);
 }

@@ -11,6 +11,7 @@
 #include "cluster/raft/voters.h"
 #include "cluster/state/change.h"
 #include "cluster/state/object_name.h"
+#include "cluster/state/references.h"
 #include "cluster/state/votes.h"
 #include "cluster/units.h"
 
@@ -77,6 +78,7 @@ void evict(Change& change, pb::Node& node) {
   take_down(change, node, "it is evicted");
   node.set_evicted(true);
   change.event("node-evicted", "node/" + node.name(), node.id());
+  if (change.rules() >= Rules::kFormat8) forget_node(change, node);
   change.complete(node.eviction(), VMTaskResult::kSuccess);
 }
 

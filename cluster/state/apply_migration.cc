@@ -11,6 +11,7 @@
 #include "cluster/migration/progress.h"
 #include "cluster/migration/transfer_rate.h"
 #include "cluster/state/change.h"
+#include "cluster/state/homes.h"
 #include "cluster/state/job_row.h"
 #include "cluster/state/migration_check.h"
 #include "cluster/state/migration_queue.h"
@@ -105,7 +106,7 @@ void move_stopped(Change& change, const pb::Request::Migrate& request) {
 
 }  // namespace
 
-void apply_migrate(Change& change, const pb::Request::Migrate& request) {
+void apply_migrate(Change& change, const pb::Request::Migrate& request, pb::Trigger trigger) {
   ClusterState& state = change.state();
   if (const auto error = migration_refused(state, request, change.rules())) {
     if (error->code == Code::kClusterBusy) {
@@ -113,7 +114,11 @@ void apply_migrate(Change& change, const pb::Request::Migrate& request) {
     }
     return change.refuse(*error);
   }
-  const pb::Vm& vm = *state.vm(request.vm());
+  pb::Vm vm = *state.vm(request.vm());
+  if (vm.moved_by() != trigger) {
+    change.set_trigger(vm, trigger);
+    if (change.rules() >= Rules::kFormat8) state.put(vm);
+  }
   const bool may_be_stopped = change.rules() >= Rules::kFormat3;
   if (may_be_stopped && (is_off(vm) || request.type() != pb::MOVE_LIVE)) {
     return move_stopped(change, request);
@@ -295,7 +300,7 @@ void apply_complete_migration(Change& change, const pb::Command::CompleteMigrati
   vm.set_origin(pb::ORIGIN_IMAGE);
   vm.set_image_job(id);
   vm.set_image_attempt(attempt);
-  note_departure(change.state(), vm, source);
+  note_arrival(change, vm, source);
   change.vm_event("owner", vm)
       .text("from", node_name(source))
       .text("to", target->name())

@@ -5,11 +5,14 @@
 #include <utility>
 
 #include "cluster/migration/post_copy.h"
+#include "cluster/state/attempts.h"
 #include "cluster/state/change.h"
 #include "cluster/state/group_rules.h"
+#include "cluster/state/homes.h"
 #include "cluster/state/node_state.h"
 #include "cluster/state/node_trouble.h"
 #include "cluster/state/object_name.h"
+#include "cluster/state/placement_filters.h"
 #include "cluster/state/resource_turn.h"
 #include "cluster/state/resource_view.h"
 #include "cluster/units.h"
@@ -20,6 +23,7 @@ namespace {
 void set_node_state(Change& change, pb::Node& node, pb::NodeState to, std::string_view reason) {
   const pb::NodeState from = node.state();
   node.set_state(to);
+  if (change.rules() >= Rules::kFormat8) node.set_changed_ns(change.state().policy_time());
   change.event("node-state", "node/" + node.name(), node.id())
       .named("from", from)
       .named("to", to)
@@ -85,7 +89,37 @@ bool fails_over_by_itself(const ClusterState& state, const pb::Vm& vm,
                           const pb::Command::Failover::Assignment& assignment) {
   const bool is_asked_for = is_starting(vm) && vm.operation().task() != 0;
   return assignment.to() != vm.owner() && !is_asked_for && !vm.is_preempted() &&
-         (is_wanted(state, vm) || vm.left_failed());
+         !vm.stopped_for_drain() && (is_wanted(state, vm) || vm.left_failed());
+}
+
+// A group that has waited for its retry period gets one more attempt, whatever its threshold is.
+bool is_retry(const Change& change, const pb::Vm& vm) {
+  return change.rules() >= Rules::kFormat8 && vm.left_failed() &&
+         restarts_at(change.state(), vm) <= change.state().policy_time();
+}
+
+bool may_own(const Change& change, const pb::Vm& vm, const pb::Node& node) {
+  using enum planner::FilterId;
+  const planner::Demand demand(change.state(), &vm, pb::TRIGGER_FAILOVER, planner::Way::kOwnership,
+                               change.rules());
+  const planner::Host host(change.state(), node, 0);
+  return planner::filter_of(kPossibleOwners).passes(demand, host) &&
+         planner::filter_of(kAntiAffinity).passes(demand, host);
+}
+
+// Every process that the cluster knew has ended, so its groups have not failed one by one.
+void note_cold_start(Change& change, std::uint64_t number) {
+  ClusterState& state = change.state();
+  if (change.rules() < Rules::kFormat8 || number <= state.cluster().cold_starts()) return;
+  pb::Cluster cluster = state.cluster();
+  cluster.set_cold_starts(number);
+  cluster.set_formed_ns(state.policy_time());
+  state.put(std::move(cluster));
+  for (const auto& [id, row] : SharedMap(state.nodes())) {
+    pb::Node node = *row;
+    node.set_cold_incarnation(node.incarnation());
+    change.put(std::move(node));
+  }
 }
 
 void leave_failed(Change& change, const pb::Vm& found, const Error& error) {
@@ -100,7 +134,12 @@ void leave_failed(Change& change, const pb::Vm& found, const Error& error) {
   change.lose_resources(vm);
   take_off(change, vm);
   vm.set_waits_for_room(false);
+  vm.clear_waits_for_others();
   vm.set_left_failed(true);
+  if (change.rules() >= Rules::kFormat8) {
+    vm.set_retry_at_ns(retry_after_failover_limit(change.state(), vm));
+    begin_retry_round(vm);
+  }
   change.put(std::move(vm));
 }
 
@@ -108,8 +147,8 @@ void leave_failed(Change& change, const pb::Vm& found, const Error& error) {
 void stay_failed(Change& change, const pb::Vm& found, const std::string& reason) {
   const ClusterState& state = change.state();
   const std::string name = found.name();
-  const Recovery recovery =
-      recovery_of(state, vm_resource(name), found.restarts_ns(), state.policy_time());
+  const Recovery recovery = recovery_of(state, vm_resource(name), found.restarts_ns(),
+                                        state.policy_time(), change.rules());
   leave_failed(change, found,
                {Code::kResourceFailed,
                 "The guest of VM '" + name + "' failed (" + reason +
@@ -120,7 +159,7 @@ void stay_failed(Change& change, const pb::Vm& found, const std::string& reason)
   change.put(std::move(vm));
 }
 
-// The cluster was formed, and the group does not start with it.
+// The group has a new owner, but does not start by itself.
 void leave_off(Change& change, pb::Vm vm) {
   change.abandon(vm, VMTaskResult::kUnexpectedError,
                  {Code::kOperationAborted, "The whole cluster was started anew.", "Try again."});
@@ -128,6 +167,7 @@ void leave_off(Change& change, pb::Vm vm) {
   take_off(change, vm);
   vm.set_waits_for_room(false);
   vm.set_left_failed(false);
+  if (change.rules() >= Rules::kFormat8) give_up_start(vm);
   change.put(std::move(vm));
 }
 
@@ -149,7 +189,10 @@ void fail_over(Change& change, const pb::Command::Failover::Assignment& assignme
   // The room was looked for when this was proposed; something else may have taken it since.
   if (compares && !has_room(change.state(), *found, *to, change.rules())) return change.too_late();
   const bool knows_groups = change.rules() >= Rules::kFormat3;
-  if (knows_groups && compares && place_refused(change.state(), *found, *to)) {
+  // A guest that has failed and has nowhere else to go is dealt with where it is.
+  const bool has_failed = change.rules() >= Rules::kFormat8 && owner_lives && holds_memory(*found);
+  const bool is_in_place = has_failed && to->id() == found->owner();
+  if (knows_groups && compares && !is_in_place && !may_own(change, *found, *to)) {
     return change.too_late();
   }
   if ((assignment.is_off() && !is_off(*found)) || (to->paused() && to->id() != found->owner())) {
@@ -161,7 +204,7 @@ void fail_over(Change& change, const pb::Command::Failover::Assignment& assignme
                           to->id() == found->owner() && holds_memory(*found);
   const bool is_counted = knows_groups && fails_over_by_itself(change.state(), *found, assignment);
   const Duration now = change.state().policy_time();
-  if (is_counted && now < may_fail_over_at(change.state(), *found)) {
+  if (is_counted && now < may_fail_over_at(change.state(), *found) && !is_retry(change, *found)) {
     return leave_failed(change, *found, failed_over_too_often(change.state(), *found));
   }
 
@@ -177,8 +220,15 @@ void fail_over(Change& change, const pb::Command::Failover::Assignment& assignme
                           "Its memory is lost; its disk is not."},
                          true);
   }
+  if (has_failed && moves) note_failure_on_owner(change, vm);
+  const bool has_tried_all =
+      vm.gives_up() ||
+      (is_in_place &&
+       !recovery_of(change.state(), vm_resource(vm.name()), vm.restarts_ns(), now).restarts);
+  if (!moves && has_tried_all) begin_retry_round(vm);
+  change.set_trigger(vm, assignment.is_off() ? pb::TRIGGER_DRAIN : pb::TRIGGER_FAILOVER);
   change.give(vm, *to, moves ? reason : reason + ", restarted in place");
-  vm.set_fails_back(is_counted);
+  vm.set_fails_back(is_counted || (change.rules() >= Rules::kFormat8 && vm.fails_back()));
   if (assignment.stays_off()) return leave_off(change, std::move(vm));
   const TaskId no_task = 0;
   if (vm.has_operation()) restart_operation(change, vm, owner_lives);
@@ -186,6 +236,8 @@ void fail_over(Change& change, const pb::Command::Failover::Assignment& assignme
   vm.set_waits_for_room(false);
   vm.set_left_failed(false);
   vm.set_failed_until_ns(0);
+  vm.clear_retry_at_ns();
+  vm.clear_waits_for_others();
   vm.set_gives_up(false);
   vm.set_asked_to_fail(false);
   vm.clear_fails_because();
@@ -193,9 +245,10 @@ void fail_over(Change& change, const pb::Command::Failover::Assignment& assignme
   if (is_restart) note_restart(*vm.mutable_restarts_ns(), now);
   const bool is_to_start = !vm.has_operation() && has_to_run && !vm.only_group();
   // Unless its node died while it was being stopped.
-  const bool was_stopped =
-      vm.is_preempted() && (state_of(vm) == VmState::kSaved || state_of(vm) == VmState::kTurnedOff);
+  const bool was_stopped = (vm.is_preempted() || vm.stopped_for_drain()) &&
+                           (state_of(vm) == VmState::kSaved || state_of(vm) == VmState::kTurnedOff);
   vm.clear_is_preempted();
+  vm.clear_stopped_for_drain();
   if (is_to_start && was_stopped) {
     change.begin(vm, VmMethod::kStartUp, no_task);  // from its saved state, if it has one
   } else if (is_to_start) {
@@ -216,6 +269,7 @@ void begin_isolation(Change& change, pb::Node& node) {
 void end_isolation(Change& change, pb::Node& node, std::string_view reason) {
   if (!node.isolated()) return;
   node.set_isolated(false);
+  if (change.rules() >= Rules::kFormat8) node.set_changed_ns(change.state().policy_time());
   change.event("node-not-isolated", "node/" + node.name(), node.id()).text("reason", reason);
 }
 
@@ -233,9 +287,11 @@ void put_off(Change& change, const pb::Command::OutOfRoom::Of& of) {
       found != nullptr && found->keeps_memory() && change.rules() >= Rules::kFormat4;
   const bool stands = found != nullptr && same_epoch(found->epoch(), of.epoch()) &&
                       (found->want() != pb::GUEST_ABSENT || is_reset) &&
-                      is_guest_dead(change.state(), *found);
-  if (!stands) return change.too_late();
+                      (change.rules() >= Rules::kFormat8 ? !owner_lives(change.state(), *found)
+                                                         : is_guest_dead(change.state(), *found));
+  if (!stands || (of.waits_for_others() && vm_busy(*found))) return change.too_late();
   pb::Vm vm = *found;
+  vm.set_waits_for_others(of.waits_for_others());
   const Error error = no_room_for(change, vm);
   if (vm.job() != 0) {
     change.end_migration(vm, MigrationState::kFailure, JobState::kException,
@@ -243,11 +299,15 @@ void put_off(Change& change, const pb::Command::OutOfRoom::Of& of) {
   }
   const bool was_asked_to_start = is_starting(vm) && vm.operation().task() != 0;
   change.abandon(vm, VMTaskResult::kOutOfMemoryError, error);
-  if (!was_asked_to_start) change.vm_event("vm-waits-for-room", vm).text("reason", error.message);
+  if (!was_asked_to_start && !of.waits_for_others()) {
+    change.vm_event("vm-waits-for-room", vm).text("reason", error.message);
+  }
   take_off(change, vm);
   vm.set_waits_for_room(!was_asked_to_start);
   change.lose_resources(vm);
+  if (vm.requested() == pb::REQUESTED_OFFLINE) give_up_start(vm);
   change.put(std::move(vm));
+  if (change.rules() >= Rules::kFormat8) settle_group(change, of.vm());
 }
 
 }  // namespace
@@ -266,6 +326,7 @@ void take_down(Change& change, pb::Node& node, std::string_view reason) {
 }
 
 void apply_node_joined(Change& change, const pb::Command::NodeJoined& command) {
+  note_cold_start(change, command.cold_start());
   const pb::Node* found = change.state().node(command.node());
   const bool stands = found != nullptr && found->store_id() == command.store_id() &&
                       found->incarnation() < command.incarnation() && !found->evicted();
@@ -288,6 +349,7 @@ void apply_node_joined(Change& change, const pb::Command::NodeJoined& command) {
     node.set_paused_until_start(false);
     node.clear_drain();
     change.event("node-resumed", "node/" + node.name(), node.id());
+    note_restart_of_drained(change, node.id());
   }
   set_node_state(change, node, pb::NODE_UP, kProcessJoined);
   change.put(std::move(node));
@@ -314,6 +376,13 @@ void apply_node_down(Change& change, const pb::Command::NodeDown& command) {
 
 void apply_node_up(Change& change, const pb::Command::NodeUp& command) {
   const pb::Node* found = change.state().node(command.node());
+  // The process has survived what looked like a cold start.
+  if (found != nullptr && found->cold_incarnation() == command.incarnation()) {
+    pb::Node survivor = *found;
+    survivor.clear_cold_incarnation();
+    change.put(std::move(survivor));
+    found = change.state().node(command.node());
+  }
   const bool stands = found != nullptr && found->incarnation() == command.incarnation() &&
                       found->state() == pb::NODE_DOWN && !found->fenced() && !found->evicted();
   if (!stands || is_quarantined(*found, change.state().policy_time())) return change.too_late();

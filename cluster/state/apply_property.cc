@@ -246,6 +246,7 @@ void apply_set_property(Change& change, const pb::Request::SetProperty& request)
       request.object().empty() ? request.kind() : request.kind() + "/" + request.object();
   change.event("property", object).text("name", property).text("value", to_text(value.value()));
   if (*kind == ObjectKind::kVolume) settle_volume(change, request.object());
+  if (*kind == ObjectKind::kGroup) change.applied().replanned.insert(request.object());
   if (*kind == ObjectKind::kVm) change.applied().vms.insert(request.object());  // its next turn
   change.accept();
 }

@@ -3,7 +3,9 @@
 #include <algorithm>
 #include <utility>
 
+#include "cluster/state/attempts.h"
 #include "cluster/state/change.h"
+#include "cluster/state/group_rules.h"
 #include "cluster/state/object_name.h"
 #include "cluster/state/resource_turn.h"
 #include "cluster/state/resource_view.h"
@@ -96,7 +98,7 @@ void accept_for_group(Change& change, const std::string& name, std::string_view 
 void fail(Change& change, pb::Resource resource, const std::string& reason) {
   const Duration now = change.state().policy_time();
   const Recovery recovery =
-      recovery_of(change.state(), resource.name(), resource.restarts_ns(), now);
+      recovery_of(change.state(), resource.name(), resource.restarts_ns(), now, change.rules());
   resource.set_again_at_ns(recovery.again_at);
   if (recovery.restarts && !change.makes(Mistake::kForgetRestarts))
     note_restart(*resource.mutable_restarts_ns(), now);
@@ -104,6 +106,7 @@ void fail(Change& change, pb::Resource resource, const std::string& reason) {
   if (recovery.leaves) {
     pb::Vm group = *change.state().group(resource.group());
     group.set_gives_up(true);
+    note_failure_on_owner(change, group);
     change.put(std::move(group));
   }
   change.put(std::move(resource));
@@ -221,13 +224,13 @@ void apply_offline_resource(Change& change, const pb::Request::OfflineResource& 
   accept_for_group(change, group, "offline");
 }
 
-void recover_vm(Change& change, pb::Vm& vm) {
+void recover_vm(Change& change, pb::Vm& vm, pb::ResourceState from) {
   const Duration now = change.state().policy_time();
   const Recovery recovery =
-      recovery_of(change.state(), vm_resource(vm.name()), vm.restarts_ns(), now);
+      recovery_of(change.state(), vm_resource(vm.name()), vm.restarts_ns(), now, change.rules());
   if (recovery.restarts) note_restart(*vm.mutable_restarts_ns(), now);
   change.event("resource-state", "resource/" + vm_resource(vm.name()), vm.owner())
-      .named("from", pb::RESOURCE_ONLINE)
+      .named("from", from)
       .named("to", pb::RESOURCE_FAILED)
       .text("group", vm.name())
       .text("reason", vm.fails_because().empty() ? "A client let it fail." : vm.fails_because());
@@ -235,6 +238,10 @@ void recover_vm(Change& change, pb::Vm& vm) {
   vm.set_asked_to_fail(false);
   vm.set_left_failed(true);
   vm.set_gives_up(recovery.leaves);
+  if (recovery.leaves && change.rules() >= Rules::kFormat8) {
+    note_failure_on_owner(change, vm);
+    vm.set_retry_at_ns(recovery.keeps_trying ? 0 : recovery.again_at);
+  }
   vm.set_failed_until_ns(recovery.leaves          ? now
                          : recovery.again_at == 0 ? kNever
                                                   : recovery.again_at);

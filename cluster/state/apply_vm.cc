@@ -4,15 +4,19 @@
 #include <cassert>
 #include <cstdio>
 #include <iterator>
+#include <map>
 #include <utility>
 
 #include "cluster/migration/precopy.h"
+#include "cluster/state/attempts.h"
 #include "cluster/state/change.h"
 #include "cluster/state/field_hash.h"
 #include "cluster/state/group_rules.h"
+#include "cluster/state/homes.h"
 #include "cluster/state/host_fit.h"
 #include "cluster/state/object_name.h"
-#include "cluster/state/placement.h"
+#include "cluster/state/placement_filters.h"
+#include "cluster/state/references.h"
 #include "cluster/state/seeded.h"
 #include "cluster/state/vm_turn.h"
 #include "cluster/units.h"
@@ -67,10 +71,34 @@ std::optional<Error> name_refused_at_first(std::string_view name) {
 std::optional<Error> no_room(const ClusterState& state, const pb::Node& node, std::uint64_t bytes) {
   const std::uint64_t free = state.memory_free(node);
   if (bytes <= free) return std::nullopt;
-  return Error{Code::kNoSystemResources,
-               node.name() + " has " + show_mebibytes(free) + " of memory free and the VM needs " +
-                   show_mebibytes(bytes) + ".",
-               "Choose another node, a smaller --memory, or stop a VM there."};
+  return insufficient_memory(node, free, bytes);
+}
+
+// Returns the node with the fewest VMs that has the memory. This is what a log entry means that
+// creates a VM and names no node, so it must not follow the planner's rules.
+NodeId emptiest_node(const ClusterState& state, std::uint64_t bytes) {
+  std::map<NodeId, std::pair<std::uint64_t, std::uint64_t>> loads;  // VMs and their memory
+  for (const auto& [name, vm] : state.vms()) {
+    const auto add = [&](NodeId node, std::uint64_t memory) {
+      ++loads[node].first;
+      loads[node].second += memory;
+    };
+    if (state.node(vm->owner())->incarnation() == vm->owner_incarnation()) {
+      add(vm->owner(), holds_memory(*vm) ? assigned_memory(*vm) : 0);
+    }
+    const pb::Task* job = state.job_of(*vm);
+    if (job != nullptr && job->job().target() != vm->owner()) {
+      add(job->job().target(), assigned_memory(*vm));
+    }
+  }
+  NodeId best = kNoNode;
+  for (const auto& [id, node] : state.nodes()) {
+    const bool has_memory =
+        loads[id].second + bytes <= node->memory_bytes() - reserved_on(state, *node);
+    if (node->state() != pb::NODE_UP || node->paused() || !has_memory) continue;
+    if (best == kNoNode || loads[id].first < loads[best].first) best = id;
+  }
+  return best;
 }
 
 // The VM is off although the cluster would run it: it can be told to stay off. Where there is no
@@ -80,9 +108,12 @@ void ask_waiting(Change& change, pb::Vm vm, VmMethod method) {
   const TaskId task = change.create_task(verb(method), "vm/" + vm.name());
   vm.set_waits_for_room(false);
   vm.set_left_failed(false);
+  if (change.rules() >= Rules::kFormat8) give_up_start(vm);
+  const std::string name = vm.name();
   change.put(std::move(vm));
   change.accept(task);
   change.complete(task, VMTaskResult::kSuccess);
+  if (change.rules() >= Rules::kFormat8) settle_group(change, name);
 }
 
 // What its files have to say against the method.
@@ -97,22 +128,6 @@ std::optional<Error> refused_by_files(const ClusterState& state, const pb::Vm& v
   const bool needs_files = method == VmMethod::kStartUp || method == VmMethod::kSave ||
                            method == VmMethod::kMergeUndoDisks;
   return needs_files ? volume_unavailable(state, volume_of(vm)) : std::nullopt;
-}
-
-// No group waits for one that is no more.
-void forget_provider(Change& change, const std::string& gone) {
-  ClusterState& state = change.state();
-  for (const std::string& group : state.groups_with("ProviderNames")) {
-    std::vector<std::string> names =
-        state.property(ObjectKind::kGroup, group, "ProviderNames").texts();
-    const auto is_gone = [&](const std::string& name) { return state.vm_name(name) == gone; };
-    if (std::erase_if(names, is_gone) == 0) continue;
-    const Value left = Value::multi_sz(std::move(names));
-    state.put_property(ObjectKind::kGroup, group, "ProviderNames", left);
-    change.event("property", "group/" + group)
-        .text("name", "ProviderNames")
-        .text("value", to_text(left));
-  }
 }
 
 }  // namespace
@@ -154,6 +169,9 @@ VmMethod way_offline(const Change& change, const pb::Vm& vm) {
   };
   const std::uint64_t next = action("NextOfflineAction");
   const VmMethod method = kByAction[next < std::size(kByAction) ? next : action("OfflineAction")];
+  // A paused guest cannot shut down. Saving it loses nothing.
+  const bool saves_paused = change.rules() >= Rules::kFormat8 && method != VmMethod::kTurnOff;
+  if (saves_paused && state_of(vm) == VmState::kPaused) return VmMethod::kSavePaused;
   if (!shuts_down(method) || change.rules() >= Rules::kFormat7) return method;
   return change.rules() >= Rules::kFormat5 ? VmMethod::kShutdown : VmMethod::kTurnOff;
 }
@@ -182,18 +200,16 @@ Error no_room_for(const Change& change, const pb::Vm& vm) {
               "' says what speaks against each. It starts by itself when one will do."};
 }
 
-std::optional<Error> start_refused(const ClusterState& state, const pb::Vm& vm,
-                                   const pb::Node& node) {
-  if (node.paused()) {
-    return Error{Code::kNodePaused,
-                 "VM '" + vm.name() + "' cannot be started on " + node.name() + ": it is paused.",
-                 "'failsim node resume " + node.name() + "' lets it take VMs again."};
-  }
-  if (auto error = no_room(state, node, vm.config().memory_bytes())) return error;
-  if (auto error = place_refused(state, vm, node)) return error;
-  std::vector<Misfit> found = misfits(needs_of(state, vm.name()), offer_of(state, node));
-  if (found.empty()) return std::nullopt;
-  return std::move(found.front().error);
+std::optional<Error> start_refused(const Change& change, const pb::Vm& vm, const pb::Node& node) {
+  using enum planner::FilterId;
+  const planner::Demand demand(change.state(), &vm, pb::TRIGGER_START, planner::Way::kStart,
+                               change.rules());
+  std::vector<planner::Refusal> refusals = planner::refusals(demand, node);
+  if (auto error = planner::first_of(refusals, {kNotPaused, kMemory})) return error;
+  // A VM may be started while its owner is Down. It then starts on the node that takes it over.
+  std::erase_if(refusals,
+                [](const planner::Refusal& refusal) { return refusal.filter == kNodeUp; });
+  return refusals.empty() ? std::nullopt : std::optional(refusals.front().error);
 }
 
 void apply_create_vm(Change& change, const pb::Request::CreateVm& request) {
@@ -217,7 +233,7 @@ void apply_create_vm(Change& change, const pb::Request::CreateVm& request) {
 
   NodeId owner = request.owner();
   const std::uint64_t memory = request.config().memory_bytes();
-  if (owner == kNoNode) owner = Placement(state).emptiest(memory).value_or(kNoNode);
+  if (owner == kNoNode) owner = emptiest_node(state, memory);
   const pb::Node* node = owner == kNoNode ? nullptr : state.node(owner);
   if (node == nullptr) {
     if (request.owner() != kNoNode) return change.refuse(no_such_node(node_name(request.owner())));
@@ -307,7 +323,7 @@ void apply_vm_method(Change& change, const pb::Request::VmMethod& request) {
   if (const auto error = vm_busy(*found)) return change.refuse(*error);
   const bool is_turned_off = *method == VmMethod::kTurnOff || shuts_down(*method);
   if ((found->waits_for_room() && (*method == VmMethod::kStartUp || is_turned_off)) ||
-      (found->left_failed() && is_turned_off)) {
+      ((found->left_failed() || found->requested() == pb::REQUESTED_ONLINE) && is_turned_off)) {
     return ask_waiting(change, *found, *method);
   }
   const Result<const Plan*> plan = plan_of(*method, state_of(*found), found->name());
@@ -328,14 +344,25 @@ void apply_vm_method(Change& change, const pb::Request::VmMethod& request) {
     if (will_do) place = chosen;
     const auto error = change.rules() < Rules::kFormat3
                            ? no_room(change.state(), *place, found->config().memory_bytes())
-                           : start_refused(change.state(), *found, *place);
-    if (error.has_value()) return change.refuse(*error);
+                           : start_refused(change, *found, *place);
+    const bool may_defer = change.rules() >= Rules::kFormat8 && is_off(*found);
+    if (error.has_value() && !(may_defer && request.preempts())) return change.refuse(*error);
+    const bool has_to_wait =
+        error.has_value() ||
+        starts_after_providers(change.state(), found->name()) > change.state().policy_time();
+    if (may_defer && has_to_wait) return request_start(change, *found);
   }
   pb::Vm vm = *found;
   vm.set_left_failed(false);
   vm.clear_failed_until_ns();
   vm.clear_gives_up();
-  if (*method == VmMethod::kStartUp) vm.clear_restarts_ns();  // somebody looks after it
+  vm.clear_retry_at_ns();
+  vm.clear_requested();
+  if (*method == VmMethod::kStartUp) {
+    vm.clear_restarts_ns();  // somebody looks after it
+    begin_retry_round(vm);
+    change.set_trigger(vm, pb::TRIGGER_START);
+  }
   if (place->id() != vm.owner()) change.give(vm, *place, kMovedWhileOff);
   const bool is_stopped = is_turned_off || *method == VmMethod::kSave;
   if (is_stopped || *method == VmMethod::kStartUp) {
@@ -400,16 +427,29 @@ void apply_vm_step_failed(Change& change, const pb::Command::VmStepFailed& comma
   change.vm_event("vm-operation-failed", vm)
       .text("method", name(plan.method))
       .text("reason", command.message());
-  const bool saving = plan.method == VmMethod::kSave;
+  const bool saving = plan.method == VmMethod::kSave || plan.method == VmMethod::kSavePaused;
   const bool is_incompatible =
       result == VMTaskResult::kIncompatibleSavedStateError && change.rules() >= Rules::kFormat7;
   const std::string next = is_incompatible ? "'failsim vm discard-saved-state " +
                                                  quoted_name(vm.name()) + "' lets it boot anew."
                                            : "See 'failsim events'.";
+  // The restart policy covers a start for `group online` and the start that ends a planned move. A
+  // restart would discard a saved state, which only an operator may do.
+  const pb::Task* task = change.state().task(vm.operation().task());
+  const bool ends_move = task != nullptr && task->kind() == "move" && is_moved_by_cluster(vm);
+  const bool is_retried = plan.method == VmMethod::kStartUp && !vm.has_saved_state() &&
+                          (vm.requested() == pb::REQUESTED_ONLINE || ends_move);
+  if (vm.moves_to() != kNoNode && change.rules() >= Rules::kFormat8) {
+    note_failed_move(change, vm, vm.moves_to(), command.message(), false);
+  }
   change.abandon(vm, result, error_of(failure_of(result, command.message(), next)));
   change.announce(vm, saving ? VmState::kRunning : VmState::kTurnedOff);
   vm.set_want(saving ? pb::GUEST_RUNNING : pb::GUEST_ABSENT);
   if (vm.has_saved_state()) vm.set_state(static_cast<std::uint32_t>(VmState::kSaved));
+  if (is_retried) {
+    vm.set_fails_because(command.message());
+    recover_vm(change, vm, pb::RESOURCE_ONLINE_PENDING);
+  }
   change.put(std::move(vm));
   settle_group(change, command.vm());
 }

@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "cluster/state/attempts.h"
 #include "cluster/state/change.h"
 #include "cluster/state/vm_turn.h"
 #include "cluster/units.h"
@@ -19,7 +20,10 @@ void take_back(Change& change, pb::Vm& vm, const pb::Failure& failure) {
   const Work work = work_under_way(vm);
   const bool stays_off = work == Work::kBoot || work == Work::kRestore || work == Work::kMerge;
   if (work != Work::kMerge) note_persistent_state(change, vm.name(), !stays_off);
-  stay(vm);
+  if (vm.moves_to() != kNoNode || change.rules() < Rules::kFormat8) {
+    note_failed_move(change, vm, vm.moves_to(), failure.message(),
+                     result_of(failure) == VMTaskResult::kCancelled);
+  }
   if (work == Work::kBoot || work == Work::kRestore) {
     cut_short(change, vm, vm.operation().task());
     *vm.mutable_operation()->mutable_failure() = failure;
@@ -92,6 +96,8 @@ void turn_off_at_work(Change& change, pb::Vm vm) {
   change.abandon(vm, was_shutdown ? VMTaskResult::kShutdownAbort : VMTaskResult::kCancelled,
                  {Code::kOperationAborted, "VM '" + vm.name() + "' was turned off meanwhile.", ""});
   vm.clear_is_preempted();
+  vm.clear_stopped_for_drain();
+  vm.clear_requested();
   vm.clear_asked_to_fail();
   note_persistent_state(change, vm.name(), false);
   const TaskId task = change.create_task(verb(VmMethod::kTurnOff), "vm/" + vm.name());

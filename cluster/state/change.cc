@@ -5,6 +5,8 @@
 #include <utility>
 
 #include "cluster/migration/progress.h"
+#include "cluster/state/attempts.h"
+#include "cluster/state/homes.h"
 #include "cluster/state/job_row.h"
 #include "cluster/state/resource_view.h"
 
@@ -42,17 +44,9 @@ bool is_off(const pb::Vm& vm) {
   return !needs_memory(vm) && !vm.has_operation() && vm.job() == 0 && !vm.left_failed();
 }
 
-void stay(pb::Vm& vm) {
-  vm.set_goes_back(false);
-  vm.set_goes_back_by_policy(false);
-  vm.set_fails_back(false);
-}
-
-void note_departure(const ClusterState& state, pb::Vm& vm, NodeId from) {
-  if (from == vm.owner()) return;
-  const pb::Node* const left = state.node(from);
-  vm.set_drained_from(left != nullptr && is_draining(*left) ? from : kNoNode);
-  stay(vm);
+bool keeps_node_in_use(const ClusterState& state, const pb::Vm& group, Rules rules) {
+  if (rules < Rules::kFormat8) return is_wanted(state, group);
+  return is_active(state, group) && (!group.only_group() || owner_lives(state, group));
 }
 
 bool is_starting(const pb::Vm& vm) {
@@ -218,6 +212,14 @@ void Change::lose_resources(const pb::Vm& group) {
   }
 }
 
+void Change::set_trigger(pb::Vm& group, pb::Trigger trigger) const {
+  if (rules() >= Rules::kFormat8) group.set_moved_by(trigger);
+}
+
+void Change::begin_wait(pb::Vm& group) const {
+  if (rules() >= Rules::kFormat8) group.set_waits_since_ns(state_.policy_time());
+}
+
 Epoch Change::next_epoch() {
   pb::Cluster cluster = state_.cluster();
   cluster.set_grant_counter(cluster.grant_counter() + 1);
@@ -255,7 +257,8 @@ void Change::give(pb::Vm& vm, const pb::Node& to, std::string_view reason) {
   vm.set_owner_incarnation(to.incarnation());
   vm.set_image_job(0);
   vm.set_image_attempt(0);
-  note_departure(state_, vm, from);
+  note_arrival(*this, vm, from);
+  begin_wait(vm);
   note_slots();
   group_event("owner", "group-owner", vm)
       .text("from", node_name(from))
@@ -352,7 +355,10 @@ void Change::begin(pb::Vm& vm, VmMethod method, TaskId task) {
   operation.set_method(static_cast<std::uint32_t>(method));
   operation.set_from_state(vm.state());
   operation.set_task(task);
-  if (method == VmMethod::kStartUp) vm.clear_is_preempted();
+  if (method == VmMethod::kStartUp) {
+    vm.clear_is_preempted();
+    vm.clear_stopped_for_drain();
+  }
   enter_step(vm, plan, 0);
 }
 
@@ -398,8 +404,10 @@ void Change::enter_last_step(pb::Vm& vm, const Plan& plan) {
   if (plan.final_state == VmState::kTurnedOff) make_well(vm);
   vm.set_has_saved_state(plan.final_state == VmState::kSaved);
   // It was stopped for another, and not by an administrator.
-  const bool is_put_off = vm.is_preempted() && !is_online;
-  if (is_put_off) vm.set_waits_for_room(true);
+  if ((vm.is_preempted() || vm.stopped_for_drain()) && !is_online) {
+    vm.set_waits_for_room(true);
+    begin_wait(vm);
+  }
   if (vm.asked_to_fail() && !is_online) recover_vm(*this, vm);
   const pb::Node* const moves_to = state_.node(vm.moves_to());
   end_operation(vm);
@@ -417,14 +425,14 @@ void Change::enter_last_step(pb::Vm& vm, const Plan& plan) {
 
 // It was saved or turned off for that. If the node will not do any more it goes on where it was.
 void Change::start_elsewhere(pb::Vm& vm, const pb::Node& node, TaskId task) {
-  std::optional<Error> error = start_refused(state_, vm, node);
+  std::optional<Error> error = start_refused(*this, vm, node);
   if (node.state() != pb::NODE_UP) {
     error = Error{Code::kNodeNotAvailable, node.name() + " is not Up any more.",
                   "Choose another node: 'failsim node list'."};
   }
   if (error) {
     complete(task, VMTaskResult::kUnexpectedError, *error);
-    stay(vm);
+    note_failed_move(*this, vm, node.id(), error->message, false);
     return begin(vm, VmMethod::kStartUp, 0);
   }
   give(vm, node, vm.has_saved_state() ? kQuickMigration : kMovedWhileOff);
@@ -433,6 +441,7 @@ void Change::start_elsewhere(pb::Vm& vm, const pb::Node& node, TaskId task) {
 
 // A migration may have waited for that.
 void Change::end_operation(pb::Vm& vm) {
+  if (vm.requested() == pb::REQUESTED_ONLINE) vm.clear_requested();
   vm.clear_operation();
   vm.clear_moves_to();
   vm.clear_keeps_memory();
@@ -520,9 +529,11 @@ void Change::end_migration(pb::Vm& vm, MigrationState outcome, JobState job_stat
   const bool failed = outcome == MigrationState::kFailure;
   if (failed) job.set_failure_reason(static_cast<std::uint32_t>(MigrationFailure::kFailed));
   const TaskId id = row.id();
+  // If the VM's memory is lost, the move is over, and a restart takes its place.
+  if (restarted_elsewhere) set_trigger(vm, pb::TRIGGER_FAILOVER);
+  note_failed_move(*this, vm, job.target(), error.message, !failed);
   state_.put(std::move(row));
   vm.set_job(0);
-  stay(vm);
   set_migration_state(vm, outcome, id);
   set_failure_reason(vm.name(), failed ? MigrationFailure::kFailed : MigrationFailure::kNone);
   complete(id, result, error);

@@ -75,6 +75,11 @@ class Change {
   // The group is on another node, which begins to count its failures anew.
   void forget_failures(pb::Vm& group);
 
+  // Records what moves or starts the group now.
+  void set_trigger(pb::Vm& group, pb::Trigger trigger) const;
+  // From now on the group may be waiting for its providers.
+  void begin_wait(pb::Vm& group) const;
+
   Epoch next_epoch();
   // The node has the VM from now on. Nobody runs it: whoever had it has given it back, or is dead.
   void give(pb::Vm& vm, const pb::Node& to, std::string_view reason);
@@ -161,10 +166,8 @@ void note_failover(pb::Vm& group, Duration now);
 
 // Nothing of it runs, or will by itself.
 bool is_off(const pb::Vm& vm);
-// The VM does not return by itself any more.
-void stay(pb::Vm& vm);
-// Remembers where the VM was if that node is being drained.
-void note_departure(const ClusterState& state, pb::Vm& vm, NodeId from);
+// Returns true if the group keeps its node from counting as drained.
+bool keeps_node_in_use(const ClusterState& state, const pb::Vm& group, Rules rules);
 
 // How it is taken offline: its NextOfflineAction, or else its OfflineAction.
 VmMethod way_offline(const Change& change, const pb::Vm& vm);
@@ -173,8 +176,19 @@ void use_up_next_offline_action(Change& change, const std::string& vm);
 // Why a VM is off that the cluster would run.
 Error no_room_for(const Change& change, const pb::Vm& vm);
 // Why the VM cannot be started on this node, which is Up.
-std::optional<Error> start_refused(const ClusterState& state, const pb::Vm& vm,
-                                   const pb::Node& node);
+std::optional<Error> start_refused(const Change& change, const pb::Vm& vm, const pb::Node& node);
+
+// Starts and stops that have to wait (apply_intent.cc).
+// Marks the group's offline providers, and theirs, to be started.
+void request_providers(Change& change, const std::string& group);
+// Accepts the request with a task that ends when the VM runs or cannot be started.
+void request_start(Change& change, pb::Vm vm);
+// The VM goes offline as soon as it can. The row is not stored.
+void request_stop(pb::Vm& vm);
+// The VM is no longer going to be started. The row is not stored.
+void give_up_start(pb::Vm& vm);
+void apply_start_group(Change& change, const pb::Command::StartGroup& command);
+void apply_stop_group(Change& change, const pb::Command::StopGroup& command);
 
 // The handlers, by what they change.
 void apply_create_group(Change& change, const pb::Request::CreateGroup& request);
@@ -195,7 +209,7 @@ void apply_depend_resource(Change& change, const pb::Request::DependResource& re
 void apply_resource_step(Change& change, const pb::Command::ResourceStep& command);
 // A client or a check has let the guest fail, and it is off: started again on its node, elsewhere,
 // or not, as the properties of its resource say.
-void recover_vm(Change& change, pb::Vm& vm);
+void recover_vm(Change& change, pb::Vm& vm, pb::ResourceState from = pb::RESOURCE_ONLINE);
 void remove_resources(Change& change, const std::string& group);
 
 // The resource is to be online, or not; one that had failed begins anew.
@@ -279,7 +293,8 @@ void apply_isolation_over(Change& change, const pb::Command::IsolationOver& comm
 // As the settings have it.
 Duration longest_lease(const Change& change);
 
-void apply_migrate(Change& change, const pb::Request::Migrate& request);
+void apply_migrate(Change& change, const pb::Request::Migrate& request,
+                   pb::Trigger trigger = pb::TRIGGER_MOVE);
 void apply_cancel_migration(Change& change, const pb::Request::CancelMigration& request);
 void apply_request_state_change(Change& change, const pb::Request::RequestStateChange& request);
 // The waiting job has its turn; false if it cannot begin, which has ended it.

@@ -61,10 +61,14 @@ std::vector<NodeId> holders_of(const pb::Vm& vm, const pb::Task* job) {
 
 }  // namespace
 
-std::uint64_t reserved_on(const ClusterState& state, const pb::Node& node) {
+std::uint64_t reserved_memory(const ClusterState& state) {
   constexpr std::uint32_t kNothing = 0xFFFFFFFF;
   const std::uint32_t mebibytes = state.cluster_dword("RootMemoryReserved");
-  return mebibytes == kNothing ? 0 : std::min(std::uint64_t{mebibytes} << 20, node.memory_bytes());
+  return mebibytes == kNothing ? 0 : std::uint64_t{mebibytes} << 20;
+}
+
+std::uint64_t reserved_on(const ClusterState& state, const pb::Node& node) {
+  return std::min(reserved_memory(state), node.memory_bytes());
 }
 
 bool holds_memory(const pb::Vm& vm) {
@@ -80,6 +84,14 @@ bool is_wanted(const ClusterState& state, const pb::Vm& group) {
   const std::vector<const pb::Resource*> resources = state.resources_of(group.name());
   return std::any_of(resources.begin(), resources.end(),
                      [](const pb::Resource* one) { return one->wanted(); });
+}
+
+bool is_active(const ClusterState& state, const pb::Vm& group) {
+  if (!group.only_group()) return holds_memory(group);
+  if (!group.stopped_for_drain()) return !group.left_failed() && is_wanted(state, group);
+  return std::ranges::any_of(state.resources_of(group.name()), [](const pb::Resource* resource) {
+    return resource->state() != pb::RESOURCE_OFFLINE && resource->state() != pb::RESOURCE_FAILED;
+  });
 }
 
 bool should_run(const pb::Vm& vm) {
@@ -149,6 +161,7 @@ ClusterState ClusterState::from_rows(const std::vector<RowChange>& rows) {
       Result<Value> value = decode_value(*row.value);
       assert(value.ok());
       state.properties_.put(key, share(value.take()));
+      state.index_affinity(key, true);
     }
   }
   state.touched_.clear();
@@ -180,9 +193,64 @@ std::vector<const pb::Vm*> ClusterState::groups() const {
   return groups;
 }
 std::vector<const pb::Vm*> ClusterState::groups_on(NodeId node) const {
-  std::vector<const pb::Vm*> owned = groups();
-  std::erase_if(owned, [node](const pb::Vm* group) { return group->owner() != node; });
+  std::vector<const pb::Vm*> owned;
+  for (auto one = groups_by_owner_.lower_bound({node, false, ""});
+       one != groups_by_owner_.end() && std::get<NodeId>(one->first) == node; ++one) {
+    owned.push_back(group(std::get<std::string>(one->first)));
+  }
   return owned;
+}
+
+std::vector<const pb::Vm*> ClusterState::groups_sharing(
+    std::string_view property, const std::vector<std::string>& names) const {
+  std::map<std::string, const pb::Vm*> found;  // in the order of their properties' row keys
+  for (const std::string& name : names) {
+    for (auto one = affinities_.lower_bound({property, name, ""}); one != affinities_.end();
+         ++one) {
+      const auto& [its_property, its_name, member] = one->first;
+      if (its_property != property || its_name != name) break;
+      found.emplace(member + "/", group(member));
+    }
+  }
+  std::vector<const pb::Vm*> sharing;
+  sharing.reserve(found.size());
+  for (const auto& [key, member] : found) sharing.push_back(member);
+  return sharing;
+}
+
+void ClusterState::index_owner(const pb::Vm& group, bool is_added) {
+  const std::tuple key(group.owner(), group.only_group(), group.name());
+  if (is_added) {
+    groups_by_owner_.put(key);
+  } else {
+    groups_by_owner_.erase(key);
+  }
+  OfNode& owner = to_change(group.owner());
+  const auto count = [is_added](std::uint32_t& counter) { is_added ? ++counter : --counter; };
+  count(owner.groups);
+  if (group.only_group()) {
+    count(owner.groups_without_vm);
+  } else if (owner.row != nullptr && owner.row->incarnation() == group.owner_incarnation()) {
+    count(owner.vms_of_process);
+  }
+}
+
+// Adds or removes the index entries for the stored value of the property with this row key.
+void ClusterState::index_affinity(const std::string& key, bool is_added) {
+  constexpr std::string_view kPrefix = "property/group/";
+  for (const std::string_view property : {kAntiAffinity, kSameNode}) {
+    if (!key.ends_with(property) || !key.starts_with(kPrefix)) continue;
+    const Value* value = stored_property(key);
+    if (value == nullptr) return;
+    const std::string group = key.substr(kPrefix.size(), key.rfind('/') - kPrefix.size());
+    for (const std::string& name : value->texts()) {
+      if (is_added) {
+        affinities_.put({property, name, group});
+      } else {
+        affinities_.erase({property, name, group});
+      }
+    }
+  }
 }
 
 const pb::Resource* ClusterState::resource(const std::string& name) const {
@@ -261,8 +329,9 @@ bool ClusterState::is_set(ObjectKind kind, const std::string& object, std::strin
   return stored_property(property_key(kind, object, name)) != nullptr;
 }
 
-std::vector<std::string> ClusterState::groups_with(std::string_view property) const {
-  const std::string prefix = "property/" + std::string(name(ObjectKind::kGroup)) + "/";
+std::vector<std::string> ClusterState::objects_with(ObjectKind kind,
+                                                    std::string_view property) const {
+  const std::string prefix = "property/" + std::string(name(kind)) + "/";
   std::vector<std::string> groups;
   for (auto row = properties_.lower_bound(prefix);
        row != properties_.end() && row->first.starts_with(prefix); ++row) {
@@ -294,6 +363,8 @@ SiteId ClusterState::preferred_site(ObjectKind kind, const std::string& group) c
 }
 
 void ClusterState::read_settings() {
+  const Value* profile = stored_property(property_key(ObjectKind::kCluster, "", "Profile"));
+  profile_ = profile == nullptr ? &profiles().front() : find_profile(profile->text());
   const Layout layout{cluster_dword("SiteCount"), cluster_dword("NetworkCount"),
                       cluster_dword("SiteLatency") * kMillisecond};
   const std::string far = layout.sites > 1 ? "CrossSite" : "SameSubnet";
@@ -303,8 +374,7 @@ void ClusterState::read_settings() {
   detection_times_ = {layout, near_delay * cluster_dword("SameSubnetThreshold"),
                       far_delay * cluster_dword(far + "Threshold")};
   constexpr std::uint32_t kIsolatedAlways = 2;
-  const bool isolates = is_set(ObjectKind::kCluster, "", "ResiliencyDefaultPeriod") &&
-                        cluster_dword("ResiliencyLevel") == kIsolatedAlways;
+  const bool isolates = cluster_dword("ResiliencyLevel") == kIsolatedAlways;
   const std::uint32_t seconds = isolates ? cluster_dword("ResiliencyDefaultPeriod") : 0;
   lease_length_ = detection_time() + std::min(seconds, kLongestIsolation) * kSecond;
 }
@@ -399,7 +469,14 @@ void ClusterState::put(pb::Node row) {
   RowPtr<pb::Node> shared = share(std::move(row));
   touched_[node_key(id)] = {shared, nullptr};
   const bool is_evicted = shared->evicted();
-  to_change(id).row = shared.get();
+  OfNode& counts = to_change(id);
+  if (counts.row == nullptr || counts.row->incarnation() != shared->incarnation()) {
+    counts.vms_of_process = static_cast<std::uint32_t>(
+        std::ranges::count_if(groups_on(id), [&shared](const pb::Vm* group) {
+          return !group->only_group() && group->owner_incarnation() == shared->incarnation();
+        }));
+  }
+  counts.row = shared.get();
   (is_evicted ? evicted_ : nodes_).put(id, std::move(shared));
   if (is_evicted) nodes_.erase(id);
 }
@@ -408,13 +485,19 @@ void ClusterState::put(pb::Vm row) {
   const std::string name = row.name();
   group_names_.add(name);
   RowPtr<pb::Vm> shared = share(std::move(row));
+  const pb::Vm* former = group(name);
+  if (former == nullptr || former->owner() != shared->owner() ||
+      former->owner_incarnation() != shared->owner_incarnation()) {
+    if (former != nullptr) index_owner(*former, false);
+    index_owner(*shared, true);
+  }
   if (shared->only_group()) {
     touched_[group_key(name)] = {shared, nullptr};
     groups_without_vm_.put(name, std::move(shared));
     return;
   }
   touched_[vm_key(name)] = {shared, nullptr};
-  if (const pb::Vm* former = vm(name)) {
+  if (former != nullptr) {
     release_memory(*former);
     if (former->job() != shared->job()) set_member(jobs_in_flight_, former->job(), false);
   }
@@ -476,7 +559,9 @@ void ClusterState::put_property(ObjectKind kind, const std::string& object, std:
   const std::string key = property_key(kind, object, spec->name);
   RowPtr<Value> shared = share(value);
   touched_[key] = {nullptr, shared};
+  index_affinity(key, false);
   properties_.put(key, std::move(shared));
+  index_affinity(key, true);
   if (kind == ObjectKind::kCluster) read_settings();
 }
 
@@ -486,12 +571,14 @@ void ClusterState::erase_properties(ObjectKind kind, const std::string& object) 
        row != properties_.end() && starts_with(row->first, prefix);
        row = properties_.lower_bound(prefix)) {
     touched_[row->first] = {};
+    index_affinity(row->first, false);
     properties_.erase(row->first);
   }
 }
 
 void ClusterState::erase_group(const std::string& name) {
   for (const pb::Resource* resource : resources_of(name)) erase_resource(resource->name());
+  if (const pb::Vm* erased = group(name)) index_owner(*erased, false);
   if (const pb::Vm* erased = vm(name)) {
     release_memory(*erased);
     set_member(jobs_in_flight_, erased->job(), false);

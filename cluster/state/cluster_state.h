@@ -12,6 +12,7 @@
 #include <set>
 #include <string>
 #include <string_view>
+#include <tuple>
 #include <utility>
 #include <vector>
 
@@ -21,6 +22,7 @@
 #include "cluster/layout.h"
 #include "cluster/migration/migration_state.h"
 #include "cluster/property/clusprop.h"
+#include "cluster/property/profile.h"
 #include "cluster/property/property_table.h"
 #include "cluster/proto/state.pb.h"
 #include "cluster/ring.h"
@@ -34,6 +36,10 @@ namespace failsim {
 
 template <typename Key, typename Row>
 using Table = SharedMap<Key, HeldRow<Row>>;
+
+// The properties by which groups are related. The state keeps an index of their values.
+inline constexpr std::string_view kAntiAffinity = "AntiAffinityClassNames";
+inline constexpr std::string_view kSameNode = "SameNodeRules";
 
 class ClusterState {
  public:
@@ -57,6 +63,14 @@ class ClusterState {
   // With a VM and without.
   std::vector<const pb::Vm*> groups() const;
   std::vector<const pb::Vm*> groups_on(NodeId node) const;
+  std::uint32_t count_groups_on(NodeId node) const { return of_node(node).groups; }
+  std::uint32_t groups_without_vm_on(NodeId node) const { return of_node(node).groups_without_vm; }
+  // Counts the VMs of the node's current process, but not those that an earlier one left behind.
+  std::uint32_t vms_of_process(NodeId node) const { return of_node(node).vms_of_process; }
+  // Returns the groups whose `property`, kAntiAffinity or kSameNode, contains one of `names`.
+  std::vector<const pb::Vm*> groups_sharing(std::string_view property,
+                                            const std::vector<std::string>& names) const;
+  bool has_affinity_rules() const { return !affinities_.empty(); }
   // Those whose properties say how they behave; the others follow from the VMs (resource_view.h).
   const Table<std::string, pb::Resource>& resources() const { return resources_; }
   // Without the first one, as long as nobody has said anything of it (volumes.h).
@@ -98,7 +112,11 @@ class ClusterState {
   // Whether the property was ever written; else its usual value holds.
   bool is_set(ObjectKind kind, const std::string& object, std::string_view name) const;
   // The groups for which this property was ever set, by the names of their VMs.
-  std::vector<std::string> groups_with(std::string_view property) const;
+  std::vector<std::string> groups_with(std::string_view property) const {
+    return objects_with(ObjectKind::kGroup, property);
+  }
+  std::vector<std::string> objects_with(ObjectKind kind, std::string_view property) const;
+  const Profile& profile() const { return *profile_; }
   // The value of a DWORD property of the cluster that the table declares.
   std::uint32_t cluster_dword(std::string_view name) const;
   MigrationState migration_state(const std::string& vm) const;
@@ -120,9 +138,7 @@ class ClusterState {
   Duration policy_time() const { return cluster().time_ns() + cluster().passed_ns(); }
 
   // Memory that VMs owned by the node and migrations to it hold or have reserved.
-  std::uint64_t memory_in_use(NodeId node) const {
-    return node < by_number_->size() ? (*by_number_)[node].memory_in_use : 0;
-  }
+  std::uint64_t memory_in_use(NodeId node) const { return of_node(node).memory_in_use; }
   std::uint64_t memory_free(const pb::Node& node) const;
 
   // Every row, ordered by key: what a snapshot carries.
@@ -157,12 +173,20 @@ class ClusterState {
   struct OfNode {
     const pb::Node* row = nullptr;  // a copy shares the rows
     std::uint64_t memory_in_use = 0;
+    std::uint32_t groups = 0;
+    std::uint32_t groups_without_vm = 0;
+    std::uint32_t vms_of_process = 0;
   };
 
   std::uint32_t nodes_ever() const {
     return static_cast<std::uint32_t>(nodes_.size() + evicted_.size());
   }
+  OfNode of_node(NodeId node) const {
+    return node < by_number_->size() ? (*by_number_)[node] : OfNode{};
+  }
   OfNode& to_change(NodeId node);
+  void index_owner(const pb::Vm& group, bool is_added);
+  void index_affinity(const std::string& key, bool is_added);
   void read_settings();
   std::uint64_t hash_rows() const;
   const Value* stored_property(const std::string& key) const;
@@ -189,6 +213,10 @@ class ClusterState {
   Table<std::string, Value> properties_;                    // by row key; default = no row
 
   // Follow from the rows above, and change with them: asked for too often to be looked up.
+  SharedMap<std::tuple<NodeId, bool, std::string>> groups_by_owner_;  // VMs come first
+  // The property, one name from its value, and the group.
+  SharedMap<std::tuple<std::string_view, std::string, std::string>> affinities_;
+  const Profile* profile_ = nullptr;
   TimeByDistance heartbeat_intervals_;
   TimeByDistance detection_times_;
   Duration lease_length_ = 0;
@@ -214,6 +242,7 @@ inline Layout layout_of(const pb::Bootstrap& bootstrap) {
   return ClusterState::born(bootstrap).layout();
 }
 // What the node keeps for itself (RootMemoryReserved).
+std::uint64_t reserved_memory(const ClusterState& state);
 std::uint64_t reserved_on(const ClusterState& state, const pb::Node& node);
 // What it was started with, and what its guest has got since.
 inline std::uint64_t assigned_memory(const pb::Vm& vm) {
@@ -225,9 +254,20 @@ bool holds_memory(const pb::Vm& vm);
 bool needs_memory(const pb::Vm& vm);
 // Whether anything of the group is to be online.
 bool is_wanted(const ClusterState& state, const pb::Vm& group);
+// Returns true if the group is online or on its way there, rather than waiting to be started.
+bool is_active(const ClusterState& state, const pb::Vm& group);
 // Whether the VM is to run, now or as soon as a node has room.
 bool should_run(const pb::Vm& vm);
 // Whether the process that owned the VM last is certainly dead, and its guest with it.
 bool is_guest_dead(const ClusterState& state, const pb::Vm& vm);
+
+// Returns true if this process of the node is Up.
+inline bool lives(const ClusterState& state, NodeId id, Incarnation incarnation) {
+  const pb::Node* node = state.node(id);
+  return node != nullptr && node->state() == pb::NODE_UP && node->incarnation() == incarnation;
+}
+inline bool owner_lives(const ClusterState& state, const pb::Vm& vm) {
+  return lives(state, vm.owner(), vm.owner_incarnation());
+}
 
 }  // namespace failsim

@@ -55,6 +55,13 @@ inline std::optional<Error> level_too_low(const ClusterState& state, const pb::R
   const bool is_new_method =
       request.vm_method().method() >= static_cast<std::uint32_t>(VmMethod::kForceShutdown);
   const bool is_new_property = request.set_property().name() == "NextOfflineAction";
+  // Level 8 added an option, and the value 0 of one property.
+  const bool turns_pruning_off =
+      request.set_property().name() == "ClusSvcRegroupPruningTimeout" &&
+      request.set_property().value() == encode_value(Value::dword(0)).take();
+  if (request.pause_node().offline() || turns_pruning_off) {
+    return level_too_low(state, "This request", 8);
+  }
   const bool is_new = needs_level_7(request) || is_new_method || is_new_property;
   return level_too_low(state, "This request", is_new ? 7 : 0);
 }

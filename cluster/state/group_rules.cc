@@ -19,43 +19,11 @@ bool contains(const std::vector<NodeId>& nodes, NodeId node) {
   return std::find(nodes.begin(), nodes.end(), node) != nodes.end();
 }
 
-bool share_one(const std::vector<std::string>& ones, const std::vector<std::string>& others) {
-  return std::any_of(ones.begin(), ones.end(), [&others](const std::string& name) {
-    return std::find(others.begin(), others.end(), name) != others.end();
-  });
-}
-
-std::string names_of(const ClusterState& state, const std::vector<NodeId>& nodes) {
-  std::string text;
-  for (const NodeId node : nodes) {
-    const bool is_last = node == nodes.back();
-    text += (text.empty() ? "" : is_last ? " and " : ", ") + state.node(node)->name();
-  }
-  return text;
-}
-
-// A VM that runs on the node, or is on its way there, and is kept apart from this one; null if
-// there is none.
-const pb::Vm* conflict_on(const ClusterState& state, const pb::Vm& vm, const GroupRules& rules,
-                          NodeId node) {
-  if (rules.apart.empty()) return nullptr;
-  for (const std::string& name : state.groups_with("AntiAffinityClassNames")) {
-    const pb::Vm* other = state.group(name);
-    if (other == nullptr || name == vm.name() || !is_wanted(state, *other)) continue;
-    const pb::Task* job = state.job_of(*other);
-    // What a dead process has left behind runs nowhere.
-    const bool is_there = (other->owner() == node && !is_guest_dead(state, *other)) ||
-                          (job != nullptr && job->job().target() == node);
-    if (is_there && rules.is_apart_from(group_rules(state, name))) return other;
-  }
-  return nullptr;
-}
-
-// At the beginning of a sentence.
-std::string subject(const pb::Vm& group) {
-  std::string text = called(group);
-  if (group.only_group()) text.front() = 'G';
-  return text;
+// As on Windows, the largest value stands for one less than the number of nodes.
+std::uint64_t failover_threshold(const ClusterState& state, const pb::Vm& group) {
+  const std::uint64_t threshold = of_group(state, group.name(), "FailoverThreshold").number();
+  if (threshold != kNoThreshold || !state.profile().is_windows()) return threshold;
+  return std::max<std::uint64_t>(state.nodes().size(), 2) - 1;
 }
 
 }  // namespace
@@ -64,24 +32,12 @@ std::string called(const pb::Vm& group) {
   return (group.only_group() ? "group '" : "VM '") + group.name() + "'";
 }
 
-std::optional<Error> group_locked(const ClusterState& state, const std::string& group,
-                                  bool is_ignored) {
-  if (is_ignored || of_group(state, group, "LockedFromMoving").number() == 0) return std::nullopt;
-  return Error{Code::kResourceLocked, "Group '" + group + "' is locked and must not be moved.",
-               "'failsim group unlock " + quoted_name(group) +
-                   "' unlocks it; --ignore-locked moves it once."};
+std::string called_first(const pb::Vm& group) {
+  return (group.only_group() ? "Group '" : "VM '") + group.name() + "'";
 }
 
 bool GroupRules::may_own(NodeId node) const {
   return possible.empty() || contains(possible, node);
-}
-
-bool GroupRules::is_apart_from(const GroupRules& other) const {
-  return share_one(apart, other.apart);
-}
-
-bool GroupRules::is_with(const GroupRules& other) const {
-  return share_one(together, other.together);
 }
 
 std::vector<NodeId> nodes_in(const ClusterState& state, const Value& names) {
@@ -97,27 +53,12 @@ GroupRules group_rules(const ClusterState& state, const std::string& vm) {
   GroupRules rules;
   rules.possible = nodes_in(state, of_group(state, vm, "PossibleOwners"));
   rules.preferred = nodes_in(state, of_group(state, vm, "PreferredOwners"));
-  rules.apart = of_group(state, vm, "AntiAffinityClassNames").texts();
-  rules.together = of_group(state, vm, "SameNodeRules").texts();
-  return rules;
-}
-
-std::optional<Error> place_refused(const ClusterState& state, const pb::Vm& vm,
-                                   const pb::Node& node) {
-  const GroupRules rules = group_rules(state, vm.name());
-  if (!rules.may_own(node.id())) {
-    return Error{Code::kNoPossibleOwner,
-                 node.name() + " is no possible owner of " + called(vm) + ": it may run on " +
-                     names_of(state, rules.possible) + ".",
-                 "Choose one of them, or change PossibleOwners of its group."};
+  if (state.has_affinity_rules()) {
+    rules.apart = of_group(state, vm, kAntiAffinity).texts();
+    rules.together = of_group(state, vm, kSameNode).texts();
   }
-  const bool is_enforced = state.cluster_dword("ClusterEnforcedAntiAffinity") != 0;
-  const pb::Vm* other = is_enforced ? conflict_on(state, vm, rules, node.id()) : nullptr;
-  if (other == nullptr) return std::nullopt;
-  return Error{Code::kNoPossibleOwner,
-               subject(vm) + " is kept apart from " + called(*other) + ", which runs on " +
-                   node.name() + " (AntiAffinityClassNames; ClusterEnforcedAntiAffinity is 1).",
-               "Choose another node, or move the other VM first."};
+  rules.is_locked = of_group(state, vm, "LockedFromMoving").number() != 0;
+  return rules;
 }
 
 bool starts_with_cluster(const ClusterState& state, const std::string& vm) {
@@ -159,7 +100,7 @@ Duration starts_after_providers(const ClusterState& state, const std::string& gr
 }
 
 Duration may_fail_over_at(const ClusterState& state, const pb::Vm& vm) {
-  const std::uint64_t threshold = of_group(state, vm.name(), "FailoverThreshold").number();
+  const std::uint64_t threshold = failover_threshold(state, vm);
   if (threshold == kNoThreshold) return 0;
   if (threshold == 0) return kNever;
   const auto period =
@@ -170,11 +111,34 @@ Duration may_fail_over_at(const ClusterState& state, const pb::Vm& vm) {
   return vm.failovers_ns(static_cast<int>(count - threshold)) + period;
 }
 
+Duration restarts_at(const ClusterState& state, const pb::Vm& group) {
+  if (!group.left_failed()) return 0;
+  // After a failure of its own, the group may stay on its node, which is no failover.
+  if (group.failed_until_ns() != 0 && !group.gives_up()) return group.failed_until_ns();
+  const Duration retry_at = group.retry_at_ns() == 0 ? kNever : group.retry_at_ns();
+  return std::max<Duration>(std::min(may_fail_over_at(state, group), retry_at),
+                            group.failed_until_ns());
+}
+
+Duration retry_after_failover_limit(const ClusterState& state, const pb::Vm& group) {
+  std::uint64_t shortest = kNoThreshold;
+  for (const ResourceView& resource : resources_in(state, group)) {
+    // The configuration resource of a VM never fails.
+    const bool is_configuration =
+        state.resource(resource.name) == nullptr && resource.name != vm_resource(group.name());
+    const std::uint64_t period =
+        state.property(ObjectKind::kResource, resource.name, "RetryPeriodOnFailure").number();
+    if (period != 0 && !is_configuration) shortest = std::min(shortest, period);
+  }
+  if (shortest == kNoThreshold) return 0;
+  return state.policy_time() + static_cast<Duration>(shortest) * kMillisecond;
+}
+
 Error failed_over_too_often(const ClusterState& state, const pb::Vm& vm) {
-  const std::uint64_t threshold = of_group(state, vm.name(), "FailoverThreshold").number();
+  const std::uint64_t threshold = failover_threshold(state, vm);
   const std::uint64_t hours = of_group(state, vm.name(), "FailoverPeriod").number();
   return {Code::kOperationAborted,
-          subject(vm) + " has failed over " + std::to_string(threshold) + " times in " +
+          called_first(vm) + " has failed over " + std::to_string(threshold) + " times in " +
               std::to_string(hours) +
               " hours, as often as its group may (FailoverThreshold, "
               "FailoverPeriod): it is left Failed.",

@@ -17,10 +17,9 @@ struct GroupRules {
   std::vector<NodeId> preferred;      // the first before the second
   std::vector<std::string> apart;     // from groups that have one of these names, too
   std::vector<std::string> together;  // with those that have one of these
+  bool is_locked = false;
 
   bool may_own(NodeId node) const;
-  bool is_apart_from(const GroupRules& other) const;
-  bool is_with(const GroupRules& other) const;
 };
 
 // Of a VM that does not exist yet: none.
@@ -28,17 +27,10 @@ GroupRules group_rules(const ClusterState& state, const std::string& vm);
 // The nodes of a list as PossibleOwners has it; names that are none are left out.
 std::vector<NodeId> nodes_in(const ClusterState& state, const Value& names);
 
-// Why the VM may not run on the node, whatever room there is: it is no possible owner, or a VM runs
-// there that it is kept apart from and ClusterEnforcedAntiAffinity says that this is no mere wish.
-std::optional<Error> place_refused(const ClusterState& state, const pb::Vm& vm,
-                                   const pb::Node& node);
-
 // "VM 'web'", or "group 'g'" if there is no VM in it.
 std::string called(const pb::Vm& group);
-
-// Nothing if it may be moved: LockedFromMoving.
-std::optional<Error> group_locked(const ClusterState& state, const std::string& group,
-                                  bool is_ignored);
+// The same at the start of a sentence.
+std::string called_first(const pb::Vm& group);
 
 // Whether its VM runs again when the whole cluster was started: PersistentState, ColdStartSetting
 // and Priority of the group, IgnorePersistentStateOnStartup of the cluster.
@@ -56,5 +48,10 @@ Duration starts_after_providers(const ClusterState& state, const std::string& gr
 // 0 = now; kNever = not by itself.
 Duration may_fail_over_at(const ClusterState& state, const pb::Vm& vm);
 Error failed_over_too_often(const ClusterState& state, const pb::Vm& vm);
+// Returns the policy time at which a group that was left failed is started again, and 0 for any
+// other group.
+Duration restarts_at(const ClusterState& state, const pb::Vm& group);
+// Returns when a group that reaches its failover limit now is retried (RetryPeriodOnFailure), or 0.
+Duration retry_after_failover_limit(const ClusterState& state, const pb::Vm& group);
 
 }  // namespace failsim

@@ -3,9 +3,18 @@
 #include <algorithm>
 
 #include "cluster/proto/state.pb.h"
+#include "cluster/units.h"
 
 namespace failsim {
 namespace {
+
+// "/vm" reaches "/vm" and "/vm/web", and not "/vms".
+bool reaches(std::string root, const std::string& path) {
+  while (!root.empty() && root.back() == '/') root.pop_back();
+  return path.starts_with(root) && (path.size() == root.size() || path[root.size()] == '/');
+}
+
+}  // namespace
 
 bool has_processor(const HostNeeds& needs, const HostOffer& offer) {
   return needs.processor <= offer.processor;
@@ -49,12 +58,6 @@ Error no_configuration(const HostNeeds& needs, const HostOffer& offer) {
           "Choose a node that supports version " + needed + "."};
 }
 
-// "/vm" reaches "/vm" and "/vm/web", and not "/vms".
-bool reaches(std::string root, const std::string& path) {
-  while (!root.empty() && root.back() == '/') root.pop_back();
-  return path.starts_with(root) && (path.size() == root.size() || path[root.size()] == '/');
-}
-
 bool has_storage(const HostNeeds& needs, const HostOffer& offer) {
   const std::vector<std::string>& roots = offer.storage_paths.texts();
   return needs.storage_path.empty() ||
@@ -73,20 +76,13 @@ Error no_storage(const HostNeeds& needs, const HostOffer& offer) {
           "Make the directory known to " + offer.node + " (StoragePaths)."};
 }
 
-struct Aspect {
-  std::string_view what;
-  bool (*fits)(const HostNeeds&, const HostOffer&);
-  Error (*error)(const HostNeeds&, const HostOffer&);
-};
-
-constexpr Aspect kAspects[] = {
-    {"processor profile", has_processor, no_processor},
-    {"virtual switch", has_switch, no_switch},
-    {"configuration version", has_configuration, no_configuration},
-    {"storage path", has_storage, no_storage},
-};
-
-}  // namespace
+Error insufficient_memory(const pb::Node& node, std::uint64_t free_bytes,
+                          std::uint64_t needed_bytes) {
+  return {Code::kNoSystemResources,
+          node.name() + " has " + show_mebibytes(free_bytes) + " of memory free and the VM needs " +
+              show_mebibytes(needed_bytes) + ".",
+          "Choose another node, a smaller --memory, or stop a VM there."};
+}
 
 HostNeeds needs_of(const ClusterState& state, const std::string& vm) {
   const auto of_vm = [&](std::string_view property) {
@@ -106,21 +102,6 @@ HostOffer offer_of(const ClusterState& state, const pb::Node& node) {
           of_node("ConfigurationVersionMinimum").number(),
           of_node("ConfigurationVersionMaximum").number(),
           of_node("StoragePaths")};
-}
-
-std::string_view first_misfit(const HostNeeds& needs, const HostOffer& offer) {
-  const auto* const found =
-      std::find_if_not(std::begin(kAspects), std::end(kAspects),
-                       [&](const Aspect& aspect) { return aspect.fits(needs, offer); });
-  return found == std::end(kAspects) ? std::string_view() : found->what;
-}
-
-std::vector<Misfit> misfits(const HostNeeds& needs, const HostOffer& offer) {
-  std::vector<Misfit> found;
-  for (const Aspect& aspect : kAspects) {
-    if (!aspect.fits(needs, offer)) found.push_back({aspect.what, aspect.error(needs, offer)});
-  }
-  return found;
 }
 
 }  // namespace failsim

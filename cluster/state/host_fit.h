@@ -32,14 +32,18 @@ struct HostOffer {
 };
 HostOffer offer_of(const ClusterState& state, const pb::Node& node);
 
-// What does not fit, in a fixed order, with the object and what it would need.
-struct Misfit {
-  std::string_view what;  // "processor profile", "virtual switch", ...
-  Error error;
-};
-std::vector<Misfit> misfits(const HostNeeds& needs, const HostOffer& offer);
+// One check and one error for each aspect. The filters of the planner use them.
+bool has_processor(const HostNeeds& needs, const HostOffer& offer);
+Error no_processor(const HostNeeds& needs, const HostOffer& offer);
+bool has_switch(const HostNeeds& needs, const HostOffer& offer);
+Error no_switch(const HostNeeds& needs, const HostOffer& offer);
+bool has_configuration(const HostNeeds& needs, const HostOffer& offer);
+Error no_configuration(const HostNeeds& needs, const HostOffer& offer);
+bool has_storage(const HostNeeds& needs, const HostOffer& offer);
+Error no_storage(const HostNeeds& needs, const HostOffer& offer);
 
-// The first of them without a sentence, for those who look at many; empty if everything fits.
-std::string_view first_misfit(const HostNeeds& needs, const HostOffer& offer);
+// The error for a VM that is created or started on a node with too little free memory.
+Error insufficient_memory(const pb::Node& node, std::uint64_t free_bytes,
+                          std::uint64_t needed_bytes);
 
 }  // namespace failsim

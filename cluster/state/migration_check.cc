@@ -5,10 +5,8 @@
 #include <iterator>
 
 #include "cluster/state/change.h"
-#include "cluster/state/group_rules.h"
-#include "cluster/state/host_fit.h"
 #include "cluster/state/object_name.h"
-#include "cluster/units.h"
+#include "cluster/state/placement_filters.h"
 #include "cluster/vm/vm_state.h"
 
 namespace failsim {
@@ -33,20 +31,13 @@ class Check {
   std::vector<FailedCheck> run() {
     vm_state();
     place();
-    if (rules_ >= Rules::kFormat3) group();
-    limits();
-    memory();
-    host();
     return std::move(failed_);
   }
 
  private:
   void vm_state();
   void place();
-  void group();
-  void limits();
-  void memory();
-  void host();
+  void filter(const planner::Refusal& refusal);
   // Its memory goes along, while it runs.
   bool is_live() const { return asked_.type() == pb::MOVE_LIVE && !may_be_off(); }
   bool may_be_off() const {
@@ -58,9 +49,6 @@ class Check {
     failed_.push_back({check, returns, {code, std::move(message), std::move(next)}});
   }
   std::string vm() const { return "VM '" + vm_.name() + "'"; }
-  Value of_node(const pb::Node& node, std::string_view property) const {
-    return state_.property(ObjectKind::kNode, node.name(), property);
-  }
 
   const ClusterState& state_;
   const pb::Vm& vm_;
@@ -116,58 +104,54 @@ void Check::place() {
     fail("target", CheckReturn::kInvalidParameter, Code::kInvalidParameter,
          vm() + " is on " + target_.name() + " already.",
          "Choose another node: 'failsim node list'.");
-  } else if (target_.state() != pb::NODE_UP) {
-    fail("target", CheckReturn::kFailed, Code::kNodeNotAvailable,
-         vm() + " cannot be migrated to " + target_.name() + ": it is not Up.",
-         "Start it ('failsim node start " + target_.name() + "') or choose another node.");
-  } else if (target_.paused()) {
-    fail("target", CheckReturn::kFailed, Code::kNodePaused,
-         vm() + " cannot be moved to " + target_.name() + ": it is paused.",
-         "Choose another node, or 'failsim node resume " + target_.name() + "'.");
   }
+  const planner::Way way = may_be_off() ? planner::Way::kOwnership
+                           : is_live()  ? planner::Way::kLiveMigration
+                                        : planner::Way::kStopAndStart;
+  planner::Demand demand(state_, &vm_, pb::TRIGGER_MOVE, way, rules_);
+  demand.ignores_lock = asked_.ignore_locked();
+  const std::vector<planner::Refusal> refusals = planner::refusals(demand, target_);
+  const auto about_group = std::ranges::find_if(refusals, [](const planner::Refusal& refusal) {
+    return refusal.filter > planner::FilterId::kNotPaused;
+  });
+  for (auto refusal = refusals.begin(); refusal != about_group; ++refusal) filter(*refusal);
   if (source_.state() != pb::NODE_UP || source_.incarnation() != vm_.owner_incarnation()) {
     fail("source", CheckReturn::kFailed, Code::kNodeNotAvailable,
          "The owner of " + vm() + ", " + source_.name() + ", is not Up.",
          "Wait until the VM has failed over.");
   }
+  for (auto refusal = about_group; refusal != refusals.end(); ++refusal) filter(*refusal);
 }
 
-void Check::group() {
-  if (const auto locked = group_locked(state_, vm_.name(), asked_.ignore_locked())) {
-    fail("lock", CheckReturn::kInvalidState, locked->code, locked->message, locked->next);
-  }
-  const auto error = place_refused(state_, vm_, target_);
-  if (error) fail("owners", CheckReturn::kFailed, error->code, error->message, error->next);
-}
-
-void Check::limits() {
-  if (!is_live()) return;
-  for (const pb::Node* node : {&source_, &target_}) {
-    if (of_node(*node, "EnableVirtualSystemMigration").number() != 0) continue;
-    fail("migration limits", CheckReturn::kNotSupported, Code::kInvalidState,
-         vm() + " cannot be migrated " + (node == &source_ ? "from " : "to ") + node->name() +
-             ": its EnableVirtualSystemMigration is 0 and has to be 1.",
-         "'failsim property set node/" + node->name() + " EnableVirtualSystemMigration 1'.");
-  }
-}
-
-void Check::memory() {
-  if (may_be_off()) return;
-  const pb::Task* job = state_.job_of(vm_);
-  const bool is_there =
-      target_.id() == vm_.owner() || (job != nullptr && job->job().target() == target_.id());
-  if (is_there) return;
-  const std::uint64_t free = state_.memory_free(target_);
-  if (assigned_memory(vm_) <= free) return;
-  fail("memory", CheckReturn::kFailed, Code::kNoSystemResources,
-       target_.name() + " has " + show_mebibytes(free) + " of memory free and " + vm() + " needs " +
-           show_mebibytes(assigned_memory(vm_)) + ".",
-       "Choose another node or stop a VM there.");
-}
-
-void Check::host() {
-  for (Misfit& misfit : misfits(needs_of(state_, vm_.name()), offer_of(state_, target_))) {
-    failed_.push_back({misfit.what, CheckReturn::kIncompatibleParameters, std::move(misfit.error)});
+// Reports a filter of the planner under the name and the return value of its check.
+void Check::filter(const planner::Refusal& refusal) {
+  using enum planner::FilterId;
+  const auto report = [&](std::string_view check, CheckReturn returns) {
+    failed_.push_back({check, returns, refusal.error});
+  };
+  const auto report_once = [&](std::string_view check) {
+    if (failed_.empty() || failed_.back().check != check) report(check, CheckReturn::kFailed);
+  };
+  const bool knows_groups = rules_ >= Rules::kFormat3;
+  switch (refusal.filter) {
+    case kNodeUp:
+    case kNotPaused:
+      return report_once("target");
+    case kLock:
+      if (knows_groups) report("lock", CheckReturn::kInvalidState);
+      return;
+    case kPossibleOwners:
+    case kAntiAffinity:
+      if (knows_groups) report_once("owners");
+      return;
+    case kSourceMigrates:
+    case kTargetMigrates:
+      return report("migration limits", CheckReturn::kNotSupported);
+    case kMemory:
+      if (target_.id() != vm_.owner()) report_once("memory");
+      return;
+    default:
+      return report(planner::filter_of(refusal.filter).label, CheckReturn::kIncompatibleParameters);
   }
 }
 

@@ -2,7 +2,8 @@
 //
 // Each check that fails is a sentence with the object and what it would need; all of them are told,
 // not the first alone. A migration is refused, and one that waited for its turn fails, for the same
-// reasons in the same words.
+// reasons in the same words. Apart from the state of the VM, the checks are the planner's filters
+// (cluster/state/placement_filters.h), applied to the one node.
 //
 // Source: Msvm_VirtualSystemMigrationService for the return values; which checks there are is ours.
 #pragma once

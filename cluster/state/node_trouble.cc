@@ -28,7 +28,10 @@ bool is_quarantined(const pb::Node& node, Duration policy_now) {
 }
 
 bool note_departure(const ClusterState& state, pb::Node& node) {
-  if (!state.is_set(ObjectKind::kCluster, "", "QuarantineThreshold")) return false;
+  // Departures are counted if the threshold has ever been set, even to 0.
+  const bool counts =
+      state.profile().is_windows() || state.is_set(ObjectKind::kCluster, "", "QuarantineThreshold");
+  if (!counts) return false;
   const Duration now = state.policy_time();
   auto& departures = *node.mutable_departures_ns();
   departures.Add(now);

@@ -4,7 +4,7 @@
 // is Down, and its VMs run on and are left alone. Leases are longer than the detection time by
 // ResiliencyDefaultPeriod. A node that fails QuarantineThreshold times within an hour may not join
 // for QuarantineDuration; no more than a quarter of the nodes, but always one, are kept out in this
-// way. Both begin only once somebody has set ResiliencyDefaultPeriod or QuarantineThreshold.
+// way. In the profile `fast`, isolation and quarantine are off by default.
 #pragma once
 
 #include <cstdint>

@@ -8,7 +8,7 @@
 #include "cluster/state/job_row.h"
 #include "cluster/state/migration_queue.h"
 #include "cluster/state/node_trouble.h"
-#include "cluster/state/placement.h"
+#include "cluster/state/placement_filters.h"
 #include "cluster/state/resource_view.h"
 #include "cluster/state/vm_turn.h"
 #include "cluster/state/volumes.h"
@@ -33,10 +33,10 @@ bool has_embedded_failure(const ClusterState& state, const pb::Vm& group) {
 bool is_kept_off(const ClusterState& state, const pb::Vm& group) {
   const bool is_enforced = state.cluster_dword("ClusterEnforcedAntiAffinity") != 0;
   if (!is_enforced || !group.waits_for_room()) return false;
-  const std::vector<Candidate> nodes =
-      Placement(state, group.name()).candidates(group.name(), group.config().memory_bytes());
-  return std::any_of(nodes.begin(), nodes.end(), [](const Candidate& one) {
-    return one.excluded == Candidate::Exclusion::kKeptApart;
+  const planner::Demand demand(state, &group, pb::TRIGGER_START, planner::Way::kStart);
+  return std::ranges::any_of(demand.conflicts, [&](const auto& conflict) {
+    const auto refusals = planner::refusals(demand, *state.node(conflict.first));
+    return !refusals.empty() && refusals.front().filter == planner::FilterId::kAntiAffinity;
   });
 }
 
@@ -47,8 +47,9 @@ std::uint32_t status_information(const ClusterState& state, const pb::Vm& group)
   std::uint32_t bits = is_locked ? kLockedMode : 0;
   if (group.is_preempted()) bits |= kPreempted;
   if (task != nullptr && waits_for_its_turn(task->job())) bits |= kWaitingInQueueForMove;
-  if (group.waits_for_room()) bits |= kPhysicalResourcesLacking;
-  if (group.left_failed()) bits |= kWaitingToStart;
+  if (group.waits_for_room() && !group.waits_for_others()) bits |= kPhysicalResourcesLacking;
+  const bool is_deferred = group.requested() == pb::REQUESTED_ONLINE && !group.has_operation();
+  if (group.left_failed() || group.waits_for_others() || is_deferred) bits |= kWaitingToStart;
   if (has_embedded_failure(state, group)) bits |= kEmbeddedFailure;
   if (is_kept_off(state, group)) bits |= kOfflineForAntiAffinity;
   if (state.node(group.owner())->isolated()) bits |= kUnmonitored;
@@ -116,6 +117,22 @@ Value usual_value(const ClusterState& state, const std::string& object, const Pr
     return Value::dword(group != nullptr && (is_wanted(state, *group) || group->left_failed()) ? 1
                                                                                                : 0);
   }
+  return default_in_profile(state, object, spec);
+}
+
+Value default_in_profile(const ClusterState& state, const std::string& object,
+                         const PropertySpec& spec) {
+  const Profile& profile = state.profile();
+  if (spec.kind == ObjectKind::kResource && spec.name == "RetryPeriodOnFailure") {
+    if (!profile.is_windows() && state.resource(object) == nullptr) return Value::dword(0);
+  } else if (spec.kind == ObjectKind::kCluster) {
+    for (const Profile::Default& one : profile.defaults) {
+      if (one.property != spec.name) continue;
+      // The nodes of a ring do not know which of them can reach each other.
+      const bool is_supported = spec.name != "ClusSvcRegroupPruningTimeout" || !state.ring();
+      if (is_supported) return Value::dword(one.value);
+    }
+  }
   return default_value(spec);
 }
 
@@ -130,6 +147,7 @@ std::optional<Value> property_view(const ClusterState& state, ObjectKind kind,
   }
   if (kind == ObjectKind::kResource) return resource_view(state, object, name);
   if (name == "ClusterFunctionalLevel") return Value::dword(functional_level(state));
+  if (name == "Profile") return Value::sz(std::string(state.profile().name));
   if (name == "FixQuorum") return Value::dword(state.cluster().is_forced() ? 1 : 0);
   if (name == "WitnessDynamicWeight") return Value::dword(state.cluster().witness_votes() ? 1 : 0);
   const pb::Node* node = kind == ObjectKind::kNode ? state.node_named(object) : nullptr;

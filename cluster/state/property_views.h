@@ -17,8 +17,11 @@ class ClusterState;
 std::optional<Value> property_view(const ClusterState& state, ObjectKind kind,
                                    const std::string& object, std::string_view name);
 
-// What holds as long as nobody has set the property: the default of the table, but a group is
+// What holds as long as nobody has set the property: its default, but a group is
 // brought online with the cluster if its VM runs.
 Value usual_value(const ClusterState& state, const std::string& object, const PropertySpec& spec);
+// Returns the property's default in the cluster's profile.
+Value default_in_profile(const ClusterState& state, const std::string& object,
+                         const PropertySpec& spec);
 
 }  // namespace failsim

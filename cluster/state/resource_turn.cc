@@ -39,7 +39,8 @@ bool contains(const std::vector<std::string>& names, const std::string& name) {
 
 bool is_to_be_online(const ClusterState& state, const pb::Resource& resource) {
   const pb::Vm& group = *state.group(resource.group());
-  const bool is_held = group.left_failed() || (group.only_group() && group.moves_to() != kNoNode);
+  const bool is_held = group.left_failed() || group.stopped_for_drain() ||
+                       (group.only_group() && group.moves_to() != kNoNode);
   return resource.wanted() && !is_held &&
          std::all_of(resource.depends_on().begin(), resource.depends_on().end(),
                      [&state](const std::string& name) {
@@ -145,7 +146,8 @@ bool may_become(const ClusterState& state, const pb::Resource& resource, pb::Res
 }
 
 Recovery recovery_of(const ClusterState& state, const std::string& resource,
-                     const google::protobuf::RepeatedField<std::int64_t>& restarts, Duration now) {
+                     const google::protobuf::RepeatedField<std::int64_t>& restarts, Duration now,
+                     Rules rules) {
   const Settings settings(state, resource);
   const auto action = static_cast<RestartAction>(settings.number("RestartAction"));
   if (action == RestartAction::kNever) return {};
@@ -156,10 +158,17 @@ Recovery recovery_of(const ClusterState& state, const std::string& resource,
     return {.restarts = true, .again_at = now + settings.milliseconds("RestartDelay")};
   }
   // No sooner than a restart would be allowed again, as the documents have it.
-  const bool is_tried_again = settings.number("RetryPeriodOnFailure") != kNone;
-  const Duration retry = std::max(settings.milliseconds("RetryPeriodOnFailure"), period);
-  return {.leaves = action == RestartAction::kThenElsewhere,
-          .again_at = is_tried_again ? now + retry : 0};
+  constexpr std::string_view kRetry = "RetryPeriodOnFailure";
+  const std::uint64_t setting = settings.number(kRetry);
+  // Before apply version 8, a VM's value 0 had its own meaning only as the default.
+  const bool is_vm_default =
+      setting == 0 && state.resource(resource) == nullptr &&
+      (rules >= Rules::kFormat8 || !state.is_set(ObjectKind::kResource, resource, kRetry));
+  const Duration retry = std::max(is_vm_default ? kHour : settings.milliseconds(kRetry), period);
+  const bool leaves = action == RestartAction::kThenElsewhere;
+  return {.leaves = leaves,
+          .keeps_trying = leaves && is_vm_default,
+          .again_at = setting == kNone ? 0 : now + retry};
 }
 
 void note_restart(google::protobuf::RepeatedField<std::int64_t>& restarts, Duration now) {

@@ -15,6 +15,7 @@
 #include <string>
 
 #include "cluster/proto/state.pb.h"
+#include "cluster/state/apply.h"
 #include "cluster/state/cluster_state.h"
 #include "cluster/time.h"
 
@@ -32,12 +33,14 @@ std::optional<ResourceTurn> next_turn(const ClusterState& state, const pb::Resou
 // What the cluster does about a failure now: RestartAction, RestartThreshold, RestartPeriod,
 // RestartDelay and RetryPeriodOnFailure of the resource.
 struct Recovery {
-  bool restarts = false;  // on this node
-  bool leaves = false;    // the group goes to another node
-  Duration again_at = 0;  // when it is tried again here; 0 = not by itself
+  bool restarts = false;      // on this node
+  bool leaves = false;        // the group goes to another node
+  bool keeps_trying = false;  // a VM that cannot leave restarts here all the same
+  Duration again_at = 0;      // when it is tried again here; 0 = not by itself
 };
 Recovery recovery_of(const ClusterState& state, const std::string& resource,
-                     const google::protobuf::RepeatedField<std::int64_t>& restarts, Duration now);
+                     const google::protobuf::RepeatedField<std::int64_t>& restarts, Duration now,
+                     Rules rules = kRules);
 // Remembers one more.
 void note_restart(google::protobuf::RepeatedField<std::int64_t>& restarts, Duration now);
 

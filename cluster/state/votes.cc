@@ -99,8 +99,7 @@ bool may_vote(const ClusterState& state, const pb::Node& node) {
 }
 
 bool has_dynamic_quorum(const ClusterState& state) {
-  return state.is_set(ObjectKind::kCluster, "", "DynamicQuorum") &&
-         state.cluster_dword("DynamicQuorum") != 0;
+  return state.cluster_dword("DynamicQuorum") != 0;
 }
 
 bool gives_way_to(const ClusterState& state, NodeId one, NodeId other) {
@@ -153,6 +152,20 @@ NodeId member_of(pb::Witness witness) {
 
 StoreId store_of_added(std::uint64_t cluster_id, NodeId node) {
   return Random(cluster_id + node).next() | 1;
+}
+
+bool changes_votes(const pb::Request& request) {
+  const std::string& property = request.set_property().name();
+  if (request.set_property().kind() == name(ObjectKind::kGroup)) return false;
+  return property == "NodeWeight" || property == "DynamicQuorum" ||
+         property == "LowerQuorumPriorityNodeId" || property == "PreferredSite";
+}
+
+bool votes_are_settled(const ClusterState& state) {
+  return !next_seat_change(state, [&state](NodeId member) {
+    const bool is_there = is_witness(member) || state.node(member)->state() == pb::NODE_UP;
+    return is_there ? Contact::kCaughtUp : Contact::kSilent;
+  });
 }
 
 }  // namespace failsim

@@ -44,4 +44,9 @@ NodeId member_of(pb::Witness witness);
 // The store that a node is formatted with when it is added: its number is never used again.
 StoreId store_of_added(std::uint64_t cluster_id, NodeId node);
 
+// Returns true if the request sets a property that decides which members vote.
+bool changes_votes(const pb::Request& request);
+// Returns true if no vote has to change, provided that the witness and all Up nodes respond.
+bool votes_are_settled(const ClusterState& state);
+
 }  // namespace failsim

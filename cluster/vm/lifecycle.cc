@@ -89,6 +89,7 @@ constexpr Plan kPlans[] = {
     {VmMethod::kRestart, kRunning, kRunning, kRestart},
     {VmMethod::kCutShort, kTurnedOff, kTurnedOff, kTurnOff},
     {VmMethod::kCutShort, kSaved, kSaved, kTurnOff},
+    {VmMethod::kSavePaused, kPaused, kSaved, kSave},
 };
 
 struct MethodRow {
@@ -111,6 +112,7 @@ constexpr std::array<MethodRow, kVmMethodCount> kMethods = {{
     {VmMethod::kDiscardSavedState, "DiscardSavedState", "discard-saved-state"},
     {VmMethod::kRestart, "Restart", "restart"},
     {VmMethod::kCutShort, "CutShort", "cut-short"},
+    {VmMethod::kSavePaused, "SavePaused", "save-paused"},
 }};
 
 const MethodRow& row_of(VmMethod method) {

@@ -36,10 +36,11 @@ enum class VmMethod : std::uint8_t {
   kDiscardUndoDisks,
   kDiscardSavedState,
   // No client asks for these.
-  kRestart,  // the guest does, from within
-  kCutShort  // what is left to do of an operation that was given up in the middle
+  kRestart,    // the guest does, from within
+  kCutShort,   // what is left to do of an operation that was given up in the middle
+  kSavePaused  // The cluster takes a paused VM offline. A client cannot save a paused VM.
 };
-inline constexpr std::size_t kVmMethodCount = 13;
+inline constexpr std::size_t kVmMethodCount = 14;
 
 constexpr bool is_asked_for(VmMethod method) {
   return method < VmMethod::kRestart;

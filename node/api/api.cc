@@ -93,6 +93,7 @@ Api::Handler Api::handler_of(std::string_view operation) {
       {"getNetwork", &Api::get_networks},
       {"listNodes", &Api::get_nodes},
       {"getNode", &Api::get_node},
+      {"getEventLog", &Api::get_event_log},
       {"listVms", &Api::get_vms},
       {"getVm", &Api::get_vm},
       {"forecastMigration", &Api::forecast_migration},

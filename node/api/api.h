@@ -111,6 +111,7 @@ class Api {
   void get_tasks(const CallPtr& call);
   void get_task(const CallPtr& call);
   void get_events(const CallPtr& call);
+  void get_event_log(const CallPtr& call);
 
   // Writes (api_writes.cc).
   void vm_method(const CallPtr& call);

@@ -4,8 +4,10 @@
 #include <boost/json/array.hpp>
 #include <boost/json/object.hpp>
 
+#include "cluster/planner/explainer.h"
+#include "cluster/planner/order.h"
+#include "cluster/planner/placement.h"
 #include "cluster/state/object_name.h"
-#include "cluster/state/placement.h"
 #include "node/api/api.h"
 #include "node/api/declared_request.h"
 #include "node/api/json_words.h"
@@ -16,22 +18,39 @@ namespace {
 
 namespace json = boost::json;
 
-json::object clock(const ClusterState& state) {
+// The Unix time, plus the time by which clients have advanced the clock.
+std::int64_t wall_time(const ClusterState& state) {
   const auto now = std::chrono::system_clock::now().time_since_epoch();
-  const Duration passed = state.cluster().passed_ns();
-  return {{"time",
-           rfc3339_utc(std::chrono::duration_cast<std::chrono::nanoseconds>(now).count() + passed)},
-          {"advanced_ms", passed / kMillisecond}};
+  return std::chrono::duration_cast<std::chrono::nanoseconds>(now).count() +
+         state.cluster().passed_ns();
 }
 
-json::array rows_of(const ClusterState& state, const std::vector<Candidate>& candidates) {
+json::object clock(const ClusterState& state) {
+  return {{"time", rfc3339_utc(wall_time(state))},
+          {"advanced_ms", state.cluster().passed_ns() / kMillisecond}};
+}
+
+// Ranks the nodes for the trigger that the group is waiting on, or else for a failover.
+json::array rows_of(const ClusterState& state, const pb::Vm& group, const planner::Plan& plan) {
+  const pb::Trigger trigger =
+      plan.waits.empty() ? pb::TRIGGER_FAILOVER : plan.waits.front().trigger;
+  const planner::Way start = group.only_group() ? planner::Way::kOwnership : planner::Way::kStart;
+  const planner::Way way = planner::kMoves.has(trigger)
+                               ? planner::way_of(group, planner::usual_move(state, group))
+                               : start;
+  const planner::Placement placement(state, state.policy_time(), wall_time(state));
+  planner::Demand demand = placement.demand(group, trigger, way);
+  demand.leaves_owner = false;
   json::array rows;
-  for (const Candidate& candidate : candidates) {
-    rows.push_back(json::object{{"name", text(state.node(candidate.node)->name())},
-                                {"will_do", candidate.excluded == Candidate::Exclusion::kNone},
-                                {"reason", reason_of(candidate)},
-                                {"vms", candidate.vms},
-                                {"memory_free_bytes", candidate.memory_free}});
+  for (const planner::Candidate& candidate : placement.candidates(demand)) {
+    const planner::Host& host = candidate.host;
+    const bool is_there = host.node->id() == group.owner() && holds_memory(group);
+    rows.push_back(json::object{
+        {"name", text(host.node->name())},
+        {"will_do", candidate.failed.empty()},
+        {"reason", candidate.reason},
+        {"vms", host.vms},
+        {"memory_free_bytes", host.memory_free + (is_there ? assigned_memory(group) : 0)}});
   }
   return rows;
 }
@@ -47,11 +66,14 @@ void Api::get_placement(const CallPtr& call) {
     const pb::Vm* const vm = state.group(name);
     if (vm == nullptr) return refuse(call, no_such_vm(name));
     const pb::Node* const owner = state.node(vm->owner());
-    const auto candidates = Placement(state, name).candidates(name, assigned_memory(*vm));
+    const planner::Plan plan =
+        planner::Explainer(state, {state.policy_time(), wall_time(state)}).plan_for(*vm);
+    const std::string planned = planner::describe(plan, *vm);
     answer(call, json::object{
                      {"vm", name},
                      {"owner_node", owner == nullptr ? json::value(nullptr) : text(owner->name())},
-                     {"nodes", rows_of(state, candidates)}});
+                     {"plan", planned.empty() ? json::value(nullptr) : text(planned)},
+                     {"nodes", rows_of(state, *vm, plan)}});
   });
 }
 

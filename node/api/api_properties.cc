@@ -8,6 +8,7 @@
 #include "cluster/property/clusprop.h"
 #include "cluster/state/functional_level.h"
 #include "cluster/state/object_name.h"
+#include "cluster/state/property_views.h"
 #include "cluster/state/resource_view.h"
 #include "cluster/state/volumes.h"
 #include "cluster/unicode.h"
@@ -56,7 +57,7 @@ boost::json::object rendered(const ClusterState& state, const ObjectName& object
   const Value value = is_volatile(object, spec)
                           ? Value::dword(render::migration_progress(state, object.name, live))
                           : state.property(object.kind, object.name, spec.name);
-  return render::property(spec, value);
+  return render::property(spec, value, default_in_profile(state, object.name, spec));
 }
 
 std::vector<std::string> asked_live(const ClusterState& state, const ObjectName& object) {
@@ -132,9 +133,11 @@ void Api::put_property(const CallPtr& call) {
   set.set_object(object->name);
   set.set_name(std::string(spec.value()->name));
   set.set_value(bytes.value());
+  const Value by_default =
+      default_in_profile(node_.state(), known(node_.state(), *object).name, *spec.value());
   ask(call, std::move(request),
-      [call, spec = spec.value(), value = value.value()](const pb::Reply&) {
-        answer(call, render::property(*spec, value));
+      [call, spec = spec.value(), value = value.value(), by_default](const pb::Reply&) {
+        answer(call, render::property(*spec, value, by_default));
       });
 }
 

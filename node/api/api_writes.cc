@@ -7,9 +7,9 @@
 
 #include "cluster/migration/job.h"
 #include "cluster/migration/told_habit.h"
+#include "cluster/planner/requests.h"
 #include "cluster/request/typed.h"
 #include "cluster/state/object_name.h"
-#include "cluster/state/placement.h"
 #include "cluster/state/planned_migration.h"
 #include "cluster/units.h"
 #include "cluster/vm/lifecycle.h"
@@ -82,7 +82,7 @@ void Api::forecast_migration(const CallPtr& call) {
 // As the leader and apply do it with a write.
 pb::Request::Migrate Api::of_known_vm(pb::Request::Migrate asked) const {
   asked.set_vm(node_.state().vm_name(asked.vm()));
-  choose_place(node_.state(), asked);
+  planner::choose_place(node_.state(), asked);
   return asked;
 }
 

@@ -20,6 +20,7 @@
 #include "cluster/time.h"
 #include "cluster/vm/task_result.h"
 #include "cluster/vm/vm_state.h"
+#include "cluster/windows_log.h"
 #include "node/address.h"
 #include "node/api/json_words.h"
 #include "node/api/time_text.h"
@@ -172,6 +173,7 @@ json::object status(const ClusterState& state, const Standing& standing) {
   return {{"cluster", state.cluster().name()},
           {"quorum", standing.has_quorum},
           {"leader", name_of(state, standing.leader)},
+          {"profile", text(state.profile().name)},
           {"nodes", std::move(nodes)}};
 }
 
@@ -446,6 +448,8 @@ json::object event(const pb::EventRecord& event) {
       {"level", named(static_cast<std::uint32_t>(standing.level), failsim::name(standing.level))},
       {"event_id", nullptr}};
   if (standing.id != 0) rendered["event_id"] = standing.id;
+  json::array& ids = rendered["windows_event_ids"].emplace_array();
+  for (const WindowsEvent* written : windows_events_of(event)) ids.emplace_back(written->id);
   if (json::value reason = state_change_reason(event); !reason.is_null()) {
     rendered["state_change_reason"] = std::move(reason);
   }
@@ -454,13 +458,13 @@ json::object event(const pb::EventRecord& event) {
   return rendered;
 }
 
-json::object property(const PropertySpec& spec, const Value& value) {
+json::object property(const PropertySpec& spec, const Value& value, const Value& by_default) {
   return {{"name", text(spec.name)},
           {"value", number_or_text(value)},
           {"type", text(name(spec.format))},
           {"minimum", spec.minimum},
           {"maximum", spec.maximum},
-          {"default", number_or_text(default_value(spec))},
+          {"default", number_or_text(by_default)},
           {"access", spec.access == Access::kReadOnly ? "read-only" : "read/write"},
           {"no_meaning", spec.no_meaning.empty() ? json::value(nullptr) : text(spec.no_meaning)}};
 }

@@ -52,7 +52,7 @@ boost::json::object forecast(const ClusterState& state, const pb::Request::Migra
                              const PlannedMigration& plan);
 boost::json::object task(const pb::Task& task);
 boost::json::object event(const pb::EventRecord& event);
-boost::json::object property(const PropertySpec& spec, const Value& value);
+boost::json::object property(const PropertySpec& spec, const Value& value, const Value& by_default);
 
 // 0..100 of this migration.
 std::uint32_t migration_progress(const pb::Task& task, const Live& live);

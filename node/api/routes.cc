@@ -23,6 +23,10 @@ constexpr HttpRoute kRoutes[] = {
     {"listNodes", "GET", "/v1/nodes", "list the nodes, even if the cluster has no quorum", "", "",
      "Node[]", "/v1/nodes"},
     {"getNode", "GET", "/v1/nodes/{node}", "get one node", "", "", "Node", "/v1/nodes/node-1"},
+    {"getEventLog", "GET", "/v1/nodes/{node}/event-log",
+     "get the entries that Windows would write to the event logs of this node, even if the cluster "
+     "has no quorum",
+     "", "", "LogEntry[]", "/v1/nodes/node-1/event-log"},
     {"addNode", "POST", "/v1/nodes", "add a node; `failsim node start` starts its process", "",
      "as node add", "Begun", "", Role::kBreak},
     {"evictNode", "DELETE", "/v1/nodes/{node}", "evict a node that owns no groups", "",
@@ -204,7 +208,8 @@ constexpr HttpRoute kRoutes[] = {
 };
 
 constexpr HttpShape kShapes[] = {
-    {"Status", "cluster: string, quorum: boolean, leader: string?, nodes: NodeState[]"},
+    {"Status",
+     "cluster: string, quorum: boolean, leader: string?, profile: string, nodes: NodeState[]"},
     {"Quorum",
      "quorum: boolean, seen_by: string, votes: integer, votes_needed: integer, "
      "votes_present: integer, may_fail: integer, copies: integer, is_dynamic: boolean, "
@@ -248,7 +253,7 @@ constexpr HttpShape kShapes[] = {
     {"Resource",
      "name: string, state: enumeration, owner_node: string?, group: string, type: string, "
      "depends_on: string[]"},
-    {"Placement", "vm: string, owner_node: string?, nodes: PlacedNode[]"},
+    {"Placement", "vm: string, owner_node: string?, plan: string?, nodes: PlacedNode[]"},
     {"PlacedNode",
      "name: string, will_do: boolean, reason: string, vms: integer, memory_free_bytes: integer"},
     {"Clock", "time: string, advanced_ms: integer"},
@@ -301,7 +306,10 @@ constexpr HttpShape kShapes[] = {
      "is_complete: boolean, error: Error?"},
     {"Event",
      "number: integer, time: string, node: string?, kind: string, object: string, "
-     "level: enumeration, event_id: integer?"},
+     "level: enumeration, event_id: integer?, windows_event_ids: integer[]"},
+    {"LogEntry",
+     "time: string, event_id: integer, level: enumeration, provider: string, log: string, "
+     "meaning: string, event: Event?"},
     {"Fault",
      "id: integer, node: string, order: string, kind: string, by: string, undo: string, "
      "remaining_ms: integer"},

@@ -18,6 +18,7 @@
 #include "cluster/proto/message.pb.h"
 #include "cluster/state/cluster_state.h"
 #include "cluster/time.h"
+#include "cluster/windows_log.h"
 #include "node/transport/admission.h"
 
 namespace failsim::node {
@@ -53,6 +54,8 @@ class NodeService {
   virtual const TransportCounters& transport_counters() const = 0;
   // Nothing where no process with a store is behind it.
   virtual std::optional<LogFigures> log_figures() const { return std::nullopt; }
+  // The events that any node of the cluster has written by itself.
+  virtual std::vector<LocalEvent> local_events(NodeId) const { return {}; }
 
   // What this node has applied. After a successful read() it contains everything acknowledged
   // before read() was called. Valid until control returns to the loop.

@@ -30,6 +30,7 @@
 #include "node/page/process_backend.h"
 #include "node/runtime/initial_heartbeats.h"
 #include "node/runtime/live_queries.h"
+#include "node/runtime/local_events.h"
 #include "node/runtime/log.h"
 #include "node/runtime/member_loop.h"
 #include "node/runtime/node_files.h"
@@ -98,6 +99,10 @@ class Runtime final : public NodeService {
   QuorumView quorum() const override { return member().quorum(boottime_now()); }
   const TransportCounters& transport_counters() const override { return admission_.counters(); }
   std::optional<LogFigures> log_figures() const override;
+  // The directories of all nodes are in one folder.
+  std::vector<LocalEvent> local_events(NodeId node) const override {
+    return read_local_events(config_.directory + "/../" + node_name(node));
+  }
   const ClusterState& state() const override { return member().state(); }
   std::shared_ptr<const ClusterState> snapshot() override;
   void work_aside(std::function<std::function<void()>()> work) override {
@@ -135,6 +140,8 @@ class Runtime final : public NodeService {
   void end_in_time(Time due);
   void drop_pages_of_the_gone();
   void follow_state();
+  void watch_quorum();
+  void write_local_event(std::uint16_t id);
   void member_failed(const std::string& reason);
   void await_lease_end();
   void end(int exit_code);
@@ -159,6 +166,7 @@ class Runtime final : public NodeService {
   MemberLoop loop_;
   LiveQueries live_queries_;
   boost::asio::signal_set signals_;
+  QuorumEvents quorum_events_;
   bool is_leaving_ = false;
   int exit_code_ = kExitDone;
   std::weak_ptr<const ClusterState> snapshot_;
@@ -231,6 +239,8 @@ MemberLoop::Outside Runtime::outside() {
     api_->state_changed();
     drop_pages_of_the_gone();
     follow_state();
+    // The quorum may be lost again before the next look.
+    if (member().leader() != kNoNode) quorum_events_.has_quorum();
   };
   outside.member_failed = [this](const std::string& reason) { member_failed(reason); };
   outside.call_after = [this](Duration delay, std::function<void()> call) {
@@ -251,6 +261,25 @@ void Runtime::follow_state() {
   const NodeId witness = is_witness(self_) ? self_ : state().cluster().seated_witness();
   if (witness != kNoNode) members.push_back(witness);
   config_.faults->set_members(std::move(members));
+}
+
+void Runtime::watch_quorum() {
+  if (is_leaving_ || member().is_failed()) return;
+  if (has_quorum()) {
+    quorum_events_.has_quorum();
+  } else if (const auto id = quorum_events_.has_no_leader(quorum(), boottime_now() - start_.at(),
+                                                          state().detection_time())) {
+    write_local_event(*id);
+  }
+  call_after(state().heartbeat_interval(), [this] { watch_quorum(); });
+}
+
+void Runtime::write_local_event(std::uint16_t id) {
+  const auto now = std::chrono::system_clock::now().time_since_epoch();
+  const std::int64_t time = std::chrono::nanoseconds(now).count() + state().cluster().passed_ns();
+  if (const auto error = add_local_event(config_.directory, {time, id})) {
+    log(Level::kError, error->message);
+  }
 }
 
 // Where a VM that has left this node was deleted or started anew is for others to know: no order
@@ -389,6 +418,7 @@ int Runtime::run() {
                         identity_.bootstrap.cluster_name() + "' serves on " +
                         node_of(addresses_, self_).address() + ":" + std::to_string(kApiPort) +
                         ", start " + std::to_string(identity_.starts) + " of its store");
+  if (!is_witness(self_)) watch_quorum();
   await_signal();
   mask_leaving(SIG_UNBLOCK);
   io_.run();
@@ -430,6 +460,7 @@ void Runtime::leave() {
   is_leaving_ = true;
   log(Level::kInfo, "leave: " + node_name(self_) + " was asked to stop");
   hypervisor_->stop_guests();
+  write_local_event(kServiceStopped);
   if (member().is_failed()) return end(kExitStorageFailed);
   // Behind the last reports of the stopped guests, which are posted already.
   boost::asio::post(io_, [this] {
@@ -456,13 +487,17 @@ void Runtime::member_failed(const std::string& reason) {
   if (member().ending() != Ending::kFailure) {
     log(Level::kWarning, node_name(self_) + " ends: " + reason);
     hypervisor_->stop_guests();
-    if (member().ending() == Ending::kRejoins) return end(kExitRejoins);
+    if (member().ending() == Ending::kRejoins) {
+      write_local_event(kOverruled);
+      return end(kExitRejoins);
+    }
     const auto error = write_file_atomically(config_.directory + "/" + kEvictedFile, "");
     if (error) log(Level::kError, error->message);
     return end(error ? kExitStorageFailed : kExitDone);
   }
   log(Level::kError,
       node_name(self_) + " has left the cluster and exits when its lease expires: " + reason);
+  write_local_event(kServiceHalted);
   await_lease_end();
 }
 

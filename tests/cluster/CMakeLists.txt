@@ -24,7 +24,7 @@ failsim_test(units_test
   LIBS cluster
   LABELS unit)
 
-foreach(part request vm property state raft membership migration failover fault member wire)
+foreach(part request vm property state planner raft membership migration failover fault member wire)
   if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/${part}/CMakeLists.txt)
     add_subdirectory(${part})
   endif()

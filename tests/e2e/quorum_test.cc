@@ -53,6 +53,49 @@ TEST_F(Quorum, AProfileHasTheDefaultsOfItsRelease) {
   ASSERT_EQ(run("up --detach --profile 2019").exit, 0);
   EXPECT_EQ(number_in(object("property get cluster SameSubnetThreshold"), "value"), 20u);
   EXPECT_EQ(number_in(object("property get cluster ResiliencyDefaultPeriod"), "value"), 240u);
+  EXPECT_EQ(text_in(object("status"), "profile"), "2019");
+  object("property set cluster ClusterGroupWaitDelay 1");
+  object("reset");
+  EXPECT_EQ(number_in(object("property get cluster ClusterGroupWaitDelay"), "value"), 120u);
+}
+
+TEST_F(Quorum, ANodeLogsTheLossOfQuorumByItself) {
+  ASSERT_EQ(run("up --detach --set SameSubnetDelay=250 --set SameSubnetThreshold=8").exit, 0);
+  const auto has_logged = [this](const std::string& node, const std::string& id) {
+    return run("events --level critical --node " + node).out.find("\"event_id\":" + id) !=
+           std::string::npos;
+  };
+  object("node kill node-3");
+  ASSERT_TRUE(until([&] { return has_logged("node-1", "1135"); }));
+  object("node kill node-2");
+  EXPECT_TRUE(until([&] { return has_logged("node-1", "1177"); }));
+  EXPECT_FALSE(has_logged("node-3", "1135"));
+  EXPECT_FALSE(has_logged("node-3", "1177"));
+}
+
+TEST_F(Quorum, AResetLeavesIsolationAndDynamicQuorumOff) {
+  ASSERT_EQ(run("up --detach").exit, 0);
+  object("property set cluster ResiliencyDefaultPeriod 30");
+  object("property set cluster DynamicQuorum 1");
+  object("reset");
+  EXPECT_EQ(number_in(object("property get cluster ResiliencyDefaultPeriod"), "value"), 0u);
+  EXPECT_FALSE(flag_in(object("quorum show"), "is_dynamic"));
+}
+
+TEST_F(Quorum, AnOrderlyDownSavesTheVmsAndUpRestoresThem) {
+  ASSERT_EQ(run("up --detach").exit, 0);
+  object("vm create web --memory 16MiB --owner node-2 --start");
+  object("vm create db --memory 16MiB --owner node-3 --start");
+  object("property set vm/db OfflineAction 0");
+  ASSERT_EQ(run("down --offline").exit, 0);
+  ASSERT_EQ(run("up --detach").exit, 0);
+  for (const char* name : {"web", "db"}) {
+    EXPECT_TRUE(until([&] { return enum_name_in(vm(name), "state") == "Running"; })) << name;
+  }
+  EXPECT_EQ(owner("web"), "node-2");
+  EXPECT_EQ(owner("db"), "node-3");
+  EXPECT_EQ(number_in(vm("web"), "boots"), 1u);
+  EXPECT_EQ(number_in(vm("db"), "boots"), 2u);
 }
 
 }  // namespace

@@ -35,6 +35,14 @@ void words(const std::string& line) {
   require(again.value() == read.value());
 }
 
+void shell_words(const std::string& line) {
+  const auto read = split_shell_words(line);
+  if (!read) return;
+  const auto again = split_shell_words(join_shell_words(read.value()));
+  require(again.ok());
+  require(again.value() == read.value());
+}
+
 void name(const std::string& text) {
   require(folded(folded(text)) == folded(text));
   require(columns_of(cut_to_columns(text, 10)) <= 10);
@@ -60,6 +68,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
       break;
     case 3:
       words(text);
+      shell_words(text);
       break;
     default:
       name(text);

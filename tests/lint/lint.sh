@@ -54,7 +54,7 @@ layers=(
 
 # The folders of cluster/, lowest first: each may include those before it, and what lies beside them.
 below='cluster/[a-z_]+[.]h'
-for folder in proto raft wire migration property vm state request membership fault failover member; do
+for folder in proto raft wire migration property vm state planner request membership fault failover member; do
   below+=" cluster/$folder/"
   layers+=("cluster/$folder: $below")
 done

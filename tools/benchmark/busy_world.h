@@ -26,6 +26,9 @@ class BusyWorld {
   void await_guests();
   // Writes a property `count` times, 64 at a time. Returns when all writes are acknowledged.
   void write(std::uint32_t count);
+  // Drains the node. Returns when its last VM has left.
+  void drain(NodeId node);
+  void resume(NodeId node);
   // Keeps migrating one VM after another to the next node, with `movers` migrations in parallel and
   // a pause of `rest` after each.
   void keep_migrating(std::uint32_t movers, Duration rest = 0);

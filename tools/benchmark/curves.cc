@@ -16,8 +16,8 @@ constexpr std::uint32_t kWrites = 500;
 constexpr std::uint32_t kMigrations = 20;
 constexpr Duration kAtRest = 10 * kSecond;
 
-constexpr std::array kWorks = {"creating all VMs", "a second at rest", "a write", "losing a node",
-                               "a migration"};
+constexpr std::array kWorks = {"creating all VMs", "a second at rest", "a write",
+                               "losing a node",    "draining a node",  "a migration"};
 using Costs = std::array<double, kWorks.size()>;  // processor ms, in the same order
 
 template <typename Work>
@@ -42,6 +42,9 @@ Costs costs_of(std::uint32_t nodes, std::uint32_t vms, std::uint64_t seed) {
   });
   world.start(lost);
   world.run_for(kAtRest);
+  const NodeId drained = lost % nodes + 1;
+  const double draining = cpu_ms_of([&] { busy.drain(drained); });
+  busy.resume(drained);
   const double migrating = cpu_ms_of([&] {
     busy.keep_migrating(1);
     if (!world.run_until([&] { return busy.migrations() == kMigrations; }, kHour)) {
@@ -49,7 +52,7 @@ Costs costs_of(std::uint32_t nodes, std::uint32_t vms, std::uint64_t seed) {
     }
   });
   return {creating, resting * kSecond / kAtRest, writing / kWrites, losing,
-          migrating / kMigrations};
+          draining, migrating / kMigrations};
 }
 
 template <typename CostsAt>

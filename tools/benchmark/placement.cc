@@ -1,5 +1,6 @@
 // Measures how long VM placement takes, compared with Pacemaker's scheduler.
-#include "cluster/state/placement.h"
+
+#include "cluster/planner/placement.h"
 
 #include <chrono>
 #include <string>
@@ -58,11 +59,16 @@ void lose(ClusterState& state, NodeId id) {
 // Of all VMs that this node owned, or of all there are if it is kNoNode; in milliseconds.
 double plan_ms(const ClusterState& state, NodeId lost) {
   const auto begin = std::chrono::steady_clock::now();
-  Placement placement(state);
+  planner::Placement placement(state);
   std::size_t placed = 0;
   for (const auto& [name, vm] : state.vms()) {
     if (lost != kNoNode && vm->owner() != lost) continue;
-    if (placement.place(name, vm->config().memory_bytes())) ++placed;
+    const planner::Demand demand =
+        placement.demand(*vm, pb::TRIGGER_FAILOVER, planner::Way::kStart);
+    const std::optional<NodeId> node = placement.best(demand);
+    if (!node) continue;
+    placement.assign(demand, *node);
+    ++placed;
   }
   const std::chrono::duration<double, std::milli> took = std::chrono::steady_clock::now() - begin;
   return placed == 0 ? 0 : took.count();

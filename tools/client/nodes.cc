@@ -75,15 +75,33 @@ json::object seat_of(const json::object& quorum, const std::string& member) {
 }
 
 // The task of the drain, which may be under way already.
-std::uint64_t begin_drain(Client& client, const std::string& node) {
+std::uint64_t begin_drain(Client& client, const std::string& node, bool takes_offline) {
+  json::object request = {{"drain", true}, {"until_start", true}};
+  if (takes_offline) request["offline"] = true;
   try {
-    return task_in(client.write("POST", "/v1/nodes/" + node + "/pause",
-                                {{"drain", true}, {"until_start", true}}));
+    return task_in(client.write("POST", "/v1/nodes/" + node + "/pause", request));
   } catch (const Failure& failure) {
     if (failure.error.code != Code::kDrainInProgress) throw;
     const json::value found = client.get("/v1/nodes/" + node);
     return number_in(object_in(found.as_object(), "drain"), "task");
   }
+}
+
+steady_clock::time_point drain_deadline(Client& client, milliseconds limit) {
+  const std::chrono::minutes most(cluster_setting(client, "ShutdownTimeoutInMinutes"));
+  return steady_clock::now() + std::min<milliseconds>(limit, most);
+}
+
+// Returns why VMs remain on the node, or an empty string.
+std::string wait_for_drain(Client& client, std::uint64_t task, steady_clock::time_point deadline) {
+  while (steady_clock::now() < deadline) {
+    const json::value found = patient_poll(client, "/v1/tasks/" + std::to_string(task), kDrainPoll);
+    if (!flag_in(found.as_object(), "is_complete")) continue;
+    if (!wait_for_votes(client))
+      return "The time limit expired before the node's vote was transferred.";
+    return text_in(object_in(found.as_object(), "error"), "message");
+  }
+  return "The time limit expired before the node was drained (ShutdownTimeoutInMinutes).";
 }
 
 }  // namespace
@@ -168,19 +186,40 @@ std::string drain_for_stop(Client& client, const std::string& node, milliseconds
     const bool can_move =
         flag_in(cluster_view(client), "quorum") && cluster_setting(client, "DrainOnShutdown") != 0;
     if (!can_move) return "";
-    const std::chrono::minutes most(cluster_setting(client, "ShutdownTimeoutInMinutes"));
-    const auto deadline = steady_clock::now() + std::min<milliseconds>(limit, most);
-    const std::string task = "/v1/tasks/" + std::to_string(begin_drain(client, node));
-    while (steady_clock::now() < deadline) {
-      const json::value found = patient_poll(client, task, kDrainPoll);
-      if (!flag_in(found.as_object(), "is_complete")) continue;
-      if (!wait_for_votes(client))
-        return "The time limit expired before the node's vote was transferred.";
-      return text_in(object_in(found.as_object(), "error"), "message");
-    }
-    return "The time limit expired before the node was drained (ShutdownTimeoutInMinutes).";
+    const auto deadline = drain_deadline(client, limit);
+    const bool takes_offline = cluster_setting(client, "ClusterFunctionalLevel") >= 8;
+    return wait_for_drain(client, begin_drain(client, node, takes_offline), deadline);
   } catch (const Failure& failure) {
     return failure.error.message;
+  }
+}
+
+std::string drain_for_restart(Client& client, const std::string& node) {
+  if (is_witness(request::node_named(node))) return "";
+  const auto deadline = drain_deadline(client, kNoTimeLimit);
+  return wait_for_drain(client, begin_drain(client, node, false), deadline);
+}
+
+void take_groups_offline(Client& client) {
+  const json::value all = client.get("/v1/nodes");
+  std::vector<std::string> nodes;
+  // All nodes are paused first, so that no group has anywhere to go.
+  for (const json::value& one : all.as_array()) {
+    const std::string name = text_in(one.as_object(), "name");
+    const std::string state = text_in(object_in(one.as_object(), "state"), "name");
+    if (state == "Up")
+      client.write("POST", "/v1/nodes/" + name + "/pause", {{"until_start", true}});
+    if (state == "Up" || state == "Paused") nodes.push_back(name);
+  }
+  const auto deadline = drain_deadline(client, kNoTimeLimit);
+  std::vector<std::uint64_t> drains;
+  drains.reserve(nodes.size());
+  for (const std::string& node : nodes) drains.push_back(begin_drain(client, node, true));
+  for (const std::uint64_t drain : drains) {
+    const std::string left = wait_for_drain(client, drain, deadline);
+    if (left.empty()) continue;
+    fail(Code::kOperationAborted, "The cluster is still running, and its nodes are paused. " + left,
+         "Try again, or leave out --offline to turn the remaining VMs off.");
   }
 }
 

@@ -39,10 +39,15 @@ void check_node_directory(const ClusterDirectory& directory, std::uint32_t node)
 std::optional<ProcessMark> process_of_node(const ClusterDirectory& directory,
                                            const std::string& name);
 
-// Drains a node that is about to stop, if DrainOnShutdown is set and there is quorum. It waits no
-// longer than ShutdownTimeoutInMinutes or `limit`. Returns why VMs remain, or an empty string.
+// Drains a node that is about to stop, if DrainOnShutdown is set and there is quorum. Groups that
+// cannot leave are taken offline. It waits no longer than ShutdownTimeoutInMinutes or `limit`.
+// Returns why VMs remain, or an empty string.
 std::string drain_for_stop(Client& client, const std::string& node,
                            std::chrono::milliseconds limit);
+// The same for a node that is about to restart. It is always drained, and no group goes offline.
+std::string drain_for_restart(Client& client, const std::string& node);
+// Takes all groups offline until their nodes have restarted. Throws a Failure if a group remains.
+void take_groups_offline(Client& client);
 
 // Sends the signal to the node's process and returns its id when the process is gone; a Failure if
 // it does not run or does not end.

@@ -176,7 +176,7 @@ scenario::Scenario draw(std::uint64_t seed, std::optional<std::uint32_t> nodes) 
   drawn.seed = dice.seed() >> 16;
   Dice of_policies = dice.split();
   drawn.topology = draw_topology(plan, of_topology);
-  if (seed % 4 == 1) drawn.topology.pace = Pace::kQuick;
+  drawn.topology.pace = Pace::kQuick;
   drawn.vms = draw_vms(plan, of_vms);
   drawn.writers = static_cast<std::uint32_t>(of_requests.between(0, 2));
   if (plan.has_sequences) drawn.writers = std::min(plan.nodes, drawn.writers + 2);
@@ -204,6 +204,15 @@ scenario::Scenario draw(std::uint64_t seed, std::optional<std::uint32_t> nodes) 
   }
   Dice of_life = dice.split();
   for (Timed& step : draw_life(plan, of_life)) timed.push_back(std::move(step));
+  Dice of_planning = dice.split();
+  for (Timed& step : draw_planning(plan, drawn.left_broken, of_planning)) {
+    timed.push_back(std::move(step));
+  }
+  if (has_windows_profile(seed)) {
+    draw_profile(drawn.topology, of_planning);
+    // The other seeds have faults that only a fixed majority survives.
+    if (!changes_members(seed)) drawn.topology.settings["DynamicQuorum"] = "0";
+  }
   // What stays broken needs time: the lost are waited for before the work they had is ended.
   // So does a node that is emptied at the last moment: a large VM may take all its rounds.
   drawn.recovery = changes_members(seed)       ? 200 * kSecond

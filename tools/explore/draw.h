@@ -29,6 +29,10 @@ constexpr bool changes_members(std::uint64_t seed) {
   return seed % 3 == 0 || (seed >= kFirstSeedOfMembers && seed < 2 * kFirstSeedOfMembers);
 }
 
+constexpr bool has_windows_profile(std::uint64_t seed) {
+  return seed % 5 < 2;
+}
+
 // The seed draws the number of nodes, too, unless one is given.
 scenario::Scenario draw(std::uint64_t seed, std::optional<std::uint32_t> nodes = std::nullopt);
 

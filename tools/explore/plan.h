@@ -51,6 +51,11 @@ std::vector<scenario::Vm> draw_vms(const Plan& plan, Dice& dice);
 std::vector<Timed> draw_requests(const Plan& plan, Dice& dice);
 std::vector<Timed> draw_policies(const Plan& plan, const std::vector<std::string>& left_broken,
                                  Dice& dice);
+// Affinity, locks, providers, the balancer, failing nodes, rolling maintenance and cold starts.
+std::vector<Timed> draw_planning(const Plan& plan, const std::vector<std::string>& left_broken,
+                                 Dice& dice);
+// Names a profile of Windows, and shortens its waits so that they fit into a run.
+void draw_profile(scenario::Topology& topology, Dice& dice);
 // Nodes that are added and evicted, weights, the witness, dynamic and forced quorum.
 std::vector<Timed> draw_members(const Plan& plan, Dice& dice);
 // Sites, networks and partial partitions; their settings go into the topology.

@@ -27,6 +27,7 @@ add_library(failsim_cli STATIC
   migrate_verbs.cc
   named_verb.cc
   node_verbs.cc
+  placement_page.cc
   plant.cc
   policy_verbs.cc
   quorum_verbs.cc

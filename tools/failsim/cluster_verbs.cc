@@ -8,6 +8,8 @@
 #include <limits.h>
 #include <unistd.h>
 
+#include "cluster/property/profile.h"
+#include "cluster/state/cluster_state.h"
 #include "cluster/units.h"
 #include "tools/client/cluster_view.h"
 #include "tools/client/nodes.h"
@@ -15,9 +17,9 @@
 #include "tools/failsim/import_option.h"
 #include "tools/failsim/verb.h"
 #include "tools/failsim/vm_table.h"
+#include "tools/launcher/birth.h"
 #include "tools/launcher/gateway.h"
 #include "tools/launcher/launcher.h"
-#include "tools/launcher/release_profile.h"
 #include "tools/launcher/reset.h"
 #include "tools/report/wording.h"
 
@@ -85,7 +87,12 @@ LaunchOptions launch_options(const Context& context, const Arguments& arguments)
     fail_usage("--node-memory: a node needs at least 1 MiB.", "Write it like --node-memory 4GiB.");
   }
   if (arguments.given("--profile")) {
-    options.birth.properties = properties_of_release(arguments.text("--profile"));
+    const std::string profile = arguments.text("--profile");
+    if (find_profile(profile) == nullptr) {
+      fail_usage("--profile: there is no profile '" + profile + "'.",
+                 "Choose " + profile_names() + ".");
+    }
+    options.birth.properties.push_back("Profile=" + profile);
   }
   if (arguments.given("--sites")) {
     const auto sites = arguments.count("--sites", 1, std::min(kLastSite, options.birth.nodes));
@@ -134,6 +141,14 @@ std::string from_outside(const json::object& endpoints) {
          host + "/v1/status";
 }
 
+// Names the profile. With the default profile, it also mentions the others.
+std::string profile_sentence(std::string_view profile) {
+  if (profile != kFastProfile) return "Profile: Windows Server " + std::string(profile) + ".";
+  return "Profile: fast. For the slower defaults of Windows Server, create the cluster with "
+         "--profile " +
+         std::string(profiles()[1].name) + " to " + std::string(profiles().back().name) + ".";
+}
+
 void show_ready(Context& context, const json::object& endpoints, bool goes_on) {
   if (context.json()) return context.output().data(endpoints);
   const json::array& nodes = array_in(endpoints, "nodes");
@@ -145,6 +160,9 @@ void show_ready(Context& context, const json::object& endpoints, bool goes_on) {
     const std::string lack = text_in(winrm, "no_scripts");
     if (!lack.empty()) context.output().message("Only single cmdlets are supported. " + lack);
   }
+  const ClusterDirectory directory(text_in(endpoints, "directory"));
+  context.output().message(
+      profile_sentence(ClusterState::born(bootstrap_in(directory)).profile().name));
   const bool only = Registry(state_directory()).running().size() == 1;
   const std::string failsim =
       only ? "  failsim " : "  failsim --dir " + shell_word(text_in(endpoints, "directory")) + " ";
@@ -190,6 +208,7 @@ int up(Context& context, const Arguments& arguments) {
 int down(Context& context, const Arguments& arguments) {
   const ClusterDirectory directory = context.directory();
   const ClusterDescription description = context.description();
+  if (arguments.flag("--offline") && directory.processes()) take_groups_offline(context.client());
   const bool ran = take_down(directory);
   const bool is_purged = arguments.flag("--purge");
   if (is_purged) purge(directory);
@@ -280,6 +299,7 @@ std::string status_text(const json::object& status) {
   const Screen screen = screen_of(STDOUT_FILENO);
   std::string text = "cluster " + plain_in(status, "cluster") + ", quorum " +
                      plain_in(status, "quorum") + ", leader " + plain_in(status, "leader") + "\n";
+  if (!is_null_in(status, "profile")) text += profile_sentence(text_in(status, "profile")) + "\n";
   std::vector<std::vector<std::string>> rows;
   for (const json::value& node : array_in(status, "nodes")) {
     const json::object& row = node.as_object();
@@ -400,11 +420,9 @@ std::vector<Verb> cluster_verbs() {
         flag("--fresh", "Delete the cluster's existing data and create a new cluster"),
         repeated_option("--without", "NODE", "Do not start this node; may be repeated"),
         repeated_option("--set", "NAME=VALUE", "Set a property of a new cluster; may be repeated"),
-        option(
-            "--profile", "RELEASE",
-            "Create the cluster with the defaults of a Windows Server release: 2012R2, 2016, 2019 "
-            "or 2022. The profile sets the properties for heartbeats, node isolation, quarantine "
-            "and dynamic quorum"),
+        option("--profile", "RELEASE",
+               "Create the cluster with the defaults of Windows Server 2012R2, 2016, 2019, 2022 or "
+               "2025. Without this option the profile is `fast`, which fails over within seconds"),
         option("--node-memory", "SIZE", "The memory available to VMs on each node of a new cluster",
                "4GiB"),
         flag("--faults", "Allow fault injection (the default)"),
@@ -441,8 +459,11 @@ std::vector<Verb> cluster_verbs() {
        up},
       {"down",
        "Stop every process of a cluster and keep its data",
-       {flag("--purge", "Also delete the cluster's data")},
-       "  failsim down\n  failsim down --cluster lab\n",
+       {flag("--offline",
+             "First take every group offline with its `OfflineAction`, which saves a VM by "
+             "default. The next `up` brings the groups back"),
+        flag("--purge", "Also delete the cluster's data")},
+       "  failsim down\n  failsim down --offline\n  failsim down --cluster lab\n",
        down},
       {"reset",
        "Heal all faults, bring all nodes back, delete every VM and group, and reset the properties",

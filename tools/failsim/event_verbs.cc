@@ -85,8 +85,33 @@ std::uint64_t level_in(const Arguments& arguments) {
              "Give critical, error, warning or information.");
 }
 
+// Prints the Windows event log of one node. `since` is the number of a cluster event.
+int print_event_log(Context& context, const std::string& node, const Wanted& wanted,
+                    std::uint64_t since) {
+  const json::value log = context.client().get("/v1/nodes/" + percent_encoded(node) + "/event-log");
+  std::vector<Row> rows;
+  std::uint64_t number = 0;
+  for (const json::value& value : log.as_array()) {
+    const json::object& entry = value.as_object();
+    json::object event = object_in(entry, "event");
+    number = std::max(number, number_in(event, "number"));
+    event["level"] = entry.at("level");
+    event["time"] = entry.at("time");
+    if ((since != 0 && number <= since) || !wanted.matches(event)) continue;
+    if (context.json()) context.output().data(value);
+    rows.push_back({text_in(entry, "time"), plain_in(entry, "event_id"),
+                    enum_name_in(entry, "level"), plain_in(event, "object"),
+                    text_in(entry, "meaning")});
+  }
+  if (!context.json()) context.output().table({"TIME", "ID", "LEVEL", "OBJECT", "MEANING"}, rows);
+  return 0;
+}
+
 int events(Context& context, const Arguments& arguments) {
   const bool follow = arguments.flag("--follow");
+  if (follow && arguments.given("--node")) {
+    fail_usage("--follow cannot be combined with --node.", "Leave one of them out.");
+  }
   Wanted wanted{level_in(arguments), arguments.text("--group"), ""};
   std::uint64_t since = 0;
   const std::string from = arguments.text("--since");
@@ -94,6 +119,9 @@ int events(Context& context, const Arguments& arguments) {
     since = arguments.count("--since", 0, std::numeric_limits<std::uint64_t>::max());
   } else {
     wanted.not_before = time_before(context, arguments.duration("--since"));
+  }
+  if (arguments.given("--node")) {
+    return print_event_log(context, arguments.text("--node"), wanted, since);
   }
   EventLines lines;
   bool more = true;
@@ -119,9 +147,11 @@ std::vector<Verb> event_verbs() {
             "Print only events of this severity or higher: critical, error, warning or information",
             "information"),
         option("--group", "VM", "Print only the events of this VM and its group"),
+        option("--node", "NODE",
+               "Print the Windows event log of this node instead. This also works without quorum"),
         flag("--follow", "Keep running and print each new event")},
        "  failsim events\n  failsim events --level error --since 2h\n"
-       "  failsim events --group web --follow\n",
+       "  failsim events --group web --follow\n  failsim events --node node-2 --level critical\n",
        events}};
 }
 

@@ -1,6 +1,5 @@
 // The commands `group` and `resource`.
-#include <sstream>
-
+#include "cluster/request/commands.h"
 #include "cluster/units.h"
 #include "tools/failsim/verb.h"
 
@@ -72,16 +71,26 @@ int move_group(Context& context, const Arguments& arguments) {
   return status;
 }
 
-json::value write_of(Context& context, const std::string& group, const std::string& property,
-                     const std::string& value) {
-  const std::string target = "/v1/property?object=" + percent_encoded("group/" + group) +
-                             "&name=" + percent_encoded(property);
-  return context.client().write("PUT", target, {{"value", value}});
+// Performs the property writes of a command, and returns the reply to the last one.
+json::value write_properties(Context& context, const std::string& verb,
+                             const Arguments& arguments) {
+  const request::GroupWrites group = *request::group_writes(command_typed(verb, arguments));
+  for (const std::string& node : group.required_nodes) {
+    context.client().get("/v1/nodes/" + percent_encoded(node));
+  }
+  json::value written;
+  for (const request::Typed& write : group.writes) {
+    const std::string target = "/v1/property?object=" + percent_encoded(write.words[0]) +
+                               "&name=" + percent_encoded(write.words[1]);
+    written = context.client().write("PUT", target, {{"value", write.words[2]}});
+  }
+  return written;
 }
 
 int lock(Context& context, const Arguments& arguments, bool is_locked) {
   const std::string name = arguments.text("NAME");
-  const json::value written = write_of(context, name, "LockedFromMoving", is_locked ? "1" : "0");
+  const json::value written =
+      write_properties(context, is_locked ? "group lock" : "group unlock", arguments);
   if (context.json()) context.output().data(written);
   context.output().message(name +
                            (is_locked ? " is locked and cannot be moved." : " is unlocked."));
@@ -90,18 +99,7 @@ int lock(Context& context, const Arguments& arguments, bool is_locked) {
 
 int owners(Context& context, const Arguments& arguments) {
   const std::string name = arguments.text("NAME");
-  // Neither list is written if one of them is refused. A list of preferred owners is refused only
-  // for an unknown node, so that is checked first, and the list is written last.
-  if (arguments.given("--preferred") && arguments.given("--possible")) {
-    std::istringstream nodes(arguments.text("--preferred"));
-    for (std::string node; std::getline(nodes, node, ';');) {
-      if (!node.empty()) context.client().get("/v1/nodes/" + percent_encoded(node));
-    }
-  }
-  for (const auto& [option, property] :
-       {std::pair{"--possible", "PossibleOwners"}, std::pair{"--preferred", "PreferredOwners"}}) {
-    if (arguments.given(option)) write_of(context, name, property, arguments.text(option));
-  }
+  write_properties(context, "group owners", arguments);
   json::object shown;
   for (const char* property : {"PreferredOwners", "PossibleOwners"}) {
     const json::value now = context.client().get(
@@ -136,26 +134,14 @@ std::vector<Verb> verbs_of_groups() {
                 "Take a group's resources offline and stop its VM as the property `OfflineAction` "
                 "specifies",
                 " is offline.", "shop"),
-      {"group owners",
-       "Show or set the possible owners and preferred owners of a group",
-       {name,
-        option("--preferred", "NODES",
-               "The preferred owner nodes in order, separated by semicolons. An empty value means "
-               "no preferred owners"),
-        option(
-            "--possible", "NODES",
-            "The possible owner nodes, separated by semicolons. An empty value allows all nodes")},
-       "  failsim group owners web --preferred 'node-2;node-1'\n",
+      {"group owners", "Show or set the possible owners and preferred owners of a group",
+       arguments_of("group owners", {}), "  failsim group owners web --preferred 'node-2;node-1'\n",
        owners},
-      {"group lock",
-       "Lock a group so that it cannot be moved. A locked group can still fail over",
-       {name},
-       "  failsim group lock web\n",
+      {"group lock", "Lock a group so that it cannot be moved. A locked group can still fail over",
+       arguments_of("group lock", {}), "  failsim group lock web\n",
        [](Context& context, const Arguments& arguments) { return lock(context, arguments, true); }},
-      {"group unlock",
-       "Unlock a group so that it can be moved again",
-       {name},
-       "  failsim group unlock web\n",
+      {"group unlock", "Unlock a group so that it can be moved again",
+       arguments_of("group unlock", {}), "  failsim group unlock web\n",
        [](Context& context, const Arguments& arguments) {
          return lock(context, arguments, false);
        }},

@@ -133,13 +133,7 @@ std::vector<Verb> job_verbs() {
        get_error},
       {"job request-state-change",
        "Request a state change of a migration job (Msvm_MigrationJob.RequestStateChange)",
-       {id,
-        positional("STATE",
-                   "The requested state: `Start`, `Suspend`, `Terminate`, `Kill`, `Service`, or "
-                   "the number of a state"),
-        option("--timeout", "PERIOD",
-               "How long to wait for the new state, as a duration or as a CIM interval "
-               "(`ddddddddhhmmss.mmmmmm:000`)")},
+       arguments_of("job request-state-change", {}),
        "  failsim job request-state-change 7 Suspend --timeout 5s\n"
        "  failsim job request-state-change 7 Start\n"
        "  failsim job request-state-change 7 5 --timeout 2s\n",

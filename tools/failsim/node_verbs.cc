@@ -9,6 +9,7 @@
 #include "tools/client/tasks.h"
 #include "tools/failsim/verb.h"
 #include "tools/launcher/members.h"
+#include "tools/launcher/node_commands.h"
 
 namespace failsim::cli {
 namespace {
@@ -32,13 +33,6 @@ json::array nodes_from_directory(const ClusterDirectory& directory,
                      {"address", description.node_address(id)}});
   }
   return nodes;
-}
-
-// Without a quorum, or without anybody who could say.
-bool is_absence(const Failure& failure) {
-  const Code code = failure.error.code;
-  return code == Code::kConnectionRefused || code == Code::kNoQuorum || code == Code::kNotReady ||
-         code == Code::kTimeout;
 }
 
 // The fullest list that can be had: of the whole cluster, of one node without quorum, of the files.
@@ -104,38 +98,18 @@ int kill(Context& context, const Arguments& arguments) {
   return end(context, arguments, SIGKILL, "was killed");
 }
 
-// Nothing to say against it where there is no quorum to lose.
-void refuse_if_needed(Client& client, const std::string& name) {
-  try {
-    if (!is_needed_for_quorum(client, name)) return;
-  } catch (const Failure& failure) {
-    if (!is_absence(failure)) throw;
-    return;
-  }
-  fail(Code::kInvalidState,
-       name + " cannot be stopped: the cluster would lose quorum, and every VM would be frozen.",
-       "Start another node first. '--force' stops the node anyway, and 'failsim down' stops the "
-       "whole cluster.");
-}
-
 int stop(Context& context, const Arguments& arguments) {
-  const std::string name = arguments.text("NODE");
-  member_in(context, name);
-  if (process_of_node(context.directory(), name)) {
-    if (!arguments.flag("--force")) refuse_if_needed(context.client(), name);
-    const std::string left = drain_for_stop(context.client(), name, kNoTimeLimit);
-    if (!left.empty()) context.output().message(left);
-  }
+  member_in(context, arguments.text("NODE"));
+  const std::string left =
+      prepare_node_stop(context.client(), command_typed("node stop", arguments));
+  if (!left.empty()) context.output().message(left);
   return end(context, arguments, SIGTERM, "has stopped");
-}
-
-json::value clear_quarantine(Context& context, const std::string& node) {
-  return context.client().write("POST", "/v1/nodes/" + node + "/clear-quarantine");
 }
 
 int let_join(Context& context, const Arguments& arguments) {
   const std::string name = arguments.text("NODE");
-  const json::value answer = clear_quarantine(context, name);
+  const json::value answer =
+      context.client().write("POST", "/v1/nodes/" + name + "/clear-quarantine");
   if (context.json()) {
     context.output().data(answer);
   } else {
@@ -144,59 +118,11 @@ int let_join(Context& context, const Arguments& arguments) {
   return 0;
 }
 
-Start way_to_start(const Arguments& arguments) {
-  if (arguments.flag("--force-quorum") && arguments.flag("--prevent-quorum")) {
-    fail_usage("--force-quorum cannot be combined with --prevent-quorum.",
-               "Leave one of them out.");
-  }
-  if (arguments.flag("--force-quorum") && is_witness(request::node_named(arguments.text("NODE")))) {
-    fail_usage("A witness cannot force quorum.", "Force quorum on the node that ran last.");
-  }
-  if (arguments.flag("--force-quorum")) return Start::kForcingQuorum;
-  return arguments.flag("--prevent-quorum") ? Start::kPreventingQuorum : Start::kAsUsual;
-}
-
-// One that was added over HTTP, or a witness whose directory is gone, has no store yet. Its process
-// if it is such a one.
-std::optional<ProcessMark> start_newcomer(Context& context, const std::string& name) {
-  if (context.directory().member_named(name)) return std::nullopt;
-  try {
-    for (const json::object& seat : quorum_members_in(quorum_of(context.client()))) {
-      if (text_in(seat, "name") == name) follow_members(context.client(), name);
-    }
-  } catch (const Failure& failure) {
-    if (!is_absence(failure)) throw;
-  }
-  return process_of_node(context.directory(), name);
-}
-
 int start(Context& context, const Arguments& arguments) {
-  const std::string name = arguments.text("NODE");
-  const ClusterDescription description = context.description();
-  const Start how = way_to_start(arguments);
-  if (arguments.flag("--clear-quarantine")) {
-    clear_quarantine(context, name);
-    if (const auto process = process_of_node(context.directory(), name)) {
-      wait_until_up(context.client(), name);
-      report(context, name, process->pid, "has joined");
-      return 0;
-    }
-  }
-  const std::optional<ProcessMark> newcomer = start_newcomer(context, name);
-  const NodeId member = member_in(context, name);
-  const pid_t pid = newcomer ? newcomer->pid
-                             : start_node(context.directory(), description, member,
-                                          context.options().time_limit, how);
-  if (!arguments.flag("--no-wait") && !is_witness(member)) {
-    if (how == Start::kForcingQuorum) {
-      wait_for_known_leader(context.client(), member);
-      follow_members(context.client());
-    }
-    wait_until_up(context.client(), name);
-  }
-  const auto now = process_of_node(context.directory(), name);  // another, if it had to rejoin
-  report(context, name, now ? now->pid : pid,
-         how == Start::kForcingQuorum
+  const StartedNode node = run_node_start(context.client(), command_typed("node start", arguments));
+  report(context, arguments.text("NODE"), node.pid,
+         node.was_running ? "has joined"
+         : arguments.flag("--force-quorum")
              ? "is running, and its copy of the cluster database is now authoritative"
              : "runs");
   return 0;
@@ -316,27 +242,14 @@ std::vector<Verb> node_verbs() {
       {"node clear-quarantine", "Clear the quarantine of a node so that it can rejoin the cluster",
        arguments_of("node clear-quarantine", {}), "  failsim node clear-quarantine node-2\n",
        let_join},
-      {"node kill",
-       "Kill a node's process (SIGKILL) and wait until it has exited",
-       {node},
-       "  failsim node kill node-2\n",
-       kill},
-      {"node start",
-       "Start a stopped node and wait until it is Up",
-       {node, flag("--no-wait", "Return as soon as the node responds"),
-        flag("--clear-quarantine", "Clear the node's quarantine so that it can join"),
-        flag("--force-quorum",
-             "Force quorum, which makes this node's copy of the cluster database authoritative. "
-             "Changes that are missing from the node's copy are lost"),
-        flag("--prevent-quorum", "Let the node join a running cluster, but not form a new quorum")},
-       "  failsim node start node-2\n",
-       start},
+      {"node kill", "Kill a node's process (SIGKILL) and wait until it has exited",
+       arguments_of("node kill", {}), "  failsim node kill node-2\n", kill},
+      {"node start", "Start a stopped node and wait until it is Up", arguments_of("node start", {}),
+       "  failsim node start node-2\n", start},
       {"node stop",
        "Stop a node's process with SIGTERM and wait until the process has exited. The node is "
        "drained first if `DrainOnShutdown` is 1",
-       {node, flag("--force", "Stop the node even if the cluster loses quorum")},
-       "  failsim node stop node-2\n",
-       stop},
+       arguments_of("node stop", {}), "  failsim node stop node-2\n", stop},
   };
 }
 

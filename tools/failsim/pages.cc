@@ -11,11 +11,13 @@
 #include "cluster/request/words.h"
 #include "cluster/rule_table.h"
 #include "cluster/units.h"
+#include "cluster/windows_log.h"
 #include "tools/client/errors.h"
 #include "tools/failsim/command_page.h"
 #include "tools/failsim/exit_codes.h"
 #include "tools/failsim/http_page.h"
 #include "tools/failsim/limits.h"
+#include "tools/failsim/placement_page.h"
 #include "tools/failsim/vm_page.h"
 
 namespace failsim::cli {
@@ -81,6 +83,7 @@ Every event has these fields:
 - `node`: the node on which the event happened, or null for a cluster-wide event
 - `level`: the severity
 - `event_id`: the ID of the corresponding Windows event, or null if there is none
+- `windows_event_ids`: the IDs of all entries that the event adds to the nodes' Windows event logs
 
 The other fields depend on the kind of event. A state has the form `{"value":5,"name":"Running"}`.
 
@@ -120,6 +123,28 @@ std::string severity_text(const EventKind& kind) {
   return text.empty() ? "" : " (" + text + ")";
 }
 
+constexpr std::string_view kWindowsLogHead = R"(
+## Windows event logs
+
+`failsim events --node NODE` and `Get-WinEvent` show the entries that Windows would write on one node. One cluster
+event can stand for several entries. If an entry concerns a node that is Down, the surviving nodes write it. The local
+entries need no quorum, and exist only on real processes.
+
+)";
+
+std::string windows_log_section() {
+  constexpr std::string_view kWriters[] = {"the node concerned", "the node that the group was on",
+                                           "the other nodes", "all nodes",
+                                           "the node itself (local)"};
+  std::string text =
+      std::string(kWindowsLogHead) + page_head({"ID", "level", "written by", "meaning"});
+  for (const WindowsEvent& event : windows_events()) {
+    text += page_row({std::to_string(event.id), name(event.level),
+                      kWriters[static_cast<std::size_t>(event.writer)], event.meaning});
+  }
+  return text;
+}
+
 std::string events_page() {
   std::string text(kEventsHead);
   for (const EventKind& kind : event_kinds()) {
@@ -130,7 +155,7 @@ std::string events_page() {
               std::string(value_word(field.value)) + "): " + std::string(field.meaning) + "\n";
     }
   }
-  return text;
+  return text + windows_log_section();
 }
 
 // ---- Invariants ---------------------------------------------------------------------------------
@@ -214,7 +239,7 @@ std::string properties_page() {
                     to_text(default_value(spec)), effect_of(spec), spec.description, spec.source});
     }
   }
-  return text;
+  return text + profiles_section();
 }
 
 constexpr std::string_view kLimitsHead = R"(# Limits
@@ -231,11 +256,11 @@ std::string limits_page() {
   return text;
 }
 
-constexpr Page kPages[] = {{"commands", command_page}, {"errors", errors_page},
-                           {"events", events_page},    {"faults", fault::markdown},
-                           {"http", http_page},        {"invariants", invariants_page},
-                           {"limits", limits_page},    {"properties", properties_page},
-                           {"vm-states", vm_page}};
+constexpr Page kPages[] = {
+    {"commands", command_page},  {"errors", errors_page},       {"events", events_page},
+    {"faults", fault::markdown}, {"http", http_page},           {"invariants", invariants_page},
+    {"limits", limits_page},     {"placement", placement_page}, {"properties", properties_page},
+    {"vm-states", vm_page}};
 
 }  // namespace
 

@@ -51,6 +51,7 @@ int explain_placement(Context& context, const Arguments& arguments) {
                                         : "")});
   }
   context.output().table({"RANK", "NODE", "BECAUSE"}, rows);
+  if (!is_null_in(placement, "plan")) context.output().line(text_in(placement, "plan"));
   return 0;
 }
 

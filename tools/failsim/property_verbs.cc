@@ -65,11 +65,9 @@ int list_properties(Context& context, const Arguments& arguments) {
 }  // namespace
 
 std::vector<Verb> property_verbs() {
-  const Argument object =
-      positional("OBJECT",
-                 "The object: `vm/NAME`, `group/NAME`, `resource/NAME`, `node/NAME`, `volume/NAME` "
-                 "or `cluster`. A name without a prefix such as `node/` refers to a VM");
-  const Argument name = positional("NAME", "The name of the property");
+  const std::vector<Argument> of_set = arguments_of("property set", {});
+  const Argument& object = of_set[0];
+  const Argument& name = of_set[1];
   return {
       {"property",
        "Get and set properties of VMs, groups, resources, nodes, volumes and the cluster",
@@ -82,11 +80,7 @@ std::vector<Verb> property_verbs() {
        "  failsim property get web MigrationState\n"
        "  failsim property get cluster SameSubnetDelay --output json\n",
        get},
-      {"property set",
-       "Set a property",
-       {object, name,
-        positional("VALUE", "The new value; separate the items of a list with semicolons")},
-       "  failsim property set web MigrationState 0\n",
+      {"property set", "Set a property", of_set, "  failsim property set web MigrationState 0\n",
        set},
       {"property list",
        "List the properties of an object",

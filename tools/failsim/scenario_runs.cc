@@ -31,6 +31,15 @@ void add_error(json::object& result, const std::optional<Error>& error) {
   if (error) result["error"] = cli::to_json(*error);
 }
 
+// Adds the cause of a failure, and the steps and events before it, to result_of().
+json::object explained_result(const Scenario& run, const Outcome& outcome) {
+  json::object result = result_of(run, outcome);
+  if (outcome.verdict == Verdict::kPass) return result;
+  result["cause"] = scenario::cause_of(outcome);
+  result["lead_up"] = json::array(outcome.lead_up.begin(), outcome.lead_up.end());
+  return result;
+}
+
 std::string replay_line(const Scenario& run) {
   return "failsim scenario run " + shell_word(run.file);
 }
@@ -66,7 +75,7 @@ json::object run_virtual(const Scenario& run, const Arguments& arguments) {
         });
     if (failed) error = failed;
   }
-  json::object result = result_of(run, outcome);
+  json::object result = explained_result(run, outcome);
   result["virtual_ms"] = outcome.duration / kMillisecond;
   result["trace_hash"] = std::to_string(outcome.trace_hash);
   if (note) result["note"] = *note;
@@ -95,7 +104,7 @@ json::object run_in_directory(const Scenario& run, const Arguments& arguments) {
   const ProcessStory story =
       run_on_processes(run, directory, timeout_of(arguments), arguments.flag("--netns"));
   const Outcome outcome = judge_process_run(directory, story, nullptr);
-  json::object result = result_of(run, outcome);
+  json::object result = explained_result(run, outcome);
   if (const std::string runs = report_place(arguments, outcome); !runs.empty()) {
     const std::string replay =
         replay_line(run) + " --on processes" + (arguments.flag("--netns") ? " --netns" : "");
@@ -121,7 +130,7 @@ json::object lost(const Scenario& run, const ChildEnd& end, milliseconds timeout
   } else {
     outcome.add("crash", "The process of the run " + end.how + ".");
   }
-  return result_of(run, outcome);
+  return explained_result(run, outcome);
 }
 
 }  // namespace

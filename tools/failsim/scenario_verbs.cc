@@ -99,7 +99,11 @@ std::vector<Scenario> load_all(Context& context, const std::vector<std::string>&
 }
 
 void print_result(const json::object& result) {
-  std::cout << text_in(result, "verdict") << "  " << as_lines(text_in(result, "name"));
+  const std::string verdict = text_in(result, "verdict");
+  const bool has_failed =
+      result.contains("cause") && verdict != scenario::name(Verdict::kInconclusive);
+  std::cout << (has_failed ? "FAIL" : verdict) << "  " << as_lines(text_in(result, "name"));
+  if (result.contains("cause")) std::cout << ": " << text_in(result, "cause");
   if (result.contains("skipped")) std::cout << ": " << text_in(result, "skipped");
   for (const auto& [key, what] :
        {std::pair("virtual_ms", "of virtual time"), std::pair("real_ms", "on processes")}) {
@@ -107,6 +111,9 @@ void print_result(const json::object& result) {
     std::cout << "  (" << show_duration_ms(number_in(result, key)) << " " << what << ")";
   }
   std::cout << std::endl;
+  for (const json::value& line : array_in(result, "lead_up")) {
+    std::cerr << "    " << as_lines(plain(line)) << '\n';
+  }
   for (const json::value& violation : array_in(result, "violations")) {
     std::cerr << "  " << text_in(violation.as_object(), "label") << ": "
               << as_lines(text_in(violation.as_object(), "text")) << '\n';

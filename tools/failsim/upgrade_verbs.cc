@@ -49,7 +49,7 @@ void start_anew(Client& client, NodeId member) {
              " the cluster has no quorum, so it cannot be restarted while VMs are running.",
          "Add a node or a witness, or: failsim down && failsim up --detach");
   }
-  const std::string left = drain_for_stop(client, name, kNoTimeLimit);
+  const std::string left = drain_for_restart(client, name);
   if (!left.empty()) {
     fail(Code::kInvalidState, name + " was not restarted. " + left,
          "Drain the node and upgrade again, or resume it: failsim node resume " + name);

@@ -1,6 +1,6 @@
 #include "tools/failsim/verb.h"
 
-#include "cluster/request/typed.h"
+#include "cluster/request/commands.h"
 #include "cluster/units.h"
 #include "tools/client/request_call.h"
 #include "tools/client/tasks.h"
@@ -16,6 +16,7 @@ T must(const std::string& name, Result<T> parsed) {
 }
 
 const char* metavar(const request::Argument& argument) {
+  if (argument.fields.empty()) return argument.placeholder.c_str();
   if (!argument.choices().empty()) return "WORD";
   const bool is_name =
       argument.fields.front().descriptor().type() == google::protobuf::FieldDescriptor::TYPE_STRING;
@@ -111,7 +112,7 @@ Argument flag(std::string name, std::string help) {
 }
 
 std::vector<Argument> arguments_of(const std::string& verb, std::vector<Argument> more) {
-  const request::Form& form = *request::find_form(verb);
+  const request::Form& form = *request::find_command(verb);
   std::vector<Argument> arguments;
   for (const request::Argument& word : form.words) {
     arguments.push_back(word.said.several() ? some_positionals(word.name(), word.said.help())
@@ -126,15 +127,20 @@ std::vector<Argument> arguments_of(const std::string& verb, std::vector<Argument
   return arguments;
 }
 
-pb::Request request_typed(const std::string& verb, const Arguments& arguments) {
-  const request::Form& form = *request::find_form(verb);
+request::Typed command_typed(const std::string& verb, const Arguments& arguments) {
+  const request::Form& form = *request::find_command(verb);
   request::Typed typed{verb, {}, {}};
   for (const request::Argument& word : form.words)
     typed.words.push_back(arguments.text(word.name()));
   for (const request::Argument& one : form.options) {
     if (arguments.given(one.name())) typed.options[one.name()] = arguments.text(one.name());
   }
-  auto request = request::request_of(form, typed, {request::node_named, nullptr});
+  return typed;
+}
+
+pb::Request request_typed(const std::string& verb, const Arguments& arguments) {
+  auto request = request::request_of(*request::find_form(verb), command_typed(verb, arguments),
+                                     {request::node_named, nullptr});
   if (!request) throw Failure{request.error(), exit_code(request.error().code)};
   return request.take();
 }

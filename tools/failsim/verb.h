@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "cluster/proto/command.pb.h"
+#include "cluster/request/typed.h"
 #include "cluster/time.h"
 #include "tools/failsim/context.h"
 
@@ -73,8 +74,10 @@ class Arguments {
   std::map<std::string, std::string> fallbacks_;
 };
 
-// The arguments of a request that cluster/request/form.h declares, and then more.
+// The arguments of a command that cluster/request/commands.h declares, and then more.
 std::vector<Argument> arguments_of(const std::string& verb, std::vector<Argument> more);
+// Returns such a command with the arguments that were given.
+request::Typed command_typed(const std::string& verb, const Arguments& arguments);
 // The request that was typed. What makes no sense is a usage error.
 pb::Request request_typed(const std::string& verb, const Arguments& arguments);
 

@@ -77,6 +77,8 @@ std::string_view scenario_of(const Plan& plan) {
     case VmMethod::kCutShort:
       return plan.from == VmState::kSaved ? "vm-save-and-restore-canceled"
                                           : "vm-boot-takes-its-time";
+    case VmMethod::kSavePaused:
+      return "group-offline-saves-a-paused-vm";
     default:
       return "vm-every-method";
   }
@@ -85,6 +87,7 @@ std::string_view scenario_of(const Plan& plan) {
 std::string cause_of(const Plan& plan) {
   if (is_asked_for(plan.method)) return in_code("vm " + std::string(verb(plan.method)));
   if (plan.method == VmMethod::kRestart) return in_code("guest restart");
+  if (plan.method == VmMethod::kSavePaused) return in_code("group offline");
   return plan.from == VmState::kSaved ? "a restore is aborted" : "a boot is aborted";
 }
 

@@ -97,10 +97,9 @@ int control(Context& context, const Arguments& arguments) {
 }
 
 Verb method(const std::string& word, const std::string& help, const std::string& done) {
-  return {"vm " + word,
-          help,
-          {some_positionals("NAME", "The name of the VM"),
-           flag("--no-wait", "Print the task ID and return immediately")},
+  return {"vm " + word, help,
+          arguments_of("vm " + word,
+                       {flag("--no-wait", "Print the task ID and return immediately")}),
           "  failsim vm " + word + " web\n",
           [word, done](Context& context, const Arguments& arguments) {
             return for_each_vm(context, "vm " + word, arguments, " " + done,
@@ -155,10 +154,7 @@ std::vector<Verb> vm_verbs() {
                 " has moved its storage.", "web --to fast"),
       {"vm control",
        "Send a control code to a VM: START_MIGRATION, CANCEL_MIGRATION or SET_NEXT_OFFLINE_ACTION",
-       {name, positional("CODE", "The name or the number of the control code"),
-        option("--to", "NODE", "The target node for START_MIGRATION"),
-        option("--action", "ACTION",
-               "The next offline action: TurnOff, Save, Shutdown or ShutdownForce")},
+       arguments_of("vm control", {}),
        "  failsim vm control web START_MIGRATION --to node-2\n"
        "  failsim vm control web SET_NEXT_OFFLINE_ACTION --action TurnOff\n"
        "  failsim vm control web 0x01600008\n",

@@ -13,11 +13,11 @@ add_library(launcher STATIC
   log_follower.cc
   members.cc
   network_namespace.cc
+  node_commands.cc
   packet_rules.cc
   process_faults.cc
   readiness.cc
   readiness_watch.cc
-  release_profile.cc
   reset.cc
   shutdown.cc
   store_damage.cc

@@ -213,9 +213,12 @@ class Resetting {
       const PropertySpec* const spec = find(kind, name);
       if (spec == nullptr || spec->access == Access::kReadOnly || spec->is_creation_only) continue;
       const bool was_set = kind == ObjectKind::kCluster && set_at_birth_.contains(name);
-      const std::string born = was_set ? set_at_birth_.at(name) : to_text(default_value(*spec));
-      const json::value& now = property.at("value");
-      if ((now.is_string() ? text_in(property, "value") : plain(now)) == born) continue;
+      const auto text_of = [&property](const char* field) {
+        return property.at(field).is_string() ? text_in(property, field)
+                                              : plain(property.at(field));
+      };
+      const std::string born = was_set ? set_at_birth_.at(name) : text_of("default");
+      if (text_of("value") == born) continue;
       write_property(object, name, born);
     }
   }

@@ -2,18 +2,21 @@
 
 #include <algorithm>
 
+#include "cluster/state/references.h"
 #include "tools/report/answer.h"
 
 namespace failsim::cli {
 namespace {
 
 constexpr std::size_t kPlacesInARead = 16;  // in turn: a cluster may have thousands
+// These properties are not checked, because the cluster writes them too.
+constexpr std::string_view kWrittenByCluster[] = {"MigrationState", "NextOfflineAction",
+                                                  "PersistentState"};
 constexpr const char* kExists = "exists";
 constexpr const char* kDoesNot = "does not exist";
 
 }  // namespace
 
-// MigrationState and NextOfflineAction are left out: the cluster writes them, too.
 std::optional<RecordedWrites::Write> RecordedWrites::write_of(const pb::Request& request) {
   if (request.has_create_vm()) {
     return Write{{ObjectKind::kVm, request.create_vm().name(), ""}, kExists};
@@ -27,10 +30,7 @@ std::optional<RecordedWrites::Write> RecordedWrites::write_of(const pb::Request&
   const auto value = decode_value(set.value());
   if (!kind || !value) return std::nullopt;
   const auto spec = lookup(*kind, set.name());
-  if (!spec || spec.value()->name == "MigrationState" ||
-      spec.value()->name == "NextOfflineAction") {
-    return std::nullopt;
-  }
+  if (!spec || std::ranges::count(kWrittenByCluster, spec.value()->name) != 0) return std::nullopt;
   return Write{{*kind, set.object(), std::string(spec.value()->name)}, to_text(value.value())};
 }
 
@@ -46,6 +46,7 @@ std::string RecordedWrites::value_in(const ClusterState& state, const Place& pla
 }
 
 bool RecordedWrites::is_deleted(const Place& place) const {
+  if (was_node_evicted_ && refers_to_nodes(place.property)) return true;
   if (place.kind == ObjectKind::kVolume) return was_volume_removed_;
   if (place.property == "ProviderNames") return !vms_deleted_.empty();  // one of them may be named
   const bool is_of_vm = place.kind == ObjectKind::kVm || place.kind == ObjectKind::kGroup;
@@ -53,6 +54,7 @@ bool RecordedWrites::is_deleted(const Place& place) const {
 }
 
 void RecordedWrites::asked(const pb::Request& request, history::Checker& checker) {
+  if (request.has_evict_node()) was_node_evicted_ = true;
   if (request.has_remove_volume()) was_volume_removed_ = true;
   const auto write = write_of(request);
   if (!write || !begun_.insert({request.client(), request.sequence()}).second) return;

@@ -55,6 +55,7 @@ class RecordedWrites {
   std::map<Place, Standing> places_;
   std::set<std::string> vms_deleted_;  // their properties are gone with them
   bool was_volume_removed_ = false;
+  bool was_node_evicted_ = false;
   std::set<std::pair<std::string, std::uint64_t>> begun_;
   std::map<std::pair<handover::Process, std::uint64_t>, std::uint64_t> reads_;  // when they began
   Place next_;                                                                  // to be looked at

@@ -1,15 +1,21 @@
 # The scenario language and its runner in virtual time.
 add_library(scenario STATIC
   action.cc
+  action_plan.cc
   condition.cc
+  condition_count.cc
   condition_parser.cc
+  condition_types.cc
   contradictions.cc
   down_nodes.cc
+  event_tally.cc
   event_text.cc
+  fault_text.cc
   field.cc
   folder.cc
   index.cc
   judge.cc
+  lead_up.cc
   lint.cc
   new_folder.cc
   outcome.cc
@@ -18,8 +24,10 @@ add_library(scenario STATIC
   request_text.cc
   requests.cc
   session.cc
+  setup.cc
   step_reader.cc
   virtual/labelled_faults.cc
+  virtual/node_commands.cc
   virtual/operator.cc
   virtual/survival.cc
   virtual/told.cc
@@ -30,4 +38,4 @@ add_library(scenario STATIC
   writer.cc
   yaml_documents.cc
   yaml_node.cc)
-target_link_libraries(scenario PUBLIC cluster sim PRIVATE yaml-cpp project_options)
+target_link_libraries(scenario PUBLIC cluster sim PRIVATE launcher yaml-cpp project_options)

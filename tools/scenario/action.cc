@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <optional>
 
+#include "cluster/request/commands.h"
 #include "cluster/request/words.h"
 #include "cluster/units.h"
-#include "cluster/vm/lifecycle.h"
 
 namespace failsim::scenario {
 namespace {
@@ -15,52 +15,36 @@ using request::Form;
 
 constexpr const char* kLauncherVerbs[] = {"node kill", "node start", "node stop"};
 
-Argument argument(const char* name, pb::Takes takes) {
-  Argument argument;
-  argument.said.set_name(name);
-  argument.said.set_takes(takes);
-  return argument;
-}
-
-Argument switch_of(const char* name) {
-  return argument(name, pb::TAKES_NOTHING);
-}
-
-Form form(const std::string& verb, std::vector<Argument> words,
-          std::vector<Argument> options = {}) {
-  Form form;
-  form.asked.set_verb(verb);
-  form.words = std::move(words);
-  form.options = std::move(options);
-  return form;
-}
-
-// Verbs that say a request in their own way, or none: those of nodes are the launcher's affair.
+// The other options of `down` and `up` describe a new cluster or the machine that it runs on.
 std::vector<Form> all_forms() {
-  const Argument vm = argument("NAME", pb::TAKES_VM);
-  const Argument node = argument("NODE", pb::TAKES_NODE);
-  std::vector<Form> all = request::forms();
-  for (std::uint32_t number = 0; number < kVmMethodCount; ++number) {
-    const auto method = static_cast<VmMethod>(number);
-    if (is_asked_for(method)) all.push_back(form("vm " + std::string(verb(method)), {vm}));
+  std::vector<Form> all = request::command_forms();
+  for (const auto& [verb, flag] : {std::pair("down", "--offline"), std::pair("up", "--detach")}) {
+    Form& form = all.emplace_back();
+    form.asked.set_verb(verb);
+    pb::Said& option = form.options.emplace_back().said;
+    option.set_name(flag);
+    option.set_takes(pb::TAKES_NOTHING);
   }
-  all.push_back(form("vm control", {vm, argument("CODE", pb::TAKES_TEXT)},
-                     {argument("--to", pb::TAKES_NODE), argument("--action", pb::TAKES_TEXT)}));
-  all.push_back(
-      form("property set", {argument("OBJECT", pb::TAKES_TEXT), argument("NAME", pb::TAKES_TEXT),
-                            argument("VALUE", pb::TAKES_TEXT)}));
-  all.push_back(form("job request-state-change",
-                     {argument("ID", pb::TAKES_TASK), argument("STATE", pb::TAKES_TEXT)},
-                     {argument("--timeout", pb::TAKES_TEXT)}));
-  all.push_back(form("node kill", {node}));
-  all.push_back(
-      form("node start", {node}, {switch_of("--force-quorum"), switch_of("--prevent-quorum")}));
-  all.push_back(form("node stop", {node}));
   return all;
+}
+
+bool is_in_version_1(const Form& verb) {
+  const bool writes_group =
+      verb.verb() == "group lock" || verb.verb() == "group unlock" || verb.verb() == "group owners";
+  return !writes_group && !is_of_cluster(verb.verb());
+}
+
+bool is_in_version_1(const Form& verb, const Argument& option) {
+  return !is_of_launcher(verb.verb()) || option.name().ends_with("-quorum");
 }
 
 Error bad_action(std::string text, std::string next) {
   return {Code::kInvalidParameter, std::move(text), std::move(next)};
+}
+
+Error needs_version_2(const std::string& what) {
+  return bad_action(what + " needs version 2 of the scenario language.",
+                    "Begin the file with failsim: 2");
 }
 
 // ---- The line -----------------------------------------------------------------------------------
@@ -98,6 +82,10 @@ Error unknown_option(const Form& verb, const std::string& typed) {
         "A scenario never waits for a task, so " + typed + " is not needed.",
         "Add an expect step for the result, for example: task(last).result == Success");
   }
+  if (verb.verb() == "migrate" && (typed == "--check" || typed == "--dry-run")) {
+    return bad_action("A scenario cannot use " + typed + ", which only prints a forecast.",
+                      "Leave it out. To expect a refusal, add refused: any");
+  }
   std::vector<std::string_view> known;
   for (const Argument& option : verb.options) known.push_back(option.name());
   const std::string list =
@@ -109,8 +97,9 @@ Error unknown_option(const Form& verb, const std::string& typed) {
 // Reads the words of a line one after another; `at` follows.
 class Line {
  public:
-  Line(const std::vector<std::string>& words, std::vector<std::size_t> offsets, std::size_t* at)
-      : words_(words), offsets_(std::move(offsets)), at_(at) {}
+  Line(const std::vector<std::string>& words, std::vector<std::size_t> offsets, std::size_t* at,
+       Version version)
+      : words_(words), offsets_(std::move(offsets)), at_(at), version_(version) {}
 
   Result<Action> read(const Form& verb);
 
@@ -124,7 +113,9 @@ class Line {
   const std::vector<std::string>& words_;
   const std::vector<std::size_t> offsets_;
   std::size_t* at_;
+  const Version version_;
   std::size_t next_ = 0;
+  bool takes_options_ = true;  // until the word "--"
 };
 
 std::optional<Error> Line::take_option(const Form& verb, Action& action) {
@@ -135,7 +126,12 @@ std::optional<Error> Line::take_option(const Form& verb, Action& action) {
     name = name.substr(0, equals);
   }
   const Argument* option = find_option(verb, name);
+  if (option == nullptr && version_ != Version::k1 && words_[next_] == "--no-wait") {
+    ++next_;  // no action waits for its task
+    return std::nullopt;
+  }
   if (option == nullptr) return unknown_option(verb, name);
+  if (version_ == Version::k1 && !is_in_version_1(verb, *option)) return needs_version_2(name);
   if (action.has(name)) return bad_action(name + " is given twice.", "Give it once.");
   if (option->is_flag()) {
     if (value) return bad_action(name + " takes no value.", "Remove the value.");
@@ -157,13 +153,21 @@ std::optional<Error> Line::take_option(const Form& verb, Action& action) {
 std::optional<Error> Line::take(const Form& verb, Action& action) {
   note();
   const std::string& word = words_[next_];
-  if (word.starts_with("--")) return take_option(verb, action);
-  if (action.words.size() == verb.words.size()) {
+  if (takes_options_ && version_ != Version::k1 && word == "--") {
+    takes_options_ = false;
+    ++next_;
+    return std::nullopt;
+  }
+  if (takes_options_ && word.starts_with("--")) return take_option(verb, action);
+  const bool takes_several =
+      version_ != Version::k1 && !verb.words.empty() && verb.words.back().said.several();
+  if (action.words.size() == verb.words.size() && !takes_several) {
     return bad_action(
         "`" + verb.verb() + "` does not take the extra argument \"" + shortened(word) + "\".",
         "Leave it out.");
   }
-  if (auto error = request::value_refused(verb.words[action.words.size()], word)) return error;
+  const Argument& argument = verb.words[std::min(action.words.size(), verb.words.size() - 1)];
+  if (auto error = request::value_refused(argument, word)) return error;
   action.words.push_back(word);
   ++next_;
   return std::nullopt;
@@ -177,7 +181,8 @@ Result<Action> Line::read(const Form& verb) {
     if (auto error = take(verb, action)) return *error;
   }
   if (at_ != nullptr) *at_ = 0;
-  if (action.words.size() < verb.words.size()) {
+  const bool has_default_name = version_ != Version::k1 && action.verb == "node add";
+  if (action.words.size() < verb.words.size() && !has_default_name) {
     const std::string missing = verb.words[action.words.size()].name();
     return bad_action("`" + action.verb + "` needs " + missing + ".", "Add it.");
   }
@@ -191,6 +196,10 @@ bool is_of_launcher(std::string_view verb) {
          std::end(kLauncherVerbs);
 }
 
+bool is_of_cluster(std::string_view verb) {
+  return verb == "down" || verb == "up";
+}
+
 const std::vector<Form>& action_forms() {
   static const std::vector<Form> kForms = all_forms();
   return kForms;
@@ -202,14 +211,41 @@ const Form* find_action(std::string_view verb) {
   return found == action_forms().end() ? nullptr : &*found;
 }
 
-Result<Action> parse_action(std::string_view text, std::size_t* at) {
+Result<Action> parse_action(std::string_view text, std::size_t* at, Version version) {
   if (at != nullptr) *at = 0;
   std::vector<std::size_t> offsets;
-  const auto words = split_words(text, &offsets);
-  if (!words) return words.error();
-  const Form* verb = verb_of(words.value());
-  if (verb == nullptr) return unknown_verb(words.value());
-  return Line(words.value(), std::move(offsets), at).read(*verb);
+  auto split =
+      version == Version::k1 ? split_words(text, &offsets) : split_shell_words(text, &offsets);
+  if (!split) return split.error();
+  std::vector<std::string> words = split.take();
+  if (version != Version::k1 && !words.empty() && words.front() == "failsim") {
+    words.erase(words.begin());
+    offsets.erase(offsets.begin());
+  }
+  const Form* verb = verb_of(words);
+  if (verb == nullptr) return unknown_verb(words);
+  if (version == Version::k1 && !is_in_version_1(*verb)) {
+    return needs_version_2("`" + verb->verb() + "`");
+  }
+  return Line(words, std::move(offsets), at, version).read(*verb);
+}
+
+std::string action_text(const Action& action, Version version) {
+  if (version == Version::k1) return to_text(action);
+  std::vector<std::string> options;
+  for (const auto& [name, value] : action.options) {
+    options.push_back(name);
+    if (!find_option(*find_action(action.verb), name)->is_flag()) options.push_back(value);
+  }
+  // A word such as "--x", or "cancel" after `migrate`, would not be read as an argument.
+  const bool needs_separator =
+      std::any_of(action.words.begin(), action.words.end(), [&action](const std::string& word) {
+        return word.starts_with("--") || find_action(action.verb + " " + word) != nullptr;
+      });
+  if (needs_separator) options.emplace_back("--");
+  std::vector<std::string> words = action.words;
+  words.insert(needs_separator ? words.begin() : words.end(), options.begin(), options.end());
+  return words.empty() ? action.verb : action.verb + " " + join_shell_words(words);
 }
 
 }  // namespace failsim::scenario

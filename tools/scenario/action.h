@@ -9,10 +9,11 @@
 #include "cluster/error.h"
 #include "cluster/request/typed.h"
 #include "cluster/time.h"
+#include "tools/scenario/version.h"
 
 namespace failsim::scenario {
 
-// How long `node stop` may move VMs away.
+// How long `node stop` may move VMs away in version 1.
 inline constexpr Duration kDrainLimit = 60 * kSecond;
 
 using Action = request::Typed;
@@ -20,8 +21,11 @@ using Action = request::Typed;
 // What the launcher does with the process of a node: node kill, node start and node stop.
 bool is_of_launcher(std::string_view verb);
 
-// Every verb that changes something. A scenario never waits for a task: --wait and --no-wait are
-// not among the options, and what became of the task is an expectation.
+// Returns true for `down` and `up`, which stop and start the whole cluster.
+bool is_of_cluster(std::string_view verb);
+
+// The commands of cluster/request/commands.h, and `down` and `up`. A scenario never waits for a
+// task: the result of the task is checked by a later step.
 const std::vector<request::Form>& action_forms();
 // Null if there is none.
 const request::Form* find_action(std::string_view verb);
@@ -29,6 +33,10 @@ const request::Form* find_action(std::string_view verb);
 // "migrate web --to node-2 --bandwidth 4MiB/s". Unknown verb or option, missing or surplus words,
 // values that do not parse: kInvalidParameter with a sentence and the nearest valid word; `at` gets
 // the offset of the error in bytes.
-Result<Action> parse_action(std::string_view text, std::size_t* at = nullptr);
+Result<Action> parse_action(std::string_view text, std::size_t* at = nullptr,
+                            Version version = Version::k1);
+// Returns the line that parse_action reads back to the same action. Version 1 has no way to write
+// a double quote.
+std::string action_text(const Action& action, Version version);
 
 }  // namespace failsim::scenario

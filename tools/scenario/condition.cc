@@ -1,11 +1,12 @@
 #include "tools/scenario/condition.h"
 
 #include <algorithm>
-#include <limits>
 #include <map>
 #include <set>
 
-#include "cluster/units.h"
+#include "tools/scenario/condition_count.h"
+#include "tools/scenario/condition_types.h"
+#include "tools/scenario/field.h"
 
 namespace failsim::scenario {
 namespace {
@@ -18,15 +19,23 @@ bool is_plain_letter(char c) {
          c == '-' || c == '.' || c == '/' || c == ':' || c == ';';
 }
 
+// `closing` is the text that would end it early in double quotes.
+std::string plain_or_quoted(const std::string& text, bool is_plain, std::string_view closing) {
+  if (is_plain && !text.empty() && std::all_of(text.begin(), text.end(), is_plain_letter)) {
+    return text;
+  }
+  return text.find(closing) == std::string::npos ? "\"" + text + "\"" : "'" + text + "'";
+}
+
 std::string value_text(const std::string& value) {
-  const bool is_plain = !value.empty() && std::all_of(value.begin(), value.end(), is_plain_letter);
-  return is_plain ? value : "\"" + value + "\"";
+  return plain_or_quoted(value, !begins_with_operand(value), "\"");
 }
 
 std::string to_text(const Comparison& comparison) {
-  std::string text = comparison.subject;
-  if (!comparison.object.empty()) text = subject_text(text, comparison.object);
-  text += "." + comparison.field + " " + comparison.op + " ";
+  std::string text = scenario::to_text(static_cast<const Operand&>(comparison));
+  text += " " + comparison.op + " ";
+  if (comparison.other) return text + scenario::to_text(*comparison.other);
+  if (comparison.op == "has") return text + comparison.values.back();
   if (comparison.op != "in") return text + value_text(comparison.values.front());
   std::string list;
   for (const std::string& value : comparison.values) {
@@ -38,19 +47,26 @@ std::string to_text(const Comparison& comparison) {
 // ---- Judging ------------------------------------------------------------------------------------
 
 std::uint64_t number_or_zero(const std::string& text) {
-  const auto number = parse_count(text, 0, std::numeric_limits<std::uint64_t>::max());
-  return number ? number.value() : 0;
+  return parse_unsigned(text).value_or(0);
 }
 
-bool holds(const Comparison& comparison, const std::string& is) {
-  const std::vector<std::string>& values = comparison.values;
+bool holds(const Comparison& comparison, const Look& look) {
+  const std::optional<std::string> is = value_of(comparison, look);
+  const std::optional<std::string> asked =
+      comparison.other ? value_of(*comparison.other, look) : comparison.values.front();
+  if (!is || !asked) return false;
+  const auto equals = [&](const std::string& value) {
+    const std::uint64_t bit = status_bit_of_state(comparison.subject, comparison.field, value);
+    if (bit == 0) return *is == value;
+    return (number_or_zero(look("node", comparison.object, "status").value_or("")) & bit) != 0;
+  };
   const std::string_view op = comparison.op;
-  if (op == "in") return std::find(values.begin(), values.end(), is) != values.end();
-  const std::string& asked = values.front();
-  if (op == "==") return is == asked;
-  if (op == "!=") return is != asked;
-  const std::uint64_t left = number_or_zero(is);
-  const std::uint64_t right = number_or_zero(asked);
+  if (op == "in") return std::any_of(comparison.values.begin(), comparison.values.end(), equals);
+  if (op == "==") return equals(*asked);
+  if (op == "!=") return !equals(*asked);
+  const std::uint64_t left = number_or_zero(*is);
+  const std::uint64_t right = number_or_zero(*asked);
+  if (op == "has") return (left & right) == right;
   if (op == "<") return left < right;
   if (op == "<=") return left <= right;
   if (op == ">") return left > right;
@@ -80,6 +96,10 @@ struct Allowed {
 using AllowedByField = std::map<std::string, Allowed>;
 
 void narrow(const Comparison& comparison, bool is_negated, AllowedByField& allowed) {
+  const auto overlaps_down = [&comparison](const std::string& value) {
+    return status_bit_of_state(comparison.subject, comparison.field, value) != 0;
+  };
+  if (comparison.other || std::ranges::any_of(comparison.values, overlaps_down)) return;
   Allowed& field = allowed[comparison.subject + "(" + comparison.object + ")." + comparison.field];
   const bool is_equality = comparison.op == "==" || comparison.op == "in";
   if (comparison.op != "!=" && !is_equality) return;
@@ -117,14 +137,30 @@ bool narrow_all(const Condition& condition, AllowedByField& allowed) {
 }
 
 void collect(const Condition& condition, std::vector<const Comparison*>& out) {
-  if (condition.form == Condition::Form::kComparison) out.push_back(&condition.comparison);
+  if (condition.form == Condition::Form::kComparison) {
+    const Comparison& comparison = condition.comparison;
+    out.push_back(&comparison);
+    if (comparison.counted) collect(*comparison.counted, out);
+    if (comparison.other && comparison.other->counted) collect(*comparison.other->counted, out);
+  }
   for (const Condition& operand : condition.operands) collect(operand, out);
 }
 
 }  // namespace
 
 std::string subject_text(const std::string& subject, const std::string& object) {
-  return subject + "(" + value_text(object) + ")";
+  const bool has_syntax_of_its_own =
+      object == kEveryObject ||
+      (subject == "event" && object.find_first_of(")\"'") == std::string::npos);
+  return subject + "(" + (has_syntax_of_its_own ? object : plain_or_quoted(object, true, "\")")) +
+         ")";
+}
+
+std::string to_text(const Operand& operand) {
+  if (operand.counted) return "count(" + operand.object + ")";
+  return (operand.object.empty() ? operand.subject
+                                 : subject_text(operand.subject, operand.object)) +
+         "." + operand.field;
 }
 
 std::string to_text(const Condition& condition) {
@@ -147,11 +183,8 @@ bool holds(const Condition& condition, const Look& look) {
   const auto part_holds = [&look](const Condition& part) { return holds(part, look); };
   const auto& parts = condition.operands;
   switch (condition.form) {
-    case Condition::Form::kComparison: {
-      const Comparison& asked = condition.comparison;
-      const auto is = look(asked.subject, asked.object, asked.field);
-      return is && holds(asked, *is);
-    }
+    case Condition::Form::kComparison:
+      return holds(condition.comparison, look);
     case Condition::Form::kNot:
       return !holds(parts.front(), look);
     case Condition::Form::kAnd:
@@ -160,6 +193,20 @@ bool holds(const Condition& condition, const Look& look) {
       return std::any_of(parts.begin(), parts.end(), part_holds);
   }
   return false;
+}
+
+std::optional<std::string> value_of(const Operand& operand, const Look& look) {
+  if (operand.counted) return count_objects(*operand.counted, look);
+  return look(operand.subject, operand.object, operand.field);
+}
+
+std::vector<const Operand*> operands_of(const Condition& condition) {
+  std::vector<const Operand*> operands;
+  for (const Comparison* comparison : comparisons_of(condition)) {
+    operands.push_back(comparison);
+    if (comparison->other) operands.push_back(&*comparison->other);
+  }
+  return operands;
 }
 
 std::vector<const Comparison*> comparisons_of(const Condition& condition) {

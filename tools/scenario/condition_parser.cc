@@ -4,12 +4,16 @@
 #include "cluster/request/words.h"
 #include "cluster/units.h"
 #include "tools/scenario/condition.h"
+#include "tools/scenario/condition_count.h"
+#include "tools/scenario/condition_types.h"
 #include "tools/scenario/field.h"
 
 namespace failsim::scenario {
 namespace {
 
-constexpr std::array<std::string_view, 7> kOperators = {"==", "!=", "<=", ">=", "<", ">", "in"};
+// The last one came with version 2.
+constexpr std::array<std::string_view, 8> kOperators = {
+    "==", "!=", "<=", ">=", "<", ">", "in", "has"};
 
 bool is_letter(char c) {
   return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '_';
@@ -19,10 +23,14 @@ bool is_value_letter(char c) {
   return is_letter(c) || c == '-' || c == '.' || c == '/' || c == ':' || c == ';';
 }
 
+const std::string& name_of(const Operand& operand) {
+  return operand.counted ? operand.subject : operand.field;
+}
+
 // Recursive descent over the text; the first error ends it.
 class Parser {
  public:
-  explicit Parser(std::string_view text) : text_(text) {}
+  Parser(std::string_view text, Version version) : text_(text), version_(version) {}
 
   std::optional<Condition> parse();
   const Error& error() const { return error_; }
@@ -35,11 +43,20 @@ class Parser {
   std::optional<Condition> comparison();
   std::optional<Condition> joined(Condition::Form form, std::string_view word,
                                   std::optional<Condition> (Parser::*operand)());
-  bool subject(Comparison& comparison);
+  std::optional<OperandType> operand(Operand& made);
+  bool count(Operand& made);
+  bool subject(Operand& comparison);
+  bool field(Operand& made);
   std::string_view object();
-  bool operation(const Field& field, Comparison& comparison);
-  bool value(const Field& field, Comparison& comparison);
-  bool values(const Field& field, Comparison& comparison);
+  bool operation(const OperandType& type, Comparison& comparison);
+  bool value(const OperandType& type, Comparison& comparison);
+  bool values(const OperandType& type, Comparison& comparison);
+  bool right_side(const OperandType& type, Comparison& comparison);
+
+  bool is_quote(std::size_t at) const {
+    return at < text_.size() && (text_[at] == '"' || (text_[at] == '\'' && is_typed()));
+  }
+  bool is_typed() const { return version_ != Version::k1; }
 
   void skip_spaces() {
     while (next_ < text_.size() && text_[next_] == ' ') ++next_;
@@ -52,12 +69,15 @@ class Parser {
     error_at_ = at;
     return false;
   }
+  bool fail(std::size_t at, const Error& error) { return fail(at, error.message, error.next); }
   std::optional<Condition> failed(std::string message, std::string next) {
     fail(next_, std::move(message), std::move(next));
     return std::nullopt;
   }
 
   const std::string_view text_;
+  const Version version_;
+  bool is_in_count_ = false;
   std::size_t next_ = 0;
   std::size_t depth_ = 0;
   Error error_;
@@ -142,7 +162,7 @@ std::optional<Condition> Parser::one() {
 }
 
 // "vm(web)" or "cluster".
-bool Parser::subject(Comparison& comparison) {
+bool Parser::subject(Operand& comparison) {
   skip_spaces();
   const std::size_t begin = next_;
   const std::string_view name = word();
@@ -177,112 +197,153 @@ bool Parser::subject(Comparison& comparison) {
 
 // Of "(web)" or "(\"SQL Server (prod)\")" what stands inside; empty if it does not end.
 std::string_view Parser::object() {
-  const bool is_quoted = text_.substr(next_).starts_with("(\"");
+  const bool is_quoted = is_quote(next_ + 1);
   const std::size_t begin = next_ + (is_quoted ? 2 : 1);
-  const std::size_t end = text_.find(is_quoted ? "\")" : ")", begin);
+  const std::size_t end = text_.find(is_quoted ? std::string{text_[next_ + 1], ')'} : ")", begin);
   if (end == std::string_view::npos) return "";
   next_ = end + (is_quoted ? 2 : 1);
   return text_.substr(begin, end - begin);
 }
 
-bool Parser::operation(const Field& field, Comparison& comparison) {
+bool Parser::operation(const OperandType& type, Comparison& comparison) {
   skip_spaces();
-  for (const std::string_view op : kOperators) {
+  const std::vector<std::string_view> known(kOperators.begin(),
+                                            kOperators.end() - (is_typed() ? 0 : 1));
+  for (const std::string_view op : known) {
     if (!text_.substr(next_).starts_with(op)) continue;
-    if (op == "in" && next_ + 2 < text_.size() && is_letter(text_[next_ + 2])) continue;
-    const bool orders = op[0] == '<' || op[0] == '>';
-    if (orders && field.type != FieldType::kNumber) {
-      return fail(
-          next_,
-          "\"" + std::string(field.name) + "\" is not a number, so it cannot be compared by size.",
-          "Compare it with ==, != or in.");
-    }
+    const std::size_t end = next_ + op.size();
+    if (is_letter(op[0]) && end < text_.size() && is_letter(text_[end])) continue;
+    if (const auto error = type.operator_refused(op)) return fail(next_, *error);
     comparison.op = op;
-    next_ += op.size();
+    next_ = end;
     return true;
   }
-  return fail(next_, "The comparison of \"" + std::string(field.name) + "\" is missing.",
-              "Use " + list_of({kOperators.begin(), kOperators.end()}) + ".");
+  return fail(next_, "The comparison of \"" + name_of(comparison) + "\" is missing.",
+              "Use " + list_of(known) + ".");
 }
 
-bool Parser::value(const Field& field, Comparison& comparison) {
+bool Parser::value(const OperandType& type, Comparison& comparison) {
   skip_spaces();
   const std::size_t begin = next_;
   std::string typed;
-  if (take('"')) {
-    const std::size_t close = text_.find('"', next_);
+  if (is_quote(begin)) {
+    const std::size_t close = text_.find(text_[begin], begin + 1);
     if (close == std::string_view::npos) return fail(begin, "A quote is not closed.", "Close it.");
-    typed = text_.substr(next_, close - next_);
+    typed = text_.substr(begin + 1, close - begin - 1);
     next_ = close + 1;
   } else {
     while (next_ < text_.size() && is_value_letter(text_[next_])) typed += text_[next_++];
     if (typed.empty()) {
-      return fail(begin, "The value of \"" + std::string(field.name) + "\" is missing.",
+      return fail(begin, "The value of \"" + name_of(comparison) + "\" is missing.",
                   "Write it after the comparison.");
     }
   }
-  const std::optional<std::string> text = canonical(field, typed);
-  if (!text) {
-    const std::vector<std::string_view> known(field.choices.begin(), field.choices.end());
-    std::string range = "Give true or false.";
-    if (field.type == FieldType::kChoice) range = "It is one of: " + list_of(known) + ".";
-    if (field.type == FieldType::kNumber) range = "Give a whole number.";
-    if (field.type == FieldType::kNode) range = "Give the name of a node, or none.";
-    return fail(begin,
-                comparison.subject + "." + comparison.field + " cannot have the value \"" +
-                    shortened(typed) + "\".",
-                did_you_mean(typed, known, range));
-  }
-  comparison.values.push_back(*text);
-  return true;
+  const auto error = type.add_value(typed, comparison);
+  return !error || fail(begin, *error);
 }
 
-bool Parser::values(const Field& field, Comparison& comparison) {
-  if (comparison.op != "in") return value(field, comparison);
+bool Parser::values(const OperandType& type, Comparison& comparison) {
   if (!take('[')) return fail(next_, "A list is missing.", "Write it like: in [Running, Paused]");
   do {
-    if (!value(field, comparison)) return false;
+    if (!value(type, comparison)) return false;
   } while (take(','));
   if (take(']')) return true;
   return fail(next_, "The list is not closed.", "Close it with ].");
 }
 
+bool Parser::right_side(const OperandType& type, Comparison& comparison) {
+  if (comparison.op == "in") return values(type, comparison);
+  skip_spaces();
+  const std::size_t begin = next_;
+  if (!is_typed() || comparison.op == "has" || !begins_with_operand(text_.substr(begin))) {
+    return value(type, comparison);
+  }
+  const std::optional<OperandType> other = operand(comparison.other.emplace());
+  if (!other) return false;
+  const auto error = type.operand_refused(*other);
+  return !error || fail(begin, *error);
+}
+
+bool Parser::field(Operand& made) {
+  std::vector<std::string_view> known;
+  for (const Field& other : fields()) {
+    if (other.subject == made.subject) known.push_back(other.name);
+  }
+  if (!take('.')) {
+    return fail(next_, "A field of " + made.subject + " is missing.",
+                "Add a dot and one of: " + list_of(known) + ".");
+  }
+  const std::size_t begin = next_;
+  made.field = word();
+  const Field* found = find_field(made.subject, made.field);
+  if (found == nullptr) {
+    return fail(begin, "\"" + made.subject + "\" has no field \"" + shortened(made.field) + "\".",
+                did_you_mean(made.field, known, "Its fields are " + list_of(known) + "."));
+  }
+  if (found->since <= version_) return true;
+  return fail(begin, made.subject + "." + made.field + " needs version 2 of the scenario language.",
+              "Begin the file with failsim: 2");
+}
+
+// "count(vm(*).executing)", from behind the word count.
+bool Parser::count(Operand& made) {
+  const std::size_t begin = next_;
+  if (is_in_count_) return fail(begin, "A count cannot contain another count.", "Simplify it.");
+  if (!take('(')) {
+    return fail(begin, "count needs a condition in parentheses.",
+                "Write it like: count(vm(*).state == Running) >= 2");
+  }
+  is_in_count_ = true;
+  std::optional<Condition> counted = either();
+  is_in_count_ = false;
+  if (!counted) return false;
+  if (!take(')')) return fail(next_, "A parenthesis is not closed.", "Close it with ).");
+  if (const auto kind = counted_kind(*counted); !kind) return fail(begin, kind.error());
+  made.subject = "count";
+  made.object = to_text(*counted);
+  made.counted = std::make_shared<const Condition>(std::move(*counted));
+  return true;
+}
+
+std::optional<OperandType> Parser::operand(Operand& made) {
+  skip_spaces();
+  const std::size_t begin = next_;
+  const bool is_read =
+      is_typed() && take_word("count") ? count(made) : subject(made) && field(made);
+  if (!is_read) return std::nullopt;
+  if (!is_in_count_ && is_typed() && wildcard_kind(made)) {
+    fail(begin, "* can stand for an object only inside count().",
+         "Write it like: count(vm(*).state == Running) >= 2");
+    return std::nullopt;
+  }
+  Result<OperandType> type = OperandType::of(made, version_);
+  if (type) return type.take();
+  fail(begin, type.error());
+  return std::nullopt;
+}
+
 std::optional<Condition> Parser::comparison() {
   Condition condition;
   Comparison& made = condition.comparison;
-  if (!subject(made)) return std::nullopt;
-  if (!take('.'))
-    return failed("A field of " + made.subject + " is missing.", "Add a field, such as .state.");
-  const std::size_t begin = next_;
-  const std::string_view name = word();
-  const Field* field = find_field(made.subject, name);
-  if (field == nullptr) {
-    std::vector<std::string_view> known;
-    for (const Field& other : fields()) {
-      if (other.subject == made.subject) known.push_back(other.name);
-    }
-    fail(begin, "\"" + made.subject + "\" has no field \"" + shortened(name) + "\".",
-         did_you_mean(name, known, "Its fields are " + list_of(known) + "."));
-    return std::nullopt;
-  }
-  made.field = name;
+  const std::optional<OperandType> type = operand(made);
+  if (!type) return std::nullopt;
   skip_spaces();
   const bool is_bare = next_ == text_.size() || text_[next_] == ')' ||
                        text_.substr(next_).starts_with("and ") ||
                        text_.substr(next_).starts_with("or ");
-  if (is_bare && field->type == FieldType::kFlag) {
+  if (is_bare && type->is_flag()) {
     made.op = "==";
     made.values = {"true"};
     return condition;
   }
-  if (!operation(*field, made) || !values(*field, made)) return std::nullopt;
+  if (!operation(*type, made) || !right_side(*type, made)) return std::nullopt;
   return condition;
 }
 
 }  // namespace
 
-Result<Condition> parse_condition(std::string_view text, std::size_t* at) {
-  Parser parser(text);
+Result<Condition> parse_condition(std::string_view text, std::size_t* at, Version version) {
+  Parser parser(text, version);
   std::optional<Condition> condition = parser.parse();
   if (condition) return std::move(*condition);
   if (at != nullptr) *at = parser.at();

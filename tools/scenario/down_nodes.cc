@@ -63,6 +63,7 @@ void Follower::pass(Duration at_most) {
 
 void Follower::perform(const Do& done, const Position& position) {
   const std::string& verb = done.action.verb;
+  if (is_of_cluster(verb)) down_.clear();
   if (!is_of_launcher(verb) || done.action.words.empty()) return;
   const std::string& node = done.action.words[0];
   if (verb == "node start") {
@@ -71,7 +72,8 @@ void Follower::perform(const Do& done, const Position& position) {
   }
   const bool is_wanted = done.answer == Do::Answer::kAccepted;
   if (is_wanted && down_.contains(node)) refuse(position, verb, node);
-  if (done.answer != Do::Answer::kRefused) down_[node] = {"", kNever};
+  const bool may_be_refused = scenario_.version != Version::k1 && verb == "node stop";
+  if (is_wanted || (done.answer == Do::Answer::kAny && !may_be_refused)) down_[node] = {"", kNever};
 }
 
 void Follower::perform(const Inject& inject, const Position& position) {
@@ -103,7 +105,8 @@ bool Follower::reactions_may_start_nodes() const {
                      [](const Reaction& reaction) {
                        const auto* done = std::get_if<Do>(&reaction.effect);
                        return std::holds_alternative<Heal>(reaction.effect) ||
-                              (done != nullptr && done->action.verb == "node start");
+                              (done != nullptr &&
+                               (done->action.verb == "node start" || done->action.verb == "up"));
                      });
 }
 

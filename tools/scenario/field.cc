@@ -2,11 +2,15 @@
 
 #include <algorithm>
 #include <array>
+#include <charconv>
 #include <limits>
 
 #include "cluster/migration/migration_state.h"
 #include "cluster/request/typed.h"
+#include "cluster/request/words.h"
 #include "cluster/ring.h"
+#include "cluster/state/group_status.h"
+#include "cluster/state/node_trouble.h"
 #include "cluster/units.h"
 #include "cluster/vm/vm_state.h"
 
@@ -52,7 +56,7 @@ constexpr std::array kSubjects = {
     Subject{"node", "NODE"},   Subject{"network", "NETWORK"},
     Subject{"cluster", ""},    Subject{"task", "last or number"},
     Subject{"answer", ""},     Subject{"property", "OBJECT/NAME"},
-    Subject{"fault", "LABEL"},
+    Subject{"fault", "LABEL"}, Subject{"event", "KIND or ID"},
 };
 
 constexpr std::array kFields = {
@@ -93,10 +97,12 @@ constexpr std::array kFields = {
     Field{"group", "exists", FieldType::kFlag, {}, false, "there is such a group"},
     Field{"group", "state", FieldType::kChoice, kGroupStates, false, "CLUSTER_GROUP_STATE"},
     Field{"group", "owner", FieldType::kNode, {}, false, "the node that owns it"},
+    Field{"group", "status", FieldType::kStatus, {}, false, "StatusInformation", Version::k2},
     Field{"resource", "exists", FieldType::kFlag, {}, false, "there is such a resource"},
     Field{"resource", "state", FieldType::kChoice, kResourceStates, false,
           "CLUSTER_RESOURCE_STATE"},
     Field{"node", "state", FieldType::kChoice, kNodeStates, false, "CLUSTER_NODE_STATE"},
+    Field{"node", "status", FieldType::kStatus, {}, false, "StatusInformation", Version::k2},
     Field{"node", "running", FieldType::kFlag, {}, false, "its process lives and is not stopped"},
     Field{"node", "leads", FieldType::kFlag, {}, false, "it leads the log"},
     Field{"node", "role", FieldType::kChoice, kRoles, true,
@@ -128,6 +134,8 @@ constexpr std::array kFields = {
     Field{"answer", "job_state", FieldType::kChoice, kJobStates, false, "after RequestStateChange"},
     Field{"property", "value", FieldType::kText, {}, false, "as `property get` shows it"},
     Field{"fault", "active", FieldType::kFlag, {}, false, "the fault of this label is in force"},
+    Field{"event", "occurred", FieldType::kFlag, {}, false, "since the first step", Version::k2},
+    Field{"event", "count", FieldType::kNumber, {}, false, "since the first step", Version::k2},
 };
 
 std::optional<std::string> canonical_choice(const Field& field, std::string_view typed) {
@@ -175,8 +183,9 @@ std::optional<std::string> canonical(const Field& field, std::string_view typed)
     case FieldType::kFlag:
       if (typed == "true" || typed == "false") return std::string(typed);
       return std::nullopt;
-    case FieldType::kNumber: {
-      const auto number = parse_count(typed, 0, std::numeric_limits<std::uint64_t>::max());
+    case FieldType::kNumber:
+    case FieldType::kStatus: {
+      const auto number = parse_unsigned(typed);
       if (!number) return std::nullopt;
       return std::to_string(number.value());
     }
@@ -193,6 +202,70 @@ std::optional<std::string> canonical(const Field& field, std::string_view typed)
       return std::string(typed);
   }
   return std::nullopt;
+}
+
+Result<PropertyPath> parse_property_path(const std::string& path) {
+  const std::size_t last = path.rfind('/');
+  const auto object = last == std::string::npos ? std::nullopt : parse_object(path.substr(0, last));
+  if (!object) {
+    return Error{Code::kInvalidParameter,
+                 "\"" + shortened(path) + "\" does not name an object and one of its properties.",
+                 "Write it like property(group/web/Priority)."};
+  }
+  const std::string typed = path.substr(last + 1);
+  const auto spec = lookup(object->kind, typed);
+  if (spec) return PropertyPath{*object, spec.value()};
+  std::vector<std::string_view> known;
+  for (const PropertySpec& property : properties_of(object->kind)) known.push_back(property.name);
+  const bool is_of_group =
+      object->kind == ObjectKind::kVm && find(ObjectKind::kGroup, typed) != nullptr;
+  return Error{spec.error().code, spec.error().message,
+               is_of_group ? "Write property(group/" + object->name + "/" + typed + ")."
+                           : did_you_mean(typed, known, spec.error().next)};
+}
+
+std::vector<std::pair<std::string, std::uint64_t>> status_bits(ObjectKind kind) {
+  std::vector<std::pair<std::string, std::uint64_t>> bits;
+  if (kind != ObjectKind::kNode && kind != ObjectKind::kGroup) return bits;
+  const auto text = [kind](std::uint32_t bit) {
+    return kind == ObjectKind::kNode ? node_status_text(bit) : status_text(bit);
+  };
+  for (std::uint32_t bit = 1; bit != 0; bit <<= 1) {
+    if (text(bit) != text(0)) bits.emplace_back(without_spaces(text(bit)), bit);
+  }
+  return bits;
+}
+
+std::uint64_t status_bit_of_state(std::string_view subject, std::string_view field,
+                                  std::string_view value) {
+  if (subject != "node" || field != "state") return 0;
+  for (const std::uint32_t bit : {kNodeIsolated, kNodeQuarantined}) {
+    if (value == node_status_text(bit)) return bit;
+  }
+  return 0;
+}
+
+std::optional<std::uint64_t> parse_unsigned(std::string_view text) {
+  if (!text.starts_with("0x") && !text.starts_with("0X")) {
+    const auto decimal = parse_count(text, 0, std::numeric_limits<std::uint64_t>::max());
+    return decimal ? std::optional(decimal.value()) : std::nullopt;
+  }
+  std::uint64_t number = 0;
+  const char* end = text.data() + text.size();
+  const auto [stop, error] = std::from_chars(text.data() + 2, end, number, 16);
+  return error == std::errc() && stop == end ? std::optional(number) : std::nullopt;
+}
+
+Result<Code> parse_error_code(std::string_view text, Version version) {
+  if (const std::optional<Code> named = code_named(text)) return *named;
+  const auto number = version == Version::k1 ? std::nullopt : parse_unsigned(text);
+  std::vector<std::string_view> known;
+  for (const DeclaredError& error : declared_errors()) {
+    if (number == static_cast<std::uint64_t>(error.code)) return error.code;
+    known.push_back(error.name);
+  }
+  return Error{Code::kInvalidParameter, "There is no error \"" + shortened(text) + "\".",
+               did_you_mean(text, known, "List the errors with: failsim help --markdown errors")};
 }
 
 }  // namespace failsim::scenario

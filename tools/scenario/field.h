@@ -2,16 +2,24 @@
 // from this table.
 #pragma once
 
+#include <cstdint>
 #include <optional>
 #include <span>
 #include <string>
 #include <string_view>
+#include <utility>
+#include <vector>
+
+#include "cluster/error.h"
+#include "cluster/property/property_table.h"
+#include "tools/scenario/version.h"
 
 namespace failsim::scenario {
 
 enum class FieldType {
   kFlag,    // true, false
   kNumber,  // a whole number, not negative; the only type that is ordered
+  kStatus,  // the bits of StatusInformation
   kNode,    // a node's name, or none
   kChoice,  // one of `choices`
   kCode,    // the name of an error
@@ -25,6 +33,7 @@ struct Field {
   std::span<const std::string_view> choices;
   bool is_virtual_only;
   std::string_view help;
+  Version since = Version::k1;
 };
 
 struct Subject {
@@ -41,6 +50,27 @@ const Field* find_field(std::string_view subject, std::string_view name);
 // The canonical text of a typed value: "Data Transfer" and "2" of migration().state are
 // "DataTransfer". Nothing if the field cannot have it.
 std::optional<std::string> canonical(const Field& field, std::string_view typed);
+
+// The object of property(), such as "group/web/Priority".
+struct PropertyPath {
+  ObjectName object;
+  const PropertySpec* spec = nullptr;
+};
+// Returns an error if the path names no kind of object, or no property of that kind.
+Result<PropertyPath> parse_property_path(const std::string& path);
+
+// Returns the bits of StatusInformation of a node or group by the names that the command line
+// shows, without spaces. Returns none for other kinds of object.
+std::vector<std::pair<std::string, std::uint64_t>> status_bits(ObjectKind kind);
+// Isolated and Quarantined are the states of a Down node with one status bit. Returns that bit, or
+// 0 for any other field or value.
+std::uint64_t status_bit_of_state(std::string_view subject, std::string_view field,
+                                  std::string_view value);
+
+// Parses a decimal or hexadecimal (0x) number.
+std::optional<std::uint64_t> parse_unsigned(std::string_view text);
+// Returns the declared error with this name or, in version 2, with this number.
+Result<Code> parse_error_code(std::string_view text, Version version);
 
 // Returns the name of a state as a condition spells it: "Data Transfer" becomes "DataTransfer".
 inline std::string without_spaces(std::string_view text) {

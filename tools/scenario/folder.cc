@@ -7,6 +7,7 @@
 #include <system_error>
 
 #include "cluster/units.h"
+#include "tools/scenario/lead_up.h"
 #include "tools/scenario/lint.h"
 #include "tools/scenario/yaml.h"
 
@@ -128,6 +129,9 @@ std::optional<std::string> check_events(const std::string& file, Outcome& outcom
     outcome.add("events", path.string() + ":" + std::to_string(i + 1) + ":1: Expected " + wanted +
                               ", but got " + happened +
                               ". Look at the difference with --rewrite and git diff.");
+    for (std::size_t line = i - std::min(i, kLeadUpLines); line < i; ++line) {
+      outcome.lead_up.push_back(outcome.events[line]);
+    }
     break;
   }
   return std::nullopt;

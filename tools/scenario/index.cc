@@ -44,7 +44,9 @@ void add(const Effect& effect, Content& content) {
   if (done == nullptr) return;
   const std::string& verb = done->action.verb;
   const bool is_job = verb.starts_with("migrate") || verb.starts_with("job");
-  content.groups.insert(verb.starts_with("node ") ? "nodes" : is_job ? "migration" : "life");
+  content.groups.insert(verb.starts_with("node ") || is_of_cluster(verb) ? "nodes"
+                        : is_job                                         ? "migration"
+                                                                         : "life");
 }
 
 Content content_of(const Scenario& scenario) {

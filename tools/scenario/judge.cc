@@ -1,6 +1,8 @@
 #include "tools/scenario/judge.h"
 
 #include "cluster/units.h"
+#include "tools/scenario/condition_count.h"
+#include "tools/scenario/field.h"
 
 namespace failsim::scenario {
 namespace {
@@ -12,11 +14,16 @@ std::string shown(Duration duration) {
 // ": vm(web).state is Paused", of every field that was asked.
 std::string shown(const Condition& condition, const Look& look) {
   std::string text;
-  for (const Comparison* asked : comparisons_of(condition)) {
+  for (const Operand* asked : operands_of(condition)) {
+    if (wildcard_kind(*asked)) continue;
     text += text.empty() ? ": " : ", ";
-    text += (asked->object.empty() ? asked->subject : subject_text(asked->subject, asked->object)) +
-            "." + asked->field + " is " +
-            look(asked->subject, asked->object, asked->field).value_or("unknown");
+    text += to_text(*asked) + " is " + value_of(*asked, look).value_or("unknown");
+    if (asked->subject != "node" || asked->field != "state") continue;
+    const auto status = parse_unsigned(look("node", asked->object, "status").value_or(""));
+    for (const auto& [name, bit] : status_bits(ObjectKind::kNode)) {
+      const bool is_state = status_bit_of_state(asked->subject, asked->field, name) != 0;
+      if (is_state && (status.value_or(0) & bit) != 0) text += " and " + name;
+    }
   }
   return text;
 }
@@ -42,6 +49,10 @@ std::optional<Complaint> judge(const Do& done, Code code, const std::string& mes
                                  ", but returned " + answer + " at " + now + "."};
 }
 
+std::optional<Complaint> judge_setup(const Action& action, Code code, const std::string& message) {
+  return judge(Do{action, Do::Answer::kAccepted, ""}, code, message, "the setup of the cluster");
+}
+
 Complaint too_late(const Expect& expect, const std::string& now, const Look& look) {
   const std::string time =
       expect.within == 0 ? "does not hold" : "did not become true within " + shown(expect.within);
@@ -58,6 +69,24 @@ Complaint never_came(const Condition& when, Duration within, const std::string& 
                      const Look& look) {
   return {"trigger", "The trigger " + to_text(when) + " did not fire within " + shown(within) +
                          ", at " + now + shown(when, look) + "."};
+}
+
+Complaint hit_nothing(const Inject& inject) {
+  const bool is_point = inject.order.kind->place == fault::Place::kPoint;
+  return {"inject", "The fault " + fault::to_text(inject.order) + " hit nothing: " +
+                        (is_point ? "no migration reached that point"
+                                  : "its node did not attempt the operation") +
+                        " before the fault or the last step ended."};
+}
+
+std::optional<Complaint> judge_idle(const Reaction& reaction, Version version) {
+  if (version == Version::k1 || !std::holds_alternative<Inject>(reaction.effect)) {
+    return std::nullopt;
+  }
+  return Complaint{"inject",
+                   "The fault of this reaction was not injected before the last step "
+                   "ended. Its trigger is " +
+                       to_text(reaction.when) + "."};
 }
 
 }  // namespace failsim::scenario

@@ -7,14 +7,21 @@
 #include <string>
 
 #include "cluster/mistakes.h"
+#include "cluster/request/commands.h"
 #include "cluster/request/words.h"
 #include "cluster/state/object_name.h"
+#include "cluster/state/resource_view.h"
+#include "cluster/state/volumes.h"
 #include "cluster/units.h"
 #include "tools/report/wording.h"
+#include "tools/scenario/action_plan.h"
+#include "tools/scenario/condition_count.h"
 #include "tools/scenario/contradictions.h"
 #include "tools/scenario/down_nodes.h"
+#include "tools/scenario/event_tally.h"
 #include "tools/scenario/field.h"
 #include "tools/scenario/requests.h"
+#include "tools/scenario/setup.h"
 
 namespace failsim::scenario {
 namespace {
@@ -29,19 +36,25 @@ class Linter {
   void check_topology();
   void check_plant();
   void check_vm(const Vm& vm);
+  void check_vm_properties(const Vm& vm);
   void check_left_broken();
   void check_order_of_times();
   void check_step(const Step& step);
   void check_effect(const Effect& effect, const Position& position);
   void check_has_effect(const request::Form& verb, const Action& action, const Position& position);
   void check_action(const Do& done, const Position& position);
+  void check_part(const Action& action, const Position& position);
   void check_request(const Action& action, const Position& position);
   void check_argument(pb::Takes type, const std::string& value, const Position& position);
   void check_fault(const fault::Order& order, const Position& position);
   void check_members(const fault::Kind& kind, const fault::Members& members,
                      const Position& position);
   void check_condition(const Condition& condition, const Position& position);
-  void check_object(const Comparison& comparison, const Position& position);
+  void check_operand(const Operand& operand, const Position& position);
+  void check_object(const Operand& comparison, const Position& position);
+  bool can_exist(const ObjectName& object) const;
+  void check_can_exist(const ObjectName& object, const Position& position);
+  void check_event_object(const std::string& selector, const Position& position);
   bool check_node(const std::string& name, const Position& position);
   void check_named_in_fault(const std::string& name, const Position& position);
   void check_network(const std::string& name, const Position& position);
@@ -53,6 +66,7 @@ class Linter {
 
   const Scenario& scenario_;
   const NodeId last_node_ = last_node_of(scenario_);
+  const std::map<std::string, std::string> settings_ = creation_properties(scenario_.topology);
   std::set<std::string> vms_;     // that exist, or that some action creates
   std::set<std::string> labels_;  // of faults
   std::vector<Problem> problems_;
@@ -60,7 +74,9 @@ class Linter {
 
 void note_names(const Effect& effect, std::set<std::string>& vms, std::set<std::string>& labels) {
   const auto* done = std::get_if<Do>(&effect);
-  if (done != nullptr && done->action.verb == "vm create") vms.insert(done->action.words[0]);
+  if (done != nullptr && done->action.verb == "vm create") {
+    vms.insert(done->action.words.begin(), done->action.words.end());
+  }
   const auto* inject = std::get_if<Inject>(&effect);
   if (inject != nullptr && !inject->label.empty()) labels.insert(inject->label);
 }
@@ -117,17 +133,67 @@ bool Linter::check_vm_name(const std::string& name, const Position& position) {
   return false;
 }
 
+bool Linter::can_exist(const ObjectName& object) const {
+  const auto is_created_by = [&](std::string_view verb) {
+    return std::ranges::any_of(actions_of(scenario_), [&](const Action* action) {
+      return action->verb == verb && std::ranges::count(action->words, object.name) != 0;
+    });
+  };
+  const NodeId node = node_named(object.name);
+  switch (object.kind) {
+    case ObjectKind::kVm:
+      return vms_.contains(object.name);
+    case ObjectKind::kGroup:
+      return vms_.contains(object.name) || is_created_by("group create");
+    case ObjectKind::kResource:
+      return is_created_by("resource add") || std::ranges::any_of(vms_, [&](const auto& vm) {
+               return object.name.starts_with(vm_resource("")) && object.name.ends_with(" " + vm);
+             });
+    case ObjectKind::kNode:
+      return is_node_number(node) && node <= last_node_;
+    case ObjectKind::kVolume:
+      return object.name == kFirstVolume || is_created_by("volume add");
+    case ObjectKind::kCluster:
+      break;
+  }
+  return true;
+}
+
+void Linter::check_can_exist(const ObjectName& object, const Position& position) {
+  if (can_exist(object)) return;
+  add(position,
+      "There is no " + std::string(name(object.kind)) + " \"" + shortened(object.name) + "\".",
+      "Correct the name, or create the object in this scenario.");
+}
+
 // ---- The cluster --------------------------------------------------------------------------------
 
 void Linter::check_vm(const Vm& vm) {
   if (const auto error = vm_name_refused(vm.name)) add(vm.position, error->message, error->next);
   if (!vm.owner.empty()) check_node(vm.owner, vm.position);
+  check_vm_properties(vm);
   const std::uint64_t memory = scenario_.topology.node_memory_bytes;
   if (vm.config.memory_bytes() > memory) {
     add(vm.position,
         "VM \"" + vm.name + "\" needs " + show_size(vm.config.memory_bytes()) +
             " of memory and a node has " + show_size(memory) + ".",
         "Make it smaller, or raise node-memory.");
+  }
+}
+
+void Linter::check_vm_properties(const Vm& vm) {
+  for (const auto& [name, text] : vm.properties) {
+    const bool names_nodes = name == "PreferredOwners" || name == "PossibleOwners";
+    if (!names_nodes && name != "ProviderNames") continue;
+    const Value list = parse(*find_vm_property(name), text).take();
+    for (const std::string& item : list.texts()) {
+      if (names_nodes) {
+        check_node(item, vm.position);
+      } else if (std::ranges::count(scenario_.vms.data(), &vm, item, &Vm::name) == 0) {
+        add(vm.position, "The provider \"" + shortened(item) + "\" is not a VM above this one.",
+            "VMs are created in the order of the file, so list the provider first.");
+      }
+    }
   }
 }
 
@@ -139,7 +205,7 @@ void Linter::check_size() {
         "Choose fewer, or write virtual-only: true and the reason in the README.");
   }
   const bool needs_all_views = layout().sites > 1 || layout().networks > 1 ||
-                               topology.settings.contains("ClusSvcRegroupPruningTimeout");
+                               settings_.contains("ClusSvcRegroupPruningTimeout");
   if (Ring::of(topology.nodes) && needs_all_views) {
     add(topology.nodes_position,
         "A cluster of more than " + std::to_string(kLastNode) +
@@ -186,7 +252,8 @@ void Linter::check_left_broken() {
     check_node(node, scenario_.left_broken_position);
   if (scenario_.left_broken.size() * 2 < scenario_.topology.nodes) return;
   const std::vector<const Action*> actions = actions_of(scenario_);
-  const bool votes_change = scenario_.topology.settings.contains("DynamicQuorum") ||
+  const bool votes_change = settings_.contains("DynamicQuorum") || settings_.contains("Profile") ||
+                            !scenario_.topology.witness.empty() ||
                             std::any_of(actions.begin(), actions.end(), [](const Action* action) {
                               return action->verb == "quorum set" || action->has("--force-quorum");
                             });
@@ -265,20 +332,29 @@ void Linter::check_action(const Do& done, const Position& position) {
   }
   check_has_effect(*verb, done.action, position);
   if (done.answer != Do::Answer::kAccepted && !is_of_launcher(done.action.verb)) return;
-  if (done.action.has("--force-quorum") && done.action.has("--prevent-quorum")) {
-    add(position, "A node cannot both force quorum and prevent quorum.", "Leave one of them out.");
-  }
+  if (is_of_cluster(done.action.verb) || done.action.words.size() < verb->words.size()) return;
+  const auto misuse = request::usage_error(done.action);
+  // Version 1 leaves a witness that forces quorum to the runner.
+  const bool is_checked = scenario_.version == Version::k1 ? done.action.has("--prevent-quorum")
+                                                           : done.answer == Do::Answer::kAccepted;
+  if (misuse && is_checked) add(position, misuse->message, misuse->next);
   if (is_of_launcher(done.action.verb) && is_witness(node_named(done.action.words[0]))) return;
-  for (std::size_t i = 0; i < done.action.words.size() && i < verb->words.size(); ++i) {
-    check_argument(verb->words[i].said.takes(), done.action.words[i], position);
+  if (request::group_writes(done.action)) {
+    check_can_exist({ObjectKind::kGroup, done.action.words[0]}, position);
   }
-  for (const request::Argument& option : verb->options) {
+  for (const Action& part : plan_of(done.action).parts) check_part(part, position);
+}
+
+void Linter::check_part(const Action& action, const Position& position) {
+  const request::Form& verb = *find_action(action.verb);
+  for (std::size_t i = 0; i < verb.words.size(); ++i) {
+    check_argument(verb.words[i].said.takes(), action.words[i], position);
+  }
+  for (const request::Argument& option : verb.options) {
     const std::string& name = option.name();
-    if (done.action.has(name)) {
-      check_argument(option.said.takes(), done.action.option(name), position);
-    }
+    if (action.has(name)) check_argument(option.said.takes(), action.option(name), position);
   }
-  if (!is_of_launcher(done.action.verb)) check_request(done.action, position);
+  if (!is_of_launcher(action.verb)) check_request(action, position);
 }
 
 // What no cluster accepts: a property that does not exist, a value out of its range, a state that a
@@ -346,7 +422,20 @@ void Linter::check_fault(const fault::Order& order, const Position& position) {
 
 // ---- Conditions ---------------------------------------------------------------------------------
 
-void Linter::check_object(const Comparison& comparison, const Position& position) {
+void Linter::check_event_object(const std::string& selector, const Position& position) {
+  const std::string object = parse_event_selector(selector).value().object;
+  const auto can_be = [&](ObjectKind kind) {
+    return kind != ObjectKind::kCluster && can_exist({kind, object});
+  };
+  const std::optional<ObjectName> named = parse_object(object);
+  if (object.empty() || std::ranges::any_of(kObjectKinds, can_be) || (named && can_exist(*named))) {
+    return;
+  }
+  add(position, "No event can be about \"" + shortened(object) + "\".",
+      "Name a VM, group, resource, node or volume of this scenario.");
+}
+
+void Linter::check_object(const Operand& comparison, const Position& position) {
   const std::string& subject = comparison.subject;
   const std::string& object = comparison.object;
   if (subject == "vm" || subject == "migration") check_vm_name(object, position);
@@ -365,23 +454,32 @@ void Linter::check_object(const Comparison& comparison, const Position& position
     add(position, "A property has to be named together with its object.",
         "Write it like property(web/StartMemory).");
   }
+  if (scenario_.version == Version::k1) return;
+  if (subject == "group" || subject == "resource") {
+    check_can_exist({*object_kind_named(subject), object}, position);
+  }
+  if (subject == "property") check_can_exist(parse_property_path(object).value().object, position);
+  if (subject == "event") check_event_object(object, position);
+}
+
+void Linter::check_operand(const Operand& operand, const Position& position) {
+  if (operand.counted) return;
+  if (scenario_.version == Version::k1 || !wildcard_kind(operand)) check_object(operand, position);
+  const Field* field = find_field(operand.subject, operand.field);
+  if (field == nullptr) {
+    add(position, "\"" + operand.subject + "\" has no field \"" + operand.field + "\".",
+        "Correct it.");
+  } else if (field->is_virtual_only && !scenario_.virtual_only) {
+    add(position, "Only the simulation can observe " + operand.subject + "." + operand.field + ".",
+        "Use another field, or write virtual-only: true and the reason in the README.");
+  }
 }
 
 void Linter::check_condition(const Condition& condition, const Position& position) {
+  for (const Operand* operand : operands_of(condition)) check_operand(*operand, position);
   for (const Comparison* comparison : comparisons_of(condition)) {
-    check_object(*comparison, position);
     const Field* field = find_field(comparison->subject, comparison->field);
-    if (field == nullptr) {
-      add(position, "\"" + comparison->subject + "\" has no field \"" + comparison->field + "\".",
-          "Correct it.");
-      continue;
-    }
-    if (field->is_virtual_only && !scenario_.virtual_only) {
-      add(position,
-          "Only the simulation can observe " + comparison->subject + "." + comparison->field + ".",
-          "Use another field, or write virtual-only: true and the reason in the README.");
-    }
-    if (field->type != FieldType::kNode) continue;
+    if (field == nullptr || field->type != FieldType::kNode) continue;
     for (const std::string& value : comparison->values) {
       if (value != "none") check_node(value, position);
     }

@@ -24,6 +24,8 @@ struct Outcome {
   // "crash" (a process ended by itself), "facts" (what happened is not known), "timeout".
   std::vector<invariants::Violation> violations;
   std::vector<std::string> events;  // as pinned: one line each, without number and time
+  // The last steps and events before the first violation, one line each; empty if the run passed.
+  std::vector<std::string> lead_up;
   std::map<std::string, std::uint64_t> evaluations;  // of each invariant
   std::map<std::string, std::uint64_t> coverage;     // what happened, how often
   std::uint64_t trace_hash = 0;                      // virtual only
@@ -31,5 +33,9 @@ struct Outcome {
 
   void add(const std::string& label, std::string text, Time at = 0);  // the verdict follows
 };
+
+// Names the kind of the worst violation in a few words, such as "an invariant was violated".
+// Returns an empty string if the run passed.
+std::string cause_of(const Outcome& outcome);
 
 }  // namespace failsim::scenario

@@ -2,10 +2,12 @@
 #include <limits>
 
 #include "cluster/property/clusprop.h"
+#include "cluster/property/profile.h"
 #include "cluster/property/property_table.h"
 #include "cluster/request/words.h"
 #include "cluster/units.h"
 #include "tools/scenario/requests.h"
+#include "tools/scenario/setup.h"
 #include "tools/scenario/step_reader.h"
 #include "tools/scenario/yaml.h"
 #include "tools/scenario/yaml_documents.h"
@@ -87,6 +89,33 @@ Result<Range> range(const std::string& text) {
   return Range{min.value(), max.value()};
 }
 
+Result<std::string> profile(const std::string& text) {
+  if (const Profile* found = find_profile(text)) return std::string(found->name);
+  return refused("There is no profile \"" + shortened(text) + "\".",
+                 "Choose " + profile_names() + ".");
+}
+
+// The choices are those of `quorum set --witness`.
+Result<std::string> witness(const std::string& text) {
+  const request::Argument& option = request::find_form("quorum set")->options.front();
+  if (const auto error = request::value_refused(option, text)) {
+    return refused("\"" + shortened(text) + "\" is not a kind of witness.", error->next);
+  }
+  return text == "none" ? std::string() : text;
+}
+
+// The items of a list are joined as on the command line. Returns nothing for any other structure.
+std::optional<std::string> property_text(const YAML::Node& node, const PropertySpec& spec) {
+  if (node.IsScalar()) return node.Scalar();
+  if (!node.IsSequence() || spec.format != Format::kMultiSz) return std::nullopt;
+  std::string text;
+  for (const YAML::Node& item : node) {
+    if (!item.IsScalar()) return std::nullopt;
+    text += item.Scalar() + ";";
+  }
+  return text;
+}
+
 Result<std::string> any_text(const std::string& text) {
   return text;
 }
@@ -98,12 +127,14 @@ class Reader {
  private:
   void read_scenario(const YAML::Node& root);
   void read_version(Mapping& root);
+  bool needs_version_2(const YAML::Node& node, const std::string& what);
   void read_topology(Mapping& root);
   void read_settings(const YAML::Node& node);
   void read_network(const YAML::Node& node);
   void read_disk(const YAML::Node& node);
   void read_vms(const YAML::Node& node);
   void read_vm(const std::string& name, const YAML::Node& node, const Position& position);
+  void read_vm_properties(const Mapping& mapping, std::vector<std::string_view>& keys, Vm& vm);
   void read_end(Mapping& root);
   void read_left_broken(const YAML::Node& node);
 
@@ -115,19 +146,30 @@ class Reader {
 
 void Reader::read_version(Mapping& root) {
   const std::optional<std::string> version = root.text("failsim");
+  const std::string latest = std::to_string(static_cast<int>(kLatestVersion));
+  scenario_.version = version == "1" ? Version::k1 : kLatestVersion;
+  if (scenario_.version != Version::k1) scenario_.topology.pace = Pace::kQuick;
   if (!version) {
     if (!root.has("failsim")) {
       problems_.add(root.position(), "The version of the language is missing.",
-                    "Begin with failsim: " + std::to_string(kVersion));
+                    "Begin with failsim: " + latest);
     }
     return;
   }
-  if (*version == std::to_string(kVersion)) return;
-  problems_.add(root.take("failsim"),
-                refused("The scenario is for version " + shortened(*version) +
-                            " of the language, and this failsim reads version " +
-                            std::to_string(kVersion) + ".",
-                        "Run it with a failsim that reads it, or bring it up to date."));
+  if (*version == "1" || *version == latest) return;
+  problems_.add(
+      root.take("failsim"),
+      refused("The scenario is for version " + shortened(*version) +
+                  " of the language, and this failsim reads versions 1 and " + latest + ".",
+              "Run it with a failsim that reads it, or bring it up to date."));
+}
+
+// Reports a key of version 2 in a file of version 1.
+bool Reader::needs_version_2(const YAML::Node& node, const std::string& what) {
+  if (!node.IsDefined() || scenario_.version != Version::k1) return false;
+  problems_.add(position_of(node), what + " needs version 2 of the scenario language.",
+                "Begin the file with failsim: 2");
+  return true;
 }
 
 void Reader::read_settings(const YAML::Node& node) {
@@ -149,6 +191,10 @@ void Reader::read_settings(const YAML::Node& node) {
                                   : std::optional<Error>(value.error());
     if (unwritable) {
       problems_.add(entry.second, *unwritable);
+    } else if (spec.value()->name == "Profile") {
+      settings.read<std::string>(name, profile, [this](const std::string& chosen) {
+        scenario_.topology.settings["Profile"] = chosen;
+      });
     } else if (value.value().format() != Format::kDword) {
       problems_.add(entry.second, refused(name + " cannot be set when the cluster is created.",
                                           "Set it in a step: do: property set cluster ..."));
@@ -204,9 +250,44 @@ void Reader::read_topology(Mapping& root) {
   root.read<std::uint64_t>("compact-every", count(1, 1'000'000),
                            [&](std::uint64_t entries) { topology.compact_every = entries; });
   root.read<Pace>("pace", pace, [&](Pace chosen) { topology.pace = chosen; });
+  if (!needs_version_2(root.take("profile"), "A profile")) {
+    root.read<std::string>("profile", profile,
+                           [&](const std::string& name) { topology.settings["Profile"] = name; });
+  }
+  if (!needs_version_2(root.take("witness"), "The key witness")) {
+    root.read<std::string>("witness", witness,
+                           [&](const std::string& kind) { topology.witness = kind; });
+  }
   read_settings(root.take("settings"));
   read_network(root.take("network"));
   read_disk(root.take("disk"));
+}
+
+// Reads the keys that are not among `keys` yet but name a property, and adds them to `keys`.
+void Reader::read_vm_properties(const Mapping& mapping, std::vector<std::string_view>& keys,
+                                Vm& vm) {
+  for (const auto& entry : mapping.node()) {
+    const std::string& key = entry.first.Scalar();
+    const PropertySpec* spec = find_vm_property(key);
+    if (spec == nullptr || std::ranges::count(keys, key) != 0) continue;
+    keys.emplace_back(key);
+    if (needs_version_2(entry.first, "A property beside a VM")) continue;
+    const std::string name(spec->name);
+    const std::optional<std::string> text = property_text(entry.second, *spec);
+    const Result<Value> value = text ? parse(*spec, *text)
+                                     : refused(name + " needs a value.",
+                                               "Write it like Priority: 3000 or "
+                                               "PreferredOwners: [node-1, node-2].");
+    std::optional<Error> error = value ? check_client_write(*spec, value.value()) : value.error();
+    if (std::ranges::count(vm.properties, name, &VmProperty::name) != 0) {
+      error = refused(name + " is given twice.", "Keep one of them.");
+    }
+    if (error) {
+      problems_.add(entry.first, *error);
+    } else {
+      vm.properties.push_back({name, to_text(value.value())});
+    }
+  }
 }
 
 // The keys are the options of `vm create`, so its parser judges them.
@@ -235,7 +316,12 @@ void Reader::read_vm(const std::string& name, const YAML::Node& node, const Posi
         create.options[option.name()] = *text;
       }
     }
-    mapping.finish(keys);
+    read_vm_properties(mapping, keys, vm);
+    std::vector<std::string_view> properties;
+    for (const PropertySpec& spec : all_properties()) {
+      if (&spec == find_vm_property(spec.name)) properties.push_back(spec.name);
+    }
+    mapping.finish(keys, properties);
   }
   const auto parsed = parse_action(to_text(create));
   if (!parsed) return problems_.add(position, parsed.error().message, parsed.error().next);
@@ -290,13 +376,14 @@ void Reader::read_scenario(const YAML::Node& node) {
   read_version(root);
   read_topology(root);
   read_vms(root.take("vms"));
-  scenario_.steps = read_steps(root.take("steps"), problems_);
-  scenario_.reactions = read_reactions(root.take("reactions"), problems_);
+  scenario_.steps = read_steps(root.take("steps"), scenario_.version, problems_);
+  scenario_.reactions = read_reactions(root.take("reactions"), scenario_.version, problems_);
   read_end(root);
   root.finish({"failsim",       "seed",     "nodes",       "leader",        "node-memory",
                "settings",      "network",  "disk",        "guest-quantum", "prepare-rate",
                "compact-every", "pace",     "vms",         "writers",       "steps",
-               "reactions",     "recovery", "left-broken", "virtual-only",  "plant"});
+               "reactions",     "recovery", "left-broken", "virtual-only",  "plant",
+               "profile",       "witness"});
 }
 
 Reading Reader::read(std::string_view text) {

@@ -24,8 +24,6 @@
 
 namespace failsim::scenario {
 
-inline constexpr std::uint32_t kVersion = 1;  // of the language; another one is refused
-
 inline constexpr std::size_t kLongestFile = std::size_t{1} << 20;
 inline constexpr std::uint64_t kMostNodes = 16;  // unless it is virtual-only
 inline constexpr std::uint64_t kMostWriters = 8;
@@ -36,8 +34,8 @@ struct Position {
   std::uint32_t column = 0;
 };
 
-// What clusters of scenarios are born with unless their settings say otherwise: a node is Down
-// after 750 ms of silence. Everything else is at its default.
+// What clusters of scenarios are born with unless their settings say otherwise or they name a
+// profile: a node is Down after 750 ms of silence. Everything else is at its default.
 inline const std::map<std::string, std::string> kSettings = {{"SameSubnetDelay", "250"},
                                                              {"SameSubnetThreshold", "3"}};
 
@@ -52,6 +50,8 @@ struct Topology {
   Position leader_position;
   // Cluster properties at birth, beside those of kSettings.
   std::map<std::string, std::string> settings;
+
+  std::string witness;  // "share" or "disk"; empty if the cluster has no witness
   // Virtual only.
   Duration link_delay_min = 200 * kMicrosecond;
   Duration link_delay_max = 1 * kMillisecond;
@@ -66,6 +66,12 @@ struct Topology {
   Pace pace = Pace::kPlain;
 };
 
+// A property of a VM or of its group, which is set before the VM starts.
+struct VmProperty {
+  std::string name;
+  std::string value;
+};
+
 // A VM that exists, and runs if `start`, before the first step.
 struct Vm {
   std::string name;
@@ -73,6 +79,7 @@ struct Vm {
   pb::VmConfig config;
   bool start = true;
   Position position;
+  std::vector<VmProperty> properties;
 };
 
 // ---- Steps --------------------------------------------------------------------------------------
@@ -95,10 +102,11 @@ struct Expect {
   Condition condition;
   Duration within = 0;
 };
-// Holds now and for all of the time.
+// Holds now and for all of the time, or until the next `steps` steps have ended.
 struct Hold {
   Condition condition;
   Duration throughout = 0;
+  std::size_t steps = 0;  // if not 0, `throughout` is 0
 };
 // Time passes.
 struct Pause {
@@ -119,7 +127,7 @@ struct Step {
 };
 
 // Runs beside the steps: whenever the condition becomes true (at most `times` times), after a
-// delay. One whose condition never came is fine.
+// delay. One whose condition never came is fine, unless it has a fault in version 2.
 struct Reaction {
   Condition when;
   Duration delay = 0;
@@ -131,6 +139,7 @@ struct Reaction {
 // ---- The whole ----------------------------------------------------------------------------------
 
 struct Scenario {
+  Version version = Version::k1;
   std::string file;      // where it was read from; empty if it was not
   std::string name;      // of its folder
   std::string sentence;  // what it shows: the first line of its README
@@ -166,8 +175,8 @@ inline std::vector<const Action*> actions_of(const Scenario& scenario) {
 inline NodeId last_node_of(const Scenario& scenario) {
   NodeId last = nth_node(scenario.topology.nodes);
   for (const Action* action : actions_of(scenario)) {
-    const NodeId added =
-        action->verb == "node add" ? request::node_named(action->words[0]) : kNoNode;
+    if (action->verb != "node add") continue;
+    const NodeId added = action->words.empty() ? last + 1 : request::node_named(action->words[0]);
     if (added > last && added <= kLastNode) last = added;
   }
   return last;

@@ -72,6 +72,27 @@ bool names(const fault::Order& order, const std::string& node) {
   return has(order.on.from) || (order.on.is_link && has(order.on.to));
 }
 
+// A recording uses version 1 where it can, because a session may contain a failpoint that was never
+// reached. Version 1 cannot write every text, such as one with a double quote.
+bool fits_version_1(const Scenario& scenario) {
+  return std::ranges::all_of(actions_of(scenario), [](const Action* action) {
+    const auto is_plain = [](const std::string& word) {
+      return word.find('"') == std::string::npos && !word.starts_with("--");
+    };
+    return std::ranges::all_of(action->words, is_plain);
+  });
+}
+
+// The cluster refuses a migration to the owner node, but version 2 reports it as a success.
+void use_version_2(Scenario& scenario) {
+  scenario.version = Version::k2;
+  for (Step& step : scenario.steps) {
+    auto* done = std::get_if<Do>(&step.effect);
+    if (done == nullptr || done->action.verb != "migrate") continue;
+    if (done->code == code_name(Code::kInvalidParameter)) done->answer = Do::Answer::kAny;
+  }
+}
+
 class Recorder {
  public:
   Recorder(const Session& session, std::int64_t since)
@@ -169,6 +190,7 @@ Result<RecordedSession> Recorder::record() {
                  "Record from an earlier time, or do something first."};
   }
   end();
+  if (!fits_version_1(recorded_.scenario)) use_version_2(recorded_.scenario);
   return std::move(recorded_);
 }
 
@@ -184,7 +206,7 @@ void Recorder::add_settings() {
     if (spec == nullptr) continue;
     const std::string value = to_text(state_.property(ObjectKind::kCluster, "", spec->name));
     const auto usual = kSettings.find(name);
-    if (usual != kSettings.end() && usual->second == value) continue;
+    if (!set.contains("Profile") && usual != kSettings.end() && usual->second == value) continue;
     recorded_.scenario.topology.settings[name] = value;
   }
 }

@@ -6,9 +6,15 @@
 
 #include "cluster/request/words.h"
 #include "cluster/units.h"
+#include "tools/scenario/fault_text.h"
+#include "tools/scenario/field.h"
 
 namespace failsim::scenario {
 namespace {
+
+// YAML aliases could otherwise nest steps without end, or multiply them.
+constexpr std::size_t kDeepestHold = 4;
+constexpr std::size_t kMostStepsInHolds = 10'000;
 
 Error bad_step(std::string text, std::string next) {
   return {Code::kInvalidParameter, std::move(text), std::move(next)};
@@ -16,13 +22,16 @@ Error bad_step(std::string text, std::string next) {
 
 class StepReader {
  public:
-  explicit StepReader(Problems& problems) : problems_(problems) {}
+  StepReader(Version version, Problems& problems) : version_(version), problems_(problems) {}
 
+  // Appends the steps of a list. `depth` is the number of holds around the list.
+  void add_steps(const YAML::Node& list, std::size_t depth, std::vector<Step>& steps);
   // Nothing if it could not be read.
-  std::optional<Step> step(const YAML::Node& node);
   std::optional<Reaction> reaction(const YAML::Node& node);
 
  private:
+  std::optional<Step> step(Mapping& mapping);
+  void add_steps_of_hold(Mapping& hold, std::size_t depth, std::vector<Step>& steps);
   std::optional<Condition> condition(Mapping& from, const std::string& key);
   std::optional<Effect> effect(Mapping& step, Position& position);
   std::optional<Effect> action(Mapping& step);
@@ -31,7 +40,9 @@ class StepReader {
   std::optional<Effect> hold(Mapping& step);
   void only_beside(Mapping& step, const std::string& key, const std::string& beside);
 
+  const Version version_;
   Problems& problems_;
+  std::size_t steps_in_holds_ = 0;
 };
 
 const std::vector<std::string_view> kEffects = {"do", "fault", "heal", "expect", "hold", "pause"};
@@ -40,7 +51,7 @@ std::optional<Condition> StepReader::condition(Mapping& from, const std::string&
   const std::optional<std::string> text = from.text(key);
   if (!text) return std::nullopt;
   std::size_t at = 0;
-  Result<Condition> parsed = parse_condition(*text, &at);
+  Result<Condition> parsed = parse_condition(*text, &at, version_);
   if (parsed) return parsed.take();
   problems_.add(from.take(key), parsed.error(), at);
   return std::nullopt;
@@ -50,7 +61,7 @@ std::optional<Effect> StepReader::action(Mapping& step) {
   const std::optional<std::string> text = step.text("do");
   if (!text) return std::nullopt;
   std::size_t at = 0;
-  Result<Action> parsed = parse_action(*text, &at);
+  Result<Action> parsed = parse_action(*text, &at, version_);
   if (!parsed) {
     problems_.add(step.take("do"), parsed.error(), at);
     return std::nullopt;
@@ -62,15 +73,9 @@ std::optional<Effect> StepReader::action(Mapping& step) {
   }
   if (const auto code = step.text("refused")) {
     done.answer = Do::Answer::kRefused;
-    const std::optional<Code> named = code_named(*code);
-    if (named) done.code = code_name(*named);
-    if (!named && *code != "any") {
-      std::vector<std::string_view> known;
-      for (const DeclaredError& error : declared_errors()) known.push_back(error.name);
-      problems_.add(step.take("refused"),
-                    bad_step("There is no error \"" + shortened(*code) + "\".",
-                             did_you_mean(*code, known, "Give the name of an error, or any.")));
-    }
+    const Result<Code> named = parse_error_code(*code, version_);
+    if (named) done.code = code_name(named.value());
+    if (!named && *code != "any") problems_.add(step.take("refused"), named.error());
   }
   if (const auto answer = step.text("answer")) {
     done.answer = Do::Answer::kAny;
@@ -86,7 +91,7 @@ std::optional<Effect> StepReader::action(Mapping& step) {
 std::optional<Effect> StepReader::injection(Mapping& step) {
   const std::optional<std::string> text = step.text("fault");
   if (!text) return std::nullopt;
-  Result<fault::Order> parsed = fault::parse_order(*text);
+  Result<fault::Order> parsed = parse_fault(*text, version_);
   if (!parsed) {
     problems_.add(step.take("fault"), parsed.error());
     return std::nullopt;
@@ -107,7 +112,10 @@ std::optional<Effect> StepReader::hold(Mapping& step) {
   if (!asked) return std::nullopt;
   Hold hold{std::move(*asked), 0};
   step.read<Duration>("for", parse_duration, [&](Duration time) { hold.throughout = time; });
-  if (!step.has("for")) {
+  if (step.has("for") && step.has("during")) {
+    problems_.add(step.position(), "A hold step cannot have both 'for' and 'during'.",
+                  "Remove 'for', and end the steps under 'during' with a pause.");
+  } else if (!step.has("for") && !step.has("during")) {
     problems_.add(step.position(), "A hold step needs a duration.", "Add one, such as for: 5s.");
   }
   return hold;
@@ -143,6 +151,7 @@ std::optional<Effect> StepReader::effect(Mapping& step, Position& position) {
   only_beside(step, "label", "fault");
   only_beside(step, "within", "expect");
   only_beside(step, "for", "hold");
+  only_beside(step, "during", "hold");
   if (chosen == "do") return action(step);
   if (chosen == "fault") return injection(step);
   if (chosen == "expect") return expectation(step);
@@ -157,8 +166,7 @@ std::optional<Effect> StepReader::effect(Mapping& step, Position& position) {
   return pause;
 }
 
-std::optional<Step> StepReader::step(const YAML::Node& node) {
-  Mapping mapping(node, "A step", problems_);
+std::optional<Step> StepReader::step(Mapping& mapping) {
   if (!mapping.is_valid()) return std::nullopt;
   Step read;
   mapping.read<Duration>("at", parse_duration, [&](Duration at) { read.at = at; });
@@ -168,7 +176,7 @@ std::optional<Step> StepReader::step(const YAML::Node& node) {
   only_beside(mapping, "when-within", "when");
   std::optional<Effect> what = effect(mapping, read.position);
   mapping.finish({"at", "when", "when-within", "do", "refused", "answer", "fault", "label", "heal",
-                  "expect", "within", "hold", "for", "pause"});
+                  "expect", "within", "hold", "for", "during", "pause"});
   if (!what) return std::nullopt;
   read.effect = std::move(*what);
   return read;
@@ -194,35 +202,65 @@ std::optional<Reaction> StepReader::reaction(const YAML::Node& node) {
   return read;
 }
 
-// Each item of a list; `what` names the list.
-template <typename T, typename ReadOne>
-std::vector<T> read_list(const YAML::Node& node, const std::string& what, Problems& problems,
-                         const ReadOne& read_one) {
-  std::vector<T> items;
-  if (!node.IsDefined()) return items;
+// Calls `read_one` with each item of a list; `what` names the list.
+void read_list(const YAML::Node& node, const std::string& what, Problems& problems,
+               const std::function<void(const YAML::Node&)>& read_one) {
+  if (!node.IsDefined()) return;
   if (!node.IsSequence()) {
-    problems.add(position_of(node), what + " have to be a list.", "Begin each with a dash.");
-    return items;
+    return problems.add(position_of(node), what + " have to be a list.", "Begin each with a dash.");
   }
-  for (const YAML::Node& item : node) {
-    std::optional<T> read = read_one(item);
-    if (read) items.push_back(std::move(*read));
+  for (const YAML::Node& item : node) read_one(item);
+}
+
+// The hold is the last of `steps`.
+void StepReader::add_steps_of_hold(Mapping& hold, std::size_t depth, std::vector<Step>& steps) {
+  const YAML::Node list = hold.take("during");
+  const auto refuse = [&](std::string text, std::string next) {
+    problems_.add(position_of(list), std::move(text), std::move(next));
+  };
+  if (version_ == Version::k1) {
+    return refuse("'during' needs version 2 of the scenario language.",
+                  "Begin the file with failsim: 2");
   }
-  return items;
+  if (list.IsSequence() && list.size() == 0) return refuse("'during' has no steps.", "Add one.");
+  if (steps_in_holds_ > kMostStepsInHolds) return;  // already reported
+  steps_in_holds_ += list.size();
+  if (depth == kDeepestHold || steps_in_holds_ > kMostStepsInHolds) {
+    return refuse("Holds can be nested " + std::to_string(kDeepestHold) + " deep, and can span " +
+                      std::to_string(kMostStepsInHolds) + " steps in all.",
+                  "Join their conditions with 'and', or split the scenario.");
+  }
+  const std::size_t first = steps.size();
+  add_steps(list, depth + 1, steps);
+  std::get<Hold>(steps[first - 1].effect).steps = steps.size() - first;
+}
+
+void StepReader::add_steps(const YAML::Node& list, std::size_t depth, std::vector<Step>& steps) {
+  read_list(list, "The steps", problems_, [&](const YAML::Node& item) {
+    Mapping mapping(item, "A step", problems_);
+    std::optional<Step> read = step(mapping);
+    if (!read) return;
+    steps.push_back(std::move(*read));
+    const bool is_hold = std::holds_alternative<Hold>(steps.back().effect);
+    if (is_hold && mapping.has("during")) add_steps_of_hold(mapping, depth, steps);
+  });
 }
 
 }  // namespace
 
-std::vector<Step> read_steps(const YAML::Node& node, Problems& problems) {
-  StepReader reader(problems);
-  return read_list<Step>(node, "The steps", problems,
-                         [&](const YAML::Node& item) { return reader.step(item); });
+std::vector<Step> read_steps(const YAML::Node& node, Version version, Problems& problems) {
+  std::vector<Step> steps;
+  StepReader(version, problems).add_steps(node, 0, steps);
+  return steps;
 }
 
-std::vector<Reaction> read_reactions(const YAML::Node& node, Problems& problems) {
-  StepReader reader(problems);
-  return read_list<Reaction>(node, "The reactions", problems,
-                             [&](const YAML::Node& item) { return reader.reaction(item); });
+std::vector<Reaction> read_reactions(const YAML::Node& node, Version version, Problems& problems) {
+  StepReader reader(version, problems);
+  std::vector<Reaction> reactions;
+  read_list(node, "The reactions", problems, [&](const YAML::Node& item) {
+    if (auto read = reader.reaction(item)) reactions.push_back(std::move(*read));
+  });
+  return reactions;
 }
 
 }  // namespace failsim::scenario

@@ -1,10 +1,12 @@
 #include <algorithm>
 #include <array>
+#include <span>
 #include <string_view>
 #include <utility>
 
 #include "cluster/unicode.h"
 #include "cluster/units.h"
+#include "tools/scenario/fault_text.h"
 #include "tools/scenario/request_text.h"
 #include "tools/scenario/yaml.h"
 
@@ -23,8 +25,8 @@ std::string share_text(std::uint32_t per_mille) {
   return text + "%";
 }
 
-// Plain where YAML allows it.
-std::string scalar(const std::string& text) {
+// Plain where YAML allows it. `special` has the characters that need quotes in this place.
+std::string scalar(const std::string& text, std::string_view special = "") {
   const auto is_letter = [](char c) {
     return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9');
   };
@@ -33,17 +35,29 @@ std::string scalar(const std::string& text) {
   const bool is_word = lower == "null" || lower == "true" || lower == "false" || lower == "yes" ||
                        lower == "no" || lower == "on" || lower == "off" || lower == "y" ||
                        lower == "n";
-  const bool is_plain = !text.empty() && !is_word && is_letter(text.front()) &&
-                        text.back() != ' ' && text.find(": ") == std::string::npos &&
-                        text.back() != ':' && text.find(" #") == std::string::npos &&
-                        std::all_of(text.begin(), text.end(), [](char c) { return c >= ' '; });
+  const bool is_plain =
+      !text.empty() && !is_word && is_letter(text.front()) && text.back() != ' ' &&
+      text.find(": ") == std::string::npos && text.back() != ':' &&
+      text.find(" #") == std::string::npos &&
+      std::all_of(text.begin(), text.end(), [](char c) { return c >= ' ' && c <= '~'; }) &&
+      text.find_first_of(special) == std::string::npos;
   if (is_plain) return text;
   std::string quoted = "\"";
   for (const char c : text) {
+    constexpr char kDigits[] = "0123456789abcdef";
+    if (const auto byte = static_cast<unsigned char>(c); byte < ' ' || byte == 0x7f) {
+      quoted += {'\\', 'x', kDigits[byte / 16], kDigits[byte % 16]};
+      continue;
+    }
     if (c == '"' || c == '\\') quoted += '\\';
     quoted += c;
   }
   return quoted + "\"";
+}
+
+// For a value between braces or brackets.
+std::string flow_scalar(const std::string& text) {
+  return text == "true" || text == "false" ? text : scalar(text, ",[]{}:?");
 }
 
 // ---- Parts --------------------------------------------------------------------------------------
@@ -60,12 +74,13 @@ class Writer {
     text_ += key + ": " + value + "\n";
   }
   void flow(const std::string& key, const Entries& entries);
-  void list_item(const Entries& entries);
+  void list_item(const Entries& entries, const std::string& indent = "  ");
+  void steps(std::span<const Step> list, const std::string& indent);
   void topology();
   void vms();
   void end();
   static Entries vm_entries(const Vm& vm);
-  static void add_effect(const Effect& effect, Entries& entries);
+  void add_effect(const Effect& effect, Entries& entries) const;
 
   const Scenario& scenario_;
   std::string text_;
@@ -78,15 +93,15 @@ void Writer::flow(const std::string& key, const Entries& entries) {
     if (!inside.empty()) inside += ", ";
     inside += name;
     inside += ": ";
-    inside += value;
+    inside += flow_scalar(value);
   }
   line(key, "{" + inside + "}");
 }
 
-void Writer::list_item(const Entries& entries) {
+void Writer::list_item(const Entries& entries, const std::string& indent) {
   bool is_first = true;
   for (const auto& [key, value] : entries) {
-    text_ += is_first ? "  - " : "    ";
+    text_ += indent + (is_first ? "- " : "  ");
     is_first = false;
     line(key, scalar(value));
   }
@@ -96,11 +111,16 @@ void Writer::topology() {
   const Topology& topology = scenario_.topology;
   const Topology usual;
   line("nodes", std::to_string(topology.nodes));
-  if (!topology.leader.empty()) line("leader", topology.leader);
+  if (!topology.leader.empty()) line("leader", scalar(topology.leader));
+  std::map<std::string, std::string> settings = topology.settings;
+  if (scenario_.version != Version::k1) {
+    if (const auto profile = settings.extract("Profile")) line("profile", scalar(profile.mapped()));
+  }
+  if (!topology.witness.empty()) line("witness", topology.witness);
   if (topology.node_memory_bytes != usual.node_memory_bytes) {
     line("node-memory", exact_size(topology.node_memory_bytes));
   }
-  flow("settings", {topology.settings.begin(), topology.settings.end()});
+  flow("settings", {settings.begin(), settings.end()});
   Entries network;
   if (topology.link_delay_min != usual.link_delay_min ||
       topology.link_delay_max != usual.link_delay_max) {
@@ -129,7 +149,8 @@ void Writer::topology() {
   if (topology.compact_every != usual.compact_every) {
     line("compact-every", std::to_string(topology.compact_every));
   }
-  if (topology.pace == Pace::kQuick) line("pace", "quick");
+  const bool is_quick = topology.pace == Pace::kQuick;
+  if (is_quick == (scenario_.version == Version::k1)) line("pace", is_quick ? "quick" : "plain");
 }
 
 Writer::Entries Writer::vm_entries(const Vm& vm) {
@@ -144,6 +165,9 @@ Writer::Entries Writer::vm_entries(const Vm& vm) {
   }
   if (!vm.owner.empty()) entries.emplace_back("owner", vm.owner);
   if (!vm.start) entries.emplace_back("start", "false");
+  for (const VmProperty& property : vm.properties) {
+    entries.emplace_back(property.name, property.value);
+  }
   return entries;
 }
 
@@ -157,15 +181,15 @@ void Writer::vms() {
   }
 }
 
-void Writer::add_effect(const Effect& effect, Entries& entries) {
+void Writer::add_effect(const Effect& effect, Entries& entries) const {
   if (const auto* done = std::get_if<Do>(&effect)) {
-    entries.emplace_back("do", to_text(done->action));
+    entries.emplace_back("do", action_text(done->action, scenario_.version));
     if (done->answer == Do::Answer::kAny) entries.emplace_back("answer", "any");
     if (done->answer == Do::Answer::kRefused) {
       entries.emplace_back("refused", done->code.empty() ? "any" : done->code);
     }
   } else if (const auto* inject = std::get_if<Inject>(&effect)) {
-    entries.emplace_back("fault", fault::to_text(inject->order));
+    entries.emplace_back("fault", fault_text(inject->order, scenario_.version));
     if (!inject->label.empty()) entries.emplace_back("label", inject->label);
   } else if (const auto* heal = std::get_if<Heal>(&effect)) {
     entries.emplace_back("heal", heal->label.empty() ? "all" : heal->label);
@@ -187,21 +211,19 @@ void Writer::end() {
   }
   if (!scenario_.left_broken.empty()) {
     std::string list;
-    for (const std::string& node : scenario_.left_broken) list += (list.empty() ? "" : ", ") + node;
+    for (const std::string& node : scenario_.left_broken) {
+      list += (list.empty() ? "" : ", ") + flow_scalar(node);
+    }
     line("left-broken", "[" + list + "]");
   }
   if (scenario_.virtual_only) line("virtual-only", "true");
   if (!scenario_.plant.empty()) line("plant", scalar(scenario_.plant));
 }
 
-std::string Writer::write() {
-  line("failsim", std::to_string(kVersion));
-  if (scenario_.seed != Scenario().seed) line("seed", std::to_string(scenario_.seed));
-  topology();
-  vms();
-  end();
-  if (!scenario_.steps.empty()) text_ += "steps:\n";
-  for (const Step& step : scenario_.steps) {
+void Writer::steps(std::span<const Step> list, const std::string& indent) {
+  while (!list.empty()) {
+    const Step& step = list.front();
+    list = list.subspan(1);
     Entries entries;
     if (step.at) entries.emplace_back("at", exact_duration(*step.at));
     if (step.when) entries.emplace_back("when", to_text(*step.when));
@@ -209,8 +231,26 @@ std::string Writer::write() {
       entries.emplace_back("when-within", exact_duration(step.when_within));
     }
     add_effect(step.effect, entries);
-    list_item(entries);
+    // Minimizing a scenario may have removed some of the steps that a hold spanned.
+    const auto* hold = std::get_if<Hold>(&step.effect);
+    const std::size_t spanned = hold == nullptr ? 0 : std::min(hold->steps, list.size());
+    if (spanned != 0) entries.pop_back();  // the key `for`
+    list_item(entries, indent);
+    if (spanned == 0) continue;
+    text_ += indent + "  during:\n";
+    steps(list.first(spanned), indent + "    ");
+    list = list.subspan(spanned);
   }
+}
+
+std::string Writer::write() {
+  line("failsim", std::to_string(static_cast<int>(scenario_.version)));
+  if (scenario_.seed != Scenario().seed) line("seed", std::to_string(scenario_.seed));
+  topology();
+  vms();
+  end();
+  if (!scenario_.steps.empty()) text_ += "steps:\n";
+  steps(scenario_.steps, "  ");
   if (!scenario_.reactions.empty()) text_ += "reactions:\n";
   for (const Reaction& reaction : scenario_.reactions) {
     Entries entries = {{"when", to_text(reaction.when)}};

@@ -101,13 +101,16 @@ std::optional<std::string> Mapping::text(const std::string& key) {
   return std::nullopt;
 }
 
-void Mapping::finish(const std::vector<std::string_view>& known) {
+void Mapping::finish(const std::vector<std::string_view>& known,
+                     const std::vector<std::string_view>& unlisted) {
   if (!is_valid_) return;
   for (const auto& entry : node_) {
     const std::string& key = entry.first.Scalar();
     if (std::find(known.begin(), known.end(), key) != known.end()) continue;
-    problems_.add(position_of(entry.first), what_ + " has no \"" + shortened(key) + "\".",
-                  did_you_mean(key, known, "The valid keys are " + list_of(known) + "."));
+    problems_.add(
+        position_of(entry.first), what_ + " has no \"" + shortened(key) + "\".",
+        did_you_mean(key, known,
+                     did_you_mean(key, unlisted, "The valid keys are " + list_of(known) + ".")));
   }
 }
 

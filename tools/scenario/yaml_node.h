@@ -64,7 +64,9 @@ class Mapping {
   }
 
   // Every key that nobody asked for is told, with the nearest one that is known.
-  void finish(const std::vector<std::string_view>& known);
+  // The keys in `unlisted` are suggested too, but are too many to list.
+  void finish(const std::vector<std::string_view>& known,
+              const std::vector<std::string_view>& unlisted = {});
   Problems& problems() { return problems_; }
   Position position() const { return position_; }
   // With what it takes from others by "<<".

@@ -10,6 +10,7 @@ add_library(sim STATIC
   injector.cc
   machine_faults.cc
   network.cc
+  policy_checks.cc
   post_copy.cc
   postponed.cc
   process.cc

@@ -40,8 +40,11 @@ class HostFaults {
     std::vector<Id>& ids = waiting_[at(step)];
     if (ids.empty()) return false;
     ids.erase(ids.begin());
+    ++failures_[at(step)];
     return true;
   }
+  // Returns how often this step has failed on the machine.
+  std::uint64_t failures(HostStep step) const { return failures_[at(step)]; }
 
   // Memory that somebody else has taken, or given back.
   void take_memory(std::int64_t bytes) { taken_bytes_ += bytes; }
@@ -51,6 +54,7 @@ class HostFaults {
   static std::size_t at(HostStep step) { return static_cast<std::size_t>(step); }
 
   std::array<std::vector<Id>, kHostSteps> waiting_;
+  std::array<std::uint64_t, kHostSteps> failures_ = {};
   Id last_ = 0;
   std::int64_t taken_bytes_ = 0;
 };

@@ -65,6 +65,7 @@ class Process : public std::enable_shared_from_this<Process> {
   bool was_asked_to_leave() const { return farewell_until_ != 0; }
   // The clock or the timers of the machine have changed.
   void clock_changed();
+  Time local_now() const { return world_.machine.clock.local(world_.queue.now()); }
 
   bool is_stopped() const { return is_stopped_; }
   const Member& member() const { return *member_; }
@@ -89,7 +90,6 @@ class Process : public std::enable_shared_from_this<Process> {
     std::vector<fault::Carried> following;
   };
 
-  Time local_now() const { return world_.machine.clock.local(world_.queue.now()); }
   bool is_held() const { return is_stopped_ || is_hung_; }
   void end_in_time();
   void go_on();

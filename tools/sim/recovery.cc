@@ -3,16 +3,16 @@
 #include <algorithm>
 #include <optional>
 
-#include "cluster/failover/decision.h"
+#include "cluster/state/group_rules.h"
 #include "cluster/state/job_row.h"
 #include "cluster/state/node_trouble.h"
-#include "cluster/state/placement.h"
 #include "cluster/state/resource_turn.h"
 #include "cluster/state/resource_view.h"
 #include "cluster/state/vm_turn.h"
 #include "cluster/state/volumes.h"
 #include "cluster/state/votes.h"
 #include "cluster/vm/vm_state.h"
+#include "tools/sim/policy_checks.h"
 
 namespace failsim::sim {
 namespace {
@@ -28,15 +28,10 @@ bool stands_still_as_asked(const pb::Task& task) {
   return task.has_job() && stands_still(standing_of(task.job()).state);
 }
 
-// No node will do for the VM as things are set: it has to wait, also before it is proven that its
-// guest is gone.
-bool waits_for_room(const ClusterState& state, const pb::Vm& vm) {
-  return !Placement(state, vm.name()).place(vm.name(), vm.config().memory_bytes());
-}
-
-// Its node is away, and no other will do: whatever is asked of it has to wait, too.
-bool is_stranded(const ClusterState& state, const pb::Vm* vm) {
-  return vm != nullptr && !owner_lives(state, *vm) && waits_for_room(state, *vm);
+// The group is offline or has lost its node, and cannot run anywhere. Requests for it have to wait.
+bool is_stranded(const ClusterState& state, const pb::Vm* vm, Duration now) {
+  return vm != nullptr && (!owner_lives(state, *vm) || !is_active(state, *vm)) &&
+         !may_run_somewhere(state, *vm, now);
 }
 
 // As its properties and its volume have it.
@@ -68,6 +63,10 @@ void Recovery::watch() {
     world_.follow_members(furthest->state());
     no_members_ = {world_.nodes().begin(), world_.nodes().end()};
     for (const auto& [id, row] : furthest->state().nodes()) no_members_.erase(id);
+    // Every change of an owner takes a new epoch, and every migration a new task.
+    const pb::Cluster& cluster = furthest->state().cluster();
+    const std::uint64_t moves = cluster.grant_counter() + cluster.last_task();
+    has_moved_ = std::exchange(moves_, moves).value_or(moves) != moves;
   }
   for (const NodeId member : world_.members()) {
     if (left_broken_.contains(member)) continue;
@@ -128,6 +127,9 @@ Recovery::Problems Recovery::problems() const {
   look_at_guests(leading->state(), found);
   look_at_groups(leading->state(), found);
   look_at_transfers(leading->state(), found);
+  if (has_moved_ && !keeps_failing(leading->state())) {
+    found.push_back({"L13", "groups keep moving although nothing has changed"});
+  }
   return found;
 }
 
@@ -141,7 +143,7 @@ void Recovery::check() {
   const Member* leading = leader();
   if (leading == nullptr) return;
   check_deeply(*leading);
-  for (const char* rule : {"L1", "L2", "L3", "L8", "L10", "L11", "L12"}) {
+  for (const char* rule : {"L1", "L2", "L3", "L8", "L10", "L11", "L12", "L13", "L14"}) {
     if (!broken.contains(rule)) world_.checker().expect(rule, true);
   }
 }
@@ -194,7 +196,7 @@ void Recovery::look_at_members(const Member& leader, Problems& found) const {
 
 void Recovery::look_at_work(const ClusterState& state, Problems& found) const {
   const auto is_excused = [&state, now = policy_now(state)](const pb::Vm* vm) {
-    return is_stranded(state, vm) || takes_its_time(state, vm, now);
+    return is_stranded(state, vm, now) || takes_its_time(state, vm, now);
   };
   const bool some_stand_still =
       std::any_of(state.tasks().begin(), state.tasks().end(),
@@ -241,7 +243,8 @@ void Recovery::look_at_groups(const ClusterState& state, Problems& found) const 
   }
   for (const pb::Vm* group : state.groups()) {
     const bool is_to_be = is_wanted(state, *group) && !group->left_failed();
-    if (!owner_lives(state, *group) && is_to_be && !waits_for_room(state, *group)) {
+    if (!owner_lives(state, *group) && is_to_be &&
+        may_run_somewhere(state, *group, policy_now(state))) {
       found.push_back({"L10", "group " + group->name() + " has no node that is Up"});
     }
   }
@@ -250,7 +253,11 @@ void Recovery::look_at_groups(const ClusterState& state, Problems& found) const 
     const bool is_in_time = !turn || turn->at + kTurnsTakenWithin > state.policy_time();
     const bool is_off =
         resource->state() == pb::RESOURCE_OFFLINE || resource->state() == pb::RESOURCE_FAILED;
-    if (is_stranded(state, state.group(resource->group())) ? is_off : is_in_time) continue;
+    const pb::Vm& group = *state.group(resource->group());
+    const bool waits_for_providers =
+        starts_after_providers(state, group.name()) > policy_now(state);
+    if (is_off && waits_for_providers) continue;
+    if (is_stranded(state, &group, policy_now(state)) ? is_off : is_in_time) continue;
     found.push_back(
         {"L10", "resource " + name + " is still " + std::string(failsim::name(resource->state()))});
   }
@@ -264,8 +271,14 @@ void Recovery::look_at_guests(const ClusterState& state, Problems& found) const 
     const std::string where = " on " + node_name(vm->owner());
     const bool is_still = is_held_still(state, *vm);
     if (is_still && runs) found.push_back({"L2", "VM " + name + " does not stand still" + where});
-    if (should_run(*vm) && !runs && !is_still && !waits_for_room(state, *vm))
+    const bool is_to_run = should_run(*vm) || vm->requested() == pb::REQUESTED_ONLINE;
+    if (is_to_run && !runs && !is_still && !is_stranded(state, vm.get(), policy_now(state))) {
       found.push_back({"L2", "VM " + name + " does not run" + where});
+    }
+    const pb::Node& node = *state.node(vm->owner());
+    if (holds_memory(*vm) && node.state() == pb::NODE_DOWN && !node.isolated()) {
+      found.push_back({"L14", "VM " + name + " is shown as running" + where + ", which is Down"});
+    }
     if (!should_run(*vm) && runs) {
       found.push_back({"L2", "VM " + name + " runs" + where + " and should not"});
     }

@@ -2,6 +2,8 @@
 // is left behind (S9, S13, S14).
 #pragma once
 
+#include <cstdint>
+#include <optional>
 #include <set>
 #include <string>
 #include <utility>
@@ -55,6 +57,8 @@ class Recovery {
   mutable Duration stamped_ = 0;  // the time of the last entry, and when that was first seen
   mutable Time stamp_seen_at_ = 0;
   Time whole_since_ = kNever;
+  std::optional<std::uint64_t> moves_;  // a counter that every move of a group increases
+  bool has_moved_ = false;              // between the last two looks
 };
 
 }  // namespace failsim::sim

@@ -53,11 +53,13 @@ pb::Bootstrap World::bootstrap_of(const WorldConfig& config) {
     node.set_address("virtual-" + std::to_string(id));
     node.set_memory_bytes(config.node_memory_bytes);
   }
-  for (const auto& [name, value] : config.properties) {
+  const auto add = [&bootstrap](const std::string& name, const Value& value) {
     pb::Bootstrap::Property& property = *bootstrap.add_properties();
     property.set_name(name);
-    property.set_value(encode_value(Value::dword(value)).take());
-  }
+    property.set_value(encode_value(value).take());
+  };
+  for (const auto& [name, number] : config.properties) add(name, Value::dword(number));
+  for (const auto& [name, text] : config.text_properties) add(name, Value::sz(text));
   return bootstrap;
 }
 
@@ -95,6 +97,23 @@ World::World(const WorldConfig& config)
     if (code == Code::kAccessDenied) checker_.coverage().happened("volume refused a stale epoch");
   });
   for (const pb::Bootstrap::Node& node : bootstrap_.nodes()) add_seat(node.id(), node.store_id());
+  check_plans();
+}
+
+// Checks S36 at regular intervals. The check is skipped in clusters where it would dominate the
+// run.
+void World::check_plans() {
+  constexpr Duration kInterval = kSecond;
+  constexpr std::size_t kMostGroups = 100;
+  for (const NodeId node : nodes()) {
+    if (!is_running(node) || is_stopped(node) || !member(node).log().leads()) continue;
+    const ClusterState& state = member(node).state();
+    if (state.vms().size() + state.groups_without_vm().size() > kMostGroups) continue;
+    const bool agrees = member(node).plans_like_successor(process(node)->local_now());
+    checker_.expect("S36", agrees,
+                    agrees ? "" : "a new leader would plan differently from " + node_name(node));
+  }
+  queue_.after(kInterval, [this] { check_plans(); });
 }
 
 World::~World() {

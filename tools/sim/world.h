@@ -42,6 +42,7 @@ struct WorldConfig {
   // Of the cluster, at birth: heartbeats every 250 ms, a node is Down after three of them.
   std::vector<std::pair<std::string, std::uint32_t>> properties = {{"SameSubnetDelay", 250},
                                                                    {"SameSubnetThreshold", 3}};
+  std::vector<std::pair<std::string, std::string>> text_properties;  // such as Profile
   LinkQuality link;
   DiskQuality disk;
   HostQuality host;
@@ -154,6 +155,7 @@ class World {
   void partition(const std::vector<NodeId>& one, const std::vector<NodeId>& other);
 
  private:
+  void check_plans();
   struct Seat {
     Machine machine;
     std::unique_ptr<Disk> disk;

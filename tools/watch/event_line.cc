@@ -18,7 +18,7 @@ std::string details_of(const json::object& event) {
     const std::string key(field.key().data(), field.key().size());
     const bool is_shown = key == "number" || key == "time" || key == "node" || key == "kind" ||
                           key == "object" || key == "vm" || key == "level" || key == "event_id" ||
-                          key == "state_change_reason" ||
+                          key == "windows_event_ids" || key == "state_change_reason" ||
                           (changes && (key == "from" || key == "to"));
     if (!is_shown) text += (text.empty() ? "" : ", ") + key + " " + plain(field.value());
   }

@@ -85,7 +85,7 @@ Rehearsal::Rehearsal(ClusterState state, std::uint64_t link_bytes_per_second)
     command.mutable_node_joined()->set_incarnation(1);
     perform(std::move(command));
   }
-  failover_.elected(state_);
+  scheduler_.elected(state_);
   turns_.elected(state_);
   for (const pb::Vm* group : state_.groups()) note(group->name());
 }
@@ -116,12 +116,19 @@ void Rehearsal::settle() {
   const std::size_t groups = state_.vms().size() + state_.groups_without_vm().size();
   const std::size_t most = kRoundsAtLeast + kRoundsAGroup * (groups + state_.resources().size());
   Time worked_at = now_;
-  bool has_work_ended = true;
+  bool is_reviewed = false;
   for (std::size_t round = 0; round < most; ++round) {
-    // A drain looks at every VM, and has nothing new to say before a move has ended.
-    const Decided decided = decide(has_work_ended || work_.empty());
-    has_work_ended = false;
-    if (decided.has_changed) continue;
+    const Decided decided = decide();
+    if (decided.has_changed) {
+      is_reviewed = false;
+      continue;
+    }
+    // A leader reviews the waiting groups with every heartbeat. Here it is enough when all is
+    // quiet.
+    if (work_.empty() && !std::exchange(is_reviewed, true)) {
+      scheduler_.review();
+      continue;
+    }
     const Time work_ends =
         std::min(decided.next_turn, work_.empty() ? kNever : work_.begin()->first);
     if (work_ends == kNever && decided.next_look > worked_at + kLooksAhead) return;
@@ -129,7 +136,7 @@ void Rehearsal::settle() {
     if (now_ < work_ends) continue;
     end_work();
     worked_at = now_;
-    has_work_ended = true;
+    is_reviewed = false;
   }
 }
 
@@ -150,14 +157,12 @@ Applied Rehearsal::perform(pb::Command command) {
   Applied applied = failsim::apply(state_, command, index_);
   for (const std::string& name : applied.vms) note(name);
   if (applied.nodes || applied.volumes) turns_.volumes_changed(state_);
-  maintenance_.look_again();
+  scheduler_.applied(state_, applied);
   return applied;
 }
 
 void Rehearsal::note(const std::string& name) {
-  failover_.vm_changed(state_, name);
   resources_.group_changed(state_, name);
-  maintenance_.vm_changed(state_, name);
   turns_.vm_changed(state_, name);
   const pb::Vm* group = state_.group(name);
   if (group == nullptr) return;
@@ -203,7 +208,7 @@ void Rehearsal::change_seats() {
   }
 }
 
-Rehearsal::Decided Rehearsal::decide(bool with_maintenance) {
+Rehearsal::Decided Rehearsal::decide() {
   const auto self = std::find_if(state_.nodes().begin(), state_.nodes().end(), [](const auto& one) {
     return one.second->state() == pb::NODE_UP;
   });
@@ -218,9 +223,8 @@ Rehearsal::Decided Rehearsal::decide(bool with_maintenance) {
   Decided decided;
   turns_.decide(decision);
   decided.next_turn = decision.next_look();
-  failover_.decide(decision, MigrationConductor());
+  scheduler_.decide(decision, MigrationConductor());
   resources_.decide(decision);
-  if (with_maintenance) maintenance_.decide(decision);
   decided.next_look = decision.next_look();
   for (Proposal& proposal : decision.take_proposals()) {
     const Applied applied = perform(std::move(proposal.command));

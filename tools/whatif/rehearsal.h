@@ -1,7 +1,7 @@
 // A dry run of the cluster's leader for `failsim whatif`: it makes and applies decisions as a real
 // cluster does, and assumes that every host carries them out.
 //
-// It uses the cluster's own policies (cluster/failover/) and state machine (cluster/state/apply.h).
+// It uses the cluster's own planner (cluster/planner/) and state machine (cluster/state/apply.h).
 // There are no heartbeats and no Raft log, and the clock jumps to the next deadline. The balancer
 // is left out, because it runs only every 30 minutes.
 #pragma once
@@ -13,9 +13,8 @@
 #include <string>
 #include <vector>
 
-#include "cluster/failover/failover.h"
-#include "cluster/failover/maintenance.h"
 #include "cluster/failover/resource_watch.h"
+#include "cluster/failover/scheduler.h"
 #include "cluster/failover/turn_watch.h"
 #include "cluster/state/apply.h"
 #include "cluster/state/cluster_state.h"
@@ -74,15 +73,14 @@ class Rehearsal {
     Time next_turn = kNever;  // of a VM or a volume that takes its time
     Time next_look = kNever;  // of any other kind
   };
-  Decided decide(bool with_maintenance);
+  Decided decide();
 
   ClusterState state_;
   std::uint64_t link_bytes_per_second_;
   Time now_;
   Index index_ = 0;
-  Failover failover_;
+  Scheduler scheduler_{false};
   ResourceWatch resources_;
-  Maintenance maintenance_;
   TurnWatch turns_;
   std::multimap<Time, Work> work_;
   std::set<std::string> stepping_;       // VMs whose step is among that work

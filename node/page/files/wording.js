@@ -14,7 +14,8 @@ export const counted = (count, noun) => `${count} ${noun}${count === 1 ? '' : 's
  * @param {any} value @returns {string} */
 export const plain = (value) => Array.isArray(value) ? value.join(', ') : String(value?.message ?? value?.name ?? value ?? '');
 
-const COMMON_FIELDS = ['number', 'time', 'atMs', 'node', 'kind', 'object', 'level', 'event_id', 'vm', 'state_change_reason'];
+const COMMON_FIELDS = ['number', 'time', 'atMs', 'node', 'kind', 'object', 'level', 'event_id', 'windows_event_ids', 'vm',
+  'state_change_reason'];
 
 /** @type {Record<string, (event: ClusterEvent) => string>} */
 const SENTENCES = {

@@ -1,8 +1,8 @@
 failsim_test(failover_test
   SOURCES
-    failover_test.cc
     guest_watch_test.cc
     migration_conductor_test.cc
     node_watch_test.cc
+    scheduler_test.cc
   LIBS cluster
   LABELS unit)

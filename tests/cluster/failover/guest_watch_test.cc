@@ -1,5 +1,6 @@
 #include "cluster/failover/guest_watch.h"
 
+#include "cluster/failover/scheduler.h"
 #include "tests/cluster/failover/leader_story.h"
 
 namespace failsim {
@@ -13,7 +14,10 @@ class GuestWatchStory : public LeaderStory {
     watch.elected(index);
   }
   std::map<std::string, pb::Command> decide() {
-    return proposals([&](Decision& decision) { watch.decide(decision, web()); });
+    return proposals([&](Decision& decision) {
+      if (auto failure = watch.decide(decision, web())) scheduler.guest_failed("web", *failure);
+      scheduler.decide(decision, MigrationConductor());
+    });
   }
   const pb::Vm& web() const { return *state.vm("web"); }
   bool report(pb::GuestCondition condition, NodeId from = 2, std::uint64_t start = 1) {
@@ -31,6 +35,7 @@ class GuestWatchStory : public LeaderStory {
   }
 
   GuestWatch watch;
+  Scheduler scheduler;
 };
 
 TEST_F(GuestWatchStory, AnOperationGoesOnWhenItsGuestIsSo) {
@@ -74,13 +79,11 @@ TEST_F(GuestWatchStory, AGuestThatFailsByItselfIsStartedAgainAfterItsRestartDela
   settle("web");
   report(pb::CONDITION_FAILED);
   EXPECT_TRUE(decide().empty());
-  std::set<std::string> waiting;
-  watch.add_waiting(waiting);
-  EXPECT_EQ(waiting, std::set<std::string>{"web"});
+  EXPECT_EQ(next_look, now + 500 * kMillisecond);
   now += 500 * kMillisecond;
   const auto commands = decide();
   ASSERT_EQ(commands.size(), 1u);
-  const pb::Command::Failover& failover = commands.at("failover/web").failover();
+  const pb::Command::Failover& failover = commands.at("plan/web").failover();
   ASSERT_EQ(failover.assignments().size(), 1);
   EXPECT_EQ(failover.assignments(0).to(), 2u);
   EXPECT_EQ(failover.assignments(0).boot_id(), web().boot_id());
@@ -95,7 +98,7 @@ TEST_F(GuestWatchStory, OneThatFailedAsOftenAsItMayIsStartedElsewhere) {
     now += detection;
     const auto commands = decide();
     ASSERT_EQ(commands.size(), 1u);
-    const pb::Command& restart = commands.at("failover/web");
+    const pb::Command& restart = commands.at("plan/web");
     EXPECT_EQ(restart.failover().assignments(0).to(), failure < 3 ? 2u : 1u) << failure;
     perform(restart);
     watch.vm_changed("web", index, true);

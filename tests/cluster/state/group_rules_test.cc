@@ -1,7 +1,8 @@
 // Where a VM may run, where it likes to, and how often it may fail over.
 #include "cluster/state/group_rules.h"
 
-#include "cluster/state/placement.h"
+#include "cluster/planner/placement.h"
+#include "cluster/planner/requests.h"
 #include "cluster/vm/lifecycle.h"
 #include "tests/cluster/state/small_cluster.h"
 
@@ -15,9 +16,12 @@ class Groups : public SmallCluster {
   pb::Reply of_group(const std::string& vm, const std::string& property, const std::string& value) {
     return set(ObjectKind::kGroup, vm, property, value);
   }
-  NodeId best(const std::string& vm) const {
-    return Placement(state, vm).candidates(vm, 200 * kMebibyte).front().node;
+  std::vector<planner::Candidate> candidates(const std::string& vm) const {
+    const planner::Placement placement(state);
+    return placement.candidates(
+        placement.demand(*state.vm(vm), pb::TRIGGER_FAILOVER, planner::Way::kStart));
   }
+  NodeId best(const std::string& vm) const { return candidates(vm).front().host.node->id(); }
   // Its owner is gone.
   void fail_over(NodeId to) {
     const pb::Vm& vm = *state.vm("web");
@@ -65,18 +69,13 @@ TEST_F(Groups, VmsAreKeptApartIfPossibleAndAlwaysIfThatIsEnforced) {
   for (const char* vm : {"web", "db"}) {
     ASSERT_EQ(of_group(vm, "AntiAffinityClassNames", "sql").code(), 0u);
   }
-  const auto on_node_2 = [this] {
-    for (const Candidate& one : Placement(state, "web").candidates("web", 0)) {
-      if (one.node == 2) return one;
-    }
-    return Candidate();
-  };
-  EXPECT_TRUE(on_node_2().is_near_others);
-  EXPECT_EQ(on_node_2().excluded, Candidate::Exclusion::kNone);
+  EXPECT_EQ(candidates("web").back().host.node->id(), 2u);
+  EXPECT_TRUE(candidates("web").back().failed.empty());
   EXPECT_EQ(migrate("web", 2).code(), 0u) << "a wish";
   ASSERT_EQ(cancel("web").code(), 0u);
   ASSERT_EQ(set(ObjectKind::kCluster, "", "ClusterEnforcedAntiAffinity", "1").code(), 0u);
-  EXPECT_EQ(on_node_2().excluded, Candidate::Exclusion::kKeptApart);
+  EXPECT_EQ(candidates("web").back().failed,
+            std::vector{&planner::filter_of(planner::FilterId::kAntiAffinity)});
   EXPECT_EQ(static_cast<Code>(migrate("web", 2).code()), Code::kNoPossibleOwner);
 }
 
@@ -84,18 +83,17 @@ TEST_F(Groups, ANodeThatDoesNotOfferWhatTheVmNeedsIsNoPlaceForIt) {
   ASSERT_EQ(of_group("web", "PreferredOwners", "node-2").code(), 0u);
   ASSERT_EQ(set(ObjectKind::kNode, "node-2", "ConfigurationVersionMaximum", "8").code(), 0u);
   EXPECT_EQ(best("web"), 1u);
-  const std::vector<Candidate> all = Placement(state, "web").candidates("web", 0);
-  EXPECT_EQ(all.back().node, 2u);
-  EXPECT_EQ(reason_of(all.back()), "its configuration version does not fit the VM");
+  EXPECT_EQ(candidates("web").back().host.node->id(), 2u);
+  EXPECT_EQ(candidates("web").back().reason, "its configuration version does not fit the VM");
 }
 
 TEST_F(Groups, WhereAVmGoesIsChosenIfNobodySays) {
   pb::Request request;
   request.mutable_migrate()->set_vm("WEB");
-  choose_place(state, request);
+  planner::choose_place(state, request);
   EXPECT_EQ(request.migrate().target(), 2u) << "not where it is";
   request.mutable_migrate()->set_target(5);
-  choose_place(state, request);
+  planner::choose_place(state, request);
   EXPECT_EQ(request.migrate().target(), 5u);
   ASSERT_EQ(of_group("web", "PossibleOwners", "node-1").code(), 0u);
   const pb::Reply refused = migrate("web", kNoNode);

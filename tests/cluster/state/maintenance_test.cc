@@ -1,7 +1,9 @@
 // Nodes that are paused, drained and resumed, and VMs that move without running.
+#include "cluster/planner/placement.h"
+#include "cluster/planner/requests.h"
 #include "cluster/state/change.h"
 #include "cluster/state/drain_status.h"
-#include "cluster/state/placement.h"
+#include "cluster/state/homes.h"
 #include "tests/cluster/state/small_cluster.h"
 
 namespace failsim {
@@ -28,7 +30,7 @@ class MaintenanceTest : public SmallCluster {
     pb::Request request;
     request.mutable_vm_method()->set_vm(vm);
     request.mutable_vm_method()->set_method(static_cast<std::uint32_t>(method));
-    choose_place(state, request);
+    planner::choose_place(state, request);
     return static_cast<Code>(ask(request).code());
   }
   Code move(const std::string& vm, NodeId target, pb::MoveType type) {
@@ -53,8 +55,12 @@ class MaintenanceTest : public SmallCluster {
 TEST_F(MaintenanceTest, NothingIsPlacedOnAPausedNode) {
   ASSERT_EQ(pause(2), Code::kOk);
   EXPECT_EQ(static_cast<Code>(migrate("web", 2).code()), Code::kNodePaused);
-  for (const Candidate& one : Placement(state).candidates("web", 0)) {
-    EXPECT_EQ(one.excluded == Candidate::Exclusion::kPaused, one.node == 2);
+  const planner::Placement placement(state);
+  const auto demand =
+      placement.demand(*state.vm("web"), pb::TRIGGER_FAILOVER, planner::Way::kStart);
+  for (const planner::Candidate& one : placement.candidates(demand)) {
+    EXPECT_EQ(one.failed == std::vector{&planner::filter_of(planner::FilterId::kNotPaused)},
+              one.host.node->id() == 2);
   }
   EXPECT_EQ(pause(2), Code::kNodePaused);
   EXPECT_EQ(resume(2), Code::kOk);
@@ -82,11 +88,11 @@ TEST_F(MaintenanceTest, OnlyWhatWasDrainedGoesBackAndOnlyIfAsked) {
     ASSERT_TRUE(drained(1));
     ASSERT_EQ(resume(1, failback), Code::kOk);
     // AutoFailbackType is 0.
-    EXPECT_EQ(state.vm("web")->goes_back(), failback == pb::FAILBACK_IMMEDIATE);
-    EXPECT_FALSE(state.vm("db")->goes_back());
+    EXPECT_EQ(wants_to_return(*state.vm("web")), failback == pb::FAILBACK_IMMEDIATE);
+    EXPECT_FALSE(wants_to_return(*state.vm("db")));
     ASSERT_EQ(move("web", 1, pb::MOVE_QUICK), Code::kOk);
     finish("web");
-    EXPECT_FALSE(state.vm("web")->goes_back());
+    EXPECT_FALSE(wants_to_return(*state.vm("web")));
   }
 }
 

@@ -59,6 +59,8 @@ const std::map<Pair, Events> kDiagram = {
      {VmState::kTurningOff, VmState::kDeleteMachine, VmState::kTurnedOff}},
     {{VmMethod::kCutShort, VmState::kSaved},
      {VmState::kTurningOff, VmState::kDeleteMachine, VmState::kTurnedOff}},
+    {{VmMethod::kSavePaused, VmState::kPaused},
+     {VmState::kSaving, VmState::kTurningOff, VmState::kDeleteMachine, VmState::kTurnedOff}},
 };
 
 // What a method says of a state it is not legal in.
@@ -212,7 +214,7 @@ TEST(Lifecycle, MethodsHaveNamesAndVerbs) {
       {VmMethod::kDiscardUndoDisks, {"DiscardUndoDisks", "discard-undo-disks"}},
       {VmMethod::kDiscardSavedState, {"DiscardSavedState", "discard-saved-state"}},
   };
-  EXPECT_EQ(expected.size() + 2, kVmMethodCount);
+  EXPECT_EQ(expected.size() + 3, kVmMethodCount);
   EXPECT_EQ(vm_method_of_verb(verb(VmMethod::kRestart)), std::nullopt);
   EXPECT_EQ(vm_method_of_verb(verb(VmMethod::kCutShort)), std::nullopt);
   for (const auto& [method, names] : expected) {

@@ -87,6 +87,7 @@ class Render : public testing::Test {
 
 TEST_F(Render, StatusSaysWhoAnswersAndWhetherThereIsAQuorum) {
   const json::value expected = json::parse(R"({"cluster":"lab","quorum":false,"leader":null,
+      "profile":"fast",
       "nodes":[{"name":"node-1","state":{"value":3,"name":"Joining"},
                 "status_information":{"value":0,"name":"Normal"},"pid":12,
                 "address":"127.1.1.1"},
@@ -238,7 +239,8 @@ TEST_F(Render, AnEventCarriesItsOwnFields) {
   EXPECT_EQ(json::value(render::event(event)),
             json::parse(R"({"number":3,"time":"2023-11-14T22:13:20.007Z","node":null,
                 "kind":"vm-state","object":"vm/web",
-                "level":{"value":4,"name":"Information"},"event_id":null,"vm":"web","count":5,"forced":true,
+                "level":{"value":4,"name":"Information"},"event_id":null,
+                "windows_event_ids":[],"vm":"web","count":5,"forced":true,
                 "to":{"value":5,"name":"Running"}})"));
   event.set_node(2);
   EXPECT_EQ(render::event(event).at("node"), "node-2");
@@ -246,14 +248,14 @@ TEST_F(Render, AnEventCarriesItsOwnFields) {
 
 TEST_F(Render, ADwordPropertyIsANumber) {
   const PropertySpec& spec = *find(ObjectKind::kVm, "MigrationState");
-  EXPECT_EQ(json::value(render::property(spec, Value::dword(2))),
+  EXPECT_EQ(json::value(render::property(spec, Value::dword(2), default_value(spec))),
             json::parse(R"({"name":"MigrationState","value":2,"type":"DWORD","minimum":0,
                 "maximum":5,"default":0,"access":"read/write","no_meaning":null})"));
 }
 
 TEST_F(Render, EveryPropertyCanBeShown) {
   for (const PropertySpec& spec : all_properties()) {
-    EXPECT_EQ(render::property(spec, default_value(spec)).at("name"),
+    EXPECT_EQ(render::property(spec, default_value(spec), default_value(spec)).at("name"),
               json::string(spec.name.data(), spec.name.size()));
   }
 }

@@ -2,6 +2,7 @@
 #include "tools/scenario/action.h"
 
 #include <algorithm>
+#include <random>
 #include <set>
 
 #include <gtest/gtest.h>
@@ -14,8 +15,6 @@ namespace {
 
 // Verbs that show something, or are about the whole cluster and its processes.
 const std::set<std::string> kNoActions = {"demo",
-                                          "up",
-                                          "down",
                                           "ui",
                                           "top",
                                           "status",
@@ -68,9 +67,6 @@ const std::set<std::string> kNoActions = {"demo",
                                           "restore",
                                           "group list",
                                           "group show",
-                                          "group owners",
-                                          "group lock",
-                                          "group unlock",
                                           "resource list",
                                           "resource show"};
 
@@ -92,20 +88,20 @@ TEST(Actions, AreThoseOfTheCommandLine) {
     ASSERT_NE(declared, nullptr) << verb.verb();
     std::vector<std::string> words;
     std::set<std::string> options;
-    // What the launcher asks for itself.
-    const bool is_of_launcher = verb.verb() == "node start" || verb.verb() == "node stop";
     for (const cli::Argument& argument : declared->arguments) {
       if (is_word(argument) || argument.kind == cli::Argument::Kind::kOptionalPositional) {
         words.push_back(argument.name);
-      } else if (argument.name != "--wait" && argument.name != "--no-wait" &&
-                 argument.name != "--dry-run" && argument.name != "--check" &&
-                 (!is_of_launcher || argument.name.ends_with("-quorum"))) {
+      } else if (argument.name != "--wait" && argument.name != "--dry-run" &&
+                 argument.name != "--check" &&
+                 (argument.name != "--no-wait" || verb.verb() == "node start")) {
         options.insert(argument.name);
       }
     }
     ASSERT_EQ(words.size(), verb.words.size()) << verb.verb();
     for (std::size_t i = 0; i < words.size(); ++i) EXPECT_EQ(words[i], verb.words[i].name());
-    ASSERT_EQ(options.size(), verb.options.size()) << verb.verb();
+    if (!is_of_cluster(verb.verb())) {
+      ASSERT_EQ(options.size(), verb.options.size()) << verb.verb();
+    }
     for (const request::Argument& option : verb.options) {
       EXPECT_TRUE(options.contains(option.name())) << verb.verb() << " " << option.name();
     }
@@ -142,6 +138,56 @@ TEST(Actions, ReadBackAsTheyAreWritten) {
     const auto again = parse_action(to_text(action.value()));
     ASSERT_TRUE(again.ok()) << to_text(action.value());
     EXPECT_EQ(action.value(), again.value());
+  }
+}
+
+Action of_version_2(std::string_view text) {
+  const auto action = parse_action(text, nullptr, Version::k2);
+  EXPECT_TRUE(action.ok()) << text << ": " << action.error().message;
+  return action.ok() ? action.value() : Action();
+}
+
+TEST(Actions, AreQuotedAsInAShellInVersion2) {
+  const auto value = [](const std::string& typed) {
+    return of_version_2("property set cluster Description " + typed).words.at(2);
+  };
+  EXPECT_EQ(value("'a;b'"), "a;b");
+  EXPECT_EQ(value(R"('say "hi"')"), "say \"hi\"");
+  EXPECT_EQ(value(R"("it's \"C:\VMs\"")"), "it's \"C:\\VMs\"");
+  EXPECT_EQ(value(R"(two\ words'!')"), "two words!");
+  EXPECT_EQ(value("''"), "");
+  EXPECT_EQ(value("-- --dashes"), "--dashes");
+  EXPECT_FALSE(parse_action("vm start it's", nullptr, Version::k2).ok());
+  EXPECT_EQ(parse_action("vm start it's").value().words.at(0), "it's");
+}
+
+TEST(Actions, AcceptInVersion2WhatVersion1Rejects) {
+  for (const char* text :
+       {"node stop node-1 --force", "node start node-1 --clear-quarantine", "group lock web",
+        "group unlock web", "group owners web --preferred node-1", "vm start web db", "node add",
+        "migrate web --to node-2 --no-wait", "failsim vm pause web", "down", "up --detach"}) {
+    EXPECT_TRUE(parse_action(text, nullptr, Version::k2).ok()) << text;
+    EXPECT_FALSE(parse_action(text, nullptr, Version::k1).ok()) << text;
+  }
+  for (const char* text : {"group move a b", "down --purge", "migrate web --check", "failsim"}) {
+    EXPECT_FALSE(parse_action(text, nullptr, Version::k2).ok()) << text;
+  }
+}
+
+TEST(Actions, ReadBackWhateverTheirTextsContainInVersion2) {
+  std::mt19937_64 random(1);
+  const auto any_text = [&random] {
+    constexpr std::string_view kLetters = "a-- '\"\\;=$\t\n";
+    std::string text;
+    for (auto left = random() % 6; left > 0; --left) text += kLetters[random() % kLetters.size()];
+    return text;
+  };
+  for (int i = 0; i < 2000; ++i) {
+    for (const Action& action :
+         {Action{"property set", {any_text(), any_text(), any_text()}, {}},
+          Action{"group owners", {any_text()}, {{"--possible", any_text()}}}}) {
+      ASSERT_EQ(of_version_2(action_text(action, Version::k2)), action);
+    }
   }
 }
 

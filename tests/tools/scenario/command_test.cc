@@ -61,6 +61,22 @@ TEST_F(ScenarioCommand, ExitsWithTheVerdict) {
   EXPECT_EQ(exit_of("  - fault: kill source(web)\n"), 3);
 }
 
+TEST_F(ScenarioCommand, AFailedRunShowsItsCauseAndWhatLedToIt) {
+  write_scenario("one", "  - do: vm pause web\n  - hold: vm(web).executing\n    for: 5s\n");
+  const Outcome text = run_in_root({"run", "one"});
+  EXPECT_EQ(text.exit, 1);
+  EXPECT_TRUE(text.out.starts_with("FAIL  one: a condition that had to hold became false  ("))
+      << text.out;
+  const std::size_t step = text.err.find(" s  do: vm pause web\n");
+  const std::size_t violation = text.err.find("  hold: ");
+  EXPECT_LT(step, violation) << text.err;
+  EXPECT_NE(violation, std::string::npos) << text.err;
+  const Outcome json = run_in_root({"run", "one", "--output", "json"});
+  EXPECT_NE(json.out.find(R"("verdict":"safety")"), std::string::npos) << json.out;
+  EXPECT_NE(json.out.find(R"("lead_up":["0.000 s  do: vm pause web")"), std::string::npos)
+      << json.out;
+}
+
 TEST_F(ScenarioCommand, FindsABundledScenarioByName) {
   const Outcome bundled = run_in_root({"run", "--require-events", "cancel-in-setup"});
   EXPECT_EQ(bundled.exit, 0) << bundled.err;
@@ -98,6 +114,9 @@ TEST_F(ScenarioCommand, PinsTheEventsAndShowsTheFirstDifference) {
   write("one/events.expected", "something else\n");
   const Outcome changed = run({"run"}, "one");
   EXPECT_EQ(changed.exit, 1);
+  EXPECT_TRUE(changed.out.starts_with("FAIL  one: the events differ from events.expected  ("))
+      << changed.out;
+  EXPECT_EQ((changed.out + changed.err).find("safety"), std::string::npos);
   EXPECT_NE(changed.err.find("events.expected:1:1: Expected something else"), std::string::npos)
       << changed.err;
 }
@@ -123,7 +142,7 @@ TEST_F(ScenarioCommand, AReportThatCannotBeWrittenHidesNoVerdict) {
   write_scenario("late", "  - expect: vm(web).state == Saved\n    within: 1s\n");
   const Outcome late = run({"run", report}, "late");
   EXPECT_EQ(late.exit, 2) << late.err;
-  EXPECT_NE(late.out.find("liveness  late"), std::string::npos) << late.out;
+  EXPECT_NE(late.out.find("FAIL  late"), std::string::npos) << late.out;
   EXPECT_NE(late.err.find("failsim: "), std::string::npos) << late.err;
   write_scenario("good", "  - do: vm pause web\n");
   const Outcome good = run({"run", report}, "good");
@@ -179,7 +198,7 @@ TEST_F(ScenarioCommand, TakesSeveralPathsAndExitsWithTheWorst) {
   const Outcome outcome = run({"run", "--rewrite", (root_ / "good").string()}, "late");
   EXPECT_EQ(outcome.exit, 2) << outcome.err;
   EXPECT_NE(outcome.out.find("pass  good"), std::string::npos) << outcome.out;
-  EXPECT_NE(outcome.out.find("liveness  late"), std::string::npos) << outcome.out;
+  EXPECT_NE(outcome.out.find("FAIL  late"), std::string::npos) << outcome.out;
 }
 
 TEST_F(ScenarioCommand, WantsASentence) {

@@ -8,6 +8,7 @@
 #include "cluster/property/clusprop.h"
 #include "tests/sim/story.h"
 #include "tools/scenario/lint.h"
+#include "tools/scenario/requests.h"
 #include "tools/scenario/virtual/virtual_run.h"
 #include "tools/scenario/yaml.h"
 #include "tools/sim/injector.h"
@@ -129,6 +130,20 @@ TEST_F(SessionStory, KeepsTheMomentOfAFaultInAMigration) {
   EXPECT_NE(step(session, steps - 2).find("task(2).result == "), std::string::npos);
   EXPECT_NE(step(session, steps - 2), "task(2).result == Success");
   expect_passes(session);
+}
+
+TEST_F(SessionStory, UsesVersion2ForATextThatVersion1CannotQuote) {
+  run_vm("web", 1);
+  EXPECT_NE(migrate("web", 1).code(), 0u);
+  EXPECT_EQ(record().scenario.version, Version::k1);
+  const Action quoted{"property set", {"cluster", "Description", "a \"b\"\nc"}, {}};
+  EXPECT_EQ(ask(request_of(quoted, 3, nullptr).take()).code(), 0u);
+
+  const RecordedSession session = record();
+  expect_passes(session);
+  const Reading reading = read_yaml(to_yaml(session.scenario));
+  ASSERT_TRUE(reading.scenario.has_value());
+  EXPECT_EQ(*actions_of(*reading.scenario).back(), quoted);
 }
 
 TEST_F(SessionStory, KeepsWhatWasRefused) {

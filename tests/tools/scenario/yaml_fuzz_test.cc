@@ -30,8 +30,8 @@ TEST(ScenarioFuzz, HoldsForEveryTruncation) {
   for (std::size_t size = 0; size <= text.size(); ++size) read_and_write(text.substr(0, size));
 }
 
-TEST(ScenarioFuzz, HoldsForRandomChanges) {
-  const std::string text = example();
+void change_at_random(const std::string& text) {
+  ASSERT_FALSE(text.empty());
   std::mt19937_64 random(1);
   for (int i = 0; i < 1500; ++i) {
     std::string changed = text;
@@ -47,6 +47,15 @@ TEST(ScenarioFuzz, HoldsForRandomChanges) {
     }
     read_and_write(changed);
   }
+}
+
+TEST(ScenarioFuzz, HoldsForRandomChanges) {
+  change_at_random(example());
+}
+
+TEST(ScenarioFuzz, HoldsForRandomChangesOfVersion1) {
+  change_at_random(content_of(FAILSIM_SOURCE_DIR
+                              "/tests/scenarios/leader-killed-whenever-a-vm-moves/scenario.yaml"));
 }
 
 }  // namespace

@@ -118,7 +118,7 @@ TEST(ScenarioFile, ReadsTheExampleOfTheReadme) {
   ASSERT_NE(fence, std::string::npos);
   const std::size_t begin = all.find('\n', fence) + 1;
   const Scenario scenario = read(all.substr(begin, all.find("```\n", begin) - begin));
-  EXPECT_EQ(scenario.steps.size(), 8u);
+  EXPECT_EQ(scenario.steps.size(), 10u);
 }
 
 TEST(ScenarioFile, AVmWithOnlyDefaultsIsWrittenToo) {
@@ -143,7 +143,7 @@ void expect_step_problem(const std::string& step, const std::string& line) {
 TEST(ScenarioFile, TellsWhereItIsWrong) {
   expect_yaml_problem("", "s.yaml:1:1: A scenario has to be a mapping.");
   expect_yaml_problem("nodes: 3\n", "s.yaml:1:1: The version of the language is missing.");
-  expect_yaml_problem("failsim: 2\n", "s.yaml:1:10: The scenario is for version 2");
+  expect_yaml_problem("failsim: 3\n", "s.yaml:1:10: The scenario is for version 3");
   expect_yaml_problem("failsim: 1\nnode: 3\n",
                       "s.yaml:2:1: A scenario has no \"node\". Did you mean");
   expect_yaml_problem("failsim: 1\nnodes: 0\n", "s.yaml:2:8: nodes: ");

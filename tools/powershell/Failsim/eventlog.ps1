@@ -1,19 +1,22 @@
-# Presents the cluster events that have a Windows event ID as event logs. Every node returns all of them.
+# Presents the Windows event logs of a node (docs/reference/events.md).
 
-function ConvertTo-EventRecord([hashtable] $Row, [string] $Node) {
-    $isHyperV = $Row.event_id -ge 21000
-    $provider = $isHyperV ? 'Microsoft-Windows-Hyper-V-High-Availability' : 'Microsoft-Windows-FailoverClustering'
-    [pscustomobject] @{
-        PSTypeName       = 'Failsim.Event'
-        TimeCreated      = $Row.time
-        Id               = [int] $Row.event_id
-        RecordId         = $Row.number
-        Level            = $Row.level.value
-        LevelDisplayName = $Row.level.name
-        ProviderName     = $provider
-        LogName          = $isHyperV ? "$provider-Admin" : $Row.level.name -eq 'Information' ? "$provider/Operational" : 'System'
-        MachineName      = $Node
-        Message          = $Row.text
+function Get-EventRecord([object] $Node) {
+    $number = 0L
+    foreach ($entry in Invoke-Api (Get-ConnectionOf $Node) GET nodes, $Node.Name, event-log) {
+        # A local entry has no cluster event, and keeps the number of the entry before it.
+        if ($entry.event) { $number = $entry.event.number }
+        [pscustomobject] @{
+            PSTypeName       = 'Failsim.Event'
+            TimeCreated      = [datetime] $entry.time
+            Id               = [int] $entry.event_id
+            RecordId         = $number
+            Level            = $entry.level.value
+            LevelDisplayName = $entry.level.name
+            ProviderName     = $entry.provider
+            LogName          = $entry.log
+            MachineName      = $Node.Name
+            Message          = $entry.event ? (Format-ClusterEvent $entry.event) : "node/$($Node.Name) $($entry.meaning)"
+        }
     }
 }
 
@@ -23,11 +26,10 @@ function Get-WinEvent {
         [Parameter(ParameterSetName = 'Names')] [string[]] $ProviderName = '*',
         [Parameter(Mandatory, ParameterSetName = 'Table', Position = 0)] [hashtable] $FilterHashtable,
         [ValidateRange('Positive')] [int] $MaxEvents = [int]::MaxValue, [switch] $Oldest, [psobject] $ComputerName)
-    Invoke-OnComputer $PSCmdlet {
+    Invoke-OnComputer $PSCmdlet -EvenDown {
         param([object] $node)
-        $records = @(foreach ($row in Get-ClusterEvent (Get-ConnectionOf $node)) {
-                if ($row.event_id) { ConvertTo-EventRecord $row $node.Name }
-            })
+        $records = @(Get-EventRecord $node)
+        if (-not $Oldest) { [array]::Reverse($records) }
         foreach ($entry in ($FilterHashtable ?? @{ LogName = $LogName; ProviderName = $ProviderName }).GetEnumerator()) {
             $test = switch -Regex ($entry.Key) {
                 '^StartTime$' { { $_.TimeCreated -ge $entry.Value } }
@@ -38,6 +40,6 @@ function Get-WinEvent {
             $records = $records.Where($test)
         }
         if (-not $records) { throw (New-Refusal NoMatchingEventsFound ObjectNotFound 'No events were found that match.') }
-        ($records | Sort-Object RecordId -Descending:(-not $Oldest)) | Select-Object -First $MaxEvents
+        $records | Select-Object -First $MaxEvents
     }
 }

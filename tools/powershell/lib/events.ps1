@@ -1,14 +1,18 @@
 # The events of the cluster (docs/reference/events.md), oldest first, each with its fields as one line of text.
 
+function Format-ClusterEvent([hashtable] $Row) {
+    $details = foreach ($key in $Row.Keys) {
+        if ($key -in 'number', 'time', 'node', 'kind', 'object', 'level', 'event_id', 'windows_event_ids') { continue }
+        "$key=$($Row[$key] -is [hashtable] ? $Row[$key].name : $Row[$key])"
+    }
+    "$($Row.object) $($Row.kind) $($details -join ', ')".TrimEnd() -replace '\p{Cc}', '?'
+}
+
 function Get-ClusterEvent([hashtable] $Connection) {
     $since = 0
     while ($page = @(Invoke-Api $Connection GET events -Query @{ since = $since })) {
         foreach ($row in $page) {
-            $details = foreach ($key in $row.Keys) {
-                if ($key -in 'number', 'time', 'node', 'kind', 'object', 'level', 'event_id') { continue }
-                "$key=$($row[$key] -is [hashtable] ? $row[$key].name : $row[$key])"
-            }
-            $row.text = "$($row.object) $($row.kind) $($details -join ', ')".TrimEnd() -replace '\p{Cc}', '?'
+            $row.text = Format-ClusterEvent $row
             $row.time = [datetime] $row.time
             $row
         }

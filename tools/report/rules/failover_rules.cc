@@ -18,9 +18,12 @@ void FailoverRules::take(const EventApplied& fact) {
   const pb::EventRecord& event = *fact.event;
   if (is_event(event.kind(), "vm-deleted")) failovers_.deleted(vm_of(event));
   if (is_event(event.kind(), "node-evicted")) failovers_.evicted(event.node());
-  const bool is_reserve = is_event(event.kind(), "property") &&
-                          event_field(event, "name").text() == "RootMemoryReserved";
-  if (!is_reserve) return;
+  if (is_event(event.kind(), "node-paused")) failovers_.paused(event.node(), true);
+  if (is_event(event.kind(), "node-resumed")) failovers_.paused(event.node(), false);
+  if (!is_event(event.kind(), "property")) return;
+  const std::string& name = event_field(event, "name").text();
+  failovers_.property(event.object(), name, event_field(event, "value").text());
+  if (name != "RootMemoryReserved") return;
   const std::uint64_t mebibytes = invariants::number_told(event_field(event, "value").text());
   failovers_.reserved(mebibytes == 0xFFFFFFFF ? 0 : mebibytes << 20);
 }

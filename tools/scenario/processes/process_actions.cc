@@ -2,18 +2,26 @@
 
 #include <csignal>
 
+#include <sys/wait.h>
+
+#include "tools/client/cluster_view.h"
 #include "tools/client/errors.h"
 #include "tools/client/nodes.h"
+#include "tools/client/spawn.h"
+#include "tools/launcher/launcher.h"
 #include "tools/launcher/members.h"
+#include "tools/launcher/node_commands.h"
+#include "tools/scenario/action_plan.h"
 #include "tools/scenario/processes/action_requests.h"
 
 namespace failsim::cli {
 namespace {
 
-Performed perform_node_action(const scenario::Action& action, Client& client) {
+using scenario::Version;
+
+// `node start` and `node stop` of version 1, which refuse less and wait less than the command line.
+void perform_unchecked(const scenario::Action& action, std::uint32_t number, Client& client) {
   const std::string& node = action.words[0];
-  const std::uint32_t number = node_number(client.directory(), node);
-  if (action.verb == "node kill") end_node(client.directory(), node, SIGKILL);
   if (action.verb == "node stop") {
     // What is left there is started elsewhere, as the scenario will see.
     drain_for_stop(client, node, std::chrono::milliseconds(scenario::kDrainLimit / kMillisecond));
@@ -26,27 +34,109 @@ Performed perform_node_action(const scenario::Action& action, Client& client) {
   if (action.verb == "node start" && !runs_as_asked) {
     start_node(client.directory(), client.description(), number, kActionLimit, how);
   }
-  return {};
+}
+
+void perform_node_action(const scenario::Action& action, Client& client, Version version) {
+  const std::string& node = action.words[0];
+  const std::uint32_t number = node_number(client.directory(), node);
+  if (action.verb == "node kill") {
+    end_node(client.directory(), node, SIGKILL);
+  } else if (version == Version::k1) {
+    perform_unchecked(action, number, client);
+  } else if (action.verb == "node start") {
+    run_node_start(client, action);
+  } else {
+    prepare_node_stop(client, action);
+    end_node(client.directory(), node, SIGTERM);
+  }
+}
+
+json::value get_object(Client& client, const ObjectName& object) {
+  return client.get("/v1/" + std::string(name(object.kind)) + "s/" + percent_encoded(object.name));
+}
+
+bool is_at_destination(const scenario::Action& action, Client& client) {
+  const std::string destination = scenario::destination_of(action);
+  if (destination.empty()) return false;
+  const ObjectKind kind = action.verb == "migrate" ? ObjectKind::kVm : ObjectKind::kGroup;
+  const json::value row = get_object(client, {kind, action.words[0]});
+  return text_in(row.as_object(), "owner_node") == destination &&
+         is_null_in(row.as_object(), "job_id");
+}
+
+json::value perform_part(scenario::Action action, const NewestJobs& jobs, Client& client,
+                         Version version) {
+  if (action.verb == "down") {
+    if (action.has("--offline") && client.directory().processes()) take_groups_offline(client);
+    take_down(client.directory());
+    return nullptr;
+  }
+  if (scenario::is_of_launcher(action.verb)) {
+    perform_node_action(action, client, version);
+    return nullptr;
+  }
+  if (version != Version::k1 && is_at_destination(action, client)) return nullptr;
+  if (action.verb == "node add" && action.words.empty()) {
+    action.words.push_back(text_in(quorum_of(client), "next_node"));
+  }
+  const auto call = api_call_of(action, [&jobs](const std::string& vm) {
+    const auto job = jobs.find(vm);
+    return job == jobs.end() ? 0 : job->second;
+  });
+  if (!call) fail(call.error());
+  json::value answer = client.write(call.value());
+  if (action.verb == "node add" || action.verb == "node evict" || action.verb == "quorum set") {
+    follow_members(client, action.verb == "node add" ? action.words[0] : "");
+  }
+  return answer;
+}
+
+Performed result_of_call(const std::function<json::value()>& call) {
+  try {
+    return {Code::kOk, "", call()};
+  } catch (const Failure& failure) {
+    return {failure.error.code, failure.error.message, nullptr};
+  }
 }
 
 }  // namespace
 
-Performed perform_action(const scenario::Action& action, const NewestJobs& jobs, Client& client) {
-  try {
-    if (scenario::is_of_launcher(action.verb)) return perform_node_action(action, client);
-    const auto call = api_call_of(action, [&jobs](const std::string& vm) {
-      const auto job = jobs.find(vm);
-      return job == jobs.end() ? 0 : job->second;
-    });
-    if (!call) return {call.error().code, call.error().message, nullptr};
-    json::value answer = client.write(call.value());
-    if (action.verb == "node add" || action.verb == "node evict" || action.verb == "quorum set") {
-      follow_members(client, action.verb == "node add" ? action.words[0] : "");
-    }
-    return {Code::kOk, "", std::move(answer)};
-  } catch (const Failure& failure) {
-    return {failure.error.code, failure.error.message, nullptr};
+Performed perform_action(const scenario::Action& action, const NewestJobs& jobs, Client& client,
+                         Version version) {
+  const scenario::ActionPlan plan = scenario::plan_of(action);
+  for (const ObjectName& object : plan.required) {
+    Performed found = result_of_call([&] { return get_object(client, object); });
+    if (found.code != Code::kOk) return found;
   }
+  Performed result;
+  for (const scenario::Action& part : plan.parts) {
+    Performed one = result_of_call([&] { return perform_part(part, jobs, client, version); });
+    if (result.code == Code::kOk) result = std::move(one);
+    if (result.code != Code::kOk && plan.stops_at_refusal) break;
+  }
+  return result;
+}
+
+// The runner has threads by now, so it cannot fork a supervisor. It runs `failsim up` instead.
+std::future<Performed> bring_up(const ClusterDirectory& directory, bool netns) {
+  if (directory.supervised()) {
+    std::promise<Performed> refused;
+    refused.set_value({Code::kAlreadyExists, "The cluster is already running.", nullptr});
+    return refused.get_future();
+  }
+  std::vector<std::string> command = {fs::read_symlink("/proc/self/exe").string(), "up",
+                                      "--output=json", "--dir", directory.path().string()};
+  if (netns) command.emplace_back("--netns");
+  const pid_t supervisor = spawn(command, directory.supervisor_log());
+  return std::async(std::launch::async, [directory, supervisor] {
+    const auto is_ready = [&directory] { return fs::exists(directory.endpoints_file()); };
+    poll_until_true(2 * kActionLimit,
+                    [&] { return is_ready() || ::waitpid(supervisor, nullptr, WNOHANG) != 0; });
+    if (is_ready()) return Performed{};
+    return Performed{Code::kTimeout,
+                     "The cluster did not come up: " + last_line(directory.supervisor_log()),
+                     nullptr};
+  });
 }
 
 }  // namespace failsim::cli

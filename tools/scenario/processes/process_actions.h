@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <future>
 #include <map>
 #include <string>
 
@@ -23,7 +24,12 @@ using NewestJobs = std::map<std::string, std::uint64_t>;
 
 // As the command line would: asks the cluster, or sends a signal to a node's process. Returns with
 // the answer, whatever it is. `jobs` says what job(VM) is.
-Performed perform_action(const scenario::Action& action, const NewestJobs& jobs, Client& client);
+Performed perform_action(const scenario::Action& action, const NewestJobs& jobs, Client& client,
+                         scenario::Version version);
+
+// Performs `up`, which perform_action cannot: the supervisor becomes a child of the calling thread,
+// so only the main thread may call this. The result is ready when the cluster is.
+std::future<Performed> bring_up(const ClusterDirectory& directory, bool netns);
 
 // Of the command line.
 inline constexpr Client::Milliseconds kActionLimit{30'000};

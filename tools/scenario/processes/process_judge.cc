@@ -20,6 +20,14 @@ void judge_recorded(const RecordedCluster& cluster, const ProcessStory& story, h
   for (const invariants::Violation& found : checker.violations()) {
     outcome.add(found.label, found.text, found.at);
   }
+  if (!outcome.violations.empty()) {
+    scenario::LeadUp lead_up = story.lead_up;
+    for (const pb::EventRecord& event : checker.events()) {
+      lead_up.add(event.wall_time_ns() - story.ready_wall_ns, event);
+    }
+    outcome.lead_up =
+        lead_up.until(outcome.violations.front().at + cluster.began_at - story.ready_at);
+  }
   outcome.evaluations = checker.findings().evaluations();
   for (const auto& [what, count] : checker.coverage().counts()) outcome.coverage[what] += count;
   if (is_known) return;

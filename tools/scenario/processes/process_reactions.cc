@@ -34,6 +34,8 @@ void ProcessReactions::look() {
       ++i;
       continue;
     }
+    watched_[static_cast<std::size_t>(due_[i].reaction - scenario_.reactions.data())].has_run =
+        true;
     begin_(*due_[i].reaction);
     due_.erase(due_.begin() + static_cast<std::ptrdiff_t>(i));
   }

@@ -24,11 +24,14 @@ class ProcessReactions {
   void stop() { is_watching_ = false; }
   // To be called after every look.
   void look();
+  // `reaction` is an index into the reactions of the scenario.
+  bool has_run(std::size_t reaction) const { return watched_[reaction].has_run; }
 
  private:
   struct Watched {
     bool held = false;
     std::uint32_t left = 0;
+    bool has_run = false;
   };
   struct Due {  // its delay runs
     Clock::time_point at;

@@ -9,6 +9,7 @@
 
 #include "cluster/units.h"
 #include "tools/launcher/launcher.h"
+#include "tools/scenario/action_plan.h"
 #include "tools/scenario/judge.h"
 #include "tools/scenario/problem.h"
 #include "tools/scenario/processes/labelled_injector.h"
@@ -43,8 +44,7 @@ constexpr milliseconds kGlance{10};
 constexpr milliseconds kTellEvery{250};
 // What is asked is seen a few looks later than it happens, so an expectation has that much more.
 constexpr Duration kSeenLate = 1 * kSecond;
-constexpr Duration kFresh = 3 * kSecond;      // until every source has been asked once more
-constexpr Duration kLongest = 120 * kSecond;  // an action and its answer
+constexpr Duration kFresh = 3 * kSecond;  // until every source has been asked once more
 
 Clock::duration real(Duration duration) {
   return std::chrono::duration_cast<Clock::duration>(std::chrono::nanoseconds(duration));
@@ -57,7 +57,8 @@ Duration counted(Clock::duration duration) {
 class ProcessRun {
  public:
   ProcessRun(const Scenario& scenario, const ClusterDirectory& directory,
-             const ClusterDescription& description, Clock::time_point over_at, SeenFacts& facts);
+             const ClusterDescription& description, Clock::time_point over_at, bool netns,
+             SeenFacts& facts);
   void run(ProcessStory& story);
 
  private:
@@ -66,6 +67,14 @@ class ProcessRun {
     std::future<Performed> performed;
   };
 
+  struct Span {  // a hold that lasts during later steps
+    const Hold* hold;
+    Position position;
+    std::size_t last_step;
+    Window window;
+  };
+
+  bool perform_steps();
   bool perform(const Step& step);
   bool perform(const Effect& effect, const Position& position);
   bool act(const Do& done, const Position& position);
@@ -76,6 +85,8 @@ class ProcessRun {
   bool hold(const Hold& hold, const Position& position);
 
   bool wait(const std::function<bool()>& condition, Duration at_most);
+  void check_spans();
+  void report_unused_faults();
   void tell_people();
   void wait_fresh();
   bool is_over() const { return Clock::now() >= over_at_; }
@@ -93,6 +104,7 @@ class ProcessRun {
   const Scenario& scenario_;
   const ClusterDescription description_;
   const Clock::time_point over_at_;
+  const bool netns_;
   SeenFacts& facts_;
   Client client_;
   Client fault_client_;
@@ -105,6 +117,10 @@ class ProcessRun {
   NewestJobs begun_jobs_;  // by actions of this run
   std::vector<std::unique_ptr<PropertyWriter>> writers_;
   std::vector<Under> under_;
+  std::vector<Span> spans_;
+  bool is_span_broken_ = false;
+  std::size_t step_ = 0;  // the index of the current step
+  scenario::LeadUp lead_up_;
   std::uint64_t window_ = 0;  // events above it belong to the step
   Clock::time_point ready_at_;
   Clock::time_point next_told_at_;
@@ -112,17 +128,18 @@ class ProcessRun {
 };
 
 ProcessRun::ProcessRun(const Scenario& scenario, const ClusterDirectory& directory,
-                       const ClusterDescription& description, Clock::time_point over_at,
+                       const ClusterDescription& description, Clock::time_point over_at, bool netns,
                        SeenFacts& facts)
     : scenario_(scenario),
       description_(description),
       over_at_(over_at),
+      netns_(netns),
       facts_(facts),
       client_(directory, description, kActionLimit),
       fault_client_(directory, description, kActionLimit),
       faults_(fault_client_, scenario.name, scenario.seed),
       watch_(directory, description),
-      view_(watch_, fault_client_, faults_),
+      view_(watch_, fault_client_, faults_, scenario.version),
       reactions_(scenario, watch_, view_,
                  [this](const Reaction& reaction) { begin_reaction(reaction); }),
       stage_(scenario, client_, watch_, facts,
@@ -140,10 +157,20 @@ bool ProcessRun::wait(const std::function<bool()>& condition, Duration at_most) 
     view_.look();
     tell_people();
     reactions_.look();
+    check_spans();
     if (condition()) return true;
+    if (is_span_broken_) return false;
     const Clock::time_point now = Clock::now();
     if (now >= end) return false;
     watch_.wait(std::min(end, now + kGlance));
+  }
+}
+
+void ProcessRun::check_spans() {
+  for (Span& span : spans_) {
+    if (is_span_broken_ || !view_.was(span.hold->condition, false, span.window)) continue;
+    fail(span.position, broken(*span.hold, now_text(), view_.looking(&span.window.announced)));
+    is_span_broken_ = true;
   }
 }
 
@@ -165,10 +192,14 @@ void ProcessRun::wait_fresh() {
 // Faults are injected at once: that is a matter of milliseconds. An action may take its time.
 void ProcessRun::begin_reaction(const Reaction& reaction) {
   ++coverage_["reaction"];
-  if (const auto* done = std::get_if<Do>(&reaction.effect)) {
+  lead_up_.add(counted(Clock::now() - ready_at_), reaction.effect);
+  const auto* done = std::get_if<Do>(&reaction.effect);
+  if (done != nullptr && done->action.verb == "up") {
+    under_.push_back({&reaction, bring_up(client_.directory(), netns_)});
+  } else if (done != nullptr) {
     under_.push_back({&reaction, std::async(std::launch::async, [this, done, jobs = jobs()] {
                         Client client(client_.directory(), description_, kActionLimit);
-                        return perform_action(done->action, jobs, client);
+                        return perform_action(done->action, jobs, client, scenario_.version);
                       })});
   } else if (const auto* injected = std::get_if<Inject>(&reaction.effect)) {
     inject(*injected, reaction.position);
@@ -193,6 +224,7 @@ std::string ProcessRun::now_text() const {
 }
 
 bool ProcessRun::fail(const Position& position, const Complaint& complaint) {
+  if (is_span_broken_) return false;  // that has cut the current step short
   const std::string file = scenario_.file.empty() ? scenario_.name : scenario_.file;
   facts_.tell(history::Expectation{complaint.label, false,
                                    scenario::to_line(file, {position, complaint.text, ""})});
@@ -221,8 +253,10 @@ void ProcessRun::note_wanted(const scenario::Action& action) {
 bool ProcessRun::judge(const Do& done, const Performed& performed, const Position& position) {
   view_.note_answer(performed);
   if (performed.code == Code::kOk) {
-    note_wanted(done.action);
-    if (done.action.verb == "migrate") begun_jobs_[done.action.words[0]] = view_.last_task();
+    for (const scenario::Action& part : scenario::plan_of(done.action).parts) note_wanted(part);
+    if (done.action.verb == "migrate" && !performed.body.is_null()) {
+      begun_jobs_[done.action.words.back()] = view_.last_task();
+    }
   }
   ++coverage_["answer " + done.action.verb + " " + code_name(performed.code)];
   const auto complaint = scenario::judge(done, performed.code, performed.message, now_text());
@@ -242,10 +276,14 @@ bool ProcessRun::act(const Do& done, const Position& position) {
   window_ = watch_.newest_event();
   const std::optional<history::WriteBegan> written = description_written(done.action);
   if (written) facts_.tell(*written);
-  std::future<Performed> performed = std::async(std::launch::async, [this, &done, jobs = jobs()] {
-    return perform_action(done.action, jobs, client_);
-  });
-  wait([&] { return performed.wait_for(milliseconds(0)) == std::future_status::ready; }, kLongest);
+  const auto perform_it = [this, &done, jobs = jobs()] {
+    return perform_action(done.action, jobs, client_, scenario_.version);
+  };
+  std::future<Performed> performed = done.action.verb == "up"
+                                         ? bring_up(client_.directory(), netns_)
+                                         : std::async(std::launch::async, perform_it);
+  wait([&] { return performed.wait_for(milliseconds(0)) == std::future_status::ready; },
+       counted(over_at_ - Clock::now()));
   const Performed result = performed.get();
   if (written && result.code == Code::kOk) {
     facts_.tell(history::WriteAcknowledged{written->name, written->value});
@@ -256,7 +294,7 @@ bool ProcessRun::act(const Do& done, const Position& position) {
 bool ProcessRun::inject(const Inject& inject, const Position& position) {
   window_ = watch_.newest_event();
   try {
-    faults_.inject(inject.label, inject.order);
+    faults_.inject(inject, scenario_.version, position);
     ++coverage_["fault " + std::string(inject.order.kind->name)];
     return true;
   } catch (const Failure& failure) {
@@ -282,6 +320,11 @@ bool ProcessRun::expect(const Expect& expect, const Position& position) {
 
 bool ProcessRun::hold(const Hold& hold, const Position& position) {
   Window window{watch_.newest_event(), Clock::now()};
+  if (hold.steps != 0) {
+    spans_.push_back({&hold, position, step_ + hold.steps, window});
+    wait_fresh();
+    return true;
+  }
   const auto breaks = [&] { return view_.was(hold.condition, false, window); };
   bool broke = wait(breaks, hold.throughout);
   // Nothing was judged by a look from before the step, so there has to have been one since.
@@ -294,6 +337,7 @@ bool ProcessRun::hold(const Hold& hold, const Position& position) {
 }
 
 bool ProcessRun::perform(const Effect& effect, const Position& position) {
+  lead_up_.add(counted(Clock::now() - ready_at_), effect);
   if (const auto* done = std::get_if<Do>(&effect)) return act(*done, position);
   if (const auto* one = std::get_if<Inject>(&effect)) return inject(*one, position);
   if (const auto* asked = std::get_if<Expect>(&effect)) return expect(*asked, position);
@@ -318,7 +362,32 @@ bool ProcessRun::perform(const Step& step) {
                   never_came(*step.when, step.when_within, now_text(), view_.looking(nullptr)));
     }
   }
-  return perform(step.effect, step.position);
+  return !is_span_broken_ && perform(step.effect, step.position);
+}
+
+bool ProcessRun::perform_steps() {
+  for (step_ = 0; step_ < scenario_.steps.size(); ++step_) {
+    if (is_over() || !perform(scenario_.steps[step_])) return false;
+    const auto has_span_ended = [this] {
+      return !spans_.empty() && spans_.back().last_step <= step_;
+    };
+    if (has_span_ended()) wait_fresh();
+    if (is_span_broken_) return false;
+    for (; has_span_ended(); spans_.pop_back()) {
+      facts_.tell(history::Expectation{"hold", true, to_text(spans_.back().hold->condition)});
+    }
+  }
+  spans_.clear();
+  return true;
+}
+
+void ProcessRun::report_unused_faults() {
+  for (const auto& [inject, position] : faults_.unused()) fail(position, hit_nothing(*inject));
+  for (std::size_t i = 0; i < scenario_.reactions.size(); ++i) {
+    const Reaction& reaction = scenario_.reactions[i];
+    const auto complaint = judge_idle(reaction, scenario_.version);
+    if (complaint && !reactions_.has_run(i)) fail(reaction.position, *complaint);
+  }
 }
 
 // ---- The whole ----------------------------------------------------------------------------------
@@ -342,6 +411,10 @@ void ProcessRun::end_writers() {
 
 // True if the cluster was seen whole.
 bool ProcessRun::recover() {
+  if (scenario_.version != scenario::Version::k1 && !client_.directory().supervised()) {
+    const Performed restarted = bring_up(client_.directory(), netns_).get();
+    if (restarted.code != Code::kOk) return fail({}, {"L1", restarted.message});
+  }
   if (const auto complaint = stage_.recover(faults_.injector(), should_run_)) {
     return fail({}, *complaint);
   }
@@ -357,13 +430,14 @@ void ProcessRun::run(ProcessStory& story) {
   wait_fresh();
   ready_at_ = Clock::now();
   window_ = watch_.newest_event();
+  story.ready_at = observation_clock();
+  story.ready_wall_ns = counted(std::chrono::system_clock::now().time_since_epoch());
+  view_.count_events_after(window_);
   if (goes_on) begin_writers();
   if (goes_on) reactions_.start();
-  for (const Step& step : scenario_.steps) {
-    if (!goes_on || is_over()) break;
-    goes_on = perform(step);
-  }
+  goes_on = goes_on && perform_steps();
   end_reactions();
+  if (goes_on && !is_over()) report_unused_faults();
   if (goes_on && !is_over() && scenario_.recovery != 0) {
     story.is_whole = recover() && scenario_.left_broken.empty();
   }
@@ -371,6 +445,7 @@ void ProcessRun::run(ProcessStory& story) {
   if (is_over()) fail({}, {"timeout", "The run had not ended at " + now_text() + "."});
   story.duration = counted(Clock::now() - ready_at_);
   story.coverage = std::move(coverage_);
+  story.lead_up = std::move(lead_up_);
 }
 
 }  // namespace
@@ -383,7 +458,7 @@ ProcessStory run_on_processes(const Scenario& scenario, const ClusterDirectory& 
   try {
     ClusterDescription description = launch_stage(scenario, directory, netns);
     description.nodes = last_node_of(scenario);  // those that are to come are watched, too
-    ProcessRun(scenario, directory, description, over_at, facts).run(story);
+    ProcessRun(scenario, directory, description, over_at, netns, facts).run(story);
   } catch (const Failure& failure) {
     facts.tell(history::Expectation{
         "L1", false, "The cluster could not be played on: " + failure.error.message});

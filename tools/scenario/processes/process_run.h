@@ -10,6 +10,7 @@
 
 #include "tools/client/directory.h"
 #include "tools/recording/retelling.h"
+#include "tools/scenario/lead_up.h"
 #include "tools/scenario/scenario.h"
 
 namespace failsim::cli {
@@ -19,9 +20,12 @@ namespace failsim::cli {
 struct ProcessStory {
   std::vector<SeenFact> facts;  // complaints are expectations that were not held
   std::map<std::string, std::uint64_t> coverage;
-  Time ended_at = 0;      // by the kernel's clock: then the cluster was taken down
-  bool is_whole = false;  // and was whole and at rest
-  Duration duration = 0;  // of the steps and the recovery
+  scenario::LeadUp lead_up;        // its actions and faults; the recordings have the events
+  Time ready_at = 0;               // the first step, by the kernel's clock
+  std::int64_t ready_wall_ns = 0;  // the same moment as Unix time
+  Time ended_at = 0;               // by the kernel's clock: then the cluster was taken down
+  bool is_whole = false;           // and was whole and at rest
+  Duration duration = 0;           // of the steps and the recovery
 };
 
 // The scenario has passed lint; the directory is empty or missing and stays behind with the logs

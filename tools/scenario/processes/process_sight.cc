@@ -98,6 +98,7 @@ Text look_at_node(const Sight& sight, const std::string& name, const std::string
   const json::object* row = row_of(sight.node_rows, "name", name);
   if (row == nullptr) return std::nullopt;
   if (field == "state") return word_in(*row, "state");
+  if (field == "status") return std::to_string(enum_value_in(*row, "status_information"));
   if (field == "memory") return std::to_string(number_in(*row, "memory_in_use_bytes"));
   return std::nullopt;
 }

@@ -24,8 +24,9 @@ struct Sight {
   struct Node {               // by itself
     bool is_running = false;  // its process lives and is not stopped
     bool answers = false;
-    std::string leader;       // whom it follows; empty: nobody, or it does not answer
+    std::string leader;  // whom it follows; empty: nobody, or it does not answer
     bool has_quorum = false;
+    bool has_votes = false;  // it has no leader, but reaches a majority of the votes
   };
   struct Answer {  // to the last action
     Code code = Code::kOk;

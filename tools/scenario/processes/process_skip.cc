@@ -16,7 +16,7 @@ using scenario::Scenario;
 using scenario::Step;
 
 const char* first_virtual_field(const Condition& condition) {
-  for (const scenario::Comparison* asked : comparisons_of(condition)) {
+  for (const scenario::Operand* asked : operands_of(condition)) {
     const scenario::Field* field = scenario::find_field(asked->subject, asked->field);
     if (field != nullptr && field->is_virtual_only) return field->name.data();
   }

@@ -10,6 +10,9 @@
 #include "tools/client/request_call.h"
 #include "tools/client/tasks.h"
 #include "tools/launcher/launcher.h"
+#include "tools/scenario/processes/process_actions.h"
+#include "tools/scenario/processes/property_writer.h"
+#include "tools/scenario/setup.h"
 
 namespace failsim::cli {
 namespace {
@@ -23,16 +26,6 @@ constexpr int kAttempts = 5;                  // to create a VM
 constexpr std::uint64_t kRecordLimitBytes = std::uint64_t{1} << 30;  // of a process
 constexpr std::chrono::milliseconds kNodeStarts{30'000};
 constexpr std::chrono::milliseconds kAskLimit{500};
-
-pb::Request creation(const scenario::Vm& vm) {
-  pb::Request request;
-  pb::Request::CreateVm& create = *request.mutable_create_vm();
-  create.set_name(vm.name);
-  *create.mutable_config() = vm.config;
-  create.set_owner(request::node_named(vm.owner));
-  create.set_start(vm.start);
-  return request;
-}
 
 // Everybody is Up, or in quarantine, and follows one leader; those that stay broken are not asked.
 bool all_follow(const Sight& sight, const std::function<bool(const std::string&)>& is_asked) {
@@ -78,9 +71,7 @@ ClusterDescription launch_stage(const scenario::Scenario& scenario,
   options.birth.name = "scenario";
   options.birth.nodes = scenario.topology.nodes;
   options.birth.node_memory_bytes = scenario.topology.node_memory_bytes;
-  std::map<std::string, std::string> settings = scenario.topology.settings;
-  settings.insert(scenario::kSettings.begin(), scenario::kSettings.end());
-  for (const auto& [name, value] : settings) {
+  for (const auto& [name, value] : scenario::creation_properties(scenario.topology)) {
     options.birth.properties.push_back(name + "=" + value);
   }
   options.faults = true;
@@ -131,7 +122,8 @@ std::optional<Complaint> ProcessStage::settle_leader() {
 
 std::optional<Complaint> ProcessStage::create(const scenario::Vm& vm, int attempts) {
   try {
-    require_success(wait_for_task(client_, task_in(client_.write(call_of(creation(vm))))));
+    require_success(
+        wait_for_task(client_, task_in(client_.write(call_of(scenario::creation_request(vm))))));
   } catch (const Failure& failure) {
     // Where the processors are busy with others, a node may be Down for a moment.
     if (failure.error.code == Code::kNodeNotAvailable && attempts > 1) {
@@ -140,17 +132,46 @@ std::optional<Complaint> ProcessStage::create(const scenario::Vm& vm, int attemp
     }
     return Complaint{"L3", "VM " + vm.name + " could not be created: " + failure.error.message};
   }
+  return configure(vm);
+}
+
+std::optional<Complaint> ProcessStage::perform(const scenario::Action& action) {
+  const Performed performed = perform_action(action, {}, client_, scenario_.version);
+  return scenario::judge_setup(action, performed.code, performed.message);
+}
+
+std::optional<Complaint> ProcessStage::add_witness() {
+  const scenario::Topology& topology = scenario_.topology;
+  if (topology.witness.empty()) return std::nullopt;
+  if (auto complaint = wait_until_whole()) return complaint;
+  if (auto complaint = perform(scenario::witness_action(topology))) return complaint;
+  wait_until_counted(client_, node_name(topology.witness == "disk" ? kDiskWitness : kShareWitness));
+  return std::nullopt;
+}
+
+std::optional<Complaint> ProcessStage::configure(const scenario::Vm& vm) {
+  for (const scenario::Action& action : scenario::actions_after_creation(vm)) {
+    const std::optional<history::WriteBegan> written = description_written(action);
+    if (written) facts_.tell(*written);
+    if (auto complaint = perform(action)) return complaint;
+    if (written) facts_.tell(history::WriteAcknowledged{written->name, written->value});
+  }
   if (!vm.start) return std::nullopt;
   const auto runs = [&] {
     const Sight sight = watch_.sight();
-    return sight.look("vm", vm.name, "executing") == "true" && sight.last_boot.contains(vm.name);
+    return sight.look("vm", vm.name, "executing") == "true" && sight.last_boot.contains(vm.name) &&
+           sight.look("vm", vm.name, "state") == "Running";
   };
-  if (wait_(runs, kBirth)) return std::nullopt;
+  if (wait_(runs, vm.properties.empty() ? kBirth : scenario::kSlowestStart)) return std::nullopt;
   return Complaint{"L3", "VM " + vm.name + " did not start."};
 }
 
 std::optional<Complaint> ProcessStage::prepare() {
+  if (auto complaint = add_witness()) return complaint;
   if (auto complaint = settle_leader()) return complaint;
+  if (scenario_.version != scenario::Version::k1 && !wait_for_votes(client_)) {
+    return Complaint{"L1", "The quorum votes did not settle."};
+  }
   for (const scenario::Vm& vm : scenario_.vms) {
     if (auto complaint = create(vm, kAttempts)) return complaint;
   }

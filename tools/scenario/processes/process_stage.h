@@ -44,6 +44,9 @@ class ProcessStage {
   std::optional<scenario::Complaint> settle_leader();
   std::optional<scenario::Complaint> wait_until_whole();
   std::optional<scenario::Complaint> create(const scenario::Vm& vm, int attempts);
+  std::optional<scenario::Complaint> configure(const scenario::Vm& vm);
+  std::optional<scenario::Complaint> add_witness();
+  std::optional<scenario::Complaint> perform(const scenario::Action& action);
   bool is_left_broken(const std::string& node) const;
   void heal(FaultInjector& injector);
   void start_ended_nodes();

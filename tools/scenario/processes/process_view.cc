@@ -8,7 +8,7 @@ namespace failsim::cli {
 namespace {
 
 bool asks_for_the_answer(const scenario::Condition& condition) {
-  const auto all = scenario::comparisons_of(condition);
+  const auto all = scenario::operands_of(condition);
   return std::all_of(all.begin(), all.end(),
                      [](const auto* comparison) { return comparison->subject == "answer"; });
 }
@@ -19,6 +19,54 @@ void ProcessView::look() {
   sight_ = watch_.sight();
   sight_.answer = answer_;
   sight_.last_task = last_task_;
+  const auto some_node = [this](bool Sight::Node::*has) {
+    return std::ranges::any_of(sight_.nodes, [has](const auto& node) { return node.second.*has; });
+  };
+  quorum_.update(std::chrono::nanoseconds(Clock::now().time_since_epoch()).count(),
+                 some_node(&Sight::Node::has_quorum), some_node(&Sight::Node::has_votes));
+  if (!counted_through_) return;
+  for (const json::object& event : watch_.events_after(*counted_through_)) {
+    counted_through_ = number_in(event, "number");
+    std::vector<std::uint64_t> ids;
+    for (const json::value& id : array_in(event, "windows_event_ids")) {
+      ids.push_back(id.to_number<std::uint64_t>());
+    }
+    events_.add(text_in(event, "kind"), std::move(ids), text_in(event, "object"));
+  }
+}
+
+// The events that a node wrote before it first joined are older than the first step.
+void ProcessView::read_quorum_events() {
+  for (const NodeId node : client_.directory().nodes()) {
+    json::array log;
+    try {
+      log = client_.get("/v1/nodes/" + node_name(node) + "/event-log").as_array();
+    } catch (const Failure&) {
+      return;  // No node answers now, so the next look reads these events.
+    }
+    std::size_t& counted = quorum_events_[node];
+    std::size_t found = 0;
+    bool has_joined = false;
+    for (const json::value& entry : log) {
+      const bool is_local = is_null_in(entry.as_object(), "event");
+      has_joined = has_joined || !is_local;
+      if (!is_local || !has_joined || ++found <= counted) continue;
+      events_.add("", {number_in(entry.as_object(), "event_id")}, "node/" + node_name(node));
+      counted = found;
+    }
+  }
+}
+
+std::optional<std::string> ProcessView::names_of(const std::string& subject) {
+  json::array rows = subject == "vm" ? sight_.vms : sight_.node_rows;
+  try {
+    if (subject != "vm" && subject != "node") rows = client_.get("/v1/" + subject + "s").as_array();
+  } catch (const Failure&) {
+    return std::nullopt;  // no node can list them, so the count is unknown
+  }
+  std::string names;
+  for (const json::value& row : rows) names += text_in(row.as_object(), "name") + '\n';
+  return names;
 }
 
 void ProcessView::note_answer(const Performed& performed) {
@@ -50,6 +98,9 @@ std::optional<std::string> ProcessView::row(const std::string& subject, const st
     const json::value found = client_.get("/v1/" + subject + "s/" + percent_encoded(object));
     if (field == "exists") return "true";
     if (field == "owner") return text_in(found.as_object(), "owner_node");
+    if (field == "status") {
+      return std::to_string(enum_value_in(found.as_object(), "status_information"));
+    }
     return word_in(found.as_object(), "state");
   } catch (const Failure& failure) {
     const bool is_missing =
@@ -65,6 +116,14 @@ scenario::Look ProcessView::looking(const Announced* announced) {
       if (const auto told = announced->look(subject, object, field)) return told;
     }
     if (subject == "fault") return faults_.is_active(object) ? "true" : "false";
+    if (subject == "event") {
+      if (scenario::is_quorum_event(object)) read_quorum_events();
+      return events_.look(object, field);
+    }
+    if (object == scenario::kEveryObject && field.empty()) return names_of(subject);
+    if (subject == "cluster" && field == "quorum" && version_ != scenario::Version::k1) {
+      return quorum_.has_quorum() ? "true" : "false";
+    }
     if (subject == "property") return property(object);
     if (subject == "group" || subject == "resource" || subject == "network") {
       return row(subject, object, field);

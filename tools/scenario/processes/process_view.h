@@ -3,13 +3,16 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 
 #include "tools/scenario/condition.h"
+#include "tools/scenario/event_tally.h"
 #include "tools/scenario/processes/labelled_injector.h"
 #include "tools/scenario/processes/process_actions.h"
 #include "tools/scenario/processes/process_watch.h"
+#include "tools/scenario/quorum_latch.h"
 
 namespace failsim::cli {
 
@@ -26,8 +29,12 @@ class ProcessView {
   };
 
   // Everything referred to outlives it.
-  ProcessView(ProcessWatch& watch, Client& client, LabelledInjector& faults)
-      : watch_(watch), client_(client), faults_(faults) {}
+  ProcessView(ProcessWatch& watch, Client& client, LabelledInjector& faults,
+              scenario::Version version)
+      : watch_(watch), client_(client), faults_(faults), version_(version) {}
+
+  // From now on, the subject "event" counts the events above this number.
+  void count_events_after(std::uint64_t number) { counted_through_ = number; }
 
   // Takes the newest look.
   void look();
@@ -43,6 +50,8 @@ class ProcessView {
   bool was(const scenario::Condition& condition, bool wanted, Window& window);
 
  private:
+  void read_quorum_events();
+  std::optional<std::string> names_of(const std::string& subject);
   std::optional<std::string> property(const std::string& path);
   std::optional<std::string> row(const std::string& subject, const std::string& object,
                                  const std::string& field);
@@ -50,6 +59,11 @@ class ProcessView {
   ProcessWatch& watch_;
   Client& client_;
   LabelledInjector& faults_;
+  const scenario::Version version_;
+  scenario::QuorumLatch quorum_;
+  scenario::EventTally events_;
+  std::optional<std::uint64_t> counted_through_;
+  std::map<NodeId, std::size_t> quorum_events_;  // how many of each node are in events_
   Sight sight_;
   Sight::Answer answer_;
   std::uint64_t last_task_ = 0;

@@ -15,7 +15,7 @@ constexpr milliseconds kStatusLimit{500};  // a node answers that at once or not
 constexpr milliseconds kAgreedLimit{800};  // after that another node is asked
 constexpr milliseconds kEventsWait{500};   // of a long poll
 constexpr milliseconds kNewestLimit{300};
-constexpr milliseconds kAgreedNow{600};    // an answer older than that is of the past
+constexpr milliseconds kAgreedNow{600};  // an answer older than that is of the past
 
 std::optional<json::array> rows(const HttpAnswer& answer) {
   if (answer.transport != Transport::kAnswered || answer.status != 200) return std::nullopt;
@@ -73,8 +73,8 @@ std::uint64_t ProcessWatch::last_event() const {
 
 std::uint64_t ProcessWatch::newest_event() {
   const std::uint64_t known = last_event();
-  const auto events = rows(asker_.ask(
-      next_node(0), "/v1/events?since=" + std::to_string(known), kNewestLimit));
+  const auto events =
+      rows(asker_.ask(next_node(0), "/v1/events?since=" + std::to_string(known), kNewestLimit));
   return events && !events->empty() ? number_in(events->back().as_object(), "number") : known;
 }
 
@@ -111,6 +111,12 @@ void ProcessWatch::watch_node(const std::stop_token& stop, std::uint32_t node) {
       seen.answers = !status.empty();
       seen.leader = text_in(status, "leader");
       seen.has_quorum = flag_in(status, "quorum");
+    }
+    if (seen.answers && !seen.has_quorum) {
+      const auto votes = parse_object(client.ask(node, "/v1/quorum", kStatusLimit).body);
+      seen.has_votes = votes && votes->contains("votes_needed") &&
+                       number_in(*votes, "votes_present") >= number_in(*votes, "votes_needed") &&
+                       !flag_in(*votes, "is_prevented") && is_null_in(*votes, "lacks");
     }
     {
       const std::lock_guard lock(mutex_);

@@ -3,6 +3,9 @@
 #include <algorithm>
 #include <string_view>
 
+#include "cluster/fault/failpoint.h"
+#include "tools/scenario/fault_text.h"
+
 namespace failsim::scenario {
 namespace {
 
@@ -33,10 +36,53 @@ bool is_of_broken(const std::string& hit, const std::set<std::string>& broken) {
 
 }  // namespace
 
-Result<sim::FaultId> LabelledFaults::inject(const Inject& inject) {
-  const auto injected = injector_.inject(inject.order);
-  if (injected) ids_[inject.label].push_back(injected.value());
+std::function<std::uint64_t()> LabelledFaults::strike_counter(const fault::Order& order,
+                                                              sim::FaultId id) const {
+  const fault::Effect effect = order.kind->effect;
+  if (effect == fault::Effect::kArm) {
+    const fault::PointId point = *fault::find_point(order.on.from.names.front());
+    return [this, point] { return world_.failpoints().hits(point); };
+  }
+  if (effect != fault::Effect::kFailStep && effect != fault::Effect::kForgetPage) return nullptr;
+  const auto step = effect == fault::Effect::kFailStep
+                        ? static_cast<sim::HostStep>(order.value("step"))
+                        : sim::HostStep::kKeepPage;
+  const std::vector<sim::ActiveFault> active = injector_.list();
+  const std::string& hit = std::ranges::find(active, id, &sim::ActiveFault::id)->hit;
+  std::vector<NodeId> nodes = world_.nodes();
+  std::erase_if(nodes, [&hit](NodeId node) { return !names(hit, node_name(node)); });
+  return [this, step, nodes] {
+    std::uint64_t failures = 0;
+    for (const NodeId node : nodes) failures += world_.machine(node).faults.failures(step);
+    return failures;
+  };
+}
+
+Result<sim::FaultId> LabelledFaults::inject(const Inject& inject, Version version,
+                                            const Position& position) {
+  Result<sim::FaultId> injected = injector_.inject(fault_to_inject(inject.order, version));
+  if (!injected) return injected;
+  const sim::FaultId id = injected.value();
+  ids_[inject.label].push_back(id);
+  if (version == Version::k1) return injected;
+  if (const auto strikes = strike_counter(inject.order, id)) {
+    waiting_.push_back({&inject, position, id, strikes, strikes()});
+  }
   return injected;
+}
+
+void LabelledFaults::watch() {
+  std::erase_if(waiting_, [](const Waiting& fault) {
+    return !fault.is_over && fault.strikes() > fault.before;
+  });
+  for (Waiting& fault : waiting_) fault.is_over = !injector_.is_in_force(fault.id);
+}
+
+std::vector<std::pair<const Inject*, Position>> LabelledFaults::unused() const {
+  std::vector<std::pair<const Inject*, Position>> faults;
+  faults.reserve(waiting_.size());
+  for (const Waiting& fault : waiting_) faults.emplace_back(fault.inject, fault.position);
+  return faults;
 }
 
 void LabelledFaults::heal(const std::string& label) {

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <set>
 #include <string>
@@ -15,10 +16,16 @@ namespace failsim::scenario {
 
 class LabelledFaults {
  public:
-  LabelledFaults(sim::World& world, std::uint64_t seed) : injector_(world, seed) {}
+  LabelledFaults(sim::World& world, std::uint64_t seed) : world_(world), injector_(world, seed) {}
 
   // Errors as of the injector.
-  Result<sim::FaultId> inject(const Inject& inject);
+  // `position` is reported by unused().
+  Result<sim::FaultId> inject(const Inject& inject, Version version, const Position& position);
+  // Notices which failpoints and one-time faults have struck. The runner calls this after every
+  // step of the world.
+  void watch();
+  // Returns the failpoints and one-time faults of version 2 that have not struck.
+  std::vector<std::pair<const Inject*, Position>> unused() const;
   // What bears the label and is still in force; everything if it is empty.
   void heal(const std::string& label);
   // Everything but what has hit one of these nodes.
@@ -29,6 +36,20 @@ class LabelledFaults {
   sim::Injector& injector() { return injector_; }
 
  private:
+  struct Waiting {
+    const Inject* inject = nullptr;
+    Position position;
+    sim::FaultId id = 0;
+    std::function<std::uint64_t()> strikes;  // a counter that rises when the fault strikes
+    std::uint64_t before = 0;
+    bool is_over = false;
+  };
+
+  // Returns an empty function for a fault that takes effect when it is injected.
+  std::function<std::uint64_t()> strike_counter(const fault::Order& order, sim::FaultId id) const;
+
+  sim::World& world_;
+  std::vector<Waiting> waiting_;
   sim::Injector injector_;
   std::map<std::string, std::vector<sim::FaultId>> ids_;  // by label
 };

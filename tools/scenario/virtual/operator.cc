@@ -34,6 +34,13 @@ struct Operator::Question {
   Incarnation incarnation = 0;
 };
 
+void answer(const Operator::Done& done, Code code, const std::string& message) {
+  pb::Reply reply;
+  reply.set_code(static_cast<std::uint32_t>(code));
+  reply.set_message(message);
+  done(reply);
+}
+
 void Operator::ask(pb::Request request, Done done) {
   auto question = std::make_shared<Question>();
   question->request = std::move(request);

@@ -5,7 +5,7 @@
 
 namespace failsim::scenario {
 
-std::optional<invariants::Statement> statement_of(const sim::World& world) {
+NodeId best_informed_node(const sim::World& world) {
   NodeId best = kNoNode;
   int most = 0;
   for (const NodeId node : world.nodes()) {
@@ -15,6 +15,11 @@ std::optional<invariants::Statement> statement_of(const sim::World& world) {
     most = known;
     best = node;
   }
+  return best;
+}
+
+std::optional<invariants::Statement> statement_of(const sim::World& world) {
+  const NodeId best = best_informed_node(world);
   if (best == kNoNode) return std::nullopt;
   const Member& member = world.member(best);
   invariants::Statement statement{world.has_quorum(best), member.leader(), {}, {}};

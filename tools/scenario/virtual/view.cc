@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <limits>
 
+#include "cluster/event_record.h"
 #include "cluster/migration/job.h"
 #include "cluster/migration/migration_state.h"
 #include "cluster/property/property_table.h"
@@ -12,6 +13,7 @@
 #include "cluster/units.h"
 #include "cluster/vm/task_result.h"
 #include "cluster/vm/vm_state.h"
+#include "tools/scenario/condition.h"
 #include "tools/scenario/field.h"
 #include "tools/scenario/requests.h"
 #include "tools/sim/transfer.h"
@@ -69,13 +71,84 @@ std::string role_text(raft::Role role) {
 // Those that know most may be dead; what was agreed is agreed.
 const ClusterState* View::state() const {
   const Member* member = world_.furthest();
-  if (member == nullptr) return nullptr;
   const sim::World::Memory& memory = world_.memory();
+  if (member == nullptr) {
+    return version_ == Version::k1 || memory.committed.second == 0 ? nullptr : &memory.state;
+  }
   return sim::World::how_far(*member) < memory.committed ? &memory.state : &member->state();
 }
 
 NodeId View::leader() const {
   return world_.leader(sim::World::Leads::kReady);
+}
+
+QuorumView View::votes_seen_by(NodeId node) const {
+  return world_.member(node).quorum(world_.machine(node).clock.local(world_.now()));
+}
+
+bool View::has_led_node() const {
+  return std::any_of(world_.nodes().begin(), world_.nodes().end(),
+                     [this](NodeId node) { return world_.has_quorum(node); });
+}
+
+// Like a node process, each node checks its quorum once per heartbeat interval.
+void View::note_quorum_events() {
+  if (world_.now() < next_quorum_check_ || state() == nullptr) return;
+  next_quorum_check_ = world_.now() + state()->heartbeat_interval();
+  for (const NodeId node : world_.nodes()) {
+    if (!world_.is_running(node) || world_.is_stopped(node)) continue;
+    const Incarnation incarnation = world_.process(node)->incarnation();
+    NodeProcess& process = processes_[node];
+    if (process.incarnation != incarnation) process = {incarnation, world_.now(), {}};
+    if (world_.has_quorum(node)) {
+      process.events.has_quorum();
+    } else if (const auto id = process.events.has_no_leader(votes_seen_by(node),
+                                                            world_.now() - process.started_at,
+                                                            state()->detection_time())) {
+      events_.add("", {*id}, "node/" + node_name(node));
+    }
+  }
+}
+
+void View::begin_counting() {
+  is_counting_ = true;
+  watch_quorum();
+}
+
+void View::watch_quorum() {
+  if (version_ == Version::k1) return;
+  if (is_counting_) note_quorum_events();
+  const auto reaches_majority = [this](NodeId node) {
+    if (!world_.is_running(node) || world_.is_stopped(node)) return false;
+    const QuorumView votes = votes_seen_by(node);
+    return votes.has_votes() && !votes.is_prevented && votes.lacks_index == 0;
+  };
+  const bool has_leader = has_led_node();
+  quorum_.update(world_.now(), has_leader,
+                 has_leader || (quorum_.has_quorum() &&
+                                std::ranges::any_of(world_.nodes(), reaches_majority)));
+}
+
+void View::note(const pb::EventRecord& event) {
+  std::vector<std::uint64_t> ids;
+  for (const WindowsEvent* written : windows_events_of(event)) ids.push_back(written->id);
+  events_.add(event.kind(), std::move(ids), event.object());
+}
+
+std::string View::names_of(std::string_view subject) const {
+  std::string names;
+  if (subject == "node") {
+    for (const auto& [id, row] : state()->nodes()) names += row->name() + '\n';
+    return names;
+  }
+  for (const pb::Vm* group : state()->groups()) {
+    if (subject == "resource") {
+      for (const ResourceView& one : resources_in(*state(), *group)) names += one.name + '\n';
+    } else if (subject == "group" || !group->only_group()) {
+      names += group->name() + '\n';
+    }
+  }
+  return names;
 }
 
 TaskId View::newest_job(const std::string& vm) const {
@@ -92,6 +165,10 @@ void View::answered(const pb::Reply& reply) {
 std::optional<std::string> View::look(std::string_view subject, const std::string& object,
                                       std::string_view field) const {
   if (subject == "answer") return look_at_answer(field);
+  if (subject == "event") return events_.look(object, field);
+  if (object == kEveryObject && field.empty()) {
+    return state() == nullptr ? std::nullopt : Text(names_of(subject));
+  }
   if (subject == "node") return look_at_node(object, field);
   if (subject == "cluster") return look_at_cluster(field);
   if (state() == nullptr) return std::nullopt;
@@ -170,6 +247,9 @@ View::Text View::look_at_group(const std::string& group, std::string_view field)
   if (field == "exists") return flag(row != nullptr);
   if (row == nullptr) return std::nullopt;
   if (field == "state") return std::string(failsim::name(group_state(*state(), *row)));
+  if (field == "status") {
+    return to_text(state()->property(ObjectKind::kGroup, group, "StatusInformation"));
+  }
   if (field == "owner") return node_or_none(row->owner());
   return std::nullopt;
 }
@@ -202,6 +282,9 @@ View::Text View::look_at_node(const std::string& name, std::string_view field) c
   const pb::Node* row = state() == nullptr ? nullptr : state()->node(node);
   if (row == nullptr || row->evicted()) return std::nullopt;
   if (field == "state") return std::string(failsim::name(shown_state(*row)));
+  if (field == "status") {
+    return to_text(state()->property(ObjectKind::kNode, name, "StatusInformation"));
+  }
   if (field == "memory") return std::to_string(state()->memory_in_use(node));
   return std::nullopt;
 }
@@ -214,8 +297,7 @@ View::Text View::look_at_cluster(std::string_view field) const {
     return std::to_string(found == counts.end() ? 0 : found->second);
   }
   if (field != "quorum") return std::nullopt;
-  return flag(std::any_of(world_.nodes().begin(), world_.nodes().end(),
-                          [this](NodeId node) { return world_.has_quorum(node); }));
+  return flag(version_ == Version::k1 ? has_led_node() : quorum_.has_quorum());
 }
 
 View::Text View::look_at_task(const std::string& text, std::string_view field) const {

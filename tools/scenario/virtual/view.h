@@ -2,19 +2,32 @@
 // are resolved against.
 #pragma once
 
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
 
 #include "cluster/member.h"
+#include "cluster/membership/quorum_view.h"
 #include "cluster/proto/state.pb.h"
+#include "cluster/windows_log.h"
+#include "tools/scenario/event_tally.h"
+#include "tools/scenario/quorum_latch.h"
+#include "tools/scenario/version.h"
 #include "tools/sim/world.h"
 
 namespace failsim::scenario {
 
 class View {
  public:
-  explicit View(sim::World& world) : world_(world) {}
+  View(sim::World& world, Version version) : world_(world), version_(version) {}
+
+  // The runner calls this after every step of the world.
+  void watch_quorum();
+  // The runner calls this before the first step of the scenario.
+  void begin_counting();
+  // Counts an event for the subject "event".
+  void note(const pb::EventRecord& event);
 
   // Canonical text of a field of field.h; nothing if the object does not exist. Knows all subjects
   // but "fault".
@@ -22,8 +35,13 @@ class View {
                                   std::string_view field) const;
 
   // What the cluster has agreed on, as far as any member has ever applied it: it does not go back
-  // when the furthest one dies. Null if none runs.
+  // when the furthest one dies. Null if none runs, but version 2 keeps the last state, as the
+  // runner for real processes does.
   const ClusterState* state() const;
+  // Returns the node's row in state(), or null.
+  const pb::Node* node(NodeId id) const { return state() == nullptr ? nullptr : state()->node(id); }
+  // The process of the node must be running.
+  QuorumView votes_seen_by(NodeId node) const;
   // Who leads the log and may act; kNoNode if nobody does.
   NodeId leader() const;
   // The newest migration of the VM; 0 if there is none.
@@ -35,6 +53,15 @@ class View {
  private:
   using Text = std::optional<std::string>;
 
+  struct NodeProcess {
+    Incarnation incarnation = 0;
+    Time started_at = 0;
+    QuorumEvents events;
+  };
+
+  void note_quorum_events();
+  std::string names_of(std::string_view subject) const;
+  bool has_led_node() const;
   Text look_at_vm(const std::string& vm, std::string_view field) const;
   Text look_at_migration(const std::string& vm, std::string_view field) const;
   Text look_at_group(const std::string& group, std::string_view field) const;
@@ -49,6 +76,12 @@ class View {
   bool has_caught_up(NodeId node) const;
 
   sim::World& world_;
+  const Version version_;
+  QuorumLatch quorum_;
+  EventTally events_;
+  bool is_counting_ = false;
+  std::map<NodeId, NodeProcess> processes_;
+  Time next_quorum_check_ = 0;
   pb::Reply answer_;
   TaskId last_task_ = 0;
 };

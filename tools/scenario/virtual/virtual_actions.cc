@@ -4,47 +4,20 @@
 #include <optional>
 #include <utility>
 
-#include "cluster/membership/quorum_view.h"
 #include "cluster/migration/job.h"
 #include "cluster/state/control_code.h"
-#include "cluster/state/drain_status.h"
 #include "cluster/state/job_row.h"
 #include "cluster/state/object_name.h"
+#include "cluster/state/resource_view.h"
+#include "cluster/units.h"
 #include "tools/scenario/requests.h"
 
 namespace failsim::scenario {
 namespace {
 
-constexpr Duration kNodeEnds = 10 * kSecond;
-constexpr Duration kEndGlance = 10 * kMillisecond;  // at a process that is about to end
-
-void answer(const Operator::Done& done, Code code, const std::string& message = "") {
-  pb::Reply reply;
-  reply.set_code(static_cast<std::uint32_t>(code));
-  reply.set_message(message);
-  done(reply);
-}
+constexpr Duration kEndGlance = 10 * kMillisecond;  // at a job that is about to change its state
 
 }  // namespace
-
-void VirtualActions::wait_for_end(NodeId node, Time give_up_at, const Operator::Done& done) {
-  if (!world_.is_running(node)) return answer(done, Code::kOk);
-  if (world_.now() >= give_up_at) return answer(done, Code::kTimeout);
-  world_.queue().after(kEndGlance,
-                       [this, node, give_up_at, done] { wait_for_end(node, give_up_at, done); });
-}
-
-void VirtualActions::start_node(NodeId node, const Action& action, const Operator::Done& done) {
-  if (action.has("--force-quorum")) {
-    const auto error = world_.start_forcing_quorum(node);
-    if (error) return answer(done, error->code, error->message);
-  } else if (action.has("--prevent-quorum")) {
-    world_.start_preventing_quorum(node);
-  } else {
-    world_.start(node);
-  }
-  answer(done, Code::kOk);
-}
 
 // The launcher does its part when the cluster has answered.
 void VirtualActions::change_members(const pb::Request& request, const Operator::Done& done) {
@@ -52,56 +25,6 @@ void VirtualActions::change_members(const pb::Request& request, const Operator::
     if (const ClusterState* agreed = view_.state()) world_.follow_members(*agreed);
     done(reply);
   });
-}
-
-void VirtualActions::start_node_action(const Action& action, const Operator::Done& done) {
-  const NodeId node = node_named(action.words[0]);
-  if (const ClusterState* agreed = view_.state()) world_.follow_members(*agreed);
-  if (!world_.has(node)) {
-    return answer(done, Code::kNodeNotFound, no_such_node(action.words[0]).message);
-  }
-  if (action.verb == "node start") return start_node(node, action, done);
-  if (!world_.is_running(node)) {
-    return answer(done, Code::kNodeDown, node_name(node) + " is not running.");
-  }
-  if (action.verb == "node kill") {
-    world_.kill(node, sim::World::Evidence::kReported);
-    return answer(done, Code::kOk);
-  }
-  drain(node, [this, node, done] { stop(node, done); });
-}
-
-void VirtualActions::stop(NodeId node, const Operator::Done& done) {
-  world_.cont(node);  // a stopped one would not notice
-  world_.leave(node);
-  wait_for_end(node, world_.now() + kNodeEnds, done);
-}
-
-// As the command line does it before it stops a node.
-void VirtualActions::drain(NodeId node, const std::function<void()>& then) {
-  const ClusterState* state = view_.state();
-  const pb::Node* row = state == nullptr ? nullptr : state->node(node);
-  const bool can_move =
-      row != nullptr && row->state() == pb::NODE_UP && state->cluster_dword("DrainOnShutdown") != 0;
-  if (!can_move) return then();
-  pb::Request request;
-  request.mutable_pause_node()->set_node(node);
-  request.mutable_pause_node()->set_drain(true);
-  request.mutable_pause_node()->set_until_start(true);
-  operator_.ask(request, [this, node, then](const pb::Reply&) {
-    wait_for_drain(node, world_.now() + kDrainLimit, then);
-  });
-}
-
-void VirtualActions::wait_for_drain(NodeId node, Time give_up_at,
-                                    const std::function<void()>& then) {
-  const ClusterState* state = view_.state();
-  const pb::Node* row = state == nullptr ? nullptr : state->node(node);
-  if (row == nullptr || world_.now() >= give_up_at) return then();
-  const auto runs = [this](NodeId member) { return world_.is_running(member); };
-  if (!is_draining(*row) && quorum_view(*state, runs).is_settled) return then();
-  world_.queue().after(kEndGlance,
-                       [this, node, give_up_at, then] { wait_for_drain(node, give_up_at, then); });
 }
 
 // ---- What the node's interface answers itself (node/api/) ---------------------------------------
@@ -186,10 +109,64 @@ void VirtualActions::control(const Action& action, const pb::Request& request,
   });
 }
 
+// ---- Actions and their parts --------------------------------------------------------------------
+
+// In version 2, ShutdownTimeoutInMinutes limits the drain of `node stop`.
+Duration VirtualActions::longest() const {
+  if (version_ != Version::k1) return kMaximumDuration;
+  return Operator::kTimeLimit + kDrainLimit + 15 * kSecond;
+}
+
+// Without a leader nothing can be read, and the first part reports why.
+std::optional<Error> VirtualActions::missing(const ObjectName& object) const {
+  if (view_.leader() == kNoNode) return std::nullopt;
+  const ClusterState& state = *view_.state();
+  const std::string& name = object.name;
+  if (state.has(object.kind, name) || state.has(object.kind, state.vm_name(name)) ||
+      state.has(object.kind, resource_called(state, name))) {
+    return std::nullopt;
+  }
+  if (object.kind == ObjectKind::kVm) return no_such_vm(name);
+  if (object.kind == ObjectKind::kGroup) return no_such_group(name);
+  if (object.kind == ObjectKind::kResource) return no_such_resource(name);
+  return object.kind == ObjectKind::kNode ? no_such_node(name) : no_such_volume(name);
+}
+
+bool VirtualActions::is_at_destination(const Action& action) const {
+  const std::string destination = destination_of(action);
+  if (version_ == Version::k1 || destination.empty() || view_.leader() == kNoNode) return false;
+  const ClusterState& state = *view_.state();
+  const pb::Vm* group = state.group(state.vm_name(action.words[0]));
+  if (group == nullptr || node_name(group->owner()) != destination) return false;
+  return action.verb == "group move" ||
+         (!group->only_group() && state.open_migration(*group) == nullptr);
+}
+
 void VirtualActions::start(const Action& action, const Operator::Done& done) {
-  if (is_of_launcher(action.verb)) return start_node_action(action, done);
+  const auto plan = std::make_shared<const ActionPlan>(plan_of(action));
+  for (const ObjectName& object : plan->required) {
+    if (const auto error = missing(object)) return answer(done, error->code, error->message);
+  }
+  start_parts(plan, 0, {}, done);
+}
+
+void VirtualActions::start_parts(const std::shared_ptr<const ActionPlan>& plan, std::size_t next,
+                                 const pb::Reply& so_far, const Operator::Done& done) {
+  const bool is_refused = so_far.code() != 0;
+  if (next == plan->parts.size() || (is_refused && plan->stops_at_refusal)) return done(so_far);
+  start_part(plan->parts[next], [=, this](const pb::Reply& reply) {
+    start_parts(plan, next + 1, is_refused ? so_far : reply, done);
+  });
+}
+
+void VirtualActions::start_part(const Action& action, const Operator::Done& done) {
+  if (is_of_launcher(action.verb) || is_of_cluster(action.verb)) return nodes_.run(action, done);
+  if (is_at_destination(action)) return answer(done, Code::kOk);
   if (has_malformed_interval(action)) return answer_malformed_interval(action, done);
   const auto nodes = view_.state() == nullptr ? kLastNode : view_.state()->last_node();
+  if (action.verb == "node add" && action.words.empty()) {
+    return start_part({action.verb, {"node-" + std::to_string(nodes + 1)}, {}}, done);
+  }
   const auto request =
       request_of(action, nodes, [this](const std::string& vm) { return view_.newest_job(vm); });
   if (!request) return answer(done, request.error().code, request.error().message);

@@ -1,8 +1,13 @@
-// What operators do, performed in the virtual world: requests to the cluster, and what the launcher
-// does for `node kill`, `node start` and `node stop`.
+// What operators do, performed in the virtual world: requests to the cluster, and the commands of
+// node_commands.h.
 #pragma once
 
+#include <memory>
+#include <optional>
+
 #include "tools/scenario/action.h"
+#include "tools/scenario/action_plan.h"
+#include "tools/scenario/virtual/node_commands.h"
 #include "tools/scenario/virtual/operator.h"
 #include "tools/scenario/virtual/view.h"
 #include "tools/sim/world.h"
@@ -11,17 +16,25 @@ namespace failsim::scenario {
 
 class VirtualActions {
  public:
-  VirtualActions(sim::World& world, const View& view, Operator& asked)
-      : world_(world), view_(view), operator_(asked) {}
+  VirtualActions(sim::World& world, const View& view, Operator& asked, sim::Injector& faults,
+                 Version version)
+      : world_(world),
+        view_(view),
+        operator_(asked),
+        version_(version),
+        nodes_(world, view, asked, faults, version) {}
 
-  // Calls back once, now or within kLongest, with the answer that the command line would get.
+  // Calls back once, now or within longest(), with the answer that the command line would get.
   void start(const Action& action, const Operator::Done& done);
-
-  static constexpr Duration kLongest = Operator::kTimeLimit + kDrainLimit + 15 * kSecond;
+  Duration longest() const;
+  bool is_cluster_down() const { return nodes_.is_cluster_down(); }
 
  private:
-  void start_node_action(const Action& action, const Operator::Done& done);
-  void start_node(NodeId node, const Action& action, const Operator::Done& done);
+  std::optional<Error> missing(const ObjectName& object) const;
+  void start_parts(const std::shared_ptr<const ActionPlan>& plan, std::size_t next,
+                   const pb::Reply& so_far, const Operator::Done& done);
+  void start_part(const Action& action, const Operator::Done& done);
+  bool is_at_destination(const Action& action) const;
   void change_members(const pb::Request& request, const Operator::Done& done);
   void control(const Action& action, const pb::Request& request, const Operator::Done& done);
   void request_state(const pb::Request& request, const Operator::Done& done);
@@ -29,14 +42,12 @@ class VirtualActions {
                       const Operator::Done& done);
   void answer_malformed_interval(const Action& action, const Operator::Done& done);
   Operator::Done within(Duration period, TaskId job, const Operator::Done& done);
-  void stop(NodeId node, const Operator::Done& done);
-  void drain(NodeId node, const std::function<void()>& then);
-  void wait_for_drain(NodeId node, Time give_up_at, const std::function<void()>& then);
-  void wait_for_end(NodeId node, Time give_up_at, const Operator::Done& done);
 
   sim::World& world_;
   const View& view_;
   Operator& operator_;
+  const Version version_;
+  NodeCommands nodes_;
 };
 
 }  // namespace failsim::scenario

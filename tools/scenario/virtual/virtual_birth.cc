@@ -4,7 +4,9 @@
 
 #include "cluster/mistakes.h"
 #include "cluster/property/property_table.h"
+#include "tools/scenario/judge.h"
 #include "tools/scenario/requests.h"
+#include "tools/scenario/setup.h"
 
 namespace failsim::scenario {
 namespace {
@@ -22,12 +24,14 @@ sim::WorldConfig world_config(const Scenario& scenario, const VirtualRunOptions&
   config.nodes = topology.nodes;
   config.node_memory_bytes = topology.node_memory_bytes;
   config.properties.clear();
-  std::map<std::string, std::string> settings = topology.settings;
-  settings.insert(kSettings.begin(), kSettings.end());
-  for (const auto& [name, text] : settings) {
+  for (const auto& [name, text] : creation_properties(topology)) {
     const PropertySpec* spec = find(ObjectKind::kCluster, name);
-    config.properties.emplace_back(name,
-                                   static_cast<std::uint32_t>(parse(*spec, text).value().number()));
+    const Value value = parse(*spec, text).take();
+    if (spec->format == Format::kSz) {
+      config.text_properties.emplace_back(name, value.text());
+    } else {
+      config.properties.emplace_back(name, static_cast<std::uint32_t>(value.number()));
+    }
   }
   config.link.delay_min = topology.link_delay_min;
   config.link.delay_max = topology.link_delay_max;
@@ -78,13 +82,53 @@ std::optional<Stillbirth> VirtualBirth::settle_leader() {
   return Stillbirth{"trigger", {}, scenario_.topology.leader + " did not become the leader."};
 }
 
+std::optional<Stillbirth> VirtualBirth::perform(const Action& action, const Position& position) {
+  pb::Reply reply;
+  bool is_answered = false;
+  actions_.start(action, [&](const pb::Reply& answer) {
+    reply = answer;
+    is_answered = true;
+  });
+  wait_([&is_answered] { return is_answered; }, actions_.longest());
+  const auto complaint = judge_setup(action, static_cast<Code>(reply.code()), reply.message());
+  if (!complaint) return std::nullopt;
+  return Stillbirth{complaint->label, position, complaint->text};
+}
+
+std::optional<Stillbirth> VirtualBirth::add_witness() {
+  if (scenario_.topology.witness.empty()) return std::nullopt;
+  if (auto failure = perform(witness_action(scenario_.topology), {})) return failure;
+  return wait_for_votes();
+}
+
+// Dynamic quorum and a new witness change the votes shortly after the nodes are Up.
+std::optional<Stillbirth> VirtualBirth::wait_for_votes() {
+  const auto are_settled = [this] {
+    if (view_.leader() == kNoNode) return false;
+    const QuorumView votes = view_.votes_seen_by(view_.leader());
+    const QuorumView::Seat& last = votes.seats.back();
+    return votes.is_settled &&
+           (scenario_.topology.witness.empty() || (is_witness(last.id) && last.is_present));
+  };
+  if (scenario_.version == Version::k1 || wait_(are_settled, kBirth)) return std::nullopt;
+  return Stillbirth{"L1", {}, "The quorum votes did not settle."};
+}
+
+std::optional<Stillbirth> VirtualBirth::configure(const Vm& vm) {
+  if (vm.properties.empty()) return std::nullopt;
+  for (const Action& action : actions_after_creation(vm)) {
+    if (auto failure = perform(action, vm.position)) return failure;
+  }
+  const auto runs = [&] {
+    return view_.look("vm", vm.name, "state") == "Running" &&
+           view_.look("vm", vm.name, "executing") == "true";
+  };
+  if (!vm.start || wait_(runs, kSlowestStart)) return std::nullopt;
+  return Stillbirth{"L3", vm.position, "VM " + vm.name + " did not start."};
+}
+
 std::optional<Stillbirth> VirtualBirth::create(const Vm& vm) {
-  pb::Request request;
-  pb::Request::CreateVm& create = *request.mutable_create_vm();
-  create.set_name(vm.name);
-  *create.mutable_config() = vm.config;
-  create.set_start(vm.start);
-  if (!vm.owner.empty()) create.set_owner(node_named(vm.owner));
+  const pb::Request request = creation_request(vm);
   std::optional<pb::Reply> reply;
   const auto is_without_node = [&reply] {
     return reply && static_cast<Code>(reply->code()) == Code::kNodeNotAvailable;
@@ -107,17 +151,19 @@ std::optional<Stillbirth> VirtualBirth::create(const Vm& vm) {
         const ClusterState* state = view_.state();
         const pb::Task* task = state == nullptr ? nullptr : state->task(reply->task());
         if (task == nullptr || !task->complete()) return false;
-        return !vm.start || view_.look("vm", vm.name, "executing") == "true";
+        return !request.create_vm().start() || view_.look("vm", vm.name, "executing") == "true";
       },
       kBirth);
-  if (has_ended) return std::nullopt;
+  if (has_ended) return configure(vm);
   return Stillbirth{"L3", vm.position, "VM " + vm.name + " did not start."};
 }
 
 std::optional<Stillbirth> VirtualBirth::run() {
   world_.start_all();
   if (auto failure = wait_until_whole()) return failure;
+  if (auto failure = add_witness()) return failure;
   if (auto failure = settle_leader()) return failure;
+  if (auto failure = wait_for_votes()) return failure;
   for (const Vm& vm : scenario_.vms) {
     if (auto failure = create(vm)) return failure;
   }

@@ -8,6 +8,7 @@
 #include "tools/scenario/scenario.h"
 #include "tools/scenario/virtual/operator.h"
 #include "tools/scenario/virtual/view.h"
+#include "tools/scenario/virtual/virtual_actions.h"
 #include "tools/scenario/virtual/virtual_run.h"
 #include "tools/sim/world.h"
 
@@ -29,8 +30,13 @@ class VirtualBirth {
   using Wait = std::function<bool(const std::function<bool()>&, Duration at_most)>;
 
   VirtualBirth(const Scenario& scenario, sim::World& world, const View& view, Operator& asked,
-               Wait wait)
-      : scenario_(scenario), world_(world), view_(view), operator_(asked), wait_(std::move(wait)) {}
+               VirtualActions& actions, Wait wait)
+      : scenario_(scenario),
+        world_(world),
+        view_(view),
+        operator_(asked),
+        actions_(actions),
+        wait_(std::move(wait)) {}
 
   // Nothing when all nodes are Up, the leader is the wanted one and every VM is as it should be.
   std::optional<Stillbirth> run();
@@ -38,12 +44,17 @@ class VirtualBirth {
  private:
   std::optional<Stillbirth> wait_until_whole();
   std::optional<Stillbirth> settle_leader();
+  std::optional<Stillbirth> add_witness();
+  std::optional<Stillbirth> wait_for_votes();
   std::optional<Stillbirth> create(const Vm& vm);
+  std::optional<Stillbirth> configure(const Vm& vm);
+  std::optional<Stillbirth> perform(const Action& action, const Position& position);
 
   const Scenario& scenario_;
   sim::World& world_;
   const View& view_;
   Operator& operator_;
+  VirtualActions& actions_;
   const Wait wait_;
 };
 

@@ -9,6 +9,7 @@
 #include "cluster/units.h"
 #include "tools/scenario/event_text.h"
 #include "tools/scenario/judge.h"
+#include "tools/scenario/lead_up.h"
 #include "tools/scenario/problem.h"
 #include "tools/scenario/requests.h"
 #include "tools/scenario/virtual/labelled_faults.h"
@@ -31,7 +32,7 @@ constexpr Duration kTellEvery = 250 * kMillisecond;
 
 // Changes only when the trace grows: agreed, or a node's part in the log. Guests, answers and what
 // depends on the time are looked at after every step of the world.
-bool is_traced(const Comparison& comparison) {
+bool is_traced(const Operand& comparison) {
   const std::string& subject = comparison.subject;
   const std::string& field = comparison.field;
   if (subject == "migration") return field != "round";
@@ -41,9 +42,9 @@ bool is_traced(const Comparison& comparison) {
 }
 
 bool is_traced(const Condition& condition) {
-  const auto comparisons = comparisons_of(condition);
-  return std::all_of(comparisons.begin(), comparisons.end(),
-                     [](const Comparison* comparison) { return is_traced(*comparison); });
+  const auto operands = operands_of(condition);
+  return std::all_of(operands.begin(), operands.end(),
+                     [](const Operand* operand) { return is_traced(*operand); });
 }
 
 class VirtualRun {
@@ -56,11 +57,19 @@ class VirtualRun {
     bool held = false;
     std::uint32_t left = 0;
     bool is_traced = false;
+    bool has_run = false;
+  };
+  struct Span {  // a hold that lasts during later steps
+    const Hold* hold = nullptr;
+    Position position;
+    std::size_t last_step = 0;
   };
 
   // ---- the life of a run ----
   bool begin();
   bool perform(const Step& step);
+  bool perform_steps();
+  void report_unused_faults();
   void recover();
   Outcome conclude();
 
@@ -79,10 +88,19 @@ class VirtualRun {
   bool wait(const std::function<bool()>& condition, Duration at_most);
   void look_around();
   void notice_changes();
+  void notice_events();
+  void check_spans();
+  // What the writers write is no part of the story.
+  bool is_of_writer(const pb::EventRecord& event) const {
+    return !writers_.empty() && is_event(event.kind(), "property");
+  }
   void tell_people();
 
   // An invariant is broken, and that is enough.
-  bool is_over() { return options_.stops_at_violation && !world_.checker().violations().empty(); }
+  bool is_over() {
+    return is_span_broken_ ||
+           (options_.stops_at_violation && !world_.checker().violations().empty());
+  }
   bool fail(const std::string& label, const Position& position, std::string text);
   std::string now_text() const;
   // False if there is a complaint.
@@ -101,6 +119,11 @@ class VirtualRun {
   std::vector<std::unique_ptr<sim::Writer>> writers_;
   std::optional<sim::Recovery> recovery_;
   std::vector<Watch> watches_;
+  std::vector<Span> spans_;
+  bool is_span_broken_ = false;
+  std::size_t step_ = 0;         // the index of the current step
+  std::size_t events_seen_ = 0;  // of the checker
+  LeadUp lead_up_;
   bool is_watching_ = false;  // the reactions, once the steps begin
   Time ready_at_ = 0;
   Time next_told_at_ = 0;
@@ -113,10 +136,10 @@ VirtualRun::VirtualRun(const Scenario& scenario, const VirtualRunOptions& option
     : scenario_(scenario),
       options_(options),
       world_(world_config(scenario, options)),
-      view_(world_),
+      view_(world_, scenario.version),
       faults_(world_, scenario.seed ^ kFaultStream),
       operator_(world_),
-      actions_(world_, view_, operator_) {
+      actions_(world_, view_, operator_, faults_.injector(), scenario.version) {
   Random seeds(scenario.seed ^ kWriterStream);
   for (std::uint32_t i = 0; i < scenario.writers; ++i) {
     // The first writes to the cluster, the others to a node each.
@@ -154,6 +177,10 @@ void VirtualRun::look_around() {
   const std::uint64_t trace = world_.trace().hash();
   const bool has_changed = std::exchange(seen_, trace) != trace;
   if (has_changed) notice_changes();
+  view_.watch_quorum();
+  faults_.watch();
+  notice_events();
+  check_spans();
   if (!is_watching_) return;
   for (std::size_t i = 0; i < watches_.size(); ++i) {
     Watch& watch = watches_[i];
@@ -162,7 +189,29 @@ void VirtualRun::look_around() {
     const bool held = std::exchange(watch.held, holds_now(reaction.when));
     if (held || !watch.held) continue;
     --watch.left;
-    world_.queue().after(reaction.delay, [this, &reaction] { react(reaction); });
+    world_.queue().after(reaction.delay, [this, &reaction, &watch] {
+      watch.has_run = true;
+      react(reaction);
+    });
+  }
+}
+
+void VirtualRun::notice_events() {
+  const std::vector<pb::EventRecord>& events = world_.checker().events();
+  for (; events_seen_ < events.size(); ++events_seen_) {
+    const pb::EventRecord& event = events[events_seen_];
+    if (ready_at_ != 0) view_.note(event);
+    if (is_of_writer(event)) continue;
+    outcome_.events.push_back(event_text(event));
+    lead_up_.add(world_.now() - ready_at_, event);
+  }
+}
+
+void VirtualRun::check_spans() {
+  for (const Span& span : spans_) {
+    if (is_span_broken_ || holds_now(span.hold->condition)) continue;
+    is_span_broken_ = true;
+    fail(span.position, broken(*span.hold, now_text(), looking()));
   }
 }
 
@@ -209,7 +258,7 @@ bool VirtualRun::fail(const Position& position, const std::optional<Complaint>& 
 // ---- Birth --------------------------------------------------------------------------------------
 
 bool VirtualRun::begin() {
-  VirtualBirth birth(scenario_, world_, view_, operator_,
+  VirtualBirth birth(scenario_, world_, view_, operator_, actions_,
                      [this](const std::function<bool()>& condition, Duration at_most) {
                        return wait(condition, at_most);
                      });
@@ -217,6 +266,8 @@ bool VirtualRun::begin() {
     return fail(failure->label, failure->position, failure->text);
   }
   ready_at_ = world_.now();
+  view_.begin_counting();
+  lead_up_ = {};
   is_watching_ = true;
   seen_ = 0;  // the reactions have seen nothing yet
   for (const auto& writer : writers_) writer->begin();
@@ -241,12 +292,14 @@ bool VirtualRun::act(const Do& done, const Position& position) {
   }
   std::optional<pb::Reply> reply;
   actions_.start(done.action, [&reply](const pb::Reply& answer) { reply = answer; });
-  wait([&reply] { return reply.has_value(); }, VirtualActions::kLongest);
+  wait([&reply] { return reply.has_value(); }, actions_.longest());
   return reply && judge(done, *reply, position);
 }
 
 bool VirtualRun::inject(const Inject& inject, const Position& position) {
-  const auto injected = faults_.inject(inject);
+  const Result<sim::FaultId> injected =
+      actions_.is_cluster_down() ? Error{Code::kConnectionRefused, "The cluster is down.", ""}
+                                 : faults_.inject(inject, scenario_.version, position);
   if (options_.faults != nullptr) (*options_.faults)[&inject].push_back(injected.ok());
   if (injected) return true;
   ++outcome_.coverage["refused " + std::string(inject.order.kind->name)];
@@ -258,6 +311,7 @@ bool VirtualRun::inject(const Inject& inject, const Position& position) {
 void VirtualRun::react(const Reaction& reaction) {
   ++outcome_.coverage["reaction"];
   if (const auto* done = std::get_if<Do>(&reaction.effect)) {
+    lead_up_.add(world_.now() - ready_at_, reaction.effect);
     actions_.start(done->action, [this, done, &reaction](const pb::Reply& reply) {
       judge(*done, reply, reaction.position);
     });
@@ -277,14 +331,19 @@ bool VirtualRun::expect(const Expect& expect, const Position& position) {
 }
 
 bool VirtualRun::hold(const Hold& hold, const Position& position) {
+  if (hold.steps != 0) {
+    spans_.push_back({&hold, position, step_ + hold.steps});
+    return true;
+  }
   if (!wait([&] { return !holds_now(hold.condition); }, hold.throughout)) {
     world_.checker().expect("hold", true, to_text(hold.condition));
     return true;
   }
-  return fail(position, broken(hold, now_text(), looking()));
+  return !is_span_broken_ && fail(position, broken(hold, now_text(), looking()));
 }
 
 bool VirtualRun::perform(const Effect& effect, const Position& position) {
+  lead_up_.add(world_.now() - ready_at_, effect);
   if (const auto* done = std::get_if<Do>(&effect)) return act(*done, position);
   if (const auto* one = std::get_if<Inject>(&effect)) return inject(*one, position);
   if (const auto* asked = std::get_if<Expect>(&effect)) return expect(*asked, position);
@@ -302,7 +361,32 @@ bool VirtualRun::perform(const Step& step) {
   if (step.when && !wait([&] { return holds_now(*step.when); }, step.when_within)) {
     return fail(step.position, never_came(*step.when, step.when_within, now_text(), looking()));
   }
-  return perform(step.effect, step.position);
+  return !is_span_broken_ && perform(step.effect, step.position);
+}
+
+bool VirtualRun::perform_steps() {
+  for (step_ = 0; step_ < scenario_.steps.size(); ++step_) {
+    if (is_over() || !perform(scenario_.steps[step_])) return false;
+    // A step may change the cluster without any time passing.
+    view_.watch_quorum();
+    faults_.watch();
+    check_spans();
+    while (!is_span_broken_ && !spans_.empty() && spans_.back().last_step <= step_) {
+      world_.checker().expect("hold", true, to_text(spans_.back().hold->condition));
+      spans_.pop_back();
+    }
+  }
+  spans_.clear();
+  return true;
+}
+
+void VirtualRun::report_unused_faults() {
+  if (options_.skips_refused_faults) return;
+  for (const auto& [inject, position] : faults_.unused()) fail(position, hit_nothing(*inject));
+  for (std::size_t i = 0; i < watches_.size(); ++i) {
+    const Reaction& reaction = scenario_.reactions[i];
+    if (!watches_[i].has_run) fail(reaction.position, judge_idle(reaction, scenario_.version));
+  }
 }
 
 // ---- The end ------------------------------------------------------------------------------------
@@ -341,10 +425,9 @@ Outcome VirtualRun::conclude() {
   }
   outcome_.evaluations = findings.evaluations();
   faults_.count(outcome_.coverage);
-  for (const pb::EventRecord& event : world_.checker().events()) {
-    // What the writers write is no part of the story.
-    if (!writers_.empty() && is_event(event.kind(), "property")) continue;
-    outcome_.events.push_back(event_text(event));
+  notice_events();
+  if (!outcome_.violations.empty()) {
+    outcome_.lead_up = lead_up_.until(outcome_.violations.front().at - ready_at_);
   }
   for (const auto& [what, count] : world_.checker().coverage().counts()) {
     outcome_.coverage[what] += count;
@@ -357,11 +440,8 @@ Outcome VirtualRun::conclude() {
 Outcome VirtualRun::run() {
   Spectator* const spectator = options_.spectator;
   if (spectator != nullptr) spectator->seated(world_, faults_.injector(), actions_);
-  bool goes_on = begin();
-  for (const Step& step : scenario_.steps) {
-    if (!goes_on || is_over()) break;
-    goes_on = perform(step);
-  }
+  const bool goes_on = begin() && perform_steps();
+  if (goes_on && !is_over()) report_unused_faults();
   if (goes_on && !is_over() && scenario_.recovery != 0) recover();
   Outcome outcome = conclude();
   if (spectator != nullptr) spectator->ended(outcome);

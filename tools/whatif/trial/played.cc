@@ -20,7 +20,11 @@ sim::WorldConfig world_of(const ClusterFile& file, std::uint64_t seed) {
   config.node_memory_bytes = file.node_memory_bytes.back();
   config.properties.clear();
   for (const auto& [name, value] : file.settings) {
-    config.properties.emplace_back(name, static_cast<std::uint32_t>(value.number()));
+    if (value.format() == Format::kSz) {
+      config.text_properties.emplace_back(name, value.text());
+    } else {
+      config.properties.emplace_back(name, static_cast<std::uint32_t>(value.number()));
+    }
   }
   config.check_state_every = 10'000;  // as a node does
   config.pace = Pace::kQuick;         // likewise

@@ -1,0 +1,36 @@
+// The profiles: named sets of default values, chosen with the cluster property `Profile`.
+//
+// The defaults in the property table are those of the profile `fast`, which fails over within
+// seconds. Every other profile has the defaults of one Windows Server release.
+#pragma once
+
+#include <cstdint>
+#include <span>
+#include <string>
+#include <string_view>
+
+#include "cluster/property/property_table.h"
+
+namespace failsim {
+
+inline constexpr std::string_view kFastProfile = "fast";
+
+struct Profile {
+  struct Default {
+    std::string_view property;  // of the cluster
+    std::uint32_t value;
+  };
+
+  bool is_windows() const { return name != kFastProfile; }
+
+  std::string_view name;
+  std::span<const Default> defaults;  // those that differ from the property table
+};
+
+std::span<const Profile> profiles();
+// Ignores letter case and spaces. Returns null if there is no such profile.
+const Profile* find_profile(std::string_view name);
+// Returns "fast, 2012R2, ... or 2025".
+std::string profile_names();
+
+}  // namespace failsim

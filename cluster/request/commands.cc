@@ -1,0 +1,171 @@
+#include "cluster/request/commands.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "cluster/vm/lifecycle.h"
+
+namespace failsim::request {
+namespace {
+
+Argument plain_argument(const char* name, pb::Takes takes, const char* help,
+                        const char* placeholder = "") {
+  Argument argument;
+  argument.said.set_name(name);
+  argument.said.set_takes(takes);
+  argument.said.set_help(help);
+  argument.placeholder = placeholder;
+  return argument;
+}
+
+Argument plain_flag(const char* name, const char* help) {
+  return plain_argument(name, pb::TAKES_NOTHING, help);
+}
+
+Form plain_form(const std::string& verb, std::vector<Argument> words,
+                std::vector<Argument> options = {}) {
+  Form form;
+  form.asked.set_verb(verb);
+  form.words = std::move(words);
+  form.options = std::move(options);
+  return form;
+}
+
+void add_vm_commands(std::vector<Form>& all) {
+  const Argument vm = plain_argument("NAME", pb::TAKES_VM, "The name of the VM");
+  Argument vms = vm;
+  vms.said.set_several(true);
+  for (std::uint32_t number = 0; number < kVmMethodCount; ++number) {
+    const auto method = static_cast<VmMethod>(number);
+    if (is_asked_for(method)) all.push_back(plain_form("vm " + std::string(verb(method)), {vms}));
+  }
+  all.push_back(plain_form(
+      "vm control",
+      {vm, plain_argument("CODE", pb::TAKES_TEXT, "The name or the number of the control code")},
+      {plain_argument("--to", pb::TAKES_NODE, "The target node for START_MIGRATION", "NODE"),
+       plain_argument("--action", pb::TAKES_TEXT,
+                      "The next offline action: TurnOff, Save, Shutdown or ShutdownForce",
+                      "ACTION")}));
+  all.push_back(plain_form(
+      "job request-state-change",
+      {plain_argument("ID", pb::TAKES_TASK, "The job ID of a migration"),
+       plain_argument("STATE", pb::TAKES_TEXT,
+                      "The requested state: `Start`, `Suspend`, `Terminate`, `Kill`, `Service`, or "
+                      "the number of a state")},
+      {plain_argument("--timeout", pb::TAKES_TEXT,
+                      "How long to wait for the new state, as a duration or as a CIM interval "
+                      "(`ddddddddhhmmss.mmmmmm:000`)",
+                      "PERIOD")}));
+}
+
+void add_property_commands(std::vector<Form>& all) {
+  all.push_back(plain_form(
+      "property set",
+      {plain_argument("OBJECT", pb::TAKES_TEXT,
+                      "The object: `vm/NAME`, `group/NAME`, `resource/NAME`, `node/NAME`, "
+                      "`volume/NAME` or `cluster`. A name without a prefix such as `node/` refers "
+                      "to a VM"),
+       plain_argument("NAME", pb::TAKES_TEXT, "The name of the property"),
+       plain_argument("VALUE", pb::TAKES_TEXT,
+                      "The new value; separate the items of a list with semicolons")}));
+  const Argument group = plain_argument("NAME", pb::TAKES_TEXT, "The name of the group");
+  all.push_back(plain_form("group lock", {group}));
+  all.push_back(plain_form("group unlock", {group}));
+  all.push_back(plain_form(
+      "group owners", {group},
+      {plain_argument("--preferred", pb::TAKES_TEXT,
+                      "The preferred owner nodes in order, separated by semicolons. An empty value "
+                      "means no preferred owners",
+                      "NODES"),
+       plain_argument(
+           "--possible", pb::TAKES_TEXT,
+           "The possible owner nodes, separated by semicolons. An empty value allows all nodes",
+           "NODES")}));
+}
+
+void add_process_commands(std::vector<Form>& all) {
+  const Argument node =
+      plain_argument("NODE", pb::TAKES_NODE, "The name of a node, for example node-2");
+  all.push_back(plain_form("node kill", {node}));
+  all.push_back(plain_form(
+      "node start", {node},
+      {plain_flag("--no-wait", "Return as soon as the node responds"),
+       plain_flag("--clear-quarantine", "Clear the node's quarantine so that it can join"),
+       plain_flag("--force-quorum",
+                  "Force quorum, which makes this node's copy of the cluster database "
+                  "authoritative. Changes that are missing from the node's copy are lost"),
+       plain_flag("--prevent-quorum",
+                  "Let the node join a running cluster, but not form a new quorum")}));
+  all.push_back(
+      plain_form("node stop", {node},
+                 {plain_flag("--force", "Stop the node even if the cluster loses quorum")}));
+}
+
+std::vector<std::string> items_of_list(const std::string& list) {
+  std::vector<std::string> items;
+  for (std::size_t begin = 0; begin < list.size();) {
+    const std::size_t end = std::min(list.find(';', begin), list.size());
+    if (end > begin) items.push_back(list.substr(begin, end - begin));
+    begin = end + 1;
+  }
+  return items;
+}
+
+}  // namespace
+
+const std::vector<Form>& command_forms() {
+  static const std::vector<Form> kCommands = [] {
+    std::vector<Form> all = forms();
+    add_vm_commands(all);
+    add_property_commands(all);
+    add_process_commands(all);
+    return all;
+  }();
+  return kCommands;
+}
+
+const Form* find_command(std::string_view verb) {
+  const auto found = std::find_if(command_forms().begin(), command_forms().end(),
+                                  [verb](const Form& form) { return form.verb() == verb; });
+  return found == command_forms().end() ? nullptr : &*found;
+}
+
+std::optional<Error> usage_error(const Typed& command) {
+  if (!command.has("--force-quorum")) return std::nullopt;
+  if (command.has("--prevent-quorum")) {
+    return Error{Code::kInvalidParameter,
+                 "--force-quorum cannot be combined with --prevent-quorum.",
+                 "Leave one of them out."};
+  }
+  if (!is_witness(node_named(command.words.front()))) return std::nullopt;
+  return Error{Code::kInvalidParameter, "A witness cannot force quorum.",
+               "Force quorum on the node that ran last."};
+}
+
+Error needed_for_quorum(const std::string& node) {
+  return {Code::kInvalidState,
+          node + " cannot be stopped: the cluster would lose quorum, and every VM would be frozen.",
+          "Start another node first. '--force' stops the node anyway, and 'failsim down' stops the "
+          "whole cluster."};
+}
+
+std::optional<GroupWrites> group_writes(const Typed& command) {
+  GroupWrites group;
+  const auto write = [&](const char* property, const std::string& value) {
+    group.writes.push_back({"property set", {"group/" + command.words[0], property, value}, {}});
+  };
+  if (command.verb == "group lock" || command.verb == "group unlock") {
+    write("LockedFromMoving", command.verb == "group lock" ? "1" : "0");
+    return group;
+  }
+  if (command.verb != "group owners") return std::nullopt;
+  // Only an unknown node makes the cluster refuse the preferred owners, so they are written last.
+  if (command.has("--possible")) {
+    group.required_nodes = items_of_list(command.option("--preferred"));
+    write("PossibleOwners", command.option("--possible"));
+  }
+  if (command.has("--preferred")) write("PreferredOwners", command.option("--preferred"));
+  return group;
+}
+
+}  // namespace failsim::request

@@ -1,0 +1,38 @@
+// Declares the commands that change a cluster, for both the command line and scenarios.
+//
+// Most commands map to one request and are declared with it (form.h). This file adds the others,
+// such as `node stop` and `group owners`, and the checks that both callers apply to them.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "cluster/error.h"
+#include "cluster/request/typed.h"
+
+namespace failsim::request {
+
+// Returns forms(), followed by the commands that have no request of their own.
+const std::vector<Form>& command_forms();
+// Returns null if there is no such command.
+const Form* find_command(std::string_view verb);
+
+// Returns kInvalidParameter if the arguments of the command contradict each other.
+std::optional<Error> usage_error(const Typed& command);
+
+// Returns the error of `node stop` for a node whose vote the quorum needs.
+Error needed_for_quorum(const std::string& node);
+
+// The property writes that perform `group lock`, `group unlock` or `group owners`.
+struct GroupWrites {
+  // The caller checks that these nodes exist before the first write, so that a refused command
+  // changes nothing.
+  std::vector<std::string> required_nodes;
+  std::vector<Typed> writes;  // `property set` commands, in order
+};
+// Returns nothing for any other command.
+std::optional<GroupWrites> group_writes(const Typed& command);
+
+}  // namespace failsim::request

@@ -1,0 +1,120 @@
+#include "cluster/state/attempts.h"
+
+#include <algorithm>
+
+#include "cluster/state/change.h"
+#include "cluster/state/homes.h"
+#include "cluster/state/placement_rule.h"
+
+namespace failsim {
+namespace {
+
+using Attempt = pb::Vm::Attempt;
+
+constexpr Duration kAttemptExpiry = kHour;
+constexpr Duration kFirstBackoff = kSecond;
+constexpr std::uint32_t kMovesPerNode = 3;
+
+bool is_about(const Attempt& attempt, const pb::Node& node) {
+  return attempt.node() == node.id() && attempt.incarnation() == node.incarnation();
+}
+
+NextAttempt allowed_after(const Attempt& attempt, const pb::Vm& group, pb::Trigger trigger,
+                          const pb::Node& node) {
+  const Duration expiry = attempt.at_ns() + kAttemptExpiry;
+  if (attempt.outcome() == Attempt::MOVE_CANCELED) {
+    // A unit that has moved on to another node is a new reason to follow it.
+    const bool is_same_move = attempt.trigger() == trigger &&
+                              (trigger != pb::TRIGGER_SAME_NODE || attempt.node() == node.id());
+    return {is_same_move ? kNever : 0, false, attempt.error()};
+  }
+  if (!is_about(attempt, node) || node.id() == group.owner()) return {};
+  if (attempt.outcome() == Attempt::GROUP_FAILED) {
+    const bool is_tried = trigger == pb::TRIGGER_FAILURE && attempt.count() > 0;
+    return {is_tried || planner::kVoluntary.has(trigger) ? expiry : 0, false, attempt.error()};
+  }
+  if (attempt.count() >= kMovesPerNode) return {expiry, false, attempt.error()};
+  return {attempt.at_ns() + (kFirstBackoff << (attempt.count() - 1)), true, attempt.error()};
+}
+
+void note_attempt(const Change& change, pb::Vm& group, NodeId id, Attempt::Outcome outcome,
+                  const std::string& error) {
+  const pb::Node* node = change.state().node(id);
+  if (node == nullptr || change.makes(Mistake::kForgetAttempts)) return;
+  const Duration now = change.state().policy_time();
+  auto& attempts = *group.mutable_attempts();
+  const auto found = std::ranges::find_if(
+      attempts, [&](const Attempt& one) { return one.node() == id && one.outcome() == outcome; });
+  Attempt& attempt = found == attempts.end() ? *attempts.Add() : *found;
+  const bool continues = is_about(attempt, *node) && now < attempt.at_ns() + kAttemptExpiry;
+  attempt.set_count(continues ? attempt.count() + 1 : 1);
+  attempt.set_node(id);
+  attempt.set_incarnation(node->incarnation());
+  attempt.set_outcome(outcome);
+  attempt.set_trigger(group.moved_by());
+  attempt.set_at_ns(now);
+  attempt.set_error(error);
+}
+
+}  // namespace
+
+NextAttempt next_attempt(const pb::Vm& group, pb::Trigger trigger, const pb::Node& node) {
+  NextAttempt latest;
+  for (const Attempt& attempt : group.attempts()) {
+    NextAttempt next = allowed_after(attempt, group, trigger, node);
+    if (next.at > latest.at) latest = std::move(next);
+  }
+  return latest;
+}
+
+Duration last_failure_on(const pb::Vm& group, const pb::Node& node, Duration now) {
+  Duration last = 0;
+  for (const Attempt& attempt : group.attempts()) {
+    const bool counts = is_about(attempt, node) && attempt.outcome() != Attempt::MOVE_CANCELED &&
+                        now < attempt.at_ns() + kAttemptExpiry;
+    if (counts) last = std::max<Duration>(last, attempt.at_ns());
+  }
+  return last;
+}
+
+void note_failed_move(const Change& change, pb::Vm& group, NodeId target, const std::string& error,
+                      bool is_canceled) {
+  if (change.rules() < Rules::kFormat8) return stay(group);
+  if (!is_moved_by_cluster(group)) return;
+  if (is_canceled && group.moved_by() == pb::TRIGGER_FAILBACK) return cancel_failback(group);
+  note_attempt(change, group, target, is_canceled ? Attempt::MOVE_CANCELED : Attempt::MOVE_FAILED,
+               error);
+  // The group still has to leave, and the failover that was counted has not taken place.
+  if (group.moved_by() == pb::TRIGGER_FAILURE && !group.gives_up()) {
+    group.set_gives_up(true);
+    if (!group.failovers_ns().empty()) group.mutable_failovers_ns()->RemoveLast();
+  }
+}
+
+void note_failure_on_owner(const Change& change, pb::Vm& group) {
+  if (change.rules() < Rules::kFormat8) return;
+  note_attempt(change, group, group.owner(), Attempt::GROUP_FAILED,
+               "The group has failed on every node that may own it.");
+}
+
+bool begin_retry_round(pb::Vm& group) {
+  bool has_changed = false;
+  for (Attempt& attempt : *group.mutable_attempts()) {
+    if (attempt.outcome() != Attempt::GROUP_FAILED || attempt.count() == 0) continue;
+    attempt.clear_count();
+    has_changed = true;
+  }
+  return has_changed;
+}
+
+bool forget_failed_moves(pb::Vm& group) {
+  auto& attempts = *group.mutable_attempts();
+  const auto moves = std::remove_if(attempts.begin(), attempts.end(), [](const Attempt& attempt) {
+    return attempt.outcome() != Attempt::GROUP_FAILED;
+  });
+  const bool has_changed = moves != attempts.end();
+  attempts.erase(moves, attempts.end());
+  return has_changed;
+}
+
+}  // namespace failsim

@@ -1,0 +1,218 @@
+// What a file of version 2 means in a simulation, and where version 1 differs.
+#include <gtest/gtest.h>
+
+#include "tools/scenario/folder.h"
+#include "tools/scenario/virtual/virtual_run.h"
+#include "tools/scenario/yaml.h"
+
+namespace failsim::scenario {
+namespace {
+
+const std::string kWeb = "vms:\n  web: {memory: 4MiB, modelled: true, owner: node-2}\n";
+
+Loaded load_version(int version, const std::string& text) {
+  return read_scenario("s.yaml", "failsim: " + std::to_string(version) + "\n" + text, "");
+}
+
+Scenario valid_scenario(int version, const std::string& text) {
+  const Loaded loaded = load_version(version, text);
+  for (const std::string& problem : loaded.problems) ADD_FAILURE() << problem;
+  return loaded.scenario.value_or(Scenario());
+}
+
+Outcome run_version(int version, const std::string& text) {
+  return run_virtual(valid_scenario(version, "recovery: 0s\n" + text));
+}
+
+// Returns the label of the only violation, or "pass".
+std::string result_of(int version, const std::string& text) {
+  const Outcome outcome = run_version(version, text);
+  EXPECT_LE(outcome.violations.size(), 1u) << text;
+  return outcome.violations.empty() ? "pass" : outcome.violations.front().label;
+}
+
+void expect_rejected(int version, const std::string& text, const std::string& part) {
+  const Loaded loaded = load_version(version, text);
+  ASSERT_FALSE(loaded.problems.empty()) << text;
+  EXPECT_NE(loaded.problems.front().find(part), std::string::npos) << loaded.problems.front();
+}
+
+TEST(Version2, UsesThePaceOfRealProcesses) {
+  EXPECT_EQ(valid_scenario(2, "").topology.pace, Pace::kQuick);
+  EXPECT_EQ(valid_scenario(1, "").topology.pace, Pace::kPlain);
+}
+
+TEST(Version2, KeepsQuorumWhileTheLeaderHandsOver) {
+  const std::string text =
+      "leader: node-1\nsteps:\n  - do: node stop node-1\n    answer: any\n"
+      "  - hold: cluster.quorum\n    for: 5s\n  - expect: not node(node-1).running\n";
+  EXPECT_EQ(result_of(2, text), "pass");
+  EXPECT_EQ(result_of(1, text), "hold");
+  EXPECT_EQ(result_of(2,
+                      "steps:\n  - fault: link-cut all->all class=control for=1h\n"
+                      "  - expect: not cluster.quorum\n    within: 40s\n"),
+            "pass");
+}
+
+TEST(Version2, RefusesToStopANodeThatTheQuorumNeeds) {
+  const std::string text = "nodes: 2\nsteps:\n  - do: node stop node-1\n";
+  EXPECT_EQ(result_of(2, text), "answer");
+  EXPECT_EQ(result_of(1, text), "pass");
+  EXPECT_EQ(result_of(2, "witness: disk\n" + text), "pass");
+  EXPECT_EQ(result_of(2, "settings: {DynamicQuorum: 1}\n" + text), "pass");
+}
+
+// With so many VMs the leader does not reconsider each waiting VM after every log entry.
+TEST(Version2, APreemptedVmDoesNotTakeItsMemoryBackWhileManyVmsWait) {
+  std::string text = "nodes: 2\nwitness: share\nnode-memory: 70MiB\nguest-quantum: 60s\nvms:\n";
+  for (int number = 0; number < 140; ++number) {
+    text += "  vm" + std::to_string(number) + ": {memory: 1MiB, modelled: true, owner: " +
+            (number < 70 ? "node-1}\n" : "node-2, Priority: 1000}\n");
+  }
+  text +=
+      "steps:\n  - do: node kill node-1\n"
+      "  - expect: vm(vm9).executing and vm(vm9).owner == node-2\n    within: 20s\n"
+      "  - expect: event(1251).count == 70\n";
+  EXPECT_EQ(result_of(2, text), "pass");
+}
+
+TEST(Version2, DoesNotReportAPowerFailure) {
+  const std::string text =
+      "virtual-only: true\nleader: node-1\nsteps:\n  - fault: power-off node-2\n"
+      "  - hold: node(node-2).state == Up\n    for: 400ms\n";
+  EXPECT_EQ(result_of(2, text), "pass");
+  EXPECT_EQ(result_of(1, text), "hold");
+}
+
+TEST(Version2, IsInconclusiveIfAFaultHitsNothing) {
+  const std::string migration = "  - do: migrate web --to node-1\n  - pause: 2s\n";
+  for (const std::string fault :
+       {"failpoint source.move.after-persist terms=1*cancel", "guest-fail node-1 step=prepare"}) {
+    std::string text = kWeb + "steps:\n  - fault: ";
+    text += fault;
+    EXPECT_EQ(result_of(1, text + "\n"), "pass") << fault;
+    EXPECT_EQ(result_of(2, text + "\n"), "inject") << fault;
+    text += " for=5s\n";
+    EXPECT_EQ(result_of(2, text + migration), "pass") << fault;
+    text += "  - pause: 6s\n";
+    EXPECT_EQ(result_of(2, text + migration), "inject") << fault;
+  }
+  const std::string reaction = "reactions:\n  - when: vm(web).boot == 2\n    fault: kill node-3\n";
+  EXPECT_EQ(result_of(1, kWeb + reaction), "pass");
+  EXPECT_EQ(result_of(2, kWeb + reaction), "inject");
+}
+
+TEST(Version2, ChecksAHoldDuringItsStepsAndNoLonger) {
+  const std::string hold = kWeb + "steps:\n  - hold: vm(web).executing\n    during:\n";
+  EXPECT_EQ(result_of(2, hold + "      - pause: 1s\n  - do: vm pause web\n  - pause: 1s\n"),
+            "pass");
+  // Neither the step that was cut short nor a later one is judged.
+  EXPECT_EQ(result_of(2, hold + "      - do: vm pause web\n      - hold: cluster.quorum\n"
+                                "        for: 1s\n      - do: vm pause web\n"),
+            "hold");
+  // No time passes between these two steps.
+  EXPECT_EQ(result_of(2, hold + "      - fault: freeze node-2\n      - heal: all\n"), "hold");
+}
+
+TEST(Version2, ShowsTheStepsAndEventsBeforeAFailure) {
+  const Outcome outcome = run_version(
+      2, kWeb + "steps:\n  - fault: kill node-2\n  - hold: vm(web).owner == node-2\n    for: 9s\n");
+  EXPECT_EQ(cause_of(outcome), "a condition that had to hold became false");
+  ASSERT_GE(outcome.lead_up.size(), 3u);
+  EXPECT_EQ(outcome.lead_up[0], "0.000 s  fault: kill node-2");
+  EXPECT_TRUE(outcome.lead_up[1].ends_with("node-2 Up -> Down @node-2 (its process is dead)"))
+      << outcome.lead_up[1];
+}
+
+TEST(Version2, RecoversAClusterThatWasLeftDown) {
+  const Outcome outcome =
+      run_virtual(valid_scenario(2, kWeb + "steps:\n  - fault: kill node-3 for=1s\n  - do: down\n"
+                                           "  - hold: count(node(*).running) == 0\n    for: 3s\n"));
+  EXPECT_EQ(outcome.verdict, Verdict::kPass);
+  EXPECT_GT(outcome.evaluations.at("L1"), 0u);
+}
+
+TEST(Version2, PerformsACommandForEachName) {
+  EXPECT_EQ(result_of(2,
+                      "steps:\n  - do: vm create a b --modelled --memory 4MiB\n"
+                      "  - do: vm start a\n  - expect: vm(a).state == Running\n    within: 5s\n"
+                      "  - do: vm start a b\n    refused: VM_E_VM_RUNNING\n"
+                      "  - expect: vm(b).executing\n    within: 5s\n"
+                      "  - do: node add\n"
+                      "  - expect: node(node-4).state == Up\n    within: 10s\n"),
+            "pass");
+}
+
+TEST(Version2, PutsSettingsAboveTheProfileAndTheProfileAboveTheDefaults) {
+  EXPECT_EQ(result_of(2,
+                      "profile: 2016\nsettings: {SameSubnetThreshold: 7}\nsteps:\n"
+                      "  - expect: property(cluster/SameSubnetDelay).value == 1000\n"
+                      "  - expect: property(cluster/SameSubnetThreshold).value == 7\n"),
+            "pass");
+}
+
+TEST(Version2, SetsThePropertiesOfAVmBeforeItStarts) {
+  const Outcome outcome =
+      run_version(2,
+                  "vms:\n  web: {modelled: true, BootTime: 40000, possibleowners: [node-3]}\n"
+                  "steps:\n  - expect: vm(web).state == Running and vm(web).owner == node-3\n");
+  EXPECT_EQ(outcome.verdict, Verdict::kPass);
+  EXPECT_GT(outcome.duration, 40 * kSecond);
+}
+
+TEST(Version2, RejectsMistakesWhenTheFileIsRead) {
+  const auto step = [](const std::string& text) { return kWeb + "steps:\n  - " + text + "\n"; };
+  expect_rejected(2, "profile: 2003\n", "There is no profile \"2003\"");
+  expect_rejected(2, "witness: cloud\n", "not a kind of witness");
+  expect_rejected(2, "vms:\n  web: {Prority: 1000}\n", "Did you mean \"Priority\"?");
+  expect_rejected(2, "vms:\n  web: {Priority: high}\n", "is not a number");
+  expect_rejected(2, "vms:\n  web: {Priority: [1]}\n", "needs a value");
+  expect_rejected(2, "vms:\n  web: {Priority: 1, priority: 2}\n", "given twice");
+  expect_rejected(2, "vms:\n  web: {VmState: 2}\n", "read-only");
+  expect_rejected(2, "vms:\n  web: {PreferredOwners: [node-9]}\n", "no node \"node-9\"");
+  expect_rejected(2, "vms:\n  web: {ProviderNames: db}\n  db:\n", "list the provider first");
+  expect_rejected(2, step("{do: vm pause web, refused: 4711}"), "There is no error \"4711\"");
+  expect_rejected(2, step("do: vm pause web db"), "no VM \"db\"");
+  expect_rejected(2, step("do: group lock db"), "no group \"db\"");
+  expect_rejected(2, step("do: node start node-1 --force-quorum --prevent-quorum"), "combined");
+  expect_rejected(2, step("fault: power-off node-1 evidence=reported"), "never reported");
+  expect_rejected(2, step("expect: not group(db).exists"), "no group \"db\"");
+  expect_rejected(2, step("expect: property(vm/db/BootTime).value != 1"), "no vm \"db\"");
+  expect_rejected(2, step("expect: not event(owner, db).occurred"), "No event can be about");
+  expect_rejected(2, step("{hold: cluster.quorum, during: []}"), "has no steps");
+  expect_rejected(2, step("{hold: cluster.quorum, for: 1s, during: [pause: 1s]}"), "both");
+  expect_rejected(2, step("&self {hold: cluster.quorum, during: [*self, *self]}"), "nested");
+}
+
+TEST(Version1, NamesTheVersionThatHasAFeature) {
+  for (const char* text : {"profile: 2016\n", "witness: share\n", "vms:\n  web: {Priority: 1000}\n",
+                           "steps:\n  - do: down\n", "steps:\n  - do: node stop node-1 --force\n",
+                           "steps:\n  - expect: event(1135).occurred\n",
+                           "steps:\n  - expect: node(node-1).state == Isolated\n",
+                           "steps:\n  - expect: property(cluster/SameSubnetDelay).value >= 1\n",
+                           "steps:\n  - {hold: cluster.quorum, during: [pause: 1s]}\n"}) {
+    expect_rejected(1, text, "failsim: 2");
+  }
+}
+
+TEST(Version2, IsWrittenAsItIsRead) {
+  const std::string text = R"(nodes: 3
+profile: 2016
+witness: disk
+pace: plain
+vms:
+  it's: {Description: "a, b: \"c\"\x0ad", PreferredOwners: node-2;node-1, PossibleOwners: ""}
+steps:
+  - hold: count(vm(*).executing == true) >= 1
+    during:
+      - hold: group("it's").status has PREEMPTED
+        during:
+          - do: group owners 'it'\''s' --possible ''
+      - fault: guest-crash 'it'\''s'
+  - do: down
+)";
+  EXPECT_EQ(to_yaml(valid_scenario(2, text)), "failsim: 2\n" + text);
+}
+
+}  // namespace
+}  // namespace failsim::scenario

@@ -1,0 +1,47 @@
+// The type rules of conditions. The parser calls them, so that a comparison that can never make
+// sense is rejected when the file is read.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include "tools/scenario/condition.h"
+#include "tools/scenario/field.h"
+
+namespace failsim::scenario {
+
+// Returns true if version 2 reads the text as an operand, such as "cluster.leader", and not as a
+// value.
+bool begins_with_operand(std::string_view text);
+
+class OperandType {
+ public:
+  // The subject and field of the operand must exist. In version 2, this returns an error for a
+  // property or event that does not exist. In version 1, every property is text.
+  static Result<OperandType> of(const Operand& operand, Version version);
+
+  bool is_flag() const { return type_ == FieldType::kFlag; }
+  std::optional<Error> operator_refused(std::string_view op) const;
+  std::optional<Error> operand_refused(const OperandType& other) const;
+  // Appends the canonical text of a value to the comparison, or returns why the operand cannot have
+  // the value. For `has`, it appends the bits as a number, and then the text to show.
+  std::optional<Error> add_value(const std::string& typed, Comparison& comparison) const;
+
+ private:
+  OperandType() = default;
+
+  bool is_numeric() const { return type_ == FieldType::kNumber || type_ == FieldType::kStatus; }
+  Result<std::string> canonical_value(const std::string& typed, std::string_view op) const;
+  std::optional<Error> add_bits(const std::string& typed, Comparison& comparison) const;
+  Error impossible(const std::string& typed, std::string next) const;
+
+  Version version_ = Version::k1;
+  FieldType type_ = FieldType::kNumber;
+  std::string name_;                        // for messages: "vm.state"
+  const Field* field_ = nullptr;            // null for a count
+  const PropertySpec* property_ = nullptr;  // only in version 2
+  ObjectKind status_of_ = ObjectKind::kVm;  // the object of a kStatus
+};
+
+}  // namespace failsim::scenario

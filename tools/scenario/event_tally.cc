@@ -1,0 +1,82 @@
+#include "tools/scenario/event_tally.h"
+
+#include <algorithm>
+#include <limits>
+#include <utility>
+
+#include "cluster/event_table.h"
+#include "cluster/request/words.h"
+#include "cluster/units.h"
+#include "cluster/windows_log.h"
+
+namespace failsim::scenario {
+namespace {
+
+std::string_view without_padding(std::string_view text) {
+  while (text.starts_with(' ')) text.remove_prefix(1);
+  while (text.ends_with(' ')) text.remove_suffix(1);
+  const bool is_quoted =
+      text.size() >= 2 && (text.front() == '"' || text.front() == '\'') && text.back() == text[0];
+  return is_quoted ? text.substr(1, text.size() - 2) : text;
+}
+
+bool is_quorum_id(std::uint64_t id) {
+  return id == kQuorumLost || id == kDatabaseOutdated || id == kCannotForm;
+}
+
+}  // namespace
+
+Result<EventSelector> parse_event_selector(std::string_view text) {
+  const std::size_t comma = text.find(',');
+  const std::string_view name = without_padding(text.substr(0, comma));
+  EventSelector selector;
+  if (comma != std::string_view::npos) selector.object = without_padding(text.substr(comma + 1));
+  const std::string list = "List the events with: failsim help --markdown events";
+  if (const auto id = parse_count(name, 1, std::numeric_limits<std::uint64_t>::max())) {
+    selector.id = id.value();
+    const auto found = std::ranges::find(windows_events(), selector.id, &WindowsEvent::id);
+    if (found == windows_events().end()) {
+      return Error{Code::kInvalidParameter,
+                   "failsim writes no event with the ID " + shortened(name) + ".", list};
+    }
+    if (found->writer != WindowsEvent::Writer::kLocal || is_quorum_id(selector.id)) return selector;
+    return Error{Code::kInvalidParameter,
+                 "A scenario cannot observe the event " + shortened(name) +
+                     ", which a process writes as it exits.",
+                 "Use node(NODE).running instead."};
+  }
+  selector.kind = name;
+  if (find_event_kind(name) != nullptr) return selector;
+  std::vector<std::string_view> known;
+  for (const EventKind& kind : event_kinds()) known.push_back(kind.name);
+  return Error{Code::kInvalidParameter, "There is no kind of event \"" + shortened(name) + "\".",
+               did_you_mean(name, known, list)};
+}
+
+bool is_quorum_event(const std::string& selector) {
+  return is_quorum_id(parse_event_selector(selector).value().id);
+}
+
+bool EventTally::Event::matches(const EventSelector& selector) const {
+  const bool is_of_kind =
+      selector.id == 0 ? selector.kind == kind : std::ranges::count(ids, selector.id) != 0;
+  return is_of_kind && (selector.object.empty() || selector.object == object ||
+                        object.ends_with("/" + selector.object));
+}
+
+void EventTally::add(std::string kind, std::vector<std::uint64_t> ids, std::string object) {
+  events_.push_back({std::move(kind), std::move(ids), std::move(object)});
+}
+
+std::string EventTally::look(const std::string& selector, std::string_view field) const {
+  const auto [entry, is_new] = counts_.try_emplace(selector);
+  Count& count = entry->second;
+  if (is_new) count.selector = parse_event_selector(selector).take();
+  for (; count.read < events_.size(); ++count.read) {
+    if (events_[count.read].matches(count.selector)) ++count.matches;
+  }
+  if (field == "count") return std::to_string(count.matches);
+  return count.matches > 0 ? "true" : "false";
+}
+
+}  // namespace failsim::scenario

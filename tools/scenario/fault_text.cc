@@ -1,0 +1,51 @@
+#include "tools/scenario/fault_text.h"
+
+#include <algorithm>
+#include <vector>
+
+#include "cluster/request/words.h"
+
+namespace failsim::scenario {
+namespace {
+
+bool cuts_power(const fault::Kind& kind) {
+  return kind.effect == fault::Effect::kPowerOff || kind.effect == fault::Effect::kReplaceStore ||
+         kind.effect == fault::Effect::kRestoreStore;
+}
+
+}  // namespace
+
+Result<fault::Order> parse_fault(const std::string& text, Version version) {
+  if (version == Version::k1) return fault::parse_order(text);
+  const auto words = split_shell_words(text);
+  if (!words) return words.error();
+  std::string line;
+  for (const std::string& word : words.value()) {
+    if (word.find('"') != std::string::npos) {
+      return Error{Code::kInvalidParameter, "No part of a fault can contain a double quote.",
+                   "Use only one kind of quotes around a name."};
+    }
+    line += quoted_word(word) + " ";
+  }
+  Result<fault::Order> order = fault::parse_order(line);
+  if (!order || !cuts_power(*order.value().kind)) return order;
+  if (std::ranges::count(words.value(), "evidence=reported") == 0) return order;
+  return Error{Code::kInvalidParameter, "A power failure is never reported to the other nodes.",
+               "Leave evidence=reported out, or use the fault kill."};
+}
+
+std::string fault_text(const fault::Order& order, Version version) {
+  std::string line = fault::to_text(order);
+  if (version == Version::k1) return line;
+  return join_shell_words(split_words(line).value());
+}
+
+fault::Order fault_to_inject(fault::Order order, Version version) {
+  if (version == Version::k1 || !cuts_power(*order.kind)) return order;
+  const fault::Parameter& evidence = *fault::find_parameter(*order.kind, "evidence");
+  order.values[static_cast<std::size_t>(&evidence - order.kind->parameters.data())] =
+      std::ranges::find(evidence.choices, "silent") - evidence.choices.begin();
+  return order;
+}
+
+}  // namespace failsim::scenario

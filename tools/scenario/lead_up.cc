@@ -1,0 +1,42 @@
+#include "tools/scenario/lead_up.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "cluster/event_record.h"
+#include "tools/report/wording.h"
+#include "tools/scenario/event_text.h"
+
+namespace failsim::scenario {
+
+void LeadUp::add(Duration at, const Effect& effect) {
+  if (const auto* done = std::get_if<Do>(&effect)) {
+    entries_.push_back({at, "do: " + action_text(done->action, kLatestVersion)});
+  } else if (const auto* inject = std::get_if<Inject>(&effect)) {
+    entries_.push_back({at, "fault: " + fault::to_text(inject->order)});
+  } else if (const auto* heal = std::get_if<Heal>(&effect)) {
+    entries_.push_back({at, "heal: " + (heal->label.empty() ? "all" : heal->label)});
+  }
+}
+
+void LeadUp::add(Duration at, const pb::EventRecord& event) {
+  std::string text = event_text(event);
+  const std::string reason = field_text(event_field(event, "reason"));
+  if (!reason.empty() && text.find(reason) == std::string::npos) text += " (" + reason + ")";
+  entries_.push_back({at, std::move(text)});
+}
+
+std::vector<std::string> LeadUp::until(Duration failed_at) const {
+  std::vector<Entry> sorted = entries_;
+  std::erase_if(sorted,
+                [failed_at](const Entry& entry) { return entry.at < 0 || entry.at > failed_at; });
+  std::ranges::stable_sort(sorted, {}, &Entry::at);
+  std::vector<std::string> lines;
+  for (std::size_t i = sorted.size() - std::min(sorted.size(), kLeadUpLines); i < sorted.size();
+       ++i) {
+    lines.push_back(history::in_seconds(sorted[i].at) + "  " + sorted[i].text);
+  }
+  return lines;
+}
+
+}  // namespace failsim::scenario

@@ -1,0 +1,269 @@
+#include "tools/scenario/virtual/node_commands.h"
+
+#include <algorithm>
+
+#include "cluster/membership/quorum_view.h"
+#include "cluster/request/commands.h"
+#include "cluster/state/drain_status.h"
+#include "cluster/state/node_trouble.h"
+#include "cluster/state/object_name.h"
+#include "tools/scenario/requests.h"
+#include "tools/scenario/virtual/told.h"
+
+namespace failsim::scenario {
+namespace {
+
+constexpr Duration kNodeEnds = 10 * kSecond;
+constexpr Duration kPollInterval = 10 * kMillisecond;
+
+pb::Request pause_for_stop(NodeId node, bool drains) {
+  pb::Request request;
+  request.mutable_pause_node()->set_node(node);
+  request.mutable_pause_node()->set_until_start(true);
+  request.mutable_pause_node()->set_drain(drains);
+  request.mutable_pause_node()->set_offline(drains);
+  return request;
+}
+
+Duration shutdown_timeout(const ClusterState& state) {
+  return 60 * kSecond * state.cluster_dword("ShutdownTimeoutInMinutes");
+}
+
+}  // namespace
+
+void NodeCommands::poll(const std::function<bool()>& condition, Duration at_most,
+                        const std::function<void(bool)>& then) {
+  if (condition()) return then(true);
+  if (at_most <= 0) return then(false);
+  world_.queue().after(kPollInterval, [this, condition, at_most, then] {
+    poll(condition, at_most - kPollInterval, then);
+  });
+}
+
+// The row of a restarted node may still describe its previous process.
+bool NodeCommands::is_up(NodeId node) const {
+  const pb::Node* row = view_.node(node);
+  return row != nullptr && row->state() == pb::NODE_UP && world_.is_running(node) &&
+         row->incarnation() == world_.process(node)->incarnation();
+}
+
+bool NodeCommands::is_in_quarantine(NodeId node) const {
+  const pb::Node* row = view_.node(node);
+  return row != nullptr && is_quarantined(*row, view_.state()->policy_time());
+}
+
+bool NodeCommands::is_needed_for_quorum(NodeId node) const {
+  const NodeId asked = best_informed_node(world_);
+  if (asked == kNoNode) return false;
+  return std::ranges::any_of(view_.votes_seen_by(asked).seats, [node](const auto& seat) {
+    return seat.id == node && !seat.may_stop;
+  });
+}
+
+void NodeCommands::run(const Action& action, const Operator::Done& done) {
+  if (action.verb == "down") {
+    if (action.has("--offline") && !is_cluster_down_) return take_groups_offline(done);
+    return take_down(done);
+  }
+  if (action.verb == "up") return bring_up(done);
+  const NodeId node = node_named(action.words[0]);
+  const ClusterState* agreed = view_.state();
+  if (agreed != nullptr && !is_cluster_down_) world_.follow_members(*agreed);
+  if (!world_.has(node)) {
+    return answer(done, Code::kNodeNotFound, no_such_node(action.words[0]).message);
+  }
+  if (action.verb == "node start") return start(node, action, done);
+  if (!world_.is_running(node)) {
+    return answer(done, Code::kNodeDown, node_name(node) + " is not running.");
+  }
+  if (action.verb == "node stop") return stop(node, action, done);
+  world_.kill(node, sim::World::Evidence::kReported);
+  answer(done, Code::kOk);
+}
+
+// ---- node start ---------------------------------------------------------------------------------
+
+void NodeCommands::start(NodeId node, const Action& action, const Operator::Done& done) {
+  if (version_ == Version::k1) return start_process(node, action, done);
+  if (const auto error = request::usage_error(action)) {
+    return answer(done, error->code, error->message);
+  }
+  if (is_cluster_down_) return answer(done, Code::kConnectionRefused, "The cluster is down.");
+  if (!action.has("--clear-quarantine")) return start_process(node, action, done);
+  pb::Request request;
+  request.mutable_clear_quarantine()->set_node(node);
+  operator_.ask(request, [this, node, action, done](const pb::Reply& reply) {
+    if (reply.code() != 0) return done(reply);
+    if (world_.is_running(node)) return wait_until_up(node, false, done);
+    start_process(node, action, done);
+  });
+}
+
+void NodeCommands::start_process(NodeId node, const Action& action, const Operator::Done& done) {
+  if (action.has("--force-quorum")) {
+    const auto error = world_.start_forcing_quorum(node);
+    if (error) return answer(done, error->code, error->message);
+  } else if (action.has("--prevent-quorum")) {
+    world_.start_preventing_quorum(node);
+  } else if (version_ != Version::k1 && world_.is_running(node)) {
+    return answer(done, Code::kInvalidState, node_name(node) + " is already running.");
+  } else {
+    world_.start(node);
+  }
+  const bool waits = !action.has("--no-wait") && !is_witness(node);
+  if (version_ == Version::k1 || (!waits && world_.is_running(node))) {
+    return answer(done, Code::kOk);
+  }
+  wait_until_up(node, action.has("--force-quorum"), done);
+}
+
+// Without quorum no node can be reported as Up, so the command returns at once.
+void NodeCommands::wait_until_up(NodeId node, bool needs_leader, const Operator::Done& done) {
+  const auto has_joined = [this, node, needs_leader] {
+    if (needs_leader && !world_.has_quorum(node)) return false;
+    const NodeId asked = best_informed_node(world_);
+    return asked == kNoNode || !world_.has_quorum(asked) || is_up(node);
+  };
+  const auto is_decided = [this, node, has_joined] {
+    return !world_.is_running(node) || has_joined() || is_in_quarantine(node);
+  };
+  poll(is_decided, Operator::kTimeLimit, [this, node, has_joined, done](bool is_in_time) {
+    const std::string name = node_name(node);
+    if (!is_in_time) return answer(done, Code::kTimeout, name + " is running, but is not Up.");
+    if (!world_.is_running(node)) {
+      return answer(done, Code::kNodeNotAvailable, name + " exited after it was started.");
+    }
+    if (has_joined()) return answer(done, Code::kOk);
+    answer(done, Code::kNodeNotAvailable, name + " cannot join: it is in quarantine.");
+  });
+}
+
+// ---- node stop ----------------------------------------------------------------------------------
+
+void NodeCommands::stop(NodeId node, const Action& action, const Operator::Done& done) {
+  if (version_ == Version::k1 || action.has("--force")) return drain_and_end(node, done);
+  // Dynamic quorum may be about to make the node dispensable.
+  const auto is_decided = [this, node] {
+    if (!is_needed_for_quorum(node)) return true;
+    const QuorumView votes = view_.votes_seen_by(best_informed_node(world_));
+    const auto has_exited_unnoticed = [this](const auto& row) {
+      return row.second->state() == pb::NODE_UP && !world_.is_running(row.first);
+    };
+    return votes.is_settled && (!votes.is_dynamic ||
+                                std::ranges::none_of(view_.state()->nodes(), has_exited_unnoticed));
+  };
+  poll(is_decided, Operator::kTimeLimit, [this, node, done](bool) {
+    if (!is_needed_for_quorum(node)) return drain_and_end(node, done);
+    const Error error = request::needed_for_quorum(node_name(node));
+    answer(done, error.code, error.message);
+  });
+}
+
+void NodeCommands::drain_and_end(NodeId node, const Operator::Done& done) {
+  drain(node, [this, node, done] {
+    world_.cont(node);  // a stopped one would not notice
+    world_.leave(node);
+    poll([this, node] { return !world_.is_running(node); }, kNodeEnds,
+         [done](bool has_ended) { answer(done, has_ended ? Code::kOk : Code::kTimeout); });
+  });
+}
+
+// As the command line does it before it stops a node.
+void NodeCommands::drain(NodeId node, const std::function<void()>& then) {
+  const ClusterState* state = view_.state();
+  const pb::Node* row = view_.node(node);
+  const bool can_move =
+      row != nullptr && row->state() == pb::NODE_UP && state->cluster_dword("DrainOnShutdown") != 0;
+  if (!can_move) return then();
+  const Duration limit = version_ == Version::k1 ? kDrainLimit : shutdown_timeout(*state);
+  const auto is_drained = [this, node] {
+    const auto runs = [this](NodeId member) { return world_.is_running(member); };
+    const pb::Node* now = view_.node(node);
+    return now == nullptr || (!is_draining(*now) && quorum_view(*view_.state(), runs).is_settled);
+  };
+  operator_.ask(pause_for_stop(node, true),
+                [this, is_drained, limit, then](const pb::Reply& reply) {
+                  const auto code = static_cast<Code>(reply.code());
+                  const bool has_begun = code == Code::kOk || code == Code::kDrainInProgress;
+                  if (version_ != Version::k1 && !has_begun) return then();
+                  poll(is_drained, limit, [then](bool) { then(); });
+                });
+}
+
+// ---- down and up --------------------------------------------------------------------------------
+
+// All nodes are paused before the first is drained, so that no group has anywhere to go.
+void NodeCommands::take_groups_offline(const Operator::Done& done) {
+  if (view_.state() == nullptr) return answer(done, Code::kNoQuorum);
+  std::vector<pb::Request> requests;
+  for (const bool drains : {false, true}) {
+    for (const auto& [id, row] : view_.state()->nodes()) {
+      const bool is_needed = row->state() == pb::NODE_UP && (drains || !row->paused());
+      if (is_needed) requests.push_back(pause_for_stop(id, drains));
+    }
+  }
+  ask_all(std::move(requests), done, [this, done] {
+    const auto have_ended = [this] {
+      return std::ranges::none_of(view_.state()->nodes(),
+                                  [](const auto& node) { return is_draining(*node.second); });
+    };
+    poll(have_ended, shutdown_timeout(*view_.state()), [this, done](bool is_in_time) {
+      const bool has_failed = std::ranges::any_of(view_.state()->nodes(), [](const auto& node) {
+        return node.second->state() == pb::NODE_UP &&
+               drain_status(*node.second) == DrainStatus::kFailed;
+      });
+      if (is_in_time && !has_failed) return take_down(done);
+      answer(done, Code::kOperationAborted,
+             "The cluster is still running, and its nodes are paused.");
+    });
+  });
+}
+
+void NodeCommands::ask_all(std::vector<pb::Request> requests, const Operator::Done& refused,
+                           const std::function<void()>& then) {
+  if (requests.empty()) return then();
+  const pb::Request first = requests.front();
+  requests.erase(requests.begin());
+  operator_.ask(first, [this, requests, refused, then](const pb::Reply& reply) {
+    const auto code = static_cast<Code>(reply.code());
+    if (code != Code::kOk && code != Code::kDrainInProgress) return refused(reply);
+    ask_all(requests, refused, then);
+  });
+}
+
+// As the supervisor does: all faults end, every node is asked to leave, and a late node is killed.
+void NodeCommands::take_down(const Operator::Done& done) {
+  is_cluster_down_ = true;
+  faults_.heal_all();
+  for (const NodeId member : world_.members()) {
+    world_.cont(member);
+    world_.leave(member);
+  }
+  const auto have_ended = [this] {
+    return std::ranges::none_of(world_.members(),
+                                [this](NodeId member) { return world_.is_running(member); });
+  };
+  poll(have_ended, kNodeEnds, [this, done](bool) {
+    for (const NodeId member : world_.members()) world_.kill(member);
+    world_.volume().restart();
+    answer(done, Code::kOk);
+  });
+}
+
+void NodeCommands::bring_up(const Operator::Done& done) {
+  if (!std::exchange(is_cluster_down_, false)) {
+    return answer(done, Code::kAlreadyExists, "The cluster is already running.");
+  }
+  for (const NodeId member : world_.members()) world_.start(member);
+  const auto is_ready = [this] {
+    return view_.leader() != kNoNode && std::ranges::all_of(world_.nodes(), [this](NodeId node) {
+             return is_up(node) || is_in_quarantine(node);
+           });
+  };
+  poll(is_ready, Operator::kTimeLimit, [done](bool is_in_time) {
+    if (is_in_time) return answer(done, Code::kOk);
+    answer(done, Code::kTimeout, "The cluster did not come up.");
+  });
+}
+
+}  // namespace failsim::scenario

@@ -1,0 +1,57 @@
+// Performs the commands that start and stop processes in a simulation: `node kill`, `node start`,
+// `node stop`, `down` and `up`. Version 2 waits and refuses as the command line does; the
+// counterpart for real processes is tools/launcher/node_commands.h.
+#pragma once
+
+#include <functional>
+#include <utility>
+#include <vector>
+
+#include "tools/scenario/action.h"
+#include "tools/scenario/virtual/operator.h"
+#include "tools/scenario/virtual/view.h"
+#include "tools/sim/injector.h"
+
+namespace failsim::scenario {
+
+class NodeCommands {
+ public:
+  NodeCommands(sim::World& world, const View& view, Operator& asked, sim::Injector& faults,
+               Version version)
+      : world_(world), view_(view), operator_(asked), faults_(faults), version_(version) {}
+
+  // Calls back once, now or later, with the result of the command.
+  void run(const Action& action, const Operator::Done& done);
+  // Returns true between `down` and `up`.
+  bool is_cluster_down() const { return is_cluster_down_; }
+
+ private:
+  void start(NodeId node, const Action& action, const Operator::Done& done);
+  void start_process(NodeId node, const Action& action, const Operator::Done& done);
+  void wait_until_up(NodeId node, bool needs_leader, const Operator::Done& done);
+  void stop(NodeId node, const Action& action, const Operator::Done& done);
+  void drain_and_end(NodeId node, const Operator::Done& done);
+  void drain(NodeId node, const std::function<void()>& then);
+  void take_groups_offline(const Operator::Done& done);
+  // Sends the requests one after another, and stops at the first that is refused.
+  void ask_all(std::vector<pb::Request> requests, const Operator::Done& refused,
+               const std::function<void()>& then);
+  void take_down(const Operator::Done& done);
+  void bring_up(const Operator::Done& done);
+
+  bool is_up(NodeId node) const;
+  bool is_in_quarantine(NodeId node) const;
+  bool is_needed_for_quorum(NodeId node) const;
+  // Checks the condition now and then periodically. Calls `then` with false if the time runs out.
+  void poll(const std::function<bool()>& condition, Duration at_most,
+            const std::function<void(bool)>& then);
+
+  sim::World& world_;
+  const View& view_;
+  Operator& operator_;
+  sim::Injector& faults_;
+  const Version version_;
+  bool is_cluster_down_ = false;
+};
+
+}  // namespace failsim::scenario
