@@ -36,7 +36,7 @@ void forget_failed_moves_on(Change& change, NodeId node) {
     if (group->attempts().empty()) continue;
     if (pb::Vm row = *group; forget_failed_moves(row)) changed.push_back(std::move(row));
   }
-  for (pb::Vm& row : changed) change.state().put(std::move(row));
+  for (pb::Vm& row : changed) change.put_intent(std::move(row));
 }
 
 std::optional<Error> pause_refused(const ClusterState& state,

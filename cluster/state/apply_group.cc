@@ -66,7 +66,7 @@ void with_its_vm(Change& change, const pb::Request::VmMethod& method, bool onlin
   if (online && !is_deferred && change.rules() >= Rules::kFormat8) {
     // If this start fails, the restart policy applies.
     group.set_requested(pb::REQUESTED_ONLINE);
-    change.state().put(group);
+    change.put_intent(group);
   }
   if (is_all) return;
   want_resources(change, method.vm(), online);
@@ -105,7 +105,7 @@ void note_recovery(Change& change, const pb::Vm& group) {
       std::ranges::all_of(change.state().resources_of(group.name()), [](const pb::Resource* one) {
         return !one->wanted() || one->state() == pb::RESOURCE_ONLINE;
       });
-  if (pb::Vm row = group; is_online && begin_retry_round(row)) change.state().put(std::move(row));
+  if (pb::Vm row = group; is_online && begin_retry_round(row)) change.put_intent(std::move(row));
 }
 
 }  // namespace

@@ -128,7 +128,7 @@ void end_waiting_migration(Change& change, const pb::Vm& vm, MigrationState outc
     note_failed_move(change, row, job.target(), error.message,
                      outcome == MigrationState::kCanceled);
     change.applied().replanned.insert(row.name());
-    change.state().put(std::move(row));
+    change.put_intent(std::move(row));
   }
   change.state().put(std::move(task));
   change.complete(id, result, error);

@@ -117,7 +117,7 @@ void apply_migrate(Change& change, const pb::Request::Migrate& request, pb::Trig
   pb::Vm vm = *state.vm(request.vm());
   if (vm.moved_by() != trigger) {
     change.set_trigger(vm, trigger);
-    if (change.rules() >= Rules::kFormat8) state.put(vm);
+    if (change.rules() >= Rules::kFormat8) change.put_intent(vm);
   }
   const bool may_be_stopped = change.rules() >= Rules::kFormat3;
   if (may_be_stopped && (is_off(vm) || request.type() != pb::MOVE_LIVE)) {

@@ -174,7 +174,14 @@ EventBuilder Change::group_event(EventKindName with_vm, EventKindName without_vm
 void Change::put(pb::Vm vm) {
   if (!holds_memory(vm)) vm.clear_grown_bytes();
   applied_.vms.insert(vm.name());
-  state_.put(std::move(vm));
+  put_intent(std::move(vm));
+}
+
+void Change::put_intent(pb::Vm group) {
+  const auto& table = group.only_group() ? state_.groups_without_vm() : state_.vms();
+  const auto previous = table.find(group.name());
+  if (previous != table.end()) replaced_groups_.push_back(previous->second.shared());
+  state_.put(std::move(group));
 }
 
 void Change::put(pb::Node node) {

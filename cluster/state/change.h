@@ -3,6 +3,7 @@
 
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "cluster/event_record.h"
 #include "cluster/migration/job.h"
@@ -63,8 +64,11 @@ class Change {
   // The same of a group, which has a kind of its own if there is no VM in it.
   EventBuilder group_event(EventKindName with_vm, EventKindName without_vm, const pb::Vm& group);
 
-  // Writes the row and marks the VM as touched.
+  // Writes the row and marks the VM as touched. Pointers to the previous row stay valid until the
+  // command ends, so a caller does not have to know which functions write the group.
   void put(pb::Vm vm);
+  // The same for a change that concerns only the planner, and not the VM's node.
+  void put_intent(pb::Vm group);
   void put(pb::Node node);
   void put(pb::Resource resource);  // marks its group
 
@@ -132,6 +136,7 @@ class Change {
   Mistakes mistakes_;
   bool slots_noted_ = false;
   Applied applied_;
+  std::vector<RowPtr<pb::Vm>> replaced_groups_;
 };
 
 // Nothing sent says nothing: what the job has is kept then.

@@ -140,7 +140,7 @@ void note_restart_of_drained(Change& change, NodeId node) {
     group.set_fails_back(true);
     // The group's guest is not affected, so only the planner has to know.
     change.applied().replanned.insert(group.name());
-    change.state().put(std::move(group));
+    change.put_intent(std::move(group));
   }
 }
 
