@@ -290,8 +290,15 @@ void Planner::follow_unit(const pb::Vm& group) {
     if (runs && epoch_of(leader->epoch()) < epoch_of(other->epoch())) leader = other;
   }
   const bool has_to_follow = leader->owner() != group.owner() && is_active(state_, group);
-  if (!has_to_follow || is_busy(*leader) || is_pending(*leader))
+  // A group that is on its way to another node will lead the unit when it arrives. Following the
+  // present leader meanwhile would make the groups swap nodes without end.
+  const auto may_lead_elsewhere = [&](const pb::Vm* other) {
+    const NodeId destination = placement().destination_of(*other);
+    return destination == kNoNode ? is_pending(*other) : destination != leader->owner();
+  };
+  if (!has_to_follow || is_busy(*leader) || std::ranges::any_of(companions, may_lead_elsewhere)) {
     return plan_.idle.push_back(&group);
+  }
   const pb::MoveType type = usual_move(state_, group);
   Demand demand = move_demand(group, pb::TRIGGER_SAME_NODE, type);
   demand.anchor = leader->owner();

@@ -72,7 +72,9 @@ void Planner::start_or_stop(const pb::Vm& group) {
   const bool stays_off = stays_offline(group, trigger);
   const bool starts_vm = !stays_off && !group.only_group() &&
                          (needs_memory(group) || group.left_failed() || has_owner);
-  if (waits_to_start(group, trigger, starts_vm)) return mark_offline_while_waiting(group, trigger);
+  if (group.requested() != pb::REQUESTED_OFFLINE && waits_to_start(group, trigger, starts_vm)) {
+    return mark_offline_while_waiting(group, trigger);
+  }
 
   Demand demand = placement().demand(group, trigger, starts_vm ? Way::kStart : Way::kOwnership);
   demand.leaves_owner = has_owner && group.gives_up();

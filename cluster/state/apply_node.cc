@@ -87,7 +87,8 @@ void take_off(Change& change, pb::Vm& vm) {
 // What a client has asked to start is none of the cluster's failovers.
 bool fails_over_by_itself(const ClusterState& state, const pb::Vm& vm,
                           const pb::Command::Failover::Assignment& assignment) {
-  const bool is_asked_for = is_starting(vm) && vm.operation().task() != 0;
+  const bool is_asked_for =
+      (is_starting(vm) && vm.operation().task() != 0) || vm.requested() == pb::REQUESTED_OFFLINE;
   return assignment.to() != vm.owner() && !is_asked_for && !vm.is_preempted() &&
          !vm.stopped_for_drain() && (is_wanted(state, vm) || vm.left_failed());
 }

@@ -41,6 +41,31 @@ TEST_F(Planning, ADrainTriesEveryNodeThreeTimesAndThenFails) {
   EXPECT_EQ(owner("web"), 4u);
 }
 
+TEST_F(Planning, AUnitWaitsForAGroupThatIsOnItsWayElsewhere) {
+  for (const char* name : {"a", "b", "c"}) create(name, 1, 64);
+  migrate("a", 2);
+  finish_migrations();
+  migrate("b", 3);
+  for (const char* name : {"a", "b", "c"})
+    set(std::string("group/") + name, "SameNodeRules", "shop");
+  EXPECT_TRUE(plan().actions.empty());
+  settle();
+  for (const char* name : {"a", "b", "c"}) EXPECT_EQ(owner(name), 3u) << name;
+}
+
+TEST_F(Planning, AGroupThatIsToGoOfflineDoesNotWaitForItsFailoverLimit) {
+  create("web", 1, 64);
+  set("group/web", "FailoverThreshold", "1");
+  kill(1);
+  carry_out();
+  ASSERT_TRUE(state.vm("web")->has_operation());
+  const TaskId offline = bring("web", false).task();
+  kill(owner("web"));
+  settle();
+  EXPECT_TRUE(has_succeeded(offline));
+  EXPECT_FALSE(state.vm("web")->left_failed());
+}
+
 TEST_F(Planning, ACanceledMoveIsNotStartedAgain) {
   create("web", 1, 64);
   pause(1, true);
