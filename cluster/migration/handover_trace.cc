@@ -43,6 +43,8 @@ void HandoverTrace::deleted(const std::string& vm, Time now) {
                                   text_of(found->second.world.runner));
   }
   found->second.agreed.owner = handover::kNobody;
+  // The deletion ends the epoch. A registration that the last owner sent earlier may still arrive.
+  ++found->second.agreed.epoch.counter;
 }
 
 const handover::Agreed* HandoverTrace::agreed(const std::string& vm) const {

@@ -218,6 +218,8 @@ scenario::Scenario draw(std::uint64_t seed, std::optional<std::uint32_t> nodes) 
   drawn.recovery = changes_members(seed)       ? 200 * kSecond
                    : drawn.left_broken.empty() ? 20 * kSecond
                                                : 60 * kSecond;
+  // In a chain of providers, each VM is restored only after the one before it.
+  drawn.recovery = std::max<Duration>(drawn.recovery, 20 * kSecond * plan.vms);
   for (Timed& damage : draw_lasting_damage(plan, drawn.left_broken, plan.safety, of_end)) {
     timed.push_back(std::move(damage));
   }

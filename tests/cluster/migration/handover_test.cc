@@ -541,6 +541,14 @@ TEST_F(HandoverStory, AVolumeThatTakesAWriteOfAFormerEpochIsFound) {
   expect_only_the_last_refused();
 }
 
+TEST_F(HandoverStory, TheLastOwnerMayRegisterAfterTheVmWasDeleted) {
+  migrates();
+  stops(kTarget);
+  trace_.deleted("web", 0);
+  registers(kTarget, 2);
+  expect_allowed();
+}
+
 TEST_F(HandoverStory, AVmThatIsDeletedWhileItExecutesIsFound) {
   trace_.deleted("web", 0);
   expect_only_the_last_refused();
