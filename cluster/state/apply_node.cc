@@ -187,6 +187,9 @@ void fail_over(Change& change, const pb::Command::Failover::Assignment& assignme
       owner_lives && (found->boot_id() != assignment.boot_id() ||
                       (found->operation().task() != 0 && !is_restoring(*found)));
   if (is_tried_anew && compares) return change.too_late();
+  // The owner has become unreachable since this was planned, so the group has to wait for it.
+  const bool is_isolated = owner_lives && change.state().node(found->owner())->isolated();
+  if (is_isolated && change.rules() >= Rules::kFormat8) return change.too_late();
   // The room was looked for when this was proposed; something else may have taken it since.
   if (compares && !has_room(change.state(), *found, *to, change.rules())) return change.too_late();
   const bool knows_groups = change.rules() >= Rules::kFormat3;
@@ -227,9 +230,21 @@ void fail_over(Change& change, const pb::Command::Failover::Assignment& assignme
       (is_in_place &&
        !recovery_of(change.state(), vm_resource(vm.name()), vm.restarts_ns(), now).restarts);
   if (!moves && has_tried_all) begin_retry_round(vm);
+  // A group that an operator is taking offline does not fail over: it is off before it moves.
+  const bool goes_offline = vm.requested() == pb::REQUESTED_OFFLINE;
+  if (goes_offline) {
+    change.abandon(vm, VMTaskResult::kUnexpectedError,
+                   {Code::kOperationAborted, called_first(vm) + " was taken offline.", ""});
+    take_off(change, vm);
+  }
   change.set_trigger(vm, assignment.is_off() ? pb::TRIGGER_DRAIN : pb::TRIGGER_FAILOVER);
   change.give(vm, *to, moves ? reason : reason + ", restarted in place");
   vm.set_fails_back(is_counted || (change.rules() >= Rules::kFormat8 && vm.fails_back()));
+  if (goes_offline) {
+    want_resources(change, vm.name(), false);
+    give_up_start(vm);
+    return change.put(std::move(vm));
+  }
   if (assignment.stays_off()) return leave_off(change, std::move(vm));
   const TaskId no_task = 0;
   if (vm.has_operation()) restart_operation(change, vm, owner_lives);

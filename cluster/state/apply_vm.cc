@@ -397,6 +397,14 @@ void apply_preempt(Change& change, const pb::Command::Preempt& command) {
                       !found->has_operation() && found->job() == 0 &&
                       state_of(*found) == VmState::kRunning;
   if (!stands) return change.too_late();
+  // A priority may have changed since this was planned.
+  const auto priority = [&state = change.state()](const std::string& group) {
+    return state.property(ObjectKind::kGroup, group, "Priority").number();
+  };
+  if (change.rules() >= Rules::kFormat8 && (change.state().group(command.by()) == nullptr ||
+                                            priority(command.by()) <= priority(command.vm()))) {
+    return change.too_late();
+  }
   pb::Vm vm = *found;
   change.vm_event("vm-preempted", vm).text("by", command.by());
   vm.set_is_preempted(true);

@@ -272,7 +272,9 @@ void Recovery::look_at_guests(const ClusterState& state, Problems& found) const 
     const bool is_still = is_held_still(state, *vm);
     if (is_still && runs) found.push_back({"L2", "VM " + name + " does not stand still" + where});
     const bool is_to_run = should_run(*vm) || vm->requested() == pb::REQUESTED_ONLINE;
-    if (is_to_run && !runs && !is_still && !is_stranded(state, vm.get(), policy_now(state))) {
+    const bool is_excused = is_still || is_stranded(state, vm.get(), policy_now(state)) ||
+                            takes_its_time(state, vm.get(), policy_now(state));
+    if (is_to_run && !runs && !is_excused) {
       found.push_back({"L2", "VM " + name + " does not run" + where});
     }
     const pb::Node& node = *state.node(vm->owner());
