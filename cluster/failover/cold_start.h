@@ -1,9 +1,9 @@
 // Detects that the whole cluster has been restarted, and has the state record it.
 //
 // A leader sees a cold start if it hears none of the processes that the state knew at its election.
-// The first entry that lets a node join also records the cold start, so every later leader knows
-// of it. The first leader also passes it to the planner directly, which covers the time until that
-// entry is applied, and clusters below functional level 8.
+// The first entry that lets a node join also records the cold start for every later leader. Until
+// that entry is applied, and below functional level 8, the first leader passes the cold start to
+// the planner directly.
 #pragma once
 
 #include <cstdint>
@@ -27,7 +27,7 @@ class ColdStart {
 
  private:
   std::optional<planner::Formation> formation_;
-  std::uint64_t number_ = 0;  // of this cold start; 0 if it is not to be recorded
+  std::uint64_t number_ = 0;  // Identifies this cold start. A value of 0 is not recorded.
   Time began_at_ = kNever;
   bool is_waiting_ = true;
 };

@@ -49,7 +49,7 @@ class Planner {
   bool has_level_8() const;
   void act(Action action) { plan_.actions.push_back(std::move(action)); }
   void wait(Wait wait);
-  // Returns true if `rule` holds the group back because `until` lies in the future.
+  // If `until` is in the future, records that the group waits for `rule` and returns true.
   bool waits_until(Duration until, const pb::Vm& group, pb::Trigger trigger, std::string_view rule,
                    std::string_view reason);
 

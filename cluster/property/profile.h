@@ -17,7 +17,7 @@ inline constexpr std::string_view kFastProfile = "fast";
 
 struct Profile {
   struct Default {
-    std::string_view property;  // of the cluster
+    std::string_view property;  // the name of a cluster property
     std::uint32_t value;
   };
 

@@ -25,7 +25,7 @@ struct ProcessStory {
   std::int64_t ready_wall_ns = 0;  // the same moment as Unix time
   Time ended_at = 0;               // by the kernel's clock: then the cluster was taken down
   bool is_whole = false;           // and was whole and at rest
-  Duration duration = 0;           // of the steps and the recovery
+  Duration duration = 0;           // how long the steps and the recovery took
 };
 
 // The scenario has passed lint; the directory is empty or missing and stays behind with the logs

@@ -122,7 +122,7 @@ class VirtualRun {
   std::vector<Span> spans_;
   bool is_span_broken_ = false;
   std::size_t step_ = 0;         // the index of the current step
-  std::size_t events_seen_ = 0;  // of the checker
+  std::size_t events_seen_ = 0;  // how many of the checker's events have been read
   LeadUp lead_up_;
   bool is_watching_ = false;  // the reactions, once the steps begin
   Time ready_at_ = 0;
