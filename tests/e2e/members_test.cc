@@ -1,6 +1,4 @@
 // Nodes and witnesses that come and go as processes, and clusters that have lost too much.
-#include <chrono>
-
 #include "tests/e2e/running_cluster.h"
 #include "tools/client/nodes.h"
 
@@ -9,10 +7,6 @@ namespace {
 
 class Membership : public QuickDetectionTest {
  protected:
-  // As until(), also without a quorum: there are no events to wait for then.
-  static bool poll_until_true(const std::function<bool()>& holds) {
-    return cli::poll_until_true(std::chrono::minutes(1), holds);
-  }
   // Those that vote, are there, and have a leader.
   bool comes_to_votes(std::uint64_t votes) {
     return poll_until_true([&] {

@@ -28,7 +28,7 @@ class Prometheus : public QuickDetectionTest {
     return (base_ / "prometheus.yml").string();
   }
   bool finds(const std::string& query) {
-    return cli::poll_until_true(std::chrono::minutes(1), [&] {
+    return poll_until_true([&] {
       const Outcome answer = run_program({kTool, "query", "instant", "http://" + server(), query},
                                          {{"NO_PROXY", "*"}});
       return answer.exit == 0 && answer.out.find("=>") != std::string::npos;

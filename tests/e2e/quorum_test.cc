@@ -66,9 +66,9 @@ TEST_F(Quorum, ANodeLogsTheLossOfQuorumByItself) {
            std::string::npos;
   };
   object("node kill node-3");
-  ASSERT_TRUE(until([&] { return has_logged("node-1", "1135"); }));
+  ASSERT_TRUE(poll_until_true([&] { return has_logged("node-1", "1135"); }));
   object("node kill node-2");
-  EXPECT_TRUE(until([&] { return has_logged("node-1", "1177"); }));
+  EXPECT_TRUE(poll_until_true([&] { return has_logged("node-1", "1177"); }));
   EXPECT_FALSE(has_logged("node-3", "1135"));
   EXPECT_FALSE(has_logged("node-3", "1177"));
 }

@@ -6,6 +6,7 @@
 
 #include <unistd.h>
 
+#include "tools/client/nodes.h"
 #include "tools/launcher/launcher.h"
 
 namespace failsim::test {
@@ -192,6 +193,10 @@ bool ClusterTest::until(const std::function<bool()>& holds) {
     }
   }
   return true;
+}
+
+bool ClusterTest::poll_until_true(const std::function<bool()>& holds) {
+  return cli::poll_until_true(kLimit, holds);
 }
 
 void ClusterTest::wait_for_counter_above(const std::string& name, std::uint64_t counter) {

@@ -80,6 +80,8 @@ class ClusterTest : public testing::Test {
 
   // Whether it holds within a minute.
   bool until(const std::function<bool()>& holds);
+  // Does the same without waiting for events, which a cluster without quorum refuses to serve.
+  static bool poll_until_true(const std::function<bool()>& holds);
 
   const TemporaryDirectory temporary_;
   const cli::fs::path base_{temporary_.path()};
