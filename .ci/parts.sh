@@ -36,7 +36,10 @@ run_parts() {
     say "== $name: $passed passed, $failed failed, $clock s"
     all_passed=$((all_passed + passed)) all_failed=$((all_failed + failed))
   done
-  [[ ! -f $logs/failed-tests.log ]] || cat "$logs/failed-tests.log"
+  if [[ -f $logs/failed-tests.log ]]; then
+    cat "$logs/failed-tests.log"
+    sed -n '/^== failed in /p' "$logs/failed-tests.log"
+  fi
   printf '%-14s %7s %7s %9s %11s\n' part passed failed clock processor
   printf '%s\n' "${rows[@]}"
   printf '%-30s %7d s\n' all "$SECONDS"

@@ -11,5 +11,8 @@ $result = Invoke-Pester -Configuration @{
     Output = @{ Verbosity = 'Detailed' }
 }
 # Once more at the end, which is all that a report of a long run keeps.
-foreach ($test in $result.Failed) { "[-] $($test.ExpandedPath)", "$($test.ErrorRecord)", $test.ErrorRecord.ScriptStackTrace }
+foreach ($test in $result.Failed) {
+    $frames = "$($test.ErrorRecord.ScriptStackTrace)" -split "`n" -notmatch 'Pester\.(psm1|ScriptScope)'
+    $frames, "[-] $($test.ExpandedPath)", "$($test.ErrorRecord)"
+}
 exit [int] ($result.Result -ne 'Passed' -or $result.PassedCount -eq 0)

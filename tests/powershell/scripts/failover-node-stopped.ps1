@@ -2,6 +2,8 @@
 $begun = Get-Date
 (Stop-ClusterNode node-2).State.ToString()
 $shop = Get-ClusterGroup shop
+# The drain ends when the role has left the node, and its resources may still be coming online.
+while ($shop.State -ne 'Online') { Start-Sleep -Milliseconds 200 }
 "$($shop.State), elsewhere: $($shop.OwnerNode -ne 'node-2')"
 Get-WinEvent -FilterHashtable @{ LogName = 'System'; Id = 1135, 1177; StartTime = $begun } |
     ForEach-Object { "$($_.Id) $($_.LevelDisplayName) $($_.Message.Split()[0])" }
