@@ -29,5 +29,5 @@ endif()
 # The code whose speed matters: the core, storage, the data path of writes and migrations, the simulator, and what
 # the benchmarks measure with.
 set(FAILSIM_HOT_LIBRARIES cluster storage asio guard hypervisor volume_lib http_routes node_lib history sim
-  scenario bench_lib benchmarks)
+  scenario whatif bench_lib benchmarks)
 failsim_configure_compilation()

@@ -9,11 +9,15 @@
 namespace failsim::planner {
 namespace {
 
+std::uint64_t default_priority() {
+  return default_value(*find(ObjectKind::kGroup, "Priority")).number();
+}
+
 // Most clusters use only one priority, and this check spares them the search.
 std::uint64_t lowest_priority(const ClusterState& state) {
-  std::uint64_t lowest = default_value(*find(ObjectKind::kGroup, "Priority")).number();
+  std::uint64_t lowest = default_priority();
   for (const std::string& group : state.groups_with("Priority")) {
-    lowest = std::min(lowest, priority_of(state, *state.group(group)));
+    lowest = std::min(lowest, state.property(ObjectKind::kGroup, group, "Priority").number());
   }
   return lowest;
 }
@@ -52,8 +56,10 @@ std::optional<std::vector<const pb::Vm*>> Preemption::victims(const Placement& p
   if (!kPreemption.holds_for(demand.trigger) || demand.memory_bytes == 0) return std::nullopt;
   const std::uint64_t priority = priority_of(state_, *demand.group);
   if (priority < state_.cluster_dword("MinimumPreemptorPriority")) return std::nullopt;
-  if (!lowest_priority_) lowest_priority_ = lowest_priority(state_);
-  if (priority <= *lowest_priority_) return std::nullopt;
+  if (priority <= default_priority()) {
+    if (!lowest_priority_) lowest_priority_ = lowest_priority(state_);
+    if (priority <= *lowest_priority_) return std::nullopt;
+  }
   const std::uint64_t protected_from =
       std::min<std::uint64_t>(priority, state_.cluster_dword("MinimumNeverPreemptPriority"));
   const auto needed = static_cast<std::int64_t>(demand.memory_bytes);

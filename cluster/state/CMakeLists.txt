@@ -29,15 +29,18 @@ target_sources(cluster PRIVATE
   ${CMAKE_CURRENT_SOURCE_DIR}/networks.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/node_trouble.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/object_name.cc
+  ${CMAKE_CURRENT_SOURCE_DIR}/owner_index.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/placement_demand.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/placement_filters.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/planned_migration.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/post_copy_deadline.cc
+  ${CMAKE_CURRENT_SOURCE_DIR}/property_index.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/property_views.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/references.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/resource_turn.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/resource_view.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/row_key.cc
+  ${CMAKE_CURRENT_SOURCE_DIR}/state_rows.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/vm_turn.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/volumes.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/votes.cc)

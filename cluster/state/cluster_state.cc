@@ -7,8 +7,6 @@
 #include <limits>
 #include <utility>
 
-#include "cluster/migration/post_copy.h"
-#include "cluster/state/field_hash.h"
 #include "cluster/state/job_row.h"
 #include "cluster/state/property_views.h"
 #include "cluster/state/resource_view.h"
@@ -16,23 +14,6 @@
 
 namespace failsim {
 namespace {
-
-template <typename Row>
-RowPtr<Row> share(Row row) {
-  return std::make_shared<const Row>(std::move(row));
-}
-
-template <typename Row>
-Row parsed(const std::string& bytes) {
-  Row row;
-  const bool well_formed = row.ParseFromString(bytes);
-  assert(well_formed);
-  return row;
-}
-
-bool starts_with(const std::string& key, std::string_view prefix) {
-  return key.compare(0, prefix.size(), prefix) == 0;
-}
 
 template <typename Map, typename Key>
 auto find_row(const Map& map, const Key& key) -> const typename Map::mapped_type::element_type* {
@@ -47,16 +28,6 @@ void set_member(std::shared_ptr<std::set<TaskId>>& jobs, TaskId job, bool is_mem
   } else {
     unshared(jobs).erase(job);
   }
-}
-
-// The nodes that hold the memory of a VM, or have reserved it for the migration in flight.
-std::vector<NodeId> holders_of(const pb::Vm& vm, const pb::Task* job) {
-  std::vector<NodeId> holders;
-  if (holds_memory(vm)) holders.push_back(vm.owner());
-  if (job == nullptr) return holders;
-  if (job->job().target() != vm.owner()) holders.push_back(job->job().target());
-  if (pages_follow(vm, *job)) holders.push_back(job->job().source());
-  return holders;
 }
 
 }  // namespace
@@ -135,40 +106,6 @@ ClusterState ClusterState::born(const pb::Bootstrap& bootstrap) {
   return state;
 }
 
-ClusterState ClusterState::from_rows(const std::vector<RowChange>& rows) {
-  ClusterState state;
-  for (const RowChange& row : rows) {
-    assert(row.value.has_value());
-    const std::string& key = row.key;
-    if (key == "cluster") {
-      state.put(parsed<pb::Cluster>(*row.value));
-    } else if (starts_with(key, "node/")) {
-      state.put(parsed<pb::Node>(*row.value));
-    } else if (starts_with(key, "vm/") || starts_with(key, "group/")) {
-      state.put(parsed<pb::Vm>(*row.value));
-    } else if (starts_with(key, "resource/")) {
-      state.put(parsed<pb::Resource>(*row.value));
-    } else if (starts_with(key, "volume/")) {
-      state.put(parsed<pb::SharedVolume>(*row.value));
-    } else if (starts_with(key, "task/")) {
-      state.put(parsed<pb::Task>(*row.value));
-    } else if (starts_with(key, "event/")) {
-      state.put(parsed<pb::EventRecord>(*row.value));
-    } else if (starts_with(key, "reply/")) {
-      state.put(parsed<pb::StoredReply>(*row.value));
-    } else {
-      assert(starts_with(key, "property/"));
-      Result<Value> value = decode_value(*row.value);
-      assert(value.ok());
-      state.properties_.put(key, share(value.take()));
-      state.index_affinity(key, true);
-    }
-  }
-  state.touched_.clear();
-  state.read_settings();
-  return state;
-}
-
 const pb::Node* ClusterState::node_named(std::string_view name) const {
   // Its name ends with its number.
   const std::string_view digits = name.substr(name.rfind('-') + 1);
@@ -194,63 +131,17 @@ std::vector<const pb::Vm*> ClusterState::groups() const {
 }
 std::vector<const pb::Vm*> ClusterState::groups_on(NodeId node) const {
   std::vector<const pb::Vm*> owned;
-  for (auto one = groups_by_owner_.lower_bound({node, false, ""});
-       one != groups_by_owner_.end() && std::get<NodeId>(one->first) == node; ++one) {
-    owned.push_back(group(std::get<std::string>(one->first)));
-  }
+  owners_.for_each_group(node, [&](const std::string& name) { owned.push_back(group(name)); });
   return owned;
 }
 
 std::vector<const pb::Vm*> ClusterState::groups_sharing(
     std::string_view property, const std::vector<std::string>& names) const {
-  std::map<std::string, const pb::Vm*> found;  // in the order of their properties' row keys
-  for (const std::string& name : names) {
-    for (auto one = affinities_.lower_bound({property, name, ""}); one != affinities_.end();
-         ++one) {
-      const auto& [its_property, its_name, member] = one->first;
-      if (its_property != property || its_name != name) break;
-      found.emplace(member + "/", group(member));
-    }
-  }
   std::vector<const pb::Vm*> sharing;
-  sharing.reserve(found.size());
-  for (const auto& [key, member] : found) sharing.push_back(member);
+  for (const std::string& name : property_index_.groups_sharing(property, names)) {
+    sharing.push_back(group(name));
+  }
   return sharing;
-}
-
-void ClusterState::index_owner(const pb::Vm& group, bool is_added) {
-  const std::tuple key(group.owner(), group.only_group(), group.name());
-  if (is_added) {
-    groups_by_owner_.put(key);
-  } else {
-    groups_by_owner_.erase(key);
-  }
-  OfNode& owner = to_change(group.owner());
-  const auto count = [is_added](std::uint32_t& counter) { is_added ? ++counter : --counter; };
-  count(owner.groups);
-  if (group.only_group()) {
-    count(owner.groups_without_vm);
-  } else if (owner.row != nullptr && owner.row->incarnation() == group.owner_incarnation()) {
-    count(owner.vms_of_process);
-  }
-}
-
-// Adds or removes the index entries for the stored value of the property with this row key.
-void ClusterState::index_affinity(const std::string& key, bool is_added) {
-  constexpr std::string_view kPrefix = "property/group/";
-  for (const std::string_view property : {kAntiAffinity, kSameNode}) {
-    if (!key.ends_with(property) || !key.starts_with(kPrefix)) continue;
-    const Value* value = stored_property(key);
-    if (value == nullptr) return;
-    const std::string group = key.substr(kPrefix.size(), key.rfind('/') - kPrefix.size());
-    for (const std::string& name : value->texts()) {
-      if (is_added) {
-        affinities_.put({property, name, group});
-      } else {
-        affinities_.erase({property, name, group});
-      }
-    }
-  }
 }
 
 const pb::Resource* ClusterState::resource(const std::string& name) const {
@@ -312,8 +203,11 @@ bool ClusterState::has(ObjectKind kind, const std::string& object) const {
   return false;
 }
 
-const Value* ClusterState::stored_property(const std::string& key) const {
-  return find_row(properties_, key);
+const Value* ClusterState::stored_property(ObjectKind kind, const std::string& object,
+                                           std::string_view name) const {
+  const PropertySpec* spec = find(kind, name);
+  assert(spec != nullptr);
+  return property_index_.value_of(*spec, object);
 }
 
 Value ClusterState::property(ObjectKind kind, const std::string& object,
@@ -321,25 +215,19 @@ Value ClusterState::property(ObjectKind kind, const std::string& object,
   const PropertySpec* spec = find(kind, name);
   assert(spec != nullptr);
   if (const auto view = property_view(*this, kind, object, spec->name)) return *view;
-  const Value* stored = stored_property(property_key(kind, object, spec->name));
+  const Value* stored = property_index_.value_of(*spec, object);
   return stored != nullptr ? *stored : usual_value(*this, object, *spec);
 }
 
 bool ClusterState::is_set(ObjectKind kind, const std::string& object, std::string_view name) const {
-  return stored_property(property_key(kind, object, name)) != nullptr;
+  return stored_property(kind, object, name) != nullptr;
 }
 
 std::vector<std::string> ClusterState::objects_with(ObjectKind kind,
                                                     std::string_view property) const {
-  const std::string prefix = "property/" + std::string(name(kind)) + "/";
-  std::vector<std::string> groups;
-  for (auto row = properties_.lower_bound(prefix);
-       row != properties_.end() && row->first.starts_with(prefix); ++row) {
-    const std::size_t slash = row->first.rfind('/');
-    if (std::string_view(row->first).substr(slash + 1) != property) continue;
-    groups.push_back(row->first.substr(prefix.size(), slash - prefix.size()));
-  }
-  return groups;
+  const PropertySpec* spec = find(kind, property);
+  assert(spec != nullptr);
+  return property_index_.objects_with(*spec);
 }
 
 std::uint32_t ClusterState::cluster_dword(std::string_view name) const {
@@ -347,8 +235,9 @@ std::uint32_t ClusterState::cluster_dword(std::string_view name) const {
 }
 
 MigrationState ClusterState::migration_state(const std::string& vm) const {
-  // Scenarios read this after every event, so the lookup in the property table is skipped.
-  const Value* value = stored_property(property_key(ObjectKind::kVm, vm, "MigrationState"));
+  // Scenarios read this after every event, so the property table is searched only once.
+  static const PropertySpec& kProperty = *find(ObjectKind::kVm, "MigrationState");
+  const Value* value = property_index_.value_of(kProperty, vm);
   if (value == nullptr) return MigrationState::kNoMigration;
   const auto state = migration_state_of(static_cast<std::uint32_t>(value->number()));
   assert(state.has_value());
@@ -363,7 +252,7 @@ SiteId ClusterState::preferred_site(ObjectKind kind, const std::string& group) c
 }
 
 void ClusterState::read_settings() {
-  const Value* profile = stored_property(property_key(ObjectKind::kCluster, "", "Profile"));
+  const Value* profile = stored_property(ObjectKind::kCluster, "", "Profile");
   profile_ = profile == nullptr ? &profiles().front() : find_profile(profile->text());
   const Layout layout{cluster_dword("SiteCount"), cluster_dword("NetworkCount"),
                       cluster_dword("SiteLatency") * kMillisecond};
@@ -384,99 +273,25 @@ std::uint64_t ClusterState::memory_free(const pb::Node& node) const {
   return node.memory_bytes() - std::min(taken, node.memory_bytes());
 }
 
-ClusterState::OfNode& ClusterState::to_change(NodeId node) {
-  std::vector<OfNode>& all = unshared(by_number_);
-  assert(node <= nth_node(kMostNodesOfRing));
-  if (all.size() <= node) all.resize(node + 1);
-  return all[node];
-}
-
-void ClusterState::hold_memory(const pb::Vm& vm) {
-  for (const NodeId node : holders_of(vm, job_of(vm))) {
-    to_change(node).memory_in_use += assigned_memory(vm);
-  }
-}
-
-void ClusterState::release_memory(const pb::Vm& vm) {
-  for (const NodeId node : holders_of(vm, job_of(vm))) {
-    std::uint64_t& bytes = to_change(node).memory_in_use;
-    assert(bytes >= assigned_memory(vm));
-    bytes -= assigned_memory(vm);
-  }
-}
-
-std::vector<RowChange> ClusterState::rows() const {
-  std::vector<RowChange> rows;
-  rows.push_back({cluster_key(), cluster_->SerializeAsString()});
-  for (const auto& [number, row] : events_) {
-    rows.push_back({event_key(number), row->SerializeAsString()});
-  }
-  for (const auto& [name, row] : groups_without_vm_) {
-    rows.push_back({group_key(name), row->SerializeAsString()});
-  }
-  auto all_nodes = nodes_;
-  for (const auto& [id, row] : evicted_) all_nodes.put(id, row);
-  for (const auto& [id, row] : all_nodes) rows.push_back({node_key(id), row->SerializeAsString()});
-  for (const auto& [key, value] : properties_) {
-    rows.push_back({key, encode_value(*value).value()});
-  }
-  for (const auto& [key, row] : replies_) rows.push_back({key, row->SerializeAsString()});
-  for (const auto& [name, row] : resources_) {
-    rows.push_back({resource_key(name), row->SerializeAsString()});
-  }
-  for (const auto& [id, row] : tasks_) rows.push_back({task_key(id), row->SerializeAsString()});
-  for (const auto& [name, row] : vms_) rows.push_back({vm_key(name), row->SerializeAsString()});
-  for (const auto& [name, row] : volumes_) {
-    rows.push_back({volume_key(name), row->SerializeAsString()});
-  }
-  return rows;
-}
-
-std::uint64_t ClusterState::hash() const {
-  if (hash_ == nullptr || !touched_.empty()) return hash_rows();
-  if (!hash_->has_value()) *hash_ = hash_rows();
-  return **hash_;
-}
-
-std::uint64_t ClusterState::hash_rows() const {
-  std::uint64_t hash = cluster_.hash();
-  const auto add = [&hash](const auto& rows) {
-    for (const auto& [key, row] : rows) hash = hash_number(row.hash(), hash);
-  };
-  add(nodes_);
-  add(evicted_);
-  add(vms_);
-  add(groups_without_vm_);
-  add(resources_);
-  add(volumes_);
-  add(tasks_);
-  add(events_);
-  add(replies_);
-  for (const auto& [key, value] : properties_) {
-    hash = hash_number(value.hash(), hash_bytes(key, hash));
-  }
-  return hash;
-}
-
 void ClusterState::put(pb::Cluster row) {
-  RowPtr<pb::Cluster> shared = share(std::move(row));
+  RowPtr<pb::Cluster> shared = shared_row(std::move(row));
   touched_[cluster_key()] = {shared, nullptr};
   cluster_ = std::move(shared);
 }
 
 void ClusterState::put(pb::Node row) {
   const NodeId id = row.id();
-  RowPtr<pb::Node> shared = share(std::move(row));
+  RowPtr<pb::Node> shared = shared_row(std::move(row));
   touched_[node_key(id)] = {shared, nullptr};
   const bool is_evicted = shared->evicted();
-  OfNode& counts = to_change(id);
-  if (counts.row == nullptr || counts.row->incarnation() != shared->incarnation()) {
-    counts.vms_of_process = static_cast<std::uint32_t>(
+  OwnerIndex::Totals totals = owners_.of(id);
+  if (totals.row == nullptr || totals.row->incarnation() != shared->incarnation()) {
+    totals.vms_of_process = static_cast<std::uint32_t>(
         std::ranges::count_if(groups_on(id), [&shared](const pb::Vm* group) {
           return !group->only_group() && group->owner_incarnation() == shared->incarnation();
         }));
   }
-  counts.row = shared.get();
+  owners_.put_node(shared.get(), totals.vms_of_process);
   (is_evicted ? evicted_ : nodes_).put(id, std::move(shared));
   if (is_evicted) nodes_.erase(id);
 }
@@ -484,12 +299,12 @@ void ClusterState::put(pb::Node row) {
 void ClusterState::put(pb::Vm row) {
   const std::string name = row.name();
   group_names_.add(name);
-  RowPtr<pb::Vm> shared = share(std::move(row));
+  RowPtr<pb::Vm> shared = shared_row(std::move(row));
   const pb::Vm* former = group(name);
   if (former == nullptr || former->owner() != shared->owner() ||
       former->owner_incarnation() != shared->owner_incarnation()) {
-    if (former != nullptr) index_owner(*former, false);
-    index_owner(*shared, true);
+    if (former != nullptr) owners_.remove_group(*former);
+    owners_.add_group(*shared);
   }
   if (shared->only_group()) {
     touched_[group_key(name)] = {shared, nullptr};
@@ -498,10 +313,10 @@ void ClusterState::put(pb::Vm row) {
   }
   touched_[vm_key(name)] = {shared, nullptr};
   if (former != nullptr) {
-    release_memory(*former);
+    owners_.remove_memory(*former, job_of(*former));
     if (former->job() != shared->job()) set_member(jobs_in_flight_, former->job(), false);
   }
-  hold_memory(*shared);
+  owners_.add_memory(*shared, job_of(*shared));
   if (shared->job() != 0) set_member(jobs_in_flight_, shared->job(), true);
   vms_.put(name, std::move(shared));
 }
@@ -510,14 +325,14 @@ void ClusterState::put(pb::Resource row) {
   const std::string name = row.name();
   resource_names_.add(name);
   resources_by_group_.put({row.group(), name});
-  RowPtr<pb::Resource> shared = share(std::move(row));
+  RowPtr<pb::Resource> shared = shared_row(std::move(row));
   touched_[resource_key(name)] = {shared, nullptr};
   resources_.put(name, std::move(shared));
 }
 
 void ClusterState::put(pb::SharedVolume row) {
   const std::string name = row.name();
-  RowPtr<pb::SharedVolume> shared = share(std::move(row));
+  RowPtr<pb::SharedVolume> shared = shared_row(std::move(row));
   touched_[volume_key(name)] = {shared, nullptr};
   volumes_.put(name, std::move(shared));
 }
@@ -528,17 +343,17 @@ void ClusterState::put(pb::Task row) {
   if (row.has_job() && !migrations_.contains({row.job().vm(), id})) {
     migrations_.put({row.job().vm(), id});
   }
-  RowPtr<pb::Task> shared = share(std::move(row));
+  RowPtr<pb::Task> shared = shared_row(std::move(row));
   touched_[task_key(id)] = {shared, nullptr};
   const pb::Vm* moved = vm(shared->job().vm());  // null unless it is a migration
-  if (moved != nullptr) release_memory(*moved);
+  if (moved != nullptr) owners_.remove_memory(*moved, job_of(*moved));
   tasks_.put(id, std::move(shared));
-  if (moved != nullptr) hold_memory(*moved);
+  if (moved != nullptr) owners_.add_memory(*moved, job_of(*moved));
 }
 
 void ClusterState::put(pb::EventRecord row) {
   const std::uint64_t number = row.number();
-  RowPtr<pb::EventRecord> shared = share(std::move(row));
+  RowPtr<pb::EventRecord> shared = shared_row(std::move(row));
   touched_[event_key(number)] = {shared, nullptr};
   events_.put(number, std::move(shared));
 }
@@ -546,7 +361,7 @@ void ClusterState::put(pb::EventRecord row) {
 void ClusterState::put(pb::StoredReply row) {
   const std::string key = reply_key(row.client(), row.sequence());
   replies_by_order_.put(row.order(), key);
-  RowPtr<pb::StoredReply> shared = share(std::move(row));
+  RowPtr<pb::StoredReply> shared = shared_row(std::move(row));
   touched_[key] = {shared, nullptr};
   replies_.put(key, std::move(shared));
 }
@@ -557,30 +372,29 @@ void ClusterState::put_property(ObjectKind kind, const std::string& object, std:
   assert(spec != nullptr);
   assert(!validate(*spec, value).has_value());
   const std::string key = property_key(kind, object, spec->name);
-  RowPtr<Value> shared = share(value);
+  RowPtr<Value> shared = shared_row(value);
   touched_[key] = {nullptr, shared};
-  index_affinity(key, false);
+  property_index_.put(key, shared);
   properties_.put(key, std::move(shared));
-  index_affinity(key, true);
   if (kind == ObjectKind::kCluster) read_settings();
 }
 
 void ClusterState::erase_properties(ObjectKind kind, const std::string& object) {
   const std::string prefix = property_key(kind, object, "");
   for (auto row = properties_.lower_bound(prefix);
-       row != properties_.end() && starts_with(row->first, prefix);
+       row != properties_.end() && row->first.starts_with(prefix);
        row = properties_.lower_bound(prefix)) {
     touched_[row->first] = {};
-    index_affinity(row->first, false);
+    property_index_.put(row->first, nullptr);
     properties_.erase(row->first);
   }
 }
 
 void ClusterState::erase_group(const std::string& name) {
   for (const pb::Resource* resource : resources_of(name)) erase_resource(resource->name());
-  if (const pb::Vm* erased = group(name)) index_owner(*erased, false);
+  if (const pb::Vm* erased = group(name)) owners_.remove_group(*erased);
   if (const pb::Vm* erased = vm(name)) {
-    release_memory(*erased);
+    owners_.remove_memory(*erased, job_of(*erased));
     set_member(jobs_in_flight_, erased->job(), false);
     vms_.erase(name);
   }
@@ -610,10 +424,10 @@ void ClusterState::erase_task(TaskId id) {
   if (const pb::Task* erased = task(id)) {
     const std::string of = erased->job().vm();  // empty unless it is a migration
     const pb::Vm* moved = vm(of);
-    if (moved != nullptr) release_memory(*moved);
+    if (moved != nullptr) owners_.remove_memory(*moved, job_of(*moved));
     tasks_.erase(id);
     migrations_.erase({of, id});
-    if (moved != nullptr) hold_memory(*moved);
+    if (moved != nullptr) owners_.add_memory(*moved, job_of(*moved));
   }
   set_member(waiting_jobs_, id, false);
   touched_[task_key(id)] = {};
@@ -631,20 +445,6 @@ void ClusterState::trim_replies(std::size_t keep) {
     touched_[key] = {};
     replies_by_order_.erase(order);
   }
-}
-
-std::vector<RowChange> ClusterState::take_changes() {
-  std::vector<RowChange> changes;
-  changes.reserve(touched_.size());
-  for (const auto& [key, touched] : touched_) {
-    RowChange change{key, std::nullopt};
-    if (touched.row != nullptr) change.value = touched.row->SerializeAsString();
-    if (touched.value != nullptr) change.value = encode_value(*touched.value).take();
-    changes.push_back(std::move(change));
-  }
-  if (!touched_.empty()) hash_ = std::make_shared<std::optional<std::uint64_t>>();
-  touched_.clear();
-  return changes;
 }
 
 }  // namespace failsim

@@ -12,7 +12,6 @@
 #include <set>
 #include <string>
 #include <string_view>
-#include <tuple>
 #include <utility>
 #include <vector>
 
@@ -28,6 +27,8 @@
 #include "cluster/ring.h"
 #include "cluster/state/held_row.h"
 #include "cluster/state/name_index.h"
+#include "cluster/state/owner_index.h"
+#include "cluster/state/property_index.h"
 #include "cluster/state/row_key.h"
 #include "cluster/state/shared_map.h"
 #include "cluster/time.h"
@@ -36,10 +37,6 @@ namespace failsim {
 
 template <typename Key, typename Row>
 using Table = SharedMap<Key, HeldRow<Row>>;
-
-// The properties by which groups are related. The state keeps an index of their values.
-inline constexpr std::string_view kAntiAffinity = "AntiAffinityClassNames";
-inline constexpr std::string_view kSameNode = "SameNodeRules";
 
 class ClusterState {
  public:
@@ -63,14 +60,16 @@ class ClusterState {
   // With a VM and without.
   std::vector<const pb::Vm*> groups() const;
   std::vector<const pb::Vm*> groups_on(NodeId node) const;
-  std::uint32_t count_groups_on(NodeId node) const { return of_node(node).groups; }
-  std::uint32_t groups_without_vm_on(NodeId node) const { return of_node(node).groups_without_vm; }
+  std::uint32_t count_groups_on(NodeId node) const { return owners_.of(node).groups; }
+  std::uint32_t groups_without_vm_on(NodeId node) const {
+    return owners_.of(node).groups_without_vm;
+  }
   // Counts the VMs of the node's current process, but not those that an earlier one left behind.
-  std::uint32_t vms_of_process(NodeId node) const { return of_node(node).vms_of_process; }
+  std::uint32_t vms_of_process(NodeId node) const { return owners_.of(node).vms_of_process; }
   // Returns the groups whose `property`, kAntiAffinity or kSameNode, contains one of `names`.
   std::vector<const pb::Vm*> groups_sharing(std::string_view property,
                                             const std::vector<std::string>& names) const;
-  bool has_affinity_rules() const { return !affinities_.empty(); }
+  bool has_affinity_rules() const { return property_index_.has_affinity_rules(); }
   // Those whose properties say how they behave; the others follow from the VMs (resource_view.h).
   const Table<std::string, pb::Resource>& resources() const { return resources_; }
   // Without the first one, as long as nobody has said anything of it (volumes.h).
@@ -80,7 +79,7 @@ class ClusterState {
 
   // Null if there is none.
   const pb::Node* node(NodeId id) const {  // also one that was evicted: old rows name it
-    return id < by_number_->size() ? (*by_number_)[id].row : nullptr;
+    return owners_.of(id).row;
   }
   const pb::Node* node_named(std::string_view name) const;
   const pb::Vm* vm(const std::string& name) const;
@@ -138,7 +137,7 @@ class ClusterState {
   Duration policy_time() const { return cluster().time_ns() + cluster().passed_ns(); }
 
   // Memory that VMs owned by the node and migrations to it hold or have reserved.
-  std::uint64_t memory_in_use(NodeId node) const { return of_node(node).memory_in_use; }
+  std::uint64_t memory_in_use(NodeId node) const { return owners_.of(node).memory_in_use; }
   std::uint64_t memory_free(const pb::Node& node) const;
 
   // Every row, ordered by key: what a snapshot carries.
@@ -170,29 +169,15 @@ class ClusterState {
 
  private:
   using Jobs = std::shared_ptr<std::set<TaskId>>;  // few: copied whole when they change
-  struct OfNode {
-    const pb::Node* row = nullptr;  // a copy shares the rows
-    std::uint64_t memory_in_use = 0;
-    std::uint32_t groups = 0;
-    std::uint32_t groups_without_vm = 0;
-    std::uint32_t vms_of_process = 0;
-  };
 
   std::uint32_t nodes_ever() const {
     return static_cast<std::uint32_t>(nodes_.size() + evicted_.size());
   }
-  OfNode of_node(NodeId node) const {
-    return node < by_number_->size() ? (*by_number_)[node] : OfNode{};
-  }
-  OfNode& to_change(NodeId node);
-  void index_owner(const pb::Vm& group, bool is_added);
-  void index_affinity(const std::string& key, bool is_added);
   void read_settings();
   std::uint64_t hash_rows() const;
-  const Value* stored_property(const std::string& key) const;
+  const Value* stored_property(ObjectKind kind, const std::string& object,
+                               std::string_view name) const;
   void erase_properties(ObjectKind kind, const std::string& object);
-  void hold_memory(const pb::Vm& vm);
-  void release_memory(const pb::Vm& vm);
 
   HeldRow<pb::Cluster> cluster_ = RowPtr<pb::Cluster>(std::make_shared<pb::Cluster>());
   Table<NodeId, pb::Node> nodes_;
@@ -213,14 +198,12 @@ class ClusterState {
   Table<std::string, Value> properties_;                    // by row key; default = no row
 
   // Follow from the rows above, and change with them: asked for too often to be looked up.
-  SharedMap<std::tuple<NodeId, bool, std::string>> groups_by_owner_;  // VMs come first
-  // The property, one name from its value, and the group.
-  SharedMap<std::tuple<std::string_view, std::string, std::string>> affinities_;
+  OwnerIndex owners_;
+  PropertyIndex property_index_;
   const Profile* profile_ = nullptr;
   TimeByDistance heartbeat_intervals_;
   TimeByDistance detection_times_;
   Duration lease_length_ = 0;
-  std::shared_ptr<std::vector<OfNode>> by_number_ = std::make_shared<std::vector<OfNode>>();
   Jobs jobs_in_flight_ = std::make_shared<std::set<TaskId>>();
   // Of the rows as they were when the changes were taken last, if anybody has asked: one for all
   // copies. Null before that.

@@ -14,6 +14,11 @@ namespace failsim {
 template <typename Row>
 using RowPtr = std::shared_ptr<const Row>;
 
+template <typename Row>
+RowPtr<Row> shared_row(Row row) {
+  return std::make_shared<const Row>(std::move(row));
+}
+
 // Over the decoded fields: equal rows have equal hashes.
 inline std::uint64_t hash_of_row(const google::protobuf::Message& row) {
   return hash_fields(row, kHashSeed);

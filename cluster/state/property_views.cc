@@ -56,6 +56,15 @@ std::uint32_t status_information(const ClusterState& state, const pb::Vm& group)
   return bits;
 }
 
+std::optional<Value> group_view(const ClusterState& state, const std::string& object,
+                                std::string_view name) {
+  const bool is_view = name == "Name" || name == "StatusInformation";
+  const pb::Vm* group = is_view ? state.group(object) : nullptr;
+  if (group == nullptr) return std::nullopt;
+  if (name == "Name") return Value::sz(object);
+  return Value::ularge_integer(status_information(state, *group));
+}
+
 std::optional<Value> resource_view(const ClusterState& state, const std::string& resource,
                                    std::string_view name) {
   if (name == "Name") return Value::sz(resource);
@@ -140,11 +149,7 @@ std::optional<Value> property_view(const ClusterState& state, ObjectKind kind,
                                    const std::string& object, std::string_view name) {
   if (kind == ObjectKind::kVm) return vm_view(state, object, name);
   if (kind == ObjectKind::kVolume) return volume_view(state, object, name);
-  const pb::Vm* group = kind == ObjectKind::kGroup ? state.group(object) : nullptr;
-  if (group != nullptr && name == "Name") return Value::sz(object);
-  if (group != nullptr && name == "StatusInformation") {
-    return Value::ularge_integer(status_information(state, *group));
-  }
+  if (kind == ObjectKind::kGroup) return group_view(state, object, name);
   if (kind == ObjectKind::kResource) return resource_view(state, object, name);
   if (name == "ClusterFunctionalLevel") return Value::dword(functional_level(state));
   if (name == "Profile") return Value::sz(std::string(state.profile().name));

@@ -39,6 +39,18 @@ pb::ResourceState state_of_vm(const pb::Vm& vm) {
   return pb::RESOURCE_OFFLINE;
 }
 
+GroupState combined_state(const std::vector<pb::ResourceState>& states) {
+  const auto any = [&states](pb::ResourceState state) {
+    return std::ranges::find(states, state) != states.end();
+  };
+  if (any(pb::RESOURCE_FAILED)) return GroupState::kFailed;
+  if (any(pb::RESOURCE_ONLINE_PENDING) || any(pb::RESOURCE_OFFLINE_PENDING)) {
+    return GroupState::kPending;
+  }
+  if (!any(pb::RESOURCE_ONLINE)) return GroupState::kOffline;
+  return any(pb::RESOURCE_OFFLINE) ? GroupState::kPartialOnline : GroupState::kOnline;
+}
+
 ResourceView view_of(const pb::Resource& row) {
   return {row.name(),
           row.group(),
@@ -145,19 +157,17 @@ std::vector<const pb::Resource*> dependents_first(std::vector<const pb::Resource
 }
 
 GroupState state_of(const std::vector<ResourceView>& resources) {
-  const auto any = [&resources](std::initializer_list<pb::ResourceState> states) {
-    return std::any_of(resources.begin(), resources.end(), [&](const ResourceView& one) {
-      return std::find(states.begin(), states.end(), one.state) != states.end();
-    });
-  };
-  if (any({pb::RESOURCE_FAILED})) return GroupState::kFailed;
-  if (any({pb::RESOURCE_ONLINE_PENDING, pb::RESOURCE_OFFLINE_PENDING})) return GroupState::kPending;
-  if (!any({pb::RESOURCE_ONLINE})) return GroupState::kOffline;
-  return any({pb::RESOURCE_OFFLINE}) ? GroupState::kPartialOnline : GroupState::kOnline;
+  std::vector<pb::ResourceState> states;
+  states.reserve(resources.size());
+  for (const ResourceView& resource : resources) states.push_back(resource.state);
+  return combined_state(states);
 }
 
 GroupState group_state(const ClusterState& state, const pb::Vm& group) {
-  return state_of(resources_in(state, group));
+  std::vector<pb::ResourceState> states;
+  if (!group.only_group()) states.push_back(state_of_vm(group));
+  for (const pb::Resource* row : state.resources_of(group.name())) states.push_back(row->state());
+  return combined_state(states);
 }
 
 }  // namespace failsim

@@ -41,10 +41,18 @@ std::string reply_key(const std::string& client, std::uint64_t sequence) {
 }
 std::string property_key(ObjectKind kind, const std::string& object, std::string_view name) {
   std::string key;
-  key.reserve(object.size() + name.size() + 24);  // every read of a property makes a key
   key.append("property/").append(failsim::name(kind)).append("/").append(object).append("/");
   key.append(name);
   return key;
+}
+
+PropertyKey parse_property_key(std::string_view key) {
+  const std::size_t kind_at = key.find('/') + 1;
+  const std::size_t object_at = key.find('/', kind_at) + 1;
+  const std::size_t name_at = key.rfind('/') + 1;
+  const auto kind = object_kind_named(key.substr(kind_at, object_at - 1 - kind_at));
+  return {kind ? find(*kind, key.substr(name_at)) : nullptr,
+          std::string(key.substr(object_at, name_at - 1 - object_at))};
 }
 
 }  // namespace failsim

@@ -21,4 +21,11 @@ std::string event_key(std::uint64_t number);
 std::string reply_key(const std::string& client, std::uint64_t sequence);
 std::string property_key(ObjectKind kind, const std::string& object, std::string_view name);
 
+struct PropertyKey {
+  const PropertySpec* property;  // null if the property table does not declare it
+  std::string object;
+};
+// The inverse of property_key().
+PropertyKey parse_property_key(std::string_view key);
+
 }  // namespace failsim
