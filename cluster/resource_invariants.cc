@@ -22,7 +22,10 @@ void Resources::property(const std::string& resource, const std::string& name,
   if (name == "RestartPeriod") {
     found->second.period_ms = static_cast<std::int64_t>(number_told(value));
   }
-  if (name.starts_with("Restart")) found->second.restarts.clear();
+  if (!name.starts_with("Restart")) return;
+  found->second.restarts.clear();
+  // A restart that was granted under the former policy is not judged by the new one.
+  found->second.failed_at.reset();
 }
 
 void Resources::moved(const std::string& group) {
@@ -34,7 +37,8 @@ void Resources::moved(const std::string& group) {
 void Resources::count(const std::string& name, Resource& resource, std::int64_t wall_time,
                       Findings& findings) {
   const std::int64_t period = resource.period_ms * kMillisecond - kClocksApart;
-  if (wall_time - resource.failed_at > period) return;  // it was left Failed, and is tried again
+  // After a longer time, the resource was left Failed, and this is a new attempt.
+  if (!resource.failed_at || wall_time - *resource.failed_at > period) return;
   resource.restarts.push_back(wall_time);
   const auto recent = std::count_if(resource.restarts.begin(), resource.restarts.end(),
                                     [&](std::int64_t at) { return at > wall_time - period; });

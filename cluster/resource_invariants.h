@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <vector>
@@ -34,7 +35,7 @@ class Resources {
     std::set<std::string> needs;
     std::uint64_t threshold = 3;
     std::int64_t period_ms = 900'000;
-    std::int64_t failed_at = 0;
+    std::optional<std::int64_t> failed_at;
     std::vector<std::int64_t> restarts;
   };
   void check_order(const std::string& resource, const std::string& to, Findings& findings) const;

@@ -18,7 +18,6 @@ void Troubles::quarantined(const std::string& node, std::uint64_t seconds, std::
     findings.add("S32", node + " is quarantined, but " + std::to_string(quarantined_until_.size()) +
                             " of " + std::to_string(nodes_) + " nodes are already quarantined");
   }
-  quarantined_at_[node] = wall_time;
   quarantined_until_[node] = seconds == kUntilCleared
                                  ? std::numeric_limits<std::int64_t>::max()
                                  : wall_time + static_cast<std::int64_t>(seconds) * kSecond;
@@ -27,9 +26,7 @@ void Troubles::quarantined(const std::string& node, std::uint64_t seconds, std::
 void Troubles::is_up(const std::string& node, std::int64_t wall_time, Findings& findings) {
   const auto found = quarantined_until_.find(node);
   if (found == quarantined_until_.end()) return;
-  // If the wall clock has been set back, the length of the quarantine is unknown.
-  const bool is_set_back = wall_time + kClocksApart < quarantined_at_.at(node);
-  if (!is_set_back && wall_time + kClocksApart < found->second) {
+  if (wall_time + kClocksApart < found->second) {
     findings.add("S32", node + " is Up while it is quarantined");
   }
   quarantined_until_.erase(found);

@@ -38,7 +38,6 @@ class Troubles {
  private:
   std::size_t nodes_ = 0;
   std::map<std::string, std::int64_t> quarantined_until_;
-  std::map<std::string, std::int64_t> quarantined_at_;
   std::set<std::string> isolated_;
   std::uint64_t changes_ = 0;  // so far: their order
   std::map<std::string, std::uint64_t> joined_at_;

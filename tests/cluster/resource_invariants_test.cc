@@ -47,6 +47,15 @@ TEST_F(ResourceStory, ADependencyThatIsOverBindsNobody) {
   EXPECT_TRUE(clean());
 }
 
+TEST_F(ResourceStory, ALowerThresholdDoesNotRevokeAGrantedRestart) {
+  becomes("disk", "Online", "Failed", kSecond);
+  resources.property("disk", "RestartThreshold", "0");
+  becomes("disk", "Failed", "OnlinePending", 2 * kSecond);
+  EXPECT_TRUE(clean());
+  fails_once(10 * kSecond);
+  EXPECT_EQ(found("S30"), 1u);
+}
+
 TEST_F(ResourceStory, OneRestartMoreThanItsThresholdIsFound) {
   resources.property("disk", "RestartThreshold", "2");
   fails_once(10 * kSecond);

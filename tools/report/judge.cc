@@ -1,6 +1,7 @@
 #include "tools/report/judge.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "cluster/membership/lease.h"
 
@@ -25,7 +26,11 @@ void Judge::take(Time now, const Fact& fact) {
 
 void Judge::note(const EventApplied& fact) {
   standing_.is_first_seen = fact.event->number() > last_event_;
-  if (standing_.is_first_seen) last_event_ = fact.event->number();
+  if (!standing_.is_first_seen) return;
+  last_event_ = fact.event->number();
+  const std::int64_t wall_time = fact.event->wall_time_ns();
+  standing_.event_time += std::max(wall_time - std::exchange(last_wall_time_, wall_time),
+                                   standing_.now - std::exchange(last_event_at_, standing_.now));
 }
 
 void Judge::note(const LeaseLasts& fact) {

@@ -55,6 +55,8 @@ class Judge {
 
   Standing standing_;
   std::uint64_t last_event_ = 0;
+  Time last_event_at_ = 0;
+  std::int64_t last_wall_time_ = 0;
   std::map<NodeId, std::int64_t> clock_ppm_;
   std::tuple<LogRules, RecordRules, GuestRules, MigrationRules, MembershipRules, FailoverRules,
              HandoverRules, ClientRules, StatementRules, PolicyRules, ResourceRules>

@@ -2,6 +2,7 @@
 
 #include "tools/report/judge.h"
 
+#include <algorithm>
 #include <functional>
 #include <sstream>
 
@@ -215,6 +216,35 @@ TEST(Judge, TwoAnswersToOneRequestAreFound) {
   EXPECT_TRUE(finds("S20", after<Answered>([](const Answered& answered) {
                       return Answered{answered.request, "something else"};
                     })));
+}
+
+// A node is quarantined for a minute, and the wall clock is set back by half of that.
+bool finds_early_end_of_quarantine(Duration lasted) {
+  Judge judge;
+  std::uint64_t number = 0;
+  const auto apply = [&](Time now, std::int64_t wall_time, pb::EventRecord event) {
+    event.set_number(++number);
+    event.set_node(2);
+    event.set_wall_time_ns(wall_time);
+    judge.take(now, EventApplied{1, std::make_shared<pb::EventRecord>(std::move(event))});
+  };
+  pb::EventRecord quarantined;
+  quarantined.set_kind("node-quarantined");
+  quarantined.add_fields()->set_name("for_s");
+  quarantined.mutable_fields(0)->set_number(60);
+  pb::EventRecord is_up;
+  is_up.set_kind("node-state");
+  is_up.add_fields()->set_name("to");
+  is_up.mutable_fields(0)->mutable_named()->set_value(pb::NODE_UP);
+  apply(0, kHour, quarantined);
+  apply(lasted, kHour + lasted - 30 * kSecond, is_up);
+  return std::ranges::any_of(judge.findings().violations(),
+                             [](const auto& violation) { return violation.label == "S32"; });
+}
+
+TEST(Judge, AWallClockThatIsSetBackDoesNotShortenAQuarantine) {
+  EXPECT_FALSE(finds_early_end_of_quarantine(60 * kSecond));
+  EXPECT_TRUE(finds_early_end_of_quarantine(40 * kSecond));
 }
 
 TEST(Judge, AnEventThatIsMissingIsFound) {

@@ -28,7 +28,7 @@ void MembershipRules::take(const Votes& fact) {
 void MembershipRules::take_trouble(const pb::EventRecord& event) {
   const std::string node = node_name(event.node());
   if (is_event(event.kind(), "node-quarantined")) {
-    troubles_.quarantined(node, event_field(event, "for_s").number(), event.wall_time_ns(),
+    troubles_.quarantined(node, event_field(event, "for_s").number(), standing_.event_time,
                           standing_.findings);
   } else if (is_event(event.kind(), "node-quarantine-cleared")) {
     troubles_.cleared(node);
@@ -42,7 +42,7 @@ void MembershipRules::take_trouble(const pb::EventRecord& event) {
     troubles_.not_isolated(node);
   } else if (is_event(event.kind(), "node-state")) {
     const bool is_up = event_field(event, "to").named().value() == pb::NODE_UP;
-    if (is_up) troubles_.is_up(node, event.wall_time_ns(), standing_.findings);
+    if (is_up) troubles_.is_up(node, standing_.event_time, standing_.findings);
     if (event_field(event, "reason").text() == kProcessJoined) troubles_.joined(node);
   } else if (is_event(event.kind(), "vm-created") || is_event(event.kind(), "group-created")) {
     troubles_.owned(event.object());

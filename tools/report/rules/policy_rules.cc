@@ -40,7 +40,7 @@ void PolicyRules::take(const EventApplied& fact) {
     policies_.migrates(group_of(event));
   } else if (is_event(event.kind(), "group-owner")) {
     const bool is_failover = failsim::is_failover(event_field(event, "reason").text());
-    policies_.given(group_of(event), node_name(event.node()), is_failover, event.wall_time_ns(),
+    policies_.given(group_of(event), node_name(event.node()), is_failover, standing_.event_time,
                     standing_.findings);
   } else if (is_event(event.kind(), "vm-deleted")) {
     policies_.deleted(vm_of(event));
@@ -51,7 +51,7 @@ void PolicyRules::take(const EventApplied& fact) {
     if (to == static_cast<std::uint32_t>(MigrationState::kSetup)) policies_.migrates(vm_of(event));
   } else if (is_event(event.kind(), "owner")) {
     const bool is_failover = failsim::is_failover(event_field(event, "reason").text());
-    policies_.given(vm_of(event), node_name(event.node()), is_failover, event.wall_time_ns(),
+    policies_.given(vm_of(event), node_name(event.node()), is_failover, standing_.event_time,
                     standing_.findings);
   }
 }

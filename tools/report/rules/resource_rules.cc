@@ -21,7 +21,7 @@ void ResourceRules::take(const EventApplied& fact) {
   } else if (is_event(event.kind(), "resource-state")) {
     resources_.state(
         name, event_field(event, "group").text(), event_field(event, "from").named().name(),
-        event_field(event, "to").named().name(), event.wall_time_ns(), standing_.findings);
+        event_field(event, "to").named().name(), standing_.event_time, standing_.findings);
   }
 }
 
