@@ -138,14 +138,16 @@ void settle_group(Change& change, const std::string& name) {
     pb::Vm group = *found;
     const pb::Node& target = *state.node(group.moves_to());
     group.clear_moves_to();
-    if (target.state() == pb::NODE_UP && !target.paused()) {
+    // An isolated node cannot confirm that the resources have stopped.
+    const bool is_held = change.rules() >= Rules::kFormat8 && state.node(group.owner())->isolated();
+    if (target.state() == pb::NODE_UP && !target.paused() && !is_held) {
       change.give(group, target, group.gives_up() ? kResourceFailedThere : kMovedWithoutVm);
     } else {
+      const std::string cause = is_held ? node_name(group.owner()) + " is isolated."
+                                        : target.name() + " takes no groups any more.";
       change.complete(group.group_task(), VMTaskResult::kUnexpectedError,
-                      {Code::kNodeNotAvailable,
-                       "Group '" + name + "' stays where it is: " + target.name() +
-                           " takes no groups any more.",
-                       "Choose another node: 'failsim node list'."});
+                      {Code::kNodeNotAvailable, "Group '" + name + "' stays where it is: " + cause,
+                       "See 'failsim node list'."});
       group.clear_group_task();
     }
     change.put(std::move(group));
@@ -325,6 +327,10 @@ void apply_online_group(Change& change, const pb::Request::OnlineGroup& request)
 
 void apply_offline_group(Change& change, const pb::Request::OfflineGroup& request) {
   const ClusterState& state = change.state();
+  // A suspended migration would hold up the request for ever, and a queued one would fail.
+  if (const pb::Vm* vm = state.vm(request.group()); vm && change.rules() >= Rules::kFormat8) {
+    cancel_migration_if_possible(change, *vm);
+  }
   const pb::Vm* found = state.group(request.group());
   if (found == nullptr) return change.refuse(no_such_group(request.group()));
   const bool stops = !found->only_group() && (needs_memory(*found) || found->left_failed());

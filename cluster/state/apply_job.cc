@@ -134,6 +134,16 @@ void end_waiting_migration(Change& change, const pb::Vm& vm, MigrationState outc
   change.complete(id, result, error);
 }
 
+void cancel_migration_if_possible(Change& change, const pb::Vm& vm) {
+  const pb::Task* task = change.state().open_migration(vm);
+  if (task == nullptr) return;
+  const JobStanding standing = standing_of(task->job());
+  if (standing.state == JobState::kShuttingDown) return;
+  if (standing.state == JobState::kNew || !cancel_refused(standing.phase, vm.name())) {
+    cancel(change, *task, JobState::kTerminated);
+  }
+}
+
 void apply_cancel_migration(Change& change, const pb::Request::CancelMigration& request) {
   const pb::Vm* vm = change.state().vm(request.vm());
   if (vm == nullptr) return change.refuse(no_such_vm(request.vm()));

@@ -191,7 +191,10 @@ void fail_over(Change& change, const pb::Command::Failover::Assignment& assignme
   const bool is_isolated = owner_lives && change.state().node(found->owner())->isolated();
   if (is_isolated && change.rules() >= Rules::kFormat8) return change.too_late();
   // The room was looked for when this was proposed; something else may have taken it since.
-  if (compares && !has_room(change.state(), *found, *to, change.rules())) return change.too_late();
+  const bool needs_room = !assignment.stays_off() || change.rules() < Rules::kFormat8;
+  if (compares && needs_room && !has_room(change.state(), *found, *to, change.rules())) {
+    return change.too_late();
+  }
   const bool knows_groups = change.rules() >= Rules::kFormat3;
   // A guest that has failed and has nowhere else to go is dealt with where it is.
   const bool has_failed = change.rules() >= Rules::kFormat8 && owner_lives && holds_memory(*found);

@@ -241,6 +241,8 @@ void end_work(pb::Vm& vm);
 // In the place of its operation, the VM is turned off. `task` ends with that.
 void cut_short(Change& change, pb::Vm& vm, TaskId task);
 void turn_off_at_work(Change& change, pb::Vm vm);
+// Cancels the VM's queued or running migration, unless it has reached the Move phase.
+void cancel_migration_if_possible(Change& change, const pb::Vm& vm);
 // False if the task is none that can be canceled so.
 bool cancel_work(Change& change, const pb::Task& task);
 void take_turn(Change& change, const pb::Vm& found);

@@ -75,6 +75,11 @@ void Check::vm_state() {
     const Error error = *vm_busy(vm_);
     fail("migrations", CheckReturn::kInvalidState, Code::kClusterBusy, error.message, error.next);
   }
+  if (vm_.requested() == pb::REQUESTED_OFFLINE) {
+    return fail("VM state", CheckReturn::kInvalidState, Code::kClusterBusy,
+                vm() + " is being taken offline.",
+                "Try again when that has ended: 'failsim task list'.");
+  }
   if (may_be_off()) return;
   const auto state = vm_state_of(vm_.state()).value_or(VmState::kInvalid);
   if (!is_live()) {

@@ -223,6 +223,42 @@ TEST_F(Planning, BelowLevel8ADrainStillEnds) {
   EXPECT_TRUE(state.vm("web")->attempts().empty()) << "older nodes would not store them";
 }
 
+TEST_F(Planning, AGroupDoesNotFinishItsMoveWhileItsNodeIsIsolated) {
+  const auto step = [this](pb::ResourceState to) {
+    pb::Command command;
+    command.mutable_resource_step()->set_resource("disk");
+    command.mutable_resource_step()->set_turn(state.resource("disk")->turn());
+    command.mutable_resource_step()->set_to(to);
+    perform(command);
+  };
+  set("cluster", "ResiliencyDefaultPeriod", "240");
+  ask([](pb::Request& request) {
+    request.mutable_create_group()->set_name("shop");
+    request.mutable_create_group()->set_owner(1);
+  });
+  ask([](pb::Request& request) {
+    request.mutable_add_resource()->set_name("disk");
+    request.mutable_add_resource()->set_group("shop");
+  });
+  bring("shop", true);
+  step(pb::RESOURCE_ONLINE_PENDING);
+  step(pb::RESOURCE_ONLINE);
+  const pb::Reply move = ask([](pb::Request& request) {
+    request.mutable_move_group()->set_group("shop");
+    request.mutable_move_group()->set_target(2);
+  });
+  step(pb::RESOURCE_OFFLINE_PENDING);
+  pb::Command silence;
+  silence.mutable_node_down()->set_node(1);
+  silence.mutable_node_down()->set_incarnation(1);
+  perform(silence);
+  ASSERT_TRUE(state.node(1)->isolated());
+  step(pb::RESOURCE_OFFLINE);
+  EXPECT_EQ(owner("shop"), 1u);
+  EXPECT_EQ(state.task(move.task())->error_message(),
+            "Group 'shop' stays where it is: node-1 is isolated.");
+}
+
 TEST(Profiles, WindowsAllowsOneFailoverLessThanThereAreNodesAndRetriesAfterAnHour) {
   for (const bool is_windows : {false, true}) {
     PlannedCluster cluster(is_windows ? "2016" : "fast");
