@@ -11,6 +11,7 @@
 #include <utility>
 
 #include "tools/explore/assertion.h"
+#include "tools/explore/hits.h"
 #include "tools/report/wording.h"
 #include "tools/scenario/folder.h"
 #include "tools/scenario/new_folder.h"
@@ -131,9 +132,14 @@ Result<scenario::Outcome> write_tried(const std::string& folder, const scenario:
 
 Result<std::string> save_failure(const std::string& parent, const Minimised& smallest,
                                  const Failure& failure) {
-  const std::string yaml = scenario::to_yaml(smallest.scenario);
-  const fs::path folder = fs::path(parent) / (failure.label + "-" + short_hash(yaml));
   Minimised named = smallest;
+  // Faults that hit nothing remain if the minimization ended early, and `scenario run` would stop
+  // at them. Removing them runs the scenario here, which a failed assertion does not allow.
+  if (!smallest.is_minimal && failure.label != kAssertion) {
+    named.scenario = without_refused_faults(smallest.scenario);
+  }
+  const std::string yaml = scenario::to_yaml(named.scenario);
+  const fs::path folder = fs::path(parent) / (failure.label + "-" + short_hash(yaml));
   named.scenario.sentence = failure.label + " is broken: " + failure.text + ".";
   const auto problem = scenario::write_folder(
       folder.string(), {readme_of(named, failure), named.scenario, std::nullopt});

@@ -17,6 +17,7 @@ class PlanningSteps {
   void rolling_patch();
   void cold_start();
   void online_and_offline();
+  void preemption();
 
   std::vector<Timed> take() { return std::move(steps_); }
 
@@ -118,6 +119,21 @@ void PlanningSteps::online_and_offline() {
   }
 }
 
+// Two VMs do not fit on one node, and the more important one may run nowhere else.
+void PlanningSteps::preemption() {
+  const std::string node = any_node(plan_, dice_);
+  const std::string options = " --modelled --dirty-rate 0B/s --owner " + node + " --memory " +
+                              std::to_string((plan_.node_memory_bytes >> 21) + 1) + "MiB";
+  Time at = dice_.time(0, plan_.safety / 2);
+  for (const std::string& action : std::vector<std::string>{
+           "vm create high" + options, "vm create low --start" + options,
+           "property set group/high Priority 3000",
+           "property set group/high PossibleOwners " + node, "group online high"}) {
+    add(at, action);
+    at += 200 * kMillisecond;
+  }
+}
+
 }  // namespace
 
 std::vector<Timed> draw_planning(const Plan& plan, const std::vector<std::string>& left_broken,
@@ -130,6 +146,7 @@ std::vector<Timed> draw_planning(const Plan& plan, const std::vector<std::string
   if (dice.chance(40)) steps.rolling_patch();
   if (dice.chance(30)) steps.cold_start();
   if (dice.chance(50)) steps.online_and_offline();
+  if (dice.chance(25)) steps.preemption();
   return steps.take();
 }
 

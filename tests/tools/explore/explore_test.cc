@@ -67,6 +67,18 @@ bool has_refused_faults(std::uint64_t seed) {
   });
 }
 
+TEST_F(Explore, AFailureThatIsNotMinimizedIsSavedWithoutFaultsThatHitNothing) {
+  std::uint64_t seed = 1;
+  while (!has_refused_faults(seed)) ++seed;
+  Failure failure;
+  failure.label = "L2";
+  const Result<std::string> saved = save_failure(folder_.string(), {draw(seed), 0, false}, failure);
+  ASSERT_TRUE(saved.ok()) << saved.error().message;
+  const scenario::Loaded loaded = scenario::load(saved.value() + "/scenario.yaml");
+  ASSERT_TRUE(loaded.scenario) << loaded.problems.front();
+  EXPECT_EQ(scenario::run_virtual_twice(*loaded.scenario).verdict, scenario::Verdict::kPass);
+}
+
 TEST_F(Explore, WhatIsWrittenPassesAsTheSeedDoes) {
   std::size_t refused = 0;
   for (std::uint64_t seed = 1; seed <= 20; ++seed) {
