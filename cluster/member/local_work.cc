@@ -132,6 +132,7 @@ void LocalWork::reconcile_all(const ClusterState& state, const LeaseHolder& leas
   for (const auto& [name, order] : guests_) names.insert(name);
   for (const auto& [key, order] : transfers_) names.insert(order.vm);
   for (const std::string& name : names) reconcile(state, name, lease, now, out);
+  for (const auto& [name, said] : guest_reports_) open_guests_.insert(name);
 }
 
 void LocalWork::hold(std::set<TaskId> jobs, const ClusterState& state, const LeaseHolder& lease,
@@ -284,6 +285,7 @@ void LocalWork::take(const GuestReport& report) {
   }
   guest_reports_[report.vm] = report;
   guest_news_.insert(report.vm);
+  open_guests_.insert(report.vm);
 }
 
 void LocalWork::take(const TransferReport& report) {
@@ -301,7 +303,10 @@ void LocalWork::take(const TransferReport& report) {
 }
 
 void LocalWork::row_changed(const std::string& vm) {
-  if (guest_reports_.contains(vm)) guest_news_.insert(vm);
+  if (guest_reports_.contains(vm)) {
+    guest_news_.insert(vm);
+    open_guests_.insert(vm);
+  }
   for (const auto& [key, said] : transfer_reports_) {
     if (said.vm == vm) transfer_news_.insert(key);
   }
@@ -313,7 +318,12 @@ pb::PeerMessage::Report LocalWork::report(const ClusterState& state) {
   guest_news_.clear();
   transfer_news_.clear();
   pb::PeerMessage::Report report;
-  for (const auto& [name, said] : guest_reports_) add(said, state, report);
+  for (auto name = open_guests_.begin(); name != open_guests_.end();) {
+    const int before = report.guests_size();
+    const auto said = guest_reports_.find(*name);
+    if (said != guest_reports_.end()) add(said->second, state, report);
+    name = report.guests_size() == before ? open_guests_.erase(name) : std::next(name);
+  }
   for (const auto& [key, said] : transfer_reports_) add(said, report);
   return report;
 }

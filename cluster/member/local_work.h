@@ -71,6 +71,9 @@ class LocalWork {
   std::map<std::string, GuestOrder> guests_;  // the last order of each guest here
   std::set<std::string> reissue_;             // guests to be ordered again, unchanged
   std::map<std::string, GuestReport> guest_reports_;
+  // The guests whose report may still matter to the leader. A full report looks only at these, so
+  // that its cost does not grow with the guests that simply run.
+  std::set<std::string> open_guests_;
   std::map<TransferKey, TransferOrder> transfers_;  // the last order; dropped ones are gone
   std::map<TransferKey, TransferReport> transfer_reports_;
   // Whose report has changed since the leader was told; one of them may be gone.
