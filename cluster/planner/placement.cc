@@ -36,6 +36,12 @@ const Filter* main_filter(const Candidate& candidate) {
   return *std::ranges::min_element(candidate.failed, {}, closeness);
 }
 
+// Returns when the group may try the node again, if it is backing off from a failed move there.
+Duration end_of_backoff(const Demand& demand, const Host& host) {
+  const NextAttempt next = next_attempt(*demand.group, demand.trigger, *host.node);
+  return next.is_backing_off && next.at > demand.now ? next.at : kNever;
+}
+
 std::string describe(const Demand& demand, const Candidate& candidate) {
   const Host& host = candidate.host;
   if (!candidate.failed.empty()) {
@@ -220,14 +226,17 @@ Obstacle Placement::obstacle(const Demand& demand) const {
   Duration retry_at = kNever;
   for (const Host& one : hosts_) {
     if (!considers(demand, id_of(one))) continue;
-    if (kVoluntary.has(demand.trigger) && !ranking.improves(owner, one)) continue;
+    if (kVoluntary.has(demand.trigger) && !ranking.improves(owner, one)) {
+      // The node may become an improvement when the rest of the unit can follow.
+      for (const Demand& companion : demand.companions) {
+        retry_at = std::min(retry_at, end_of_backoff(companion, one));
+      }
+      continue;
+    }
     const std::vector<const Filter*> failed = failed_filters(demand, one);
     if (failed.empty()) continue;
     const Filter* const main = *std::ranges::min_element(failed, {}, closeness);
-    if (main->id == FilterId::kAttempts) {
-      const NextAttempt next = next_attempt(*demand.group, demand.trigger, *one.node);
-      if (next.is_backing_off) retry_at = std::min(retry_at, next.at);
-    }
+    if (main->id == FilterId::kAttempts) retry_at = std::min(retry_at, end_of_backoff(demand, one));
     const std::pair nearness(closeness(main), one.memory_free);
     if (closest == nullptr || nearest < nearness ||
         (nearest == nearness && ranking.is_better(one, *closest))) {
@@ -237,7 +246,7 @@ Obstacle Placement::obstacle(const Demand& demand) const {
     }
   }
   if (closest == nullptr && kVoluntary.has(demand.trigger)) {
-    return {"scores", "no other node is a better place for it", std::nullopt};
+    return {"scores", "no other node is a better place for it", std::nullopt, retry_at};
   }
   Obstacle found{filter->label, std::string(filter->everywhere), std::nullopt, retry_at};
   if (closest == nullptr) return found;

@@ -53,6 +53,27 @@ TEST_F(Planning, AUnitWaitsForAGroupThatIsOnItsWayElsewhere) {
   for (const char* name : {"a", "b", "c"}) EXPECT_EQ(owner(name), 3u) << name;
 }
 
+TEST_F(Planning, AUnitFailsBackWhenTheBackoffOfItsOtherGroupEnds) {
+  for (const char* name : {"a", "b"}) {
+    create(name, 1, 64);
+    set(std::string("group/") + name, "SameNodeRules", "shop");
+  }
+  set("group/a", "PreferredOwners", "node-2");
+  set("group/a", "AutoFailbackType", "1");
+  edit("a", [](pb::Vm& row) { row.set_fails_back(true); });
+  edit("b", [this](pb::Vm& row) {
+    pb::Vm::Attempt& failed = *row.add_attempts();
+    failed.set_node(2);
+    failed.set_incarnation(1);
+    failed.set_count(1);
+    failed.set_at_ns(now);
+  });
+  EXPECT_TRUE(plan().actions.empty());
+  EXPECT_EQ(plan().next_at, now + kSecond);
+  settle();
+  for (const char* name : {"a", "b"}) EXPECT_EQ(owner(name), 2u) << name;
+}
+
 TEST_F(Planning, AGroupThatIsToGoOfflineDoesNotWaitForItsFailoverLimit) {
   create("web", 1, 64);
   set("group/web", "FailoverThreshold", "1");
