@@ -11,6 +11,7 @@
 #include "cluster/state/group_rules.h"
 #include "cluster/state/homes.h"
 #include "cluster/state/planned_migration.h"
+#include "cluster/state/resource_view.h"
 
 namespace failsim::planner {
 namespace {
@@ -180,10 +181,14 @@ void Planner::drain(const pb::Vm& group) {
   const pb::MoveType type = usual_move(state_, group);
   Demand demand = demand_for(type);
   if (!is_wanted(state_, group)) {
-    // An offline group that has nowhere to go does not make the drain fail.
     const std::optional<NodeId> target = placement().best(demand);
     if (!target) {
       Obstacle obstacle = placement().obstacle(demand);
+      // An offline group that has nowhere to go does not make the drain fail. A group whose VM is
+      // off may still run other resources, and then it does.
+      if (group_state(state_, group) == GroupState::kPartialOnline) {
+        departures.stuck.push_back(sentence_of(group, obstacle));
+      }
       return wait({&group, pb::TRIGGER_DRAIN, obstacle.rule, std::move(obstacle.reason)});
     }
     placement().assign(demand, *target);

@@ -257,7 +257,10 @@ void Recovery::look_at_groups(const ClusterState& state, Problems& found) const 
     const bool waits_for_providers =
         starts_after_providers(state, group.name()) > policy_now(state);
     if (is_off && waits_for_providers) continue;
-    if (is_stranded(state, &group, policy_now(state)) ? is_off : is_in_time) continue;
+    // On a living node, a resource may run although the VM of its group could not.
+    const bool has_no_node = is_stranded(state, &group, policy_now(state));
+    if (has_no_node && is_off) continue;
+    if (is_in_time && (!has_no_node || owner_lives(state, group))) continue;
     found.push_back(
         {"L10", "resource " + name + " is still " + std::string(failsim::name(resource->state()))});
   }
