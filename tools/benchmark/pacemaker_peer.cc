@@ -68,6 +68,10 @@ std::string pacemaker_cluster(std::uint32_t nodes, std::uint32_t vms, bool all_r
 
 std::optional<double> plan_ms(std::uint32_t nodes, std::uint32_t vms, bool loses_node,
                               const Report& report) {
+  if (!is_installed("crm_simulate")) {
+    report.say("crm_simulate is not installed, so the plans are not compared with Pacemaker's");
+    return std::nullopt;
+  }
   const std::string file = std::filesystem::temp_directory_path() /
                            ("failsim-placement-" + std::to_string(::getpid()) + ".xml");
   std::ofstream(file) << pacemaker_cluster(nodes, vms, loses_node);
@@ -77,8 +81,8 @@ std::optional<double> plan_ms(std::uint32_t nodes, std::uint32_t vms, bool loses
   const CommandResult planned = run_command(words);
   std::filesystem::remove(file);
   if (planned.exit == 0) return planned.cpu_seconds * 1000;
-  report.say("crm_simulate says nothing (exit " + std::to_string(planned.exit) +
-             "): install pacemaker-cli-utils to compare with it. " + planned.errors);
+  report.say("crm_simulate failed with exit code " + std::to_string(planned.exit) + ". " +
+             planned.errors);
   return std::nullopt;
 }
 
