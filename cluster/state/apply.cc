@@ -1,7 +1,9 @@
 #include "cluster/state/apply.h"
 
 #include <cassert>
+#include <string>
 #include <utility>
+#include <vector>
 
 #include "cluster/state/balancing.h"
 #include "cluster/state/change.h"
@@ -194,6 +196,16 @@ void apply_request(Change& change, const pb::Request& request) {
   change.state().trim_replies(kRepliesKept);
 }
 
+// Any change of a group may be the one that its task has been waiting for.
+void settle_waiting_tasks(Change& change) {
+  std::vector<std::string> waiting;
+  for (const std::string& name : change.applied().vms) {
+    const pb::Vm* group = change.state().group(name);
+    if (group != nullptr && group->group_task() != 0) waiting.push_back(name);
+  }
+  for (const std::string& name : waiting) settle_group(change, name);
+}
+
 }  // namespace
 
 pb::Request with_known_names(const ClusterState& state, pb::Request request) {
@@ -312,6 +324,7 @@ Applied apply(ClusterState& state, const pb::Command& command, Index index, Mist
   }
   if (change.applied().nodes) end_forced_quorum(change);
   if (change.slots_noted()) begin_waiting_migrations(change);
+  if (change.rules() >= Rules::kFormat8) settle_waiting_tasks(change);
   begin_balancing_if_due(change, time_before);
   return std::move(change.applied());
 }

@@ -7,6 +7,7 @@
 #include "cluster/state/change.h"
 #include "cluster/state/group_rules.h"
 #include "cluster/state/homes.h"
+#include "cluster/state/job_row.h"
 #include "cluster/state/object_name.h"
 #include "cluster/state/placement_filters.h"
 #include "cluster/state/references.h"
@@ -73,6 +74,14 @@ void with_its_vm(Change& change, const pb::Request::VmMethod& method, bool onlin
   if (is_deferred) return;
   change.accept(begin_group_task(change, group, online ? "online" : "offline"));
   change.put(std::move(group));
+}
+
+// Returns true while a migration takes the group to a node on which its failed resource is retried.
+bool is_failing_over_live(const ClusterState& state, const pb::Vm& group) {
+  const pb::Task* task =
+      group.moved_by() == pb::TRIGGER_FAILURE ? state.open_migration(group) : nullptr;
+  return task != nullptr && task->job().target() != group.owner() &&
+         !stands_still(standing_of(task->job()).state);
 }
 
 // What became of what administrators asked for.
@@ -155,6 +164,7 @@ void settle_group(Change& change, const std::string& name) {
   }
   const bool are_at_rest = !found->gives_up() && !found->has_operation() &&
                            found->requested() == pb::REQUESTED_NOTHING &&
+                           !is_failing_over_live(state, *found) &&
                            std::all_of(resources.begin(), resources.end(),
                                        [&](const auto* one) { return is_at_rest(state, *one); });
   if (found->group_task() == 0 || !are_at_rest) return;

@@ -66,6 +66,8 @@ std::vector<FailedCheck> failed_at_its_turn(ClusterState& state, const pb::Task&
   asked.set_target(job.target());
   asked.set_source(job.only_from());
   asked.set_ignore_locked(job.ignores_lock());
+  // A job is a live migration, even if its VM has been turned off while it waited.
+  asked.set_only_live(rules >= Rules::kFormat8);
   std::vector<FailedCheck> failed = failed_checks(state, *state.vm(job.vm()), asked, rules);
   state.put(waiting);
   return failed;

@@ -326,7 +326,6 @@ void put_off(Change& change, const pb::Command::OutOfRoom::Of& of) {
   change.lose_resources(vm);
   if (vm.requested() == pb::REQUESTED_OFFLINE) give_up_start(vm);
   change.put(std::move(vm));
-  if (change.rules() >= Rules::kFormat8) settle_group(change, of.vm());
 }
 
 }  // namespace

@@ -280,6 +280,22 @@ TEST_F(Planning, AGroupDoesNotFinishItsMoveWhileItsNodeIsIsolated) {
             "Group 'shop' stays where it is: node-1 is isolated.");
 }
 
+TEST_F(Planning, AGroupsTaskEndsWhenItsStoppedVmHasMoved) {
+  create("web", 1, 64, false);
+  edit("web", [](pb::Vm& row) { row.set_gives_up(true); });
+  ask([](pb::Request& request) {
+    request.mutable_add_resource()->set_name("share");
+    request.mutable_add_resource()->set_group("web");
+  });
+  const TaskId offline = ask([](pb::Request& request) {
+                           request.mutable_offline_resource()->set_resource("share");
+                         }).task();
+  ASSERT_FALSE(state.task(offline)->complete());
+  settle();
+  EXPECT_NE(owner("web"), 1u);
+  EXPECT_TRUE(state.task(offline)->complete());
+}
+
 TEST(Profiles, WindowsAllowsOneFailoverLessThanThereAreNodesAndRetriesAfterAnHour) {
   for (const bool is_windows : {false, true}) {
     PlannedCluster cluster(is_windows ? "2016" : "fast");
