@@ -48,6 +48,16 @@ const pb::Vm* group_of_object(const ClusterState& state, const std::string& obje
   return object.starts_with("vm/") || object.starts_with("group/") ? state.group(name) : nullptr;
 }
 
+// A leader that is left broken may notice its fault only much later, and then causes one election.
+// Its fault therefore lasts for as long as the term in which it leads now.
+void watch_broken_leader(World& world, NodeId node, Term term) {
+  if (!world.is_running(node)) return;
+  const auto& log = world.member(node).log();
+  if (!log.leads() || log.term() != term) return;
+  world.checker().tell(history::FaultsEnded());
+  world.queue().after(kWatch, [&world, node, term] { watch_broken_leader(world, node, term); });
+}
+
 }  // namespace
 
 // Loss is a fault, too: where a stream may always be late twice in a row, a leader may always lose
@@ -55,6 +65,10 @@ const pb::Vm* group_of_object(const ClusterState& state, const std::string& obje
 void Recovery::begin() {
   world_.network().lose_nothing();
   world_.checker().tell(history::FaultsEnded());
+  for (const NodeId node : left_broken_) {
+    if (world_.is_running(node))
+      watch_broken_leader(world_, node, world_.member(node).log().term());
+  }
   watch();
 }
 
