@@ -132,7 +132,8 @@ void LocalWork::reconcile_all(const ClusterState& state, const LeaseHolder& leas
   for (const auto& [name, order] : guests_) names.insert(name);
   for (const auto& [key, order] : transfers_) names.insert(order.vm);
   for (const std::string& name : names) reconcile(state, name, lease, now, out);
-  for (const auto& [name, said] : guest_reports_) open_guests_.insert(name);
+  // A row may have a new operation that waits for what the guest has already reported.
+  for (const auto& [name, said] : guest_reports_) row_changed(name);
 }
 
 void LocalWork::hold(std::set<TaskId> jobs, const ClusterState& state, const LeaseHolder& lease,

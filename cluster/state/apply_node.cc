@@ -188,7 +188,7 @@ void fail_over(Change& change, const pb::Command::Failover::Assignment& assignme
                       (found->operation().task() != 0 && !is_restoring(*found)));
   if (is_tried_anew && compares) return change.too_late();
   // The owner has become unreachable since this was planned, so the group has to wait for it.
-  const bool is_isolated = owner_lives && change.state().node(found->owner())->isolated();
+  const bool is_isolated = reason != kOwnerGone && change.state().node(found->owner())->isolated();
   if (is_isolated && change.rules() >= Rules::kFormat8) return change.too_late();
   // The room was looked for when this was proposed; something else may have taken it since.
   const bool needs_room = !assignment.stays_off() || change.rules() < Rules::kFormat8;
