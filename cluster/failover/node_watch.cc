@@ -230,8 +230,8 @@ bool NodeWatch::is_back(const Decision& decision, const pb::Node& node) const {
       pruning_timeout(view.state) ? view.detector.unheard_by(node.id(), view.now) : 0;
   for (const auto& [other, row] : view.state.nodes()) {
     if (calls_silent(decision, other, node.id())) return false;
-    // A node that the leader does not hear either may be dead, and this node's word may be needed
-    // to mark it Down.
+    // A node that the leader does not hear either may be dead. Marking it Down may need this
+    // node's heartbeat report.
     const bool is_present =
         row->state() == pb::NODE_UP && (other == view.self || view.detector.hears(other, view.now));
     if (is_present && unheard != 0 && (unheard & bit_of(other)) != 0) return false;

@@ -30,9 +30,9 @@ struct Standing {
   bool clocks_are_bounded = true;
   // Of the event of record that is being judged: no replica has applied it before.
   bool is_first_seen = false;
-  // The time of that event, for rules about periods. Between two events it advances by the larger
-  // of the wall clock's step, which includes `time advance`, and the step of `now`. A wall clock
-  // that is set back therefore cannot make a period look shorter than it was.
+  // The time of that event, for rules about periods. Between two events it advances as far as the
+  // wall clock or `now`, whichever has advanced more. It therefore includes `time advance`, and a
+  // wall clock that is set back cannot make a period look shorter than it was.
   std::int64_t event_time = 0;
   // When the lease of each process ends; after a break it is another one.
   std::map<handover::Process, std::shared_ptr<Time>> leases;
