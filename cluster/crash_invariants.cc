@@ -103,8 +103,13 @@ void QuorumContact::link(NodeId from, NodeId to, bool open, Time now, Findings& 
   if (!is_member(from) || !is_member(to)) return;
   change({now, open}, findings, [&] {
     cut_(from, to) = open ? kNever : std::min(cut_(from, to), now);
-    // What the link has held back arrives now, also if its sender has died since.
-    if (open) unheard_at_(from, to) = kNever;
+    if (!open) return;
+    // What the link has held back arrives now, also if its sender has died since. That includes the
+    // answers to everything that the receiver asked before its own link was cut.
+    unheard_at_(from, to) = kNever;
+    if (const Time asked_until = cut_(to, from); asked_until != kNever) {
+      parted_at_(to, from) = std::max(parted_at_(to, from), asked_until);
+    }
   });
 }
 

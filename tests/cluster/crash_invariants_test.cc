@@ -118,6 +118,18 @@ TEST_F(WithoutQuorum, WhatWasAskedBeforeACutMayBeGrantedAfterIt) {
   EXPECT_EQ(found("S2"), 1u);
 }
 
+// The link from node 2 holds its answers back, and delivers them after node 1 has been cut off.
+TEST_F(WithoutQuorum, AnAnswerThatALinkHeldBackCountsUntilTheQuestionsStopped) {
+  contact_.died(3, 0, findings_);
+  cut(2, 1, 1 * kSecond);
+  cut(1, 2, 2 * kSecond);
+  contact_.link(2, 1, true, 3 * kSecond, findings_);
+  contact_.executes("web", 1, 5 * kSecond, findings_);
+  EXPECT_TRUE(clean());
+  contact_.executes("web", 1, 5 * kSecond + 1, findings_);
+  EXPECT_EQ(found("S2"), 1u);
+}
+
 // It stood still when it was asked, and answers later; nobody can ask it since its link was cut.
 TEST_F(WithoutQuorum, WhoStoodStillMayAnswerWhatItWasAskedBeforeACut) {
   QuorumContact two;
