@@ -104,6 +104,18 @@ void perform(Change& change, pb::Task task, JobAction action) {
   change.state().put(std::move(task));
 }
 
+std::optional<Error> too_late_to_cancel(const pb::Task& task, const pb::Vm& vm) {
+  const JobStanding standing = standing_of(task.job());
+  if (standing.state == JobState::kNew) return std::nullopt;
+  return cancel_refused(standing.phase, vm.name());
+}
+
+void cancel_once(Change& change, const pb::Task& task) {
+  if (standing_of(task.job()).state != JobState::kShuttingDown) {
+    cancel(change, task, JobState::kTerminated);
+  }
+}
+
 }  // namespace
 
 void end_waiting_migration(Change& change, const pb::Vm& vm, MigrationState outcome,
@@ -136,12 +148,7 @@ void end_waiting_migration(Change& change, const pb::Vm& vm, MigrationState outc
 
 void cancel_migration_if_possible(Change& change, const pb::Vm& vm) {
   const pb::Task* task = change.state().open_migration(vm);
-  if (task == nullptr) return;
-  const JobStanding standing = standing_of(task->job());
-  if (standing.state == JobState::kShuttingDown) return;
-  if (standing.state == JobState::kNew || !cancel_refused(standing.phase, vm.name())) {
-    cancel(change, *task, JobState::kTerminated);
-  }
+  if (task != nullptr && !too_late_to_cancel(*task, vm)) cancel_once(change, *task);
 }
 
 void apply_cancel_migration(Change& change, const pb::Request::CancelMigration& request) {
@@ -149,15 +156,12 @@ void apply_cancel_migration(Change& change, const pb::Request::CancelMigration& 
   if (vm == nullptr) return change.refuse(no_such_vm(request.vm()));
   const pb::Task* task = change.state().open_migration(*vm);
   if (task == nullptr) return change.refuse(nothing_to_cancel(change.state(), vm->name()));
-  const JobStanding standing = standing_of(task->job());
-  const bool waits = standing.state == JobState::kNew;
-  if (waits && request.only_begun()) return change.refuse(has_not_begun(vm->name()));
-  if (!waits) {
-    const auto error = cancel_refused(standing.phase, vm->name());
-    if (error.has_value()) return change.refuse(*error);
+  if (request.only_begun() && standing_of(task->job()).state == JobState::kNew) {
+    return change.refuse(has_not_begun(vm->name()));
   }
+  if (const auto error = too_late_to_cancel(*task, *vm)) return change.refuse(*error);
   const TaskId id = task->id();
-  if (standing.state != JobState::kShuttingDown) cancel(change, *task, JobState::kTerminated);
+  cancel_once(change, *task);
   change.accept(id).set_job_state(change.state().task(id)->job().job_state());
 }
 
