@@ -13,7 +13,8 @@ namespace failsim::bench {
 namespace {
 
 constexpr std::uint32_t kWrites = 500;
-constexpr std::uint32_t kMigrations = 20;
+// Enough that one periodic hash of the whole state does not dominate the average.
+constexpr std::uint32_t kMigrations = 200;
 constexpr Duration kAtRest = 10 * kSecond;
 
 constexpr std::array kWorks = {"creating all VMs", "a second at rest", "a write",
