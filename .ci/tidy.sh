@@ -19,8 +19,9 @@ unit_of() {
   case $1 in
     tools/benchmark/*.cc | tests/fuzz/*.cc) echo "${1%.cc}" ;;
     cluster/*) echo cluster ;;
-    node/api/* | node/faults/* | node/runtime/*) echo node ;;
-    tools/remote/* | tools/report/* | tools/scenario/*) cut -d / -f 1,2 <<<"$1" ;;
+    node/http/web_socket.*) echo "${1%.*}" ;;
+    node/api/* | node/faults/* | node/http/* | node/loop/* | node/runtime/*) echo node ;;
+    tools/check/* | tools/remote/* | tools/scenario/*) cut -d / -f 1,2 <<<"$1" ;;
     *) echo "${1%/*}" ;;
   esac
 }

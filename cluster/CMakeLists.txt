@@ -1,21 +1,5 @@
 # The pure core: no clock, thread, socket, disk or random device below this line.
-add_library(cluster STATIC
-  crash_invariants.cc
-  effects_hash.cc
-  error.cc
-  event_record.cc
-  invariants.cc
-  membership_invariants.cc
-  mistakes.cc
-  policy_invariants.cc
-  record_invariants.cc
-  resource_invariants.cc
-  slot_invariants.cc
-  statement_invariants.cc
-  trouble_invariants.cc
-  unicode.cc
-  units.cc
-  windows_log.cc)
+add_library(cluster STATIC effects_hash.cc windows_log.cc)
 target_link_libraries(cluster PUBLIC project_options PRIVATE ${ISAL} ${UTF8PROC})
 failsim_proto(cluster
   cluster/proto/said.proto
@@ -25,10 +9,8 @@ failsim_proto(cluster
   cluster/proto/command.proto
   cluster/proto/message.proto)
 
-foreach(part request vm property state planner raft membership migration failover fault member wire)
-  if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/${part}/CMakeLists.txt)
-    add_subdirectory(${part})
-  endif()
+foreach(part base event request vm property state apply planner raft membership migration leader fault member wire)
+  add_subdirectory(${part})
 endforeach()
 
 # Every source, headers included: what a recording was made by (core_fingerprint.h).

@@ -21,11 +21,11 @@
 #include <variant>
 #include <vector>
 
-#include "cluster/durable.h"
-#include "cluster/ids.h"
+#include "cluster/base/durable.h"
+#include "cluster/base/ids.h"
+#include "cluster/base/time.h"
 #include "cluster/proto/message.pb.h"
 #include "cluster/proto/state.pb.h"
-#include "cluster/time.h"
 #include "cluster/vm/machine_kind.h"
 
 namespace failsim {

@@ -10,16 +10,16 @@
 #include <memory>
 #include <string>
 
-#include "cluster/durable.h"
+#include "cluster/base/durable.h"
+#include "cluster/base/ids.h"
+#include "cluster/base/mistakes.h"
+#include "cluster/base/pace.h"
+#include "cluster/base/time.h"
 #include "cluster/effects.h"
-#include "cluster/ids.h"
 #include "cluster/member/entry_cache.h"
 #include "cluster/membership/quorum_view.h"
-#include "cluster/mistakes.h"
-#include "cluster/pace.h"
 #include "cluster/raft/raft.h"
 #include "cluster/state/cluster_state.h"
-#include "cluster/time.h"
 
 namespace failsim {
 

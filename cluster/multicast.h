@@ -8,8 +8,8 @@
 #include <cstddef>
 #include <vector>
 
-#include "cluster/ids.h"
-#include "cluster/layout.h"
+#include "cluster/base/ids.h"
+#include "cluster/base/layout.h"
 #include "cluster/proto/message.pb.h"
 
 namespace failsim {

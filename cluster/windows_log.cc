@@ -6,7 +6,7 @@
 #include <string>
 #include <utility>
 
-#include "cluster/event_record.h"
+#include "cluster/event/event_record.h"
 
 namespace failsim {
 namespace {

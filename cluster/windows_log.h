@@ -11,8 +11,8 @@
 #include <string_view>
 #include <vector>
 
-#include "cluster/event_table.h"
-#include "cluster/ids.h"
+#include "cluster/base/ids.h"
+#include "cluster/event/event_table.h"
 #include "cluster/membership/quorum_view.h"
 #include "cluster/state/cluster_state.h"
 

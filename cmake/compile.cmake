@@ -14,8 +14,7 @@ set(standard_headers
   <algorithm> <array> <chrono> <condition_variable> <deque> <filesystem> <fstream> <functional> <iostream>
   <map> <memory> <mutex> <optional> <set> <span> <sstream> <thread> <variant> <vector>)
 set(core_headers
-  cluster/effects.h cluster/fault/order.h cluster/invariants.h cluster/member.h cluster/random.h
-  cluster/units.h)
+  cluster/base/random.h cluster/base/units.h cluster/effects.h cluster/fault/order.h cluster/member.h)
 set(json_headers <boost/json/parse.hpp> <boost/json/serialize.hpp> <boost/json/value.hpp>)
 set(simulation_headers tools/scenario/outcome.h tools/scenario/scenario.h tools/sim/world.h)
 set(client_headers tools/client/client.h tools/client/errors.h tools/client/output.h)

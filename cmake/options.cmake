@@ -9,7 +9,7 @@ if(NOT CMAKE_BUILD_TYPE)
 endif()
 
 # Clang 14 does not end the temporaries of a statement that calls a consteval function, and so loses
-# events of record: cluster/state/change.h writes each when its builder ends.
+# events of record: cluster/apply/change.h writes each when its builder ends.
 if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang" AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 19)
   message(FATAL_ERROR "Clang before 19 is not known to compile failsim rightly: use GCC, or clang++-19.")
 endif()
@@ -21,7 +21,7 @@ add_library(project_options INTERFACE)
 target_include_directories(project_options INTERFACE ${PROJECT_SOURCE_DIR})
 target_include_directories(project_options SYSTEM INTERFACE ${PROJECT_BINARY_DIR}/generated)
 target_compile_definitions(project_options INTERFACE FAILSIM_VERSION="${PROJECT_VERSION}"
-  BOOST_ASIO_SEPARATE_COMPILATION)  # see node/asio.cc
+  BOOST_ASIO_SEPARATE_COMPILATION)  # see node/base/asio.cc
 target_compile_options(project_options INTERFACE
   -Wall -Wextra -Wpedantic -Wshadow -Wconversion -Wsign-conversion
   -Wnon-virtual-dtor -Woverloaded-virtual -Wold-style-cast -Wimplicit-fallthrough)

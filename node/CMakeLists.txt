@@ -1,6 +1,6 @@
 # The processes: a node of the cluster, and the shared volume.
 
-add_library(asio STATIC asio.cc)
+add_library(asio STATIC base/asio.cc)
 target_link_libraries(asio PUBLIC Boost::headers OpenSSL::SSL Threads::Threads project_options)
 
 foreach(part guard hypervisor volume)
@@ -15,43 +15,44 @@ target_link_libraries(http_routes PRIVATE project_options)
 
 add_library(node_lib STATIC
   api/api.cc
-  api/api_faults.cc
-  api/api_jobs.cc
-  api/api_groups.cc
-  api/api_volumes.cc
   api/api_event_log.cc
+  api/api_faults.cc
+  api/api_groups.cc
+  api/api_jobs.cc
   api/api_policies.cc
   api/api_properties.cc
   api/api_reads.cc
+  api/api_volumes.cc
   api/api_writes.cc
   api/arguments.cc
-  api/request_coalescer.cc
   api/declared_request.cc
-  api/error_json.cc
-  api/http_checks.cc
-  api/http_server.cc
-  api/http_session.cc
-  api/http_stream.cc
+  api/exposition.cc
   api/job_properties.cc
   api/metrics.cc
-  api/exposition.cc
-  api/windows_metrics.cc
   api/openapi.cc
   api/render.cc
+  api/request_coalescer.cc
+  api/scripted_answers.cc
   api/vm_list.cc
   api/waiters.cc
-  runtime/boottime_timer.cc
+  api/windows_metrics.cc
+  http/checks.cc
+  http/error_json.cc
+  http/server.cc
+  http/session.cc
+  http/stream.cc
+  loop/boottime_timer.cc
+  loop/member_loop.cc
+  loop/outbox.cc
+  loop/recorder.cc
+  loop/storage_writer.cc
+  loop/unite.cc
   runtime/forced_start.cc
   runtime/live_queries.cc
   runtime/local_events.cc
-  runtime/member_loop.cc
   runtime/node_files.cc
   runtime/node_start.cc
-  runtime/outbox.cc
-  runtime/recorder.cc
   runtime/runtime.cc
-  runtime/storage_writer.cc
-  runtime/unite.cc
   transport/admission.cc
   transport/heartbeat_socket.cc
   transport/incoming_link.cc
@@ -64,12 +65,12 @@ if(TARGET hypervisor)
 endif()
 
 add_subdirectory(faults)
+add_subdirectory(http)
 add_subdirectory(page)
-add_subdirectory(stream)
 
 # Beast's templates under UBSan take minutes; their bugs are lifetimes, which ASan sees.
 if(SANITIZE MATCHES "undefined")
-  set_source_files_properties(api/http_server.cc api/http_session.cc
+  set_source_files_properties(http/server.cc http/session.cc
     PROPERTIES COMPILE_OPTIONS "-fno-sanitize=undefined")
 endif()
 

@@ -4,7 +4,7 @@
 
 #include <string>
 
-#include "cluster/error.h"
+#include "cluster/base/error.h"
 #include "storage/posix_file.h"
 
 namespace failsim {

@@ -12,11 +12,11 @@
 #include <string>
 #include <vector>
 
-#include "cluster/error.h"
+#include "cluster/base/error.h"
+#include "cluster/base/ids.h"
+#include "cluster/base/time.h"
 #include "cluster/fault/failpoint.h"
 #include "cluster/fault/order.h"
-#include "cluster/ids.h"
-#include "cluster/time.h"
 
 namespace failsim {
 

@@ -9,7 +9,7 @@
 #include <cstdint>
 #include <memory>
 
-#include "cluster/random.h"
+#include "cluster/base/random.h"
 
 namespace rocksdb {
 class Env;

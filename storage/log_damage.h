@@ -5,7 +5,7 @@
 #include <optional>
 #include <string>
 
-#include "cluster/durable.h"
+#include "cluster/base/durable.h"
 
 namespace failsim {
 

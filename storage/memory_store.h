@@ -15,7 +15,7 @@
 #include <string>
 #include <vector>
 
-#include "cluster/random.h"
+#include "cluster/base/random.h"
 #include "storage/store.h"
 
 namespace failsim {

@@ -18,9 +18,9 @@
 #include <string>
 #include <string_view>
 
-#include "cluster/error.h"
-#include "cluster/ids.h"
-#include "cluster/time.h"
+#include "cluster/base/error.h"
+#include "cluster/base/ids.h"
+#include "cluster/base/time.h"
 #include "storage/posix_file.h"
 #include "storage/proto/observation.pb.h"
 

@@ -8,7 +8,7 @@
 #include <string_view>
 #include <utility>
 
-#include "cluster/error.h"
+#include "cluster/base/error.h"
 
 namespace failsim {
 

@@ -3,8 +3,8 @@
 #include <cassert>
 #include <cstdint>
 
+#include "cluster/base/little_endian.h"
 #include "cluster/raft/checksum.h"
-#include "cluster/little_endian.h"
 
 namespace failsim {
 namespace {

@@ -3,8 +3,8 @@
 #include <cassert>
 #include <utility>
 
+#include "cluster/base/little_endian.h"
 #include "cluster/core_fingerprint.h"
-#include "cluster/little_endian.h"
 #include "storage/event_codec.h"
 #include "storage/record_format.h"
 #include "storage/recording_decoder.h"

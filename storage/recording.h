@@ -18,11 +18,11 @@
 #include <string_view>
 #include <vector>
 
-#include "cluster/durable.h"
+#include "cluster/base/durable.h"
+#include "cluster/base/error.h"
+#include "cluster/base/time.h"
 #include "cluster/effects.h"
-#include "cluster/error.h"
 #include "cluster/member.h"
-#include "cluster/time.h"
 #include "storage/proto/recording.pb.h"
 
 namespace failsim {

@@ -4,7 +4,7 @@
 #include <optional>
 #include <utility>
 
-#include "cluster/little_endian.h"
+#include "cluster/base/little_endian.h"
 #include "storage/event_codec.h"
 #include "storage/posix_file.h"
 #include "storage/record_format.h"

@@ -14,7 +14,7 @@
 #include <string>
 #include <string_view>
 
-#include "cluster/error.h"
+#include "cluster/base/error.h"
 #include "storage/posix_file.h"
 #include "storage/proto/redo.pb.h"
 

@@ -25,7 +25,7 @@ namespace failsim {
 namespace {
 
 // A store of the format before is taken over when it is opened: the log entries of that time say by
-// which rules they are applied (cluster/state/apply.h), and a program that does not know of later
+// which rules they are applied (cluster/apply/apply.h), and a program that does not know of later
 // ones must not go on with it.
 //
 // What stands in a store is one more: its first format was a 2.

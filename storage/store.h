@@ -9,8 +9,8 @@
 #include <optional>
 #include <string>
 
-#include "cluster/durable.h"
-#include "cluster/error.h"
+#include "cluster/base/durable.h"
+#include "cluster/base/error.h"
 #include "cluster/proto/state.pb.h"
 
 namespace failsim {

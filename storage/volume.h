@@ -24,9 +24,9 @@
 #include <string>
 #include <vector>
 
-#include "cluster/error.h"
-#include "cluster/ids.h"
-#include "cluster/mistakes.h"
+#include "cluster/base/error.h"
+#include "cluster/base/ids.h"
+#include "cluster/base/mistakes.h"
 #include "storage/proto/volume.pb.h"
 #include "storage/volume_disk.h"
 

@@ -13,8 +13,8 @@
 #include <string_view>
 #include <vector>
 
-#include "cluster/error.h"
-#include "cluster/ids.h"
+#include "cluster/base/error.h"
+#include "cluster/base/ids.h"
 #include "storage/proto/volume.pb.h"
 
 namespace failsim {

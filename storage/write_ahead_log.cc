@@ -4,7 +4,7 @@
 #include <cstdint>
 #include <optional>
 
-#include "cluster/little_endian.h"
+#include "cluster/base/little_endian.h"
 #include "cluster/raft/checksum.h"
 
 namespace failsim {

@@ -1,4 +1,4 @@
-foreach(part sim client launcher report recording matrix scenario scenario/processes explore whatif watch remote
-    failsim benchmark)
+foreach(part check sim client launcher report recording matrix scenario scenario/processes explore whatif
+    watch remote failsim benchmark)
   add_subdirectory(${part})
 endforeach()

@@ -3,7 +3,7 @@
 #include <cassert>
 #include <string>
 
-#include "cluster/units.h"
+#include "cluster/base/units.h"
 
 namespace failsim::fault {
 namespace {

@@ -10,7 +10,7 @@
 #include <optional>
 #include <string_view>
 
-#include "cluster/error.h"
+#include "cluster/base/error.h"
 #include "cluster/fault/failpoint.h"
 #include "cluster/fault/order.h"
 

@@ -4,13 +4,13 @@
 #include <array>
 #include <utility>
 
-#include "cluster/event_table.h"
+#include "cluster/base/units.h"
+#include "cluster/event/event_table.h"
 #include "cluster/fault/answer.h"
 #include "cluster/fault/kind.h"
 #include "cluster/migration/job.h"
 #include "cluster/migration/migration_state.h"
 #include "cluster/state/cluster_state.h"
-#include "cluster/units.h"
 
 namespace failsim::fault {
 namespace {

@@ -55,8 +55,8 @@
 #include <string_view>
 #include <vector>
 
+#include "cluster/base/error.h"
 #include "cluster/effects.h"
-#include "cluster/error.h"
 #include "cluster/fault/term.h"
 #include "cluster/member.h"
 

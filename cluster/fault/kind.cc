@@ -3,11 +3,11 @@
 #include <algorithm>
 #include <array>
 
+#include "cluster/base/layout.h"
+#include "cluster/base/time.h"
+#include "cluster/base/units.h"
 #include "cluster/fault/describe.h"
-#include "cluster/layout.h"
 #include "cluster/migration/bandwidth.h"
-#include "cluster/time.h"
-#include "cluster/units.h"
 
 namespace failsim::fault {
 namespace {

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <iterator>
 
-#include "cluster/random.h"
+#include "cluster/base/random.h"
 
 namespace failsim::fault {
 namespace {

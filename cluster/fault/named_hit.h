@@ -6,10 +6,10 @@
 
 #include <vector>
 
-#include "cluster/error.h"
+#include "cluster/base/error.h"
+#include "cluster/base/ids.h"
 #include "cluster/fault/order.h"
 #include "cluster/fault/selector.h"
-#include "cluster/ids.h"
 
 namespace failsim::fault {
 

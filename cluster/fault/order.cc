@@ -5,11 +5,11 @@
 #include <cassert>
 #include <optional>
 
+#include "cluster/base/units.h"
 #include "cluster/fault/answer.h"
 #include "cluster/fault/failpoint.h"
 #include "cluster/fault/value.h"
 #include "cluster/request/words.h"
-#include "cluster/units.h"
 
 namespace failsim::fault {
 namespace {

@@ -11,11 +11,11 @@
 #include <string_view>
 #include <vector>
 
-#include "cluster/error.h"
+#include "cluster/base/error.h"
+#include "cluster/base/time.h"
 #include "cluster/fault/kind.h"
 #include "cluster/fault/selector.h"
 #include "cluster/fault/term.h"
-#include "cluster/time.h"
 
 namespace failsim::fault {
 

@@ -6,10 +6,10 @@
 #include <optional>
 #include <set>
 
+#include "cluster/base/ring.h"
+#include "cluster/base/units.h"
 #include "cluster/fault/kind.h"
-#include "cluster/ring.h"
 #include "cluster/state/object_name.h"
-#include "cluster/units.h"
 
 namespace failsim::fault {
 namespace {

@@ -21,10 +21,10 @@
 #include <utility>
 #include <vector>
 
-#include "cluster/error.h"
-#include "cluster/ids.h"
-#include "cluster/layout.h"
-#include "cluster/random.h"
+#include "cluster/base/error.h"
+#include "cluster/base/ids.h"
+#include "cluster/base/layout.h"
+#include "cluster/base/random.h"
 
 namespace failsim::fault {
 

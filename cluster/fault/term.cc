@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <array>
 
+#include "cluster/base/units.h"
 #include "cluster/fault/kind.h"
 #include "cluster/fault/value.h"
-#include "cluster/units.h"
 
 namespace failsim::fault {
 namespace {

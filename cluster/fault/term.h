@@ -13,8 +13,8 @@
 #include <string_view>
 #include <vector>
 
-#include "cluster/error.h"
-#include "cluster/time.h"
+#include "cluster/base/error.h"
+#include "cluster/base/time.h"
 
 namespace failsim::fault {
 

@@ -5,7 +5,7 @@
 #include <span>
 #include <utility>
 
-#include "cluster/units.h"
+#include "cluster/base/units.h"
 
 namespace failsim::fault {
 namespace {

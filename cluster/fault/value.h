@@ -5,9 +5,9 @@
 #include <string>
 #include <string_view>
 
-#include "cluster/error.h"
+#include "cluster/base/error.h"
+#include "cluster/base/time.h"
 #include "cluster/fault/kind.h"
-#include "cluster/time.h"
 
 namespace failsim::fault {
 

@@ -9,17 +9,17 @@
 #include <optional>
 #include <vector>
 
-#include "cluster/ids.h"
+#include "cluster/base/ids.h"
+#include "cluster/base/pace.h"
+#include "cluster/base/time.h"
 #include "cluster/member/local_work.h"
 #include "cluster/member/peers.h"
 #include "cluster/member/replica.h"
 #include "cluster/membership/failure_detector.h"
 #include "cluster/membership/lease.h"
 #include "cluster/membership/store_history.h"
-#include "cluster/pace.h"
 #include "cluster/proto/message.pb.h"
 #include "cluster/raft/raft.h"
-#include "cluster/time.h"
 
 namespace failsim {
 

@@ -3,10 +3,10 @@
 #include <cstdint>
 #include <string>
 
-#include "cluster/error.h"
+#include "cluster/base/error.h"
+#include "cluster/base/units.h"
 #include "cluster/migration/job.h"
 #include "cluster/state/job_row.h"
-#include "cluster/units.h"
 
 namespace failsim {
 namespace {

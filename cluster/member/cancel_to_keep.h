@@ -6,11 +6,11 @@
 
 #include <optional>
 
-#include "cluster/ids.h"
+#include "cluster/base/ids.h"
+#include "cluster/base/time.h"
 #include "cluster/proto/command.pb.h"
 #include "cluster/proto/state.pb.h"
 #include "cluster/state/cluster_state.h"
-#include "cluster/time.h"
 
 namespace failsim {
 

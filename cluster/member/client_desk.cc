@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <iterator>
 
-#include "cluster/error.h"
+#include "cluster/base/error.h"
 
 namespace failsim {
 

@@ -16,11 +16,11 @@
 #include <utility>
 #include <vector>
 
+#include "cluster/base/ids.h"
+#include "cluster/base/time.h"
 #include "cluster/effects.h"
-#include "cluster/ids.h"
 #include "cluster/member/cancel_to_keep.h"
 #include "cluster/proto/command.pb.h"
-#include "cluster/time.h"
 
 namespace failsim {
 

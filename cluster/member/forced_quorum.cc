@@ -2,9 +2,9 @@
 
 #include <algorithm>
 
+#include "cluster/apply/apply.h"
 #include "cluster/member/log_config.h"
 #include "cluster/raft/log.h"
-#include "cluster/state/apply.h"
 
 namespace failsim {
 namespace {
@@ -65,7 +65,8 @@ DurableBatch force_quorum(const MemberConfig& config, Recovered& recovered,
   pb::Command command;
   command.set_wall_time_ns(wall_time_ns);
   command.set_proposer(config.self);
-  command.set_rules(static_cast<std::uint32_t>(Rules::kFormat5));  // which every member knows
+  command.set_rules(
+      static_cast<std::uint32_t>(ApplyVersion::kMembership));  // which every member knows
   command.mutable_force_quorum()->set_recovery_epoch(recovery_epoch);
 
   const Term term = first_term_of(recovery_epoch);

@@ -13,8 +13,8 @@
 #include <cstdint>
 #include <optional>
 
-#include "cluster/durable.h"
-#include "cluster/error.h"
+#include "cluster/base/durable.h"
+#include "cluster/base/error.h"
 #include "cluster/member.h"
 
 namespace failsim {

@@ -196,7 +196,7 @@ std::optional<Index> Leadership::propose(Time now, pb::Command command, raft::Ou
   command.set_cluster_time_ns(replica_.cluster_time(now));
   command.set_wall_time_ns(config_.wall_time_origin_ns + now);
   command.set_proposer(config_.self);
-  command.set_rules(static_cast<std::uint32_t>(rules_in_force(replica_.state())));
+  command.set_rules(static_cast<std::uint32_t>(version_in_force(replica_.state())));
   if (command.has_request()) planner::choose_place(replica_.state(), *command.mutable_request());
   coordinator_.observe(replica_.state(), command);
   if (!command.has_change_seat()) return log_.propose(now, command.SerializeAsString(), out);

@@ -11,8 +11,9 @@
 #include <variant>
 #include <vector>
 
-#include "cluster/failover/coordinator.h"
-#include "cluster/ids.h"
+#include "cluster/base/ids.h"
+#include "cluster/base/time.h"
+#include "cluster/leader/coordinator.h"
 #include "cluster/member.h"
 #include "cluster/member/peers.h"
 #include "cluster/member/replica.h"
@@ -21,7 +22,6 @@
 #include "cluster/proto/command.pb.h"
 #include "cluster/proto/message.pb.h"
 #include "cluster/raft/raft.h"
-#include "cluster/time.h"
 
 namespace failsim {
 

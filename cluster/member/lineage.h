@@ -15,9 +15,9 @@
 #include <memory>
 #include <vector>
 
-#include "cluster/durable.h"
+#include "cluster/apply/apply.h"
+#include "cluster/base/durable.h"
 #include "cluster/member/entry_cache.h"
-#include "cluster/state/apply.h"
 #include "cluster/state/cluster_state.h"
 
 namespace failsim {

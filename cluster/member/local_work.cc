@@ -8,8 +8,8 @@
 #include "cluster/migration/bandwidth.h"
 #include "cluster/migration/migration_state.h"
 #include "cluster/migration/progress.h"
-#include "cluster/state/change.h"
 #include "cluster/state/job_row.h"
+#include "cluster/state/vm_row.h"
 #include "cluster/state/vm_turn.h"
 
 namespace failsim {

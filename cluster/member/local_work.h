@@ -12,13 +12,13 @@
 #include <utility>
 #include <vector>
 
+#include "cluster/base/ids.h"
+#include "cluster/base/mistakes.h"
+#include "cluster/base/time.h"
 #include "cluster/effects.h"
-#include "cluster/ids.h"
 #include "cluster/membership/lease.h"
-#include "cluster/mistakes.h"
 #include "cluster/proto/message.pb.h"
 #include "cluster/state/cluster_state.h"
-#include "cluster/time.h"
 
 namespace failsim {
 

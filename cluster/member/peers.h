@@ -5,7 +5,7 @@
 #include <cstdint>
 #include <vector>
 
-#include "cluster/ids.h"
+#include "cluster/base/ids.h"
 #include "cluster/member/unwritten.h"
 #include "cluster/proto/message.pb.h"
 #include "cluster/proto/state.pb.h"

@@ -6,15 +6,15 @@
 #include <optional>
 #include <vector>
 
-#include "cluster/durable.h"
-#include "cluster/ids.h"
+#include "cluster/apply/apply.h"
+#include "cluster/base/durable.h"
+#include "cluster/base/ids.h"
+#include "cluster/base/time.h"
 #include "cluster/member.h"
 #include "cluster/member/lineage.h"
 #include "cluster/member/state_audit.h"
 #include "cluster/proto/command.pb.h"
-#include "cluster/state/apply.h"
 #include "cluster/state/cluster_state.h"
-#include "cluster/time.h"
 
 namespace failsim {
 

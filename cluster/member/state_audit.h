@@ -9,7 +9,7 @@
 #include <cstdint>
 #include <optional>
 
-#include "cluster/ids.h"
+#include "cluster/base/ids.h"
 #include "cluster/proto/command.pb.h"
 #include "cluster/state/cluster_state.h"
 

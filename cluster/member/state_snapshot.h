@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "cluster/durable.h"
+#include "cluster/base/durable.h"
 #include "cluster/raft/raft.h"
 #include "cluster/state/cluster_state.h"
 

@@ -5,8 +5,8 @@
 #include <cstdint>
 #include <map>
 
-#include "cluster/durable.h"
-#include "cluster/time.h"
+#include "cluster/base/durable.h"
+#include "cluster/base/time.h"
 
 namespace failsim {
 

@@ -6,8 +6,8 @@
 #include <functional>
 #include <vector>
 
-#include "cluster/ids.h"
-#include "cluster/layout.h"
+#include "cluster/base/ids.h"
+#include "cluster/base/layout.h"
 #include "cluster/proto/state.pb.h"
 
 namespace failsim {

@@ -11,11 +11,11 @@
 #include <optional>
 #include <vector>
 
-#include "cluster/ids.h"
-#include "cluster/layout.h"
+#include "cluster/base/ids.h"
+#include "cluster/base/layout.h"
+#include "cluster/base/ring.h"
+#include "cluster/base/time.h"
 #include "cluster/proto/message.pb.h"
-#include "cluster/ring.h"
-#include "cluster/time.h"
 
 namespace failsim {
 

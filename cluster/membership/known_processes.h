@@ -6,12 +6,12 @@
 
 #include <vector>
 
-#include "cluster/ids.h"
+#include "cluster/base/ids.h"
+#include "cluster/base/time.h"
 #include "cluster/membership/store_history.h"
 #include "cluster/proto/command.pb.h"
 #include "cluster/proto/message.pb.h"
 #include "cluster/state/cluster_state.h"
-#include "cluster/time.h"
 
 namespace failsim {
 

@@ -11,9 +11,9 @@
 #include <map>
 #include <optional>
 
-#include "cluster/ids.h"
+#include "cluster/base/ids.h"
+#include "cluster/base/time.h"
 #include "cluster/proto/message.pb.h"
-#include "cluster/time.h"
 
 namespace failsim {
 

@@ -5,7 +5,7 @@
 
 #include <cstdint>
 
-#include "cluster/ids.h"
+#include "cluster/base/ids.h"
 
 namespace failsim {
 

@@ -6,7 +6,7 @@
 #include <functional>
 #include <vector>
 
-#include "cluster/ids.h"
+#include "cluster/base/ids.h"
 #include "cluster/state/cluster_state.h"
 
 namespace failsim {

@@ -10,7 +10,7 @@
 #include <utility>
 #include <vector>
 
-#include "cluster/durable.h"
+#include "cluster/base/durable.h"
 #include "cluster/membership/process_start.h"
 
 namespace failsim {

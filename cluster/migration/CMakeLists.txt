@@ -8,7 +8,6 @@ target_sources(cluster PRIVATE
   ${CMAKE_CURRENT_SOURCE_DIR}/dirty_watch.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/forecast.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/handover.cc
-  ${CMAKE_CURRENT_SOURCE_DIR}/handover_trace.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/job.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/job_refusal.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/migration_state.cc

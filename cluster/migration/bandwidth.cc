@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "cluster/units.h"
+#include "cluster/base/units.h"
 
 namespace failsim {
 

@@ -5,7 +5,7 @@
 #include <cstdint>
 #include <optional>
 
-#include "cluster/error.h"
+#include "cluster/base/error.h"
 
 namespace failsim {
 

@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <vector>
 
+#include "cluster/base/units.h"
+#include "cluster/base/wide.h"
 #include "cluster/migration/transfer_rate.h"
-#include "cluster/units.h"
-#include "cluster/wide.h"
 
 namespace failsim {
 namespace {

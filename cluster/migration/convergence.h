@@ -7,9 +7,9 @@
 #include <string>
 #include <string_view>
 
-#include "cluster/error.h"
+#include "cluster/base/error.h"
+#include "cluster/base/time.h"
 #include "cluster/migration/precopy_course.h"
-#include "cluster/time.h"
 
 namespace failsim {
 

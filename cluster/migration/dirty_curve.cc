@@ -5,8 +5,8 @@
 #include <numeric>
 #include <utility>
 
+#include "cluster/base/wide.h"
 #include "cluster/migration/transfer_rate.h"
-#include "cluster/wide.h"
 
 namespace failsim {
 namespace {

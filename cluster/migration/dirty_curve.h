@@ -7,8 +7,8 @@
 #include <cstdint>
 #include <vector>
 
+#include "cluster/base/time.h"
 #include "cluster/migration/dirty_model.h"
-#include "cluster/time.h"
 
 namespace failsim {
 

@@ -2,9 +2,9 @@
 
 #include <algorithm>
 
+#include "cluster/base/wide.h"
 #include "cluster/migration/saturation.h"
 #include "cluster/migration/transfer_rate.h"
-#include "cluster/wide.h"
 
 namespace failsim {
 namespace {

@@ -9,7 +9,7 @@
 
 #include <cstdint>
 
-#include "cluster/time.h"
+#include "cluster/base/time.h"
 
 namespace failsim {
 

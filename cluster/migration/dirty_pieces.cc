@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <cassert>
 
-#include "cluster/wide.h"
+#include "cluster/base/wide.h"
 
 namespace failsim {
 namespace {}  // namespace

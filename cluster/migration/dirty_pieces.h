@@ -8,8 +8,8 @@
 #include <cstdint>
 #include <vector>
 
+#include "cluster/base/time.h"
 #include "cluster/migration/dirty_habit.h"
-#include "cluster/time.h"
 
 namespace failsim {
 

@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <utility>
 
+#include "cluster/base/random.h"
 #include "cluster/migration/precopy.h"
 #include "cluster/migration/transfer_rate.h"
-#include "cluster/random.h"
 
 namespace failsim {
 namespace {

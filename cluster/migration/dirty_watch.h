@@ -13,10 +13,10 @@
 #include <optional>
 #include <vector>
 
+#include "cluster/base/time.h"
 #include "cluster/migration/dirty_curve.h"
 #include "cluster/migration/dirty_habit.h"
 #include "cluster/migration/sweep_watch.h"
-#include "cluster/time.h"
 
 namespace failsim {
 

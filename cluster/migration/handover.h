@@ -9,7 +9,7 @@
 #include <cstdint>
 #include <string_view>
 
-#include "cluster/ids.h"
+#include "cluster/base/ids.h"
 #include "cluster/migration/migration_state.h"
 
 namespace failsim::handover {

@@ -11,9 +11,9 @@
 #include <string>
 #include <string_view>
 
-#include "cluster/error.h"
+#include "cluster/base/error.h"
+#include "cluster/base/time.h"
 #include "cluster/migration/migration_state.h"
-#include "cluster/time.h"
 
 namespace failsim {
 

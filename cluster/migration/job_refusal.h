@@ -3,7 +3,7 @@
 
 #include <cstdint>
 
-#include "cluster/error.h"
+#include "cluster/base/error.h"
 #include "cluster/migration/job.h"
 
 namespace failsim {

@@ -9,7 +9,7 @@
 #include <optional>
 #include <string_view>
 
-#include "cluster/error.h"
+#include "cluster/base/error.h"
 
 namespace failsim {
 

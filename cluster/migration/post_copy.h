@@ -10,8 +10,8 @@
 
 #include <cstdint>
 
+#include "cluster/base/time.h"
 #include "cluster/proto/state.pb.h"
-#include "cluster/time.h"
 
 namespace failsim {
 

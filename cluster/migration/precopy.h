@@ -9,7 +9,7 @@
 #include <cstdint>
 #include <vector>
 
-#include "cluster/mistakes.h"
+#include "cluster/base/mistakes.h"
 
 namespace failsim {
 

@@ -2,8 +2,8 @@
 
 #include <cassert>
 
+#include "cluster/base/wide.h"
 #include "cluster/migration/transfer_rate.h"
-#include "cluster/wide.h"
 
 namespace failsim {
 

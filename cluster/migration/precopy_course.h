@@ -5,8 +5,8 @@
 #include <cstddef>
 #include <cstdint>
 
+#include "cluster/base/time.h"
 #include "cluster/migration/dirty_pieces.h"
-#include "cluster/time.h"
 
 namespace failsim {
 

@@ -4,9 +4,9 @@
 #include <array>
 #include <utility>
 
+#include "cluster/base/wide.h"
 #include "cluster/migration/precopy.h"
 #include "cluster/migration/transfer_rate.h"
-#include "cluster/wide.h"
 
 namespace failsim {
 namespace {

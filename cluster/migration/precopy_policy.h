@@ -17,11 +17,11 @@
 #include <string>
 #include <string_view>
 
+#include "cluster/base/time.h"
 #include "cluster/migration/convergence.h"
 #include "cluster/migration/dirty_habit.h"
 #include "cluster/migration/dirty_model.h"
 #include "cluster/proto/state.pb.h"
-#include "cluster/time.h"
 
 namespace failsim {
 

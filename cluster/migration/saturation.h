@@ -4,7 +4,7 @@
 
 #include <cstdint>
 
-#include "cluster/wide.h"
+#include "cluster/base/wide.h"
 
 namespace failsim {
 

@@ -7,8 +7,8 @@
 #include <optional>
 #include <vector>
 
+#include "cluster/base/time.h"
 #include "cluster/migration/dirty_habit.h"
-#include "cluster/time.h"
 
 namespace failsim {
 

@@ -1,6 +1,6 @@
 #include "cluster/migration/transfer_rate.h"
 
-#include "cluster/wide.h"
+#include "cluster/base/wide.h"
 
 namespace failsim {
 namespace {}  // namespace

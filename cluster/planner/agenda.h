@@ -12,7 +12,7 @@
 #include <string>
 #include <utility>
 
-#include "cluster/ids.h"
+#include "cluster/base/ids.h"
 #include "cluster/state/cluster_state.h"
 
 namespace failsim::planner {

@@ -5,13 +5,13 @@
 #include <tuple>
 #include <utility>
 
+#include "cluster/base/units.h"
 #include "cluster/planner/order.h"
 #include "cluster/planner/scores.h"
 #include "cluster/state/attempts.h"
-#include "cluster/state/change.h"
 #include "cluster/state/functional_level.h"
 #include "cluster/state/homes.h"
-#include "cluster/units.h"
+#include "cluster/state/vm_row.h"
 
 namespace failsim::planner {
 namespace {
@@ -145,7 +145,7 @@ void Placement::add_unit(Demand& demand) const {
 }
 
 Demand Placement::demand(const pb::Vm& group, pb::Trigger trigger, Way way) const {
-  Demand demand(state_, &group, trigger, way, rules_in_force(state_));
+  Demand demand(state_, &group, trigger, way, version_in_force(state_));
   demand.now = now_;
   demand.leaves_owner = kMoves.has(trigger);
   demand.homes = homes_to_return_to(state_, group, wall_time_);

@@ -13,7 +13,7 @@
 #include <string_view>
 #include <vector>
 
-#include "cluster/ids.h"
+#include "cluster/base/ids.h"
 #include "cluster/state/cluster_state.h"
 #include "cluster/state/placement_demand.h"
 #include "cluster/state/placement_filters.h"

@@ -26,7 +26,7 @@ bool Planner::is_busy(const pb::Vm& group) const {
 }
 
 bool Planner::has_level_8() const {
-  return rules_in_force(state_) >= Rules::kFormat8;
+  return version_in_force(state_) >= ApplyVersion::kPlanner;
 }
 
 void Planner::wait(Wait wait) {

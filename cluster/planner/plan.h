@@ -2,7 +2,7 @@
 //
 // It compares what is wanted of each group, which is replicated state, with the facts. The result
 // lists actions, and the reason for each group that cannot get what it wants. The leader proposes
-// the actions (cluster/failover/scheduler.h). `whatif` and `explain` print the same plan.
+// the actions (cluster/leader/scheduler.h). `whatif` and `explain` print the same plan.
 #pragma once
 
 #include <cstdint>
@@ -13,8 +13,8 @@
 #include <string_view>
 #include <vector>
 
-#include "cluster/ids.h"
-#include "cluster/mistakes.h"
+#include "cluster/base/ids.h"
+#include "cluster/base/mistakes.h"
 #include "cluster/planner/agenda.h"
 #include "cluster/proto/command.pb.h"
 #include "cluster/state/cluster_state.h"

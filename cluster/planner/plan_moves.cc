@@ -3,15 +3,16 @@
 #include <algorithm>
 #include <utility>
 
+#include "cluster/event/event_table.h"
 #include "cluster/planner/order.h"
 #include "cluster/planner/planner.h"
 #include "cluster/state/balancing.h"
-#include "cluster/state/change.h"
 #include "cluster/state/functional_level.h"
 #include "cluster/state/group_rules.h"
 #include "cluster/state/homes.h"
 #include "cluster/state/planned_migration.h"
 #include "cluster/state/resource_view.h"
+#include "cluster/state/vm_row.h"
 
 namespace failsim::planner {
 namespace {
@@ -232,7 +233,7 @@ void Planner::report_drain(const pb::Node& node) {
       if (visited_.contains(group) || (holds_memory(*group) && !has_slot(node.id()))) continue;
       if (!needs_start_or_stop(state_, *group)) {
         move(*group, true);
-      } else if (!keeps_node_in_use(state_, *group, rules_in_force(state_))) {
+      } else if (!keeps_node_in_use(state_, *group, version_in_force(state_))) {
         continue;
       } else if (has_level_8()) {
         ++departures.moving;  // It is going offline.

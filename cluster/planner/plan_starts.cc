@@ -4,10 +4,11 @@
 
 #include "cluster/planner/order.h"
 #include "cluster/planner/planner.h"
-#include "cluster/state/change.h"
 #include "cluster/state/functional_level.h"
 #include "cluster/state/group_rules.h"
 #include "cluster/state/resource_turn.h"
+#include "cluster/state/resource_view.h"
+#include "cluster/state/vm_row.h"
 
 namespace failsim::planner {
 namespace {
@@ -212,7 +213,7 @@ void Planner::recover_guest(const pb::Vm& vm, const GuestFailure& failure) {
   visited_.insert(&vm);
   ++departures_[vm.owner()].moving;
   const Recovery recovery = recovery_of(state_, vm_resource(vm.name()), vm.restarts_ns(),
-                                        observed_.now, rules_in_force(state_));
+                                        observed_.now, version_in_force(state_));
   const Duration delay =
       recovery.restarts ? recovery.again_at - observed_.now : state_.detection_time();
   const Duration due = failure.is_urgent ? 0 : failure.since + delay;

@@ -4,7 +4,7 @@
 
 #include "cluster/planner/order.h"
 #include "cluster/planner/scores.h"
-#include "cluster/state/change.h"
+#include "cluster/state/vm_row.h"
 
 namespace failsim::planner {
 namespace {

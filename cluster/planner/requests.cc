@@ -4,7 +4,7 @@
 
 #include "cluster/planner/placement.h"
 #include "cluster/planner/preemption.h"
-#include "cluster/state/change.h"
+#include "cluster/state/vm_row.h"
 
 namespace failsim::planner {
 namespace {

@@ -5,7 +5,7 @@
 #include <limits>
 #include <utility>
 
-#include "cluster/little_endian.h"
+#include "cluster/base/little_endian.h"
 #include "cluster/property/utf16.h"
 
 namespace failsim {

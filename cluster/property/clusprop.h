@@ -18,7 +18,7 @@
 #include <variant>
 #include <vector>
 
-#include "cluster/error.h"
+#include "cluster/base/error.h"
 
 namespace failsim {
 

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <array>
 
-#include "cluster/unicode.h"
+#include "cluster/base/unicode.h"
 
 namespace failsim {
 namespace {

@@ -2,7 +2,7 @@
 // property table (property_table.h). docs/reference/properties.md is generated from it.
 #pragma once
 
-#include "cluster/layout.h"
+#include "cluster/base/layout.h"
 #include "cluster/property/row_makers.h"
 
 namespace failsim::property_rows {

@@ -6,9 +6,9 @@
 #include <utility>
 #include <vector>
 
+#include "cluster/base/unicode.h"
+#include "cluster/base/units.h"
 #include "cluster/property/property_rows.h"
-#include "cluster/unicode.h"
-#include "cluster/units.h"
 
 namespace failsim {
 namespace {

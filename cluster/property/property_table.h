@@ -11,7 +11,7 @@
 #include <string>
 #include <string_view>
 
-#include "cluster/error.h"
+#include "cluster/base/error.h"
 #include "cluster/property/clusprop.h"
 
 namespace failsim {

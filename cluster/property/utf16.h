@@ -4,7 +4,7 @@
 #include <string>
 #include <string_view>
 
-#include "cluster/error.h"
+#include "cluster/base/error.h"
 
 namespace failsim {
 

@@ -9,8 +9,8 @@
 #include <string>
 #include <vector>
 
-#include "cluster/durable.h"
-#include "cluster/ids.h"
+#include "cluster/base/durable.h"
+#include "cluster/base/ids.h"
 #include "cluster/proto/raft.pb.h"
 
 namespace failsim::raft {

@@ -6,7 +6,7 @@
 #include <cstdint>
 #include <deque>
 
-#include "cluster/ids.h"
+#include "cluster/base/ids.h"
 
 namespace failsim::raft {
 

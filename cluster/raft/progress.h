@@ -17,9 +17,9 @@
 #include <memory>
 #include <variant>
 
-#include "cluster/ids.h"
+#include "cluster/base/ids.h"
+#include "cluster/base/time.h"
 #include "cluster/raft/snapshot.h"
-#include "cluster/time.h"
 
 namespace failsim::raft {
 

@@ -21,17 +21,17 @@
 #include <string>
 #include <vector>
 
-#include "cluster/durable.h"
-#include "cluster/ids.h"
-#include "cluster/mistakes.h"
+#include "cluster/base/durable.h"
+#include "cluster/base/ids.h"
+#include "cluster/base/mistakes.h"
+#include "cluster/base/random.h"
+#include "cluster/base/time.h"
 #include "cluster/proto/raft.pb.h"
 #include "cluster/raft/log.h"
 #include "cluster/raft/persistence.h"
 #include "cluster/raft/roles.h"
 #include "cluster/raft/snapshot.h"
 #include "cluster/raft/voters.h"
-#include "cluster/random.h"
-#include "cluster/time.h"
 
 namespace failsim::raft {
 

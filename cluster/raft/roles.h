@@ -13,11 +13,11 @@
 #include <set>
 #include <variant>
 
-#include "cluster/ids.h"
-#include "cluster/member_map.h"
+#include "cluster/base/ids.h"
+#include "cluster/base/member_map.h"
+#include "cluster/base/time.h"
 #include "cluster/raft/confirmations.h"
 #include "cluster/raft/progress.h"
-#include "cluster/time.h"
 
 namespace failsim::raft {
 

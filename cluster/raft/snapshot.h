@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "cluster/ids.h"
+#include "cluster/base/ids.h"
 #include "cluster/proto/raft.pb.h"
 
 namespace failsim::raft {

@@ -8,8 +8,8 @@
 #include <set>
 #include <vector>
 
-#include "cluster/ids.h"
-#include "cluster/member_map.h"
+#include "cluster/base/ids.h"
+#include "cluster/base/member_map.h"
 #include "cluster/proto/raft.pb.h"
 
 namespace failsim::raft {

@@ -9,7 +9,7 @@
 #include <string_view>
 #include <vector>
 
-#include "cluster/error.h"
+#include "cluster/base/error.h"
 #include "cluster/request/typed.h"
 
 namespace failsim::request {

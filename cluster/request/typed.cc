@@ -4,10 +4,10 @@
 #include <cassert>
 #include <limits>
 
+#include "cluster/base/ring.h"
+#include "cluster/base/units.h"
 #include "cluster/request/values.h"
 #include "cluster/request/words.h"
-#include "cluster/ring.h"
-#include "cluster/units.h"
 #include "cluster/vm/vm_config.h"
 
 namespace failsim::request {

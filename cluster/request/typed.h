@@ -9,8 +9,8 @@
 #include <string_view>
 #include <vector>
 
-#include "cluster/error.h"
-#include "cluster/ids.h"
+#include "cluster/base/error.h"
+#include "cluster/base/ids.h"
 #include "cluster/request/form.h"
 
 namespace failsim::request {

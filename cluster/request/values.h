@@ -7,8 +7,8 @@
 #include <optional>
 #include <string>
 
-#include "cluster/error.h"
-#include "cluster/ids.h"
+#include "cluster/base/error.h"
+#include "cluster/base/ids.h"
 #include "cluster/request/form.h"
 
 namespace failsim::request {

@@ -1,6 +1,6 @@
 #include "cluster/request/words.h"
 
-#include "cluster/units.h"
+#include "cluster/base/units.h"
 
 namespace failsim {
 namespace {

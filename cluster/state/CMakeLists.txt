@@ -1,22 +1,6 @@
 target_sources(cluster PRIVATE
-  ${CMAKE_CURRENT_SOURCE_DIR}/apply.cc
-  ${CMAKE_CURRENT_SOURCE_DIR}/apply_drain.cc
-  ${CMAKE_CURRENT_SOURCE_DIR}/apply_group.cc
-  ${CMAKE_CURRENT_SOURCE_DIR}/apply_guest.cc
-  ${CMAKE_CURRENT_SOURCE_DIR}/apply_intent.cc
-  ${CMAKE_CURRENT_SOURCE_DIR}/apply_job.cc
-  ${CMAKE_CURRENT_SOURCE_DIR}/apply_members.cc
-  ${CMAKE_CURRENT_SOURCE_DIR}/apply_migration.cc
-  ${CMAKE_CURRENT_SOURCE_DIR}/apply_node.cc
-  ${CMAKE_CURRENT_SOURCE_DIR}/apply_note.cc
-  ${CMAKE_CURRENT_SOURCE_DIR}/apply_property.cc
-  ${CMAKE_CURRENT_SOURCE_DIR}/apply_resource.cc
-  ${CMAKE_CURRENT_SOURCE_DIR}/apply_vm.cc
-  ${CMAKE_CURRENT_SOURCE_DIR}/apply_volume.cc
-  ${CMAKE_CURRENT_SOURCE_DIR}/apply_work.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/attempts.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/balancing.cc
-  ${CMAKE_CURRENT_SOURCE_DIR}/change.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/cluster_state.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/control_code.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/field_hash.cc
@@ -36,11 +20,11 @@ target_sources(cluster PRIVATE
   ${CMAKE_CURRENT_SOURCE_DIR}/post_copy_deadline.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/property_index.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/property_views.cc
-  ${CMAKE_CURRENT_SOURCE_DIR}/references.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/resource_turn.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/resource_view.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/row_key.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/state_rows.cc
+  ${CMAKE_CURRENT_SOURCE_DIR}/vm_row.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/vm_turn.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/volumes.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/votes.cc)

@@ -2,8 +2,6 @@
 
 #include <algorithm>
 
-#include "cluster/state/change.h"
-#include "cluster/state/homes.h"
 #include "cluster/state/placement_rule.h"
 
 namespace failsim {
@@ -37,25 +35,6 @@ NextAttempt allowed_after(const Attempt& attempt, const pb::Vm& group, pb::Trigg
   return {attempt.at_ns() + (kFirstBackoff << (attempt.count() - 1)), true, attempt.error()};
 }
 
-void note_attempt(const Change& change, pb::Vm& group, NodeId id, Attempt::Outcome outcome,
-                  const std::string& error) {
-  const pb::Node* node = change.state().node(id);
-  if (node == nullptr || change.makes(Mistake::kForgetAttempts)) return;
-  const Duration now = change.state().policy_time();
-  auto& attempts = *group.mutable_attempts();
-  const auto found = std::ranges::find_if(
-      attempts, [&](const Attempt& one) { return one.node() == id && one.outcome() == outcome; });
-  Attempt& attempt = found == attempts.end() ? *attempts.Add() : *found;
-  const bool continues = is_about(attempt, *node) && now < attempt.at_ns() + kAttemptExpiry;
-  attempt.set_count(continues ? attempt.count() + 1 : 1);
-  attempt.set_node(id);
-  attempt.set_incarnation(node->incarnation());
-  attempt.set_outcome(outcome);
-  attempt.set_trigger(group.moved_by());
-  attempt.set_at_ns(now);
-  attempt.set_error(error);
-}
-
 }  // namespace
 
 NextAttempt next_attempt(const pb::Vm& group, pb::Trigger trigger, const pb::Node& node) {
@@ -67,34 +46,18 @@ NextAttempt next_attempt(const pb::Vm& group, pb::Trigger trigger, const pb::Nod
   return latest;
 }
 
+bool is_recent(const Attempt& attempt, const pb::Node& node, Duration now) {
+  return is_about(attempt, node) && now < attempt.at_ns() + kAttemptExpiry;
+}
+
 Duration last_failure_on(const pb::Vm& group, const pb::Node& node, Duration now) {
   Duration last = 0;
   for (const Attempt& attempt : group.attempts()) {
-    const bool counts = is_about(attempt, node) && attempt.outcome() != Attempt::MOVE_CANCELED &&
-                        now < attempt.at_ns() + kAttemptExpiry;
+    const bool counts =
+        is_recent(attempt, node, now) && attempt.outcome() != Attempt::MOVE_CANCELED;
     if (counts) last = std::max<Duration>(last, attempt.at_ns());
   }
   return last;
-}
-
-void note_failed_move(const Change& change, pb::Vm& group, NodeId target, const std::string& error,
-                      bool is_canceled) {
-  if (change.rules() < Rules::kFormat8) return stay(group);
-  if (!is_moved_by_cluster(group)) return;
-  if (is_canceled && group.moved_by() == pb::TRIGGER_FAILBACK) return cancel_failback(group);
-  note_attempt(change, group, target, is_canceled ? Attempt::MOVE_CANCELED : Attempt::MOVE_FAILED,
-               error);
-  // The group still has to leave, and the failover that was counted has not taken place.
-  if (group.moved_by() == pb::TRIGGER_FAILURE && !group.gives_up()) {
-    group.set_gives_up(true);
-    if (!group.failovers_ns().empty()) group.mutable_failovers_ns()->RemoveLast();
-  }
-}
-
-void note_failure_on_owner(const Change& change, pb::Vm& group) {
-  if (change.rules() < Rules::kFormat8) return;
-  note_attempt(change, group, group.owner(), Attempt::GROUP_FAILED,
-               "The group has failed on every node that may own it.");
 }
 
 bool begin_retry_round(pb::Vm& group) {

@@ -13,12 +13,10 @@
 
 #include <string>
 
+#include "cluster/base/time.h"
 #include "cluster/proto/state.pb.h"
-#include "cluster/time.h"
 
 namespace failsim {
-
-class Change;
 
 struct NextAttempt {
   Duration at = 0;              // policy time
@@ -27,16 +25,11 @@ struct NextAttempt {
 };
 // Returns when `trigger` may next take the group to `node`.
 NextAttempt next_attempt(const pb::Vm& group, pb::Trigger trigger, const pb::Node& node);
+// Returns true if the attempt was made on the current process of `node`, and has not expired.
+bool is_recent(const pb::Vm::Attempt& attempt, const pb::Node& node, Duration now);
 // Returns the time of the last failed attempt on `node` that has not expired, or 0.
 Duration last_failure_on(const pb::Vm& group, const pb::Node& node, Duration now);
 
-// The functions below change `group` without storing it, and do nothing before apply version 8.
-
-// A move to `target` has failed or was canceled. Moves of operators are not recorded.
-void note_failed_move(const Change& change, pb::Vm& group, std::uint32_t target,
-                      const std::string& error, bool is_canceled);
-// The group has exhausted its restarts on its owner node.
-void note_failure_on_owner(const Change& change, pb::Vm& group);
 // Lets the group try every node again after its next failure. Returns true if anything changed.
 bool begin_retry_round(pb::Vm& group);
 // Returns true if anything changed.

@@ -10,7 +10,8 @@
 
 namespace failsim {
 
-class Change;
+enum class BalancerMode : std::uint8_t { kNever = 0, kAtJoin = 1, kAlways = 2 };
+BalancerMode balancer_mode(const ClusterState& state);
 
 std::uint64_t load_percent(const pb::Node& node, std::uint64_t used_bytes);
 bool is_overloaded(const ClusterState& state, const pb::Node& node, std::uint64_t used_bytes);
@@ -18,9 +19,5 @@ bool is_overloaded(const ClusterState& state, const pb::Node& node, std::uint64_
 Duration next_balancing_at(Duration now);
 // Returns true if a round is under way, or has become due since the last log entry.
 bool is_balancing(const ClusterState& state, Duration now);
-
-// Called at the end of every entry. `before` is the policy time of the previous entry.
-void begin_balancing_if_due(Change& change, Duration before);
-void apply_end_balancing(Change& change);
 
 }  // namespace failsim

@@ -15,23 +15,23 @@
 #include <utility>
 #include <vector>
 
-#include "cluster/durable.h"
-#include "cluster/error.h"
-#include "cluster/ids.h"
-#include "cluster/layout.h"
+#include "cluster/base/durable.h"
+#include "cluster/base/error.h"
+#include "cluster/base/ids.h"
+#include "cluster/base/layout.h"
+#include "cluster/base/ring.h"
+#include "cluster/base/time.h"
 #include "cluster/migration/migration_state.h"
 #include "cluster/property/clusprop.h"
 #include "cluster/property/profile.h"
 #include "cluster/property/property_table.h"
 #include "cluster/proto/state.pb.h"
-#include "cluster/ring.h"
 #include "cluster/state/held_row.h"
 #include "cluster/state/name_index.h"
 #include "cluster/state/owner_index.h"
 #include "cluster/state/property_index.h"
 #include "cluster/state/row_key.h"
 #include "cluster/state/shared_map.h"
-#include "cluster/time.h"
 
 namespace failsim {
 

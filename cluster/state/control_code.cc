@@ -2,9 +2,9 @@
 
 #include <charconv>
 
+#include "cluster/base/units.h"
 #include "cluster/migration/job.h"
 #include "cluster/property/clusprop.h"
-#include "cluster/units.h"
 
 namespace failsim {
 namespace {

@@ -9,8 +9,8 @@
 #include <string>
 #include <string_view>
 
-#include "cluster/error.h"
-#include "cluster/ids.h"
+#include "cluster/base/error.h"
+#include "cluster/base/ids.h"
 #include "cluster/proto/command.pb.h"
 
 namespace failsim {

@@ -13,15 +13,15 @@
 #include <string>
 #include <string_view>
 
-#include "cluster/error.h"
+#include "cluster/base/error.h"
 #include "cluster/property/property_table.h"
-#include "cluster/state/apply.h"
+#include "cluster/state/apply_version.h"
 #include "cluster/state/cluster_state.h"
 #include "cluster/vm/lifecycle.h"
 
 namespace failsim {
 
-inline constexpr std::uint32_t kProgramLevel = static_cast<std::uint32_t>(kRules) + 1;
+inline constexpr std::uint32_t kProgramLevel = static_cast<std::uint32_t>(kNewestVersion) + 1;
 // Of clusters and programs that name none. Still older programs are not heard at all.
 inline constexpr std::uint32_t kUnnamedLevel = 5;
 
@@ -29,8 +29,8 @@ inline std::uint32_t functional_level(const ClusterState& state) {
   return std::max(kUnnamedLevel, state.cluster().functional_level());
 }
 
-inline Rules rules_in_force(const ClusterState& state) {
-  return static_cast<Rules>(functional_level(state) - 1);
+inline ApplyVersion version_in_force(const ClusterState& state) {
+  return static_cast<ApplyVersion>(functional_level(state) - 1);
 }
 
 inline bool needs_level_7(const pb::Request& request) {

@@ -2,9 +2,9 @@
 
 #include <algorithm>
 
+#include "cluster/base/units.h"
 #include "cluster/state/object_name.h"
 #include "cluster/state/resource_view.h"
-#include "cluster/units.h"
 
 namespace failsim {
 namespace {

@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
-#include "cluster/error.h"
-#include "cluster/ids.h"
+#include "cluster/base/error.h"
+#include "cluster/base/ids.h"
 #include "cluster/state/cluster_state.h"
 
 namespace failsim {

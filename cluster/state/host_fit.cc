@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
+#include "cluster/base/units.h"
 #include "cluster/proto/state.pb.h"
-#include "cluster/units.h"
 
 namespace failsim {
 namespace {

@@ -4,9 +4,9 @@
 #include <optional>
 #include <string>
 
+#include "cluster/base/time.h"
 #include "cluster/migration/job.h"
 #include "cluster/proto/state.pb.h"
-#include "cluster/time.h"
 
 namespace failsim {
 

@@ -4,9 +4,10 @@
 #include <cassert>
 #include <iterator>
 
-#include "cluster/state/change.h"
+#include "cluster/base/units.h"
 #include "cluster/state/object_name.h"
 #include "cluster/state/placement_filters.h"
+#include "cluster/state/vm_row.h"
 #include "cluster/vm/vm_state.h"
 
 namespace failsim {
@@ -20,13 +21,13 @@ constexpr std::string_view kReturnNames[] = {
 class Check {
  public:
   Check(const ClusterState& state, const pb::Vm& vm, const pb::Node& target,
-        const pb::Request::Migrate& asked, Rules rules)
+        const pb::Request::Migrate& asked, ApplyVersion version)
       : state_(state),
         vm_(vm),
         source_(*state.node(vm.owner())),
         target_(target),
         asked_(asked),
-        rules_(rules) {}
+        version_(version) {}
 
   std::vector<FailedCheck> run() {
     vm_state();
@@ -41,7 +42,7 @@ class Check {
   // Its memory goes along, while it runs.
   bool is_live() const { return asked_.type() == pb::MOVE_LIVE && !may_be_off(); }
   bool may_be_off() const {
-    return rules_ >= Rules::kFormat3 && is_off(vm_) && !asked_.only_live();
+    return version_ >= ApplyVersion::kGroupPolicies && is_off(vm_) && !asked_.only_live();
   }
 
   void fail(std::string_view check, CheckReturn returns, Code code, std::string message,
@@ -55,7 +56,7 @@ class Check {
   const pb::Node& source_;
   const pb::Node& target_;
   const pb::Request::Migrate& asked_;
-  const Rules rules_;
+  const ApplyVersion version_;
   std::vector<FailedCheck> failed_;
 };
 
@@ -63,7 +64,7 @@ void Check::vm_state() {
   const pb::Task* task = state_.open_migration(vm_);
   // One whose MigrationState is 0 again comes to its end, and the next one waits for that.
   const bool is_over = task == state_.job_of(vm_) && task != nullptr && task->job().phase() == 0;
-  if (task != nullptr && !(is_over && rules_ >= Rules::kFormat2)) {
+  if (task != nullptr && !(is_over && version_ >= ApplyVersion::kMemoryAndNames)) {
     const bool waits = task->job().queued_index() != 0;
     fail("migrations", CheckReturn::kInvalidState, Code::kClusterBusy,
          vm() +
@@ -92,7 +93,8 @@ void Check::vm_state() {
     return fail("VM state", CheckReturn::kInvalidState, error.code, error.message, error.next);
   }
   if (state == VmState::kRunning && !vm_.has_operation()) return;
-  if (is_starting(vm_) && rules_ >= Rules::kFormat2) return;  // it waits until the VM runs
+  if (is_starting(vm_) && version_ >= ApplyVersion::kMemoryAndNames)
+    return;  // it waits until the VM runs
   fail("VM state", CheckReturn::kInvalidState, Code::kInvalidState,
        vm() + " is " + std::string(name(state)) + " and only a Running VM can be migrated live.",
        "Start it first: 'failsim vm start " + quoted_name(vm_.name()) + "'.");
@@ -113,7 +115,7 @@ void Check::place() {
   const planner::Way way = may_be_off() ? planner::Way::kOwnership
                            : is_live()  ? planner::Way::kLiveMigration
                                         : planner::Way::kStopAndStart;
-  planner::Demand demand(state_, &vm_, pb::TRIGGER_MOVE, way, rules_);
+  planner::Demand demand(state_, &vm_, pb::TRIGGER_MOVE, way, version_);
   demand.ignores_lock = asked_.ignore_locked();
   const std::vector<planner::Refusal> refusals = planner::refusals(demand, target_);
   const auto about_group = std::ranges::find_if(refusals, [](const planner::Refusal& refusal) {
@@ -137,7 +139,7 @@ void Check::filter(const planner::Refusal& refusal) {
   const auto report_once = [&](std::string_view check) {
     if (failed_.empty() || failed_.back().check != check) report(check, CheckReturn::kFailed);
   };
-  const bool knows_groups = rules_ >= Rules::kFormat3;
+  const bool knows_groups = version_ >= ApplyVersion::kGroupPolicies;
   switch (refusal.filter) {
     case kNodeUp:
     case kNotPaused:
@@ -180,9 +182,9 @@ std::string_view name(CheckReturn value) {
 }
 
 std::vector<FailedCheck> failed_checks(const ClusterState& state, const pb::Vm& vm,
-                                       const pb::Request::Migrate& asked, Rules rules) {
+                                       const pb::Request::Migrate& asked, ApplyVersion version) {
   const pb::Node* node = state.node(asked.target());
-  if (node != nullptr) return Check(state, vm, *node, asked, rules).run();
+  if (node != nullptr) return Check(state, vm, *node, asked, version).run();
   if (asked.target() == kNoNode && asked.target_name().empty()) {
     return {
         {"target",

@@ -13,9 +13,9 @@
 #include <string_view>
 #include <vector>
 
-#include "cluster/error.h"
-#include "cluster/ids.h"
-#include "cluster/state/apply.h"
+#include "cluster/base/error.h"
+#include "cluster/base/ids.h"
+#include "cluster/state/apply_version.h"
 #include "cluster/state/cluster_state.h"
 #include "cluster/vm/lifecycle.h"
 
@@ -43,7 +43,8 @@ struct FailedCheck {
 
 // The checks that fail, in a fixed order; empty if the VM may go as it was asked.
 std::vector<FailedCheck> failed_checks(const ClusterState& state, const pb::Vm& vm,
-                                       const pb::Request::Migrate& asked, Rules rules = kRules);
+                                       const pb::Request::Migrate& asked,
+                                       ApplyVersion version = kNewestVersion);
 
 // How a VM is stopped that is not migrated live.
 VmMethod method_of(pb::MoveType type);

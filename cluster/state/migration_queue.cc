@@ -6,8 +6,8 @@
 #include <string_view>
 #include <vector>
 
-#include "cluster/state/change.h"
 #include "cluster/state/job_row.h"
+#include "cluster/state/vm_row.h"
 
 namespace failsim {
 namespace {
@@ -121,21 +121,21 @@ std::string why_it_waits(const ClusterState& state, const pb::Task& task) {
          " waits: " + why + " (MaximumParallelMigrations).";
 }
 
-void begin_waiting_migrations(Change& change) {
-  if (change.state().waiting_jobs().empty()) return;
-  Slots slots(change.state());
-  const std::vector<TaskId> waiting(change.state().waiting_jobs().begin(),
-                                    change.state().waiting_jobs().end());
+void begin_waiting_migrations(const ClusterState& state, ApplyVersion version, Mistakes mistakes,
+                              const std::function<bool(TaskId)>& begin) {
+  if (state.waiting_jobs().empty()) return;
+  Slots slots(state);
+  const std::vector<TaskId> waiting(state.waiting_jobs().begin(), state.waiting_jobs().end());
   for (const TaskId id : waiting) {
-    const pb::Task& task = *change.state().task(id);
-    const bool has_to_wait = !not_yet(change.state(), task).empty();
-    if (has_to_wait && change.rules() >= Rules::kFormat2) continue;
-    const Route route = route_of(change.state(), task);
-    const bool has_room = change.makes(Mistake::kIgnoreTargetSlot) ? slots.has_room(route.source)
+    const pb::Task& task = *state.task(id);
+    const bool has_to_wait = !not_yet(state, task).empty();
+    if (has_to_wait && version >= ApplyVersion::kMemoryAndNames) continue;
+    const Route route = route_of(state, task);
+    const bool has_room = mistakes.has(Mistake::kIgnoreTargetSlot) ? slots.has_room(route.source)
                                                                    : slots.has_room(route);
     if (has_room) {
-      if (begin_migration(change, id)) slots.take(route);
-    } else if (was_skipped(change.state(), task)) {
+      if (begin(id)) slots.take(route);
+    } else if (was_skipped(state, task)) {
       slots.reserve(route);
     }
   }

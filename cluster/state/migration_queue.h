@@ -8,9 +8,12 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <string>
 
-#include "cluster/ids.h"
+#include "cluster/base/ids.h"
+#include "cluster/base/mistakes.h"
+#include "cluster/state/apply_version.h"
 #include "cluster/state/cluster_state.h"
 
 namespace failsim {
@@ -26,7 +29,9 @@ bool would_wait(const ClusterState& state, NodeId source, NodeId target);
 // Why the waiting job `task` cannot begin now, for people: one sentence.
 std::string why_it_waits(const ClusterState& state, const pb::Task& task);
 
-// Begins those whose turn has come. Called whenever slots may have become free.
-void begin_waiting_migrations(class Change& change);
+// Calls `begin` for each waiting job whose turn has come. `begin` changes `state`, and returns
+// false if it has ended the job instead. Called whenever slots may have become free.
+void begin_waiting_migrations(const ClusterState& state, ApplyVersion version, Mistakes mistakes,
+                              const std::function<bool(TaskId)>& begin);
 
 }  // namespace failsim

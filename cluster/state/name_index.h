@@ -5,8 +5,8 @@
 #include <utility>
 #include <vector>
 
+#include "cluster/base/unicode.h"
 #include "cluster/state/shared_map.h"
-#include "cluster/unicode.h"
 
 namespace failsim {
 

@@ -7,7 +7,7 @@
 #include <cstdint>
 #include <string_view>
 
-#include "cluster/layout.h"
+#include "cluster/base/layout.h"
 #include "cluster/state/cluster_state.h"
 
 namespace failsim {
@@ -22,5 +22,9 @@ std::string_view name(InterfaceState state);
 NetworkState network_state(const ClusterState& state, NetworkId network);
 InterfaceState interface_state(const ClusterState& state, NetworkId network, NodeId node);
 const pb::Network& agreed_network(const ClusterState& state, NetworkId network);
+
+// The same for a report about a network that the cluster has not applied yet.
+InterfaceState state_on(const pb::Network& network, const pb::Node& node);
+NetworkState state_of_all(const ClusterState& state, const pb::Network& network);
 
 }  // namespace failsim

@@ -10,9 +10,9 @@
 #include <cstdint>
 #include <string>
 
+#include "cluster/base/time.h"
 #include "cluster/proto/state.pb.h"
 #include "cluster/state/cluster_state.h"
-#include "cluster/time.h"
 
 namespace failsim {
 

@@ -2,8 +2,8 @@
 
 #include <cassert>
 
+#include "cluster/base/ring.h"
 #include "cluster/migration/post_copy.h"
-#include "cluster/ring.h"
 #include "cluster/state/cluster_state.h"
 
 namespace failsim {

@@ -10,7 +10,7 @@
 #include <tuple>
 #include <vector>
 
-#include "cluster/ids.h"
+#include "cluster/base/ids.h"
 #include "cluster/proto/state.pb.h"
 #include "cluster/state/shared_map.h"
 

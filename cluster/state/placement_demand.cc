@@ -3,22 +3,22 @@
 #include <algorithm>
 
 #include "cluster/migration/post_copy.h"
-#include "cluster/state/change.h"
+#include "cluster/state/vm_row.h"
 
 namespace failsim::planner {
 namespace {
 
 // Older apply versions also count a VM that is off and waits for memory.
-bool occupies_node(const ClusterState& state, const pb::Vm& group, Rules rules) {
-  if (rules < Rules::kFormat8) return is_wanted(state, group);
+bool occupies_node(const ClusterState& state, const pb::Vm& group, ApplyVersion version) {
+  if (version < ApplyVersion::kPlanner) return is_wanted(state, group);
   return is_active(state, group);
 }
 
 std::map<NodeId, const pb::Vm*> conflicts_of(const ClusterState& state, const pb::Vm& group,
-                                             const GroupRules& settings, Rules rules) {
+                                             const GroupRules& settings, ApplyVersion version) {
   std::map<NodeId, const pb::Vm*> conflicts;
   for (const pb::Vm* other : state.groups_sharing(kAntiAffinity, settings.apart)) {
-    if (other->name() == group.name() || !occupies_node(state, *other, rules)) continue;
+    if (other->name() == group.name() || !occupies_node(state, *other, version)) continue;
     if (!is_guest_dead(state, *other)) conflicts.try_emplace(other->owner(), other);
     if (const pb::Task* job = state.job_of(*other))
       conflicts.try_emplace(job->job().target(), other);
@@ -34,7 +34,7 @@ Way way_of(const pb::Vm& group, pb::MoveType type) {
 }
 
 Demand::Demand(const ClusterState& cluster, const pb::Vm* row, pb::Trigger why, Way how,
-               Rules rules)
+               ApplyVersion version)
     : state(&cluster), group(row), trigger(why), way(how), now(cluster.policy_time()) {
   if (group == nullptr) {
     site = cluster.preferred_site();
@@ -46,7 +46,7 @@ Demand::Demand(const ClusterState& cluster, const pb::Vm* row, pb::Trigger why, 
   if (!group->only_group()) needs = needs_of(cluster, group->name());
   site = cluster.preferred_site(ObjectKind::kGroup, group->name());
   if (site == kNoSite) site = cluster.layout().site_of(group->owner());
-  conflicts = conflicts_of(cluster, *group, settings, rules);
+  conflicts = conflicts_of(cluster, *group, settings, version);
 }
 
 bool Demand::has_memory_on(NodeId node) const {

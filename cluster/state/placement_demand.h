@@ -8,8 +8,8 @@
 #include <string>
 #include <vector>
 
-#include "cluster/ids.h"
-#include "cluster/state/apply.h"
+#include "cluster/base/ids.h"
+#include "cluster/state/apply_version.h"
 #include "cluster/state/cluster_state.h"
 #include "cluster/state/group_rules.h"
 #include "cluster/state/host_fit.h"
@@ -32,7 +32,7 @@ struct Demand {
   // `row` is null for a group that is about to be created. `rules` is the apply version, because
   // apply checks a command with the same filters.
   Demand(const ClusterState& cluster, const pb::Vm* row, pb::Trigger why, Way how,
-         Rules rules = kRules);
+         ApplyVersion version = kNewestVersion);
 
   // Returns true if `node` has reserved the VM's memory already.
   bool has_memory_on(NodeId node) const;

@@ -2,9 +2,9 @@
 
 #include <algorithm>
 
+#include "cluster/base/units.h"
 #include "cluster/state/attempts.h"
 #include "cluster/state/object_name.h"
-#include "cluster/units.h"
 
 namespace failsim::planner {
 namespace {

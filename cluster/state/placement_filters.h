@@ -11,7 +11,7 @@
 #include <string_view>
 #include <vector>
 
-#include "cluster/error.h"
+#include "cluster/base/error.h"
 #include "cluster/state/placement_demand.h"
 #include "cluster/state/placement_rule.h"
 

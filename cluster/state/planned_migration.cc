@@ -4,6 +4,7 @@
 #include <string>
 #include <utility>
 
+#include "cluster/base/units.h"
 #include "cluster/migration/bandwidth.h"
 #include "cluster/migration/precopy.h"
 #include "cluster/state/migration_check.h"
@@ -78,15 +79,16 @@ std::uint64_t observed_link(const ClusterState& state, NodeId one, NodeId other)
 }  // namespace
 
 std::optional<Error> migration_refused(const ClusterState& state,
-                                       const pb::Request::Migrate& request, Rules rules) {
+                                       const pb::Request::Migrate& request, ApplyVersion version) {
   const pb::Vm* vm = state.vm(request.vm());
-  if (vm == nullptr && state.group(request.vm()) != nullptr && rules >= Rules::kFormat5) {
+  if (vm == nullptr && state.group(request.vm()) != nullptr &&
+      version >= ApplyVersion::kMembership) {
     return Error{Code::kInvalidParameter, "Group '" + request.vm() + "' has no VM.",
                  "'failsim group move " + quoted_name(request.vm()) + "' moves it."};
   }
   if (vm == nullptr) return no_such_vm(request.vm());
   if (const auto error = parameters_refused(request.parameters())) return error;
-  const auto failed = failed_checks(state, *vm, request, rules);
+  const auto failed = failed_checks(state, *vm, request, version);
   if (!failed.empty()) return joined(failed);
   if (request.no_queue() && would_wait(state, vm->owner(), request.target())) {
     return Error{Code::kClusterBusy,

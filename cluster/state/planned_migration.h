@@ -4,18 +4,19 @@
 #include <cstdint>
 #include <optional>
 
-#include "cluster/error.h"
+#include "cluster/base/error.h"
 #include "cluster/migration/dirty_habit.h"
 #include "cluster/migration/forecast.h"
 #include "cluster/proto/command.pb.h"
-#include "cluster/state/apply.h"
+#include "cluster/state/apply_version.h"
 #include "cluster/state/cluster_state.h"
 
 namespace failsim {
 
 // Everything that can be known before a job exists; nothing if it may begin.
 std::optional<Error> migration_refused(const ClusterState& state,
-                                       const pb::Request::Migrate& request, Rules rules = kRules);
+                                       const pb::Request::Migrate& request,
+                                       ApplyVersion version = kNewestVersion);
 
 // What the owner has seen lately.
 struct Watched {

@@ -38,13 +38,13 @@ PostCopyLimits post_copy_limits(const ClusterState& state) {
   return limits;
 }
 
-void extend_post_copies(ClusterState& state, const PostCopyLimits& before, Rules rules) {
+void extend_post_copies(ClusterState& state, const PostCopyLimits& before, ApplyVersion version) {
   for (const auto& [id, limit] : post_copy_limits(state)) {
     const auto former = before.find(id);
     if (former == before.end()) continue;
     pb::Task task = *state.task(id);
     pb::MigrationJob& job = *task.mutable_job();
-    const bool is_granted = rules >= Rules::kFormat2 && job.granted_ns() != 0;
+    const bool is_granted = version >= ApplyVersion::kMemoryAndNames && job.granted_ns() != 0;
     const Duration granted = is_granted ? job.granted_ns() : former->second;
     if (limit <= granted) continue;
     job.set_phase_deadline_ns(add(job.phase_deadline_ns(), limit - granted));

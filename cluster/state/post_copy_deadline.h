@@ -3,11 +3,11 @@
 
 #include <map>
 
-#include "cluster/ids.h"
+#include "cluster/base/ids.h"
+#include "cluster/base/time.h"
 #include "cluster/proto/state.pb.h"
-#include "cluster/state/apply.h"
+#include "cluster/state/apply_version.h"
 #include "cluster/state/cluster_state.h"
-#include "cluster/time.h"
 
 namespace failsim {
 
@@ -19,6 +19,6 @@ using PostCopyLimits = std::map<TaskId, Duration>;
 PostCopyLimits post_copy_limits(const ClusterState& state);
 // After what they may send has changed: those that take longer than was granted, or by the first
 // rules than `before`, get so much more time. Nobody gets less.
-void extend_post_copies(ClusterState& state, const PostCopyLimits& before, Rules rules);
+void extend_post_copies(ClusterState& state, const PostCopyLimits& before, ApplyVersion version);
 
 }  // namespace failsim

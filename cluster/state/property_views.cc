@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "cluster/base/units.h"
 #include "cluster/state/cluster_state.h"
 #include "cluster/state/functional_level.h"
 #include "cluster/state/group_status.h"
@@ -12,7 +13,6 @@
 #include "cluster/state/resource_view.h"
 #include "cluster/state/vm_turn.h"
 #include "cluster/state/volumes.h"
-#include "cluster/units.h"
 #include "cluster/vm/vm_state.h"
 
 namespace failsim {

@@ -147,7 +147,7 @@ bool may_become(const ClusterState& state, const pb::Resource& resource, pb::Res
 
 Recovery recovery_of(const ClusterState& state, const std::string& resource,
                      const google::protobuf::RepeatedField<std::int64_t>& restarts, Duration now,
-                     Rules rules) {
+                     ApplyVersion version) {
   const Settings settings(state, resource);
   const auto action = static_cast<RestartAction>(settings.number("RestartAction"));
   if (action == RestartAction::kNever) return {};
@@ -163,7 +163,7 @@ Recovery recovery_of(const ClusterState& state, const std::string& resource,
   // Before apply version 8, a VM's value 0 had its own meaning only as the default.
   const bool is_vm_default =
       setting == 0 && state.resource(resource) == nullptr &&
-      (rules >= Rules::kFormat8 || !state.is_set(ObjectKind::kResource, resource, kRetry));
+      (version >= ApplyVersion::kPlanner || !state.is_set(ObjectKind::kResource, resource, kRetry));
   const Duration retry = std::max(is_vm_default ? kHour : settings.milliseconds(kRetry), period);
   const bool leaves = action == RestartAction::kThenElsewhere;
   return {.leaves = leaves,

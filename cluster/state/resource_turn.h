@@ -14,10 +14,10 @@
 #include <optional>
 #include <string>
 
+#include "cluster/base/time.h"
 #include "cluster/proto/state.pb.h"
-#include "cluster/state/apply.h"
+#include "cluster/state/apply_version.h"
 #include "cluster/state/cluster_state.h"
-#include "cluster/time.h"
 
 namespace failsim {
 
@@ -40,7 +40,7 @@ struct Recovery {
 };
 Recovery recovery_of(const ClusterState& state, const std::string& resource,
                      const google::protobuf::RepeatedField<std::int64_t>& restarts, Duration now,
-                     Rules rules = kRules);
+                     ApplyVersion version = kNewestVersion);
 // Remembers one more.
 void note_restart(google::protobuf::RepeatedField<std::int64_t>& restarts, Duration now);
 

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "cluster/unicode.h"
+#include "cluster/base/unicode.h"
 #include "cluster/vm/vm_state.h"
 
 namespace failsim {

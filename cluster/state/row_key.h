@@ -5,7 +5,7 @@
 #include <string>
 #include <string_view>
 
-#include "cluster/ids.h"
+#include "cluster/base/ids.h"
 #include "cluster/property/property_table.h"
 
 namespace failsim {

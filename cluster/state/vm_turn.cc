@@ -4,10 +4,10 @@
 #include <string>
 #include <utility>
 
+#include "cluster/base/units.h"
 #include "cluster/migration/precopy.h"
-#include "cluster/state/change.h"
+#include "cluster/state/vm_row.h"
 #include "cluster/state/volumes.h"
-#include "cluster/units.h"
 #include "cluster/vm/guest_model.h"
 
 namespace failsim {

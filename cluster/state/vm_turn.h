@@ -4,16 +4,16 @@
 // The guests of both worlds do what they are ordered to as fast as they can. How long it would take
 // a real one follows from properties, of the VM and of its volume, and passes in the time of
 // policies, which clients can turn on. So one function of the state says what comes next and when;
-// the leader only says that the time has come (failover/turn_watch.h).
+// the leader only says that the time has come (leader/turn_watch.h).
 #pragma once
 
 #include <cstdint>
 #include <optional>
 #include <string_view>
 
+#include "cluster/base/time.h"
 #include "cluster/proto/state.pb.h"
 #include "cluster/state/cluster_state.h"
-#include "cluster/time.h"
 #include "cluster/vm/lifecycle.h"
 #include "cluster/vm/machine_kind.h"
 

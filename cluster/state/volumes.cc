@@ -4,11 +4,11 @@
 #include <map>
 #include <tuple>
 
-#include "cluster/state/change.h"
+#include "cluster/base/unicode.h"
+#include "cluster/base/units.h"
+#include "cluster/base/wide.h"
+#include "cluster/state/vm_row.h"
 #include "cluster/state/vm_turn.h"
-#include "cluster/unicode.h"
-#include "cluster/units.h"
-#include "cluster/wide.h"
 
 namespace failsim {
 namespace {

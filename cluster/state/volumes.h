@@ -19,9 +19,9 @@
 #include <string_view>
 #include <vector>
 
+#include "cluster/base/time.h"
 #include "cluster/proto/state.pb.h"
 #include "cluster/state/cluster_state.h"
-#include "cluster/time.h"
 
 namespace failsim {
 

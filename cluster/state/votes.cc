@@ -4,8 +4,8 @@
 #include <string>
 #include <tuple>
 
+#include "cluster/base/random.h"
 #include "cluster/raft/voters.h"
-#include "cluster/random.h"
 
 namespace failsim {
 namespace {

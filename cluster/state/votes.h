@@ -15,7 +15,7 @@
 #include <optional>
 #include <set>
 
-#include "cluster/ids.h"
+#include "cluster/base/ids.h"
 #include "cluster/proto/command.pb.h"
 #include "cluster/raft/progress.h"
 #include "cluster/state/cluster_state.h"

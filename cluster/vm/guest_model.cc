@@ -5,10 +5,10 @@
 #include <limits>
 #include <utility>
 
+#include "cluster/base/random.h"
+#include "cluster/base/wide.h"
 #include "cluster/migration/precopy.h"
 #include "cluster/proto/guest.pb.h"
-#include "cluster/random.h"
-#include "cluster/wide.h"
 
 namespace failsim {
 namespace {

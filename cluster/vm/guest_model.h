@@ -11,10 +11,10 @@
 #include <string_view>
 #include <vector>
 
+#include "cluster/base/time.h"
 #include "cluster/migration/dirty_habit.h"
 #include "cluster/migration/dirty_pieces.h"
 #include "cluster/proto/state.pb.h"
-#include "cluster/time.h"
 
 namespace failsim {
 

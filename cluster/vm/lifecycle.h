@@ -17,7 +17,7 @@
 #include <span>
 #include <string_view>
 
-#include "cluster/error.h"
+#include "cluster/base/error.h"
 #include "cluster/vm/vm_state.h"
 
 namespace failsim {

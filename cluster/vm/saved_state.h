@@ -9,7 +9,7 @@
 #include <string>
 #include <string_view>
 
-#include "cluster/error.h"
+#include "cluster/base/error.h"
 #include "cluster/proto/state.pb.h"
 #include "cluster/vm/guest_model.h"
 #include "cluster/vm/machine_kind.h"

@@ -3,8 +3,8 @@
 #include <string>
 #include <utility>
 
+#include "cluster/base/units.h"
 #include "cluster/migration/precopy.h"
-#include "cluster/units.h"
 
 namespace failsim {
 

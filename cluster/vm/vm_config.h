@@ -4,7 +4,7 @@
 #include <cstdint>
 #include <optional>
 
-#include "cluster/error.h"
+#include "cluster/base/error.h"
 #include "cluster/proto/state.pb.h"
 
 namespace failsim {

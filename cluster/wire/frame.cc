@@ -2,7 +2,7 @@
 
 #include <cassert>
 
-#include "cluster/little_endian.h"
+#include "cluster/base/little_endian.h"
 #include "cluster/raft/checksum.h"
 
 namespace failsim {

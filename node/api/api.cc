@@ -6,9 +6,9 @@
 #include <boost/json/value.hpp>
 
 #include "cluster/state/functional_level.h"
-#include "node/api/error_json.h"
 #include "node/api/openapi.h"
 #include "node/api/routes.h"
+#include "node/http/error_json.h"
 
 namespace failsim::node {
 

@@ -16,17 +16,17 @@
 
 #include <boost/json/fwd.hpp>
 
-#include "cluster/error.h"
+#include "cluster/base/error.h"
 #include "cluster/property/property_table.h"
 #include "cluster/proto/command.pb.h"
 #include "cluster/proto/message.pb.h"
 #include "cluster/state/planned_migration.h"
 #include "node/api/arguments.h"
-#include "node/api/http_server.h"
 #include "node/api/metrics.h"
 #include "node/api/request_coalescer.h"
 #include "node/api/service.h"
 #include "node/api/waiters.h"
+#include "node/http/server.h"
 
 namespace failsim::node {
 

@@ -7,9 +7,10 @@
 #include <boost/json/object.hpp>
 #include <boost/json/value.hpp>
 
-#include "cluster/unicode.h"
+#include "cluster/base/unicode.h"
 #include "node/api/api.h"
 #include "node/api/json_words.h"
+#include "node/base/boottime.h"
 #include "node/faults/fault_desk.h"
 #include "node/hypervisor/hypervisor.h"
 
@@ -18,7 +19,7 @@ namespace {
 
 namespace json = boost::json;
 
-json::object render(NodeId node, const FaultInForce& fault) {
+json::object fault_json(NodeId node, const FaultInForce& fault) {
   const Duration rest = std::max<Duration>(0, fault.until - true_boottime_now());
   return {{"id", fault.id},
           {"node", node_name(node)},
@@ -29,9 +30,9 @@ json::object render(NodeId node, const FaultInForce& fault) {
           {"remaining_ms", rest / kMillisecond}};
 }
 
-json::array render(NodeId node, const std::vector<FaultInForce>& faults) {
+json::array fault_json(NodeId node, const std::vector<FaultInForce>& faults) {
   json::array rows;
-  for (const FaultInForce& fault : faults) rows.push_back(render(node, fault));
+  for (const FaultInForce& fault : faults) rows.push_back(fault_json(node, fault));
   return rows;
 }
 
@@ -58,12 +59,12 @@ void Api::inject_fault(const CallPtr& call) {
   if (desk == nullptr) return;
   const Result<FaultInForce> fault = desk->inject(order, id, by);
   if (!fault) return refuse(call, fault.error());
-  answer(call, render(node_.self(), fault.value()));
+  answer(call, fault_json(node_.self(), fault.value()));
 }
 
 void Api::get_faults(const CallPtr& call) {
   if (FaultDesk* const desk = desk_or_refuse(call)) {
-    answer(call, render(node_.self(), desk->in_force()));
+    answer(call, fault_json(node_.self(), desk->in_force()));
   }
 }
 
@@ -71,7 +72,7 @@ void Api::heal_faults(const CallPtr& call) {
   Arguments none = Arguments::of_body(call->request.body);
   if (!accepts(call, none)) return;
   if (FaultDesk* const desk = desk_or_refuse(call)) {
-    answer(call, render(node_.self(), desk->heal_all()));
+    answer(call, fault_json(node_.self(), desk->heal_all()));
   }
 }
 
@@ -89,7 +90,7 @@ void Api::heal_fault(const CallPtr& call) {
   }
   const Result<FaultInForce> healed = desk->heal(*id);
   if (!healed) return refuse(call, healed.error());
-  answer(call, render(node_.self(), healed.value()));
+  answer(call, fault_json(node_.self(), healed.value()));
 }
 
 // The launcher has no voice in the cluster of its own.

@@ -12,9 +12,9 @@
 #include "cluster/state/job_row.h"
 #include "cluster/state/object_name.h"
 #include "node/api/api.h"
-#include "node/api/error_json.h"
 #include "node/api/job_properties.h"
 #include "node/api/json_words.h"
+#include "node/http/error_json.h"
 
 namespace failsim::node {
 namespace {

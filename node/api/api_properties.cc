@@ -5,13 +5,13 @@
 #include <boost/json/object.hpp>
 #include <boost/json/value.hpp>
 
+#include "cluster/base/unicode.h"
 #include "cluster/property/clusprop.h"
 #include "cluster/state/functional_level.h"
 #include "cluster/state/object_name.h"
 #include "cluster/state/property_views.h"
 #include "cluster/state/resource_view.h"
 #include "cluster/state/volumes.h"
-#include "cluster/unicode.h"
 #include "node/api/api.h"
 #include "node/api/render.h"
 

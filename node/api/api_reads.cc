@@ -8,14 +8,14 @@
 #include <boost/json/serialize.hpp>
 #include <boost/json/value.hpp>
 
+#include "cluster/base/units.h"
 #include "cluster/state/object_name.h"
-#include "cluster/units.h"
 #include "node/api/api.h"
-#include "node/api/error_json.h"
 #include "node/api/metrics.h"
 #include "node/api/render.h"
 #include "node/api/vm_list.h"
 #include "node/api/windows_metrics.h"
+#include "node/http/error_json.h"
 
 namespace failsim::node {
 namespace {

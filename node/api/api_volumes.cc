@@ -3,9 +3,9 @@
 #include <boost/json/object.hpp>
 #include <boost/json/serialize.hpp>
 
+#include "cluster/base/units.h"
 #include "cluster/state/object_name.h"
 #include "cluster/state/volumes.h"
-#include "cluster/units.h"
 #include "node/api/api.h"
 #include "node/api/json_words.h"
 

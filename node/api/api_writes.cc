@@ -5,13 +5,13 @@
 #include <boost/json/object.hpp>
 #include <boost/json/value.hpp>
 
+#include "cluster/base/units.h"
 #include "cluster/migration/job.h"
 #include "cluster/migration/told_habit.h"
 #include "cluster/planner/requests.h"
 #include "cluster/request/typed.h"
 #include "cluster/state/object_name.h"
 #include "cluster/state/planned_migration.h"
-#include "cluster/units.h"
 #include "cluster/vm/lifecycle.h"
 #include "node/api/api.h"
 #include "node/api/declared_request.h"

@@ -10,8 +10,8 @@
 #include <boost/json/parse.hpp>
 #include <boost/json/serialize.hpp>
 
+#include "cluster/base/units.h"
 #include "cluster/property/utf16.h"
-#include "cluster/units.h"
 
 namespace failsim::node {
 namespace {

@@ -13,7 +13,7 @@
 
 #include <boost/json/object.hpp>
 
-#include "cluster/error.h"
+#include "cluster/base/error.h"
 
 namespace failsim::node {
 

@@ -6,14 +6,14 @@
 
 #include <boost/json/array.hpp>
 
+#include "cluster/apply/apply.h"
 #include "cluster/migration/job.h"
 #include "cluster/migration/migration_state.h"
-#include "cluster/state/apply.h"
 #include "cluster/state/job_row.h"
 #include "cluster/state/migration_queue.h"
 #include "cluster/vm/task_result.h"
 #include "node/api/json_words.h"
-#include "node/api/time_text.h"
+#include "node/base/time_text.h"
 
 namespace failsim::node::render {
 namespace {

@@ -7,7 +7,7 @@
 #include <boost/json/object.hpp>
 #include <boost/json/value.hpp>
 
-#include "cluster/event_record.h"
+#include "cluster/event/event_record.h"
 #include "cluster/vm/vm_state.h"
 #include "node/api/render.h"
 #include "node/faults/fault_desk.h"

@@ -2,8 +2,9 @@
 
 #include <algorithm>
 
-#include "cluster/event_record.h"
-#include "cluster/ids.h"
+#include "cluster/base/ids.h"
+#include "cluster/base/time.h"
+#include "cluster/event/event_record.h"
 #include "cluster/migration/job.h"
 #include "cluster/migration/migration_state.h"
 #include "cluster/migration/progress.h"
@@ -17,13 +18,12 @@
 #include "cluster/state/node_trouble.h"
 #include "cluster/state/vm_turn.h"
 #include "cluster/state/volumes.h"
-#include "cluster/time.h"
 #include "cluster/vm/task_result.h"
 #include "cluster/vm/vm_state.h"
 #include "cluster/windows_log.h"
-#include "node/address.h"
 #include "node/api/json_words.h"
-#include "node/api/time_text.h"
+#include "node/base/address.h"
+#include "node/base/time_text.h"
 
 namespace failsim::node::render {
 namespace {

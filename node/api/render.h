@@ -10,7 +10,7 @@
 #include <boost/json/object.hpp>
 #include <boost/json/value.hpp>
 
-#include "cluster/error.h"
+#include "cluster/base/error.h"
 #include "cluster/membership/quorum_view.h"
 #include "cluster/property/property_table.h"
 #include "cluster/proto/message.pb.h"
@@ -28,7 +28,7 @@ struct Standing {
   std::uint64_t process_id = 0;
   NodeId leader = kNoNode;
   bool has_quorum = false;
-  std::string subnet = {};  // see node/address.h
+  std::string subnet = {};  // see node/base/address.h
 };
 
 using Live = std::optional<pb::PeerMessage::LiveReply>;

@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-#include "node/api/http_server.h"
+#include "node/http/server.h"
 
 namespace failsim::node {
 

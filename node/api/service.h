@@ -10,14 +10,14 @@
 #include <string>
 #include <vector>
 
+#include "cluster/base/error.h"
+#include "cluster/base/ids.h"
+#include "cluster/base/time.h"
 #include "cluster/effects.h"
-#include "cluster/error.h"
-#include "cluster/ids.h"
 #include "cluster/membership/quorum_view.h"
 #include "cluster/proto/command.pb.h"
 #include "cluster/proto/message.pb.h"
 #include "cluster/state/cluster_state.h"
-#include "cluster/time.h"
 #include "cluster/windows_log.h"
 #include "node/transport/admission.h"
 
@@ -47,7 +47,7 @@ class NodeService {
   virtual NodeId self() const = 0;
   virtual Incarnation incarnation() const = 0;
   virtual std::uint64_t process_id() const = 0;
-  virtual const std::string& subnet() const = 0;  // see node/address.h
+  virtual const std::string& subnet() const = 0;  // see node/base/address.h
   virtual NodeId leader() const = 0;
   virtual bool has_quorum() const = 0;
   virtual QuorumView quorum() const = 0;

@@ -7,8 +7,8 @@
 #include <optional>
 #include <utility>
 
-#include "cluster/time.h"
-#include "node/api/http_server.h"
+#include "cluster/base/time.h"
+#include "node/http/server.h"
 
 namespace failsim::node {
 

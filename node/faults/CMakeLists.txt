@@ -9,6 +9,5 @@ target_sources(node_lib PRIVATE
   ${CMAKE_CURRENT_SOURCE_DIR}/hypervisor_faults.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/node_faults.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/reach.cc
-  ${CMAKE_CURRENT_SOURCE_DIR}/scripted_answers.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/switchboard.cc)
 target_link_libraries(node_lib PRIVATE RocksDB::rocksdb-shared)

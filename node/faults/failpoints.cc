@@ -12,7 +12,7 @@
 #include <unistd.h>
 
 #include "cluster/fault/failpoint.h"
-#include "node/runtime/log.h"
+#include "node/base/log.h"
 
 namespace failsim::node {
 namespace {

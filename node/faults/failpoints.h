@@ -8,9 +8,9 @@
 #include <memory>
 #include <string>
 
-#include "cluster/ids.h"
+#include "cluster/base/ids.h"
 #include "node/faults/switchboard.h"
-#include "node/runtime/step_points.h"
+#include "node/loop/step_points.h"
 #include "storage/failpoint_board.h"
 
 namespace failsim::node {

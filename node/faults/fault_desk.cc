@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "node/runtime/log.h"
+#include "node/base/log.h"
 
 namespace failsim::node {
 namespace {

@@ -11,7 +11,7 @@
 #include <string>
 #include <vector>
 
-#include "cluster/error.h"
+#include "cluster/base/error.h"
 #include "cluster/proto/command.pb.h"
 #include "node/faults/switchboard.h"
 #include "storage/observations.h"

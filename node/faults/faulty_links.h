@@ -6,7 +6,7 @@
 #include <functional>
 #include <memory>
 
-#include "cluster/ids.h"
+#include "cluster/base/ids.h"
 #include "node/faults/switchboard.h"
 #include "node/transport/heartbeat_socket.h"
 #include "node/transport/peer_links.h"

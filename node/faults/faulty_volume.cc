@@ -9,7 +9,7 @@
 #include <thread>
 #include <utility>
 
-#include "cluster/error.h"
+#include "cluster/base/error.h"
 
 namespace failsim::node {
 namespace {

@@ -5,8 +5,9 @@
 #include <boost/asio/post.hpp>
 
 #include "cluster/fault/value.h"
+#include "node/base/boottime.h"
+#include "node/base/log.h"
 #include "node/faults/hypervisor_faults.h"
-#include "node/runtime/log.h"
 
 namespace failsim::node {
 

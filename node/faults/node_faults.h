@@ -13,19 +13,19 @@
 
 #include <boost/asio/io_context.hpp>
 
-#include "cluster/ids.h"
+#include "cluster/base/ids.h"
+#include "cluster/base/time.h"
 #include "cluster/proto/command.pb.h"
 #include "cluster/proto/message.pb.h"
 #include "cluster/proto/state.pb.h"
-#include "cluster/time.h"
 #include "node/faults/failpoints.h"
 #include "node/faults/fault_desk.h"
 #include "node/faults/faulty_links.h"
 #include "node/faults/switchboard.h"
 #include "node/hypervisor/fault_seam.h"
 #include "node/hypervisor/hypervisor.h"
-#include "node/runtime/member_loop.h"
-#include "node/runtime/step_points.h"
+#include "node/loop/member_loop.h"
+#include "node/loop/step_points.h"
 #include "storage/failpoint_board.h"
 #include "storage/observations.h"
 

@@ -10,9 +10,9 @@
 #include <string>
 #include <vector>
 
-#include "cluster/error.h"
+#include "cluster/base/error.h"
+#include "cluster/base/ids.h"
 #include "cluster/fault/order.h"
-#include "cluster/ids.h"
 
 namespace failsim::node {
 

@@ -24,11 +24,11 @@
 #include <utility>
 #include <vector>
 
-#include "cluster/error.h"
+#include "cluster/base/error.h"
+#include "cluster/base/ids.h"
+#include "cluster/base/random.h"
+#include "cluster/base/time.h"
 #include "cluster/fault/order.h"
-#include "cluster/ids.h"
-#include "cluster/random.h"
-#include "cluster/time.h"
 #include "node/faults/reach.h"
 #include "node/hypervisor/token_bucket.h"
 

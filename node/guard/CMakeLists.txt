@@ -1,8 +1,9 @@
 # Who belongs to a cluster: its secret, and the proofs of it. With the log that tells of strangers.
 add_library(guard STATIC
-  ../address.cc
-  ../api/time_text.cc
-  ../runtime/log.cc
+  ../base/address.cc
+  ../base/boottime.cc
+  ../base/log.cc
+  ../base/time_text.cc
   certificate.cc
   handshake.cc
   proof.cc

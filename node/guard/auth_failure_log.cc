@@ -2,7 +2,7 @@
 
 #include <bit>
 
-#include "node/runtime/log.h"
+#include "node/base/log.h"
 
 namespace failsim::node {
 

@@ -8,7 +8,7 @@
 #include <memory>
 #include <string>
 
-#include "cluster/error.h"
+#include "cluster/base/error.h"
 
 namespace boost::asio::ssl {
 class context;

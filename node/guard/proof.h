@@ -19,7 +19,7 @@
 #include <string>
 #include <string_view>
 
-#include "cluster/time.h"
+#include "cluster/base/time.h"
 #include "node/guard/secret.h"
 
 namespace failsim::node {

@@ -1,6 +1,5 @@
 # Guests: their memory, the thread that executes them, and the data path of live migrations.
 add_library(hypervisor STATIC
-  boottime.cc
   channel.cc
   data_listener.cc
   following_frames.cc

@@ -17,6 +17,7 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "node/base/boottime.h"
 #include "node/hypervisor/hypervisor.h"
 
 namespace failsim::node {

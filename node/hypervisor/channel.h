@@ -14,8 +14,8 @@
 
 #include <sys/uio.h>
 
-#include "cluster/error.h"
-#include "cluster/time.h"
+#include "cluster/base/error.h"
+#include "cluster/base/time.h"
 #include "node/hypervisor/data_cipher.h"
 #include "node/hypervisor/fault_seam.h"
 

@@ -14,6 +14,7 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
+#include "node/base/boottime.h"
 #include "node/hypervisor/checksum.h"
 #include "node/hypervisor/hypervisor.h"
 

@@ -9,8 +9,8 @@
 #include <string>
 #include <thread>
 
-#include "cluster/error.h"
-#include "cluster/time.h"
+#include "cluster/base/error.h"
+#include "cluster/base/time.h"
 #include "node/guard/auth_failure_log.h"
 #include "node/guard/proof.h"
 #include "node/hypervisor/channel.h"

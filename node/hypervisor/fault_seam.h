@@ -10,8 +10,8 @@
 
 #include <sys/uio.h>
 
-#include "cluster/ids.h"
-#include "cluster/time.h"
+#include "cluster/base/ids.h"
+#include "cluster/base/time.h"
 #include "node/hypervisor/volume_port.h"
 
 namespace failsim::node {

@@ -3,9 +3,10 @@
 #include <cassert>
 #include <utility>
 
-#include "cluster/error.h"
-#include "cluster/state/change.h"
+#include "cluster/base/error.h"
+#include "cluster/state/vm_row.h"
 #include "cluster/vm/saved_state.h"
+#include "node/base/boottime.h"
 #include "node/hypervisor/hypervisor.h"
 #include "node/hypervisor/volume_answer.h"
 

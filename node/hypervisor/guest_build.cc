@@ -4,8 +4,9 @@
 #include <string>
 #include <utility>
 
-#include "cluster/error.h"
+#include "cluster/base/error.h"
 #include "cluster/vm/saved_state.h"
+#include "node/base/boottime.h"
 #include "node/hypervisor/guest.h"
 #include "node/hypervisor/host_memory.h"
 #include "node/hypervisor/hypervisor.h"

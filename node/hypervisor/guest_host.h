@@ -11,9 +11,9 @@
 #include <string>
 #include <utility>
 
+#include "cluster/base/time.h"
 #include "cluster/effects.h"
 #include "cluster/migration/dirty_habit.h"
-#include "cluster/time.h"
 #include "node/hypervisor/fault_seam.h"
 #include "node/hypervisor/image.h"
 #include "node/hypervisor/kept_pages.h"

@@ -3,8 +3,9 @@
 #include <algorithm>
 #include <utility>
 
-#include "cluster/error.h"
-#include "cluster/state/change.h"
+#include "cluster/base/error.h"
+#include "cluster/state/vm_row.h"
+#include "node/base/boottime.h"
 #include "node/hypervisor/guest.h"
 #include "node/hypervisor/hypervisor.h"
 #include "node/hypervisor/page_stamp.h"

@@ -1,7 +1,7 @@
 // How a guest is saved: its state goes to the shared volume in pieces, its memory need not.
 #include <utility>
 
-#include "cluster/error.h"
+#include "cluster/base/error.h"
 #include "node/hypervisor/guest.h"
 #include "node/hypervisor/hypervisor.h"
 #include "node/hypervisor/page_stamp.h"

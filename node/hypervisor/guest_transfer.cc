@@ -2,8 +2,9 @@
 #include <string>
 #include <utility>
 
-#include "cluster/error.h"
+#include "cluster/base/error.h"
 #include "cluster/migration/precopy_policy.h"
+#include "node/base/boottime.h"
 #include "node/hypervisor/guest.h"
 #include "node/hypervisor/hypervisor.h"
 

@@ -4,7 +4,7 @@
 #include <fstream>
 #include <limits>
 
-#include "cluster/units.h"
+#include "cluster/base/units.h"
 
 namespace failsim::node {
 namespace {

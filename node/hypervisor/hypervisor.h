@@ -27,11 +27,11 @@
 #include <string>
 #include <variant>
 
+#include "cluster/base/error.h"
+#include "cluster/base/ids.h"
+#include "cluster/base/time.h"
 #include "cluster/effects.h"
-#include "cluster/error.h"
-#include "cluster/ids.h"
 #include "cluster/proto/message.pb.h"
-#include "cluster/time.h"
 #include "node/guard/secret.h"
 
 namespace failsim {
@@ -81,15 +81,5 @@ class Hypervisor {
   // So much of the memory is taken by somebody else; what guests have already they keep.
   virtual void set_memory_pressure(std::uint64_t bytes) = 0;
 };
-
-// CLOCK_BOOTTIME, never falling: the one clock of a node process.
-Time boottime_now();
-
-// For the fault clock-drift alone: from now on the clock gains (negative: loses) so many
-// millionths; what it gained before it keeps. The clock as the kernel has it, and the time by it at
-// which this process will read `at`.
-void set_clock_drift(std::int64_t ppm);
-Time true_boottime_now();
-Time true_boottime_of(Time at);
 
 }  // namespace failsim::node

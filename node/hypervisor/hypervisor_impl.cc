@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "cluster/migration/told_habit.h"
+#include "node/base/boottime.h"
 
 namespace failsim::node {
 namespace {

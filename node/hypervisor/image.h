@@ -7,9 +7,9 @@
 #include <optional>
 #include <string>
 
+#include "cluster/base/ids.h"
+#include "cluster/base/time.h"
 #include "cluster/effects.h"
-#include "cluster/ids.h"
-#include "cluster/time.h"
 #include "cluster/vm/guest_model.h"
 #include "node/hypervisor/guest_memory.h"
 #include "node/hypervisor/presence_map.h"

@@ -4,7 +4,7 @@
 #include <cassert>
 #include <utility>
 
-#include "cluster/units.h"
+#include "cluster/base/units.h"
 
 namespace failsim::node {
 

@@ -8,9 +8,9 @@
 #include <optional>
 #include <utility>
 
+#include "cluster/base/time.h"
 #include "cluster/migration/precopy.h"
 #include "cluster/proto/state.pb.h"
-#include "cluster/time.h"
 #include "node/hypervisor/presence_map.h"
 
 namespace failsim::node {

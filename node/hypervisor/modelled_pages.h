@@ -4,8 +4,8 @@
 
 #include <functional>
 
+#include "cluster/base/time.h"
 #include "cluster/migration/dirty_pieces.h"
-#include "cluster/time.h"
 #include "cluster/vm/guest_model.h"
 #include "node/hypervisor/source_memory.h"
 #include "node/hypervisor/source_reports.h"

@@ -8,7 +8,7 @@
 #include <span>
 #include <vector>
 
-#include "cluster/time.h"
+#include "cluster/base/time.h"
 
 struct ZSTD_CCtx_s;
 struct ZSTD_DCtx_s;

@@ -5,6 +5,7 @@
 #include <cstring>
 #include <utility>
 
+#include "node/base/boottime.h"
 #include "node/hypervisor/checksum.h"
 #include "node/hypervisor/following_frames.h"
 #include "node/hypervisor/hypervisor.h"

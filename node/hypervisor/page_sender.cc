@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cassert>
 
+#include "node/base/boottime.h"
 #include "node/hypervisor/checksum.h"
 #include "node/hypervisor/hypervisor.h"
 #include "node/hypervisor/transfer.h"

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "node/base/boottime.h"
 #include "node/hypervisor/checksum.h"
 #include "node/hypervisor/following_frames.h"
 #include "node/hypervisor/hypervisor.h"

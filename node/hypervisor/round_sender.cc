@@ -5,6 +5,7 @@
 
 #include <time.h>
 
+#include "node/base/boottime.h"
 #include "node/hypervisor/checksum.h"
 #include "node/hypervisor/hypervisor.h"
 #include "node/hypervisor/page_stamp.h"

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "cluster/migration/progress.h"
+#include "node/base/boottime.h"
 #include "node/hypervisor/hypervisor.h"
 
 namespace failsim::node {

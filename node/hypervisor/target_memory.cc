@@ -1,5 +1,6 @@
 #include "node/hypervisor/target_memory.h"
 
+#include "node/base/boottime.h"
 #include "node/hypervisor/host_memory.h"
 #include "node/hypervisor/hypervisor.h"
 

@@ -6,8 +6,8 @@
 #include <cstdint>
 #include <mutex>
 
+#include "cluster/base/time.h"
 #include "cluster/migration/transfer_rate.h"
-#include "cluster/time.h"
 
 namespace failsim::node {
 

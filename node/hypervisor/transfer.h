@@ -6,9 +6,9 @@
 #include <functional>
 #include <string>
 
+#include "cluster/base/time.h"
 #include "cluster/effects.h"
 #include "cluster/migration/precopy.h"
-#include "cluster/time.h"
 #include "cluster/vm/task_result.h"
 
 namespace failsim::node {

@@ -3,8 +3,9 @@
 #include <algorithm>
 #include <utility>
 
+#include "cluster/base/wide.h"
 #include "cluster/migration/forecast.h"
-#include "cluster/wide.h"
+#include "node/base/boottime.h"
 #include "node/hypervisor/hypervisor.h"
 #include "node/hypervisor/modelled_pages.h"
 #include "node/hypervisor/page_server.h"

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "node/base/boottime.h"
 #include "node/hypervisor/hypervisor.h"
 #include "node/hypervisor/page_checker.h"
 

@@ -3,7 +3,7 @@
 
 #include <cstdint>
 
-#include "cluster/error.h"
+#include "cluster/base/error.h"
 #include "node/hypervisor/volume_port.h"
 
 namespace failsim::node {

@@ -7,7 +7,7 @@
 #include <memory>
 #include <string>
 
-#include "cluster/ids.h"
+#include "cluster/base/ids.h"
 #include "node/guard/secret.h"
 #include "storage/proto/volume.pb.h"
 

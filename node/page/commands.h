@@ -8,8 +8,8 @@
 #include <string>
 #include <vector>
 
-#include "cluster/error.h"
-#include "cluster/time.h"
+#include "cluster/base/error.h"
+#include "cluster/base/time.h"
 
 namespace failsim::node {
 

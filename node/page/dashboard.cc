@@ -2,10 +2,10 @@
 
 #include <boost/json/serialize.hpp>
 
-#include "node/api/error_json.h"
 #include "node/api/routes.h"
+#include "node/http/error_json.h"
+#include "node/http/web_socket.h"
 #include "node/page/files.h"
-#include "node/stream/web_socket.h"
 
 namespace failsim::node {
 namespace {

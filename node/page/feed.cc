@@ -6,7 +6,7 @@
 
 #include "node/api/api.h"
 #include "node/api/render.h"
-#include "node/api/time_text.h"
+#include "node/base/time_text.h"
 
 namespace failsim::node {
 namespace {

@@ -10,8 +10,8 @@
 #include <memory>
 #include <optional>
 
+#include "node/http/outlet.h"
 #include "node/page/stream_view.h"
-#include "node/stream/outlet.h"
 
 namespace failsim::node {
 

@@ -8,8 +8,8 @@
 #include <boost/json/parse.hpp>
 #include <unistd.h>
 
+#include "node/base/log.h"
 #include "node/page/stream_view.h"
-#include "node/runtime/log.h"
 #include "storage/posix_file.h"
 
 namespace failsim::node {

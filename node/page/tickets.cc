@@ -5,8 +5,8 @@
 
 #include <boost/algorithm/hex.hpp>
 
-#include "node/api/http_checks.h"
 #include "node/guard/proof.h"
+#include "node/http/checks.h"
 
 namespace failsim::node {
 namespace {

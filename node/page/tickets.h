@@ -11,8 +11,8 @@
 #include <string>
 #include <string_view>
 
-#include "cluster/ids.h"
-#include "cluster/time.h"
+#include "cluster/base/ids.h"
+#include "cluster/base/time.h"
 #include "node/guard/secret.h"
 
 namespace failsim::node {

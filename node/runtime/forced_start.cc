@@ -5,7 +5,7 @@
 #include <memory>
 
 #include "cluster/member/forced_quorum.h"
-#include "node/runtime/log.h"
+#include "node/base/log.h"
 #include "node/volume/volume_client.h"
 #include "storage/backup.h"
 

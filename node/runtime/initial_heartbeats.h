@@ -7,7 +7,7 @@
 #include <set>
 #include <utility>
 
-#include "cluster/ids.h"
+#include "cluster/base/ids.h"
 #include "cluster/proto/message.pb.h"
 
 namespace failsim::node {

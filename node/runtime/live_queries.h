@@ -9,12 +9,12 @@
 #include <utility>
 #include <vector>
 
-#include "cluster/ids.h"
+#include "cluster/base/ids.h"
+#include "cluster/base/time.h"
 #include "cluster/member.h"
 #include "cluster/proto/message.pb.h"
-#include "cluster/time.h"
 #include "node/api/service.h"
-#include "node/runtime/answers.h"
+#include "node/loop/answers.h"
 
 namespace failsim::node {
 

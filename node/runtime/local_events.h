@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "cluster/error.h"
+#include "cluster/base/error.h"
 #include "cluster/windows_log.h"
 
 namespace failsim::node {

@@ -5,8 +5,8 @@
 #include <optional>
 #include <string>
 
-#include "cluster/error.h"
-#include "cluster/ids.h"
+#include "cluster/base/error.h"
+#include "cluster/base/ids.h"
 #include "cluster/proto/state.pb.h"
 
 namespace failsim::node {

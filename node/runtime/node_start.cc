@@ -3,8 +3,8 @@
 #include <chrono>
 #include <random>
 
-#include "node/hypervisor/hypervisor.h"
-#include "node/runtime/log.h"
+#include "node/base/boottime.h"
+#include "node/base/log.h"
 #include "storage/recording.h"
 
 namespace failsim::node {

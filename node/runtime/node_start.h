@@ -8,11 +8,11 @@
 #include <memory>
 #include <string>
 
-#include "cluster/durable.h"
-#include "cluster/ids.h"
+#include "cluster/base/durable.h"
+#include "cluster/base/ids.h"
+#include "cluster/base/time.h"
 #include "cluster/member.h"
-#include "cluster/time.h"
-#include "node/runtime/recorder.h"
+#include "node/loop/recorder.h"
 #include "storage/observations.h"
 #include "storage/store.h"
 

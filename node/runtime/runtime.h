@@ -11,9 +11,9 @@
 #include <optional>
 #include <string>
 
-#include "cluster/error.h"
-#include "cluster/ids.h"
-#include "node/address.h"
+#include "cluster/base/error.h"
+#include "cluster/base/ids.h"
+#include "node/base/address.h"
 #include "node/guard/certificate.h"
 #include "node/guard/secret.h"
 #include "storage/failpoint_board.h"
@@ -35,7 +35,7 @@ struct RuntimeConfig {
   std::string directory;
   std::string token;   // of the HTTP interface
   Secret secret;       // of the cluster
-  std::string subnet;  // see node/address.h
+  std::string subnet;  // see node/base/address.h
   std::string volume_address;
   std::uint16_t volume_port = 0;
   std::optional<Endpoint> outside = {};  // where the interface is served to other machines, too

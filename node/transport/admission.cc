@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "node/base/log.h"
 #include "node/guard/proof.h"
-#include "node/runtime/log.h"
 
 namespace failsim::node {
 namespace {

@@ -7,10 +7,10 @@
 #include <set>
 #include <string_view>
 
-#include "cluster/ids.h"
+#include "cluster/base/ids.h"
+#include "cluster/base/time.h"
 #include "cluster/proto/message.pb.h"
 #include "cluster/proto/state.pb.h"
-#include "cluster/time.h"
 #include "cluster/wire/frame.h"
 #include "node/guard/auth_failure_log.h"
 #include "node/guard/secret.h"

@@ -14,8 +14,8 @@
 #include <sys/socket.h>
 
 #include "cluster/wire/frame.h"
+#include "node/base/boottime.h"
 #include "node/guard/proof.h"
-#include "node/hypervisor/hypervisor.h"
 #include "storage/posix_file.h"
 
 namespace failsim::node {

@@ -6,11 +6,11 @@
 #include <memory>
 #include <string>
 
-#include "cluster/error.h"
-#include "cluster/ids.h"
+#include "cluster/base/error.h"
+#include "cluster/base/ids.h"
+#include "cluster/base/time.h"
 #include "cluster/proto/message.pb.h"
 #include "cluster/proto/state.pb.h"
-#include "cluster/time.h"
 #include "node/transport/admission.h"
 
 namespace boost::asio {

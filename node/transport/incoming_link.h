@@ -10,10 +10,10 @@
 #include <boost/asio/ip/tcp.hpp>
 #include <boost/asio/steady_timer.hpp>
 
-#include "cluster/ids.h"
+#include "cluster/base/ids.h"
 #include "cluster/proto/message.pb.h"
-#include "node/transport/admission.h"
 #include "cluster/wire/frame.h"
+#include "node/transport/admission.h"
 
 namespace failsim::node {
 

@@ -6,9 +6,9 @@
 #include <boost/asio/buffer.hpp>
 #include <boost/asio/write.hpp>
 
+#include "node/base/log.h"
+#include "node/base/peer_silence.h"
 #include "node/guard/handshake.h"
-#include "node/peer_silence.h"
-#include "node/runtime/log.h"
 
 namespace failsim::node {
 namespace {

@@ -15,8 +15,8 @@
 #include <memory>
 #include <string>
 
-#include "cluster/error.h"
-#include "cluster/ids.h"
+#include "cluster/base/error.h"
+#include "cluster/base/ids.h"
 #include "cluster/proto/message.pb.h"
 #include "cluster/proto/state.pb.h"
 #include "node/transport/admission.h"

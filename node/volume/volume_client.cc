@@ -22,9 +22,9 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
-#include "cluster/error.h"
+#include "cluster/base/error.h"
+#include "node/base/peer_silence.h"
 #include "node/guard/proof.h"
-#include "node/peer_silence.h"
 #include "node/volume/volume_frame.h"
 #include "storage/posix_file.h"
 

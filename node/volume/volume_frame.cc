@@ -3,7 +3,7 @@
 #include <cassert>
 #include <cstdint>
 
-#include "cluster/little_endian.h"
+#include "cluster/base/little_endian.h"
 #include "storage/volume.h"
 
 namespace failsim::node {

@@ -8,7 +8,7 @@
 #include <CLI/CLI.hpp>
 #include <unistd.h>
 
-#include "node/address.h"
+#include "node/base/address.h"
 #include "node/guard/secret.h"
 #include "node/volume/volume_server.h"
 #include "storage/observations.h"

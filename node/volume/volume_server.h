@@ -10,7 +10,7 @@
 #include <optional>
 #include <string>
 
-#include "cluster/error.h"
+#include "cluster/base/error.h"
 #include "node/guard/secret.h"
 #include "storage/observations.h"
 #include "storage/volume.h"

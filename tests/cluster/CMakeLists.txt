@@ -1,15 +1,3 @@
-failsim_test(invariants_test
-  SOURCES
-    crash_invariants_test.cc
-    invariants_test.cc
-    membership_invariants_test.cc
-    record_invariants_test.cc
-    resource_invariants_test.cc
-    slot_invariants_test.cc
-    statement_invariants_test.cc
-    trouble_invariants_test.cc
-  LIBS cluster
-  LABELS unit)
 failsim_test(effects_hash_test SOURCES effects_hash_test.cc LIBS cluster LABELS unit)
 failsim_test(units_test
   SOURCES
@@ -24,7 +12,7 @@ failsim_test(units_test
   LIBS cluster
   LABELS unit)
 
-foreach(part request vm property state planner raft membership migration failover fault member wire)
+foreach(part request vm property state planner raft membership migration leader fault member wire)
   if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/${part}/CMakeLists.txt)
     add_subdirectory(${part})
   endif()

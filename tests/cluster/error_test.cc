@@ -1,4 +1,4 @@
-#include "cluster/error.h"
+#include "cluster/base/error.h"
 
 #include <gtest/gtest.h>
 

@@ -1,9 +1,9 @@
 // A record has what its table declares, no more and no less.
-#include "cluster/event_record.h"
+#include "cluster/event/event_record.h"
 
 #include <gtest/gtest.h>
 
-#include "cluster/state/change.h"
+#include "cluster/apply/change.h"
 
 namespace failsim {
 namespace {

@@ -3,7 +3,7 @@
 
 #include <cstdint>
 
-#include "cluster/ids.h"
+#include "cluster/base/ids.h"
 #include "cluster/proto/state.pb.h"
 #include "cluster/state/functional_level.h"
 

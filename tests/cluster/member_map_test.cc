@@ -1,5 +1,5 @@
 // A MemberMap does what a std::map does, whatever gaps the numbers have.
-#include "cluster/member_map.h"
+#include "cluster/base/member_map.h"
 
 #include <cstdint>
 #include <map>
@@ -8,7 +8,7 @@
 
 #include <gtest/gtest.h>
 
-#include "cluster/random.h"
+#include "cluster/base/random.h"
 
 namespace failsim {
 namespace {

@@ -1,4 +1,4 @@
-#include "cluster/ring.h"
+#include "cluster/base/ring.h"
 
 #include <set>
 

@@ -1,8 +1,8 @@
-#include "cluster/unicode.h"
+#include "cluster/base/unicode.h"
 
 #include <gtest/gtest.h>
 
-#include "cluster/random.h"
+#include "cluster/base/random.h"
 
 namespace failsim {
 namespace {

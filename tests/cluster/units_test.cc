@@ -1,8 +1,8 @@
-#include "cluster/units.h"
+#include "cluster/base/units.h"
 
 #include <gtest/gtest.h>
 
-#include "cluster/random.h"
+#include "cluster/base/random.h"
 
 namespace failsim {
 namespace {

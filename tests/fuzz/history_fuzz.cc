@@ -7,8 +7,8 @@
 #include <google/protobuf/stubs/logging.h>
 
 #include "tests/fuzz/target.h"
-#include "tools/report/history.h"
-#include "tools/report/judge.h"
+#include "tools/check/history.h"
+#include "tools/check/judge.h"
 
 namespace {
 

@@ -7,7 +7,7 @@
 
 #include <google/protobuf/stubs/logging.h>
 
-#include "cluster/little_endian.h"
+#include "cluster/base/little_endian.h"
 #include "storage/record_format.h"
 #include "storage/recording.h"
 #include "tests/fuzz/target.h"

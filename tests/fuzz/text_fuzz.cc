@@ -2,10 +2,10 @@
 // reads back to the same. The first byte says which of them it is. Stops the process if not.
 #include <string>
 
+#include "cluster/base/unicode.h"
+#include "cluster/base/units.h"
 #include "cluster/request/words.h"
 #include "cluster/state/object_name.h"
-#include "cluster/unicode.h"
-#include "cluster/units.h"
 #include "tests/fuzz/target.h"
 
 using namespace failsim;

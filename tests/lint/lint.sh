@@ -9,10 +9,10 @@
 set -euo pipefail
 cd "$1"
 
-pure=(cluster tools/report tools/sim tools/explore)
+pure=(cluster tools/check tools/report tools/sim tools/explore)
 # Where runs are written to; and the command around the worlds, which runs seeds side by side and
 # says how long they took.
-not_pure=(tools/report/history_reader.cc tools/report/history_writer.cc
+not_pure=(tools/check/history_reader.cc tools/check/history_writer.cc
   tools/report/run_directory.h tools/report/run_directory.cc
   tools/report/run_recorder.h tools/report/run_recorder.cc
   tools/explore/campaign.h tools/explore/campaign.cc tools/explore/explore.cc
@@ -39,25 +39,36 @@ layers=(
   'cluster: cluster/'
   'storage: storage/ cluster/'
   'node: node/ storage/ cluster/'
-  'tools/report: tools/report/ cluster/'
-  'tools/sim: tools/sim/ tools/report/ storage/ cluster/'
-  'tools/client: tools/client/ tools/report/wording.h node/guard/ node/endings.h cluster/'
-  'tools/launcher: tools/launcher/ tools/client/ node/guard/ node/address.h node/api/routes.h node/endings.h storage/ cluster/'
-  'tools/recording: tools/recording/ node/runtime/release_queue.h tools/client/ tools/report/ storage/ cluster/'
-  'tools/scenario: tools/scenario/ tools/launcher/ tools/recording/ tools/client/ tools/sim/ tools/report/ storage/ cluster/'
-  'tools/scenario/virtual: tools/scenario/ tools/sim/ tools/report/ storage/ cluster/'
-  'tools/explore: tools/explore/ tools/scenario/ tools/sim/ tools/report/ storage/ cluster/'
-  'tools/whatif: tools/whatif/ tools/scenario/ tools/launcher/ tools/client/ tools/sim/ tools/report/ cluster/'
+  'tools/check: tools/check/ cluster/'
+  'tools/check/invariants: tools/check/invariants/ cluster/'
+  'tools/report: tools/report/ tools/check/ cluster/'
+  'tools/sim: tools/sim/ tools/report/ tools/check/ storage/ cluster/'
+  'tools/client: tools/client/ tools/check/wording.h node/base/ node/guard/ cluster/'
+  'tools/launcher: tools/launcher/ tools/client/ node/base/ node/guard/ node/api/routes.h storage/ cluster/'
+  'tools/recording: tools/recording/ node/loop/release_queue.h tools/client/ tools/report/ tools/check/ storage/ cluster/'
+  'tools/scenario: tools/scenario/ tools/launcher/ tools/recording/ tools/client/ tools/sim/ tools/report/ tools/check/ storage/ cluster/'
+  'tools/scenario/virtual: tools/scenario/ tools/sim/ tools/report/ tools/check/ storage/ cluster/'
+  'tools/explore: tools/explore/ tools/scenario/ tools/sim/ tools/report/ tools/check/ storage/ cluster/'
+  'tools/whatif: tools/whatif/ tools/scenario/ tools/launcher/ tools/client/ tools/sim/ tools/report/ tools/check/ cluster/'
   'tools/remote: tools/remote/ tools/launcher/ tools/client/ node/ storage/ cluster/'
   'tools/watch: tools/watch/ tools/scenario/ tools/launcher/ tools/recording/ tools/client/ tools/sim/ node/ cluster/'
 )
 
-# The folders of cluster/, lowest first: each may include those before it, and what lies beside them.
-below='cluster/[a-z_]+[.]h'
-for folder in proto raft wire migration property vm state planner request membership fault failover member; do
-  below+=" cluster/$folder/"
-  layers+=("cluster/$folder: $below")
-done
+# order TOP FOLDER...: each folder of TOP may include itself, the folders before it, and $below.
+order() {
+  local top=$1 folder
+  for folder in "${@:2}"; do
+    below+=" $top/$folder/"
+    layers+=("$top/$folder: $below")
+  done
+}
+below=''
+order cluster proto base event raft wire migration property vm state apply planner request membership leader
+# The files beside the folders are the contract between a member and its caller.
+below+=' cluster/[a-z_]+[.]h'
+order cluster fault member
+below='cluster/ storage/'
+order node base guard http transport volume hypervisor loop faults api page runtime
 
 # The code of files, each line after "file:line:" and a tab: comments gone, literals empty, includes
 # kept.

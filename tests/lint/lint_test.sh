@@ -6,7 +6,7 @@ set -euo pipefail
 lint=$1
 tree=$(mktemp -d)
 trap 'rm -rf "$tree"' EXIT
-mkdir -p "$tree"/{cluster/raft,node,storage,tools/sim}
+mkdir -p "$tree"/{cluster/raft,node/http,storage,tools/sim}
 
 # expect COUNT WHAT: so many findings in the tree as it stands.
 expect() {
@@ -24,7 +24,7 @@ file=$tree/cluster/raft/a.cc
 
 cat >"$file" <<'CODE'
 #include <vector>  // not <chrono>
-#include "cluster/ids.h"
+#include "cluster/base/ids.h"
 // a thread, a double, std::hash; a client's word
 /* system_clock
    rand() */ int x = 1'000'000;  // boost/asio
@@ -56,6 +56,9 @@ echo '#include "node/runtime.h"' >"$tree/storage/a.h"
 echo '#include "node/runtime.h"' >"$tree/tools/sim/a.h"
 expect 4 "includes from a layer above"
 
-echo '#include "cluster/ids.h"' >"$tree/cluster/a.h"
-echo '#include "cluster/state/apply.h"' >"$tree/cluster/raft/a.h"
+echo '#include "cluster/base/ids.h"' >"$tree/cluster/a.h"
+echo '#include "cluster/apply/apply.h"' >"$tree/cluster/raft/a.h"
 expect 4 "an include from a folder of the core that is above"
+
+echo '#include "node/api/routes.h"' >"$tree/node/http/a.h"
+expect 5 "an include from a folder of the node that is above"

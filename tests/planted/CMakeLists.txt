@@ -1,4 +1,4 @@
-# The table that lets a program plant bugs (cluster/mistakes.h), and the command line with that table.
+# The table that lets a program plant bugs (cluster/base/mistakes.h), and the command line with that table.
 add_library(planted_table OBJECT table.cc)
 target_link_libraries(planted_table PRIVATE project_options)
 add_executable(failsim-planted ${PROJECT_SOURCE_DIR}/tools/failsim/main.cc)

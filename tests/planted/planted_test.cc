@@ -11,7 +11,7 @@
 
 #include <gtest/gtest.h>
 
-#include "cluster/mistakes.h"
+#include "cluster/base/mistakes.h"
 #include "tools/explore/draw.h"
 
 namespace failsim::explore {

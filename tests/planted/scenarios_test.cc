@@ -10,7 +10,7 @@
 
 #include <gtest/gtest.h>
 
-#include "cluster/mistakes.h"
+#include "cluster/base/mistakes.h"
 #include "tests/file_content.h"
 #include "tools/scenario/virtual/virtual_run.h"
 #include "tools/scenario/yaml.h"

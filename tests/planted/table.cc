@@ -1,5 +1,5 @@
-// The bugs that can be planted. This definition replaces the empty one in cluster/mistakes.cc.
-#include "cluster/mistakes.h"
+// The bugs that can be planted. This definition replaces the empty one in cluster/base/mistakes.cc.
+#include "cluster/base/mistakes.h"
 
 namespace failsim {
 

@@ -11,9 +11,9 @@
 
 #include <gtest/gtest.h>
 
+#include "cluster/base/units.h"
 #include "cluster/migration/migration_state.h"
 #include "cluster/proto/command.pb.h"
-#include "cluster/units.h"
 #include "cluster/vm/lifecycle.h"
 #include "cluster/vm/vm_state.h"
 #include "tools/sim/world.h"

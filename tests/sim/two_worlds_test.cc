@@ -9,6 +9,7 @@
 #include <string>
 
 #include "cluster/migration/precopy.h"
+#include "node/base/boottime.h"
 #include "node/hypervisor/hypervisor.h"
 #include "tests/node/hypervisor/world.h"
 #include "tests/sim/story.h"

@@ -5,8 +5,8 @@
 #include <string>
 #include <vector>
 
-#include "cluster/durable.h"
-#include "cluster/random.h"
+#include "cluster/base/durable.h"
+#include "cluster/base/random.h"
 #include "storage/store.h"
 
 namespace failsim {

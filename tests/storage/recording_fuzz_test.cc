@@ -3,7 +3,7 @@
 
 #include <gtest/gtest.h>
 
-#include "cluster/random.h"
+#include "cluster/base/random.h"
 #include "storage/record_format.h"
 #include "tests/fuzz/target.h"
 #include "tests/storage/recorded_run.h"

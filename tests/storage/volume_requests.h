@@ -3,8 +3,8 @@
 
 #include <string>
 
-#include "cluster/error.h"
-#include "cluster/ids.h"
+#include "cluster/base/error.h"
+#include "cluster/base/ids.h"
 #include "storage/proto/volume.pb.h"
 
 namespace failsim {

@@ -6,7 +6,7 @@
 
 #include <gtest/gtest.h>
 
-#include "cluster/little_endian.h"
+#include "cluster/base/little_endian.h"
 #include "cluster/raft/checksum.h"
 
 namespace failsim {

@@ -39,6 +39,7 @@ target_compile_definitions(failsim_cli_test PRIVATE
   FAILSIM_PROGRAM="$<TARGET_FILE:failsim>")
 add_dependencies(failsim_cli_test failsim failsim-node)
 add_subdirectory(scenario)
+add_subdirectory(check)
 add_subdirectory(report)
 add_subdirectory(explore)
 add_subdirectory(matrix)

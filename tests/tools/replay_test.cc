@@ -11,8 +11,8 @@
 #include "tests/storage/recorded_run.h"
 #include "tests/temporary_directory.h"
 #include "tests/tools/program.h"
+#include "tools/check/wording.h"
 #include "tools/recording/replay_text.h"
-#include "tools/report/wording.h"
 
 namespace failsim::cli {
 namespace {

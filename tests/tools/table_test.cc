@@ -4,7 +4,7 @@
 
 #include <gtest/gtest.h>
 
-#include "cluster/unicode.h"
+#include "cluster/base/unicode.h"
 
 namespace failsim::cli {
 namespace {

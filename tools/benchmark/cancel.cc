@@ -9,9 +9,9 @@
 
 #include <boost/json/serialize.hpp>
 
+#include "cluster/base/random.h"
+#include "cluster/base/units.h"
 #include "cluster/migration/migration_state.h"
-#include "cluster/random.h"
-#include "cluster/units.h"
 #include "tools/benchmark/bench.h"
 #include "tools/benchmark/statistics.h"
 #include "tools/benchmark/test_cluster.h"

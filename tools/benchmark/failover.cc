@@ -1,7 +1,7 @@
 // From kill -9 of a VM's owner to the VM running on another node.
 #include <csignal>
 
-#include "cluster/event_table.h"
+#include "cluster/event/event_table.h"
 #include "tools/benchmark/bench.h"
 #include "tools/benchmark/event_follower.h"
 #include "tools/benchmark/statistics.h"

@@ -10,7 +10,7 @@
 
 #include <boost/json/serialize.hpp>
 
-#include "cluster/random.h"
+#include "cluster/base/random.h"
 #include "tools/benchmark/bench.h"
 #include "tools/benchmark/journals.h"
 #include "tools/benchmark/migration_series.h"

@@ -11,9 +11,10 @@
 
 #include "cluster/member/log_config.h"
 #include "cluster/raft/raft.h"
+#include "node/base/boottime.h"
 #include "node/hypervisor/hypervisor.h"
-#include "node/runtime/outbox.h"
-#include "node/runtime/storage_writer.h"
+#include "node/loop/outbox.h"
+#include "node/loop/storage_writer.h"
 #include "node/transport/peer_links.h"
 #include "storage/rocks_store.h"
 #include "tools/benchmark/bench.h"

@@ -4,7 +4,7 @@
 #include <variant>
 #include <vector>
 
-#include "cluster/units.h"
+#include "cluster/base/units.h"
 #include "node/hypervisor/hypervisor_impl.h"
 #include "tools/benchmark/mover.h"
 #include "tools/benchmark/process_pair.h"

@@ -14,8 +14,8 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
-#include "cluster/random.h"
-#include "cluster/units.h"
+#include "cluster/base/random.h"
+#include "cluster/base/units.h"
 #include "tools/benchmark/process_pair.h"
 
 namespace failsim::bench {

@@ -11,7 +11,7 @@
 #include <cstdint>
 #include <string>
 
-#include "cluster/error.h"
+#include "cluster/base/error.h"
 
 namespace failsim::bench {
 

@@ -8,7 +8,7 @@
 
 #include <unistd.h>
 
-#include "cluster/ids.h"
+#include "cluster/base/ids.h"
 #include "tools/benchmark/command.h"
 
 namespace failsim::bench {

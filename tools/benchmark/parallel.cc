@@ -6,7 +6,7 @@
 #include <thread>
 #include <vector>
 
-#include "cluster/event_table.h"
+#include "cluster/event/event_table.h"
 #include "tools/benchmark/bench.h"
 #include "tools/benchmark/event_follower.h"
 #include "tools/benchmark/statistics.h"

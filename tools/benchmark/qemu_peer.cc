@@ -19,8 +19,8 @@
 #include <sys/un.h>
 #include <unistd.h>
 
-#include "cluster/random.h"
-#include "cluster/units.h"
+#include "cluster/base/random.h"
+#include "cluster/base/units.h"
 #include "tools/benchmark/command.h"
 #include "tools/benchmark/own_network.h"
 #include "tools/benchmark/process_figures.h"

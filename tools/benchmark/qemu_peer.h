@@ -5,7 +5,7 @@
 #include <optional>
 #include <string>
 
-#include "cluster/error.h"
+#include "cluster/base/error.h"
 #include "tools/benchmark/mover.h"
 
 namespace failsim::bench {

@@ -14,8 +14,8 @@
 
 #include <boost/json/serialize.hpp>
 
+#include "cluster/base/random.h"
 #include "cluster/fault/failpoint.h"
-#include "cluster/random.h"
 #include "tools/benchmark/bench.h"
 #include "tools/benchmark/journals.h"
 #include "tools/benchmark/leftovers.h"

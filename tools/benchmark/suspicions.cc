@@ -3,7 +3,7 @@
 #include <deque>
 #include <thread>
 
-#include "cluster/random.h"
+#include "cluster/base/random.h"
 #include "tools/benchmark/bench.h"
 #include "tools/benchmark/busy_world.h"
 #include "tools/benchmark/forked_work.h"

@@ -5,7 +5,7 @@
 #include <stdexcept>
 #include <thread>
 
-#include "cluster/random.h"
+#include "cluster/base/random.h"
 #include "cluster/request/typed.h"
 #include "tools/benchmark/bench.h"
 #include "tools/benchmark/command.h"

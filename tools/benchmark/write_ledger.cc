@@ -3,7 +3,7 @@
 #include <charconv>
 #include <iostream>
 
-#include "cluster/event_table.h"
+#include "cluster/event/event_table.h"
 #include "tools/client/errors.h"
 
 namespace failsim::bench {

@@ -5,7 +5,7 @@
 
 #include <sys/socket.h>
 
-#include "cluster/units.h"
+#include "cluster/base/units.h"
 #include "node/hypervisor/round_sender.h"
 #include "tools/benchmark/process_pair.h"
 

@@ -3,7 +3,7 @@
 
 #include <cstdint>
 
-#include "cluster/error.h"
+#include "cluster/base/error.h"
 
 namespace failsim::bench {
 

@@ -5,7 +5,7 @@
 
 #include <boost/json/serialize.hpp>
 
-#include "cluster/units.h"
+#include "cluster/base/units.h"
 #include "tools/client/nodes.h"
 #include "tools/client/process.h"
 #include "tools/client/silence.h"

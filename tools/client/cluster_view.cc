@@ -5,9 +5,9 @@
 #include <string>
 #include <vector>
 
+#include "cluster/base/view_rank.h"
 #include "cluster/request/typed.h"
 #include "cluster/state/node_trouble.h"
-#include "cluster/view_rank.h"
 #include "tools/client/nodes.h"
 #include "tools/client/output.h"
 

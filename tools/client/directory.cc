@@ -6,7 +6,7 @@
 #include <boost/json/serialize.hpp>
 #include <sys/stat.h>
 
-#include "node/endings.h"
+#include "node/base/endings.h"
 #include "tools/client/errors.h"
 
 namespace failsim::cli {

@@ -23,7 +23,7 @@
 #include <string>
 #include <vector>
 
-#include "cluster/ids.h"
+#include "cluster/base/ids.h"
 #include "node/guard/secret.h"
 #include "tools/client/files.h"
 #include "tools/client/json.h"

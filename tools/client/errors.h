@@ -5,11 +5,11 @@
 
 #include <boost/json/object.hpp>
 
-#include "cluster/error.h"
+#include "cluster/base/error.h"
 
 namespace failsim::cli {
 
-// Beside those that errors have (cluster/error.h).
+// Beside those that errors have (cluster/base/error.h).
 inline constexpr int kExitDiverged = 4;    // a replay that went another way
 inline constexpr int kExitCanceled = 20;   // a migration was canceled
 inline constexpr int kExitOnSource = 21;   // it failed and the VM is on the source
@@ -23,7 +23,7 @@ struct Failure {
   int exit = kExitFailed;
 };
 
-// Throws; the exit status is the one of the code's row in cluster/error.cc.
+// Throws; the exit status is the one of the code's row in cluster/base/error.cc.
 [[noreturn]] void fail(Code code, std::string message, std::string next);
 [[noreturn]] void fail(const Error& error);
 // Throws: what was typed makes no sense, whatever the cluster's state is (exit 64).

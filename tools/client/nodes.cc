@@ -5,8 +5,8 @@
 #include <csignal>
 #include <thread>
 
+#include "cluster/base/units.h"
 #include "cluster/request/typed.h"
-#include "cluster/units.h"
 #include "tools/client/client.h"
 #include "tools/client/cluster_view.h"
 #include "tools/client/control.h"

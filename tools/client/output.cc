@@ -11,7 +11,7 @@
 #include <boost/json/serialize.hpp>
 #include <unistd.h>
 
-#include "cluster/unicode.h"
+#include "cluster/base/unicode.h"
 
 namespace failsim::cli {
 namespace {

@@ -7,10 +7,10 @@
 #include <string_view>
 #include <vector>
 
+#include "tools/check/wording.h"
 #include "tools/client/errors.h"
 #include "tools/client/json.h"
 #include "tools/client/table.h"
-#include "tools/report/wording.h"
 
 namespace failsim::cli {
 

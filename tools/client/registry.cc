@@ -8,8 +8,8 @@
 #include <pwd.h>
 #include <unistd.h>
 
+#include "tools/check/wording.h"
 #include "tools/client/errors.h"
-#include "tools/report/wording.h"
 
 namespace failsim::cli {
 namespace {

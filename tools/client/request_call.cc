@@ -3,8 +3,8 @@
 #include <cassert>
 #include <optional>
 
+#include "cluster/base/time.h"
 #include "cluster/request/values.h"
-#include "cluster/time.h"
 #include "tools/client/http.h"
 
 namespace failsim::cli {

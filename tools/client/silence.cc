@@ -2,7 +2,7 @@
 
 #include <vector>
 
-#include "cluster/units.h"
+#include "cluster/base/units.h"
 #include "tools/client/nodes.h"
 
 namespace failsim::cli {

@@ -9,7 +9,7 @@
 #include <sys/ioctl.h>
 #include <unistd.h>
 
-#include "cluster/unicode.h"
+#include "cluster/base/unicode.h"
 
 namespace failsim::cli {
 namespace {

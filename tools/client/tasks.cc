@@ -5,8 +5,8 @@
 #include <optional>
 #include <thread>
 
-#include "cluster/event_table.h"
-#include "cluster/units.h"
+#include "cluster/base/units.h"
+#include "cluster/event/event_table.h"
 
 namespace failsim::cli {
 namespace {

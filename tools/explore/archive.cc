@@ -10,9 +10,9 @@
 #include <system_error>
 #include <utility>
 
+#include "tools/check/wording.h"
 #include "tools/explore/assertion.h"
 #include "tools/explore/hits.h"
-#include "tools/report/wording.h"
 #include "tools/scenario/folder.h"
 #include "tools/scenario/new_folder.h"
 #include "tools/scenario/virtual/virtual_run.h"

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "cluster/error.h"
+#include "cluster/base/error.h"
 #include "tools/explore/minimise.h"
 #include "tools/explore/report.h"
 #include "tools/scenario/outcome.h"

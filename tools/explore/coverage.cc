@@ -4,7 +4,7 @@
 
 #include "cluster/fault/failpoint.h"
 #include "cluster/fault/kind.h"
-#include "tools/report/judge.h"
+#include "tools/check/judge.h"
 
 namespace failsim::explore {
 namespace {

@@ -8,8 +8,8 @@
 #include <string>
 #include <vector>
 
-#include "cluster/random.h"
-#include "cluster/time.h"
+#include "cluster/base/random.h"
+#include "cluster/base/time.h"
 
 namespace failsim::explore {
 

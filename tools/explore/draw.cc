@@ -5,8 +5,8 @@
 #include <iterator>
 #include <utility>
 
+#include "cluster/base/units.h"
 #include "cluster/fault/order.h"
-#include "cluster/units.h"
 #include "tools/explore/plan.h"
 #include "tools/scenario/virtual/virtual_run.h"
 

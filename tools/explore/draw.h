@@ -16,7 +16,7 @@
 #include <optional>
 #include <ostream>
 
-#include "tools/report/fact.h"
+#include "tools/check/fact.h"
 #include "tools/scenario/outcome.h"
 #include "tools/scenario/scenario.h"
 

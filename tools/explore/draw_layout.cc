@@ -3,7 +3,7 @@
 #include <string>
 #include <vector>
 
-#include "cluster/layout.h"
+#include "cluster/base/layout.h"
 #include "tools/explore/plan.h"
 
 namespace failsim::explore {

@@ -3,8 +3,8 @@
 #include <array>
 #include <utility>
 
+#include "cluster/base/units.h"
 #include "cluster/request/typed.h"
-#include "cluster/units.h"
 #include "tools/explore/plan.h"
 
 namespace failsim::explore {

@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "cluster/error.h"
+#include "cluster/base/error.h"
 #include "tools/explore/campaign.h"
 
 namespace failsim::explore {

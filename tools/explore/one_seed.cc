@@ -6,11 +6,11 @@
 
 #include <boost/json.hpp>
 
-#include "cluster/units.h"
+#include "cluster/base/units.h"
+#include "tools/check/wording.h"
 #include "tools/explore/archive.h"
 #include "tools/explore/assertion.h"
 #include "tools/explore/hits.h"
-#include "tools/report/wording.h"
 #include "tools/scenario/new_folder.h"
 
 namespace failsim::explore {

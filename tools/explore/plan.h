@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "cluster/time.h"
+#include "cluster/base/time.h"
 #include "tools/explore/dice.h"
 #include "tools/scenario/scenario.h"
 

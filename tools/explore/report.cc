@@ -7,7 +7,7 @@
 
 #include <boost/json.hpp>
 
-#include "tools/report/wording.h"
+#include "tools/check/wording.h"
 
 namespace failsim::explore {
 namespace {

@@ -10,14 +10,14 @@
 
 #include <boost/json/serialize.hpp>
 
-#include "cluster/units.h"
+#include "cluster/base/units.h"
+#include "tools/check/history.h"
+#include "tools/check/judge.h"
+#include "tools/check/verdict.h"
+#include "tools/check/wording.h"
 #include "tools/failsim/verb.h"
 #include "tools/recording/retelling.h"
-#include "tools/report/history.h"
-#include "tools/report/judge.h"
 #include "tools/report/run_recorder.h"
-#include "tools/report/verdict.h"
-#include "tools/report/wording.h"
 
 namespace failsim::cli {
 namespace {

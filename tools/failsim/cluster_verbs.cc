@@ -8,9 +8,10 @@
 #include <limits.h>
 #include <unistd.h>
 
+#include "cluster/base/units.h"
 #include "cluster/property/profile.h"
 #include "cluster/state/cluster_state.h"
-#include "cluster/units.h"
+#include "tools/check/wording.h"
 #include "tools/client/cluster_view.h"
 #include "tools/client/nodes.h"
 #include "tools/client/registry.h"
@@ -21,7 +22,6 @@
 #include "tools/launcher/gateway.h"
 #include "tools/launcher/launcher.h"
 #include "tools/launcher/reset.h"
-#include "tools/report/wording.h"
 
 namespace failsim::cli {
 namespace {

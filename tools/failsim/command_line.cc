@@ -9,7 +9,7 @@
 #include <CLI/CLI.hpp>
 #include <unistd.h>
 
-#include "cluster/units.h"
+#include "cluster/base/units.h"
 #include "tools/failsim/command_groups.h"
 #include "tools/failsim/exit_codes.h"
 #include "tools/failsim/limits.h"

@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
+#include "cluster/base/units.h"
 #include "cluster/state/object_name.h"
-#include "cluster/units.h"
 #include "tools/client/registry.h"
 
 namespace failsim::cli {

@@ -8,7 +8,7 @@
 
 #include <unistd.h>
 
-#include "cluster/units.h"
+#include "cluster/base/units.h"
 #include "tools/client/nodes.h"
 #include "tools/client/tasks.h"
 #include "tools/launcher/launcher.h"

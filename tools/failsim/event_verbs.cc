@@ -3,9 +3,9 @@
 #include <chrono>
 #include <limits>
 
-#include "cluster/event_table.h"
-#include "cluster/unicode.h"
-#include "node/api/time_text.h"
+#include "cluster/base/unicode.h"
+#include "cluster/event/event_table.h"
+#include "node/base/time_text.h"
 #include "tools/client/tasks.h"
 #include "tools/failsim/verb.h"
 #include "tools/watch/event_line.h"

@@ -3,8 +3,8 @@
 #include <string>
 #include <vector>
 
+#include "tools/check/verdict.h"
 #include "tools/client/errors.h"
-#include "tools/report/verdict.h"
 
 namespace failsim::cli {
 namespace {

@@ -4,9 +4,9 @@
 #include <random>
 #include <thread>
 
+#include "cluster/base/units.h"
 #include "cluster/fault/describe.h"
 #include "cluster/fault/order.h"
-#include "cluster/units.h"
 #include "tools/failsim/verb.h"
 #include "tools/launcher/fault_injector.h"
 

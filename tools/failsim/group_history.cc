@@ -2,7 +2,7 @@
 
 #include <optional>
 
-#include "cluster/event_table.h"
+#include "cluster/event/event_table.h"
 
 namespace failsim::cli {
 namespace {

@@ -1,6 +1,6 @@
 // The commands `group` and `resource`.
+#include "cluster/base/units.h"
 #include "cluster/request/commands.h"
-#include "cluster/units.h"
 #include "tools/failsim/verb.h"
 
 namespace failsim::cli {

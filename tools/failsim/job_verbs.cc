@@ -2,8 +2,8 @@
 #include <algorithm>
 #include <limits>
 
+#include "cluster/base/units.h"
 #include "cluster/migration/job.h"
-#include "cluster/units.h"
 #include "tools/failsim/verb.h"
 
 namespace failsim::cli {

@@ -3,7 +3,7 @@
 #include <array>
 #include <functional>
 
-#include "cluster/units.h"
+#include "cluster/base/units.h"
 #include "tools/client/request_call.h"
 #include "tools/client/tasks.h"
 #include "tools/failsim/verb.h"

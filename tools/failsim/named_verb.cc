@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
+#include "cluster/base/units.h"
 #include "cluster/request/words.h"
-#include "cluster/units.h"
 #include "tools/client/errors.h"
 
 namespace failsim::cli {

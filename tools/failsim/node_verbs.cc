@@ -1,8 +1,8 @@
 // node list, show, add, evict, pause, resume, kill, start and stop.
 #include <csignal>
 
+#include "cluster/base/units.h"
 #include "cluster/request/typed.h"
-#include "cluster/units.h"
 #include "tools/client/cluster_view.h"
 #include "tools/client/nodes.h"
 #include "tools/client/request_call.h"

@@ -2,7 +2,7 @@
 
 #include <iostream>
 
-#include "cluster/mistakes.h"
+#include "cluster/base/mistakes.h"
 
 namespace failsim::cli {
 

@@ -1,7 +1,7 @@
 // The commands `time`, `explain placement` and `explain group`.
 #include <boost/json/value_from.hpp>
 
-#include "cluster/units.h"
+#include "cluster/base/units.h"
 #include "tools/client/request_call.h"
 #include "tools/client/tasks.h"
 #include "tools/failsim/group_history.h"

@@ -1,6 +1,6 @@
 // property get, set and list.
+#include "cluster/base/units.h"
 #include "cluster/property/property_table.h"
-#include "cluster/units.h"
 #include "tools/failsim/verb.h"
 
 namespace failsim::cli {

@@ -4,8 +4,8 @@
 
 #include <unistd.h>
 
-#include "cluster/unicode.h"
-#include "cluster/units.h"
+#include "cluster/base/unicode.h"
+#include "cluster/base/units.h"
 #include "tools/failsim/verb.h"
 #include "tools/launcher/birth.h"
 

@@ -5,10 +5,10 @@
 #include <optional>
 #include <string>
 
-#include "cluster/error.h"
+#include "cluster/base/error.h"
+#include "tools/check/fact.h"
 #include "tools/client/json.h"
 #include "tools/failsim/verb.h"
-#include "tools/report/fact.h"
 #include "tools/scenario/outcome.h"
 #include "tools/scenario/scenario.h"
 

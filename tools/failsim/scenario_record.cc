@@ -5,13 +5,13 @@
 #include <optional>
 #include <utility>
 
-#include "cluster/units.h"
+#include "cluster/base/units.h"
 #include "storage/recording.h"
+#include "tools/check/wording.h"
 #include "tools/client/errors.h"
 #include "tools/client/files.h"
 #include "tools/explore/archive.h"
 #include "tools/failsim/store_content.h"
-#include "tools/report/wording.h"
 #include "tools/scenario/folder.h"
 #include "tools/scenario/new_folder.h"
 #include "tools/scenario/session.h"

@@ -6,10 +6,10 @@
 #include <optional>
 #include <utility>
 
-#include "cluster/units.h"
+#include "cluster/base/units.h"
+#include "tools/check/wording.h"
 #include "tools/failsim/run_result.h"
 #include "tools/failsim/side_by_side.h"
-#include "tools/report/wording.h"
 #include "tools/scenario/folder.h"
 #include "tools/scenario/processes/process_judge.h"
 #include "tools/scenario/processes/process_skip.h"

@@ -4,9 +4,9 @@
 #include <optional>
 #include <utility>
 
+#include "cluster/base/unicode.h"
+#include "cluster/base/units.h"
 #include "cluster/request/words.h"
-#include "cluster/unicode.h"
-#include "cluster/units.h"
 #include "tools/failsim/scenario_record.h"
 #include "tools/failsim/scenario_runs.h"
 #include "tools/failsim/verb.h"

@@ -7,6 +7,8 @@
 
 #include <boost/json/value_from.hpp>
 
+#include "tools/check/verdict.h"
+#include "tools/check/wording.h"
 #include "tools/explore/assertion.h"
 #include "tools/explore/draw.h"
 #include "tools/explore/explore.h"
@@ -15,8 +17,6 @@
 #include "tools/failsim/side_by_side.h"
 #include "tools/failsim/verb.h"
 #include "tools/failsim/watch_verbs.h"
-#include "tools/report/verdict.h"
-#include "tools/report/wording.h"
 
 namespace failsim::cli {
 namespace {

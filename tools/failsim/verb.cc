@@ -1,7 +1,7 @@
 #include "tools/failsim/verb.h"
 
+#include "cluster/base/units.h"
 #include "cluster/request/commands.h"
-#include "cluster/units.h"
 #include "tools/client/request_call.h"
 #include "tools/client/tasks.h"
 

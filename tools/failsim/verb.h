@@ -6,9 +6,9 @@
 #include <string>
 #include <vector>
 
+#include "cluster/base/time.h"
 #include "cluster/proto/command.pb.h"
 #include "cluster/request/typed.h"
-#include "cluster/time.h"
 #include "tools/failsim/context.h"
 
 namespace failsim::cli {

@@ -4,8 +4,8 @@
 
 #include <unistd.h>
 
+#include "cluster/base/units.h"
 #include "cluster/state/control_code.h"
-#include "cluster/units.h"
 #include "tools/client/request_call.h"
 #include "tools/client/tasks.h"
 #include "tools/failsim/verb.h"

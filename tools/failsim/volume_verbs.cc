@@ -1,5 +1,5 @@
 // The command `volume`, which manages Cluster Shared Volumes.
-#include "cluster/units.h"
+#include "cluster/base/units.h"
 #include "tools/failsim/verb.h"
 
 namespace failsim::cli {

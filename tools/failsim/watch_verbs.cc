@@ -8,8 +8,8 @@
 #include <spawn.h>
 #include <unistd.h>
 
+#include "cluster/base/units.h"
 #include "cluster/request/typed.h"
-#include "cluster/units.h"
 #include "node/page/tickets.h"
 #include "tools/launcher/birth.h"
 #include "tools/watch/top.h"

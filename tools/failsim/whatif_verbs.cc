@@ -6,9 +6,9 @@
 
 #include <unistd.h>
 
+#include "cluster/base/unicode.h"
 #include "cluster/member/replica.h"
 #include "cluster/request/words.h"
-#include "cluster/unicode.h"
 #include "tools/failsim/import_option.h"
 #include "tools/failsim/store_content.h"
 #include "tools/failsim/verb.h"

@@ -14,12 +14,12 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "cluster/base/random.h"
+#include "cluster/base/units.h"
 #include "cluster/property/clusprop.h"
 #include "cluster/property/property_table.h"
-#include "cluster/random.h"
 #include "cluster/state/functional_level.h"
 #include "cluster/state/seeded.h"
-#include "cluster/units.h"
 #include "tools/client/errors.h"
 #include "tools/client/registry.h"
 #include "tools/client/spawn.h"

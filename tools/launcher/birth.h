@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "cluster/layout.h"
+#include "cluster/base/layout.h"
 #include "cluster/proto/state.pb.h"
 #include "tools/client/directory.h"
 

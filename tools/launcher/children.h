@@ -11,7 +11,7 @@
 
 #include <sys/types.h>
 
-#include "node/address.h"
+#include "node/base/address.h"
 #include "tools/client/directory.h"
 #include "tools/client/nodes.h"
 #include "tools/client/process.h"

@@ -16,7 +16,7 @@
 #include <optional>
 #include <string>
 
-#include "cluster/error.h"
+#include "cluster/base/error.h"
 #include "tools/client/directory.h"
 #include "tools/launcher/network_namespace.h"
 #include "tools/launcher/packet_rules.h"

@@ -10,8 +10,8 @@
 #include <string>
 #include <vector>
 
+#include "cluster/base/random.h"
 #include "cluster/fault/order.h"
-#include "cluster/random.h"
 #include "tools/client/client.h"
 #include "tools/client/json.h"
 

@@ -9,7 +9,7 @@
 #include <optional>
 #include <string>
 
-#include "node/address.h"
+#include "node/base/address.h"
 #include "tools/client/directory.h"
 #include "tools/launcher/children.h"
 #include "tools/launcher/restart_backoff.h"

@@ -12,8 +12,8 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "cluster/base/units.h"
 #include "cluster/state/seeded.h"
-#include "cluster/units.h"
 #include "node/guard/certificate.h"
 #include "tools/client/control.h"
 #include "tools/client/errors.h"

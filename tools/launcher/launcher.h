@@ -4,7 +4,7 @@
 #include <functional>
 #include <optional>
 
-#include "node/address.h"
+#include "node/base/address.h"
 #include "tools/client/directory.h"
 #include "tools/launcher/birth.h"
 

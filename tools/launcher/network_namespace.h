@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "cluster/error.h"
+#include "cluster/base/error.h"
 #include "storage/posix_file.h"
 
 namespace failsim::cli {

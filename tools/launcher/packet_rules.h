@@ -13,10 +13,10 @@
 #include <string>
 #include <vector>
 
-#include "cluster/error.h"
+#include "cluster/base/error.h"
+#include "cluster/base/ids.h"
+#include "cluster/base/time.h"
 #include "cluster/fault/order.h"
-#include "cluster/ids.h"
-#include "cluster/time.h"
 #include "tools/client/directory.h"
 
 namespace failsim::cli {

@@ -6,10 +6,10 @@
 #include <sys/resource.h>
 #include <sys/wait.h>
 
+#include "cluster/base/units.h"
 #include "cluster/fault/answer.h"
 #include "cluster/fault/describe.h"
 #include "cluster/fault/value.h"
-#include "cluster/units.h"
 #include "node/api/routes.h"
 #include "tools/client/errors.h"
 

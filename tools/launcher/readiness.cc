@@ -8,7 +8,7 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
-#include "cluster/units.h"
+#include "cluster/base/units.h"
 #include "tools/client/cluster_view.h"
 #include "tools/client/http.h"
 

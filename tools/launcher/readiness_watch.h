@@ -6,7 +6,7 @@
 #include <string>
 #include <thread>
 
-#include "cluster/error.h"
+#include "cluster/base/error.h"
 #include "storage/posix_file.h"
 #include "tools/client/directory.h"
 

@@ -10,8 +10,8 @@
 #include <string>
 #include <vector>
 
+#include "cluster/base/units.h"
 #include "cluster/property/property_table.h"
-#include "cluster/units.h"
 #include "cluster/vm/vm_state.h"
 #include "tools/client/cluster_view.h"
 #include "tools/client/nodes.h"

@@ -16,7 +16,7 @@
 #include <unistd.h>
 
 #include "cluster/request/typed.h"
-#include "node/endings.h"
+#include "node/base/endings.h"
 #include "tools/client/control.h"
 #include "tools/client/errors.h"
 #include "tools/client/registry.h"

@@ -11,7 +11,7 @@
 #include <functional>
 #include <optional>
 
-#include "node/address.h"
+#include "node/base/address.h"
 #include "tools/client/directory.h"
 
 namespace failsim::cli {

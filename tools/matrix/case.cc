@@ -7,11 +7,11 @@
 #include <memory>
 #include <utility>
 
+#include "cluster/base/units.h"
 #include "cluster/fault/order.h"
 #include "cluster/migration/job.h"
 #include "cluster/proto/command.pb.h"
-#include "cluster/units.h"
-#include "tools/report/answer.h"
+#include "tools/check/answer.h"
 #include "tools/sim/injector.h"
 #include "tools/sim/recovery.h"
 #include "tools/sim/world.h"

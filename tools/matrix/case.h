@@ -7,11 +7,11 @@
 #include <string>
 #include <vector>
 
-#include "cluster/invariants.h"
+#include "tools/check/fact.h"
+#include "tools/check/invariants/invariants.h"
 #include "tools/matrix/disturbance.h"
 #include "tools/matrix/moment.h"
 #include "tools/matrix/outcome.h"
-#include "tools/report/fact.h"
 
 namespace failsim::matrix {
 

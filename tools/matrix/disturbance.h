@@ -5,7 +5,7 @@
 #include <string_view>
 #include <vector>
 
-#include "cluster/ids.h"
+#include "cluster/base/ids.h"
 
 namespace failsim::matrix {
 

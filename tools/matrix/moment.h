@@ -7,8 +7,8 @@
 #include <string_view>
 #include <vector>
 
+#include "cluster/base/time.h"
 #include "cluster/fault/failpoint.h"
-#include "cluster/time.h"
 
 namespace failsim::matrix {
 

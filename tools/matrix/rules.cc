@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "cluster/error.h"
+#include "cluster/base/error.h"
 #include "cluster/migration/job.h"
 
 namespace failsim::matrix {

@@ -4,8 +4,8 @@
 #include <string_view>
 #include <vector>
 
+#include "tools/check/fact.h"
 #include "tools/client/directory.h"
-#include "tools/report/fact.h"
 
 namespace failsim::cli {
 

@@ -4,8 +4,8 @@
 #include <string>
 #include <vector>
 
+#include "cluster/base/time.h"
 #include "cluster/migration/handover.h"
-#include "cluster/time.h"
 #include "storage/observations.h"
 #include "storage/recording.h"
 #include "tools/client/directory.h"

@@ -12,7 +12,7 @@
 #include "cluster/fault/order.h"
 #include "cluster/migration/handover.h"
 #include "storage/proto/observation.pb.h"
-#include "tools/report/checker.h"
+#include "tools/check/checker.h"
 
 namespace failsim::cli {
 

@@ -7,11 +7,11 @@
 #include <utility>
 #include <vector>
 
-#include "cluster/ids.h"
+#include "cluster/base/ids.h"
+#include "cluster/base/time.h"
 #include "cluster/migration/handover.h"
-#include "cluster/time.h"
 #include "storage/proto/observation.pb.h"
-#include "tools/report/checker.h"
+#include "tools/check/checker.h"
 
 namespace failsim::cli {
 

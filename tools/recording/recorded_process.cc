@@ -7,7 +7,7 @@
 #include "cluster/multicast.h"
 #include "cluster/state/field_hash.h"
 #include "cluster/wire/frame.h"
-#include "tools/report/answer.h"
+#include "tools/check/answer.h"
 
 namespace failsim::cli {
 

@@ -15,7 +15,7 @@
 
 #include "cluster/member.h"
 #include "cluster/migration/handover.h"
-#include "node/runtime/release_queue.h"
+#include "node/loop/release_queue.h"
 #include "storage/recording.h"
 #include "tools/recording/recorded_guests.h"
 #include "tools/recording/recorded_writes.h"

@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "cluster/state/references.h"
-#include "tools/report/answer.h"
+#include "cluster/apply/references.h"
+#include "tools/check/answer.h"
 
 namespace failsim::cli {
 namespace {

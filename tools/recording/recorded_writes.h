@@ -16,7 +16,7 @@
 #include "cluster/migration/handover.h"
 #include "cluster/property/property_table.h"
 #include "cluster/state/cluster_state.h"
-#include "tools/report/checker.h"
+#include "tools/check/checker.h"
 
 namespace failsim::cli {
 

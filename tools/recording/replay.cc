@@ -7,8 +7,8 @@
 #include "cluster/member.h"
 #include "cluster/state/field_hash.h"
 #include "cluster/vm/vm_state.h"
+#include "tools/check/wording.h"
 #include "tools/recording/replay_text.h"
-#include "tools/report/wording.h"
 
 namespace failsim::cli {
 namespace {

@@ -4,8 +4,8 @@
 #include <string>
 #include <vector>
 
+#include "cluster/base/time.h"
 #include "cluster/effects.h"
-#include "cluster/time.h"
 
 namespace failsim::cli {
 

@@ -10,11 +10,11 @@
 #include <utility>
 #include <vector>
 
+#include "tools/check/checker.h"
 #include "tools/recording/recorded_cluster.h"
 #include "tools/recording/recorded_faults.h"
 #include "tools/recording/recorded_guests.h"
 #include "tools/recording/recorded_process.h"
-#include "tools/report/checker.h"
 
 namespace failsim::cli {
 

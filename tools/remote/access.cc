@@ -4,8 +4,8 @@
 
 #include <boost/json/serialize.hpp>
 
+#include "cluster/base/units.h"
 #include "cluster/request/form.h"
-#include "cluster/units.h"
 #include "node/api/routes.h"
 #include "node/page/commands.h"
 #include "tools/client/tasks.h"

@@ -6,7 +6,7 @@
 #include <fcntl.h>
 #include <sys/file.h>
 
-#include "cluster/unicode.h"
+#include "cluster/base/unicode.h"
 #include "storage/posix_file.h"
 #include "tools/client/errors.h"
 #include "tools/remote/accounts.h"

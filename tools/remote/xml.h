@@ -7,7 +7,7 @@
 #include <string_view>
 #include <vector>
 
-#include "cluster/error.h"
+#include "cluster/base/error.h"
 
 namespace failsim::remote {
 

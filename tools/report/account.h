@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
-#include "cluster/invariants.h"
-#include "tools/report/history.h"
+#include "tools/check/history.h"
+#include "tools/check/invariants/invariants.h"
 #include "tools/report/timeline.h"
 
 namespace failsim::history {

@@ -1,8 +1,8 @@
 #include <algorithm>
 #include <set>
 
+#include "tools/check/judge.h"
 #include "tools/report/account.h"
-#include "tools/report/judge.h"
 
 namespace failsim::history {
 namespace {

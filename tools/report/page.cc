@@ -4,8 +4,8 @@
 #include <map>
 #include <string>
 
+#include "tools/check/judge.h"
 #include "tools/report/account.h"
-#include "tools/report/judge.h"
 #include "tools/report/page_files.h"
 
 namespace failsim::history {

@@ -5,7 +5,7 @@
 #include <filesystem>
 #include <string_view>
 
-#include "cluster/error.h"
+#include "cluster/base/error.h"
 
 namespace failsim::history {
 

@@ -15,9 +15,9 @@
 #include <memory>
 #include <string>
 
-#include "cluster/error.h"
+#include "cluster/base/error.h"
+#include "tools/check/history.h"
 #include "tools/report/account.h"
-#include "tools/report/history.h"
 #include "tools/report/timeline.h"
 
 namespace failsim::history {

@@ -2,9 +2,9 @@
 
 #include <algorithm>
 
-#include "cluster/event_record.h"
+#include "cluster/base/units.h"
+#include "cluster/event/event_record.h"
 #include "cluster/migration/migration_state.h"
-#include "cluster/units.h"
 
 namespace failsim::history {
 namespace {

@@ -12,7 +12,7 @@
 #include <utility>
 #include <vector>
 
-#include "tools/report/fact.h"
+#include "tools/check/fact.h"
 
 namespace failsim::history {
 

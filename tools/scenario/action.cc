@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <optional>
 
+#include "cluster/base/units.h"
 #include "cluster/request/commands.h"
 #include "cluster/request/words.h"
-#include "cluster/units.h"
 
 namespace failsim::scenario {
 namespace {

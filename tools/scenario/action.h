@@ -6,9 +6,9 @@
 #include <string_view>
 #include <vector>
 
-#include "cluster/error.h"
+#include "cluster/base/error.h"
+#include "cluster/base/time.h"
 #include "cluster/request/typed.h"
-#include "cluster/time.h"
 #include "tools/scenario/version.h"
 
 namespace failsim::scenario {

@@ -21,7 +21,7 @@
 #include <string_view>
 #include <vector>
 
-#include "cluster/error.h"
+#include "cluster/base/error.h"
 #include "tools/scenario/version.h"
 
 namespace failsim::scenario {

@@ -1,8 +1,8 @@
 #include <algorithm>
 #include <array>
 
+#include "cluster/base/units.h"
 #include "cluster/request/words.h"
-#include "cluster/units.h"
 #include "tools/scenario/condition.h"
 #include "tools/scenario/condition_count.h"
 #include "tools/scenario/condition_types.h"

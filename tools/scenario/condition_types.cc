@@ -4,9 +4,9 @@
 #include <utility>
 #include <vector>
 
+#include "cluster/base/unicode.h"
+#include "cluster/base/units.h"
 #include "cluster/request/words.h"
-#include "cluster/unicode.h"
-#include "cluster/units.h"
 #include "tools/scenario/event_tally.h"
 
 namespace failsim::scenario {

@@ -4,9 +4,9 @@
 #include <limits>
 #include <utility>
 
-#include "cluster/event_table.h"
+#include "cluster/base/units.h"
+#include "cluster/event/event_table.h"
 #include "cluster/request/words.h"
-#include "cluster/units.h"
 #include "cluster/windows_log.h"
 
 namespace failsim::scenario {

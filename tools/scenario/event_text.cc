@@ -4,8 +4,8 @@
 #include <cassert>
 #include <string_view>
 
-#include "cluster/event_record.h"
-#include "cluster/ids.h"
+#include "cluster/base/ids.h"
+#include "cluster/event/event_record.h"
 
 namespace failsim::scenario {
 namespace {

@@ -5,13 +5,13 @@
 #include <charconv>
 #include <limits>
 
+#include "cluster/base/ring.h"
+#include "cluster/base/units.h"
 #include "cluster/migration/migration_state.h"
 #include "cluster/request/typed.h"
 #include "cluster/request/words.h"
-#include "cluster/ring.h"
 #include "cluster/state/group_status.h"
 #include "cluster/state/node_trouble.h"
-#include "cluster/units.h"
 #include "cluster/vm/vm_state.h"
 
 namespace failsim::scenario {

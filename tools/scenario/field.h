@@ -10,7 +10,7 @@
 #include <utility>
 #include <vector>
 
-#include "cluster/error.h"
+#include "cluster/base/error.h"
 #include "cluster/property/property_table.h"
 #include "tools/scenario/version.h"
 

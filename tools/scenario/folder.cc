@@ -6,7 +6,7 @@
 #include <sstream>
 #include <system_error>
 
-#include "cluster/units.h"
+#include "cluster/base/units.h"
 #include "tools/scenario/lead_up.h"
 #include "tools/scenario/lint.h"
 #include "tools/scenario/yaml.h"

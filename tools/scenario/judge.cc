@@ -1,6 +1,6 @@
 #include "tools/scenario/judge.h"
 
-#include "cluster/units.h"
+#include "cluster/base/units.h"
 #include "tools/scenario/condition_count.h"
 #include "tools/scenario/field.h"
 

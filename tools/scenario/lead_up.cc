@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <utility>
 
-#include "cluster/event_record.h"
-#include "tools/report/wording.h"
+#include "cluster/event/event_record.h"
+#include "tools/check/wording.h"
 #include "tools/scenario/event_text.h"
 
 namespace failsim::scenario {

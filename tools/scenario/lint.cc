@@ -6,14 +6,14 @@
 #include <set>
 #include <string>
 
-#include "cluster/mistakes.h"
+#include "cluster/base/mistakes.h"
+#include "cluster/base/units.h"
 #include "cluster/request/commands.h"
 #include "cluster/request/words.h"
 #include "cluster/state/object_name.h"
 #include "cluster/state/resource_view.h"
 #include "cluster/state/volumes.h"
-#include "cluster/units.h"
-#include "tools/report/wording.h"
+#include "tools/check/wording.h"
 #include "tools/scenario/action_plan.h"
 #include "tools/scenario/condition_count.h"
 #include "tools/scenario/contradictions.h"

@@ -6,9 +6,9 @@
 #include <string>
 #include <vector>
 
-#include "cluster/invariants.h"
-#include "cluster/time.h"
-#include "tools/report/verdict.h"
+#include "cluster/base/time.h"
+#include "tools/check/invariants/invariants.h"
+#include "tools/check/verdict.h"
 
 namespace failsim::scenario {
 

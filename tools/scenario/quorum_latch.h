@@ -4,7 +4,7 @@
 // therefore stays set while a majority of the votes is reachable and the election is not overdue.
 #pragma once
 
-#include "cluster/time.h"
+#include "cluster/base/time.h"
 
 namespace failsim::scenario {
 

@@ -1,11 +1,11 @@
 #include <algorithm>
 #include <limits>
 
+#include "cluster/base/units.h"
 #include "cluster/property/clusprop.h"
 #include "cluster/property/profile.h"
 #include "cluster/property/property_table.h"
 #include "cluster/request/words.h"
-#include "cluster/units.h"
 #include "tools/scenario/requests.h"
 #include "tools/scenario/setup.h"
 #include "tools/scenario/step_reader.h"

@@ -2,10 +2,10 @@
 
 #include <utility>
 
+#include "cluster/base/units.h"
 #include "cluster/migration/job.h"
 #include "cluster/property/clusprop.h"
 #include "cluster/property/property_table.h"
-#include "cluster/units.h"
 #include "cluster/vm/lifecycle.h"
 #include "tools/scenario/requests.h"
 

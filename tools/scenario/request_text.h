@@ -4,7 +4,7 @@
 #include <functional>
 #include <optional>
 
-#include "cluster/ids.h"
+#include "cluster/base/ids.h"
 #include "cluster/proto/command.pb.h"
 #include "tools/scenario/action.h"
 

@@ -6,13 +6,13 @@
 #include <string_view>
 #include <vector>
 
+#include "cluster/base/units.h"
 #include "cluster/migration/job.h"
 #include "cluster/migration/precopy_policy.h"
 #include "cluster/property/property_table.h"
 #include "cluster/request/words.h"
 #include "cluster/state/control_code.h"
 #include "cluster/state/object_name.h"
-#include "cluster/units.h"
 #include "cluster/vm/lifecycle.h"
 
 namespace failsim::scenario {

@@ -5,8 +5,8 @@
 #include <functional>
 #include <string>
 
-#include "cluster/error.h"
-#include "cluster/ids.h"
+#include "cluster/base/error.h"
+#include "cluster/base/ids.h"
 #include "cluster/proto/command.pb.h"
 #include "tools/scenario/action.h"
 

@@ -14,11 +14,11 @@
 #include <variant>
 #include <vector>
 
+#include "cluster/base/pace.h"
+#include "cluster/base/ring.h"
+#include "cluster/base/time.h"
 #include "cluster/fault/order.h"
-#include "cluster/pace.h"
 #include "cluster/proto/state.pb.h"
-#include "cluster/ring.h"
-#include "cluster/time.h"
 #include "tools/scenario/action.h"
 #include "tools/scenario/condition.h"
 

@@ -8,7 +8,7 @@
 #include <string_view>
 #include <utility>
 
-#include "cluster/state/apply.h"
+#include "cluster/apply/apply.h"
 #include "cluster/vm/task_result.h"
 #include "cluster/vm/vm_state.h"
 #include "tools/scenario/field.h"

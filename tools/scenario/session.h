@@ -12,8 +12,8 @@
 #include <string>
 #include <vector>
 
-#include "cluster/durable.h"
-#include "cluster/error.h"
+#include "cluster/base/durable.h"
+#include "cluster/base/error.h"
 #include "cluster/proto/state.pb.h"
 #include "tools/scenario/scenario.h"
 

@@ -4,8 +4,8 @@
 #include <optional>
 #include <string>
 
+#include "cluster/base/units.h"
 #include "cluster/request/words.h"
-#include "cluster/units.h"
 #include "tools/scenario/fault_text.h"
 #include "tools/scenario/field.h"
 

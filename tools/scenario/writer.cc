@@ -4,8 +4,8 @@
 #include <string_view>
 #include <utility>
 
-#include "cluster/unicode.h"
-#include "cluster/units.h"
+#include "cluster/base/unicode.h"
+#include "cluster/base/units.h"
 #include "tools/scenario/fault_text.h"
 #include "tools/scenario/request_text.h"
 #include "tools/scenario/yaml.h"

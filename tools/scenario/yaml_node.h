@@ -11,7 +11,7 @@
 
 #include <yaml-cpp/yaml.h>
 
-#include "cluster/error.h"
+#include "cluster/base/error.h"
 #include "tools/scenario/problem.h"
 
 namespace failsim::scenario {

@@ -3,7 +3,7 @@
 #include <cassert>
 #include <utility>
 
-#include "tools/report/answer.h"
+#include "tools/check/answer.h"
 
 namespace failsim::sim {
 namespace {

@@ -6,9 +6,9 @@
 #include <functional>
 #include <string>
 
-#include "cluster/ids.h"
+#include "cluster/base/ids.h"
+#include "cluster/base/random.h"
 #include "cluster/proto/command.pb.h"
-#include "cluster/random.h"
 #include "cluster/state/cluster_state.h"
 #include "tools/sim/world.h"
 

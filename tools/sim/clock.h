@@ -6,8 +6,8 @@
 
 #include <cstdint>
 
-#include "cluster/ids.h"
-#include "cluster/time.h"
+#include "cluster/base/ids.h"
+#include "cluster/base/time.h"
 
 namespace failsim::sim {
 

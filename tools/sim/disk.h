@@ -14,9 +14,9 @@
 #include <optional>
 #include <string>
 
-#include "cluster/durable.h"
-#include "cluster/random.h"
-#include "cluster/time.h"
+#include "cluster/base/durable.h"
+#include "cluster/base/random.h"
+#include "cluster/base/time.h"
 #include "storage/memory_store.h"
 #include "tools/sim/event_queue.h"
 #include "tools/sim/storage_rules.h"

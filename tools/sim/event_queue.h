@@ -8,8 +8,8 @@
 #include <utility>
 #include <vector>
 
-#include "cluster/time.h"
-#include "cluster/wide.h"
+#include "cluster/base/time.h"
+#include "cluster/base/wide.h"
 
 namespace failsim::sim {
 

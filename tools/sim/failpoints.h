@@ -8,10 +8,10 @@
 #include <string>
 #include <vector>
 
+#include "cluster/base/ids.h"
+#include "cluster/base/random.h"
+#include "cluster/base/time.h"
 #include "cluster/fault/failpoint.h"
-#include "cluster/ids.h"
-#include "cluster/random.h"
-#include "cluster/time.h"
 
 namespace failsim::sim {
 

@@ -11,7 +11,7 @@
 #include <string>
 #include <vector>
 
-#include "cluster/error.h"
+#include "cluster/base/error.h"
 #include "cluster/fault/order.h"
 #include "tools/sim/world.h"
 

@@ -7,11 +7,11 @@
 #include <memory>
 #include <optional>
 
+#include "cluster/base/mistakes.h"
+#include "cluster/base/time.h"
 #include "cluster/migration/dirty_pieces.h"
 #include "cluster/migration/precopy.h"
-#include "cluster/mistakes.h"
 #include "cluster/proto/state.pb.h"
-#include "cluster/time.h"
 #include "cluster/vm/guest_model.h"
 
 namespace failsim::sim {

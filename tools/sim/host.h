@@ -14,13 +14,13 @@
 #include <string>
 #include <variant>
 
+#include "cluster/base/ids.h"
+#include "cluster/base/mistakes.h"
+#include "cluster/base/random.h"
+#include "cluster/base/time.h"
 #include "cluster/effects.h"
-#include "cluster/ids.h"
-#include "cluster/invariants.h"
-#include "cluster/mistakes.h"
-#include "cluster/random.h"
-#include "cluster/time.h"
-#include "tools/report/observer.h"
+#include "tools/check/invariants/invariants.h"
+#include "tools/check/observer.h"
 #include "tools/sim/clock.h"
 #include "tools/sim/event_queue.h"
 #include "tools/sim/host_faults.h"

@@ -10,10 +10,10 @@
 #include <string>
 #include <vector>
 
-#include "cluster/error.h"
+#include "cluster/base/error.h"
+#include "cluster/base/random.h"
 #include "cluster/fault/order.h"
 #include "cluster/fault/selector.h"
-#include "cluster/random.h"
 #include "tools/sim/fault_actions.h"
 #include "tools/sim/world.h"
 

@@ -19,13 +19,13 @@
 #include <utility>
 #include <vector>
 
+#include "cluster/base/ids.h"
+#include "cluster/base/member_map.h"
+#include "cluster/base/random.h"
+#include "cluster/base/time.h"
 #include "cluster/fault/kind.h"
 #include "cluster/fault/selector.h"
-#include "cluster/ids.h"
-#include "cluster/member_map.h"
 #include "cluster/proto/message.pb.h"
-#include "cluster/random.h"
-#include "cluster/time.h"
 #include "tools/sim/event_queue.h"
 #include "tools/sim/postponed.h"
 

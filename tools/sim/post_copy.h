@@ -15,8 +15,8 @@
 #include <utility>
 #include <vector>
 
+#include "cluster/base/time.h"
 #include "cluster/effects.h"
-#include "cluster/time.h"
 #include "tools/sim/host.h"
 
 namespace failsim::sim {

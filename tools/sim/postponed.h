@@ -9,7 +9,7 @@
 #include <utility>
 #include <vector>
 
-#include "cluster/time.h"
+#include "cluster/base/time.h"
 #include "tools/sim/event_queue.h"
 
 namespace failsim::sim {

@@ -10,12 +10,12 @@
 #include <memory>
 #include <vector>
 
+#include "cluster/base/ids.h"
+#include "cluster/base/time.h"
 #include "cluster/effects.h"
 #include "cluster/fault/failpoint.h"
-#include "cluster/ids.h"
 #include "cluster/member.h"
-#include "cluster/time.h"
-#include "tools/report/checker.h"
+#include "tools/check/checker.h"
 #include "tools/sim/disk.h"
 #include "tools/sim/event_queue.h"
 #include "tools/sim/failpoints.h"

@@ -8,10 +8,10 @@
 #include <memory>
 #include <optional>
 
-#include "cluster/error.h"
-#include "cluster/ids.h"
-#include "cluster/mistakes.h"
-#include "cluster/random.h"
+#include "cluster/base/error.h"
+#include "cluster/base/ids.h"
+#include "cluster/base/mistakes.h"
+#include "cluster/base/random.h"
 #include "storage/proto/volume.pb.h"
 #include "storage/volume.h"
 #include "storage/volume_memory.h"

@@ -8,9 +8,9 @@
 #include <string>
 #include <utility>
 
+#include "cluster/base/random.h"
+#include "cluster/base/time.h"
 #include "cluster/fault/kind.h"
-#include "cluster/random.h"
-#include "cluster/time.h"
 #include "tools/sim/postponed.h"
 
 namespace failsim::sim {

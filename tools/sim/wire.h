@@ -4,9 +4,9 @@
 
 #include <cstdint>
 
+#include "cluster/base/random.h"
+#include "cluster/base/time.h"
 #include "cluster/proto/message.pb.h"
-#include "cluster/random.h"
-#include "cluster/time.h"
 
 namespace failsim::sim {
 

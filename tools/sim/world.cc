@@ -8,7 +8,7 @@
 #include "cluster/multicast.h"
 #include "cluster/property/clusprop.h"
 #include "cluster/state/functional_level.h"
-#include "tools/report/answer.h"
+#include "tools/check/answer.h"
 
 namespace failsim::sim {
 namespace {

@@ -5,8 +5,8 @@
 #include <optional>
 #include <string>
 
+#include "cluster/base/random.h"
 #include "cluster/property/property_table.h"
-#include "cluster/random.h"
 #include "tools/sim/client.h"
 #include "tools/sim/world.h"
 

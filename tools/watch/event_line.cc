@@ -1,6 +1,6 @@
 #include "tools/watch/event_line.h"
 
-#include "cluster/unicode.h"
+#include "cluster/base/unicode.h"
 #include "tools/client/table.h"
 
 namespace failsim::cli {

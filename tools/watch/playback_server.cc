@@ -5,7 +5,7 @@
 
 #include <unistd.h>
 
-#include "cluster/units.h"
+#include "cluster/base/units.h"
 #include "tools/client/errors.h"
 #include "tools/launcher/birth.h"
 

@@ -1,6 +1,6 @@
 // The dashboard backend for a simulation. It pauses between steps until the wall clock catches up.
+#include "cluster/base/units.h"
 #include "cluster/migration/progress.h"
-#include "cluster/units.h"
 #include "tools/client/errors.h"
 #include "tools/scenario/requests.h"
 #include "tools/scenario/yaml.h"

@@ -3,8 +3,8 @@
 #include <limits>
 #include <span>
 
+#include "cluster/base/units.h"
 #include "cluster/request/words.h"
-#include "cluster/units.h"
 
 namespace failsim::watch {
 namespace {

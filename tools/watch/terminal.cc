@@ -7,7 +7,7 @@
 #include <sys/ioctl.h>
 #include <unistd.h>
 
-#include "cluster/unicode.h"
+#include "cluster/base/unicode.h"
 #include "tools/client/errors.h"
 #include "tools/client/table.h"
 

@@ -2,8 +2,8 @@
 
 #include <unistd.h>
 
-#include "cluster/unicode.h"
-#include "cluster/units.h"
+#include "cluster/base/unicode.h"
+#include "cluster/base/units.h"
 #include "node/page/commands.h"
 #include "tools/watch/event_line.h"
 #include "tools/watch/terminal.h"

@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <map>
 
+#include "cluster/base/units.h"
 #include "cluster/request/words.h"
-#include "cluster/units.h"
 #include "tools/client/table.h"
 
 namespace failsim::watch {

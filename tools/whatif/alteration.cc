@@ -1,7 +1,7 @@
 #include "tools/whatif/alteration.h"
 
+#include "cluster/base/unicode.h"
 #include "cluster/request/words.h"
-#include "cluster/unicode.h"
 #include "tools/whatif/keys.h"
 #include "tools/whatif/rehearsal.h"
 

@@ -4,7 +4,7 @@
 
 #include <string>
 
-#include "cluster/error.h"
+#include "cluster/base/error.h"
 #include "cluster/state/cluster_state.h"
 #include "tools/whatif/names.h"
 

@@ -1,7 +1,7 @@
 #include <algorithm>
 #include <cctype>
 
-#include "tools/report/wording.h"
+#include "tools/check/wording.h"
 #include "tools/whatif/answer.h"
 #include "tools/whatif/phrases.h"
 

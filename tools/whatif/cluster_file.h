@@ -13,9 +13,9 @@
 #include <utility>
 #include <vector>
 
+#include "cluster/base/units.h"
 #include "cluster/proto/command.pb.h"
 #include "cluster/state/cluster_state.h"
-#include "cluster/units.h"
 #include "tools/scenario/problem.h"
 #include "tools/whatif/names.h"
 

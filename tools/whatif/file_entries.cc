@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <set>
 
-#include "cluster/unicode.h"
-#include "cluster/units.h"
+#include "cluster/base/unicode.h"
+#include "cluster/base/units.h"
 
 namespace failsim::whatif {
 

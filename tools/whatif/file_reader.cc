@@ -5,11 +5,11 @@
 #include <map>
 #include <set>
 
+#include "cluster/base/unicode.h"
 #include "cluster/request/typed.h"
 #include "cluster/request/words.h"
 #include "cluster/state/object_name.h"
 #include "cluster/state/volumes.h"
-#include "cluster/unicode.h"
 #include "cluster/vm/lifecycle.h"
 #include "tools/scenario/yaml_documents.h"
 #include "tools/whatif/file_entries.h"
@@ -153,7 +153,7 @@ void FileReader::read_layout(const Entry* entry, const char* count, std::size_t 
   if (size > 1) file_.settings.emplace_back(count, Value::dword(size));
 }
 
-// A number tells the site (cluster/layout.h). A node that is called by one that fits keeps it, and
+// A number tells the site (cluster/base/layout.h). A node that is called by one that fits keeps it, and
 // the others get the lowest that are free in their sites.
 void FileReader::read_nodes(const Entry& all) {
   const Entries nodes(all.value, "nodes", problems_);

@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "cluster/base/unicode.h"
 #include "cluster/property/utf16.h"
-#include "cluster/unicode.h"
 #include "tools/whatif/cluster_file.h"
 
 namespace failsim::whatif {

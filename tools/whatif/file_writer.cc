@@ -4,10 +4,11 @@
 #include <boost/json/serialize.hpp>
 #include <boost/json/value.hpp>
 
+#include "cluster/base/unicode.h"
 #include "cluster/request/typed.h"
-#include "cluster/state/change.h"
+#include "cluster/state/resource_view.h"
+#include "cluster/state/vm_row.h"
 #include "cluster/state/volumes.h"
-#include "cluster/unicode.h"
 #include "tools/whatif/cluster_file.h"
 #include "tools/whatif/keys.h"
 

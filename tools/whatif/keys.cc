@@ -1,10 +1,10 @@
 #include "tools/whatif/keys.h"
 
+#include "cluster/base/unicode.h"
+#include "cluster/base/units.h"
 #include "cluster/request/typed.h"
 #include "cluster/request/words.h"
 #include "cluster/state/resource_view.h"
-#include "cluster/unicode.h"
-#include "cluster/units.h"
 
 namespace failsim::whatif {
 

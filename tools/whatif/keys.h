@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "cluster/error.h"
+#include "cluster/base/error.h"
 #include "cluster/property/property_table.h"
 #include "cluster/proto/command.pb.h"
 #include "cluster/request/form.h"

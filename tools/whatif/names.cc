@@ -3,10 +3,10 @@
 #include <algorithm>
 #include <tuple>
 
+#include "cluster/base/unicode.h"
+#include "cluster/base/units.h"
 #include "cluster/request/typed.h"
 #include "cluster/request/words.h"
-#include "cluster/unicode.h"
-#include "cluster/units.h"
 
 namespace failsim::whatif {
 namespace {

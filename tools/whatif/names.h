@@ -9,7 +9,7 @@
 #include <string_view>
 #include <vector>
 
-#include "cluster/error.h"
+#include "cluster/base/error.h"
 #include "cluster/property/property_table.h"
 #include "cluster/state/cluster_state.h"
 

@@ -6,7 +6,7 @@
 #include <set>
 
 #include "cluster/request/words.h"
-#include "tools/report/wording.h"
+#include "tools/check/wording.h"
 
 namespace failsim::whatif {
 namespace {

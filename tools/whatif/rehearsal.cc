@@ -152,7 +152,7 @@ void Rehearsal::forget_past() {
 
 Applied Rehearsal::perform(pb::Command command) {
   command.set_cluster_time_ns(now_);
-  command.set_rules(static_cast<std::uint32_t>(rules_in_force(state_)));
+  command.set_rules(static_cast<std::uint32_t>(version_in_force(state_)));
   ++index_;
   Applied applied = failsim::apply(state_, command, index_);
   for (const std::string& name : applied.vms) note(name);

@@ -1,7 +1,7 @@
 // A dry run of the cluster's leader for `failsim whatif`: it makes and applies decisions as a real
 // cluster does, and assumes that every host carries them out.
 //
-// It uses the cluster's own planner (cluster/planner/) and state machine (cluster/state/apply.h).
+// It uses the cluster's own planner (cluster/planner/) and state machine (cluster/apply/apply.h).
 // There are no heartbeats and no Raft log, and the clock jumps to the next deadline. The balancer
 // is left out, because it runs only every 30 minutes.
 #pragma once
@@ -13,12 +13,12 @@
 #include <string>
 #include <vector>
 
-#include "cluster/failover/resource_watch.h"
-#include "cluster/failover/scheduler.h"
-#include "cluster/failover/turn_watch.h"
-#include "cluster/state/apply.h"
+#include "cluster/apply/apply.h"
+#include "cluster/base/units.h"
+#include "cluster/leader/resource_watch.h"
+#include "cluster/leader/scheduler.h"
+#include "cluster/leader/turn_watch.h"
 #include "cluster/state/cluster_state.h"
-#include "cluster/units.h"
 
 namespace failsim::whatif {
 

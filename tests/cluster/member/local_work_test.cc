@@ -2,7 +2,7 @@
 
 #include "cluster/member/local_work.h"
 
-#include "cluster/state/change.h"
+#include "cluster/apply/change.h"
 #include "tests/cluster/state/small_cluster.h"
 
 namespace failsim {

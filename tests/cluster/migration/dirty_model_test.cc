@@ -2,8 +2,8 @@
 
 #include <gtest/gtest.h>
 
+#include "cluster/base/units.h"
 #include "cluster/migration/precopy_course.h"
-#include "cluster/units.h"
 
 namespace failsim {
 namespace {

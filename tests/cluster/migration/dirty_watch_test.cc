@@ -2,8 +2,8 @@
 
 #include <gtest/gtest.h>
 
+#include "cluster/base/units.h"
 #include "cluster/migration/told_habit.h"
-#include "cluster/units.h"
 #include "tests/cluster/migration/watched_guest.h"
 
 namespace failsim {

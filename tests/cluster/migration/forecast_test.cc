@@ -4,8 +4,8 @@
 
 #include <gtest/gtest.h>
 
+#include "cluster/base/units.h"
 #include "cluster/migration/told_habit.h"
-#include "cluster/units.h"
 #include "tests/cluster/migration/random_migrations.h"
 #include "tests/cluster/migration/simulated_precopy.h"
 #include "tests/cluster/migration/watched_guest.h"

@@ -2,7 +2,7 @@
 
 #include <gtest/gtest.h>
 
-#include "cluster/migration/handover_trace.h"
+#include "tools/check/invariants/handover_trace.h"
 
 namespace failsim::invariants {
 namespace {

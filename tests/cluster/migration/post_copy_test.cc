@@ -4,7 +4,7 @@
 
 #include <gtest/gtest.h>
 
-#include "cluster/units.h"
+#include "cluster/base/units.h"
 
 namespace failsim {
 namespace {

@@ -7,7 +7,7 @@
 
 #include <gtest/gtest.h>
 
-#include "cluster/units.h"
+#include "cluster/base/units.h"
 #include "tests/cluster/migration/random_migrations.h"
 #include "tests/cluster/migration/simulated_precopy.h"
 

@@ -4,12 +4,12 @@
 #include <algorithm>
 #include <cstdint>
 
+#include "cluster/base/random.h"
+#include "cluster/base/units.h"
 #include "cluster/migration/precopy.h"
 #include "cluster/migration/precopy_policy.h"
 #include "cluster/migration/transfer_rate.h"
 #include "cluster/proto/state.pb.h"
-#include "cluster/random.h"
-#include "cluster/units.h"
 #include "cluster/vm/guest_model.h"
 
 namespace failsim {

@@ -2,7 +2,7 @@
 
 #include <gtest/gtest.h>
 
-#include "cluster/units.h"
+#include "cluster/base/units.h"
 
 namespace failsim {
 namespace {

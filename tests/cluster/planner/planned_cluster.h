@@ -6,10 +6,10 @@
 
 #include <gtest/gtest.h>
 
-#include "cluster/failover/plan_commands.h"
+#include "cluster/apply/change.h"
+#include "cluster/base/units.h"
+#include "cluster/leader/plan_commands.h"
 #include "cluster/planner/requests.h"
-#include "cluster/state/change.h"
-#include "cluster/units.h"
 #include "tests/cluster/formed_cluster.h"
 
 namespace failsim {
@@ -28,7 +28,7 @@ class PlannedCluster {
   // ---- commands and requests ----
   Applied perform(pb::Command command) {
     command.set_cluster_time_ns(now);
-    command.set_rules(static_cast<std::uint32_t>(rules_in_force(state)));
+    command.set_rules(static_cast<std::uint32_t>(version_in_force(state)));
     return apply(state, command, ++index_);
   }
   pb::Reply ask(const std::function<void(pb::Request&)>& fill) {

@@ -19,8 +19,8 @@
 #include <utility>
 #include <vector>
 
+#include "cluster/base/random.h"
 #include "cluster/raft/raft.h"
-#include "cluster/random.h"
 
 namespace failsim::raft {
 

@@ -4,10 +4,10 @@
 #include <algorithm>
 #include <string>
 
+#include "cluster/base/random.h"
+#include "cluster/base/units.h"
 #include "cluster/migration/precopy.h"
-#include "cluster/random.h"
 #include "cluster/request/typed.h"
-#include "cluster/units.h"
 
 namespace failsim::request {
 

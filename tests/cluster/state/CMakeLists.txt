@@ -13,5 +13,5 @@ failsim_test(apply_test
     shared_map_test.cc
     vm_turn_test.cc
     votes_test.cc
-  LIBS cluster
+  LIBS invariants
   LABELS unit)

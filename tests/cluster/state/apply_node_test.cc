@@ -2,9 +2,9 @@
 
 #include <gtest/gtest.h>
 
+#include "cluster/apply/apply.h"
+#include "cluster/base/units.h"
 #include "cluster/property/property_table.h"
-#include "cluster/state/apply.h"
-#include "cluster/units.h"
 #include "tests/cluster/formed_cluster.h"
 
 namespace failsim {

@@ -1,7 +1,7 @@
 // Nodes that are paused, drained and resumed, and VMs that move without running.
+#include "cluster/apply/change.h"
 #include "cluster/planner/placement.h"
 #include "cluster/planner/requests.h"
-#include "cluster/state/change.h"
 #include "cluster/state/drain_status.h"
 #include "cluster/state/homes.h"
 #include "tests/cluster/state/small_cluster.h"

@@ -2,8 +2,8 @@
 
 #include <gtest/gtest.h>
 
+#include "cluster/base/random.h"
 #include "cluster/migration/post_copy.h"
-#include "cluster/random.h"
 #include "cluster/state/cluster_state.h"
 
 namespace failsim {

@@ -102,9 +102,9 @@ TEST_F(ByRules, AMigrationMayBeAskedForAsSoonAsMigrationStateIsZero) {
   ASSERT_FALSE(perform(complete).refused_by_guard);
   ASSERT_EQ(phase("web"), MigrationState::kNoMigration);
 
-  rules = Rules::kFormat1;
+  version = ApplyVersion::kFirstRelease;
   EXPECT_EQ(static_cast<Code>(migrate("web", 3).code()), Code::kClusterBusy);
-  rules = kRules;
+  version = kNewestVersion;
   const pb::Reply second = migrate("web", 3);
   ASSERT_EQ(second.code(), 0u) << second.message();
   EXPECT_EQ(job_state(second.task()), JobState::kNew) << "the first has not come to its end";
@@ -158,11 +158,11 @@ TEST_F(ByRules, ANameIsOneWhateverTheCaseOfItsLetters) {
 
 // A store of that time may have both.
 TEST_F(ByRules, NamesThatDifferInCaseAreEachReachedByTheirOwnSpelling) {
-  rules = Rules::kFormat1;
+  version = ApplyVersion::kFirstRelease;
   EXPECT_EQ(create("web").code(), 0u);
   EXPECT_EQ(create("WEB").code(), 0u);
   EXPECT_EQ(create("events").code(), static_cast<std::uint32_t>(Code::kInvalidParameter));
-  rules = kRules;
+  version = kNewestVersion;
   pb::Request request;
   request.mutable_delete_vm()->set_vm("WEB");
   EXPECT_EQ(ask(request).code(), 0u);

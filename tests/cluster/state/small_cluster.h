@@ -6,8 +6,8 @@
 
 #include <gtest/gtest.h>
 
+#include "cluster/apply/apply.h"
 #include "cluster/migration/job.h"
-#include "cluster/state/apply.h"
 #include "cluster/vm/task_result.h"
 #include "cluster/vm/vm_state.h"
 #include "tests/cluster/formed_cluster.h"
@@ -31,7 +31,7 @@ class SmallCluster : public testing::Test {
 
   Applied perform(pb::Command command) {
     command.set_cluster_time_ns(now);
-    command.set_rules(static_cast<std::uint32_t>(rules));
+    command.set_rules(static_cast<std::uint32_t>(version));
     return apply(state, command, ++index);
   }
   pb::Reply ask(pb::Request request) {
@@ -158,7 +158,7 @@ class SmallCluster : public testing::Test {
   }
 
   ClusterState state;
-  Rules rules = kRules;
+  ApplyVersion version = kNewestVersion;
   Index index = 0;
   Duration now = kSecond;
 };

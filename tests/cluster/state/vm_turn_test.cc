@@ -67,7 +67,7 @@ TEST_F(VmTurns, VolumesAreRowsLikeAnyOther) {
 }
 
 TEST_F(VmTurns, BeforeLevel7ANewerProgramRefusesWhatAnOlderOneDoesNotKnow) {
-  rules = Rules::kFormat6;
+  version = ApplyVersion::kTopology;
   pb::Request request;
   request.mutable_hang_guest()->set_vm("web");
   EXPECT_EQ(ask(request).message(), ask(pb::Request()).message());

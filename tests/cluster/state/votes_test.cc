@@ -2,11 +2,11 @@
 
 #include <gtest/gtest.h>
 
-#include "cluster/membership_invariants.h"
+#include "cluster/apply/apply.h"
+#include "cluster/base/random.h"
 #include "cluster/raft/voters.h"
-#include "cluster/random.h"
-#include "cluster/state/apply.h"
 #include "tests/cluster/formed_cluster.h"
+#include "tools/check/invariants/membership.h"
 
 namespace failsim {
 namespace {

@@ -5,9 +5,9 @@
 
 #include <gtest/gtest.h>
 
+#include "cluster/base/units.h"
 #include "cluster/migration/precopy.h"
 #include "cluster/migration/transfer_rate.h"
-#include "cluster/units.h"
 
 namespace failsim {
 namespace {

@@ -4,7 +4,7 @@
 
 #include <gtest/gtest.h>
 
-#include "cluster/random.h"
+#include "cluster/base/random.h"
 
 namespace failsim {
 namespace {

@@ -5,7 +5,7 @@
 
 #include <gtest/gtest.h>
 
-#include "cluster/random.h"
+#include "cluster/base/random.h"
 #include "tests/fuzz/target.h"
 
 namespace failsim {

@@ -10,7 +10,7 @@
 #include <boost/asio/ssl.hpp>
 #include <boost/asio/write.hpp>
 
-#include "node/address.h"
+#include "node/base/address.h"
 
 namespace failsim::node {
 

@@ -5,8 +5,8 @@
 #include <boost/asio/executor_work_guard.hpp>
 #include <gtest/gtest.h>
 
-#include "node/api/http_server.h"
 #include "node/guard/certificate.h"
+#include "node/http/server.h"
 #include "tests/node/api/encrypted_client.h"
 #include "tests/temporary_directory.h"
 

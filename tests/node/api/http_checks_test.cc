@@ -1,4 +1,4 @@
-#include "node/api/http_checks.h"
+#include "node/http/checks.h"
 
 #include <gtest/gtest.h>
 

@@ -1,4 +1,4 @@
-#include "node/api/http_server.h"
+#include "node/http/server.h"
 
 #include <memory>
 #include <string>

@@ -8,7 +8,7 @@
 
 #include "cluster/migration/progress.h"
 #include "cluster/vm/vm_state.h"
-#include "node/api/time_text.h"
+#include "node/base/time_text.h"
 
 namespace failsim::node {
 namespace {

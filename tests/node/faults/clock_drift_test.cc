@@ -1,6 +1,7 @@
 // The one clock of a node, when it runs at another rate.
 #include <gtest/gtest.h>
 
+#include "node/base/boottime.h"
 #include "node/hypervisor/hypervisor.h"
 
 namespace failsim::node {

@@ -10,6 +10,7 @@
 #include <gtest/gtest.h>
 
 #include "cluster/wire/frame.h"
+#include "node/base/boottime.h"
 #include "node/hypervisor/hypervisor.h"
 #include "tests/node/transport/loopback_nodes.h"
 

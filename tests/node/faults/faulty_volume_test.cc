@@ -7,7 +7,8 @@
 
 #include <gtest/gtest.h>
 
-#include "cluster/error.h"
+#include "cluster/base/error.h"
+#include "node/base/boottime.h"
 #include "node/hypervisor/hypervisor.h"
 #include "tests/node/hypervisor/world.h"
 

@@ -1,4 +1,5 @@
 // What the faults of a link mean to the connections of migrations.
+#include "node/base/boottime.h"
 #include "node/faults/hypervisor_faults.h"
 
 #include <string>

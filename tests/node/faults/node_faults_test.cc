@@ -13,6 +13,7 @@
 #include "cluster/effects.h"
 #include "cluster/member.h"
 #include "cluster/wire/frame.h"
+#include "node/base/boottime.h"
 #include "tests/node/transport/loopback_nodes.h"
 #include "tests/temporary_directory.h"
 

@@ -4,6 +4,7 @@
 #include <sys/resource.h>
 #include <sys/socket.h>
 
+#include "node/base/boottime.h"
 #include "node/hypervisor/frames.h"
 #include "tests/node/guard/blocking_proofs.h"
 #include "world.h"

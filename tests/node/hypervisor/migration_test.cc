@@ -1,5 +1,6 @@
 #include <gtest/gtest.h>
 
+#include "node/base/boottime.h"
 #include "node/hypervisor/page_stamp.h"
 #include "world.h"
 

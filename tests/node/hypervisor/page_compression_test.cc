@@ -4,8 +4,8 @@
 
 #include <gtest/gtest.h>
 
+#include "cluster/base/units.h"
 #include "cluster/migration/precopy.h"
-#include "cluster/units.h"
 #include "node/hypervisor/page_stamp.h"
 
 namespace failsim::node {

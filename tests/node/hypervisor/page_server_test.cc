@@ -1,4 +1,5 @@
 // The source of a post-copy on a slow link, with the target in the hands of the test.
+#include "node/base/boottime.h"
 #include "node/hypervisor/page_server.h"
 
 #include <array>

@@ -5,7 +5,7 @@
 
 #include <gtest/gtest.h>
 
-#include "cluster/random.h"
+#include "cluster/base/random.h"
 #include "node/hypervisor/checksum.h"
 #include "node/hypervisor/frames.h"
 #include "node/hypervisor/page_compression.h"

@@ -6,7 +6,7 @@
 #include <gtest/gtest.h>
 #include <sys/socket.h>
 
-#include "cluster/random.h"
+#include "cluster/base/random.h"
 #include "node/hypervisor/checksum.h"
 #include "node/hypervisor/page_receiver.h"
 #include "node/hypervisor/page_stamp.h"

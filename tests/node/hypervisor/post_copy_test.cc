@@ -4,6 +4,7 @@
 
 #include <gtest/gtest.h>
 
+#include "node/base/boottime.h"
 #include "world.h"
 
 namespace failsim::node {

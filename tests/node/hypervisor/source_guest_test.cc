@@ -1,4 +1,5 @@
 // What the thread of a transfer asks of the guest thread.
+#include "node/base/boottime.h"
 #include "node/hypervisor/source_guest.h"
 
 #include <future>

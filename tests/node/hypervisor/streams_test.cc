@@ -6,6 +6,7 @@
 #include <netinet/in.h>
 #include <sys/socket.h>
 
+#include "node/base/boottime.h"
 #include "node/hypervisor/frames.h"
 #include "world.h"
 

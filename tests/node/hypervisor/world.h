@@ -15,7 +15,8 @@
 #include <variant>
 #include <vector>
 
-#include "cluster/units.h"
+#include "cluster/base/units.h"
+#include "node/base/boottime.h"
 #include "node/hypervisor/fault_seam.h"
 #include "node/hypervisor/hypervisor_impl.h"
 #include "storage/volume.h"

@@ -1,4 +1,5 @@
-#include "node/runtime/boottime_timer.h"
+#include "node/base/boottime.h"
+#include "node/loop/boottime_timer.h"
 
 #include <chrono>
 

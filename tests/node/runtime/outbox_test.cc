@@ -1,8 +1,8 @@
-#include "node/runtime/outbox.h"
+#include "node/loop/outbox.h"
 
 #include <gtest/gtest.h>
 
-#include "cluster/random.h"
+#include "cluster/base/random.h"
 
 namespace failsim::node {
 namespace {

@@ -1,4 +1,4 @@
-#include "node/runtime/recorder.h"
+#include "node/loop/recorder.h"
 
 #include <filesystem>
 #include <fstream>

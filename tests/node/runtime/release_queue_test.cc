@@ -1,8 +1,8 @@
-#include "node/runtime/release_queue.h"
+#include "node/loop/release_queue.h"
 
 #include <gtest/gtest.h>
 
-#include "node/runtime/answers.h"
+#include "node/loop/answers.h"
 
 namespace failsim::node {
 namespace {

@@ -1,4 +1,4 @@
-#include "node/runtime/storage_writer.h"
+#include "node/loop/storage_writer.h"
 
 #include <condition_variable>
 #include <mutex>

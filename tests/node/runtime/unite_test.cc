@@ -1,11 +1,11 @@
-#include "node/runtime/unite.h"
+#include "node/loop/unite.h"
 
 #include <map>
 #include <string>
 
 #include <gtest/gtest.h>
 
-#include "cluster/random.h"
+#include "cluster/base/random.h"
 
 namespace failsim::node {
 namespace {
@@ -17,7 +17,7 @@ EntryPtr entry(Index index, Term term) {
   return made;
 }
 
-// What a store holds, by the rules of cluster/durable.h.
+// What a store holds, by the rules of cluster/base/durable.h.
 struct Disk {
   std::map<Index, Term> log;
   std::map<std::string, std::string> rows;

@@ -7,7 +7,7 @@
 
 #include <unistd.h>
 
-#include "cluster/ids.h"
+#include "cluster/base/ids.h"
 #include "cluster/proto/state.pb.h"
 
 namespace failsim::node {

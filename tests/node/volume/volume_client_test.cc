@@ -19,9 +19,9 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
+#include "cluster/base/little_endian.h"
 #include "node/volume/volume_frame.h"
 #include "node/volume/volume_server.h"
-#include "cluster/little_endian.h"
 #include "storage/posix_file.h"
 #include "storage/volume_memory.h"
 #include "tests/node/guard/blocking_proofs.h"

@@ -1,13 +1,13 @@
 // A run that is written down and read again is the same run, and a damaged history is told.
 
-#include "tools/report/history.h"
+#include "tools/check/history.h"
 
 #include <sstream>
 
 #include <gtest/gtest.h>
 
 #include "tests/tools/report/recorded_run.h"
-#include "tools/report/judge.h"
+#include "tools/check/judge.h"
 
 namespace failsim::history {
 namespace {

@@ -1,6 +1,6 @@
 // A planted fact that breaks a rule is found in a history, whatever else happened.
 
-#include "tools/report/judge.h"
+#include "tools/check/judge.h"
 
 #include <algorithm>
 #include <functional>
@@ -9,7 +9,7 @@
 #include <gtest/gtest.h>
 
 #include "tests/tools/report/recorded_run.h"
-#include "tools/report/history.h"
+#include "tools/check/history.h"
 
 namespace failsim::history {
 namespace {

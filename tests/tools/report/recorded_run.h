@@ -4,8 +4,8 @@
 #include <sstream>
 #include <string>
 
+#include "tools/check/history.h"
 #include "tools/explore/draw.h"
-#include "tools/report/history.h"
 
 namespace failsim::history {
 

@@ -3,7 +3,7 @@
 
 #include <gtest/gtest.h>
 
-#include "cluster/mistakes.h"
+#include "cluster/base/mistakes.h"
 #include "tools/scenario/yaml.h"
 
 namespace failsim::scenario {

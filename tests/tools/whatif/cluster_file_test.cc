@@ -2,8 +2,8 @@
 
 #include <gtest/gtest.h>
 
+#include "cluster/base/random.h"
 #include "cluster/property/utf16.h"
-#include "cluster/random.h"
 #include "tests/file_content.h"
 #include "tests/fuzz/target.h"
 #include "tests/tools/whatif/read_cluster.h"

@@ -3,7 +3,7 @@
 
 #include <gtest/gtest.h>
 
-#include "cluster/random.h"
+#include "cluster/base/random.h"
 #include "tests/tools/whatif/read_cluster.h"
 #include "tools/whatif/phrases.h"
 #include "tools/whatif/trial/drawn_cluster.h"

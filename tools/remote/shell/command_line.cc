@@ -4,8 +4,8 @@
 #include <cctype>
 #include <utility>
 
+#include "cluster/base/unicode.h"
 #include "cluster/property/utf16.h"
-#include "cluster/unicode.h"
 #include "tools/remote/text.h"
 
 namespace failsim::remote {

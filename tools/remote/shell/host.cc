@@ -6,7 +6,7 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
-#include "cluster/unicode.h"
+#include "cluster/base/unicode.h"
 #include "tools/remote/coverage.h"
 #include "tools/remote/text.h"
 

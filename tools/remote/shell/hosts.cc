@@ -3,7 +3,7 @@
 #include <functional>
 #include <thread>
 
-#include "node/runtime/log.h"
+#include "node/base/log.h"
 #include "tools/remote/shell/host.h"
 #include "tools/remote/shell/single_cmdlet.h"
 

@@ -1,6 +1,6 @@
 #include "tools/remote/shell/job.h"
 
-#include "cluster/units.h"
+#include "cluster/base/units.h"
 #include "tools/client/errors.h"
 #include "tools/remote/text.h"
 

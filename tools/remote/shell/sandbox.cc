@@ -14,7 +14,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "cluster/units.h"
+#include "cluster/base/units.h"
 #include "tools/client/errors.h"
 #include "tools/remote/text.h"
 

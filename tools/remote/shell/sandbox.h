@@ -11,7 +11,7 @@
 
 #include <sys/types.h>
 
-#include "cluster/error.h"
+#include "cluster/base/error.h"
 #include "storage/posix_file.h"
 #include "tools/remote/accounts.h"
 

@@ -4,7 +4,7 @@
 
 #include <boost/json/serialize.hpp>
 
-#include "cluster/unicode.h"
+#include "cluster/base/unicode.h"
 #include "tools/client/table.h"
 #include "tools/remote/coverage.h"
 #include "tools/remote/text.h"

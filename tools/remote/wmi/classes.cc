@@ -4,7 +4,7 @@
 #include <limits>
 #include <set>
 
-#include "cluster/units.h"
+#include "cluster/base/units.h"
 #include "tools/remote/coverage.h"
 #include "tools/remote/text.h"
 

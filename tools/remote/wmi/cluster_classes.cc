@@ -1,8 +1,8 @@
 // root/mscluster. Its methods return nothing, and fail by a fault.
 #include <algorithm>
 
+#include "cluster/base/units.h"
 #include "cluster/property/utf16.h"
-#include "cluster/units.h"
 #include "tools/remote/text.h"
 #include "tools/remote/wmi/classes.h"
 

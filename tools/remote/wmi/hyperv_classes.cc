@@ -1,8 +1,8 @@
 // root/virtualization/v2, for the VMs of all nodes. Its methods tell a refusal by ReturnValue.
 #include <map>
 
+#include "cluster/base/units.h"
 #include "cluster/migration/job.h"
-#include "cluster/units.h"
 #include "cluster/vm/vm_state.h"
 #include "tools/remote/text.h"
 #include "tools/remote/wmi/classes.h"

@@ -5,8 +5,8 @@
 #include <charconv>
 #include <optional>
 
-#include "cluster/unicode.h"
-#include "cluster/units.h"
+#include "cluster/base/unicode.h"
+#include "cluster/base/units.h"
 #include "tools/remote/text.h"
 
 namespace failsim::remote {

@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <map>
 
+#include "cluster/base/units.h"
 #include "cluster/migration/job.h"
-#include "cluster/units.h"
 #include "tools/remote/text.h"
 
 namespace failsim::remote {

@@ -7,7 +7,7 @@
 #include <string>
 #include <string_view>
 
-#include "cluster/time.h"
+#include "cluster/base/time.h"
 #include "tools/remote/wmi/property.h"
 #include "tools/remote/xml.h"
 

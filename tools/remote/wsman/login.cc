@@ -6,7 +6,7 @@
 #include <gssapi/gssapi.h>
 #include <openssl/crypto.h>
 
-#include "cluster/little_endian.h"
+#include "cluster/base/little_endian.h"
 #include "tools/client/errors.h"
 #include "tools/remote/text.h"
 

@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "cluster/unicode.h"
-#include "cluster/units.h"
+#include "cluster/base/unicode.h"
+#include "cluster/base/units.h"
 #include "tools/remote/coverage.h"
 #include "tools/remote/text.h"
 

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "cluster/units.h"
+#include "cluster/base/units.h"
 #include "tools/remote/coverage.h"
 #include "tools/remote/text.h"
 

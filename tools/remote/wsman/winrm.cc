@@ -12,9 +12,9 @@
 #include <boost/asio/signal_set.hpp>
 #include <boost/json/serialize.hpp>
 
-#include "node/api/http_server.h"
+#include "node/base/log.h"
 #include "node/guard/certificate.h"
-#include "node/runtime/log.h"
+#include "node/http/server.h"
 #include "tools/remote/coverage.h"
 #include "tools/remote/text.h"
 #include "tools/remote/wsman/login.h"

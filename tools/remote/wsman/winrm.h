@@ -1,7 +1,7 @@
 // The service of `failsim up --winrm`: WS-Management at /wsman.
 #pragma once
 
-#include "node/address.h"
+#include "node/base/address.h"
 #include "tools/client/directory.h"
 
 namespace failsim::remote {

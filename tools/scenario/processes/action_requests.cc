@@ -2,8 +2,8 @@
 
 #include <boost/algorithm/string/predicate.hpp>
 
+#include "cluster/base/units.h"
 #include "cluster/migration/job.h"
-#include "cluster/units.h"
 #include "tools/client/directory.h"
 #include "tools/client/http.h"
 #include "tools/scenario/requests.h"

@@ -6,7 +6,7 @@
 #include <functional>
 #include <string>
 
-#include "cluster/error.h"
+#include "cluster/base/error.h"
 #include "tools/client/request_call.h"
 #include "tools/scenario/action.h"
 

@@ -6,7 +6,7 @@
 #include <map>
 #include <string>
 
-#include "cluster/error.h"
+#include "cluster/base/error.h"
 #include "tools/client/client.h"
 #include "tools/scenario/action.h"
 

@@ -1,6 +1,6 @@
 #include "tools/scenario/processes/process_judge.h"
 
-#include "cluster/units.h"
+#include "cluster/base/units.h"
 #include "storage/volume.h"
 #include "storage/volume_files.h"
 #include "tools/client/errors.h"

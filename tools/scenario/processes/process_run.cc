@@ -7,7 +7,7 @@
 #include <utility>
 #include <vector>
 
-#include "cluster/units.h"
+#include "cluster/base/units.h"
 #include "tools/launcher/launcher.h"
 #include "tools/scenario/action_plan.h"
 #include "tools/scenario/judge.h"

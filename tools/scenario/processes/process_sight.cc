@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <array>
 
-#include "cluster/event_table.h"
+#include "cluster/event/event_table.h"
 #include "tools/client/cluster_view.h"
 
 namespace failsim::cli {

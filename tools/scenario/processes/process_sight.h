@@ -11,8 +11,8 @@
 #include <tuple>
 #include <vector>
 
-#include "cluster/error.h"
-#include "cluster/ids.h"
+#include "cluster/base/error.h"
+#include "cluster/base/ids.h"
 #include "tools/client/json.h"
 #include "tools/scenario/condition.h"
 

@@ -1,6 +1,6 @@
 #include "tools/scenario/processes/property_writer.h"
 
-#include "cluster/random.h"
+#include "cluster/base/random.h"
 
 namespace failsim::cli {
 namespace {

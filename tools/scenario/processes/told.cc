@@ -1,6 +1,6 @@
 #include "tools/scenario/processes/told.h"
 
-#include "cluster/view_rank.h"
+#include "cluster/base/view_rank.h"
 #include "cluster/vm/vm_state.h"
 #include "tools/scenario/requests.h"
 

@@ -3,7 +3,7 @@
 
 #include <optional>
 
-#include "cluster/statement_invariants.h"
+#include "tools/check/invariants/statement.h"
 #include "tools/scenario/processes/process_sight.h"
 
 namespace failsim::cli {

@@ -5,7 +5,7 @@
 #include <utility>
 #include <vector>
 
-#include "tools/report/answer.h"
+#include "tools/check/answer.h"
 #include "tools/sim/writer.h"
 
 namespace failsim::scenario {

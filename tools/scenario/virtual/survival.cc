@@ -2,7 +2,7 @@
 
 #include <string>
 
-#include "cluster/units.h"
+#include "cluster/base/units.h"
 #include "tools/scenario/scenario.h"
 #include "tools/scenario/virtual/virtual_run.h"
 

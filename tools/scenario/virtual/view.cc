@@ -3,14 +3,14 @@
 #include <algorithm>
 #include <limits>
 
-#include "cluster/event_record.h"
+#include "cluster/base/units.h"
+#include "cluster/event/event_record.h"
 #include "cluster/migration/job.h"
 #include "cluster/migration/migration_state.h"
 #include "cluster/property/property_table.h"
 #include "cluster/state/networks.h"
 #include "cluster/state/node_state.h"
 #include "cluster/state/resource_view.h"
-#include "cluster/units.h"
 #include "cluster/vm/task_result.h"
 #include "cluster/vm/vm_state.h"
 #include "tools/scenario/condition.h"

@@ -4,12 +4,12 @@
 #include <optional>
 #include <utility>
 
+#include "cluster/base/units.h"
 #include "cluster/migration/job.h"
 #include "cluster/state/control_code.h"
 #include "cluster/state/job_row.h"
 #include "cluster/state/object_name.h"
 #include "cluster/state/resource_view.h"
-#include "cluster/units.h"
 #include "tools/scenario/requests.h"
 
 namespace failsim::scenario {

@@ -5,8 +5,8 @@
 #include <optional>
 #include <set>
 
-#include "cluster/event_table.h"
-#include "cluster/units.h"
+#include "cluster/base/units.h"
+#include "cluster/event/event_table.h"
 #include "tools/scenario/event_text.h"
 #include "tools/scenario/judge.h"
 #include "tools/scenario/lead_up.h"

@@ -5,7 +5,7 @@
 #include <ostream>
 #include <vector>
 
-#include "tools/report/fact.h"
+#include "tools/check/fact.h"
 #include "tools/scenario/outcome.h"
 #include "tools/scenario/scenario.h"
 

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <vector>
 
-#include "cluster/random.h"
+#include "cluster/base/random.h"
 
 namespace failsim::whatif {
 namespace {

@@ -1,0 +1,200 @@
+#include "cluster/apply/drain.h"
+
+#include <algorithm>
+#include <string>
+#include <utility>
+
+#include "cluster/apply/attempts.h"
+#include "cluster/apply/group.h"
+#include "cluster/apply/homes.h"
+#include "cluster/apply/members.h"
+#include "cluster/apply/migration.h"
+#include "cluster/apply/node.h"
+#include "cluster/state/attempts.h"
+#include "cluster/state/drain_status.h"
+#include "cluster/state/object_name.h"
+#include "cluster/state/planned_migration.h"
+
+namespace failsim {
+namespace {
+
+Error no_node(NodeId node) {
+  return no_such_node(node_name(node));
+}
+
+// Returns true if a group runs on the node or is on its way there.
+bool is_in_use(const ClusterState& state, NodeId node, ApplyVersion version) {
+  const auto stays = [&](const pb::Vm* group) { return keeps_node_in_use(state, *group, version); };
+  const auto arrives = [&](TaskId id) {
+    const pb::MigrationJob& job = state.task(id)->job();
+    return job.target() == node && state.vm(job.vm())->owner() != node;
+  };
+  return std::ranges::any_of(state.groups_on(node), stays) ||
+         std::ranges::any_of(state.jobs_in_flight(), arrives);
+}
+
+// A new drain is a new reason to try every node.
+void forget_failed_moves_on(Change& change, NodeId node) {
+  std::vector<pb::Vm> changed;
+  for (const pb::Vm* group : change.state().groups_on(node)) {
+    if (group->attempts().empty()) continue;
+    if (pb::Vm row = *group; forget_failed_moves(row)) changed.push_back(std::move(row));
+  }
+  for (pb::Vm& row : changed) change.put_intent(std::move(row));
+}
+
+std::optional<Error> pause_refused(const ClusterState& state,
+                                   const pb::Request::PauseNode& request) {
+  const pb::Node* node = state.node(request.node());
+  if (node == nullptr || node->evicted()) return no_node(request.node());
+  if (node->state() != pb::NODE_UP) {
+    return Error{Code::kNodeDown, node->name() + " is not Up: there is nothing to pause.",
+                 "See 'failsim node list'."};
+  }
+  if (is_draining(*node)) {
+    return Error{Code::kDrainInProgress, node->name() + " is being drained already.",
+                 "Wait for task " + std::to_string(node->drain().task()) +
+                     ", or 'failsim node resume " + node->name() + "'."};
+  }
+  if (node->paused() && !request.drain()) {
+    return Error{
+        Code::kNodePaused, node->name() + " is paused already.",
+        "Add --drain to move its VMs away, or 'failsim node resume " + node->name() + "'."};
+  }
+  if (!request.drain() && (request.target() != kNoNode || request.force() || request.offline())) {
+    return Error{Code::kInvalidParameter, "Without --drain nothing is moved.", "Add --drain."};
+  }
+  if (request.target() == kNoNode) return std::nullopt;
+  const pb::Node* target = state.node(request.target());
+  if (target == nullptr) return no_node(request.target());
+  if (target->id() != node->id() && target->state() == pb::NODE_UP && !target->paused()) {
+    return std::nullopt;
+  }
+  return Error{Code::kHostNodeNotAvailable,
+               "The VMs of " + node->name() + " cannot go to " + target->name() + ": it is " +
+                   (target->id() == node->id() ? "the node they have to leave."
+                    : target->paused()         ? "paused."
+                                               : "not Up."),
+               "Choose another node, or leave out --to."};
+}
+
+}  // namespace
+
+void end_drain(Change& change, pb::Node& node, DrainStatus status, const std::string& reason) {
+  if (!is_draining(node)) return;
+  pb::Node::Drain& drain = *node.mutable_drain();
+  drain.set_status(static_cast<std::uint32_t>(status));
+  change.event("drain-ended", "node/" + node.name(), node.id())
+      .text("result", kDrainStatusNames[drain.status()])
+      .number("left", drain.left())
+      .text("reason", reason);
+  const bool is_done = status == DrainStatus::kCompleted;
+  change.complete(
+      drain.task(), is_done ? VMTaskResult::kSuccess : VMTaskResult::kUnexpectedError,
+      is_done ? Error{}
+              : Error{Code::kOperationAborted, reason,
+                      "What has moved stays where it is; " + node.name() +
+                          " stays paused until 'failsim node resume " + node.name() + "'."});
+}
+
+void apply_pause_node(Change& change, const pb::Request::PauseNode& request) {
+  if (const auto error = pause_refused(change.state(), request)) return change.refuse(*error);
+  pb::Node node = *change.state().node(request.node());
+  const TaskId task =
+      change.create_task(request.drain() ? "drain" : "pause", "node/" + node.name());
+  change.accept(task);
+  if (!node.paused()) {
+    change.event("node-paused", "node/" + node.name(), node.id()).flag("drain", request.drain());
+  }
+  // A node that was paused for good stays so over its restart, whatever it is drained for now.
+  const bool stays =
+      change.version() >= ApplyVersion::kResources && node.paused() && !node.paused_until_start();
+  node.set_paused(!change.makes(Mistake::kForgetPause));
+  node.set_paused_until_start(request.until_start() && !stays);
+  if (request.drain()) {
+    pb::Node::Drain& drain = *node.mutable_drain();
+    drain.Clear();
+    drain.set_status(static_cast<std::uint32_t>(DrainStatus::kInProgress));
+    drain.set_task(task);
+    drain.set_target(request.target());
+    drain.set_force(request.force());
+    drain.set_stops(request.offline());
+    forget_failed_moves_on(change, node.id());
+    drain.set_vms(change.state().count_groups_on(node.id()));
+    drain.set_left(drain.vms());
+  } else {
+    change.complete(task, VMTaskResult::kSuccess);
+  }
+  change.put(std::move(node));
+}
+
+void apply_resume_node(Change& change, const pb::Request::ResumeNode& request) {
+  const pb::Node* found = change.state().node(request.node());
+  if (found == nullptr || found->evicted()) return change.refuse(no_node(request.node()));
+  if (found->eviction() != 0) return change.refuse(being_evicted(*found));
+  if (!found->paused()) {
+    return change.refuse({Code::kNodeNotPaused, found->name() + " is not paused.",
+                          "'failsim node pause " + found->name() + "' would pause it."});
+  }
+  pb::Node node = *found;
+  end_drain(change, node, DrainStatus::kFailed, node.name() + " was resumed while it was drained.");
+  node.set_paused(false);
+  node.set_paused_until_start(false);
+  node.clear_drain();
+  change.event("node-resumed", "node/" + node.name(), node.id());
+  note_resume(change, node.id(), request.failback());
+  const TaskId task = change.create_task("resume", "node/" + node.name());
+  change.accept(task);
+  change.complete(task, VMTaskResult::kSuccess);
+  change.put(std::move(node));
+}
+
+void apply_drain_step(Change& change, const pb::Command::DrainStep& command) {
+  const pb::Node* found = change.state().node(command.node());
+  const bool stands =
+      found != nullptr && is_draining(*found) && found->drain().task() == command.task();
+  const auto status = static_cast<DrainStatus>(command.status());
+  const bool is_done = status == DrainStatus::kCompleted;
+  if (!stands || (is_done && is_in_use(change.state(), command.node(), change.version())))
+    return change.too_late();
+  pb::Node node = *found;
+  pb::Node::Drain& drain = *node.mutable_drain();
+  drain.set_left(command.left());
+  if (status != DrainStatus::kInProgress) {
+    end_drain(change, node, status, command.reason());
+    return change.put(std::move(node));
+  }
+  const std::uint32_t moved = drain.vms() - std::min(drain.vms(), drain.left());
+  change.progress(drain.task(), moved * 100 / std::max<std::uint32_t>(1, drain.vms()));
+  change.state().put(std::move(node));
+}
+
+// Asked for by the leader. What stands against a drain now may be gone later: then it asks again.
+void apply_move(Change& change, const pb::Command::Move& command) {
+  const pb::Request::Migrate& migrate = command.migrate();
+  const pb::Vm* found = change.state().group(migrate.vm());
+  if (found == nullptr || !same_epoch(found->epoch(), command.epoch())) return change.too_late();
+  if (found->only_group()) return move_by_itself(change, command);
+  if (const auto error = migration_refused(change.state(), migrate, change.version())) {
+    pb::Vm vm = *found;
+    // The VM may be busy with an operator's move, whose trigger has to be kept.
+    const pb::Trigger before = vm.moved_by();
+    change.set_trigger(vm, command.trigger());
+    note_failed_move(change, vm, migrate.target(), error->message, false);
+    change.set_trigger(vm, before);
+    return change.put(std::move(vm));
+  }
+  change.vm_event("vm-moves", *found)
+      .text("target", node_name(migrate.target()))
+      .text("reason", command.reason());
+  if (found->gives_up()) {  // a resource of its group failed too often there
+    pb::Vm vm = *found;
+    vm.set_gives_up(false);
+    note_failover(vm, change.state().policy_time());
+    change.put(std::move(vm));
+  }
+  apply_migrate(change, migrate, command.trigger());
+  change.applied().reply.reset();
+}
+
+}  // namespace failsim

@@ -1,0 +1,19 @@
+// Keeps the list of the nodes that a group returns to (state/homes.h).
+#pragma once
+
+#include "cluster/apply/change.h"
+
+namespace failsim {
+
+// The group's owner has just changed from `from`. The row is not stored.
+void note_arrival(const Change& change, pb::Vm& group, NodeId from);
+void cancel_failback(pb::Vm& group);
+// Decides which of the groups that were drained from `node` return to it.
+void note_resume(Change& change, NodeId node, pb::Failback failback);
+// A node that was drained for its shutdown has rejoined. Its groups fail back as after a crash.
+void note_restart_of_drained(Change& change, NodeId node);
+
+// Ends any failback, as apply versions before 8 do after every move and every failed move.
+void stay(pb::Vm& group);
+
+}  // namespace failsim

@@ -1,0 +1,238 @@
+#include "cluster/apply/members.h"
+
+#include <algorithm>
+#include <string>
+#include <utility>
+
+#include "cluster/apply/node.h"
+#include "cluster/apply/references.h"
+#include "cluster/base/units.h"
+#include "cluster/raft/voters.h"
+#include "cluster/state/object_name.h"
+#include "cluster/state/votes.h"
+
+namespace failsim {
+namespace {
+
+void done_at_once(Change& change, std::string_view kind, const std::string& object) {
+  const TaskId task = change.create_task(kind, object);
+  change.accept(task);
+  change.complete(task, VMTaskResult::kSuccess);
+}
+
+std::optional<Error> addition_refused(const ClusterState& state, const std::string& name) {
+  if (state.node_named(name) != nullptr) {
+    return Error{Code::kNodeExists, name + " is a node of the cluster already.",
+                 "If it does not run: 'failsim node start " + name + "'."};
+  }
+  if (state.ring()) {
+    return Error{Code::kNoSystemResources,
+                 "No node is added to a cluster of more than " + std::to_string(kLastNode) + ".",
+                 "Form a new cluster."};
+  }
+  if (state.last_node() == kLastNode) {
+    return Error{Code::kNoSystemResources,
+                 "The cluster has given all its " + std::to_string(kLastNode) +
+                     " numbers to nodes, and none is used twice.",
+                 "Form a new cluster."};
+  }
+  const std::string next = node_name(state.last_node() + 1);
+  if (name == next) return std::nullopt;
+  return Error{Code::kInvalidParameter,
+               "A new node cannot be called '" + shortened(name) +
+                   "': nodes are numbered in turn, and no number is used twice.",
+               "The next one is " + next + "."};
+}
+
+// A group that is there, or on its way from or to there; null if none is.
+const pb::Vm* group_tied_to(const ClusterState& state, NodeId node) {
+  for (const pb::Vm* group : state.groups()) {
+    const pb::Task* task = state.open_migration(*group);
+    const pb::MigrationJob* job = task == nullptr ? nullptr : &task->job();
+    const bool migrates =
+        job != nullptr && (job->target() == node || (job->source() == node && job->phase() != 0));
+    if (group->owner() == node || group->moves_to() == node || migrates) return group;
+  }
+  return nullptr;
+}
+
+std::optional<Error> eviction_refused(const ClusterState& state, const pb::Node& node) {
+  if (node.eviction() != 0) return being_evicted(node);
+  if (auto error = vote_needed(state, node)) return error;
+  const pb::Vm* group = group_tied_to(state, node.id());
+  if (group == nullptr) return std::nullopt;
+  return Error{
+      Code::kNotEmpty,
+      "Group '" + group->name() + "' is on " + node.name() + ", or moves from or to there.",
+      node.state() == pb::NODE_UP
+          ? "Empty it first: 'failsim node pause " + node.name() + " --drain'."
+          : "Wait for its failover: 'failsim explain placement " + quoted_name(group->name()) +
+                "' tells where it can go."};
+}
+
+void evict(Change& change, pb::Node& node) {
+  take_down(change, node, "it is evicted");
+  node.set_evicted(true);
+  change.event("node-evicted", "node/" + node.name(), node.id());
+  if (change.version() >= ApplyVersion::kPlanner) forget_node(change, node);
+  change.complete(node.eviction(), VMTaskResult::kSuccess);
+}
+
+}  // namespace
+
+void end_forced_quorum(Change& change) {
+  const ClusterState& state = change.state();
+  if (!state.cluster().is_forced()) return;
+  std::set<NodeId> all;
+  for (const auto& [id, node] : state.nodes()) {
+    if (may_vote(state, *node)) all.insert(id);
+  }
+  const auto is_up = [&state](NodeId id) { return state.node(id)->state() == pb::NODE_UP; };
+  if (!raft::is_quorum(all, is_up)) return;
+  pb::Cluster cluster = state.cluster();
+  cluster.set_is_forced(false);
+  change.state().put(std::move(cluster));
+  change.event("quorum-not-forced", "cluster");
+}
+
+Error being_evicted(const pb::Node& node) {
+  return {Code::kInvalidState, node.name() + " is being evicted.",
+          "Wait for task " + std::to_string(node.eviction()) + "."};
+}
+
+std::optional<Error> vote_needed(const ClusterState& state, const pb::Node& node) {
+  std::set<NodeId> rest;
+  for (const auto& [id, other] : state.nodes()) {
+    const bool would_vote = other->state() == pb::NODE_UP ||
+                            (other->seat() == pb::SEAT_VOTES && !has_dynamic_quorum(state));
+    if (id != node.id() && would_vote && may_vote(state, *other)) rest.insert(id);
+  }
+  if (rest.empty()) {
+    return Error{Code::kInvalidState, node.name() + " is the last node that can vote.",
+                 "Start or add another one first, or give one the NodeWeight 1."};
+  }
+  const NodeId witness = state.cluster().witness();
+  if (witness != kNoNode && rest.size() % 2 == 0) rest.insert(witness);
+  const auto is_up = [&](NodeId id) {
+    return id == witness || state.node(id)->state() == pb::NODE_UP;
+  };
+  if (node.seat() != pb::SEAT_VOTES || raft::is_quorum(rest, is_up)) return std::nullopt;
+  return Error{Code::kInvalidState,
+               "Without the vote of " + node.name() + " the nodes that are Up would be no quorum.",
+               "Start or evict those that are Down first: see 'failsim quorum show'."};
+}
+
+void apply_add_node(Change& change, const pb::Request::AddNode& request) {
+  const ClusterState& state = change.state();
+  if (const auto error = addition_refused(state, request.name())) return change.refuse(*error);
+  const pb::Node& model = *state.node(state.last_node());
+  const std::string& address = model.address();
+  pb::Node node;
+  node.set_id(model.id() + 1);
+  node.set_name(request.name());
+  node.set_store_id(store_of_added(state.cluster().cluster_id(), node.id()));
+  node.set_state(pb::NODE_JOINING);
+  node.set_seat(pb::SEAT_NONE);
+  node.set_memory_bytes(model.memory_bytes());
+  node.set_address(address.substr(0, address.find_last_not_of("0123456789") + 1) +
+                   std::to_string(node.id()));
+  change.event("node-added", "node/" + node.name(), node.id());
+  done_at_once(change, "add-node", "node/" + node.name());
+  change.put(std::move(node));
+}
+
+void apply_evict_node(Change& change, const pb::Request::EvictNode& request) {
+  const pb::Node* found = change.state().node_named(node_name(request.node()));
+  if (found == nullptr) return change.refuse(no_such_node(node_name(request.node())));
+  if (const auto error = eviction_refused(change.state(), *found)) return change.refuse(*error);
+  pb::Node node = *found;
+  node.set_eviction(change.create_task("evict", "node/" + node.name()));
+  node.set_paused(true);
+  node.set_paused_until_start(false);
+  change.accept(node.eviction());
+  change.put(std::move(node));
+}
+
+void apply_set_quorum(Change& change, const pb::Request::SetQuorum& request) {
+  pb::Cluster cluster = change.state().cluster();
+  const NodeId witness = member_of(request.witness());
+  if (witness == cluster.witness()) return done_at_once(change, "set-quorum", "cluster");
+  std::set<NodeId> nodes = voters_of(change.state());
+  nodes.erase(cluster.seated_witness());
+  const auto is_up = [&](NodeId id) { return change.state().node(id)->state() == pb::NODE_UP; };
+  const bool is_needed = cluster.witness_votes() && witness != cluster.seated_witness() &&
+                         !has_dynamic_quorum(change.state()) && !raft::is_quorum(nodes, is_up);
+  if (is_needed) {
+    return change.refuse({Code::kInvalidState,
+                          "Without the vote of the " + node_name(cluster.seated_witness()) +
+                              " the nodes that are Up would be no quorum.",
+                          "Start or evict those that are Down first: see 'failsim quorum show'."});
+  }
+  cluster.set_witness(witness);
+  change.state().put(std::move(cluster));
+  change.applied().nodes = true;
+  change.event("witness", "cluster").text("name", witness == kNoNode ? "none" : node_name(witness));
+  done_at_once(change, "set-quorum", "cluster");
+}
+
+void apply_raise_level(Change& change, const pb::Command::RaiseLevel& command) {
+  pb::Cluster cluster = change.state().cluster();
+  if (command.to() <= cluster.functional_level()) return change.too_late();
+  cluster.set_functional_level(command.to());
+  change.state().put(std::move(cluster));
+  change.event("functional-level", "cluster").number("functional_level", command.to());
+}
+
+// It never comes too late: the configuration in its entry is in force, whatever the rows say.
+void apply_change_seat(Change& change, const pb::Command::ChangeSeat& command) {
+  const NodeId member = command.member();
+  const bool votes = command.to() == pb::SEAT_VOTES;
+  const std::set<NodeId> before = voters_of(change.state());
+  if (votes != before.contains(member)) {
+    change.event("vote", "cluster")
+        .text("of", node_name(member))
+        .number("weight", votes ? 1 : 0)
+        .number("votes", votes ? before.size() + 1 : before.size() - 1)
+        .text("reason", command.reason());
+  }
+  if (is_witness(member)) {
+    pb::Cluster cluster = change.state().cluster();
+    cluster.set_seated_witness(command.to() == pb::SEAT_NONE ? kNoNode : member);
+    cluster.set_witness_votes(votes);
+    change.state().put(std::move(cluster));
+    change.applied().nodes = true;
+    return;
+  }
+  pb::Node node = *change.state().node(member);
+  node.set_seat(command.to());
+  if (command.to() == pb::SEAT_NONE) evict(change, node);
+  change.put(std::move(node));
+}
+
+// No process of before has a part any more, so every VM is granted anew, in the new epoch.
+void apply_force_quorum(Change& change, const pb::Command::ForceQuorum& command) {
+  const NodeId forced = change.command().proposer();
+  pb::Cluster cluster = change.state().cluster();
+  if (!change.makes(Mistake::kForceInOldEpoch))
+    cluster.set_recovery_epoch(command.recovery_epoch());
+  cluster.set_witness_votes(false);
+  cluster.set_is_forced(true);
+  change.state().put(std::move(cluster));
+  change.event("quorum-forced", "cluster", forced)
+      .number("recovery_epoch", command.recovery_epoch());
+  for (const auto& [id, row] : SharedMap(change.state().nodes())) {
+    pb::Node node = *row;
+    take_down(change, node, "the quorum was forced");
+    if (node.seat() == pb::SEAT_VOTES) node.set_seat(pb::SEAT_LEARNS);
+    if (id == forced) {
+      node.set_seat(pb::SEAT_VOTES);
+      if (node.quarantined_until_ns() != 0) {
+        node.clear_quarantined_until_ns();
+        change.event("node-quarantine-cleared", "node/" + node.name(), id);
+      }
+    }
+    change.put(std::move(node));
+  }
+}
+
+}  // namespace failsim

@@ -1,0 +1,25 @@
+// Handles changes of members and votes: added and evicted nodes, the witness, and forced quorum.
+//
+// A request only records the desired membership. The leader then changes one voter at a time
+// (state/votes.h), and the rows follow each configuration when its entry is applied.
+#pragma once
+
+#include <optional>
+
+#include "cluster/apply/change.h"
+
+namespace failsim {
+
+void apply_add_node(Change& change, const pb::Request::AddNode& request);
+void apply_evict_node(Change& change, const pb::Request::EvictNode& request);
+void apply_set_quorum(Change& change, const pb::Request::SetQuorum& request);
+void apply_raise_level(Change& change, const pb::Command::RaiseLevel& command);
+void apply_change_seat(Change& change, const pb::Command::ChangeSeat& command);
+void apply_force_quorum(Change& change, const pb::Command::ForceQuorum& command);
+// Ends a forced quorum once the nodes that are Up form a normal quorum.
+void end_forced_quorum(Change& change);
+// Returns an error if the cluster cannot do without this node's vote.
+std::optional<Error> vote_needed(const ClusterState& state, const pb::Node& node);
+Error being_evicted(const pb::Node& node);
+
+}  // namespace failsim

@@ -1,0 +1,257 @@
+#include "cluster/apply/property.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "cluster/apply/group.h"
+#include "cluster/apply/members.h"
+#include "cluster/apply/node.h"
+#include "cluster/apply/volume.h"
+#include "cluster/base/unicode.h"
+#include "cluster/base/units.h"
+#include "cluster/state/group_rules.h"
+#include "cluster/state/object_name.h"
+#include "cluster/state/post_copy_deadline.h"
+#include "cluster/state/vm_turn.h"
+
+namespace failsim {
+namespace {
+
+// Longer leases than before bind at once; shorter ones only when a leader has waited (coordinator).
+void raise_lease_bound(Change& change) {
+  pb::Cluster cluster = change.state().cluster();
+  cluster.set_lease_bound_ns(
+      std::max<std::int64_t>(cluster.lease_bound_ns(), longest_lease(change)));
+  change.state().put(std::move(cluster));
+}
+
+void write_migration_state(Change& change, const pb::Vm& vm, const Value& value) {
+  if (vm.job() != 0) {
+    return change.refuse(
+        {Code::kInvalidState,
+         "MigrationState of VM '" + vm.name() + "' cannot be written while job " +
+             std::to_string(vm.job()) + " is in flight.",
+         "Wait for the migration, or 'failsim migrate cancel " + quoted_name(vm.name()) + "'."});
+  }
+  const auto to = migration_state_of(static_cast<std::uint32_t>(value.number()));
+  change.set_migration_state(vm, *to, 0);
+  change.accept();
+}
+
+// What the node may send together concerns each transfer that it sends.
+void note_transfers(Change& change, const pb::Node& node) {
+  for (const auto& [name, vm] : change.state().vms()) {
+    const pb::Task* task = change.state().job_of(*vm);
+    if (task != nullptr && task->job().source() == node.id()) change.applied().vms.insert(name);
+  }
+}
+
+// The owners of a group are nodes, and whoever has its VM now is one that may.
+std::optional<Error> owners_refused(const ClusterState& state, const std::string& vm,
+                                    std::string_view property, const Value& value) {
+  const bool is_possible = property == "PossibleOwners";
+  if (!is_possible && property != "PreferredOwners") return std::nullopt;
+  for (const std::string& name : value.texts()) {
+    if (state.node_named(name) == nullptr) return no_such_node(name);
+  }
+  GroupRules rules;
+  if (is_possible) rules.possible = nodes_in(state, value);
+  const pb::Vm& row = *state.group(vm);
+  const pb::Task* job = state.open_migration(row);
+  for (const NodeId node : {row.owner(), job == nullptr ? row.owner() : job->job().target()}) {
+    if (rules.may_own(node)) continue;
+    return Error{Code::kNoPossibleOwner,
+                 "VM '" + vm + "' is on " + state.node(node)->name() +
+                     " or on its way there, and that would be no possible owner any more.",
+                 "Migrate it first, or leave the node in the list."};
+  }
+  return std::nullopt;
+}
+
+// Whether the group has to wait for `other`, directly or not.
+bool group_waits_for(const ClusterState& state, const std::string& group,
+                     const std::string& other) {
+  if (group == other) return true;
+  const Value providers = state.property(ObjectKind::kGroup, group, "ProviderNames");
+  return std::any_of(
+      providers.texts().begin(), providers.texts().end(),
+      [&](const std::string& one) { return group_waits_for(state, state.vm_name(one), other); });
+}
+
+std::optional<Error> providers_refused(const ClusterState& state, const std::string& group,
+                                       const Value& value) {
+  for (const std::string& typed : value.texts()) {
+    const std::string name = state.vm_name(typed);
+    if (state.group(name) == nullptr) return no_such_group(typed);
+    if (!group_waits_for(state, name, group)) continue;
+    return Error{Code::kCircularDependency,
+                 "Group '" + group + "' cannot wait for '" + name + "', which waits for it.",
+                 "See ProviderNames of that one."};
+  }
+  return std::nullopt;
+}
+
+Error no_such_object(ObjectKind kind, const std::string& name) {
+  switch (kind) {
+    case ObjectKind::kVm:
+      return no_such_vm(name);
+    case ObjectKind::kResource:
+      return no_such_resource(name);
+    case ObjectKind::kVolume:
+      return no_such_volume(name);
+    case ObjectKind::kNode:
+      return no_such_node(name);
+    default:
+      return no_such_group(name);
+  }
+}
+
+// How the resource of a VM behaves is up to its guest.
+std::optional<Error> behaviour_refused(const ClusterState& state, const std::string& resource,
+                                       std::string_view property) {
+  const bool is_free = property.starts_with("Restart") || property == "Description" ||
+                       property == "RetryPeriodOnFailure" || property == "SeparateMonitor";
+  if (is_free || state.resource(resource) != nullptr) return std::nullopt;
+  return Error{Code::kPropertyUnchangeable,
+               "Resource '" + resource + "' is as its VM is: it has no " + std::string(property) +
+                   " of its own.",
+               "Restart..., RetryPeriodOnFailure and Description can be set."};
+}
+
+// It is looked at anew: what it said before counts no more.
+void note_behaviour(Change& change, const std::string& name, std::string_view property,
+                    const Value& value) {
+  const pb::Resource* found = change.state().resource(name);
+  if (found == nullptr) return;
+  pb::Resource resource = *found;
+  resource.set_told_ns(change.state().policy_time());
+  if (property == "PersistentState") resource.set_wanted(value.number() != 0);
+  const std::string group = resource.group();
+  change.put(std::move(resource));
+  settle_group(change, group);
+}
+
+// By a mistake made on purpose.
+bool is_lost(const Change& change, std::string_view property) {
+  return (property == "PossibleOwners" && change.makes(Mistake::kLosePossibleOwners)) ||
+         (property == "AntiAffinityClassNames" && change.makes(Mistake::kLoseAntiAffinity)) ||
+         (property == "FailoverThreshold" && change.makes(Mistake::kLoseFailoverThreshold));
+}
+
+std::optional<Error> site_refused(const Layout& layout, const std::string& name) {
+  const SiteId site = site_named(name);
+  if (name.empty() || (site != kNoSite && site <= layout.sites)) return std::nullopt;
+  return Error{Code::kInvalidData, "The cluster has no site '" + shortened(name) + "'.",
+               layout.sites == 1 ? "'failsim up --sites 2' creates one with site-1 and site-2."
+                                 : "Its sites are site-1 to " + site_name(layout.sites) + "."};
+}
+
+// Disks are not exchanged under a guest, and what undo disks hold is not lost by the way.
+std::optional<Error> undoable_refused(const ClusterState& state, const pb::Vm& vm,
+                                      const Value& value) {
+  if (is_undoable(state, vm) == (value.number() != 0)) return std::nullopt;
+  if (!is_off(vm) || vm.has_saved_state()) {
+    return Error{Code::kVmRunning, "Undoable changes only while VM '" + vm.name() + "' is off.",
+                 "Turn it off first."};
+  }
+  if (vm.undo_bytes() == 0) return std::nullopt;
+  return Error{Code::kNotEmpty, "The undo disks of VM '" + vm.name() + "' are not empty.",
+               "Use 'failsim vm merge-undo-disks' or 'discard-undo-disks' first."};
+}
+
+// Where the configuration lies is said once (event 21152 of the documents).
+std::optional<Error> change_refused(const ClusterState& state, ObjectKind kind,
+                                    const std::string& object, std::string_view property,
+                                    const Value& value) {
+  if (find(kind, property)->is_creation_only) {
+    const std::string name(property);
+    return Error{Code::kPropertyUnchangeable, name + " is fixed when a cluster is created.",
+                 "Create one with: failsim up --set " + name + "=" + to_text(value)};
+  }
+  if (property == "PreferredSite") return site_refused(state.layout(), value.text());
+  if (property == "ClusSvcRegroupPruningTimeout" && state.ring()) {
+    return Error{Code::kPropertyUnchangeable,
+                 "A cluster of more than " + std::to_string(kLastNode) +
+                     " nodes prunes nobody: its nodes do not know who reaches whom.",
+                 "Use a smaller cluster."};
+  }
+  if (property == "FailingNodes" || property == "UnreachableFrom") {
+    for (const std::string& node : value.texts()) {
+      if (state.node_named(node) == nullptr) return no_such_node(node);
+    }
+  }
+  if (kind == ObjectKind::kResource) return behaviour_refused(state, object, property);
+  if (property == "Undoable") return undoable_refused(state, *state.vm(object), value);
+  if (kind == ObjectKind::kGroup && property == "ProviderNames") {
+    return providers_refused(state, object, value);
+  }
+  if (kind == ObjectKind::kGroup) return owners_refused(state, object, property, value);
+  if (kind != ObjectKind::kVm || property != "VmStoreRootPath") return std::nullopt;
+  const Value before = state.property(kind, object, property);
+  if (before.text().empty() || before == value) return std::nullopt;
+  return Error{Code::kPropertyUnchangeable,
+               "The VmStoreRootPath of VM '" + object + "' is '" + before.text() +
+                   "' and cannot be changed once it is set.",
+               "Delete the VM and create it anew."};
+}
+
+}  // namespace
+
+void apply_set_property(Change& change, const pb::Request::SetProperty& request) {
+  ClusterState& state = change.state();
+  const auto kind = object_kind_named(request.kind());
+  if (change.version() >= ApplyVersion::kResources && kind && !state.has(*kind, request.object())) {
+    Error error = no_such_object(*kind, request.object());
+    error.code = Code::kResourceNotFound;  // as it was before there were words for each
+    return change.refuse(error);
+  }
+  if (!kind.has_value() || !state.has(*kind, request.object())) {
+    return change.refuse({Code::kResourceNotFound,
+                          "There is no object '" + std::string(cut_to_bytes(request.kind(), 20)) +
+                              "/" + std::string(cut_to_bytes(request.object(), 80)) + "'.",
+                          "Use vm/NAME, group/NAME, node/NAME or cluster."});
+  }
+  const Result<const PropertySpec*> spec = lookup(*kind, request.name());
+  if (!spec.ok()) return change.refuse(spec.error());
+  Result<Value> value = decode_value(request.value());
+  if (!value.ok()) return change.refuse(value.error());
+  if (const auto error = check_client_write(*spec.value(), value.value())) {
+    return change.refuse(*error);
+  }
+  const std::string_view property = spec.value()->name;
+  if (*kind == ObjectKind::kVm && property == "MigrationState") {
+    return write_migration_state(change, *state.vm(request.object()), value.value());
+  }
+  if (const auto error = change_refused(state, *kind, request.object(), property, value.value())) {
+    return change.refuse(*error);
+  }
+  if (change.version() >= ApplyVersion::kMembership && property == "NodeWeight" &&
+      value.value().number() == 0) {
+    const auto error = vote_needed(state, *state.node_named(request.object()));
+    if (error) return change.refuse(*error);
+  }
+  if (*kind == ObjectKind::kVolume) settle_volume(change, request.object());  // as it was until now
+  const PostCopyLimits limits = post_copy_limits(state);
+  if (!is_lost(change, property)) {
+    state.put_property(*kind, request.object(), property, value.value());
+  }
+  extend_post_copies(state, limits, change.version());
+  change.note_slots();
+  if (*kind == ObjectKind::kResource) {
+    note_behaviour(change, request.object(), property, value.value());
+  }
+  if (*kind == ObjectKind::kNode) note_transfers(change, *state.node_named(request.object()));
+  if (*kind == ObjectKind::kCluster) {
+    change.applied().cluster_properties = true;
+    raise_lease_bound(change);
+  }
+  const std::string object =
+      request.object().empty() ? request.kind() : request.kind() + "/" + request.object();
+  change.event("property", object).text("name", property).text("value", to_text(value.value()));
+  if (*kind == ObjectKind::kVolume) settle_volume(change, request.object());
+  if (*kind == ObjectKind::kGroup) change.applied().replanned.insert(request.object());
+  if (*kind == ObjectKind::kVm) change.applied().vms.insert(request.object());  // its next turn
+  change.accept();
+}
+
+}  // namespace failsim

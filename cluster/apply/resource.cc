@@ -1,0 +1,325 @@
+#include "cluster/apply/resource.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "cluster/apply/attempts.h"
+#include "cluster/apply/group.h"
+#include "cluster/base/unicode.h"
+#include "cluster/base/units.h"
+#include "cluster/state/group_rules.h"
+#include "cluster/state/object_name.h"
+#include "cluster/state/resource_turn.h"
+#include "cluster/state/resource_view.h"
+
+namespace failsim {
+namespace {
+
+std::string quoted(const std::string& resource) {
+  return "Resource '" + resource + "'";
+}
+
+// Whether `resource` has to wait for `other`, directly or not.
+bool waits_for(const ClusterState& state, const std::string& resource, const std::string& other) {
+  if (resource == other) return true;
+  const ResourceView view = resource_named(state, resource);
+  return std::any_of(view.depends_on.begin(), view.depends_on.end(),
+                     [&](const std::string& needed) { return waits_for(state, needed, other); });
+}
+
+std::optional<Error> dependency_refused(const ClusterState& state, const pb::Resource& resource,
+                                        const std::string& on) {
+  if (on.empty()) {
+    return Error{Code::kInvalidParameter,
+                 "Nobody has said on which resource '" + resource.name() + "' depends.",
+                 "Say it with --on."};
+  }
+  if (!state.has(ObjectKind::kResource, on)) return no_such_resource(on);
+  if (resource_named(state, on).group != resource.group()) {
+    return Error{Code::kInvalidParameter,
+                 quoted(resource.name()) + " cannot depend on '" + on + "', which is in group '" +
+                     resource_named(state, on).group + "'.",
+                 "Choose a resource of its own group, '" + resource.group() + "'."};
+  }
+  if (depends(resource, on)) {
+    return Error{Code::kDependencyAlreadyExists,
+                 quoted(resource.name()) + " depends on '" + on + "' already.", ""};
+  }
+  if (!waits_for(state, on, resource.name())) return std::nullopt;
+  return Error{Code::kCircularDependency,
+               quoted(resource.name()) + " cannot depend on '" + on +
+                   "': that one would have to wait for it.",
+               "See 'failsim resource list' for who depends on whom."};
+}
+
+void tell_dependency(Change& change, const pb::Resource& resource, const std::string& on,
+                     bool no_more) {
+  change.event("resource-depends", "resource/" + resource.name())
+      .text("on", on)
+      .flag("no_more", no_more);
+}
+
+void depend(Change& change, pb::Resource& resource, const std::string& on) {
+  tell_dependency(change, resource, on, false);
+  if (!change.makes(Mistake::kForgetDependency)) resource.add_depends_on(on);
+}
+
+// The row of a resource that has one. Those of a VM follow the VM.
+const pb::Resource* declared(Change& change, const std::string& name, const std::string& instead) {
+  const pb::Resource* row = change.state().resource(name);
+  if (row != nullptr) return row;
+  const pb::Vm* vm = vm_of_resource(change.state(), name);
+  if (vm == nullptr) {
+    change.refuse(no_such_resource(name));
+  } else {
+    change.refuse({Code::kDependencyNotAllowed,
+                   quoted(name) + " goes with VM '" + vm->name() + "'.",
+                   "Use 'failsim " + instead + " " + quoted_name(vm->name()) + "'."});
+  }
+  return nullptr;
+}
+
+// What it depends on has to be online first, so that is wanted, too.
+void want_online(Change& change, const std::string& name) {
+  const pb::Resource* found = change.state().resource(name);
+  if (found == nullptr) return;
+  const std::vector<std::string> needed(found->depends_on().begin(), found->depends_on().end());
+  want(change, *found, true);
+  for (const std::string& one : needed) want_online(change, one);
+}
+
+void accept_for_group(Change& change, const std::string& name, std::string_view kind) {
+  pb::Vm group = *change.state().group(name);
+  change.accept(begin_group_task(change, group, kind));
+  change.put(std::move(group));
+  settle_group(change, name);
+}
+
+void fail(Change& change, pb::Resource resource, const std::string& reason) {
+  const Duration now = change.state().policy_time();
+  const Recovery recovery =
+      recovery_of(change.state(), resource.name(), resource.restarts_ns(), now, change.version());
+  resource.set_again_at_ns(recovery.again_at);
+  if (recovery.restarts && !change.makes(Mistake::kForgetRestarts))
+    note_restart(*resource.mutable_restarts_ns(), now);
+  change.turn(resource, pb::RESOURCE_FAILED, reason);
+  if (recovery.leaves) {
+    pb::Vm group = *change.state().group(resource.group());
+    group.set_gives_up(true);
+    note_failure_on_owner(change, group);
+    change.put(std::move(group));
+  }
+  change.put(std::move(resource));
+}
+
+void remove(Change& change, const pb::Resource& resource) {
+  change.event("resource-removed", "resource/" + resource.name()).text("group", resource.group());
+  change.applied().vms.insert(resource.group());
+  change.state().erase_resource(std::string(resource.name()));  // the row goes with its name
+}
+
+}  // namespace
+
+void want(Change& change, pb::Resource resource, bool online) {
+  resource.set_wanted(online);
+  // Who gives the order looks after it: it is tried at once, and counts as new.
+  if (resource.state() == pb::RESOURCE_FAILED) {
+    change.turn(resource, pb::RESOURCE_OFFLINE);
+    resource.clear_again_at_ns();
+    resource.clear_restarts_ns();
+  }
+  change.put(std::move(resource));
+}
+
+void remove_resources(Change& change, const std::string& group) {
+  for (const pb::Resource* one : dependents_first(change.state().resources_of(group))) {
+    remove(change, *one);
+  }
+}
+
+void apply_add_resource(Change& change, const pb::Request::AddResource& request) {
+  const ClusterState& state = change.state();
+  if (const auto error = resource_name_refused(request.name())) return change.refuse(*error);
+  if (folded(request.name()).starts_with(folded("Virtual Machine "))) {
+    return change.refuse(
+        {Code::kInvalidParameter,
+         "The resources of VMs alone have names that begin with 'Virtual Machine'.",
+         "Choose another name."});
+  }
+  const std::string known = state.resource_name(request.name());
+  if (state.has(ObjectKind::kResource, known)) {
+    return change.refuse({Code::kAlreadyExists, "A resource called '" + known + "' exists.",
+                          "Choose another name."});
+  }
+  if (request.group().empty()) {
+    return change.refuse({Code::kInvalidParameter, "A resource belongs to a group.",
+                          "Say which one (--group); 'failsim group list' shows those there are."});
+  }
+  if (state.group(request.group()) == nullptr) return change.refuse(no_such_group(request.group()));
+  pb::Resource resource;
+  resource.set_name(request.name());
+  resource.set_group(request.group());
+  resource.set_state(pb::RESOURCE_OFFLINE);
+  resource.set_since_ns(state.policy_time());
+  if (!request.depends_on().empty()) {
+    if (const auto error = dependency_refused(state, resource, request.depends_on())) {
+      return change.refuse(*error);
+    }
+  }
+  const TaskId task = change.create_task("add", "resource/" + resource.name());
+  change.event("resource-added", "resource/" + resource.name()).text("group", resource.group());
+  if (!request.depends_on().empty()) depend(change, resource, request.depends_on());
+  change.accept(task);
+  change.complete(task, VMTaskResult::kSuccess);
+  change.put(std::move(resource));
+}
+
+void apply_remove_resource(Change& change, const pb::Request::RemoveResource& request) {
+  const pb::Resource* found = declared(change, request.resource(), "vm delete");
+  if (found == nullptr) return;
+  if (found->state() != pb::RESOURCE_OFFLINE && found->state() != pb::RESOURCE_FAILED) {
+    return change.refuse(
+        {Code::kResourceOnline,
+         quoted(found->name()) + " is " + std::string(name(found->state())) + ".",
+         "Take it offline first: 'failsim resource offline " + quoted_name(found->name()) + "'."});
+  }
+  for (const pb::Resource* other : change.state().resources_of(found->group())) {
+    if (!depends(*other, found->name())) continue;
+    return change.refuse({Code::kDependentResourceExists,
+                          quoted(other->name()) + " depends on '" + found->name() + "'.",
+                          "Remove that one first, or 'failsim resource depend " +
+                              quoted_name(other->name()) + " --on " + quoted_name(found->name()) +
+                              " --remove'."});
+  }
+  const TaskId task = change.create_task("remove", "resource/" + found->name());
+  remove(change, *found);
+  change.accept(task);
+  change.complete(task, VMTaskResult::kSuccess);
+}
+
+void apply_online_resource(Change& change, const pb::Request::OnlineResource& request) {
+  const pb::Resource* found = declared(change, request.resource(), "vm start");
+  if (found == nullptr) return;
+  const std::string group = found->group();
+  want_online(change, request.resource());
+  accept_for_group(change, group, "online");
+}
+
+// Those that depend on it go offline first, and come back with it.
+void apply_offline_resource(Change& change, const pb::Request::OfflineResource& request) {
+  const pb::Resource* found = declared(change, request.resource(), "group offline");
+  if (found == nullptr) return;
+  if (found->state() == pb::RESOURCE_ONLINE_PENDING ||
+      found->state() == pb::RESOURCE_OFFLINE_PENDING) {
+    return change.refuse(
+        {Code::kInvalidState,
+         quoted(found->name()) + " is " + std::string(name(found->state())) + ".",
+         "Wait for it: 'failsim resource show " + quoted_name(found->name()) + "'."});
+  }
+  pb::Resource resource = *found;
+  resource.set_wanted(false);
+  if (resource.state() == pb::RESOURCE_FAILED) change.turn(resource, pb::RESOURCE_OFFLINE);
+  const std::string group = resource.group();
+  change.put(std::move(resource));
+  accept_for_group(change, group, "offline");
+}
+
+void recover_vm(Change& change, pb::Vm& vm, pb::ResourceState from) {
+  const Duration now = change.state().policy_time();
+  const Recovery recovery =
+      recovery_of(change.state(), vm_resource(vm.name()), vm.restarts_ns(), now, change.version());
+  if (recovery.restarts) note_restart(*vm.mutable_restarts_ns(), now);
+  change.event("resource-state", "resource/" + vm_resource(vm.name()), vm.owner())
+      .named("from", from)
+      .named("to", pb::RESOURCE_FAILED)
+      .text("group", vm.name())
+      .text("reason", vm.fails_because().empty() ? "A client let it fail." : vm.fails_because());
+  vm.clear_fails_because();
+  vm.set_asked_to_fail(false);
+  vm.set_left_failed(true);
+  vm.set_gives_up(recovery.leaves);
+  if (recovery.leaves && change.version() >= ApplyVersion::kPlanner) {
+    note_failure_on_owner(change, vm);
+    vm.set_retry_at_ns(recovery.keeps_trying ? 0 : recovery.again_at);
+  }
+  vm.set_failed_until_ns(recovery.leaves          ? now
+                         : recovery.again_at == 0 ? kNever
+                                                  : recovery.again_at);
+}
+
+// A VM is turned off for that, and then dealt with as after any failure.
+void apply_fail_resource(Change& change, const pb::Request::FailResource& request) {
+  const ClusterState& state = change.state();
+  if (!state.has(ObjectKind::kResource, request.resource())) {
+    return change.refuse(no_such_resource(request.resource()));
+  }
+  const pb::ResourceState now = resource_state(state, request.resource());
+  const pb::Vm* of_vm = vm_of_resource(state, request.resource());
+  const pb::Resource* found = state.resource(request.resource());
+  const bool is_busy = found == nullptr && (of_vm->has_operation() || of_vm->job() != 0);
+  if (now != pb::RESOURCE_ONLINE || is_busy) {
+    return change.refuse({Code::kResourceNotRunning,
+                          quoted(request.resource()) + " is " +
+                              (is_busy ? "busy" : std::string(name(now))) + " and cannot fail.",
+                          "Bring it online first, and wait for it."});
+  }
+  const TaskId task = change.create_task("fail", "resource/" + request.resource());
+  change.accept(task);
+  if (found == nullptr) {
+    pb::Vm vm = *of_vm;
+    vm.set_asked_to_fail(true);
+    change.begin(vm, VmMethod::kTurnOff, task);
+    return change.put(std::move(vm));
+  }
+  change.complete(task, VMTaskResult::kSuccess);
+  const std::string group = found->group();
+  fail(change, *found, "A client let it fail.");
+  settle_group(change, group);
+}
+
+void apply_depend_resource(Change& change, const pb::Request::DependResource& request) {
+  const pb::Resource* found = declared(change, request.resource(), "vm show");
+  if (found == nullptr) return;
+  pb::Resource resource = *found;
+  if (request.remove()) {
+    auto& all = *resource.mutable_depends_on();
+    const auto one = std::find(all.begin(), all.end(), request.on());
+    if (one == all.end()) {
+      return change.refuse({Code::kDependencyNotFound,
+                            quoted(resource.name()) + " does not depend on '" + request.on() + "'.",
+                            "See 'failsim resource show " + quoted_name(resource.name()) + "'."});
+    }
+    all.erase(one);
+    tell_dependency(change, resource, request.on(), true);
+  } else {
+    if (const auto error = dependency_refused(change.state(), resource, request.on())) {
+      return change.refuse(*error);
+    }
+    depend(change, resource, request.on());
+  }
+  const TaskId task = change.create_task("depend", "resource/" + resource.name());
+  change.accept(task);
+  change.complete(task, VMTaskResult::kSuccess);
+  const std::string group = resource.group();
+  change.put(std::move(resource));
+  settle_group(change, group);
+}
+
+void apply_resource_step(Change& change, const pb::Command::ResourceStep& command) {
+  const pb::Resource* found = change.state().resource(command.resource());
+  const bool stands = found != nullptr && found->turn() == command.turn() &&
+                      may_become(change.state(), *found, command.to());
+  if (!stands) return change.too_late();
+  const std::string group = found->group();
+  if (command.to() == pb::RESOURCE_FAILED) {
+    fail(change, *found, command.reason());
+  } else {
+    pb::Resource resource = *found;
+    resource.clear_again_at_ns();
+    change.turn(resource, command.to());
+    change.put(std::move(resource));
+  }
+  settle_group(change, group);
+}
+
+}  // namespace failsim

@@ -1,0 +1,453 @@
+#include "cluster/apply/vm.h"
+
+#include <algorithm>
+#include <cassert>
+#include <cstdio>
+#include <iterator>
+#include <map>
+#include <utility>
+
+#include "cluster/apply/attempts.h"
+#include "cluster/apply/group.h"
+#include "cluster/apply/intent.h"
+#include "cluster/apply/job.h"
+#include "cluster/apply/references.h"
+#include "cluster/apply/resource.h"
+#include "cluster/apply/volume.h"
+#include "cluster/apply/work.h"
+#include "cluster/base/units.h"
+#include "cluster/migration/precopy.h"
+#include "cluster/state/attempts.h"
+#include "cluster/state/field_hash.h"
+#include "cluster/state/group_rules.h"
+#include "cluster/state/homes.h"
+#include "cluster/state/host_fit.h"
+#include "cluster/state/object_name.h"
+#include "cluster/state/placement_filters.h"
+#include "cluster/state/seeded.h"
+#include "cluster/state/vm_turn.h"
+#include "cluster/vm/vm_config.h"
+
+namespace failsim {
+namespace {
+
+// A GUID that every replica derives alike. Which index an entry gets is a matter of timing, so in a
+// cluster of a seed the name stands for it.
+std::string make_vm_id(const ClusterState& state, const std::string& name, Index index) {
+  const std::uint64_t cluster = state.cluster().cluster_id();
+  const std::uint64_t own = is_seeded(cluster) ? hash_bytes(name, kHashSeed) : index;
+  const std::uint64_t high = hash_number(own, hash_number(cluster, kHashSeed));
+  const std::uint64_t low = hash_number(high, kHashSeed);
+  char text[64];
+  std::snprintf(text, sizeof text, "%08X-%04X-4%03X-%04X-%012llX",
+                static_cast<unsigned>(high >> 32), static_cast<unsigned>((high >> 16) & 0xffff),
+                static_cast<unsigned>(high & 0xfff),
+                static_cast<unsigned>(0x8000 | ((low >> 48) & 0x3fff)),
+                static_cast<unsigned long long>(low & 0xffffffffffff));
+  return text;
+}
+
+// The names that ApplyVersion::kFirstRelease knows, in its words.
+std::optional<Error> name_refused_at_first(std::string_view name) {
+  constexpr std::string_view kVerbs[] = {
+      "all",  "cancel", "cluster",  "create", "delete", "down",   "events", "fault",
+      "get",  "group",  "help",     "job",    "kill",   "list",   "logs",   "migrate",
+      "node", "pause",  "property", "ps",     "reset",  "resume", "save",   "scenario",
+      "set",  "show",   "simulate", "start",  "status", "stop",   "task",   "turn-off",
+      "up",   "vm",     "wait",     "watch"};
+  constexpr std::string_view kLetters =
+      "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_.";
+  std::string message;
+  if (name.empty()) {
+    message = "A VM needs a name.";
+  } else if (name.size() > 64) {
+    message = "A VM name of " + std::to_string(name.size()) + " characters is too long.";
+  } else if (name.find_first_not_of(kLetters) != std::string_view::npos ||
+             kLetters.find(name.front()) >= kLetters.find('-')) {
+    message = "A VM cannot have a name with such characters.";
+  } else if (std::find(std::begin(kVerbs), std::end(kVerbs), name) != std::end(kVerbs)) {
+    message = "A VM cannot be called '" + std::string(name) + "': that is a verb.";
+  }
+  if (message.empty()) return std::nullopt;
+  return Error{Code::kInvalidParameter, message,
+               "Choose a name of 1 to 64 letters, digits, '-', '_' or '.' that begins with a "
+               "letter or digit and is not a verb."};
+}
+
+std::optional<Error> no_room(const ClusterState& state, const pb::Node& node, std::uint64_t bytes) {
+  const std::uint64_t free = state.memory_free(node);
+  if (bytes <= free) return std::nullopt;
+  return insufficient_memory(node, free, bytes);
+}
+
+// Returns the node with the fewest VMs that has the memory. This is what a log entry means that
+// creates a VM and names no node, so it must not follow the planner's rules.
+NodeId emptiest_node(const ClusterState& state, std::uint64_t bytes) {
+  std::map<NodeId, std::pair<std::uint64_t, std::uint64_t>> loads;  // VMs and their memory
+  for (const auto& [name, vm] : state.vms()) {
+    const auto add = [&](NodeId node, std::uint64_t memory) {
+      ++loads[node].first;
+      loads[node].second += memory;
+    };
+    if (state.node(vm->owner())->incarnation() == vm->owner_incarnation()) {
+      add(vm->owner(), holds_memory(*vm) ? assigned_memory(*vm) : 0);
+    }
+    const pb::Task* job = state.job_of(*vm);
+    if (job != nullptr && job->job().target() != vm->owner()) {
+      add(job->job().target(), assigned_memory(*vm));
+    }
+  }
+  NodeId best = kNoNode;
+  for (const auto& [id, node] : state.nodes()) {
+    const bool has_memory =
+        loads[id].second + bytes <= node->memory_bytes() - reserved_on(state, *node);
+    if (node->state() != pb::NODE_UP || node->paused() || !has_memory) continue;
+    if (best == kNoNode || loads[id].first < loads[best].first) best = id;
+  }
+  return best;
+}
+
+// The VM is off although the cluster would run it: it can be told to stay off. Where there is no
+// room there is nothing to start.
+void ask_waiting(Change& change, pb::Vm vm, VmMethod method) {
+  if (method == VmMethod::kStartUp) return change.refuse(no_room_for(change, vm));
+  const TaskId task = change.create_task(verb(method), "vm/" + vm.name());
+  vm.set_waits_for_room(false);
+  vm.set_left_failed(false);
+  if (change.version() >= ApplyVersion::kPlanner) give_up_start(vm);
+  const std::string name = vm.name();
+  change.put(std::move(vm));
+  change.accept(task);
+  change.complete(task, VMTaskResult::kSuccess);
+  if (change.version() >= ApplyVersion::kPlanner) settle_group(change, name);
+}
+
+// What its files have to say against the method.
+std::optional<Error> refused_by_files(const ClusterState& state, const pb::Vm& vm,
+                                      VmMethod method) {
+  if (method == VmMethod::kSave && undo_action(state, vm) == UndoAction::kDiscard) {
+    return Error{
+        Code::kInvalidState,
+        "VM '" + vm.name() + "' cannot be saved: its UndoAction discards what it has written.",
+        "Turn it off, or set UndoAction to 1."};
+  }
+  const bool needs_files = method == VmMethod::kStartUp || method == VmMethod::kSave ||
+                           method == VmMethod::kMergeUndoDisks;
+  return needs_files ? volume_unavailable(state, volume_of(vm)) : std::nullopt;
+}
+
+}  // namespace
+
+void note_persistent_state(Change& change, const std::string& group, bool online) {
+  ClusterState& state = change.state();
+  if (change.version() < ApplyVersion::kGroupPolicies) return;
+  if (!state.is_set(ObjectKind::kGroup, group, "PersistentState")) return;
+  state.put_property(ObjectKind::kGroup, group, "PersistentState", Value::dword(online ? 1 : 0));
+}
+
+VmMethod way_offline(const Change& change, const pb::Vm& vm) {
+  constexpr VmMethod kByAction[] = {VmMethod::kTurnOff, VmMethod::kSave, VmMethod::kShutdown,
+                                    VmMethod::kForceShutdown};
+  const auto action = [&](std::string_view property) {
+    return change.state().property(ObjectKind::kVm, vm.name(), property).number();
+  };
+  const std::uint64_t next = action("NextOfflineAction");
+  const VmMethod method = kByAction[next < std::size(kByAction) ? next : action("OfflineAction")];
+  // A paused guest cannot shut down. Saving it loses nothing.
+  const bool saves_paused =
+      change.version() >= ApplyVersion::kPlanner && method != VmMethod::kTurnOff;
+  if (saves_paused && state_of(vm) == VmState::kPaused) return VmMethod::kSavePaused;
+  if (!shuts_down(method) || change.version() >= ApplyVersion::kTimedOperations) return method;
+  return change.version() >= ApplyVersion::kMembership ? VmMethod::kShutdown : VmMethod::kTurnOff;
+}
+
+void use_up_next_offline_action(Change& change, const std::string& vm) {
+  constexpr std::string_view kNext = "NextOfflineAction";
+  if (!change.state().is_set(ObjectKind::kVm, vm, kNext)) return;
+  change.state().put_property(ObjectKind::kVm, vm, kNext,
+                              default_value(*find(ObjectKind::kVm, kNext)));
+}
+
+Error no_room_for(const Change& change, const pb::Vm& vm) {
+  const std::string memory = show_mebibytes(vm.config().memory_bytes());
+  const pb::Node& owner = *change.state().node(vm.owner());
+  const bool has_owner = change.version() >= ApplyVersion::kResources &&
+                         owner.state() == pb::NODE_UP &&
+                         owner.incarnation() == vm.owner_incarnation();
+  const std::string gone =
+      has_owner ? "VM '" + vm.name() + "' waits for room: no node that is Up "
+                : "The node of VM '" + vm.name() + "' is gone, and no node that is Up ";
+  if (change.version() < ApplyVersion::kGroupPolicies) {
+    return {Code::kNoPossibleOwner, gone + "has " + memory + " of memory free.",
+            "Stop a VM or start a node: what ran starts by itself then."};
+  }
+  return {Code::kNoPossibleOwner, gone + "may own it and has " + memory + " of memory free.",
+          "'failsim explain placement " + quoted_name(vm.name()) +
+              "' says what speaks against each. It starts by itself when one will do."};
+}
+
+std::optional<Error> start_refused(const Change& change, const pb::Vm& vm, const pb::Node& node) {
+  using enum planner::FilterId;
+  const planner::Demand demand(change.state(), &vm, pb::TRIGGER_START, planner::Way::kStart,
+                               change.version());
+  std::vector<planner::Refusal> refusals = planner::refusals(demand, node);
+  if (auto error = planner::first_of(refusals, {kNotPaused, kMemory})) return error;
+  // A VM may be started while its owner is Down. It then starts on the node that takes it over.
+  std::erase_if(refusals,
+                [](const planner::Refusal& refusal) { return refusal.filter == kNodeUp; });
+  return refusals.empty() ? std::nullopt : std::optional(refusals.front().error);
+}
+
+void apply_create_vm(Change& change, const pb::Request::CreateVm& request) {
+  ClusterState& state = change.state();
+  const bool is_first = change.version() == ApplyVersion::kFirstRelease;
+  const auto refused =
+      is_first ? name_refused_at_first(request.name()) : vm_name_refused(request.name());
+  if (refused) return change.refuse(*refused);
+  const std::string known = is_first ? request.name() : state.vm_name(request.name());
+  if (state.vm(known) != nullptr) {
+    return change.refuse(
+        {Code::kAlreadyExists, "A VM called '" + known + "' exists.",
+         "Choose another name, or 'failsim vm delete " + quoted_name(known) + "'."});
+  }
+  if (state.group(known) != nullptr) {
+    return change.refuse({Code::kAlreadyExists,
+                          "A group called '" + known + "' exists, and it was made without a VM.",
+                          "Choose another name."});
+  }
+  if (const auto error = vm_config_refused(request.config())) return change.refuse(*error);
+
+  NodeId owner = request.owner();
+  const std::uint64_t memory = request.config().memory_bytes();
+  if (owner == kNoNode) owner = emptiest_node(state, memory);
+  const pb::Node* node = owner == kNoNode ? nullptr : state.node(owner);
+  if (node == nullptr) {
+    if (request.owner() != kNoNode) return change.refuse(no_such_node(node_name(request.owner())));
+    return change.refuse({Code::kNoPossibleOwner,
+                          "No node is Up with " + show_mebibytes(memory) +
+                              " of memory free for VM '" + request.name() + "'.",
+                          "Stop a VM, choose a smaller --memory, or start a node."});
+  }
+  if (node->state() != pb::NODE_UP) {
+    return change.refuse(
+        {Code::kNodeNotAvailable,
+         "VM '" + request.name() + "' cannot be created on " + node->name() + ": it is not Up.",
+         "Choose a node that is Up: 'failsim node list'."});
+  }
+  if (node->paused()) {
+    return change.refuse(
+        {Code::kNodePaused,
+         "VM '" + request.name() + "' cannot be created on " + node->name() + ": it is paused.",
+         "Choose another node, or 'failsim node resume " + node->name() + "'."});
+  }
+  if (request.start() || memory > node->memory_bytes()) {
+    if (const auto error = no_room(state, *node, memory)) return change.refuse(*error);
+  }
+
+  pb::Vm vm;
+  vm.set_name(request.name());
+  vm.set_vm_id(make_vm_id(state, vm.name(), change.index()));
+  *vm.mutable_config() = request.config();
+  vm.set_owner(owner);
+  vm.set_owner_incarnation(node->incarnation());
+  set_epoch(vm.mutable_epoch(), change.next_epoch());
+  vm.set_state(static_cast<std::uint32_t>(VmState::kTurnedOff));
+  state.put_property(ObjectKind::kVm, vm.name(), "VmId", Value::sz(vm.vm_id()));
+  state.put_property(ObjectKind::kVm, vm.name(), "StartMemory",
+                     Value::dword(static_cast<std::uint32_t>(memory / kMebibyte)));
+  const TaskId task = change.create_task("create", "vm/" + vm.name());
+  change.vm_event("vm-created", vm).text("vm_id", vm.vm_id()).number("memory_bytes", memory);
+  change.accept(task);
+  if (request.start()) {
+    change.begin(vm, VmMethod::kStartUp, task);
+  } else {
+    change.complete(task, VMTaskResult::kSuccess);
+  }
+  change.put(std::move(vm));
+}
+
+void apply_delete_vm(Change& change, const pb::Request::DeleteVm& request) {
+  const pb::Vm* vm = change.state().vm(request.vm());
+  if (vm == nullptr) return change.refuse(no_such_vm(request.vm()));
+  if (const auto error = vm_busy(*vm)) return change.refuse(*error);
+  if (vm->want() != pb::GUEST_ABSENT) {
+    return change.refuse({Code::kVmRunning,
+                          "VM '" + vm->name() + "' is " + std::string(name(state_of(*vm))) +
+                              " and cannot be deleted.",
+                          "Stop it first: 'failsim vm turn-off " + quoted_name(vm->name()) + "'."});
+  }
+  const TaskId task = change.create_task("delete", "vm/" + vm->name());
+  change.vm_event("vm-deleted", *vm);
+  end_waiting_migration(change, *vm, MigrationState::kCanceled, JobState::kTerminated,
+                        VMTaskResult::kCancelled,
+                        {Code::kOperationAborted,
+                         "VM '" + vm->name() + "' was deleted while its migration waited.", ""});
+  change.complete(vm->group_task(), VMTaskResult::kCancelled,
+                  {Code::kOperationAborted, "VM '" + vm->name() + "' was deleted.", ""});
+  change.applied().vms.insert(vm->name());
+  remove_resources(change, request.vm());
+  if (change.version() >= ApplyVersion::kTimedOperations) forget_provider(change, request.vm());
+  change.state().erase_group(request.vm());
+  change.accept(task);
+  change.complete(task, VMTaskResult::kSuccess);
+}
+
+void apply_vm_method(Change& change, const pb::Request::VmMethod& request) {
+  const pb::Vm* found = change.state().vm(request.vm());
+  if (found == nullptr) return change.refuse(no_such_vm(request.vm()));
+  const auto method = vm_method_of(request.method());
+  const bool is_known =
+      change.version() >= ApplyVersion::kTimedOperations || method < VmMethod::kForceShutdown;
+  if (!method.has_value() || !is_known || !is_asked_for(*method)) {
+    return change.refuse({Code::kInvalidParameter,
+                          "There is no method " + std::to_string(request.method()) + ".",
+                          "Use start, save, reset, pause, resume or turn-off."});
+  }
+  const Work work = work_under_way(*found);
+  if (*method == VmMethod::kTurnOff && work != Work::kNone && work != Work::kMerge) {
+    return turn_off_at_work(change, *found);
+  }
+  if (const auto error = vm_busy(*found)) return change.refuse(*error);
+  const bool is_turned_off = *method == VmMethod::kTurnOff || shuts_down(*method);
+  if ((found->waits_for_room() && (*method == VmMethod::kStartUp || is_turned_off)) ||
+      ((found->left_failed() || found->requested() == pb::REQUESTED_ONLINE) && is_turned_off)) {
+    return ask_waiting(change, *found, *method);
+  }
+  const Result<const Plan*> plan = plan_of(*method, state_of(*found), found->name());
+  if (!plan.ok()) return change.refuse(plan.error());
+  if (const auto error = refused_by_files(change.state(), *found, *method)) {
+    return change.refuse(*error);
+  }
+  // The cluster is going to start it, and would not wait for a merge.
+  if (!holds_memory(*found) && *method != VmMethod::kStartUp && !is_off(*found)) {
+    return change.refuse(
+        {Code::kInvalidState, "VM '" + found->name() + "' waits to be started.",
+         "'failsim vm turn-off " + quoted_name(found->name()) + "' lets it stay off."});
+  }
+  const pb::Node* place = change.state().node(found->owner());
+  if (*method == VmMethod::kStartUp) {
+    const pb::Node* const chosen = change.state().node(request.place());
+    const bool will_do = chosen != nullptr && chosen->state() == pb::NODE_UP && is_off(*found);
+    if (will_do) place = chosen;
+    const auto error = change.version() < ApplyVersion::kGroupPolicies
+                           ? no_room(change.state(), *place, found->config().memory_bytes())
+                           : start_refused(change, *found, *place);
+    const bool may_defer = change.version() >= ApplyVersion::kPlanner && is_off(*found);
+    if (error.has_value() && !(may_defer && request.preempts())) return change.refuse(*error);
+    const bool has_to_wait =
+        error.has_value() ||
+        starts_after_providers(change.state(), found->name()) > change.state().policy_time();
+    if (may_defer && has_to_wait) return request_start(change, *found);
+  }
+  pb::Vm vm = *found;
+  vm.set_left_failed(false);
+  vm.clear_failed_until_ns();
+  vm.clear_gives_up();
+  vm.clear_retry_at_ns();
+  vm.clear_requested();
+  if (*method == VmMethod::kStartUp) {
+    vm.clear_restarts_ns();  // somebody looks after it
+    begin_retry_round(vm);
+    change.set_trigger(vm, pb::TRIGGER_START);
+  }
+  if (place->id() != vm.owner()) change.give(vm, *place, kMovedWhileOff);
+  const bool is_stopped = is_turned_off || *method == VmMethod::kSave;
+  if (is_stopped || *method == VmMethod::kStartUp) {
+    note_persistent_state(change, vm.name(), !is_stopped);
+  }
+  const TaskId task = change.create_task(verb(*method), "vm/" + vm.name());
+  change.accept(task);
+  change.begin(vm, *method, task);
+  change.put(std::move(vm));
+}
+
+namespace {
+
+// The VM whose operation still stands where the command saw it; null otherwise.
+template <typename Command>
+const pb::Vm* vm_at_step(Change& change, const Command& command) {
+  const pb::Vm* vm = change.state().vm(command.vm());
+  const bool stands =
+      vm != nullptr && vm->has_operation() &&
+      (change.makes(Mistake::kApplyUnguarded) ||
+       (same_epoch(vm->epoch(), command.epoch()) && vm->boot_id() == command.boot_id() &&
+        vm->operation().step() == command.step()));
+  if (!stands) change.too_late();
+  return stands ? vm : nullptr;
+}
+
+}  // namespace
+
+void apply_preempt(Change& change, const pb::Command::Preempt& command) {
+  const pb::Vm* found = change.state().vm(command.vm());
+  const bool stands = found != nullptr && same_epoch(found->epoch(), command.epoch()) &&
+                      !found->has_operation() && found->job() == 0 &&
+                      state_of(*found) == VmState::kRunning;
+  if (!stands) return change.too_late();
+  // A priority may have changed since this was planned.
+  const auto priority = [&state = change.state()](const std::string& group) {
+    return state.property(ObjectKind::kGroup, group, "Priority").number();
+  };
+  if (change.version() >= ApplyVersion::kPlanner &&
+      (change.state().group(command.by()) == nullptr ||
+       priority(command.by()) <= priority(command.vm()))) {
+    return change.too_late();
+  }
+  pb::Vm vm = *found;
+  change.vm_event("vm-preempted", vm).text("by", command.by());
+  vm.set_is_preempted(true);
+  const TaskId no_task = 0;
+  change.begin(vm, way_offline(change, vm), no_task);
+  use_up_next_offline_action(change, vm.name());
+  change.put(std::move(vm));
+}
+
+void apply_vm_step(Change& change, const pb::Command::VmStep& command) {
+  const pb::Vm* found = vm_at_step(change, command);
+  if (found == nullptr) return;
+  pb::Vm vm = *found;
+  change.enter_step(vm, plan_under_way(vm), command.step() + 1);
+  change.put(std::move(vm));
+  settle_group(change, command.vm());
+}
+
+// A start that failed leaves the VM off, with its saved state if it had one; a save that failed
+// leaves it running.
+void apply_vm_step_failed(Change& change, const pb::Command::VmStepFailed& command) {
+  const pb::Vm* found = vm_at_step(change, command);
+  if (found == nullptr) return;
+  pb::Vm vm = *found;
+  const VMTaskResult result =
+      task_result_of(command.task_result()).value_or(VMTaskResult::kUnexpectedError);
+  const Plan& plan = plan_under_way(vm);
+  change.vm_event("vm-operation-failed", vm)
+      .text("method", name(plan.method))
+      .text("reason", command.message());
+  const bool saving = plan.method == VmMethod::kSave || plan.method == VmMethod::kSavePaused;
+  const bool is_incompatible = result == VMTaskResult::kIncompatibleSavedStateError &&
+                               change.version() >= ApplyVersion::kTimedOperations;
+  const std::string next = is_incompatible ? "'failsim vm discard-saved-state " +
+                                                 quoted_name(vm.name()) + "' lets it boot anew."
+                                           : "See 'failsim events'.";
+  // The restart policy covers a start for `group online` and the start that ends a planned move. A
+  // restart would discard a saved state, which only an operator may do.
+  const pb::Task* task = change.state().task(vm.operation().task());
+  const bool ends_move = task != nullptr && task->kind() == "move" && is_moved_by_cluster(vm);
+  const bool is_retried = plan.method == VmMethod::kStartUp && !vm.has_saved_state() &&
+                          (vm.requested() == pb::REQUESTED_ONLINE || ends_move);
+  if (vm.moves_to() != kNoNode && change.version() >= ApplyVersion::kPlanner) {
+    note_failed_move(change, vm, vm.moves_to(), command.message(), false);
+  }
+  change.abandon(vm, result, error_of(failure_of(result, command.message(), next)));
+  change.announce(vm, saving ? VmState::kRunning : VmState::kTurnedOff);
+  vm.set_want(saving ? pb::GUEST_RUNNING : pb::GUEST_ABSENT);
+  if (vm.has_saved_state()) vm.set_state(static_cast<std::uint32_t>(VmState::kSaved));
+  if (is_retried) {
+    vm.set_fails_because(command.message());
+    recover_vm(change, vm, pb::RESOURCE_ONLINE_PENDING);
+  }
+  change.put(std::move(vm));
+  settle_group(change, command.vm());
+}
+
+}  // namespace failsim

@@ -1,0 +1,240 @@
+#include "cluster/apply/volume.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "cluster/apply/work.h"
+#include "cluster/base/units.h"
+#include "cluster/state/object_name.h"
+#include "cluster/state/volumes.h"
+
+namespace failsim {
+namespace {
+
+std::string of_volume_called(const std::string& name) {
+  return "Volume '" + name + "'";
+}
+
+// Nothing if there is none: the request is refused then.
+std::optional<pb::SharedVolume> known_volume(Change& change, const std::string& typed) {
+  const std::string name = volume_called(change.state(), typed);
+  if (change.state().has(ObjectKind::kVolume, name)) return volume_named(change.state(), name);
+  change.refuse(no_such_volume(typed));
+  return std::nullopt;
+}
+
+void put_volume(Change& change, pb::SharedVolume volume) {
+  change.applied().volumes = true;
+  change.state().put(std::move(volume));
+}
+
+void enter_state(Change& change, pb::SharedVolume volume, const VolumeTurn& turn) {
+  const ClusterState& state = change.state();
+  const pb::Node& coordinator = *state.node(turn.coordinator);
+  change.event("volume-state", "volume/" + volume.name(), turn.coordinator)
+      .named("from", volume.state())
+      .named("to", turn.to)
+      .text("coordinator", coordinator.name())
+      .text("reason", turn.reason);
+  volume.set_state(turn.to);
+  volume.set_since_ns(state.policy_time());
+  volume.set_coordinator(turn.coordinator);
+  volume.set_coordinator_incarnation(coordinator.incarnation());
+  for (const auto& [name, vm] : state.vms()) {
+    const bool is_there =
+        volume_of(*vm) == volume.name() || vm->storage_move().to() == volume.name();
+    if (is_there) change.applied().vms.insert(name);
+  }
+  put_volume(change, std::move(volume));
+}
+
+// Whoever has asked sees at once what follows from it.
+void accept_for_volume(Change& change, const std::string& name, std::string_view kind) {
+  const TaskId task = change.create_task(kind, "volume/" + name);
+  change.accept(task);
+  if (change.state().volumes().contains(name)) settle_volume(change, name);
+  change.complete(task, VMTaskResult::kSuccess);
+}
+
+void set_offline(Change& change, const std::string& typed, bool is_offline) {
+  std::optional<pb::SharedVolume> volume = known_volume(change, typed);
+  if (!volume) return;
+  volume->set_is_offline(is_offline);
+  put_volume(change, *volume);
+  accept_for_volume(change, volume->name(), is_offline ? "offline" : "online");
+}
+
+std::optional<Error> storage_move_refused(const ClusterState& state, const pb::Vm& vm,
+                                          const std::string& to) {
+  const std::string files = "The files of VM '" + vm.name() + "'";
+  if (auto error = vm_busy(vm)) return error;
+  if (state.open_migration(vm) != nullptr) {
+    return Error{Code::kInvalidState, "VM '" + vm.name() + "' waits for a migration.",
+                 "Wait for it, or 'failsim migrate cancel " + quoted_name(vm.name()) + "'."};
+  }
+  if (to == volume_of(vm)) {
+    return Error{Code::kInvalidParameter, files + " lie on '" + to + "' already.",
+                 "Choose another volume: 'failsim volume list'."};
+  }
+  for (const std::string& volume : {volume_of(vm), to}) {
+    if (auto error = volume_unavailable(state, volume)) return error;
+  }
+  const pb::Node& owner = *state.node(vm.owner());
+  if (owner.state() != pb::NODE_UP || owner.incarnation() != vm.owner_incarnation()) {
+    return Error{Code::kNodeNotAvailable, "The owner of VM '" + vm.name() + "' is not Up.",
+                 "Wait until the VM has failed over."};
+  }
+  if (const auto why = lacks_space(state, to, bytes_of_files(state, vm))) {
+    return Error{Code::kWriteFault, files + " cannot be moved. " + *why,
+                 "Choose another volume, or raise the Size of this one."};
+  }
+  const std::vector<const pb::Vm*> owned = state.groups_on(owner.id());
+  const auto moving = static_cast<std::uint64_t>(std::count_if(
+      owned.begin(), owned.end(), [](const pb::Vm* one) { return one->has_storage_move(); }));
+  if (moving <
+      state.property(ObjectKind::kNode, owner.name(), "MaximumStorageMigrations").number()) {
+    return std::nullopt;
+  }
+  return Error{Code::kClusterBusy,
+               owner.name() + " moves the files of as many VMs as its MaximumStorageMigrations, " +
+                   std::to_string(moving) + ", allows.",
+               "Ask again when one has ended: 'failsim task list'."};
+}
+
+}  // namespace
+
+void settle_volume(Change& change, const std::string& name) {
+  const ClusterState& state = change.state();
+  put_volume(change, volume_named(state, name));
+  for (;;) {
+    const pb::SharedVolume volume = volume_named(state, name);
+    const std::optional<VolumeTurn> turn = next_turn(state, volume);
+    if (!turn || turn->at > state.policy_time()) return;
+    enter_state(change, volume, *turn);
+  }
+}
+
+std::optional<Error> volume_unavailable(const ClusterState& state, const std::string& name) {
+  if (is_usable(state, name) || volume_named(state, name).state() == pb::VOLUME_PAUSED) {
+    return std::nullopt;
+  }
+  return Error{Code::kInvalidState, of_volume_called(name) + " is Unavailable.",
+               "'failsim volume show " + quoted_name(name) + "' says why."};
+}
+
+void apply_add_volume(Change& change, const pb::Request::AddVolume& request) {
+  const ClusterState& state = change.state();
+  if (const auto error = volume_name_refused(request.name())) return change.refuse(*error);
+  const std::string known = volume_called(state, request.name());
+  if (state.has(ObjectKind::kVolume, known)) {
+    return change.refuse(
+        {Code::kAlreadyExists, "A volume called '" + known + "' exists.", "Choose another name."});
+  }
+  if (state.volumes().size() >= kVolumesMax) {
+    return change.refuse({Code::kNoSystemResources,
+                          "A cluster has " + std::to_string(kVolumesMax) + " volumes at most.",
+                          "Remove one: 'failsim volume list'."});
+  }
+  settle_volume(change, std::string(kFirstVolume));
+  put_volume(change, volume_named(state, known));
+  change.event("volume-added", "volume/" + known, volume_named(state, known).coordinator());
+  accept_for_volume(change, known, "add");
+}
+
+void apply_remove_volume(Change& change, const pb::Request::RemoveVolume& request) {
+  const std::optional<pb::SharedVolume> volume = known_volume(change, request.volume());
+  if (!volume) return;
+  for (const auto& [name, vm] : change.state().vms()) {
+    if (volume_of(*vm) != volume->name() && vm->storage_move().to() != volume->name()) continue;
+    return change.refuse({Code::kNotEmpty,
+                          of_volume_called(volume->name()) + " holds files of VM '" + name + "'.",
+                          "Move them with 'failsim vm move-storage', or delete the VM."});
+  }
+  change.event("volume-removed", "volume/" + volume->name());
+  change.applied().volumes = true;
+  change.state().erase_volume(volume->name());
+  accept_for_volume(change, volume->name(), "remove");
+}
+
+void apply_online_volume(Change& change, const pb::Request::OnlineVolume& request) {
+  set_offline(change, request.volume(), false);
+}
+
+void apply_offline_volume(Change& change, const pb::Request::OfflineVolume& request) {
+  set_offline(change, request.volume(), true);
+}
+
+void apply_move_volume(Change& change, const pb::Request::MoveVolume& request) {
+  const ClusterState& state = change.state();
+  const std::optional<pb::SharedVolume> volume = known_volume(change, request.volume());
+  if (!volume) return;
+  const std::string& name = volume->name();
+  if (const auto error = volume_unavailable(state, name)) return change.refuse(*error);
+  const NodeId to = request.target() != kNoNode
+                        ? request.target()
+                        : best_coordinator(state, name, volume->coordinator());
+  const pb::Node* node = state.node(to);
+  if (node == nullptr || node->paused() || !reaches(state, to, name)) {
+    return change.refuse({Code::kHostNodeNotAvailable,
+                          of_volume_called(name) +
+                              " moves only to a node that is Up, not paused, and reaches its disk.",
+                          "See 'failsim volume show " + quoted_name(name) + "'."});
+  }
+  if (to != volume->coordinator()) {
+    enter_state(change, *volume, {pb::VOLUME_PAUSED, to, 0, "a client has moved it"});
+  }
+  accept_for_volume(change, name, "move");
+}
+
+// ---- Storage migration --------------------------------------------------------------------------
+
+void apply_move_storage(Change& change, const pb::Request::MoveStorage& request) {
+  const ClusterState& state = change.state();
+  const pb::Vm* found = state.vm(request.vm());
+  if (found == nullptr) return change.refuse(no_such_vm(request.vm()));
+  if (request.volume().empty()) {
+    return change.refuse({Code::kInvalidParameter, "Nobody has said where the files move to.",
+                          "Say it with --to; 'failsim volume list' shows the volumes."});
+  }
+  const std::optional<pb::SharedVolume> target = known_volume(change, request.volume());
+  if (!target) return;
+  const std::string& to = target->name();
+  if (const auto error = storage_move_refused(state, *found, to)) return change.refuse(*error);
+  pb::Vm vm = *found;
+  const std::uint64_t bytes = bytes_of_files(state, vm);
+  const Duration takes = std::max(time_to_pass(state, volume_of(vm), vm.owner(), bytes),
+                                  time_to_pass(state, to, vm.owner(), bytes));
+  pb::Vm::StorageMove& move = *vm.mutable_storage_move();
+  move.set_task(change.create_task("move-storage", "vm/" + vm.name()));
+  move.set_to(to);
+  move.mutable_wait()->set_since_ns(state.policy_time());
+  move.mutable_wait()->set_until_ns(state.policy_time() + takes);
+  change.vm_event("storage-moves", vm)
+      .text("from", volume_of(vm))
+      .text("to", to)
+      .number("bytes", bytes);
+  change.accept(move.task());
+  change.put(std::move(vm));
+}
+
+void finish_storage_move(Change& change, pb::Vm& vm) {
+  vm.set_volume(vm.storage_move().to());
+  change.vm_event("storage-moved", vm).text("to", vm.volume());
+  end_storage_move(change, vm, {});
+}
+
+void end_storage_move(Change& change, pb::Vm& vm, const pb::Failure& failure) {
+  change.complete(vm.storage_move().task(), result_of(failure), error_of(failure));
+  vm.clear_storage_move();
+}
+
+void apply_turns(Change& change, const pb::Command::Turns& command) {
+  for (const std::string& name : command.volumes()) {
+    if (change.state().volumes().contains(name)) settle_volume(change, name);
+  }
+  for (const std::string& name : command.vms()) {
+    if (const pb::Vm* vm = change.state().vm(name)) take_turn(change, *vm);
+  }
+}
+
+}  // namespace failsim

@@ -1,0 +1,24 @@
+// Handles Cluster Shared Volumes (state/volumes.h), and moves a VM's files between them.
+#pragma once
+
+#include <optional>
+#include <string>
+
+#include "cluster/apply/change.h"
+
+namespace failsim {
+
+void apply_add_volume(Change& change, const pb::Request::AddVolume& request);
+void apply_remove_volume(Change& change, const pb::Request::RemoveVolume& request);
+void apply_online_volume(Change& change, const pb::Request::OnlineVolume& request);
+void apply_offline_volume(Change& change, const pb::Request::OfflineVolume& request);
+void apply_move_volume(Change& change, const pb::Request::MoveVolume& request);
+// Gives the volume a row if it has none, and applies its state changes that are due.
+void settle_volume(Change& change, const std::string& name);
+std::optional<Error> volume_unavailable(const ClusterState& state, const std::string& name);
+void apply_move_storage(Change& change, const pb::Request::MoveStorage& request);
+void finish_storage_move(Change& change, pb::Vm& vm);
+void end_storage_move(Change& change, pb::Vm& vm, const pb::Failure& failure);
+void apply_turns(Change& change, const pb::Command::Turns& command);
+
+}  // namespace failsim

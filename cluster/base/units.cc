@@ -1,0 +1,283 @@
+#include "cluster/base/units.h"
+
+#include <algorithm>
+#include <array>
+#include <charconv>
+#include <numeric>
+#include <optional>
+#include <vector>
+
+#include "cluster/base/unicode.h"
+
+namespace failsim {
+namespace {
+
+struct Unit {
+  std::string_view name;
+  std::uint64_t factor;
+};
+
+constexpr std::uint64_t kKi = 1024;
+constexpr std::uint64_t kMi = kKi * kKi;
+constexpr std::uint64_t kGi = kMi * kKi;
+constexpr std::uint64_t kTi = kGi * kKi;
+constexpr std::array kSizeUnits = {
+    Unit{"", 1},      Unit{"B", 1},    Unit{"K", kKi},   Unit{"KB", kKi},  Unit{"KiB", kKi},
+    Unit{"M", kMi},   Unit{"MB", kMi}, Unit{"MiB", kMi}, Unit{"G", kGi},   Unit{"GB", kGi},
+    Unit{"GiB", kGi}, Unit{"T", kTi},  Unit{"TB", kTi},  Unit{"TiB", kTi},
+};
+
+constexpr std::array kDurationUnits = {
+    Unit{"ns", kNanosecond},   Unit{"us", kMicrosecond},    Unit{"ms", kMillisecond},
+    Unit{"s", kSecond},        Unit{"min", 60 * kSecond},   Unit{"m", 60 * kSecond},
+    Unit{"h", 3600 * kSecond}, Unit{"d", 86'400 * kSecond},
+};
+
+Error refused(std::string_view text, const std::string& why, const std::string& next) {
+  return {Code::kInvalidParameter, "\"" + shortened(text) + "\" " + why + ".", next};
+}
+
+// The digits at the front, and what follows them; nothing if there are none or they do not fit.
+std::optional<std::uint64_t> take_number(std::string_view& text) {
+  std::uint64_t number = 0;
+  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
+  if (error != std::errc()) return std::nullopt;
+  text.remove_prefix(static_cast<std::size_t>(end - text.data()));
+  return number;
+}
+
+bool is_letter(char c) {
+  return ascii_lower(c) >= 'a' && ascii_lower(c) <= 'z';
+}
+
+const Unit* find_unit(std::span<const Unit> units, std::string_view name) {
+  const auto is_named = [name](const Unit& unit) {
+    return std::equal(name.begin(), name.end(), unit.name.begin(), unit.name.end(),
+                      [](char one, char other) { return ascii_lower(one) == ascii_lower(other); });
+  };
+  const auto found = std::find_if(units.begin(), units.end(), is_named);
+  return found == units.end() ? nullptr : &*found;
+}
+
+// The digits behind a point, as so many millionths; what is smaller is dropped.
+std::uint64_t take_millionths(std::string_view& text) {
+  if (text.size() < 2 || text[0] != '.' || text[1] < '0' || text[1] > '9') return 0;
+  text.remove_prefix(1);
+  std::uint64_t millionths = 0;
+  for (std::uint64_t worth = 100'000; !text.empty() && text[0] >= '0' && text[0] <= '9';
+       worth /= 10) {
+    millionths += static_cast<std::uint64_t>(text[0] - '0') * worth;
+    text.remove_prefix(1);
+  }
+  return millionths;
+}
+
+std::string_view take_unit(std::string_view& text) {
+  while (!text.empty() && text.front() == ' ') text.remove_prefix(1);
+  const auto end = std::find_if_not(text.begin(), text.end(), is_letter);
+  const std::string_view unit = text.substr(0, static_cast<std::size_t>(end - text.begin()));
+  text.remove_prefix(unit.size());
+  return unit;
+}
+
+// What is measured, for messages, and whether it may have several parts: "1h30m".
+struct Quantity {
+  const char* name;
+  const char* example;
+  std::span<const Unit> units;
+  std::uint64_t maximum;
+  bool has_parts = false;
+};
+
+Result<std::uint64_t> parse_scaled(std::string_view text, std::string_view digits_and_unit,
+                                   const Quantity& quantity) {
+  const std::string what = quantity.name;
+  const std::string next = std::string("Write it like ") + quantity.example + ".";
+  std::string_view rest = digits_and_unit;
+  if (!rest.empty() && rest.front() == '-') {
+    return refused(text, "is negative, and a " + what + " cannot be", next);
+  }
+  std::uint64_t total = 0;
+  std::uint64_t last_factor = 0;
+  do {
+    const bool has_digit = !rest.empty() && rest.front() >= '0' && rest.front() <= '9';
+    const std::optional<std::uint64_t> number = take_number(rest);
+    if (!number && has_digit) return refused(text, "is too large for a " + what, next);
+    if (!number) return refused(text, "is not a " + what, next);
+    const std::uint64_t millionths = take_millionths(rest);
+    const std::string_view name = take_unit(rest);
+    if (*number == 0 && millionths == 0 && name.empty() && rest.empty()) return total;
+    const Unit* unit = find_unit(quantity.units, name);
+    const bool is_in_order = last_factor == 0 || (unit != nullptr && unit->factor < last_factor);
+    if (unit == nullptr || !is_in_order || (!rest.empty() && !quantity.has_parts)) {
+      return refused(text, "is not a " + what + ": the number needs a unit we know", next);
+    }
+    if (*number > (quantity.maximum - total) / unit->factor) {
+      return refused(text, "is too large for a " + what, next);
+    }
+    total += *number * unit->factor + unit->factor / 1'000'000 * millionths +
+             unit->factor % 1'000'000 * millionths / 1'000'000;
+    last_factor = unit->factor;
+    while (!rest.empty() && quantity.has_parts && rest.front() == ' ') rest.remove_prefix(1);
+  } while (!rest.empty());
+  if (total > quantity.maximum) return refused(text, "is too large for a " + what, next);
+  return total;
+}
+
+constexpr Quantity kSize{"size", "256MiB or 4GiB", kSizeUnits, kMaximumSize};
+constexpr Quantity kRate{"rate", "20MiB/s", kSizeUnits, kMaximumSize};
+constexpr Quantity kDuration{"duration", "300ms, 2s or 5min", kDurationUnits,
+                             static_cast<std::uint64_t>(kMaximumDuration), true};
+
+// "1.5" of 1536 / 1024: one decimal, none when it is .0.
+std::string one_decimal(std::uint64_t value, std::uint64_t unit) {
+  const std::uint64_t tenths = (value * 10 + unit / 2) / unit;
+  std::string text = std::to_string(tenths / 10);
+  if (tenths % 10 != 0) text += "." + std::to_string(tenths % 10);
+  return text;
+}
+
+// The number of letters to change, add or take away.
+std::size_t distance(std::string_view one, std::string_view other) {
+  std::vector<std::size_t> row(other.size() + 1);
+  std::iota(row.begin(), row.end(), std::size_t{0});
+  for (std::size_t i = 1; i <= one.size(); ++i) {
+    std::size_t diagonal = row[0];
+    row[0] = i;
+    for (std::size_t j = 1; j <= other.size(); ++j) {
+      const std::size_t changed =
+          diagonal + (ascii_lower(one[i - 1]) == ascii_lower(other[j - 1]) ? 0 : 1);
+      diagonal = row[j];
+      row[j] = std::min({changed, row[j] + 1, row[j - 1] + 1});
+    }
+  }
+  return row.back();
+}
+
+}  // namespace
+
+Result<std::uint64_t> parse_size(std::string_view text) {
+  return parse_scaled(text, text, kSize);
+}
+
+Result<std::uint64_t> parse_rate(std::string_view text) {
+  std::string_view size = text;
+  if (size.ends_with("/s")) size.remove_suffix(2);
+  return parse_scaled(text, size, kRate);
+}
+
+Result<Duration> parse_duration(std::string_view text) {
+  const Result<std::uint64_t> parsed = parse_scaled(text, text, kDuration);
+  if (!parsed) return parsed.error();
+  return static_cast<Duration>(parsed.value());
+}
+
+Result<std::uint64_t> parse_count(std::string_view text, std::uint64_t minimum,
+                                  std::uint64_t maximum) {
+  std::string_view rest = text;
+  const std::optional<std::uint64_t> number = take_number(rest);
+  const std::string range =
+      "a whole number from " + std::to_string(minimum) + " to " + std::to_string(maximum);
+  if (!number || !rest.empty() || *number < minimum || *number > maximum) {
+    return refused(text, "is not " + range, "Give " + range + ".");
+  }
+  return *number;
+}
+
+std::string show_size(std::uint64_t bytes) {
+  static constexpr std::array<std::string_view, 5> kNames = {"B", "KiB", "MiB", "GiB", "TiB"};
+  std::size_t step = 0;
+  std::uint64_t unit = 1;
+  while (step + 1 < kNames.size() && bytes / unit >= kKi) {
+    unit *= kKi;
+    ++step;
+  }
+  // Beyond this a tenth would overflow; whole units are exact enough there.
+  const std::string number =
+      bytes > kMaximumSize ? std::to_string(bytes / unit) : one_decimal(bytes, unit);
+  return number + " " + std::string(kNames[step]);
+}
+
+std::string show_mebibytes(std::uint64_t bytes) {
+  return std::to_string(bytes / kMebibyte) + " MiB";
+}
+
+std::string show_rate(std::uint64_t bytes_per_second) {
+  return show_size(bytes_per_second) + "/s";
+}
+
+std::string show_duration_ms(std::uint64_t milliseconds) {
+  constexpr std::uint64_t kMinute = 60'000;
+  if (milliseconds < 1000) return std::to_string(milliseconds) + " ms";
+  if (milliseconds < 10 * kMinute) return one_decimal(milliseconds, 1000) + " s";
+  if (milliseconds < 60 * kMinute) return one_decimal(milliseconds, kMinute) + " min";
+  return one_decimal(milliseconds, 60 * kMinute) + " h";
+}
+
+std::string exact_size(std::uint64_t bytes) {
+  constexpr std::array<std::pair<std::string_view, unsigned>, 4> kUnits = {
+      {{"TiB", 40}, {"GiB", 30}, {"MiB", 20}, {"KiB", 10}}};
+  for (const auto& [unit, shift] : kUnits) {
+    const std::uint64_t whole = bytes >> shift;
+    if (whole != 0 && whole << shift == bytes) return std::to_string(whole) + std::string(unit);
+  }
+  return std::to_string(bytes) + "B";
+}
+
+std::string exact_rate(std::uint64_t bytes) {
+  return exact_size(bytes) + "/s";
+}
+
+std::string exact_duration(Duration duration) {
+  constexpr std::array<std::pair<std::string_view, Duration>, 3> kUnits = {
+      {{"s", kSecond}, {"ms", kMillisecond}, {"us", kMicrosecond}}};
+  if (duration == 0) return "0s";
+  for (const auto& [unit, length] : kUnits) {
+    if (duration % length == 0) return std::to_string(duration / length) + std::string(unit);
+  }
+  return std::to_string(duration) + "ns";
+}
+
+std::string shortened(std::string_view text) {
+  std::string shown = as_one_line(cut_to_bytes(text, 40));
+  if (text.size() > 40) shown += "... (" + std::to_string(text.size()) + " bytes)";
+  return shown;
+}
+
+std::string quoted_name(const std::string& name) {
+  return name.find_first_of(" ()[]{}&;'#!~%") == std::string::npos ? name : "\"" + name + "\"";
+}
+
+std::string shell_word(std::string_view word) {
+  constexpr std::string_view kPlain =
+      "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-./:=,@%+";
+  if (!word.empty() && word.find_first_not_of(kPlain) == std::string_view::npos) {
+    return std::string(word);
+  }
+  std::string quoted = "'";
+  for (const char character : word) {
+    if (character == '\'') {
+      quoted += "'\\''";
+    } else {
+      quoted += character;
+    }
+  }
+  return quoted + "'";
+}
+
+std::string nearest(std::string_view typed, std::span<const std::string_view> words) {
+  constexpr std::size_t kLongest = 64;  // longer input is no slip of the finger
+  if (typed.size() > kLongest) return {};
+  std::string_view best;
+  std::size_t best_distance = std::max<std::size_t>(2, typed.size() / 3) + 1;
+  for (const std::string_view word : words) {
+    const std::size_t here = distance(typed, word);
+    if (here < best_distance) {
+      best = word;
+      best_distance = here;
+    }
+  }
+  return std::string(best);
+}
+
+}  // namespace failsim

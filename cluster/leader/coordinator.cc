@@ -1,0 +1,168 @@
+#include "cluster/leader/coordinator.h"
+
+#include <algorithm>
+#include <iterator>
+#include <utility>
+
+namespace failsim {
+namespace {
+
+// An operation, a migration or the check of an image is under way.
+bool is_unsettled(const ClusterState& state, const pb::Vm& vm) {
+  const pb::Task* image = state.task(vm.image_job());
+  const bool digest_open =
+      vm.origin() == pb::ORIGIN_IMAGE && image != nullptr &&
+      image->job().statistics().digest() == pb::MigrationStatistics::DIGEST_UNKNOWN;
+  return vm.has_operation() || vm.job() != 0 || digest_open;
+}
+
+}  // namespace
+
+// ---- What is heard ------------------------------------------------------------------------------
+
+void Coordinator::evidence(const pb::PeerMessage::Evidence& evidence) {
+  nodes_.evidence(evidence);
+  nodes_due_ = true;
+  next_look_ = 0;
+}
+
+void Coordinator::elected(const ClusterState& state, Index applied) {
+  nodes_.elected(applied);
+  networks_ = {};
+  guests_.elected(applied);
+  migrations_.elected();
+  cold_start_.elected(state);
+  scheduler_.elected(state);
+  resources_.elected();
+  turns_.elected(state);
+  on_their_way_.clear();
+  keys_by_entry_.clear();
+  due_.clear();
+  unsettled_.clear();
+  for (const pb::Vm* group : state.groups()) look_at(state, group->name());
+  nodes_due_ = true;
+  next_look_ = 0;
+  bound_lowered_since_ = kNever;
+}
+
+// Keeps the sets in step with one VM's row.
+void Coordinator::look_at(const ClusterState& state, const std::string& name) {
+  const pb::Vm* vm = state.vm(name);
+  due_.insert(name);
+  unsettled_.erase(name);
+  if (vm != nullptr && is_unsettled(state, *vm)) unsettled_.insert(name);
+  resources_.group_changed(state, name);
+  turns_.vm_changed(state, name);
+}
+
+void Coordinator::report(NodeId from, Incarnation incarnation,
+                         const pb::PeerMessage::Report& report) {
+  for (const auto& guest : report.guests()) {
+    const bool counts = guests_.report(from, incarnation, guest, report.applied_index());
+    if (counts) due_.insert(guest.vm());
+  }
+  for (const auto& transfer : report.transfers()) {
+    migrations_.report(from, transfer, report.applied_index());
+    due_.insert(transfer.vm());
+  }
+}
+
+void Coordinator::applied(const ClusterState& state, const Applied& applied, Index index) {
+  while (!keys_by_entry_.empty() && keys_by_entry_.begin()->first <= index) {
+    const auto key = on_their_way_.find(keys_by_entry_.begin()->second);
+    if (key != on_their_way_.end() && key->second <= index) on_their_way_.erase(key);
+    keys_by_entry_.erase(keys_by_entry_.begin());
+  }
+  scheduler_.applied(state, applied);
+  for (const std::string& vm : applied.vms) {
+    guests_.vm_changed(vm, index, state.vm(vm) != nullptr);
+    look_at(state, vm);
+  }
+  if (applied.nodes || applied.volumes) turns_.volumes_changed(state);
+  if (!applied.nodes) return;
+  nodes_.nodes_changed(index);
+  nodes_due_ = true;
+  due_.insert(unsettled_.begin(), unsettled_.end());
+  next_look_ = 0;
+}
+
+void Coordinator::proposed(const Proposal& proposal, Index index) {
+  for (const std::string& key : proposal.keys) {
+    on_their_way_[key] = index;
+    keys_by_entry_.emplace(index, key);
+  }
+}
+
+// ---- What is proposed ---------------------------------------------------------------------------
+
+std::vector<Proposal> Coordinator::decide(const LeaderView& view) {
+  const bool is_tick = view.now >= next_look_;
+  if (is_tick) make_all_due(view);
+  Decision decision(view, on_their_way_);
+  nodes_.note_lease(view);
+  if (cold_start_.update(decision)) scheduler_.review_all();
+  if (std::exchange(nodes_due_, false)) nodes_.decide(decision);
+  if (is_tick) networks_.decide(decision);
+  for (const std::string& name : std::exchange(due_, {})) {
+    const pb::Vm* vm = view.state.vm(name);
+    if (vm == nullptr) continue;
+    migrations_.decide(decision, *vm);
+    if (auto failure = guests_.decide(decision, *vm))
+      scheduler_.guest_failed(name, *std::move(failure));
+    // Its failover may be waiting for a report of the migration's target.
+    if (vm->job() != 0 && !owner_lives(view.state, *vm)) scheduler_.reconsider(view.state, name);
+  }
+  scheduler_.decide(decision, migrations_, cold_start_.formation());
+  resources_.decide(decision);
+  turns_.decide(decision);
+  decide_lease_bound(decision);
+  next_look_ = std::min(next_look_, decision.next_look());
+  return decision.take_proposals();
+}
+
+bool Coordinator::plans_like_successor(const LeaderView& view) const {
+  const auto proposals_of = [&](Scheduler scheduler, ColdStart cold_start) {
+    Decision decision(view, on_their_way_);
+    if (cold_start.update(decision)) scheduler.review_all();
+    scheduler.review();
+    scheduler.decide(decision, migrations_, cold_start.formation());
+    std::vector<std::string> commands;
+    for (const Proposal& one : decision.take_proposals()) {
+      commands.push_back(one.command.SerializeAsString());
+    }
+    return commands;
+  };
+  ColdStart seen_by_successor;
+  seen_by_successor.elected(view.state);
+  return proposals_of(scheduler_, cold_start_) ==
+         proposals_of(scheduler_.successor(view.state), seen_by_successor);
+}
+
+void Coordinator::make_all_due(const LeaderView& view) {
+  next_look_ = view.now + view.state.heartbeat_interval();
+  nodes_due_ = true;
+  due_.insert(unsettled_.begin(), unsettled_.end());
+  scheduler_.review();
+  migrations_.forget_ended(view.state);
+}
+
+// Longer leases are granted once the bound is theirs. A shorter one may be relied on by a new
+// leader only when no longer one can be in force: when this leader has itself waited the old bound
+// since it saw the shorter setting.
+void Coordinator::decide_lease_bound(Decision& decision) {
+  const LeaderView& view = decision.view();
+  const Duration bound = view.state.cluster().lease_bound_ns();
+  const Duration length = view.state.lease_length();
+  if (bound <= length) bound_lowered_since_ = kNever;
+  if (bound == length) return;
+  if (bound > length) {
+    if (bound_lowered_since_ == kNever) bound_lowered_since_ = view.now;
+    if (view.now < bound_lowered_since_ + lengthened(bound)) return;
+  }
+  pb::Command command;
+  command.mutable_set_lease_bound()->set_from_ns(bound);
+  command.mutable_set_lease_bound()->set_to_ns(length);
+  decision.propose("lease-bound", std::move(command));
+}
+
+}  // namespace failsim

@@ -1,0 +1,91 @@
+// What the leader does about what it sees. It brings what is heard and what is applied to those who
+// decide, each about one thing, and hands their commands to the log:
+//
+//   node_watch.h           nodes that come and go
+//   guest_watch.h          operations of VMs, and guests that were lost
+//   migration_conductor.h  migrations whose next condition has come
+//   scheduler.h            every start, stop and move of a group, as the planner decides it
+//   resource_watch.h       resources whose properties say how they behave
+//   turn_watch.h           what takes time for a VM, and shared volumes
+//
+// They only propose. Every command carries what it was decided on, and apply compares, so deciding
+// twice, or by two leaders, is harmless; whatever is seen missing is proposed again. It looks at
+// what was touched or reported, and at everything in flight once per heartbeat interval.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "cluster/apply/apply.h"
+#include "cluster/base/ids.h"
+#include "cluster/base/time.h"
+#include "cluster/leader/cold_start.h"
+#include "cluster/leader/decision.h"
+#include "cluster/leader/guest_watch.h"
+#include "cluster/leader/migration_conductor.h"
+#include "cluster/leader/network_watch.h"
+#include "cluster/leader/node_watch.h"
+#include "cluster/leader/resource_watch.h"
+#include "cluster/leader/scheduler.h"
+#include "cluster/leader/turn_watch.h"
+#include "cluster/proto/command.pb.h"
+#include "cluster/proto/message.pb.h"
+#include "cluster/state/cluster_state.h"
+
+namespace failsim {
+
+class Coordinator {
+ public:
+  // ---- heard by every member, leader or not ----
+
+  // A process is dead, and its guests with it.
+  void evidence(const pb::PeerMessage::Evidence& evidence);
+  bool is_dead(NodeId node, Incarnation process) const { return nodes_.is_dead(node, process); }
+
+  // ---- heard by the leader ----
+
+  // This member was elected: everything is looked at anew.
+  void elected(const ClusterState& state, Index applied);
+  void report(NodeId from, Incarnation incarnation, const pb::PeerMessage::Report& report);
+  void applied(const ClusterState& state, const Applied& applied, Index index);
+  void proposed(const Proposal& proposal, Index index);
+  // Adds to a command about to be proposed how far the migrations are that it may end, and the
+  // cold start that it belongs to.
+  void observe(const ClusterState& state, pb::Command& command) const {
+    migrations_.observe(state, command);
+    cold_start_.add_to(command);
+  }
+
+  std::vector<Proposal> decide(const LeaderView& view);
+  // When deciding again can bring something new although nothing was heard.
+  Time next_deadline() const { return next_look_; }
+  bool plans_like_successor(const LeaderView& view) const;
+  NodeSet better_leaders() const { return networks_.better_leaders(); }
+
+ private:
+  void look_at(const ClusterState& state, const std::string& vm);
+  void make_all_due(const LeaderView& view);
+  void decide_lease_bound(Decision& decision);
+
+  NodeWatch nodes_;
+  NetworkWatch networks_;
+  GuestWatch guests_;
+  MigrationConductor migrations_;
+  ColdStart cold_start_;
+  Scheduler scheduler_;
+  ResourceWatch resources_;
+  TurnWatch turns_;
+
+  std::map<std::string, Index> on_their_way_;  // keys of proposals not applied yet
+  std::multimap<Index, std::string> keys_by_entry_;  // the same
+  std::set<std::string> due_;                  // VMs to look at now
+  std::set<std::string> unsettled_;            // VMs with an operation, job or open digest
+  bool nodes_due_ = true;
+  Time next_look_ = 0;
+  Time bound_lowered_since_ = kNever;
+};
+
+}  // namespace failsim

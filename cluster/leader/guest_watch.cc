@@ -1,0 +1,139 @@
+#include "cluster/leader/guest_watch.h"
+
+#include <utility>
+
+#include "cluster/leader/plan_commands.h"
+#include "cluster/state/vm_row.h"
+#include "cluster/state/vm_turn.h"
+
+namespace failsim {
+namespace {
+
+bool is_failure(pb::GuestCondition condition) {
+  return condition == pb::CONDITION_FAILED || condition == pb::CONDITION_IMAGE_LOST;
+}
+
+bool satisfies(pb::GuestCondition condition, GuestCondition wait) {
+  switch (wait) {
+    case GuestCondition::kNone:
+      return true;
+    case GuestCondition::kRunning:
+      return condition == pb::CONDITION_RUNNING;
+    case GuestCondition::kFrozen:
+      return condition == pb::CONDITION_FROZEN;
+    case GuestCondition::kAbsent:
+      return condition == pb::CONDITION_ABSENT;
+    case GuestCondition::kSaved:
+      return condition == pb::CONDITION_SAVED;
+  }
+  return false;
+}
+
+// The operation's step is done.
+pb::Command step_done(const pb::Vm& vm) {
+  pb::Command command;
+  pb::Command::VmStep& step = *command.mutable_vm_step();
+  step.set_vm(vm.name());
+  *step.mutable_epoch() = vm.epoch();
+  step.set_boot_id(vm.boot_id());
+  step.set_step(vm.operation().step());
+  return command;
+}
+
+pb::Command step_failed(const pb::Vm& vm, const pb::PeerMessage::Report::Guest& guest) {
+  pb::Command command;
+  pb::Command::VmStepFailed& failed = *command.mutable_vm_step_failed();
+  failed.set_vm(vm.name());
+  *failed.mutable_epoch() = vm.epoch();
+  failed.set_boot_id(vm.boot_id());
+  failed.set_step(vm.operation().step());
+  // A guest that has lost its image names no result.
+  const bool has_result = guest.task_result() != number(VMTaskResult::kSuccess);
+  failed.set_task_result(has_result ? guest.task_result() : number(VMTaskResult::kUnexpectedError));
+  failed.set_message(guest.error());
+  return command;
+}
+
+pb::Command restart(const pb::Vm& vm, const pb::Node& target, const std::string& reason) {
+  pb::Command command;
+  pb::Command::Failover& failover = *command.mutable_failover();
+  failover.set_reason(reason);
+  pb::Command::Failover::Assignment& assignment = *failover.add_assignments();
+  assignment.set_vm(vm.name());
+  *assignment.mutable_epoch() = vm.epoch();
+  assignment.set_to(target.id());
+  assignment.set_to_incarnation(target.incarnation());
+  assignment.set_boot_id(vm.boot_id());
+  return command;
+}
+
+}  // namespace
+
+void GuestWatch::elected(Index applied) {
+  said_.clear();
+  changed_at_.clear();
+  elected_at_ = applied;
+}
+
+void GuestWatch::vm_changed(const std::string& vm, Index index, bool exists) {
+  said_.erase(vm);  // it is of the former row
+  if (exists) {
+    changed_at_[vm] = index;
+  } else {
+    changed_at_.erase(vm);
+  }
+}
+
+bool GuestWatch::report(NodeId from, Incarnation incarnation,
+                        const pb::PeerMessage::Report::Guest& guest, Index applied) {
+  // A failure told by a node that has not applied the row's last change: under the orders that
+  // follow from it the guest may run.
+  const auto changed = changed_at_.find(guest.vm());
+  const Index change = changed == changed_at_.end() ? elected_at_ : changed->second;
+  if (is_failure(guest.condition()) && applied < change) return false;
+  said_[guest.vm()] = {from, incarnation, guest};
+  return true;
+}
+
+std::optional<planner::GuestFailure> GuestWatch::decide(Decision& decision, const pb::Vm& vm) {
+  const auto found = said_.find(vm.name());
+  if (found == said_.end()) return std::nullopt;
+  const Said& said = found->second;
+  const bool current = said.from == vm.owner() && said.incarnation == vm.owner_incarnation() &&
+                       same_epoch(said.guest.epoch(), vm.epoch()) &&
+                       said.guest.boot_id() == vm.boot_id();
+  if (!current || !owner_lives(decision.state(), vm)) return std::nullopt;
+  // One that stops while it shuts down is off, as it was to be.
+  const bool is_ending = vm.want() == pb::GUEST_SHUT_DOWN || work_under_way(vm) == Work::kShutdown;
+  const pb::GuestCondition condition = said.guest.condition();
+  if (is_failure(condition) && !is_ending) return decide_lost(decision, vm, said);
+  if (!vm.has_operation()) return std::nullopt;
+  // One that hangs is as much running as it is going to be.
+  const bool hangs = vm.is_hung() && condition == pb::CONDITION_FROZEN;
+  const GuestCondition wait = plan_under_way(vm).steps[vm.operation().step()].wait;
+  const bool has_come = satisfies(condition, wait) || (hangs && wait == GuestCondition::kRunning);
+  if ((!has_come || vm.operation().has_wait()) && !is_failure(condition)) return std::nullopt;
+  decision.propose("step/" + vm.name(), step_done(vm));
+  return std::nullopt;
+}
+
+// A user's operation fails, except that a restore whose saved state is older than the disk goes on
+// as a cold start.
+std::optional<planner::GuestFailure> GuestWatch::decide_lost(Decision& decision, const pb::Vm& vm,
+                                                             const Said& said) {
+  const LeaderView& view = decision.view();
+  const bool image_lost = said.guest.condition() == pb::CONDITION_IMAGE_LOST;
+  const bool starts_cold = image_lost && is_restoring(vm);
+  if (vm.has_operation() && vm.operation().task() != 0 && !starts_cold) {
+    decision.propose("step/" + vm.name(), step_failed(vm, said.guest));
+    return std::nullopt;
+  }
+  if (starts_cold) {
+    decision.propose(planner::key_of(vm),
+                     restart(vm, *view.state.node(vm.owner()), said.guest.error()));
+    return std::nullopt;
+  }
+  return planner::GuestFailure{said.guest.error(), decision.policy_now(), image_lost};
+}
+
+}  // namespace failsim

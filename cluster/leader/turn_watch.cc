@@ -1,0 +1,53 @@
+#include "cluster/leader/turn_watch.h"
+
+#include "cluster/state/vm_turn.h"
+#include "cluster/state/volumes.h"
+
+namespace failsim {
+
+void TurnWatch::elected(const ClusterState& state) {
+  of_vms_.clear();
+  by_vm_.clear();
+  volumes_changed(state);
+}
+
+void TurnWatch::vm_changed(const ClusterState& state, const std::string& name) {
+  if (const auto former = by_vm_.extract(name)) of_vms_.erase({former.mapped(), name});
+  const pb::Vm* vm = state.vm(name);
+  const std::optional<VmTurn> turn = vm == nullptr ? std::nullopt : next_turn(state, *vm);
+  if (!turn) return;
+  by_vm_[name] = turn->at;
+  of_vms_.emplace(turn->at, name);
+}
+
+void TurnWatch::volumes_changed(const ClusterState& state) {
+  of_volumes_.clear();
+  for (const auto& [name, volume] : state.volumes()) {
+    if (const auto turn = next_turn(state, *volume)) of_volumes_.emplace(turn->at, name);
+  }
+}
+
+void TurnWatch::decide(Decision& decision) {
+  constexpr int kMostVms = 256;  // of one entry
+  if (of_vms_.empty() && of_volumes_.empty()) return;
+  const std::string key = "turns";
+  if (decision.is_on_its_way(key)) return;
+  const auto has_come = [&decision](Duration at) {
+    if (at > decision.policy_now()) decision.look_again_at_policy_time(at);
+    return at <= decision.policy_now();
+  };
+  pb::Command command;
+  for (const auto& [at, name] : of_volumes_) {
+    if (!has_come(at)) break;
+    command.mutable_turns()->add_volumes(name);
+  }
+  for (const auto& [at, name] : of_vms_) {
+    if (!has_come(at) || command.turns().vms_size() == kMostVms) break;
+    // Without its owner it gets no further.
+    const ClusterState& state = decision.state();
+    if (owner_lives(state, *state.vm(name))) command.mutable_turns()->add_vms(name);
+  }
+  if (command.has_turns()) decision.propose(key, std::move(command));
+}
+
+}  // namespace failsim

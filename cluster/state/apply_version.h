@@ -1,0 +1,41 @@
+// The apply versions: what each one changes about the rows that a log entry produces.
+//
+// An entry must produce the same rows in every release, because a cluster is upgraded node by node,
+// and a node replays its log with the newest program. The leader therefore writes the apply version
+// into each entry, and a handler keeps its old behaviour for entries of older versions.
+//
+// An apply version has the number of the store format and the functional level that introduced it.
+// Log entries store that number minus one, which is the value of the enumerator.
+#pragma once
+
+#include <cstdint>
+
+namespace failsim {
+
+enum class ApplyVersion : std::uint32_t {
+  kFirstRelease = 0,
+  // 2: A VM that no node has room for is turned off. A migration may be requested as soon as
+  // MigrationState is 0, also while its VM is starting. Boots are counted for each VM. Names may be
+  // in any language and ignore case. A post-copy has one time limit.
+  kMemoryAndNames = 1,
+  // 3: Groups have possible owners, preferred owners and anti-affinity. A group that fails over too
+  // often is left failed. Clients can advance policy time.
+  kGroupPolicies = 2,
+  // 4: There are groups without a VM, and generic resources. A guest that fails is restarted as
+  // often as RestartThreshold allows.
+  kResources = 3,
+  // 5: A VM can be shut down. An unreachable node may be isolated, and one that keeps failing is
+  // quarantined. Members and votes can change.
+  kMembership = 4,
+  // 6: There are sites and networks, and the cluster has a functional level.
+  kTopology = 5,
+  // 7: The operations of a VM take time. Guests hang, restart and grow. There are undo disks and
+  // Cluster Shared Volumes.
+  kTimedOperations = 6,
+  // 8: The rows record what the planner needs: failed attempts, the homes of drained groups,
+  // deferred starts and stops, cold starts and rounds of balancing. A cluster has a profile.
+  kPlanner = 7,
+};
+inline constexpr ApplyVersion kNewestVersion = ApplyVersion::kPlanner;
+
+}  // namespace failsim

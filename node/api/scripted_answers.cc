@@ -1,0 +1,54 @@
+#include "node/api/scripted_answers.h"
+
+#include <algorithm>
+#include <optional>
+#include <utility>
+
+#include "cluster/fault/answer.h"
+#include "node/api/routes.h"
+#include "node/base/log.h"
+#include "node/http/error_json.h"
+
+namespace failsim::node {
+namespace {
+
+struct Scripted {
+  std::optional<Error> error;  // of the oldest fault that has one
+  Duration delay = 0;          // the longest
+};
+
+Scripted scripted_for(const HttpRequest& request, FailpointBoard& board) {
+  Scripted scripted;
+  const HttpRoute* const route = find_route(request.method, request.target);
+  const auto operation = route == nullptr ? std::nullopt : scriptable_number(route->operation);
+  if (!operation) return scripted;
+  const auto no_dice = [](std::uint64_t) { return std::uint64_t{0}; };
+  for (const auto& drawn : board.pass(fault::point_of_operation(*operation), no_dice)) {
+    if (drawn.term.action == fault::Term::Action::kOff) continue;
+    log(Level::kInfo, "answer: fault " + std::to_string(drawn.id) + " scripts that of " +
+                          std::string(route->operation));
+    scripted.delay = std::max(scripted.delay, drawn.lease);
+    if (scripted.error) continue;
+    scripted.error = fault::scripted_error(drawn.term, route->operation, drawn.id);
+  }
+  return scripted;
+}
+
+}  // namespace
+
+HttpHandler with_scripted_answers(HttpHandler serve, FailpointBoard& board,
+                                  std::function<void(Duration, std::function<void()>)> call_after) {
+  return [serve = std::move(serve), &board, call_after = std::move(call_after)](
+             const HttpRequest& request, Respond respond) {
+    const Scripted scripted = scripted_for(request, board);
+    if (scripted.delay > 0) {
+      respond = [call_after, delay = scripted.delay, late = std::move(respond)](HttpResponse made) {
+        call_after(delay, [late, answer = std::move(made)] { late(answer); });
+      };
+    }
+    if (!scripted.error) return serve(request, std::move(respond));
+    respond({http_status(scripted.error->code), error_body(*scripted.error)});
+  };
+}
+
+}  // namespace failsim::node

@@ -1,0 +1,18 @@
+// Implements the fault `answer`: wraps the HTTP handler, and rejects or delays the requests that
+// the fault names.
+#pragma once
+
+#include <functional>
+
+#include "cluster/base/time.h"
+#include "node/http/server.h"
+#include "storage/failpoint_board.h"
+
+namespace failsim::node {
+
+// `board` must outlive the handler. A rejected request does not reach `serve`. A delayed request
+// reaches it immediately, and only the response is delayed.
+HttpHandler with_scripted_answers(HttpHandler serve, FailpointBoard& board,
+                                  std::function<void(Duration, std::function<void()>)> call_after);
+
+}  // namespace failsim::node

@@ -1,0 +1,337 @@
+#include "node/http/session.h"
+
+#include <string_view>
+#include <utility>
+
+#include <boost/asio/write.hpp>
+#include <boost/beast/core/string.hpp>
+#include <boost/beast/http/error.hpp>
+#include <boost/beast/http/field.hpp>
+#include <boost/beast/http/read.hpp>
+#include <boost/beast/http/write.hpp>
+
+#include "node/guard/handshake.h"
+#include "node/http/checks.h"
+#include "node/http/error_json.h"
+
+namespace failsim::node {
+namespace {
+
+namespace http = boost::beast::http;
+using boost::asio::ip::tcp;
+using boost::system::error_code;
+
+constexpr std::size_t kDrainBytes = 1024 * 1024;
+constexpr std::chrono::milliseconds kDrainTime{1000};
+// What TLS needs to say that a connection ends is shorter; a request is longer.
+constexpr std::size_t kLongestFarewellBytes = 40;
+
+HttpResponse refused(unsigned status, Code code, std::string message, std::string next) {
+  return {status, error_body({code, std::move(message), std::move(next)})};
+}
+
+std::string_view view(boost::beast::string_view text) {
+  return {text.data(), text.size()};
+}
+
+}  // namespace
+
+HttpSession::HttpSession(tcp::socket socket, std::shared_ptr<HttpShared> shared)
+    : stream_(std::move(socket), shared->config.tls),
+      shared_(std::move(shared)),
+      limits_(shared_->config.limits),
+      timer_(stream_.get_executor()),
+      buffer_(limits_.header_bytes + limits_.body_bytes + 4096) {
+  ++shared_->connections;
+  error_code ignored;  // a connection that is gone already shows itself when it is read
+  stream_.socket().set_option(tcp::no_delay(true), ignored);
+}
+
+void HttpSession::turn_away() {
+  if (stream_.is_encrypted()) return close();  // to say it would cost more than to serve it
+  respond(refused(503, Code::kNotReady,
+                  "This node serves " + std::to_string(limits_.connections) +
+                      " connections, and no more at once.",
+                  "Close some, or ask another node."),
+          false);
+}
+
+// One of our own programs begins with a proof, and so does the answer; what HTTP begins with is a
+// letter.
+void HttpSession::start() {
+  limit(limits_.request_time);
+  if (stream_.is_encrypted()) return encrypt();
+  tcp::socket& socket = stream_.socket();
+  socket.async_wait(tcp::socket::wait_read,
+                    [self = shared_from_this(), &socket](const error_code& error) {
+                      if (error) return self->close();
+                      char first = 0;
+                      error_code nothing;  // the connection ended: whoever reads on sees it
+                      socket.receive(boost::asio::buffer(&first, 1), tcp::socket::message_peek,
+                                     nothing);
+                      first == kOpeningMagic.front() ? self->meet() : self->read();
+                    });
+}
+
+void HttpSession::encrypt() {
+  stream_.async_handshake([self = shared_from_this()](const error_code& error) {
+    error ? self->close() : self->read();
+  });
+}
+
+void HttpSession::meet() {
+  handshake_as_callee(stream_.socket(), shared_->config.secret, Service::kInterface,
+                      [self = shared_from_this()](const error_code& error) {
+                        if (error) return self->close();
+                        self->is_proven_ = true;
+                        self->read();
+                      });
+}
+
+void HttpSession::read() {
+  parser_.emplace();
+  parser_->header_limit(limits_.header_bytes);
+  parser_->body_limit(limits_.body_bytes);
+  is_too_late_ = false;
+  limit(limits_.request_time);
+  http::async_read_header(stream_, buffer_, *parser_,
+                          [self = shared_from_this()](const error_code& error, std::size_t) {
+                            self->header_read(error);
+                          });
+}
+
+// A client that expects "100 Continue" sends the body only when it has heard it.
+void HttpSession::header_read(error_code error) {
+  const bool waits = !error && parser_->get().version() == 11 &&
+                     boost::beast::iequals(parser_->get()[http::field::expect], "100-continue");
+  if (error || !waits || parser_->is_done()) return read_body_or_fail(error);
+  if (auto answer = refusal()) return respond(std::move(*answer), false);
+  static constexpr std::string_view kContinue = "HTTP/1.1 100 Continue\r\n\r\n";
+  boost::asio::async_write(stream_, boost::asio::buffer(kContinue),
+                           [self = shared_from_this()](const error_code& failed, std::size_t) {
+                             self->read_body_or_fail(failed);
+                           });
+}
+
+void HttpSession::read_body_or_fail(error_code error) {
+  if (error) {
+    timer_.cancel();
+    return request_failed(error);
+  }
+  http::async_read(stream_, buffer_, *parser_,
+                   [self = shared_from_this()](const error_code& failed, std::size_t) {
+                     self->timer_.cancel();
+                     self->request_read(failed);
+                   });
+}
+
+void HttpSession::request_read(error_code error) {
+  if (error) return request_failed(error);
+  if (auto answer = refusal()) return respond(std::move(*answer), parser_->get().keep_alive());
+  serve();
+}
+
+// A request that never became whole. Its rest may be on the way: the connection cannot go on.
+void HttpSession::request_failed(error_code error) {
+  if (is_too_late_ && parser_->got_some()) {
+    return respond(refused(408, Code::kTimeout, "The request was not sent in time.",
+                           "Send the whole request at once."),
+                   false);
+  }
+  if (error == http::error::body_limit) {
+    return respond(refused(413, Code::kInvalidParameter,
+                           "The body of the request is longer than " +
+                               std::to_string(limits_.body_bytes) + " bytes.",
+                           "Send a shorter one."),
+                   false);
+  }
+  if (error == http::error::header_limit || error == http::error::buffer_overflow) {
+    return respond(refused(431, Code::kInvalidParameter,
+                           "The header of the request is longer than " +
+                               std::to_string(limits_.header_bytes) + " bytes.",
+                           "Send a shorter one."),
+                   false);
+  }
+  const bool is_malformed =
+      error.category() == http::make_error_code(http::error::bad_method).category() &&
+      error != http::error::end_of_stream && error != http::error::partial_message;
+  if (!is_malformed) return close();
+  respond(refused(400, Code::kInvalidParameter,
+                  "The request is not HTTP as it should be: " + error.message() + ".",
+                  "Send a request of HTTP/1.1."),
+          false);
+}
+
+std::optional<HttpResponse> HttpSession::refusal() const {
+  const auto& request = parser_->get();
+  if (request.count(http::field::host) > 1) {
+    return refused(400, Code::kInvalidParameter, "The request has more than one header Host.",
+                   "Send one.");
+  }
+  const std::string_view host = view(request[http::field::host]);
+  if (!stream_.is_encrypted() && !is_loopback_host(host)) {
+    return refused(403, Code::kAccessDenied,
+                   "The header Host names no loopback address, so the request was refused.",
+                   "Ask by the address in endpoints.json, or by localhost.");
+  }
+  const auto origin = request.find(http::field::origin);
+  const std::string_view scheme = stream_.is_encrypted() ? "https" : "http";
+  if (origin != request.end() && !is_own_origin(view(origin->value()), scheme, host)) {
+    return refused(403, Code::kAccessDenied,
+                   "The header Origin names a page of somebody else, so the request was refused.",
+                   "Ask from a page of this very address, or without a browser.");
+  }
+  const HttpServerConfig& config = shared_->config;
+  const std::string_view authorization = view(request[http::field::authorization]);
+  if (!is_proven_ && !is_bearer_of(config.token, authorization) &&
+      !(config.admits && config.admits(view(request.target()), authorization))) {
+    return refused(401, Code::kAccessDenied, "The request does not carry the cluster's token.",
+                   "Send 'Authorization: Bearer' with the text of the file token in the "
+                   "cluster's directory.");
+  }
+  return std::nullopt;
+}
+
+void HttpSession::serve() {
+  auto message = parser_->release();
+  is_head_ = message.method() == http::verb::head;
+  HttpRequest request;
+  request.method = is_head_ ? "GET" : std::string(view(message.method_string()));
+  request.target = std::string(view(message.target()));
+  request.request_id = std::string(view(message["Request-Id"]));
+  request.body = std::move(message.body());
+  request.authorization = std::string(view(message[http::field::authorization]));
+  request.content_type = std::string(view(message[http::field::content_type]));
+  request.connection = of_handler_;
+  if (message.count(http::field::upgrade) != 0) {
+    for (const auto& header : message) {
+      request.upgrade.emplace(view(header.name_string()), view(header.value()));
+    }
+  }
+  asker_ = std::make_shared<Asker>();
+  request.asker = asker_;
+  shared_->handler(
+      request, [self = shared_from_this(), keep_alive = message.keep_alive()](HttpResponse answer) {
+        self->respond(std::move(answer), keep_alive);
+      });
+  if (asker_ != nullptr) notice_end();
+}
+
+// A client that hangs up while its answer is made gives its place back at once. One that has sent
+// more is there still.
+void HttpSession::notice_end() {
+  stream_.socket().async_wait(
+      tcp::socket::wait_read, [weak = weak_from_this(), asker = asker_](const error_code& error) {
+        const auto self = weak.lock();
+        if (error || self == nullptr || self->asker_ != asker) return;
+        if (self->has_client_left()) self->close();
+      });
+}
+
+bool HttpSession::has_client_left() {
+  error_code failed;
+  const std::size_t waiting = stream_.socket().available(failed);
+  return waiting == 0 || (stream_.is_encrypted() && waiting <= kLongestFarewellBytes);
+}
+
+void HttpSession::respond(HttpResponse answer, bool keep_alive) {
+  asker_.reset();
+  if (!stream_.socket().is_open()) return;
+  if (answer.take_over) {
+    leave();
+    return answer.take_over({shared_from_this(), &stream_});
+  }
+  if (!shared_->unsent.hold(answer.body)) {
+    answer =
+        refused(503, Code::kClusterBusy,
+                "Clients of this node have not taken the long answers they asked for, and there "
+                "is no room for another.",
+                "Ask again in a moment, or ask another node.");
+    shared_->unsent.hold(answer.body);
+  }
+  body_ = std::move(answer.body);
+  const std::string& text = body_.text();
+  response_.emplace(static_cast<http::status>(answer.status), 11);
+  if (!is_head_) response_->body() = {text.data(), text.size()};
+  response_->set(http::field::content_type, answer.content_type);
+  response_->set(http::field::cache_control, "no-store");
+  response_->set("X-Content-Type-Options", "nosniff");
+  response_->set("Content-Security-Policy", answer.policy);
+  if (answer.status == 401 && answer.challenges.empty()) answer.challenges = {"Bearer"};
+  for (const std::string& challenge : answer.challenges) {
+    response_->insert(http::field::www_authenticate, challenge);
+  }
+  if (!answer.allow.empty()) response_->set(http::field::allow, answer.allow);
+  response_->keep_alive(keep_alive);
+  response_->content_length(text.size());
+  limit(limits_.response_time);
+  http::async_write(stream_, *response_,
+                    [self = shared_from_this()](const error_code& error, std::size_t) {
+                      self->timer_.cancel();
+                      self->written(error);
+                    });
+}
+
+void HttpSession::written(error_code error) {
+  const bool keep_alive = response_->keep_alive();
+  response_.reset();
+  shared_->unsent.release(body_);
+  body_ = {};
+  if (error) return close();
+  keep_alive ? read() : hang_up();
+}
+
+// What takes longer is given up; the operation under way then ends with an error.
+void HttpSession::limit(std::chrono::milliseconds time) {
+  timer_.expires_after(time);
+  timer_.async_wait([weak = weak_from_this()](const error_code& canceled) {
+    const auto self = weak.lock();
+    if (canceled || !self) return;
+    // It was set anew while this call was already on its way.
+    if (self->timer_.expiry() > std::chrono::steady_clock::now()) return;
+    self->is_too_late_ = true;
+    error_code ignored;  // nothing under way any more is just as well
+    self->stream_.socket().cancel(ignored);
+  });
+}
+
+// Closing while the client still sends would destroy the answer on its way: first the end of ours
+// is announced, then what comes is read and thrown away, within limits.
+void HttpSession::hang_up() {
+  if (!stream_.is_encrypted()) return end_stream();
+  limit(kDrainTime);
+  stream_.async_shutdown([self = shared_from_this()](const error_code&) { self->end_stream(); });
+}
+
+void HttpSession::end_stream() {
+  error_code error;
+  stream_.socket().shutdown(tcp::socket::shutdown_send, error);
+  if (error) return close();
+  limit(kDrainTime);
+  drain();
+}
+
+void HttpSession::drain() {
+  buffer_.clear();
+  stream_.socket().async_read_some(
+      buffer_.prepare(4096),
+      [self = shared_from_this()](const error_code& error, std::size_t size) {
+        self->drained_ += size;
+        if (error || self->drained_ > kDrainBytes) return self->close();
+        self->drain();
+      });
+}
+
+void HttpSession::close() {
+  timer_.cancel();
+  error_code ignored;  // the connection is over, whatever closing it says
+  stream_.socket().close(ignored);
+  leave();
+}
+
+void HttpSession::leave() {
+  if (asker_ != nullptr) asker_->is_gone = true;
+  if (!std::exchange(has_left_, true)) --shared_->connections;
+}
+
+}  // namespace failsim::node

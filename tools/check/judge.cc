@@ -1,0 +1,59 @@
+#include "tools/check/judge.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "cluster/membership/lease.h"
+
+namespace failsim::history {
+void Judge::take(Time now, const Fact& fact) {
+  // Messages are told only when somebody records, and not all of them: no verdict may hang on them.
+  if (std::holds_alternative<Sent>(fact) || std::holds_alternative<Received>(fact)) return;
+  standing_.now = now;
+  standing_.findings.set_now(now);
+  standing_.broken_assumptions.set_now(now);
+  std::get<FailoverRules>(families_).time_passes();
+  std::visit(
+      [this](const auto& one) {
+        note(one);
+        const auto ask = [&one](auto& family) {
+          if constexpr (requires { family.take(one); }) family.take(one);
+        };
+        std::apply([&](auto&... family) { (ask(family), ...); }, families_);
+      },
+      fact);
+}
+
+void Judge::note(const EventApplied& fact) {
+  standing_.is_first_seen = fact.event->number() > last_event_;
+  if (!standing_.is_first_seen) return;
+  last_event_ = fact.event->number();
+  const std::int64_t wall_time = fact.event->wall_time_ns();
+  standing_.event_time += std::max(wall_time - std::exchange(last_wall_time_, wall_time),
+                                   standing_.now - std::exchange(last_event_at_, standing_.now));
+}
+
+void Judge::note(const LeaseLasts& fact) {
+  std::shared_ptr<Time>& end = standing_.leases[fact.process];
+  if (end == nullptr || *end <= standing_.now) end = std::make_shared<Time>();
+  *end = fact.until;
+}
+
+void Judge::note(const ClockRate& fact) {
+  clock_ppm_[fact.node] = fact.ppm;
+  const auto less = [](const auto& one, const auto& other) { return one.second < other.second; };
+  const auto slowest = std::min_element(clock_ppm_.begin(), clock_ppm_.end(), less)->second;
+  const auto fastest = std::max_element(clock_ppm_.begin(), clock_ppm_.end(), less)->second;
+  const std::int64_t apart =
+      std::max<std::int64_t>(fastest, 0) - std::min<std::int64_t>(slowest, 0);
+  if (apart > kClockRatePerMille * 1000) standing_.clocks_are_bounded = false;
+}
+
+// The run itself has looked.
+void Judge::note(const Expectation& fact) {
+  const Rule* rule = invariants::find_rule(fact.rule);
+  if (rule != nullptr) standing_.findings.evaluated(invariants::RuleLabel(*rule));
+  if (!fact.held) standing_.findings.add(fact.rule, fact.text);
+}
+
+}  // namespace failsim::history

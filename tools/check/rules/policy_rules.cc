@@ -1,0 +1,59 @@
+#include "tools/check/rules/policy_rules.h"
+
+#include "cluster/migration/migration_state.h"
+
+namespace failsim::history {
+
+namespace {
+
+// Of one without a VM.
+std::string group_of(const pb::EventRecord& event) {
+  return event.object().substr(sizeof "group/" - 1);
+}
+
+}  // namespace
+
+void PolicyRules::take(const EventApplied& fact) {
+  if (!standing_.is_first_seen) return;
+  const pb::EventRecord& event = *fact.event;
+  if (is_event(event.kind(), "property")) {
+    policies_.property(event.object(), event_field(event, "name").text(),
+                       event_field(event, "value").text());
+  } else if (is_event(event.kind(), "vm-created")) {
+    policies_.created(vm_of(event), node_name(event.node()));
+  } else if (is_event(event.kind(), "node-paused")) {
+    policies_.paused(node_name(event.node()));
+  } else if (is_event(event.kind(), "node-resumed")) {
+    policies_.resumed(node_name(event.node()));
+  } else if (is_event(event.kind(), "drain-ended")) {
+    const bool is_empty = event_field(event, "result").text() == "Completed";
+    if (is_empty) policies_.drained(node_name(event.node()), standing_.findings);
+  } else if (is_event(event.kind(), "node-state")) {
+    policies_.node_changed(node_name(event.node()));
+  } else if (is_event(event.kind(), "vm-preempted")) {
+    policies_.preempted(vm_of(event), event_field(event, "by").text(), standing_.findings);
+  } else if (is_event(event.kind(), "group-created")) {
+    policies_.created(group_of(event), node_name(event.node()));
+  } else if (is_event(event.kind(), "group-deleted")) {
+    policies_.deleted(group_of(event));
+  } else if (is_event(event.kind(), "group-moves")) {
+    policies_.migrates(group_of(event));
+  } else if (is_event(event.kind(), "group-owner")) {
+    const bool is_failover = failsim::is_failover(event_field(event, "reason").text());
+    policies_.given(group_of(event), node_name(event.node()), is_failover, standing_.event_time,
+                    standing_.findings);
+  } else if (is_event(event.kind(), "vm-deleted")) {
+    policies_.deleted(vm_of(event));
+  } else if (is_event(event.kind(), "vm-state")) {
+    policies_.state(vm_of(event), event_field(event, "to").named().name());
+  } else if (is_event(event.kind(), "migration-state")) {
+    const std::uint32_t to = event_field(event, "to").named().value();
+    if (to == static_cast<std::uint32_t>(MigrationState::kSetup)) policies_.migrates(vm_of(event));
+  } else if (is_event(event.kind(), "owner")) {
+    const bool is_failover = failsim::is_failover(event_field(event, "reason").text());
+    policies_.given(vm_of(event), node_name(event.node()), is_failover, standing_.event_time,
+                    standing_.findings);
+  }
+}
+
+}  // namespace failsim::history

@@ -1,0 +1,34 @@
+// Checks invariant S25: the status that the cluster reports to users is true.
+#pragma once
+
+#include "tools/check/invariants/statement.h"
+#include "tools/check/rules/standing.h"
+
+namespace failsim::history {
+
+class StatementRules {
+ public:
+  explicit StatementRules(Standing& standing) : standing_(standing) {}
+
+  void take(const ClusterFormed& fact) { statements_.formed(fact.nodes); }
+  void take(const Votes& fact) { statements_.votes(fact.leader, fact.voters); }
+  void take(const DetectionTime& fact) { statements_.times(fact.length, fact.lease); }
+  void take(const ProcessStarted& fact) { statements_.runs(fact.node, true); }
+  void take(const ProcessEnded& fact) { statements_.died(fact.node); }
+  void take(const ProcessStopped& fact) { statements_.runs(fact.node, false); }
+  void take(const ProcessContinued& fact) { statements_.runs(fact.node, true); }
+  void take(const LeaseLasts& fact) { statements_.leased(fact.process.node, fact.until); }
+  void take(const Executes& fact) {
+    statements_.executes(fact.vm, fact.node, standing_.until(fact));
+  }
+  void take(const Stops& fact) { statements_.stops(fact.vm, fact.node); }
+  void take(const Told& fact) {
+    statements_.told(fact.statement, standing_.now, standing_.findings);
+  }
+
+ private:
+  Standing& standing_;
+  invariants::Statements statements_;
+};
+
+}  // namespace failsim::history
