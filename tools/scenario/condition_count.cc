@@ -43,9 +43,10 @@ std::optional<std::string> count_objects(const Condition& counted, const Look& l
   for (std::string one; std::getline(lines, one);) {
     const Look bound = [&](const std::string& subject, const std::string& object,
                            const std::string& field) {
-      if (!wildcard_kind(subject, object)) return look(subject, object, field);
+      const auto wildcard = wildcard_kind(subject, object);
+      if (!wildcard) return look(subject, object, field);
       if (subject != "property") return look(subject, one, field);
-      const std::string path = std::string(name(*wildcard_kind(subject, object))) + "/" + one;
+      const std::string path = std::string(name(*wildcard)) + "/" + one;
       return look(subject, path + object.substr(object.rfind('/')), field);
     };
     if (holds(counted, bound)) ++count;
