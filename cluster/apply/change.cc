@@ -179,11 +179,7 @@ void Change::give(pb::Vm& vm, const pb::Node& to, std::string_view reason) {
   const bool is_same_process = from == to.id() && vm.owner_incarnation() == to.incarnation();
   if (!is_same_process) lose_resources(vm);
   if (!is_same_process && vm.has_storage_move()) {
-    end_storage_move(*this, vm,
-                     failure_of(VMTaskResult::kUnexpectedError,
-                                "The files of VM '" + vm.name() + "' stay on '" + volume_of(vm) +
-                                    "': the VM has left the node that moved them.",
-                                "Move them again."));
+    abort_storage_move(*this, vm, "the VM has left the node that moved them");
   }
   vm.clear_grown_bytes();
   if (from != to.id()) forget_failures(vm);

@@ -228,6 +228,14 @@ void end_storage_move(Change& change, pb::Vm& vm, const pb::Failure& failure) {
   vm.clear_storage_move();
 }
 
+void abort_storage_move(Change& change, pb::Vm& vm, const std::string& reason) {
+  end_storage_move(change, vm,
+                   failure_of(VMTaskResult::kUnexpectedError,
+                              "The files of VM '" + vm.name() + "' stay on '" + volume_of(vm) +
+                                  "': " + reason + ".",
+                              "Move them again."));
+}
+
 void apply_turns(Change& change, const pb::Command::Turns& command) {
   for (const std::string& name : command.volumes()) {
     if (change.state().volumes().contains(name)) settle_volume(change, name);

@@ -19,6 +19,8 @@ std::optional<Error> volume_unavailable(const ClusterState& state, const std::st
 void apply_move_storage(Change& change, const pb::Request::MoveStorage& request);
 void finish_storage_move(Change& change, pb::Vm& vm);
 void end_storage_move(Change& change, pb::Vm& vm, const pb::Failure& failure);
+// Fails the move because the node that performs it can no longer do so.
+void abort_storage_move(Change& change, pb::Vm& vm, const std::string& reason);
 void apply_turns(Change& change, const pb::Command::Turns& command);
 
 }  // namespace failsim

@@ -134,6 +134,10 @@ void take_turn(Change& change, const pb::Vm& found) {
   const std::optional<VmTurn> turn = next_turn(change.state(), found);
   if (!turn || turn->at > change.state().policy_time()) return change.too_late();
   pb::Vm vm = found;
+  if (is_storage_move_orphaned(change.state(), vm)) {
+    abort_storage_move(change, vm, node_name(vm.owner()) + ", which moved them, has failed");
+    return change.put(std::move(vm));
+  }
   switch (turn->kind) {
     case VmTurn::Kind::kProgress:
       change.progress(turn->task, turn->percent);

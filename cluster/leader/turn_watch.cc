@@ -45,7 +45,10 @@ void TurnWatch::decide(Decision& decision) {
     if (!has_come(at) || command.turns().vms_size() == kMostVms) break;
     // Without its owner it gets no further.
     const ClusterState& state = decision.state();
-    if (owner_lives(state, *state.vm(name))) command.mutable_turns()->add_vms(name);
+    const pb::Vm& vm = *state.vm(name);
+    if (owner_lives(state, vm) || is_storage_move_orphaned(state, vm)) {
+      command.mutable_turns()->add_vms(name);
+    }
   }
   if (command.has_turns()) decision.propose(key, std::move(command));
 }

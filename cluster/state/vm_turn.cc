@@ -6,6 +6,7 @@
 
 #include "cluster/base/units.h"
 #include "cluster/migration/precopy.h"
+#include "cluster/state/functional_level.h"
 #include "cluster/state/vm_row.h"
 #include "cluster/state/volumes.h"
 #include "cluster/vm/guest_model.h"
@@ -201,6 +202,11 @@ Course course_of(const ClusterState& state, const pb::Vm& vm, Work work) {
       break;
   }
   return {};
+}
+
+bool is_storage_move_orphaned(const ClusterState& state, const pb::Vm& vm) {
+  return vm.has_storage_move() && !owner_lives(state, vm) &&
+         version_in_force(state) >= ApplyVersion::kPlanner;
 }
 
 std::optional<VmTurn> next_turn(const ClusterState& state, const pb::Vm& vm) {

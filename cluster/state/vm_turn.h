@@ -63,5 +63,8 @@ struct VmTurn {
 };
 // Nothing if time changes nothing.
 std::optional<VmTurn> next_turn(const ClusterState& state, const pb::Vm& vm);
+// Returns true if the VM's files are being moved by a node that is gone. The VM's next turn then
+// ends the move, because the VM may never get another owner.
+bool is_storage_move_orphaned(const ClusterState& state, const pb::Vm& vm);
 
 }  // namespace failsim
