@@ -89,7 +89,7 @@ class Lab:
     def script(self, text, role="break"):
         """The lines that it prints; it has to succeed in silence."""
         answer = self.session(role).run_cmd("powershell -EncodedCommand " + encoded(text))
-        assert (answer.status_code, answer.std_err) == (0, b"")
+        assert (answer.status_code, answer.std_err) == (0, b""), answer.std_err
         return answer.std_out.decode("cp437").splitlines()
 
     def post(self, text, role="break"):
