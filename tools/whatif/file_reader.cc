@@ -153,8 +153,8 @@ void FileReader::read_layout(const Entry* entry, const char* count, std::size_t 
   if (size > 1) file_.settings.emplace_back(count, Value::dword(size));
 }
 
-// A number tells the site (cluster/base/layout.h). A node that is called by one that fits keeps it, and
-// the others get the lowest that are free in their sites.
+// A number tells the site (cluster/base/layout.h). A node that is called by one that fits keeps it,
+// and the others get the lowest that are free in their sites.
 void FileReader::read_nodes(const Entry& all) {
   const Entries nodes(all.value, "nodes", problems_);
   const Layout layout{static_cast<std::uint32_t>(file_.names.sites.size())};
