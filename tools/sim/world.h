@@ -37,7 +37,7 @@ inline constexpr std::int64_t kWallTimeOrigin = std::int64_t{1'767'225'600} * kS
 
 struct WorldConfig {
   std::uint64_t seed = 1;
-  std::uint32_t nodes = 3;  // more than 64 are a ring (cluster/base/ring.h), and have the quick pace
+  std::uint32_t nodes = 3;  // more than 64 are a ring (base/ring.h), and have the quick pace
   std::uint64_t node_memory_bytes = std::uint64_t{4} << 30;
   // Of the cluster, at birth: heartbeats every 250 ms, a node is Down after three of them.
   std::vector<std::pair<std::string, std::uint32_t>> properties = {{"SameSubnetDelay", 250},

@@ -1,6 +1,6 @@
 // Whether a recorded history of VMs changes hands only as handover_steps.inc allows it.
 //
-// Like the checkers of tools/check/invariants/invariants.h: fed with what happened, in the order of one global
+// Like the checkers of invariants.h: fed with what happened, in the order of one global
 // clock; a step that is not allowed becomes a Violation "handover".
 #pragma once
 
