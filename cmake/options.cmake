@@ -48,6 +48,12 @@ if(LLD)
   add_link_options(-fuse-ld=lld)
 endif()
 
+# Clang spends much of its time allocating, and is faster with the allocator that the programs use.
+find_library(MIMALLOC mimalloc REQUIRED)
+if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
+  list(APPEND CMAKE_CXX_COMPILER_LAUNCHER env LD_PRELOAD=${MIMALLOC})
+endif()
+
 find_program(CCACHE ccache)
 if(CCACHE)
   # What it needs to know a source again in another clone, and one that has a precompiled header.
@@ -72,7 +78,6 @@ find_library(UTF8PROC utf8proc REQUIRED)
 # brings its own.
 add_library(allocator INTERFACE)
 if(NOT SANITIZE)
-  find_library(MIMALLOC mimalloc REQUIRED)
   target_link_libraries(allocator INTERFACE ${MIMALLOC})
 endif()
 include(GoogleTest)
