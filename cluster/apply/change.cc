@@ -300,6 +300,13 @@ void Change::enter_step(pb::Vm& vm, const Plan& plan, std::uint32_t number) {
   vm.set_want(static_cast<pb::GuestWant>(step.want));
   vm.set_keeps_memory(version() >= ApplyVersion::kGroupPolicies &&
                       plan.method == VmMethod::kReset && step.want == GuestWant::kAbsent);
+  // A VM that is stopped for a move starts here again if its target refuses it. Until then, no
+  // other group may take its startup memory or ignore its anti-affinity.
+  if (version() >= ApplyVersion::kPlanner && vm.moves_to() != kNoNode &&
+      step.want == GuestWant::kAbsent) {
+    vm.set_keeps_memory(true);
+    vm.clear_grown_bytes();
+  }
   if (step.takes == Work::kRestore) vm.set_origin(pb::ORIGIN_SAVED_STATE);
   if (step.takes == Work::kBoot) {
     vm.set_origin(pb::ORIGIN_FRESH);

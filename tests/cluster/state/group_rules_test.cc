@@ -133,6 +133,36 @@ TEST_F(Groups, AVmThatIsBeingResetIsStillThere) {
   EXPECT_NE(migrate("big", 2).code(), 0u) << "the memory of db is not free";
 }
 
+// From seed 1405670 of the search. A shutdown has no step in which the VM is stopped and waits.
+class StoppedForAMove : public Groups, public testing::WithParamInterface<pb::MoveType> {};
+
+TEST_P(StoppedForAMove, AVmKeepsItsPlaceUntilItStartsAgain) {
+  run_vm("db", 2, 600);
+  run_vm("big", 3, 600);
+  for (const char* vm : {"web", "db"}) {
+    ASSERT_EQ(of_group(vm, "AntiAffinityClassNames", "sql").code(), 0u);
+  }
+  ASSERT_EQ(set(ObjectKind::kCluster, "", "ClusterEnforcedAntiAffinity", "1").code(), 0u);
+  pb::Request move;
+  move.mutable_migrate()->set_vm("db");
+  move.mutable_migrate()->set_target(4);
+  move.mutable_migrate()->set_type(GetParam());
+  ASSERT_EQ(ask(move).code(), 0u);
+  for (int i = 0; i < 3 && state.vm("db")->want() != pb::GUEST_ABSENT; ++i) step("db");
+  ASSERT_EQ(state.vm("db")->want(), pb::GUEST_ABSENT);
+  ASSERT_EQ(state.vm("db")->owner(), 2u);
+  EXPECT_EQ(static_cast<Code>(migrate("web", 2).code()), Code::kNoPossibleOwner);
+  EXPECT_NE(migrate("big", 2).code(), 0u) << "the memory of db is not free";
+
+  for (int i = 0; i < 3 && state.vm("db")->owner() == 2; ++i) step("db");
+  ASSERT_EQ(state.vm("db")->owner(), 4u);
+  EXPECT_EQ(state.memory_in_use(2), 0u);
+  EXPECT_EQ(migrate("web", 2).code(), 0u);
+}
+
+INSTANTIATE_TEST_SUITE_P(Types, StoppedForAMove,
+                         testing::Values(pb::MOVE_QUICK, pb::MOVE_TURN_OFF));
+
 TEST_F(Groups, OneThatFailsOverTooOftenIsLeftFailedUntilItsPeriodIsOver) {
   ASSERT_EQ(of_group("web", "FailoverThreshold", "2").code(), 0u);
   fail_over(2);
