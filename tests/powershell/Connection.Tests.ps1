@@ -2,10 +2,11 @@
 Describe 'Connection' {
     BeforeAll {
         $far = "$env:XDG_STATE_HOME/failsim/far"
-        $probe = [Net.Sockets.TcpListener]::new([ipaddress]::Loopback, 0)
-        $probe.Start()
-        $address = "$($probe.LocalEndpoint)"
-        $probe.Stop()
+        # The two nodes need consecutive ports, so these are below the range that the kernel assigns to other tests.
+        # They are derived from the subnet of "lab", which differs between suites that run at the same time.
+        $lab = Get-Content "$env:XDG_STATE_HOME/failsim/lab/endpoints.json" | ConvertFrom-Json
+        $bytes = ([ipaddress] $lab.nodes[0].address).GetAddressBytes()
+        $address = "127.0.0.1:$(12000 + 2 * ((256 * $bytes[1] + $bytes[2]) % 10000))"
         function Start-Far {
             $env:FAILSIM_CLUSTER = $null
             $null = Invoke-Failsim up --detach -n 1 --name far --listen $address
