@@ -37,7 +37,8 @@ void ClusterTest::TearDown() {
 
 void ClusterTest::print_logs() const {
   for (const auto& entry : cli::fs::recursive_directory_iterator(base_)) {
-    if (entry.path().extension() != ".log" ||
+    // The journals of RocksDB and of the volume are binary.
+    if (entry.path().extension() != ".log" || entry.path().filename() == "redo.log" ||
         entry.path().string().find("/db/") != std::string::npos)
       continue;
     std::cerr << "---- " << entry.path().string() << "\n"

@@ -113,6 +113,7 @@ class Recorder {
   void take_down(const pb::Command::NodeDown& down);
   void take_joined(const pb::Command::NodeJoined& joined);
   bool is_explained(NodeId node, bool has_died) const;
+  bool stays_down(NodeId node) const;
   // The step begins where the cluster is now.
   void add_step(Effect effect);
   std::optional<Condition> trigger(const Effect& effect, bool& is_in_migration) const;
@@ -133,6 +134,8 @@ class Recorder {
   Sight seen_;                          // when the step before was taken
   std::map<std::uint64_t, Told> faults_;
   std::set<std::uint64_t> injected_;
+  // The wall times at which each node joins, in the whole session.
+  std::map<NodeId, std::set<std::int64_t>> joins_;
   std::set<NodeId> joined_;                // once, or more often
   std::set<NodeId> down_;                  // by an operator
   std::map<TaskId, std::uint64_t> tasks_;  // as the scenario counts them
@@ -157,6 +160,9 @@ Result<std::vector<pb::Command>> Recorder::read_commands() {
 
 void Recorder::read_faults(const std::vector<pb::Command>& commands) {
   for (const pb::Command& command : commands) {
+    if (command.has_node_joined()) {
+      joins_[command.node_joined().node()].insert(command.wall_time_ns());
+    }
     if (!command.request().has_note_fault()) continue;
     const pb::Request::NoteFault& note = command.request().note_fault();
     const std::int64_t at = command.wall_time_ns();
@@ -316,13 +322,30 @@ void Recorder::take_note(const pb::Request::NoteFault& note) {
 
 // A fault has to do with it, or had a moment ago. One of links or of guests ends no process.
 bool Recorder::is_explained(NodeId node, bool has_died) const {
+  const auto joins_before = [&](std::int64_t time) {
+    const auto joins = joins_.find(node);
+    if (joins == joins_.end()) return false;
+    const auto next = joins->second.lower_bound(now_);
+    return next != joins->second.end() && *next < time;
+  };
   return std::any_of(faults_.begin(), faults_.end(), [&](const auto& entry) {
     const Told& told = entry.second;
     const fault::Place place = told.order.kind->place;
     if (has_died && (place == fault::Place::kLink || place == fault::Place::kGuest)) return false;
+    // A lasting fault does not explain an outage that was over before the fault began.
+    if (told.order.kind->lasts && joins_before(told.begins)) return false;
     return names(told.order, node_name(node)) && now_ >= told.begins - kTellsWithin &&
            now_ <= told.ends + kReturnsWithin;
   });
+}
+
+// Whether a node that is Down is still Down when a replay reaches this moment. After the end of a
+// fault the node is on its way back, and it may return sooner in the replay than it did here.
+bool Recorder::stays_down(NodeId node) const {
+  return down_.contains(node) || std::ranges::any_of(faults_, [&](const auto& entry) {
+           const Told& told = entry.second;
+           return names(told.order, node_name(node)) && told.begins <= now_ && now_ <= told.ends;
+         });
 }
 
 void Recorder::take_down(const pb::Command::NodeDown& down) {
@@ -334,19 +357,19 @@ void Recorder::take_down(const pb::Command::NodeDown& down) {
     return remark(node_name(down.node()) +
                   " became unreachable without an injected fault; this is not in the scenario.");
   }
-  down_.insert(down.node());
   add_step(Do{{"node kill", {node_name(down.node())}, {}}, Do::Answer::kAccepted, ""});
+  down_.insert(down.node());
 }
 
 void Recorder::take_joined(const pb::Command::NodeJoined& joined) {
   const bool is_first = joined_.insert(joined.node()).second;
-  if (is_first || !is_on() || is_explained(joined.node(), true)) return;
+  const bool was_killed = down_.contains(joined.node());
+  if (is_first || !is_on() || (!was_killed && is_explained(joined.node(), true))) return;
   const std::string name = node_name(joined.node());
   // Back before anybody had taken it for dead.
-  if (down_.erase(joined.node()) == 0) {
-    add_step(Do{{"node kill", {name}, {}}, Do::Answer::kAccepted, ""});
-  }
+  if (!was_killed) add_step(Do{{"node kill", {name}, {}}, Do::Answer::kAccepted, ""});
   add_step(Do{{"node start", {name}, {}}, Do::Answer::kAccepted, ""});
+  down_.erase(joined.node());
 }
 
 // ---- Steps --------------------------------------------------------------------------------------
@@ -360,13 +383,12 @@ std::string Recorder::task_word(TaskId task) const {
 // agreed before the note that tells of the fault: that is no moment to wait for.
 std::optional<Condition> Recorder::trigger(const Effect& effect, bool& is_in_migration) const {
   const Inject* fault = std::get_if<Inject>(&effect);
-  const auto is_brought_about = [&](const std::string& what) {
-    return fault != nullptr &&
-           std::any_of(state_.nodes().begin(), state_.nodes().end(), [&](const auto& node) {
-             const std::string& name = node.second->name();
-             return what == "node(" + name + ").state" && names(fault->order, name);
-           });
-  };
+  std::set<std::string> unreliable;
+  for (const auto& [id, node] : state_.nodes()) {
+    const bool is_caused = fault != nullptr && names(fault->order, node->name());
+    const bool is_passing = node->state() == pb::NODE_DOWN && !stays_down(id);
+    if (is_caused || is_passing) unreliable.insert("node(" + node->name() + ").state");
+  }
   std::string text;
   const auto ask = [&text](const std::string& one) { text += (text.empty() ? "" : " and ") + one; };
   for (const auto& [what, value] : sight_of(state_)) {
@@ -374,7 +396,7 @@ std::optional<Condition> Recorder::trigger(const Effect& effect, bool& is_in_mig
     const bool is_news = known == seen_.end() || known->second != value;
     const bool is_migration = what.starts_with("migration(") && !value.empty();
     is_in_migration = is_in_migration || is_migration;
-    if (!is_news || value.empty() || is_brought_about(what)) continue;
+    if (!is_news || value.empty() || unreliable.contains(what)) continue;
     const bool is_vm_state = what.starts_with("vm(") && what.ends_with(".state");
     if (is_vm_state && !is_settled_state(value)) continue;
     ask(what + " == " + value);

@@ -112,6 +112,37 @@ TEST_F(SessionStory, AFaultOfALinkDoesNotExplainADeadProcess) {
   expect_passes(session);
 }
 
+TEST_F(SessionStory, ALaterFreezeDoesNotExplainARestart) {
+  run_vm("web", 1);
+  const NodeId node = leader() == 3 ? 2 : 3;
+  world().kill(node, sim::World::Evidence::kReported);
+  wait("it is missed", [&] { return state().node(node)->state() == pb::NODE_DOWN; });
+  world().start(node);
+  wait("the node is back", [&] { return state().node(node)->state() == pb::NODE_UP; });
+  inject("freeze " + node_name(node) + " for=2s");
+
+  const RecordedSession session = record();
+  EXPECT_EQ(step(session, 1), "node kill " + node_name(node));
+  EXPECT_EQ(step(session, 2), "node start " + node_name(node));
+  expect_passes(session);
+}
+
+TEST_F(SessionStory, DoesNotWaitForANodeToBeDownAfterItsFaultHasEnded) {
+  run_vm("web", 1);
+  const NodeId node = leader() == 3 ? 2 : 3;
+  const std::string line = "freeze " + node_name(node) + " for=60s";
+  inject(line);
+  wait("it is missed", [&] { return state().node(node)->state() == pb::NODE_DOWN; });
+  // The launcher reports the end of the fault before the node has joined again.
+  note(1, line, pb::Request::NoteFault::EXPIRED);
+  pass(kSecond);
+  EXPECT_NE(migrate("web", 1).code(), 0u);
+
+  const RecordedSession session = record();
+  ASSERT_EQ(step(session, 2), "migrate web --to node-1");
+  EXPECT_FALSE(session.scenario.steps[2].when.has_value());
+}
+
 TEST_F(SessionStory, KeepsTheMomentOfAFaultInAMigration) {
   run_vm("web", 1);
   const pb::Reply migration = migrate("web", 2, slow());
