@@ -56,7 +56,8 @@ endif()
 
 find_program(CCACHE ccache)
 if(CCACHE)
-  # What it needs to know a source again in another clone, and one that has a precompiled header.
+  # These settings let it cache sources that use a precompiled header. Its keys contain absolute paths, so a
+  # fresh clone finds the cached objects only if it is at the same path.
   set(CMAKE_CXX_COMPILER_LAUNCHER ${CMAKE_CXX_COMPILER_LAUNCHER} env CCACHE_SLOPPINESS=pch_defines,time_macros
     CCACHE_DEPEND=1 ${CCACHE})
   add_compile_options(-fmacro-prefix-map=${PROJECT_SOURCE_DIR}/=
