@@ -28,6 +28,6 @@ endif()
 
 # The code whose speed matters: the core, storage, the data path of writes and migrations, the simulator, and what
 # the benchmarks measure with.
-set(FAILSIM_HOT_LIBRARIES cluster storage asio guard hypervisor volume_lib http_routes node_lib invariants
+set(FAILSIM_HOT_LIBRARIES cluster model storage asio guard hypervisor volume_lib http_routes node_lib invariants
   history sim scenario whatif bench_lib benchmarks)
 failsim_configure_compilation()

@@ -9,7 +9,8 @@ failsim_proto(cluster
   cluster/proto/command.proto
   cluster/proto/message.proto)
 
-foreach(part base event request vm property state apply planner raft membership migration leader fault member wire)
+foreach(part base event request vm property state apply planner raft membership migration leader fault member wire
+    model)
   add_subdirectory(${part})
 endforeach()
 

@@ -11,24 +11,26 @@ endforeach()
 
 # What the interface offers, as data: for the nodes and for the page that tells of it.
 add_library(http_routes STATIC api/routes.cc)
-target_link_libraries(http_routes PRIVATE project_options)
+target_link_libraries(http_routes PUBLIC model)
 
 add_library(node_lib STATIC
   api/api.cc
   api/api_event_log.cc
   api/api_faults.cc
-  api/api_groups.cc
   api/api_jobs.cc
+  api/api_objects.cc
   api/api_policies.cc
   api/api_properties.cc
   api/api_reads.cc
-  api/api_volumes.cc
+  api/api_wmi.cc
   api/api_writes.cc
   api/arguments.cc
   api/declared_request.cc
   api/exposition.cc
-  api/job_properties.cc
+  api/governing_route.cc
   api/metrics.cc
+  api/model_json.cc
+  api/model_metrics.cc
   api/openapi.cc
   api/render.cc
   api/request_coalescer.cc
@@ -36,6 +38,7 @@ add_library(node_lib STATIC
   api/vm_list.cc
   api/waiters.cc
   api/windows_metrics.cc
+  api/wmi_json.cc
   http/checks.cc
   http/error_json.cc
   http/server.cc

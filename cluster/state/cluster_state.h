@@ -231,7 +231,7 @@ std::uint64_t reserved_on(const ClusterState& state, const pb::Node& node);
 inline std::uint64_t assigned_memory(const pb::Vm& vm) {
   return vm.config().memory_bytes() + vm.grown_bytes();
 }
-// Whether its owner has memory for the VM; also in the moment of a reset.
+// Returns true if the owner has memory for the VM, even while a reset or a move has stopped it.
 bool holds_memory(const pb::Vm& vm);
 // Whether a node has to keep memory for the VM; not while one is off, unless it waits for room.
 bool needs_memory(const pb::Vm& vm);

@@ -12,24 +12,12 @@
 
 namespace failsim::node {
 
-std::vector<std::string> no_vm(const ClusterState&) {
-  return {};
-}
-
-std::vector<std::string> migrating_vms(const ClusterState& state) {
-  std::vector<std::string> vms;
-  for (const auto& [name, vm] : state.vms()) {
-    if (vm->job() != 0) vms.push_back(name);
-  }
-  return vms;
-}
-
 namespace {
 
 constexpr std::string_view kDeclaredAs = "as ";  // of a route's body: "as vm create"
 
-// The names that stand where the pattern "/v1/vms/{vm}" has a {name}; nothing if the path is another
-// one. Every request asks this of every route.
+// The names that stand where the pattern "/v1/vms/{vm}" has a {name}; nothing if the path is
+// another one. Every request asks this of every route.
 std::optional<std::vector<std::string>> match(std::string_view pattern,
                                               const std::vector<std::string>& path) {
   std::vector<std::string> names;
@@ -46,6 +34,17 @@ std::optional<std::vector<std::string>> match(std::string_view pattern,
   }
   if (!pattern.empty()) return std::nullopt;
   return names;
+}
+
+// Returns the class whose objects the route reads, or null.
+const model::Class* class_served_by(const HttpRoute& route) {
+  if (route.method != "GET") return nullptr;
+  const std::string_view path =
+      route.path.ends_with('}') ? route.path.substr(0, route.path.rfind('/')) : route.path;
+  for (const model::Class* type : model::classes()) {
+    if (type->path == path) return type;
+  }
+  return nullptr;
 }
 
 HttpResponse refusal(unsigned status, std::string message) {
@@ -83,44 +82,28 @@ Error not_now(Code code, NodeId self) {
 
 }  // namespace
 
-// The handler of each route of routes.cc, by its operation. Null for those that ask the cluster
-// what their body is declared as, and answer with the task.
+// Returns the handler of a route of routes.cc. There is none for a route that only reads objects of
+// the model, or only sends the request that its body declares.
 Api::Handler Api::handler_of(std::string_view operation) {
   static const std::map<std::string_view, Handler> kHandlers = {
       {"getStatus", &Api::get_status},
       {"getQuorum", &Api::get_quorum},
-      {"listNetworks", &Api::get_networks},
-      {"getNetwork", &Api::get_networks},
-      {"listNodes", &Api::get_nodes},
-      {"getNode", &Api::get_node},
       {"getEventLog", &Api::get_event_log},
       {"listVms", &Api::get_vms},
-      {"getVm", &Api::get_vm},
       {"forecastMigration", &Api::forecast_migration},
       {"checkMigration", &Api::check_migration},
       {"controlVm", &Api::control_vm},
       {"vmMethod", &Api::vm_method},
-      {"listMigrations", &Api::get_migrations},
-      {"getMigration", &Api::get_migration},
       {"getMetrics", &Api::get_metrics},
-      {"listJobs", &Api::get_jobs},
-      {"getJob", &Api::get_job},
       {"getJobError", &Api::get_job_error},
       {"requestStateChange", &Api::request_state_change},
       {"listProperties", &Api::get_properties},
       {"getProperty", &Api::get_property},
       {"setProperty", &Api::put_property},
-      {"listTasks", &Api::get_tasks},
       {"getTask", &Api::get_task},
       {"cancelTask", &Api::cancel_task},
       {"listEvents", &Api::get_events},
       {"getPlacement", &Api::get_placement},
-      {"listGroups", &Api::get_groups},
-      {"getGroup", &Api::get_group},
-      {"listResources", &Api::get_resources},
-      {"getResource", &Api::get_resource},
-      {"listVolumes", &Api::get_volumes},
-      {"getVolume", &Api::get_volume},
       {"getTime", &Api::get_time},
       {"advanceTime", &Api::advance_time},
       {"reportEvidence", &Api::report_evidence},
@@ -129,6 +112,13 @@ Api::Handler Api::handler_of(std::string_view operation) {
       {"healFaults", &Api::heal_faults},
       {"healFault", &Api::heal_fault},
       {"noteFault", &Api::note_fault},
+      {"getModel", &Api::get_model},
+      {"listObjects", &Api::get_objects},
+      {"getObject", &Api::get_objects},
+      {"queryWmi", &Api::query_wmi},
+      {"putWmiInstance", &Api::put_wmi},
+      {"callWmiMethod", &Api::call_wmi_method},
+      {"waitForWmiMethod", &Api::wait_for_wmi_method},
       {"getOpenApi", &Api::get_openapi},
   };
   const auto found = kHandlers.find(operation);
@@ -154,6 +144,12 @@ void Api::handle(const HttpRequest& request, Respond respond) {
         Call{request, std::move(*names), std::move(target->query), std::move(respond)});
     const Handler handler = handler_of(route.operation);
     if (handler != nullptr) return (this->*handler)(call);
+    if (const model::Class* type = class_served_by(route)) {
+      if (!call->names.empty()) return get_object(call, *type);
+      Arguments none = Arguments::of_query(call->query);
+      if (accepts(call, none)) list_objects(call, *type, {});
+      return;
+    }
     const auto other = delegates_.find(route.operation);
     if (other != delegates_.end()) return other->second(request, call->respond);
     if (!route.body.starts_with(kDeclaredAs)) {
@@ -217,7 +213,7 @@ void Api::ask_any(const CallPtr& call, pb::Request request,
                          "Correct it, or leave it out."});
   }
   if (const auto error = level_too_low(node_.state(), request)) return refuse(call, *error);
-  request.set_client(client_of(node_.state(), *id));
+  request.set_client(client_of(node_.state(), {id->client + call->part, id->sequence}));
   request.set_sequence(id->sequence);
   node_.ask(std::move(request), std::move(replied));
 }
@@ -228,27 +224,15 @@ void Api::ask_for_task(const CallPtr& call, pb::Request request) {
   });
 }
 
-// A list may be long: another thread writes it, while the loop goes on.
-void Api::answer_list(const CallPtr& call, std::vector<std::string> (*vms)(const ClusterState&),
-                      HttpResponse (*list)(const ClusterState&, const LiveByVm&)) {
-  with_live(call, vms, [this, list](const CallPtr& common, LiveByVm live) {
-    answer_aside(common, [list, live = std::move(live)](const ClusterState& state) {
-      return list(state, live);
-    });
-  });
-}
-
 // Asks the owners of these VMs what they do this moment, all at once: an owner that does not answer
 // costs its limit once. `serve` answers once for all who wait for the same.
-void Api::with_live(const CallPtr& call, std::vector<std::string> (*vms)(const ClusterState&),
+void Api::with_live(const CallPtr& call, model::LiveData data,
                     std::function<void(const CallPtr& common, LiveByVm)> serve) {
-  Arguments none = Arguments::of_query(call->query);
-  if (!accepts(call, none)) return;
-  const auto make = [this, call, vms, serve = std::move(serve)](Respond respond) {
+  const auto make = [this, call, data, serve = std::move(serve)](Respond respond) {
     const auto common =
         std::make_shared<const Call>(Call{call->request, {}, {}, std::move(respond)});
-    after_read(common, [this, common, vms, serve] {
-      node_.live_all(vms(node_.state()),
+    after_read(common, [this, common, data, serve] {
+      node_.live_all(model::live_vms(data, node_.state()),
                      [common, serve](LiveByVm live) { serve(common, std::move(live)); });
     });
   };

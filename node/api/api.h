@@ -17,6 +17,9 @@
 #include <boost/json/fwd.hpp>
 
 #include "cluster/base/error.h"
+#include "cluster/model/model.h"
+#include "cluster/model/put.h"
+#include "cluster/model/wql.h"
 #include "cluster/property/property_table.h"
 #include "cluster/proto/command.pb.h"
 #include "cluster/proto/message.pb.h"
@@ -31,11 +34,6 @@
 namespace failsim::node {
 
 class VmList;  // vm_list.h
-
-// Of which VMs a list says what they do this moment: of none, or of those that migrate, since only
-// of them there is more to say.
-std::vector<std::string> no_vm(const ClusterState& state);
-std::vector<std::string> migrating_vms(const ClusterState& state);
 
 class Api {
  public:
@@ -57,6 +55,7 @@ class Api {
     std::vector<std::string> names;  // of the path's {name}, in order
     std::map<std::string, std::string> query;
     Respond respond;
+    std::string part = {};  // tells apart the writes of one call, which share its Request-Id
   };
   using CallPtr = std::shared_ptr<const Call>;
   using Handler = void (Api::*)(const CallPtr&);
@@ -73,9 +72,7 @@ class Api {
   void ask_any(const CallPtr& call, pb::Request request,
                std::function<void(const pb::Reply&)> replied);
   void ask_for_task(const CallPtr& call, pb::Request request);
-  void answer_list(const CallPtr& call, std::vector<std::string> (*vms)(const ClusterState&),
-                   HttpResponse (*list)(const ClusterState&, const LiveByVm&));
-  void with_live(const CallPtr& call, std::vector<std::string> (*vms)(const ClusterState&),
+  void with_live(const CallPtr& call, model::LiveData data,
                  std::function<void(const CallPtr& common, LiveByVm)> serve);
   void answer_aside(const CallPtr& call, std::function<HttpResponse(const ClusterState&)> make);
 
@@ -86,29 +83,34 @@ class Api {
   void get_time(const CallPtr& call);
   void advance_time(const CallPtr& call);
 
-  // Shared volumes (api_volumes.cc).
-  void get_volumes(const CallPtr& call);
-  void get_volume(const CallPtr& call);
+  // The object model (api_objects.cc).
+  void get_model(const CallPtr& call);
+  void get_objects(const CallPtr& call);
+  void list_objects(const CallPtr& call, const model::Class& type, model::Query query);
+  void get_object(const CallPtr& call, const model::Class& type);
 
-  // Groups and resources (api_groups.cc).
-  void get_groups(const CallPtr& call);
-  void get_group(const CallPtr& call);
-  void get_resources(const CallPtr& call);
-  void get_resource(const CallPtr& call);
+  // WMI (api_wmi.cc).
+  struct WmiRequest;
+  static std::shared_ptr<WmiRequest> wmi_request(const CallPtr& call, Arguments& arguments,
+                                                 std::string_view values);
+  static Result<model::Object> checked_target(const CallPtr& call, model::Snapshot& snapshot,
+                                              const WmiRequest& request);
+  void query_wmi(const CallPtr& call);
+  void put_wmi(const CallPtr& call);
+  void write_next_property(const CallPtr& call, const std::shared_ptr<const model::Put>& put,
+                           std::size_t next);
+  void call_wmi_method(const CallPtr& call);
+  void wait_for_wmi_method(const CallPtr& call);
+  void begin_method(const CallPtr& call, const std::shared_ptr<const WmiRequest>& request);
+  void await_outcome(const CallPtr& call, const std::shared_ptr<const WmiRequest>& request,
+                     const model::Object& identity, const pb::Reply& reply);
 
   // Reads (api_reads.cc).
   void get_quorum(const CallPtr& call);
-  void get_networks(const CallPtr& call);
   void get_status(const CallPtr& call);
-  void get_nodes(const CallPtr& call);
-  void get_node(const CallPtr& call);
   void get_vms(const CallPtr& call);
   void answer_vms(const CallPtr& call, LiveByVm live);
-  void get_vm(const CallPtr& call);
-  void get_migrations(const CallPtr& call);
-  void get_migration(const CallPtr& call);
   void get_metrics(const CallPtr& call);
-  void get_tasks(const CallPtr& call);
   void get_task(const CallPtr& call);
   void get_events(const CallPtr& call);
   void get_event_log(const CallPtr& call);
@@ -127,8 +129,6 @@ class Api {
   void report_evidence(const CallPtr& call);
 
   // Jobs and control codes (api_jobs.cc).
-  void get_jobs(const CallPtr& call);
-  void get_job(const CallPtr& call);
   void get_job_error(const CallPtr& call);
   void with_job(const CallPtr& call, std::function<void(const pb::Task&)> serve);
   void request_state_change(const CallPtr& call);

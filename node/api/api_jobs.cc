@@ -12,8 +12,8 @@
 #include "cluster/state/job_row.h"
 #include "cluster/state/object_name.h"
 #include "node/api/api.h"
-#include "node/api/job_properties.h"
 #include "node/api/json_words.h"
+#include "node/api/render.h"
 #include "node/http/error_json.h"
 
 namespace failsim::node {
@@ -71,18 +71,6 @@ std::uint32_t number(ReturnValue value) {
 
 }  // namespace
 
-void Api::get_jobs(const CallPtr& call) {
-  answer_list(call, migrating_vms,
-              [](const ClusterState& state, const LiveByVm& live) -> HttpResponse {
-                json::array jobs;
-                for (const auto& [id, task] : state.tasks()) {
-                  if (!task->has_job()) continue;
-                  jobs.push_back(render::job(state, *task, live_of(live, task->job().vm())));
-                }
-                return {200, json::serialize(jobs)};
-              });
-}
-
 // The job of the path, once what was acknowledged is applied here.
 void Api::with_job(const CallPtr& call, std::function<void(const pb::Task&)> serve) {
   const auto id = parse_number(call->names[0], kNoLimit);
@@ -90,21 +78,6 @@ void Api::with_job(const CallPtr& call, std::function<void(const pb::Task&)> ser
     const pb::Task* const task = id ? node_.state().task(*id) : nullptr;
     if (task == nullptr || !task->has_job()) return refuse(call, no_such_job(call->names[0]));
     serve(*task);
-  });
-}
-
-void Api::get_job(const CallPtr& call) {
-  Arguments none = Arguments::of_query(call->query);
-  if (!accepts(call, none)) return;
-  with_job(call, [this, call](const pb::Task& found) {
-    std::vector<std::string> vms;
-    if (!found.complete()) vms.push_back(found.job().vm());
-    node_.live_all(vms, [this, call, id = found.id()](const LiveByVm& live) {
-      const pb::Task* const task = node_.state().task(id);
-      if (task == nullptr) return refuse(call, no_such_job(call->names[0]));
-      answer(call,
-             render::job(node_.state(), *task, live.empty() ? std::nullopt : live.begin()->second));
-    });
   });
 }
 

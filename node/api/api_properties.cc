@@ -6,6 +6,7 @@
 #include <boost/json/value.hpp>
 
 #include "cluster/base/unicode.h"
+#include "cluster/model/method.h"
 #include "cluster/property/clusprop.h"
 #include "cluster/state/functional_level.h"
 #include "cluster/state/object_name.h"
@@ -53,20 +54,14 @@ bool is_volatile(const ObjectName& object, const PropertySpec& spec) {
 }
 
 boost::json::object rendered(const ClusterState& state, const ObjectName& object,
-                             const PropertySpec& spec, const render::Live& live) {
-  const Value value = is_volatile(object, spec)
-                          ? Value::dword(render::migration_progress(state, object.name, live))
-                          : state.property(object.kind, object.name, spec.name);
-  return render::property(spec, value, default_in_profile(state, object.name, spec));
+                             const PropertySpec& spec, const LiveByVm& live) {
+  return render::property(spec, model::read_stored({state, &live}, object, spec),
+                          default_in_profile(state, object.name, spec));
 }
 
 std::vector<std::string> asked_live(const ClusterState& state, const ObjectName& object) {
   if (object.kind != ObjectKind::kVm || state.vm(object.name)->job() == 0) return {};
   return {object.name};
-}
-
-render::Live only(const std::map<std::string, render::Live>& live) {
-  return live.empty() ? std::nullopt : live.begin()->second;
 }
 
 }  // namespace
@@ -83,7 +78,7 @@ void Api::get_properties(const CallPtr& call) {
       if (auto error = missing(node_.state(), object)) return refuse(call, *error);
       boost::json::array properties;
       for (const PropertySpec& spec : properties_of(object.kind)) {
-        properties.push_back(rendered(node_.state(), object, spec, only(live)));
+        properties.push_back(rendered(node_.state(), object, spec, live));
       }
       answer(call, properties);
     });
@@ -105,7 +100,7 @@ void Api::get_property(const CallPtr& call) {
         is_volatile(object, *spec) ? asked_live(node_.state(), object) : std::vector<std::string>{};
     node_.live_all(vms, [this, call, object, spec](const LiveByVm& live) {
       if (auto error = missing(node_.state(), object)) return refuse(call, *error);
-      answer(call, rendered(node_.state(), object, *spec, only(live)));
+      answer(call, rendered(node_.state(), object, *spec, live));
     });
   });
 }
@@ -122,20 +117,12 @@ void Api::put_property(const CallPtr& call) {
   const auto spec = lookup(object->kind, property_name);
   if (!spec) return refuse(call, spec.error());
   if (const auto error = level_too_low(node_.state(), *spec.value())) return refuse(call, *error);
-  const auto value = parse(*spec.value(), text);
-  if (!value) return refuse(call, value.error());
-  const auto bytes = encode_value(value.value());
-  if (!bytes) return refuse(call, bytes.error());
-
-  pb::Request request;
-  pb::Request::SetProperty& set = *request.mutable_set_property();
-  set.set_kind(std::string(name(object->kind)));
-  set.set_object(object->name);
-  set.set_name(std::string(spec.value()->name));
-  set.set_value(bytes.value());
+  Result<pb::Request> request = model::set_property_request(*object, *spec.value(), text);
+  if (!request) return refuse(call, request.error());
+  const auto value = decode_value(request.value().set_property().value());
   const Value by_default =
       default_in_profile(node_.state(), known(node_.state(), *object).name, *spec.value());
-  ask(call, std::move(request),
+  ask(call, request.take(),
       [call, spec = spec.value(), value = value.value(), by_default](const pb::Reply&) {
         answer(call, render::property(*spec, value, by_default));
       });

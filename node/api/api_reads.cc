@@ -8,10 +8,12 @@
 #include <boost/json/serialize.hpp>
 #include <boost/json/value.hpp>
 
-#include "cluster/base/units.h"
+#include "cluster/model/classes.h"
 #include "cluster/state/object_name.h"
 #include "node/api/api.h"
 #include "node/api/metrics.h"
+#include "node/api/model_json.h"
+#include "node/api/model_metrics.h"
 #include "node/api/render.h"
 #include "node/api/vm_list.h"
 #include "node/api/windows_metrics.h"
@@ -23,12 +25,6 @@ namespace {
 namespace json = boost::json;
 
 constexpr std::uint64_t kLongestWaitMs = 60'000;
-
-std::vector<std::string> every_vm(const ClusterState& state) {
-  std::vector<std::string> vms;
-  for (const auto& [name, vm] : state.vms()) vms.push_back(name);
-  return vms;
-}
 
 // Whether it costs less to write what happened since than to copy the state for another thread.
 bool are_few(const ClusterState& state, std::uint64_t since) {
@@ -64,48 +60,10 @@ void Api::get_quorum(const CallPtr& call) {
   answer(call, render::quorum(node_.state(), node_.quorum(), node_.self(), node_.has_quorum()));
 }
 
-// All, or the one that is named.
-void Api::get_networks(const CallPtr& call) {
-  Arguments none = Arguments::of_query(call->query);
-  if (!accepts(call, none)) return;
-  after_read(call, [this, call] {
-    json::array all;
-    for (NetworkId id = 1; id <= node_.state().layout().networks; ++id) {
-      all.push_back(render::network(node_.state(), id));
-      if (call->names == std::vector{network_name(id)}) return answer(call, all.back());
-    }
-    if (call->names.empty()) return answer(call, all);
-    refuse(call, {Code::kNotFound, "There is no network '" + shortened(call->names[0]) + "'.",
-                  "See 'failsim network list'."});
-  });
-}
-
-void Api::get_nodes(const CallPtr& call) {
-  Arguments none = Arguments::of_query(call->query);
-  if (!accepts(call, none)) return;
-  answer_aside(call, [subnet = node_.subnet()](const ClusterState& state) -> HttpResponse {
-    json::array nodes;
-    for (const auto& [id, row] : state.nodes()) nodes.push_back(render::node(state, *row, subnet));
-    return {200, json::serialize(nodes)};
-  });
-}
-
-void Api::get_node(const CallPtr& call) {
-  Arguments none = Arguments::of_query(call->query);
-  if (!accepts(call, none)) return;
-  const pb::Node* const node = node_.state().node_named(call->names[0]);
-  if (node == nullptr) {
-    return refuse(call, no_such_node(call->names[0]));
-  }
-  json::object rendered = render::node(node_.state(), *node, node_.subnet());
-  if (node->id() == node_.self()) {
-    rendered["transport"] = render::transport(node_.transport_counters());
-  }
-  answer(call, rendered);
-}
-
 void Api::get_vms(const CallPtr& call) {
-  with_live(call, every_vm,
+  Arguments none = Arguments::of_query(call->query);
+  if (!accepts(call, none)) return;
+  with_live(call, model::LiveData::kAllVms,
             [this](const CallPtr& common, LiveByVm live) { answer_vms(common, std::move(live)); });
 }
 
@@ -127,54 +85,6 @@ void Api::answer_vms(const CallPtr& call, LiveByVm live) {
   });
 }
 
-void Api::get_vm(const CallPtr& call) {
-  Arguments none = Arguments::of_query(call->query);
-  if (!accepts(call, none)) return;
-  after_read(call, [this, call] {
-    const std::string name = node_.state().vm_name(call->names[0]);
-    if (node_.state().vm(name) == nullptr) return refuse(call, no_such_vm(name));
-    node_.live_all({name}, [this, call, name](const LiveByVm& live) {
-      const pb::Vm* const vm = node_.state().vm(name);
-      if (vm == nullptr) return refuse(call, no_such_vm(name));
-      answer(call, render::vm(node_.state(), *vm, live_of(live, name)));
-    });
-  });
-}
-
-void Api::get_migrations(const CallPtr& call) {
-  answer_list(
-      call, migrating_vms, [](const ClusterState& state, const LiveByVm& live) -> HttpResponse {
-        json::array migrations;
-        for (const auto& [id, task] : state.tasks()) {
-          if (!task->has_job()) continue;
-          migrations.push_back(render::migration(state, *task, live_of(live, task->job().vm())));
-        }
-        return {200, json::serialize(migrations)};
-      });
-}
-
-void Api::get_migration(const CallPtr& call) {
-  Arguments none = Arguments::of_query(call->query);
-  if (!accepts(call, none)) return;
-  after_read(call, [this, call] {
-    const std::string name = node_.state().vm_name(call->names[0]);
-    const pb::Task* const last = node_.state().last_migration(name);
-    if (last == nullptr) {
-      if (node_.state().vm(name) == nullptr) return refuse(call, no_such_vm(name));
-      return refuse(call,
-                    {Code::kNotFound, "VM '" + name + "' has not been migrated yet.",
-                     "Start a migration: 'failsim migrate " + quoted_name(name) + " --to NODE'."});
-    }
-    const std::vector<std::string> vms =
-        last->complete() ? std::vector<std::string>{} : std::vector<std::string>{name};
-    node_.live_all(vms, [this, call, name](const LiveByVm& live) {
-      const pb::Task* const task = node_.state().last_migration(name);
-      if (task == nullptr) return refuse(call, no_such_vm(name));
-      answer(call, render::migration(node_.state(), *task, live_of(live, name)));
-    });
-  });
-}
-
 // Also without a quorum, when they are needed most: then only what the node knows of itself.
 void Api::get_metrics(const CallPtr& call) {
   Arguments none = Arguments::of_query(call->query);
@@ -186,25 +96,22 @@ void Api::get_metrics(const CallPtr& call) {
       answer_aside(common, [live, own = metrics_.read(node_),
                             self = node_.self()](const ClusterState& state) {
         Exposition out = own;
-        if (live) add_cluster_metrics(state, *live, out);
+        if (live) {
+          add_model_metrics({state, &*live}, out);
+          add_vm_counts(state, out);
+        }
         add_windows_metrics(state, self, live.has_value(), out);
         return HttpResponse{200, out.text(), kMetricsContentType};
       });
     };
     if (!node_.has_quorum() || is_witness(node_.self())) return serve(std::nullopt);
     node_.read([this, serve](Code code) {
-      code == Code::kOk ? node_.live_all(migrating_vms(node_.state()), serve) : serve(std::nullopt);
+      code == Code::kOk
+          ? node_.live_all(model::live_vms(model::LiveData::kMigratingVms, node_.state()), serve)
+          : serve(std::nullopt);
     });
   };
   common_answers_.ask(call->request.target, make, call->respond);
-}
-
-void Api::get_tasks(const CallPtr& call) {
-  answer_list(call, no_vm, [](const ClusterState& state, const LiveByVm&) -> HttpResponse {
-    json::array tasks;
-    for (const auto& [id, task] : state.tasks()) tasks.push_back(render::task(*task));
-    return {200, json::serialize(tasks)};
-  });
 }
 
 void Api::get_task(const CallPtr& call) {
@@ -220,7 +127,9 @@ void Api::get_task(const CallPtr& call) {
         return HttpResponse{404, error_body(no_such_task(call->names[0]))};
       }
       if (!task->complete() && !is_last) return std::nullopt;
-      return HttpResponse{200, json::serialize(render::task(*task))};
+      const model::Snapshot snapshot{node_.state()};
+      return HttpResponse{
+          200, json::serialize(json_of(model::task_object(model::kTask, snapshot, *task)))};
     };
     waiters_.wait(static_cast<Duration>(wait_ms) * kMillisecond, attempt, call->respond,
                   call->request.asker);

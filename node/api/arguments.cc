@@ -203,6 +203,13 @@ std::size_t Arguments::choice(std::string_view name, const std::vector<std::stri
   return fallback;
 }
 
+boost::json::object Arguments::object(std::string_view name) {
+  const boost::json::value* value = find(name);
+  if (value != nullptr && value->is_object()) return value->get_object();
+  if (value != nullptr) refuse("The argument '" + std::string(name) + "' has to be an object.");
+  return {};
+}
+
 std::string Arguments::required_scalar(std::string_view name) {
   const boost::json::value* value = find(name);
   if (value != nullptr && value->is_string()) return text(name);

@@ -48,6 +48,8 @@ class Arguments {
   // One of the words; the index of it.
   std::size_t choice(std::string_view name, const std::vector<std::string_view>& words,
                      std::size_t fallback);
+  // An empty object if the argument is missing.
+  boost::json::object object(std::string_view name);
   // A text or a number or a flag, as text.
   std::string required_scalar(std::string_view name);
 

@@ -13,63 +13,6 @@
 #include "node/faults/fault_desk.h"
 
 namespace failsim::node {
-namespace {
-
-namespace json = boost::json;
-
-// Name, what it says, and the field of the migration it is read from. Those of milliseconds are
-// told in seconds, as is the custom there.
-struct Metric {
-  std::string_view name;
-  std::string_view help;
-  std::string_view field;
-  bool is_ms = false;
-};
-constexpr Metric kMetrics[] = {
-    {"progress_percent", "Progress of the migration; never decreases.", "migration_progress"},
-    {"rounds", "Completed pre-copy rounds.", "rounds"},
-    {"sent_bytes", "Bytes sent.", "bytes_sent"},
-    {"remaining_bytes", "Estimated bytes that remain to be sent.", "bytes_remaining"},
-    {"dirty_bytes_per_second", "Rate at which the unthrottled guest dirties memory.",
-     "dirty_bytes_per_second"},
-    {"working_set_bytes", "Size of the memory that the guest writes to.", "working_set_bytes"},
-    {"link_bytes_per_second", "Measured throughput of the migration link.",
-     "sent_bytes_per_second"},
-    {"throttle_percent", "Share of the guest's CPU time removed by throttling.",
-     "throttle_percent"},
-    {"expected_total_seconds", "Predicted duration; 0 if not known yet.", "expected_total_ms",
-     true},
-    {"expected_downtime_seconds", "Predicted downtime; 0 if not known yet.", "expected_downtime_ms",
-     true},
-    {"total_seconds", "Duration of the migration; 0 while it is in progress.", "total_ms", true},
-    {"downtime_seconds", "How long the guest was paused.", "downtime_ms", true},
-};
-
-std::string in_seconds(std::int64_t milliseconds) {
-  std::string thousandths = std::to_string(milliseconds % 1000);
-  thousandths.insert(0, 3 - thousandths.size(), '0');
-  return std::to_string(milliseconds / 1000) + "." + thousandths;
-}
-
-void add_migration(const json::object& migration, Exposition& out) {
-  const auto label = [&](std::string_view field) {
-    return std::string_view(migration.at(field).as_string());
-  };
-  const std::string of =
-      labels({{"vm", label("vm")}, {"from", label("from")}, {"to", label("to")}});
-  for (const Metric& metric : kMetrics) {
-    const auto number = migration.at(metric.field).to_number<std::int64_t>();
-    out.add("failsim_migration_" + std::string(metric.name), metric.help, of,
-            metric.is_ms ? in_seconds(number) : std::to_string(number));
-  }
-  out.add("failsim_migration_under_way", "1 while the migration is in progress.", of,
-          !migration.at("is_complete").as_bool());
-  out.add("failsim_migration_not_converging",
-          "1 if the remaining memory cannot be sent within the downtime limit.", of,
-          !label("not_converging").empty());
-}
-
-}  // namespace
 
 void NodeMetrics::count_events(const ClusterState& state) {
   for (auto one = state.events().upper_bound(counted_); one != state.events().end(); ++one) {
@@ -124,25 +67,12 @@ Exposition NodeMetrics::read(NodeService& node) {
   return out;
 }
 
-void add_cluster_metrics(const ClusterState& state, const LiveByVm& live, Exposition& out) {
-  for (const auto& [id, node] : state.nodes()) {
-    const std::string of =
-        labels({{"node", node->name()}, {"site", site_name(state.layout().site_of(id))}});
-    out.add("failsim_node_memory_bytes", "Memory of the node that is available to VMs.", of,
-            node->memory_bytes());
-    out.add("failsim_node_memory_in_use_bytes", "Memory that the node's VMs use or have reserved.",
-            of, state.memory_in_use(id));
-  }
+void add_vm_counts(const ClusterState& state, Exposition& out) {
   std::map<std::uint32_t, std::uint64_t> by_state;
   std::map<MigrationState, std::uint64_t> by_phase;
   for (const auto& [called, vm] : state.vms()) {
     ++by_state[vm->state()];
     ++by_phase[state.migration_state(called)];
-    const pb::Task* task = state.last_migration(called);
-    if (task == nullptr) continue;
-    add_migration(
-        render::migration(state, *task, task->complete() ? std::nullopt : live_of(live, called)),
-        out);
   }
   for (std::uint32_t number = 1; const auto one = vm_state_of(number); ++number) {
     out.add("failsim_vms", "VMs in this state.", labels({{"state", name(*one)}}), by_state[number]);

@@ -24,8 +24,7 @@ class NodeMetrics {
   std::uint64_t failovers_ = 0;
 };
 
-// Nodes, VMs, and the newest migration of each VM as GET /v1/migrations has it. `live` has the VMs
-// that are under way.
-void add_cluster_metrics(const ClusterState& state, const LiveByVm& live, Exposition& out);
+// Adds the number of VMs in each state and in each migration phase.
+void add_vm_counts(const ClusterState& state, Exposition& out);
 
 }  // namespace failsim::node

@@ -1,6 +1,9 @@
 #include "node/api/routes.h"
 
 #include <algorithm>
+#include <map>
+
+#include "cluster/model/classes.h"
 
 namespace failsim::node {
 namespace {
@@ -166,6 +169,12 @@ constexpr HttpRoute kRoutes[] = {
      "list the cluster events; with `wait_ms`, the request waits for a new event",
      "since: integer, limit: integer, wait_ms: integer", "", "Event[]",
      "/v1/events?since=10&wait_ms=1000"},
+    {"listObjects", "GET", "/v1/objects/{class}",
+     "list the objects of any class; `select` and `where` are the clauses of a WQL query",
+     "select: string, where: string", "", "any[]",
+     "/v1/objects/node?select=name,state&where=id%3E1"},
+    {"getObject", "GET", "/v1/objects/{class}/{key}", "get one object of any class", "", "", "any",
+     "/v1/objects/node/node-1"},
     // From here on no fault scripts an answer.
     {"injectFault", "POST", "/v1/faults",
      "inject or extend a fault on the node that receives the request", "",
@@ -179,6 +188,24 @@ constexpr HttpRoute kRoutes[] = {
      Role::kBreak},
     {"healFaults", "DELETE", "/v1/faults", "heal all faults on the node that receives the request",
      "", "", "Fault[]", "/v1/faults", Role::kBreak},
+    {"getModel", "GET", "/v1/model", "get the classes of objects, with their properties", "", "",
+     "any[]", "/v1/model"},
+    // The role and the scripted answers of these come from governing_route().
+    {"queryWmi", "POST", "/v1/wmi/query", "run a WQL query", "",
+     "query!: string, namespace: string, computer: string", "WmiResult",
+     R"(/v1/wmi/query {"query": "SELECT Name, State FROM MSCluster_Node WHERE State = 0"})",
+     Role::kRead},
+    {"putWmiInstance", "PUT", "/v1/wmi/{class}", "change the properties of a WMI instance", "",
+     "keys: any, properties: any, namespace: string, computer: string", "WmiOutput",
+     R"(/v1/wmi/MSCluster_Node {"keys": {"Name": "node-1"}, "properties": {"Description": "A"}})"},
+    {"callWmiMethod", "POST", "/v1/wmi/{class}/{method}", "call a method of a WMI instance", "",
+     "keys: any, arguments: any, namespace: string, computer: string", "WmiOutput",
+     R"(/v1/wmi/MSCluster_Node/Pause {"keys": {"Name": "node-3"}, "arguments": {"DrainType": 0}})"},
+    {"waitForWmiMethod", "POST", "/v1/wmi/{class}/{method}/wait",
+     "wait for a method call that was answered with `pending`", "",
+     "keys: any, arguments: any, namespace: string, computer: string, task: integer, "
+     "waited_ms: integer",
+     "WmiOutput", "", Role::kRead},
     {"getOpenApi", "GET", "/v1/openapi.json",
      "get the OpenAPI 3.1 document that describes the HTTP API", "", "", "any", "/v1/openapi.json"},
     // Of the dashboard: node/page/ and tools/watch/ serve them.
@@ -220,61 +247,15 @@ constexpr HttpShape kShapes[] = {
      "name: string, weight: integer, votes: integer, is_present: boolean, is_needed: boolean, "
      "may_stop: boolean"},
     {"Entry", "term: integer, index: integer"},
-    {"Network", "name: string, state: enumeration, interfaces: Interface[]"},
-    {"Interface", "node: string, site: string, state: enumeration"},
     {"NodeState",
      "name: string, state: enumeration, status_information: enumeration, pid: integer?, "
      "address: string"},
-    {"Node",
-     "name: string, id: integer, state: enumeration, status_information: enumeration, "
-     "address: string, site: string, incarnation: integer, "
-     "memory_bytes: integer, memory_in_use_bytes: integer, vms: string[], drain: Drain?, "
-     "transport?: any"},
-    {"Drain", "status: enumeration, to: string?, vms: integer, left: integer, task: integer"},
     {"Begun", "task: integer"},
     {"Nothing", ""},
-    {"Vm",
-     "name: string, vm_id: string, state: enumeration, waits_for_room: boolean, owner_node: "
-     "string?, "
-     "boots: integer, epoch: string, memory_bytes: integer, dirty_bytes_per_second: integer, "
-     "working_set_bytes: integer, pattern: string, fill: string, modelled: boolean, "
-     "migration_state: enumeration, migration_progress: integer, "
-     "migration_failure_reason: enumeration, status_information: enumeration, job_id: integer?, "
-     "guest: Guest?, left_failed: boolean, assigned_memory_bytes: integer, "
-     "heartbeat: enumeration, volume: string, waits_for_volume: boolean, task: Task?"},
-    {"Volume",
-     "name: string, state: enumeration, owner_node: string, is_offline: boolean, "
-     "is_as_at_birth: boolean, size_bytes: integer?, used_bytes: integer, "
-     "bytes_per_second: integer?, vms: string[], nodes: VolumeOnNode[]"},
-    {"VolumeOnNode", "name: string, state: enumeration, reaches_disk: boolean"},
-    {"Group",
-     "name: string, state: enumeration, owner_node: string?, status_information: enumeration, "
-     "priority: integer, has_vm: boolean, resources: string[]"},
-    {"Resource",
-     "name: string, state: enumeration, owner_node: string?, group: string, type: string, "
-     "depends_on: string[]"},
     {"Placement", "vm: string, owner_node: string?, plan: string?, nodes: PlacedNode[]"},
     {"PlacedNode",
      "name: string, will_do: boolean, reason: string, vms: integer, memory_free_bytes: integer"},
     {"Clock", "time: string, advanced_ms: integer"},
-    {"Guest", "counter: integer, boot_id: integer, executing: boolean"},
-    {"Migration",
-     "job_id: integer, vm: string, from: string?, to: string?, migration_state: enumeration, "
-     "migration_progress: integer, job_state: enumeration, result: enumeration?, "
-     "is_complete: boolean, rounds: integer, bytes_sent: integer, bytes_remaining: integer, "
-     "dirty_bytes_per_second: integer, working_set_bytes: integer, sent_bytes_per_second: integer, "
-     "throttle_percent: integer, not_converging: string, expected_total_ms: integer, "
-     "expected_downtime_ms: integer, total_ms: integer, downtime_ms: integer, "
-     "downtime_limit_ms: integer, max_downtime_ms: integer, downtime_cause: string, "
-     "forced_switch: boolean, post_copy: boolean, requested_pages: integer, "
-     "followed_pages: integer, stalled_ms: integer, streams: integer, compression: string, "
-     "zero_pages: integer, duplicate_pages: integer, compressed_pages: integer, "
-     "kept_pages: integer, digest_match: boolean?, restarted_elsewhere: boolean, "
-     "rounds_record: Round[], error: Error?"},
-    {"Round",
-     "number: integer, bytes_sent: integer, duration_ms: integer, bytes_dirty: integer, "
-     "sent_bytes_per_second: integer, dirty_bytes_per_second: integer, throttle_percent: integer, "
-     "decision: string?"},
     {"MigrationCheck",
      "vm: string, from: string?, to: string, is_migratable: boolean, return_value: enumeration, "
      "would_wait: boolean, failed_checks: FailedCheck[]"},
@@ -286,24 +267,11 @@ constexpr HttpShape kShapes[] = {
      "sent_bytes_per_second: integer, throttle_percent: integer, is_watched: boolean, "
      "not_converging: string"},
     {"Controlled", "return_value: enumeration, task: integer?, message: string"},
-    {"Job",
-     "instance_id: string, job_id: integer, vm: string, job_state: enumeration, job_status: "
-     "string, "
-     "percent_complete: integer, cancellable: boolean, virtual_system_name: string?, "
-     "destination_host: string, migration_type: enumeration, job_type: enumeration, "
-     "time_submitted: string, start_time: string?, elapsed_time: string, "
-     "time_of_last_state_change: string, error_code: integer, error_description: string, "
-     "error_summary_description: string, time_before_removal: string, "
-     "delete_on_completion: boolean, operational_status: enumeration[], health_state: enumeration, "
-     "requests: any[]"},
     {"JobError", "return_value: integer, error: any"},
     {"StateChange", "return_value: enumeration, job_state: enumeration, error?: Error"},
     {"Property",
      "name: string, value: any, type: string, minimum: any, maximum: any, default: any, "
      "access: string, no_meaning: string?"},
-    {"Task",
-     "id: integer, kind: string, object: string, progress: integer, result: enumeration?, "
-     "is_complete: boolean, error: Error?"},
     {"Event",
      "number: integer, time: string, node: string?, kind: string, object: string, "
      "level: enumeration, event_id: integer?, windows_event_ids: integer[]"},
@@ -316,12 +284,34 @@ constexpr HttpShape kShapes[] = {
     {"Snapshot",
      "type: string, number: integer, time: string, cluster: any, nodes: any, vms: any, "
      "migrations: any"},
+    {"WmiResult", "instances: WmiInstance[], types: any, unknown_properties: string[]"},
+    {"WmiInstance", "namespace: string, class: string, path: string, keys: any, properties: any"},
+    {"WmiOutput", "output: any, types: any, ignored: string[], pending: WmiPending?"},
+    {"WmiPending", "task: integer, waited_ms: integer"},
     {"Ticket", "node: string, ticket: string"},
     {"Key", "key: string"},
     {"Printed", "exit: integer, output: string, messages: string"},
     {"Refusal", "error: Error"},
-    {"Error", "code: integer, name: string, message: string, next: string"},
 };
+
+// Adds the shape of a class of the object model, and those of the classes that it embeds.
+void add_shape(const model::Class& type, std::map<std::string_view, std::string>& shapes) {
+  std::string fields;
+  for (const model::Property& property : type.properties) {
+    if (property.names.json.empty()) continue;
+    const model::Type& of = property.type;
+    std::string_view name = is_integer(of.kind) ? "integer" : "string";
+    if (of.kind == model::Kind::kFlag || of.kind == model::Kind::kEnum) name = kind_name(of.kind);
+    if (of.kind == model::Kind::kEmbedded) {
+      name = of.target->schema;
+      add_shape(*of.target, shapes);
+    }
+    fields.append(fields.empty() ? "" : ", ").append(property.names.json).append(": ").append(name);
+    fields.append(of.is_list ? "[]" : "").append(of.is_nullable ? "?" : "");
+  }
+  // A node adds its own transport counters when it is asked for itself.
+  shapes[type.schema] = &type == &model::kNode ? fields + ", transport?: any" : fields;
+}
 
 std::string_view trimmed(std::string_view text) {
   while (text.starts_with(' ')) text.remove_prefix(1);
@@ -376,7 +366,19 @@ std::optional<std::size_t> scriptable_number(std::string_view operation) {
 }
 
 std::span<const HttpShape> http_shapes() {
-  return kShapes;
+  static const auto kOfModel = [] {
+    std::map<std::string_view, std::string> shapes;
+    for (const model::Class* type : model::classes()) {
+      if (!type->schema.empty()) add_shape(*type, shapes);
+    }
+    return shapes;
+  }();
+  static const auto kAll = [] {
+    std::vector<HttpShape> all(std::begin(kShapes), std::end(kShapes));
+    for (const auto& [name, fields] : kOfModel) all.push_back({name, fields});
+    return all;
+  }();
+  return kAll;
 }
 
 std::vector<HttpField> fields_of(std::string_view text) {

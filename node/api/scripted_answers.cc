@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "cluster/fault/answer.h"
-#include "node/api/routes.h"
+#include "node/api/governing_route.h"
 #include "node/base/log.h"
 #include "node/http/error_json.h"
 
@@ -19,7 +19,7 @@ struct Scripted {
 
 Scripted scripted_for(const HttpRequest& request, FailpointBoard& board) {
   Scripted scripted;
-  const HttpRoute* const route = find_route(request.method, request.target);
+  const HttpRoute* const route = governing_route(request.method, request.target, request.body);
   const auto operation = route == nullptr ? std::nullopt : scriptable_number(route->operation);
   if (!operation) return scripted;
   const auto no_dice = [](std::uint64_t) { return std::uint64_t{0}; };

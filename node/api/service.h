@@ -15,6 +15,7 @@
 #include "cluster/base/time.h"
 #include "cluster/effects.h"
 #include "cluster/membership/quorum_view.h"
+#include "cluster/model/model.h"
 #include "cluster/proto/command.pb.h"
 #include "cluster/proto/message.pb.h"
 #include "cluster/state/cluster_state.h"
@@ -25,8 +26,7 @@ namespace failsim::node {
 
 class FaultDesk;  // node/faults/fault_desk.h
 
-// What the owners of VMs say about them this moment; nothing of those that did not answer.
-using LiveByVm = std::map<std::string, std::optional<pb::PeerMessage::LiveReply>>;
+using LiveByVm = model::LiveReports;
 inline std::optional<pb::PeerMessage::LiveReply> live_of(const LiveByVm& live,
                                                          const std::string& vm) {
   const auto found = live.find(vm);
@@ -47,7 +47,7 @@ class NodeService {
   virtual NodeId self() const = 0;
   virtual Incarnation incarnation() const = 0;
   virtual std::uint64_t process_id() const = 0;
-  virtual const std::string& subnet() const = 0;  // see node/base/address.h
+  virtual const std::string& subnet() const = 0;  // see cluster/base/subnet.h
   virtual NodeId leader() const = 0;
   virtual bool has_quorum() const = 0;
   virtual QuorumView quorum() const = 0;

@@ -6,7 +6,8 @@
 
 #include <boost/json/serialize.hpp>
 
-#include "node/api/render.h"
+#include "cluster/model/classes.h"
+#include "node/api/model_json.h"
 
 namespace failsim::node {
 namespace {
@@ -15,7 +16,8 @@ constexpr std::string_view kGuestKey = "\"guest\":";
 constexpr std::string_view kNoGuest = "null";
 constexpr std::size_t kRoomOfGuest = 96;
 
-// As render::vm has it, which a test compares; an object of JSON would cost ten times as much.
+// Writes the guest as the object model does, which a test compares; an object of JSON would cost
+// ten times as much.
 void append_guest(std::string& text, const pb::PeerMessage::LiveReply& live) {
   text += "{\"counter\":";
   text += std::to_string(live.counter());
@@ -27,9 +29,10 @@ void append_guest(std::string& text, const pb::PeerMessage::LiveReply& live) {
 }  // namespace
 
 VmList::VmList(std::shared_ptr<const ClusterState> state) : state_(std::move(state)) {
+  const model::Snapshot snapshot{*state_};
   for (const auto& [name, row] : state_->vms()) {
     const pb::Vm& vm = *row;
-    std::string text = boost::json::serialize(render::vm(*state_, vm, std::nullopt));
+    std::string text = boost::json::serialize(json_of(model::vm_object(snapshot, vm)));
     const std::size_t key = text.rfind(kGuestKey);
     assert(key != std::string::npos);
     bytes_ += text.size() + kRoomOfGuest;
@@ -45,7 +48,7 @@ std::string VmList::text(const LiveByVm& live) const {
     const auto found = live.find(written.vm->name());
     const auto* const said = found != live.end() && found->second ? &*found->second : nullptr;
     if (said != nullptr && said->has_transfer()) {  // its progress is new, too
-      text += boost::json::serialize(render::vm(*state_, *written.vm, *said));
+      text += boost::json::serialize(json_of(model::vm_object({*state_, &live}, *written.vm)));
     } else if (said != nullptr && said->has_guest()) {
       text.append(written.text, 0, written.guest);
       append_guest(text, *said);

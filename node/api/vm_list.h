@@ -18,7 +18,7 @@ class VmList {
   explicit VmList(std::shared_ptr<const ClusterState> state);
 
   const std::shared_ptr<const ClusterState>& state() const { return state_; }
-  // Returns a JSON array with render::vm of each VM.
+  // Returns a JSON array of all VMs.
   std::string text(const LiveByVm& live) const;
 
  private:

@@ -1,4 +1,4 @@
-// Network addresses of the nodes of a cluster, and parsing of ADDRESS:PORT.
+// Parsing of ADDRESS:PORT.
 #pragma once
 
 #include <cstdint>
@@ -6,12 +6,6 @@
 #include <string>
 
 namespace failsim::node {
-
-// Returns `address` moved into `subnet` ("127.X.Y"), keeping its last number. A cluster whose
-// directory was copied runs in a new subnet. An empty `subnet` leaves the address unchanged.
-inline std::string address_in(const std::string& subnet, const std::string& address) {
-  return subnet.empty() ? address : subnet + address.substr(address.rfind('.'));
-}
 
 struct Endpoint {
   std::string address;  // of IPv4 or IPv6

@@ -76,7 +76,8 @@ void Feed::look() {
   last_event_ = last_event_of(state);
   if (Clock::now() < look_at_) return view_.follow_events(live_);
   look_at_ = Clock::now() + kLookEvery;
-  node_.live_all(migrating_vms(state), [this](LiveByVm live) { live_ = std::move(live); });
+  node_.live_all(model::live_vms(model::LiveData::kMigratingVms, state),
+                 [this](LiveByVm live) { live_ = std::move(live); });
   view_.refresh(live_);
 }
 

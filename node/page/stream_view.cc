@@ -2,6 +2,8 @@
 
 #include <boost/json/serialize.hpp>
 
+#include "cluster/model/classes.h"
+#include "node/api/model_json.h"
 #include "node/api/render.h"
 
 namespace failsim::node {
@@ -69,8 +71,9 @@ void StreamView::refresh_cluster() {
   cluster["quorum"] = render::quorum(state, node_.quorum(), node_.self(), node_.has_quorum());
   cluster["site_latency_ms"] = state.layout().site_latency / kMillisecond;
   json::array& networks = cluster["networks"].emplace_array();
-  for (NetworkId network = 1; network <= state.layout().networks; ++network) {
-    networks.push_back(render::network(state, network));
+  const model::Snapshot snapshot{state, nullptr, node_.subnet()};
+  for (const model::Object& network : model::kNetwork.list(snapshot)) {
+    networks.push_back(json_of(network));
   }
   cluster["stage"] = backend_.describe();
   if (json::value faults = backend_.faults(); !faults.is_null())
@@ -79,7 +82,7 @@ void StreamView::refresh_cluster() {
 
   json::object nodes;
   for (const auto& [id, row] : state.nodes()) {
-    json::object node = render::node(state, *row, node_.subnet());
+    json::object node = json_of(model::node_object(snapshot, *row));
     node.erase("vms");  // each names its owner
     nodes[row->name()] = std::move(node);
   }
@@ -99,8 +102,8 @@ void StreamView::refresh_migrations(const LiveByVm& live) {
     const bool is_in_flight = !task->complete() && !state.waiting_jobs().contains(id);
     if (has_changed) stale_vms_.insert(task->job().vm());
     if (!has_changed && !is_in_flight) continue;
-    const render::Live told = is_in_flight ? live_of(live, task->job().vm()) : std::nullopt;
-    table.put(std::to_string(id), render::migration(state, *task, told));
+    table.put(std::to_string(id),
+              json_of(model::task_object(model::kMigration, {state, &live}, *task)));
   }
   for (const auto& [id, task] : seen_jobs_) {
     if (!jobs.contains(id)) table.erase(std::to_string(id));
@@ -132,7 +135,7 @@ void StreamView::refresh_vms() {
     const std::string name = stale_vms_.extract(stale_vms_.begin()).value();
     if (const auto vm = state.vms().find(name); vm != state.vms().end()) {
       seen_vms_[name] = vm->second.shared();
-      table.put(name, render::vm(state, *vm->second, std::nullopt));
+      table.put(name, json_of(model::vm_object({state}, *vm->second)));
     } else if (seen_vms_.erase(name) != 0) {
       table.erase(name);
     }

@@ -17,6 +17,7 @@
 #include <signal.h>
 #include <unistd.h>
 
+#include "cluster/base/subnet.h"
 #include "node/api/api.h"
 #include "node/api/scripted_answers.h"
 #include "node/api/service.h"

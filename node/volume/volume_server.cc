@@ -16,6 +16,7 @@
 #include <boost/asio/steady_timer.hpp>
 #include <boost/asio/write.hpp>
 
+#include "cluster/base/subnet.h"
 #include "node/guard/auth_failure_log.h"
 #include "node/guard/handshake.h"
 #include "node/volume/volume_frame.h"

@@ -131,7 +131,7 @@ def http_answers(lab):
     paths = ["/v1/properties?object=" + owner for owner in property_owners()]
     for route, operations in get("/v1/openapi.json").json()["paths"].items():
         kind = re.search(r"{(\w+)}", route)
-        if "get" in operations:
+        if "get" in operations and not route.startswith("/v1/objects/"):
             paths += [route.replace(kind[0], urllib.parse.quote(name)) for name in OBJECTS[kind[1]]] if kind else [route]
     for path in paths:
         answer = get(path)

@@ -77,6 +77,14 @@ class Lab:
         assert done.returncode == 0, done.stderr
         return json.loads(done.stdout.splitlines()[-1]) if done.stdout else None
 
+    def http(self, method, target, body=None):
+        """The answer of node-1, which may be an error."""
+        address = self.address.rsplit(".", 1)[0] + ".1"
+        token = (self.directory / "token").read_text().strip()
+        answer = requests.request(method, f"http://{address}:7080{target}", json=body, timeout=120,
+                                  headers={"Authorization": "Bearer " + token})
+        return answer.json() if answer.headers["Content-Type"] == "application/json" else answer.text
+
     def vm(self, name="web"):
         return self.failsim("vm", "show", name)
 

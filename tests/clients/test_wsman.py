@@ -5,6 +5,7 @@ from xml.sax.saxutils import escape
 
 import dracclient.wsman
 import pytest
+import winrm
 
 from lab import CLUSTER, ENUMERATION, HYPERV, TRANSFER, WMI, envelope, eventually, selectors, texts
 
@@ -49,7 +50,7 @@ def test_wsl_cancels(lab):
     """wsl: invoke RequestStateChange ends a migration"""
     lab.failsim("migrate", "web", "--to", "node-2", "--bandwidth", "64KiB/s", "--no-wait")
     status, answer = wsl(lab, "invoke", HYPERV + "MigrationJob", "RequestStateChange", "RequestedState=4",
-                         "-filter", "select * from Msvm_MigrationJob where JobState != 7 and JobState != 8")
+                         "-filter", "select * from Msvm_MigrationJob where JobState != 7 and JobState != 8 and JobState != 9")
     assert (status, texts(answer, "ReturnValue")) == (0, ["0"])
     eventually(lambda: migration_state(lab) == "Canceled")
     answer = lab.soap(TRANSFER + "Put", CLUSTER + "Resource", header=selectors(Name=RESOURCE), body="""
@@ -175,3 +176,65 @@ def test_an_enumeration_is_released(lab):
 def test_faults(shared_lab, action, resource, body, subcode):
     answer = shared_lab.post(envelope(action, resource, body))
     assert (answer.status_code, texts(xml.fromstring(answer.content), "Subcode/{*}Value")) == (500, [subcode])
+
+
+def test_a_refused_put_changes_nothing(lab):
+    def put(body):
+        return lab.soap(TRANSFER + "Put", CLUSTER + "ResourceGroup", f"<p:G>{body}</p:G>", selectors(Name="web"))
+
+    def stored(name):
+        return lab.failsim("property", "get", "group/web", name)["value"]
+
+    assert texts(put("<p:Description>half</p:Description><p:Priority>99999</p:Priority>"), "Fault")
+    assert stored("Description") == ""
+    lab.failsim("property", "set", "group/web", "Description", "a\x1bb")
+    put("<p:Description>a?b</p:Description><p:FailbackWindowStart>3</p:FailbackWindowStart><p:State>1</p:State>")
+    assert (stored("Description"), stored("FailbackWindowStart")) == ("a\x1bb", 3)
+    assert texts(put("<p:FailbackWindowStart>-1</p:FailbackWindowStart>"), "FailbackWindowStart") == ["-1"]
+
+
+def test_associations_are_followed(lab):
+    def enumerate_with(dialect, content):
+        return lab.soap(ENUMERATION + "Enumerate", WMI + "/mscluster/*", f"""
+            <n:Enumerate><w:OptimizeEnumeration/><w:MaxElements>9</w:MaxElements>
+            <w:Filter Dialect="{dialect}">{content}</w:Filter></n:Enumerate>""")
+
+    by_filter = enumerate_with("http://schemas.dmtf.org/wbem/wsman/1/cimbinding/associationFilter", f"""
+        <p:AssociatedInstances><p:Object><a:ReferenceParameters><w:ResourceURI>{CLUSTER}Node</w:ResourceURI>
+        {selectors(Name="node-1")}</a:ReferenceParameters></p:Object>
+        <p:AssociationClassName>MSCluster_NodeToActiveGroup</p:AssociationClassName></p:AssociatedInstances>""")
+    by_query = enumerate_with(
+        WQL, "ASSOCIATORS OF {MSCluster_Node.Name='node-1'} WHERE AssocClass = MSCluster_NodeToActiveGroup")
+    for answer in by_filter, by_query:
+        assert texts(answer, "MSCluster_ResourceGroup/{*}Name") == ["web"]
+
+
+def test_roles_apply_to_methods(lab):
+    keys = {"ElementName": "web"}
+    denied = invoke(lab, HYPERV + "ComputerSystem", "RequestStateChange", keys,
+                    "<p:RequestedState>3</p:RequestedState>", role="read")
+    assert (texts(denied, "ReturnValue"), lab.vm()["state"]["name"]) == (["32769"], "Running")
+    denied = invoke(lab, CLUSTER + "Resource", "FailResource", {"Name": RESOURCE}, role="operate")
+    assert texts(denied, "Subcode/{*}Value") == ["w:AccessDenied"]
+
+
+def test_one_account_cannot_use_up_the_shells_and_enumerations_of_another(lab):
+    def begin(role):
+        return texts(lab.soap(ENUMERATION + "Enumerate", CLUSTER + "Node", "<n:Enumerate/>", role=role),
+                     "EnumerationContext")[0]
+
+    context = begin("break")
+    for _ in range(33):
+        begin("read")
+    pulled = lab.soap(ENUMERATION + "Pull", CLUSTER + "Node",
+                      f"<n:Pull><n:EnumerationContext>{context}</n:EnumerationContext></n:Pull>")
+    assert texts(pulled, "Name") == ["node-1"]
+
+    reader, administrator = lab.session("read").protocol, lab.session().protocol
+    shells = []
+    with pytest.raises(winrm.exceptions.WinRMError, match="64 shells open"):
+        for _ in range(65):
+            shells.append(reader.open_shell())
+    administrator.close_shell(administrator.open_shell())
+    for shell in shells:
+        reader.close_shell(shell)

@@ -3,11 +3,12 @@
 
 #include <string>
 
+#include "cluster/model/condition.h"
 #include "tests/fuzz/target.h"
 #include "tools/remote/shell/single_cmdlet.h"
 #include "tools/remote/text.h"
-#include "tools/remote/wmi/wql.h"
 #include "tools/remote/wsman/envelope.h"
+#include "tools/remote/wsman/filter.h"
 #include "tools/remote/wsman/login.h"
 
 namespace failsim::remote {
@@ -24,12 +25,27 @@ void try_envelope(const std::string& text) {
 }
 
 void try_query(const std::string& text) {
-  const Result<Query> query = parse_query(text);
+  const Result<model::Query> query = model::parse_query(text);
   if (!query) return require(!query.error().message.empty());
-  const Properties properties = {text_property("Name", "Büro 1"), number_property("State", 2)};
-  const Condition& condition = query.value().condition;
-  require(holds(condition, properties) !=
-          holds({Condition::Kind::kNot, "", "", {condition}}, properties));
+  const model::Fields fields = {
+      {"Name", model::kText, "Büro 1"}, {"State", model::kUint32, 2}, {"Start", model::kTime, 0}};
+  const auto read = [&fields](std::string_view name) {
+    const model::Field* field = find_field(fields, name);
+    return field == nullptr ? std::nullopt : std::optional(*field);
+  };
+  const model::Condition& condition = query.value().condition;
+  const model::Condition opposite{.test = model::Condition::Test::kNot, .parts = {condition}};
+  require(holds(condition, read) != holds(opposite, read));
+}
+
+// Whatever a selector contains, it is one constant in the query.
+void try_selector(const std::string& text) {
+  const std::string wql = query_of_selectors("C", {text_property("Name", text)});
+  const Result<model::Query> query = model::parse_query(wql);
+  if (!query) return require(wql.size() > model::kLongestQueryBytes);
+  const model::Condition* condition = &query.value().condition;
+  while (condition->parts.size() == 1) condition = condition->parts.data();
+  require(condition->property == "Name" && condition->constant == text);
 }
 
 void try_command_line(const std::string& text) {
@@ -69,8 +85,9 @@ void try_escaping(const std::string& text) {
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   using namespace failsim::remote;
-  constexpr void (*kParsers[])(const std::string&) = {
-      try_envelope, try_query, try_command_line, try_cmdlet, try_login, try_base64, try_escaping};
+  constexpr void (*kParsers[])(const std::string&) = {try_envelope, try_query,   try_command_line,
+                                                      try_cmdlet,   try_login,   try_base64,
+                                                      try_escaping, try_selector};
   if (size > 0) kParsers[data[0] % std::size(kParsers)]({data + 1, data + size});
   return 0;
 }

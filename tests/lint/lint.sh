@@ -63,7 +63,7 @@ order() {
   done
 }
 below=''
-order cluster proto base event raft wire migration property vm state apply planner request membership leader
+order cluster proto base event raft wire migration property vm state apply planner request model membership leader
 # The files beside the folders are the contract between a member and its caller.
 below+=' cluster/[a-z_]+[.]h'
 order cluster fault member

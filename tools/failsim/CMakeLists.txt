@@ -25,8 +25,10 @@ add_library(failsim_cli STATIC
   man_page.cc
   matrix_verbs.cc
   migrate_verbs.cc
+  model_page.cc
   named_verb.cc
   node_verbs.cc
+  object_verbs.cc
   placement_page.cc
   plant.cc
   policy_verbs.cc

@@ -19,7 +19,7 @@ struct CommandGroup {
 inline std::vector<CommandGroup> command_groups() {
   return {
       {"Run a cluster", {"demo", "up", "down", "reset", "ps"}},
-      {"Monitor", {"status", "ui", "top", "events", "logs", "explain"}},
+      {"Monitor", {"status", "ui", "top", "events", "logs", "explain", "object"}},
       {"Virtual machines and groups",
        {"vm", "migrate", "guest", "group", "resource", "task", "job"}},
       {"Nodes, storage and settings", {"node", "quorum", "network", "volume", "property"}},

@@ -56,6 +56,9 @@ constexpr std::string_view kRules = R"page(
 constexpr std::string_view kAnswers = R"page(
 ## Responses
 
+[The page of objects](objects.md) lists the fields of every class, such as VMs, groups and migrations.
+[The WMI page](wmi.md#the-http-routes) describes the routes below `/v1/wmi`.
+
 A parameter that a migration request omits has the same default as in `failsim migrate`. Before it serves
 a read, a node waits until it has applied all changes that were acknowledged before the request. `GET /v1/status` and
 `GET /v1/nodes` respond immediately, so their data may be stale. For a long poll, the node catches up with
@@ -89,10 +92,6 @@ that was started with `--no-faults` rejects fault requests with status 409.
 
 ### VMs
 
-A VM has the fields `name, vm_id, state, waits_for_room, owner_node, boots, epoch, memory_bytes,
-dirty_bytes_per_second, working_set_bytes, pattern, fill, modelled, migration_state, migration_progress,
-migration_failure_reason, status_information, job_id, guest{counter,boot_id,executing}`.
-
 * The field `guest` contains live data from the VM's owner node. The field `guest` is null if the owner node
   does not respond.
 * `waits_for_room` is true if the VM is off because its node failed and no other node has enough free
@@ -100,14 +99,6 @@ migration_failure_reason, status_information, job_id, guest{counter,boot_id,exec
 * VM names in paths and bodies are case-insensitive.
 
 ### Migrations
-
-A migration has the fields `job_id, vm, from, to, migration_state, migration_progress, job_state, result,
-is_complete, rounds, bytes_sent, bytes_remaining, dirty_bytes_per_second, working_set_bytes,
-sent_bytes_per_second, throttle_percent, not_converging, expected_total_ms, expected_downtime_ms, total_ms,
-downtime_ms, downtime_limit_ms, max_downtime_ms, downtime_cause, forced_switch, streams, compression,
-zero_pages, duplicate_pages, compressed_pages, kept_pages, digest_match, restarted_elsewhere,
-rounds_record[{number, bytes_sent, duration_ms, bytes_dirty, sent_bytes_per_second,
-dirty_bytes_per_second, throttle_percent, decision}], error`.
 
 * `rounds_record` contains the latest 64 pre-copy rounds.
 * `total_ms` is longer than the pre-copy rounds plus the downtime, because `total_ms` also includes the Setup
@@ -124,11 +115,8 @@ dirty_bytes_per_second, throttle_percent, decision}], error`.
 
 ### Jobs
 
-A job has the properties of the WMI class `Msvm_MigrationJob`: `instance_id, job_id, vm, job_state, job_status,
-percent_complete, cancellable, virtual_system_name, destination_host, migration_type, job_type,
-time_submitted, start_time, elapsed_time, time_of_last_state_change, error_code, error_description,
-error_summary_description, time_before_removal, delete_on_completion, operational_status, health_state,
-requests`. Durations such as `elapsed_time` use the CIM interval format.
+A job has the properties of the WMI class `Msvm_MigrationJob`. Durations such as `elapsed_time` use the CIM
+interval format.
 
 The field `requests` lists the latest 16 calls of `RequestStateChange`. Each entry has the fields
 `requested_state, return_value, time, deadline, outcome`. The field `outcome` describes the result of the

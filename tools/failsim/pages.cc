@@ -17,6 +17,7 @@
 #include "tools/failsim/exit_codes.h"
 #include "tools/failsim/http_page.h"
 #include "tools/failsim/limits.h"
+#include "tools/failsim/model_page.h"
 #include "tools/failsim/placement_page.h"
 #include "tools/failsim/vm_page.h"
 
@@ -257,10 +258,10 @@ std::string limits_page() {
 }
 
 constexpr Page kPages[] = {
-    {"commands", command_page},  {"errors", errors_page},       {"events", events_page},
-    {"faults", fault::markdown}, {"http", http_page},           {"invariants", invariants_page},
-    {"limits", limits_page},     {"placement", placement_page}, {"properties", properties_page},
-    {"vm-states", vm_page}};
+    {"commands", command_page},      {"errors", errors_page}, {"events", events_page},
+    {"faults", fault::markdown},     {"http", http_page},     {"invariants", invariants_page},
+    {"limits", limits_page},         {"objects", model_page}, {"placement", placement_page},
+    {"properties", properties_page}, {"vm-states", vm_page}};
 
 }  // namespace
 

@@ -125,6 +125,7 @@ std::vector<Verb> whatif_verbs();
 std::vector<Verb> group_verbs();
 std::vector<Verb> task_verbs();
 std::vector<Verb> job_verbs();
+std::vector<Verb> object_verbs();
 std::vector<Verb> event_verbs();
 std::vector<Verb> fault_verbs();
 std::vector<Verb> fault_inject_verbs();

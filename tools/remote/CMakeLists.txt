@@ -15,18 +15,16 @@ add_library(remote STATIC
   shell/sandbox.cc
   shell/single_cmdlet.cc
   shell/ssh.cc
-  wmi/classes.cc
-  wmi/cluster_classes.cc
-  wmi/hyperv_classes.cc
-  wmi/property.cc
-  wmi/wql.cc
   wsman/envelope.cc
+  wsman/filter.cc
   wsman/login.cc
   wsman/objects.cc
+  wsman/property.cc
   wsman/shells.cc
-  wsman/winrm.cc)
+  wsman/winrm.cc
+  wsman/wmi_client.cc)
 target_link_libraries(remote
-  PUBLIC cluster_client storage project_options
+  PUBLIC cluster_client model storage project_options
   PRIVATE dashboard EXPAT::EXPAT OpenSSL::Crypto ${GSSAPI})
 
 add_executable(failsim-remote main.cc)

@@ -6,7 +6,7 @@
 
 #include "cluster/base/units.h"
 #include "cluster/request/form.h"
-#include "node/api/routes.h"
+#include "node/api/governing_route.h"
 #include "node/page/commands.h"
 #include "tools/client/tasks.h"
 
@@ -44,7 +44,8 @@ std::optional<Role> role_needed(const std::string& method, const std::string& ta
   // It becomes the first line of a request.
   const bool is_plain =
       std::all_of(target.begin(), target.end(), [](char c) { return c > ' ' && c <= '~'; });
-  const node::HttpRoute* const route = is_plain ? node::find_route(method, target) : nullptr;
+  const node::HttpRoute* const route =
+      is_plain ? node::governing_route(method, target, json::serialize(body)) : nullptr;
   if (route == nullptr) return std::nullopt;
   return route->operation == "runCommand" ? role_of_command(body) : route->role;
 }

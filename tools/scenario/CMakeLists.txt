@@ -17,6 +17,7 @@ add_library(scenario STATIC
   judge.cc
   lead_up.cc
   lint.cc
+  model_field.cc
   new_folder.cc
   outcome.cc
   problem.cc
@@ -38,4 +39,4 @@ add_library(scenario STATIC
   writer.cc
   yaml_documents.cc
   yaml_node.cc)
-target_link_libraries(scenario PUBLIC cluster sim PRIVATE launcher yaml-cpp project_options)
+target_link_libraries(scenario PUBLIC model sim PRIVATE launcher yaml-cpp project_options)

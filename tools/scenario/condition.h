@@ -10,7 +10,7 @@
 //   vm(web).owner != vm(db).owner       count(vm(*).executing) >= 2   event(1135, node-2).occurred
 //   node(node-1).state == Isolated      group(web).status has LOCKED_MODE
 //
-// Subjects and fields are declared once, in field.cc.
+// Subjects and fields are listed by field.h.
 #pragma once
 
 #include <cstdint>

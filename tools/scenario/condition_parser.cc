@@ -267,7 +267,7 @@ bool Parser::right_side(const OperandType& type, Comparison& comparison) {
 bool Parser::field(Operand& made) {
   std::vector<std::string_view> known;
   for (const Field& other : fields()) {
-    if (other.subject == made.subject) known.push_back(other.name);
+    if (other.subject == made.subject && other.since <= version_) known.push_back(other.name);
   }
   if (!take('.')) {
     return fail(next_, "A field of " + made.subject + " is missing.",

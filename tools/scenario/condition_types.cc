@@ -36,7 +36,7 @@ Result<OperandType> OperandType::of(const Operand& operand, Version version) {
   type.name_ = operand.subject + "." + operand.field;
   type.field_ = find_field(operand.subject, operand.field);
   type.type_ = type.field_->type;
-  type.status_of_ = object_kind_named(operand.subject).value_or(ObjectKind::kVm);
+  type.status_of_ = operand.subject == "node" ? ObjectKind::kNode : ObjectKind::kGroup;
   if (operand.subject == "event") {
     if (const auto selector = parse_event_selector(operand.object); !selector) {
       return selector.error();

@@ -1,5 +1,5 @@
-// What conditions can look at, declared once: the language, its checks and its documentation derive
-// from this table.
+// What conditions can look at: the properties of the object model (model_field.h), and what only
+// the runner of a scenario can observe, such as whether a process is running.
 #pragma once
 
 #include <cstdint>
@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "cluster/base/error.h"
+#include "cluster/model/model.h"
 #include "cluster/property/property_table.h"
 #include "tools/scenario/version.h"
 
@@ -30,10 +31,13 @@ struct Field {
   std::string_view subject;
   std::string_view name;
   FieldType type;
-  std::span<const std::string_view> choices;
-  bool is_virtual_only;
+  std::span<const std::string_view> choices = {};
+  bool is_virtual_only = false;
   std::string_view help;
   Version since = Version::k1;
+  // The class is null if the runner observes the field. The property is null for `exists`.
+  const model::Class* of = nullptr;
+  const model::Property* property = nullptr;
 };
 
 struct Subject {

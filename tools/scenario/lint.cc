@@ -455,7 +455,7 @@ void Linter::check_object(const Operand& comparison, const Position& position) {
         "Write it like property(web/StartMemory).");
   }
   if (scenario_.version == Version::k1) return;
-  if (subject == "group" || subject == "resource") {
+  if (subject == "group" || subject == "resource" || subject == "volume") {
     check_can_exist({*object_kind_named(subject), object}, position);
   }
   if (subject == "property") check_can_exist(parse_property_path(object).value().object, position);

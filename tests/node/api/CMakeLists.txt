@@ -15,5 +15,6 @@ failsim_test(api_test
     render_test.cc
     vm_list_test.cc
     waiters_test.cc
+    wmi_routes_test.cc
   LIBS node_lib cluster_client OpenSSL::SSL
   LABELS unit threads)

@@ -1,6 +1,3 @@
-#include "node/api/job_properties.h"
-
-#include <set>
 #include <string>
 
 #include <boost/json/array.hpp>
@@ -8,6 +5,9 @@
 #include <gtest/gtest.h>
 
 #include "cluster/migration/job.h"
+#include "cluster/model/classes.h"
+#include "node/api/model_json.h"
+#include "node/api/render.h"
 
 namespace failsim::node {
 namespace {
@@ -47,7 +47,7 @@ class Job : public testing::Test {
   json::object job() {
     *task_.mutable_job() = job_;
     state_.put(task_);
-    return render::job(state_, task_, std::nullopt);
+    return json_of(model::task_object(model::kJob, {state_}, task_));
   }
   int number(const char* key) { return job().at(key).at("value").to_number<int>(); }
 
@@ -55,15 +55,6 @@ class Job : public testing::Test {
   pb::Task task_;
   pb::MigrationJob job_;
 };
-
-TEST_F(Job, HasEveryPropertyOfTheTableOnce) {
-  std::set<std::string_view> keys;
-  for (const render::JobProperty& property : render::job_properties()) {
-    EXPECT_TRUE(keys.insert(property.key).second) << property.key;
-    EXPECT_FALSE(property.documented.empty());
-  }
-  EXPECT_EQ(job().size(), keys.size());
-}
 
 TEST_F(Job, UnderWayTellsWhatItIs) {
   const json::object shown = job();

@@ -7,13 +7,17 @@
 #include <gtest/gtest.h>
 
 #include "cluster/migration/progress.h"
+#include "cluster/model/classes.h"
 #include "cluster/vm/vm_state.h"
+#include "node/api/model_json.h"
 #include "node/base/time_text.h"
 
 namespace failsim::node {
 namespace {
 
 namespace json = boost::json;
+
+using Live = std::optional<pb::PeerMessage::LiveReply>;
 
 // Two nodes, a VM on the first that once moved there and is now leaving.
 class Render : public testing::Test {
@@ -60,7 +64,7 @@ class Render : public testing::Test {
     state_.put(task_);
   }
 
-  static render::Live live() {
+  static Live live() {
     pb::PeerMessage::LiveReply reply;
     reply.set_has_guest(true);
     reply.set_counter(99);
@@ -78,6 +82,18 @@ class Render : public testing::Test {
     reply.mutable_statistics()->set_expected_downtime_ns(250 * kMillisecond);
     reply.add_rounds()->set_sent_bytes(4096);
     return reply;
+  }
+
+  // Returns the JSON of an object, while the owner of the VM gives this report.
+  json::object shown_as(const model::Class& type, const std::string& key, const Live& report = {}) {
+    put();
+    const model::LiveReports reports = {{"web", report}};
+    return json_of(model::find_object(type, {state_, &reports, "127.9.9"}, key).value());
+  }
+  std::uint32_t progress(const Live& report) {
+    return shown_as(model::kMigration, "web", report)
+        .at("migration_progress")
+        .to_number<std::uint32_t>();
   }
 
   ClusterState state_;
@@ -99,14 +115,14 @@ TEST_F(Render, StatusSaysWhoAnswersAndWhetherThereIsAQuorum) {
 }
 
 TEST_F(Render, ANodeListsItsVms) {
-  const json::object node = render::node(state_, *state_.node(1), "127.9.9");
+  const json::object node = shown_as(model::kNode, "node-1");
   EXPECT_EQ(node.at("vms"), json::value(json::array(1, "web")));
   EXPECT_EQ(node.at("memory_bytes").to_number<std::uint64_t>(), std::uint64_t{1} << 30);
-  EXPECT_EQ(render::node(state_, *state_.node(2), "").at("vms").as_array().size(), 0u);
+  EXPECT_EQ(shown_as(model::kNode, "node-2").at("vms").as_array().size(), 0u);
 }
 
 TEST_F(Render, AVmShowsItsGuestAsItsOwnerSawIt) {
-  const json::object vm = render::vm(state_, vm_, live());
+  const json::object vm = shown_as(model::kVm, "web", live());
   EXPECT_EQ(vm.at("guest"), json::parse(R"({"counter":99,"boot_id":3,"executing":true})"));
   EXPECT_EQ(vm.at("state"), json::parse(R"({"value":5,"name":"Running"})"));
   EXPECT_EQ(vm.at("owner_node"), "node-1");
@@ -120,13 +136,13 @@ TEST_F(Render, AVmShowsItsGuestAsItsOwnerSawIt) {
 }
 
 TEST_F(Render, AVmWhoseOwnerIsSilentHasNoGuest) {
-  const json::object vm = render::vm(state_, vm_, std::nullopt);
+  const json::object vm = shown_as(model::kVm, "web", std::nullopt);
   EXPECT_TRUE(vm.at("guest").is_null());
   EXPECT_EQ(vm.at("migration_progress").to_number<int>(), 20);
 }
 
 TEST_F(Render, AMigrationUnderWayShowsWhatItsSourceSays) {
-  const json::object shown = render::migration(state_, task_, live());
+  const json::object shown = shown_as(model::kMigration, "web", live());
   EXPECT_EQ(shown.at("from"), "node-1");
   EXPECT_EQ(shown.at("to"), "node-2");
   EXPECT_EQ(shown.at("migration_state"), json::parse(R"({"value":2,"name":"Data Transfer"})"));
@@ -152,11 +168,11 @@ TEST_F(Render, AMigrationUnderWayShowsWhatItsSourceSays) {
 // Its source says 99 at the end of the rounds and 100 behind them, and nothing once it is no more
 // the owner; then the number is what is agreed.
 TEST_F(Render, ProgressNeverFallsAsTheOwnerChanges) {
-  render::Live source = live();
+  Live source = live();
   std::uint32_t before = 0;
-  const auto expect_no_fall = [&](std::uint32_t agreed, const render::Live& said) {
+  const auto expect_no_fall = [&](std::uint32_t agreed, const Live& said) {
     task_.set_progress(agreed);
-    const std::uint32_t shown = render::migration_progress(task_, said);
+    const std::uint32_t shown = progress(said);
     EXPECT_GE(shown, before);
     EXPECT_LT(shown, 100u);
     before = shown;
@@ -169,14 +185,14 @@ TEST_F(Render, ProgressNeverFallsAsTheOwnerChanges) {
   expect_no_fall(kProgressInTransfer, source);
   expect_no_fall(kProgressAtMove, source);
   expect_no_fall(kProgressAtComplete, source);
-  render::Live target = live();
+  Live target = live();
   target->set_has_transfer(false);
   target->set_migration_progress(0);
   expect_no_fall(kProgressAtComplete, target);
   expect_no_fall(kProgressWithAllPages, target);
   task_.set_complete(true);
   task_.set_progress(100);
-  EXPECT_EQ(render::migration_progress(task_, target), 100u);
+  EXPECT_EQ(progress(target), 100u);
 }
 
 TEST_F(Render, AnEndedMigrationShowsWhatIsAgreed) {
@@ -190,20 +206,21 @@ TEST_F(Render, AnEndedMigrationShowsWhatIsAgreed) {
   statistics.set_downtime_ns(12 * kMillisecond + 999'999);
   statistics.set_digest(pb::MigrationStatistics::DIGEST_MISMATCH);
   put();
-  const json::object shown = render::migration(state_, task_, live());
+  const json::object shown = shown_as(model::kMigration, "web", live());
   EXPECT_EQ(shown.at("rounds").to_number<int>(), 2);
   EXPECT_EQ(shown.at("bytes_remaining").to_number<int>(), 0);
   EXPECT_EQ(shown.at("downtime_ms").to_number<int>(), 12);
   EXPECT_EQ(shown.at("digest_match"), false);
   EXPECT_EQ(shown.at("result"), json::parse(R"({"value":6,"name":"TimeOutError"})"));
   EXPECT_EQ(shown.at("error").as_object().at("name"), "ERROR_TIMEOUT");
-  EXPECT_EQ(render::migration_progress(state_, "web", live()), 60u);
+  EXPECT_EQ(progress(live()), 60u);
 }
 
 TEST_F(Render, ATaskHasAResultOnceItIsComplete) {
-  EXPECT_TRUE(render::task(task_).at("result").is_null());
+  EXPECT_TRUE(shown_as(model::kTask, "7").at("result").is_null());
   task_.set_complete(true);
-  EXPECT_EQ(render::task(task_).at("result"), json::parse(R"({"value":0,"name":"Success"})"));
+  EXPECT_EQ(shown_as(model::kTask, "7").at("result"),
+            json::parse(R"({"value":0,"name":"Success"})"));
 }
 
 TEST_F(Render, AChangeOfOwnerHasTheNumberOfItsReason) {

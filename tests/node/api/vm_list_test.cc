@@ -3,7 +3,8 @@
 #include <boost/json/serialize.hpp>
 #include <gtest/gtest.h>
 
-#include "node/api/render.h"
+#include "cluster/model/classes.h"
+#include "node/api/model_json.h"
 
 namespace failsim::node {
 namespace {
@@ -49,7 +50,7 @@ TEST(VmList, IsWhatEachVmIsRenderedAsWhateverItsOwnerSays) {
     live["moving"] = said;
     boost::json::array expected;
     for (const auto& [name, vm] : state->vms()) {
-      expected.push_back(render::vm(*state, *vm, live_of(live, name)));
+      expected.push_back(json_of(model::vm_object({*state, &live}, *vm)));
     }
     EXPECT_EQ(list.text(live), boost::json::serialize(expected));
   }

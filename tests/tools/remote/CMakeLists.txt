@@ -4,7 +4,6 @@ failsim_test(remote_test
     command_line_test.cc
     remote_fuzz_test.cc
     text_test.cc
-    wql_test.cc
     xml_test.cc
     ${PROJECT_SOURCE_DIR}/tests/fuzz/remote_fuzz.cc
   LIBS remote

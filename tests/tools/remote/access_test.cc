@@ -6,6 +6,7 @@
 
 #include <gtest/gtest.h>
 
+#include "cluster/model/method.h"
 #include "cluster/request/form.h"
 #include "node/api/routes.h"
 
@@ -15,7 +16,8 @@ namespace {
 TEST(RemoteRoles, AReaderChangesNothing) {
   for (const node::HttpRoute& route : node::http_routes()) {
     const bool reads = route.method == "GET" || route.operation == "checkMigration" ||
-                       route.operation == "forecastMigration";
+                       route.operation == "forecastMigration" || route.operation == "queryWmi" ||
+                       route.operation == "waitForWmiMethod";
     const auto needed = role_needed(std::string(route.method), std::string(route.path), {});
     EXPECT_TRUE(reads || needed != Role::kRead) << route.operation;
   }
@@ -46,6 +48,23 @@ TEST(RemoteRoles, EveryRequestNeedsTheSameRoleByRouteAndByCommand) {
     EXPECT_EQ(role_needed("POST", "/v1/commands", {{"words", words}}), expected) << form.verb();
   }
   EXPECT_EQ(breaking_seen, breaking.size());
+}
+
+TEST(RemoteRoles, AWmiMethodNeedsTheRoleOfTheRouteThatDoesTheSame) {
+  EXPECT_EQ(role_needed("POST", "/v1/wmi/MSCluster_Resource/FailResource", {}), Role::kBreak);
+  EXPECT_EQ(role_needed("POST", "/v1/wmi/mscluster_resource/%46ailResource", {}), Role::kBreak);
+  EXPECT_EQ(role_needed("POST", "/v1/wmi/MSCluster_Node/Pause", {}), Role::kOperate);
+  for (const model::Class* type : model::classes()) {
+    for (const model::Method& method : type->wmi.methods) {
+      const std::string target =
+          "/v1/wmi/" + std::string(type->wmi.name) + "/" + std::string(method.name);
+      ASSERT_EQ(
+          std::ranges::count(node::http_routes(), method.operation, &node::HttpRoute::operation), 1)
+          << target;
+      EXPECT_EQ(role_needed("POST", target, {}) == Role::kRead, method.request == nullptr)
+          << target;
+    }
+  }
 }
 
 TEST(RemoteRoles, AnOptionBeforeACommandDoesNotLowerItsRole) {

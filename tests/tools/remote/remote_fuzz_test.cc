@@ -16,19 +16,23 @@ TEST(RemoteFuzz, HoldsForChangedRequests) {
       "<s:Envelope xmlns:s='s'><Header><OperationTimeout>PT6.5S</OperationTimeout><SelectorSet>"
       "<Selector Name='a'><ReferenceParameters/></Selector></SelectorSet></Header><Body><In><T>"
       "<Interval>P1DT2M</Interval></T></In></Body></s:Envelope>";
+  const std::string query =
+      R"(select a, b from C where not (Name like '%[^a-ü]_%' or State >= -1) and b = "\"")"
+      " or Start < '20261228064500.000000+060'";
   // In the order of the parsers of the target.
   const std::vector<std::string> seeds = {
       envelope,
-      R"(select a, b from C where not (Name like '%[^a-ü]_%' or State >= -1) and b = "\"")",
+      query,
       R"(cmd /c "powershell.exe -nop -of text -enc MQA= -c "a \"b\\" ""c")",
       "$ProgressPreference = 1;Get-VM -Name 'a b' c | ConvertTo-Json",
       std::string("NTLMSSP\0\3\0\0\0\0\0\0\0@\0\0\0", 20) +
           std::string("Content-Type: application/octet-stream\r\n\x10") + std::string(23, '\0') +
           "--Encrypted Boundary--\r\n",
       "QsO8\r\ncm8=",
-      "<a b=\"c\">\t\x01ü\xEF\xBF\xBF\xff&"};
+      "<a b=\"c\">\t\x01ü\xEF\xBF\xBF\xff&",
+      R"(web" OR Name = 'a\\b)"};
   std::mt19937_64 random(18);
-  for (std::size_t i = 0; i < 7000; ++i) {
+  for (std::size_t i = 0; i < 8000; ++i) {
     const std::string& seed = seeds[i % seeds.size()];
     std::string text = seed;
     for (std::uint64_t changes = random() % 4; changes > 0; --changes) {

@@ -7,6 +7,6 @@
     AliasesToExport   = @('gcim', 'gwmi')
     FunctionsToExport = @(
         'Get-CimAssociatedInstance', 'Get-CimInstance', 'Get-Service', 'Get-WinEvent', 'Get-WmiObject',
-        'Invoke-Command', 'New-CimSession', 'New-PSSession', 'Remove-CimSession', 'Remove-PSSession',
-        'Restart-Computer', 'Restart-Service', 'Start-Service', 'Stop-Service', 'Test-Connection')
+        'Invoke-CimMethod', 'Invoke-Command', 'New-CimSession', 'New-PSSession', 'Remove-CimSession',
+        'Remove-PSSession', 'Restart-Computer', 'Restart-Service', 'Start-Service', 'Stop-Service', 'Test-Connection')
 }

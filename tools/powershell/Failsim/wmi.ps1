@@ -1,73 +1,63 @@
-# The classes of WMI that scripts read.
+# The CIM cmdlets. They are clients of /v1/wmi (docs/reference/wmi.md), and know no class by name.
 
-# An object as WMI has it: states are numbers, other objects their names.
-function ConvertTo-Flat([object] $Object) {
-    $fields = [ordered] @{ Name = $Object.Name }
-    foreach ($property in $Object.PSObject.Properties) {
-        $value = $property.Value
-        $fields[$property.Name] = $value -is [enum] ? [int] $value : (Get-Origin $value) ? $value.Name : $value
+$CimTypes = @{
+    boolean = [bool]; uint16 = [uint16]; uint32 = [uint32]; uint64 = [uint64]; sint32 = [int]; sint64 = [long]
+    string = [string]; datetime = [datetime]
+}
+foreach ($name in @($CimTypes.Keys)) { $CimTypes["$name[]"] = $CimTypes[$name].MakeArrayType() }
+
+# Instance -> { Node, Namespace, Class, Path, Keys }, which locate it for associations and methods.
+$Sources = [Runtime.CompilerServices.ConditionalWeakTable[object, hashtable]]::new()
+
+# Converts JSON values to the .NET types of their CIM types.
+function ConvertFrom-WmiValue([object] $Node, [string] $Namespace, [hashtable] $Values, [hashtable] $TypeOf, [string] $Prefix) {
+    $fields = [ordered] @{}
+    foreach ($entry in $Values.GetEnumerator()) {
+        $value, $type = $entry.Value, "$($TypeOf["$Prefix$($entry.Key)"])"
+        if ($null -eq $value) { $fields[$entry.Key] = $null }
+        elseif ($CimTypes[$type]) { $fields[$entry.Key] = $value -as $CimTypes[$type] }
+        elseif ($type -eq 'interval') {
+            $fields[$entry.Key] = [timespan]::ParseExact($value.Remove(21), 'ddddddddhhmmss\.ffffff', $null)
+        }
+        elseif ($type -eq 'object') {
+            $fields[$entry.Key] = [pscustomobject] (ConvertFrom-WmiValue $Node $Namespace $value $TypeOf "$Prefix$($entry.Key).")
+        }
+        elseif ($value -is [hashtable]) { $fields[$entry.Key] = New-Instance $Node $Namespace $value $value['keys'] @{} }
+        else { $fields[$entry.Key] = $value }
     }
     $fields
 }
 
-# MSCluster_NAME -> the kind of its objects.
-$ClusterClasses = [ordered] @{
-    Cluster = 'Cluster'; Node = 'ClusterNode'; ResourceGroup = 'ClusterGroup'; Resource = 'ClusterResource'
-    Network = 'ClusterNetwork'; NetworkInterface = 'ClusterNetworkInterface'
-}
-
-# Each gives the instances that a node has.
-$Classes = @{
-    'root/virtualization/v2/Msvm_ComputerSystem' = {
-        foreach ($vm in Get-Related $args[0] VirtualMachine) {
-            [ordered] @{
-                Name = (Get-Row $vm).vm_id; ElementName = $vm.Name; Caption = 'Virtual Machine'; EnabledState = [int] $vm.State
-            }
-        }
-    }
-    'root/cimv2/Win32_ComputerSystem'            = {
-        $row = Get-Row $args[0]
-        [ordered] @{
-            Name = $row.name; DNSHostName = $row.name; Domain = $Constants.Domain; TotalPhysicalMemory = $row.memory_bytes
-            NumberOfProcessors = 1; NumberOfLogicalProcessors = $Constants.Processors
-        }
-    }
-    'root/cimv2/Win32_Processor'                 = {
-        [ordered] @{
-            DeviceID = 'CPU0'; Name = "Simulated x86-64-v$($args[0].ProcessorProfile)"; SystemName = $args[0].Name
-            NumberOfCores = $Constants.Processors; NumberOfLogicalProcessors = $Constants.Processors; LoadPercentage = 0
-        }
-    }
-    'root/cimv2/Win32_LogicalDisk'               = {
-        [ordered] @{
-            DeviceID = 'C:'; Name = 'C:'; DriveType = 3; FileSystem = 'NTFS'; VolumeName = 'System'
-            SystemName = $args[0].Name; Size = [uint64] 128GB; FreeSpace = [uint64] 96GB
-        }
-    }
-    'root/cimv2/Win32_OperatingSystem'           = {
-        $row = Get-Row $args[0]
-        [ordered] @{
-            CSName                 = $row.name
-            TotalVisibleMemorySize = $row.memory_bytes -shr 10
-            FreePhysicalMemory     = ($row.memory_bytes - $row.memory_in_use_bytes) -shr 10
-        }
-    }
-    'root/cimv2/Win32_Service'                   = {
-        $service = Find-Service $args[0] *
-        [ordered] @{ Name = $service.Name; DisplayName = $service.DisplayName; State = "$($service.Status)" }
-    }
-}
-
-# Instance -> { Node, Class, Name } of those of MSCluster, for their associations.
-$Sources = [Runtime.CompilerServices.ConditionalWeakTable[object, hashtable]]::new()
-
-function New-Instance([object] $Node, [string] $Class, [Collections.IDictionary] $Fields, [string[]] $Property = '*') {
-    $shown = [ordered] @{}
-    foreach ($name in '*' -in $Property ? $Fields.Keys : $Property) { $shown[$name] = Get-Field $Fields $name }
-    $shown.PSComputerName = $Node.Name
-    $instance = [pscustomobject] $shown
-    if ($Class -like 'MSCluster_*') { $Sources.Add($instance, @{ Node = $Node; Class = $Class.Split('_')[1]; Name = $Fields.Name }) }
+function New-Instance([object] $Node, [string] $Namespace, [hashtable] $Row, [hashtable] $Values, [hashtable] $TypeOf) {
+    $fields = ConvertFrom-WmiValue $Node $Namespace $Values $TypeOf
+    $fields.PSComputerName = $Node.Name
+    $instance = [pscustomobject] $fields
+    $Sources.Add($instance, @{ Node = $Node; Namespace = $Namespace; Class = $Row.class; Path = $Row.path; Keys = $Row['keys'] })
     $instance
+}
+
+function Get-Source([psobject] $Instance) {
+    $source = $null
+    if ($Sources.TryGetValue($Instance, [ref] $source)) { return $source }
+    throw (New-Refusal NotSimulated NotImplemented 'The object is not an instance that Get-CimInstance has returned.')
+}
+
+function Invoke-Wql([object] $Node, [string] $Namespace, [string] $Query) {
+    $body = @{ namespace = $Namespace; computer = $Node.Name; query = $Query }
+    try { $result = Invoke-Api (Get-Origin $Node).Connection POST wmi, query $body }
+    catch [ApplicationException] {
+        # The refusal is changed and thrown again, because a second one would stay in $Error.
+        $data = $_.Exception.Data
+        if ($data['Id'] -eq 'ERROR_INVALID_PARAMETER') { $data['Id'], $data['Category'] = 'InvalidQuery', 'InvalidArgument' }
+        if ($data['Id'] -eq 'ERROR_NOT_FOUND' -and $_.Exception.Message -match "the class '(.*)'") {
+            $data['Id'], $data['Category'], $data['Lack'] = 'NotSimulated', 'NotImplemented', ('class', $Matches[1])
+        }
+        throw
+    }
+    foreach ($name in $result.unknown_properties) {
+        throw (New-Refusal InvalidQuery InvalidArgument "The class has no property '$name'.")
+    }
+    foreach ($row in $result.instances) { New-Instance $Node $Namespace $row $row.properties $result.types[$row.class] }
 }
 
 foreach ($command in 'Get-CimInstance', 'Get-WmiObject') {
@@ -78,25 +68,77 @@ foreach ($command in 'Get-CimInstance', 'Get-WmiObject') {
             [Parameter(ParameterSetName = 'Class')] [string[]] $Property = '*',
             [Parameter(Mandatory, ParameterSetName = 'Query')] [string] $Query,
             [string] $Namespace = 'root/cimv2', [Alias('CimSession')] [psobject[]] $ComputerName)
-        Invoke-OnComputer $PSCmdlet {
-            param([object] $node)
-            if ($Query) {
-                if ($Query -notmatch '(?s)^\s*select\s+(.+?)\s+from\s+(\w+)(?:\s+where\s+(.+))?\s*$') {
-                    throw (New-Refusal InvalidQuery InvalidArgument "Only SELECT queries are simulated, not: $Query")
-                }
-                $Property, $ClassName, $Filter = $Matches[1].Split(',').Trim(), $Matches[2], $Matches[3]
-            }
-            $path = "$($Namespace.Replace('\', '/'))/$ClassName"
-            $kind = $ClusterClasses[$path -replace '^root/mscluster/MSCluster_']
-            $read = $Classes[$path]
-            if ($kind) { $read = { foreach ($object in Get-ClusterObject (Get-Origin $args[0]).Connection $kind) { ConvertTo-Flat $object } } }
-            if (-not $read) {
-                throw (New-Lack class $ClassName "The class $ClassName of $Namespace is not simulated.")
-            }
-            $terms = if ($Filter) { ConvertFrom-Condition $Filter }
-            foreach ($instance in & $read $node) {
-                if (Test-Condition $instance $terms) { New-Instance $node $ClassName $instance $Property }
-            }
+        if (-not $Query) {
+            $Query = "SELECT $('*' -in $Property ? '*' : $Property -join ', ') FROM $ClassName$($Filter ? " WHERE $Filter" : '')"
+        }
+        Invoke-OnComputer $PSCmdlet { Invoke-Wql $args[0] $Namespace $Query }
+    }
+}
+
+function Get-CimAssociatedInstance {
+    [CmdletBinding()]
+    param([Parameter(Mandatory, ValueFromPipeline)] [Alias('CimInstance')] [psobject] $InputObject,
+        [string] $Association, [string] $ResultClassName)
+    process {
+        Invoke-Step $PSCmdlet {
+            $source = Get-Source $InputObject
+            $clauses = "$($Association ? " AssocClass = $Association" : '')$($ResultClassName ? " ResultClass = $ResultClassName" : '')"
+            Invoke-Wql $source.Node $source.Namespace "ASSOCIATORS OF {$($source.Path)}$($clauses ? " WHERE$clauses" : '')"
+        } $InputObject
+    }
+}
+
+# An instance becomes an object with its properties, whether it is a reference or in CIM-XML.
+function ConvertTo-WmiArgument([object] $Value) {
+    if ($Value -is [timespan]) { return $Value.ToString('ddddddddhhmmss\.ffffff') + ':000' }
+    if ($Value -is [enum]) { return [long] $Value }
+    if ($Value -is [array]) { return , @(foreach ($item in $Value) { ConvertTo-WmiArgument $item }) }
+    $fields = @{}
+    if ($Value -is [string] -and $Value -match '^\s*<INSTANCE\b' -and ($document = $Value -as [xml])) {
+        foreach ($one in $document.SelectNodes('/INSTANCE/PROPERTY')) { $fields[$one.GetAttribute('NAME')] = $one.InnerText }
+        return $fields
+    }
+    if ($Value -isnot [Management.Automation.PSCustomObject]) { return $null -eq $Value ? $null : "$Value" }
+    foreach ($one in $Value.PSObject.Properties) { $fields[$one.Name] = "$($one.Value)" }
+    $fields
+}
+
+function Invoke-WmiCall([hashtable] $Source, [string] $Method, [Collections.IDictionary] $Arguments) {
+    $body = @{ namespace = $Source.Namespace; computer = $Source.Node.Name; keys = $Source['Keys']; arguments = @{} }
+    foreach ($entry in $Arguments.GetEnumerator()) { $body.arguments[$entry.Key] = ConvertTo-WmiArgument $entry.Value }
+    $connection, $name = (Get-Origin $Source.Node).Connection, "$($Source.Class).$Method"
+    try { $answer = Invoke-Api $connection POST wmi, $Source.Class, $Method $body }
+    catch [ApplicationException] {
+        $data = $_.Exception.Data
+        if ($data['Id'] -eq 'ERROR_NOT_FOUND' -and $_.Exception.Message -match 'simulate the method') {
+            $data['Id'], $data['Category'], $data['Lack'] = 'NotSimulated', 'NotImplemented', ('method', $name)
+        }
+        throw
+    }
+    Add-Asked method $name
+    while ($answer.pending) { $answer = Invoke-Api $connection POST wmi, $Source.Class, $Method, wait ($body + $answer.pending) }
+    foreach ($ignored in $answer.ignored) { Add-Asked parameter "$name($ignored)" -Missing }
+    $output = ConvertFrom-WmiValue $Source.Node $Source.Namespace $answer.output $answer.types
+    $output.PSComputerName = $Source.Node.Name
+    [pscustomobject] $output
+}
+
+function Invoke-CimMethod {
+    [CmdletBinding(SupportsShouldProcess, DefaultParameterSetName = 'Instance')]
+    param([Parameter(Mandatory, ValueFromPipeline, ParameterSetName = 'Instance', Position = 0)]
+        [Alias('CimInstance')] [psobject] $InputObject,
+        [Parameter(Mandatory, ParameterSetName = 'Query')] [string] $Query,
+        [Parameter(Position = 1)] [Collections.IDictionary] $Arguments = @{},
+        [Parameter(Mandatory, Position = 2)] [Alias('Name')] [string] $MethodName,
+        [Parameter(ParameterSetName = 'Query')] [string] $Namespace = 'root/cimv2',
+        [Alias('CimSession')] [psobject[]] $ComputerName)
+    process {
+        $instances = $Query ? (Invoke-OnComputer $PSCmdlet { Invoke-Wql $args[0] $Namespace $Query }) : $InputObject
+        foreach ($instance in $instances) {
+            Invoke-Step $PSCmdlet {
+                $source = Get-Source $instance
+                if (Confirm-Change $PSCmdlet $source.Path) { Invoke-WmiCall $source $MethodName $Arguments }
+            } $instance
         }
     }
 }

@@ -3,8 +3,8 @@ Set-StrictMode -Version 3
 $ErrorActionPreference = 'Stop'
 $WhatIfPreference, $ConfirmPreference, $VerbosePreference = $false, 'High', 'SilentlyContinue'
 
-foreach ($part in 'types', 'asked', 'errors', 'commands', 'channel', 'connection', 'requests', 'properties', 'objects',
-    'hardware', 'kinds', 'parts', 'views', 'targets', 'nodes', 'events') {
+foreach ($part in 'types', 'asked', 'errors', 'commands', 'channel', 'connection', 'requests', 'properties', 'model',
+    'objects', 'hardware', 'kinds', 'parts', 'views', 'targets', 'nodes', 'events') {
     . "$PSScriptRoot/$part.ps1"
 }
 

@@ -1,4 +1,4 @@
-# Every kind of object: what the interface tells, under the names and types of Windows.
+# Every kind of object, with the members that do not come from the object model (model.ps1).
 
 $OfCluster = [ordered] @{ Cluster = { Get-Related $this Cluster }; Id = { Get-DerivedId $this } }
 
@@ -8,32 +8,13 @@ function Read-Agreed([hashtable] $Connection, [string] $Path) {
     Invoke-Api $Connection GET $Path
 }
 
-Add-Kind $Clustering Cluster cluster { @{ name = (Read-Agreed $args[0] status).cluster } } -Owner cluster `
-    -Members ([ordered] @{
-        Id                = $OfCluster.Id
-        Domain            = { $Constants.Domain }
-        SharedVolumesRoot = { $Constants.VolumesRoot }
-        S2DEnabled        = { [uint32] 0 }
-    })
+Add-Kind $Clustering Cluster cluster { Invoke-Api $args[0] GET objects, cluster } -Owner cluster
 
-Add-Kind $Clustering ClusterNode node { Read-Agreed $args[0] nodes } -Owner 'node/{0}' -Members ([ordered] @{
-        Cluster           = $OfCluster.Cluster
-        Id                = { [string] (Get-Row $this).id }
-        State             = { (Get-Row $this).state.value -as $Types.ClusterNodeState }
-        DrainStatus       = { (Get-Setting $this NodeDrainStatus) -as $Types.ClusterNodeDrainStatus }
-        StatusInformation = { (Get-Row $this).status_information.value -as $Types.ClusterNodeStatusInformation }
-        NodeInstanceID    = { '00000000-0000-0000-0000-{0:x12}' -f (Get-Row $this).id }
-        MajorVersion      = { [uint32] 10 }
-        MinorVersion      = { [uint32] 0 }
-    })
+Add-Kind $Clustering ClusterNode node { Read-Agreed $args[0] nodes } -Owner 'node/{0}' `
+    -Members ([ordered] @{ Id = { [string] (Get-Row $this).id } })
 
 Add-Kind $Clustering ClusterGroup 'clustered role' { Invoke-Api $args[0] GET groups } -Owner 'group/{0}' `
-    -Links @{ ClusterNode = 'owner_node'; VirtualMachine = 'name' } -Members ($OfCluster + [ordered] @{
-        OwnerNode   = { Get-Related $this ClusterNode }
-        State       = { (Get-Row $this).state.value -as $Types.ClusterGroupState }
-        GroupType   = { ((Get-Row $this).has_vm ? 'VirtualMachine' : 'Unknown') -as $Types.GroupType }
-        IsCoreGroup = { $false }
-    })
+    -Links @{ ClusterNode = 'owner_node'; VirtualMachine = 'name' }
 
 Add-Kind $Clustering ClusterResource resource {
     foreach ($row in Invoke-Api $args[0] GET resources) {
@@ -42,39 +23,14 @@ Add-Kind $Clustering ClusterResource resource {
     }
 } -Owner 'resource/{0}' -Links @{
     ClusterNode = 'owner_node'; ClusterGroup = 'group'; ClusterResourceType = 'type'; VirtualMachine = 'vm'
-} -Members ($OfCluster + [ordered] @{
-        State          = { (Get-Row $this).state.value -as $Types.ClusterResourceState }
-        OwnerGroup     = { Get-Related $this ClusterGroup }
-        OwnerNode      = { Get-Related $this ClusterNode }
-        ResourceType   = { Get-Related $this ClusterResourceType }
-        IsCoreResource = { $false }
-    })
+}
 
-Add-Kind $Clustering ClusterResourceType 'resource type' {
-    foreach ($name in 'Generic Application', 'Virtual Machine', 'Virtual Machine Configuration') { @{ name = $name } }
-} -Members ([ordered] @{ DisplayName = { $this.Name } })
+Add-Kind $Clustering ClusterResourceType 'resource type' { Invoke-Api $args[0] GET objects, resource_type }
 
-# Every network carries everything, in the subnet of the nodes (docs/how-to/networks.md).
-Add-Kind $Clustering ClusterNetwork network { Invoke-Api $args[0] GET networks } -Members ($OfCluster + [ordered] @{
-        State       = { (Get-Row $this).state.value -as $Types.ClusterNetworkState }
-        Role        = { $Types.ClusterNetworkRole::ClusterAndClient }
-        Address     = { @(Get-Related $this ClusterNetworkInterface)[0].Address -replace '\d+$', '0' }
-        AddressMask = { '255.255.255.0' }
-        Metric      = { [uint32] (70383 + ($this.Name -replace '\D')) }
-        AutoMetric  = { $true }
-    })
+Add-Kind $Clustering ClusterNetwork network { Invoke-Api $args[0] GET networks }
 
-Add-Kind $Clustering ClusterNetworkInterface 'network interface' {
-    foreach ($network in (Get-RowTable $args[0] ClusterNetwork).Values) {
-        foreach ($row in $network.interfaces) { $row + @{ name = "$($row.node) - $($network.name)"; network = $network.name } }
-    }
-} -Links @{ ClusterNode = 'node'; ClusterNetwork = 'network' } -Members ($OfCluster + [ordered] @{
-        Node    = { Get-Related $this ClusterNode }
-        Network = { Get-Related $this ClusterNetwork }
-        State   = { (Get-Row $this).state.value -as $Types.ClusterNetworkInterfaceState }
-        Address = { (Get-Row $this.Node).address }
-        Adapter = { "Ethernet $((Get-Row $this).network -replace '\D')" }
-    })
+Add-Kind $Clustering ClusterNetworkInterface 'network interface' { Invoke-Api $args[0] GET objects, interface } `
+    -Links @{ ClusterNode = 'node'; ClusterNetwork = 'network' }
 
 Add-Kind $Clustering ClusterWitness witness {
     $witness = (Read-Agreed $args[0] quorum).witness
@@ -112,10 +68,6 @@ Add-Kind $Clustering ClusterSharedVolume 'shared volume' {
     })
 
 $Heartbeats = @{ OK = 'OkApplicationsHealthy'; ApplicationCritical = 'OkApplicationsCritical' }
-$VmStates = @{
-    TurnedOff = 'Off'; TurningOn = 'Starting'; Restoring = 'Starting'
-    TurningOff = 'Stopping'; MergingDrives = 'Stopping'; DeleteMachine = 'Stopping'
-}
 $OfVm = [ordered] @{
     VMName       = { $Origins.GetOrCreateValue($this).Row.name }
     ComputerName = { (Get-Row $this).owner_node }
@@ -123,11 +75,6 @@ $OfVm = [ordered] @{
 
 Add-Kind $HyperV VirtualMachine 'virtual machine' { Invoke-Api $args[0] GET vms } -Guids @{ Id = 'vm_id'; VMId = 'vm_id' } `
     -Links @{ ClusterNode = 'owner_node'; ClusterGroup = 'name' } -Members ($OfVm + [ordered] @{
-        State                       = {
-            $row = Get-Row $this
-            $word = $row.state.name -eq 'Running' -and $row.waits_for_volume ? 'PausedCritical' : $row.state.name
-            ($VmStates[$word] ?? $word) -as $Types.VMState
-        }
         Heartbeat                   = {
             $row = Get-Row $this
             if ($row.assigned_memory_bytes) { $Heartbeats[$row.heartbeat.name] ?? $row.heartbeat.name }
@@ -138,8 +85,6 @@ Add-Kind $HyperV VirtualMachine 'virtual machine' { Invoke-Api $args[0] GET vms 
         Uptime                      = {
             "$($this.State)" -in 'Running', 'Paused' ? (Get-TimeRunning $this) : [timespan]::Zero
         }
-        MemoryStartup               = { (Get-Row $this).memory_bytes }
-        MemoryAssigned              = { [long] (Get-Row $this).assigned_memory_bytes }
         DynamicMemoryEnabled        = { $false }
         CPUUsage                    = { 0 }
         IsClustered                 = { $true }

@@ -10,7 +10,7 @@ $Origins = [Runtime.CompilerServices.ConditionalWeakTable[object, hashtable]]::n
 #   Links    other kind -> the field that names one of it: what may be piped to what
 #   Owner    the format of its name in /v1/properties, which then are its properties, too
 #   Guids    property -> a field with a GUID. As one of Members, JSON would show it as an object
-#   Members  its other properties
+#   Members  the properties that the object model does not declare (model.ps1)
 function Add-Kind([string] $Namespace, [string] $Name, [string] $Noun, [scriptblock] $Rows,
     [hashtable] $Links = @{}, [string] $Owner, [hashtable] $Guids = @{},
     [Collections.Specialized.OrderedDictionary] $Members = [ordered] @{}) {
@@ -19,12 +19,17 @@ function Add-Kind([string] $Namespace, [string] $Name, [string] $Noun, [scriptbl
 }
 
 # The properties that every object of a kind gets; those of $Key tell which the cluster has.
-function New-Member([hashtable] $Connection, [hashtable] $Kind, [string] $Key) {
-    foreach ($name in $Kind.Members.Keys) { [psscriptproperty]::new($name, $Kind.Members[$name]) }
-    if (-not $Kind.Owner) { return }
-    $module = $ExecutionContext.SessionState.Module
-    foreach ($name in (Get-PropertyTable $Connection ($Kind.Owner -f $Key)).Keys) {
-        if ($name -notmatch '^\w+\z' -or $name -in $StoredProperties + 'Name' -or $Kind.Members.Contains($name)) { continue }
+function New-Member([hashtable] $Connection, [string] $KindName, [string] $Key) {
+    $kind, $module = $Kinds[$KindName], $ExecutionContext.SessionState.Module
+    foreach ($name in $kind.Members.Keys) { [psscriptproperty]::new($name, $kind.Members[$name]) }
+    $getters = Get-ModelGetter $Connection $KindName
+    foreach ($getter in $getters.GetEnumerator()) {
+        [psscriptproperty]::new($getter.Key, $module.NewBoundScriptBlock([scriptblock]::Create($getter.Value)))
+    }
+    if (-not $kind.Owner) { return }
+    $taken = $StoredProperties + 'Name' + @($kind.Members.Keys) + @($getters.Keys)
+    foreach ($name in (Get-PropertyTable $Connection ($kind.Owner -f $Key)).Keys) {
+        if ($name -notmatch '^\w+\z' -or $name -in $taken) { continue }
         [psscriptproperty]::new($name,
             $module.NewBoundScriptBlock([scriptblock]::Create("Get-Setting `$this '$name'")),
             $module.NewBoundScriptBlock([scriptblock]::Create("Set-Setting `$this '$name' `$args[0]")))
@@ -34,7 +39,7 @@ function New-Member([hashtable] $Connection, [hashtable] $Kind, [string] $Key) {
 function Get-RowTable([hashtable] $Connection, [string] $Kind) { Read-Table $Connection "all $Kind" $Kinds[$Kind].Rows }
 
 function New-ClusterObject([hashtable] $Connection, [string] $Kind, [hashtable] $Row) {
-    $Connection.Members[$Kind] ??= New-Member $Connection $Kinds[$Kind] $Row.name
+    $Connection.Members[$Kind] ??= New-Member $Connection $Kind $Row.name
     $object = $Types[$Kind]::new()
     $NameField.SetValue($object, [string] ($Row['label'] ?? $Row.name))
     $properties = $object.PSObject.Properties
@@ -73,15 +78,19 @@ function Get-Row([object] $Object) {
     ($origin.Row = $rows[$origin.Row.name] ?? $origin.Row)
 }
 
+# Returns the object of $Kind whose name is in a field of the row of $Object.
+function Get-Referenced([object] $Object, [string] $Kind, [string] $Field) {
+    $connection = (Get-Origin $Object).Connection
+    $row = (Get-RowTable $connection $Kind)["$((Get-Row $Object)[$Field])"]
+    if ($row) { New-ClusterObject $connection $Kind $row }
+}
+
 # The objects of $Kind that belong to $Object, or the one that it belongs to.
 function Get-Related([object] $Object, [string] $Kind) {
     $origin = Get-Origin $Object
     if ($origin.Kind -eq $Kind) { return $Object }
     if ('Cluster' -in $origin.Kind, $Kind) { return Get-ClusterObject $origin.Connection $Kind }
-    if ($field = $Kinds[$origin.Kind].Links[$Kind]) {
-        $row = (Get-RowTable $origin.Connection $Kind)["$((Get-Row $Object)[$field])"]
-        if ($row) { New-ClusterObject $origin.Connection $Kind $row }
-    }
+    if ($field = $Kinds[$origin.Kind].Links[$Kind]) { Get-Referenced $Object $Kind $field }
     elseif ($field = $Kinds[$Kind].Links[$origin.Kind]) {
         Get-ClusterObject $origin.Connection $Kind $field $origin.Row.name
     }

@@ -19,7 +19,7 @@ function Send-Request([hashtable] $Connection, [string] $Method, [string] $Url, 
     $request = [Net.Http.HttpRequestMessage]::new($Method, [uri]::new($Url, [ref] $Verbatim))
     $request.Headers.Add('Authorization', "Bearer $($Connection.Token)")
     if ($Method -ne 'GET') { $request.Headers.Add('Request-Id', $Id) }
-    if ($Body.Count) { $request.Content = [Net.Http.StringContent]::new((ConvertTo-Json $Body -Compress)) }
+    if ($Body.Count) { $request.Content = [Net.Http.StringContent]::new((ConvertTo-Json $Body -Compress -Depth 4)) }
     $sending = $Connection.Http.SendAsync($request)
     $null = [Threading.Tasks.Task]::WaitAny($sending)
     if ($sending.IsCompletedSuccessfully) {
@@ -43,7 +43,7 @@ function Send-Request([hashtable] $Connection, [string] $Method, [string] $Url, 
 
 # Asks once: the gateway goes from node to node, and gives the request its id.
 function Invoke-Gateway([string] $Method, [string] $Target, [hashtable] $Body) {
-    $ask = @{ method = $Method; target = $Target; body = $Body.Count ? (ConvertTo-Json $Body -Compress) : '' }
+    $ask = @{ method = $Method; target = $Target; body = $Body.Count ? (ConvertTo-Json $Body -Compress -Depth 4) : '' }
     $answer = Use-Channel { Write-Message $args[0] @{ ask = $ask }; Read-Message $args[0] }
     if (-not $answer) { throw (New-ServiceRefusal 'The gateway closed the connection.') }
     if ($answer.status -lt 400) { return (ConvertFrom-Answer $answer.body) ?? @() }

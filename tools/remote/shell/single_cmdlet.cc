@@ -8,7 +8,6 @@
 #include "tools/client/table.h"
 #include "tools/remote/coverage.h"
 #include "tools/remote/text.h"
-#include "tools/remote/wmi/classes.h"
 
 namespace failsim::remote {
 namespace {
@@ -24,7 +23,7 @@ constexpr Noun kGroup{"groups", "Name=name, OwnerNode=owner_node, State=state"};
 constexpr Noun kResource{"resources",
                          "Name=name, State=state, OwnerGroup=group, ResourceType=type"};
 constexpr Noun kNetwork{"networks", "Name=name, State=state"};
-constexpr Noun kVm{"vms", "Name=name, State=state, ComputerName=owner_node"};
+constexpr Noun kVm{"vms", "Name=name, State=power_state, ComputerName=owner_node"};
 
 struct Cmdlet {
   std::string_view name;
@@ -86,13 +85,8 @@ std::optional<json::object> bound(const Cmdlet& cmdlet, const std::vector<std::s
 
 std::vector<json::object> rows_named(Access& access, const Noun& noun, const std::string& name) {
   if (&noun == &kCluster) return {access.one("/v1/status")};
-  std::vector<json::object> rows = name.empty()
-                                       ? access.all(noun.collection)
-                                       : std::vector{access.one(path_of(noun.collection, name))};
-  if (&noun == &kVm) {
-    for (json::object& row : rows) row["state"] = hyperv_state(row);
-  }
-  return rows;
+  return name.empty() ? access.all(noun.collection)
+                      : std::vector{access.one(path_of(noun.collection, name))};
 }
 
 // A state is a word in a table, and a number in JSON; one object is no list.

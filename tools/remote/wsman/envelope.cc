@@ -55,6 +55,9 @@ Property property_in(const Element& element) {
     const auto period = parse_xml_duration(trimmed(text));
     return {element.name, kInterval, period ? format_interval(*period) : text};
   }
+  for (const char* form : {"Datetime", "Date", "Time", "CIM_DateTime"}) {
+    if (element.has(form)) return {element.name, kDatetime, element[form].text};
+  }
   if (!element.children.empty()) return {element.name, kEmbedded, "", properties_in(element)};
   return {element.name, element.attribute("nil") == "true" ? kNull : kText, element.text};
 }
@@ -196,8 +199,6 @@ std::string xml_of(const Properties& properties) {
     const std::string tag = "p:" + property.name;
     if (property.kind == kNull) {
       xml += "<" + tag + " xsi:nil=\"true\"/>";
-    } else if (property.kind == kList) {
-      xml += xml_of(property.parts);
     } else if (property.kind == kEmbedded) {
       xml += around(tag, xml_of(property.parts));
     } else if (property.kind == kReference) {

@@ -8,7 +8,7 @@
 #include <string_view>
 
 #include "cluster/base/time.h"
-#include "tools/remote/wmi/property.h"
+#include "tools/remote/wsman/property.h"
 #include "tools/remote/xml.h"
 
 namespace failsim::remote {
@@ -19,6 +19,7 @@ inline constexpr std::string_view kEnumeration =
 inline constexpr std::string_view kShell =
     "http://schemas.microsoft.com/wbem/wsman/1/windows/shell";
 inline constexpr std::string_view kWmi = "http://schemas.microsoft.com/wbem/wsman/1/wmi";
+inline constexpr std::string_view kNamespaceSelector = "__cimnamespace";
 
 struct FaultKind {
   std::string_view subcode;

@@ -6,7 +6,7 @@
 #include <map>
 #include <mutex>
 
-#include "tools/remote/wmi/classes.h"
+#include "tools/remote/access.h"
 #include "tools/remote/wsman/envelope.h"
 
 namespace failsim::remote {
@@ -17,25 +17,20 @@ class Objects {
   std::string serve(Access& access, const Request& request);
 
  private:
-  // What is left of an enumeration.
+  // The XML of the items that an enumeration has not delivered yet.
   struct Cursor {
-    std::string user;
-    const WmiClass* of = nullptr;
-    std::string resource;  // as the client spelled it: the namespace of the instances' XML
-    std::vector<std::string> selected;
-    std::string mode;
-    std::deque<Instance> left;
+    std::deque<std::string> items;
     std::chrono::steady_clock::time_point used = {};
   };
 
   std::string enumerate(Access& access, const Request& request);
-  std::string next_items(Access& access, const Request& request, Cursor cursor,
+  std::string next_items(const Access& access, const Request& request, Cursor cursor,
                          const std::string& prefix);
-  std::string keep(Cursor cursor);
+  std::string keep(const Access& access, Cursor cursor);
   Cursor take(const Access& access, const Request& request);
 
   std::mutex mutex_;
-  std::map<std::string, Cursor> cursors_;  // by context
+  std::map<std::string, std::map<std::string, Cursor>> cursors_;  // by user and context
 };
 
 }  // namespace failsim::remote

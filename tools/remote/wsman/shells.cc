@@ -9,7 +9,7 @@
 namespace failsim::remote {
 namespace {
 
-constexpr std::size_t kMostShells = 64;
+constexpr std::size_t kMostShells = 64;  // for each account
 constexpr std::size_t kMostCommandsOfShell = 32;
 // A shell that nobody has used for so long gives way to a new one.
 constexpr std::chrono::minutes kForgottenAfter{2};
@@ -75,7 +75,7 @@ std::string Shells::serve(Hosts& hosts, const Request& request) {
   }
   if (request.asks(kTransfer, "Delete")) {
     for (const auto& [id, job] : shell.commands) job->cancel();
-    shells_.erase(text_of(request.selectors, "ShellId"));
+    shells_[user].erase(text_of(request.selectors, "ShellId"));
     return "";
   }
   note_asked(hosts.directory(), {{"action", request.action, false}});
@@ -84,29 +84,29 @@ std::string Shells::serve(Hosts& hosts, const Request& request) {
 
 std::string Shells::create(const std::string& user, const Request& request) {
   const auto now = std::chrono::steady_clock::now();
-  if (shells_.size() >= kMostShells) {
-    const auto oldest = std::min_element(shells_.begin(), shells_.end(), [](auto& a, auto& b) {
-      return a.second.used < b.second.used;
-    });
+  std::map<std::string, Shell>& open = shells_[user];
+  if (open.size() >= kMostShells) {
+    const auto oldest = std::min_element(
+        open.begin(), open.end(), [](auto& a, auto& b) { return a.second.used < b.second.used; });
     if (now - oldest->second.used < kForgottenAfter) {
-      throw Fault{Fault::kQuotaLimit,
-                  std::to_string(kMostShells) + " shells are open, which is the limit. Close one."};
+      throw Fault{Fault::kQuotaLimit, user + " has " + std::to_string(kMostShells) +
+                                          " shells open, which is the limit. Close one."};
     }
     for (const auto& [id, job] : oldest->second.commands) job->cancel();
-    shells_.erase(oldest);
+    open.erase(oldest);
   }
   const std::string asked = text_of(request.options, "WINRS_CODEPAGE");
   const auto code_page = parse_count(asked.empty() ? "437" : trimmed(asked), 1, kUtf8CodePage);
   if (!code_page || !is_code_page(code_page.value())) {
     throw Fault{Fault::kInvalidOptions, "There is no code page " + shortened(asked) + "."};
   }
-  Shell shell{user, code_page.value()};
+  Shell shell{code_page.value()};
   shell.used = now;
   for (const Element& variable : request.content()["Environment"].children) {
     shell.environment[variable.attribute("Name")] = variable.text;
   }
   const std::string id = random_guid();
-  shells_.emplace(id, std::move(shell));
+  open.emplace(id, std::move(shell));
   return around("x:ResourceCreated",
                 reference_xml(request.resource, {text_property("ShellId", id)})) +
          around("rsp:Shell", leaf("rsp:ShellId", id) + leaf("rsp:ResourceUri", request.resource) +
@@ -115,8 +115,8 @@ std::string Shells::create(const std::string& user, const Request& request) {
 }
 
 Shells::Shell& Shells::shell_of(const std::string& user, const Request& request) {
-  const auto found = shells_.find(text_of(request.selectors, "ShellId"));
-  if (found == shells_.end() || found->second.user != user) {
+  const auto found = shells_[user].find(text_of(request.selectors, "ShellId"));
+  if (found == shells_[user].end()) {
     throw Fault{Fault::kInvalidSelectors, "That shell is closed. Open another."};
   }
   found->second.used = std::chrono::steady_clock::now();

@@ -18,7 +18,6 @@ class Shells {
 
  private:
   struct Shell {
-    std::string user;
     std::uint64_t code_page = 0;
     json::object environment = {};
     std::map<std::string, std::shared_ptr<Job>> commands = {};
@@ -31,7 +30,7 @@ class Shells {
   static std::shared_ptr<Job> command_of(const Shell& shell, const Element& naming);
 
   std::mutex mutex_;
-  std::map<std::string, Shell> shells_;  // by id
+  std::map<std::string, std::map<std::string, Shell>> shells_;  // by user and id
 };
 
 }  // namespace failsim::remote

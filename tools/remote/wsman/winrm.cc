@@ -25,7 +25,7 @@ namespace failsim::remote {
 namespace {
 
 constexpr const char* kSoapType = "application/soap+xml;charset=UTF-8";
-constexpr std::size_t kMostRequestsAtOnce = 128;
+constexpr std::size_t kMostRequestsAtOnce = 128;  // for each account
 // As long as Windows keeps a connection: a login by NTLM ends with it.
 constexpr std::chrono::minutes kIdleConnection{2};
 
@@ -75,17 +75,18 @@ class Winrm {
     if (verdict.account == nullptr) return answer({401, "", kSoapType});
     if (!message) return answer({400, "", kSoapType});
     if (message->empty()) return answer({200, "", kSoapType});  // it has only logged in
-    if (running_ >= kMostRequestsAtOnce) {
+    const Role role = verdict.account->role;
+    if (running_[role] >= kMostRequestsAtOnce) {
       return answer(
           soap_fault({}, {Fault::kQuotaLimit, "Too many requests are in progress. Try again."}));
     }
-    std::thread([this, answer, role = verdict.account->role, xml = *message] {
-      boost::asio::post(io_, [this, answer, response = serve(hosts_.at(role), xml)] {
-        --running_;
+    std::thread([this, answer, role, xml = *message] {
+      boost::asio::post(io_, [this, answer, role, response = serve(hosts_.at(role), xml)] {
+        --running_[role];
         answer(response);
       });
     }).detach();
-    ++running_;
+    ++running_[role];
   }
 
  private:
@@ -129,7 +130,7 @@ class Winrm {
   std::map<Role, Hosts> hosts_;
   Shells shells_;
   Objects objects_;
-  std::size_t running_ = 0;  // of the connections' thread
+  std::map<Role, std::size_t> running_;  // used only by the connections' thread
 };
 
 node::HttpServerConfig server_config(const cli::ClusterDirectory& directory,

@@ -4,7 +4,9 @@
 #include <array>
 
 #include "cluster/event/event_table.h"
+#include "cluster/model/classes.h"
 #include "tools/client/cluster_view.h"
+#include "tools/scenario/model_field.h"
 
 namespace failsim::cli {
 namespace {
@@ -22,7 +24,7 @@ std::string or_none(const std::string& text) {
 const json::object* row_of(const json::array& rows, std::string_view key, const std::string& name) {
   const json::object* found = nullptr;
   for (const json::value& row : rows) {
-    if (row.is_object() && text_in(row.get_object(), key) == name) found = &row.get_object();
+    if (row.is_object() && plain_in(row.get_object(), key) == name) found = &row.get_object();
   }
   return found;
 }
@@ -54,10 +56,7 @@ std::uint64_t seen_last(const std::map<std::string, std::uint64_t>& last, const 
 
 Text look_at_vm(const Sight& sight, const std::string& name, const std::string& field) {
   const json::object* vm = sight.vm(name);
-  if (field == "exists") return flag_text(vm != nullptr);
   if (vm == nullptr) return std::nullopt;
-  if (field == "state") return word_in(*vm, "state");
-  if (field == "owner") return or_none(text_in(*vm, "owner_node"));
   if (field == "executing") return flag_text(executes(sight, name, *vm));
   if (field == "executes_on") {
     return executes(sight, name, *vm) ? or_none(text_in(*vm, "owner_node")) : "none";
@@ -68,23 +67,12 @@ Text look_at_vm(const Sight& sight, const std::string& name, const std::string& 
 }
 
 Text look_at_migration(const Sight& sight, const std::string& name, const std::string& field) {
-  const json::object* vm = sight.vm(name);
-  if (vm == nullptr) return std::nullopt;
-  if (field == "state") return word_in(*vm, "migration_state");
-  if (field == "reason") return word_in(*vm, "migration_failure_reason");
   const json::object* migration = sight.newest_migration(name);
   if (migration == nullptr) return std::nullopt;
-  if (field == "result") return or_none(word_in(*migration, "result"));
-  if (field == "job_state") return or_none(word_in(*migration, "job_state"));
-  if (field == "source") return or_none(text_in(*migration, "from"));
-  if (field == "target") return or_none(text_in(*migration, "to"));
   if (field == "round") return std::to_string(number_in(*migration, "rounds"));
   if (field == "not_converging") {
     return flag_text(!text_in(*migration, "not_converging").empty());
   }
-  if (field == "forced") return flag_text(flag_in(*migration, "forced_switch"));
-  if (field == "throttle") return std::to_string(number_in(*migration, "throttle_percent"));
-  if (field == "restarted") return flag_text(flag_in(*migration, "restarted_elsewhere"));
   if (field == "digest") return digest_text(*migration);
   return std::nullopt;
 }
@@ -95,23 +83,16 @@ Text look_at_node(const Sight& sight, const std::string& name, const std::string
   if (field == "running") return flag_text(node->second.is_running);
   if (field == "leads") return flag_text(sight.leader() == name);
   if (field == "quorum") return flag_text(node->second.has_quorum);
-  const json::object* row = row_of(sight.node_rows, "name", name);
-  if (row == nullptr) return std::nullopt;
-  if (field == "state") return word_in(*row, "state");
-  if (field == "status") return std::to_string(enum_value_in(*row, "status_information"));
-  if (field == "memory") return std::to_string(number_in(*row, "memory_in_use_bytes"));
   return std::nullopt;
 }
 
-Text look_at_task(const Sight& sight, const std::string& which, const std::string& field) {
-  const std::string id = which == "last" ? std::to_string(sight.last_task) : which;
-  for (const json::value& row : sight.tasks) {
-    const json::object& task = row.as_object();
-    if (std::to_string(number_in(task, "id")) != id) continue;
-    if (field == "complete") return flag_text(flag_in(task, "is_complete"));
-    if (field == "result") return or_none(word_in(task, "result"));
-  }
-  return std::nullopt;
+// Returns null if the object does not exist.
+const json::object* watched_row(const Sight& sight, const model::Class& type,
+                                const std::string& name) {
+  if (&type == &model::kVm) return sight.vm(name);
+  if (&type == &model::kMigration) return sight.newest_migration(name);
+  if (&type == &model::kNode) return row_of(sight.node_rows, "name", name);
+  return row_of(sight.tasks, "id", name == "last" ? std::to_string(sight.last_task) : name);
 }
 
 // The kinds of events that say what a field has become.
@@ -143,13 +124,30 @@ std::string word_in(const json::object& object, std::string_view key) {
   return word;
 }
 
+bool is_watched(const model::Class& type) {
+  return &type == &model::kVm || &type == &model::kMigration || &type == &model::kNode ||
+         &type == &model::kTask;
+}
+
+std::optional<std::string> field_in_row(const scenario::Field& field, const json::object* row) {
+  if (field.property == nullptr) return flag_text(row != nullptr);
+  if (row == nullptr) return std::nullopt;
+  const std::string_view key = field.property->names.json;
+  const model::Kind kind = field.property->type.kind;
+  model::Value value = text_in(*row, key);
+  if (kind == model::Kind::kFlag) value = flag_in(*row, key);
+  if (kind == model::Kind::kEnum) value = enum_value_in(*row, key);
+  if (is_integer(kind)) value = number_in(*row, key);
+  return scenario::canonical_text(field, is_null_in(*row, key) ? model::Value() : value);
+}
+
 const json::object* Sight::vm(const std::string& name) const {
   return row_of(vms, "name", name);
 }
 
-// They are listed with the newest last.
-const json::object* Sight::newest_migration(const std::string& vm) const {
-  return row_of(migrations, "vm", vm);
+// They are listed with the newest last, and outlive their VM.
+const json::object* Sight::newest_migration(const std::string& name) const {
+  return vm(name) == nullptr ? nullptr : row_of(migrations, "vm", name);
 }
 
 // A former leader may take itself for one until it learns better, but not with a quorum.
@@ -167,10 +165,13 @@ bool Sight::is_kept_out(const std::string& node) const {
 
 std::optional<std::string> Sight::look(const std::string& subject, const std::string& object,
                                        const std::string& field) const {
+  const scenario::Field* const known = scenario::find_field(subject, field);
+  if (known != nullptr && known->of != nullptr && is_watched(*known->of)) {
+    return field_in_row(*known, watched_row(*this, *known->of, object));
+  }
   if (subject == "vm") return look_at_vm(*this, object, field);
   if (subject == "migration") return look_at_migration(*this, object, field);
   if (subject == "node") return look_at_node(*this, object, field);
-  if (subject == "task") return look_at_task(*this, object, field);
   if (subject == "cluster" && field == "leader") return or_none(leader());
   if (subject == "cluster" && field == "quorum") {
     return flag_text(std::any_of(nodes.begin(), nodes.end(),
@@ -211,7 +212,12 @@ bool Announced::tell(const json::object& event) {
 
 std::optional<std::string> Announced::look(const std::string& subject, const std::string& object,
                                            const std::string& field) const {
-  const auto found = values_.find({subject, object, field});
+  // An event is stored under the short name of its field.
+  const scenario::Field* const known = scenario::find_field(subject, field);
+  const bool has_short_name =
+      known != nullptr && known->property != nullptr && !known->property->names.scenario.empty();
+  const auto found = values_.find(
+      {subject, object, has_short_name ? std::string(known->property->names.scenario) : field});
   return found == values_.end() ? std::nullopt : Text(found->second);
 }
 

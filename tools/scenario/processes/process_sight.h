@@ -15,6 +15,7 @@
 #include "cluster/base/ids.h"
 #include "tools/client/json.h"
 #include "tools/scenario/condition.h"
+#include "tools/scenario/field.h"
 
 namespace failsim::cli {
 
@@ -58,12 +59,12 @@ struct Sight {
 
   bool is_kept_out(const std::string& node) const;  // in quarantine
   // Canonical text of a field of tools/scenario/field.h; nothing if the object does not exist.
-  // Knows all subjects but "fault" and "property".
+  // Knows the observed fields and the watched classes, but not "fault", "event" and "property".
   std::optional<std::string> look(const std::string& subject, const std::string& object,
                                   const std::string& field) const;
   // Null if there is none.
   const json::object* vm(const std::string& name) const;
-  const json::object* newest_migration(const std::string& vm) const;
+  const json::object* newest_migration(const std::string& name) const;
   std::string leader() const;  // empty: nobody leads
 };
 
@@ -82,6 +83,13 @@ class Announced {
  private:
   std::map<std::tuple<std::string, std::string, std::string>, std::string> values_;
 };
+
+// Returns true if a Sight contains the objects of the class.
+bool is_watched(const model::Class& type);
+
+// Reads a field of the object model from the JSON of an object. `row` is null if the object does
+// not exist.
+std::optional<std::string> field_in_row(const scenario::Field& field, const json::object* row);
 
 // A text, or the name of an enumeration, without spaces: "Data Transfer" is DataTransfer.
 std::string word_in(const json::object& object, std::string_view key);

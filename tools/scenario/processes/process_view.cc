@@ -91,21 +91,17 @@ std::optional<std::string> ProcessView::property(const std::string& path) {
   }
 }
 
-// Groups, resources and networks are asked for when somebody looks at them: most scenarios do not.
-std::optional<std::string> ProcessView::row(const std::string& subject, const std::string& object,
-                                            const std::string& field) {
+// The objects of most classes are requested only when a condition reads them.
+std::optional<std::string> ProcessView::row(const scenario::Field& field,
+                                            const std::string& object) {
+  const std::string key = object.empty() ? client_.description().name : object;
   try {
-    const json::value found = client_.get("/v1/" + subject + "s/" + percent_encoded(object));
-    if (field == "exists") return "true";
-    if (field == "owner") return text_in(found.as_object(), "owner_node");
-    if (field == "status") {
-      return std::to_string(enum_value_in(found.as_object(), "status_information"));
-    }
-    return word_in(found.as_object(), "state");
+    const json::value found =
+        client_.get("/v1/objects/" + std::string(field.of->name) + "/" + percent_encoded(key));
+    return field_in_row(field, &found.as_object());
   } catch (const Failure& failure) {
-    const bool is_missing =
-        failure.error.code == Code::kGroupNotFound || failure.error.code == Code::kResourceNotFound;
-    return is_missing && field == "exists" ? std::optional<std::string>("false") : std::nullopt;
+    // After any other failure, it is unknown whether the object exists.
+    return failure.exit == kExitNotFound ? field_in_row(field, nullptr) : std::nullopt;
   }
 }
 
@@ -125,8 +121,9 @@ scenario::Look ProcessView::looking(const Announced* announced) {
       return quorum_.has_quorum() ? "true" : "false";
     }
     if (subject == "property") return property(object);
-    if (subject == "group" || subject == "resource" || subject == "network") {
-      return row(subject, object, field);
+    const scenario::Field* const known = scenario::find_field(subject, field);
+    if (known != nullptr && known->of != nullptr && !is_watched(*known->of)) {
+      return row(*known, object);
     }
     return sight_.look(subject, object, field);
   };

@@ -53,8 +53,7 @@ class ProcessView {
   void read_quorum_events();
   std::optional<std::string> names_of(const std::string& subject);
   std::optional<std::string> property(const std::string& path);
-  std::optional<std::string> row(const std::string& subject, const std::string& object,
-                                 const std::string& field);
+  std::optional<std::string> row(const scenario::Field& field, const std::string& object);
 
   ProcessWatch& watch_;
   Client& client_;

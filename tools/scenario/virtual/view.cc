@@ -1,20 +1,12 @@
 #include "tools/scenario/virtual/view.h"
 
 #include <algorithm>
-#include <limits>
 
-#include "cluster/base/units.h"
 #include "cluster/event/event_record.h"
 #include "cluster/migration/job.h"
-#include "cluster/migration/migration_state.h"
 #include "cluster/property/property_table.h"
-#include "cluster/state/networks.h"
-#include "cluster/state/node_state.h"
-#include "cluster/state/resource_view.h"
-#include "cluster/vm/task_result.h"
-#include "cluster/vm/vm_state.h"
 #include "tools/scenario/condition.h"
-#include "tools/scenario/field.h"
+#include "tools/scenario/model_field.h"
 #include "tools/scenario/requests.h"
 #include "tools/sim/transfer.h"
 
@@ -27,11 +19,6 @@ std::string flag(bool value) {
 
 std::string node_or_none(NodeId node) {
   return node == kNoNode ? "none" : node_name(node);
-}
-
-std::string result_text(const pb::Task& task) {
-  const auto result = task_result_of(task.result());
-  return task.complete() && result ? std::string(failsim::name(*result)) : "none";
 }
 
 std::string job_state_text(std::uint32_t number) {
@@ -136,17 +123,10 @@ void View::note(const pb::EventRecord& event) {
 }
 
 std::string View::names_of(std::string_view subject) const {
+  const model::Snapshot snapshot{*state()};
   std::string names;
-  if (subject == "node") {
-    for (const auto& [id, row] : state()->nodes()) names += row->name() + '\n';
-    return names;
-  }
-  for (const pb::Vm* group : state()->groups()) {
-    if (subject == "resource") {
-      for (const ResourceView& one : resources_in(*state(), *group)) names += one.name + '\n';
-    } else if (subject == "group" || !group->only_group()) {
-      names += group->name() + '\n';
-    }
+  for (const model::Object& one : model::find_class(subject)->list(snapshot)) {
+    names += one.key + '\n';
   }
   return names;
 }
@@ -169,19 +149,18 @@ std::optional<std::string> View::look(std::string_view subject, const std::strin
   if (object == kEveryObject && field.empty()) {
     return state() == nullptr ? std::nullopt : Text(names_of(subject));
   }
+  const Field* const known = find_field(subject, field);
+  if (known != nullptr && known->of != nullptr) {
+    if (state() == nullptr) return std::nullopt;
+    const bool is_last_task = subject == "task" && object == "last";
+    return read_field(*known, *state(), is_last_task ? std::to_string(last_task_) : object);
+  }
   if (subject == "node") return look_at_node(object, field);
   if (subject == "cluster") return look_at_cluster(field);
   if (state() == nullptr) return std::nullopt;
   if (subject == "vm") return look_at_vm(object, field);
   if (subject == "migration") return look_at_migration(object, field);
-  if (subject == "group") return look_at_group(object, field);
-  if (subject == "resource") return look_at_resource(object, field);
-  if (subject == "task") return look_at_task(object, field);
-  if (subject == "property") return look_at_property(object);
-  for (NetworkId id = 1; subject == "network" && id <= state()->layout().networks; ++id) {
-    if (object == network_name(id)) return std::string(failsim::name(network_state(*state(), id)));
-  }
-  return std::nullopt;
+  return subject == "property" ? look_at_property(object) : std::nullopt;
 }
 
 // ---- Subjects -----------------------------------------------------------------------------------
@@ -198,10 +177,7 @@ NodeId View::executes_on(const std::string& vm) const {
 
 View::Text View::look_at_vm(const std::string& vm, std::string_view field) const {
   const pb::Vm* row = state()->vm(vm);
-  if (field == "exists") return flag(row != nullptr);
   if (row == nullptr) return std::nullopt;
-  if (field == "state") return std::string(failsim::name(*vm_state_of(row->state())));
-  if (field == "owner") return node_or_none(row->owner());
   if (field == "boot") return std::to_string(row->boots());
   const NodeId where = executes_on(vm);
   if (field == "executing") return flag(where != kNoNode);
@@ -220,45 +196,13 @@ std::uint32_t View::round_of(const pb::MigrationJob& job, TaskId id) const {
 
 View::Text View::look_at_migration(const std::string& vm, std::string_view field) const {
   if (state()->vm(vm) == nullptr) return std::nullopt;
-  if (field == "state") return without_spaces(failsim::name(state()->migration_state(vm)));
-  if (field == "reason") {
-    const Value reason = state()->property(ObjectKind::kVm, vm, "MigrationFailureReason");
-    const auto known = migration_failure_of(static_cast<std::uint32_t>(reason.number()));
-    return known ? std::optional<std::string>(failsim::name(*known)) : std::nullopt;
-  }
   const pb::Task* task = state()->last_migration(vm);
   if (task == nullptr) return std::nullopt;
   const pb::MigrationJob& job = task->job();
-  if (field == "result") return result_text(*task);
-  if (field == "job_state") return job_state_text(job.job_state());
-  if (field == "source") return node_or_none(job.source());
-  if (field == "target") return node_or_none(job.target());
   if (field == "round") return std::to_string(round_of(job, task->id()));
   if (field == "not_converging") return flag(!job.statistics().not_converging().empty());
-  if (field == "forced") return flag(job.statistics().forced_switch());
-  if (field == "throttle") return std::to_string(job.statistics().throttle_percent());
-  if (field == "restarted") return flag(job.restarted_elsewhere());
   if (field == "digest") return digest_text(job.statistics());
   return std::nullopt;
-}
-
-View::Text View::look_at_group(const std::string& group, std::string_view field) const {
-  const pb::Vm* row = state()->group(group);
-  if (field == "exists") return flag(row != nullptr);
-  if (row == nullptr) return std::nullopt;
-  if (field == "state") return std::string(failsim::name(group_state(*state(), *row)));
-  if (field == "status") {
-    return to_text(state()->property(ObjectKind::kGroup, group, "StatusInformation"));
-  }
-  if (field == "owner") return node_or_none(row->owner());
-  return std::nullopt;
-}
-
-View::Text View::look_at_resource(const std::string& resource, std::string_view field) const {
-  const bool exists = state()->has(ObjectKind::kResource, resource);
-  if (field == "exists") return flag(exists);
-  if (!exists || field != "state") return std::nullopt;
-  return std::string(failsim::name(resource_state(*state(), resource)));
 }
 
 bool View::has_caught_up(NodeId node) const {
@@ -276,16 +220,7 @@ View::Text View::look_at_node(const std::string& name, std::string_view field) c
     return runs ? std::optional(role_text(world_.member(node).log().role())) : std::nullopt;
   }
   if (field == "caught_up") return flag(has_caught_up(node));
-  if (field == "quorum") {
-    return flag(world_.has_quorum(node));
-  }
-  const pb::Node* row = state() == nullptr ? nullptr : state()->node(node);
-  if (row == nullptr || row->evicted()) return std::nullopt;
-  if (field == "state") return std::string(failsim::name(shown_state(*row)));
-  if (field == "status") {
-    return to_text(state()->property(ObjectKind::kNode, name, "StatusInformation"));
-  }
-  if (field == "memory") return std::to_string(state()->memory_in_use(node));
+  if (field == "quorum") return flag(world_.has_quorum(node));
   return std::nullopt;
 }
 
@@ -298,20 +233,6 @@ View::Text View::look_at_cluster(std::string_view field) const {
   }
   if (field != "quorum") return std::nullopt;
   return flag(version_ == Version::k1 ? has_led_node() : quorum_.has_quorum());
-}
-
-View::Text View::look_at_task(const std::string& text, std::string_view field) const {
-  TaskId id = last_task_;
-  if (text != "last") {
-    const auto number = parse_count(text, 1, std::numeric_limits<std::uint64_t>::max());
-    if (!number) return std::nullopt;
-    id = number.value();
-  }
-  const pb::Task* task = state()->task(id);
-  if (task == nullptr) return std::nullopt;
-  if (field == "complete") return flag(task->complete());
-  if (field == "result") return result_text(*task);
-  return std::nullopt;
 }
 
 View::Text View::look_at_answer(std::string_view field) const {

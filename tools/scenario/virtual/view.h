@@ -64,11 +64,8 @@ class View {
   bool has_led_node() const;
   Text look_at_vm(const std::string& vm, std::string_view field) const;
   Text look_at_migration(const std::string& vm, std::string_view field) const;
-  Text look_at_group(const std::string& group, std::string_view field) const;
-  Text look_at_resource(const std::string& resource, std::string_view field) const;
   Text look_at_node(const std::string& node, std::string_view field) const;
   Text look_at_cluster(std::string_view field) const;
-  Text look_at_task(const std::string& task, std::string_view field) const;
   Text look_at_answer(std::string_view field) const;
   Text look_at_property(const std::string& path) const;
   NodeId executes_on(const std::string& vm) const;

@@ -1,0 +1,14 @@
+// The loopback subnet in which the nodes of a cluster run.
+#pragma once
+
+#include <string>
+
+namespace failsim {
+
+// Returns `address` moved into `subnet` ("127.X.Y"), keeping its last number. A cluster whose
+// directory was copied runs in a new subnet. An empty `subnet` leaves the address unchanged.
+inline std::string address_in(const std::string& subnet, const std::string& address) {
+  return subnet.empty() ? address : subnet + address.substr(address.rfind('.'));
+}
+
+}  // namespace failsim

@@ -1,0 +1,23 @@
+# The object model is a library of its own, because only the interfaces use it.
+add_library(model STATIC
+  classes.cc
+  condition.cc
+  method.cc
+  model.cc
+  put.cc
+  value.cc
+  wmi.cc
+  wql.cc
+  classes/cluster.cc
+  classes/group.cc
+  classes/host.cc
+  classes/job.cc
+  classes/migration.cc
+  classes/migration_service.cc
+  classes/network.cc
+  classes/node.cc
+  classes/resource.cc
+  classes/task.cc
+  classes/vm.cc
+  classes/volume.cc)
+target_link_libraries(model PUBLIC cluster PRIVATE OpenSSL::Crypto)

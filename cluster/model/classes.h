@@ -1,0 +1,120 @@
+// The classes of the object model, and what their declarations in classes/ share.
+#pragma once
+
+#include <array>
+#include <cstdint>
+#include <string>
+#include <string_view>
+
+#include "cluster/model/method.h"
+#include "cluster/model/model.h"
+#include "cluster/state/node_state.h"
+#include "cluster/state/volumes.h"
+
+namespace failsim::model {
+
+extern const Class kCluster, kNode, kGroup, kResource, kResourceType, kNetwork, kInterface, kVolume;
+extern const Class kVm, kMigration, kJob, kTask, kTaskError;
+extern const Class kHypervHost, kMigrationService, kMigrationServiceSettings, kMigrationSettings;
+extern const Class kComputerSystem, kComputerSystemProduct, kOperatingSystem, kProcessor,
+    kLogicalDisk, kService;
+
+extern const Enum kGroupStatus, kMigrationState, kJobState, kTaskResult;
+
+inline constexpr std::string_view kMsCluster = "root/mscluster";
+inline constexpr std::string_view kVirtualization = "root/virtualization/v2";
+inline constexpr std::string_view kCimv2 = "root/cimv2";
+inline constexpr std::string_view kDomain = "failsim.test";
+
+inline constexpr std::string_view kNameKey[] = {"Name"};
+inline constexpr std::string_view kInstanceIdKey[] = {"InstanceID"};
+inline constexpr std::string_view kSystemKeys[] = {"CreationClassName", "Name"};
+inline constexpr Metrics::Label kNameLabel[] = {{"name", "name"}};
+inline constexpr Parameter kTimeOutParameter[] = {{"TimeOut", kUint32}};
+inline constexpr std::uint32_t kLiveMigrationType = 32768;
+
+// The roles in an association that derives from CIM_Component.
+inline constexpr std::string_view kWhole = "GroupComponent";
+inline constexpr std::string_view kPart = "PartComponent";
+
+// These make the object of a row.
+Object node_object(const Snapshot& snapshot, const pb::Node& node);
+Object vm_object(const Snapshot& snapshot, const pb::Vm& vm);
+Object task_object(const Class& type, const Snapshot& snapshot, const pb::Task& task);
+
+// Getters that several classes use.
+Value key_of(const Object& object);
+Value cluster_key(const Object& object);
+Value group_owner(const Object& object);
+Value node_site(const Object& object);
+Value node_address(const Object& object);
+Value task_id(const Object& object);
+Value task_is_complete(const Object& object);
+Value task_result(const Object& object);
+Value task_error(const Object& object);
+Value migrated_vm(const Object& object);
+Value migration_target(const Object& object);
+// Returns a GUID that depends only on the names of the cluster, the class and the object.
+Value derived_id(const Object& object);
+
+// The property that leads from an object to its cluster.
+inline constexpr Property kClusterOfObject = {{.json = "cluster", .cmdlet = "Cluster"},
+                                              reference_to(kCluster),
+                                              "The cluster that the object belongs to.",
+                                              cluster_key};
+
+// Returns null for kNoNode.
+Value node_key(const ClusterState& state, NodeId node);
+// Returns null if `key` is not the number of a task.
+const pb::Task* task_numbered(const ClusterState& state, const std::string& key);
+// Returns the objects of `type` for all migration tasks.
+Objects migration_objects(const Class& type, const Snapshot& snapshot);
+// Returns the properties of an embedded object that reads the same rows as `object`.
+Value embed(const Class& type, Object object);
+
+// These return a percentage: for a migration or job, and for the latest migration of a VM.
+std::uint32_t migration_progress(const Object& migration);
+std::uint32_t migration_progress(const Snapshot& snapshot, const std::string& vm);
+
+// The Windows Server release that the nodes report.
+struct WindowsRelease {
+  std::string_view profile;
+  std::string_view name;
+  std::uint32_t major;
+  std::uint32_t minor;
+  std::uint32_t build;
+};
+const WindowsRelease& windows_release(const ClusterState& state);
+
+// Returns the node that Snapshot::computer selects.
+const pb::Node& host_of(const Snapshot& snapshot);
+
+// Class::list for a class that has one object on each node.
+template <const Class& kType>
+Objects host_objects(const Snapshot& snapshot) {
+  const pb::Node& node = host_of(snapshot);
+  return {{.type = &kType, .snapshot = &snapshot, .key = node.name(), .node = &node}};
+}
+
+// The values kFirst to kLast, for an Enum.
+template <std::uint32_t kFirst, std::uint32_t kLast>
+inline constexpr auto kRange = [] {
+  std::array<std::uint32_t, kLast - kFirst + 1> values{};
+  for (std::uint32_t i = 0; i < values.size(); ++i) values[i] = kFirst + i;
+  return values;
+}();
+
+// Enum::word for an enumeration whose values are always valid.
+template <typename Enumeration>
+std::string word_of(std::uint32_t value) {
+  return std::string(name(static_cast<Enumeration>(value)));
+}
+
+// Enum::word for a number that `kDecode` may reject.
+template <auto kDecode>
+std::string checked_word(std::uint32_t value) {
+  const auto known = kDecode(value);
+  return known ? std::string(name(*known)) : "Unknown";
+}
+
+}  // namespace failsim::model

@@ -1,0 +1,116 @@
+// The cluster itself.
+#include "cluster/model/classes.h"
+#include "cluster/state/votes.h"
+
+namespace failsim::model {
+namespace {
+
+std::uint32_t quorum_type(const Object& cluster) {
+  const NodeId witness = cluster.state().cluster().witness();
+  if (witness == kNoNode) return 1;
+  return witness == kShareWitness ? 2 : 3;
+}
+
+constexpr Property kClusterProperties[] = {
+    {{.json = "name", .wmi = "Name"}, kText, "The name of the cluster.", key_of},
+    {{.json = "id", .cmdlet = "Id"}, kText, "A GUID that is derived from the name.", derived_id},
+    constant({.json = "domain", .cmdlet = "Domain"}, kText, kDomain),
+    {{.json = "fqdn", .wmi = "Fqdn"},
+     kText,
+     "The name of the cluster with its domain.",
+     [](const Object& cluster) -> Value { return cluster.key + "." + std::string(kDomain); }},
+    {{.json = "quorum_type", .wmi = "QuorumType"},
+     kText,
+     "The quorum model.",
+     [](const Object& cluster) -> Value {
+       constexpr const char* kModels[] = {"Node Majority", "Node and File Share Majority",
+                                          "Node and Disk Majority"};
+       return kModels[quorum_type(cluster) - 1];
+     }},
+    {{.wmi = "QuorumTypeValue"},
+     kUint32,
+     "1 without a witness, 2 with a file share, 3 with a disk.",
+     [](const Object& cluster) -> Value { return quorum_type(cluster); }},
+    {{.wmi = "DynamicQuorumEnabled"},
+     kUint32,
+     "1 if nodes that are Down lose their votes.",
+     [](const Object& cluster) -> Value { return has_dynamic_quorum(cluster.state()); },
+     "DynamicQuorum"},
+    {{.wmi = "MaxNumberOfNodes"},
+     kUint32,
+     "How many nodes a cluster can have.",
+     [](const Object&) -> Value { return kLastNode; }},
+    constant(
+        {.json = "shared_volumes_root", .wmi = "SharedVolumesRoot", .cmdlet = "SharedVolumesRoot"},
+        kText, "C:\\ClusterStorage"),
+    constant({.json = "s2d_enabled", .wmi = "S2DEnabled", .cmdlet = "S2DEnabled"}, kUint32, "0"),
+};
+
+constexpr std::string_view kClusterColumns[] = {"name", "domain", "quorum_type"};
+
+constexpr std::string_view kClusterExported[] = {"AddEvictDelay",
+                                                 "AutoBalancerLevel",
+                                                 "AutoBalancerMode",
+                                                 "BlockCacheSize",
+                                                 "ClusSvcRegroupPruningTimeout",
+                                                 "ClusterEnforcedAntiAffinity",
+                                                 "ClusterFunctionalLevel",
+                                                 "ClusterGroupWaitDelay",
+                                                 "ClusterLogLevel",
+                                                 "ClusterLogSize",
+                                                 "CrossSiteDelay",
+                                                 "CrossSiteThreshold",
+                                                 "CrossSubnetDelay",
+                                                 "CrossSubnetThreshold",
+                                                 "DatabaseReadWriteMode",
+                                                 "DisableGroupPreferredOwnerRandomization",
+                                                 "DrainOnShutdown",
+                                                 "FixQuorum",
+                                                 "GroupDependencyTimeout",
+                                                 "HangRecoveryAction",
+                                                 "IgnorePersistentStateOnStartup",
+                                                 "LowerQuorumPriorityNodeId",
+                                                 "MinimumNeverPreemptPriority",
+                                                 "MinimumPreemptorPriority",
+                                                 "QuarantineDuration",
+                                                 "QuarantineThreshold",
+                                                 "QuorumArbitrationTimeMax",
+                                                 "QuorumArbitrationTimeMin",
+                                                 "RequestReplyTimeout",
+                                                 "ResiliencyDefaultPeriod",
+                                                 "ResiliencyLevel",
+                                                 "RootMemoryReserved",
+                                                 "RouteHistoryLength",
+                                                 "SameSubnetDelay",
+                                                 "SameSubnetThreshold",
+                                                 "ShutdownTimeoutInMinutes",
+                                                 "WitnessDatabaseWriteTimeout",
+                                                 "WitnessDynamicWeight",
+                                                 "WitnessRestartInterval",
+                                                 "DynamicQuorumEnabled",
+                                                 "MaxNumberOfNodes",
+                                                 "QuorumTypeValue"};
+
+}  // namespace
+
+Value cluster_key(const Object& object) {
+  return object.state().cluster().name();
+}
+
+const Class kCluster = {
+    .name = "cluster",
+    .schema = "Cluster",
+    .cmdlet = "Cluster",
+    .help = "The failover cluster.",
+    .list =
+        [](const Snapshot& snapshot) {
+          return Objects{{&kCluster, &snapshot, snapshot.state.cluster().name()}};
+        },
+    .properties = kClusterProperties,
+    .columns = kClusterColumns,
+    .stored = ObjectKind::kCluster,
+    .wmi = {kMsCluster, "MSCluster_Cluster", kNameKey},
+    .exporter = {"windows_mscluster_cluster", kNameLabel, nullptr, kClusterExported},
+};
+
+}  // namespace failsim::model

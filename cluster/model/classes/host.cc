@@ -1,0 +1,189 @@
+// A node as a Windows computer. These classes exist only in WMI.
+#include <algorithm>
+
+#include "cluster/model/classes.h"
+
+namespace failsim::model {
+namespace {
+
+constexpr std::string_view kProcessorCount = "16";
+constexpr std::string_view kDeviceIdKey[] = {"DeviceID"};
+
+Value host_memory_in_kib(const Object& host) {
+  return host.node->memory_bytes() >> 10;
+}
+
+constexpr Property kHypervHostProperties[] = {
+    {{.wmi = "ElementName"}, kText, "The name of the node.", key_of},
+    {{.wmi = "Name"}, kText, "The name of the node.", key_of},
+    constant({.wmi = "EnabledState"}, kUint16, "2"),
+    constant({.wmi = "CreationClassName"}, kText, "Msvm_ComputerSystem"),
+    constant({.wmi = "Caption"}, kText, "Hosting Computer System"),
+    constant({.wmi = "Description"}, kText, "Microsoft Hosting Computer System"),
+    constant({.wmi = "HealthState"}, kUint16, "5"),
+};
+
+constexpr Property kComputerSystemProperties[] = {
+    {{.wmi = "Name"}, kText, "The name of the node.", key_of},
+    {{.wmi = "DNSHostName"}, kText, "The name of the node.", key_of},
+    constant({.wmi = "Domain"}, kText, kDomain),
+    constant({.wmi = "PartOfDomain"}, kFlag, "true"),
+    {{.wmi = "TotalPhysicalMemory"},
+     kUint64,
+     "The memory of the node, in bytes.",
+     [](const Object& host) -> Value { return host.node->memory_bytes(); }},
+    constant({.wmi = "NumberOfProcessors"}, kUint32, "1"),
+    constant({.wmi = "NumberOfLogicalProcessors"}, kUint32, kProcessorCount),
+    constant({.wmi = "HypervisorPresent"}, kFlag, "true"),
+};
+
+constexpr Property kProductProperties[] = {
+    constant({.wmi = "Name"}, kText, "failsim node"),
+    {{.wmi = "UUID"}, kText, "A GUID that is derived from the name of the node.", derived_id},
+};
+
+constexpr Property kOperatingSystemProperties[] = {
+    {{.wmi = "CSName"}, kText, "The name of the node.", key_of},
+    {{.wmi = "Caption"},
+     kText,
+     "The Windows Server release of the cluster's profile.",
+     [](const Object& host) -> Value {
+       return "Microsoft Windows Server " + std::string(windows_release(host.state()).name) +
+              " Datacenter";
+     }},
+    {{.wmi = "Version"},
+     kText,
+     "The version of that release.",
+     [](const Object& host) -> Value {
+       const WindowsRelease& release = windows_release(host.state());
+       return std::to_string(release.major) + "." + std::to_string(release.minor) + "." +
+              std::to_string(release.build);
+     }},
+    {{.wmi = "BuildNumber"},
+     kText,
+     "The build of that release.",
+     [](const Object& host) -> Value {
+       return std::to_string(windows_release(host.state()).build);
+     }},
+    {{.wmi = "TotalVisibleMemorySize"},
+     kUint64,
+     "The memory of the node, in KiB.",
+     host_memory_in_kib},
+    {{.wmi = "FreePhysicalMemory"},
+     kUint64,
+     "The memory that no VM uses, in KiB.",
+     [](const Object& host) -> Value {
+       const std::uint64_t total = host.node->memory_bytes();
+       return (total - std::min(total, host.state().memory_in_use(host.node->id()))) >> 10;
+     }},
+};
+
+constexpr Property kProcessorProperties[] = {
+    constant({.wmi = "DeviceID"}, kText, "CPU0"),
+    {{.wmi = "Name"},
+     kText,
+     "The processor, by the node property `ProcessorProfile`.",
+     [](const Object& host) -> Value {
+       return "Simulated x86-64-v" +
+              to_text(host.state().property(ObjectKind::kNode, host.key, "ProcessorProfile"));
+     }},
+    {{.wmi = "SystemName"}, kText, "The name of the node.", key_of},
+    constant({.wmi = "NumberOfCores"}, kUint32, kProcessorCount),
+    constant({.wmi = "NumberOfLogicalProcessors"}, kUint32, kProcessorCount),
+    constant({.wmi = "LoadPercentage"}, kUint16, "0"),
+};
+
+constexpr Property kLogicalDiskProperties[] = {
+    constant({.wmi = "DeviceID"}, kText, "C:"),
+    constant({.wmi = "Name"}, kText, "C:"),
+    constant({.wmi = "DriveType"}, kUint32, "3"),
+    constant({.wmi = "FileSystem"}, kText, "NTFS"),
+    constant({.wmi = "VolumeName"}, kText, "System"),
+    {{.wmi = "SystemName"}, kText, "The name of the node.", key_of},
+    constant({.wmi = "Size"}, kUint64, "137438953472"),
+    constant({.wmi = "FreeSpace"}, kUint64, "103079215104"),
+};
+
+constexpr Property kServiceProperties[] = {
+    constant({.wmi = "Name"}, kText, "ClusSvc"),
+    constant({.wmi = "DisplayName"}, kText, "Cluster Service"),
+    {{.wmi = "State"},
+     kText,
+     "Stopped if the node is Down, and otherwise Running.",
+     [](const Object& host) -> Value {
+       return host.node->state() == pb::NODE_DOWN ? "Stopped" : "Running";
+     }},
+};
+
+}  // namespace
+
+const WindowsRelease& windows_release(const ClusterState& state) {
+  static constexpr WindowsRelease kReleases[] = {{"2012R2", "2012 R2", 6, 3, 9600},
+                                                 {"2016", "2016", 10, 0, 14393},
+                                                 {"2019", "2019", 10, 0, 17763},
+                                                 {"2025", "2025", 10, 0, 26100},
+                                                 {"2022", "2022", 10, 0, 20348}};
+  // The profile `fast` imitates no release, and reports the last one in the table.
+  return *std::find_if(std::begin(kReleases), std::end(kReleases) - 1, [&](const auto& release) {
+    return release.profile == state.profile().name;
+  });
+}
+
+const pb::Node& host_of(const Snapshot& snapshot) {
+  if (snapshot.computer != kNoNode) return *snapshot.state.node(snapshot.computer);
+  for (const auto& [id, node] : snapshot.state.nodes()) {
+    if (node->state() == pb::NODE_UP) return *node;
+  }
+  return *snapshot.state.nodes().begin()->second;
+}
+
+const Class kHypervHost = {
+    .help = "The node, as the computer system that hosts the VMs.",
+    .list = host_objects<kHypervHost>,
+    .properties = kHypervHostProperties,
+    .wmi = {kVirtualization, "Msvm_ComputerSystem", kSystemKeys},
+};
+
+const Class kComputerSystem = {
+    .help = "The node as a computer.",
+    .list = host_objects<kComputerSystem>,
+    .properties = kComputerSystemProperties,
+    .wmi = {kCimv2, "Win32_ComputerSystem", kNameKey},
+};
+
+const Class kComputerSystemProduct = {
+    .help = "The hardware of the node.",
+    .list = host_objects<kComputerSystemProduct>,
+    .properties = kProductProperties,
+    .wmi = {kCimv2, "Win32_ComputerSystemProduct", kNameKey},
+};
+
+const Class kOperatingSystem = {
+    .help = "The operating system of the node.",
+    .list = host_objects<kOperatingSystem>,
+    .properties = kOperatingSystemProperties,
+    .wmi = {kCimv2, "Win32_OperatingSystem"},
+};
+
+const Class kProcessor = {
+    .help = "The processor of the node.",
+    .list = host_objects<kProcessor>,
+    .properties = kProcessorProperties,
+    .wmi = {kCimv2, "Win32_Processor", kDeviceIdKey},
+};
+
+const Class kLogicalDisk = {
+    .help = "The system drive of the node.",
+    .list = host_objects<kLogicalDisk>,
+    .properties = kLogicalDiskProperties,
+    .wmi = {kCimv2, "Win32_LogicalDisk", kDeviceIdKey},
+};
+
+const Class kService = {
+    .help = "The cluster service on the node.",
+    .list = host_objects<kService>,
+    .properties = kServiceProperties,
+    .wmi = {kCimv2, "Win32_Service", kNameKey},
+};
+
+}  // namespace failsim::model

@@ -1,0 +1,288 @@
+// Cluster resources and their types.
+#include <algorithm>
+
+#include "cluster/base/little_endian.h"
+#include "cluster/base/unicode.h"
+#include "cluster/base/units.h"
+#include "cluster/model/classes.h"
+#include "cluster/property/utf16.h"
+#include "cluster/state/control_code.h"
+#include "cluster/state/object_name.h"
+
+namespace failsim::model {
+namespace {
+
+constexpr std::uint32_t kResourceStates[] = {
+    pb::RESOURCE_INHERITED,      pb::RESOURCE_INITIALIZING,   pb::RESOURCE_ONLINE,
+    pb::RESOURCE_OFFLINE,        pb::RESOURCE_FAILED,         pb::RESOURCE_PENDING,
+    pb::RESOURCE_ONLINE_PENDING, pb::RESOURCE_OFFLINE_PENDING};
+constexpr Enum kResourceState{"ClusterResourceState", Kind::kUint32, kResourceStates,
+                              word_of<pb::ResourceState>};
+
+constexpr std::string_view kVmResourceType = "Virtual Machine";
+
+Value resource_group(const Object& resource) {
+  return resource.resource.group;
+}
+
+Value resource_type(const Object& resource) {
+  return resource.resource.type;
+}
+
+Value resource_providers(const Object& resource) {
+  return resource.resource.depends_on;
+}
+
+std::optional<ObjectName> vm_behind(const Object& resource) {
+  if (resource.resource.type != kVmResourceType) return std::nullopt;
+  return ObjectName{ObjectKind::kVm, resource.resource.group};
+}
+
+// All resources of a group share its possible owners. An empty list stands for every node.
+std::vector<std::string> possible_owners(const Object& resource) {
+  std::vector<std::string> owners =
+      resource.state()
+          .property(ObjectKind::kGroup, resource.group->name(), "PossibleOwners")
+          .texts();
+  if (!owners.empty()) return owners;
+  for (const auto& [id, node] : resource.state().nodes()) owners.push_back(node->name());
+  return owners;
+}
+
+constexpr Property kResourceProperties[] = {
+    {{.json = "name", .wmi = "Name"}, kText, "The name of the resource.", key_of},
+    {{.json = "state", .wmi = "State", .cmdlet = "State", .scenario = "state"},
+     one_of(kResourceState),
+     "The state of the resource.",
+     [](const Object& resource) -> Value { return resource.resource.state; }},
+    {{.json = "owner_node", .wmi = "OwnerNode", .cmdlet = "OwnerNode"},
+     or_null(reference_to(kNode)),
+     "The node that owns the resource's group.",
+     group_owner},
+    {{.json = "group", .wmi = "OwnerGroup", .cmdlet = "OwnerGroup"},
+     reference_to(kGroup),
+     "The group that contains the resource.",
+     resource_group},
+    {{.json = "type", .wmi = "Type", .cmdlet = "ResourceType"},
+     reference_to(kResourceType),
+     "The type of the resource.",
+     resource_type},
+    {{.json = "depends_on"},
+     many(reference_to(kResource)),
+     "The resources that must be online first.",
+     resource_providers},
+    {{.json = "id", .wmi = "Id", .cmdlet = "Id"},
+     kText,
+     "A GUID that is derived from the name.",
+     derived_id},
+    constant({.json = "is_core", .wmi = "CoreResource", .cmdlet = "IsCoreResource"}, kFlag,
+             "false"),
+    kClusterOfObject,
+    stored({.wmi = "PersistentState"}, kFlag, "PersistentState"),
+    stored({.wmi = "SeparateMonitor"}, kFlag, "SeparateMonitor"),
+};
+
+// The request for a message whose only argument is the resource.
+template <auto kMessage>
+Result<pb::Request> resource_request(const Call& call) {
+  pb::Request request;
+  (request.*kMessage)()->set_resource(call.object.key);
+  return request;
+}
+
+template <bool kRemoves>
+Result<pb::Request> change_dependency(const Call& call) {
+  pb::Request request;
+  pb::Request::DependResource& depend = *request.mutable_depend_resource();
+  depend.set_resource(call.object.key);
+  depend.set_on(call.input.text("Resource"));
+  depend.set_remove(kRemoves);
+  return request;
+}
+
+template <bool kRemoves>
+Result<pb::Request> change_possible_owner(const Call& call) {
+  const std::string node = node_key(call.state(), call.node("NodeName")).text;
+  std::vector<std::string> owners = possible_owners(call.object);
+  std::erase(owners, node);
+  if (!kRemoves) owners.push_back(node);
+  if (owners.empty()) {
+    return Error{Code::kNoPossibleOwner, node + " is the last possible owner of the resource.",
+                 "Add another possible owner first."};
+  }
+  return set_property_request({ObjectKind::kGroup, call.object.group->name()},
+                              *find(ObjectKind::kGroup, "PossibleOwners"),
+                              joined_items(owners).value());
+}
+
+Outcome get_possible_owners(const Call& call, const pb::Reply&) {
+  return Fields{{"NodeNames", many(kText), possible_owners(call.object)}};
+}
+
+// Decodes InputBuffer: a DWORD for SET_NEXT_OFFLINE_ACTION, and otherwise the name of a node in
+// UTF-16 with a NUL at its end.
+Result<std::string> control_argument(const Call& call, std::optional<ControlCode> code) {
+  std::string bytes;
+  for (const std::string& text : call.input.texts("InputBuffer")) {
+    if (text.empty()) continue;
+    const Result<std::uint64_t> byte = parse_count(text, 0, 255);
+    if (!byte) return byte.error();
+    bytes += static_cast<char>(byte.value());
+  }
+  if (code == ControlCode::kSetNextOfflineAction) {
+    if (bytes.size() == sizeof(std::uint32_t)) return std::to_string(load_u32(bytes));
+    return Error{Code::kInvalidParameter, "InputBuffer has to contain one DWORD.", ""};
+  }
+  const Result<std::string> text = utf8_of_utf16le(bytes);
+  if (!text) return text.error();
+  return folded(text.value().substr(0, text.value().find('\0')));
+}
+
+std::string control_code_text(const Call& call) {
+  return std::to_string(call.number("ControlCode"));
+}
+
+Result<pb::Request> control_resource(const Call& call) {
+  if (!vm_behind(call.object)) {
+    return Error{Code::kInvalidParameter, "Only the resource of a VM takes control codes.", ""};
+  }
+  const std::optional<ControlCode> code = control_code_of(control_code_text(call));
+  const Result<std::string> argument = control_argument(call, code);
+  if (!argument) return argument.error();
+  if (auto error = control_refused(control_code_text(call), argument.value())) return *error;
+  const pb::Node* target = call.state().node_named(argument.value());
+  return control_request(*code, call.object.group->name(),
+                         target == nullptr ? kNoNode : target->id(), argument.value());
+}
+
+Outcome control_outcome(const Call& call, const pb::Reply& reply) {
+  if (reply.code() != 0 && static_cast<Code>(reply.code()) != Code::kIoPending) {
+    return when_accepted(call, reply);
+  }
+  return Fields{{"OutputBufferSize", kSint32, 0}};
+}
+
+constexpr Parameter kDependencyParameters[] = {{"Resource", kText, true}};
+constexpr Parameter kOwnerParameters[] = {{"NodeName", reference_to(kNode), true}};
+constexpr Parameter kControlParameters[] = {{"ControlCode", kSint32, true},
+                                            {"InputBuffer", many(kUint16)}};
+constexpr Method kResourceMethods[] = {
+    {"BringOnline", kTimeOutParameter, "onlineResource",
+     resource_request<&pb::Request::mutable_online_resource>, when_task_ends},
+    {"TakeOffline", kTimeOutParameter, "offlineResource",
+     resource_request<&pb::Request::mutable_offline_resource>, when_task_ends},
+    {"FailResource",
+     {},
+     "failResource",
+     resource_request<&pb::Request::mutable_fail_resource>,
+     when_task_ends},
+    {"AddDependency", kDependencyParameters, "dependResource", change_dependency<false>,
+     when_task_ends},
+    {"RemoveDependency", kDependencyParameters, "dependResource", change_dependency<true>,
+     when_task_ends},
+    {"AddPossibleOwner", kOwnerParameters, "setProperty", change_possible_owner<false>,
+     when_accepted},
+    {"RemovePossibleOwner", kOwnerParameters, "setProperty", change_possible_owner<true>,
+     when_accepted},
+    {"GetPossibleOwners", {}, "getProperty", nullptr, get_possible_owners},
+    {"ExecuteResourceControl", kControlParameters, "controlVm", control_resource, control_outcome}};
+
+constexpr Association kResourceAssociations[] = {
+    {"MSCluster_ClusterToResource", kPart, kWhole, &kCluster, cluster_key},
+    {"MSCluster_NodeToActiveResource", kPart, kWhole, &kNode, group_owner},
+    {"MSCluster_ResourceGroupToResource", kPart, kWhole, &kGroup, resource_group},
+    {"MSCluster_ResourceTypeToResource", kPart, kWhole, &kResourceType, resource_type},
+    {"MSCluster_ResourceToDependentResource", "Dependent", "Antecedent", &kResource,
+     resource_providers},
+    {"MSCluster_ResourceToPossibleOwner", kWhole, kPart, &kNode,
+     [](const Object& resource) -> Value { return possible_owners(resource); }}};
+
+constexpr std::string_view kResourceColumns[] = {"name", "state", "owner_node", "group",
+                                                 "depends_on"};
+constexpr Metrics::Label kResourceLabels[] = {
+    {"name", "name"}, {"owner_group", "group"}, {"type", "type"}};
+constexpr std::string_view kResourceExported[] = {"DeadlockTimeout",
+                                                  "IsAlivePollInterval",
+                                                  "LooksAlivePollInterval",
+                                                  "PendingTimeout",
+                                                  "RestartAction",
+                                                  "RestartDelay",
+                                                  "RestartPeriod",
+                                                  "RestartThreshold",
+                                                  "RetryPeriodOnFailure",
+                                                  "State",
+                                                  "OwnerNode"};
+
+Object resource_object(const Snapshot& snapshot, ResourceView resource) {
+  return {.type = &kResource,
+          .snapshot = &snapshot,
+          .key = resource.name,
+          .group = snapshot.state.group(resource.group),
+          .resource = std::move(resource)};
+}
+
+Objects list_resources(const Snapshot& snapshot) {
+  Objects resources;
+  for (const pb::Vm* group : snapshot.state.groups()) {
+    for (ResourceView& one : resources_in(snapshot.state, *group)) {
+      resources.push_back(resource_object(snapshot, std::move(one)));
+    }
+  }
+  return resources;
+}
+
+Result<Object> find_resource(const Snapshot& snapshot, const std::string& typed) {
+  const ClusterState& state = snapshot.state;
+  const std::string name =
+      state.has(ObjectKind::kResource, typed) ? typed : resource_called(state, typed);
+  if (!state.has(ObjectKind::kResource, name)) return no_such_resource(typed);
+  return resource_object(snapshot, resource_named(state, name));
+}
+
+constexpr Property kResourceTypeProperties[] = {
+    {{.json = "name", .wmi = "Name"}, kText, "The name of the resource type.", key_of},
+    {{.json = "display_name", .wmi = "DisplayName", .cmdlet = "DisplayName"},
+     kText,
+     "The name that is shown to people.",
+     key_of},
+};
+constexpr std::string_view kResourceTypeColumns[] = {"name"};
+constexpr Association kResourceTypeAssociations[] = {
+    {"MSCluster_ClusterToResourceType", kPart, kWhole, &kCluster, cluster_key}};
+
+}  // namespace
+
+const Class kResource = {
+    .name = "resource",
+    .schema = "Resource",
+    .path = "/v1/resources",
+    .cmdlet = "ClusterResource",
+    .help = "A cluster resource. Each VM has two: the VM and its configuration.",
+    .list = list_resources,
+    .find = find_resource,
+    .properties = kResourceProperties,
+    .columns = kResourceColumns,
+    .stored = ObjectKind::kResource,
+    .live = LiveData::kMigratingVms,
+    .wmi = {kMsCluster, "MSCluster_Resource", kNameKey, kResourceMethods, kResourceAssociations,
+            vm_behind},
+    .exporter = {"windows_mscluster_resource", kResourceLabels, nullptr, kResourceExported},
+};
+
+const Class kResourceType = {
+    .name = "resource_type",
+    .schema = "ResourceType",
+    .cmdlet = "ClusterResourceType",
+    .help = "A type of cluster resource.",
+    .list =
+        [](const Snapshot& snapshot) {
+          return Objects{{&kResourceType, &snapshot, "Generic Application"},
+                         {&kResourceType, &snapshot, std::string(kVmResourceType)},
+                         {&kResourceType, &snapshot, "Virtual Machine Configuration"}};
+        },
+    .properties = kResourceTypeProperties,
+    .columns = kResourceTypeColumns,
+    .wmi = {kMsCluster, "MSCluster_ResourceType", kNameKey, {}, kResourceTypeAssociations},
+};
+
+}  // namespace failsim::model

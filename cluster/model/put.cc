@@ -1,0 +1,89 @@
+#include "cluster/model/put.h"
+
+#include <charconv>
+
+#include "cluster/apply/apply.h"
+#include "cluster/model/wmi.h"
+#include "cluster/state/functional_level.h"
+
+namespace failsim::model {
+namespace {
+
+// The stored property behind a WMI property.
+struct Destination {
+  ObjectName object;
+  const PropertySpec* spec;
+  Type type;  // in WMI
+};
+
+std::optional<Destination> destination_of(const Object& object, std::string_view name) {
+  const std::size_t dot = name.find('.');
+  const Property* property = find_wmi_property(*object.type, name.substr(0, dot));
+  if (property == nullptr) return std::nullopt;
+  if (property->names.wmi == kPrivateProperties && dot != name.npos) {
+    const std::optional<ObjectName> owner = object.type->wmi.private_object(object);
+    const PropertySpec* spec = owner ? find(owner->kind, name.substr(dot + 1)) : nullptr;
+    if (spec == nullptr) return std::nullopt;
+    return Destination{*owner, spec, type_of(*spec)};
+  }
+  if (property->stored.empty() || dot != name.npos) return std::nullopt;
+  const ObjectName owner = stored_object(object);
+  return Destination{owner, find(owner.kind, property->stored), property->type};
+}
+
+// Converts the WMI value to the text that parse() takes for the stored property.
+Result<std::string> stored_text(Type type, const std::vector<std::string>& texts) {
+  if (type.is_list) return joined_items(texts);
+  if (texts.size() > 1) {
+    return Error{Code::kInvalidData, "A property that is not an array was given several values.",
+                 "Give one value."};
+  }
+  const std::string text = texts.empty() ? "" : texts.front();
+  if (type.kind == Kind::kFlag && is_same_name(text, "true")) return std::string("1");
+  if (type.kind == Kind::kFlag && is_same_name(text, "false")) return std::string("0");
+  std::int32_t number = 0;
+  const char* const end = text.data() + text.size();
+  const auto [stop, error] = std::from_chars(text.data(), end, number);
+  const bool is_sint32 = type.kind == Kind::kSint32 && error == std::errc() && stop == end;
+  return is_sint32 ? std::to_string(static_cast<std::uint32_t>(number)) : text;
+}
+
+std::optional<Error> first_refusal(ClusterState state, const std::vector<pb::Request>& requests) {
+  pb::Command command;
+  command.set_rules(static_cast<std::uint32_t>(version_in_force(state)));
+  for (std::size_t i = 0; i < requests.size(); ++i) {
+    if (auto error = level_too_low(state, requests[i])) return error;
+    *command.mutable_request() = requests[i];
+    command.mutable_request()->set_client("(trial)");  // no client can have this name
+    command.mutable_request()->set_sequence(i);
+    const pb::Reply reply = apply(state, command, 0).reply.value();
+    if (reply.code() != 0) {
+      return Error{static_cast<Code>(reply.code()), reply.message(), reply.next()};
+    }
+  }
+  return std::nullopt;
+}
+
+}  // namespace
+
+Result<Put> plan_put(const Object& object, const Input& wanted) {
+  Put put;
+  for (const std::string& name : wanted.names()) {
+    const std::optional<Destination> to = destination_of(object, name);
+    if (!to || to->spec->access == Access::kReadOnly) {
+      put.ignored.push_back(name);
+      continue;
+    }
+    const Result<std::string> text = stored_text(to->type, wanted.texts(name));
+    if (!text) return text.error();
+    if (text.value() == to_text(read_stored(*object.snapshot, to->object, *to->spec))) continue;
+    if (auto error = level_too_low(object.state(), *to->spec)) return *error;
+    Result<pb::Request> request = set_property_request(to->object, *to->spec, text.value());
+    if (!request) return request.error();
+    put.requests.push_back(request.take());
+  }
+  if (auto error = first_refusal(object.state(), put.requests)) return *error;
+  return put;
+}
+
+}  // namespace failsim::model

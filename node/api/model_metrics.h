@@ -1,0 +1,12 @@
+// Writes the metrics that the classes of the object model declare.
+#pragma once
+
+#include "cluster/model/model.h"
+#include "node/api/exposition.h"
+
+namespace failsim::node {
+
+// Adds failsim's own metrics and those of windows_exporter's collector `mscluster`.
+void add_model_metrics(const model::Snapshot& snapshot, Exposition& out);
+
+}  // namespace failsim::node

@@ -1,0 +1,160 @@
+"""Every class and property of the object model has the same value in every interface.
+
+tests/tools/scenario/model_field_test.cc compares scenario conditions with the same JSON.
+"""
+import json
+import re
+
+import pytest
+
+from lab import ENUMERATION, WMI, eventually
+
+SETUP = """
+vm create db --memory 8MiB --owner node-1 --start
+vm save db
+migrate web --to node-2
+group create shop --owner node-3
+resource add disk --group shop
+resource add site --group shop --depends-on disk
+group online shop
+volume add fast
+property set group/web PreferredOwners node-2;node-1
+node pause node-3
+"""
+# A cmdlet's object is its name, an enumeration is its number, and a time is in UTC.
+AS_JSON = """
+function Format-Value($value) {
+    if ($value -is [array]) { return , @(foreach ($item in $value) { Format-Value $item }) }
+    if ($value -is [enum]) { return [long] $value }
+    if ($value -is [datetime]) { return $value.ToUniversalTime().ToString('yyyy-MM-ddTHH:mm:ss.fffZ') }
+    if ($value -is [timespan]) { return $value.ToString('ddddddddhhmmss\\.ffffff') + ':000' }
+    if ($value -is [Failsim.NamedObject]) { return $value.Name }
+    $value
+}
+function Write-Object($objects, $names) {
+    ConvertTo-Json -Compress -Depth 4 @(foreach ($object in $objects) {
+        $row = @{}
+        foreach ($name in $names ?? $object.PSObject.Properties.Name -ne 'PSComputerName') { $row[$name] = Format-Value $object.$name }
+        $row
+    })
+}
+"""
+CMDLETS = {"VirtualMachine": "Get-VM -ComputerName node-1, node-2, node-3"}
+
+
+@pytest.fixture(scope="module")
+def lab(shared_lab):
+    shared_lab.failsim("reset")
+    shared_lab.failsim("vm", "create", "web", "--memory", "16MiB", "--modelled", "--owner", "node-1", "--start")
+    for line in SETUP.strip().splitlines():
+        shared_lab.failsim(*line.split())
+    eventually(lambda: shared_lab.http("GET", "/v1/migrations/web")["is_complete"])
+    return shared_lab
+
+
+@pytest.fixture(scope="module")
+def model(lab):
+    return lab.http("GET", "/v1/model")
+
+
+def plain(value):
+    if isinstance(value, list):
+        return [plain(item) for item in value]
+    return value["value"] if isinstance(value, dict) and "value" in value else value
+
+
+def named(properties, interface):
+    return [one for one in properties if one["name"] and one[interface]]
+
+
+def wmi_instances(lab, of):
+    body = {"namespace": of["wmi_namespace"], "query": "SELECT * FROM " + of["wmi"]}
+    return [one["properties"] for one in lab.http("POST", "/v1/wmi/query", body)["instances"]]
+
+
+def texts_of_json(values, prefix=""):
+    for name, value in values.items():
+        if isinstance(value, dict):
+            yield from texts_of_json(value, f"{prefix}{name}.")
+            continue
+        for item in value if isinstance(value, list) else [value]:
+            yield prefix + name, item if isinstance(item, str) or item is None else json.dumps(item)
+
+
+def texts_of_xml(element, prefix=""):
+    for child in element:
+        name = prefix + child.tag.split("}")[1]
+        interval = re.fullmatch(r"P(\d+)DT(\d+)H(\d+)M(\d+)\.(\d+)S", child.findtext("{*}Interval", ""))
+        if interval:
+            yield name, "{:0>8}{:0>2}{:0>2}{:0>2}.{}:000".format(*interval.groups())
+        elif len(child) and child.find("{*}Datetime") is None:
+            yield from texts_of_xml(child, name + ".")
+        else:
+            yield name, None if "true" in child.attrib.values() else "".join(child.itertext())
+
+
+def test_the_command_line_shows_what_http_does(lab, model):
+    for of in filter(lambda one: one["name"], model):
+        # The counter of a running guest changes between two requests.
+        names = ",".join(one["name"] for one in of["properties"] if one["name"] not in (None, "guest"))
+        rows = lab.http("GET", f"/v1/objects/{of['name']}?select={names}")
+        assert rows and list(rows[0]) == names.split(","), of["name"]
+        assert lab.failsim("object", "list", of["name"], "--select", names) == rows
+
+
+def test_wmi_shows_what_http_does(lab, model):
+    for of in filter(lambda one: one["name"] and one["wmi"], model):
+        rows, instances = lab.http("GET", "/v1/objects/" + of["name"]), wmi_instances(lab, of)
+        assert len(instances) >= len(rows), of["wmi"]  # the host is a computer system, too
+        for row, instance in zip(rows, instances):
+            for one in named(of["properties"], "wmi"):
+                assert instance[one["wmi"]] == plain(row[one["name"]]), (of["wmi"], one["wmi"])
+
+
+def test_ws_management_shows_what_wmi_does(lab, model):
+    for of in filter(lambda one: one["wmi"], model):
+        answer = lab.soap(ENUMERATION + "Enumerate", f"{WMI[:-4]}{of['wmi_namespace']}/{of['wmi']}",
+                          "<n:Enumerate><w:OptimizeEnumeration/><w:MaxElements>99</w:MaxElements></n:Enumerate>")
+        shown = [list(texts_of_xml(item)) for item in answer.find(".//{*}Items")]
+        assert shown and shown == [list(texts_of_json(one)) for one in wmi_instances(lab, of)], of["wmi"]
+
+
+def test_get_ciminstance_shows_what_wmi_does(lab, model, powershell):
+    for of in filter(lambda one: one["wmi"], model):
+        space = of["wmi_namespace"].replace("virtualization", "HyperVCluster")
+        shown = lab.script(f"{AS_JSON} Write-Object (Get-CimInstance {of['wmi']} -Namespace {space})")
+        assert json.loads(shown[0]) == wmi_instances(lab, of), of["wmi"]
+
+
+def test_the_cmdlets_show_what_http_does(lab, model, powershell):
+    for of in filter(lambda one: one["cmdlet"], model):
+        members = {"Name": "name", **{one["cmdlet"]: one["name"] for one in named(of["properties"], "cmdlet")}}
+        cmdlet = CMDLETS.get(of["cmdlet"], "Get-" + of["cmdlet"])
+        shown = json.loads(lab.script(f"{AS_JSON} Write-Object ({cmdlet}) {', '.join(members)}")[0])
+        rows = lab.http("GET", "/v1/objects/" + of["name"])
+        assert {one["Name"]: one for one in shown} == {
+            row["name"]: {member: plain(row[name]) for member, name in members.items()} for row in rows}
+
+
+def test_the_enumerations_of_the_cmdlets_have_the_values_of_the_model(lab, model, powershell):
+    enumerations = [one["enumeration"] for of in model for one in of["properties"]
+                    if one["cmdlet"] and "enumeration" in one]
+    assert enumerations
+    script = "$types = [AppDomain]::CurrentDomain.GetData('Failsim.Types')\n" + "\n".join(
+        f"\"$({value['value']} -as $types.{one['name']})\"" for one in enumerations for value in one["values"])
+    assert lab.script(script) == [value["name"].replace(" ", "") for one in enumerations for value in one["values"]]
+
+
+def test_the_metrics_show_what_http_does(lab, model):
+    samples = re.findall(r'^(\w+)\{(.*)\} (\S+)$', lab.http("GET", "/metrics"), re.MULTILINE)
+    measured = [(of, one) for of in model for one in named(of["properties"], "metric")]
+    assert measured
+    for of, one in measured:
+        rows = lab.http("GET", "/v1/objects/" + of["name"])
+        found = [(re.findall(r'="([^"]*)"', labels), value) for name, labels, value in samples if name == one["metric"]]
+        assert found, one["metric"]
+        for labels, value in found:
+            # Only the latest migration of a VM is measured.
+            row = [row for row in rows if all(label in row.values() for label in labels)][-1]
+            scale = 1000 if one["name"].endswith("_ms") else 1
+            assert float(value) == pytest.approx(row[one["name"]] / scale), one["metric"]

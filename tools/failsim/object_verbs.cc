@@ -1,0 +1,121 @@
+// The commands `object classes`, `list`, `show` and `query`, which read any class of the object
+// model.
+#include "cluster/model/model.h"
+#include "tools/failsim/verb.h"
+
+namespace failsim::cli {
+namespace {
+
+std::string objects_path(const Arguments& arguments) {
+  return "/v1/objects/" + percent_encoded(arguments.text("CLASS"));
+}
+
+std::vector<std::string> keys_of(const json::object& object) {
+  std::vector<std::string> keys;
+  for (const auto& [key, value] : object) keys.emplace_back(key);
+  return keys;
+}
+
+int print_objects(Context& context, const json::array& rows,
+                  const std::vector<std::string>& columns) {
+  if (context.json()) {
+    context.output().data(rows);
+  } else if (rows.empty()) {
+    context.output().message("There are no such objects.");
+  } else {
+    context.output().table_of(rows, columns.empty() ? keys_of(rows[0].as_object()) : columns);
+  }
+  return 0;
+}
+
+int list_classes(Context& context, const Arguments&) {
+  json::array rows;
+  for (const model::Class* type : model::classes()) {
+    const auto or_null = [](std::string_view text) {
+      return text.empty() ? json::value() : json::value(std::string(text));
+    };
+    rows.push_back(json::object{{"class", or_null(type->name)},
+                                {"wmi_class", or_null(type->wmi.name)},
+                                {"description", std::string(type->help)}});
+  }
+  return print_objects(context, rows, {});
+}
+
+int list_objects(Context& context, const Arguments& arguments) {
+  const json::value rows = context.client().get(
+      objects_path(arguments) + "?select=" + percent_encoded(arguments.text("--select")) +
+      "&where=" + percent_encoded(arguments.text("--where")));
+  const model::Class* type = model::find_class(arguments.text("CLASS"));
+  std::vector<std::string> columns;
+  if (type != nullptr && !arguments.given("--select")) {
+    columns.assign(type->columns.begin(), type->columns.end());
+  }
+  return print_objects(context, rows.as_array(), columns);
+}
+
+int show_object(Context& context, const Arguments& arguments) {
+  const json::value object =
+      context.client().get(objects_path(arguments) + "/" + percent_encoded(arguments.text("NAME")));
+  context.json() ? context.output().data(object) : context.output().fields(object.as_object());
+  return 0;
+}
+
+int query_objects(Context& context, const Arguments& arguments) {
+  const json::value answer = context.client().write("POST", "/v1/wmi/query",
+                                                    {{"query", arguments.text("QUERY")},
+                                                     {"namespace", arguments.text("--namespace")},
+                                                     {"computer", arguments.text("--node")}});
+  const json::array& unknown = array_in(answer.as_object(), "unknown_properties");
+  if (!unknown.empty()) {
+    fail_usage("The class has no property '" + plain(unknown[0]) + "'.",
+               "SELECT * shows every property.");
+  }
+  json::array rows;
+  for (const json::value& instance : array_in(answer.as_object(), "instances")) {
+    rows.push_back(instance.at("properties"));
+  }
+  if (context.json() || rows.empty()) return print_objects(context, rows, {});
+  for (const json::value& row : rows) {
+    if (&row != rows.begin()) context.output().line("");
+    context.output().fields(row.as_object());
+  }
+  return 0;
+}
+
+}  // namespace
+
+std::vector<Verb> object_verbs() {
+  const Argument type = positional("CLASS", "A class that `failsim object classes` lists");
+  return {
+      {"object",
+       "Read and query the objects of any class",
+       {},
+       "  failsim object classes\n  failsim object list group\n",
+       nullptr},
+      {"object classes",
+       "List the classes of objects, with their names in WMI",
+       {},
+       "  failsim object classes\n",
+       list_classes},
+      {"object list",
+       "List the objects of a class",
+       {type, option("--where", "CONDITION", "List only the objects that meet this WQL condition"),
+        option("--select", "NAMES", "The properties to show, separated by commas", "*")},
+       "  failsim object list vm --where \"state = 'Running'\" --select name,owner_node\n",
+       list_objects},
+      {"object show",
+       "Show every property of one object",
+       {type, positional("NAME", "The name or number of the object")},
+       "  failsim object show node node-1\n",
+       show_object},
+      {"object query",
+       "Run a WQL query against the cluster's WMI classes",
+       {positional("QUERY", "SELECT, ASSOCIATORS OF or REFERENCES OF"),
+        option("--namespace", "NAME", "The WMI namespace; by default, all are searched"),
+        option("--node", "NODE", "The node whose WMI is queried; by default, all VMs are visible")},
+       "  failsim object query \"SELECT Name, State FROM MSCluster_Node\"\n",
+       query_objects},
+  };
+}
+
+}  // namespace failsim::cli
