@@ -1,5 +1,8 @@
 // A migration over several connections.
+#include <algorithm>
 #include <filesystem>
+#include <iterator>
+#include <set>
 
 #include <arpa/inet.h>
 #include <gtest/gtest.h>
@@ -16,15 +19,28 @@ namespace {
 using enum TransferRole;
 using enum TransferStage;
 
-std::size_t entries_of(const char* directory) {
-  const std::filesystem::directory_iterator all(directory);
-  return static_cast<std::size_t>(std::distance(begin(all), end(all)));
+using Handles = std::multiset<std::string>;
+
+// Returns the threads of this process, and what each of its file descriptors refers to.
+Handles open_handles() {
+  Handles handles;
+  for (const auto& thread : std::filesystem::directory_iterator("/proc/self/task")) {
+    handles.insert("thread " + thread.path().filename().string());
+  }
+  for (const auto& descriptor : std::filesystem::directory_iterator("/proc/self/fd")) {
+    std::error_code closed_meanwhile;
+    const auto target = std::filesystem::read_symlink(descriptor, closed_meanwhile);
+    if (!closed_meanwhile) handles.insert(target);
+  }
+  return handles;
 }
-std::size_t threads() {
-  return entries_of("/proc/self/task");
-}
-std::size_t descriptors() {
-  return entries_of("/proc/self/fd");
+
+// Comparing counts would not work. The undefined-behaviour sanitizer opens a pipe for a moment when
+// it first checks a type, so `before` may contain descriptors that never come back.
+Handles opened_since(const Handles& before) {
+  Handles opened;
+  std::ranges::set_difference(open_handles(), before, std::inserter(opened, opened.end()));
+  return opened;
 }
 
 // Stops what one of the connections from a node sends; the others go on.
@@ -69,11 +85,14 @@ class Streams : public testing::TestWithParam<std::uint32_t> {
     const std::uint64_t at = one.hypervisor().live(vm.name).counter();
     one.await_that([&] { return one.hypervisor().live(vm.name).counter() > at; });
   }
+  void expect_no_handle_left() {
+    Handles left;
+    one.await_that([&] { return (left = opened_since(handles_before)).empty(); });
+    EXPECT_EQ(left, Handles());
+  }
   void expect_as_before() {
-    one.await_that([&] {
-      return threads() == threads_before && descriptors() == descriptors_before &&
-             two.hypervisor().free_memory() == 256 * kMebibyte;
-    });
+    expect_no_handle_left();
+    two.await_that([&] { return two.hypervisor().free_memory() == 256 * kMebibyte; });
   }
 
   VolumeInMemory volume;
@@ -81,8 +100,7 @@ class Streams : public testing::TestWithParam<std::uint32_t> {
   HoldingWorld world{GetParam() - 1};  // the last stream is hit
   TestNode one{volume, 1, 256 * kMebibyte, nullptr, &world};
   TestNode two{volume, 2, 256 * kMebibyte};
-  const std::size_t threads_before = threads();
-  const std::size_t descriptors_before = descriptors();
+  const Handles handles_before = open_handles();
 };
 
 TEST_P(Streams, EveryPageArrives) {
@@ -144,7 +162,10 @@ TEST_P(SeveralStreams, TheTargetHoldsNothingUntilTheLastOneHasDelivered) {
 TEST_P(Streams, NothingIsLeftAfterACancel) {
   vm.parameters.set_bandwidth_bytes_per_second(16 * kMebibyte);
   stream();
-  one.await_that([&] { return threads() > threads_before && descriptors() > descriptors_before; });
+  const Handles opened = opened_since(handles_before);
+  for (const char* kind : {"thread ", "socket:"}) {
+    EXPECT_TRUE(std::ranges::any_of(opened, [&](const auto& it) { return it.starts_with(kind); }));
+  }
   drop();
   expect_source_runs();
   expect_as_before();
@@ -152,9 +173,9 @@ TEST_P(Streams, NothingIsLeftAfterACancel) {
 
 TEST_P(Streams, NothingIsLeftAfterASuccess) {
   migrate(one, 1, two, 2, vm);
+  expect_no_handle_left();
   one.await_that([&] {
-    return threads() == threads_before && descriptors() == descriptors_before &&
-           one.hypervisor().free_memory() == 256 * kMebibyte &&
+    return one.hypervisor().free_memory() == 256 * kMebibyte &&
            two.hypervisor().free_memory() == 192 * kMebibyte;
   });
 }
@@ -168,8 +189,7 @@ TEST_P(Streams, NothingIsLeftWhenTheTargetRefuses) {
   two.order(vm.transfer(kTarget, kPrepare, 1));
   two.await(pb::TRANSFER_FAILED);
   two.order(vm.transfer(kTarget, kDrop, 1));
-  one.await_that(
-      [&] { return threads() == threads_before && descriptors() == descriptors_before; });
+  expect_no_handle_left();
 }
 
 INSTANTIATE_TEST_SUITE_P(Numbers, Streams, testing::Values(1, 2, 4, 8));
