@@ -31,8 +31,8 @@ struct Snapshot {
   const ClusterState& state;
   const LiveReports* live = nullptr;
   std::string subnet = {};  // see cluster/base/subnet.h
-  // The node whose WMI is queried. With kNoNode, the VMs of all nodes are visible, and the classes
-  // of a host describe the first node that is Up.
+  // The node whose WMI is queried. With kNoNode, the VMs of all nodes are visible, and the host
+  // classes describe the first node that is Up.
   NodeId computer = kNoNode;
 };
 

@@ -41,8 +41,8 @@ std::string_view kind_name(Kind kind);
 
 struct Type {
   Kind kind;
-  const Enum* enumeration = nullptr;  // of kEnum
-  const Class* target = nullptr;      // of kReference and kEmbedded
+  const Enum* enumeration = nullptr;  // It is set for kEnum.
+  const Class* target = nullptr;      // It is set for kReference and kEmbedded.
   bool is_list = false;
   bool is_nullable = false;
 };

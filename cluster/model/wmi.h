@@ -18,17 +18,17 @@ inline constexpr std::string_view kPrivateProperties = "PrivateProperties";
 struct Instance {
   std::string_view space;
   std::string_view class_name;
-  Value path;  // of Kind::kPath
+  Value path;  // Its kind is Kind::kPath.
   Fields properties;
 };
 
 struct QueryResult {
   std::vector<Instance> instances;
-  std::vector<std::string> unknown_properties;  // named by the query, and treated as null
+  std::vector<std::string> unknown_properties;  // The query names them; they count as null.
 };
 
-// Returns the namespace that is meant, with forward slashes. root/HyperVCluster/v2 has the classes
-// of root/virtualization/v2.
+// Returns the namespace that is meant, with forward slashes. root/HyperVCluster/v2 is an alias for
+// root/virtualization/v2, because both have the same classes.
 std::string canonical_space(std::string_view space);
 // Returns true for root/HyperVCluster/v2, in which every node shows the VMs of all nodes.
 bool is_cluster_wide(std::string_view space);

@@ -23,7 +23,7 @@ inline constexpr std::size_t kLongestQueryBytes = 16384;
 
 // \\SERVER\root\mscluster:MSCluster_Node.Name="node-1", or any of its shorter forms.
 struct ObjectPath {
-  std::string space;  // with forward slashes; empty in a relative path
+  std::string space;  // It has forward slashes, and is empty in a relative path.
   std::string class_name;
   // The name is empty in the form CLASS="value". There are no keys in the form CLASS=@.
   std::vector<std::pair<std::string, std::string>> keys;

@@ -48,7 +48,7 @@ std::vector<Field> model_fields() {
       all.push_back({.subject = type.name,
                      .name = "exists",
                      .type = FieldType::kFlag,
-                     .help = "there is such an object",
+                     .help = "The object exists.",
                      .of = &type});
     }
     for (const model::Property& property : type.properties) {

@@ -13,7 +13,8 @@
 namespace failsim::remote {
 namespace {
 
-constexpr std::size_t kMostCursors = 32;  // for each account; the oldest one is dropped
+// Each account may have this many enumerations open. Beyond that, its oldest one is dropped.
+constexpr std::size_t kMostCursors = 32;
 constexpr std::size_t kAroundItemsBytes = 2048;
 constexpr std::string_view kDmtfClasses = "http://schemas.dmtf.org/wbem/wscim/1/cim-schema/2/";
 
@@ -31,8 +32,8 @@ struct Resource {
   }
 
   std::string base;
-  std::string space;  // empty stands for every namespace
-  std::string name;   // of the class, or "*"
+  std::string space;  // If it is empty, every namespace is meant.
+  std::string name;   // It is the name of the class, or "*".
 };
 
 Resource resource_of(const Access& access, const Request& request) {
