@@ -58,6 +58,7 @@ Recovered MemoryStore::read() const {
   recovered.log_start = image.log_start;
   recovered.entries.assign(image.entries.begin(), image.entries.end());
   for (auto& [key, value] : image.rows) recovered.rows.push_back({key, std::move(value)});
+  std::ranges::sort(recovered.rows, {}, &RowChange::key);
   recovered.applied = image.applied;
   recovered.starts = starts_;
   recovered.synced = image.synced;

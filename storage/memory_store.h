@@ -9,10 +9,10 @@
 #include <cstddef>
 #include <cstdint>
 #include <deque>
-#include <map>
 #include <memory>
 #include <optional>
 #include <string>
+#include <unordered_map>
 #include <vector>
 
 #include "cluster/base/random.h"
@@ -69,7 +69,7 @@ class MemoryStore : public Store {
     pb::HardState hard_state;
     pb::LogStart log_start;
     std::deque<EntryPtr> entries;  // contiguous after log_start
-    std::map<std::string, std::string> rows;
+    std::unordered_map<std::string, std::string> rows;
     std::shared_ptr<const ClusterState> state;  // in their place, as long as batches bring one
     Index applied = 0;
     std::uint64_t synced = 0;

@@ -37,6 +37,7 @@ add_library(scenario STATIC
   virtual/virtual_actions.cc
   virtual/virtual_birth.cc
   virtual/virtual_run.cc
+  virtual/watched_condition.cc
   writer.cc
   yaml_documents.cc
   yaml_node.cc)

@@ -57,13 +57,14 @@ std::string role_text(raft::Role role) {
 // ---- The whole ----------------------------------------------------------------------------------
 
 // Those that know most may be dead; what was agreed is agreed.
-const ClusterState* View::state() const {
+View::StateVersion View::state_version() const {
   const Member* member = world_.furthest();
   const sim::World::Memory& memory = world_.memory();
-  if (member == nullptr) {
-    return version_ == Version::k1 || memory.committed.second == 0 ? nullptr : &memory.state;
+  if (member != nullptr && sim::World::how_far(*member) >= memory.committed) {
+    return {&member->state(), sim::World::how_far(*member)};
   }
-  return sim::World::how_far(*member) < memory.committed ? &memory.state : &member->state();
+  if (member == nullptr && (version_ == Version::k1 || memory.committed.second == 0)) return {};
+  return {&memory.state, memory.committed};
 }
 
 NodeId View::leader() const {

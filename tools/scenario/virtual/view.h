@@ -6,6 +6,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
 
 #include "cluster/member.h"
 #include "cluster/membership/quorum_view.h"
@@ -37,7 +38,12 @@ class View {
   // What the cluster has agreed on, as far as any member has ever applied it: it does not go back
   // when the furthest one dies. Null if none runs, but version 2 keeps the last state, as the
   // runner for real processes does.
-  const ClusterState* state() const;
+  const ClusterState* state() const { return state_version().first; }
+  // Differs whenever the contents of state() may differ.
+  using StateVersion = std::pair<const ClusterState*, std::pair<std::uint64_t, Index>>;
+  StateVersion state_version() const;
+  // Differs after every step of a member, start or end of a process, and fault.
+  std::uint64_t trace() const { return world_.trace().hash(); }
   // Returns the node's row in state(), or null.
   const pb::Node* node(NodeId id) const { return state() == nullptr ? nullptr : state()->node(id); }
   // The process of the node must be running.

@@ -20,6 +20,7 @@
 #include "tools/scenario/virtual/view.h"
 #include "tools/scenario/virtual/virtual_actions.h"
 #include "tools/scenario/virtual/virtual_birth.h"
+#include "tools/scenario/virtual/watched_condition.h"
 #include "tools/sim/recovery.h"
 #include "tools/sim/writer.h"
 
@@ -32,23 +33,6 @@ constexpr std::uint64_t kWriterStream = 0x77726974657273u;
 
 constexpr Duration kTellEvery = 250 * kMillisecond;
 
-// Changes only when the trace grows: agreed, or a node's part in the log. Guests, answers and what
-// depends on the time are looked at after every step of the world.
-bool is_traced(const Operand& comparison) {
-  const std::string& subject = comparison.subject;
-  const std::string& field = comparison.field;
-  if (subject == "migration") return field != "round";
-  if (subject == "vm") return field == "state" || field == "owner" || field == "exists";
-  if (subject == "node") return field == "state" || field == "role" || field == "leads";
-  return subject == "fault" || (subject == "cluster" && field == "leader");
-}
-
-bool is_traced(const Condition& condition) {
-  const auto operands = operands_of(condition);
-  return std::all_of(operands.begin(), operands.end(),
-                     [](const Operand* operand) { return is_traced(*operand); });
-}
-
 class VirtualRun {
  public:
   VirtualRun(const Scenario& scenario, const VirtualRunOptions& options);
@@ -56,13 +40,14 @@ class VirtualRun {
 
  private:
   struct Watch {  // over a reaction
-    bool held = false;
+    WatchedCondition when;
     std::uint32_t left = 0;
-    bool is_traced = false;
+    bool held = false;
     bool has_run = false;
   };
   struct Span {  // a hold that lasts during later steps
     const Hold* hold = nullptr;
+    WatchedCondition condition;
     Position position;
     std::size_t last_step = 0;
   };
@@ -85,9 +70,10 @@ class VirtualRun {
   bool judge(const Do& done, const pb::Reply& reply, const Position& position);
 
   // ---- time ----
-  bool holds_now(const Condition& condition) const;
+  WatchedCondition watched(const Condition& condition) const;
   // Runs the world until then; the reactions watch meanwhile. False: the time is over.
   bool wait(const std::function<bool()>& condition, Duration at_most);
+  bool wait_until(const Condition& condition, bool value, Duration at_most);
   void look_around();
   void notice_changes();
   void notice_events();
@@ -152,7 +138,7 @@ VirtualRun::VirtualRun(const Scenario& scenario, const VirtualRunOptions& option
         to_cluster ? "" : scenario.topology.names.node(i)));
   }
   for (const Reaction& reaction : scenario.reactions) {
-    watches_.push_back({false, reaction.times, is_traced(reaction.when)});
+    watches_.push_back({watched(reaction.when), reaction.times});
   }
 }
 
@@ -170,16 +156,15 @@ Look VirtualRun::looking() const {
   };
 }
 
-bool VirtualRun::holds_now(const Condition& condition) const {
-  return holds(condition, looking());
+WatchedCondition VirtualRun::watched(const Condition& condition) const {
+  return {condition, view_, looking()};
 }
 
 void VirtualRun::look_around() {
   if (options_.spectator != nullptr && ready_at_ != 0) options_.spectator->stepped();
   tell_people();
   const std::uint64_t trace = world_.trace().hash();
-  const bool has_changed = std::exchange(seen_, trace) != trace;
-  if (has_changed) notice_changes();
+  if (std::exchange(seen_, trace) != trace) notice_changes();
   view_.watch_quorum();
   faults_.watch();
   notice_events();
@@ -187,9 +172,9 @@ void VirtualRun::look_around() {
   if (!is_watching_) return;
   for (std::size_t i = 0; i < watches_.size(); ++i) {
     Watch& watch = watches_[i];
-    if (watch.left == 0 || (watch.is_traced && !has_changed)) continue;
+    if (watch.left == 0) continue;
     const Reaction& reaction = scenario_.reactions[i];
-    const bool held = std::exchange(watch.held, holds_now(reaction.when));
+    const bool held = std::exchange(watch.held, watch.when.holds());
     if (held || !watch.held) continue;
     --watch.left;
     world_.queue().after(reaction.delay, [this, &reaction, &watch] {
@@ -211,8 +196,8 @@ void VirtualRun::notice_events() {
 }
 
 void VirtualRun::check_spans() {
-  for (const Span& span : spans_) {
-    if (is_span_broken_ || holds_now(span.hold->condition)) continue;
+  for (Span& span : spans_) {
+    if (is_span_broken_ || span.condition.holds()) continue;
     is_span_broken_ = true;
     fail(span.position, broken(*span.hold, now_text(), looking()));
   }
@@ -244,6 +229,11 @@ bool VirtualRun::wait(const std::function<bool()>& condition, Duration at_most) 
       std::max<Duration>(at_most, 0));
 }
 
+bool VirtualRun::wait_until(const Condition& condition, bool value, Duration at_most) {
+  WatchedCondition one = watched(condition);
+  return wait([&one, value] { return one.holds() == value; }, at_most);
+}
+
 std::string VirtualRun::now_text() const {
   return show_duration_ms(static_cast<std::uint64_t>((world_.now() - ready_at_) / kMillisecond));
 }
@@ -272,7 +262,6 @@ bool VirtualRun::begin() {
   view_.begin_counting();
   lead_up_ = {};
   is_watching_ = true;
-  seen_ = 0;  // the reactions have seen nothing yet
   for (const auto& writer : writers_) writer->begin();
   return true;
 }
@@ -326,7 +315,7 @@ void VirtualRun::react(const Reaction& reaction) {
 // ---- Expectations -------------------------------------------------------------------------------
 
 bool VirtualRun::expect(const Expect& expect, const Position& position) {
-  if (wait([&] { return holds_now(expect.condition); }, expect.within)) {
+  if (wait_until(expect.condition, true, expect.within)) {
     world_.checker().expect("expect", true, to_text(expect.condition));
     return true;
   }
@@ -335,10 +324,10 @@ bool VirtualRun::expect(const Expect& expect, const Position& position) {
 
 bool VirtualRun::hold(const Hold& hold, const Position& position) {
   if (hold.steps != 0) {
-    spans_.push_back({&hold, position, step_ + hold.steps});
+    spans_.push_back({&hold, watched(hold.condition), position, step_ + hold.steps});
     return true;
   }
-  if (!wait([&] { return !holds_now(hold.condition); }, hold.throughout)) {
+  if (!wait_until(hold.condition, false, hold.throughout)) {
     world_.checker().expect("hold", true, to_text(hold.condition));
     return true;
   }
@@ -361,7 +350,7 @@ bool VirtualRun::perform(const Effect& effect, const Position& position) {
 
 bool VirtualRun::perform(const Step& step) {
   if (step.at) wait([] { return false; }, ready_at_ + *step.at - world_.now());
-  if (step.when && !wait([&] { return holds_now(*step.when); }, step.when_within)) {
+  if (step.when && !wait_until(*step.when, true, step.when_within)) {
     return fail(step.position, never_came(*step.when, step.when_within, now_text(), looking()));
   }
   return !is_span_broken_ && perform(step.effect, step.position);
