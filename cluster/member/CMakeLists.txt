@@ -10,5 +10,6 @@ target_sources(cluster PRIVATE
   ${CMAKE_CURRENT_SOURCE_DIR}/peers.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/replica.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/service.cc
+  ${CMAKE_CURRENT_SOURCE_DIR}/service_senders.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/state_audit.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/state_snapshot.cc)
