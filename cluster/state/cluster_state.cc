@@ -375,7 +375,8 @@ void ClusterState::put(pb::Vm row) {
     return core_groups_.put(name, std::move(shared));
   }
   if (former == nullptr || former->owner() != shared->owner() ||
-      former->owner_incarnation() != shared->owner_incarnation()) {
+      former->owner_incarnation() != shared->owner_incarnation() ||
+      former->is_unclustered() != shared->is_unclustered()) {
     if (former != nullptr) owners_.remove_group(*former);
     owners_.add_group(*shared);
   }

@@ -64,7 +64,10 @@ class ClusterState {
   // With a VM and without.
   std::vector<const pb::Vm*> groups() const;
   std::vector<const pb::Vm*> groups_on(NodeId node) const;
-  std::uint32_t count_groups_on(NodeId node) const { return owners_.of(node).groups; }
+  // Does not count unclustered VMs.
+  std::uint32_t count_groups_on(NodeId node) const {
+    return owners_.of(node).groups - owners_.of(node).unclustered_vms;
+  }
   std::uint32_t groups_without_vm_on(NodeId node) const {
     return owners_.of(node).groups_without_vm;
   }

@@ -46,12 +46,14 @@ void OwnerIndex::put_node(const pb::Node* row, std::uint32_t vms_of_process) {
 void OwnerIndex::add_group(const pb::Vm& group) {
   groups_.put({group.owner(), group.only_group(), group.name()});
   ++totals_to_change(group.owner()).groups;
+  if (group.is_unclustered()) ++totals_to_change(group.owner()).unclustered_vms;
   if (std::uint32_t* counter = counter_for_kind(group)) ++*counter;
 }
 
 void OwnerIndex::remove_group(const pb::Vm& group) {
   groups_.erase({group.owner(), group.only_group(), group.name()});
   --totals_to_change(group.owner()).groups;
+  if (group.is_unclustered()) --totals_to_change(group.owner()).unclustered_vms;
   if (std::uint32_t* counter = counter_for_kind(group)) --*counter;
 }
 

@@ -23,6 +23,7 @@ class OwnerIndex {
     std::uint64_t memory_in_use = 0;
     std::uint32_t groups = 0;
     std::uint32_t groups_without_vm = 0;
+    std::uint32_t unclustered_vms = 0;  // `groups` includes them.
     std::uint32_t vms_of_process = 0;
   };
 

@@ -41,6 +41,16 @@ TEST_F(Planning, ADrainTriesEveryNodeThreeTimesAndThenFails) {
   EXPECT_EQ(owner("web"), 4u);
 }
 
+TEST_F(Planning, TheProgressOfADrainDoesNotCountUnclusteredVms) {
+  create("web", 1, 64);
+  create("local", 1, 64);
+  edit("local", [](pb::Vm& row) { row.set_is_unclustered(true); });
+  pause(1, true);
+  carry_out();
+  EXPECT_EQ(state.node(1)->drain().vms(), 1u);
+  EXPECT_EQ(state.node(1)->drain().left(), 1u);
+}
+
 TEST_F(Planning, AUnitWaitsForAGroupThatIsOnItsWayElsewhere) {
   for (const char* name : {"a", "b", "c"}) create(name, 1, 64);
   migrate("a", 2);
