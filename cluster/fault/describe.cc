@@ -174,6 +174,8 @@ affects the command line, PowerShell and remote clients, because they all use th
 * The parameter `error` can be any number. [A known error](errors.md) is returned with its name and HTTP
   status. An unknown error number is returned with status 409. A rejected request is not performed, so it
   creates no task, job or event. To fail a migration that is in progress, use a failpoint.
+* Through WMI, a Hyper-V method turns the error into its `ReturnValue`. The numbers 32768 to 32778 are returned as they
+  are, so `answer requestStateChange error=32771` gives "Status Is Unknown".
 * If the fault has a `delay` but no `error`, the request is performed immediately and its response is delayed.
 )";
 

@@ -21,6 +21,9 @@ Result<std::uint64_t> parse_argument(std::string_view text) {
 }
 
 ReturnValue return_value_for(Code code) {
+  // A scripted answer can name the return value itself.
+  const auto same = static_cast<ReturnValue>(code);
+  if (same >= ReturnValue::kFailed && same <= ReturnValue::kOutOfMemory) return same;
   switch (code) {
     case Code::kAccessDenied:
       return ReturnValue::kAccessDenied;
@@ -124,6 +127,20 @@ std::vector<std::string> ignored_arguments(const Method& method, const Input& in
     }
   }
   return ignored;
+}
+
+std::map<Code, ReturnValue> special_return_values() {
+  std::map<Code, ReturnValue> values;
+  const auto add = [&values](Code code) {
+    const ReturnValue value = return_value_for(code);
+    if (value != ReturnValue::kFailed) values.emplace(code, value);
+  };
+  for (const DeclaredError& error : declared_errors()) add(error.code);
+  for (auto number = static_cast<std::uint32_t>(ReturnValue::kFailed);
+       number <= static_cast<std::uint32_t>(ReturnValue::kOutOfMemory); ++number) {
+    add(static_cast<Code>(number));
+  }
+  return values;
 }
 
 Result<Fields> failure_of(const Method& method, const Error& error) {

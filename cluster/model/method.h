@@ -12,6 +12,7 @@
 #include <string_view>
 #include <vector>
 
+#include "cluster/migration/job.h"
 #include "cluster/model/model.h"
 #include "cluster/proto/command.pb.h"
 
@@ -78,6 +79,8 @@ std::optional<Error> check_arguments(const Method& method, const Call& call);
 std::vector<std::string> ignored_arguments(const Method& method, const Input& input);
 // Returns the error, or the ReturnValue that stands for it.
 Result<Fields> failure_of(const Method& method, const Error& error);
+// The errors for which failure_of() gives another ReturnValue than Failed.
+std::map<Code, ReturnValue> special_return_values();
 
 // ---- For the declarations of methods ----
 

@@ -39,6 +39,15 @@ json::object property_document(const model::Class& type, const model::Property& 
   return document;
 }
 
+// Tells a client which ReturnValue stands for each error that the node or the gateway answers with.
+json::object return_values_document() {
+  json::object values = {{"other", static_cast<std::uint32_t>(ReturnValue::kFailed)}};
+  for (const auto& [code, value] : model::special_return_values()) {
+    values[std::to_string(static_cast<std::uint32_t>(code))] = static_cast<std::uint32_t>(value);
+  }
+  return values;
+}
+
 }  // namespace
 
 json::value json_of(model::Type type, const model::Value& value) {
@@ -79,7 +88,11 @@ json::array model_document() {
       properties.push_back(property_document(*type, property));
     }
     json::array methods;
-    for (const model::Method& method : type->wmi.methods) methods.push_back(text(method.name));
+    json::object return_values;
+    for (const model::Method& method : type->wmi.methods) {
+      methods.push_back(text(method.name));
+      if (method.has_return_value) return_values[method.name] = return_values_document();
+    }
     classes.push_back(json::object{{"name", text_or_null(type->name)},
                                    {"schema", text_or_null(type->schema)},
                                    {"wmi_namespace", text_or_null(type->wmi.space)},
@@ -87,7 +100,8 @@ json::array model_document() {
                                    {"cmdlet", text_or_null(type->cmdlet)},
                                    {"help", text(type->help)},
                                    {"properties", std::move(properties)},
-                                   {"methods", std::move(methods)}});
+                                   {"methods", std::move(methods)},
+                                   {"return_values", std::move(return_values)}});
   }
   return classes;
 }

@@ -10,9 +10,12 @@ import pytest
 from lab import CLUSTER, HYPERV, TRANSFER, eventually, selectors, texts
 
 RESOURCE = "Virtual Machine web"
-NO_MIGRATION, DATA_TRANSFER, CANCELED, FAILURE = 0, 2, 4, 5
+NO_MIGRATION, SETUP, DATA_TRANSFER, MOVE, CANCELED, FAILURE = range(6)
 START, SUSPEND, TERMINATE, KILL, SERVICE, RESERVED = 2, 3, 4, 5, 6, 7
 INVALID_PARAMETER, INVALID_STATE = 32773, 32775
+# What RequestStateChange returns for each scripted error. The last three have no cause in a simulated cluster.
+RETURN_VALUES = {31: 32768, 5: 32769, 1460: 32772, 170: 32774, 5050: 32777, 1450: 32778,
+                 32770: 32770, 32771: 32771, 32776: 32776}
 
 
 class CommandLine:
@@ -146,3 +149,28 @@ def test_a_job_is_steered_and_its_migration_state_is_reset(lab, interface):
     job = slow_migration(lab)
     assert interface.request(job, KILL) == 0
     assert ending_of(lab, job)[0] == "Killed"
+
+
+def test_migration_state_takes_every_documented_value(interface):
+    for value in FAILURE, MOVE, SETUP, NO_MIGRATION:
+        assert interface.set_migration_state(value)
+        assert interface.migration_state() == value
+
+
+def test_a_failure_is_kept_until_the_next_migration(lab, interface):
+    lab.failsim("fault", "inject", "failpoint", "target.setup.on-receive", "terms=1*return(NO_MEMORY)")
+    assert lab.try_failsim("migrate", "web", "--to", "node-2").returncode != 0
+    assert interface.migration_state() == FAILURE
+    interface.call("pause")
+    interface.call("resume")
+    assert interface.migration_state() == FAILURE
+    lab.failsim("migrate", "web", "--to", "node-2")
+    assert interface.migration_state() == NO_MIGRATION
+
+
+@pytest.mark.parametrize("interface", [WsManagement, PowerShell], indirect=True)
+def test_wmi_turns_errors_into_return_values(lab, interface):
+    job = slow_migration(lab)
+    for error, returned in RETURN_VALUES.items():
+        lab.failsim("fault", "inject", "answer", "requestStateChange", f"error={error}", "count=1")
+        assert interface.request(job, SUSPEND) == returned, error

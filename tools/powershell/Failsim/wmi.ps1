@@ -113,7 +113,13 @@ function Invoke-WmiCall([hashtable] $Source, [string] $Method, [Collections.IDic
         if ($data['Id'] -eq 'ERROR_NOT_FOUND' -and $_.Exception.Message -match 'simulate the method') {
             $data['Id'], $data['Category'], $data['Lack'] = 'NotSimulated', 'NotImplemented', ('method', $name)
         }
-        throw
+        if (-not $data['Code'] -or $data['Id'] -like '*_NOT_FOUND' -or $data['Lack']) { throw }
+        # A Hyper-V method reports a missing role or a scripted error in its ReturnValue, too.
+        $values = (Get-Model $connection).Where({ $_.wmi -eq $Source.Class }).return_values.ForEach({ $_.GetEnumerator() }).
+            Where({ $_.Key -eq $Method }, 'First')
+        if (-not $values) { throw }
+        $returned = $values[0].Value["$($data['Code'])"] ?? $values[0].Value.other
+        $answer = @{ output = @{ ReturnValue = $returned }; types = @{ ReturnValue = 'uint32' }; pending = $null; ignored = @() }
     }
     Add-Asked method $name
     while ($answer.pending) { $answer = Invoke-Api $connection POST wmi, $Source.Class, $Method, wait ($body + $answer.pending) }

@@ -24,7 +24,7 @@ function ConvertTo-Refusal([hashtable] $Answer) {
     }
     $refusal = New-Refusal $Answer.name $category $Answer.message
     $refusal.HResult = $Answer.code -le 0xFFFF ? 0x80070000 + $Answer.code : $Answer.code - 4GB
-    $refusal.Data['Next'] = $Answer['next']
+    $refusal.Data['Code'], $refusal.Data['Next'] = $Answer.code, $Answer['next']
     $refusal
 }
 

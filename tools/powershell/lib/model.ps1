@@ -17,10 +17,14 @@ function Format-Getter([hashtable] $Property, [hashtable[]] $Model, [string] $Na
     "$($Property.is_nullable ? '' : $Casts[$Property.type]) $value"
 }
 
+function Get-Model([hashtable] $Connection) {
+    $Connection.Model ??= @(Invoke-Api $Connection GET model)
+    , $Connection.Model
+}
+
 # Returns the properties of a kind that have a cmdlet name, each as { Class, Property }.
 function Get-ModelProperty([hashtable] $Connection, [string] $Kind) {
-    $Connection.Model ??= @(Invoke-Api $Connection GET model)
-    foreach ($class in $Connection.Model.Where({ $_.cmdlet -eq $Kind })) {
+    foreach ($class in (Get-Model $Connection).Where({ $_.cmdlet -eq $Kind })) {
         foreach ($property in $class.properties) {
             # The names become code.
             $names = "$($property.cmdlet) $($property.name) $($property['enumeration']?['name']) $($property['stored'])"
