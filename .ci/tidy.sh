@@ -76,6 +76,7 @@ prepare_tidy() {
   } | sha256sum)
   rm -f "$tidy_folder/libraries.pch"
   export tidy_folder tidy_cache tidy_version tidy_steps tidy_headers tidy_context
+  export GLIBC_TUNABLES=glibc.malloc.hugetlb=1  # Clang is faster with huge pages.
   export -f tidy
 }
 

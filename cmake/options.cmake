@@ -48,10 +48,10 @@ if(LLD)
   add_link_options(-fuse-ld=lld)
 endif()
 
-# Clang spends much of its time allocating, and is faster with the allocator that the programs use.
+# Clang spends much of its time allocating. It is faster with the allocator that the programs use, and with huge pages.
 find_library(MIMALLOC mimalloc REQUIRED)
 if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
-  list(APPEND CMAKE_CXX_COMPILER_LAUNCHER env LD_PRELOAD=${MIMALLOC})
+  list(APPEND CMAKE_CXX_COMPILER_LAUNCHER env LD_PRELOAD=${MIMALLOC} MIMALLOC_LARGE_OS_PAGES=1)
 endif()
 
 find_program(CCACHE ccache)
