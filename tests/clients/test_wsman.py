@@ -50,7 +50,7 @@ def test_wsl_cancels(lab):
     """wsl: invoke RequestStateChange ends a migration"""
     lab.failsim("migrate", "web", "--to", "node-2", "--bandwidth", "64KiB/s", "--no-wait")
     status, answer = wsl(lab, "invoke", HYPERV + "MigrationJob", "RequestStateChange", "RequestedState=4",
-                         "-filter", "select * from Msvm_MigrationJob where JobState != 7 and JobState != 8 and JobState != 9")
+                         "-filter", "select * from Msvm_MigrationJob where JobState = 2 or JobState = 3 or JobState = 4")
     assert (status, texts(answer, "ReturnValue")) == (0, ["0"])
     eventually(lambda: migration_state(lab) == "Canceled")
     answer = lab.soap(TRANSFER + "Put", CLUSTER + "Resource", header=selectors(Name=RESOURCE), body="""
