@@ -12,9 +12,12 @@ add_library(model STATIC
   classes/devices.cc
   classes/disk.cc
   classes/fault_domain.cc
+  classes/feature.cc
   classes/group.cc
   classes/hardware.cc
   classes/host.cc
+  classes/host_network.cc
+  classes/host_storage.cc
   classes/job.cc
   classes/migration.cc
   classes/migration_service.cc

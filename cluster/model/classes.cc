@@ -9,8 +9,11 @@ Value key_of(const Object& object) {
 }
 
 Value derived_id(const Object& object) {
-  const std::string names =
-      object.state().cluster().name() + "/" + std::string(object.type->cmdlet) + "/" + object.key;
+  return derived_guid(object.state(), object.type->cmdlet, object.key);
+}
+
+std::string derived_guid(const ClusterState& state, std::string_view kind, const std::string& key) {
+  const std::string names = state.cluster().name() + "/" + std::string(kind) + "/" + key;
   unsigned char digest[SHA256_DIGEST_LENGTH];
   SHA256(reinterpret_cast<const unsigned char*>(names.data()), names.size(), digest);
   // The first three groups of a GUID are little-endian. -1 stands for a hyphen.

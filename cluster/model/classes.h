@@ -19,8 +19,11 @@ extern const Class kVm, kMigration, kJob, kTask, kTaskError;
 extern const Class kHardware, kVmProcessor, kVmMemory, kFirmware, kDrive, kAdapter, kCheckpoint,
     kIntegrationService, kGuestData, kDisk, kSwitch;
 extern const Class kHypervHost, kMigrationService, kMigrationServiceSettings, kMigrationSettings;
-extern const Class kComputerSystem, kComputerSystemProduct, kOperatingSystem, kProcessor,
-    kLogicalDisk, kService;
+extern const Class kComputerSystem, kComputerSystemProduct, kOperatingSystem, kProcessor, kService,
+    kFeature;
+extern const Class kLogicalDisk, kWin32Volume, kStorageVolume, kStorageDisk, kClusterDisk,
+    kClusterPartition, kMountedVolume;
+extern const Class kHostAdapter, kHostAddress, kHostAdapterConfiguration;
 
 extern const Enum kGroupStatus, kMigrationState, kJobState, kTaskResult;
 
@@ -30,6 +33,7 @@ inline constexpr std::string_view kCimv2 = "root/cimv2";
 inline constexpr std::string_view kDomain = "failsim.test";
 
 inline constexpr std::string_view kNameKey[] = {"Name"};
+inline constexpr std::string_view kDeviceIdKey[] = {"DeviceID"};
 inline constexpr std::string_view kInstanceIdKey[] = {"InstanceID"};
 inline constexpr std::string_view kSystemKeys[] = {"CreationClassName", "Name"};
 inline constexpr Metrics::Label kNameLabel[] = {{"name", "name"}};
@@ -60,12 +64,16 @@ Value migrated_vm(const Object& object);
 Value migration_target(const Object& object);
 // Returns a GUID that depends only on the names of the cluster, the class and the object.
 Value derived_id(const Object& object);
+std::string derived_guid(const ClusterState& state, std::string_view kind, const std::string& key);
 
 // The property that leads from an object to its cluster.
 inline constexpr Property kClusterOfObject = {{.json = "cluster", .cmdlet = "Cluster"},
                                               reference_to(kCluster),
                                               "The cluster that the object belongs to.",
                                               cluster_key};
+
+// Returns the name of the adapter that every node has on this network.
+std::string adapter_name(NetworkId network);
 
 // Returns null for kNoNode.
 Value node_key(const ClusterState& state, NodeId node);

@@ -39,8 +39,18 @@ constexpr const Class* kClasses[] = {&kCluster,
                                      &kComputerSystemProduct,
                                      &kOperatingSystem,
                                      &kProcessor,
+                                     &kService,
+                                     &kFeature,
                                      &kLogicalDisk,
-                                     &kService};
+                                     &kWin32Volume,
+                                     &kStorageVolume,
+                                     &kStorageDisk,
+                                     &kClusterDisk,
+                                     &kClusterPartition,
+                                     &kMountedVolume,
+                                     &kHostAdapter,
+                                     &kHostAddress,
+                                     &kHostAdapterConfiguration};
 
 Value constant_value(const Property& property) {
   const Kind kind = property.type.kind;

@@ -7,10 +7,23 @@ namespace failsim::model {
 namespace {
 
 constexpr std::string_view kProcessorCount = "16";
-constexpr std::string_view kDeviceIdKey[] = {"DeviceID"};
 
 Value host_memory_in_kib(const Object& host) {
   return host.node->memory_bytes() >> 10;
+}
+
+// The cluster stores no time of a start. The oldest event stands in for one that was discarded.
+Value last_boot_time(const Object& host) {
+  const auto is_start = [](const pb::EventRecord::Field& field) {
+    return field.name() == "to" && field.named().value() == pb::NODE_UP;
+  };
+  Value time;
+  for (const auto& [number, event] : host.state().events()) {
+    const bool has_started = event->kind() == "node-state" && event->node() == host.node->id() &&
+                             std::ranges::any_of(event->fields(), is_start);
+    if (has_started || time.is_null) time = event->wall_time_ns();
+  }
+  return time;
 }
 
 constexpr Property kHypervHostProperties[] = {
@@ -35,6 +48,12 @@ constexpr Property kComputerSystemProperties[] = {
     constant({.wmi = "NumberOfProcessors"}, kUint32, "1"),
     constant({.wmi = "NumberOfLogicalProcessors"}, kUint32, kProcessorCount),
     constant({.wmi = "HypervisorPresent"}, kFlag, "true"),
+    {{.wmi = "Caption"}, kText, "The name of the node.", key_of},
+    constant({.wmi = "Manufacturer"}, kText, "failsim"),
+    constant({.wmi = "Model"}, kText, "failsim node"),
+    constant({.wmi = "SystemType"}, kText, "x64-based PC"),
+    constant({.wmi = "DomainRole"}, kUint16, "3"),  // member server
+    constant({.wmi = "Status"}, kText, "OK"),
 };
 
 constexpr Property kProductProperties[] = {
@@ -65,6 +84,10 @@ constexpr Property kOperatingSystemProperties[] = {
      [](const Object& host) -> Value {
        return std::to_string(windows_release(host.state()).build);
      }},
+    {{.wmi = "LastBootUpTime"},
+     or_null(kTime),
+     "When the node last joined the cluster.",
+     last_boot_time},
     {{.wmi = "TotalVisibleMemorySize"},
      kUint64,
      "The memory of the node, in KiB.",
@@ -76,6 +99,17 @@ constexpr Property kOperatingSystemProperties[] = {
        const std::uint64_t total = host.node->memory_bytes();
        return (total - std::min(total, host.state().memory_in_use(host.node->id()))) >> 10;
      }},
+    constant({.wmi = "Manufacturer"}, kText, "Microsoft Corporation"),
+    constant({.wmi = "OSArchitecture"}, kText, "64-bit"),
+    constant({.wmi = "OperatingSystemSKU"}, kUint32, "8"),  // Datacenter
+    constant({.wmi = "ProductType"}, kUint32, "3"),         // server
+    constant({.wmi = "OSLanguage"}, kUint32, "1033"),
+    constant({.wmi = "ServicePackMajorVersion"}, kUint16, "0"),
+    constant({.wmi = "ServicePackMinorVersion"}, kUint16, "0"),
+    constant({.wmi = "SystemDrive"}, kText, "C:"),
+    constant({.wmi = "SystemDirectory"}, kText, "C:\\Windows\\system32"),
+    constant({.wmi = "WindowsDirectory"}, kText, "C:\\Windows"),
+    constant({.wmi = "Status"}, kText, "OK"),
 };
 
 constexpr Property kProcessorProperties[] = {
@@ -91,17 +125,6 @@ constexpr Property kProcessorProperties[] = {
     constant({.wmi = "NumberOfCores"}, kUint32, kProcessorCount),
     constant({.wmi = "NumberOfLogicalProcessors"}, kUint32, kProcessorCount),
     constant({.wmi = "LoadPercentage"}, kUint16, "0"),
-};
-
-constexpr Property kLogicalDiskProperties[] = {
-    constant({.wmi = "DeviceID"}, kText, "C:"),
-    constant({.wmi = "Name"}, kText, "C:"),
-    constant({.wmi = "DriveType"}, kUint32, "3"),
-    constant({.wmi = "FileSystem"}, kText, "NTFS"),
-    constant({.wmi = "VolumeName"}, kText, "System"),
-    {{.wmi = "SystemName"}, kText, "The name of the node.", key_of},
-    constant({.wmi = "Size"}, kUint64, "137438953472"),
-    constant({.wmi = "FreeSpace"}, kUint64, "103079215104"),
 };
 
 constexpr Property kServiceProperties[] = {
@@ -170,13 +193,6 @@ const Class kProcessor = {
     .list = host_objects<kProcessor>,
     .properties = kProcessorProperties,
     .wmi = {kCimv2, "Win32_Processor", kDeviceIdKey},
-};
-
-const Class kLogicalDisk = {
-    .help = "The system drive of the node.",
-    .list = host_objects<kLogicalDisk>,
-    .properties = kLogicalDiskProperties,
-    .wmi = {kCimv2, "Win32_LogicalDisk", kDeviceIdKey},
 };
 
 const Class kService = {

@@ -143,9 +143,7 @@ constexpr Property kInterfaceProperties[] = {
     {{.json = "adapter", .wmi = "Adapter", .cmdlet = "Adapter"},
      kText,
      "The name of the network adapter.",
-     [](const Object& interface) -> Value {
-       return "Ethernet " + std::to_string(interface.network);
-     }},
+     [](const Object& interface) -> Value { return adapter_name(interface.network); }},
     kClusterOfObject,
 };
 constexpr std::string_view kInterfaceColumns[] = {"name", "node", "network", "state"};
