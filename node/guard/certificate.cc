@@ -66,8 +66,8 @@ std::string host_name() {
 }
 
 // By which a client may ask for this machine: "DNS:lab,DNS:localhost,IP:192.0.2.7".
-std::string names_of_this_machine() {
-  std::set<std::string> names = {"DNS:localhost", "IP:127.0.0.1", "IP:::1"};
+std::string names_of_this_machine(std::set<std::string> names) {
+  names.insert({"DNS:localhost", "IP:127.0.0.1", "IP:::1"});
   if (const std::string name = host_name(); !name.empty()) names.insert("DNS:" + name);
   ifaddrs* first = nullptr;
   if (::getifaddrs(&first) != 0) first = nullptr;
@@ -101,7 +101,7 @@ bool add_extension(X509* certificate, int kind, const std::string& value) {
 }
 
 // Null if OpenSSL fails.
-Certificate self_signed(EVP_PKEY* key) {
+Certificate self_signed(EVP_PKEY* key, const std::set<std::string>& more_names) {
   Certificate made(X509_new());
   std::array<unsigned char, 8> serial = {};
   if (made == nullptr || RAND_bytes(serial.data(), serial.size()) != 1) return nullptr;
@@ -122,7 +122,7 @@ Certificate self_signed(EVP_PKEY* key) {
       add_extension(made.get(), NID_basic_constraints, "critical,CA:TRUE") &&
       add_extension(made.get(), NID_subject_key_identifier, "hash") &&
       add_extension(made.get(), NID_ext_key_usage, "serverAuth") &&
-      add_extension(made.get(), NID_subject_alt_name, names_of_this_machine()) &&
+      add_extension(made.get(), NID_subject_alt_name, names_of_this_machine(more_names)) &&
       X509_sign(made.get(), key, EVP_sha256()) > 0;
   return is_made ? std::move(made) : nullptr;
 }
@@ -135,12 +135,13 @@ std::string text_of(BIO* memory) {
 
 }  // namespace
 
-std::optional<Error> make_certificate(const std::string& cluster_directory) {
+std::optional<Error> make_certificate(const std::string& cluster_directory,
+                                      const std::set<std::string>& more_names) {
   const std::string path = certificate_path(cluster_directory);
   struct stat found = {};
   if (::lstat(path.c_str(), &found) == 0) return std::nullopt;
   const Key key(EVP_EC_gen("P-256"));
-  const Certificate certificate = key == nullptr ? nullptr : self_signed(key.get());
+  const Certificate certificate = key == nullptr ? nullptr : self_signed(key.get(), more_names);
   const Memory key_text(BIO_new(BIO_s_mem()));
   const Memory text(BIO_new(BIO_s_mem()));
   const bool is_made = certificate != nullptr && key_text != nullptr && text != nullptr &&
@@ -169,6 +170,10 @@ Result<std::shared_ptr<boost::asio::ssl::context>> open_certificate(
   if (failure) return bad_certificate(certificate_path(cluster_directory), failure.message());
   context->use_private_key_file(key_path(cluster_directory), ssl::context::pem, failure);
   if (failure) return bad_certificate(key_path(cluster_directory), failure.message());
+  // OpenSSL keeps a key of another type than the certificate's without comparing the two.
+  if (SSL_CTX_check_private_key(context->native_handle()) != 1) {
+    return bad_certificate(key_path(cluster_directory), "it is not the key of certificate.pem");
+  }
   return context;
 }
 

@@ -6,6 +6,7 @@
 #pragma once
 
 #include <memory>
+#include <set>
 #include <string>
 
 #include "cluster/base/error.h"
@@ -16,8 +17,10 @@ class context;
 
 namespace failsim::node {
 
-// Generates a certificate for this machine's name and addresses, unless one exists.
-std::optional<Error> make_certificate(const std::string& cluster_directory);
+// Generates a certificate for this machine's name and addresses, unless one exists. `more_names`
+// are further alternative names, such as "DNS:lab" or "IP:192.0.2.7".
+std::optional<Error> make_certificate(const std::string& cluster_directory,
+                                      const std::set<std::string>& more_names = {});
 
 // Returns the TLS context (TLS 1.2 or 1.3) for the cluster's certificate.
 Result<std::shared_ptr<boost::asio::ssl::context>> open_certificate(

@@ -43,11 +43,12 @@ struct HttpRequest {
   std::string request_id;  // the header Request-Id; empty if missing
   std::string body;
   std::shared_ptr<const Asker> asker = nullptr;  // null: he waits
-  std::map<std::string, std::string> upgrade = {};  // all headers, if Upgrade is one of them
-  // For a handler that lets clients in by itself: two headers, and a place for what it keeps as long
-  // as the connection lasts.
+  std::map<std::string, std::string> upgrade = {};  // all headers, if it asks for a WebSocket
+  // For a handler that lets clients in by itself: three headers, and a place for what it keeps as
+  // long as the connection lasts.
   std::string authorization = {};
   std::string content_type = {};
+  std::string identify = {};  // WSMANIDENTIFY
   std::shared_ptr<std::any> connection = nullptr;
 };
 
@@ -89,6 +90,8 @@ struct HttpServerConfig {
   Secret secret;      // that our own prove to know, and never send
   std::shared_ptr<boost::asio::ssl::context> tls = nullptr;  // null: on the loopback only
   HttpLimits limits;
+  // Without TLS, the header Host must otherwise name the loopback, which prevents DNS rebinding.
+  bool accepts_any_host = false;
   // Who may ask without token or proof; if it is not set, nobody.
   std::function<bool(std::string_view target, std::string_view authorization)> admits = nullptr;
 };

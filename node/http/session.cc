@@ -169,7 +169,7 @@ std::optional<HttpResponse> HttpSession::refusal() const {
                    "Send one.");
   }
   const std::string_view host = view(request[http::field::host]);
-  if (!stream_.is_encrypted() && !is_loopback_host(host)) {
+  if (!stream_.is_encrypted() && !shared_->config.accepts_any_host && !is_loopback_host(host)) {
     return refused(403, Code::kAccessDenied,
                    "The header Host names no loopback address, so the request was refused.",
                    "Ask by the address in endpoints.json, or by localhost.");
@@ -202,8 +202,11 @@ void HttpSession::serve() {
   request.body = std::move(message.body());
   request.authorization = std::string(view(message[http::field::authorization]));
   request.content_type = std::string(view(message[http::field::content_type]));
+  request.identify = std::string(view(message["WSMANIDENTIFY"]));
   request.connection = of_handler_;
-  if (message.count(http::field::upgrade) != 0) {
+  // RFC 6455, section 4.1. An offer of another protocol, such as h2c, is ignored.
+  if (message.method() == http::verb::get && message.version() >= 11 &&
+      http::token_list(message[http::field::upgrade]).exists("websocket")) {
     for (const auto& header : message) {
       request.upgrade.emplace(view(header.name_string()), view(header.value()));
     }

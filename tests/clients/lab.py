@@ -13,6 +13,7 @@ WMI = "http://schemas.microsoft.com/wbem/wsman/1/wmi/root"
 CLUSTER = WMI + "/mscluster/MSCluster_"
 HYPERV = WMI + "/virtualization/v2/Msvm_"
 TRANSFER = "http://schemas.xmlsoap.org/ws/2004/09/transfer/"
+SHELL = "http://schemas.microsoft.com/wbem/wsman/1/windows/shell"
 ENUMERATION = "http://schemas.xmlsoap.org/ws/2004/09/enumeration/"
 
 
@@ -91,12 +92,17 @@ class Lab:
     def login(self, role="break"):
         return next((one["user"], one["password"]) for one in self.access["accounts"] if one["role"] == role)
 
-    def session(self, role="break", **options):
-        return winrm.Session(self.endpoint, auth=self.login(role), **{"transport": "basic", **options})
+    def endpoint_of(self, name, scheme="http"):
+        """Returns the URL of WinRM at the address of a node or of the cluster."""
+        address = next(row["address"] for row in self.failsim("inventory") if name in (row["name"], row["kind"]))
+        return f"{scheme}://{address}:{5985 if scheme == 'http' else 5986}/wsman"
 
-    def script(self, text, role="break"):
+    def session(self, role="break", endpoint=None, **options):
+        return winrm.Session(endpoint or self.endpoint, auth=self.login(role), **{"transport": "basic", **options})
+
+    def script(self, text, role="break", endpoint=None):
         """The lines that it prints; it has to succeed in silence."""
-        answer = self.session(role).run_cmd("powershell -EncodedCommand " + encoded(text))
+        answer = self.session(role, endpoint).run_cmd("powershell -EncodedCommand " + encoded(text))
         assert (answer.status_code, answer.std_err) == (0, b""), answer.std_err
         return answer.std_out.decode("cp437").splitlines()
 

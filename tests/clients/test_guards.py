@@ -22,10 +22,11 @@ def test_ntlm(shared_lab):
     """python3-winrm: NTLM with sealed messages"""
     done = shared_lab.run("/usr/bin/python3", "-c", f"""if True:
         import winrm
-        session = winrm.Session({shared_lab.endpoint!r}, auth={shared_lab.login()!r}, transport="ntlm",
-                                message_encryption="always")
-        print(session.run_cmd("Get-ClusterNode node-2").std_out.split()[-1])""", environment=with_md4(shared_lab))
-    assert done.stdout == "b'Up'\n", done.stderr
+        for user in "Administrator", ".\\\\Administrator":
+            session = winrm.Session({shared_lab.endpoint!r}, auth=(user, {shared_lab.password!r}), transport="ntlm",
+                                    message_encryption="always")
+            print(session.run_cmd("Get-ClusterNode node-2").std_out.split()[-1])""", environment=with_md4(shared_lab))
+    assert done.stdout == "b'Up'\n" * 2, done.stderr
 
 
 def with_md4(lab):
@@ -93,10 +94,10 @@ def test_a_script_that_takes_too_much_memory_is_ended(lab, powershell):
 
 def test_coverage(lab, powershell):
     assert lab.script("$null = Get-VM; try { Get-ADUser x } catch { 'went on' }") == ["went on"]
-    lab.soap(TRANSFER + "Get", CLUSTER + "Disk")
+    lab.soap(TRANSFER + "Get", CLUSTER + "Tape")
     rows = {(row["kind"], row["name"], row["is_there"]) for row in lab.failsim("coverage")}
     assert rows == {("cmdlet", "Get-VM", True), ("cmdlet", "Get-ADUser", False),
-                    ("class", "root/mscluster/MSCluster_Disk", False)}
+                    ("class", "root/mscluster/MSCluster_Tape", False)}
     (lab.directory / "strict").touch()  # as `up --strict` does, which the next test starts
     try:
         answer = lab.session().run_cmd('powershell "try { Get-ADUser x } catch {}"')
@@ -124,3 +125,18 @@ def test_without_powershell(tmp_path):
             loud = lab.soap(TRANSFER + "Get", CLUSTER + "Node", header=selectors(Colour="red"))
             assert "this cluster runs in strict mode" in texts(loud, "Text")[0]
         assert lab.try_failsim("coverage").returncode != 0
+
+
+def test_a_key_of_another_type_than_the_certificate_is_refused(tmp_path):
+    with Lab(tmp_path, "--nodes", "1", powershell=False) as lab:
+        lab.failsim("down")
+        assert lab.run("openssl", "genrsa", "-out", lab.directory / "certificate-key.pem", "2048").returncode == 0
+        refused = lab.try_failsim("up", "--detach", "--winrm", "0")
+        assert refused.returncode != 0 and "not the key of certificate.pem" in refused.stdout + refused.stderr
+
+
+def test_an_offer_of_http_2_is_not_taken_for_a_websocket(shared_lab):
+    token = (shared_lab.directory / "token").read_text().strip()
+    answer = requests.get(f"http://{shared_lab.failsim('node', 'list')[0]['address']}:7080/v1/stream", timeout=120,
+                          headers={"Authorization": "Bearer " + token, "Connection": "Upgrade", "Upgrade": "h2c"})
+    assert answer.status_code == 200

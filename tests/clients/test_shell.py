@@ -6,7 +6,7 @@ import pathlib
 import pytest
 import winrm
 
-from lab import encoded
+from lab import SHELL, encoded, selectors
 
 pytestmark = pytest.mark.usefixtures("powershell")
 
@@ -82,22 +82,17 @@ def test_go(lab):
     assert done.stdout.splitlines() == ['0 "node-1\\r\\n" ""', '7 "Büro 東\\r\\n" ""'] * 2
 
 
-def ansible(lab, *words):
-    variables = {"ansible_connection": "winrm", "ansible_port": lab.port, "ansible_winrm_scheme": "http",
-                 "ansible_winrm_transport": "basic", "ansible_user": lab.user, "ansible_password": lab.password}
-    return lab.run("/usr/bin/ansible", "all", "-i", "127.0.0.1,", "-e", json.dumps(variables), *words)
+def test_input_reaches_a_command_that_is_running(lab):
+    protocol = lab.session().protocol
+    shell = protocol.open_shell()
+    command = protocol.run_command(shell, "powershell -c \"'ready'; 'got ' + [Console]::ReadLine()\"")
+    assert protocol._raw_get_command_output(shell, command)[0] == b"ready\r\n"
+    lab.soap(SHELL + "/Send", SHELL + "/cmd", header=selectors(ShellId=shell),
+             body=f'<p:Send><p:Stream Name="stdin" CommandId="{command}">YQo=</p:Stream></p:Send>')
+    assert protocol.get_command_output(shell, command) == (b"got a\r\n", b"", 0)
+    protocol.close_shell(shell)
 
 
-def test_ansible_raw(lab):
-    """ansible-core: raw over WinRM drains a node"""
-    done = ansible(lab, "-m", "raw", "-a", "(Suspend-ClusterNode node-1 -Drain -Wait).State")
-    assert (done.returncode, done.stdout.split()[-1]) == (0, "Paused"), done.stdout + done.stderr
-    assert lab.vm()["owner_node"] != "node-1"
-
-
-def test_ansible_module(lab):
-    """ansible-core: a Windows module is refused in one sentence"""
-    (lab.home / "win_hello.ps1").write_text("#!powershell\n#Requires -Module Ansible.ModuleUtils.Legacy\nExit-Json @{}\n")
-    done = ansible(lab, "-M", lab.home, "-m", "win_hello")
-    assert done.returncode != 0
-    assert "need Windows itself, so run failsim's cmdlets with the 'raw' module" in done.stdout
+def test_a_type_does_not_outlive_its_command(lab):
+    for number in "12":
+        assert lab.script(f"Add-Type 'public class Once {{ public const int N = {number}; }}'; [Once]::N") == [number]

@@ -167,7 +167,8 @@ def test_an_enumeration_is_released(lab):
 @pytest.mark.parametrize("action, resource, body, subcode", [
     (TRANSFER + "Get", CLUSTER + "Node", "", "w:InvalidSelectors"),
     (TRANSFER + "Delete", CLUSTER + "Node", "", "a:ActionNotSupported"),
-    (TRANSFER + "Create", "http://schemas.microsoft.com/powershell/Microsoft.PowerShell", "", "a:DestinationUnreachable"),
+    (TRANSFER + "Create", "http://schemas.microsoft.com/powershell/Other", "", "a:DestinationUnreachable"),
+    (TRANSFER + "Create", "http://schemas.microsoft.com/powershell/Microsoft.PowerShell", "", "w:InvalidParameter"),
     (ENUMERATION + "Enumerate", CLUSTER + "Node", '<n:Enumerate><w:Filter Dialect="x"/></n:Enumerate>',
      "n:FilterDialectRequestedUnavailable"),
     (ENUMERATION + "Enumerate", CLUSTER + "Node", f'<n:Enumerate><w:Filter Dialect="{WQL}">select</w:Filter></n:Enumerate>',

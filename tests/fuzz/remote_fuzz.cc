@@ -10,6 +10,7 @@
 #include "tools/remote/wsman/envelope.h"
 #include "tools/remote/wsman/filter.h"
 #include "tools/remote/wsman/login.h"
+#include "tools/remote/wsman/psrp.h"
 
 namespace failsim::remote {
 namespace {
@@ -20,7 +21,7 @@ void try_envelope(const std::string& text) {
     properties_in(request.content());
     require(parse_xml(answer_to({}, reference_xml(request.resource, {}))).ok());
   } catch (const Fault& fault) {
-    require(!fault.reason.empty() && parse_xml(fault_to({}, fault)).ok());
+    require(!fault.reason.empty() && parse_xml(fault_to({}, fault, "node-1")).ok());
   }
 }
 
@@ -51,7 +52,7 @@ void try_selector(const std::string& text) {
 void try_command_line(const std::string& text) {
   const Result<Command> command = parse_command_line(text);
   if (!command) return require(!command.error().message.empty());
-  require(command.value().needs_input() || !command.value().is_read_from_input());
+  require(command.value().kind == Command::Kind::kFile || command.value().arguments.empty());
 }
 
 void try_cmdlet(const std::string& text) {
@@ -64,6 +65,16 @@ void try_login(const std::string& text) {
   require(token.size() >= text.size() && token.starts_with(text.substr(0, 16)));
   const auto part = sealed_part(text);
   require(!part || (part->size() >= 16 && part->size() < text.size()));
+}
+
+void try_remoting(const std::string& text) {
+  PipelineOutput output;
+  output.take(text);
+  require(!output.has_ended() || text.find("PipelineState") != text.npos);
+  const std::optional<Packet> packet = parse_packet(text);
+  if (!packet || packet->kind != "Data" || text.size() > kLongestXmlBytes / 2) return;
+  const std::optional<Packet> again = parse_packet(line_of(*packet));
+  require(again && again->id == packet->id && again->fragments == packet->fragments);
 }
 
 void try_base64(const std::string& text) {
@@ -85,9 +96,9 @@ void try_escaping(const std::string& text) {
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   using namespace failsim::remote;
-  constexpr void (*kParsers[])(const std::string&) = {try_envelope, try_query,   try_command_line,
-                                                      try_cmdlet,   try_login,   try_base64,
-                                                      try_escaping, try_selector};
+  constexpr void (*kParsers[])(const std::string&) = {try_envelope, try_query,    try_command_line,
+                                                      try_cmdlet,   try_login,    try_base64,
+                                                      try_escaping, try_selector, try_remoting};
   if (size > 0) kParsers[data[0] % std::size(kParsers)]({data + 1, data + size});
   return 0;
 }

@@ -27,6 +27,36 @@ $Host.UI.RawUI.BufferSize = New-Object Management.Automation.Host.Size (4096, 25
         @{ Case = 'a question'; Job = @{ script = 'Remove-VM web' }; Code = 1; Err = '*NotConfirmed*' }
         @{ Case = 'with stdin and environment'; Out = 'a=|b=|'
             Job = @{ script = '$input | % { "$_$env:SIGN" }'; stdin = "a`r`nb`n"; environment = @{ SIGN = '=' } } }
+        @{ Case = 'with input for the console'; Out = 'a|é|'
+            Job = @{ script = '[Console]::ReadLine(); [Console]::In.ReadToEnd()'; stdin = "a`né" } }
+        @{ Case = 'with input as bytes'; Out = '195|'; Job = @{ script = '[Console]::OpenStandardInput().ReadByte()'; stdin = 'é' } }
+        @{ Case = 'with input for a process block'; Out = '<a>|<b>|'; Job = @{ script = 'process { "<$_>" }'; stdin = "a`nb" } }
+        @{ Case = 'without taking the input for a function or a literal'; Out = '1|$input|a|'
+            Job = @{ script = 'function f { $input }; 1 | f; ''$input''; [Console]::In.ReadToEnd()'; stdin = 'a' } }
+        @{ Case = 'a line for the error console without CLIXML'; Err = 'c|'
+            Job = @{ script = '[Console]::Error.WriteLine("c")'; errors = 'clixml' } }
+        @{ Case = 'with variables in any case'; Out = 'node-1 Windows_NT|b b|Sign=b|True|True|'; Job = @{ script = @'
+"$env:computername $env:os"; $env:Sign = 'a'; $env:SIGN = 'b'; "$env:sign $([Environment]::GetEnvironmentVariable('sIGN'))"
+Get-ChildItem env: | Where-Object Name -eq sign | % { "$($_.Name)=$($_.Value)" }
+Remove-Item env:SIGN; $null -eq $env:Sign; $null -eq [Environment]::GetEnvironmentVariable('Sign')
+'@ } }
+        @{ Case = 'with the names of its computer'; Out = 'node-2 node-2 node-2.failsim.test|Win32NT 10|unknown|'; Job = @{ script = @'
+Invoke-Command node-2 { "$([Environment]::MachineName) $([Net.Dns]::GetHostName()) $([Net.Dns]::GetHostEntry('').HostName)" } -HideComputerName
+"$([Environment]::OSVersion.Platform) $([Environment]::OSVersion.Version.Major)"
+try { [Net.Dns]::GetHostAddresses('elsewhere') } catch [Net.Sockets.SocketException] { 'unknown' }
+'@ } }
+        @{ Case = 'with paths of Windows'; Out = 'C:\a|C:\a\b|b|/a/b|True|'; Job = @{ script = @'
+Split-Path C:\a\b; Join-Path -ChildPath b -Path C:\a; 'C:\a\b' | Split-Path -Leaf; Join-Path /a b
+Test-Path ([Environment]::GetFolderPath('CommonApplicationData'))
+'@ } }
+        @{ Case = 'in its working directory'; Out = 'C:/Windows|'; Job = @{ script = '"$PWD"'; folder = 'C:\Windows' } }
+        @{ Case = 'a working directory that is missing'; Job = @{ script = '1'; folder = 'C:\none' }; Code = 1; Err = '*C:\none*' }
+        @{ Case = 'from the registry'; Out = '10|lab|node-1 node-2 node-3|False|refused|'; Job = @{ script = @'
+Get-ItemPropertyValue 'HKLM:\software\Microsoft\Windows NT\CurrentVersion' CurrentMajorVersionNumber
+(Get-Item HKLM:\Cluster).GetValue('ClusterName'); "$((Get-ChildItem HKLM:\Cluster\Nodes | Get-ItemProperty).NodeName)"
+Test-Path 'HKLM:\SOFTWARE\Microsoft\Windows\CurrentVersion\Component Based Servicing\RebootPending'
+try { Set-ItemProperty HKLM:\Cluster ClusterName x -ErrorAction Stop } catch { 'refused' }
+'@ } }
         @{ Case = 'a variable that cannot be'; Job = @{ script = '1'; environment = @{ 'a=b' = 'c' } }; Code = 1; Err = '*name*' }
         @{ Case = 'whether it is an administrator'; Out = 'node-1\operator|True|'; Job = @{ script = @'
 ($me = [Security.Principal.WindowsIdentity]::GetCurrent()).Name
@@ -100,12 +130,17 @@ $file.Close(); rm $env:TEMP\pieces
         $filed.stdout, $filed.exit | Should -Be "`$(1) b True ; 2`r`n", 3
     }
 
+    It 'gives a file its input' {
+        Set-Content "$TestDrive/disk/C/read.ps1" 'param([string] $Word) "$Word $input"'
+        (Send-Job $gateway @{ file = 'C:\read.ps1'; arguments = , 'a'; stdin = 'b' }).stdout | Should -Be "a b`r`n"
+    }
+
     It 'tells what was asked for, caught or not' {
         $asked = (Send-Job $gateway @{ script = @'
-foreach ($call in { Get-ClusterNode }, { Get-Disk }, { gwmi Win32_Fan -ea Stop }, { Get-VM -AsJob }) { try { & $call } catch { } }
+foreach ($call in { Get-ClusterNode }, { Get-ADUser }, { gwmi Win32_Fan -ea Stop }, { Get-VM -AsJob }) { try { & $call } catch { } }
 '@ }).asked
         $asked.ForEach({ "$($_.kind) $($_.name) $($_.is_there)" }) | Sort-Object | Should -Be 'class Win32_Fan False',
-            'cmdlet Get-ClusterNode True', 'cmdlet Get-Disk False', 'cmdlet Get-WmiObject True', 'parameter Get-VM -AsJob False'
+            'cmdlet Get-ADUser False', 'cmdlet Get-ClusterNode True', 'cmdlet Get-WmiObject True', 'parameter Get-VM -AsJob False'
     }
 
     It 'passes a refusal of the gateway on' {

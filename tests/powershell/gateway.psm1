@@ -45,12 +45,15 @@ function Get-Answer([hashtable] $Gateway, [hashtable] $Ask) {
 }
 
 # The last message, with all of stdout and stderr, and the length of the longest line.
-function Receive-Outcome([hashtable] $Gateway) {
+function Receive-Outcome([hashtable] $Gateway, [string] $Stdin) {
     $all = @{ stdout = ''; stderr = ''; longest = 0 }
     while ($line = $Gateway.Reader.ReadLine()) {
         $all.longest = [math]::Max($all.longest, [Text.Encoding]::UTF8.GetByteCount($line))
         $message = ConvertFrom-Json $line -AsHashtable -DateKind String
         if ($message.ContainsKey('ask')) { $Gateway.Writer.WriteLine((Get-Answer $Gateway $message.ask | ConvertTo-Json -Compress)) }
+        elseif ($message.ContainsKey('read')) {
+            $Gateway.Writer.WriteLine((@{ stdin = [Convert]::ToBase64String([Text.Encoding]::UTF8.GetBytes($Stdin)); is_end = $true } | ConvertTo-Json -Compress))
+        }
         elseif ($message.ContainsKey('exit') -or $message.ContainsKey('ready')) { return $all + $message }
         else { foreach ($stream in $message.Keys) { $all[$stream] += $message[$stream] } }
     }
@@ -59,5 +62,5 @@ function Receive-Outcome([hashtable] $Gateway) {
 
 function Send-Job([hashtable] $Gateway, [hashtable] $Job) {
     $Gateway.Writer.WriteLine((ConvertTo-Json $Job -Compress))
-    Receive-Outcome $Gateway
+    Receive-Outcome $Gateway $Job['stdin']
 }

@@ -68,6 +68,7 @@ void run_to_end(const std::vector<std::string>& command, const std::string& what
     if (::getppid() != parent) ::_exit(125);
     ::dup2(channel[1], STDERR_FILENO);
     ::dup2(channel[1], STDOUT_FILENO);
+    ::closefrom(STDERR_FILENO + 1);
     ::execv(words[0], words.data());
     ::_exit(127);
   }

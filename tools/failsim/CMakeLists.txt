@@ -21,6 +21,7 @@ add_library(failsim_cli STATIC
   hardware_verbs.cc
   http_page.cc
   import_option.cc
+  inventory.cc
   job_verbs.cc
   limits.cc
   man_page.cc

@@ -27,7 +27,7 @@ inline std::vector<CommandGroup> command_groups() {
       {"Maintenance and planning", {"upgrade", "backup", "restore", "export", "whatif"}},
       {"Faults and testing",
        {"fault", "time", "scenario", "simulate", "explore", "matrix", "replay", "check"}},
-      {"Remote clients", {"ssh-command", "coverage"}},
+      {"Remote clients", {"inventory", "ssh-command", "coverage"}},
       {"Help", {"help", "version", "complete"}},
   };
 }

@@ -1,4 +1,5 @@
-// The commands `ssh-command` and `coverage`, which support remote (WinRM and SSH) clients.
+// The commands `inventory`, `ssh-command` and `coverage`, which support remote (WinRM and SSH)
+// clients.
 #include <algorithm>
 #include <tuple>
 
@@ -6,6 +7,7 @@
 
 #include "cluster/base/unicode.h"
 #include "cluster/base/units.h"
+#include "tools/failsim/inventory.h"
 #include "tools/failsim/verb.h"
 #include "tools/launcher/birth.h"
 
@@ -94,6 +96,12 @@ int remote_coverage(Context& context, const Arguments& arguments) {
 
 std::vector<Verb> remote_verbs() {
   return {
+      {"inventory",
+       "Print the WinRM addresses of the nodes and the cluster, as a hosts file or for Ansible",
+       {flag("--ansible",
+             "Print an Ansible inventory, which contains the Administrator's password")},
+       "  failsim inventory\n  failsim inventory --ansible > inventory.yaml\n",
+       print_inventory},
       {"ssh-command",
        "Serve an SSH client. Set `failsim ssh-command` as the forced command of the client's key "
        "in `authorized_keys`",

@@ -2,10 +2,13 @@
 
 #include <algorithm>
 #include <charconv>
+#include <set>
 #include <sstream>
 #include <utility>
 #include <vector>
 
+#include "cluster/model/classes.h"
+#include "node/guard/certificate.h"
 #include "tools/client/errors.h"
 
 namespace failsim::cli {
@@ -23,6 +26,17 @@ std::uint16_t port_in_url(const std::string& url) {
 }
 
 }  // namespace
+
+void make_cluster_certificate(const ClusterDirectory& directory,
+                              const ClusterDescription& description) {
+  std::set<std::string> names = {"DNS:*." + std::string(model::kDomain),
+                                 "IP:" + cluster_address(description)};
+  for (NodeId node = 1; node <= kMaximumNodes; ++node) {
+    names.insert("IP:" + description.node_address(node));
+    if (node <= description.nodes) names.insert("DNS:" + description.names.node(node));
+  }
+  if (const auto error = node::make_certificate(directory.path(), names)) fail(*error);
+}
 
 std::optional<node::Endpoint> parse_gateway_endpoint(const std::string& text) {
   const std::string loopback = "127.0.0.1";

@@ -17,6 +17,17 @@
 namespace failsim::cli {
 
 inline constexpr std::uint16_t kWinrmPort = 5985;
+inline constexpr std::uint16_t kWinrmTlsPort = 5986;
+
+// Returns the address of the resource Cluster IP Address.
+inline std::string cluster_address(const ClusterDescription& description) {
+  return description.subnet + ".250";
+}
+
+// Generates the TLS certificate, unless the cluster has one. It names this machine, the cluster and
+// its nodes. Nodes that are added later are covered, but not by their short names.
+void make_cluster_certificate(const ClusterDirectory& directory,
+                              const ClusterDescription& description);
 
 // Parses "", "PORT", "ADDRESS" or "ADDRESS:PORT"; port 0 means any free port. Returns nothing if
 // the text is invalid.

@@ -14,7 +14,6 @@
 
 #include "cluster/base/units.h"
 #include "cluster/state/seeded.h"
-#include "node/guard/certificate.h"
 #include "tools/client/control.h"
 #include "tools/client/errors.h"
 #include "tools/client/nodes.h"
@@ -225,9 +224,7 @@ void clear_ready_file(const fs::path& file) {
 ClusterDescription prepare(const LaunchOptions& options) {
   if (!options.ready_file.empty()) clear_ready_file(options.ready_file);
   ClusterDescription description = make_or_take_up(options);
-  if (options.outside || (options.winrm && !is_on_loopback(*options.winrm))) {
-    if (const auto error = node::make_certificate(options.directory.path().string())) fail(*error);
-  }
+  if (options.outside) make_cluster_certificate(options.directory, description);
   return description;
 }
 

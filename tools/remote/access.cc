@@ -54,8 +54,18 @@ std::string path_of(std::string_view collection, const std::string& name) {
   return "/v1/" + std::string(collection) + "/" + cli::percent_encoded(name);
 }
 
-Access::Access(const cli::ClusterDirectory& directory, Account account)
-    : account_(std::move(account)), client_(directory, described(directory), kPatience) {}
+Access::Access(const cli::ClusterDirectory& directory, Account account, std::string computer)
+    : account_(std::move(account)),
+      computer_(std::move(computer)),
+      client_(directory, described(directory), kPatience) {}
+
+void Access::require(Role role) const {
+  if (role <= account_.role) return;
+  cli::fail(Code::kAccessDenied,
+            "Access is denied: " + account_.user + " may not " + std::string(name(role)) +
+                " the cluster.",
+            "Log in as " + account_of(role).user + ".");
+}
 
 json::value Access::ask(const std::string& method, const std::string& target,
                         const json::object& body) {
@@ -64,12 +74,7 @@ json::value Access::ask(const std::string& method, const std::string& target,
     cli::fail(Code::kAccessDenied,
               "No remote client may ask for " + shortened(method + " " + target) + ".", "");
   }
-  if (*needed > account_.role) {
-    cli::fail(Code::kAccessDenied,
-              "Access is denied: " + account_.user + " may not " + std::string(name(*needed)) +
-                  " the cluster.",
-              "Log in as " + account_of(*needed).user + ".");
-  }
+  require(*needed);
   if (target.starts_with(kCommands)) return run_command(body);
   return method == "GET" ? client_.get(target) : client_.write(method, target, body);
 }

@@ -21,11 +21,15 @@ std::string path_of(std::string_view collection, const std::string& name);
 
 class Access {
  public:
-  Access(const cli::ClusterDirectory& directory, Account account);
+  // WMI shows what `computer` has. If it is empty, WMI shows the VMs of all nodes.
+  Access(const cli::ClusterDirectory& directory, Account account, std::string computer = "");
 
   const Account& account() const { return account_; }
+  const std::string& computer() const { return computer_; }
   const cli::ClusterDirectory& directory() const { return client_.directory(); }
 
+  // Throws unless the account has this role.
+  void require(Role role) const;
   // A request of the HTTP interface, at any node that answers.
   json::value ask(const std::string& method, const std::string& target,
                   const json::object& body = {});
@@ -39,6 +43,7 @@ class Access {
   json::value run_command(const json::object& body);
 
   const Account account_;
+  const std::string computer_;
   cli::Client client_;
 };
 

@@ -133,4 +133,16 @@ std::string random_guid() {
   return guid;
 }
 
+std::optional<std::string> canonical_guid(std::string_view text) {
+  constexpr std::string_view kForm = "xxxxxxxx-xxxx-xxxx-xxxx-xxxxxxxxxxxx";
+  std::string guid(trimmed(text));
+  if (guid.size() != kForm.size()) return std::nullopt;
+  for (std::size_t i = 0; i < guid.size(); ++i) {
+    const auto letter = static_cast<unsigned char>(guid[i]);
+    if (kForm[i] == '-' ? letter != '-' : std::isxdigit(letter) == 0) return std::nullopt;
+    guid[i] = static_cast<char>(std::toupper(letter));
+  }
+  return guid;
+}
+
 }  // namespace failsim::remote

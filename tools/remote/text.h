@@ -28,5 +28,7 @@ std::string from_code_page(std::string_view bytes, std::uint64_t code_page);
 
 // "8F3C1A7E-..."
 std::string random_guid();
+// Returns the GUID in that form, or nothing if the text is not one.
+std::optional<std::string> canonical_guid(std::string_view text);
 
 }  // namespace failsim::remote

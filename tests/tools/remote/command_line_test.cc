@@ -51,13 +51,12 @@ TEST(WindowsCommandLine, HasAPlainScriptAFileOrALineForCmd) {
   EXPECT_EQ(cmd.text, R"(echo a >> "b")");
 }
 
-TEST(WindowsCommandLine, WaitsForInputOnlyIfItReadsSome) {
-  for (const char* line : {"powershell", "powershell -c -", "powershell $Input",
-                           "powershell [Console]::In.ReadToEnd()"}) {
-    EXPECT_TRUE(parse_command_line(line).value().needs_input()) << line;
+TEST(WindowsCommandLine, ReadsTheScriptFromInputOnlyIfItHasNone) {
+  for (const char* line : {"powershell", "powershell -c -", "powershell -File -"}) {
+    EXPECT_TRUE(parse_command_line(line).value().is_read_from_input()) << line;
   }
-  for (const char* line : {"powershell $InputObject", "powershell [Console]::InputEncoding", "-"}) {
-    EXPECT_FALSE(parse_command_line(line).value().needs_input()) << line;
+  for (const char* line : {"powershell $input", "powershell [Console]::In.ReadLine()", "-"}) {
+    EXPECT_FALSE(parse_command_line(line).value().is_read_from_input()) << line;
   }
 }
 

@@ -30,7 +30,8 @@ TEST(RemoteFuzz, HoldsForChangedRequests) {
           "--Encrypted Boundary--\r\n",
       "QsO8\r\ncm8=",
       "<a b=\"c\">\t\x01ü\xEF\xBF\xBF\xff&",
-      R"(web" OR Name = 'a\\b)"};
+      R"(web" OR Name = 'a\\b)",
+      "<Data Stream='Default' PSGuid='00000000-0000-0000-0000-00000000000a'>QsO8cm8=</Data>"};
   std::mt19937_64 random(18);
   for (std::size_t i = 0; i < 8000; ++i) {
     const std::string& seed = seeds[i % seeds.size()];

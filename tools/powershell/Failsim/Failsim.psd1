@@ -6,7 +6,9 @@
     CmdletsToExport   = @()
     AliasesToExport   = @('gcim', 'gwmi')
     FunctionsToExport = @(
-        'Get-CimAssociatedInstance', 'Get-CimInstance', 'Get-Service', 'Get-WinEvent', 'Get-WmiObject',
-        'Invoke-CimMethod', 'Invoke-Command', 'New-CimSession', 'New-PSSession', 'Remove-CimSession',
-        'Remove-PSSession', 'Restart-Computer', 'Restart-Service', 'Start-Service', 'Stop-Service', 'Test-Connection')
+        'Get-CimAssociatedInstance', 'Get-CimInstance', 'Get-ComputerInfo', 'Get-Disk', 'Get-NetAdapter',
+        'Get-NetIPAddress', 'Get-Service', 'Get-Volume', 'Get-WinEvent', 'Get-WindowsFeature',
+        'Get-WindowsOptionalFeature', 'Get-WmiObject', 'Invoke-CimMethod', 'Invoke-Command', 'New-CimSession',
+        'New-PSSession', 'Remove-CimSession', 'Remove-PSSession', 'Restart-Computer', 'Restart-Service',
+        'Start-Service', 'Stop-Service', 'Test-Connection', 'Test-NetConnection', 'Test-WSMan')
 }

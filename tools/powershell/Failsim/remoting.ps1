@@ -46,10 +46,10 @@ function Copy-Block([Management.Automation.PSCmdlet] $Cmdlet, [scriptblock] $Blo
 # Gives the output of the block, and among it its errors.
 function Invoke-InSession([NodeSession] $Session, [scriptblock] $Block, [object[]] $Arguments) {
     $before = $env:COMPUTERNAME
-    $env:COMPUTERNAME = $Session.ComputerName
+    Set-ComputerName $Session.ComputerName
     try { . $Session.Scope $Block @Arguments 2>&1 }
     catch { $_ }
-    finally { $env:COMPUTERNAME = $before }
+    finally { Set-ComputerName $before }
 }
 
 function Invoke-Command {

@@ -26,6 +26,16 @@ function Start-Node([psobject] $Node) {
     if (-not (Test-Service $Node)) { Invoke-NodeVerb (Get-ConnectionOf $Node) start $Node }
 }
 
+# A script that ends with this node could not start it again, so the gateway has to.
+function Restart-Node([object] $Node) {
+    if ($Node.Name -eq $env:FAILSIM_ENDS_WITH) {
+        $null = Invoke-Api (Get-ConnectionOf $Node) POST shutdown @{ computer = $Node.Name; action = 'restart'; delay_seconds = 1 }
+        return
+    }
+    Stop-Node $Node
+    Start-Node $Node
+}
+
 function Get-Service {
     [CmdletBinding()]
     param([Alias('ServiceName', 'DisplayName')] [string[]] $Name = '*', [ValidateNotNull()] [psobject[]] $ComputerName = '.')
@@ -47,34 +57,20 @@ foreach ($command in 'Start-Service', 'Stop-Service', 'Restart-Service') {
                 $service = $InputObject ?? (Find-Service . $Name)
                 if (-not $service -or -not (Confirm-Change $PSCmdlet $service.MachineName)) { return }
                 $node = $service.MachineName
-                if ($verb -ne 'Start') { Stop-Node (Find-Computer $node -EvenDown) }
-                if ($verb -ne 'Stop') { Start-Node $node }
+                if ($verb -eq 'Start') { Start-Node $node } else { & "$verb-Node" (Find-Computer $node -EvenDown) }
                 if ($PassThru) { Find-Service $node * }
             }
         }
     }
 }
 
-# It always returns when the node is back, which is all that -Wait and -For can ask; nobody holds it up.
+# It returns when another node is back, which is all that -Wait and -For can ask; nobody holds it up.
 function Restart-Computer {
     [CmdletBinding(SupportsShouldProcess)]
     param([Parameter(ValueFromPipeline)] [psobject[]] $ComputerName, [switch] $Force, [switch] $Wait,
         [ValidateSet('Wmi', 'WinRM', 'PowerShell')] [string] $For, [int] $Timeout, [int] $Delay)
     begin { Write-Unsimulated $PSCmdlet Timeout, Delay }
     process {
-        Invoke-OnComputer $PSCmdlet { if (Confirm-Change $PSCmdlet $args[0]) { Stop-Node $args[0]; Start-Node $args[0] } }
-    }
-}
-
-function Test-Connection {
-    [CmdletBinding()]
-    param([Parameter(Mandatory)] [Alias('TargetName')] [psobject[]] $ComputerName,
-        [ValidateRange(1, 1000)] [int] $Count = 4, [switch] $Quiet)
-    Invoke-OnComputer $PSCmdlet -EvenDown:$Quiet {
-        param([object] $node)
-        if ($Quiet) { return $node.State -ne 'Down' }
-        foreach ($ping in 1..$Count) {
-            [pscustomobject] @{ Ping = $ping; Destination = $node.Name; IPV4Address = (Get-Row $node).address }
-        }
+        Invoke-OnComputer $PSCmdlet { if (Confirm-Change $PSCmdlet $args[0]) { Restart-Node $args[0] } }
     }
 }

@@ -1,4 +1,15 @@
-# Network adapters. They are read as other parts are (settings.ps1).
+# The network adapters of VMs.
+
+# No virtual switch gives its node an adapter, so -ManagementOS finds none.
+function Get-VMNetworkAdapter {
+    [CmdletBinding()]
+    param([Parameter(ValueFromPipeline)] [Alias('VM')] [ValidateNotNull()] [psobject[]] $VMName, [Alias('VMNetworkAdapterName')] [string[]] $Name,
+        [Alias('CimSession')] [psobject[]] $ComputerName, [switch] $ManagementOS, [switch] $All)
+    process {
+        if (-not $ManagementOS) { return Invoke-OnPart $PSCmdlet VMNetworkAdapter }
+        Invoke-OnComputer $PSCmdlet { foreach ($one in $Name) { Select-Named @() $one (New-MissingRefusal VMNetworkAdapter $one) } }
+    }
+}
 
 function Set-Adapter([Management.Automation.PSCmdlet] $Cmdlet, [object] $Adapter, [hashtable] $Body, [string] $Verb = 'set-adapter') {
     if (Confirm-Change $Cmdlet $Adapter) { Invoke-Hardware $Adapter $Verb ($Body + @{ slot = (Get-Origin $Adapter).Entry.slot }) }

@@ -2,7 +2,7 @@
 
 $PartOf = @{
     'Get-VMProcessor' = 'VMProcessor'; 'Get-VMFirmware' = 'VMFirmware'; 'Get-VMIntegrationService' = 'VMIntegrationComponent'
-    'Get-VMNetworkAdapter' = 'VMNetworkAdapter'; 'Get-VMSnapshot' = 'VMSnapshot'; 'Get-VMMemory' = 'VMMemory'
+    'Get-VMSnapshot' = 'VMSnapshot'; 'Get-VMMemory' = 'VMMemory'
 }
 foreach ($command in $PartOf.Keys) {
     Add-Command $command {

@@ -40,9 +40,31 @@ function Get-Operand([string] $Text) {
     foreach ($path in $paths) { Resolve-DiskPath $path }
 }
 
+function Invoke-Shutdown([string[]] $Words) {
+    $request = @{ computer = $env:COMPUTERNAME; action = ''; delay_seconds = 30 }
+    $actions = @{ r = 'restart'; g = 'restart'; s = 'stop'; p = 'stop'; a = 'abort' }
+    for ($index = 0; $index -lt $Words.Count; $index++) {
+        $option = $Words[$index] -replace '^[-/]'
+        $value = $option -in 't', 'm', 'c', 'd' -and ++$index -lt $Words.Count ? $Words[$index] : ''
+        if ($actions[$option]) { $request.action = $actions[$option] }
+        elseif ($option -eq 't' -and $value -match '^\d{1,9}$') { $request.delay_seconds = [int] $value }
+        elseif ($option -eq 'm') { $request.computer = Get-ShortName $value.TrimStart('\') }
+        elseif ($option -notin 'c', 'd', 'f') { throw [FormatException] "shutdown cannot use /$option $value" }
+        if ($option -eq 'p') { $request.delay_seconds = 0 }
+    }
+    if (-not $request.action) { throw [FormatException] 'shutdown needs /r, /s or /a.' }
+    try { $null = Invoke-Api (Get-Connection) POST shutdown $request }
+    catch [ApplicationException] {
+        $code = $_.Exception.Data['Code'] ?? 1
+        @{ stdout = ''; stderr = "$($_.Exception.Message)($code)`r`n"; exit = $code }
+    }
+}
+
 # Each gets the text behind its name, and gives its output or { stdout, stderr, exit }.
 $Builtins = @{
     echo       = { "$($args[0] -replace '(?s)^.')`r`n" }
+    chcp       = { "Active code page: $($args[0].Trim() -replace '^$', '65001')`r`n" }  # The client's shell has set it.
+    shutdown   = { Invoke-Shutdown @(Split-Argument $args[0]) }
     hostname   = { "$env:COMPUTERNAME`r`n" }
     whoami     = { "$env:COMPUTERNAME\$env:USERNAME`r`n".ToLowerInvariant() }
     type       = { foreach ($path in Get-Operand $args[0]) { [IO.File]::ReadAllText($path) } }
@@ -62,7 +84,7 @@ $Builtins.md, $Builtins.erase, $Builtins.pwsh = $Builtins.mkdir, $Builtins.del, 
 function Invoke-Builtin([string] $Text, [string] $Stdin) {
     $null = $Text -match '(?s)^[\s@]*(echo(?=\.)|"[^"]*"|\S*)(.*)'
     $word, $rest = $Matches[1], $Matches[2]
-    $name = $word.Trim('"') -replace '^.*\\|\.exe$'
+    $name = $word.Trim('"') -replace '^.*\\|\.(exe|com)$'
     if (-not $Builtins.ContainsKey($name)) {
         Add-Asked cmdlet $name -Missing
         $message = "'$word' is not recognized as an internal or external command,`r`noperable program or batch file.`r`n"

@@ -4,11 +4,7 @@ param([switch] $WarmUp)  # nobody waits for it yet
 Set-StrictMode -Version 3
 $ErrorActionPreference = 'Stop'
 
-# Some classes of .NET are replaced, before any script names them. Only this table comes before the assemblies.
-$typeNames = [psobject].Assembly.GetType('System.Management.Automation.TypeAccelerators').GetField(
-    'builtinTypeAccelerators', 'NonPublic, Static').GetValue($null)
-foreach ($part in 'disk', 'identity') { & "$PSScriptRoot/$part.ps1" $typeNames }
-
+& "$PSScriptRoot/process.ps1"
 [AppDomain]::CurrentDomain.SetData('Failsim.Asked',
     [Collections.Concurrent.ConcurrentDictionary[string, bool]]::new([StringComparer]::OrdinalIgnoreCase))
 foreach ($part in '../lib/asked', '../lib/channel', 'console', 'output', 'sessions', 'jobs') { . "$PSScriptRoot/$part.ps1" }
@@ -18,8 +14,27 @@ $MostAsked, $LongestName = 500, 200
 function Get-Asked {
     foreach ($entry in $Asked.ToArray() | Select-Object -First $MostAsked) {
         $kind, $name = $entry.Key.Split(' ', 2)
-    @{ kind = $kind; name = $name.Substring(0, [math]::Min($name.Length, $LongestName)); is_there = $entry.Value }
+        @{ kind = $kind; name = $name.Substring(0, [math]::Min($name.Length, $LongestName)); is_there = $entry.Value }
     }
+}
+
+# .NET cannot unload an assembly, so a process in which a job has compiled or loaded one must not run another job.
+function Test-ForeignAssembly {
+    $own = "$PSHOME/", [Runtime.InteropServices.RuntimeEnvironment]::GetRuntimeDirectory()
+    foreach ($assembly in [AppDomain]::CurrentDomain.GetAssemblies()) {
+        if ($assembly.IsDynamic) { continue }
+        if (-not $assembly.Location.StartsWith($own[0], 'Ordinal') -and -not $assembly.Location.StartsWith($own[1], 'Ordinal')) { return $true }
+    }
+    $false
+}
+
+# Moves the input that the client has sent so far into the pipe.
+function Receive-Input([hashtable] $Stdin) {
+    if ($Stdin.HasEnded) { return }
+    $piece = Use-Channel { Write-Message $args[0] @{ read = $true }; Read-Message $args[0] }
+    $bytes = [Convert]::FromBase64String($piece.stdin)
+    $Stdin.Writer.Write($bytes, 0, $bytes.Length)
+    if ($Stdin.HasEnded = $piece.is_end) { $Stdin.Writer.Dispose() }
 }
 
 # What these answer does not matter: they make .NET compile the code that the first client would wait for.
@@ -31,7 +46,7 @@ $practice = @(
     @{ script = 'Get-ClusterGroup | Select-Object -First 4 | Get-VM | ConvertTo-Json' }
     @{ cmd = 'echo warm > nul' })
 foreach ($job in $WarmUp ? $practice : @()) {
-    $null = Invoke-Job $session $job { }
+    $null = Invoke-Job $session $job ([IO.Stream]::Null) { }
     $session = Reset-Session $session
 }
 
@@ -44,9 +59,17 @@ while ($true) {
     }
     if (-not $job) { break }
     $Asked.Clear()
-    $code = Invoke-Job $session $job {
+    # Writing to this pipe never waits. The gateway limits the input.
+    $pipe = [IO.Pipelines.Pipe]::new([IO.Pipelines.PipeOptions]::new($null, $null, $null, 0, 0, -1, $false))
+    $clientInput = @{ Writer = $pipe.Writer.AsStream($false); HasEnded = $false }
+    $code = Invoke-Job $session $job $pipe.Reader.AsStream($false) -Meanwhile { Receive-Input $clientInput } {
         $piece = $args[0]
         $null = Use-Channel { Write-Message $args[0] $piece }
     }
-    $news = @{ exit = $code; asked = @(Get-Asked) }
+    $clientInput.Writer.Dispose()
+    $news = @{ exit = $code; asked = @(Get-Asked); is_spent = Test-ForeignAssembly }
+    if ($news.is_spent) {
+        $null = Use-Channel { Write-Message $args[0] $news }
+        break
+    }
 }

@@ -3,7 +3,20 @@
 param([Collections.IDictionary] $TypeNames)
 
 [NoRunspaceAffinity()]
+class JobSid {
+    [string] $Value
+    JobSid([string] $value) { $this.Value = $value }
+    [string] ToString() { return $this.Value }
+    [bool] Equals([object] $other) { return $this.Value -eq "$other" }
+    [int] GetHashCode() { return $this.Value.GetHashCode() }
+}
+
+[NoRunspaceAffinity()]
 class JobIdentity {
+    # Everyone, Authenticated Users, Administrators and Users.
+    [JobSid[]] $Groups = 'S-1-1-0', 'S-1-5-11', 'S-1-5-32-544', 'S-1-5-32-545'
+    [bool] $IsAuthenticated = $true
+    [bool] $IsSystem = $false
     [string] $Name = "$env:COMPUTERNAME\$env:USERNAME"
     static [JobIdentity] GetCurrent() { return [JobIdentity]::new() }
 }
@@ -12,8 +25,9 @@ class JobIdentity {
 class JobPrincipal {
     [JobIdentity] $Identity
     JobPrincipal([JobIdentity] $identity) { $this.Identity = $identity }
-    [bool] IsInRole([object] $role) { return "$role" -match '^((BUILTIN\\)?(Administrator|User)s?|54[45])$' }
+    [bool] IsInRole([object] $role) { return "$role" -match '^((BUILTIN\\)?(Administrator|User)s?|(S-1-5-32-)?54[45])$' }
 }
 
+$TypeNames['System.Security.Principal.SecurityIdentifier'] = [JobSid]
 $TypeNames['System.Security.Principal.WindowsIdentity'] = [JobIdentity]
 $TypeNames['System.Security.Principal.WindowsPrincipal'] = [JobPrincipal]

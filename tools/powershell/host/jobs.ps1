@@ -1,9 +1,24 @@
-# One job, as powershell.exe would run it: { script | file, arguments | cmd; stdin, errors, environment, folder }.
+# One job, as powershell.exe would run it: { script | file, arguments | cmd; code_page, errors, environment, folder }.
+using namespace System.Management.Automation.Language
 
 $SendEveryMs = 50
 
+# As in PowerShell itself, a script gets standard input as pipeline input only if its top level uses that.
+function Test-PipelineInput([runspace] $Runspace, [hashtable] $Job) {
+    $text = $Job['script']
+    if ($Job.ContainsKey('file')) {
+        $provider, $drive = $null, $null
+        try { $path = $Runspace.SessionStateProxy.Path.GetUnresolvedProviderPathFromPSPath($Job.file, [ref] $provider, [ref] $drive) }
+        catch [Management.Automation.DriveNotFoundException] { return $false }  # The call of the file reports that.
+        if ([IO.File]::Exists($path)) { $text = [IO.File]::ReadAllText($path) }
+    }
+    if ($text -notmatch 'input|process') { return $false }  # This only saves the parsing.
+    $tree = [Parser]::ParseInput($text, [ref] $null, [ref] $null)
+    $tree.ProcessBlock -or $tree.Find({ $args[0] -is [VariableExpressionAst] -and $args[0].VariablePath.UserPath -eq 'input' }, $false)
+}
+
 # The script that calls a file as -File does, and its arguments. Only names of parameters become code.
-function ConvertTo-Call([hashtable] $Job) {
+function ConvertTo-Call([hashtable] $Job, [bool] $HasInput) {
     $values = [Collections.Generic.List[object]] @($Job.file -match '^([\\/]|\w:)' ? $Job.file : "./$($Job.file)")
     $words = foreach ($word in $Job['arguments']) {
         if ($word -match '^-[a-z_]\w*\z') { $word; continue }
@@ -14,13 +29,13 @@ function ConvertTo-Call([hashtable] $Job) {
         "$name`$args[$($values.Count)]"
         $values.Add($value)
     }
-    "$($Job['stdin'] ? '$input | ' : '')& `$args[0] $words`nif (-not `$?) { exit (`$LASTEXITCODE ?? 1) }", $values
+    "$($HasInput ? '$input | ' : '')& `$args[0] $words`nif (-not `$?) { exit (`$LASTEXITCODE ?? 1) }", $values
 }
 
 # $Outcome.HasFailed tells afterwards whether the last command of the script has failed.
-function New-Pipeline([runspace] $Runspace, [hashtable] $Job, [hashtable] $Outcome) {
-    $script, $values = if ($Job.ContainsKey('file')) { ConvertTo-Call $Job }
-    elseif ($Job.ContainsKey('cmd')) { '$input | cmd /c $args[0]; exit $LASTEXITCODE', @("`"$($Job.cmd)`"") }
+function New-Pipeline([runspace] $Runspace, [hashtable] $Job, [bool] $HasInput, [hashtable] $Outcome) {
+    $script, $values = if ($Job.ContainsKey('file')) { ConvertTo-Call $Job $HasInput }
+    elseif ($Job.ContainsKey('cmd')) { 'cmd /c $args[0]; exit $LASTEXITCODE', @("`"$($Job.cmd)`"") }
     else { $Job.script, @() }
     $shell = [powershell]::Create($Runspace).AddScript($script)
     foreach ($value in $values) { $null = $shell.AddArgument($value) }
@@ -31,15 +46,11 @@ function New-Pipeline([runspace] $Runspace, [hashtable] $Job, [hashtable] $Outco
     $shell.AddCommand('Microsoft.PowerShell.Core\Out-Host')
 }
 
-function Set-Environment([Collections.IDictionary] $Values) {
-    foreach ($name in $Values.get_Keys()) { [Environment]::SetEnvironmentVariable($name, [string] $Values[$name]) }
-}
-
 function Restore-Environment([Collections.IDictionary] $Before) {
-    foreach ($name in [Environment]::GetEnvironmentVariables().get_Keys()) {
-        if (-not $Before.Contains($name)) { [Environment]::SetEnvironmentVariable($name, [NullString]::Value) }
+    $now = [Environment]::GetEnvironmentVariables()
+    foreach ($name in @($now.get_Keys()) + @($Before.get_Keys())) {
+        if ($now[$name] -cne $Before[$name]) { [Environment]::SetEnvironmentVariable($name, $Before[$name]) }
     }
-    Set-Environment $Before
 }
 
 # A parameter that one of our cmdlets lacks is refused before the cmdlet runs: only the error tells of it.
@@ -54,16 +65,20 @@ function Add-UnknownParameter([runspace] $Runspace) {
     }
 }
 
-# Runs the pipeline to its end, with $Meanwhile now and then. Gives the exit code.
-function Invoke-Pipeline([hashtable] $Session, [hashtable] $Job, [scriptblock] $Meanwhile) {
+# Runs the pipeline to its end, with $Tick now and then. Gives the exit code.
+function Invoke-Pipeline([hashtable] $Session, [hashtable] $Job, [IO.TextReader] $Reader, [scriptblock] $Tick) {
     $outcome = @{ HasFailed = $false }
     $lines = [Management.Automation.PSDataCollection[object]]::new()
-    if ($Job['stdin']) { foreach ($line in $Job.stdin -replace '\r?\n\z' -split '\r?\n') { $lines.Add($line) } }
+    if (Test-PipelineInput $Session.Runspace $Job) {
+        $reading = $Reader.ReadToEndAsync()
+        do { & $Tick } until ($reading.Wait($SendEveryMs))
+        if ($reading.Result) { foreach ($line in $reading.Result -replace '\r?\n\z' -split '\r?\n') { $lines.Add($line) } }
+    }
     $lines.Complete()
-    $shell = New-Pipeline $Session.Runspace $Job $outcome
+    $shell = New-Pipeline $Session.Runspace $Job ($lines.Count -gt 0) $outcome
     try {
         $running = $lines.Count ? $shell.BeginInvoke($lines) : $shell.BeginInvoke()
-        while (-not $running.AsyncWaitHandle.WaitOne($SendEveryMs)) { & $Meanwhile }
+        while (-not $running.AsyncWaitHandle.WaitOne($SendEveryMs)) { & $Tick }
         $failure = $shell.InvocationStateInfo.Reason
     }
     finally { $shell.Dispose() }
@@ -77,10 +92,10 @@ function Invoke-Pipeline([hashtable] $Session, [hashtable] $Job, [scriptblock] $
     [int] $outcome.HasFailed
 }
 
-# Calls $Send with each piece of output, and gives the exit code.
-function Invoke-Job([hashtable] $Session, [hashtable] $Job, [scriptblock] $Send) {
+# Calls $Send with each piece of output and $Meanwhile now and then, and gives the exit code.
+function Invoke-Job([hashtable] $Session, [hashtable] $Job, [IO.Stream] $Stdin, [scriptblock] $Send, [scriptblock] $Meanwhile = { }) {
     if ($Job['cmd'] -match '^\s*(\w+)-\w+(\s|[;|]|$)' -and (Get-Verb $Matches[1])) {
-        $Job = @{ script = $Job.cmd; stdin = $Job['stdin']; environment = $Job['environment'] }
+        $Job = @{ script = $Job.cmd; code_page = $Job['code_page']; environment = $Job['environment']; folder = $Job['folder'] }
     }
     $console, $progress, $variables = $Session.Host.Console, @{ HasBegun = $false }, $Session.Runspace.SessionStateProxy
     $console.IsClixml = $Job['errors'] -eq 'clixml' -and -not $Job.ContainsKey('cmd')
@@ -90,23 +105,32 @@ function Invoke-Job([hashtable] $Session, [hashtable] $Job, [scriptblock] $Send)
     }
     $Session.Host.ExitCode = $null
     $environment, $folder = [Environment]::GetEnvironmentVariables(), [Environment]::CurrentDirectory
-    $out, $err = [Console]::Out, [Console]::Error
+    $in, $out, $err, $outerStdin = [Console]::In, [Console]::Out, [Console]::Error, [AppDomain]::CurrentDomain.GetData('Failsim.Stdin')
+    $reader = [IO.StreamReader]::new($Stdin, [Text.Encoding]::GetEncoding([int] ($Job['code_page'] ?? 65001)))
     try {
         $null = [IO.Directory]::CreateDirectory($env:TEMP)
-        Set-Environment ($Job['environment'] ?? @{})
+        foreach ($entry in ($Job['environment'] ?? @{}).GetEnumerator()) { [Environment]::SetEnvironmentVariable($entry.Key, $entry.Value) }
+        [AppDomain]::CurrentDomain.SetData('Failsim.Stdin', $Stdin)
+        [Console]::SetIn($reader)
         [Console]::SetOut($console.Out.Writer)
         [Console]::SetError($console.Err.Writer)
         $PSStyle.OutputRendering = 'PlainText'
         $variables.Drive.Get('C').CurrentLocation = ''
-        $null = $variables.Path.SetLocation([WildcardPattern]::Escape($Job['folder'] ?? $HOME))
+        try { $null = $variables.Path.SetLocation([WildcardPattern]::Escape($Job['folder'] ? $Job.folder : $HOME)) }
+        catch [Management.Automation.SessionStateException] {
+            & $Send @{ stderr = "The working directory '$($Job.folder)' does not exist.`r`n" }
+            return 1
+        }
         # Windows PowerShell does not warn of the depth of JSON, and the warning would stand in front of it.
         $variables.SetVariable('PSDefaultParameterValues', [Management.Automation.DefaultParameterDictionary] @{
                 'ConvertTo-Json:WarningAction' = 'SilentlyContinue'; 'Format-Table:AutoSize' = $true
             })
-        Invoke-Pipeline $Session $Job { Send-Output $console $progress $Send }
+        Invoke-Pipeline $Session $Job $reader { & $Meanwhile; Send-Output $console $progress $Send }
         Add-UnknownParameter $Session.Runspace
     }
     finally {
+        [AppDomain]::CurrentDomain.SetData('Failsim.Stdin', $outerStdin)
+        [Console]::SetIn($in)
         [Console]::SetOut($out)
         [Console]::SetError($err)
         [Environment]::CurrentDirectory = $folder

@@ -38,7 +38,7 @@ function Send-Piece([scriptblock] $Send, [string] $Stream, [string] $Text) {
 function Send-Output([object] $Console, [hashtable] $Progress, [scriptblock] $Send, [switch] $IsLast) {
     Send-Piece $Send stdout (Read-Written $Console.Out $IsLast)
     $record = $null
-    if ($raw = Read-Written $Console.Err $IsLast) { $Console.Records.Enqueue(('Error', $raw)) }
+    Send-Piece $Send stderr (Read-Written $Console.Err $IsLast)
     $errors = -join $(while ($Console.Records.TryDequeue([ref] $record)) {
             $text = ConvertTo-Plain $record[1]
             $Console.IsClixml ? (ConvertTo-Element $record[0] $text) : $text

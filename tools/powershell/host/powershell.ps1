@@ -16,13 +16,13 @@ function ConvertTo-Job([string[]] $Words, [string] $Stdin) {
         if ($name -match '^(no|sta|mta)') { continue }
         if (++$index -eq $Words.Count) { throw [FormatException] "-$name needs a value." }
         if ($name -eq 'command') { break }
-        if ($name -eq 'file') { return @{ file = $Words[$index]; arguments = @($Words | Select-Object -Skip ($index + 1)); stdin = $Stdin } }
+        if ($name -eq 'file') { return @{ file = $Words[$index]; arguments = @($Words | Select-Object -Skip ($index + 1)) } }
         if ($name -in 'encodedcommand', 'ec') {
-            return @{ script = [Text.Encoding]::Unicode.GetString([Convert]::FromBase64String($Words[$index])); stdin = $Stdin }
+            return @{ script = [Text.Encoding]::Unicode.GetString([Convert]::FromBase64String($Words[$index])) }
         }
     }
     $script = @($Words | Select-Object -Skip $index) -join ' '
-    $script -in '', '-' ? @{ script = $Stdin } : @{ script = $script; stdin = $Stdin }
+    $script -in '', '-' ? @{ script = $Stdin } : @{ script = $script }
 }
 
 # Gives { stdout, stderr, exit }.
@@ -32,7 +32,9 @@ function Invoke-PowerShell([string[]] $Words, [string] $Stdin) {
     $job.folder = $ExecutionContext.SessionState.Path.CurrentFileSystemLocation.ProviderPath
     $written = @{ stdout = [Text.StringBuilder]::new(); stderr = [Text.StringBuilder]::new() }
     $Inner.Session ??= Open-Session
-    $code = Invoke-Job $Inner.Session $job { foreach ($stream in $args[0].Keys) { $null = $written[$stream].Append($args[0][$stream]) } }
+    # Without input of its own, it shares that of the outer job.
+    $stream = $Stdin ? [IO.MemoryStream]::new([Text.Encoding]::UTF8.GetBytes($Stdin)) : [Console]::OpenStandardInput() ?? [IO.Stream]::Null
+    $code = Invoke-Job $Inner.Session $job $stream { foreach ($stream in $args[0].Keys) { $null = $written[$stream].Append($args[0][$stream]) } }
     $Inner.Session = Reset-Session $Inner.Session
     @{ stdout = "$($written.stdout)"; stderr = "$($written.stderr)"; exit = $code }
 }

@@ -1,10 +1,22 @@
-# Gives a job's session what scripts expect on Windows: drive C:, aliases, and a few programs.
+# Gives a job's session what scripts expect on Windows: the drives C:, Env: and HKLM:, aliases, and a few programs.
 Set-StrictMode -Version 3
 $ErrorActionPreference = 'Stop'
 
-foreach ($part in '../lib/asked', 'console', 'output', 'sessions', 'jobs', 'powershell', 'cmd') { . "$PSScriptRoot/$part.ps1" }
+Import-Module "$PSScriptRoot/../lib/core.psm1"
+foreach ($part in '../lib/asked', 'console', 'output', 'sessions', 'jobs', 'powershell', 'cmd', 'computer', 'registry') {
+    . "$PSScriptRoot/$part.ps1"
+}
 
-$null = [IO.Directory]::CreateDirectory($env:FAILSIM_DRIVE)
+# Only a compiled module can add a provider by public means.
+$hidden = [Reflection.BindingFlags] 'NonPublic, Instance'
+$state = [Management.Automation.SessionState].GetProperty('Internal', $hidden).GetValue($ExecutionContext.SessionState)
+foreach ($provider in @{ Registry = [RegistryProvider]; WindowsEnvironment = [Failsim.WindowsEnvironmentProvider] }.GetEnumerator()) {
+    $entry = [Management.Automation.Runspaces.SessionStateProviderEntry]::new($provider.Key, $provider.Value, '')
+    $null = $state.GetType().GetMethod('AddSessionStateEntry', $hidden, [type[]] $entry.GetType()).Invoke($state, @($entry))
+}
+Remove-PSDrive Env -Scope Global
+$null = New-PSDrive Env WindowsEnvironment '' -Scope Global
+$null = New-PSDrive HKLM Registry HKEY_LOCAL_MACHINE -Scope Global
 $null = New-PSDrive C FileSystem $env:FAILSIM_DRIVE -Scope Global
 
 # On Linux PowerShell leaves these names to programs, which a job does not have.
@@ -14,20 +26,28 @@ $Aliases = @{
     rm = 'Remove-Item'; rmdir = 'Remove-Item'; sasv = 'Start-Service'; sleep = 'Start-Sleep'; sort = 'Sort-Object'
     spsv = 'Stop-Service'; tee = 'Tee-Object'; write = 'Write-Output'
 }
-foreach ($name in 'powershell', 'cmd') { $Aliases[$name] = $Aliases["$name.exe"] = "$PSScriptRoot/programs/$name.ps1" }
-foreach ($name in 'hostname', 'whoami') { $Aliases["$name.exe"] = $name }
+foreach ($file in 'chcp.com', 'cmd.exe', 'hostname.exe', 'powershell.exe', 'shutdown.exe', 'whoami.exe') {
+    $Aliases[$file] = $Aliases[$file.Split('.')[0]] = "$PSScriptRoot/program.ps1"
+}
 foreach ($name in $Aliases.Keys) { Set-Alias $name $Aliases[$name] }
 
-# For programs/: writes what the program prints, and leaves its exit code in $Outcome.
+# For program.ps1: writes what the program prints, and leaves its exit code in $Outcome.
 function Invoke-WindowsProgram([string] $Name, [string[]] $Words, [string] $Stdin, [hashtable] $Outcome) {
-    $printed = $Name -eq 'powershell' ? (Invoke-PowerShell $Words $Stdin) : (Invoke-Builtin "$Name $Words" $Stdin)
+    if ($Name -like 'shutdown*') { $Words = $Words -replace '"', '\"' -replace '(?s)^.*\s.*\z', '"$0"' }
+    $printed = $Name -like 'powershell*' ? (Invoke-PowerShell $Words $Stdin) : (Invoke-Builtin "$Name $Words" $Stdin)
     $Outcome.exit = $printed.exit
     Write-Printed $printed
 }
 
-function hostname { Write-Printed (Invoke-Builtin hostname) }
-
-function whoami { Write-Printed (Invoke-Builtin whoami) }
+# On Linux, these cmdlets turn every backslash into a slash. Paths on a Windows drive get them back.
+foreach ($command in 'Join-Path', 'Split-Path') {
+    Add-Command $command {
+        $cmdlet = "Microsoft.PowerShell.Management\$($MyInvocation.MyCommand.Name)"
+        foreach ($result in $MyInvocation.ExpectingInput ? ($input | & $cmdlet @args) : (& $cmdlet @args)) {
+            $result -is [string] -and $result -match '^([a-z]+:|//)' -and $result -notmatch '^\w+://' ? $result.Replace('/', '\') : $result
+        }
+    }
+}
 
 function mkdir {
     [CmdletBinding()]
@@ -51,4 +71,5 @@ $ExecutionContext.InvokeCommand.CommandNotFoundAction = {
     if ($args[0] -notmatch '[\\/]') { Add-Asked cmdlet $args[0] -Missing }
 }
 
-Export-ModuleMember -Function Invoke-WindowsProgram, hostname, whoami, mkdir, Set-ExecutionPolicy, Clear-Host -Alias *
+Export-ModuleMember -Alias * -Function Invoke-WindowsProgram, Get-HostFact, Get-SpecialFolder, Resolve-HostEntry, Get-RegistryKey,
+    Join-Path, Split-Path, mkdir, Set-ExecutionPolicy, Clear-Host

@@ -163,7 +163,7 @@ function Update-Endpoint([hashtable] $Connection) {
     $children = (ConvertFrom-Answer $processes).children
     foreach ($node in (ConvertFrom-Answer $endpoints).nodes) {
         $defaultName = $node['id'] ? "node-$($node.id)" : $node.name
-        if ($env:COMPUTERNAME -eq $defaultName) { $env:COMPUTERNAME = $node.name }
+        if ($env:COMPUTERNAME -eq $defaultName) { Set-ComputerName $node.name }
         foreach ($child in $children.Where({ $_.name -eq $defaultName -and $_.name -like 'node-*' })) {
             $Connection.Endpoints += @{ Url = "http://$($node.address):$($node.api_port)"; Process = $child.process }
         }

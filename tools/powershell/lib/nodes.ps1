@@ -1,5 +1,8 @@
 # A node as a computer. The script itself runs on the one that $env:COMPUTERNAME names.
 
+# Outside the gateway, the names of environment variables are case-sensitive, so the usual spellings are set.
+function Set-ComputerName([string] $Name) { $env:COMPUTERNAME = $env:ComputerName = $env:Computername = $env:computername = $Name }
+
 # The name of the node that a value of -ComputerName or a session means. The cluster's is its leader's.
 function Resolve-ComputerName([hashtable] $Connection, [psobject] $Computer) {
     $name = $Computer -and $Computer.PSObject.Properties['ComputerName'] ? $Computer.ComputerName : "$Computer"

@@ -21,6 +21,10 @@ $Views = @{
     "$HyperV.VMNetworkAdapter"            = 'Name', 'VMName', 'SwitchName', 'MacAddress'
     "$HyperV.VMSwitch"                    = 'Name', 'ComputerName'
     "$HyperV.VMHost"                      = 'Name', 'MemoryCapacity(M)', 'VirtualMachineMigrationEnabled'
+    'Failsim.MSFT_Volume'                 = 'DriveLetter', 'FileSystemLabel', 'FileSystemType', 'HealthStatus', 'SizeRemaining', 'Size'
+    'Failsim.MSFT_Disk'                   = 'Number', 'FriendlyName', 'HealthStatus', 'Size', 'PartitionStyle'
+    'Failsim.MSFT_NetAdapter'             = 'Name', 'InterfaceDescription', 'ifIndex', 'Status', 'MacAddress', 'LinkSpeed'
+    'Failsim.Feature'                     = 'DisplayName', 'Name', 'InstallState'
     'Failsim.Service'                     = 'Status', 'Name', 'DisplayName'
     'Failsim.Event'                       = 'TimeCreated', 'Id', 'LevelDisplayName', 'Message'
 }

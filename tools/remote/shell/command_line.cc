@@ -1,10 +1,8 @@
 #include "tools/remote/shell/command_line.h"
 
 #include <algorithm>
-#include <cctype>
 #include <utility>
 
-#include "cluster/base/unicode.h"
 #include "cluster/property/utf16.h"
 #include "tools/remote/text.h"
 
@@ -111,19 +109,6 @@ bool calls_powershell(const std::vector<std::string>& words) {
 
 }  // namespace
 
-bool Command::needs_input() const {
-  if (kind != Kind::kScript) return is_read_from_input();
-  const std::string small = folded(text);
-  const auto has_word = [&](std::string_view word) {
-    for (auto at = small.find(word); at != small.npos; at = small.find(word, at + 1)) {
-      const char next = small[at + word.size()];
-      if (std::isalnum(static_cast<unsigned char>(next)) == 0 && next != '_') return true;
-    }
-    return false;
-  };
-  return is_read_from_input() || has_word("$input") || has_word("console]::in");
-}
-
 std::vector<std::string> words_of_line(std::string_view line) {
   std::vector<std::string> words;
   bool is_in_word = false;
@@ -165,13 +150,6 @@ Result<Command> parse_command_line(std::string_view line) {
     if (is_wrapped && (!inner || !inner.value().has_errors_in_clixml)) break;
     if (!inner) return inner;
     command = inner.take();
-  }
-  // The first lines of Ansible's modules cut their payload at four NULs.
-  if (command.text.find("`0`0`0`0") != std::string::npos) {
-    return Error{Code::kInvalidParameter,
-                 "Ansible's Windows modules need Windows itself, so run failsim's cmdlets with the "
-                 "'raw' module.",
-                 ""};
   }
   return command;
 }

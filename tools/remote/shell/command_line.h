@@ -19,8 +19,6 @@ struct Command {
   bool has_errors_in_clixml = false;
 
   bool is_read_from_input() const { return kind != Kind::kCmd && text == "-"; }
-  // Returns true if the command cannot start until the client has sent all its input.
-  bool needs_input() const;
 };
 
 // Splits a command line into arguments by the rules of Windows.

@@ -1,5 +1,7 @@
 #include "tools/remote/shell/host.h"
 
+#include <csignal>
+
 #include <boost/json/serialize.hpp>
 #include <fcntl.h>
 #include <poll.h>
@@ -8,6 +10,7 @@
 
 #include "cluster/base/unicode.h"
 #include "tools/remote/coverage.h"
+#include "tools/remote/shell/shutdown.h"
 #include "tools/remote/text.h"
 
 namespace failsim::remote {
@@ -20,19 +23,10 @@ constexpr std::chrono::milliseconds kBetweenLooks{100};
 constexpr timeval kLongestSend{30, 0};
 constexpr std::size_t kLongestLineBytes = std::size_t{2} << 20;
 constexpr std::size_t kMostAsked = 500;
+constexpr int kEndedBySignal = 128;  // Bubblewrap adds the number of the signal.
 
 [[noreturn]] void give_up(const std::string& why) {
   cli::fail(Code::kOperationAborted, "PowerShell was terminated. " + why, "");
-}
-
-// Ours, which never blocks a read, and its.
-std::pair<FileDescriptor, FileDescriptor> connected_pair() {
-  int ends[2];
-  if (::socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends) != 0) {
-    cli::fail_errno("Starting PowerShell failed", "Check the limits of this user.");
-  }
-  ::setsockopt(ends[0], SOL_SOCKET, SO_SNDTIMEO, &kLongestSend, sizeof kLongestSend);
-  return {FileDescriptor(ends[0]), FileDescriptor(ends[1])};
 }
 
 // What has come, which may be nothing yet; no value at its end.
@@ -44,31 +38,46 @@ std::optional<std::string> arrived(const FileDescriptor& socket) {
 }
 
 Job nobodys_job() {
-  return {{}, {}, kUtf8CodePage};
+  return {{}, {}};
 }
 
 }  // namespace
 
-Host::Host(const Sandbox& sandbox, cli::ClusterDirectory directory, Account account, Use use)
+std::pair<FileDescriptor, FileDescriptor> connected_pair() {
+  int ends[2];
+  if (::socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends) != 0) {
+    cli::fail_errno("Starting PowerShell failed", "Check the limits of this user.");
+  }
+  ::setsockopt(ends[0], SOL_SOCKET, SO_SNDTIMEO, &kLongestSend, sizeof kLongestSend);
+  return {FileDescriptor(ends[0]), FileDescriptor(ends[1])};
+}
+
+Host::Host(const Sandbox& sandbox, cli::ClusterDirectory directory, Account account,
+           const Computer& computer, const std::array<int, 3>& standard)
+    : directory_(std::move(directory)), account_(std::move(account)) {
+  FileDescriptor channel;
+  std::tie(channel_, channel) = connected_pair();
+  process_ = sandbox.start(account_, computer,
+                           {"-NoLogo", "-NoProfile", "-ConfigurationFile",
+                            "/failsim/host/remoting.pssc", "-SSHServerMode"},
+                           {standard[0], standard[1], standard[2], channel.get()});
+}
+
+Host::Host(const Sandbox& sandbox, cli::ClusterDirectory directory, Account account, bool warms_up)
     : directory_(std::move(directory)), account_(std::move(account)) {
   {
-    FileDescriptor channel;
-    std::tie(channel_, channel) = connected_pair();
-    if (use == Use::kRemoting) {
-      process_ = sandbox.start(account_, {"-NoLogo", "-NoProfile", "-SSHServerMode"},
-                               {STDIN_FILENO, STDOUT_FILENO, STDERR_FILENO, channel.get()});
-      return;
-    }
     const FileDescriptor input(::open("/dev/null", O_RDONLY | O_CLOEXEC));
     FileDescriptor output;
     FileDescriptor errors;
+    FileDescriptor channel;
     std::tie(output_, output) = connected_pair();
     std::tie(errors_, errors) = connected_pair();
+    std::tie(channel_, channel) = connected_pair();
     std::vector<std::string> words = {"-NoProfile", "-NonInteractive", "-File",
                                       "/failsim/host/host.ps1"};
-    if (use == Use::kWarmOrders) words.emplace_back("-WarmUp");
-    process_ =
-        sandbox.start(account_, words, {input.get(), output.get(), errors.get(), channel.get()});
+    if (warms_up) words.emplace_back("-WarmUp");
+    process_ = sandbox.start(account_, {directory_.names().node(1)}, words,
+                             {input.get(), output.get(), errors.get(), channel.get()});
   }
   Job start = nobodys_job();
   if (next(start, Clock::now() + kLongestStart)) return;
@@ -84,19 +93,24 @@ bool Host::run(Job& job) {
     job.write(Job::Stream::kErr, cli::text_in(*message, "stderr"));
     if (!message->contains("exit")) continue;
     finish(job, *message);
-    return true;
+    return !cli::flag_in(*message, "is_spent");
   }
-  // [Environment]::Exit, for one.
-  if (!job.is_canceled()) job.finish(process_->exit_status());
+  if (job.is_canceled()) return false;
+  // The script has called [Environment]::Exit, or the process was killed.
+  const int status = process_->exit_status();
+  if (status > kEndedBySignal && status < kEndedBySignal + SIGRTMIN) {
+    job.write(Job::Stream::kErr, "PowerShell was killed by signal " +
+                                     std::to_string(status - kEndedBySignal) + ".\r\n");
+  }
+  job.finish(status);
   return false;
 }
 
-int Host::serve() {
-  Job job = nobodys_job();
+int Host::serve(Job& session) {
   const Clock::time_point deadline = Clock::now() + kLongestRemoting;
-  while (next(job, deadline)) {
+  while (next(session, deadline)) {
   }
-  return process_->exit_status();
+  return session.is_canceled() ? kExitFailed : process_->exit_status();
 }
 
 bool Host::is_healthy() {
@@ -110,6 +124,7 @@ std::optional<json::object> Host::next(Job& job, Clock::time_point deadline) {
     if (Clock::now() >= next_look_) {
       if (const auto excess = process_->excess()) give_up(*excess);
       if (Clock::now() >= deadline) give_up("It exceeded its time limit.");
+      if (job.computer().is_gone()) job.cancel();
       next_look_ = Clock::now() + kBetweenLooks;
     }
     const std::size_t end = unread_.find('\n');
@@ -122,8 +137,13 @@ std::optional<json::object> Host::next(Job& job, Clock::time_point deadline) {
     std::optional<json::object> message = cli::parse_object(unread_.substr(0, end));
     unread_.erase(0, end + 1);
     if (!message) give_up("It sent the gateway a line that was not JSON.");
-    if (!message->contains("ask")) return message;
-    answer(cli::object_in(*message, "ask"));
+    if (message->contains("ask")) {
+      answer(cli::object_in(*message, "ask"));
+    } else if (message->contains("read")) {
+      send(job.take_input());
+    } else {
+      return message;
+    }
   }
   return std::nullopt;
 }
@@ -158,9 +178,13 @@ void Host::answer(const json::object& request) {
   unsigned status = 200;
   json::value body;
   try {
-    body = Access(directory_, account_)
-               .ask(cli::text_in(request, "method"), cli::text_in(request, "target"),
-                    cli::parse_object(cli::text_in(request, "body")).value_or(json::object()));
+    Access access(directory_, account_);
+    const std::string target = cli::text_in(request, "target");
+    const json::object arguments =
+        cli::parse_object(cli::text_in(request, "body")).value_or(json::object());
+    body = target == kShutdownTarget
+               ? request_shutdown(access, arguments)
+               : access.ask(cli::text_in(request, "method"), target, arguments);
   } catch (const cli::Failure& failure) {
     status = http_status(failure.error.code);
     body = json::object{{"error", cli::to_json(failure.error)}};

@@ -1,17 +1,20 @@
 // One sandboxed PowerShell process, and the channel to it, which carries one JSON object per line.
 //
-//   to it     an order (Job::order); {"status", "body"} for each request
-//   from it   {"ready"}; {"ask": {"method", "target", "body"}}, a request to the cluster;
-//             {"stdout"} and {"stderr"}; {"exit", "asked"} at the end of an order
+//   to it     an order (Job::order); {"status", "body"} for each request; Job::take_input for each
+//             read
+//   from it   {"ready"}; {"ask": {"method", "target", "body"}}, a request to the cluster; {"read"};
+//             {"stdout"} and {"stderr"}; {"exit", "asked", "is_spent"} at the end of an order
 //
 // A script can write to the channel, so no incoming message is trusted. Only the thread that
 // created a Host may use it. After it throws a cli::Failure, its process is unusable.
 #pragma once
 
+#include <array>
 #include <chrono>
 #include <memory>
 #include <optional>
 #include <string>
+#include <utility>
 
 #include "tools/remote/access.h"
 #include "tools/remote/shell/job.h"
@@ -19,21 +22,23 @@
 
 namespace failsim::remote {
 
+// Returns two connected sockets. A write to the first one gives up after some time.
+std::pair<FileDescriptor, FileDescriptor> connected_pair();
+
 class Host {
  public:
-  enum class Use {
-    kOrders,      // tools/powershell/host; it is ready when the constructor returns
-    kWarmOrders,  // the same, after it has run a few commands for practice
-    kRemoting     // PowerShell's own remoting, on our standard input and output
-  };
-
-  Host(const Sandbox& sandbox, cli::ClusterDirectory directory, Account account, Use use);
+  // Starts tools/powershell/host, and returns when it is ready for orders. With `warms_up`, it
+  // first runs a few commands, so that .NET has compiled their code.
+  Host(const Sandbox& sandbox, cli::ClusterDirectory directory, Account account, bool warms_up);
+  // Starts a PowerShell that serves remoting on these standard input, output and error.
+  Host(const Sandbox& sandbox, cli::ClusterDirectory directory, Account account,
+       const Computer& computer, const std::array<int, 3>& standard);
 
   // Returns when the job has finished or was canceled. Returns false if the process is now
   // unusable.
   bool run(Job& job);
-  // Serves PowerShell remoting, and returns the exit status of the process.
-  int serve();
+  // Serves remoting until the process ends or `session` is canceled, and returns the exit status.
+  int serve(Job& session);
   // Called between jobs. Returns true if the process is running and within its resource limits.
   bool is_healthy();
 

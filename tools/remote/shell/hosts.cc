@@ -2,6 +2,7 @@
 
 #include <functional>
 #include <thread>
+#include <utility>
 
 #include "node/base/log.h"
 #include "tools/remote/shell/host.h"
@@ -37,11 +38,9 @@ void Hosts::keep_warm() {
   add_thread();
 }
 
-std::shared_ptr<Job> Hosts::begin(std::string_view line, json::object environment,
-                                  std::uint64_t code_page) {
+std::shared_ptr<Job> Hosts::begin(std::string_view line, JobSettings settings) {
   const Result<Command> command = parse_command_line(line);
-  auto job = std::make_shared<Job>(command ? command.value() : Command(), std::move(environment),
-                                   code_page);
+  auto job = std::make_shared<Job>(command ? command.value() : Command(), std::move(settings));
   command ? feed(job, "", false) : job->fail(command.error());
   return job;
 }
@@ -64,16 +63,18 @@ void Hosts::add_thread() {
 void Hosts::work() {
   std::unique_ptr<Host> host;
   std::optional<Error> missing;
+  bool is_first = true;  // A client that has used up one process usually needs the next at once.
   while (true) {
     if (host == nullptr && !missing) {
       missing = attempt([&] {
         if (!sandbox_) cli::fail(sandbox_.error());
         host = std::make_unique<Host>(sandbox_.value(), directory_, account_,
-                                      is_awaited() ? Host::Use::kOrders : Host::Use::kWarmOrders);
+                                      std::exchange(is_first, false) && !is_awaited());
       });
       if (missing && sandbox_) node::log(node::Level::kError, missing->message);
     }
     const std::shared_ptr<Job> job = take();
+    if (job != nullptr && job->computer().is_gone()) job->cancel();
     bool is_usable = false;
     const std::optional<Error> error = attempt([&] {
       if (job == nullptr || job->is_canceled()) {

@@ -21,12 +21,12 @@ class Hosts {
 
   const cli::ClusterDirectory& directory() const { return directory_; }
   const Account& account() const { return account_; }
+  const Result<Sandbox>& sandbox() const { return sandbox_; }
 
   // Starts one PowerShell process ahead of the first request.
   void keep_warm();
-  // The job runs as soon as it has its input and a PowerShell is free.
-  std::shared_ptr<Job> begin(std::string_view line, json::object environment,
-                             std::uint64_t code_page);
+  // The job runs as soon as its script is complete and a PowerShell is free.
+  std::shared_ptr<Job> begin(std::string_view line, JobSettings settings);
   void feed(const std::shared_ptr<Job>& job, std::string_view bytes, bool is_end);
 
  private:

@@ -1,5 +1,7 @@
 #include "tools/remote/shell/job.h"
 
+#include <utility>
+
 #include "cluster/base/units.h"
 #include "tools/client/errors.h"
 #include "tools/remote/text.h"
@@ -28,21 +30,26 @@ std::string take_front(std::string& text, std::size_t most_bytes) {
 
 }  // namespace
 
-Job::Job(Command command, cli::json::object environment, std::uint64_t code_page)
-    : command_(std::move(command)), environment_(std::move(environment)), code_page_(code_page) {}
+Job::Job(Command command, JobSettings settings)
+    : command_(std::move(command)), settings_(std::move(settings)) {}
 
 bool Job::feed(std::string_view bytes, bool is_end) {
-  const std::lock_guard lock(mutex_);
-  if (has_input_ || unread_.exit) return false;
-  if (input_.size() + bytes.size() > kLongestInputBytes) {
-    cli::fail(Code::kInvalidParameter,
-              "The input of a command is " + show_size(kLongestInputBytes) + " at most.", "");
+  std::unique_lock lock(mutex_);
+  if (has_input_ended_ || unread_.exit) return false;
+  input_bytes_ += bytes.size();
+  if (input_bytes_ > kLongestInputBytes) {
+    const Error error{Code::kInvalidParameter,
+                      "The input of a command is " + show_size(kLongestInputBytes) + " at most.",
+                      ""};
+    is_canceled_ = true;
+    lock.unlock();
+    fail(error);
+    cli::fail(error);
   }
   input_ += bytes;
-  has_input_ =
-      is_end || !command_.needs_input() || (command_.is_read_from_input() && ends_in_exit(input_));
-  if (has_input_) input_ = from_code_page(input_, code_page_);
-  return has_input_;
+  const bool is_script = command_.is_read_from_input();
+  has_input_ended_ = is_end || (is_script && ends_in_exit(input_));
+  return (has_input_ended_ || !is_script) && !std::exchange(can_start_, true);
 }
 
 Job::Output Job::take(std::chrono::nanoseconds wait, std::size_t most_bytes) {
@@ -75,18 +82,27 @@ void Job::cancel() {
 
 Command Job::command() const {
   const std::lock_guard lock(mutex_);
-  return command_.is_read_from_input() ? Command{Command::Kind::kScript, input_} : command_;
+  if (!command_.is_read_from_input()) return command_;
+  return {Command::Kind::kScript, from_code_page(input_, settings_.code_page)};
 }
 
 cli::json::object Job::order() const {
   constexpr const char* kKeys[] = {"script", "file", "cmd"};
   const Command what = command();
-  const std::lock_guard lock(mutex_);
+  cli::json::object environment = settings_.environment;
+  for (const auto& [name, value] : environment_of(computer())) environment[name] = value;
   return {{kKeys[static_cast<std::size_t>(what.kind)], what.text},
           {"arguments", cli::json::array(what.arguments.begin(), what.arguments.end())},
-          {"stdin", command_.is_read_from_input() ? "" : input_},
+          {"code_page", settings_.code_page},
+          {"folder", settings_.folder},
           {"errors", what.has_errors_in_clixml ? "clixml" : "text"},
-          {"environment", environment_}};
+          {"environment", std::move(environment)}};
+}
+
+cli::json::object Job::take_input() {
+  const std::lock_guard lock(mutex_);
+  return {{"stdin", command_.is_read_from_input() ? "" : base64_of(std::exchange(input_, {}))},
+          {"is_end", has_input_ended_}};
 }
 
 bool Job::is_full() const {
@@ -102,7 +118,7 @@ bool Job::is_canceled() const {
 void Job::write(Stream stream, std::string_view text) {
   const std::lock_guard lock(mutex_);
   if (unread_.exit) return;
-  (stream == Stream::kOut ? unread_.out : unread_.err) += in_code_page(text, code_page_);
+  (stream == Stream::kOut ? unread_.out : unread_.err) += in_code_page(text, settings_.code_page);
   changed_.notify_all();
 }
 

@@ -9,11 +9,21 @@
 #include <string>
 
 #include "tools/client/json.h"
+#include "tools/remote/computer.h"
 #include "tools/remote/shell/command_line.h"
+#include "tools/remote/text.h"
 
 namespace failsim::remote {
 
 inline constexpr std::size_t kLongestInputBytes = std::size_t{4} << 20;
+
+// What a command inherits from its shell.
+struct JobSettings {
+  Computer computer = {};
+  std::uint64_t code_page = kUtf8CodePage;
+  cli::json::object environment = {};
+  std::string folder = {};  // empty for the account's home
+};
 
 class Job {
  public:
@@ -24,11 +34,11 @@ class Job {
     std::optional<std::int64_t> exit;  // when nothing more will come
   };
 
-  Job(Command command, cli::json::object environment, std::uint64_t code_page);
+  Job(Command command, JobSettings settings);
 
   // ---- For the client ----
-  // Adds input. Returns true once, when the command has enough input to start. Throws if the input
-  // exceeds kLongestInputBytes.
+  // Adds input. Returns true once, when the command can start: at once, unless the input is its
+  // script. If the input exceeds kLongestInputBytes, the command fails and this throws.
   bool feed(std::string_view bytes, bool is_end);
   // Returns the pending output, waiting up to `wait` if there is none.
   Output take(std::chrono::nanoseconds wait, std::size_t most_bytes);
@@ -40,6 +50,9 @@ class Job {
   Command command() const;
   // Returns the job in the format that tools/powershell/host reads.
   cli::json::object order() const;
+  // Returns the input that has arrived since the last call, in the same format.
+  cli::json::object take_input();
+  const Computer& computer() const { return settings_.computer; }
   // Returns true if the output buffer is full; the worker should stop writing until it drains.
   bool is_full() const;
   bool is_canceled() const;
@@ -51,13 +64,14 @@ class Job {
 
  private:
   const Command command_;
-  const cli::json::object environment_;
-  const std::uint64_t code_page_;
+  const JobSettings settings_;
 
   mutable std::mutex mutex_;
   std::condition_variable changed_;
   std::string input_;
-  bool has_input_ = false;
+  std::size_t input_bytes_ = 0;  // including what has been taken
+  bool has_input_ended_ = false;
+  bool can_start_ = false;
   bool is_canceled_ = false;
   Output unread_;
 };

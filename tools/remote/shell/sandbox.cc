@@ -237,12 +237,10 @@ Result<Sandbox> Sandbox::prepare(const cli::ClusterDirectory& directory,
         std::string("Scripts need namespaces for their sandbox: ") + std::strerror(errno) + ".",
         "Run the cluster where its user may create namespaces; most containers forbid it."};
   }
-  const std::string computer = directory.names().node(1);
   Words& words = sandbox.command_;
   words = {*bubblewrap,        "--unshare-all", "--unshare-user",
            "--disable-userns", "--new-session", "--die-with-parent"};
-  append(words, {"--cap-drop", "ALL", "--uid", "1000", "--gid", "1000", "--hostname", computer});
-  append(words, {"--setenv", "COMPUTERNAME", computer});
+  append(words, {"--cap-drop", "ALL", "--uid", "1000", "--gid", "1000"});
   append(words, {"--info-fd", std::to_string(kInformationDescriptor)});
   append(words, {"--ro-bind", modules.value(), "/failsim"});
   for (const Words& more : {system_mounts(), powershell.value(), environment_words()}) {
@@ -251,10 +249,14 @@ Result<Sandbox> Sandbox::prepare(const cli::ClusterDirectory& directory,
   return sandbox;
 }
 
-std::unique_ptr<SandboxProcess> Sandbox::start(const Account& account, const Words& arguments,
+std::unique_ptr<SandboxProcess> Sandbox::start(const Account& account, const Computer& computer,
+                                               const Words& arguments,
                                                const Descriptors& descriptors) const {
   const fs::path place = folder_ / account.user;
   Words words = command_;
+  append(words, {"--hostname", computer.name});
+  for (const auto& [name, value] : environment_of(computer))
+    append(words, {"--setenv", name, value});
   append(words,
          {"--setenv", "USERNAME", account.user, "--ro-bind", place / "passwd", "/etc/passwd"});
   append(words, {"--bind", place / "disk", "/disk", "--chdir", "/disk"});

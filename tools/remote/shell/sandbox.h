@@ -14,6 +14,7 @@
 #include "cluster/base/error.h"
 #include "storage/posix_file.h"
 #include "tools/remote/accounts.h"
+#include "tools/remote/computer.h"
 
 namespace failsim::remote {
 
@@ -47,7 +48,7 @@ class Sandbox {
                                  const std::vector<Account>& accounts);
 
   // Runs pwsh with these arguments; a Failure if it cannot.
-  std::unique_ptr<SandboxProcess> start(const Account& account,
+  std::unique_ptr<SandboxProcess> start(const Account& account, const Computer& computer,
                                         const std::vector<std::string>& arguments,
                                         const Descriptors& descriptors) const;
 

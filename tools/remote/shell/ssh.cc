@@ -3,11 +3,13 @@
 #include <algorithm>
 #include <cstdlib>
 #include <iostream>
+#include <thread>
 
 #include <unistd.h>
 
 #include "tools/remote/shell/host.h"
 #include "tools/remote/shell/hosts.h"
+#include "tools/remote/shell/shutdown.h"
 #include "tools/remote/text.h"
 
 namespace failsim::remote {
@@ -25,10 +27,19 @@ bool asks_for_remoting(std::string_view line) {
 void feed_input(Hosts& hosts, const std::shared_ptr<Job>& job) {
   char bytes[1 << 16];
   ssize_t count = 0;
-  do {
-    count = std::max<ssize_t>(::read(STDIN_FILENO, bytes, sizeof bytes), 0);
-    hosts.feed(job, {bytes, static_cast<std::size_t>(count)}, count == 0);
-  } while (count > 0);
+  try {
+    do {
+      count = std::max<ssize_t>(::read(STDIN_FILENO, bytes, sizeof bytes), 0);
+      hosts.feed(job, {bytes, static_cast<std::size_t>(count)}, count == 0);
+    } while (count > 0);
+  } catch (const cli::Failure& failure) {
+    job->fail(failure.error);
+  }
+}
+
+[[noreturn]] void exit_with(int status) {
+  wait_for_shutdowns();
+  std::_Exit(status);
 }
 
 }  // namespace
@@ -41,20 +52,23 @@ void serve_ssh(const cli::ClusterDirectory& directory, Role role) {
   }
   const Account account = account_of(role);
   Result<Sandbox> sandbox = Sandbox::prepare(directory, {account});
+  const Computer computer = computer_of_gateway(directory);
   if (asks_for_remoting(line)) {
     if (!sandbox) cli::fail(sandbox.error());
-    std::_Exit(Host(sandbox.value(), directory, account, Host::Use::kRemoting).serve());
+    Job session({}, {computer});
+    exit_with(Host(sandbox.value(), directory, account, computer,
+                   {STDIN_FILENO, STDOUT_FILENO, STDERR_FILENO})
+                  .serve(session));
   }
   // Its thread goes on until the process ends.
   static Hosts* const hosts = new Hosts(directory, account, std::move(sandbox));
-  const std::shared_ptr<Job> job = hosts->begin(line, {}, kUtf8CodePage);
-  const Result<Command> command = parse_command_line(line);
-  if (command && command.value().needs_input()) feed_input(*hosts, job);
+  const std::shared_ptr<Job> job = hosts->begin(line, {computer});
+  std::thread([job] { feed_input(*hosts, job); }).detach();
   while (std::cout && std::cerr) {
     const Job::Output output = job->take(std::chrono::minutes(1), kLongestInputBytes);
     std::cout << output.out << std::flush;
     std::cerr << output.err;
-    if (output.exit) std::_Exit(static_cast<int>(*output.exit));
+    if (output.exit) exit_with(static_cast<int>(*output.exit));
   }
   std::_Exit(kExitFailed);  // the client has left
 }

@@ -162,7 +162,7 @@ std::string answer_to(const Request& request, std::string_view body) {
   return envelope(request, request.action.empty() ? "" : request.action + "Response", body);
 }
 
-std::string fault_to(const Request& request, const Fault& fault) {
+std::string fault_to(const Request& request, const Fault& fault, std::string_view computer) {
   const Fault::Kind& kind = fault.kind;
   const std::string code = kind.subcode.empty()
                                ? leaf("s:Value", "s:MustUnderstand")
@@ -170,7 +170,7 @@ std::string fault_to(const Request& request, const Fault& fault) {
                                      around("s:Subcode", leaf("s:Value", kind.subcode));
   const std::string detail =
       "f:WSManFault xmlns:f=\"http://schemas.microsoft.com/wbem/wsman/1/wsmanfault\" Code=\"" +
-      std::to_string(kind.number) + "\" Machine=\"node-1\"";
+      std::to_string(kind.number) + "\" Machine=\"" + escaped(computer) + "\"";
   return envelope(
       request, "http://schemas.dmtf.org/wbem/wsman/1/wsman/fault",
       around("s:Fault", around("s:Code", code) +

@@ -74,7 +74,7 @@ Request parse_request(std::string_view xml);
 std::optional<Duration> parse_xml_duration(std::string_view text);
 
 std::string answer_to(const Request& request, std::string_view body);
-std::string fault_to(const Request& request, const Fault& fault);
+std::string fault_to(const Request& request, const Fault& fault, std::string_view computer);
 
 // The children of an element as properties, and back with the prefix "p:".
 Properties properties_in(const Element& element);

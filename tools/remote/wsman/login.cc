@@ -85,7 +85,9 @@ void prepare_ntlm(const cli::ClusterDirectory& directory, const std::vector<Acco
   const std::string computer = "NODE-1";
   std::string lines;
   for (const Account& account : accounts) {
-    lines += computer + ":" + account.user + ":" + account.password + "\n";
+    for (const std::string& domain : {computer, std::string("."), std::string("FAILSIM")}) {
+      lines += domain + ":" + account.user + ":" + account.password + "\n";
+    }
   }
   const cli::fs::path file = remote_folder(directory) / "ntlm-users";
   cli::replace_file(file, lines);

@@ -2,150 +2,124 @@
 
 #include <algorithm>
 
-#include "cluster/base/units.h"
 #include "tools/remote/coverage.h"
 #include "tools/remote/text.h"
+#include "tools/remote/wsman/command_shell.h"
+#include "tools/remote/wsman/remoting_shell.h"
 
 namespace failsim::remote {
+
+struct ShellKind {
+  std::string_view resource;
+  std::string_view plural;
+  std::size_t most;  // for each account
+  std::string_view input_streams;
+  std::string_view output_streams;
+  std::shared_ptr<Shell> (*open)(Hosts& hosts, const Request& create, const Computer& computer);
+};
+
 namespace {
 
-constexpr std::size_t kMostShells = 64;  // for each account
-constexpr std::size_t kMostCommandsOfShell = 32;
+constexpr ShellKind kShellKinds[] = {
+    {"http://schemas.microsoft.com/wbem/wsman/1/windows/shell/cmd", "shells", 64, "stdin",
+     "stdout stderr", open_command_shell},
+    {"http://schemas.microsoft.com/powershell/Microsoft.PowerShell", "remoting sessions", 8,
+     "stdin pr", "stdout", open_remoting_shell}};
 // A shell that nobody has used for so long gives way to a new one.
 constexpr std::chrono::minutes kForgottenAfter{2};
-constexpr Duration kLongestReceive = 60 * kSecond;
-constexpr std::size_t kAroundStreamsBytes = 4096;
 
-std::string of_command(std::string_view tag, const std::string& id) {
-  return std::string(tag) + " CommandId=\"" + escaped(id) + "\"";
-}
-
-std::string receive(Job& job, const std::string& id, const Request& request) {
-  const Job::Output output =
-      job.take(std::chrono::nanoseconds(std::min(request.timeout, kLongestReceive)),
-               (request.most_answer_bytes - kAroundStreamsBytes) / 4 * 3);
-  if (output.out.empty() && output.err.empty() && !output.exit) {
-    // The Go client knows it by the word.
-    throw Fault{Fault::kTimedOut, "The command has written nothing within the OperationTimeout."};
+const ShellKind* shell_kind(std::string_view resource) {
+  for (const ShellKind& kind : kShellKinds) {
+    if (is_same_word(kind.resource, resource)) return &kind;
   }
-  std::string xml;
-  const auto add = [&](const std::string& name, const std::string& bytes) {
-    const std::string tag = of_command("rsp:Stream Name=\"" + name + "\"", id);
-    if (!bytes.empty()) xml += around(tag, base64_of(bytes));
-    if (output.exit) xml += around(tag + " End=\"true\"", "");
-  };
-  add("stdout", output.out);
-  add("stderr", output.err);
-  const std::string state =
-      std::string(kShell) + "/CommandState/" + (output.exit ? "Done" : "Running");
-  xml += around(of_command("rsp:CommandState", id) + " State=\"" + state + "\"",
-                output.exit ? leaf("rsp:ExitCode", std::to_string(*output.exit)) : "");
-  return around("rsp:ReceiveResponse", xml);
+  return nullptr;
 }
 
 }  // namespace
 
-std::string Shells::serve(Hosts& hosts, const Request& request) {
+bool Shells::is_shell(std::string_view resource) {
+  return shell_kind(resource) != nullptr;
+}
+
+std::string Shells::serve(Hosts& hosts, const Request& request, const Computer& computer) {
+  if (request.asks(kTransfer, "Create")) return create(hosts, request, computer);
   const std::string& user = hosts.account().user;
-  const Element& content = request.content();
-  std::unique_lock lock(mutex_);
-  if (request.asks(kTransfer, "Create")) return create(user, request);
-  Shell& shell = shell_of(user, request);
-  if (request.asks(kShell, "Command")) return begin(hosts, shell, request);
-  if (request.asks(kShell, "Receive")) {
-    const std::shared_ptr<Job> job = command_of(shell, content["DesiredStream"]);
-    lock.unlock();
-    return receive(*job, content["DesiredStream"].attribute("CommandId"), request);
-  }
+  const std::shared_ptr<Shell> shell = find(user, request, computer);
+  if (request.asks(kShell, "Command")) return shell->begin_command(request);
+  if (request.asks(kShell, "Receive")) return shell->receive(request);
   if (request.asks(kShell, "Send")) {
-    for (const Element& stream : content.children) {
-      const auto bytes = bytes_of_base64(stream.text);
-      if (!bytes) throw Fault{Fault::kInvalidParameter, "The stream is not in base64."};
-      const std::string end = stream.attribute("End");
-      hosts.feed(command_of(shell, stream), *bytes, is_same_word(end, "true") || end == "1");
-    }
+    shell->send(request);
     return "<rsp:SendResponse/>";
   }
   if (request.asks(kShell, "Signal")) {
-    command_of(shell, content)->cancel();
-    if (trimmed(content["Code"].text).ends_with("erminate")) {
-      shell.commands.erase(content.attribute("CommandId"));
-    }
+    shell->signal(request);
     return "<rsp:SignalResponse/>";
   }
   if (request.asks(kTransfer, "Delete")) {
-    for (const auto& [id, job] : shell.commands) job->cancel();
-    shells_[user].erase(text_of(request.selectors, "ShellId"));
+    shell->close();
+    const std::lock_guard lock(mutex_);
+    std::erase_if(of_user_[user], [&shell](const auto& one) { return one.second.shell == shell; });
     return "";
   }
   note_asked(hosts.directory(), {{"action", request.action, false}});
   throw Fault{Fault::kActionNotSupported, "Shells do not support this action."};
 }
 
-std::string Shells::create(const std::string& user, const Request& request) {
-  const auto now = std::chrono::steady_clock::now();
-  std::map<std::string, Shell>& open = shells_[user];
-  if (open.size() >= kMostShells) {
-    const auto oldest = std::min_element(
-        open.begin(), open.end(), [](auto& a, auto& b) { return a.second.used < b.second.used; });
-    if (now - oldest->second.used < kForgottenAfter) {
-      throw Fault{Fault::kQuotaLimit, user + " has " + std::to_string(kMostShells) +
-                                          " shells open, which is the limit. Close one."};
-    }
-    for (const auto& [id, job] : oldest->second.commands) job->cancel();
-    open.erase(oldest);
-  }
-  const std::string asked = text_of(request.options, "WINRS_CODEPAGE");
-  const auto code_page = parse_count(asked.empty() ? "437" : trimmed(asked), 1, kUtf8CodePage);
-  if (!code_page || !is_code_page(code_page.value())) {
-    throw Fault{Fault::kInvalidOptions, "There is no code page " + shortened(asked) + "."};
-  }
-  Shell shell{code_page.value()};
-  shell.used = now;
-  for (const Element& variable : request.content()["Environment"].children) {
-    shell.environment[variable.attribute("Name")] = variable.text;
-  }
-  const std::string id = random_guid();
-  open.emplace(id, std::move(shell));
+std::string Shells::create(Hosts& hosts, const Request& request, const Computer& computer) {
+  const ShellKind& kind = *shell_kind(request.resource);
+  const std::string& user = hosts.account().user;
+  const std::string id =
+      canonical_guid(request.content().attribute("ShellId")).value_or(random_guid());
+  const std::lock_guard lock(mutex_);
+  OpenById& open = of_user_[user];
+  make_room(open, kind, user);
+  if (open.contains(id)) throw Fault{Fault::kInvalidParameter, "A shell has that ShellId already."};
+  open[id] = {kind.open(hosts, request, computer), &kind, computer,
+              std::chrono::steady_clock::now()};
   return around("x:ResourceCreated",
                 reference_xml(request.resource, {text_property("ShellId", id)})) +
          around("rsp:Shell", leaf("rsp:ShellId", id) + leaf("rsp:ResourceUri", request.resource) +
-                                 leaf("rsp:Owner", user) + leaf("rsp:InputStreams", "stdin") +
-                                 leaf("rsp:OutputStreams", "stdout stderr"));
+                                 leaf("rsp:Owner", user) +
+                                 leaf("rsp:InputStreams", kind.input_streams) +
+                                 leaf("rsp:OutputStreams", kind.output_streams));
 }
 
-Shells::Shell& Shells::shell_of(const std::string& user, const Request& request) {
-  const auto found = shells_[user].find(text_of(request.selectors, "ShellId"));
-  if (found == shells_[user].end()) {
+void Shells::make_room(OpenById& open, const ShellKind& kind, const std::string& user) {
+  std::size_t count = 0;
+  auto oldest = open.end();
+  for (auto one = open.begin(); one != open.end();) {
+    if (one->second.computer.is_gone()) {
+      one->second.shell->close();
+      one = open.erase(one);
+      continue;
+    }
+    if (one->second.kind == &kind) {
+      ++count;
+      if (oldest == open.end() || one->second.used < oldest->second.used) oldest = one;
+    }
+    ++one;
+  }
+  if (count < kind.most) return;
+  if (std::chrono::steady_clock::now() - oldest->second.used < kForgottenAfter) {
+    throw Fault{Fault::kQuotaLimit, user + " has " + std::to_string(kind.most) + " " +
+                                        std::string(kind.plural) +
+                                        " open, which is the limit. Close one."};
+  }
+  oldest->second.shell->close();
+  open.erase(oldest);
+}
+
+// A shell exists only on the computer on which it was opened.
+std::shared_ptr<Shell> Shells::find(const std::string& user, const Request& request,
+                                    const Computer& computer) {
+  const std::lock_guard lock(mutex_);
+  OpenById& open = of_user_[user];
+  const auto found = open.find(canonical_guid(text_of(request.selectors, "ShellId")).value_or(""));
+  if (found == open.end() || found->second.computer.process != computer.process) {
     throw Fault{Fault::kInvalidSelectors, "That shell is closed. Open another."};
   }
   found->second.used = std::chrono::steady_clock::now();
-  return found->second;
-}
-
-std::string Shells::begin(Hosts& hosts, Shell& shell, const Request& request) {
-  if (shell.commands.size() >= kMostCommandsOfShell) {
-    std::erase_if(shell.commands, [](const auto& one) { return one.second->is_collected(); });
-  }
-  if (shell.commands.size() >= kMostCommandsOfShell) {
-    throw Fault{Fault::kQuotaLimit, "This shell has " + std::to_string(kMostCommandsOfShell) +
-                                        " commands whose output has not been received."};
-  }
-  std::string line = request.content()["Command"].text;
-  for (const Element& part : request.content().children) {
-    if (part.name == "Arguments") line += " " + part.text;
-  }
-  const std::string id = random_guid();
-  shell.commands[id] = hosts.begin(line, shell.environment, shell.code_page);
-  return around("rsp:CommandResponse", leaf("rsp:CommandId", id));
-}
-
-std::shared_ptr<Job> Shells::command_of(const Shell& shell, const Element& naming) {
-  const auto found = shell.commands.find(naming.attribute("CommandId"));
-  if (found == shell.commands.end()) {
-    throw Fault{Fault::kInvalidParameter, "The shell has no command with that CommandId."};
-  }
-  return found->second;
+  return found->second.shell;
 }
 
 }  // namespace failsim::remote

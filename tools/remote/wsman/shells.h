@@ -1,4 +1,5 @@
-// WinRS: shells, and the commands that run in them (MS-WSMV 3.1.4).
+// The open shells of all accounts: it opens them within the limits, and finds the one that a
+// request is for.
 #pragma once
 
 #include <chrono>
@@ -7,30 +8,35 @@
 #include <mutex>
 
 #include "tools/remote/shell/hosts.h"
-#include "tools/remote/wsman/envelope.h"
+#include "tools/remote/wsman/shell.h"
 
 namespace failsim::remote {
 
+struct ShellKind;
+
 class Shells {
  public:
+  static bool is_shell(std::string_view resource);
+
   // Returns the body of the response. Thread-safe. Throws a Fault or a cli::Failure.
-  std::string serve(Hosts& hosts, const Request& request);
+  std::string serve(Hosts& hosts, const Request& request, const Computer& computer);
 
  private:
-  struct Shell {
-    std::uint64_t code_page = 0;
-    json::object environment = {};
-    std::map<std::string, std::shared_ptr<Job>> commands = {};
-    std::chrono::steady_clock::time_point used = {};
+  struct Open {
+    std::shared_ptr<Shell> shell;
+    const ShellKind* kind = nullptr;
+    Computer computer;
+    std::chrono::steady_clock::time_point used;
   };
+  using OpenById = std::map<std::string, Open>;
 
-  std::string create(const std::string& user, const Request& request);
-  Shell& shell_of(const std::string& user, const Request& request);
-  static std::string begin(Hosts& hosts, Shell& shell, const Request& request);
-  static std::shared_ptr<Job> command_of(const Shell& shell, const Element& naming);
+  std::string create(Hosts& hosts, const Request& request, const Computer& computer);
+  static void make_room(OpenById& open, const ShellKind& kind, const std::string& user);
+  std::shared_ptr<Shell> find(const std::string& user, const Request& request,
+                              const Computer& computer);
 
   std::mutex mutex_;
-  std::map<std::string, std::map<std::string, Shell>> shells_;  // by user and id
+  std::map<std::string, OpenById> of_user_;
 };
 
 }  // namespace failsim::remote

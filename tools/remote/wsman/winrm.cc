@@ -3,6 +3,7 @@
 #include "tools/remote/wsman/winrm.h"
 
 #include <csignal>
+#include <functional>
 #include <thread>
 
 #include <boost/asio/io_context.hpp>
@@ -15,8 +16,10 @@
 #include "node/base/log.h"
 #include "node/guard/certificate.h"
 #include "node/http/server.h"
+#include "tools/launcher/gateway.h"
 #include "tools/remote/coverage.h"
 #include "tools/remote/text.h"
+#include "tools/remote/wsman/listeners.h"
 #include "tools/remote/wsman/login.h"
 #include "tools/remote/wsman/objects.h"
 #include "tools/remote/wsman/shells.h"
@@ -25,6 +28,8 @@ namespace failsim::remote {
 namespace {
 
 constexpr const char* kSoapType = "application/soap+xml;charset=UTF-8";
+constexpr std::string_view kConfiguration = "http://schemas.microsoft.com/wbem/wsman/1/config";
+constexpr std::chrono::milliseconds kWhileFrozen{100};
 constexpr std::size_t kMostRequestsAtOnce = 128;  // for each account
 // As long as Windows keeps a connection: a login by NTLM ends with it.
 constexpr std::chrono::minutes kIdleConnection{2};
@@ -38,15 +43,32 @@ std::string identity() {
           leaf("wsmid:ProductVersion", "OS: 10.0.0 SP: 0.0 Stack: 3.0"));
 }
 
-node::HttpResponse soap_fault(const Request& request, const Fault& fault) {
-  return {500, fault_to(request, fault), kSoapType};
+// Clients read the limits from it.
+std::string configuration() {
+  return around("cfg:Config xmlns:cfg=\"" + std::string(kConfiguration) + "\"",
+                leaf("cfg:MaxEnvelopeSizekb", std::to_string(kLongestXmlBytes / 1024)));
+}
+
+// MS-WSMV 3.1.4.1.23: with this header, Identify needs no login.
+std::optional<node::HttpResponse> anonymous_identity(const node::HttpRequest& request) {
+  if (!is_same_word(request.identify, "unauthenticated")) return std::nullopt;
+  const Result<Element> envelope = parse_xml(request.body);
+  if (!envelope || !envelope.value()["Body"].has("Identify")) return std::nullopt;
+  return node::HttpResponse{200, answer_to({}, identity()), kSoapType};
+}
+
+// Closes the connection without a response, as a computer does that has failed.
+node::HttpResponse no_response() {
+  node::HttpResponse response;
+  response.take_over = [](const std::shared_ptr<node::HttpStream>&) {};
+  return response;
 }
 
 class Winrm {
  public:
   Winrm(boost::asio::io_context& io, const cli::ClusterDirectory& directory,
         std::vector<Account> accounts, const Result<Sandbox>& sandbox)
-      : io_(io), accounts_(std::move(accounts)) {
+      : io_(io), name_(directory.names().node(1)), accounts_(std::move(accounts)) {
     for (const Account& account : accounts_) {
       hosts_.try_emplace(account.role, directory, account, sandbox);
     }
@@ -54,11 +76,13 @@ class Winrm {
 
   void keep_warm() { hosts_.at(accounts_.front().role).keep_warm(); }
 
-  void handle(const node::HttpRequest& request, const node::Respond& respond) {
+  void handle(const Address& at, const node::HttpRequest& request, const node::Respond& respond) {
+    if (at.node.is_gone()) return respond(no_response());
     if (!is_same_word(request.target.substr(0, request.target.find('?')), "/wsman")) {
       return respond({404, "WS-Management is at /wsman.\n", "text/plain"});
     }
     if (request.method != "POST") return respond({405, "", "text/plain", "POST"});
+    if (auto response = anonymous_identity(request)) return respond(std::move(*response));
     if (!request.connection->has_value()) *request.connection = std::make_shared<Login>();
     const auto login = std::any_cast<std::shared_ptr<Login>>(*request.connection);
     const Login::Verdict verdict = login->check(accounts_, request.authorization);
@@ -77,11 +101,11 @@ class Winrm {
     if (message->empty()) return answer({200, "", kSoapType});  // it has only logged in
     const Role role = verdict.account->role;
     if (running_[role] >= kMostRequestsAtOnce) {
-      return answer(
-          soap_fault({}, {Fault::kQuotaLimit, "Too many requests are in progress. Try again."}));
+      return answer(soap_fault(
+          {}, {Fault::kQuotaLimit, "Too many requests are in progress. Try again."}, at.node));
     }
-    std::thread([this, answer, role, xml = *message] {
-      boost::asio::post(io_, [this, answer, role, response = serve(hosts_.at(role), xml)] {
+    std::thread([this, answer, role, at, xml = *message] {
+      boost::asio::post(io_, [this, answer, role, response = serve_at(at, hosts_.at(role), xml)] {
         --running_[role];
         answer(response);
       });
@@ -90,42 +114,59 @@ class Winrm {
   }
 
  private:
-  node::HttpResponse serve(Hosts& hosts, const std::string& xml) {
+  node::HttpResponse serve_at(const Address& at, Hosts& hosts, const std::string& xml) {
     Request request;
+    Computer computer = at.node;
+    node::HttpResponse response;
     try {
+      if (at.is_of_cluster) {
+        const std::optional<Computer> owner = owner_of_cluster_group(hosts.directory());
+        if (!owner) return no_response();
+        computer = *owner;
+      }
+      while (computer.process && cli::is_stopped(*computer.process)) {
+        std::this_thread::sleep_for(kWhileFrozen);
+      }
+      if (computer.is_gone()) return no_response();
       request = parse_request(xml);
-      return {200, answer_to(request, body_for(hosts, request)), kSoapType};
+      response = {200, answer_to(request, body_for(hosts, request, computer)), kSoapType};
     } catch (const Fault& fault) {
-      return soap_fault(request, fault);
+      response = soap_fault(request, fault, computer);
     } catch (const cli::Failure& failure) {
-      return soap_fault(request, fault_of(failure.error));
+      response = soap_fault(request, fault_of(failure.error), computer);
     } catch (const std::exception& exception) {
       const Error error = cli::unexpected(exception.what()).error;
       node::log(node::Level::kError, error.message);
-      return soap_fault(request, fault_of(error));
+      response = soap_fault(request, fault_of(error), computer);
     }
+    return computer.is_gone() ? no_response() : response;
   }
 
-  std::string body_for(Hosts& hosts, const Request& request) {
+  node::HttpResponse soap_fault(const Request& request, const Fault& fault,
+                                const Computer& computer) const {
+    return {500, fault_to(request, fault, computer.process ? computer.name : name_), kSoapType};
+  }
+
+  std::string body_for(Hosts& hosts, const Request& request, const Computer& computer) {
     if (!request.not_understood.empty()) {
       note_asked(hosts.directory(), {{"parameter", "header " + request.not_understood, false}});
       throw Fault{Fault::kNotUnderstood, "The header " + request.not_understood + " is not known."};
     }
     if (request.body.has("Identify")) return identity();
-    if (is_same_word(request.resource, std::string(kShell) + "/cmd")) {
-      return shells_.serve(hosts, request);
+    if (Shells::is_shell(request.resource)) return shells_.serve(hosts, request, computer);
+    if (is_same_word(request.resource, kConfiguration) && request.asks(kTransfer, "Get")) {
+      return configuration();
     }
     if (begins_with_word(request.resource, "http://schemas.microsoft.com/powershell/")) {
       note_asked(hosts.directory(), {{"resource", request.resource, false}});
-      throw Fault{
-          Fault::kNotFound,
-          "PowerShell's own remoting is served over SSH only. Use SSH, or the WinRM cmd shell."};
+      throw Fault{Fault::kNotFound, "The only session configuration is Microsoft.PowerShell."};
     }
-    Access access(hosts.directory(), hosts.account());
+    Access access(hosts.directory(), hosts.account(), computer.name);
     return objects_.serve(access, request);
   }
 
   boost::asio::io_context& io_;
+  const std::string name_;  // in faults at the gateway's own address
   const std::vector<Account> accounts_;
   std::map<Role, Hosts> hosts_;
   Shells shells_;
@@ -133,20 +174,18 @@ class Winrm {
   std::map<Role, std::size_t> running_;  // used only by the connections' thread
 };
 
-node::HttpServerConfig server_config(const cli::ClusterDirectory& directory,
-                                     const node::Endpoint& at) {
+node::HttpServerConfig server_config(const cli::ClusterDirectory& directory) {
   node::HttpServerConfig config;
-  config.address = at.address;
-  config.port = at.port;
   config.secret = directory.secret();
   config.admits = [](std::string_view, std::string_view) { return true; };  // Login decides
   config.limits.body_bytes = kLongestXmlBytes + 1024;                       // and its seal
   config.limits.request_time = kIdleConnection;
-  if (!boost::asio::ip::make_address(at.address).is_loopback()) {
-    auto tls = node::open_certificate(directory.path().string());
-    if (!tls) cli::fail(tls.error());
-    config.tls = tls.take();
-  }
+  config.accepts_any_host = true;  // Every request needs a login, and no browser has one.
+  if (const auto cluster = directory.description())
+    cli::make_cluster_certificate(directory, *cluster);
+  auto tls = node::open_certificate(directory.path().string());
+  if (!tls) cli::fail(tls.error());
+  config.tls = tls.take();
   return config;
 }
 
@@ -164,7 +203,7 @@ json::object told_of(const cli::ClusterDirectory& directory, const std::vector<A
                        {"user", accounts.front().user},
                        {"password", accounts.front().password},
                        {"accounts", all}};
-  if (is_encrypted) told["certificate"] = directory.certificate_file().string();
+  told["certificate"] = directory.certificate_file().string();
   return told;
 }
 
@@ -180,14 +219,19 @@ void serve_winrm(const cli::ClusterDirectory& directory, const node::Endpoint& a
 
   boost::asio::io_context io;
   Winrm winrm(io, directory, accounts, sandbox);
-  const node::HttpServerConfig config = server_config(directory, at);
+  const node::HttpServerConfig common = server_config(directory);
+  node::HttpServerConfig config = common;
+  config.address = at.address;
+  config.port = at.port;
+  if (cli::is_on_loopback(at)) config.tls = nullptr;
   const auto server = node::HttpServer::open(
       io, config,
-      [&](const auto& request, const auto& respond) { winrm.handle(request, respond); });
+      [&](const auto& request, const auto& respond) { winrm.handle({}, request, respond); });
   if (!server) {
     cli::fail(server.error().code, server.error().message,
               "Choose another port: failsim up --winrm PORT, where 0 is any free one.");
   }
+  const Listeners listeners(io, directory, common, std::bind_front(&Winrm::handle, &winrm));
   boost::asio::signal_set signals(io, SIGTERM, SIGINT);
   signals.async_wait([&](const boost::system::error_code&, int) { io.stop(); });
 

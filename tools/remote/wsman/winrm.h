@@ -7,7 +7,8 @@
 namespace failsim::remote {
 
 // Serves until SIGTERM or SIGINT, then exits the process. DIR/winrm.json exists while it listens.
-// Addresses other than the loopback require TLS. Call it before any thread is started.
+// It listens at `at`, with TLS unless that is on the loopback, and at the addresses of listeners.h.
+// Call it before any thread is started.
 [[noreturn]] void serve_winrm(const cli::ClusterDirectory& directory, const node::Endpoint& at);
 
 }  // namespace failsim::remote

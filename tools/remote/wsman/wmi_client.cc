@@ -80,8 +80,10 @@ Properties with_embedded_instances(Properties input) {
   return input;
 }
 
-json::object body_for(const Instance& instance) {
-  return {{"namespace", instance.space}, {"keys", flattened(instance.keys)}};
+json::object body_for(const Access& access, const Instance& instance) {
+  return {{"namespace", instance.space},
+          {"computer", access.computer()},
+          {"keys", flattened(instance.keys)}};
 }
 
 }  // namespace
@@ -89,7 +91,8 @@ json::object body_for(const Instance& instance) {
 std::vector<Instance> query_instances(Access& access, const std::string& space,
                                       const std::string& class_name, const std::string& wql) {
   const json::value answer =
-      access.ask("POST", "/v1/wmi/query", {{"namespace", space}, {"query", wql}});
+      access.ask("POST", "/v1/wmi/query",
+                 {{"namespace", space}, {"computer", access.computer()}, {"query", wql}});
   const json::object& result = answer.as_object();
   std::vector<Asked> asked = {{"class", class_name}};
   for (const json::value& name : cli::array_in(result, "unknown_properties")) {
@@ -120,7 +123,7 @@ void put_instance(Access& access, const Instance& instance, const Properties& wa
   for (const auto& [name, texts] : flattened(wanted)) {
     if (as_xml(texts.as_array()) != as_xml(cli::array_in(current, name))) changed[name] = texts;
   }
-  json::object body = body_for(instance);
+  json::object body = body_for(access, instance);
   body["properties"] = std::move(changed);
   access.ask("PUT", path_of("wmi", instance.class_name), body);
 }
@@ -137,7 +140,7 @@ Properties call_method(Access& access, const Instance& instance, const model::Me
   note_asked(access.directory(), asked);
 
   const std::string target = path_of("wmi", instance.class_name) + "/" + std::string(method.name);
-  json::object body = body_for(instance);
+  json::object body = body_for(access, instance);
   body["arguments"] = arguments;
   try {
     json::object answer = access.ask("POST", target, body).as_object();

@@ -1,0 +1,1 @@
+Resume-ClusterNode -Failback Immediate -ErrorAction Stop

@@ -1,0 +1,133 @@
+# The storage, adapters and features of a node. As on Windows, most of these cmdlets show the instances of a WMI class.
+
+$StorageSpace, $NetworkSpace = 'root/microsoft/windows/storage', 'root/standardcimv2'
+
+# Returns the instances with words in place of the numbers of enumerations.
+function Get-ShownInstance([object] $Node, [string] $Namespace, [string] $Class) {
+    $declared = (Get-Model (Get-Origin $Node).Connection).Where({ $_.wmi -eq $Class })[0]
+    foreach ($instance in Invoke-Wql $Node $Namespace "SELECT * FROM $Class") {
+        foreach ($property in $declared.properties.Where({ $_['enumeration'] })) {
+            $instance.($property.wmi) = $property.enumeration['values'].Where({ $_.value -eq $instance.($property.wmi) })[0].name
+        }
+        $instance.PSObject.TypeNames.Insert(0, "Failsim.$Class")
+        $instance
+    }
+}
+
+# Keeps the objects that match the given parameters. $Filters maps each parameter to a property.
+function Select-Matching([Management.Automation.PSCmdlet] $Cmdlet, [object[]] $Objects, [hashtable] $Filters) {
+    foreach ($given in $Cmdlet.MyInvocation.BoundParameters.GetEnumerator()) {
+        if (-not ($property = $Filters[$given.Key])) { continue }
+        $Objects = @(foreach ($wanted in $given.Value) {
+                $found = $Objects.Where({ "$($_.$property)" -eq $wanted -or "$($_.$property)" -like ($wanted -replace '[][`]', '`$0') })
+                if (-not $found -and $wanted -notmatch '^[^\\]*[*?]') {
+                    throw (New-Refusal "CmdletizationQuery_NotFound_$property" ObjectNotFound "No object has the $property '$wanted'.")
+                }
+                $found
+            })
+    }
+    $Objects
+}
+
+function Get-Volume {
+    [CmdletBinding(PositionalBinding = $false)]
+    param([Parameter(Position = 0)] [char[]] $DriveLetter, [Alias('FriendlyName')] [string[]] $FileSystemLabel, [string[]] $Path,
+        [string[]] $UniqueId, [string] $FilePath, [Alias('CimSession')] [psobject[]] $ComputerName)
+    Invoke-OnComputer $PSCmdlet {
+        $volumes = @(Get-ShownInstance $args[0] $StorageSpace MSFT_Volume)
+        if ($FilePath) {
+            $folder = $FilePath.Replace('/', '\').TrimEnd('\') + '\'
+            $mounted = @(Invoke-Wql $args[0] root/cimv2 'SELECT * FROM Win32_Volume').Where({ $folder.StartsWith($_.Name, 'OrdinalIgnoreCase') })
+            if (-not $mounted) { throw (New-Refusal PathNotFound ObjectNotFound "No volume holds '$FilePath'.") }
+            $volumes = $volumes.Where({ $_.Path -eq $mounted[-1].DeviceID })
+        }
+        Select-Matching $PSCmdlet $volumes @{ DriveLetter = 'DriveLetter'; FileSystemLabel = 'FileSystemLabel'; Path = 'Path'; UniqueId = 'UniqueId' }
+    }
+}
+
+function Get-Disk {
+    [CmdletBinding(PositionalBinding = $false)]
+    param([Parameter(Position = 0)] [Alias('DeviceId')] [uint32[]] $Number, [string[]] $FriendlyName, [Alias('CimSession')] [psobject[]] $ComputerName)
+    Invoke-OnComputer $PSCmdlet {
+        Select-Matching $PSCmdlet @(Get-ShownInstance $args[0] $StorageSpace MSFT_Disk) @{ Number = 'Number'; FriendlyName = 'FriendlyName' }
+    }
+}
+
+# Every adapter is physical, and none is hidden.
+function Get-NetAdapter {
+    [CmdletBinding(PositionalBinding = $false)]
+    param([Parameter(Position = 0)] [Alias('ifAlias', 'InterfaceAlias')] [string[]] $Name, [Alias('ifDesc')] [string[]] $InterfaceDescription,
+        [Alias('ifIndex')] [uint32[]] $InterfaceIndex, [switch] $Physical, [switch] $IncludeHidden, [Alias('CimSession')] [psobject[]] $ComputerName)
+    Invoke-OnComputer $PSCmdlet {
+        $adapters = foreach ($adapter in Get-ShownInstance $args[0] $NetworkSpace MSFT_NetAdapter) {
+            $adapter | Add-Member -PassThru -NotePropertyMembers ([ordered] @{
+                    InterfaceAlias = $adapter.Name; ifAlias = $adapter.Name; ifIndex = $adapter.InterfaceIndex; ifDesc = $adapter.InterfaceDescription
+                    Status = $adapter.InterfaceOperationalStatus -eq 'Up' ? 'Up' : 'Disconnected'
+                    MacAddress = $adapter.PermanentAddress -replace '..(?!$)', '$0-'; LinkSpeed = "$($adapter.Speed / 1e9) Gbps"
+                })
+        }
+        Select-Matching $PSCmdlet @($adapters) @{ Name = 'Name'; InterfaceDescription = 'InterfaceDescription'; InterfaceIndex = 'InterfaceIndex' }
+    }
+}
+
+function Get-NetIPAddress {
+    [CmdletBinding(PositionalBinding = $false)]
+    param([Parameter(Position = 0)] [string[]] $IPAddress, [Alias('ifAlias')] [string[]] $InterfaceAlias,
+        [Parameter(ValueFromPipelineByPropertyName)] [Alias('ifIndex')] [uint32[]] $InterfaceIndex,
+        [ValidateSet('IPv4', 'IPv6')] [string[]] $AddressFamily, [Alias('CimSession')] [psobject[]] $ComputerName)
+    process {
+        Invoke-OnComputer $PSCmdlet {
+            Select-Matching $PSCmdlet @(Get-ShownInstance $args[0] $NetworkSpace MSFT_NetIPAddress) @{
+                IPAddress = 'IPAddress'; InterfaceAlias = 'InterfaceAlias'; InterfaceIndex = 'InterfaceIndex'; AddressFamily = 'AddressFamily'
+            }
+        }
+    }
+}
+
+# Only the installed features are known. Windows would list any other as available.
+function Get-Feature([object] $Node, [string] $Field, [string[]] $Patterns) {
+    $features = @(Invoke-Api (Get-Origin $Node).Connection GET objects, feature)
+    foreach ($pattern in $Patterns) {
+        $found = $features.Where({ $_[$Field] -like $pattern })
+        if (-not $found) { Add-Asked feature $pattern -Missing }
+        $found
+    }
+}
+
+function Get-WindowsFeature {
+    [CmdletBinding()]
+    param([string[]] $Name = '*', [Alias('Cn')] [psobject] $ComputerName)
+    Invoke-OnComputer $PSCmdlet {
+        foreach ($row in Get-Feature $args[0] name $Name) {
+            [pscustomobject] @{ PSTypeName = 'Failsim.Feature'; Name = $row.name; DisplayName = $row.display_name; Installed = $true; InstallState = 'Installed' }
+        }
+    }
+}
+
+function Get-WindowsOptionalFeature {
+    [CmdletBinding()]
+    param([Parameter(Mandatory)] [switch] $Online, [string] $FeatureName = '*')
+    Invoke-OnComputer $PSCmdlet {
+        foreach ($row in Get-Feature $args[0] optional_name $FeatureName) {
+            [pscustomobject] @{ FeatureName = $row.optional_name; DisplayName = $row.display_name; State = 'Enabled' }
+        }
+    }
+}
+
+# Each property is that of a WMI class, behind the prefix that Windows gives it.
+function Get-ComputerInfo {
+    [CmdletBinding()]
+    param([string[]] $Property = '*')
+    Invoke-OnComputer $PSCmdlet {
+        $fields = [ordered] @{}
+        foreach ($class in ([ordered] @{ Cs = 'Win32_ComputerSystem'; Os = 'Win32_OperatingSystem' }).GetEnumerator()) {
+            foreach ($one in (Invoke-Wql $args[0] root/cimv2 "SELECT * FROM $($class.Value)").PSObject.Properties) {
+                if ($one.Name -ne 'PSComputerName') { $fields[$class.Key + ($one.Name -creplace '^OS')] = $one.Value }
+            }
+        }
+        $fields.OsName, $fields.WindowsProductName = $fields.OsCaption, ($fields.OsCaption -replace '^Microsoft ')
+        $fields.OsUptime, $fields.HyperVisorPresent = ([datetime]::Now - $fields.OsLastBootUpTime), $fields.CsHypervisorPresent
+        foreach ($name in $Property) { if (-not ($fields.Keys -like $name)) { Add-Asked property "Get-ComputerInfo $name" -Missing } }
+        [pscustomobject] $fields | Select-Object $Property
+    }
+}

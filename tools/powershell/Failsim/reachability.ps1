@@ -1,0 +1,55 @@
+# Whether a node answers. The answers come from the state of the cluster, and no packet is sent.
+
+function Test-Connection {
+    [CmdletBinding()]
+    param([Parameter(Mandatory)] [Alias('TargetName')] [psobject[]] $ComputerName,
+        [ValidateRange(1, 1000)] [int] $Count = 4, [switch] $Quiet)
+    Invoke-OnComputer $PSCmdlet -EvenDown:$Quiet {
+        param([object] $node)
+        if ($Quiet) { return $node.State -ne 'Down' }
+        foreach ($ping in 1..$Count) {
+            [pscustomobject] @{ Ping = $ping; Destination = $node.Name; IPV4Address = (Get-Row $node).address }
+        }
+    }
+}
+
+# The ports of RPC, SMB, the cluster service, Remote Desktop, WinRM and live migration.
+$OpenPorts = 135, 445, 3343, 3389, 5985, 5986, 6600
+
+function Test-NetConnection {
+    [CmdletBinding(PositionalBinding = $false)]
+    param([Parameter(Mandatory, Position = 0, ValueFromPipeline)] [Alias('RemoteAddress', 'cn')] [psobject] $ComputerName,
+        [Parameter(Position = 1)] [ValidateSet('HTTP', 'RDP', 'SMB', 'WINRM')] [string] $CommonTCPPort,
+        [Alias('RemotePort')] [ValidateRange(1, 65535)] [int] $Port, [ValidateSet('Quiet', 'Detailed')] [string] $InformationLevel)
+    process {
+        if ($CommonTCPPort) { $Port = @{ HTTP = 80; RDP = 3389; SMB = 445; WINRM = 5985 }[$CommonTCPPort] }
+        Invoke-Step $PSCmdlet {
+            $connection = Get-ConnectionOf $ComputerName
+            $name = Resolve-ComputerName $connection $ComputerName
+            $row = (Get-RowTable $connection ClusterNode).get_Values().Where({ $name -in $_.name, $_.address, "node-$($_.id)" })
+            $answers = $row -and $row[0].state.name -ne 'Down'
+            $isOpen = $answers -and $Port -in $OpenPorts
+            $hasSucceeded = $Port ? $isOpen : $answers
+            if (-not $hasSucceeded) { Write-Caution $PSCmdlet "$($Port ? "TCP connect to port $Port of" : 'Ping to') $ComputerName failed." }
+            if ($InformationLevel -eq 'Quiet') { return $hasSucceeded }
+            [pscustomobject] @{
+                ComputerName = "$ComputerName"; RemoteAddress = $row ? [ipaddress] $row[0].address : $null; RemotePort = [uint32] $Port
+                NameResolutionSucceeded = [bool] $row; PingSucceeded = $answers; TcpTestSucceeded = $isOpen
+            }
+        } $ComputerName
+    }
+}
+
+function Test-WSMan {
+    [CmdletBinding()]
+    param([Parameter(ValueFromPipeline)] [Alias('cn')] [psobject] $ComputerName, [pscredential] $Credential, [string] $Authentication, [switch] $UseSSL)
+    process {
+        Invoke-OnComputer $PSCmdlet {
+            [pscustomobject] @{
+                wsmid = 'http://schemas.dmtf.org/wbem/wsman/identity/1/wsmanidentity.xsd'
+                ProtocolVersion = 'http://schemas.dmtf.org/wbem/wsman/1/wsman.xsd'
+                ProductVendor = 'failsim'; ProductVersion = 'OS: 10.0.0 SP: 0.0 Stack: 3.0'
+            }
+        }
+    }
+}

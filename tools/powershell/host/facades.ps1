@@ -1,0 +1,98 @@
+# Replaces static classes of .NET by copies that behave as on Windows. Each method of a copy calls the original.
+#
+# On Linux, .NET takes a backslash for a letter and C: for a folder, so the methods that take a path translate it first.
+# A method that would describe the Linux machine runs a script block instead.
+using namespace System.Reflection
+using namespace System.Reflection.Emit
+param([Collections.IDictionary] $TypeNames)
+
+$replace = [regex].GetMethod('Replace', [type[]] ([string], [string], [string]))
+$replacements = ('\\', '/'), ('^[Cc]:', $env:FAILSIM_DRIVE.Replace('$', '$$'))
+$module = [AssemblyBuilder]::DefineDynamicAssembly([AssemblyName]::new('Failsim.Windows'), 'Run').DefineDynamicModule('Windows')
+
+# Ends the exception block. The caller gets the exception that the script block has thrown, without PowerShell's wrapper.
+function Add-OverrideCall([ILGenerator] $Code, [MethodInfo] $Invoke) {
+    $result = $Invoke.ReturnType -eq [void] ? $null : $Code.DeclareLocal($Invoke.ReturnType)
+    $Code.Emit([OpCodes]::Callvirt, $Invoke)
+    if ($result) { $Code.Emit([OpCodes]::Stloc, $result) }
+    $Code.BeginCatchBlock([Management.Automation.RuntimeException])
+    $Code.Emit([OpCodes]::Callvirt, [Exception].GetMethod('GetBaseException'))
+    $Code.Emit([OpCodes]::Throw)
+    $Code.EndExceptionBlock()
+    if ($result) { $Code.Emit([OpCodes]::Ldloc, $result) }
+}
+
+# $Translating matches the names of the methods that translate paths. $Overrides maps names of methods to their blocks.
+function Add-Facade([type] $Original, [string] $Translating, [hashtable] $Overrides = @{}) {
+    $builder = $module.DefineType("Failsim.Windows.$($Original.Name)", 'Public, Abstract, Sealed')
+    $values, $accessors = @{}, @{}
+    foreach ($method in $Original.GetMethods('Public, Static')) {
+        $name, $parameters = $method.Name, $method.GetParameters()
+        $types = [type[]] @(foreach ($parameter in $parameters) { $parameter.ParameterType })
+        $copy = $builder.DefineMethod($name, $method.IsSpecialName ? 'Public, Static, SpecialName' : 'Public, Static', $method.ReturnType, $types)
+        $accessors[$name], $code, $block = $copy, $copy.GetILGenerator(), $Overrides[$name]
+        if ($block) {
+            $delegate = [Linq.Expressions.Expression]::GetDelegateType($types + $method.ReturnType)
+            $field = $builder.DefineField("override$($values.Count)", $delegate, 'Private, Static')
+            $values[$field.Name] = $block.Ast.GetScriptBlock() -as $delegate  # The copy runs in its caller's session.
+            $null = $code.BeginExceptionBlock()
+            $code.Emit([OpCodes]::Ldsfld, $field)
+        }
+        foreach ($parameter in $parameters) {
+            $declared = $copy.DefineParameter($parameter.Position + 1, 'None', $parameter.Name)
+            if ($parameter.IsDefined([ParamArrayAttribute], $false)) {
+                $declared.SetCustomAttribute([CustomAttributeBuilder]::new([ParamArrayAttribute].GetConstructors()[0], @()))
+            }
+            $code.Emit([OpCodes]::Ldarg_S, [byte] $parameter.Position)
+            if ($name -notlike $Translating -or $parameter.ParameterType -ne [string] -or
+                $parameter.Name -notmatch '^path$|(File|Dir)Name$') { continue }
+            foreach ($pair in $replacements) {
+                foreach ($text in $pair) { $code.Emit([OpCodes]::Ldstr, [string] $text) }
+                $code.Emit([OpCodes]::Call, $replace)
+            }
+        }
+        if ($block) { Add-OverrideCall $code $delegate.GetMethod('Invoke') } else { $code.Emit([OpCodes]::Call, $method) }
+        $code.Emit([OpCodes]::Ret)
+    }
+    foreach ($property in $Original.GetProperties('Public, Static')) {
+        $copy = $builder.DefineProperty($property.Name, 'None', 'Standard', $property.PropertyType, [type[]] @())
+        $copy.SetGetMethod($accessors["get_$($property.Name)"])
+        if ($setter = $accessors["set_$($property.Name)"]) { $copy.SetSetMethod($setter) }
+    }
+    foreach ($field in $Original.GetFields('Public, Static')) {
+        $null = $builder.DefineField($field.Name, $field.FieldType, 'Public, Static')
+        $values[$field.Name] = $field.GetValue($null)
+    }
+    $type = $builder.CreateType()
+    foreach ($name in $values.Keys) { $type.GetField($name, 'Public, NonPublic, Static').SetValue($null, $values[$name]) }
+    $TypeNames[$Original.FullName] = $type
+}
+
+# The originals are not named in brackets, because PowerShell would remember them under those names.
+$core = [object].Assembly
+Add-Facade $core.GetType('System.IO.File') *
+Add-Facade $core.GetType('System.IO.Directory') *
+Add-Facade $core.GetType('System.IO.Path') Get*
+Add-Facade $core.GetType('System.Environment') -Overrides @{
+    get_MachineName     = { $env:COMPUTERNAME }
+    get_UserDomainName  = { $env:COMPUTERNAME }
+    get_SystemDirectory = { "$env:SystemRoot\System32" }
+    get_OSVersion       = { [OperatingSystem]::new('Win32NT', "$((Get-HostFact Win32_OperatingSystem).Version).0") }
+    get_ProcessorCount  = { (Get-HostFact Win32_ComputerSystem).NumberOfLogicalProcessors }
+    GetFolderPath       = { Get-SpecialFolder $args[0] }
+
+    # The user and the machine have the variables of the process.
+    GetEnvironmentVariable = { [Failsim.EnvironmentVariable]::new($args[0]).Value ?? [NullString]::Value }
+    SetEnvironmentVariable = {
+        if ($args.Count -gt 2 -and $args[2] -ne 'Process') { throw [NotSupportedException] 'Only the variables of the process can be set.' }
+        [Failsim.EnvironmentVariable]::new($args[0]).Set($args[1])
+    }
+}
+Add-Facade ([ConsoleColor].Assembly.GetType('System.Console')) -Overrides @{
+    OpenStandardInput = { [AppDomain]::CurrentDomain.GetData('Failsim.Stdin') }
+}
+$lookUp = { Resolve-HostEntry "$($args[0])" }
+Add-Facade ([Net.IPHostEntry].Assembly.GetType('System.Net.Dns')) -Overrides @{
+    GetHostName = { $env:COMPUTERNAME }; GetHostAddresses = { (Resolve-HostEntry "$($args[0])").AddressList }
+    GetHostEntry = $lookUp; GetHostByName = $lookUp; GetHostByAddress = $lookUp; Resolve = $lookUp
+}

@@ -1,0 +1,23 @@
+# Makes this process look like one on Windows: its environment and some classes of .NET. It runs once, before any script.
+Set-StrictMode -Version 3
+$ErrorActionPreference = 'Stop'
+
+$env:FAILSIM_DRIVE = "$HOME/C"
+# TEMP and USERPROFILE are Linux paths, so that every class of .NET accepts them.
+$windows = @{
+    TEMP = "$HOME/C/Windows/Temp"; TMP = "$HOME/C/Windows/Temp"; USERPROFILE = $HOME
+    OS = 'Windows_NT'; PROCESSOR_ARCHITECTURE = 'AMD64'; SystemDrive = 'C:'; HOMEDRIVE = 'C:'
+    SystemRoot = 'C:\Windows'; windir = 'C:\Windows'; ComSpec = 'C:\Windows\System32\cmd.exe'
+    ProgramData = 'C:\ProgramData'; ALLUSERSPROFILE = 'C:\ProgramData'; PUBLIC = 'C:\Users\Public'
+    ProgramFiles = 'C:\Program Files'; 'ProgramFiles(x86)' = 'C:\Program Files (x86)'
+    APPDATA = "C:\Users\$env:USERNAME\AppData\Roaming"; LOCALAPPDATA = "C:\Users\$env:USERNAME\AppData\Local"
+}
+foreach ($name in $windows.Keys) { [object].Assembly.GetType('System.Environment')::SetEnvironmentVariable($name, $windows[$name]) }
+$folders = 'Windows/Temp', 'Windows/System32', 'ProgramData', 'Program Files', 'Program Files (x86)', 'Users/Public' +
+    ('AppData/Roaming', 'AppData/Local', 'Desktop', 'Documents' -replace '^', "Users/$env:USERNAME/")
+foreach ($folder in $folders) { $null = [IO.DirectoryInfo]::new("$env:FAILSIM_DRIVE/$folder").Create() }
+
+# PowerShell looks for a type in this table before it searches the assemblies.
+$typeNames = [psobject].Assembly.GetType('System.Management.Automation.TypeAccelerators').GetField(
+    'builtinTypeAccelerators', 'NonPublic, Static').GetValue($null)
+foreach ($part in 'environment', 'facades', 'identity') { & "$PSScriptRoot/$part.ps1" $typeNames }

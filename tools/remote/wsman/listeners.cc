@@ -1,0 +1,78 @@
+#include "tools/remote/wsman/listeners.h"
+
+#include "node/base/log.h"
+#include "tools/client/errors.h"
+#include "tools/launcher/gateway.h"
+
+namespace failsim::remote {
+namespace {
+
+constexpr std::chrono::milliseconds kBetweenLooksAtNodes{100};
+
+}  // namespace
+
+Listeners::Listeners(boost::asio::io_context& io, cli::ClusterDirectory directory,
+                     node::HttpServerConfig config, Handler handler)
+    : io_(io),
+      directory_(std::move(directory)),
+      config_(std::move(config)),
+      handler_(std::move(handler)),
+      timer_(io) {
+  follow_nodes();
+}
+
+void Listeners::follow_nodes() {
+  closed_.clear();
+  const std::map<std::string, Address> wanted = wanted_addresses();
+  for (auto one = listeners_.begin(); one != listeners_.end();) {
+    const auto found = wanted.find(one->first.first);
+    if (found != wanted.end() && found->second.node == one->second.node) {
+      ++one;
+      continue;
+    }
+    one->second.server->close();
+    closed_.push_back(std::move(one->second.server));
+    one = listeners_.erase(one);
+  }
+  for (const auto& [host, address] : wanted) {
+    for (const std::uint16_t port : {cli::kWinrmPort, cli::kWinrmTlsPort}) {
+      if (!listeners_.contains({host, port})) open({host, port}, address);
+    }
+  }
+  timer_.expires_after(kBetweenLooksAtNodes);
+  timer_.async_wait([this](const boost::system::error_code& canceled) {
+    if (!canceled) follow_nodes();
+  });
+}
+
+std::map<std::string, Address> Listeners::wanted_addresses() const {
+  const auto description = directory_.description();
+  const auto processes = directory_.processes();
+  std::map<std::string, Address> wanted;
+  if (!description || !processes) return wanted;
+  for (NodeId node = 1; node <= description->nodes; ++node) {
+    const cli::RunningChild* child = processes->find(node_name(node));
+    if (child == nullptr || !cli::is_alive(child->process)) continue;
+    wanted[description->node_address(node)].node = {description->names.node(node), child->process};
+    wanted[cli::cluster_address(*description)].is_of_cluster = true;
+  }
+  return wanted;
+}
+
+// If the port is in use, the next look tries it again.
+void Listeners::open(const Place& place, const Address& address) {
+  node::HttpServerConfig config = config_;
+  std::tie(config.address, config.port) = place;
+  if (config.port != cli::kWinrmTlsPort) config.tls = nullptr;
+  auto server = node::HttpServer::open(
+      io_, config, [this, address](const node::HttpRequest& request, const node::Respond& respond) {
+        handler_(address, request, respond);
+      });
+  if (server) {
+    listeners_[place] = {address.node, server.take()};
+  } else if (reported_.insert(server.error().message).second) {
+    node::log(node::Level::kWarning, server.error().message);
+  }
+}
+
+}  // namespace failsim::remote
