@@ -158,9 +158,10 @@ def test_migration_state_takes_every_documented_value(interface):
 
 
 def test_a_failure_is_kept_until_the_next_migration(lab, interface):
-    lab.failsim("fault", "inject", "failpoint", "target.setup.on-receive", "terms=1*return(NO_MEMORY)")
+    lab.failsim("fault", "inject", "guest-fail", "node-2", "step=prepare")
     assert lab.try_failsim("migrate", "web", "--to", "node-2").returncode != 0
     assert interface.migration_state() == FAILURE
+    lab.failsim("fault", "heal", "--all")
     interface.call("pause")
     interface.call("resume")
     assert interface.migration_state() == FAILURE

@@ -6,7 +6,7 @@ Describe 'Source' {
 
     It 'parses, and has typed parameters and approved verbs' {
         $verbs = (Get-Verb).Verb
-        $files = Get-ChildItem "$root/tools/powershell", $PSScriptRoot -Recurse -Include *.ps1, *.psm1
+        $files = Get-ChildItem "$root/tools/powershell", "$root/tests/clients", $PSScriptRoot -Recurse -Include *.ps1, *.psm1
         $files.Count | Should -BeGreaterThan 40
         $findings = foreach ($file in $files) {
             $errors = $null
