@@ -5,6 +5,7 @@
 #include <gtest/gtest.h>
 
 #include "node/base/boottime.h"
+#include "node/hypervisor/token_bucket.h"
 #include "world.h"
 
 namespace failsim::node {
@@ -131,7 +132,7 @@ TEST_F(PostCopy, PagesFollowAtTheLimitOfTheLatestOrder) {
       held.statistics.remaining_bytes() - kMebibyte;  // the last piece is free
   EXPECT_GT(limited, 4 * kMebibyte);
   EXPECT_GE(boottime_now() - finish_ordered,
-            time_to_send(limited, 8 * kMebibyte) - 2 * kMillisecond);
+            time_to_send(limited, 8 * kMebibyte) - SharedBucket::kModestWakeUp);
 }
 
 TEST_F(PostCopy, PagesFollowFasterAsSoonAsTheirLimitIsLifted) {
