@@ -230,7 +230,8 @@ class RemotingShell final : public Shell, public std::enable_shared_from_this<Re
 
   std::mutex mutex_;
   std::condition_variable changed_;
-  std::map<std::string, Output> outputs_;  // of the session and its pipelines, by ID
+  // The key is the ID of a pipeline, or kSessionId for the output of the session itself.
+  std::map<std::string, Output> outputs_;
   std::size_t unreceived_bytes_ = 0;
   std::optional<std::string> end_;  // why the session has ended
 };

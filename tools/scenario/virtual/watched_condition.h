@@ -28,7 +28,7 @@ class WatchedCondition {
   const Condition* condition_;
   const View* view_;
   Look look_;
-  std::vector<WatchedCondition> parts_;  // of a condition with `and`, `or` or `not`
+  std::vector<WatchedCondition> parts_;  // These are the operands of `and`, `or` or `not`.
   Input input_ = Input::kAgreedState;
   std::optional<std::uint64_t> trace_;
   std::optional<View::StateVersion> state_;
