@@ -50,7 +50,7 @@ void Member::Service::refuse_version(const pb::PeerMessage& message) {
       {"version-refused", node_name(message.from()) + " speaks version " +
                               std::to_string(message.version()) + " of the protocol, this node " +
                               std::to_string(kWireVersion) +
-                              ": it is not heard; run the same version on all nodes"});
+                              ": its messages are ignored; run the same version on all nodes"});
 }
 
 // The quorum was forced on another node: nothing that this one was granted holds.

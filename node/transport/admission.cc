@@ -79,7 +79,7 @@ void Admission::tell_version(NodeId node, std::uint32_t version) {
   log(Level::kWarning, "version-refused: " + node_name(node) + " speaks version " +
                            std::to_string(version) + " of the protocol, this node " +
                            std::to_string(kWireVersion) +
-                           ": it is not heard; run the same version on all nodes");
+                           ": its messages are ignored; run the same version on all nodes");
 }
 
 std::uint64_t* Admission::refusal(const pb::PeerMessage& message, Medium channel) {
