@@ -133,6 +133,7 @@ struct GuestOrder {
   std::uint64_t image_attempt = 0;
   pb::VmConfig config;
   MachineKind machine = {};  // where a saved state is written or read
+  bool is_deleted = false;   // The VM is gone, so its saved state can be dropped.
 };
 
 enum class TransferRole { kSource, kTarget };

@@ -11,6 +11,7 @@
 namespace failsim {
 namespace {
 
+constexpr std::uint16_t kFirstVmmsEvent = 20000;
 constexpr std::uint16_t kFirstHyperVEvent = 21000;
 
 bool changes_to(const pb::EventRecord& event, EventKindName kind,
@@ -79,6 +80,13 @@ bool begins_handover(const pb::EventRecord& event) {
          event_field(event, "job_id").number() != 0;
 }
 
+// Microsoft does not document when a blackout counts as long. The limit of one second is ours.
+template <bool kIsLong>
+bool ends_blackout(const pb::EventRecord& event) {
+  return is_event(event.kind(), "migrated") &&
+         (event_field(event, "downtime_us").number() > 1'000'000) == kIsLong;
+}
+
 constexpr auto windows_event_table() {
   using enum EventLevel;
   using enum WindowsEvent::Writer;
@@ -124,6 +132,10 @@ constexpr auto windows_event_table() {
       {5142, kError, kAllNodes, "A Cluster Shared Volume is not accessible."},
       {kOverruled, kError, kLocal, "Quorum was forced elsewhere, so the node restarts to rejoin."},
       {kCannotForm, kError, kLocal, "The node cannot form the cluster, because it has no quorum."},
+      {20415, kInformation, kPreviousNode, "A live migration completed with a normal blackout.",
+       ends_blackout<false>},
+      {20417, kInformation, kPreviousNode,
+       "A live migration completed with a blackout of more than a second.", ends_blackout<true>},
       {21111, kError, kItsNode, "A live migration failed."},
       {21119, kInformation, kItsNode, "A VM was started.", has_started},
       {21300, kInformation, kItsNode, "A live migration began on the source node.",
@@ -176,12 +188,14 @@ class Writers {
 }  // namespace
 
 std::string_view WindowsEvent::provider() const {
-  return id < kFirstHyperVEvent ? "Microsoft-Windows-FailoverClustering"
+  if (id < kFirstVmmsEvent) return "Microsoft-Windows-FailoverClustering";
+  return id < kFirstHyperVEvent ? "Microsoft-Windows-Hyper-V-VMMS"
                                 : "Microsoft-Windows-Hyper-V-High-Availability";
 }
 
 std::string_view WindowsEvent::log_name() const {
   if (id >= kFirstHyperVEvent) return "Microsoft-Windows-Hyper-V-High-Availability-Admin";
+  if (id >= kFirstVmmsEvent) return "Microsoft-Windows-Hyper-V-VMMS-Admin";
   return level == EventLevel::kInformation ? "Microsoft-Windows-FailoverClustering/Operational"
                                            : "System";
 }
@@ -202,6 +216,20 @@ std::vector<const WindowsEvent*> windows_events_of(const pb::EventRecord& event)
     if (one.id == declared || (one.matches != nullptr && one.matches(event))) found.push_back(&one);
   }
   return found;
+}
+
+std::vector<std::string> properties_of(const WindowsLogEntry& entry, const ClusterState& state) {
+  if (entry.source == nullptr) return {};
+  const std::string& object = entry.source->object();
+  std::vector<std::string> values = {object.substr(object.find('/') + 1)};
+  if (entry.event->id < kFirstVmmsEvent) return values;
+  const pb::Vm* vm = state.vm(values.front());
+  values.push_back(vm == nullptr ? "" : vm->vm_id());
+  if (entry.event->id >= kFirstHyperVEvent) return values;
+  const std::uint64_t milliseconds = event_field(*entry.source, "downtime_us").number() / 1000;
+  values.push_back(std::to_string(milliseconds / 1000) + "." +
+                   std::to_string(1000 + (milliseconds % 1000)).substr(1));
+  return values;
 }
 
 void QuorumEvents::has_quorum() {

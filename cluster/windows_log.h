@@ -8,6 +8,7 @@
 #include <cstdint>
 #include <optional>
 #include <span>
+#include <string>
 #include <string_view>
 #include <vector>
 
@@ -75,6 +76,9 @@ struct WindowsLogEntry {
   const WindowsEvent* event;
   const pb::EventRecord* source;  // null for a local event
 };
+// Returns the values that Windows inserts into the message: the name of the object, for events of
+// Hyper-V also the GUID of the VM, and for 20415 and 20417 the blackout in seconds.
+std::vector<std::string> properties_of(const WindowsLogEntry& entry, const ClusterState& state);
 // Returns the entries of the node's log, the oldest first.
 std::vector<WindowsLogEntry> windows_log(const ClusterState& state, NodeId node,
                                          const std::vector<LocalEvent>& local);

@@ -143,14 +143,15 @@ FailpointBoard::Counts FailpointBoard::counts(std::uint64_t id) const {
 // ---- a node process -----------------------------------------------------------------------------
 
 std::vector<FailpointBoard::Drawn> FailpointBoard::pass(
-    fault::PointId point, const std::function<std::uint64_t(std::uint64_t)>& random_below) {
+    fault::PointId point, const std::function<std::uint64_t(std::uint64_t)>& random_below,
+    const std::function<bool(const Drawn&)>& is_last) {
   std::vector<Drawn> drawn;
   for (Slot& slot : shared_->slots) {
     const std::uint64_t id = slot.id.load(std::memory_order_acquire);
     if (id == 0) break;
     if (slot.point != point) continue;
     ++slot.hits;
-    if (slot.is_armed.load() == 0) continue;
+    if (slot.is_armed.load() == 0 || (is_last && !drawn.empty() && is_last(drawn.back()))) continue;
     const Result<std::vector<fault::Term>> terms = fault::parse_terms(slot.terms.data());
     assert(terms.ok());
     for (std::size_t i = 0; i < terms.value().size(); ++i) {

@@ -48,9 +48,11 @@ class FailpointBoard {
     fault::Term term;
     Duration lease = 0;  // of the failpoint
   };
-  // Counts the passage and gives the terms that apply to it now. `random_below(n)` draws.
+  // Counts the passage and gives the terms that apply to it now. `random_below(n)` draws. After a
+  // term for which `is_last` holds, later failpoints at this point keep their terms.
   std::vector<Drawn> pass(fault::PointId point,
-                          const std::function<std::uint64_t(std::uint64_t)>& random_below);
+                          const std::function<std::uint64_t(std::uint64_t)>& random_below,
+                          const std::function<bool(const Drawn&)>& is_last = nullptr);
 
   // ---- between the two ----
   // What a process does to itself at a point, and its launcher has to know: it was killed, and how

@@ -116,6 +116,7 @@ pb::VolumeReply Volume::perform(const pb::VolumeRequest& request) {
 pb::VolumeReply Volume::perform_for_vm(const pb::VolumeRequest& request, const Epoch& epoch) {
   if (request.has_register_()) return register_epoch(request, epoch);
   if (request.has_delete_files()) return delete_files(request, epoch);
+  if (request.has_drop_state()) return drop_state(request.vm());
 
   if (mistakes_.has(Mistake::kRegisterAtFirstWrite)) register_epoch(request, epoch);
   const auto found = contents_.vms.find(request.vm());
@@ -249,6 +250,16 @@ pb::VolumeReply Volume::delete_files(const pb::VolumeRequest& request, const Epo
   pb::VolumeReply reply;
   describe(found->second, reply);
   return reply;
+}
+
+pb::VolumeReply Volume::drop_state(const std::string& vm) {
+  const auto found = contents_.vms.find(vm);
+  if (found == contents_.vms.end() || found->second.state_bytes == 0) return {};
+  if (auto error = disk_.write_partial(vm, 0, "")) return broken(*error);
+  if (auto error = disk_.publish_state(vm)) return broken(*error);
+  found->second.state_bytes = 0;
+  found->second.partial_bytes = 0;
+  return {};
 }
 
 pb::VolumeReply Volume::raise_recovery_epoch(const pb::VolumeRequest& request) {

@@ -67,6 +67,7 @@ class Volume {
   pb::VolumeReply append(const pb::VolumeRequest& request, VolumeVm& vm);
   pb::VolumeReply write_state(const pb::VolumeRequest& request, VolumeVm& vm);
   pb::VolumeReply read_state(const pb::VolumeRequest& request, const VolumeVm& vm);
+  pb::VolumeReply drop_state(const std::string& vm);
   pb::VolumeReply delete_files(const pb::VolumeRequest& request, const Epoch& epoch);
   pb::VolumeReply raise_recovery_epoch(const pb::VolumeRequest& request);
 

@@ -5,6 +5,7 @@ target_sources(cluster PRIVATE
   ${CMAKE_CURRENT_SOURCE_DIR}/balancing.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/change.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/checkpoints.cc
+  ${CMAKE_CURRENT_SOURCE_DIR}/configuration.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/core_groups.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/disks.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/drain.cc

@@ -10,6 +10,8 @@
 #include "cluster/base/unicode.h"
 #include "cluster/base/units.h"
 #include "cluster/hardware/hardware.h"
+#include "cluster/hardware/passive_settings.h"
+#include "cluster/state/configuration.h"
 #include "cluster/state/object_name.h"
 
 namespace failsim {
@@ -48,8 +50,44 @@ std::optional<Error> configure(const ClusterState& state, HardwareEdit& edit, pb
     if (auto error = connect(state, edit, adapter, changes.switch_name())) return error;
     changes.clear_switch_name();
   }
-  adapter.mutable_options()->MergeFrom(changes);
+  pb::AdapterOptions& options = *adapter.mutable_options();
+  Result<std::string> settings =
+      passive::merged(passive::Part::kAdapter, options.settings(), changes.settings());
+  if (!settings) return settings.error();
+  options.MergeFrom(changes);
+  settings.value().empty() ? options.clear_settings() : options.set_settings(settings.take());
   return std::nullopt;
+}
+
+// The name of a switch may contain a slash, so its properties cannot be erased by their prefix.
+void erase_switch_properties(ClusterState& state, const std::string& object) {
+  for (const PropertySpec& spec : properties_of(ObjectKind::kSwitch)) {
+    state.erase_property(ObjectKind::kSwitch, object, spec.name);
+  }
+}
+
+std::optional<Error> switch_name_refused(const std::string& name) {
+  if (auto error = setting_refused("The name of a switch", name)) return error;
+  if (!name.empty() && name.find(';') == std::string::npos) return std::nullopt;
+  return Error{Code::kInvalidParameter, "A switch cannot be called '" + shortened(name) + "'.",
+               "Choose a name that is not empty and has no semicolon."};
+}
+
+void reconnect_vms(Change& change, NodeId node, const std::string& from, const std::string& to) {
+  for (const pb::Vm* vm : change.state().groups_on(node)) {
+    if (vm->only_group()) continue;
+    Result<HardwareEdit> begun = begin_edit(change.state(), *vm);
+    if (!begun) continue;  // Its hardware is JSON with an error, which no request can change.
+    HardwareEdit edit = begun.take();
+    bool has_changed = edit.first_switch == from;
+    if (has_changed) edit.first_switch = to;
+    for (pb::Adapter& adapter : *edit.settings().mutable_adapters()) {
+      if (adapter.options().switch_name() != from) continue;
+      adapter.mutable_options()->set_switch_name(to);
+      has_changed = true;
+    }
+    if (has_changed) put_hardware(change, std::move(edit));
+  }
 }
 
 // Adds the switch to one node or to all, or removes it. A node that is as wanted is skipped.
@@ -81,8 +119,11 @@ void change_switches(Change& change, const std::string& name, NodeId only, bool 
                      (only == kNoNode ? "No node has" : node + " does not have") + what,
                      "See 'failsim switch list'."});
   }
-  for (const auto& [node, list] : lists)
+  for (const auto& [node, list] : lists) {
+    const std::string object = node + "/" + name;
+    erase_switch_properties(change.state(), switch_called(state, object).value_or(object));
     write_property(change, ObjectKind::kNode, node, kSwitches, list);
+  }
   change.applied().nodes = true;  // A waiting VM may fit on a node now.
   change.note_slots();
   change.accept_as_done(adds ? "add-switch" : "remove-switch", "cluster");
@@ -157,14 +198,45 @@ void apply_remove_adapter(Change& change, const pb::Request::RemoveAdapter& requ
 }
 
 void apply_add_switch(Change& change, const pb::Request::AddSwitch& request) {
-  if (auto error = setting_refused("The name of a switch", request.name()))
-    return change.refuse(*error);
-  if (request.name().empty() || request.name().find(';') != std::string::npos) {
-    return change.refuse({Code::kInvalidParameter,
-                          "A switch cannot be called '" + shortened(request.name()) + "'.",
-                          "Choose a name that is not empty and has no semicolon."});
-  }
+  if (auto error = switch_name_refused(request.name())) return change.refuse(*error);
   change_switches(change, request.name(), request.node(), true);
+}
+
+void apply_rename_switch(Change& change, const pb::Request::RenameSwitch& request) {
+  ClusterState& state = change.state();
+  if (!state.nodes().contains(request.node())) {
+    return change.refuse({Code::kNodeNotFound, "The node of the switch is missing or unknown.",
+                          "Give it with --node."});
+  }
+  const std::string node = state.names().node(request.node());
+  const std::optional<std::string> old = switch_called(state, node + "/" + request.name());
+  if (!old)
+    return change.refuse(no_such_object({ObjectKind::kSwitch, node + "/" + request.name()}));
+  const std::string renamed = node + "/" + request.to();
+  if (switch_called(state, renamed).value_or(*old) != *old) {
+    return change.refuse(
+        {Code::kAlreadyExists, "The switch " + renamed + " exists.", "Choose another name."});
+  }
+  const std::string from = old->substr(node.size() + 1);
+  std::vector<std::string> names = switches_on(state, request.node());
+  std::ranges::replace(names, from, request.to());
+  const Value list = Value::multi_sz(std::move(names));
+  std::optional<Error> error = switch_name_refused(request.to());
+  if (!error) error = validate(*find(ObjectKind::kNode, kSwitches), list);
+  if (!error) error = validate(*find(ObjectKind::kVm, "VirtualSwitch"), Value::sz(request.to()));
+  if (error) return change.refuse(*error);
+  const ClusterState before = state;
+  erase_switch_properties(state, *old);
+  erase_switch_properties(state, renamed);
+  for (const PropertySpec& spec : properties_of(ObjectKind::kSwitch)) {
+    const Value* value = before.stored_property(ObjectKind::kSwitch, *old, spec.name);
+    if (value != nullptr) state.put_property(ObjectKind::kSwitch, renamed, spec.name, *value);
+  }
+  write_property(change, ObjectKind::kNode, node, kSwitches, list);
+  reconnect_vms(change, request.node(), from, request.to());
+  change.applied().nodes = true;
+  change.note_slots();
+  change.accept_as_done("rename", "switch/" + renamed);
 }
 
 void apply_remove_switch(Change& change, const pb::Request::RemoveSwitch& request) {

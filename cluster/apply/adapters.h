@@ -18,6 +18,7 @@ void apply_add_adapter(Change& change, const pb::Request::AddAdapter& request);
 void apply_set_adapter(Change& change, const pb::Request::SetAdapter& request);
 void apply_remove_adapter(Change& change, const pb::Request::RemoveAdapter& request);
 void apply_add_switch(Change& change, const pb::Request::AddSwitch& request);
+void apply_rename_switch(Change& change, const pb::Request::RenameSwitch& request);
 void apply_remove_switch(Change& change, const pb::Request::RemoveSwitch& request);
 
 }  // namespace failsim

@@ -9,6 +9,7 @@
 #include "cluster/apply/balancing.h"
 #include "cluster/apply/change.h"
 #include "cluster/apply/checkpoints.h"
+#include "cluster/apply/configuration.h"
 #include "cluster/apply/core_groups.h"
 #include "cluster/apply/disks.h"
 #include "cluster/apply/drain.h"
@@ -29,6 +30,7 @@
 #include "cluster/apply/vm.h"
 #include "cluster/apply/vm_settings.h"
 #include "cluster/apply/volume.h"
+#include "cluster/state/configuration.h"
 #include "cluster/state/functional_level.h"
 #include "cluster/state/networks.h"
 #include "cluster/state/object_name.h"
@@ -44,6 +46,7 @@ std::optional<Error> unclustered_refusal(const ClusterState& state, const pb::Re
                              : request.has_online_group()  ? request.online_group().group()
                              : request.has_offline_group() ? request.offline_group().group()
                              : request.has_rename_group()  ? request.rename_group().group()
+                             : request.has_move_resource() ? request.move_resource().group()
                              : is_of_group                 ? request.set_property().object()
                                                            : request.add_resource().group();
   const pb::Vm* vm = group.empty() ? nullptr : state.vm(group);
@@ -54,9 +57,9 @@ std::optional<Error> unclustered_refusal(const ClusterState& state, const pb::Re
 void perform(Change& change, const pb::Request& request) {
   // As a program does that does not know it.
   const bool is_known =
-      change.version() >= ApplyVersion::kHardware ||
-      (!needs_level_10(request) &&
-       (change.version() >= ApplyVersion::kTimedOperations || !needs_level_7(request)));
+      (change.version() >= ApplyVersion::kConfiguration || !needs_level_11(request)) &&
+      (change.version() >= ApplyVersion::kHardware || !needs_level_10(request)) &&
+      (change.version() >= ApplyVersion::kTimedOperations || !needs_level_7(request));
   if (const auto error = unclustered_refusal(change.state(), request)) return change.refuse(*error);
   switch (is_known ? request.body_case() : pb::Request::BODY_NOT_SET) {
     case pb::Request::kCreateVm:
@@ -181,6 +184,18 @@ void perform(Change& change, const pb::Request& request) {
       return apply_restore_checkpoint(change, request.restore_checkpoint());
     case pb::Request::kDeleteCheckpoint:
       return apply_delete_checkpoint(change, request.delete_checkpoint());
+    case pb::Request::kCreateObject:
+      return apply_create_object(change, request.create_object());
+    case pb::Request::kDeleteObject:
+      return apply_delete_object(change, request.delete_object());
+    case pb::Request::kRenameObject:
+      return apply_rename_object(change, request.rename_object());
+    case pb::Request::kMoveResource:
+      return apply_move_resource(change, request.move_resource());
+    case pb::Request::kRenameSwitch:
+      return apply_rename_switch(change, request.rename_switch());
+    case pb::Request::kRenameCheckpoint:
+      return apply_rename_checkpoint(change, request.rename_checkpoint());
     case pb::Request::BODY_NOT_SET:
       return change.refuse({Code::kInvalidParameter, "The request asks for nothing.",
                             "Send a request with a body this version knows."});
@@ -209,6 +224,7 @@ void use_known_names(const ClusterState& state, pb::Request::SetProperty& reques
     request.set_object(known_name(state, {*kind, request.object()}));
   }
   if (has_own_names) use_own_names(state.names(), request);
+  use_exact_members(state, request);
 }
 
 // A node finds the guest of a renamed VM by the guest's name.
@@ -267,9 +283,12 @@ std::string known_name(const ClusterState& state, const ObjectName& object) {
       return id == 0 ? object.name : state.names().network(id);
     }
     case ObjectKind::kCluster:
-      break;
+      return object.name;
+    case ObjectKind::kSwitch:
+      return switch_called(state, object.name).value_or(object.name);
+    default:
+      return configuration_called(state, object.kind, object.name);
   }
-  return object.name;
 }
 
 pb::Request with_known_names(const ClusterState& state, pb::Request request) {
@@ -393,6 +412,10 @@ Applied apply(ClusterState& state, const pb::Command& command, Index index, Mist
   if (change.slots_noted()) begin_due_migrations(change);
   if (change.version() >= ApplyVersion::kPlanner) settle_waiting_tasks(change);
   begin_balancing_if_due(change, time_before);
+  if (state.has_related_groups() && !change.applied().vms.empty() &&
+      !state.objects_with(ObjectKind::kAffinityRule, "Volumes").empty()) {
+    change.applied().volumes = true;  // A volume may have to follow a group.
+  }
   if (state.has_renamed_vms()) add_guest_names(change);
   return std::move(change.applied());
 }

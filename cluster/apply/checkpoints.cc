@@ -88,6 +88,19 @@ void apply_restore_checkpoint(Change& change, const pb::Request::RestoreCheckpoi
       });
 }
 
+void apply_rename_checkpoint(Change& change, const pb::Request::RenameCheckpoint& request) {
+  edit_hardware(change, request.vm(), "rename-checkpoint",
+                [&](HardwareEdit& edit) -> std::optional<Error> {
+                  const Result<int> position = checkpoint_called(edit, request.checkpoint());
+                  if (!position) return position.error();
+                  if (request.to().empty())
+                    return Error{Code::kInvalidParameter, "A checkpoint needs a name.",
+                                 "Give one with --to."};
+                  edit.hardware.mutable_checkpoints(position.value())->set_name(request.to());
+                  return setting_refused("--to", request.to());
+                });
+}
+
 // The children of the checkpoint become children of its parent.
 void apply_delete_checkpoint(Change& change, const pb::Request::DeleteCheckpoint& request) {
   edit_hardware(change, request.vm(), "delete-checkpoint",

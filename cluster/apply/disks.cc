@@ -8,6 +8,7 @@
 #include "cluster/apply/hardware_edit.h"
 #include "cluster/base/unicode.h"
 #include "cluster/hardware/hardware.h"
+#include "cluster/hardware/passive_settings.h"
 #include "cluster/hardware/stored_json.h"
 #include "cluster/state/disks.h"
 #include "cluster/state/vm_hardware.h"
@@ -87,6 +88,9 @@ Result<pb::Disk> new_disk(const ClusterState& state, const pb::Request::CreateDi
   disk.set_path(path.value());
   disk.set_size_bytes(request.size_bytes());
   disk.set_type(request.fixed() ? pb::DISK_FIXED : pb::DISK_DYNAMIC);
+  Result<std::string> settings = passive::merged(passive::Part::kDisk, "", request.settings());
+  if (!settings) return settings.error();
+  disk.set_settings(settings.take());
   if (!request.parent().empty()) {
     if (request.fixed() || request.size_bytes() != 0) {
       return Error{Code::kInvalidParameter, "A differencing disk has the size of its parent.",

@@ -7,6 +7,7 @@
 #include "cluster/apply/hardware_edit.h"
 #include "cluster/base/unicode.h"
 #include "cluster/hardware/hardware.h"
+#include "cluster/hardware/passive_settings.h"
 #include "cluster/state/disks.h"
 
 namespace failsim {
@@ -47,6 +48,13 @@ std::optional<Error> load_drive(const ClusterState& state, const HardwareEdit& e
     drive.set_has_own_disk(is_own);
   }
   if (!drive.has_own_disk()) drive.set_path(path.value());
+  return std::nullopt;
+}
+
+std::optional<Error> tune_drive(pb::Drive& drive, const std::string& changes) {
+  Result<std::string> settings = passive::merged(passive::Part::kDrive, drive.settings(), changes);
+  if (!settings) return settings.error();
+  drive.set_settings(settings.take());
   return std::nullopt;
 }
 
@@ -96,6 +104,7 @@ std::optional<Error> add_drive(const ClusterState& state, HardwareEdit& edit,
   pb::Drive drive;
   *drive.mutable_place() = *place;
   drive.set_is_dvd(request.dvd());
+  if (auto error = tune_drive(drive, request.settings())) return error;
   if (auto error = load_drive(state, edit, drive, request.path())) return error;
   *edit.settings().add_drives() = std::move(drive);
   return std::nullopt;
@@ -111,6 +120,8 @@ void apply_set_drive(Change& change, const pb::Request::SetDrive& request) {
     const Result<int> position = drive_at(edit, request.place());
     if (!position) return position.error();
     pb::Drive& drive = *edit.settings().mutable_drives(position.value());
+    if (auto error = tune_drive(drive, request.settings())) return error;
+    if (!request.settings().empty() && request.path().empty()) return std::nullopt;
     if (!drive.is_dvd()) {
       if (auto error = unless_hot_pluggable(change.state(), edit, drive.place())) return error;
     }

@@ -7,6 +7,7 @@
 #include "cluster/apply/group.h"
 #include "cluster/apply/vm.h"
 #include "cluster/state/group_rules.h"
+#include "cluster/state/providers.h"
 
 namespace failsim {
 namespace {
@@ -30,11 +31,11 @@ void request_providers(Change& change, const std::string& group) {
   const ClusterState& state = change.state();
   std::vector<std::string> dependents = {group};
   while (!dependents.empty()) {
-    const Value providers = state.property(ObjectKind::kGroup, dependents.back(), "ProviderNames");
+    const std::vector<std::string> providers = providers_of(state, dependents.back());
     dependents.pop_back();
-    for (const std::string& typed : providers.texts()) {
-      const pb::Vm* found = state.group(state.vm_name(typed));
-      const bool is_offline = found != nullptr && is_off(*found) && !is_wanted(state, *found) &&
+    for (const std::string& name : providers) {
+      const pb::Vm* found = state.group(name);
+      const bool is_offline = is_off(*found) && !is_wanted(state, *found) &&
                               found->requested() == pb::REQUESTED_NOTHING;
       if (!is_offline) continue;
       pb::Vm provider = *found;

@@ -293,6 +293,14 @@ void apply_raise_level(Change& change, const pb::Command::RaiseLevel& command) {
   change.state().put(std::move(cluster));
   change.event("functional-level", "cluster").number("functional_level", command.to());
   if (version_in_force(change.state()) >= ApplyVersion::kHardware) convert_stored_hardware(change);
+  if (version_in_force(change.state()) < ApplyVersion::kConfiguration) return;
+  // A rolling upgrade has just restarted the nodes.
+  for (const auto& [id, row] : SharedMap(change.state().nodes())) {
+    if (row->booted_wall_ns() != 0) continue;
+    pb::Node node = *row;
+    node.set_booted_wall_ns(change.command().wall_time_ns());
+    change.state().put(std::move(node));
+  }
 }
 
 void apply_witness_seen(Change& change, const pb::Command::WitnessSeen& command) {

@@ -368,6 +368,8 @@ void apply_node_joined(Change& change, const pb::Command::NodeJoined& command) {
     return change.put(std::move(node));
   }
   node.set_incarnation(command.incarnation());
+  if (change.version() >= ApplyVersion::kConfiguration)
+    node.set_booted_wall_ns(change.command().wall_time_ns());
   node.set_fenced(false);
   node.clear_quarantined_until_ns();
   end_isolation(change, node, "its next process joined");

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "cluster/apply/configuration.h"
 #include "cluster/apply/core_groups.h"
 #include "cluster/apply/group.h"
 #include "cluster/apply/members.h"
@@ -18,6 +19,7 @@
 #include "cluster/state/networks.h"
 #include "cluster/state/object_name.h"
 #include "cluster/state/post_copy_deadline.h"
+#include "cluster/state/providers.h"
 #include "cluster/state/vm_turn.h"
 
 namespace failsim {
@@ -74,45 +76,18 @@ std::optional<Error> owners_refused(const ClusterState& state, const std::string
   return std::nullopt;
 }
 
-// Whether the group has to wait for `other`, directly or not.
-bool group_waits_for(const ClusterState& state, const std::string& group,
-                     const std::string& other) {
-  if (group == other) return true;
-  const Value providers = state.property(ObjectKind::kGroup, group, "ProviderNames");
-  return std::any_of(
-      providers.texts().begin(), providers.texts().end(),
-      [&](const std::string& one) { return group_waits_for(state, state.vm_name(one), other); });
-}
-
 std::optional<Error> providers_refused(const ClusterState& state, const std::string& group,
                                        const Value& value) {
   for (const std::string& typed : value.texts()) {
     const std::string name = state.vm_name(typed);
     if (state.group(name) == nullptr) return no_such_group(typed);
     if (state.group(name)->is_unclustered()) return not_clustered(name);
-    if (!group_waits_for(state, name, group)) continue;
+    if (name != group && !depends_on_group(state, name, group)) continue;
     return Error{Code::kCircularDependency,
                  "Group '" + group + "' cannot wait for '" + name + "', which waits for it.",
                  "See ProviderNames of that one."};
   }
   return std::nullopt;
-}
-
-Error no_such_object(ObjectKind kind, const std::string& name) {
-  switch (kind) {
-    case ObjectKind::kVm:
-      return no_such_vm(name);
-    case ObjectKind::kResource:
-      return no_such_resource(name);
-    case ObjectKind::kVolume:
-      return no_such_volume(name);
-    case ObjectKind::kNode:
-      return no_such_node(name);
-    case ObjectKind::kNetwork:
-      return no_such_network(name);
-    default:
-      return no_such_group(name);
-  }
 }
 
 // How the resource of a VM behaves is up to its guest.
@@ -178,6 +153,7 @@ std::optional<Error> change_refused(const ClusterState& state, ObjectKind kind,
     if (auto error = core_property_refused(*state.group(object), property)) return error;
   }
   if (auto error = missing_property(state, object, *find(kind, property))) return error;
+  if (auto error = configuration_refused(state, {kind, object}, property, value)) return error;
   if (property == "PreferredSite") return site_refused(state, value.text());
   if (property == "ClusSvcRegroupPruningTimeout" && state.ring()) {
     return Error{Code::kPropertyUnchangeable,
@@ -217,7 +193,7 @@ void apply_set_property(Change& change, const pb::Request::SetProperty& request)
   ClusterState& state = change.state();
   const auto kind = object_kind_named(request.kind());
   if (change.version() >= ApplyVersion::kResources && kind && !state.has(*kind, request.object())) {
-    Error error = no_such_object(*kind, request.object());
+    Error error = no_such_object({*kind, request.object()});
     error.code = Code::kResourceNotFound;  // as it was before there were words for each
     return change.refuse(error);
   }
@@ -247,6 +223,7 @@ void apply_set_property(Change& change, const pb::Request::SetProperty& request)
     if (error) return change.refuse(*error);
   }
   if (*kind == ObjectKind::kVolume) settle_volume(change, request.object());  // as it was until now
+  note_configuration(change, {*kind, request.object()});
   const PostCopyLimits limits = post_copy_limits(state);
   if (is_hardware_json(property) && version_in_force(state) >= ApplyVersion::kHardware) {
     const auto error = write_hardware_json(state, request.object(), property, value.value().text());
@@ -270,6 +247,7 @@ void apply_set_property(Change& change, const pb::Request::SetProperty& request)
       request.object().empty() ? request.kind() : request.kind() + "/" + request.object();
   change.event("property", object).text("name", property).text("value", to_text(value.value()));
   if (*kind == ObjectKind::kVolume) settle_volume(change, request.object());
+  note_configuration(change, {*kind, request.object()});
   if (*kind == ObjectKind::kGroup) change.applied().replanned.insert(request.object());
   if (*kind == ObjectKind::kVm) change.applied().vms.insert(request.object());  // its next turn
   change.accept();

@@ -6,6 +6,7 @@
 #include <utility>
 #include <vector>
 
+#include "cluster/apply/configuration.h"
 #include "cluster/apply/homes.h"
 #include "cluster/state/networks.h"
 
@@ -65,6 +66,7 @@ void use_own_names(const ClusterNames& names, pb::Request::SetProperty& request)
 void forget_provider(Change& change, const std::string& gone) {
   remove_from_lists(change, ObjectKind::kGroup, "ProviderNames",
                     [&](const std::string& name) { return change.state().vm_name(name) == gone; });
+  forget_member(change, {ObjectKind::kGroup, gone});
 }
 
 bool refers_to_nodes(std::string_view property) {

@@ -15,7 +15,7 @@ void write_property(Change& change, ObjectKind kind, const std::string& object,
 
 // Replaces the nodes and sites that a request names with their canonical names.
 void use_own_names(const ClusterNames& names, pb::Request::SetProperty& request);
-// Removes the group from every ProviderNames. Call this before the group is erased.
+// Removes the group from every ProviderNames, rule and set. Call this before the group is erased.
 void forget_provider(Change& change, const std::string& gone);
 // Removes an evicted node from every list of nodes.
 void forget_node(Change& change, const pb::Node& gone);

@@ -6,6 +6,7 @@
 #include <utility>
 #include <vector>
 
+#include "cluster/apply/configuration.h"
 #include "cluster/apply/disks.h"
 #include "cluster/apply/resource.h"
 #include "cluster/base/unicode.h"
@@ -105,6 +106,8 @@ void rename_group(Change& change, pb::Vm group, const std::string& to) {
   const Result<Lists> dependents =
       renamed_lists(state, ObjectKind::kGroup, "ProviderNames", from, to);
   if (!dependents) return change.refuse(dependents.error());
+  if (const auto error = rename_member(change, {ObjectKind::kGroup, from}, to))
+    return change.refuse(*error);
   for (const auto& [dependent, list] : dependents.value()) {
     state.put_property(ObjectKind::kGroup, dependent, "ProviderNames", list);
   }
@@ -225,6 +228,8 @@ void apply_rename_volume(Change& change, const pb::Request::RenameVolume& reques
     return change.refuse(
         {Code::kFileExists, "The file '" + path + "' exists.", "Choose another name."});
   }
+  if (const auto error = rename_member(change, {ObjectKind::kVolume, from}, to))
+    return change.refuse(*error);
   move_paths(change, moved);
   for (const auto& [name, row] : SharedMap(state.vms())) {
     if (volume_of(*row) != from && row->storage_move().to() != from) continue;

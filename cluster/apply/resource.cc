@@ -8,6 +8,7 @@
 #include "cluster/base/unicode.h"
 #include "cluster/base/units.h"
 #include "cluster/property/resource_types.h"
+#include "cluster/state/configuration.h"
 #include "cluster/state/dependencies.h"
 #include "cluster/state/group_rules.h"
 #include "cluster/state/object_name.h"
@@ -128,6 +129,30 @@ void replace_dependencies(Change& change, pb::Resource resource, const std::stri
   settle_group(change, group);
 }
 
+// Returns why the resource cannot leave its group.
+std::optional<Error> removal_refused(const ClusterState& state, const pb::Resource& resource) {
+  if (resource.is_core()) {
+    return Error{Code::kCoreResource,
+                 quoted(resource.name()) + " is a core resource and cannot be removed.",
+                 "You can take it offline."};
+  }
+  if (resource.state() != pb::RESOURCE_OFFLINE && resource.state() != pb::RESOURCE_FAILED) {
+    return Error{
+        Code::kResourceOnline,
+        quoted(resource.name()) + " is " + std::string(name(resource.state())) + ".",
+        "Take it offline first: 'failsim resource offline " + quoted_name(resource.name()) + "'."};
+  }
+  for (const pb::Resource* other : state.resources_of(resource.group())) {
+    if (!depends(*other, resource.name())) continue;
+    return Error{Code::kDependentResourceExists,
+                 quoted(other->name()) + " depends on '" + resource.name() + "'.",
+                 "Remove that one first, or 'failsim resource depend " +
+                     quoted_name(other->name()) + " --on " + quoted_name(resource.name()) +
+                     " --remove'."};
+  }
+  return std::nullopt;
+}
+
 }  // namespace
 
 Error witness_is_fixed(const std::string& resource) {
@@ -189,17 +214,18 @@ void apply_add_resource(Change& change, const pb::Request::AddResource& request)
                           "Say which one (--group); 'failsim group list' shows those there are."});
   }
   if (state.group(request.group()) == nullptr) return change.refuse(no_such_group(request.group()));
-  const auto* type = std::ranges::find(kAddableTypes, folded(request.type()), folded);
-  if (!request.type().empty() && type == std::end(kAddableTypes)) {
+  const std::vector<std::string> addable = addable_resource_types(state);
+  const auto type = std::ranges::find(addable, folded(request.type()), folded);
+  if (!request.type().empty() && type == addable.end()) {
     std::string types;
-    for (const std::string_view one : kAddableTypes) types.append(", ").append(one);
+    for (const std::string& one : addable) types.append(", ").append(one);
     return change.refuse(
         {Code::kInvalidParameter,
          "A resource of the type '" + shortened(request.type()) + "' cannot be added.",
          "Choose one of: " + types.substr(2) + "."});
   }
   pb::Resource resource;
-  if (!request.type().empty()) resource.set_type(std::string(*type));
+  if (!request.type().empty()) resource.set_type(*type);
   resource.set_name(request.name());
   resource.set_group(request.group());
   resource.set_state(pb::RESOURCE_OFFLINE);
@@ -220,29 +246,45 @@ void apply_add_resource(Change& change, const pb::Request::AddResource& request)
 void apply_remove_resource(Change& change, const pb::Request::RemoveResource& request) {
   const pb::Resource* found = resource_row(change, request.resource(), "vm delete");
   if (found == nullptr) return;
-  if (found->is_core()) {
-    return change.refuse({Code::kCoreResource,
-                          quoted(found->name()) + " is a core resource and cannot be removed.",
-                          "You can take it offline."});
-  }
-  if (found->state() != pb::RESOURCE_OFFLINE && found->state() != pb::RESOURCE_FAILED) {
-    return change.refuse(
-        {Code::kResourceOnline,
-         quoted(found->name()) + " is " + std::string(name(found->state())) + ".",
-         "Take it offline first: 'failsim resource offline " + quoted_name(found->name()) + "'."});
-  }
-  for (const pb::Resource* other : change.state().resources_of(found->group())) {
-    if (!depends(*other, found->name())) continue;
-    return change.refuse({Code::kDependentResourceExists,
-                          quoted(other->name()) + " depends on '" + found->name() + "'.",
-                          "Remove that one first, or 'failsim resource depend " +
-                              quoted_name(other->name()) + " --on " + quoted_name(found->name()) +
-                              " --remove'."});
-  }
+  if (const auto error = removal_refused(change.state(), *found)) return change.refuse(*error);
   const TaskId task = change.create_task("remove", "resource/" + found->name());
   remove(change, *found);
   change.accept(task);
   change.complete(task, VMTaskResult::kSuccess);
+}
+
+void apply_move_resource(Change& change, const pb::Request::MoveResource& request) {
+  const ClusterState& state = change.state();
+  const pb::Resource* found = resource_row(change, request.resource(), "migrate");
+  if (found == nullptr) return;
+  if (state.group(request.group()) == nullptr) return change.refuse(no_such_group(request.group()));
+  if (const auto error = removal_refused(state, *found)) return change.refuse(*error);
+  if (!found->depends_on().empty()) {
+    return change.refuse({Code::kDependencyNotAllowed,
+                          quoted(found->name()) + " depends on '" + found->depends_on(0) + "'.",
+                          "Remove its dependencies first: see 'failsim resource depend --help'."});
+  }
+  pb::Resource resource = *found;
+  const std::string from = resource.group();
+  const std::string object = "resource/" + resource.name();
+  const Value owners = state.property(ObjectKind::kResource, resource.name(), "PossibleOwners");
+  const std::string& owner = state.node(state.group(request.group())->owner())->name();
+  if (!owners.texts().empty() && std::ranges::count(owners.texts(), owner) == 0) {
+    return change.refuse({Code::kNoPossibleOwner,
+                          owner + " is not a possible owner of '" + resource.name() + "'.",
+                          "Move the group first, or change the PossibleOwners of the resource."});
+  }
+  resource.set_group(request.group());
+  change.event("resource-removed", object).text("group", from);
+  change.event("resource-added", object).text("group", resource.group());
+  change.applied().vms.insert(from);
+  resource.set_wanted(false);
+  resource.set_state(pb::RESOURCE_OFFLINE);
+  resource.set_turn(resource.turn() + 1);  // A step that was proposed in the old group is void.
+  resource.clear_again_at_ns();
+  change.accept_as_done("move", object);
+  change.put(std::move(resource));
+  settle_group(change, from);
 }
 
 void apply_online_resource(Change& change, const pb::Request::OnlineResource& request) {

@@ -16,6 +16,7 @@ Error witness_is_fixed(const std::string& resource);
 
 void apply_add_resource(Change& change, const pb::Request::AddResource& request);
 void apply_remove_resource(Change& change, const pb::Request::RemoveResource& request);
+void apply_move_resource(Change& change, const pb::Request::MoveResource& request);
 void apply_online_resource(Change& change, const pb::Request::OnlineResource& request);
 void apply_offline_resource(Change& change, const pb::Request::OfflineResource& request);
 void apply_fail_resource(Change& change, const pb::Request::FailResource& request);

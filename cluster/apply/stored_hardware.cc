@@ -5,6 +5,7 @@
 
 #include "cluster/base/unicode.h"
 #include "cluster/hardware/stored_json.h"
+#include "cluster/state/functional_level.h"
 #include "cluster/state/vm_hardware.h"
 
 namespace failsim {
@@ -29,6 +30,11 @@ bool is_hardware_json(std::string_view property) {
 
 std::optional<Error> write_hardware_json(ClusterState& state, const std::string& object,
                                          std::string_view property, const std::string& text) {
+  // An older program refuses this key.
+  if (version_in_force(state) < ApplyVersion::kConfiguration && has_settings_key(text)) {
+    return Error{Code::kInvalidData, "Settings need ClusterFunctionalLevel 11.",
+                 "Run: failsim upgrade"};
+  }
   if (property == kDisksJson) {
     Result<std::vector<pb::Disk>> disks = read_disks_json(text);
     if (!disks) return disks.error();

@@ -250,6 +250,7 @@ void apply_create_vm(Change& change, const pb::Request::CreateVm& request) {
   vm.set_name(request.name());
   vm.set_vm_id(make_guid(state, vm.name(), change.index()));
   *vm.mutable_config() = request.config();
+  if (change.version() >= ApplyVersion::kConfiguration) vm.set_created_wall_ns(change.wall_time());
   vm.set_owner(owner);
   vm.set_owner_incarnation(node->incarnation());
   vm.set_state(static_cast<std::uint32_t>(VmState::kTurnedOff));

@@ -10,6 +10,7 @@
 #include "cluster/base/unicode.h"
 #include "cluster/base/units.h"
 #include "cluster/hardware/hardware.h"
+#include "cluster/hardware/passive_settings.h"
 #include "cluster/state/disks.h"
 #include "cluster/vm/vm_config.h"
 
@@ -27,7 +28,11 @@ std::optional<Error> set_options(const ClusterState& state, HardwareEdit& edit,
   }
   pb::VmOptions& options = *edit.settings().mutable_options();
   const pb::VmOptions before = effective_options(options);
+  Result<std::string> settings =
+      passive::merged(passive::Part::kVm, options.settings(), changes.settings());
+  if (!settings) return settings.error();
   options.MergeFrom(changes);
+  settings.value().empty() ? options.clear_settings() : options.set_settings(settings.take());
   const std::string option = change_that_needs_off(before, effective_options(options));
   if (!option.empty()) return edit.unless_off(state, "its setting " + option);
   // As on Hyper-V, the range of Dynamic Memory can only widen while the VM runs.

@@ -4,6 +4,7 @@
 #include <set>
 #include <utility>
 
+#include "cluster/apply/configuration.h"
 #include "cluster/apply/disks.h"
 #include "cluster/apply/work.h"
 #include "cluster/base/unicode.h"
@@ -168,6 +169,7 @@ void apply_remove_volume(Change& change, const pb::Request::RemoveVolume& reques
   }
   change.event("volume-removed", "volume/" + volume->name());
   change.applied().volumes = true;
+  forget_member(change, {ObjectKind::kVolume, volume->name()});
   change.state().erase_volume(volume->name());
   accept_for_volume(change, volume->name(), "remove");
 }

@@ -245,7 +245,9 @@ std::string shortened(std::string_view text) {
 }
 
 std::string quoted_name(const std::string& name) {
-  return name.find_first_of(" ()[]{}&;'#!~%") == std::string::npos ? name : "\"" + name + "\"";
+  // An interactive shell expands an exclamation mark even between double quotes.
+  if (name.find('!') != std::string::npos) return shell_word(name);
+  return name.find_first_of(" ()[]{}&;'#~%") == std::string::npos ? name : "\"" + name + "\"";
 }
 
 std::string shell_word(std::string_view word) {

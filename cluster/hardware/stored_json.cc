@@ -13,6 +13,7 @@
 #include "cluster/base/unicode.h"
 #include "cluster/base/units.h"
 #include "cluster/hardware/hardware.h"
+#include "cluster/hardware/passive_settings.h"
 
 namespace failsim {
 namespace stored_json {
@@ -46,13 +47,14 @@ constexpr Key kOptionKeys[] = {{"ProcessorCount", "processor_count"},
                                {"CheckpointType", "checkpoint_type", kCheckpointTypeNames},
                                {"AutomaticCheckpointsEnabled", "automatic_checkpoints"},
                                {"EnableSecureBoot", "secure_boot", kOnOffNames},
-                               {"SecureBootTemplate", "secure_boot_template"}};
+                               {"SecureBootTemplate", "secure_boot_template"},
+                               {"Settings", "settings"}};
 constexpr Key kSettingKeys[] = {{"Generation", "generation"}, {"Path", "path"}};
 constexpr Key kHardwareKeys[] = {{"OwnDiskSize", "own_disk_bytes"}};
 constexpr Key kPlaceKeys[] = {{"ControllerType", "controller", kControllerNames},
                               {"ControllerNumber", "number"},
                               {"ControllerLocation", "location"}};
-constexpr Key kDriveKeys[] = {{"Path", "path"}, {"Dvd", "is_dvd"}};
+constexpr Key kDriveKeys[] = {{"Path", "path"}, {"Dvd", "is_dvd"}, {"Settings", "settings"}};
 constexpr Key kSlotKeys[] = {{"Slot", "slot"}};
 constexpr Key kAdapterKeys[] = {{"Name", "name"},
                                 {"Switch", "switch_name"},
@@ -61,7 +63,8 @@ constexpr Key kAdapterKeys[] = {{"Name", "name"},
                                 {"MacAddressSpoofing", "mac_spoofing", kOnOffNames},
                                 {"DhcpGuard", "dhcp_guard", kOnOffNames},
                                 {"RouterGuard", "router_guard", kOnOffNames},
-                                {"IPAddresses", "addresses"}};
+                                {"IPAddresses", "addresses"},
+                                {"Settings", "settings"}};
 constexpr Key kItemKeys[] = {{"Key", "key"}, {"Value", "value"}};
 constexpr Key kCheckpointKeys[] = {{"Id", "id"},
                                    {"Name", "name"},
@@ -74,7 +77,8 @@ constexpr Key kCurrentKeys[] = {{"Current", "current_checkpoint"}};
 constexpr Key kDiskKeys[] = {{"Path", "path"},
                              {"Size", "size_bytes"},
                              {"Type", "type", kDiskTypeNames},
-                             {"Parent", "parent"}};
+                             {"Parent", "parent"},
+                             {"Settings", "settings"}};
 
 // Reads one JSON text. It keeps the first problem, and goes on with empty values.
 class Reader {
@@ -180,6 +184,13 @@ class Reader {
   std::string problem_;
 };
 
+// Only the form that merged() makes is accepted, because readers rely on it.
+void check_settings(Reader& reader, passive::Part holder, const std::string& settings) {
+  const Result<std::string> canonical = passive::merged(holder, "", settings);
+  reader.require(canonical && canonical.value() == settings,
+                 "Settings is not as failsim writes it.");
+}
+
 void read_drives(Reader& reader, const json::value& list, const std::string& vm,
                  pb::VmSettings& settings) {
   settings.clear_drives();
@@ -188,6 +199,7 @@ void read_drives(Reader& reader, const json::value& list, const std::string& vm,
     pb::Drive drive;
     reader.take(object, kPlaceKeys, *drive.mutable_place());
     reader.take(object, kDriveKeys, drive);
+    check_settings(reader, passive::Part::kDrive, drive.settings());
     reader.finish(object);
     const std::optional<pb::DrivePlace> place = free_place(settings, drive.place());
     reader.require(place.has_value(), "the place of a drive is taken or does not exist.");
@@ -214,6 +226,7 @@ void read_adapters(Reader& reader, const json::value& list, pb::VmSettings& sett
     reader.require(adapter.slot() < kMostAdapters && slots.insert(adapter.slot()).second,
                    "the Slot of an adapter is taken or does not exist.");
     reader.pass_on(options_refused(options));
+    check_settings(reader, passive::Part::kAdapter, options.settings());
     const Result<std::string> mac = parse_mac(options.mac());
     reader.require(mac.ok() && parse_addresses(options.addresses()).ok(),
                    "an adapter has an invalid address.");
@@ -227,6 +240,7 @@ pb::VmSettings read_settings(Reader& reader, json::object& object, const std::st
   reader.take(object, kOptionKeys, *settings.mutable_options());
   reader.take(object, kSettingKeys, settings);
   reader.pass_on(options_refused(settings.options()));
+  check_settings(reader, passive::Part::kVm, settings.options().settings());
   reader.pass_on(setting_refused("Path", settings.path()));
   reader.require(settings.generation() == 1 || settings.generation() == 2,
                  "Generation is neither 1 nor 2.");
@@ -386,6 +400,7 @@ Result<std::vector<pb::Disk>> read_disks_json(std::string_view text) {
     json::object fields = reader.object(value);
     pb::Disk& disk = disks.emplace_back();
     reader.take(fields, kDiskKeys, disk);
+    check_settings(reader, passive::Part::kDisk, disk.settings());
     reader.finish(fields);
     const Result<std::string> path = parse_path(disk.path(), "");
     reader.require(path && path.value() == disk.path() && paths.insert(folded(disk.path())).second,
@@ -430,11 +445,21 @@ std::string disks_json(const std::vector<pb::Disk>& disks) {
   if (disks.empty()) return "";
   json::array all;
   for (const pb::Disk& disk : disks) {
-    write(disk, kDiskKeys, all.emplace_back(json::object()).get_object(), true);
+    json::object& one = all.emplace_back(json::object()).get_object();
+    write(disk, kDiskKeys, one, true);
+    if (disk.settings().empty()) one.erase("Settings");
   }
   json::object object;
   object["All"] = std::move(all);
   return text_of(object);
+}
+
+bool has_settings_key(std::string_view text) {
+  boost::system::error_code failure;
+  // Serializing the JSON again removes white space and the escapes of letters.
+  const std::string plain = boost::json::serialize(boost::json::parse(text, failure));
+  return plain.find("{\"Settings\":") != std::string::npos ||
+         plain.find(",\"Settings\":") != std::string::npos;
 }
 
 }  // namespace failsim

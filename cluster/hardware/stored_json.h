@@ -36,4 +36,7 @@ std::string hardware_json(const pb::Hardware& hardware);
 std::string checkpoints_json(const pb::Hardware& hardware);
 std::string disks_json(const std::vector<pb::Disk>& disks);
 
+// Returns true if an object in the JSON has passive settings.
+bool has_settings_key(std::string_view text);
+
 }  // namespace failsim

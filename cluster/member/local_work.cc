@@ -171,6 +171,7 @@ void LocalWork::order_guest(const ClusterState& state, const std::string& name, 
     order.epoch = last->second.epoch;
     order.boot_id = last->second.boot_id;
     order.config = last->second.config;
+    order.is_deleted = vm == nullptr;
     out.guests.push_back(order);
     guests_.erase(last);
     guest_reports_.erase(name);

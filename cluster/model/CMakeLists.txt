@@ -9,11 +9,13 @@ add_library(model STATIC
   wmi.cc
   wql.cc
   classes/cluster.cc
+  classes/configuration.cc
   classes/devices.cc
   classes/disk.cc
   classes/fault_domain.cc
   classes/feature.cc
   classes/group.cc
+  classes/guest.cc
   classes/hardware.cc
   classes/host.cc
   classes/host_network.cc
@@ -23,9 +25,11 @@ add_library(model STATIC
   classes/migration_service.cc
   classes/network.cc
   classes/node.cc
+  classes/passive.cc
   classes/resource.cc
   classes/switch.cc
   classes/task.cc
   classes/vm.cc
+  classes/vm_host.cc
   classes/volume.cc)
 target_link_libraries(model PUBLIC cluster PRIVATE OpenSSL::Crypto)

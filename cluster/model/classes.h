@@ -14,7 +14,10 @@
 namespace failsim::model {
 
 extern const Class kCluster, kNode, kGroup, kResource, kResourceType, kNetwork, kInterface, kVolume;
-extern const Class kFaultDomain;
+extern const Class kFaultDomain, kAffinityRule, kGroupSet, kAvailableDisk;
+extern const Class kVmSecurity, kGuestExchange, kGuestAdapter;
+extern const Class kVmHost, kVolumeResource, kGuestShutdown, kShare, kHotFix, kStoragePartition,
+    kDiskDrive, kDiskPartition;
 extern const Class kVm, kMigration, kJob, kTask, kTaskError;
 extern const Class kHardware, kVmProcessor, kVmMemory, kFirmware, kDrive, kAdapter, kCheckpoint,
     kIntegrationService, kGuestData, kDisk, kSwitch;
@@ -30,6 +33,7 @@ extern const Enum kGroupStatus, kMigrationState, kJobState, kTaskResult;
 inline constexpr std::string_view kMsCluster = "root/mscluster";
 inline constexpr std::string_view kVirtualization = "root/virtualization/v2";
 inline constexpr std::string_view kCimv2 = "root/cimv2";
+inline constexpr std::string_view kLogicalProcessors = "16";
 inline constexpr std::string_view kDomain = "failsim.test";
 
 inline constexpr std::string_view kNameKey[] = {"Name"};
@@ -56,6 +60,7 @@ Value cluster_key(const Object& object);
 Value group_owner(const Object& object);
 Value node_site(const Object& object);
 Value node_address(const Object& object);
+Value boot_time(const Object& object);
 Value task_id(const Object& object);
 Value task_is_complete(const Object& object);
 Value task_result(const Object& object);
@@ -72,8 +77,19 @@ inline constexpr Property kClusterOfObject = {{.json = "cluster", .cmdlet = "Clu
                                               "The cluster that the object belongs to.",
                                               cluster_key};
 
+// The property by which clients tell configuration objects from sites, built-in types and the like.
+template <ObjectKind kKind>
+inline constexpr Property kIsCreated = {
+    {.json = "is_created"},
+    kFlag,
+    "True if `failsim object create` has made the object.",
+    [](const Object& object) -> Value { return object.state().has(kKind, object.key); }};
+
 // Returns the name of the adapter that every node has on this network.
 std::string adapter_name(NetworkId network);
+std::string adapter_description(NetworkId network);
+// Returns the name of a volume as a cluster resource.
+std::string volume_resource_name(const std::string& volume);
 
 // Returns null for kNoNode.
 Value node_key(const ClusterState& state, NodeId node);
@@ -124,11 +140,22 @@ std::string word_of(std::uint32_t value) {
   return std::string(name(static_cast<Enumeration>(value)));
 }
 
+// Enum::word for consecutive values. The enumerations of Hyper-V usually begin with 2.
+template <std::uint32_t kFirst, const auto& kNames>
+std::string word_from(std::uint32_t value) {
+  return std::string(value - kFirst < std::size(kNames) ? kNames[value - kFirst] : "Unknown");
+}
+
 // Enum::word for a number that `kDecode` may reject.
 template <auto kDecode>
 std::string checked_word(std::uint32_t value) {
   const auto known = kDecode(value);
   return known ? std::string(name(*known)) : "Unknown";
 }
+
+// Returns the site, the rack, the chassis and the node itself, each as "TYPE:NAME".
+Value fault_domains_of(const Object& node);
+// `disk` is an object of kStorageDisk, or of another class that lists the disks of a node.
+Value guid_of_disk(const Object& disk);
 
 }  // namespace failsim::model

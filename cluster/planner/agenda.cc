@@ -1,6 +1,7 @@
 #include "cluster/planner/agenda.h"
 
 #include "cluster/planner/order.h"
+#include "cluster/state/affinity.h"
 #include "cluster/state/drain_status.h"
 #include "cluster/state/group_rules.h"
 #include "cluster/state/homes.h"
@@ -14,8 +15,7 @@ bool may_move_voluntarily(const ClusterState& state, const pb::Vm& group) {
   };
   return wants_to_return(group) ||
          (group.fails_back() && setting("AutoFailbackType").number() != 0) ||
-         (state.has_affinity_rules() && !setting(kSameNode).texts().empty() &&
-          is_active(state, group));
+         (!affinity_names(state, group.name(), kSameNode).empty() && is_active(state, group));
 }
 
 }  // namespace

@@ -4,6 +4,7 @@
 
 #include "cluster/migration/transfer_rate.h"
 #include "cluster/state/group_rules.h"
+#include "cluster/state/providers.h"
 
 namespace failsim::planner {
 

@@ -8,6 +8,7 @@
 #include "cluster/base/units.h"
 #include "cluster/planner/order.h"
 #include "cluster/planner/scores.h"
+#include "cluster/state/affinity.h"
 #include "cluster/state/attempts.h"
 #include "cluster/state/functional_level.h"
 #include "cluster/state/homes.h"
@@ -113,10 +114,9 @@ std::vector<const pb::Vm*> Placement::companions_of(const pb::Vm& group) const {
   std::set<std::string> rules;
   std::set<std::string> members = {group.name()};
   for (std::size_t next = 0; next < unit.size(); ++next) {
-    std::vector<std::string> names =
-        state_.property(ObjectKind::kGroup, unit[next]->name(), kSameNode).texts();
+    std::vector<std::string> names = affinity_names(state_, unit[next]->name(), kSameNode);
     std::erase_if(names, [&rules](const std::string& name) { return !rules.insert(name).second; });
-    for (const pb::Vm* other : state_.groups_sharing(kSameNode, names)) {
+    for (const pb::Vm* other : groups_sharing(state_, kSameNode, names)) {
       if (is_wanted(state_, *other) && members.insert(other->name()).second) unit.push_back(other);
     }
   }
@@ -144,17 +144,34 @@ void Placement::add_unit(Demand& demand) const {
   }
 }
 
+void Placement::add_site_rules(Demand& demand) const {
+  for (const RuleType type : {RuleType::kSameFaultDomain, RuleType::kDifferentFaultDomain}) {
+    for (const std::string& rule : rules_of(state_, demand.group->name(), type)) {
+      std::uint64_t occupied = 0;
+      for (const pb::Vm* other : groups_of_rule(state_, rule)) {
+        if (other == demand.group || !is_wanted(state_, *other)) continue;
+        NodeId node = destination_of(*other);
+        if (node == kNoNode && owner_lives(state_, *other)) node = other->owner();
+        if (node != kNoNode) occupied |= bit_of(state_.layout().site_of(node));
+      }
+      if (occupied == 0) continue;
+      demand.avoided_sites |= type == RuleType::kSameFaultDomain ? ~occupied : occupied;
+    }
+  }
+}
+
 Demand Placement::demand(const pb::Vm& group, pb::Trigger trigger, Way way) const {
   Demand demand(state_, &group, trigger, way, version_in_force(state_));
   demand.now = now_;
   demand.leaves_owner = kMoves.has(trigger);
   demand.homes = homes_to_return_to(state_, group, wall_time_);
-  for (const pb::Vm* other : state_.groups_sharing(kAntiAffinity, demand.settings.apart)) {
+  for (const pb::Vm* other : groups_sharing(state_, kAntiAffinity, demand.settings.apart)) {
     const NodeId node = destination_of(*other);
     const bool will_run = is_wanted(state_, *other) || other->left_failed();
     if (other != &group && node != kNoNode && will_run) demand.conflicts.try_emplace(node, other);
   }
   if (!demand.settings.together.empty()) add_unit(demand);
+  if (state_.layout().sites > 1 && state_.has_related_groups()) add_site_rules(demand);
   return demand;
 }
 

@@ -65,6 +65,7 @@ class Placement {
   // The owner node without the group itself, which must not count against its own node.
   Host owner_host(const Demand& demand) const;
   void add_unit(Demand& demand) const;
+  void add_site_rules(Demand& demand) const;
 
   struct Assignment {
     NodeId node = kNoNode;

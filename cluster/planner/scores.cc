@@ -90,6 +90,13 @@ constexpr Score kScores[] = {
      [](const Demand& demand, const Host& host) -> std::uint64_t {
        return demand.conflicts.contains(host.node->id());
      }},
+    {{"site affinity",
+      "A node in a site that the group's affinity rules for fault domains allow comes first.",
+      {kNewGroup, kFollowsUnit}},
+     [](const Demand& demand) { return demand.avoided_sites != 0; },
+     [](const Demand& demand, const Host& host) -> std::uint64_t {
+       return (demand.avoided_sites & bit_of(demand.state->layout().site_of(host.node->id()))) != 0;
+     }},
     {{"preferred owners",
       "The `PreferredOwners` come first, in their order.",
       {kNewGroup, kFollowsUnit}},

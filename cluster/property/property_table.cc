@@ -40,24 +40,12 @@ static_assert(table_is_sorted());
 }  // namespace
 
 std::string_view name(ObjectKind kind) {
-  switch (kind) {
-    case ObjectKind::kVm:
-      return "vm";
-    case ObjectKind::kGroup:
-      return "group";
-    case ObjectKind::kResource:
-      return "resource";
-    case ObjectKind::kNode:
-      return "node";
-    case ObjectKind::kCluster:
-      return "cluster";
-    case ObjectKind::kVolume:
-      return "volume";
-    case ObjectKind::kNetwork:
-      return "network";
-  }
-  assert(false);
-  return {};
+  constexpr std::string_view kNames[] = {
+      "vm",      "group",         "resource",  "node",         "cluster",       "volume",
+      "network", "affinity_rule", "group_set", "fault_domain", "resource_type", "available_disk",
+      "switch"};
+  static_assert(std::size(kNames) == std::size(kObjectKinds));
+  return kNames[static_cast<std::size_t>(kind)];
 }
 
 std::optional<ObjectKind> object_kind_named(std::string_view text) {
@@ -94,7 +82,7 @@ std::span<const PropertySpec> properties_of(ObjectKind kind) {
     return begins;
   }();
   const auto position = static_cast<std::size_t>(kind);
-  return {kProperties + kBegins[position], kProperties + kBegins[position + 1]};
+  return all_properties().subspan(kBegins[position], kBegins[position + 1] - kBegins[position]);
 }
 
 const PropertySpec* find(ObjectKind kind, std::string_view name) {

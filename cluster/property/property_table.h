@@ -16,10 +16,35 @@
 
 namespace failsim {
 
-enum class ObjectKind : std::uint8_t { kVm, kGroup, kResource, kNode, kCluster, kVolume, kNetwork };
-inline constexpr ObjectKind kObjectKinds[] = {
-    ObjectKind::kVm,      ObjectKind::kGroup,  ObjectKind::kResource, ObjectKind::kNode,
-    ObjectKind::kCluster, ObjectKind::kVolume, ObjectKind::kNetwork};
+enum class ObjectKind : std::uint8_t {
+  kVm,
+  kGroup,
+  kResource,
+  kNode,
+  kCluster,
+  kVolume,
+  kNetwork,
+  // These are the configuration objects (cluster/state/configuration.h).
+  kAffinityRule,
+  kGroupSet,
+  kFaultDomain,
+  kResourceType,
+  kAvailableDisk,
+  // The name of a switch is that of its node, a slash, and its own.
+  kSwitch,
+};
+inline constexpr ObjectKind kConfigurationKinds[] = {
+    ObjectKind::kAffinityRule, ObjectKind::kGroupSet, ObjectKind::kFaultDomain,
+    ObjectKind::kResourceType, ObjectKind::kAvailableDisk};
+inline constexpr auto kObjectKinds = [] {
+  std::array<ObjectKind, static_cast<std::size_t>(ObjectKind::kSwitch) + 1> kinds = {};
+  for (std::size_t i = 0; i < kinds.size(); ++i) kinds[i] = static_cast<ObjectKind>(i);
+  return kinds;
+}();
+
+constexpr bool is_configuration(ObjectKind kind) {
+  return kind >= ObjectKind::kAffinityRule && kind <= ObjectKind::kAvailableDisk;
+}
 
 struct ObjectName {
   ObjectKind kind;

@@ -1,5 +1,5 @@
 // The types of cluster resources. A type decides only which private properties a resource has
-// (property_rows.h). Apart from the two resources of a VM and the witness, all resources are
+// (rows/resource.h). Apart from the two resources of a VM and the witness, all resources are
 // simulated alike.
 #pragma once
 
@@ -9,6 +9,8 @@ namespace failsim {
 
 inline constexpr std::string_view kGenericApplication = "Generic Application";
 inline constexpr std::string_view kGenericService = "Generic Service";
+inline constexpr std::string_view kGenericScript = "Generic Script";
+inline constexpr std::string_view kDistributedNetworkName = "Distributed Network Name";
 inline constexpr std::string_view kIpAddress = "IP Address";
 inline constexpr std::string_view kNetworkName = "Network Name";
 inline constexpr std::string_view kPhysicalDisk = "Physical Disk";
@@ -20,5 +22,12 @@ inline constexpr std::string_view kConfigurationType = "Virtual Machine Configur
 // The types that a client can add a resource of.
 inline constexpr std::string_view kAddableTypes[] = {kGenericApplication, kGenericService,
                                                      kIpAddress, kNetworkName, kPhysicalDisk};
+// These can be added from functional level 11 on, as can the types that a client has registered.
+inline constexpr std::string_view kRoleTypes[] = {kGenericScript, kDistributedNetworkName,
+                                                  "File Server", "Scale Out File Server",
+                                                  "iSCSI Target Server"};
+// Only the cluster creates resources of these types.
+inline constexpr std::string_view kReservedTypes[] = {kFileShareWitness, kCloudWitness, kVmType,
+                                                      kConfigurationType};
 
 }  // namespace failsim

@@ -18,6 +18,12 @@ constexpr auto kNode = ObjectKind::kNode;
 constexpr auto kCluster = ObjectKind::kCluster;
 constexpr auto kVolume = ObjectKind::kVolume;
 constexpr auto kNetwork = ObjectKind::kNetwork;
+constexpr auto kRule = ObjectKind::kAffinityRule;
+constexpr auto kSet = ObjectKind::kGroupSet;
+constexpr auto kFaultDomain = ObjectKind::kFaultDomain;
+constexpr auto kResourceType = ObjectKind::kResourceType;
+constexpr auto kAvailableDisk = ObjectKind::kAvailableDisk;
+constexpr auto kSwitch = ObjectKind::kSwitch;
 constexpr auto kRO = Access::kReadOnly;
 constexpr auto kRW = Access::kReadWrite;
 
@@ -80,6 +86,12 @@ constexpr PropertySpec read_only(PropertySpec spec) {
 constexpr PropertySpec since_level(std::uint32_t level, PropertySpec spec) {
   spec.level = level;
   return in_force(spec);
+}
+
+// A property of functional level 11 that scripts write and read back, and the cluster ignores.
+constexpr PropertySpec for_scripts(PropertySpec spec) {
+  spec.level = 11;
+  return spec;
 }
 
 constexpr PropertySpec creation_only(PropertySpec spec) {
@@ -151,6 +163,21 @@ constexpr PropertySpec private_number(ResourceTypes types, std::string_view name
                                       std::string_view unit, std::string_view description) {
   return private_to(types, number(kResource, name, kRW, 0, maximum, default_number, unit,
                                   description, kPrivatePage));
+}
+
+constexpr PropertySpec script_text(ObjectKind kind, std::string_view name,
+                                   std::string_view description, std::string_view source) {
+  return for_scripts(text(kind, name, Format::kSz, kRW, kTextLength, description, source));
+}
+
+constexpr PropertySpec script_list(ObjectKind kind, std::string_view name,
+                                   std::string_view description, std::string_view source) {
+  return for_scripts(text(kind, name, Format::kMultiSz, kRW, kJsonLength, description, source));
+}
+
+constexpr PropertySpec script_switch(ObjectKind kind, std::string_view name, bool is_on,
+                                     std::string_view description, std::string_view source) {
+  return for_scripts(number(kind, name, kRW, 0, 1, is_on ? 1 : 0, "switch", description, source));
 }
 
 // For a private property that has the name of a common property on Windows.

@@ -1,5 +1,8 @@
 target_sources(cluster PRIVATE
   ${CMAKE_CURRENT_SOURCE_DIR}/attempts.cc
+  ${CMAKE_CURRENT_SOURCE_DIR}/affinity.cc
+  ${CMAKE_CURRENT_SOURCE_DIR}/configuration.cc
+  ${CMAKE_CURRENT_SOURCE_DIR}/providers.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/balancing.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/cluster_state.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/control_code.cc

@@ -44,7 +44,11 @@ enum class ApplyVersion : std::uint32_t {
   // an evicted node is used again. There are unclustered VMs, OR dependencies, network roles and a
   // witness resource. The hash of the state ignores sentences.
   kHardware = 9,
+  // 11: There are configuration objects: affinity rules, group sets, racks, resource types and
+  // available disks. Hardware has passive settings, and switches have properties. A resource can
+  // move to another group. The rows record when a node booted and when a VM was created.
+  kConfiguration = 10,
 };
-inline constexpr ApplyVersion kNewestVersion = ApplyVersion::kHardware;
+inline constexpr ApplyVersion kNewestVersion = ApplyVersion::kConfiguration;
 
 }  // namespace failsim

@@ -9,6 +9,7 @@
 #include "cluster/base/incarnation.h"
 #include "cluster/base/unicode.h"
 #include "cluster/hardware/stored_json.h"
+#include "cluster/state/configuration.h"
 #include "cluster/state/disks.h"
 #include "cluster/state/functional_level.h"
 #include "cluster/state/job_row.h"
@@ -171,13 +172,10 @@ std::vector<const pb::Vm*> ClusterState::groups_on(NodeId node) const {
   return owned;
 }
 
-std::vector<const pb::Vm*> ClusterState::groups_sharing(
-    std::string_view property, const std::vector<std::string>& names) const {
-  std::vector<const pb::Vm*> sharing;
-  for (const std::string& name : property_index_.groups_sharing(property, names)) {
-    sharing.push_back(group(name));
-  }
-  return sharing;
+std::vector<std::string> ClusterState::objects_listing(
+    ObjectKind kind, std::string_view property, const std::vector<std::string>& names) const {
+  if (names.empty()) return {};
+  return property_index_.objects_listing(*find(kind, property), names);
 }
 
 const pb::Resource* ClusterState::resource(const std::string& name) const {
@@ -240,8 +238,11 @@ bool ClusterState::has(ObjectKind kind, const std::string& object) const {
       const NetworkId id = find_network(*this, object);
       return id != 0 && names_->network(id) == object;
     }
+    case ObjectKind::kSwitch:
+      return switch_called(*this, object) == object;
+    default:
+      return is_set(kind, object, "Name");
   }
-  return false;
 }
 
 const Value* ClusterState::stored_property(ObjectKind kind, const std::string& object,

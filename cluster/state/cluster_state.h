@@ -73,10 +73,10 @@ class ClusterState {
   }
   // Counts the VMs of the node's current process, but not those that an earlier one left behind.
   std::uint32_t vms_of_process(NodeId node) const { return owners_.of(node).vms_of_process; }
-  // Returns the groups whose `property`, kAntiAffinity or kSameNode, contains one of `names`.
-  std::vector<const pb::Vm*> groups_sharing(std::string_view property,
-                                            const std::vector<std::string>& names) const;
-  bool has_affinity_rules() const { return property_index_.has_affinity_rules(); }
+  // See PropertyIndex. affinity.h and group_sets.h interpret the lists.
+  std::vector<std::string> objects_listing(ObjectKind kind, std::string_view property,
+                                           const std::vector<std::string>& names) const;
+  bool has_related_groups() const { return property_index_.has_related_groups(); }
   // Those whose properties say how they behave; the others follow from the VMs (resource_view.h).
   const Table<std::string, pb::Resource>& resources() const { return resources_; }
   // Without the first one, as long as nobody has said anything of it (volumes.h).

@@ -14,7 +14,9 @@
 #include <string_view>
 
 #include "cluster/base/error.h"
+#include "cluster/base/unicode.h"
 #include "cluster/property/property_table.h"
+#include "cluster/property/resource_types.h"
 #include "cluster/state/apply_version.h"
 #include "cluster/state/cluster_state.h"
 #include "cluster/vm/lifecycle.h"
@@ -45,6 +47,17 @@ inline bool needs_level_10(const pb::Request& request) {
          request.set_quorum().witness() == pb::WITNESS_CLOUD;
 }
 
+inline bool needs_level_11(const pb::Request& request) {
+  const std::string& type = request.add_resource().type();
+  return request.body_case() >= pb::Request::kCreateObject ||
+         request.set_vm().options().has_settings() ||
+         request.add_adapter().options().has_settings() ||
+         request.set_adapter().options().has_settings() ||
+         !request.add_drive().settings().empty() || !request.set_drive().settings().empty() ||
+         !request.create_disk().settings().empty() ||
+         (!type.empty() && std::ranges::count(kRoleTypes, folded(type), folded) != 0);
+}
+
 // To be asked before a write is sent on: an older program would refuse what a newer one stores.
 inline std::optional<Error> level_too_low(const ClusterState& state, std::string_view what,
                                           std::uint32_t level) {
@@ -66,6 +79,7 @@ inline std::optional<Error> level_too_low(const ClusterState& state, const pb::R
   const pb::Request::AddNode& added = request.add_node();
   const bool has_own_name =
       request.has_add_node() && ClusterNames().find_node(added.name()) == kNoNode;
+  if (needs_level_11(request)) return level_too_low(state, "This request", 11);
   if (needs_level_10(request)) return level_too_low(state, "This request", 10);
   if (has_own_name || added.memory_bytes() != 0 || !added.site().empty()) {
     return level_too_low(state, "A node with its own name, memory or site", 9);

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "cluster/base/units.h"
+#include "cluster/state/affinity.h"
 #include "cluster/state/object_name.h"
 #include "cluster/state/resource_view.h"
 
@@ -61,10 +62,8 @@ GroupRules group_rules(const ClusterState& state, const std::string& vm) {
     std::erase_if(rules.possible, [&allowed](NodeId node) { return !contains(allowed, node); });
   }
   rules.preferred = nodes_in(state, of_group(state, vm, "PreferredOwners"));
-  if (state.has_affinity_rules()) {
-    rules.apart = of_group(state, vm, kAntiAffinity).texts();
-    rules.together = of_group(state, vm, kSameNode).texts();
-  }
+  rules.apart = affinity_names(state, vm, kAntiAffinity);
+  rules.together = affinity_names(state, vm, kSameNode);
   rules.is_locked = of_group(state, vm, "LockedFromMoving").number() != 0;
   return rules;
 }
@@ -85,26 +84,6 @@ bool may_fail_back(const ClusterState& state, const std::string& vm, std::int64_
   const auto hour = static_cast<std::uint64_t>(wall_time / kHour % 24);
   // 22 to 6 goes past midnight.
   return start <= end ? start <= hour && hour < end : start <= hour || hour < end;
-}
-
-Duration starts_after_providers(const ClusterState& state, const std::string& group) {
-  Duration latest = 0;
-  const Value providers = of_group(state, group, "ProviderNames");
-  for (const std::string& name : providers.texts()) {
-    const pb::Vm* provider = state.group(state.vm_name(name));
-    if (provider == nullptr) continue;  // it was deleted
-    // One whose node is gone reads Online until it has failed over.
-    const bool is_lost =
-        is_guest_dead(state, *provider) || state.node(provider->owner())->state() != pb::NODE_UP;
-    if (is_lost || group_state(state, *provider) != GroupState::kOnline) return kNever;
-    Duration since = provider->online_since_ns();
-    for (const pb::Resource* resource : state.resources_of(provider->name())) {
-      since = std::max<Duration>(since, resource->since_ns());
-    }
-    const std::uint64_t delay = of_group(state, provider->name(), "GroupStartDelay").number();
-    latest = std::max(latest, since + static_cast<Duration>(delay) * kMillisecond);
-  }
-  return latest;
 }
 
 Duration may_fail_over_at(const ClusterState& state, const pb::Vm& vm) {

@@ -40,10 +40,6 @@ bool starts_with_cluster(const ClusterState& state, const std::string& vm);
 // AutoFailbackType, FailbackWindowStart and FailbackWindowEnd, in hours of UTC.
 bool may_fail_back(const ClusterState& state, const std::string& vm, std::int64_t wall_time);
 
-// When the groups in its ProviderNames have been online for long enough, in the time of policies;
-// kNever while one is not.
-Duration starts_after_providers(const ClusterState& state, const std::string& group);
-
 // When the group may fail over again, in the time of policies: FailoverThreshold in FailoverPeriod.
 // 0 = now; kNever = not by itself.
 Duration may_fail_over_at(const ClusterState& state, const pb::Vm& vm);

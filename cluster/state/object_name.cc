@@ -5,6 +5,7 @@
 
 #include "cluster/base/unicode.h"
 #include "cluster/base/units.h"
+#include "cluster/state/networks.h"
 
 namespace failsim {
 namespace {
@@ -65,6 +66,14 @@ std::optional<Error> volume_name_refused(std::string_view name) {
   return name_refused(name, "volume");
 }
 
+std::optional<Error> configuration_name_refused(const ObjectName& object) {
+  if (object.name.find(';') == std::string::npos)
+    return name_refused(object.name, "configuration object");
+  return Error{Code::kInvalidParameter,
+               "The name \"" + shortened(object.name) + "\" has a semicolon.",
+               "Choose a name that fits into a list."};
+}
+
 Error no_such_vm(const std::string& name) {
   return {Code::kGroupNotFound,
           "There is no VM called '" + std::string(cut_to_bytes(name, 80)) + "'.",
@@ -98,6 +107,28 @@ Error no_such_node(const std::string& name) {
   return {Code::kNodeNotFound,
           "There is no node called '" + std::string(cut_to_bytes(name, 80)) + "'.",
           "See 'failsim node list'."};
+}
+
+Error no_such_object(const ObjectName& object) {
+  switch (object.kind) {
+    case ObjectKind::kVm:
+      return no_such_vm(object.name);
+    case ObjectKind::kGroup:
+    case ObjectKind::kCluster:
+      return no_such_group(object.name);
+    case ObjectKind::kResource:
+      return no_such_resource(object.name);
+    case ObjectKind::kVolume:
+      return no_such_volume(object.name);
+    case ObjectKind::kNode:
+      return no_such_node(object.name);
+    case ObjectKind::kNetwork:
+      return no_such_network(object.name);
+    default:
+      const std::string kind(name(object.kind));
+      return {Code::kNotFound, "There is no " + kind + " called '" + shortened(object.name) + "'.",
+              "See 'failsim object list " + kind + "'."};
+  }
 }
 
 Error no_such_task(const std::string& id) {

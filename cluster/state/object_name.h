@@ -6,6 +6,7 @@
 #include <string_view>
 
 #include "cluster/base/error.h"
+#include "cluster/property/property_table.h"
 
 namespace failsim {
 
@@ -18,6 +19,7 @@ std::optional<Error> vm_name_refused(std::string_view name);
 std::optional<Error> group_name_refused(std::string_view name);
 std::optional<Error> resource_name_refused(std::string_view name);
 std::optional<Error> volume_name_refused(std::string_view name);
+std::optional<Error> configuration_name_refused(const ObjectName& object);
 
 Error no_such_vm(const std::string& name);
 Error not_clustered(const std::string& vm);
@@ -25,6 +27,7 @@ Error no_such_group(const std::string& name);
 Error no_such_resource(const std::string& name);
 Error no_such_volume(const std::string& name);
 Error no_such_node(const std::string& name);
+Error no_such_object(const ObjectName& object);
 Error no_such_task(const std::string& id);
 Error no_such_job(const std::string& id);
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "cluster/migration/post_copy.h"
+#include "cluster/state/affinity.h"
 #include "cluster/state/vm_row.h"
 
 namespace failsim::planner {
@@ -17,7 +18,7 @@ bool occupies_node(const ClusterState& state, const pb::Vm& group, ApplyVersion 
 std::map<NodeId, const pb::Vm*> conflicts_of(const ClusterState& state, const pb::Vm& group,
                                              const GroupRules& settings, ApplyVersion version) {
   std::map<NodeId, const pb::Vm*> conflicts;
-  for (const pb::Vm* other : state.groups_sharing(kAntiAffinity, settings.apart)) {
+  for (const pb::Vm* other : groups_sharing(state, kAntiAffinity, settings.apart)) {
     if (other->name() == group.name() || !occupies_node(state, *other, version)) continue;
     if (!is_guest_dead(state, *other)) conflicts.try_emplace(other->owner(), other);
     if (const pb::Task* job = state.job_of(*other))

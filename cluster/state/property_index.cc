@@ -27,20 +27,22 @@ void PropertyIndex::put(const std::string& row_key, RowPtr<Value> value) {
   const auto [property, object] = parse_property_key(row_key);
   // A property that this version does not know cannot be looked up.
   if (property == nullptr) return;
-  const bool is_affinity = property->name == kAntiAffinity || property->name == kSameNode;
-  if (const Value* former = is_affinity ? value_of(*property, object) : nullptr) {
+  const std::uint32_t position = position_in_table(*property);
+  const bool is_indexed =
+      property->name == kAntiAffinity || property->name == kSameNode || property->name == kMembers;
+  if (const Value* former = is_indexed ? value_of(*property, object) : nullptr) {
     for (const std::string& name : former->texts()) {
-      affinities_.erase({property->name, name, object});
+      listed_.erase({position, name, object});
     }
   }
   if (value == nullptr) {
-    values_.erase({position_in_table(*property), object});
+    values_.erase({position, object});
     return;
   }
-  if (is_affinity) {
-    for (const std::string& name : value->texts()) affinities_.put({property->name, name, object});
+  if (is_indexed) {
+    for (const std::string& name : value->texts()) listed_.put({position, name, object});
   }
-  values_.put({position_in_table(*property), object}, std::move(value));
+  values_.put({position, object}, std::move(value));
 }
 
 const Value* PropertyIndex::value_of(const PropertySpec& property,
@@ -59,18 +61,18 @@ std::vector<std::string> PropertyIndex::objects_with(const PropertySpec& propert
   return in_row_key_order(std::move(objects));
 }
 
-std::vector<std::string> PropertyIndex::groups_sharing(
-    std::string_view property, const std::vector<std::string>& names) const {
-  std::vector<std::string> groups;
+std::vector<std::string> PropertyIndex::objects_listing(
+    const PropertySpec& property, const std::vector<std::string>& names) const {
+  const std::uint32_t position = position_in_table(property);
+  std::vector<std::string> objects;
   for (const std::string& name : names) {
-    for (auto entry = affinities_.lower_bound({property, name, ""}); entry != affinities_.end();
-         ++entry) {
-      const auto& [its_property, its_name, group] = entry->first;
-      if (its_property != property || its_name != name) break;
-      groups.push_back(group);
+    for (auto entry = listed_.lower_bound({position, name, ""}); entry != listed_.end(); ++entry) {
+      const auto& [its_position, its_name, object] = entry->first;
+      if (its_position != position || its_name != name) break;
+      objects.push_back(object);
     }
   }
-  return in_row_key_order(std::move(groups));
+  return in_row_key_order(std::move(objects));
 }
 
 }  // namespace failsim

@@ -1,4 +1,4 @@
-// Finds stored property values by property, and groups by the names in their affinity properties.
+// Finds stored property values by property, and objects by the names in their lists.
 //
 // The index follows from the property rows of a ClusterState and shares their values. A lookup
 // compares a number and an object name, which is much faster than comparing row keys.
@@ -20,6 +20,7 @@ namespace failsim {
 // The properties by which groups are related.
 inline constexpr std::string_view kAntiAffinity = "AntiAffinityClassNames";
 inline constexpr std::string_view kSameNode = "SameNodeRules";
+inline constexpr std::string_view kMembers = "Groups";  // Affinity rules and group sets have it.
 
 // Lists of objects are in the order of their row keys, on which the order of events depends.
 class PropertyIndex {
@@ -30,16 +31,18 @@ class PropertyIndex {
   // Returns null if the property of this object has never been set.
   const Value* value_of(const PropertySpec& property, const std::string& object) const;
   std::vector<std::string> objects_with(const PropertySpec& property) const;
-  // Returns the groups whose `property`, kAntiAffinity or kSameNode, contains one of `names`.
-  std::vector<std::string> groups_sharing(std::string_view property,
-                                          const std::vector<std::string>& names) const;
-  bool has_affinity_rules() const { return !affinities_.empty(); }
+  // Returns the objects whose `property` contains one of `names`. The property must be
+  // kAntiAffinity, kSameNode or kMembers.
+  std::vector<std::string> objects_listing(const PropertySpec& property,
+                                           const std::vector<std::string>& names) const;
+  // Returns false if all of those lists are empty, which spares most clusters the lookups.
+  bool has_related_groups() const { return !listed_.empty(); }
 
  private:
   // The key is the position of the property in the property table, and the object.
   SharedMap<std::pair<std::uint32_t, std::string>, RowPtr<Value>> values_;
-  // The key is the property, one name from its value, and the group.
-  SharedMap<std::tuple<std::string_view, std::string, std::string>> affinities_;
+  // The key is the position of the property, one name from its value, and the object.
+  SharedMap<std::tuple<std::uint32_t, std::string, std::string>> listed_;
 };
 
 }  // namespace failsim

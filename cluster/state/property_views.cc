@@ -157,6 +157,9 @@ Value default_in_profile(const ClusterState& state, const std::string& object,
   if (spec.kind == ObjectKind::kNetwork && spec.name == "Metric") {
     return Value::dword(automatic_metric(state, object));
   }
+  // No real update has these numbers.
+  if (spec.name == "HotFixes") return Value::multi_sz({"KB9000000 2025-01-01"});
+  if (spec.name == "AvailableUpdates") return Value::multi_sz({"KB9000001"});
   const Profile& profile = state.profile();
   if (spec.kind == ObjectKind::kResource && spec.name == "RetryPeriodOnFailure") {
     if (!profile.is_windows() && state.resource(object) == nullptr) return Value::dword(0);

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "cluster/property/resource_types.h"
 #include "cluster/state/dependencies.h"
 #include "cluster/state/resource_view.h"
 
@@ -101,6 +102,8 @@ Duration next_check(Duration online_since, Duration after, Duration interval) {
 std::optional<ResourceTurn> fail_a_check(const ClusterState& state, const pb::Resource& resource) {
   constexpr Duration kUsualInterval = 5 * kSecond;
   const Settings settings(state, resource.name());
+  if (resource.type() == kPhysicalDisk && settings.number("MaintenanceMode") != 0)
+    return std::nullopt;
   const Duration since = resource.since_ns();
   const Duration told = std::max<Duration>(since, resource.told_ns());
   const Answer looks = settings.answer("LooksAliveAnswer");

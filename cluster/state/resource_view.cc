@@ -51,10 +51,9 @@ GroupState combined_state(const std::vector<pb::ResourceState>& states) {
 }
 
 ResourceView view_of(const pb::Resource& row) {
-  const auto* type = std::ranges::find(kAddableTypes, std::string_view(row.type()));
   return {row.name(),
           row.group(),
-          type == std::end(kAddableTypes) ? kGenericApplication : *type,
+          row.type().empty() ? kGenericApplication : std::string_view(row.type()),
           row.state(),
           {row.depends_on().begin(), row.depends_on().end()},
           row.is_core()};

@@ -7,6 +7,7 @@
 #include "cluster/base/unicode.h"
 #include "cluster/base/units.h"
 #include "cluster/base/wide.h"
+#include "cluster/state/affinity.h"
 #include "cluster/state/disks.h"
 #include "cluster/state/vm_hardware.h"
 #include "cluster/state/vm_row.h"
@@ -197,10 +198,13 @@ NodeId best_coordinator(const ClusterState& state, const std::string& volume, No
 std::optional<VolumeTurn> next_turn(const ClusterState& state, const pb::SharedVolume& volume) {
   const bool is_unavailable = volume.state() == pb::VOLUME_UNAVAILABLE;
   const NodeId best = best_coordinator(state, volume.name(), kNoNode);
-  if (volume.is_offline() || best == kNoNode) {
+  const bool is_in_maintenance = of_volume(state, volume.name(), "MaintenanceMode") != 0;
+  if (volume.is_offline() || is_in_maintenance || best == kNoNode) {
     if (is_unavailable) return std::nullopt;
     return VolumeTurn{pb::VOLUME_UNAVAILABLE, volume.coordinator(), 0,
-                      volume.is_offline() ? "it was taken offline" : "no node reaches its disk"};
+                      volume.is_offline() ? "it was taken offline"
+                      : is_in_maintenance ? "MaintenanceMode is set"
+                                          : "no node reaches its disk"};
   }
   const std::string lost = coordinator_lost(state, volume);
   const NodeId next = lost.empty() ? volume.coordinator() : best;
@@ -209,6 +213,11 @@ std::optional<VolumeTurn> next_turn(const ClusterState& state, const pb::SharedV
   const pb::Node& coordinator = *state.node(volume.coordinator());
   if (coordinator.paused() && coordinator.has_drain() && !state.node(best)->paused()) {
     return VolumeTurn{pb::VOLUME_PAUSED, best, 0, coordinator.name() + " is drained"};
+  }
+  const NodeId wanted = coordinator_by_rule(state, volume.name());
+  if (wanted != kNoNode && wanted != volume.coordinator() && !state.node(wanted)->paused() &&
+      reaches(state, wanted, volume.name())) {
+    return VolumeTurn{pb::VOLUME_PAUSED, wanted, 0, "it follows a group of its affinity rule"};
   }
   if (volume.state() == pb::VOLUME_PAUSED) {
     const auto pause = static_cast<Duration>(of_volume(state, volume.name(), "PauseTime"));

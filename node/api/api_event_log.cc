@@ -18,6 +18,7 @@ boost::json::array log_entries(const ClusterState& state, NodeId node,
   boost::json::array entries;
   for (const WindowsLogEntry& entry : windows_log(state, node, local)) {
     const WindowsEvent& event = *entry.event;
+    const std::vector<std::string> properties = properties_of(entry, state);
     entries.push_back(boost::json::object{
         {"time", rfc3339_utc(entry.wall_time_ns)},
         {"event_id", event.id},
@@ -25,6 +26,7 @@ boost::json::array log_entries(const ClusterState& state, NodeId node,
         {"provider", text(event.provider())},
         {"log", text(event.log_name())},
         {"meaning", text(event.meaning)},
+        {"properties", boost::json::array(properties.begin(), properties.end())},
         {"event",
          entry.source == nullptr ? boost::json::value() : render::event(*entry.source, state)}});
   }

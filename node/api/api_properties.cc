@@ -24,10 +24,11 @@ namespace {
 constexpr std::string_view kVolatile = "MigrationProgress";
 
 Error unknown_kind() {
-  return {Code::kInvalidParameter,
-          "The argument 'object' has to be vm/NAME, group/NAME, resource/NAME, node/NAME, "
-          "volume/NAME, network/NAME or cluster.",
-          "Correct the request."};
+  return {
+      Code::kInvalidParameter,
+      "The argument 'object' has to be vm/NAME, group/NAME, resource/NAME, node/NAME, "
+      "volume/NAME, network/NAME, cluster, or another KIND/NAME of docs/reference/properties.md.",
+      "Correct the request."};
 }
 
 ObjectName known(const ClusterState& state, const ObjectName& object) {
@@ -36,14 +37,7 @@ ObjectName known(const ClusterState& state, const ObjectName& object) {
 
 std::optional<Error> missing(const ClusterState& state, const ObjectName& object) {
   if (state.has(object.kind, object.name)) return std::nullopt;
-  if (object.kind == ObjectKind::kNode) return no_such_node(object.name);
-  if (object.kind == ObjectKind::kResource) return no_such_resource(object.name);
-  if (object.kind == ObjectKind::kVolume) return no_such_volume(object.name);
-  if (object.kind == ObjectKind::kNetwork) return no_such_network(object.name);
-  if (object.kind == ObjectKind::kGroup) return no_such_group(object.name);
-  return Error{Code::kGroupNotFound,
-               "There is no VM called '" + std::string(cut_to_bytes(object.name, 80)) + "'.",
-               "See 'failsim vm list'."};
+  return no_such_object(object);
 }
 
 bool is_volatile(const ObjectName& object, const PropertySpec& spec) {

@@ -22,6 +22,7 @@ json::object property_document(const model::Class& type, const model::Property& 
                            {"is_list", of.is_list},
                            {"is_nullable", of.is_nullable},
                            {"is_constant", property.get == nullptr && property.stored.empty()},
+                           {"is_passive", property.is_passive},
                            {"stored", text_or_null(property.stored)},
                            {"wmi", text_or_null(property.names.wmi)},
                            {"cmdlet", text_or_null(property.names.cmdlet)},

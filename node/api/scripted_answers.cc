@@ -23,12 +23,16 @@ Scripted scripted_for(const HttpRequest& request, FailpointBoard& board) {
   const auto operation = route == nullptr ? std::nullopt : scriptable_number(route->operation);
   if (!operation) return scripted;
   const auto no_dice = [](std::uint64_t) { return std::uint64_t{0}; };
-  for (const auto& drawn : board.pass(fault::point_of_operation(*operation), no_dice)) {
+  // A request gets one error, so the next fault with an error waits for the next request.
+  const auto refuses = [route](const FailpointBoard::Drawn& drawn) {
+    return drawn.term.action != fault::Term::Action::kOff &&
+           fault::scripted_error(drawn.term, route->operation, drawn.id).has_value();
+  };
+  for (const auto& drawn : board.pass(fault::point_of_operation(*operation), no_dice, refuses)) {
     if (drawn.term.action == fault::Term::Action::kOff) continue;
     log(Level::kInfo, "answer: fault " + std::to_string(drawn.id) + " scripts that of " +
                           std::string(route->operation));
     scripted.delay = std::max(scripted.delay, drawn.lease);
-    if (scripted.error) continue;
     scripted.error = fault::scripted_error(drawn.term, route->operation, drawn.id);
   }
   return scripted;

@@ -1,5 +1,13 @@
 #include "node/api/windows_metrics.h"
 
+#include <algorithm>
+#include <chrono>
+
+#include "cluster/base/units.h"
+#include "cluster/hardware/hardware.h"
+#include "cluster/model/classes.h"
+#include "cluster/state/vm_hardware.h"
+
 namespace failsim::node {
 namespace {
 
@@ -29,6 +37,54 @@ void collect_hyperv(const ClusterState& state, const pb::Node& host, Exposition&
           state.memory_free(host));
 }
 
+void collect_shared_volumes(const ClusterState& state, Exposition& out) {
+  for (const std::string& volume : volume_names(state)) {
+    const std::string name = model::volume_resource_name(volume);
+    const std::string guid = model::derived_guid(state, "ClusterSharedVolume", volume);
+    const std::string of_volume = labels({{"name", name}, {"volume_guid", guid}});
+    out.add("windows_mscluster_shared_volumes_info", "A Cluster Shared Volume and its mount point.",
+            labels({{"name", name}, {"path", volume_folder(volume)}, {"volume_guid", guid}}), 1);
+    out.add("windows_mscluster_shared_volumes_total_bytes", "The size of the volume.", of_volume,
+            capacity_of(state, volume));
+    out.add("windows_mscluster_shared_volumes_free_bytes", "The free space on the volume.",
+            of_volume, bytes_free(state, volume));
+  }
+}
+
+// Processor time is not simulated, so all cores are idle. These series give panels something to
+// show.
+void collect_processors(const ClusterState& state, const pb::Node& host, Exposition& out) {
+  const auto now = std::chrono::system_clock::now().time_since_epoch();
+  const auto seconds = std::chrono::floor<std::chrono::seconds>(
+      now - std::chrono::nanoseconds(host.booted_wall_ns()));
+  const std::int64_t idle =
+      host.booted_wall_ns() == 0 ? 0 : std::max<std::int64_t>(seconds.count(), 0);
+  const std::uint64_t cores = parse_count(model::kLogicalProcessors, 1, 2048).value();
+  for (std::uint64_t core = 0; core < cores; ++core) {
+    for (const std::string_view mode : {"guest", "hypervisor", "idle"}) {
+      out.add("windows_hyperv_hypervisor_logical_processor_time_total",
+              "Seconds since the node joined; all of them are idle.",
+              labels({{"core", std::to_string(core)}, {"state", mode}}), mode == "idle" ? idle : 0);
+    }
+  }
+  for (const pb::Vm* vm : state.groups_on(host.id())) {
+    if (!holds_memory(*vm) || vm->only_group()) continue;
+    const pb::VmOptions options =
+        effective_options(hardware_row(state, vm->name()).settings().options());
+    for (std::uint32_t number = 0; number < options.processor_count(); ++number) {
+      const std::string core = std::to_string(number);
+      out.add("windows_hyperv_hypervisor_virtual_processor_run_time_total",
+              "Always 0, because guests use no processor time.",
+              labels({{"core", core}, {"vm", vm->name()}}), 0);
+      for (const std::string_view mode : {"guest", "hypervisor"}) {
+        out.add("windows_hyperv_hypervisor_virtual_processor_mode_time_total",
+                "Always 0, because guests use no processor time.",
+                labels({{"core", core}, {"state", mode}, {"vm", vm->name()}}), 0);
+      }
+    }
+  }
+}
+
 }  // namespace
 
 void add_windows_metrics(const ClusterState& state, NodeId self, bool has_quorum, Exposition& out) {
@@ -42,7 +98,11 @@ void add_windows_metrics(const ClusterState& state, NodeId self, bool has_quorum
             runs == has_quorum);
   }
   if (!has_quorum) return;
-  if (const pb::Node* host = state.node(self)) collect_hyperv(state, *host, out);
+  collect_shared_volumes(state, out);
+  const pb::Node* host = state.node(self);
+  if (host == nullptr) return;
+  collect_hyperv(state, *host, out);
+  collect_processors(state, *host, out);
 }
 
 }  // namespace failsim::node

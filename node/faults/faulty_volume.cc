@@ -28,7 +28,7 @@ struct Asked {
 
 bool writes(const pb::VolumeRequest& request) {
   return request.has_register_() || request.has_append() || request.has_write_state() ||
-         request.has_delete_files();
+         request.has_delete_files() || request.has_drop_state();
 }
 
 pb::VolumeReply failure(Code code, const char* message) {

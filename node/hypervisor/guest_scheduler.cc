@@ -187,6 +187,7 @@ void GuestScheduler::perform(const GuestOrder& order) {
     return;
   }
   destroy(order.vm, "VM '" + order.vm + "' was stopped on " + node_);
+  if (order.is_deleted) drop_saved_state(order);
   if (order.want == pb::GUEST_ABSENT) {
     GuestReport report;
     report.vm = order.vm;
@@ -199,6 +200,16 @@ void GuestScheduler::perform(const GuestOrder& order) {
   const auto guest = std::make_shared<Guest>(*this, order, view_of(order.vm));
   guests_.emplace(order.vm, guest);
   guest->begin();
+}
+
+// A refusal means that a new VM of that name has the file now, or leaves a file that nothing reads.
+void GuestScheduler::drop_saved_state(const GuestOrder& order) {
+  pb::VolumeRequest request;
+  request.set_vm(order.vm);
+  request.mutable_epoch()->set_recovery(order.epoch.recovery);
+  request.mutable_epoch()->set_counter(order.epoch.counter);
+  request.mutable_drop_state();
+  volume_.submit(std::move(request), [](const pb::VolumeReply&) {});
 }
 
 void GuestScheduler::destroy(const std::string& vm, const std::string& why) {

@@ -74,6 +74,7 @@ class GuestScheduler : public GuestHost {
   void after_lease_change();
   bool check_pages();
   void perform(const GuestOrder& order);
+  void drop_saved_state(const GuestOrder& order);
   void destroy(const std::string& vm, const std::string& why);
   std::shared_ptr<GuestView> view_of(const std::string& vm);
 

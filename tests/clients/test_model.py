@@ -27,6 +27,14 @@ drive add web --path data.vhdx
 checkpoint create web --name first
 checkpoint create web --name second
 guest set-data web --key OSName --value Debian
+object create affinity_rule/near
+property set affinity_rule/near Groups web;shop
+property set affinity_rule/near Enabled 0
+object create group_set/back
+property set group_set/back Groups shop
+object create available_disk/spare
+object create fault_domain/rack
+property set node/node-2 FaultDomain rack
 property set network/network-1 Metric 900
 node pause node-3
 """
@@ -44,14 +52,17 @@ function Format-Value($value) {
 function Write-Object($objects, $names) {
     ConvertTo-Json -Compress -Depth 4 @(foreach ($object in $objects) {
         $row = @{}
-        foreach ($name in $names ?? $object.PSObject.Properties.Name -ne 'PSComputerName') { $row[$name] = Format-Value $object.$name }
+        $all = $object.PSObject.Properties.Name -notmatch '^(PSComputerName|LocalDateTime)$'
+        foreach ($name in $names ?? $all) { $row[$name] = Format-Value $object.$name }
         $row
     })
 }
 """
 VMS = "Get-VM -ComputerName node-1, node-2, node-3"
 CMDLETS = {
+    "ClusterDiskInfo": "Get-ClusterAvailableDisk",
     "VirtualMachine": VMS,
+    "VMHost": "Get-VMHost node-1, node-2, node-3",
     "VMSwitch": "Get-VMSwitch -ComputerName node-1, node-2, node-3",
     "HardDiskDrive": VMS + " | Get-VMHardDiskDrive",
     "VirtualHardDisk": VMS + " | Get-VMHardDiskDrive | Get-VHD",
@@ -158,9 +169,7 @@ def test_the_cmdlets_show_what_http_does(lab, model, powershell):
                         if name in rows[0] and (name == "name" or of["cmdlet"].startswith(("VM", "Hard")))})
         cmdlet = CMDLETS.get(of["cmdlet"], (VMS + " | " if of["cmdlet"].startswith("VM") else "") + "Get-" + of["cmdlet"])
         shown = json.loads(lab.script(f"{AS_JSON} Write-Object ({cmdlet}) {', '.join(members)}")[0])
-        # An adapter without addresses has null for them.
-        expected = [{member: plain(row[name]) or None if member == "IPAddresses" else plain(row[name])
-                     for member, name in members.items()} for row in rows]
+        expected = [{member: plain(row[name]) for member, name in members.items()} for row in rows]
         assert sorted(shown, key=in_order) == sorted(expected, key=in_order), of["name"]
 
 

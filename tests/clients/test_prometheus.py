@@ -17,7 +17,9 @@ def test_scrape(lab):
         "job_name": "failsim", "scrape_interval": "1s", "static_configs": [{"targets": [node + ":7080"]}],
         "authorization": {"credentials_file": str(lab.directory / "token")}}]}))
     listen = lab.address + ":9090"
-    query = 'windows_mscluster_resourcegroup_owner_node{name="web",node_name="node-1"} == 1'
+    query = ('windows_mscluster_resourcegroup_owner_node{name="web",node_name="node-1"} == 1'
+             ' and on() windows_mscluster_shared_volumes_free_bytes / windows_mscluster_shared_volumes_total_bytes > 0.9'
+             ' and on() count(windows_hyperv_hypervisor_logical_processor_time_total{state="idle"}) == 16')
     with subprocess.Popen(["/usr/bin/prometheus", "--config.file=prometheus.yml", "--storage.tsdb.path=data",
                            "--log.level=error", "--web.listen-address=" + listen], cwd=lab.home) as server:
         try:

@@ -6,7 +6,7 @@ import pathlib
 import pytest
 import winrm
 
-from lab import SHELL, encoded, selectors
+from lab import SHELL, encoded, eventually, selectors
 
 pytestmark = pytest.mark.usefixtures("powershell")
 
@@ -60,6 +60,12 @@ def test_a_script_outlives_its_node(lab):
     told = lab.script("""$null = Stop-ClusterNode node-1; (Get-ClusterGroup web).OwnerNode -eq 'node-1'
                          (Start-ClusterNode node-1).State""")
     assert told == ["False", "Up"]
+
+
+def test_a_script_stops_and_starts_the_cluster(lab):
+    result = lab.session().run_ps("Stop-Cluster -Force; (Get-Service ClusSvc).Status; (Start-Cluster | Get-ClusterNode).State")
+    assert result.std_out.split() == [b"Stopped", b"Up", b"Up", b"Up"], result.std_err
+    eventually(lambda: lab.failsim("vm", "show", "web")["state"]["name"] == "Running")
 
 
 def test_an_upload_is_run(lab):

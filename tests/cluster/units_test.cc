@@ -100,5 +100,10 @@ TEST(Nearest, FindsASlipOfTheFingerAndNothingFarAway) {
   EXPECT_EQ(nearest(std::string(10'000, 'k'), kWords), "");
 }
 
+TEST(Units, ANameIsQuotedSoThatAShellLeavesItAlone) {
+  EXPECT_EQ(quoted_name("a b"), "\"a b\"");
+  EXPECT_EQ(quoted_name("hi!you"), "'hi!you'");
+}
+
 }  // namespace
 }  // namespace failsim

@@ -108,6 +108,21 @@ TEST_F(AsFixture, AResetRestoresTheCoreGroups) {
   }
 }
 
+TEST_F(AsFixture, AResetDeletesTheConfigurationObjects) {
+  up();
+  for (const char* command :
+       {"object create resource_type/Queue", "group create shop",
+        "resource add jobs --group shop --type Queue", "object create affinity_rule/near",
+        "property set affinity_rule/near Groups shop", "object create fault_domain/rack",
+        "property set node/node-2 FaultDomain rack"}) {
+    ASSERT_EQ(run(command).exit, 0) << command;
+  }
+  object("reset");
+  EXPECT_TRUE(array("object list affinity_rule").empty());
+  EXPECT_EQ(run("object create resource_type/Queue").exit, 0);
+  EXPECT_EQ(run("object create fault_domain/rack").exit, 0);
+}
+
 TEST_F(AsFixture, AResetNeedsNeitherAQuorumNorFaults) {
   up("--no-faults");
   object("vm create web --owner node-2 --modelled --start");

@@ -123,6 +123,41 @@ TEST_F(Lifecycle, FollowPrintsAnEventWhenItHappens) {
   EXPECT_TRUE(cli::parse_object(line).has_value()) << line;
 }
 
+TEST_F(Lifecycle, FollowGoesOnAfterARestore) {
+  const std::string backup = (base_ / "backup").string();
+  ASSERT_EQ(run(std::vector<std::string>{"backup", backup}).exit, 0);
+  const std::unique_ptr<Program> follower = begin("events --follow");
+  const auto hears = [&follower](const std::string& object) {
+    std::string line = follower->next_line();
+    while (!line.empty() && line.find(object) == std::string::npos) line = follower->next_line();
+    return !line.empty();
+  };
+  ASSERT_EQ(run("vm create a b c d e f --modelled --start").exit, 0);
+  ASSERT_TRUE(hears("\"vm/f\""));
+  ASSERT_EQ(run(std::vector<std::string>{"restore", backup}).exit, 0);
+  object("vm create later --modelled");
+  EXPECT_TRUE(hears("\"vm/later\""));
+}
+
+TEST_F(Lifecycle, ADeletedVmLeavesNoSavedState) {
+  const cli::fs::path file = directory_ / "volume/vms/web.state";
+  object("vm create web --memory 4MiB --start");
+  object("vm save web");
+  ASSERT_GT(cli::fs::file_size(file), 0U);
+  object("vm discard-saved-state web");
+  ASSERT_EQ(run("vm delete web").exit, 0);
+  EXPECT_TRUE(poll_until_true([&file] { return cli::fs::file_size(file) == 0; }));
+}
+
+TEST_F(Lifecycle, EachScriptedErrorRefusesARequestOfItsOwn) {
+  object("vm create web --modelled --start");
+  object("fault inject answer migrate error=21502 count=1");
+  object("fault inject answer migrate error=5 count=1");
+  EXPECT_NE(run("migrate web").exit, 0);
+  EXPECT_NE(run("migrate web").exit, 0);
+  EXPECT_EQ(run("migrate web").exit, 0);
+}
+
 TEST_F(Lifecycle, OneCommandDoesItForSeveralVms) {
   const Outcome created = run("vm create a b --memory 4MiB --owner node-1 --start");
   EXPECT_EQ(created.exit, 0) << created.err;

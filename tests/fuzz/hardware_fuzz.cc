@@ -1,8 +1,11 @@
-// The JSON of hardware, checkpoints and disks, and dependency expressions. Whatever is accepted is
-// written as a text that reads back to the same. The first byte selects the parser.
+// The JSON of hardware, checkpoints and disks, dependency expressions and passive settings.
+// Whatever is accepted is written as a text that reads back to the same. The first byte selects the
+// parser.
+#include <functional>
 #include <string>
 
 #include "cluster/hardware/hardware.h"
+#include "cluster/hardware/passive_settings.h"
 #include "cluster/hardware/stored_json.h"
 #include "cluster/state/dependencies.h"
 #include "tests/fuzz/target.h"
@@ -38,11 +41,19 @@ void text_reads_back(const std::string& text) {
   require(kWrite(again.value()) == written);
 }
 
+Result<std::string> adapter_settings(const std::string& text) {
+  return passive::merged(passive::Part::kAdapter, "", text);
+}
+
 }  // namespace
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   if (size == 0) return 0;
   const std::string text(data + 1, data + size);
+  if (data[0] == 'p') {
+    text_reads_back<adapter_settings, std::identity{}>(text);
+    return 0;
+  }
   switch (data[0] % 4) {
     case 0:
       hardware_reads_back<read_hardware_json, hardware_json>(text);

@@ -10,13 +10,14 @@ Describe 'Computer' {
         $partition = $shared.SharedVolumeInfo.Partition
         $volume = Get-Volume -FilePath C:\ClusterStorage\Volume1\web -CimSession node-2
         $win32 = Get-CimInstance Win32_Volume -Filter "FileSystem = 'CSVFS'"
-        $clustered = Get-CimInstance -Namespace root/MSCluster MSCluster_Disk | Get-CimAssociatedInstance
+        $clustered = Get-CimInstance -Namespace root/MSCluster MSCluster_Resource -Filter 'IsClusterSharedVolume = TRUE' |
+            Get-CimAssociatedInstance | Get-CimAssociatedInstance -ResultClassName MSCluster_DiskPartition
         $mounted = Get-CimInstance -Namespace root/MSCluster MSCluster_ClusterSharedVolume
         $volume.Size, $win32.Capacity, (Get-Disk 1).Size, ($clustered.TotalSize * 1MB) | Should -Be (@($partition.Size) * 4)
         $volume.SizeRemaining, $win32.FreeSpace | Should -Be (@($partition.FreeSpace) * 2)
         $volume.Path, $win32.DeviceID, $clustered.Path, $mounted.VolumeName | Should -Be (@($partition.Name) * 4)
         "$($volume.FileSystemType) $($volume.HealthStatus) $($mounted.Name)" | Should -Be 'CSVFS_NTFS Healthy C:\ClusterStorage\Volume1'
-        (Get-Volume -Path $partition.Name).FileSystemLabel | Should -Be 'Volume1'
+        (Get-Volume -Path $partition.Name).FileSystemLabel | Should -Be $shared.Name
     }
 
     It 'shows the system drive, and refuses a drive that is missing' {
@@ -48,7 +49,7 @@ Describe 'Computer' {
         (Test-NetConnection node-3 -Port 5985).TcpTestSucceeded | Should -BeTrue
         Test-NetConnection node-3 HTTP -InformationLevel Quiet -WarningAction Ignore | Should -BeFalse
         (Test-WSMan node-3).ProductVendor | Should -Be 'failsim'
-        $null = Stop-ClusterNode node-3
+        Stop-Computer node-3
         (Test-NetConnection node-3 -WarningAction Ignore).PingSucceeded | Should -BeFalse
         { Test-WSMan node-3 } | Should -Throw -ErrorId 'ComputerDown,*'
         $null = Start-ClusterNode node-3

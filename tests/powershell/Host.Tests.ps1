@@ -18,6 +18,14 @@ $Host.UI.RawUI.BufferSize = New-Object Management.Automation.Host.Size (4096, 25
             Job = @{ script = '[pscustomobject] @{ a = "x" * 200; b = "y" }' } }
         @{ Case = 'deep JSON without a warning'; Out = '{"a":"1 2"}|'
             Job = @{ script = '@{ a = 1, 2 } | ConvertTo-Json -Depth 0 -Compress' } }
+        @{ Case = 'a size for the console'; Job = @{ script = 'mode con cols=255; ImportSystemModules; $LASTEXITCODE' }; Out = '0|' }
+        @{ Case = 'a program after the call operator'; Job = @{ script = '& cmd.exe /c exit 3; $LASTEXITCODE' }; Out = '3|' }
+        @{ Case = 'with input in another encoding'; Out = 'a|'
+            Job = @{ script = '[Console]::InputEncoding = [Text.UTF8Encoding]::new(); [Console]::In.ReadLine()'; stdin = 'a' } }
+        @{ Case = 'from a runspace of the script'; Out = 'True|node-1|C:\Windows\x|'; Job = @{ script = @'
+$shell = [powershell]::Create().AddScript({ Test-Path HKLM:\Cluster }); $shell.EndInvoke($shell.BeginInvoke()); $shell.Dispose()
+[Net.NetworkInformation.IPGlobalProperties]::GetIPGlobalProperties().HostName; (New-Object IO.FileInfo C:\Windows\x).FullName
+'@ } }
         @{ Case = 'exit'; Job = @{ script = '1; exit 7; 2' }; Out = '1|'; Code = 7 }
         @{ Case = 'an error at the end'; Job = @{ script = 'Get-VM old' }; Code = 1
             Err = '*unable to find*+ CategoryInfo*+ FullyQualifiedErrorId : InvalidParameter,*GetVM|' }
@@ -123,14 +131,51 @@ $file = [IO.File]::Create([System.IO.Path]::GetFullPath('C:\Windows\Temp\up.ps1'
 foreach ($line in [IO.File]::ReadAllLines("$env:TEMP\pieces")) { $file.Write([byte[]] ($b = [Convert]::FromBase64String($line)), 0, $b.Length) }
 $file.Close(); rm $env:TEMP\pieces
 '@ }).stderr | Should -BeNullOrEmpty
-        (Get-ChildItem "$TestDrive/disk/C" -File -Recurse).Name | Should -Be 'up.ps1'
+        (Get-ChildItem "$TestDrive/disk/C/Windows" -File -Recurse).Name | Should -Be 'up.ps1'
         $called = Send-Job $gateway @{ script = '& "c:/Windows/Temp/up.ps1" a; exit $LastExitCode' }
         $called.stdout, $called.exit | Should -Be "a False `r`n", 3
         $filed = Send-Job $gateway @{ file = 'C:\Windows\Temp\up.ps1'; arguments = '-Loud', '-Word', '$(1) b', '; 2' }
         $filed.stdout, $filed.exit | Should -Be "`$(1) b True ; 2`r`n", 3
     }
 
-    It 'gives a file its input' {
+    It 'shows disks as files, and makes their changes in the cluster' {
+        $made = Send-Job $gateway @{ script = @'
+Set-Location C:\ClusterStorage\Volume1
+$null = New-VHD C:\ClusterStorage\Volume1\base.vhdx 8MB -Fixed
+Copy-Item base.vhdx copy.vhdx; Rename-Item copy.vhdx kept.vhdx
+Get-ChildItem *.vhdx | ForEach-Object { "$($_.FullName) $($_.Length)" }
+$null = New-VM filed -VHDPath (Get-Item kept.vhdx).FullName
+Remove-Item base.vhdx
+'@ }
+        $made.stdout, $made.stderr | Should -Be "C:\ClusterStorage\Volume1\base.vhdx 8388608`r`nC:\ClusterStorage\Volume1\kept.vhdx 8388608`r`n", ''
+        (Invoke-Failsim disk list).path -match 'base|copy|kept' | Should -Be 'C:\ClusterStorage\Volume1\kept.vhdx'
+        $refused = Send-Job $gateway @{ script = 'Remove-Item C:\ClusterStorage\Volume1\kept.vhdx' }
+        "$($refused.exit) $($refused.stderr)" | Should -BeLike "1 *undone*in use by VM 'filed'*"
+        (Send-Job $gateway @{ script = 'Remove-VM filed -Force; Test-Path C:\ClusterStorage\Volume1\kept.vhdx' }).stdout | Should -Be "True`r`n"
+        $null = Invoke-Failsim disk delete kept.vhdx
+        (Send-Job $gateway @{ script = 'Test-Path C:\ClusterStorage\Volume1\kept.vhdx' }).stdout | Should -Be "False`r`n"
+    }
+
+    It 'runs scheduled tasks' {
+        $ran = Send-Job $gateway @{ script = @'
+$null = Register-ScheduledTask first (New-ScheduledTaskAction powershell '-Command "exit 3"')
+Start-ScheduledTask first; (Get-ScheduledTask f* | Get-ScheduledTaskInfo).LastTaskResult; Unregister-ScheduledTask first
+$service = New-Object -ComObject Schedule.Service; $service.Connect(); $folder = $service.GetFolder('\')
+$task = $folder.RegisterTask('second', '<Task><Actions><Exec><Command>cmd</Command><Arguments>/c hostname > C:\who</Arguments></Exec></Actions></Task>')
+$task.Run($null); "$($task.State) $($task.State) $(Get-Content C:\who)"
+$folder.DeleteTask('second', 0); Remove-Item C:\who; $null = [Runtime.InteropServices.Marshal]::ReleaseComObject($service)
+@(Get-ScheduledTask).Count
+'@ }
+        $ran.stdout, $ran.stderr | Should -Be "3`r`n4 3 node-1`r`n0`r`n", ''
+    }
+
+    It 'counts a missing property only when a script reads it' {
+        (Send-Job $gateway @{ script = 'Get-VM web | Format-List *; Get-Cluster | ConvertTo-Json -Depth 1' }).asked.is_there | Should -Not -Contain $false
+        $asked = (Send-Job $gateway @{ script = '(Get-Cluster).DumpPolicy; (gcim Win32_Processor).ProcessorId' }).asked
+        $asked.Where({ -not $_.is_there }).name | Sort-Object | Should -Be 'Cluster.DumpPolicy', 'Win32_Processor.ProcessorId'
+    }
+
+    It 'gives a file its input\' {
         Set-Content "$TestDrive/disk/C/read.ps1" 'param([string] $Word) "$Word $input"'
         (Send-Job $gateway @{ file = 'C:\read.ps1'; arguments = , 'a'; stdin = 'b' }).stdout | Should -Be "a b`r`n"
     }

@@ -21,11 +21,26 @@ Describe 'Source' {
         $findings | ForEach-Object { "$($_.Extent.File):$($_.Extent.StartLineNumber)" } | Should -BeNullOrEmpty
     }
 
-    It 'of <_> has the cmdlets that its manifest and the manual name' -ForEach 'FailoverClusters', 'Hyper-V', 'Failsim' {
+    It 'of <_> has the cmdlets that its manifest and the manual name' -ForEach 'FailoverClusters', 'Hyper-V', 'ClusterAwareUpdating', 'Failsim' {
         $listed = (Import-PowerShellDataFile "$root/tools/powershell/$_/$_.psd1").FunctionsToExport
         $defined = & (Get-Module $_) { Get-ChildItem function: } | Where-Object ModuleName -eq $_ | Where-Object CmdletBinding
         Compare-Object $listed $defined.Name | Should -BeNullOrEmpty
         $manual = Get-Content "$root/docs/how-to/powershell.md" -Raw
         $listed.Where({ -not $manual.Contains("``$_``") }) | Should -BeNullOrEmpty
+    }
+
+    It 'lists as missing only what is missing, and the page is current' {
+        $missing = Import-PowerShellDataFile "$root/tools/powershell/lib/missing.psd1"
+        Get-Command -Module FailoverClusters, Hyper-V | Where-Object Name -In $missing.Cmdlets.Values.ForEach({ $_ }) | Should -BeNullOrEmpty
+        Restore-Lab
+        $objects = @(Get-Cluster; Get-ClusterNode; Get-ClusterGroup; Get-ClusterResource; Get-ClusterNetworkInterface; Get-VM; Get-VMHost
+            Get-VMMemory web; Get-VMNetworkAdapter web; Get-VMIntegrationService web; New-VMSwitch listed -SwitchType Private
+            $missing.Properties.Keys -like '*.Wmi.*' | ForEach-Object { Get-CimInstance $_.Split('.')[-1] })
+        Remove-VMSwitch listed -Force
+        foreach ($entry in $missing.Properties.GetEnumerator()) {
+            $object = $objects.Where({ $_.PSObject.TypeNames[0] -eq $entry.Key })[0]
+            $object.PSObject.Properties | Where-Object Name -In $entry.Value | ForEach-Object Name | Should -BeNullOrEmpty -Because $entry.Key
+        }
+        Get-Content "$root/docs/reference/missing.md" | Should -BeExactly @(& "$PSScriptRoot/missing_page.ps1")
     }
 }

@@ -2,8 +2,8 @@
 param([string] $Pester, [string] $Pattern)
 Set-StrictMode -Version 3
 
-Import-Module $Pester, FailoverClusters, Hyper-V, "$PSScriptRoot/lab.psm1" -ErrorAction Stop
-if ((Get-Command Restart-Computer).CommandType -ne 'Function') { throw 'Restart-Computer would restart this machine.' }
+Import-Module $Pester, FailoverClusters, Hyper-V, ClusterAwareUpdating, "$PSScriptRoot/lab.psm1" -ErrorAction Stop
+if ((Get-Command Restart-Computer, Stop-Computer).CommandType -ne 'Function') { throw 'A test would stop this machine.' }
 Start-Lab
 $result = Invoke-Pester -Configuration @{
     Run    = @{ Path = $PSScriptRoot; PassThru = $true }

@@ -31,6 +31,7 @@ add_library(failsim_cli STATIC
   named_verb.cc
   node_verbs.cc
   object_verbs.cc
+  power_verbs.cc
   placement_page.cc
   plant.cc
   policy_verbs.cc

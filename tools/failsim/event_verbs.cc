@@ -13,7 +13,7 @@
 namespace failsim::cli {
 namespace {
 
-constexpr std::chrono::milliseconds kFollowWait{25'000};
+constexpr std::chrono::milliseconds kFollowWait{2'000};  // Then it looks for a restore.
 
 // What is asked for; everything else is left out.
 struct Wanted {
@@ -49,12 +49,17 @@ class EventLines {
   std::string day_;
 };
 
-// Prints the events after `since`; returns the number of the last one.
-std::uint64_t print_events(Context& context, const Wanted& wanted, EventLines& lines,
-                           std::uint64_t since, std::chrono::milliseconds wait, bool& more) {
-  const json::array events = events_after(context.client(), since, wait);
+// The last event that was read.
+struct EventPosition {
+  std::uint64_t number = 0;
+  std::string time = {};
+};
+
+// Prints the events after `last` and advances it. Returns true if there may be more.
+bool print_events(Context& context, const Wanted& wanted, EventLines& lines, EventPosition& last) {
+  const json::array events = events_after(context.client(), last.number);
   for (const json::value& value : events) {
-    since = std::max(since, number_in(value.as_object(), "number"));
+    last = {number_in(value.as_object(), "number"), text_in(value.as_object(), "time")};
     if (!wanted.matches(value.as_object())) continue;
     if (context.json()) {
       context.output().data(value);
@@ -62,8 +67,16 @@ std::uint64_t print_events(Context& context, const Wanted& wanted, EventLines& l
       lines.print(context.output(), value.as_object());
     }
   }
-  more = events.size() >= kEventPage;
-  return since;
+  return events.size() >= kEventPage;
+}
+
+// After a restore or a forced quorum, the numbers of the lost events are used again.
+bool is_lost(Context& context, const EventPosition& seen) {
+  if (seen.time.empty()) return false;
+  const json::array again = events_after(context.client(), seen.number - 1);
+  if (again.empty()) return true;
+  const json::object& event = again.front().as_object();
+  return number_in(event, "number") == seen.number && text_in(event, "time") != seen.time;
 }
 
 // How long ago that was, by the clock that the events have.
@@ -125,9 +138,15 @@ int events(Context& context, const Arguments& arguments) {
   }
   EventLines lines;
   bool more = true;
-  while (more || follow) {
-    since = print_events(context, wanted, lines, since,
-                         more ? std::chrono::milliseconds(0) : kFollowWait, more);
+  for (EventPosition last = {since}; more || follow;) {
+    if (!more) events_after(context.client(), last.number, kFollowWait);
+    if (follow && is_lost(context, last)) {
+      context.output().message(
+          "The cluster has returned to an earlier state. Its new events follow.");
+      wanted.not_before = last.time + "+";  // This sorts after that time and before any later one.
+      last = {};
+    }
+    more = print_events(context, wanted, lines, last);
   }
   return 0;
 }

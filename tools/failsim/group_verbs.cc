@@ -181,6 +181,8 @@ std::vector<Verb> group_verbs() {
        show_resource},
       task_verb("resource add", "Add a resource to a group", " was added.",
                 "site --group shop --depends-on disk"),
+      task_verb("resource move", "Move an offline resource to another group", " has moved.",
+                "disk --to shop"),
       task_verb("resource remove", "Remove a resource that is offline", " was removed.", "disk"),
       task_verb("resource online",
                 "Bring a resource online, first bringing its dependencies online", " is online.",

@@ -50,6 +50,8 @@ std::vector<Verb> hardware_verbs() {
       task_verb("switch add",
                 "Add a virtual switch. A VM runs only on nodes that have its switches",
                 " was added.", "Public"),
+      task_verb("switch rename", "Rename a virtual switch on one node", " was renamed.",
+                "Public --node node-1 --to Front"),
       task_verb("switch remove", "Remove a virtual switch", " was removed.",
                 "Public --node node-3"),
 
@@ -60,6 +62,8 @@ std::vector<Verb> hardware_verbs() {
                 "web --name before"),
       task_verb("checkpoint restore", "Return a VM that is off to the settings of a checkpoint",
                 " was restored.", "web --name before"),
+      task_verb("checkpoint rename", "Rename a checkpoint", " has a renamed checkpoint.",
+                "web --name before --to tested"),
       task_verb("checkpoint delete", "Delete a checkpoint", " has lost the checkpoint.",
                 "web --name before"),
   };

@@ -6,6 +6,7 @@
 #include "cluster/fault/order.h"
 #include "cluster/hardware/hardware.h"
 #include "cluster/migration/precopy.h"
+#include "cluster/state/configuration.h"
 #include "cluster/state/dependencies.h"
 #include "cluster/state/node_names.h"
 #include "cluster/state/object_name.h"
@@ -45,6 +46,7 @@ std::vector<Limit> limits() {
        kRefused},
       {"memory of a VM", show_size(kVmMemoryMax), kRefused},
       {"network adapters of a VM", std::to_string(kMostAdapters), kRefused},
+      {"configuration objects of one kind", std::to_string(kMostConfigurationObjects), kRefused},
       {"checkpoints of a VM", std::to_string(kMostCheckpoints), kRefused},
       {"key-value items of a VM", std::to_string(kMostDataItems), kRefused},
       {"notes of a VM", show_size(kLongestNotes), kRefused},

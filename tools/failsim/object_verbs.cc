@@ -149,7 +149,7 @@ std::vector<Verb> object_verbs() {
   const Argument type = positional("CLASS", "A class that `failsim object classes` lists");
   return {
       {"object",
-       "Read and query the objects of any class",
+       "Read and query the objects of any class, and create rules and sets",
        {},
        "  failsim object classes\n  failsim object list group\n",
        nullptr},
@@ -175,6 +175,14 @@ std::vector<Verb> object_verbs() {
         option("--node", "NODE", "The node whose WMI is queried; by default, all VMs are visible")},
        "  failsim object query \"SELECT Name, State FROM MSCluster_Node\"\n",
        query_objects},
+      task_verb("object create",
+                "Create an affinity rule, a group set or another configuration object. Its "
+                "properties say the rest",
+                " was created.", "affinity_rule/apart"),
+      task_verb("object rename", "Rename a configuration object", " was renamed.",
+                "affinity_rule/apart --to databases"),
+      task_verb("object delete", "Delete a configuration object", " was deleted.",
+                "affinity_rule/apart"),
   };
 }
 

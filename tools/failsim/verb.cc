@@ -249,6 +249,7 @@ const std::vector<Verb>& all_verbs() {
     append(verbs, demo_verbs());
     append(verbs, cluster_verbs());
     append(verbs, watch_verbs());
+    append(verbs, power_verbs());
     append(verbs, node_verbs());
     append(verbs, vm_verbs());
     append(verbs, guest_verbs());

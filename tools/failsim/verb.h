@@ -113,6 +113,7 @@ Verb list_verb(const std::string& type, const std::string& help);
 std::vector<Verb> cluster_verbs();
 std::vector<Verb> watch_verbs();
 std::vector<Verb> remote_verbs();
+std::vector<Verb> power_verbs();
 std::vector<Verb> node_verbs();
 std::vector<Verb> vm_verbs();
 std::vector<Verb> guest_verbs();

@@ -153,6 +153,7 @@ class Resetting {
       look_at_groups();
       look_at_core_groups();
       look_at_volumes();
+      look_at_configuration();
       look_at_properties(ObjectKind::kCluster, "cluster");
       const json::value networks = client_.get("/v1/networks");
       for (const json::value& network : networks.as_array()) {
@@ -192,6 +193,18 @@ class Resetting {
       if (flag_in(volume.as_object(), "is_as_at_birth")) continue;
       const std::string name = text_in(volume.as_object(), "name");
       ask("volume '" + name + "' is there", "DELETE", "/v1/volumes/" + percent_encoded(name));
+    }
+  }
+
+  void look_at_configuration() {
+    for (const ObjectKind kind : kConfigurationKinds) {
+      const std::string type(name(kind));
+      const json::value objects = client_.get("/v1/objects/" + type + "?select=name,is_created");
+      for (const json::value& one : objects.as_array()) {
+        if (!flag_in(one.as_object(), "is_created")) continue;
+        const std::string object = type + "/" + text_in(one.as_object(), "name");
+        ask(object + " is there", "DELETE", "/v1/configuration/" + percent_encoded(object));
+      }
     }
   }
 

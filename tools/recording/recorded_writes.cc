@@ -56,6 +56,8 @@ std::string RecordedWrites::value_in(const ClusterState& state, const Place& pla
 bool RecordedWrites::is_deleted(const Place& place) const {
   const bool is_about_nodes = place.kind == ObjectKind::kNode || refers_to_nodes(place.property);
   if (was_node_evicted_ && is_about_nodes) return true;
+  // Apply changes the spelling of the names in these values, and removes those of deleted objects.
+  if (place.kind > ObjectKind::kNetwork || place.property == "FaultDomain") return true;
   if (was_anything_renamed_ || is_hardware_json(place.property)) return true;
   if (place.kind == ObjectKind::kNetwork && place.property.ends_with("Metric")) return true;
   const bool is_of_hardware = place.kind == ObjectKind::kGroup ||
@@ -71,6 +73,7 @@ bool RecordedWrites::is_deleted(const Place& place) const {
 void RecordedWrites::asked(const pb::Request& request, history::Checker& checker) {
   if (request.has_evict_node()) was_node_evicted_ = true;
   if (request.has_remove_volume()) was_volume_removed_ = true;
+  if (request.body_case() >= pb::Request::kCreateObject) was_anything_renamed_ = true;
   if (request.body_case() >= pb::Request::kRenameVm) {
     (request.body_case() <= pb::Request::kRenameVolume ? was_anything_renamed_
                                                        : was_hardware_changed_) = true;

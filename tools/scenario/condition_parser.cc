@@ -143,7 +143,7 @@ std::optional<Condition> Parser::both() {
 }
 
 std::optional<Condition> Parser::one() {
-  if (++depth_ > kDeepestCondition)
+  if (depth_++ > kDeepestCondition)
     return failed("The condition is nested too deeply.", "Simplify it.");
   std::optional<Condition> result;
   if (take_word("not")) {

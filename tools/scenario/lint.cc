@@ -189,9 +189,12 @@ bool Linter::can_exist(const ObjectName& object) const {
       return names_.find_network(object.name) != 0 &&
              names_.find_network(object.name) <= layout().networks;
     case ObjectKind::kCluster:
-      break;
+      return true;
+    case ObjectKind::kSwitch:
+      return is_created_by("switch add");
+    default:
+      return is_created_by("object create");
   }
-  return true;
 }
 
 void Linter::check_can_exist(const ObjectName& object, const Position& position) {

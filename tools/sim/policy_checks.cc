@@ -2,8 +2,10 @@
 
 #include <algorithm>
 
+#include "cluster/state/affinity.h"
 #include "cluster/state/group_rules.h"
 #include "cluster/state/host_fit.h"
+#include "cluster/state/providers.h"
 #include "cluster/state/resource_view.h"
 
 namespace failsim::sim {
@@ -16,9 +18,9 @@ std::vector<std::string> list_of(const ClusterState& state, const pb::Vm& group,
 
 bool has_rival_on(const ClusterState& state, const pb::Vm& group, const pb::Node& node) {
   if (state.cluster_dword("ClusterEnforcedAntiAffinity") == 0) return false;
-  const std::vector<std::string> classes = list_of(state, group, kAntiAffinity);
+  const std::vector<std::string> classes = affinity_names(state, group.name(), kAntiAffinity);
   return std::ranges::any_of(state.groups_on(node.id()), [&](const pb::Vm* other) {
-    const std::vector<std::string> others = list_of(state, *other, kAntiAffinity);
+    const std::vector<std::string> others = affinity_names(state, other->name(), kAntiAffinity);
     return other != &group && is_active(state, *other) && owner_lives(state, *other) &&
            std::ranges::find_first_of(classes, others) != classes.end();
   });

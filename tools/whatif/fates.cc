@@ -4,6 +4,7 @@
 #include <map>
 
 #include "cluster/planner/explainer.h"
+#include "cluster/state/affinity.h"
 #include "cluster/state/placement_demand.h"
 #include "cluster/state/volumes.h"
 
@@ -33,7 +34,7 @@ void explain_wait(const ClusterState& state, const planner::Plan& plan, const pb
 // Anti-affinity that is not enforced gives way if no other node can take the group.
 void explain_conflict(const ClusterState& state, const pb::Vm& group, const Names& names,
                       Fate& fate) {
-  if (!state.is_set(ObjectKind::kGroup, group.name(), kAntiAffinity)) return;
+  if (affinity_names(state, group.name(), kAntiAffinity).empty()) return;
   if (state.cluster_dword("ClusterEnforcedAntiAffinity") != 0) return;
   const planner::Demand demand(state, &group, pb::TRIGGER_FAILOVER, planner::Way::kOwnership);
   if (!demand.conflicts.contains(group.owner())) return;

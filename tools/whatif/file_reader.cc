@@ -29,6 +29,7 @@ enum class Stage : std::uint8_t {
   kMembers,
   kVolumes,
   kDisks,
+  kConfiguration,
   kSavedVms,  // one by one: each needs its memory for a moment
   kGroups,
   kFiles,  // one by one: a node moves those of few VMs at a time
@@ -37,7 +38,10 @@ enum class Stage : std::uint8_t {
   kStates,
   kProperties,
   kDifferencingDisks,
-  kCompany,  // SameNodeRules, by which VMs move at once
+  kSwitches,
+  kGrowth,
+  kCompany,  // The members of rules and sets come last, because they make VMs move or wait.
+  kPaused,
   kOutOfService,
 };
 
@@ -48,6 +52,12 @@ Result<std::string> as_written(const std::string& text) {
 // These settings of the cluster are requests, because apply converts or checks them.
 bool needs_request(const PropertySpec& spec) {
   return spec.name == kDisksJson || spec.name == kMigrationOrder || spec.name == kMigrationExcluded;
+}
+
+Stage stage_of(const PropertySpec& spec) {
+  if (spec.kind == ObjectKind::kSwitch) return Stage::kSwitches;
+  const bool relates = spec.name == kSameNode || spec.name == kMembers || spec.name == "Parent";
+  return relates ? Stage::kCompany : Stage::kProperties;
 }
 
 class FileReader {
@@ -62,6 +72,8 @@ class FileReader {
   void read_nodes(const Entry& all);
   void read_node(const Entry& entry, Entries& fields, NodeId id);
   void read_network(const Entry& entry);
+  void read_switch(const Entry& entry);
+  void read_configuration(const Entry& entry);
   void read_volume(const Entry& entry);
   void read_disk(const Entry& entry);
   void read_group(const Entry& entry, bool has_vm);
@@ -156,6 +168,8 @@ void FileReader::read_cluster(const YAML::Node& node) {
   each_in(root.take("disks"), [this](const Entry& disk) { read_disk(disk); });
   each_in(root.take("vms"), [this](const Entry& vm) { read_group(vm, true); });
   each_in(root.take("groups"), [this](const Entry& group) { read_group(group, false); });
+  each_in(root.take("switch-settings"), [this](const Entry& one) { read_switch(one); });
+  each_in(root.take("configuration"), [this](const Entry& one) { read_configuration(one); });
   read_properties(root, {}, "");
 }
 
@@ -232,6 +246,22 @@ void FileReader::read_network(const Entry& entry) {
                   network_name(network.value()));
 }
 
+void FileReader::read_switch(const Entry& entry) {
+  const std::size_t slash = std::min(entry.key.find('/'), entry.key.size());
+  const Result<NodeId> node = file_.names.node_called(entry.key.substr(0, slash));
+  if (!node) return refuse(entry, node.error());
+  read_properties(Entries(entry.value, "A switch", problems_), {ObjectKind::kSwitch},
+                  node_name(node.value()) + entry.key.substr(slash));
+}
+
+void FileReader::read_configuration(const Entry& entry) {
+  add(Stage::kConfiguration, entry.position).mutable_create_object()->set_object(entry.key);
+  const std::optional<ObjectName> object = parse_object(entry.key);
+  if (!object || !is_configuration(object->kind)) return;  // The cluster refuses the request.
+  read_properties(Entries(entry.value, "A configuration object", problems_), {object->kind},
+                  object->name);
+}
+
 void FileReader::read_disk(const Entry& entry) {
   Entries fields(entry.value, "A disk", problems_);
   const std::optional<std::string> parent = parsed(fields.take("parent"), as_written);
@@ -242,6 +272,7 @@ void FileReader::read_disk(const Entry& entry) {
   create.set_parent(parent.value_or(""));
   create.set_size_bytes(parsed(size, parse_size).value_or(0));
   create.set_fixed(choice(fields.take("type"), {"dynamic", "fixed"}) == "fixed");
+  create.set_settings(parsed(fields.take("settings"), as_written).value_or(""));
   read_properties(fields, {}, "");
 }
 
@@ -307,10 +338,20 @@ void FileReader::read_vm(const Entry& entry, Entries& fields, NodeId owner) {
   create.mutable_create_vm()->set_owner(owner);
   create.mutable_create_vm()->set_unclustered(!is_clustered);
   create.mutable_create_vm()->set_start(state != "off");
+  const Entry* growth = fields.take("grown-to");
+  const std::optional<std::uint64_t> grown = parsed(growth, parse_size);
+  if (grown) {
+    auto& grow = *add(Stage::kGrowth, growth->position).mutable_grow_guest();
+    grow.set_vm(entry.key);
+    grow.set_memory_bytes(*grown);
+  }
   if (state == "running" || state == "off") return;
   const bool is_saved = state == "saved";
-  auto& then =
-      *add(is_saved ? Stage::kSavedVms : Stage::kStates, entry.position).mutable_vm_method();
+  auto& then = *add(is_saved ? Stage::kSavedVms
+                    : grown  ? Stage::kPaused
+                             : Stage::kStates,
+                    entry.position)
+                    .mutable_vm_method();
   then.set_vm(entry.key);
   then.set_method(static_cast<std::uint32_t>(is_saved ? VmMethod::kSave : VmMethod::kPause));
 }
@@ -370,8 +411,7 @@ void FileReader::read_properties(const Entries& fields, const std::vector<Object
     } else if (spec.kind == ObjectKind::kCluster && !needs_request(spec)) {
       file_.settings.emplace_back(spec.name, value.value());
     } else {
-      add(spec.name == "SameNodeRules" ? Stage::kCompany : Stage::kProperties, entry->position) =
-          property_request(spec, object, value.value());
+      add(stage_of(spec), entry->position) = property_request(spec, object, value.value());
     }
   }
 }

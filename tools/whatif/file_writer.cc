@@ -8,6 +8,7 @@
 #include "cluster/base/unicode.h"
 #include "cluster/hardware/stored_json.h"
 #include "cluster/request/typed.h"
+#include "cluster/state/configuration.h"
 #include "cluster/state/dependencies.h"
 #include "cluster/state/disks.h"
 #include "cluster/state/resource_view.h"
@@ -32,7 +33,18 @@ std::string scalar(const std::string& text) {
   const bool stands = !text.empty() && is_letter(text.front()) && text.back() != ' ' &&
                       std::all_of(text.begin(), text.end(), is_plain) &&
                       std::count(std::begin(kWords), std::end(kWords), folded(text)) == 0;
-  return stands ? text : boost::json::serialize(boost::json::value(text));
+  if (stands) return text;
+  // JSON leaves DEL and the C1 controls as they are, but YAML does not allow them.
+  std::string quoted;
+  for (const char c : boost::json::serialize(boost::json::value(text))) {
+    const auto byte = static_cast<unsigned char>(c);
+    const bool is_c1 = quoted.ends_with('\xC2') && byte >= 0x80 && byte <= 0x9F;
+    if (is_c1) quoted.pop_back();
+    constexpr std::string_view kHex = "0123456789abcdef";
+    quoted += is_c1 || byte == 0x7F ? std::string("\\u00") + kHex[byte >> 4] + kHex[byte & 0xF]
+                                    : std::string(1, c);
+  }
+  return quoted;
 }
 
 std::string between(char open, const std::vector<std::string>& parts, char close) {
@@ -67,6 +79,8 @@ class FileWriter {
  private:
   std::string node(const pb::Node& row) const;
   Fields networks() const;
+  Fields switches() const;
+  Fields configuration() const;
   Fields volumes() const;
   Fields disks() const;
   std::string group(const pb::Vm& row) const;
@@ -107,6 +121,8 @@ std::string FileWriter::write() const {
   section("disks", disks());
   section("vms", lines_of(state_.vms(), &FileWriter::group));
   section("groups", lines_of(state_.groups_without_vm(), &FileWriter::group));
+  section("switch-settings", switches());
+  section("configuration", configuration());
   return text;
 }
 
@@ -130,6 +146,31 @@ Fields FileWriter::networks() const {
   return lines;
 }
 
+Fields FileWriter::switches() const {
+  Fields lines;
+  for (const auto& [id, node] : state_.nodes()) {
+    const Value names = state_.property(ObjectKind::kNode, node->name(), "VirtualSwitches");
+    for (const std::string& name : names.texts()) {
+      Fields fields;
+      add_properties(ObjectKind::kSwitch, node->name() + "/" + name, fields);
+      if (!fields.empty()) lines.push_back(on_one_line(names_.nodes.at(id) + "/" + name, fields));
+    }
+  }
+  return lines;
+}
+
+Fields FileWriter::configuration() const {
+  Fields lines;
+  for (const ObjectKind kind : kConfigurationKinds) {
+    for (const std::string& object : configuration_names(state_, kind)) {
+      Fields fields;
+      add_properties(kind, object, fields);
+      lines.push_back(on_one_line(std::string(name(kind)) + "/" + object, fields));
+    }
+  }
+  return lines;
+}
+
 // A parent comes before its differencing disks.
 Fields FileWriter::disks() const {
   const Result<std::vector<pb::Disk>> created = created_disks(state_);
@@ -149,6 +190,7 @@ Fields FileWriter::disks() const {
       Fields fields = {disk.parent().empty() ? "size: " + exact_size(disk.size_bytes())
                                              : "parent: " + scalar(disk.parent())};
       if (disk.type() == pb::DISK_FIXED) fields.emplace_back("type: fixed");
+      if (!disk.settings().empty()) fields.push_back("settings: " + scalar(disk.settings()));
       lines.push_back(on_one_line(disk.path(), fields));
     }
   }
@@ -172,6 +214,8 @@ void add_vm(const ClusterState& state, const pb::Vm& vm, Fields& fields) {
   *request.mutable_create_vm()->mutable_config() = vm.config();
   const request::Typed typed = request::typed_of(form, request, nullptr);
   fields.push_back("memory: " + exact_size(vm.config().memory_bytes()));
+  if (vm.grown_bytes() != 0 && holds_memory(vm))
+    fields.push_back("grown-to: " + exact_size(assigned_memory(vm)));
   for (const auto& [option, value] : typed.options) {
     if (option == "--memory" || option == "--modelled") continue;
     fields.push_back(option.substr(2) + ": " + value);

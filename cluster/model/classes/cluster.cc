@@ -1,5 +1,6 @@
 // The cluster itself.
 #include "cluster/model/classes.h"
+#include "cluster/property/resource_types.h"
 #include "cluster/state/votes.h"
 
 namespace failsim::model {
@@ -9,6 +10,14 @@ std::uint32_t quorum_type(const Object& cluster) {
   const NodeId witness = cluster.state().cluster().witness();
   if (witness == kNoNode) return 1;
   return witness == kShareWitness ? 2 : 3;
+}
+
+Value quorum_path(const Object& cluster) {
+  for (const Object& resource : kResource.list(*cluster.snapshot)) {
+    if (resource.resource.type != kFileShareWitness) continue;
+    return cluster.state().property(ObjectKind::kResource, resource.key, "SharePath").text();
+  }
+  return "";
 }
 
 constexpr Property kClusterProperties[] = {
@@ -44,6 +53,17 @@ constexpr Property kClusterProperties[] = {
         {.json = "shared_volumes_root", .wmi = "SharedVolumesRoot", .cmdlet = "SharedVolumesRoot"},
         kText, "C:\\ClusterStorage"),
     constant({.json = "s2d_enabled", .wmi = "S2DEnabled", .cmdlet = "S2DEnabled"}, kUint32, "0"),
+    constant(
+        {.json = "backup_in_progress", .wmi = "BackupInProgress", .cmdlet = "BackupInProgress"},
+        kUint32, "0"),
+    constant({.json = "upgrade_version",
+              .wmi = "ClusterUpgradeVersion",
+              .cmdlet = "ClusterUpgradeVersion"},
+             kUint32, "1"),
+    {{.wmi = "QuorumPath"}, kText, "The `SharePath` of a file share witness.", quorum_path},
+    constant({.json = "access_point", .cmdlet = "AdministrativeAccessPoint"}, kText,
+             "ActiveDirectoryAndDns"),
+    constant({.json = "has_shared_volumes", .cmdlet = "EnableSharedVolumes"}, kText, "Enabled"),
 };
 
 constexpr std::string_view kClusterColumns[] = {"name", "domain", "quorum_type"};
@@ -51,6 +71,7 @@ constexpr std::string_view kClusterColumns[] = {"name", "domain", "quorum_type"}
 constexpr std::string_view kClusterExported[] = {"AddEvictDelay",
                                                  "AutoBalancerLevel",
                                                  "AutoBalancerMode",
+                                                 "BackupInProgress",
                                                  "BlockCacheSize",
                                                  "ClusSvcRegroupPruningTimeout",
                                                  "ClusterEnforcedAntiAffinity",

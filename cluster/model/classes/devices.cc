@@ -63,7 +63,11 @@ Value drive_path(const Object& drive) {
   return path.empty() ? Value() : path;
 }
 
-constexpr Property kDriveProperties[] = {
+const std::string& settings_of_drive(const Object& drive) {
+  return drive_row(drive).settings();
+}
+
+constexpr auto kDriveProperties = with_passive<passive::Part::kDrive, settings_of_drive>({
     kVmOfPart,
     {{.json = "name", .wmi = "ElementName", .cmdlet = "Name"},
      kText,
@@ -104,14 +108,16 @@ constexpr Property kDriveProperties[] = {
        return drive_row(drive).is_dvd() ? "Microsoft:Hyper-V:Virtual CD/DVD Disk"
                                         : "Microsoft:Hyper-V:Virtual Hard Disk";
      }},
-    {{.wmi = "InstanceID"},
+    {{.json = "id", .wmi = "InstanceID", .cmdlet = "Id"},
      kText,
      "Identifies the drive.",
      [](const Object& drive) {
        return instance_id(drive, "\\" + place_text(drive_row(drive).place()));
      }},
     constant({.wmi = "ResourceType"}, kUint16, "31"),
-};
+    kResourcePool,
+    constant({.json = "disk_number", .cmdlet = "DiskNumber"}, or_null(kUint32), ""),
+});
 constexpr std::string_view kDriveColumns[] = {"vm",       "controller", "number",
                                               "location", "is_dvd",     "path"};
 
@@ -131,11 +137,14 @@ Value adapter_guard(const Object& adapter) {
 }
 
 Value guest_addresses(const Object& adapter) {
-  if (!guest_runs(adapter)) return std::vector<Value>();
-  return parse_addresses(adapter_row(adapter).options().addresses()).value();
+  return guest_runs(adapter) ? addresses_of(adapter) : std::vector<std::string>();
 }
 
-constexpr Property kAdapterProperties[] = {
+const std::string& settings_of_adapter(const Object& adapter) {
+  return adapter_row(adapter).options().settings();
+}
+
+constexpr auto kAdapterProperties = with_passive<passive::Part::kAdapter, settings_of_adapter>({
     kVmOfPart,
     {{.json = "slot"},
      kUint32,
@@ -181,7 +190,8 @@ constexpr Property kAdapterProperties[] = {
      adapter_guard<&pb::AdapterOptions::router_guard>},
     {{.json = "addresses", .cmdlet = "IPAddresses"},
      many(kText),
-     "The IP addresses that the guest reports while it runs.",
+     "The IP addresses that the guest reports while it runs. Unless they were set, a connected "
+     "adapter has one that is derived from its MAC address.",
      guest_addresses},
     {{.wmi = "StaticMacAddress"},
      kFlag,
@@ -194,7 +204,32 @@ constexpr Property kAdapterProperties[] = {
        return instance_id(adapter, "\\Adapter-" + std::to_string(adapter_row(adapter).slot()));
      }},
     constant({.wmi = "ResourceType"}, kUint16, "10"),
-};
+    {{.json = "id", .cmdlet = "Id"},
+     kText,
+     "Identifies the adapter.",
+     [](const Object& adapter) {
+       return instance_id(adapter, "\\Adapter-" + std::to_string(adapter_row(adapter).slot()));
+     }},
+    {{.json = "adapter_id", .cmdlet = "AdapterId"},
+     kText,
+     "A GUID that is derived from the key.",
+     derived_id},
+    {{.json = "switch_id", .cmdlet = "SwitchId"},
+     or_null(kText),
+     "The ID of the switch on the owner node.",
+     [](const Object& adapter) -> Value {
+       const std::string name = adapter_switch(adapter).text;
+       if (name.empty()) return {};
+       return derived_guid(adapter.state(), kSwitch.cmdlet, group_owner(adapter).text + "/" + name);
+     }},
+    {{.json = "status", .cmdlet = "Status"},
+     kText,
+     "Ok while the VM runs, and otherwise empty.",
+     [](const Object& adapter) -> Value { return guest_runs(adapter) ? "Ok" : ""; }},
+    constant({.json = "is_management_os", .cmdlet = "IsManagementOs"}, kFlag, "false"),
+    constant({.json = "mandatory_features", .cmdlet = "MandatoryFeatureId"}, many(kText), ""),
+    constant({.json = "resource_pool", .cmdlet = "ResourcePoolName"}, kText, ""),
+});
 constexpr std::string_view kAdapterColumns[] = {"vm",  "slot", "name",     "switch",
                                                 "mac", "vlan", "addresses"};
 
@@ -295,6 +330,18 @@ constexpr Property kGuestDataProperties[] = {
 constexpr std::string_view kGuestDataColumns[] = {"vm", "key", "value"};
 
 }  // namespace
+
+std::vector<std::string> addresses_of(const Object& adapter) {
+  const std::string& chosen = adapter_row(adapter).options().addresses();
+  if (!chosen.empty() || adapter_switch(adapter).text.empty())
+    return parse_addresses(chosen).value();
+  const std::string mac = mac_of(adapter_row(adapter), adapter.group->vm_id());
+  const auto byte = [&mac](std::size_t index) {
+    return std::stoi(mac.substr(2 * index, 2), nullptr, 16);
+  };
+  return {"10." + std::to_string(byte(3)) + "." + std::to_string(byte(4)) + "." +
+          std::to_string(1 + byte(5) % 254)};
+}
 
 Objects drives_of(const Object& hardware) {
   const auto& drives = hardware.hardware->settings().drives();

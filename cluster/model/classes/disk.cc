@@ -16,9 +16,9 @@ namespace {
 
 // VhdType has Fixed before Dynamic.
 constexpr std::string_view kVhdTypeNames[] = {"Fixed", "Dynamic", "Differencing"};
-constexpr Enum kVhdType{"VhdType", Kind::kUint16, kRange<2, 4>, word_from_two<kVhdTypeNames>};
+constexpr Enum kVhdType{"VhdType", Kind::kUint16, kRange<2, 4>, word_from<2, kVhdTypeNames>};
 constexpr std::string_view kVhdFormatNames[] = {"VHD", "VHDX"};
-constexpr Enum kVhdFormat{"VhdFormat", Kind::kUint16, kRange<2, 3>, word_from_two<kVhdFormatNames>};
+constexpr Enum kVhdFormat{"VhdFormat", Kind::kUint16, kRange<2, 3>, word_from<2, kVhdFormatNames>};
 
 Value disk_type(const Object& disk) {
   const std::string_view name = kDiskTypeNames[disk.disk->file.disk.type()];
@@ -31,7 +31,11 @@ Value disk_vms(const Object& disk) {
   return names;
 }
 
-constexpr Property kDiskProperties[] = {
+const std::string& settings_of_disk(const Object& disk) {
+  return disk.disk->file.disk.settings();
+}
+
+constexpr auto kDiskProperties = with_passive<passive::Part::kDisk, settings_of_disk>({
     {{.json = "path", .cmdlet = "Path"}, kText, "The path of the disk.", key_of},
     {{.json = "format", .cmdlet = "VhdFormat"},
      one_of(kVhdFormat),
@@ -67,7 +71,14 @@ constexpr Property kDiskProperties[] = {
                   ? Value()
                   : volume_of_path(disk.state(), disk.key);
      }},
-};
+    {{.json = "id", .cmdlet = "DiskIdentifier"},
+     kText,
+     "A GUID that is derived from the path.",
+     derived_id},
+    constant({.json = "alignment", .cmdlet = "Alignment"}, kUint32, "1"),
+    constant({.json = "minimum_size_bytes", .cmdlet = "MinimumSize"}, or_null(kUint64), ""),
+    constant({.json = "disk_number", .cmdlet = "DiskNumber"}, or_null(kUint32), ""),
+});
 constexpr std::string_view kDiskColumns[] = {"path", "type", "size_bytes", "file_bytes", "vms"};
 
 Object disk_object(const Snapshot& snapshot, DiskFile file, std::vector<const pb::Vm*> users) {

@@ -1,5 +1,6 @@
 // Clustered roles (groups), with or without a VM.
 #include "cluster/model/classes.h"
+#include "cluster/model/classes/passive.h"
 #include "cluster/state/core_groups.h"
 #include "cluster/state/group_status.h"
 #include "cluster/state/object_name.h"
@@ -8,28 +9,38 @@ namespace failsim::model {
 namespace {
 
 // CLUSGROUP_TYPE (clusapi.h), with the names that the cmdlets use.
-enum GroupType : std::uint16_t {
-  kCoreClusterGroup = 1,
-  kAvailableStorageGroup = 2,
-  kVirtualMachineGroup = 111,
-  kUnknownGroup = 9999
-};
-constexpr std::uint32_t kGroupTypes[] = {kCoreClusterGroup, kAvailableStorageGroup,
-                                         kVirtualMachineGroup, kUnknownGroup};
+constexpr passive::Choice kGroupTypeWords[] = {{1, "Cluster"},
+                                               {2, "AvailableStorage"},
+                                               {3, "Temporary"},
+                                               {4, "ClusterSharedVolume"},
+                                               {5, "ClusterStoragePool"},
+                                               {100, "FileServer"},
+                                               {102, "DhcpServer"},
+                                               {103, "Dtc"},
+                                               {104, "Msmq"},
+                                               {105, "Wins"},
+                                               {106, "StandAloneDfs"},
+                                               {107, "GenericApplication"},
+                                               {108, "GenericService"},
+                                               {109, "GenericScript"},
+                                               {110, "IScsiNameService"},
+                                               {111, "VirtualMachine"},
+                                               {112, "TsSessionBroker"},
+                                               {113, "IScsiTarget"},
+                                               {114, "ScaleoutFileServer"},
+                                               {115, "VMReplicaBroker"},
+                                               {116, "TaskScheduler"},
+                                               {9999, "Unknown"}};
+constexpr passive::Choices kGroupTypes = {"GroupType", kGroupTypeWords};
+constexpr Enum kGroupType{kGroupTypes.name, Kind::kUint32, kChoiceNumbers<&kGroupTypes>,
+                          kChoiceEnum<&kGroupTypes>.word};
 
-std::string group_type_word(std::uint32_t type) {
-  if (type == kCoreClusterGroup) return "Cluster";
-  if (type == kAvailableStorageGroup) return "AvailableStorage";
-  return type == kVirtualMachineGroup ? "VirtualMachine" : "Unknown";
+Value group_type(const Object& group) {
+  if (group.group->is_core()) return group.key == kClusterGroup ? 1 : 2;
+  if (!group.group->only_group()) return 111;
+  return group.state().property(ObjectKind::kGroup, group.key, "RoleType").number();
 }
 
-std::uint32_t group_type(const pb::Vm& group) {
-  if (group.is_core())
-    return group.name() == kClusterGroup ? kCoreClusterGroup : kAvailableStorageGroup;
-  return group.only_group() ? kUnknownGroup : kVirtualMachineGroup;
-}
-
-constexpr Enum kGroupType{"GroupType", Kind::kUint32, kGroupTypes, group_type_word};
 constexpr Enum kGroupState{"ClusterGroupState", Kind::kUint32, kRange<0, 4>, word_of<GroupState>};
 constexpr std::uint32_t kGroupStatusBits[] = {
     kLockedMode,     kPreempted,       kWaitingInQueueForMove,  kPhysicalResourcesLacking,
@@ -75,7 +86,7 @@ constexpr Property kGroupProperties[] = {
     {{.json = "group_type", .wmi = "GroupType", .cmdlet = "GroupType"},
      one_of(kGroupType),
      "The kind of clustered role.",
-     [](const Object& group) -> Value { return group_type(*group.group); }},
+     group_type},
     {{.json = "is_core", .wmi = "IsCore", .cmdlet = "IsCoreGroup"},
      kFlag,
      "True for the Cluster Group and Available Storage.",

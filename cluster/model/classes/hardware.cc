@@ -10,11 +10,11 @@ namespace failsim::model {
 namespace {
 
 constexpr Enum kStartAction{"StartAction", Kind::kUint16, kRange<2, 4>,
-                            word_from_two<kStartActionNames>};
+                            word_from<2, kStartActionNames>};
 constexpr Enum kStopAction{"StopAction", Kind::kUint16, kRange<2, 4>,
-                           word_from_two<kStopActionNames>};
+                           word_from<2, kStopActionNames>};
 constexpr Enum kCheckpointType{"CheckpointType", Kind::kUint16, kRange<2, 5>,
-                               word_from_two<kCheckpointTypeNames>};
+                               word_from<2, kCheckpointTypeNames>};
 
 // The getter for an option of the VM, which WMI may count in other units.
 template <auto kOption, std::uint64_t kFactor = 1, std::uint64_t kOffset = 0>
@@ -77,7 +77,11 @@ Result<pb::Request> set_element_name(const Object& hardware, const std::string& 
   return request;
 }
 
-constexpr Property kVmProcessorProperties[] = {
+const std::string& settings_of_vm(const Object& object) {
+  return object.hardware->settings().options().settings();
+}
+
+constexpr auto kVmProcessorProperties = with_passive<passive::Part::kProcessor, settings_of_vm>({
     kVmOfPart,
     writable({{.json = "count", .wmi = "VirtualQuantity", .cmdlet = "Count"},
               kUint64,
@@ -122,7 +126,8 @@ constexpr Property kVmProcessorProperties[] = {
      [](const Object& processor) { return instance_id(processor, "\\Processor"); }},
     constant({.wmi = "ElementName"}, kText, "Processor"),
     constant({.wmi = "ResourceType"}, kUint16, "3"),
-};
+    kResourcePool,
+});
 constexpr std::string_view kVmProcessorColumns[] = {"vm", "count", "migration_compatibility"};
 
 constexpr Property kVmMemoryProperties[] = {
@@ -174,11 +179,12 @@ constexpr Property kVmMemoryProperties[] = {
      [](const Object& memory) { return instance_id(memory, "\\Memory"); }},
     constant({.wmi = "ElementName"}, kText, "Memory"),
     constant({.wmi = "ResourceType"}, kUint16, "4"),
+    kResourcePool,
 };
 constexpr std::string_view kVmMemoryColumns[] = {"vm", "is_dynamic", "minimum_bytes",
                                                  "startup_bytes", "maximum_bytes"};
 
-constexpr Property kFirmwareProperties[] = {
+constexpr auto kFirmwareProperties = with_passive<passive::Part::kFirmware, settings_of_vm>({
     kVmOfPart,
     {{.json = "secure_boot", .cmdlet = "SecureBoot"},
      one_of(kOnOffState),
@@ -193,8 +199,15 @@ constexpr Property kFirmwareProperties[] = {
      [](const Object& firmware) -> Value {
        return effective_options(firmware.hardware->settings().options()).secure_boot_template();
      }},
-};
+});
 constexpr std::string_view kFirmwareColumns[] = {"vm", "secure_boot", "secure_boot_template"};
+
+constexpr auto kVmSecurityProperties = with_passive<passive::Part::kSecurity, settings_of_vm>({
+    kVmOfPart,
+    constant({.json = "is_shielded", .cmdlet = "Shielded"}, kFlag, "false"),
+    constant({.json = "has_key_storage_drive", .cmdlet = "KsdEnabled"}, kFlag, "false"),
+});
+constexpr std::string_view kVmSecurityColumns[] = {"vm", "tpm_enabled"};
 
 Objects list_firmware(const Snapshot& snapshot) {
   Objects all = list_per_vm<kFirmware>(snapshot);
@@ -214,7 +227,7 @@ Value hardware_error(const Object& hardware) {
   return read ? Value() : read.error().message;
 }
 
-constexpr Property kHardwareProperties[] = {
+constexpr auto kHardwareProperties = with_passive<passive::Part::kVm, settings_of_vm>({
     writable({{.json = "name", .wmi = "ElementName"}, reference_to(kVm), "The VM.", key_of},
              set_element_name),
     {{.json = "generation", .cmdlet = "Generation"},
@@ -364,7 +377,25 @@ constexpr Property kHardwareProperties[] = {
               option<&pb::VmOptions::secure_boot>(hardware).number != 0;
      }},
     constant({.wmi = "VirtualSystemType"}, kText, "Microsoft:Hyper-V:System:Realized"),
-};
+    {{.json = "critical_error_timeout", .cmdlet = "AutomaticCriticalErrorActionTimeout"},
+     kSint32,
+     "How many minutes the guest stays paused on an Unavailable volume.",
+     [](const Object& hardware) -> Value {
+       return hardware.state()
+           .property(ObjectKind::kVm, hardware.key, "AutomaticCriticalErrorActionTimeout")
+           .number();
+     }},
+    {{.json = "created", .wmi = "CreationTime", .cmdlet = "CreationTime"},
+     or_null(kTime),
+     "When the VM was created, unless an older release created it.",
+     [](const Object& hardware) {
+       return hardware.group->created_wall_ns() == 0 ? Value() : hardware.group->created_wall_ns();
+     }},
+    {{.json = "security"},
+     embedded(kVmSecurity),
+     "The security settings.",
+     [](const Object& hardware) { return embed(kVmSecurity, hardware); }},
+});
 constexpr std::string_view kHardwareColumns[] = {"name", "generation", "processor_count",
                                                  "dynamic_memory", "folder"};
 constexpr Association kHardwareAssociations[] = {
@@ -412,6 +443,17 @@ const Class kFirmware = {
     .list = list_firmware,
     .properties = kFirmwareProperties,
     .columns = kFirmwareColumns,
+};
+
+const Class kVmSecurity = {
+    .name = "vm_security",
+    .schema = "VmSecurity",
+    .cmdlet = "VMSecurity",
+    .help = "The security settings of a VM. They are stored, but have no effect.",
+    .list = list_per_vm<kVmSecurity>,
+    .find = find_per_vm<kVmSecurity>,
+    .properties = kVmSecurityProperties,
+    .columns = kVmSecurityColumns,
 };
 
 const Class kVmProcessor = {

@@ -5,6 +5,7 @@
 
 #include "cluster/hardware/hardware.h"
 #include "cluster/model/classes.h"
+#include "cluster/model/classes/passive.h"
 
 namespace failsim::model {
 
@@ -28,6 +29,8 @@ Result<Object> find_per_vm(const Snapshot& snapshot, const std::string& name) {
 
 // The parts of one VM, in the classes that have several objects for each VM.
 Objects adapters_of(const Object& hardware);
+// Returns the addresses that the adapter has while its guest runs.
+std::vector<std::string> addresses_of(const Object& adapter);
 Objects drives_of(const Object& hardware);
 Objects checkpoints_of(const Object& hardware);
 Objects services_of(const Object& hardware);
@@ -38,21 +41,15 @@ Value vm_of_part(const Object& part);
 Value instance_id(const Object& part, const std::string& suffix);
 
 inline constexpr Property kVmOfPart = {{.json = "vm"}, reference_to(kVm), "The VM.", vm_of_part};
+inline constexpr Property kResourcePool =
+    constant({.json = "resource_pool", .cmdlet = "ResourcePoolName"}, kText, "Primordial");
 inline constexpr Association kPartOfSettings[] = {
     {"Msvm_VirtualSystemSettingDataComponent", kPart, kWhole, &kHardware, vm_of_part}};
 
 // Hyper-V numbers On before Off.
-inline constexpr Enum kOnOffState{
-    "OnOffState", Kind::kUint16, kRange<0, 1>,
-    [](std::uint32_t value) { return std::string(value == 0 ? "On" : "Off"); }};
+inline constexpr const Enum& kOnOffState = kChoiceEnum<&passive::kOnOff>;
 inline Value on_off_state(pb::OnOff value) {
   return value == pb::SETTING_ON ? 0 : 1;
-}
-
-// Enum::word for an enumeration whose first value is 2, as is usual in Hyper-V.
-template <const auto& kNames>
-std::string word_from_two(std::uint32_t value) {
-  return std::string(value - 2 < std::size(kNames) ? kNames[value - 2] : "Unknown");
 }
 
 }  // namespace failsim::model

@@ -6,24 +6,8 @@
 namespace failsim::model {
 namespace {
 
-constexpr std::string_view kProcessorCount = "16";
-
 Value host_memory_in_kib(const Object& host) {
   return host.node->memory_bytes() >> 10;
-}
-
-// The cluster stores no time of a start. The oldest event stands in for one that was discarded.
-Value last_boot_time(const Object& host) {
-  const auto is_start = [](const pb::EventRecord::Field& field) {
-    return field.name() == "to" && field.named().value() == pb::NODE_UP;
-  };
-  Value time;
-  for (const auto& [number, event] : host.state().events()) {
-    const bool has_started = event->kind() == "node-state" && event->node() == host.node->id() &&
-                             std::ranges::any_of(event->fields(), is_start);
-    if (has_started || time.is_null) time = event->wall_time_ns();
-  }
-  return time;
 }
 
 constexpr Property kHypervHostProperties[] = {
@@ -46,7 +30,8 @@ constexpr Property kComputerSystemProperties[] = {
      "The memory of the node, in bytes.",
      [](const Object& host) -> Value { return host.node->memory_bytes(); }},
     constant({.wmi = "NumberOfProcessors"}, kUint32, "1"),
-    constant({.wmi = "NumberOfLogicalProcessors"}, kUint32, kProcessorCount),
+    constant({.wmi = "NumberOfLogicalProcessors"}, kUint32, kLogicalProcessors),
+    constant({.wmi = "BootupState"}, kText, "Normal boot"),
     constant({.wmi = "HypervisorPresent"}, kFlag, "true"),
     {{.wmi = "Caption"}, kText, "The name of the node.", key_of},
     constant({.wmi = "Manufacturer"}, kText, "failsim"),
@@ -61,14 +46,22 @@ constexpr Property kProductProperties[] = {
     {{.wmi = "UUID"}, kText, "A GUID that is derived from the name of the node.", derived_id},
 };
 
+Value system_caption(const Object& host) {
+  return "Microsoft Windows Server " + std::string(windows_release(host.state()).name) +
+         " Datacenter";
+}
+
 constexpr Property kOperatingSystemProperties[] = {
     {{.wmi = "CSName"}, kText, "The name of the node.", key_of},
     {{.wmi = "Caption"},
      kText,
      "The Windows Server release of the cluster's profile.",
+     system_caption},
+    {{.wmi = "Name"},
+     kText,
+     "The caption, the folder and the device of the system.",
      [](const Object& host) -> Value {
-       return "Microsoft Windows Server " + std::string(windows_release(host.state()).name) +
-              " Datacenter";
+       return system_caption(host).text + R"(|C:\Windows|\Device\Harddisk0\Partition1)";
      }},
     {{.wmi = "Version"},
      kText,
@@ -87,7 +80,7 @@ constexpr Property kOperatingSystemProperties[] = {
     {{.wmi = "LastBootUpTime"},
      or_null(kTime),
      "When the node last joined the cluster.",
-     last_boot_time},
+     boot_time},
     {{.wmi = "TotalVisibleMemorySize"},
      kUint64,
      "The memory of the node, in KiB.",
@@ -122,21 +115,99 @@ constexpr Property kProcessorProperties[] = {
               to_text(host.state().property(ObjectKind::kNode, host.key, "ProcessorProfile"));
      }},
     {{.wmi = "SystemName"}, kText, "The name of the node.", key_of},
-    constant({.wmi = "NumberOfCores"}, kUint32, kProcessorCount),
-    constant({.wmi = "NumberOfLogicalProcessors"}, kUint32, kProcessorCount),
+    constant({.wmi = "NumberOfCores"}, kUint32, kLogicalProcessors),
+    constant({.wmi = "NumberOfLogicalProcessors"}, kUint32, kLogicalProcessors),
     constant({.wmi = "LoadPercentage"}, kUint16, "0"),
+    constant({.wmi = "MaxClockSpeed"}, kUint32, "2400"),
+    constant({.wmi = "Manufacturer"}, kText, "failsim"),
+    constant({.wmi = "SocketDesignation"}, kText, "CPU 0"),
 };
 
+struct Service {
+  std::string_view name;
+  std::string_view display_name;
+};
+constexpr Service kServices[] = {{"ClusSvc", "Cluster Service"},
+                                 {"vmms", "Hyper-V Virtual Machine Management"},
+                                 {"Winmgmt", "Windows Management Instrumentation"},
+                                 {"WinRM", "Windows Remote Management (WS-Management)"}};
+
+Objects list_services(const Snapshot& snapshot) {
+  Objects services;
+  for (const Service& service : kServices) {
+    services.push_back({&kService, &snapshot, std::string(service.name), &host_of(snapshot)});
+  }
+  return services;
+}
+
 constexpr Property kServiceProperties[] = {
-    constant({.wmi = "Name"}, kText, "ClusSvc"),
-    constant({.wmi = "DisplayName"}, kText, "Cluster Service"),
+    {{.wmi = "Name"}, kText, "ClusSvc, vmms, Winmgmt or WinRM.", key_of},
+    {{.wmi = "DisplayName"},
+     kText,
+     "The name that is shown to people.",
+     [](const Object& service) -> Value {
+       return std::ranges::find(kServices, service.key, &Service::name)->display_name;
+     }},
     {{.wmi = "State"},
      kText,
      "Stopped if the node is Down, and otherwise Running.",
      [](const Object& host) -> Value {
        return host.node->state() == pb::NODE_DOWN ? "Stopped" : "Running";
      }},
+    constant({.wmi = "StartMode"}, kText, "Auto"),
+    constant({.wmi = "StartName"}, kText, "LocalSystem"),
+    constant({.wmi = "ExitCode"}, kUint32, "0"),
 };
+
+// The key of an administrative share is its path.
+Objects list_shares(const Snapshot& snapshot) {
+  Objects shares;
+  for (const char* path : {"C:\\", "C:\\Windows", "C:\\ClusterStorage"})
+    shares.push_back({&kShare, &snapshot, path, &host_of(snapshot)});
+  return shares;
+}
+
+constexpr Property kShareProperties[] = {
+    {{.wmi = "Name"},
+     kText,
+     "C$, ADMIN$ or ClusterStorage$.",
+     [](const Object& share) -> Value {
+       const std::string folder = share.key.substr(3);
+       return (folder.empty() ? "C" : folder == "Windows" ? "ADMIN" : folder) + "$";
+     }},
+    {{.wmi = "Path"}, kText, "The folder that is shared. Nothing serves it.", key_of},
+};
+
+// An entry of the node property HotFixes is the ID, a space and the date.
+Objects list_hot_fixes(const Snapshot& snapshot) {
+  const pb::Node& node = host_of(snapshot);
+  const failsim::Value entries =
+      snapshot.state.property(ObjectKind::kNode, node.name(), "HotFixes");
+  Objects fixes;
+  for (const std::string& entry : entries.texts())
+    fixes.push_back({&kHotFix, &snapshot, entry, &node});
+  return fixes;
+}
+
+constexpr Property kHotFixProperties[] = {
+    {{.wmi = "HotFixID"},
+     kText,
+     "The ID of the update.",
+     [](const Object& fix) -> Value { return fix.key.substr(0, fix.key.find(' ')); }},
+    {{.wmi = "InstalledOn"},
+     kText,
+     "The date of the installation.",
+     [](const Object& fix) -> Value {
+       return fix.key.substr(std::min(fix.key.find(' '), fix.key.size() - 1) + 1);
+     }},
+    {{.wmi = "CSName"},
+     kText,
+     "The name of the node.",
+     [](const Object& fix) -> Value { return fix.node->name(); }},
+    constant({.wmi = "Description"}, kText, "Security Update"),
+    constant({.wmi = "InstalledBy"}, kText, "NT AUTHORITY\\SYSTEM"),
+};
+constexpr std::string_view kHotFixKey[] = {"HotFixID"};
 
 }  // namespace
 
@@ -195,9 +266,23 @@ const Class kProcessor = {
     .wmi = {kCimv2, "Win32_Processor", kDeviceIdKey},
 };
 
+const Class kShare = {
+    .help = "An administrative share of the node.",
+    .list = list_shares,
+    .properties = kShareProperties,
+    .wmi = {kCimv2, "Win32_Share", kNameKey},
+};
+
+const Class kHotFix = {
+    .help = "An installed update, from the node property `HotFixes`.",
+    .list = list_hot_fixes,
+    .properties = kHotFixProperties,
+    .wmi = {kCimv2, "Win32_QuickFixEngineering", kHotFixKey},
+};
+
 const Class kService = {
     .help = "The cluster service on the node.",
-    .list = host_objects<kService>,
+    .list = list_services,
     .properties = kServiceProperties,
     .wmi = {kCimv2, "Win32_Service", kNameKey},
 };

@@ -1,4 +1,5 @@
-// The network adapters of a node. It has one for each cluster network, and all have its address.
+// The network adapters of a node. It has one for each cluster network, and a virtual one for each
+// switch that it shares. All have its address.
 #include "cluster/model/classes.h"
 #include "cluster/state/networks.h"
 
@@ -17,15 +18,30 @@ Objects list_host_adapters(const Snapshot& snapshot) {
                         .node = &host_of(snapshot),
                         .network = network});
   }
+  int number = 0;
+  const Snapshot of_host = {snapshot.state, nullptr, {}, host_of(snapshot).id()};
+  for (const Object& one : kSwitch.list(of_host)) {
+    const auto setting = [&](std::string_view name) {
+      return snapshot.state.property(ObjectKind::kSwitch, one.key, name).number();
+    };
+    enum : std::uint8_t { kPrivate, kInternal, kExternal };
+    const std::uint64_t type = setting("SwitchType");
+    if (type == kPrivate || (type == kExternal && setting("AllowManagementOS") == 0)) continue;
+    Object& adapter = adapters.emplace_back(Object(adapters.front()));
+    adapter.key = "vEthernet (" + one.key.substr(one.key.find('/') + 1) + ")";
+    adapter.part = ++number;
+  }
   return adapters;
 }
 
+// The `part` of a virtual adapter is its number, and that of a physical adapter is 0.
 Value adapter_index(const Object& adapter) {
-  return adapter.network;
+  return adapter.part == 0 ? adapter.network : 100 + static_cast<std::uint32_t>(adapter.part);
 }
 
-Value adapter_description(const Object& adapter) {
-  return "failsim Ethernet Adapter #" + std::to_string(adapter.network);
+Value device_of_adapter(const Object& adapter) {
+  return adapter.part == 0 ? adapter_description(adapter.network)
+                           : "Hyper-V Virtual Ethernet Adapter #" + std::to_string(adapter.part);
 }
 
 // A locally administered address that ends with the numbers of the node and the network.
@@ -33,7 +49,8 @@ template <char... kSeparator>
 Value host_mac_address(const Object& adapter) {
   constexpr std::string_view kHex = "0123456789ABCDEF";
   std::string text;
-  for (const std::uint32_t byte : {2U, 0U, 0U, 0U, adapter.node->id(), adapter.network}) {
+  for (const std::uint32_t byte : {2U, 0U, 0U, static_cast<std::uint8_t>(adapter.part) + 0U,
+                                   adapter.node->id(), adapter.network}) {
     if (!text.empty()) text += std::string{kSeparator...};
     text += {kHex[byte >> 4], kHex[byte & 0xF]};
   }
@@ -48,8 +65,11 @@ constexpr Enum kAddressFamily{"AddressFamily", Kind::kUint16, kRange<2, 2>,
 
 constexpr Property kHostAdapterProperties[] = {
     {{.wmi = "Name"}, kText, "The name of the adapter.", key_of},
-    {{.wmi = "InterfaceDescription"}, kText, "The name of the device.", adapter_description},
-    {{.wmi = "InterfaceIndex"}, kUint32, "The number of the network.", adapter_index},
+    {{.wmi = "InterfaceDescription"}, kText, "The name of the device.", device_of_adapter},
+    {{.wmi = "InterfaceIndex"},
+     kUint32,
+     "The number of the network, or above 100 for a virtual adapter.",
+     adapter_index},
     {{.wmi = "InterfaceOperationalStatus"},
      one_of(kAdapterStatus),
      "Down if the node's interface on the network has failed.",
@@ -62,21 +82,33 @@ constexpr Property kHostAdapterProperties[] = {
     constant({.wmi = "Speed"}, kUint64, "10000000000"),
     constant({.wmi = "FullDuplex"}, kFlag, "true"),
     constant({.wmi = "MtuSize"}, kUint32, "1500"),
-    constant({.wmi = "Virtual"}, kFlag, "false"),
+    {{.wmi = "Virtual"},
+     kFlag,
+     "True for the adapter of a virtual switch.",
+     [](const Object& adapter) -> Value { return adapter.part != 0; }},
 };
 
 constexpr Property kHostAddressProperties[] = {
     {{.wmi = "IPAddress"}, kText, "The address of the node.", node_address},
     {{.wmi = "InterfaceAlias"}, kText, "The name of the adapter.", key_of},
-    {{.wmi = "InterfaceIndex"}, kUint32, "The number of the network.", adapter_index},
+    {{.wmi = "InterfaceIndex"},
+     kUint32,
+     "The number of the network, or above 100 for a virtual adapter.",
+     adapter_index},
     constant({.wmi = "AddressFamily"}, one_of(kAddressFamily), "2"),
     constant({.wmi = "PrefixLength"}, kUint16, "24"),
 };
 
 constexpr Property kHostAdapterConfigurationProperties[] = {
-    {{.wmi = "Index"}, kUint32, "The number of the network.", adapter_index},
-    {{.wmi = "InterfaceIndex"}, kUint32, "The number of the network.", adapter_index},
-    {{.wmi = "Description"}, kText, "The name of the device.", adapter_description},
+    {{.wmi = "Index"},
+     kUint32,
+     "The number of the network, or above 100 for a virtual adapter.",
+     adapter_index},
+    {{.wmi = "InterfaceIndex"},
+     kUint32,
+     "The number of the network, or above 100 for a virtual adapter.",
+     adapter_index},
+    {{.wmi = "Description"}, kText, "The name of the device.", device_of_adapter},
     {{.wmi = "MACAddress"}, kText, "The MAC address.", host_mac_address<':'>},
     {{.wmi = "IPAddress"},
      many(kText),
@@ -99,6 +131,10 @@ constexpr std::string_view kIndexKey[] = {"Index"};
 
 std::string adapter_name(NetworkId network) {
   return "Ethernet " + std::to_string(network);
+}
+
+std::string adapter_description(NetworkId network) {
+  return "failsim Ethernet Adapter #" + std::to_string(network);
 }
 
 const Class kHostAdapter = {

@@ -1,12 +1,15 @@
 // The disks and volumes of a node, in the several WMI classes that Windows has for them.
 //
-// Disk 0 holds the drive C:, and each further disk holds one Cluster Shared Volume. Object::part is
-// the number of the disk.
+// Disk 0 holds the drive C:. Next come the disks of the Cluster Shared Volumes, the Physical Disk
+// resources and the available disks, each with one partition. Object::part is the number of the
+// disk.
 #include <algorithm>
 
 #include "cluster/base/units.h"
 #include "cluster/hardware/hardware.h"
 #include "cluster/model/classes.h"
+#include "cluster/property/resource_types.h"
+#include "cluster/state/configuration.h"
 
 namespace failsim::model {
 namespace {
@@ -15,32 +18,60 @@ constexpr std::string_view kStorageSpace = "root/microsoft/windows/storage";
 constexpr std::uint64_t kSystemDriveBytes = 128 * kGibibyte;
 constexpr std::uint64_t kSystemDriveFreeBytes = 96 * kGibibyte;
 
-template <const Class& kType, bool kWithSystemDrive, bool kWithSharedVolumes>
+enum DiskUse : std::uint8_t { kSystemUse = 1, kSharedUse = 2, kResourceUse = 4, kNoUse = 8 };
+constexpr int kClusterUses = kSharedUse | kResourceUse;
+constexpr int kAllUses = kSystemUse | kClusterUses | kNoUse;
+
+template <const Class& kType, int kUses>
 Objects list_host_volumes(const Snapshot& snapshot) {
-  Object volume = {.type = &kType, .snapshot = &snapshot, .key = "C:", .node = &host_of(snapshot)};
-  Objects volumes;
-  if (kWithSystemDrive) volumes.push_back(volume);
-  if (!kWithSharedVolumes) return volumes;
-  for (std::string& name : volume_names(snapshot.state)) {
-    volume.key = std::move(name);
-    ++volume.part;
-    volumes.push_back(volume);
+  Objects disks;
+  int number = 0;
+  const auto add = [&](DiskUse use, const std::string& key) {
+    Object disk = {.type = &kType,
+                   .snapshot = &snapshot,
+                   .key = key,
+                   .node = &host_of(snapshot),
+                   .part = number++};
+    if (use == kResourceUse) disk.resource = resource_named(snapshot.state, key);
+    if ((use & kUses) != 0) disks.push_back(std::move(disk));
+  };
+  add(kSystemUse, "C:");
+  for (const std::string& name : volume_names(snapshot.state)) add(kSharedUse, name);
+  for (const auto& [name, resource] : snapshot.state.resources()) {
+    if (resource->type() == kPhysicalDisk) add(kResourceUse, name);
   }
-  return volumes;
+  for (const std::string& name : configuration_names(snapshot.state, ObjectKind::kAvailableDisk))
+    add(kNoUse, name);
+  return disks;
+}
+
+DiskUse use_of(const Object& disk) {
+  if (disk.part == 0) return kSystemUse;
+  if (!disk.resource.name.empty()) return kResourceUse;
+  return disk.state().has(ObjectKind::kVolume, disk.key) ? kSharedUse : kNoUse;
 }
 
 bool is_shared(const Object& volume) {
-  return volume.part != 0;
+  return use_of(volume) == kSharedUse;
 }
 
-std::uint64_t total_bytes(const Object& volume) {
-  return is_shared(volume) ? capacity_of(volume.state(), volume.key) : kSystemDriveBytes;
+std::uint64_t total_bytes(const Object& disk) {
+  const ClusterState& state = disk.state();
+  switch (use_of(disk)) {
+    case kSystemUse:
+      return kSystemDriveBytes;
+    case kSharedUse:
+      return capacity_of(state, disk.key);
+    case kResourceUse:
+      return state.property(ObjectKind::kResource, disk.key, "DiskSize").number() * kMebibyte;
+    default:
+      return state.property(ObjectKind::kAvailableDisk, disk.key, "Size").number() * kMebibyte;
+  }
 }
 
 std::uint64_t free_bytes(const Object& volume) {
-  if (!is_shared(volume)) return kSystemDriveFreeBytes;
-  return total_bytes(volume) -
-         std::min(total_bytes(volume), bytes_used(volume.state(), volume.key));
+  if (use_of(volume) == kSystemUse) return kSystemDriveFreeBytes;
+  return is_shared(volume) ? bytes_free(volume.state(), volume.key) : total_bytes(volume);
 }
 
 template <std::uint64_t (*kBytes)(const Object&), std::uint64_t kUnit = 1>
@@ -50,12 +81,9 @@ Value in_units(const Object& volume) {
 
 // A shared volume has the Id of its object in PowerShell.
 std::string guid_of_volume(const Object& volume) {
-  return is_shared(volume) ? derived_guid(volume.state(), "ClusterSharedVolume", volume.key)
-                           : derived_guid(volume.state(), "SystemDrive", volume.node->name());
-}
-
-Value guid_of_disk(const Object& disk) {
-  return "{" + derived_guid(disk.state(), "Disk", guid_of_volume(disk)) + "}";
+  if (use_of(volume) == kSystemUse)
+    return derived_guid(volume.state(), "SystemDrive", volume.node->name());
+  return derived_guid(volume.state(), "ClusterSharedVolume", volume.key);
 }
 
 Value device_path(const Object& volume) {
@@ -71,7 +99,7 @@ Value mount_point(const Object& volume) {
 }
 
 Value volume_label(const Object& volume) {
-  return is_shared(volume) ? volume.key : "System";
+  return use_of(volume) == kSystemUse ? "System" : volume_resource_name(volume.key);
 }
 
 Value file_system(const Object& volume) {
@@ -79,7 +107,7 @@ Value file_system(const Object& volume) {
 }
 
 Value is_system_drive(const Object& volume) {
-  return !is_shared(volume);
+  return use_of(volume) == kSystemUse;
 }
 
 Value disk_number(const Object& disk) {
@@ -168,7 +196,75 @@ constexpr Property kStorageVolumeProperties[] = {
     {{.wmi = "SizeRemaining"}, kUint64, "The free space in bytes.", in_units<free_bytes>},
     constant({.wmi = "DriveType"}, one_of(kDriveType), "3"),
     constant({.wmi = "AllocationUnitSize"}, kUint32, "4096"),
+    constant({.wmi = "OperationalStatus"}, kText, "OK"),
 };
+
+Value disk_path(const Object& disk) {
+  return R"(\\?\Disk)" + guid_of_disk(disk).text;
+}
+
+Value access_paths(const Object& partition) {
+  std::vector<Value> paths = {device_path(partition)};
+  if ((use_of(partition) & (kSystemUse | kSharedUse)) != 0)
+    paths.insert(paths.begin(), mount_point(partition));
+  return paths;
+}
+
+constexpr Property kStoragePartitionProperties[] = {
+    {{.wmi = "DiskNumber"}, kUint32, "The number of the disk.", disk_number},
+    {{.wmi = "DiskId"}, kText, "The path of the disk.", disk_path},
+    {{.wmi = "Guid"},
+     kText,
+     "The GUID of the volume.",
+     [](const Object& partition) -> Value { return "{" + guid_of_volume(partition) + "}"; }},
+    {{.wmi = "DriveLetter"},
+     or_null(kText),
+     "The drive letter. Only the system drive has one.",
+     [](const Object& partition) {
+       return use_of(partition) == kSystemUse ? Value("C") : Value();
+     }},
+    {{.wmi = "AccessPaths"},
+     many(kText),
+     "The mount point, and the path with the GUID of the volume.",
+     access_paths},
+    {{.wmi = "Size"}, kUint64, "The size in bytes.", in_units<total_bytes>},
+    {{.wmi = "IsBoot"}, kFlag, "True for the drive C:.", is_system_drive},
+    constant({.wmi = "PartitionNumber"}, kUint32, "1"),
+    constant({.wmi = "Offset"}, kUint64, "1048576"),
+    constant({.wmi = "Type"}, kText, "Basic"),
+    constant({.wmi = "IsOffline"}, kFlag, "false"),
+};
+
+constexpr Property kDiskDriveProperties[] = {
+    {{.wmi = "DeviceID"},
+     kText,
+     "The name of the device.",
+     [](const Object& disk) -> Value {
+       return R"(\\.\PHYSICALDRIVE)" + std::to_string(disk.part);
+     }},
+    {{.wmi = "Index"}, kUint32, "The number of the disk.", disk_number},
+    {{.wmi = "Size"}, kUint64, "The size in bytes.", in_units<total_bytes>},
+    constant({.wmi = "Model"}, kText, "failsim disk"),
+    constant({.wmi = "Caption"}, kText, "failsim disk"),
+    constant({.wmi = "InterfaceType"}, kText, "SCSI"),
+    constant({.wmi = "Partitions"}, kUint32, "1"),
+    constant({.wmi = "Status"}, kText, "OK"),
+};
+
+constexpr Property kDiskPartitionProperties[] = {
+    {{.wmi = "DeviceID"},
+     kText,
+     "The numbers of the disk and the partition.",
+     [](const Object& partition) -> Value {
+       return "Disk #" + std::to_string(partition.part) + ", Partition #0";
+     }},
+    {{.wmi = "DiskIndex"}, kUint32, "The number of the disk.", disk_number},
+    {{.wmi = "Size"}, kUint64, "The size in bytes.", in_units<total_bytes>},
+    constant({.wmi = "Index"}, kUint32, "0"),
+};
+constexpr Association kDiskPartitionAssociations[] = {
+    {"Win32_DiskDriveToDiskPartition", "Dependent", "Antecedent", &kDiskDrive, key_of},
+    {"Win32_LogicalDiskToPartition", "Antecedent", "Dependent", &kLogicalDisk, key_of}};
 
 constexpr Property kStorageDiskProperties[] = {
     {{.wmi = "Number"}, kUint32, "The number of the disk.", disk_number},
@@ -181,18 +277,29 @@ constexpr Property kStorageDiskProperties[] = {
     {{.wmi = "IsSystem"}, kFlag, "True for the disk of the drive C:.", is_system_drive},
     {{.wmi = "IsClustered"},
      kFlag,
-     "True for the disk of a shared volume.",
-     [](const Object& disk) -> Value { return is_shared(disk); }},
+     "True for a shared volume or a Physical Disk resource.",
+     [](const Object& disk) -> Value { return (use_of(disk) & kClusterUses) != 0; }},
     constant({.wmi = "PartitionStyle"}, one_of(kPartitionStyle), "2"),
     constant({.wmi = "NumberOfPartitions"}, kUint32, "1"),
     constant({.wmi = "LogicalSectorSize"}, kUint32, "512"),
     constant({.wmi = "PhysicalSectorSize"}, kUint32, "4096"),
+    {{.wmi = "Path"}, kText, "The path of the disk.", disk_path},
+    {{.wmi = "UniqueId"}, kText, "The GUID again.", guid_of_disk},
+    {{.wmi = "SerialNumber"},
+     kText,
+     "The GUID of the volume.",
+     [](const Object& disk) -> Value { return guid_of_volume(disk); }},
+    constant({.wmi = "OperationalStatus"}, kText, "Online"),
+    constant({.wmi = "IsOffline"}, kFlag, "false"),
+    constant({.wmi = "IsReadOnly"}, kFlag, "false"),
 };
 
 constexpr Property kClusterDiskProperties[] = {
     {{.wmi = "Id"}, kText, "A GUID that is derived from the name of the volume.", guid_of_disk},
     {{.wmi = "GptGuid"}, kText, "The same GUID.", guid_of_disk},
     {{.wmi = "Number"}, kUint32, "The number of the disk.", disk_number},
+    {{.wmi = "Name"}, kText, "The name of the disk as a resource.", volume_label},
+    {{.wmi = "Size"}, kUint64, "The size in bytes.", in_units<total_bytes>},
 };
 
 constexpr Property kClusterPartitionProperties[] = {
@@ -202,7 +309,7 @@ constexpr Property kClusterPartitionProperties[] = {
      "The GUID of the volume.",
      [](const Object& volume) -> Value { return guid_of_volume(volume); }},
     {{.wmi = "VolumeLabel"}, kText, "The label of the volume.", volume_label},
-    {{.wmi = "FileSystem"}, kText, "CSVFS.", file_system},
+    {{.wmi = "FileSystem"}, kText, "NTFS or CSVFS.", file_system},
     {{.wmi = "TotalSize"}, kUint32, "The size in MiB.", in_units<total_bytes, kMebibyte>},
     {{.wmi = "FreeSpace"}, kUint32, "The free space in MiB.", in_units<free_bytes, kMebibyte>},
     constant({.wmi = "PartitionNumber"}, kUint32, "1"),
@@ -232,8 +339,52 @@ constexpr Property kMountedVolumeProperties[] = {
     constant({.wmi = "BackupState"}, kUint32, "0"),
 };
 
+Value volume_resource_state(const Object& volume) {
+  return volume.state().property(ObjectKind::kVolume, volume.key, "State").number() ==
+                 pb::VOLUME_UNAVAILABLE
+             ? pb::RESOURCE_OFFLINE
+             : pb::RESOURCE_ONLINE;
+}
+
+constexpr Property kVolumeResourceProperties[] = {
+    {{.wmi = "Name"}, kText, "The name of the volume as a resource.", volume_label},
+    {{.wmi = "State"},
+     kUint32,
+     "3 Offline while the volume is Unavailable, and otherwise 2 Online.",
+     volume_resource_state},
+    {{.wmi = "OwnerNode"},
+     kText,
+     "The coordinator node.",
+     [](const Object& volume) -> Value {
+       return volume.state().property(ObjectKind::kVolume, volume.key, "OwnerNode").text();
+     }},
+    {{.wmi = "OwnerGroup"},
+     kText,
+     "The GUID of the volume, as the name of its hidden group.",
+     [](const Object& volume) -> Value { return guid_of_volume(volume); }},
+    {{.wmi = "Id"},
+     kText,
+     "The GUID of the volume.",
+     [](const Object& volume) -> Value { return guid_of_volume(volume); }},
+    {{.wmi = "StatusInformation"},
+     kUint64,
+     "1 in maintenance mode, 2 with redirected access, and otherwise 0.",
+     [](const Object& volume) -> Value {
+       const auto setting = [&volume](std::string_view name) {
+         return volume.state().property(ObjectKind::kVolume, volume.key, name).number();
+       };
+       return setting("MaintenanceMode") != 0 ? 1 : 2 * setting("RedirectedAccess");
+     }},
+    constant({.wmi = "Type"}, kText, kPhysicalDisk),
+    constant({.wmi = "CoreResource"}, kFlag, "false"),
+    constant({.wmi = "IsClusterSharedVolume"}, kFlag, "true"),
+};
+constexpr Association kVolumeResourceAssociations[] = {
+    {"MSCluster_ResourceToDisk", kWhole, kPart, &kClusterDisk, key_of}};
+
 constexpr std::string_view kUniqueIdKey[] = {"UniqueId"};
 constexpr std::string_view kNumberKey[] = {"Number"};
+constexpr std::string_view kDiskNumberKey[] = {"DiskNumber"};
 constexpr std::string_view kDiskIdKey[] = {"Id"};
 constexpr std::string_view kPathKey[] = {"Path"};
 constexpr Association kClusterDiskAssociations[] = {
@@ -241,51 +392,83 @@ constexpr Association kClusterDiskAssociations[] = {
 
 }  // namespace
 
+Value guid_of_disk(const Object& disk) {
+  return "{" + derived_guid(disk.state(), "Disk", guid_of_volume(disk)) + "}";
+}
+
 const Class kLogicalDisk = {
     .help = "The system drive of the node. Its sizes are constant.",
-    .list = list_host_volumes<kLogicalDisk, true, false>,
+    .list = list_host_volumes<kLogicalDisk, kSystemUse>,
     .properties = kLogicalDiskProperties,
     .wmi = {kCimv2, "Win32_LogicalDisk", kDeviceIdKey},
 };
 
 const Class kWin32Volume = {
     .help = "The system drive of the node, or a Cluster Shared Volume.",
-    .list = list_host_volumes<kWin32Volume, true, true>,
+    .list = list_host_volumes<kWin32Volume, kSystemUse | kSharedUse>,
     .properties = kWin32VolumeProperties,
     .wmi = {kCimv2, "Win32_Volume", kDeviceIdKey},
 };
 
 const Class kStorageVolume = {
     .help = "The system drive of the node, or a Cluster Shared Volume, as `Get-Volume` shows it.",
-    .list = list_host_volumes<kStorageVolume, true, true>,
+    .list = list_host_volumes<kStorageVolume, kSystemUse | kSharedUse>,
     .properties = kStorageVolumeProperties,
     .wmi = {kStorageSpace, "MSFT_Volume", kUniqueIdKey},
 };
 
 const Class kStorageDisk = {
-    .help = "The disk of one volume, as `Get-Disk` shows it.",
-    .list = list_host_volumes<kStorageDisk, true, true>,
+    .help = "A disk, as `Get-Disk` shows it.",
+    .list = list_host_volumes<kStorageDisk, kAllUses>,
     .properties = kStorageDiskProperties,
     .wmi = {kStorageSpace, "MSFT_Disk", kNumberKey},
 };
 
+const Class kStoragePartition = {
+    .help = "The partition of a disk, as `Get-Partition` shows it.",
+    .list = list_host_volumes<kStoragePartition, kAllUses>,
+    .properties = kStoragePartitionProperties,
+    .wmi = {kStorageSpace, "MSFT_Partition", kDiskNumberKey},
+};
+
+const Class kDiskDrive = {
+    .help = "A disk of the node.",
+    .list = list_host_volumes<kDiskDrive, kAllUses>,
+    .properties = kDiskDriveProperties,
+    .wmi = {kCimv2, "Win32_DiskDrive", kDeviceIdKey},
+};
+
+const Class kDiskPartition = {
+    .help = "The partition of a disk of the node.",
+    .list = list_host_volumes<kDiskPartition, kAllUses>,
+    .properties = kDiskPartitionProperties,
+    .wmi = {kCimv2, "Win32_DiskPartition", kDeviceIdKey, {}, kDiskPartitionAssociations},
+};
+
 const Class kClusterDisk = {
-    .help = "The disk of a Cluster Shared Volume.",
-    .list = list_host_volumes<kClusterDisk, false, true>,
+    .help = "The disk of a Cluster Shared Volume or of a Physical Disk resource.",
+    .list = list_host_volumes<kClusterDisk, kClusterUses>,
     .properties = kClusterDiskProperties,
     .wmi = {kMsCluster, "MSCluster_Disk", kDiskIdKey, {}, kClusterDiskAssociations},
 };
 
+const Class kVolumeResource = {
+    .help = "A Cluster Shared Volume as a resource. Only WMI lists it with the other resources.",
+    .list = list_host_volumes<kVolumeResource, kSharedUse>,
+    .properties = kVolumeResourceProperties,
+    .wmi = {kMsCluster, "MSCluster_Resource", kNameKey, {}, kVolumeResourceAssociations},
+};
+
 const Class kClusterPartition = {
-    .help = "The partition of a Cluster Shared Volume.",
-    .list = list_host_volumes<kClusterPartition, false, true>,
+    .help = "The partition of such a disk.",
+    .list = list_host_volumes<kClusterPartition, kClusterUses>,
     .properties = kClusterPartitionProperties,
     .wmi = {kMsCluster, "MSCluster_DiskPartition", kPathKey},
 };
 
 const Class kMountedVolume = {
     .help = "A Cluster Shared Volume at its mount point.",
-    .list = list_host_volumes<kMountedVolume, false, true>,
+    .list = list_host_volumes<kMountedVolume, kSharedUse>,
     .properties = kMountedVolumeProperties,
     .wmi = {kMsCluster, "MSCluster_ClusterSharedVolume", kNameKey},
 };

@@ -70,6 +70,18 @@ constexpr Property kNetworkProperties[] = {
     stored({.json = "auto_metric", .wmi = "AutoMetric", .cmdlet = "AutoMetric"}, kFlag,
            "AutoMetric"),
     kClusterOfObject,
+    {{.json = "ipv4_addresses", .wmi = "IPv4Addresses", .cmdlet = "Ipv4Addresses"},
+     many(kText),
+     "The address of the subnet.",
+     [](const Object& network) -> Value { return std::vector{network_address(network)}; }},
+    constant(
+        {.json = "ipv4_prefix_lengths", .wmi = "IPv4PrefixLengths", .cmdlet = "Ipv4PrefixLengths"},
+        many(kText), "24"),
+    constant({.json = "ipv6_addresses", .wmi = "IPv6Addresses", .cmdlet = "Ipv6Addresses"},
+             many(kText), ""),
+    constant(
+        {.json = "ipv6_prefix_lengths", .wmi = "IPv6PrefixLengths", .cmdlet = "Ipv6PrefixLengths"},
+        many(kText), ""),
 };
 
 Result<pb::Request> rename_network(const Call& call) {

@@ -110,6 +110,10 @@ constexpr Property kNodeProperties[] = {
      kText,
      "The number of the node, as text.",
      [](const Object& node) -> Value { return std::to_string(node.node->id()); }},
+    {{.json = "fault_domains", .cmdlet = "FaultDomain"},
+     many(kText),
+     "The site, rack and chassis that the node is in.",
+     fault_domains_of},
     {{.json = "major_version", .wmi = "MajorVersion", .cmdlet = "MajorVersion"},
      kUint32,
      "The major version of the operating system.",
@@ -133,6 +137,23 @@ constexpr Property kNodeProperties[] = {
      }},
     kClusterOfObject,
     stored({.wmi = "NodeDrainTarget"}, kText, "NodeDrainTarget"),
+    {{.json = "lowest_version", .wmi = "NodeLowestVersion", .cmdlet = "NodeLowestVersion"},
+     kUint32,
+     "The same as the highest version.",
+     [](const Object& node) -> Value {
+       return (functional_level(node.state()) << 16) | windows_release(node.state()).build;
+     }},
+    {{.json = "booted"},
+     or_null(kTime),
+     "When the latest process of the node joined the cluster.",
+     boot_time},
+    constant({.json = "type", .cmdlet = "Type"}, kText, "Node"),
+    constant({.json = "manufacturer", .cmdlet = "Manufacturer"}, kText, "failsim"),
+    constant({.json = "model", .cmdlet = "Model"}, kText, "failsim node"),
+    {{.json = "serial_number", .cmdlet = "SerialNumber"},
+     kText,
+     "A GUID that is derived from the name.",
+     derived_id},
 };
 
 Result<pb::Request> pause_node(const Call& call) {
@@ -202,6 +223,10 @@ Value node_key(const Object& task, NodeId node) {
 
 Value node_site(const Object& object) {
   return object.state().names().site(object.state().layout().site_of(object.node->id()));
+}
+
+Value boot_time(const Object& object) {
+  return object.node->booted_wall_ns() == 0 ? Value() : object.node->booted_wall_ns();
 }
 
 Value node_address(const Object& object) {

@@ -7,6 +7,7 @@
 #include "cluster/model/classes.h"
 #include "cluster/property/resource_types.h"
 #include "cluster/property/utf16.h"
+#include "cluster/state/configuration.h"
 #include "cluster/state/control_code.h"
 #include "cluster/state/dependencies.h"
 #include "cluster/state/object_name.h"
@@ -111,6 +112,16 @@ constexpr Property kResourceProperties[] = {
     kClusterOfObject,
     stored({.wmi = "PersistentState"}, kFlag, "PersistentState"),
     stored({.wmi = "SeparateMonitor"}, kFlag, "SeparateMonitor"),
+    {{.json = "is_in_maintenance", .cmdlet = "MaintenanceMode"},
+     kFlag,
+     "True for a disk whose health checks are suspended.",
+     [](const Object& resource) -> Value {
+       return resource.state()
+                  .property(ObjectKind::kResource, resource.key, "MaintenanceMode")
+                  .number() != 0;
+     }},
+    constant({.wmi = "StatusInformation"}, kUint64, "0"),
+    constant({.json = "is_shared_volume", .wmi = "IsClusterSharedVolume"}, kFlag, "false"),
 };
 
 // The request for a message whose only argument is the resource.
@@ -248,6 +259,10 @@ constexpr Association kResourceAssociations[] = {
     {"MSCluster_ResourceTypeToResource", kPart, kWhole, &kResourceType, resource_type},
     {"MSCluster_ResourceToDependentResource", "Dependent", "Antecedent", &kResource,
      resource_providers},
+    {"MSCluster_ResourceToDisk", kWhole, kPart, &kClusterDisk,
+     [](const Object& resource) {
+       return resource.resource.type == kPhysicalDisk ? Value(resource.key) : Value();
+     }},
     {"MSCluster_ResourceToPossibleOwner", kWhole, kPart, &kNode,
      [](const Object& resource) -> Value { return possible_owners(resource); }}};
 
@@ -300,12 +315,23 @@ Objects list_resource_types(const Snapshot& snapshot) {
   const auto add = [&](std::string_view name) {
     types.push_back({&kResourceType, &snapshot, std::string(name)});
   };
-  std::ranges::for_each(kAddableTypes, add);
-  add(kFileShareWitness);
-  add(kCloudWitness);
-  add(kVmType);
-  add(kConfigurationType);
+  std::ranges::for_each(addable_resource_types(snapshot.state), add);
+  std::ranges::for_each(kReservedTypes, add);
   return types;
+}
+
+Value type_display_name(const Object& type) {
+  const std::string chosen =
+      type.state().property(ObjectKind::kResourceType, type.key, "DisplayName").text();
+  if (type.key == kFileShareWitness) return "File Share Quorum Witness";
+  return chosen.empty() ? type.key : chosen;
+}
+
+Value type_dll(const Object& type) {
+  if (!type.state().has(ObjectKind::kResourceType, type.key)) {
+    return type.key.starts_with(kVmType) ? "vmclusres.dll" : "clusres.dll";
+  }
+  return type.state().property(ObjectKind::kResourceType, type.key, "DllName").text();
 }
 
 constexpr Property kResourceTypeProperties[] = {
@@ -313,7 +339,13 @@ constexpr Property kResourceTypeProperties[] = {
     {{.json = "display_name", .wmi = "DisplayName", .cmdlet = "DisplayName"},
      kText,
      "The name that is shown to people.",
-     key_of},
+     type_display_name},
+    {{.json = "dll", .wmi = "DllName", .cmdlet = "DllName"},
+     kText,
+     "The resource DLL, which is never loaded.",
+     type_dll},
+    kClusterOfObject,
+    kIsCreated<ObjectKind::kResourceType>,
 };
 constexpr std::string_view kResourceTypeColumns[] = {"name"};
 constexpr Association kResourceTypeAssociations[] = {

@@ -8,6 +8,25 @@ Value switch_name(const Object& one) {
   return one.key.substr(one.node->name().size() + 1);
 }
 
+constexpr std::string_view kSwitchTypeNames[] = {"Private", "Internal", "External"};
+constexpr Enum kSwitchType{"VMSwitchType", Kind::kUint16, kRange<0, 2>,
+                           word_from<0, kSwitchTypeNames>};
+constexpr std::string_view kBandwidthModeNames[] = {"Default", "Weight", "Absolute", "None"};
+constexpr Enum kBandwidthMode{"VMSwitchBandwidthMode", Kind::kUint16, kRange<0, 3>,
+                              word_from<0, kBandwidthModeNames>};
+
+std::uint64_t switch_type(const Object& one) {
+  return one.state().property(ObjectKind::kSwitch, one.key, "SwitchType").number();
+}
+
+// An external switch uses the first adapter of its node, unless others were chosen.
+Value switch_adapters(const Object& one) {
+  constexpr std::uint64_t kExternal = 2;
+  if (switch_type(one) != kExternal) return std::vector<std::string>();
+  const failsim::Value chosen = one.state().property(ObjectKind::kSwitch, one.key, "NetAdapters");
+  return chosen.texts().empty() ? std::vector{adapter_description(1)} : chosen.texts();
+}
+
 constexpr Property kSwitchProperties[] = {
     {{.json = "name", .wmi = "ElementName"}, kText, "The name of the switch.", switch_name},
     {{.json = "node"},
@@ -19,8 +38,40 @@ constexpr Property kSwitchProperties[] = {
      "A GUID that is derived from the names of the node and the switch.",
      derived_id},
     constant({.wmi = "CreationClassName"}, kText, "Msvm_VirtualEthernetSwitch"),
+    stored({.json = "type", .cmdlet = "SwitchType"}, one_of(kSwitchType), "SwitchType"),
+    {{.json = "adapters", .cmdlet = "NetAdapterInterfaceDescriptions"},
+     many(kText),
+     "",
+     switch_adapters,
+     "NetAdapters"},
+    {{.json = "adapter", .cmdlet = "NetAdapterInterfaceDescription"},
+     or_null(kText),
+     "The first of those adapters.",
+     [](const Object& one) {
+       return switch_adapters(one).items.empty() ? Value() : switch_adapters(one).items.front();
+     }},
+    stored({.json = "allow_management_os", .cmdlet = "AllowManagementOS"}, kFlag,
+           "AllowManagementOS"),
+    stored({.json = "notes", .cmdlet = "Notes"}, kText, "Notes"),
+    stored({.json = "bandwidth_mode", .cmdlet = "BandwidthReservationMode"}, one_of(kBandwidthMode),
+           "BandwidthReservationMode"),
+    stored({.json = "default_bandwidth", .cmdlet = "DefaultFlowMinimumBandwidthAbsolute"}, kSint64,
+           "DefaultFlowMinimumBandwidthAbsolute"),
+    stored({.json = "default_weight", .cmdlet = "DefaultFlowMinimumBandwidthWeight"}, kSint64,
+           "DefaultFlowMinimumBandwidthWeight"),
+    stored({.json = "has_vmmq", .cmdlet = "DefaultQueueVmmqEnabledRequested"}, kFlag,
+           "DefaultQueueVmmqEnabled"),
+    stored({.json = "vmmq_pairs", .cmdlet = "DefaultQueueVmmqQueuePairsRequested"}, kUint32,
+           "DefaultQueueVmmqQueuePairs"),
+    stored({.json = "has_vrss", .cmdlet = "DefaultQueueVrssEnabledRequested"}, kFlag,
+           "DefaultQueueVrssEnabled"),
+    stored({.json = "has_teaming", .cmdlet = "EmbeddedTeamingEnabled"}, kFlag,
+           "EmbeddedTeamingEnabled"),
+    stored({.json = "has_iov", .cmdlet = "IovEnabled"}, kFlag, "IovEnabled"),
+    stored({.json = "has_packet_direct", .cmdlet = "PacketDirectEnabled"}, kFlag,
+           "PacketDirectEnabled"),
 };
-constexpr std::string_view kSwitchColumns[] = {"name", "node"};
+constexpr std::string_view kSwitchColumns[] = {"name", "node", "type"};
 
 Objects list_switches(const Snapshot& snapshot) {
   Objects switches;
@@ -45,6 +96,7 @@ const Class kSwitch = {
     .list = list_switches,
     .properties = kSwitchProperties,
     .columns = kSwitchColumns,
+    .stored = ObjectKind::kSwitch,
     .wmi = {kVirtualization, "Msvm_VirtualEthernetSwitch", kSystemKeys},
 };
 

@@ -222,6 +222,13 @@ constexpr Property kVmProperties[] = {
     constant({.wmi = "Caption"}, kText, "Virtual Machine"),
     constant({.wmi = "Description"}, kText, "Microsoft Virtual Machine"),
     constant({.wmi = "HealthState"}, kUint16, "5"),
+    {{.wmi = "OnTimeInMilliseconds"},
+     kUint64,
+     "How long the guest had run at the latest change of the cluster.",
+     [](const Object& vm) -> Value {
+       const Duration since = vm.group->online_since_ns();
+       return since == 0 ? 0 : (vm.state().policy_time() - since) / kMillisecond;
+     }},
 };
 
 std::optional<VmMethod> requested_method(const Call& call) {

@@ -97,6 +97,11 @@ constexpr Property kVolumeProperties[] = {
      many(embedded(kVolumeOnNode)),
      "The volume as each node sees it.",
      volume_on_nodes},
+    {{.json = "resource_name"},
+     kText,
+     "The name that `Get-ClusterSharedVolume` shows.",
+     [](const Object& volume) -> Value { return volume_resource_name(volume.key); }},
+    stored({.json = "is_in_maintenance"}, kFlag, "MaintenanceMode"),
 };
 constexpr std::string_view kVolumeColumns[] = {"name", "state", "owner_node", "used_bytes"};
 
@@ -115,6 +120,11 @@ Result<Object> find_volume(const Snapshot& snapshot, const std::string& typed) {
 }
 
 }  // namespace
+
+// The first disk of a cluster is usually its witness.
+std::string volume_resource_name(const std::string& volume) {
+  return volume == kFirstVolume ? "Cluster Disk 2" : volume;
+}
 
 const Class kVolume = {
     .name = "volume",

@@ -14,6 +14,9 @@ inline std::vector<pb::Request> requests_for_optional_parts(const std::string& v
   requests[1].mutable_create_checkpoint()->set_vm(vm);
   requests[2].mutable_set_guest_data()->set_vm(vm);
   requests[2].mutable_set_guest_data()->set_key("OSName");
+  for (const char* object : {"affinity_rule/near", "group_set/back", "available_disk/spare"}) {
+    requests.emplace_back().mutable_create_object()->set_object(object);
+  }
   return requests;
 }
 

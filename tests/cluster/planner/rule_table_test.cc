@@ -246,6 +246,13 @@ std::map<std::string_view, RuleCase> score_cases() {
              cell.move_last(Cell::neighbour(other));
            }}},
           {"anti-affinity", {keep_apart}},
+          {"site affinity", {[](Cell& cell, NodeId usual) {
+             const NodeId in_same_site = usual == 1 ? 3 : usual;
+             cell.set("affinity_rule/apart", "Name", "apart");
+             cell.set("affinity_rule/apart", "RuleType", "3");
+             cell.set("affinity_rule/apart", "Groups",
+                      kSubject + ";" + Cell::neighbour(in_same_site));
+           }}},
           {"preferred owners", {[](Cell& cell, NodeId usual) {
              cell.set_group("PreferredOwners", node_name(Cell::sibling(usual)));
            }}},

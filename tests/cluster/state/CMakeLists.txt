@@ -2,6 +2,7 @@ failsim_test(apply_test
   SOURCES
     apply_job_test.cc
     apply_node_test.cc
+    configuration_test.cc
     core_groups_test.cc
     dependencies_test.cc
     hardware_fuzz_test.cc

@@ -19,7 +19,7 @@ TEST(HardwareFuzz, HoldsForChangedSeeds) {
                                     "[",    "]",    "(", ")",          "null", "\\u0000",
                                     " or ", "\xff", ",", "99999999999"};
   std::mt19937_64 random(9);
-  for (const char* name : {"hardware", "checkpoints", "disks", "dependencies"}) {
+  for (const char* name : {"hardware", "checkpoints", "disks", "dependencies", "settings"}) {
     const std::string seed = content_of(folder / name);
     ASSERT_FALSE(seed.empty()) << name;
     for (int i = 0; i < 2000; ++i) {

@@ -108,7 +108,7 @@ TEST(Conditions, AreRefusedWithThePlaceAndTheNearestWord) {
   expect_condition_refused("vm(web).executing vm(db).executing", 18, "comparison");
   expect_condition_refused("(vm(web).executing", 18, "parenthesis");
   expect_condition_refused("vm(web).state == Running or", 27, "missing");
-  expect_condition_refused(std::string(100, '('), 16, "too deeply");
+  expect_condition_refused(std::string(100, '('), 17, "too deeply");
 }
 
 TEST(Conditions, ThatContradictThemselvesAreKnown) {

@@ -102,6 +102,28 @@ std::string also(const std::string& property, const std::string& value) {
   return "- do: property set resource/site " + property + " " + value + "\n";
 }
 
+// An affinity rule that keeps web and db on different nodes, if its properties stay as they are.
+std::string rule(const std::string& then = "- do: node kill node-1\n- pause: 15s\n") {
+  return "- do: object create affinity_rule/r\n" +
+         first("affinity_rule/r", "Groups web;db", "SET") + then;
+}
+const char kOnOneNode[] =
+    "vm(web).owner == node-2 and vm(db).owner == node-2 or "
+    "vm(web).owner == node-3 and vm(db).owner == node-3";
+const char kOnTwoNodes[] =
+    "vm(web).owner == node-2 and vm(db).owner == node-3 or "
+    "vm(web).owner == node-3 and vm(db).owner == node-2";
+const char kNothing[] = "\"\"";
+
+// The set `front` holds web and depends on `back`, which holds db. Then `started` is started.
+std::string sets(const std::string& before = "", const std::string& started = "web") {
+  return "- do: group offline web\n- do: group offline db\n- pause: 5s\n"
+         "- do: object create group_set/front\n- do: object create group_set/back\n" +
+         first("group_set/front", "Groups web", first("group_set/back", "Groups db", "")) +
+         first("group_set/front", "Providers back", before) + "SET- do: group online " + started +
+         "\n- pause: 8s\n";
+}
+
 const std::vector<Row>& rows() {
   static const std::vector<Row> kRows = {
       // VM
@@ -149,6 +171,31 @@ const std::vector<Row>& rows() {
       {"vm/web", "Undoable", "1", "0", kUndoable, kHasUndo, kHasNoUndo},
       {"vm/web", "UndoAction", "1", "2", kUndoable, kHasUndo, kHasNoUndo},
       // Volume
+      {"affinity_rule/r", "Enabled", "1", "0", rule(), kOnOneNode, kOnTwoNodes},
+      {"affinity_rule/r", "Groups", "web;db", "web", rule(), kOnOneNode, kOnTwoNodes},
+      {"affinity_rule/r", "RuleType", "2", "4", rule(), kOnOneNode, kOnTwoNodes},
+      {"affinity_rule/r", "Volumes", "Volume1", kNothing,
+       "- do: volume move Volume1 --to node-1\n" +
+           rule("- do: migrate web --to node-2\n- pause: 15s\n"),
+       "property(volume/Volume1/OwnerNode).value == node-2",
+       "property(volume/Volume1/OwnerNode).value == node-1"},
+      {"group_set/front", "Groups", kNothing, "web", sets(), kRuns, kIsSaved},
+      {"group_set/front", "Providers", kNothing, "back", sets(), kRuns, kIsSaved},
+      {"group_set/back", "StartupCount", "0", "1", sets(), kRuns, kIsSaved},
+      {"group_set/back", "StartupDelay", "0", "20", sets(), kRuns, kIsSaved},
+      {"group_set/back", "IsGlobal", "0", "1",
+       sets(first("group_set/front", std::string("Providers ") + kNothing, ""),
+            "db\n- do: group online web"),
+       kRuns, kIsSaved},
+      {"resource/data", "MaintenanceMode", "1", "0",
+       "- do: resource add data --group \"Available Storage\" --type \"Physical Disk\"\n"
+       "- do: resource online data\n- pause: 1s\nSET" +
+           first("resource/data", "RestartAction 0",
+                 first("resource/data", "IsAlivePollInterval 1000",
+                       first("resource/data", "IsAliveAnswer 1", "- pause: 3s\n"))),
+       "resource(data).state == Online", "resource(data).state == Failed"},
+      {"volume/Volume1", "MaintenanceMode", "0", "1", "- pause: 3s\n", "vm(web).executing",
+       "not vm(web).executing"},
       {"volume/Volume1", "PauseTime", "0", "9000", "- do: volume move Volume1\n- pause: 3s\n",
        "vm(web).executing", "not vm(web).executing"},
       {"volume/Volume1", "RedirectedAccess", "0", "1",

@@ -191,6 +191,15 @@ TEST(Version2, RejectsMistakesWhenTheFileIsRead) {
   expect_rejected(2, step("&self {hold: cluster.quorum, during: [*self, *self]}"), "nested");
 }
 
+TEST(Version2, AllowsSixteenParentheses) {
+  const auto nested = [](std::size_t depth) {
+    return "steps:\n  - expect: " + std::string(depth, '(') + "cluster.quorum" +
+           std::string(depth, ')') + "\n";
+  };
+  EXPECT_TRUE(read_yaml("failsim: 2\n" + nested(16)).scenario);
+  EXPECT_FALSE(read_yaml("failsim: 2\n" + nested(17)).scenario);
+}
+
 TEST(Version1, NamesTheVersionThatHasAFeature) {
   for (const char* text : {"profile: 2016\n", "witness: share\n", "vms:\n  web: {Priority: 1000}\n",
                            "steps:\n  - do: down\n", "steps:\n  - do: node stop node-1 --force\n",

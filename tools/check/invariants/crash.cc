@@ -353,6 +353,8 @@ void Failovers::property(const std::string& object, const std::string& name,
                                                 "PossibleOwners",
                                                 "ProcessorProfile",
                                                 "ProviderNames",
+                                                "Providers",
+                                                "IsGlobal",
                                                 "VirtualSwitch",
                                                 "VmStoreRootPath"};
   const bool is_about_vm = object.starts_with("vm/") || object.starts_with("group/");

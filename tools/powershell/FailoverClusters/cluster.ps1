@@ -1,9 +1,15 @@
-# The cluster as a whole: quorum, networks, sites and accounts.
+# The cluster as a whole: its quorum and its networks.
 
 function Get-Cluster {
     [CmdletBinding()]
-    param([Parameter(ValueFromPipeline)] [string] $Name)
-    process { Invoke-Step $PSCmdlet { Get-ClusterObject (Get-Connection $Name) Cluster } $Name }
+    param([Parameter(ValueFromPipeline)] [string] $Name, [string] $Domain)
+    process {
+        if ($Domain -and $Domain -notin '.', $Constants.Domain, $Constants.Domain.Split('.')[0]) {
+            return Write-Refusal $PSCmdlet (New-Refusal ClusterNotFound ConnectionError "The only domain is $($Constants.Domain).") $Domain
+        }
+        $isPattern = $Name -match '[*?]'
+        Invoke-Step $PSCmdlet { @(Get-ClusterObject (Get-Connection ($isPattern ? '' : $Name)) Cluster).Where({ -not $isPattern -or $_ -like $Name }) } $Name
+    }
 }
 
 function Get-Witness([object] $Cluster) {
@@ -73,37 +79,5 @@ function Get-ClusterNetworkInterface {
     process {
         Invoke-OnCluster $PSCmdlet ClusterNetworkInterface -Unnamed All |
             Where-Object { (-not $Node -or $_.Node -in $Node) -and (-not $Network -or $_.Network -in $Network) }
-    }
-}
-
-function Get-ClusterFaultDomain {
-    [CmdletBinding()]
-    param([string[]] $Name, [ValidateSet('Site', 'Rack', 'Chassis', 'Node')] [string[]] $Type, [psobject] $CimSession = '.')
-    Invoke-Step $PSCmdlet {
-        $connection = Get-ConnectionOf (Find-Computer $CimSession -EvenDown)
-        $read = Get-ModelReader $connection ClusterFaultDomain
-        $domains = foreach ($row in Invoke-Api $connection GET objects, fault_domain) { [pscustomobject] (& $read $row) }
-        foreach ($one in $Name ?? '*') {
-            Select-Named $domains.Where({ -not $Type -or $_.Type -in $Type }) $one (
-                New-Refusal ClusterObjectNotFound ObjectNotFound "There is no fault domain '$one'.")
-        }
-    }
-}
-
-# The accounts of the gateway.
-function Get-ClusterAccess {
-    [CmdletBinding()]
-    param([string[]] $User = '*', [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster)
-    process {
-        Invoke-OnCluster $PSCmdlet Cluster -Unnamed All {
-            $accounts = @{ Name = 'Administrator'; Rights = 'Full' }, @{ Name = 'operator'; Rights = 'Full' },
-                @{ Name = 'reader'; Rights = 'Read' }
-            foreach ($name in $User) {
-                $missing = New-Refusal ClusterObjectNotFound ObjectNotFound "There is no account '$name'."
-                foreach ($account in Select-Named $accounts $name $missing) {
-                    [pscustomobject] @{ IdentityReference = $account.Name; AccessControlType = 'Allow'; ClusterRights = $account.Rights }
-                }
-            }
-        }
     }
 }

@@ -8,13 +8,16 @@ function Get-ClusterGroup {
 
 function Add-ClusterGroup {
     [CmdletBinding()]
-    param([Parameter(Mandatory)] [string[]] $Name, [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster)
+    param([Parameter(Mandatory)] [string[]] $Name, [Microsoft.FailoverClusters.PowerShell.GroupType] $GroupType,
+        [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster)
     process {
         foreach ($one in $Name) {
             Invoke-Step $PSCmdlet {
                 $connection = Get-ConnectionOf $InputObject $Cluster
                 Invoke-Task $connection POST groups @{ name = $one }
-                Find-ClusterObject $connection ClusterGroup $one
+                $group = Find-ClusterObject $connection ClusterGroup $one
+                if ($GroupType) { Invoke-OrUndo { Set-Setting $group RoleType $GroupType } { Remove-ClusterObject $group groups } }
+                $group
             } $one
         }
     }
@@ -109,24 +112,6 @@ foreach ($command in 'Start-ClusterGroup', 'Stop-ClusterGroup', 'Start-ClusterRe
                 Invoke-Verb $args[0] $collection ($verb -eq 'Start' ? 'online' : 'offline') -Seconds $Wait
                 $args[0]
             }
-        }
-    }
-}
-
-# The names in the SameNodeRules of groups. Those that keep groups apart are their AntiAffinityClassNames.
-function Get-ClusterAffinityRule {
-    [CmdletBinding()]
-    param([string[]] $Name = '*', [psobject] $CimSession = '.')
-    Invoke-Step $PSCmdlet {
-        $groups = [ordered] @{}
-        foreach ($group in Get-ClusterObject (Get-ConnectionOf (Find-Computer $CimSession -EvenDown)) ClusterGroup) {
-            foreach ($rule in (Get-Setting $group SameNodeRules)) { $groups[$rule] += @($group.Name) }
-        }
-        $rules = foreach ($rule in $groups.GetEnumerator()) {
-            [pscustomobject] @{ Name = $rule.Key; RuleType = 'SameNode'; Groups = $rule.Value; Enabled = [uint32] 1 }
-        }
-        foreach ($one in $Name) {
-            Select-Named @($rules) $one (New-Refusal ClusterObjectNotFound ObjectNotFound "There is no affinity rule '$one'.")
         }
     }
 }

@@ -43,3 +43,14 @@ function Get-ClusterLog {
         }
     }
 }
+
+function Set-ClusterLog {
+    [CmdletBinding()]
+    param([int] $Size, [int] $Level, [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster)
+    process {
+        Invoke-OnCluster $PSCmdlet Cluster -Unnamed All {
+            Set-Configuration (Get-Origin $args[0]).Connection cluster (Get-GivenProperty $PSCmdlet @{ Size = 'ClusterLogSize'; Level = 'ClusterLogLevel' })
+            [pscustomobject] @{ Name = $args[0].Name; ClusterLogLevel = $args[0].ClusterLogLevel; ClusterLogSize = $args[0].ClusterLogSize }
+        }
+    }
+}

@@ -22,6 +22,7 @@ function Get-ClusterSharedVolumeState {
                 [pscustomobject] @{
                     Name                         = $volume.Name
                     VolumeFriendlyName           = $row.name
+                    VolumeName                   = $volume.SharedVolumeInfo[0].Partition.Name
                     Node                         = $member.Name
                     StateInfo                    = $StateInfos[$state] ?? $state
                     FileSystemRedirectedIOReason = $state -eq 'ActiveRedirected' ? 'UserRequest' : 'NotFileSystemRedirected'

@@ -6,9 +6,10 @@
     CmdletsToExport   = @()
     AliasesToExport   = @('gcim', 'gwmi')
     FunctionsToExport = @(
-        'Get-CimAssociatedInstance', 'Get-CimInstance', 'Get-ComputerInfo', 'Get-Disk', 'Get-NetAdapter',
-        'Get-NetIPAddress', 'Get-Service', 'Get-Volume', 'Get-WinEvent', 'Get-WindowsFeature',
-        'Get-WindowsOptionalFeature', 'Get-WmiObject', 'Invoke-CimMethod', 'Invoke-Command', 'New-CimSession',
-        'New-PSSession', 'Remove-CimSession', 'Remove-PSSession', 'Restart-Computer', 'Restart-Service',
-        'Start-Service', 'Stop-Service', 'Test-Connection', 'Test-NetConnection', 'Test-WSMan')
+        'Get-CimAssociatedInstance', 'Get-CimInstance', 'Get-ComputerInfo', 'Get-Counter', 'Get-Disk', 'Get-HotFix',
+        'Get-NetAdapter', 'Get-NetIPAddress', 'Get-Partition', 'Get-Service', 'Get-SmbShare', 'Get-Volume',
+        'Get-WindowsFeature', 'Get-WindowsOptionalFeature', 'Get-WinEvent', 'Get-WmiObject', 'Install-WindowsFeature',
+        'Invoke-CimMethod', 'Invoke-Command', 'New-CimSession', 'New-CimSessionOption', 'New-PSSession',
+        'Remove-CimSession', 'Remove-PSSession', 'Restart-Computer', 'Restart-Service', 'Start-Service',
+        'Stop-Computer', 'Stop-Service', 'Test-Connection', 'Test-NetConnection', 'Test-WSMan')
 }

@@ -53,13 +53,45 @@ function Get-Disk {
     }
 }
 
-# Every adapter is physical, and none is hidden.
+function Get-Partition {
+    [CmdletBinding(PositionalBinding = $false)]
+    param([Parameter(Position = 0, ValueFromPipelineByPropertyName)] [Alias('Number')] [uint32[]] $DiskNumber, [uint32[]] $PartitionNumber,
+        [char[]] $DriveLetter, [Alias('CimSession')] [psobject[]] $ComputerName)
+    process {
+        Invoke-OnComputer $PSCmdlet {
+            Select-Matching $PSCmdlet @(Get-ShownInstance $args[0] $StorageSpace MSFT_Partition) @{
+                DiskNumber = 'DiskNumber'; PartitionNumber = 'PartitionNumber'; DriveLetter = 'DriveLetter'
+            }
+        }
+    }
+}
+
+function Get-SmbShare {
+    [CmdletBinding()]
+    param([string[]] $Name, [Alias('CimSession')] [psobject[]] $ComputerName)
+    Invoke-OnComputer $PSCmdlet { Select-Matching $PSCmdlet @(Invoke-Wql $args[0] root/cimv2 'SELECT * FROM Win32_Share') @{ Name = 'Name' } }
+}
+
+function Get-HotFix {
+    [CmdletBinding()]
+    param([Alias('HFID')] [string[]] $Id, [Alias('CN')] [psobject[]] $ComputerName, [string[]] $Description, [pscredential] $Credential)
+    Invoke-OnComputer $PSCmdlet {
+        $fixes = foreach ($fix in Invoke-Wql $args[0] root/cimv2 'SELECT * FROM Win32_QuickFixEngineering') {
+            $fix.InstalledOn = $fix.InstalledOn -as [datetime]
+            $fix | Add-Member Source $fix.CSName -PassThru
+        }
+        Select-Matching $PSCmdlet @($fixes) @{ Id = 'HotFixID'; Description = 'Description' }
+    }
+}
+
+# No adapter is hidden.
 function Get-NetAdapter {
     [CmdletBinding(PositionalBinding = $false)]
     param([Parameter(Position = 0)] [Alias('ifAlias', 'InterfaceAlias')] [string[]] $Name, [Alias('ifDesc')] [string[]] $InterfaceDescription,
         [Alias('ifIndex')] [uint32[]] $InterfaceIndex, [switch] $Physical, [switch] $IncludeHidden, [Alias('CimSession')] [psobject[]] $ComputerName)
     Invoke-OnComputer $PSCmdlet {
         $adapters = foreach ($adapter in Get-ShownInstance $args[0] $NetworkSpace MSFT_NetAdapter) {
+            if ($Physical -and $adapter.Virtual) { continue }
             $adapter | Add-Member -PassThru -NotePropertyMembers ([ordered] @{
                     InterfaceAlias = $adapter.Name; ifAlias = $adapter.Name; ifIndex = $adapter.InterfaceIndex; ifDesc = $adapter.InterfaceDescription
                     Status = $adapter.InterfaceOperationalStatus -eq 'Up' ? 'Up' : 'Disconnected'
@@ -101,6 +133,19 @@ function Get-WindowsFeature {
         foreach ($row in Get-Feature $args[0] name $Name) {
             [pscustomobject] @{ PSTypeName = 'Failsim.Feature'; Name = $row.name; DisplayName = $row.display_name; Installed = $true; InstallState = 'Installed' }
         }
+    }
+}
+
+# The features of a node cannot change, so only those that it already has can be asked for.
+function Install-WindowsFeature {
+    [CmdletBinding(SupportsShouldProcess)]
+    param([Parameter(Mandatory)] [string[]] $Name, [Alias('Cn')] [psobject] $ComputerName, [switch] $IncludeAllSubFeature,
+        [switch] $IncludeManagementTools, [switch] $Restart, [string[]] $Source)
+    Invoke-OnComputer $PSCmdlet {
+        foreach ($one in $Name) {
+            if (-not (Get-Feature $args[0] name $one)) { throw (New-Lack feature $one "The feature '$one' is not simulated.") }
+        }
+        [pscustomobject] @{ Success = $true; RestartNeeded = 'No'; ExitCode = 'NoChangeNeeded'; FeatureResult = @() }
     }
 }
 

@@ -15,6 +15,7 @@ function Get-EventRecord([object] $Node) {
             ProviderName     = $entry.provider
             LogName          = $entry.log
             MachineName      = $Node.Name
+            Properties       = @(foreach ($value in $entry.properties) { [pscustomobject] @{ Value = $value } })
             Message          = $entry.event ? (Format-ClusterEvent $entry.event) : "node/$($Node.Name) $($entry.meaning)"
         }
     }
@@ -25,7 +26,7 @@ function Get-WinEvent {
     param([Parameter(ParameterSetName = 'Names', Position = 0)] [string[]] $LogName = '*',
         [Parameter(ParameterSetName = 'Names')] [string[]] $ProviderName = '*',
         [Parameter(Mandatory, ParameterSetName = 'Table', Position = 0)] [hashtable] $FilterHashtable,
-        [ValidateRange('Positive')] [int] $MaxEvents = [int]::MaxValue, [switch] $Oldest, [psobject] $ComputerName)
+        [ValidateRange('Positive')] [int] $MaxEvents = [int]::MaxValue, [switch] $Oldest, [psobject] $ComputerName, [pscredential] $Credential)
     Invoke-OnComputer $PSCmdlet -EvenDown {
         param([object] $node)
         $records = @(Get-EventRecord $node)

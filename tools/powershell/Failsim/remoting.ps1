@@ -2,6 +2,7 @@
 
 class NodeSession {
     [string] $ComputerName
+    [string] $Name
     [string] $State = 'Opened'
     hidden [psmoduleinfo] $Scope = [psmoduleinfo]::new($true)
 }
@@ -14,10 +15,11 @@ function Write-CredentialNote([pscredential] $Credential) {
 foreach ($noun in 'PSSession', 'CimSession') {
     Add-Command "New-$noun" {
         [CmdletBinding()]
-        param([Parameter(ValueFromPipeline)] [psobject[]] $ComputerName, [pscredential] $Credential)
+        param([Parameter(ValueFromPipeline)] [psobject[]] $ComputerName, [pscredential] $Credential, [string] $Name,
+            [string] $Authentication, [psobject] $SessionOption, [switch] $UseSSL, [uint32] $OperationTimeoutSec)
         process {
             Write-CredentialNote $Credential
-            Invoke-OnComputer $PSCmdlet { [NodeSession] @{ ComputerName = $args[0].Name } }
+            Invoke-OnComputer $PSCmdlet { [NodeSession] @{ ComputerName = $args[0].Name; Name = $Name } }
         }
     }
     Add-Command "Remove-$noun" {
@@ -26,6 +28,13 @@ foreach ($noun in 'PSSession', 'CimSession') {
         begin { Add-Asked cmdlet $MyInvocation.MyCommand.Name }
         process { foreach ($one in $Session) { $one.State = 'Closed' } }
     }
+}
+
+# No session uses a protocol, so the options only have to be accepted.
+function New-CimSessionOption {
+    [CmdletBinding()]
+    param([ValidateSet('Default', 'Dcom', 'Wsman')] [string] $Protocol = 'Default')
+    [pscustomobject] @{ Protocol = $Protocol }
 }
 
 # The block as one of $Scope. Each $using:NAME becomes a variable there: values never become code.
@@ -56,8 +65,16 @@ function Invoke-Command {
     [CmdletBinding()]
     param([Alias('Cn', 'Session')] [ValidateNotNullOrEmpty()] [psobject[]] $ComputerName,
         [Alias('Command')] [scriptblock] $ScriptBlock, [Alias('Args')] [object[]] $ArgumentList = @(),
-        [pscredential] $Credential, [switch] $HideComputerName)
+        [pscredential] $Credential, [switch] $HideComputerName, [string] $FilePath, [switch] $AsJob, [string] $JobName, [int] $ThrottleLimit,
+        [string] $Authentication, [switch] $UseSSL, [psobject] $SessionOption)
     Add-Asked cmdlet Invoke-Command
+    if ($AsJob) {
+        $null = 'AsJob', 'JobName', 'ErrorAction' | ForEach-Object { $PSBoundParameters.Remove($_) }
+        $job = New-FinishedJob $PSCmdlet @(Invoke-Command @PSBoundParameters -ErrorAction Continue 2>&1) ($ComputerName -join ',')
+        if ($JobName) { $job.Name = $JobName }
+        return $job
+    }
+    if ($FilePath) { $ScriptBlock = [scriptblock]::Create((Get-Content -LiteralPath $FilePath -Raw -ErrorAction Stop)) }
     if ($ComputerName -and $ComputerName[0] -is [scriptblock]) { return & $ComputerName[0] @ArgumentList }
     if (-not $ScriptBlock) { return Write-Refusal $PSCmdlet (New-Refusal PSArgument InvalidArgument 'Give -ScriptBlock.') }
     if (-not $ComputerName) { return & $ScriptBlock @ArgumentList }

@@ -9,17 +9,33 @@ function Test-Service([psobject] $Computer) {
     }
 }
 
-function Find-Service([psobject] $Computer, [string] $Name) {
+function New-ServiceObject([psobject] $Computer, [string] $Name, [string] $DisplayName, [string] $Status) {
     $service = [pscustomobject] @{
         PSTypeName  = 'Failsim.Service'
-        Name        = 'ClusSvc'
-        DisplayName = 'Cluster Service'
-        Status      = [ServiceProcess.ServiceControllerStatus] ((Test-Service $Computer) ? 'Running' : 'Stopped')
+        Name        = $Name
+        ServiceName = $Name
+        DisplayName = $DisplayName
+        Status      = [ServiceProcess.ServiceControllerStatus] $Status
+        StartType   = [ServiceProcess.ServiceStartMode]::Automatic
         MachineName = Resolve-ComputerName (Get-ConnectionOf $Computer) $Computer
     }
-    if ($Name -eq $service.DisplayName) { return $service }
-    Select-Named $service $Name (
-        New-Refusal NoServiceFoundForGivenName ObjectNotFound "There is no service '$Name': a node has only ClusSvc.")
+    $service.PSObject.Methods.Add([psscriptmethod]::new('Refresh', { $this.Status = (Find-Service $this.MachineName $this.Name).Status }))
+    $service.PSObject.Methods.Add([psscriptmethod]::new('WaitForStatus', {
+                $service, $wanted = $this, $args[0]
+                Wait-Outcome "$($service.Name) is not $wanted" { $service.Refresh(); $service.Status -eq $wanted }
+            }))
+    $service
+}
+
+# While the node or the cluster is down, only the cluster service is known.
+function Find-Service([psobject] $Computer, [string] $Name) {
+    $services = if (-not (Test-Service $Computer)) { New-ServiceObject $Computer ClusSvc 'Cluster Service' Stopped } else {
+        foreach ($one in Invoke-Wql (Find-Computer $Computer) root/cimv2 'SELECT * FROM Win32_Service') {
+            New-ServiceObject $Computer $one.Name $one.DisplayName $one.State
+        }
+    }
+    if ($shown = @($services).Where({ $_.DisplayName -eq $Name })) { return $shown[0] }
+    Select-Named $services $Name (New-Refusal NoServiceFoundForGivenName ObjectNotFound "There is no service '$Name'.")
 }
 
 function Start-Node([psobject] $Node) {
@@ -55,10 +71,13 @@ foreach ($command in 'Start-Service', 'Stop-Service', 'Restart-Service') {
             $verb = $MyInvocation.MyCommand.Verb
             Invoke-Step $PSCmdlet {
                 $service = $InputObject ?? (Find-Service . $Name)
+                if ($service -and $verb -ne 'Start' -and @($service.Name) -ne 'ClusSvc') {
+                    throw (New-Lack feature 'stopping other services' 'Only ClusSvc can be stopped or restarted.')
+                }
                 if (-not $service -or -not (Confirm-Change $PSCmdlet $service.MachineName)) { return }
                 $node = $service.MachineName
                 if ($verb -eq 'Start') { Start-Node $node } else { & "$verb-Node" (Find-Computer $node -EvenDown) }
-                if ($PassThru) { Find-Service $node * }
+                if ($PassThru) { Find-Service $node $service.Name }
             }
         }
     }
@@ -68,9 +87,16 @@ foreach ($command in 'Start-Service', 'Stop-Service', 'Restart-Service') {
 function Restart-Computer {
     [CmdletBinding(SupportsShouldProcess)]
     param([Parameter(ValueFromPipeline)] [psobject[]] $ComputerName, [switch] $Force, [switch] $Wait,
-        [ValidateSet('Wmi', 'WinRM', 'PowerShell')] [string] $For, [int] $Timeout, [int] $Delay)
+        [ValidateSet('Wmi', 'WinRM', 'PowerShell')] [string] $For, [int] $Timeout, [int] $Delay, [pscredential] $Credential,
+        [ValidateSet('DCOM', 'WSMan')] [string] $Protocol)
     begin { Write-Unsimulated $PSCmdlet Timeout, Delay }
     process {
         Invoke-OnComputer $PSCmdlet { if (Confirm-Change $PSCmdlet $args[0]) { Restart-Node $args[0] } }
     }
+}
+
+function Stop-Computer {
+    [CmdletBinding(SupportsShouldProcess)]
+    param([Parameter(ValueFromPipeline)] [psobject[]] $ComputerName, [switch] $Force, [pscredential] $Credential)
+    process { Invoke-OnComputer $PSCmdlet { if (Confirm-Change $PSCmdlet $args[0]) { Stop-Node $args[0] } } }
 }

@@ -1,4 +1,4 @@
-# The CIM cmdlets. They are clients of /v1/wmi (docs/reference/wmi.md), and know no class by name.
+# The CIM cmdlets. They are clients of /v1/wmi (docs/reference/wmi.md), and add only the local time to what it returns.
 
 $CimTypes = @{
     boolean = [bool]; uint16 = [uint16]; uint32 = [uint32]; uint64 = [uint64]; sint32 = [int]; sint64 = [long]
@@ -30,8 +30,10 @@ function ConvertFrom-WmiValue([object] $Node, [string] $Namespace, [hashtable] $
 
 function New-Instance([object] $Node, [string] $Namespace, [hashtable] $Row, [hashtable] $Values, [hashtable] $TypeOf) {
     $fields = ConvertFrom-WmiValue $Node $Namespace $Values $TypeOf
+    if ($Row.class -eq 'Win32_OperatingSystem' -and $fields.Contains('LastBootUpTime')) { $fields.LocalDateTime = [datetime]::Now }
     $fields.PSComputerName = $Node.Name
     $instance = [pscustomobject] $fields
+    $instance.PSObject.TypeNames.Insert(0, "Failsim.Wmi.$($Row.class)")
     $Sources.Add($instance, @{ Node = $Node; Namespace = $Namespace; Class = $Row.class; Path = $Row.path; Keys = $Row['keys'] })
     $instance
 }
@@ -55,9 +57,32 @@ function Invoke-Wql([object] $Node, [string] $Namespace, [string] $Query) {
         throw
     }
     foreach ($name in $result.unknown_properties) {
+        # A documented property that is not simulated is null, so a query may select it, but must not filter by it.
+        $class, $filter = [regex]::Match($Query, '(?is)\bFROM\s+(\w+)(.*)').Groups[1, 2].Value
+        if ($name -in (Import-PowerShellDataFile "$PSScriptRoot/../lib/missing.psd1").Properties["Failsim.Wmi.$class"] -and $filter -notmatch "\b$name\b") { continue }
         throw (New-Refusal InvalidQuery InvalidArgument "The class has no property '$name'.")
     }
     foreach ($row in $result.instances) { New-Instance $Node $Namespace $row $row.properties $result.types[$row.class] }
+}
+
+# Get-WmiObject has times as DMTF text, the system properties and some methods.
+function ConvertTo-WmiObject([psobject] $Instance) {
+    $source = Get-Source $Instance
+    foreach ($one in @($Instance.PSObject.Properties).Where({ $_.Value -is [datetime] })) {
+        $one.Value = $one.Value.ToUniversalTime().ToString('yyyyMMddHHmmss.ffffff', [cultureinfo]::InvariantCulture) + '+000'
+    }
+    $space, $relative = $source.Namespace.Replace('/', '\'), ($source.Path -replace '^[^=]*:')
+    $system = [ordered] @{
+        __CLASS = $source.Class; __SERVER = $source.Node.Name; __NAMESPACE = $space; __RELPATH = $relative
+        __PATH = "\\$($source.Node)\${space}:$relative"
+    }
+    Add-Member -InputObject $Instance -NotePropertyMembers $system -Force
+    $Instance.PSObject.Methods.Add([psscriptmethod]::new('ConvertToDateTime', { ConvertFrom-DmtfTime $args[0] }))
+    $Instance.PSObject.Methods.Add([psscriptmethod]::new('GetRelated', {
+                $options = @{ ResultClassName = "$($args | Select-Object -First 1)"; Association = "$($args | Select-Object -Index 1)" }
+                , @(foreach ($related in Get-CimAssociatedInstance $this @options -ErrorAction Stop) { ConvertTo-WmiObject $related })
+            }))
+    $Instance
 }
 
 foreach ($command in 'Get-CimInstance', 'Get-WmiObject') {
@@ -67,18 +92,20 @@ foreach ($command in 'Get-CimInstance', 'Get-WmiObject') {
             [Parameter(ParameterSetName = 'Class')] [string] $Filter,
             [Parameter(ParameterSetName = 'Class')] [string[]] $Property = '*',
             [Parameter(Mandatory, ParameterSetName = 'Query')] [string] $Query,
-            [string] $Namespace = 'root/cimv2', [Alias('CimSession')] [psobject[]] $ComputerName)
+            [Alias('NS')] [string] $Namespace = 'root/cimv2', [Alias('CimSession', 'Cn')] [psobject[]] $ComputerName, [pscredential] $Credential,
+            [string] $Authentication, [string] $Impersonation, [switch] $EnableAllPrivileges, [uint32] $OperationTimeoutSec)
+        $isWmi = $MyInvocation.MyCommand.Noun -eq 'WmiObject'
         if (-not $Query) {
             $Query = "SELECT $('*' -in $Property ? '*' : $Property -join ', ') FROM $ClassName$($Filter ? " WHERE $Filter" : '')"
         }
-        Invoke-OnComputer $PSCmdlet { Invoke-Wql $args[0] $Namespace $Query }
+        Invoke-OnComputer $PSCmdlet { foreach ($found in Invoke-Wql $args[0] $Namespace $Query) { $isWmi ? (ConvertTo-WmiObject $found) : $found } }
     }
 }
 
 function Get-CimAssociatedInstance {
     [CmdletBinding()]
     param([Parameter(Mandatory, ValueFromPipeline)] [Alias('CimInstance')] [psobject] $InputObject,
-        [string] $Association, [string] $ResultClassName)
+        [string] $Association, [string] $ResultClassName, [string] $Namespace, [Alias('CimSession')] [psobject[]] $ComputerName)
     process {
         Invoke-Step $PSCmdlet {
             $source = Get-Source $InputObject

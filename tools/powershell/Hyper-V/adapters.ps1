@@ -1,30 +1,54 @@
 # The network adapters of VMs.
 
-# No virtual switch gives its node an adapter, so -ManagementOS finds none.
+# A node has an adapter on each switch that it shares with its VMs.
+function Get-ManagementAdapter([object] $Node) {
+    foreach ($adapter in @(Failsim\Get-NetAdapter -ComputerName $Node.Name).Where({ $_.Virtual })) {
+        $name = $adapter.Name -replace '^vEthernet \((.*)\)$', '$1'
+        [pscustomobject] @{
+            Name = $name; IsManagementOs = $true; VMName = $null; SwitchName = $name; MacAddress = $adapter.PermanentAddress
+            Status = 'Ok'; ComputerName = $Node.Name
+            VlanSetting = [pscustomobject] @{ OperationMode = [Microsoft.HyperV.PowerShell.VMNetworkAdapterVlanMode]::Untagged; AccessVlanId = 0 }
+        }
+    }
+}
+
 function Get-VMNetworkAdapter {
     [CmdletBinding()]
     param([Parameter(ValueFromPipeline)] [Alias('VM')] [ValidateNotNull()] [psobject[]] $VMName, [Alias('VMNetworkAdapterName')] [string[]] $Name,
-        [Alias('CimSession')] [psobject[]] $ComputerName, [switch] $ManagementOS, [switch] $All)
+        [Alias('CimSession')] [psobject[]] $ComputerName, [switch] $ManagementOS, [switch] $All, [string] $SwitchName,
+        [pscredential[]] $Credential)
     process {
-        if (-not $ManagementOS) { return Invoke-OnPart $PSCmdlet VMNetworkAdapter }
-        Invoke-OnComputer $PSCmdlet { foreach ($one in $Name) { Select-Named @() $one (New-MissingRefusal VMNetworkAdapter $one) } }
+        $onSwitch = { -not $SwitchName -or $_.SwitchName -eq $SwitchName }
+        if (-not $ManagementOS) { Invoke-OnPart $PSCmdlet VMNetworkAdapter | Where-Object $onSwitch }
+        if (-not $ManagementOS -and -not $All) { return }
+        Invoke-OnComputer $PSCmdlet {
+            $adapters = @(Get-ManagementAdapter $args[0]).Where($onSwitch)
+            foreach ($one in $Name ?? '*') { Select-Named $adapters $one (New-MissingRefusal VMNetworkAdapter $one) }
+        }
     }
 }
 
 function Set-Adapter([Management.Automation.PSCmdlet] $Cmdlet, [object] $Adapter, [hashtable] $Body, [string] $Verb = 'set-adapter') {
-    if (Confirm-Change $Cmdlet $Adapter) { Invoke-Hardware $Adapter $Verb ($Body + @{ slot = (Get-Origin $Adapter).Entry.slot }) }
+    if (-not (Confirm-Change $Cmdlet $Adapter)) { return }
+    $slot = (Get-Origin $Adapter).Entry.slot
+    Invoke-Hardware $Adapter $Verb ($Body + @{ slot = $slot })
+    if ($Cmdlet.MyInvocation.BoundParameters['Passthru']) {
+        @(Get-Part (Get-Related $Adapter VirtualMachine) VMNetworkAdapter).Where({ (Get-Origin $_).Entry.slot -eq $slot })
+    }
 }
 
 function Add-VMNetworkAdapter {
     [CmdletBinding(SupportsShouldProcess)]
     param([Parameter(Mandatory, ValueFromPipeline)] [Alias('VM')] [psobject[]] $VMName, [string] $SwitchName,
         [Alias('VMNetworkAdapterName')] [ValidateNotNullOrEmpty()] [string] $Name, [string] $StaticMacAddress,
-        [Alias('CimSession')] [psobject[]] $ComputerName, [switch] $Passthru)
+        [Alias('CimSession')] [psobject[]] $ComputerName, [switch] $Passthru, [switch] $DynamicMacAddress, [bool] $IsLegacy,
+        [Microsoft.HyperV.PowerShell.OnOffState] $DeviceNaming, [pscredential[]] $Credential)
     process {
         Invoke-OnVm $PSCmdlet {
             param([object] $machine)
             if (-not (Confirm-Change $PSCmdlet $machine)) { return }
-            Invoke-Hardware $machine add-adapter (Get-Body $PSCmdlet @{ Name = 'name'; SwitchName = 'switch'; StaticMacAddress = 'mac' })
+            $body = Get-Body $PSCmdlet @{ Name = 'name'; SwitchName = 'switch'; StaticMacAddress = 'mac' }
+            Invoke-Hardware $machine add-adapter ($body + (Get-PassiveField $machine VMNetworkAdapter $PSCmdlet.MyInvocation.BoundParameters))
             if ($Passthru) { @(Get-Part $machine VMNetworkAdapter)[-1] }
         }
     }
@@ -33,7 +57,8 @@ function Add-VMNetworkAdapter {
 function Remove-VMNetworkAdapter {
     [CmdletBinding(SupportsShouldProcess)]
     param([Parameter(Mandatory, ValueFromPipeline)] [Alias('VM', 'VMNetworkAdapter')] [psobject[]] $VMName,
-        [Alias('VMNetworkAdapterName')] [string[]] $Name, [Alias('CimSession')] [psobject[]] $ComputerName)
+        [Alias('VMNetworkAdapterName')] [string[]] $Name, [Alias('CimSession')] [psobject[]] $ComputerName,
+        [pscredential[]] $Credential)
     process { Invoke-OnPart $PSCmdlet VMNetworkAdapter { Set-Adapter $PSCmdlet $args[0] @{} remove-adapter } }
 }
 
@@ -42,42 +67,60 @@ function Set-VMNetworkAdapter {
     param([Parameter(Mandatory, ValueFromPipeline)] [Alias('VM', 'VMNetworkAdapter')] [psobject[]] $VMName,
         [Alias('VMNetworkAdapterName')] [string[]] $Name, [string] $StaticMacAddress, [switch] $DynamicMacAddress,
         [Microsoft.HyperV.PowerShell.OnOffState] $MacAddressSpoofing, [Microsoft.HyperV.PowerShell.OnOffState] $DhcpGuard,
-        [Microsoft.HyperV.PowerShell.OnOffState] $RouterGuard, [Alias('CimSession')] [psobject[]] $ComputerName)
+        [Microsoft.HyperV.PowerShell.OnOffState] $RouterGuard, [Alias('CimSession')] [psobject[]] $ComputerName, [switch] $Passthru,
+        [Microsoft.HyperV.PowerShell.OnOffState] $AllowTeaming, [Microsoft.HyperV.PowerShell.OnOffState] $DeviceNaming,
+        [Microsoft.HyperV.PowerShell.OnOffState] $FixSpeed10G, [Microsoft.HyperV.PowerShell.OnOffState] $IeeePriorityTag,
+        [Microsoft.HyperV.PowerShell.IovInterruptModerationValue] $IovInterruptModeration,
+        [Alias('PortMirroring')] [Microsoft.HyperV.PowerShell.VMNetworkAdapterPortMirroringMode] $PortMirroringMode,
+        [uint32] $DynamicIPAddressLimit, [uint32] $IovQueuePairsRequested, [uint32] $IovWeight, [uint32] $StormLimit,
+        [Alias('IPsecOffloadMaximumSecurityAssociation')] [uint32] $IPsecOffloadMaxSA, [uint32] $VirtualSubnetId, [uint32] $VmqWeight,
+        [long] $MaximumBandwidth, [long] $MinimumBandwidthAbsolute, [uint32] $MinimumBandwidthWeight, [bool] $NotMonitoredInCluster,
+        [uint32] $PacketDirectModerationCount, [uint32] $PacketDirectModerationInterval, [uint32] $PacketDirectNumProcs,
+        [string] $TestReplicaPoolName, [string] $TestReplicaSwitchName, [Alias('VrssEnabled')] [bool] $VrssEnabledRequested,
+        [Alias('VmmqEnabled')] [bool] $VmmqEnabledRequested, [Alias('VmmqQueuePairs')] [uint32] $VmmqQueuePairsRequested,
+        [string[]] $MandatoryFeatureId, [ValidateSet('', 'Primordial')] [string] $ResourcePoolName, [pscredential[]] $Credential)
     process {
         $changes = Get-Body $PSCmdlet @{ MacAddressSpoofing = 'mac_spoofing'; DhcpGuard = 'dhcp_guard'; RouterGuard = 'router_guard' }
         if ($StaticMacAddress -or $DynamicMacAddress) { $changes.mac = $StaticMacAddress }
-        Invoke-OnPart $PSCmdlet VMNetworkAdapter { Set-Adapter $PSCmdlet $args[0] $changes }
+        if ($MandatoryFeatureId) { Write-Unsimulated $PSCmdlet MandatoryFeatureId }
+        $values = @{} + $PSBoundParameters
+        if ($values.ContainsKey('NotMonitoredInCluster')) { $values.ClusterMonitored = -not $NotMonitoredInCluster }
+        Invoke-OnPart $PSCmdlet VMNetworkAdapter { Set-Adapter $PSCmdlet $args[0] ($changes + (Get-PassiveField $args[0] VMNetworkAdapter $values)) }
     }
+}
+
+function Rename-VMNetworkAdapter {
+    [CmdletBinding(SupportsShouldProcess)]
+    param([Parameter(Mandatory, ValueFromPipeline)] [Alias('VM', 'VMNetworkAdapter')] [psobject[]] $VMName,
+        [Parameter(Mandatory)] [string] $NewName, [Alias('VMNetworkAdapterName')] [string[]] $Name,
+        [Alias('CimSession')] [psobject[]] $ComputerName, [switch] $Passthru, [pscredential[]] $Credential)
+    process { Invoke-OnPart $PSCmdlet VMNetworkAdapter { Set-Adapter $PSCmdlet $args[0] @{ name = $NewName } } }
 }
 
 function Connect-VMNetworkAdapter {
     [CmdletBinding(SupportsShouldProcess)]
     param([Parameter(Mandatory, ValueFromPipeline)] [Alias('VMNetworkAdapter')] [psobject[]] $VMName,
         [Parameter(Mandatory)] [Alias('VMSwitch')] [string] $SwitchName,
-        [Alias('VMNetworkAdapterName')] [string[]] $Name, [Alias('CimSession')] [psobject[]] $ComputerName)
+        [Alias('VMNetworkAdapterName')] [string[]] $Name, [Alias('CimSession')] [psobject[]] $ComputerName, [switch] $Passthru,
+        [pscredential[]] $Credential)
     process { Invoke-OnPart $PSCmdlet VMNetworkAdapter { Set-Adapter $PSCmdlet $args[0] @{ switch = $SwitchName } } }
 }
 
 function Disconnect-VMNetworkAdapter {
     [CmdletBinding(SupportsShouldProcess)]
     param([Parameter(Mandatory, ValueFromPipeline)] [Alias('VMNetworkAdapter')] [psobject[]] $VMName,
-        [Alias('VMNetworkAdapterName')] [string[]] $Name, [Alias('CimSession')] [psobject[]] $ComputerName)
+        [Alias('VMNetworkAdapterName')] [string[]] $Name, [Alias('CimSession')] [psobject[]] $ComputerName, [switch] $Passthru,
+        [pscredential[]] $Credential)
     process { Invoke-OnPart $PSCmdlet VMNetworkAdapter { Set-Adapter $PSCmdlet $args[0] @{ switch = '' } } }
 }
 
 function Get-VMNetworkAdapterVlan {
     [CmdletBinding()]
     param([Parameter(ValueFromPipeline)] [Alias('VM', 'VMNetworkAdapter')] [ValidateNotNull()] [psobject[]] $VMName,
-        [string[]] $VMNetworkAdapterName, [Alias('CimSession')] [psobject[]] $ComputerName)
+        [string[]] $VMNetworkAdapterName, [Alias('CimSession')] [psobject[]] $ComputerName, [pscredential[]] $Credential)
     process {
         Invoke-OnPart $PSCmdlet VMNetworkAdapter -Among VMNetworkAdapterName {
-            param([object] $adapter)
-            $id = [int] (Get-AdapterEntry $adapter).vlan
-            [pscustomobject] @{
-                ParentAdapter = $adapter
-                OperationMode = [Microsoft.HyperV.PowerShell.VMNetworkAdapterVlanMode] ($id ? 'Access' : 'Untagged')
-                AccessVlanId  = $id
-            }
+            Get-VlanSetting $args[0] | Add-Member ParentAdapter $args[0] -PassThru
         }
     }
 }
@@ -88,8 +131,13 @@ function Set-VMNetworkAdapterVlan {
         [string[]] $VMNetworkAdapterName, [Parameter(Mandatory, ParameterSetName = 'Untagged')] [switch] $Untagged,
         [Parameter(ParameterSetName = 'Access')] [switch] $Access,
         [Parameter(Mandatory, ParameterSetName = 'Access')] [ValidateRange(1, 4094)] [int] $VlanId,
-        [Alias('CimSession')] [psobject[]] $ComputerName)
+        [Parameter(ParameterSetName = 'Trunk')] [switch] $Trunk, [Parameter(Mandatory, ParameterSetName = 'Trunk')] [int] $NativeVlanId,
+        [Parameter(Mandatory, ParameterSetName = 'Trunk')] [ValidatePattern('^\d+([-,] ?\d+)*$')] [string] $AllowedVlanIdList,
+        [Alias('CimSession')] [psobject[]] $ComputerName, [switch] $Passthru, [pscredential[]] $Credential)
     process {
-        Invoke-OnPart $PSCmdlet VMNetworkAdapter -Among VMNetworkAdapterName { Set-Adapter $PSCmdlet $args[0] @{ vlan = $VlanId } }
+        Invoke-OnPart $PSCmdlet VMNetworkAdapter -Among VMNetworkAdapterName {
+            $ofTrunk = Get-PassiveField $args[0] VMNetworkAdapter @{ NativeVlanId = $NativeVlanId; AllowedVlanIdList = $AllowedVlanIdList }
+            Set-Adapter $PSCmdlet $args[0] (@{ vlan = $VlanId } + $ofTrunk)
+        }
     }
 }

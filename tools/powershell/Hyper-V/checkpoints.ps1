@@ -8,7 +8,8 @@ function Assert-Checkpoint([object] $Snapshot) {
 function Checkpoint-VM {
     [CmdletBinding(SupportsShouldProcess)]
     param([Parameter(Mandatory, ValueFromPipeline)] [Alias('Name', 'VM')] [psobject[]] $VMName,
-        [Alias('CheckpointName')] [string] $SnapshotName, [Alias('CimSession')] [psobject[]] $ComputerName, [switch] $Passthru)
+        [Alias('CheckpointName')] [string] $SnapshotName, [Alias('CimSession')] [psobject[]] $ComputerName, [switch] $Passthru,
+        [pscredential[]] $Credential)
     process {
         Invoke-OnVm $PSCmdlet {
             param([object] $machine)
@@ -24,7 +25,7 @@ function Checkpoint-VM {
 function Restore-VMSnapshot {
     [CmdletBinding(SupportsShouldProcess)]
     param([string] $Name, [Parameter(Mandatory, ValueFromPipeline)] [Alias('VM', 'VMSnapshot')] [psobject[]] $VMName,
-        [Alias('CimSession')] [psobject[]] $ComputerName, [switch] $Passthru)
+        [Alias('CimSession')] [psobject[]] $ComputerName, [switch] $Passthru, [pscredential[]] $Credential)
     process {
         if (-not $Name -and $VMName[0] -isnot [Microsoft.HyperV.PowerShell.VMSnapshot]) {
             return Write-Refusal $PSCmdlet (New-Refusal InvalidParameter InvalidArgument 'Give a checkpoint, or its -Name.')
@@ -44,10 +45,44 @@ function Restore-VMSnapshot {
 function Remove-VMSnapshot {
     [CmdletBinding(SupportsShouldProcess)]
     param([Parameter(Mandatory, ValueFromPipeline)] [Alias('VM', 'VMSnapshot')] [psobject[]] $VMName, [string[]] $Name,
-        [Alias('CimSession')] [psobject[]] $ComputerName)
+        [Alias('CimSession')] [psobject[]] $ComputerName, [Alias('IncludeAllChildCheckpoints')] [switch] $IncludeAllChildSnapshots,
+        [pscredential[]] $Credential)
     process {
         Invoke-OnPart $PSCmdlet VMSnapshot {
-            if (Confirm-Change $PSCmdlet $args[0]) { Invoke-Hardware $args[0] delete-checkpoint @{ name = "$($args[0].Id)" } }
+            param([object] $snapshot)
+            if (-not (Confirm-Change $PSCmdlet $snapshot)) { return }
+            $ids, $all = @("$($snapshot.Id)"), (Get-Hardware $snapshot).checkpoints
+            if ($IncludeAllChildSnapshots) {
+                foreach ($one in $all) { if ($one.parent -in $ids) { $ids += $one.id } }  # A parent is older than its children.
+                $ids = $ids.Where({ $_ -in $all.ForEach({ $_.id }) })  # It may have gone with its own parent.
+            }
+            foreach ($id in $ids) { Invoke-Hardware $snapshot delete-checkpoint @{ name = $id } }
         }
     }
 }
+
+function Rename-VMSnapshot {
+    [CmdletBinding(SupportsShouldProcess)]
+    param([Parameter(Mandatory, ValueFromPipeline)] [Alias('VM', 'VMSnapshot', 'VMCheckpoint')] [psobject[]] $VMName, [string] $Name,
+        [Parameter(Mandatory)] [string] $NewName, [Alias('CimSession')] [psobject[]] $ComputerName, [switch] $Passthru,
+        [pscredential[]] $Credential)
+    process {
+        Invoke-OnPart $PSCmdlet VMSnapshot {
+            param([object] $snapshot)
+            if (-not (Confirm-Change $PSCmdlet $snapshot)) { return }
+            Invoke-Hardware $snapshot rename-checkpoint @{ name = "$($snapshot.Id)"; to = $NewName }
+            if ($Passthru) { @(Get-Part (Get-Related $snapshot VirtualMachine) VMSnapshot).Where({ $_.Id -eq $snapshot.Id }) }
+        }
+    }
+}
+
+function Get-VMSnapshot {
+    [CmdletBinding()]
+    param([Parameter(ValueFromPipeline)] [Alias('VM')] [ValidateNotNull()] [psobject[]] $VMName, [string[]] $Name,
+        [Alias('CimSession')] [psobject[]] $ComputerName, [guid] $Id,
+        [ValidateSet('Standard', 'Recovery', 'Planned', 'Missing', 'Replica', 'AppConsistentReplica', 'SyncedReplica')] [string] $SnapshotType = 'Standard',
+        [pscredential[]] $Credential)
+    process { Invoke-OnPart $PSCmdlet VMSnapshot { if ($args[0].SnapshotType -eq $SnapshotType -and (-not $Id -or $args[0].Id -eq $Id)) { $args[0] } } }
+}
+
+foreach ($verb in 'Get', 'Remove', 'Rename', 'Restore') { Set-Alias "$verb-VMCheckpoint" "$verb-VMSnapshot" -WhatIf:$false }

@@ -17,7 +17,8 @@ function Invoke-OnDrive([Management.Automation.PSCmdlet] $Cmdlet, [scriptblock] 
 
 function Add-Drive([Management.Automation.PSCmdlet] $Cmdlet, [object] $Machine, [string] $Kind) {
     if (-not (Confirm-Change $Cmdlet $Machine)) { return }
-    Invoke-Hardware $Machine add-drive ((Get-Body $Cmdlet ($PlaceFields + @{ Path = 'path' })) + @{ dvd = $Kind -eq 'DvdDrive' })
+    $body = (Get-Body $Cmdlet ($PlaceFields + @{ Path = 'path' })) + (Get-PassiveField $Machine HardDiskDrive $Cmdlet.MyInvocation.BoundParameters)
+    Invoke-Hardware $Machine add-drive ($body + @{ dvd = $Kind -eq 'DvdDrive' })
     if ($Cmdlet.MyInvocation.BoundParameters['Passthru']) { @(Get-Part $Machine $Kind)[-1] }
 }
 
@@ -26,7 +27,7 @@ foreach ($command in 'Get-VMHardDiskDrive', 'Get-VMDvdDrive') {
         [CmdletBinding()]
         param([Parameter(Mandatory, ValueFromPipeline)] [Alias('VM')] [psobject[]] $VMName,
             [Microsoft.HyperV.PowerShell.ControllerType] $ControllerType, [int] $ControllerNumber, [int] $ControllerLocation,
-            [Alias('CimSession')] [psobject[]] $ComputerName)
+            [Alias('CimSession')] [psobject[]] $ComputerName, [pscredential[]] $Credential)
         process { Invoke-OnDrive $PSCmdlet { $args[0] } }
     }
 }
@@ -35,27 +36,93 @@ function Add-VMHardDiskDrive {
     [CmdletBinding(SupportsShouldProcess)]
     param([Parameter(Mandatory, ValueFromPipeline)] [Alias('VM')] [psobject[]] $VMName,
         [Microsoft.HyperV.PowerShell.ControllerType] $ControllerType, [int] $ControllerNumber, [int] $ControllerLocation,
-        [Parameter(Mandatory)] [string] $Path, [Alias('CimSession')] [psobject[]] $ComputerName, [switch] $Passthru)
+        [Parameter(Mandatory)] [string] $Path, [Alias('CimSession')] [psobject[]] $ComputerName, [switch] $Passthru,
+        [uint64] $MaximumIOPS, [uint64] $MinimumIOPS, [Nullable[guid]] $QosPolicyID, [Alias('ShareVirtualDisk')] [switch] $SupportPersistentReservations,
+        [Alias('OverrideCacheAttributes')] [Microsoft.HyperV.PowerShell.CacheAttributes] $WriteHardeningMethod,
+        [ValidateSet('', 'Primordial')] [string] $ResourcePoolName, [switch] $AllowUnverifiedPaths, [pscredential[]] $Credential)
     process { Invoke-OnVm $PSCmdlet { Add-Drive $PSCmdlet $args[0] HardDiskDrive } }
 }
 
 function Add-VMDvdDrive {
     [CmdletBinding(SupportsShouldProcess)]
     param([Parameter(Mandatory, ValueFromPipeline)] [Alias('VM')] [psobject[]] $VMName, [int] $ControllerNumber,
-        [int] $ControllerLocation, [string] $Path, [Alias('CimSession')] [psobject[]] $ComputerName, [switch] $Passthru)
+        [int] $ControllerLocation, [string] $Path, [Alias('CimSession')] [psobject[]] $ComputerName, [switch] $Passthru,
+        [ValidateSet('', 'Primordial')] [string] $ResourcePoolName, [switch] $AllowUnverifiedPaths, [pscredential[]] $Credential)
     process { Invoke-OnVm $PSCmdlet { Add-Drive $PSCmdlet $args[0] DvdDrive } }
+}
+
+# A drive that changes its place is added at the new one, with all of its settings.
+function Set-Drive([Management.Automation.PSCmdlet] $Cmdlet, [object] $Drive, [string] $Path) {
+    if (-not (Confirm-Change $Cmdlet $Drive)) { return }
+    $values, $from, $to = @{}, (Get-Place $Drive), (Get-Place $Drive)
+    foreach ($one in $Drive.PSObject.Properties) { $values[$one.Name] = $one.Value }
+    $before = @{ path = "$($Drive.Path)" } + (Get-PassiveField $Drive HardDiskDrive $values)
+    foreach ($one in $Cmdlet.MyInvocation.BoundParameters.GetEnumerator()) { $values[$one.Key] = $one.Value }
+    $after = @{ path = ConvertTo-WindowsPath $Path } + (Get-PassiveField $Drive HardDiskDrive $values)
+    $wanted = Get-Body $Cmdlet @{ ToControllerType = 'controller'; ToControllerNumber = 'number'; ToControllerLocation = 'location' }
+    foreach ($key in $wanted.Keys) { $to[$key] = $wanted[$key] }
+    $kind = (Get-Origin $Drive).Kind
+    if ($to.Keys.Where({ $to[$_] -ne $from[$_] })) {
+        $medium = @{ dvd = $kind -eq 'DvdDrive' }
+        Invoke-Hardware $Drive remove-drive $from
+        Invoke-OrUndo { Invoke-Hardware $Drive add-drive ($to + $after + $medium) } { Invoke-Hardware $Drive add-drive ($from + $before + $medium) }
+    }
+    elseif ($kind -eq 'DvdDrive') { Invoke-Hardware $Drive set-drive ($from + @{ path = $after.path }) }
+    else { Invoke-Hardware $Drive set-drive ($from + @{ path = $after.path -eq $before.path ? '' : $after.path; settings = $after.settings }) }
+    if ($values['Passthru']) { @(Get-Part (Get-Related $Drive VirtualMachine) $kind).Where({ "$((Get-Place $_).Values)" -eq "$($to.Values)" }) }
 }
 
 function Set-VMDvdDrive {
     [CmdletBinding(SupportsShouldProcess)]
     param([Parameter(Mandatory, ValueFromPipeline)] [Alias('VMDvdDrive')] [psobject[]] $VMName, [int] $ControllerNumber,
-        [int] $ControllerLocation, [string] $Path, [Alias('CimSession')] [psobject[]] $ComputerName)
+        [int] $ControllerLocation, [string] $Path,
+        [int] $ToControllerNumber, [int] $ToControllerLocation, [Alias('CimSession')] [psobject[]] $ComputerName, [switch] $Passthru,
+        [ValidateSet('', 'Primordial')] [string] $ResourcePoolName, [switch] $AllowUnverifiedPaths, [pscredential[]] $Credential)
     process {
-        $done = @(Invoke-OnDrive $PSCmdlet {
-                $args[0]
-                if (Confirm-Change $PSCmdlet $args[0]) { Invoke-Hardware $args[0] set-drive ((Get-Place $args[0]) + @{ path = $Path }) }
-            })
-        if (-not $done) { Write-Refusal $PSCmdlet (New-Refusal ObjectNotFound ObjectNotFound 'No DVD drive was changed.') }
+        $keepsMedium = -not $PSBoundParameters.ContainsKey('Path') -and $PSBoundParameters.Keys -like 'To*'
+        $found = [Collections.Generic.List[object]]::new()
+        Invoke-OnDrive $PSCmdlet { $found.Add($args[0]); Set-Drive $PSCmdlet $args[0] ($keepsMedium ? $args[0].Path : $Path) }
+        if (-not $found.Count) { Write-Refusal $PSCmdlet (New-Refusal ObjectNotFound ObjectNotFound 'No DVD drive was changed.') }
+    }
+}
+
+function Set-VMHardDiskDrive {
+    [CmdletBinding(SupportsShouldProcess)]
+    param([Parameter(Mandatory, ValueFromPipeline)] [Alias('VMHardDiskDrive')] [psobject[]] $VMName,
+        [Microsoft.HyperV.PowerShell.ControllerType] $ControllerType, [int] $ControllerNumber, [int] $ControllerLocation, [string] $Path,
+        [Microsoft.HyperV.PowerShell.ControllerType] $ToControllerType,
+        [int] $ToControllerNumber, [int] $ToControllerLocation, [Alias('CimSession')] [psobject[]] $ComputerName, [switch] $Passthru,
+        [uint64] $MaximumIOPS, [uint64] $MinimumIOPS, [Nullable[guid]] $QosPolicyID, [Alias('ShareVirtualDisk')] [bool] $SupportPersistentReservations,
+        [Alias('OverrideCacheAttributes')] [Microsoft.HyperV.PowerShell.CacheAttributes] $WriteHardeningMethod,
+        [ValidateSet('', 'Primordial')] [string] $ResourcePoolName, [switch] $AllowUnverifiedPaths, [pscredential[]] $Credential)
+    process {
+        $found = [Collections.Generic.List[object]]::new()
+        Invoke-OnDrive $PSCmdlet { $found.Add($args[0]); Set-Drive $PSCmdlet $args[0] ($Path ? $Path : $args[0].Path) }
+        if (-not $found.Count) { Write-Refusal $PSCmdlet (New-Refusal ObjectNotFound ObjectNotFound 'No hard disk drive was changed.') }
+    }
+}
+
+# A VM has the first SCSI controller and those that hold a drive. A VM of generation 1 also has two IDE controllers.
+foreach ($command in 'Get-VMScsiController', 'Get-VMIdeController') {
+    Add-Command $command {
+        [CmdletBinding()]
+        param([Parameter(Mandatory, ValueFromPipeline)] [Alias('VM')] [psobject[]] $VMName, [Nullable[int]] $ControllerNumber,
+            [Alias('CimSession')] [psobject[]] $ComputerName, [pscredential[]] $Credential)
+        process {
+            $type = $MyInvocation.MyCommand.Noun -eq 'VMIdeController' ? 'IDE' : 'SCSI'
+            Invoke-OnVm $PSCmdlet {
+                param([object] $machine)
+                $drives = @($machine.HardDrives + $machine.DVDDrives).Where({ $_.ControllerType -eq $type })
+                $numbers = $type -eq 'SCSI' ? @(0) + $drives.ForEach({ $_.ControllerNumber }) : $machine.Generation -eq 1 ? (0, 1) : @()
+                foreach ($number in $numbers | Sort-Object -Unique) {
+                    if ($null -ne $ControllerNumber -and $number -ne $ControllerNumber) { continue }
+                    [pscustomobject] @{
+                        VMName = $machine.Name; Name = "$type Controller"; ControllerNumber = $number
+                        Drives = @($drives.Where({ $_.ControllerNumber -eq $number }))
+                    }
+                }
+            }
+        }
     }
 }
 
@@ -64,7 +131,7 @@ foreach ($command in 'Remove-VMHardDiskDrive', 'Remove-VMDvdDrive') {
         [CmdletBinding(SupportsShouldProcess)]
         param([Parameter(Mandatory, ValueFromPipeline)] [Alias('VMHardDiskDrive', 'VMDvdDrive')] [psobject[]] $VMName,
             [Microsoft.HyperV.PowerShell.ControllerType] $ControllerType, [int] $ControllerNumber, [int] $ControllerLocation,
-            [Alias('CimSession')] [psobject[]] $ComputerName)
+            [Alias('CimSession')] [psobject[]] $ComputerName, [pscredential[]] $Credential)
         process {
             $isDvd = $MyInvocation.MyCommand.Noun -eq 'VMDvdDrive'
             if ((Get-Origin $VMName[0])?['Kind'] -notlike '*Drive' -and (Get-Body $PSCmdlet $PlaceFields).Count -lt ($isDvd ? 2 : 3)) {

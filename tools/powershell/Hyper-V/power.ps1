@@ -1,4 +1,4 @@
-# Starting, stopping, saving and pausing VMs, and moving their files.
+# Starting, stopping, saving and pausing VMs.
 
 $StateAfter = @{ start = 'Running'; resume = 'Running'; pause = 'Paused'; save = 'Saved'; shutdown = 'Off'; 'force-shutdown' = 'Off'; 'turn-off' = 'Off' }
 
@@ -9,7 +9,8 @@ function Invoke-VmMethod([Management.Automation.PSCmdlet] $Cmdlet, [string] $Met
         if (-not (Confirm-Change $Cmdlet $machine -Ask:($Method -eq 'reset'))) { return }
         if ($machine.State -eq $StateAfter[$Method]) { Write-Caution $Cmdlet "'$machine' is $($machine.State) already." }
         else { Invoke-Verb $machine vms $Method }
-        if ($bound['Passthru']) { $machine }
+        if ($bound['AsJob']) { New-FinishedJob $Cmdlet @(if ($bound['Passthru']) { $machine }) }
+        elseif ($bound['Passthru']) { $machine }
     }
 }
 
@@ -23,7 +24,7 @@ foreach ($command in $Methods.Keys) {
         param([Parameter(Mandatory, ParameterSetName = 'Name', Position = 0, ValueFromPipeline)] [Alias('VMName')] [string[]] $Name,
             [Parameter(ParameterSetName = 'Name')] [Alias('CimSession')] [psobject[]] $ComputerName,
             [Parameter(Mandatory, ParameterSetName = 'Object', Position = 0, ValueFromPipeline)]
-            [Microsoft.HyperV.PowerShell.VirtualMachine[]] $VM, [switch] $Passthru)
+            [Microsoft.HyperV.PowerShell.VirtualMachine[]] $VM, [switch] $Passthru, [switch] $AsJob, [pscredential[]] $Credential)
         process { Invoke-VmMethod $PSCmdlet $Methods[$MyInvocation.MyCommand.Name] }
     }
 }
@@ -34,7 +35,7 @@ function Stop-VM {
         [Parameter(ParameterSetName = 'Name')] [Alias('CimSession')] [psobject[]] $ComputerName,
         [Parameter(Mandatory, ParameterSetName = 'Object', Position = 0, ValueFromPipeline)]
         [Microsoft.HyperV.PowerShell.VirtualMachine[]] $VM,
-        [switch] $Save, [switch] $TurnOff, [switch] $Force, [switch] $Passthru)
+        [switch] $Save, [switch] $TurnOff, [switch] $Force, [switch] $Passthru, [switch] $AsJob, [pscredential[]] $Credential)
     process {
         if ($Save -and $TurnOff) {
             return Write-Refusal $PSCmdlet (New-Refusal InvalidParameter InvalidArgument 'Give -Save or -TurnOff, not both.')
@@ -49,27 +50,6 @@ function Restart-VM {
         [Parameter(ParameterSetName = 'Name')] [Alias('CimSession')] [psobject[]] $ComputerName,
         [Parameter(Mandatory, ParameterSetName = 'Object', Position = 0, ValueFromPipeline)]
         [Microsoft.HyperV.PowerShell.VirtualMachine[]] $VM,
-        [switch] $Force, [switch] $Passthru)
+        [switch] $Force, [switch] $Passthru, [switch] $AsJob, [pscredential[]] $Credential)
     process { Invoke-VmMethod $PSCmdlet reset }
-}
-
-# All files of the VM go to the volume that the path lies on.
-function Move-VMStorage {
-    [CmdletBinding(SupportsShouldProcess, DefaultParameterSetName = 'Name')]
-    param([Parameter(Mandatory, ParameterSetName = 'Name', Position = 0, ValueFromPipeline)] [Alias('VMName')] [string[]] $Name,
-        [Parameter(ParameterSetName = 'Name')] [Alias('CimSession')] [psobject[]] $ComputerName,
-        [Parameter(Mandatory, ParameterSetName = 'Object', Position = 0, ValueFromPipeline)]
-        [Microsoft.HyperV.PowerShell.VirtualMachine[]] $VM,
-        [Parameter(Mandatory, Position = 1)] [string] $DestinationStoragePath)
-    process {
-        $cmdlet = $PSCmdlet
-        Invoke-OnHyperV $cmdlet VirtualMachine -From $VM {
-            param([object] $machine)
-            if ($DestinationStoragePath -notmatch "^$([regex]::Escape($Constants.VolumesRoot))\\([^\\]+)") {
-                throw (New-Refusal InvalidParameter InvalidArgument "'$DestinationStoragePath' is not below $($Constants.VolumesRoot).")
-            }
-            $body = @{ to = $Matches[1] }
-            if (Confirm-Change $cmdlet $machine) { Invoke-Verb $machine vms move-storage $body }
-        }
-    }
 }

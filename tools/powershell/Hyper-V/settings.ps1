@@ -2,13 +2,13 @@
 
 $PartOf = @{
     'Get-VMProcessor' = 'VMProcessor'; 'Get-VMFirmware' = 'VMFirmware'; 'Get-VMIntegrationService' = 'VMIntegrationComponent'
-    'Get-VMSnapshot' = 'VMSnapshot'; 'Get-VMMemory' = 'VMMemory'
+    'Get-VMSecurity' = 'VMSecurity'; 'Get-VMMemory' = 'VMMemory'
 }
 foreach ($command in $PartOf.Keys) {
     Add-Command $command {
         [CmdletBinding()]
         param([Parameter(ValueFromPipeline)] [Alias('VM')] [ValidateNotNull()] [psobject[]] $VMName, [string[]] $Name,
-            [Alias('CimSession')] [psobject[]] $ComputerName)
+            [Alias('CimSession')] [psobject[]] $ComputerName, [pscredential[]] $Credential)
         process { Invoke-OnPart $PSCmdlet $PartOf[$MyInvocation.MyCommand.Name] }
     }
 }
@@ -25,14 +25,19 @@ $SettingFields = @{
     EnableSecureBoot = 'secure_boot'; SecureBootTemplate = 'secure_boot_template'
 }
 
-function Set-VmSetting([Management.Automation.PSCmdlet] $Cmdlet, [object] $Machine) {
+# $Kind is the object whose passive settings the cmdlet takes. $More holds those that are not parameters.
+function Set-VmSetting([Management.Automation.PSCmdlet] $Cmdlet, [object] $Machine, [string] $Kind, [hashtable] $More = @{}) {
     if (-not (Confirm-Change $Cmdlet $Machine)) { return }
     $body, $bound = (Get-Body $Cmdlet $SettingFields), $Cmdlet.MyInvocation.BoundParameters
     if ($bound['DynamicMemory'] -and $bound['StaticMemory']) {
         throw (New-Refusal InvalidParameter InvalidArgument 'Give -DynamicMemory or -StaticMemory, not both.')
     }
     if ($bound['DynamicMemory'] -or $bound['StaticMemory']) { $body.dynamic_memory = $bound['DynamicMemory'] ? 'on' : 'off' }
+    if ($Kind) { $body += Get-PassiveField $Machine $Kind ($More + $bound) }
     if ($body.Count) { Invoke-Hardware $Machine set $body }
+    if ($bound.ContainsKey('AutomaticCriticalErrorActionTimeout')) {
+        Set-Setting $Machine AutomaticCriticalErrorActionTimeout $bound.AutomaticCriticalErrorActionTimeout 'vm/{0}'
+    }
     if ($bound['NewVMName']) { Rename-ClusterObject $Machine vms $bound.NewVMName }
 }
 
@@ -44,15 +49,19 @@ function Set-VM {
         [Microsoft.HyperV.PowerShell.StopAction] $AutomaticStopAction,
         [Microsoft.HyperV.PowerShell.CheckpointType] $CheckpointType, [bool] $AutomaticCheckpointsEnabled,
         [switch] $StaticMemory, [switch] $DynamicMemory, [long] $MemoryStartupBytes, [long] $MemoryMinimumBytes,
-        [long] $MemoryMaximumBytes, [string] $NewVMName, [Alias('CimSession')] [psobject[]] $ComputerName, [switch] $Passthru)
-    process { Invoke-OnVm $PSCmdlet { Set-VmSetting $PSCmdlet $args[0]; if ($Passthru) { $args[0] } } }
+        [long] $MemoryMaximumBytes, [string] $NewVMName, [Alias('CimSession')] [psobject[]] $ComputerName, [switch] $Passthru,
+        [Microsoft.HyperV.PowerShell.CriticalErrorAction] $AutomaticCriticalErrorAction, [ValidateRange(0, 1440)] [int] $AutomaticCriticalErrorActionTimeout,
+        [bool] $GuestControlledCacheTypes, [uint64] $HighMemoryMappedIoSpace, [uint32] $LowMemoryMappedIoSpace,
+        [Microsoft.HyperV.PowerShell.OnOffState] $LockOnDisconnect, [string] $SmartPagingFilePath,
+        [Alias('CheckpointFileLocation')] [string] $SnapshotFileLocation, [switch] $AllowUnverifiedPaths, [pscredential[]] $Credential)
+    process { Invoke-OnVm $PSCmdlet { Set-VmSetting $PSCmdlet $args[0] VirtualMachine; if ($Passthru) { $args[0] } } }
 }
 
 function Rename-VM {
     [CmdletBinding(SupportsShouldProcess)]
     param([Parameter(Mandatory, ValueFromPipeline, Position = 0)] [Alias('Name', 'VM')] [psobject[]] $VMName,
         [Parameter(Mandatory, Position = 1)] [Alias('NewName')] [string] $NewVMName,
-        [Alias('CimSession')] [psobject[]] $ComputerName, [switch] $Passthru)
+        [Alias('CimSession')] [psobject[]] $ComputerName, [switch] $Passthru, [pscredential[]] $Credential)
     process { Invoke-OnVm $PSCmdlet { Set-VmSetting $PSCmdlet $args[0]; if ($Passthru) { $args[0] } } }
 }
 
@@ -61,7 +70,7 @@ function Set-VMMemory {
     param([Parameter(Mandatory, ValueFromPipeline)] [Alias('VM', 'VMMemory')] [psobject[]] $VMName,
         [Alias('StartupBytes')] [long] $MemoryStartupBytes, [Alias('MinimumBytes')] [long] $MemoryMinimumBytes,
         [Alias('MaximumBytes')] [long] $MemoryMaximumBytes, [bool] $DynamicMemoryEnabled, [int] $Buffer, [int] $Priority,
-        [Alias('CimSession')] [psobject[]] $ComputerName, [switch] $Passthru)
+        [Alias('CimSession')] [psobject[]] $ComputerName, [switch] $Passthru, [pscredential[]] $Credential)
     process { Invoke-OnVm $PSCmdlet { Set-VmSetting $PSCmdlet $args[0]; if ($Passthru) { Get-Part $args[0] VMMemory } } }
 }
 
@@ -71,8 +80,10 @@ function Set-VMProcessor {
         [Alias('Count')] [ValidateRange(1, 2048)] [long] $ProcessorCount,
         [bool] $CompatibilityForMigrationEnabled, [bool] $ExposeVirtualizationExtensions,
         [ValidateRange(0, 100)] [long] $Reserve, [ValidateRange(0, 100)] [long] $Maximum,
-        [ValidateRange(1, 10000)] [int] $RelativeWeight, [Alias('CimSession')] [psobject[]] $ComputerName)
-    process { Invoke-OnVm $PSCmdlet { Set-VmSetting $PSCmdlet $args[0] } }
+        [ValidateRange(1, 10000)] [int] $RelativeWeight, [Alias('CimSession')] [psobject[]] $ComputerName, [switch] $Passthru,
+        [bool] $CompatibilityForOlderOperatingSystemsEnabled, [bool] $EnableHostResourceProtection, [long] $HwThreadCountPerCore,
+        [int] $MaximumCountPerNumaNode, [int] $MaximumCountPerNumaSocket, [pscredential[]] $Credential)
+    process { Invoke-OnVm $PSCmdlet { Set-VmSetting $PSCmdlet $args[0] VMProcessor; if ($Passthru) { Get-Part $args[0] VMProcessor } } }
 }
 
 function Set-VMFirmware {
@@ -80,15 +91,31 @@ function Set-VMFirmware {
     param([Parameter(Mandatory, ValueFromPipeline)] [Alias('VM', 'VMFirmware')] [psobject[]] $VMName,
         [Microsoft.HyperV.PowerShell.OnOffState] $EnableSecureBoot,
         [ValidateSet('MicrosoftWindows', 'MicrosoftUEFICertificateAuthority', 'OpenSourceShieldedVM')] [string] $SecureBootTemplate,
-        [Alias('CimSession')] [psobject[]] $ComputerName)
-    process { Invoke-OnPart $PSCmdlet VMFirmware { Set-VmSetting $PSCmdlet (Get-Related $args[0] VirtualMachine) } }
+        [Alias('CimSession')] [psobject[]] $ComputerName, [switch] $Passthru, [psobject[]] $BootOrder, [psobject] $FirstBootDevice,
+        [Microsoft.HyperV.PowerShell.ConsoleModeType] $ConsoleMode, [Microsoft.HyperV.PowerShell.OnOffState] $PauseAfterBootFailure,
+        [Microsoft.HyperV.PowerShell.IPProtocolPreference] $PreferredNetworkBootProtocol, [pscredential[]] $Credential)
+    process {
+        Invoke-OnPart $PSCmdlet VMFirmware {
+            param([object] $firmware)
+            $machine = Get-Related $firmware VirtualMachine
+            $keys = foreach ($source in $FirstBootDevice ? @($FirstBootDevice) + $firmware.BootOrder : $BootOrder) {
+                $device = $source.PSObject.Properties['Device'] ? $source.Device : $source
+                if ((Get-Origin $device)?['Kind'] -notmatch 'Drive|Adapter' -or $device.VMId -ne $machine.Id) {
+                    throw (New-Refusal InvalidParameter InvalidArgument "'$device' is not a drive or an adapter of '$machine'.")
+                }
+                Get-BootKey $device
+            }
+            Set-VmSetting $PSCmdlet $machine VMFirmware ($keys ? @{ BootDevices = ($keys | Select-Object -Unique) -join ',' } : @{})
+            if ($Passthru) { Get-Part $machine VMFirmware }
+        }
+    }
 }
 
 foreach ($command in 'Enable-VMIntegrationService', 'Disable-VMIntegrationService') {
     Add-Command $command {
         [CmdletBinding(SupportsShouldProcess)]
         param([string[]] $Name, [Parameter(Mandatory, ValueFromPipeline)] [Alias('VM', 'VMIntegrationService')] [psobject[]] $VMName,
-            [Alias('CimSession')] [psobject[]] $ComputerName)
+            [Alias('CimSession')] [psobject[]] $ComputerName, [pscredential[]] $Credential)
         process {
             $field = "$($MyInvocation.MyCommand.Verb)_service".ToLowerInvariant()
             Invoke-OnPart $PSCmdlet VMIntegrationComponent {

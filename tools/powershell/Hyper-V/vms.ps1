@@ -1,11 +1,5 @@
 # Finding, making and removing VMs.
 
-function Get-VMHost {
-    [CmdletBinding()]
-    param([Parameter(ValueFromPipeline)] [Alias('CimSession')] [psobject[]] $ComputerName)
-    process { Invoke-OnHyperV $PSCmdlet VMHost }
-}
-
 function New-MissingIdRefusal([guid] $Id) {
     New-Refusal ObjectNotFound ObjectNotFound "Hyper-V was unable to find a virtual machine with id `"$Id`"."
 }
@@ -13,12 +7,18 @@ function New-MissingIdRefusal([guid] $Id) {
 function Get-VM {
     [CmdletBinding()]
     param([Alias('VMName')] [string[]] $Name, [Alias('VMId')] [guid] $Id, [Alias('CimSession')] [psobject[]] $ComputerName,
-        [Parameter(ValueFromPipeline)] [ValidateNotNull()] [psobject[]] $ClusterObject)
+        [Parameter(ValueFromPipeline)] [ValidateNotNull()] [psobject[]] $ClusterObject, [pscredential[]] $Credential)
     process {
         $vms = @(Invoke-OnHyperV $PSCmdlet VirtualMachine -From $ClusterObject).Where({ -not $Id -or $_.Id -eq $Id })
         if ($Id -and -not $vms) { Write-Refusal $PSCmdlet (New-MissingIdRefusal $Id) $Id }
         $vms
     }
+}
+
+function Set-FirstBootDevice([object] $Machine, [string] $Device) {
+    if ($Device -eq 'CD' -and -not $Machine.DVDDrives) { Invoke-Hardware $Machine add-drive @{ dvd = $true } }
+    $first = @(Get-Part $Machine ($Device -eq 'CD' ? 'DvdDrive' : $Device -like '*Adapter' ? 'VMNetworkAdapter' : 'HardDiskDrive'))
+    if ($first) { Invoke-Hardware $Machine set (Get-PassiveField $Machine VMFirmware @{ BootDevices = Get-BootKey $first[0] }) }
 }
 
 # Its memory is modelled: a VM of 2GB takes none of this machine's.
@@ -27,7 +27,8 @@ function New-VM {
     param([Alias('VMName')] [string] $Name = 'New Virtual Machine', [long] $MemoryStartupBytes = 1GB,
         [ValidateRange(1, 2)] [int16] $Generation, [string] $SwitchName, [string] $Path, [string] $VHDPath,
         [string] $NewVHDPath, [uint64] $NewVHDSizeBytes = 127GB, [switch] $NoVHD,
-        [Alias('CimSession')] [psobject[]] $ComputerName)
+        [Alias('CimSession')] [psobject[]] $ComputerName, [version] $Version, [switch] $Force,
+        [ValidateSet('CD', 'IDE', 'LegacyNetworkAdapter', 'NetworkAdapter', 'VHD')] [string] $BootDevice, [pscredential[]] $Credential)
     Invoke-OnComputer $PSCmdlet {
         param([object] $node)
         $connection = Get-ConnectionOf $node
@@ -37,11 +38,18 @@ function New-VM {
         if (-not (Confirm-Change $PSCmdlet $Name)) { return }
         $body = @{ name = $Name; memory_bytes = $MemoryStartupBytes; owner = $node.Name; modelled = $true; no_disk = [bool] $NoVHD }
         $body += Get-Body $PSCmdlet @{ Generation = 'generation'; SwitchName = 'switch' }
-        if ($Path) { $body.folder = "$($Path.TrimEnd('\'))\$Name" }
-        if ($VHDPath -or $NewVHDPath) { $body.disk = "$VHDPath$NewVHDPath" }
+        if ($Path) { $body.folder = "$((ConvertTo-WindowsPath $Path).TrimEnd('\'))\$Name" }
+        elseif ($folder = Get-Setting $node VirtualMachinePath) { $body.folder = $folder }
+        if ($VHDPath -or $NewVHDPath) { $body.disk = ConvertTo-WindowsPath "$VHDPath$NewVHDPath" }
+        if ($body['disk'] -match '^[^\\/:]+$' -and ($folder = Get-Setting $node VirtualHardDiskPath)) { $body.disk = "$($folder.TrimEnd('\'))\$($body.disk)" }
         if ($NewVHDPath) { $body.disk_size_bytes = $NewVHDSizeBytes }
         Invoke-AsHyperV { Invoke-Task $connection POST vms $body }
-        Find-ClusterObject $connection VirtualMachine $Name
+        $machine = Find-ClusterObject $connection VirtualMachine $Name
+        Invoke-OrUndo {
+            if ($Version) { Set-Setting $machine ConfigurationVersion $Version.Major 'vm/{0}' }
+            if ($BootDevice) { Set-FirstBootDevice $machine $BootDevice }
+        } { Remove-ClusterObject $machine vms @{ disks = [bool] $NewVHDPath } }
+        $machine
     }
 }
 
@@ -50,18 +58,37 @@ function Remove-VM {
     param([Parameter(Mandatory, ParameterSetName = 'Name', Position = 0, ValueFromPipeline)] [Alias('VMName')] [string[]] $Name,
         [Parameter(ParameterSetName = 'Name')] [Alias('CimSession')] [psobject[]] $ComputerName,
         [Parameter(Mandatory, ParameterSetName = 'Object', Position = 0, ValueFromPipeline)]
-        [Microsoft.HyperV.PowerShell.VirtualMachine[]] $VM, [switch] $Force)
+        [Microsoft.HyperV.PowerShell.VirtualMachine[]] $VM, [switch] $Force, [pscredential[]] $Credential)
     process {
         Invoke-OnHyperV $PSCmdlet VirtualMachine -From $VM {
-            # A script cannot delete a disk as a file, so the disks go with their last VM.
-            if (Confirm-Change $PSCmdlet $args[0] -Ask) { Remove-ClusterObject $args[0] vms @{ disks = $true } }
+            # Only behind the gateway can a script delete a disk as a file. Elsewhere, the disks go with their last VM.
+            if (Confirm-Change $PSCmdlet $args[0] -Ask) { Remove-ClusterObject $args[0] vms @{ disks = -not $env:FAILSIM_DRIVE } }
         }
     }
 }
 
-# No VM has a replica: the answer is none, or that there is no such VM.
-function Get-VMReplication {
-    [CmdletBinding()]
-    param([Parameter(ValueFromPipeline)] [Alias('VM')] [psobject[]] $VMName, [Alias('CimSession')] [psobject[]] $ComputerName)
-    process { $null = Invoke-OnVm $PSCmdlet }
+function Update-VMVersion {
+    [CmdletBinding(SupportsShouldProcess)]
+    param([Parameter(Mandatory, ValueFromPipeline)] [Alias('Name', 'VM')] [psobject[]] $VMName, [Alias('CimSession')] [psobject[]] $ComputerName,
+        [switch] $Force, [switch] $Passthru, [pscredential[]] $Credential)
+    process {
+        Invoke-OnVm $PSCmdlet {
+            param([object] $machine)
+            if ($machine.State -ne 'Off') { throw (New-Refusal InvalidState InvalidOperation "'$machine' has to be off.") }
+            if (-not (Confirm-Change $PSCmdlet $machine -Ask)) { return }
+            Set-Setting $machine ConfigurationVersion (Get-Setting (Get-Related $machine ClusterNode) ConfigurationVersionMaximum) 'vm/{0}'
+            if ($Passthru) { $machine }
+        }
+    }
+}
+
+# No VM can get any of these, so the answer is an empty list, or that there is no such VM.
+foreach ($command in 'Get-VMReplication', 'Measure-VMReplication', 'Get-VMConnectAccess', 'Get-VMFibreChannelHba', 'Get-VMAssignableDevice',
+    'Get-VMGpuPartitionAdapter', 'Get-VMNetworkAdapterAcl', 'Get-VMNetworkAdapterExtendedAcl') {
+    Add-Command $command {
+        [CmdletBinding()]
+        param([Parameter(ValueFromPipeline)] [Alias('VM')] [psobject[]] $VMName, [Alias('CimSession')] [psobject[]] $ComputerName,
+            [pscredential[]] $Credential)
+        process { $null = Invoke-OnVm $PSCmdlet }
+    }
 }

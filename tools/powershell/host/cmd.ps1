@@ -60,11 +60,19 @@ function Invoke-Shutdown([string[]] $Words) {
     }
 }
 
+# As with $Host, a request for a size of the console is accepted and the console stays wide enough for any table.
+function Invoke-Mode([string] $Text) {
+    if ($Text -notmatch '^\s*con:?(\s+(cols|lines)=\d+)+\s*$') {
+        @{ stdout = ''; stderr = "mode can only set the size of the console.`r`n"; exit = 1 }
+    }
+}
+
 # Each gets the text behind its name, and gives its output or { stdout, stderr, exit }.
 $Builtins = @{
     echo       = { "$($args[0] -replace '(?s)^.')`r`n" }
     chcp       = { "Active code page: $($args[0].Trim() -replace '^$', '65001')`r`n" }  # The client's shell has set it.
     shutdown   = { Invoke-Shutdown @(Split-Argument $args[0]) }
+    mode       = { Invoke-Mode $args[0] }
     hostname   = { "$env:COMPUTERNAME`r`n" }
     whoami     = { "$env:COMPUTERNAME\$env:USERNAME`r`n".ToLowerInvariant() }
     type       = { foreach ($path in Get-Operand $args[0]) { [IO.File]::ReadAllText($path) } }
@@ -96,6 +104,8 @@ function Invoke-Builtin([string] $Text, [string] $Stdin) {
 
 function Invoke-Redirected([hashtable] $Command, [string] $Stdin) {
     $printed = Invoke-Builtin $Command.Text $Stdin
+    # PowerShell writes errors to stderr only if that is redirected. In a scheduled task, it is not by default.
+    if ($Inner.HasConsole -and $Command.Text -match '^\s*\S*(powershell|pwsh)\b') { $Command.Targets['stderr'] ??= @{ Path = '&1' } }
     foreach ($stream in 'stdout', 'stderr') {
         $other = $Command.Targets[$stream] ? @{ '&1' = 'stdout'; '&2' = 'stderr' }[$Command.Targets[$stream].Path] : $null
         if ($other -and $other -ne $stream) { $printed[$other], $printed[$stream] = ($printed[$other] + $printed[$stream]), '' }
@@ -132,4 +142,19 @@ function Invoke-CommandLine([string] $Line, [string] $Stdin) {
         $all.exit = $printed.exit
     }
     $all
+}
+
+# Returns the path of a program. As for CreateProcess, the commands that are built into cmd.exe are not programs.
+function Find-Program([string] $Name) {
+    $file = @($Programs -like "$([WildcardPattern]::Escape($Name -replace '^.*\\|\.(exe|com)$')).???")
+    if ($file) { return "$env:SystemRoot\System32\$file" }
+    Add-Asked cmdlet $Name -Missing
+    throw [ComponentModel.Win32Exception]::new(2, "The program '$Name' does not exist.")
+}
+
+# Runs a program without cmd.exe, and returns { stdout, stderr, exit }.
+function Invoke-Process([string] $Line, [string] $Folder, [string] $Stdin) {
+    $null = Find-Program @(Split-Argument $Line)[0]
+    Push-Location -LiteralPath ($Folder ? $Folder : '.')
+    try { Invoke-Builtin $Line $Stdin } finally { Pop-Location }
 }

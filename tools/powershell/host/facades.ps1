@@ -27,6 +27,7 @@ function Add-Facade([type] $Original, [string] $Translating, [hashtable] $Overri
     $builder = $module.DefineType("Failsim.Windows.$($Original.Name)", 'Public, Abstract, Sealed')
     $values, $accessors = @{}, @{}
     foreach ($method in $Original.GetMethods('Public, Static')) {
+        if ($method.IsGenericMethod) { continue }  # Those of Marshal have overloads that take a type.
         $name, $parameters = $method.Name, $method.GetParameters()
         $types = [type[]] @(foreach ($parameter in $parameters) { $parameter.ParameterType })
         $copy = $builder.DefineMethod($name, $method.IsSpecialName ? 'Public, Static, SpecialName' : 'Public, Static', $method.ReturnType, $types)
@@ -90,9 +91,21 @@ Add-Facade $core.GetType('System.Environment') -Overrides @{
 }
 Add-Facade ([ConsoleColor].Assembly.GetType('System.Console')) -Overrides @{
     OpenStandardInput = { [AppDomain]::CurrentDomain.GetData('Failsim.Stdin') }
+    # The original would replace the input of the job by that of the process.
+    set_InputEncoding = {
+        $stream = [AppDomain]::CurrentDomain.GetData('Failsim.Stdin') ?? [IO.Stream]::Null
+        [ConsoleColor].Assembly.GetType('System.Console')::SetIn([IO.StreamReader]::new($stream, $args[0]))
+    }
 }
 $lookUp = { Resolve-HostEntry "$($args[0])" }
 Add-Facade ([Net.IPHostEntry].Assembly.GetType('System.Net.Dns')) -Overrides @{
     GetHostName = { $env:COMPUTERNAME }; GetHostAddresses = { (Resolve-HostEntry "$($args[0])").AddressList }
     GetHostEntry = $lookUp; GetHostByName = $lookUp; GetHostByAddress = $lookUp; Resolve = $lookUp
 }
+Add-Facade $core.GetType('System.Runtime.InteropServices.Marshal') -Overrides @{ ReleaseComObject = { 0 }; FinalReleaseComObject = { 0 } }
+
+[NoRunspaceAffinity()]
+class ManagementDateTimeConverter {
+    static [datetime] ToDateTime([string] $text) { return ConvertFrom-DmtfTime $text }
+}
+$TypeNames['System.Management.ManagementDateTimeConverter'] = [ManagementDateTimeConverter]

@@ -59,7 +59,7 @@ function Add-UnknownParameter([runspace] $Runspace) {
         if ($record -isnot [Management.Automation.ErrorRecord] -or
             $record.FullyQualifiedErrorId -notlike 'NamedParameterNotFound,*') { continue }
         $command = $record.InvocationInfo.MyCommand
-        if ($command -and $command.ModuleName -in 'FailoverClusters', 'Hyper-V', 'Failsim') {
+        if ($command -and $command.ModuleName -in 'FailoverClusters', 'Hyper-V', 'ClusterAwareUpdating', 'Failsim', 'windows') {
             Add-Asked parameter "$($command.Name) -$($record.Exception.ParameterName)" -Missing
         }
     }
@@ -125,7 +125,8 @@ function Invoke-Job([hashtable] $Session, [hashtable] $Job, [IO.Stream] $Stdin, 
         $variables.SetVariable('PSDefaultParameterValues', [Management.Automation.DefaultParameterDictionary] @{
                 'ConvertTo-Json:WarningAction' = 'SilentlyContinue'; 'Format-Table:AutoSize' = $true
             })
-        Invoke-Pipeline $Session $Job $reader { & $Meanwhile; Send-Output $console $progress $Send }
+        $code = Invoke-Pipeline $Session $Job $reader { & $Meanwhile; Send-Output $console $progress $Send }
+        (Invoke-InRunspace $Session.Runspace 'windows\Complete-DiskFile') -and -not $code ? 1 : $code
         Add-UnknownParameter $Session.Runspace
     }
     finally {

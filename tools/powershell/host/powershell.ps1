@@ -1,6 +1,6 @@
 # powershell.exe called by a job: another job, in a session of its own.
 
-$Inner = @{ Session = $null }
+$Inner = @{ Session = $null; HasConsole = $false }
 
 # Switch -> the fewest letters that name it.
 $Switches = [ordered] @{

@@ -15,9 +15,12 @@ $windows = @{
 foreach ($name in $windows.Keys) { [object].Assembly.GetType('System.Environment')::SetEnvironmentVariable($name, $windows[$name]) }
 $folders = 'Windows/Temp', 'Windows/System32', 'ProgramData', 'Program Files', 'Program Files (x86)', 'Users/Public' +
     ('AppData/Roaming', 'AppData/Local', 'Desktop', 'Documents' -replace '^', "Users/$env:USERNAME/")
-foreach ($folder in $folders) { $null = [IO.DirectoryInfo]::new("$env:FAILSIM_DRIVE/$folder").Create() }
+$moduleFolders = "Users/$env:USERNAME/Documents", 'Program Files' -replace '$', '/WindowsPowerShell/Modules'
+foreach ($folder in $folders + $moduleFolders) { $null = [IO.DirectoryInfo]::new("$env:FAILSIM_DRIVE/$folder").Create() }
+# These folders come last, so that an installed module cannot replace one of failsim's.
+foreach ($folder in $moduleFolders) { $env:PSModulePath += ":$env:FAILSIM_DRIVE/$folder" }
 
 # PowerShell looks for a type in this table before it searches the assemblies.
 $typeNames = [psobject].Assembly.GetType('System.Management.Automation.TypeAccelerators').GetField(
     'builtinTypeAccelerators', 'NonPublic, Static').GetValue($null)
-foreach ($part in 'environment', 'facades', 'identity') { & "$PSScriptRoot/$part.ps1" $typeNames }
+foreach ($part in 'environment', 'facades', 'identity', 'network', 'ansible') { & "$PSScriptRoot/$part.ps1" $typeNames }

@@ -14,7 +14,8 @@ $RegistryRoots = [ordered] @{
             '' = [ordered] @{
                 ProductName = $system.Caption -replace '^Microsoft '; EditionID = 'ServerDatacenter'; InstallationType = 'Server'
                 CurrentMajorVersionNumber = [int] $major; CurrentMinorVersionNumber = [int] $minor; CurrentVersion = '6.3'
-                CurrentBuild = $build; CurrentBuildNumber = $build; UBR = 1; SystemRoot = $env:SystemRoot
+                CurrentBuild = $build; CurrentBuildNumber = $build; UBR = 1; LCUVer = "$($system.Version).1"
+                SystemRoot = $env:SystemRoot
             }
             'Winlogon\AutoLogonChecked' = @{}  # It exists once Windows has started.
         }

@@ -2,12 +2,12 @@
 # adds is removed afterwards. A new runspace is opened only after a job has changed something that existed before it.
 
 $Modules = 'Microsoft.PowerShell.Management', 'Microsoft.PowerShell.Utility', "$PSScriptRoot/../FailoverClusters",
-    "$PSScriptRoot/../Hyper-V", "$PSScriptRoot/windows.psm1"
+    "$PSScriptRoot/../Hyper-V", "$PSScriptRoot/../ClusterAwareUpdating", "$PSScriptRoot/windows.psm1"
 $Automatic = '?', '^', '$', 'args', 'input', 'MyInvocation', 'PSBoundParameters', 'PSCommandPath', 'PSScriptRoot', 'PWD',
     'PSCulture', 'PSUICulture', 'PSDefaultParameterValues', 'StackTrace'
 
 function Invoke-InRunspace([runspace] $Runspace, [string] $Script, [object[]] $Arguments = @()) {
-    $shell = [powershell]::Create($Runspace).AddScript($Script)
+    $shell = [powershell]::Create($Runspace).PSBase.AddScript($Script)  # PSBase bypasses runspaces.ps1.
     try {
         foreach ($argument in $Arguments) { $null = $shell.AddArgument($argument) }
         $shell.Invoke()

@@ -3,7 +3,8 @@ Set-StrictMode -Version 3
 $ErrorActionPreference = 'Stop'
 
 Import-Module "$PSScriptRoot/../lib/core.psm1"
-foreach ($part in '../lib/asked', 'console', 'output', 'sessions', 'jobs', 'powershell', 'cmd', 'computer', 'registry') {
+foreach ($part in '../lib/asked', 'console', 'output', 'sessions', 'jobs', 'powershell', 'cmd', 'computer', 'registry', 'hooks',
+    'disk_files', 'tasks', 'new_object', 'runspaces') {
     . "$PSScriptRoot/$part.ps1"
 }
 
@@ -26,13 +27,19 @@ $Aliases = @{
     rm = 'Remove-Item'; rmdir = 'Remove-Item'; sasv = 'Start-Service'; sleep = 'Start-Sleep'; sort = 'Sort-Object'
     spsv = 'Stop-Service'; tee = 'Tee-Object'; write = 'Write-Output'
 }
-foreach ($file in 'chcp.com', 'cmd.exe', 'hostname.exe', 'powershell.exe', 'shutdown.exe', 'whoami.exe') {
+$Programs = 'chcp.com', 'cmd.exe', 'hostname.exe', 'mode.com', 'powershell.exe', 'shutdown.exe', 'whoami.exe'
+foreach ($file in $Programs) {
     $Aliases[$file] = $Aliases[$file.Split('.')[0]] = "$PSScriptRoot/program.ps1"
 }
 foreach ($name in $Aliases.Keys) { Set-Alias $name $Aliases[$name] }
 
+# After the operator &, a script cannot see which alias has called it, so the last one that was looked up is remembered.
+$LookedUp = @{ Program = '' }
+Add-CommandHook { $LookedUp.Program = $args[0].CommandName } ($Programs + ($Programs -replace '\..*'))
+
 # For program.ps1: writes what the program prints, and leaves its exit code in $Outcome.
 function Invoke-WindowsProgram([string] $Name, [string[]] $Words, [string] $Stdin, [hashtable] $Outcome) {
+    if ($Name -eq '&') { $Name = $LookedUp.Program }
     if ($Name -like 'shutdown*') { $Words = $Words -replace '"', '\"' -replace '(?s)^.*\s.*\z', '"$0"' }
     $printed = $Name -like 'powershell*' ? (Invoke-PowerShell $Words $Stdin) : (Invoke-Builtin "$Name $Words" $Stdin)
     $Outcome.exit = $printed.exit
@@ -62,8 +69,30 @@ function Set-ExecutionPolicy {
         [Microsoft.PowerShell.ExecutionPolicyScope] $Scope, [switch] $Force)
 }
 
+# C# for Windows PowerShell uses members that only later versions of .NET call obsolete, and may treat warnings as errors.
+Add-TypeMethod Microsoft.CodeAnalysis.CSharp.CSharpCompilationOptions @{
+    WithSpecificDiagnosticOptions = {
+        $options = [Collections.Generic.Dictionary[string, Microsoft.CodeAnalysis.ReportDiagnostic]]::new($args[0])
+        foreach ($number in 1..99) { $options['SYSLIB{0:D4}' -f $number] = 'Suppress' }
+        $this.PSBase.WithSpecificDiagnosticOptions($options)
+    }
+}
+
 # There is no screen, and on Linux the function would call a program.
 function Clear-Host { }
+
+# Windows PowerShell keeps this function for old scripts. It is empty there, too, because modules load on first use.
+function ImportSystemModules { }
+
+# A script that reads a documented property that is not simulated gets null, and the read is counted.
+foreach ($entry in (Import-PowerShellDataFile "$PSScriptRoot/../lib/missing.psd1").Properties.GetEnumerator()) {
+    $getters = @{}
+    foreach ($name in $entry.Value) {
+        $getters[$name] = [scriptblock]::Create("windows\Add-Asked property '$($entry.Key.Split('.')[-1]).$name' -Missing")
+    }
+    Add-TypeProperty $entry.Key $getters -Hidden
+}
+Enable-Hook
 
 $ExecutionContext.InvokeCommand.CommandNotFoundAction = {
     if ($null -eq $Asked) { return }
@@ -72,4 +101,5 @@ $ExecutionContext.InvokeCommand.CommandNotFoundAction = {
 }
 
 Export-ModuleMember -Alias * -Function Invoke-WindowsProgram, Get-HostFact, Get-SpecialFolder, Resolve-HostEntry, Get-RegistryKey,
-    Join-Path, Split-Path, mkdir, Set-ExecutionPolicy, Clear-Host
+    Join-Path, Split-Path, mkdir, Set-ExecutionPolicy, Clear-Host, Complete-DiskFile, ConvertFrom-DmtfTime, *-ScheduledTask*,
+    ImportSystemModules, Add-Asked, Read-DiskFile, ConvertTo-WindowsPath, Initialize-Runspace, Split-Argument, Find-Program, Invoke-Process

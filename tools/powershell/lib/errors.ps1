@@ -109,3 +109,13 @@ function Invoke-Step([Management.Automation.PSCmdlet] $Cmdlet, [scriptblock] $St
     }
     $output
 }
+
+# For a cmdlet that needs several requests: if one is refused, $Undo takes the earlier ones back.
+function Invoke-OrUndo([scriptblock] $Change, [scriptblock] $Undo) {
+    try { & $Change }
+    catch [ApplicationException] {
+        $refusal = $_.Exception
+        $null = & $Undo
+        throw $refusal
+    }
+}

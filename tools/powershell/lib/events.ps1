@@ -47,3 +47,9 @@ function Get-TimeRunning([object] $Machine) {
     $time = [DateTimeOffset]::Now - [DateTimeOffset] ($known.Of[$Machine.Name] ?? $known.Oldest)
     $time.Ticks -gt 0 ? $time : [timespan]::Zero
 }
+
+# WMI writes a time with its offset from UTC in minutes.
+function ConvertFrom-DmtfTime([string] $Text) {
+    $time = [datetime]::ParseExact($Text.Remove(21), 'yyyyMMddHHmmss.ffffff', [cultureinfo]::InvariantCulture)
+    [DateTimeOffset]::new($time, [timespan]::FromMinutes([double] $Text.Substring(21))).LocalDateTime
+}

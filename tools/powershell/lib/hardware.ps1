@@ -1,8 +1,10 @@
 # Reads and changes the virtual hardware of VMs. The cluster holds the defaults and checks every change.
 
-$StoredProperties = 'Hardware', 'Checkpoints', 'VirtualHardDisks', 'SharedVolumeOwner'  # Scripts do not see these.
+# Scripts do not see these as properties of a cluster object.
+$StoredProperties = 'Hardware', 'Checkpoints', 'VirtualHardDisks', 'SharedVolumeOwner', 'RoleType', 'MonitoredItems', 'AccessList',
+    'AvailableUpdates', 'HotFixes', 'CryptoCheckpoints', 'RegistryCheckpoints'
 
-$Constants = @{ Domain = 'failsim.test'; VolumesRoot = 'C:\ClusterStorage'; Processors = 16 }
+$Constants = @{ Domain = 'failsim.test'; VolumesRoot = 'C:\ClusterStorage' }
 
 # The error IDs and categories that Hyper-V has for the errors of the cluster.
 $HyperVErrors = @{
@@ -49,7 +51,24 @@ function Get-Body([Management.Automation.PSCmdlet] $Cmdlet, [hashtable] $Fields)
         $value = $bound[$name]
         if ($value -is [bool]) { $value = $value ? 'on' : 'off' }
         if ($value -is [enum]) { $value = ("$value" -creplace '(?<=[a-z])(?=[A-Z])', '-').ToLowerInvariant() }
-        $body[$Fields[$name]] = $value
+        $body[$Fields[$name]] = $name -like '*Path' ? (ConvertTo-WindowsPath $value) : $value
     }
     $body
+}
+
+# Behind the gateway, .NET shows the files of the drive C: with their Linux paths.
+function ConvertTo-WindowsPath([string] $Path) {
+    $isOnDrive = $env:FAILSIM_DRIVE -and $Path.StartsWith("$env:FAILSIM_DRIVE/", 'Ordinal')
+    $isOnDrive ? "C:$($Path.Substring($env:FAILSIM_DRIVE.Length))".Replace('/', '\') : $Path
+}
+
+# Returns the field `settings` of a request, with those of $Values that the model calls passive for objects of $Kind.
+function Get-PassiveField([object] $Object, [string] $Kind, [Collections.IDictionary] $Values) {
+    $pairs = foreach ($found in Get-ModelProperty (Get-Origin $Object).Connection $Kind) {
+        $name = $found.Property.cmdlet
+        if (-not $found.Property['is_passive'] -or $name -notin $Values.Keys -or $null -eq $Values[$name]) { continue }
+        if ("$($Values[$name])".Contains('|')) { throw (New-Refusal InvalidParameter InvalidArgument "$name cannot contain '|'.") }
+        "$name=$($Values[$name])"
+    }
+    $pairs ? @{ settings = $pairs -join '|' } : @{}
 }

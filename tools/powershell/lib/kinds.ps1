@@ -1,7 +1,5 @@
 # Every kind of object, with the members that do not come from the object model (model.ps1).
 
-$OfCluster = [ordered] @{ Cluster = { Get-Related $this Cluster }; Id = { Get-DerivedId $this } }
-
 # Status and nodes are answered without a quorum and may lag; a read of the clock before rules out both.
 function Read-Agreed([hashtable] $Connection, [string] $Path) {
     $null = Invoke-Api $Connection GET time
@@ -32,10 +30,16 @@ Add-Kind $Clustering ClusterNetwork network { Invoke-Api $args[0] GET networks }
 Add-Kind $Clustering ClusterNetworkInterface 'network interface' { Invoke-Api $args[0] GET objects, interface } `
     -Links @{ ClusterNode = 'node'; ClusterNetwork = 'network' }
 
-# The first volume is called as the second disk of a cluster is; its folder has its own name.
+Add-Kind $Clustering ClusterAffinityRule 'affinity rule' { Invoke-Api $args[0] GET objects, affinity_rule }
+
+Add-Kind $Clustering ClusterGroupSet 'group set' { Invoke-Api $args[0] GET objects, group_set }
+
+Add-Kind $Clustering ClusterDiskInfo 'available disk' { Invoke-Api $args[0] GET objects, available_disk }
+
 Add-Kind $Clustering ClusterSharedVolume 'shared volume' {
-    foreach ($row in Invoke-Api $args[0] GET volumes) { $row + @{ label = $row.name -eq 'Volume1' ? 'Cluster Disk 2' : $row.name } }
-} -Renames volumes -Links @{ ClusterNode = 'owner_node' } -Members ($OfCluster + [ordered] @{
+    foreach ($row in Invoke-Api $args[0] GET volumes) { $row + @{ label = $row.resource_name } }
+} -Renames volumes -Links @{ ClusterNode = 'owner_node' } -Members ([ordered] @{
+        Id               = { Get-DerivedId $this }
         State            = {
             $row = Get-Row $this
             ($row.is_offline ? 'Offline' : $row.state.name -eq 'Unavailable' ? 'Failed' : 'Online') -as $Types.ClusterResourceState
@@ -48,11 +52,14 @@ Add-Kind $Clustering ClusterSharedVolume 'shared volume' {
             $partition = [pscustomobject] @{
                 Name = "\\?\Volume{$($this.Id)}\"; FileSystem = 'CSVFS'; Size = $size
                 UsedSpace = $used; FreeSpace = [uint64] $free; PercentFree = [float] (100 * $free / $size)
+                DriveLetter = ''; HasDriveLetter = $false; IsFormatted = $true; IsNtfs = $false; IsCompressed = $false; IsDirty = 'Unknown'
+                PartitionNumber = [uint32] 1
             }
             , @([pscustomobject] @{
                     FriendlyVolumeName = "$($Constants.VolumesRoot)\$($row.name)"; Partition = $partition
+                    PartitionNumber = [uint32] 1; VolumeOffset = [uint64] 1MB
                     FaultState = @{ Unavailable = 'NoAccess'; ActiveVolumeRedirected = 'NoDirectIO' }[$row.state.name] ?? 'NoFaults'
-                    MaintenanceMode = $false; RedirectedAccess = $row.state.name -eq 'ActiveRedirected'
+                    MaintenanceMode = $row.is_in_maintenance; RedirectedAccess = $row.state.name -eq 'ActiveRedirected'
                 })
         }
     })
@@ -78,7 +85,24 @@ Add-Kind $HyperV VirtualMachine 'virtual machine' { Invoke-Api $args[0] GET vms 
         CPUUsage                = { 0 }
         ResourceMeteringEnabled = { $false }
         ReplicationState        = { $Types.VMReplicationState::Disabled }
+        MemoryDemand            = { $this.MemoryAssigned }  # A guest uses all the memory that it has.
+        OperationalStatus       = { , @('Ok') }
+        PrimaryOperationalStatus = { 'Ok' }
+        PrimaryStatusDescription = { 'Operating normally' }
+        IntegrationServicesVersion = { [version] '0.0' }  # Since Windows Server 2016, guests update these themselves.
+        IntegrationServicesState = { '' }
+        Groups                  = { , @() }
+        IsDeleted               = { $false }
+        VMIntegrationService    = { , [psobject[]] @(Get-Part $this VMIntegrationComponent) }
+        ReplicationHealth       = { 'NotApplicable' }
+        ReplicationMode         = { 'None' }
         ConfigurationLocation   = { $this.Path }
+        SnapshotFileLocation    = { ($folder = (Get-Hardware $this).snapshot_file_location) ? $folder : $this.Path }
+        CheckpointFileLocation  = { $this.SnapshotFileLocation }
+        SmartPagingFilePath     = { ($folder = (Get-Hardware $this).smart_paging_file_path) ? $folder : $this.Path }
+        ParentCheckpointId      = { $this.ParentSnapshotId }
+        ParentCheckpointName    = { $this.ParentSnapshotName }
+        MemoryStatus            = { $this.DynamicMemoryEnabled -and $this.State -eq 'Running' ? 'OK' : '' }
         NetworkAdapters         = { , [psobject[]] @(Get-Part $this VMNetworkAdapter) }
         HardDrives              = { , [psobject[]] @(Get-Part $this HardDiskDrive) }
         DVDDrives               = { , [psobject[]] @(Get-Part $this DvdDrive) }
@@ -91,15 +115,4 @@ Add-Kind $HyperV VMSwitch 'virtual switch' {
     }
 } -Links @{ ClusterNode = 'node' } -Members ([ordered] @{ ComputerName = { (Get-Row $this).node } })
 
-Add-Kind $HyperV VMHost host $Kinds.ClusterNode.Rows -Links @{ ClusterNode = 'name' } -Members ([ordered] @{
-        ComputerName                              = { $this.Name }
-        FullyQualifiedDomainName                  = { $Constants.Domain }
-        LogicalProcessorCount                     = { $Constants.Processors }
-        MemoryCapacity                            = { (Get-Row $this).memory_bytes }
-        VirtualMachinePath                        = { "$($Constants.VolumesRoot)\$((Get-RowTable (Get-Origin $this).Connection ClusterSharedVolume)[0].name)" }
-        VirtualHardDiskPath                       = { $this.VirtualMachinePath }
-        VirtualMachineMigrationEnabled            = { [bool] (Get-Setting $this EnableVirtualSystemMigration 'node/{0}') }
-        MaximumStorageMigrations                  = { Get-Setting $this MaximumStorageMigrations 'node/{0}' }
-        VirtualMachineMigrationAuthenticationType = { 'Kerberos' }
-        MaximumVirtualMachineMigrations           = { Get-Setting $this MaximumParallelMigrations cluster }
-    })
+Add-Kind $HyperV VMHost host { Invoke-Api $args[0] GET objects, vm_host } -Links @{ ClusterNode = 'name' }

@@ -14,7 +14,8 @@ function Format-Getter([hashtable] $Property, [hashtable[]] $Model, [string] $Na
     }
     $kind = $Property.type -eq 'reference' ? $Model.Where({ $_.schema -eq $Property.class })[0].cmdlet : $null
     if ($kind) { return "Get-Referenced `$this '$kind' '$($Property.name)'" }
-    "$($Property.is_nullable ? '' : $Casts[$Property.type]) $value"
+    $cast = $Casts[$Property.type]
+    "$($cast -and $Property.is_nullable ? "[Nullable$cast]" : $cast) $value"
 }
 
 function Get-Model([hashtable] $Connection) {

@@ -24,19 +24,57 @@ function Get-AdapterEntry([object] $Adapter) {
     $entry
 }
 
+function Get-VlanSetting([object] $Adapter) {
+    $entry = Get-AdapterEntry $Adapter
+    [pscustomobject] @{
+        OperationMode     = ($entry.allowed_vlan_id_list ? 'Trunk' : $entry.vlan ? 'Access' : 'Untagged') -as $Types.VMNetworkAdapterVlanMode
+        AccessVlanId      = [int] $entry.vlan
+        NativeVlanId      = [int] $entry.native_vlan_id
+        AllowedVlanIdListString = $entry.allowed_vlan_id_list
+    }
+}
+
+# Returns the drives and adapters of a VM in their boot order. $Keys holds those that come first.
+function Get-BootDevice([object] $Machine, [string[]] $Keys) {
+    $devices = [ordered] @{}
+    foreach ($kind in 'HardDiskDrive', 'DvdDrive', 'VMNetworkAdapter') {
+        foreach ($device in Get-Part $Machine $kind) { $devices[(Get-BootKey $device)] = $device }
+    }
+    foreach ($key in $Keys + $devices.Keys | Select-Object -Unique) { if ($devices.Contains($key)) { $devices[$key] } }
+}
+
+function Get-BootKey([object] $Device) {
+    if ($Device -is $Types.VMNetworkAdapter) { return "Adapter-$((Get-Origin $Device).Entry.slot)" }
+    "$($Device.ControllerType)-$($Device.ControllerNumber)-$($Device.ControllerLocation)"
+}
+
 Add-Part VMNetworkAdapter 'network adapter' { $args[0].adapters } -Members ([ordered] @{
         SwitchName  = { (Get-AdapterEntry $this).switch }
         Connected   = { (Get-AdapterEntry $this).is_connected }
-        # With an empty list, ConvertTo-Json of the VM would warn about its depth.
-        IPAddresses = { if ($addresses = (Get-Origin $this).Entry.addresses) { , [string[]] $addresses } }
+        IPAddresses = { , [string[]] (Get-Origin $this).Entry.addresses }
+        PoolName    = { $this.ResourcePoolName }
+        VlanSetting = { Get-VlanSetting $this }
+        BandwidthSetting = {
+            if (-not ($this.MaximumBandwidth + $this.MinimumBandwidthAbsolute + $this.MinimumBandwidthWeight)) { return }
+            $this | Select-Object MaximumBandwidth, MinimumBandwidthAbsolute, MinimumBandwidthWeight
+        }
     })
-Add-Part HardDiskDrive 'hard disk drive' { $args[0].drives.Where({ -not $_.is_dvd }) }
-Add-Part DvdDrive 'DVD drive' { $args[0].drives.Where({ $_.is_dvd }) } -Class HardDiskDrive
-Add-Part VMSnapshot checkpoint { $args[0].checkpoints } -Guids @{ Id = 'id'; ParentSnapshotId = 'parent' }
+$OfDrive = [ordered] @{ PoolName = { $this.ResourcePoolName } }
+Add-Part HardDiskDrive 'hard disk drive' { $args[0].drives.Where({ -not $_.is_dvd }) } -Members $OfDrive
+Add-Part DvdDrive 'DVD drive' { $args[0].drives.Where({ $_.is_dvd }) } -Class HardDiskDrive -Members $OfDrive
+Add-Part VMSnapshot checkpoint { $args[0].checkpoints } -Guids @{ Id = 'id'; ParentSnapshotId = 'parent' } `
+    -Members ([ordered] @{ Path = { (Get-Related $this VirtualMachine).SnapshotFileLocation } })
 Add-Part VMProcessor processor { $args[0].processor }
+Add-Part VMSecurity 'security setting' { $args[0].security }
 Add-Part VMMemory memory { $args[0].memory }
 Add-Part VMIntegrationComponent 'integration service' { $args[0].integration_services }
 Add-Part VMFirmware firmware {
     $args[0].firmware ??
         $(throw (New-Refusal InvalidParameter InvalidArgument "'$($args[0].name)' is of generation 1, which has no firmware."))
-}
+} -Members ([ordered] @{
+        BootOrder = {
+            , @(foreach ($device in Get-BootDevice (Get-Related $this VirtualMachine) $this.BootDevices.Split(',')) {
+                    [pscustomobject] @{ BootType = $device -is $Types.VMNetworkAdapter ? 'Network' : 'Drive'; Device = $device }
+                })
+        }
+    })

@@ -29,7 +29,8 @@ function Find-ClusterObject([hashtable] $Connection, [string] $Kind, [string] $N
 }
 
 # That of the object if it is one of a cluster, else that of -Cluster.
-function Get-ConnectionOf([object] $Object, [string] $Cluster) {
+function Get-ConnectionOf([object] $Object, [psobject] $Cluster) {
+    if ($Cluster -and $Cluster.PSObject.Properties['ComputerName']) { $Cluster = $Cluster.ComputerName }  # It is a session.
     $origin = Get-Origin $Object
     if (-not $origin) { return Get-Connection $Cluster }
     if ($Cluster -and (Get-Connection $Cluster) -ne $origin.Connection) {

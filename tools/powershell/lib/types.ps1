@@ -82,7 +82,14 @@ Add-Enum $Clustering ClusterNodeStatusInformation -Flags @{
 Add-Enum $Clustering ClusterGroupState @{
     Unknown = -1; Online = 0; Offline = 1; Failed = 2; PartialOnline = 3; Pending = 4
 }
-Add-Enum $Clustering GroupType @{ Cluster = 1; AvailableStorage = 2; VirtualMachine = 111; Unknown = 9999 }
+Add-Enum $Clustering GroupType @{
+    Cluster = 1; AvailableStorage = 2; Temporary = 3; ClusterSharedVolume = 4; ClusterStoragePool = 5; FileServer = 100
+    DhcpServer = 102; Dtc = 103; Msmq = 104; Wins = 105; StandAloneDfs = 106; GenericApplication = 107; GenericService = 108
+    GenericScript = 109; IScsiNameService = 110; VirtualMachine = 111; TsSessionBroker = 112; IScsiTarget = 113
+    ScaleoutFileServer = 114; VMReplicaBroker = 115; TaskScheduler = 116; Unknown = 9999
+}
+Add-Enum $Clustering RuleType @{ SameFaultDomain = 1; SameNode = 2; DifferentFaultDomain = 3; DifferentNode = 4 }
+Add-Enum $Clustering StartupSettingType @{ Delay = 1; Online = 2 }
 Add-Enum $Clustering ClusterResourceState @{
     Unknown = -1; Inherited = 0; Initializing = 1; Online = 2; Offline = 3; Failed = 4
     Pending = 128; OnlinePending = 129; OfflinePending = 130
@@ -95,7 +102,10 @@ Add-Enum $Clustering ClusterNetworkInterfaceState @{
 Add-Enum $Clustering ClusterQuorumType @{ Unknown = 0; Majority = 1; DiskOnly = 2 }
 Add-Enum $HyperV VMState @{
     Other = 1; Running = 2; Off = 3; Stopping = 4; Saved = 6; Paused = 9; Starting = 10; Reset = 11
-    Saving = 32773; Pausing = 32776; Resuming = 32777; PausedCritical = 32789
+    Saving = 32773; Pausing = 32776; Resuming = 32777; FastSaved = 32779; FastSaving = 32780; ForceShutdown = 32781
+    ForceReboot = 32782; Hibernated = 32783; RunningCritical = 32785; OffCritical = 32786; StoppingCritical = 32787
+    SavedCritical = 32788; PausedCritical = 32789; StartingCritical = 32790; ResetCritical = 32791; SavingCritical = 32792
+    PausingCritical = 32793; ResumingCritical = 32794; FastSavedCritical = 32795; FastSavingCritical = 32796
 }
 Add-Enum $HyperV StartAction @{ Nothing = 2; StartIfRunning = 3; Start = 4 }
 Add-Enum $HyperV StopAction @{ TurnOff = 2; Save = 3; ShutDown = 4 }
@@ -104,6 +114,15 @@ Add-Enum $HyperV SnapshotType @{ Standard = 0 }
 Add-Enum $HyperV VMReplicationState @{ Disabled = 0 }
 Add-Enum $HyperV OnOffState @{ On = 0; Off = 1 }
 Add-Enum $HyperV ControllerType @{ IDE = 0; SCSI = 1 }
-Add-Enum $HyperV VMNetworkAdapterVlanMode @{ Untagged = 0; Access = 1 }
-Add-Enum Microsoft.Vhd.PowerShell VhdType @{ Fixed = 2; Dynamic = 3; Differencing = 4 }
+Add-Enum $HyperV VMNetworkAdapterVlanMode @{ Untagged = 0; Access = 1; Trunk = 2 }
+Add-Enum $HyperV CriticalErrorAction @{ None = 0; Pause = 1 }
+Add-Enum $HyperV ConsoleModeType @{ Default = 0; COM1 = 1; COM2 = 2; None = 3 }
+Add-Enum $HyperV IPProtocolPreference @{ IPv4 = 0; IPv6 = 1 }
+Add-Enum $HyperV VMNetworkAdapterPortMirroringMode @{ None = 0; Destination = 1; Source = 2 }
+Add-Enum $HyperV IovInterruptModerationValue @{ Default = 0; Adaptive = 1; Off = 2; Low = 100; Medium = 200; High = 300 }
+Add-Enum $HyperV CacheAttributes @{ Default = 0; WriteCacheEnabled = 1; WriteCacheAndFUAEnabled = 2; WriteCacheDisabled = 3 }
+Add-Enum $HyperV VMSwitchType @{ Private = 0; Internal = 1; External = 2 }
+Add-Enum $HyperV VMSwitchBandwidthMode @{ Default = 0; Weight = 1; Absolute = 2; None = 3 }
+Add-Enum $HyperV MigrationAuthenticationType @{ CredSSP = 0; Kerberos = 1 }
+Add-Enum Microsoft.Vhd.PowerShell VhdType @{ Unknown = 0; Fixed = 2; Dynamic = 3; Differencing = 4 }
 Add-Enum Microsoft.Vhd.PowerShell VhdFormat @{ VHD = 2; VHDX = 3 }

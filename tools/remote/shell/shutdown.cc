@@ -72,6 +72,12 @@ void shut_down_later(const cli::ClusterDirectory& directory, NodeId node,
 json::value request_shutdown(const Access& access, const json::object& request) {
   access.require(Role::kBreak);
   const std::string action = cli::text_in(request, "action");
+  if (action == "stop-cluster" || action == "start-cluster") {
+    const std::string verb = action.substr(0, action.find('-'));
+    cli::run_to_end({command_line_program(), "--dir", access.directory().path(), "cluster", verb},
+                    "failsim cluster " + verb, "");
+    return json::object();
+  }
   const std::uint64_t delay = cli::number_in(request, "delay_seconds");
   const std::string computer = cli::text_in(request, "computer");
   const std::optional<NodeId> node = access.directory().member_named(computer);

@@ -14,7 +14,7 @@ settings:
 nodes:
   HV01: {memory: 64GiB, site: East, VirtualSwitches: [LAN]}
   "Knoten ä": {memory: 32GiB, site: "West: #2", state: paused}
-  HV02: {memory: 96GiB, site: East, Description: "a \"b\"\nc", VirtualSwitches: [LAN]}
+  HV02: {memory: 96GiB, site: East, Description: "a \"b\"\nc\u009b\u007f", VirtualSwitches: [LAN]}
   HV03: {memory: 64GiB, site: East, NodeWeight: 0}
 
 network-settings:
@@ -26,7 +26,7 @@ volumes:
   Fast: {UnreachableFrom: [HV03]}
 
 disks:
-  "C:\\ClusterStorage\\Fast\\z.vhdx": {size: 1GiB, type: fixed}
+  "C:\\ClusterStorage\\Fast\\z.vhdx": {size: 1GiB, type: fixed, settings: "BlockSize=1048576"}
   "C:\\ClusterStorage\\Fast\\a.vhdx": {parent: "C:\\ClusterStorage\\Fast\\z.vhdx"}
 
 vms:
@@ -39,7 +39,7 @@ vms:
       watch: {depends-on: [Virtual Machine db]}
   "no": {owner: HV03, memory: 2GiB, clustered: false, state: off, Hardware: "{\"ProcessorCount\":4}"}
   old: {owner: HV02, memory: 90GiB, state: saved}
-  small: {owner: HV03, memory: 64MiB, dirty-rate: 1MiB/s, modelled: false, state: paused}
+  small: {owner: HV03, memory: 64MiB, grown-to: 80MiB, dirty-rate: 1MiB/s, modelled: false, state: paused}
   web: {owner: HV02, memory: 8GiB, volume: Fast, PossibleOwners: [HV01, HV02], ProviderNames: [db], VirtualSwitch: LAN}
 
 groups:
@@ -51,3 +51,11 @@ groups:
       either: {dependencies: "([disk] or [store])", PossibleOwners: [HV01, "Knoten ä"]}
       spare: {state: offline}
       store: {depends-on: [disk], FailingNodes: [HV03]}
+
+switch-settings:
+  "HV02/LAN": {Notes: uplink}
+
+configuration:
+  "affinity_rule/apart": {Groups: [db, web], RuleType: 4}
+  "group_set/back": {Groups: [db]}
+  "group_set/front": {Groups: [shop], Providers: [back]}

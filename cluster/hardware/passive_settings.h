@@ -1,0 +1,153 @@
+// The Hyper-V settings that failsim stores for scripts, although they have no effect.
+//
+// Provisioning tools set dozens of tuning options and read them back. Each is one row here, and
+// becomes a property of the object model. A VM, an adapter, a drive and a disk each store those of
+// their settings that differ from the default, in one text such as "AllowTeaming=On|VmqWeight=0".
+// Apply checks that text against this table, so a new row needs a new apply version.
+#pragma once
+
+#include <cstdint>
+#include <span>
+#include <string>
+#include <string_view>
+
+#include "cluster/base/error.h"
+
+namespace failsim::passive {
+
+// The object that shows a setting. All parts up to kSecurity are stored with the VM.
+enum class Part : std::uint8_t { kVm, kProcessor, kFirmware, kSecurity, kAdapter, kDrive, kDisk };
+
+struct Choice {
+  std::uint32_t number;
+  std::string_view word;
+};
+
+// An enumeration of the Hyper-V module.
+struct Choices {
+  std::string_view name;
+  std::span<const Choice> all;
+};
+
+struct Setting {
+  enum class Form : std::uint8_t { kFlag, kNumber, kText, kChoice };
+
+  Part part;
+  std::string_view name;  // as the Hyper-V module spells the property
+  Form form;
+  std::string_view initial;
+  std::uint64_t most = 0;
+  const Choices* choices = nullptr;
+};
+
+inline constexpr Choice kOnOffWords[] = {{0, "On"}, {1, "Off"}};
+inline constexpr Choice kErrorActionWords[] = {{0, "None"}, {1, "Pause"}};
+inline constexpr Choice kConsoleWords[] = {{0, "Default"}, {1, "COM1"}, {2, "COM2"}, {3, "None"}};
+inline constexpr Choice kProtocolWords[] = {{0, "IPv4"}, {1, "IPv6"}};
+inline constexpr Choice kMirroringWords[] = {{0, "None"}, {1, "Destination"}, {2, "Source"}};
+inline constexpr Choice kModerationWords[] = {{0, "Default"}, {1, "Adaptive"}, {2, "Off"},
+                                              {100, "Low"},   {200, "Medium"}, {300, "High"}};
+inline constexpr Choice kCacheWords[] = {{0, "Default"},
+                                         {1, "WriteCacheEnabled"},
+                                         {2, "WriteCacheAndFUAEnabled"},
+                                         {3, "WriteCacheDisabled"}};
+
+inline constexpr Choices kOnOff = {"OnOffState", kOnOffWords};
+inline constexpr Choices kErrorAction = {"CriticalErrorAction", kErrorActionWords};
+inline constexpr Choices kConsole = {"ConsoleModeType", kConsoleWords};
+inline constexpr Choices kProtocol = {"IPProtocolPreference", kProtocolWords};
+inline constexpr Choices kMirroring = {"VMNetworkAdapterPortMirroringMode", kMirroringWords};
+inline constexpr Choices kModeration = {"IovInterruptModerationValue", kModerationWords};
+inline constexpr Choices kCache = {"CacheAttributes", kCacheWords};
+
+inline constexpr std::uint64_t kAny32 = 0xFFFFFFFF;
+inline constexpr std::uint64_t kAny64 = std::uint64_t{1} << 50;
+
+constexpr Setting flag(Part part, std::string_view name, bool initial = false) {
+  return {part, name, Setting::Form::kFlag, initial ? "True" : "False"};
+}
+constexpr Setting number(Part part, std::string_view name, std::uint64_t most,
+                         std::string_view initial = "0") {
+  return {part, name, Setting::Form::kNumber, initial, most};
+}
+constexpr Setting text(Part part, std::string_view name, std::string_view initial = "") {
+  return {part, name, Setting::Form::kText, initial};
+}
+constexpr Setting choice(Part part, std::string_view name, const Choices& choices,
+                         std::string_view initial) {
+  return {part, name, Setting::Form::kChoice, initial, 0, &choices};
+}
+
+inline constexpr Setting kSettings[] = {
+    choice(Part::kVm, "AutomaticCriticalErrorAction", kErrorAction, "Pause"),
+    flag(Part::kVm, "GuestControlledCacheTypes"),
+    number(Part::kVm, "HighMemoryMappedIoSpace", kAny64, "536870912"),
+    choice(Part::kVm, "LockOnDisconnect", kOnOff, "Off"),
+    number(Part::kVm, "LowMemoryMappedIoSpace", kAny32, "134217728"),
+    text(Part::kVm, "SmartPagingFilePath"),
+    text(Part::kVm, "SnapshotFileLocation"),
+
+    flag(Part::kProcessor, "CompatibilityForOlderOperatingSystemsEnabled"),
+    flag(Part::kProcessor, "EnableHostResourceProtection"),
+    number(Part::kProcessor, "HwThreadCountPerCore", 64),
+    number(Part::kProcessor, "MaximumCountPerNumaNode", 2048, "16"),
+    number(Part::kProcessor, "MaximumCountPerNumaSocket", 64, "1"),
+
+    // The devices that come first in the boot order, as the ends of their keys with commas between.
+    text(Part::kFirmware, "BootDevices"),
+    choice(Part::kFirmware, "ConsoleMode", kConsole, "Default"),
+    choice(Part::kFirmware, "PauseAfterBootFailure", kOnOff, "Off"),
+    choice(Part::kFirmware, "PreferredNetworkBootProtocol", kProtocol, "IPv4"),
+
+    flag(Part::kSecurity, "EncryptStateAndVmMigrationTraffic"),
+    flag(Part::kSecurity, "HasKeyProtector"),
+    flag(Part::kSecurity, "TpmEnabled"),
+    flag(Part::kSecurity, "VirtualizationBasedSecurityOptOut"),
+
+    choice(Part::kAdapter, "AllowTeaming", kOnOff, "Off"),
+    text(Part::kAdapter, "AllowedVlanIdList"),
+    flag(Part::kAdapter, "ClusterMonitored", true),
+    choice(Part::kAdapter, "DeviceNaming", kOnOff, "Off"),
+    number(Part::kAdapter, "DynamicIPAddressLimit", kAny32),
+    choice(Part::kAdapter, "FixSpeed10G", kOnOff, "Off"),
+    choice(Part::kAdapter, "IeeePriorityTag", kOnOff, "Off"),
+    choice(Part::kAdapter, "IovInterruptModeration", kModeration, "Default"),
+    number(Part::kAdapter, "IovQueuePairsRequested", kAny32, "1"),
+    number(Part::kAdapter, "IovWeight", 100),
+    number(Part::kAdapter, "IPsecOffloadMaxSA", 4096, "512"),
+    flag(Part::kAdapter, "IsLegacy"),
+    number(Part::kAdapter, "MaximumBandwidth", kAny64),
+    number(Part::kAdapter, "MinimumBandwidthAbsolute", kAny64),
+    number(Part::kAdapter, "MinimumBandwidthWeight", 100),
+    number(Part::kAdapter, "NativeVlanId", 4094),
+    number(Part::kAdapter, "PacketDirectModerationCount", kAny32),
+    number(Part::kAdapter, "PacketDirectModerationInterval", kAny32),
+    number(Part::kAdapter, "PacketDirectNumProcs", kAny32),
+    choice(Part::kAdapter, "PortMirroringMode", kMirroring, "None"),
+    number(Part::kAdapter, "StormLimit", kAny32),
+    text(Part::kAdapter, "TestReplicaPoolName"),
+    text(Part::kAdapter, "TestReplicaSwitchName"),
+    number(Part::kAdapter, "VirtualSubnetId", 16'777'215),
+    flag(Part::kAdapter, "VmmqEnabledRequested", true),
+    number(Part::kAdapter, "VmmqQueuePairsRequested", kAny32, "16"),
+    number(Part::kAdapter, "VmqWeight", 100, "100"),
+    flag(Part::kAdapter, "VrssEnabledRequested", true),
+
+    number(Part::kDrive, "MaximumIOPS", kAny64),
+    number(Part::kDrive, "MinimumIOPS", kAny64),
+    text(Part::kDrive, "QosPolicyID", "00000000-0000-0000-0000-000000000000"),
+    flag(Part::kDrive, "SupportPersistentReservations"),
+    choice(Part::kDrive, "WriteHardeningMethod", kCache, "Default"),
+
+    number(Part::kDisk, "BlockSize", 268'435'456, "33554432"),
+    number(Part::kDisk, "LogicalSectorSize", 4096, "512"),
+    number(Part::kDisk, "PhysicalSectorSize", 4096, "4096"),
+};
+
+// Returns the text to store for `holder`, which is kVm, kAdapter, kDrive or kDisk. `changes` has
+// the same form, but its names and words may be in any case.
+Result<std::string> merged(Part holder, std::string_view stored, std::string_view changes);
+// Returns the value in a text that merged() has made.
+std::string_view value_in(std::string_view stored, const Setting& setting);
+
+}  // namespace failsim::passive

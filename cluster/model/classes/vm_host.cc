@@ -1,0 +1,115 @@
+// The Hyper-V settings of a node.
+#include "cluster/hardware/hardware.h"
+#include "cluster/model/classes.h"
+
+namespace failsim::model {
+namespace {
+
+constexpr std::string_view kAuthenticationNames[] = {"CredSSP", "Kerberos"};
+constexpr Enum kAuthentication{"MigrationAuthenticationType", Kind::kUint16, kRange<0, 1>,
+                               word_from<0, kAuthenticationNames>};
+constexpr std::string_view kPerformanceNames[] = {"TCPIP", "Compression", "SMB"};
+constexpr Enum kPerformance{"VMMigrationPerformance", Kind::kUint16, kRange<0, 2>,
+                            word_from<0, kPerformanceNames>};
+
+failsim::Value setting_of_host(const Object& host, std::string_view name) {
+  return host.state().property(ObjectKind::kNode, host.key, name);
+}
+
+Value default_folder(const Object& host, std::string_view name) {
+  const std::string chosen = setting_of_host(host, name).text();
+  return chosen.empty() ? volume_folder(first_volume(host.state())) : chosen;
+}
+
+Value performance_option(const Object& host) {
+  if (setting_of_host(host, "MigrationOverSmb").number() != 0) return 2;
+  return setting_of_host(host, "EnableCompression").number();
+}
+
+Value supported_versions(const Object& host) {
+  std::vector<std::string> versions;
+  for (std::uint64_t version = setting_of_host(host, "ConfigurationVersionMinimum").number();
+       version <= setting_of_host(host, "ConfigurationVersionMaximum").number(); ++version) {
+    versions.push_back(std::to_string(version) + ".0");
+  }
+  return versions;
+}
+
+constexpr Property kVmHostProperties[] = {
+    {{.json = "name", .cmdlet = "ComputerName"}, kText, "The name of the node.", key_of},
+    constant({.json = "domain", .cmdlet = "FullyQualifiedDomainName"}, kText, kDomain),
+    constant({.json = "logical_processors", .cmdlet = "LogicalProcessorCount"}, kSint32,
+             kLogicalProcessors),
+    {{.json = "memory_bytes", .cmdlet = "MemoryCapacity"},
+     kSint64,
+     "The memory of the node.",
+     [](const Object& host) -> Value { return host.node->memory_bytes(); }},
+    {{.json = "vm_path", .cmdlet = "VirtualMachinePath"},
+     kText,
+     "",
+     [](const Object& host) { return default_folder(host, "VirtualMachinePath"); },
+     "VirtualMachinePath"},
+    {{.json = "disk_path", .cmdlet = "VirtualHardDiskPath"},
+     kText,
+     "",
+     [](const Object& host) { return default_folder(host, "VirtualHardDiskPath"); },
+     "VirtualHardDiskPath"},
+    stored({.json = "migrates", .cmdlet = "VirtualMachineMigrationEnabled"}, kFlag,
+           "EnableVirtualSystemMigration"),
+    stored({.json = "storage_migrations", .cmdlet = "MaximumStorageMigrations"}, kUint32,
+           "MaximumStorageMigrations"),
+    stored({.json = "authentication", .cmdlet = "VirtualMachineMigrationAuthenticationType"},
+           one_of(kAuthentication), "MigrationAuthenticationType"),
+    {{.json = "migrations", .cmdlet = "MaximumVirtualMachineMigrations"},
+     kUint32,
+     "The cluster property `MaximumParallelMigrations`.",
+     [](const Object& host) -> Value {
+       return host.state().cluster_dword("MaximumParallelMigrations");
+     }},
+    {{.json = "performance", .cmdlet = "VirtualMachineMigrationPerformanceOption"},
+     one_of(kPerformance),
+     "It follows from the node properties `MigrationOverSmb` and `EnableCompression`.",
+     performance_option},
+    stored({.json = "uses_any_network", .cmdlet = "UseAnyNetworkForMigration"}, kFlag,
+           "UseAnyNetworkForMigration"),
+    stored({.json = "spans_numa_nodes", .cmdlet = "NumaSpanningEnabled"}, kFlag,
+           "NumaSpanningEnabled"),
+    stored({.json = "has_enhanced_sessions", .cmdlet = "EnableEnhancedSessionMode"}, kFlag,
+           "EnableEnhancedSessionMode"),
+    {{.json = "vm_versions", .cmdlet = "SupportedVmVersions"},
+     many(kText),
+     "The configuration versions that the node can run.",
+     supported_versions},
+    {{.json = "default_vm_version"},
+     kText,
+     "The configuration version that a new VM gets.",
+     [](const Object&) -> Value {
+       return to_text(default_value(*lookup(ObjectKind::kVm, "ConfigurationVersion").value())) +
+              ".0";
+     }},
+    constant({.json = "first_mac", .cmdlet = "MacAddressMinimum"}, kText, "00155D000000"),
+    constant({.json = "last_mac", .cmdlet = "MacAddressMaximum"}, kText, "00155DFFFFFF"),
+    constant({.json = "has_iov", .cmdlet = "IovSupport"}, kFlag, "false"),
+};
+constexpr std::string_view kVmHostColumns[] = {"name", "memory_bytes", "migrates", "vm_path"};
+
+Objects list_vm_hosts(const Snapshot& snapshot) {
+  Objects hosts = kNode.list(snapshot);
+  for (Object& host : hosts) host.type = &kVmHost;
+  return hosts;
+}
+
+}  // namespace
+
+const Class kVmHost = {
+    .name = "vm_host",
+    .schema = "VmHost",
+    .cmdlet = "VMHost",
+    .help = "The Hyper-V settings of a node.",
+    .list = list_vm_hosts,
+    .properties = kVmHostProperties,
+    .columns = kVmHostColumns,
+    .stored = ObjectKind::kNode,
+};
+
+}  // namespace failsim::model

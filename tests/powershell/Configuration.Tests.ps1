@@ -1,0 +1,125 @@
+# Rules, sets, fault domains, disks, roles and the cmdlets for the whole cluster.
+Describe 'Configuration' {
+    BeforeAll { $ErrorActionPreference = 'Stop' }
+    BeforeEach { Restore-Lab }
+
+    It 'keeps the groups of an affinity rule apart in a drain' {
+        $null = New-ClusterAffinityRule apart -RuleType DifferentNode -CimSession (New-CimSession node-2)
+        Add-ClusterGroupToAffinityRule apart -Groups web, db
+        $null = Suspend-ClusterNode node-1 -Drain -Wait
+        (Get-ClusterGroup web, db).OwnerNode.Name | Sort-Object | Should -Be node-2, node-3
+        { Add-ClusterSharedVolumeToAffinityRule apart 'Cluster Disk 2' } | Should -Throw '*SameNode*'
+        Remove-ClusterGroupFromAffinityRule apart db
+        $rule = Set-ClusterAffinityRule apart -Enabled 0 -PassThru
+        "$($rule.RuleType) $($rule.Groups) $([int] $rule.Enabled)" | Should -Be 'DifferentNode web 0'
+        $rule | Remove-ClusterAffinityRule
+        Invoke-Failsim object list affinity_rule | Should -BeNullOrEmpty
+    }
+
+    It 'starts the providers of a group set first' {
+        $null = Stop-ClusterGroup shop
+        $null = New-ClusterGroupSet back -Group shop
+        Set-ClusterGroupSet back -StartupDelay 0
+        $null = New-ClusterGroupSet front
+        Add-ClusterGroupToSet front old
+        Add-ClusterGroupSetDependency front -Provider back
+        (Get-ClusterGroupSetDependency -DependentGroup shop).Name | Should -Be 'front'
+        { Add-ClusterGroupSetDependency back front } | Should -Throw '*itself*'
+        $null = Start-ClusterGroup old
+        (Get-ClusterGroup shop, old).State | Should -Be Online, Online
+        Get-ClusterGroupSet | Remove-ClusterGroupSet
+        $null = Invoke-Failsim vm turn-off old
+    }
+
+    It 'builds racks, also from XML' {
+        $null = New-ClusterFaultDomain r1 -Type Rack -Parent site-1 -Location 'a & b'
+        Set-ClusterFaultDomain node-1 -Parent r1
+        { Set-ClusterFaultDomain node-2 -Parent r1 } | Should -Throw '*site*'
+        { Remove-ClusterFaultDomain r1 } | Should -Throw '*not empty*'
+        $xml = Get-ClusterFaultDomainXML
+        Set-ClusterFaultDomain node-1 -Parent site-1
+        Remove-ClusterFaultDomain r1
+        $xml | Set-ClusterFaultDomainXML
+        (Get-ClusterNode node-1).FaultDomain | Should -Be 'Site:site-1', 'Rack:r1', 'Chassis:', 'Node:node-1'
+        $rack = Get-ClusterFaultDomain -Type Rack
+        "$($rack.ParentName) $($rack.ChildrenNames) $($rack.Location)" | Should -Be 'site-1 node-1 a & b'
+        Set-ClusterFaultDomain node-1 -Parent site-1
+        Remove-ClusterFaultDomain r1
+    }
+
+    It 'turns an available disk into a shared volume and back' {
+        $null = Invoke-Failsim object create available_disk/data
+        $null = Invoke-Failsim property set available_disk/data Size 2048
+        $volume = Get-Disk | Where-Object IsClustered -EQ $false | Where-Object Number | Add-ClusterDisk | Add-ClusterSharedVolume
+        $volume.SharedVolumeInfo.Partition.Size | Should -Be 2GB
+        Get-ClusterAvailableDisk | Should -BeNullOrEmpty
+        (Suspend-ClusterResource data -Force).SharedVolumeInfo.MaintenanceMode | Should -BeTrue
+        (Resume-ClusterResource data).SharedVolumeInfo.MaintenanceMode | Should -BeFalse
+        "$((Remove-ClusterSharedVolume data).OwnerGroup)" | Should -Be 'Available Storage'
+        $role = Add-ClusterFileServerRole files -Storage data -StaticAddress 10.0.0.9
+        "$($role.GroupType) $($role.State)" | Should -Be 'FileServer Online'
+        (Get-ClusterResourceDependency 'File Server (files)').DependencyExpression | Should -Be '([files]) and ([data])'
+        $null = Stop-ClusterGroup files
+        $null = Remove-ClusterResourceDependency 'File Server (files)' data
+        Remove-ClusterResource data -Force
+        (Get-ClusterAvailableDisk).Size | Should -Be 2GB
+        $null = Invoke-Failsim object delete available_disk/data
+    }
+
+    It 'leaves nothing of a role that is refused' {
+        { Add-ClusterGenericServiceRole spool -ServiceName ('x' * 5000) } | Should -Throw
+        (Invoke-Failsim group list).name | Should -Not -Contain 'spool'
+        $role = Add-ClusterGenericApplicationRole app -CommandLine C:\run.exe -CheckpointKey SOFTWARE\run
+        ($role | Get-ClusterResource | Get-ClusterCheckpoint).Name | Should -Be 'SOFTWARE\run'
+    }
+
+    It 'stores access entries, resource types and monitored services' {
+        Grant-ClusterAccess lab\ops -ReadOnly
+        (Get-ClusterAccess lab\ops).ClusterRights | Should -Be 'Read'
+        Remove-ClusterAccess lab\ops
+        { Block-ClusterAccess reader } | Should -Throw '*fixed*'
+        (Add-ClusterResourceType Queue queue.dll).DllName | Should -Be 'queue.dll'
+        Remove-ClusterResourceType Queue
+        $null = Add-ClusterVMMonitoredItem web -Service Spooler
+        (Invoke-Failsim property get web CheckApplicationHealth).value | Should -Be 1
+        Get-ClusterVMMonitoredItem web | Remove-ClusterVMMonitoredItem -VirtualMachine web
+        (Invoke-Failsim property get web CheckApplicationHealth).value | Should -Be 0
+    }
+
+    It 'finds in a validation what is wrong' {
+        $null = New-VMSwitch '<only here>' -SwitchType Private
+        $report = Test-Cluster -ReportName "$TestDrive/report" -WarningVariable warnings -WarningAction SilentlyContinue
+        Remove-VMSwitch '<only here>' -Force
+        "$warnings" | Should -BeLike '*no witness*differ in VirtualSwitches*ClusterConditionallyApproved*'
+        Get-Content $report -Raw | Should -BeLike '*&lt;only here&gt;*'
+        $null = Test-Cluster -Include Network, 'Validate Compatibility of Virtual Switches' -ReportName "$TestDrive/report" -WarningVariable warnings
+        $warnings | Should -BeNullOrEmpty
+    }
+
+    It 'patches each node in turn while the VMs keep running' {
+        $boot = (Invoke-Failsim object show vm web).guest.boot_id
+        $null = Invoke-Failsim property set cluster AvailableUpdates KB1
+        (Invoke-CauScan).NodeName | Should -Be node-1, node-2, node-3
+        $null = Invoke-CauRun -Force
+        (Get-HotFix KB1 -ComputerName (Get-ClusterNode)).Source | Should -Be node-1, node-2, node-3
+        Invoke-CauScan | Should -BeNullOrEmpty
+        (Get-ClusterNode).State | Should -Be Up, Up, Up
+        (Invoke-Failsim object show vm web).guest.boot_id | Should -Be $boot
+    }
+
+    It 'creates, stops, starts and removes another cluster' {
+        (New-Cluster second -Node HV1, HV2 -StaticAddress 10.0.0.5).Name | Should -Be 'second'
+        try {
+            $null = Add-ClusterGenericScriptRole job -ScriptFilePath job.vbs -Cluster second
+            Stop-Cluster second -Force
+            { Get-ClusterNode -Cluster second } | Should -Throw '*not running*'
+            $null = Start-Cluster second
+            Wait-Until { (Get-ClusterGroup job -Cluster second).State -eq 'Online' }
+            { Remove-Cluster second -Force } | Should -Throw '*clustered role*'
+            Remove-ClusterGroup job -RemoveResources -Force -Cluster second
+            Remove-Cluster second -Force
+            (Invoke-Failsim ps).name | Should -Be 'lab'
+        }
+        finally { foreach ($left in @(Invoke-Failsim ps).Where({ $_.name -eq 'second' })) { Invoke-Failsim down --purge --dir $left.directory } }
+    }
+}

@@ -1,0 +1,28 @@
+# Prints docs/reference/missing.md.
+$missing = Import-PowerShellDataFile "$PSScriptRoot/../../tools/powershell/lib/missing.psd1"
+
+function Format-Row([hashtable] $Table) {
+    foreach ($key in $Table.Keys | Sort-Object) { "| $($key -replace '^(Microsoft|Failsim)\..*\.') | ``$($Table[$key] -join '`, `')`` |" }
+}
+
+'# What the PowerShell modules lack'
+''
+'`tests/powershell/missing_page.ps1` prints this page from `tools/powershell/lib/missing.psd1`. `failsim coverage` counts'
+'each use of a missing cmdlet, parameter or listed property behind the gateway.'
+''
+'## Cmdlets'
+''
+'These are the other cmdlets of `FailoverClusters` and `Hyper-V` in the reference of Windows Server 2025.'
+''
+'| why they are missing | cmdlets |'
+'|---|---|'
+Format-Row $missing.Cmdlets
+''
+'## Properties'
+''
+'These properties read as `$null`, because the cluster has nothing to compute them from. The list covers the types that'
+'scripts read most. A missing property of another type is not counted.'
+''
+'| type | properties |'
+'|---|---|'
+Format-Row $missing.Properties

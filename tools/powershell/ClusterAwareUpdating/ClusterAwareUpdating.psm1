@@ -1,0 +1,90 @@
+# Cluster-Aware Updating (CAU). An update is an ID in the cluster property AvailableUpdates. Installing it adds the ID
+# to the HotFixes of a node, and always needs a restart.
+Set-StrictMode -Version 3
+Import-Module "$PSScriptRoot/../lib/core.psm1" -Verbose:$false -ErrorAction Stop
+
+function Get-MissingUpdate([object] $Node) {
+    $installed = (Get-Setting $Node HotFixes) -replace ' .*'
+    (Get-Setting (Get-Related $Node Cluster) AvailableUpdates).Where({ $_ -notin $installed })
+}
+
+function Invoke-CauScan {
+    [CmdletBinding()]
+    param([string] $ClusterName, [string[]] $CauPluginName, [hashtable[]] $CauPluginArguments, [pscredential] $Credential)
+    Write-Unsimulated $PSCmdlet CauPluginArguments
+    Invoke-Step $PSCmdlet {
+        foreach ($node in Get-ClusterObject (Get-Connection $ClusterName) ClusterNode) {
+            foreach ($id in Get-MissingUpdate $node) { [pscustomobject] @{ NodeName = $node.Name; UpdateId = $id; UpdateTitle = "Update ($id)" } }
+        }
+    }
+}
+
+function Invoke-UpdateScript([Management.Automation.PSCmdlet] $Cmdlet, [string] $Parameter, [object] $Node) {
+    if (-not ($path = $Cmdlet.MyInvocation.BoundParameters[$Parameter])) { return }
+    $before = $env:COMPUTERNAME
+    Set-ComputerName $Node.Name
+    try { $null = & $Cmdlet.GetUnresolvedProviderPathFromPSPath($path) }
+    catch { throw (New-Refusal ScriptFailed InvalidResult "The script '$path' failed on ${Node}: $($_.Exception.Message)") }
+    finally { Set-ComputerName $before }
+}
+
+# A node that an administrator had paused stays paused.
+function Update-Node([Management.Automation.PSCmdlet] $Cmdlet, [object] $Node, [string] $Failback) {
+    $bound = $Cmdlet.MyInvocation.BoundParameters
+    if ($Node.State -eq 'Down') { throw (New-Refusal ComputerDown ConnectionError "$Node is Down.") }
+    $wasPaused = $Node.State -eq 'Paused'
+    Invoke-UpdateScript $Cmdlet PreUpdateScript $Node
+    try {
+        Invoke-Verb $Node nodes pause @{ drain = -not $bound['ForcePauseNoDrain']; force = [bool] $bound['ForcePauseAndDrain'] }
+        $installed = @(Get-MissingUpdate $Node).ForEach({ "$_ $([datetime]::Now.ToString('yyyy-MM-dd'))" })
+        Set-Setting $Node HotFixes ((Get-Setting $Node HotFixes) + $installed)
+        Stop-Node $Node
+        Invoke-NodeVerb (Get-Origin $Node).Connection start $Node.Name
+    }
+    finally { if (-not $wasPaused -and $Node.State -eq 'Paused') { Invoke-Verb $Node nodes resume @{ failback = $Failback } } }
+    Invoke-UpdateScript $Cmdlet PostUpdateScript $Node
+}
+
+# Returns the nodes that -NodeOrder names, and then the others, the one with the fewest roles first.
+function Get-UpdateOrder([hashtable] $Connection, [string[]] $First) {
+    $named = @(foreach ($name in $First) { Find-ClusterObject $Connection ClusterNode (Get-ShortName $name) })
+    $named + @(Get-ClusterObject $Connection ClusterNode | Where-Object { $_ -notin $named } | Sort-Object -Stable { @(Get-Related $_ ClusterGroup).Count })
+}
+
+function Invoke-CauRun {
+    [CmdletBinding(SupportsShouldProcess)]
+    param([string] $ClusterName, [string[]] $CauPluginName, [hashtable[]] $CauPluginArguments, [int] $MaxFailedNodes = -1,
+        [ValidateRange(0, 64)] [int] $MaxRetriesPerNode = 3, [string[]] $NodeOrder, [string] $PreUpdateScript, [string] $PostUpdateScript,
+        [ValidateSet('NoFailback', 'Immediate', 'Policy')] [string] $FailbackMode = 'Immediate', [switch] $RequireAllNodesOnline,
+        [switch] $ForcePauseNoDrain, [switch] $ForcePauseAndDrain, [switch] $EnableFirewallRules, [switch] $Force,
+        [timespan] $WarnAfter, [timespan] $StopAfter, [int] $RebootTimeoutMinutes, [pscredential] $Credential)
+    Write-Unsimulated $PSCmdlet CauPluginArguments, WarnAfter, StopAfter, RebootTimeoutMinutes
+    $nodes = Invoke-Step $PSCmdlet {
+        $connection = Get-Connection $ClusterName
+        if ($env:FAILSIM_ENDS_WITH) {
+            throw (New-Refusal CauRunOnClusterNode InvalidOperation "An updating run cannot be coordinated by $env:FAILSIM_ENDS_WITH, which it would restart.")
+        }
+        $ordered = Get-UpdateOrder $connection $NodeOrder
+        if ($RequireAllNodesOnline -and ($absent = $ordered.Where({ $_.State -ne 'Up' }))) {
+            throw (New-Refusal ERROR_CLUSTER_NODE_DOWN InvalidOperation "$($absent[0]) is $($absent[0].State).")
+        }
+        if (Confirm-Change $PSCmdlet $connection.Name -Ask) { $ordered }
+    }
+    $failuresLeft = $MaxFailedNodes -ge 0 ? $MaxFailedNodes : [math]::Floor(@($nodes).Count / 3)
+    foreach ($node in $nodes) {
+        $result = [pscustomobject] @{ Node = $node.Name; Status = 'Skipped'; InstallResults = @() }
+        if ($failuresLeft -ge 0) {
+            $result.Status = 'Failed'
+            Invoke-Step $PSCmdlet {
+                $updates = @(Get-MissingUpdate $node)
+                for ($retries = $MaxRetriesPerNode; $updates; $retries--) {
+                    try { Update-Node $PSCmdlet $node $FailbackMode.ToLowerInvariant().Replace('nofailback', 'never'); break }
+                    catch [ApplicationException] { if (-not $retries) { throw } }
+                }
+                $result.Status, $result.InstallResults = 'Succeeded', $updates
+            } $node
+            if ($result.Status -eq 'Failed') { $failuresLeft-- }
+        }
+        $result
+    }
+}

@@ -1,0 +1,53 @@
+# Who may manage the cluster. The rights of the gateway's accounts are fixed, and no other account can log in.
+
+$GatewayRights = [ordered] @{ Administrator = 'Full'; operator = 'Full'; reader = 'Read' }
+
+function Get-ClusterAccess {
+    [CmdletBinding()]
+    param([string[]] $User = '*', [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster)
+    process {
+        Invoke-OnCluster $PSCmdlet Cluster -Unnamed All {
+            $entries = @($GatewayRights.Keys.ForEach({ "$_=$($GatewayRights[$_])" })) + (Get-Setting $args[0] AccessList)
+            $accounts = $entries.ForEach({ @{ Name = $_ -replace '=\w*$'; Rights = $_ -replace '^.*=' } })
+            foreach ($name in $User) {
+                $missing = New-Refusal ClusterObjectNotFound ObjectNotFound "There is no account '$name'."
+                foreach ($account in Select-Named $accounts $name $missing) {
+                    $type, $rights = $account.Rights -eq 'Deny' ? ('Deny', 'Full') : ('Allow', $account.Rights)
+                    [pscustomobject] @{ IdentityReference = $account.Name; AccessControlType = $type; ClusterRights = $rights }
+                }
+            }
+        }
+    }
+}
+
+# Empty $Rights remove the entries.
+function Set-Access([Management.Automation.PSCmdlet] $Cmdlet, [string[]] $Users, [string] $Rights) {
+    Invoke-OnCluster $Cmdlet Cluster -Unnamed All {
+        param([object] $whole)
+        $entries = Get-Setting $whole AccessList
+        foreach ($user in $Users) {
+            if ($GatewayRights[$user -replace '^.*\\']) { throw (New-Lack feature 'rights of the gateway' "The rights of '$user' are fixed.") }
+            $others = @($entries.Where({ ($_ -replace '=\w*$') -ne $user }))
+            if (-not $Rights -and $others.Count -eq $entries.Count) {
+                throw (New-Refusal ClusterObjectNotFound ObjectNotFound "There is no account '$user'.")
+            }
+            $entries = $others + @(if ($Rights) { "$user=$Rights" })
+        }
+        if (Confirm-Change $Cmdlet "$Users") { Set-Setting $whole AccessList $entries }
+    }
+}
+
+function Grant-ClusterAccess {
+    [CmdletBinding(SupportsShouldProcess)]
+    param([Parameter(Mandatory, Position = 0)] [string[]] $User, [Parameter(Mandatory, ParameterSetName = 'Full')] [switch] $Full,
+        [Parameter(Mandatory, ParameterSetName = 'Read')] [switch] $ReadOnly, [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster)
+    process { Set-Access $PSCmdlet $User $PSCmdlet.ParameterSetName }
+}
+
+foreach ($command in 'Block-ClusterAccess', 'Remove-ClusterAccess') {
+    Add-Command $command {
+        [CmdletBinding(SupportsShouldProcess)]
+        param([Parameter(Mandatory)] [string[]] $User, [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster)
+        process { Set-Access $PSCmdlet $User ($MyInvocation.MyCommand.Verb -eq 'Block' ? 'Deny' : '') }
+    }
+}

@@ -1,0 +1,139 @@
+# The life of a cluster disk: an available disk becomes a Physical Disk resource, which may become a shared volume.
+
+$AvailableStorage = 'Available Storage'
+
+# Takes the name of the volume as a resource, or that of its folder.
+function Find-Volume([hashtable] $Connection, [string] $Name) {
+    $found = @(Get-ClusterObject $Connection ClusterSharedVolume).Where({ $Name -in $_.Name, (Get-Row $_).name })
+    $found ? $found[0] : $(throw (New-MissingRefusal ClusterSharedVolume $Name))
+}
+
+function Add-DiskResource([hashtable] $Connection, [string] $Name, [long] $Bytes, [scriptblock] $GiveUpSource) {
+    Invoke-Task $Connection POST resources @{ name = $Name; group = $AvailableStorage; type = 'Physical Disk' }
+    $disk = Find-ClusterObject $Connection ClusterResource $Name
+    Invoke-OrUndo { Set-Setting $disk DiskSize ([long] ($Bytes / 1MB)); & $GiveUpSource } { Remove-ClusterObject $disk resources }
+    Invoke-Verb $disk resources online
+    $disk
+}
+
+function Assert-AvailableStorage([object] $Disk) {
+    if ($Disk.ResourceType -eq 'Physical Disk' -and $Disk.OwnerGroup -eq $AvailableStorage) { return }
+    throw (New-Refusal ERROR_RESOURCE_NOT_IN_AVAILABLE_STORAGE InvalidOperation "'$Disk' is not a disk in $AvailableStorage.")
+}
+
+# A disk that leaves the cluster is available again.
+function Remove-Resource([object] $Resource) {
+    $isDisk = $Resource.ResourceType -eq 'Physical Disk' -and -not $Resource.IsCoreResource
+    $size = $isDisk ? (Get-Setting $Resource DiskSize) : 0
+    if ($isDisk -and $Resource.OwnerGroup -eq $AvailableStorage) { Invoke-Verb $Resource resources offline }
+    Remove-ClusterObject $Resource resources
+    $connection = (Get-Origin $Resource).Connection
+    if ($size -and -not (Get-RowTable $connection ClusterDiskInfo)[$Resource.Name]) {
+        New-Configuration $connection "available_disk/$Resource" @{ Size = $size }
+    }
+}
+
+# Every disk is suitable for the cluster, so -All adds none.
+function Get-ClusterAvailableDisk {
+    [CmdletBinding()]
+    param([psobject] $Disk, [switch] $All, [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster)
+    process { Invoke-OnCluster $PSCmdlet ClusterDiskInfo -Unnamed All { if (-not $Disk -or $Disk.Number -eq $args[0].Number) { $args[0] } } }
+}
+
+function Add-ClusterDisk {
+    [CmdletBinding()]
+    param([Parameter(Mandatory, ValueFromPipeline)] [psobject[]] $InputObject, [string] $Cluster)
+    process {
+        foreach ($given in $InputObject) {
+            Invoke-Step $PSCmdlet {
+                $connection = Get-ConnectionOf $given $Cluster
+                $disk = @(Get-ClusterObject $connection ClusterDiskInfo).Where({
+                        $given -is $_.GetType() ? $_ -eq $given : $_.Id -eq $given.PSObject.Properties['Guid']?.Value
+                    })
+                if (-not $disk) { throw (New-Refusal PSArgument InvalidArgument 'The object is not a disk that is available to the cluster.') }
+                $source = "available_disk/$($disk[0])"
+                Add-DiskResource $connection $disk[0].Name $disk[0].Size { Invoke-Task $connection DELETE configuration, $source }
+            } $given
+        }
+    }
+}
+
+function Add-ClusterSharedVolume {
+    [CmdletBinding()]
+    param([string[]] $Name, [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster)
+    process {
+        Invoke-OnCluster $PSCmdlet ClusterResource {
+            param([object] $disk)
+            Assert-AvailableStorage $disk
+            $connection, $size = (Get-Origin $disk).Connection, (Get-Setting $disk DiskSize)
+            Invoke-Task $connection POST volumes @{ name = $disk.Name }
+            Invoke-OrUndo {
+                Set-PropertyValue $connection "volume/$disk" Size $size
+                Invoke-Verb $disk resources offline
+                Remove-ClusterObject $disk resources
+            } { Invoke-Task $connection DELETE volumes, $disk.Name }
+            Find-Volume $connection $disk.Name
+        }
+    }
+}
+
+function Remove-ClusterSharedVolume {
+    [CmdletBinding(SupportsShouldProcess)]
+    param([string[]] $Name, [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster)
+    process {
+        Invoke-OnCluster $PSCmdlet ClusterSharedVolume {
+            param([object] $volume)
+            $connection, $row = (Get-Origin $volume).Connection, (Get-Row $volume)
+            if ($row.name -eq (Get-RowTable $connection ClusterSharedVolume)[0].name) {
+                throw (New-Lack feature 'removing the first volume' "'$volume' is the first volume, which a failsim cluster always has.")
+            }
+            if (Confirm-Change $PSCmdlet $volume) { Add-DiskResource $connection $volume.Name $row.capacity_bytes { Remove-ClusterObject $volume volumes } }
+        }
+    }
+}
+
+# Runs $Each with the disk or the volume that the cmdlet names, and with its name in /v1/properties.
+function Invoke-OnDisk([Management.Automation.PSCmdlet] $Cmdlet, [scriptblock] $Each) {
+    $bound = $Cmdlet.MyInvocation.BoundParameters
+    Invoke-Step $Cmdlet {
+        $connection = Get-ConnectionOf $bound['InputObject'] $bound['Cluster']
+        $name = "$($bound['Name'] ?? $bound['InputObject'])"
+        $isResource = (Get-RowTable $connection ClusterResource)[$name] -and (Get-Origin $bound['InputObject'])?['Kind'] -ne 'ClusterSharedVolume'
+        $disk = $isResource ? (Find-ClusterObject $connection ClusterResource $name) : (Find-Volume $connection $name)
+        & $Each $disk ($isResource ? 'resource/{0}' : 'volume/{0}')
+    } $bound['Name']
+}
+
+# A disk has one volume, which is all that -VolumeName can name.
+function Suspend-ClusterResource {
+    [CmdletBinding(SupportsShouldProcess)]
+    param([string] $Name, [string] $VolumeName, [Alias('FileSystemRedirectedAccess')] [switch] $RedirectedAccess, [switch] $Force,
+        [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster)
+    process {
+        Invoke-OnDisk $PSCmdlet {
+            param([object] $disk, [string] $owner)
+            if (-not (Confirm-Change $PSCmdlet $disk -Ask:($owner -like 'volume/*' -and -not $RedirectedAccess))) { return }
+            Set-Setting $disk ($RedirectedAccess ? 'RedirectedAccess' : 'MaintenanceMode') 1 $owner
+            $disk
+        }
+    }
+}
+
+function Resume-ClusterResource {
+    [CmdletBinding()]
+    param([string] $Name, [string] $VolumeName, [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster)
+    process {
+        Invoke-OnDisk $PSCmdlet {
+            param([object] $disk, [string] $owner)
+            Set-Setting $disk MaintenanceMode 0 $owner
+            if ($owner -like 'volume/*') { Set-Setting $disk RedirectedAccess 0 $owner }
+            $disk
+        }
+    }
+}
+
+function Get-ClusterStorageSpacesDirect {
+    [CmdletBinding()]
+    param([string] $Node, [Alias('CimSession', 'Session')] [psobject] $Cluster, [int] $ThrottleLimit)
+    Invoke-OnCluster $PSCmdlet Cluster -Unnamed All { [pscustomobject] @{ Name = $args[0].Name; State = $args[0].S2DEnabled ? 'Enabled' : 'Disabled' } }
+}

@@ -1,0 +1,155 @@
+# Fault domains. Racks and chassis can be created at any time, but sites only with the cluster.
+
+$DomainTypes = @{ Rack = 2; Chassis = 3 }
+
+function Get-FaultDomain([hashtable] $Connection) {
+    $read = Get-ModelReader $Connection ClusterFaultDomain
+    foreach ($row in Invoke-Api $Connection GET objects, fault_domain) {
+        [pscustomobject] ((& $read $row) + @{ PSTypeName = 'Microsoft.FailoverClusters.PowerShell.ClusterFaultDomain' })
+    }
+}
+
+# Runs $Each with the connection and each fault domain that -Name, -Id or -InputObject selects.
+function Invoke-OnFaultDomain([Management.Automation.PSCmdlet] $Cmdlet, [scriptblock] $Each) {
+    $bound = $Cmdlet.MyInvocation.BoundParameters
+    $names = $bound['InputObject'] ? $bound.InputObject.Name : $bound['Name']
+    if (-not $names -and -not $bound['Id'] -and $Cmdlet.MyInvocation.MyCommand.Verb -ne 'Get') {
+        return Write-Refusal $Cmdlet (New-Refusal PSArgument InvalidArgument 'Name the fault domain with -Name or -Id, or pipe it in.')
+    }
+    foreach ($name in $names ?? '*') {
+        Invoke-Step $Cmdlet {
+            $connection = Get-ConnectionOf $null $bound['Cluster']
+            $domains = @(Get-FaultDomain $connection).Where({
+                    (-not $bound['Id'] -or $_.Id -in $bound.Id) -and (-not $bound['Type'] -or $_.Type -in $bound.Type)
+                })
+            $missing = New-Refusal ClusterObjectNotFound ObjectNotFound "There is no fault domain '$name'."
+            foreach ($domain in Select-Named $domains $name $missing) { & $Each $connection $domain }
+        } $name
+    }
+}
+
+function New-SiteRefusal {
+    New-Lack feature 'changing sites' 'Sites and their nodes are fixed when a cluster is created: use failsim up --sites.'
+}
+
+# $Changes may have Description, Location and Parent.
+function Set-FaultDomain([hashtable] $Connection, [psobject] $Domain, [Collections.IDictionary] $Changes) {
+    foreach ($key in @($Changes.Keys)) { if ($Changes[$key] -eq ($key -eq 'Parent' ? $Domain.ParentName : $Domain.$key)) { $Changes.Remove($key) } }
+    if (-not $Changes.Count) { return }
+    if ($Domain.Type -eq 'Site') { throw (New-SiteRefusal) }
+    if ($Domain.Type -ne 'Node') { return Set-Configuration $Connection "fault_domain/$($Domain.Name)" $Changes }
+    if ($Changes.Contains('Parent')) {
+        $isOwnSite = $Changes.Parent -eq (Get-PropertyValue $Connection "node/$($Domain.Name)" Site)
+        if (-not $isOwnSite -and @(Get-FaultDomain $Connection).Where({ $_.Type -eq 'Site' -and $_.Name -eq $Changes.Parent })) { throw (New-SiteRefusal) }
+        $Changes.Insert(0, 'FaultDomain', $isOwnSite ? '' : $Changes.Parent)
+        $Changes.Remove('Parent')
+    }
+    Set-Configuration $Connection "node/$($Domain.Name)" $Changes
+}
+
+function Add-FaultDomain([hashtable] $Connection, [string] $Name, [string] $Type, [Collections.IDictionary] $Properties) {
+    if (-not $DomainTypes[$Type]) { throw (New-SiteRefusal) }
+    New-Configuration $Connection "fault_domain/$Name" ([ordered] @{ DomainType = $DomainTypes[$Type] } + $Properties)
+}
+
+$DomainParameters = [ordered] @{ FaultDomain = 'Parent'; Description = 'Description'; Location = 'Location' }
+
+function Get-ClusterFaultDomain {
+    [CmdletBinding()]
+    param([string[]] $Name, [Alias('FaultDomainType')] [ValidateSet('Site', 'Rack', 'Chassis', 'Node')] [string[]] $Type,
+        [Alias('CimSession', 'Session')] [psobject] $Cluster, [string[]] $Id, [int] $ThrottleLimit)
+    Invoke-OnFaultDomain $PSCmdlet { $args[1] }
+}
+
+function New-ClusterFaultDomain {
+    [CmdletBinding()]
+    param([Parameter(Mandatory)] [string] $Name,
+        [Parameter(Mandatory)] [Alias('Type')] [ValidateSet('Site', 'Rack', 'Chassis', 'Node')] [string] $FaultDomainType,
+        [Alias('Parent')] [string] $FaultDomain, [string] $Description, [string] $Location, [ValidateSet(0)] [uint32] $Flags,
+        [Alias('CimSession', 'Session')] [psobject] $Cluster, [int] $ThrottleLimit)
+    Invoke-Step $PSCmdlet {
+        $connection = Get-ConnectionOf $null $Cluster
+        Add-FaultDomain $connection $Name $FaultDomainType (Get-GivenProperty $PSCmdlet $DomainParameters)
+        @(Get-FaultDomain $connection).Where({ $_.Name -eq $Name })
+    } $Name
+}
+
+function Set-ClusterFaultDomain {
+    [CmdletBinding()]
+    param([string[]] $Name, [string[]] $Id, [Parameter(ValueFromPipeline)] [psobject[]] $InputObject, [string] $NewName,
+        [Alias('Parent')] [string] $FaultDomain, [string] $Description, [string] $Location, [ValidateSet(0)] [uint32] $Flags,
+        [Alias('CimSession', 'Session')] [psobject] $Cluster, [int] $ThrottleLimit, [switch] $PassThru)
+    process {
+        Invoke-OnFaultDomain $PSCmdlet {
+            param([hashtable] $connection, [psobject] $domain)
+            if ($NewName -and -not $DomainTypes[$domain.Type]) { throw (New-SiteRefusal) }
+            Set-FaultDomain $connection $domain (Get-GivenProperty $PSCmdlet $DomainParameters)
+            if ($NewName) { Invoke-Task $connection POST configuration, "fault_domain/$($domain.Name)", rename @{ to = $NewName } }
+            if ($PassThru) { @(Get-FaultDomain $connection).Where({ $_.Name -eq ($NewName ? $NewName : $domain.Name) }) }
+        }
+    }
+}
+
+function Remove-ClusterFaultDomain {
+    [CmdletBinding(SupportsShouldProcess)]
+    param([string[]] $Name, [string[]] $Id, [Parameter(ValueFromPipeline)] [psobject[]] $InputObject, [ValidateSet(0)] [uint32] $Flags,
+        [Alias('CimSession', 'Session')] [psobject] $Cluster, [int] $ThrottleLimit, [switch] $PassThru)
+    process {
+        Invoke-OnFaultDomain $PSCmdlet {
+            param([hashtable] $connection, [psobject] $domain)
+            if (-not $DomainTypes[$domain.Type]) { throw (New-SiteRefusal) }
+            if ($domain.ChildrenNames) { throw (New-Refusal ERROR_DIR_NOT_EMPTY InvalidOperation "The fault domain '$($domain.Name)' is not empty.") }
+            if (-not (Confirm-Change $PSCmdlet $domain.Name)) { return }
+            Invoke-Task $connection DELETE configuration, "fault_domain/$($domain.Name)"
+            if ($PassThru) { $domain }
+        }
+    }
+}
+
+function Add-DomainElement([Xml.Linq.XElement] $Parent, [string] $ParentName, [psobject[]] $Domains) {
+    foreach ($domain in $Domains.Where({ $_.ParentName -eq $ParentName })) {
+        $element = [Xml.Linq.XElement]::new([Xml.Linq.XName] $domain.Type)
+        foreach ($name in 'Name', 'Description', 'Location') { $element.SetAttributeValue($name, $domain.$name) }
+        $Parent.Add($element)
+        Add-DomainElement $element $domain.Name $Domains
+    }
+}
+
+function Get-ClusterFaultDomainXML {
+    [CmdletBinding()]
+    param([ValidateSet(0)] [uint32] $Flags, [Alias('CimSession', 'Session')] [psobject] $Cluster, [int] $ThrottleLimit)
+    Invoke-Step $PSCmdlet {
+        $topology = [Xml.Linq.XElement]::new([Xml.Linq.XName] 'Topology')
+        Add-DomainElement $topology '' @(Get-FaultDomain (Get-ConnectionOf $null $Cluster))
+        $topology.ToString()
+    }
+}
+
+# Fault domains that the XML does not mention stay as they are.
+function Set-ClusterFaultDomainXML {
+    [CmdletBinding()]
+    param([Parameter(Mandatory, ValueFromPipeline)] [string] $XML, [ValidateSet(0)] [uint32] $Flags,
+        [Alias('CimSession', 'Session')] [psobject] $Cluster, [int] $ThrottleLimit)
+    process {
+        Invoke-Step $PSCmdlet {
+            $connection, $document = (Get-ConnectionOf $null $Cluster), ($XML -as [xml])
+            if (-not $document) { throw (New-Refusal PSArgument InvalidArgument 'The topology is not valid XML.') }
+            $known = @{}
+            foreach ($domain in Get-FaultDomain $connection) { $known[$domain.Name] = $domain }
+            $entries = foreach ($element in $document.SelectNodes('/*//*')) {
+                $entry = @{ Type = $element.LocalName; Name = ''; Changes = [ordered] @{} }
+                foreach ($attribute in $element.Attributes) {
+                    if ($attribute.LocalName -eq 'Name') { $entry.Name = $attribute.Value }
+                    foreach ($key in @('Description', 'Location') -eq $attribute.LocalName) { $entry.Changes[$key] = $attribute.Value }
+                }
+                $entry.Changes.Parent = "$($element.ParentNode.Attributes.Where({ $_.LocalName -eq 'Name' }).ForEach('Value'))"
+                if (-not $known[$entry.Name] -and -not $DomainTypes[$entry.Type]) { throw (New-SiteRefusal) }
+                $entry
+            }
+            foreach ($entry in $entries) {
+                if ($known[$entry.Name]) { Set-FaultDomain $connection $known[$entry.Name] $entry.Changes }
+                else { Add-FaultDomain $connection $entry.Name $entry.Type $entry.Changes }
+            }
+        }
+    }
+}

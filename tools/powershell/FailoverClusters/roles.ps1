@@ -1,0 +1,124 @@
+# The cmdlets that create a clustered role with its name, its addresses and its disks.
+
+function Get-FreeName([hashtable] $Connection, [string] $Wanted) {
+    $taken = @((Get-RowTable $Connection ClusterGroup).get_Keys()) + @((Get-RowTable $Connection ClusterResource).get_Keys())
+    $name = $Wanted
+    for ($number = 2; $name -in $taken; $number++) { $name = "$Wanted ($number)" }
+    $name
+}
+
+function Add-RoleResource([object] $Group, [string] $Name, [string] $Type, [Collections.IDictionary] $Properties, [string] $Dependency) {
+    $connection = (Get-Origin $Group).Connection
+    Invoke-Task $connection POST resources @{ name = $Name; group = $Group.Name; type = $Type }
+    Set-Configuration $connection "resource/$Name" $Properties
+    if ($Dependency) { Invoke-Task $connection POST resources, $Name, depend @{ expression = $Dependency } }
+}
+
+# Adds the addresses and the network name. Without -StaticAddress, each client network gets an address by DHCP.
+function Add-AccessPoint([object] $Group, [string[]] $Static, [string[]] $Ignored) {
+    $connection = (Get-Origin $Group).Connection
+    $networks = @(Get-ClusterObject $connection ClusterNetwork).Where({ $_.Role -eq 'ClusterAndClient' -and "$($_.Address)/24" -notin $Ignored })
+    $addresses = foreach ($address in $Static ? $Static : @($networks.ForEach('Address') | Select-Object -Unique)) {
+        $name = Get-FreeName $connection "IP Address $address"
+        Add-RoleResource $Group $name 'IP Address' @{ Address = $address; SubnetMask = '255.255.255.0'; EnableDhcp = -not $Static }
+        "[$name]"
+    }
+    Add-RoleResource $Group $Group.Name 'Network Name' @{ DnsName = $Group.Name; NetBiosName = $Group.Name } ($addresses -join ' or ')
+}
+
+function Move-Resource([object] $Resource, [string] $Group) {
+    $wasOnline = $Resource.State -eq 'Online'
+    if ($wasOnline) { Invoke-Verb $Resource resources offline }
+    try { Invoke-Verb $Resource resources move @{ to = $Group } }
+    finally { if ($wasOnline) { Invoke-Verb $Resource resources online } }
+}
+
+# $Role has the GroupType, the Suffix of the default name, and the Name, Type and Properties of the main resource.
+function New-Role([Management.Automation.PSCmdlet] $Cmdlet, [hashtable] $Role) {
+    $bound = $Cmdlet.MyInvocation.BoundParameters
+    Invoke-Step $Cmdlet {
+        $connection = Get-ConnectionOf $bound['InputObject'] $bound['Cluster']
+        $disks = @(foreach ($name in $bound['Storage']) { Find-ClusterObject $connection ClusterResource $name })
+        foreach ($disk in $disks) { Assert-AvailableStorage $disk }
+        $name = $bound['Name'] ?? (Get-FreeName $connection "$($connection.Name)$($Role.Suffix)")
+        Invoke-Task $connection POST groups @{ name = $name }
+        $group = Find-ClusterObject $connection ClusterGroup $name
+        Invoke-OrUndo {
+            Set-Setting $group RoleType ([Microsoft.FailoverClusters.PowerShell.GroupType] $Role.GroupType)
+            if ($Role['IsDistributed']) { Add-RoleResource $group $name 'Distributed Network Name' @{ DnsName = $name } }
+            else { Add-AccessPoint $group $bound['StaticAddress'] $bound['IgnoreNetwork'] }
+            foreach ($disk in $disks) { Move-Resource $disk $name }
+            $properties = $Role['Properties'] ?? @{}
+            if ($bound['CheckpointKey']) { $properties.RegistryCheckpoints = $bound.CheckpointKey }
+            $providers = (@($name) + $disks).ForEach({ "[$_]" }) -join ' and '
+            Add-RoleResource $group (Get-FreeName $connection ($Role['Name'] ?? "$($Role.Type) ($name)")) $Role.Type $properties $providers
+        } {
+            foreach ($disk in $disks.Where({ $_.OwnerGroup -eq $name })) { Move-Resource $disk $AvailableStorage }
+            Remove-ClusterObject $group groups @{ resources = $true }
+        }
+        Invoke-Verb $group groups online -Seconds $bound['Wait']
+        $group
+    }
+}
+
+$StorageRoles = @{
+    'Add-ClusterFileServerRole'        = @{ GroupType = 'FileServer'; Suffix = 'FS'; Type = 'File Server' }
+    'Add-ClusteriSCSITargetServerRole' = @{ GroupType = 'IScsiTarget'; Suffix = 'iSCSI'; Type = 'iSCSI Target Server' }
+}
+foreach ($command in $StorageRoles.Keys) {
+    Add-Command $command {
+        [CmdletBinding()]
+        param([string] $Name, [Parameter(Mandatory)] [string[]] $Storage, [ipaddress[]] $StaticAddress, [string[]] $IgnoreNetwork,
+            [ValidateRange('NonNegative')] [int] $Wait, [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster)
+        process { New-Role $PSCmdlet $StorageRoles[$MyInvocation.MyCommand.Name].Clone() }
+    }
+}
+
+function Add-ClusterScaleOutFileServerRole {
+    [CmdletBinding()]
+    param([string] $Name, [switch] $Infrastructure, [ValidateRange('NonNegative')] [int] $Wait,
+        [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster)
+    process {
+        Write-Unsimulated $PSCmdlet Infrastructure
+        New-Role $PSCmdlet @{ GroupType = 'ScaleoutFileServer'; Suffix = 'SOFS'; Type = 'Scale Out File Server'; IsDistributed = $true }
+    }
+}
+
+function Add-ClusterGenericApplicationRole {
+    [CmdletBinding()]
+    param([string] $Name, [Parameter(Mandatory)] [string] $CommandLine, [string] $Parameters, [string[]] $CheckpointKey,
+        [string[]] $Storage, [ipaddress[]] $StaticAddress, [string[]] $IgnoreNetwork, [ValidateRange('NonNegative')] [int] $Wait,
+        [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster)
+    process {
+        New-Role $PSCmdlet @{
+            GroupType = 'GenericApplication'; Suffix = 'GenApp'; Type = 'Generic Application'
+            Name = "$($CommandLine -replace '^.*[\\/]|\.\w+"?$|"') Application"; Properties = @{ CommandLine = "$CommandLine $Parameters".Trim() }
+        }
+    }
+}
+
+function Add-ClusterGenericScriptRole {
+    [CmdletBinding()]
+    param([string] $Name, [Parameter(Mandatory)] [string] $ScriptFilePath, [string[]] $Storage, [ipaddress[]] $StaticAddress,
+        [string[]] $IgnoreNetwork, [ValidateRange('NonNegative')] [int] $Wait,
+        [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster)
+    process {
+        New-Role $PSCmdlet @{
+            GroupType = 'GenericScript'; Suffix = 'GenScript'; Type = 'Generic Script'
+            Name = "$($ScriptFilePath -replace '^.*[\\/]|\.\w+$') Script"; Properties = @{ ScriptFilepath = $ScriptFilePath }
+        }
+    }
+}
+
+function Add-ClusterGenericServiceRole {
+    [CmdletBinding()]
+    param([string] $Name, [Parameter(Mandatory)] [string] $ServiceName, [string[]] $CheckpointKey, [string[]] $Storage,
+        [ipaddress[]] $StaticAddress, [string[]] $IgnoreNetwork, [ValidateRange('NonNegative')] [int] $Wait,
+        [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster)
+    process {
+        New-Role $PSCmdlet @{
+            GroupType = 'GenericService'; Suffix = 'GenSvc'; Type = 'Generic Service'
+            Name = $ServiceName.Replace('$', '-'); Properties = @{ ServiceName = $ServiceName }
+        }
+    }
+}

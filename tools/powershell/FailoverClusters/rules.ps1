@@ -1,0 +1,140 @@
+# Affinity rules and group sets. On Windows these cmdlets take -CimSession, which here means the same as -Cluster.
+
+$ConfigurationKinds = @{ ClusterAffinityRule = 'affinity_rule'; ClusterGroupSet = 'group_set' }
+
+# Runs $Change with the connection and "KIND/NAME" of each object that the cmdlet names.
+function Invoke-OnConfiguration([Management.Automation.PSCmdlet] $Cmdlet, [string] $Kind, [scriptblock] $Change) {
+    Invoke-OnCluster $Cmdlet $Kind {
+        param([object] $object)
+        if (-not (Confirm-Change $Cmdlet $object)) { return }
+        & $Change (Get-Origin $object).Connection "$($ConfigurationKinds[$Kind])/$object"
+        if ($Cmdlet.MyInvocation.BoundParameters['PassThru']) { $object }
+    }
+}
+
+function Edit-Member([Management.Automation.PSCmdlet] $Cmdlet, [string] $Kind, [string] $Property, [string[]] $Members) {
+    Invoke-OnConfiguration $Cmdlet $Kind {
+        param([hashtable] $connection, [string] $owner)
+        $names = $Property -ne 'Volumes' ? $Members : $Members.ForEach({ (Get-Row (Find-Volume $connection $_)).name })
+        Edit-List $connection $owner $Property $names -Remove:($Cmdlet.MyInvocation.MyCommand.Verb -eq 'Remove')
+    }
+}
+
+function Get-ClusterAffinityRule {
+    [CmdletBinding()]
+    param([string[]] $Name, [Alias('CimSession', 'Session')] [psobject] $Cluster, [int] $ThrottleLimit)
+    Invoke-OnCluster $PSCmdlet ClusterAffinityRule -Unnamed All
+}
+
+function New-ClusterAffinityRule {
+    [CmdletBinding()]
+    param([Parameter(Mandatory)] [string] $Name, [Microsoft.FailoverClusters.PowerShell.RuleType] $RuleType,
+        [Alias('CimSession', 'Session')] [psobject] $Cluster, [int] $ThrottleLimit)
+    Invoke-Step $PSCmdlet {
+        $connection = Get-ConnectionOf $null $Cluster
+        New-Configuration $connection "affinity_rule/$Name" (Get-GivenProperty $PSCmdlet @{ RuleType = 'RuleType' })
+        Find-ClusterObject $connection ClusterAffinityRule $Name
+    } $Name
+}
+
+function Set-ClusterAffinityRule {
+    [CmdletBinding(SupportsShouldProcess)]
+    param([string[]] $Name, [Microsoft.FailoverClusters.PowerShell.RuleType] $RuleType, [ValidateRange(0, 1)] [uint32] $Enabled,
+        [Parameter(ValueFromPipeline)] [psobject[]] $InputObject, [Alias('CimSession', 'Session')] [psobject] $Cluster,
+        [int] $ThrottleLimit, [switch] $PassThru)
+    process {
+        $changes = Get-GivenProperty $PSCmdlet ([ordered] @{ RuleType = 'RuleType'; Enabled = 'Enabled' })
+        Invoke-OnConfiguration $PSCmdlet ClusterAffinityRule { Set-Configuration $args[0] $args[1] $changes }
+    }
+}
+
+foreach ($command in 'Remove-ClusterAffinityRule', 'Remove-ClusterGroupSet') {
+    Add-Command $command {
+        [CmdletBinding(SupportsShouldProcess)]
+        param([string[]] $Name, [Parameter(ValueFromPipeline)] [psobject[]] $InputObject,
+            [Alias('CimSession', 'Session')] [psobject] $Cluster, [int] $ThrottleLimit, [switch] $PassThru)
+        process { Invoke-OnConfiguration $PSCmdlet $MyInvocation.MyCommand.Noun { Invoke-Task $args[0] DELETE configuration, $args[1] } }
+    }
+}
+
+foreach ($command in 'Add-ClusterGroupToAffinityRule', 'Remove-ClusterGroupFromAffinityRule') {
+    Add-Command $command {
+        [CmdletBinding(SupportsShouldProcess)]
+        param([Alias('Set')] [string[]] $Name, [Parameter(Mandatory)] [string[]] $Groups, [Parameter(ValueFromPipeline)] [psobject[]] $InputObject,
+            [Alias('CimSession', 'Session')] [psobject] $Cluster, [int] $ThrottleLimit, [switch] $PassThru)
+        process { Edit-Member $PSCmdlet ClusterAffinityRule Groups $Groups }
+    }
+}
+
+foreach ($command in 'Add-ClusterSharedVolumeToAffinityRule', 'Remove-ClusterSharedVolumeFromAffinityRule') {
+    Add-Command $command {
+        [CmdletBinding(SupportsShouldProcess)]
+        param([Alias('Set')] [string[]] $Name, [Parameter(Mandatory)] [string[]] $ClusterSharedVolumes,
+            [Parameter(ValueFromPipeline)] [psobject[]] $InputObject, [Alias('CimSession', 'Session')] [psobject] $Cluster,
+            [int] $ThrottleLimit, [switch] $PassThru)
+        process { Edit-Member $PSCmdlet ClusterAffinityRule Volumes $ClusterSharedVolumes }
+    }
+}
+
+function Get-ClusterGroupSet {
+    [CmdletBinding()]
+    param([string[]] $Name, [bool[]] $IsGlobal, [Alias('CimSession', 'Session')] [psobject] $Cluster, [int] $ThrottleLimit)
+    Invoke-OnCluster $PSCmdlet ClusterGroupSet -Unnamed All { if ($null -eq $IsGlobal -or $args[0].IsGlobal -in $IsGlobal) { $args[0] } }
+}
+
+function New-ClusterGroupSet {
+    [CmdletBinding()]
+    param([Parameter(Mandatory)] [string] $Name, [string[]] $Group, [string[]] $Providers,
+        [Alias('CimSession', 'Session')] [psobject] $Cluster, [int] $ThrottleLimit)
+    Invoke-Step $PSCmdlet {
+        $connection = Get-ConnectionOf $null $Cluster
+        New-Configuration $connection "group_set/$Name" (Get-GivenProperty $PSCmdlet ([ordered] @{ Group = 'Groups'; Providers = 'Providers' }))
+        Find-ClusterObject $connection ClusterGroupSet $Name
+    } $Name
+}
+
+function Set-ClusterGroupSet {
+    [CmdletBinding(SupportsShouldProcess)]
+    param([string[]] $Name, [Alias('StartupDelayTrigger')] [Microsoft.FailoverClusters.PowerShell.StartupSettingType] $StartupSetting,
+        [Alias('Count')] [uint32] $StartupCount, [Alias('Delay')] [uint32] $StartupDelay, [bool] $IsGlobal,
+        [Parameter(ValueFromPipeline)] [psobject[]] $InputObject, [Alias('CimSession', 'Session')] [psobject] $Cluster,
+        [int] $ThrottleLimit, [switch] $PassThru)
+    process {
+        $changes = Get-GivenProperty $PSCmdlet ([ordered] @{
+                StartupDelay = 'StartupDelay'; StartupSetting = 'StartupDelayTrigger'; StartupCount = 'StartupCount'; IsGlobal = 'IsGlobal'
+            })
+        Invoke-OnConfiguration $PSCmdlet ClusterGroupSet { Set-Configuration $args[0] $args[1] $changes }
+    }
+}
+
+foreach ($command in 'Add-ClusterGroupToSet', 'Remove-ClusterGroupFromSet') {
+    Add-Command $command {
+        [CmdletBinding(SupportsShouldProcess)]
+        param([Alias('Set')] [string[]] $Name, [Parameter(Mandatory)] [string] $Group, [Parameter(ValueFromPipeline)] [psobject[]] $InputObject,
+            [Alias('CimSession', 'Session')] [psobject] $Cluster, [int] $ThrottleLimit, [switch] $PassThru)
+        process { Edit-Member $PSCmdlet ClusterGroupSet Groups $Group }
+    }
+}
+
+foreach ($command in 'Add-ClusterGroupSetDependency', 'Remove-ClusterGroupSetDependency') {
+    Add-Command $command {
+        [CmdletBinding(SupportsShouldProcess)]
+        param([string[]] $Name, [Parameter(Mandatory)] [Alias('ProviderSet')] [string] $Provider,
+            [Parameter(ValueFromPipeline)] [psobject[]] $InputObject, [Alias('CimSession', 'Session')] [psobject] $Cluster,
+            [int] $ThrottleLimit, [switch] $PassThru)
+        process { Edit-Member $PSCmdlet ClusterGroupSet Providers $Provider }
+    }
+}
+
+function Get-ClusterGroupSetDependency {
+    [CmdletBinding()]
+    param([string] $Name, [string] $Provider, [string] $ContainedGroup, [string] $DependentGroup,
+        [Alias('CimSession', 'Session')] [psobject] $Cluster, [int] $ThrottleLimit)
+    Invoke-OnCluster $PSCmdlet ClusterGroupSet -Unnamed All {
+        param([object] $set)
+        $providers = $set.ProviderNames.ForEach({ Find-ClusterObject (Get-Origin $set).Connection ClusterGroupSet $_ })
+        if ($Provider -and $Provider -notin $set.ProviderNames) { return }
+        if ($ContainedGroup -and $ContainedGroup -notin $set.GroupNames) { return }
+        if (-not $DependentGroup -or $providers.Where({ $DependentGroup -in $_.GroupNames })) { $set }
+    }
+}

@@ -1,0 +1,53 @@
+# Performance counters. Each is computed from a WMI class or from the VMs of the node. No processor time is modelled.
+
+function Get-SystemInstance([object] $Node, [string] $Class) { Invoke-Wql $Node root/cimv2 "SELECT * FROM $Class" }
+function Get-RunningVm([object] $Node) { @(Get-Related $Node VirtualMachine).Where({ $_.MemoryAssigned }) }
+
+# Each block returns the value for a node, or a table of values by instance.
+$Counters = [ordered] @{
+    'Memory\Available Bytes'                           = { (Get-SystemInstance $args[0] Win32_OperatingSystem).FreePhysicalMemory * 1KB }
+    'Memory\Available MBytes'                          = { [math]::Floor((Get-SystemInstance $args[0] Win32_OperatingSystem).FreePhysicalMemory / 1KB) }
+    'System\System Up Time'                            = { ([datetime]::Now - (Get-SystemInstance $args[0] Win32_OperatingSystem).LastBootUpTime).TotalSeconds }
+    'Processor\% Processor Time'                       = { @{ _Total = (Get-SystemInstance $args[0] Win32_Processor).LoadPercentage } }
+    'LogicalDisk\% Free Space'                         = { Get-SystemInstance $args[0] Win32_LogicalDisk | ForEach-Object { @{ $_.DeviceID = 100 * $_.FreeSpace / $_.Size } } }
+    'Hyper-V Hypervisor\Logical Processors'            = { (Get-SystemInstance $args[0] Win32_Processor).NumberOfLogicalProcessors }
+    'Hyper-V Hypervisor\Virtual Processors'            = { (Get-RunningVm $args[0] | Measure-Object ProcessorCount -Sum)?.Sum ?? 0 }
+    'Hyper-V Hypervisor Logical Processor\% Total Run Time' = { & $Counters['Processor\% Processor Time'] $args[0] }
+    'Hyper-V Dynamic Memory Balancer\Available Memory' = { @{ 'System Balancer' = & $Counters['Memory\Available MBytes'] $args[0] } }
+    'Hyper-V Dynamic Memory VM\Physical Memory'        = { Get-RunningVm $args[0] | ForEach-Object { @{ $_.Name = $_.MemoryAssigned / 1MB } } }
+    'Hyper-V Virtual Machine Health Summary\Health Ok' = { @(Get-Related $args[0] VirtualMachine).Where({ $_.State -notlike '*Critical' }).Count }
+    'Hyper-V Virtual Machine Health Summary\Health Critical' = { @(Get-Related $args[0] VirtualMachine).Where({ $_.State -like '*Critical' }).Count }
+}
+
+function Read-Counter([object] $Node, [string] $Path) {
+    $parts = [regex]::Match($Path, '^(?:\\\\([^\\]+))?\\([^\\(]+)(?:\((.*)\))?\\(.+)$').Groups.Value
+    $names = $parts.Count -gt 1 ? $Counters.Keys -like "$($parts[2])\$($parts[4])" : @()
+    if (-not $names) { throw (New-Lack counter $Path "The counter '$Path' is not simulated.") }
+    if ($parts[1]) { $Node = Find-Computer $parts[1] }
+    foreach ($name in $names) {
+        $set, $counter = $name.Split('\')
+        foreach ($result in & $Counters[$name] $Node) {
+            $instance, $value = $result -is [hashtable] ? (@($result.Keys)[0], @($result.Values)[0]) : ('', $result)
+            if ($instance -and $instance -notlike $parts[3]) { continue }
+            [pscustomobject] @{
+                Path = "\\$Node\$set$($instance ? "($instance)" : '')\$counter".ToLowerInvariant(); InstanceName = $instance.ToLowerInvariant()
+                CookedValue = [double] $value; Timestamp = [datetime]::Now
+            }
+        }
+    }
+}
+
+function Get-Counter {
+    [CmdletBinding()]
+    param([Parameter(Mandatory, ValueFromPipeline)] [string[]] $Counter, [Alias('Cn')] [psobject[]] $ComputerName,
+        [ValidateRange('Positive')] [int] $SampleInterval = 1, [ValidateRange('Positive')] [long] $MaxSamples = 1)
+    process {
+        for ($sample = 0; $sample -lt $MaxSamples; $sample++) {
+            if ($sample) { Start-Sleep $SampleInterval }
+            $samples = @(Invoke-OnComputer $PSCmdlet { foreach ($path in $Counter) { Read-Counter $args[0] $path } })
+            if (-not $samples) { return }
+            $readings = -join $samples.ForEach({ "$($_.Path) :`n$($_.CookedValue)`n`n" })
+            [pscustomobject] @{ Timestamp = [datetime]::Now; CounterSamples = $samples; Readings = $readings }
+        }
+    }
+}

@@ -1,0 +1,95 @@
+# The Hyper-V settings of a node.
+
+function Get-VMHost {
+    [CmdletBinding()]
+    param([Parameter(ValueFromPipeline)] [Alias('CimSession')] [psobject[]] $ComputerName, [pscredential[]] $Credential)
+    process { Invoke-OnHyperV $PSCmdlet VMHost }
+}
+
+# The properties of node/NAME, by parameter.
+$HostProperties = [ordered] @{
+    VirtualMachinePath = 'VirtualMachinePath'; VirtualHardDiskPath = 'VirtualHardDiskPath'; MaximumStorageMigrations = 'MaximumStorageMigrations'
+    VirtualMachineMigrationAuthenticationType = 'MigrationAuthenticationType'; UseAnyNetworkForMigration = 'UseAnyNetworkForMigration'
+    NumaSpanningEnabled = 'NumaSpanningEnabled'; EnableEnhancedSessionMode = 'EnableEnhancedSessionMode'
+}
+
+# The number of simultaneous live migrations is one property for the whole cluster.
+function Set-VMHost {
+    [CmdletBinding(SupportsShouldProcess)]
+    param([Parameter(ValueFromPipeline)] [Alias('CimSession')] [psobject[]] $ComputerName, [string] $VirtualMachinePath, [string] $VirtualHardDiskPath,
+        [uint32] $MaximumVirtualMachineMigrations, [uint32] $MaximumStorageMigrations, [bool] $UseAnyNetworkForMigration,
+        [Microsoft.HyperV.PowerShell.MigrationAuthenticationType] $VirtualMachineMigrationAuthenticationType,
+        [ValidateSet('TCPIP', 'Compression', 'SMB')] [string] $VirtualMachineMigrationPerformanceOption,
+        [bool] $NumaSpanningEnabled, [bool] $EnableEnhancedSessionMode, [switch] $Passthru, [pscredential[]] $Credential)
+    process {
+        $changes = Get-GivenProperty $PSCmdlet $HostProperties
+        if ($option = $VirtualMachineMigrationPerformanceOption) { $changes.EnableCompression, $changes.MigrationOverSmb = ($option -eq 'Compression'), ($option -eq 'SMB') }
+        $ofCluster = Get-GivenProperty $PSCmdlet @{ MaximumVirtualMachineMigrations = 'MaximumParallelMigrations' }
+        Invoke-OnHyperV $PSCmdlet VMHost {
+            if (-not (Confirm-Change $PSCmdlet $args[0])) { return }
+            Set-Configuration (Get-Origin $args[0]).Connection cluster $ofCluster
+            Set-Configuration (Get-Origin $args[0]).Connection "node/$($args[0])" $changes
+            if ($Passthru) { $args[0] }
+        }
+    }
+}
+
+foreach ($command in 'Enable-VMMigration', 'Disable-VMMigration') {
+    Add-Command $command {
+        [CmdletBinding(SupportsShouldProcess)]
+        param([Parameter(ValueFromPipeline)] [Alias('CimSession')] [psobject[]] $ComputerName, [switch] $Passthru,
+            [pscredential[]] $Credential)
+        process {
+            $isOn = $MyInvocation.MyCommand.Verb -eq 'Enable'
+            Invoke-OnHyperV $PSCmdlet VMHost {
+                if (Confirm-Change $PSCmdlet $args[0]) { Set-Setting $args[0] EnableVirtualSystemMigration $isOn 'node/{0}' }
+                if ($Passthru) { $args[0] }
+            }
+        }
+    }
+}
+
+function Get-VMHostSupportedVersion {
+    [CmdletBinding()]
+    param([Alias('CimSession')] [psobject[]] $ComputerName, [switch] $Default, [pscredential[]] $Credential)
+    Invoke-OnHyperV $PSCmdlet VMHost {
+        $usual = (Get-Row $args[0]).default_vm_version
+        foreach ($version in $args[0].SupportedVmVersions.Where({ -not $Default -or $_ -eq $usual })) {
+            [pscustomobject] @{ Name = "Configuration version $version"; Version = [version] $version; IsDefault = $version -eq $usual }
+        }
+    }
+}
+
+# Every node has one NUMA node.
+function Get-VMHostNumaNode {
+    [CmdletBinding()]
+    param([Alias('CimSession')] [psobject[]] $ComputerName, [pscredential[]] $Credential)
+    Invoke-OnComputer $PSCmdlet {
+        $system = Failsim\Get-CimInstance Win32_OperatingSystem -ComputerName $args[0].Name
+        [pscustomobject] @{
+            NodeId = 0; MemoryTotal = [long] ($system.TotalVisibleMemorySize / 1KB); MemoryAvailable = [long] ($system.FreePhysicalMemory / 1KB)
+            ComputerName = $args[0].Name
+        }
+    }
+}
+
+function Get-VMMigrationNetwork {
+    [CmdletBinding()]
+    param([string[]] $Subnet = '*', [Alias('CimSession')] [psobject[]] $ComputerName, [pscredential[]] $Credential)
+    Invoke-OnComputer $PSCmdlet {
+        param([object] $node)
+        $connection, $priority = (Get-Origin $node).Connection, 0
+        $excluded = Get-PropertyValue $connection cluster MigrationExcludeNetworks
+        $usable = @(Get-Related $node ClusterNetworkInterface).Where({ $_.Network.Name -notin $excluded -and $_.Network.Id -notin $excluded })
+        foreach ($interface in $usable) {
+            $found = [pscustomobject] @{ Subnet = "$($interface.Address)/32"; Priority = ++$priority; ComputerName = $node.Name }
+            if ($Subnet.Where({ $found.Subnet -like $_ })) { $found }
+        }
+    }
+}
+
+function Get-VMReplicationServer {
+    [CmdletBinding()]
+    param([Alias('CimSession')] [psobject[]] $ComputerName, [pscredential[]] $Credential)
+    Invoke-OnComputer $PSCmdlet { [pscustomobject] @{ ComputerName = $args[0].Name; ReplicationEnabled = $false } }
+}

@@ -1,0 +1,65 @@
+# Ansible's modules compile classes that call the libraries of Windows. These classes take their names, and answer from
+# the node's WMI and with the programs of cmd.ps1.
+param([Collections.IDictionary] $TypeNames)
+
+# It serves all classes of the module setup, whose members have different names.
+[NoRunspaceAffinity()]
+class AnsibleFacts {
+    hidden [hashtable] $Computer = (Get-HostFact Win32_ComputerSystem)
+    hidden [hashtable] $System = (Get-HostFact Win32_OperatingSystem)
+    [string] $NetBIOSName = $this.Computer.Name
+    [string] $Domain = $this.Computer.Domain
+    [int] $DomainRole = $this.Computer.DomainRole
+    [bool] $PartOfDomain = $this.Computer.PartOfDomain
+    [string] $Manufacturer = $this.Computer.Manufacturer
+    [string] $Model = $this.Computer.Model
+    [string] $UUID = (Get-HostFact Win32_ComputerSystemProduct).UUID.ToUpperInvariant()
+    [object[]] $ProcessorInfo = [object[]]::new($this.Computer.NumberOfProcessors)
+    [int] $NumberOfProcessors = $this.Computer.NumberOfLogicalProcessors
+    [int] $ProcessorArchitecture = 9  # This is PROCESSOR_ARCHITECTURE_AMD64.
+    [int] $ProductType = $this.System.ProductType
+    [long] $TotalPhysical = $this.Computer.TotalPhysicalMemory
+    [long] $AvailablePhysical = 1KB * $this.System.FreePhysicalMemory
+
+    static [long] GetTickCount64() { return ([datetime]::Now - [datetime] (Get-HostFact Win32_OperatingSystem).LastBootUpTime).TotalMilliseconds }
+}
+
+[NoRunspaceAffinity()]
+class AnsibleProcess {
+    static [string[]] ParseCommandLine([string] $line) { return Split-Argument $line }
+    static [string[]] CommandLineToArgv([string] $line) { return Split-Argument $line }
+    static [string] SearchPath([string] $file) { return Find-Program $file }
+
+    # The output is text from the start, so it needs no encoding.
+    static [object] CreateProcess([string] $file, [string] $line, [string] $folder, [Collections.IDictionary] $variables, [string] $stdin, [string] $encoding) {
+        if ($variables.Count) { throw [NotSupportedException] 'A program cannot get an environment of its own.' }
+        $printed = Invoke-Process $line $folder $stdin
+        return [pscustomobject] @{ StandardOut = $printed.stdout; StandardError = $printed.stderr; ExitCode = $printed.exit }
+    }
+    static [object] CreateProcess([string] $file, [string] $line, [string] $folder, [Collections.IDictionary] $variables, [byte[]] $stdin, [string] $encoding,
+        [bool] $waitsForChildren) {
+        return [AnsibleProcess]::CreateProcess($file, $line, $folder, $variables, ($stdin ? [Text.Encoding]::UTF8.GetString($stdin) : ''), $encoding)
+    }
+}
+
+# A job holds no privilege, and has no console window and no child process that could inherit a handle.
+[NoRunspaceAffinity()]
+class AnsibleSystem {
+    static [bool] CheckPrivilegeName([string] $name) { return $name -match '^Se\w+Privilege$' }
+    static [object] GetCurrentProcess() { return $null }
+    static [hashtable] GetAllPrivilegeInfo([object] $process) { return @{} }
+    static [IntPtr] GetConsoleWindow() { return [IntPtr]::Zero }
+    static [bool] AllocConsole() { return $false }
+    static [IntPtr] GetStdHandle([int] $id) { return [IntPtr]::Zero }
+    static [bool] SetStdHandle([int] $id, [IntPtr] $handle) { return $false }
+    static [object] GetLinkInfo([string] $path) {
+        if ((Get-Item -LiteralPath $path -Force).LinkType) { throw [NotSupportedException] 'Links are not simulated.' }
+        return $null
+    }
+}
+
+foreach ($name in 'LinkUtil', 'Privilege.PrivilegeUtil', 'Windows.WinPowerShell.NativeMethods') { $TypeNames["Ansible.$name"] = [AnsibleSystem] }
+foreach ($name in 'DomainInfo', 'MemoryInfo', 'NativeMethods', 'OSVersionInfo', 'SMBIOSInfo', 'SystemInfo') {
+    $TypeNames["Ansible.Windows.Setup.$name"] = [AnsibleFacts]
+}
+$TypeNames['Ansible.Process.ProcessUtil'] = $TypeNames['Ansible.Windows.Process.ProcessUtil'] = [AnsibleProcess]

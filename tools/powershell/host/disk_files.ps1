@@ -1,0 +1,119 @@
+# Shows the virtual hard disks on C: as files, and makes changes to those files in the cluster.
+#
+# The file of a disk holds one line that describes it. A file that describes another path is a copy, and becomes a new
+# disk. A file that is in the list of the last synchronization but is gone has been deleted. All sessions share that list.
+
+$DiskHeader = 'failsim virtual hard disk '
+$DiskList = "$HOME/disk-files.txt"
+$DiskState = @{ FreshUntil = 0L; IsChanged = $false }
+$FreshDisksMs = 2000
+
+# Returns nothing for a file that is not a disk.
+function Read-DiskFile([string] $File) {
+    if ($File -notmatch '\.vhdx?$' -or [IO.FileInfo]::new($File).get_Length() -gt 4KB) { return }
+    $text = [IO.File]::ReadAllText($File)
+    if ($text.StartsWith($DiskHeader, 'Ordinal')) { ConvertFrom-Answer $text.Substring($DiskHeader.Length) }
+}
+
+# The lock is the open list.
+function Open-DiskList {
+    $deadline = [Environment]::TickCount64 + 60000
+    while ($true) {
+        try { return [IO.FileStream]::new($DiskList, 'OpenOrCreate', 'ReadWrite', 'None') }
+        catch [IO.IOException] { if ([Environment]::TickCount64 -gt $deadline) { throw } }
+        $global:Error.RemoveAt(0)
+        [Threading.Thread]::Sleep(20)
+    }
+}
+
+# Returns file -> disk, for the disks on C:.
+function Get-DiskByFile([hashtable] $Connection) {
+    $disks = [Collections.Generic.Dictionary[string, hashtable]]::new()
+    foreach ($row in Invoke-Api $Connection GET objects, disk) {
+        $file = [IO.Path]::GetFullPath($row.path)
+        if (-not $file.StartsWith("$env:FAILSIM_DRIVE/", 'Ordinal')) { continue }
+        $disks[$file] = @{ path = $row.path; size_bytes = $row.size_bytes; file_bytes = $row.file_bytes; type = $row.type.name; parent = $row.parent }
+    }
+    $disks
+}
+
+# Returns the requests that the changed files stand for, each as { File, Method, Path, Body }.
+function Get-DiskChange([Collections.IDictionary] $Disks, [Collections.IDictionary] $Files, [string[]] $Before) {
+    foreach ($file in $Files.Keys) {
+        $source, $path = $Files[$file], (ConvertTo-WindowsPath $file)
+        if ([IO.Path]::GetFullPath($source.path) -ceq $file) { continue }
+        if ($Disks.ContainsKey($file)) { @{ File = $path; Method = 'DELETE'; Path = 'disks', $path; Body = @{} } }
+        $body = $source.parent ? @{ parent = $source.parent } : @{ size_bytes = $source.size_bytes; fixed = $source.type -eq 'Fixed' }
+        @{ File = $path; Method = 'POST'; Path = 'disks'; Body = $body + @{ path = $path } }
+    }
+    $gone = $Before.Where({ $Disks.ContainsKey($_) -and -not $Files.ContainsKey($_) })
+    foreach ($disk in $gone.ForEach({ $Disks[$_] }) | Sort-Object { -not $_.parent }) {
+        @{ File = $disk.path; Method = 'DELETE'; Path = 'disks', $disk.path; Body = @{} }
+    }
+}
+
+# Returns a message for each change that the cluster has refused. Its file is restored.
+function Update-DiskFile([IO.FileStream] $List) {
+    $connection, $files = (Get-Connection), [Collections.Generic.Dictionary[string, hashtable]]::new()
+    $disks = Get-DiskByFile $connection
+    foreach ($volume in Invoke-Api $connection GET volumes) { $null = [IO.Directory]::CreateDirectory("$($Constants.VolumesRoot)\$($volume.name)") }
+    $everywhere = [IO.EnumerationOptions] @{ RecurseSubdirectories = $true; MatchCasing = 'CaseInsensitive'; AttributesToSkip = 'ReparsePoint' }
+    foreach ($file in [IO.Directory]::GetFiles($env:FAILSIM_DRIVE, '*.vhd*', $everywhere)) {
+        if ($described = Read-DiskFile $file) { $files[$file] = $described }
+    }
+    $changes = @(Get-DiskChange $disks $files ([IO.StreamReader]::new($List).ReadToEnd() -split "`0"))
+    foreach ($change in $changes) {
+        try { Invoke-Task $connection $change.Method $change.Path $change.Body }
+        catch [ApplicationException] { "The change to '$($change.File)' has been undone: $($_.Exception.Message)" }
+    }
+    if ($changes) { $disks = Get-DiskByFile $connection }
+    foreach ($file in $files.Keys) { if (-not $disks.ContainsKey($file)) { [IO.File]::Delete($file) } }
+    foreach ($file in $disks.Keys) {
+        $disk = $disks[$file]
+        if ($files.ContainsKey($file) -and -not $disk.Keys.Where({ $disk[$_] -cne $files[$file][$_] })) { continue }
+        $null = [IO.Directory]::CreateDirectory([IO.Path]::GetDirectoryName($file))
+        [IO.File]::WriteAllText($file, $DiskHeader + (ConvertTo-Json $disk -Compress))
+    }
+    $List.SetLength(0)
+    $List.Write([Text.Encoding]::UTF8.GetBytes($disks.Keys -join "`0"))
+}
+
+# Without a quorum, the files stay as they are until a later call.
+function Sync-DiskFile {
+    $DiskState.IsChanged, $DiskState.FreshUntil = $false, ([Environment]::TickCount64 + $FreshDisksMs)
+    $errors, $list = @($global:Error), (Open-DiskList)
+    try { $refusals = @(Update-DiskFile $list) }
+    catch [ApplicationException] { $refusals = @(if ($_.Exception.Data['Id'] -ne 'ClusterEndpointNotRegistered') { $_.Exception.Message }) }
+    catch [IO.IOException] { $refusals = @("The files of the disks cannot be updated: $($_.Exception.Message)") }
+    finally { $list.Dispose() }
+    $global:Error.Clear()
+    $global:Error.AddRange($errors)
+    foreach ($refusal in $refusals) { $Host.UI.WriteErrorLine($refusal) }
+    if ($refusals) { $DiskState.HasFailed = $true }
+}
+
+# The host calls this after a job. Returns whether the cluster has refused a change to a file.
+function Complete-DiskFile {
+    if ($DiskState.IsChanged) { Sync-DiskFile }
+    [bool] $DiskState['HasFailed']
+    $DiskState.FreshUntil, $DiskState.HasFailed = 0L, $false
+}
+
+function Update-StaleDiskFile { if ($DiskState.IsChanged -or [Environment]::TickCount64 -gt $DiskState.FreshUntil) { Sync-DiskFile } }
+
+Add-CommandHook { Update-StaleDiskFile } Test-Path, Get-Item, Get-ChildItem, Resolve-Path, Push-Location, Set-Location, gi, gci, dir, ls, cd, pushd
+Add-CommandHook { Update-StaleDiskFile; $DiskState.IsChanged = $true } Copy-Item, Move-Item, Remove-Item, Rename-Item,
+    copy, cp, cpi, move, mv, mi, del, erase, rd, ri, rm, rmdir, ren, rni
+Add-CommandHook { if ($DiskState.IsChanged) { Sync-DiskFile }; $DiskState.FreshUntil = 0L } @(
+    (Get-Module Hyper-V).ExportedFunctions.Keys -match 'VHD|HardDisk|-VM$|Storage' + 'Add-ClusterSharedVolume')
+
+# A disk has the length of its data. On a shared volume, items have Windows paths, as the drives of VMs do.
+$fullName = {
+    $path = $this.PSObject.Properties['GivenPath']?.Value ?? $this.get_FullName()
+    $path.StartsWith("$env:FAILSIM_DRIVE/ClusterStorage", 'Ordinal') -or $path -match '\.vhdx?$' ? (windows\ConvertTo-WindowsPath $path) : $path
+}
+Add-TypeProperty System.IO.DirectoryInfo @{ FullName = $fullName }
+Add-TypeProperty System.IO.FileInfo @{
+    FullName = $fullName
+    Length   = { $this.Exists -and $this.Extension -like '.vhd*' ? (windows\Read-DiskFile $this.get_FullName())?['file_bytes'] ?? $this.get_Length() : $this.get_Length() }
+}

@@ -1,0 +1,134 @@
+# What Microsoft documents and the modules lack. docs/reference/missing.md is generated from this file.
+@{
+    # The cmdlets, by the reason why they are missing.
+    Cmdlets    = @{
+        'No hardware is passed through to guests.' = @(
+            'Disable-AccelNetManagement', 'Disable-AccelNetVM', 'Enable-AccelNetManagement', 'Enable-AccelNetVM',
+            'Get-AccelNetManagement', 'Get-AccelNetManagementPreReq', 'Get-AccelNetVM',
+            'Get-VMAdaptersConnectedToEnabledIntentSwitch', 'Set-AccelNetManagement', 'Set-AccelNetVM',
+            'Add-VMAssignableDevice', 'Add-VMFibreChannelHba', 'Add-VMGpuPartitionAdapter',
+            'Add-VMHostAssignableDevice', 'Add-VMRemoteFx3dVideoAdapter', 'Connect-VMSan',
+            'Disable-VMRemoteFXPhysicalVideoAdapter', 'Disconnect-VMSan', 'Dismount-VMHostAssignableDevice',
+            'Enable-VMRemoteFXPhysicalVideoAdapter', 'Get-VMHostAssignableDevice', 'Get-VMHostPartitionableGpu',
+            'Get-VMRemoteFXPhysicalVideoAdapter', 'Get-VMRemoteFx3dVideoAdapter', 'Get-VMSan',
+            'Mount-VMHostAssignableDevice', 'New-VMSan', 'Remove-VMAssignableDevice', 'Remove-VMFibreChannelHba',
+            'Remove-VMGpuPartitionAdapter', 'Remove-VMHostAssignableDevice', 'Remove-VMRemoteFx3dVideoAdapter',
+            'Remove-VMSan', 'Rename-VMSan', 'Set-VMFibreChannelHba', 'Set-VMGpuPartitionAdapter',
+            'Set-VMHostPartitionableGpu', 'Set-VMRemoteFx3dVideoAdapter', 'Set-VMSan')
+        'There is no directory, and a cluster has no account.' = @(
+            'Add-WorkgroupClusterNode', 'Get-ClusterCredential', 'New-ClusterNameAccount', 'New-WorkgroupCluster',
+            'Remove-WorkgroupCluster', 'Remove-WorkgroupClusterNode', 'Repair-ClusterNameAccount',
+            'Set-WorkgroupClusterRemotingConfiguration', 'Test-WorkgroupCluster', 'Test-WorkgroupClusterRemoting',
+            'Update-ClusterNetworkNameResource')
+        'Storage Spaces Direct and SCSI reservations are not simulated.' = @(
+            'Clear-ClusterDiskReservation', 'Disable-ClusterStorageSpacesDirect', 'Enable-ClusterStorageSpacesDirect',
+            'Repair-ClusterStorageSpacesDirect', 'Set-ClusterStorageSpacesDirect', 'Set-ClusterStorageSpacesDirectDisk')
+        'Hyper-V Replica is not simulated.' = @(
+            'Complete-VMFailover', 'Enable-VMReplication', 'Get-VMNetworkAdapterFailoverConfiguration',
+            'Get-VMReplicationAuthorizationEntry', 'Import-VMInitialReplication', 'New-VMReplicationAuthorizationEntry',
+            'Remove-VMReplication', 'Remove-VMReplicationAuthorizationEntry', 'Reset-VMReplicationStatistics',
+            'Resume-VMReplication', 'Set-VMNetworkAdapterFailoverConfiguration', 'Set-VMReplication',
+            'Set-VMReplicationAuthorizationEntry', 'Set-VMReplicationServer', 'Start-VMFailover',
+            'Start-VMInitialReplication', 'Stop-VMFailover', 'Stop-VMInitialReplication', 'Stop-VMReplication',
+            'Suspend-VMReplication', 'Test-VMReplicationConnection')
+        'A virtual switch forwards no packets.' = @(
+            'Add-VMNetworkAdapterAcl', 'Add-VMNetworkAdapterExtendedAcl', 'Add-VMNetworkAdapterRoutingDomainMapping',
+            'Add-VMSwitch', 'Add-VMSwitchExtensionPortFeature', 'Add-VMSwitchExtensionSwitchFeature',
+            'Disable-VMSwitchExtension', 'Enable-VMSwitchExtension', 'Get-VMNetworkAdapterIsolation',
+            'Get-VMNetworkAdapterRoutingDomainMapping', 'Get-VMNetworkAdapterTeamMapping', 'Get-VMSwitchExtension',
+            'Get-VMSwitchExtensionPortData', 'Get-VMSwitchExtensionPortFeature', 'Get-VMSwitchExtensionSwitchData',
+            'Get-VMSwitchExtensionSwitchFeature', 'Get-VMSystemSwitchExtension',
+            'Get-VMSystemSwitchExtensionPortFeature', 'Get-VMSystemSwitchExtensionSwitchFeature',
+            'Remove-VMNetworkAdapterAcl', 'Remove-VMNetworkAdapterExtendedAcl',
+            'Remove-VMNetworkAdapterRoutingDomainMapping', 'Remove-VMNetworkAdapterTeamMapping',
+            'Remove-VMSwitchExtensionPortFeature', 'Remove-VMSwitchExtensionSwitchFeature',
+            'Set-VMNetworkAdapterIsolation', 'Set-VMNetworkAdapterRoutingDomainMapping',
+            'Set-VMNetworkAdapterTeamMapping', 'Set-VMSwitchExtensionPortFeature', 'Set-VMSwitchExtensionSwitchFeature',
+            'Set-VMSwitchTeam', 'Test-VMNetworkAdapter')
+        'A virtual disk has no content.' = @(
+            'Dismount-VHD', 'Get-VHDSet', 'Get-VHDSnapshot', 'Merge-VHD', 'Mount-VHD', 'New-VFD', 'Optimize-VHD',
+            'Optimize-VHDSet', 'Remove-VHDSnapshot', 'Set-VHD')
+        'A guest has no operating system, console or firmware code.' = @(
+            'Reset-ClusterVMMonitoredState', 'Copy-VMFile', 'Debug-VM', 'Disable-VMConsoleSupport',
+            'Enable-VMConsoleSupport', 'Get-VMBios', 'Get-VMComPort', 'Get-VMFloppyDiskDrive', 'Get-VMKeyProtector',
+            'Get-VMVideo', 'Grant-VMConnectAccess', 'Revoke-VMConnectAccess', 'Set-VMBios', 'Set-VMComPort',
+            'Set-VMFloppyDiskDrive', 'Set-VMSecurityPolicy', 'Set-VMVideo')
+        'The use of resources is neither pooled nor metered.' = @(
+            'Add-VMStoragePath', 'Disable-VMResourceMetering', 'Enable-VMResourceMetering', 'Get-VMHostNumaNodeStatus',
+            'Get-VMResourcePool', 'Get-VMStoragePath', 'Measure-VM', 'Measure-VMResourcePool', 'New-VMResourcePool',
+            'Remove-VMResourcePool', 'Remove-VMStoragePath', 'Rename-VMResourcePool', 'Reset-VMResourceMetering',
+            'Set-VMResourcePool')
+        'A VM has no configuration file.' = @(
+            'Export-VMSnapshot', 'Import-VM', 'Repair-VM')
+        'The object model has nothing yet that the cmdlet could read or change.' = @(
+            'Add-ClusterExcludedAdapter', 'Clear-ClusterNode', 'Get-ClusterDiagnosticInfo',
+            'Get-ClusterExcludedAdapter', 'Remove-ClusterExcludedAdapter', 'Set-ClusterExcludedAdapter',
+            'Add-VMGroupMember', 'Add-VMMigrationNetwork', 'Add-VMScsiController', 'Disable-VMEventing',
+            'Enable-VMEventing', 'Get-VMGroup', 'Get-VMHostCluster', 'New-VMGroup', 'Remove-VMGroup',
+            'Remove-VMGroupMember', 'Remove-VMMigrationNetwork', 'Remove-VMScsiController', 'Rename-VMGroup',
+            'Set-VMHostCluster', 'Set-VMMigrationNetwork', 'Start-VMTrace', 'Stop-VMTrace')
+    }
+    # The properties, by type.
+    Properties = @{
+        'Microsoft.FailoverClusters.PowerShell.Cluster' = @(
+            'AutoAssignNodeSite', 'ClusSvcHangTimeout', 'CsvBalancer',
+            'DumpPolicy', 'PlacementOptions', 'PlumbAllCrossSubnetRoutes',
+            'PreventQuorum', 'RecentEventsResetTime', 'S2DBusTypes', 'S2DCacheDesiredState', 'SecurityLevel',
+            'SecurityLevelForStorage', 'SharedVolumeCompatibleFilters', 'SharedVolumeIncompatibleFilters',
+            'SharedVolumeSecurityDescriptor', 'SharedVolumeVssWriterOperationTimeout',
+            'UseClientAccessNetworksForSharedVolumes')
+        'Microsoft.FailoverClusters.PowerShell.ClusterNode' = @(
+            'CSDVersion', 'NeedsPreventQuorum')
+        'Microsoft.FailoverClusters.PowerShell.ClusterGroup' = @(
+            'DefaultOwner', 'FaultDomain', 'PlacementOptions', 'UpdateDomain')
+        'Microsoft.FailoverClusters.PowerShell.ClusterResource' = @(
+            'Characteristics', 'EmbeddedFailureAction', 'IsNetworkClassResource', 'IsStorageClassResource',
+            'LastOperationStatusCode', 'MonitorProcessId', 'ResourceSpecificData1', 'ResourceSpecificData2',
+            'ResourceSpecificStatus', 'StatusInformation')
+        'Microsoft.FailoverClusters.PowerShell.ClusterNetworkInterface' = @(
+            'AdapterId', 'Description', 'DhcpEnabled', 'Ipv4Addresses', 'Ipv6Addresses')
+        'Microsoft.HyperV.PowerShell.VirtualMachine' = @(
+            'BatteryPassthroughEnabled', 'ComPort1', 'ComPort2', 'EnhancedSessionTransportType',
+            'FibreChannelHostBusAdapters', 'FloppyDrive', 'GuestStatePath', 'NumaAligned', 'NumaNodesCount',
+            'NumaSocketCount', 'RemoteFxAdapter', 'SecondaryOperationalStatus', 'SecondaryStatusDescription',
+            'SizeOfSystemFiles', 'SmartPagingFileInUse', 'StatusDescriptions', 'VirtualMachineSubType',
+            'VirtualMachineType')
+        'Microsoft.HyperV.PowerShell.VMHost' = @(
+            'ExternalNetworkAdapters', 'FibreChannelWwnn', 'FibreChannelWwpnMaximum', 'FibreChannelWwpnMinimum',
+            'HostNumaStatus', 'InternalNetworkAdapters', 'IovSupportReasons', 'NumaStatus',
+            'ResourceMeteringSaveInterval')
+        'Microsoft.HyperV.PowerShell.VMMemory' = @(
+            'HugePagesEnabled', 'MaximumPerNumaNode')
+        'Microsoft.HyperV.PowerShell.VMNetworkAdapter' = @(
+            'AclList', 'BandwidthPercentage', 'ExtendedAclList', 'IovQueuePairsAssigned', 'IovUsage',
+            'IsExternalAdapter', 'IsolationSetting', 'RoutingDomainList', 'StatusDescription', 'VirtualFunction',
+            'VmmqEnabled', 'VmqUsage', 'VrssEnabled')
+        'Microsoft.HyperV.PowerShell.VMSwitch' = @(
+            'AvailableIPSecSA', 'AvailableVMQueues', 'BandwidthPercentage', 'Extensions', 'IovSupport',
+            'IovSupportReasons', 'IovVirtualFunctionCount', 'NetAdapterInterfaceGuid', 'SoftwareRscEnabled')
+        'Microsoft.HyperV.PowerShell.VMIntegrationComponent' = @(
+            'OperationalStatus', 'PrimaryOperationalStatus', 'SecondaryOperationalStatus', 'SecondaryStatusDescription',
+            'StatusDescription')
+        'Failsim.Wmi.Win32_ComputerSystem' = @(
+            'AutomaticManagedPagefile', 'ChassisSKUNumber', 'CurrentTimeZone', 'DaylightInEffect',
+            'Description', 'PCSystemType', 'PrimaryOwnerContact', 'PrimaryOwnerName', 'Roles', 'SystemFamily', 'SystemSKUNumber', 'UserName',
+            'Workgroup')
+        'Failsim.Wmi.Win32_OperatingSystem' = @(
+            'BootDevice', 'BuildType', 'CodeSet', 'CountryCode', 'CSDVersion', 'CurrentTimeZone', 'Description',
+            'FreeSpaceInPagingFiles', 'FreeVirtualMemory', 'InstallDate', 'Locale', 'MUILanguages',
+            'NumberOfProcesses', 'NumberOfUsers', 'Organization', 'OSProductSuite', 'OSType', 'RegisteredUser',
+            'SerialNumber', 'SizeStoredInPagingFiles', 'SystemDevice', 'TotalVirtualMemorySize')
+        'Failsim.Wmi.Win32_Processor' = @(
+            'AddressWidth', 'Architecture', 'Caption', 'CurrentClockSpeed', 'DataWidth', 'Description', 'Family',
+            'L2CacheSize', 'L3CacheSize', 'NumberOfEnabledCore', 'ProcessorId',
+            'SecondLevelAddressTranslationExtensions', 'Status', 'ThreadCount', 'VirtualizationFirmwareEnabled',
+            'VMMonitorModeExtensions')
+        'Failsim.Wmi.Win32_LogicalDisk' = @(
+            'Caption', 'Compressed', 'Description', 'MediaType', 'ProviderName', 'VolumeDirty', 'VolumeSerialNumber')
+        'Failsim.Wmi.Win32_Volume' = @(
+            'Automount', 'Compressed', 'DirtyBitSet', 'PageFilePresent', 'SerialNumber', 'SystemVolume')
+        'Failsim.Wmi.Win32_Service' = @(
+            'AcceptPause', 'AcceptStop', 'Caption', 'DelayedAutoStart', 'Description', 'PathName', 'ProcessId',
+            'ServiceType', 'Started', 'Status')
+    }
+}
