@@ -207,8 +207,10 @@ def test_associations_are_followed(lab):
         <p:AssociationClassName>MSCluster_NodeToActiveGroup</p:AssociationClassName></p:AssociatedInstances>""")
     by_query = enumerate_with(
         WQL, "ASSOCIATORS OF {MSCluster_Node.Name='node-1'} WHERE AssocClass = MSCluster_NodeToActiveGroup")
+    owned = [one["name"] for one in lab.http("GET", "/v1/objects/group") if one["owner_node"] == "node-1"]
+    assert "web" in owned
     for answer in by_filter, by_query:
-        assert texts(answer, "MSCluster_ResourceGroup/{*}Name") == ["web"]
+        assert texts(answer, "MSCluster_ResourceGroup/{*}Name") == owned
 
 
 def test_roles_apply_to_methods(lab):

@@ -1,12 +1,17 @@
 #include "cluster/model/classes/passive.h"
 
 #include "cluster/base/units.h"
+#include "cluster/model/classes/hardware.h"
 
 namespace failsim::model {
 
-Value passive_value(const passive::Setting& setting, const std::string& stored) {
+Value passive_value(const passive::Setting& setting, const std::string& stored,
+                    const Object& object) {
   using Form = passive::Setting::Form;
   const std::string_view text = passive::value_in(stored, setting);
+  // The texts of the VM itself are folders, and default to that of its configuration.
+  if (setting.part == passive::Part::kVm && text.empty())
+    return configuration_folder(object.state(), *object.group, *object.hardware);
   if (setting.form == Form::kText) return text;
   if (setting.form == Form::kFlag) return text == "True";
   if (setting.form == Form::kNumber) return parse_count(text, 0, setting.most).value();

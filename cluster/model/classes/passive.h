@@ -16,7 +16,8 @@ namespace failsim::model {
 // Returns the text in which the object's settings are stored.
 using StoredSettings = const std::string& (*)(const Object& object);
 
-Value passive_value(const passive::Setting& setting, const std::string& stored);
+Value passive_value(const passive::Setting& setting, const std::string& stored,
+                    const Object& object);
 std::string choice_word(const passive::Choices& choices, std::uint32_t number);
 
 template <const passive::Choices* kChoices>
@@ -56,7 +57,7 @@ constexpr Property passive_property() {
       .help = "It is written with `--settings` under its name in PowerShell, and has no effect.",
       .get =
           [](const Object& object) {
-            return passive_value(passive::kSettings[kRow], kStored(object));
+            return passive_value(passive::kSettings[kRow], kStored(object), object);
           },
       .is_passive = true};
 }

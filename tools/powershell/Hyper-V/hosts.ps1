@@ -19,11 +19,11 @@ function Set-VMHost {
     param([Parameter(ValueFromPipeline)] [Alias('CimSession')] [psobject[]] $ComputerName, [string] $VirtualMachinePath, [string] $VirtualHardDiskPath,
         [uint32] $MaximumVirtualMachineMigrations, [uint32] $MaximumStorageMigrations, [bool] $UseAnyNetworkForMigration,
         [Microsoft.HyperV.PowerShell.MigrationAuthenticationType] $VirtualMachineMigrationAuthenticationType,
-        [ValidateSet('TCPIP', 'Compression', 'SMB')] [string] $VirtualMachineMigrationPerformanceOption,
+        [Microsoft.HyperV.PowerShell.VMMigrationPerformance] $VirtualMachineMigrationPerformanceOption,
         [bool] $NumaSpanningEnabled, [bool] $EnableEnhancedSessionMode, [switch] $Passthru, [pscredential[]] $Credential)
     process {
         $changes = Get-GivenProperty $PSCmdlet $HostProperties
-        if ($option = $VirtualMachineMigrationPerformanceOption) { $changes.EnableCompression, $changes.MigrationOverSmb = ($option -eq 'Compression'), ($option -eq 'SMB') }
+        if ($null -ne ($option = $VirtualMachineMigrationPerformanceOption)) { $changes.EnableCompression, $changes.MigrationOverSmb = ($option -eq 'Compression'), ($option -eq 'SMB') }
         $ofCluster = Get-GivenProperty $PSCmdlet @{ MaximumVirtualMachineMigrations = 'MaximumParallelMigrations' }
         Invoke-OnHyperV $PSCmdlet VMHost {
             if (-not (Confirm-Change $PSCmdlet $args[0])) { return }

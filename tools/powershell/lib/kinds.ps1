@@ -97,9 +97,7 @@ Add-Kind $HyperV VirtualMachine 'virtual machine' { Invoke-Api $args[0] GET vms 
         ReplicationHealth       = { 'NotApplicable' }
         ReplicationMode         = { 'None' }
         ConfigurationLocation   = { $this.Path }
-        SnapshotFileLocation    = { ($folder = (Get-Hardware $this).snapshot_file_location) ? $folder : $this.Path }
         CheckpointFileLocation  = { $this.SnapshotFileLocation }
-        SmartPagingFilePath     = { ($folder = (Get-Hardware $this).smart_paging_file_path) ? $folder : $this.Path }
         ParentCheckpointId      = { $this.ParentSnapshotId }
         ParentCheckpointName    = { $this.ParentSnapshotName }
         MemoryStatus            = { $this.DynamicMemoryEnabled -and $this.State -eq 'Running' ? 'OK' : '' }

@@ -123,6 +123,7 @@ Add-Enum $HyperV IovInterruptModerationValue @{ Default = 0; Adaptive = 1; Off =
 Add-Enum $HyperV CacheAttributes @{ Default = 0; WriteCacheEnabled = 1; WriteCacheAndFUAEnabled = 2; WriteCacheDisabled = 3 }
 Add-Enum $HyperV VMSwitchType @{ Private = 0; Internal = 1; External = 2 }
 Add-Enum $HyperV VMSwitchBandwidthMode @{ Default = 0; Weight = 1; Absolute = 2; None = 3 }
+Add-Enum $HyperV VMMigrationPerformance @{ TCPIP = 0; Compression = 1; SMB = 2 }
 Add-Enum $HyperV MigrationAuthenticationType @{ CredSSP = 0; Kerberos = 1 }
 Add-Enum Microsoft.Vhd.PowerShell VhdType @{ Unknown = 0; Fixed = 2; Dynamic = 3; Differencing = 4 }
 Add-Enum Microsoft.Vhd.PowerShell VhdFormat @{ VHD = 2; VHDX = 3 }
