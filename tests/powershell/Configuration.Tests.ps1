@@ -12,7 +12,8 @@ Describe 'Configuration' {
         Remove-ClusterGroupFromAffinityRule apart db
         $rule = Set-ClusterAffinityRule apart -Enabled 0 -PassThru
         "$($rule.RuleType) $($rule.Groups) $([int] $rule.Enabled)" | Should -Be 'DifferentNode web 0'
-        $rule | Remove-ClusterAffinityRule
+        (Remove-ClusterAffinityRule nothing -AsJob).State | Should -Be 'Failed'
+        $rule | Remove-ClusterAffinityRule -AsJob | Receive-Job -Wait -AutoRemoveJob
         Invoke-Failsim object list affinity_rule | Should -BeNullOrEmpty
     }
 

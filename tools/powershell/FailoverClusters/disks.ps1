@@ -134,6 +134,7 @@ function Resume-ClusterResource {
 
 function Get-ClusterStorageSpacesDirect {
     [CmdletBinding()]
-    param([string] $Node, [Alias('CimSession', 'Session')] [psobject] $Cluster, [int] $ThrottleLimit)
+    param([string] $Node, [Alias('CimSession', 'Session')] [psobject] $Cluster, [int] $ThrottleLimit, [switch] $AsJob)
+    if ($AsJob) { return Invoke-AsJob $PSCmdlet }
     Invoke-OnCluster $PSCmdlet Cluster -Unnamed All { [pscustomobject] @{ Name = $args[0].Name; State = $args[0].S2DEnabled ? 'Enabled' : 'Disabled' } }
 }

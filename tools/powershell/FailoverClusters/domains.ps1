@@ -57,7 +57,8 @@ $DomainParameters = [ordered] @{ FaultDomain = 'Parent'; Description = 'Descript
 function Get-ClusterFaultDomain {
     [CmdletBinding()]
     param([string[]] $Name, [Alias('FaultDomainType')] [ValidateSet('Site', 'Rack', 'Chassis', 'Node')] [string[]] $Type,
-        [Alias('CimSession', 'Session')] [psobject] $Cluster, [string[]] $Id, [int] $ThrottleLimit)
+        [Alias('CimSession', 'Session')] [psobject] $Cluster, [string[]] $Id, [int] $ThrottleLimit, [switch] $AsJob)
+    if ($AsJob) { return Invoke-AsJob $PSCmdlet }
     Invoke-OnFaultDomain $PSCmdlet { $args[1] }
 }
 
@@ -66,7 +67,8 @@ function New-ClusterFaultDomain {
     param([Parameter(Mandatory)] [string] $Name,
         [Parameter(Mandatory)] [Alias('Type')] [ValidateSet('Site', 'Rack', 'Chassis', 'Node')] [string] $FaultDomainType,
         [Alias('Parent')] [string] $FaultDomain, [string] $Description, [string] $Location, [ValidateSet(0)] [uint32] $Flags,
-        [Alias('CimSession', 'Session')] [psobject] $Cluster, [int] $ThrottleLimit)
+        [Alias('CimSession', 'Session')] [psobject] $Cluster, [int] $ThrottleLimit, [switch] $AsJob)
+    if ($AsJob) { return Invoke-AsJob $PSCmdlet }
     Invoke-Step $PSCmdlet {
         $connection = Get-ConnectionOf $null $Cluster
         Add-FaultDomain $connection $Name $FaultDomainType (Get-GivenProperty $PSCmdlet $DomainParameters)
@@ -78,8 +80,9 @@ function Set-ClusterFaultDomain {
     [CmdletBinding()]
     param([string[]] $Name, [string[]] $Id, [Parameter(ValueFromPipeline)] [psobject[]] $InputObject, [string] $NewName,
         [Alias('Parent')] [string] $FaultDomain, [string] $Description, [string] $Location, [ValidateSet(0)] [uint32] $Flags,
-        [Alias('CimSession', 'Session')] [psobject] $Cluster, [int] $ThrottleLimit, [switch] $PassThru)
+        [Alias('CimSession', 'Session')] [psobject] $Cluster, [int] $ThrottleLimit, [switch] $PassThru, [switch] $AsJob)
     process {
+        if ($AsJob) { return Invoke-AsJob $PSCmdlet }
         Invoke-OnFaultDomain $PSCmdlet {
             param([hashtable] $connection, [psobject] $domain)
             if ($NewName -and -not $DomainTypes[$domain.Type]) { throw (New-SiteRefusal) }
@@ -93,8 +96,9 @@ function Set-ClusterFaultDomain {
 function Remove-ClusterFaultDomain {
     [CmdletBinding(SupportsShouldProcess)]
     param([string[]] $Name, [string[]] $Id, [Parameter(ValueFromPipeline)] [psobject[]] $InputObject, [ValidateSet(0)] [uint32] $Flags,
-        [Alias('CimSession', 'Session')] [psobject] $Cluster, [int] $ThrottleLimit, [switch] $PassThru)
+        [Alias('CimSession', 'Session')] [psobject] $Cluster, [int] $ThrottleLimit, [switch] $PassThru, [switch] $AsJob)
     process {
+        if ($AsJob) { return Invoke-AsJob $PSCmdlet }
         Invoke-OnFaultDomain $PSCmdlet {
             param([hashtable] $connection, [psobject] $domain)
             if (-not $DomainTypes[$domain.Type]) { throw (New-SiteRefusal) }
@@ -117,7 +121,8 @@ function Add-DomainElement([Xml.Linq.XElement] $Parent, [string] $ParentName, [p
 
 function Get-ClusterFaultDomainXML {
     [CmdletBinding()]
-    param([ValidateSet(0)] [uint32] $Flags, [Alias('CimSession', 'Session')] [psobject] $Cluster, [int] $ThrottleLimit)
+    param([ValidateSet(0)] [uint32] $Flags, [Alias('CimSession', 'Session')] [psobject] $Cluster, [int] $ThrottleLimit, [switch] $AsJob)
+    if ($AsJob) { return Invoke-AsJob $PSCmdlet }
     Invoke-Step $PSCmdlet {
         $topology = [Xml.Linq.XElement]::new([Xml.Linq.XName] 'Topology')
         Add-DomainElement $topology '' @(Get-FaultDomain (Get-ConnectionOf $null $Cluster))
@@ -129,8 +134,9 @@ function Get-ClusterFaultDomainXML {
 function Set-ClusterFaultDomainXML {
     [CmdletBinding()]
     param([Parameter(Mandatory, ValueFromPipeline)] [string] $XML, [ValidateSet(0)] [uint32] $Flags,
-        [Alias('CimSession', 'Session')] [psobject] $Cluster, [int] $ThrottleLimit)
+        [Alias('CimSession', 'Session')] [psobject] $Cluster, [int] $ThrottleLimit, [switch] $AsJob)
     process {
+        if ($AsJob) { return Invoke-AsJob $PSCmdlet }
         Invoke-Step $PSCmdlet {
             $connection, $document = (Get-ConnectionOf $null $Cluster), ($XML -as [xml])
             if (-not $document) { throw (New-Refusal PSArgument InvalidArgument 'The topology is not valid XML.') }

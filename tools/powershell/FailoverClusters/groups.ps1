@@ -100,12 +100,14 @@ function Move-ClusterVirtualMachineRole {
     }
 }
 
+# A lock only blocks moves, so -IgnoreLocked changes nothing.
 foreach ($command in 'Start-ClusterGroup', 'Stop-ClusterGroup', 'Start-ClusterResource', 'Stop-ClusterResource') {
     Add-Command $command {
         [CmdletBinding()]
         param([string] $Name, [ValidateRange('NonNegative')] [Nullable[int]] $Wait,
-            [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster)
+            [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster, [switch] $IgnoreLocked, [switch] $ChooseBestNode)
         process {
+            Write-Unsimulated $PSCmdlet ChooseBestNode
             $verb, $kind = $MyInvocation.MyCommand.Name.Split('-')
             $collection = $kind -eq 'ClusterGroup' ? 'groups' : 'resources'
             Invoke-OnCluster $PSCmdlet $kind {

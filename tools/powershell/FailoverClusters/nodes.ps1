@@ -1,4 +1,5 @@
-# Nodes: pausing, draining, stopping, starting, adding and evicting.
+# Nodes: pausing, draining, stopping, starting, adding and evicting. The last four return when they are done, whatever
+# -Wait says.
 
 function Get-ClusterNode {
     [CmdletBinding()]
@@ -36,7 +37,7 @@ function Resume-ClusterNode {
 
 function Stop-ClusterNode {
     [CmdletBinding(SupportsShouldProcess)]
-    param([string[]] $Name, [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster)
+    param([string[]] $Name, [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster, [int] $Wait)
     process {
         Invoke-OnCluster $PSCmdlet ClusterNode -Unnamed Local {
             param([object] $node)
@@ -50,7 +51,7 @@ function Start-ClusterNode {
     [CmdletBinding()]
     param([ValidateNotNullOrEmpty()] [string[]] $Name, [Alias('fq', 'FixQuorum')] [switch] $ForceQuorum,
         [Alias('cq')] [switch] $ClearQuarantine, [Alias('pq')] [switch] $PreventQuorum,
-        [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster)
+        [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster, [int] $Wait)
     process {
         $options = @(
             if ($ForceQuorum) { '--force-quorum' }
@@ -86,7 +87,7 @@ function Add-ClusterNode {
 
 function Remove-ClusterNode {
     [CmdletBinding(SupportsShouldProcess)]
-    param([string[]] $Name, [switch] $Force, [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster)
+    param([string[]] $Name, [switch] $Force, [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster, [int] $Wait)
     process {
         Invoke-OnCluster $PSCmdlet ClusterNode {
             if (Confirm-Change $PSCmdlet $args[0] -Ask) { Invoke-NodeVerb (Get-Origin $args[0]).Connection evict $args[0] }

@@ -16,13 +16,14 @@ function Add-ClusterResource {
     [CmdletBinding()]
     param([Parameter(Mandatory)] [string] $Name, [string] $Group,
         [Parameter(Mandatory)] [Alias('Type')] [string] $ResourceType,
-        [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster)
+        [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster, [switch] $SeparateMonitor)
     process {
         Invoke-OnCluster $PSCmdlet ClusterGroup -By Group {
             $connection = Get-ConnectionOf $args[0]
             $body = @{ name = $Name; group = (Get-Origin $args[0]).Row.name }
             if ($ResourceType -ne 'Generic Application') { $body.type = $ResourceType }  # older nodes know no types
             Invoke-Task $connection POST resources $body
+            if ($SeparateMonitor) { Set-PropertyValue $connection "resource/$Name" SeparateMonitor 1 }
             Find-ClusterObject $connection ClusterResource $Name
         }
     }

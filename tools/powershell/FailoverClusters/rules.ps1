@@ -22,14 +22,16 @@ function Edit-Member([Management.Automation.PSCmdlet] $Cmdlet, [string] $Kind, [
 
 function Get-ClusterAffinityRule {
     [CmdletBinding()]
-    param([string[]] $Name, [Alias('CimSession', 'Session')] [psobject] $Cluster, [int] $ThrottleLimit)
+    param([string[]] $Name, [Alias('CimSession', 'Session')] [psobject] $Cluster, [int] $ThrottleLimit, [switch] $AsJob)
+    if ($AsJob) { return Invoke-AsJob $PSCmdlet }
     Invoke-OnCluster $PSCmdlet ClusterAffinityRule -Unnamed All
 }
 
 function New-ClusterAffinityRule {
     [CmdletBinding()]
     param([Parameter(Mandatory)] [string] $Name, [Microsoft.FailoverClusters.PowerShell.RuleType] $RuleType,
-        [Alias('CimSession', 'Session')] [psobject] $Cluster, [int] $ThrottleLimit)
+        [Alias('CimSession', 'Session')] [psobject] $Cluster, [int] $ThrottleLimit, [switch] $AsJob)
+    if ($AsJob) { return Invoke-AsJob $PSCmdlet }
     Invoke-Step $PSCmdlet {
         $connection = Get-ConnectionOf $null $Cluster
         New-Configuration $connection "affinity_rule/$Name" (Get-GivenProperty $PSCmdlet @{ RuleType = 'RuleType' })
@@ -41,8 +43,9 @@ function Set-ClusterAffinityRule {
     [CmdletBinding(SupportsShouldProcess)]
     param([string[]] $Name, [Microsoft.FailoverClusters.PowerShell.RuleType] $RuleType, [ValidateRange(0, 1)] [uint32] $Enabled,
         [Parameter(ValueFromPipeline)] [psobject[]] $InputObject, [Alias('CimSession', 'Session')] [psobject] $Cluster,
-        [int] $ThrottleLimit, [switch] $PassThru)
+        [int] $ThrottleLimit, [switch] $PassThru, [switch] $AsJob)
     process {
+        if ($AsJob) { return Invoke-AsJob $PSCmdlet }
         $changes = Get-GivenProperty $PSCmdlet ([ordered] @{ RuleType = 'RuleType'; Enabled = 'Enabled' })
         Invoke-OnConfiguration $PSCmdlet ClusterAffinityRule { Set-Configuration $args[0] $args[1] $changes }
     }
@@ -52,8 +55,11 @@ foreach ($command in 'Remove-ClusterAffinityRule', 'Remove-ClusterGroupSet') {
     Add-Command $command {
         [CmdletBinding(SupportsShouldProcess)]
         param([string[]] $Name, [Parameter(ValueFromPipeline)] [psobject[]] $InputObject,
-            [Alias('CimSession', 'Session')] [psobject] $Cluster, [int] $ThrottleLimit, [switch] $PassThru)
-        process { Invoke-OnConfiguration $PSCmdlet $MyInvocation.MyCommand.Noun { Invoke-Task $args[0] DELETE configuration, $args[1] } }
+            [Alias('CimSession', 'Session')] [psobject] $Cluster, [int] $ThrottleLimit, [switch] $PassThru, [switch] $AsJob)
+        process {
+            if ($AsJob) { return Invoke-AsJob $PSCmdlet }
+            Invoke-OnConfiguration $PSCmdlet $MyInvocation.MyCommand.Noun { Invoke-Task $args[0] DELETE configuration, $args[1] }
+        }
     }
 }
 
@@ -61,8 +67,11 @@ foreach ($command in 'Add-ClusterGroupToAffinityRule', 'Remove-ClusterGroupFromA
     Add-Command $command {
         [CmdletBinding(SupportsShouldProcess)]
         param([Alias('Set')] [string[]] $Name, [Parameter(Mandatory)] [string[]] $Groups, [Parameter(ValueFromPipeline)] [psobject[]] $InputObject,
-            [Alias('CimSession', 'Session')] [psobject] $Cluster, [int] $ThrottleLimit, [switch] $PassThru)
-        process { Edit-Member $PSCmdlet ClusterAffinityRule Groups $Groups }
+            [Alias('CimSession', 'Session')] [psobject] $Cluster, [int] $ThrottleLimit, [switch] $PassThru, [switch] $AsJob)
+        process {
+            if ($AsJob) { return Invoke-AsJob $PSCmdlet }
+            Edit-Member $PSCmdlet ClusterAffinityRule Groups $Groups
+        }
     }
 }
 
@@ -71,21 +80,26 @@ foreach ($command in 'Add-ClusterSharedVolumeToAffinityRule', 'Remove-ClusterSha
         [CmdletBinding(SupportsShouldProcess)]
         param([Alias('Set')] [string[]] $Name, [Parameter(Mandatory)] [string[]] $ClusterSharedVolumes,
             [Parameter(ValueFromPipeline)] [psobject[]] $InputObject, [Alias('CimSession', 'Session')] [psobject] $Cluster,
-            [int] $ThrottleLimit, [switch] $PassThru)
-        process { Edit-Member $PSCmdlet ClusterAffinityRule Volumes $ClusterSharedVolumes }
+            [int] $ThrottleLimit, [switch] $PassThru, [switch] $AsJob)
+        process {
+            if ($AsJob) { return Invoke-AsJob $PSCmdlet }
+            Edit-Member $PSCmdlet ClusterAffinityRule Volumes $ClusterSharedVolumes
+        }
     }
 }
 
 function Get-ClusterGroupSet {
     [CmdletBinding()]
-    param([string[]] $Name, [bool[]] $IsGlobal, [Alias('CimSession', 'Session')] [psobject] $Cluster, [int] $ThrottleLimit)
+    param([string[]] $Name, [bool[]] $IsGlobal, [Alias('CimSession', 'Session')] [psobject] $Cluster, [int] $ThrottleLimit, [switch] $AsJob)
+    if ($AsJob) { return Invoke-AsJob $PSCmdlet }
     Invoke-OnCluster $PSCmdlet ClusterGroupSet -Unnamed All { if ($null -eq $IsGlobal -or $args[0].IsGlobal -in $IsGlobal) { $args[0] } }
 }
 
 function New-ClusterGroupSet {
     [CmdletBinding()]
     param([Parameter(Mandatory)] [string] $Name, [string[]] $Group, [string[]] $Providers,
-        [Alias('CimSession', 'Session')] [psobject] $Cluster, [int] $ThrottleLimit)
+        [Alias('CimSession', 'Session')] [psobject] $Cluster, [int] $ThrottleLimit, [switch] $AsJob)
+    if ($AsJob) { return Invoke-AsJob $PSCmdlet }
     Invoke-Step $PSCmdlet {
         $connection = Get-ConnectionOf $null $Cluster
         New-Configuration $connection "group_set/$Name" (Get-GivenProperty $PSCmdlet ([ordered] @{ Group = 'Groups'; Providers = 'Providers' }))
@@ -98,8 +112,9 @@ function Set-ClusterGroupSet {
     param([string[]] $Name, [Alias('StartupDelayTrigger')] [Microsoft.FailoverClusters.PowerShell.StartupSettingType] $StartupSetting,
         [Alias('Count')] [uint32] $StartupCount, [Alias('Delay')] [uint32] $StartupDelay, [bool] $IsGlobal,
         [Parameter(ValueFromPipeline)] [psobject[]] $InputObject, [Alias('CimSession', 'Session')] [psobject] $Cluster,
-        [int] $ThrottleLimit, [switch] $PassThru)
+        [int] $ThrottleLimit, [switch] $PassThru, [switch] $AsJob)
     process {
+        if ($AsJob) { return Invoke-AsJob $PSCmdlet }
         $changes = Get-GivenProperty $PSCmdlet ([ordered] @{
                 StartupDelay = 'StartupDelay'; StartupSetting = 'StartupDelayTrigger'; StartupCount = 'StartupCount'; IsGlobal = 'IsGlobal'
             })
@@ -111,8 +126,11 @@ foreach ($command in 'Add-ClusterGroupToSet', 'Remove-ClusterGroupFromSet') {
     Add-Command $command {
         [CmdletBinding(SupportsShouldProcess)]
         param([Alias('Set')] [string[]] $Name, [Parameter(Mandatory)] [string] $Group, [Parameter(ValueFromPipeline)] [psobject[]] $InputObject,
-            [Alias('CimSession', 'Session')] [psobject] $Cluster, [int] $ThrottleLimit, [switch] $PassThru)
-        process { Edit-Member $PSCmdlet ClusterGroupSet Groups $Group }
+            [Alias('CimSession', 'Session')] [psobject] $Cluster, [int] $ThrottleLimit, [switch] $PassThru, [switch] $AsJob)
+        process {
+            if ($AsJob) { return Invoke-AsJob $PSCmdlet }
+            Edit-Member $PSCmdlet ClusterGroupSet Groups $Group
+        }
     }
 }
 
@@ -121,15 +139,19 @@ foreach ($command in 'Add-ClusterGroupSetDependency', 'Remove-ClusterGroupSetDep
         [CmdletBinding(SupportsShouldProcess)]
         param([string[]] $Name, [Parameter(Mandatory)] [Alias('ProviderSet')] [string] $Provider,
             [Parameter(ValueFromPipeline)] [psobject[]] $InputObject, [Alias('CimSession', 'Session')] [psobject] $Cluster,
-            [int] $ThrottleLimit, [switch] $PassThru)
-        process { Edit-Member $PSCmdlet ClusterGroupSet Providers $Provider }
+            [int] $ThrottleLimit, [switch] $PassThru, [switch] $AsJob)
+        process {
+            if ($AsJob) { return Invoke-AsJob $PSCmdlet }
+            Edit-Member $PSCmdlet ClusterGroupSet Providers $Provider
+        }
     }
 }
 
 function Get-ClusterGroupSetDependency {
     [CmdletBinding()]
     param([string] $Name, [string] $Provider, [string] $ContainedGroup, [string] $DependentGroup,
-        [Alias('CimSession', 'Session')] [psobject] $Cluster, [int] $ThrottleLimit)
+        [Alias('CimSession', 'Session')] [psobject] $Cluster, [int] $ThrottleLimit, [switch] $AsJob)
+    if ($AsJob) { return Invoke-AsJob $PSCmdlet }
     Invoke-OnCluster $PSCmdlet ClusterGroupSet -Unnamed All {
         param([object] $set)
         $providers = $set.ProviderNames.ForEach({ Find-ClusterObject (Get-Origin $set).Connection ClusterGroupSet $_ })

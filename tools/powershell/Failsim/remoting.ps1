@@ -68,12 +68,7 @@ function Invoke-Command {
         [pscredential] $Credential, [switch] $HideComputerName, [string] $FilePath, [switch] $AsJob, [string] $JobName, [int] $ThrottleLimit,
         [string] $Authentication, [switch] $UseSSL, [psobject] $SessionOption)
     Add-Asked cmdlet Invoke-Command
-    if ($AsJob) {
-        $null = 'AsJob', 'JobName', 'ErrorAction' | ForEach-Object { $PSBoundParameters.Remove($_) }
-        $job = New-FinishedJob $PSCmdlet @(Invoke-Command @PSBoundParameters -ErrorAction Continue 2>&1) ($ComputerName -join ',')
-        if ($JobName) { $job.Name = $JobName }
-        return $job
-    }
+    if ($AsJob) { return Invoke-AsJob $PSCmdlet }
     if ($FilePath) { $ScriptBlock = [scriptblock]::Create((Get-Content -LiteralPath $FilePath -Raw -ErrorAction Stop)) }
     if ($ComputerName -and $ComputerName[0] -is [scriptblock]) { return & $ComputerName[0] @ArgumentList }
     if (-not $ScriptBlock) { return Write-Refusal $PSCmdlet (New-Refusal PSArgument InvalidArgument 'Give -ScriptBlock.') }

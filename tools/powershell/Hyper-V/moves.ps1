@@ -16,10 +16,10 @@ function Move-VMStorage {
         [Microsoft.HyperV.PowerShell.VirtualMachine[]] $VM,
         [Parameter(Mandatory, Position = 1)] [string] $DestinationStoragePath, [switch] $AsJob, [pscredential[]] $Credential)
     process {
+        if ($AsJob) { return Invoke-AsJob $PSCmdlet }
         Invoke-OnHyperV $PSCmdlet VirtualMachine -From $VM {
             if (-not (Confirm-Change $PSCmdlet $args[0])) { return }
             Move-Storage $args[0] $DestinationStoragePath
-            if ($AsJob) { New-FinishedJob $PSCmdlet }
         }
     }
 }
@@ -36,6 +36,7 @@ function Move-VM {
         [switch] $IncludeStorage, [string] $DestinationStoragePath, [pscredential] $DestinationCredential, [switch] $Passthru, [switch] $AsJob,
         [pscredential[]] $Credential)
     process {
+        if ($AsJob) { return Invoke-AsJob $PSCmdlet }
         Invoke-OnVm $PSCmdlet {
             param([object] $machine)
             if (-not (Confirm-Change $PSCmdlet $machine)) { return }
@@ -43,7 +44,7 @@ function Move-VM {
             if ($DestinationStoragePath -and $machine.Path -notlike "$($DestinationStoragePath.Split('\')[0..2] -join '\')\*") {
                 Move-Storage $machine $DestinationStoragePath
             }
-            if ($AsJob) { New-FinishedJob $PSCmdlet @(if ($Passthru) { $machine }) } elseif ($Passthru) { $machine }
+            if ($Passthru) { $machine }
         }
     }
 }

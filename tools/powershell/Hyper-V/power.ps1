@@ -4,13 +4,13 @@ $StateAfter = @{ start = 'Running'; resume = 'Running'; pause = 'Paused'; save =
 
 function Invoke-VmMethod([Management.Automation.PSCmdlet] $Cmdlet, [string] $Method) {
     $bound = $Cmdlet.MyInvocation.BoundParameters
+    if ($bound['AsJob']) { return Invoke-AsJob $Cmdlet }
     Invoke-OnHyperV $Cmdlet VirtualMachine -From $bound['VM'] {
         param([object] $machine)
         if (-not (Confirm-Change $Cmdlet $machine -Ask:($Method -eq 'reset'))) { return }
         if ($machine.State -eq $StateAfter[$Method]) { Write-Caution $Cmdlet "'$machine' is $($machine.State) already." }
         else { Invoke-Verb $machine vms $Method }
-        if ($bound['AsJob']) { New-FinishedJob $Cmdlet @(if ($bound['Passthru']) { $machine }) }
-        elseif ($bound['Passthru']) { $machine }
+        if ($bound['Passthru']) { $machine }
     }
 }
 

@@ -5,7 +5,11 @@ function Add-Command([string] $Name, [scriptblock] $Body, [psmoduleinfo] $Module
         $Name $Module.NewBoundScriptBlock($Body)
 }
 
-# The class is in a file of its own, so that only a script that uses it pays for compiling it.
-function New-FinishedJob([Management.Automation.PSCmdlet] $Cmdlet, [object[]] $Results = @(), [string] $Location = $env:COMPUTERNAME) {
-    & "$PSScriptRoot/finished_job.ps1" $Cmdlet $Results $Location
+# Runs the cmdlet again without -AsJob. The class is in a file of its own, so that only this call pays for compiling it.
+function Invoke-AsJob([Management.Automation.PSCmdlet] $Cmdlet) {
+    $parameters = @{} + $Cmdlet.MyInvocation.BoundParameters
+    foreach ($name in 'AsJob', 'JobName', 'ErrorAction') { $parameters.Remove($name) }
+    $job = & "$PSScriptRoot/finished_job.ps1" $Cmdlet @(& $Cmdlet.MyInvocation.MyCommand @parameters -ErrorAction Continue 2>&1)
+    if ($name = $Cmdlet.MyInvocation.BoundParameters['JobName']) { $job.Name = $name }
+    $job
 }

@@ -83,7 +83,7 @@ function Confirm-Change([Management.Automation.PSCmdlet] $Cmdlet, [string] $Targ
     catch {
         if ($_.Exception.GetBaseException() -isnot [Management.Automation.PSInvalidOperationException]) { throw }
         $global:Error.RemoveAt(0)  # the refusal takes its place
-        throw (New-Refusal NotConfirmed InvalidOperation "Cannot prompt for confirmation of '$Target' in this session: add -Force.")
+        throw (New-Refusal NotConfirmed InvalidOperation "Nobody can be asked to confirm '$Target' in this session: add -Force.")
     }
 }
 

@@ -1,5 +1,5 @@
 # Returns the job for -AsJob. The work is done before the cmdlet returns, so the job only holds its output.
-param([Management.Automation.PSCmdlet] $Cmdlet, [object[]] $Results, [string] $Location)
+param([Management.Automation.PSCmdlet] $Cmdlet, [object[]] $Results)
 
 [NoRunspaceAffinity()]
 class FinishedJob : Management.Automation.Job {
@@ -18,6 +18,6 @@ class FinishedJob : Management.Automation.Job {
     [void] StopJob() { }
 }
 
-$job = [FinishedJob]::new($Cmdlet.MyInvocation.MyCommand.Name, $Location, $Results)
+$job = [FinishedJob]::new($Cmdlet.MyInvocation.MyCommand.Name, $Cmdlet.MyInvocation.BoundParameters['ComputerName'] ?? $env:COMPUTERNAME, $Results)
 $Cmdlet.JobRepository.Add($job)
 $job
