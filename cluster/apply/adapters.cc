@@ -120,7 +120,7 @@ void change_switches(Change& change, const std::string& name, NodeId only, bool 
                      "See 'failsim switch list'."});
   }
   for (const auto& [node, list] : lists) {
-    const std::string object = node + "/" + name;
+    const std::string object = (node + "/").append(name);
     erase_switch_properties(change.state(), switch_called(state, object).value_or(object));
     write_property(change, ObjectKind::kNode, node, kSwitches, list);
   }

@@ -22,16 +22,16 @@ namespace {
 // A property whose text or texts are names of objects of the kind `target`.
 struct Membership {
   ObjectKind kind;
-  std::string_view property;
   ObjectKind target;
+  std::string_view property;
 };
 constexpr Membership kMemberships[] = {
-    {ObjectKind::kAffinityRule, kMembers, ObjectKind::kGroup},
-    {ObjectKind::kAffinityRule, "Volumes", ObjectKind::kVolume},
-    {ObjectKind::kGroupSet, kMembers, ObjectKind::kGroup},
-    {ObjectKind::kGroupSet, "Providers", ObjectKind::kGroupSet},
-    {ObjectKind::kFaultDomain, "Parent", ObjectKind::kFaultDomain},
-    {ObjectKind::kNode, "FaultDomain", ObjectKind::kFaultDomain}};
+    {ObjectKind::kAffinityRule, ObjectKind::kGroup, kMembers},
+    {ObjectKind::kAffinityRule, ObjectKind::kVolume, "Volumes"},
+    {ObjectKind::kGroupSet, ObjectKind::kGroup, kMembers},
+    {ObjectKind::kGroupSet, ObjectKind::kGroupSet, "Providers"},
+    {ObjectKind::kFaultDomain, ObjectKind::kFaultDomain, "Parent"},
+    {ObjectKind::kNode, ObjectKind::kFaultDomain, "FaultDomain"}};
 
 const Membership* membership_of(ObjectKind kind, std::string_view property) {
   const auto* found = std::ranges::find_if(kMemberships, [&](const Membership& one) {
@@ -131,7 +131,8 @@ std::optional<Error> topology_refused(const ClusterState& state) {
         of_domain(parent, "DomainType").number() < of_domain(domain, "DomainType").number()) {
       continue;
     }
-    return Error{Code::kInvalidParameter, "'" + domain + "' cannot be in '" + parent + "'.",
+    return Error{Code::kInvalidParameter,
+                 ("'" + domain).append("' cannot be in '").append(parent).append("'."),
                  "A site contains racks, and a rack contains chassis."};
   }
   for (const auto& [id, node] : state.nodes()) {

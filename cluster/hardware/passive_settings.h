@@ -33,8 +33,8 @@ struct Setting {
   enum class Form : std::uint8_t { kFlag, kNumber, kText, kChoice };
 
   Part part;
-  std::string_view name;  // as the Hyper-V module spells the property
   Form form;
+  std::string_view name;  // as the Hyper-V module spells the property
   std::string_view initial;
   std::uint64_t most = 0;
   const Choices* choices = nullptr;
@@ -64,18 +64,18 @@ inline constexpr std::uint64_t kAny32 = 0xFFFFFFFF;
 inline constexpr std::uint64_t kAny64 = std::uint64_t{1} << 50;
 
 constexpr Setting flag(Part part, std::string_view name, bool initial = false) {
-  return {part, name, Setting::Form::kFlag, initial ? "True" : "False"};
+  return {part, Setting::Form::kFlag, name, initial ? "True" : "False"};
 }
 constexpr Setting number(Part part, std::string_view name, std::uint64_t most,
                          std::string_view initial = "0") {
-  return {part, name, Setting::Form::kNumber, initial, most};
+  return {part, Setting::Form::kNumber, name, initial, most};
 }
 constexpr Setting text(Part part, std::string_view name, std::string_view initial = "") {
-  return {part, name, Setting::Form::kText, initial};
+  return {part, Setting::Form::kText, name, initial};
 }
 constexpr Setting choice(Part part, std::string_view name, const Choices& choices,
                          std::string_view initial) {
-  return {part, name, Setting::Form::kChoice, initial, 0, &choices};
+  return {part, Setting::Form::kChoice, name, initial, 0, &choices};
 }
 
 inline constexpr Setting kSettings[] = {

@@ -81,7 +81,7 @@ struct Property {
   std::string_view stored = {};
   // Without `get` and `stored`, failsim does not simulate the property, and this is its value.
   std::string_view constant = {};
-  Setter set = nullptr;  // for a property that WMI can write and that is not `stored`
+  Setter set = nullptr;     // for a property that WMI can write and that is not `stored`
   bool is_passive = false;  // see classes/passive.h
 };
 

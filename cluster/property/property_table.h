@@ -62,7 +62,7 @@ enum class Effect : std::uint8_t {
 struct PropertySpec {
   std::string_view name;  // as documented; looked up without regard to letter case
   ObjectKind kind;
-  Format format;
+  Format format = Format::kDword;
   Access access;
   Effect effect;
   // Of a number: the range, both ends included. Of text: the length in UTF-16 units, of all

@@ -55,7 +55,7 @@ struct Demand {
   std::vector<NodeId> allowed;  // the only nodes to consider; all if empty
   bool leaves_owner = false;
   std::uint64_t avoided_sites = 0;  // has bit_of() each site that an affinity rule speaks against
-  std::vector<NodeId> homes;  // the drained nodes to which the group should return now
+  std::vector<NodeId> homes;        // the drained nodes to which the group should return now
   // The other groups of its unit (SameNodeRules), and the node of the one that moved last.
   std::vector<Demand> companions;
   NodeId anchor = kNoNode;
