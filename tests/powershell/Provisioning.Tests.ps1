@@ -23,6 +23,7 @@ Describe 'Provisioning' {
     It 'has a boot order, and drives that change their place' {
         (Get-VMFirmware made).BootOrder.Device.Name -replace ' on .*' | Should -Be 'DVD Drive', 'Hard Drive', 'uplink'
         (Set-VMFirmware made -FirstBootDevice (Get-VMNetworkAdapter made) -Passthru).BootOrder.BootType | Should -Be Network, Drive, Drive
+        (Set-VMFirmware made -BootOrder (Get-VMDvdDrive made) -Passthru).BootOrder.Device.Name | Should -BeLike 'DVD*'
         { Set-VMFirmware made -FirstBootDevice (Get-VMNetworkAdapter web) } | Should -Throw '*not a drive or an adapter*'
         $null = New-VHD extra.vhdx 1GB -LogicalSectorSizeBytes 4096
         $drive = Add-VMHardDiskDrive made -Path extra.vhdx -MinimumIOPS 10 -Passthru

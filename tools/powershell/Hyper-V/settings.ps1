@@ -105,6 +105,7 @@ function Set-VMFirmware {
                 }
                 Get-BootKey $device
             }
+            if ($keys) { $keys = @($keys) + (@(Get-BootDevice $machine @()).ForEach({ Get-BootKey $_ }).Where({ $_ -notin $keys }) -replace '^', '-') }
             Set-VmSetting $PSCmdlet $machine VMFirmware ($keys ? @{ BootDevices = ($keys | Select-Object -Unique) -join ',' } : @{})
             if ($Passthru) { Get-Part $machine VMFirmware }
         }

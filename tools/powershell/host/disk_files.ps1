@@ -1,7 +1,7 @@
 # Shows the virtual hard disks on C: as files, and makes changes to those files in the cluster.
 #
 # The file of a disk holds one line that describes it. A file that describes another path is a copy, and becomes a new
-# disk. A file that is in the list of the last synchronization but is gone has been deleted. All sessions share that list.
+# disk. A file that is in the list of the last synchronization but is gone has been deleted. An account has one such list.
 
 $DiskHeader = 'failsim virtual hard disk '
 $DiskList = "$HOME/disk-files.txt"
@@ -67,6 +67,7 @@ function Update-DiskFile([IO.FileStream] $List) {
         catch [ApplicationException] { "The change to '$($change.File)' has been undone: $($_.Exception.Message)" }
     }
     if ($changes) { $disks = Get-DiskByFile $connection }
+    $List.SetLength(0)  # If this call is interrupted, no missing file may count as deleted.
     foreach ($file in $files.Keys) { if (-not $disks.ContainsKey($file)) { [IO.File]::Delete($file) } }
     foreach ($file in $disks.Keys) {
         $disk = $disks[$file]
@@ -74,7 +75,6 @@ function Update-DiskFile([IO.FileStream] $List) {
         $null = [IO.Directory]::CreateDirectory([IO.Path]::GetDirectoryName($file))
         [IO.File]::WriteAllText($file, $DiskHeader + (ConvertTo-Json $disk -Compress))
     }
-    $List.SetLength(0)
     $List.Write([Text.Encoding]::UTF8.GetBytes($disks.Keys -join "`0"))
 }
 

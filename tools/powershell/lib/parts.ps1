@@ -34,13 +34,14 @@ function Get-VlanSetting([object] $Adapter) {
     }
 }
 
-# Returns the drives and adapters of a VM in their boot order. $Keys holds those that come first.
+# Returns the drives and adapters of a VM in their boot order. $Keys holds those that come first, and with a minus
+# sign those that are left out.
 function Get-BootDevice([object] $Machine, [string[]] $Keys) {
     $devices = [ordered] @{}
     foreach ($kind in 'HardDiskDrive', 'DvdDrive', 'VMNetworkAdapter') {
         foreach ($device in Get-Part $Machine $kind) { $devices[(Get-BootKey $device)] = $device }
     }
-    foreach ($key in $Keys + $devices.Keys | Select-Object -Unique) { if ($devices.Contains($key)) { $devices[$key] } }
+    foreach ($key in $Keys + $devices.Keys | Select-Object -Unique) { if ($devices.Contains($key) -and "-$key" -notin $Keys) { $devices[$key] } }
 }
 
 function Get-BootKey([object] $Device) {
