@@ -27,6 +27,7 @@
 #include "cluster/state/host_fit.h"
 #include "cluster/state/object_name.h"
 #include "cluster/state/placement_filters.h"
+#include "cluster/state/providers.h"
 #include "cluster/state/seeded.h"
 #include "cluster/state/vm_turn.h"
 #include "cluster/vm/vm_config.h"

@@ -6,6 +6,7 @@
 #include "cluster/state/group_rules.h"
 #include "cluster/state/job_row.h"
 #include "cluster/state/node_trouble.h"
+#include "cluster/state/providers.h"
 #include "cluster/state/resource_turn.h"
 #include "cluster/state/resource_view.h"
 #include "cluster/state/vm_turn.h"

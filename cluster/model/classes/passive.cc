@@ -2,6 +2,7 @@
 
 #include "cluster/base/units.h"
 #include "cluster/model/classes/hardware.h"
+#include "cluster/state/vm_hardware.h"
 
 namespace failsim::model {
 
