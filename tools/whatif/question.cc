@@ -40,6 +40,12 @@ Result<Kinds> kinds_called(const std::string& option, const std::vector<std::str
   return kinds;
 }
 
+bool has_word(const std::vector<std::string>& lists, const std::string& word) {
+  return std::ranges::any_of(lists, [&word](const std::string& list) {
+    return std::ranges::count(split_names(folded(list)), word) != 0;
+  });
+}
+
 class Inquiry {
  public:
   Inquiry(const Question& question, const Subject& subject)
@@ -91,6 +97,12 @@ std::optional<Error> Inquiry::check_cases(const Forecast& cluster) const {
   for (const auto& [option, kinds] : {std::pair("--only", only_), {"--require", required_}}) {
     if (kinds.empty() || !cases_in(cluster, kinds).empty()) continue;
     return bad_question(std::string(option) + ": this cluster has no such case.", "Leave it out.");
+  }
+  for (const CaseKind kind : required_) {
+    const std::string word(name(kind));
+    if (!has_word(question_.require, word) || !cases_in(cluster, Kinds{kind}).empty()) continue;
+    return bad_question("--require: this cluster has no case of the kind " + word + ".",
+                        "Leave that kind out.");
   }
   return std::nullopt;
 }

@@ -91,6 +91,10 @@ TEST(Question, ARequirementIsAboutItsOwnCasesWithTheChanges) {
   EXPECT_EQ(failed({.only = {"node"}, .require = {"pair"}}), 6U);
   EXPECT_EQ(failed({.require = {"node"}, .changes = {"remove node/D"}}), 3U);
   EXPECT_EQ(verdict_for({.require = {"site"}}), "--require: this cluster has no such case.");
+  EXPECT_EQ(verdict_for({.require = {"node,Site"}}),
+            "--require: this cluster has no case of the kind site.");
+  EXPECT_EQ(verdict_for({.require = {"node", "witness"}, .changes = {"cluster witness none"}}),
+            "--require: this cluster has no case of the kind witness.");
   EXPECT_EQ(verdict_for({.require = {""}}), "--require: there are no cases of \"\".");
   EXPECT_EQ(verdict_for({.lose = {"A,B"}, .require = {"node"}}),
             "--require: the case that is named is of the kind pair.");
