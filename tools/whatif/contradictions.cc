@@ -4,6 +4,7 @@
 #include <string>
 
 #include "cluster/state/placement_filters.h"
+#include "tools/whatif/rehearsal.h"
 
 namespace failsim::whatif {
 
@@ -16,7 +17,12 @@ std::vector<scenario::Problem> contradictions_in(const ClusterFile& file) {
     const pb::Vm& vm = *state.vm(create.name());
     const std::string said = vm.name() + " is on " + file.names.nodes.at(create.owner());
     if (vm.has_saved_state()) continue;
-    if (std::ranges::count(file.down_nodes, create.owner()) != 0) {
+    const bool is_owner_down = std::ranges::count(file.down_nodes, create.owner()) != 0;
+    if (!runs(state, vm)) {
+      const char* const cause = is_owner_down ? ", which is Down, and no other node can start it"
+                                              : ", but it cannot run there";
+      found.push_back({step.position, said + cause + ". No case counts it as down.", ""});
+    } else if (is_owner_down) {
       found.push_back({step.position, said + ", which is Down, so it fails over first.", ""});
     } else if (vm.owner() != create.owner()) {
       found.push_back({step.position,

@@ -8,8 +8,8 @@
 
 namespace failsim::whatif {
 
-// Returns a warning for each running VM that is not where the file puts it, or that runs on a node
-// on which the placement rules would not start it.
+// Returns a warning for each VM that the file says is running, but that does not run, is not where
+// the file puts it, or runs on a node on which the placement rules would not start it.
 std::vector<scenario::Problem> contradictions_in(const ClusterFile& file);
 
 }  // namespace failsim::whatif

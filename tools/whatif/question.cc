@@ -9,6 +9,7 @@
 #include "cluster/base/units.h"
 #include "cluster/property/value_words.h"
 #include "cluster/request/words.h"
+#include "tools/whatif/rehearsal.h"
 
 namespace failsim::whatif {
 namespace {
@@ -44,6 +45,17 @@ bool has_word(const std::vector<std::string>& lists, const std::string& word) {
   return std::ranges::any_of(lists, [&word](const std::string& list) {
     return std::ranges::count(split_names(folded(list)), word) != 0;
   });
+}
+
+// A case counts only the groups that it stops, so these groups would otherwise go unnoticed.
+void warn_of_stopped_groups(const ClusterState& before, const ClusterState& after,
+                            std::vector<std::string>& warnings) {
+  for (const pb::Vm* was : before.groups()) {
+    const pb::Vm* now = after.group(was->name());
+    if (now == nullptr || now->is_core() || !runs(before, *was) || runs(after, *now)) continue;
+    warnings.push_back("The changes stop " + was->name() +
+                       " before anything fails. No case counts it as down.");
+  }
 }
 
 class Inquiry {
@@ -155,6 +167,7 @@ Result<Answer> Inquiry::answer() {
   const Kinds shown = only_.empty() ? Kinds(std::begin(kCaseKinds), std::end(kCaseKinds)) : only_;
   Answer answer{as_it_is.outlook(cases_in(as_it_is, shown)), question_.changes};
   answer.warnings = subject_.warnings;
+  warn_of_stopped_groups(as_it_is.state(), cluster.state(), answer.warnings);
   if (!question_.changes.empty()) answer.changed = cluster.outlook(cases_in(cluster, shown));
   if (!required_.empty()) {
     answer.requirement =

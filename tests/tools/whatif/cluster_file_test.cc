@@ -151,6 +151,18 @@ TEST(ClusterFile, WarnsOfWhatItCannotTakeAsItIs) {
   }
 }
 
+TEST(ClusterFile, WarnsOfARunningVmThatCannotRun) {
+  const auto first_warning = [](const std::string& text) {
+    return cluster_of(text).warnings.at(0).text;
+  };
+  EXPECT_EQ(first_warning(three_nodes(
+                "volumes: {V: {state: offline}}\nvms: {v: {owner: A, memory: 1GiB, volume: V}}")),
+            "v is on A, but it cannot run there. No case counts it as down.");
+  EXPECT_EQ(first_warning(replaced(three_nodes("vms: {v: {owner: C, memory: 32GiB}}"),
+                                   "C: {memory: 10GiB", "C: {state: down, memory: 64GiB")),
+            "v is on C, which is Down, and no other node can start it. No case counts it as down.");
+}
+
 TEST(ClusterFile, ANodeThatIsDownKeepsItsVoteWithoutDynamicQuorum) {
   const std::string text = replaced(three_nodes(""), "C: {", "C: {state: Down, ");
   const Outcome outcome = answer_for(text, {.lose = {"A"}}).as_it_is.outcomes.front();

@@ -109,6 +109,15 @@ TEST(Question, HeadroomKeepsTheMemoryThatAFailoverNeeds) {
   EXPECT_FALSE(answer_for(kFourNodes, too_much).headroom.value().second.is_survived_now);
 }
 
+TEST(Question, WarnsOfAGroupThatTheChangesStop) {
+  const Answer answer = answer_for(
+      kFourNodes,
+      {.only = {"node"}, .changes = {"volume/Fast UnreachableFrom A;B;C;D", "remove vm/b"}});
+  ASSERT_EQ(answer.warnings.size(), 1U);
+  EXPECT_EQ(answer.warnings.front(),
+            "The changes stop a before anything fails. No case counts it as down.");
+}
+
 TEST(Question, WarningsStandBesideTheVerdictAsText) {
   const ClusterFile file = cluster_of(kFourNodes);
   const Answer answer = answer_to({}, {file.state, file.names, {"<i>\x1B"}}).take();
