@@ -1,6 +1,7 @@
 #include "tools/whatif/alteration.h"
 
 #include <algorithm>
+#include <cstdint>
 #include <utility>
 #include <vector>
 
@@ -60,6 +61,7 @@ class Alteration {
 
   Refused add_node(const std::string& name, Settings& settings);
   Refused add_vm(const std::string& name, Settings& settings);
+  Refused fit_version(const std::string& vm);
   Refused add_network(const std::string& name);
   Refused remove_node(NodeId id);
   Refused set_node_memory(NodeId id, const std::string& text);
@@ -142,7 +144,26 @@ Refused Alteration::add_vm(const std::string& name, Settings& settings) {
   pb::Request request = made.take();
   request.mutable_create_vm()->set_owner(owner.value());
   request.mutable_create_vm()->set_start(true);
-  return ask(request);
+  if (Refused refused = ask(request)) return refused;
+  return fit_version(state().vm_name(name));
+}
+
+// As on Windows, a new VM gets a configuration version that every node supports, if there is one.
+Refused Alteration::fit_version(const std::string& vm) {
+  const std::uint64_t usual =
+      state().property(ObjectKind::kVm, vm, "ConfigurationVersion").number();
+  std::uint64_t lowest = 0;
+  std::uint64_t highest = UINT64_MAX;
+  for (const auto& [id, node] : state().nodes()) {
+    const std::string& name = node->name();
+    lowest = std::max(
+        lowest, state().property(ObjectKind::kNode, name, "ConfigurationVersionMinimum").number());
+    highest = std::min(
+        highest, state().property(ObjectKind::kNode, name, "ConfigurationVersionMaximum").number());
+  }
+  if (lowest > highest || (lowest <= usual && usual <= highest)) return std::nullopt;
+  return set_property({ObjectKind::kVm, vm}, "ConfigurationVersion",
+                      std::to_string(std::clamp(usual, lowest, highest)));
 }
 
 // No request does this, because a cluster of failsim keeps the networks that it was created with.

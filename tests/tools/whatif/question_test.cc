@@ -109,6 +109,13 @@ TEST(Question, HeadroomKeepsTheMemoryThatAFailoverNeeds) {
   EXPECT_FALSE(answer_for(kFourNodes, too_much).headroom.value().second.is_survived_now);
 }
 
+TEST(Question, ANewVmHasAVersionThatTheNodesSupport) {
+  const std::string old_nodes =
+      replaced(three_nodes(""), "10GiB", "10GiB, ConfigurationVersionMaximum: 8");
+  const Question question{.only = {"node"}, .headroom_bytes = 2 * kGibibyte};
+  EXPECT_EQ(answer_for(old_nodes, question).headroom.value().second.survived, 10U);
+}
+
 TEST(Question, WarnsOfAGroupThatTheChangesStop) {
   const Answer answer = answer_for(
       kFourNodes,
