@@ -92,7 +92,9 @@ Refused Alteration::add(const ObjectName& object, Settings& settings) {
 
 // The new node is equipped like the largest one.
 Refused Alteration::add_node(const std::string& name, Settings& settings) {
-  if (names_.node_called(name) || has_invisible(name) || name.find(';') != std::string::npos) {
+  const bool is_valid =
+      !name.empty() && name != "0" && !has_invisible(name) && name.find(';') == std::string::npos;
+  if (!is_valid || names_.node_called(name)) {
     return Error{Code::kNodeExists, "The name is taken, or is not valid.", "Choose another name."};
   }
   const pb::Node model =
@@ -168,7 +170,7 @@ Refused Alteration::fit_version(const std::string& vm) {
 
 // No request does this, because a cluster of failsim keeps the networks that it was created with.
 Refused Alteration::add_network(const std::string& name) {
-  if (names_.network_called(name) || has_invisible(name)) {
+  if (name.empty() || names_.network_called(name) || has_invisible(name)) {
     return Error{Code::kAlreadyExists, "The name is taken, or is not valid.",
                  "Choose another name."};
   }

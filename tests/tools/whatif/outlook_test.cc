@@ -95,6 +95,8 @@ TEST(Whatif, AChangeIsRefusedAsTheClusterWouldRefuseIt) {
   EXPECT_EQ(refusal("group/web Priority"), "This is not OBJECT NAME VALUE.");
   EXPECT_EQ(refusal("vm/web memory +7GiB"), "A has only 6 GiB free.");
   EXPECT_EQ(refusal("add node/b"), "The name is taken, or is not valid.");
+  EXPECT_EQ(refusal("add node/"), "The name is taken, or is not valid.");
+  EXPECT_EQ(refusal("add network/"), "The name is taken, or is not valid.");
   EXPECT_EQ(refusal("add vm/db"), "The VM needs its memory.");
   EXPECT_EQ(refusal("remove"), "This is not OBJECT NAME VALUE.");
 }
