@@ -89,6 +89,7 @@ void CsvInventory::add_node(const Row& row) {
 void CsvInventory::add_vm(const Row& row) {
   const std::optional<std::string> name = name_for_vm(row);
   if (!name) return;
+  set(cluster_of_vms_, "name", row[Column::kCluster], row);
   Object vm{*name, row.origin, {}};
   // With a table of nodes, the reader of the YAML refuses a host that the table does not have.
   const std::string host = row[Column::kHost];

@@ -62,6 +62,7 @@ class CsvInventory {
 
   bool has_node_memory_;
   Object cluster_;
+  Object cluster_of_vms_;  // has the name in the rows of VMs, which must all be of one cluster
   bool has_node_table_ = false;
   std::vector<Object> nodes_;
   std::vector<Object> vms_;

@@ -51,7 +51,7 @@ constexpr ColumnName kColumnNames[] = {
     {"nodeweight", Column::kWeight, Listing::kNodes},
     {"virtualmachinemigrationenabled", Column::kMigrates, Listing::kNodes},
     {"site", Column::kSite, Listing::kNodes},
-    {"cluster", Column::kCluster, Listing::kNodes},
+    {"cluster", Column::kCluster, Listing::kBoth},
     {"buildnumber", Column::kBuild, Listing::kNodes},
 };
 

@@ -138,6 +138,9 @@ TEST(CsvInventory, IsRefusedWithTheLineAndTheCause) {
   EXPECT_TRUE(inventory_of({{"v", csv_of_get_vm()}, {"n", "Name,State\nHV01,Up\n"}})
                   .starts_with("v:5:1: owner: There is no node \"HV02\"."));
   EXPECT_TRUE(
+      inventory_of({{"f", "Name,Host,MemoryStartup,Cluster\na,A,1GB,PROD\nb,B,1GB,TEST\n"}})
+          .starts_with("f:3:1: The name of the cluster is TEST here, but PROD in an earlier row."));
+  EXPECT_TRUE(
       inventory_of({{"f", "Rechner;Speicher\na;1\n"}}).starts_with("f:1:1: This looks like a CSV"));
 }
 
