@@ -78,6 +78,12 @@ void CsvInventory::add_node(const Row& row) {
   const std::uint64_t bytes = size_in(row, Column::kMemory);
   set(node, "memory", bytes == 0 ? "" : exact_size(bytes), row);
   set(node, "state", row[Column::kState], row);
+  const Result<std::string_view> state = node_state_called(row[Column::kState]);
+  if (state && state.value() == "down") {
+    warn("down " + node.name, row.origin,
+         shortened(node.name) +
+             " is not Up, so every case begins with it Down. An import only pauses it.");
+  }
   set(node, "site", row[Column::kSite], row);
   set(node, "NodeWeight", row[Column::kWeight], row);
   set(node, "EnableVirtualSystemMigration", truth_in(row, Column::kMigrates), row);

@@ -108,6 +108,13 @@ TEST(CsvInventory, WarnsOfWhatItLacksOrChanges) {
   }
 }
 
+TEST(CsvInventory, WarnsOfANodeThatIsDown) {
+  const std::string warnings = joined_lines(
+      read_cluster_input({{"f", "Name,State\nA,Up\nB,Paused\nC,Down\n"}}, kGibibyte).warnings);
+  EXPECT_TRUE(warnings.starts_with("f:4:1: C is not Up, so every case begins with it Down."))
+      << warnings;
+}
+
 TEST(CsvInventory, IsRefusedWithTheLineAndTheCause) {
   const std::vector<std::array<std::string, 3>> mistakes = {
       {"\"4294967296\"", "4096", "f:3:1: MemoryStartup: \"4096\" has no unit"},
