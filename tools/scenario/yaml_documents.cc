@@ -60,8 +60,22 @@ std::vector<Problem> invisible_in(std::string_view text) {
   return problems;
 }
 
+// Returns true if a line is an indented "key: value", or begins with a key in lower case.
+bool has_yaml_key(const std::string& text) {
+  std::istringstream lines(text);
+  for (std::string line; std::getline(lines, line);) {
+    const std::size_t colon = (line + " ").find(": ");
+    if (colon == std::string::npos) continue;
+    if (line.starts_with(' ') || line.find_first_not_of("abcdefghijklmnopqrstuvwxyz-") == colon) {
+      return true;
+    }
+  }
+  return false;
+}
+
 // A file that was copied from a page may be in a Markdown code block. The lines outside that
-// block become empty, so that the others keep their numbers.
+// block become empty, so that the others keep their numbers. If those lines look like a part of
+// the file, the text is returned unchanged, and the parser refuses it.
 std::string without_fence(std::string_view text) {
   const std::string all = "\n" + std::string(text);
   const std::size_t fence = all.find("\n```");
@@ -70,6 +84,7 @@ std::string without_fence(std::string_view text) {
   const std::size_t end = all.find("\n```", begin);
   if (end == std::string::npos) return std::string(text);
   if (all.find("\n```", end + 1) != std::string::npos) return std::string(text);
+  if (has_yaml_key(all.substr(0, fence) + all.substr(end))) return std::string(text);
   const std::string_view before = std::string_view(all).substr(1, fence);
   return std::string(static_cast<std::size_t>(std::ranges::count(before, '\n')), '\n') +
          all.substr(begin, end - begin) + "\n";

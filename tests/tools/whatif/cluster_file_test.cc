@@ -198,6 +198,16 @@ TEST(ClusterFile, TellsWhatIsWrongAndWhere) {
   }
 }
 
+TEST(ClusterFile, DropsNoEntryOutsideACodeBlock) {
+  const std::string block =
+      "```\n" + three_nodes("vms:\n  a: {owner: A, memory: 1GiB}\n") + "```\n";
+  EXPECT_EQ(problems_of(block + "Note: this is ours.\n"), "");
+  for (const std::string& text :
+       {block + "  b: {owner: A, memory: 1GiB}\n", "witness: share\n" + block}) {
+    EXPECT_NE(problems_of(text).find("Remove the lines with ```."), std::string::npos) << text;
+  }
+}
+
 TEST(ClusterFile, HoldsForTruncationsAndRandomChanges) {
   const std::string text = everything();
   const auto feed = [](const std::string& input) {
