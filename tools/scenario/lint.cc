@@ -7,6 +7,7 @@
 #include <string>
 
 #include "cluster/base/mistakes.h"
+#include "cluster/base/unicode.h"
 #include "cluster/base/units.h"
 #include "cluster/property/resource_types.h"
 #include "cluster/request/commands.h"
@@ -154,6 +155,15 @@ void Linter::check_network(const std::string& name, const Position& position) {
 bool Linter::check_vm_name(const std::string& name, const Position& position) {
   if (vms_.contains(name) || is_new_name(scenario_, {ObjectKind::kVm, name})) return true;
   const std::vector<std::string_view> known(vms_.begin(), vms_.end());
+  // A suggestion would look exactly like the name that was refused.
+  const auto is_same = [&name](std::string_view vm) { return folded(vm) == folded(name); };
+  if (characters_in(name) != name.size() && std::ranges::any_of(known, is_same)) {
+    add(position,
+        "The VM \"" + shortened(name) +
+            "\" is declared in another Unicode form (NFC or NFD) or letter case.",
+        "Copy the name from its declaration.");
+    return false;
+  }
   add(position, "There is no VM \"" + shortened(name) + "\".",
       did_you_mean(name, known,
                    known.empty() ? "Add it to vms." : "The VMs are " + list_of(known) + "."));

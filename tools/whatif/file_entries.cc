@@ -44,9 +44,11 @@ Entries::Entries(const YAML::Node& node, const std::string& what, scenario::Prob
 void Entries::add(const YAML::Node& key, const YAML::Node& value, std::set<std::string>& keys) {
   const scenario::Position position = scenario::position_of(key);
   if (!keys.insert(folded(key.Scalar())).second) {
+    const bool is_ascii = characters_in(key.Scalar()) == key.Scalar().size();
     return problems_->add(
         position,
-        "\"" + shortened(key.Scalar()) + "\" is given twice; keys are not case-sensitive.",
+        "\"" + shortened(key.Scalar()) + "\" is given twice; keys are not case-sensitive" +
+            (is_ascii ? "." : ", and their Unicode form (NFC or NFD) is ignored."),
         "Keep one of them.");
   }
   entries_.push_back({key.Scalar(), position, value});

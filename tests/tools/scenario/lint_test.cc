@@ -59,6 +59,11 @@ TEST(Lint, KnowsWhatLargeClustersLack) {
                  "without 65, 66 and 1000.");
 }
 
+TEST(Lint, NamesTheCauseIfANameHasTwoUnicodeForms) {
+  expect_problem("  caf\xC3\xA9: {}\nsteps:\n  - do: vm start cafe\xCC\x81\n",
+                 "s:6:9: The VM \"cafe\xCC\x81\" is declared in another Unicode form");
+}
+
 TEST(Lint, KnowsWhatThisBuildCanPlant) {
   expect_problem("plant: skip-lease-weight\n", "s:4:8: This build cannot plant the bug");
 }

@@ -180,6 +180,7 @@ TEST(ClusterFile, TellsWhatIsWrongAndWhere) {
       {"16GiB", "65GiB", "f:33:3: HV01 has 65536 MiB of memory free and the VM needs 66560 MiB."},
       {"[HV01, HV02]", "[HV01]", "VM 'web' is on HV02"},
       {"  old:", "  WEB:", "f:43:3: \"web\" is given twice; keys are not case-sensitive."},
+      {"  old:", "  \xC3\xA9: {}\n  e\xCC\x81:", "their Unicode form (NFC or NFD) is ignored."},
       {"ä", "\x81", "f:16:1: This line is not UTF-8, UTF-16 or Windows-1252. Save it as UTF-8."},
       {"16GiB", "16",
        "f:35:5: memory: \"16\" has no unit, so it would mean bytes. Did you mean 16GiB"},
