@@ -102,6 +102,16 @@ std::vector<std::string> split(std::string_view text) {
   return parts;
 }
 
+// The name of a node has no comma, so a list of nodes may also be separated by commas.
+std::vector<std::string> items_of_property(const PropertySpec& spec, std::string_view text) {
+  const bool lists_nodes = spec.name == "PossibleOwners" || spec.name == "PreferredOwners" ||
+                           spec.name == "FailingNodes" || spec.name == "UnreachableFrom";
+  if (!lists_nodes) return split(text);
+  std::vector<std::string> nodes = split_names(text);
+  std::erase(nodes, "");
+  return nodes;
+}
+
 }  // namespace
 
 Result<Value> parse(const PropertySpec& spec, std::string_view text) {
@@ -120,8 +130,8 @@ Result<Value> parse(const PropertySpec& spec, std::string_view text) {
     }
     value = number_of(spec, *number);
   } else {
-    value =
-        spec.format == Format::kSz ? Value::sz(std::string(text)) : Value::multi_sz(split(text));
+    value = spec.format == Format::kSz ? Value::sz(std::string(text))
+                                       : Value::multi_sz(items_of_property(spec, text));
   }
   if (auto error = validate(spec, value)) return *error;
   return value;

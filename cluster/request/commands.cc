@@ -104,7 +104,7 @@ void add_process_commands(std::vector<Form>& all) {
 std::vector<std::string> items_of_list(const std::string& list) {
   std::vector<std::string> items;
   for (std::size_t begin = 0; begin < list.size();) {
-    const std::size_t end = std::min(list.find(';', begin), list.size());
+    const std::size_t end = std::min(list.find_first_of(";,", begin), list.size());
     if (end > begin) items.push_back(list.substr(begin, end - begin));
     begin = end + 1;
   }

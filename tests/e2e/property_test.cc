@@ -61,6 +61,14 @@ TEST_F(PropertyTest, ReadOnlyAndUnknownOnesAreRefused) {
   expect_refused("property get node/node-9 Description", 105, Code::kNodeNotFound);
 }
 
+TEST_F(PropertyTest, ACommaSeparatesNodesButNoOtherNames) {
+  object("vm create web --memory 16MiB");
+  EXPECT_EQ(text_in(object("property set group/web PreferredOwners node-1,node-2"), "value"),
+            "node-1;node-2");
+  const Outcome set = run_text("property set group/web AntiAffinityClassNames sql,dc");
+  EXPECT_NE(set.err.find("stored as one item"), std::string::npos) << set.err;
+}
+
 TEST_F(PropertyTest, EveryKindOfObjectHasAList) {
   object("vm create web --memory 16MiB");
   for (const char* name : {"web", "vm/web", "group/web", "node/node-1", "cluster"}) {

@@ -43,6 +43,12 @@ int set(Context& context, const Arguments& arguments) {
     const std::string reason = text_in(written.as_object(), "no_meaning");
     if (!reason.empty())
       context.output().message("The value is stored but has no effect in failsim: " + reason + ".");
+    const std::string stored = text_in(written.as_object(), "value");
+    if (text_in(written.as_object(), "type") == "MULTI_SZ" &&
+        stored.find(',') != std::string::npos && stored.find(';') == std::string::npos) {
+      context.output().message(
+          "The value is stored as one item. Separate the items of this list with semicolons.");
+    }
   } catch (Failure& refused) {  // a value that is out of its range is as wrong as an option's
     if (refused.error.code == Code::kInvalidData) refused.exit = kExitUsage;
     throw;

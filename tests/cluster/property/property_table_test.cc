@@ -206,6 +206,13 @@ TEST(PropertyTable, ARefusalSaysWhatWouldDo) {
   EXPECT_EQ(error.next, "Give a DWORD: 0..3.");
 }
 
+TEST(PropertyTable, OnlyNodesMayBeSeparatedByCommas) {
+  EXPECT_EQ(parse(spec(ObjectKind::kGroup, "PreferredOwners"), "node-1, node-2,").value(),
+            Value::multi_sz({"node-1", "node-2"}));
+  EXPECT_EQ(parse(spec(ObjectKind::kGroup, "AntiAffinityClassNames"), "web,db").value(),
+            Value::multi_sz({"web,db"}));
+}
+
 TEST(PropertyTable, TextsAreSeparatedBySemicolons) {
   const PropertySpec& row = spec(ObjectKind::kGroup, "AntiAffinityClassNames");
   EXPECT_EQ(parse(row, "").value(), Value::multi_sz({}));
