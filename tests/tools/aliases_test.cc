@@ -22,7 +22,7 @@ TEST(Aliases, AreReplacedAmongGlobalOptions) {
 
 TEST(Aliases, LeaveTheNamesOfObjectsAlone) {
   for (const char* words : {"vm start ls", "vm show rm", "migrate ls --to HV02", "migrate -- ls",
-                            "property set web Description -- -ojson"}) {
+                            "migrate ls --to=HV02", "property set web Description -- -ojson"}) {
     EXPECT_EQ(expanded(words), test::split(words));
   }
 }

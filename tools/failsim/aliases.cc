@@ -73,7 +73,10 @@ std::vector<std::string> expand_aliases(std::vector<std::string> words) {
     const auto alias = std::ranges::find(all_aliases(), typed, &Alias::name);
     if (alias == all_aliases().end()) continue;
     // "ls" is a valid name for a VM.
-    if (typed == "migrate ls" && std::ranges::count(words, "--to") != 0) break;
+    const auto is_target = [](const std::string& word) {
+      return word == "--to" || word.starts_with("--to=");
+    };
+    if (typed == "migrate ls" && std::ranges::any_of(words, is_target)) break;
     const std::size_t space = alias->path.find(' ');
     auto next = std::next(words.begin(), static_cast<std::ptrdiff_t>(position));
     if (position != positions.front()) {
