@@ -119,7 +119,7 @@ std::string advice_lines(const Scope& scope, const Advice& advice) {
   return text;
 }
 
-// These lines stand right below the verdict.
+// These lines follow the verdict directly.
 std::string conclusions(const Answer& answer) {
   std::string text = warning_lines(answer.warnings);
   if (answer.requirement) text += "\n" + sentence_of(*answer.requirement) + "\n";
