@@ -99,6 +99,10 @@ rocksdb::Options options_for(const RocksStoreOptions& given) {
   if (given.env != nullptr) options.env = given.env;
   // A node writes little and keeps its state in memory itself: no caches, one background job.
   options.write_buffer_size = 64 * kLogBytes;  // never full: begin_new_log()
+  // RocksDB preallocates the smaller of these two sizes for each write-ahead log. With a single
+  // column family, max_total_wal_size has no other effect.
+  options.max_total_wal_size = kLogBytes + kLogBytes / 8;
+  options.manifest_preallocation_size = std::size_t{64} << 10;
   options.arena_block_size = std::size_t{16} << 10;
   options.max_background_jobs = 1;
   // Nothing is read while the node runs: what one thread writes is sorted only for a table.
