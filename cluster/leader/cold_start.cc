@@ -38,9 +38,16 @@ bool ColdStart::update(Decision& decision) {
   return !is_waiting_;
 }
 
-void ColdStart::add_to(pb::Command& command) const {
-  if (formation_ && command.has_node_joined())
-    command.mutable_node_joined()->set_cold_start(number_);
+void ColdStart::add_to(const ClusterState& state, pb::Command& command) const {
+  if (!formation_ || !command.has_node_joined()) return;
+  pb::Command::NodeJoined& joined = *command.mutable_node_joined();
+  joined.set_cold_start(number_);
+  if (formation_->stopped.size() == 1) return;  // The restart of a single node may be its failure.
+  const auto stopped = formation_->stopped.find(joined.node());
+  if (stopped != formation_->stopped.end() &&
+      stopped->second == state.node(joined.node())->incarnation()) {
+    joined.set_left(true);
+  }
 }
 
 }  // namespace failsim

@@ -23,7 +23,8 @@ class ColdStart {
 
   // Returns null unless this leader has seen a cold start.
   const planner::Formation* formation() const { return formation_ ? &*formation_ : nullptr; }
-  void add_to(pb::Command& command) const;
+  // Marks a join as part of the cold start. It then does not count towards the node's quarantine.
+  void add_to(const ClusterState& state, pb::Command& command) const;
 
  private:
   std::optional<planner::Formation> formation_;

@@ -56,7 +56,7 @@ class Coordinator {
   // cold start that it belongs to.
   void observe(const ClusterState& state, pb::Command& command) const {
     migrations_.observe(state, command);
-    cold_start_.add_to(command);
+    cold_start_.add_to(state, command);
   }
 
   std::vector<Proposal> decide(const LeaderView& view);

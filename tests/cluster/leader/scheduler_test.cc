@@ -29,7 +29,7 @@ class FailoverDecision : public LeaderStory {
     command.mutable_node_joined()->set_node(node);
     command.mutable_node_joined()->set_store_id(100 + node);
     command.mutable_node_joined()->set_incarnation(process(node, 2));
-    cold_start.add_to(command);
+    cold_start.add_to(state, command);
     perform(command);
     beat(node, kEverybody, 2);
   }
