@@ -166,6 +166,18 @@ std::vector<FailpointBoard::Drawn> FailpointBoard::pass(
   return drawn;
 }
 
+std::optional<FailpointBoard::Drawn> FailpointBoard::find_armed(fault::PointId point,
+                                                                std::string_view word) const {
+  for (const Slot& slot : shared_->slots) {
+    const std::uint64_t id = slot.id.load(std::memory_order_acquire);
+    if (id == 0) break;
+    if (slot.point != point || slot.is_armed.load() == 0) continue;
+    const fault::Term last = fault::parse_terms(slot.terms.data()).value().back();
+    if (last.word == word) return Drawn{id, last, slot.lease_ns};
+  }
+  return std::nullopt;
+}
+
 // ---- between the two ----------------------------------------------------------------------------
 
 void FailpointBoard::leave_note(NodeId node, const Victim& victim) {

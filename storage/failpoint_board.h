@@ -10,6 +10,7 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "cluster/base/error.h"
@@ -53,6 +54,8 @@ class FailpointBoard {
   std::vector<Drawn> pass(fault::PointId point,
                           const std::function<std::uint64_t(std::uint64_t)>& random_below,
                           const std::function<bool(const Drawn&)>& is_last = nullptr);
+  // Returns the oldest armed failpoint at this point that can return `word`, without passing it.
+  std::optional<Drawn> find_armed(fault::PointId point, std::string_view word) const;
 
   // ---- between the two ----
   // What a process does to itself at a point, and its launcher has to know: it was killed, and how

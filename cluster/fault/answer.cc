@@ -4,6 +4,7 @@
 #include <string>
 
 #include "cluster/base/units.h"
+#include "cluster/vm/task_result.h"
 
 namespace failsim::fault {
 namespace {
@@ -25,6 +26,28 @@ std::string meaning_of_scripted(Code code) {
 
 bool is_answer(const Kind& kind) {
   return kind.effect == Effect::kArm && find_parameter(kind, "terms") == nullptr;
+}
+
+bool is_scripted_migration_failure(const Order& order) {
+  return is_answer(*order.kind) && order.on.from.names == std::vector<std::string>{"migrate"} &&
+         static_cast<std::uint64_t>(order.value("error")) == kLiveMigrationFailed;
+}
+
+bool is_simulated(const Order& order) {
+  return order.kind->in_virtual.is_performed ||
+         (is_scripted_migration_failure(order) && order.value("delay") == 0);
+}
+
+std::string injected_failure_message(std::string_view word) {
+  return "An injected fault failed the live migration" +
+         (word == kFailWord ? "" : " with " + std::string(word)) + ".";
+}
+
+TransferReport failed_report(TransferReport ready, std::string_view word) {
+  ready.status = pb::TRANSFER_FAILED;
+  ready.task_result = static_cast<std::uint32_t>(VMTaskResult::kUnexpectedError);
+  ready.error = injected_failure_message(word);
+  return ready;
 }
 
 std::optional<Error> answer_refused(const Order& order) {
@@ -51,7 +74,9 @@ std::optional<PointId> find_operation_point(std::string_view name) {
 
 Order failpoint_of(const Order& answer, std::size_t operation) {
   Order armed = answer;
-  armed.on.from.names = {std::string(kOperationPoint) + std::to_string(operation)};
+  armed.on.from.names = {is_scripted_migration_failure(answer)
+                             ? std::string(kFailPoint)
+                             : std::string(kOperationPoint) + std::to_string(operation)};
   armed.lease = answer.value("delay");
   if (answer.value("skip") != 0) {
     armed.terms.emplace_back().times = static_cast<std::uint32_t>(answer.value("skip"));

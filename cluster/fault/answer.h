@@ -3,11 +3,15 @@
 // Each API operation has a failpoint, numbered after the named points of migrations, so an `answer`
 // fault is armed and counted like any other failpoint. The HTTP API defines the operations; this
 // file knows them only by index.
+//
+// The error 21502 of the operation `migrate` means that a live migration began and failed. That
+// fault is therefore a failpoint of the migration itself, and works in the simulation, too.
 #pragma once
 
 #include <cstddef>
 #include <cstdint>
 #include <optional>
+#include <string>
 #include <string_view>
 
 #include "cluster/base/error.h"
@@ -19,7 +23,21 @@ namespace failsim::fault {
 // An upper bound on the number of API operations.
 inline constexpr std::size_t kMostOperations = 256;
 
+// The words that the point `prepared` can return. Both fail the migration. With the second, the
+// request that began the migration fails, too.
+inline constexpr std::string_view kFailWord = "FAIL";
+inline constexpr std::string_view kScriptedFailWord = "21502";
+inline constexpr std::string_view kFailPoint = "prepared";
+
 bool is_answer(const Kind& kind);
+// Returns true for `answer migrate error=21502`.
+bool is_scripted_migration_failure(const Order& order);
+// Returns true if the simulation can perform the fault.
+bool is_simulated(const Order& order);
+// Returns the report that replaces the target's READY when a failpoint returns `word`.
+TransferReport failed_report(TransferReport ready, std::string_view word);
+// Returns the error message of such a report.
+std::string injected_failure_message(std::string_view word);
 // Nothing unless the order is an answer that names no operation, or changes nothing.
 std::optional<Error> answer_refused(const Order& order);
 
@@ -28,6 +46,7 @@ PointId point_of_operation(std::size_t operation);
 std::optional<PointId> find_operation_point(std::string_view name);
 
 // Returns the failpoint that implements the fault. Its duration field carries the response delay.
+// A scripted migration failure ignores `operation`.
 Order failpoint_of(const Order& answer, std::size_t operation);
 
 // The refusal that a term of such a failpoint stands for; nothing if the request is to be served.

@@ -144,7 +144,7 @@ several actions with `->`, the failpoint performs the first action whose count a
 The actions are `kill`, `power-off`, `freeze(TIME)`, `cut(TIME)`, `delay(TIME)` (the event loop hangs),
 `cancel` (the migration is canceled), `off`, and `return(WORD)`. At a `before-persist` point, `return` accepts
 the errors `EIO` and `ENOSPC`. At an `on-receive` or `before-send` point, `return` accepts `DROP`. At the
-`target.setup` points, `return` accepts `NO_MEMORY`.
+`target.setup` points, `return` accepts `NO_MEMORY`. At `prepared`, `return(FAIL)` fails the migration.
 
 A trigger count such as `1*` applies to the whole cluster, not to each node. If a failpoint kills a node, the
 node stays down for the fault's duration and is then restarted. Real processes have the same named points as
@@ -173,7 +173,11 @@ affects the command line, PowerShell and remote clients, because they all use th
   retries a request if it gets error 21, or if it gets no response within five seconds.
 * The parameter `error` can be any number. [A known error](errors.md) is returned with its name and HTTP
   status. An unknown error number is returned with status 409. A rejected request is not performed, so it
-  creates no task, job or event. To fail a migration that is in progress, use a failpoint.
+  creates no task, job or event.
+* `answer migrate error=21502` is different: it counts live migrations, including those of drains, and really fails
+  them in the Setup phase. Each leaves a failed job, `MigrationState` 5 and the events of a failure. This also works in
+  the simulation. The operation `migrate` waits up to three seconds for the end of Setup, and returns the error 21502.
+  A migration that is queued for longer, or that WMI has started, reports the failure through its job.
 * Through WMI, a Hyper-V method turns the error into its `ReturnValue`. The numbers 32768 to 32778 are returned as they
   are, so `answer requestStateChange error=32771` gives "Status Is Unknown".
 * If the fault has a `delay` but no `error`, the request is performed immediately and its response is delayed.

@@ -247,17 +247,18 @@ bool may_return(PointId point, const std::string& word) {
   if (word == "EIO" || word == "ENOSPC") return name.ends_with(".before-persist");
   if (word == "DROP") return name.ends_with(".on-receive") || name.ends_with(".before-send");
   if (word == "NO_MEMORY") return name.starts_with("target.setup.");
-  return false;
+  return word == kFailWord && name == kFailPoint;
 }
 
 Error cannot_return(PointId point, const std::string& word) {
-  constexpr std::array<std::string_view, 4> kWords = {"EIO", "ENOSPC", "DROP", "NO_MEMORY"};
+  constexpr std::array<std::string_view, 5> kWords = {"EIO", "ENOSPC", "DROP", "NO_MEMORY",
+                                                      kFailWord};
   const bool is_known = std::find(kWords.begin(), kWords.end(), word) != kWords.end();
   const std::string near = is_known ? "" : nearest(word, kWords);
   return {Code::kInvalidParameter,
           "Nothing at " + point_names()[point] + " can return " + word + ".",
           near.empty() ? "EIO and ENOSPC belong to before-persist, DROP to on-receive and "
-                         "before-send, NO_MEMORY to target.setup."
+                         "before-send, NO_MEMORY to target.setup, FAIL to prepared."
                        : "Did you mean \"" + near + "\"?"};
 }
 

@@ -44,7 +44,8 @@
 //
 // What a term may `return` depends on the point: EIO and ENOSPC at before-persist (the write
 // fails), DROP at on-receive and before-send (the message is lost, its connection breaks),
-// NO_MEMORY at the points of target.setup (the target cannot reserve the memory).
+// NO_MEMORY at the points of target.setup (the target cannot reserve the memory), FAIL at prepared
+// (the migration fails).
 #pragma once
 
 #include <cstdint>

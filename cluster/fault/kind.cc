@@ -340,7 +340,8 @@ constexpr std::array kKinds = {
          "Requests are handled normally again. A response that is already being delayed still "
          "waits for its full delay.",
          "Rejects or delays requests for one operation of the HTTP API.",
-         no("simulated clients call the nodes directly, without the HTTP API")},
+         no("simulated clients do not use the HTTP API, so only `answer migrate error=21502` "
+            "without a delay works")},
 };
 
 }  // namespace

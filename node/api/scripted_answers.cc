@@ -4,7 +4,10 @@
 #include <optional>
 #include <utility>
 
+#include <boost/json/parse.hpp>
+
 #include "cluster/fault/answer.h"
+#include "cluster/migration/progress.h"
 #include "node/api/governing_route.h"
 #include "node/base/log.h"
 #include "node/http/error_json.h"
@@ -38,6 +41,50 @@ Scripted scripted_for(const HttpRequest& request, FailpointBoard& board) {
   return scripted;
 }
 
+// A request to migrate that was accepted, and whose response waits for the end of the Setup phase.
+struct HeldMigration {
+  static constexpr int kLooks = 300;  // of 10 ms each
+
+  void look(int looks_left) const {
+    const std::string target = "/v1/tasks/" + std::to_string(task) + "?wait_ms=10";
+    serve({"GET", target, "", ""}, [held = *this, looks_left](const HttpResponse& answer) {
+      if (answer.status != 200) return held.respond(held.accepted);
+      const boost::json::value row = boost::json::parse(answer.body.text());
+      const std::string message = fault::injected_failure_message(held.armed.term.word);
+      if (row.at("error").is_object() && row.at("error").at("message").as_string() == message) {
+        return held.fail(message);
+      }
+      const bool is_in_setup = !row.at("is_complete").as_bool() &&
+                               row.at("progress").to_number<std::uint32_t>() < kProgressInTransfer;
+      is_in_setup&& looks_left > 0 ? held.look(looks_left - 1) : held.respond(held.accepted);
+    });
+  }
+
+  void fail(const std::string& message) const {
+    Error error = *fault::scripted_error(armed.term, "migrate", armed.id);
+    error.message = message;
+    call_after(armed.lease, [error, late = respond] {
+      late({http_status(error.code), error_body(error)});
+    });
+  }
+
+  HttpHandler serve;
+  std::function<void(Duration, std::function<void()>)> call_after;
+  FailpointBoard::Drawn armed;
+  Respond respond;
+  HttpResponse accepted = {};
+  std::uint64_t task = 0;
+};
+
+// Returns the fault that may fail the migration which this request begins.
+std::optional<FailpointBoard::Drawn> scripted_failure_of(const HttpRequest& request,
+                                                         const FailpointBoard& board) {
+  static const fault::PointId kPoint = *fault::find_point(fault::kFailPoint);
+  auto armed = board.find_armed(kPoint, fault::kScriptedFailWord);
+  const HttpRoute* const route = armed ? find_route(request.method, request.target) : nullptr;
+  return route != nullptr && route->operation == "migrate" ? armed : std::nullopt;
+}
+
 }  // namespace
 
 HttpHandler with_scripted_answers(HttpHandler serve, FailpointBoard& board,
@@ -50,8 +97,18 @@ HttpHandler with_scripted_answers(HttpHandler serve, FailpointBoard& board,
         call_after(delay, [late, answer = std::move(made)] { late(answer); });
       };
     }
-    if (!scripted.error) return serve(request, std::move(respond));
-    respond({http_status(scripted.error->code), error_body(*scripted.error)});
+    if (scripted.error)
+      return respond({http_status(scripted.error->code), error_body(*scripted.error)});
+    if (const auto armed = scripted_failure_of(request, board)) {
+      respond = [held = HeldMigration{serve, call_after, *armed, std::move(respond)}](
+                    const HttpResponse& made) mutable {
+        if (made.status != 200) return held.respond(made);
+        held.accepted = made;
+        held.task = boost::json::parse(made.body.text()).at("task").to_number<std::uint64_t>();
+        held.look(HeldMigration::kLooks);
+      };
+    }
+    serve(request, std::move(respond));
   };
 }
 

@@ -11,6 +11,7 @@
 
 #include <unistd.h>
 
+#include "cluster/fault/answer.h"
 #include "cluster/fault/failpoint.h"
 #include "node/base/log.h"
 
@@ -26,12 +27,16 @@ class Failpoints final : public StepPoints {
              FailpointsOutside outside)
       : self_(self), board_(board), switchboard_(switchboard), outside_(std::move(outside)) {}
 
-  bool may_receive(const Member& member, const Event& event) override {
+  bool may_receive(const Member& member, Event& event) override {
     std::vector<fault::Passage> passed =
         fault::passages(fault::carried(member, event), Stage::kOnReceive);
     for (fault::Passage& one : fault::passages(member, event, rounds_))
       passed.push_back(std::move(one));
     const bool is_lost = pass(passed);
+    if (!migration_failure_.empty()) {
+      event = fault::failed_report(std::get<TransferReport>(event),
+                                   std::exchange(migration_failure_, ""));
+    }
     const auto* received = std::get_if<MessageReceived>(&event);
     if (!is_lost || received == nullptr) return true;
     outside_.reset(received->message.from(), self_);
@@ -172,6 +177,8 @@ class Failpoints final : public StepPoints {
     if (word == "DROP") return true;
     if (word == "NO_MEMORY") {
       switchboard_.refuse_memory_once();
+    } else if (word == fault::kFailWord || word == fault::kScriptedFailWord) {
+      migration_failure_ = word;
     } else {
       switchboard_.fail_writes(word == "ENOSPC" ? DiskError::kNoSpace : DiskError::kIoError);
     }
@@ -183,6 +190,7 @@ class Failpoints final : public StepPoints {
   Switchboard& switchboard_;
   const FailpointsOutside outside_;
   fault::RoundsSeen rounds_;
+  std::string migration_failure_;  // what `prepared` has just returned
   Step step_;  // the one that is being performed
   std::deque<Waiting> waiting_;
 };

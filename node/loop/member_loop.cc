@@ -69,9 +69,9 @@ void MemberLoop::turn() {
   // What came before this turn and no more: then sockets and timers have theirs, and as every turn
   // ends what the last one read, the queue cannot grow without end.
   for (std::size_t rest = events_.size(); rest > 0; --rest) {
-    const Event event = std::move(events_.front());
+    Event event = std::move(events_.front());
     events_.pop_front();
-    if (outside_.points == nullptr || passes_receive_points(event)) step(event);
+    if (outside_.points == nullptr || passes_receive_points(event)) step(event, boottime_now());
   }
   recorder_.flush();
   if (gathered_.needs_sync() || boottime_now() >= gathered_until_) submit_gathered();
@@ -83,10 +83,20 @@ void MemberLoop::turn() {
   if (!events_.empty()) schedule();
 }
 
-void MemberLoop::step(const Event& event) {
+// Each tick comes when the member expects it, because a member extends its timeouts after a pause.
+void MemberLoop::campaign() {
+  const Time election = member_.log().next_deadline();
+  if (election > boottime_now()) return;
+  for (Time now = member_.next_deadline(); now < election;
+       now = std::max(member_.next_deadline(), now + kShortestTick)) {
+    step(Tick{}, now);
+  }
+  step(Tick{}, election);
+}
+
+void MemberLoop::step(const Event& event, Time now) {
   if (const auto* persisted = std::get_if<Persisted>(&event)) written_ = persisted->sequence;
   effects_.clear();
-  const Time now = boottime_now();
   recorder_.begin_step(now, event);
   member_.step(now, event, effects_);
   recorder_.end_step(effects_);
@@ -107,7 +117,7 @@ void MemberLoop::tell_failure(const Event& event) {
 }
 
 // False: the event is lost.
-bool MemberLoop::passes_receive_points(const Event& event) {
+bool MemberLoop::passes_receive_points(Event& event) {
   if (const auto* persisted = std::get_if<Persisted>(&event)) {
     outside_.points->written(persisted->sequence);
   }

@@ -51,6 +51,11 @@ class MemberLoop {
   // thread only through the io_context.
   void post(Event event);
 
+  // Makes the member start an election now, by stepping through the rest of its election timeout.
+  // The member's start time must be at least two election timeouts ago. Call it before the first
+  // turn.
+  void campaign();
+
   // Answer exactly once and after a bounded time; see NodeService.
   void ask(pb::Request request, std::function<void(pb::Reply)> answer);
   void read(std::function<void(Code)> answer);
@@ -67,9 +72,9 @@ class MemberLoop {
  private:
   void schedule();
   void turn();
-  void step(const Event& event);
+  void step(const Event& event, Time now);
   void tell_failure(const Event& event);
-  bool passes_receive_points(const Event& event);
+  bool passes_receive_points(Event& event);
   void perform(Effects& effects);
   void send(pb::PeerMessage message);
   void send_outbox();

@@ -14,8 +14,8 @@ class StepPoints {
  public:
   virtual ~StepPoints() = default;
 
-  // The event is about to be stepped through. False: it is lost instead.
-  virtual bool may_receive(const Member& member, const Event& event) = 0;
+  // The event is about to be stepped through. A fault may change it. False: it is lost instead.
+  virtual bool may_receive(const Member& member, Event& event) = 0;
   // A step was taken and nothing of it is performed yet; messages that are to be lost are taken out
   // of the effects.
   virtual void stepped(const Member& member, Effects& effects) = 0;

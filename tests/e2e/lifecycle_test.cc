@@ -158,6 +158,20 @@ TEST_F(Lifecycle, EachScriptedErrorRefusesARequestOfItsOwn) {
   EXPECT_EQ(run("migrate web").exit, 0);
 }
 
+TEST_F(Lifecycle, AScriptedMigrationFailureLeavesAFailedJob) {
+  object("vm create web --modelled --memory 16MiB --owner node-1 --start");
+  object("fault inject answer migrate error=21502 skip=2 count=1");
+  object("migrate web --to node-2");
+  object("migrate web --to node-3");
+  const std::uint64_t before = last_event();
+  expect_refused("migrate web --to node-1", 1, static_cast<Code>(21502));
+  EXPECT_EQ(enum_value_in(vm("web"), "migration_state"), 5U);
+  EXPECT_EQ(migration_states_after(before, "web"), (std::vector<std::string>{"Setup", "Failure"}));
+  EXPECT_EQ(enum_name_in(client().get("/v1/migrations/web").as_object(), "job_state"), "Exception");
+  EXPECT_EQ(owner("web"), "node-3");
+  object("migrate web --to node-1");
+}
+
 TEST_F(Lifecycle, OneCommandDoesItForSeveralVms) {
   const Outcome created = run("vm create a b --memory 4MiB --owner node-1 --start");
   EXPECT_EQ(created.exit, 0) << created.err;

@@ -138,6 +138,16 @@ TEST_F(FailpointStory, ATargetWithoutMemoryRefusesInSetup) {
   EXPECT_EQ(owner("web"), target_) << "once";
 }
 
+TEST_F(FailpointStory, APreparedTargetFailsTheMigration) {
+  begin_with_vm();
+  arm("prepared", "1*return(FAIL)");
+  wait_for_task(migrate("web", target_).task());
+  EXPECT_EQ(migration_state("web"), MigrationState::kFailure);
+  EXPECT_EQ(owner("web"), source_);
+  wait_for_task(migrate("web", target_).task());
+  EXPECT_EQ(owner("web"), target_) << "once";
+}
+
 TEST_F(FailpointStory, AWriteThatFailsAtAPointEndsTheProcess) {
   begin_with_vm();
   arm("target.move.before-persist", "1*return(EIO)");

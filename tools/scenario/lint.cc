@@ -9,6 +9,7 @@
 #include "cluster/base/mistakes.h"
 #include "cluster/base/unicode.h"
 #include "cluster/base/units.h"
+#include "cluster/fault/answer.h"
 #include "cluster/property/resource_types.h"
 #include "cluster/request/commands.h"
 #include "cluster/request/words.h"
@@ -455,7 +456,7 @@ void Linter::check_fault(const fault::Order& order, const Position& position) {
     add(position, "A node has no link to itself, so the fault has no target.",
         "Name two nodes: node-1->node-2.");
   }
-  if (!kind.in_virtual.is_performed) {
+  if (!fault::is_simulated(order)) {
     add(position,
         "The simulation does not support " + std::string(kind.name) + ": " +
             std::string(kind.in_virtual.reason) + ".",

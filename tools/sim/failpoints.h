@@ -19,7 +19,7 @@ namespace failsim::sim {
 struct Passing {
   bool is_dropped = false;           // the message is lost
   Duration hang = 0;                 // its loop stands still for so long
-  std::optional<std::string> error;  // the write fails
+  std::optional<std::string> error;  // the write or the migration fails
 };
 
 class Failpoints {

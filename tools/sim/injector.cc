@@ -5,6 +5,7 @@
 #include <set>
 #include <utility>
 
+#include "cluster/fault/answer.h"
 #include "cluster/fault/failpoint.h"
 
 namespace failsim::sim {
@@ -187,7 +188,7 @@ std::optional<Error> Injector::weaken(const fault::Order& order, Hit& hit,
 // ---- Faults -------------------------------------------------------------------------------------
 
 Result<FaultId> Injector::inject(const fault::Order& order) {
-  if (!order.kind->in_virtual.is_performed) {
+  if (!fault::is_simulated(order)) {
     return Error{Code::kInvalidParameter,
                  "The virtual world cannot do " + std::string(order.kind->name) + ": " +
                      std::string(order.kind->in_virtual.reason) + ".",

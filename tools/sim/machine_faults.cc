@@ -4,6 +4,7 @@
 #include <optional>
 
 #include "cluster/base/incarnation.h"
+#include "cluster/fault/answer.h"
 #include "cluster/fault/value.h"
 #include "tools/sim/fault_actions.h"
 
@@ -255,7 +256,8 @@ FaultActions::Undo FaultActions::dirty_guests(const Order& order, const Hit& hit
 
 // ---- Named points -------------------------------------------------------------------------------
 
-FaultActions::Undo FaultActions::arm(const Order& order) {
+FaultActions::Undo FaultActions::arm(const Order& asked) {
+  const Order order = fault::is_answer(*asked.kind) ? fault::failpoint_of(asked, 0) : asked;
   const std::optional<fault::PointId> point = fault::find_point(order.on.from.names.front());
   assert(point.has_value());
   const Failpoints::Id id = world_.failpoints().arm(

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "cluster/base/incarnation.h"
+#include "cluster/fault/answer.h"
 #include "cluster/multicast.h"
 
 namespace failsim::sim {
@@ -185,6 +186,9 @@ void Process::receive(const Event& event) {
     passed.push_back(std::move(one));
   if (passed.empty()) return step(event);
   at_points(passed, [this, event](const Passing& passing) {
+    const auto* report = std::get_if<TransferReport>(&event);
+    if (report != nullptr && passing.error)
+      return step(fault::failed_report(*report, *passing.error));
     if (!passing.is_dropped) return step(event);
     const auto* received = std::get_if<MessageReceived>(&event);
     if (received != nullptr) world_.reset(received->message.from(), member_->self());

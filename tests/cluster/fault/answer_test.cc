@@ -6,7 +6,7 @@ namespace failsim::fault {
 namespace {
 
 TEST(ScriptedAnswer, IsAFailpointThatSparesFirstAndHitsThen) {
-  const std::string line = "answer migrate error=21502 delay=2s skip=2 count=1";
+  const std::string line = "answer listVms error=21502 delay=2s skip=2 count=1";
   const Order order = parse_order(line).value();
   EXPECT_EQ(to_text(order), line);
   const Order armed = failpoint_of(order, 5);
@@ -14,6 +14,16 @@ TEST(ScriptedAnswer, IsAFailpointThatSparesFirstAndHitsThen) {
   EXPECT_EQ(parse_terms(to_text(armed.terms)).value(), armed.terms);
   EXPECT_EQ(armed.lease, 2 * kSecond);
   EXPECT_EQ(find_point(armed.on.from.names.front()), point_of_operation(5));
+}
+
+TEST(ScriptedAnswer, FailsARealMigrationOnlyWith21502) {
+  const Order failure = parse_order("answer migrate error=21502 skip=2").value();
+  EXPECT_EQ(failpoint_of(failure, 5).on.from.names.front(), "prepared");
+  EXPECT_TRUE(is_simulated(failure));
+  for (const char* line : {"answer migrate error=5", "answer createVm error=21502",
+                           "answer migrate error=21502 delay=1s"}) {
+    EXPECT_FALSE(is_simulated(parse_order(line).value())) << line;
+  }
 }
 
 TEST(ScriptedAnswer, RefusesWithItsCodeUnlessItOnlyDelays) {

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <string_view>
 
+#include "cluster/fault/answer.h"
 #include "cluster/fault/failpoint.h"
 #include "tools/scenario/fault_text.h"
 
@@ -40,7 +41,9 @@ std::function<std::uint64_t()> LabelledFaults::strike_counter(const fault::Order
                                                               sim::FaultId id) const {
   const fault::Effect effect = order.kind->effect;
   if (effect == fault::Effect::kArm) {
-    const fault::PointId point = *fault::find_point(order.on.from.names.front());
+    const fault::PointId point = *fault::find_point(
+        fault::is_answer(*order.kind) ? fault::kFailPoint
+                                      : std::string_view(order.on.from.names.front()));
     return [this, point] { return world_.failpoints().hits(point); };
   }
   if (effect != fault::Effect::kFailStep && effect != fault::Effect::kForgetPage) return nullptr;
