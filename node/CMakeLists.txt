@@ -28,6 +28,7 @@ add_library(node_lib STATIC
   api/declared_request.cc
   api/exposition.cc
   api/governing_route.cc
+  api/interception.cc
   api/metrics.cc
   api/model_json.cc
   api/model_metrics.cc

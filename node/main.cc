@@ -67,6 +67,8 @@ struct RunOptions {
   std::string listen;
   bool forces_quorum = false;
   bool prevents_quorum = false;
+  bool campaigns = false;
+  bool is_intercepted = false;
   std::string backup_file;
 };
 
@@ -238,6 +240,8 @@ int run(const RunOptions& options) {
     if (error) return refuse(*error);
   }
   config.prevents_quorum = options.prevents_quorum;
+  config.campaigns = options.campaigns;
+  config.is_intercepted = options.is_intercepted;
   if (switchboard) {
     std::vector<NodeId> nodes;
     for (const auto& node : store->identity().bootstrap.nodes()) nodes.push_back(node.id());
@@ -313,6 +317,12 @@ int main_of(int argc, char** argv) {
       ->add_option("--backup", run_options.backup_file,
                    "Force quorum with this backup instead of the node's own database")
       ->needs(forced);
+  run_verb
+      ->add_flag("--campaign", run_options.campaigns,
+                 "Start an election at once; only when all nodes start together")
+      ->excludes("--record");
+  run_verb->add_flag("--intercept", run_options.is_intercepted,
+                     "Show every request to a fault sweep before and after serving it");
   run_verb->add_flag("--faults", run_options.faults, "Allow fault injection into this process");
   run_verb
       ->add_option("--api-socket", run_options.api_socket,

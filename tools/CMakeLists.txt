@@ -1,4 +1,4 @@
 foreach(part check sim client launcher report recording matrix scenario scenario/processes explore whatif
-    watch remote failsim benchmark)
+    watch sweep remote failsim benchmark)
   add_subdirectory(${part})
 endforeach()

@@ -50,6 +50,7 @@ struct HttpRequest {
   std::string content_type = {};
   std::string identify = {};  // WSMANIDENTIFY
   std::shared_ptr<std::any> connection = nullptr;
+  std::string user_agent = {};
 };
 
 // The text of an answer, which all who get the same one share.
@@ -77,6 +78,13 @@ struct HttpResponse {
   std::function<void(std::shared_ptr<HttpStream>)> take_over = nullptr;
   std::vector<std::string> challenges = {};  // WWW-Authenticate; of a 401 without any: Bearer
 };
+
+// Closes the connection without a response, as a computer does that has failed.
+inline HttpResponse no_response() {
+  HttpResponse response;
+  response.take_over = [](const std::shared_ptr<HttpStream>&) {};
+  return response;
+}
 
 // To be called exactly once, on the thread of the loop, at once or later.
 using Respond = std::function<void(HttpResponse)>;

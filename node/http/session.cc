@@ -204,6 +204,7 @@ void HttpSession::serve() {
   request.content_type = std::string(view(message[http::field::content_type]));
   request.identify = std::string(view(message["WSMANIDENTIFY"]));
   request.connection = of_handler_;
+  request.user_agent = std::string(view(message[http::field::user_agent]));
   // RFC 6455, section 4.1. An offer of another protocol, such as h2c, is ignored.
   if (message.method() == http::verb::get && message.version() >= 11 &&
       http::token_list(message[http::field::upgrade]).exists("websocket")) {

@@ -20,6 +20,7 @@
 #include "cluster/base/subnet.h"
 #include "cluster/fault/order.h"
 #include "node/api/api.h"
+#include "node/api/interception.h"
 #include "node/api/scripted_answers.h"
 #include "node/api/service.h"
 #include "node/base/address.h"
@@ -40,6 +41,7 @@
 #include "node/runtime/node_start.h"
 #include "node/transport/heartbeat_socket.h"
 #include "node/transport/peer_links.h"
+#include "storage/posix_file.h"
 
 namespace failsim::node {
 namespace {
@@ -48,6 +50,7 @@ using boost::system::error_code;
 
 constexpr Duration kFarewellLimit = kSecond;
 constexpr Duration kFarewellCheck = 5 * kMillisecond;
+constexpr Duration kCampaignHeadStart = kSecond;  // twice the default of LogElectionTimeout
 
 const pb::Bootstrap::Node& node_of(const pb::Bootstrap& bootstrap, NodeId id) {
   return *std::find_if(bootstrap.nodes().begin(), bootstrap.nodes().end(),
@@ -192,7 +195,9 @@ Runtime::Runtime(const RuntimeConfig& config, Store& store, const Recovered& rec
       start_(identity_, config_.incarnation, recovered, config_.directory,
              config_.record_limit_bytes, config_.prevents_quorum),
       faults_(node_faults()),
-      loop_(io_, start_.member(), recovered, start_.at(), store, start_.recorder(), outside()),
+      loop_(io_, start_.member(), recovered,
+            start_.at() - (config_.campaigns ? kCampaignHeadStart : 0), store, start_.recorder(),
+            outside()),
       live_queries_(member(), live_config()),
       signals_(io_, SIGTERM, SIGINT) {}
 
@@ -405,6 +410,12 @@ std::optional<Error> Runtime::open_api() {
     handler = with_scripted_answers(std::move(handler), *config_.failpoints,
                                     std::bind_front(&Runtime::call_after, this));
   }
+  if (config_.is_intercepted) {
+    auto intercepting =
+        with_interception(std::move(handler), io_, directory_above(config_.directory), *this);
+    if (!intercepting) return intercepting.error();
+    handler = intercepting.take();
+  }
   auto server = HttpServer::open(io_, config, handler);
   if (!server) return server.error();
   http_ = server.take();
@@ -429,6 +440,7 @@ int Runtime::run() {
                         "' serves on " + node_of(addresses_, self_).address() + ":" +
                         std::to_string(kApiPort) + ", start " + std::to_string(identity_.starts) +
                         " of its store");
+  if (config_.campaigns) loop_.campaign();
   if (!is_witness(self_)) watch_quorum();
   await_signal();
   mask_leaving(SIG_UNBLOCK);

@@ -43,6 +43,10 @@ struct RuntimeConfig {
   int api_socket = -1;  // listens for the HTTP interface already; -1 = it is opened
   Incarnation incarnation = 0;
   bool prevents_quorum = false;
+  // The node starts an election at once. This is safe only if no earlier process of the cluster
+  // runs.
+  bool campaigns = false;
+  bool is_intercepted = false;           // see node/api/interception.h
   std::uint64_t record_limit_bytes = 0;  // of the recording of this start; 0 = it is not recorded
   Switchboard* faults = nullptr;         // outlives the node; null: no fault can be injected
   FailpointBoard* failpoints = nullptr;  // likewise, and there if and only if `faults` is

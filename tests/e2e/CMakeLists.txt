@@ -30,8 +30,10 @@ add_executable(e2e_test
   running_cluster.cc
   scenario_test.cc
   session_test.cc
+  snapshot_test.cc
   store_test.cc
-  stranger_test.cc)
+  stranger_test.cc
+  sweep_test.cc)
 target_link_libraries(e2e_test PRIVATE failsim_cli leftovers volume_lib OpenSSL::SSL project_options GTest::gtest GTest::gtest_main)
 target_compile_definitions(e2e_test PRIVATE FAILSIM_PROGRAM="$<TARGET_FILE:failsim>"
   FAILSIM_SOURCE_DIR="${PROJECT_SOURCE_DIR}"

@@ -52,6 +52,7 @@ layers=(
   'tools/whatif: tools/whatif/ tools/scenario/ tools/launcher/ tools/client/ tools/sim/ tools/report/ tools/check/ cluster/'
   'tools/remote: tools/remote/ tools/launcher/ tools/client/ node/ storage/ cluster/'
   'tools/watch: tools/watch/ tools/scenario/ tools/launcher/ tools/recording/ tools/client/ tools/sim/ node/ cluster/'
+  'tools/sweep: tools/sweep/ tools/watch/ tools/scenario/ tools/launcher/ tools/client/ tools/report/ tools/check/ node/ storage/ cluster/'
 )
 
 # order TOP FOLDER...: each folder of TOP may include itself, the folders before it, and $below.

@@ -33,6 +33,7 @@ failsim_test(failsim_cli_test
     simulate_test.cc
     status_text_test.cc
     store_damage_test.cc
+    sweep_test.cc
     table_test.cc
     group_history_test.cc
     vm_table_test.cc

@@ -48,6 +48,7 @@ add_library(benchmarks STATIC EXCLUDE_FROM_ALL
   soak.cc
   startup.cc
   suspicions.cc
+  sweep.cc
   test_cluster.cc
   virtual.cc
   whatif.cc

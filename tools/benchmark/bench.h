@@ -50,6 +50,7 @@ void bench_parallel(const Options& options, Report& report);
 void bench_dashboard(const Options& options, Report& report);
 void bench_large_dashboard(const Options& options, Report& report);
 void bench_winrm(const Options& options, Report& report);
+void bench_sweep(const Options& options, Report& report);
 void bench_soak(const Options& options, Report& report);
 
 inline std::vector<Bench> all_benches() {
@@ -96,6 +97,8 @@ inline std::vector<Bench> all_benches() {
        bench_played},
       {"foretold", "50 drawn clusters of processes lose a node, as whatif has said",
        Chosen::kByName, bench_foretold},
+      {"sweep", "a reset to a snapshot, and the cost of a fault sweep for each run",
+       Chosen::kByName, bench_sweep},
       {"soak", "migrations disturbed at random for --count minutes, each judged", Chosen::kByName,
        bench_soak},
   };

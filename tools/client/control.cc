@@ -26,10 +26,10 @@ class DirectoryHandle {
   DirectoryHandle& operator=(const DirectoryHandle&) = delete;
 
   int get() const { return descriptor_; }
-  sockaddr_un address() const {
+  sockaddr_un address(const char* name) const {
     sockaddr_un address = {};
     address.sun_family = AF_UNIX;
-    const std::string path = "/proc/self/fd/" + std::to_string(descriptor_) + "/" + kName;
+    const std::string path = "/proc/self/fd/" + std::to_string(descriptor_) + "/" + name;
     std::memcpy(address.sun_path, path.c_str(), path.size() + 1);
     return address;
   }
@@ -70,18 +70,22 @@ const sockaddr* generic(const sockaddr_un& address) {
 
 }  // namespace
 
-int listen_for_commands(const fs::path& directory) {
+int listen_in(const fs::path& directory, const char* name, int type) {
   const DirectoryHandle handle(directory);
-  ::unlinkat(handle.get(), kName, 0);
-  const int listener = ::socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
-  const sockaddr_un address = handle.address();
+  ::unlinkat(handle.get(), name, 0);
+  const int listener = ::socket(AF_UNIX, type | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
+  const sockaddr_un address = handle.address(name);
   if (listener < 0 || ::bind(listener, generic(address), sizeof address) != 0 ||
-      ::listen(listener, 16) != 0) {
-    fail_errno("Opening the control socket in " + directory.string() + " failed",
+      ::listen(listener, SOMAXCONN) != 0) {
+    fail_errno("Opening the socket " + (directory / name).string() + " failed",
                "Choose another directory with --dir.");
   }
-  ::fchmodat(handle.get(), kName, 0600, 0);
+  ::fchmodat(handle.get(), name, 0600, 0);
   return listener;
+}
+
+int listen_for_commands(const fs::path& directory) {
+  return listen_in(directory, kName, SOCK_STREAM);
 }
 
 std::optional<json::object> accept_command(int listener, int& connection) {
@@ -96,13 +100,14 @@ void answer_command(int connection, const json::object& answer) {
   ::close(connection);
 }
 
-json::object command_supervisor(const ClusterDirectory& directory, const json::object& command) {
+json::object command_supervisor(const ClusterDirectory& directory, const json::object& command,
+                                std::chrono::seconds limit) {
   const DirectoryHandle handle(directory.path());
   const int socket = ::socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0);
-  const sockaddr_un address = handle.address();
+  const sockaddr_un address = handle.address(kName);
   std::optional<json::object> answer;
   if (socket >= 0 && ::connect(socket, generic(address), sizeof address) == 0) {
-    limit_waiting(socket, 10);
+    limit_waiting(socket, limit.count());
     if (send_line(socket, json::serialize(command))) answer = parse_object(receive_line(socket));
   }
   if (socket >= 0) ::close(socket);

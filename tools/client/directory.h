@@ -16,6 +16,7 @@
 //   node-K/          store, node.log, run.json and recordings (*.fsrec, *.fsobs) of a node
 //   share-witness/   the same of a witness, as disk-witness/
 //   volume/          the shared volume
+//   snapshots/       a folder for each snapshot (tools/launcher/snapshot_files.h)
 #pragma once
 
 #include <cstdint>

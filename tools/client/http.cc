@@ -19,6 +19,11 @@ namespace http = beast::http;
 
 constexpr std::uint64_t kMaximumAnswer = std::uint64_t{256} << 20;
 
+std::string& user_agent() {
+  static std::string name = "failsim/" FAILSIM_VERSION;
+  return name;
+}
+
 // Connects, writes and reads, one after the other. Beast gives time limits to asynchronous
 // operations only, hence an io_context of its own.
 class Exchange {
@@ -28,7 +33,7 @@ class Exchange {
     message_.target(request.target);
     message_.version(11);
     message_.set(http::field::host, request.address + ":" + std::to_string(request.port));
-    message_.set(http::field::user_agent, "failsim/" FAILSIM_VERSION);
+    message_.set(http::field::user_agent, user_agent());
     message_.keep_alive(false);
     if (!request.request_id.empty()) message_.set("Request-Id", request.request_id);
     if (!request.body.empty()) message_.set(http::field::content_type, "application/json");
@@ -96,6 +101,10 @@ class Exchange {
 };
 
 }  // namespace
+
+void set_user_agent(const std::string& name) {
+  user_agent() = name;
+}
 
 HttpAnswer exchange(const HttpRequest& request) {
   return Exchange(request).run();

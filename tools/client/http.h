@@ -36,6 +36,9 @@ struct HttpAnswer {
 
 HttpAnswer exchange(const HttpRequest& request);
 
+// Sets the User-Agent of all requests of this process. Call it before any thread starts.
+void set_user_agent(const std::string& name);
+
 // The text as a part of a path or the value of a query parameter.
 std::string percent_encoded(const std::string& text);
 

@@ -68,7 +68,8 @@ enum class Start {
   kAsUsual,
   kForcingQuorum,
   kPreventingQuorum,
-  kFromBackup,  // the quorum is forced with what ClusterDirectory::backup_file() holds
+  kFromBackup,   // the quorum is forced with what ClusterDirectory::backup_file() holds
+  kCampaigning,  // it starts an election at once; no earlier process of the cluster may run
 };
 
 // Starts the node's process again and returns its id when its interface answers, quorum or not.

@@ -24,6 +24,7 @@ add_library(failsim_cli STATIC
   import_option.cc
   inventory.cc
   job_verbs.cc
+  launch_options.cc
   limits.cc
   listing.cc
   log_verbs.cc
@@ -53,9 +54,11 @@ add_library(failsim_cli STATIC
   shell_verbs.cc
   side_by_side.cc
   simulate_verbs.cc
+  snapshot_verbs.cc
   status_text.cc
   status_verbs.cc
   store_content.cc
+  sweep_verbs.cc
   targets.cc
   task_verbs.cc
   verb.cc
@@ -75,7 +78,7 @@ add_custom_target(build_commit
 target_sources(failsim_cli PRIVATE ${commit})
 set_source_files_properties(${commit} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)  # it changes with every commit
 target_link_libraries(failsim_cli
-  PUBLIC process_stage report matrix explore whatif watch http_routes CLI11::CLI11)
+  PUBLIC process_stage report matrix explore whatif watch sweep http_routes CLI11::CLI11)
 
 add_executable(failsim main.cc)
 target_link_libraries(failsim PRIVATE allocator failsim_cli)

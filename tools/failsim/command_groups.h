@@ -18,7 +18,7 @@ struct CommandGroup {
 
 inline std::vector<CommandGroup> command_groups() {
   return {
-      {"Run a cluster", {"demo", "up", "down", "reset", "ps"}},
+      {"Run a cluster", {"demo", "up", "down", "reset", "snapshot", "ps"}},
       {"Monitor", {"status", "ui", "top", "events", "logs", "wait", "explain", "object"}},
       {"Virtual machines and groups",
        {"vm", "migrate", "guest", "group", "resource", "task", "job"}},

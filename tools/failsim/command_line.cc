@@ -1,5 +1,6 @@
 #include "tools/failsim/command_line.h"
 
+#include <algorithm>
 #include <cstdlib>
 #include <exception>
 #include <iostream>
@@ -87,6 +88,7 @@ class CommandLine {
   std::string time_limit_ = "30s";
   std::string request_id_;
   bool yes_ = false;
+  std::vector<std::string> after_dashes_;  // the words after "--"
 };
 
 CommandLine::CommandLine() {
@@ -203,7 +205,14 @@ Arguments CommandLine::arguments_of(const DeclaredVerb& declared) const {
   for (const Argument& argument : declared.verb->arguments) {
     const std::string key = key_of(argument);
     const CLI::Option* typed = declared.app->get_option(key);
-    if (typed->count() > 0) {
+    if (key == kCommandArgument && typed->count() > 0) {
+      // CLI11 would split a word in brackets at its commas.
+      if (typed->results().front() != (after_dashes_.empty() ? "" : after_dashes_.front())) {
+        fail_usage("`failsim " + declared.verb->path + "` needs `--` in front of the command.",
+                   "See: failsim " + declared.verb->path + " --help");
+      }
+      arguments.set(key, after_dashes_);
+    } else if (typed->count() > 0) {
       arguments.set(key, typed->results());
     } else if (!argument.fallback.empty()) {
       arguments.set_fallback(key, argument.fallback);
@@ -307,6 +316,8 @@ int CommandLine::help(Context& context, const Arguments& arguments) const {
 }
 
 int CommandLine::run(int count, const char* const* words) {
+  const auto dashes = std::find(words, words + count, std::string_view("--"));
+  if (dashes != words + count) after_dashes_.assign(dashes + 1, words + count);
   try {
     root_.parse(count, words);
   } catch (const CLI::CallForHelp&) {
@@ -338,6 +349,7 @@ int CommandLine::run(int count, const char* const* words) {
 bool wants_json(const std::vector<std::string>& words) {
   std::string previous;
   for (const std::string& word : words) {
+    if (word == "--") break;
     if (word == "--output=json") return true;
     if (word == "json" && (previous == "--output" || previous == "-o")) return true;
     previous = word;

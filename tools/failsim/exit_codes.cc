@@ -17,11 +17,13 @@ constexpr ExitCode kExitCodes[] = {
     {0, "the command succeeded and found no invariant violation"},
     {kExitFailed,
      "the command was rejected or failed. For a scenario or simulation, the run violated an "
-     "invariant, failed an expectation or produced unexpected events"},
+     "invariant, failed an expectation or produced unexpected events. For a fault sweep, a run "
+     "failed"},
     {of(history::Verdict::kLiveness),
      "a scenario or simulation violated a liveness requirement: something did not happen in time"},
     {of(history::Verdict::kInconclusive),
-     "a scenario or simulation was inconclusive: a trigger never fired, or a fault or an invariant "
+     "a scenario, simulation or fault sweep was inconclusive: a trigger never fired, or a fault or "
+     "an invariant "
      "was never "
      "exercised"},
     {kExitDiverged,

@@ -1,7 +1,7 @@
 // explore: swarm testing in virtual time; explore merge: its shards put together.
-#include <charconv>
 #include <iostream>
 #include <limits>
+#include <tuple>
 
 #include "tools/explore/explore.h"
 #include "tools/failsim/plant.h"
@@ -11,24 +11,6 @@ namespace failsim::cli {
 namespace {
 
 constexpr std::uint64_t kMost = std::numeric_limits<std::uint64_t>::max();
-
-// "2/8".
-void set_shard(const std::string& text, explore::CampaignOptions& campaign) {
-  const std::size_t slash = text.find('/');
-  const auto number = [&](std::size_t from, std::size_t to, std::uint64_t& value) {
-    const auto [end, problem] = std::from_chars(text.data() + from, text.data() + to, value);
-    return problem == std::errc() && end == text.data() + to;
-  };
-  const bool is_understood = slash != std::string::npos && number(0, slash, campaign.shard) &&
-                             number(slash + 1, text.size(), campaign.shards);
-  if (is_understood && campaign.shard >= 1 && campaign.shard <= campaign.shards &&
-      campaign.shards <= explore::kShardsMost) {
-    return;
-  }
-  fail_usage("--shard \"" + text + "\" is not a valid shard; the number of shards can be at most " +
-                 std::to_string(explore::kShardsMost) + ".",
-             "Write it like: --shard 2/8");
-}
 
 void refuse_contradictions_of_search(const Arguments& arguments) {
   const bool is_one = arguments.given("--seed");
@@ -79,7 +61,7 @@ int run_explore(Context& context, const Arguments& arguments) {
   campaign.jobs = static_cast<std::uint32_t>(arguments.count("--jobs", 1, 256));
   campaign.minimise_budget = std::chrono::nanoseconds(arguments.duration("--smaller-for"));
   campaign.stops_at_first = arguments.flag("--stop");
-  if (arguments.given("--shard")) set_shard(arguments.text("--shard"), campaign);
+  if (arguments.given("--shard")) std::tie(campaign.shard, campaign.shards) = shard_in(arguments);
   options.write = arguments.text("--write");
   options.corpus = arguments.text("--corpus");
   options.keep = arguments.text("--keep");

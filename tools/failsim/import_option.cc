@@ -107,8 +107,8 @@ whatif::ClusterFile file_to_import(Context& context, const Arguments& arguments)
   return std::move(*input.cluster);
 }
 
-int launch_imported(Context& context, const whatif::ClusterFile& file, LaunchOptions options,
-                    bool detaches) {
+void import_cluster(const Context& context, const whatif::ClusterFile& file, LaunchOptions options,
+                    Life life) {
   const ClusterDirectory& directory = options.directory;
   if (directory.description() && !options.fresh) {
     fail(Code::kAlreadyExists,
@@ -116,7 +116,7 @@ int launch_imported(Context& context, const whatif::ClusterFile& file, LaunchOpt
          "Replace it with --fresh, or choose another --name or --dir.");
   }
   whatif::take_creation_options_from(file, options.birth);
-  launch_in_background(options, detaches ? Life::kUntilDown : Life::kUntilCallerEnds);
+  launch_in_background(options, life);
   try {
     Client client(directory, directory.description().value_or(ClusterDescription()),
                   context.options().time_limit);
@@ -128,6 +128,12 @@ int launch_imported(Context& context, const whatif::ClusterFile& file, LaunchOpt
         "The logs are in " + directory.path().string() + ". Try again with --fresh.";
     throw;
   }
+}
+
+int launch_imported(Context& context, const whatif::ClusterFile& file, const LaunchOptions& options,
+                    bool detaches) {
+  const ClusterDirectory& directory = options.directory;
+  import_cluster(context, file, options, detaches ? Life::kUntilDown : Life::kUntilCallerEnds);
   show_imported(context, file, directory);
   const std::optional<RunningProcesses> running = directory.processes();
   for (bool is_over = detaches || !running; !is_over;) {

@@ -20,8 +20,13 @@ whatif::ClusterInput cluster_in_files(const std::vector<std::string>& paths,
 // contradict it.
 whatif::ClusterFile file_to_import(Context& context, const Arguments& arguments);
 
-// Returns the exit status: when everything runs if it `detaches`, else when the cluster is down.
-int launch_imported(Context& context, const whatif::ClusterFile& file, LaunchOptions options,
+// Creates the cluster of the file in the background, and returns when everything runs.
+void import_cluster(const Context& context, const whatif::ClusterFile& file, LaunchOptions options,
+                    Life life);
+
+// Does the same for `up`. Returns the exit status: when everything runs if it `detaches`, else when
+// the cluster is down.
+int launch_imported(Context& context, const whatif::ClusterFile& file, const LaunchOptions& options,
                     bool detaches);
 
 }  // namespace failsim::cli

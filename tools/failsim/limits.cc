@@ -16,6 +16,7 @@
 #include "node/http/outlet.h"
 #include "tools/client/directory.h"
 #include "tools/scenario/scenario.h"
+#include "tools/sweep/run.h"
 #include "tools/whatif/cluster_file.h"
 #include "tools/whatif/cluster_input.h"
 #include "tools/whatif/csv_records.h"
@@ -81,6 +82,7 @@ std::vector<Limit> limits() {
       {"writers in a scenario", std::to_string(scenario::kMostWriters), kRefused},
       {"nesting depth of parentheses in a condition", std::to_string(scenario::kDeepestCondition),
        kRefused},
+      {"changes that a swept command asks for", std::to_string(sweep::kMostChanges), kRefused},
       {"size of a cluster file", show_size(whatif::kLongestClusterFile), kRefused},
       {"size of a CSV inventory", show_size(whatif::kLongestInventory), kRefused},
       {"columns of a CSV inventory", std::to_string(whatif::kMostColumns), kRefused},

@@ -7,6 +7,7 @@
 #include "tools/client/nodes.h"
 #include "tools/client/request_call.h"
 #include "tools/client/tasks.h"
+#include "tools/explore/campaign.h"
 #include "tools/failsim/targets.h"
 
 namespace failsim::cli {
@@ -88,6 +89,18 @@ Argument repeated_option(std::string name, std::string value, std::string help) 
 
 Argument flag(std::string name, std::string help) {
   return {Argument::Kind::kFlag, std::move(name), "", std::move(help), ""};
+}
+
+std::pair<std::uint64_t, std::uint64_t> shard_in(const Arguments& arguments) {
+  const std::string text = arguments.text("--shard");
+  const std::size_t slash = text.find('/');
+  const auto shards = parse_count(slash == std::string::npos ? "" : text.substr(slash + 1), 1,
+                                  explore::kShardsMost);
+  const auto shard = parse_count(text.substr(0, slash), 1, shards ? shards.value() : 1);
+  if (shard && shards) return {shard.value(), shards.value()};
+  fail_usage("--shard \"" + text + "\" is not a valid shard; the number of shards can be at most " +
+                 std::to_string(explore::kShardsMost) + ".",
+             "Write it like: --shard 2/8");
 }
 
 std::uint64_t tail_count(const Arguments& arguments) {
@@ -229,6 +242,7 @@ const std::vector<Verb>& all_verbs() {
     std::vector<Verb> verbs;
     append(verbs, demo_verbs());
     append(verbs, cluster_verbs());
+    append(verbs, snapshot_verbs());
     append(verbs, status_verbs());
     append(verbs, log_verbs());
     append(verbs, wait_verbs());
@@ -254,6 +268,7 @@ const std::vector<Verb>& all_verbs() {
     append(verbs, event_verbs());
     append(verbs, fault_verbs());
     append(verbs, fault_inject_verbs());
+    append(verbs, sweep_verbs());
     append(verbs, remote_verbs());
     append(verbs, matrix_verbs());
     append(verbs, simulate_verbs());

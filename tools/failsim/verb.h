@@ -6,6 +6,7 @@
 #include <map>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "cluster/base/time.h"
@@ -79,6 +80,12 @@ class Arguments {
   std::map<std::string, std::string> fallbacks_;
 };
 
+// The name of an argument that takes the words after "--" as they are, to run them as a command.
+inline constexpr const char* kCommandArgument = "COMMAND";
+
+// Returns I and N of --shard I/N.
+std::pair<std::uint64_t, std::uint64_t> shard_in(const Arguments& arguments);
+
 // Returns the value of --tail, or the largest number if it was not given.
 std::uint64_t tail_count(const Arguments& arguments);
 
@@ -118,6 +125,7 @@ Verb class_list_verb(const std::string& type, const std::string& help);
 
 // The families, each in a file of its own.
 std::vector<Verb> cluster_verbs();
+std::vector<Verb> snapshot_verbs();
 std::vector<Verb> status_verbs();
 std::vector<Verb> log_verbs();
 std::vector<Verb> wait_verbs();
@@ -144,6 +152,7 @@ std::vector<Verb> object_verbs();
 std::vector<Verb> event_verbs();
 std::vector<Verb> fault_verbs();
 std::vector<Verb> fault_inject_verbs();
+std::vector<Verb> sweep_verbs();
 std::vector<Verb> matrix_verbs();
 std::vector<Verb> simulate_verbs();
 std::vector<Verb> replay_verbs();

@@ -19,7 +19,10 @@ add_library(launcher STATIC
   readiness.cc
   readiness_watch.cc
   reset.cc
+  rest.cc
   shutdown.cc
+  snapshot.cc
+  snapshot_files.cc
   store_damage.cc
   supervisor.cc)
 target_link_libraries(launcher PUBLIC cluster_client http_routes storage Threads::Threads)

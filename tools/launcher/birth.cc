@@ -186,6 +186,17 @@ fs::path remote_executable() {
   return executable_called("failsim-remote");
 }
 
+// A build has them beside its programs, a package two folders above.
+Result<fs::path> powershell_modules() {
+  const fs::path above = fs::read_symlink("/proc/self/exe").parent_path().parent_path();
+  for (const fs::path& prefix : {above, above.parent_path()}) {
+    const fs::path folder = prefix / "share/failsim/powershell";
+    if (fs::exists(folder)) return fs::canonical(folder);
+  }
+  return Error{Code::kNotFound, "The PowerShell modules of failsim are missing.",
+               "Build or install all of failsim."};
+}
+
 void check_creation(const CreationOptions& options) {
   for (const std::string& text : options.properties) parse_property(text);
   const NodeId namesake = options.names.find_node(options.name);

@@ -62,5 +62,7 @@ inline constexpr const char* kNamesFile = "names.json";
 fs::path node_executable();
 // Returns the path of failsim-remote, which is found in the same way.
 fs::path remote_executable();
+// Returns the folder that contains the PowerShell modules.
+Result<fs::path> powershell_modules();
 
 }  // namespace failsim::cli

@@ -77,6 +77,8 @@ const Child& Children::start_node(std::uint32_t node, Start how) {
                    {"--record", "--record-limit", std::to_string(description_.record_limit_bytes)});
   }
   if (faults_) command.push_back("--faults");
+  if (intercepts_) command.push_back("--intercept");
+  if (how == Start::kCampaigning) command.push_back("--campaign");
   if (how == Start::kForcingQuorum) command.push_back("--force-quorum");
   if (how == Start::kPreventingQuorum) command.push_back("--prevent-quorum");
   if (how == Start::kFromBackup) {
@@ -131,6 +133,24 @@ void Children::send_signal(int signal, bool to_volume) const {
     ::kill(child.pid, signal);
     ::kill(child.pid, SIGCONT);  // one that was stopped would not see a SIGTERM
   }
+}
+
+void Children::while_frozen(const std::function<void()>& work) const {
+  struct Frozen {
+    ~Frozen() {
+      for (const pid_t process : processes) ::kill(process, SIGCONT);
+    }
+    std::vector<pid_t> processes;
+  } frozen;
+  for (const Child& child : children_) {
+    if (child.node == kGatewayChild || is_stopped(child.mark)) continue;
+    if (::kill(child.pid, SIGSTOP) == 0) frozen.processes.push_back(child.pid);
+  }
+  for (const pid_t process : frozen.processes) {
+    siginfo_t ignored;
+    ::waitid(P_PID, static_cast<id_t>(process), &ignored, WSTOPPED | WEXITED | WNOWAIT);
+  }
+  work();
 }
 
 bool Children::is_any_alive(bool volume) const {

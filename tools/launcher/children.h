@@ -4,6 +4,7 @@
 
 #include <chrono>
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <optional>
 #include <string>
@@ -44,6 +45,8 @@ class Children {
 
   // Those started from now on run in the namespaces of the network, which outlives this.
   void move_to(const ClusterNetwork& network) { network_ = &network; }
+  // The nodes that are started from now on show their requests to a fault sweep.
+  void intercept_requests() { intercepts_ = true; }
   // Whether somebody listens at the volume's address.
   bool does_volume_listen() const;
 
@@ -62,6 +65,9 @@ class Children {
 
   void signal_nodes(int signal) const { send_signal(signal, false); }
   void signal_volume(int signal) const { send_signal(signal, true); }
+
+  // Calls `work` while no node and no volume process runs a single instruction.
+  void while_frozen(const std::function<void()>& work) const;
 
   bool empty() const { return children_.empty(); }
   bool is_any_node_alive() const { return is_any_alive(false); }
@@ -84,6 +90,7 @@ class Children {
   const bool faults_;
   const std::optional<node::Endpoint> outside_;
   const fs::path program_;
+  bool intercepts_ = false;
   const ClusterNetwork* network_ = nullptr;  // null: they run where their parent runs
   std::vector<Child> children_;              // in the order of their starts
 };

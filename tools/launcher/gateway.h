@@ -51,6 +51,8 @@ class Gateway {
   // Returns when restart_when_due() or has_begun_to_listen() should be called next.
   std::optional<Clock::time_point> next_look() const;
 
+  // Where the gateway listens, with the port that it has chosen.
+  const node::Endpoint& endpoint() const { return at_; }
   // The content of winrm.json, or nothing while the gateway is not listening.
   const std::optional<json::object>& access() const { return access_; }
   // Returns true if the process is running and should be listening by now.

@@ -21,6 +21,7 @@
 #include "tools/client/registry.h"
 #include "tools/launcher/cluster_network.h"
 #include "tools/launcher/gateway.h"
+#include "tools/launcher/snapshot_files.h"
 #include "tools/launcher/supervisor.h"
 
 namespace failsim::cli {
@@ -160,6 +161,7 @@ void remove_content(const ClusterDirectory& directory) {
                                 directory.path() / "failpoints",
                                 directory.path() / kLinkFile,
                                 directory.path() / kNamesFile,
+                                snapshots_folder(directory),
                                 directory.backup_file()};
   for (std::uint32_t node = 1; node <= kLastMember; ++node) ours.push_back(directory.node(node));
   std::error_code error;
@@ -184,6 +186,10 @@ ClusterDescription make_or_take_up(const LaunchOptions& options) {
     found.reset();
   }
   if (!found) return remembered(options, create_cluster(options.directory, options.birth));
+  if (const std::optional<std::string> snapshot = interrupted_restore(options.directory)) {
+    kill_leftovers(options.directory);
+    found = restore_snapshot_files(options.directory, *snapshot);
+  }
   std::vector<NodeId> started = options.directory.nodes();
   for (const std::string& name : options.without) {
     std::erase(started, node_number(options.directory, name));
@@ -261,6 +267,7 @@ SupervisorOptions supervision_of(const LaunchOptions& options, ClusterDescriptio
   supervisor.without = options.without;
   supervisor.winrm = options.winrm;
   supervisor.strict = options.strict;
+  supervisor.intercepts = options.intercepts;
   supervisor.ready_file = options.ready_file;
   return supervisor;
 }

@@ -28,6 +28,7 @@ struct LaunchOptions {
   std::optional<node::Endpoint> winrm = std::nullopt;  // where the gateway listens; none: nowhere
   bool strict = false;       // what remote clients ask for and is not there is refused loudly
   fs::path ready_file = {};  // there while the cluster is ready; absolute, or empty
+  bool intercepts = false;   // the nodes show their requests to a fault sweep
 };
 
 // How long a cluster in the background lives.

@@ -32,6 +32,7 @@
 #include "tools/launcher/readiness_watch.h"
 #include "tools/launcher/restart_backoff.h"
 #include "tools/launcher/shutdown.h"
+#include "tools/launcher/snapshot_files.h"
 
 namespace failsim::cli {
 namespace {
@@ -51,6 +52,9 @@ class Supervisor {
   Supervisor& operator=(const Supervisor&) = delete;
 
   int run();
+  // Call it after run(). If the cluster was stopped for a reset, this restores the files and
+  // returns the options with which the cluster starts again.
+  std::optional<SupervisorOptions> finish_reset() const;
 
  private:
   void open();
@@ -70,6 +74,7 @@ class Supervisor {
   json::object obey(const json::object& command);
   json::object obey_about_node(const std::string& verb, const json::object& command);
   json::object obey_about_faults(const std::string& verb, const json::object& command);
+  json::object obey_about_snapshot(const std::string& verb, const json::object& command);
   void reap();
   void ended(const Child& child, int status);
   void gateway_ended(const Child& child, int status);
@@ -101,6 +106,7 @@ class Supervisor {
   std::optional<Failure> failure_;
   Shutdown shutdown_;
   bool interrupted_ = false;
+  std::optional<json::object> reset_;  // the command, while the cluster stops for a reset
   RestartBackoff volume_revival_;
   std::map<NodeId, LogFollower> logs_;
   std::optional<LauncherNotes> notes_;     // only of a cluster that is recorded
@@ -142,6 +148,18 @@ int Supervisor::run() {
   return interrupted_ ? kExitInterrupted : 0;
 }
 
+std::optional<SupervisorOptions> Supervisor::finish_reset() const {
+  if (!reset_) return std::nullopt;
+  SupervisorOptions next = options_;
+  next.description = restore_snapshot_files(options_.directory, text_in(*reset_, "name"));
+  next.without.clear();
+  for (const json::value& node : array_in(*reset_, "without")) next.without.push_back(plain(node));
+  if (gateway_) next.winrm = gateway_->endpoint();
+  next.is_reset = true;
+  next.on_ready = nullptr;
+  return next;
+}
+
 void Supervisor::open() {
   sigset_t caught;
   sigemptyset(&caught);
@@ -161,6 +179,7 @@ void Supervisor::open() {
   if (options_.description.record_limit_bytes > 0) {
     notes_.emplace(options_.directory.path(), options_.description.record_limit_bytes);
   }
+  if (options_.intercepts) children_.intercept_requests();
   if (options_.netns) open_network();
   if (options_.faults) open_faults();
 }
@@ -221,8 +240,11 @@ void Supervisor::start_all() {
   const auto number_of = [this](const std::string& name) {
     return options_.description.names.find_node(name);
   };
+  // After a reset, the first node leads. That saves an election timeout, and makes runs repeatable.
+  Start how = options_.is_reset ? Start::kCampaigning : Start::kAsUsual;
   for (const NodeId member : options_.directory.members()) {
-    if (std::ranges::count(options_.without, member, number_of) == 0) start_node(member);
+    if (std::ranges::count(options_.without, member, number_of) != 0) continue;
+    start_node(member, std::exchange(how, Start::kAsUsual));
   }
   if (options_.winrm) {
     started(gateway_.emplace(options_.directory, *options_.winrm, children_).start());
@@ -277,6 +299,7 @@ void Supervisor::take_signals() {
   signalfd_siginfo info;
   while (::read(signals_, &info, sizeof info) == sizeof info) {
     if (info.ssi_signo == SIGCHLD) continue;
+    reset_.reset();
     if (info.ssi_signo == SIGINT && interrupted_) {
       stop(SIGKILL);
       continue;
@@ -327,6 +350,7 @@ void Supervisor::take_command() {
 json::object Supervisor::obey(const json::object& command) {
   const std::string verb = text_in(command, "command");
   if (verb == "down") {
+    reset_.reset();
     stop(SIGTERM);
     return {};
   }
@@ -335,7 +359,25 @@ json::object Supervisor::obey(const json::object& command) {
     return {};
   }
   if (verb.rfind("fault", 0) == 0) return obey_about_faults(verb, command);
+  if (verb.starts_with("snapshot-")) return obey_about_snapshot(verb, command);
   return obey_about_node(verb, command);
+}
+
+json::object Supervisor::obey_about_snapshot(const std::string& verb, const json::object& command) {
+  if (!ready_ || shutdown_.has_begun()) {
+    fail(Code::kInvalidState, "The cluster is starting or stopping.", "Try again in a moment.");
+  }
+  if (verb == "snapshot-save") {
+    children_.while_frozen(
+        [&] { copy_to_snapshot_draft(options_.directory, text_in(command, "name")); });
+    return {};
+  }
+  remove_file(options_.directory.endpoints_file());  // The client waits for the next one.
+  if (!options_.ready_file.empty()) remove_file(options_.ready_file);
+  reset_ = command;
+  say("resetting to the snapshot " + text_in(command, "name"));
+  stop(SIGKILL);
+  return {};
 }
 
 json::object Supervisor::obey_about_node(const std::string& verb, const json::object& command) {
@@ -501,6 +543,7 @@ void Supervisor::close_down() {
   evidence_.stop();
   readiness_.join();
   follow_logs();
+  if (reset_) return;  // This process remains the cluster's supervisor.
   remove_file(options_.directory.endpoints_file());
   if (!options_.ready_file.empty()) remove_file(options_.ready_file);
   remove_file(options_.directory.strict_file());
@@ -524,7 +567,13 @@ void Supervisor::say(const std::string& text) const {
 
 int supervise(SupervisorOptions options) {
   ::umask(077);  // what a cluster writes is for its owner
-  return Supervisor(std::move(options)).run();
+  while (true) {
+    Supervisor supervisor(std::move(options));
+    const int status = supervisor.run();
+    std::optional<SupervisorOptions> next = supervisor.finish_reset();
+    if (!next) return status;
+    options = std::move(*next);
+  }
 }
 
 }  // namespace failsim::cli

@@ -26,6 +26,8 @@ struct SupervisorOptions {
   std::optional<node::Endpoint> winrm = std::nullopt;    // likewise
   bool strict = false;                                   // likewise
   fs::path ready_file = {};                              // likewise
+  bool intercepts = false;                               // likewise
+  bool is_reset = false;     // the files have just been restored from a snapshot
   bool follow_logs = false;  // copy the nodes' lines to standard output
   // Called once, with the content of endpoints.json, when every node is Up, there is a leader, and
   // the gateway listens.

@@ -3,46 +3,19 @@
 
 #include "tools/check/judge.h"
 #include "tools/report/account.h"
+#include "tools/report/markup.h"
 
 namespace failsim::history {
 namespace {
 
-std::string escaped(std::string_view text) {
-  std::string result;
-  for (const char character : text) {
-    switch (character) {
-      case '&':
-        result += "&amp;";
-        break;
-      case '<':
-        result += "&lt;";
-        break;
-      case '>':
-        result += "&gt;";
-        break;
-      case '"':
-        result += "&quot;";
-        break;
-      default:
-        // XML has no other control characters.
-        if (static_cast<unsigned char>(character) >= 0x20 || character == '\n') {
-          result += character;
-        } else {
-          result += ' ';
-        }
-    }
-  }
-  return result;
-}
-
 std::string test_case(const Account& account, const std::string& label, std::string_view text,
                       bool may_be_skipped) {
-  std::string result = "    <testcase classname=\"" + escaped(account.run.title) + "\" name=\"" +
-                       escaped(label) + (text.empty() ? "" : ": " + escaped(text)) + "\">\n";
+  std::string result = "    <testcase classname=\"" + as_markup(account.run.title) + "\" name=\"" +
+                       as_markup(label) + (text.empty() ? "" : ": " + as_markup(text)) + "\">\n";
   for (const invariants::Violation& violation : account.violations) {
     if (violation.label != label) continue;
-    result += "      <failure message=\"" + escaped(violation.text) + "\">" +
-              escaped(account.run.replay) + "</failure>\n";
+    result += "      <failure message=\"" + as_markup(violation.text) + "\">" +
+              as_markup(account.run.replay) + "</failure>\n";
   }
   if (may_be_skipped && !account.evaluations.contains(label)) {
     result += "      <skipped message=\"never evaluated\"/>\n";
@@ -69,7 +42,7 @@ std::string junit_of(const Account& account) {
     if (named.insert(label).second) cases += test_case(account, label, "", false);
   }
   return "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites>\n  <testsuite name=\"" +
-         escaped(account.run.title) + "\" tests=\"" + std::to_string(named.size()) +
+         as_markup(account.run.title) + "\" tests=\"" + std::to_string(named.size()) +
          "\" failures=\"" + std::to_string(failed.size()) + "\" skipped=\"" +
          std::to_string(skipped) + "\">\n" + cases + "  </testsuite>\n</testsuites>\n";
 }

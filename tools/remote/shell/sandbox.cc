@@ -16,6 +16,7 @@
 
 #include "cluster/base/units.h"
 #include "tools/client/errors.h"
+#include "tools/launcher/birth.h"
 #include "tools/remote/text.h"
 
 namespace failsim::remote {
@@ -70,17 +71,6 @@ Result<Words> powershell_mounts() {
   return Error{Code::kNotFound, "Scripts need PowerShell 7, and it is not installed.",
                "Install it, for example by 'dotnet tool install --global PowerShell', and start "
                "the cluster again."};
-}
-
-// A build has them beside its programs, a package two folders above.
-Result<fs::path> modules_folder() {
-  const fs::path above = fs::read_symlink("/proc/self/exe").parent_path().parent_path();
-  for (const fs::path& prefix : {above, above.parent_path()}) {
-    const fs::path folder = prefix / "share/failsim/powershell";
-    if (fs::exists(folder)) return fs::canonical(folder);
-  }
-  return Error{Code::kNotFound, "The PowerShell modules of failsim are missing.",
-               "Build or install all of failsim."};
 }
 
 Words system_mounts() {
@@ -221,7 +211,7 @@ Result<Sandbox> Sandbox::prepare(const cli::ClusterDirectory& directory,
                                  const std::vector<Account>& accounts) {
   const Result<Words> powershell = powershell_mounts();
   if (!powershell) return powershell.error();
-  const Result<fs::path> modules = modules_folder();
+  const Result<fs::path> modules = cli::powershell_modules();
   if (!modules) return modules.error();
   const auto bubblewrap = find_program("bwrap", {"/usr/bin"});
   if (!bubblewrap) {

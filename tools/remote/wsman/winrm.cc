@@ -57,13 +57,6 @@ std::optional<node::HttpResponse> anonymous_identity(const node::HttpRequest& re
   return node::HttpResponse{200, answer_to({}, identity()), kSoapType};
 }
 
-// Closes the connection without a response, as a computer does that has failed.
-node::HttpResponse no_response() {
-  node::HttpResponse response;
-  response.take_over = [](const std::shared_ptr<node::HttpStream>&) {};
-  return response;
-}
-
 class Winrm {
  public:
   Winrm(boost::asio::io_context& io, const cli::ClusterDirectory& directory,
@@ -77,7 +70,7 @@ class Winrm {
   void keep_warm() { hosts_.at(accounts_.front().role).keep_warm(); }
 
   void handle(const Address& at, const node::HttpRequest& request, const node::Respond& respond) {
-    if (at.node.is_gone()) return respond(no_response());
+    if (at.node.is_gone()) return respond(node::no_response());
     if (!is_same_word(request.target.substr(0, request.target.find('?')), "/wsman")) {
       return respond({404, "WS-Management is at /wsman.\n", "text/plain"});
     }
@@ -121,13 +114,13 @@ class Winrm {
     try {
       if (at.is_of_cluster) {
         const std::optional<Computer> owner = owner_of_cluster_group(hosts.directory());
-        if (!owner) return no_response();
+        if (!owner) return node::no_response();
         computer = *owner;
       }
       while (computer.process && cli::is_stopped(*computer.process)) {
         std::this_thread::sleep_for(kWhileFrozen);
       }
-      if (computer.is_gone()) return no_response();
+      if (computer.is_gone()) return node::no_response();
       request = parse_request(xml);
       response = {200, answer_to(request, body_for(hosts, request, computer)), kSoapType};
     } catch (const Fault& fault) {
@@ -139,7 +132,7 @@ class Winrm {
       node::log(node::Level::kError, error.message);
       response = soap_fault(request, fault_of(error), computer);
     }
-    return computer.is_gone() ? no_response() : response;
+    return computer.is_gone() ? node::no_response() : response;
   }
 
   node::HttpResponse soap_fault(const Request& request, const Fault& fault,

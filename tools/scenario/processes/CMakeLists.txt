@@ -1,6 +1,7 @@
 # Scenarios on real processes.
 add_library(process_stage STATIC
   action_requests.cc
+  condition_wait.cc
   labelled_injector.cc
   process_actions.cc
   process_judge.cc

@@ -1,0 +1,128 @@
+#include "node/api/interception.h"
+
+#include <memory>
+#include <optional>
+#include <utility>
+
+#include <boost/asio/io_context.hpp>
+#include <boost/asio/posix/stream_descriptor.hpp>
+#include <boost/json/parse.hpp>
+#include <boost/json/serialize.hpp>
+#include <fcntl.h>
+#include <sys/socket.h>
+#include <sys/un.h>
+
+#include "cluster/base/unicode.h"
+#include "node/api/governing_route.h"
+#include "node/api/service.h"
+#include "storage/posix_file.h"
+
+namespace failsim::node {
+namespace {
+
+// With the longest target and with every byte escaped, a message still fits its limit.
+constexpr std::size_t kInterceptedBodyBytes = std::size_t{16} << 10;
+constexpr std::size_t kLongestSweepReply = 4096;
+
+// The connection to the sweep for one request.
+class SweepConnection : public std::enable_shared_from_this<SweepConnection> {
+ public:
+  using Decided = std::function<void(std::optional<HttpResponse> replacement)>;
+
+  SweepConnection(boost::asio::io_context& io, int socket) : socket_(io, socket) {}
+
+  // The path goes through a descriptor, because the directory's own may be too long for an address.
+  bool connect(const FileDescriptor& directory) {
+    sockaddr_un address = {};
+    address.sun_family = AF_UNIX;
+    const std::string path =
+        "/proc/self/fd/" + std::to_string(directory.get()) + "/" + kInterceptionSocket;
+    path.copy(address.sun_path, sizeof address.sun_path - 1);
+    return ::connect(socket_.native_handle(), reinterpret_cast<sockaddr*>(&address),
+                     sizeof address) == 0;
+  }
+
+  void ask(const boost::json::object& message, Decided decided) {
+    const std::string text = boost::json::serialize(message);
+    if (::send(socket_.native_handle(), text.data(), text.size(), MSG_NOSIGNAL) < 0) {
+      return decided(std::nullopt);
+    }
+    socket_.async_wait(boost::asio::posix::stream_descriptor::wait_read,
+                       [self = shared_from_this(), decided = std::move(decided)](
+                           const boost::system::error_code&) { decided(self->read_reply()); });
+  }
+
+ private:
+  std::optional<HttpResponse> read_reply() {
+    std::string text(kLongestSweepReply, '\0');
+    const ssize_t got = ::recv(socket_.native_handle(), text.data(), text.size(), 0);
+    if (got <= 0) return std::nullopt;
+    text.resize(static_cast<std::size_t>(got));
+    const boost::json::object reply = boost::json::parse(text).as_object();
+    if (reply.contains("close")) return no_response();
+    if (!reply.contains("status")) return std::nullopt;
+    return HttpResponse{reply.at("status").to_number<unsigned>(),
+                        std::string(reply.at("body").as_string().c_str())};
+  }
+
+  boost::asio::posix::stream_descriptor socket_;
+};
+
+std::uint64_t newest_event_number(const NodeService& node) {
+  const auto& events = node.state().events();
+  return events.empty() ? 0 : events.rbegin()->first;
+}
+
+std::string intercepted_part(std::string_view text) {
+  return std::string(cut_to_bytes(text, kInterceptedBodyBytes));
+}
+
+boost::json::object arrival_message(const HttpRequest& request, const HttpRoute& route,
+                                    const NodeService& node) {
+  const ClusterNames& names = node.state().names();
+  return {{"node", names.node(node.self())},
+          {"leader", node.leader() == kNoNode ? "" : names.node(node.leader())},
+          {"last_event", newest_event_number(node)},
+          {"operation", std::string(route.operation)},
+          {"is_change", route.role > Role::kRead},
+          {"method", request.method},
+          {"target", request.target},
+          {"body", intercepted_part(request.body)},
+          {"id", request.request_id}};
+}
+
+}  // namespace
+
+Result<HttpHandler> with_interception(HttpHandler serve, boost::asio::io_context& io,
+                                      const std::string& cluster_directory,
+                                      const NodeService& node) {
+  Result<FileDescriptor> opened = open_file(cluster_directory, O_PATH | O_DIRECTORY);
+  if (!opened) return opened.error();
+  const auto directory = std::make_shared<const FileDescriptor>(opened.take());
+  return HttpHandler([serve = std::move(serve), &io, &node, directory](const HttpRequest& request,
+                                                                       Respond respond) {
+    const HttpRoute* const route = governing_route(request.method, request.target, request.body);
+    const bool is_shown = route != nullptr && route->role && request.user_agent != kSweepUserAgent;
+    const int socket =
+        is_shown ? ::socket(AF_UNIX, SOCK_SEQPACKET | SOCK_NONBLOCK | SOCK_CLOEXEC, 0) : -1;
+    const auto sweep = socket < 0 ? nullptr : std::make_shared<SweepConnection>(io, socket);
+    if (sweep == nullptr || !sweep->connect(*directory)) return serve(request, std::move(respond));
+
+    const Respond show_response = [sweep, &node, respond](const HttpResponse& made) {
+      const boost::json::object message = {
+          {"status", made.status},
+          {"body", made.status < 400 ? "" : intercepted_part(made.body.text())},
+          {"last_event", newest_event_number(node)}};
+      sweep->ask(message, [respond, made](const std::optional<HttpResponse>& replacement) {
+        respond(replacement.value_or(made));
+      });
+    };
+    sweep->ask(
+        arrival_message(request, *route, node),
+        [serve, request, respond, show_response](const std::optional<HttpResponse>& replacement) {
+          replacement ? respond(*replacement) : serve(request, show_response);
+        });
+  });
+}
+
+}  // namespace failsim::node

@@ -1,0 +1,129 @@
+// `snapshot save` and `reset --to` on real processes.
+#include "tests/e2e/running_cluster.h"
+
+namespace failsim::test {
+namespace {
+
+using Snapshot = ClusterTest;
+
+TEST_F(Snapshot, RestoresMembersWitnessClockAndEvents) {
+  up();
+  object("vm create web --modelled --owner node-2 --start");
+  object("time advance 1h");
+  const std::string token = cluster().token();
+  EXPECT_EQ(number_in(object("snapshot save start"), "vms"), 1U);
+  EXPECT_EQ(boot_id("web"), 1U) << "saving restarts nothing";
+
+  object("node add");
+  object("quorum set --witness share");
+  object("node pause node-2 --drain");
+  object("node kill node-2");
+  object("node evict node-2");
+  object("time advance 2h");
+  object("fault inject answer createVm error=5");
+  object("reset --to start");
+
+  EXPECT_EQ(cluster().members(), (std::vector<NodeId>{1, 2, 3}));
+  EXPECT_EQ(array("node list").size(), 3U);
+  EXPECT_EQ(leader(), "node-1");
+  EXPECT_EQ(owner("web"), "node-2");
+  EXPECT_EQ(enum_name_in(vm("web"), "state"), "Running");
+  EXPECT_EQ(number_in(client().get("/v1/time").as_object(), "advanced_ms"), 3'600'000U);
+  for (const json::object& event : events()) EXPECT_NE(text_in(event, "kind"), "node-evicted");
+  EXPECT_EQ(cluster().token(), token);
+  object("vm create db --modelled");
+  object("node add");
+}
+
+TEST_F(Snapshot, RestoresTheStatesThatAColdStartChanges) {
+  up();
+  object("vm create manual --modelled --owner node-1 --start");
+  object("property set group/manual Priority 0");
+  object("vm create paused --modelled --owner node-1 --start");
+  object("vm pause paused");
+  object("vm create saved --memory 4MiB --owner node-1 --start");
+  const std::uint64_t boot = boot_id("saved");
+  object("vm save saved");
+  object("node pause node-2 --until-start");
+  object("node stop node-3");
+  object("snapshot save start");
+  object("node start node-3");
+  object("vm discard-saved-state saved");
+
+  object("reset --to start");
+  EXPECT_EQ(enum_name_in(vm("manual"), "state"), "Running");
+  EXPECT_EQ(enum_name_in(vm("paused"), "state"), "Paused");
+  EXPECT_EQ(enum_name_in(object("node show node-2"), "state"), "Paused");
+  EXPECT_EQ(enum_name_in(object("node show node-3"), "state"), "Down");
+  object("vm start saved");
+  EXPECT_EQ(boot_id("saved"), boot) << "it continues from its saved state";
+}
+
+TEST_F(Snapshot, ForgetsTheFailuresThatCountTowardsQuarantine) {
+  up("--set QuarantineThreshold=2");
+  object("snapshot save start");
+  for (int round = 0; round < 3; ++round) {
+    object("node kill node-3");
+    wait_for_node("node-3", "Down");
+    object("node start node-3");
+    object("reset --to start");
+  }
+  object("node kill node-3");
+  wait_for_node("node-3", "Down");
+  object("node start node-3");
+  object("node kill node-3");
+  wait_for_event(
+      0, [](const json::object& event) { return text_in(event, "kind") == "node-quarantined"; });
+}
+
+TEST_F(Snapshot, AndOtherRestartsOfAllNodesAreNotFailures) {
+  up("--set QuarantineThreshold=1");
+  object("vm create web --modelled --owner node-2 --start");
+  object("property set group/web FailoverThreshold 0");
+  object("down");
+  object("up --detach");
+  object("snapshot save start");
+  object("reset --to start");
+  for (const json::value& node : array("node list"))
+    EXPECT_EQ(enum_name_in(node.as_object(), "state"), "Up");
+  for (const json::object& event : events()) EXPECT_NE(text_in(event, "kind"), "vm-left-failed");
+  EXPECT_EQ(owner("web"), "node-2");
+}
+
+TEST_F(Snapshot, IsFinishedByUpAfterAnInterruptedReset) {
+  up();
+  object("vm create web --modelled");
+  object("snapshot save start");
+  object("vm delete web");
+  object("down");
+  cli::replace_file(directory_ / "snapshots/.restoring", "start");
+  cli::fs::remove_all(cluster().node(2) / "db");
+  expect_refused("snapshot delete start", 1, Code::kInvalidState);
+  object("up --detach");
+  EXPECT_EQ(array("vm list").size(), 1U);
+}
+
+TEST_F(Snapshot, IsListedReplacedDeletedAndRefused) {
+  up();
+  object("snapshot save a");
+  object("vm create web --modelled");
+  object("snapshot save a");
+  const json::array listed = array("snapshot list");
+  ASSERT_EQ(listed.size(), 1U);
+  EXPECT_EQ(number_in(listed[0].as_object(), "vms"), 1U);
+  expect_refused("reset --to b", 105, Code::kNotFound);
+  expect_refused("snapshot save ../b", 64, Code::kInvalidParameter);
+  object("fault inject timer-late node-2 by=1ms");
+  expect_refused("snapshot save b", 1, Code::kInvalidState);
+  object("down");
+  expect_refused("reset --to a", 69, Code::kConnectionRefused);
+  object("up --detach --record");
+  expect_refused("reset --to a", 1, Code::kInvalidState);
+  object("snapshot delete a");
+  EXPECT_EQ(array("snapshot list"), json::array());
+  object("down --purge");
+  EXPECT_FALSE(cli::fs::exists(directory_ / "snapshots"));
+}
+
+}  // namespace
+}  // namespace failsim::test

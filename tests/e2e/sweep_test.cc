@@ -1,0 +1,169 @@
+// The options and the bad input of `fault sweep`. tests/examples/sweeps.py sweeps whole programs.
+#include <csignal>
+#include <set>
+
+#include "tests/e2e/running_cluster.h"
+
+namespace failsim::test {
+namespace {
+
+class FaultSweep : public ClusterTest {
+ protected:
+  std::vector<std::string> sweep_words(const std::vector<std::string>& options,
+                                       const std::string& script) const {
+    cli::make_directories(base_ / "tmp");
+    std::vector<std::string> words =
+        split("/usr/bin/env TMPDIR=" + (base_ / "tmp").string() +
+              " " FAILSIM_PROGRAM " fault sweep -o json --for 200ms --report " +
+              (base_ / "runs").string());
+    words.insert(words.end(), options.begin(), options.end());
+    words.insert(words.end(), {"--", "sh", "-c", script});
+    return words;
+  }
+
+  // Returns "CASE VERDICT CHECK" for each run.
+  std::set<std::string> verdicts(const std::vector<std::string>& options, const std::string& script,
+                                 int exit) {
+    const Outcome outcome = run_program(sweep_words(options, script));
+    EXPECT_EQ(outcome.exit, exit) << outcome.err << outcome.out;
+    EXPECT_TRUE(cli::fs::is_empty(base_ / "tmp"));
+    result_ = cli::parse_object(outcome.out).value_or(json::object());
+    std::set<std::string> found;
+    for (const json::value& run : cli::array_in(result_, "runs")) {
+      const json::object& row = run.as_object();
+      EXPECT_TRUE(cli::fs::exists(text_in(row, "page")));
+      found.insert(text_in(row, "case") + " " + text_in(row, "verdict") + " " +
+                   cli::plain_in(row, "check"));
+    }
+    return found;
+  }
+
+  void expect_bad_input(const std::vector<std::string>& options, const std::string& script,
+                        int exit, const std::string& sentence) {
+    const Outcome outcome = run_program(sweep_words(options, script));
+    EXPECT_EQ(outcome.exit, exit) << outcome.err;
+    EXPECT_NE(outcome.err.find(sentence), std::string::npos) << outcome.err;
+    EXPECT_TRUE(cli::fs::is_empty(base_ / "tmp"));
+    EXPECT_FALSE(cli::fs::exists(base_ / "runs"));
+  }
+
+  json::object result_;
+};
+
+using Verdicts = std::set<std::string>;
+constexpr const char* kPauseAndResume = "failsim node pause node-2 && failsim node resume node-2";
+
+TEST_F(FaultSweep, SaysWhyACommandCannotBeSwept) {
+  const Outcome missing = run_program({FAILSIM_PROGRAM, "fault", "sweep", "--", "no-such-program"});
+  EXPECT_EQ(missing.exit, 64);
+  EXPECT_NE(missing.err.find("is not on the PATH"), std::string::npos) << missing.err;
+  expect_bad_input({"-n", "1"}, "[ a,b = b ] || [ \"$(echo broken >&2)\" ]", 1,
+                   "the command exits with 1: broken");
+  expect_bad_input({"-n", "1"}, "true", 1, "never sent a request");
+  expect_bad_input({"-n", "1"}, "failsim vm list", 1, "only read from the cluster");
+  expect_bad_input({"-n", "1", "--timeout", "100ms"}, "tail -f /dev/null", 124,
+                   "did not end within 100 ms");
+  expect_bad_input({"-n", "1"}, "failsim vm create vm$$ --modelled", 1,
+                   "asks for something else each time");
+  expect_bad_input({"-n", "1"}, "failsim down", 1, "has stopped the sweep's cluster");
+  expect_bad_input({"-n", "1", "--setup", "exit 3"}, "true", 1, "--setup exited with 3");
+  expect_bad_input({"--only", "pauseNode/node-2:refuse"}, kPauseAndResume, 64, "Did you mean");
+}
+
+TEST_F(FaultSweep, LeavesNothingBehindAfterControlC) {
+  const std::string noted = (base_ / "pids").string();
+  Program sweep(sweep_words(
+      {}, "setsid tail -f /dev/null & (echo $!; failsim ps -o csv --select pid | tail -1) > " +
+              noted + ".new; mv " + noted + ".new " + noted + "; wait"));
+  ASSERT_TRUE(poll_until_true([&] { return cli::fs::exists(noted); }));
+  ::kill(sweep.pid(), SIGINT);
+  EXPECT_EQ(sweep.wait().exit, 130);
+  const std::string pids = cli::read_file(noted).value();
+  EXPECT_EQ(::kill(std::stoi(pids), 0), -1);
+  EXPECT_EQ(::kill(std::stoi(pids.substr(pids.find('\n'))), 0), -1);
+  EXPECT_TRUE(cli::fs::is_empty(base_ / "tmp"));
+  EXPECT_FALSE(cli::fs::exists(base_ / "runs"));
+}
+
+TEST_F(FaultSweep, RecognisesARequestHoweverOftenTheCommandPolls) {
+  const std::string script =
+      "for i in $(seq $(($$ % 4))); do failsim vm list; done; failsim node pause node-2; failsim "
+      "node resume node-2; true";
+  EXPECT_EQ(
+      verdicts({"--only", "2:refused", "--only", "pauseNode/node-2:answer-lost"}, script, 1),
+      (Verdicts{"resumeNode/node-2:refused fail paused", "pauseNode/node-2:answer-lost pass -"}));
+}
+
+TEST_F(FaultSweep, IsInconclusiveIfTheFaultNeverHits) {
+  const std::string count = (base_ / "count").string();
+  const std::string script =
+      "echo >> " + count + "; [ $(wc -l < " + count + ") = 3 ] || failsim node pause node-2";
+  EXPECT_EQ(verdicts({"--only", "1:refused"}, script, 3),
+            Verdicts{"pauseNode/node-2:refused inconclusive missed"});
+}
+
+TEST_F(FaultSweep, AppliesTheUsersChecks) {
+  const std::string paused = "node(node-2).state == Paused";
+  EXPECT_EQ(verdicts({"--only", "2:refused", "--expect", "not " + paused}, kPauseAndResume, 1),
+            Verdicts{"resumeNode/node-2:refused fail expect not " + paused});
+  const std::string check = "test $FAILSIM_SWEEP_EXIT = 0";
+  EXPECT_EQ(
+      verdicts({"--only", "2:refused", "--only", "1:source-dies-before", "--always",
+                "node(node-2).state != Down", "--check", check},
+               kPauseAndResume, 1),
+      (Verdicts{"resumeNode/node-2:refused fail check " + check,
+                "pauseNode/node-2:source-dies-before fail always node(node-2).state != Down"}));
+}
+
+TEST_F(FaultSweep, ChecksThatASecondRunRepairsTheCluster) {
+  EXPECT_EQ(verdicts({"--rerun", "--only", "1:refused", "--only", "1:answer-lost"},
+                     "failsim vm create web --modelled", 1),
+            (Verdicts{"createVm/web:refused pass -", "createVm/web:answer-lost fail rerun exit"}));
+}
+
+TEST_F(FaultSweep, FindsWithAPairOfFaultsWhatOneCannot) {
+  const std::string script =
+      "failsim vm create web --modelled || failsim vm create web --modelled; true";
+  const std::string pair = "createVm/web:refused+createVm/web@2:refused";
+  EXPECT_TRUE(verdicts({"-n", "1", "--pairs", "--only", "1:refused", "--jobs", "2"}, script, 1)
+                  .contains(pair + " fail missing VM"));
+  EXPECT_EQ(text_in(cli::array_in(result_, "runs").at(0).as_object(), "verdict"), "pass")
+      << "the first fault alone";
+  EXPECT_EQ(verdicts({"-n", "1", "--only", pair}, script, 1), Verdicts{pair + " fail missing VM"});
+}
+
+TEST_F(FaultSweep, StopsAtItsBudget) {
+  EXPECT_EQ(verdicts({"-n", "1", "--budget", "1ms"}, "failsim node pause node-1", 3), Verdicts());
+  EXPECT_EQ(number_in(result_, "not_run"), 5U);
+}
+
+TEST_F(FaultSweep, RunsInTheShardsOfACampaign) {
+  const std::string scripts = FAILSIM_SOURCE_DIR "/tools/explore/campaign/";
+  const std::string out = (base_ / "campaign").string();
+  for (const char* index : {"0", "1"}) {
+    const Outcome shard = run_program(
+        {scripts + "shard", out, "sweep", "--for", "200ms", "--", "sh", "-c",
+         "failsim node pause node-1 || true"},
+        {{"FAILSIM", FAILSIM_PROGRAM}, {"JOB_COMPLETION_INDEX", index}, {"CAMPAIGN_SHARDS", "2"}});
+    ASSERT_EQ(shard.exit, 0) << shard.err;
+  }
+  const Outcome merged =
+      run_program({scripts + "collect", out, "2"}, {{"FAILSIM", FAILSIM_PROGRAM}});
+  EXPECT_EQ(merged.exit, 1) << merged.err;
+  EXPECT_NE(merged.out.find("\n6 runs: "), std::string::npos) << merged.out;
+  EXPECT_NE(merged.out.find("FAIL  node-1 is Up instead of Paused"), std::string::npos)
+      << merged.out;
+  EXPECT_NE(cli::read_file(out + "/runs/latest/report.html").value().find("href=\"../"),
+            std::string::npos);
+}
+
+TEST_F(FaultSweep, ReachesTheRequestsOfAnSshClient) {
+  const std::string script = "SSH_ORIGINAL_COMMAND='Suspend-ClusterNode node-2' failsim --dir " +
+                             directory_.string() + " ssh-command";
+  EXPECT_EQ(verdicts({"--dir", directory_.string(), "--only", "1:refused"}, script + " || true", 1),
+            Verdicts{"pauseNode/node-2:refused fail node"});
+  EXPECT_FALSE(cli::fs::exists(directory_));
+}
+
+}  // namespace
+}  // namespace failsim::test

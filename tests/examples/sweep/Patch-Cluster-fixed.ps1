@@ -1,0 +1,13 @@
+# Patches two nodes in turn. A node is resumed whether or not its drain succeeds.
+$ErrorActionPreference = 'Stop'
+Import-Module FailoverClusters
+
+foreach ($node in 'HV01', 'HV02') {
+    try {
+        $null = Suspend-ClusterNode $node -Drain -Wait
+        "Patching $node"
+    }
+    finally {
+        if ((Get-ClusterNode $node).State -ne 'Up') { $null = Resume-ClusterNode $node }
+    }
+}

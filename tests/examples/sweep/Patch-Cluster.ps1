@@ -1,0 +1,13 @@
+# Patches two nodes in turn. Bug: after a failed drain, the node is not resumed.
+$ErrorActionPreference = 'Stop'
+Import-Module FailoverClusters
+
+foreach ($node in 'HV01', 'HV02') {
+    try { $null = Suspend-ClusterNode $node -Drain -Wait }
+    catch {
+        Write-Warning "Skipping ${node}: $_"
+        continue
+    }
+    "Patching $node"
+    $null = Resume-ClusterNode $node
+}

@@ -1,0 +1,61 @@
+"""Sweeps the programs in sweep/, from a copy of that folder. `run` starts it.
+
+Each program has one bug, which the sweep must find, and a corrected twin, which must pass.
+
+  sweeps.py quick NAME...   tries only the case that shows the bug
+  sweeps.py whole NAME...   tries every case, and repeats each command that the summary prints ten times
+"""
+import json
+import shlex
+import subprocess
+import sys
+
+# name: options, interpreter, file, a case that shows the bug, and the check that fails in it
+PROGRAMS = {
+    "exit-code": ("", "sh", "move.sh", "migrate/web:migration-fails", "owner"),
+    "stale-owner": ("", "sh", "power-cycle.sh", "createCheckpoint/web:source-dies-before", "restarted"),
+    "creates-twice": ("", "/usr/bin/python3", "checkpoint.py", "createCheckpoint/web:answer-lost", "extra checkpoint"),
+    "endless-poll": ("--timeout 10s", "/usr/bin/python3", "migrate.py", "migrate/web:migration-canceled", "timeout"),
+    "no-resume": ("", "pwsh -NoProfile", "Patch-Cluster.ps1", "pauseNode/HV01:migration-fails", "paused"),
+    "next-node": ("--winrm", "ansible-playbook", "patch.yaml", "resumeNode/HV01:refused", "overlap"),
+}
+REPLAYS = 10
+
+
+def sweep(line):
+    """Returns the exit code and the runs by their cases."""
+    words = shlex.split(line)
+    done = subprocess.run(words[:1] + ["-o", "json"] + words[1:], capture_output=True, text=True)
+    assert done.stdout, f"{line}: {done.stderr}"
+    return done.returncode, {run["case"]: run for run in json.loads(done.stdout)["runs"]}
+
+
+def not_passed(runs):
+    return {case: run["problems"] for case, run in runs.items() if run["verdict"] != "pass"}
+
+
+def check_program(name, is_whole):
+    options, interpreter, file, case, check = PROGRAMS[name]
+    cases = "--jobs 2" if is_whole else f"--only {case}"
+    line = f"failsim fault sweep --import cluster.yaml --for 1s {options} {cases} -- {interpreter} "
+
+    code, runs = sweep(line + file)
+    assert code == 1 and runs[case]["check"] == check, not_passed(runs)
+    assert all(run["verdict"] != "inconclusive" for run in runs.values()), not_passed(runs)
+    twin_code, twin_runs = sweep(line + file.replace(".", "-fixed."))
+    assert twin_code == 0 and case in twin_runs, not_passed(twin_runs)
+    print(f"{name}: {len(not_passed(runs))} of {len(runs)} runs fail; all {len(twin_runs)} of the twin pass", flush=True)
+    if not is_whole:
+        return
+
+    failures = [run for run in runs.values() if run["verdict"] == "fail"]
+    for first in {(run["check"], run["operation"]): run for run in reversed(failures)}.values():
+        for _ in range(REPLAYS):
+            again = sweep(first["replay"])[1][first["case"]]
+            assert again["problems"][:1] == first["problems"][:1], (first, again)
+        print(f"{name}: {first['case']} fails {REPLAYS} times in {REPLAYS}", flush=True)
+
+
+if __name__ == "__main__":
+    for program in sys.argv[2:]:
+        check_program(program, sys.argv[1] == "whole")

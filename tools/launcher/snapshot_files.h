@@ -1,0 +1,35 @@
+// Copies the files of a cluster to a snapshot and back.
+//
+// A snapshot is the folder snapshots/NAME in the cluster's directory. It has the layout of that
+// directory: cluster.json, a folder for each member, and volume/. Logs and recordings are not part
+// of it. The copy is what a `kill -9` of every process would have left, so the nodes and the volume
+// recover from it as usual. All functions throw a Failure if a file cannot be read or written.
+#pragma once
+
+#include <optional>
+#include <string>
+
+#include "tools/client/directory.h"
+
+namespace failsim::cli {
+
+fs::path snapshots_folder(const ClusterDirectory& directory);
+// The file in a snapshot that describes it (snapshot.h).
+inline constexpr const char* kSnapshotManifest = "snapshot.json";
+
+// Saving takes two steps, so that the cluster is frozen only for the first. No process may write
+// during it. The second syncs the draft, and atomically replaces any snapshot of that name.
+void copy_to_snapshot_draft(const ClusterDirectory& directory, const std::string& name);
+void commit_snapshot_draft(const ClusterDirectory& directory, const std::string& name,
+                           const std::string& manifest);
+
+void remove_snapshot_files(const ClusterDirectory& directory, const std::string& name);
+
+// No process of the cluster may run. The addresses and credentials stay as they are. Returns the
+// description with the snapshot's nodes and names.
+ClusterDescription restore_snapshot_files(const ClusterDirectory& directory,
+                                          const std::string& name);
+// Returns the name of the snapshot if a restore has begun and not ended. It must then be repeated.
+std::optional<std::string> interrupted_restore(const ClusterDirectory& directory);
+
+}  // namespace failsim::cli

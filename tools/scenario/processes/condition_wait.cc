@@ -1,0 +1,174 @@
+#include "tools/scenario/processes/condition_wait.h"
+
+#include <algorithm>
+#include <memory>
+#include <set>
+#include <thread>
+
+#include <boost/algorithm/string/join.hpp>
+
+#include "tools/launcher/node_commands.h"
+#include "tools/scenario/condition_count.h"
+#include "tools/scenario/event_tally.h"
+#include "tools/scenario/field.h"
+
+namespace failsim::cli {
+namespace {
+
+constexpr std::chrono::milliseconds kBetweenConditionLooks{100};
+// A request gives up after this time, so that an election does not delay the timeout.
+constexpr std::chrono::milliseconds kWaitRequestLimit{2'000};
+
+// Checks that the object of an operand exists, and gives it the spelling that the cluster uses.
+class ObjectLookup {
+ public:
+  ObjectLookup(Client& client, const scenario::Condition& condition) : client_(client) {
+    for (const scenario::Operand* operand : operands_of(condition)) {
+      if (operand->field == "exists") may_be_missing_.insert(operand->object);
+    }
+  }
+
+  void resolve(scenario::Condition& condition) {
+    for (scenario::Condition& part : condition.operands) resolve(part);
+    if (condition.form != scenario::Condition::Form::kComparison) return;
+    resolve(condition.comparison);
+    if (condition.comparison.other) resolve(*condition.comparison.other);
+  }
+
+ private:
+  void resolve(scenario::Operand& operand) {
+    if (operand.counted) {
+      auto counted = std::make_shared<scenario::Condition>(*operand.counted);
+      resolve(*counted);
+      operand.counted = std::move(counted);
+      return;
+    }
+    if (operand.object.empty() || operand.subject == "event" || wildcard_kind(operand)) return;
+    try {
+      look_up(operand);
+    } catch (Failure& failure) {
+      if (failure.exit != kExitNotFound) throw;
+      if (may_be_missing_.contains(operand.object)) return;
+      if (operand.subject != "property") {
+        failure.error.next = "To wait until it is created, begin the condition with: " +
+                             scenario::subject_text(operand.subject, operand.object) +
+                             ".exists and ...";
+      }
+      throw;
+    }
+  }
+
+  void look_up(scenario::Operand& operand) {
+    if (operand.subject == "property") {
+      const std::size_t slash = operand.object.rfind('/');
+      client_.get("/v1/property?object=" + percent_encoded(operand.object.substr(0, slash)) +
+                  "&name=" + percent_encoded(operand.object.substr(slash + 1)));
+      return;
+    }
+    const std::string type = operand.subject == "migration" ? "vm" : operand.subject;
+    const json::value found =
+        client_.get("/v1/objects/" + type + "/" + percent_encoded(operand.object));
+    if (type == "vm" || type == "node") operand.object = text_in(found.as_object(), "name");
+  }
+
+  Client& client_;
+  std::set<std::string> may_be_missing_;
+};
+
+}  // namespace
+
+scenario::Condition observable_condition(Result<scenario::Condition> parsed) {
+  if (!parsed) fail_usage(parsed.error().message, parsed.error().next);
+  for (const scenario::Operand* operand : operands_of(parsed.value())) {
+    if (operand->subject == "event" && scenario::is_quorum_event(operand->object)) {
+      fail_usage("Only a scenario can observe an event that a node writes without quorum.",
+                 "Wait for: not cluster.quorum");
+    }
+    const scenario::Field* field = scenario::find_field(operand->subject, operand->field);
+    const bool needs_scenario = operand->subject == "answer" || operand->subject == "fault" ||
+                                (operand->subject == "task" && operand->object == "last");
+    if (!needs_scenario && (field == nullptr || !field->is_virtual_only)) continue;
+    fail_usage(to_text(*operand) + " exists only in " +
+                   (needs_scenario ? "a scenario." : "the simulation."),
+               "Wait for the state of a VM, group, node or other object instead.");
+  }
+  if (!is_possible(parsed.value())) {
+    fail_usage("The condition contradicts itself, so it can never be met.", "Correct it.");
+  }
+  return parsed.take();
+}
+
+ConditionWait::ConditionWait(const ClusterDirectory& directory,
+                             const ClusterDescription& description, scenario::Condition condition,
+                             std::optional<std::uint64_t> since)
+    : client_(directory, description, kWaitRequestLimit),
+      condition_(std::move(condition)),
+      since_(since),
+      watch_(directory, description, kBetweenConditionLooks),
+      no_faults_(client_, "", 0),
+      view_(watch_, client_, no_faults_, scenario::Version::k2) {}
+
+std::optional<bool> ConditionWait::look() {
+  if (!newest_at_start_ && !view_.sight().leader().empty()) begin_with_quorum();
+  has_past_events_ = newest_at_start_ && watch_.last_event() >= *newest_at_start_;
+  view_.look();
+  return can_evaluate() ? std::optional(view_.was(condition_, true, window_)) : std::nullopt;
+}
+
+bool ConditionWait::run(Clock::time_point deadline) {
+  while (true) {
+    const std::optional<bool> is_met = look();
+    if (is_met.value_or(false)) return true;
+    const Clock::time_point now = Clock::now();
+    if (now >= deadline && (is_met.has_value() || now >= window_.began + kWaitRequestLimit))
+      return false;
+    std::this_thread::sleep_for(kBetweenConditionLooks);
+  }
+}
+
+std::string ConditionWait::values_text() {
+  std::set<std::string> values;
+  for (const scenario::Operand* operand : operands_of(condition_)) {
+    if (wildcard_kind(*operand)) continue;
+    const std::optional<std::string> value =
+        is_known(*operand) ? value_of(*operand, view_.looking(nullptr)) : std::nullopt;
+    values.insert(to_text(*operand) + " is " + value.value_or("unknown"));
+  }
+  return boost::join(values, ", ");
+}
+
+// Checks the names, and finds out which events belong to the past.
+void ConditionWait::begin_with_quorum() {
+  try {
+    ObjectLookup(client_, condition_).resolve(condition_);
+    const json::array events = client_.get("/v1/events").as_array();
+    newest_at_start_ = events.empty() ? 0 : number_in(events.back().as_object(), "number");
+  } catch (const Failure& failure) {
+    if (!is_absence(failure)) throw;
+    return;  // Quorum was lost again, so a later round does this.
+  }
+  view_.count_events_after(since_.value_or(*newest_at_start_));
+  // Events reveal states that end between two looks. A count is too slow to redo for each event.
+  const auto is_count = [](const scenario::Operand* one) { return one->counted != nullptr; };
+  if (std::ranges::none_of(operands_of(condition_), is_count)) window_.cursor = *newest_at_start_;
+}
+
+bool ConditionWait::can_evaluate() const {
+  const Sight& sight = view_.sight();
+  if (sight.as_of < window_.began || (!newest_at_start_ && !sight.leader().empty())) return false;
+  return std::ranges::all_of(operands_of(condition_),
+                             [this](const scenario::Operand* one) { return is_known(*one); });
+}
+
+// A comparison with an unknown value is false, so its negation would be met by mistake.
+bool ConditionWait::is_known(const scenario::Operand& operand) const {
+  if (operand.subject == "event") return has_past_events_;
+  const scenario::Field* field = scenario::find_field(operand.subject, operand.field);
+  const bool is_observed = field != nullptr && field->of == nullptr;
+  if (is_observed && (operand.subject == "cluster" || operand.subject == "node")) return true;
+  // Once a VM has been seen, its disk shows whether it executes.
+  if (is_observed && operand.subject == "vm") return !view_.sight().node_rows.empty();
+  return view_.sight().is_agreed_now;
+}
+
+}  // namespace failsim::cli

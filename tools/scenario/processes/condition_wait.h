@@ -1,0 +1,53 @@
+// Evaluates a condition of the scenario language on a running cluster, outside a scenario. `failsim
+// wait` and the fault sweep use it.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+
+#include "tools/scenario/condition.h"
+#include "tools/scenario/processes/process_view.h"
+
+namespace failsim::cli {
+
+// Returns the condition, or throws a usage error if it is invalid or needs a scenario.
+scenario::Condition observable_condition(Result<scenario::Condition> parsed);
+
+// Watches a cluster with threads of its own. Its methods throw a Failure (105) if the condition
+// names an object that does not exist.
+class ConditionWait {
+ public:
+  using Clock = ProcessView::Clock;
+
+  // event() counts the events after `since`, or by default those from now on.
+  ConditionWait(const ClusterDirectory& directory, const ClusterDescription& description,
+                scenario::Condition condition, std::optional<std::uint64_t> since);
+
+  // Returns true if the condition has been met since the last call, or nothing if that is unknown.
+  std::optional<bool> look();
+  // Returns false if the time is over first. It gives the cluster time to answer at least once.
+  bool run(Clock::time_point deadline);
+
+  // Returns true if the next look() takes this event into account.
+  bool has_seen(std::uint64_t event) const { return watch_.last_event() >= event; }
+  // Returns "vm(web).owner is node-1, cluster.quorum is true".
+  std::string values_text();
+
+ private:
+  void begin_with_quorum();
+  bool can_evaluate() const;
+  bool is_known(const scenario::Operand& operand) const;
+
+  Client client_;
+  scenario::Condition condition_;
+  std::optional<std::uint64_t> since_;
+  ProcessView::Window window_{UINT64_MAX, Clock::now()};
+  ProcessWatch watch_;
+  LabelledInjector no_faults_;
+  ProcessView view_;
+  std::optional<std::uint64_t> newest_at_start_;  // It is unknown until the cluster has quorum.
+  bool has_past_events_ = false;
+};
+
+}  // namespace failsim::cli
