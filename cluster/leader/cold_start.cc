@@ -13,6 +13,8 @@ void ColdStart::elected(const ClusterState& state) {
     if (start_of(node->incarnation()) != 0) formation.stopped[id] = node->incarnation();
   }
   *this = ColdStart();
+  const auto is_up = [](const auto& node) { return node.second->state() == pb::NODE_UP; };
+  had_several_nodes_ = std::count_if(state.nodes().begin(), state.nodes().end(), is_up) > 1;
   formation.since = kNever;
   if (!formation.stopped.empty()) formation_ = std::move(formation);
   number_ = state.cluster().cold_starts() + 1;
@@ -42,7 +44,7 @@ void ColdStart::add_to(const ClusterState& state, pb::Command& command) const {
   if (!formation_ || !command.has_node_joined()) return;
   pb::Command::NodeJoined& joined = *command.mutable_node_joined();
   joined.set_cold_start(number_);
-  if (formation_->stopped.size() == 1) return;  // The restart of a single node may be its failure.
+  if (!had_several_nodes_) return;
   const auto stopped = formation_->stopped.find(joined.node());
   if (stopped != formation_->stopped.end() &&
       stopped->second == state.node(joined.node())->incarnation()) {

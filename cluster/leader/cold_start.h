@@ -31,6 +31,7 @@ class ColdStart {
   std::uint64_t number_ = 0;  // Identifies this cold start. A value of 0 is not recorded.
   Time began_at_ = kNever;
   bool is_waiting_ = true;
+  bool had_several_nodes_ = false;  // The restart of the only running node may be its failure.
 };
 
 }  // namespace failsim
