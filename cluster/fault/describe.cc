@@ -177,7 +177,8 @@ affects the command line, PowerShell and remote clients, because they all use th
 * `answer migrate error=21502` is different: it counts live migrations, including those of drains, and really fails
   them in the Setup phase. Each leaves a failed job, `MigrationState` 5 and the events of a failure. This also works in
   the simulation. The operation `migrate` waits up to three seconds for the end of Setup, and returns the error 21502.
-  A migration that is queued for longer, or that WMI has started, reports the failure through its job.
+  A migration that is queued for longer, or that WMI has started, reports the failure through its job. On real
+  processes, a request to move a VM that is off, or by another `--type`, also counts, and is rejected.
 * Through WMI, a Hyper-V method turns the error into its `ReturnValue`. The numbers 32768 to 32778 are returned as they
   are, so `answer requestStateChange error=32771` gives "Status Is Unknown".
 * If the fault has a `delay` but no `error`, the request is performed immediately and its response is delayed.

@@ -1,6 +1,7 @@
 #include "node/api/scripted_answers.h"
 
 #include <algorithm>
+#include <iterator>
 #include <optional>
 #include <utility>
 
@@ -8,7 +9,10 @@
 
 #include "cluster/fault/answer.h"
 #include "cluster/migration/progress.h"
+#include "cluster/state/vm_row.h"
+#include "node/api/arguments.h"
 #include "node/api/governing_route.h"
+#include "node/api/service.h"
 #include "node/base/log.h"
 #include "node/http/error_json.h"
 
@@ -20,7 +24,9 @@ struct Scripted {
   Duration delay = 0;          // the longest
 };
 
-Scripted scripted_for(const HttpRequest& request, FailpointBoard& board) {
+// A move that is not a live migration never reaches the point `prepared`, so its request passes
+// that point instead, and is rejected.
+Scripted scripted_for(const HttpRequest& request, FailpointBoard& board, bool passes_prepared) {
   Scripted scripted;
   const HttpRoute* const route = governing_route(request.method, request.target, request.body);
   const auto operation = route == nullptr ? std::nullopt : scriptable_number(route->operation);
@@ -31,7 +37,12 @@ Scripted scripted_for(const HttpRequest& request, FailpointBoard& board) {
     return drawn.term.action != fault::Term::Action::kOff &&
            fault::scripted_error(drawn.term, route->operation, drawn.id).has_value();
   };
-  for (const auto& drawn : board.pass(fault::point_of_operation(*operation), no_dice, refuses)) {
+  auto all_drawn = board.pass(fault::point_of_operation(*operation), no_dice, refuses);
+  if (passes_prepared && std::ranges::none_of(all_drawn, refuses)) {
+    std::ranges::copy(board.pass(*fault::find_point(fault::kFailPoint), no_dice, refuses),
+                      std::back_inserter(all_drawn));
+  }
+  for (const auto& drawn : all_drawn) {
     if (drawn.term.action == fault::Term::Action::kOff) continue;
     log(Level::kInfo, "answer: fault " + std::to_string(drawn.id) + " scripts that of " +
                           std::string(route->operation));
@@ -85,13 +96,22 @@ std::optional<FailpointBoard::Drawn> scripted_failure_of(const HttpRequest& requ
   return route != nullptr && route->operation == "migrate" ? armed : std::nullopt;
 }
 
+bool asks_for_live_migration(const HttpRequest& request, const ClusterState& state) {
+  const std::optional<Target> target = parse_target(request.target);
+  const pb::Vm* const vm = target ? state.vm(state.vm_name(target->path.at(2))) : nullptr;
+  return vm != nullptr && !is_off(*vm) &&
+         Arguments::of_body(request.body).text("type", "live") == "live";
+}
+
 }  // namespace
 
-HttpHandler with_scripted_answers(HttpHandler serve, FailpointBoard& board,
-                                  std::function<void(Duration, std::function<void()>)> call_after) {
-  return [serve = std::move(serve), &board, call_after = std::move(call_after)](
-             const HttpRequest& request, Respond respond) {
-    const Scripted scripted = scripted_for(request, board);
+HttpHandler with_scripted_answers(HttpHandler serve, FailpointBoard& board, NodeService& node) {
+  const auto call_after = std::bind_front(&NodeService::call_after, &node);
+  return [serve = std::move(serve), &board, &node, call_after](const HttpRequest& request,
+                                                               Respond respond) {
+    const auto armed = scripted_failure_of(request, board);
+    const bool is_live = armed && asks_for_live_migration(request, node.state());
+    const Scripted scripted = scripted_for(request, board, armed && !is_live);
     if (scripted.delay > 0) {
       respond = [call_after, delay = scripted.delay, late = std::move(respond)](HttpResponse made) {
         call_after(delay, [late, answer = std::move(made)] { late(answer); });
@@ -99,7 +119,7 @@ HttpHandler with_scripted_answers(HttpHandler serve, FailpointBoard& board,
     }
     if (scripted.error)
       return respond({http_status(scripted.error->code), error_body(*scripted.error)});
-    if (const auto armed = scripted_failure_of(request, board)) {
+    if (is_live) {
       respond = [held = HeldMigration{serve, call_after, *armed, std::move(respond)}](
                     const HttpResponse& made) mutable {
         if (made.status != 200) return held.respond(made);

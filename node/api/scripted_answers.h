@@ -2,17 +2,15 @@
 // the fault names.
 #pragma once
 
-#include <functional>
-
-#include "cluster/base/time.h"
 #include "node/http/server.h"
 #include "storage/failpoint_board.h"
 
 namespace failsim::node {
 
-// `board` must outlive the handler. A rejected request does not reach `serve`. A delayed request
-// reaches it immediately, and only the response is delayed.
-HttpHandler with_scripted_answers(HttpHandler serve, FailpointBoard& board,
-                                  std::function<void(Duration, std::function<void()>)> call_after);
+class NodeService;
+
+// `board` and `node` must outlive the handler. A rejected request does not reach `serve`. A delayed
+// request reaches it immediately, and only the response is delayed.
+HttpHandler with_scripted_answers(HttpHandler serve, FailpointBoard& board, NodeService& node);
 
 }  // namespace failsim::node

@@ -407,8 +407,7 @@ std::optional<Error> Runtime::open_api() {
     dashboard_->handle(request, std::move(respond));
   };
   if (faults_ != nullptr) {
-    handler = with_scripted_answers(std::move(handler), *config_.failpoints,
-                                    std::bind_front(&Runtime::call_after, this));
+    handler = with_scripted_answers(std::move(handler), *config_.failpoints, *this);
   }
   if (config_.is_intercepted) {
     auto intercepting =

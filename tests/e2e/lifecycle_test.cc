@@ -172,6 +172,16 @@ TEST_F(Lifecycle, AScriptedMigrationFailureLeavesAFailedJob) {
   object("migrate web --to node-1");
 }
 
+TEST_F(Lifecycle, AScriptedMigrationFailureRejectsOtherMoves) {
+  object("vm create off --modelled --owner node-1");
+  object("vm create web --modelled --memory 16MiB --owner node-1 --start");
+  object("fault inject answer migrate error=21502 count=2");
+  expect_refused("migrate off --to node-2", 1, static_cast<Code>(21502));
+  expect_refused("migrate web --to node-2 --type quick", 1, static_cast<Code>(21502));
+  EXPECT_EQ(owner("off") + owner("web"), "node-1node-1");
+  object("migrate web --to node-2");
+}
+
 TEST_F(Lifecycle, OneCommandDoesItForSeveralVms) {
   const Outcome created = run("vm create a b --memory 4MiB --owner node-1 --start");
   EXPECT_EQ(created.exit, 0) << created.err;
