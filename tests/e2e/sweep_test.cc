@@ -67,6 +67,7 @@ TEST_F(FaultSweep, SaysWhyACommandCannotBeSwept) {
                    "asks for something else each time");
   expect_bad_input({"-n", "1"}, "failsim down", 1, "has stopped the sweep's cluster");
   expect_bad_input({"-n", "1", "--setup", "exit 3"}, "true", 1, "--setup exited with 3");
+  expect_bad_input({"--dir", (base_ / "runs").string()}, "true", 64, "cannot be inside --dir");
   expect_bad_input({"--only", "pauseNode/node-2:refuse"}, kPauseAndResume, 64, "Did you mean");
 }
 
@@ -85,6 +86,21 @@ TEST_F(FaultSweep, LeavesNothingBehindAfterControlC) {
   EXPECT_FALSE(cli::fs::exists(base_ / "runs"));
 }
 
+TEST_F(FaultSweep, SparesInheritedChildrenAndIgnoresAHangupUnderNohup) {
+  const std::string noted = (base_ / "pids").string();
+  std::vector<std::string> words = {
+      "/bin/sh", "-c",
+      "tail -f /dev/null >/dev/null 2>&1 & echo $! $$ > " + noted + "; exec nohup \"$@\"", "sh"};
+  for (const std::string& word :
+       sweep_words({"-n", "1", "--only", "1:refused"},
+                   "kill -HUP $(cut -d ' ' -f 2 " + noted + "); failsim node pause node-1")) {
+    words.push_back(word);
+  }
+  const Outcome outcome = run_program(words);
+  EXPECT_EQ(outcome.exit, 0) << outcome.err;
+  EXPECT_EQ(::kill(std::stoi(cli::read_file(noted).value()), SIGKILL), 0);
+}
+
 TEST_F(FaultSweep, RecognisesARequestHoweverOftenTheCommandPolls) {
   const std::string script =
       "for i in $(seq $(($$ % 4))); do failsim vm list; done; failsim node pause node-2; failsim "
@@ -94,7 +110,7 @@ TEST_F(FaultSweep, RecognisesARequestHoweverOftenTheCommandPolls) {
       (Verdicts{"resumeNode/node-2:refused fail paused", "pauseNode/node-2:answer-lost pass -"}));
 }
 
-TEST_F(FaultSweep, IsInconclusiveIfTheFaultNeverHits) {
+TEST_F(FaultSweep, IsInconclusiveIfTheFaultIsNeverTriggered) {
   const std::string count = (base_ / "count").string();
   const std::string script =
       "echo >> " + count + "; [ $(wc -l < " + count + ") = 3 ] || failsim node pause node-2";

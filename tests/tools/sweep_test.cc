@@ -198,12 +198,25 @@ TEST(SweepChecks, CompareOwnersOnlyAsFarAsTheFaultAllows) {
   EXPECT_EQ(checks_failed(placed, asking_to_migrate().migrates("C")), Texts{"owner"});
   EXPECT_EQ(checks_failed(placed, asking_to_migrate().loses("B").migrates("C")), Texts());
   EXPECT_EQ(checks_failed(placed, asking_to_migrate().loses("A").restarts_on("C")), Texts());
+  EXPECT_EQ(checks_failed(placed, asking_to_migrate()
+                                      .asks("migrate", "/v1/vms/web/migrate", R"({"to":"C"})")
+                                      .migrates("C")),
+            Texts());
   const Baseline anywhere = asking_to_migrate("").migrates("B").baseline();
   EXPECT_EQ(checks_failed(anywhere, asking_to_migrate("").migrates("C")), Texts());
   EXPECT_EQ(checks_failed(anywhere, asking_to_migrate("")), Texts{"owner"});
   const Baseline drained = Story().pauses("A").migrates("B").baseline();
   EXPECT_EQ(checks_failed(drained, Story().pauses("A").migrates("C")), Texts());
-  EXPECT_EQ(checks_failed(drained, Story().pauses("A")), Texts{"undrained"});
+  EXPECT_EQ(checks_failed(drained, Story().pauses("A")), (Texts{"undrained", "never drained"}));
+}
+
+TEST(SweepChecks, NoticeAFailedDrainAfterItsNodeIsResumed) {
+  const Baseline baseline = Story().pauses("A").migrates("B").resumes("A").baseline();
+  EXPECT_EQ(checks_failed(baseline, Story().pauses("A").resumes("A")), Texts{"never drained"});
+  EXPECT_EQ(checks_failed(baseline, Story().pauses("A").resumes("A").exits_with(1)), Texts());
+  EXPECT_EQ(checks_failed(baseline,
+                          Story().pauses("A").resumes("A").pauses("A").migrates("C").resumes("A")),
+            Texts());
 }
 
 TEST(SweepChecks, ExplainOneRestartOfTheVmsOnAKilledNode) {

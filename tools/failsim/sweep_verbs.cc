@@ -142,7 +142,7 @@ sweep::Options sweep_options(Context& context, const Arguments& arguments) {
     fail_usage("--only and --shard both choose cases.", "Give one of them.");
   if (!context.options().directory.empty()) {
     if (options.jobs > 1)
-      fail_usage("--dir has room for one cluster, but --jobs needs several.",
+      fail_usage("--dir is the directory of one cluster, but --jobs needs several.",
                  "Leave out one of them.");
     options.directory = context.directory();
   }

@@ -1,5 +1,9 @@
 #include "tools/launcher/rest.h"
 
+#include <algorithm>
+#include <chrono>
+#include <thread>
+
 #include "tools/client/cluster_view.h"
 #include "tools/client/nodes.h"
 #include "tools/launcher/node_commands.h"
@@ -91,13 +95,17 @@ bool can_have_quorum(Client& client) {
   }
 }
 
+// A VM or a resource can take minutes to start, so the pause grows with the time that has passed.
 std::string wait_for_rest(Client& client) {
-  std::string in_progress;
-  poll_until_true(client.limit(), [&] {
-    in_progress = what_is_in_progress(client);
-    return in_progress.empty();
-  });
-  return in_progress;
+  using std::chrono::milliseconds;
+  const auto began = std::chrono::steady_clock::now();
+  while (true) {
+    std::string in_progress = what_is_in_progress(client);
+    const auto waited =
+        std::chrono::duration_cast<milliseconds>(std::chrono::steady_clock::now() - began);
+    if (in_progress.empty() || waited >= client.limit()) return in_progress;
+    std::this_thread::sleep_for(std::clamp(waited / 8, milliseconds(5), milliseconds(200)));
+  }
 }
 
 }  // namespace failsim::cli

@@ -50,6 +50,57 @@ std::set<std::string> most_paused_nodes(const Run& run) {
   return most;
 }
 
+void follow_roles(const json::object& event, std::map<std::string, Role>& roles) {
+  const std::string kind = text_in(event, "kind");
+  const std::string object = text_in(event, "object");
+  if (kind == "vm-created" || kind == "group-created")
+    roles[object] = {"TurnedOff", text_in(event, "node")};
+  if (kind == "vm-state") roles[object].state = enum_name_in(event, "to");
+  if (kind == "owner" || kind == "group-owner") roles[object].owner = text_in(event, "to");
+  if (kind == "renamed")
+    roles[object] = roles[object.substr(0, object.find('/') + 1) + text_in(event, "from")];
+  if (kind == "vm-deleted") roles.erase(object);
+}
+
+// Returns the nodes that ran no VM at some time while they were paused. With `had_vms`, they must
+// have run one when they were paused.
+std::set<std::string> drained_nodes(const Run& run, bool had_vms) {
+  std::map<std::string, Role> roles = run.start.roles;
+  const auto runs_vm = [&roles](const std::string& node) {
+    return std::ranges::any_of(roles, [&node](const auto& role) {
+      return role.second.owner == node && role.second.state == "Running";
+    });
+  };
+  std::set<std::string> paused;
+  std::set<std::string> drained;
+  for (const json::object& event : run.events) {
+    follow_roles(event, roles);
+    const std::string kind = text_in(event, "kind");
+    if (kind == "node-paused" && (!had_vms || runs_vm(object_name_in(event))))
+      paused.insert(object_name_in(event));
+    if (kind == "node-resumed") paused.erase(object_name_in(event));
+    if (kind != "node-paused" && kind != "owner" && kind != "vm-state") continue;
+    for (const std::string& node : paused) {
+      if (!drained.contains(node) && !runs_vm(node)) drained.insert(node);
+    }
+  }
+  return drained;
+}
+
+bool moves_role(const Request& request) {
+  return request.operation == "migrate" || request.operation == "moveGroup" ||
+         request.operation == "controlVm";
+}
+
+// A command may choose another target after an error.
+bool has_asked_for(const Run& run, const std::string& role, const std::string& node) {
+  const std::string name = "/" + percent_encoded(role.substr(role.find('/') + 1));
+  return std::ranges::any_of(run.changes, [&](const Request& change) {
+    return moves_role(change) && change.name.substr(0, change.name.find('@')).ends_with(name) &&
+           change.words.contains(failsim::folded(node));
+  });
+}
+
 // Returns how many restarts of each role the faults explain. A role was either active on a node
 // when that node died, or was preempted afterwards.
 std::map<std::string, std::uint64_t> explained_restarts(const Run& run) {
@@ -59,12 +110,7 @@ std::map<std::string, std::uint64_t> explained_restarts(const Run& run) {
   for (const json::object& event : run.events) {
     const std::string kind = text_in(event, "kind");
     const std::string object = text_in(event, "object");
-    if (kind == "vm-created" || kind == "group-created")
-      roles[object] = {"TurnedOff", text_in(event, "node")};
-    if (kind == "vm-state") roles[object].state = enum_name_in(event, "to");
-    if (kind == "owner" || kind == "group-owner") roles[object].owner = text_in(event, "to");
-    if (kind == "renamed")
-      roles[object] = roles[object.substr(0, object.find('/') + 1) + text_in(event, "from")];
+    follow_roles(event, roles);
     if (kind == "vm-preempted" && !run.deaths.empty()) ++explained[object];
     const auto death = std::ranges::find_if(unnoticed, [&](const Death& one) {
       return kind == "node-state" && object == "node/" + one.node &&
@@ -152,7 +198,7 @@ void check_baseline(const Run& run) {
   }
   if (run.changes.empty()) {
     fail(Code::kInvalidState,
-         "The command only read from the cluster, so there is no request to disturb.",
+         "The command only read from the cluster, and only changes get faults.",
          "If it needs VMs to act on, give --import or --setup.");
   }
   if (run.changes.size() > kMostChanges) {
@@ -162,7 +208,7 @@ void check_baseline(const Run& run) {
   }
   if (!run.end || !run.in_progress.empty()) {
     fail(Code::kInvalidState,
-         "Even without a fault, the cluster does not come to rest after the command: " +
+         "Even without a fault, the cluster does not become idle after the command: " +
              (run.end ? run.in_progress : "it has no quorum") + ".",
          run.end ? "If it needs more time, raise --time-limit." : "");
   }
@@ -184,6 +230,8 @@ Baseline::Baseline(Run first, const Run& second) : run_(std::move(first)), expec
         "Use fixed names and choices, and keep no state between runs.");
   }
   find_moved_roles();
+  std::ranges::set_intersection(drained_nodes(run_, true), drained_nodes(second, true),
+                                std::back_inserter(drained_));
   forget_differences(*second.end);
   most_paused_ = std::max(most_paused_nodes(run_).size(), most_paused_nodes(second).size());
   for (const json::object& event : run_.events) {
@@ -197,8 +245,6 @@ Baseline::Baseline(Run first, const Run& second) : run_(std::move(first)), expec
 void Baseline::find_moved_roles() {
   for (std::size_t index = 0; index < run_.changes.size(); ++index) {
     const Request& request = run_.changes[index];
-    const bool is_direct = request.operation == "migrate" || request.operation == "moveGroup" ||
-                           request.operation == "controlVm";
     for (const json::object& event : events_of_change(run_, index)) {
       const std::string kind = text_in(event, "kind");
       const std::string role = text_in(event, "object");
@@ -208,7 +254,7 @@ void Baseline::find_moved_roles() {
       }
       const bool begins_move = kind == "owner" || kind == "group-owner" ||
                                (kind == "migration-state" && enum_name_in(event, "to") == "Setup");
-      if (!is_direct || !begins_move || !expected_.roles.contains(role)) continue;
+      if (!moves_role(request) || !begins_move || !expected_.roles.contains(role)) continue;
       moved_.insert(role);
       if (request.words.contains(failsim::folded(expected_.roles.at(role).owner)))
         placed_.insert(role);
@@ -264,7 +310,8 @@ std::vector<Problem> Baseline::differences(const Run& run, const EndState& end) 
                                 value_or_default(expected_.nodes, expected.owner) != "Paused";
     const bool has_stayed =
         moved_.contains(name) && role.owner == value_or_default(run.start.roles, name).owner;
-    const bool is_misplaced = placed_.contains(name) && !has_died(run, expected.owner);
+    const bool is_misplaced = placed_.contains(name) && !has_died(run, expected.owner) &&
+                              !has_asked_for(run, name, role.owner);
     if (role.state != expected.state) {
       problems.push_back(
           {"state", role_text(name) + " is " + role.state + " instead of " + expected.state});
@@ -285,6 +332,17 @@ std::vector<Problem> Baseline::differences(const Run& run, const EndState& end) 
                           "the cluster has " + counted(found.size(), "object") + " of the kind " +
                               kind + " instead of " + std::to_string(expected.size())});
     }
+  }
+  return problems;
+}
+
+// After a node has died, the command may rightly drain other nodes than in the baseline.
+std::vector<Problem> Baseline::missed_drains(const Run& run) const {
+  std::vector<Problem> problems;
+  if (!run.deaths.empty()) return problems;
+  const std::set<std::string> drained = drained_nodes(run, false);
+  for (const std::string& node : drained_) {
+    if (!drained.contains(node)) problems.push_back({"never drained", node + " was never drained"});
   }
   return problems;
 }
@@ -312,7 +370,9 @@ std::vector<Problem> Baseline::problems_of(const Run& run) const {
   if (const std::optional<Problem> fatal = fatal_problem(run)) return {*fatal};
   std::vector<Problem> problems = harm_to_vms(run);
   if (*run.program.exit == 0) {
-    for (const Problem& problem : differences(run, *run.end)) {
+    std::vector<Problem> undone = differences(run, *run.end);
+    append_problems(undone, missed_drains(run));
+    for (const Problem& problem : undone) {
       problems.push_back({problem.check, problem.text + ", and the command exited with 0"});
     }
   }

@@ -30,6 +30,7 @@ class Baseline {
   void forget_differences(const EndState& other);
   void find_moved_roles();
   std::vector<Problem> differences(const Run& run, const EndState& end) const;
+  std::vector<Problem> missed_drains(const Run& run) const;
   std::vector<Problem> harm_to_vms(const Run& run) const;
 
   Run run_;
@@ -38,6 +39,7 @@ class Baseline {
   std::set<std::string> moved_;          // the roles that a request of their own has moved
   std::set<std::string> placed_;         // those of them whose request named the final owner
   std::set<std::string> stopped_;        // the VMs that were stopped at some time
+  std::vector<std::string> drained_;     // nodes
   std::size_t most_paused_ = 0;          // nodes at a time
 };
 

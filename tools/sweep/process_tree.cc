@@ -33,8 +33,16 @@ constexpr int kExitBySignal = 128;
 sigset_t guard_signals() {
   sigset_t signals;
   sigemptyset(&signals);
-  for (const int signal : {SIGCHLD, SIGINT, SIGTERM, SIGHUP}) sigaddset(&signals, signal);
+  for (const int signal : {SIGCHLD, SIGINT, SIGTERM}) sigaddset(&signals, signal);
+  // Linux queues a blocked signal even if it is ignored, as SIGHUP is under nohup.
+  struct sigaction hangup = {};
+  ::sigaction(SIGHUP, nullptr, &hangup);
+  if (hangup.sa_handler != SIG_IGN) sigaddset(&signals, SIGHUP);
   return signals;
+}
+
+int exit_code_in(int status) {
+  return WIFEXITED(status) ? WEXITSTATUS(status) : kExitBySignal + WTERMSIG(status);
 }
 
 void set_signal_mask(const sigset_t& signals) {
@@ -68,13 +76,29 @@ int guard(pid_t child) {
     }
     int status = 0;
     for (pid_t ended = 0; !result && (ended = ::waitpid(-1, &status, WNOHANG)) > 0;) {
-      if (ended == child)
-        result = WIFEXITED(status) ? WEXITSTATUS(status) : kExitBySignal + WTERMSIG(status);
+      if (ended == child) result = exit_code_in(status);
     }
   }
   while (kill_children() && ::waitpid(-1, nullptr, 0) > 0) {
   }
   return *result;
+}
+
+[[noreturn]] void forward_signals_to(pid_t child) {
+  const sigset_t signals = guard_signals();
+  int status = 0;
+  while (::waitpid(child, &status, WNOHANG) == 0) {
+    const int signal = ::sigwaitinfo(&signals, nullptr);
+    if (signal > 0 && signal != SIGCHLD) ::kill(child, signal);
+  }
+  ::_exit(exit_code_in(status));
+}
+
+pid_t fork_with_death_signal(int signal) {
+  const pid_t child = ::fork();
+  if (child < 0) fail_errno("Starting a process failed", "Check the process limit.");
+  if (child == 0) ::prctl(PR_SET_PDEATHSIG, signal);
+  return child;
 }
 
 [[noreturn]] void guard_program(char* const* words, char* const* environment, int output,
@@ -155,7 +179,7 @@ class GuardedProgram {
     while (::waitpid(guard_, &status, 0) < 0 && errno == EINTR) {
     }
     guard_ = 0;
-    return WIFEXITED(status) ? WEXITSTATUS(status) : kExitBySignal + WTERMSIG(status);
+    return exit_code_in(status);
   }
 
  private:
@@ -194,7 +218,8 @@ ProgramEnd run_program(const std::vector<std::string>& words, const Environment&
                        std::chrono::milliseconds limit, const std::function<void()>& meanwhile) {
   using Clock = std::chrono::steady_clock;
   const Clock::time_point began = Clock::now();
-  ProgramEnd end{.limit = limit};
+  ProgramEnd end;
+  end.limit = limit;
   GuardedProgram program(words, variables_with(environment));
   for (Clock::time_point due = began; !end.exit && Clock::now() - began < limit;) {
     if (!program.read(end.output)) end.exit = program.wait();
@@ -212,13 +237,11 @@ void continue_under_guard(const std::function<void()>& clean_up) {
   sigset_t before;
   ::signal(SIGCHLD, SIG_DFL);
   ::sigprocmask(SIG_BLOCK, &signals, &before);
+  // This process cannot be the guard, because it may have inherited children through exec.
+  if (const pid_t guarding = fork_with_death_signal(SIGTERM)) forward_signals_to(guarding);
   ::prctl(PR_SET_CHILD_SUBREAPER, 1);
-  const pid_t child = ::fork();
-  if (child < 0) fail_errno("Starting a process failed", "Check the process limit.");
-  if (child == 0) {
-    ::prctl(PR_SET_PDEATHSIG, SIGKILL);
-    return set_signal_mask(before);
-  }
+  const pid_t child = fork_with_death_signal(SIGKILL);
+  if (child == 0) return set_signal_mask(before);
   const int status = guard(child);
   clean_up();
   ::_exit(status);

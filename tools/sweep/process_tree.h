@@ -33,9 +33,9 @@ ProgramEnd run_program(const std::vector<std::string>& words, const Environment&
                        std::chrono::milliseconds limit,
                        const std::function<void()>& meanwhile = nullptr);
 
-// Forks, and returns only in the child. The calling process becomes its guard. After the last
-// process has ended, also after Control-C, the guard calls `clean_up` and exits with the child's
-// status. There must be no other thread yet.
+// Returns only in a new process that has a guard. After the last process has ended, also after
+// Control-C, the guard calls `clean_up`, and the calling process exits with the new one's status.
+// There must be no other thread yet.
 void continue_under_guard(const std::function<void()>& clean_up);
 
 // Returns the output without the escape sequences of terminals, as valid UTF-8.

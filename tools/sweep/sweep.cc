@@ -40,6 +40,12 @@ void check_places(const Options& options) {
     fail_usage("The report cannot be written in " + existing.string() + ".",
                "Choose a writable directory with --report.");
   }
+  const fs::path runs = fs::weakly_canonical(fs::absolute(options.runs));
+  if (options.directory &&
+      *runs.lexically_relative(fs::weakly_canonical(options.directory->path())).begin() != "..") {
+    fail_usage("The report cannot be inside --dir, which is removed after the sweep.",
+               "Choose another --report.");
+  }
   if (options.directory && fs::exists(options.directory->path(), absent)) {
     fail(Code::kAlreadyExists,
          "A sweep creates its own cluster and removes it afterwards, but " +
@@ -202,10 +208,10 @@ class Sweep {
     row["duration_ms"] = run.program.duration.count();
     row["overhead_ms"] = milliseconds_in(SweepClock::now() - began - run.program.duration);
     if (run.faults_hit < faults.size())
-      return set_verdict(row, "inconclusive", {{"missed", "the fault never hit"}});
+      return set_verdict(row, "inconclusive", {{"missed", "the fault was never triggered"}});
     if (run.program.exit && !run.in_progress.empty()) {
       return set_verdict(row, "inconclusive",
-                         {{"unfinished", "the cluster did not come to rest: " + run.in_progress}});
+                         {{"unfinished", "the cluster did not become idle: " + run.in_progress}});
     }
     std::vector<Problem> problems = baseline_->problems_of(run);
     if (problems.empty() && options_.has_pairs && faults.size() == 1)
