@@ -143,8 +143,8 @@ TEST(SweptRequest, HasASafeNameAndTitleWhateverItsBytes) {
   for (int round = 0; round < 2000; ++round) {
     std::string text(random.below(12), ' ');
     for (char& byte : text)
-      byte = static_cast<char>(random.below(2) == 0 ? random.below(256)
-                                                    : "\x1b[:+/%\"\n"[random.below(8)]);
+      byte = random.below(2) == 0 ? static_cast<char>(random.below(256))
+                                  : "\x1b[:+/%\"\n"[random.below(8)];
     const Request request =
         described("migrate", "POST", "/v1/vms/" + percent_encoded(text) + "/migrate", text);
     EXPECT_EQ(request.name.find_first_of(":+@ \n"), std::string::npos) << request.name;
