@@ -29,6 +29,8 @@ bool wait_until_readable(int descriptor, int stop) {
 std::optional<json::object> Interception::receive() const {
   if (!wait_until_readable(socket_.get(), stop_)) return std::nullopt;
   std::string text(node::kLongestInterceptedMessage, '\0');
+  // No caller holds a lock here, but the analyzer overlooks std::unique_lock::unlock().
+  // NOLINTNEXTLINE(clang-analyzer-unix.BlockInCriticalSection)
   const ssize_t got = ::recv(socket_.get(), text.data(), text.size(), 0);
   if (got <= 0) return std::nullopt;
   text.resize(static_cast<std::size_t>(got));
