@@ -54,11 +54,11 @@ Scripted scripted_for(const HttpRequest& request, FailpointBoard& board, bool pa
 
 // A request to migrate that was accepted, and whose response waits for the end of the Setup phase.
 struct HeldMigration {
-  static constexpr int kLooks = 300;  // of 10 ms each
+  static constexpr int kMaxPolls = 300;  // Each poll waits up to 10 ms.
 
-  void look(int looks_left) const {
+  void poll(int polls_left) const {
     const std::string target = "/v1/tasks/" + std::to_string(task) + "?wait_ms=10";
-    serve({"GET", target, "", ""}, [held = *this, looks_left](const HttpResponse& answer) {
+    serve({"GET", target, "", ""}, [held = *this, polls_left](const HttpResponse& answer) {
       if (answer.status != 200) return held.respond(held.accepted);
       const boost::json::value row = boost::json::parse(answer.body.text());
       const std::string message = fault::injected_failure_message(held.armed.term.word);
@@ -67,7 +67,7 @@ struct HeldMigration {
       }
       const bool is_in_setup = !row.at("is_complete").as_bool() &&
                                row.at("progress").to_number<std::uint32_t>() < kProgressInTransfer;
-      is_in_setup&& looks_left > 0 ? held.look(looks_left - 1) : held.respond(held.accepted);
+      is_in_setup&& polls_left > 0 ? held.poll(polls_left - 1) : held.respond(held.accepted);
     });
   }
 
@@ -125,7 +125,7 @@ HttpHandler with_scripted_answers(HttpHandler serve, FailpointBoard& board, Node
         if (made.status != 200) return held.respond(made);
         held.accepted = made;
         held.task = boost::json::parse(made.body.text()).at("task").to_number<std::uint64_t>();
-        held.look(HeldMigration::kLooks);
+        held.poll(HeldMigration::kMaxPolls);
       };
     }
     serve(request, std::move(respond));

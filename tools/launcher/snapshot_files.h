@@ -1,9 +1,9 @@
 // Copies the files of a cluster to a snapshot and back.
 //
 // A snapshot is the folder snapshots/NAME in the cluster's directory. It has the layout of that
-// directory: cluster.json, a folder for each member, and volume/. Logs and recordings are not part
-// of it. The copy is what a `kill -9` of every process would have left, so the nodes and the volume
-// recover from it as usual. All functions throw a Failure if a file cannot be read or written.
+// directory: cluster.json, a folder for each member, and volume/. It excludes logs and recordings.
+// The copy is crash-consistent, so the nodes and the volume recover from it as after a `kill -9`.
+// All functions throw a Failure if a file cannot be read or written.
 #pragma once
 
 #include <optional>

@@ -33,7 +33,8 @@ std::span<const SweepFault> sweep_faults();
 // One fault at one request.
 struct Step {
   const SweepFault* fault = nullptr;
-  std::size_t number = 0;  // of the request among the changes of its run, from 1
+  // The request's position among the changes of its run, starting at 1.
+  std::size_t number = 0;
   Request request;
   std::string node;  // the node that dies
   std::string vm;    // the first VM that the request live-migrates, if any

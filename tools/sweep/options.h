@@ -18,17 +18,18 @@ struct Options {
   std::vector<std::string> command;
   // Creates and starts a cluster whose nodes intercept requests. It must end with this process.
   std::function<void(const ClusterDirectory&)> launch;
-  std::optional<ClusterDirectory> directory;  // of the only cluster; by default a temporary one
-  std::string setup;                          // a shell command, or empty
+  // If this is set, the sweep runs a single cluster there instead of in a temporary directory.
+  std::optional<ClusterDirectory> directory;
+  std::string setup;  // a shell command, or empty
 
   std::vector<std::string> expect;  // conditions
   std::vector<std::string> always;
   std::vector<std::string> checks;  // shell commands
   bool reruns = false;
 
-  std::optional<Milliseconds> timeout;  // of the command
+  std::optional<Milliseconds> timeout;  // The command has to end within this time.
   Milliseconds fault_duration{0};
-  Milliseconds time_limit{0};  // for requests, and for the cluster to come to rest
+  Milliseconds time_limit{0};  // This limits requests and the wait for a stable cluster.
 
   std::vector<std::string> only;  // names of cases
   bool has_pairs = false;

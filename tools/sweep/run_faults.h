@@ -63,10 +63,10 @@ class RunFaults {
   Client client_;
   Run& run_;
   std::vector<Planned> planned_;
-  std::map<std::string, std::string> names_by_id_;  // of changes, by their Request-Id
+  std::map<std::string, std::string> names_by_id_;  // The key is the Request-Id of a change.
   std::map<std::string, std::size_t> occurrences_;
   std::uint64_t last_event_ = 0;
-  std::map<std::uint64_t, Outage> outages_;  // by the ID of their fault
+  std::map<std::uint64_t, Outage> outages_;  // The key is the ID of the fault.
 };
 
 }  // namespace failsim::cli::sweep

@@ -273,7 +273,7 @@ class Sweep {
   std::optional<Baseline> baseline_;
   std::vector<json::object> results_;  // Each job writes its own rows. An empty one was not run.
 
-  std::mutex mutex_;  // for the rest, and for progress_
+  std::mutex mutex_;  // This guards progress_ and the members below.
   std::size_t finished_ = 0;
   std::vector<Case> pairs_;
   std::size_t dropped_pairs_ = 0;
