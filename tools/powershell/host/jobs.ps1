@@ -33,7 +33,20 @@ function ConvertTo-Call([hashtable] $Job, [bool] $HasInput) {
     "$($HasInput ? '$input | ' : '')& `$args[0] $words`nif (-not `$?) { exit (`$LASTEXITCODE ?? 1) }", $values
 }
 
-# $Outcome.HasFailed tells afterwards whether the last command of the script has failed.
+# The end of a job's pipeline. Out-Host holds a table back until its input ends, and `exit` or a terminating error skips
+# the end of every command, so the clean block ends it. In front of Out-Default, a program would write to the terminal
+# of this process. $Outcome.HasFailed is true afterwards if the last command of the script has failed.
+$Printer = {
+    param([hashtable] $Outcome)
+    begin {
+        $output = { Microsoft.PowerShell.Core\Out-Host }.GetSteppablePipeline()
+        $output.Begin($true)
+    }
+    process { $output.Process($_) }
+    end { $Outcome.HasFailed = -not $? }
+    clean { if ($output) { $output.End() } }
+}
+
 function New-Pipeline([runspace] $Runspace, [hashtable] $Job, [bool] $HasInput, [hashtable] $Outcome) {
     $script, $values = if ($Job.ContainsKey('file')) { ConvertTo-Call $Job $HasInput }
     elseif ($Job.ContainsKey('cmd')) { 'cmd /c $args[0]; exit $LASTEXITCODE', @("`"$($Job.cmd)`"") }
@@ -41,10 +54,7 @@ function New-Pipeline([runspace] $Runspace, [hashtable] $Job, [bool] $HasInput, 
     $shell = [powershell]::Create($Runspace).AddScript($script)
     foreach ($value in $values) { $null = $shell.AddArgument($value) }
     $shell.Commands.Commands[0].MergeMyResults('Error', 'Output')
-    $null = $shell.AddScript('param([hashtable] $Outcome) process { , $_ } end { $Outcome.HasFailed = -not $? }', $true).
-        AddArgument($Outcome)
-    # Not Out-Default: in front of that, a program writes to the terminal of this process.
-    $shell.AddCommand('Microsoft.PowerShell.Core\Out-Host')
+    $shell.AddScript($Printer, $true).AddArgument($Outcome)
 }
 
 function Restore-Environment([Collections.IDictionary] $Before) {
