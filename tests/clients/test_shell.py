@@ -102,3 +102,22 @@ def test_input_reaches_a_command_that_is_running(lab):
 def test_a_type_does_not_outlive_its_command(lab):
     for number in "12":
         assert lab.script(f"Add-Type 'public class Once {{ public const int N = {number}; }}'; [Once]::N") == [number]
+
+
+def test_paths_of_windows(lab):
+    """python3-winrm: paths ignore letter case, in cmdlets and in .NET, and an administrative share is the drive"""
+    assert lab.script(r"""
+        $null = mkdir C:\Work
+        'a' > c:\WORK\Note.txt
+        $writer = [IO.StreamWriter]::new('C:\work\NOTE.TXT', $true); $writer.WriteLine('b'); $writer.Close()
+        ([xml] '<c/>').Save("$env:TEMP\..\..\work\doc.xml")
+        Get-Content \\node-2\c$\work\note.txt
+        Rename-Item C:\work\doc.xml DOC.xml
+        (Get-ChildItem C:\work).Name
+        Remove-Item c:\wOrK -Recurse
+        Test-Path C:\Work, /USR/lib
+        $null = New-VHD c:\clusterstorage\VOLUME1\Mixed.vhdx -SizeBytes 1GB
+        (Get-ChildItem C:\ClusterStorage\Volume1\mixed.vhdx).Count
+        Remove-Item C:\ClusterStorage\volume1\MIXED.vhdx
+    """) == ["a", "b", "DOC.xml", "Note.txt", "False", "False", "1"]
+    assert not [disk for disk in lab.failsim("object", "list", "disk") if "mixed" in disk["path"].lower()]

@@ -52,6 +52,7 @@ function Receive-Outcome([hashtable] $Gateway, [string] $Stdin) {
         $all.longest = [math]::Max($all.longest, [Text.Encoding]::UTF8.GetByteCount($line))
         $message = ConvertFrom-Json $line -AsHashtable -DateKind String
         if ($message.ContainsKey('ask')) { $Gateway.Writer.WriteLine((Get-Answer $Gateway $message.ask | ConvertTo-Json -Compress)) }
+        elseif ($message.ContainsKey('may_warm_up')) { $Gateway.Writer.WriteLine('{"has_time":false}') }
         elseif ($message.ContainsKey('read')) {
             $Gateway.Writer.WriteLine((@{ stdin = [Convert]::ToBase64String([Text.Encoding]::UTF8.GetBytes($Stdin)); is_end = $true } | ConvertTo-Json -Compress))
         }

@@ -35,3 +35,12 @@ target_link_libraries(remote
 
 add_executable(failsim-remote main.cc)
 target_link_libraries(failsim-remote PRIVATE remote launcher)
+
+# The sandbox finds this library beside failsim-remote.
+add_library(failsim-paths MODULE shell/windows_paths.cc)
+target_link_libraries(failsim-paths PRIVATE project_options)
+# PowerShell is not sanitized, so it could not load a library that is.
+target_compile_options(failsim-paths PRIVATE -fno-sanitize=all)
+target_link_options(failsim-paths PRIVATE -fno-sanitize=all)
+set_target_properties(failsim-paths PROPERTIES PREFIX "" LIBRARY_OUTPUT_DIRECTORY ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
+add_dependencies(failsim-remote failsim-paths)

@@ -15,11 +15,11 @@ function Read-DiskFile([string] $File) {
     if ($text.StartsWith($DiskHeader, 'Ordinal')) { ConvertFrom-Answer $text.Substring($DiskHeader.Length) }
 }
 
-# The lock is the open list.
-function Open-DiskList {
+# Waits until no other job of the account has the file open.
+function Open-LockedFile([string] $Path) {
     $deadline = [Environment]::TickCount64 + 60000
     while ($true) {
-        try { return [IO.FileStream]::new($DiskList, 'OpenOrCreate', 'ReadWrite', 'None') }
+        try { return [IO.FileStream]::new($Path, 'OpenOrCreate', 'ReadWrite', 'None') }
         catch [IO.IOException] { if ([Environment]::TickCount64 -gt $deadline) { throw } }
         $global:Error.RemoveAt(0)
         [Threading.Thread]::Sleep(20)
@@ -28,7 +28,7 @@ function Open-DiskList {
 
 # Returns file -> disk, for the disks on C:.
 function Get-DiskByFile([hashtable] $Connection) {
-    $disks = [Collections.Generic.Dictionary[string, hashtable]]::new()
+    $disks = [Collections.Generic.Dictionary[string, hashtable]]::new([StringComparer]::OrdinalIgnoreCase)
     foreach ($row in Invoke-Api $Connection GET objects, disk) {
         $file = [IO.Path]::GetFullPath($row.path)
         if (-not $file.StartsWith("$env:FAILSIM_DRIVE/", 'Ordinal')) { continue }
@@ -41,7 +41,7 @@ function Get-DiskByFile([hashtable] $Connection) {
 function Get-DiskChange([Collections.IDictionary] $Disks, [Collections.IDictionary] $Files, [string[]] $Before) {
     foreach ($file in $Files.Keys) {
         $source, $path = $Files[$file], (ConvertTo-WindowsPath $file)
-        if ([IO.Path]::GetFullPath($source.path) -ceq $file) { continue }
+        if ([IO.Path]::GetFullPath($source.path) -eq $file) { continue }
         if ($Disks.ContainsKey($file)) { @{ File = $path; Method = 'DELETE'; Path = 'disks', $path; Body = @{} } }
         $body = $source.parent ? @{ parent = $source.parent } : @{ size_bytes = $source.size_bytes; fixed = $source.type -eq 'Fixed' }
         @{ File = $path; Method = 'POST'; Path = 'disks'; Body = $body + @{ path = $path } }
@@ -54,14 +54,14 @@ function Get-DiskChange([Collections.IDictionary] $Disks, [Collections.IDictiona
 
 # Returns a message for each change that the cluster has refused. Its file is restored.
 function Update-DiskFile([IO.FileStream] $List) {
-    $connection, $files = (Get-Connection), [Collections.Generic.Dictionary[string, hashtable]]::new()
+    $connection, $files = (Get-Connection), [Collections.Generic.Dictionary[string, hashtable]]::new([StringComparer]::OrdinalIgnoreCase)
     $disks = Get-DiskByFile $connection
     foreach ($volume in Invoke-Api $connection GET volumes) { $null = [IO.Directory]::CreateDirectory("$($Constants.VolumesRoot)\$($volume.name)") }
     $everywhere = [IO.EnumerationOptions] @{ RecurseSubdirectories = $true; MatchCasing = 'CaseInsensitive'; AttributesToSkip = 'ReparsePoint' }
     foreach ($file in [IO.Directory]::GetFiles($env:FAILSIM_DRIVE, '*.*vhd*', $everywhere)) {
         $described = Read-DiskFile $file
         # The copy of a checkpoint's disk is an ordinary file.
-        if ($described -and ($file -notmatch '\.avhdx?$' -or [IO.Path]::GetFullPath($described.path) -ceq $file)) { $files[$file] = $described }
+        if ($described -and ($file -notmatch '\.avhdx?$' -or [IO.Path]::GetFullPath($described.path) -eq $file)) { $files[$file] = $described }
     }
     $changes = @(Get-DiskChange $disks $files ([IO.StreamReader]::new($List).ReadToEnd() -split "`0"))
     foreach ($change in $changes) {
@@ -83,7 +83,7 @@ function Update-DiskFile([IO.FileStream] $List) {
 # Without a quorum, the files stay as they are until a later call.
 function Sync-DiskFile {
     $DiskState.IsChanged, $DiskState.FreshUntil = $false, ([Environment]::TickCount64 + $FreshDisksMs)
-    $errors, $list = @($global:Error), (Open-DiskList)
+    $errors, $list = @($global:Error), (Open-LockedFile $DiskList)
     try { $refusals = @(Update-DiskFile $list) }
     catch [ApplicationException] { $refusals = @(if ($_.Exception.Data['Id'] -ne 'ClusterEndpointNotRegistered') { $_.Exception.Message }) }
     catch [IO.IOException] { $refusals = @("The files of the disks cannot be updated: $($_.Exception.Message)") }
@@ -112,7 +112,7 @@ Add-CommandHook { if ($DiskState.IsChanged) { Sync-DiskFile }; $DiskState.FreshU
 # A disk has the length of its data. On a shared volume, items have Windows paths, as the drives of VMs do.
 $fullName = {
     $path = $this.PSObject.Properties['GivenPath']?.Value ?? $this.get_FullName()
-    $path.StartsWith("$env:FAILSIM_DRIVE/ClusterStorage", 'Ordinal') -or $path -match '\.a?vhdx?$' ? (windows\ConvertTo-WindowsPath $path) : $path
+    $path.StartsWith("$env:FAILSIM_DRIVE/ClusterStorage", 'OrdinalIgnoreCase') -or $path -match '\.a?vhdx?$' ? (windows\ConvertTo-WindowsPath $path) : $path
 }
 Add-TypeProperty System.IO.DirectoryInfo @{ FullName = $fullName }
 Add-TypeProperty System.IO.FileInfo @{

@@ -1,6 +1,5 @@
 # A PowerShell process that is kept warm: it runs the jobs of remote clients that the gateway sends over the
 # channel, one after the other (docs/how-to/powershell.md, "Behind the gateway").
-param([switch] $WarmUp)  # nobody waits for it yet
 Set-StrictMode -Version 3
 $ErrorActionPreference = 'Stop'
 
@@ -45,7 +44,8 @@ $practice = @(
     @{ script = 'Get-VM "?*?" -Id (New-Guid); Get-Nothing'; errors = 'clixml' }
     @{ script = 'Get-ClusterGroup | Select-Object -First 4 | Get-VM | ConvertTo-Json' }
     @{ cmd = 'echo warm > nul' })
-foreach ($job in $WarmUp ? $practice : @()) {
+foreach ($job in $practice) {
+    if (-not (Use-Channel { Write-Message $args[0] @{ may_warm_up = $true }; Read-Message $args[0] }).has_time) { break }
     $null = Invoke-Job $session $job ([IO.Stream]::Null) { }
     $session = Reset-Session $session
 }

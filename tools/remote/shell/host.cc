@@ -63,7 +63,8 @@ Host::Host(const Sandbox& sandbox, cli::ClusterDirectory directory, Account acco
                            {standard[0], standard[1], standard[2], channel.get()});
 }
 
-Host::Host(const Sandbox& sandbox, cli::ClusterDirectory directory, Account account, bool warms_up)
+Host::Host(const Sandbox& sandbox, cli::ClusterDirectory directory, Account account,
+           const std::function<bool()>& has_time)
     : directory_(std::move(directory)), account_(std::move(account)) {
   {
     const FileDescriptor input(::open("/dev/null", O_RDONLY | O_CLOEXEC));
@@ -73,14 +74,16 @@ Host::Host(const Sandbox& sandbox, cli::ClusterDirectory directory, Account acco
     std::tie(output_, output) = connected_pair();
     std::tie(errors_, errors) = connected_pair();
     std::tie(channel_, channel) = connected_pair();
-    std::vector<std::string> words = {"-NoProfile", "-NonInteractive", "-File",
-                                      "/failsim/host/host.ps1"};
-    if (warms_up) words.emplace_back("-WarmUp");
-    process_ = sandbox.start(account_, {directory_.names().node(1)}, words,
+    process_ = sandbox.start(account_, {directory_.names().node(1)},
+                             {"-NoProfile", "-NonInteractive", "-File", "/failsim/host/host.ps1"},
                              {input.get(), output.get(), errors.get(), channel.get()});
   }
   Job start = nobodys_job();
-  if (next(start, Clock::now() + kLongestStart)) return;
+  const Clock::time_point deadline = Clock::now() + kLongestStart;
+  while (const auto message = next(start, deadline)) {
+    if (!message->contains("may_warm_up")) return;
+    send({{"has_time", has_time()}});
+  }
   const std::string said = start.take({}, 1000).err;
   cli::fail(Code::kOperationAborted, "PowerShell did not start: " + as_one_line(trimmed(said)), "");
 }

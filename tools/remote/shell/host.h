@@ -11,6 +11,7 @@
 
 #include <array>
 #include <chrono>
+#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
@@ -27,9 +28,10 @@ std::pair<FileDescriptor, FileDescriptor> connected_pair();
 
 class Host {
  public:
-  // Starts tools/powershell/host, and returns when it is ready for orders. With `warms_up`, it
-  // first runs a few commands, so that .NET has compiled their code.
-  Host(const Sandbox& sandbox, cli::ClusterDirectory directory, Account account, bool warms_up);
+  // Starts tools/powershell/host, and returns when it is ready for orders. While `has_time` returns
+  // true, it first runs a few commands, so that .NET has compiled their code.
+  Host(const Sandbox& sandbox, cli::ClusterDirectory directory, Account account,
+       const std::function<bool()>& has_time);
   // Starts a PowerShell that serves remoting on these standard input, output and error.
   Host(const Sandbox& sandbox, cli::ClusterDirectory directory, Account account,
        const Computer& computer, const std::array<int, 3>& standard);

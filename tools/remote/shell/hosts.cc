@@ -68,8 +68,9 @@ void Hosts::work() {
     if (host == nullptr && !missing) {
       missing = attempt([&] {
         if (!sandbox_) cli::fail(sandbox_.error());
+        const bool warms_up = std::exchange(is_first, false);
         host = std::make_unique<Host>(sandbox_.value(), directory_, account_,
-                                      std::exchange(is_first, false) && !is_awaited());
+                                      [&] { return warms_up && !is_awaited(); });
       });
       if (missing && sandbox_) node::log(node::Level::kError, missing->message);
     }

@@ -17,6 +17,7 @@
 #include "cluster/base/units.h"
 #include "tools/client/errors.h"
 #include "tools/launcher/birth.h"
+#include "tools/remote/shell/sandbox_paths.h"
 #include "tools/remote/text.h"
 
 namespace failsim::remote {
@@ -31,6 +32,7 @@ constexpr std::size_t kMostProcesses = 32;
 // Between two looks at it the kernel holds each process to this.
 constexpr rlim_t kMostDataBytes = 4 * kGibibyte;
 constexpr int kInformationDescriptor = 4;
+constexpr const char* kPreloaded = "/windows-paths.so";  // see windows_paths.cc
 
 void append(Words& words, const Words& more) {
   words.insert(words.end(), more.begin(), more.end());
@@ -92,8 +94,9 @@ Words environment_words() {
       {"DOTNET_ROOT", "/dotnet"},
       {"DOTNET_TieredPGO", "0"},
       {"FAILSIM_CHANNEL", "3"},
-      {"HOME", "/disk"},
+      {"HOME", kSandboxDisk},
       {"LANG", "C.UTF-8"},
+      {"LD_PRELOAD", kPreloaded},
       {"NO_COLOR", "1"},
       {"PATH", "/powershell:/dotnet"},
       {"POWERSHELL_TELEMETRY_OPTOUT", "1"},
@@ -134,7 +137,8 @@ bool mount_disk(const fs::path& folder, const Account& account) {
     return false;
   }
   cli::make_directories(place / "disk");
-  cli::replace_file(place / "passwd", account.user + ":x:1000:1000::/disk:/powershell/pwsh\n");
+  cli::replace_file(place / "passwd",
+                    account.user + ":x:1000:1000::" + kSandboxDisk + ":/powershell/pwsh\n");
   return true;
 }
 
@@ -213,6 +217,11 @@ Result<Sandbox> Sandbox::prepare(const cli::ClusterDirectory& directory,
   if (!powershell) return powershell.error();
   const Result<fs::path> modules = cli::powershell_modules();
   if (!modules) return modules.error();
+  const fs::path library = fs::read_symlink("/proc/self/exe").replace_filename("failsim-paths.so");
+  if (!fs::exists(library)) {
+    return Error{Code::kNotFound, "Scripts need " + library.string() + ", and it is missing.",
+                 "Build or install all of failsim."};
+  }
   const auto bubblewrap = find_program("bwrap", {"/usr/bin"});
   if (!bubblewrap) {
     return Error{Code::kNotFound, "Scripts need bubblewrap, and it is not installed.",
@@ -232,7 +241,7 @@ Result<Sandbox> Sandbox::prepare(const cli::ClusterDirectory& directory,
            "--disable-userns", "--new-session", "--die-with-parent"};
   append(words, {"--cap-drop", "ALL", "--uid", "1000", "--gid", "1000"});
   append(words, {"--info-fd", std::to_string(kInformationDescriptor)});
-  append(words, {"--ro-bind", modules.value(), "/failsim"});
+  append(words, {"--ro-bind", modules.value(), "/failsim", "--ro-bind", library, kPreloaded});
   for (const Words& more : {system_mounts(), powershell.value(), environment_words()}) {
     append(words, more);
   }
@@ -249,7 +258,7 @@ std::unique_ptr<SandboxProcess> Sandbox::start(const Account& account, const Com
     append(words, {"--setenv", name, value});
   append(words,
          {"--setenv", "USERNAME", account.user, "--ro-bind", place / "passwd", "/etc/passwd"});
-  append(words, {"--bind", place / "disk", "/disk", "--chdir", "/disk"});
+  append(words, {"--bind", place / "disk", kSandboxDisk, "--chdir", kSandboxDisk});
   append(words, {"--remount-ro", "/dev", "--remount-ro", "/", "/powershell/pwsh"});
   append(words, arguments);
   std::vector<char*> pointers(words.size() + 1);
