@@ -31,6 +31,7 @@ add_library(model STATIC
   classes/passive.cc
   classes/performance.cc
   classes/resource.cc
+  classes/service.cc
   classes/switch.cc
   classes/task.cc
   classes/vm.cc

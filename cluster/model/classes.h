@@ -23,7 +23,7 @@ extern const Class kHardware, kVmProcessor, kVmMemory, kFirmware, kDrive, kAdapt
     kIntegrationService, kGuestData, kDisk, kSwitch;
 extern const Class kHypervHost, kMigrationService, kMigrationServiceSettings, kMigrationSettings;
 extern const Class kComputerSystem, kComputerSystemProduct, kOperatingSystem, kProcessor, kService,
-    kFeature;
+    kFeature, kInstalledFeature;
 extern const Class kLogicalDisk, kWin32Volume, kStorageVolume, kStorageDisk, kClusterDisk,
     kClusterPartition, kMountedVolume;
 extern const Class kHostAdapter, kHostAddress, kHostAdapterConfiguration, kWin32Adapter,
@@ -122,6 +122,9 @@ struct WindowsRelease {
   std::uint32_t build;
 };
 const WindowsRelease& windows_release(const ClusterState& state);
+
+// Returns false between Remove-Cluster and New-Cluster.
+bool is_formed(const ClusterState& state);
 
 // Returns the node that Snapshot::computer selects.
 const pb::Node& host_of(const Snapshot& snapshot);

@@ -81,6 +81,12 @@ std::vector<Link> links_named(const std::string& space, std::string_view name) {
   return found;
 }
 
+std::optional<Error> unavailable(const Snapshot& snapshot, const std::string& space) {
+  if (space != kMsCluster || is_formed(snapshot.state)) return std::nullopt;
+  return Error{Code::kInvalidState, "The computer has not joined a cluster.",
+               "Create a cluster with New-Cluster."};
+}
+
 Error unknown_class(const std::string& space, std::string_view name) {
   return {Code::kNotFound,
           "failsim does not simulate the class '" + shortened(name) + "'" +
@@ -313,6 +319,7 @@ const Method* find_method(std::string_view class_name, std::string_view name) {
 Result<QueryResult> run_query(const Snapshot& snapshot, std::string_view typed_space,
                               const Query& query) {
   const std::string space = canonical_space(typed_space);
+  if (auto error = unavailable(snapshot, space)) return *error;
   if (query.form == Query::Form::kSelect) {
     const std::vector<const Class*> types = classes_named(space, query.class_name);
     if (!types.empty()) return select_objects(snapshot, types, query);
@@ -339,6 +346,7 @@ Result<QueryResult> run_query(const Snapshot& snapshot, std::string_view typed_s
 Result<Object> resolve_path(const Snapshot& snapshot, std::string_view typed_space,
                             const ObjectPath& path) {
   const std::string space = canonical_space(path.space.empty() ? typed_space : path.space);
+  if (auto error = unavailable(snapshot, space)) return *error;
   const std::vector<const Class*> types = classes_named(space, path.class_name);
   if (types.empty()) return unknown_class(space, path.class_name);
   for (const Class* type : types) {

@@ -29,7 +29,7 @@ Describe 'Cmdlets' {
         @{ Call = { Get-ClusterParameter }; Id = 'PSArgument,*' }
         @{ Call = { Get-CimInstance Win32_Fan }; Id = 'NotSimulated,*' }
         @{ Call = { Get-CimInstance Win32_Service -Filter 'Name = $(1)' }; Id = 'InvalidQuery,*' }
-        @{ Call = { Restart-Service Spooler }; Id = 'NoServiceFoundForGivenName,*' }
+        @{ Call = { Restart-Service Fax }; Id = 'NoServiceFoundForGivenName,*' }
     ) {
         $global:Error.Clear()
         $written = @(& $Call 2>&1)
@@ -40,7 +40,6 @@ Describe 'Cmdlets' {
 
     It 'refuse to assign <Property> of the object of <Call>' -ForEach @(
         @{ Call = { Get-ClusterNode node-1 }; Property = 'Name' }
-        @{ Call = { Get-Cluster }; Property = 'Name' }
         @{ Call = { Get-VM web }; Property = 'Name' }
         @{ Call = { Get-VM web }; Property = 'Id' }
         @{ Call = { Get-VMProcessor web }; Property = 'Name' }

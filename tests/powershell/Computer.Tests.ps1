@@ -11,7 +11,7 @@ Describe 'Computer' {
         $volume = Get-Volume -FilePath C:\ClusterStorage\Volume1\web -CimSession node-2
         $win32 = Get-CimInstance Win32_Volume -Filter "FileSystem = 'CSVFS'"
         $clustered = Get-CimInstance -Namespace root/MSCluster MSCluster_Resource -Filter 'IsClusterSharedVolume = TRUE' |
-            Get-CimAssociatedInstance | Get-CimAssociatedInstance -ResultClassName MSCluster_DiskPartition
+            Get-CimAssociatedInstance -ResultClassName MSCluster_Disk | Get-CimAssociatedInstance -ResultClassName MSCluster_DiskPartition
         $mounted = Get-CimInstance -Namespace root/MSCluster MSCluster_ClusterSharedVolume
         $volume.Size, $win32.Capacity, (Get-Disk 1).Size, ($clustered.TotalSize * 1MB) | Should -Be (@($partition.Size) * 4)
         $volume.SizeRemaining, $win32.FreeSpace | Should -Be (@($partition.FreeSpace) * 2)
@@ -19,7 +19,7 @@ Describe 'Computer' {
         "$($volume.FileSystemType) $($volume.HealthStatus) $($mounted.Name)" | Should -Be 'CSVFS_NTFS Healthy C:\ClusterStorage\Volume1'
         (Get-CimInstance -Namespace root/MSCluster MSCluster_ResourceToDisk).PartComponent.Id | Should -Be (Get-Disk 1).Guid
         (Get-Disk 1 | Get-Partition | Get-Volume).Path | Should -Be $partition.Name
-        (Get-Volume -Path $partition.Name).FileSystemLabel | Should -Be $shared.Name
+        (Get-Volume -Path $partition.Name, $partition.Name).FileSystemLabel | Should -Be $shared.Name
     }
 
     It 'shows the system drive, and refuses a drive that is missing' {
@@ -35,14 +35,46 @@ Describe 'Computer' {
         "$($adapters[1].Status) $($adapters[1].MacAddress)" | Should -Be 'Up 02-00-00-00-02-02'
         ($adapters[0] | Get-NetIPAddress -CimSession node-2 -AddressFamily IPv4).IPAddress | Should -Be $interfaces[0].Address
         Get-VMNetworkAdapter -ManagementOS | Should -BeNullOrEmpty
+        (Get-NetRoute -InterfaceIndex 1).DestinationPrefix | Should -Be "$((Get-ClusterNetwork)[0].Address)/24"
+        (Get-DnsClient).InterfaceAlias | Should -Be $adapters.Name
     }
 
     It 'has the features of a Hyper-V cluster' {
-        (Get-WindowsFeature Hyper-V, Failover-Clustering, Web-Server).Installed | Should -Be $true, $true
+        (Get-WindowsFeature Hyper-V, Failover-Clustering, Web-Server, Fax).Installed | Should -Be $true, $true, $false
         (Get-WindowsOptionalFeature -Online -FeatureName Microsoft-Hyper-V).State | Should -Be 'Enabled'
         (Get-CimInstance Win32_ServerFeature -Filter 'ID = 33').Name | Should -Be 'Failover Clustering'
         $info = Get-ComputerInfo CsDNSHostName, OsArchitecture
         "$($info.CsDNSHostName) $($info.OsArchitecture)" | Should -Be 'node-1 64-bit'
+    }
+
+    It 'installs a feature with its parent on one node, and removes it' {
+        (Install-WindowsFeature FS-FileServer -ComputerName node-2).FeatureResult.Name | Should -Be File-Services, FS-FileServer
+        (Install-WindowsFeature FS-FileServer -ComputerName node-2).ExitCode | Should -Be 'NoChangeNeeded'
+        (Get-WindowsFeature FS-FileServer -ComputerName node-2).Installed, (Get-WindowsFeature FS-FileServer).Installed | Should -Be $true, $false
+        (Get-CimInstance Win32_ServerFeature -Filter 'ID = 255' -ComputerName node-2).Name | Should -Be 'File Server'
+        { Uninstall-WindowsFeature Hyper-V } | Should -Throw '*cannot do without*'
+        (Uninstall-WindowsFeature File-Services -ComputerName node-2).FeatureResult.Count | Should -Be 2
+        Get-CimInstance Win32_ServerFeature -Filter 'ID = 255' -ComputerName node-2 | Should -BeNullOrEmpty
+    }
+
+    It 'keeps the state and the start mode of a service for each node' {
+        function Get-State([string] $Node) { Get-Service MSiSCSI -ComputerName $Node | ForEach-Object { "$($_.Status) $($_.StartType)" } }
+        Get-Service *iscsi* -ComputerName node-2 | Set-Service -StartupType Automatic -PassThru | Start-Service
+        (Get-State node-2), (Get-State node-1) | Should -Be 'Running Automatic', 'Stopped Manual'
+        (Get-WmiObject Win32_Service -Filter "Name = 'MSiSCSI'" -ComputerName node-2 | Invoke-WmiMethod -Name StopService).ReturnValue | Should -Be 0
+        Set-Service MSiSCSI -StartupType Disabled -ComputerName node-2
+        { Get-Service MSiSCSI -ComputerName node-2 | Start-Service } | Should -Throw '*disabled*'
+        Get-State node-2 | Should -Be 'Stopped Disabled'
+        (Restart-Service vmms, W32Time -PassThru).Status | Should -Be Running, Running
+    }
+
+    It 'creates and removes a share' {
+        (New-SmbShare data 'C:\a=b').Path | Should -Be 'C:\a=b'
+        { New-SmbShare DATA C:\c } | Should -Throw '*already*'
+        (Get-SmbShare -Special $false).Name | Should -Be 'data'
+        (Get-SmbShare -CimSession node-2).Name | Should -Be 'C$', 'ADMIN$', 'ClusterStorage$'
+        Get-SmbShare data | Remove-SmbShare -Force
+        Get-CimInstance Win32_Share -Filter 'Type = 0' | Should -BeNullOrEmpty
     }
 
     It 'does not answer while its node is down, and has a new boot time afterwards' {

@@ -111,6 +111,43 @@ Describe 'Configuration' {
         (Invoke-Failsim object show vm web).guest.boot_id | Should -Be $boot
     }
 
+    It 'forms a cluster of computers that have none, and renames it' {
+        $null = Invoke-Failsim up --detach --name computers --nodes 'HV1,HV2,HV3'
+        try {
+            $null = Invoke-Failsim --cluster computers property set cluster Formed 0
+            $env:FAILSIM_CLUSTER = 'computers'
+            { Get-ClusterNode } | Should -Throw '*not running*'
+            { Get-CimInstance MSCluster_Node -Namespace root/mscluster -ComputerName HV1 } | Should -Throw '*has not joined*'
+            $service = Get-Service ClusSvc -ComputerName HV2
+            "$($service.Status) $($service.StartType)" | Should -Be 'Stopped Disabled'
+            { $service | Start-Service } | Should -Throw '*disabled*'
+            (Get-VMHost HV2).Name | Should -Be 'HV2'
+            Test-Connection computers -Quiet | Should -BeFalse
+            { New-Cluster HV1 -Node HV1, HV2 } | Should -Throw '*a node has that name*'
+
+            (New-Cluster third -Node HV1, HV2.corp.example).Name | Should -Be 'third'
+            (Get-ClusterNode -Cluster third).Name | Should -Be HV1, HV2
+            (Get-CimInstance MSCluster_Cluster -Namespace root/mscluster -ComputerName HV1).Name | Should -Be 'third'
+            (Get-Cluster).Name = 'fourth'
+            (Get-ClusterNode HV2).Cluster.Name | Should -Be 'fourth'
+            (Get-ClusterResource 'Cluster Name' | Get-ClusterParameter DnsName).Value | Should -Be 'fourth'
+            (Resolve-DnsName fourth).Name | Should -Be 'fourth.failsim.test'
+        }
+        finally {
+            $env:FAILSIM_CLUSTER = 'lab'
+            $null = Invoke-Failsim --cluster computers down --purge
+        }
+    }
+
+    It 'stores the settings that scripts change for load balancers and security' {
+        $cluster, $address = (Get-Cluster), (Get-ClusterResource 'Cluster IP Address')
+        $cluster.SecurityLevel, $cluster.CsvBalancer = 2, 1
+        $address | Set-ClusterParameter -Multiple @{ ProbePort = 59999; ProbeFailureThreshold = 5 }
+        (Get-Cluster).SecurityLevel, (Get-Cluster).CsvBalancer, ($address | Get-ClusterParameter ProbePort).Value | Should -Be 2, 1, 59999
+        $cluster.SecurityLevel, $cluster.CsvBalancer = 1, 0
+        $address | Set-ClusterParameter -Multiple @{ ProbePort = 0; ProbeFailureThreshold = 0 }
+    }
+
     It 'creates, stops, starts and removes another cluster' {
         (New-Cluster second -Node HV1, HV2 -StaticAddress 10.0.0.5).Name | Should -Be 'second'
         try {
@@ -122,7 +159,8 @@ Describe 'Configuration' {
             { Remove-Cluster second -Force } | Should -Throw '*clustered role*'
             Remove-ClusterGroup job -RemoveResources -Force -Cluster second
             Remove-Cluster second -Force
-            (Invoke-Failsim ps).name | Should -Be 'lab'
+            { Get-Cluster second } | Should -Throw '*not running*'
+            { New-ClusterGroupSet early -CimSession second } | Should -Throw '*not running*'
         }
         finally { foreach ($left in @(Invoke-Failsim ps).Where({ $_.name -eq 'second' })) { Invoke-Failsim down --purge --dir $left.directory } }
     }

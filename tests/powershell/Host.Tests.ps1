@@ -41,6 +41,12 @@ function Use([CimSession] $A, [System.Management.Automation.Runspaces.PSSession]
 Use (New-CimSession node-2) (New-PSSession node-3)
 '@ } }
         @{ Case = 'exit'; Job = @{ script = '1; exit 7; 2' }; Out = '1|'; Code = 7 }
+        @{ Case = 'a table before exit'; Job = @{ script = '[pscustomobject] @{ a = 1 }; "b"; exit 2' }; Out = '|a|-|1|b||'; Code = 2 }
+        @{ Case = 'a table before a throw'; Job = @{ script = '[pscustomobject] @{ a = 1 }; throw "no"' }; Out = '|a|-|1||'; Code = 1; Err = 'no|*' }
+        @{ Case = 'a table of an inner PowerShell before its exit'; Out = '1|3|'
+            Job = @{ script = '@(powershell "Get-ClusterNode; exit 3") -like "node-2*" | Measure-Object | % Count; $LASTEXITCODE' } }
+        @{ Case = 'with its domain'; Job = @{ script = '(Get-Cluster -Domain $env:USERDNSDOMAIN).Name' }; Out = 'lab|' }
+        @{ Case = 'with the modules of Windows'; Job = @{ script = 'Import-Module CimCmdlets, Storage; (Get-Disk 0).Number' }; Out = '0|' }
         @{ Case = 'an error at the end'; Job = @{ script = 'Get-VM old' }; Code = 1
             Err = '*unable to find*+ CategoryInfo*+ FullyQualifiedErrorId : InvalidParameter,*GetVM|' }
         @{ Case = 'an error before the end'; Job = @{ script = 'Write-Error no; $?' }; Out = 'False|'; Err = '*no|*' }
@@ -78,6 +84,19 @@ Get-ItemPropertyValue 'HKLM:\software\Microsoft\Windows NT\CurrentVersion' Curre
 (Get-Item HKLM:\Cluster).GetValue('ClusterName'); "$((Get-ChildItem HKLM:\Cluster\Nodes | Get-ItemProperty).NodeName)"
 Test-Path 'HKLM:\SOFTWARE\Microsoft\Windows\CurrentVersion\Component Based Servicing\RebootPending'
 try { Set-ItemProperty HKLM:\Cluster ClusterName x -ErrorAction Stop } catch { 'refused' }
+'@ } }
+        @{ Case = 'with keys of its own in the registry'; Out = 'Int32 8|a b|Ring|False|refused|False|'; Job = @{ script = @'
+$key = 'HKLM:\SOFTWARE\Patching\Ring'; $null = New-Item $key -Force
+Set-ItemProperty $key Step '7' -Type DWord; $null = New-ItemProperty $key Nodes -Value a, b -PropertyType MultiString
+$values = Get-ItemProperty $key.ToLower(); "$($values.Step.GetType().Name) $($values.Step + 1)"; "$($values.Nodes)"
+(Get-ChildItem HKLM:\SOFTWARE\Patching).PSChildName; Invoke-Command node-2 { Test-Path $using:key }
+try { Remove-Item HKLM:\SOFTWARE -Recurse -ErrorAction Stop } catch { 'refused' }
+Remove-ItemProperty $key Step; Remove-Item HKLM:\SOFTWARE\Patching -Recurse; Test-Path $key; Remove-Item C:\Windows\System32\config -Recurse
+'@ } }
+        @{ Case = 'with the type wmi'; Out = '2025|node-2 Running|0|'; Job = @{ script = @'
+([wmi] '').ConvertToDateTime('20250601120000.000000+000').Year
+$service = [wmi] (Get-WmiObject Win32_Service -Filter "Name = 'W32Time'" -ComputerName node-2).__PATH
+"$($service.__SERVER) $($service.State)"; $service.StartService().ReturnValue
 '@ } }
         @{ Case = 'a variable that cannot be'; Job = @{ script = '1'; environment = @{ 'a=b' = 'c' } }; Code = 1; Err = '*name*' }
         @{ Case = 'whether it is an administrator'; Out = 'node-1\operator|True|'; Job = @{ script = @'
@@ -145,7 +164,7 @@ $file = [IO.File]::Create([System.IO.Path]::GetFullPath('C:\Windows\Temp\up.ps1'
 foreach ($line in [IO.File]::ReadAllLines("$env:TEMP\pieces")) { $file.Write([byte[]] ($b = [Convert]::FromBase64String($line)), 0, $b.Length) }
 $file.Close(); rm $env:TEMP\pieces
 '@ }).stderr | Should -BeNullOrEmpty
-        (Get-ChildItem "$TestDrive/disk/C/Windows" -File -Recurse).Name | Should -Be 'up.ps1'
+        (Get-ChildItem "$TestDrive/disk/C/Windows" -File -Recurse -Exclude *.psm1).Name | Should -Be 'up.ps1'
         $called = Send-Job $gateway @{ script = '& "c:/Windows/Temp/up.ps1" a; exit $LastExitCode' }
         $called.stdout, $called.exit | Should -Be "a False `r`n", 3
         $filed = Send-Job $gateway @{ file = 'C:\Windows\Temp\up.ps1'; arguments = '-Loud', '-Word', '$(1) b', '; 2' }

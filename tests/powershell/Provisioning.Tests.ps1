@@ -115,7 +115,7 @@ Describe 'Provisioning' {
         (Get-SmbShare 'ADMIN$').Path | Should -Be 'C:\Windows'
         (Install-WindowsFeature Hyper-V).ExitCode | Should -Be 'NoChangeNeeded'
         (Get-Service vmms).Status | Should -Be 'Running'
-        { Stop-Service vmms } | Should -Throw '*Only ClusSvc*'
+        { Stop-Service vmms } | Should -Throw '*only with its node*'
         $system = Get-WmiObject Win32_OperatingSystem
         $system.ConvertToDateTime($system.LastBootUpTime) | Should -Be (Get-CimInstance Win32_OperatingSystem).LastBootUpTime
         @(Get-WmiObject -Namespace root/MSCluster MSCluster_ResourceGroup -Filter "Name = 'shop'")[0].GetRelated('MSCluster_Resource').Name | Should -Be disk, site

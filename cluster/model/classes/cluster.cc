@@ -1,10 +1,22 @@
 // The cluster itself.
 #include "cluster/model/classes.h"
 #include "cluster/property/resource_types.h"
+#include "cluster/state/core_groups.h"
 #include "cluster/state/votes.h"
 
 namespace failsim::model {
 namespace {
+
+// As on Windows, renaming the core network name renames the cluster. Its directory, its certificate
+// and its IDs keep the name that it was created with.
+std::string cluster_name(const ClusterState& state) {
+  const std::string resource(kClusterName);
+  if (state.is_set(ObjectKind::kResource, resource, "NetBiosName")) {
+    std::string name = state.property(ObjectKind::kResource, resource, "NetBiosName").text();
+    if (!name.empty()) return name;
+  }
+  return state.cluster().name();
+}
 
 std::uint32_t quorum_type(const Object& cluster) {
   const NodeId witness = cluster.state().cluster().witness();
@@ -23,6 +35,7 @@ Value quorum_path(const Object& cluster) {
 constexpr Property kClusterProperties[] = {
     {{.json = "name", .wmi = "Name"}, kText, "The name of the cluster.", key_of},
     {{.json = "id", .cmdlet = "Id"}, kText, "A GUID that is derived from the name.", derived_id},
+    stored({.json = "is_formed"}, kFlag, "Formed"),
     constant({.json = "domain", .cmdlet = "Domain"}, kText, kDomain),
     {{.json = "fqdn", .wmi = "Fqdn"},
      kText,
@@ -72,16 +85,20 @@ constexpr Property kClusterProperties[] = {
              many(kText), ""),
     constant({.json = "vss_writer_timeout", .cmdlet = "SharedVolumeVssWriterOperationTimeout"},
              kUint32, "1800"),
-    constant({.json = "csv_client_networks", .cmdlet = "UseClientAccessNetworksForSharedVolumes"},
-             kUint32, "2"),
-    constant({.json = "assigns_sites", .cmdlet = "AutoAssignNodeSite"}, kUint32, "0"),
-    constant({.json = "hang_timeout", .cmdlet = "ClusSvcHangTimeout"}, kUint32, "135"),
-    constant({.json = "csv_balancer", .cmdlet = "CsvBalancer"}, kUint32, "0"),
-    constant({.json = "placement_options", .cmdlet = "PlacementOptions"}, kUint32, "0"),
-    constant({.json = "plumbs_all_routes", .cmdlet = "PlumbAllCrossSubnetRoutes"}, kUint32, "0"),
+    stored({.json = "csv_client_networks", .cmdlet = "UseClientAccessNetworksForSharedVolumes"},
+           kUint32, "UseClientAccessNetworksForSharedVolumes"),
+    stored({.json = "assigns_sites", .cmdlet = "AutoAssignNodeSite"}, kUint32,
+           "AutoAssignNodeSite"),
+    stored({.json = "hang_timeout", .cmdlet = "ClusSvcHangTimeout"}, kUint32, "ClusSvcHangTimeout"),
+    stored({.json = "csv_balancer", .cmdlet = "CsvBalancer"}, kUint32, "CsvBalancer"),
+    stored({.json = "placement_options", .cmdlet = "PlacementOptions"}, kUint32,
+           "PlacementOptions"),
+    stored({.json = "plumbs_all_routes", .cmdlet = "PlumbAllCrossSubnetRoutes"}, kUint32,
+           "PlumbAllCrossSubnetRoutes"),
     constant({.json = "prevents_quorum", .cmdlet = "PreventQuorum"}, kUint32, "0"),
-    constant({.json = "security_level", .cmdlet = "SecurityLevel"}, kUint32, "1"),
-    constant({.json = "storage_security_level", .cmdlet = "SecurityLevelForStorage"}, kUint32, "0"),
+    stored({.json = "security_level", .cmdlet = "SecurityLevel"}, kUint32, "SecurityLevel"),
+    stored({.json = "storage_security_level", .cmdlet = "SecurityLevelForStorage"}, kUint32,
+           "SecurityLevelForStorage"),
 };
 
 constexpr std::string_view kClusterColumns[] = {"name", "domain", "quorum_type"};
@@ -133,7 +150,11 @@ constexpr std::string_view kClusterExported[] = {"AddEvictDelay",
 }  // namespace
 
 Value cluster_key(const Object& object) {
-  return object.state().cluster().name();
+  return cluster_name(object.state());
+}
+
+bool is_formed(const ClusterState& state) {
+  return state.property(ObjectKind::kCluster, "", "Formed").number() != 0;
 }
 
 const Class kCluster = {
@@ -143,7 +164,7 @@ const Class kCluster = {
     .help = "The failover cluster.",
     .list =
         [](const Snapshot& snapshot) {
-          return Objects{{&kCluster, &snapshot, snapshot.state.cluster().name()}};
+          return Objects{{&kCluster, &snapshot, cluster_name(snapshot.state)}};
         },
     .properties = kClusterProperties,
     .columns = kClusterColumns,

@@ -154,64 +154,36 @@ constexpr Property kProcessorProperties[] = {
     constant({.wmi = "Status"}, kText, "OK"),
 };
 
-struct Service {
-  std::string_view name;
-  std::string_view display_name;
-};
-constexpr Service kServices[] = {{"ClusSvc", "Cluster Service"},
-                                 {"vmms", "Hyper-V Virtual Machine Management"},
-                                 {"Winmgmt", "Windows Management Instrumentation"},
-                                 {"WinRM", "Windows Remote Management (WS-Management)"}};
+// The key of a share is its name, `=` and its path, as in the node property Shares.
+constexpr std::string_view kAdministrativeShares[] = {R"(C$=C:\)", R"(ADMIN$=C:\Windows)",
+                                                      R"(ClusterStorage$=C:\ClusterStorage)"};
 
-Objects list_services(const Snapshot& snapshot) {
-  Objects services;
-  for (const Service& service : kServices) {
-    services.push_back({&kService, &snapshot, std::string(service.name), &host_of(snapshot)});
-  }
-  return services;
-}
-
-constexpr Property kServiceProperties[] = {
-    {{.wmi = "Name"}, kText, "ClusSvc, vmms, Winmgmt or WinRM.", key_of},
-    {{.wmi = "DisplayName"},
-     kText,
-     "The name that is shown to people.",
-     [](const Object& service) -> Value {
-       return std::ranges::find(kServices, service.key, &Service::name)->display_name;
-     }},
-    {{.wmi = "State"},
-     kText,
-     "Stopped if the node is Down, and otherwise Running.",
-     [](const Object& host) -> Value {
-       return host.node->state() == pb::NODE_DOWN ? "Stopped" : "Running";
-     }},
-    {{.wmi = "Started"},
-     kFlag,
-     "False if the node is Down.",
-     [](const Object& host) -> Value { return host.node->state() != pb::NODE_DOWN; }},
-    constant({.wmi = "Status"}, kText, "OK"),
-    constant({.wmi = "StartMode"}, kText, "Auto"),
-    constant({.wmi = "StartName"}, kText, "LocalSystem"),
-    constant({.wmi = "ExitCode"}, kUint32, "0"),
-};
-
-// The key of an administrative share is its path.
 Objects list_shares(const Snapshot& snapshot) {
+  const pb::Node& node = host_of(snapshot);
+  const failsim::Value created = snapshot.state.property(ObjectKind::kNode, node.name(), "Shares");
   Objects shares;
-  for (const char* path : {"C:\\", "C:\\Windows", "C:\\ClusterStorage"})
-    shares.push_back({&kShare, &snapshot, path, &host_of(snapshot)});
+  for (const std::string_view entry : kAdministrativeShares)
+    shares.push_back({&kShare, &snapshot, std::string(entry), &node});
+  for (const std::string& entry : created.texts())
+    shares.push_back({&kShare, &snapshot, entry, &node});
   return shares;
 }
 
 constexpr Property kShareProperties[] = {
     {{.wmi = "Name"},
      kText,
-     "C$, ADMIN$ or ClusterStorage$.",
+     "The name of the share.",
+     [](const Object& share) -> Value { return share.key.substr(0, share.key.find('=')); }},
+    {{.wmi = "Path"},
+     kText,
+     "The folder that is shared. Nothing serves it.",
+     [](const Object& share) -> Value { return share.key.substr(share.key.find('=') + 1); }},
+    {{.wmi = "Type"},
+     kUint32,
+     "0 for a folder, or 2147483648 for an administrative share.",
      [](const Object& share) -> Value {
-       const std::string folder = share.key.substr(3);
-       return (folder.empty() ? "C" : folder == "Windows" ? "ADMIN" : folder) + "$";
+       return std::ranges::count(kAdministrativeShares, share.key) == 0 ? 0U : 0x8000'0000U;
      }},
-    {{.wmi = "Path"}, kText, "The folder that is shared. Nothing serves it.", key_of},
 };
 
 // An entry of the node property HotFixes is the ID, a space and the date.
@@ -308,7 +280,8 @@ const Class kProcessor = {
 };
 
 const Class kShare = {
-    .help = "An administrative share of the node.",
+    .help =
+        "A file share of the node: an administrative one, or one from the node property `Shares`.",
     .list = list_shares,
     .properties = kShareProperties,
     .wmi = {kCimv2, "Win32_Share", kNameKey},
@@ -319,13 +292,6 @@ const Class kHotFix = {
     .list = list_hot_fixes,
     .properties = kHotFixProperties,
     .wmi = {kCimv2, "Win32_QuickFixEngineering", kHotFixKey},
-};
-
-const Class kService = {
-    .help = "The cluster service on the node.",
-    .list = list_services,
-    .properties = kServiceProperties,
-    .wmi = {kCimv2, "Win32_Service", kNameKey},
 };
 
 }  // namespace failsim::model

@@ -72,10 +72,35 @@ constexpr Property kPowerPlanProperties[] = {
     constant({.wmi = "IsActive"}, kFlag, "true"),
 };
 
+// The names of the built-in groups, and the last numbers of their SIDs.
+constexpr std::pair<std::string_view, int> kLocalGroups[] = {{"Administrators", 544},
+                                                             {"Users", 545},
+                                                             {"Remote Desktop Users", 555},
+                                                             {"Hyper-V Administrators", 578},
+                                                             {"Remote Management Users", 580}};
+
+Objects list_local_groups(const Snapshot& snapshot) {
+  Objects groups;
+  for (const auto& [name, number] : kLocalGroups) {
+    groups.push_back({.type = &kLocalGroup,
+                      .snapshot = &snapshot,
+                      .key = std::string(name),
+                      .node = &host_of(snapshot),
+                      .part = number});
+  }
+  return groups;
+}
+
 constexpr Property kLocalGroupProperties[] = {
-    constant({.wmi = "Name"}, kText, "Administrators"),
-    {{.wmi = "Domain"}, kText, "The name of the node.", key_of},
-    constant({.wmi = "SID"}, kText, "S-1-5-32-544"),
+    {{.wmi = "Name"}, kText, "The name of the group.", key_of},
+    {{.wmi = "Domain"},
+     kText,
+     "The name of the node.",
+     [](const Object& group) -> Value { return group.node->name(); }},
+    {{.wmi = "SID"},
+     kText,
+     "The well-known SID of the group.",
+     [](const Object& group) -> Value { return "S-1-5-32-" + std::to_string(group.part); }},
     constant({.wmi = "LocalAccount"}, kFlag, "true"),
 };
 
@@ -144,8 +169,8 @@ const Class kPowerPlan = {
 };
 
 const Class kLocalGroup = {
-    .help = "The local group of administrators.",
-    .list = host_objects<kLocalGroup>,
+    .help = "A built-in local group. Its members are not simulated.",
+    .list = list_local_groups,
     .properties = kLocalGroupProperties,
     .wmi = {kCimv2, "Win32_Group", kNameKey},
 };

@@ -385,18 +385,17 @@ Value volume_resource_state(const Object& volume) {
              : pb::RESOURCE_ONLINE;
 }
 
+Value volume_resource_owner(const Object& volume) {
+  return volume.state().property(ObjectKind::kVolume, volume.key, "OwnerNode").text();
+}
+
 constexpr Property kVolumeResourceProperties[] = {
     {{.wmi = "Name"}, kText, "The name of the volume as a resource.", volume_label},
     {{.wmi = "State"},
      kUint32,
      "3 Offline while the volume is Unavailable, and otherwise 2 Online.",
      volume_resource_state},
-    {{.wmi = "OwnerNode"},
-     kText,
-     "The coordinator node.",
-     [](const Object& volume) -> Value {
-       return volume.state().property(ObjectKind::kVolume, volume.key, "OwnerNode").text();
-     }},
+    {{.wmi = "OwnerNode"}, kText, "The coordinator node.", volume_resource_owner},
     {{.wmi = "OwnerGroup"},
      kText,
      "The GUID of the volume, as the name of its hidden group.",
@@ -419,6 +418,7 @@ constexpr Property kVolumeResourceProperties[] = {
     constant({.wmi = "IsClusterSharedVolume"}, kFlag, "true"),
 };
 constexpr Association kVolumeResourceAssociations[] = {
+    {"MSCluster_NodeToActiveResource", kPart, kWhole, &kNode, volume_resource_owner},
     {"MSCluster_ResourceToDisk", kWhole, kPart, &kClusterDisk, key_of}};
 
 constexpr std::string_view kUniqueIdKey[] = {"UniqueId"};

@@ -17,6 +17,8 @@ constexpr PropertySpec kClusterRows[] = {
                 "Grant-ClusterAccess (FailoverClusters)"),
     number(kCluster, "AddEvictDelay", kRW, 0, 600, 60, "s",
            "How long a node must wait to join after another node was evicted.", kClusterPage),
+    script_switch(kCluster, "AutoAssignNodeSite", false,
+                  "If 1, nodes get their sites from the directory.", kClusterPage),
     number(kCluster, "AutoBalancerLevel", kRW, 1, 3, 1, "code",
            "The node load above which VM load balancing moves VMs to other nodes: 1 means 80 %, 2 "
            "means 70 %, and 3 "
@@ -35,6 +37,9 @@ constexpr PropertySpec kClusterRows[] = {
                            "Get-Cluster (FailoverClusters). The documentation calls the property "
                            "`SharedVolumeBlockCacheSizeInMB`."),
                     "guest reads are not cached"),
+    for_scripts(number(kCluster, "ClusSvcHangTimeout", kRW, 6, kMax, 135, "s",
+                       "How long the cluster service may hang before `HangRecoveryAction` applies.",
+                       kClusterPage)),
     since_level(6, number(kCluster, "ClusSvcRegroupPruningTimeout", kRW, 0, 30, 0, "s",
                           "How long a partial network partition may last before the cluster prunes "
                           "its membership. "
@@ -84,6 +89,8 @@ constexpr PropertySpec kClusterRows[] = {
                "Cluster common properties (MsCS). The documentation gives 5 as the default, but "
                "failsim uses the actual default of Windows Server."),
         "all nodes are in one subnet"),
+    script_switch(kCluster, "CsvBalancer", false,
+                  "If 1, the coordinators of the CSVs are spread over the nodes.", kClusterPage),
     ignored_because(
         number(kCluster, "DatabaseReadWriteMode", kRW, 0, 2, 0, "code",
                "How the cluster database is accessed: 0 write to all nodes and read locally, 1 "
@@ -110,6 +117,12 @@ constexpr PropertySpec kClusterRows[] = {
            "The value is 1 from the moment that quorum is forced until a majority of the nodes has "
            "rejoined.",
            kClusterPage),
+    since_level(
+        11,
+        script_switch(kCluster, "Formed", true,
+                      "If 0, PowerShell and WMI show the nodes as computers that have not joined a "
+                      "cluster. `Remove-Cluster` sets the property to 0, and `New-Cluster` to 1.",
+                      kOwn)),
     number(kCluster, "GroupDependencyTimeout", kRW, 0, kMax, 600, "s",
            "The longest time that a group waits for the groups that it depends on (see "
            "`ProviderNames`).",
@@ -160,6 +173,10 @@ constexpr PropertySpec kClusterRows[] = {
                   "If 1, Windows may use IPsec between the nodes.", kClusterPage),
     creation_only(number(kCluster, "NetworkCount", kRW, 1, kLastNetwork, 1, "networks",
                          "The number of networks that connect the nodes.", kOwn)),
+    for_scripts(number(kCluster, "PlacementOptions", kRW, 0, kMax, 0, "bits",
+                       "Options for the placement of VMs.", kClusterPage)),
+    for_scripts(number(kCluster, "PlumbAllCrossSubnetRoutes", kRW, 0, 2, 0, "code",
+                       "Which routes between subnets the cluster tries to use.", kClusterPage)),
     since_level(6, text(kCluster, "PreferredSite", Format::kSz, kRW, kNameLength,
                         "The site in which new VMs are placed. If the link between the sites "
                         "fails, the preferred site keeps running.",
@@ -219,6 +236,12 @@ constexpr PropertySpec kClusterRows[] = {
            "Cluster common properties (MsCS). The documentation gives 5 as the default, but "
            "failsim uses the actual default of Windows Server.",
            Effect::kInForce),
+    for_scripts(number(kCluster, "SecurityLevel", kRW, 0, 2, 1, "code",
+                       "The protection of cluster messages: 0 none, 1 signed, 2 encrypted.",
+                       kClusterPage)),
+    for_scripts(number(kCluster, "SecurityLevelForStorage", kRW, 0, 2, 0, "code",
+                       "The protection of storage traffic: 0 none, 1 signed, 2 encrypted.",
+                       kClusterPage)),
     ignored_because(of_cmdlets(kCluster, "SharedVolumeOwner", kNameLength,
                                "In older releases of failsim, `Move-ClusterSharedVolume` stored "
                                "the coordinator node in this property."),
@@ -231,6 +254,10 @@ constexpr PropertySpec kClusterRows[] = {
                          kOwn)),
     creation_only(number(kCluster, "SiteLatency", kRW, 0, 100, 5, "ms",
                          "The one-way network latency between sites.", kOwn)),
+    for_scripts(number(kCluster, "UseClientAccessNetworksForSharedVolumes", kRW, 0, 2, 2, "code",
+                       "Whether CSV traffic may use client networks: 0 no, 1 yes, 2 if no other "
+                       "network is available.",
+                       "Get-Cluster (FailoverClusters)")),
     of_cmdlets(kCluster, "VirtualHardDisks", kJsonLength,
                "The virtual hard disks that clients created, as JSON. To change one disk, use "
                "`failsim disk`."),

@@ -26,6 +26,9 @@ constexpr PropertySpec kNodeRows[] = {
            Effect::kInForce),
     script_text(kNode, "FaultDomain", "The rack or chassis that the node is in.",
                 "Set-ClusterFaultDomain (FailoverClusters)"),
+    script_list(kNode, "Features",
+                "The Windows features that are installed besides those that every node has.",
+                "Install-WindowsFeature (ServerManager)"),
     script_list(kNode, "HotFixes",
                 "The installed updates, each as its ID, a space and the date. By default there is "
                 "one, KB9000000.",
@@ -65,6 +68,18 @@ constexpr PropertySpec kNodeRows[] = {
     number(kNode, "ProcessorProfile", kRW, 1, 4, 4, "x86-64-v",
            "The highest x86-64 microarchitecture level that the node's processors support.", kOwn,
            Effect::kInForce),
+    script_list(kNode, "ServiceStartModes",
+                "The Windows services whose start mode was changed, each as its name, `=` and "
+                "`Auto`, `Manual` or `Disabled`.",
+                "Win32_Service"),
+    script_list(kNode, "ServiceStates",
+                "The Windows services that were started or stopped, each as its name, `=` and "
+                "`Running` or `Stopped`.",
+                "Win32_Service"),
+    script_list(
+        kNode, "Shares",
+        "The file shares besides the administrative ones, each as its name, `=` and its path.",
+        "New-SmbShare (SmbShare)"),
     since_level(6, text(kNode, "Site", Format::kSz, kRO, kNameLength,
                         "The site that the node is in.", kOwn)),
     number(kNode, "StatusInformation", kRO, 0, 0x3F, 0, "bits",

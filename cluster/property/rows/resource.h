@@ -5,9 +5,18 @@
 
 namespace failsim::property_rows {
 
+// The documentation of the resource type does not list these private properties of an IP address.
+constexpr PropertySpec probe_setting(std::string_view name, std::int64_t maximum,
+                                     std::string_view unit, std::string_view description) {
+  PropertySpec spec = private_number({kIpAddress}, name, maximum, 0, unit, description);
+  spec.source = "Public scripts that configure a load balancer for a cluster";
+  return for_scripts(spec);
+}
+
 constexpr PropertySpec kResourceRows[] = {
     private_text({kCloudWitness}, "AccountName", "The name of the storage account."),
     private_text({kIpAddress}, "Address", "The IPv4 address."),
+    for_scripts(private_text({kNetworkName}, "Aliases", "Further names, separated by commas.")),
     private_text({kGenericApplication}, "CommandLine", "The command that starts the application."),
     script_list(kResource, "CryptoCheckpoints",
                 "The cryptographic key checkpoints, each as its type, provider and key with "
@@ -56,10 +65,12 @@ constexpr PropertySpec kResourceRows[] = {
                                    "If 1, the health checks of the disk are suspended.")),
     text(kResource, "Name", Format::kSz, kRO, kNameLength, "The name of the resource.",
          kResourcePage),
-    on_windows("Name",
-               private_text(
-                   {kNetworkName}, "NetBiosName",
-                   "The NetBIOS name. WMI and `Get-ClusterParameter` call this property `Name`.")),
+    on_windows(
+        "Name",
+        private_text(
+            {kNetworkName}, "NetBiosName",
+            "The NetBIOS name. WMI and `Get-ClusterParameter` call this property `Name`. The value "
+            "in the resource `Cluster Name` is the name of the cluster in PowerShell and WMI.")),
     private_text({kIpAddress}, "Network", "The cluster network that the address is on."),
     number(kResource, "OfflineTime", kRW, 0, kMax, 0, "ms",
            "How long the resource takes to go offline.", kOwn, Effect::kInForce),
@@ -81,12 +92,18 @@ constexpr PropertySpec kResourceRows[] = {
                          "The nodes on which the resource may run; empty for all nodes. A group "
                          "runs only on nodes that all of its resources allow.",
                          "The function `AddClusterResourceNode`")),
+    probe_setting("ProbeFailureThreshold", kMax, "probes",
+                  "How many probes of a load balancer may be missed before the address fails."),
+    probe_setting("ProbePort", 65'535, "port",
+                  "The port on which a load balancer probes the address, or 0 for none."),
     private_number({kNetworkName}, "PublishPTRRecords", 1, 0, "switch",
                    "If 1, reverse DNS records are published too."),
     private_number({kNetworkName}, "RegisterAllProvidersIP", 1, 0, "switch",
                    "If 1, offline addresses that the name depends on are registered in DNS too."),
     script_list(kResource, "RegistryCheckpoints", "The registry keys that move with the resource.",
                 "Add-ClusterCheckpoint (FailoverClusters)"),
+    for_scripts(private_number({kNetworkName}, "RemapPipeNames", 1, 0, "switch",
+                               "If 1, named pipes are remapped to the network name.")),
     number(kResource, "RestartAction", kRW, 0, 2, 2, "code",
            "What happens after the resource fails. With the value 0, the resource stays Failed. "
            "With the value 1, the resource restarts on the same node. With the value 2, the "

@@ -416,6 +416,7 @@ const std::set<std::string_view> kElsewhere = {
     "ClusterLogSize",           // the same
     "Description",              // is shown, and nothing follows from it
     "EnableCompression",        // tests/cluster/state/migration_check_test.cc
+    "Formed",                   // tests/powershell/Configuration.Tests.ps1
     "ShutdownTimeoutInMinutes"  // tests/e2e/maintenance_test.cc
 };
 

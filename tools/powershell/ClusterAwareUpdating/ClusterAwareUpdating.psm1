@@ -13,7 +13,7 @@ function Invoke-CauScan {
     param([string] $ClusterName, [string[]] $CauPluginName, [hashtable[]] $CauPluginArguments, [pscredential] $Credential)
     Write-Unsimulated $PSCmdlet CauPluginArguments
     Invoke-Step $PSCmdlet {
-        foreach ($node in Get-ClusterObject (Get-Connection $ClusterName) ClusterNode) {
+        foreach ($node in Get-ClusterObject (Get-ClusterConnection $null $ClusterName) ClusterNode) {
             foreach ($id in Get-MissingUpdate $node) { [pscustomobject] @{ NodeName = $node.Name; UpdateId = $id; UpdateTitle = "Update ($id)" } }
         }
     }
@@ -60,7 +60,7 @@ function Invoke-CauRun {
         [timespan] $WarnAfter, [timespan] $StopAfter, [int] $RebootTimeoutMinutes, [pscredential] $Credential)
     Write-Unsimulated $PSCmdlet CauPluginArguments, WarnAfter, StopAfter, RebootTimeoutMinutes
     $nodes = Invoke-Step $PSCmdlet {
-        $connection = Get-Connection $ClusterName
+        $connection = Get-ClusterConnection $null $ClusterName
         if ($env:FAILSIM_ENDS_WITH) {
             throw (New-Refusal CauRunOnClusterNode InvalidOperation "An updating run cannot be coordinated by $env:FAILSIM_ENDS_WITH, which it would restart.")
         }
@@ -68,7 +68,7 @@ function Invoke-CauRun {
         if ($RequireAllNodesOnline -and ($absent = $ordered.Where({ $_.State -ne 'Up' }))) {
             throw (New-Refusal ERROR_CLUSTER_NODE_DOWN InvalidOperation "$($absent[0]) is $($absent[0].State).")
         }
-        if (Confirm-Change $PSCmdlet $connection.Name -Ask) { $ordered }
+        if (Confirm-Change $PSCmdlet $connection.Label -Ask) { $ordered }
     }
     $failuresLeft = $MaxFailedNodes -ge 0 ? $MaxFailedNodes : [math]::Floor(@($nodes).Count / 3)
     foreach ($node in $nodes) {

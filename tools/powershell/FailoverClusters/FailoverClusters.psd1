@@ -4,7 +4,7 @@
     ModuleVersion     = '2.0.0.0'
     PowerShellVersion = '7.5'
     CmdletsToExport   = @()
-    AliasesToExport   = @()
+    AliasesToExport   = @('Get-ClusterS2D')
     FunctionsToExport = @(
         'Add-ClusterCheckpoint', 'Add-ClusterDisk', 'Add-ClusterFileServerRole', 'Add-ClusterGenericApplicationRole',
         'Add-ClusterGenericScriptRole', 'Add-ClusterGenericServiceRole', 'Add-ClusterGroup',

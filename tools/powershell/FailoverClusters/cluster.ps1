@@ -4,17 +4,25 @@ function Get-Cluster {
     [CmdletBinding()]
     param([Parameter(ValueFromPipeline)] [string] $Name, [string] $Domain)
     process {
-        if ($Domain -and $Domain -notin '.', $Constants.Domain, $Constants.Domain.Split('.')[0]) {
+        if ($Domain -and $Domain -notin '.', $Constants.Domain, $Constants.Domain.Split('.')[0], $env:USERDOMAIN) {
             return Write-Refusal $PSCmdlet (New-Refusal ClusterNotFound ConnectionError "The only domain is $($Constants.Domain).") $Domain
         }
         $isPattern = $Name -match '[*?]'
-        Invoke-Step $PSCmdlet { @(Get-ClusterObject (Get-Connection ($isPattern ? '' : $Name)) Cluster).Where({ -not $isPattern -or $_ -like $Name }) } $Name
+        Invoke-Step $PSCmdlet { @(Get-ClusterObject (Get-ClusterConnection $null ($isPattern ? '' : $Name)) Cluster).Where({ -not $isPattern -or $_ -like $Name }) } $Name
     }
 }
 
 function Get-Witness([object] $Cluster) {
     foreach ($resource in Get-ClusterObject (Get-Origin $Cluster).Connection ClusterResource is_core $true) {
         if ((Get-Origin $resource).Row.type -notin 'IP Address', 'Network Name') { $resource }
+    }
+}
+
+function Set-Witness([hashtable] $Connection, [string] $Kind) {
+    Invoke-Launcher $Connection 'quorum', 'set', '--witness', $Kind
+    Wait-Outcome 'the votes are not settled' {
+        $quorum = Read-Agreed $Connection quorum
+        $quorum.is_settled -and (-not $quorum.witness -or $quorum.witness.is_present)
     }
 }
 
@@ -46,12 +54,7 @@ function Set-ClusterQuorum {
         [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster)
     process {
         Invoke-OnCluster $PSCmdlet Cluster -Unnamed All {
-            $connection = Get-ConnectionOf $args[0]
-            Invoke-Launcher $connection 'quorum', 'set', '--witness', $PSCmdlet.ParameterSetName
-            Wait-Outcome 'the votes are not settled' {
-                $quorum = Read-Agreed $connection quorum
-                $quorum.is_settled -and (-not $quorum.witness -or $quorum.witness.is_present)
-            }
+            Set-Witness (Get-ConnectionOf $args[0]) $PSCmdlet.ParameterSetName
             if (-not $NoWitness) {
                 $witness = Get-Witness $args[0]
                 if ($witness -and $FileShareWitness) { Set-Setting $witness SharePath $FileShareWitness }

@@ -46,7 +46,7 @@ function Add-ClusterDisk {
     process {
         foreach ($given in $InputObject) {
             Invoke-Step $PSCmdlet {
-                $connection = Get-ConnectionOf $given $Cluster
+                $connection = Get-ClusterConnection $given $Cluster
                 $disk = @(Get-ClusterObject $connection ClusterDiskInfo).Where({
                         $given -is $_.GetType() ? $_ -eq $given : $_.Id -eq $given.PSObject.Properties['Guid']?.Value
                     })
@@ -96,7 +96,7 @@ function Remove-ClusterSharedVolume {
 function Invoke-OnDisk([Management.Automation.PSCmdlet] $Cmdlet, [scriptblock] $Each) {
     $bound = $Cmdlet.MyInvocation.BoundParameters
     Invoke-Step $Cmdlet {
-        $connection = Get-ConnectionOf $bound['InputObject'] $bound['Cluster']
+        $connection = Get-ClusterConnection $bound['InputObject'] $bound['Cluster']
         $name = "$($bound['Name'] ?? $bound['InputObject'])"
         $isResource = (Get-RowTable $connection ClusterResource)[$name] -and (Get-Origin $bound['InputObject'])?['Kind'] -ne 'ClusterSharedVolume'
         $disk = $isResource ? (Find-ClusterObject $connection ClusterResource $name) : (Find-Volume $connection $name)
@@ -138,3 +138,5 @@ function Get-ClusterStorageSpacesDirect {
     if ($AsJob) { return Invoke-AsJob $PSCmdlet }
     Invoke-OnCluster $PSCmdlet Cluster -Unnamed All { [pscustomobject] @{ Name = $args[0].Name; State = $args[0].S2DEnabled ? 'Enabled' : 'Disabled' } }
 }
+
+Set-Alias Get-ClusterS2D Get-ClusterStorageSpacesDirect -WhatIf:$false

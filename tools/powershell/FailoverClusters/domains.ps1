@@ -18,7 +18,7 @@ function Invoke-OnFaultDomain([Management.Automation.PSCmdlet] $Cmdlet, [scriptb
     }
     foreach ($name in $names ?? '*') {
         Invoke-Step $Cmdlet {
-            $connection = Get-ConnectionOf $null $bound['Cluster']
+            $connection = Get-ClusterConnection $null $bound['Cluster']
             $domains = @(Get-FaultDomain $connection).Where({
                     (-not $bound['Id'] -or $_.Id -in $bound.Id) -and (-not $bound['Type'] -or $_.Type -in $bound.Type)
                 })
@@ -70,7 +70,7 @@ function New-ClusterFaultDomain {
         [Alias('CimSession', 'Session')] [psobject] $Cluster, [int] $ThrottleLimit, [switch] $AsJob)
     if ($AsJob) { return Invoke-AsJob $PSCmdlet }
     Invoke-Step $PSCmdlet {
-        $connection = Get-ConnectionOf $null $Cluster
+        $connection = Get-ClusterConnection $null $Cluster
         Add-FaultDomain $connection $Name $FaultDomainType (Get-GivenProperty $PSCmdlet $DomainParameters)
         @(Get-FaultDomain $connection).Where({ $_.Name -eq $Name })
     } $Name
@@ -125,7 +125,7 @@ function Get-ClusterFaultDomainXML {
     if ($AsJob) { return Invoke-AsJob $PSCmdlet }
     Invoke-Step $PSCmdlet {
         $topology = [Xml.Linq.XElement]::new([Xml.Linq.XName] 'Topology')
-        Add-DomainElement $topology '' @(Get-FaultDomain (Get-ConnectionOf $null $Cluster))
+        Add-DomainElement $topology '' @(Get-FaultDomain (Get-ClusterConnection $null $Cluster))
         $topology.ToString()
     }
 }
@@ -138,7 +138,7 @@ function Set-ClusterFaultDomainXML {
     process {
         if ($AsJob) { return Invoke-AsJob $PSCmdlet }
         Invoke-Step $PSCmdlet {
-            $connection, $document = (Get-ConnectionOf $null $Cluster), ($XML -as [xml])
+            $connection, $document = (Get-ClusterConnection $null $Cluster), ($XML -as [xml])
             if (-not $document) { throw (New-Refusal PSArgument InvalidArgument 'The topology is not valid XML.') }
             $known = @{}
             foreach ($domain in Get-FaultDomain $connection) { $known[$domain.Name] = $domain }

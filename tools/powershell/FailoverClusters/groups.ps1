@@ -13,7 +13,7 @@ function Add-ClusterGroup {
     process {
         foreach ($one in $Name) {
             Invoke-Step $PSCmdlet {
-                $connection = Get-ConnectionOf $InputObject $Cluster
+                $connection = Get-ClusterConnection $InputObject $Cluster
                 Invoke-Task $connection POST groups @{ name = $one }
                 $group = Find-ClusterObject $connection ClusterGroup $one
                 if ($GroupType) { Invoke-OrUndo { Set-Setting $group RoleType $GroupType } { Remove-ClusterObject $group groups } }

@@ -40,7 +40,7 @@ function Remove-ClusterVMMonitoredItem {
         [int] $Wait, [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster)
     process {
         if ($InputObject -and 'Failsim.MonitoredItem' -in $InputObject.PSObject.TypeNames) {
-            return Invoke-Step $PSCmdlet { Edit-MonitoredItem $PSCmdlet (Find-ClusterObject (Get-Connection $Cluster) VirtualMachine $VirtualMachine) }
+            return Invoke-Step $PSCmdlet { Edit-MonitoredItem $PSCmdlet (Find-ClusterObject (Get-ClusterConnection $null $Cluster) VirtualMachine $VirtualMachine) }
         }
         Invoke-OnCluster $PSCmdlet VirtualMachine -By VirtualMachine { Edit-MonitoredItem $PSCmdlet $args[0] }
     }

@@ -76,7 +76,7 @@ function Add-ClusterNode {
     process {
         foreach ($one in $Name) {
             Invoke-Step $PSCmdlet {
-                $connection = Get-ConnectionOf $InputObject $Cluster
+                $connection = Get-ClusterConnection $InputObject $Cluster
                 $node = Resolve-ComputerName $connection $one
                 Invoke-NodeVerb $connection add $node
                 Find-ClusterObject $connection ClusterNode $node

@@ -12,7 +12,7 @@ function Get-ParameterOwner([object] $Object) {
     if ($origin.Kind -eq 'ClusterSharedVolume') {
         $query = @{ namespace = 'root/mscluster'; query = 'SELECT Name, Id FROM MSCluster_Disk' }
         foreach ($disk in (Invoke-Api $origin.Connection POST wmi, query $query).instances.properties) {
-            if ($disk.Name -eq $Object.Name) { @{ Name = 'DiskIdGuid'; Value = $disk.Id }, @{ Name = 'DiskIdType'; Value = [uint32] 1 } }
+            if ($disk.Name -eq $Object.Name) { @{ Name = 'DiskIdGuid'; Value = $disk.Id }, @{ Name = 'DiskIdType'; Value = [uint32] 1 }, @{ Name = 'DiskSignature'; Value = '0x0' } }
         }
     }
     if ($origin.Kind -ne 'ClusterResource') { return }
@@ -62,7 +62,7 @@ function Get-ClusterParameter {
     process {
         foreach ($object in @($InputObject)) {
             Invoke-Step $PSCmdlet {
-                $connection = Get-ConnectionOf $object $Cluster
+                $connection = Get-ClusterConnection $object $Cluster
                 foreach ($one in $Name) {
                     foreach ($found in Find-Parameter $object $one) { New-Parameter $object $connection $found }
                 }
@@ -82,7 +82,7 @@ function Set-ClusterParameter {
     process {
         foreach ($object in @($InputObject)) {
             Invoke-Step $PSCmdlet {
-                $connection = Get-ConnectionOf $object $Cluster
+                $connection = Get-ClusterConnection $object $Cluster
                 # Every name is checked before anything is written.
                 $changes = foreach ($entry in ($Multiple ?? @{ $Name = $Value }).GetEnumerator()) {
                     if ($Create -and $entry.Key -notin @(Get-ParameterOwner $object).ForEach({ $_.Name })) {

@@ -111,7 +111,7 @@ function Add-ClusterResourceType {
         [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster)
     process {
         Invoke-Step $PSCmdlet {
-            $connection = Get-ConnectionOf $InputObject $Cluster
+            $connection = Get-ClusterConnection $InputObject $Cluster
             New-Configuration $connection "resource_type/$Name" @{ DllName = $Dll; DisplayName = $DisplayName }
             Find-ClusterObject $connection ClusterResourceType $Name
         } $Name

@@ -37,10 +37,10 @@ function Move-Resource([object] $Resource, [string] $Group) {
 function New-Role([Management.Automation.PSCmdlet] $Cmdlet, [hashtable] $Role) {
     $bound = $Cmdlet.MyInvocation.BoundParameters
     Invoke-Step $Cmdlet {
-        $connection = Get-ConnectionOf $bound['InputObject'] $bound['Cluster']
+        $connection = Get-ClusterConnection $bound['InputObject'] $bound['Cluster']
         $disks = @(foreach ($name in $bound['Storage']) { Find-ClusterObject $connection ClusterResource $name })
         foreach ($disk in $disks) { Assert-AvailableStorage $disk }
-        $name = $bound['Name'] ?? (Get-FreeName $connection "$($connection.Name)$($Role.Suffix)")
+        $name = $bound['Name'] ?? (Get-FreeName $connection "$($connection.Label)$($Role.Suffix)")
         Invoke-Task $connection POST groups @{ name = $name }
         $group = Find-ClusterObject $connection ClusterGroup $name
         Invoke-OrUndo {

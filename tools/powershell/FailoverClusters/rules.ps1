@@ -33,7 +33,7 @@ function New-ClusterAffinityRule {
         [Alias('CimSession', 'Session')] [psobject] $Cluster, [int] $ThrottleLimit, [switch] $AsJob)
     if ($AsJob) { return Invoke-AsJob $PSCmdlet }
     Invoke-Step $PSCmdlet {
-        $connection = Get-ConnectionOf $null $Cluster
+        $connection = Get-ClusterConnection $null $Cluster
         New-Configuration $connection "affinity_rule/$Name" (Get-GivenProperty $PSCmdlet @{ RuleType = 'RuleType' })
         Find-ClusterObject $connection ClusterAffinityRule $Name
     } $Name
@@ -101,7 +101,7 @@ function New-ClusterGroupSet {
         [Alias('CimSession', 'Session')] [psobject] $Cluster, [int] $ThrottleLimit, [switch] $AsJob)
     if ($AsJob) { return Invoke-AsJob $PSCmdlet }
     Invoke-Step $PSCmdlet {
-        $connection = Get-ConnectionOf $null $Cluster
+        $connection = Get-ClusterConnection $null $Cluster
         New-Configuration $connection "group_set/$Name" (Get-GivenProperty $PSCmdlet ([ordered] @{ Group = 'Groups'; Providers = 'Providers' }))
         Find-ClusterObject $connection ClusterGroupSet $Name
     } $Name

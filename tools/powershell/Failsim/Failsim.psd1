@@ -4,17 +4,22 @@
     ModuleVersion     = '1.0'
     PowerShellVersion = '7.5'
     CmdletsToExport   = @()
-    AliasesToExport   = @('Add-WindowsFeature', 'gcim', 'gwmi')
+    AliasesToExport   = @('Add-WindowsFeature', 'gcim', 'gwmi', 'Remove-WindowsFeature')
     FunctionsToExport = @(
-        'Clear-DnsClientCache', 'Connect-PSSession', 'Disconnect-PSSession', 'Get-CimAssociatedInstance',
-        'Get-CimInstance', 'Get-ComputerInfo', 'Get-Counter', 'Get-Disk', 'Get-EventLog', 'Get-HotFix',
+        'Clear-DnsClientCache', 'Connect-PSSession', 'Disable-WindowsOptionalFeature', 'Disconnect-PSSession',
+        'Enable-WindowsOptionalFeature', 'Get-CimAssociatedInstance', 'Get-CimInstance', 'Get-ComputerInfo',
+        'Get-Counter', 'Get-Disk', 'Get-DnsClient', 'Get-DnsClientServerAddress', 'Get-EventLog', 'Get-HotFix',
+        'Get-InitiatorPort', 'Get-IscsiConnection', 'Get-IscsiSession', 'Get-IscsiTarget', 'Get-IscsiTargetPortal',
         'Get-NetAdapter', 'Get-NetAdapterAdvancedProperty', 'Get-NetAdapterQos', 'Get-NetAdapterRdma',
-        'Get-NetAdapterVmq', 'Get-NetIPAddress', 'Get-NetIPConfiguration', 'Get-NetLbfoTeam', 'Get-NetQosPolicy',
-        'Get-Partition', 'Get-PhysicalDisk', 'Get-Service', 'Get-SmbShare', 'Get-StorageJob', 'Get-StoragePool',
-        'Get-VirtualDisk', 'Get-Volume', 'Get-WindowsFeature', 'Get-WindowsOptionalFeature', 'Get-WinEvent',
-        'Get-WmiObject', 'Install-WindowsFeature', 'Invoke-CimMethod', 'Invoke-Command', 'New-CimSession',
-        'New-CimSessionOption', 'New-EventLog', 'New-PSSession', 'Remove-CimSession', 'Remove-PSSession',
-        'Resolve-DnsName', 'Restart-Computer', 'Restart-Service', 'Set-CimInstance', 'Set-WmiInstance', 'Start-Service',
-        'Stop-Computer', 'Stop-Service', 'Test-Connection', 'Test-NetConnection', 'Test-WSMan',
-        'Update-HostStorageCache', 'Write-EventLog')
+        'Get-NetAdapterRss', 'Get-NetAdapterSriov', 'Get-NetAdapterVmq', 'Get-NetIPAddress', 'Get-NetIPConfiguration',
+        'Get-NetLbfoTeam', 'Get-NetLbfoTeamMember', 'Get-NetQosFlowControl', 'Get-NetQosPolicy',
+        'Get-NetQosTrafficClass', 'Get-NetRoute', 'Get-Partition', 'Get-PhysicalDisk', 'Get-Service', 'Get-SmbConnection',
+        'Get-SmbMultichannelConnection', 'Get-SmbOpenFile', 'Get-SmbSession', 'Get-SmbShare', 'Get-StorageEnclosure',
+        'Get-StorageJob', 'Get-StoragePool', 'Get-StorageQosFlow', 'Get-StorageTier', 'Get-VirtualDisk', 'Get-Volume',
+        'Get-WindowsFeature', 'Get-WindowsOptionalFeature', 'Get-WinEvent', 'Get-WmiObject', 'Install-WindowsFeature',
+        'Invoke-CimMethod', 'Invoke-Command', 'Invoke-WmiMethod', 'New-CimSession', 'New-CimSessionOption',
+        'New-EventLog', 'New-PSSession', 'New-SmbShare', 'Remove-CimSession', 'Remove-PSSession', 'Remove-SmbShare',
+        'Resolve-DnsName', 'Restart-Computer', 'Restart-Service', 'Set-CimInstance', 'Set-Service', 'Set-WmiInstance',
+        'Start-Service', 'Stop-Computer', 'Stop-Service', 'Test-Connection', 'Test-NetConnection', 'Test-WSMan',
+        'Uninstall-WindowsFeature', 'Update-HostStorageCache', 'Write-EventLog')
 }

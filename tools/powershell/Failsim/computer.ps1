@@ -1,4 +1,4 @@
-# The updates and features of a node, and what the cmdlets that show the instances of a WMI class share.
+# The updates of a node, and what the cmdlets that show the instances of a WMI class share.
 
 # Returns the instances with words in place of the numbers of enumerations.
 function Get-ShownInstance([object] $Node, [string] $Namespace, [string] $Class) {
@@ -16,13 +16,15 @@ function Get-ShownInstance([object] $Node, [string] $Namespace, [string] $Class)
 function Select-Matching([Management.Automation.PSCmdlet] $Cmdlet, [object[]] $Objects, [hashtable] $Filters) {
     foreach ($given in $Cmdlet.MyInvocation.BoundParameters.GetEnumerator()) {
         if (-not ($property = $Filters[$given.Key])) { continue }
-        $Objects = @(foreach ($wanted in $given.Value) {
+        $matching = @(foreach ($wanted in $given.Value) {
                 $found = $Objects.Where({ "$($_.$property)" -eq $wanted -or "$($_.$property)" -like ($wanted -replace '[][`]', '`$0') })
                 if (-not $found -and $wanted -notmatch '^[^\\]*[*?]') {
                     throw (New-Refusal "CmdletizationQuery_NotFound_$property" ObjectNotFound "No object has the $property '$wanted'.")
                 }
                 $found
             })
+        $seen = [Collections.Generic.HashSet[object]]::new()
+        $Objects = $matching.Where({ $seen.Add($_) })
     }
     $Objects
 }
@@ -36,49 +38,6 @@ function Get-HotFix {
             $fix | Add-Member Source $fix.CSName -PassThru
         }
         Select-Matching $PSCmdlet @($fixes) @{ Id = 'HotFixID'; Description = 'Description' }
-    }
-}
-
-# Only the installed features are known. Windows would list any other as available.
-function Get-Feature([object] $Node, [string] $Field, [string[]] $Patterns) {
-    $features = @(Invoke-Api (Get-Origin $Node).Connection GET objects, feature)
-    foreach ($pattern in $Patterns) {
-        $found = $features.Where({ $_[$Field] -like $pattern })
-        if (-not $found) { Add-Asked feature $pattern -Missing }
-        $found
-    }
-}
-
-function Get-WindowsFeature {
-    [CmdletBinding()]
-    param([string[]] $Name = '*', [Alias('Cn')] [psobject] $ComputerName)
-    Invoke-OnComputer $PSCmdlet {
-        foreach ($row in Get-Feature $args[0] name $Name) {
-            [pscustomobject] @{ PSTypeName = 'Failsim.Feature'; Name = $row.name; DisplayName = $row.display_name; Installed = $true; InstallState = 'Installed' }
-        }
-    }
-}
-
-# The features of a node cannot change, so only those that it already has can be asked for.
-function Install-WindowsFeature {
-    [CmdletBinding(SupportsShouldProcess)]
-    param([Parameter(Mandatory)] [string[]] $Name, [Alias('Cn')] [psobject] $ComputerName, [switch] $IncludeAllSubFeature,
-        [switch] $IncludeManagementTools, [switch] $Restart, [string[]] $Source)
-    Invoke-OnComputer $PSCmdlet {
-        foreach ($one in $Name) {
-            if (-not (Get-Feature $args[0] name $one)) { throw (New-Lack feature $one "The feature '$one' is not simulated.") }
-        }
-        [pscustomobject] @{ Success = $true; RestartNeeded = 'No'; ExitCode = 'NoChangeNeeded'; FeatureResult = @() }
-    }
-}
-
-function Get-WindowsOptionalFeature {
-    [CmdletBinding()]
-    param([Parameter(Mandatory)] [switch] $Online, [string] $FeatureName = '*')
-    Invoke-OnComputer $PSCmdlet {
-        foreach ($row in Get-Feature $args[0] optional_name $FeatureName) {
-            [pscustomobject] @{ FeatureName = $row.optional_name; DisplayName = $row.display_name; State = 'Enabled' }
-        }
     }
 }
 
@@ -108,5 +67,3 @@ foreach ($command in 'Update-HostStorageCache', 'Clear-DnsClientCache') {
         Invoke-OnComputer $PSCmdlet { }
     }
 }
-
-Set-Alias Add-WindowsFeature Install-WindowsFeature -WhatIf:$false

@@ -14,26 +14,32 @@ $Counters = [ordered] @{
     'LogicalDisk\% Free Space'                         = { Get-SystemInstance $args[0] Win32_LogicalDisk | ForEach-Object { @{ $_.DeviceID = 100 * $_.FreeSpace / $_.Size } } }
     'Hyper-V Hypervisor\Logical Processors'            = { (Get-SystemInstance $args[0] Win32_Processor).NumberOfLogicalProcessors }
     'Hyper-V Hypervisor\Virtual Processors'            = { (Get-RunningVm $args[0] | Measure-Object ProcessorCount -Sum)?.Sum ?? 0 }
-    'Hyper-V Hypervisor Logical Processor\% Total Run Time' = { & $Counters['Processor\% Processor Time'] $args[0] }
     'Hyper-V Dynamic Memory Balancer\Available Memory' = { @{ 'System Balancer' = & $Counters['Memory\Available MBytes'] $args[0] } }
     'Hyper-V Dynamic Memory VM\Physical Memory'        = { Get-RunningVm $args[0] | ForEach-Object { @{ $_.Name = $_.MemoryAssigned / 1MB } } }
     'Hyper-V Virtual Machine Health Summary\Health Ok' = { @(Get-Related $args[0] VirtualMachine).Where({ $_.State -notlike '*Critical' }).Count }
     'Hyper-V Virtual Machine Health Summary\Health Critical' = { @(Get-Related $args[0] VirtualMachine).Where({ $_.State -like '*Critical' }).Count }
 }
 
-# No I/O is modelled either, so these counters are 0 for each instance of their set.
+# No I/O or paging is modelled either, so these counters are 0 for each instance of their set.
 $DiskCounters = 'Current Disk Queue Length', 'Avg. Disk Queue Length', 'Avg. Disk Read Queue Length', 'Avg. Disk Write Queue Length',
     'Disk Reads/sec', 'Disk Writes/sec', 'Disk Transfers/sec', 'Disk Read Bytes/sec', 'Disk Write Bytes/sec', 'Disk Bytes/sec',
     'Avg. Disk sec/Read', 'Avg. Disk sec/Write', 'Avg. Disk sec/Transfer', 'Avg. Disk Bytes/Read', 'Avg. Disk Bytes/Write', 'Avg. Disk Bytes/Transfer',
     '% Disk Time', '% Disk Read Time', '% Disk Write Time', 'Split IO/Sec'
+$RunTimes = '% Guest Run Time', '% Hypervisor Run Time', '% Total Run Time'
 $IdleSets = @{
     PhysicalDisk = $DiskCounters, { Get-DiskCounter $args[0] | ForEach-Object { @{ $_.Name = 0 } } }
     LogicalDisk  = $DiskCounters, { @{ 'C:' = 0 }; @{ _Total = 0 } }
     'Cluster CSV File System' = ('Reads/sec', 'Writes/sec', 'Read Bytes/sec', 'Write Bytes/sec', 'Read Latency', 'Write Latency', 'Read Queue Length', 'Write Queue Length'),
         { Get-SystemInstance $args[0] Win32_PerfFormattedData_CsvFsPerfProvider_ClusterCSVFileSystem | ForEach-Object { @{ $_.Name = 0 } } }
-    'Network Interface' = ('Bytes Total/sec', 'Bytes Sent/sec', 'Bytes Received/sec'),
+    'Network Interface' = ('Bytes Total/sec', 'Bytes Sent/sec', 'Bytes Received/sec', 'Output Queue Length', 'Packets Received Errors', 'Packets Outbound Errors'),
         { Get-SystemInstance $args[0] Win32_NetworkAdapter | Where-Object PhysicalAdapter | ForEach-Object { @{ $_.Name = 0 } } }
-    'Hyper-V Hypervisor Virtual Processor' = ('% Guest Run Time', '% Hypervisor Run Time', '% Total Run Time'),
+    'Hyper-V Hypervisor Logical Processor' = $RunTimes, { @{ _Total = 0 } }
+    'Hyper-V Hypervisor Root Virtual Processor' = $RunTimes, { @{ _Total = 0 } }
+    'Processor Information' = ('% Processor Time', '% Privileged Time', '% User Time'), { @{ _Total = 0 } }
+    System = 'Processor Queue Length', { 0 }
+    Memory = ('Pages/sec', 'Page Faults/sec'), { 0 }
+    'Paging File' = '% Usage', { @{ _Total = 0 } }
+    'Hyper-V Hypervisor Virtual Processor' = $RunTimes,
         { foreach ($vm in Get-RunningVm $args[0]) { foreach ($index in 0..($vm.ProcessorCount - 1)) { @{ "${vm}:Hv VP $index" = 0 } } }; @{ _Total = 0 } }
 }
 foreach ($set in $IdleSets.Keys) { foreach ($name in $IdleSets[$set][0]) { $Counters["$set\$name"] = $IdleSets[$set][1] } }

@@ -52,12 +52,42 @@ function Get-NetIPConfiguration {
     }
 }
 
-# The adapters have none of these features, and only virtual switches team them.
-foreach ($command in 'Get-NetLbfoTeam', 'Get-NetAdapterAdvancedProperty', 'Get-NetAdapterQos', 'Get-NetAdapterRdma', 'Get-NetAdapterVmq', 'Get-NetQosPolicy') {
+# The only route of an adapter leads to its own subnet.
+function Get-NetRoute {
+    [CmdletBinding()]
+    param([string[]] $DestinationPrefix, [Alias('ifAlias')] [string[]] $InterfaceAlias, [Alias('ifIndex')] [uint32[]] $InterfaceIndex, [string[]] $NextHop,
+        [ValidateSet('IPv4', 'IPv6')] [string[]] $AddressFamily, [Alias('CimSession')] [psobject[]] $ComputerName)
+    Invoke-OnComputer $PSCmdlet {
+        $routes = foreach ($address in Get-ShownInstance $args[0] $NetworkSpace MSFT_NetIPAddress) {
+            [pscustomobject] @{
+                DestinationPrefix = "$($address.IPAddress -replace '\d+$', '0')/$($address.PrefixLength)"; NextHop = '0.0.0.0'
+                InterfaceAlias = $address.InterfaceAlias; InterfaceIndex = $address.InterfaceIndex; AddressFamily = $address.AddressFamily
+            }
+        }
+        $filters = @{}
+        foreach ($name in 'DestinationPrefix', 'NextHop', 'InterfaceAlias', 'InterfaceIndex', 'AddressFamily') { $filters[$name] = $name }
+        Select-Matching $PSCmdlet @($routes) $filters
+    }
+}
+
+foreach ($command in 'Get-DnsClient', 'Get-DnsClientServerAddress') {
     Add-Command $command {
         [CmdletBinding()]
-        param([string[]] $Name, [Alias('CimSession')] [psobject[]] $ComputerName)
-        Invoke-OnComputer $PSCmdlet { Select-Matching $PSCmdlet @() @{ Name = 'Name' } }
+        param([Parameter(ValueFromPipelineByPropertyName)] [string[]] $InterfaceAlias, [uint32[]] $InterfaceIndex, [ValidateSet('IPv4')] [string] $AddressFamily,
+            [Alias('CimSession')] [psobject[]] $ComputerName)
+        process {
+            Invoke-OnComputer $PSCmdlet {
+                $names = @{}
+                foreach ($adapter in Invoke-Wql $args[0] root/cimv2 'SELECT * FROM Win32_NetworkAdapter') { $names[$adapter.Index] = $adapter.NetConnectionID }
+                $clients = foreach ($one in Invoke-Wql $args[0] root/cimv2 'SELECT * FROM Win32_NetworkAdapterConfiguration') {
+                    [pscustomobject] @{
+                        InterfaceAlias = $names[$one.Index]; InterfaceIndex = $one.Index; AddressFamily = 'IPv4'
+                        ConnectionSpecificSuffix = $one.DNSDomain; ServerAddresses = $one.DNSServerSearchOrder
+                    }
+                }
+                Select-Matching $PSCmdlet @($clients) @{ InterfaceAlias = 'InterfaceAlias'; InterfaceIndex = 'InterfaceIndex' }
+            }
+        }
     }
 }
 

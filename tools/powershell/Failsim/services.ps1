@@ -1,4 +1,4 @@
-# The cluster service and its computer. Both are the process of a node.
+# The services of a node, and the node as a computer. The cluster service and the computer are both the node process.
 
 # As on Windows, it runs nowhere while there is no quorum.
 function Test-Service([psobject] $Computer) {
@@ -9,33 +9,71 @@ function Test-Service([psobject] $Computer) {
     }
 }
 
-function New-ServiceObject([psobject] $Computer, [string] $Name, [string] $DisplayName, [string] $Status) {
+$ServiceMethods = @{
+    Refresh       = { $this.Status = (Find-Service $this.MachineName $this.Name).Status }
+    Start         = { Switch-Service $this Start }
+    Stop          = { Switch-Service $this Stop }
+    WaitForStatus = {
+        $service, $wanted = $this, $args[0]
+        Wait-Outcome "$($service.Name) is not $wanted" { $service.Refresh(); $service.Status -eq $wanted }
+    }
+}
+
+# $Instance has the properties of Win32_Service.
+function New-ServiceObject([string] $Node, [psobject] $Instance) {
     $service = [pscustomobject] @{
         PSTypeName  = 'Failsim.Service'
-        Name        = $Name
-        ServiceName = $Name
-        DisplayName = $DisplayName
-        Status      = [ServiceProcess.ServiceControllerStatus] $Status
-        StartType   = [ServiceProcess.ServiceStartMode]::Automatic
-        MachineName = Resolve-ComputerName (Get-ConnectionOf $Computer) $Computer
+        Name        = $Instance.Name
+        ServiceName = $Instance.Name
+        DisplayName = $Instance.DisplayName
+        Status      = [ServiceProcess.ServiceControllerStatus] $Instance.State
+        StartType   = [ServiceProcess.ServiceStartMode] ($Instance.StartMode -replace '^Auto$', 'Automatic')
+        MachineName = $Node
     }
-    $service.PSObject.Methods.Add([psscriptmethod]::new('Refresh', { $this.Status = (Find-Service $this.MachineName $this.Name).Status }))
-    $service.PSObject.Methods.Add([psscriptmethod]::new('WaitForStatus', {
-                $service, $wanted = $this, $args[0]
-                Wait-Outcome "$($service.Name) is not $wanted" { $service.Refresh(); $service.Status -eq $wanted }
-            }))
+    foreach ($name in $ServiceMethods.Keys) { $service.PSObject.Methods.Add([psscriptmethod]::new($name, $ServiceMethods[$name])) }
     $service
 }
 
 # While the node or the cluster is down, only the cluster service is known.
 function Find-Service([psobject] $Computer, [string] $Name) {
-    $services = if (-not (Test-Service $Computer)) { New-ServiceObject $Computer ClusSvc 'Cluster Service' Stopped } else {
-        foreach ($one in Invoke-Wql (Find-Computer $Computer) root/cimv2 'SELECT * FROM Win32_Service') {
-            New-ServiceObject $Computer $one.Name $one.DisplayName $one.State
-        }
+    $instances = (Test-Service $Computer) ? (Invoke-Wql (Find-Computer $Computer) root/cimv2 'SELECT * FROM Win32_Service') :
+        [pscustomobject] @{ Name = 'ClusSvc'; DisplayName = 'Cluster Service'; State = 'Stopped'; StartMode = 'Auto' }
+    $found = @($instances).Where({ $_.DisplayName -eq $Name })
+    if (-not $found) { $found = Select-Named $instances $Name (New-Refusal NoServiceFoundForGivenName ObjectNotFound "There is no service '$Name'.") }
+    if (-not $found) { $found = @($instances).Where({ $_.DisplayName -like $Name }) }
+    $node = Resolve-ComputerName (Get-ConnectionOf $Computer) $Computer
+    foreach ($instance in $found) { New-ServiceObject $node $instance }
+}
+
+function Get-ServiceInstance([psobject] $Service) {
+    @(Invoke-Wql (Find-Computer $Service.MachineName) root/cimv2 'SELECT * FROM Win32_Service').Where({ $_.Name -eq $Service.Name })[0]
+}
+
+# $Verb is Start, Stop or Restart. A service that stops only with its node is running after a restart, as it was before.
+function Switch-Service([psobject] $Service, [string] $Verb) {
+    $node = $Service.MachineName
+    if ($Service.Name -eq 'ClusSvc' -and $Service.StartType -ne 'Disabled' -and $Verb -eq 'Start') { return Start-Node $node }
+    if ($Service.Name -eq 'ClusSvc' -and $Verb -ne 'Start' -and ($Service.Status -eq 'Running' -or $Service.StartType -ne 'Disabled')) {
+        return & "$Verb-Node" (Find-Computer $node -EvenDown)
     }
-    if ($shown = @($services).Where({ $_.DisplayName -eq $Name })) { return $shown[0] }
-    Select-Named $services $Name (New-Refusal NoServiceFoundForGivenName ObjectNotFound "There is no service '$Name'.")
+    $instance = Get-ServiceInstance $Service
+    if ($instance.AcceptStop ? $Verb -ne 'Start' : $Verb -eq 'Stop' -and $instance.Started) { $null = Invoke-WmiCall (Get-Source $instance) StopService @{} }
+    if ($Verb -ne 'Stop') { $null = Invoke-WmiCall (Get-Source $instance) StartService @{} }
+}
+
+# Runs $Each for the services that -InputObject holds or -Name names, and handles -WhatIf and -PassThru.
+function Invoke-OnService([Management.Automation.PSCmdlet] $Cmdlet, [scriptblock] $Each) {
+    $bound = $Cmdlet.MyInvocation.BoundParameters
+    $services = $bound['InputObject'] ?? $(foreach ($computer in $bound['ComputerName'] ?? '.') {
+            foreach ($name in $bound.Name) { Invoke-Step $Cmdlet { Find-Service $computer $name } $name }
+        })
+    foreach ($service in $services) {
+        Invoke-Step $Cmdlet {
+            if (-not (Confirm-Change $Cmdlet "$($service.Name) on $($service.MachineName)")) { return }
+            & $Each $service
+            if ($bound['PassThru']) { Find-Service $service.MachineName $service.Name }
+        } $service
+    }
 }
 
 function Start-Node([psobject] $Node) {
@@ -63,22 +101,25 @@ function Get-Service {
 foreach ($command in 'Start-Service', 'Stop-Service', 'Restart-Service') {
     Add-Command $command {
         [CmdletBinding(SupportsShouldProcess, DefaultParameterSetName = 'Name')]
-        param([Parameter(Mandatory, ParameterSetName = 'Name', Position = 0)] [string] $Name,
+        param([Parameter(Mandatory, ParameterSetName = 'Name', Position = 0)] [Alias('ServiceName', 'DisplayName')] [string[]] $Name,
             [Parameter(Mandatory, ParameterSetName = 'Object', Position = 0, ValueFromPipeline)]
             [PSTypeName('Failsim.Service')] [psobject] $InputObject,
-            [switch] $Force, [switch] $PassThru)  # no service depends on it, so each stop is one with -Force
-        process {
-            $verb = $MyInvocation.MyCommand.Verb
-            Invoke-Step $PSCmdlet {
-                $service = $InputObject ?? (Find-Service . $Name)
-                if ($service -and $verb -ne 'Start' -and @($service.Name) -ne 'ClusSvc') {
-                    throw (New-Lack feature 'stopping other services' 'Only ClusSvc can be stopped or restarted.')
-                }
-                if (-not $service -or -not (Confirm-Change $PSCmdlet $service.MachineName)) { return }
-                $node = $service.MachineName
-                if ($verb -eq 'Start') { Start-Node $node } else { & "$verb-Node" (Find-Computer $node -EvenDown) }
-                if ($PassThru) { Find-Service $node $service.Name }
-            }
+            [switch] $Force, [switch] $PassThru)  # No service depends on another, so each stop is one with -Force.
+        process { Invoke-OnService $PSCmdlet { Switch-Service $args[0] $PSCmdlet.MyInvocation.MyCommand.Verb } }
+    }
+}
+
+function Set-Service {
+    [CmdletBinding(SupportsShouldProcess, DefaultParameterSetName = 'Name')]
+    param([Parameter(Mandatory, ParameterSetName = 'Name', Position = 0)] [Alias('ServiceName', 'SN')] [string] $Name,
+        [Parameter(Mandatory, ParameterSetName = 'Object', ValueFromPipeline)] [PSTypeName('Failsim.Service')] [psobject] $InputObject,
+        [Alias('StartMode', 'SM', 'ST')] [ValidateSet('Automatic', 'Manual', 'Disabled')] [string] $StartupType,
+        [ValidateSet('Running', 'Stopped')] [string] $Status, [Alias('cn')] [psobject[]] $ComputerName, [switch] $PassThru)
+    process {
+        Invoke-OnService $PSCmdlet {
+            param([psobject] $service)
+            if ($StartupType) { $null = Invoke-WmiCall (Get-Source (Get-ServiceInstance $service)) ChangeStartMode @{ StartMode = $StartupType } }
+            if ($Status) { Switch-Service (Find-Service $service.MachineName $service.Name) ($Status -eq 'Running' ? 'Start' : 'Stop') }
         }
     }
 }

@@ -45,10 +45,48 @@ function Get-Partition {
     }
 }
 
+function Get-Share([object] $Node) {
+    foreach ($share in Invoke-Wql $Node root/cimv2 'SELECT * FROM Win32_Share') {
+        [pscustomobject] @{ Name = $share.Name; ScopeName = '*'; Path = $share.Path; Special = $share.Type -ne 0; PSComputerName = $Node.Name }
+    }
+}
+
 function Get-SmbShare {
     [CmdletBinding()]
-    param([string[]] $Name, [Alias('CimSession')] [psobject[]] $ComputerName)
-    Invoke-OnComputer $PSCmdlet { Select-Matching $PSCmdlet @(Invoke-Wql $args[0] root/cimv2 'SELECT * FROM Win32_Share') @{ Name = 'Name' } }
+    param([string[]] $Name, [bool] $Special, [Alias('CimSession')] [psobject[]] $ComputerName)
+    Invoke-OnComputer $PSCmdlet { Select-Matching $PSCmdlet @(Get-Share $args[0]) @{ Name = 'Name'; Special = 'Special' } }
+}
+
+function New-SmbShare {
+    [CmdletBinding(SupportsShouldProcess)]
+    param([Parameter(Mandatory)] [ValidatePattern('^[^\\/=;:]{1,80}$')] [string] $Name, [Parameter(Mandatory)] [string] $Path, [string] $ScopeName,
+        [string] $Description, [string[]] $FullAccess, [string[]] $ChangeAccess, [string[]] $ReadAccess, [bool] $ContinuouslyAvailable,
+        [string] $CachingMode, [Alias('CimSession')] [psobject[]] $ComputerName)
+    Write-Unsimulated $PSCmdlet ScopeName, Description, FullAccess, ChangeAccess, ReadAccess, ContinuouslyAvailable, CachingMode
+    Invoke-OnComputer $PSCmdlet {
+        param([object] $node)
+        if ($Name -in (Get-Share $node).Name) { throw (New-Refusal ERROR_ALREADY_EXISTS ResourceExists "The name '$Name' has already been shared.") }
+        if ($env:FAILSIM_DRIVE -and -not (Test-Path -LiteralPath $Path -PathType Container)) {
+            throw (New-Refusal ERROR_FILE_NOT_FOUND ObjectNotFound "The folder '$Path' does not exist.")
+        }
+        if (-not (Confirm-Change $PSCmdlet $Name)) { return }
+        Edit-List (Get-Origin $node).Connection "node/$node" Shares "$Name=$(ConvertTo-WindowsPath $Path)"
+        Get-Share $node | Where-Object Name -EQ $Name
+    }
+}
+
+function Remove-SmbShare {
+    [CmdletBinding(SupportsShouldProcess)]
+    param([Parameter(Mandatory, ValueFromPipelineByPropertyName)] [string[]] $Name, [switch] $Force, [Alias('CimSession')] [psobject[]] $ComputerName)
+    process {
+        Invoke-OnComputer $PSCmdlet {
+            param([object] $node)
+            foreach ($share in Select-Matching $PSCmdlet @(Get-Share $node) @{ Name = 'Name' }) {
+                if ($share.Special) { throw (New-Lack feature 'removing an administrative share' "The share '$($share.Name)' cannot be removed.") }
+                if (Confirm-Change $PSCmdlet $share.Name -Ask) { Edit-List (Get-Origin $node).Connection "node/$node" Shares "$($share.Name)=$($share.Path)" -Remove }
+            }
+        }
+    }
 }
 
 function Get-PhysicalDisk {
@@ -56,14 +94,5 @@ function Get-PhysicalDisk {
     param([string[]] $FriendlyName, [string[]] $UniqueId, [bool] $CanPool, [Alias('CimSession')] [psobject[]] $ComputerName)
     Invoke-OnComputer $PSCmdlet {
         Select-Matching $PSCmdlet @(Get-ShownInstance $args[0] $StorageSpace MSFT_PhysicalDisk) @{ FriendlyName = 'FriendlyName'; UniqueId = 'UniqueId'; CanPool = 'CanPool' }
-    }
-}
-
-# Storage Spaces is not simulated, so a node has none of these. Scripts ask before they drain a node.
-foreach ($command in 'Get-StoragePool', 'Get-VirtualDisk', 'Get-StorageJob') {
-    Add-Command $command {
-        [CmdletBinding()]
-        param([Alias('Name')] [string[]] $FriendlyName, [bool] $IsPrimordial, [Alias('CimSession')] [psobject[]] $ComputerName)
-        Invoke-OnComputer $PSCmdlet { Select-Matching $PSCmdlet @() @{ FriendlyName = 'FriendlyName' } }
     }
 }

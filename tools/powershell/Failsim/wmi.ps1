@@ -66,6 +66,12 @@ function Invoke-Wql([object] $Node, [string] $Namespace, [string] $Query) {
     foreach ($row in $result.instances) { New-Instance $Node $Namespace $row $row.properties $result.types[$row.class] }
 }
 
+# Returns the instance that has the Keys of $Source, as it is now.
+function Find-Instance([hashtable] $Source) {
+    $filter = $Source['Keys'].GetEnumerator().ForEach({ "$($_.Key) = '$($_.Value -replace "['\\]", '\$0')'" }) -join ' AND '
+    Invoke-Wql $Source.Node $Source.Namespace "SELECT * FROM $($Source.Class)$($filter ? " WHERE $filter" : '')"
+}
+
 foreach ($command in 'Get-CimInstance', 'Get-WmiObject') {
     Add-Command $command {
         [CmdletBinding(DefaultParameterSetName = 'Class')]
@@ -73,9 +79,11 @@ foreach ($command in 'Get-CimInstance', 'Get-WmiObject') {
             [Parameter(ParameterSetName = 'Class')] [string] $Filter,
             [Parameter(ParameterSetName = 'Class')] [string[]] $Property = '*',
             [Parameter(Mandatory, ParameterSetName = 'Query')] [string] $Query,
+            [Parameter(Mandatory, ParameterSetName = 'Instance')] [Alias('CimInstance')] [psobject] $InputObject,
             [Alias('NS')] [string] $Namespace = 'root/cimv2', [Alias('CimSession', 'Cn')] [psobject[]] $ComputerName, [pscredential] $Credential,
             [string] $Authentication, [string] $Impersonation, [switch] $EnableAllPrivileges, [uint32] $OperationTimeoutSec)
         $isWmi = $MyInvocation.MyCommand.Noun -eq 'WmiObject'
+        if ($InputObject) { return Invoke-Step $PSCmdlet { Find-Instance (Get-Source $InputObject) } $InputObject }
         if (-not $Query) {
             $Query = "SELECT $('*' -in $Property ? '*' : $Property -join ', ') FROM $ClassName$($Filter ? " WHERE $Filter" : '')"
         }

@@ -86,8 +86,7 @@ function Write-Instance([psobject] $Instance, [Collections.IDictionary] $Changes
 # Reads the properties again. The instance stays as it is if its key has changed.
 function Update-Instance([psobject] $Instance) {
     $source = Get-Source $Instance
-    $filter = $source['Keys'].GetEnumerator().ForEach({ "$($_.Key) = '$($_.Value -replace "['\\]", '\$0')'" }) -join ' AND '
-    foreach ($fresh in Invoke-Wql $source.Node $source.Namespace "SELECT * FROM $($source.Class)$($filter ? " WHERE $filter" : '')") {
+    foreach ($fresh in Find-Instance $source) {
         if ($Instance.PSObject.Methods['Put']) { $null = ConvertTo-WmiObject $fresh }
         foreach ($one in $fresh.PSObject.Properties) { Add-Member -InputObject $Instance $one.Name $one.Value -Force }
         $source['Values'], $source.TypeOf = (Get-Source $fresh)['Values', 'TypeOf']

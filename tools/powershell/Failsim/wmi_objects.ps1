@@ -21,6 +21,20 @@ function Invoke-WmiObjectMethod([psobject] $Instance, [string] $Method, [string[
     if (@($output.PSObject.Properties).Count -gt 1) { $output }  # A method without a result has only PSComputerName.
 }
 
+function Invoke-WmiMethod {
+    [CmdletBinding(SupportsShouldProcess)]
+    param([Parameter(Mandatory)] [string] $Name, [Alias('Args')] [object[]] $ArgumentList = @(), [Parameter(Mandatory, ValueFromPipeline)] [psobject] $InputObject)
+    process {
+        Invoke-Step $PSCmdlet {
+            $source = Get-Source $InputObject
+            $declared = (Get-Model (Get-Origin $source.Node).Connection).Where({ $_.wmi -eq $source.Class -and $_['parameters'] })
+            # Unlike a method of the object, the cmdlet takes the arguments in the alphabetical order of their names.
+            $parameters = $declared.ForEach({ $_.parameters.GetEnumerator() }).Where({ $_.Key -eq $Name }).ForEach({ $_.Value }) | Sort-Object
+            if (Confirm-Change $PSCmdlet $source.Path) { Invoke-WmiObjectMethod $InputObject $Name @($parameters) $ArgumentList }
+        } $InputObject
+    }
+}
+
 function New-WmiObjectMethod([hashtable] $Connection, [string] $Class) {
     foreach ($name in $WmiObjectMethods.Keys) { [psscriptmethod]::new($name, $WmiObjectMethods[$name]) }
     foreach ($declared in (Get-Model $Connection).Where({ $_.wmi -eq $Class -and $_['parameters'] })) {
@@ -51,4 +65,27 @@ function ConvertTo-WmiObject([psobject] $Instance) {
     $connection.Members[$source.Class] ??= New-WmiObjectMethod $connection $source.Class
     foreach ($method in $connection.Members[$source.Class]) { $Instance.PSObject.Methods.Add($method) }
     $Instance
+}
+
+# For the type [wmi]: makes $Object the instance that has this path. With an empty path, it only converts times.
+function Initialize-WmiObject([object] $Object, [string] $Path) {
+    $members = $Object.PSObject.Members
+    if (-not $Path) {
+        foreach ($name in 'ConvertToDateTime', 'ConvertFromDateTime') { $members.Add([psscriptmethod]::new($name, $WmiObjectMethods[$name])) }
+        return
+    }
+    $parts = [regex]::Match($Path, '^(?:\\\\([^\\]+)\\)?(?:([\w\\/]+):)?(\w+)(?:=@|((?:[.,](\w+)=("(?:\\.|[^"\\])*"|''[^'']*''|\d+))+))\z').Groups
+    if (-not $parts[0].Success) { throw "'$Path' is not the path of an instance, such as Win32_Service.Name=`"WinRM`"." }
+    $keys = @{}
+    for ($index = 0; $index -lt $parts[5].Captures.Count; $index++) {
+        $keys[$parts[5].Captures[$index].Value] = $parts[6].Captures[$index].Value -replace '^(["''])(.*)\1\z', '$2' -replace '\\([\\"])', '$1'
+    }
+    $found = Find-Instance @{
+        Node = Find-Computer ($parts[1].Success ? $parts[1].Value : '.'); Class = $parts[3].Value; Keys = $keys
+        Namespace = $parts[2].Success ? $parts[2].Value : 'root/cimv2'
+    }
+    if (-not $found) { throw "There is no instance '$Path'." }
+    $instance = ConvertTo-WmiObject @($found)[0]
+    foreach ($member in $instance.PSObject.Members.Where({ $_.MemberType -in 'NoteProperty', 'ScriptMethod' })) { $members.Add($member) }
+    $Sources.Add($Object, (Get-Source $instance))
 }

@@ -12,6 +12,11 @@ function Get-ManagementAdapter([object] $Node) {
     }
 }
 
+function Select-ManagementAdapter([object] $Node, [string[]] $Names) {
+    $adapters = @(Get-ManagementAdapter $Node)
+    foreach ($name in $Names ?? '*') { Select-Named $adapters $name (New-MissingRefusal VMNetworkAdapter $name) }
+}
+
 function Get-VMNetworkAdapter {
     [CmdletBinding()]
     param([Parameter(ValueFromPipeline)] [Alias('VM')] [ValidateNotNull()] [psobject[]] $VMName, [Alias('VMNetworkAdapterName')] [string[]] $Name,
@@ -21,10 +26,7 @@ function Get-VMNetworkAdapter {
         $onSwitch = { -not $SwitchName -or $_.SwitchName -eq $SwitchName }
         if (-not $ManagementOS) { Invoke-OnPart $PSCmdlet VMNetworkAdapter | Where-Object $onSwitch }
         if (-not $ManagementOS -and -not $All) { return }
-        Invoke-OnComputer $PSCmdlet {
-            $adapters = @(Get-ManagementAdapter $args[0]).Where($onSwitch)
-            foreach ($one in $Name ?? '*') { Select-Named $adapters $one (New-MissingRefusal VMNetworkAdapter $one) }
-        }
+        Invoke-OnComputer $PSCmdlet { Select-ManagementAdapter $args[0] $Name | Where-Object $onSwitch }
     }
 }
 
@@ -117,8 +119,12 @@ function Disconnect-VMNetworkAdapter {
 function Get-VMNetworkAdapterVlan {
     [CmdletBinding()]
     param([Parameter(ValueFromPipeline)] [Alias('VM', 'VMNetworkAdapter')] [ValidateNotNull()] [psobject[]] $VMName,
-        [string[]] $VMNetworkAdapterName, [Alias('CimSession')] [psobject[]] $ComputerName, [pscredential[]] $Credential)
+        [string[]] $VMNetworkAdapterName, [switch] $ManagementOS, [Alias('CimSession')] [psobject[]] $ComputerName, [pscredential[]] $Credential)
     process {
+        $ofHost = $ManagementOS ? (Invoke-OnComputer $PSCmdlet { Select-ManagementAdapter $args[0] $VMNetworkAdapterName }) :
+            @($VMName).Where({ $_ -is [Management.Automation.PSCustomObject] -and $_.PSObject.Properties['IsManagementOs'] })
+        foreach ($adapter in $ofHost) { $adapter.VlanSetting | Select-Object *, @{ Name = 'ParentAdapter'; Expression = { $adapter } } }
+        if ($ManagementOS -or $ofHost) { return }
         Invoke-OnPart $PSCmdlet VMNetworkAdapter -Among VMNetworkAdapterName {
             Get-VlanSetting $args[0] | Add-Member ParentAdapter $args[0] -PassThru
         }

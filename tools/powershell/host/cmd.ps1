@@ -82,6 +82,7 @@ $Builtins = @{
     mode       = { Invoke-Mode $args[0] }
     hostname   = { "$env:COMPUTERNAME`r`n" }
     whoami     = { Get-Identity $args[0] }
+    quser      = { @{ stdout = ''; stderr = "No User exists for *`r`n"; exit = 1 } }  # Nobody has a desktop on a node.
     explorer   = { }  # As in any remote session on Windows, nobody sees the window.
     notepad    = { }
     type       = { foreach ($path in Get-Operand $args[0]) { [IO.File]::ReadAllText($path) } }

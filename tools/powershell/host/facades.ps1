@@ -109,4 +109,11 @@ class ManagementDateTimeConverter {
     static [datetime] ToDateTime([string] $text) { return ConvertFrom-DmtfTime $text }
     static [string] ToDmtfDateTime([datetime] $time) { return ConvertTo-DmtfTime $time }
 }
+
+[NoRunspaceAffinity()]
+class ManagementObject {
+    ManagementObject([string] $path) { & (Get-Module Failsim -All)[0] { Initialize-WmiObject $args[0] $args[1] } $this $path }
+}
+
 $TypeNames['System.Management.ManagementDateTimeConverter'] = [ManagementDateTimeConverter]
+$TypeNames['wmi'] = [ManagementObject]

@@ -13,12 +13,19 @@ $windows = @{
     APPDATA = "C:\Users\$env:USERNAME\AppData\Roaming"; LOCALAPPDATA = "C:\Users\$env:USERNAME\AppData\Local"
 }
 foreach ($name in $windows.Keys) { [object].Assembly.GetType('System.Environment')::SetEnvironmentVariable($name, $windows[$name]) }
-$folders = 'Windows/Temp', 'Windows/System32', 'ProgramData', 'Program Files', 'Program Files (x86)', 'Users/Public' +
+$folders = 'Windows/Temp', 'Windows/System32', 'Windows/Logs', 'Windows/Cluster/Reports', 'ProgramData', 'Program Files', 'Program Files (x86)', 'Users/Public' +
     ('AppData/Roaming', 'AppData/Local', 'Desktop', 'Documents' -replace '^', "Users/$env:USERNAME/")
 $moduleFolders = "Users/$env:USERNAME/Documents", 'Program Files' -replace '$', '/WindowsPowerShell/Modules'
 foreach ($folder in $folders + $moduleFolders) { $null = [IO.DirectoryInfo]::new("$env:FAILSIM_DRIVE/$folder").Create() }
+# Scripts import or require these modules of Windows, whose cmdlets are already loaded.
+$systemModules = 'Windows/System32/WindowsPowerShell/v1.0/Modules'
+foreach ($name in 'CimCmdlets', 'Dism', 'DnsClient', 'NetAdapter', 'NetTCPIP', 'ScheduledTasks', 'SmbShare', 'Storage') {
+    $file = [IO.FileInfo]::new("$env:FAILSIM_DRIVE/$systemModules/$name/$name.psm1")
+    $file.Directory.Create()
+    $file.Open('OpenOrCreate', 'Read', 'ReadWrite').Dispose()
+}
 # These folders come last, so that an installed module cannot replace one of failsim's.
-foreach ($folder in $moduleFolders) { $env:PSModulePath += ":$env:FAILSIM_DRIVE/$folder" }
+foreach ($folder in $moduleFolders + $systemModules) { $env:PSModulePath += ":$env:FAILSIM_DRIVE/$folder" }
 
 # PowerShell looks for a type in this table before it searches the assemblies.
 $typeNames = [psobject].Assembly.GetType('System.Management.Automation.TypeAccelerators').GetField(

@@ -1,4 +1,5 @@
-# The drive HKLM:, with the keys that describe Windows and the cluster. It is computed on every access, and is read-only.
+# The drive HKLM:, with the keys that describe Windows and the cluster. These are computed on every access, and are
+# read-only. What scripts add to them is in own_keys.ps1.
 using namespace System.Collections.ObjectModel
 using namespace System.Management.Automation
 using namespace System.Management.Automation.Provider
@@ -21,21 +22,26 @@ $RegistryRoots = [ordered] @{
         }
     }
     'SOFTWARE\Microsoft\Windows\CurrentVersion' = {
-        @{ '' = @{ ProgramFilesDir = $env:ProgramFiles }; 'Component Based Servicing' = @{}; 'WindowsUpdate\Auto Update' = @{} }
+        @{ '' = @{ ProgramFilesDir = $env:ProgramFiles }; 'Component Based Servicing' = @{}; 'WindowsUpdate\Auto Update' = @{}; Run = @{}; RunOnce = @{} }
     }
+    'SOFTWARE\Policies\Microsoft\Windows' = { @{ '' = @{} } }
     'SYSTEM\CurrentControlSet' = {
         @{
             'Control\ComputerName\ActiveComputerName' = @{ ComputerName = $env:COMPUTERNAME }
             'Control\ComputerName\ComputerName'       = @{ ComputerName = $env:COMPUTERNAME }
+            'Control\CrashControl'                    = @{}
+            'Control\Lsa'                             = @{}
+            'Control\Terminal Server'                 = @{}
             'Control\Session Manager'                 = @{}
-            'Services\ClusSvc\Parameters'             = @{ ClusterName = (Get-Connection).Name }
+            'Services\ClusSvc\Parameters'             = (Test-Formed ($connection = Get-Connection)) ? @{ ClusterName = $connection.Label } : @{}
             'Services\Tcpip\Parameters'               = @{ Hostname = $env:COMPUTERNAME; Domain = $Constants.Domain }
         }
     }
     'Cluster' = {
         $connection, $keys = (Get-Connection), [ordered] @{}
         $cluster = Invoke-Api $connection GET objects, cluster
-        $keys[''] = [ordered] @{ ClusterName = $connection.Name; ClusterInstanceID = $cluster.id }
+        if (-not $cluster.is_formed) { return $keys }
+        $keys[''] = [ordered] @{ ClusterName = $cluster.name; ClusterInstanceID = $cluster.id }
         foreach ($row in Invoke-Api $connection GET nodes) { $keys["Nodes\$($row.id)"] = @{ NodeName = $row.name } }
         foreach ($kind in 'Group', 'Network', 'Resource') {
             foreach ($row in Invoke-Api $connection GET objects, $kind.ToLowerInvariant()) {
@@ -46,8 +52,8 @@ $RegistryRoots = [ordered] @{
     }
 }
 
-# Windows has these keys only while a restart is pending. Any other key that a script misses is counted as not simulated.
-$PendingRestartKeys = '\\(RebootPending|RebootInProgress|PackagesPending|RebootRequired|PostRebootReporting)$'
+# Windows has these keys only while a restart is pending, or in a cluster. Any other key that a script misses is counted as not simulated.
+$OptionalKeys = '\\(RebootPending|RebootInProgress|PackagesPending|RebootRequired|PostRebootReporting)$|^Cluster$'
 
 [NoRunspaceAffinity()]
 class RegistryKey {
@@ -65,22 +71,30 @@ class RegistryKey {
     [string] ToString() { return $this.Name }
 }
 
-# Returns nothing if there is no such key.
-function Get-RegistryKey([string] $Path) {
-    $Path = $Path.Replace('/', '\') -replace '^\\*HKEY_LOCAL_MACHINE' -replace '^\\+|\\+$'
-    $prefix, $keys = "$Path\".TrimStart('\'), [ordered] @{}
+function ConvertTo-KeyPath([string] $Path) { $Path.Replace('/', '\') -replace '^\\*HKEY_LOCAL_MACHINE' -replace '^\\+|\\+$' }
+
+# Returns path -> values, with at least the key $Path and the keys directly below it.
+function Get-ComputedKey([string] $Path) {
+    $keys = [ordered] @{}
     foreach ($root in $RegistryRoots.Keys) {
-        $keys[$root] = @{}
-        if (-not $prefix.StartsWith("$root\", 'OrdinalIgnoreCase')) { continue }
+        if (-not "$Path\".StartsWith("$root\", 'OrdinalIgnoreCase')) { $keys[$root] = @{}; continue }
         $read = Read-Table (Get-GatewayConnection) "registry $env:COMPUTERNAME $root" { @{ name = 'all'; below = & $RegistryRoots[$root] } }
         foreach ($entry in $read.all.below.GetEnumerator()) { $keys["$root\$($entry.Key)".TrimEnd('\')] = $entry.Value }
     }
+    $keys
+}
+
+# Returns nothing if there is no such key.
+function Get-RegistryKey([string] $Path) {
+    $Path = ConvertTo-KeyPath $Path
+    $prefix, $keys = "$Path\".TrimStart('\'), (Get-ComputedKey $Path)
+    foreach ($entry in (Read-OwnKey).GetEnumerator()) { $keys[$entry.Key] = [ordered] @{} + ($keys[$entry.Key] ?? @{}) + $entry.Value }
     $below = [ordered] @{}
     foreach ($key in $keys.Keys) {
         if ($key.StartsWith($prefix, 'OrdinalIgnoreCase')) { $below[$key.Substring($prefix.Length).Split('\')[0]] = $true }
     }
     if (-not $keys.Contains($Path) -and -not $below.Count) {
-        if ($Path -notmatch $PendingRestartKeys) { Add-Asked key "HKLM\$Path" -Missing }
+        if ($Path -notmatch $OptionalKeys) { Add-Asked key "HKLM\$Path" -Missing }
         return
     }
     $values = $keys[$Path] ?? @{}
@@ -90,10 +104,10 @@ function Get-RegistryKey([string] $Path) {
     }
 }
 
-# The base class refuses every change of a key.
+# Its methods can call only exported functions.
 [NoRunspaceAffinity()]
 [CmdletProvider('Registry', [ProviderCapabilities]::ShouldProcess)]
-class RegistryProvider : NavigationCmdletProvider, IPropertyCmdletProvider {
+class RegistryProvider : NavigationCmdletProvider, IDynamicPropertyCmdletProvider {
     [bool] IsValidPath([string] $path) { return $true }
     [bool] ItemExists([string] $path) { return $null -ne (Get-RegistryKey $path) }
     [bool] IsItemContainer([string] $path) { return $this.ItemExists($path) }
@@ -122,9 +136,41 @@ class RegistryProvider : NavigationCmdletProvider, IPropertyCmdletProvider {
         if ($fields.get_Count()) { $this.WritePropertyObject([pscustomobject] $fields, $path) }
     }
 
-    [void] SetProperty([string] $path, [psobject] $value) { throw [PSNotSupportedException]::new('The registry is read-only.') }
-    [void] ClearProperty([string] $path, [Collection[string]] $names) { $this.SetProperty($path, $null) }
+    [void] NewItem([string] $path, [string] $type, [object] $value) {
+        if ($this.ItemExists($path) -and -not $this.Force) { throw [IO.IOException]::new('A key in this path already exists.') }
+        if (-not $this.ShouldProcess($path)) { return }
+        Set-OwnKey $path
+        $this.GetItem($path)
+    }
+    [void] RemoveItem([string] $path, [bool] $recurse) { if ($this.ShouldProcess($path)) { Remove-OwnKey $path } }
+
+    [void] SetProperty([string] $path, [psobject] $value) {
+        if (-not $this.ShouldProcess($path)) { return }
+        foreach ($one in $value.PSObject.Properties) { Set-OwnKey $path $one.Name $one.Value $this.DynamicParameters['Type'].Value }
+    }
+    [void] NewProperty([string] $path, [string] $name, [string] $type, [object] $value) {
+        if ($name -in (Get-RegistryKey $path).Property -and -not $this.Force) { throw [IO.IOException]::new('The property already exists.') }
+        if (-not $this.ShouldProcess($path)) { return }
+        Set-OwnKey $path $name $value $type
+        $this.GetProperty($path, [Collection[string]] @([WildcardPattern]::Escape($name)))
+    }
+    [void] RemoveProperty([string] $path, [string] $name) { if ($this.ShouldProcess($path)) { Remove-OwnKey $path $name } }
+
+    [void] ClearProperty([string] $path, [Collection[string]] $names) { throw [PSNotSupportedException]::new() }
+    [void] RenameProperty([string] $path, [string] $from, [string] $to) { throw [PSNotSupportedException]::new() }
+    [void] CopyProperty([string] $path, [string] $name, [string] $toPath, [string] $toName) { throw [PSNotSupportedException]::new() }
+    [void] MoveProperty([string] $path, [string] $name, [string] $toPath, [string] $toName) { throw [PSNotSupportedException]::new() }
+
+    [object] SetPropertyDynamicParameters([string] $path, [psobject] $value) {
+        $parameters = [RuntimeDefinedParameterDictionary]::new()
+        $parameters['Type'] = [RuntimeDefinedParameter]::new('Type', [string], [Collection[Attribute]] @([Parameter]::new()))
+        return $parameters
+    }
+    [object] NewPropertyDynamicParameters([string] $path, [string] $name, [string] $type, [object] $value) { return $null }
+    [object] RemovePropertyDynamicParameters([string] $path, [string] $name) { return $null }
+    [object] RenamePropertyDynamicParameters([string] $path, [string] $from, [string] $to) { return $null }
+    [object] CopyPropertyDynamicParameters([string] $path, [string] $name, [string] $toPath, [string] $toName) { return $null }
+    [object] MovePropertyDynamicParameters([string] $path, [string] $name, [string] $toPath, [string] $toName) { return $null }
     [object] GetPropertyDynamicParameters([string] $path, [Collection[string]] $names) { return $null }
-    [object] SetPropertyDynamicParameters([string] $path, [psobject] $value) { return $null }
     [object] ClearPropertyDynamicParameters([string] $path, [Collection[string]] $names) { return $null }
 }

@@ -92,10 +92,34 @@ function New-ScheduledTaskAction {
     [pscustomobject] @{ Execute = $Execute; Arguments = $Argument }
 }
 
+# These cmdlets only collect their parameters in an object, which Register-ScheduledTask ignores with a warning.
+function New-ScheduledTaskTrigger {
+    [CmdletBinding()]
+    param([switch] $AtStartup, [switch] $AtLogOn, [switch] $Once, [switch] $Daily, [switch] $Weekly, [datetime] $At, [DayOfWeek[]] $DaysOfWeek,
+        [uint32] $DaysInterval, [uint32] $WeeksInterval, [timespan] $RandomDelay, [timespan] $RepetitionInterval, [timespan] $RepetitionDuration, [string] $User)
+    [pscustomobject] (@{} + $PSBoundParameters)
+}
+
+function New-ScheduledTaskPrincipal {
+    [CmdletBinding()]
+    param([string] $UserId, [string] $GroupId, [string] $LogonType, [ValidateSet('Limited', 'Highest')] [string] $RunLevel)
+    [pscustomobject] (@{} + $PSBoundParameters)
+}
+
+function New-ScheduledTaskSettingsSet {
+    [CmdletBinding()]
+    param([switch] $AllowStartIfOnBatteries, [switch] $DontStopIfGoingOnBatteries, [switch] $DontStopOnIdleEnd, [switch] $StartWhenAvailable,
+        [switch] $WakeToRun, [switch] $Hidden, [switch] $RunOnlyIfNetworkAvailable, [timespan] $ExecutionTimeLimit, [string] $MultipleInstances,
+        [int] $RestartCount, [timespan] $RestartInterval, [int] $Priority, [string] $Compatibility)
+    [pscustomobject] (@{} + $PSBoundParameters)
+}
+
 function Register-ScheduledTask {
     [CmdletBinding()]
     param([Parameter(Mandatory)] [string] $TaskName, [psobject[]] $Action, [string] $Xml, [string] $Description, [string] $User,
-        [string] $Password, [ValidateSet('Limited', 'Highest')] [string] $RunLevel, [switch] $Force)
+        [string] $Password, [ValidateSet('Limited', 'Highest')] [string] $RunLevel, [switch] $Force,
+        [psobject[]] $Trigger, [psobject] $Settings, [psobject] $Principal)
+    Write-Unsimulated $PSCmdlet Trigger, Settings, Principal
     Invoke-Step $PSCmdlet {
         if (-not $Force -and [IO.File]::Exists("$(Get-TaskFile $TaskName).xml")) {
             throw (New-Refusal ERROR_ALREADY_EXISTS ResourceExists "The task '$TaskName' already exists.")

@@ -3,8 +3,8 @@ Set-StrictMode -Version 3
 $ErrorActionPreference = 'Stop'
 
 Import-Module "$PSScriptRoot/../lib/core.psm1"
-foreach ($part in '../lib/asked', 'console', 'output', 'sessions', 'jobs', 'powershell', 'cmd', 'launch', 'computer', 'registry', 'hooks',
-    'disk_files', 'tasks', 'new_object', 'runspaces') {
+foreach ($part in '../lib/asked', 'console', 'output', 'sessions', 'jobs', 'powershell', 'cmd', 'launch', 'computer', 'registry', 'own_keys',
+    'hooks', 'disk_files', 'tasks', 'new_object', 'runspaces') {
     . "$PSScriptRoot/$part.ps1"
 }
 
@@ -17,6 +17,7 @@ foreach ($provider in @{ Registry = [RegistryProvider]; WindowsEnvironment = [Fa
 }
 Remove-PSDrive Env -Scope Global
 $null = New-PSDrive Env WindowsEnvironment '' -Scope Global
+$env:USERDNSDOMAIN = $Constants.Domain.ToUpperInvariant()
 $null = New-PSDrive HKLM Registry HKEY_LOCAL_MACHINE -Scope Global
 $null = New-PSDrive C FileSystem $env:FAILSIM_DRIVE -Scope Global
 
@@ -33,7 +34,7 @@ $Aliases = @{
     rm = 'Remove-Item'; rmdir = 'Remove-Item'; sasv = 'Start-Service'; sleep = 'Start-Sleep'; sort = 'Sort-Object'
     spsv = 'Stop-Service'; start = 'Start-Process'; tee = 'Tee-Object'; write = 'Write-Output'
 }
-$Programs = 'chcp.com', 'cmd.exe', 'explorer.exe', 'hostname.exe', 'mode.com', 'notepad.exe', 'powershell.exe', 'shutdown.exe', 'whoami.exe'
+$Programs = 'chcp.com', 'cmd.exe', 'explorer.exe', 'hostname.exe', 'mode.com', 'notepad.exe', 'powershell.exe', 'quser.exe', 'shutdown.exe', 'whoami.exe'
 foreach ($file in $Programs) {
     $Aliases[$file] = $Aliases[$file.Split('.')[0]] = "$PSScriptRoot/program.ps1"
 }
@@ -116,5 +117,5 @@ $ExecutionContext.InvokeCommand.CommandNotFoundAction = {
 }
 
 Export-ModuleMember -Alias * -Function Invoke-WindowsProgram, Get-HostFact, Get-SpecialFolder, Resolve-HostEntry, Get-RegistryKey,
-    Join-Path, Split-Path, mkdir, Set-ExecutionPolicy, Clear-Host, Complete-DiskFile, *-DmtfTime, *-ScheduledTask*, Start-Process, Invoke-Item,
+    Set-OwnKey, Remove-OwnKey, Join-Path, Split-Path, mkdir, Set-ExecutionPolicy, Clear-Host, Complete-DiskFile, *-DmtfTime, *-ScheduledTask*, Start-Process, Invoke-Item,
     ImportSystemModules, Add-Asked, Read-DiskFile, ConvertTo-WindowsPath, Initialize-Runspace, Split-Argument, Find-Program, Invoke-Process

@@ -46,6 +46,7 @@ function New-HttpClient([string] $Certificate) {
 function New-Connection([Net.Http.HttpClient] $Http) {
     @{
         Http      = $Http; Name = ''; Token = ''
+        Label     = ''; FormedUntil = 0L  # Test-Formed sets these. Label is the cluster's name in PowerShell.
         Directory = ''; Processes = ''  # of a local cluster; the text that Endpoints was made of
         Endpoints = @(); First = 0      # the one that answered last is asked first
         Cache     = @{}; Members = @{}  # of Read-Table and New-Member
@@ -92,6 +93,38 @@ function Get-GatewayConnection {
     ($Connections['gateway'] = $connection)
 }
 
+# Returns false between Remove-Cluster and New-Cluster. It also reads the name that the cluster has now.
+function Test-Formed([hashtable] $Connection) {
+    if ([Environment]::TickCount64 -lt $Connection.FormedUntil) { return $true }
+    $row = Invoke-Api $Connection GET objects, cluster
+    $Connection.Label = $row.is_formed ? $row.name : ''
+    if ($row.is_formed) { $Connection.FormedUntil = [Environment]::TickCount64 + $FreshMs }
+    $row.is_formed
+}
+
+# A cluster answers to the name that it was started with, and to the one that a script has given it. If $Name is neither,
+# the second one is read again, which needs a quorum. -AsLastSeen skips that.
+function Test-ClusterName([hashtable] $Connection, [string] $Name, [switch] $AsLastSeen) {
+    $names = $Name, $Name.Split('.')[0]
+    if ($Connection.Name -in $names -or ($Connection.Label -and $Connection.Label -in $names)) { return $true }
+    if ($AsLastSeen) { return $false }
+    $Connection.FormedUntil = 0L
+    (Test-Formed $Connection) -and $Connection.Label -in $names
+}
+
+# $Row is from `failsim ps`.
+function Open-LocalConnection([hashtable] $Row) {
+    $connection = ($Connections[$Row.directory] ??= New-Connection (New-HttpClient))
+    $connection.Name, $connection.Directory = $Row.name, $Row.directory
+    $connection
+}
+
+# A cluster without quorum cannot say what a script has named it.
+function Test-Renamed([hashtable] $Row, [string] $Name) {
+    try { Test-ClusterName (Open-LocalConnection $Row) $Name }
+    catch [ApplicationException] { $global:Error.RemoveAt(0); $false }
+}
+
 function Get-LocalConnection([string] $Name) {
     $key = "$env:XDG_STATE_HOME $Name"
     $known = $Connections[$key]
@@ -107,6 +140,7 @@ function Get-LocalConnection([string] $Name) {
                 $endpoints -and $Name -in (ConvertFrom-Answer $endpoints).nodes.name
             })
     }
+    if (-not $running) { $running = $all.Where({ Test-Renamed $_ $Name }) }
     if (-not $running) {
         if ($Name -and $Name -ne $env:FAILSIM_CLUSTER) {
             throw (New-Refusal ClusterNotFound ConnectionError "No cluster named '$Name' is running.")
@@ -117,12 +151,7 @@ function Get-LocalConnection([string] $Name) {
         throw (New-Refusal AmbiguousCluster InvalidArgument `
                 "Several clusters are running: $($running.name -join ', '). Name one in FAILSIM_CLUSTER.")
     }
-    $directory = $running[0].directory
-    $Connections[$directory] ??= New-Connection (New-HttpClient)
-    $connection = $Connections[$directory]
-    $connection.Name = $running[0].name
-    $connection.Directory = $directory
-    ($Connections[$key] = $connection)
+    ($Connections[$key] = Open-LocalConnection $running[0])
 }
 
 # Scripts put the domain behind the names of clusters and nodes.
@@ -136,10 +165,10 @@ function Get-Connection([string] $Cluster) {
     if ($Cluster -match '^(\.|localhost|node-\d+)$') { $Cluster = '' }
     if ($env:FAILSIM_CHANNEL -or $env:FAILSIM_ADDRESS) {
         $connection = $env:FAILSIM_CHANNEL ? (Get-GatewayConnection) : (Get-RemoteConnection)
-        $names = $Cluster, $Cluster.Split('.')[0]
-        if ($Cluster -and $connection.Name -notin $names -and -not @(Invoke-Api $connection GET nodes).Where({ $_.name -in $names })) {
+        if ($Cluster -and -not (Test-ClusterName $connection $Cluster -AsLastSeen) -and
+            -not @(Invoke-Api $connection GET nodes).Where({ $_.name -in $Cluster, $Cluster.Split('.')[0] }) -and -not (Test-ClusterName $connection $Cluster)) {
             throw (New-Refusal ClusterNotFound ConnectionError `
-                    "The cluster that answers is '$($connection.Name)', not '$Cluster'.")
+                    "The cluster that answers is '$($connection.Label ? $connection.Label : $connection.Name)', not '$Cluster'.")
         }
     }
     else { $connection = Get-LocalConnection ($Cluster ? $Cluster : $env:FAILSIM_CLUSTER) }

@@ -6,7 +6,18 @@ function Read-Agreed([hashtable] $Connection, [string] $Path) {
     Invoke-Api $Connection GET $Path
 }
 
-Add-Kind $Clustering Cluster cluster { Invoke-Api $args[0] GET objects, cluster } -Owner cluster
+function Assert-ClusterName([hashtable] $Connection, [string] $Name) {
+    if ($Name -match '^[a-z0-9][\w-]{0,62}\z' -and -not (Get-RowTable $Connection ClusterNode)[$Name]) { return }
+    throw (New-Refusal ERROR_INVALID_NAME InvalidArgument "'$Name' is not a valid DNS name for the cluster, or a node has that name.")
+}
+
+# As on Windows, the name of the cluster is that of its core network name.
+function Set-ClusterName([hashtable] $Connection, [string] $Name) {
+    Assert-ClusterName $Connection $Name
+    Set-Configuration $Connection 'resource/Cluster Name' ([ordered] @{ DnsName = $Name; NetBiosName = $Name })
+}
+
+Add-Kind $Clustering Cluster cluster { Invoke-Api $args[0] GET objects, cluster } -Owner cluster -Renames ${function:Set-ClusterName}
 
 Add-Kind $Clustering ClusterNode node { Read-Agreed $args[0] nodes } -Owner 'node/{0}' -Alias { "node-$($args[0].id)", "$([WildcardPattern]::Escape($args[0].name)).?*" } `
     -Members ([ordered] @{ Id = { [string] (Get-Row $this).id } })

@@ -109,7 +109,7 @@
         'Failsim.Wmi.Win32_Volume' = @(
             'Automount', 'Compressed', 'DirtyBitSet', 'PageFilePresent', 'SerialNumber')
         'Failsim.Wmi.Win32_Service' = @(
-            'AcceptPause', 'AcceptStop', 'Caption', 'DelayedAutoStart', 'Description', 'PathName', 'ProcessId',
+            'AcceptPause', 'DelayedAutoStart', 'Description', 'PathName', 'ProcessId',
             'ServiceType')
     }
 }

@@ -9,12 +9,13 @@ function Resolve-ComputerName([hashtable] $Connection, [psobject] $Computer) {
     $name = Get-ShortName $name
     if ($name -in '.', 'localhost', '127.0.0.1') { $name = $env:COMPUTERNAME }
     if ($name -match '^node-\d+$') { $name = $name.ToLowerInvariant() }
-    $Connection.Name -in $name, "$name".Split('.')[0] ? (Read-Agreed $Connection status).leader : "$name"
+    (Test-ClusterName $Connection $name -AsLastSeen) ? (Read-Agreed $Connection status).leader : "$name"
 }
 
 function Find-Computer([psobject] $Computer, [switch] $EvenDown) {
     $connection = Get-ConnectionOf $Computer
     $name = Resolve-ComputerName $connection $Computer
+    if (-not (Get-RowTable $connection ClusterNode)[$name] -and (Test-ClusterName $connection $name)) { $name = Resolve-ComputerName $connection $name }
     if ($name -match '^[\d.]+$') { $name = @(Get-ClusterObject $connection ClusterNode address $name) + $name | Select-Object -First 1 }
     $node = Find-ClusterObject $connection ClusterNode $name
     if (-not $EvenDown -and $node.State -eq 'Down') {
@@ -27,8 +28,11 @@ function Find-Computer([psobject] $Computer, [switch] $EvenDown) {
 function Find-Host([psobject] $Computer) {
     $connection = Get-ConnectionOf $Computer
     $nodes = @((Get-RowTable $connection ClusterNode).get_Values())
-    $cluster = @{ Name = $connection.Name; Address = $nodes[0].address -replace '\d+$', '250'; Answers = $true }
-    if ((Get-ShortName "$Computer") -in $cluster.Name, $cluster.Address) { return $cluster }
+    $address = $nodes[0].address -replace '\d+$', '250'
+    if (("$Computer" -eq $address -or (Test-ClusterName $connection "$Computer")) -and (Test-Formed $connection)) {
+        return @{ Name = $connection.Label; Address = $address; Answers = $true }
+    }
+    if (Test-ClusterName $connection "$Computer" -AsLastSeen) { return }
     $name = Resolve-ComputerName $connection $Computer
     $name = Resolve-Alias $connection ClusterNode $name
     foreach ($row in $nodes.Where({ $name -in $_.name, $_.address }, 'First')) {

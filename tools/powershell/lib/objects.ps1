@@ -10,11 +10,11 @@ $Origins = [Runtime.CompilerServices.ConditionalWeakTable[object, hashtable]]::n
 #   Links    other kind -> the field that names one of it: what may be piped to what
 #   Owner    the format of its name in /v1/properties, which then are its properties, too
 #   Guids    property -> a field with a GUID. As one of Members, JSON would show it as an object
-#   Renames  its collection in the HTTP API, if an assignment to Name renames it
+#   Renames  if an assignment to Name renames it: its collection in the HTTP API, or a block that does it
 #   Alias    returns patterns of other names from a row and its position, which count if no object has the name
 #   Members  the properties that the object model does not declare (model.ps1)
 function Add-Kind([string] $Namespace, [string] $Name, [string] $Noun, [scriptblock] $Rows,
-    [hashtable] $Links = @{}, [string] $Owner, [hashtable] $Guids = @{}, [string] $Renames, [scriptblock] $Alias,
+    [hashtable] $Links = @{}, [string] $Owner, [hashtable] $Guids = @{}, [object] $Renames, [scriptblock] $Alias,
     [Collections.Specialized.OrderedDictionary] $Members = [ordered] @{}) {
     Add-NamedType $Namespace $Name
     $Kinds[$Name] = @{
@@ -61,8 +61,8 @@ function New-ClusterObject([hashtable] $Connection, [string] $Kind, [hashtable] 
     $object
 }
 
-function Rename-ClusterObject([object] $Object, [string] $Collection, [string] $Name) {
-    Invoke-Verb $Object $Collection rename @{ to = $Name }
+function Rename-ClusterObject([object] $Object, [object] $How, [string] $Name) {
+    if ($How -is [scriptblock]) { & $How (Get-Origin $Object).Connection $Name } else { Invoke-Verb $Object $How rename @{ to = $Name } }
     $origin = Get-Origin $Object
     $origin.Row = $origin.Row.Clone()
     $origin.Row.name = $Name

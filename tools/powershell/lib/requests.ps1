@@ -55,7 +55,7 @@ function Invoke-Gateway([string] $Method, [string] $Target, [hashtable] $Body) {
 function Invoke-Api([hashtable] $Connection, [string] $Method, [string[]] $Path, [hashtable] $Body = @{},
     [hashtable] $Query = @{}) {
     $target = Format-Target $Path $Query
-    if ($Method -ne 'GET') { $Connection.Cache.Clear() }
+    if ($Method -ne 'GET') { $Connection.Cache.Clear(); $Connection.FormedUntil = 0L }
     if (-not $Connection.Http) { return Invoke-Gateway $Method $target $Body }
     $id = "$([guid]::NewGuid()):1"
     $deadline = [Environment]::TickCount64 + $PatienceMs

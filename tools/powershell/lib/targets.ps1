@@ -45,6 +45,13 @@ function Get-ConnectionOf([object] $Object, [psobject] $Cluster) {
     $origin.Connection
 }
 
+# The same for a cmdlet of FailoverClusters, which fails on a computer that has not joined a cluster.
+function Get-ClusterConnection([object] $Object, [psobject] $Cluster) {
+    $connection = Get-ConnectionOf $Object $Cluster
+    if (-not (Test-Formed $connection)) { throw (New-ServiceRefusal 'The computer has not joined a cluster. Create one with New-Cluster.') }
+    $connection
+}
+
 # Runs $Action for each of the $Candidates that the parameter $By names. One error does not end the rest.
 function Invoke-OnNamed([Management.Automation.PSCmdlet] $Cmdlet, [string] $Kind, [string] $By,
     [object[]] $Candidates, [scriptblock] $Action) {
@@ -64,7 +71,7 @@ function Get-ClusterCandidate([hashtable] $Bound, [string] $Kind, [string] $By, 
     $hasId = $Bound['VMId'] -and $Bound.VMId -ne [guid]::Empty
     $isPiped = $Bound.ContainsKey('InputObject')
     foreach ($source in $isPiped ? @($Bound.InputObject) : @($null)) {
-        $connection = Get-ConnectionOf $source $Bound['Cluster']
+        $connection = Get-ClusterConnection $source $Bound['Cluster']
         $isWhole = -not $isPiped -or $source -is $Types.Cluster
         if ($hasId) {
             $vm = @(Get-ClusterObject $connection VirtualMachine).Where({ $_.Id -eq $Bound.VMId })

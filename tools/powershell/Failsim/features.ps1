@@ -1,0 +1,93 @@
+# The roles and features of Windows Server. Installing one only records it in the node property Features.
+
+function Get-FeatureRow([object] $Node) {
+    foreach ($row in Invoke-Api (Get-Origin $Node).Connection GET objects, feature) { $row + @{ is_installed = $Node.Name -in $row.nodes } }
+}
+
+function Select-Feature([hashtable[]] $Rows, [string] $Field, [string[]] $Patterns, [switch] $MustExist) {
+    foreach ($pattern in $Patterns) {
+        $found = $Rows.Where({ $_[$Field] -like $pattern })
+        if (-not $found -and $MustExist) { throw (New-Lack feature $pattern "The feature '$pattern' is not simulated.") }
+        if (-not $found) { Add-Asked feature $pattern -Missing }
+        $found
+    }
+}
+
+# Returns the features with all that are above them, or with all that are below them.
+function Expand-Feature([hashtable[]] $Rows, [hashtable[]] $Features, [switch] $Upwards) {
+    foreach ($feature in $Features) {
+        $feature
+        Expand-Feature $Rows $Rows.Where({ $Upwards ? $_.id -eq $feature.parent_id : $_.parent_id -eq $feature.id }) -Upwards:$Upwards
+    }
+}
+
+function New-FeatureObject([hashtable] $Row) {
+    [pscustomobject] @{
+        PSTypeName = 'Failsim.Feature'; Name = $Row.name; DisplayName = $Row.display_name; Installed = $Row.is_installed
+        InstallState = $Row.is_installed ? 'Installed' : 'Available'
+    }
+}
+
+# Installs or removes the features whose $Field matches, and returns those that have changed.
+function Set-Feature([Management.Automation.PSCmdlet] $Cmdlet, [object] $Node, [string] $Field, [string[]] $Patterns, [bool] $IsInstalled) {
+    $rows = @(Get-FeatureRow $Node)
+    $named = @(Select-Feature $rows $Field $Patterns -MustExist)
+    if (-not $IsInstalled -or $Cmdlet.MyInvocation.BoundParameters['IncludeAllSubFeature']) { $named = @(Expand-Feature $rows $named) }
+    if ($IsInstalled) { $named = @(Expand-Feature $rows $named -Upwards) }
+    $changed = $rows.Where({ $_ -in $named -and $_.is_installed -ne $IsInstalled })
+    if ($needed = $changed.Where({ $_.is_built_in })) { throw (New-Lack feature "removing $($needed[0].name)" "A node cannot do without '$($needed[0].name)'.") }
+    if (-not $changed -or -not (Confirm-Change $Cmdlet $Node)) { return }
+    Edit-List (Get-Origin $Node).Connection "node/$Node" Features $changed.name -Remove:(-not $IsInstalled)
+    $changed
+}
+
+function Get-WindowsFeature {
+    [CmdletBinding()]
+    param([string[]] $Name = '*', [Alias('Cn')] [psobject] $ComputerName, [pscredential] $Credential)
+    Invoke-OnComputer $PSCmdlet { foreach ($row in Select-Feature @(Get-FeatureRow $args[0]) name $Name) { New-FeatureObject $row } }
+}
+
+# No change needs a restart or a source, and every node has the management tools.
+foreach ($command in 'Install-WindowsFeature', 'Uninstall-WindowsFeature') {
+    Add-Command $command {
+        [CmdletBinding(SupportsShouldProcess)]
+        param([Parameter(Mandatory, ValueFromPipeline)] [psobject[]] $Name, [Alias('Cn')] [psobject] $ComputerName, [switch] $IncludeAllSubFeature,
+            [switch] $IncludeManagementTools, [switch] $Restart, [string[]] $Source, [pscredential] $Credential)
+        begin { $names = @() }
+        process { $names += $Name.ForEach({ $_ -is [string] ? $_ : $_.Name }) }
+        end {
+            $isInstalled = $MyInvocation.MyCommand.Verb -eq 'Install'
+            Invoke-OnComputer $PSCmdlet {
+                $changed = @(foreach ($row in Set-Feature $PSCmdlet $args[0] name $names $isInstalled) {
+                        [pscustomobject] @{ Id = $row.id; Name = $row.name; DisplayName = $row.display_name; Success = $true; RestartNeeded = $false }
+                    })
+                [pscustomobject] @{ Success = $true; RestartNeeded = 'No'; ExitCode = $changed ? 'Success' : 'NoChangeNeeded'; FeatureResult = $changed }
+            }
+        }
+    }
+}
+
+function Get-WindowsOptionalFeature {
+    [CmdletBinding()]
+    param([Parameter(Mandatory)] [switch] $Online, [string] $FeatureName = '*')
+    Invoke-OnComputer $PSCmdlet {
+        foreach ($row in Select-Feature @(Get-FeatureRow $args[0]) optional_name $FeatureName) {
+            [pscustomobject] @{ FeatureName = $row.optional_name; DisplayName = $row.display_name; State = $row.is_installed ? 'Enabled' : 'Disabled' }
+        }
+    }
+}
+
+foreach ($command in 'Enable-WindowsOptionalFeature', 'Disable-WindowsOptionalFeature') {
+    Add-Command $command {
+        [CmdletBinding()]
+        param([Parameter(Mandatory)] [switch] $Online, [Parameter(Mandatory)] [string[]] $FeatureName, [switch] $All, [switch] $NoRestart)
+        $isInstalled = $MyInvocation.MyCommand.Verb -eq 'Enable'
+        Invoke-OnComputer $PSCmdlet {
+            $null = Set-Feature $PSCmdlet $args[0] optional_name $FeatureName $isInstalled
+            [pscustomobject] @{ Path = $null; Online = $true; RestartNeeded = $false }
+        }
+    }
+}
+
+Set-Alias Add-WindowsFeature Install-WindowsFeature -WhatIf:$false
+Set-Alias Remove-WindowsFeature Uninstall-WindowsFeature -WhatIf:$false
