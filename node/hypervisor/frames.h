@@ -108,6 +108,9 @@ inline constexpr std::size_t kSealBytes = 8;
 inline constexpr std::size_t kWriteCountBytes = 4;
 // A seal: the CRC-32C of the page, or that it may have changed while it was sent.
 inline constexpr std::uint64_t kUnsettledSeal = std::uint64_t{1} << 32;
+inline std::uint64_t seal_of(std::optional<std::uint32_t> checksum) {
+  return checksum ? *checksum : kUnsettledSeal;
+}
 // Pages of one frame: large enough that calls and headers cost little.
 inline constexpr std::uint64_t kFramePageBytesMax = std::uint64_t{512} << 10;
 inline constexpr std::uint32_t kFrameRunsMax = kFramePageBytesMax / kPageBytes;

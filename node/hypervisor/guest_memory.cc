@@ -104,9 +104,13 @@ void GuestMemory::end_write(std::uint64_t page) {
   writing_.store(kNoPage, std::memory_order_release);
 }
 
-bool GuestMemory::is_settled(std::uint64_t page) const {
+std::optional<std::uint32_t> GuestMemory::checksum_or_mark_dirty(std::uint64_t page) {
+  const std::uint32_t sum = checksum(page);
   std::atomic_thread_fence(std::memory_order_acquire);
-  return writing_.load(std::memory_order_acquire) != page && !dirty_->test(page);
+  if (writing_.load(std::memory_order_acquire) != page && !dirty_->test(page)) return sum;
+  // The sender may have taken the dirty bit of the very write that is still ending.
+  dirty_->set(page);
+  return std::nullopt;
 }
 
 void GuestMemory::retire() {

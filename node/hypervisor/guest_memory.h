@@ -54,9 +54,9 @@ class GuestMemory {
   void begin_write(std::uint64_t page);
   void end_write(std::uint64_t page);
   std::uint64_t last_written() const { return last_written_.load(std::memory_order_relaxed); }
-  // For a sender that took the page, had it sent and has read its checksum since: false if the two
-  // may be of different bytes. The page is dirty again then, or is about to be.
-  bool is_settled(std::uint64_t page) const;
+  // For a sender that has taken the page and read its bytes since. Returns the checksum of those
+  // bytes, or nothing if the guest may have changed them. In that case the page is dirty again.
+  std::optional<std::uint32_t> checksum_or_mark_dirty(std::uint64_t page);
 
  private:
   static constexpr std::uint64_t kNoPage = ~std::uint64_t{0};

@@ -43,7 +43,7 @@ Io PageSender::splice_pages(GuestMemory& memory, const PageRuns& runs) {
   return send_runs(FrameType::kSplicedPages, memory, runs);
 }
 
-Io PageSender::seal_spliced(const GuestMemory& memory) {
+Io PageSender::seal_spliced(GuestMemory& memory) {
   if (unacknowledged_.pages == 0) return Io::kDone;
   Io outcome = send_header({FrameType::kAcknowledge});
   if (outcome == Io::kDone) outcome = channel_.expect(acknowledge_frame(), kStreamSilenceLimit);
@@ -69,12 +69,11 @@ Io PageSender::send_runs(FrameType type, GuestMemory& memory, const PageRuns& ru
   return send_all({memory.page(0), memory.pages() * kPageBytes});
 }
 
-void PageSender::seal(const GuestMemory& memory, const PageRuns& runs) {
+void PageSender::seal(GuestMemory& memory, const PageRuns& runs) {
   seals_.clear();
   for (const PageRun& run : runs.runs) {
     for (std::uint64_t page = run.first; page < run.first + run.count; ++page) {
-      const std::uint32_t checksum = memory.checksum(page);
-      seals_.push_back(memory.is_settled(page) ? checksum : kUnsettledSeal);
+      seals_.push_back(seal_of(memory.checksum_or_mark_dirty(page)));
     }
   }
   append_seals(seals_, kept_back_);

@@ -38,7 +38,7 @@ class PageSender {
   Io splice_pages(GuestMemory& memory, const PageRuns& runs);
   // Waits until the target has read all spliced pages, and sends their seals. Must be called before
   // any of these pages is taken from the dirty bitmap again.
-  Io seal_spliced(const GuestMemory& memory);
+  Io seal_spliced(GuestMemory& memory);
   // `compressed` is what became of the pages, whose seals are `seals`.
   Io send_compressed(const PageRuns& runs, std::span<const std::byte> compressed,
                      const std::vector<std::uint64_t>& seals);
@@ -65,7 +65,7 @@ class PageSender {
  private:
   Io wait_for_bandwidth(std::uint64_t bytes);
   Io send_runs(FrameType type, GuestMemory& memory, const PageRuns& runs);
-  void seal(const GuestMemory& memory, const PageRuns& runs);
+  void seal(GuestMemory& memory, const PageRuns& runs);
   void begin_frame(const FrameHeader& header);
   Io send_body(FrameType type, std::size_t entries);
   Io send_all(std::span<const std::byte> spliced = {});

@@ -177,8 +177,7 @@ Io RoundSender::send_smaller(const PageRuns& written, bool& sent) {
   }
   seals_.clear();
   for_each_page(written, [&](std::uint64_t page) {
-    const std::uint32_t checksum = memory_.checksum(page);
-    seals_.push_back(memory_.is_settled(page) ? checksum : kUnsettledSeal);
+    seals_.push_back(seal_of(memory_.checksum_or_mark_dirty(page)));
   });
   const std::span<const std::byte> smaller = compressor_->compress(raw_);
   gauge_->compressed(raw_.size(), smaller.empty() ? raw_.size() : smaller.size(),
@@ -209,9 +208,9 @@ Io RoundSender::send_repeats() {
   rest_.clear();
   for (const Repeat& repeat : repeats_) {
     const bool same = is_same(memory_, repeat.page, repeat.of);
-    const std::uint64_t seal = memory_.checksum(repeat.of);
-    if (same && memory_.is_settled(repeat.of)) {
-      copies_.push_back({repeat.page, repeat.of, seal});
+    const std::optional<std::uint32_t> seal = memory_.checksum_or_mark_dirty(repeat.of);
+    if (same && seal) {
+      copies_.push_back({repeat.page, repeat.of, *seal});
     } else {
       rest_.append(repeat.page);
     }

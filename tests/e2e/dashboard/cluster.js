@@ -25,12 +25,16 @@ class Lab {
   directory = path.join(this.folder, 'cluster');
   options = {cwd: this.folder, env: {...process.env, XDG_STATE_HOME: this.folder, XDG_CONFIG_HOME: this.folder, TMPDIR: this.folder}};
   endings = [];
+  isUp = false;
 
-  // Runs the work, and leaves nothing behind.
+  // Runs the work, and leaves nothing behind. After a failure, it prints the cluster's last events.
   static async with(work) {
     const lab = new Lab();
     try {
       await work(lab);
+    } catch (error) {
+      if (lab.isUp) console.error(await lab.run('events', '--tail', '30').catch(String));
+      throw error;
     } finally {
       for (const end of lab.endings.reverse()) await end().catch((error) => { console.error(error); process.exitCode = 1; });
       fs.rmSync(lab.folder, {recursive: true, maxRetries: 5});
@@ -44,6 +48,7 @@ class Lab {
   async up(...words) {
     this.endings.push(() => this.run('down', '--purge'));
     await this.run('up', '--detach', ...words);
+    this.isUp = true;
   }
 
   // A program that runs until end(), which returns its exit status.

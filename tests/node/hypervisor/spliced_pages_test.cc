@@ -16,6 +16,7 @@
 #include "node/hypervisor/page_receiver.h"
 #include "node/hypervisor/page_sender.h"
 #include "node/hypervisor/page_stamp.h"
+#include "node/hypervisor/round_sender.h"
 #include "tests/node/hypervisor/no_descriptors.h"
 #include "tests/node/hypervisor/world.h"
 
@@ -166,6 +167,31 @@ TEST_F(SplicedPages, APageThatIsHalfWrittenIsNotTakenForCorrupted) {
   source.end_write(2);
   resend(2);
   expect_all_verified();
+}
+
+// The guest's thread can be descheduled after it has set a page's dirty bit and before it has ended
+// the write. A round then takes the bit, and the guest does not set it again.
+TEST_F(SplicedPages, APageIsSentAgainIfItWasTakenJustBeforeItsWriteEnded) {
+  const auto expect_resent = [this](const char* how, const std::function<Io()>& send) {
+    SCOPED_TRACE(how);
+    source.begin_write(2);
+    EXPECT_EQ(send(), Io::kDone);
+    EXPECT_TRUE(end_round()) << receiver->fault().what;
+    write(0, 1);  // This ends the write to page 2, and leaves the bytes of page 0 as they are.
+    PageRuns taken;
+    source.dirty().take_runs(0, 1, taken);
+    resend(2);
+    expect_all_verified();
+  };
+  expect_resent("copied", [this] { return sender->send_pages(source, pages_from(0, 4)); });
+  expect_resent("spliced", [this] { return sender->splice_pages(source, pages_from(0, 4)); });
+
+  std::memset(source.page(2), 7, kPageBytes);
+  source.end_write(2);
+  link.bandwidth.set_rate(1 << 20, 0);  // Pages are compressed only for a slow link.
+  RoundSender rounds(*sender, link, source, {.compress = true});
+  expect_resent("compressed", [&] { return rounds.send_round({}); });
+  EXPECT_EQ(link.compressed_pages, 1U);
 }
 
 TEST_F(SplicedPages, ACorruptedPageIsRefusedWhileTheGuestWritesToAllOthers) {
