@@ -12,7 +12,7 @@ WINRM_LIBRARIES = ["certifi", "chardet", "charset_normalizer", "idna", "requests
 
 @pytest.mark.parametrize("programs", ["/usr/bin", os.environ["CONDA_ANSIBLE"]])
 def test_modules(lab, programs, tmp_path):
-    """ansible: facts, files, win_powershell, win_shell, win_command and win_feature"""
+    """ansible: facts, files, win_powershell, win_shell, win_command, win_feature and win_service"""
     for name in WINRM_LIBRARIES:
         (tmp_path / name).symlink_to("/usr/lib/python3/dist-packages/" + name)
     (lab.home / "inventory.yaml").write_text(lab.run("failsim", "--dir", lab.directory, "inventory", "--ansible").stdout)

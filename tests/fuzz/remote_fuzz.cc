@@ -5,6 +5,8 @@
 
 #include "cluster/model/condition.h"
 #include "tests/fuzz/target.h"
+#include "tools/remote/shell/path_translation.h"
+#include "tools/remote/shell/sandbox_paths.h"
 #include "tools/remote/shell/single_cmdlet.h"
 #include "tools/remote/text.h"
 #include "tools/remote/wsman/envelope.h"
@@ -91,14 +93,22 @@ void try_escaping(const std::string& text) {
   require(escaped(read.value().text) == escaped(text));
 }
 
+// A path stays as it is or leads to the disk, and a second translation changes nothing.
+void try_path(const std::string& text) {
+  const std::string path = text.substr(0, text.find('\0'));
+  const std::string once = translated(path);
+  require(once == path || (once.starts_with(kSandboxDisk) && once.find('\\') == once.npos));
+  require(translated(once) == once);
+}
+
 }  // namespace
 }  // namespace failsim::remote
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   using namespace failsim::remote;
-  constexpr void (*kParsers[])(const std::string&) = {try_envelope, try_query,    try_command_line,
-                                                      try_cmdlet,   try_login,    try_base64,
-                                                      try_escaping, try_selector, try_remoting};
+  constexpr void (*kParsers[])(const std::string&) = {
+      try_envelope, try_query,    try_command_line, try_cmdlet,   try_login,
+      try_base64,   try_escaping, try_selector,     try_remoting, try_path};
   if (size > 0) kParsers[data[0] % std::size(kParsers)]({data + 1, data + size});
   return 0;
 }

@@ -123,6 +123,8 @@ Describe 'Configuration' {
             { $service | Start-Service } | Should -Throw '*disabled*'
             (Get-VMHost HV2).Name | Should -Be 'HV2'
             Test-Connection computers -Quiet | Should -BeFalse
+            $report = Test-Cluster -Node HV1, HV2 -Include 'List Memory Information' -ReportName "$TestDrive/computers"
+            [regex]::Matches((Get-Content $report -Raw), 'HV\d').Value | Should -Be HV1, HV2
             { New-Cluster HV1 -Node HV1, HV2 } | Should -Throw '*a node has that name*'
 
             (New-Cluster third -Node HV1, HV2.corp.example).Name | Should -Be 'third'

@@ -22,6 +22,23 @@
     - ansible.windows.win_feature: {name: [Hyper-V, Failover-Clustering]}
       register: features
       failed_when: features.changed or not features.success
+    - ansible.windows.win_service: {name: clussvc}
+      register: service
+      failed_when: service.changed or service.state != 'running' or service.start_mode != 'auto' or service.username != 'LocalSystem'
+    - ansible.windows.win_service: {name: MSiSCSI, state: started, start_mode: auto}
+      register: service
+      failed_when: not service.changed or service.state != 'running'
+    - ansible.windows.win_shell: $service = Get-Service MSiSCSI; "$($service.Status) $($service.StartType)"
+      register: shell
+      failed_when: shell.stdout_lines != ['Running Automatic']
+    - ansible.windows.win_service: {name: MSiSCSI, description: other}
+      register: service
+      ignore_errors: true
+    - assert:
+        that: service.failed
+    - ansible.windows.win_service: {name: MSiSCSI, state: stopped, start_mode: manual}
+      register: service
+      failed_when: not service.changed or service.state != 'stopped'
     - ansible.windows.win_file: {path: 'C:\work', state: absent}
       register: removed
       failed_when: not removed.changed

@@ -7,5 +7,6 @@ failsim_test(remote_test
     text_test.cc
     xml_test.cc
     ${PROJECT_SOURCE_DIR}/tests/fuzz/remote_fuzz.cc
+    ${PROJECT_SOURCE_DIR}/tools/remote/shell/path_translation.cc
   LIBS remote
   LABELS unit)

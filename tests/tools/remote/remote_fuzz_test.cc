@@ -31,7 +31,8 @@ TEST(RemoteFuzz, HoldsForChangedRequests) {
       "QsO8\r\ncm8=",
       "<a b=\"c\">\t\x01ü\xEF\xBF\xBF\xff&",
       R"(web" OR Name = 'a\\b)",
-      "<Data Stream='Default' PSGuid='00000000-0000-0000-0000-00000000000a'>QsO8cm8=</Data>"};
+      "<Data Stream='Default' PSGuid='00000000-0000-0000-0000-00000000000a'>QsO8cm8=</Data>",
+      R"(/disk/C/Users\\HV01\admin$\Temp/../c:\Büro\ClusterStorage$//a.txt)"};
   std::mt19937_64 random(18);
   for (std::size_t i = 0; i < 8000; ++i) {
     const std::string& seed = seeds[i % seeds.size()];

@@ -103,8 +103,8 @@ function Test-Cluster {
         if ($List) { return Invoke-Step $PSCmdlet { Select-ValidationTest @($ValidationTests.Keys) } }
         Invoke-Step $PSCmdlet {
             $connection = Get-ConnectionOf $InputObject ($Cluster ? $Cluster : $Node ? $Node[0] : '')
-            foreach ($name in $Node) { $null = Find-ClusterObject $connection ClusterNode (Get-ShortName $name) }
-            $whole, $nodes = (Get-ClusterObject $connection Cluster), @(Get-ClusterObject $connection ClusterNode)
+            $whole, $nodes = (Get-ClusterObject $connection Cluster), @(foreach ($name in $Node) { Find-ClusterObject $connection ClusterNode (Get-ShortName $name) })
+            if (-not $nodes -or (Test-Formed $connection)) { $nodes = @(Get-ClusterObject $connection ClusterNode) }
             if (-not (Confirm-Change $PSCmdlet $whole)) { return }
             $rows = @(foreach ($test in Select-ValidationTest $Include $Ignore) {
                     $findings = @(& $ValidationTests[$test.Category][$test.DisplayName] $whole $nodes)

@@ -10,7 +10,10 @@ function Test-Service([psobject] $Computer) {
 }
 
 $ServiceMethods = @{
-    Refresh       = { $this.Status = (Find-Service $this.MachineName $this.Name).Status }
+    Refresh       = {
+        $now = Find-Service $this.MachineName $this.Name
+        $this.Status, $this.StartType = $now.Status, $now.StartType
+    }
     Start         = { Switch-Service $this Start }
     Stop          = { Switch-Service $this Stop }
     WaitForStatus = {

@@ -58,6 +58,34 @@ class AnsibleSystem {
     }
 }
 
+# The start mode is the only setting that can be written. The enumerations are those that Ansible has compiled.
+[NoRunspaceAffinity()]
+class AnsibleService {
+    hidden [psobject] $Service
+
+    AnsibleService([string] $name, [object] $rights) {
+        $this.Service = Get-Service $name -ErrorAction Stop
+        $constants = @{
+            ServiceName = $this.Service.Name; DisplayName = $this.Service.DisplayName; Description = $null; Path = $null; LoadOrderGroup = ''
+            Account = [Security.Principal.NTAccount] 'NT AUTHORITY\SYSTEM'; DependentOn = @(); DependedBy = @(); RequiredPrivileges = @()
+            ErrorControl = 'Normal'; ServiceSidInfo = 'None'; PreShutdownTimeout = $null; FailureActionsOnNonCrashFailures = $false
+            FailureActions = @{ Actions = @(); Command = $null; RebootMsg = $null; ResetPeriod = 0 }
+            ServiceType = 'Win32OwnProcess' -as 'Ansible.Windows.SCManager.ServiceType'
+            ControlsAccepted = 'Stop' -as 'Ansible.Windows.SCManager.ControlsAccepted'
+        }
+        $properties = $this.PSObject.Properties
+        foreach ($key in $constants.Keys) { $properties.Add([Management.Automation.PSVariableProperty]::new([psvariable]::new($key, $constants[$key], 'ReadOnly'))) }
+        $properties.Add([psscriptproperty]::new('State', { $this.Refresh(); "$($this.Service.Status)" -as 'Ansible.Windows.SCManager.ServiceStatus' }))
+        $properties.Add([psscriptproperty]::new('StartType',
+                { $this.Refresh(); [int] $this.Service.StartType -as 'Ansible.Windows.SCManager.ServiceStartType' },
+                { $this.Service | Set-Service -StartupType ([ServiceProcess.ServiceStartMode] [int] $args[0]) -ErrorAction Stop }))
+    }
+
+    [void] Refresh() { $this.Service.Refresh() }
+    [void] Delete() { throw [NotSupportedException] 'A service cannot be deleted.' }
+}
+
+$TypeNames['Ansible.Windows.SCManager.Service'] = [AnsibleService]
 foreach ($name in 'LinkUtil', 'Privilege.PrivilegeUtil', 'Windows.WinPowerShell.NativeMethods') { $TypeNames["Ansible.$name"] = [AnsibleSystem] }
 foreach ($name in 'DomainInfo', 'MemoryInfo', 'NativeMethods', 'OSVersionInfo', 'SMBIOSInfo', 'SystemInfo') {
     $TypeNames["Ansible.Windows.Setup.$name"] = [AnsibleFacts]

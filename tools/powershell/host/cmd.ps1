@@ -71,7 +71,9 @@ function Get-Identity([string] $Option) {
     $identity = [Security.Principal.WindowsIdentity]::GetCurrent()
     if (-not $Option.Trim()) { return "$($identity.Name)`r`n".ToLowerInvariant() }
     if ($Option.Trim() -ne '/groups') { throw [FormatException] 'whoami can only be used with /groups.' }
-    foreach ($group in $identity::GroupNames.GetEnumerator()) { '{0,-40} {1,-14} Mandatory group, Enabled by default, Enabled group' -f $group.Value, $group.Key; "`r`n" }
+    foreach ($sid in [Security.Principal.SecurityIdentifier[]] $identity::GroupIds) {
+        "{0,-40} {1,-14} Mandatory group, Enabled by default, Enabled group`r`n" -f $sid.Translate([Security.Principal.NTAccount]), $sid
+    }
 }
 
 # Each gets the text behind its name, and gives its output or { stdout, stderr, exit }.

@@ -29,14 +29,14 @@ function Find-Host([psobject] $Computer) {
     $connection = Get-ConnectionOf $Computer
     $nodes = @((Get-RowTable $connection ClusterNode).get_Values())
     $address = $nodes[0].address -replace '\d+$', '250'
-    if (("$Computer" -eq $address -or (Test-ClusterName $connection "$Computer")) -and (Test-Formed $connection)) {
-        return @{ Name = $connection.Label; Address = $address; Answers = $true }
+    if (-not (Test-ClusterName $connection "$Computer" -AsLastSeen)) {
+        $name = Resolve-Alias $connection ClusterNode (Resolve-ComputerName $connection $Computer)
+        foreach ($row in $nodes.Where({ $name -in $_.name, $_.address })) {
+            return @{ Name = $row.name; Address = $row.address; Answers = $row.state.name -ne 'Down' }
+        }
     }
-    if (Test-ClusterName $connection "$Computer" -AsLastSeen) { return }
-    $name = Resolve-ComputerName $connection $Computer
-    $name = Resolve-Alias $connection ClusterNode $name
-    foreach ($row in $nodes.Where({ $name -in $_.name, $_.address }, 'First')) {
-        @{ Name = $row.name; Address = $row.address; Answers = $row.state.name -ne 'Down' }
+    if (("$Computer" -eq $address -or (Test-ClusterName $connection "$Computer")) -and (Test-Formed $connection)) {
+        @{ Name = $connection.Label; Address = $address; Answers = $true }
     }
 }
 

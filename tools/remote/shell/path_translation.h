@@ -1,0 +1,22 @@
+// Translates the Windows paths of a script into those of its account's disk in the sandbox.
+//
+// This code runs inside the preloaded library, so it must not call a function that the library
+// replaces.
+#pragma once
+
+#include <string>
+#include <string_view>
+
+#include <dirent.h>
+
+namespace failsim::remote {
+
+// Like opendir().
+DIR* open_folder(const char* path);
+
+// Resolves drives and administrative shares, and gives each name the letter case that it has on the
+// disk. With `keeps_name`, the last name keeps its own. A path outside the disk is returned as it
+// is, and so is one that is too long for the kernel.
+std::string translated(std::string_view path, bool keeps_name = false);
+
+}  // namespace failsim::remote
