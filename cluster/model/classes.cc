@@ -12,6 +12,16 @@ Value derived_id(const Object& object) {
   return derived_guid(object.state(), object.type->cmdlet, object.key);
 }
 
+std::string list_entry(const ClusterState& state, const ObjectName& object,
+                       std::string_view property, std::string_view name, std::string_view usual) {
+  const std::string prefix = std::string(name) + "=";
+  const auto list = state.property(object.kind, object.name, property);
+  for (const std::string& entry : list.texts()) {
+    if (entry.starts_with(prefix)) return entry.substr(prefix.size());
+  }
+  return std::string(usual);
+}
+
 std::string derived_guid(const ClusterState& state, std::string_view kind, const std::string& key) {
   const std::string names = state.cluster().name() + "/" + std::string(kind) + "/" + key;
   unsigned char digest[SHA256_DIGEST_LENGTH];

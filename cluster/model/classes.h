@@ -26,13 +26,13 @@ extern const Class kComputerSystem, kComputerSystemProduct, kOperatingSystem, kP
     kFeature, kInstalledFeature;
 extern const Class kLogicalDisk, kWin32Volume, kStorageVolume, kStorageDisk, kClusterDisk,
     kClusterPartition, kMountedVolume;
-extern const Class kHostAdapter, kHostAddress, kHostAdapterConfiguration, kWin32Adapter,
-    kAdapterDriver;
+extern const Class kHostAdapter, kAdapterBinding, kHostAddress, kHostAdapterConfiguration,
+    kWin32Adapter, kAdapterDriver;
 extern const Class kBios, kBaseBoard, kEnclosure, kMemoryModule, kPageFileUsage, kPageFileSetting,
     kTimeZone, kPowerPlan, kLocalGroup;
 extern const Class kProcessorPerformance, kMemoryPerformance, kDiskPerformance, kVolumePerformance;
 extern const Class kManagementService, kManagementSettings, kSummary, kGuestHeartbeat,
-    kStoragePhysicalDisk, kStorageVirtualDisk;
+    kStoragePhysicalDisk, kStorageVirtualDisk, kStoragePool;
 
 extern const Enum kGroupStatus, kMigrationState, kJobState, kTaskResult;
 
@@ -91,6 +91,11 @@ inline constexpr Property kIsCreated = {
     kFlag,
     "True if `failsim object create` has made the object.",
     [](const Object& object) -> Value { return object.state().has(kKind, object.key); }};
+
+// For a list property whose entries are NAME=VALUE. Returns `usual` if there is no such entry.
+std::string list_entry(const ClusterState& state, const ObjectName& object,
+                       std::string_view property, std::string_view name,
+                       std::string_view usual = "");
 
 // Returns the name of the adapter that every node has on this network.
 std::string adapter_name(NetworkId network);

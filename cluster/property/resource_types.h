@@ -23,9 +23,9 @@ inline constexpr std::string_view kConfigurationType = "Virtual Machine Configur
 inline constexpr std::string_view kAddableTypes[] = {kGenericApplication, kGenericService,
                                                      kIpAddress, kNetworkName, kPhysicalDisk};
 // These can be added from functional level 11 on, as can the types that a client has registered.
-inline constexpr std::string_view kRoleTypes[] = {kGenericScript, kDistributedNetworkName,
-                                                  "File Server", "Scale Out File Server",
-                                                  "iSCSI Target Server"};
+inline constexpr std::string_view kRoleTypes[] = {
+    kGenericScript,          kDistributedNetworkName, "File Server",
+    "Scale Out File Server", "iSCSI Target Server",   "Distributed Transaction Coordinator"};
 // Only the cluster creates resources of these types.
 inline constexpr std::string_view kReservedTypes[] = {kFileShareWitness, kCloudWitness, kVmType,
                                                       kConfigurationType};

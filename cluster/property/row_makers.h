@@ -175,6 +175,14 @@ constexpr PropertySpec script_list(ObjectKind kind, std::string_view name,
   return for_scripts(text(kind, name, Format::kMultiSz, kRW, kJsonLength, description, source));
 }
 
+constexpr PropertySpec disk_layout(ObjectKind kind) {
+  return script_list(kind, "DiskLayout",
+                     "How the disk differs from an online GPT disk with one NTFS partition, each "
+                     "entry as `NAME=VALUE`. The names are PartitionStyle, Partitions, FileSystem, "
+                     "Label, DriveLetter, AllocationUnitSize, IsOffline and IsReadOnly.",
+                     "Format-Volume (Storage)");
+}
+
 constexpr PropertySpec script_switch(ObjectKind kind, std::string_view name, bool is_on,
                                      std::string_view description, std::string_view source) {
   return for_scripts(number(kind, name, kRW, 0, 1, is_on ? 1 : 0, "switch", description, source));

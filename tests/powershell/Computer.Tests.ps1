@@ -39,6 +39,81 @@ Describe 'Computer' {
         (Get-DnsClient).InterfaceAlias | Should -Be $adapters.Name
     }
 
+    It 'renames an adapter of one node, and changes its addresses and bindings' {
+        $ofNode = @{ CimSession = 'node-2' }
+        Get-NetAdapter 'Ethernet 2' @ofNode | Rename-NetAdapter -NewName 'Live=1'
+        (Get-NetAdapter @ofNode).Name + (Get-NetAdapter).Name | Should -Be 'Ethernet 1', 'Live=1', 'Ethernet 1', 'Ethernet 2'
+        { Rename-NetAdapter 'Ethernet 1' 'live=1' @ofNode } | Should -Throw '*already has*'
+        (New-NetIPAddress 10.1.6.7 -InterfaceAlias 'Live=1' -PrefixLength 22 -DefaultGateway 10.1.4.1 @ofNode).InterfaceIndex | Should -Be 2
+        Set-DnsClientServerAddress 'Live=1' -ServerAddresses 10.0.0.1, 10.0.0.2 @ofNode
+        Get-DnsClient 'Live=1' @ofNode | Set-DnsClient -RegisterThisConnectionsAddress $false
+        $settings = Get-CimInstance Win32_NetworkAdapterConfiguration -Filter 'Index = 2' @ofNode
+        "$($settings.IPAddress[1]) $($settings.IPSubnet) $($settings.DNSServerSearchOrder) $($settings.FullDNSRegistrationEnabled)" |
+            Should -Be '10.1.6.7 255.255.255.0 255.255.252.0 10.0.0.1 10.0.0.2 False'
+        (Get-NetRoute -InterfaceIndex 2 @ofNode).DestinationPrefix | Should -Contain '10.1.4.0/22'
+        (Get-NetIPConfiguration 'Live=1' @ofNode).IPv4DefaultGateway.NextHop | Should -Be '10.1.4.1'
+        Get-NetIPAddress 10.1.6.7 @ofNode | Remove-NetIPAddress
+        { Remove-NetIPAddress 10.1.6.7 @ofNode } | Should -Throw '*No address*'
+        { Remove-NetIPAddress -InterfaceIndex 2 @ofNode } | Should -Throw '*cannot do without*'
+        Disable-NetAdapterBinding 'Live=1' -ComponentID ms_tcpip6, ms_server @ofNode
+        Get-NetAdapterBinding 'Live=1' -ComponentID ms_server @ofNode | Enable-NetAdapterBinding
+        Get-NetAdapterBinding @ofNode | Where-Object Enabled -EQ $false | ForEach-Object { "$($_.Name) $($_.ComponentID)" } | Should -Be 'Live=1 ms_tcpip6'
+        $null = Invoke-Failsim property set node/node-2 Adapters ''
+    }
+
+    It 'adds virtual adapters of the node, which go with their switch' {
+        $null = New-VMSwitch team -NetAdapterName 'Ethernet 1'
+        Rename-VMNetworkAdapter -ManagementOS -Name team -NewName Management
+        Add-VMNetworkAdapter -ManagementOS -Name Live -SwitchName team -Passthru | Set-VMNetworkAdapterVlan -Access -VlanId 12
+        Set-VMNetworkAdapter -ManagementOS -Name L* -MinimumBandwidthWeight 40
+        $null = New-NetIPAddress 10.2.0.1 -InterfaceAlias 'vEthernet (Live)' -PrefixLength 24
+        Rename-VMSwitch team set
+        $adapters = Get-VMNetworkAdapter -ManagementOS
+        $adapters.ForEach({ "$($_.Name) $($_.SwitchName) $($_.VlanSetting.AccessVlanId)" }) | Should -Be 'Management set 0', 'Live set 12'
+        $adapters[1].BandwidthSetting.MinimumBandwidthWeight | Should -Be 40
+        (Get-NetIPAddress -InterfaceAlias 'vEthernet (Live)').IPAddress | Should -Be '10.2.0.1'
+        Remove-VMNetworkAdapter -ManagementOS -Name Management
+        (Get-VMSwitch set).AllowManagementOS | Should -BeFalse
+        (Get-NetAdapter v*).Name | Should -Be 'vEthernet (Live)'
+        { Remove-VMNetworkAdapter -Name Live } | Should -Throw '*-ManagementOS*'
+        Remove-VMSwitch set -Force
+        $null = New-VMSwitch set -SwitchType Internal
+        (Get-VMNetworkAdapter -ManagementOS).Name | Should -Be 'set'
+        Remove-VMSwitch set -Force
+    }
+
+    It 'formats a disk, which keeps its label and file system in the cluster' {
+        $null = Invoke-Failsim object create available_disk/lun
+        $number = (Get-ClusterAvailableDisk).Number
+        { Clear-Disk $number } | Should -Throw '*-RemoveData*'
+        Clear-Disk $number -RemoveData -Confirm:$false
+        Set-Disk $number -IsOffline $true
+        $disk = Get-Disk | Where-Object PartitionStyle -EQ RAW
+        "$($disk.Number) $($disk.OperationalStatus) $($disk.NumberOfPartitions)" | Should -Be "$number Offline 0"
+        Get-ClusterAvailableDisk | Should -BeNullOrEmpty
+        { $disk | New-Partition -UseMaximumSize } | Should -Throw '*offline*'
+        $volume = $disk | Initialize-Disk -PassThru | New-Partition -UseMaximumSize -AssignDriveLetter |
+            Format-Volume -FileSystem refs -NewFileSystemLabel Data -AllocationUnitSize 64KB
+        "$($volume.DriveLetter) $($volume.FileSystem) $($volume.FileSystemLabel) $($volume.AllocationUnitSize)" | Should -Be 'D ReFS Data 65536'
+        { Initialize-Disk $number } | Should -Throw '*already*'
+
+        $shared = Get-ClusterAvailableDisk | Add-ClusterDisk | Add-ClusterSharedVolume
+        $shared.Name, (Get-Volume -FileSystemLabel Data).FileSystemType | Should -Be lun, CSVFS_ReFS
+        { Get-Volume -FileSystemLabel Data | Format-Volume } | Should -Throw '*belongs to the cluster*'
+        { Format-Volume C } | Should -Throw '*system disk*'
+        Set-Volume -FileSystemLabel Data -NewFileSystemLabel Other
+        $shared | Remove-ClusterSharedVolume | Remove-ClusterResource -Force
+        (Get-Volume D).FileSystemLabel | Should -Be 'Other'
+        $null = Invoke-Failsim object delete available_disk/lun
+    }
+
+    It 'lists the sets of counters, and reads every path in them' {
+        $sets = Get-Counter -ListSet Memory, Processor
+        $sets.CounterSetType | Should -Be SingleInstance, MultiInstance
+        $sets[1].PathsWithInstances | Should -Contain '\Processor(_Total)\% DPC Time'
+        ($sets | Get-Counter).CounterSamples.Count | Should -Be $sets.Paths.Count
+    }
+
     It 'has the features of a Hyper-V cluster' {
         (Get-WindowsFeature Hyper-V, Failover-Clustering, Web-Server, Fax).Installed | Should -Be $true, $true, $false
         (Get-WindowsOptionalFeature -Online -FeatureName Microsoft-Hyper-V).State | Should -Be 'Enabled'

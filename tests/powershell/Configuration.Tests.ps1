@@ -67,6 +67,13 @@ Describe 'Configuration' {
         $null = Invoke-Failsim object delete available_disk/data
     }
 
+    It 'creates a role that has only a name and an address' {
+        $role = Add-ClusterServerRole plain -StaticAddress 10.0.0.8
+        $null = Add-ClusterResource transactions -Group plain -ResourceType 'Distributed Transaction Coordinator'
+        ($role | Start-ClusterGroup | Get-ClusterResource).ForEach({ "$_ $($_.State)" }) | Should -Be 'IP Address 10.0.0.8 Online', 'plain Online', 'transactions Online'
+        $role | Stop-ClusterGroup | Remove-ClusterGroup -RemoveResources -Force
+    }
+
     It 'leaves nothing of a role that is refused' {
         { Add-ClusterGenericServiceRole spool -ServiceName ('x' * 5000) } | Should -Throw
         (Invoke-Failsim group list).name | Should -Not -Contain 'spool'

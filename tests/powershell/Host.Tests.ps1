@@ -35,6 +35,27 @@ Remove-Item C:\Windows\System32\winevt -Recurse
 Start-Process explorer.exe C:\; Invoke-Item "$env:USERPROFILE\Desktop"; (Start-Process cmd '/c exit 3' -Wait -PassThru).ExitCode
 [bool] ((whoami /groups) -match 'S-1-16-12288')
 '@ } }
+        @{ Case = 'with the execution policy that it has set'; Out = 'RemoteSigned|Bypass|AllSigned|'; Job = @{ script = @'
+"$(Get-ExecutionPolicy)"; Set-ExecutionPolicy AllSigned -Force; Set-ExecutionPolicy Bypass Process; "$(Get-ExecutionPolicy)"
+(Get-ItemProperty HKLM:\SOFTWARE\Microsoft\PowerShell\1\ShellIds\Microsoft.PowerShell).ExecutionPolicy; Set-ExecutionPolicy RemoteSigned
+'@ } }
+        @{ Case = 'with well-known accounts'; Out = 'S-1-5-18|BUILTIN\Administrators|no SID|'; Job = @{ script = @'
+([Security.Principal.NTAccount] 'system').Translate([Security.Principal.SecurityIdentifier]).Value
+([Security.Principal.SecurityIdentifier] 'S-1-5-32-544').Translate([Security.Principal.NTAccount]).Value
+try { New-Object Security.Principal.SecurityIdentifier system } catch [ArgumentException] { 'no SID' }
+'@ } }
+        @{ Case = 'with findstr'; Out = 'a b|c+|A B|1|node-2  2 Up|'; Job = @{ script = @'
+'a b', 'A B', 'c+' | findstr 'b c+'; 'A B', 'AB' | findstr /i '/c:a b'; 'x' | findstr y; $LASTEXITCODE
+Get-ClusterNode | Format-Table Name, { [int] $_.Id }, State | findstr node-2 | ForEach-Object { $_.Trim() -replace '\s+2\s+', '  2 ' }
+'@ } }
+        @{ Case = 'with ipconfig and ping'; Out = 'True|2|1|'; Job = @{ script = @'
+"$(ipconfig | findstr IPv4)".Contains((Resolve-DnsName node-1).IPAddress); (ping -n 2 node-2 | findstr Reply).Count; $null = ping nobody; $LASTEXITCODE
+'@ } }
+        @{ Case = 'with schtasks'; Out = '5|0|'; Job = @{ script = @'
+$null = schtasks /create /tn 'my task' /tr 'cmd /c exit 5' /sc once /f; $null = cmd /c 'schtasks /Run /TN "my task"'
+(Get-ScheduledTaskInfo 'my task').LastTaskResult; $null = schtasks /delete /tn 'my task' /f; @(Get-ScheduledTask).Count
+'@ } }
+        @{ Case = 'an option of a tool that is missing'; Job = @{ cmd = 'ipconfig /release' }; Code = 1; Err = '*/release*not simulated*' }
         @{ Case = 'a program that is missing'; Job = @{ script = 'Start-Process setup.exe' }; Code = 1; Err = '*setup.exe*does not exist*' }
         @{ Case = 'with sessions in typed parameters'; Out = 'node-2|node-3|'; Job = @{ script = @'
 function Use([CimSession] $A, [System.Management.Automation.Runspaces.PSSession] $B) { (gcim Win32_ComputerSystem -CimSession $A).Name; icm $B { hostname } }
@@ -110,7 +131,7 @@ $service = [wmi] (Get-WmiObject Win32_Service -Filter "Name = 'W32Time'" -Comput
         @{ Case = 'files of cmd'; Out = 'b|'; Code = 1; Err = '*find file*'
             Job = @{ cmd = 'mkdir C:\d && echo a>C:\d\f && echo b>"C:\d\f"&& del C:\d\x 2>nul & type C:\d\f & del /q C:\d\* & type C:\d\f' }
         }
-        @{ Case = 'an unknown program'; Job = @{ cmd = 'ipconfig /all && echo no' }; Code = 1; Err = "'ipconfig' is not recognized*" }
+        @{ Case = 'an unknown program'; Job = @{ cmd = 'defrag C: && echo no' }; Code = 1; Err = "'defrag' is not recognized*" }
         @{ Case = 'a cmdlet sent to cmd'; Job = @{ cmd = 'Get-ClusterNode node-2 | % Name' }; Out = 'node-2|' }
         @{ Case = 'from threads and a child at once'; Out = 'node-1|node-2|node-3|'; Job = @{ script = @'
 $jobs = (Start-Job { (Get-ClusterNode node-1).Name }), (Start-ThreadJob { (Get-ClusterNode node-2).Name })

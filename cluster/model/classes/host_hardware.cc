@@ -33,6 +33,7 @@ constexpr Property kBaseBoardProperties[] = {
 constexpr Property kEnclosureProperties[] = {
     constant({.wmi = "Tag"}, kText, "System Enclosure 0"),
     constant({.wmi = "ChassisTypes"}, many(kUint16), "23"),  // rack mount chassis
+    constant({.wmi = "SMBIOSAssetTag"}, kText, "No Asset Tag"),
     kHardwareMaker,
     kHardwareSerial,
 };

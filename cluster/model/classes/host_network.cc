@@ -1,5 +1,12 @@
 // The network adapters of a node. It has one for each cluster network, and a virtual one for each
-// switch that it shares. All have its address.
+// switch that it shares. All of these have its address. Scripts can add further virtual adapters
+// and addresses, which carry no traffic.
+//
+// The key of an adapter is `OWNER#NUMBER`, where OWNER is the node or the switch whose property
+// Adapters holds its settings. The key of an address or a binding is `ITEM@OWNER#NUMBER`.
+#include <algorithm>
+#include <sstream>
+
 #include "cluster/model/classes.h"
 #include "cluster/state/networks.h"
 
@@ -8,30 +15,131 @@ namespace {
 
 constexpr std::string_view kStandardCimv2 = "root/standardcimv2";
 
+constexpr std::string_view kAdapterSettings = "Adapters";
+
+std::string item_of(const Object& object) {
+  return object.key.substr(0, object.key.find('@'));
+}
+
+std::string adapter_key(const Object& object) {
+  const bool is_item = object.type == &kHostAddress || object.type == &kAdapterBinding;
+  return is_item ? object.key.substr(object.key.find('@') + 1) : object.key;
+}
+
+ObjectName owner_of_adapter(const Object& adapter) {
+  const std::string key = adapter_key(adapter);
+  return parse_object(key.substr(0, key.rfind('#'))).value_or(ObjectName{});
+}
+
+std::string adapter_setting(const Object& adapter, const std::string& name,
+                            std::string_view usual = "") {
+  const std::string number = adapter.key.substr(adapter.key.rfind('#') + 1);
+  return list_entry(adapter.state(), owner_of_adapter(adapter), kAdapterSettings,
+                    number + "/" + name, usual);
+}
+
+std::vector<std::string> adapter_items(const Object& adapter, const std::string& name) {
+  std::vector<std::string> items;
+  std::istringstream words(adapter_setting(adapter, name));
+  for (std::string word; words >> word;) items.push_back(word);
+  return items;
+}
+
+// Returns the numbers of the node's adapters on this switch. An added adapter has a name.
+std::vector<std::string> management_adapters(const ClusterState& state, const std::string& key) {
+  const auto setting = [&](std::string_view name) {
+    return state.property(ObjectKind::kSwitch, key, name);
+  };
+  enum : std::uint8_t { kPrivate, kInternal, kExternal };
+  const std::uint64_t type = setting("SwitchType").number();
+  std::vector<std::string> numbers;
+  if (type == kInternal || (type == kExternal && setting("AllowManagementOS").number() != 0)) {
+    numbers.emplace_back("0");
+  }
+  const auto settings = setting(kAdapterSettings);
+  for (const std::string& entry : settings.texts()) {
+    const std::string number = entry.substr(0, entry.find_first_not_of("0123456789"));
+    if (number != "0" && entry.starts_with(number + "/Name=")) numbers.push_back(number);
+  }
+  return numbers;
+}
+
 template <const Class& kType>
 Objects list_host_adapters(const Snapshot& snapshot) {
+  const pb::Node& node = host_of(snapshot);
   Objects adapters;
   for (NetworkId network = 1; network <= snapshot.state.layout().networks; ++network) {
     adapters.push_back({.type = &kType,
                         .snapshot = &snapshot,
-                        .key = adapter_name(network),
-                        .node = &host_of(snapshot),
+                        .key = "node/" + node.name() + "#" + std::to_string(network),
+                        .node = &node,
                         .network = network});
   }
-  int number = 0;
-  const Snapshot of_host = {snapshot.state, nullptr, {}, host_of(snapshot).id()};
+  int count = 0;
+  const Snapshot of_host = {snapshot.state, nullptr, {}, node.id()};
   for (const Object& one : kSwitch.list(of_host)) {
-    const auto setting = [&](std::string_view name) {
-      return snapshot.state.property(ObjectKind::kSwitch, one.key, name).number();
-    };
-    enum : std::uint8_t { kPrivate, kInternal, kExternal };
-    const std::uint64_t type = setting("SwitchType");
-    if (type == kPrivate || (type == kExternal && setting("AllowManagementOS") == 0)) continue;
-    Object& adapter = adapters.emplace_back(Object(adapters.front()));
-    adapter.key = "vEthernet (" + one.key.substr(one.key.find('/') + 1) + ")";
-    adapter.part = ++number;
+    for (const std::string& number : management_adapters(snapshot.state, one.key)) {
+      Object& adapter = adapters.emplace_back(Object(adapters.front()));
+      adapter.key = "switch/" + one.key + "#" + number;
+      adapter.part = ++count;
+    }
   }
   return adapters;
+}
+
+// Class::list for a class that has an object for each of an adapter's `kItems`.
+template <const Class& kType, std::vector<std::string> (*kItems)(const Object&)>
+Objects list_adapter_items(const Snapshot& snapshot) {
+  Objects objects;
+  for (const Object& adapter : list_host_adapters<kHostAdapter>(snapshot)) {
+    for (const std::string& item : kItems(adapter)) {
+      if (item.find('@') != item.npos) continue;
+      Object& object = objects.emplace_back(adapter);
+      object.type = &kType;
+      object.key = item + "@" + adapter.key;
+    }
+  }
+  return objects;
+}
+
+Value adapter_alias(const Object& adapter) {
+  if (adapter.part == 0) return adapter_setting(adapter, "Alias", adapter_name(adapter.network));
+  const std::string owner = owner_of_adapter(adapter).name;
+  const std::string name = adapter_setting(adapter, "Name", owner.substr(owner.find('/') + 1));
+  return adapter_setting(adapter, "Alias", "vEthernet (" + name + ")");
+}
+
+// Returns each as ADDRESS/PREFIX.
+std::vector<std::string> adapter_addresses(const Object& adapter) {
+  std::vector<std::string> addresses = adapter_items(adapter, "Addresses");
+  if (adapter.part == 0 || adapter.key.ends_with("#0")) {
+    addresses.insert(addresses.begin(), node_address(adapter).text + "/24");
+  }
+  return addresses;
+}
+
+std::string without_prefix(const std::string& address) {
+  return address.substr(0, address.find('/'));
+}
+
+std::uint32_t prefix_length(const std::string& address) {
+  std::uint32_t length = 0;
+  std::istringstream(address.substr(address.find('/') + 1)) >> length;
+  return std::min(length, 32U);
+}
+
+std::string subnet_mask(const std::string& address) {
+  const std::uint64_t mask = ~std::uint64_t{0} << (32 - prefix_length(address));
+  std::string text = std::to_string((mask >> 24) & 0xFF);
+  for (const int shift : {16, 8, 0}) text += "." + std::to_string((mask >> shift) & 0xFF);
+  return text;
+}
+
+template <std::string (*kShow)(const std::string&)>
+Value each_address(const Object& adapter) {
+  std::vector<std::string> shown = adapter_addresses(adapter);
+  std::ranges::transform(shown, shown.begin(), kShow);
+  return shown;
 }
 
 // The `part` of a virtual adapter is its number, and that of a physical adapter is 0.
@@ -68,10 +176,19 @@ constexpr Enum kAdapterStatus{
 constexpr Enum kAddressFamily{"AddressFamily", Kind::kUint16, kRange<2, 2>,
                               [](std::uint32_t) { return std::string("IPv4"); }};
 
+constexpr Enum kAddressState{"AddressState", Kind::kUint16, kRange<4, 4>,
+                             [](std::uint32_t) { return std::string("Preferred"); }};
+constexpr Enum kPrefixOrigin{"PrefixOrigin", Kind::kUint16, kRange<1, 1>,
+                             [](std::uint32_t) { return std::string("Manual"); }};
+
 constexpr Property kAdapterSpeed = constant({.wmi = "Speed"}, kUint64, "10000000000");
 
 constexpr Property kHostAdapterProperties[] = {
-    {{.wmi = "Name"}, kText, "The name of the adapter.", key_of},
+    {{.wmi = "DeviceID"},
+     kText,
+     "The node or switch that holds the settings, `#` and a number.",
+     key_of},
+    {{.wmi = "Name"}, kText, "The name of the adapter.", adapter_alias},
     {{.wmi = "InterfaceDescription"}, kText, "The name of the device.", device_of_adapter},
     {{.wmi = "InterfaceIndex"},
      kUint32,
@@ -92,14 +209,61 @@ constexpr Property kHostAdapterProperties[] = {
 };
 
 constexpr Property kHostAddressProperties[] = {
-    {{.wmi = "IPAddress"}, kText, "The address of the node.", node_address},
-    {{.wmi = "InterfaceAlias"}, kText, "The name of the adapter.", key_of},
+    {{.wmi = "IPAddress"},
+     kText,
+     "The address of the node, or one that a script has added.",
+     [](const Object& address) -> Value { return without_prefix(item_of(address)); }},
+    {{.wmi = "InterfaceAlias"}, kText, "The name of the adapter.", adapter_alias},
     {{.wmi = "InterfaceIndex"},
      kUint32,
      "The number of the network, or above 100 for a virtual adapter.",
      adapter_index},
     constant({.wmi = "AddressFamily"}, one_of(kAddressFamily), "2"),
-    constant({.wmi = "PrefixLength"}, kUint16, "24"),
+    {{.wmi = "PrefixLength"},
+     kUint16,
+     "The length of the subnet's prefix.",
+     [](const Object& address) -> Value { return prefix_length(item_of(address)); }},
+    constant({.wmi = "AddressState"}, one_of(kAddressState), "4"),
+    constant({.wmi = "PrefixOrigin"}, one_of(kPrefixOrigin), "1"),
+    constant({.wmi = "SkipAsSource"}, kFlag, "false"),
+};
+
+constexpr std::pair<std::string_view, std::string_view> kBindings[] = {
+    {"ms_msclient", "Client for Microsoft Networks"},
+    {"ms_server", "File and Printer Sharing for Microsoft Networks"},
+    {"ms_pacer", "QoS Packet Scheduler"},
+    {"ms_tcpip", "Internet Protocol Version 4 (TCP/IPv4)"},
+    {"ms_tcpip6", "Internet Protocol Version 6 (TCP/IPv6)"},
+    {"ms_lldp", "Microsoft LLDP Protocol Driver"},
+    {"ms_lltdio", "Link-Layer Topology Discovery Mapper I/O Driver"},
+    {"ms_rspndr", "Link-Layer Topology Discovery Responder"}};
+
+std::vector<std::string> adapter_bindings(const Object& /*adapter*/) {
+  std::vector<std::string> components;
+  for (const auto& binding : kBindings) components.emplace_back(binding.first);
+  return components;
+}
+
+constexpr Property kBindingProperties[] = {
+    {{.wmi = "Name"}, kText, "The name of the adapter.", adapter_alias},
+    {{.wmi = "InterfaceDescription"}, kText, "The name of the device.", device_of_adapter},
+    {{.wmi = "ComponentID"},
+     kText,
+     "The protocol, client or service.",
+     [](const Object& binding) -> Value { return item_of(binding); }},
+    {{.wmi = "DisplayName"},
+     kText,
+     "The name of the component that is shown to people.",
+     [](const Object& binding) -> Value {
+       const auto is_it = [&](const auto& one) { return one.first == item_of(binding); };
+       return std::ranges::find_if(kBindings, is_it)->second;
+     }},
+    {{.wmi = "Enabled"},
+     kFlag,
+     "False if a script has disabled the binding, which has no effect.",
+     [](const Object& binding) -> Value {
+       return std::ranges::count(adapter_items(binding, "DisabledBindings"), item_of(binding)) == 0;
+     }},
 };
 
 constexpr Property kHostAdapterConfigurationProperties[] = {
@@ -113,11 +277,11 @@ constexpr Property kHostAdapterConfigurationProperties[] = {
      adapter_index},
     {{.wmi = "Description"}, kText, "The name of the device.", device_of_adapter},
     {{.wmi = "MACAddress"}, kText, "The MAC address.", host_mac_address<':'>},
-    {{.wmi = "IPAddress"},
+    {{.wmi = "IPAddress"}, many(kText), "The addresses.", each_address<without_prefix>},
+    {{.wmi = "IPSubnet"},
      many(kText),
-     "The address of the node.",
-     [](const Object& adapter) -> Value { return std::vector{node_address(adapter)}; }},
-    constant({.wmi = "IPSubnet"}, many(kText), "255.255.255.0"),
+     "The subnet mask of each address.",
+     each_address<subnet_mask>},
     constant({.wmi = "IPEnabled"}, kFlag, "true"),
     constant({.wmi = "DHCPEnabled"}, kFlag, "false"),
     {{.wmi = "DNSHostName"},
@@ -125,8 +289,20 @@ constexpr Property kHostAdapterConfigurationProperties[] = {
      "The name of the node.",
      [](const Object& adapter) -> Value { return adapter.node->name(); }},
     constant({.wmi = "DNSDomain"}, kText, kDomain),
-    constant({.wmi = "DefaultIPGateway"}, many(kText), ""),
-    constant({.wmi = "DNSServerSearchOrder"}, many(kText), ""),
+    {{.wmi = "DefaultIPGateway"},
+     many(kText),
+     "The gateway that a script has set.",
+     [](const Object& adapter) -> Value { return adapter_items(adapter, "Gateway"); }},
+    {{.wmi = "DNSServerSearchOrder"},
+     many(kText),
+     "The DNS servers that a script has set.",
+     [](const Object& adapter) -> Value { return adapter_items(adapter, "DnsServers"); }},
+    {{.wmi = "FullDNSRegistrationEnabled"},
+     kFlag,
+     "False if a script has turned the registration off.",
+     [](const Object& adapter) -> Value {
+       return adapter_setting(adapter, "RegistersAddress") != "False";
+     }},
 };
 
 Value device_id_of_adapter(const Object& adapter) {
@@ -147,7 +323,7 @@ constexpr Property kWin32AdapterProperties[] = {
     {{.wmi = "InterfaceIndex"}, kUint32, "The same index.", adapter_index},
     {{.wmi = "Name"}, kText, "The name of the device.", device_of_adapter},
     {{.wmi = "Description"}, kText, "The name of the device.", device_of_adapter},
-    {{.wmi = "NetConnectionID"}, kText, "The name of the adapter.", key_of},
+    {{.wmi = "NetConnectionID"}, kText, "The name of the adapter.", adapter_alias},
     {{.wmi = "NetConnectionStatus"},
      kUint16,
      "2 Connected, or 7 Media Disconnected if the node's interface has failed.",
@@ -167,7 +343,8 @@ constexpr Property kWin32AdapterProperties[] = {
 constexpr Association kWin32AdapterAssociations[] = {
     {"Win32_NetworkAdapterSetting", "Element", "Setting", &kHostAdapterConfiguration, key_of}};
 
-constexpr std::string_view kInterfaceIndexKey[] = {"InterfaceIndex"};
+constexpr std::string_view kAddressKey[] = {"InterfaceIndex", "IPAddress"};
+constexpr std::string_view kBindingKey[] = {"Name", "ComponentID"};
 constexpr std::string_view kIndexKey[] = {"Index"};
 
 }  // namespace
@@ -201,11 +378,18 @@ const Class kAdapterDriver = {
     .wmi = {kCimv2, "Win32_PnPSignedDriver", kDeviceIdKey},
 };
 
+const Class kAdapterBinding = {
+    .help = "A protocol, client or service on a network adapter of the node.",
+    .list = list_adapter_items<kAdapterBinding, adapter_bindings>,
+    .properties = kBindingProperties,
+    .wmi = {kStandardCimv2, "MSFT_NetAdapterBindingSettingData", kBindingKey},
+};
+
 const Class kHostAddress = {
-    .help = "The IP address of a network adapter of the node.",
-    .list = list_host_adapters<kHostAddress>,
+    .help = "An IP address of a network adapter of the node.",
+    .list = list_adapter_items<kHostAddress, adapter_addresses>,
     .properties = kHostAddressProperties,
-    .wmi = {kStandardCimv2, "MSFT_NetIPAddress", kInterfaceIndexKey},
+    .wmi = {kStandardCimv2, "MSFT_NetIPAddress", kAddressKey},
 };
 
 const Class kHostAdapterConfiguration = {

@@ -1,9 +1,10 @@
 // The disks and volumes of a node, in the several WMI classes that Windows has for them.
 //
 // Disk 0 holds the drive C:. Next come the disks of the Cluster Shared Volumes, the Physical Disk
-// resources and the available disks, each with one partition. Object::part is the number of the
-// disk.
+// resources and the available disks, each with at most one partition. Object::part is the number
+// of the disk.
 #include <algorithm>
+#include <sstream>
 
 #include "cluster/base/units.h"
 #include "cluster/hardware/hardware.h"
@@ -55,6 +56,46 @@ bool is_shared(const Object& volume) {
   return use_of(volume) == kSharedUse;
 }
 
+// Returns an entry of the property DiskLayout.
+std::string layout_of(const Object& disk, std::string_view name, std::string_view usual = "") {
+  const DiskUse use = use_of(disk);
+  if (use == kSystemUse) return std::string(usual);
+  const ObjectKind unshared = use == kNoUse ? ObjectKind::kAvailableDisk : ObjectKind::kResource;
+  return list_entry(disk.state(), {use == kSharedUse ? ObjectKind::kVolume : unshared, disk.key},
+                    "DiskLayout", name, usual);
+}
+
+bool has_partition(const Object& disk) {
+  return layout_of(disk, "PartitionStyle") != "RAW" && layout_of(disk, "Partitions") != "0";
+}
+
+Value partition_count(const Object& disk) {
+  return has_partition(disk) ? 1U : 0U;
+}
+
+template <const Class& kType, int kUses>
+Objects list_partitions(const Snapshot& snapshot) {
+  Objects partitions = list_host_volumes<kType, kUses>(snapshot);
+  std::erase_if(partitions, [](const Object& disk) { return !has_partition(disk); });
+  return partitions;
+}
+
+Value is_disk_offline(const Object& disk) {
+  return use_of(disk) == kNoUse && layout_of(disk, "IsOffline") == "True";
+}
+
+Value drive_letter(const Object& volume) {
+  if (use_of(volume) == kSystemUse) return "C";
+  const std::string letter = layout_of(volume, "DriveLetter");
+  return is_shared(volume) || letter.empty() ? Value() : Value(letter);
+}
+
+Value allocation_unit(const Object& volume) {
+  std::uint32_t bytes = 0;
+  std::istringstream(layout_of(volume, "AllocationUnitSize", "4096")) >> bytes;
+  return bytes;
+}
+
 std::uint64_t total_bytes(const Object& disk) {
   const ClusterState& state = disk.state();
   switch (use_of(disk)) {
@@ -98,12 +139,17 @@ Value mount_point(const Object& volume) {
   return folder_of_volume(volume) + "\\";
 }
 
+Value name_as_resource(const Object& disk) {
+  return volume_resource_name(disk.key);
+}
+
 Value volume_label(const Object& volume) {
-  return use_of(volume) == kSystemUse ? "System" : volume_resource_name(volume.key);
+  if (use_of(volume) == kSystemUse) return "System";
+  return layout_of(volume, "Label", volume_resource_name(volume.key));
 }
 
 Value file_system(const Object& volume) {
-  return is_shared(volume) ? "CSVFS" : "NTFS";
+  return is_shared(volume) ? "CSVFS" : layout_of(volume, "FileSystem", "NTFS");
 }
 
 Value is_system_drive(const Object& volume) {
@@ -145,22 +191,38 @@ constexpr Property kWin32VolumeProperties[] = {
      "The drive letter. A shared volume has none.",
      [](const Object& volume) { return is_shared(volume) ? Value() : Value(volume.key); }},
     {{.wmi = "Label"}, kText, "The label of the volume.", volume_label},
-    {{.wmi = "FileSystem"}, kText, "NTFS or CSVFS.", file_system},
+    {{.wmi = "FileSystem"}, kText, "NTFS, ReFS or CSVFS.", file_system},
     {{.wmi = "Capacity"}, kUint64, "The size in bytes.", in_units<total_bytes>},
     {{.wmi = "FreeSpace"}, kUint64, "The free space in bytes.", in_units<free_bytes>},
     {{.wmi = "SystemVolume"}, kFlag, "True for the drive C:.", is_system_drive},
     {{.wmi = "BootVolume"}, kFlag, "True for the drive C:.", is_system_drive},
     {{.wmi = "SystemName"}, kText, "The name of the node.", name_of_host},
     constant({.wmi = "DriveType"}, kUint32, "3"),
-    constant({.wmi = "BlockSize"}, kUint64, "4096"),
+    {{.wmi = "BlockSize"}, kUint64, "The allocation unit in bytes.", allocation_unit},
 };
 
-constexpr std::uint32_t kNtfs = 14;
-constexpr std::uint32_t kCsvfsOnNtfs = 0x8000;
-constexpr std::uint32_t kFileSystems[] = {kNtfs, kCsvfsOnNtfs};
+enum : std::uint16_t {
+  kUnformatted = 0,
+  kNtfs = 14,
+  kRefs = 15,
+  kCsvfsOnNtfs = 0x8000,
+  kCsvfsOnRefs
+};
+constexpr std::uint32_t kFileSystems[] = {kUnformatted, kNtfs, kRefs, kCsvfsOnNtfs, kCsvfsOnRefs};
 constexpr Enum kFileSystemType{
-    "FileSystemType", Kind::kUint16, kFileSystems,
-    [](std::uint32_t type) { return std::string(type == kNtfs ? "NTFS" : "CSVFS_NTFS"); }};
+    "FileSystemType", Kind::kUint16, kFileSystems, [](std::uint32_t type) -> std::string {
+      if (type == kUnformatted) return "Unknown";
+      const std::string base = type == kNtfs || type == kCsvfsOnNtfs ? "NTFS" : "ReFS";
+      return type >= kCsvfsOnNtfs ? "CSVFS_" + base : base;
+    }};
+
+Value file_system_type(const Object& volume) {
+  const std::string name = layout_of(volume, "FileSystem", "NTFS");
+  if (name.empty()) return kUnformatted;
+  if (name == "ReFS") return is_shared(volume) ? kCsvfsOnRefs : kRefs;
+  return is_shared(volume) ? kCsvfsOnNtfs : kNtfs;
+}
+
 constexpr std::uint32_t kStorageHealthy = 0;
 constexpr std::uint32_t kStorageUnhealthy = 2;
 constexpr std::uint32_t kStorageHealths[] = {kStorageHealthy, kStorageUnhealthy};
@@ -170,8 +232,15 @@ constexpr Enum kStorageHealth{
     }};
 constexpr Enum kDriveType{"DriveType", Kind::kUint32, kRange<3, 3>,
                           [](std::uint32_t) { return std::string("Fixed"); }};
-constexpr Enum kPartitionStyle{"PartitionStyle", Kind::kUint16, kRange<2, 2>,
-                               [](std::uint32_t) { return std::string("GPT"); }};
+constexpr std::string_view kPartitionStyles[] = {"RAW", "MBR", "GPT"};
+constexpr Enum kPartitionStyle{"PartitionStyle", Kind::kUint16, kRange<0, 2>,
+                               word_from<0, kPartitionStyles>};
+
+Value partition_style(const Object& disk) {
+  const std::string style = layout_of(disk, "PartitionStyle");
+  if (style == "RAW") return 0U;
+  return style == "MBR" ? 1U : 2U;
+}
 
 constexpr Enum kBusType{"BusType", Kind::kUint16, kRange<10, 10>,
                         [](std::uint32_t) { return std::string("SAS"); }};
@@ -194,18 +263,15 @@ constexpr Property kStorageVolumeProperties[] = {
     {{.wmi = "DriveLetter"},
      or_null(kText),
      "The drive letter. A shared volume has none.",
-     [](const Object& volume) { return is_shared(volume) ? Value() : Value("C"); }},
+     drive_letter},
     {{.wmi = "FileSystemLabel"}, kText, "The label of the volume.", volume_label},
-    {{.wmi = "FileSystem"}, kText, "NTFS or CSVFS.", file_system},
-    {{.wmi = "FileSystemType"},
-     one_of(kFileSystemType),
-     "The file system.",
-     [](const Object& volume) -> Value { return is_shared(volume) ? kCsvfsOnNtfs : kNtfs; }},
+    {{.wmi = "FileSystem"}, kText, "NTFS, ReFS or CSVFS.", file_system},
+    {{.wmi = "FileSystemType"}, one_of(kFileSystemType), "The file system.", file_system_type},
     kStorageHealthProperty,
     {{.wmi = "Size"}, kUint64, "The size in bytes.", in_units<total_bytes>},
     {{.wmi = "SizeRemaining"}, kUint64, "The free space in bytes.", in_units<free_bytes>},
     constant({.wmi = "DriveType"}, one_of(kDriveType), "3"),
-    constant({.wmi = "AllocationUnitSize"}, kUint32, "4096"),
+    {{.wmi = "AllocationUnitSize"}, kUint32, "The allocation unit in bytes.", allocation_unit},
     constant({.wmi = "OperationalStatus"}, kText, "OK"),
 };
 
@@ -229,10 +295,8 @@ constexpr Property kStoragePartitionProperties[] = {
      [](const Object& partition) -> Value { return "{" + guid_of_volume(partition) + "}"; }},
     {{.wmi = "DriveLetter"},
      or_null(kText),
-     "The drive letter. Only the system drive has one.",
-     [](const Object& partition) {
-       return use_of(partition) == kSystemUse ? Value("C") : Value();
-     }},
+     "The drive letter. A shared volume has none.",
+     drive_letter},
     {{.wmi = "AccessPaths"},
      many(kText),
      "The mount point, and the path with the GUID of the volume.",
@@ -242,7 +306,7 @@ constexpr Property kStoragePartitionProperties[] = {
     constant({.wmi = "PartitionNumber"}, kUint32, "1"),
     constant({.wmi = "Offset"}, kUint64, "1048576"),
     constant({.wmi = "Type"}, kText, "Basic"),
-    constant({.wmi = "IsOffline"}, kFlag, "false"),
+    {{.wmi = "IsOffline"}, kFlag, "True if the disk is offline.", is_disk_offline},
 };
 
 constexpr Property kDiskDriveProperties[] = {
@@ -257,7 +321,7 @@ constexpr Property kDiskDriveProperties[] = {
     constant({.wmi = "Model"}, kText, "failsim disk"),
     constant({.wmi = "Caption"}, kText, "failsim disk"),
     constant({.wmi = "InterfaceType"}, kText, "SCSI"),
-    constant({.wmi = "Partitions"}, kUint32, "1"),
+    {{.wmi = "Partitions"}, kUint32, "0 or 1.", partition_count},
     constant({.wmi = "Status"}, kText, "OK"),
 };
 
@@ -281,7 +345,10 @@ constexpr Property kStorageDiskProperties[] = {
     {{.wmi = "Guid"}, kText, "A GUID that is derived from the name of the volume.", guid_of_disk},
     constant({.wmi = "FriendlyName"}, kText, "failsim disk"),
     {{.wmi = "Size"}, kUint64, "The size in bytes.", in_units<total_bytes>},
-    {{.wmi = "AllocatedSize"}, kUint64, "The size in bytes.", in_units<total_bytes>},
+    {{.wmi = "AllocatedSize"},
+     kUint64,
+     "The size of the partition in bytes.",
+     [](const Object& disk) -> Value { return has_partition(disk) ? total_bytes(disk) : 0; }},
     kStorageHealthProperty,
     {{.wmi = "IsBoot"}, kFlag, "True for the disk of the drive C:.", is_system_drive},
     {{.wmi = "IsSystem"}, kFlag, "True for the disk of the drive C:.", is_system_drive},
@@ -289,8 +356,11 @@ constexpr Property kStorageDiskProperties[] = {
      kFlag,
      "True for a shared volume or a Physical Disk resource.",
      [](const Object& disk) -> Value { return (use_of(disk) & kClusterUses) != 0; }},
-    constant({.wmi = "PartitionStyle"}, one_of(kPartitionStyle), "2"),
-    constant({.wmi = "NumberOfPartitions"}, kUint32, "1"),
+    {{.wmi = "PartitionStyle"},
+     one_of(kPartitionStyle),
+     "RAW until the disk is initialised.",
+     partition_style},
+    {{.wmi = "NumberOfPartitions"}, kUint32, "0 or 1.", partition_count},
     constant({.wmi = "LogicalSectorSize"}, kUint32, "512"),
     constant({.wmi = "PhysicalSectorSize"}, kUint32, "4096"),
     {{.wmi = "Path"}, kText, "The path of the disk.", disk_path},
@@ -299,9 +369,20 @@ constexpr Property kStorageDiskProperties[] = {
      kText,
      "The GUID of the volume.",
      [](const Object& disk) -> Value { return guid_of_volume(disk); }},
-    constant({.wmi = "OperationalStatus"}, kText, "Online"),
-    constant({.wmi = "IsOffline"}, kFlag, "false"),
-    constant({.wmi = "IsReadOnly"}, kFlag, "false"),
+    {{.wmi = "OperationalStatus"},
+     kText,
+     "Online or Offline.",
+     [](const Object& disk) -> Value {
+       return is_disk_offline(disk).number != 0 ? "Offline" : "Online";
+     }},
+    {{.wmi = "IsOffline"},
+     kFlag,
+     "True for an available disk that a script has taken offline.",
+     is_disk_offline},
+    {{.wmi = "IsReadOnly"},
+     kFlag,
+     "True if a script has made the disk read-only.",
+     [](const Object& disk) -> Value { return layout_of(disk, "IsReadOnly") == "True"; }},
     constant({.wmi = "BusType"}, one_of(kBusType), "10"),
 };
 
@@ -330,7 +411,7 @@ constexpr Property kClusterDiskProperties[] = {
     {{.wmi = "Id"}, kText, "A GUID that is derived from the name of the volume.", guid_of_disk},
     {{.wmi = "GptGuid"}, kText, "The same GUID.", guid_of_disk},
     {{.wmi = "Number"}, kUint32, "The number of the disk.", disk_number},
-    {{.wmi = "Name"}, kText, "The name of the disk as a resource.", volume_label},
+    {{.wmi = "Name"}, kText, "The name of the disk as a resource.", name_as_resource},
     {{.wmi = "Size"}, kUint64, "The size in bytes.", in_units<total_bytes>},
 };
 
@@ -348,7 +429,7 @@ constexpr Property kClusterPartitionProperties[] = {
                                 : std::vector<std::string>();
      }},
     {{.wmi = "VolumeLabel"}, kText, "The label of the volume.", volume_label},
-    {{.wmi = "FileSystem"}, kText, "NTFS or CSVFS.", file_system},
+    {{.wmi = "FileSystem"}, kText, "NTFS, ReFS or CSVFS.", file_system},
     {{.wmi = "TotalSize"}, kUint32, "The size in MiB.", in_units<total_bytes, kMebibyte>},
     {{.wmi = "FreeSpace"}, kUint32, "The free space in MiB.", in_units<free_bytes, kMebibyte>},
     constant({.wmi = "PartitionNumber"}, kUint32, "1"),
@@ -390,7 +471,7 @@ Value volume_resource_owner(const Object& volume) {
 }
 
 constexpr Property kVolumeResourceProperties[] = {
-    {{.wmi = "Name"}, kText, "The name of the volume as a resource.", volume_label},
+    {{.wmi = "Name"}, kText, "The name of the volume as a resource.", name_as_resource},
     {{.wmi = "State"},
      kUint32,
      "3 Offline while the volume is Unavailable, and otherwise 2 Online.",
@@ -450,8 +531,8 @@ const Class kWin32Volume = {
 };
 
 const Class kStorageVolume = {
-    .help = "The system drive of the node, or a Cluster Shared Volume, as `Get-Volume` shows it.",
-    .list = list_host_volumes<kStorageVolume, kSystemUse | kSharedUse>,
+    .help = "The volume on a partition, as `Get-Volume` shows it.",
+    .list = list_partitions<kStorageVolume, kAllUses>,
     .properties = kStorageVolumeProperties,
     .wmi = {kStorageSpace, "MSFT_Volume", kUniqueIdKey},
 };
@@ -477,9 +558,16 @@ const Class kStorageVirtualDisk = {
     .wmi = {kStorageSpace, "MSFT_VirtualDisk", kUniqueIdKey},
 };
 
+const Class kStoragePool = {
+    .help = "A pool of Storage Spaces. There is none.",
+    .list = [](const Snapshot&) { return Objects(); },
+    .properties = std::span(kPhysicalDiskProperties).first(1),
+    .wmi = {kStorageSpace, "MSFT_StoragePool", kUniqueIdKey},
+};
+
 const Class kStoragePartition = {
     .help = "The partition of a disk, as `Get-Partition` shows it.",
-    .list = list_host_volumes<kStoragePartition, kAllUses>,
+    .list = list_partitions<kStoragePartition, kAllUses>,
     .properties = kStoragePartitionProperties,
     .wmi = {kStorageSpace, "MSFT_Partition", kDiskNumberKey},
 };
@@ -493,7 +581,7 @@ const Class kDiskDrive = {
 
 const Class kDiskPartition = {
     .help = "The partition of a disk of the node.",
-    .list = list_host_volumes<kDiskPartition, kAllUses>,
+    .list = list_partitions<kDiskPartition, kAllUses>,
     .properties = kDiskPartitionProperties,
     .wmi = {kCimv2, "Win32_DiskPartition", kDeviceIdKey, {}, kDiskPartitionAssociations},
 };
@@ -514,7 +602,7 @@ const Class kVolumeResource = {
 
 const Class kClusterPartition = {
     .help = "The partition of such a disk.",
-    .list = list_host_volumes<kClusterPartition, kClusterUses>,
+    .list = list_partitions<kClusterPartition, kClusterUses>,
     .properties = kClusterPartitionProperties,
     .wmi = {kMsCluster, "MSCluster_DiskPartition", kPathKey},
 };

@@ -48,21 +48,16 @@ constexpr WindowsService kServices[] = {
 constexpr std::string_view kServiceStartModes = "ServiceStartModes";
 constexpr std::string_view kServiceStates = "ServiceStates";
 
-std::vector<std::string> service_entries(const Object& service, std::string_view property) {
-  return service.state().property(ObjectKind::kNode, service.node->name(), property).texts();
-}
-
 std::string service_setting(const Object& service, std::string_view property,
                             std::string_view usual) {
-  for (const std::string& entry : service_entries(service, property)) {
-    if (entry.starts_with(service.key + "=")) return entry.substr(service.key.size() + 1);
-  }
-  return std::string(usual);
+  return list_entry(service.state(), {ObjectKind::kNode, service.node->name()}, property,
+                    service.key, usual);
 }
 
 Result<pb::Request> change_service(const Object& service, std::string_view property,
                                    std::string_view value) {
-  std::vector<std::string> entries = service_entries(service, property);
+  std::vector<std::string> entries =
+      service.state().property(ObjectKind::kNode, service.node->name(), property).texts();
   const std::string prefix = service.key + "=";
   std::erase_if(entries, [&](const std::string& entry) { return entry.starts_with(prefix); });
   entries.push_back(prefix + std::string(value));

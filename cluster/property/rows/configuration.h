@@ -73,10 +73,16 @@ constexpr PropertySpec kConfigurationRows[] = {
     script_text(kResourceType, "DllName", "The resource DLL, which is never loaded.", kTypePage),
     name_of_object(kResourceType),
 
+    disk_layout(kAvailableDisk),
     name_of_object(kAvailableDisk),
     for_scripts(number(kAvailableDisk, "Size", kRW, 1, kMax, 102'400, "MB", "The size of the disk.",
                        "Get-ClusterAvailableDisk (FailoverClusters)")),
 
+    script_list(kSwitch, "Adapters",
+                "The settings of the node's virtual adapters, each as `NUMBER/NAME=VALUE`. The "
+                "switch's own adapter has the number 0. The names are those of a node's "
+                "`Adapters`, and Name, VlanId and the three limits of bandwidth.",
+                "Add-VMNetworkAdapter (Hyper-V)"),
     script_switch(kSwitch, "AllowManagementOS", true,
                   "If 1, the node shares the adapters of an external switch.", kSwitchPage),
     for_scripts(number(kSwitch, "BandwidthReservationMode", kRW, 0, 3, 2, "code",

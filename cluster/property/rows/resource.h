@@ -32,6 +32,7 @@ constexpr PropertySpec kResourceRows[] = {
     text(kResource, "Description", Format::kSz, kRW, kTextLength,
          "A free-form description of the resource.", kResourcePage, Effect::kInForce),
     private_text({kPhysicalDisk}, "DiskIdGuid", "The GUID of the disk."),
+    disk_layout(kResource),
     private_number({kPhysicalDisk}, "DiskRunChkDsk", 6, 0, "code",
                    "How the file system is checked before the disk is mounted."),
     for_scripts(private_number({kPhysicalDisk}, "DiskSize", kMax, 102'400, "MB",

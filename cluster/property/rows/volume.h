@@ -6,6 +6,7 @@
 namespace failsim::property_rows {
 
 constexpr PropertySpec kVolumeRows[] = {
+    disk_layout(kVolume),
     since_level(11, number(kVolume, "MaintenanceMode", kRW, 0, 1, 0, "switch",
                            "If 1, the volume is Unavailable, so that its disk can be repaired.",
                            "Suspend-ClusterResource (FailoverClusters)")),

@@ -8,10 +8,14 @@ function Find-Volume([hashtable] $Connection, [string] $Name) {
     $found ? $found[0] : $(throw (New-MissingRefusal ClusterSharedVolume $Name))
 }
 
-function Add-DiskResource([hashtable] $Connection, [string] $Name, [long] $Bytes, [scriptblock] $GiveUpSource) {
+# $Source is the name of the available disk or the volume in /v1/properties.
+function Add-DiskResource([hashtable] $Connection, [string] $Name, [long] $Bytes, [string] $Source, [scriptblock] $GiveUpSource) {
     Invoke-Task $Connection POST resources @{ name = $Name; group = $AvailableStorage; type = 'Physical Disk' }
     $disk = Find-ClusterObject $Connection ClusterResource $Name
-    Invoke-OrUndo { Set-Setting $disk DiskSize ([long] ($Bytes / 1MB)); & $GiveUpSource } { Remove-ClusterObject $disk resources }
+    Invoke-OrUndo {
+        Set-Configuration $Connection "resource/$Name" @{ DiskSize = [long] ($Bytes / 1MB); DiskLayout = Get-PropertyValue $Connection $Source DiskLayout }
+        & $GiveUpSource
+    } { Remove-ClusterObject $disk resources }
     Invoke-Verb $disk resources online
     $disk
 }
@@ -24,20 +28,26 @@ function Assert-AvailableStorage([object] $Disk) {
 # A disk that leaves the cluster is available again.
 function Remove-Resource([object] $Resource) {
     $isDisk = $Resource.ResourceType -eq 'Physical Disk' -and -not $Resource.IsCoreResource
-    $size = $isDisk ? (Get-Setting $Resource DiskSize) : 0
+    $size, $layout = ($isDisk ? (Get-Setting $Resource DiskSize) : 0), (Get-Setting $Resource DiskLayout)
     if ($isDisk -and $Resource.OwnerGroup -eq $AvailableStorage) { Invoke-Verb $Resource resources offline }
     Remove-ClusterObject $Resource resources
     $connection = (Get-Origin $Resource).Connection
     if ($size -and -not (Get-RowTable $connection ClusterDiskInfo)[$Resource.Name]) {
-        New-Configuration $connection "available_disk/$Resource" @{ Size = $size }
+        New-Configuration $connection "available_disk/$Resource" @{ Size = $size; DiskLayout = $layout }
     }
 }
 
-# Every disk is suitable for the cluster, so -All adds none.
+function Test-Initialized([object] $Disk) { 'PartitionStyle=RAW' -notin (Get-Setting $Disk DiskLayout 'available_disk/{0}') }
+
+# Every initialised disk is suitable for the cluster, so -All adds none.
 function Get-ClusterAvailableDisk {
     [CmdletBinding()]
     param([psobject] $Disk, [switch] $All, [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster)
-    process { Invoke-OnCluster $PSCmdlet ClusterDiskInfo -Unnamed All { if (-not $Disk -or $Disk.Number -eq $args[0].Number) { $args[0] } } }
+    process {
+        Invoke-OnCluster $PSCmdlet ClusterDiskInfo -Unnamed All {
+            if ((-not $Disk -or $Disk.Number -eq $args[0].Number) -and (Test-Initialized $args[0])) { $args[0] }
+        }
+    }
 }
 
 function Add-ClusterDisk {
@@ -50,9 +60,11 @@ function Add-ClusterDisk {
                 $disk = @(Get-ClusterObject $connection ClusterDiskInfo).Where({
                         $given -is $_.GetType() ? $_ -eq $given : $_.Id -eq $given.PSObject.Properties['Guid']?.Value
                     })
-                if (-not $disk) { throw (New-Refusal PSArgument InvalidArgument 'The object is not a disk that is available to the cluster.') }
+                if (-not $disk -or -not (Test-Initialized $disk[0])) {
+                    throw (New-Refusal PSArgument InvalidArgument 'The object is not an initialised disk that is available to the cluster.')
+                }
                 $source = "available_disk/$($disk[0])"
-                Add-DiskResource $connection $disk[0].Name $disk[0].Size { Invoke-Task $connection DELETE configuration, $source }
+                Add-DiskResource $connection $disk[0].Name $disk[0].Size $source { Invoke-Task $connection DELETE configuration, $source }
             } $given
         }
     }
@@ -68,7 +80,7 @@ function Add-ClusterSharedVolume {
             $connection, $size = (Get-Origin $disk).Connection, (Get-Setting $disk DiskSize)
             Invoke-Task $connection POST volumes @{ name = $disk.Name }
             Invoke-OrUndo {
-                Set-PropertyValue $connection "volume/$disk" Size $size
+                Set-Configuration $connection "volume/$disk" @{ Size = $size; DiskLayout = Get-Setting $disk DiskLayout }
                 Invoke-Verb $disk resources offline
                 Remove-ClusterObject $disk resources
             } { Invoke-Task $connection DELETE volumes, $disk.Name }
@@ -87,7 +99,8 @@ function Remove-ClusterSharedVolume {
             if ($row.name -eq (Get-RowTable $connection ClusterSharedVolume)[0].name) {
                 throw (New-Lack feature 'removing the first volume' "'$volume' is the first volume, which a failsim cluster always has.")
             }
-            if (Confirm-Change $PSCmdlet $volume) { Add-DiskResource $connection $volume.Name $row.capacity_bytes { Remove-ClusterObject $volume volumes } }
+            if (-not (Confirm-Change $PSCmdlet $volume)) { return }
+            Add-DiskResource $connection $volume.Name $row.capacity_bytes "volume/$($row.name)" { Remove-ClusterObject $volume volumes }
         }
     }
 }

@@ -33,7 +33,7 @@ function Move-Resource([object] $Resource, [string] $Group) {
     finally { if ($wasOnline) { Invoke-Verb $Resource resources online } }
 }
 
-# $Role has the GroupType, the Suffix of the default name, and the Name, Type and Properties of the main resource.
+# $Role has the GroupType, the Suffix of the default name, and the Name, Type and Properties of its main resource, if any.
 function New-Role([Management.Automation.PSCmdlet] $Cmdlet, [hashtable] $Role) {
     $bound = $Cmdlet.MyInvocation.BoundParameters
     Invoke-Step $Cmdlet {
@@ -48,6 +48,7 @@ function New-Role([Management.Automation.PSCmdlet] $Cmdlet, [hashtable] $Role) {
             if ($Role['IsDistributed']) { Add-RoleResource $group $name 'Distributed Network Name' @{ DnsName = $name } }
             else { Add-AccessPoint $group $bound['StaticAddress'] $bound['IgnoreNetwork'] }
             foreach ($disk in $disks) { Move-Resource $disk $name }
+            if (-not $Role['Type']) { return }
             $properties = $Role['Properties'] ?? @{}
             if ($bound['CheckpointKey']) { $properties.RegistryCheckpoints = $bound.CheckpointKey }
             $providers = (@($name) + $disks).ForEach({ "[$_]" }) -join ' and '
@@ -72,6 +73,13 @@ foreach ($command in $StorageRoles.Keys) {
             [ValidateRange('NonNegative')] [int] $Wait, [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster)
         process { New-Role $PSCmdlet $StorageRoles[$MyInvocation.MyCommand.Name].Clone() }
     }
+}
+
+function Add-ClusterServerRole {
+    [CmdletBinding()]
+    param([string] $Name, [string[]] $Storage, [ipaddress[]] $StaticAddress, [string[]] $IgnoreNetwork, [ValidateRange('NonNegative')] [int] $Wait,
+        [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster)
+    process { New-Role $PSCmdlet @{ GroupType = 'Unknown'; Suffix = 'Other' } }
 }
 
 function Add-ClusterScaleOutFileServerRole {

@@ -26,6 +26,7 @@ $DiskCounters = 'Current Disk Queue Length', 'Avg. Disk Queue Length', 'Avg. Dis
     'Avg. Disk sec/Read', 'Avg. Disk sec/Write', 'Avg. Disk sec/Transfer', 'Avg. Disk Bytes/Read', 'Avg. Disk Bytes/Write', 'Avg. Disk Bytes/Transfer',
     '% Disk Time', '% Disk Read Time', '% Disk Write Time', 'Split IO/Sec'
 $RunTimes = '% Guest Run Time', '% Hypervisor Run Time', '% Total Run Time'
+$ProcessorTimes = '% Privileged Time', '% User Time', '% Interrupt Time', '% DPC Time'
 $IdleSets = @{
     PhysicalDisk = $DiskCounters, { Get-DiskCounter $args[0] | ForEach-Object { @{ $_.Name = 0 } } }
     LogicalDisk  = $DiskCounters, { @{ 'C:' = 0 }; @{ _Total = 0 } }
@@ -35,7 +36,10 @@ $IdleSets = @{
         { Get-SystemInstance $args[0] Win32_NetworkAdapter | Where-Object PhysicalAdapter | ForEach-Object { @{ $_.Name = 0 } } }
     'Hyper-V Hypervisor Logical Processor' = $RunTimes, { @{ _Total = 0 } }
     'Hyper-V Hypervisor Root Virtual Processor' = $RunTimes, { @{ _Total = 0 } }
-    'Processor Information' = ('% Processor Time', '% Privileged Time', '% User Time'), { @{ _Total = 0 } }
+    'Hyper-V Virtual Network Adapter' = ('Bytes/sec', 'Bytes Sent/sec', 'Bytes Received/sec'),
+        { foreach ($vm in Get-RunningVm $args[0]) { foreach ($adapter in $vm.NetworkAdapters) { @{ "${vm}_$($adapter.Name)" = 0 } } } }
+    Processor = $ProcessorTimes, { @{ _Total = 0 } }
+    'Processor Information' = ($ProcessorTimes + '% Processor Time'), { @{ _Total = 0 } }
     System = 'Processor Queue Length', { 0 }
     Memory = ('Pages/sec', 'Page Faults/sec'), { 0 }
     'Paging File' = '% Usage', { @{ _Total = 0 } }
@@ -62,11 +66,27 @@ function Read-Counter([object] $Node, [string] $Path) {
     }
 }
 
+function Get-CounterSet([object] $Node, [string] $Pattern) {
+    $sets = $Counters.Keys | Group-Object { $_.Split('\')[0] } | Where-Object Name -Like $Pattern
+    if (-not $sets) { throw (New-Lack counter $Pattern "No set of counters that matches '$Pattern' is simulated.") }
+    foreach ($set in $sets) {
+        $values = @(& $Counters[$set.Group[0]] $Node)
+        $hasInstances = -not $values -or $values[0] -is [hashtable]
+        $paths = @($set.Group.ForEach({ '\' + $_.Replace('\', $hasInstances ? '(*)\' : '\') }))
+        [pscustomobject] @{
+            CounterSetName = $set.Name; MachineName = $Node.Name; CounterSetType = $hasInstances ? 'MultiInstance' : 'SingleInstance'; Paths = $paths; Counter = $paths
+            PathsWithInstances = @(if ($hasInstances) { foreach ($value in $values) { foreach ($path in $paths) { $path.Replace('(*)', "($($value.Keys))") } } })
+        }
+    }
+}
+
 function Get-Counter {
-    [CmdletBinding()]
-    param([Parameter(Mandatory, ValueFromPipeline)] [string[]] $Counter, [Alias('Cn')] [psobject[]] $ComputerName,
+    [CmdletBinding(DefaultParameterSetName = 'Read')]
+    param([Parameter(Mandatory, ParameterSetName = 'Read', Position = 0, ValueFromPipeline, ValueFromPipelineByPropertyName)] [string[]] $Counter,
+        [Parameter(Mandatory, ParameterSetName = 'List')] [string[]] $ListSet, [Alias('Cn')] [psobject[]] $ComputerName,
         [ValidateRange('Positive')] [int] $SampleInterval = 1, [ValidateRange('Positive')] [long] $MaxSamples = 1)
     process {
+        if ($ListSet) { return Invoke-OnComputer $PSCmdlet { foreach ($pattern in $ListSet) { Get-CounterSet $args[0] $pattern } } }
         for ($sample = 0; $sample -lt $MaxSamples; $sample++) {
             if ($sample) { Start-Sleep $SampleInterval }
             $samples = @(Invoke-OnComputer $PSCmdlet { foreach ($path in $Counter) { Read-Counter $args[0] $path } })

@@ -24,44 +24,70 @@ function Get-NetIPAddress {
     [CmdletBinding(PositionalBinding = $false)]
     param([Parameter(Position = 0)] [string[]] $IPAddress, [Alias('ifAlias')] [string[]] $InterfaceAlias,
         [Parameter(ValueFromPipelineByPropertyName)] [Alias('ifIndex')] [uint32[]] $InterfaceIndex,
-        [ValidateSet('IPv4', 'IPv6')] [string[]] $AddressFamily, [Alias('CimSession')] [psobject[]] $ComputerName)
+        [ValidateSet('IPv4', 'IPv6')] [string[]] $AddressFamily, [string[]] $AddressState, [string[]] $PrefixOrigin, [bool[]] $SkipAsSource,
+        [Alias('CimSession')] [psobject[]] $ComputerName)
     process {
         Invoke-OnComputer $PSCmdlet {
             Select-Matching $PSCmdlet @(Get-ShownInstance $args[0] $NetworkSpace MSFT_NetIPAddress) @{
                 IPAddress = 'IPAddress'; InterfaceAlias = 'InterfaceAlias'; InterfaceIndex = 'InterfaceIndex'; AddressFamily = 'AddressFamily'
+                AddressState = 'AddressState'; PrefixOrigin = 'PrefixOrigin'; SkipAsSource = 'SkipAsSource'
             }
         }
     }
 }
 
-# A node has no gateway and no DNS server.
+function Get-NetAdapterBinding {
+    [CmdletBinding(PositionalBinding = $false)]
+    param([Parameter(Position = 0, ValueFromPipelineByPropertyName)] [Alias('ifAlias', 'InterfaceAlias')] [string[]] $Name, [string[]] $ComponentID,
+        [string[]] $DisplayName, [switch] $AllBindings, [switch] $IncludeHidden, [Alias('CimSession')] [psobject[]] $ComputerName)
+    process {
+        Invoke-OnComputer $PSCmdlet {
+            Select-Matching $PSCmdlet @(Get-ShownInstance $args[0] $NetworkSpace MSFT_NetAdapterBindingSettingData) @{
+                Name = 'Name'; ComponentID = 'ComponentID'; DisplayName = 'DisplayName'
+            }
+        }
+    }
+}
+
 function Get-NetIPConfiguration {
     [CmdletBinding()]
     param([Alias('ifAlias')] [string[]] $InterfaceAlias, [Alias('ifIndex')] [uint32[]] $InterfaceIndex, [switch] $All, [switch] $Detailed,
         [Alias('CimSession')] [psobject[]] $ComputerName)
     Invoke-OnComputer $PSCmdlet {
         param([object] $node)
+        $addresses, $routes, $clients = @(Get-NetIPAddress -ComputerName $node), @(Get-NetRoute -ComputerName $node), @(Get-DnsClient -ComputerName $node)
         $configurations = foreach ($adapter in Get-NetAdapter -ComputerName $node) {
+            $isOfAdapter = { $_.InterfaceIndex -eq $adapter.ifIndex }
             [pscustomobject] @{
                 ComputerName = $node.Name; InterfaceAlias = $adapter.Name; InterfaceIndex = $adapter.ifIndex; InterfaceDescription = $adapter.ifDesc
-                NetAdapter = $adapter; IPv4Address = Get-NetIPAddress -InterfaceIndex $adapter.ifIndex -ComputerName $node
-                IPv4DefaultGateway = $null; DNSServer = $null
+                NetAdapter = $adapter; IPv4Address = $addresses | Where-Object $isOfAdapter
+                IPv4DefaultGateway = $routes.Where($isOfAdapter) | Where-Object DestinationPrefix -EQ 0.0.0.0/0
+                DNSServer = $clients.Where($isOfAdapter) | Where-Object ServerAddresses
             }
         }
         Select-Matching $PSCmdlet @($configurations) @{ InterfaceAlias = 'InterfaceAlias'; InterfaceIndex = 'InterfaceIndex' }
     }
 }
 
-# The only route of an adapter leads to its own subnet.
+# The routes of an adapter lead to its own subnets, and to its gateway.
 function Get-NetRoute {
     [CmdletBinding()]
     param([string[]] $DestinationPrefix, [Alias('ifAlias')] [string[]] $InterfaceAlias, [Alias('ifIndex')] [uint32[]] $InterfaceIndex, [string[]] $NextHop,
         [ValidateSet('IPv4', 'IPv6')] [string[]] $AddressFamily, [Alias('CimSession')] [psobject[]] $ComputerName)
     Invoke-OnComputer $PSCmdlet {
-        $routes = foreach ($address in Get-ShownInstance $args[0] $NetworkSpace MSFT_NetIPAddress) {
-            [pscustomobject] @{
-                DestinationPrefix = "$($address.IPAddress -replace '\d+$', '0')/$($address.PrefixLength)"; NextHop = '0.0.0.0'
-                InterfaceAlias = $address.InterfaceAlias; InterfaceIndex = $address.InterfaceIndex; AddressFamily = $address.AddressFamily
+        param([object] $node)
+        $gateways = @{}
+        foreach ($one in Invoke-Wql $node root/cimv2 'SELECT * FROM Win32_NetworkAdapterConfiguration') { $gateways[$one.Index] = $one.DefaultIPGateway }
+        $routes = foreach ($address in Get-ShownInstance $node $NetworkSpace MSFT_NetIPAddress) {
+            $mask = [ipaddress] "$(4GB - (1L -shl (32 - $address.PrefixLength)))"
+            $ways = [ordered] @{ "$([ipaddress] (([ipaddress] $address.IPAddress).Address -band $mask.Address))/$($address.PrefixLength)" = '0.0.0.0' }
+            foreach ($gateway in $gateways[$address.InterfaceIndex]) { $ways['0.0.0.0/0'] = $gateway }
+            $gateways.Remove($address.InterfaceIndex)
+            foreach ($way in $ways.GetEnumerator()) {
+                [pscustomobject] @{
+                    DestinationPrefix = $way.Key; NextHop = $way.Value
+                    InterfaceAlias = $address.InterfaceAlias; InterfaceIndex = $address.InterfaceIndex; AddressFamily = $address.AddressFamily
+                }
             }
         }
         $filters = @{}
@@ -83,6 +109,7 @@ foreach ($command in 'Get-DnsClient', 'Get-DnsClientServerAddress') {
                     [pscustomobject] @{
                         InterfaceAlias = $names[$one.Index]; InterfaceIndex = $one.Index; AddressFamily = 'IPv4'
                         ConnectionSpecificSuffix = $one.DNSDomain; ServerAddresses = $one.DNSServerSearchOrder
+                        RegisterThisConnectionsAddress = $one.FullDNSRegistrationEnabled; PSComputerName = $one.PSComputerName
                     }
                 }
                 Select-Matching $PSCmdlet @($clients) @{ InterfaceAlias = 'InterfaceAlias'; InterfaceIndex = 'InterfaceIndex' }

@@ -1,22 +1,5 @@
 # The network adapters of VMs.
 
-# A node has an adapter on each switch that it shares with its VMs.
-function Get-ManagementAdapter([object] $Node) {
-    foreach ($adapter in @(Failsim\Get-NetAdapter -ComputerName $Node.Name).Where({ $_.Virtual })) {
-        $name = $adapter.Name -replace '^vEthernet \((.*)\)$', '$1'
-        [pscustomobject] @{
-            Name = $name; IsManagementOs = $true; VMName = $null; SwitchName = $name; MacAddress = $adapter.PermanentAddress
-            Status = 'Ok'; ComputerName = $Node.Name
-            VlanSetting = [pscustomobject] @{ OperationMode = [Microsoft.HyperV.PowerShell.VMNetworkAdapterVlanMode]::Untagged; AccessVlanId = 0 }
-        }
-    }
-}
-
-function Select-ManagementAdapter([object] $Node, [string[]] $Names) {
-    $adapters = @(Get-ManagementAdapter $Node)
-    foreach ($name in $Names ?? '*') { Select-Named $adapters $name (New-MissingRefusal VMNetworkAdapter $name) }
-}
-
 function Get-VMNetworkAdapter {
     [CmdletBinding()]
     param([Parameter(ValueFromPipeline)] [Alias('VM')] [ValidateNotNull()] [psobject[]] $VMName, [Alias('VMNetworkAdapterName')] [string[]] $Name,
@@ -41,11 +24,12 @@ function Set-Adapter([Management.Automation.PSCmdlet] $Cmdlet, [object] $Adapter
 
 function Add-VMNetworkAdapter {
     [CmdletBinding(SupportsShouldProcess)]
-    param([Parameter(Mandatory, ValueFromPipeline)] [Alias('VM')] [psobject[]] $VMName, [string] $SwitchName,
+    param([Parameter(ValueFromPipeline)] [Alias('VM')] [psobject[]] $VMName, [string] $SwitchName,
         [Alias('VMNetworkAdapterName')] [ValidateNotNullOrEmpty()] [string] $Name, [string] $StaticMacAddress,
         [Alias('CimSession')] [psobject[]] $ComputerName, [switch] $Passthru, [switch] $DynamicMacAddress, [bool] $IsLegacy,
-        [Microsoft.HyperV.PowerShell.OnOffState] $DeviceNaming, [pscredential[]] $Credential)
+        [Microsoft.HyperV.PowerShell.OnOffState] $DeviceNaming, [pscredential[]] $Credential, [switch] $ManagementOS)
     process {
+        if (Test-ManagementCall $PSCmdlet) { return Add-ManagementAdapter $PSCmdlet $SwitchName $Name }
         Invoke-OnVm $PSCmdlet {
             param([object] $machine)
             if (-not (Confirm-Change $PSCmdlet $machine)) { return }
@@ -58,15 +42,18 @@ function Add-VMNetworkAdapter {
 
 function Remove-VMNetworkAdapter {
     [CmdletBinding(SupportsShouldProcess)]
-    param([Parameter(Mandatory, ValueFromPipeline)] [Alias('VM', 'VMNetworkAdapter')] [psobject[]] $VMName,
+    param([Parameter(ValueFromPipeline)] [Alias('VM', 'VMNetworkAdapter')] [psobject[]] $VMName, [switch] $ManagementOS,
         [Alias('VMNetworkAdapterName')] [string[]] $Name, [Alias('CimSession')] [psobject[]] $ComputerName,
         [pscredential[]] $Credential)
-    process { Invoke-OnPart $PSCmdlet VMNetworkAdapter { Set-Adapter $PSCmdlet $args[0] @{} remove-adapter } }
+    process {
+        if (Test-ManagementCall $PSCmdlet) { return Edit-ManagementAdapter $PSCmdlet @() ${function:Remove-ManagementAdapter} }
+        Invoke-OnPart $PSCmdlet VMNetworkAdapter { Set-Adapter $PSCmdlet $args[0] @{} remove-adapter }
+    }
 }
 
 function Set-VMNetworkAdapter {
     [CmdletBinding(SupportsShouldProcess)]
-    param([Parameter(Mandatory, ValueFromPipeline)] [Alias('VM', 'VMNetworkAdapter')] [psobject[]] $VMName,
+    param([Parameter(ValueFromPipeline)] [Alias('VM', 'VMNetworkAdapter')] [psobject[]] $VMName, [switch] $ManagementOS,
         [Alias('VMNetworkAdapterName')] [string[]] $Name, [string] $StaticMacAddress, [switch] $DynamicMacAddress,
         [Microsoft.HyperV.PowerShell.OnOffState] $MacAddressSpoofing, [Microsoft.HyperV.PowerShell.OnOffState] $DhcpGuard,
         [Microsoft.HyperV.PowerShell.OnOffState] $RouterGuard, [Alias('CimSession')] [psobject[]] $ComputerName, [switch] $Passthru,
@@ -82,6 +69,7 @@ function Set-VMNetworkAdapter {
         [Alias('VmmqEnabled')] [bool] $VmmqEnabledRequested, [Alias('VmmqQueuePairs')] [uint32] $VmmqQueuePairsRequested,
         [string[]] $MandatoryFeatureId, [ValidateSet('', 'Primordial')] [string] $ResourcePoolName, [pscredential[]] $Credential)
     process {
+        if (Test-ManagementCall $PSCmdlet) { return Edit-ManagementAdapter $PSCmdlet $BandwidthSettings.Keys { Get-GivenProperty $PSCmdlet $BandwidthSettings } }
         $changes = Get-Body $PSCmdlet @{ MacAddressSpoofing = 'mac_spoofing'; DhcpGuard = 'dhcp_guard'; RouterGuard = 'router_guard' }
         if ($StaticMacAddress -or $DynamicMacAddress) { $changes.mac = $StaticMacAddress }
         if ($MandatoryFeatureId) { Write-Unsimulated $PSCmdlet MandatoryFeatureId }
@@ -93,10 +81,13 @@ function Set-VMNetworkAdapter {
 
 function Rename-VMNetworkAdapter {
     [CmdletBinding(SupportsShouldProcess)]
-    param([Parameter(Mandatory, ValueFromPipeline)] [Alias('VM', 'VMNetworkAdapter')] [psobject[]] $VMName,
+    param([Parameter(ValueFromPipeline)] [Alias('VM', 'VMNetworkAdapter')] [psobject[]] $VMName, [switch] $ManagementOS,
         [Parameter(Mandatory)] [string] $NewName, [Alias('VMNetworkAdapterName')] [string[]] $Name,
         [Alias('CimSession')] [psobject[]] $ComputerName, [switch] $Passthru, [pscredential[]] $Credential)
-    process { Invoke-OnPart $PSCmdlet VMNetworkAdapter { Set-Adapter $PSCmdlet $args[0] @{ name = $NewName } } }
+    process {
+        if (Test-ManagementCall $PSCmdlet) { return Edit-ManagementAdapter $PSCmdlet NewName { @{ Name = $NewName; Alias = $null } } }
+        Invoke-OnPart $PSCmdlet VMNetworkAdapter { Set-Adapter $PSCmdlet $args[0] @{ name = $NewName } }
+    }
 }
 
 function Connect-VMNetworkAdapter {
@@ -122,7 +113,7 @@ function Get-VMNetworkAdapterVlan {
         [string[]] $VMNetworkAdapterName, [switch] $ManagementOS, [Alias('CimSession')] [psobject[]] $ComputerName, [pscredential[]] $Credential)
     process {
         $ofHost = $ManagementOS ? (Invoke-OnComputer $PSCmdlet { Select-ManagementAdapter $args[0] $VMNetworkAdapterName }) :
-            @($VMName).Where({ $_ -is [Management.Automation.PSCustomObject] -and $_.PSObject.Properties['IsManagementOs'] })
+            @($VMName).Where({ Test-ManagementAdapter $_ })
         foreach ($adapter in $ofHost) { $adapter.VlanSetting | Select-Object *, @{ Name = 'ParentAdapter'; Expression = { $adapter } } }
         if ($ManagementOS -or $ofHost) { return }
         Invoke-OnPart $PSCmdlet VMNetworkAdapter -Among VMNetworkAdapterName {
@@ -133,7 +124,7 @@ function Get-VMNetworkAdapterVlan {
 
 function Set-VMNetworkAdapterVlan {
     [CmdletBinding(SupportsShouldProcess)]
-    param([Parameter(Mandatory, Position = 0, ValueFromPipeline)] [Alias('VM', 'VMNetworkAdapter')] [psobject[]] $VMName,
+    param([Parameter(Position = 0, ValueFromPipeline)] [Alias('VM', 'VMNetworkAdapter')] [psobject[]] $VMName, [switch] $ManagementOS,
         [string[]] $VMNetworkAdapterName, [Parameter(Mandatory, ParameterSetName = 'Untagged')] [switch] $Untagged,
         [Parameter(ParameterSetName = 'Access')] [switch] $Access,
         [Parameter(Mandatory, ParameterSetName = 'Access')] [ValidateRange(1, 4094)] [int] $VlanId,
@@ -141,6 +132,12 @@ function Set-VMNetworkAdapterVlan {
         [Parameter(Mandatory, ParameterSetName = 'Trunk')] [ValidatePattern('^\d+([-,] ?\d+)*$')] [string] $AllowedVlanIdList,
         [Alias('CimSession')] [psobject[]] $ComputerName, [switch] $Passthru, [pscredential[]] $Credential)
     process {
+        if (Test-ManagementCall $PSCmdlet) {
+            return Edit-ManagementAdapter $PSCmdlet Untagged, Access, VlanId {
+                if ($AllowedVlanIdList) { throw (New-Lack feature 'a trunk to the node' "A node's own adapter cannot be a trunk.") }
+                @{ VlanId = $VlanId }
+            }
+        }
         Invoke-OnPart $PSCmdlet VMNetworkAdapter -Among VMNetworkAdapterName {
             $ofTrunk = Get-PassiveField $args[0] VMNetworkAdapter @{ NativeVlanId = $NativeVlanId; AllowedVlanIdList = $AllowedVlanIdList }
             Set-Adapter $PSCmdlet $args[0] (@{ vlan = $VlanId } + $ofTrunk)

@@ -4,7 +4,7 @@ $ErrorActionPreference = 'Stop'
 
 Import-Module "$PSScriptRoot/../lib/core.psm1"
 foreach ($part in '../lib/asked', 'console', 'output', 'sessions', 'jobs', 'powershell', 'cmd', 'launch', 'computer', 'registry', 'own_keys',
-    'hooks', 'disk_files', 'tasks', 'new_object', 'runspaces') {
+    'policy', 'tools', 'hooks', 'disk_files', 'tasks', 'new_object', 'runspaces') {
     . "$PSScriptRoot/$part.ps1"
 }
 
@@ -34,7 +34,8 @@ $Aliases = @{
     rm = 'Remove-Item'; rmdir = 'Remove-Item'; sasv = 'Start-Service'; sleep = 'Start-Sleep'; sort = 'Sort-Object'
     spsv = 'Stop-Service'; start = 'Start-Process'; tee = 'Tee-Object'; write = 'Write-Output'
 }
-$Programs = 'chcp.com', 'cmd.exe', 'explorer.exe', 'hostname.exe', 'mode.com', 'notepad.exe', 'powershell.exe', 'quser.exe', 'shutdown.exe', 'whoami.exe'
+$Programs = 'chcp.com', 'cmd.exe', 'explorer.exe', 'findstr.exe', 'hostname.exe', 'ipconfig.exe', 'mode.com', 'notepad.exe', 'ping.exe',
+    'powershell.exe', 'quser.exe', 'schtasks.exe', 'shutdown.exe', 'whoami.exe'
 foreach ($file in $Programs) {
     $Aliases[$file] = $Aliases[$file.Split('.')[0]] = "$PSScriptRoot/program.ps1"
 }
@@ -47,7 +48,7 @@ Add-CommandHook { $LookedUp.Program = $args[0].CommandName } ($Programs + ($Prog
 # For program.ps1: writes what the program prints, and leaves its exit code in $Outcome.
 function Invoke-WindowsProgram([string] $Name, [string[]] $Words, [string] $Stdin, [hashtable] $Outcome) {
     if ($Name -eq '&') { $Name = $LookedUp.Program }
-    if ($Name -like 'shutdown*') { $Words = $Words -replace '"', '\"' -replace '(?s)^.*\s.*\z', '"$0"' }
+    if ($Name -match '^(findstr|schtasks|shutdown)') { $Words = $Words -replace '"', '\"' -replace '(?s)^.*\s.*\z', '"$0"' }
     $printed = $Name -like 'powershell*' ? (Invoke-PowerShell $Words $Stdin) : (Invoke-Builtin "$Name $Words" $Stdin)
     $Outcome.exit = $printed.exit
     Write-Printed $printed
@@ -67,13 +68,6 @@ function mkdir {
     [CmdletBinding()]
     param([Parameter(Mandatory, ValueFromPipeline)] [string[]] $Path, [switch] $Force)
     process { New-Item $Path -ItemType Directory -Force:$Force -ErrorAction $PSCmdlet.GetVariableValue('ErrorActionPreference') }
-}
-
-# Every script may run, so there is nothing to set; on Linux the cmdlet would fail.
-function Set-ExecutionPolicy {
-    [CmdletBinding(SupportsShouldProcess)]
-    param([Parameter(Mandatory)] [Microsoft.PowerShell.ExecutionPolicy] $ExecutionPolicy,
-        [Microsoft.PowerShell.ExecutionPolicyScope] $Scope, [switch] $Force)
 }
 
 # C# for Windows PowerShell uses members that only later versions of .NET call obsolete, and may treat warnings as errors.
@@ -117,5 +111,5 @@ $ExecutionContext.InvokeCommand.CommandNotFoundAction = {
 }
 
 Export-ModuleMember -Alias * -Function Invoke-WindowsProgram, Get-HostFact, Get-SpecialFolder, Resolve-HostEntry, Get-RegistryKey,
-    Set-OwnKey, Remove-OwnKey, Join-Path, Split-Path, mkdir, Set-ExecutionPolicy, Clear-Host, Complete-DiskFile, *-DmtfTime, *-ScheduledTask*, Start-Process, Invoke-Item,
+    Set-OwnKey, Remove-OwnKey, Join-Path, Split-Path, mkdir, *-ExecutionPolicy, Clear-Host, Complete-DiskFile, *-DmtfTime, *-ScheduledTask*, Start-Process, Invoke-Item,
     ImportSystemModules, Add-Asked, Read-DiskFile, ConvertTo-WindowsPath, Initialize-Runspace, Split-Argument, Find-Program, Invoke-Process

@@ -28,3 +28,34 @@ function Edit-List([hashtable] $Connection, [string] $Object, [string] $Property
     }
     Set-PropertyValue $Connection $Object $Property $list
 }
+
+# For a list property whose entries are NAME=VALUE. Returns those whose names begin with $Prefix, without the prefix.
+function Get-ListEntry([hashtable] $Connection, [string] $Object, [string] $Property, [string] $Prefix) {
+    $entries = [ordered] @{}
+    foreach ($entry in (Get-PropertyValue $Connection $Object $Property)) {
+        $name, $value = $entry.Split('=', 2)
+        if ($name.StartsWith($Prefix, 'Ordinal')) { $entries[$name.Substring($Prefix.Length)] = $value }
+    }
+    $entries
+}
+
+# A value of $null removes its entry.
+function Set-ListEntry([hashtable] $Connection, [string] $Object, [string] $Property, [Collections.IDictionary] $Changes, [string] $Prefix) {
+    $Connection.Cache.Clear()
+    $entries = Get-ListEntry $Connection $Object $Property
+    foreach ($change in $Changes.GetEnumerator()) {
+        if ($null -eq $change.Value) { $entries.Remove($Prefix + $change.Key) } else { $entries[$Prefix + $change.Key] = $change.Value }
+    }
+    Set-PropertyValue $Connection $Object $Property @(foreach ($entry in $entries.GetEnumerator()) { "$($entry.Key)=$($entry.Value)" })
+}
+
+# The DeviceID of a node's adapter says where its settings are stored.
+function Get-AdapterSetting([object] $Node, [string] $DeviceId) {
+    $owner, $number = $DeviceId -split '#(?=\d+\z)'
+    Get-ListEntry (Get-Origin $Node).Connection $owner Adapters "$number/"
+}
+
+function Set-AdapterSetting([object] $Node, [string] $DeviceId, [Collections.IDictionary] $Changes) {
+    $owner, $number = $DeviceId -split '#(?=\d+\z)'
+    Set-ListEntry (Get-Origin $Node).Connection $owner Adapters $Changes "$number/"
+}

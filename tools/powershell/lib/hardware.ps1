@@ -2,7 +2,8 @@
 
 # Scripts do not see these as properties of a cluster object.
 $StoredProperties = 'Hardware', 'Checkpoints', 'VirtualHardDisks', 'SharedVolumeOwner', 'RoleType', 'MonitoredItems', 'AccessList',
-    'AvailableUpdates', 'HotFixes', 'CryptoCheckpoints', 'RegistryCheckpoints', 'Formed', 'Features', 'ServiceStartModes', 'ServiceStates', 'Shares'
+    'AvailableUpdates', 'HotFixes', 'CryptoCheckpoints', 'RegistryCheckpoints', 'Formed', 'Features', 'ServiceStartModes', 'ServiceStates', 'Shares',
+    'Adapters', 'DiskLayout'
 
 $Constants = @{ Domain = 'failsim.test'; VolumesRoot = 'C:\ClusterStorage' }
 

@@ -21,6 +21,7 @@ $Views = @{
     "$HyperV.VMIntegrationComponent"      = 'VMName', 'Name', 'Enabled', 'PrimaryStatusDescription'
     "$HyperV.VirtualMachine"              = 'Name', 'State', 'MemoryAssigned(M)', 'Status', 'Version'
     "$HyperV.VMNetworkAdapter"            = 'Name', 'VMName', 'SwitchName', 'MacAddress'
+    "$HyperV.VMInternalNetworkAdapter"    = 'Name', 'IsManagementOs', 'SwitchName', 'MacAddress', 'Status'
     "$HyperV.VMSwitch"                    = 'Name', 'SwitchType', 'NetAdapterInterfaceDescription', 'ComputerName'
     "$HyperV.VMHost"                      = 'Name', 'MemoryCapacity(M)', 'VirtualMachineMigrationEnabled'
     'Failsim.MSFT_Volume'                 = 'DriveLetter', 'FileSystemLabel', 'FileSystemType', 'HealthStatus', 'SizeRemaining', 'Size'

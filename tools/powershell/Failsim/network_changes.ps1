@@ -1,0 +1,133 @@
+# Renames the adapters of a node, and changes their addresses, DNS settings and bindings. No change affects the cluster's
+# own traffic.
+
+# Runs $Change with the node and the adapter, for each adapter that the cmdlet names or that was piped in. A piped object
+# may also be an address, a binding or the DNS client of an adapter.
+function Invoke-OnAdapter([Management.Automation.PSCmdlet] $Cmdlet, [scriptblock] $Change) {
+    $piped = $Cmdlet.MyInvocation.BoundParameters['InputObject']
+    $adapters = if ($piped) {
+        Invoke-Step $Cmdlet {
+            $alias = ($piped.PSObject.Properties['InterfaceAlias'] ?? $piped.PSObject.Properties['Name'])?.Value
+            $found = @(Get-NetAdapter -ComputerName ($piped.PSObject.Properties['PSComputerName']?.Value ?? '.')).Where({ $_.Name -eq $alias })
+            $found ? $found : $(throw (New-Refusal CmdletizationQuery_NotFound_Name ObjectNotFound "There is no adapter '$alias'."))
+        } $piped
+    }
+    else {
+        Invoke-OnComputer $Cmdlet {
+            Select-Matching $Cmdlet @(Get-NetAdapter -ComputerName $args[0]) @{
+                Name = 'Name'; InterfaceAlias = 'Name'; InterfaceIndex = 'InterfaceIndex'; InterfaceDescription = 'InterfaceDescription'
+            }
+        }
+    }
+    foreach ($adapter in $adapters) {
+        Invoke-Step $Cmdlet { if (Confirm-Change $Cmdlet $adapter.Name) { & $Change (Find-Computer $adapter.PSComputerName) $adapter } } $adapter
+    }
+}
+
+function Rename-NetAdapter {
+    [CmdletBinding(SupportsShouldProcess, DefaultParameterSetName = 'Name')]
+    param([Parameter(Mandatory, ParameterSetName = 'Name', Position = 0)] [Alias('ifAlias', 'InterfaceAlias')] [string] $Name,
+        [Parameter(Mandatory, ParameterSetName = 'Description')] [Alias('ifDesc')] [string] $InterfaceDescription,
+        [Parameter(Mandatory, ParameterSetName = 'Object', ValueFromPipeline)] [psobject] $InputObject,
+        [Parameter(Mandatory, Position = 1)] [string] $NewName, [switch] $PassThru, [Alias('CimSession')] [psobject[]] $ComputerName)
+    process {
+        Invoke-OnAdapter $PSCmdlet {
+            param([object] $node, [psobject] $adapter)
+            if (@(Get-NetAdapter -ComputerName $node).Where({ $_.Name -eq $NewName -and $_.DeviceID -ne $adapter.DeviceID })) {
+                throw (New-Refusal ERROR_ALREADY_EXISTS ResourceExists "$node already has an adapter '$NewName'.")
+            }
+            Set-AdapterSetting $node $adapter.DeviceID @{ Alias = $NewName }
+            if ($PassThru) { Get-NetAdapter -InterfaceIndex $adapter.ifIndex -ComputerName $node }
+        }
+    }
+}
+
+function New-NetIPAddress {
+    [CmdletBinding(SupportsShouldProcess, DefaultParameterSetName = 'Alias')]
+    param([Parameter(Mandatory, Position = 0)] [Alias('LocalAddress')] [ipaddress] $IPAddress, [ValidateRange(1, 32)] [byte] $PrefixLength = 32,
+        [Parameter(Mandatory, ParameterSetName = 'Alias')] [Alias('ifAlias')] [string] $InterfaceAlias,
+        [Parameter(Mandatory, ParameterSetName = 'Index')] [Alias('ifIndex')] [uint32] $InterfaceIndex,
+        [Parameter(Mandatory, ParameterSetName = 'Object', ValueFromPipeline)] [psobject] $InputObject,
+        [ipaddress] $DefaultGateway, [ValidateSet('IPv4')] [string] $AddressFamily, [ValidateSet('Unicast')] [string] $Type,
+        [Alias('CimSession')] [psobject[]] $ComputerName)
+    process {
+        Invoke-OnAdapter $PSCmdlet {
+            param([object] $node, [psobject] $adapter)
+            if ($IPAddress.AddressFamily -ne 'InterNetwork') { throw (New-Lack feature IPv6 'IPv6 is not simulated.') }
+            if ("$IPAddress" -in (Get-NetIPAddress -ComputerName $node).IPAddress) {
+                throw (New-Refusal ERROR_ALREADY_EXISTS ResourceExists "$node already has the address $IPAddress.")
+            }
+            $changes = @{ Addresses = "$((Get-AdapterSetting $node $adapter.DeviceID)['Addresses']) $IPAddress/$PrefixLength".Trim() }
+            if ($DefaultGateway) { $changes.Gateway = $DefaultGateway }
+            Set-AdapterSetting $node $adapter.DeviceID $changes
+            Get-NetIPAddress $IPAddress -ComputerName $node
+        }
+    }
+}
+
+function Remove-NetIPAddress {
+    [CmdletBinding(SupportsShouldProcess, PositionalBinding = $false)]
+    param([Parameter(Position = 0, ValueFromPipelineByPropertyName)] [Alias('LocalAddress')] [string[]] $IPAddress, [Alias('ifAlias')] [string[]] $InterfaceAlias,
+        [Alias('ifIndex')] [uint32[]] $InterfaceIndex, [Parameter(ValueFromPipeline)] [psobject] $InputObject, [ValidateSet('IPv4')] [string] $AddressFamily,
+        [Alias('CimSession')] [psobject[]] $ComputerName)
+    process {
+        $matching = [Collections.Generic.List[psobject]]::new()
+        Invoke-OnAdapter $PSCmdlet {
+            param([object] $node, [psobject] $adapter)
+            $added = -split "$((Get-AdapterSetting $node $adapter.DeviceID)['Addresses'])"
+            foreach ($address in @(Get-NetIPAddress -ComputerName $node).Where({ $_.InterfaceIndex -eq $adapter.ifIndex })) {
+                if ($IPAddress -and -not $IPAddress.Where({ $address.IPAddress -like $_ })) { continue }
+                $matching.Add($address)
+                $entry = "$($address.IPAddress)/$($address.PrefixLength)"
+                if ($entry -notin $added) { throw (New-Lack feature "removing a node's address" "$node cannot do without its address $($address.IPAddress).") }
+                $added = @($added -ne $entry)
+                Set-AdapterSetting $node $adapter.DeviceID @{ Addresses = "$added" }
+            }
+        }
+        if (-not $matching.Count -and -not $WhatIfPreference) {
+            Write-Refusal $PSCmdlet (New-Refusal CmdletizationQuery_NotFound ObjectNotFound 'No address was removed.')
+        }
+    }
+}
+
+function Set-DnsClientServerAddress {
+    [CmdletBinding(SupportsShouldProcess, DefaultParameterSetName = 'Alias')]
+    param([Parameter(Mandatory, ParameterSetName = 'Alias', Position = 0)] [string[]] $InterfaceAlias,
+        [Parameter(Mandatory, ParameterSetName = 'Index')] [uint32[]] $InterfaceIndex,
+        [Parameter(Mandatory, ParameterSetName = 'Object', ValueFromPipeline)] [psobject] $InputObject,
+        [Alias('Addresses')] [ipaddress[]] $ServerAddresses, [Alias('ResetAddresses')] [switch] $ResetServerAddresses, [Alias('CimSession')] [psobject[]] $ComputerName)
+    process {
+        if (-not $ServerAddresses -and -not $ResetServerAddresses) {
+            return Write-Refusal $PSCmdlet (New-Refusal PSArgument InvalidArgument 'Give -ServerAddresses or -ResetServerAddresses.')
+        }
+        Invoke-OnAdapter $PSCmdlet { Set-AdapterSetting $args[0] $args[1].DeviceID @{ DnsServers = $ResetServerAddresses ? $null : "$ServerAddresses" } }
+    }
+}
+
+function Set-DnsClient {
+    [CmdletBinding(SupportsShouldProcess, DefaultParameterSetName = 'Alias')]
+    param([Parameter(Mandatory, ParameterSetName = 'Alias', Position = 0)] [string[]] $InterfaceAlias,
+        [Parameter(Mandatory, ParameterSetName = 'Index')] [uint32[]] $InterfaceIndex,
+        [Parameter(Mandatory, ParameterSetName = 'Object', ValueFromPipeline)] [psobject] $InputObject,
+        [Parameter(Mandatory)] [bool] $RegisterThisConnectionsAddress, [Alias('CimSession')] [psobject[]] $ComputerName)
+    process { Invoke-OnAdapter $PSCmdlet { Set-AdapterSetting $args[0] $args[1].DeviceID @{ RegistersAddress = $RegisterThisConnectionsAddress } } }
+}
+
+foreach ($command in 'Enable-NetAdapterBinding', 'Disable-NetAdapterBinding') {
+    Add-Command $command {
+        [CmdletBinding(SupportsShouldProcess, DefaultParameterSetName = 'Name')]
+        param([Parameter(Mandatory, ParameterSetName = 'Name', Position = 0)] [Alias('ifAlias', 'InterfaceAlias')] [string[]] $Name,
+            [Parameter(Mandatory, ParameterSetName = 'Object', ValueFromPipeline)] [psobject] $InputObject,
+            [Parameter(ValueFromPipelineByPropertyName)] [string[]] $ComponentID, [string[]] $DisplayName, [switch] $AllBindings,
+            [Alias('CimSession')] [psobject[]] $ComputerName)
+        process {
+            $isEnabled = $MyInvocation.MyCommand.Verb -eq 'Enable'
+            Invoke-OnAdapter $PSCmdlet {
+                param([object] $node, [psobject] $adapter)
+                $bindings = @(Get-NetAdapterBinding -ComputerName $node).Where({ $_.Name -eq $adapter.Name })
+                foreach ($binding in Select-Matching $PSCmdlet $bindings @{ ComponentID = 'ComponentID'; DisplayName = 'DisplayName' }) { $binding.Enabled = $isEnabled }
+                Set-AdapterSetting $node $adapter.DeviceID @{ DisabledBindings = "$($bindings.Where({ -not $_.Enabled }).ForEach('ComponentID'))" }
+            }
+        }
+    }
+}

@@ -1,0 +1,75 @@
+# The virtual adapters of the node itself, which the cmdlets of adapters.ps1 reach with -ManagementOS.
+
+$BandwidthSettings = @{ MinimumBandwidthWeight = 'MinimumBandwidthWeight'; MinimumBandwidthAbsolute = 'MinimumBandwidthAbsolute'; MaximumBandwidth = 'MaximumBandwidth' }
+
+function Get-ManagementAdapter([object] $Node) {
+    foreach ($adapter in @(Failsim\Get-NetAdapter -ComputerName $Node.Name).Where({ $_.Virtual })) {
+        $settings, $switch = (Get-AdapterSetting $Node $adapter.DeviceID), ($adapter.DeviceID -replace '^switch/[^/]*/|#\d+\z')
+        $vlan, $bandwidth = [int] $settings['VlanId'], [ordered] @{}
+        foreach ($name in $BandwidthSettings.Keys | Sort-Object) { $bandwidth[$name] = [long] $settings[$name] }
+        [pscustomobject] @{
+            PSTypeName = 'Microsoft.HyperV.PowerShell.VMInternalNetworkAdapter'
+            Name = $settings['Name'] ?? $switch; IsManagementOs = $true; VMName = $null; SwitchName = $switch; MacAddress = $adapter.PermanentAddress
+            Status = 'Ok'; ComputerName = $Node.Name; DeviceId = $adapter.DeviceID; BandwidthSetting = $bandwidth.Values -ne 0 ? [pscustomobject] $bandwidth : $null
+            VlanSetting = [pscustomobject] @{ OperationMode = [Microsoft.HyperV.PowerShell.VMNetworkAdapterVlanMode] ($vlan ? 'Access' : 'Untagged'); AccessVlanId = $vlan }
+        }
+    }
+}
+
+function Select-ManagementAdapter([object] $Node, [string[]] $Names) {
+    $adapters = @(Get-ManagementAdapter $Node)
+    foreach ($name in $Names ?? '*') { Select-Named $adapters $name (New-MissingRefusal VMNetworkAdapter $name) }
+}
+
+function Test-ManagementAdapter([psobject] $Object) { $Object -and 'Microsoft.HyperV.PowerShell.VMInternalNetworkAdapter' -in $Object.PSObject.TypeNames }
+
+# Returns true unless the cmdlet is about the adapters of a VM.
+function Test-ManagementCall([Management.Automation.PSCmdlet] $Cmdlet) {
+    $bound = $Cmdlet.MyInvocation.BoundParameters
+    $bound['ManagementOS'] -or -not $bound['VMName'] -or (Test-ManagementAdapter $bound.VMName[0])
+}
+
+# Stores the settings that $Change returns for each adapter that the cmdlet names. $Supported lists the parameters that it reads.
+function Edit-ManagementAdapter([Management.Automation.PSCmdlet] $Cmdlet, [string[]] $Supported, [scriptblock] $Change) {
+    $bound = $Cmdlet.MyInvocation.BoundParameters
+    if (-not $bound['ManagementOS'] -and -not $bound['VMName']) { return Write-Refusal $Cmdlet (New-Refusal InvalidParameter InvalidArgument 'Give a VM, or -ManagementOS.') }
+    $selecting = 'ManagementOS', 'VMName', 'Name', 'VMNetworkAdapterName', 'ComputerName', 'Credential', 'Passthru' +
+        [Management.Automation.Cmdlet]::CommonParameters + [Management.Automation.Cmdlet]::OptionalCommonParameters
+    Write-Unsimulated $Cmdlet @($bound.Keys.Where({ $_ -notin $selecting + $Supported }))
+    foreach ($adapter in $bound['VMName'] ?? (Invoke-OnComputer $Cmdlet { Select-ManagementAdapter $args[0] ($bound['Name'] ?? $bound['VMNetworkAdapterName']) })) {
+        Invoke-Step $Cmdlet {
+            if (-not (Test-ManagementAdapter $adapter)) { throw (New-Refusal InvalidParameter InvalidArgument 'Give a VM or -ManagementOS, not both.') }
+            if (-not (Confirm-Change $Cmdlet $adapter.Name)) { return }
+            $node = Find-Computer $adapter.ComputerName
+            Set-AdapterSetting $node $adapter.DeviceId (& $Change $node $adapter)
+            if ($bound['Passthru']) { Get-ManagementAdapter $node | Where-Object DeviceId -EQ $adapter.DeviceId }
+        } $adapter
+    }
+}
+
+function Add-ManagementAdapter([Management.Automation.PSCmdlet] $Cmdlet, [string] $SwitchName, [string] $Name) {
+    Write-Unsimulated $Cmdlet StaticMacAddress, IsLegacy, DeviceNaming
+    Invoke-OnComputer $Cmdlet {
+        param([object] $node)
+        if (-not $Cmdlet.MyInvocation.BoundParameters['ManagementOS']) { throw (New-Refusal InvalidParameter InvalidArgument 'Give a VM, or -ManagementOS.') }
+        $switches = @($SwitchName ? (Find-Switch $node $SwitchName) : (Get-Related $node VMSwitch))
+        if ($switches.Count -ne 1) { throw (New-Refusal InvalidParameter InvalidArgument 'Name the switch with -SwitchName.') }
+        $wanted, $adapters = ($Name ? $Name : $switches[0].Name), @(Get-ManagementAdapter $node)
+        if ($adapters.Where({ $_.Name -eq $wanted })) { throw (New-Lack feature 'adapters with the same name' "$node already has an adapter '$wanted'.") }
+        if (-not (Confirm-Change $Cmdlet $wanted)) { return }
+        $id = (1..($adapters.Count + 1)).ForEach({ "switch/$node/$($switches[0])#$_" }).Where({ $_ -notin $adapters.ForEach('DeviceId') })[0]
+        Set-AdapterSetting $node $id @{ Name = $wanted }
+        if ($Cmdlet.MyInvocation.BoundParameters['Passthru']) { Select-ManagementAdapter $node $wanted }
+    }
+}
+
+# Returns the changes that remove all of the adapter's settings. A switch that loses its own adapter is no longer shared.
+function Remove-ManagementAdapter([object] $Node, [psobject] $Adapter) {
+    if ($Adapter.DeviceId.EndsWith('#0')) {
+        $switch = @(Find-Switch $Node $Adapter.SwitchName)[0]
+        Set-Setting $switch ($switch.SwitchType -eq 'External' ? 'AllowManagementOS' : 'SwitchType') 0 'switch/{0}'
+    }
+    $changes = @{}
+    foreach ($name in (Get-AdapterSetting $Node $Adapter.DeviceId).Keys) { $changes[$name] = $null }
+    $changes
+}

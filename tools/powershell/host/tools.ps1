@@ -1,0 +1,77 @@
+# The command-line tools findstr, ipconfig, ping and schtasks, as commands of cmd.ps1. An option that is not simulated is
+# an error.
+
+# Returns { Options, Operands }. The options in $Valued take the next word, and /C:TEXT has its value attached.
+function Split-Option([string] $Tool, [string] $Text, [string[]] $Flags, [string[]] $Valued) {
+    $words, $found = @(Split-Argument $Text), @{ Options = @{}; Operands = @() }
+    for ($index = 0; $index -lt $words.Count; $index++) {
+        if ($words[$index] -notmatch '(?s)^[-/](\w+)(?::(.*))?\z') { $found.Operands += $words[$index]; continue }
+        $name, $value = $Matches[1], $Matches[2]
+        if ($name -notin $Flags + $Valued) {
+            Add-Asked parameter "$Tool /$name" -Missing
+            throw [FormatException] "The option /$name of $Tool is not simulated."
+        }
+        $found.Options[$name] = $value ?? ($name -in $Valued -and ++$index -lt $words.Count ? $words[$index] : $true)
+    }
+    $found
+}
+
+function New-Printed([string[]] $Lines, [int] $Exit) { @{ stdout = -join ($Lines -replace '\z', "`r`n"); stderr = ''; exit = $Exit } }
+
+$Builtins.findstr = {
+    $given = Split-Option findstr $args[0] 'c', 'i', 'l', 'r', 'v'
+    $options, $files = $given.Options, @($given.Operands | Select-Object -Skip ([int] -not $given.Options['c']))
+    if (-not $options['c'] -and -not $given.Operands) { throw [FormatException] 'findstr needs a text to search for.' }
+    $isLiteral = $options['l'] -or ($options['c'] -and -not $options['r'])
+    $pattern = @($options['c'] ?? -split $given.Operands[0]).ForEach({ $isLiteral ? [regex]::Escape($_) : $_ -replace '[()+?{}|]', '\$0' }) -join '|'
+    $text = $files ? -join $files.ForEach({ [IO.File]::ReadAllText((Resolve-DiskPath $_)) }) : $args[1]
+    $lines = @($text -replace '\r?\n\z' -split '\r?\n').Where({ ($options['i'] ? $_ -match $pattern : $_ -cmatch $pattern) -xor $options['v'] })
+    New-Printed $lines ([int] -not $lines.Count)
+}
+
+$Builtins.ipconfig = {
+    $options = (Split-Option ipconfig $args[0] 'all', 'flushdns', 'registerdns').Options
+    if ($options['flushdns'] -or $options['registerdns']) { return New-Printed '', 'Windows IP Configuration', '', 'Nothing is cached, so nothing has changed.' }
+    $names = @{}
+    foreach ($adapter in Get-NetAdapter) { $names[$adapter.InterfaceIndex] = $adapter.Name }
+    New-Printed @('', 'Windows IP Configuration'
+        foreach ($one in Get-CimInstance Win32_NetworkAdapterConfiguration) {
+            '', "Ethernet adapter $($names[$one.InterfaceIndex]):", '', "   Connection-specific DNS Suffix  . : $($one.DNSDomain)"
+            if ($options['all']) { "   Description . . . . . . . . . . . : $($one.Description)", "   Physical Address. . . . . . . . . : $($one.MACAddress.Replace(':', '-'))" }
+            for ($index = 0; $index -lt $one.IPAddress.Count; $index++) {
+                "   IPv4 Address. . . . . . . . . . . : $($one.IPAddress[$index])", "   Subnet Mask . . . . . . . . . . . : $($one.IPSubnet[$index])"
+            }
+            "   Default Gateway . . . . . . . . . : $($one.DefaultIPGateway)"
+            if ($options['all'] -and $one.DNSServerSearchOrder) { "   DNS Servers . . . . . . . . . . . : $($one.DNSServerSearchOrder)" }
+        })
+}
+
+# No packet is sent, so the tool returns at once.
+$Builtins.ping = {
+    $given = Split-Option ping $args[0] '4' 'n', 'w'
+    $count = ($given.Options['n'] ?? 4) -as [int]
+    if ($given.Operands.Count -ne 1 -or $count -notin 1..1000) { throw [FormatException] 'ping needs one target, and a count from 1 to 1000.' }
+    $found = Find-Host $given.Operands[0]
+    if (-not $found) { return New-Printed "Ping request could not find host $($given.Operands[0]). Please check the name and try again." 1 }
+    $reply, $received = $found.Answers ? ("Reply from $($found.Address): bytes=32 time<1ms TTL=128", $count) : ('Request timed out.', 0)
+    New-Printed (@('', "Pinging $($found.Name).$($Constants.Domain) [$($found.Address)] with 32 bytes of data:") + @($reply) * $count + '' +
+        "Ping statistics for $($found.Address):" + "    Packets: Sent = $count, Received = $received, Lost = $($count - $received) ($($received ? 0 : 100)% loss),") ([int] -not $received)
+}
+
+$Builtins.schtasks = {
+    $options = (Split-Option schtasks $args[0] 'create', 'delete', 'query', 'run', 'f', 'it', 'np' 'tn', 'tr', 'sc', 'mo', 'st', 'sd', 'd', 'ru', 'rp', 'rl').Options
+    $name, $lines = "$($options['tn'])", @()
+    try {
+        if ($options['query']) { return New-Printed @('TaskName Status'; (Get-ScheduledTask ($name ? $name.TrimStart('\') : '*') -ErrorAction Stop).ForEach({ "$($_.TaskName) $($_.State)" })) }
+        if ($options['run']) { Start-ScheduledTask $name -ErrorAction Stop }
+        elseif ($options['delete']) { Unregister-ScheduledTask $name -Confirm:$false -ErrorAction Stop }
+        elseif ($options['create'] -and "$($options['tr'])" -match '(?s)^\s*("[^"]*"|\S+)\s*(.*)') {
+            $null = Register-ScheduledTask $name (New-ScheduledTaskAction $Matches[1] $Matches[2]) -Force:([bool] $options['f']) -ErrorAction Stop
+            Add-Asked parameter 'schtasks /sc' -Missing
+            $lines += 'WARNING: The schedule is not simulated. The task runs only when it is started.'
+        }
+        else { throw [FormatException] 'schtasks needs /create with /tr, /delete, /query or /run.' }
+    }
+    catch { return @{ stdout = ''; stderr = "ERROR: $($_.Exception.Message)`r`n"; exit = 1 } }
+    New-Printed ($lines + "SUCCESS: The request for the scheduled task `"$name`" was performed.")
+}
