@@ -7,19 +7,28 @@ export DOTNET_TieredPGO=0  # too short a run to earn its profiling back
 
 # install_powershell FOLDER: puts PowerShell and Pester there, and their paths into `pwsh` and `pester`.
 # Fails, and says so, on a machine without .NET; ends the script if they cannot be installed.
+#
+# conda-forge's build is preferred. It is compiled ahead of time, so it starts twice as fast as the .NET tool.
 install_powershell() {
-  local folder version=7.6.10 pester_version=6.2.0
+  local folder install version=7.6.10 conda_version=7.6.6 pester_version=6.2.0
   folder=$(realpath -m "$1")
   if ! command -v dotnet >/dev/null || [[ $(dotnet --list-sdks) != *10.0.* ]]; then
     echo "Skipped: what runs in PowerShell needs the .NET 10 SDK (dotnet)."
     return 1
   fi
-  pwsh=$folder/powershell/$version/pwsh
+  if command -v micromamba >/dev/null; then
+    pwsh=$folder/conda/$conda_version/powershell/pwsh
+    install=(micromamba create --yes --quiet --root-prefix "$folder/conda" --prefix "${pwsh%/*/*}" --override-channels
+      --channel conda-forge "powershell=$conda_version")
+  else
+    pwsh=$folder/powershell/$version/pwsh
+    install=(dotnet tool install PowerShell --version "$version" --tool-path "${pwsh%/*}")
+  fi
   pester=$folder/pester/$pester_version/tools/Pester.psd1
   mkdir -p "$folder"
   (
     flock 9  # tests run side by side
-    [[ -x $pwsh ]] || dotnet tool install PowerShell --version "$version" --tool-path "${pwsh%/*}" 9>&- || exit
+    [[ -x $pwsh ]] || "${install[@]}" 9>&- || exit
     [[ -f $pester ]] || dotnet package download "Pester@$pester_version" --output "$folder" --verbosity minimal 9>&-
   ) 9>"$folder/lock" || exit
 }

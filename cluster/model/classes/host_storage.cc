@@ -496,6 +496,8 @@ constexpr Property kVolumeResourceProperties[] = {
      }},
     constant({.wmi = "Type"}, kText, kPhysicalDisk),
     constant({.wmi = "CoreResource"}, kFlag, "false"),
+    constant({.wmi = "Description"}, kText, ""),
+    constant({.wmi = "RestartAction"}, kUint32, "2"),
     constant({.wmi = "IsClusterSharedVolume"}, kFlag, "true"),
 };
 constexpr Association kVolumeResourceAssociations[] = {

@@ -55,8 +55,10 @@ Result<Words> powershell_mounts() {
   const char* const home = std::getenv("HOME");
   const std::string tools = std::string(home == nullptr ? "" : home) + "/.dotnet/tools";
   const auto pwsh = find_program("pwsh", {tools});
-  if (pwsh && fs::exists(pwsh->parent_path() / "pwsh.dll")) {
-    return Words{"--ro-bind", pwsh->parent_path(), "/powershell"};
+  // In an environment of conda, the program is a script that starts the one in ../powershell.
+  for (const char* relative : {".", "../powershell"}) {
+    const fs::path folder = pwsh.value_or("").parent_path() / relative;
+    if (pwsh && fs::exists(folder / "pwsh.dll")) return Words{"--ro-bind", folder, "/powershell"};
   }
   const auto dotnet = find_program("dotnet");
   if (pwsh && dotnet && fs::exists(pwsh->parent_path() / ".store/powershell")) {
