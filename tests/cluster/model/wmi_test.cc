@@ -67,7 +67,8 @@ TEST_F(WmiTest, EveryPropertyOfEveryClassCanBeRead) {
   ASSERT_EQ(migrate("web", 3).code(), 0u);
   for (const Class* type : classes()) {
     const Objects objects = type->list(snapshot);
-    ASSERT_EQ(objects.empty(), type == &kStorageVirtualDisk || type == &kPageFileSetting)
+    ASSERT_EQ(objects.empty(),
+              type == &kStorageVirtualDisk || type == &kStoragePool || type == &kPageFileSetting)
         << type->help;
     if (objects.empty()) continue;
     std::set<std::string_view> json_names;
