@@ -54,6 +54,7 @@ Describe 'Configuration' {
         $volume = Get-Disk | Where-Object IsClustered -EQ $false | Where-Object Number | Add-ClusterDisk | Add-ClusterSharedVolume
         $volume.SharedVolumeInfo.Partition.Size | Should -Be 2GB
         Get-ClusterAvailableDisk | Should -BeNullOrEmpty
+        (Get-Cluster | Get-ClusterStorageSpacesDirect).State | Should -Be 'Disabled'
         (Suspend-ClusterResource data -Force).SharedVolumeInfo.MaintenanceMode | Should -BeTrue
         (Resume-ClusterResource data).SharedVolumeInfo.MaintenanceMode | Should -BeFalse
         "$((Remove-ClusterSharedVolume data).OwnerGroup)" | Should -Be 'Available Storage'
