@@ -8,7 +8,7 @@ export DOTNET_TieredPGO=0  # too short a run to earn its profiling back
 # install_powershell FOLDER: puts PowerShell and Pester there, and their paths into `pwsh` and `pester`.
 # Fails, and says so, on a machine without .NET; ends the script if they cannot be installed.
 #
-# conda-forge's build is preferred. It is compiled ahead of time, so it starts twice as fast as the .NET tool.
+# conda-forge's build is preferred. It is compiled ahead of time, so it starts faster than the .NET tool.
 install_powershell() {
   local folder install version=7.6.10 conda_version=7.6.6 pester_version=6.2.0
   folder=$(realpath -m "$1")
