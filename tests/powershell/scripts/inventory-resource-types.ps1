@@ -12,6 +12,7 @@ Distributed Network Name: 0
 File Server: 0
 Scale Out File Server: 0
 iSCSI Target Server: 0
+Distributed Transaction Coordinator: 0
 File Share Quorum Witness: 0
 Cloud Witness: 0
 Virtual Machine: 3
