@@ -118,6 +118,17 @@ TEST_F(FaultSweep, IsInconclusiveIfTheFaultIsNeverTriggered) {
             Verdicts{"pauseNode/node-2:refused inconclusive missed"});
 }
 
+TEST_F(FaultSweep, KillsASourceWithASlowDiskBeforeItsMigrationEnds) {
+  const std::string script =
+      "failsim fault inject disk-stall node-2 for=2s && failsim migrate web --to node-1";
+  EXPECT_EQ(
+      verdicts({"--setup", "failsim vm create web --modelled --memory 16MiB --owner node-2 --start",
+                "--only", "migrate/web:source-dies-during"},
+               script, 0),
+      Verdicts{"migrate/web:source-dies-during pass -"});
+  EXPECT_NE(number_in(cli::array_in(result_, "runs").at(0).as_object(), "exit"), 0U);
+}
+
 TEST_F(FaultSweep, AppliesTheUsersChecks) {
   const std::string paused = "node(node-2).state == Paused";
   EXPECT_EQ(verdicts({"--only", "2:refused", "--expect", "not " + paused}, kPauseAndResume, 1),

@@ -147,8 +147,9 @@ json::object RunFaults::before_serving(Planned& planned, const Request& request)
       kill(planned, voters_to_kill(request.node));
       break;
     case Action::kKillDuring:
+      // A node with a slow disk would reach after-persist only when the migration has ended.
       if (!step.vm.empty())
-        arm(planned, std::string(step.fault->side) + ".transfer.after-persist", "1*kill");
+        arm(planned, std::string(step.fault->side) + ".transfer.before-persist", "1*kill");
       break;
     case Action::kFailMigrations:
       arm(planned, std::string(fault::kFailPoint), "return(" + std::string(fault::kFailWord) + ")");
@@ -223,7 +224,8 @@ void RunFaults::follow_failpoints() {
   for (const json::value& value : array_in(answer, "faults")) {
     const json::object& row = value.as_object();
     const std::uint64_t id = number_in(row, "id");
-    if (!kills && id == waiting->failpoint && number_in(row, "performed") > 0) return hit(*waiting);
+    if (id == waiting->failpoint) waiting->has_fired = number_in(row, "performed") > 0;
+    if (!kills && waiting->has_fired) return hit(*waiting);
     if (!kills || text_in(row, "by") != "failpoint" || outages_.contains(id)) continue;
     const std::string child =
         fault::parse_order(text_in(row, "order")).value().on.from.names.front();
@@ -265,7 +267,7 @@ void RunFaults::finish() {
     poll_until_true(kProcessLimit, [&] {
       const bool is_idle = !planned.has_hit && what_is_in_progress(client_).empty();
       follow_failpoints();
-      return planned.has_hit || is_idle;
+      return planned.has_hit || (is_idle && !planned.has_fired);
     });
     heal(std::exchange(planned.failpoint, 0));
   }

@@ -38,6 +38,7 @@ class RunFaults {
     Step step;
     bool has_begun = false;
     bool has_hit = false;
+    bool has_fired = false;       // The failpoint has acted, but its victim may still be exiting.
     std::uint64_t failpoint = 0;  // the ID of its fault, while it is armed
   };
   struct Outage {
