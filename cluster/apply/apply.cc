@@ -158,6 +158,8 @@ void perform(Change& change, const pb::Request& request) {
       return apply_set_guest_data(change, request.set_guest_data());
     case pb::Request::kCreateDisk:
       return apply_create_disk(change, request.create_disk());
+    case pb::Request::kSetDisk:
+      return apply_set_disk(change, request.set_disk());
     case pb::Request::kResizeDisk:
       return apply_resize_disk(change, request.resize_disk());
     case pb::Request::kDeleteDisk:

@@ -11,6 +11,7 @@
 #include "cluster/hardware/passive_settings.h"
 #include "cluster/hardware/stored_json.h"
 #include "cluster/state/disks.h"
+#include "cluster/state/functional_level.h"
 #include "cluster/state/vm_hardware.h"
 
 namespace failsim {
@@ -20,6 +21,13 @@ namespace {
 Result<std::string> disk_path(const ClusterState& state, const std::string& typed) {
   if (state.is_set(ObjectKind::kCluster, "", kDisksJson)) return created_disks(state).error();
   return parse_path(typed, first_volume(state));
+}
+
+Result<std::string> unused_disk_path(const ClusterState& state, const std::string& typed) {
+  Result<std::string> path = disk_path(state, typed);
+  if (!path || !find_disk(state, path.value())) return path;
+  return Error{Code::kFileExists, "The file '" + path.value() + "' exists.",
+               "Choose another path."};
 }
 
 Result<DiskFile> existing_disk(const ClusterState& state, const std::string& typed) {
@@ -70,6 +78,34 @@ bool move_drives(pb::VmSettings& settings,
   return has_changed;
 }
 
+// Makes a VM refer to its own disk by path, as it refers to a created disk.
+void disown(ClusterState& state, const DiskFile& file) {
+  if (file.owner == nullptr) return;
+  const auto use_path = [&file](pb::VmSettings& settings) {
+    for (pb::Drive& drive : *settings.mutable_drives()) {
+      if (drive.has_own_disk()) drive.set_path(file.disk.path());
+      drive.clear_has_own_disk();
+    }
+  };
+  pb::Hardware hardware = hardware_row(state, file.owner->name());
+  hardware.set_vm(file.owner->name());
+  use_path(*hardware.mutable_settings());
+  for (pb::Checkpoint& checkpoint : *hardware.mutable_checkpoints())
+    use_path(*checkpoint.mutable_settings());
+  state.put(std::move(hardware));
+}
+
+Result<std::string> move_target(const ClusterState& state, pb::Disk disk,
+                                const std::string& typed) {
+  if (typed.empty()) return disk.path();
+  Result<std::string> path = unused_disk_path(state, typed);
+  if (!path || volume_of_path(state, path.value()) == volume_of_path(state, disk.path()))
+    return path;
+  disk.set_path(path.value());
+  if (auto error = disk_space_refused(state, disk, file_bytes_of(disk))) return *error;
+  return path;
+}
+
 }  // namespace
 
 Error disk_in_use(const std::string& path, const pb::Vm& user) {
@@ -78,12 +114,9 @@ Error disk_in_use(const std::string& path, const pb::Vm& user) {
 }
 
 Result<pb::Disk> new_disk(const ClusterState& state, const pb::Request::CreateDisk& request) {
-  const Result<std::string> path = disk_path(state, request.path());
+  const Result<std::string> path = unused_disk_path(state, request.path());
   if (!path) return path.error();
-  if (find_disk(state, path.value())) {
-    return Error{Code::kFileExists, "The file '" + path.value() + "' exists.",
-                 "Choose another path."};
-  }
+  if (auto error = passive::too_new(request.settings(), functional_level(state))) return *error;
   pb::Disk disk;
   disk.set_path(path.value());
   disk.set_size_bytes(request.size_bytes());
@@ -179,18 +212,48 @@ void apply_resize_disk(Change& change, const pb::Request::ResizeDisk& request) {
   change.accept_as_done("resize", "disk/" + path);
 }
 
+void apply_set_disk(Change& change, const pb::Request::SetDisk& request) {
+  ClusterState& state = change.state();
+  const Result<DiskFile> file = existing_disk(state, request.path());
+  if (!file) return change.refuse(file.error());
+  pb::Disk disk = file.value().disk;
+  if (file.value().owner != nullptr)
+    disk.set_settings("WrittenBytes=" +
+                      std::to_string(std::min(file.value().file_bytes, passive::kAny64)));
+  Result<std::string> settings =
+      passive::merged(passive::Part::kDisk, disk.settings(), request.settings());
+  if (!settings) return change.refuse(settings.error());
+  const Result<std::string> to = move_target(state, disk, request.to());
+  if (!to) return change.refuse(to.error());
+  const std::string key = folded(disk.path());
+  disk.set_settings(settings.take());
+  disown(state, file.value());
+  state.put(std::move(disk));
+  if (!request.to().empty())
+    move_paths(change,
+               [&](const std::string& path) { return folded(path) == key ? to.value() : path; });
+  report_disk(change, to.value(), "set");
+  change.accept_as_done("set", "disk/" + to.value());
+}
+
 void apply_delete_disk(Change& change, const pb::Request::DeleteDisk& request) {
   ClusterState& state = change.state();
   const Result<DiskFile> file = existing_disk(state, request.path());
   if (!file) return change.refuse(file.error());
   const std::string& path = file.value().disk.path();
-  const std::vector<const pb::Vm*> users = disk_users(state)[folded(path)];
-  if (const pb::Vm* user = users.empty() ? file.value().owner : users.front()) {
-    return change.refuse(disk_in_use(path, *user));
+  std::vector<const pb::Vm*> users = disk_users(state)[folded(path)];
+  if (file.value().owner != nullptr) users.push_back(file.value().owner);
+  for (const pb::Vm* user : users) {
+    if (!request.force() || holds_memory(*user)) return change.refuse(disk_in_use(path, *user));
+  }
+  if (const pb::Node* node = mounting_node(state, file.value().disk)) {
+    return change.refuse({Code::kSharingViolation,
+                          "'" + path + "' is mounted on " + node->name() + ".",
+                          "Run Dismount-VHD first."});
   }
   if (const auto error = unless_childless(state, path)) return change.refuse(*error);
   report_disk(change, path, "delete");
-  state.erase_disk(path);
+  file.value().owner == nullptr ? state.erase_disk(path) : disown(state, file.value());
   change.accept_as_done("delete", "disk/" + path);
 }
 

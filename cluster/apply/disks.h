@@ -19,6 +19,7 @@ void move_paths(Change& change, const std::function<std::string(const std::strin
 
 void apply_create_disk(Change& change, const pb::Request::CreateDisk& request);
 void apply_resize_disk(Change& change, const pb::Request::ResizeDisk& request);
+void apply_set_disk(Change& change, const pb::Request::SetDisk& request);
 void apply_delete_disk(Change& change, const pb::Request::DeleteDisk& request);
 
 }  // namespace failsim

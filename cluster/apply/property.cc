@@ -211,6 +211,12 @@ void apply_set_property(Change& change, const pb::Request::SetProperty& request)
     return change.refuse(*error);
   }
   const std::string_view property = spec.value()->name;
+  if (request.has_expected() &&
+      request.expected() != to_text(state.property(*kind, request.object(), property))) {
+    return change.refuse({Code::kRevisionMismatch,
+                          std::string(property) + " has changed since it was read.",
+                          "Read the property again, and repeat the change."});
+  }
   if (*kind == ObjectKind::kVm && property == "MigrationState") {
     return write_migration_state(change, *state.vm(request.object()), value.value());
   }

@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "cluster/base/unicode.h"
+#include "cluster/hardware/passive_settings.h"
 #include "cluster/hardware/stored_json.h"
 #include "cluster/state/functional_level.h"
 #include "cluster/state/vm_hardware.h"
@@ -22,6 +23,14 @@ void prefer_created_disk(const ClusterState& state, const std::string& vm,
   }
 }
 
+// An older program takes a setting that it does not know for invalid JSON.
+std::optional<Error> stored_settings_refused(const ClusterState& state,
+                                             const std::string& settings) {
+  std::optional<Error> error = passive::too_new(settings, functional_level(state));
+  if (error) error->code = Code::kInvalidData;
+  return error;
+}
+
 }  // namespace
 
 bool is_hardware_json(std::string_view property) {
@@ -38,6 +47,9 @@ std::optional<Error> write_hardware_json(ClusterState& state, const std::string&
   if (property == kDisksJson) {
     Result<std::vector<pb::Disk>> disks = read_disks_json(text);
     if (!disks) return disks.error();
+    for (const pb::Disk& disk : disks.value()) {
+      if (auto error = stored_settings_refused(state, disk.settings())) return error;
+    }
     for (const auto& [key, row] : SharedMap(state.disks())) state.erase_disk(key);
     for (pb::Disk& disk : disks.take()) state.put(std::move(disk));
     state.erase_property(ObjectKind::kCluster, "", property);
@@ -47,8 +59,12 @@ std::optional<Error> write_hardware_json(ClusterState& state, const std::string&
   hardware.set_vm(object);
   const auto read = property == kHardwareJson ? read_hardware_json : read_checkpoints_json;
   if (auto error = read(text, hardware)) return error;
+  if (auto error = stored_settings_refused(state, hardware.settings().options().settings()))
+    return error;
   prefer_created_disk(state, object, *hardware.mutable_settings());
   for (pb::Checkpoint& checkpoint : *hardware.mutable_checkpoints()) {
+    if (auto error = stored_settings_refused(state, checkpoint.settings().options().settings()))
+      return error;
     prefer_created_disk(state, object, *checkpoint.mutable_settings());
   }
   state.put(std::move(hardware));

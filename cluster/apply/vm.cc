@@ -258,7 +258,16 @@ void apply_create_vm(Change& change, const pb::Request::CreateVm& request) {
   vm.set_is_unclustered(request.unclustered());
   vm.set_volume(state.cluster().first_volume());
   if (state.vm_of_guest(vm.name()) != nullptr) {
+    // In a seeded cluster, the VM that had this name before its rename has the same GUID.
+    if (change.version() >= ApplyVersion::kConditionalWrites)
+      vm.set_vm_id(
+          make_guid(state, vm.name() + "," + std::to_string(change.index()), change.index()));
     vm.set_guest_name(spare_guest_name(vm.name(), vm.vm_id()));
+  }
+  if (!request.hardware().id().empty()) {
+    Result<std::string> id = unused_vm_id(state, request.hardware().id());
+    if (!id) return change.refuse(id.error());
+    vm.set_vm_id(id.take());
   }
   std::optional<HardwareEdit> hardware;
   std::optional<pb::Disk> disk;

@@ -12,6 +12,7 @@
 #include "cluster/hardware/hardware.h"
 #include "cluster/hardware/passive_settings.h"
 #include "cluster/state/disks.h"
+#include "cluster/state/functional_level.h"
 #include "cluster/vm/vm_config.h"
 
 namespace failsim {
@@ -26,6 +27,7 @@ std::optional<Error> set_options(const ClusterState& state, HardwareEdit& edit,
                  "VM '" + edit.vm.name() + "' is of generation 1, which has no Secure Boot.",
                  "Create a VM with --generation 2."};
   }
+  if (auto error = passive::too_new(changes.settings(), functional_level(state))) return error;
   pb::VmOptions& options = *edit.settings().mutable_options();
   const pb::VmOptions before = effective_options(options);
   Result<std::string> settings =
@@ -106,6 +108,20 @@ std::optional<Error> set_startup_memory(const ClusterState& state, HardwareEdit&
   return edit.unless_off(state, "its startup memory");
 }
 
+Result<std::string> unused_vm_id(const ClusterState& state, const std::string& typed) {
+  if (auto error = validate(*find(ObjectKind::kVm, "VmId"), Value::sz(typed))) return *error;
+  std::string id;
+  for (const char c : typed) {
+    if (c != '{' && c != '}') id += c >= 'a' ? static_cast<char>(c - 'a' + 'A') : c;
+  }
+  for (const auto& [name, vm] : state.vms()) {
+    if (vm->vm_id() != id) continue;
+    return Error{Code::kAlreadyExists, "VM '" + name + "' already has this GUID.",
+                 "Create the VM with a new GUID."};
+  }
+  return id;
+}
+
 Result<std::optional<pb::Disk>> equip(const ClusterState& state, HardwareEdit& edit,
                                       const pb::Request::FirstHardware& first) {
   const bool has_one_wish = first.disk().empty() ? first.disk_size_bytes() == 0 : !first.no_disk();
@@ -158,6 +174,10 @@ void apply_set_vm(Change& change, const pb::Request::SetVm& request) {
     if (!error && sets_memory) error = memory_range_refused(edit);
     if (!error) error = set_service(edit, request.enable_service(), true);
     if (!error) error = set_service(edit, request.disable_service(), false);
+    if (!error && !request.folder().empty()) {
+      error = setting_refused("--folder", request.folder());
+      edit.settings().set_path(request.folder());
+    }
     if (!error && request.has_clustered()) {
       error = set_clustered(state, edit.vm, request.clustered() == pb::SETTING_ON);
     }

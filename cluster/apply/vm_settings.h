@@ -17,6 +17,9 @@ Result<std::optional<pb::Disk>> equip(const ClusterState& state, HardwareEdit& e
 std::optional<Error> set_startup_memory(const ClusterState& state, HardwareEdit& edit,
                                         std::uint64_t bytes);
 
+// Returns the GUID in upper case and without braces, unless a VM has it.
+Result<std::string> unused_vm_id(const ClusterState& state, const std::string& typed);
+
 void apply_set_vm(Change& change, const pb::Request::SetVm& request);
 void apply_set_guest_data(Change& change, const pb::Request::SetGuestData& request);
 

@@ -42,6 +42,8 @@ constexpr DeclaredError kErrors[] = {
      "There is no such task, property, fault or file."},
     {Code::kConnectionRefused, "ERROR_CONNECTION_REFUSED", kExitNotReachable, 409,
      "No node of the cluster responds."},
+    {Code::kRevisionMismatch, "ERROR_REVISION_MISMATCH", kExitFailed, 409,
+     "The property does not have the value that a conditional write expects."},
     {Code::kNoSystemResources, "ERROR_NO_SYSTEM_RESOURCES", kExitFailed, 409,
      "A node has insufficient memory."},
     {Code::kTimeout, "ERROR_TIMEOUT", kExitTimeout, 504,

@@ -37,6 +37,7 @@ enum class Code : std::uint32_t {
   kCircularDependency = 1059,
   kNotFound = 1168,
   kConnectionRefused = 1225,
+  kRevisionMismatch = 1306,
   kNoSystemResources = 1450,
   kTimeout = 1460,
   kDependentResourceExists = 5001,

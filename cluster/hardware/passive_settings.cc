@@ -22,7 +22,8 @@ std::vector<std::string_view> assignments_in(std::string_view all) {
 }
 
 bool is_held_by(const Setting& setting, Part holder) {
-  return holder == (setting.part <= Part::kSecurity ? Part::kVm : setting.part);
+  return holder ==
+         (setting.part <= Part::kSecurity ? Part::kVm : std::min(setting.part, Part::kDisk));
 }
 
 Result<std::string> canonical_value(const Setting& setting, std::string_view typed) {
@@ -82,6 +83,24 @@ std::string_view value_in(std::string_view stored, const Setting& setting) {
     if (assignment.substr(0, equals) == setting.name) return assignment.substr(equals + 1);
   }
   return setting.initial;
+}
+
+std::string_view value_in(std::string_view stored, std::string_view name) {
+  return value_in(stored, *std::ranges::find(kSettings, name, &Setting::name));
+}
+
+std::optional<Error> too_new(std::string_view changes, std::uint32_t level) {
+  for (const std::string_view assignment : assignments_in(changes)) {
+    const std::string name = folded(assignment.substr(0, assignment.find('=')));
+    for (const Setting& setting : kSettings) {
+      if (setting.level <= level || folded(setting.name) != name) continue;
+      return Error{Code::kInvalidParameter,
+                   std::string(setting.name) + " needs ClusterFunctionalLevel " +
+                       std::to_string(setting.level) + ".",
+                   "Run: failsim upgrade"};
+    }
+  }
+  return std::nullopt;
 }
 
 }  // namespace failsim::passive

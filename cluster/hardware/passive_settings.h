@@ -3,10 +3,11 @@
 // Provisioning tools set dozens of tuning options and read them back. Each is one row here, and
 // becomes a property of the object model. A VM, an adapter, a drive and a disk each store those of
 // their settings that differ from the default, in one text such as "AllowTeaming=On|VmqWeight=0".
-// Apply checks that text against this table, so a new row needs a new apply version.
+// Apply checks that text against this table, so a new row needs a new functional level.
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <span>
 #include <string>
 #include <string_view>
@@ -15,8 +16,22 @@
 
 namespace failsim::passive {
 
-// The object that shows a setting. All parts up to kSecurity are stored with the VM.
-enum class Part : std::uint8_t { kVm, kProcessor, kFirmware, kSecurity, kAdapter, kDrive, kDisk };
+// The object that shows a setting. All parts up to kSecurity are stored with the VM. kContent is
+// stored with the disk, but its settings are not properties of the disk.
+enum class Part : std::uint8_t {
+  kVm,
+  kProcessor,
+  kFirmware,
+  kBios,
+  kVideo,
+  kPorts,
+  kReplication,
+  kSecurity,
+  kAdapter,
+  kDrive,
+  kDisk,
+  kContent
+};
 
 struct Choice {
   std::uint32_t number;
@@ -38,6 +53,7 @@ struct Setting {
   std::string_view initial;
   std::uint64_t most = 0;
   const Choices* choices = nullptr;
+  std::uint32_t level = 0;  // the functional level that it needs, if that is above 11
 };
 
 inline constexpr Choice kOnOffWords[] = {{0, "On"}, {1, "Off"}};
@@ -51,6 +67,17 @@ inline constexpr Choice kCacheWords[] = {{0, "Default"},
                                          {1, "WriteCacheEnabled"},
                                          {2, "WriteCacheAndFUAEnabled"},
                                          {3, "WriteCacheDisabled"}};
+inline constexpr Choice kTransportWords[] = {{0, "VMBus"}, {1, "HvSocket"}};
+inline constexpr Choice kResolutionWords[] = {{2, "Maximum"}, {3, "Single"}, {4, "Default"}};
+inline constexpr Choice kReplicationStateWords[] = {{0, "Disabled"},
+                                                    {1, "ReadyForInitialReplication"},
+                                                    {2, "InitialReplicationInProgress"},
+                                                    {4, "Replicating"},
+                                                    {8, "Suspended"},
+                                                    {9, "Error"},
+                                                    {10, "WaitingForStartResynchronize"},
+                                                    {11, "Resynchronizing"}};
+inline constexpr Choice kReplicationLoginWords[] = {{1, "Kerberos"}, {2, "Certificate"}};
 
 inline constexpr Choices kOnOff = {"OnOffState", kOnOffWords};
 inline constexpr Choices kErrorAction = {"CriticalErrorAction", kErrorActionWords};
@@ -59,6 +86,11 @@ inline constexpr Choices kProtocol = {"IPProtocolPreference", kProtocolWords};
 inline constexpr Choices kMirroring = {"VMNetworkAdapterPortMirroringMode", kMirroringWords};
 inline constexpr Choices kModeration = {"IovInterruptModerationValue", kModerationWords};
 inline constexpr Choices kCache = {"CacheAttributes", kCacheWords};
+inline constexpr Choices kTransport = {"EnhancedSessionTransportType", kTransportWords};
+inline constexpr Choices kResolution = {"ResolutionType", kResolutionWords};
+inline constexpr Choices kReplicationState = {"VMReplicationState", kReplicationStateWords};
+inline constexpr Choices kReplicationLogin = {"ReplicationAuthenticationType",
+                                              kReplicationLoginWords};
 
 inline constexpr std::uint64_t kAny32 = 0xFFFFFFFF;
 inline constexpr std::uint64_t kAny64 = std::uint64_t{1} << 50;
@@ -77,6 +109,10 @@ constexpr Setting choice(Part part, std::string_view name, const Choices& choice
                          std::string_view initial) {
   return {part, Setting::Form::kChoice, name, initial, 0, &choices};
 }
+constexpr Setting since(std::uint32_t level, Setting setting) {
+  setting.level = level;
+  return setting;
+}
 
 inline constexpr Setting kSettings[] = {
     choice(Part::kVm, "AutomaticCriticalErrorAction", kErrorAction, "Pause"),
@@ -86,6 +122,11 @@ inline constexpr Setting kSettings[] = {
     number(Part::kVm, "LowMemoryMappedIoSpace", kAny32, "134217728"),
     text(Part::kVm, "SmartPagingFilePath"),
     text(Part::kVm, "SnapshotFileLocation"),
+    since(12, flag(Part::kVm, "BatteryPassthroughEnabled", true)),
+    since(12, choice(Part::kVm, "EnhancedSessionTransportType", kTransport, "VMBus")),
+    since(12, choice(Part::kVm, "ReplicationState", kReplicationState, "Disabled")),
+    // The Unix time at which resource metering began, or 0 while it is disabled.
+    since(12, number(Part::kVm, "MeteredSince", kAny64)),
 
     flag(Part::kProcessor, "CompatibilityForOlderOperatingSystemsEnabled"),
     flag(Part::kProcessor, "EnableHostResourceProtection"),
@@ -98,6 +139,30 @@ inline constexpr Setting kSettings[] = {
     choice(Part::kFirmware, "ConsoleMode", kConsole, "Default"),
     choice(Part::kFirmware, "PauseAfterBootFailure", kOnOff, "Off"),
     choice(Part::kFirmware, "PreferredNetworkBootProtocol", kProtocol, "IPv4"),
+
+    since(12, flag(Part::kBios, "NumLockEnabled")),
+    since(12, text(Part::kBios, "StartupOrder", "CD,IDE,LegacyNetworkAdapter,Floppy")),
+
+    since(12, choice(Part::kVideo, "ResolutionType", kResolution, "Default")),
+    since(12, number(Part::kVideo, "HorizontalResolution", 0xFFFF, "1920")),
+    since(12, number(Part::kVideo, "VerticalResolution", 0xFFFF, "1200")),
+
+    since(12, text(Part::kPorts, "ComPath1")),
+    since(12, text(Part::kPorts, "ComPath2")),
+    since(12, choice(Part::kPorts, "ComDebuggerMode1", kOnOff, "On")),
+    since(12, choice(Part::kPorts, "ComDebuggerMode2", kOnOff, "On")),
+    since(12, number(Part::kPorts, "ScsiControllers", 4, "1")),
+
+    since(12, text(Part::kReplication, "ReplicaServerName")),
+    since(12, number(Part::kReplication, "ReplicaServerPort", 0xFFFF, "80")),
+    since(12, choice(Part::kReplication, "AuthenticationType", kReplicationLogin, "Kerberos")),
+    since(12, text(Part::kReplication, "CertificateThumbprint")),
+    since(12, flag(Part::kReplication, "CompressionEnabled", true)),
+    since(12, flag(Part::kReplication, "AutoResynchronizeEnabled", true)),
+    since(12, number(Part::kReplication, "RecoveryHistory", 24)),
+    since(12, number(Part::kReplication, "ReplicationFrequencySec", 900, "300")),
+    // The Unix time at which a cmdlet last changed the ReplicationState.
+    since(12, number(Part::kReplication, "StateSince", kAny64)),
 
     flag(Part::kSecurity, "EncryptStateAndVmMigrationTraffic"),
     flag(Part::kSecurity, "HasKeyProtector"),
@@ -142,6 +207,19 @@ inline constexpr Setting kSettings[] = {
     number(Part::kDisk, "BlockSize", 268'435'456, "33554432"),
     number(Part::kDisk, "LogicalSectorSize", 4096, "512"),
     number(Part::kDisk, "PhysicalSectorSize", 4096, "4096"),
+
+    // The data that the own disk of a VM held when it became a created disk.
+    since(12, number(Part::kContent, "WrittenBytes", kAny64)),
+    // The node that has mounted the disk, and the entries of the property DiskLayout.
+    since(12, text(Part::kContent, "MountedOn")),
+    since(12, text(Part::kContent, "PartitionStyle", "RAW")),
+    since(12, text(Part::kContent, "Partitions")),
+    since(12, text(Part::kContent, "FileSystem")),
+    since(12, text(Part::kContent, "Label")),
+    since(12, text(Part::kContent, "DriveLetter")),
+    since(12, text(Part::kContent, "AllocationUnitSize")),
+    since(12, text(Part::kContent, "IsOffline")),
+    since(12, text(Part::kContent, "IsReadOnly")),
 };
 
 // Returns the text to store for `holder`, which is kVm, kAdapter, kDrive or kDisk. `changes` has
@@ -149,5 +227,9 @@ inline constexpr Setting kSettings[] = {
 Result<std::string> merged(Part holder, std::string_view stored, std::string_view changes);
 // Returns the value in a text that merged() has made.
 std::string_view value_in(std::string_view stored, const Setting& setting);
+// `name` must be that of a setting.
+std::string_view value_in(std::string_view stored, std::string_view name);
+// Returns the error of an older program if `changes` names a setting that `level` does not have.
+std::optional<Error> too_new(std::string_view changes, std::uint32_t level);
 
 }  // namespace failsim::passive

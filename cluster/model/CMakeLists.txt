@@ -8,8 +8,10 @@ add_library(model STATIC
   value.cc
   wmi.cc
   wql.cc
+  classes/allocations.cc
   classes/checkpoint_disks.cc
   classes/cluster.cc
+  classes/cluster_storage.cc
   classes/configuration.cc
   classes/devices.cc
   classes/disk.cc
@@ -19,6 +21,7 @@ add_library(model STATIC
   classes/guest.cc
   classes/hardware.cc
   classes/host.cc
+  classes/host_disks.cc
   classes/host_hardware.cc
   classes/host_network.cc
   classes/host_storage.cc
@@ -30,6 +33,8 @@ add_library(model STATIC
   classes/node.cc
   classes/passive.cc
   classes/performance.cc
+  classes/platform.cc
+  classes/replication.cc
   classes/resource.cc
   classes/service.cc
   classes/switch.cc

@@ -15,7 +15,8 @@ namespace failsim::model {
 
 extern const Class kCluster, kNode, kGroup, kResource, kResourceType, kNetwork, kInterface, kVolume;
 extern const Class kFaultDomain, kAffinityRule, kGroupSet, kAvailableDisk;
-extern const Class kVmSecurity, kGuestExchange, kGuestAdapter;
+extern const Class kVmSecurity, kVmBios, kVmVideo, kVmPorts, kGuestExchange, kGuestAdapter;
+extern const Class kVmReplication, kSwitchPort, kPortVlan, kAssignedMemory, kProcessPerformance;
 extern const Class kVmHost, kVolumeResource, kGuestShutdown, kShare, kHotFix, kStoragePartition,
     kDiskDrive, kDiskPartition;
 extern const Class kVm, kMigration, kJob, kTask, kTaskError;
@@ -66,6 +67,9 @@ Value cluster_key(const Object& object);
 Value group_owner(const Object& object);
 Value node_site(const Object& object);
 Value node_address(const Object& object);
+// The first network has the real addresses. The others only show addresses, from a range that is
+// never routed (RFC 2544).
+Value interface_address(const Object& interface);
 Value boot_time(const Object& object);
 Value manufacturing_time(const Object& object);
 Value task_id(const Object& object);

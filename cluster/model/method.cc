@@ -7,6 +7,7 @@
 #include "cluster/base/units.h"
 #include "cluster/migration/job.h"
 #include "cluster/model/classes.h"
+#include "cluster/state/functional_level.h"
 #include "cluster/state/object_name.h"
 #include "cluster/vm/task_result.h"
 
@@ -185,7 +186,8 @@ Outcome when_task_ends(const Call& call, const pb::Reply& reply) {
 }
 
 Result<pb::Request> set_property_request(const ObjectName& object, const PropertySpec& spec,
-                                         std::string_view text) {
+                                         std::string_view text,
+                                         const std::optional<std::string>& expected) {
   const Result<failsim::Value> value = parse(spec, text);
   if (!value) return value.error();
   Result<std::string> bytes = encode_value(value.value());
@@ -196,7 +198,19 @@ Result<pb::Request> set_property_request(const ObjectName& object, const Propert
   set.set_object(object.name);
   set.set_name(std::string(spec.name));
   set.set_value(bytes.take());
+  if (expected) set.set_expected(*expected);
   return request;
+}
+
+Result<pb::Request> edit_list_request(const ClusterState& state, const ObjectName& object,
+                                      std::string_view property,
+                                      const std::vector<std::string>& items) {
+  const Result<std::string> text = joined_items(items);
+  if (!text) return text.error();
+  std::optional<std::string> expected;
+  if (version_in_force(state) >= ApplyVersion::kConditionalWrites)
+    expected = to_text(state.property(object.kind, object.name, property));
+  return set_property_request(object, *find(object.kind, property), text.value(), expected);
 }
 
 Result<std::string> joined_items(const std::vector<std::string>& items) {

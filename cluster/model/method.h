@@ -93,9 +93,16 @@ Field return_value(Value number);
 Outcome when_accepted(const Call& call, const pb::Reply& reply);
 // The outcome of a method that returns when its task has ended, or at once if TimeOut is 0.
 Outcome when_task_ends(const Call& call, const pb::Reply& reply);
-// Builds the request that sets a stored property to the value with this text.
+// Builds the request that sets a stored property to the value with this text. With `expected`, the
+// request is refused unless the property still has the value with that text.
 Result<pb::Request> set_property_request(const ObjectName& object, const PropertySpec& spec,
-                                         std::string_view text);
+                                         std::string_view text,
+                                         const std::optional<std::string>& expected = std::nullopt);
+// Builds the request that replaces a list which was read from `state`. The request is refused if
+// another client changes the list first, so that neither change is lost.
+Result<pb::Request> edit_list_request(const ClusterState& state, const ObjectName& object,
+                                      std::string_view property,
+                                      const std::vector<std::string>& items);
 // Joins the items of a MULTI_SZ as set_property_request expects them.
 Result<std::string> joined_items(const std::vector<std::string>& items);
 

@@ -88,9 +88,9 @@ constexpr PropertySpec since_level(std::uint32_t level, PropertySpec spec) {
   return in_force(spec);
 }
 
-// A property of functional level 11 that scripts write and read back, and the cluster ignores.
-constexpr PropertySpec for_scripts(PropertySpec spec) {
-  spec.level = 11;
+// A property that scripts write and read back, and the cluster ignores.
+constexpr PropertySpec for_scripts(PropertySpec spec, std::uint32_t level = 11) {
+  spec.level = level;
   return spec;
 }
 

@@ -48,7 +48,10 @@ enum class ApplyVersion : std::uint32_t {
   // available disks. Hardware has passive settings, and switches have properties. A resource can
   // move to another group. The rows record when a node booted and when a VM was created.
   kConfiguration = 10,
+  // 12: The write of a property can be conditional on its current value. A disk can be moved
+  // and mounted, and a VM can be created with its GUID. There are more passive settings.
+  kConditionalWrites = 11,
 };
-inline constexpr ApplyVersion kNewestVersion = ApplyVersion::kConfiguration;
+inline constexpr ApplyVersion kNewestVersion = ApplyVersion::kConditionalWrites;
 
 }  // namespace failsim

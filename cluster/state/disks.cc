@@ -5,6 +5,7 @@
 #include "cluster/base/unicode.h"
 #include "cluster/base/units.h"
 #include "cluster/hardware/hardware.h"
+#include "cluster/hardware/passive_settings.h"
 #include "cluster/hardware/stored_json.h"
 #include "cluster/state/vm_hardware.h"
 #include "cluster/state/volumes.h"
@@ -50,7 +51,9 @@ std::string path_in(const pb::Drive& drive, const pb::Vm& vm) {
 }
 
 std::uint64_t file_bytes_of(const pb::Disk& disk) {
-  return disk.type() == pb::DISK_FIXED ? disk.size_bytes() : 4 * kMebibyte;
+  if (disk.type() == pb::DISK_FIXED) return disk.size_bytes();
+  const std::string_view written = passive::value_in(disk.settings(), "WrittenBytes");
+  return std::max(4 * kMebibyte, parse_count(written, 0, passive::kAny64).value());
 }
 
 std::string volume_of_path(const ClusterState& state, const std::string& path) {
@@ -99,6 +102,11 @@ std::optional<DiskFile> find_disk(const ClusterState& state, const std::string& 
     if (folded(one.disk.path()) == key) return std::move(one);
   }
   return std::nullopt;
+}
+
+const pb::Node* mounting_node(const ClusterState& state, const pb::Disk& disk) {
+  const std::string name(passive::value_in(disk.settings(), "MountedOn"));
+  return name.empty() ? nullptr : state.node_named(name);
 }
 
 Error no_such_disk(const std::string& path) {

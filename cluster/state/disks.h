@@ -2,7 +2,8 @@
 //
 // A disk that a client created has a row, and uses space on the volume that its path is on. In
 // addition, a VM is created with a disk of its own, which has no row: it exists while it is
-// attached, it is always on the VM's volume, and its file size is the property DiskSize.
+// attached, it is always on the VM's volume, and its file size is the property DiskSize. Moving
+// or mounting that disk turns it into a created one.
 #pragma once
 
 #include <cstdint>
@@ -39,6 +40,8 @@ std::vector<DiskFile> all_disks(const ClusterState& state);
 // `path` is absolute, and its case is ignored.
 std::optional<DiskFile> find_disk(const ClusterState& state, const std::string& path);
 Error no_such_disk(const std::string& path);
+// Returns null unless a script has mounted the disk on a node.
+const pb::Node* mounting_node(const ClusterState& state, const pb::Disk& disk);
 
 // Returns, for the folded path of each created disk that is attached, the VMs that have it.
 std::map<std::string, std::vector<const pb::Vm*>> disk_users(const ClusterState& state);

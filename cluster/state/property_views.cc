@@ -157,6 +157,7 @@ Value default_in_profile(const ClusterState& state, const std::string& object,
   if (spec.kind == ObjectKind::kNetwork && spec.name == "Metric") {
     return Value::dword(automatic_metric(state, object));
   }
+  if (spec.name == "SharePath") return Value::sz(R"(\\share-witness\)" + state.cluster().name());
   // No real update has these numbers.
   if (spec.name == "HotFixes") return Value::multi_sz({"KB9000000 2025-01-01"});
   if (spec.name == "AvailableUpdates") return Value::multi_sz({"KB9000001"});

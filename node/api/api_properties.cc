@@ -106,12 +106,14 @@ void Api::put_property(const CallPtr& call) {
   if (!accepts(call, query)) return;
   Arguments body = Arguments::of_body(call->request.body);
   const std::string text = body.required_scalar("value");
+  const auto expected =
+      body.has("expected") ? std::optional(body.required_scalar("expected")) : std::nullopt;
   if (!accepts(call, body)) return;
   if (!object) return refuse(call, unknown_kind());
   const auto spec = lookup(object->kind, property_name);
   if (!spec) return refuse(call, spec.error());
   if (const auto error = level_too_low(node_.state(), *spec.value())) return refuse(call, *error);
-  Result<pb::Request> request = model::set_property_request(*object, *spec.value(), text);
+  Result<pb::Request> request = model::set_property_request(*object, *spec.value(), text, expected);
   if (!request) return refuse(call, request.error());
   const auto value = decode_value(request.value().set_property().value());
   const Value by_default =

@@ -50,7 +50,7 @@ TEST_P(OldStores, OpenWholeAndGoOn) {
   EXPECT_EQ(array("vm list").size(), 2u);
 }
 
-INSTANTIATE_TEST_SUITE_P(Formats, OldStores, testing::Values(1, 2, 3, 4, 5, 6, 7, 8, 9, 10));
+INSTANTIATE_TEST_SUITE_P(Formats, OldStores, testing::Range<int>(1, kProgramLevel));
 
 }  // namespace
 }  // namespace failsim::test

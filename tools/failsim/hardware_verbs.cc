@@ -23,6 +23,8 @@ std::vector<Verb> hardware_verbs() {
                 "data.vhdx --size 100GB"),
       task_verb("disk resize", "Change the size of a virtual hard disk", " was resized.",
                 "data.vhdx --size 200GB"),
+      task_verb("disk set", "Move a virtual hard disk, or change its settings", " was changed.",
+                "data.vhdx --to archive/data.vhdx"),
       task_verb("disk delete", "Delete a virtual hard disk that no VM has", " was deleted.",
                 "data.vhdx"),
 

@@ -207,20 +207,16 @@ constexpr auto kAdapterProperties = with_passive<passive::Part::kAdapter, settin
     {{.wmi = "InstanceID"},
      kText,
      "Identifies the adapter.",
-     [](const Object& adapter) {
-       return instance_id(adapter, "\\Adapter-" + std::to_string(adapter_row(adapter).slot()));
-     }},
+     [](const Object& adapter) { return instance_id(adapter, "\\" + adapter_guid(adapter)); }},
     constant({.wmi = "ResourceType"}, kUint16, "10"),
     {{.json = "id", .cmdlet = "Id"},
      kText,
      "Identifies the adapter.",
-     [](const Object& adapter) {
-       return instance_id(adapter, "\\Adapter-" + std::to_string(adapter_row(adapter).slot()));
-     }},
+     [](const Object& adapter) { return instance_id(adapter, "\\" + adapter_guid(adapter)); }},
     {{.json = "adapter_id", .cmdlet = "AdapterId"},
      kText,
-     "A GUID that is derived from the key.",
-     derived_id},
+     "A GUID that is derived from the slot and the GUID of the VM.",
+     [](const Object& adapter) -> Value { return adapter_guid(adapter); }},
     {{.json = "switch_id", .cmdlet = "SwitchId"},
      or_null(kText),
      "The ID of the switch on the owner node.",
@@ -234,6 +230,7 @@ constexpr auto kAdapterProperties = with_passive<passive::Part::kAdapter, settin
      "Ok while the VM runs, and otherwise empty.",
      [](const Object& adapter) -> Value { return guest_runs(adapter) ? "Ok" : ""; }},
     constant({.json = "is_management_os", .cmdlet = "IsManagementOs"}, kFlag, "false"),
+    constant({.json = "is_external", .cmdlet = "IsExternalAdapter"}, kFlag, "false"),
     constant({.json = "mandatory_features", .cmdlet = "MandatoryFeatureId"}, many(kText), ""),
     constant({.json = "resource_pool", .cmdlet = "ResourcePoolName"}, kText, ""),
 });
@@ -347,6 +344,12 @@ constexpr Property kGuestDataProperties[] = {
 constexpr std::string_view kGuestDataColumns[] = {"vm", "key", "value"};
 
 }  // namespace
+
+std::string adapter_guid(const Object& adapter) {
+  const std::string key =
+      adapter.group->vm_id() + "/" + std::to_string(adapter_row(adapter).slot());
+  return derived_guid(adapter.state(), kAdapter.cmdlet, key);
+}
 
 std::vector<std::string> addresses_of(const Object& adapter) {
   const std::string& chosen = adapter_row(adapter).options().addresses();

@@ -4,6 +4,7 @@
 #include "cluster/base/unicode.h"
 #include "cluster/model/classes/checkpoint_disks.h"
 #include "cluster/model/classes/hardware.h"
+#include "cluster/model/classes/host_disks.h"
 #include "cluster/state/disks.h"
 
 namespace failsim::model {
@@ -38,6 +39,15 @@ Value disk_vms(const Object& disk) {
   return names;
 }
 
+Value number_when_mounted(const Object& disk) {
+  const pb::Node* node = mounting_node(disk.state(), disk.disk->file.disk);
+  if (node == nullptr) return {};
+  const Snapshot on_node = {.state = disk.state(), .computer = node->id()};
+  const Objects mounted = host_disks(kStorageDisk, on_node, kMountedUse);
+  const auto found = std::ranges::find(mounted, disk.key, &Object::key);
+  return found == mounted.end() ? Value() : disk_number(*found);
+}
+
 const std::string& settings_of_disk(const Object& disk) {
   return disk.disk->file.disk.settings();
 }
@@ -64,9 +74,10 @@ constexpr auto kDiskProperties = with_passive<passive::Part::kDisk, settings_of_
     constant({.json = "fragmentation", .cmdlet = "FragmentationPercentage"}, kSint32, "0"),
     {{.json = "is_attached", .cmdlet = "Attached"},
      kFlag,
-     "True if a VM that has the disk is running or paused.",
+     "True if the disk is mounted, or if a VM that has it is running or paused.",
      [](const Object& disk) -> Value {
-       return std::ranges::any_of(disk.disk->users,
+       return mounting_node(disk.state(), disk.disk->file.disk) != nullptr ||
+              std::ranges::any_of(disk.disk->users,
                                   [](const pb::Vm* vm) { return holds_memory(*vm); });
      }},
     {{.json = "vms"}, many(reference_to(kVm)), "The VMs that have the disk in a drive.", disk_vms},
@@ -84,7 +95,10 @@ constexpr auto kDiskProperties = with_passive<passive::Part::kDisk, settings_of_
      derived_id},
     constant({.json = "alignment", .cmdlet = "Alignment"}, kUint32, "1"),
     constant({.json = "minimum_size_bytes", .cmdlet = "MinimumSize"}, or_null(kUint64), ""),
-    constant({.json = "disk_number", .cmdlet = "DiskNumber"}, or_null(kUint32), ""),
+    {{.json = "disk_number", .cmdlet = "DiskNumber"},
+     or_null(kUint32),
+     "The number of the disk on the node that has mounted it.",
+     number_when_mounted},
 });
 constexpr std::string_view kDiskColumns[] = {"path", "type", "size_bytes", "file_bytes", "vms"};
 

@@ -92,16 +92,12 @@ constexpr Property kGuestHeartbeatProperties[] = {
     constant({.wmi = "ElementName"}, kText, "Heartbeat"),
 };
 
-constexpr std::string_view kSystemNameKey[] = {"SystemName"};
-constexpr Association kDeviceOfVm[] = {{"Msvm_SystemDevice", kPart, kWhole, &kVm, key_of}};
-
 constexpr Property kGuestAdapterProperties[] = {
     {{.wmi = "InstanceID"},
      kText,
      "Identifies the configuration.",
      [](const Object& adapter) -> Value {
-       return "Microsoft:GuestNetwork\\" + adapter.group->vm_id() + "\\Adapter-" +
-              std::to_string(adapter.hardware->settings().adapters(adapter.part).slot());
+       return "Microsoft:GuestNetwork\\" + adapter.group->vm_id() + "\\" + adapter_guid(adapter);
      }},
     {{.wmi = "IPAddresses"},
      many(kText),

@@ -1,9 +1,10 @@
-// The settings of a VM, and its processors, memory and firmware.
+// The settings of a VM, and its processors and memory.
 #include "cluster/model/classes/hardware.h"
 
 #include <algorithm>
 
 #include "cluster/base/units.h"
+#include "cluster/model/classes/replication.h"
 #include "cluster/state/vm_hardware.h"
 #include "cluster/state/vm_row.h"
 
@@ -76,10 +77,6 @@ Result<pb::Request> set_element_name(const Object& hardware, const std::string& 
   request.mutable_rename_vm()->set_vm(hardware.key);
   request.mutable_rename_vm()->set_to(name);
   return request;
-}
-
-const std::string& settings_of_vm(const Object& object) {
-  return object.hardware->settings().options().settings();
 }
 
 constexpr auto kVmProcessorProperties = with_passive<passive::Part::kProcessor, settings_of_vm>({
@@ -185,37 +182,6 @@ constexpr Property kVmMemoryProperties[] = {
 constexpr std::string_view kVmMemoryColumns[] = {"vm", "is_dynamic", "minimum_bytes",
                                                  "startup_bytes", "maximum_bytes"};
 
-constexpr auto kFirmwareProperties = with_passive<passive::Part::kFirmware, settings_of_vm>({
-    kVmOfPart,
-    {{.json = "secure_boot", .cmdlet = "SecureBoot"},
-     one_of(kOnOffState),
-     "The state of Secure Boot.",
-     [](const Object& firmware) {
-       return on_off_state(
-           effective_options(firmware.hardware->settings().options()).secure_boot());
-     }},
-    {{.json = "secure_boot_template", .cmdlet = "SecureBootTemplate"},
-     kText,
-     "The certificates that Secure Boot trusts.",
-     [](const Object& firmware) -> Value {
-       return effective_options(firmware.hardware->settings().options()).secure_boot_template();
-     }},
-});
-constexpr std::string_view kFirmwareColumns[] = {"vm", "secure_boot", "secure_boot_template"};
-
-constexpr auto kVmSecurityProperties = with_passive<passive::Part::kSecurity, settings_of_vm>({
-    kVmOfPart,
-    constant({.json = "is_shielded", .cmdlet = "Shielded"}, kFlag, "false"),
-    constant({.json = "has_key_storage_drive", .cmdlet = "KsdEnabled"}, kFlag, "false"),
-});
-constexpr std::string_view kVmSecurityColumns[] = {"vm", "tpm_enabled"};
-
-Objects list_firmware(const Snapshot& snapshot) {
-  Objects all = list_per_vm<kFirmware>(snapshot);
-  std::erase_if(all, [](const Object& one) { return one.hardware->settings().generation() == 1; });
-  return all;
-}
-
 const pb::Checkpoint* current_checkpoint(const Object& hardware) {
   const auto& all = hardware.hardware->checkpoints();
   const auto found =
@@ -231,9 +197,6 @@ Value hardware_error(const Object& hardware) {
 bool host_tracks_services(const Object& hardware) {
   return windows_release(hardware.state()).major < 10;
 }
-
-constexpr Enum kReplicationState{"VMReplicationState", Kind::kUint16, kRange<0, 0>,
-                                 [](std::uint32_t) { return std::string("Disabled"); }};
 
 constexpr auto kHardwareProperties = with_passive<passive::Part::kVm, settings_of_vm>({
     writable({{.json = "name", .wmi = "ElementName"}, reference_to(kVm), "The VM.", key_of},
@@ -331,6 +294,20 @@ constexpr auto kHardwareProperties = with_passive<passive::Part::kVm, settings_o
        return hardware.hardware->settings().generation() == 1 ? Value()
                                                               : embed(kFirmware, hardware);
      }},
+    {{.json = "bios"},
+     or_null(embedded(kVmBios)),
+     "The BIOS, if the VM is of generation 1.",
+     [](const Object& hardware) {
+       return hardware.hardware->settings().generation() == 1 ? embed(kVmBios, hardware) : Value();
+     }},
+    {{.json = "video"},
+     embedded(kVmVideo),
+     "The video settings.",
+     [](const Object& hardware) { return embed(kVmVideo, hardware); }},
+    {{.json = "ports"},
+     embedded(kVmPorts),
+     "The COM ports and SCSI controllers.",
+     [](const Object& hardware) { return embed(kVmPorts, hardware); }},
     {{.json = "drives"},
      many(embedded(kDrive)),
      "The hard disk drives and DVD drives.",
@@ -416,11 +393,20 @@ constexpr auto kHardwareProperties = with_passive<passive::Part::kVm, settings_o
        return host_tracks_services(hardware) && holds_memory(*hardware.group) ? "Up to date" : "";
      }},
     constant({.json = "processor_usage", .cmdlet = "CPUUsage"}, kSint32, "0"),
-    constant({.json = "is_metered", .cmdlet = "ResourceMeteringEnabled"}, kFlag, "false"),
-    constant({.json = "replication_state", .cmdlet = "ReplicationState"}, one_of(kReplicationState),
-             "0"),
-    constant({.json = "replication_health", .cmdlet = "ReplicationHealth"}, kText, "NotApplicable"),
-    constant({.json = "replication_mode", .cmdlet = "ReplicationMode"}, kText, "None"),
+    {{.json = "is_metered", .cmdlet = "ResourceMeteringEnabled"},
+     kFlag,
+     "True unless `metered_since`, which is a Unix time, is 0.",
+     [](const Object& hardware) -> Value {
+       return passive::value_in(settings_of_vm(hardware), "MeteredSince") != "0";
+     }},
+    kReplicationHealth,
+    kReplicationMode,
+    {{.json = "replication"},
+     or_null(embedded(kVmReplication)),
+     "The settings of Hyper-V Replica, if it is enabled.",
+     [](const Object& hardware) {
+       return is_replicated(hardware) ? embed(kVmReplication, hardware) : Value();
+     }},
     constant({.json = "operational_status", .cmdlet = "OperationalStatus"}, many(kText), "Ok"),
     constant({.json = "primary_status", .cmdlet = "PrimaryOperationalStatus"}, kText, "Ok"),
     constant({.json = "primary_status_text", .cmdlet = "PrimaryStatusDescription"}, kText,
@@ -463,6 +449,10 @@ Object hardware_object(const Class& type, const Snapshot& snapshot, const pb::Vm
   return object;
 }
 
+const std::string& settings_of_vm(const Object& object) {
+  return object.hardware->settings().options().settings();
+}
+
 Value vm_of_part(const Object& part) {
   return part.group->name();
 }
@@ -485,27 +475,6 @@ const Class kHardware = {
             kInstanceIdKey,
             {},
             kHardwareAssociations},
-};
-
-const Class kFirmware = {
-    .name = "vm_firmware",
-    .schema = "Firmware",
-    .cmdlet = "VMFirmware",
-    .help = "The firmware of a VM of generation 2.",
-    .list = list_firmware,
-    .properties = kFirmwareProperties,
-    .columns = kFirmwareColumns,
-};
-
-const Class kVmSecurity = {
-    .name = "vm_security",
-    .schema = "VmSecurity",
-    .cmdlet = "VMSecurity",
-    .help = "The security settings of a VM. They are stored, but have no effect.",
-    .list = list_per_vm<kVmSecurity>,
-    .find = find_per_vm<kVmSecurity>,
-    .properties = kVmSecurityProperties,
-    .columns = kVmSecurityColumns,
 };
 
 const Class kVmProcessor = {

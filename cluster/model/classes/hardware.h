@@ -30,6 +30,7 @@ Result<Object> find_per_vm(const Snapshot& snapshot, const std::string& name) {
 
 // The parts of one VM, in the classes that have several objects for each VM.
 Objects adapters_of(const Object& hardware);
+std::string adapter_guid(const Object& adapter);
 // Returns the addresses that the adapter has while its guest runs.
 std::vector<std::string> addresses_of(const Object& adapter);
 Objects drives_of(const Object& hardware);
@@ -39,6 +40,7 @@ Objects guest_data_of(const Object& hardware);
 // Returns the key-value items that the guest reports, including the built-in ones.
 std::map<std::string, std::string> guest_items_of(const Object& hardware);
 
+const std::string& settings_of_vm(const Object& object);
 Value vm_of_part(const Object& part);
 // Returns an InstanceID, which begins with the GUID of the VM.
 Value instance_id(const Object& part, const std::string& suffix);
@@ -48,6 +50,8 @@ inline constexpr Property kResourcePool =
     constant({.json = "resource_pool", .cmdlet = "ResourcePoolName"}, kText, "Primordial");
 inline constexpr Association kPartOfSettings[] = {
     {"Msvm_VirtualSystemSettingDataComponent", kPart, kWhole, &kHardware, vm_of_part}};
+inline constexpr std::string_view kSystemNameKey[] = {"SystemName"};
+inline constexpr Association kDeviceOfVm[] = {{"Msvm_SystemDevice", kPart, kWhole, &kVm, key_of}};
 
 // Hyper-V numbers On before Off.
 inline constexpr const Enum& kOnOffState = kChoiceEnum<&passive::kOnOff>;

@@ -113,7 +113,7 @@ Value adapter_alias(const Object& adapter) {
 std::vector<std::string> adapter_addresses(const Object& adapter) {
   std::vector<std::string> addresses = adapter_items(adapter, "Addresses");
   if (adapter.part == 0 || adapter.key.ends_with("#0")) {
-    addresses.insert(addresses.begin(), node_address(adapter).text + "/24");
+    addresses.insert(addresses.begin(), interface_address(adapter).text + "/24");
   }
   return addresses;
 }

@@ -1,87 +1,19 @@
 // The disks and volumes of a node, in the several WMI classes that Windows has for them.
-//
-// Disk 0 holds the drive C:. Next come the disks of the Cluster Shared Volumes, the Physical Disk
-// resources and the available disks, each with at most one partition. Object::part is the number
-// of the disk.
-#include <algorithm>
 #include <sstream>
 
-#include "cluster/base/units.h"
-#include "cluster/hardware/hardware.h"
-#include "cluster/model/classes.h"
-#include "cluster/property/resource_types.h"
-#include "cluster/state/configuration.h"
+#include "cluster/model/classes/host_disks.h"
 
 namespace failsim::model {
 namespace {
 
 constexpr std::string_view kStorageSpace = "root/microsoft/windows/storage";
-constexpr std::uint64_t kSystemDriveBytes = 128 * kGibibyte;
-constexpr std::uint64_t kSystemDriveFreeBytes = 96 * kGibibyte;
-
-enum DiskUse : std::uint8_t { kSystemUse = 1, kSharedUse = 2, kResourceUse = 4, kNoUse = 8 };
-constexpr int kClusterUses = kSharedUse | kResourceUse;
-constexpr int kAllUses = kSystemUse | kClusterUses | kNoUse;
-
-template <const Class& kType, int kUses>
-Objects list_host_volumes(const Snapshot& snapshot) {
-  Objects disks;
-  int number = 0;
-  const auto add = [&](DiskUse use, const std::string& key) {
-    Object disk = {.type = &kType,
-                   .snapshot = &snapshot,
-                   .key = key,
-                   .node = &host_of(snapshot),
-                   .part = number++};
-    if (use == kResourceUse) disk.resource = resource_named(snapshot.state, key);
-    if ((use & kUses) != 0) disks.push_back(std::move(disk));
-  };
-  add(kSystemUse, "C:");
-  for (const std::string& name : volume_names(snapshot.state)) add(kSharedUse, name);
-  for (const auto& [name, resource] : snapshot.state.resources()) {
-    if (resource->type() == kPhysicalDisk) add(kResourceUse, name);
-  }
-  for (const std::string& name : configuration_names(snapshot.state, ObjectKind::kAvailableDisk))
-    add(kNoUse, name);
-  return disks;
-}
-
-DiskUse use_of(const Object& disk) {
-  if (disk.part == 0) return kSystemUse;
-  if (!disk.resource.name.empty()) return kResourceUse;
-  return disk.state().has(ObjectKind::kVolume, disk.key) ? kSharedUse : kNoUse;
-}
-
-bool is_shared(const Object& volume) {
-  return use_of(volume) == kSharedUse;
-}
-
-// Returns an entry of the property DiskLayout.
-std::string layout_of(const Object& disk, std::string_view name, std::string_view usual = "") {
-  const DiskUse use = use_of(disk);
-  if (use == kSystemUse) return std::string(usual);
-  const ObjectKind unshared = use == kNoUse ? ObjectKind::kAvailableDisk : ObjectKind::kResource;
-  return list_entry(disk.state(), {use == kSharedUse ? ObjectKind::kVolume : unshared, disk.key},
-                    "DiskLayout", name, usual);
-}
-
-bool has_partition(const Object& disk) {
-  return layout_of(disk, "PartitionStyle") != "RAW" && layout_of(disk, "Partitions") != "0";
-}
 
 Value partition_count(const Object& disk) {
   return has_partition(disk) ? 1U : 0U;
 }
 
-template <const Class& kType, int kUses>
-Objects list_partitions(const Snapshot& snapshot) {
-  Objects partitions = list_host_volumes<kType, kUses>(snapshot);
-  std::erase_if(partitions, [](const Object& disk) { return !has_partition(disk); });
-  return partitions;
-}
-
 Value is_disk_offline(const Object& disk) {
-  return use_of(disk) == kNoUse && layout_of(disk, "IsOffline") == "True";
+  return (use_of(disk) & kClusterUses) == 0 && layout_of(disk, "IsOffline") == "True";
 }
 
 Value drive_letter(const Object& volume) {
@@ -96,68 +28,23 @@ Value allocation_unit(const Object& volume) {
   return bytes;
 }
 
-std::uint64_t total_bytes(const Object& disk) {
-  const ClusterState& state = disk.state();
-  switch (use_of(disk)) {
-    case kSystemUse:
-      return kSystemDriveBytes;
-    case kSharedUse:
-      return capacity_of(state, disk.key);
-    case kResourceUse:
-      return state.property(ObjectKind::kResource, disk.key, "DiskSize").number() * kMebibyte;
-    default:
-      return state.property(ObjectKind::kAvailableDisk, disk.key, "Size").number() * kMebibyte;
-  }
+Value letter_with_colon(const Object& volume) {
+  return folder_of_volume(volume);
 }
 
-std::uint64_t free_bytes(const Object& volume) {
-  if (use_of(volume) == kSystemUse) return kSystemDriveFreeBytes;
-  return is_shared(volume) ? bytes_free(volume.state(), volume.key) : total_bytes(volume);
-}
-
-template <std::uint64_t (*kBytes)(const Object&), std::uint64_t kUnit = 1>
-Value in_units(const Object& volume) {
-  return kBytes(volume) / kUnit;
-}
-
-// A shared volume has the Id of its object in PowerShell.
-std::string guid_of_volume(const Object& volume) {
-  if (use_of(volume) == kSystemUse)
-    return derived_guid(volume.state(), "SystemDrive", volume.node->name());
-  return derived_guid(volume.state(), "ClusterSharedVolume", volume.key);
-}
-
-Value device_path(const Object& volume) {
-  return R"(\\?\Volume{)" + guid_of_volume(volume) + R"(}\)";
-}
-
-std::string folder_of_volume(const Object& volume) {
-  return is_shared(volume) ? std::string(kVolumesRoot) + "\\" + volume.key : "C:";
+template <const Class& kType, int kUses>
+Objects list_mount_points(const Snapshot& snapshot) {
+  Objects volumes = list_partitions<kType, kUses>(snapshot);
+  std::erase_if(volumes, [](const Object& volume) { return folder_of_volume(volume).empty(); });
+  return volumes;
 }
 
 Value mount_point(const Object& volume) {
   return folder_of_volume(volume) + "\\";
 }
 
-Value name_as_resource(const Object& disk) {
-  return volume_resource_name(disk.key);
-}
-
-Value volume_label(const Object& volume) {
-  if (use_of(volume) == kSystemUse) return "System";
-  return layout_of(volume, "Label", volume_resource_name(volume.key));
-}
-
-Value file_system(const Object& volume) {
-  return is_shared(volume) ? "CSVFS" : layout_of(volume, "FileSystem", "NTFS");
-}
-
 Value is_system_drive(const Object& volume) {
   return use_of(volume) == kSystemUse;
-}
-
-Value disk_number(const Object& disk) {
-  return static_cast<std::uint32_t>(disk.part);
 }
 
 Value name_of_host(const Object& volume) {
@@ -170,12 +57,12 @@ bool is_usable(const Object& volume) {
 }
 
 constexpr Property kLogicalDiskProperties[] = {
-    {{.wmi = "DeviceID"}, kText, "The drive letter.", key_of},
-    {{.wmi = "Name"}, kText, "The drive letter.", key_of},
-    {{.wmi = "Caption"}, kText, "The drive letter.", key_of},
+    {{.wmi = "DeviceID"}, kText, "The drive letter.", letter_with_colon},
+    {{.wmi = "Name"}, kText, "The drive letter.", letter_with_colon},
+    {{.wmi = "Caption"}, kText, "The drive letter.", letter_with_colon},
     constant({.wmi = "Description"}, kText, "Local Fixed Disk"),
     constant({.wmi = "DriveType"}, kUint32, "3"),
-    {{.wmi = "FileSystem"}, kText, "NTFS.", file_system},
+    {{.wmi = "FileSystem"}, kText, "NTFS or ReFS.", file_system},
     {{.wmi = "VolumeName"}, kText, "The label of the volume.", volume_label},
     {{.wmi = "SystemName"}, kText, "The name of the node.", name_of_host},
     {{.wmi = "Size"}, kUint64, "The size in bytes.", in_units<total_bytes>},
@@ -189,7 +76,7 @@ constexpr Property kWin32VolumeProperties[] = {
     {{.wmi = "DriveLetter"},
      or_null(kText),
      "The drive letter. A shared volume has none.",
-     [](const Object& volume) { return is_shared(volume) ? Value() : Value(volume.key); }},
+     [](const Object& volume) { return is_shared(volume) ? Value() : letter_with_colon(volume); }},
     {{.wmi = "Label"}, kText, "The label of the volume.", volume_label},
     {{.wmi = "FileSystem"}, kText, "NTFS, ReFS or CSVFS.", file_system},
     {{.wmi = "Capacity"}, kUint64, "The size in bytes.", in_units<total_bytes>},
@@ -281,8 +168,7 @@ Value disk_path(const Object& disk) {
 
 Value access_paths(const Object& partition) {
   std::vector<Value> paths = {device_path(partition)};
-  if ((use_of(partition) & (kSystemUse | kSharedUse)) != 0)
-    paths.insert(paths.begin(), mount_point(partition));
+  if (!folder_of_volume(partition).empty()) paths.insert(paths.begin(), mount_point(partition));
   return paths;
 }
 
@@ -364,6 +250,12 @@ constexpr Property kStorageDiskProperties[] = {
     constant({.wmi = "LogicalSectorSize"}, kUint32, "512"),
     constant({.wmi = "PhysicalSectorSize"}, kUint32, "4096"),
     {{.wmi = "Path"}, kText, "The path of the disk.", disk_path},
+    {{.wmi = "Location"},
+     kText,
+     "The path of a mounted virtual hard disk, or Integrated.",
+     [](const Object& disk) -> Value {
+       return use_of(disk) == kMountedUse ? disk.key : "Integrated";
+     }},
     {{.wmi = "UniqueId"}, kText, "The GUID again.", guid_of_disk},
     {{.wmi = "SerialNumber"},
      kText,
@@ -407,127 +299,22 @@ constexpr Property kPhysicalDiskProperties[] = {
     constant({.wmi = "CanPool"}, kFlag, "false"),
 };
 
-constexpr Property kClusterDiskProperties[] = {
-    {{.wmi = "Id"}, kText, "A GUID that is derived from the name of the volume.", guid_of_disk},
-    {{.wmi = "GptGuid"}, kText, "The same GUID.", guid_of_disk},
-    {{.wmi = "Number"}, kUint32, "The number of the disk.", disk_number},
-    {{.wmi = "Name"}, kText, "The name of the disk as a resource.", name_as_resource},
-    {{.wmi = "Size"}, kUint64, "The size in bytes.", in_units<total_bytes>},
-};
-
-constexpr Property kClusterPartitionProperties[] = {
-    {{.wmi = "Path"}, kText, "The path that contains the GUID of the volume.", device_path},
-    {{.wmi = "VolumeGuid"},
-     kText,
-     "The GUID of the volume.",
-     [](const Object& volume) -> Value { return guid_of_volume(volume); }},
-    {{.wmi = "MountPoints"},
-     many(kText),
-     "The folder of a shared volume.",
-     [](const Object& volume) -> Value {
-       return is_shared(volume) ? std::vector{folder_of_volume(volume)}
-                                : std::vector<std::string>();
-     }},
-    {{.wmi = "VolumeLabel"}, kText, "The label of the volume.", volume_label},
-    {{.wmi = "FileSystem"}, kText, "NTFS, ReFS or CSVFS.", file_system},
-    {{.wmi = "TotalSize"}, kUint32, "The size in MiB.", in_units<total_bytes, kMebibyte>},
-    {{.wmi = "FreeSpace"}, kUint32, "The free space in MiB.", in_units<free_bytes, kMebibyte>},
-    constant({.wmi = "PartitionNumber"}, kUint32, "1"),
-};
-
-Value fault_state(const Object& volume) {
-  switch (volume.state().property(ObjectKind::kVolume, volume.key, "State").number()) {
-    case pb::VOLUME_UNAVAILABLE:
-      return 2U;
-    case pb::VOLUME_ACTIVE_VOLUME_REDIRECTED:
-      return 1U;
-    default:
-      return 0U;
-  }
-}
-
-constexpr Property kMountedVolumeProperties[] = {
-    {{.wmi = "Name"},
-     kText,
-     "The mount point.",
-     [](const Object& volume) -> Value { return folder_of_volume(volume); }},
-    {{.wmi = "VolumeName"}, kText, "The path that contains the GUID of the volume.", device_path},
-    {{.wmi = "FaultState"},
-     kUint32,
-     "0 No Faults, 1 Redirected Access or 2 No Access.",
-     fault_state},
-    constant({.wmi = "BackupState"}, kUint32, "0"),
-};
-
-Value volume_resource_state(const Object& volume) {
-  return volume.state().property(ObjectKind::kVolume, volume.key, "State").number() ==
-                 pb::VOLUME_UNAVAILABLE
-             ? pb::RESOURCE_OFFLINE
-             : pb::RESOURCE_ONLINE;
-}
-
-Value volume_resource_owner(const Object& volume) {
-  return volume.state().property(ObjectKind::kVolume, volume.key, "OwnerNode").text();
-}
-
-constexpr Property kVolumeResourceProperties[] = {
-    {{.wmi = "Name"}, kText, "The name of the volume as a resource.", name_as_resource},
-    {{.wmi = "State"},
-     kUint32,
-     "3 Offline while the volume is Unavailable, and otherwise 2 Online.",
-     volume_resource_state},
-    {{.wmi = "OwnerNode"}, kText, "The coordinator node.", volume_resource_owner},
-    {{.wmi = "OwnerGroup"},
-     kText,
-     "The GUID of the volume, as the name of its hidden group.",
-     [](const Object& volume) -> Value { return guid_of_volume(volume); }},
-    {{.wmi = "Id"},
-     kText,
-     "The GUID of the volume.",
-     [](const Object& volume) -> Value { return guid_of_volume(volume); }},
-    {{.wmi = "StatusInformation"},
-     kUint64,
-     "1 in maintenance mode, 2 with redirected access, and otherwise 0.",
-     [](const Object& volume) -> Value {
-       const auto setting = [&volume](std::string_view name) {
-         return volume.state().property(ObjectKind::kVolume, volume.key, name).number();
-       };
-       return setting("MaintenanceMode") != 0 ? 1 : 2 * setting("RedirectedAccess");
-     }},
-    constant({.wmi = "Type"}, kText, kPhysicalDisk),
-    constant({.wmi = "CoreResource"}, kFlag, "false"),
-    constant({.wmi = "Description"}, kText, ""),
-    constant({.wmi = "RestartAction"}, kUint32, "2"),
-    constant({.wmi = "IsClusterSharedVolume"}, kFlag, "true"),
-};
-constexpr Association kVolumeResourceAssociations[] = {
-    {"MSCluster_NodeToActiveResource", kPart, kWhole, &kNode, volume_resource_owner},
-    {"MSCluster_ResourceToDisk", kWhole, kPart, &kClusterDisk, key_of}};
-
 constexpr std::string_view kUniqueIdKey[] = {"UniqueId"};
 constexpr std::string_view kNumberKey[] = {"Number"};
 constexpr std::string_view kDiskNumberKey[] = {"DiskNumber"};
-constexpr std::string_view kDiskIdKey[] = {"Id"};
-constexpr std::string_view kPathKey[] = {"Path"};
-constexpr Association kClusterDiskAssociations[] = {
-    {"MSCluster_DiskToDiskPartition", kWhole, kPart, &kClusterPartition, key_of}};
 
 }  // namespace
 
-Value guid_of_disk(const Object& disk) {
-  return "{" + derived_guid(disk.state(), "Disk", guid_of_volume(disk)) + "}";
-}
-
 const Class kLogicalDisk = {
-    .help = "The system drive of the node. Its sizes are constant.",
-    .list = list_host_volumes<kLogicalDisk, kSystemUse>,
+    .help = "A volume that has a drive letter. Files do not reduce its free space.",
+    .list = list_mount_points<kLogicalDisk, kAllUses & ~kSharedUse>,
     .properties = kLogicalDiskProperties,
     .wmi = {kCimv2, "Win32_LogicalDisk", kDeviceIdKey},
 };
 
 const Class kWin32Volume = {
-    .help = "The system drive of the node, or a Cluster Shared Volume.",
-    .list = list_host_volumes<kWin32Volume, kSystemUse | kSharedUse>,
+    .help = "A volume that has a drive letter, or a Cluster Shared Volume.",
+    .list = list_mount_points<kWin32Volume, kAllUses>,
     .properties = kWin32VolumeProperties,
     .wmi = {kCimv2, "Win32_Volume", kDeviceIdKey},
 };
@@ -586,34 +373,6 @@ const Class kDiskPartition = {
     .list = list_partitions<kDiskPartition, kAllUses>,
     .properties = kDiskPartitionProperties,
     .wmi = {kCimv2, "Win32_DiskPartition", kDeviceIdKey, {}, kDiskPartitionAssociations},
-};
-
-const Class kClusterDisk = {
-    .help = "The disk of a Cluster Shared Volume or of a Physical Disk resource.",
-    .list = list_host_volumes<kClusterDisk, kClusterUses>,
-    .properties = kClusterDiskProperties,
-    .wmi = {kMsCluster, "MSCluster_Disk", kDiskIdKey, {}, kClusterDiskAssociations},
-};
-
-const Class kVolumeResource = {
-    .help = "A Cluster Shared Volume as a resource. Only WMI lists it with the other resources.",
-    .list = list_host_volumes<kVolumeResource, kSharedUse>,
-    .properties = kVolumeResourceProperties,
-    .wmi = {kMsCluster, "MSCluster_Resource", kNameKey, {}, kVolumeResourceAssociations},
-};
-
-const Class kClusterPartition = {
-    .help = "The partition of such a disk.",
-    .list = list_partitions<kClusterPartition, kClusterUses>,
-    .properties = kClusterPartitionProperties,
-    .wmi = {kMsCluster, "MSCluster_DiskPartition", kPathKey},
-};
-
-const Class kMountedVolume = {
-    .help = "A Cluster Shared Volume at its mount point.",
-    .list = list_host_volumes<kMountedVolume, kSharedUse>,
-    .properties = kMountedVolumeProperties,
-    .wmi = {kMsCluster, "MSCluster_ClusterSharedVolume", kNameKey},
 };
 
 }  // namespace failsim::model

@@ -36,10 +36,10 @@ Value embedded_interfaces(const Object& network) {
   return interfaces;
 }
 
-// All networks are in the subnet of the nodes.
 Value network_address(const Object& network) {
-  const std::string first =
-      address_in(network.snapshot->subnet, network.state().nodes().begin()->second->address());
+  Object interface = network;
+  interface.node = &*network.state().nodes().begin()->second;
+  const std::string first = interface_address(interface).text;
   return first.substr(0, first.rfind('.') + 1) + "0";
 }
 
@@ -150,8 +150,8 @@ constexpr Property kInterfaceProperties[] = {
      derived_id},
     {{.json = "address", .wmi = "Address", .cmdlet = "Address"},
      kText,
-     "The IP address of the node.",
-     node_address},
+     "The IP address of the node on this network.",
+     interface_address},
     {{.json = "adapter", .wmi = "Adapter", .cmdlet = "Adapter"},
      kText,
      "The description of the network adapter.",
@@ -159,8 +159,8 @@ constexpr Property kInterfaceProperties[] = {
     kClusterOfObject,
     {{.json = "ipv4_addresses", .cmdlet = "Ipv4Addresses"},
      many(kText),
-     "The IP address of the node.",
-     [](const Object& interface) -> Value { return std::vector{node_address(interface)}; }},
+     "The IP address of the node on this network.",
+     [](const Object& interface) -> Value { return std::vector{interface_address(interface)}; }},
     constant({.json = "ipv6_addresses", .cmdlet = "Ipv6Addresses"}, many(kText), ""),
     constant({.json = "uses_dhcp", .cmdlet = "DhcpEnabled"}, kUint32, "0"),
     constant({.json = "description", .cmdlet = "Description"}, kText, ""),
@@ -180,6 +180,12 @@ Objects list_interfaces(const Snapshot& snapshot) {
 }
 
 }  // namespace
+
+Value interface_address(const Object& interface) {
+  const std::string own = node_address(interface).text;
+  if (interface.network == 1 || own.find('.') == std::string::npos) return own;
+  return address_in("198.18." + std::to_string(interface.network), own);
+}
 
 const Class kNetwork = {
     .name = "network",

@@ -10,8 +10,8 @@ constexpr Property idle_counter(std::string_view name) {
 }
 
 constexpr Property kProcessorCounters[] = {
+    constant({.wmi = "PercentIdleTime"}, kUint64, "100"),  // Processes lack only this counter.
     constant({.wmi = "Name"}, kText, "_Total"),
-    constant({.wmi = "PercentIdleTime"}, kUint64, "100"),
     idle_counter("PercentProcessorTime"),
     idle_counter("PercentPrivilegedTime"),
     idle_counter("PercentUserTime"),
@@ -92,6 +92,13 @@ const Class kProcessorPerformance = {
     .list = host_objects<kProcessorPerformance>,
     .properties = kProcessorCounters,
     .wmi = {kCimv2, "Win32_PerfFormattedData_PerfOS_Processor", kNameKey},
+};
+
+const Class kProcessPerformance = {
+    .help = "The load of all processes together. No single process is simulated.",
+    .list = host_objects<kProcessPerformance>,
+    .properties = std::span(kProcessorCounters).subspan(1),
+    .wmi = {kCimv2, "Win32_PerfFormattedData_PerfProc_Process", kNameKey},
 };
 
 const Class kMemoryPerformance = {

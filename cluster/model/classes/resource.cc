@@ -168,9 +168,7 @@ Result<pb::Request> change_possible_owner(const Call& call) {
     return Error{Code::kNoPossibleOwner, node + " is the last possible owner of the resource.",
                  "Add another possible owner first."};
   }
-  const ObjectName object = owners_object(call.object);
-  return set_property_request(object, *find(object.kind, "PossibleOwners"),
-                              joined_items(owners).value());
+  return edit_list_request(call.state(), owners_object(call.object), "PossibleOwners", owners);
 }
 
 Result<pb::Request> set_dependency_expression(const Call& call) {

@@ -61,10 +61,8 @@ Result<pb::Request> change_service(const Object& service, std::string_view prope
   const std::string prefix = service.key + "=";
   std::erase_if(entries, [&](const std::string& entry) { return entry.starts_with(prefix); });
   entries.push_back(prefix + std::string(value));
-  const Result<std::string> text = joined_items(entries);
-  if (!text) return text.error();
-  return set_property_request({ObjectKind::kNode, service.node->name()},
-                              *find(ObjectKind::kNode, property), text.value());
+  return edit_list_request(service.state(), {ObjectKind::kNode, service.node->name()}, property,
+                           entries);
 }
 
 bool lacks_cluster(const Object& service) {

@@ -16,9 +16,13 @@ failsim::Value setting_of_host(const Object& host, std::string_view name) {
   return host.state().property(ObjectKind::kNode, host.key, name);
 }
 
-Value default_folder(const Object& host, std::string_view name) {
+Value chosen_or(const Object& host, std::string_view name, const std::string& usual) {
   const std::string chosen = setting_of_host(host, name).text();
-  return chosen.empty() ? volume_folder(first_volume(host.state())) : chosen;
+  return chosen.empty() ? usual : chosen;
+}
+
+Value default_folder(const Object& host, std::string_view name) {
+  return chosen_or(host, name, volume_folder(first_volume(host.state())));
 }
 
 Value performance_option(const Object& host) {
@@ -87,8 +91,16 @@ constexpr Property kVmHostProperties[] = {
        return to_text(default_value(*lookup(ObjectKind::kVm, "ConfigurationVersion").value())) +
               ".0";
      }},
-    constant({.json = "first_mac", .cmdlet = "MacAddressMinimum"}, kText, "00155D000000"),
-    constant({.json = "last_mac", .cmdlet = "MacAddressMaximum"}, kText, "00155DFFFFFF"),
+    {{.json = "first_mac", .cmdlet = "MacAddressMinimum"},
+     kText,
+     "",
+     [](const Object& host) { return chosen_or(host, "MacAddressMinimum", "00155D000000"); },
+     "MacAddressMinimum"},
+    {{.json = "last_mac", .cmdlet = "MacAddressMaximum"},
+     kText,
+     "",
+     [](const Object& host) { return chosen_or(host, "MacAddressMaximum", "00155DFFFFFF"); },
+     "MacAddressMaximum"},
     constant({.json = "has_iov", .cmdlet = "IovSupport"}, kFlag, "false"),
 };
 constexpr std::string_view kVmHostColumns[] = {"name", "memory_bytes", "migrates", "vm_path"};

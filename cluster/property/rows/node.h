@@ -33,12 +33,31 @@ constexpr PropertySpec kNodeRows[] = {
     script_list(kNode, "Features",
                 "The Windows features that are installed besides those that every node has.",
                 "Install-WindowsFeature (ServerManager)"),
+    for_scripts(
+        script_list(
+            kNode, "HostObjects",
+            "The firewall rules, NAT networks and similar objects that scripts have configured, "
+            "each property as `KIND/NAME/PROPERTY=VALUE`. Names and values are percent-encoded.",
+            "New-NetNat (NetNat)"),
+        12),
     script_list(kNode, "HotFixes",
                 "The installed updates, each as its ID, a space and the date. By default there is "
                 "one, KB9000000.",
                 "Get-HotFix"),
     script_text(kNode, "Location", "A free-form location of the node.",
                 "Set-ClusterFaultDomain (FailoverClusters)"),
+    for_scripts(
+        script_text(
+            kNode, "MacAddressMaximum",
+            "The last MAC address that is shown as the range for VMs; empty for the default.",
+            "Set-VMHost (Hyper-V)"),
+        12),
+    for_scripts(
+        script_text(
+            kNode, "MacAddressMinimum",
+            "The first MAC address that is shown as the range for VMs; empty for the default.",
+            "Set-VMHost (Hyper-V)"),
+        12),
     of_life(kNode, "MaximumStorageMigrations", 1, 1000, 2, "migrations",
             "The maximum number of simultaneous storage migrations on the node; further requests "
             "are rejected.",

@@ -135,7 +135,9 @@ constexpr PropertySpec kResourceRows[] = {
                "If 1, the resource runs in its own resource monitor process.", kResourcePage),
         "there are no resource monitor processes"),
     private_text({kGenericService}, "ServiceName", "The name of the Windows service."),
-    private_text({kFileShareWitness}, "SharePath", "The UNC path of the file share."),
+    private_text(
+        {kFileShareWitness}, "SharePath",
+        "The UNC path of the file share. By default, the share has the name of the cluster."),
     private_text({kGenericService}, "StartupParameters",
                  "The arguments that the service is started with."),
     private_text({kIpAddress}, "SubnetMask", "The subnet mask of the address."),

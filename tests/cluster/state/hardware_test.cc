@@ -1,6 +1,8 @@
 // Requests for virtual hardware and disks, and the JSON in which older releases stored them.
 #include <gtest/gtest.h>
 
+#include "cluster/model/method.h"
+#include "cluster/state/disks.h"
 #include "cluster/state/vm_hardware.h"
 #include "tests/cluster/state/commanded_cluster.h"
 
@@ -31,6 +33,64 @@ class Hardware : public CommandedCluster {
     perform(command);
   }
 };
+
+TEST_F(Hardware, AConditionalWriteIsRefusedAfterAnotherChange) {
+  raise_level();
+  const ObjectName node = {ObjectKind::kNode, "node-1"};
+  const pb::Request first = model::edit_list_request(state, node, "Shares", {"a=C:"}).take();
+  const pb::Request second = model::edit_list_request(state, node, "Shares", {"b=C:"}).take();
+  EXPECT_EQ(ask(first).code(), 0u);
+  EXPECT_EQ(static_cast<Code>(ask(second).code()), Code::kRevisionMismatch);
+  EXPECT_EQ(to_text(state.property(node.kind, node.name, "Shares")), "a=C:");
+  set_level(11);
+  EXPECT_TRUE(level_too_low(state, second));
+  EXPECT_FALSE(level_too_low(state, model::edit_list_request(state, node, "Shares", {}).take()));
+}
+
+TEST_F(Hardware, NewSettingsAreRefusedAsAnOlderProgramRefusesThem) {
+  const std::string stored = R"({"Settings":"NumLockEnabled=True"})";
+  set_level(11);
+  expect_refused("vm set db --settings numlockenabled=true", Code::kInvalidParameter);
+  expect_refused("disk create D:/a.vhdx --size 8MiB --settings Label=a", Code::kInvalidParameter);
+  EXPECT_EQ(set_json("db", stored), Code::kInvalidData);
+  raise_level();
+  run("vm set db --settings numlockenabled=true");
+  EXPECT_EQ(json("db"), stored);
+}
+
+TEST_F(Hardware, DrivesAndChildrenFollowAMovedDisk) {
+  raise_level();
+  run("disk create D:/a.vhdx --size 8MiB");
+  run("disk create D:/child.vhdx --parent D:/a.vhdx");
+  run("drive add db --path D:/a.vhdx");
+  expect_refused("disk set D:/a.vhdx --to d:/CHILD.vhdx", Code::kFileExists);
+  run("disk set d:/A.vhdx --to E:/b.vhdx");
+  EXPECT_EQ(shown("disk", "D:/child.vhdx", "parent"), "E:\\b.vhdx");
+  EXPECT_EQ(disk_users(state)["e:\\b.vhdx"].size(), 1u);
+  EXPECT_FALSE(find_disk(state, "D:\\a.vhdx"));
+}
+
+TEST_F(Hardware, ForceDeletesOnlyADiskThatNothingHasOpen) {
+  raise_level();
+  run("vm create up --memory 4MiB --disk D:/up.vhdx --disk-size 8MiB --start");
+  expect_refused("disk delete D:/up.vhdx --force", Code::kSharingViolation);
+  const std::string own = own_disk_path(*state.vm("db"));
+  ASSERT_EQ(set(ObjectKind::kVm, "db", "DiskSize", "100").code(), 0u);
+  run("disk set '" + own + "' --settings MountedOn=node-1");
+  EXPECT_EQ(find_disk(state, own).value_or(DiskFile()).file_bytes, 100 * kMebibyte);
+  expect_refused("disk delete '" + own + "' --force", Code::kSharingViolation);
+  run("disk set '" + own + "' --settings MountedOn=");
+  run("disk delete '" + own + "' --force");
+  EXPECT_FALSE(find_disk(state, own));
+}
+
+TEST_F(Hardware, AVmTakesAGivenGuidUnlessAnotherHasIt) {
+  const std::string guid = "ABCDEF01-0000-4000-8000-000000000001";
+  run("vm create one --memory 4MiB --id {abcdef01-0000-4000-8000-000000000001}");
+  EXPECT_EQ(state.vm("one")->vm_id(), guid);
+  expect_refused("vm create two --memory 4MiB --id " + guid, Code::kAlreadyExists);
+  expect_refused("vm create two --memory 4MiB --id 7", Code::kInvalidData);
+}
 
 TEST_F(Hardware, TwoClientsDoNotLoseEachOthersChange) {
   const pb::Request first = request_of("vm set db --processors 4");
