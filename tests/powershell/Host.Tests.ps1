@@ -198,16 +198,24 @@ Set-Location C:\ClusterStorage\Volume1
 $null = New-VHD C:\ClusterStorage\Volume1\base.vhdx 8MB -Fixed
 Copy-Item base.vhdx copy.vhdx; Rename-Item copy.vhdx kept.vhdx
 Get-ChildItem *.vhdx | ForEach-Object { "$($_.FullName) $($_.Length)" }
-$null = New-VM filed -VHDPath (Get-Item kept.vhdx).FullName
+$null = New-VM filed 16MB -VHDPath (Get-Item kept.vhdx).FullName | Start-VM
 Remove-Item base.vhdx
 '@ }
         $made.stdout, $made.stderr | Should -Be "C:\ClusterStorage\Volume1\base.vhdx 8388608`r`nC:\ClusterStorage\Volume1\kept.vhdx 8388608`r`n", ''
         (Invoke-Failsim disk list).path -match 'base|copy|kept' | Should -Be 'C:\ClusterStorage\Volume1\kept.vhdx'
         $refused = Send-Job $gateway @{ script = 'Remove-Item C:\ClusterStorage\Volume1\kept.vhdx' }
         "$($refused.exit) $($refused.stderr)" | Should -BeLike "1 *undone*in use by VM 'filed'*"
-        (Send-Job $gateway @{ script = 'Remove-VM filed -Force; Test-Path C:\ClusterStorage\Volume1\kept.vhdx' }).stdout | Should -Be "True`r`n"
+        (Send-Job $gateway @{ script = 'Stop-VM filed -TurnOff; Remove-VM filed -Force; Test-Path C:\ClusterStorage\Volume1\kept.vhdx' }).stdout | Should -Be "True`r`n"
         $null = Invoke-Failsim disk delete kept.vhdx
         (Send-Job $gateway @{ script = 'Test-Path C:\ClusterStorage\Volume1\kept.vhdx' }).stdout | Should -Be "False`r`n"
+    }
+
+    It 'does not start a disabled task' {
+        $ran = Send-Job $gateway @{ script = @'
+(Register-ScheduledTask idle (New-ScheduledTaskAction hostname) | Disable-ScheduledTask).State; Start-ScheduledTask idle
+(Enable-ScheduledTask idle).Settings.Enabled; Unregister-ScheduledTask idle
+'@ }
+        "$($ran.stdout)$($ran.stderr)" | Should -BeLike "Disabled`r`nTrue*'idle' is disabled*"
     }
 
     It 'runs scheduled tasks' {

@@ -36,6 +36,110 @@ Describe 'Provisioning' {
         $null = Invoke-Failsim disk delete extra.vhd
     }
 
+    It 'has a BIOS, a DVD drive and ports in generation 1' {
+        $first = New-VM first 16MB -Generation 1 -BootDevice VHD
+        "$((Get-VMBios first).StartupOrder) $($first.DVDDrives.ControllerNumber)" | Should -Be 'IDE CD LegacyNetworkAdapter Floppy 1'
+        (Set-VMBios first -EnableNumLock -Passthru).NumLockEnabled | Should -BeTrue
+        { Get-VMBios made } | Should -Throw '*has no BIOS*'
+        Set-VMComPort first 2 \\.\pipe\debug
+        $first.ComPort1.Path, $first.ComPort2.Path | Should -Be '', \\.\pipe\debug
+        (Set-VMVideo first Single 800 600 -Passthru).VerticalResolution | Should -Be 600
+        $drive = Add-VMScsiController first -Passthru | Add-VMHardDiskDrive -Path second.vhdx -Passthru
+        "$($drive.ControllerType) $($drive.ControllerNumber)" | Should -Be 'SCSI 1'
+        { Remove-VMScsiController first 1 } | Should -Throw '*Remove the drives*'
+        $drive | Remove-VMHardDiskDrive
+        Remove-VMScsiController first 1
+        Get-VMScsiController first | Should -HaveCount 1
+        Remove-VM first -Force
+    }
+
+    It 'meters a VM, and waits for its guest' {
+        { Measure-VM web } | Should -Throw '*not enabled*'
+        Enable-VMResourceMetering web
+        (Measure-VM web).AverageMemoryUsage | Should -Be 16
+        Disable-VMResourceMetering web
+        (Wait-VM web -Passthru).ResourceMeteringEnabled | Should -BeFalse
+        { Wait-VM made -Timeout 1 } | Should -Throw '*not responded in time*'
+    }
+
+    It 'moves the files of a VM to the given folders, and merges disks' {
+        $root, $moved = 'C:\ClusterStorage\Volume1', (New-VM moved 16MB)
+        Move-VMStorage moved $root\new
+        $moved.Path, $moved.HardDrives.Path | Should -Be $root\new, "$root\new\Virtual Hard Disks\moved.vhdx"
+        Move-VMStorage moved -Vhds @{ SourceFilePath = $moved.HardDrives.Path; DestinationFilePath = "$root\base.vhdx" }
+        $moved.Path, $moved.HardDrives.Path | Should -Be $root\new, $root\base.vhdx
+        (New-VHD top.vhdx -ParentPath base.vhdx | Merge-VHD -Passthru).Path | Should -Be $root\base.vhdx
+        { Get-VHD top.vhdx } | Should -Throw '*not an existing*'
+        { Merge-VHD base.vhdx } | Should -Throw '*not a differencing disk*'
+        Remove-VM moved -Force
+    }
+
+    It 'stores NAT networks, firewall rules and exclusions for each node' {
+        $null = New-NetNat 'a/b;c=*' -InternalIPInterfaceAddressPrefix 10.0.0.0/24
+        (Get-NetNat).Name, @(Get-NetNat -CimSession node-2).Count | Should -Be 'a/b;c=*', 0
+        Get-NetNat | Remove-NetNat
+        Get-NetNat | Should -BeNullOrEmpty
+        New-NetFirewallRule -DisplayName probe -LocalPort 80, 443 -CimSession node-2 | Disable-NetFirewallRule
+        (Get-NetFirewallRule -Enabled False -CimSession node-2).LocalPort | Should -Be 80, 443
+        Set-NetFirewallProfile Public -Enabled False
+        (Get-NetFirewallProfile).Enabled | Should -Be $true, $true, $false
+        Add-MpPreference -ExclusionPath C:\a, C:\b
+        Remove-MpPreference -ExclusionPath c:\A
+        (Get-MpPreference).ExclusionPath | Should -Be C:\b
+        Set-VMKeyProtector old -ComputerName node-3 -KeyProtector (New-HgsGuardian own -GenerateCertificates | New-HgsKeyProtector).RawData
+        (Get-VMSecurity old -ComputerName node-3).HasKeyProtector | Should -BeTrue
+    }
+
+    It 'repeats the change of a list that another client has changed meanwhile' {
+        $global:Error.Clear()
+        & (Get-Module Failsim) {
+            Update-ListProperty (Get-Connection) node/node-3 Shares {
+                if (-not $args[0]) { $null = failsim property set node/node-3 Shares theirs=C:\ }
+                $args[0] + 'mine=C:\'
+            }
+        }
+        (Get-SmbShare -Special $false -CimSession node-3).Name | Should -Be theirs, mine
+        $global:Error | Should -BeNullOrEmpty
+    }
+
+    It 'gives each network its own subnet, and copies states as words' {
+        (Get-ClusterNetwork)[1].Address | Should -Be 198.18.2.0
+        (Get-VMHost 198.18.2.3).Name | Should -Be node-3
+        (Invoke-Command node-2 { Get-ClusterGroup web }).State -ne 'Online' | Should -BeFalse
+    }
+
+    It 'keeps the state of a replication, from which its health follows' {
+        { Suspend-VMReplication made } | Should -Throw '*not enabled*'
+        (Enable-VMReplication made far.example 80 Kerberos -ReplicationFrequencySec 30 -Passthru).LastReplicationTime | Should -BeNullOrEmpty
+        $started = Start-VMInitialReplication made -Passthru
+        "$started $($started.State) $($started.Health) $($started.ReplicaServer) $($vm.ReplicationMode)" | Should -Be 'made Replicating Normal far.example Primary'
+        $started.LastReplicationTime | Should -BeGreaterThan $vm.CreationTime.AddSeconds(-1)
+        Get-VMReplication -ReplicationHealth Critical | Should -BeNullOrEmpty
+        $null = Invoke-Failsim vm set made --settings ReplicationState=Error
+        (Get-VMReplication -ReplicationHealth Critical | Resume-VMReplication -Passthru).Health | Should -Be Normal
+        Remove-VMReplication made
+        Measure-VMReplication | Should -BeNullOrEmpty
+    }
+
+    It 'stores further settings of a host, and shows the port of an adapter in WMI' {
+        Set-VMReplicationServer $true -KerberosAuthenticationPort 8080 -ComputerName node-3
+        (Get-VMReplicationServer node-2, node-3).KerberosAuthenticationPort | Should -Be 80, 8080
+        (Set-VMHost -ResourceMeteringSaveInterval 02:00:00 -Passthru).ResourceMeteringSaveInterval.Hours | Should -Be 2
+        Add-VMMigrationNetwork 10.1.0.0/16 7
+        (Get-VMMigrationNetwork 10.*).Priority | Should -Be 7
+        Remove-VMMigrationNetwork 10.*
+        $team = New-VMSwitch teamed -NetAdapterName (Get-NetAdapter -Physical).Name -EnableEmbeddedTeaming $true
+        Set-VMSwitchTeam teamed -LoadBalancingAlgorithm Dynamic
+        (Get-VMSwitchTeam teamed).LoadBalancingAlgorithm | Should -Be Dynamic
+        Add-VMNetworkAdapter made teamed tagged -Passthru | Set-VMNetworkAdapterVlan -VlanId 77
+        $port = Get-CimInstance Msvm_EthernetSwitchPortVlanSettingData -Namespace root/virtualization/v2 -Filter 'AccessVlanId = 77' | Get-CimAssociatedInstance
+        $port.InstanceID | Should -Be "$((Get-VMNetworkAdapter made tagged).Id)\C"
+        $port.HostResource | Should -BeLike "*Name=?$($team.Id)?"
+        (Get-CimInstance Msvm_Memory -Namespace root/virtualization/v2).NumberOfBlocks | Should -Be 16, 16
+        Remove-VMNetworkAdapter made -SwitchName teamed
+        Remove-VMSwitch teamed -Force
+    }
+
     It 'needs a key protector for a TPM' {
         { Enable-VMTPM made } | Should -Throw '*no key protector*'
         Set-VMKeyProtector made -NewLocalKeyProtector

@@ -37,7 +37,7 @@ function Update-Node([Management.Automation.PSCmdlet] $Cmdlet, [object] $Node, [
     try {
         Invoke-Verb $Node nodes pause @{ drain = -not $bound['ForcePauseNoDrain']; force = [bool] $bound['ForcePauseAndDrain'] }
         $installed = @(Get-MissingUpdate $Node).ForEach({ "$_ $([datetime]::Now.ToString('yyyy-MM-dd'))" })
-        Set-Setting $Node HotFixes ((Get-Setting $Node HotFixes) + $installed)
+        Edit-List (Get-Origin $Node).Connection "node/$Node" HotFixes $installed
         Stop-Node $Node
         Invoke-NodeVerb (Get-Origin $Node).Connection start $Node.Name
     }

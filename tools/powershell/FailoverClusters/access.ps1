@@ -24,16 +24,19 @@ function Get-ClusterAccess {
 function Set-Access([Management.Automation.PSCmdlet] $Cmdlet, [string[]] $Users, [string] $Rights) {
     Invoke-OnCluster $Cmdlet Cluster -Unnamed All {
         param([object] $whole)
-        $entries = Get-Setting $whole AccessList
-        foreach ($user in $Users) {
-            if ($GatewayRights[$user -replace '^.*\\']) { throw (New-Lack feature 'rights of the gateway' "The rights of '$user' are fixed.") }
-            $others = @($entries.Where({ ($_ -replace '=\w*$') -ne $user }))
-            if (-not $Rights -and $others.Count -eq $entries.Count) {
-                throw (New-Refusal ClusterObjectNotFound ObjectNotFound "There is no account '$user'.")
+        if (-not (Confirm-Change $Cmdlet "$Users")) { return }
+        Update-ListProperty (Get-Origin $whole).Connection cluster AccessList {
+            param([string[]] $entries)
+            foreach ($user in $Users) {
+                if ($GatewayRights[$user -replace '^.*\\']) { throw (New-Lack feature 'rights of the gateway' "The rights of '$user' are fixed.") }
+                $others = @($entries.Where({ ($_ -replace '=\w*$') -ne $user }))
+                if (-not $Rights -and $others.Count -eq $entries.Count) {
+                    throw (New-Refusal ClusterObjectNotFound ObjectNotFound "There is no account '$user'.")
+                }
+                $entries = $others + @(if ($Rights) { "$user=$Rights" })
             }
-            $entries = $others + @(if ($Rights) { "$user=$Rights" })
+            $entries
         }
-        if (Confirm-Change $Cmdlet "$Users") { Set-Setting $whole AccessList $entries }
     }
 }
 

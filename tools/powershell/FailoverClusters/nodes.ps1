@@ -50,9 +50,10 @@ function Stop-ClusterNode {
 function Start-ClusterNode {
     [CmdletBinding()]
     param([ValidateNotNullOrEmpty()] [string[]] $Name, [Alias('fq', 'FixQuorum')] [switch] $ForceQuorum,
-        [Alias('cq')] [switch] $ClearQuarantine, [Alias('pq')] [switch] $PreventQuorum,
+        [Alias('cq')] [switch] $ClearQuarantine, [Alias('pq')] [switch] $PreventQuorum, [Alias('ips')] [switch] $IgnorePersistentState,
         [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster, [int] $Wait)
     process {
+        Write-Unsimulated $PSCmdlet IgnorePersistentState
         $options = @(
             if ($ForceQuorum) { '--force-quorum' }
             if ($ClearQuarantine) { '--clear-quarantine' }

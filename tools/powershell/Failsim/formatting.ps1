@@ -1,5 +1,5 @@
-# Initialises, partitions and formats an available disk. A disk has one partition, which fills it. The result is stored in
-# the property DiskLayout, which the disk keeps when it joins the cluster.
+# Initialises, partitions and formats an available disk or a mounted virtual hard disk. A disk has one partition, which fills
+# it. The result is stored with the disk, which keeps it when it joins the cluster or is mounted again.
 
 # Returns the disk's name in /v1/properties.
 function Get-DiskOwner([object] $Node, [psobject] $Disk) {
@@ -19,7 +19,7 @@ function Select-Disk([Management.Automation.PSCmdlet] $Cmdlet, [object] $Node) {
     foreach ($one in $given) {
         $text = "$($one.PSObject.Properties['Guid']?.Value) $($one.PSObject.Properties['Path']?.Value)"
         # The serial number of a disk is the GUID of its volume.
-        $found = $disks.Where({ $text.Contains($_.Guid) -or $text.Contains($_.SerialNumber) })
+        $found = $disks.Where({ $text.Contains($_.Guid) -or $text.Contains($_.SerialNumber) -or $text.Trim() -eq $_.Location })
         $found ? $found : $(throw (New-Refusal PSArgument InvalidArgument 'The object is not a disk, a partition or a volume.'))
     }
 }
@@ -34,7 +34,8 @@ function Edit-Disk([Management.Automation.PSCmdlet] $Cmdlet, [scriptblock] $Chan
             if (($disk.IsOffline -or $disk.IsReadOnly) -and -not $EvenProtected) { throw (New-DiskRefusal $disk 'is offline or read-only') }
             $changes = & $Change $disk
             if (-not (Confirm-Change $Cmdlet "disk $($disk.Number)")) { continue }
-            Set-ListEntry (Get-Origin $node).Connection $owner DiskLayout $changes
+            if ($disk.Location -match '\.vhdx?\z') { Set-VirtualDiskSetting $node $disk.Location $changes }
+            else { Set-ListEntry (Get-Origin $node).Connection $owner DiskLayout $changes }
             Get-Disk $disk.Number -ComputerName $node
         }
     }
@@ -92,13 +93,13 @@ function New-Partition {
             if ($disk.NumberOfPartitions) { throw (New-DiskRefusal $disk 'has no free space') }
             $taken = (Get-Volume -ComputerName $disk.PSComputerName).DriveLetter
             if ($DriveLetter -and $DriveLetter -in $taken) { throw (New-Refusal ERROR_ALREADY_EXISTS ResourceExists "The drive letter $DriveLetter is in use.") }
-            $letter = $DriveLetter ? $DriveLetter.ToUpperInvariant() : $AssignDriveLetter ? ('D'..'Z').Where({ "$_" -notin $taken })[0] : $null
+            $letter = $DriveLetter ? $DriveLetter.ToUpperInvariant() : $AssignDriveLetter ? (Get-FreeDriveLetter $taken) : $null
             @{ Partitions = $null; FileSystem = ''; Label = ''; DriveLetter = $letter }
         } | ForEach-Object { Get-Partition $_.Number -ComputerName $_.PSComputerName }
     }
 }
 
-# A volume has no content, so a full format takes no longer than a quick one.
+# A full format takes no longer than a quick one.
 function Format-Volume {
     [CmdletBinding(SupportsShouldProcess, DefaultParameterSetName = 'Letter')]
     param([Parameter(Mandatory, ParameterSetName = 'Letter', Position = 0)] [char[]] $DriveLetter,

@@ -57,7 +57,7 @@ function New-NetIPAddress {
             if ("$IPAddress" -in (Get-NetIPAddress -ComputerName $node).IPAddress) {
                 throw (New-Refusal ERROR_ALREADY_EXISTS ResourceExists "$node already has the address $IPAddress.")
             }
-            $changes = @{ Addresses = "$((Get-AdapterSetting $node $adapter.DeviceID)['Addresses']) $IPAddress/$PrefixLength".Trim() }
+            $changes = @{ Addresses = { "$($args[0]) $IPAddress/$PrefixLength".Trim() } }
             if ($DefaultGateway) { $changes.Gateway = $DefaultGateway }
             Set-AdapterSetting $node $adapter.DeviceID $changes
             Get-NetIPAddress $IPAddress -ComputerName $node
@@ -80,8 +80,7 @@ function Remove-NetIPAddress {
                 $matching.Add($address)
                 $entry = "$($address.IPAddress)/$($address.PrefixLength)"
                 if ($entry -notin $added) { throw (New-Lack feature "removing a node's address" "$node cannot do without its address $($address.IPAddress).") }
-                $added = @($added -ne $entry)
-                Set-AdapterSetting $node $adapter.DeviceID @{ Addresses = "$added" }
+                Set-AdapterSetting $node $adapter.DeviceID @{ Addresses = { "$((-split $args[0]) -ne $entry)" } }
             }
         }
         if (-not $matching.Count -and -not $WhatIfPreference) {
@@ -125,8 +124,10 @@ foreach ($command in 'Enable-NetAdapterBinding', 'Disable-NetAdapterBinding') {
             Invoke-OnAdapter $PSCmdlet {
                 param([object] $node, [psobject] $adapter)
                 $bindings = @(Get-NetAdapterBinding -ComputerName $node).Where({ $_.Name -eq $adapter.Name })
-                foreach ($binding in Select-Matching $PSCmdlet $bindings @{ ComponentID = 'ComponentID'; DisplayName = 'DisplayName' }) { $binding.Enabled = $isEnabled }
-                Set-AdapterSetting $node $adapter.DeviceID @{ DisabledBindings = "$($bindings.Where({ -not $_.Enabled }).ForEach('ComponentID'))" }
+                $named = @(Select-Matching $PSCmdlet $bindings @{ ComponentID = 'ComponentID'; DisplayName = 'DisplayName' }).ForEach('ComponentID')
+                Set-AdapterSetting $node $adapter.DeviceID @{
+                    DisabledBindings = { "$((-split $args[0]).Where({ $_ -notin $named }); if (-not $isEnabled) { $named })" }
+                }
             }
         }
     }

@@ -22,10 +22,13 @@ function Get-Volume {
 
 function Get-Disk {
     [CmdletBinding(PositionalBinding = $false)]
-    param([Parameter(Position = 0)] [Alias('DeviceId')] [uint32[]] $Number, [string[]] $FriendlyName, [Alias('CimSession')] [psobject[]] $ComputerName)
-    Invoke-OnComputer $PSCmdlet {
-        $disks = Get-ShownInstance $args[0] $StorageSpace MSFT_Disk | Add-Member AliasProperty DiskNumber Number -PassThru
-        Select-Matching $PSCmdlet @($disks) @{ Number = 'Number'; FriendlyName = 'FriendlyName' }
+    param([Parameter(Position = 0, ValueFromPipelineByPropertyName)] [Alias('DeviceId', 'DiskNumber')] [uint32[]] $Number, [string[]] $FriendlyName,
+        [Alias('Id')] [string[]] $UniqueId, [string[]] $SerialNumber, [string[]] $Path, [Alias('CimSession')] [psobject[]] $ComputerName)
+    process {
+        Invoke-OnComputer $PSCmdlet {
+            $disks = Get-ShownInstance $args[0] $StorageSpace MSFT_Disk | Add-Member AliasProperty DiskNumber Number -PassThru
+            Select-Matching $PSCmdlet @($disks) @{ Number = 'Number'; FriendlyName = 'FriendlyName'; UniqueId = 'UniqueId'; SerialNumber = 'SerialNumber'; Path = 'Path' }
+        }
     }
 }
 

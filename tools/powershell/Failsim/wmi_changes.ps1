@@ -19,7 +19,7 @@ function Invoke-WmiCall([hashtable] $Source, [string] $Method, [Collections.IDic
     $body = @{ namespace = $Source.Namespace; computer = $Source.Node.Name; keys = $Source['Keys']; arguments = @{} }
     foreach ($entry in $Arguments.GetEnumerator()) { $body.arguments[$entry.Key] = ConvertTo-WmiArgument $entry.Value }
     $connection, $name = (Get-Origin $Source.Node).Connection, "$($Source.Class).$Method"
-    try { $answer = Invoke-Api $connection POST wmi, $Source.Class, $Method $body }
+    try { $answer = Invoke-UntilUncontended { Invoke-Api $connection POST wmi, $Source.Class, $Method $body } }
     catch [ApplicationException] {
         $data = $_.Exception.Data
         if ($data['Id'] -eq 'ERROR_NOT_FOUND' -and $_.Exception.Message -match 'simulate the method') {

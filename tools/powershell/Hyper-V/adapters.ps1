@@ -44,10 +44,10 @@ function Remove-VMNetworkAdapter {
     [CmdletBinding(SupportsShouldProcess)]
     param([Parameter(ValueFromPipeline)] [Alias('VM', 'VMNetworkAdapter')] [psobject[]] $VMName, [switch] $ManagementOS,
         [Alias('VMNetworkAdapterName')] [string[]] $Name, [Alias('CimSession')] [psobject[]] $ComputerName,
-        [pscredential[]] $Credential)
+        [pscredential[]] $Credential, [string] $SwitchName)
     process {
         if (Test-ManagementCall $PSCmdlet) { return Edit-ManagementAdapter $PSCmdlet @() ${function:Remove-ManagementAdapter} }
-        Invoke-OnPart $PSCmdlet VMNetworkAdapter { Set-Adapter $PSCmdlet $args[0] @{} remove-adapter }
+        Invoke-OnPart $PSCmdlet VMNetworkAdapter { if ($SwitchName -in '', $args[0].SwitchName) { Set-Adapter $PSCmdlet $args[0] @{} remove-adapter } }
     }
 }
 
@@ -93,7 +93,7 @@ function Rename-VMNetworkAdapter {
 function Connect-VMNetworkAdapter {
     [CmdletBinding(SupportsShouldProcess)]
     param([Parameter(Mandatory, ValueFromPipeline)] [Alias('VMNetworkAdapter')] [psobject[]] $VMName,
-        [Parameter(Mandatory)] [Alias('VMSwitch')] [string] $SwitchName,
+        [Parameter(Mandatory, ValueFromPipeline)] [Alias('VMSwitch')] [string] $SwitchName,
         [Alias('VMNetworkAdapterName')] [string[]] $Name, [Alias('CimSession')] [psobject[]] $ComputerName, [switch] $Passthru,
         [pscredential[]] $Credential)
     process { Invoke-OnPart $PSCmdlet VMNetworkAdapter { Set-Adapter $PSCmdlet $args[0] @{ switch = $SwitchName } } }

@@ -9,8 +9,9 @@ function Checkpoint-VM {
     [CmdletBinding(SupportsShouldProcess)]
     param([Parameter(Mandatory, ValueFromPipeline)] [Alias('Name', 'VM')] [psobject[]] $VMName,
         [Alias('CheckpointName')] [string] $SnapshotName, [Alias('CimSession')] [psobject[]] $ComputerName, [switch] $Passthru,
-        [pscredential[]] $Credential)
+        [pscredential[]] $Credential, [switch] $AsJob)
     process {
+        if ($AsJob) { return Invoke-AsJob $PSCmdlet }
         Invoke-OnVm $PSCmdlet {
             param([object] $machine)
             if (-not (Confirm-Change $PSCmdlet $machine)) { return }
@@ -24,9 +25,10 @@ function Checkpoint-VM {
 # The VM is off afterwards, as after a production checkpoint.
 function Restore-VMSnapshot {
     [CmdletBinding(SupportsShouldProcess)]
-    param([string] $Name, [Parameter(Mandatory, ValueFromPipeline)] [Alias('VM', 'VMSnapshot')] [psobject[]] $VMName,
-        [Alias('CimSession')] [psobject[]] $ComputerName, [switch] $Passthru, [pscredential[]] $Credential)
+    param([string] $Name, [Parameter(Mandatory, ValueFromPipeline)] [Alias('VM', 'VMSnapshot', 'VMCheckpoint')] [psobject[]] $VMName,
+        [Alias('CimSession')] [psobject[]] $ComputerName, [switch] $Passthru, [pscredential[]] $Credential, [switch] $AsJob)
     process {
+        if ($AsJob) { return Invoke-AsJob $PSCmdlet }
         if (-not $Name -and $VMName[0] -isnot [Microsoft.HyperV.PowerShell.VMSnapshot]) {
             return Write-Refusal $PSCmdlet (New-Refusal InvalidParameter InvalidArgument 'Give a checkpoint, or its -Name.')
         }
@@ -44,10 +46,11 @@ function Restore-VMSnapshot {
 
 function Remove-VMSnapshot {
     [CmdletBinding(SupportsShouldProcess)]
-    param([Parameter(Mandatory, ValueFromPipeline)] [Alias('VM', 'VMSnapshot')] [psobject[]] $VMName, [string[]] $Name,
+    param([Parameter(Mandatory, ValueFromPipeline)] [Alias('VM', 'VMSnapshot', 'VMCheckpoint')] [psobject[]] $VMName, [string[]] $Name,
         [Alias('CimSession')] [psobject[]] $ComputerName, [Alias('IncludeAllChildCheckpoints')] [switch] $IncludeAllChildSnapshots,
-        [pscredential[]] $Credential)
+        [pscredential[]] $Credential, [switch] $Passthru, [switch] $AsJob)
     process {
+        if ($AsJob) { return Invoke-AsJob $PSCmdlet }
         Invoke-OnPart $PSCmdlet VMSnapshot {
             param([object] $snapshot)
             if (-not (Confirm-Change $PSCmdlet $snapshot)) { return }
@@ -57,6 +60,7 @@ function Remove-VMSnapshot {
                 $ids = $ids.Where({ $_ -in $all.ForEach({ $_.id }) })  # It may have gone with its own parent.
             }
             foreach ($id in $ids) { Invoke-Hardware $snapshot delete-checkpoint @{ name = $id } }
+            if ($Passthru) { Get-Related $snapshot VirtualMachine }
         }
     }
 }

@@ -5,9 +5,35 @@ function Get-VirtualDiskObject([object] $Node, [string] $Path) {
     $connection.Members['VirtualHardDisk'] ??= Get-ModelReader $connection VirtualHardDisk Microsoft.Vhd.PowerShell
     $row = Invoke-AsHyperV { Invoke-Api $connection GET objects, disk, (ConvertTo-WindowsPath $Path) }
     $fields = [ordered] @{ ComputerName = $Node.Name } + (& $connection.Members['VirtualHardDisk'] $row)
+    $fields.Number = $fields.DiskNumber
     $disk = [pscustomobject] $fields
     $disk.PSObject.TypeNames.Insert(0, 'Microsoft.Vhd.PowerShell.VirtualHardDisk')
     $disk
+}
+
+# Returns the path that $File would have in $Folder.
+function Join-FileName([string] $Folder, [string] $File) { "$((ConvertTo-WindowsPath $Folder).TrimEnd('\'))\$($File.Split('\')[-1])" }
+
+# The copy of a differencing disk has no parent.
+function Copy-VirtualDisk([object] $Node, [string] $Path, [string] $Target, [string] $Type, [hashtable] $Fields = @{}) {
+    $source = Get-VirtualDiskObject $Node $Path
+    $body = @{ path = ConvertTo-WindowsPath $Target; size_bytes = $source.Size; fixed = ($Type ? $Type : $source.VhdType) -eq 'Fixed' }
+    Invoke-AsHyperV { Invoke-Task (Get-Origin $Node).Connection POST disks ($body + $Fields) }
+}
+
+function Assert-Detached([psobject] $Disk) { if ($Disk.Attached) { throw (New-Refusal ObjectInUse ResourceBusy "'$($Disk.Path)' is in use.") } }
+
+# Runs $Change with the node and each disk of -Path, and handles -WhatIf and -Passthru. $Change may return the path of
+# another disk to pass through.
+function Invoke-OnVirtualDisk([Management.Automation.PSCmdlet] $Cmdlet, [scriptblock] $Change) {
+    foreach ($file in $Cmdlet.MyInvocation.BoundParameters.Path) {
+        Invoke-OnComputer $Cmdlet {
+            $disk = Get-VirtualDiskObject $args[0] $file
+            if (-not (Confirm-Change $Cmdlet $file)) { return }
+            $result = (& $Change $args[0] $disk) ?? $file
+            if ($Cmdlet.MyInvocation.BoundParameters['Passthru']) { Get-VirtualDiskObject $args[0] $result }
+        }
+    }
 }
 
 # The paths that a path, a drive, the id of a VM or an object with a VMId stands for.
@@ -40,19 +66,22 @@ function New-VHD {
     [CmdletBinding(SupportsShouldProcess, DefaultParameterSetName = 'Dynamic')]
     param([Parameter(Mandatory, Position = 0)] [string] $Path,
         [Parameter(Mandatory, ParameterSetName = 'Dynamic', Position = 1)]
-        [Parameter(Mandatory, ParameterSetName = 'Fixed', Position = 1)] [uint64] $SizeBytes,
+        [Parameter(Mandatory, ParameterSetName = 'Fixed', Position = 1)] [Parameter(ParameterSetName = 'Differencing')] [uint64] $SizeBytes,
         [Parameter(ParameterSetName = 'Dynamic')] [switch] $Dynamic,
         [Parameter(Mandatory, ParameterSetName = 'Fixed')] [switch] $Fixed,
         [Parameter(Mandatory, ParameterSetName = 'Differencing')] [string] $ParentPath,
         [Parameter(ParameterSetName = 'Differencing')] [switch] $Differencing, [Alias('CimSession')] [psobject[]] $ComputerName,
         [Alias('BlockSizeBytes')] [uint32] $BlockSize, [Alias('LogicalSectorSizeBytes')] [ValidateSet(512, 4096)] [uint32] $LogicalSectorSize,
-        [Alias('PhysicalSectorSizeBytes')] [ValidateSet(512, 4096)] [uint32] $PhysicalSectorSize, [pscredential[]] $Credential)
+        [Alias('PhysicalSectorSizeBytes')] [ValidateSet(512, 4096)] [uint32] $PhysicalSectorSize, [pscredential[]] $Credential, [switch] $AsJob)
+    if ($AsJob) { return Invoke-AsJob $PSCmdlet }
     Invoke-OnComputer $PSCmdlet {
         param([object] $node)
         if (-not (Confirm-Change $PSCmdlet $Path)) { return }
         $wanted = (Get-Body $PSCmdlet @{ Path = 'path'; SizeBytes = 'size_bytes'; ParentPath = 'parent' }) + @{ fixed = [bool] $Fixed }
         $wanted += Get-PassiveField $node VirtualHardDisk $PSCmdlet.MyInvocation.BoundParameters
+        if ($ParentPath) { $wanted.Remove('size_bytes') }
         Invoke-AsHyperV { Invoke-Task (Get-Origin $node).Connection POST disks $wanted }
+        if ($ParentPath -and $SizeBytes) { Invoke-AsHyperV { Invoke-Task (Get-Origin $node).Connection POST disks, $wanted.path, resize @{ size_bytes = $SizeBytes } } }
         Get-VirtualDiskObject $node $Path
     }
 }
@@ -61,15 +90,12 @@ function Resize-VHD {
     [CmdletBinding(SupportsShouldProcess)]
     param([Parameter(Mandatory, Position = 0, ValueFromPipelineByPropertyName)] [Alias('FullName')] [string[]] $Path,
         [Parameter(Mandatory, Position = 1)] [uint64] $SizeBytes, [Alias('CimSession')] [psobject[]] $ComputerName, [switch] $Passthru,
-        [pscredential[]] $Credential)
+        [pscredential[]] $Credential, [switch] $AsJob)
     process {
-        foreach ($file in $Path) {
-            Invoke-OnComputer $PSCmdlet {
-                param([object] $node)
-                if (-not (Confirm-Change $PSCmdlet $file)) { return }
-                Invoke-AsHyperV { Invoke-Task (Get-Origin $node).Connection POST disks, (ConvertTo-WindowsPath $file), resize @{ size_bytes = $SizeBytes } }
-                if ($Passthru) { Get-VirtualDiskObject $node $file }
-            }
+        if ($AsJob) { return Invoke-AsJob $PSCmdlet }
+        Invoke-OnVirtualDisk $PSCmdlet {
+            param([object] $node, [psobject] $disk)
+            Invoke-AsHyperV { Invoke-Task (Get-Origin $node).Connection POST disks, $disk.Path, resize @{ size_bytes = $SizeBytes } }
         }
     }
 }
@@ -86,37 +112,15 @@ function Convert-VHD {
     [CmdletBinding(SupportsShouldProcess)]
     param([Parameter(Mandatory, ValueFromPipelineByPropertyName)] [Alias('FullName')] [string] $Path, [Parameter(Mandatory)] [string] $DestinationPath,
         [ValidateSet('Fixed', 'Dynamic')] [string] $VHDType, [switch] $DeleteSource, [Alias('CimSession')] [psobject[]] $ComputerName, [switch] $Passthru,
-        [pscredential[]] $Credential)
+        [pscredential[]] $Credential, [Alias('BlockSizeBytes')] [uint32] $BlockSize, [switch] $AsJob)
     process {
-        Invoke-OnComputer $PSCmdlet {
-            param([object] $node)
-            $connection, $source = (Get-Origin $node).Connection, (Get-VirtualDiskObject $node $Path)
-            if ($source.Attached) { throw (New-Refusal ObjectInUse ResourceBusy "'$Path' is in use by a running VM.") }
-            if (-not (Confirm-Change $PSCmdlet $Path)) { return }
-            $copy = @{ path = ConvertTo-WindowsPath $DestinationPath; size_bytes = $source.Size; fixed = ($VHDType ? $VHDType : $source.VhdType) -eq 'Fixed' }
-            Invoke-AsHyperV { Invoke-Task $connection POST disks $copy }
-            if ($DeleteSource) { Invoke-AsHyperV { Invoke-Task $connection DELETE disks, $source.Path } }
-            if ($Passthru) { Get-VirtualDiskObject $node $DestinationPath }
-        }
-    }
-}
-
-# It copies the disks. No configuration file is written, because nothing could import one.
-function Export-VM {
-    [CmdletBinding(SupportsShouldProcess)]
-    param([Parameter(Mandatory, ValueFromPipeline)] [Alias('Name', 'VM')] [psobject[]] $VMName, [Parameter(Mandatory)] [string] $Path,
-        [Alias('CimSession')] [psobject[]] $ComputerName, [switch] $Passthru, [pscredential[]] $Credential)
-    process {
-        Invoke-OnVm $PSCmdlet {
-            param([object] $machine)
-            if (-not (Confirm-Change $PSCmdlet $machine)) { return }
-            $node = Get-Related $machine ClusterNode
-            foreach ($drive in Get-Part $machine HardDiskDrive) {
-                $source = Get-VirtualDiskObject $node (Get-BasePath $drive)
-                $target = "$((ConvertTo-WindowsPath $Path).TrimEnd('\'))\$machine\Virtual Hard Disks\$($source.Path.Split('\')[-1])"
-                Invoke-AsHyperV { Invoke-Task (Get-Origin $node).Connection POST disks @{ path = $target; size_bytes = $source.Size; fixed = $source.VhdType -eq 'Fixed' } }
-            }
-            if ($Passthru) { $machine }
+        if ($AsJob) { return Invoke-AsJob $PSCmdlet }
+        Invoke-OnVirtualDisk $PSCmdlet {
+            param([object] $node, [psobject] $disk)
+            Assert-Detached $disk
+            Copy-VirtualDisk $node $Path $DestinationPath $VHDType (Get-PassiveField $node VirtualHardDisk $PSCmdlet.MyInvocation.BoundParameters)
+            if ($DeleteSource) { Invoke-AsHyperV { Invoke-Task (Get-Origin $node).Connection DELETE disks, $disk.Path @{ force = $true } } }
+            $DestinationPath
         }
     }
 }

@@ -6,9 +6,16 @@ function Get-Place([object] $Drive) {
     @{ controller = "$($Drive.ControllerType)".ToLowerInvariant(); number = $Drive.ControllerNumber; location = $Drive.ControllerLocation }
 }
 
+# Returns the fields of the place that the cmdlet's parameters give. A controller may stand for its VM.
+function Get-WantedPlace([Management.Automation.PSCmdlet] $Cmdlet) {
+    $place, $given = (Get-Body $Cmdlet $PlaceFields), $Cmdlet.MyInvocation.BoundParameters.VMName[0]
+    if ((Get-Origin $given)?['Kind'] -match '^VM(\w+)Controller$') { $place.controller, $place.number = $Matches[1].ToLowerInvariant(), $given.ControllerNumber }
+    $place
+}
+
 # Runs $AtPlace for the drives of the cmdlet's kind that are at the place that its parameters give.
 function Invoke-OnDrive([Management.Automation.PSCmdlet] $Cmdlet, [scriptblock] $AtPlace) {
-    $wanted = Get-Body $Cmdlet $PlaceFields
+    $wanted = Get-WantedPlace $Cmdlet
     Invoke-OnPart $Cmdlet ($Cmdlet.MyInvocation.MyCommand.Noun -replace '^VM') {
         $place = Get-Place $args[0]
         if (-not $wanted.Keys.Where({ $place[$_] -ne $wanted[$_] })) { & $AtPlace $args[0] }
@@ -17,7 +24,7 @@ function Invoke-OnDrive([Management.Automation.PSCmdlet] $Cmdlet, [scriptblock] 
 
 function Add-Drive([Management.Automation.PSCmdlet] $Cmdlet, [object] $Machine, [string] $Kind) {
     if (-not (Confirm-Change $Cmdlet $Machine)) { return }
-    $body = (Get-Body $Cmdlet ($PlaceFields + @{ Path = 'path' })) + (Get-PassiveField $Machine HardDiskDrive $Cmdlet.MyInvocation.BoundParameters)
+    $body = (Get-WantedPlace $Cmdlet) + (Get-Body $Cmdlet @{ Path = 'path' }) + (Get-PassiveField $Machine HardDiskDrive $Cmdlet.MyInvocation.BoundParameters)
     Invoke-Hardware $Machine add-drive ($body + @{ dvd = $Kind -eq 'DvdDrive' })
     if ($Cmdlet.MyInvocation.BoundParameters['Passthru']) { @(Get-Part $Machine $Kind)[-1] }
 }
@@ -25,7 +32,7 @@ function Add-Drive([Management.Automation.PSCmdlet] $Cmdlet, [object] $Machine, 
 foreach ($command in 'Get-VMHardDiskDrive', 'Get-VMDvdDrive') {
     Add-Command $command {
         [CmdletBinding()]
-        param([Parameter(Mandatory, ValueFromPipeline)] [Alias('VM')] [psobject[]] $VMName,
+        param([Parameter(Mandatory, ValueFromPipeline)] [Alias('VM', 'VMDriveController')] [psobject[]] $VMName,
             [Microsoft.HyperV.PowerShell.ControllerType] $ControllerType, [int] $ControllerNumber, [int] $ControllerLocation,
             [Alias('CimSession')] [psobject[]] $ComputerName, [pscredential[]] $Credential)
         process { Invoke-OnDrive $PSCmdlet { $args[0] } }
@@ -34,7 +41,7 @@ foreach ($command in 'Get-VMHardDiskDrive', 'Get-VMDvdDrive') {
 
 function Add-VMHardDiskDrive {
     [CmdletBinding(SupportsShouldProcess)]
-    param([Parameter(Mandatory, ValueFromPipeline)] [Alias('VM')] [psobject[]] $VMName,
+    param([Parameter(Mandatory, ValueFromPipeline)] [Alias('VM', 'VMDriveController')] [psobject[]] $VMName,
         [Microsoft.HyperV.PowerShell.ControllerType] $ControllerType, [int] $ControllerNumber, [int] $ControllerLocation,
         [Parameter(Mandatory)] [string] $Path, [Alias('CimSession')] [psobject[]] $ComputerName, [switch] $Passthru,
         [uint64] $MaximumIOPS, [uint64] $MinimumIOPS, [Nullable[guid]] $QosPolicyID, [Alias('ShareVirtualDisk')] [switch] $SupportPersistentReservations,
@@ -45,7 +52,7 @@ function Add-VMHardDiskDrive {
 
 function Add-VMDvdDrive {
     [CmdletBinding(SupportsShouldProcess)]
-    param([Parameter(Mandatory, ValueFromPipeline)] [Alias('VM')] [psobject[]] $VMName, [int] $ControllerNumber,
+    param([Parameter(Mandatory, ValueFromPipeline)] [Alias('VM', 'VMDriveController')] [psobject[]] $VMName, [int] $ControllerNumber,
         [int] $ControllerLocation, [string] $Path, [Alias('CimSession')] [psobject[]] $ComputerName, [switch] $Passthru,
         [ValidateSet('', 'Primordial')] [string] $ResourcePoolName, [switch] $AllowUnverifiedPaths, [pscredential[]] $Credential)
     process { Invoke-OnVm $PSCmdlet { Add-Drive $PSCmdlet $args[0] DvdDrive } }
@@ -106,43 +113,22 @@ function Set-VMHardDiskDrive {
     }
 }
 
-# A VM has the first SCSI controller and those that hold a drive. A VM of generation 1 also has two IDE controllers.
-foreach ($command in 'Get-VMScsiController', 'Get-VMIdeController') {
-    Add-Command $command {
-        [CmdletBinding()]
-        param([Parameter(Mandatory, ValueFromPipeline)] [Alias('VM')] [psobject[]] $VMName, [Nullable[int]] $ControllerNumber,
-            [Alias('CimSession')] [psobject[]] $ComputerName, [pscredential[]] $Credential)
-        process {
-            $type = $MyInvocation.MyCommand.Noun -eq 'VMIdeController' ? 'IDE' : 'SCSI'
-            Invoke-OnVm $PSCmdlet {
-                param([object] $machine)
-                $drives = @($machine.HardDrives + $machine.DVDDrives).Where({ $_.ControllerType -eq $type })
-                $numbers = $type -eq 'SCSI' ? @(0) + $drives.ForEach({ $_.ControllerNumber }) : $machine.Generation -eq 1 ? (0, 1) : @()
-                foreach ($number in $numbers | Sort-Object -Unique) {
-                    if ($null -ne $ControllerNumber -and $number -ne $ControllerNumber) { continue }
-                    [pscustomobject] @{
-                        VMName = $machine.Name; Name = "$type Controller"; ControllerNumber = $number
-                        Drives = @($drives.Where({ $_.ControllerNumber -eq $number }))
-                    }
-                }
-            }
-        }
-    }
-}
-
 foreach ($command in 'Remove-VMHardDiskDrive', 'Remove-VMDvdDrive') {
     Add-Command $command {
         [CmdletBinding(SupportsShouldProcess)]
         param([Parameter(Mandatory, ValueFromPipeline)] [Alias('VMHardDiskDrive', 'VMDvdDrive')] [psobject[]] $VMName,
             [Microsoft.HyperV.PowerShell.ControllerType] $ControllerType, [int] $ControllerNumber, [int] $ControllerLocation,
-            [Alias('CimSession')] [psobject[]] $ComputerName, [pscredential[]] $Credential)
+            [Alias('CimSession')] [psobject[]] $ComputerName, [pscredential[]] $Credential, [switch] $Passthru)
         process {
             $isDvd = $MyInvocation.MyCommand.Noun -eq 'VMDvdDrive'
             if ((Get-Origin $VMName[0])?['Kind'] -notlike '*Drive' -and (Get-Body $PSCmdlet $PlaceFields).Count -lt ($isDvd ? 2 : 3)) {
                 return Write-Refusal $PSCmdlet (New-Refusal InvalidParameter InvalidArgument `
                         "Give a drive, or $($isDvd ? '' : '-ControllerType, ')-ControllerNumber and -ControllerLocation.")
             }
-            Invoke-OnDrive $PSCmdlet { if (Confirm-Change $PSCmdlet $args[0]) { Invoke-Hardware $args[0] remove-drive (Get-Place $args[0]) } }
+            Invoke-OnDrive $PSCmdlet {
+                if (Confirm-Change $PSCmdlet $args[0]) { Invoke-Hardware $args[0] remove-drive (Get-Place $args[0]) }
+                if ($Passthru) { $args[0] }
+            }
         }
     }
 }

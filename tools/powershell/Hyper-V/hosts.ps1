@@ -11,6 +11,7 @@ $HostProperties = [ordered] @{
     VirtualMachinePath = 'VirtualMachinePath'; VirtualHardDiskPath = 'VirtualHardDiskPath'; MaximumStorageMigrations = 'MaximumStorageMigrations'
     VirtualMachineMigrationAuthenticationType = 'MigrationAuthenticationType'; UseAnyNetworkForMigration = 'UseAnyNetworkForMigration'
     NumaSpanningEnabled = 'NumaSpanningEnabled'; EnableEnhancedSessionMode = 'EnableEnhancedSessionMode'
+    MacAddressMinimum = 'MacAddressMinimum'; MacAddressMaximum = 'MacAddressMaximum'
 }
 
 # The number of simultaneous live migrations is one property for the whole cluster.
@@ -20,7 +21,9 @@ function Set-VMHost {
         [uint32] $MaximumVirtualMachineMigrations, [uint32] $MaximumStorageMigrations, [bool] $UseAnyNetworkForMigration,
         [Microsoft.HyperV.PowerShell.MigrationAuthenticationType] $VirtualMachineMigrationAuthenticationType,
         [Microsoft.HyperV.PowerShell.VMMigrationPerformance] $VirtualMachineMigrationPerformanceOption,
-        [bool] $NumaSpanningEnabled, [bool] $EnableEnhancedSessionMode, [switch] $Passthru, [pscredential[]] $Credential)
+        [bool] $NumaSpanningEnabled, [bool] $EnableEnhancedSessionMode, [switch] $Passthru, [pscredential[]] $Credential,
+        [timespan] $ResourceMeteringSaveInterval,
+        [ValidatePattern('^([0-9a-f]{2}[-:]?){6}$')] [string] $MacAddressMinimum, [ValidatePattern('^([0-9a-f]{2}[-:]?){6}$')] [string] $MacAddressMaximum)
     process {
         $changes = Get-GivenProperty $PSCmdlet $HostProperties
         if ($null -ne ($option = $VirtualMachineMigrationPerformanceOption)) { $changes.EnableCompression, $changes.MigrationOverSmb = ($option -eq 'Compression'), ($option -eq 'SMB') }
@@ -29,6 +32,7 @@ function Set-VMHost {
             if (-not (Confirm-Change $PSCmdlet $args[0])) { return }
             Set-Configuration (Get-Origin $args[0]).Connection cluster $ofCluster
             Set-Configuration (Get-Origin $args[0]).Connection "node/$($args[0])" $changes
+            if ($ResourceMeteringSaveInterval) { Set-HostObject $args[0] VMHost Metering @{ Interval = "$ResourceMeteringSaveInterval" } }
             if ($Passthru) { $args[0] }
         }
     }
@@ -81,15 +85,28 @@ function Get-VMMigrationNetwork {
         $connection, $priority = (Get-Origin $node).Connection, 0
         $excluded = Get-PropertyValue $connection cluster MigrationExcludeNetworks
         $usable = @(Get-Related $node ClusterNetworkInterface).Where({ $_.Network.Name -notin $excluded -and $_.Network.Id -notin $excluded })
-        foreach ($interface in $usable) {
-            $found = [pscustomobject] @{ Subnet = "$($interface.Address)/32"; Priority = ++$priority; ComputerName = $node.Name }
-            if ($Subnet.Where({ $found.Subnet -like $_ })) { $found }
+        $ofCluster = foreach ($interface in $usable) { @{ Name = "$($interface.Address)/32"; Priority = ++$priority } }
+        foreach ($one in Get-HostObject $node MigrationNetwork $ofCluster) {
+            if ($Subnet.Where({ $one.Name -like $_ })) { [pscustomobject] @{ Subnet = $one.Name; Priority = $one.Priority; ComputerName = $node.Name } }
         }
     }
 }
 
-function Get-VMReplicationServer {
-    [CmdletBinding()]
-    param([Alias('CimSession')] [psobject[]] $ComputerName, [pscredential[]] $Credential)
-    Invoke-OnComputer $PSCmdlet { [pscustomobject] @{ ComputerName = $args[0].Name; ReplicationEnabled = $false } }
+# The cluster chooses the networks of its own migrations, so an added subnet has no effect.
+function Add-VMMigrationNetwork {
+    [CmdletBinding(SupportsShouldProcess)]
+    param([Parameter(Mandatory)] [ValidatePattern('^[\d.]+(/\d+)?$')] [string] $Subnet, [uint32] $Priority,
+        [Alias('CimSession')] [psobject[]] $ComputerName, [pscredential[]] $Credential)
+    Invoke-OnComputer $PSCmdlet { if (Confirm-Change $PSCmdlet $Subnet) { Set-HostObject $args[0] MigrationNetwork $Subnet @{ Priority = $Priority } } }
+}
+
+function Remove-VMMigrationNetwork {
+    [CmdletBinding(SupportsShouldProcess)]
+    param([Parameter(Mandatory)] [string] $Subnet, [Alias('CimSession')] [psobject[]] $ComputerName, [pscredential[]] $Credential)
+    Invoke-OnComputer $PSCmdlet {
+        $missing = New-Refusal ObjectNotFound ObjectNotFound "No script has added the subnet '$Subnet'."
+        foreach ($one in Select-Named @(Get-HostObject $args[0] MigrationNetwork) $Subnet $missing) {
+            if (Confirm-Change $PSCmdlet $one.Name) { Remove-HostObject $args[0] MigrationNetwork $one.Name }
+        }
+    }
 }

@@ -33,13 +33,13 @@ function Test-ManagementCall([Management.Automation.PSCmdlet] $Cmdlet) {
 function Edit-ManagementAdapter([Management.Automation.PSCmdlet] $Cmdlet, [string[]] $Supported, [scriptblock] $Change) {
     $bound = $Cmdlet.MyInvocation.BoundParameters
     if (-not $bound['ManagementOS'] -and -not $bound['VMName']) { return Write-Refusal $Cmdlet (New-Refusal InvalidParameter InvalidArgument 'Give a VM, or -ManagementOS.') }
-    $selecting = 'ManagementOS', 'VMName', 'Name', 'VMNetworkAdapterName', 'ComputerName', 'Credential', 'Passthru' +
+    $selecting = 'ManagementOS', 'VMName', 'Name', 'VMNetworkAdapterName', 'ComputerName', 'Credential', 'Passthru', 'SwitchName' +
         [Management.Automation.Cmdlet]::CommonParameters + [Management.Automation.Cmdlet]::OptionalCommonParameters
     Write-Unsimulated $Cmdlet @($bound.Keys.Where({ $_ -notin $selecting + $Supported }))
     foreach ($adapter in $bound['VMName'] ?? (Invoke-OnComputer $Cmdlet { Select-ManagementAdapter $args[0] ($bound['Name'] ?? $bound['VMNetworkAdapterName']) })) {
         Invoke-Step $Cmdlet {
             if (-not (Test-ManagementAdapter $adapter)) { throw (New-Refusal InvalidParameter InvalidArgument 'Give a VM or -ManagementOS, not both.') }
-            if (-not (Confirm-Change $Cmdlet $adapter.Name)) { return }
+            if ($bound['SwitchName'] -notin $null, $adapter.SwitchName -or -not (Confirm-Change $Cmdlet $adapter.Name)) { return }
             $node = Find-Computer $adapter.ComputerName
             Set-AdapterSetting $node $adapter.DeviceId (& $Change $node $adapter)
             if ($bound['Passthru']) { Get-ManagementAdapter $node | Where-Object DeviceId -EQ $adapter.DeviceId }
@@ -57,8 +57,10 @@ function Add-ManagementAdapter([Management.Automation.PSCmdlet] $Cmdlet, [string
         $wanted, $adapters = ($Name ? $Name : $switches[0].Name), @(Get-ManagementAdapter $node)
         if ($adapters.Where({ $_.Name -eq $wanted })) { throw (New-Lack feature 'adapters with the same name' "$node already has an adapter '$wanted'.") }
         if (-not (Confirm-Change $Cmdlet $wanted)) { return }
-        $id = (1..($adapters.Count + 1)).ForEach({ "switch/$node/$($switches[0])#$_" }).Where({ $_ -notin $adapters.ForEach('DeviceId') })[0]
-        Set-AdapterSetting $node $id @{ Name = $wanted }
+        Update-ListProperty (Get-Origin $node).Connection "switch/$node/$($switches[0])" Adapters {
+            param([string[]] $entries)
+            $entries + "$((1..($entries.Count + 1)).Where({ -not ($entries -like "$_/*") }, 'First'))/Name=$wanted"
+        }
         if ($Cmdlet.MyInvocation.BoundParameters['Passthru']) { Select-ManagementAdapter $node $wanted }
     }
 }

@@ -1,11 +1,40 @@
 # Moving VMs and their files.
 
-# All files of the VM go to the volume that the path is on.
-function Move-Storage([object] $Machine, [string] $Path) {
-    if ((ConvertTo-WindowsPath $Path) -notmatch "^$([regex]::Escape($Constants.VolumesRoot))\\([^\\]+)") {
-        throw (New-Refusal InvalidParameter InvalidArgument "'$Path' is not below $($Constants.VolumesRoot).")
+# Returns the path that each disk is to have, by the place of its drive.
+function Get-DiskMove([object] $Machine, [Collections.IDictionary] $Bound) {
+    $moves, $drives = [ordered] @{}, @(Get-Part $Machine HardDiskDrive)
+    foreach ($drive in $drives) {
+        $path = Get-BasePath $drive
+        $moves[(Get-BootKey $drive)] = $Bound['DestinationStoragePath'] ? (Join-FileName "$($Bound.DestinationStoragePath)\Virtual Hard Disks" $path) : $path
     }
-    Invoke-Verb $Machine vms move-storage @{ to = $Matches[1] }
+    foreach ($pair in $Bound['Vhds']) {
+        $found = $drives.Where({ (ConvertTo-WindowsPath $pair['SourceFilePath']) -in $_.Path, (Get-BasePath $_) })
+        if (-not $found -or -not $pair['DestinationFilePath']) {
+            throw (New-Refusal InvalidParameter InvalidArgument "Each entry of -Vhds needs a SourceFilePath that '$Machine' uses, and a DestinationFilePath.")
+        }
+        $moves[(Get-BootKey $found[0])] = ConvertTo-WindowsPath $pair.DestinationFilePath
+    }
+    $moves
+}
+
+# A move to another shared volume is a storage migration, which takes time. The files then get their paths at once.
+function Move-Storage([object] $Machine, [Collections.IDictionary] $Bound) {
+    $moves, $whole = (Get-DiskMove $Machine $Bound), (ConvertTo-WindowsPath $Bound['DestinationStoragePath'])
+    $folder = $whole ? $whole : (ConvertTo-WindowsPath $Bound['VirtualMachinePath'])
+    if ($folder -match "^$([regex]::Escape($Constants.VolumesRoot))\\([^\\]+)\\?(.*)") {
+        $volume, $below = $Matches[1, 2]
+        if ($volume -ne (Get-Row $Machine).volume) { Invoke-Verb $Machine vms move-storage @{ to = $volume } }
+        if ($whole -and -not $below) {  # If only a volume is given, the files keep their folders.
+            $moves, $folder = @{}, ($Machine.Path -like "$($Constants.VolumesRoot)\$volume\*" ? '' : $folder)
+        }
+    }
+    elseif ($folder -and $Machine.IsClustered) { throw (New-Refusal InvalidParameter InvalidArgument "'$folder' is not below $($Constants.VolumesRoot).") }
+    foreach ($drive in Get-Part $Machine HardDiskDrive) {
+        $from, $to = (Get-BasePath $drive), $moves[(Get-BootKey $drive)]
+        if ($to -and $from -ne $to) { Invoke-AsHyperV { Invoke-Task (Get-Origin $Machine).Connection POST disks, $from, set @{ to = $to } } }
+    }
+    $others = @{ SnapshotFileLocation = $whole ? '' : $Bound['SnapshotFilePath']; SmartPagingFilePath = $whole ? '' : $Bound['SmartPagingFilePath'] }
+    Invoke-Hardware $Machine set (@{ folder = $folder } + (Get-PassiveField $Machine VirtualMachine $others))
 }
 
 function Move-VMStorage {
@@ -14,12 +43,14 @@ function Move-VMStorage {
         [Parameter(ParameterSetName = 'Name')] [Alias('CimSession')] [psobject[]] $ComputerName,
         [Parameter(Mandatory, ParameterSetName = 'Object', Position = 0, ValueFromPipeline)]
         [Microsoft.HyperV.PowerShell.VirtualMachine[]] $VM,
-        [Parameter(Mandatory, Position = 1)] [string] $DestinationStoragePath, [switch] $AsJob, [pscredential[]] $Credential)
+        [Parameter(Position = 1)] [string] $DestinationStoragePath, [switch] $AsJob, [pscredential[]] $Credential,
+        [string] $VirtualMachinePath, [Alias('CheckpointFileLocation', 'SnapshotFileLocation')] [string] $SnapshotFilePath,
+        [string] $SmartPagingFilePath, [hashtable[]] $Vhds, [switch] $AllowUnverifiedPaths)
     process {
         if ($AsJob) { return Invoke-AsJob $PSCmdlet }
         Invoke-OnHyperV $PSCmdlet VirtualMachine -From $VM {
             if (-not (Confirm-Change $PSCmdlet $args[0])) { return }
-            Move-Storage $args[0] $DestinationStoragePath
+            Move-Storage $args[0] $PSCmdlet.MyInvocation.BoundParameters
         }
     }
 }
@@ -34,16 +65,16 @@ function Move-VM {
     param([Parameter(Mandatory, ValueFromPipeline)] [Alias('Name', 'VM')] [psobject[]] $VMName,
         [Parameter(Mandatory)] [Alias('DestinationCimSession')] [psobject] $DestinationHost, [Alias('CimSession')] [psobject[]] $ComputerName,
         [switch] $IncludeStorage, [string] $DestinationStoragePath, [pscredential] $DestinationCredential, [switch] $Passthru, [switch] $AsJob,
-        [pscredential[]] $Credential)
+        [pscredential[]] $Credential,
+        [string] $VirtualMachinePath, [Alias('CheckpointFileLocation', 'SnapshotFileLocation')] [string] $SnapshotFilePath,
+        [string] $SmartPagingFilePath, [hashtable[]] $Vhds)
     process {
         if ($AsJob) { return Invoke-AsJob $PSCmdlet }
         Invoke-OnVm $PSCmdlet {
             param([object] $machine)
             if (-not (Confirm-Change $PSCmdlet $machine)) { return }
             Invoke-Verb $machine vms migrate (Get-MoveRequest $machine $DestinationHost)
-            if ($DestinationStoragePath -and $machine.Path -notlike "$($DestinationStoragePath.Split('\')[0..2] -join '\')\*") {
-                Move-Storage $machine $DestinationStoragePath
-            }
+            if ($PSCmdlet.MyInvocation.BoundParameters.Keys -match 'Path$|^Vhds$') { Move-Storage $machine $PSCmdlet.MyInvocation.BoundParameters }
             if ($Passthru) { $machine }
         }
     }

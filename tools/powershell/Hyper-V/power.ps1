@@ -2,6 +2,17 @@
 
 $StateAfter = @{ start = 'Running'; resume = 'Running'; pause = 'Paused'; save = 'Saved'; shutdown = 'Off'; 'force-shutdown' = 'Off'; 'turn-off' = 'Off' }
 
+# $Options has the parameters For, Delay and Timeout, the last two in seconds.
+function Wait-Guest([object] $Machine, [Collections.IDictionary] $Options) {
+    $clock = [Diagnostics.Stopwatch]::StartNew()
+    while ($Options['For'] -eq 'IPAddress' ? -not $Machine.NetworkAdapters.Where({ $_.IPAddresses }) : "$($Machine.Heartbeat)" -notlike 'Ok*') {
+        if ($Options['Timeout'] -gt 0 -and $clock.Elapsed.TotalSeconds -ge $Options.Timeout) {
+            throw (New-Refusal Timeout OperationTimeout "The guest of '$Machine' has not responded in time.")
+        }
+        Start-Sleep -Seconds ($Options['Delay'] ? $Options.Delay : 0.5)
+    }
+}
+
 function Invoke-VmMethod([Management.Automation.PSCmdlet] $Cmdlet, [string] $Method) {
     $bound = $Cmdlet.MyInvocation.BoundParameters
     if ($bound['AsJob']) { return Invoke-AsJob $Cmdlet }
@@ -10,6 +21,7 @@ function Invoke-VmMethod([Management.Automation.PSCmdlet] $Cmdlet, [string] $Met
         if (-not (Confirm-Change $Cmdlet $machine -Ask:($Method -eq 'reset'))) { return }
         if ($machine.State -eq $StateAfter[$Method]) { Write-Caution $Cmdlet "'$machine' is $($machine.State) already." }
         else { Invoke-Verb $machine vms $Method }
+        if ($bound['Wait']) { Wait-Guest $machine $bound }
         if ($bound['Passthru']) { $machine }
     }
 }
@@ -50,6 +62,15 @@ function Restart-VM {
         [Parameter(ParameterSetName = 'Name')] [Alias('CimSession')] [psobject[]] $ComputerName,
         [Parameter(Mandatory, ParameterSetName = 'Object', Position = 0, ValueFromPipeline)]
         [Microsoft.HyperV.PowerShell.VirtualMachine[]] $VM,
-        [switch] $Force, [switch] $Passthru, [switch] $AsJob, [pscredential[]] $Credential)
+        [switch] $Force, [switch] $Passthru, [switch] $AsJob, [pscredential[]] $Credential,
+        [switch] $Wait, [ValidateSet('Heartbeat', 'IPAddress')] [string] $For, [uint16] $Delay, [int] $Timeout)
     process { Invoke-VmMethod $PSCmdlet reset }
+}
+
+function Wait-VM {
+    [CmdletBinding()]
+    param([Parameter(Mandatory, ValueFromPipeline)] [Alias('VM', 'Name')] [psobject[]] $VMName, [switch] $Passthru,
+        [ValidateSet('Heartbeat', 'IPAddress')] [string] $For, [uint16] $Delay, [int] $Timeout,
+        [Alias('CimSession')] [psobject[]] $ComputerName, [pscredential[]] $Credential)
+    process { Invoke-OnVm $PSCmdlet { Wait-Guest $args[0] $PSCmdlet.MyInvocation.BoundParameters; if ($Passthru) { $args[0] } } }
 }

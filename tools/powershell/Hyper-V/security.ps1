@@ -28,7 +28,8 @@ foreach ($command in 'Enable-VMTPM', 'Disable-VMTPM') {
 
 function Set-VMKeyProtector {
     [CmdletBinding(SupportsShouldProcess)]
-    param([Parameter(Mandatory, ValueFromPipeline)] [Alias('VM')] [psobject[]] $VMName, [Parameter(Mandatory)] [switch] $NewLocalKeyProtector,
+    param([Parameter(Mandatory, Position = 0, ValueFromPipeline)] [Alias('VM')] [psobject[]] $VMName,
+        [Parameter(Mandatory, ParameterSetName = 'New')] [switch] $NewLocalKeyProtector, [Parameter(Mandatory, ParameterSetName = 'Given')] [byte[]] $KeyProtector,
         [Alias('CimSession')] [psobject[]] $ComputerName, [switch] $Passthru, [pscredential[]] $Credential)
     process { Invoke-OnVm $PSCmdlet { Set-VmSetting $PSCmdlet $args[0] VMSecurity @{ HasKeyProtector = $true }; if ($Passthru) { $args[0] } } }
 }

@@ -2,7 +2,7 @@
 
 $PartOf = @{
     'Get-VMProcessor' = 'VMProcessor'; 'Get-VMFirmware' = 'VMFirmware'; 'Get-VMIntegrationService' = 'VMIntegrationComponent'
-    'Get-VMSecurity' = 'VMSecurity'; 'Get-VMMemory' = 'VMMemory'
+    'Get-VMSecurity' = 'VMSecurity'; 'Get-VMMemory' = 'VMMemory'; 'Get-VMBios' = 'VMBios'; 'Get-VMVideo' = 'VMVideo'
 }
 foreach ($command in $PartOf.Keys) {
     Add-Command $command {
@@ -24,6 +24,12 @@ $SettingFields = @{
     AutomaticStopAction = 'stop_action'; CheckpointType = 'checkpoint_type'; AutomaticCheckpointsEnabled = 'automatic_checkpoints'
     EnableSecureBoot = 'secure_boot'; SecureBootTemplate = 'secure_boot_template'
 }
+
+function Assert-Off([object] $Machine) {
+    if ($Machine.State -ne 'Off') { throw (New-Refusal InvalidState InvalidOperation "'$Machine' has to be off.") }
+}
+
+function Set-PassiveSetting([object] $Machine, [string] $Kind, [hashtable] $Values) { Invoke-Hardware $Machine set (Get-PassiveField $Machine $Kind $Values) }
 
 # $Kind is the object whose passive settings the cmdlet takes. $More holds those that are not parameters.
 function Set-VmSetting([Management.Automation.PSCmdlet] $Cmdlet, [object] $Machine, [string] $Kind, [hashtable] $More = @{}) {
@@ -53,7 +59,8 @@ function Set-VM {
         [Microsoft.HyperV.PowerShell.CriticalErrorAction] $AutomaticCriticalErrorAction, [ValidateRange(0, 1440)] [int] $AutomaticCriticalErrorActionTimeout,
         [bool] $GuestControlledCacheTypes, [uint64] $HighMemoryMappedIoSpace, [uint32] $LowMemoryMappedIoSpace,
         [Microsoft.HyperV.PowerShell.OnOffState] $LockOnDisconnect, [string] $SmartPagingFilePath,
-        [Alias('CheckpointFileLocation')] [string] $SnapshotFileLocation, [switch] $AllowUnverifiedPaths, [pscredential[]] $Credential)
+        [Alias('CheckpointFileLocation')] [string] $SnapshotFileLocation, [switch] $AllowUnverifiedPaths, [pscredential[]] $Credential,
+        [ValidateSet('VMBus', 'HvSocket')] [string] $EnhancedSessionTransportType, [bool] $BatteryPassthroughEnabled)
     process { Invoke-OnVm $PSCmdlet { Set-VmSetting $PSCmdlet $args[0] VirtualMachine; if ($Passthru) { $args[0] } } }
 }
 
@@ -70,7 +77,8 @@ function Set-VMMemory {
     param([Parameter(Mandatory, ValueFromPipeline)] [Alias('VM', 'VMMemory')] [psobject[]] $VMName,
         [Alias('StartupBytes')] [long] $MemoryStartupBytes, [Alias('MinimumBytes')] [long] $MemoryMinimumBytes,
         [Alias('MaximumBytes')] [long] $MemoryMaximumBytes, [bool] $DynamicMemoryEnabled, [int] $Buffer, [int] $Priority,
-        [Alias('CimSession')] [psobject[]] $ComputerName, [switch] $Passthru, [pscredential[]] $Credential)
+        [Alias('CimSession')] [psobject[]] $ComputerName, [switch] $Passthru, [pscredential[]] $Credential,
+        [ValidateSet('', 'Primordial')] [string] $ResourcePoolName)
     process { Invoke-OnVm $PSCmdlet { Set-VmSetting $PSCmdlet $args[0]; if ($Passthru) { Get-Part $args[0] VMMemory } } }
 }
 
@@ -82,7 +90,8 @@ function Set-VMProcessor {
         [ValidateRange(0, 100)] [long] $Reserve, [ValidateRange(0, 100)] [long] $Maximum,
         [ValidateRange(1, 10000)] [int] $RelativeWeight, [Alias('CimSession')] [psobject[]] $ComputerName, [switch] $Passthru,
         [bool] $CompatibilityForOlderOperatingSystemsEnabled, [bool] $EnableHostResourceProtection, [long] $HwThreadCountPerCore,
-        [int] $MaximumCountPerNumaNode, [int] $MaximumCountPerNumaSocket, [pscredential[]] $Credential)
+        [int] $MaximumCountPerNumaNode, [int] $MaximumCountPerNumaSocket, [pscredential[]] $Credential,
+        [ValidateSet('', 'Primordial')] [string] $ResourcePoolName)
     process { Invoke-OnVm $PSCmdlet { Set-VmSetting $PSCmdlet $args[0] VMProcessor; if ($Passthru) { Get-Part $args[0] VMProcessor } } }
 }
 
@@ -93,11 +102,16 @@ function Set-VMFirmware {
         [ValidateSet('MicrosoftWindows', 'MicrosoftUEFICertificateAuthority', 'OpenSourceShieldedVM')] [string] $SecureBootTemplate,
         [Alias('CimSession')] [psobject[]] $ComputerName, [switch] $Passthru, [psobject[]] $BootOrder, [psobject] $FirstBootDevice,
         [Microsoft.HyperV.PowerShell.ConsoleModeType] $ConsoleMode, [Microsoft.HyperV.PowerShell.OnOffState] $PauseAfterBootFailure,
-        [Microsoft.HyperV.PowerShell.IPProtocolPreference] $PreferredNetworkBootProtocol, [pscredential[]] $Credential)
+        [Microsoft.HyperV.PowerShell.IPProtocolPreference] $PreferredNetworkBootProtocol, [pscredential[]] $Credential, [guid] $SecureBootTemplateId)
     process {
         Invoke-OnPart $PSCmdlet VMFirmware {
             param([object] $firmware)
             $machine = Get-Related $firmware VirtualMachine
+            if ($SecureBootTemplateId) {
+                $template = $Constants.BootTemplates.GetEnumerator().Where({ $_.Value -eq $SecureBootTemplateId })
+                if (-not $template) { throw (New-Refusal InvalidParameter InvalidArgument "No Secure Boot template has the ID $SecureBootTemplateId.") }
+                $PSCmdlet.MyInvocation.BoundParameters.SecureBootTemplate = $template[0].Key
+            }
             $keys = foreach ($source in $FirstBootDevice ? @($FirstBootDevice) + $firmware.BootOrder : $BootOrder) {
                 $device = $source.PSObject.Properties['Device'] ? $source.Device : $source
                 if ((Get-Origin $device)?['Kind'] -notmatch 'Drive|Adapter' -or $device.VMId -ne $machine.Id) {
@@ -116,11 +130,12 @@ foreach ($command in 'Enable-VMIntegrationService', 'Disable-VMIntegrationServic
     Add-Command $command {
         [CmdletBinding(SupportsShouldProcess)]
         param([string[]] $Name, [Parameter(Mandatory, ValueFromPipeline)] [Alias('VM', 'VMIntegrationService')] [psobject[]] $VMName,
-            [Alias('CimSession')] [psobject[]] $ComputerName, [pscredential[]] $Credential)
+            [Alias('CimSession')] [psobject[]] $ComputerName, [pscredential[]] $Credential, [switch] $Passthru)
         process {
             $field = "$($MyInvocation.MyCommand.Verb)_service".ToLowerInvariant()
             Invoke-OnPart $PSCmdlet VMIntegrationComponent {
                 if (Confirm-Change $PSCmdlet $args[0]) { Invoke-Hardware $args[0] set @{ $field = $args[0].Name } }
+                if ($Passthru) { @(Get-Part $args[0] VMIntegrationComponent) -eq $args[0] }
             }
         }
     }

@@ -91,6 +91,24 @@ function Rename-VMSwitch {
     }
 }
 
+# The settings of a team are stored beside those of the switch's virtual adapters.
+function Get-TeamId([object] $Switch) { "switch/$((Get-Origin $Switch).Row.name)#team" }
+
+function Set-VMSwitchTeam {
+    [CmdletBinding(SupportsShouldProcess)]
+    param([Parameter(Mandatory, ValueFromPipeline)] [Alias('Name', 'SwitchName')] [psobject[]] $VMSwitch, [string[]] $NetAdapterName,
+        [string[]] $NetAdapterInterfaceDescription, [ValidateSet('SwitchIndependent')] [string] $TeamingMode,
+        [Microsoft.HyperV.PowerShell.VMSwitchLoadBalancingAlgorithm] $LoadBalancingAlgorithm, [Alias('CimSession')] [psobject[]] $ComputerName, [pscredential[]] $Credential)
+    process {
+        Invoke-OnSwitch $PSCmdlet {
+            if (-not $args[0].EmbeddedTeamingEnabled) { throw (New-Refusal InvalidParameter InvalidArgument "'$($args[0])' is not a team.") }
+            if (-not (Confirm-Change $PSCmdlet $args[0])) { return }
+            Set-Switch $PSCmdlet $args[0]
+            Set-AdapterSetting $args[0] (Get-TeamId $args[0]) (Get-GivenProperty $PSCmdlet @{ LoadBalancingAlgorithm = 'Algorithm' })
+        }
+    }
+}
+
 function Get-VMSwitchTeam {
     [CmdletBinding()]
     param([Parameter(ValueFromPipeline)] [Alias('Name', 'SwitchName')] [psobject[]] $VMSwitch, [Alias('CimSession')] [psobject[]] $ComputerName,
@@ -100,7 +118,7 @@ function Get-VMSwitchTeam {
             if (-not $args[0].EmbeddedTeamingEnabled) { return }
             [pscustomobject] @{
                 Name = $args[0].Name; Id = $args[0].Id; NetAdapterInterfaceDescription = $args[0].NetAdapterInterfaceDescriptions
-                TeamingMode = 'SwitchIndependent'; LoadBalancingAlgorithm = 'HyperVPort'
+                TeamingMode = 'SwitchIndependent'; LoadBalancingAlgorithm = (Get-AdapterSetting $args[0] (Get-TeamId $args[0]))['Algorithm'] ?? 'HyperVPort'
             }
         }
     }
@@ -115,12 +133,16 @@ foreach ($command in 'Add-VMSwitchTeamMember', 'Remove-VMSwitchTeamMember') {
             $isAdded = $MyInvocation.MyCommand.Verb -eq 'Add'
             Invoke-OnSwitch $PSCmdlet {
                 param([object] $switch)
-                $named, $members = @(Get-UplinkAdapter $PSCmdlet (Get-Related $switch ClusterNode)), $switch.NetAdapterInterfaceDescriptions
-                $team = @($isAdded ? $members + $named : $members.Where({ $_ -notin $named }) | Select-Object -Unique)
-                if (-not $switch.EmbeddedTeamingEnabled -or -not $team -or $team.Count -eq $members.Count) {
-                    throw (New-Refusal InvalidParameter InvalidArgument "'$switch' is not a team, or the change would leave it empty or the same.")
+                $named, $origin = @(Get-UplinkAdapter $PSCmdlet (Get-Related $switch ClusterNode)), (Get-Origin $switch)
+                if (-not (Confirm-Change $PSCmdlet $switch)) { return }
+                Update-ListProperty $origin.Connection "switch/$($origin.Row.name)" NetAdapters {
+                    param([string[]] $members)
+                    $team = @($isAdded ? $members + $named : $members.Where({ $_ -notin $named }) | Select-Object -Unique)
+                    if (-not $switch.EmbeddedTeamingEnabled -or -not $team -or $team.Count -eq $members.Count) {
+                        throw (New-Refusal InvalidParameter InvalidArgument "'$switch' is not a team, or the change would leave it empty or the same.")
+                    }
+                    $team
                 }
-                if (Confirm-Change $PSCmdlet $switch) { Set-Setting $switch NetAdapters $team 'switch/{0}' }
             }
         }
     }

@@ -9,6 +9,7 @@ function Get-VM {
     param([Alias('VMName')] [string[]] $Name, [Alias('VMId')] [guid] $Id, [Alias('CimSession')] [psobject[]] $ComputerName,
         [Parameter(ValueFromPipeline)] [ValidateNotNull()] [psobject[]] $ClusterObject, [pscredential[]] $Credential)
     process {
+        if ($ClusterObject -and $ClusterObject[0] -is [guid]) { $Id, $ClusterObject = $ClusterObject[0], @() }
         $vms = @(Invoke-OnHyperV $PSCmdlet VirtualMachine -From $ClusterObject).Where({ -not $Id -or $_.Id -eq $Id })
         if ($Id -and -not $vms) { Write-Refusal $PSCmdlet (New-MissingIdRefusal $Id) $Id }
         $vms
@@ -17,8 +18,16 @@ function Get-VM {
 
 function Set-FirstBootDevice([object] $Machine, [string] $Device) {
     if ($Device -eq 'CD' -and -not $Machine.DVDDrives) { Invoke-Hardware $Machine add-drive @{ dvd = $true } }
+    if ($Machine.Generation -eq 1) {
+        return Set-PassiveSetting $Machine VMBios @{ StartupOrder = Format-StartupOrder (, $Device + (Get-Part $Machine VMBios).StartupOrder) }
+    }
     $first = @(Get-Part $Machine ($Device -eq 'CD' ? 'DvdDrive' : $Device -like '*Adapter' ? 'VMNetworkAdapter' : 'HardDiskDrive'))
-    if ($first) { Invoke-Hardware $Machine set (Get-PassiveField $Machine VMFirmware @{ BootDevices = Get-BootKey $first[0] }) }
+    if ($first) { Set-PassiveSetting $Machine VMFirmware @{ BootDevices = Get-BootKey $first[0] } }
+}
+
+# Returns false if the script cannot see the drive that the folder is on.
+function New-ConfigurationFolder([string] $Folder) {
+    $env:FAILSIM_DRIVE -and $Folder -match '^([c-z]:|\\\\[^\\]+\\([c-z]|ClusterStorage)\$)' -and [IO.Directory]::CreateDirectory("$Folder\Virtual Machines")
 }
 
 # Its memory is modelled: a VM of 2GB takes none of this machine's.
@@ -28,7 +37,8 @@ function New-VM {
         [ValidateRange(1, 2)] [int16] $Generation, [string] $SwitchName, [string] $Path, [string] $VHDPath,
         [string] $NewVHDPath, [uint64] $NewVHDSizeBytes = 127GB, [switch] $NoVHD,
         [Alias('CimSession')] [psobject[]] $ComputerName, [version] $Version, [switch] $Force,
-        [ValidateSet('CD', 'IDE', 'LegacyNetworkAdapter', 'NetworkAdapter', 'VHD')] [string] $BootDevice, [pscredential[]] $Credential)
+        [ValidateSet('CD', 'IDE', 'LegacyNetworkAdapter', 'NetworkAdapter', 'VHD')] [string] $BootDevice, [pscredential[]] $Credential, [switch] $AsJob)
+    if ($AsJob) { return Invoke-AsJob $PSCmdlet }
     Invoke-OnComputer $PSCmdlet {
         param([object] $node)
         $connection = Get-ConnectionOf $node
@@ -47,8 +57,10 @@ function New-VM {
         $machine = Find-ClusterObject $connection VirtualMachine $Name
         Invoke-OrUndo {
             if ($Version) { Set-Setting $machine ConfigurationVersion $Version.Major 'vm/{0}' }
+            if ($Generation -eq 1) { Invoke-Hardware $machine add-drive @{ dvd = $true; number = 1; location = 0 } }
             if ($BootDevice) { Set-FirstBootDevice $machine $BootDevice }
         } { Remove-ClusterObject $machine vms @{ disks = [bool] $NewVHDPath } }
+        if ($Path) { $null = New-ConfigurationFolder $body.folder }
         $machine
     }
 }
@@ -58,8 +70,9 @@ function Remove-VM {
     param([Parameter(Mandatory, ParameterSetName = 'Name', Position = 0, ValueFromPipeline)] [Alias('VMName')] [string[]] $Name,
         [Parameter(ParameterSetName = 'Name')] [Alias('CimSession')] [psobject[]] $ComputerName,
         [Parameter(Mandatory, ParameterSetName = 'Object', Position = 0, ValueFromPipeline)]
-        [Microsoft.HyperV.PowerShell.VirtualMachine[]] $VM, [switch] $Force, [pscredential[]] $Credential)
+        [Microsoft.HyperV.PowerShell.VirtualMachine[]] $VM, [switch] $Force, [pscredential[]] $Credential, [switch] $AsJob)
     process {
+        if ($AsJob) { return Invoke-AsJob $PSCmdlet }
         Invoke-OnHyperV $PSCmdlet VirtualMachine -From $VM {
             # Only behind the gateway can a script delete a disk as a file. Elsewhere, the disks go with their last VM.
             if (Confirm-Change $PSCmdlet $args[0] -Ask) { Remove-ClusterObject $args[0] vms @{ disks = -not $env:FAILSIM_DRIVE } }
@@ -70,11 +83,12 @@ function Remove-VM {
 function Update-VMVersion {
     [CmdletBinding(SupportsShouldProcess)]
     param([Parameter(Mandatory, ValueFromPipeline)] [Alias('Name', 'VM')] [psobject[]] $VMName, [Alias('CimSession')] [psobject[]] $ComputerName,
-        [switch] $Force, [switch] $Passthru, [pscredential[]] $Credential)
+        [switch] $Force, [switch] $Passthru, [pscredential[]] $Credential, [switch] $AsJob)
     process {
+        if ($AsJob) { return Invoke-AsJob $PSCmdlet }
         Invoke-OnVm $PSCmdlet {
             param([object] $machine)
-            if ($machine.State -ne 'Off') { throw (New-Refusal InvalidState InvalidOperation "'$machine' has to be off.") }
+            Assert-Off $machine
             if (-not (Confirm-Change $PSCmdlet $machine -Ask)) { return }
             Set-Setting $machine ConfigurationVersion (Get-Setting (Get-Related $machine ClusterNode) ConfigurationVersionMaximum) 'vm/{0}'
             if ($Passthru) { $machine }
@@ -83,11 +97,11 @@ function Update-VMVersion {
 }
 
 # No VM can get any of these, so the answer is an empty list, or that there is no such VM.
-foreach ($command in 'Get-VMReplication', 'Measure-VMReplication', 'Get-VMConnectAccess', 'Get-VMFibreChannelHba', 'Get-VMAssignableDevice',
+foreach ($command in 'Get-VMConnectAccess', 'Get-VMFibreChannelHba', 'Get-VMAssignableDevice',
     'Get-VMGpuPartitionAdapter', 'Get-VMNetworkAdapterAcl', 'Get-VMNetworkAdapterExtendedAcl') {
     Add-Command $command {
         [CmdletBinding()]
-        param([Parameter(ValueFromPipeline)] [Alias('VM')] [psobject[]] $VMName, [Alias('CimSession')] [psobject[]] $ComputerName,
+        param([Parameter(ValueFromPipeline)] [Alias('VM', 'VMNetworkAdapter')] [psobject[]] $VMName, [Alias('CimSession')] [psobject[]] $ComputerName,
             [pscredential[]] $Credential)
         process { $null = Invoke-OnVm $PSCmdlet }
     }

@@ -87,6 +87,7 @@ $Builtins = @{
     quser      = { @{ stdout = ''; stderr = "No User exists for *`r`n"; exit = 1 } }  # Nobody has a desktop on a node.
     explorer   = { }  # As in any remote session on Windows, nobody sees the window.
     notepad    = { }
+    vmconnect  = { }
     type       = { foreach ($path in Get-Operand $args[0]) { [IO.File]::ReadAllText($path) } }
     mkdir      = { foreach ($path in Get-Operand $args[0]) { $null = [IO.Directory]::CreateDirectory($path) } }
     del        = {

@@ -1,4 +1,4 @@
-# Shows the virtual hard disks on C: as files, and makes changes to those files in the cluster.
+# Shows the virtual hard disks as files, and makes changes to those files in the cluster.
 #
 # The file of a disk holds one line that describes it. A file that describes another path is a copy, and becomes a new
 # disk. A file that is in the list of the last synchronization but is gone has been deleted. An account has one such list.
@@ -26,12 +26,12 @@ function Open-LockedFile([string] $Path) {
     }
 }
 
-# Returns file -> disk, for the disks on C:.
+# Returns file -> disk, for the disks on a drive.
 function Get-DiskByFile([hashtable] $Connection) {
     $disks = [Collections.Generic.Dictionary[string, hashtable]]::new([StringComparer]::OrdinalIgnoreCase)
     foreach ($row in Invoke-Api $Connection GET objects, disk) {
         $file = [IO.Path]::GetFullPath($row.path)
-        if (-not $file.StartsWith("$env:FAILSIM_DRIVE/", 'Ordinal')) { continue }
+        if ($file -notmatch "^$([regex]::Escape($HOME))/[c-z]/") { continue }
         $disks[$file] = @{ path = $row.path; size_bytes = $row.size_bytes; file_bytes = $row.file_bytes; type = $row.type.name; parent = $row.parent }
     }
     $disks
@@ -42,13 +42,13 @@ function Get-DiskChange([Collections.IDictionary] $Disks, [Collections.IDictiona
     foreach ($file in $Files.Keys) {
         $source, $path = $Files[$file], (ConvertTo-WindowsPath $file)
         if ([IO.Path]::GetFullPath($source.path) -eq $file) { continue }
-        if ($Disks.ContainsKey($file)) { @{ File = $path; Method = 'DELETE'; Path = 'disks', $path; Body = @{} } }
+        if ($Disks.ContainsKey($file)) { @{ File = $path; Method = 'DELETE'; Path = 'disks', $path; Body = @{ force = $true } } }
         $body = $source.parent ? @{ parent = $source.parent } : @{ size_bytes = $source.size_bytes; fixed = $source.type -eq 'Fixed' }
         @{ File = $path; Method = 'POST'; Path = 'disks'; Body = $body + @{ path = $path } }
     }
     $gone = $Before.Where({ $Disks.ContainsKey($_) -and -not $Files.ContainsKey($_) })
     foreach ($disk in $gone.ForEach({ $Disks[$_] }) | Sort-Object { -not $_.parent }) {
-        @{ File = $disk.path; Method = 'DELETE'; Path = 'disks', $disk.path; Body = @{} }
+        @{ File = $disk.path; Method = 'DELETE'; Path = 'disks', $disk.path; Body = @{ force = $true } }
     }
 }
 
@@ -58,7 +58,7 @@ function Update-DiskFile([IO.FileStream] $List) {
     $disks = Get-DiskByFile $connection
     foreach ($volume in Invoke-Api $connection GET volumes) { $null = [IO.Directory]::CreateDirectory("$($Constants.VolumesRoot)\$($volume.name)") }
     $everywhere = [IO.EnumerationOptions] @{ RecurseSubdirectories = $true; MatchCasing = 'CaseInsensitive'; AttributesToSkip = 'ReparsePoint' }
-    foreach ($file in [IO.Directory]::GetFiles($env:FAILSIM_DRIVE, '*.*vhd*', $everywhere)) {
+    foreach ($file in @(Get-DriveFolder).ForEach({ [IO.Directory]::GetFiles("$_/", '*.*vhd*', $everywhere) })) {
         $described = Read-DiskFile $file
         # The copy of a checkpoint's disk is an ordinary file.
         if ($described -and ($file -notmatch '\.avhdx?$' -or [IO.Path]::GetFullPath($described.path) -eq $file)) { $files[$file] = $described }
@@ -98,10 +98,14 @@ function Sync-DiskFile {
 function Complete-DiskFile {
     if ($DiskState.IsChanged) { Sync-DiskFile }
     [bool] $DiskState['HasFailed']
-    $DiskState.FreshUntil, $DiskState.HasFailed = 0L, $false
+    $DiskState.FreshUntil, $DiskState.HasFailed, $DriveState.IsCurrent = 0L, $false, $false
+    Remove-DataDrive
 }
 
-function Update-StaleDiskFile { if ($DiskState.IsChanged -or [Environment]::TickCount64 -gt $DiskState.FreshUntil) { Sync-DiskFile } }
+function Update-StaleDiskFile {
+    Sync-DataDrive
+    if ($DiskState.IsChanged -or [Environment]::TickCount64 -gt $DiskState.FreshUntil) { Sync-DiskFile; Sync-DataDrive }
+}
 
 Add-CommandHook { Update-StaleDiskFile } Test-Path, Get-Item, Get-ChildItem, Resolve-Path, Push-Location, Set-Location, gi, gci, dir, ls, cd, pushd
 Add-CommandHook { Update-StaleDiskFile; $DiskState.IsChanged = $true } Copy-Item, Move-Item, Remove-Item, Rename-Item,
@@ -109,13 +113,14 @@ Add-CommandHook { Update-StaleDiskFile; $DiskState.IsChanged = $true } Copy-Item
 Add-CommandHook { if ($DiskState.IsChanged) { Sync-DiskFile }; $DiskState.FreshUntil = 0L } @(
     (Get-Module Hyper-V).ExportedFunctions.Keys -match 'VHD|HardDisk|-VM$|Snapshot|Storage' + 'Add-ClusterSharedVolume')
 
-# A disk has the length of its data. On a shared volume, items have Windows paths, as the drives of VMs do.
-$fullName = {
-    $path = $this.PSObject.Properties['GivenPath']?.Value ?? $this.get_FullName()
-    $path.StartsWith("$env:FAILSIM_DRIVE/ClusterStorage", 'OrdinalIgnoreCase') -or $path -match '\.a?vhdx?$' ? (windows\ConvertTo-WindowsPath $path) : $path
+# Items and locations have Windows paths, and a disk has the length of its data.
+$fullName = { windows\ConvertTo-WindowsPath ($this.PSObject.Properties['GivenPath']?.Value ?? $this.get_FullName()) }
+Add-TypeProperty System.Management.Automation.PathInfo @{
+    Path = { windows\ConvertTo-WindowsPath $this.get_Path() }; ProviderPath = { windows\ConvertTo-WindowsPath $this.get_ProviderPath() }
 }
+Add-TypeMethod System.Management.Automation.PathInfo @{ ToString = { $this.Path } }
 Add-TypeProperty System.IO.DirectoryInfo @{ FullName = $fullName }
 Add-TypeProperty System.IO.FileInfo @{
-    FullName = $fullName
+    FullName = $fullName; DirectoryName = { windows\ConvertTo-WindowsPath $this.get_DirectoryName() }
     Length   = { $this.Exists -and $this.Extension -like '.*vhd*' ? (windows\Read-DiskFile $this.get_FullName())?['file_bytes'] ?? $this.get_Length() : $this.get_Length() }
 }

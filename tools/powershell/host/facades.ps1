@@ -7,7 +7,7 @@ using namespace System.Reflection.Emit
 param([Collections.IDictionary] $TypeNames)
 
 $replace = [regex].GetMethod('Replace', [type[]] ([string], [string], [string]))
-$replacements = ('\\', '/'), ('^[Cc]:', $env:FAILSIM_DRIVE.Replace('$', '$$'))
+$replacements = ('\\', '/'), ('^[Cc]:', $env:FAILSIM_DRIVE.Replace('$', '$$')), ('^([D-Zd-z]):', ($HOME.Replace('$', '$$') + '/$1'))
 $module = [AssemblyBuilder]::DefineDynamicAssembly([AssemblyName]::new('Failsim.Windows'), 'Run').DefineDynamicModule('Windows')
 
 # Ends the exception block. The caller gets the exception that the script block has thrown, without PowerShell's wrapper.

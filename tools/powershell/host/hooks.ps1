@@ -2,11 +2,12 @@
 using namespace System.Linq.Expressions
 using namespace System.Management.Automation
 
-$Hooks = [Collections.Generic.Dictionary[string, scriptblock]]::new([StringComparer]::OrdinalIgnoreCase)
+$Hooks = [Collections.Generic.Dictionary[string, scriptblock[]]]::new([StringComparer]::OrdinalIgnoreCase)
 $ExtendedTypes = [Collections.Generic.List[Runspaces.TypeData]]::new()
 
-# $Block gets the CommandLookupEventArgs each time that one of the commands is about to run.
-function Add-CommandHook([scriptblock] $Block, [string[]] $Commands) { foreach ($command in $Commands) { $Hooks[$command] = $Block } }
+# $Block gets the CommandLookupEventArgs each time that one of the commands is about to run. An extension such as .htm
+# stands for all such files.
+function Add-CommandHook([scriptblock] $Block, [string[]] $Commands) { foreach ($command in $Commands) { $Hooks[$command] += , $Block } }
 
 # PowerShell copies the getters, so they can call only exported functions.
 function Add-TypeProperty([string] $Type, [hashtable] $Getters, [switch] $Hidden) {
@@ -28,8 +29,14 @@ function Add-TypeMethod([string] $Type, [hashtable] $Methods) {
 function Enable-Hook {
     Update-TypeData -TypeData $ExtendedTypes -Force
     $source, $lookup = [Expression]::Parameter([object]), [Expression]::Parameter([CommandLookupEventArgs])
-    $isHooked = [Expression]::Call([Expression]::Constant($Hooks), $Hooks.GetType().GetMethod('ContainsKey'), [Expression[]] [Expression]::Property($lookup, 'CommandName'))
-    $run = [Action[CommandLookupEventArgs]] { & $Hooks[$args[0].CommandName] $args[0] }
+    $name, $getExtension = [Expression]::Property($lookup, 'CommandName'), [object].Assembly.GetType('System.IO.Path').GetMethod('GetExtension', [type[]] [string])
+    $tests = foreach ($key in $name, [Expression]::Call($getExtension, [Expression[]] $name)) {
+        [Expression]::Call([Expression]::Constant($Hooks), $Hooks.GetType().GetMethod('ContainsKey'), [Expression[]] $key)
+    }
+    $isHooked = [Expression]::OrElse($tests[0], $tests[1])
+    $run = [Action[CommandLookupEventArgs]] {
+        foreach ($hook in $Hooks[$args[0].CommandName] ?? $Hooks[[IO.Path]::GetExtension($args[0].CommandName)]) { & $hook $args[0] }
+    }
     $body = [Expression]::IfThen($isHooked, [Expression]::Invoke([Expression]::Constant($run), [Expression[]] $lookup))
     $ExecutionContext.InvokeCommand.PreCommandLookupAction =
         [Expression]::Lambda([EventHandler[CommandLookupEventArgs]], $body, [ParameterExpression[]] ($source, $lookup)).Compile()

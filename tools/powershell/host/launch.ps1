@@ -7,6 +7,9 @@ function Invoke-Item {
     process { $null = Get-Item $Path -ErrorAction $PSCmdlet.GetVariableValue('ErrorActionPreference') }
 }
 
+# No file has come from the internet, so none is blocked.
+Set-Alias Unblock-File Invoke-Item
+
 function Start-Process {
     [CmdletBinding()]
     param([Parameter(Mandatory)] [Alias('Path')] [string] $FilePath, [Alias('Args')] [string[]] $ArgumentList, [string] $WorkingDirectory,

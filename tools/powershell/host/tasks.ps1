@@ -34,7 +34,19 @@ function Get-TaskAction([xml] $Task) {
     }
 }
 
+function Test-TaskEnabled([xml] $Task) { $Task.DocumentElement['Settings']?['Enabled']?.InnerText -ne 'false' }
+
+function Set-TaskEnabled([string] $Name, [bool] $IsEnabled) {
+    $task = Read-Task $Name
+    $element = $task.DocumentElement
+    foreach ($child in 'Settings', 'Enabled') { $element = $element[$child] ?? $element.AppendChild($task.CreateElement($child, $TaskXmlns)) }
+    $element.InnerText = $IsEnabled ? 'true' : 'false'
+    Write-Task $Name $task.OuterXml
+    Get-ScheduledTask $Name
+}
+
 function Start-Task([string] $Name) {
+    if (-not (Test-TaskEnabled (Read-Task $Name))) { throw (New-Refusal SCHED_E_TASK_DISABLED InvalidOperation "The task '$Name' is disabled.") }
     $code = 0
     $Inner.HasConsole = $true
     try {
@@ -143,7 +155,8 @@ function Get-ScheduledTask {
             foreach ($found in Select-Named @($all) $name (New-Refusal CmdletizationQuery_NotFound_TaskName ObjectNotFound "There is no task '$name'.")) {
                 $task = Read-Task $found.Name
                 [pscustomobject] @{
-                    TaskPath = '\'; TaskName = $found.Name; State = 'Ready'; Actions = @(Get-TaskAction $task)
+                    TaskPath = '\'; TaskName = $found.Name; State = (Test-TaskEnabled $task) ? 'Ready' : 'Disabled'; Actions = @(Get-TaskAction $task)
+                    Settings = [pscustomobject] @{ Enabled = Test-TaskEnabled $task }
                     Description = $task.SelectSingleNode('//*[local-name()="Description"]')?.InnerText
                 }
             }
@@ -151,7 +164,11 @@ function Get-ScheduledTask {
     }
 }
 
-$TaskVerbs = @{ 'Start-ScheduledTask' = 'Start-Task'; 'Unregister-ScheduledTask' = 'Remove-Task'; 'Get-ScheduledTaskInfo' = 'Get-TaskInfo' }
+$TaskVerbs = @{
+    'Start-ScheduledTask' = 'Start-Task'; 'Unregister-ScheduledTask' = 'Remove-Task'; 'Get-ScheduledTaskInfo' = 'Get-TaskInfo'
+    'Enable-ScheduledTask' = { Set-TaskEnabled $args[0] $true }; 'Disable-ScheduledTask' = { Set-TaskEnabled $args[0] $false }
+    'Export-ScheduledTask' = { (Read-Task $args[0]).OuterXml }
+}
 foreach ($command in $TaskVerbs.Keys) {
     Add-Command $command {
         [CmdletBinding(SupportsShouldProcess)]

@@ -4,7 +4,7 @@ $ErrorActionPreference = 'Stop'
 
 Import-Module "$PSScriptRoot/../lib/core.psm1"
 foreach ($part in '../lib/asked', 'console', 'output', 'sessions', 'jobs', 'powershell', 'cmd', 'launch', 'computer', 'registry', 'own_keys',
-    'policy', 'tools', 'hooks', 'disk_files', 'tasks', 'new_object', 'runspaces') {
+    'policy', 'tools', 'hooks', 'disk_files', 'drives', 'tasks', 'new_object', 'runspaces') {
     . "$PSScriptRoot/$part.ps1"
 }
 
@@ -35,7 +35,7 @@ $Aliases = @{
     spsv = 'Stop-Service'; start = 'Start-Process'; tee = 'Tee-Object'; write = 'Write-Output'
 }
 $Programs = 'chcp.com', 'cmd.exe', 'explorer.exe', 'findstr.exe', 'hostname.exe', 'ipconfig.exe', 'mode.com', 'notepad.exe', 'ping.exe',
-    'powershell.exe', 'quser.exe', 'schtasks.exe', 'shutdown.exe', 'whoami.exe'
+    'powershell.exe', 'quser.exe', 'schtasks.exe', 'shutdown.exe', 'vmconnect.exe', 'whoami.exe'
 foreach ($file in $Programs) {
     $Aliases[$file] = $Aliases[$file.Split('.')[0]] = "$PSScriptRoot/program.ps1"
 }
@@ -45,9 +45,17 @@ foreach ($name in $Aliases.Keys) { Set-Alias $name $Aliases[$name] }
 $LookedUp = @{ Program = '' }
 Add-CommandHook { $LookedUp.Program = $args[0].CommandName } ($Programs + ($Programs -replace '\..*'))
 
+# A program may be called by its full path.
+Add-CommandHook -Commands .exe {
+    if (($file = $args[0].CommandName -replace '^.*[\\/]') -notin $Programs) { return }
+    $LookedUp.Program, $args[0].Command, $args[0].StopSearch = $file, $ExecutionContext.InvokeCommand.GetCommand($file, 'Alias'), $true
+}
+# Calling a document opens it, which shows nothing.
+Add-CommandHook { if (Test-Path -LiteralPath $args[0].CommandName) { $args[0].CommandScriptBlock = { } } } .csv, .htm, .html, .log, .mht, .txt
+
 # For program.ps1: writes what the program prints, and leaves its exit code in $Outcome.
 function Invoke-WindowsProgram([string] $Name, [string[]] $Words, [string] $Stdin, [hashtable] $Outcome) {
-    if ($Name -eq '&') { $Name = $LookedUp.Program }
+    $Name = $Name -eq '&' ? $LookedUp.Program : $Name -replace '^.*[\\/]'
     if ($Name -match '^(findstr|schtasks|shutdown)') { $Words = $Words -replace '"', '\"' -replace '(?s)^.*\s.*\z', '"$0"' }
     $printed = $Name -like 'powershell*' ? (Invoke-PowerShell $Words $Stdin) : (Invoke-Builtin "$Name $Words" $Stdin)
     $Outcome.exit = $printed.exit

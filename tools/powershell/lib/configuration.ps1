@@ -19,43 +19,51 @@ function Get-GivenProperty([Management.Automation.PSCmdlet] $Cmdlet, [Collection
 
 # Adds items to a property that is a list, or removes them.
 function Edit-List([hashtable] $Connection, [string] $Object, [string] $Property, [string[]] $Items, [switch] $Remove) {
-    $Connection.Cache.Clear()
-    $list = Get-PropertyValue $Connection $Object $Property
-    foreach ($item in $Items) {
-        if ($Remove -and $item -notin $list) { throw (New-Refusal ClusterObjectNotFound ObjectNotFound "'$item' is not in the $Property of $Object.") }
-        if (-not $Remove -and $item -in $list) { throw (New-Refusal ERROR_ALREADY_EXISTS ResourceExists "'$item' is already in the $Property of $Object.") }
-        $list = $Remove ? @($list -ne $item) : $list + $item
+    Update-ListProperty $Connection $Object $Property {
+        param([string[]] $list)
+        foreach ($item in $Items) {
+            if ($Remove -and $item -notin $list) { throw (New-Refusal ClusterObjectNotFound ObjectNotFound "'$item' is not in the $Property of $Object.") }
+            if (-not $Remove -and $item -in $list) { throw (New-Refusal ERROR_ALREADY_EXISTS ResourceExists "'$item' is already in the $Property of $Object.") }
+            $list = $Remove ? @($list -ne $item) : $list + $item
+        }
+        $list
     }
-    Set-PropertyValue $Connection $Object $Property $list
 }
 
-# For a list property whose entries are NAME=VALUE. Returns those whose names begin with $Prefix, without the prefix.
-function Get-ListEntry([hashtable] $Connection, [string] $Object, [string] $Property, [string] $Prefix) {
+# For a list whose entries are NAME=VALUE. Returns those whose names begin with $Prefix, without the prefix.
+function ConvertFrom-EntryList([string[]] $List, [string] $Prefix) {
     $entries = [ordered] @{}
-    foreach ($entry in (Get-PropertyValue $Connection $Object $Property)) {
+    foreach ($entry in $List) {
         $name, $value = $entry.Split('=', 2)
         if ($name.StartsWith($Prefix, 'Ordinal')) { $entries[$name.Substring($Prefix.Length)] = $value }
     }
     $entries
 }
 
-# A value of $null removes its entry.
+function Get-ListEntry([hashtable] $Connection, [string] $Object, [string] $Property, [string] $Prefix) {
+    ConvertFrom-EntryList (Get-PropertyValue $Connection $Object $Property) $Prefix
+}
+
+# A value of $null removes its entry. A script block computes the value from the current one.
 function Set-ListEntry([hashtable] $Connection, [string] $Object, [string] $Property, [Collections.IDictionary] $Changes, [string] $Prefix) {
-    $Connection.Cache.Clear()
-    $entries = Get-ListEntry $Connection $Object $Property
-    foreach ($change in $Changes.GetEnumerator()) {
-        if ($null -eq $change.Value) { $entries.Remove($Prefix + $change.Key) } else { $entries[$Prefix + $change.Key] = $change.Value }
+    Update-ListProperty $Connection $Object $Property {
+        $entries = ConvertFrom-EntryList $args[0]
+        foreach ($change in $Changes.GetEnumerator()) {
+            $key = $Prefix + $change.Key
+            $value = $change.Value -is [scriptblock] ? (& $change.Value "$($entries[$key])") : $change.Value
+            if ($null -eq $value) { $entries.Remove($key) } else { $entries[$key] = $value }
+        }
+        foreach ($entry in $entries.GetEnumerator()) { "$($entry.Key)=$($entry.Value)" }
     }
-    Set-PropertyValue $Connection $Object $Property @(foreach ($entry in $entries.GetEnumerator()) { "$($entry.Key)=$($entry.Value)" })
 }
 
 # The DeviceID of a node's adapter says where its settings are stored.
 function Get-AdapterSetting([object] $Node, [string] $DeviceId) {
-    $owner, $number = $DeviceId -split '#(?=\d+\z)'
+    $owner, $number = $DeviceId -split '#(?=\w+\z)'
     Get-ListEntry (Get-Origin $Node).Connection $owner Adapters "$number/"
 }
 
 function Set-AdapterSetting([object] $Node, [string] $DeviceId, [Collections.IDictionary] $Changes) {
-    $owner, $number = $DeviceId -split '#(?=\d+\z)'
+    $owner, $number = $DeviceId -split '#(?=\w+\z)'
     Set-ListEntry (Get-Origin $Node).Connection $owner Adapters $Changes "$number/"
 }

@@ -87,23 +87,29 @@ function Confirm-Change([Management.Automation.PSCmdlet] $Cmdlet, [string] $Targ
     }
 }
 
+# PowerShell records even an error that is caught, but scripts count one error for one failure. During a step, the logs
+# include the cmdlet's -ErrorVariable.
+$ErrorLogs = , $global:Error
+function Clear-Refusal([Exception] $Refusal) {
+    foreach ($log in $ErrorLogs) {
+        foreach ($noted in @($log)) {
+            $cause = $noted -is [Management.Automation.ErrorRecord] ? $noted.Exception : $noted
+            if ($cause -is [Exception] -and $cause.GetBaseException() -eq $Refusal) { $log.Remove($noted) }
+        }
+    }
+}
+
 # Runs a step of a cmdlet. Its output is held back, so that no error of a later command is caught here.
 function Invoke-Step([Management.Automation.PSCmdlet] $Cmdlet, [scriptblock] $Step, [object] $Target) {
     Add-Asked cmdlet $Cmdlet.MyInvocation.MyCommand.Name
     $variable = $Cmdlet.MyInvocation.BoundParameters['ErrorVariable']
-    $logs = , $global:Error
-    if ($variable) { $logs += , $Cmdlet.SessionState.PSVariable.GetValue($variable.TrimStart('+')) }
+    $ErrorLogs = , $global:Error
+    if ($variable) { $ErrorLogs += , $Cmdlet.SessionState.PSVariable.GetValue($variable.TrimStart('+')) }
     try { $output = & $Step $Target }
     catch [ApplicationException] {
         $refusal = $_.Exception
         if (-not $refusal.Data['Id']) { throw }
-        # PowerShell notes even what is caught; scripts count one error for one failure.
-        foreach ($log in $logs) {
-            foreach ($noted in @($log)) {
-                $cause = $noted -is [Management.Automation.ErrorRecord] ? $noted.Exception : $noted
-                if ($cause -is [Exception] -and $cause.GetBaseException() -eq $refusal) { $log.Remove($noted) }
-            }
-        }
+        Clear-Refusal $refusal
         Write-Refusal $Cmdlet $refusal $Target
         return
     }
@@ -117,5 +123,17 @@ function Invoke-OrUndo([scriptblock] $Change, [scriptblock] $Undo) {
         $refusal = $_.Exception
         $null = & $Undo
         throw $refusal
+    }
+}
+
+# Repeats a conditional write while other clients get ahead of it. Each conflict means that one of them has succeeded.
+function Invoke-UntilUncontended([scriptblock] $Attempt) {
+    $giveUpAt = [Environment]::TickCount64 + $PatienceMs
+    while ($true) {
+        try { return & $Attempt }
+        catch [ApplicationException] {
+            if ($_.Exception.Data['Id'] -ne 'ERROR_REVISION_MISMATCH' -or [Environment]::TickCount64 -gt $giveUpAt) { throw }
+            Clear-Refusal $_.Exception
+        }
     }
 }

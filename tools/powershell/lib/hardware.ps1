@@ -3,9 +3,15 @@
 # Scripts do not see these as properties of a cluster object.
 $StoredProperties = 'Hardware', 'Checkpoints', 'VirtualHardDisks', 'SharedVolumeOwner', 'RoleType', 'MonitoredItems', 'AccessList',
     'AvailableUpdates', 'HotFixes', 'CryptoCheckpoints', 'RegistryCheckpoints', 'Formed', 'Features', 'ServiceStartModes', 'ServiceStates', 'Shares',
-    'Adapters', 'DiskLayout'
+    'Adapters', 'DiskLayout', 'HostObjects', 'MeteredSince', 'StateSince'
 
-$Constants = @{ Domain = 'failsim.test'; VolumesRoot = 'C:\ClusterStorage' }
+$Constants = @{
+    Domain        = 'failsim.test'; VolumesRoot = 'C:\ClusterStorage'
+    BootTemplates = @{
+        MicrosoftWindows = '1734c6e8-3154-4dda-ba5f-a874cc483422'; MicrosoftUEFICertificateAuthority = '272e7447-90a4-4563-a4b9-8e4ab00526ce'
+        OpenSourceShieldedVM = '4292ae2b-ee2c-42b5-a969-dd8f8689f6f3'
+    }
+}
 
 # The error IDs and categories that Hyper-V has for the errors of the cluster.
 $HyperVErrors = @{
@@ -57,19 +63,38 @@ function Get-Body([Management.Automation.PSCmdlet] $Cmdlet, [hashtable] $Fields)
     $body
 }
 
-# Behind the gateway, .NET shows the files of the drive C: with their Linux paths.
+# Behind the gateway, .NET shows files with their Linux paths, and a path that begins with a dot is in the current folder.
 function ConvertTo-WindowsPath([string] $Path) {
-    $isOnDrive = $env:FAILSIM_DRIVE -and $Path.StartsWith("$env:FAILSIM_DRIVE/", 'Ordinal')
-    $isOnDrive ? "C:$($Path.Substring($env:FAILSIM_DRIVE.Length))".Replace('/', '\') : $Path
+    if ($env:FAILSIM_DRIVE) {
+        if ($Path -match '^\.\.?([\\/]|\z)') { $Path = $ExecutionContext.SessionState.Path.GetUnresolvedProviderPathFromPSPath($Path) }
+        if ($Path -match "(?s)^$([regex]::Escape($HOME))/(?:.*/(?=[c-z]:))?([c-z]):?(?:[\\/](.*))?\z") { $Path = "$($Matches[1]):\$($Matches[2])" }
+        if ($Path -match '^[a-z]:') { $Path = $Path.Replace('/', '\') }
+    }
+    $Path -replace '(?<=[^\\])\\\\+', '\'
+}
+
+function Format-PassiveField([Collections.IDictionary] $Values) {
+    $pairs = foreach ($entry in $Values.GetEnumerator()) {
+        if ("$($entry.Value)".Contains('|')) { throw (New-Refusal InvalidParameter InvalidArgument "$($entry.Key) cannot contain '|'.") }
+        "$($entry.Key)=$($entry.Value)"
+    }
+    $pairs ? @{ settings = $pairs -join '|' } : @{}
 }
 
 # Returns the field `settings` of a request, with those of $Values that the model calls passive for objects of $Kind.
 function Get-PassiveField([object] $Object, [string] $Kind, [Collections.IDictionary] $Values) {
-    $pairs = foreach ($found in Get-ModelProperty (Get-Origin $Object).Connection $Kind) {
+    $passive = [ordered] @{}
+    foreach ($found in Get-ModelProperty (Get-Origin $Object).Connection $Kind) {
         $name = $found.Property.cmdlet
-        if (-not $found.Property['is_passive'] -or $name -notin $Values.Keys -or $null -eq $Values[$name]) { continue }
-        if ("$($Values[$name])".Contains('|')) { throw (New-Refusal InvalidParameter InvalidArgument "$name cannot contain '|'.") }
-        "$name=$($Values[$name])"
+        if ($found.Property['is_passive'] -and $name -in $Values.Keys -and $null -ne $Values[$name]) { $passive[$name] = $Values[$name] }
     }
-    $pairs ? @{ settings = $pairs -join '|' } : @{}
+    Format-PassiveField $passive
+}
+
+function Set-VirtualDiskSetting([object] $Node, [string] $Path, [Collections.IDictionary] $Values) {
+    Invoke-AsHyperV { Invoke-Task (Get-Origin $Node).Connection POST disks, $Path, set (Format-PassiveField $Values) }
+}
+
+function Get-FreeDriveLetter([string[]] $Taken) {
+    ('D'..'Z').Where({ "$_" -notin $Taken -and -not ($env:FAILSIM_DRIVE -and [IO.Directory]::Exists("$HOME/$_")) }, 'First')
 }

@@ -57,6 +57,7 @@ Add-Kind $Clustering ClusterSharedVolume 'shared volume' {
             ($row.is_offline ? 'Offline' : $row.state.name -eq 'Unavailable' ? 'Failed' : 'Online') -as $Types.ClusterResourceState
         }
         OwnerNode        = { Get-Related $this ClusterNode }
+        Cluster          = { Get-Related $this Cluster }
         SharedVolumeInfo = {
             $row = Get-Row $this
             $size, $used = [uint64] $row.capacity_bytes, [uint64] $row.used_bytes
@@ -104,6 +105,8 @@ Add-Kind $HyperV VirtualMachine 'virtual machine' { Invoke-Api $args[0] GET vms 
         MemoryStatus            = { $this.DynamicMemoryEnabled -and $this.State -eq 'Running' ? 'OK' : '' }
         NetworkAdapters         = { , [psobject[]] @(Get-Part $this VMNetworkAdapter) }
         HardDrives              = { , [psobject[]] @(Get-Part $this HardDiskDrive) }
+        ComPort1                = { @(Get-Part $this VMComPort)[0] }
+        ComPort2                = { @(Get-Part $this VMComPort)[1] }
         DVDDrives               = { , [psobject[]] @(Get-Part $this DvdDrive) }
     })
 
@@ -114,4 +117,6 @@ Add-Kind $HyperV VMSwitch 'virtual switch' {
     }
 } -Links @{ ClusterNode = 'node' } -Members ([ordered] @{ ComputerName = { (Get-Row $this).node } })
 
-Add-Kind $HyperV VMHost host { Invoke-Api $args[0] GET objects, vm_host } -Links @{ ClusterNode = 'name' }
+Add-Kind $HyperV VMHost host { Invoke-Api $args[0] GET objects, vm_host } -Links @{ ClusterNode = 'name' } -Members ([ordered] @{
+        ResourceMeteringSaveInterval = { [timespan] (Get-HostObject $this VMHost @{ Name = 'Metering'; Interval = '01:00:00' }).Interval }
+    })

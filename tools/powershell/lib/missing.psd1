@@ -23,14 +23,12 @@
         'Storage Spaces Direct and SCSI reservations are not simulated.' = @(
             'Clear-ClusterDiskReservation', 'Disable-ClusterStorageSpacesDirect', 'Enable-ClusterStorageSpacesDirect',
             'Repair-ClusterStorageSpacesDirect', 'Set-ClusterStorageSpacesDirect', 'Set-ClusterStorageSpacesDirectDisk')
-        'Hyper-V Replica is not simulated.' = @(
-            'Complete-VMFailover', 'Enable-VMReplication', 'Get-VMNetworkAdapterFailoverConfiguration',
-            'Get-VMReplicationAuthorizationEntry', 'Import-VMInitialReplication', 'New-VMReplicationAuthorizationEntry',
-            'Remove-VMReplication', 'Remove-VMReplicationAuthorizationEntry', 'Reset-VMReplicationStatistics',
-            'Resume-VMReplication', 'Set-VMNetworkAdapterFailoverConfiguration', 'Set-VMReplication',
-            'Set-VMReplicationAuthorizationEntry', 'Set-VMReplicationServer', 'Start-VMFailover',
-            'Start-VMInitialReplication', 'Stop-VMFailover', 'Stop-VMInitialReplication', 'Stop-VMReplication',
-            'Suspend-VMReplication', 'Test-VMReplicationConnection')
+        'Hyper-V Replica sends no data, and there is no replica VM.' = @(
+            'Complete-VMFailover', 'Get-VMNetworkAdapterFailoverConfiguration', 'Get-VMReplicationAuthorizationEntry',
+            'Import-VMInitialReplication', 'New-VMReplicationAuthorizationEntry',
+            'Remove-VMReplicationAuthorizationEntry', 'Set-VMNetworkAdapterFailoverConfiguration',
+            'Set-VMReplicationAuthorizationEntry', 'Start-VMFailover', 'Stop-VMFailover', 'Stop-VMInitialReplication',
+            'Stop-VMReplication', 'Test-VMReplicationConnection')
         'A virtual switch forwards no packets.' = @(
             'Add-VMNetworkAdapterAcl', 'Add-VMNetworkAdapterExtendedAcl', 'Add-VMNetworkAdapterRoutingDomainMapping',
             'Add-VMSwitch', 'Add-VMSwitchExtensionPortFeature', 'Add-VMSwitchExtensionSwitchFeature',
@@ -44,29 +42,25 @@
             'Remove-VMSwitchExtensionPortFeature', 'Remove-VMSwitchExtensionSwitchFeature',
             'Set-VMNetworkAdapterIsolation', 'Set-VMNetworkAdapterRoutingDomainMapping',
             'Set-VMNetworkAdapterTeamMapping', 'Set-VMSwitchExtensionPortFeature', 'Set-VMSwitchExtensionSwitchFeature',
-            'Set-VMSwitchTeam', 'Test-VMNetworkAdapter')
+            'Test-VMNetworkAdapter')
         'A virtual disk has no content.' = @(
-            'Dismount-VHD', 'Get-VHDSet', 'Get-VHDSnapshot', 'Merge-VHD', 'Mount-VHD', 'New-VFD', 'Optimize-VHD',
-            'Optimize-VHDSet', 'Remove-VHDSnapshot', 'Set-VHD')
+            'Get-VHDSet', 'Get-VHDSnapshot', 'New-VFD', 'Optimize-VHDSet', 'Remove-VHDSnapshot', 'Set-VHD')
         'A guest has no operating system, console or firmware code.' = @(
             'Reset-ClusterVMMonitoredState', 'Copy-VMFile', 'Debug-VM', 'Disable-VMConsoleSupport',
-            'Enable-VMConsoleSupport', 'Get-VMBios', 'Get-VMComPort', 'Get-VMFloppyDiskDrive', 'Get-VMKeyProtector',
-            'Get-VMVideo', 'Grant-VMConnectAccess', 'Revoke-VMConnectAccess', 'Set-VMBios', 'Set-VMComPort',
-            'Set-VMFloppyDiskDrive', 'Set-VMSecurityPolicy', 'Set-VMVideo')
-        'The use of resources is neither pooled nor metered.' = @(
-            'Add-VMStoragePath', 'Disable-VMResourceMetering', 'Enable-VMResourceMetering', 'Get-VMHostNumaNodeStatus',
-            'Get-VMResourcePool', 'Get-VMStoragePath', 'Measure-VM', 'Measure-VMResourcePool', 'New-VMResourcePool',
-            'Remove-VMResourcePool', 'Remove-VMStoragePath', 'Rename-VMResourcePool', 'Reset-VMResourceMetering',
-            'Set-VMResourcePool')
-        'A VM has no configuration file.' = @(
-            'Export-VMSnapshot', 'Import-VM', 'Repair-VM')
+            'Enable-VMConsoleSupport', 'Get-VMFloppyDiskDrive', 'Get-VMKeyProtector', 'Grant-VMConnectAccess',
+            'Revoke-VMConnectAccess', 'Set-VMFloppyDiskDrive', 'Set-VMSecurityPolicy')
+        'There are no resource pools.' = @(
+            'Add-VMStoragePath', 'Get-VMHostNumaNodeStatus', 'Get-VMResourcePool', 'Get-VMStoragePath',
+            'Measure-VMResourcePool', 'New-VMResourcePool', 'Remove-VMResourcePool', 'Remove-VMStoragePath',
+            'Rename-VMResourcePool', 'Set-VMResourcePool')
+        'Only a whole VM can be exported, and an import is never left half done.' = @(
+            'Export-VMSnapshot', 'Repair-VM')
         'The object model has nothing yet that the cmdlet could read or change.' = @(
             'Add-ClusterExcludedAdapter', 'Clear-ClusterNode', 'Get-ClusterDiagnosticInfo',
             'Get-ClusterExcludedAdapter', 'Remove-ClusterExcludedAdapter', 'Set-ClusterExcludedAdapter',
-            'Add-VMGroupMember', 'Add-VMMigrationNetwork', 'Add-VMScsiController', 'Disable-VMEventing',
-            'Enable-VMEventing', 'Get-VMGroup', 'Get-VMHostCluster', 'New-VMGroup', 'Remove-VMGroup',
-            'Remove-VMGroupMember', 'Remove-VMMigrationNetwork', 'Remove-VMScsiController', 'Rename-VMGroup',
-            'Set-VMHostCluster', 'Set-VMMigrationNetwork', 'Start-VMTrace', 'Stop-VMTrace')
+            'Add-VMGroupMember', 'Disable-VMEventing', 'Enable-VMEventing', 'Get-VMGroup', 'Get-VMHostCluster',
+            'New-VMGroup', 'Remove-VMGroup', 'Remove-VMGroupMember', 'Rename-VMGroup', 'Set-VMHostCluster',
+            'Set-VMMigrationNetwork', 'Start-VMTrace', 'Stop-VMTrace')
     }
     # The properties, by type.
     Properties = @{
@@ -77,18 +71,16 @@
         'Microsoft.FailoverClusters.PowerShell.ClusterNetworkInterface' = @(
             'AdapterId')
         'Microsoft.HyperV.PowerShell.VirtualMachine' = @(
-            'BatteryPassthroughEnabled', 'ComPort1', 'ComPort2', 'EnhancedSessionTransportType', 'FloppyDrive',
-            'GuestStatePath', 'RemoteFxAdapter')
+            'FloppyDrive', 'GuestStatePath', 'RemoteFxAdapter')
         'Microsoft.HyperV.PowerShell.VMHost' = @(
             'ExternalNetworkAdapters', 'FibreChannelWwnn', 'FibreChannelWwpnMaximum', 'FibreChannelWwpnMinimum',
-            'HostNumaStatus', 'InternalNetworkAdapters', 'IovSupportReasons', 'NumaStatus',
-            'ResourceMeteringSaveInterval')
+            'HostNumaStatus', 'InternalNetworkAdapters', 'IovSupportReasons', 'NumaStatus')
         'Microsoft.HyperV.PowerShell.VMMemory' = @(
             'HugePagesEnabled', 'MaximumPerNumaNode')
         'Microsoft.HyperV.PowerShell.VMNetworkAdapter' = @(
             'AclList', 'BandwidthPercentage', 'ExtendedAclList', 'IovQueuePairsAssigned', 'IovUsage',
-            'IsExternalAdapter', 'IsolationSetting', 'RoutingDomainList', 'StatusDescription', 'VirtualFunction',
-            'VmmqEnabled', 'VmqUsage', 'VrssEnabled')
+            'IsolationSetting', 'RoutingDomainList', 'StatusDescription', 'VirtualFunction', 'VmmqEnabled', 'VmqUsage',
+            'VrssEnabled')
         'Microsoft.HyperV.PowerShell.VMSwitch' = @(
             'AvailableIPSecSA', 'AvailableVMQueues', 'BandwidthPercentage', 'Extensions', 'IovSupport',
             'IovSupportReasons', 'IovVirtualFunctionCount', 'NetAdapterInterfaceGuid', 'SoftwareRscEnabled')

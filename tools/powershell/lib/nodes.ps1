@@ -8,6 +8,7 @@ function Resolve-ComputerName([hashtable] $Connection, [psobject] $Computer) {
     $name = $Computer -and $Computer.PSObject.Properties['ComputerName'] ? $Computer.ComputerName : "$Computer"
     $name = Get-ShortName $name
     if ($name -in '.', 'localhost', '127.0.0.1') { $name = $env:COMPUTERNAME }
+    if ($name -match '^[\d.]+$') { foreach ($interface in Get-ClusterObject $Connection ClusterNetworkInterface address $name) { $name = $interface.Node.Name } }
     if ($name -match '^node-\d+$') { $name = $name.ToLowerInvariant() }
     (Test-ClusterName $Connection $name -AsLastSeen) ? (Read-Agreed $Connection status).leader : "$name"
 }
@@ -16,7 +17,6 @@ function Find-Computer([psobject] $Computer, [switch] $EvenDown) {
     $connection = Get-ConnectionOf $Computer
     $name = Resolve-ComputerName $connection $Computer
     if (-not (Get-RowTable $connection ClusterNode)[$name] -and (Test-ClusterName $connection $name)) { $name = Resolve-ComputerName $connection $name }
-    if ($name -match '^[\d.]+$') { $name = @(Get-ClusterObject $connection ClusterNode address $name) + $name | Select-Object -First 1 }
     $node = Find-ClusterObject $connection ClusterNode $name
     if (-not $EvenDown -and $node.State -eq 'Down') {
         throw (New-Refusal ComputerDown ConnectionError "The computer '$node' does not answer: the node is Down.")
@@ -31,7 +31,7 @@ function Find-Host([psobject] $Computer) {
     $address = $nodes[0].address -replace '\d+$', '250'
     if (-not (Test-ClusterName $connection "$Computer" -AsLastSeen)) {
         $name = Resolve-Alias $connection ClusterNode (Resolve-ComputerName $connection $Computer)
-        foreach ($row in $nodes.Where({ $name -in $_.name, $_.address })) {
+        foreach ($row in $nodes.Where({ $_.name -eq $name })) {
             return @{ Name = $row.name; Address = $row.address; Answers = $row.state.name -ne 'Down' }
         }
     }

@@ -33,6 +33,7 @@ function New-Member([hashtable] $Connection, [string] $KindName, [string] $Key) 
         $getter, $setter = $member.Value.ForEach({ $module.NewBoundScriptBlock([scriptblock]::Create($_)) })
         [psscriptproperty]::new($member.Key, $getter, $setter)
     }
+    foreach ($name in $kind['Aliases']?.Keys) { [psaliasproperty]::new($name, $kind.Aliases[$name]) }
     if (-not $kind.Owner) { return }
     $table = Get-PropertyTable $Connection ($kind.Owner -f $Key)
     foreach ($name in $table.Keys) {
@@ -89,10 +90,16 @@ function Get-ClusterObject([hashtable] $Connection, [string] $Kind, [string] $Fi
     }
 }
 
-# Returns the values that an object has now, as remoting would deliver them. Cmdlets accept the copy like the object.
+# Returns the values that an object has now. As in remoting, an enumeration becomes its word. Cmdlets accept the copy like
+# the object.
 function Get-Snapshot([object] $Object) {
-    $serializer = [Management.Automation.PSSerializer]
-    $copy = $serializer::Deserialize($serializer::Serialize($Object))
+    $fields = [ordered] @{ PSTypeName = "Deserialized.$($Object.GetType().FullName)" }
+    foreach ($property in $Object.PSObject.Properties) {
+        $value = $property.Value
+        $fields[$property.Name] = $value -is [enum] ? "$value" : $value
+    }
+    $copy = [pscustomobject] $fields
+    $copy.PSObject.Methods.Add([psscriptmethod]::new('ToString', { $this.Name }))
     $Origins.Add($copy, (Get-Origin $Object).Clone())
     $copy
 }

@@ -64,7 +64,11 @@ $OfDrive = [ordered] @{ PoolName = { $this.ResourcePoolName } }
 Add-Part HardDiskDrive 'hard disk drive' { $args[0].drives.Where({ -not $_.is_dvd }) } -Members $OfDrive
 Add-Part DvdDrive 'DVD drive' { $args[0].drives.Where({ $_.is_dvd }) } -Class HardDiskDrive -Members $OfDrive
 Add-Part VMSnapshot checkpoint { $args[0].checkpoints } -Guids @{ Id = 'id'; ParentSnapshotId = 'parent' } `
-    -Members ([ordered] @{ Path = { (Get-Related $this VirtualMachine).SnapshotFileLocation } })
+    -Members ([ordered] @{
+        Path                 = { (Get-Related $this VirtualMachine).SnapshotFileLocation }
+        ParentCheckpointId   = { $this.ParentSnapshotId }
+        ParentCheckpointName = { $this.ParentSnapshotName }
+    })
 Add-Part VMProcessor processor { $args[0].processor }
 Add-Part VMSecurity 'security setting' { $args[0].security }
 Add-Part VMMemory memory { $args[0].memory }
@@ -73,9 +77,58 @@ Add-Part VMFirmware firmware {
     $args[0].firmware ??
         $(throw (New-Refusal InvalidParameter InvalidArgument "'$($args[0].name)' is of generation 1, which has no firmware."))
 } -Members ([ordered] @{
+        SecureBootTemplateId = { [Nullable[guid]] $Constants.BootTemplates[$this.SecureBootTemplate] }
         BootOrder = {
             , @(foreach ($device in Get-BootDevice (Get-Related $this VirtualMachine) $this.BootDevices.Split(',')) {
                     [pscustomobject] @{ BootType = $device -is $Types.VMNetworkAdapter ? 'Network' : 'Drive'; Device = $device }
                 })
         }
     })
+Add-Part VMBios BIOS {
+    $args[0].bios ?? $(throw (New-Refusal InvalidParameter InvalidArgument "'$($args[0].name)' is of generation 2, which has no BIOS."))
+} -Members ([ordered] @{ StartupOrder = { , (Get-Origin $this).Entry.startup_order.Split(',') } })
+Add-Part VMVideo 'video controller' { $args[0].video }
+Add-Part VMComPort 'COM port' {
+    foreach ($number in 1, 2) { @{ name = "COM $number"; number = $number; path = $args[0].ports["com_path$number"]; mode = $args[0].ports["com_debugger_mode$number"] } }
+} -Members ([ordered] @{ Path = { (Get-Origin $this).Entry.path }; DebuggerMode = { (Get-Origin $this).Entry.mode.value -as $Types.OnOffState } })
+
+$OfController = [ordered] @{
+    ControllerNumber = { (Get-Origin $this).Entry.number }
+    Drives           = {
+        $drives = @(Get-Part $this HardDiskDrive) + @(Get-Part $this DvdDrive)
+        , [psobject[]] $drives.Where({ $this.Name -like "$($_.ControllerType) *" -and $_.ControllerNumber -eq $this.ControllerNumber })
+    }
+}
+Add-Part VMIdeController 'IDE controller' -Members $OfController {
+    if ($args[0].generation -eq 1) { foreach ($number in 0, 1) { @{ name = 'IDE Controller'; number = $number } } }
+}
+# A drive also brings its SCSI controller with it.
+Add-Part VMScsiController 'SCSI controller' -Members $OfController {
+    $count = $args[0].ports.scsi_controllers
+    foreach ($drive in $args[0].drives) { if ($drive.controller.name -eq 'SCSI' -and $drive.number -ge $count) { $count = $drive.number + 1 } }
+    for ($number = 0; $number -lt $count; $number++) { @{ name = 'SCSI Controller'; number = $number } }
+}
+
+# Returns how many replications have been due since the state last changed.
+function Get-ReplicationCycle([object] $Replication) {
+    [int] [math]::Floor(([datetime]::Now - $Replication.MonitoringStartTime).TotalSeconds / [math]::Max($Replication.ReplicationFrequencySec, 1))
+}
+
+$OfReplication = [ordered] @{
+    ReplicationState           = { (Get-Origin $this).Entry.state.value -as $Types.VMReplicationState }
+    MonitoringStartTime        = { [DateTimeOffset]::FromUnixTimeSeconds((Get-Origin $this).Entry.state_since).LocalDateTime }
+    SuccessfulReplicationCount = { $this.State -eq 'Replicating' ? (Get-ReplicationCycle $this) : 0 }
+    MissedReplicationCount     = { $this.State -eq 'Replicating' ? 0 : (Get-ReplicationCycle $this) }
+    LastReplicationTime        = {
+        if ($this.State -notlike '*Initial*') { $this.MonitoringStartTime.AddSeconds($this.SuccessfulReplicationCount * $this.ReplicationFrequencySec) }
+    }
+}
+Add-Part VMReplication replication -Guids @{ Id = 'vm_id' } -Members $OfReplication {
+    if ($args[0].replication) { $args[0].replication + @{ name = $args[0].name; state = $args[0].replication_state } }
+}
+$Kinds.VMReplication.Aliases = @{
+    State = 'ReplicationState'; Health = 'ReplicationHealth'; Mode = 'ReplicationMode'; FrequencySec = 'ReplicationFrequencySec'
+    PrimaryServer = 'PrimaryServerName'; ReplicaServer = 'ReplicaServerName'; CurrentReplicaServerName = 'ReplicaServerName'
+    ReplicaPort = 'ReplicaServerPort'; AuthType = 'AuthenticationType'; RelationshipType = 'ReplicationRelationshipType'
+    LReplTime = 'LastReplicationTime'; PReplSize = 'PendingReplicationSize'; AvgReplSize = 'AverageReplicationSize'; SuccReplCount = 'SuccessfulReplicationCount'
+}

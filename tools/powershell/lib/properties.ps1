@@ -13,7 +13,7 @@ function Get-PropertyValue([hashtable] $Connection, [string] $Owner, [string] $N
     $row.value -as $PropertyTypes[$row.type]
 }
 
-function Set-PropertyValue([hashtable] $Connection, [string] $Owner, [string] $Name, [object] $Value) {
+function Set-PropertyValue([hashtable] $Connection, [string] $Owner, [string] $Name, [object] $Value, [hashtable] $Condition = @{}) {
     $row = (Get-PropertyTable $Connection $Owner)[$Name]
     if ($row -and $row.type -eq 'MULTI_SZ' -and @($Value) -like '*;*') {
         throw (New-Refusal PSArgument InvalidArgument "An entry of $Name cannot contain a semicolon.")
@@ -22,5 +22,14 @@ function Set-PropertyValue([hashtable] $Connection, [string] $Owner, [string] $N
         if ($Value -is [bool] -or $Value -is [enum]) { $Value = [int] $Value }
         if ($Value -is [int] -and $Value -eq 0xFFFFFFFF) { $Value = [uint32]::MaxValue }  # PowerShell reads it as -1
     }
-    $null = Invoke-Api $Connection PUT property @{ value = $Value -join ';' } @{ object = $Owner; name = $Name }
+    $null = Invoke-Api $Connection PUT property (@{ value = $Value -join ';' } + $Condition) @{ object = $Owner; name = $Name }
+}
+
+# Replaces a list by what $Edit makes of it. $Edit runs again if another client has changed the list meanwhile.
+function Update-ListProperty([hashtable] $Connection, [string] $Owner, [string] $Property, [scriptblock] $Edit) {
+    Invoke-UntilUncontended {
+        $Connection.Cache.Clear()
+        $current = Get-PropertyValue $Connection $Owner $Property
+        Set-PropertyValue $Connection $Owner $Property @(& $Edit $current) @{ expected = $current -join ';' }
+    }
 }

@@ -68,14 +68,14 @@ function Invoke-OnNamed([Management.Automation.PSCmdlet] $Cmdlet, [string] $Kind
 }
 
 function Get-ClusterCandidate([hashtable] $Bound, [string] $Kind, [string] $By, [string] $Unnamed) {
-    $hasId = $Bound['VMId'] -and $Bound.VMId -ne [guid]::Empty
     $isPiped = $Bound.ContainsKey('InputObject')
     foreach ($source in $isPiped ? @($Bound.InputObject) : @($null)) {
         $connection = Get-ClusterConnection $source $Bound['Cluster']
         $isWhole = -not $isPiped -or $source -is $Types.Cluster
-        if ($hasId) {
-            $vm = @(Get-ClusterObject $connection VirtualMachine).Where({ $_.Id -eq $Bound.VMId })
-            if (-not $vm) { throw (New-Refusal PSArgument InvalidArgument "No virtual machine has the id $($Bound.VMId).") }
+        $id = $Bound['VMId'] ?? ($source -is [Management.Automation.PSCustomObject] ? $source.PSObject.Properties['VMId']?.Value : $null)
+        if ($id -and $id -ne [guid]::Empty) {
+            $vm = @(Get-ClusterObject $connection VirtualMachine).Where({ $_.Id -eq $id })
+            if (-not $vm) { throw (New-Refusal PSArgument InvalidArgument "No virtual machine has the id $id.") }
             Get-Related $vm[0] $Kind
         }
         elseif (-not $isWhole) {

@@ -110,8 +110,24 @@ Add-Enum $HyperV VMState @{
 Add-Enum $HyperV StartAction @{ Nothing = 2; StartIfRunning = 3; Start = 4 }
 Add-Enum $HyperV StopAction @{ TurnOff = 2; Save = 3; ShutDown = 4 }
 Add-Enum $HyperV CheckpointType @{ Disabled = 2; Production = 3; ProductionOnly = 4; Standard = 5 }
-Add-Enum $HyperV SnapshotType @{ Standard = 0 }
-Add-Enum $HyperV VMReplicationState @{ Disabled = 0 }
+Add-Enum $HyperV SnapshotType @{ Standard = 0; Recovery = 1; Planned = 2; Missing = 5; Replica = 6; AppConsistentReplica = 7; SyncedReplica = 8 }
+Add-Enum $HyperV VMReplicationState @{
+    Disabled = 0; ReadyForInitialReplication = 1; InitialReplicationInProgress = 2; WaitingForInitialReplication = 3; Replicating = 4
+    PreparedForFailover = 5; FailedOverWaitingCompletion = 6; FailedOver = 7; Suspended = 8; Error = 9; WaitingForStartResynchronize = 10
+    Resynchronizing = 11; ResynchronizeSuspended = 12
+}
+Add-Enum $HyperV VMReplicationHealthState @{ NotApplicable = 0; Normal = 1; Warning = 2; Critical = 3 }
+Add-Enum $HyperV VMReplicationMode @{ None = 0; Primary = 1; Replica = 2; TestReplica = 3; ExtendedReplica = 4 }
+Add-Enum $HyperV VMHeartbeatStatus @{
+    Unknown = 0; Disabled = 1; NoContact = 2; Error = 3; LostCommunication = 4; OkApplicationsUnknown = 5; OkApplicationsHealthy = 6
+    OkApplicationsCritical = 7; Paused = 8
+}
+Add-Enum $HyperV VMOperationalStatus @{
+    Ok = 2; Degraded = 3; PredictiveFailure = 5; InService = 11; CreatingSnapshot = 32768; DeletingSnapshot = 32770; MergingDisks = 32772
+    ExportingVirtualMachine = 32773; MigratingVirtualMachine = 32774; BackingUpVirtualMachine = 32776
+}
+Add-Enum $HyperV BootDevice @{ Floppy = 0; CD = 1; IDE = 2; LegacyNetworkAdapter = 3; NetworkAdapter = 4; VHD = 5 }
+Add-Enum $HyperV VMSwitchLoadBalancingAlgorithm @{ HyperVPort = 4; Dynamic = 5 }
 Add-Enum $HyperV OnOffState @{ On = 0; Off = 1 }
 Add-Enum $HyperV ControllerType @{ IDE = 0; SCSI = 1 }
 Add-Enum $HyperV VMNetworkAdapterVlanMode @{ Untagged = 0; Access = 1; Trunk = 2 }
@@ -126,6 +142,7 @@ Add-Enum $HyperV VMSwitchBandwidthMode @{ Default = 0; Weight = 1; Absolute = 2;
 Add-Enum $HyperV VMMigrationPerformance @{ TCPIP = 0; Compression = 1; SMB = 2 }
 Add-Enum $HyperV MigrationAuthenticationType @{ CredSSP = 0; Kerberos = 1 }
 Add-Enum Microsoft.Vhd.PowerShell VhdType @{ Unknown = 0; Fixed = 2; Dynamic = 3; Differencing = 4 }
+Add-Enum Microsoft.Vhd.PowerShell VhdCompactMode @{ Full = 0; Quick = 1; Retrim = 2; Pretrimmed = 3; Prezeroed = 4 }
 Add-Enum Microsoft.Vhd.PowerShell VhdFormat @{ VHD = 2; VHDX = 3 }
 
 # Scripts pass a value of this nested enumeration to -MigrationType.

@@ -17,6 +17,7 @@ $Views = @{
     "$HyperV.VMMemory"                    = 'VMName', 'DynamicMemoryEnabled', 'Minimum(M)', 'Startup(M)', 'Maximum(M)'
     "$HyperV.VMSnapshot"                  = 'VMName', 'Name', 'SnapshotType', 'CreationTime', 'ParentSnapshotName'
     "$HyperV.VMProcessor"                 = 'VMName', 'Count', 'CompatibilityForMigrationEnabled'
+    "$HyperV.VMReplication"               = 'VMName', 'State', 'Health', 'Mode', 'FrequencySec', 'PrimaryServer', 'ReplicaServer'
     "$HyperV.VMFirmware"                  = 'VMName', 'SecureBoot', 'SecureBootTemplate'
     "$HyperV.VMIntegrationComponent"      = 'VMName', 'Name', 'Enabled', 'PrimaryStatusDescription'
     "$HyperV.VirtualMachine"              = 'Name', 'State', 'MemoryAssigned(M)', 'Status', 'Version'

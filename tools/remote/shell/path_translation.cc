@@ -1,6 +1,7 @@
 #include "tools/remote/shell/path_translation.h"
 
 #include <algorithm>
+#include <cctype>
 #include <climits>
 #include <utility>
 
@@ -13,9 +14,9 @@
 namespace failsim::remote {
 namespace {
 
-// The administrative shares of a node, and their folders on C:.
-constexpr std::pair<const char*, const char*> kShares[] = {
-    {"c$", ""}, {"admin$", "/Windows"}, {"clusterstorage$", "/ClusterStorage"}};
+// The administrative shares of a node besides its drives, and their folders.
+constexpr std::pair<const char*, const char*> kShares[] = {{"admin$", "C/Windows"},
+                                                           {"clusterstorage$", "C/ClusterStorage"}};
 
 bool exists(const std::string& path) {
   return ::faccessat(AT_FDCWD, path.c_str(), F_OK, AT_SYMLINK_NOFOLLOW) == 0;
@@ -43,13 +44,16 @@ std::string take_name(std::string_view& path) {
 }
 
 // .NET takes C:\x and \\NODE\C$\x for relative paths, and puts the current directory before them.
-// So a drive or a share starts the path again wherever it appears. Returns null for any other name.
-const char* folder_on_drive(const std::string& name) {
-  if (name == "C:" || name == "c:") return "";
+// So a drive or a share starts the path again wherever it appears. Returns its folder on the
+// account's disk, or an empty string for any other name.
+std::string folder_on_drive(const std::string& name) {
+  const int letter = std::toupper(static_cast<unsigned char>(name[0]));
+  if (name.size() == 2 && letter >= 'A' && letter <= 'Z' && (name[1] == ':' || name[1] == '$'))
+    return {static_cast<char>(letter)};
   for (const auto& [share, folder] : kShares) {
     if (::strcasecmp(name.c_str(), share) == 0) return folder;
   }
-  return nullptr;
+  return "";
 }
 
 // PowerShell turns \\NODE\C$ into an absolute path.
@@ -57,7 +61,7 @@ bool is_on_disk(std::string_view path) {
   if (!path.starts_with('/')) return false;
   const std::string first = take_name(path);
   return "/" + first == kSandboxDisk ||
-         (!exists("/" + first) && folder_on_drive(take_name(path)) != nullptr);
+         (!exists("/" + first) && !folder_on_drive(take_name(path)).empty());
 }
 
 }  // namespace
@@ -74,8 +78,8 @@ std::string translated(std::string_view path, bool keeps_name) {
   if (path.size() >= PATH_MAX || !is_on_disk(path)) return std::string(path);
   std::string result;
   for (std::string name = take_name(path); !name.empty(); name = take_name(path)) {
-    if (const char* const folder = folder_on_drive(name)) {
-      result = std::string(kSandboxDisk) + "/C" + folder;
+    if (const std::string folder = folder_on_drive(name); !folder.empty()) {
+      result = std::string(kSandboxDisk) + "/" + spelling_in(kSandboxDisk, folder);
     } else {
       result += "/" + (keeps_name && path.empty() ? name : spelling_in(result, name));
     }

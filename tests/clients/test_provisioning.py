@@ -1,0 +1,50 @@
+"""Scripts that provision VMs and their files in the sandbox."""
+import pytest
+
+pytestmark = pytest.mark.usefixtures("powershell")
+
+
+def test_an_exported_vm_is_imported_as_a_copy_and_in_place(lab):
+    assert lab.script(r"""
+        $vm = New-VM old 32MB; $id = $vm.Id
+        Set-VM old -ProcessorCount 3; Checkpoint-VM old first
+        Export-VM old C:\out
+        $file = Get-ChildItem C:\out -Recurse -Filter *.vmcx
+        $file.DirectoryName
+        try { Import-VM $file.FullName -ErrorAction Stop } catch { "$_" }
+        $copy = $file | Import-VM -Copy -GenerateNewId -VhdDestinationPath C:\copy -WarningAction Ignore
+        "$copy $($copy.Id -eq $id) $($copy.ProcessorCount) $(Get-VMSnapshot $copy) $((Get-VHD $copy.HardDrives.Path).ParentPath)"
+        try { $file | Import-VM -Copy -GenerateNewId -VhdDestinationPath C:\copy -ErrorAction Stop } catch { "$(Get-VM old*)" }
+        Remove-VM old -Force
+        $again = Import-VM $file.FullName
+        "$again $($again.Id -eq $id) $($again.MemoryStartup / 1MB) $($again.Path)"
+        """) == [r"C:\out\old\Virtual Machines", "VM 'old' already has this GUID.", r"old-2 False 3 first C:\copy\old.vhdx",
+                 "old old-2", r"old True 32 C:\out\old"]
+
+
+def test_a_mounted_disk_keeps_its_format_and_its_files(lab):
+    assert lab.script(r"""
+        $null = New-VHD C:\data.vhdx 1GB | Mount-VHD -Passthru | Initialize-Disk -PassThru |
+            New-Partition -UseMaximumSize -DriveLetter G | Format-Volume -NewFileSystemLabel data
+        'kept' > G:\note.txt
+        (Get-Item g:\NOTE.txt).DirectoryName
+        try { Optimize-VHD C:\data.vhdx -ErrorAction Stop } catch { "$_" }
+        Dismount-VHD C:\data.vhdx
+        Test-Path G:\note.txt
+        $volume = Mount-VHD C:\data.vhdx -ReadOnly -Passthru | Get-Disk | Get-Partition | Get-Volume
+        Optimize-VHD C:\data.vhdx -Mode Full
+        "$($volume.DriveLetter) $($volume.FileSystemLabel)"
+        """) == ["G:\\", r"'C:\data.vhdx' is in use.", "False", "D data"]
+    assert lab.script(r"Get-Content D:\note.txt; (Get-CimInstance Win32_LogicalDisk).DeviceID") == ["kept", "C:", "D:"]
+
+
+def test_the_files_of_a_vm_that_is_off_can_be_deleted(lab):
+    assert lab.script(r"""
+        $vm = New-VM gone 16MB -Path C:\vms -NewVHDPath C:\vms\gone\gone.vhdx -NewVHDSizeBytes 1GB
+        (Get-ChildItem $vm.Path).Name
+        Remove-Item $vm.Path -Recurse; Test-Path C:\vms\gone\gone.vhdx""") == ["Virtual Machines", "gone.vhdx", "False"]
+
+
+def test_a_document_and_a_program_can_be_called_by_their_paths(lab):
+    assert lab.script(r"""cd C:\Windows; 1 > report.htm; & .\report.htm; $PWD.Path; & "$env:windir\System32\hostname.exe"
+        """) == [r"C:\Windows", "node-1"]

@@ -1,0 +1,117 @@
+# Exports and imports VMs. An export is a folder with copies of the disks and a configuration file. The file is JSON that
+# only failsim reads. It is written only behind the gateway, because elsewhere a script has no Windows paths.
+
+$ExportHeader = 'failsim virtual machine '
+$ExportedProperties = 'Hardware', 'Checkpoints', 'ConfigurationVersion', 'MaximumMemory', 'VirtualSwitch'
+
+# Parses the property Hardware, and adds the drive that it leaves out if the VM has only its own disk.
+function Read-StoredHardware([string] $Text, [string] $VmName) {
+    $hardware = ConvertFrom-Answer ($Text ? $Text : '{}')
+    $hardware['Drives'] ??= @(@{ ControllerType = 'SCSI'; ControllerNumber = 0; ControllerLocation = 0; Path = "$VmName.vhdx" })
+    $hardware
+}
+
+function Get-StoredDisk([hashtable] $Hardware) { $Hardware.Drives.Where({ -not $_['Dvd'] }) }
+
+# Returns the property Hardware for a VM whose configuration and disks are in these folders.
+function Move-StoredHardware([string] $Text, [string] $VmName, [string] $Folder, [string] $DiskFolder) {
+    $hardware = Read-StoredHardware $Text $VmName
+    $hardware.Path = $Folder
+    foreach ($drive in Get-StoredDisk $hardware) { $drive.Path = Join-FileName $DiskFolder $drive.Path }
+    ConvertTo-Json $hardware -Compress -Depth 4
+}
+
+function Export-VM {
+    [CmdletBinding(SupportsShouldProcess)]
+    param([Parameter(Mandatory, ValueFromPipeline)] [Alias('Name', 'VM')] [psobject[]] $VMName, [Parameter(Mandatory)] [string] $Path,
+        [Alias('CimSession')] [psobject[]] $ComputerName, [pscredential[]] $Credential, [switch] $Passthru, [switch] $AsJob,
+        [ValidateSet('CaptureCrashConsistentState', 'CaptureSavedState', 'CaptureDataConsistentState')] [string] $CaptureLiveState)
+    process {
+        if ($AsJob) { return Invoke-AsJob $PSCmdlet }
+        if ($CaptureLiveState -eq 'CaptureSavedState') { Write-Unsimulated $PSCmdlet CaptureLiveState }
+        Invoke-OnVm $PSCmdlet {
+            param([object] $machine)
+            if (-not (Confirm-Change $PSCmdlet $machine)) { return }
+            $folder, $export = (Join-FileName $Path $machine.Name), @{ Name = $machine.Name; Id = $machine.Id; Memory = $machine.MemoryStartup }
+            foreach ($property in $ExportedProperties) { $export[$property] = Get-Setting $machine $property 'vm/{0}' }
+            $stored, $index = @(Get-StoredDisk (Read-StoredHardware $export.Hardware $machine.Name)), 0
+            foreach ($drive in Get-Part $machine HardDiskDrive) {
+                Copy-VirtualDisk (Get-Related $machine ClusterNode) (Get-BasePath $drive) (Join-FileName "$folder\Virtual Hard Disks" $stored[$index++].Path)
+            }
+            if (New-ConfigurationFolder $folder) {
+                $null = [IO.Directory]::CreateDirectory("$folder\Snapshots")
+                [IO.File]::WriteAllText("$folder\Virtual Machines\$("$($machine.Id)".ToUpperInvariant()).vmcx", $ExportHeader + (ConvertTo-Json $export))
+            }
+            if ($Passthru) { $machine }
+        }
+    }
+}
+
+function Read-Export([string] $Path) {
+    if (-not $env:FAILSIM_DRIVE) { throw (New-Refusal NotSimulated NotImplemented 'A VM can be imported only behind the gateway.') }
+    if (-not [IO.File]::Exists($Path)) { throw (New-Refusal ObjectNotFound ObjectNotFound "The file '$Path' does not exist.") }
+    $text = [IO.FileInfo]::new($Path).get_Length() -le 1MB ? [IO.File]::ReadAllText($Path) : ''
+    if ($text.StartsWith($ExportHeader, 'Ordinal')) { return ConvertFrom-Answer $text.Substring($ExportHeader.Length) }
+    throw (New-Refusal InvalidParameter InvalidData "'$Path' is not a configuration that failsim's Export-VM has written.")
+}
+
+# Returns the properties of the imported VM.
+function Get-ImportedProperty([hashtable] $Export, [string] $Folder, [string] $DiskFolder) {
+    $properties = [ordered] @{}
+    foreach ($name in $ExportedProperties) { $properties[$name] = $Export[$name] }
+    $properties.Hardware = Move-StoredHardware $Export.Hardware $Export.Name $Folder $DiskFolder
+    if (-not $Export.Checkpoints) { return $properties }
+    $checkpoints = ConvertFrom-Answer $Export.Checkpoints
+    foreach ($one in $checkpoints.All) { $one.Hardware = Move-StoredHardware $one.Hardware $Export.Name $Folder $DiskFolder }
+    $properties.Checkpoints = ConvertTo-Json $checkpoints -Compress -Depth 4
+    $properties
+}
+
+function Import-VM {
+    [CmdletBinding(SupportsShouldProcess, DefaultParameterSetName = 'Register')]
+    param([Parameter(Mandatory, Position = 0, ValueFromPipeline)] [string] $Path, [Parameter(ParameterSetName = 'Register')] [switch] $Register,
+        [Parameter(Mandatory, ParameterSetName = 'Copy')] [switch] $Copy, [Parameter(ParameterSetName = 'Copy')] [switch] $GenerateNewId,
+        [Parameter(ParameterSetName = 'Copy', Position = 1)] [string] $VhdDestinationPath, [Parameter(ParameterSetName = 'Copy')] [string] $VhdSourcePath,
+        [Parameter(ParameterSetName = 'Copy')] [string] $VirtualMachinePath, [Parameter(ParameterSetName = 'Copy')] [string] $SmartPagingFilePath,
+        [Parameter(ParameterSetName = 'Copy')] [Alias('CheckpointFileLocation', 'SnapshotFilePath')] [string] $SnapshotFileLocation,
+        [Alias('CimSession')] [psobject[]] $ComputerName, [pscredential[]] $Credential, [switch] $AsJob)
+    process {
+        if ($AsJob) { return Invoke-AsJob $PSCmdlet }
+        Invoke-OnComputer $PSCmdlet {
+            param([object] $node)
+            $connection, $export = (Get-Origin $node).Connection, (Read-Export (ConvertTo-WindowsPath $Path))
+            if (-not (Confirm-Change $PSCmdlet $export.Name)) { return }
+            $folder = (ConvertTo-WindowsPath $Path) -replace '(\\Virtual Machines)?\\[^\\]*\z'
+            $diskFolder = $source = $VhdSourcePath ? $VhdSourcePath : "$folder\Virtual Hard Disks"
+            $disks = foreach ($drive in Get-StoredDisk (Read-StoredHardware $export.Hardware $export.Name)) {
+                Get-VirtualDiskObject $node (Join-FileName $source $drive.Path)
+            }
+            if ($Copy) {
+                $defaults = Get-Related $node VMHost
+                $folder = ConvertTo-WindowsPath ($VirtualMachinePath ? $VirtualMachinePath : $defaults.VirtualMachinePath)
+                $diskFolder = $VhdDestinationPath ? $VhdDestinationPath : $defaults.VirtualHardDiskPath
+            }
+            $name, $copies = $export.Name, [Collections.Generic.List[string]]::new()
+            for ($number = 2; (Get-RowTable $connection VirtualMachine)[$name]; $number++) { $name = "$($export.Name)-$number" }
+            $body = @{ name = $name; memory_bytes = $export.Memory; owner = $node.Name; modelled = $true; no_disk = $true; switch = $export.VirtualSwitch }
+            Invoke-AsHyperV { Invoke-Task $connection POST vms ($body + @{ id = $GenerateNewId ? "$(New-Guid)" : $export.Id }) }
+            $machine = Find-ClusterObject $connection VirtualMachine $name
+            Invoke-OrUndo {
+                foreach ($disk in $Copy ? $disks : @()) {
+                    Copy-VirtualDisk $node $disk.Path (Join-FileName $diskFolder $disk.Path)
+                    $copies.Add((Join-FileName $diskFolder $disk.Path))
+                }
+                Set-Configuration $connection "vm/$name" (Get-ImportedProperty $export $folder $diskFolder)
+                Set-PassiveSetting $machine VirtualMachine @{
+                    SmartPagingFilePath = $SmartPagingFilePath; SnapshotFileLocation = $SnapshotFileLocation; ReplicationState = 'Disabled'
+                }
+            } {
+                Remove-ClusterObject $machine vms
+                foreach ($file in $copies) { Invoke-Task $connection DELETE disks, $file }
+            }
+            $null = New-ConfigurationFolder $folder
+            if ($name -ne $export.Name) { Write-Caution $PSCmdlet "Two VMs cannot have the same name, so the imported VM is called '$name'." }
+            $machine
+        }
+    }
+}

@@ -1,0 +1,39 @@
+# Resource metering. The cluster records only when it began, so a report shows what the VM uses now.
+
+foreach ($command in 'Enable-VMResourceMetering', 'Disable-VMResourceMetering', 'Reset-VMResourceMetering') {
+    Add-Command $command {
+        [CmdletBinding(SupportsShouldProcess)]
+        param([Parameter(Mandatory, ValueFromPipeline)] [Alias('VM', 'Name')] [psobject[]] $VMName,
+            [Alias('CimSession')] [psobject[]] $ComputerName, [pscredential[]] $Credential)
+        process {
+            $action = $MyInvocation.MyCommand.Verb
+            Invoke-OnVm $PSCmdlet {
+                if ($args[0].ResourceMeteringEnabled -eq ($action -eq 'Enable')) { return }
+                Set-VmSetting $PSCmdlet $args[0] VirtualMachine @{ MeteredSince = $action -eq 'Disable' ? 0 : [DateTimeOffset]::Now.ToUnixTimeSeconds() }
+            }
+        }
+    }
+}
+
+function Measure-VM {
+    [CmdletBinding()]
+    param([Parameter(Mandatory, ValueFromPipeline)] [Alias('VM', 'Name')] [psobject[]] $VMName,
+        [Alias('CimSession')] [psobject[]] $ComputerName, [pscredential[]] $Credential)
+    process {
+        Invoke-OnVm $PSCmdlet {
+            param([object] $machine)
+            if (-not $machine.ResourceMeteringEnabled) { throw (New-Refusal InvalidState InvalidOperation "Resource metering is not enabled for '$machine'.") }
+            $memory, $disks = [int] ($machine.MemoryAssigned / 1MB), 0L
+            foreach ($drive in $machine.HardDrives) { $disks += [long] ((Get-VirtualDiskObject (Get-Related $machine ClusterNode) $drive.Path).Size / 1MB) }
+            [pscustomobject] @{
+                PSTypeName = 'Microsoft.HyperV.PowerShell.VMMeteringReportForVirtualMachine'
+                ComputerName = $machine.ComputerName; VMId = $machine.Id; VMName = $machine.Name
+                MeteringDuration = [DateTimeOffset]::Now - [DateTimeOffset]::FromUnixTimeSeconds((Get-Hardware $machine).metered_since)
+                AverageMemoryUsage = $memory; MaximumMemoryUsage = $memory; MinimumMemoryUsage = $memory; AvgRAM = $memory; MaxRAM = $memory; MinRAM = $memory
+                TotalDiskAllocation = $disks; TotalDisk = $disks; AverageProcessorUsage = 0; AvgCPU = 0
+                AggregatedAverageNormalizedIOPS = 0; AggregatedAverageLatency = 0; AggregatedDiskDataRead = 0; AggregatedDiskDataWritten = 0
+                AggregatedNormalizedIOCount = 0; NetworkMeteredTrafficReport = @(); HardDiskMetrics = @()
+            }
+        }
+    }
+}

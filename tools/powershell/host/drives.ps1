@@ -1,0 +1,53 @@
+# The drives besides C:. The files of a drive are in $HOME/LETTER.
+#
+# If a formatted volume has the letter, that is a link to $HOME/volumes/GUID, so the files stay with the volume when its
+# letter changes. Scripts also name the drives of their own servers, so any other letter is a folder that appears when
+# something is created in it.
+
+$DriveState = @{ IsCurrent = $false }
+
+function Get-DriveFolder { [IO.DirectoryInfo]::new($HOME).GetDirectories('?').Where({ $_.Name -match '[c-z]' }) }
+
+function Remove-DataDrive([string[]] $Except) {
+    foreach ($drive in $ExecutionContext.SessionState.Drive.GetAll()) {
+        if ($drive.Root -eq "$HOME/$drive" -and $drive.Name -notin $Except + 'C') { $ExecutionContext.SessionState.Drive.Remove($drive.Name, $true, 'Global') }
+    }
+}
+
+# Without $Target, the link is only removed. A folder in its place is kept aside.
+function Set-DriveLink([string] $Letter, [string] $Target) {
+    $list, $place = (Open-LockedFile $DiskList), [IO.DirectoryInfo]::new("$HOME/$Letter")
+    try {
+        $list.SetLength(0)  # The disks that had this letter must not count as deleted.
+        if ($Target) { $null = [IO.Directory]::CreateDirectory($Target) }
+        if ($place.LinkTarget) { $place.Delete() } elseif ($place.Exists) { $place.MoveTo("$HOME/volumes/$(New-Guid)") }
+        if ($Target) { $null = [IO.Directory]::CreateSymbolicLink("$HOME/$Letter", $Target) }
+    }
+    finally { $list.Dispose() }
+}
+
+# Without a quorum, the links stay as they are.
+function Sync-DriveLink {
+    $body = @{ namespace = 'root/cimv2'; computer = $env:COMPUTERNAME; query = "SELECT * FROM Win32_Volume WHERE FileSystem <> ''" }
+    try { $volumes = (Invoke-Api (Get-Connection) POST wmi, query $body).instances.properties }
+    catch [ApplicationException] { return Clear-Refusal $_.Exception }
+    $targets = @{}
+    foreach ($folder in Get-DriveFolder) { $targets[$folder.Name] = $null }
+    foreach ($volume in $volumes) {
+        if ($volume.DriveLetter -cmatch '^([D-Z]):\z') { $targets[$Matches[1]] = "$HOME/volumes/$($volume.DeviceID -replace '^.*\{|\}.*')" }
+    }
+    foreach ($letter in $targets.Keys) { if ([IO.FileInfo]::new("$HOME/$letter").LinkTarget -ne $targets[$letter]) { Set-DriveLink $letter $targets[$letter] } }
+    Remove-DataDrive -Except (Get-DriveFolder).Name
+}
+
+function Sync-DataDrive {
+    if (-not $DriveState.IsCurrent) { $DriveState.IsCurrent = $true; Sync-DriveLink }
+    foreach ($letter in (Get-DriveFolder).Name) {
+        if ($letter -in $ExecutionContext.SessionState.Drive.GetAll().Name) { continue }
+        $null = New-PSDrive $letter FileSystem "$HOME/$letter" -Scope Global -WhatIf:$false -Confirm:$false -Verbose:$false
+    }
+}
+
+Add-CommandHook { Sync-DataDrive } New-Item, ni, Join-Path, Get-PSDrive, Out-File, Set-Content, Add-Content, Get-Content, Export-Csv, Import-Csv,
+    Start-Transcript, New-VM, Export-VM, Import-VM
+Add-CommandHook { Update-StaleDiskFile; $DriveState.IsCurrent = $false } New-Partition, Format-Volume, Clear-Disk, Mount-VHD, Dismount-VHD
