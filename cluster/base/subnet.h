@@ -1,9 +1,12 @@
-// The loopback subnet in which the nodes of a cluster run.
+// The loopback subnet and the domain in which the nodes of a cluster run.
 #pragma once
 
 #include <string>
+#include <string_view>
 
 namespace failsim {
+
+inline constexpr std::string_view kDomain = "failsim.test";
 
 // Returns `address` moved into `subnet` ("127.X.Y"), keeping its last number. A cluster whose
 // directory was copied runs in a new subnet. An empty `subnet` leaves the address unchanged.

@@ -37,6 +37,7 @@ add_library(model STATIC
   classes/replication.cc
   classes/resource.cc
   classes/service.cc
+  classes/storage_spaces.cc
   classes/switch.cc
   classes/task.cc
   classes/vm.cc

@@ -6,6 +6,7 @@
 #include <string>
 #include <string_view>
 
+#include "cluster/base/subnet.h"
 #include "cluster/model/method.h"
 #include "cluster/model/model.h"
 #include "cluster/state/node_state.h"
@@ -33,7 +34,8 @@ extern const Class kBios, kBaseBoard, kEnclosure, kMemoryModule, kPageFileUsage,
     kTimeZone, kPowerPlan, kLocalGroup;
 extern const Class kProcessorPerformance, kMemoryPerformance, kDiskPerformance, kVolumePerformance;
 extern const Class kManagementService, kManagementSettings, kSummary, kGuestHeartbeat,
-    kStoragePhysicalDisk, kStorageVirtualDisk, kStoragePool;
+    kStoragePhysicalDisk, kStorageVirtualDisk, kStoragePool, kStorageSubsystem, kScaleUnit,
+    kPooledDisk;
 
 extern const Enum kGroupStatus, kMigrationState, kJobState, kTaskResult;
 
@@ -41,7 +43,7 @@ inline constexpr std::string_view kMsCluster = "root/mscluster";
 inline constexpr std::string_view kVirtualization = "root/virtualization/v2";
 inline constexpr std::string_view kCimv2 = "root/cimv2";
 inline constexpr std::string_view kLogicalProcessors = "16";
-inline constexpr std::string_view kDomain = "failsim.test";
+inline constexpr std::string_view kStorageSpace = "root/microsoft/windows/storage";
 
 inline constexpr std::string_view kNameKey[] = {"Name"};
 inline constexpr std::string_view kDeviceIdKey[] = {"DeviceID"};

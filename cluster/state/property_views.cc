@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "cluster/base/subnet.h"
 #include "cluster/base/units.h"
 #include "cluster/hardware/stored_json.h"
 #include "cluster/property/resource_types.h"
@@ -158,6 +159,7 @@ Value default_in_profile(const ClusterState& state, const std::string& object,
     return Value::dword(automatic_metric(state, object));
   }
   if (spec.name == "SharePath") return Value::sz(R"(\\share-witness\)" + state.cluster().name());
+  if (spec.name == "DnsSuffix") return Value::sz(std::string(kDomain));
   // No real update has these numbers.
   if (spec.name == "HotFixes") return Value::multi_sz({"KB9000000 2025-01-01"});
   if (spec.name == "AvailableUpdates") return Value::multi_sz({"KB9000001"});

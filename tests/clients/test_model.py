@@ -36,6 +36,9 @@ object create available_disk/spare
 object create fault_domain/rack
 property set node/node-2 FaultDomain rack
 property set network/network-1 Metric 900
+vm create first --modelled --generation 1 --owner node-1
+vm set web --settings ReplicationState=Replicating|ComPath2=pipe
+property set cluster S2DEnabled 1
 node pause node-3
 """
 # A cmdlet's object is its name, an enumeration is its number, and a time is in UTC.
@@ -59,7 +62,7 @@ function Write-Object($objects, $names) {
 }
 """
 VMS = "Get-VM -ComputerName node-1, node-2, node-3"
-ALWAYS_EMPTY = {"MSFT_StoragePool", "MSFT_VirtualDisk", "Win32_PageFileSetting"}
+ALWAYS_EMPTY = {"Win32_PageFileSetting"}
 CMDLETS = {
     "ClusterDiskInfo": "Get-ClusterAvailableDisk",
     "VirtualMachine": VMS,
@@ -67,6 +70,11 @@ CMDLETS = {
     "VMSwitch": "Get-VMSwitch -ComputerName node-1, node-2, node-3",
     "HardDiskDrive": VMS + " | Get-VMHardDiskDrive",
     "VirtualHardDisk": VMS + " | Get-VMHardDiskDrive | % { for ($d = $_.Path; $d; $d = $v.ParentPath) { ($v = Get-VHD $d) } }",
+    "VMFirmware": VMS + " | ? Generation -eq 2 | Get-VMFirmware",
+    "VMBios": "Get-VMBios first | select VMName, NumLockEnabled, @{ n = 'StartupOrder'; e = { $_.StartupOrder -join ',' } }",
+    "VMPorts": VMS + """ | % { @{ VMName = $_.Name; ScsiControllers = @($_ | Get-VMScsiController).Count
+        ComPath1 = $_.ComPort1.Path; ComDebuggerMode1 = $_.ComPort1.DebuggerMode
+        ComPath2 = $_.ComPort2.Path; ComDebuggerMode2 = $_.ComPort2.DebuggerMode } }""",
     "VMIntegrationComponent": VMS + " | Get-VMIntegrationService",
 }
 

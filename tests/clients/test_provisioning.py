@@ -1,6 +1,8 @@
 """Scripts that provision VMs and their files in the sandbox."""
 import pytest
 
+from lab import Lab
+
 pytestmark = pytest.mark.usefixtures("powershell")
 
 
@@ -48,3 +50,8 @@ def test_the_files_of_a_vm_that_is_off_can_be_deleted(lab):
 def test_a_document_and_a_program_can_be_called_by_their_paths(lab):
     assert lab.script(r"""cd C:\Windows; 1 > report.htm; & .\report.htm; $PWD.Path; & "$env:windir\System32\hostname.exe"
         """) == [r"C:\Windows", "node-1"]
+
+
+def test_new_vm_has_the_defaults_of_windows_in_a_profile_of_windows(tmp_path):
+    with Lab(tmp_path, "-n", "1", "--profile", "2022") as lab:
+        assert lab.script('$vm = New-VM plain; "$($vm.Generation) $($vm.HardDrives.Count) $($vm.DVDDrives.Count)"') == ["1 0 1"]

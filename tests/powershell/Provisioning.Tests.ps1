@@ -140,6 +140,32 @@ Describe 'Provisioning' {
         Remove-VMSwitch teamed -Force
     }
 
+    It 'degrades the pool of Storage Spaces Direct during the maintenance of one node' {
+        { New-Volume -FriendlyName pooled -Size 1GB } | Should -Throw '*no such pool*'
+        Enable-ClusterS2D
+        (New-Volume -FriendlyName pooled -Size 1GB -StoragePoolFriendlyName S2D*).FileSystemType | Should -Be CSVFS_ReFS
+        (Get-VirtualDisk pooled).FootprintOnPool | Should -Be 3GB
+        { New-Volume -FriendlyName huge -Size 1PB } | Should -Throw '*insufficient free space*'
+        $first, $second, $null = Get-StorageFaultDomain -Type StorageScaleUnit
+        $first | Enable-StorageMaintenanceMode
+        (Get-StoragePool | Get-PhysicalDisk -HealthStatus Warning).DeviceId | Should -Be (1000..1003)
+        (Get-VirtualDisk pooled).OperationalStatus | Should -Be Degraded
+        { $second | Enable-StorageMaintenanceMode } | Should -Throw '*node-1 are unavailable*'
+        $first | Disable-StorageMaintenanceMode
+        ($second | Get-PhysicalDisk).Count, (Get-StorageSubSystem Clu* | Get-StoragePool).HealthStatus | Should -Be 4, Healthy
+        Disable-ClusterS2D
+        Get-VirtualDisk | Should -BeNullOrEmpty
+        $null = Invoke-Failsim volume remove pooled
+    }
+
+    It 'finds an integration service by its GUID, and the drives of a checkpoint' {
+        (Disable-VMIntegrationService (Get-VMIntegrationService made | Where-Object Id -Match 5CED1297) -Passthru).Name | Should -Be VSS
+        $base, $point = $vm.HardDrives[0].Path, (Checkpoint-VM made -Passthru)
+        ($point | Get-VMHardDiskDrive)[0].Path | Should -Be $base
+        $point | Remove-VMSnapshot
+        (Get-NetAdapter | Get-NetIPInterface)[0].Dhcp, (Get-ClusterResource 'Cluster Name' | Get-ClusterParameter DnsSuffix).Value | Should -Be Disabled, failsim.test
+    }
+
     It 'needs a key protector for a TPM' {
         { Enable-VMTPM made } | Should -Throw '*no key protector*'
         Set-VMKeyProtector made -NewLocalKeyProtector

@@ -34,9 +34,10 @@ Describe 'Source' {
         Get-Command -Module FailoverClusters, Hyper-V | Where-Object Name -In $missing.Cmdlets.Values.ForEach({ $_ }) | Should -BeNullOrEmpty
         Restore-Lab
         $objects = @(Get-Cluster; Get-ClusterNode; Get-ClusterGroup; Get-ClusterResource; Get-ClusterNetworkInterface; Get-VM; Get-VMHost
-            Get-VMMemory web; Get-VMNetworkAdapter web; Get-VMIntegrationService web; New-VMSwitch listed -SwitchType Private
+            Get-VMMemory web; Get-VMNetworkAdapter web; Checkpoint-VM web listed -Passthru; New-VMSwitch listed -SwitchType Private
             $missing.Properties.Keys -like '*.Wmi.*' | ForEach-Object { Get-CimInstance $_.Split('.')[-1] })
         Remove-VMSwitch listed -Force
+        Remove-VMSnapshot web listed
         foreach ($entry in $missing.Properties.GetEnumerator()) {
             $object = $objects.Where({ $_.PSObject.TypeNames[0] -eq $entry.Key })[0]
             $object.PSObject.Properties | Where-Object Name -In $entry.Value | ForEach-Object Name | Should -BeNullOrEmpty -Because $entry.Key

@@ -5,7 +5,7 @@
 
 #include <boost/json/serialize.hpp>
 
-#include "cluster/model/classes.h"
+#include "cluster/base/subnet.h"
 #include "tools/launcher/gateway.h"
 
 namespace failsim::cli {
@@ -78,7 +78,7 @@ int print_inventory(Context& context, const Arguments& arguments) {
                       .append(" ")
                       .append(name)
                       .append(".")
-                      .append(model::kDomain)
+                      .append(kDomain)
                       .append(" ")
                       .append(name));
     }

@@ -7,7 +7,7 @@
 #include <utility>
 #include <vector>
 
-#include "cluster/model/classes.h"
+#include "cluster/base/subnet.h"
 #include "node/guard/certificate.h"
 #include "tools/client/errors.h"
 
@@ -29,7 +29,7 @@ std::uint16_t port_in_url(const std::string& url) {
 
 void make_cluster_certificate(const ClusterDirectory& directory,
                               const ClusterDescription& description) {
-  std::set<std::string> names = {"DNS:*." + std::string(model::kDomain),
+  std::set<std::string> names = {"DNS:*." + std::string(kDomain),
                                  "IP:" + cluster_address(description)};
   for (NodeId node = 1; node <= kMaximumNodes; ++node) {
     names.insert("IP:" + description.node_address(node));

@@ -65,7 +65,8 @@ constexpr Property kClusterProperties[] = {
     constant(
         {.json = "shared_volumes_root", .wmi = "SharedVolumesRoot", .cmdlet = "SharedVolumesRoot"},
         kText, "C:\\ClusterStorage"),
-    constant({.json = "s2d_enabled", .wmi = "S2DEnabled", .cmdlet = "S2DEnabled"}, kUint32, "0"),
+    stored({.json = "s2d_enabled", .wmi = "S2DEnabled", .cmdlet = "S2DEnabled"}, kUint32,
+           "S2DEnabled"),
     constant(
         {.json = "backup_in_progress", .wmi = "BackupInProgress", .cmdlet = "BackupInProgress"},
         kUint32, "0"),

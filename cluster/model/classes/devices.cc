@@ -253,6 +253,19 @@ Value parent_name(const Object& checkpoint) {
 constexpr Enum kSnapshotType{"SnapshotType", Kind::kUint16, kRange<0, 0>,
                              [](std::uint32_t) { return std::string("Standard"); }};
 
+// A checkpoint keeps the disks that the VM wrote to before it was created.
+Value checkpoint_drives(const Object& checkpoint) {
+  pb::Hardware before = *checkpoint.hardware;
+  *before.mutable_settings() = checkpoint_row(checkpoint).settings();
+  before.set_current_checkpoint(checkpoint_row(checkpoint).parent());
+  Object vm = checkpoint;
+  vm.key = checkpoint.group->name();
+  vm.hardware = shared_row(std::move(before));
+  std::vector<Value> drives;
+  for (const Object& drive : drives_of(vm)) drives.emplace_back(read_all(drive));
+  return drives;
+}
+
 constexpr Property kCheckpointProperties[] = {
     kVmOfPart,
     {{.json = "name", .wmi = "ElementName", .cmdlet = "Name"},
@@ -292,6 +305,18 @@ constexpr Property kCheckpointProperties[] = {
      [](const Object& checkpoint) -> Value { return checkpoint.group->vm_id(); }},
     constant({.wmi = "VirtualSystemType"}, kText, "Microsoft:Hyper-V:Snapshot:Realized"),
     constant({.json = "system_file_bytes", .cmdlet = "SizeOfSystemFiles"}, kSint64, "65536"),
+    {{.json = "drives"}, many(embedded(kDrive)), "The drives that the VM had.", checkpoint_drives},
+    {{.json = "memory_bytes", .cmdlet = "MemoryStartup"},
+     kSint64,
+     "The startup memory that the VM had.",
+     [](const Object& checkpoint) -> Value { return checkpoint_row(checkpoint).memory_bytes(); }},
+    {{.json = "notes", .cmdlet = "Notes"},
+     kText,
+     "The notes that the VM had.",
+     [](const Object& checkpoint) -> Value {
+       return checkpoint_row(checkpoint).settings().options().notes();
+     }},
+    constant({.json = "state", .cmdlet = "State"}, kText, "Off"),
     constant({.json = "is_automatic", .cmdlet = "IsAutomaticCheckpoint"}, kFlag, "false"),
 };
 constexpr std::string_view kCheckpointColumns[] = {"vm", "name", "id", "created", "parent_name"};
@@ -300,8 +325,20 @@ constexpr Association kCheckpointAssociations[] = {
 
 // ---- Integration services and key-value items ----
 
+// Scripts find a service by this GUID, because Windows translates its name.
+constexpr std::string_view kIntegrationServiceGuids[std::size(kIntegrationServices)] = {
+    "6C09BB55-D683-4DA0-8931-C9BF705F6480", "84EAAE65-2F2E-45F5-9BB5-0E857DC8EB47",
+    "2A34B1C2-FD73-4043-8A5B-DD2159BC743F", "9F8233AC-BE49-4C79-8EE3-E7E1985B2077",
+    "2497F4DE-E9FA-4204-80E4-4B75C46419C0", "5CED1297-4598-4915-A5FC-AD21BB4D02A4"};
+
 constexpr Property kIntegrationServiceProperties[] = {
     kVmOfPart,
+    {{.json = "id", .cmdlet = "Id"},
+     kText,
+     "The GUIDs of the VM and of the service.",
+     [](const Object& service) {
+       return instance_id(service, "\\" + std::string(kIntegrationServiceGuids[service.part]));
+     }},
     {{.json = "name", .cmdlet = "Name"},
      kText,
      "The name of the service.",

@@ -1,4 +1,4 @@
-// The disks that a node sees, for the classes of host_storage.cc and cluster_storage.cc.
+// The disks that a node sees, for the classes that describe its storage.
 //
 // Disk 0 holds the drive C:. Next come the disks of the Cluster Shared Volumes, the Physical Disk
 // resources, the available disks and the mounted virtual hard disks, each with at most one
@@ -23,6 +23,19 @@ enum DiskUse : std::uint8_t {
 };
 inline constexpr int kClusterUses = kSharedUse | kResourceUse;
 inline constexpr int kAllUses = kSystemUse | kClusterUses | kNoUse | kMountedUse;
+
+inline constexpr std::string_view kUniqueIdKey[] = {"UniqueId"};
+
+inline constexpr std::uint32_t kStorageHealthy = 0, kStorageWarning = 1, kStorageUnhealthy = 2;
+inline constexpr std::string_view kStorageHealthNames[] = {"Healthy", "Warning", "Unhealthy"};
+inline constexpr Enum kStorageHealth{"HealthStatus", Kind::kUint16, kRange<0, 2>,
+                                     word_from<0, kStorageHealthNames>};
+inline constexpr Enum kBusType{"BusType", Kind::kUint16, kRange<10, 10>,
+                               [](std::uint32_t) { return std::string("SAS"); }};
+inline constexpr Enum kMediaType{"MediaType", Kind::kUint16, kRange<0, 0>,
+                                 [](std::uint32_t) { return std::string("Unspecified"); }};
+inline constexpr Enum kDiskUsage{"Usage", Kind::kUint16, kRange<1, 1>,
+                                 [](std::uint32_t) { return std::string("Auto-Select"); }};
 
 // `uses` is a set of DiskUse bits.
 Objects host_disks(const Class& type, const Snapshot& snapshot, int uses);

@@ -6,8 +6,6 @@
 namespace failsim::model {
 namespace {
 
-constexpr std::string_view kStorageSpace = "root/microsoft/windows/storage";
-
 Value partition_count(const Object& disk) {
   return has_partition(disk) ? 1U : 0U;
 }
@@ -110,13 +108,6 @@ Value file_system_type(const Object& volume) {
   return is_shared(volume) ? kCsvfsOnNtfs : kNtfs;
 }
 
-constexpr std::uint32_t kStorageHealthy = 0;
-constexpr std::uint32_t kStorageUnhealthy = 2;
-constexpr std::uint32_t kStorageHealths[] = {kStorageHealthy, kStorageUnhealthy};
-constexpr Enum kStorageHealth{
-    "HealthStatus", Kind::kUint16, kStorageHealths, [](std::uint32_t health) {
-      return std::string(health == kStorageHealthy ? "Healthy" : "Unhealthy");
-    }};
 constexpr Enum kDriveType{"DriveType", Kind::kUint32, kRange<3, 3>,
                           [](std::uint32_t) { return std::string("Fixed"); }};
 constexpr std::string_view kPartitionStyles[] = {"RAW", "MBR", "GPT"};
@@ -128,13 +119,6 @@ Value partition_style(const Object& disk) {
   if (style == "RAW") return 0U;
   return style == "MBR" ? 1U : 2U;
 }
-
-constexpr Enum kBusType{"BusType", Kind::kUint16, kRange<10, 10>,
-                        [](std::uint32_t) { return std::string("SAS"); }};
-constexpr Enum kMediaType{"MediaType", Kind::kUint16, kRange<0, 0>,
-                          [](std::uint32_t) { return std::string("Unspecified"); }};
-constexpr Enum kDiskUsage{"Usage", Kind::kUint16, kRange<1, 1>,
-                          [](std::uint32_t) { return std::string("Auto-Select"); }};
 
 constexpr Property kStorageHealthProperty = {
     {.wmi = "HealthStatus"},
@@ -299,7 +283,6 @@ constexpr Property kPhysicalDiskProperties[] = {
     constant({.wmi = "CanPool"}, kFlag, "false"),
 };
 
-constexpr std::string_view kUniqueIdKey[] = {"UniqueId"};
 constexpr std::string_view kNumberKey[] = {"Number"};
 constexpr std::string_view kDiskNumberKey[] = {"DiskNumber"};
 
@@ -338,20 +321,6 @@ const Class kStoragePhysicalDisk = {
     .list = list_host_volumes<kStoragePhysicalDisk, kAllUses>,
     .properties = kPhysicalDiskProperties,
     .wmi = {kStorageSpace, "MSFT_PhysicalDisk", kUniqueIdKey},
-};
-
-const Class kStorageVirtualDisk = {
-    .help = "A virtual disk of Storage Spaces. There is none.",
-    .list = [](const Snapshot&) { return Objects(); },
-    .properties = kPhysicalDiskProperties,
-    .wmi = {kStorageSpace, "MSFT_VirtualDisk", kUniqueIdKey},
-};
-
-const Class kStoragePool = {
-    .help = "A pool of Storage Spaces. There is none.",
-    .list = [](const Snapshot&) { return Objects(); },
-    .properties = std::span(kPhysicalDiskProperties).first(1),
-    .wmi = {kStorageSpace, "MSFT_StoragePool", kUniqueIdKey},
 };
 
 const Class kStoragePartition = {

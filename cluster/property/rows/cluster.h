@@ -227,6 +227,13 @@ constexpr PropertySpec kClusterRows[] = {
                            "network route between two nodes.",
                            kClusterPage),
                     "only the last heartbeat of a route counts"),
+    for_scripts(
+        script_switch(
+            kCluster,
+            "S2DEnabled", false,
+            "If 1, scripts see the shared volumes as virtual disks of Storage Spaces Direct.",
+            "Enable-ClusterStorageSpacesDirect (FailoverClusters)"),
+        12),
     number(kCluster, "SameSubnetDelay", kRW, 250, 2000, 1000, "ms",
            "The interval between heartbeats of nodes in the same subnet.", kClusterPage,
            Effect::kInForce),

@@ -63,13 +63,11 @@ class WmiTest : public SmallCluster {
 };
 
 TEST_F(WmiTest, EveryPropertyOfEveryClassCanBeRead) {
-  for (const pb::Request& request : requests_for_optional_parts("web")) ask(request);
+  for (const pb::Request& request : requests_for_optional_parts(state, "web")) ask(request);
   ASSERT_EQ(migrate("web", 3).code(), 0u);
   for (const Class* type : classes()) {
     const Objects objects = type->list(snapshot);
-    ASSERT_EQ(objects.empty(),
-              type == &kStorageVirtualDisk || type == &kStoragePool || type == &kPageFileSetting)
-        << type->help;
+    ASSERT_EQ(objects.empty(), type == &kPageFileSetting) << type->help;
     if (objects.empty()) continue;
     std::set<std::string_view> json_names;
     for (const Property& property : type->properties) {

@@ -4,7 +4,7 @@
     ModuleVersion     = '2.0.0.0'
     PowerShellVersion = '7.5'
     CmdletsToExport   = @()
-    AliasesToExport   = @('Get-ClusterS2D')
+    AliasesToExport   = @('Disable-ClusterS2D', 'Enable-ClusterS2D', 'Get-ClusterS2D')
     FunctionsToExport = @(
         'Add-ClusterCheckpoint', 'Add-ClusterDisk', 'Add-ClusterFileServerRole', 'Add-ClusterGenericApplicationRole',
         'Add-ClusterGenericScriptRole', 'Add-ClusterGenericServiceRole', 'Add-ClusterGroup',
@@ -12,17 +12,18 @@
         'Add-ClusteriSCSITargetServerRole', 'Add-ClusterNode', 'Add-ClusterResource', 'Add-ClusterResourceDependency',
         'Add-ClusterResourceType', 'Add-ClusterScaleOutFileServerRole', 'Add-ClusterServerRole',
         'Add-ClusterSharedVolume', 'Add-ClusterSharedVolumeToAffinityRule', 'Add-ClusterVirtualMachineRole',
-        'Add-ClusterVMMonitoredItem', 'Block-ClusterAccess', 'Get-Cluster', 'Get-ClusterAccess',
-        'Get-ClusterAffinityRule', 'Get-ClusterAvailableDisk', 'Get-ClusterCheckpoint', 'Get-ClusterFaultDomain',
-        'Get-ClusterFaultDomainXML', 'Get-ClusterGroup', 'Get-ClusterGroupSet', 'Get-ClusterGroupSetDependency',
-        'Get-ClusterLog', 'Get-ClusterNetwork', 'Get-ClusterNetworkInterface', 'Get-ClusterNode',
-        'Get-ClusterOwnerNode', 'Get-ClusterParameter', 'Get-ClusterQuorum', 'Get-ClusterResource',
-        'Get-ClusterResourceDependency', 'Get-ClusterResourceDependencyReport', 'Get-ClusterResourceType',
-        'Get-ClusterSharedVolume', 'Get-ClusterSharedVolumeState', 'Get-ClusterStorageSpacesDirect',
-        'Get-ClusterVMMonitoredItem', 'Grant-ClusterAccess', 'Move-ClusterGroup', 'Move-ClusterResource',
-        'Move-ClusterSharedVolume', 'Move-ClusterVirtualMachineRole', 'New-Cluster', 'New-ClusterAffinityRule',
-        'New-ClusterFaultDomain', 'New-ClusterGroupSet', 'Remove-Cluster', 'Remove-ClusterAccess',
-        'Remove-ClusterAffinityRule', 'Remove-ClusterCheckpoint', 'Remove-ClusterFaultDomain', 'Remove-ClusterGroup',
+        'Add-ClusterVMMonitoredItem', 'Block-ClusterAccess', 'Disable-ClusterStorageSpacesDirect',
+        'Enable-ClusterStorageSpacesDirect', 'Get-Cluster', 'Get-ClusterAccess', 'Get-ClusterAffinityRule',
+        'Get-ClusterAvailableDisk', 'Get-ClusterCheckpoint', 'Get-ClusterFaultDomain', 'Get-ClusterFaultDomainXML',
+        'Get-ClusterGroup', 'Get-ClusterGroupSet', 'Get-ClusterGroupSetDependency', 'Get-ClusterLog',
+        'Get-ClusterNetwork', 'Get-ClusterNetworkInterface', 'Get-ClusterNode', 'Get-ClusterOwnerNode',
+        'Get-ClusterParameter', 'Get-ClusterQuorum', 'Get-ClusterResource', 'Get-ClusterResourceDependency',
+        'Get-ClusterResourceDependencyReport', 'Get-ClusterResourceType', 'Get-ClusterSharedVolume',
+        'Get-ClusterSharedVolumeState', 'Get-ClusterStorageSpacesDirect', 'Get-ClusterVMMonitoredItem',
+        'Grant-ClusterAccess', 'Move-ClusterGroup', 'Move-ClusterResource', 'Move-ClusterSharedVolume',
+        'Move-ClusterVirtualMachineRole', 'New-Cluster', 'New-ClusterAffinityRule', 'New-ClusterFaultDomain',
+        'New-ClusterGroupSet', 'Remove-Cluster', 'Remove-ClusterAccess', 'Remove-ClusterAffinityRule',
+        'Remove-ClusterCheckpoint', 'Remove-ClusterFaultDomain', 'Remove-ClusterGroup',
         'Remove-ClusterGroupFromAffinityRule', 'Remove-ClusterGroupFromSet', 'Remove-ClusterGroupSet',
         'Remove-ClusterGroupSetDependency', 'Remove-ClusterNode', 'Remove-ClusterResource',
         'Remove-ClusterResourceDependency', 'Remove-ClusterResourceType', 'Remove-ClusterSharedVolume',

@@ -144,14 +144,3 @@ function Resume-ClusterResource {
         }
     }
 }
-
-function Get-ClusterStorageSpacesDirect {
-    [CmdletBinding()]
-    param([string] $Node, [Parameter(ValueFromPipeline)] [Alias('CimSession', 'Session')] [psobject] $Cluster, [int] $ThrottleLimit, [switch] $AsJob)
-    process {
-        if ($AsJob) { return Invoke-AsJob $PSCmdlet }
-        Invoke-OnCluster $PSCmdlet Cluster -Unnamed All { [pscustomobject] @{ Name = $args[0].Name; State = $args[0].S2DEnabled ? 'Enabled' : 'Disabled' } }
-    }
-}
-
-Set-Alias Get-ClusterS2D Get-ClusterStorageSpacesDirect -WhatIf:$false

@@ -24,6 +24,9 @@ function Get-ClusterOwnerNode {
                 [pscustomobject] @{ ClusterObject = $args[0]; OwnerNodes = @(Get-ClusterObject (Get-Origin $args[0]).Connection ClusterNode) }
             }
         }
+        if ($InputObject -is [Microsoft.FailoverClusters.PowerShell.ClusterSharedVolume]) {  # Every node can coordinate a volume.
+            return Invoke-Step $PSCmdlet { [pscustomobject] @{ ClusterObject = $InputObject; OwnerNodes = @(Get-Related $InputObject.Cluster ClusterNode) } }
+        }
         Invoke-OnOwned $PSCmdlet {
             param([object] $object, [object] $role, [string] $property)
             $connection = (Get-Origin $role).Connection

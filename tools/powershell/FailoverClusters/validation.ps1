@@ -56,7 +56,7 @@ $ValidationTests = [ordered] @{
         }
     }
     'Storage Spaces Direct' = [ordered] @{
-        'Verify Node and Disk Configuration' = { foreach ($node in $args[1]) { "Warning: $node has no disk that can be pooled." } }
+        'Verify Node and Disk Configuration' = { foreach ($node in $args[0].S2DEnabled ? @() : $args[1]) { "Warning: $node has no disk that can be pooled." } }
     }
     'System Configuration'  = [ordered] @{
         'Validate Software Update Levels'          = {

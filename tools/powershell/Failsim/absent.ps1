@@ -1,17 +1,17 @@
-# The cmdlets for things of which a node has none: iSCSI, Storage Spaces, SMB connections, NIC teams, and the offloads
+# The cmdlets for things of which a node has none: iSCSI, storage jobs and tiers, SMB connections, NIC teams, and the offloads
 # and queues of adapters. Scripts ask for them in inventories, and before they drain a node.
 
 $AbsentCommands = 'Get-InitiatorPort', 'Get-IscsiConnection', 'Get-IscsiSession', 'Get-IscsiTarget', 'Get-IscsiTargetPortal',
     'Get-NetAdapterAdvancedProperty', 'Get-NetAdapterQos', 'Get-NetAdapterRdma', 'Get-NetAdapterRss',
     'Get-NetAdapterSriov', 'Get-NetAdapterVmq', 'Get-NetLbfoTeam', 'Get-NetLbfoTeamMember', 'Get-NetQosFlowControl',
     'Get-NetQosPolicy', 'Get-NetQosTrafficClass', 'Get-SmbConnection', 'Get-SmbMultichannelConnection',
-    'Get-SmbOpenFile', 'Get-SmbSession', 'Get-StorageEnclosure', 'Get-StorageJob', 'Get-StoragePool',
-    'Get-StorageQosFlow', 'Get-StorageTier', 'Get-VirtualDisk'
+    'Get-SmbOpenFile', 'Get-SmbSession', 'Get-StorageEnclosure', 'Get-StorageJob',
+    'Get-StorageQosFlow', 'Get-StorageTier'
 foreach ($command in $AbsentCommands) {
     Add-Command $command {
         [CmdletBinding()]
-        param([Parameter(ValueFromPipelineByPropertyName)] [string[]] $Name, [string[]] $FriendlyName, [string[]] $DisplayName, [string[]] $RegistryKeyword,
-            [bool] $IsPrimordial, [Alias('CimSession')] [psobject[]] $ComputerName)
+        param([string[]] $Name, [string[]] $FriendlyName, [string[]] $DisplayName, [string[]] $RegistryKeyword,
+            [Parameter(ValueFromPipeline)] [psobject] $InputObject, [Alias('CimSession')] [psobject[]] $ComputerName)
         process {
             Invoke-OnComputer $PSCmdlet {
                 Select-Matching $PSCmdlet @() @{ Name = 'Name'; FriendlyName = 'FriendlyName'; DisplayName = 'DisplayName'; RegistryKeyword = 'RegistryKeyword' }

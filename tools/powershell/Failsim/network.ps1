@@ -118,6 +118,26 @@ foreach ($command in 'Get-DnsClient', 'Get-DnsClientServerAddress') {
     }
 }
 
+function Get-NetIPInterface {
+    [CmdletBinding()]
+    param([Alias('ifAlias')] [string[]] $InterfaceAlias, [Parameter(ValueFromPipelineByPropertyName)] [Alias('ifIndex')] [uint32[]] $InterfaceIndex,
+        [ValidateSet('IPv4', 'IPv6')] [string[]] $AddressFamily, [Alias('CimSession')] [psobject[]] $ComputerName)
+    process {
+        Invoke-OnComputer $PSCmdlet {
+            $usesDhcp = @{}
+            foreach ($one in Invoke-Wql $args[0] root/cimv2 'SELECT * FROM Win32_NetworkAdapterConfiguration') { $usesDhcp[$one.Index] = $one.DHCPEnabled }
+            $interfaces = foreach ($adapter in Get-NetAdapter -ComputerName $args[0]) {
+                [pscustomobject] @{
+                    InterfaceAlias = $adapter.Name; InterfaceIndex = $adapter.ifIndex; ifIndex = $adapter.ifIndex; AddressFamily = 'IPv4'
+                    Dhcp = $usesDhcp[$adapter.ifIndex] ? 'Enabled' : 'Disabled'; ConnectionState = $adapter.Status -eq 'Up' ? 'Connected' : 'Disconnected'
+                    PSComputerName = $adapter.PSComputerName
+                }
+            }
+            Select-Matching $PSCmdlet @($interfaces) @{ InterfaceAlias = 'InterfaceAlias'; InterfaceIndex = 'InterfaceIndex'; AddressFamily = 'AddressFamily' }
+        }
+    }
+}
+
 function Resolve-DnsName {
     [CmdletBinding()]
     param([Parameter(Mandatory, ValueFromPipeline)] [string] $Name, [ValidateSet('A', 'A_AAAA')] [string] $Type, [switch] $DnsOnly)

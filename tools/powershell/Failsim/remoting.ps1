@@ -35,11 +35,11 @@ foreach ($noun in 'PSSession', 'CimSession') {
 $SessionStates = @{ 'Remove-PSSession' = 'Closed'; 'Remove-CimSession' = 'Closed'; 'Disconnect-PSSession' = 'Disconnected'; 'Connect-PSSession' = 'Opened' }
 foreach ($command in $SessionStates.Keys) {
     Add-Command $command {
-        [CmdletBinding()]
+        [CmdletBinding(SupportsShouldProcess)]
         param([Parameter(Mandatory, ValueFromPipeline)] [Alias('CimSession')] [Failsim.Session[]] $Session)
         begin { Add-Asked cmdlet $MyInvocation.MyCommand.Name }
         process {
-            foreach ($one in $Session.Where({ $_.State -ne 'Closed' })) {
+            foreach ($one in $Session.Where({ $_.State -ne 'Closed' -and (Confirm-Change $PSCmdlet $_.ComputerName) })) {
                 $one.State = $SessionStates[$MyInvocation.MyCommand.Name]
                 if ($one.State -ne 'Closed') { $one }
             }

@@ -91,11 +91,3 @@ function Remove-SmbShare {
         }
     }
 }
-
-function Get-PhysicalDisk {
-    [CmdletBinding()]
-    param([string[]] $FriendlyName, [string[]] $UniqueId, [bool] $CanPool, [Alias('CimSession')] [psobject[]] $ComputerName)
-    Invoke-OnComputer $PSCmdlet {
-        Select-Matching $PSCmdlet @(Get-ShownInstance $args[0] $StorageSpace MSFT_PhysicalDisk) @{ FriendlyName = 'FriendlyName'; UniqueId = 'UniqueId'; CanPool = 'CanPool' }
-    }
-}

@@ -28,7 +28,7 @@ function Measure-VM {
             [pscustomobject] @{
                 PSTypeName = 'Microsoft.HyperV.PowerShell.VMMeteringReportForVirtualMachine'
                 ComputerName = $machine.ComputerName; VMId = $machine.Id; VMName = $machine.Name
-                MeteringDuration = [DateTimeOffset]::Now - [DateTimeOffset]::FromUnixTimeSeconds((Get-Hardware $machine).metered_since)
+                MeteringDuration = [DateTimeOffset]::Now - [DateTimeOffset]::FromUnixTimeSeconds($machine.MeteredSince)
                 AverageMemoryUsage = $memory; MaximumMemoryUsage = $memory; MinimumMemoryUsage = $memory; AvgRAM = $memory; MaxRAM = $memory; MinRAM = $memory
                 TotalDiskAllocation = $disks; TotalDisk = $disks; AverageProcessorUsage = 0; AvgCPU = 0
                 AggregatedAverageNormalizedIOPS = 0; AggregatedAverageLatency = 0; AggregatedDiskDataRead = 0; AggregatedDiskDataWritten = 0

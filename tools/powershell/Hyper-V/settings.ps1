@@ -129,9 +129,13 @@ function Set-VMFirmware {
 foreach ($command in 'Enable-VMIntegrationService', 'Disable-VMIntegrationService') {
     Add-Command $command {
         [CmdletBinding(SupportsShouldProcess)]
-        param([string[]] $Name, [Parameter(Mandatory, ValueFromPipeline)] [Alias('VM', 'VMIntegrationService')] [psobject[]] $VMName,
+        param([psobject[]] $Name, [Parameter(ValueFromPipeline)] [Alias('VM', 'VMIntegrationService')] [psobject[]] $VMName,
             [Alias('CimSession')] [psobject[]] $ComputerName, [pscredential[]] $Credential, [switch] $Passthru)
         process {
+            if (-not $VMName) {  # The service itself may come first.
+                if (-not $Name -or -not (Get-Origin $Name[0])) { return Write-Refusal $PSCmdlet (New-Refusal InvalidParameter InvalidArgument 'Give a VM or a service.') }
+                $PSBoundParameters.VMName = $Name
+            }
             $field = "$($MyInvocation.MyCommand.Verb)_service".ToLowerInvariant()
             Invoke-OnPart $PSCmdlet VMIntegrationComponent {
                 if (Confirm-Change $PSCmdlet $args[0]) { Invoke-Hardware $args[0] set @{ $field = $args[0].Name } }

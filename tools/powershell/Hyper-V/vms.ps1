@@ -48,6 +48,9 @@ function New-VM {
         if (-not (Confirm-Change $PSCmdlet $Name)) { return }
         $body = @{ name = $Name; memory_bytes = $MemoryStartupBytes; owner = $node.Name; modelled = $true; no_disk = [bool] $NoVHD }
         $body += Get-Body $PSCmdlet @{ Generation = 'generation'; SwitchName = 'switch' }
+        if ((Get-PropertyValue $connection cluster Profile) -ne 'fast') {  # These are the defaults of Windows.
+            $body.generation, $body.no_disk = ($body['generation'] ?? 1), -not "$VHDPath$NewVHDPath"
+        }
         if ($Path) { $body.folder = "$((ConvertTo-WindowsPath $Path).TrimEnd('\'))\$Name" }
         elseif ($folder = Get-Setting $node VirtualMachinePath) { $body.folder = $folder }
         if ($VHDPath -or $NewVHDPath) { $body.disk = ConvertTo-WindowsPath "$VHDPath$NewVHDPath" }
@@ -57,7 +60,7 @@ function New-VM {
         $machine = Find-ClusterObject $connection VirtualMachine $Name
         Invoke-OrUndo {
             if ($Version) { Set-Setting $machine ConfigurationVersion $Version.Major 'vm/{0}' }
-            if ($Generation -eq 1) { Invoke-Hardware $machine add-drive @{ dvd = $true; number = 1; location = 0 } }
+            if ($body['generation'] -eq 1) { Invoke-Hardware $machine add-drive @{ dvd = $true; number = 1; location = 0 } }
             if ($BootDevice) { Set-FirstBootDevice $machine $BootDevice }
         } { Remove-ClusterObject $machine vms @{ disks = [bool] $NewVHDPath } }
         if ($Path) { $null = New-ConfigurationFolder $body.folder }

@@ -111,7 +111,7 @@ Add-CommandHook { Update-StaleDiskFile } Test-Path, Get-Item, Get-ChildItem, Res
 Add-CommandHook { Update-StaleDiskFile; $DiskState.IsChanged = $true } Copy-Item, Move-Item, Remove-Item, Rename-Item,
     copy, cp, cpi, move, mv, mi, del, erase, rd, ri, rm, rmdir, ren, rni
 Add-CommandHook { if ($DiskState.IsChanged) { Sync-DiskFile }; $DiskState.FreshUntil = 0L } @(
-    (Get-Module Hyper-V).ExportedFunctions.Keys -match 'VHD|HardDisk|-VM$|Snapshot|Storage' + 'Add-ClusterSharedVolume')
+    (Get-Module Hyper-V).ExportedFunctions.Keys -match 'VHD|HardDisk|-VM$|Snapshot|Storage' + 'Add-ClusterSharedVolume', 'New-Volume')
 
 # Items and locations have Windows paths, and a disk has the length of its data.
 $fullName = { windows\ConvertTo-WindowsPath ($this.PSObject.Properties['GivenPath']?.Value ?? $this.get_FullName()) }

@@ -14,6 +14,7 @@ $windows = @{
 }
 foreach ($name in $windows.Keys) { [object].Assembly.GetType('System.Environment')::SetEnvironmentVariable($name, $windows[$name]) }
 $folders = 'Windows/Temp', 'Windows/System32', 'Windows/Logs', 'Windows/Cluster/Reports', 'ProgramData', 'Program Files', 'Program Files (x86)', 'Users/Public' +
+    ('CurrentUser/My', 'LocalMachine/My', 'LocalMachine/Root' -replace '^', 'Windows/Certificates/') +
     ('AppData/Roaming', 'AppData/Local', 'Desktop', 'Documents' -replace '^', "Users/$env:USERNAME/")
 $moduleFolders = "Users/$env:USERNAME/Documents", 'Program Files' -replace '$', '/WindowsPowerShell/Modules'
 foreach ($folder in $folders + $moduleFolders) { $null = [IO.DirectoryInfo]::new("$env:FAILSIM_DRIVE/$folder").Create() }

@@ -20,6 +20,7 @@ $null = New-PSDrive Env WindowsEnvironment '' -Scope Global
 $env:USERDNSDOMAIN = $Constants.Domain.ToUpperInvariant()
 $null = New-PSDrive HKLM Registry HKEY_LOCAL_MACHINE -Scope Global
 $null = New-PSDrive C FileSystem $env:FAILSIM_DRIVE -Scope Global
+$null = New-PSDrive Cert FileSystem $env:FAILSIM_DRIVE/Windows/Certificates -Scope Global  # A node has no certificates.
 
 # Scripts declare parameters of these types, and pass them what the module Failsim returns.
 $accelerators = [psobject].Assembly.GetType('System.Management.Automation.TypeAccelerators')

@@ -20,9 +20,9 @@
             'Remove-WorkgroupCluster', 'Remove-WorkgroupClusterNode', 'Repair-ClusterNameAccount',
             'Set-WorkgroupClusterRemotingConfiguration', 'Test-WorkgroupCluster', 'Test-WorkgroupClusterRemoting',
             'Update-ClusterNetworkNameResource')
-        'Storage Spaces Direct and SCSI reservations are not simulated.' = @(
-            'Clear-ClusterDiskReservation', 'Disable-ClusterStorageSpacesDirect', 'Enable-ClusterStorageSpacesDirect',
-            'Repair-ClusterStorageSpacesDirect', 'Set-ClusterStorageSpacesDirect', 'Set-ClusterStorageSpacesDirectDisk')
+        'Storage Spaces Direct has no cache or data, and SCSI reservations are not simulated.' = @(
+            'Clear-ClusterDiskReservation', 'Repair-ClusterStorageSpacesDirect', 'Set-ClusterStorageSpacesDirect',
+            'Set-ClusterStorageSpacesDirectDisk')
         'Hyper-V Replica sends no data, and there is no replica VM.' = @(
             'Complete-VMFailover', 'Get-VMNetworkAdapterFailoverConfiguration', 'Get-VMReplicationAuthorizationEntry',
             'Import-VMInitialReplication', 'New-VMReplicationAuthorizationEntry',
@@ -79,13 +79,13 @@
             'HugePagesEnabled', 'MaximumPerNumaNode')
         'Microsoft.HyperV.PowerShell.VMNetworkAdapter' = @(
             'AclList', 'BandwidthPercentage', 'ExtendedAclList', 'IovQueuePairsAssigned', 'IovUsage',
-            'IsolationSetting', 'RoutingDomainList', 'StatusDescription', 'VirtualFunction', 'VmmqEnabled', 'VmqUsage',
-            'VrssEnabled')
+            'IsolationSetting', 'RoutingDomainList', 'VirtualFunction', 'VmmqEnabled', 'VmqUsage', 'VrssEnabled')
         'Microsoft.HyperV.PowerShell.VMSwitch' = @(
             'AvailableIPSecSA', 'AvailableVMQueues', 'BandwidthPercentage', 'Extensions', 'IovSupport',
             'IovSupportReasons', 'IovVirtualFunctionCount', 'NetAdapterInterfaceGuid', 'SoftwareRscEnabled')
-        'Microsoft.HyperV.PowerShell.VMIntegrationComponent' = @(
-            'OperationalStatus', 'StatusDescription')
+        'Microsoft.HyperV.PowerShell.VMSnapshot' = @(
+            'ComPort1', 'ComPort2', 'DynamicMemoryEnabled', 'Generation', 'IsClustered', 'MemoryMaximum',
+            'MemoryMinimum', 'NetworkAdapters', 'ProcessorCount', 'Version', 'VMIntegrationService')
         'Failsim.Wmi.Win32_ComputerSystem' = @(
             'ChassisSKUNumber', 'DaylightInEffect', 'Description', 'PrimaryOwnerContact', 'PrimaryOwnerName', 'Roles',
             'SystemFamily', 'SystemSKUNumber')

@@ -10,7 +10,8 @@ function Add-Part([string] $Name, [string] $Noun, [scriptblock] $Read, [string] 
 
 function Get-Part([object] $Machine, [string] $Kind) {
     $origin = $Origins.GetOrCreateValue($Machine)
-    foreach ($entry in & $Kinds[$Kind].Parts (Get-Hardware $Machine)) {
+    $hardware = $origin.Kind -eq 'VMSnapshot' -and $Kind -like '*Drive' ? $origin.Entry : (Get-Hardware $Machine)  # A checkpoint has its own drives.
+    foreach ($entry in & $Kinds[$Kind].Parts $hardware) {
         $part = New-ClusterObject $origin.Connection $Kind $origin.Row $entry
         $NameField.SetValue($part, [string] ($entry['name'] ?? $Kind.Substring('VM'.Length)))
         $part
@@ -53,6 +54,7 @@ Add-Part VMNetworkAdapter 'network adapter' { $args[0].adapters } -Members ([ord
         SwitchName  = { (Get-AdapterEntry $this).switch }
         Connected   = { (Get-AdapterEntry $this).is_connected }
         IPAddresses = { , [string[]] (Get-Origin $this).Entry.addresses }
+        StatusDescription = { , @($this.Status.ToUpperInvariant()) }
         PoolName    = { $this.ResourcePoolName }
         VlanSetting = { Get-VlanSetting $this }
         BandwidthSetting = {
@@ -62,17 +64,21 @@ Add-Part VMNetworkAdapter 'network adapter' { $args[0].adapters } -Members ([ord
     })
 $OfDrive = [ordered] @{ PoolName = { $this.ResourcePoolName } }
 Add-Part HardDiskDrive 'hard disk drive' { $args[0].drives.Where({ -not $_.is_dvd }) } -Members $OfDrive
-Add-Part DvdDrive 'DVD drive' { $args[0].drives.Where({ $_.is_dvd }) } -Class HardDiskDrive -Members $OfDrive
+Add-Part DvdDrive 'DVD drive' { $args[0].drives.Where({ $_.is_dvd }) } -Class HardDiskDrive -Members ($OfDrive + @{ DvdMediaType = { $this.Path ? 'ISO' : 'None' } })
 Add-Part VMSnapshot checkpoint { $args[0].checkpoints } -Guids @{ Id = 'id'; ParentSnapshotId = 'parent' } `
     -Members ([ordered] @{
         Path                 = { (Get-Related $this VirtualMachine).SnapshotFileLocation }
+        HardDrives           = { , [psobject[]] @(Get-Part $this HardDiskDrive) }
+        DVDDrives            = { , [psobject[]] @(Get-Part $this DvdDrive) }
         ParentCheckpointId   = { $this.ParentSnapshotId }
         ParentCheckpointName = { $this.ParentSnapshotName }
     })
 Add-Part VMProcessor processor { $args[0].processor }
 Add-Part VMSecurity 'security setting' { $args[0].security }
 Add-Part VMMemory memory { $args[0].memory }
-Add-Part VMIntegrationComponent 'integration service' { $args[0].integration_services }
+Add-Part VMIntegrationComponent 'integration service' { $args[0].integration_services } -Members ([ordered] @{
+        OperationalStatus = { , @($this.PrimaryOperationalStatus) }; StatusDescription = { , @($this.PrimaryStatusDescription) }
+    })
 Add-Part VMFirmware firmware {
     $args[0].firmware ??
         $(throw (New-Refusal InvalidParameter InvalidArgument "'$($args[0].name)' is of generation 1, which has no firmware."))
@@ -116,7 +122,7 @@ function Get-ReplicationCycle([object] $Replication) {
 
 $OfReplication = [ordered] @{
     ReplicationState           = { (Get-Origin $this).Entry.state.value -as $Types.VMReplicationState }
-    MonitoringStartTime        = { [DateTimeOffset]::FromUnixTimeSeconds((Get-Origin $this).Entry.state_since).LocalDateTime }
+    MonitoringStartTime        = { [DateTimeOffset]::FromUnixTimeSeconds($this.StateSince).LocalDateTime }
     SuccessfulReplicationCount = { $this.State -eq 'Replicating' ? (Get-ReplicationCycle $this) : 0 }
     MissedReplicationCount     = { $this.State -eq 'Replicating' ? 0 : (Get-ReplicationCycle $this) }
     LastReplicationTime        = {

@@ -121,7 +121,8 @@ function Invoke-OnVm([Management.Automation.PSCmdlet] $Cmdlet, [scriptblock] $Ac
 function Invoke-OnPart([Management.Automation.PSCmdlet] $Cmdlet, [string] $Kind, [scriptblock] $Each, [string] $Among = 'Name') {
     $given = $Cmdlet.MyInvocation.BoundParameters['VMName']
     if ($given -and (Get-Origin $given[0])?['Kind'] -eq $Kind) { return Invoke-OnHyperV $Cmdlet $Kind $Each -By $Among -From $given }
-    foreach ($machine in Invoke-OnVm $Cmdlet) {
+    $isOfCheckpoint = $given -and (Get-Origin $given[0])?['Kind'] -eq 'VMSnapshot' -and $Cmdlet.MyInvocation.MyCommand.Verb -eq 'Get'
+    foreach ($machine in $isOfCheckpoint ? $given : (Invoke-OnVm $Cmdlet)) {
         $found = Invoke-Step $Cmdlet { @{ All = @(Get-Part $args[0] $Kind) } } $machine
         if ($found) { Invoke-OnNamed $Cmdlet $Kind $Among $found.All $Each }
     }
