@@ -55,3 +55,27 @@ def test_a_document_and_a_program_can_be_called_by_their_paths(lab):
 def test_new_vm_has_the_defaults_of_windows_in_a_profile_of_windows(tmp_path):
     with Lab(tmp_path, "-n", "1", "--profile", "2022") as lab:
         assert lab.script('$vm = New-VM plain; "$($vm.Generation) $($vm.HardDrives.Count) $($vm.DVDDrives.Count)"') == ["1 0 1"]
+
+
+def test_renaming_the_folder_of_a_volume_renames_the_volume(lab):
+    lab.failsim("volume", "add", "second")
+    assert lab.script(r"""
+        $vm = New-VM kept 16MB -NewVHDPath C:\ClusterStorage\second\kept.vhdx -NewVHDSizeBytes 1GB
+        Rename-Item C:\ClusterStorage\second data
+        (Get-ClusterSharedVolume data).Name; $vm.HardDrives.Path
+        [string] (Get-ChildItem C:\ClusterStorage\data).Directory
+        """) == ["data", r"C:\ClusterStorage\data\kept.vhdx", r"C:\ClusterStorage\data"]
+
+
+def test_a_script_reads_back_what_it_has_configured_on_its_node(lab):
+    assert lab.script(r"""
+        $null = New-Item HKCU:\Software\mine; Set-ItemProperty HKCU:\Software\mine a 1; (Get-Item HKCU:\Software\mine).Name
+        Set-Item WSMan:\localhost\Client\TrustedHosts * -Force; (Get-Item WSMan:\localhost\Client\TrustedHosts).Value
+        (New-SmbShare logs C:\Windows -EncryptData $true -FullAccess LAB\ops).EncryptData
+        "$((Grant-SmbShareAccess LOGS -AccountName guest -AccessRight Read -Force).AccessRight)"
+        Remove-SmbShare logs -Force; (New-SmbShare logs C:\Windows | Get-SmbShareAccess).AccountName
+        Get-NetAdapter | Set-NetAdapterAdvancedProperty -RegistryKeyword *JumboPacket -RegistryValue 9014
+        (Get-NetAdapterAdvancedProperty).DisplayValue
+        $group = Get-WmiObject MSCluster_ResourceGroup -Namespace root/mscluster -Filter "Name = 'web'"
+        (Get-CimInstance -Query "ASSOCIATORS OF {$group} WHERE ResultClass = MSCluster_Node" -Namespace root/mscluster -ComputerName $null).Name
+        """) == [r"HKEY_CURRENT_USER\Software\mine", "*", "True", "Full Read", "Everyone", "9014 Bytes", "node-1"]

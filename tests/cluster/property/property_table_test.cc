@@ -293,6 +293,7 @@ TEST(PropertyTable, AClientCannotWriteWhatIsReadOnly) {
                                                 "Volume",
                                                 "OwnerNode",
                                                 "State",
+                                                "DnsSuffix",
                                                 "Type"};
   for (const PropertySpec& row : all_properties()) {
     SCOPED_TRACE(row.name);

@@ -18,7 +18,7 @@ class ModelFields : public sim::Story {};
 TEST_F(ModelFields, HaveTheSameValueInASimulationAndInJson) {
   begin();
   run_vm("web", 1);
-  for (const pb::Request& request : requests_for_optional_parts(state, "web")) ask(request);
+  for (const pb::Request& request : requests_for_optional_parts(state(), "web")) ask(request);
   wait_for_task(migrate("web", 2).task());
   const View view(world(), Version::k2);
   const Look look = [&view](const auto& subject, const auto& object, const auto& field) {

@@ -2,7 +2,7 @@
 # and queues of adapters. Scripts ask for them in inventories, and before they drain a node.
 
 $AbsentCommands = 'Get-InitiatorPort', 'Get-IscsiConnection', 'Get-IscsiSession', 'Get-IscsiTarget', 'Get-IscsiTargetPortal',
-    'Get-NetAdapterAdvancedProperty', 'Get-NetAdapterQos', 'Get-NetAdapterRdma', 'Get-NetAdapterRss',
+    'Get-NetAdapterQos', 'Get-NetAdapterRdma', 'Get-NetAdapterRss',
     'Get-NetAdapterSriov', 'Get-NetAdapterVmq', 'Get-NetLbfoTeam', 'Get-NetLbfoTeamMember', 'Get-NetQosFlowControl',
     'Get-NetQosPolicy', 'Get-NetQosTrafficClass', 'Get-SmbConnection', 'Get-SmbMultichannelConnection',
     'Get-SmbOpenFile', 'Get-SmbSession', 'Get-StorageEnclosure', 'Get-StorageJob',

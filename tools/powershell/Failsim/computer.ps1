@@ -60,7 +60,7 @@ function Get-ComputerInfo {
 }
 
 # Every answer is computed when it is asked for, so there is no cache to refresh. The cmdlets only check that the node answers.
-foreach ($command in 'Update-HostStorageCache', 'Clear-DnsClientCache') {
+foreach ($command in 'Update-HostStorageCache', 'Update-StorageProviderCache', 'Clear-DnsClientCache') {
     Add-Command $command {
         [CmdletBinding()]
         param([Alias('CimSession')] [psobject[]] $ComputerName)

@@ -132,3 +132,39 @@ foreach ($command in 'Enable-NetAdapterBinding', 'Disable-NetAdapterBinding') {
         }
     }
 }
+
+# The size of jumbo frames is the only advanced property of an adapter.
+function Select-JumboPacket([Management.Automation.PSCmdlet] $Cmdlet, [object] $Node, [psobject] $Adapter) {
+    $bytes = (Get-AdapterSetting $Node $Adapter.DeviceID)['JumboPacket'] ?? '1514'
+    $property = [pscustomobject] @{
+        Name = $Adapter.Name; DisplayName = 'Jumbo Packet'; DisplayValue = $bytes -eq '1514' ? 'Disabled' : "$bytes Bytes"
+        RegistryKeyword = '*JumboPacket'; RegistryValue = @($bytes); PSComputerName = $Node.Name
+    }
+    Select-Matching $Cmdlet @($property) @{ DisplayName = 'DisplayName'; RegistryKeyword = 'RegistryKeyword' }
+}
+
+function Get-NetAdapterAdvancedProperty {
+    [CmdletBinding()]
+    param([Parameter(ValueFromPipelineByPropertyName)] [Alias('ifAlias', 'InterfaceAlias')] [string[]] $Name, [string[]] $DisplayName, [string[]] $RegistryKeyword,
+        [switch] $AllProperties, [Alias('CimSession')] [psobject[]] $ComputerName)
+    process {
+        Invoke-OnComputer $PSCmdlet {
+            foreach ($adapter in Select-Matching $PSCmdlet @(Get-NetAdapter -ComputerName $args[0]) @{ Name = 'Name' }) { Select-JumboPacket $PSCmdlet $args[0] $adapter }
+        }
+    }
+}
+
+function Set-NetAdapterAdvancedProperty {
+    [CmdletBinding(SupportsShouldProcess)]
+    param([Alias('ifAlias', 'InterfaceAlias')] [string[]] $Name, [string[]] $DisplayName, [string[]] $RegistryKeyword,
+        [Parameter(Mandatory)] [Alias('DisplayValue')] [string] $RegistryValue, [switch] $NoRestart, [Parameter(ValueFromPipeline)] [psobject] $InputObject,
+        [Alias('CimSession')] [psobject[]] $ComputerName)
+    process {
+        Invoke-OnAdapter $PSCmdlet {
+            if (-not (Select-JumboPacket $PSCmdlet $args[0] $args[1])) { throw (New-Lack feature 'advanced properties' 'An adapter has only the property *JumboPacket.') }
+            $bytes = $RegistryValue -replace '^Disabled$', '1514' -replace ' Bytes$' -as [int]
+            if ($bytes -lt 1514 -or $bytes -gt 9614) { throw (New-Refusal ERROR_INVALID_PARAMETER InvalidArgument 'Give a size from 1514 to 9614.') }
+            Set-AdapterSetting $args[0] $args[1].DeviceID @{ JumboPacket = $bytes }
+        }
+    }
+}

@@ -83,6 +83,7 @@ foreach ($command in 'Get-CimInstance', 'Get-WmiObject') {
             [Alias('NS')] [string] $Namespace = 'root/cimv2', [Alias('CimSession', 'Cn')] [psobject[]] $ComputerName, [pscredential] $Credential,
             [string] $Authentication, [string] $Impersonation, [switch] $EnableAllPrivileges, [uint32] $OperationTimeoutSec)
         $isWmi = $MyInvocation.MyCommand.Noun -eq 'WmiObject'
+        if (-not $isWmi -and $null -eq $ComputerName) { $null = $PSBoundParameters.Remove('ComputerName') }  # Null means this computer.
         if ($InputObject) { return Invoke-Step $PSCmdlet { Find-Instance (Get-Source $InputObject) } $InputObject }
         if (-not $Query) {
             $Query = "SELECT $('*' -in $Property ? '*' : $Property -join ', ') FROM $ClassName$($Filter ? " WHERE $Filter" : '')"

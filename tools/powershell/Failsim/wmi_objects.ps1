@@ -6,6 +6,7 @@ $WmiObjectMethods = @{
     GetPropertyValue  = { , $this.($args[0]) }
     Get               = { Update-Instance $this }
     Put               = { Write-Instance $this; [pscustomobject] @{ Path = $this.__PATH; RelativePath = $this.__RELPATH; ClassName = $this.__CLASS } }
+    ToString          = { $this.__PATH }
     Dispose           = { }
     GetRelated        = {
         $options = @{ ResultClassName = "$($args | Select-Object -First 1)"; Association = "$($args | Select-Object -Index 1)" }

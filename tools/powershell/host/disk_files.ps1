@@ -7,6 +7,7 @@ $DiskHeader = 'failsim virtual hard disk '
 $DiskList = "$HOME/disk-files.txt"
 $DiskState = @{ FreshUntil = 0L; IsChanged = $false }
 $FreshDisksMs = 2000
+$Everywhere = [IO.EnumerationOptions] @{ RecurseSubdirectories = $true; MatchCasing = 'CaseInsensitive'; AttributesToSkip = 'ReparsePoint' }
 
 # Returns nothing for a file that is not a disk.
 function Read-DiskFile([string] $File) {
@@ -55,10 +56,9 @@ function Get-DiskChange([Collections.IDictionary] $Disks, [Collections.IDictiona
 # Returns a message for each change that the cluster has refused. Its file is restored.
 function Update-DiskFile([IO.FileStream] $List) {
     $connection, $files = (Get-Connection), [Collections.Generic.Dictionary[string, hashtable]]::new([StringComparer]::OrdinalIgnoreCase)
+    Sync-VolumeFolder $connection $List
     $disks = Get-DiskByFile $connection
-    foreach ($volume in Invoke-Api $connection GET volumes) { $null = [IO.Directory]::CreateDirectory("$($Constants.VolumesRoot)\$($volume.name)") }
-    $everywhere = [IO.EnumerationOptions] @{ RecurseSubdirectories = $true; MatchCasing = 'CaseInsensitive'; AttributesToSkip = 'ReparsePoint' }
-    foreach ($file in @(Get-DriveFolder).ForEach({ [IO.Directory]::GetFiles("$_/", '*.*vhd*', $everywhere) })) {
+    foreach ($file in @(Get-DriveFolder).ForEach({ [IO.Directory]::GetFiles("$HOME/$($_.Name)/", '*.*vhd*', $Everywhere) })) {
         $described = Read-DiskFile $file
         # The copy of a checkpoint's disk is an ordinary file.
         if ($described -and ($file -notmatch '\.avhdx?$' -or [IO.Path]::GetFullPath($described.path) -eq $file)) { $files[$file] = $described }
@@ -111,7 +111,8 @@ Add-CommandHook { Update-StaleDiskFile } Test-Path, Get-Item, Get-ChildItem, Res
 Add-CommandHook { Update-StaleDiskFile; $DiskState.IsChanged = $true } Copy-Item, Move-Item, Remove-Item, Rename-Item,
     copy, cp, cpi, move, mv, mi, del, erase, rd, ri, rm, rmdir, ren, rni
 Add-CommandHook { if ($DiskState.IsChanged) { Sync-DiskFile }; $DiskState.FreshUntil = 0L } @(
-    (Get-Module Hyper-V).ExportedFunctions.Keys -match 'VHD|HardDisk|-VM$|Snapshot|Storage' + 'Add-ClusterSharedVolume', 'New-Volume')
+    (Get-Module Hyper-V).ExportedFunctions.Keys -match 'VHD|HardDisk|-VM$|Snapshot|Storage'
+    'Add-ClusterSharedVolume', 'Get-ClusterSharedVolume', 'New-Volume')
 
 # Items and locations have Windows paths, and a disk has the length of its data.
 $fullName = { windows\ConvertTo-WindowsPath ($this.PSObject.Properties['GivenPath']?.Value ?? $this.get_FullName()) }
@@ -122,5 +123,10 @@ Add-TypeMethod System.Management.Automation.PathInfo @{ ToString = { $this.Path 
 Add-TypeProperty System.IO.DirectoryInfo @{ FullName = $fullName }
 Add-TypeProperty System.IO.FileInfo @{
     FullName = $fullName; DirectoryName = { windows\ConvertTo-WindowsPath $this.get_DirectoryName() }
+    Directory = {
+        $folder = $this.get_Directory()  # As a string, it is its OriginalPath.
+        [IO.FileSystemInfo].GetField('OriginalPath', 'NonPublic, Instance').SetValue($folder, [string] $this.DirectoryName)
+        $folder
+    }
     Length   = { $this.Exists -and $this.Extension -like '.*vhd*' ? (windows\Read-DiskFile $this.get_FullName())?['file_bytes'] ?? $this.get_Length() : $this.get_Length() }
 }

@@ -1,4 +1,4 @@
-# The drives besides C:. The files of a drive are in $HOME/LETTER.
+# The folders of shared volumes, and the drives besides C:. The files of a drive are in $HOME/LETTER.
 #
 # If a formatted volume has the letter, that is a link to $HOME/volumes/GUID, so the files stay with the volume when its
 # letter changes. Scripts also name the drives of their own servers, so any other letter is a folder that appears when
@@ -24,6 +24,30 @@ function Set-DriveLink([string] $Letter, [string] $Target) {
         if ($Target) { $null = [IO.Directory]::CreateSymbolicLink("$HOME/$Letter", $Target) }
     }
     finally { $list.Dispose() }
+}
+
+# The folder of a shared volume has a hidden file with the volume's name. If that file is in another folder, a script has
+# renamed the folder, and the volume gets the new name. Returns a message if the cluster refuses that.
+function Sync-VolumeFolder([hashtable] $Connection, [IO.FileStream] $List) {
+    $root = [IO.Directory]::CreateDirectory($Constants.VolumesRoot).get_FullName()
+    $names = @(Invoke-Api $Connection GET volumes).name
+    foreach ($folder in [IO.Directory]::GetDirectories($root)) {
+        $old, $new = (Read-FleetingFile "$folder/.volume"), [IO.Path]::GetFileName($folder)
+        if ($old -notin $names -or [IO.Directory]::Exists("$root/$old")) { continue }
+        try { Invoke-Task $Connection POST volumes, $old, rename @{ to = $new } }
+        catch [ApplicationException] {
+            [IO.Directory]::Move($folder, "$root/$old")
+            "The change to '$(ConvertTo-WindowsPath $folder)' has been undone: $($_.Exception.Message)"
+            continue
+        }
+        $names = @(Invoke-Api $Connection GET volumes).name
+        $List.SetLength(0)  # The files of the disks describe their old paths, so they are written again.
+        foreach ($file in [IO.Directory]::GetFiles($folder, '*.*vhd*', $Everywhere)) { if (Read-DiskFile $file) { [IO.File]::Delete($file) } }
+    }
+    foreach ($name in $names) {
+        $null = [IO.Directory]::CreateDirectory("$root/$name")
+        [IO.File]::WriteAllText("$root/$name/.volume", $name)
+    }
 }
 
 # Without a quorum, the links stay as they are.

@@ -1,12 +1,13 @@
-# The drive HKLM:, with the keys that describe Windows and the cluster. These are computed on every access, and are
-# read-only. What scripts add to them is in own_keys.ps1.
+# The drives HKLM:, HKCU: and WSMan:, with the keys that describe Windows and the cluster. These are computed on every
+# access, and are read-only. What scripts add to them is in own_keys.ps1.
 using namespace System.Collections.ObjectModel
 using namespace System.Management.Automation
 using namespace System.Management.Automation.Provider
 
 $CurrentVersionKey = 'SOFTWARE\Microsoft\Windows NT\CurrentVersion'
 
-# Each block returns the values of its key under '', and those of the keys below under their relative paths.
+# Each block returns the values of its key under '', and those of the keys below under their relative paths. A
+# table in place of a block is constant, and needs no cluster.
 $RegistryRoots = [ordered] @{
     $CurrentVersionKey = {
         $system = Get-HostFact Win32_OperatingSystem
@@ -24,6 +25,8 @@ $RegistryRoots = [ordered] @{
     'SOFTWARE\Microsoft\Windows\CurrentVersion' = {
         @{ '' = @{ ProgramFilesDir = $env:ProgramFiles }; 'Component Based Servicing' = @{}; 'WindowsUpdate\Auto Update' = @{}; Run = @{}; RunOnce = @{} }
     }
+    'HKEY_CURRENT_USER' = @{ '' = @{}; Environment = @{}; 'Software\Microsoft\Windows\CurrentVersion' = @{} }
+    'WSMan' = @{ 'localhost\Client\TrustedHosts' = @{} }
     'SOFTWARE\Policies\Microsoft\Windows' = { @{ '' = @{} } }
     'SYSTEM\CurrentControlSet' = {
         @{
@@ -59,6 +62,7 @@ $OptionalKeys = '\\(RebootPending|RebootInProgress|PackagesPending|RebootRequire
 class RegistryKey {
     [string] $Name
     [string[]] $Property
+    [string] $Value  # Scripts read an item of WSMan: by this name.
     [int] $SubKeyCount
     [int] $ValueCount
     hidden [Collections.IDictionary] $Values
@@ -78,7 +82,8 @@ function Get-ComputedKey([string] $Path) {
     $keys = [ordered] @{}
     foreach ($root in $RegistryRoots.Keys) {
         if (-not "$Path\".StartsWith("$root\", 'OrdinalIgnoreCase')) { $keys[$root] = @{}; continue }
-        $read = Read-Table (Get-GatewayConnection) "registry $env:COMPUTERNAME $root" { @{ name = 'all'; below = & $RegistryRoots[$root] } }
+        $read = $RegistryRoots[$root] -is [hashtable] ? @{ all = @{ below = $RegistryRoots[$root] } } :
+            (Read-Table (Get-GatewayConnection) "registry $env:COMPUTERNAME $root" { @{ name = 'all'; below = & $RegistryRoots[$root] } })
         foreach ($entry in $read.all.below.GetEnumerator()) { $keys["$root\$($entry.Key)".TrimEnd('\')] = $entry.Value }
     }
     $keys
@@ -97,9 +102,11 @@ function Get-RegistryKey([string] $Path) {
         if ($Path -notmatch $OptionalKeys) { Add-Asked key "HKLM\$Path" -Missing }
         return
     }
+    if (-not $Path) { $below.Remove('HKEY_CURRENT_USER'); $below.Remove('WSMan') }  # These are drives of their own.
     $values = $keys[$Path] ?? @{}
     [RegistryKey] @{
-        Name = "HKEY_LOCAL_MACHINE\$Path".TrimEnd('\'); Values = $values; Property = @($values.get_Keys())
+        Name = "HKEY_LOCAL_MACHINE\$Path".TrimEnd('\') -replace '^\w+\\(?=HKEY_|WSMan)'
+        Value = $values['(default)']; Values = $values; Property = @($values.get_Keys())
         ValueCount = $values.get_Count(); SubKeys = @($below.get_Keys()); SubKeyCount = $below.get_Count()
     }
 }
@@ -142,6 +149,7 @@ class RegistryProvider : NavigationCmdletProvider, IDynamicPropertyCmdletProvide
         Set-OwnKey $path
         $this.GetItem($path)
     }
+    [void] SetItem([string] $path, [object] $value) { if ($this.ShouldProcess($path)) { Set-OwnKey $path '(default)' $value } }
     [void] RemoveItem([string] $path, [bool] $recurse) { if ($this.ShouldProcess($path)) { Remove-OwnKey $path } }
 
     [void] SetProperty([string] $path, [psobject] $value) {

@@ -18,7 +18,9 @@ foreach ($provider in @{ Registry = [RegistryProvider]; WindowsEnvironment = [Fa
 Remove-PSDrive Env -Scope Global
 $null = New-PSDrive Env WindowsEnvironment '' -Scope Global
 $env:USERDNSDOMAIN = $Constants.Domain.ToUpperInvariant()
-$null = New-PSDrive HKLM Registry HKEY_LOCAL_MACHINE -Scope Global
+foreach ($drive in @{ HKLM = 'HKEY_LOCAL_MACHINE'; HKCU = 'HKEY_CURRENT_USER'; WSMan = 'WSMan' }.GetEnumerator()) {
+    $null = New-PSDrive $drive.Key Registry $drive.Value -Scope Global
+}
 $null = New-PSDrive C FileSystem $env:FAILSIM_DRIVE -Scope Global
 $null = New-PSDrive Cert FileSystem $env:FAILSIM_DRIVE/Windows/Certificates -Scope Global  # A node has no certificates.
 
