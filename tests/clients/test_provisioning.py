@@ -47,6 +47,20 @@ def test_the_files_of_a_vm_that_is_off_can_be_deleted(lab):
         Remove-Item $vm.Path -Recurse; Test-Path C:\vms\gone\gone.vhdx""") == ["Virtual Machines", "gone.vhdx", "False"]
 
 
+def test_paths_of_shares_and_of_items_are_joined(lab):
+    assert lab.script(r"""Join-Path \\files\backup web; '\\files\backup' | Join-Path -ChildPath db
+        Get-Item C:\Windows | Join-Path -ChildPath Temp""") == [r"\\files\backup\web", r"\\files\backup\db", r"C:\Windows\Temp"]
+
+
+def test_a_job_ends_normally_after_it_has_named_a_drive_that_does_not_exist(lab):
+    assert lab.script(r"Join-Path Q:\vms web") == [r"Q:\vms\web"]
+
+
+def test_a_script_knows_its_own_file_and_the_location_by_their_windows_paths(lab):
+    assert lab.script(r"""pushd C:\Windows; '$MyInvocation.MyCommand.Path' > own.ps1; .\own.ps1; (Get-Item own.ps1).FullName
+        [string] (Get-Location); (Get-Location -Stack).Count""") == [r"C:\Windows\own.ps1"] * 2 + [r"C:\Windows", "1"]
+
+
 def test_a_document_and_a_program_can_be_called_by_their_paths(lab):
     assert lab.script(r"""cd C:\Windows; 1 > report.htm; & .\report.htm; $PWD.Path; & "$env:windir\System32\hostname.exe"
         """) == [r"C:\Windows", "node-1"]

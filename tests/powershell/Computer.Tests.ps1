@@ -70,6 +70,7 @@ Describe 'Computer' {
         Rename-VMSwitch team set
         $adapters = Get-VMNetworkAdapter -ManagementOS
         $adapters.ForEach({ "$($_.Name) $($_.SwitchName) $($_.VlanSetting.AccessVlanId)" }) | Should -Be 'Management set 0', 'Live set 12'
+        (Get-VMNetworkAdapter -ManagementOS Live).Name | Should -Be Live
         $adapters[1].BandwidthSetting.MinimumBandwidthWeight | Should -Be 40
         (Get-NetIPAddress -InterfaceAlias 'vEthernet (Live)').IPAddress | Should -Be '10.2.0.1'
         Remove-VMNetworkAdapter -ManagementOS -Name Management

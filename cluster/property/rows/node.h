@@ -8,7 +8,8 @@ namespace failsim::property_rows {
 constexpr PropertySpec kNodeRows[] = {
     script_list(kNode, "Adapters",
                 "The settings of the physical adapters, each as `NETWORK/NAME=VALUE`. The names "
-                "are Alias, Addresses, Gateway, DnsServers, RegistersAddress and DisabledBindings.",
+                "are Alias, Addresses, Gateway, DnsServers, RegistersAddress, JumboPacket and "
+                "DisabledBindings.",
                 "Rename-NetAdapter (NetAdapter)"),
     number(kNode, "ConfigurationVersionMaximum", kRW, 5, 255, 12, "version",
            "The highest VM configuration version that the node supports.", kOwn, Effect::kInForce),

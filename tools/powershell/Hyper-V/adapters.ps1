@@ -9,7 +9,8 @@ function Get-VMNetworkAdapter {
         $onSwitch = { -not $SwitchName -or $_.SwitchName -eq $SwitchName }
         if (-not $ManagementOS) { Invoke-OnPart $PSCmdlet VMNetworkAdapter | Where-Object $onSwitch }
         if (-not $ManagementOS -and -not $All) { return }
-        Invoke-OnComputer $PSCmdlet { Select-ManagementAdapter $args[0] $Name | Where-Object $onSwitch }
+        $names = $Name ?? ($ManagementOS ? $VMName : $null)  # With -ManagementOS, the first argument is the adapter's name.
+        Invoke-OnComputer $PSCmdlet { Select-ManagementAdapter $args[0] $names | Where-Object $onSwitch }
     }
 }
 
@@ -112,6 +113,7 @@ function Get-VMNetworkAdapterVlan {
     param([Parameter(ValueFromPipeline)] [Alias('VM', 'VMNetworkAdapter')] [ValidateNotNull()] [psobject[]] $VMName,
         [string[]] $VMNetworkAdapterName, [switch] $ManagementOS, [Alias('CimSession')] [psobject[]] $ComputerName, [pscredential[]] $Credential)
     process {
+        if ($ManagementOS -and $VMName) { return Write-Refusal $PSCmdlet (New-Refusal InvalidParameter InvalidArgument 'Give a VM or -ManagementOS, not both.') }
         $ofHost = $ManagementOS ? (Invoke-OnComputer $PSCmdlet { Select-ManagementAdapter $args[0] $VMNetworkAdapterName }) :
             @($VMName).Where({ Test-ManagementAdapter $_ })
         foreach ($adapter in $ofHost) { $adapter.VlanSetting | Select-Object *, @{ Name = 'ParentAdapter'; Expression = { $adapter } } }

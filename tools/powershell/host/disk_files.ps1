@@ -120,6 +120,7 @@ Add-TypeProperty System.Management.Automation.PathInfo @{
     Path = { windows\ConvertTo-WindowsPath $this.get_Path() }; ProviderPath = { windows\ConvertTo-WindowsPath $this.get_ProviderPath() }
 }
 Add-TypeMethod System.Management.Automation.PathInfo @{ ToString = { $this.Path } }
+Add-TypeProperty System.Management.Automation.ExternalScriptInfo @{ Path = { windows\ConvertTo-WindowsPath $this.get_Path() } }
 Add-TypeProperty System.IO.DirectoryInfo @{ FullName = $fullName }
 Add-TypeProperty System.IO.FileInfo @{
     FullName = $fullName; DirectoryName = { windows\ConvertTo-WindowsPath $this.get_DirectoryName() }

@@ -5,12 +5,14 @@
 # something is created in it.
 
 $DriveState = @{ IsCurrent = $false }
+$DataDriveDescription = 'Local Disk'
 
 function Get-DriveFolder { [IO.DirectoryInfo]::new($HOME).GetDirectories('?').Where({ $_.Name -match '[c-z]' }) }
 
+# PowerShell mounts and removes drives by itself, too. The description tells ours from those.
 function Remove-DataDrive([string[]] $Except) {
     foreach ($drive in $ExecutionContext.SessionState.Drive.GetAll()) {
-        if ($drive.Root -eq "$HOME/$drive" -and $drive.Name -notin $Except + 'C') { $ExecutionContext.SessionState.Drive.Remove($drive.Name, $true, 'Global') }
+        if ($drive.Description -eq $DataDriveDescription -and $drive.Name -notin $Except) { $ExecutionContext.SessionState.Drive.Remove($drive.Name, $true, 'Global') }
     }
 }
 
@@ -46,7 +48,7 @@ function Sync-VolumeFolder([hashtable] $Connection, [IO.FileStream] $List) {
     }
     foreach ($name in $names) {
         $null = [IO.Directory]::CreateDirectory("$root/$name")
-        [IO.File]::WriteAllText("$root/$name/.volume", $name)
+        if ((Read-FleetingFile "$root/$name/.volume") -cne $name) { [IO.File]::WriteAllText("$root/$name/.volume", $name) }
     }
 }
 
@@ -68,7 +70,7 @@ function Sync-DataDrive {
     if (-not $DriveState.IsCurrent) { $DriveState.IsCurrent = $true; Sync-DriveLink }
     foreach ($letter in (Get-DriveFolder).Name) {
         if ($letter -in $ExecutionContext.SessionState.Drive.GetAll().Name) { continue }
-        $null = New-PSDrive $letter FileSystem "$HOME/$letter" -Scope Global -WhatIf:$false -Confirm:$false -Verbose:$false
+        $null = New-PSDrive $letter FileSystem "$HOME/$letter" -Description $DataDriveDescription -Scope Global -WhatIf:$false -Confirm:$false -Verbose:$false
     }
 }
 

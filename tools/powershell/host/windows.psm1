@@ -69,9 +69,25 @@ function Invoke-WindowsProgram([string] $Name, [string[]] $Words, [string] $Stdi
 foreach ($command in 'Join-Path', 'Split-Path') {
     Add-Command $command {
         $cmdlet = "Microsoft.PowerShell.Management\$($MyInvocation.MyCommand.Name)"
-        foreach ($result in $MyInvocation.ExpectingInput ? ($input | & $cmdlet @args) : (& $cmdlet @args)) {
+        # Join-Path finds no drive for a UNC path, so a private character stands in for the two backslashes.
+        $unc, $mark = '^\\\\', ($cmdlet -like '*Join*' ? "`u{E000}" : '\\')
+        for ($i = 0; $i -lt $args.Count; $i++) { if ($args[$i] -match $unc) { $args[$i] = $args[$i] -replace $unc, $mark } }
+        $piped = @($input).ForEach({ $_ -is [IO.FileSystemInfo] ? $_.FullName : $_ -match $unc ? $_ -replace $unc, $mark : $_ })
+        foreach ($result in $MyInvocation.ExpectingInput ? ($piped | & $cmdlet @args) : (& $cmdlet @args)) {
+            if ($result -is [string]) { $result = $result.Replace("`u{E000}", '//') }
             $result -is [string] -and $result -match '^([a-z]+:|//)' -and $result -notmatch '^\w+://' ? $result.Replace('/', '\') : $result
         }
+    }
+}
+
+# A conversion to a string ignores type data, so the location itself has to hold the Windows path.
+Add-Command Get-Location {
+    [CmdletBinding()]
+    param([string[]] $PSProvider, [string[]] $PSDrive, [switch] $Stack, [string] $StackName)
+    if ($Stack -or $StackName) { return , $PSCmdlet.SessionState.Path.LocationStack($StackName) }
+    foreach ($location in Microsoft.PowerShell.Management\Get-Location @PSBoundParameters) {
+        $location.GetType().GetField('_path', 'NonPublic, Instance').SetValue($location, [string] $location.Path)
+        $location
     }
 }
 
@@ -122,5 +138,5 @@ $ExecutionContext.InvokeCommand.CommandNotFoundAction = {
 }
 
 Export-ModuleMember -Alias * -Function Invoke-WindowsProgram, Get-HostFact, Get-SpecialFolder, Resolve-HostEntry, Get-RegistryKey,
-    Set-OwnKey, Remove-OwnKey, Join-Path, Split-Path, mkdir, *-ExecutionPolicy, Clear-Host, Complete-DiskFile, *-DmtfTime, *-ScheduledTask*, Start-Process, Invoke-Item,
+    Set-OwnKey, Remove-OwnKey, Join-Path, Split-Path, Get-Location, mkdir, *-ExecutionPolicy, Clear-Host, Complete-DiskFile, *-DmtfTime, *-ScheduledTask*, Start-Process, Invoke-Item,
     ImportSystemModules, Add-Asked, Read-DiskFile, ConvertTo-WindowsPath, Initialize-Runspace, Split-Argument, Find-Program, Invoke-Process

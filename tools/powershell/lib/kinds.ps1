@@ -57,7 +57,6 @@ Add-Kind $Clustering ClusterSharedVolume 'shared volume' {
             ($row.is_offline ? 'Offline' : $row.state.name -eq 'Unavailable' ? 'Failed' : 'Online') -as $Types.ClusterResourceState
         }
         OwnerNode        = { Get-Related $this ClusterNode }
-        Cluster          = { Get-Related $this Cluster }
         SharedVolumeInfo = {
             $row = Get-Row $this
             $size, $used = [uint64] $row.capacity_bytes, [uint64] $row.used_bytes
