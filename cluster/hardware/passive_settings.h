@@ -49,11 +49,11 @@ struct Setting {
 
   Part part;
   Form form;
-  std::string_view name;  // as the Hyper-V module spells the property
+  std::uint32_t level = 0;  // the functional level that it needs, if that is above 11
+  std::string_view name;    // as the Hyper-V module spells the property
   std::string_view initial;
   std::uint64_t most = 0;
   const Choices* choices = nullptr;
-  std::uint32_t level = 0;  // the functional level that it needs, if that is above 11
 };
 
 inline constexpr Choice kOnOffWords[] = {{0, "On"}, {1, "Off"}};
@@ -96,18 +96,26 @@ inline constexpr std::uint64_t kAny32 = 0xFFFFFFFF;
 inline constexpr std::uint64_t kAny64 = std::uint64_t{1} << 50;
 
 constexpr Setting flag(Part part, std::string_view name, bool initial = false) {
-  return {part, Setting::Form::kFlag, name, initial ? "True" : "False"};
+  return {.part = part,
+          .form = Setting::Form::kFlag,
+          .name = name,
+          .initial = initial ? "True" : "False"};
 }
 constexpr Setting number(Part part, std::string_view name, std::uint64_t most,
                          std::string_view initial = "0") {
-  return {part, Setting::Form::kNumber, name, initial, most};
+  return {
+      .part = part, .form = Setting::Form::kNumber, .name = name, .initial = initial, .most = most};
 }
 constexpr Setting text(Part part, std::string_view name, std::string_view initial = "") {
-  return {part, Setting::Form::kText, name, initial};
+  return {.part = part, .form = Setting::Form::kText, .name = name, .initial = initial};
 }
 constexpr Setting choice(Part part, std::string_view name, const Choices& choices,
                          std::string_view initial) {
-  return {part, Setting::Form::kChoice, name, initial, 0, &choices};
+  return {.part = part,
+          .form = Setting::Form::kChoice,
+          .name = name,
+          .initial = initial,
+          .choices = &choices};
 }
 constexpr Setting since(std::uint32_t level, Setting setting) {
   setting.level = level;
