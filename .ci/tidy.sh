@@ -14,14 +14,15 @@ tidy_version=$(command -v clang-tidy-22 >/dev/null && echo 22 || echo 19)
 # ten times as many; its own default is 225000.
 tidy_steps=${FAILSIM_ANALYZER_STEPS:-2250}
 
-# unit_of FILE: the name of the unit that the file is checked in. Files share a unit where the build joins them, too.
+# unit_of FILE: the name of the unit that the file is checked in. Even an empty unit costs seconds, so small
+# programs share one. A name in an anonymous namespace must be unique in its unit.
 unit_of() {
   case $1 in
-    tools/benchmark/*.cc | tests/fuzz/*.cc) echo "${1%.cc}" ;;
+    tests/fuzz/*.cc) echo "${1%.cc}" ;;
     cluster/*) echo cluster ;;
     node/http/web_socket.*) echo "${1%.*}" ;;
     node/api/* | node/faults/* | node/http/* | node/loop/* | node/runtime/*) echo node ;;
-    tools/check/* | tools/remote/* | tools/scenario/*) cut -d / -f 1,2 <<<"$1" ;;
+    tests/cluster/* | tests/node/* | tests/tools/* | tools/check/* | tools/remote/* | tools/scenario/*) cut -d / -f 1,2 <<<"$1" ;;
     *) echo "${1%/*}" ;;
   esac
 }

@@ -26,8 +26,8 @@
 namespace failsim::bench {
 namespace {
 
-constexpr std::uint32_t kRuns = 3;
-constexpr NodeId kMembers = 3;
+constexpr std::uint32_t kLogRuns = 3;
+constexpr NodeId kRaftMembers = 3;
 constexpr Index kOutstanding = 1024;
 constexpr std::size_t kCommandBytes = 100;
 constexpr double kWantedPerSecond = 100'000;
@@ -41,7 +41,7 @@ Value or_fail(Result<Value> result) {
 
 pb::Bootstrap three_members() {
   pb::Bootstrap bootstrap;
-  for (NodeId id = 1; id <= kMembers; ++id) {
+  for (NodeId id = 1; id <= kRaftMembers; ++id) {
     pb::Bootstrap::Node& node = *bootstrap.add_nodes();
     node.set_id(id);
     node.set_store_id(id);
@@ -179,13 +179,14 @@ void bench_log(const Options& options, Report& report) {
   std::vector<double> cpu_us;
   {
     std::deque<LogMember> members;
-    for (NodeId id = 1; id <= kMembers; ++id) members.emplace_back(id, directory / node_name(id));
+    for (NodeId id = 1; id <= kRaftMembers; ++id)
+      members.emplace_back(id, directory / node_name(id));
     const auto committed = [&members] {
       return std::ranges::max_element(members, {}, &LogMember::committed)->committed();
     };
     report.expect(wait_until([&] { return committed() > kOutstanding; }, std::chrono::seconds(30)),
                   "a leader is elected");
-    for (std::uint32_t run = 0; run < options.count.value_or(kRuns); ++run) {
+    for (std::uint32_t run = 0; run < options.count.value_or(kLogRuns); ++run) {
       const Index before = committed();
       const double cpu_before = own_cpu_seconds();
       const auto begin = std::chrono::steady_clock::now();

@@ -14,9 +14,9 @@ namespace failsim::bench {
 namespace {
 
 constexpr std::uint64_t kMebibyte = std::uint64_t{1} << 20;
-constexpr std::uint32_t kRuns = 21;
+constexpr std::uint32_t kPlacementRuns = 21;
 
-std::string vm_name(std::uint32_t number) {
+std::string placed_vm_name(std::uint32_t number) {
   return "vm-" + std::to_string(number);
 }
 
@@ -38,7 +38,7 @@ ClusterState cluster_of(std::uint32_t nodes, std::uint32_t vms, bool run) {
   }
   for (std::uint32_t number = 0; number < vms; ++number) {
     pb::Vm vm;
-    vm.set_name(vm_name(number));
+    vm.set_name(placed_vm_name(number));
     vm.set_owner(1 + number % nodes);
     vm.set_owner_incarnation(vm.owner());
     vm.mutable_config()->set_memory_bytes(64 * kMebibyte);
@@ -76,8 +76,8 @@ double plan_ms(const ClusterState& state, NodeId lost) {
 
 double median_plan_ms(const ClusterState& state, NodeId lost) {
   std::vector<double> runs;
-  runs.reserve(kRuns);
-  for (std::uint32_t run = 0; run < kRuns; ++run) runs.push_back(plan_ms(state, lost));
+  runs.reserve(kPlacementRuns);
+  for (std::uint32_t run = 0; run < kPlacementRuns; ++run) runs.push_back(plan_ms(state, lost));
   return median(runs);
 }
 

@@ -8,7 +8,7 @@
 namespace failsim::bench {
 namespace {
 
-constexpr std::uint32_t kRuns = 5;
+constexpr std::uint32_t kRewritingRuns = 5;
 constexpr double kMemoryBytes = 512.0 * 1024 * 1024;
 constexpr double kWantedOfMemory = 1.25;
 constexpr std::chrono::seconds kAtWork{2};  // before it is migrated
@@ -44,7 +44,7 @@ void measure(const TestCluster& cluster, const std::string& pattern, std::uint32
 void bench_rewriting(const Options& options, Report& report) {
   const TestCluster cluster;
   for (const char* pattern : {"uniform", "sequential"}) {
-    measure(cluster, pattern, options.count.value_or(kRuns), report);
+    measure(cluster, pattern, options.count.value_or(kRewritingRuns), report);
   }
 }
 
