@@ -36,6 +36,7 @@ if(SANITIZE)
   add_link_options(-fsanitize=${SANITIZE})
   if(SANITIZE MATCHES "undefined")
     add_compile_definitions(FAILSIM_SANITIZE_UNDEFINED)
+    add_compile_options($<$<COMPILE_LANG_AND_ID:CXX,Clang>:-fsanitize-ignorelist=${CMAKE_CURRENT_LIST_DIR}/sanitizer-ignorelist.txt>)
   endif()
   # Asio has fences in its headers; around them are locks, which the sanitizer understands.
   if(SANITIZE MATCHES "thread" AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU")

@@ -7,6 +7,7 @@
 # Prints one line per finding, "file:line: why", and fails if there is one. Comments and the text of
 # string literals are not looked at.
 set -euo pipefail
+export LC_ALL=C  # Matching bytes is several times faster than matching characters.
 cd "$1"
 
 pure=(cluster tools/check tools/report tools/sim tools/explore)
@@ -123,11 +124,12 @@ findings=$(
   matching -E "$pure_code" <<<"$code" | matching -vE "$exceptions" |
     matching -P "\t.*?($pattern)" | sed 's|:\t|: not in pure code: |'
 
+  includes=$(matching -F include <<<"$code")
   for layer in "${layers[@]}"; do
     folder=${layer%%:*}
     read -ra allowed <<<"${layer#*:}"
     pattern=$(IFS='|'; echo "${allowed[*]}")
-    matching -P "^$folder/"$'[^\t]*\t[ \t]*#[ \t]*include[ \t]*"' <<<"$code" |
+    matching -P "^$folder/"$'[^\t]*\t[ \t]*#[ \t]*include[ \t]*"' <<<"$includes" |
       matching -vE "include[ \t]*\"($pattern)" |
       sed "s|:\t|: ${folder%%(*}/ may not include this: |"
   done

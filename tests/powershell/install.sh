@@ -3,7 +3,8 @@
 
 export DOTNET_CLI_TELEMETRY_OPTOUT=1 DOTNET_NOLOGO=1 DOTNET_CLI_WORKLOAD_UPDATE_NOTIFY_DISABLE=1
 export DOTNET_GENERATE_ASPNET_CERTIFICATE=false POWERSHELL_TELEMETRY_OPTOUT=1 POWERSHELL_UPDATECHECK=Off
-export DOTNET_TieredPGO=0  # too short a run to earn its profiling back
+# The tests run too briefly to earn back what .NET spends on optimising code and on frequent garbage collections.
+export DOTNET_TieredCompilation=0 DOTNET_JITMinOpts=1 DOTNET_GCgen0size=0x4000000
 
 # install_powershell FOLDER: puts PowerShell and Pester there, and their paths into `pwsh` and `pester`.
 # Fails, and says so, on a machine without .NET; ends the script if they cannot be installed.

@@ -12,7 +12,7 @@ $result = Invoke-Pester -Configuration @{
 }
 # Once more at the end, which is all that a report of a long run keeps.
 foreach ($test in $result.Failed) {
-    $frames = "$($test.ErrorRecord.ForEach({ $_.ScriptStackTrace }))" -split "`n" -notmatch 'Pester\.(psm1|ScriptScope)'
+    $frames = "$($test.ErrorRecord.ScriptStackTrace)" -split "`n" -notmatch 'Pester\.(psm1|ScriptScope)'
     $frames, "[-] $($test.ExpandedPath)", "$($test.ErrorRecord)"
 }
 exit [int] ($result.Result -ne 'Passed' -or $result.PassedCount -eq 0)
