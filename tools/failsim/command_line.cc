@@ -55,7 +55,7 @@ struct DeclaredVerb {
 
 class CommandLine {
  public:
-  CommandLine();
+  explicit CommandLine(const std::vector<std::string>& typed);
 
   int run(int count, const char* const* words);
 
@@ -91,7 +91,7 @@ class CommandLine {
   std::vector<std::string> after_dashes_;  // the words after "--"
 };
 
-CommandLine::CommandLine() {
+CommandLine::CommandLine(const std::vector<std::string>& typed) {
   root_.formatter(std::make_shared<ExamplesFirst>());
   root_.footer(
       "  failsim demo                            see a live migration and a failover\n"
@@ -113,6 +113,14 @@ CommandLine::CommandLine() {
   }
   for (const Verb& verb : all_verbs()) declare(verb);
   declare(help_verb_);
+  // Declaring the arguments of all commands would take a quarter of a short run.
+  const auto is_typed = [&](const std::string& word) {
+    return std::ranges::count(typed, word) > 0;
+  };
+  for (const auto& [verb, app] : verbs_) {
+    if (!is_typed(app->get_name()) && !is_typed("help")) continue;
+    for (const Argument& argument : verb->arguments) declare(*app, argument);
+  }
 }
 
 void CommandLine::declare_globals() {
@@ -153,7 +161,6 @@ void CommandLine::declare(const Verb& verb) {
   app->fallthrough();
   // A subcommand would otherwise inherit the group title of its parent.
   if (app->get_parent() != &root_) app->group("Subcommands");
-  for (const Argument& argument : verb.arguments) declare(*app, argument);
   // A group needs one of its verbs; "migrate" is a verb and a group at once.
   CLI::App* group = app->get_parent();
   if (group != &root_ && group->get_require_subcommand_max() == 0) group->require_subcommand(0, 1);
@@ -366,7 +373,7 @@ int run_command_line(int count, const char* const* words) {
     catch_interrupts();
     std::vector<const char*> arguments = {words[0]};
     for (const std::string& word : expanded) arguments.push_back(word.c_str());
-    CommandLine line;
+    CommandLine line(expanded);
     return line.run(static_cast<int>(arguments.size()), arguments.data());
   } catch (const Failure& failure) {
     print_error(failure.error, json);
