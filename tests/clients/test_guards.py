@@ -16,6 +16,7 @@ def test_the_passwords_are_for_the_owner_alone(shared_lab):
     for login in None, ("reader", shared_lab.password), (shared_lab.user, ""):
         answer = requests.post(shared_lab.endpoint, data=envelope(TRANSFER + "Get", CLUSTER + "Cluster"), auth=login)
         assert (answer.status_code, answer.content) == (401, b"")
+        assert "soap" not in answer.headers["Content-Type"]
 
 
 def test_ntlm(shared_lab):

@@ -32,7 +32,7 @@ class Session:
         self.lab, self.role, self.id, self.numbers = lab, role, uuid.uuid4(), itertools.count(1)
         versions = '<Version N="protocolversion">2.3</Version><Version N="PSVersion">2.0</Version>' \
                    '<Version N="SerializationVersion">1.1.0.1</Version>'
-        pool = '<I32 N="MinRunspaces">1</I32><I32 N="MaxRunspaces">1</I32><Nil N="ApplicationArguments"/>' \
+        pool = '<I32 N="MinRunspaces">1</I32><I32 N="MaxRunspaces">2</I32><Nil N="ApplicationArguments"/>' \
                + enum("PSThreadOptions", 0) + enum("ApartmentState", 2) + NO_HOST
         creation = base64.b64encode(self.fragment(SESSION_CAPABILITY, versions) + self.fragment(INIT_POOL, pool)).decode()
         self.ask(TRANSFER + "Create", f'<p:Shell ShellId="{self.id}"><creationXml>{creation}</creationXml></p:Shell>')
@@ -104,6 +104,8 @@ def test_a_session(lab):
 
         endless = session.begin("'begun'; Start-Sleep 600")
         assert OUTPUT in dict(session.receive(endless)[0])
+        # The first runspace is busy, so the pool opens a second one.
+        assert session.run("Test-Path variable:kept; (Get-Item C:/Windows).FullName") == (["false", "C:\\Windows"], COMPLETED)
         session.ask(SHELL + "/Signal", f'<p:Signal CommandId="{endless}"><p:Code>powershell/signal/crtl_c</p:Code></p:Signal>')
         assert session.finish(endless) == ([], STOPPED)
     assert lab.vm()["state"]["name"] == "Running"

@@ -89,8 +89,9 @@ class Winrm {
       }
       respond(std::move(response));
     };
-    if (verdict.account == nullptr) return answer({401, "", kSoapType});
-    if (!message) return answer({400, "", kSoapType});
+    // Some clients report the status only if the answer does not claim to be SOAP.
+    if (verdict.account == nullptr) return answer({401, "", "text/plain"});
+    if (!message) return answer({400, "", "text/plain"});
     if (message->empty()) return answer({200, "", kSoapType});  // it has only logged in
     const Role role = verdict.account->role;
     if (running_[role] >= kMostRequestsAtOnce) {
