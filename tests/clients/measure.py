@@ -1,12 +1,13 @@
 """What `tools/bench winrm` measures: measure.py MINUTES. No test runs it."""
 import json
+import os
 import pathlib
 import statistics
 import sys
 import tempfile
 import time
 
-from lab import Lab
+from lab import Lab, run
 
 COMMANDS = ["Get-ClusterNode", "Get-ClusterGroup | Select-Object Name, State | ConvertTo-Json", "Get-VM",
             "Get-VM web-1 | ConvertTo-Json"]
@@ -61,6 +62,29 @@ def measure_commands(lab, minutes):
         figure("gateway with PowerShell", f"memory after minute {minute + 1}", resident_mib(gateway), "MiB")
 
 
+def measure_start(home):
+    """Compares with a bare PowerShell in turns, without the settings of .NET that the tests use."""
+    environment = {name: value for name, value in os.environ.items() if not name.startswith("DOTNET_") or name == "DOTNET_ROOT"}
+    environment["PSModulePath"] = str(pathlib.Path(__file__).parents[2] / "tools/powershell")
+
+    def powershell(script):
+        run(os.environ["PWSH"], "-NoProfile", "-NonInteractive", "-Command", script, env=environment, check=True)
+
+    rounds = []
+    for _ in range(7):
+        began = time.monotonic()
+        with Lab(home) as lab:
+            lab.script("1")
+            first = (time.monotonic() - began) * 1000
+        rounds.append((first, milliseconds(powershell, "1"), milliseconds(powershell, "Import-Module FailoverClusters, Hyper-V; 1")))
+    first, bare, imported = map(statistics.median, zip(*rounds))
+    figure("PowerShell", "bare start, median of 7", bare, "ms")
+    figure("PowerShell", "from up to the first answer", first / bare, "bare starts")
+    figure("PowerShell", "importing both modules", imported / bare - 1, "bare starts")
+
+
+with tempfile.TemporaryDirectory() as home:
+    measure_start(pathlib.Path(home))
 with tempfile.TemporaryDirectory() as home, Lab(pathlib.Path(home)) as lab:
     figure("PowerShell", "first command after up", milliseconds(lab.script, "1"), "ms")
     measure_fixture(lab)
