@@ -17,7 +17,8 @@ namespace failsim::model {
 extern const Class kCluster, kNode, kGroup, kResource, kResourceType, kNetwork, kInterface, kVolume;
 extern const Class kFaultDomain, kAffinityRule, kGroupSet, kAvailableDisk;
 extern const Class kVmSecurity, kVmBios, kVmVideo, kVmPorts, kGuestExchange, kGuestAdapter;
-extern const Class kVmReplication, kSwitchPort, kPortVlan, kAssignedMemory, kProcessPerformance;
+extern const Class kVmReplication, kSwitchPort, kPortVlan, kAssignedMemory, kAssignedProcessor,
+    kProcessPerformance;
 extern const Class kVmHost, kVolumeResource, kGuestShutdown, kShare, kHotFix, kStoragePartition,
     kDiskDrive, kDiskPartition;
 extern const Class kVm, kMigration, kJob, kTask, kTaskError;

@@ -170,6 +170,12 @@ Outcome when_accepted(const Call&, const pb::Reply& reply) {
   return Error{static_cast<Code>(reply.code()), reply.message(), reply.next()};
 }
 
+Outcome completed_when_accepted(const Call&, const pb::Reply& reply) {
+  return Fields{return_value(reply.code() == 0
+                                 ? ReturnValue::kCompleted
+                                 : return_value_for(static_cast<Code>(reply.code())))};
+}
+
 Outcome when_task_ends(const Call& call, const pb::Reply& reply) {
   const bool waits = call.input.text("TimeOut").empty() ||
                      !parse_argument(call.input.text("TimeOut")) || call.number("TimeOut") > 0;

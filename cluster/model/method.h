@@ -91,6 +91,8 @@ std::map<Code, ReturnValue> special_return_values();
 Field return_value(Value number);
 // The outcome of a method that returns as soon as the cluster has accepted its request.
 Outcome when_accepted(const Call& call, const pb::Reply& reply);
+// The same for a Hyper-V method, which reports the result in ReturnValue.
+Outcome completed_when_accepted(const Call& call, const pb::Reply& reply);
 // The outcome of a method that returns when its task has ended, or at once if TimeOut is 0.
 Outcome when_task_ends(const Call& call, const pb::Reply& reply);
 // Builds the request that sets a stored property to the value with this text. With `expected`, the

@@ -1,5 +1,6 @@
 #include "cluster/model/put.h"
 
+#include <algorithm>
 #include <charconv>
 
 #include "cluster/apply/apply.h"
@@ -52,6 +53,19 @@ Result<std::string> stored_text(Type type, const std::vector<std::string>& texts
   return is_sint32 ? std::to_string(static_cast<std::uint32_t>(number)) : text;
 }
 
+// Returns true if the property already has the value that a client has sent as these texts.
+bool has_value(const Property& property, const Object& object, std::vector<std::string> texts) {
+  const Value value = read(property, object);
+  std::vector<std::string> current;
+  for (const Value& item : property.type.is_list ? value.items : std::vector{value}) {
+    if (!item.is_null) current.push_back(scalar_text(property.type, item));
+  }
+  std::erase(current, "");
+  std::erase(texts, "");
+  return property.type.kind == Kind::kFlag ? std::ranges::equal(current, texts, is_same_name)
+                                           : current == texts;
+}
+
 std::optional<Error> first_refusal(ClusterState state, const std::vector<pb::Request>& requests) {
   pb::Command command;
   command.set_rules(static_cast<std::uint32_t>(version_in_force(state)));
@@ -74,9 +88,11 @@ Result<Put> plan_put(const Object& object, const Input& wanted) {
   Put put;
   for (const std::string& name : wanted.names()) {
     if (const Property* own = find_wmi_property(*object.type, name); own && own->set != nullptr) {
-      const Result<std::string> text = stored_text(own->type, wanted.texts(name));
+      if (has_value(*own, object, wanted.texts(name))) continue;
+      Type item = own->type;
+      item.is_list = false;  // A list with a setter has one item.
+      const Result<std::string> text = stored_text(item, wanted.texts(name));
       if (!text) return text.error();
-      if (text.value() == scalar_text(own->type, read(*own, object))) continue;
       Result<pb::Request> request = own->set(object, text.value());
       if (!request) return request.error();
       put.requests.push_back(request.take());
@@ -97,6 +113,23 @@ Result<Put> plan_put(const Object& object, const Input& wanted) {
   }
   if (auto error = first_refusal(object.state(), put.requests)) return *error;
   return put;
+}
+
+Result<pb::Request> plan_modification(const Object& object, const Input& wanted) {
+  const Result<Put> put = plan_put(object, wanted);
+  if (!put) return put.error();
+  for (const std::string& name : put.value().ignored) {
+    const Property* property = find_wmi_property(*object.type, name);
+    // Clients write times in their own formats.
+    if (property != nullptr &&
+        (property->type.kind == Kind::kTime || has_value(*property, object, wanted.texts(name))))
+      continue;
+    return Error{Code::kInvalidParameter, "The property " + name + " cannot be changed.", ""};
+  }
+  if (put.value().requests.size() > 1) {
+    return Error{Code::kInvalidParameter, "A call can change only one property.", ""};
+  }
+  return put.value().requests.empty() ? pb::Request() : put.value().requests.front();
 }
 
 }  // namespace failsim::model

@@ -18,4 +18,8 @@ struct Put {
 // are tried on a copy of the state. If one of them would be refused, its error is returned.
 Result<Put> plan_put(const Object& object, const Input& wanted);
 
+// The same for a method that takes a changed instance. It may change one property, and a changed
+// read-only property is an error. The request has no body if nothing changes.
+Result<pb::Request> plan_modification(const Object& object, const Input& wanted);
+
 }  // namespace failsim::model

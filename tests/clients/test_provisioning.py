@@ -93,3 +93,43 @@ def test_a_script_reads_back_what_it_has_configured_on_its_node(lab):
         $group = Get-WmiObject MSCluster_ResourceGroup -Namespace root/mscluster -Filter "Name = 'web'"
         (Get-CimInstance -Query "ASSOCIATORS OF {$group} WHERE ResultClass = MSCluster_Node" -Namespace root/mscluster -ComputerName $null).Name
         """) == [r"HKEY_CURRENT_USER\Software\mine", "*", "True", "Full Read", "Everyone", "9014 Bytes", "node-1"]
+
+
+def test_a_checkpoint_is_exported_with_its_own_hardware_by_a_background_job(lab):
+    assert lab.script(r"""
+        $vm = New-VM early 32MB; $first = Checkpoint-VM early first -Passthru
+        Set-VM early -ProcessorCount 3; Checkpoint-VM early second
+        "$(Get-VMSnapshot -ChildOf $first) $(Get-VMSnapshot -ParentOf $vm)"
+        Start-Job { Export-VMSnapshot first C:\saved -VMName early; Test-Path C:\saved } | Receive-Job -Wait
+        $copy = Get-ChildItem C:\saved -Recurse -Filter *.vmcx | Import-VM -WarningAction Ignore
+        Restore-VMSnapshot $first
+        "$($copy.ProcessorCount) $(@(Get-VMSnapshot $copy).Count) $($vm.ProcessorCount)"
+        """) == ["second second", "True", "1 0 1"]
+
+
+def test_a_disk_image_is_mounted_and_gets_another_letter(lab):
+    assert lab.script(r"""
+        $null = New-VHD C:\image.vhdx 1GB
+        $null = Mount-DiskImage C:\image.vhdx | Get-Disk | Initialize-Disk -PassThru | New-Partition -UseMaximumSize -DriveLetter K | Format-Volume
+        'kept' > K:\note.txt; Set-Partition -DriveLetter K -NewDriveLetter L; Get-Content L:\note.txt
+        Resize-Partition -DriveLetter L -Size (Get-PartitionSupportedSize -DriveLetter L).SizeMax
+        try { Resize-Partition -DriveLetter L -Size 1MB -ErrorAction Stop } catch { "$_" }
+        (Dismount-DiskImage C:\image.vhdx).Attached
+        """) == ["kept", "A partition has to fill its disk: give 1073741824.", "False"]
+
+
+def test_the_configuration_of_a_vm_on_a_local_drive_moves_to_another(lab):
+    assert lab.script(r"""$vm = New-VM local 16MB -NoVHD -Path F:\vms
+        Move-VMStorage local -VirtualMachinePath E:\vms; $vm.Path""") == [r"E:\vms"]
+
+
+def test_an_export_is_checked_before_it_is_imported(lab):
+    assert lab.script(r"""
+        $null = New-VMSwitch dmz -SwitchType Private; New-VM edge 16MB -SwitchName dmz | Export-VM -Path C:\checked
+        $file = (Get-ChildItem C:\checked -Recurse -Filter *.vmcx).FullName
+        (Compare-VM $file -ComputerName node-2).Incompatibilities.Message
+        $report = Compare-VM -Path $file -Copy -GenerateNewId -VhdDestinationPath C:\edge
+        $report.Incompatibilities.Count; Rename-VM edge former
+        Start-BitsTransfer (Import-VM -CompatibilityReport $report).HardDrives.Path C:\edge\again.vhdx
+        (Get-ChildItem C:\edge | Get-VHD).Path; (Compare-VM edge node-2).OperationType
+        """) == ["node-2 has no switch 'dmz'.", "0", r"C:\edge\again.vhdx", r"C:\edge\edge.vhdx", "MoveVirtualMachine"]

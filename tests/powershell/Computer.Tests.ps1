@@ -221,6 +221,58 @@ Describe 'Computer through WMI objects' {
         $service.GetSummaryInformation(@('Microsoft:none'), @(1)).ReturnValue | Should -Be 32773
     }
 
+    It 'changes the settings of a VM through the management service' {
+        $where = @{ Namespace = 'root\virtualization\v2'; ComputerName = 'node-3' }
+        $service = Get-WmiObject Msvm_VirtualSystemManagementService @where
+        foreach ($notes in "a <b>;`r`nc", '') {
+            $settings = Get-WmiObject Msvm_VirtualSystemSettingData -Filter "ElementName = 'old'" @where
+            $settings.Notes = $notes
+            $service.ModifySystemSettings($settings.GetText(1)).ReturnValue | Should -Be 0
+            (Get-VM old -ComputerName node-3).Notes | Should -BeExactly $notes
+        }
+        $settings.Version = '1.0'
+        $service.ModifySystemSettings($settings.GetText(1)).ReturnValue | Should -Be 32773
+        foreach ($count in 3, 1) {
+            $processor = $settings.GetRelated('Msvm_ProcessorSettingData')[0]
+            $processor.VirtualQuantity = $count
+            $service.ModifyResourceSettings(@($processor.GetText(1))).ReturnValue | Should -Be 0
+            (Get-VM old -ComputerName node-3).ProcessorCount | Should -Be $count
+        }
+    }
+
+    It 'gives an internal switch only the addresses and routes that it was given' {
+        $null = New-VMSwitch inside -SwitchType Internal
+        $null = New-NetIPAddress 10.3.0.1 -InterfaceAlias 'vEthernet (inside)'
+        (Get-NetIPAddress -InterfaceAlias 'vEthernet (inside)').IPAddress | Should -Be '10.3.0.1'
+        $adapter = Get-NetAdapter 'vEthernet (inside)'
+        (New-NetRoute 0.0.0.0/0 -NextHop 10.3.0.9 -InterfaceIndex $adapter.ifIndex).NextHop | Should -Be '10.3.0.9'
+        $adapter | Remove-NetRoute -NextHop 10.3.0.8
+        ($adapter | Get-NetIPConfiguration).IPv4DefaultGateway.NextHop | Should -Be '10.3.0.9'
+        $adapter | Remove-NetRoute
+        ($adapter | Get-NetRoute).DestinationPrefix | Should -Be '10.3.0.1/32'
+        $adapter | Set-NetIPInterface -Forwarding Enabled
+        $adapter | Set-NetConnectionProfile -NetworkCategory Private
+        "$(($adapter | Get-NetIPInterface).Forwarding) $(($adapter | Get-NetConnectionProfile).NetworkCategory)" | Should -Be 'Enabled Private'
+        Remove-VMSwitch inside -Force
+    }
+
+    It 'lists the processors of the node and of its VMs, and gives each VM its own BIOS' {
+        $processors = Get-CimInstance Msvm_Processor -Namespace root/virtualization/v2
+        ($processors.SystemName -eq 'node-1').Count | Should -Be (Get-VMHost).LogicalProcessorCount
+        ($processors.SystemName -eq (Get-VM web).Id).Count | Should -Be (Get-VM web).ProcessorCount
+        $first, $second = Get-CimInstance Msvm_VirtualSystemSettingData -Namespace root/virtualization/v2
+        [guid] $first.BIOSGUID | Should -Not -Be ([guid] $second.BIOSGUID)
+        $first.BIOSSerialNumber | Should -Match '^(\d{4}-){6}\d\d$'
+    }
+
+    It 'reports its storage subsystems and its CredSSP settings' {
+        (Get-StorageSubSystem -Model 'Clustered Windows Storage').FriendlyName | Should -Be 'Clustered Windows Storage on lab'
+        $null = Enable-WSManCredSSP Client node-2
+        (Get-WSManCredSSP)[0] | Should -BeLike '*: wsman/node-2'
+        Disable-WSManCredSSP client
+        (Get-WSManCredSSP)[0] | Should -BeLike '*not configured*'
+    }
+
     It 'gets a copy of a cluster object from another node, which cmdlets accept' {
         $before = Invoke-Command node-1 { Get-ClusterGroup shop }
         $owner = $before.OwnerNode

@@ -74,6 +74,33 @@ Use (New-CimSession node-2) (New-PSSession node-3)
         @{ Case = 'a throw'; Job = @{ script = 'throw "no"; 1' }; Code = 1; Err = 'no|*' }
         @{ Case = 'what does not parse'; Job = @{ script = '1; if (' }; Code = 1; Err = '*ParserError*' }
         @{ Case = 'a question'; Job = @{ script = 'Remove-VM web' }; Code = 1; Err = '*NotConfirmed*' }
+        @{ Case = 'prompts from its input'; Out = 'List[0]: a|List[1]: b|List[2]: |a+b|Name: c|c|Key: ***|3|x|y|[Y] Yes  [N] No: n|1|'
+            Job = @{ stdin = "a`r`nb`r`n`r`nc`r`nkey`r`nn`r`n"; script = @'
+function Join([Parameter(Mandatory)] [string[]] $List) { $List -join '+' }
+Join; Read-Host Name; (Read-Host Key -AsSecureString).Length; $Host.UI.PromptForChoice('x', 'y', ('&Yes', '&No'), 0)
+'@ } }
+        @{ Case = 'a prompt after the end of the input'; Job = @{ script = '$null = Read-Host; Read-Host'; stdin = 'a' }; Out = 'a|'; Code = 1; Err = '*not interactive*' }
+        @{ Case = 'a question with -NonInteractive'; Job = @{ script = 'Remove-VM web'; stdin = 'y'; is_interactive = $false }; Code = 1; Err = '*NotConfirmed*' }
+        @{ Case = 'with the folder of a script'; Out = 'C:\Users|\where.ps1|C:\Users|'; Job = @{ script = @'
+'$PSScriptRoot; (Get-Item $PSCommandPath).FullName.Replace($PSScriptRoot, ""); Split-Path $PSCommandPath' > C:\Users\where.ps1
+C:\Users\where.ps1; Remove-Item C:\Users\where.ps1
+'@ } }
+        @{ Case = 'with reg'; Out = '26|    Step    REG_DWORD    0x1a|False|'; Job = @{ script = @'
+$null = reg add 'HKLM\SOFTWARE\My Tool' /v Step /t REG_DWORD /d 26 /f; Get-ItemPropertyValue 'HKLM:\SOFTWARE\My Tool' Step
+(reg query 'HKLM\SOFTWARE\My Tool')[2]; $null = reg delete 'HKLM\SOFTWARE\My Tool' /f; Test-Path 'HKLM:\SOFTWARE\My Tool'
+'@ } }
+        @{ Case = 'with robocopy'; Out = '3|0|C:\to it\in\a.txt|2|'; Job = @{ script = @'
+$null = mkdir C:\from\in, 'C:\to it'; 1 > C:\from\in\a.txt; 2 > 'C:\to it\old.txt'
+foreach ($round in 1, 2) { $null = robocopy C:\from 'C:\to it' /MIR /R:1 /LOG+:C:\copy.log; $LASTEXITCODE }
+(Get-ChildItem 'C:\to it' -Recurse -File).FullName; (Get-Content C:\copy.log).Count; Remove-Item C:\copy.log, C:\from, 'C:\to it' -Recurse
+'@ } }
+        @{ Case = 'with facts about its computer'; Out = 'node-1|True|Win32_BIOS|0|'; Job = @{ script = @'
+(systeminfo /fo csv | ConvertFrom-Csv).'Host Name'; (Get-PSDrive C).Free -eq (Get-Volume C).SizeRemaining
+(Get-CimInstance Win32_BIOS).CimClass.CimClassName; @(Get-Cluster other -Domain failsim.test).Count
+'@ } }
+        @{ Case = 'with its own open sessions'; Out = 'node-3|'; Job = @{ script = @'
+$null = New-PSSession node-2, node-3; Get-PSSession node-2 | Remove-PSSession; (Get-PSSession).ComputerName
+'@ } }
         @{ Case = 'with stdin and environment'; Out = 'a=|b=|'
             Job = @{ script = '$input | % { "$_$env:SIGN" }'; stdin = "a`r`nb`n"; environment = @{ SIGN = '=' } } }
         @{ Case = 'with input for the console'; Out = 'a|é|'

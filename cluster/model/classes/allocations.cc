@@ -1,5 +1,7 @@
 // What WMI shows as allocated to a VM: the switch port and the VLAN of each adapter, and the memory
-// of a running guest.
+// and the processors of a running guest.
+#include <utility>
+
 #include "cluster/base/units.h"
 #include "cluster/model/classes/hardware.h"
 #include "cluster/state/vm_row.h"
@@ -84,7 +86,56 @@ constexpr Property kAssignedMemoryProperties[] = {
     constant({.wmi = "BlockSize"}, kUint64, "1048576"),
 };
 
+// The logical processors of the node come first, and have no `group`.
+Objects list_assigned_processors(const Snapshot& snapshot) {
+  Objects all;
+  const auto add = [&all](Object owner, std::uint64_t count) {
+    owner.type = &kAssignedProcessor;
+    const std::string name = owner.key;
+    for (owner.part = 0; std::cmp_less(owner.part, count); ++owner.part) {
+      owner.key = name + "/" + std::to_string(owner.part);
+      all.push_back(owner);
+    }
+  };
+  add({.type = nullptr, .snapshot = &snapshot, .key = ""},
+      parse_count(kLogicalProcessors, 1, 0xFFFF).value());
+  for (const Object& vm : list_assigned_memory(snapshot))
+    add(vm, read(*find_property(kVmProcessor, "count"), vm).number);
+  return all;
+}
+
+Value processor_owner(const Object& one) {
+  return one.group == nullptr ? host_of(*one.snapshot).name() : one.group->vm_id();
+}
+
+constexpr Property kAssignedProcessorProperties[] = {
+    {{.wmi = "DeviceID"},
+     kText,
+     "Identifies the processor.",
+     [](const Object& one) -> Value {
+       return "Microsoft:" + processor_owner(one).text + "\\" + std::to_string(one.part);
+     }},
+    {{.wmi = "SystemName"}, kText, "The GUID of the VM, or the name of the node.", processor_owner},
+    {{.wmi = "ElementName"},
+     kText,
+     "Processor for a VM, and Logical Processor with its number for the node.",
+     [](const Object& one) -> Value {
+       return one.group == nullptr ? "Logical Processor " + std::to_string(one.part) : "Processor";
+     }},
+    constant({.wmi = "LoadPercentage"}, kUint16, "0"),
+};
+constexpr std::string_view kAssignedProcessorKey[] = {"DeviceID"};
+
 }  // namespace
+
+const Class kAssignedProcessor = {
+    .help =
+        "A logical processor of the node, or a virtual processor of a VM that is running or "
+        "paused.",
+    .list = list_assigned_processors,
+    .properties = kAssignedProcessorProperties,
+    .wmi = {kVirtualization, "Msvm_Processor", kAssignedProcessorKey},
+};
 
 const Class kSwitchPort = {
     .help = "The connection of a VM's network adapter to a virtual switch.",

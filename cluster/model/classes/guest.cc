@@ -65,17 +65,9 @@ Result<pb::Request> shut_guest_down(const Call& call) {
   return request;
 }
 
-// The call returns when the shutdown has begun.
-Outcome shutdown_outcome(const Call&, const pb::Reply& reply) {
-  if (reply.code() != 0)
-    return failure_of(kGuestShutdown.wmi.methods.front(),
-                      {static_cast<Code>(reply.code()), reply.message(), ""});
-  return Fields{return_value(ReturnValue::kCompleted)};
-}
-
 constexpr Parameter kShutdownParameters[] = {{"Force", kFlag}};
-constexpr Method kShutdownMethods[] = {
-    {"InitiateShutdown", kShutdownParameters, "vmMethod", shut_guest_down, shutdown_outcome, true}};
+constexpr Method kShutdownMethods[] = {{"InitiateShutdown", kShutdownParameters, "vmMethod",
+                                        shut_guest_down, completed_when_accepted, true}};
 constexpr Property kShutdownProperties[] = {
     {{.wmi = "SystemName"}, kText, "The GUID of the VM.", guid_of_vm},
     constant({.wmi = "ElementName"}, kText, "Shutdown"),

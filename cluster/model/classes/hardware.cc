@@ -72,6 +72,12 @@ Result<pb::Request> set_processors(const Object& processor, const std::string& t
   return request;
 }
 
+Result<pb::Request> set_vm_notes(const Object& hardware, const std::string& notes) {
+  pb::Request request = set_vm_request(hardware);
+  request.mutable_set_vm()->mutable_options()->set_notes(notes);
+  return request;
+}
+
 Result<pb::Request> set_element_name(const Object& hardware, const std::string& name) {
   pb::Request request;
   request.mutable_rename_vm()->set_vm(hardware.key);
@@ -196,6 +202,23 @@ Value hardware_error(const Object& hardware) {
 
 bool host_tracks_services(const Object& hardware) {
   return windows_release(hardware.state()).major < 10;
+}
+
+std::string bios_guid(const Object& hardware) {
+  return derived_guid(hardware.state(), "BIOS", hardware.group->vm_id());
+}
+
+// Hyper-V writes 26 digits in groups of four.
+Value bios_serial_number(const Object& hardware) {
+  std::string text = bios_guid(hardware).substr(0, 32);
+  for (std::size_t i = 0; i < text.size(); ++i)
+    text[i] = static_cast<char>(i % 5 == 4 ? '-' : '0' + text[i] % 10);
+  return text;
+}
+
+constexpr Property serial_number(std::string_view name) {
+  return {
+      {.wmi = name}, kText, "Digits that are derived from the GUID of the VM.", bios_serial_number};
 }
 
 constexpr auto kHardwareProperties = with_passive<passive::Part::kVm, settings_of_vm>({
@@ -348,12 +371,13 @@ constexpr auto kHardwareProperties = with_passive<passive::Part::kVm, settings_o
        return "Microsoft:Hyper-V:SubType:" +
               std::to_string(hardware.hardware->settings().generation());
      }},
-    {{.wmi = "Notes"},
-     many(kText),
-     "Free-form notes.",
-     [](const Object& hardware) -> Value {
-       return std::vector{hardware.hardware->settings().options().notes()};
-     }},
+    writable({{.wmi = "Notes"},
+              many(kText),
+              "Free-form notes.",
+              [](const Object& hardware) -> Value {
+                return std::vector{hardware.hardware->settings().options().notes()};
+              }},
+             set_vm_notes),
     {{.wmi = "SecureBootEnabled"},
      kFlag,
      "True if Secure Boot is on.",
@@ -362,6 +386,19 @@ constexpr auto kHardwareProperties = with_passive<passive::Part::kVm, settings_o
               option<&pb::VmOptions::secure_boot>(hardware).number != 0;
      }},
     constant({.wmi = "VirtualSystemType"}, kText, "Microsoft:Hyper-V:System:Realized"),
+    constant({.wmi = "Caption"}, kText, "Virtual Machine Settings"),
+    {{.wmi = "ConfigurationID"},
+     kText,
+     "The GUID of the VM.",
+     [](const Object& hardware) -> Value { return hardware.group->vm_id(); }},
+    {{.wmi = "BIOSGUID"},
+     kText,
+     "A GUID in braces, which is derived from that of the VM.",
+     [](const Object& hardware) -> Value { return "{" + bios_guid(hardware) + "}"; }},
+    serial_number("BIOSSerialNumber"),
+    serial_number("BaseBoardSerialNumber"),
+    serial_number("ChassisSerialNumber"),
+    serial_number("ChassisAssetTag"),
     {{.json = "critical_error_timeout", .cmdlet = "AutomaticCriticalErrorActionTimeout"},
      kSint32,
      "How many minutes the guest stays paused on an Unavailable volume.",

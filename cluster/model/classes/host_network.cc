@@ -45,15 +45,17 @@ std::vector<std::string> adapter_items(const Object& adapter, const std::string&
   return items;
 }
 
+enum : std::uint8_t { kInternalSwitch = 1, kExternalSwitch };
+
 // Returns the numbers of the node's adapters on this switch. An added adapter has a name.
 std::vector<std::string> management_adapters(const ClusterState& state, const std::string& key) {
   const auto setting = [&](std::string_view name) {
     return state.property(ObjectKind::kSwitch, key, name);
   };
-  enum : std::uint8_t { kPrivate, kInternal, kExternal };
   const std::uint64_t type = setting("SwitchType").number();
   std::vector<std::string> numbers;
-  if (type == kInternal || (type == kExternal && setting("AllowManagementOS").number() != 0)) {
+  if (type == kInternalSwitch ||
+      (type == kExternalSwitch && setting("AllowManagementOS").number() != 0)) {
     numbers.emplace_back("0");
   }
   const auto settings = setting(kAdapterSettings);
@@ -109,10 +111,16 @@ Value adapter_alias(const Object& adapter) {
   return adapter_setting(adapter, "Alias", "vEthernet (" + name + ")");
 }
 
-// Returns each as ADDRESS/PREFIX.
+// Returns each as ADDRESS/PREFIX. An internal switch has no uplink whose address it could take
+// over.
 std::vector<std::string> adapter_addresses(const Object& adapter) {
   std::vector<std::string> addresses = adapter_items(adapter, "Addresses");
-  if (adapter.part == 0 || adapter.key.ends_with("#0")) {
+  const bool is_internal =
+      adapter.part != 0 &&
+      adapter.state()
+              .property(ObjectKind::kSwitch, owner_of_adapter(adapter).name, "SwitchType")
+              .number() == kInternalSwitch;
+  if (adapter.part == 0 || (adapter.key.ends_with("#0") && !is_internal)) {
     addresses.insert(addresses.begin(), interface_address(adapter).text + "/24");
   }
   return addresses;

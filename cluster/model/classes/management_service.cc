@@ -7,6 +7,7 @@
 #include "cluster/base/units.h"
 #include "cluster/model/classes/hardware.h"
 #include "cluster/model/method.h"
+#include "cluster/model/put.h"
 #include "cluster/model/wmi.h"
 #include "cluster/state/vm_row.h"
 
@@ -124,10 +125,33 @@ Outcome get_summaries(const Call& call, const pb::Reply&) {
                 return_value(ReturnValue::kCompleted)};
 }
 
+// The only argument is an embedded instance, whose InstanceID names the settings to change.
+Result<pb::Request> modify_settings(const Call& call) {
+  Input wanted;
+  for (const std::string& name : call.input.names()) {
+    if (const std::size_t dot = name.find('.'); dot != name.npos)
+      wanted.add(name.substr(dot + 1), call.input.texts(name));
+  }
+  for (const Class* type : {&kHardware, &kVmProcessor, &kVmMemory}) {
+    for (const Object& settings : type->list(*call.object.snapshot)) {
+      if (read_from(*type, "InstanceID", settings).text == wanted.text("InstanceID"))
+        return plan_modification(settings, wanted);
+    }
+  }
+  return Error{Code::kInvalidParameter,
+               "These are not the settings of a VM, its processor or its memory.", ""};
+}
+
+constexpr Parameter kSystemSettingsParameter[] = {{"SystemSettings.InstanceID", kText, true}};
+constexpr Parameter kResourceSettingsParameter[] = {{"ResourceSettings.InstanceID", kText, true}};
 constexpr Parameter kSummaryParameters[] = {{"SettingData", many(kText)},
                                             {"RequestedInformation", many(kUint32)}};
 constexpr Method kManagementMethods[] = {
-    {"GetSummaryInformation", kSummaryParameters, "listVms", nullptr, get_summaries, true}};
+    {"GetSummaryInformation", kSummaryParameters, "listVms", nullptr, get_summaries, true},
+    {"ModifySystemSettings", kSystemSettingsParameter, "setVm", modify_settings,
+     completed_when_accepted, true},
+    {"ModifyResourceSettings", kResourceSettingsParameter, "setVm", modify_settings,
+     completed_when_accepted, true}};
 
 constexpr Property kManagementProperties[] = {
     constant({.wmi = "CreationClassName"}, kText, "Msvm_VirtualSystemManagementService"),

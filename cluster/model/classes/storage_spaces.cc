@@ -109,6 +109,17 @@ constexpr Property kSpacesHealth = {{.wmi = "HealthStatus"},
 
 constexpr Property kSpacesProperties[] = {kSpacesId, kSpacesName, kSpacesStatus, kSpacesHealth};
 
+constexpr Property kSubsystemProperties[] = {
+    kSpacesId,
+    kSpacesName,
+    kSpacesStatus,
+    kSpacesHealth,
+    {{.wmi = "Model"},
+     kText,
+     "Windows Storage, or Clustered Windows Storage.",
+     [](const Object& one) -> Value { return one.key.substr(0, one.key.find(" on ")); }},
+};
+
 constexpr Property kPoolProperties[] = {
     kSpacesId,
     kSpacesName,
@@ -167,7 +178,7 @@ constexpr Property kPooledDiskProperties[] = {
 const Class kStorageSubsystem = {
     .help = "The storage subsystem of the node, or that of the cluster.",
     .list = list_subsystems,
-    .properties = kSpacesProperties,
+    .properties = kSubsystemProperties,
     .wmi = {kStorageSpace, "MSFT_StorageSubSystem", kUniqueIdKey},
 };
 

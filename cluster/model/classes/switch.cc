@@ -68,6 +68,9 @@ constexpr Property kSwitchProperties[] = {
     stored({.json = "has_teaming", .cmdlet = "EmbeddedTeamingEnabled"}, kFlag,
            "EmbeddedTeamingEnabled"),
     stored({.json = "has_iov", .cmdlet = "IovEnabled"}, kFlag, "IovEnabled"),
+    constant({.json = "supports_iov", .cmdlet = "IovSupport"}, kFlag, "false"),
+    constant({.json = "iov_reasons", .cmdlet = "IovSupportReasons"}, many(kText),
+             "SR-IOV is not simulated."),
     stored({.json = "has_packet_direct", .cmdlet = "PacketDirectEnabled"}, kFlag,
            "PacketDirectEnabled"),
 };

@@ -102,6 +102,8 @@ constexpr Property kVmHostProperties[] = {
      [](const Object& host) { return chosen_or(host, "MacAddressMaximum", "00155DFFFFFF"); },
      "MacAddressMaximum"},
     constant({.json = "has_iov", .cmdlet = "IovSupport"}, kFlag, "false"),
+    constant({.json = "iov_reasons", .cmdlet = "IovSupportReasons"}, many(kText),
+             "SR-IOV is not simulated."),
 };
 constexpr std::string_view kVmHostColumns[] = {"name", "memory_bytes", "migrates", "vm_path"};
 

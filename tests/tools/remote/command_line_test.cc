@@ -60,6 +60,12 @@ TEST(WindowsCommandLine, ReadsTheScriptFromInputOnlyIfItHasNone) {
   }
 }
 
+TEST(WindowsCommandLine, AllowsPromptsUnlessItIsNonInteractive) {
+  EXPECT_TRUE(parse_command_line("powershell -File a.ps1 -NonInteractive").value().is_interactive);
+  EXPECT_FALSE(parse_command_line("powershell -NonI -File a.ps1").value().is_interactive);
+  EXPECT_FALSE(parse_command_line("pwsh -NonInteractive -c 1").value().is_interactive);
+}
+
 TEST(WindowsCommandLine, IsRefusedWithoutAValue) {
   for (const char* line : {"powershell -enc", "powershell -enc abc", "powershell -enc YQ=="}) {
     EXPECT_FALSE(parse_command_line(line)) << line;

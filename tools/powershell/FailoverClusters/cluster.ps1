@@ -7,6 +7,12 @@ function Get-Cluster {
         if ($Domain -and $Domain -notin '.', $Constants.Domain, $Constants.Domain.Split('.')[0], $env:USERDOMAIN) {
             return Write-Refusal $PSCmdlet (New-Refusal ClusterNotFound ConnectionError "The only domain is $($Constants.Domain).") $Domain
         }
+        if ($Domain) {  # This is a search, which may find nothing.
+            return Invoke-Step $PSCmdlet {
+                $connection = Get-Connection ($env:FAILSIM_CHANNEL -or $Name -match '[*?]' ? '' : $Name)
+                if ((Test-Formed $connection) -and (-not $Name -or $connection.Label -like $Name -or (Test-ClusterName $connection $Name))) { Get-ClusterObject $connection Cluster }
+            } $Name
+        }
         $isPattern = $Name -match '[*?]'
         Invoke-Step $PSCmdlet { @(Get-ClusterObject (Get-ClusterConnection $null ($isPattern ? '' : $Name)) Cluster).Where({ -not $isPattern -or $_ -like $Name }) } $Name
     }

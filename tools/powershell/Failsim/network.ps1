@@ -51,48 +51,55 @@ function Get-NetAdapterBinding {
 
 function Get-NetIPConfiguration {
     [CmdletBinding()]
-    param([Alias('ifAlias')] [string[]] $InterfaceAlias, [Alias('ifIndex')] [uint32[]] $InterfaceIndex, [switch] $All, [switch] $Detailed,
+    param([Alias('ifAlias')] [string[]] $InterfaceAlias,
+        [Parameter(ValueFromPipelineByPropertyName)] [Alias('ifIndex')] [uint32[]] $InterfaceIndex, [switch] $All, [switch] $Detailed,
         [Alias('CimSession')] [psobject[]] $ComputerName)
-    Invoke-OnComputer $PSCmdlet {
-        param([object] $node)
-        $addresses, $routes, $clients = @(Get-NetIPAddress -ComputerName $node), @(Get-NetRoute -ComputerName $node), @(Get-DnsClient -ComputerName $node)
-        $configurations = foreach ($adapter in Get-NetAdapter -ComputerName $node) {
-            $isOfAdapter = { $_.InterfaceIndex -eq $adapter.ifIndex }
-            [pscustomobject] @{
-                ComputerName = $node.Name; InterfaceAlias = $adapter.Name; InterfaceIndex = $adapter.ifIndex; InterfaceDescription = $adapter.ifDesc
-                NetAdapter = $adapter; IPv4Address = $addresses | Where-Object $isOfAdapter
-                IPv4DefaultGateway = $routes.Where($isOfAdapter) | Where-Object DestinationPrefix -EQ 0.0.0.0/0
-                DNSServer = $clients.Where($isOfAdapter) | Where-Object ServerAddresses
+    process {
+        Invoke-OnComputer $PSCmdlet {
+            param([object] $node)
+            $addresses, $routes, $clients = @(Get-NetIPAddress -ComputerName $node), @(Get-NetRoute -ComputerName $node), @(Get-DnsClient -ComputerName $node)
+            $configurations = foreach ($adapter in Get-NetAdapter -ComputerName $node) {
+                $isOfAdapter = { $_.InterfaceIndex -eq $adapter.ifIndex }
+                [pscustomobject] @{
+                    ComputerName = $node.Name; InterfaceAlias = $adapter.Name; InterfaceIndex = $adapter.ifIndex; InterfaceDescription = $adapter.ifDesc
+                    NetAdapter = $adapter; IPv4Address = $addresses | Where-Object $isOfAdapter
+                    IPv4DefaultGateway = $routes.Where($isOfAdapter) | Where-Object DestinationPrefix -EQ 0.0.0.0/0
+                    DNSServer = $clients.Where($isOfAdapter) | Where-Object ServerAddresses
+                }
             }
+            Select-Matching $PSCmdlet @($configurations) @{ InterfaceAlias = 'InterfaceAlias'; InterfaceIndex = 'InterfaceIndex' }
         }
-        Select-Matching $PSCmdlet @($configurations) @{ InterfaceAlias = 'InterfaceAlias'; InterfaceIndex = 'InterfaceIndex' }
     }
 }
 
 # The routes of an adapter lead to its own subnets, and to its gateway.
 function Get-NetRoute {
     [CmdletBinding()]
-    param([string[]] $DestinationPrefix, [Alias('ifAlias')] [string[]] $InterfaceAlias, [Alias('ifIndex')] [uint32[]] $InterfaceIndex, [string[]] $NextHop,
+    param([string[]] $DestinationPrefix, [Alias('ifAlias')] [string[]] $InterfaceAlias,
+        [Parameter(ValueFromPipelineByPropertyName)] [Alias('ifIndex')] [uint32[]] $InterfaceIndex, [string[]] $NextHop,
         [ValidateSet('IPv4', 'IPv6')] [string[]] $AddressFamily, [Alias('CimSession')] [psobject[]] $ComputerName)
-    Invoke-OnComputer $PSCmdlet {
-        param([object] $node)
-        $gateways = @{}
-        foreach ($one in Invoke-Wql $node root/cimv2 'SELECT * FROM Win32_NetworkAdapterConfiguration') { $gateways[$one.Index] = $one.DefaultIPGateway }
-        $routes = foreach ($address in Get-ShownInstance $node $NetworkSpace MSFT_NetIPAddress) {
-            $mask = [ipaddress] "$(4GB - (1L -shl (32 - $address.PrefixLength)))"
-            $ways = [ordered] @{ "$([ipaddress] (([ipaddress] $address.IPAddress).Address -band $mask.Address))/$($address.PrefixLength)" = '0.0.0.0' }
-            foreach ($gateway in $gateways[$address.InterfaceIndex]) { $ways['0.0.0.0/0'] = $gateway }
-            $gateways.Remove($address.InterfaceIndex)
-            foreach ($way in $ways.GetEnumerator()) {
-                [pscustomobject] @{
-                    DestinationPrefix = $way.Key; NextHop = $way.Value
-                    InterfaceAlias = $address.InterfaceAlias; InterfaceIndex = $address.InterfaceIndex; AddressFamily = $address.AddressFamily
+    process {
+        Invoke-OnComputer $PSCmdlet {
+            param([object] $node)
+            $gateways = @{}
+            foreach ($one in Invoke-Wql $node root/cimv2 'SELECT * FROM Win32_NetworkAdapterConfiguration') { $gateways[$one.Index] = $one.DefaultIPGateway }
+            $routes = foreach ($address in Get-ShownInstance $node $NetworkSpace MSFT_NetIPAddress) {
+                $mask = [ipaddress] "$(4GB - (1L -shl (32 - $address.PrefixLength)))"
+                $ways = [ordered] @{ "$([ipaddress] (([ipaddress] $address.IPAddress).Address -band $mask.Address))/$($address.PrefixLength)" = '0.0.0.0' }
+                foreach ($gateway in $gateways[$address.InterfaceIndex]) { $ways['0.0.0.0/0'] = $gateway }
+                $gateways.Remove($address.InterfaceIndex)
+                foreach ($way in $ways.GetEnumerator()) {
+                    [pscustomobject] @{
+                        DestinationPrefix = $way.Key; NextHop = $way.Value
+                        InterfaceAlias = $address.InterfaceAlias; InterfaceIndex = $address.InterfaceIndex; AddressFamily = $address.AddressFamily
+                        ifIndex = $address.InterfaceIndex; PSComputerName = $node.Name
+                    }
                 }
             }
+            $filters = @{}
+            foreach ($name in 'DestinationPrefix', 'NextHop', 'InterfaceAlias', 'InterfaceIndex', 'AddressFamily') { $filters[$name] = $name }
+            Select-Matching $PSCmdlet @($routes) $filters
         }
-        $filters = @{}
-        foreach ($name in 'DestinationPrefix', 'NextHop', 'InterfaceAlias', 'InterfaceIndex', 'AddressFamily') { $filters[$name] = $name }
-        Select-Matching $PSCmdlet @($routes) $filters
     }
 }
 
@@ -127,10 +134,12 @@ function Get-NetIPInterface {
             $usesDhcp = @{}
             foreach ($one in Invoke-Wql $args[0] root/cimv2 'SELECT * FROM Win32_NetworkAdapterConfiguration') { $usesDhcp[$one.Index] = $one.DHCPEnabled }
             $interfaces = foreach ($adapter in Get-NetAdapter -ComputerName $args[0]) {
+                $settings = Get-AdapterSetting $args[0] $adapter.DeviceID
                 [pscustomobject] @{
                     InterfaceAlias = $adapter.Name; InterfaceIndex = $adapter.ifIndex; ifIndex = $adapter.ifIndex; AddressFamily = 'IPv4'
                     Dhcp = $usesDhcp[$adapter.ifIndex] ? 'Enabled' : 'Disabled'; ConnectionState = $adapter.Status -eq 'Up' ? 'Connected' : 'Disconnected'
-                    PSComputerName = $adapter.PSComputerName
+                    Forwarding = $settings['Forwarding'] ?? 'Disabled'; InterfaceMetric = [uint32] ($settings['InterfaceMetric'] ?? 15)
+                    NlMtu = [uint32] ($settings['NlMtu'] ?? 1500); PSComputerName = $adapter.PSComputerName
                 }
             }
             Select-Matching $PSCmdlet @($interfaces) @{ InterfaceAlias = 'InterfaceAlias'; InterfaceIndex = 'InterfaceIndex'; AddressFamily = 'AddressFamily' }

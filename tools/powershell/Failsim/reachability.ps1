@@ -3,7 +3,7 @@
 function Test-Connection {
     [CmdletBinding()]
     param([Parameter(Mandatory)] [Alias('TargetName', 'cn')] [psobject[]] $ComputerName, [ValidateRange(1, 1000)] [int] $Count = 4, [switch] $Quiet,
-        [Alias('Size')] [int] $BufferSize = 32, [Alias('TTL', 'MaxHops')] [int] $TimeToLive = 128, [int] $Delay)
+        [Alias('Size')] [int] $BufferSize = 32, [Alias('TTL', 'MaxHops')] [int] $TimeToLive = 128, [int] $Delay, [int] $TimeoutSeconds)
     foreach ($computer in $ComputerName) {
         Invoke-Step $PSCmdlet {
             $found = Find-Host $computer

@@ -14,6 +14,14 @@ function Get-SessionScope([Failsim.Session] $Session) {
     if ($Scopes.TryGetValue($Session, [ref] $scope)) { $scope }
 }
 
+# Returns the sessions of the cmdlet's noun. They are in a global variable, so that they end with the job.
+function Get-SessionList([Management.Automation.PSCmdlet] $Cmdlet) {
+    $global:FailsimSessions = $ExecutionContext.SessionState.PSVariable.GetValue('global:FailsimSessions') ?? @{
+        PSSession = [Collections.Generic.List[psobject]]::new(); CimSession = [Collections.Generic.List[psobject]]::new()
+    }
+    , $global:FailsimSessions[$Cmdlet.MyInvocation.MyCommand.Noun]
+}
+
 # No warning: programs that send a credential read JSON from the same stream.
 function Write-CredentialNote([pscredential] $Credential) {
     if ($Credential) { Write-Verbose "The token of the cluster is used in place of $($Credential.UserName)." }
@@ -26,8 +34,20 @@ foreach ($noun in 'PSSession', 'CimSession') {
             [string] $Authentication, [psobject] $SessionOption, [switch] $UseSSL, [uint32] $OperationTimeoutSec)
         process {
             Write-CredentialNote $Credential
-            Invoke-OnComputer $PSCmdlet { New-NodeSession $args[0].Name $Name }
+            $all = Get-SessionList $PSCmdlet
+            Invoke-OnComputer $PSCmdlet {
+                $id = $all.Count ? $all[-1].Id + 1 : 1
+                $null = $all.RemoveAll({ $args[0].State -eq 'Closed' })
+                $all.Add((New-NodeSession $args[0].Name ($Name ? $Name : "Session$id") | Add-Member Id $id -PassThru))
+                $all[-1]
+            }
         }
+    }
+    Add-Command "Get-$noun" {
+        [CmdletBinding()]
+        param([string[]] $ComputerName, [string[]] $Name, [int[]] $Id)
+        $open = (Get-SessionList $PSCmdlet).Where({ $_.State -ne 'Closed' -and (-not $ComputerName -or $_.ComputerName -in $ComputerName) })
+        Invoke-Step $PSCmdlet { Select-Matching $PSCmdlet $open @{ Name = 'Name'; Id = 'Id' } }
     }
 }
 

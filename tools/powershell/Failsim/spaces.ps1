@@ -14,7 +14,7 @@ foreach ($command in $SpacesClasses.Keys) {
     Add-Command $command {
         [CmdletBinding(PositionalBinding = $false)]
         param([Parameter(Position = 0)] [string[]] $FriendlyName, [string[]] $UniqueId, [string[]] $HealthStatus, [bool] $CanPool, [bool] $IsPrimordial,
-            [ValidateSet('StorageScaleUnit', 'PhysicalDisk')] [string] $Type, [switch] $PhysicallyConnected,
+            [ValidateSet('StorageScaleUnit', 'PhysicalDisk')] [string] $Type, [switch] $PhysicallyConnected, [string[]] $Model,
             [Parameter(ValueFromPipeline)] [Alias('StorageSubSystem', 'StoragePool', 'StorageNode')] [psobject] $InputObject,
             [Alias('CimSession')] [psobject[]] $ComputerName)
         process {
@@ -28,6 +28,7 @@ foreach ($command in $SpacesClasses.Keys) {
                 }
                 $filters = @{ FriendlyName = 'FriendlyName'; UniqueId = 'UniqueId'; HealthStatus = 'HealthStatus' }
                 if ($class -eq 'PhysicalDisk') { $filters.CanPool = 'CanPool' }
+                if ($class -eq 'StorageSubSystem') { $filters.Model = 'Model' } else { Write-Unsimulated $PSCmdlet Model }
                 if (-not $IsPrimordial) { Select-Matching $PSCmdlet @($found) $filters }
             }
         }

@@ -34,6 +34,7 @@ function New-Instance([object] $Node, [string] $Namespace, [hashtable] $Row, [ha
     if ($Row.class -eq 'Win32_OperatingSystem' -and $fields.Contains('LastBootUpTime')) { $fields.LocalDateTime = [datetime]::Now }
     $fields.PSComputerName = $Node.Name
     $instance = [pscustomobject] $fields
+    $instance.PSObject.TypeNames.Insert(0, 'Failsim.CimInstance')
     $instance.PSObject.TypeNames.Insert(0, "Failsim.Wmi.$($Row.class)")
     $Sources.Add($instance, @{ Node = $Node; Namespace = $Namespace; Class = $Row.class; Path = $Row.path; Keys = $Row['keys']; Values = $Values; TypeOf = $TypeOf })
     $instance
@@ -43,6 +44,11 @@ function Get-Source([psobject] $Instance) {
     $source = $null
     if ($Sources.TryGetValue($Instance, [ref] $source)) { return $source }
     throw (New-Refusal NotSimulated NotImplemented 'The object is not an instance that Get-CimInstance has returned.')
+}
+
+function Get-SystemProperty([psobject] $Instance) {
+    $source = Get-Source $Instance
+    [pscustomobject] @{ Namespace = $source.Namespace; ServerName = $source.Node.Name; ClassName = $source.Class }
 }
 
 function Invoke-Wql([object] $Node, [string] $Namespace, [string] $Query) {

@@ -4,10 +4,12 @@
 function ConvertTo-WmiArgument([object] $Value) {
     if ($Value -is [timespan]) { return $Value.ToString('ddddddddhhmmss\.ffffff') + ':000' }
     if ($Value -is [enum]) { return [long] $Value }
+    if ($Value -is [array] -and $Value.Count -eq 1 -and "$Value" -match '^\s*<INSTANCE\b') { $Value = $Value[0] }
     if ($Value -is [array]) { return , @(foreach ($item in $Value) { ConvertTo-WmiArgument $item }) }
     $fields = @{}
     if ($Value -is [string] -and $Value -match '^\s*<INSTANCE\b' -and ($document = $Value -as [xml])) {
         foreach ($one in $document.SelectNodes('/INSTANCE/PROPERTY')) { $fields[$one.GetAttribute('NAME')] = $one.InnerText }
+        foreach ($one in $document.SelectNodes('/INSTANCE/PROPERTY.ARRAY')) { $fields[$one.GetAttribute('NAME')] = @($one.SelectNodes('*/VALUE') | ForEach-Object InnerText) }
         return $fields
     }
     if ($Value -isnot [Management.Automation.PSCustomObject]) { return $null -eq $Value ? $null : "$Value" }

@@ -7,11 +7,23 @@ $WmiObjectMethods = @{
     Get               = { Update-Instance $this }
     Put               = { Write-Instance $this; [pscustomobject] @{ Path = $this.__PATH; RelativePath = $this.__RELPATH; ClassName = $this.__CLASS } }
     ToString          = { $this.__PATH }
+    GetText           = { ConvertTo-CimXml $this }
     Dispose           = { }
     GetRelated        = {
         $options = @{ ResultClassName = "$($args | Select-Object -First 1)"; Association = "$($args | Select-Object -Index 1)" }
         , @(foreach ($related in Get-CimAssociatedInstance $this @options -ErrorAction Stop) { ConvertTo-WmiObject $related })
     }
+}
+
+function ConvertTo-CimXml([psobject] $Instance) {
+    $source = Get-Source $Instance
+    $properties = foreach ($name in $source['Values'].get_Keys()) {
+        $type = "$($source.TypeOf[$name])"
+        $values = -join @(foreach ($value in $Instance.$name) { "<VALUE>$([Security.SecurityElement]::Escape("$value").Replace("`r", '&#13;'))</VALUE>" })
+        $attributes = "NAME=`"$name`" TYPE=`"$($type -replace '\[\]')`""
+        $type.EndsWith('[]') ? "<PROPERTY.ARRAY $attributes><VALUE.ARRAY>$values</VALUE.ARRAY></PROPERTY.ARRAY>" : "<PROPERTY $attributes>$values</PROPERTY>"
+    }
+    "<INSTANCE CLASSNAME=`"$($source.Class)`">$(-join $properties)</INSTANCE>"
 }
 
 # The model declares the parameters up to the last one that has an effect. The cluster reports any further one as ignored.

@@ -4,19 +4,20 @@
     ModuleVersion     = '2.0.0.0'
     PowerShellVersion = '7.5'
     CmdletsToExport   = @()
-    AliasesToExport   = @('Get-VMCheckpoint', 'Remove-VMCheckpoint', 'Rename-VMCheckpoint', 'Restore-VMCheckpoint')
+    AliasesToExport   = @('Export-VMCheckpoint', 'Get-VMCheckpoint', 'Remove-VMCheckpoint', 'Rename-VMCheckpoint', 'Restore-VMCheckpoint')
     FunctionsToExport = @(
         'Add-VMDvdDrive', 'Add-VMHardDiskDrive', 'Add-VMMigrationNetwork', 'Add-VMNetworkAdapter',
         'Add-VMScsiController', 'Add-VMSwitchTeamMember', 'Checkpoint-VM', 'Compare-VM', 'Connect-VMNetworkAdapter',
         'Convert-VHD', 'Disable-VMIntegrationService', 'Disable-VMMigration', 'Disable-VMResourceMetering',
         'Disable-VMTPM', 'Disconnect-VMNetworkAdapter', 'Dismount-VHD', 'Enable-VMIntegrationService',
         'Enable-VMMigration', 'Enable-VMReplication', 'Enable-VMResourceMetering', 'Enable-VMTPM', 'Export-VM',
-        'Get-VHD', 'Get-VM', 'Get-VMAssignableDevice', 'Get-VMBios', 'Get-VMComPort', 'Get-VMConnectAccess',
-        'Get-VMDvdDrive', 'Get-VMFibreChannelHba', 'Get-VMFirmware', 'Get-VMGpuPartitionAdapter', 'Get-VMHardDiskDrive',
-        'Get-VMHost', 'Get-VMHostNumaNode', 'Get-VMHostSupportedVersion', 'Get-VMIdeController',
-        'Get-VMIntegrationService', 'Get-VMMemory', 'Get-VMMigrationNetwork', 'Get-VMNetworkAdapter',
-        'Get-VMNetworkAdapterAcl', 'Get-VMNetworkAdapterExtendedAcl', 'Get-VMNetworkAdapterVlan', 'Get-VMProcessor',
-        'Get-VMReplication', 'Get-VMReplicationServer', 'Get-VMScsiController', 'Get-VMSecurity', 'Get-VMSnapshot',
+        'Export-VMSnapshot', 'Get-VHD', 'Get-VM', 'Get-VMAssignableDevice', 'Get-VMBios', 'Get-VMComPort',
+        'Get-VMConnectAccess', 'Get-VMDvdDrive', 'Get-VMFibreChannelHba', 'Get-VMFirmware', 'Get-VMGpuPartitionAdapter',
+        'Get-VMHardDiskDrive', 'Get-VMHost', 'Get-VMHostAssignableDevice', 'Get-VMHostNumaNode',
+        'Get-VMHostPartitionableGpu', 'Get-VMHostSupportedVersion', 'Get-VMIdeController', 'Get-VMIntegrationService',
+        'Get-VMMemory', 'Get-VMMigrationNetwork', 'Get-VMNetworkAdapter', 'Get-VMNetworkAdapterAcl',
+        'Get-VMNetworkAdapterExtendedAcl', 'Get-VMNetworkAdapterVlan', 'Get-VMProcessor', 'Get-VMReplication',
+        'Get-VMReplicationServer', 'Get-VMSan', 'Get-VMScsiController', 'Get-VMSecurity', 'Get-VMSnapshot',
         'Get-VMSwitch', 'Get-VMSwitchTeam', 'Get-VMVideo', 'Import-VM', 'Measure-VM', 'Measure-VMReplication',
         'Merge-VHD', 'Mount-VHD', 'Move-VM', 'Move-VMStorage', 'New-VHD', 'New-VM', 'New-VMSwitch', 'Optimize-VHD',
         'Remove-VM', 'Remove-VMDvdDrive', 'Remove-VMHardDiskDrive', 'Remove-VMMigrationNetwork',

@@ -4,10 +4,10 @@ function Get-VMNetworkAdapter {
     [CmdletBinding()]
     param([Parameter(ValueFromPipeline)] [Alias('VM')] [ValidateNotNull()] [psobject[]] $VMName, [Alias('VMNetworkAdapterName')] [string[]] $Name,
         [Alias('CimSession')] [psobject[]] $ComputerName, [switch] $ManagementOS, [switch] $All, [string] $SwitchName,
-        [pscredential[]] $Credential)
+        [pscredential[]] $Credential, [Nullable[bool]] $IsLegacy)
     process {
         $onSwitch = { -not $SwitchName -or $_.SwitchName -eq $SwitchName }
-        if (-not $ManagementOS) { Invoke-OnPart $PSCmdlet VMNetworkAdapter | Where-Object $onSwitch }
+        if (-not $ManagementOS) { Invoke-OnPart $PSCmdlet VMNetworkAdapter | Where-Object { $null -eq $IsLegacy -or $_.IsLegacy -eq $IsLegacy } | Where-Object $onSwitch }
         if (-not $ManagementOS -and -not $All) { return }
         $names = $Name ?? ($ManagementOS ? $VMName : $null)  # With -ManagementOS, the first argument is the adapter's name.
         Invoke-OnComputer $PSCmdlet { Select-ManagementAdapter $args[0] $names | Where-Object $onSwitch }
@@ -129,7 +129,7 @@ function Set-VMNetworkAdapterVlan {
     param([Parameter(Position = 0, ValueFromPipeline)] [Alias('VM', 'VMNetworkAdapter')] [psobject[]] $VMName, [switch] $ManagementOS,
         [string[]] $VMNetworkAdapterName, [Parameter(Mandatory, ParameterSetName = 'Untagged')] [switch] $Untagged,
         [Parameter(ParameterSetName = 'Access')] [switch] $Access,
-        [Parameter(Mandatory, ParameterSetName = 'Access')] [ValidateRange(1, 4094)] [int] $VlanId,
+        [Parameter(Mandatory, ParameterSetName = 'Access')] [Alias('AccessVlanId')] [ValidateRange(1, 4094)] [int] $VlanId,
         [Parameter(ParameterSetName = 'Trunk')] [switch] $Trunk, [Parameter(Mandatory, ParameterSetName = 'Trunk')] [int] $NativeVlanId,
         [Parameter(Mandatory, ParameterSetName = 'Trunk')] [ValidatePattern('^\d+([-,] ?\d+)*$')] [string] $AllowedVlanIdList,
         [Alias('CimSession')] [psobject[]] $ComputerName, [switch] $Passthru, [pscredential[]] $Credential)

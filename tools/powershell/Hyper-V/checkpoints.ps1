@@ -5,6 +5,16 @@ function Assert-Checkpoint([object] $Snapshot) {
     throw (New-MissingRefusal VMSnapshot $Snapshot.Name)
 }
 
+# For a cmdlet whose first argument is a checkpoint, or the -Name of one.
+function Invoke-OnCheckpoint([Management.Automation.PSCmdlet] $Cmdlet, [scriptblock] $AtCheckpoint) {
+    $bound = $Cmdlet.MyInvocation.BoundParameters
+    if ($bound['Name'] -is [Microsoft.HyperV.PowerShell.VMSnapshot]) { $bound.VMName = @($bound.Name) }
+    if (-not $bound['VMName'] -or (-not $bound['Name'] -and $bound.VMName[0] -isnot [Microsoft.HyperV.PowerShell.VMSnapshot])) {
+        return Write-Refusal $Cmdlet (New-Refusal InvalidParameter InvalidArgument 'Give a checkpoint, or its -Name and its VM.')
+    }
+    Invoke-OnPart $Cmdlet VMSnapshot $AtCheckpoint
+}
+
 function Checkpoint-VM {
     [CmdletBinding(SupportsShouldProcess)]
     param([Parameter(Mandatory, ValueFromPipeline)] [Alias('Name', 'VM')] [psobject[]] $VMName,
@@ -25,14 +35,11 @@ function Checkpoint-VM {
 # The VM is off afterwards, as after a production checkpoint.
 function Restore-VMSnapshot {
     [CmdletBinding(SupportsShouldProcess)]
-    param([string] $Name, [Parameter(Mandatory, ValueFromPipeline)] [Alias('VM', 'VMSnapshot', 'VMCheckpoint')] [psobject[]] $VMName,
+    param([psobject] $Name, [Parameter(ValueFromPipeline)] [Alias('VM', 'VMSnapshot', 'VMCheckpoint')] [psobject[]] $VMName,
         [Alias('CimSession')] [psobject[]] $ComputerName, [switch] $Passthru, [pscredential[]] $Credential, [switch] $AsJob)
     process {
         if ($AsJob) { return Invoke-AsJob $PSCmdlet }
-        if (-not $Name -and $VMName[0] -isnot [Microsoft.HyperV.PowerShell.VMSnapshot]) {
-            return Write-Refusal $PSCmdlet (New-Refusal InvalidParameter InvalidArgument 'Give a checkpoint, or its -Name.')
-        }
-        Invoke-OnPart $PSCmdlet VMSnapshot {
+        Invoke-OnCheckpoint $PSCmdlet {
             param([object] $snapshot)
             Assert-Checkpoint $snapshot
             $machine = Get-Related $snapshot VirtualMachine
@@ -85,8 +92,14 @@ function Get-VMSnapshot {
     param([Parameter(ValueFromPipeline)] [Alias('VM')] [ValidateNotNull()] [psobject[]] $VMName, [string[]] $Name,
         [Alias('CimSession')] [psobject[]] $ComputerName, [guid] $Id,
         [ValidateSet('Standard', 'Recovery', 'Planned', 'Missing', 'Replica', 'AppConsistentReplica', 'SyncedReplica')] [string] $SnapshotType = 'Standard',
-        [pscredential[]] $Credential)
-    process { Invoke-OnPart $PSCmdlet VMSnapshot { if ($args[0].SnapshotType -eq $SnapshotType -and (-not $Id -or $args[0].Id -eq $Id)) { $args[0] } } }
+        [pscredential[]] $Credential, [Microsoft.HyperV.PowerShell.VMSnapshot] $ChildOf, [Failsim.NamedObject] $ParentOf)
+    process {
+        if ($relative = $ChildOf ?? $ParentOf) { $PSBoundParameters.VMName = @(Get-Related $relative VirtualMachine) }
+        Invoke-OnPart $PSCmdlet VMSnapshot | Where-Object {
+            $_.SnapshotType -eq $SnapshotType -and (-not $Id -or $_.Id -eq $Id) -and
+            (-not $ChildOf -or $_.ParentSnapshotId -eq $ChildOf.Id) -and (-not $ParentOf -or $_.Id -eq $ParentOf.ParentSnapshotId)
+        }
+    }
 }
 
-foreach ($verb in 'Get', 'Remove', 'Rename', 'Restore') { Set-Alias "$verb-VMCheckpoint" "$verb-VMSnapshot" -WhatIf:$false }
+foreach ($verb in 'Export', 'Get', 'Remove', 'Rename', 'Restore') { Set-Alias "$verb-VMCheckpoint" "$verb-VMSnapshot" -WhatIf:$false }

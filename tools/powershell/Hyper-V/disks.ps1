@@ -1,16 +1,5 @@
 # Virtual hard disks. A disk is a row in the cluster database. Behind the gateway, host/disk_files.ps1 shows it as a file.
 
-function Get-VirtualDiskObject([object] $Node, [string] $Path) {
-    $connection = (Get-Origin $Node).Connection
-    $connection.Members['VirtualHardDisk'] ??= Get-ModelReader $connection VirtualHardDisk Microsoft.Vhd.PowerShell
-    $row = Invoke-AsHyperV { Invoke-Api $connection GET objects, disk, (ConvertTo-WindowsPath $Path) }
-    $fields = [ordered] @{ ComputerName = $Node.Name } + (& $connection.Members['VirtualHardDisk'] $row)
-    $fields.Number = $fields.DiskNumber
-    $disk = [pscustomobject] $fields
-    $disk.PSObject.TypeNames.Insert(0, 'Microsoft.Vhd.PowerShell.VirtualHardDisk')
-    $disk
-}
-
 # Returns the path that $File would have in $Folder.
 function Join-FileName([string] $Folder, [string] $File) { "$((ConvertTo-WindowsPath $Folder).TrimEnd('\'))\$($File.Split('\')[-1])" }
 
@@ -20,8 +9,6 @@ function Copy-VirtualDisk([object] $Node, [string] $Path, [string] $Target, [str
     $body = @{ path = ConvertTo-WindowsPath $Target; size_bytes = $source.Size; fixed = ($Type ? $Type : $source.VhdType) -eq 'Fixed' }
     Invoke-AsHyperV { Invoke-Task (Get-Origin $Node).Connection POST disks ($body + $Fields) }
 }
-
-function Assert-Detached([psobject] $Disk) { if ($Disk.Attached) { throw (New-Refusal ObjectInUse ResourceBusy "'$($Disk.Path)' is in use.") } }
 
 # Runs $Change with the node and each disk of -Path, and handles -WhatIf and -Passthru. $Change may return the path of
 # another disk to pass through.

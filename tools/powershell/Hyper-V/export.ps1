@@ -21,6 +21,26 @@ function Move-StoredHardware([string] $Text, [string] $VmName, [string] $Folder,
     ConvertTo-Json $hardware -Compress -Depth 4
 }
 
+# $Source is a VM, or a checkpoint. A checkpoint is exported as a VM that has its hardware and no checkpoints.
+function Write-Export([Management.Automation.PSCmdlet] $Cmdlet, [object] $Source, [string] $Path) {
+    if (-not (Confirm-Change $Cmdlet $Source)) { return }
+    $machine = Get-Related $Source VirtualMachine
+    $folder, $export = (Join-FileName $Path $machine.Name), @{ Name = $machine.Name; Id = $Source.Id; Memory = $Source.MemoryStartup }
+    foreach ($property in $ExportedProperties) { $export[$property] = Get-Setting $machine $property 'vm/{0}' }
+    if ($Source -is [Microsoft.HyperV.PowerShell.VMSnapshot]) {
+        $export.Hardware, $export.Checkpoints = (ConvertFrom-Answer $export.Checkpoints).All.Where({ $_.Id -eq $Source.Id })[0].Hardware, ''
+    }
+    $stored, $index = @(Get-StoredDisk (Read-StoredHardware $export.Hardware $machine.Name)), 0
+    foreach ($drive in Get-Part $Source HardDiskDrive) {
+        Copy-VirtualDisk (Get-Related $machine ClusterNode) (Get-BasePath $drive) (Join-FileName "$folder\Virtual Hard Disks" $stored[$index++].Path)
+    }
+    if (New-ConfigurationFolder $folder) {
+        $null = [IO.Directory]::CreateDirectory("$folder\Snapshots")
+        [IO.File]::WriteAllText("$folder\Virtual Machines\$("$($Source.Id)".ToUpperInvariant()).vmcx", $ExportHeader + (ConvertTo-Json $export))
+    }
+    if ($Cmdlet.MyInvocation.BoundParameters['Passthru']) { $Source }
+}
+
 function Export-VM {
     [CmdletBinding(SupportsShouldProcess)]
     param([Parameter(Mandatory, ValueFromPipeline)] [Alias('Name', 'VM')] [psobject[]] $VMName, [Parameter(Mandatory)] [string] $Path,
@@ -29,21 +49,17 @@ function Export-VM {
     process {
         if ($AsJob) { return Invoke-AsJob $PSCmdlet }
         if ($CaptureLiveState -eq 'CaptureSavedState') { Write-Unsimulated $PSCmdlet CaptureLiveState }
-        Invoke-OnVm $PSCmdlet {
-            param([object] $machine)
-            if (-not (Confirm-Change $PSCmdlet $machine)) { return }
-            $folder, $export = (Join-FileName $Path $machine.Name), @{ Name = $machine.Name; Id = $machine.Id; Memory = $machine.MemoryStartup }
-            foreach ($property in $ExportedProperties) { $export[$property] = Get-Setting $machine $property 'vm/{0}' }
-            $stored, $index = @(Get-StoredDisk (Read-StoredHardware $export.Hardware $machine.Name)), 0
-            foreach ($drive in Get-Part $machine HardDiskDrive) {
-                Copy-VirtualDisk (Get-Related $machine ClusterNode) (Get-BasePath $drive) (Join-FileName "$folder\Virtual Hard Disks" $stored[$index++].Path)
-            }
-            if (New-ConfigurationFolder $folder) {
-                $null = [IO.Directory]::CreateDirectory("$folder\Snapshots")
-                [IO.File]::WriteAllText("$folder\Virtual Machines\$("$($machine.Id)".ToUpperInvariant()).vmcx", $ExportHeader + (ConvertTo-Json $export))
-            }
-            if ($Passthru) { $machine }
-        }
+        Invoke-OnVm $PSCmdlet { Write-Export $PSCmdlet $args[0] $Path }
+    }
+}
+
+function Export-VMSnapshot {
+    [CmdletBinding(SupportsShouldProcess)]
+    param([psobject] $Name, [Parameter(Mandatory)] [string] $Path, [Parameter(ValueFromPipeline)] [Alias('VM', 'VMSnapshot', 'VMCheckpoint')] [psobject[]] $VMName,
+        [Alias('CimSession')] [psobject[]] $ComputerName, [pscredential[]] $Credential, [switch] $Passthru, [switch] $AsJob)
+    process {
+        if ($AsJob) { return Invoke-AsJob $PSCmdlet }
+        Invoke-OnCheckpoint $PSCmdlet { Assert-Checkpoint $args[0]; Write-Export $PSCmdlet $args[0] $Path }
     }
 }
 
@@ -69,7 +85,7 @@ function Get-ImportedProperty([hashtable] $Export, [string] $Folder, [string] $D
 
 function Import-VM {
     [CmdletBinding(SupportsShouldProcess, DefaultParameterSetName = 'Register')]
-    param([Parameter(Mandatory, Position = 0, ValueFromPipeline)] [string] $Path, [Parameter(ParameterSetName = 'Register')] [switch] $Register,
+    param([Parameter(Mandatory, Position = 0, ValueFromPipeline)] [Alias('CompatibilityReport')] [psobject] $Path, [Parameter(ParameterSetName = 'Register')] [switch] $Register,
         [Parameter(Mandatory, ParameterSetName = 'Copy')] [switch] $Copy, [Parameter(ParameterSetName = 'Copy')] [switch] $GenerateNewId,
         [Parameter(ParameterSetName = 'Copy', Position = 1)] [string] $VhdDestinationPath, [Parameter(ParameterSetName = 'Copy')] [string] $VhdSourcePath,
         [Parameter(ParameterSetName = 'Copy')] [string] $VirtualMachinePath, [Parameter(ParameterSetName = 'Copy')] [string] $SmartPagingFilePath,
@@ -77,6 +93,11 @@ function Import-VM {
         [Alias('CimSession')] [psobject[]] $ComputerName, [pscredential[]] $Credential, [switch] $AsJob)
     process {
         if ($AsJob) { return Invoke-AsJob $PSCmdlet }
+        $planned = $null
+        if ($PlannedImports.TryGetValue($Path, [ref] $planned)) {
+            if (Confirm-Change $PSCmdlet $Path.VM.Name) { Import-VM @planned -Confirm:$false -ErrorAction $PSCmdlet.GetVariableValue('ErrorActionPreference') }
+            return
+        }
         Invoke-OnComputer $PSCmdlet {
             param([object] $node)
             $connection, $export = (Get-Origin $node).Connection, (Read-Export (ConvertTo-WindowsPath $Path))

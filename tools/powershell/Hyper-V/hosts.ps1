@@ -110,3 +110,12 @@ function Remove-VMMigrationNetwork {
         }
     }
 }
+
+# No node has hardware that it could pass to a guest, so these lists are empty.
+foreach ($command in 'Get-VMHostAssignableDevice', 'Get-VMHostPartitionableGpu', 'Get-VMSan') {
+    Add-Command $command {
+        [CmdletBinding()]
+        param([Alias('CimSession')] [psobject[]] $ComputerName, [pscredential[]] $Credential)
+        Invoke-OnComputer $PSCmdlet { }
+    }
+}

@@ -4,14 +4,7 @@ function Mount-VHD {
     [CmdletBinding(SupportsShouldProcess)]
     param([Parameter(Mandatory, ValueFromPipeline, ValueFromPipelineByPropertyName)] [Alias('FullName')] [string[]] $Path,
         [switch] $ReadOnly, [switch] $NoDriveLetter, [switch] $Passthru, [Alias('CimSession')] [psobject[]] $ComputerName, [pscredential[]] $Credential)
-    process {
-        Invoke-OnVirtualDisk $PSCmdlet {
-            param([object] $node, [psobject] $disk)
-            Assert-Detached $disk
-            $letter = $NoDriveLetter ? '' : (Get-FreeDriveLetter (Failsim\Get-Volume -ComputerName $node).DriveLetter)
-            Set-VirtualDiskSetting $node $disk.Path @{ MountedOn = $node.Name; IsReadOnly = [bool] $ReadOnly; IsOffline = $null; DriveLetter = $letter }
-        }
-    }
+    process { Invoke-OnVirtualDisk $PSCmdlet { Mount-VirtualDisk $args[0] $args[1] $ReadOnly $NoDriveLetter } }
 }
 
 function Dismount-VHD {

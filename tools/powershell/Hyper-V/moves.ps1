@@ -28,7 +28,9 @@ function Move-Storage([object] $Machine, [Collections.IDictionary] $Bound) {
             $moves, $folder = @{}, ($Machine.Path -like "$($Constants.VolumesRoot)\$volume\*" ? '' : $folder)
         }
     }
-    elseif ($folder -and $Machine.IsClustered) { throw (New-Refusal InvalidParameter InvalidArgument "'$folder' is not below $($Constants.VolumesRoot).") }
+    elseif ($folder -and $Machine.IsClustered -and $Machine.Path -like "$($Constants.VolumesRoot)\*") {
+        throw (New-Refusal InvalidParameter InvalidArgument "'$folder' is not below $($Constants.VolumesRoot).")
+    }
     foreach ($drive in Get-Part $Machine HardDiskDrive) {
         $from, $to = (Get-BasePath $drive), $moves[(Get-BootKey $drive)]
         if ($to -and $from -ne $to) { Invoke-AsHyperV { Invoke-Task (Get-Origin $Machine).Connection POST disks, $from, set @{ to = $to } } }
@@ -76,24 +78,6 @@ function Move-VM {
             Invoke-Verb $machine vms migrate (Get-MoveRequest $machine $DestinationHost)
             if ($PSCmdlet.MyInvocation.BoundParameters.Keys -match 'Path$|^Vhds$') { Move-Storage $machine $PSCmdlet.MyInvocation.BoundParameters }
             if ($Passthru) { $machine }
-        }
-    }
-}
-
-function Compare-VM {
-    [CmdletBinding()]
-    param([Parameter(Mandatory, ValueFromPipeline)] [Alias('Name', 'VM')] [psobject[]] $VMName,
-        [Parameter(Mandatory)] [Alias('DestinationCimSession')] [psobject] $DestinationHost, [Alias('CimSession')] [psobject[]] $ComputerName,
-        [pscredential] $DestinationCredential, [pscredential[]] $Credential)
-    process {
-        Invoke-OnVm $PSCmdlet {
-            param([object] $machine)
-            $request = Get-MoveRequest $machine $DestinationHost
-            $answer = Invoke-Api (Get-Origin $machine).Connection POST vms, $machine.Name, check-migration $request
-            $problems = foreach ($check in $answer.failed_checks) {
-                [pscustomobject] @{ Message = $check.message; MessageId = $check.return_value.value; Source = $machine }
-            }
-            [pscustomobject] @{ VM = $machine; OperationType = 'MoveVirtualMachine'; Destination = $request.to; Incompatibilities = @($problems) }
         }
     }
 }

@@ -27,7 +27,7 @@ function Set-FirstBootDevice([object] $Machine, [string] $Device) {
 
 # Returns false if the script cannot see the drive that the folder is on.
 function New-ConfigurationFolder([string] $Folder) {
-    $env:FAILSIM_DRIVE -and $Folder -match '^([c-z]:|\\\\[^\\]+\\([c-z]|ClusterStorage)\$)' -and [IO.Directory]::CreateDirectory("$Folder\Virtual Machines")
+    $env:FAILSIM_DRIVE -and $Folder -match '^([c-z]:|\\\\[^\\]+\\([c-z]|ClusterStorage)\$)' -and [IO.Directory]::CreateDirectory("$Folder\Virtual Machines".Replace('\', '/'))
 }
 
 # Its memory is modelled: a VM of 2GB takes none of this machine's.

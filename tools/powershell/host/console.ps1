@@ -1,4 +1,4 @@
-# The non-interactive $Host of a job. It buffers what the job writes until output.ps1 collects it.
+# The $Host of a job. It buffers what the job writes until output.ps1 collects it.
 using namespace System.Collections.ObjectModel
 using namespace System.Management.Automation
 using namespace System.Management.Automation.Host
@@ -47,6 +47,7 @@ class JobConsole : PSHostUserInterface {
     [JobText] $Err = [JobText]::new()  # of [Console]::Error
     [Collections.Concurrent.ConcurrentQueue[string[]]] $Records = [Collections.Concurrent.ConcurrentQueue[string[]]]::new()
     [bool] $IsClixml
+    [Threading.ManualResetEventSlim] $InputArrived  # It is null with -NonInteractive.
     hidden [JobScreen] $Screen = [JobScreen]::new()
 
     [PSHostRawUserInterface] get_RawUI() { return $this.Screen }
@@ -65,12 +66,39 @@ class JobConsole : PSHostUserInterface {
     }
 
     static [Exception] Unanswered() { return [PSInvalidOperationException]::new('This session is not interactive and cannot show a prompt.') }
-    [string] ReadLine() { throw [JobConsole]::Unanswered() }
-    [securestring] ReadLineAsSecureString() { throw [JobConsole]::Unanswered() }
-    [Collections.Generic.Dictionary[string, psobject]] Prompt([string] $caption, [string] $message,
-        [Collection[FieldDescription]] $fields) { throw [JobConsole]::Unanswered() }
+
+    # A prompt is answered by a line of standard input. Many clients neither send nor end the input, so a prompt fails
+    # unless the first input arrives soon.
+    hidden [string] Ask([string] $prompt, [bool] $isSecret) {
+        if (-not $this.InputArrived -or -not $this.InputArrived.Wait(2000)) { throw [JobConsole]::Unanswered() }
+        $this.Write($prompt)
+        $line = [Console]::In.ReadLine()
+        if ($null -eq $line) { throw [JobConsole]::Unanswered() }
+        $this.WriteLine($isSecret ? '*' * $line.Length : $line)
+        return $line
+    }
+    hidden [securestring] AskSecret([string] $prompt) { return [Net.NetworkCredential]::new('', $this.Ask($prompt, $true)).SecurePassword }
+
+    [string] ReadLine() { return $this.Ask('', $false) }
+    [securestring] ReadLineAsSecureString() { return $this.AskSecret('') }
+    [Collections.Generic.Dictionary[string, psobject]] Prompt([string] $caption, [string] $message, [Collection[FieldDescription]] $fields) {
+        $answers = [Collections.Generic.Dictionary[string, psobject]]::new()
+        foreach ($field in $fields) {
+            $name, $type = $field.Name, "$($field.ParameterTypeName)"
+            if ($type -eq 'SecureString') { $answers[$name] = $this.AskSecret("${name}: ") }
+            elseif ($type.EndsWith('[]')) { $answers[$name] = @(for ($index = 0; ($line = $this.Ask("$name[$index]: ", $false)); $index++) { $line }) }
+            else { $answers[$name] = $this.Ask("${name}: ", $false) }
+        }
+        return $answers
+    }
     [int] PromptForChoice([string] $caption, [string] $message, [Collection[ChoiceDescription]] $choices, [int] $default) {
-        throw [JobConsole]::Unanswered()
+        $keys, $labels = (@($choices.Label) -replace '^.*?&(.).*', '$1'), (@($choices.Label) -replace '&')
+        $menu = for ($index = 0; $index -lt $keys.Count; $index++) { "[$($keys[$index].ToUpperInvariant())] $($labels[$index])" }
+        do {
+            $answer = $this.Ask("$caption`n$message`n$($menu -join '  '): ", $false).Trim()
+            for ($index = 0; $index -lt $keys.Count; $index++) { if ($answer -in $keys[$index], $labels[$index]) { return $index } }
+        } while ($answer -or $default -lt 0)
+        return $default
     }
     [pscredential] PromptForCredential([string] $caption, [string] $message, [string] $user, [string] $target) {
         throw [JobConsole]::Unanswered()

@@ -112,7 +112,7 @@ Add-CommandHook { Update-StaleDiskFile; $DiskState.IsChanged = $true } Copy-Item
     copy, cp, cpi, move, mv, mi, del, erase, rd, ri, rm, rmdir, ren, rni
 Add-CommandHook { if ($DiskState.IsChanged) { Sync-DiskFile }; $DiskState.FreshUntil = 0L } @(
     (Get-Module Hyper-V).ExportedFunctions.Keys -match 'VHD|HardDisk|-VM$|Snapshot|Storage'
-    'Add-ClusterSharedVolume', 'Get-ClusterSharedVolume', 'New-Volume')
+    'Export-VMCheckpoint', 'Add-ClusterSharedVolume', 'Get-ClusterSharedVolume', 'New-Volume')
 
 # Items and locations have Windows paths, and a disk has the length of its data.
 $fullName = { windows\ConvertTo-WindowsPath ($this.PSObject.Properties['GivenPath']?.Value ?? $this.get_FullName()) }
@@ -120,7 +120,8 @@ Add-TypeProperty System.Management.Automation.PathInfo @{
     Path = { windows\ConvertTo-WindowsPath $this.get_Path() }; ProviderPath = { windows\ConvertTo-WindowsPath $this.get_ProviderPath() }
 }
 Add-TypeMethod System.Management.Automation.PathInfo @{ ToString = { $this.Path } }
-Add-TypeProperty System.Management.Automation.ExternalScriptInfo @{ Path = { windows\ConvertTo-WindowsPath $this.get_Path() } }
+$scriptPath = { windows\ConvertTo-WindowsPath $this.get_Path() }
+Add-TypeProperty System.Management.Automation.ExternalScriptInfo @{ Path = $scriptPath; Definition = $scriptPath; Source = $scriptPath }
 Add-TypeProperty System.IO.DirectoryInfo @{ FullName = $fullName }
 Add-TypeProperty System.IO.FileInfo @{
     FullName = $fullName; DirectoryName = { windows\ConvertTo-WindowsPath $this.get_DirectoryName() }

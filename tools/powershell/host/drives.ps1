@@ -76,4 +76,16 @@ function Sync-DataDrive {
 
 Add-CommandHook { Sync-DataDrive } New-Item, ni, Join-Path, Get-PSDrive, Out-File, Set-Content, Add-Content, Get-Content, Export-Csv, Import-Csv,
     Start-Transcript, New-VM, Export-VM, Import-VM
-Add-CommandHook { Update-StaleDiskFile; $DriveState.IsCurrent = $false } New-Partition, Format-Volume, Clear-Disk, Mount-VHD, Dismount-VHD
+Add-CommandHook { Update-StaleDiskFile; $DriveState.IsCurrent = $false } New-Partition, Set-Partition, Format-Volume, Clear-Disk, Mount-VHD, Dismount-VHD,
+    Mount-DiskImage, Dismount-DiskImage
+
+# A letter without a volume shares the space of C:.
+function Get-DriveSpace([Management.Automation.PSDriveInfo] $Drive) {
+    if ($Drive.Name -notmatch '^[c-z]\z') { return }
+    $volumes = @(Failsim\Get-Volume)
+    $volume = @($volumes.Where({ $_.DriveLetter -eq $Drive.Name }); $volumes.Where({ $_.DriveLetter -eq 'C' }))[0]
+    @{ Free = $volume.SizeRemaining; Used = $volume.Size - $volume.SizeRemaining }
+}
+Add-TypeProperty System.Management.Automation.PSDriveInfo @{
+    Free = { (windows\Get-DriveSpace $this)?.Free }; Used = { (windows\Get-DriveSpace $this)?.Used }; Root = { windows\ConvertTo-WindowsPath $this.get_Root() }
+}

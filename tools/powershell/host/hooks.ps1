@@ -25,19 +25,30 @@ function Add-TypeMethod([string] $Type, [hashtable] $Methods) {
     $ExtendedTypes.Add($data)
 }
 
-# PowerShell calls the handler for every command, so the test of the name is compiled.
+# $PSScriptRoot is the path of a script up to its last slash, so the script gets a Windows folder before it is parsed.
+function Set-ScriptFolder([ExternalScriptInfo] $Script) {
+    if (-not $Script.get_Path().StartsWith("$HOME/", 'Ordinal')) { return }
+    $folder = ConvertTo-WindowsPath ([IO.Path]::GetDirectoryName($Script.get_Path()))
+    $null = $Script.ScriptContents  # This reads the file.
+    [ExternalScriptInfo].GetField('_path', [Reflection.BindingFlags] 'NonPublic, Instance').SetValue($Script, "$folder/$([IO.Path]::GetFileName($Script.get_Path()))")
+}
+
+# PowerShell calls a handler for every command, so its condition is compiled.
+function New-LookupHandler([ParameterExpression] $Lookup, [Expression] $Condition, [Action[CommandLookupEventArgs]] $Run) {
+    $body = [Expression]::IfThen($Condition, [Expression]::Invoke([Expression]::Constant($Run), [Expression[]] $Lookup))
+    [Expression]::Lambda([EventHandler[CommandLookupEventArgs]], $body, [ParameterExpression[]] ([Expression]::Parameter([object]), $Lookup)).Compile()
+}
+
 function Enable-Hook {
     Update-TypeData -TypeData $ExtendedTypes -Force
-    $source, $lookup = [Expression]::Parameter([object]), [Expression]::Parameter([CommandLookupEventArgs])
+    $lookup = [Expression]::Parameter([CommandLookupEventArgs])
     $name, $getExtension = [Expression]::Property($lookup, 'CommandName'), [object].Assembly.GetType('System.IO.Path').GetMethod('GetExtension', [type[]] [string])
     $tests = foreach ($key in $name, [Expression]::Call($getExtension, [Expression[]] $name)) {
         [Expression]::Call([Expression]::Constant($Hooks), $Hooks.GetType().GetMethod('ContainsKey'), [Expression[]] $key)
     }
-    $isHooked = [Expression]::OrElse($tests[0], $tests[1])
-    $run = [Action[CommandLookupEventArgs]] {
+    $ExecutionContext.InvokeCommand.PreCommandLookupAction = New-LookupHandler $lookup ([Expression]::OrElse($tests[0], $tests[1])) {
         foreach ($hook in $Hooks[$args[0].CommandName] ?? $Hooks[[IO.Path]::GetExtension($args[0].CommandName)]) { & $hook $args[0] }
     }
-    $body = [Expression]::IfThen($isHooked, [Expression]::Invoke([Expression]::Constant($run), [Expression[]] $lookup))
-    $ExecutionContext.InvokeCommand.PreCommandLookupAction =
-        [Expression]::Lambda([EventHandler[CommandLookupEventArgs]], $body, [ParameterExpression[]] ($source, $lookup)).Compile()
+    $isScript = [Expression]::TypeIs([Expression]::Property($lookup, 'Command'), [ExternalScriptInfo])
+    $ExecutionContext.InvokeCommand.PostCommandLookupAction = New-LookupHandler $lookup $isScript { Set-ScriptFolder $args[0].Command }
 }

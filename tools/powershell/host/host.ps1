@@ -9,6 +9,8 @@ $ErrorActionPreference = 'Stop'
 foreach ($part in '../lib/asked', '../lib/channel', 'console', 'output', 'sessions', 'jobs') { . "$PSScriptRoot/$part.ps1" }
 
 $MostAsked, $LongestName = 500, 200
+$InputArrived = [Threading.ManualResetEventSlim]::new()
+[AppDomain]::CurrentDomain.SetData('Failsim.InputArrived', $InputArrived)
 
 function Get-Asked {
     foreach ($entry in $Asked.ToArray() | Select-Object -First $MostAsked) {
@@ -33,6 +35,7 @@ function Receive-Input([hashtable] $Stdin) {
     $piece = Use-Channel { Write-Message $args[0] @{ read = $true }; Read-Message $args[0] }
     $bytes = [Convert]::FromBase64String($piece.stdin)
     $Stdin.Writer.Write($bytes, 0, $bytes.Length)
+    if ($bytes.Length) { $InputArrived.Set() }
     if ($Stdin.HasEnded = $piece.is_end) { $Stdin.Writer.Dispose() }
 }
 
@@ -59,6 +62,7 @@ while ($true) {
     }
     if (-not $job) { break }
     $Asked.Clear()
+    $InputArrived.Reset()
     # Writing to this pipe never waits. The gateway limits the input.
     $pipe = [IO.Pipelines.Pipe]::new([IO.Pipelines.PipeOptions]::new($null, $null, $null, 0, 0, -1, $false))
     $clientInput = @{ Writer = $pipe.Writer.AsStream($false); HasEnded = $false }

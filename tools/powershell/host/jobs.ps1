@@ -1,7 +1,10 @@
-# One job, as powershell.exe would run it: { script | file, arguments | cmd; code_page, errors, environment, folder }.
+# One job, as powershell.exe would run it: { script | file, arguments | cmd; code_page, errors, environment, folder, is_interactive }.
 using namespace System.Management.Automation.Language
 
 $SendEveryMs = 50
+
+# A background job is another process, which gets only the drives. PowerShell runs the outer block to get the inner one.
+$MountDrives = { { $null = Get-Item $HOME/[C-Z] | ForEach-Object { New-PSDrive $_.Name FileSystem $_.FullName -Scope Global } } }.Ast.GetScriptBlock()
 
 # As in PowerShell itself, a script gets standard input as pipeline input only if its top level uses that. The
 # process block of a file does not count: many clients never end the input, and such a file would wait for ever.
@@ -110,6 +113,8 @@ function Invoke-Job([hashtable] $Session, [hashtable] $Job, [IO.Stream] $Stdin, 
     }
     $console, $progress, $variables = $Session.Host.Console, @{ HasBegun = $false }, $Session.Runspace.SessionStateProxy
     $console.IsClixml = $Job['errors'] -eq 'clixml' -and -not $Job.ContainsKey('cmd')
+    $console.InputArrived = $Job['is_interactive'] -eq $false ? $null :
+        $Stdin -is [IO.MemoryStream] ? [Threading.ManualResetEventSlim]::new($true) : [AppDomain]::CurrentDomain.GetData('Failsim.InputArrived')
     if ($Job['environment'] -and (@($Job.environment.get_Keys()) -notmatch '^[^=\0]+\z').Count) {
         & $Send @{ stderr = "The name of an environment variable is empty, or has '=' or NUL in it.`r`n" }
         return 1
@@ -135,6 +140,7 @@ function Invoke-Job([hashtable] $Session, [hashtable] $Job, [IO.Stream] $Stdin, 
         # Windows PowerShell does not warn of the depth of JSON, and the warning would stand in front of it.
         $variables.SetVariable('PSDefaultParameterValues', [Management.Automation.DefaultParameterDictionary] @{
                 'ConvertTo-Json:WarningAction' = 'SilentlyContinue'; 'Format-Table:AutoSize' = $true
+                'Start-Job:InitializationScript' = $MountDrives
             })
         $code = Invoke-Pipeline $Session $Job $reader { & $Meanwhile; Send-Output $console $progress $Send }
         (Invoke-InRunspace $Session.Runspace 'windows\Complete-DiskFile') -and -not $code ? 1 : $code

@@ -9,20 +9,22 @@ $Switches = [ordered] @{
 }
 
 function ConvertTo-Job([string[]] $Words, [string] $Stdin) {
+    $job = @{}
     for ($index = 0; $index -lt $Words.Count -and $Words[$index] -match '^[-/](\w+)$'; $index++) {
         $typed = $Matches[1]
         $name = "$($Switches.Keys.Where({ $_ -like "$typed*" -and $typed.Length -ge $Switches[$_] }, 'First'))"
         if (-not $name) { throw [FormatException] "powershell has no switch $($Words[$index])." }
+        if ($name -eq 'noninteractive') { $job.is_interactive = $false }
         if ($name -match '^(no|sta|mta)') { continue }
         if (++$index -eq $Words.Count) { throw [FormatException] "-$name needs a value." }
         if ($name -eq 'command') { break }
-        if ($name -eq 'file') { return @{ file = $Words[$index]; arguments = @($Words | Select-Object -Skip ($index + 1)) } }
+        if ($name -eq 'file') { return $job + @{ file = $Words[$index]; arguments = @($Words | Select-Object -Skip ($index + 1)) } }
         if ($name -in 'encodedcommand', 'ec') {
-            return @{ script = [Text.Encoding]::Unicode.GetString([Convert]::FromBase64String($Words[$index])) }
+            return $job + @{ script = [Text.Encoding]::Unicode.GetString([Convert]::FromBase64String($Words[$index])) }
         }
     }
     $script = @($Words | Select-Object -Skip $index) -join ' '
-    $script -in '', '-' ? @{ script = $Stdin } : @{ script = $script }
+    $script -in '', '-' ? @{ script = $Stdin } : $job + @{ script = $script }
 }
 
 # Gives { stdout, stderr, exit }.

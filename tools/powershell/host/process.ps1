@@ -20,7 +20,7 @@ $moduleFolders = "Users/$env:USERNAME/Documents", 'Program Files' -replace '$', 
 foreach ($folder in $folders + $moduleFolders) { $null = [IO.DirectoryInfo]::new("$env:FAILSIM_DRIVE/$folder").Create() }
 # Scripts import or require these modules of Windows, whose cmdlets are already loaded.
 $systemModules = 'Windows/System32/WindowsPowerShell/v1.0/Modules'
-foreach ($name in 'CimCmdlets', 'Dism', 'Defender', 'DnsClient', 'HgsClient', 'NetAdapter', 'NetNat', 'NetSecurity', 'NetTCPIP', 'ScheduledTasks', 'SmbShare', 'Storage') {
+foreach ($name in 'BitsTransfer', 'CimCmdlets', 'Dism', 'Defender', 'DnsClient', 'HgsClient', 'NetAdapter', 'NetNat', 'NetSecurity', 'NetTCPIP', 'ScheduledTasks', 'SmbShare', 'Storage') {
     $file = [IO.FileInfo]::new("$env:FAILSIM_DRIVE/$systemModules/$name/$name.psm1")
     $file.Directory.Create()
     $file.Open('OpenOrCreate', 'Read', 'ReadWrite').Dispose()

@@ -43,7 +43,7 @@ function Clear-Runspace([runspace] $Runspace) {
         }
         $Error.Clear()
         $ExecutionContext.SessionState.Path.LocationStack($null).Count
-        $ExecutionContext.SessionState.Drive.GetAll().Root
+        $ExecutionContext.SessionState.Drive.GetAll().get_Root()
         (Microsoft.PowerShell.Core\Get-Module).Where({ $_.Name -notlike 'Microsoft.PowerShell.*' }).Path
     }) + $Runspace.InitialSessionState.Types.Count + $Runspace.InitialSessionState.Formats.Count -join "`n"
 }

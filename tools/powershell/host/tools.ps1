@@ -1,11 +1,11 @@
-# The command-line tools findstr, ipconfig, ping and schtasks, as commands of cmd.ps1. An option that is not simulated is
-# an error.
+# The command-line tools findstr, ipconfig, ping, schtasks, systeminfo and timeout, as commands of cmd.ps1. An option that
+# is not simulated is an error.
 
 # Returns { Options, Operands }. The options in $Valued take the next word, and /C:TEXT has its value attached.
 function Split-Option([string] $Tool, [string] $Text, [string[]] $Flags, [string[]] $Valued) {
     $words, $found = @(Split-Argument $Text), @{ Options = @{}; Operands = @() }
     for ($index = 0; $index -lt $words.Count; $index++) {
-        if ($words[$index] -notmatch '(?s)^[-/](\w+)(?::(.*))?\z') { $found.Operands += $words[$index]; continue }
+        if ($words[$index] -notmatch '(?s)^[-/](\w+[-+]?)(?::(.*))?\z') { $found.Operands += $words[$index]; continue }
         $name, $value = $Matches[1], $Matches[2]
         if ($name -notin $Flags + $Valued) {
             Add-Asked parameter "$Tool /$name" -Missing
@@ -74,4 +74,25 @@ $Builtins.schtasks = {
     }
     catch { return @{ stdout = ''; stderr = "ERROR: $($_.Exception.Message)`r`n"; exit = 1 } }
     New-Printed ($lines + "SUCCESS: The request for the scheduled task `"$name`" was performed.")
+}
+
+$Builtins.timeout = {
+    $given = Split-Option timeout $args[0] 'nobreak' 't'
+    $seconds = "$($given.Options['t'])$($given.Operands)"
+    if ($seconds -notmatch '^\d{1,5}\z') { throw [FormatException] 'timeout needs a number of seconds.' }
+    Start-Sleep $seconds
+}
+
+$Builtins.systeminfo = {
+    $format, $info = (Split-Option systeminfo $args[0] @() 'fo').Options['fo'], (Get-ComputerInfo)
+    $facts = [ordered] @{
+        'Host Name' = $info.CsName; 'OS Name' = $info.OsName; 'OS Version' = "$($info.OsVersion) N/A Build $($info.OsBuildNumber)"
+        'System Boot Time' = $info.OsLastBootUpTime; 'System Manufacturer' = $info.CsManufacturer; 'System Model' = $info.CsModel
+        'Processor(s)' = "$($info.CsNumberOfProcessors) Processor(s) Installed."; 'Windows Directory' = $env:SystemRoot
+        'Total Physical Memory' = '{0:N0} MB' -f ($info.CsTotalPhysicalMemory / 1MB); 'Available Physical Memory' = '{0:N0} MB' -f ($info.OsFreePhysicalMemory / 1KB)
+        Domain = $info.CsDomain; 'Hyper-V Requirements' = 'A hypervisor has been detected.'
+    }
+    if ($format -eq 'csv') { return New-Printed ([pscustomobject] $facts | ConvertTo-Csv) }
+    if ($format -notin $null, 'list') { throw [FormatException] 'systeminfo has the formats LIST and CSV.' }
+    New-Printed $facts.GetEnumerator().ForEach({ '{0,-27}{1}' -f "$($_.Key):", $_.Value })
 }

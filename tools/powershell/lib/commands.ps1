@@ -1,8 +1,7 @@
 # Cmdlets that share a body. The body tells them apart by $MyInvocation.MyCommand.
 
 function Add-Command([string] $Name, [scriptblock] $Body, [psmoduleinfo] $Module = $Body.Module) {
-    & $Module { Set-Item "function:script:$($args[0])" $args[1] -WhatIf:$false -Confirm:$false -Verbose:$false } `
-        $Name $Module.NewBoundScriptBlock($Body)
+    $null = & $Module { $ExecutionContext.InvokeProvider.Item.Set("function:script:$($args[0])", $args[1], $false, $true) } $Name $Module.NewBoundScriptBlock($Body)
 }
 
 # Runs the cmdlet again without -AsJob. The class is in a file of its own, so that only this call pays for compiling it.

@@ -90,11 +90,3 @@ function Get-PassiveField([object] $Object, [string] $Kind, [Collections.IDictio
     }
     Format-PassiveField $passive
 }
-
-function Set-VirtualDiskSetting([object] $Node, [string] $Path, [Collections.IDictionary] $Values) {
-    Invoke-AsHyperV { Invoke-Task (Get-Origin $Node).Connection POST disks, $Path, set (Format-PassiveField $Values) }
-}
-
-function Get-FreeDriveLetter([string[]] $Taken) {
-    ('D'..'Z').Where({ "$_" -notin $Taken -and -not ($env:FAILSIM_DRIVE -and [IO.Directory]::Exists("$HOME/$_")) }, 'First')
-}

@@ -9,12 +9,11 @@
             'Add-VMAssignableDevice', 'Add-VMFibreChannelHba', 'Add-VMGpuPartitionAdapter',
             'Add-VMHostAssignableDevice', 'Add-VMRemoteFx3dVideoAdapter', 'Connect-VMSan',
             'Disable-VMRemoteFXPhysicalVideoAdapter', 'Disconnect-VMSan', 'Dismount-VMHostAssignableDevice',
-            'Enable-VMRemoteFXPhysicalVideoAdapter', 'Get-VMHostAssignableDevice', 'Get-VMHostPartitionableGpu',
-            'Get-VMRemoteFXPhysicalVideoAdapter', 'Get-VMRemoteFx3dVideoAdapter', 'Get-VMSan',
-            'Mount-VMHostAssignableDevice', 'New-VMSan', 'Remove-VMAssignableDevice', 'Remove-VMFibreChannelHba',
-            'Remove-VMGpuPartitionAdapter', 'Remove-VMHostAssignableDevice', 'Remove-VMRemoteFx3dVideoAdapter',
-            'Remove-VMSan', 'Rename-VMSan', 'Set-VMFibreChannelHba', 'Set-VMGpuPartitionAdapter',
-            'Set-VMHostPartitionableGpu', 'Set-VMRemoteFx3dVideoAdapter', 'Set-VMSan')
+            'Enable-VMRemoteFXPhysicalVideoAdapter', 'Get-VMRemoteFXPhysicalVideoAdapter',
+            'Get-VMRemoteFx3dVideoAdapter', 'Mount-VMHostAssignableDevice', 'New-VMSan', 'Remove-VMAssignableDevice',
+            'Remove-VMFibreChannelHba', 'Remove-VMGpuPartitionAdapter', 'Remove-VMHostAssignableDevice',
+            'Remove-VMRemoteFx3dVideoAdapter', 'Remove-VMSan', 'Rename-VMSan', 'Set-VMFibreChannelHba',
+            'Set-VMGpuPartitionAdapter', 'Set-VMHostPartitionableGpu', 'Set-VMRemoteFx3dVideoAdapter', 'Set-VMSan')
         'There is no directory, and a cluster has no account.' = @(
             'Add-WorkgroupClusterNode', 'Get-ClusterCredential', 'New-ClusterNameAccount', 'New-WorkgroupCluster',
             'Remove-WorkgroupCluster', 'Remove-WorkgroupClusterNode', 'Repair-ClusterNameAccount',
@@ -53,8 +52,8 @@
             'Add-VMStoragePath', 'Get-VMHostNumaNodeStatus', 'Get-VMResourcePool', 'Get-VMStoragePath',
             'Measure-VMResourcePool', 'New-VMResourcePool', 'Remove-VMResourcePool', 'Remove-VMStoragePath',
             'Rename-VMResourcePool', 'Set-VMResourcePool')
-        'Only a whole VM can be exported, and an import is never left half done.' = @(
-            'Export-VMSnapshot', 'Repair-VM')
+        'An import is never left half done.' = @(
+            'Repair-VM')
         'The object model has nothing yet that the cmdlet could read or change.' = @(
             'Add-ClusterExcludedAdapter', 'Clear-ClusterNode', 'Get-ClusterDiagnosticInfo',
             'Get-ClusterExcludedAdapter', 'Remove-ClusterExcludedAdapter', 'Set-ClusterExcludedAdapter',
@@ -74,15 +73,15 @@
             'FloppyDrive', 'GuestStatePath', 'RemoteFxAdapter')
         'Microsoft.HyperV.PowerShell.VMHost' = @(
             'ExternalNetworkAdapters', 'FibreChannelWwnn', 'FibreChannelWwpnMaximum', 'FibreChannelWwpnMinimum',
-            'HostNumaStatus', 'InternalNetworkAdapters', 'IovSupportReasons', 'NumaStatus')
+            'HostNumaStatus', 'InternalNetworkAdapters', 'NumaStatus')
         'Microsoft.HyperV.PowerShell.VMMemory' = @(
             'HugePagesEnabled', 'MaximumPerNumaNode')
         'Microsoft.HyperV.PowerShell.VMNetworkAdapter' = @(
             'AclList', 'BandwidthPercentage', 'ExtendedAclList', 'IovQueuePairsAssigned', 'IovUsage',
             'IsolationSetting', 'RoutingDomainList', 'VirtualFunction', 'VmmqEnabled', 'VmqUsage', 'VrssEnabled')
         'Microsoft.HyperV.PowerShell.VMSwitch' = @(
-            'AvailableIPSecSA', 'AvailableVMQueues', 'BandwidthPercentage', 'Extensions', 'IovSupport',
-            'IovSupportReasons', 'IovVirtualFunctionCount', 'NetAdapterInterfaceGuid', 'SoftwareRscEnabled')
+            'AvailableIPSecSA', 'AvailableVMQueues', 'BandwidthPercentage', 'Extensions', 'IovVirtualFunctionCount',
+            'NetAdapterInterfaceGuid', 'SoftwareRscEnabled')
         'Microsoft.HyperV.PowerShell.VMSnapshot' = @(
             'ComPort1', 'ComPort2', 'DynamicMemoryEnabled', 'Generation', 'IsClustered', 'MemoryMaximum',
             'MemoryMinimum', 'NetworkAdapters', 'ProcessorCount', 'Version', 'VMIntegrationService')

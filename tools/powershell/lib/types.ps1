@@ -128,6 +128,9 @@ Add-Enum $HyperV VMOperationalStatus @{
 }
 Add-Enum $HyperV BootDevice @{ Floppy = 0; CD = 1; IDE = 2; LegacyNetworkAdapter = 3; NetworkAdapter = 4; VHD = 5 }
 Add-Enum $HyperV VMSwitchLoadBalancingAlgorithm @{ HyperVPort = 4; Dynamic = 5 }
+Add-Enum $HyperV EnhancedSessionTransportType @{ VMBus = 0; HvSocket = 1 }
+Add-Enum $HyperV ResolutionType @{ Maximum = 2; Single = 3; Default = 4 }
+Add-Enum $HyperV ReplicationAuthenticationType @{ Kerberos = 1; Certificate = 2 }
 Add-Enum $HyperV OnOffState @{ On = 0; Off = 1 }
 Add-Enum $HyperV ControllerType @{ IDE = 0; SCSI = 1 }
 Add-Enum $HyperV VMNetworkAdapterVlanMode @{ Untagged = 0; Access = 1; Trunk = 2 }

@@ -81,6 +81,7 @@ Result<Command> powershell_command(const std::vector<std::string>& words) {
   bool wants_text = false;
   for (auto word = words.begin() + 1; word != words.end(); ++word) {
     const Switch* const found = switch_in(*word);
+    if (found != nullptr && found->name == "NonInteractive") command.is_interactive = false;
     if (found != nullptr && !found->takes_value) continue;
     if (found != nullptr && ++word == words.end()) {
       return Error{Code::kInvalidParameter, "-" + std::string(found->name) + " has no value.", ""};
@@ -90,7 +91,12 @@ Result<Command> powershell_command(const std::vector<std::string>& words) {
       while (++word != words.end()) command.text += " " + *word;
       return command;
     }
-    if (found->name == "File") return Command{Command::Kind::kFile, *word, {word + 1, words.end()}};
+    if (found->name == "File") {
+      command.kind = Command::Kind::kFile;
+      command.text = *word;
+      command.arguments.assign(word + 1, words.end());
+      return command;
+    }
     if (found->name == "OutputFormat") wants_text = is_same_word(*word, "Text");
     if (found->name == "EncodedCommand") {
       Result<std::string> script = decoded_script(*word);

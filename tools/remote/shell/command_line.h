@@ -17,6 +17,7 @@ struct Command {
   std::string text;                         // the script, the path of the file, or the line for cmd
   std::vector<std::string> arguments = {};  // of the file
   bool has_errors_in_clixml = false;
+  bool is_interactive = true;  // Prompts read their answers from standard input.
 
   bool is_read_from_input() const { return kind != Kind::kCmd && text == "-"; }
 };

@@ -96,6 +96,7 @@ cli::json::object Job::order() const {
           {"code_page", settings_.code_page},
           {"folder", settings_.folder},
           {"errors", what.has_errors_in_clixml ? "clixml" : "text"},
+          {"is_interactive", what.is_interactive},
           {"environment", std::move(environment)}};
 }
 

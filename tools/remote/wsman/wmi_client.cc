@@ -74,7 +74,10 @@ Properties with_embedded_instances(Properties input) {
     if (!instance || instance.value().name != "INSTANCE") continue;
     argument.kind = Property::Kind::kEmbedded;
     for (const Element& property : instance.value().children) {
-      argument.parts.push_back(text_property(property.attribute("NAME"), property["VALUE"].text));
+      // No array that a method reads has more than one item.
+      const Element& values =
+          property.name == "PROPERTY.ARRAY" ? property["VALUE.ARRAY"] : property;
+      argument.parts.push_back(text_property(property.attribute("NAME"), values["VALUE"].text));
     }
   }
   return input;
