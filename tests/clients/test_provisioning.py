@@ -133,3 +133,11 @@ def test_an_export_is_checked_before_it_is_imported(lab):
         Start-BitsTransfer (Import-VM -CompatibilityReport $report).HardDrives.Path C:\edge\again.vhdx
         (Get-ChildItem C:\edge | Get-VHD).Path; (Compare-VM edge node-2).OperationType
         """) == ["node-2 has no switch 'dmz'.", "0", r"C:\edge\again.vhdx", r"C:\edge\edge.vhdx", "MoveVirtualMachine"]
+
+
+def test_every_object_of_a_renamed_vm_has_the_new_name(lab):
+    assert lab.script(r"""
+        $vm = New-VM template 16MB -NoVHD; Rename-VM template clone; $vm.Name
+        $other = New-VM template 32MB -NoVHD; Set-VM clone -NewVMName final
+        "$vm $($vm.MemoryStartup / 1MB) $other"
+        """) == ["clone", "final 16 template"]

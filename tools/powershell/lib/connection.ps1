@@ -51,6 +51,7 @@ function New-Connection([Net.Http.HttpClient] $Http) {
         Endpoints = @(); First = 0      # the one that answered last is asked first
         Cache     = @{}; Members = @{}  # of Read-Table and New-Member
         Model     = $null               # of Get-ModelProperty
+        VmObjects = @{}                 # GUID -> a weak table of the objects of that VM
         Starts    = $null               # of Read-StartTime
     }
 }

@@ -59,15 +59,24 @@ function New-ClusterObject([hashtable] $Connection, [string] $Kind, [hashtable] 
         $properties.Add([Management.Automation.PSVariableProperty]::new([psvariable]::new($id.Key, $guid, 'ReadOnly')), $true)
     }
     $Origins.Add($object, @{ Connection = $Connection; Kind = $Kind; Row = $Row; Entry = $Entry })
+    if ($Kind -eq 'VirtualMachine') {
+        $Connection.VmObjects[$Row.vm_id] ??= $Origins.GetType()::new()
+        $Connection.VmObjects[$Row.vm_id].Add($object, $null)
+    }
     $object
 }
 
+# As on Windows, every object of a VM gets its new name at once.
 function Rename-ClusterObject([object] $Object, [object] $How, [string] $Name) {
     if ($How -is [scriptblock]) { & $How (Get-Origin $Object).Connection $Name } else { Invoke-Verb $Object $How rename @{ to = $Name } }
     $origin = Get-Origin $Object
-    $origin.Row = $origin.Row.Clone()
-    $origin.Row.name = $Name
-    $NameField.SetValue($Object, $Name)
+    $all = $origin.Kind -eq 'VirtualMachine' ? @($origin.Connection.VmObjects[$origin.Row.vm_id]).Key : $Object
+    foreach ($one in $all) {
+        $origin = Get-Origin $one
+        $origin.Row = $origin.Row.Clone()
+        $origin.Row.name = $Name
+        $NameField.SetValue($one, $Name)
+    }
 }
 
 # The setter of Name.
@@ -126,7 +135,7 @@ function Get-Row([object] $Object) {
     ($origin.Row = $rows[$origin.Row.name] ?? (Find-RenamedRow $Object $rows) ?? $origin.Row)
 }
 
-# A VM that has been renamed through another object is found by its GUID.
+# A VM that has been renamed by another client is found by its GUID.
 function Find-RenamedRow([object] $Object, [Collections.IDictionary] $Rows) {
     $origin = Get-Origin $Object
     if (-not $origin.Row['vm_id']) { return }
