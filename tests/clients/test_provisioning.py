@@ -141,3 +141,10 @@ def test_every_object_of_a_renamed_vm_has_the_new_name(lab):
         $other = New-VM template 32MB -NoVHD; Set-VM clone -NewVMName final
         "$vm $($vm.MemoryStartup / 1MB) $other"
         """) == ["clone", "final 16 template"]
+
+
+def test_a_removed_vm_still_names_its_files(lab):
+    assert lab.script(r"""
+        $vm = New-VM past 16MB -Path C:\vms -NewVHDPath C:\vms\past.vhdx -NewVHDSizeBytes 1GB; Remove-VM past -Force
+        $vm.Path; $vm.HardDrives.Path; $vm.NetworkAdapters.VlanSetting.AccessVlanId
+        """) == [r"C:\vms\past", r"C:\vms\past.vhdx", "0"]

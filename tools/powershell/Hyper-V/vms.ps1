@@ -78,7 +78,7 @@ function Remove-VM {
         if ($AsJob) { return Invoke-AsJob $PSCmdlet }
         Invoke-OnHyperV $PSCmdlet VirtualMachine -From $VM {
             # Only behind the gateway can a script delete a disk as a file. Elsewhere, the disks go with their last VM.
-            if (Confirm-Change $PSCmdlet $args[0] -Ask) { Remove-ClusterObject $args[0] vms @{ disks = -not $env:FAILSIM_DRIVE } }
+            if (Confirm-Change $PSCmdlet $args[0] -Ask) { Remove-VirtualMachine $args[0] @{ disks = -not $env:FAILSIM_DRIVE } }
         }
     }
 }

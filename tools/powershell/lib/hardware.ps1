@@ -38,12 +38,21 @@ function Invoke-AsHyperV([scriptblock] $Request) {
 # Returns the object of the class hardware for a VM, or for the VM of a part.
 function Get-Hardware([object] $Object) {
     $origin = $Origins.GetOrCreateValue($Object)
+    if ($origin['LastHardware']) { return $origin.LastHardware }
     $key = "hardware/$($origin.Row.name)"
     $kept = $origin.Connection.Cache[$key]  # as Get-Row does
     $rows = $kept -and [Environment]::TickCount64 -lt $kept.Until ? $kept.Rows :
         (Read-Table $origin.Connection $key { Invoke-Api $args[0] GET objects, hardware, $origin.Row.name })
     if ($rows[0].error) { throw (New-Refusal ERROR_INVALID_DATA InvalidData $rows[0].error) }
     $rows[0]
+}
+
+# Scripts delete the files of a VM after the VM, so its objects keep their last hardware.
+function Remove-VirtualMachine([object] $Machine, [hashtable] $Body) {
+    $origin = Get-Origin $Machine
+    $hardware = Invoke-Api $origin.Connection GET objects, hardware, $origin.Row.name
+    Remove-ClusterObject $Machine vms $Body
+    foreach ($entry in $origin.Connection.VmObjects[$origin.Row.vm_id]) { (Get-Origin $entry.Key).LastHardware = $hardware }
 }
 
 # Sends /v1/vms/NAME/VERB for a VM, or for the VM of a part.

@@ -14,6 +14,7 @@ function Get-Part([object] $Machine, [string] $Kind) {
     foreach ($entry in & $Kinds[$Kind].Parts $hardware) {
         $part = New-ClusterObject $origin.Connection $Kind $origin.Row $entry
         $NameField.SetValue($part, [string] ($entry['name'] ?? $Kind.Substring('VM'.Length)))
+        if ($origin['LastHardware']) { (Get-Origin $part).LastHardware = $origin.LastHardware }
         $part
     }
 }
