@@ -31,6 +31,10 @@ New-EventLog Application mine; Write-EventLog Application mine 7 Warning late
 Get-EventLog Application -Newest 1 | % { "$($_.EventID) $($_.EntryType) $($_.Message)" }; (Get-WinEvent Application).ProviderName
 Remove-Item C:\Windows\System32\winevt -Recurse
 '@ } }
+        @{ Case = 'with the aliases of Windows PowerShell'; Out = 'node-1|node-1|New-PSDrive Invoke-CimMethod Set-WmiInstance|'; Job = @{ script = @'
+clear; (gin).CsName; $session = ncms node-1; $session.ComputerName; rcms $session
+"$((Get-Command mount, icim, swmi).ResolvedCommand.Name)"
+'@ } }
         @{ Case = 'with programs that it starts'; Out = '3|True|'; Job = @{ script = @'
 Start-Process explorer.exe C:\; Invoke-Item "$env:USERPROFILE\Desktop"; (Start-Process cmd '/c exit 3' -Wait -PassThru).ExitCode
 [bool] ((whoami /groups) -match 'S-1-16-12288')

@@ -4,7 +4,8 @@
     ModuleVersion     = '1.0'
     PowerShellVersion = '7.5'
     CmdletsToExport   = @()
-    AliasesToExport   = @('Add-WindowsFeature', 'gcim', 'gwmi', 'Remove-WindowsFeature')
+    AliasesToExport   = @('Add-WindowsFeature', 'gcai', 'gcim', 'gcms', 'gwmi', 'icim', 'iwmi', 'ncms', 'ncso', 'rcms',
+        'Remove-WindowsFeature', 'scim', 'swmi')
     FunctionsToExport = @(
         'Add-MpPreference', 'Clear-Disk', 'Clear-DnsClientCache', 'Connect-PSSession', 'Disable-NetAdapterBinding',
         'Disable-NetFirewallRule', 'Disable-StorageMaintenanceMode', 'Disable-WindowsOptionalFeature',

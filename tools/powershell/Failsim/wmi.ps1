@@ -111,5 +111,11 @@ function Get-CimAssociatedInstance {
     }
 }
 
-Set-Alias gwmi Get-WmiObject -WhatIf:$false
-if (-not $IsWindows) { Set-Alias gcim Get-CimInstance -WhatIf:$false }
+$WmiAliases = @{ gwmi = 'Get-WmiObject'; iwmi = 'Invoke-WmiMethod'; swmi = 'Set-WmiInstance' }
+if (-not $IsWindows) {
+    $WmiAliases += @{
+        gcai = 'Get-CimAssociatedInstance'; gcim = 'Get-CimInstance'; gcms = 'Get-CimSession'; icim = 'Invoke-CimMethod'
+        ncms = 'New-CimSession'; ncso = 'New-CimSessionOption'; rcms = 'Remove-CimSession'; scim = 'Set-CimInstance'
+    }
+}
+foreach ($alias in $WmiAliases.GetEnumerator()) { Set-Alias $alias.Key $alias.Value -WhatIf:$false }

@@ -4,7 +4,7 @@ $ErrorActionPreference = 'Stop'
 
 Import-Module "$PSScriptRoot/../lib/core.psm1"
 foreach ($part in '../lib/asked', 'console', 'output', 'sessions', 'jobs', 'powershell', 'cmd', 'launch', 'computer', 'registry', 'own_keys',
-    'policy', 'tools', 'copying', 'reg', 'hooks', 'disk_files', 'drives', 'tasks', 'new_object', 'runspaces') {
+    'policy', 'tools', 'copying', 'archives', 'reg', 'hooks', 'disk_files', 'drives', 'tasks', 'new_object', 'runspaces') {
     . "$PSScriptRoot/$part.ps1"
 }
 
@@ -32,8 +32,9 @@ foreach ($name in 'CimSession', 'Microsoft.Management.Infrastructure.CimSession'
 
 # On Linux PowerShell leaves these names to programs, which a job does not have.
 $Aliases = @{
-    ac = 'Add-Content'; cat = 'Get-Content'; compare = 'Compare-Object'; cp = 'Copy-Item'; diff = 'Compare-Object'
-    gsv = 'Get-Service'; kill = 'Stop-Process'; ls = 'Get-ChildItem'; mv = 'Move-Item'; ps = 'Get-Process'
+    ac = 'Add-Content'; cat = 'Get-Content'; clear = 'Clear-Host'; cnsn = 'Connect-PSSession'; compare = 'Compare-Object'
+    cp = 'Copy-Item'; cpp = 'Copy-ItemProperty'; diff = 'Compare-Object'; dnsn = 'Disconnect-PSSession'; gin = 'Get-ComputerInfo'
+    gsv = 'Get-Service'; kill = 'Stop-Process'; ls = 'Get-ChildItem'; mount = 'New-PSDrive'; mv = 'Move-Item'; ps = 'Get-Process'
     rm = 'Remove-Item'; rmdir = 'Remove-Item'; sasv = 'Start-Service'; sleep = 'Start-Sleep'; sort = 'Sort-Object'
     spsv = 'Stop-Service'; start = 'Start-Process'; tee = 'Tee-Object'; write = 'Write-Output'
 }
@@ -144,4 +145,4 @@ $ExecutionContext.InvokeCommand.CommandNotFoundAction = {
 Export-ModuleMember -Alias * -Function Invoke-WindowsProgram, Get-HostFact, Get-SpecialFolder, Resolve-HostEntry, Get-RegistryKey,
     Set-OwnKey, Remove-OwnKey, Join-Path, Split-Path, Get-Location, mkdir, *-ExecutionPolicy, Clear-Host, Complete-DiskFile, *-DmtfTime, *-ScheduledTask*, Start-Process, Invoke-Item,
     ImportSystemModules, Add-Asked, Read-DiskFile, ConvertTo-WindowsPath, Initialize-Runspace, Split-Argument, Find-Program, Invoke-Process, Get-DriveSpace,
-    Start-BitsTransfer
+    Start-BitsTransfer, Compress-Archive, Expand-Archive
