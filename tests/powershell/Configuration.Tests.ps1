@@ -69,7 +69,11 @@ Describe 'Configuration' {
     }
 
     It 'creates a role that has only a name and an address' {
-        $role = Add-ClusterServerRole plain -StaticAddress 10.0.0.8
+        foreach ($wrong in '10.0.0.8/33', '10.0.0.8/', 'plain') {
+            { Add-ClusterServerRole plain -StaticAddress $wrong -ErrorAction Stop } | Should -Throw "'$wrong' is not an address*"
+        }
+        $role = Add-ClusterServerRole plain -StaticAddress 10.0.0.8/20
+        (Get-ClusterResource 'IP Address 10.0.0.8' | Get-ClusterParameter SubnetMask).Value | Should -Be '255.255.240.0'
         $null = Add-ClusterResource transactions -Group plain -ResourceType 'Distributed Transaction Coordinator'
         ($role | Start-ClusterGroup | Get-ClusterResource).ForEach({ "$_ $($_.State)" }) | Should -Be 'IP Address 10.0.0.8 Online', 'plain Online', 'transactions Online'
         $role | Stop-ClusterGroup | Remove-ClusterGroup -RemoveResources -Force
@@ -159,8 +163,9 @@ Describe 'Configuration' {
     }
 
     It 'creates, stops, starts and removes another cluster' {
-        (New-Cluster second -Node HV1, HV2 -StaticAddress 10.0.0.5).Name | Should -Be 'second'
+        (New-Cluster second -Node HV1, HV2 -StaticAddress 10.0.0.5/16).Name | Should -Be 'second'
         try {
+            (Get-ClusterResource 'Cluster IP Address' -Cluster second | Get-ClusterParameter Address, SubnetMask).Value | Should -Be '10.0.0.5', '255.255.0.0'
             $null = Add-ClusterGenericScriptRole job -ScriptFilePath job.vbs -Cluster second
             Stop-Cluster second -Force
             { Get-ClusterNode -Cluster second } | Should -Throw '*not running*'

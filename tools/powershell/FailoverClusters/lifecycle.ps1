@@ -32,10 +32,11 @@ function Join-Computer([hashtable] $Connection, [string] $Name, [string[]] $Name
 # The nodes bring no disks and need no directory, so -NoStorage and -Force change nothing.
 function New-Cluster {
     [CmdletBinding()]
-    param([Parameter(Mandatory)] [string] $Name, [string[]] $Node = $env:COMPUTERNAME, [ipaddress[]] $StaticAddress, [string[]] $IgnoreNetwork,
+    param([Parameter(Mandatory)] [string] $Name, [string[]] $Node = $env:COMPUTERNAME, [string[]] $StaticAddress, [string[]] $IgnoreNetwork,
         [Alias('aap')] [string] $AdministrativeAccessPoint, [string] $ManagementPointNetworkType, [switch] $S2D, [switch] $NoStorage, [switch] $Force)
     Write-Unsimulated $PSCmdlet IgnoreNetwork, AdministrativeAccessPoint, ManagementPointNetworkType, S2D
     Invoke-Step $PSCmdlet {
+        $static = @(ConvertTo-AddressSetting $StaticAddress)
         $names = @($Node.ForEach({ $_ -in '.', 'localhost' ? $env:COMPUTERNAME : $_.Split('.')[0] }))
         if ($connection = Find-FreeComputer $names) { Join-Computer $connection $Name $names }
         else {
@@ -43,7 +44,7 @@ function New-Cluster {
             $null = Invoke-Program 'up', '--detach', "--name=$Name", "--nodes=$($names -join ',')"
             $connection = Get-Connection $Name
         }
-        if ($StaticAddress) { Set-PropertyValue $connection 'resource/Cluster IP Address' Address $StaticAddress[0] }
+        if ($static) { Set-Configuration $connection 'resource/Cluster IP Address' $static[0] }
         Get-ClusterObject $connection Cluster
     } $Name
 }

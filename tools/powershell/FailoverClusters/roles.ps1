@@ -14,13 +14,24 @@ function Add-RoleResource([object] $Group, [string] $Name, [string] $Type, [Coll
     if ($Dependency) { Invoke-Task $connection POST resources, $Name, depend @{ expression = $Dependency } }
 }
 
+# Returns the properties of an IP Address resource for each address, which may end in a prefix length: 10.0.0.5/24.
+function ConvertTo-AddressSetting([string[]] $Addresses) {
+    foreach ($text in $Addresses) {
+        $address, $length = $text.Split('/', 2)
+        if (-not ($address -as [ipaddress]) -or ($length ?? '24') -notmatch '^([1-9]|[12]\d|3[0-2])\z') {
+            throw (New-Refusal ERROR_INVALID_PARAMETER InvalidArgument "'$text' is not an address such as 10.0.0.5 or 10.0.0.5/24.")
+        }
+        @{ Address = "$([ipaddress] $address)"; SubnetMask = "$(ConvertTo-SubnetMask ($length ?? 24))" }
+    }
+}
+
 # Adds the addresses and the network name. Without -StaticAddress, each client network gets an address by DHCP.
-function Add-AccessPoint([object] $Group, [string[]] $Static, [string[]] $Ignored) {
+function Add-AccessPoint([object] $Group, [hashtable[]] $Static, [string[]] $Ignored) {
     $connection = (Get-Origin $Group).Connection
     $networks = @(Get-ClusterObject $connection ClusterNetwork).Where({ $_.Role -eq 'ClusterAndClient' -and "$($_.Address)/24" -notin $Ignored })
-    $addresses = foreach ($address in $Static ? $Static : @($networks.ForEach('Address') | Select-Object -Unique)) {
-        $name = Get-FreeName $connection "IP Address $address"
-        Add-RoleResource $Group $name 'IP Address' @{ Address = $address; SubnetMask = '255.255.255.0'; EnableDhcp = -not $Static }
+    $addresses = foreach ($setting in $Static ? $Static : (ConvertTo-AddressSetting @($networks.ForEach('Address') | Select-Object -Unique))) {
+        $name = Get-FreeName $connection "IP Address $($setting.Address)"
+        Add-RoleResource $Group $name 'IP Address' ($setting + @{ EnableDhcp = -not $Static })
         "[$name]"
     }
     Add-RoleResource $Group $Group.Name 'Network Name' @{ DnsName = $Group.Name; NetBiosName = $Group.Name } ($addresses -join ' or ')
@@ -38,6 +49,7 @@ function New-Role([Management.Automation.PSCmdlet] $Cmdlet, [hashtable] $Role) {
     $bound = $Cmdlet.MyInvocation.BoundParameters
     Invoke-Step $Cmdlet {
         $connection = Get-ClusterConnection $bound['InputObject'] $bound['Cluster']
+        $static = @(ConvertTo-AddressSetting $bound['StaticAddress'])
         $disks = @(foreach ($name in $bound['Storage']) { Find-ClusterObject $connection ClusterResource $name })
         foreach ($disk in $disks) { Assert-AvailableStorage $disk }
         $name = $bound['Name'] ?? (Get-FreeName $connection "$($connection.Label)$($Role.Suffix)")
@@ -46,7 +58,7 @@ function New-Role([Management.Automation.PSCmdlet] $Cmdlet, [hashtable] $Role) {
         Invoke-OrUndo {
             Set-Setting $group RoleType ([Microsoft.FailoverClusters.PowerShell.GroupType] $Role.GroupType)
             if ($Role['IsDistributed']) { Add-RoleResource $group $name 'Distributed Network Name' @{ DnsName = $name } }
-            else { Add-AccessPoint $group $bound['StaticAddress'] $bound['IgnoreNetwork'] }
+            else { Add-AccessPoint $group $static $bound['IgnoreNetwork'] }
             foreach ($disk in $disks) { Move-Resource $disk $name }
             if (-not $Role['Type']) { return }
             $properties = $Role['Properties'] ?? @{}
@@ -69,7 +81,7 @@ $StorageRoles = @{
 foreach ($command in $StorageRoles.Keys) {
     Add-Command $command {
         [CmdletBinding()]
-        param([string] $Name, [Parameter(Mandatory)] [string[]] $Storage, [ipaddress[]] $StaticAddress, [string[]] $IgnoreNetwork,
+        param([string] $Name, [Parameter(Mandatory)] [string[]] $Storage, [string[]] $StaticAddress, [string[]] $IgnoreNetwork,
             [ValidateRange('NonNegative')] [int] $Wait, [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster)
         process { New-Role $PSCmdlet $StorageRoles[$MyInvocation.MyCommand.Name].Clone() }
     }
@@ -77,7 +89,7 @@ foreach ($command in $StorageRoles.Keys) {
 
 function Add-ClusterServerRole {
     [CmdletBinding()]
-    param([string] $Name, [string[]] $Storage, [ipaddress[]] $StaticAddress, [string[]] $IgnoreNetwork, [ValidateRange('NonNegative')] [int] $Wait,
+    param([string] $Name, [string[]] $Storage, [string[]] $StaticAddress, [string[]] $IgnoreNetwork, [ValidateRange('NonNegative')] [int] $Wait,
         [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster)
     process { New-Role $PSCmdlet @{ GroupType = 'Unknown'; Suffix = 'Other' } }
 }
@@ -95,7 +107,7 @@ function Add-ClusterScaleOutFileServerRole {
 function Add-ClusterGenericApplicationRole {
     [CmdletBinding()]
     param([string] $Name, [Parameter(Mandatory)] [string] $CommandLine, [string] $Parameters, [string[]] $CheckpointKey,
-        [string[]] $Storage, [ipaddress[]] $StaticAddress, [string[]] $IgnoreNetwork, [ValidateRange('NonNegative')] [int] $Wait,
+        [string[]] $Storage, [string[]] $StaticAddress, [string[]] $IgnoreNetwork, [ValidateRange('NonNegative')] [int] $Wait,
         [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster)
     process {
         New-Role $PSCmdlet @{
@@ -107,7 +119,7 @@ function Add-ClusterGenericApplicationRole {
 
 function Add-ClusterGenericScriptRole {
     [CmdletBinding()]
-    param([string] $Name, [Parameter(Mandatory)] [string] $ScriptFilePath, [string[]] $Storage, [ipaddress[]] $StaticAddress,
+    param([string] $Name, [Parameter(Mandatory)] [string] $ScriptFilePath, [string[]] $Storage, [string[]] $StaticAddress,
         [string[]] $IgnoreNetwork, [ValidateRange('NonNegative')] [int] $Wait,
         [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster)
     process {
@@ -121,7 +133,7 @@ function Add-ClusterGenericScriptRole {
 function Add-ClusterGenericServiceRole {
     [CmdletBinding()]
     param([string] $Name, [Parameter(Mandatory)] [string] $ServiceName, [string[]] $CheckpointKey, [string[]] $Storage,
-        [ipaddress[]] $StaticAddress, [string[]] $IgnoreNetwork, [ValidateRange('NonNegative')] [int] $Wait,
+        [string[]] $StaticAddress, [string[]] $IgnoreNetwork, [ValidateRange('NonNegative')] [int] $Wait,
         [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster)
     process {
         New-Role $PSCmdlet @{

@@ -84,7 +84,7 @@ function Get-NetRoute {
             $gateways = @{}
             foreach ($one in Invoke-Wql $node root/cimv2 'SELECT * FROM Win32_NetworkAdapterConfiguration') { $gateways[$one.Index] = $one.DefaultIPGateway }
             $routes = foreach ($address in Get-ShownInstance $node $NetworkSpace MSFT_NetIPAddress) {
-                $mask = [ipaddress] "$(4GB - (1L -shl (32 - $address.PrefixLength)))"
+                $mask = ConvertTo-SubnetMask $address.PrefixLength
                 $ways = [ordered] @{ "$([ipaddress] (([ipaddress] $address.IPAddress).Address -band $mask.Address))/$($address.PrefixLength)" = '0.0.0.0' }
                 foreach ($gateway in $gateways[$address.InterfaceIndex]) { $ways['0.0.0.0/0'] = $gateway }
                 $gateways.Remove($address.InterfaceIndex)

@@ -73,3 +73,5 @@ function Stop-Node([object] $Node) {
     Invoke-NodeVerb (Get-Origin $Node).Connection stop (Get-Origin $Node).Row.name
     Wait-Outcome "$Node is not Down" { (Find-Computer $Node -EvenDown).State -eq 'Down' }
 }
+
+function ConvertTo-SubnetMask([int] $PrefixLength) { [ipaddress] "$(4GB - (1L -shl (32 - $PrefixLength)))" }
