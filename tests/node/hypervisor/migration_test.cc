@@ -92,12 +92,15 @@ class Throttle : public Migration {
     vm.parameters.set_downtime_limit_ns(100 * kMillisecond);
     vm.parameters.set_on_no_convergence(pb::NO_CONVERGENCE_THROTTLE);
   }
-  void stream() {
+  // The VM is modelled, so that its dirty pages follow from the elapsed time. On a busy machine, a
+  // real guest can write so slowly that the migration converges without a throttle.
+  void stream_until_throttled() {
+    vm.config.set_modelled(true);
+    vm.parameters.set_throttle_first_percent(99);
     start();
     begin_stream(one, 1, two, 2, vm);
-  }
-  std::uint32_t throttle_percent() {
-    return one.hypervisor().live(vm.name).statistics().throttle_percent();
+    one.await_that(
+        [&] { return one.hypervisor().live(vm.name).statistics().throttle_percent() == 99; });
   }
   // A guest that is left with one percent of its time takes a second for each count: twenty seconds
   // at least.
@@ -120,9 +123,7 @@ TEST_F(Throttle, MakesABusyGuestFit) {
 }
 
 TEST_F(Throttle, EndsWithTheTransferThatIsCanceled) {
-  vm.parameters.set_throttle_first_percent(99);
-  stream();
-  one.await_that([&] { return throttle_percent() == 99; });
+  stream_until_throttled();
   const Time before = boottime_now();
   one.order(vm.transfer(TransferRole::kSource, TransferStage::kDrop, 2));
   one.await_that([&] { return !one.hypervisor().live(vm.name).has_transfer(); });
@@ -131,9 +132,7 @@ TEST_F(Throttle, EndsWithTheTransferThatIsCanceled) {
 }
 
 TEST_F(Throttle, EndsWithTheTransferThatFails) {
-  vm.parameters.set_throttle_first_percent(99);
-  stream();
-  one.await_that([&] { return throttle_percent() == 99; });
+  stream_until_throttled();
   two.die();
   one.await(pb::TRANSFER_FAILED);
   expect_full_speed(one);

@@ -106,6 +106,7 @@ class Streams : public testing::TestWithParam<std::uint32_t> {
 TEST_P(Streams, EveryPageArrives) {
   vm.config.set_dirty_bytes_per_second(200 * kMebibyte);
   vm.config.set_working_set_bytes(0);
+  vm.parameters.set_max_rounds(3);  // A slow machine sends all memory again in every round.
   const TransferReport there = migrate(one, 1, two, 2, vm);
   EXPECT_EQ(there.statistics.digest(), pb::MigrationStatistics::DIGEST_MATCH) << there.error;
   const TransferReport back = migrate(two, 2, one, 1, vm);
