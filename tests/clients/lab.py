@@ -18,7 +18,7 @@ ENUMERATION = "http://schemas.xmlsoap.org/ws/2004/09/enumeration/"
 
 
 def run(*words, **options):
-    return subprocess.run([str(word) for word in words], capture_output=True, text=True, **options)
+    return subprocess.run([str(word) for word in words], capture_output=True, text=True, timeout=600, **options)
 
 
 def eventually(holds):

@@ -2,6 +2,7 @@
 
 #include "node/base/boottime.h"
 #include "node/hypervisor/page_stamp.h"
+#include "paced_world.h"
 #include "world.h"
 
 namespace failsim::node {
@@ -47,29 +48,42 @@ TEST_F(Migration, TwentyInARowKeepEveryPageAndTheCounter) {
   two.await_that([&] { return two.hypervisor().free_memory() == 256 * kMebibyte; });
 }
 
-TEST_F(Migration, AFullSpeedDirtierIsForcedOverAndStillWhole) {
-  vm.config.set_dirty_bytes_per_second(std::uint64_t{4} << 30);
-  vm.config.set_working_set_bytes(0);
-  vm.config.set_memory_bytes(16 * kMebibyte);
-  vm.parameters.set_bandwidth_bytes_per_second(64 * kMebibyte);
-  vm.parameters.set_downtime_limit_ns(10 * kMillisecond);  // 640 KiB at this bandwidth
+class FullSpeedDirtier : public testing::Test {
+ protected:
+  void stream() {
+    vm.config.set_dirty_bytes_per_second(std::uint64_t{4} << 30);
+    vm.config.set_working_set_bytes(0);
+    vm.config.set_memory_bytes(16 * kMebibyte);
+    vm.parameters.set_bandwidth_bytes_per_second(64 * kMebibyte);
+    vm.parameters.set_downtime_limit_ns(10 * kMillisecond);  // 640 KiB at this bandwidth
+    one.lease(kHour);
+    two.lease(kHour);
+    start(one, vm);
+    network.set_pacing(true);
+    begin_stream(one, 1, two, 2, vm);
+  }
+
+  VolumeInMemory volume;
+  PacedWorld network;
+  TestNode one{volume, 1, 256 * kMebibyte, nullptr, &network};
+  TestNode two{volume, 2, 256 * kMebibyte};
+  TestVm vm;
+};
+
+TEST_F(FullSpeedDirtier, IsForcedOverAndStillWhole) {
   vm.parameters.set_max_rounds(3);
-  start();
-  const TransferReport checked = migrate(one, 1, two, 2, vm);
+  stream();
+  one.await(pb::TRANSFER_CONVERGED);
+  network.set_pacing(false);
+  const TransferReport checked = switch_over(one, 1, two, 2, vm);
   EXPECT_EQ(checked.statistics.digest(), pb::MigrationStatistics::DIGEST_MATCH) << checked.error;
   EXPECT_TRUE(checked.statistics.forced_switch());
   EXPECT_NE(checked.statistics.downtime_cause(), "");
 }
 
-TEST_F(Migration, AFullSpeedDirtierThatMustConvergeIsGivenUpAndRunsOn) {
-  vm.config.set_dirty_bytes_per_second(std::uint64_t{4} << 30);
-  vm.config.set_working_set_bytes(0);
-  vm.config.set_memory_bytes(16 * kMebibyte);
-  vm.parameters.set_bandwidth_bytes_per_second(64 * kMebibyte);
-  vm.parameters.set_downtime_limit_ns(10 * kMillisecond);
+TEST_F(FullSpeedDirtier, ThatMustConvergeIsGivenUpAndRunsOn) {
   vm.parameters.set_on_no_convergence(pb::NO_CONVERGENCE_FAIL);
-  start();
-  begin_stream(one, 1, two, 2, vm);
+  stream();
   const TransferReport failed = one.await(pb::TRANSFER_FAILED);
   EXPECT_EQ(failed.task_result, static_cast<std::uint32_t>(VMTaskResult::kTimeOutError));
   EXPECT_NE(failed.error.find("what would do is"), std::string::npos) << failed.error;

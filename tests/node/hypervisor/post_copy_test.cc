@@ -6,6 +6,7 @@
 
 #include "node/base/boottime.h"
 #include "node/hypervisor/token_bucket.h"
+#include "paced_world.h"
 #include "world.h"
 
 namespace failsim::node {
@@ -15,26 +16,24 @@ using enum TransferRole;
 using enum TransferStage;
 
 // A network whose connections can all be broken, and the next ones refused, until it is healed.
-class CutWorld final : public SoundWorld {
+class CutWorld final : public PacedWorld {
  public:
   void cut(bool is_cut) { is_cut_.store(is_cut); }
 
   std::unique_ptr<DataFaults> connection_to(NodeId) override {
-    return std::make_unique<Connection>(is_cut_);
+    return std::make_unique<Connection>(*this);
   }
   bool forgets_page() override { return forgets_.exchange(false); }
   void forget_a_page() { forgets_.store(true); }
 
  private:
-  class Connection final : public DataFaults {
+  class Connection final : public PacedConnection {
    public:
-    explicit Connection(const std::atomic<bool>& is_cut) : is_cut_(is_cut) {}
+    explicit Connection(const CutWorld& world) : PacedConnection(world), is_cut_(world.is_cut_) {}
     bool is_broken() override {
       if (is_cut_.load()) was_cut_.store(true);
       return was_cut_.load();
     }
-    bool is_held() override { return false; }
-    void admit(iovec*, std::size_t) override {}
 
    private:
     const std::atomic<bool>& is_cut_;
@@ -59,13 +58,24 @@ class PostCopy : public testing::Test {
 
   // Long enough to interfere, whatever else the machine does.
   void follow_slowly() { vm.parameters.set_bandwidth_bytes_per_second(6 * kMebibyte); }
-  // The guest executes at the target, the source serves.
-  void come_to_post_copy() {
+  void stream_one_round() {
     one.lease(kHour);
     two.lease(kHour);
     start(one, vm);
+    network.set_pacing(!vm.config.modelled());
     begin_stream(one, 1, two, 2, vm);
     EXPECT_TRUE(one.await(pb::TRANSFER_CONVERGED).post_copy);
+    network.set_pacing(false);
+  }
+  void lift_following_limit() {
+    vm.parameters.set_bandwidth_bytes_per_second(0);
+    TransferOrder lifted = vm.transfer(kSource, kFinish, 2);
+    lifted.post_copy = true;
+    one.order(lifted);
+  }
+  // The guest executes at the target, the source serves.
+  void come_to_post_copy() {
+    stream_one_round();
     if (following_limit) vm.parameters.set_bandwidth_bytes_per_second(*following_limit);
     TransferOrder finish = vm.transfer(kSource, kFinish, 2);
     finish.post_copy = true;
@@ -76,7 +86,7 @@ class PostCopy : public testing::Test {
     ++vm.epoch.counter;  // Complete
     two.order(vm.want(pb::GUEST_RUNNING, pb::ORIGIN_IMAGE));
     one.order(vm.want(pb::GUEST_ABSENT));
-    resumed = two.await(pb::TRANSFER_RESUMED);
+    two.await(pb::TRANSFER_RESUMED);
   }
   TransferReport end() {
     const TransferReport here = two.await(pb::TRANSFER_HOLDS_PAGES);
@@ -101,16 +111,14 @@ class PostCopy : public testing::Test {
   std::optional<std::uint64_t> following_limit;  // from the order to finish on
   Time finish_ordered = 0;
   TransferReport held;
-  TransferReport resumed;
 };
 
 TEST_F(PostCopy, TheGuestRunsWhileItsPagesFollowAndEveryPageIsAsItWas) {
+  following_limit = 1024;  // A guest that waited for all pages would not resume in time.
   come_to_post_copy();
   EXPECT_GT(held.statistics.remaining_bytes(), kMebibyte);
-  EXPECT_LT(resumed.statistics.downtime_ns(),
-            static_cast<Duration>(held.statistics.remaining_bytes()) * kSecond /
-                static_cast<Duration>(32 * kMebibyte))
-      << "it waited for the pages";
+  expect_alive(two);
+  lift_following_limit();
   const TransferReport here = end();
   EXPECT_EQ(here.statistics.followed_pages(), held.statistics.remaining_bytes() / kPageBytes);
   EXPECT_GT(here.statistics.requested_pages(), 0u);
@@ -151,10 +159,7 @@ TEST_F(PostCopy, PagesFollowFasterAsSoonAsTheirLimitIsLifted) {
   vm.config.set_modelled(true);
   following_limit = 1024;  // which would take hours
   come_to_post_copy();
-  vm.parameters.set_bandwidth_bytes_per_second(0);
-  TransferOrder lifted = vm.transfer(kSource, kFinish, 2);
-  lifted.post_copy = true;
-  one.order(lifted);
+  lift_following_limit();
   end();
 }
 
@@ -201,14 +206,7 @@ TEST_F(PostCopy, TheSourceNeverRunsItAgain) {
 }
 
 TEST_F(PostCopy, AnAbortBeforeTheChangeOfOwnerLetsTheSourceGoOn) {
-  one.lease(kHour);
-  two.lease(kHour);
-  one.order(vm.want(pb::GUEST_RUNNING));
-  one.await(pb::CONDITION_RUNNING);
-  two.order(vm.transfer(kTarget, kPrepare, 1));
-  two.await(pb::TRANSFER_READY);
-  one.order(vm.transfer(kSource, kStream, 2));
-  one.await(pb::TRANSFER_CONVERGED);
+  stream_one_round();
   TransferOrder finish = vm.transfer(kSource, kFinish, 2);
   finish.post_copy = true;
   one.order(finish);

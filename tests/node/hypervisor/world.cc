@@ -260,11 +260,16 @@ void abort_transfer(TestNode& source, NodeId source_id, TestNode& target, NodeId
 
 TransferReport migrate(TestNode& source, NodeId source_id, TestNode& target, NodeId target_id,
                        TestVm& vm, TransferReport* converged) {
-  using enum TransferRole;
-  using enum TransferStage;
   begin_stream(source, source_id, target, target_id, vm);
   const TransferReport said = source.await(pb::TRANSFER_CONVERGED);
   if (converged != nullptr) *converged = said;
+  return switch_over(source, source_id, target, target_id, vm);
+}
+
+TransferReport switch_over(TestNode& source, NodeId source_id, TestNode& target, NodeId target_id,
+                           TestVm& vm) {
+  using enum TransferRole;
+  using enum TransferStage;
   source.order(vm.transfer(kSource, kFinish, target_id));
   source.await(pb::TRANSFER_RELEASED);
   target.await(pb::TRANSFER_HOLDS_ALL);

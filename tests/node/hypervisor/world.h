@@ -135,5 +135,8 @@ void abort_transfer(TestNode& source, NodeId source_id, TestNode& target, NodeId
 // page has been checked. `converged`, if given, gets what the source said then.
 TransferReport migrate(TestNode& source, NodeId source_id, TestNode& target, NodeId target_id,
                        TestVm& vm, TransferReport* converged = nullptr);
+// The part of migrate() that follows the source's report TRANSFER_CONVERGED.
+TransferReport switch_over(TestNode& source, NodeId source_id, TestNode& target, NodeId target_id,
+                           TestVm& vm);
 
 }  // namespace failsim::node
