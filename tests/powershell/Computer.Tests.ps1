@@ -65,14 +65,18 @@ Describe 'Computer' {
         $null = New-VMSwitch team -NetAdapterName 'Ethernet 1'
         Rename-VMNetworkAdapter -ManagementOS -Name team -NewName Management
         Add-VMNetworkAdapter -ManagementOS -Name Live -SwitchName team -Passthru | Set-VMNetworkAdapterVlan -Access -VlanId 12
-        Set-VMNetworkAdapter -ManagementOS -Name L* -MinimumBandwidthWeight 40
-        $null = New-NetIPAddress 10.2.0.1 -InterfaceAlias 'vEthernet (Live)' -PrefixLength 24
+        Set-VMNetworkAdapter -ManagementOS -Name L* -MinimumBandwidthWeight 40 -DhcpGuard On
+        $null = New-NetIPAddress 10.2.0.1 -InterfaceAlias 'vEthernet (Live)' -PrefixLength 24 -SkipAsSource $false
+        { New-NetIPAddress 10.2.0.2 -InterfaceAlias 'vEthernet (Live)' -SkipAsSource $true } | Should -Throw '*not simulated*'
         Rename-VMSwitch team set
         $adapters = Get-VMNetworkAdapter -ManagementOS
         $adapters.ForEach({ "$($_.Name) $($_.SwitchName) $($_.VlanSetting.AccessVlanId)" }) | Should -Be 'Management set 0', 'Live set 12'
         (Get-VMNetworkAdapter -ManagementOS Live).Name | Should -Be Live
         $adapters[1].BandwidthSetting.MinimumBandwidthWeight | Should -Be 40
+        "$($adapters.DhcpGuard)" | Should -Be 'Off On'
         (Get-NetIPAddress -InterfaceAlias 'vEthernet (Live)').IPAddress | Should -Be '10.2.0.1'
+        $configuration = Get-NetIPConfiguration 'vEthernet (Live)'
+        "$($configuration.IPv4Address.IPv4Address) $($configuration.NetAdapter.MediaConnectionState)" | Should -Be '10.2.0.1 Connected'
         Remove-VMNetworkAdapter -ManagementOS -Name Management
         (Get-VMSwitch set).AllowManagementOS | Should -BeFalse
         (Get-NetAdapter v*).Name | Should -Be 'vEthernet (Live)'

@@ -71,14 +71,22 @@ Describe 'Provisioning' {
         (New-VHD top.vhdx -ParentPath base.vhdx | Merge-VHD -Passthru).Path | Should -Be $root\base.vhdx
         { Get-VHD top.vhdx } | Should -Throw '*not an existing*'
         { Merge-VHD base.vhdx } | Should -Throw '*not a differencing disk*'
-        Remove-VM moved -Force
+        (Remove-VM moved -Force -Passthru).Name | Should -Be moved
     }
 
     It 'stores NAT networks, firewall rules and exclusions for each node' {
         $null = New-NetNat 'a/b;c=*' -InternalIPInterfaceAddressPrefix 10.0.0.0/24
         (Get-NetNat).Name, @(Get-NetNat -CimSession node-2).Count | Should -Be 'a/b;c=*', 0
+        $mapping = @{ NatName = 'a/b;c=*'; ExternalIPAddress = '0.0.0.0/24'; InternalIPAddress = '10.0.0.2' }
+        $web = Add-NetNatStaticMapping @mapping -Protocol tcp -ExternalPort 8080 -InternalPort 80
+        "$($web.StaticMappingID) $($web.Protocol) $($web.ExternalIPAddress) $($web.InternalPort)" | Should -Be '0 TCP 0.0.0.0 80'
+        { Add-NetNatStaticMapping @mapping -Protocol TCP -ExternalPort 8080 } | Should -Throw '*exists*'
+        { Add-NetNatStaticMapping @mapping -Protocol TCP -ExternalPort 1 -CimSession node-2 } | Should -Throw '*no NAT network*'
+        $null = Add-NetNatStaticMapping @mapping -Protocol UDP -ExternalPort 8080
+        $web | Remove-NetNatStaticMapping -Confirm:$false
+        Get-NetNatStaticMapping | ForEach-Object { "$($_.StaticMappingID) $($_.InternalPort)" } | Should -Be '1 8080'
         Get-NetNat | Remove-NetNat
-        Get-NetNat | Should -BeNullOrEmpty
+        @(Get-NetNat; Get-NetNatStaticMapping) | Should -BeNullOrEmpty
         New-NetFirewallRule -DisplayName probe -LocalPort 80, 443 -CimSession node-2 | Disable-NetFirewallRule
         (Get-NetFirewallRule -Enabled False -CimSession node-2).LocalPort | Should -Be 80, 443
         Set-NetFirewallProfile Public -Enabled False
@@ -88,6 +96,41 @@ Describe 'Provisioning' {
         (Get-MpPreference).ExclusionPath | Should -Be C:\b
         Set-VMKeyProtector old -ComputerName node-3 -KeyProtector (New-HgsGuardian own -GenerateCertificates | New-HgsKeyProtector).RawData
         (Get-VMSecurity old -ComputerName node-3).HasKeyProtector | Should -BeTrue
+    }
+
+    It 'records when the signatures of Defender were updated' {
+        $before = (Get-Date).AddMilliseconds(-1)
+        Update-MpSignature -CimSession node-2
+        $first, $second = Get-MpComputerStatus -CimSession node-1, node-2
+        $first.AntivirusSignatureLastUpdated | Should -Be (Get-CimInstance Win32_OperatingSystem).LastBootUpTime
+        $second.AntivirusSignatureLastUpdated | Should -BeGreaterThan $before
+    }
+
+    It 'keeps the state of an extension with its switch' {
+        $switch = New-VMSwitch filtered -SwitchType Private
+        $switch.Extensions.Enabled | Should -Be $false, $false, $true
+        (Enable-VMSwitchExtension -VMSwitchName filtered -Name '*Filtering*').Running | Should -BeTrue
+        $null = $switch | Get-VMSwitchExtension -Name *Capture | Disable-VMSwitchExtension
+        { $switch | Enable-VMSwitchExtension other } | Should -Throw '*no extension*'
+        Rename-VMSwitch filtered renamed
+        (Get-VMSwitchExtension renamed).Enabled | Should -Be $true, $false, $false
+        Get-VMNetworkAdapter -ManagementOS | Should -BeNullOrEmpty
+        Remove-VMSwitch renamed -Force
+    }
+
+    It 'reports a full volume and a stopped node as health faults' {
+        { Get-HealthFault } | Should -Throw '*Enable-ClusterS2D*'
+        Enable-ClusterS2D
+        Get-HealthFault | Should -BeNullOrEmpty
+        $null = New-Volume -FriendlyName tight -Size 1GB
+        $null = New-VHD C:\ClusterStorage\tight\large.vhdx 850MB -Fixed
+        $null = Invoke-Failsim node stop node-3
+        Get-HealthFault | ForEach-Object { "$($_.FaultType) $($_.PerceivedSeverity)" } |
+            Should -Be 'Microsoft.Health.FaultType.Server.Down Critical', 'Microsoft.Health.FaultType.Volume.Capacity Minor'
+        $null = Invoke-Failsim node start node-3
+        $null = Invoke-Failsim disk delete C:\ClusterStorage\tight\large.vhdx
+        $null = Invoke-Failsim volume remove tight
+        Disable-ClusterS2D
     }
 
     It 'repeats the change of a list that another client has changed meanwhile' {
@@ -122,14 +165,18 @@ Describe 'Provisioning' {
     }
 
     It 'stores further settings of a host, and shows the port of an adapter in WMI' {
-        Set-VMReplicationServer $true -KerberosAuthenticationPort 8080 -ComputerName node-3
+        (Set-VMReplicationServer $true -KerbAuthPort 8080 -ComputerName node-3 -Passthru).ComputerName | Should -Be node-3
         (Get-VMReplicationServer node-2, node-3).KerberosAuthenticationPort | Should -Be 80, 8080
+        (Get-VMReplicationServer node-3 | ForEach-Object { "$($_.RepEnabled) $($_.AuthType) $($_.KerbAuthPort)" }) | Should -Be 'True Kerberos 8080'
         (Set-VMHost -ResourceMeteringSaveInterval 02:00:00 -Passthru).ResourceMeteringSaveInterval.Hours | Should -Be 2
         Add-VMMigrationNetwork 10.1.0.0/16 7
         (Get-VMMigrationNetwork 10.*).Priority | Should -Be 7
-        Remove-VMMigrationNetwork 10.*
+        (Set-VMMigrationNetwork 10.1.0.0/16 10.2.0.0/16 -Passthru).Priority | Should -Be 7
+        Set-VMMigrationNetwork 10.* -NewPriority 0
+        (Get-VMMigrationNetwork -Priority 0).Subnet | Should -Be 10.2.0.0/16
+        (Remove-VMMigrationNetwork 10.* -Passthru).Subnet | Should -Be 10.2.0.0/16
         $team = New-VMSwitch teamed -NetAdapterName (Get-NetAdapter -Physical).Name -EnableEmbeddedTeaming $true
-        Set-VMSwitchTeam teamed -LoadBalancingAlgorithm Dynamic
+        (Set-VMSwitchTeam teamed -LoadBalancingAlgorithm Dynamic -Passthru).Name | Should -Be teamed
         (Get-VMSwitchTeam teamed).LoadBalancingAlgorithm | Should -Be Dynamic
         Add-VMNetworkAdapter made teamed tagged -Passthru | Set-VMNetworkAdapterVlan -VlanId 77
         $port = Get-CimInstance Msvm_EthernetSwitchPortVlanSettingData -Namespace root/virtualization/v2 -Filter 'AccessVlanId = 77' | Get-CimAssociatedInstance
@@ -197,7 +244,7 @@ Describe 'Provisioning' {
 
     It 'is compared with a host, and moves to it' {
         $team = New-VMSwitch team -NetAdapterName (Get-NetAdapter)[0].Name -EnableEmbeddedTeaming $true -Notes first
-        Add-VMSwitchTeamMember team (Get-NetAdapter)[1].Name
+        (Add-VMSwitchTeamMember team (Get-NetAdapter)[1].Name -Passthru).Name | Should -Be team
         (Get-VMSwitchTeam team).NetAdapterInterfaceDescription | Should -Be (Get-NetAdapter -Physical).InterfaceDescription
         (Get-VMNetworkAdapter -ManagementOS).MacAddress | Should -Be (Get-NetAdapter 'vEthernet (team)').PermanentAddress
         Set-VMSwitch team -AllowManagementOS $false

@@ -26,7 +26,7 @@ function Add-ClusterGroup {
 # New-VM has clustered its VM already. For such a VM, this only returns the role.
 function Add-ClusterVirtualMachineRole {
     [CmdletBinding()]
-    param([Alias('VirtualMachine')] [string] $VMName, [string] $Name, [guid] $VMId,
+    param([Alias('VirtualMachine', 'VM')] [string] $VMName, [string] $Name, [guid] $VMId,
         [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster)
     process {
         Invoke-OnCluster $PSCmdlet VirtualMachine -By VMName {

@@ -15,7 +15,7 @@ function Invoke-OnOwned([Management.Automation.PSCmdlet] $Cmdlet, [scriptblock] 
 function Get-ClusterOwnerNode {
     [CmdletBinding(DefaultParameterSetName = 'Group')]
     param([Parameter(ParameterSetName = 'Group')] [string] $Group,
-        [Parameter(ParameterSetName = 'Resource')] [string] $Resource,
+        [Parameter(ParameterSetName = 'Resource')] [Alias('Res')] [string] $Resource,
         [Parameter(ParameterSetName = 'Type')] [Alias('ResType')] [string] $ResourceType,
         [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster)
     process {

@@ -15,7 +15,7 @@ function Get-ClusterResourceType {
 function Add-ClusterResource {
     [CmdletBinding()]
     param([Parameter(Mandatory)] [string] $Name, [string] $Group,
-        [Parameter(Mandatory)] [Alias('Type')] [string] $ResourceType,
+        [Parameter(Mandatory)] [Alias('Type', 'ResType')] [string] $ResourceType,
         [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster, [switch] $SeparateMonitor)
     process {
         Invoke-OnCluster $PSCmdlet ClusterGroup -By Group {

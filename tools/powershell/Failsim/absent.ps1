@@ -6,7 +6,7 @@ $AbsentCommands = 'Get-InitiatorPort', 'Get-IscsiConnection', 'Get-IscsiSession'
     'Get-NetAdapterSriov', 'Get-NetAdapterVmq', 'Get-NetLbfoTeam', 'Get-NetLbfoTeamMember', 'Get-NetQosFlowControl',
     'Get-NetQosPolicy', 'Get-NetQosTrafficClass', 'Get-SmbConnection', 'Get-SmbMultichannelConnection',
     'Get-SmbOpenFile', 'Get-SmbSession', 'Get-StorageEnclosure', 'Get-StorageJob',
-    'Get-NetNatStaticMapping', 'Get-StorageQosFlow', 'Get-StorageQosPolicy', 'Get-StorageTier'
+    'Get-StorageQosFlow', 'Get-StorageQosPolicy', 'Get-StorageTier'
 foreach ($command in $AbsentCommands) {
     Add-Command $command {
         [CmdletBinding()]

@@ -44,7 +44,7 @@ function New-NetFirewallRule {
         [string[]] $InterfaceAlias, [string] $Program, [string] $Service, [Alias('CimSession')] [psobject[]] $ComputerName)
     $rule = [ordered] @{ DisplayName = $DisplayName; DisplayGroup = $Group; Enabled = $Enabled; Profile = $Profiles -join ', '; Direction = $Direction; Action = $Action }
     foreach ($key in $PSBoundParameters.Keys -match '^(Description|Protocol|Local|Remote|Icmp|Interface|Program|Service)') { $rule[$key] = $PSBoundParameters[$key] }
-    New-HostObject $PSCmdlet $Name $rule
+    New-HostObject $PSCmdlet $Name { $rule }
 }
 
 function Select-FirewallProfile([Management.Automation.PSCmdlet] $Cmdlet, [object] $Node) {

@@ -14,6 +14,7 @@ function Get-NetAdapter {
                     InterfaceAlias = $adapter.Name; ifAlias = $adapter.Name; ifIndex = $adapter.InterfaceIndex; ifDesc = $adapter.InterfaceDescription
                     Status = $adapter.InterfaceOperationalStatus -eq 'Up' ? 'Up' : 'Disconnected'
                     MacAddress = $adapter.PermanentAddress -replace '..(?!$)', '$0-'; LinkSpeed = "$($adapter.Speed / 1e9) Gbps"
+                    MediaConnectionState = $adapter.InterfaceOperationalStatus -eq 'Up' ? 'Connected' : 'Disconnected'
                 })
         }
         Select-Matching $PSCmdlet @($adapters) @{ Name = 'Name'; InterfaceDescription = 'InterfaceDescription'; InterfaceIndex = 'InterfaceIndex' }
@@ -28,7 +29,9 @@ function Get-NetIPAddress {
         [Alias('CimSession')] [psobject[]] $ComputerName)
     process {
         Invoke-OnComputer $PSCmdlet {
-            Select-Matching $PSCmdlet @(Get-ShownInstance $args[0] $NetworkSpace MSFT_NetIPAddress) @{
+            $addresses = Get-ShownInstance $args[0] $NetworkSpace MSFT_NetIPAddress |
+                Add-Member AliasProperty IPv4Address IPAddress -PassThru | Add-Member AliasProperty ifIndex InterfaceIndex -PassThru
+            Select-Matching $PSCmdlet @($addresses) @{
                 IPAddress = 'IPAddress'; InterfaceAlias = 'InterfaceAlias'; InterfaceIndex = 'InterfaceIndex'; AddressFamily = 'AddressFamily'
                 AddressState = 'AddressState'; PrefixOrigin = 'PrefixOrigin'; SkipAsSource = 'SkipAsSource'
             }

@@ -48,12 +48,13 @@ function New-NetIPAddress {
         [Parameter(Mandatory, ParameterSetName = 'Alias')] [Alias('ifAlias')] [string] $InterfaceAlias,
         [Parameter(Mandatory, ParameterSetName = 'Index')] [Alias('ifIndex')] [uint32] $InterfaceIndex,
         [Parameter(Mandatory, ParameterSetName = 'Object', ValueFromPipeline)] [psobject] $InputObject,
-        [ipaddress] $DefaultGateway, [ValidateSet('IPv4')] [string] $AddressFamily, [ValidateSet('Unicast')] [string] $Type,
+        [ipaddress] $DefaultGateway, [ValidateSet('IPv4')] [string] $AddressFamily, [ValidateSet('Unicast')] [string] $Type, [bool] $SkipAsSource,
         [Alias('CimSession')] [psobject[]] $ComputerName)
     process {
         Invoke-OnAdapter $PSCmdlet {
             param([object] $node, [psobject] $adapter)
             if ($IPAddress.AddressFamily -ne 'InterNetwork') { throw (New-Lack feature IPv6 'IPv6 is not simulated.') }
+            if ($SkipAsSource) { throw (New-Lack parameter 'New-NetIPAddress -SkipAsSource' 'An address that is skipped as a source is not simulated.') }
             if ("$IPAddress" -in (Get-NetIPAddress -ComputerName $node).IPAddress) {
                 throw (New-Refusal ERROR_ALREADY_EXISTS ResourceExists "$node already has the address $IPAddress.")
             }

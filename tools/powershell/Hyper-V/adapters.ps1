@@ -70,7 +70,10 @@ function Set-VMNetworkAdapter {
         [Alias('VmmqEnabled')] [bool] $VmmqEnabledRequested, [Alias('VmmqQueuePairs')] [uint32] $VmmqQueuePairsRequested,
         [string[]] $MandatoryFeatureId, [ValidateSet('', 'Primordial')] [string] $ResourcePoolName, [pscredential[]] $Credential)
     process {
-        if (Test-ManagementCall $PSCmdlet) { return Edit-ManagementAdapter $PSCmdlet $BandwidthSettings.Keys { Get-GivenProperty $PSCmdlet $BandwidthSettings } }
+        if (Test-ManagementCall $PSCmdlet) {
+            $stored = $BandwidthSettings + $OnOffSettings
+            return Edit-ManagementAdapter $PSCmdlet $stored.Keys { Get-GivenProperty $PSCmdlet $stored }
+        }
         $changes = Get-Body $PSCmdlet @{ MacAddressSpoofing = 'mac_spoofing'; DhcpGuard = 'dhcp_guard'; RouterGuard = 'router_guard' }
         if ($StaticMacAddress -or $DynamicMacAddress) { $changes.mac = $StaticMacAddress }
         if ($MandatoryFeatureId) { Write-Unsimulated $PSCmdlet MandatoryFeatureId }

@@ -33,7 +33,8 @@ function Compare-VM {
     param([Parameter(Mandatory, ValueFromPipeline)] [Alias('Name', 'VM', 'Path')] [psobject[]] $VMName,
         [Alias('DestinationCimSession')] [psobject] $DestinationHost, [Alias('CimSession')] [psobject[]] $ComputerName,
         [switch] $Register, [switch] $Copy, [switch] $GenerateNewId,
-        [string] $VhdDestinationPath, [string] $VhdSourcePath, [string] $VirtualMachinePath, [string] $SmartPagingFilePath, [string] $SnapshotFilePath,
+        [string] $VhdDestinationPath, [string] $VhdSourcePath, [string] $VirtualMachinePath, [string] $SmartPagingFilePath,
+        [Alias('CheckpointFileLocation', 'SnapshotFileLocation')] [string] $SnapshotFilePath,
         [pscredential] $DestinationCredential, [pscredential[]] $Credential)
     process {
         if (-not $DestinationHost) {

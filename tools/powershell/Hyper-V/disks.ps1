@@ -35,7 +35,7 @@ function Get-DiskPath([hashtable] $Connection, [psobject] $Source) {
 
 function Get-VHD {
     [CmdletBinding()]
-    param([Parameter(Mandatory, ValueFromPipeline)] [Alias('VMId', 'FullName')] [psobject[]] $Path, [Alias('CimSession')] [psobject[]] $ComputerName,
+    param([Parameter(Mandatory, ValueFromPipeline)] [Alias('VMId', 'FullName', 'Id')] [psobject[]] $Path, [Alias('CimSession')] [psobject[]] $ComputerName,
         [pscredential[]] $Credential)
     process {
         foreach ($node in Invoke-OnComputer $PSCmdlet { $args[0] }) {

@@ -32,7 +32,7 @@ function Add-Drive([Management.Automation.PSCmdlet] $Cmdlet, [object] $Machine, 
 foreach ($command in 'Get-VMHardDiskDrive', 'Get-VMDvdDrive') {
     Add-Command $command {
         [CmdletBinding()]
-        param([Parameter(Mandatory, ValueFromPipeline)] [Alias('VM', 'VMDriveController', 'VMSnapshot')] [psobject[]] $VMName,
+        param([Parameter(Mandatory, ValueFromPipeline)] [Alias('VM', 'VMDriveController', 'VMSnapshot', 'VMCheckpoint')] [psobject[]] $VMName,
             [Microsoft.HyperV.PowerShell.ControllerType] $ControllerType, [int] $ControllerNumber, [int] $ControllerLocation,
             [Alias('CimSession')] [psobject[]] $ComputerName, [pscredential[]] $Credential)
         process { Invoke-OnDrive $PSCmdlet { $args[0] } }

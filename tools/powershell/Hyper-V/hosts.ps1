@@ -77,40 +77,6 @@ function Get-VMHostNumaNode {
     }
 }
 
-function Get-VMMigrationNetwork {
-    [CmdletBinding()]
-    param([string[]] $Subnet = '*', [Alias('CimSession')] [psobject[]] $ComputerName, [pscredential[]] $Credential)
-    Invoke-OnComputer $PSCmdlet {
-        param([object] $node)
-        $connection, $priority = (Get-Origin $node).Connection, 0
-        $excluded = Get-PropertyValue $connection cluster MigrationExcludeNetworks
-        $usable = @(Get-Related $node ClusterNetworkInterface).Where({ $_.Network.Name -notin $excluded -and $_.Network.Id -notin $excluded })
-        $ofCluster = foreach ($interface in $usable) { @{ Name = "$($interface.Address)/32"; Priority = ++$priority } }
-        foreach ($one in Get-HostObject $node MigrationNetwork $ofCluster) {
-            if ($Subnet.Where({ $one.Name -like $_ })) { [pscustomobject] @{ Subnet = $one.Name; Priority = $one.Priority; ComputerName = $node.Name } }
-        }
-    }
-}
-
-# The cluster chooses the networks of its own migrations, so an added subnet has no effect.
-function Add-VMMigrationNetwork {
-    [CmdletBinding(SupportsShouldProcess)]
-    param([Parameter(Mandatory)] [ValidatePattern('^[\d.]+(/\d+)?$')] [string] $Subnet, [uint32] $Priority,
-        [Alias('CimSession')] [psobject[]] $ComputerName, [pscredential[]] $Credential)
-    Invoke-OnComputer $PSCmdlet { if (Confirm-Change $PSCmdlet $Subnet) { Set-HostObject $args[0] MigrationNetwork $Subnet @{ Priority = $Priority } } }
-}
-
-function Remove-VMMigrationNetwork {
-    [CmdletBinding(SupportsShouldProcess)]
-    param([Parameter(Mandatory)] [string] $Subnet, [Alias('CimSession')] [psobject[]] $ComputerName, [pscredential[]] $Credential)
-    Invoke-OnComputer $PSCmdlet {
-        $missing = New-Refusal ObjectNotFound ObjectNotFound "No script has added the subnet '$Subnet'."
-        foreach ($one in Select-Named @(Get-HostObject $args[0] MigrationNetwork) $Subnet $missing) {
-            if (Confirm-Change $PSCmdlet $one.Name) { Remove-HostObject $args[0] MigrationNetwork $one.Name }
-        }
-    }
-}
-
 # No node has hardware that it could pass to a guest, so these lists are empty.
 foreach ($command in 'Get-VMHostAssignableDevice', 'Get-VMHostPartitionableGpu', 'Get-VMSan') {
     Add-Command $command {

@@ -1,18 +1,21 @@
 # The virtual adapters of the node itself, which the cmdlets of adapters.ps1 reach with -ManagementOS.
 
 $BandwidthSettings = @{ MinimumBandwidthWeight = 'MinimumBandwidthWeight'; MinimumBandwidthAbsolute = 'MinimumBandwidthAbsolute'; MaximumBandwidth = 'MaximumBandwidth' }
+$OnOffSettings = @{ AllowTeaming = 'AllowTeaming'; DhcpGuard = 'DhcpGuard'; IeeePriorityTag = 'IeeePriorityTag'; MacAddressSpoofing = 'MacAddressSpoofing'; RouterGuard = 'RouterGuard' }
 
 function Get-ManagementAdapter([object] $Node) {
     foreach ($adapter in @(Failsim\Get-NetAdapter -ComputerName $Node.Name).Where({ $_.Virtual })) {
         $settings, $switch = (Get-AdapterSetting $Node $adapter.DeviceID), ($adapter.DeviceID -replace '^switch/[^/]*/|#\d+\z')
         $vlan, $bandwidth = [int] $settings['VlanId'], [ordered] @{}
         foreach ($name in $BandwidthSettings.Keys | Sort-Object) { $bandwidth[$name] = [long] $settings[$name] }
-        [pscustomobject] @{
+        $fields = [ordered] @{
             PSTypeName = 'Microsoft.HyperV.PowerShell.VMInternalNetworkAdapter'
             Name = $settings['Name'] ?? $switch; IsManagementOs = $true; VMName = $null; SwitchName = $switch; MacAddress = $adapter.PermanentAddress
             Status = 'Ok'; ComputerName = $Node.Name; DeviceId = $adapter.DeviceID; BandwidthSetting = $bandwidth.Values -ne 0 ? [pscustomobject] $bandwidth : $null
             VlanSetting = [pscustomobject] @{ OperationMode = [Microsoft.HyperV.PowerShell.VMNetworkAdapterVlanMode] ($vlan ? 'Access' : 'Untagged'); AccessVlanId = $vlan }
         }
+        foreach ($name in $OnOffSettings.Keys | Sort-Object) { $fields[$name] = [Microsoft.HyperV.PowerShell.OnOffState] ($settings[$name] ?? 'Off') }
+        [pscustomobject] $fields
     }
 }
 

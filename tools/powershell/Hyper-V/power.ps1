@@ -63,7 +63,7 @@ function Restart-VM {
         [Parameter(Mandatory, ParameterSetName = 'Object', Position = 0, ValueFromPipeline)]
         [Microsoft.HyperV.PowerShell.VirtualMachine[]] $VM,
         [switch] $Force, [switch] $Passthru, [switch] $AsJob, [pscredential[]] $Credential,
-        [switch] $Wait, [ValidateSet('Heartbeat', 'IPAddress')] [string] $For, [uint16] $Delay, [int] $Timeout)
+        [switch] $Wait, [ValidateSet('Heartbeat', 'IPAddress')] [string] $For, [uint16] $Delay, [Alias('TimeoutSec')] [int] $Timeout)
     process { Invoke-VmMethod $PSCmdlet reset }
 }
 

@@ -30,8 +30,9 @@ foreach ($command in 'Enable-VMReplication', 'Set-VMReplication') {
         [CmdletBinding(SupportsShouldProcess)]
         param([Parameter(Mandatory, ValueFromPipeline)] [Alias('VM', 'Name', 'VMReplication')] [psobject[]] $VMName, [Alias('ReplicaServer')] [string] $ReplicaServerName,
             [Alias('ReplicaPort')] [uint16] $ReplicaServerPort, [Alias('AuthType')] [ValidateSet('Kerberos', 'Certificate')] [string] $AuthenticationType,
-            [string] $CertificateThumbprint, [bool] $CompressionEnabled, [bool] $AutoResynchronizeEnabled, [int] $RecoveryHistory,
-            [ValidateSet(30, 300, 900)] [int] $ReplicationFrequencySec, [switch] $Passthru, [Alias('CimSession')] [psobject[]] $ComputerName, [pscredential[]] $Credential)
+            [Alias('Thumbprint')] [string] $CertificateThumbprint, [bool] $CompressionEnabled, [bool] $AutoResynchronizeEnabled,
+            [Alias('RecHist')] [int] $RecoveryHistory, [Alias('RepFreq')] [ValidateSet(30, 300, 900)] [int] $ReplicationFrequencySec,
+            [switch] $Passthru, [Alias('CimSession')] [psobject[]] $ComputerName, [pscredential[]] $Credential)
         process {
             $isNew = $MyInvocation.MyCommand.Verb -eq 'Enable'
             Invoke-OnVm $PSCmdlet {
@@ -77,19 +78,34 @@ $ReplicationServer = [ordered] @{
     Name = 'Replica server'; ReplicationEnabled = $false; AllowedAuthenticationType = 'Kerberos'; ReplicationAllowedFromAnyServer = $false
     KerberosAuthenticationPort = 80; CertificateAuthenticationPort = 443; CertificateThumbprint = ''; DefaultStorageLocation = ''
 }
+$ReplicationServerAliases = [ordered] @{
+    RepEnabled = 'ReplicationEnabled'; AuthType = 'AllowedAuthenticationType'; KerbAuthPort = 'KerberosAuthenticationPort'
+    CertAuthPort = 'CertificateAuthenticationPort'; AllowAnyServer = 'ReplicationAllowedFromAnyServer'
+}
 
 function Get-VMReplicationServer {
     [CmdletBinding()]
     param([Alias('CimSession')] [psobject[]] $ComputerName, [pscredential[]] $Credential)
-    Invoke-OnComputer $PSCmdlet { Get-HostObject $args[0] Replica $ReplicationServer | Add-Member ComputerName $args[0].Name -PassThru }
+    Invoke-OnComputer $PSCmdlet {
+        $server = Get-HostObject $args[0] Replica $ReplicationServer | Add-Member ComputerName $args[0].Name -PassThru
+        foreach ($alias in $ReplicationServerAliases.GetEnumerator()) { $server | Add-Member AliasProperty $alias.Key $alias.Value }
+        $server
+    }
 }
 
 function Set-VMReplicationServer {
     [CmdletBinding(SupportsShouldProcess)]
-    param([bool] $ReplicationEnabled, [ValidateSet('Kerberos', 'Certificate', 'CertificateAndKerberos')] [string] $AllowedAuthenticationType,
-        [bool] $ReplicationAllowedFromAnyServer, [uint16] $KerberosAuthenticationPort, [uint16] $CertificateAuthenticationPort, [string] $CertificateThumbprint,
-        [string] $DefaultStorageLocation, [switch] $Force, [Alias('CimSession')] [psobject[]] $ComputerName, [pscredential[]] $Credential)
+    param([Alias('RepEnabled')] [bool] $ReplicationEnabled,
+        [Alias('AuthType')] [ValidateSet('Kerberos', 'Certificate', 'CertificateAndKerberos')] [string] $AllowedAuthenticationType,
+        [Alias('AllowAnyServer')] [bool] $ReplicationAllowedFromAnyServer, [Alias('KerbAuthPort')] [uint16] $KerberosAuthenticationPort,
+        [Alias('CertAuthPort')] [uint16] $CertificateAuthenticationPort, [Alias('Thumbprint')] [string] $CertificateThumbprint,
+        [Alias('StorageLoc')] [string] $DefaultStorageLocation, [switch] $Force, [switch] $Passthru,
+        [Alias('CimSession')] [psobject[]] $ComputerName, [pscredential[]] $Credential)
     $changes = @{}
     foreach ($name in $PSBoundParameters.Keys) { if ($ReplicationServer.Contains($name)) { $changes[$name] = $PSBoundParameters[$name] } }
-    Invoke-OnComputer $PSCmdlet { if (Confirm-Change $PSCmdlet $args[0]) { Set-HostObject $args[0] Replica $ReplicationServer.Name $changes } }
+    Invoke-OnComputer $PSCmdlet {
+        if (-not (Confirm-Change $PSCmdlet $args[0])) { return }
+        Set-HostObject $args[0] Replica $ReplicationServer.Name $changes
+        if ($Passthru) { Get-VMReplicationServer $args[0] }
+    }
 }

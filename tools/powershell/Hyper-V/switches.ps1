@@ -96,15 +96,17 @@ function Get-TeamId([object] $Switch) { "switch/$((Get-Origin $Switch).Row.name)
 
 function Set-VMSwitchTeam {
     [CmdletBinding(SupportsShouldProcess)]
-    param([Parameter(Mandatory, ValueFromPipeline)] [Alias('Name', 'SwitchName')] [psobject[]] $VMSwitch, [string[]] $NetAdapterName,
+    param([Parameter(Mandatory, ValueFromPipeline)] [Alias('Name', 'SwitchName')] [psobject[]] $VMSwitch, [Alias('InterfaceAlias')] [string[]] $NetAdapterName,
         [string[]] $NetAdapterInterfaceDescription, [ValidateSet('SwitchIndependent')] [string] $TeamingMode,
-        [Microsoft.HyperV.PowerShell.VMSwitchLoadBalancingAlgorithm] $LoadBalancingAlgorithm, [Alias('CimSession')] [psobject[]] $ComputerName, [pscredential[]] $Credential)
+        [Microsoft.HyperV.PowerShell.VMSwitchLoadBalancingAlgorithm] $LoadBalancingAlgorithm, [switch] $Passthru,
+        [Alias('CimSession')] [psobject[]] $ComputerName, [pscredential[]] $Credential)
     process {
         Invoke-OnSwitch $PSCmdlet {
             if (-not $args[0].EmbeddedTeamingEnabled) { throw (New-Refusal InvalidParameter InvalidArgument "'$($args[0])' is not a team.") }
             if (-not (Confirm-Change $PSCmdlet $args[0])) { return }
             Set-Switch $PSCmdlet $args[0]
             Set-AdapterSetting $args[0] (Get-TeamId $args[0]) (Get-GivenProperty $PSCmdlet @{ LoadBalancingAlgorithm = 'Algorithm' })
+            if ($Passthru) { Get-VMSwitchTeam $args[0] }
         }
     }
 }
@@ -127,8 +129,9 @@ function Get-VMSwitchTeam {
 foreach ($command in 'Add-VMSwitchTeamMember', 'Remove-VMSwitchTeamMember') {
     Add-Command $command {
         [CmdletBinding(SupportsShouldProcess)]
-        param([Parameter(Mandatory, ValueFromPipeline)] [Alias('VMSwitchName', 'SwitchName')] [psobject[]] $VMSwitch, [string[]] $NetAdapterName,
-            [string[]] $NetAdapterInterfaceDescription, [Alias('CimSession')] [psobject[]] $ComputerName, [pscredential[]] $Credential)
+        param([Parameter(Mandatory, ValueFromPipeline)] [Alias('VMSwitchName', 'SwitchName')] [psobject[]] $VMSwitch,
+            [Alias('InterfaceAlias')] [string[]] $NetAdapterName, [string[]] $NetAdapterInterfaceDescription, [switch] $Passthru,
+            [Alias('CimSession')] [psobject[]] $ComputerName, [pscredential[]] $Credential)
         process {
             $isAdded = $MyInvocation.MyCommand.Verb -eq 'Add'
             Invoke-OnSwitch $PSCmdlet {
@@ -143,6 +146,7 @@ foreach ($command in 'Add-VMSwitchTeamMember', 'Remove-VMSwitchTeamMember') {
                     }
                     $team
                 }
+                if ($Passthru) { $switch }
             }
         }
     }

@@ -73,12 +73,14 @@ function Remove-VM {
     param([Parameter(Mandatory, ParameterSetName = 'Name', Position = 0, ValueFromPipeline)] [Alias('VMName')] [string[]] $Name,
         [Parameter(ParameterSetName = 'Name')] [Alias('CimSession')] [psobject[]] $ComputerName,
         [Parameter(Mandatory, ParameterSetName = 'Object', Position = 0, ValueFromPipeline)]
-        [Microsoft.HyperV.PowerShell.VirtualMachine[]] $VM, [switch] $Force, [pscredential[]] $Credential, [switch] $AsJob)
+        [Microsoft.HyperV.PowerShell.VirtualMachine[]] $VM, [switch] $Force, [switch] $Passthru, [pscredential[]] $Credential, [switch] $AsJob)
     process {
         if ($AsJob) { return Invoke-AsJob $PSCmdlet }
         Invoke-OnHyperV $PSCmdlet VirtualMachine -From $VM {
+            if (-not (Confirm-Change $PSCmdlet $args[0] -Ask)) { return }
             # Only behind the gateway can a script delete a disk as a file. Elsewhere, the disks go with their last VM.
-            if (Confirm-Change $PSCmdlet $args[0] -Ask) { Remove-VirtualMachine $args[0] @{ disks = -not $env:FAILSIM_DRIVE } }
+            Remove-VirtualMachine $args[0] @{ disks = -not $env:FAILSIM_DRIVE }
+            if ($Passthru) { $args[0] }
         }
     }
 }

@@ -4,7 +4,7 @@ $ErrorActionPreference = 'Stop'
 $WhatIfPreference, $ConfirmPreference, $VerbosePreference = $false, 'High', 'SilentlyContinue'
 
 foreach ($part in 'types', 'asked', 'errors', 'commands', 'channel', 'connection', 'requests', 'properties', 'configuration', 'model',
-    'objects', 'hardware', 'virtual_disks', 'kinds', 'parts', 'views', 'targets', 'nodes', 'events', 'host_objects') {
+    'objects', 'hardware', 'virtual_disks', 'switch_extensions', 'kinds', 'parts', 'views', 'targets', 'nodes', 'events', 'host_objects') {
     . "$PSScriptRoot/$part.ps1"
 }
 

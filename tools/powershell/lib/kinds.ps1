@@ -114,7 +114,10 @@ Add-Kind $HyperV VMSwitch 'virtual switch' {
         $row.label, $row.name = $row.name, "$($row.node)/$($row.name)"
         $row
     }
-} -Links @{ ClusterNode = 'node' } -Members ([ordered] @{ ComputerName = { (Get-Row $this).node } })
+} -Links @{ ClusterNode = 'node' } -Members ([ordered] @{
+        ComputerName = { (Get-Row $this).node }
+        Extensions   = { , [psobject[]] @(Get-SwitchExtension $this) }
+    })
 
 Add-Kind $HyperV VMHost host { Invoke-Api $args[0] GET objects, vm_host } -Links @{ ClusterNode = 'name' } -Members ([ordered] @{
         ResourceMeteringSaveInterval = { [timespan] (Get-HostObject $this VMHost @{ Name = 'Metering'; Interval = '01:00:00' }).Interval }

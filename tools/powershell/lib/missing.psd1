@@ -31,8 +31,7 @@
         'A virtual switch forwards no packets.' = @(
             'Add-VMNetworkAdapterAcl', 'Add-VMNetworkAdapterExtendedAcl', 'Add-VMNetworkAdapterRoutingDomainMapping',
             'Add-VMSwitch', 'Add-VMSwitchExtensionPortFeature', 'Add-VMSwitchExtensionSwitchFeature',
-            'Disable-VMSwitchExtension', 'Enable-VMSwitchExtension', 'Get-VMNetworkAdapterIsolation',
-            'Get-VMNetworkAdapterRoutingDomainMapping', 'Get-VMNetworkAdapterTeamMapping', 'Get-VMSwitchExtension',
+            'Get-VMNetworkAdapterIsolation', 'Get-VMNetworkAdapterRoutingDomainMapping', 'Get-VMNetworkAdapterTeamMapping',
             'Get-VMSwitchExtensionPortData', 'Get-VMSwitchExtensionPortFeature', 'Get-VMSwitchExtensionSwitchData',
             'Get-VMSwitchExtensionSwitchFeature', 'Get-VMSystemSwitchExtension',
             'Get-VMSystemSwitchExtensionPortFeature', 'Get-VMSystemSwitchExtensionSwitchFeature',
@@ -59,7 +58,7 @@
             'Get-ClusterExcludedAdapter', 'Remove-ClusterExcludedAdapter', 'Set-ClusterExcludedAdapter',
             'Add-VMGroupMember', 'Disable-VMEventing', 'Enable-VMEventing', 'Get-VMGroup', 'Get-VMHostCluster',
             'New-VMGroup', 'Remove-VMGroup', 'Remove-VMGroupMember', 'Rename-VMGroup', 'Set-VMHostCluster',
-            'Set-VMMigrationNetwork', 'Start-VMTrace', 'Stop-VMTrace')
+            'Start-VMTrace', 'Stop-VMTrace')
     }
     # The properties, by type.
     Properties = @{
@@ -80,7 +79,7 @@
             'AclList', 'BandwidthPercentage', 'ExtendedAclList', 'IovQueuePairsAssigned', 'IovUsage',
             'IsolationSetting', 'RoutingDomainList', 'VirtualFunction', 'VmmqEnabled', 'VmqUsage', 'VrssEnabled')
         'Microsoft.HyperV.PowerShell.VMSwitch' = @(
-            'AvailableIPSecSA', 'AvailableVMQueues', 'BandwidthPercentage', 'Extensions', 'IovVirtualFunctionCount',
+            'AvailableIPSecSA', 'AvailableVMQueues', 'BandwidthPercentage', 'IovVirtualFunctionCount',
             'NetAdapterInterfaceGuid', 'SoftwareRscEnabled')
         'Microsoft.HyperV.PowerShell.VMSnapshot' = @(
             'ComPort1', 'ComPort2', 'DynamicMemoryEnabled', 'Generation', 'IsClustered', 'MemoryMaximum',
