@@ -5,5 +5,5 @@ foreach(head ${heads})
   string(REGEX MATCH "[A-Z][A-Za-z]*" name "${head}")
   add_test(NAME Dashboard.${name}
     COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/run $<TARGET_FILE:failsim> dashboard_test.js ${name})
-  set_tests_properties(Dashboard.${name} PROPERTIES LABELS e2e COST 200 TIMEOUT 300)
+  set_tests_properties(Dashboard.${name} PROPERTIES LABELS e2e COST 200)
 endforeach()

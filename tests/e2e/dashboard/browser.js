@@ -17,6 +17,7 @@ class Browser {
     browser.driverPid = driver.child.pid;
     const {sessionId} = await browser.send('', {capabilities: {alwaysMatch: {
       'acceptInsecureCerts': true, 'goog:loggingPrefs': {browser: 'SEVERE'},
+      'timeouts': {script: null},  // On a busy machine, an audit takes longer than WebDriver's default of 30 s.
       'goog:chromeOptions': {args: ARGUMENTS, prefs: {'download.default_directory': lab.folder}},
     }}});
     browser.base += '/' + sessionId;
