@@ -29,6 +29,7 @@ add_library(model STATIC
   classes/management_service.cc
   classes/migration.cc
   classes/migration_service.cc
+  classes/namespaces.cc
   classes/network.cc
   classes/node.cc
   classes/passive.cc

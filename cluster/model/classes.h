@@ -33,7 +33,9 @@ extern const Class kHostAdapter, kAdapterBinding, kHostAddress, kHostAdapterConf
     kWin32Adapter, kAdapterDriver;
 extern const Class kBios, kBaseBoard, kEnclosure, kMemoryModule, kPageFileUsage, kPageFileSetting,
     kTimeZone, kPowerPlan, kLocalGroup;
-extern const Class kProcessorPerformance, kMemoryPerformance, kDiskPerformance, kVolumePerformance;
+extern const Class kProcessorPerformance, kMemoryPerformance, kDiskPerformance, kVolumePerformance,
+    kSystemPerformance;
+extern const Class kRootNamespace, kVirtualizationNamespace, kPrimordialPool;
 extern const Class kManagementService, kManagementSettings, kSummary, kGuestHeartbeat,
     kStoragePhysicalDisk, kStorageVirtualDisk, kStoragePool, kStorageSubsystem, kScaleUnit,
     kPooledDisk;
@@ -63,6 +65,9 @@ inline constexpr std::string_view kPart = "PartComponent";
 Object node_object(const Snapshot& snapshot, const pb::Node& node);
 Object vm_object(const Snapshot& snapshot, const pb::Vm& vm);
 Object task_object(const Class& type, const Snapshot& snapshot, const pb::Task& task);
+
+// Like resources_in(), but a disk that was chosen as the witness replaces the built-in resource.
+std::vector<ResourceView> shown_resources(const ClusterState& state, const pb::Vm& group);
 
 // Getters that several classes use.
 Value key_of(const Object& object);
@@ -132,6 +137,7 @@ struct WindowsRelease {
   std::uint32_t major;
   std::uint32_t minor;
   std::uint32_t build;
+  std::uint64_t vm_version;  // its highest configuration version
 };
 const WindowsRelease& windows_release(const ClusterState& state);
 

@@ -71,6 +71,7 @@ constexpr const Class* kClasses[] = {&kCluster,
                                      &kStoragePhysicalDisk,
                                      &kStorageVirtualDisk,
                                      &kStoragePool,
+                                     &kPrimordialPool,
                                      &kStorageSubsystem,
                                      &kScaleUnit,
                                      &kPooledDisk,
@@ -100,7 +101,10 @@ constexpr const Class* kClasses[] = {&kCluster,
                                      &kProcessPerformance,
                                      &kMemoryPerformance,
                                      &kDiskPerformance,
-                                     &kVolumePerformance};
+                                     &kVolumePerformance,
+                                     &kSystemPerformance,
+                                     &kRootNamespace,
+                                     &kVirtualizationNamespace};
 
 Value constant_value(const Property& property) {
   const Kind kind = property.type.kind;

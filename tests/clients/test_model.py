@@ -55,7 +55,7 @@ function Format-Value($value) {
 function Write-Object($objects, $names) {
     ConvertTo-Json -Compress -Depth 4 @(foreach ($object in $objects) {
         $row = @{}
-        $all = $object.PSObject.Properties.Name -notmatch '^(PSComputerName|LocalDateTime)$'
+        $all = $object.PSObject.Properties.Name -notmatch '^(PSComputerName|LocalDateTime|SystemUpTime)$'
         foreach ($name in $names ?? $all) { $row[$name] = Format-Value $object.$name }
         $row
     })
@@ -166,7 +166,7 @@ def test_ws_management_shows_what_wmi_does(lab, model):
 
 def test_get_ciminstance_shows_what_wmi_does(lab, model, powershell):
     for of in filter(lambda one: one["wmi"], model):
-        space = of["wmi_namespace"].replace("virtualization", "HyperVCluster")
+        space = of["wmi_namespace"].replace("virtualization/", "HyperVCluster/")
         shown = lab.script(f"{AS_JSON} Write-Object (Get-CimInstance {of['wmi']} -Namespace {space})")
         assert json.loads(shown[0]) == wmi_instances(lab, of), of["wmi"]
 

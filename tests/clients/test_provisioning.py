@@ -69,6 +69,7 @@ def test_a_document_and_a_program_can_be_called_by_their_paths(lab):
 def test_new_vm_has_the_defaults_of_windows_in_a_profile_of_windows(tmp_path):
     with Lab(tmp_path, "-n", "1", "--profile", "2022") as lab:
         assert lab.script('$vm = New-VM plain; "$($vm.Generation) $($vm.HardDrives.Count) $($vm.DVDDrives.Count)"') == ["1 0 1"]
+        assert lab.script("(Get-VM plain).Version; (New-VM old -Version 8.0 | Update-VMVersion -Force -Passthru).Version") == ["10.0"] * 2
 
 
 def test_renaming_the_folder_of_a_volume_renames_the_volume(lab):
@@ -148,3 +149,18 @@ def test_a_removed_vm_still_names_its_files(lab):
         $vm = New-VM past 16MB -Path C:\vms -NewVHDPath C:\vms\past.vhdx -NewVHDSizeBytes 1GB; Remove-VM past -Force
         $vm.Path; $vm.HardDrives.Path; $vm.NetworkAdapters.VlanSetting.AccessVlanId
         """) == [r"C:\vms\past", r"C:\vms\past.vhdx", "0"]
+
+
+def test_a_disabled_adapter_is_cut_off_from_its_network(tmp_path):
+    with Lab(tmp_path, "--networks", "2") as lab:
+        assert lab.script("""
+            (Disable-NetAdapter 'Ethernet 2' -CimSession node-3 -PassThru).Status
+            try { Disable-NetAdapter Ethernet -CimSession node-3 -ErrorAction Stop } catch { "$_" -like '*last adapter*' }
+            """) == ["Disabled", "True"]
+        assert {fault["order"].split(" for=")[0] for fault in lab.failsim("fault", "list")} == {"isolate node-3 network=2"}
+        assert lab.script("(Get-NetAdapter 'Ethernet 2' -CimSession node-3 | Enable-NetAdapter -PassThru).AdminStatus") == ["Up"]
+        assert lab.failsim("fault", "list") == []
+        assert lab.script("""
+            $null = New-VMSwitch inner -SwitchType Internal
+            (Disable-NetAdapter vEthernet* -PassThru | Restart-NetAdapter -PassThru).Status
+            """) == ["Up"]

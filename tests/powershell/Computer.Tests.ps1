@@ -28,6 +28,15 @@ Describe 'Computer' {
         { Get-Volume D } | Should -Throw -ErrorId 'CmdletizationQuery_NotFound_DriveLetter,*'
     }
 
+    It 'has namespaces, an uptime counter and the primordial pool' {
+        (Get-CimInstance -Namespace root __NAMESPACE -Filter "Name = 'MSCluster'").Name | Should -Be mscluster
+        (Get-WmiObject -Namespace root\virtualization __Namespace).Name | Should -Be v2
+        $atLeast = [math]::Floor(((Get-Date) - (Get-CimInstance Win32_OperatingSystem).LastBootUpTime).TotalSeconds)
+        (Get-CimInstance Win32_PerfFormattedData_PerfOS_System).SystemUpTime | Should -BeGreaterOrEqual $atLeast
+        $pool = Get-StoragePool -IsPrimordial $true
+        $pool.Size | Should -Be ($pool | Get-PhysicalDisk | Measure-Object Size -Sum).Sum
+    }
+
     It 'has the adapters that the cluster names' {
         $interfaces = Get-ClusterNetworkInterface -Node node-2
         $adapters = Get-NetAdapter -CimSession node-2
@@ -57,7 +66,7 @@ Describe 'Computer' {
         { Remove-NetIPAddress -InterfaceIndex 2 @ofNode } | Should -Throw '*cannot do without*'
         Disable-NetAdapterBinding 'Live=1' -ComponentID ms_tcpip6, ms_server @ofNode
         Get-NetAdapterBinding 'Live=1' -ComponentID ms_server @ofNode | Enable-NetAdapterBinding
-        Get-NetAdapterBinding @ofNode | Where-Object Enabled -EQ $false | ForEach-Object { "$($_.Name) $($_.ComponentID)" } | Should -Be 'Live=1 ms_tcpip6'
+        Get-NetAdapterBinding -ComponentID ms_tcp* @ofNode | Where-Object Enabled -EQ $false | ForEach-Object { "$($_.Name) $($_.ComponentID)" } | Should -Be 'Live=1 ms_tcpip6'
         $null = Invoke-Failsim property set node/node-2 Adapters ''
     }
 

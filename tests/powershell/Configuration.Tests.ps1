@@ -68,6 +68,22 @@ Describe 'Configuration' {
         $null = Invoke-Failsim object delete available_disk/data
     }
 
+    It 'makes the named disk the witness, and gives it back' {
+        $names = 'spare', 'Cluster Disk 1'
+        $null = foreach ($name in $names) { Invoke-Failsim object create "available_disk/$name" }
+        $disks = Get-ClusterAvailableDisk | Add-ClusterDisk
+        foreach ($name in $names) {
+            $witness = (Set-ClusterQuorum -DiskWitness $name).QuorumResource
+            "$witness $($witness.State)" | Should -Be "$name Online"
+            (Get-ClusterGroup 'Cluster Group' | Get-ClusterResource | Where-Object ResourceType -EQ 'Physical Disk').Name | Should -Be $name
+        }
+        { Remove-ClusterResource $names[-1] -Force -ErrorAction Stop } | Should -Throw '*is the witness*'
+        $null = Set-ClusterQuorum -NoWitness
+        $disks.OwnerGroup.Name | Should -Be 'Available Storage', 'Available Storage'
+        $disks | Remove-ClusterResource -Force
+        $null = foreach ($name in $names) { Invoke-Failsim object delete "available_disk/$name" }
+    }
+
     It 'creates a role that has only a name and an address' {
         foreach ($wrong in '10.0.0.8/33', '10.0.0.8/', 'plain') {
             { Add-ClusterServerRole plain -StaticAddress $wrong -ErrorAction Stop } | Should -Throw "'$wrong' is not an address*"

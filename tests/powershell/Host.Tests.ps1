@@ -83,6 +83,31 @@ Use (New-CimSession node-2) (New-PSSession node-3)
 function Join([Parameter(Mandatory)] [string[]] $List) { $List -join '+' }
 Join; Read-Host Name; (Read-Host Key -AsSecureString).Length; $Host.UI.PromptForChoice('x', 'y', ('&Yes', '&No'), 0)
 '@ } }
+        @{ Case = 'prompts for keys and a credential'; Out = 'y|89||Enter|User: me|Password: **|me pw|'; Job = @{ stdin = "y`n`nme`npw"; script = @'
+$Host.UI.RawUI.ReadKey('NoEcho,IncludeKeyDown').VirtualKeyCode; "$([Console]::ReadKey($true).Key)"
+$login = (Get-Credential).GetNetworkCredential(); "$($login.UserName) $($login.Password)"
+'@ } }
+        @{ Case = 'queries of an event log in XPath'; Out = 'False|True|3 2|1|3 1|<2>|InvalidQuery|'; Job = @{ script = @'
+[Diagnostics.EventLog]::SourceExists('own'); [Diagnostics.EventLog]::CreateEventSource('own', 'Own'); [Diagnostics.EventLog]::SourceExists('own')
+1..3 | ForEach-Object { Write-EventLog Own own $_ Error "<$_>" }
+"$((Get-WinEvent Own -FilterXPath '*[System[EventID > 1 and TimeCreated[timediff(@SystemTime) <= 86400000]]]').Id)"
+(Get-WinEvent Own -FilterXPath "*[System[EventID = 1 or TimeCreated[@SystemTime < '2020-01-01T00:00:00Z']]]").Id
+"$((Get-WinEvent -FilterXml '<QueryList><Query Path="Own"><Select>*</Select><Suppress>*[System/EventID = 2]</Suppress></Query></QueryList>').Id)"
+([xml] (Get-WinEvent Own)[1].ToXml()).Event.EventData.Data
+try { Get-WinEvent Own -FilterXPath '*[' -ErrorAction Stop } catch { $_.FullyQualifiedErrorId.Split(',')[0] }
+Remove-Item C:\Windows\System32\winevt -Recurse
+'@ } }
+        @{ Case = 'with the configuration file of a VM while it exists'; Out = 'True|False|'; Job = @{ script = @'
+$vm = New-VM filed 16MB -NoVHD -Path C:\vms; $file = "C:\vms\filed\Virtual Machines\$("$($vm.Id)".ToUpper()).vmcx"
+Test-Path $file; Remove-VM filed -Force; Test-Path $file
+'@ } }
+        @{ Case = 'in the formats of US English'; Out = 'en-US 1/2/2026 3:04:05 PM 1,234.50 50.00%|'
+            Job = @{ script = '"{0} {1} {2:N} {3:P}" -f (Get-Culture), [datetime] "2026-01-02 15:04:05", 1234.5, 0.5' } }
+        @{ Case = 'with the parent of a folder'; Job = @{ script = '"$((Get-Item C:\Windows\Temp).Parent)"' }; Out = 'C:\Windows|' }
+        @{ Case = 'net'; Out = 'Stopped|The Print Spooler service was started successfully.|'
+            Job = @{ script = '$null = net stop "Print Spooler"; "$((Get-Service Spooler).Status)"; net start spooler' } }
+        @{ Case = 'an object after a short one of another type'; Out = 'True|'
+            Job = @{ script = '($(Get-ClusterOwnerNode -Group web; Get-VM db) | Out-String) -match "Running"' } }
         @{ Case = 'a prompt after the end of the input'; Job = @{ script = '$null = Read-Host; Read-Host'; stdin = 'a' }; Out = 'a|'; Code = 1; Err = '*not interactive*' }
         @{ Case = 'a question with -NonInteractive'; Job = @{ script = 'Remove-VM web'; stdin = 'y'; is_interactive = $false }; Code = 1; Err = '*NotConfirmed*' }
         @{ Case = 'with the folder of a script'; Out = 'C:\Users|\where.ps1|C:\Users|'; Job = @{ script = @'
@@ -247,6 +272,16 @@ Remove-Item base.vhdx
 (Enable-ScheduledTask idle).Settings.Enabled; Unregister-ScheduledTask idle
 '@ }
         "$($ran.stdout)$($ran.stderr)" | Should -BeLike "Disabled`r`nTrue*'idle' is disabled*"
+    }
+
+    It 'keeps a task in a folder, with its trigger and its working directory' {
+        $ran = Send-Job $gateway @{ script = @'
+$null = New-ScheduledTask (New-ScheduledTaskAction cmd '/c echo ran> mark' C:\ProgramData) (New-ScheduledTaskTrigger -Daily -At 3am) |
+    Register-ScheduledTask nightly -TaskPath \ours -User SYSTEM -WarningAction Ignore
+$task = Get-ScheduledTask nightly; $task | Start-ScheduledTask
+"$($task.TaskPath) $($task.Triggers.At.Hour) $($task.Principal.UserId) $(Get-Content C:\ProgramData\mark)"; $task | Unregister-ScheduledTask
+'@ }
+        $ran.stdout, $ran.stderr | Should -Be "\ours\ 3 SYSTEM ran`r`n", ''
     }
 
     It 'runs scheduled tasks' {

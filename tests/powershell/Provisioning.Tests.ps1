@@ -16,6 +16,8 @@ Describe 'Provisioning' {
         (Get-VMProcessor made).HwThreadCountPerCore | Should -Be 2
         $adapter = Rename-VMNetworkAdapter made uplink -Passthru
         "$adapter $($adapter.PortMirroringMode) $($adapter.ClusterMonitored) $($adapter.VlanSetting.OperationMode)" | Should -Be 'uplink Source False Trunk'
+        $adapter.VlanSetting.AllowedVlanIdList | Should -Be (2..9)
+        (Get-VM old -ComputerName node-3 | ForEach-Object { Get-VMHost -CimSession $_.CimSession }).Name | Should -Be node-3
         $adapter.BandwidthSetting.MaximumBandwidth | Should -Be 100MB
         { Set-VM made -SmartPagingFilePath 'a|LockOnDisconnect=Off' } | Should -Throw "*cannot contain '|'*"
     }
@@ -50,6 +52,7 @@ Describe 'Provisioning' {
         $drive | Remove-VMHardDiskDrive
         Remove-VMScsiController first 1
         Get-VMScsiController first | Should -HaveCount 1
+        1..3 | ForEach-Object { "$((Add-VMHardDiskDrive first -Path "more$_.vhdx" -Passthru).ControllerType)" } | Should -Be IDE, IDE, SCSI
         Remove-VM first -Force
     }
 
@@ -88,7 +91,7 @@ Describe 'Provisioning' {
         Get-NetNat | Remove-NetNat
         @(Get-NetNat; Get-NetNatStaticMapping) | Should -BeNullOrEmpty
         New-NetFirewallRule -DisplayName probe -LocalPort 80, 443 -CimSession node-2 | Disable-NetFirewallRule
-        (Get-NetFirewallRule -Enabled False -CimSession node-2).LocalPort | Should -Be 80, 443
+        (Get-NetFirewallRule -Enabled False -CimSession node-2 | Where-Object DisplayGroup -NotLike Hyper-V*).LocalPort | Should -Be 80, 443
         Set-NetFirewallProfile Public -Enabled False
         (Get-NetFirewallProfile).Enabled | Should -Be $true, $true, $false
         Add-MpPreference -ExclusionPath C:\a, C:\b
@@ -195,7 +198,7 @@ Describe 'Provisioning' {
         { New-Volume -FriendlyName huge -Size 1PB } | Should -Throw '*insufficient free space*'
         $first, $second, $null = Get-StorageFaultDomain -Type StorageScaleUnit
         $first | Enable-StorageMaintenanceMode
-        (Get-StoragePool | Get-PhysicalDisk -HealthStatus Warning).DeviceId | Should -Be (1000..1003)
+        (Get-StoragePool -IsPrimordial $false | Get-PhysicalDisk -HealthStatus Warning).DeviceId | Should -Be (1000..1003)
         (Get-VirtualDisk pooled).OperationalStatus | Should -Be Degraded
         { $second | Enable-StorageMaintenanceMode } | Should -Throw '*node-1 are unavailable*'
         $first | Disable-StorageMaintenanceMode
@@ -283,6 +286,43 @@ Describe 'Provisioning' {
             Set-VMHost -VirtualHardDiskPath '' -MaximumVirtualMachineMigrations $before.MaximumVirtualMachineMigrations `
                 -VirtualMachineMigrationPerformanceOption $before.VirtualMachineMigrationPerformanceOption
         }
+    }
+
+    It 'collects VMs and groups in VM groups' {
+        $tier, $all = (New-VMGroup tier VMCollectionType), (New-VMGroup all ManagementCollectionType)
+        (Add-VMGroupMember tier (Get-VM web, db) -Passthru).VMMembers.Name | Should -Be db, web
+        Add-VMGroupMember $all -VMGroupMember $tier
+        { Add-VMGroupMember all (Get-VM web) } | Should -Throw '*does not fit*'
+        { Add-VMGroupMember tier (Get-VM web) } | Should -Throw '*already in*'
+        { Add-VMGroupMember all -VMGroupMember $all } | Should -Throw '*contain itself*'
+        Remove-VMGroupMember tier (Get-VM db)
+        $tier | Rename-VMGroup -NewName front
+        "$((Get-VM web).Groups.Name) $((Get-VM db).Groups.Count) $((Get-VMGroup -Id $all.Id).VMGroupMembers.VMMembers)" | Should -Be 'front 0 web'
+        Get-VMGroup | Remove-VMGroup -Force
+        (Invoke-Failsim property get node/node-1 HostObjects).value | Should -Not -BeLike '*VMGroup*'
+    }
+
+    It 'reports the health of a guest in its Heartbeat service' {
+        $status = { Get-VMIntegrationService web Heartbeat | ForEach-Object { "$($_.PrimaryStatusDescription)/$($_.SecondaryOperationalStatus)" } }
+        & $status | Should -Be OK/Ok
+        $null = Invoke-Failsim guest hang web
+        & $status | Should -Be 'Lost Communication/'
+        Stop-VM web -TurnOff
+        & $status | Should -Be /
+        Start-VM web
+    }
+
+    It 'knows the minimum size of a disk, and the processors at a checkpoint' {
+        $own = Get-VM web | Get-VHD
+        $own.MinimumSize | Should -Be $own.Size
+        (New-VHD blank.vhdx 1GB).MinimumSize | Should -BeNullOrEmpty
+        { Resize-VHD blank.vhdx -ToMinimumSize } | Should -Throw '*no partition*'
+        $null = Invoke-Failsim disk delete blank.vhdx
+        New-VM counted 16MB | Set-VM -ProcessorCount 3 -Passthru | Checkpoint-VM -SnapshotName three
+        Set-VM counted -ProcessorCount 5
+        (Get-VMSnapshot counted).ProcessorCount | Should -Be 3
+        Remove-VM counted -Force
+        (Get-VMHostNumaNodeStatus | Where-Object VMName -EQ web).MemoryUsed | Should -Be 16
     }
 
     It 'has counters and services' {

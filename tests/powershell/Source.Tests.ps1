@@ -34,7 +34,8 @@ Describe 'Source' {
         Get-Command -Module FailoverClusters, Hyper-V | Where-Object Name -In $missing.Cmdlets.Values.ForEach({ $_ }) | Should -BeNullOrEmpty
         Restore-Lab
         $objects = @(Get-Cluster; Get-ClusterNode; Get-ClusterGroup; Get-ClusterResource; Get-ClusterNetworkInterface; Get-VM; Get-VMHost
-            Get-VMMemory web; Get-VMNetworkAdapter web; Checkpoint-VM web listed -Passthru; New-VMSwitch listed -SwitchType Private
+            Get-VMMemory web; Get-VMNetworkAdapter web; Checkpoint-VM web listed -Passthru; New-VMSwitch listed -SwitchType Internal
+            Get-VMNetworkAdapter -ManagementOS; Get-VMProcessor web
             $missing.Properties.Keys -like '*.Wmi.*' | ForEach-Object { Get-CimInstance $_.Split('.')[-1] })
         Remove-VMSwitch listed -Force
         Remove-VMSnapshot web listed

@@ -98,6 +98,7 @@ constexpr Property kVolumeResourceProperties[] = {
        return setting("MaintenanceMode") != 0 ? 1 : 2 * setting("RedirectedAccess");
      }},
     constant({.wmi = "Type"}, kText, kPhysicalDisk),
+    constant({.wmi = "ResourceType"}, kText, kPhysicalDisk),
     constant({.wmi = "CoreResource"}, kFlag, "false"),
     constant({.wmi = "Description"}, kText, ""),
     constant({.wmi = "RestartAction"}, kUint32, "2"),

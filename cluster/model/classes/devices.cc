@@ -7,6 +7,7 @@
 #include "cluster/state/disks.h"
 #include "cluster/state/vm_hardware.h"
 #include "cluster/state/vm_row.h"
+#include "cluster/state/vm_turn.h"
 
 namespace failsim::model {
 namespace {
@@ -230,6 +231,11 @@ constexpr auto kAdapterProperties = with_passive<passive::Part::kAdapter, settin
      "Ok while the VM runs, and otherwise empty.",
      [](const Object& adapter) -> Value { return guest_runs(adapter) ? "Ok" : ""; }},
     constant({.json = "is_management_os", .cmdlet = "IsManagementOs"}, kFlag, "false"),
+    constant({.json = "vmq_usage", .cmdlet = "VmqUsage"}, kSint32, "0"),
+    constant({.json = "iov_usage", .cmdlet = "IovUsage"}, kSint32, "0"),
+    constant({.json = "iov_queue_pairs_assigned", .cmdlet = "IovQueuePairsAssigned"}, kUint32, "0"),
+    constant({.json = "acls", .cmdlet = "AclList"}, many(kText), ""),
+    constant({.json = "extended_acls", .cmdlet = "ExtendedAclList"}, many(kText), ""),
     constant({.json = "is_external", .cmdlet = "IsExternalAdapter"}, kFlag, "false"),
     constant({.json = "mandatory_features", .cmdlet = "MandatoryFeatureId"}, many(kText), ""),
     constant({.json = "resource_pool", .cmdlet = "ResourcePoolName"}, kText, ""),
@@ -253,16 +259,25 @@ Value parent_name(const Object& checkpoint) {
 constexpr Enum kSnapshotType{"SnapshotType", Kind::kUint16, kRange<0, 0>,
                              [](std::uint32_t) { return std::string("Standard"); }};
 
-// A checkpoint keeps the disks that the VM wrote to before it was created.
-Value checkpoint_drives(const Object& checkpoint) {
+// Returns the hardware that the VM had, with the disks that it wrote to before the checkpoint.
+Object hardware_at(const Object& checkpoint) {
   pb::Hardware before = *checkpoint.hardware;
   *before.mutable_settings() = checkpoint_row(checkpoint).settings();
   before.set_current_checkpoint(checkpoint_row(checkpoint).parent());
   Object vm = checkpoint;
   vm.key = checkpoint.group->name();
   vm.hardware = shared_row(std::move(before));
+  return vm;
+}
+
+Value at_checkpoint(const Object& checkpoint, std::string_view property) {
+  return read(*find_property(kHardware, property), hardware_at(checkpoint));
+}
+
+Value checkpoint_drives(const Object& checkpoint) {
   std::vector<Value> drives;
-  for (const Object& drive : drives_of(vm)) drives.emplace_back(read_all(drive));
+  for (const Object& drive : drives_of(hardware_at(checkpoint)))
+    drives.emplace_back(read_all(drive));
   return drives;
 }
 
@@ -316,6 +331,22 @@ constexpr Property kCheckpointProperties[] = {
      [](const Object& checkpoint) -> Value {
        return checkpoint_row(checkpoint).settings().options().notes();
      }},
+    {{.json = "generation", .cmdlet = "Generation"},
+     kSint32,
+     "The generation of the VM.",
+     [](const Object& checkpoint) { return at_checkpoint(checkpoint, "generation"); }},
+    {{.json = "version", .cmdlet = "Version"},
+     kText,
+     "The configuration version of the VM.",
+     [](const Object& checkpoint) { return at_checkpoint(checkpoint, "version"); }},
+    {{.json = "processor_count", .cmdlet = "ProcessorCount"},
+     kSint64,
+     "The number of processors that the VM had.",
+     [](const Object& checkpoint) { return at_checkpoint(checkpoint, "processor_count"); }},
+    {{.json = "dynamic_memory", .cmdlet = "DynamicMemoryEnabled"},
+     kFlag,
+     "True if the VM had dynamic memory.",
+     [](const Object& checkpoint) { return at_checkpoint(checkpoint, "dynamic_memory"); }},
     constant({.json = "state", .cmdlet = "State"}, kText, "Off"),
     constant({.json = "is_automatic", .cmdlet = "IsAutomaticCheckpoint"}, kFlag, "false"),
 };
@@ -330,6 +361,37 @@ constexpr std::string_view kIntegrationServiceGuids[std::size(kIntegrationServic
     "6C09BB55-D683-4DA0-8931-C9BF705F6480", "84EAAE65-2F2E-45F5-9BB5-0E857DC8EB47",
     "2A34B1C2-FD73-4043-8A5B-DD2159BC743F", "9F8233AC-BE49-4C79-8EE3-E7E1985B2077",
     "2497F4DE-E9FA-4204-80E4-4B75C46419C0", "5CED1297-4598-4915-A5FC-AD21BB4D02A4"};
+
+struct ServiceStatus {
+  std::string_view word;
+  std::string_view description;
+};
+
+// Every service runs in the guest, so all of them fail with its heartbeat.
+ServiceStatus service_status(const Object& service) {
+  if (!holds_memory(*service.group)) return {};
+  switch (heartbeat_of(service.state(), *service.group)) {
+    case Heartbeat::kNoContact:
+      return {"NoContact", "No Contact"};
+    case Heartbeat::kLostCommunication:
+      return {"LostCommunication", "Lost Communication"};
+    case Heartbeat::kPaused:
+      return {"Dormant", "Paused"};
+    default:
+      return {"Ok", "OK"};
+  }
+}
+
+ServiceStatus application_status(const Object& service) {
+  if (kIntegrationServices[service.part] != "Heartbeat" || service_status(service).word != "Ok")
+    return {};
+  if (!service.group->has_failed_application()) return {"Ok", "OK"};
+  return {"ApplicationCritical", "Application Critical"};
+}
+
+Value unless_empty(std::string_view text) {
+  return text.empty() ? Value() : text;
+}
 
 constexpr Property kIntegrationServiceProperties[] = {
     kVmOfPart,
@@ -354,16 +416,20 @@ constexpr Property kIntegrationServiceProperties[] = {
      }},
     {{.json = "status", .cmdlet = "PrimaryStatusDescription"},
      kText,
-     "OK while the VM runs, and otherwise empty.",
-     [](const Object& service) -> Value { return guest_runs(service) ? "OK" : ""; }},
+     "OK, No Contact, Lost Communication or Paused. It is empty while the VM is off or saved.",
+     [](const Object& service) -> Value { return service_status(service).description; }},
     {{.json = "operational_status", .cmdlet = "PrimaryOperationalStatus"},
      or_null(kText),
-     "Ok while the VM runs.",
-     [](const Object& service) { return guest_runs(service) ? Value("Ok") : Value(); }},
-    constant({.json = "secondary_status", .cmdlet = "SecondaryOperationalStatus"}, or_null(kText),
-             ""),
-    constant({.json = "secondary_status_text", .cmdlet = "SecondaryStatusDescription"},
-             or_null(kText), ""),
+     "The same status as one word.",
+     [](const Object& service) { return unless_empty(service_status(service).word); }},
+    {{.json = "secondary_status", .cmdlet = "SecondaryOperationalStatus"},
+     or_null(kText),
+     "The health of the guest's applications, which only a working Heartbeat service reports.",
+     [](const Object& service) { return unless_empty(application_status(service).word); }},
+    {{.json = "secondary_status_text", .cmdlet = "SecondaryStatusDescription"},
+     or_null(kText),
+     "The same health in words.",
+     [](const Object& service) { return unless_empty(application_status(service).description); }},
 };
 constexpr std::string_view kIntegrationServiceColumns[] = {"vm", "name", "is_enabled", "status"};
 

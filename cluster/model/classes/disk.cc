@@ -52,6 +52,15 @@ const std::string& settings_of_disk(const Object& disk) {
   return disk.disk->file.disk.settings();
 }
 
+// The own disk of a VM and the parent of a differencing disk count as partitioned.
+Value minimum_disk_size(const Object& disk) {
+  const DiskFile& file = disk.disk->file;
+  const bool is_blank = file.owner == nullptr && file.disk.parent().empty() &&
+                        (passive::value_in(file.disk.settings(), "PartitionStyle") == "RAW" ||
+                         passive::value_in(file.disk.settings(), "Partitions") == "0");
+  return is_blank ? Value() : file.disk.size_bytes();
+}
+
 constexpr auto kDiskProperties = with_passive<passive::Part::kDisk, settings_of_disk>({
     {{.json = "path", .cmdlet = "Path"}, kText, "The path of the disk.", key_of},
     {{.json = "format", .cmdlet = "VhdFormat"},
@@ -94,7 +103,10 @@ constexpr auto kDiskProperties = with_passive<passive::Part::kDisk, settings_of_
      "A GUID that is derived from the path.",
      derived_id},
     constant({.json = "alignment", .cmdlet = "Alignment"}, kUint32, "1"),
-    constant({.json = "minimum_size_bytes", .cmdlet = "MinimumSize"}, or_null(kUint64), ""),
+    {{.json = "minimum_size_bytes", .cmdlet = "MinimumSize"},
+     or_null(kUint64),
+     "The end of the partition, which fills the disk. It is null for a blank disk.",
+     minimum_disk_size},
     {{.json = "disk_number", .cmdlet = "DiskNumber"},
      or_null(kUint32),
      "The number of the disk on the node that has mounted it.",

@@ -48,7 +48,7 @@ constexpr std::uint32_t kGroupStatusBits[] = {
 
 Value resources_of_group(const Object& group) {
   std::vector<std::string> names;
-  for (ResourceView& one : resources_in(group.state(), *group.group)) {
+  for (ResourceView& one : shown_resources(group.state(), *group.group)) {
     names.push_back(std::move(one.name));
   }
   return names;

@@ -208,6 +208,10 @@ std::string bios_guid(const Object& hardware) {
   return derived_guid(hardware.state(), "BIOS", hardware.group->vm_id());
 }
 
+Value configuration_file(const Object& hardware) {
+  return "Virtual Machines\\" + hardware.group->vm_id() + ".VMCX";
+}
+
 // Hyper-V writes 26 digits in groups of four.
 Value bios_serial_number(const Object& hardware) {
   std::string text = bios_guid(hardware).substr(0, 32);
@@ -391,6 +395,10 @@ constexpr auto kHardwareProperties = with_passive<passive::Part::kVm, settings_o
      kText,
      "The GUID of the VM.",
      [](const Object& hardware) -> Value { return hardware.group->vm_id(); }},
+    {{.wmi = "ConfigurationFile"},
+     kText,
+     "The path of the configuration file, relative to `ConfigurationDataRoot`.",
+     configuration_file},
     {{.wmi = "BIOSGUID"},
      kText,
      "A GUID in braces, which is derived from that of the VM.",
@@ -454,7 +462,6 @@ constexpr auto kHardwareProperties = with_passive<passive::Part::kVm, settings_o
              ""),
     constant({.json = "secondary_status_text", .cmdlet = "SecondaryStatusDescription"},
              or_null(kText), ""),
-    constant({.json = "groups", .cmdlet = "Groups"}, many(kText), ""),
     constant({.json = "fibre_channel_adapters", .cmdlet = "FibreChannelHostBusAdapters"},
              many(kText), ""),
     constant({.json = "is_deleted", .cmdlet = "IsDeleted"}, kFlag, "false"),

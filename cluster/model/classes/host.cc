@@ -47,6 +47,12 @@ constexpr Property kComputerSystemProperties[] = {
     constant({.wmi = "PCSystemType"}, kUint16, "4"),  // enterprise server
     constant({.wmi = "UserName"}, or_null(kText), ""),
     constant({.wmi = "Workgroup"}, or_null(kText), ""),
+    constant({.wmi = "Description"}, kText, "AT/AT COMPATIBLE"),
+    constant({.wmi = "PrimaryOwnerName"}, kText, "Windows User"),
+    constant({.wmi = "SystemFamily"}, kText, "failsim"),
+    constant({.wmi = "SystemSKUNumber"}, kText, "failsim node"),
+    constant({.wmi = "PrimaryOwnerContact"}, or_null(kText), ""),
+    constant({.wmi = "DaylightInEffect"}, or_null(kFlag), ""),
     constant({.wmi = "Status"}, kText, "OK"),
 };
 
@@ -122,6 +128,15 @@ constexpr Property kOperatingSystemProperties[] = {
     constant({.wmi = "ServicePackMajorVersion"}, kUint16, "0"),
     constant({.wmi = "ServicePackMinorVersion"}, kUint16, "0"),
     constant({.wmi = "SystemDrive"}, kText, "C:"),
+    constant({.wmi = "BootDevice"}, kText, R"(\Device\HarddiskVolume1)"),
+    constant({.wmi = "SystemDevice"}, kText, R"(\Device\HarddiskVolume1)"),
+    constant({.wmi = "BuildType"}, kText, "Multiprocessor Free"),
+    constant({.wmi = "CodeSet"}, kText, "1252"),
+    constant({.wmi = "CountryCode"}, kText, "1"),
+    constant({.wmi = "Organization"}, kText, ""),
+    constant({.wmi = "RegisteredUser"}, kText, "Windows User"),
+    constant({.wmi = "SizeStoredInPagingFiles"}, kUint64, "4194304"),
+    constant({.wmi = "FreeSpaceInPagingFiles"}, kUint64, "4194304"),
     constant({.wmi = "SystemDirectory"}, kText, "C:\\Windows\\system32"),
     constant({.wmi = "WindowsDirectory"}, kText, "C:\\Windows"),
     constant({.wmi = "Status"}, kText, "OK"),
@@ -148,6 +163,12 @@ constexpr Property kProcessorProperties[] = {
     constant({.wmi = "Architecture"}, kUint16, "9"),  // x64
     constant({.wmi = "AddressWidth"}, kUint16, "64"),
     constant({.wmi = "DataWidth"}, kUint16, "64"),
+    constant({.wmi = "L2CacheSize"}, kUint32, "16384"),
+    constant({.wmi = "L3CacheSize"}, kUint32, "32768"),
+    // A running hypervisor hides these two extensions from its host.
+    constant({.wmi = "SecondLevelAddressTranslationExtensions"}, kFlag, "false"),
+    constant({.wmi = "VMMonitorModeExtensions"}, kFlag, "false"),
+    constant({.wmi = "VirtualizationFirmwareEnabled"}, kFlag, "true"),
     constant({.wmi = "CurrentClockSpeed"}, kUint32, "2400"),
     constant({.wmi = "NumberOfEnabledCore"}, kUint32, kLogicalProcessors),
     constant({.wmi = "ThreadCount"}, kUint32, kLogicalProcessors),
@@ -220,11 +241,11 @@ constexpr std::string_view kHotFixKey[] = {"HotFixID"};
 }  // namespace
 
 const WindowsRelease& windows_release(const ClusterState& state) {
-  static constexpr WindowsRelease kReleases[] = {{"2012R2", "2012 R2", 6, 3, 9600},
-                                                 {"2016", "2016", 10, 0, 14393},
-                                                 {"2019", "2019", 10, 0, 17763},
-                                                 {"2025", "2025", 10, 0, 26100},
-                                                 {"2022", "2022", 10, 0, 20348}};
+  static constexpr WindowsRelease kReleases[] = {{"2012R2", "2012 R2", 6, 3, 9600, 5},
+                                                 {"2016", "2016", 10, 0, 14393, 8},
+                                                 {"2019", "2019", 10, 0, 17763, 9},
+                                                 {"2025", "2025", 10, 0, 26100, 12},
+                                                 {"2022", "2022", 10, 0, 20348, 10}};
   // The profile `fast` imitates no release, and reports the last one in the table.
   return *std::find_if(std::begin(kReleases), std::end(kReleases) - 1, [&](const auto& release) {
     return release.profile == state.profile().name;

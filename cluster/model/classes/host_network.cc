@@ -1,6 +1,6 @@
 // The network adapters of a node. It has one for each cluster network, and a virtual one for each
-// switch that it shares. All of these have its address. Scripts can add further virtual adapters
-// and addresses, which carry no traffic.
+// switch that it shares. All of these have its address. Scripts can add NIC teams, further
+// virtual adapters and addresses, which carry no traffic.
 //
 // The key of an adapter is `OWNER#NUMBER`, where OWNER is the node or the switch whose property
 // Adapters holds its settings. The key of an address or a binding is `ITEM@OWNER#NUMBER`.
@@ -47,22 +47,28 @@ std::vector<std::string> adapter_items(const Object& adapter, const std::string&
 
 enum : std::uint8_t { kInternalSwitch = 1, kExternalSwitch };
 
-// Returns the numbers of the node's adapters on this switch. An added adapter has a name.
-std::vector<std::string> management_adapters(const ClusterState& state, const std::string& key) {
-  const auto setting = [&](std::string_view name) {
-    return state.property(ObjectKind::kSwitch, key, name);
-  };
-  const std::uint64_t type = setting("SwitchType").number();
+// Returns the numbers of the adapters that scripts have added to a switch, or as teams to a node.
+// Such an adapter has a name.
+std::vector<std::string> added_adapters(const ClusterState& state, ObjectKind kind,
+                                        const std::string& key) {
   std::vector<std::string> numbers;
-  if (type == kInternalSwitch ||
-      (type == kExternalSwitch && setting("AllowManagementOS").number() != 0)) {
-    numbers.emplace_back("0");
-  }
-  const auto settings = setting(kAdapterSettings);
+  const auto settings = state.property(kind, key, kAdapterSettings);
   for (const std::string& entry : settings.texts()) {
     const std::string number = entry.substr(0, entry.find_first_not_of("0123456789"));
     if (number != "0" && entry.starts_with(number + "/Name=")) numbers.push_back(number);
   }
+  return numbers;
+}
+
+// Returns the numbers of the node's adapters on this switch.
+std::vector<std::string> management_adapters(const ClusterState& state, const std::string& key) {
+  const auto setting = [&](std::string_view name) {
+    return state.property(ObjectKind::kSwitch, key, name).number();
+  };
+  const std::uint64_t type = setting("SwitchType");
+  std::vector<std::string> numbers = added_adapters(state, ObjectKind::kSwitch, key);
+  if (type == kInternalSwitch || (type == kExternalSwitch && setting("AllowManagementOS") != 0))
+    numbers.insert(numbers.begin(), "0");
   return numbers;
 }
 
@@ -78,14 +84,18 @@ Objects list_host_adapters(const Snapshot& snapshot) {
                         .network = network});
   }
   int count = 0;
-  const Snapshot of_host = {snapshot.state, nullptr, {}, node.id()};
-  for (const Object& one : kSwitch.list(of_host)) {
-    for (const std::string& number : management_adapters(snapshot.state, one.key)) {
+  const auto add_virtual = [&](const std::string& owner, const std::vector<std::string>& numbers) {
+    for (const std::string& number : numbers) {
       Object& adapter = adapters.emplace_back(Object(adapters.front()));
-      adapter.key = "switch/" + one.key + "#" + number;
+      adapter.key = owner + number;
       adapter.part = ++count;
     }
-  }
+  };
+  add_virtual("node/" + node.name() + "#",
+              added_adapters(snapshot.state, ObjectKind::kNode, node.name()));
+  const Snapshot of_host = {snapshot.state, nullptr, {}, node.id()};
+  for (const Object& one : kSwitch.list(of_host))
+    add_virtual("switch/" + one.key + "#", management_adapters(snapshot.state, one.key));
   return adapters;
 }
 
@@ -116,7 +126,7 @@ Value adapter_alias(const Object& adapter) {
 std::vector<std::string> adapter_addresses(const Object& adapter) {
   std::vector<std::string> addresses = adapter_items(adapter, "Addresses");
   const bool is_internal =
-      adapter.part != 0 &&
+      owner_of_adapter(adapter).kind == ObjectKind::kSwitch &&
       adapter.state()
               .property(ObjectKind::kSwitch, owner_of_adapter(adapter).name, "SwitchType")
               .number() == kInternalSwitch;
@@ -156,8 +166,12 @@ Value adapter_index(const Object& adapter) {
 }
 
 Value device_of_adapter(const Object& adapter) {
-  return adapter.part == 0 ? adapter_description(adapter.network)
-                           : "Hyper-V Virtual Ethernet Adapter #" + std::to_string(adapter.part);
+  if (adapter.part == 0) return adapter_description(adapter.network);
+  if (owner_of_adapter(adapter).kind == ObjectKind::kNode) {
+    return "Microsoft Network Adapter Multiplexor Driver #" +
+           adapter.key.substr(adapter.key.rfind('#') + 1);
+  }
+  return "Hyper-V Virtual Ethernet Adapter #" + std::to_string(adapter.part);
 }
 
 // A locally administered address that ends with the numbers of the node and the network.
@@ -173,9 +187,17 @@ Value host_mac_address(const Object& adapter) {
   return text;
 }
 
+Value is_physical_adapter(const Object& adapter) {
+  return adapter.part == 0;
+}
+
+bool is_disabled(const Object& adapter) {
+  return !adapter_setting(adapter, "DisabledBy").empty();
+}
+
 bool has_link(const Object& adapter) {
-  return interface_state(adapter.state(), adapter.network, adapter.node->id()) !=
-         InterfaceState::kFailed;
+  return !is_disabled(adapter) && interface_state(adapter.state(), adapter.network,
+                                                  adapter.node->id()) != InterfaceState::kFailed;
 }
 
 constexpr Enum kAdapterStatus{
@@ -189,7 +211,9 @@ constexpr Enum kAddressState{"AddressState", Kind::kUint16, kRange<4, 4>,
 constexpr Enum kPrefixOrigin{"PrefixOrigin", Kind::kUint16, kRange<1, 1>,
                              [](std::uint32_t) { return std::string("Manual"); }};
 
-constexpr Property kAdapterSpeed = constant({.wmi = "Speed"}, kUint64, "10000000000");
+constexpr std::string_view kLinkSpeed = "10000000000";
+constexpr std::string_view kDriverVersion = "1.0.0.0";
+constexpr Property kAdapterSpeed = constant({.wmi = "Speed"}, kUint64, kLinkSpeed);
 
 constexpr Property kHostAdapterProperties[] = {
     {{.wmi = "DeviceID"},
@@ -206,13 +230,34 @@ constexpr Property kHostAdapterProperties[] = {
      one_of(kAdapterStatus),
      "Down if the node's interface on the network has failed.",
      [](const Object& adapter) -> Value { return has_link(adapter) ? 1U : 2U; }},
+    {{.wmi = "InterfaceAdminStatus"},
+     one_of(kAdapterStatus),
+     "Down if a script has disabled the adapter.",
+     [](const Object& adapter) -> Value { return is_disabled(adapter) ? 2U : 1U; }},
     {{.wmi = "PermanentAddress"}, kText, "The MAC address.", host_mac_address<>},
     kAdapterSpeed,
     constant({.wmi = "FullDuplex"}, kFlag, "true"),
     constant({.wmi = "MtuSize"}, kUint32, "1500"),
+    constant({.wmi = "ReceiveLinkSpeed"}, kUint64, kLinkSpeed),
+    constant({.wmi = "TransmitLinkSpeed"}, kUint64, kLinkSpeed),
+    constant({.wmi = "DriverVersionString"}, kText, kDriverVersion),
+    constant({.wmi = "DriverDate"}, kText, "2025-01-01"),
+    constant({.wmi = "DriverProvider"}, kText, "failsim"),
+    constant({.wmi = "DriverName"}, kText, R"(\SystemRoot\System32\drivers\failsim.sys)"),
+    {{.wmi = "DriverDescription"}, kText, "The name of the device.", device_of_adapter},
+    {{.wmi = "InterfaceGuid"},
+     kText,
+     "A GUID in braces, which is derived from the DeviceID.",
+     [](const Object& adapter) -> Value { return "{" + derived_id(adapter).text + "}"; }},
+    {{.wmi = "SystemName"},
+     kText,
+     "The name of the node.",
+     [](const Object& adapter) -> Value { return adapter.node->name(); }},
+    {{.wmi = "HardwareInterface"}, kFlag, "True for a physical adapter.", is_physical_adapter},
+    {{.wmi = "ConnectorPresent"}, kFlag, "True for a physical adapter.", is_physical_adapter},
     {{.wmi = "Virtual"},
      kFlag,
-     "True for the adapter of a virtual switch.",
+     "True for a team, and for the adapter of a virtual switch.",
      [](const Object& adapter) -> Value { return adapter.part != 0; }},
 };
 
@@ -244,7 +289,24 @@ constexpr std::pair<std::string_view, std::string_view> kBindings[] = {
     {"ms_tcpip6", "Internet Protocol Version 6 (TCP/IPv6)"},
     {"ms_lldp", "Microsoft LLDP Protocol Driver"},
     {"ms_lltdio", "Link-Layer Topology Discovery Mapper I/O Driver"},
-    {"ms_rspndr", "Link-Layer Topology Discovery Responder"}};
+    {"ms_rspndr", "Link-Layer Topology Discovery Responder"},
+    {"ms_implat", "Microsoft Network Adapter Multiplexor Protocol"},
+    {"vms_pp", "Hyper-V Extensible Virtual Switch"}};
+
+bool is_uplink(const Object& adapter) {
+  const Snapshot of_host = {adapter.state(), nullptr, {}, adapter.node->id()};
+  return std::ranges::any_of(kSwitch.list(of_host), [&](const Object& one) {
+    const Value uplinks = read(*find_property(kSwitch, "adapters"), one);
+    return std::ranges::count(uplinks.items, device_of_adapter(adapter).text, &Value::text) != 0;
+  });
+}
+
+Value is_binding_enabled(const Object& binding) {
+  const std::string component = item_of(binding);
+  if (std::ranges::count(adapter_items(binding, "DisabledBindings"), component) != 0) return false;
+  if (component == "ms_implat") return !adapter_setting(binding, "Team").empty();
+  return component != "vms_pp" || is_uplink(binding);
+}
 
 std::vector<std::string> adapter_bindings(const Object& /*adapter*/) {
   std::vector<std::string> components;
@@ -268,10 +330,8 @@ constexpr Property kBindingProperties[] = {
      }},
     {{.wmi = "Enabled"},
      kFlag,
-     "False if a script has disabled the binding, which has no effect.",
-     [](const Object& binding) -> Value {
-       return std::ranges::count(adapter_items(binding, "DisabledBindings"), item_of(binding)) == 0;
-     }},
+     "False if a script has disabled it. `ms_implat` also needs a team, and `vms_pp` a switch.",
+     is_binding_enabled},
 };
 
 constexpr Property kHostAdapterConfigurationProperties[] = {
@@ -321,7 +381,7 @@ constexpr Property kDriverProperties[] = {
     {{.wmi = "DeviceID"}, kText, "Identifies the device.", device_id_of_adapter},
     {{.wmi = "DeviceName"}, kText, "The name of the device.", device_of_adapter},
     {{.wmi = "DriverDate"}, kTime, "The beginning of 2025.", manufacturing_time},
-    constant({.wmi = "DriverVersion"}, kText, "1.0.0.0"),
+    constant({.wmi = "DriverVersion"}, kText, kDriverVersion),
     constant({.wmi = "DeviceClass"}, kText, "NET"),
     constant({.wmi = "Manufacturer"}, kText, "failsim"),
 };
@@ -341,10 +401,7 @@ constexpr Property kWin32AdapterProperties[] = {
      "False if the node's interface has failed.",
      [](const Object& adapter) -> Value { return has_link(adapter); }},
     {{.wmi = "MACAddress"}, kText, "The MAC address.", host_mac_address<':'>},
-    {{.wmi = "PhysicalAdapter"},
-     kFlag,
-     "False for the adapter of a virtual switch.",
-     [](const Object& adapter) -> Value { return adapter.part == 0; }},
+    {{.wmi = "PhysicalAdapter"}, kFlag, "True for a physical adapter.", is_physical_adapter},
     kAdapterSpeed,
     {{.wmi = "PNPDeviceID"}, kText, "Identifies the device.", device_id_of_adapter},
 };

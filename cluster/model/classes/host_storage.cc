@@ -88,15 +88,19 @@ constexpr Property kWin32VolumeProperties[] = {
 
 enum : std::uint16_t {
   kUnformatted = 0,
+  kFat = 4,
+  kFat32 = 6,
   kNtfs = 14,
   kRefs = 15,
   kCsvfsOnNtfs = 0x8000,
   kCsvfsOnRefs
 };
-constexpr std::uint32_t kFileSystems[] = {kUnformatted, kNtfs, kRefs, kCsvfsOnNtfs, kCsvfsOnRefs};
+constexpr std::uint32_t kFileSystems[] = {kUnformatted, kFat,         kFat32,      kNtfs,
+                                          kRefs,        kCsvfsOnNtfs, kCsvfsOnRefs};
 constexpr Enum kFileSystemType{
     "FileSystemType", Kind::kUint16, kFileSystems, [](std::uint32_t type) -> std::string {
       if (type == kUnformatted) return "Unknown";
+      if (type < kNtfs) return type == kFat ? "FAT" : "FAT32";
       const std::string base = type == kNtfs || type == kCsvfsOnNtfs ? "NTFS" : "ReFS";
       return type >= kCsvfsOnNtfs ? "CSVFS_" + base : base;
     }};
@@ -104,6 +108,7 @@ constexpr Enum kFileSystemType{
 Value file_system_type(const Object& volume) {
   const std::string name = layout_of(volume, "FileSystem", "NTFS");
   if (name.empty()) return kUnformatted;
+  if (name.starts_with("FAT")) return name == "FAT" ? kFat : kFat32;
   if (name == "ReFS") return is_shared(volume) ? kCsvfsOnRefs : kRefs;
   return is_shared(volume) ? kCsvfsOnNtfs : kNtfs;
 }

@@ -29,6 +29,12 @@ constexpr Property kMemoryCounters[] = {
     idle_counter("PagesPersec"),
 };
 
+constexpr Property kSystemCounters[] = {
+    idle_counter("ProcessorQueueLength"),
+    idle_counter("ContextSwitchesPersec"),
+    idle_counter("SystemCallsPersec"),
+};
+
 constexpr Property kVolumeCounters[] = {
     {{.wmi = "Name"}, kText, "The name of the volume.", key_of},
     idle_counter("ReadsPersec"),
@@ -106,6 +112,13 @@ const Class kMemoryPerformance = {
     .list = host_objects<kMemoryPerformance>,
     .properties = kMemoryCounters,
     .wmi = {kCimv2, "Win32_PerfFormattedData_PerfOS_Memory"},
+};
+
+const Class kSystemPerformance = {
+    .help = "The load of the node's operating system.",
+    .list = host_objects<kSystemPerformance>,
+    .properties = kSystemCounters,
+    .wmi = {kCimv2, "Win32_PerfFormattedData_PerfOS_System"},
 };
 
 const Class kDiskPerformance = {

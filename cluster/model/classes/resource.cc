@@ -9,6 +9,7 @@
 #include "cluster/property/utf16.h"
 #include "cluster/state/configuration.h"
 #include "cluster/state/control_code.h"
+#include "cluster/state/core_groups.h"
 #include "cluster/state/dependencies.h"
 #include "cluster/state/object_name.h"
 
@@ -21,6 +22,20 @@ constexpr std::uint32_t kResourceStates[] = {
     pb::RESOURCE_ONLINE_PENDING, pb::RESOURCE_OFFLINE_PENDING};
 constexpr Enum kResourceState{"ClusterResourceState", Kind::kUint32, kResourceStates,
                               word_of<pb::ResourceState>};
+
+// Returns the disk that Set-ClusterQuorum has moved into the Cluster Group as the witness, or null.
+const pb::Resource* witness_disk(const ClusterState& state) {
+  if (state.cluster().witness() != kDiskWitness) return nullptr;
+  for (const pb::Resource* row : state.resources_of(std::string(kClusterGroup))) {
+    if (row->type() == kPhysicalDisk) return row;
+  }
+  return nullptr;
+}
+
+bool is_witness_disk(const ClusterState& state, const std::string& resource) {
+  const pb::Resource* disk = witness_disk(state);
+  return disk != nullptr && disk->name() == resource;
+}
 
 Value resource_group(const Object& resource) {
   return resource.resource.group;
@@ -109,6 +124,12 @@ constexpr Property kResourceProperties[] = {
      kFlag,
      "True for the name and the IP address of the cluster, and for the witness.",
      [](const Object& resource) -> Value { return resource.resource.is_core; }},
+    {{.json = "is_chosen_witness"},
+     kFlag,
+     "True for a disk in the Cluster Group that stands for the disk witness.",
+     [](const Object& resource) -> Value {
+       return is_witness_disk(resource.state(), resource.key);
+     }},
     kClusterOfObject,
     stored({.wmi = "PersistentState"}, kFlag, "PersistentState"),
     stored({.wmi = "SeparateMonitor"}, kFlag, "SeparateMonitor"),
@@ -297,6 +318,10 @@ constexpr std::string_view kResourceExported[] = {"DeadlockTimeout",
                                                   "OwnerNode"};
 
 Object resource_object(const Snapshot& snapshot, ResourceView resource) {
+  if (is_witness_disk(snapshot.state, resource.name)) {
+    resource.is_core = true;
+    if (snapshot.state.cluster().is_witness_missing()) resource.state = pb::RESOURCE_FAILED;
+  }
   return {.type = &kResource,
           .snapshot = &snapshot,
           .key = resource.name,
@@ -307,7 +332,7 @@ Object resource_object(const Snapshot& snapshot, ResourceView resource) {
 Objects list_resources(const Snapshot& snapshot) {
   Objects resources;
   for (const Object& group : kGroup.list(snapshot)) {
-    for (ResourceView& one : resources_in(snapshot.state, *group.group)) {
+    for (ResourceView& one : shown_resources(snapshot.state, *group.group)) {
       resources.push_back(resource_object(snapshot, std::move(one)));
     }
   }
@@ -366,6 +391,15 @@ constexpr Association kResourceTypeAssociations[] = {
     {"MSCluster_ClusterToResourceType", kPart, kWhole, &kCluster, cluster_key}};
 
 }  // namespace
+
+std::vector<ResourceView> shown_resources(const ClusterState& state, const pb::Vm& group) {
+  std::vector<ResourceView> resources = resources_in(state, group);
+  if (group.name() == kClusterGroup && witness_disk(state) != nullptr) {
+    std::erase_if(resources,
+                  [&](const ResourceView& one) { return is_witness_resource(state, one.name); });
+  }
+  return resources;
+}
 
 const Class kResource = {
     .name = "resource",

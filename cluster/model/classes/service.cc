@@ -117,6 +117,8 @@ constexpr Property kServiceProperties[] = {
     constant({.wmi = "Status"}, kText, "OK"),
     constant({.wmi = "StartName"}, kText, "LocalSystem"),
     constant({.wmi = "ExitCode"}, kUint32, "0"),
+    constant({.wmi = "AcceptPause"}, kFlag, "false"),
+    constant({.wmi = "DelayedAutoStart"}, kFlag, "false"),
 };
 
 Result<pb::Request> start_service(const Call& call) {

@@ -137,6 +137,24 @@ constexpr Property kPoolProperties[] = {
     constant({.wmi = "IsClustered"}, kFlag, "true"),
 };
 
+Value primordial_bytes(const Object& pool) {
+  std::uint64_t bytes = 0;
+  for (const Object& disk : kStoragePhysicalDisk.list(*pool.snapshot)) bytes += total_bytes(disk);
+  return bytes;
+}
+
+constexpr Property kPrimordialPoolProperties[] = {
+    kSpacesId,
+    constant({.wmi = "FriendlyName"}, kText, "Primordial"),
+    kSpacesStatus,
+    kSpacesHealth,
+    {{.wmi = "Size"}, kUint64, "The size of the disks in bytes.", primordial_bytes},
+    constant({.wmi = "AllocatedSize"}, kUint64, "0"),
+    constant({.wmi = "IsPrimordial"}, kFlag, "true"),
+    constant({.wmi = "IsReadOnly"}, kFlag, "false"),
+    constant({.wmi = "IsClustered"}, kFlag, "false"),
+};
+
 constexpr Property kVirtualDiskProperties[] = {
     kSpacesId,
     kSpacesName,
@@ -189,8 +207,15 @@ const Class kStoragePool = {
     .wmi = {kStorageSpace, "MSFT_StoragePool", kUniqueIdKey},
 };
 
+const Class kPrimordialPool = {
+    .help = "The pool of the node's disks that are in no other pool.",
+    .list = host_objects<kPrimordialPool>,
+    .properties = kPrimordialPoolProperties,
+    .wmi = {kStorageSpace, "MSFT_StoragePool", kUniqueIdKey},
+};
+
 const Class kStorageVirtualDisk = {
-    .help = "A Cluster Shared Volume as a virtual disk in that pool.",
+    .help = "A Cluster Shared Volume as a virtual disk of Storage Spaces Direct.",
     .list = list_virtual_disks,
     .properties = kVirtualDiskProperties,
     .wmi = {kStorageSpace, "MSFT_VirtualDisk", kUniqueIdKey},

@@ -1,4 +1,6 @@
 // The Hyper-V settings of a node.
+#include <algorithm>
+
 #include "cluster/hardware/hardware.h"
 #include "cluster/model/classes.h"
 
@@ -28,6 +30,24 @@ Value default_folder(const Object& host, std::string_view name) {
 Value performance_option(const Object& host) {
   if (setting_of_host(host, "MigrationOverSmb").number() != 0) return 2;
   return setting_of_host(host, "EnableCompression").number();
+}
+
+bool imitates_release(const Object& host) {
+  return windows_release(host.state()).profile == host.state().profile().name;
+}
+
+std::uint64_t newest_version(const Object& host) {
+  const std::uint64_t highest = setting_of_host(host, "ConfigurationVersionMaximum").number();
+  if (!imitates_release(host)) return highest;
+  return std::min(highest, std::max(windows_release(host.state()).vm_version,
+                                    setting_of_host(host, "ConfigurationVersionMinimum").number()));
+}
+
+Value default_version(const Object& host) {
+  const PropertySpec& spec = *lookup(ObjectKind::kVm, "ConfigurationVersion").value();
+  return std::to_string(imitates_release(host) ? newest_version(host)
+                                               : default_value(spec).number()) +
+         ".0";
 }
 
 Value supported_versions(const Object& host) {
@@ -86,11 +106,12 @@ constexpr Property kVmHostProperties[] = {
      supported_versions},
     {{.json = "default_vm_version"},
      kText,
-     "The configuration version that a new VM gets.",
-     [](const Object&) -> Value {
-       return to_text(default_value(*lookup(ObjectKind::kVm, "ConfigurationVersion").value())) +
-              ".0";
-     }},
+     "The configuration version that `New-VM` gives to a VM.",
+     default_version},
+    {{.json = "newest_vm_version"},
+     kUint64,
+     "The version of the profile's release, to which `Update-VMVersion` raises a VM.",
+     [](const Object& host) -> Value { return newest_version(host); }},
     {{.json = "first_mac", .cmdlet = "MacAddressMinimum"},
      kText,
      "",
@@ -101,6 +122,10 @@ constexpr Property kVmHostProperties[] = {
      "",
      [](const Object& host) { return chosen_or(host, "MacAddressMaximum", "00155DFFFFFF"); },
      "MacAddressMaximum"},
+    constant({.json = "wwnn", .cmdlet = "FibreChannelWwnn"}, kText, "C003FF0000FFFF00"),
+    constant({.json = "first_wwpn", .cmdlet = "FibreChannelWwpnMinimum"}, kText,
+             "C003FF0000000000"),
+    constant({.json = "last_wwpn", .cmdlet = "FibreChannelWwpnMaximum"}, kText, "C003FF000000FFFF"),
     constant({.json = "has_iov", .cmdlet = "IovSupport"}, kFlag, "false"),
     constant({.json = "iov_reasons", .cmdlet = "IovSupportReasons"}, many(kText),
              "SR-IOV is not simulated."),

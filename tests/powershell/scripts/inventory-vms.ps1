@@ -1,11 +1,11 @@
 # The VMs of all nodes.
 Import-Module Hyper-V
-Get-VM -ComputerName (Get-ClusterNode) | Sort-Object Name
+(Get-VM -ComputerName (Get-ClusterNode) | Sort-Object Name | Out-String -Stream) -replace '\d\d:[\d:.]+', 'TIME' -replace ' +', ' '
 
 <# prints
-Name State   MemoryAssigned(M) Status             Version
----- -----   ----------------- ------             -------
-db   Running 16                Operating normally 9.0
-old  Off     0                 Operating normally 9.0
-web  Running 16                Operating normally 9.0
+Name State CPUUsage(%) MemoryAssigned(M) Uptime Status Version
+---- ----- ----------- ----------------- ------ ------ -------
+db Running 0 16 TIME Operating normally 9.0
+old Off 0 0 TIME Operating normally 9.0
+web Running 0 16 TIME Operating normally 9.0
 #>

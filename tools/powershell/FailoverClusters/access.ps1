@@ -13,7 +13,7 @@ function Get-ClusterAccess {
                 $missing = New-Refusal ClusterObjectNotFound ObjectNotFound "There is no account '$name'."
                 foreach ($account in Select-Named $accounts $name $missing) {
                     $type, $rights = $account.Rights -eq 'Deny' ? ('Deny', 'Full') : ('Allow', $account.Rights)
-                    [pscustomobject] @{ IdentityReference = $account.Name; AccessControlType = $type; ClusterRights = $rights }
+                    [pscustomobject] @{ PSTypeName = 'Failsim.ClusterAccessRule'; IdentityReference = $account.Name; AccessControlType = $type; ClusterRights = $rights }
                 }
             }
         }

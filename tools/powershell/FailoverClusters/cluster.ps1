@@ -24,12 +24,19 @@ function Get-Witness([object] $Cluster) {
     }
 }
 
-function Set-Witness([hashtable] $Connection, [string] $Kind) {
-    Invoke-Launcher $Connection 'quorum', 'set', '--witness', $Kind
+# The Cluster Group gets $Disk, if there is one, and gives its former witness disk back.
+function Set-Witness([object] $Cluster, [string] $Kind, [object] $Disk) {
+    $connection, $former = (Get-ConnectionOf $Cluster), (Get-Witness $Cluster)
+    $wasChosen = $former -and (Get-Row $former).is_chosen_witness
+    if ($Disk -and $Disk -ne $former) { Assert-AvailableStorage $Disk }
+    Invoke-Launcher $connection 'quorum', 'set', '--witness', $Kind
     Wait-Outcome 'the votes are not settled' {
-        $quorum = Read-Agreed $Connection quorum
+        $quorum = Read-Agreed $connection quorum
         $quorum.is_settled -and (-not $quorum.witness -or $quorum.witness.is_present)
     }
+    if ($Disk -eq $former) { return }
+    if ($wasChosen) { Move-Resource $former $AvailableStorage }
+    if ($Disk) { Move-Resource $Disk 'Cluster Group' }
 }
 
 function New-QuorumSetting([object] $Cluster) {
@@ -60,8 +67,9 @@ function Set-ClusterQuorum {
         [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster)
     process {
         Invoke-OnCluster $PSCmdlet Cluster -Unnamed All {
-            Set-Witness (Get-ConnectionOf $args[0]) $PSCmdlet.ParameterSetName
-            if (-not $NoWitness) {
+            $disk = Get-ClusterObject (Get-ConnectionOf $args[0]) ClusterResource type 'Physical Disk' | Where-Object Name -EQ $DiskWitness
+            Set-Witness $args[0] $PSCmdlet.ParameterSetName $disk
+            if (-not $NoWitness -and -not $disk) {
                 $witness = Get-Witness $args[0]
                 if ($witness -and $FileShareWitness) { Set-Setting $witness SharePath $FileShareWitness }
                 if ($witness -and $CloudWitness) {

@@ -27,6 +27,7 @@ function Assert-AvailableStorage([object] $Disk) {
 
 # A disk that leaves the cluster is available again.
 function Remove-Resource([object] $Resource) {
+    if ((Get-Row $Resource).is_chosen_witness) { throw (New-Refusal ERROR_CORE_RESOURCE InvalidOperation "'$Resource' is the witness. Choose another one first.") }
     $isDisk = $Resource.ResourceType -eq 'Physical Disk' -and -not $Resource.IsCoreResource
     $size, $layout = ($isDisk ? (Get-Setting $Resource DiskSize) : 0), (Get-Setting $Resource DiskLayout)
     if ($isDisk -and $Resource.OwnerGroup -eq $AvailableStorage) { Invoke-Verb $Resource resources offline }

@@ -61,7 +61,7 @@ function Remove-Cluster {
             }
             if (-not (Confirm-Change $PSCmdlet $whole -Ask)) { return }
             $connection = (Get-Origin $whole).Connection
-            if (Get-Witness $whole) { Set-Witness $connection none }
+            if (Get-Witness $whole) { Set-Witness $whole none }
             Set-PropertyValue $connection cluster Formed 0
         }
     }

@@ -12,6 +12,8 @@ function Invoke-OnOwned([Management.Automation.PSCmdlet] $Cmdlet, [scriptblock] 
     }
 }
 
+function New-OwnerList([object] $Object, [object[]] $Nodes) { [pscustomobject] @{ PSTypeName = 'Failsim.ClusterOwnerNodeList'; ClusterObject = $Object; OwnerNodes = $Nodes } }
+
 function Get-ClusterOwnerNode {
     [CmdletBinding(DefaultParameterSetName = 'Group')]
     param([Parameter(ParameterSetName = 'Group')] [string] $Group,
@@ -21,18 +23,18 @@ function Get-ClusterOwnerNode {
     process {
         if ($ResourceType -or $InputObject -is [Microsoft.FailoverClusters.PowerShell.ClusterResourceType]) {
             return Invoke-OnCluster $PSCmdlet ClusterResourceType -By ResourceType {  # Every node has every type.
-                [pscustomobject] @{ ClusterObject = $args[0]; OwnerNodes = @(Get-ClusterObject (Get-Origin $args[0]).Connection ClusterNode) }
+                New-OwnerList $args[0] @(Get-ClusterObject (Get-Origin $args[0]).Connection ClusterNode)
             }
         }
         if ($InputObject -is [Microsoft.FailoverClusters.PowerShell.ClusterSharedVolume]) {  # Every node can coordinate a volume.
-            return Invoke-Step $PSCmdlet { [pscustomobject] @{ ClusterObject = $InputObject; OwnerNodes = @(Get-Related $InputObject.Cluster ClusterNode) } }
+            return Invoke-Step $PSCmdlet { New-OwnerList $InputObject @(Get-Related $InputObject.Cluster ClusterNode) }
         }
         Invoke-OnOwned $PSCmdlet {
             param([object] $object, [object] $role, [string] $property)
             $connection = (Get-Origin $role).Connection
             $names = $property -eq 'PossibleOwners' ? (Get-Row $object).possible_owners : (Get-Setting $role $property)
             $nodes = foreach ($name in $names) { Find-ClusterObject $connection ClusterNode $name }
-            [pscustomobject] @{ ClusterObject = $object; OwnerNodes = @($nodes) }
+            New-OwnerList $object @($nodes)
         }
     }
 }

@@ -53,7 +53,7 @@ function Get-ClusterResourceDependency {
             $row, $rows = (Get-Row $args[0]), (Get-RowTable (Get-Origin $args[0]).Connection ClusterResource)
             $expression = $row.dependency_expression
             if ($Guid) { foreach ($name in $row.depends_on) { $expression = $expression.Replace("[$name]", "[$($rows[$name].id)]") } }
-            [pscustomobject] @{ Resource = $args[0]; DependencyExpression = $expression }
+            [pscustomobject] @{ PSTypeName = 'Failsim.ClusterResourceDependency'; Resource = $args[0]; DependencyExpression = $expression }
         }
     }
 }

@@ -5,7 +5,12 @@ function Get-ClusterStorageSpacesDirect {
     param([string] $Node, [Parameter(ValueFromPipeline)] [Alias('CimSession', 'Session')] [psobject] $Cluster, [int] $ThrottleLimit, [switch] $AsJob)
     process {
         if ($AsJob) { return Invoke-AsJob $PSCmdlet }
-        Invoke-OnCluster $PSCmdlet Cluster -Unnamed All { [pscustomobject] @{ Name = $args[0].Name; State = $args[0].S2DEnabled ? 'Enabled' : 'Disabled' } }
+        Invoke-OnCluster $PSCmdlet Cluster -Unnamed All {
+            [pscustomobject] @{  # There is no cache, so its settings are constants.
+                CacheModeHDD = 'ReadWrite'; CacheModeSSD = 'WriteOnly'; CachePageSizeKBytes = 16; CacheState = 'Disabled'
+                Name = $args[0].Name; State = $args[0].S2DEnabled ? 'Enabled' : 'Disabled'
+            }
+        }
     }
 }
 

@@ -1,12 +1,9 @@
-# The cmdlets for things of which a node has none: iSCSI, storage jobs and tiers, SMB connections, NIC teams, and the offloads
-# and queues of adapters. Scripts ask for them in inventories, and before they drain a node.
+# The cmdlets for things of which a node has none: iSCSI, SR-IOV, storage jobs and tiers, SMB connections and malware.
+# Scripts ask for them in inventories, and before they drain a node.
 
 $AbsentCommands = 'Get-InitiatorPort', 'Get-IscsiConnection', 'Get-IscsiSession', 'Get-IscsiTarget', 'Get-IscsiTargetPortal',
-    'Get-NetAdapterQos', 'Get-NetAdapterRdma', 'Get-NetAdapterRss',
-    'Get-NetAdapterSriov', 'Get-NetAdapterVmq', 'Get-NetLbfoTeam', 'Get-NetLbfoTeamMember', 'Get-NetQosFlowControl',
-    'Get-NetQosPolicy', 'Get-NetQosTrafficClass', 'Get-SmbConnection', 'Get-SmbMultichannelConnection',
-    'Get-SmbOpenFile', 'Get-SmbSession', 'Get-StorageEnclosure', 'Get-StorageJob',
-    'Get-StorageQosFlow', 'Get-StorageQosPolicy', 'Get-StorageTier'
+    'Get-MpThreatDetection', 'Get-NetAdapterSriov', 'Get-SmbConnection', 'Get-SmbMultichannelConnection', 'Get-SmbOpenFile',
+    'Get-SmbSession', 'Get-StorageEnclosure', 'Get-StorageJob', 'Get-StorageQosFlow', 'Get-StorageQosPolicy', 'Get-StorageTier'
 foreach ($command in $AbsentCommands) {
     Add-Command $command {
         [CmdletBinding()]

@@ -12,23 +12,6 @@ function Get-ShownInstance([object] $Node, [string] $Namespace, [string] $Class)
     }
 }
 
-# Keeps the objects that match the given parameters. $Filters maps each parameter to a property.
-function Select-Matching([Management.Automation.PSCmdlet] $Cmdlet, [object[]] $Objects, [hashtable] $Filters) {
-    foreach ($given in $Cmdlet.MyInvocation.BoundParameters.GetEnumerator()) {
-        if (-not ($property = $Filters[$given.Key])) { continue }
-        $matching = @(foreach ($wanted in $given.Value) {
-                $found = $Objects.Where({ "$($_.$property)" -eq $wanted -or "$($_.$property)" -like ($wanted -replace '[][`]', '`$0') })
-                if (-not $found -and $wanted -notmatch '^[^\\]*[*?]') {
-                    throw (New-Refusal "CmdletizationQuery_NotFound_$property" ObjectNotFound "No object has the $property '$wanted'.")
-                }
-                $found
-            })
-        $seen = [Collections.Generic.HashSet[object]]::new()
-        $Objects = $matching.Where({ $seen.Add($_) })
-    }
-    $Objects
-}
-
 function Get-HotFix {
     [CmdletBinding()]
     param([Alias('HFID')] [string[]] $Id, [Alias('CN')] [psobject[]] $ComputerName, [string[]] $Description, [pscredential] $Credential)

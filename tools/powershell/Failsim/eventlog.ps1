@@ -19,6 +19,7 @@ function Get-EventRecord([object] $Node) {
             Message          = $entry['message'] ?? ($entry.event ? (Format-ClusterEvent $entry.event) : "node/$($Node.Name) $($entry.meaning)")
         }
     }
+    foreach ($record in $records) { $record.PSObject.Methods.Add($EventToXml) }
     $records | Sort-Object TimeCreated -Stable
 }
 
@@ -36,7 +37,8 @@ function Get-LogSummary([object] $Node, [string[]] $Patterns) {
 function Get-WinEvent {
     [CmdletBinding(DefaultParameterSetName = 'Names')]
     param([Parameter(ParameterSetName = 'Names', Position = 0)] [string[]] $LogName = '*',
-        [Parameter(ParameterSetName = 'Names')] [string[]] $ProviderName = '*',
+        [Parameter(ParameterSetName = 'Names')] [string[]] $ProviderName = '*', [Parameter(ParameterSetName = 'Names')] [string] $FilterXPath,
+        [Parameter(Mandatory, ParameterSetName = 'Xml')] [xml] $FilterXml,
         [Parameter(Mandatory, ParameterSetName = 'Table', Position = 0)] [hashtable] $FilterHashtable,
         [Parameter(Mandatory, ParameterSetName = 'List')] [string[]] $ListLog, [switch] $Force,
         [ValidateRange('Positive')] [int] $MaxEvents = [int]::MaxValue, [switch] $Oldest, [psobject] $ComputerName, [pscredential] $Credential)
@@ -54,6 +56,8 @@ function Get-WinEvent {
             }
             $records = $records.Where($test)
         }
+        if ($FilterXPath) { $records = @(Select-EventByXPath $records $FilterXPath) }
+        if ($FilterXml) { $records = @(Select-EventByQueryList $records $FilterXml) }
         if (-not $records) { throw (New-Refusal NoMatchingEventsFound ObjectNotFound 'No events were found that match.') }
         $records | Select-Object -First $MaxEvents
     }

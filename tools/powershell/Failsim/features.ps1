@@ -61,7 +61,7 @@ foreach ($command in 'Install-WindowsFeature', 'Uninstall-WindowsFeature') {
                 $changed = @(foreach ($row in Set-Feature $PSCmdlet $args[0] name $names $isInstalled) {
                         [pscustomobject] @{ Id = $row.id; Name = $row.name; DisplayName = $row.display_name; Success = $true; RestartNeeded = $false }
                     })
-                [pscustomobject] @{ Success = $true; RestartNeeded = 'No'; ExitCode = $changed ? 'Success' : 'NoChangeNeeded'; FeatureResult = $changed }
+                [pscustomobject] @{ PSTypeName = 'Failsim.FeatureOperationResult'; Success = $true; RestartNeeded = 'No'; ExitCode = $changed ? 'Success' : 'NoChangeNeeded'; FeatureResult = $changed }
             }
         }
     }
@@ -72,7 +72,7 @@ function Get-WindowsOptionalFeature {
     param([Parameter(Mandatory)] [switch] $Online, [string] $FeatureName = '*')
     Invoke-OnComputer $PSCmdlet {
         foreach ($row in Select-Feature @(Get-FeatureRow $args[0]) optional_name $FeatureName) {
-            [pscustomobject] @{ FeatureName = $row.optional_name; DisplayName = $row.display_name; State = $row.is_installed ? 'Enabled' : 'Disabled' }
+            [pscustomobject] @{ FeatureName = $row.optional_name; DisplayName = $row.display_name; State = $row.is_installed ? 'Enabled' : 'Disabled'; RestartRequired = 'Possible'; Online = $true }
         }
     }
 }
@@ -80,7 +80,8 @@ function Get-WindowsOptionalFeature {
 foreach ($command in 'Enable-WindowsOptionalFeature', 'Disable-WindowsOptionalFeature') {
     Add-Command $command {
         [CmdletBinding()]
-        param([Parameter(Mandatory)] [switch] $Online, [Parameter(Mandatory)] [string[]] $FeatureName, [switch] $All, [switch] $NoRestart)
+        param([Parameter(Mandatory)] [switch] $Online, [Parameter(Mandatory)] [string[]] $FeatureName, [switch] $All, [switch] $NoRestart,
+            [string[]] $Source, [switch] $LimitAccess)
         $isInstalled = $MyInvocation.MyCommand.Verb -eq 'Enable'
         Invoke-OnComputer $PSCmdlet {
             $null = Set-Feature $PSCmdlet $args[0] optional_name $FeatureName $isInstalled

@@ -1,6 +1,6 @@
 # The rules and profiles of a node's firewall. They filter nothing.
 
-# These rules stand for the ports that are open on a node.
+# The enabled rules stand for the ports that are open on a node.
 $BuiltInRules = foreach ($line in
     'FailoverClustering-Clussvc-TCP-In|Failover Clusters|Failover Clusters (TCP-In)',
     'FPS-ICMP4-ERQ-In|File and Printer Sharing|File and Printer Sharing (Echo Request - ICMPv4-In)',
@@ -8,30 +8,45 @@ $BuiltInRules = foreach ($line in
     'RemoteDesktop-UserMode-In-TCP|Remote Desktop|Remote Desktop - User Mode (TCP-In)',
     'VIRT-MIGL-In-TCP-NoScope|Hyper-V|Hyper-V (MIG-TCP-In)',
     'WINRM-HTTP-In-TCP|Windows Remote Management|Windows Remote Management (HTTP-In)',
-    'WMI-WINMGMT-In-TCP|Windows Management Instrumentation (WMI)|Windows Management Instrumentation (WMI-In)') {
-    $name, $group, $title = $line.Split('|')
-    [ordered] @{ Name = $name; DisplayName = $title; DisplayGroup = $group; Enabled = 'True'; Profile = 'Any'; Direction = 'Inbound'; Action = 'Allow' }
+    'WMI-WINMGMT-In-TCP|Windows Management Instrumentation (WMI)|Windows Management Instrumentation (WMI-In)',
+    'VIRT-HVRHTTPL-In-TCP-NoScope|Hyper-V Replica HTTP|Hyper-V Replica HTTP Listener (TCP-In)|False',
+    'VIRT-HVRHTTPSL-In-TCP-NoScope|Hyper-V Replica HTTPS|Hyper-V Replica HTTPS Listener (TCP-In)|False') {
+    $name, $group, $title, $isEnabled = $line.Split('|')
+    [ordered] @{ Name = $name; DisplayName = $title; DisplayGroup = $group; Enabled = $isEnabled ?? 'True'; Profile = 'Any'; Direction = 'Inbound'; Action = 'Allow' }
 }
 
-foreach ($verb in 'Get', 'Enable', 'Disable', 'Remove') {
+$RuleChanges = @{
+    Get     = $null
+    Enable  = { Set-HostObject $args[0] NetFirewallRule $args[1].Name @{ Enabled = 'True' } }
+    Disable = { Set-HostObject $args[0] NetFirewallRule $args[1].Name @{ Enabled = 'False' } }
+    Remove  = {
+        if ($args[1].Name -in $BuiltInRules.Name) { throw (New-Lack feature 'removing a built-in firewall rule' "The rule '$($args[1].DisplayName)' can only be disabled.") }
+        Remove-HostObject $args[0] NetFirewallRule $args[1].Name
+    }
+}
+foreach ($verb in $RuleChanges.Keys) {
     Add-Command "$verb-NetFirewallRule" {
         [CmdletBinding(SupportsShouldProcess)]
         param([Parameter(ValueFromPipelineByPropertyName)] [Alias('ID')] [string[]] $Name, [string[]] $DisplayName, [Alias('Group')] [string[]] $DisplayGroup,
             [string[]] $Enabled, [string[]] $Direction, [string[]] $Action,
             [Parameter(ValueFromPipelineByPropertyName)] [Alias('CimSession', 'PSComputerName')] [psobject[]] $ComputerName)
         process {
-            $verb, $filters = $MyInvocation.MyCommand.Verb, @{}
-            foreach ($property in 'Name', 'DisplayName', 'DisplayGroup', 'Enabled', 'Direction', 'Action') { $filters[$property] = $property }
-            Invoke-OnComputer $PSCmdlet {
-                foreach ($rule in Select-Matching $PSCmdlet @(Get-HostObject $args[0] NetFirewallRule $BuiltInRules) $filters) {
-                    if ($verb -eq 'Get') { $rule }
-                    elseif (-not (Confirm-Change $PSCmdlet $rule.DisplayName)) { continue }
-                    elseif ($verb -ne 'Remove') { Set-HostObject $args[0] NetFirewallRule $rule.Name @{ Enabled = "$($verb -eq 'Enable')" } }
-                    elseif ($rule.Name -notin $BuiltInRules.Name) { Remove-HostObject $args[0] NetFirewallRule $rule.Name }
-                    else { throw (New-Lack feature 'removing a built-in firewall rule' "The rule '$($rule.DisplayName)' can only be disabled.") }
-                }
-            }
+            Invoke-OnHostObject $PSCmdlet $RuleChanges[$MyInvocation.MyCommand.Verb] -By Name, DisplayName, DisplayGroup, Enabled, Direction, Action -BuiltIn $BuiltInRules
         }
+    }
+}
+
+function Set-NetFirewallRule {
+    [CmdletBinding(SupportsShouldProcess)]
+    param([Parameter(ValueFromPipelineByPropertyName)] [Alias('ID')] [string[]] $Name, [string[]] $DisplayName, [Alias('Group')] [string[]] $DisplayGroup,
+        [ValidateSet('True', 'False')] [string] $Enabled, [ValidateSet('Allow', 'Block')] [string] $Action, [string[]] $Profile,
+        [string[]] $LocalPort, [string[]] $RemotePort, [string[]] $LocalAddress, [string[]] $RemoteAddress,
+        [Parameter(ValueFromPipelineByPropertyName)] [Alias('CimSession', 'PSComputerName')] [psobject[]] $ComputerName)
+    process {
+        $keys = 'Name', 'DisplayName', 'DisplayGroup'
+        $changes = Get-GivenValue $PSCmdlet -Except $keys
+        if ($Profile) { $changes.Profile = $Profile -join ', ' }
+        Invoke-OnHostObject $PSCmdlet { Set-HostObject $args[0] NetFirewallRule $args[1].Name $changes } -By $keys -BuiltIn $BuiltInRules
     }
 }
 
@@ -47,17 +62,14 @@ function New-NetFirewallRule {
     New-HostObject $PSCmdlet $Name { $rule }
 }
 
-function Select-FirewallProfile([Management.Automation.PSCmdlet] $Cmdlet, [object] $Node) {
-    $builtIn = foreach ($name in 'Domain', 'Private', 'Public') {
-        [ordered] @{ Name = $name; Enabled = $true; DefaultInboundAction = 'NotConfigured'; DefaultOutboundAction = 'NotConfigured' }
-    }
-    Select-Matching $Cmdlet @(Get-HostObject $Node NetFirewallProfile $builtIn) @{ Name = 'Name' }
+$BuiltInProfiles = foreach ($name in 'Domain', 'Private', 'Public') {
+    [ordered] @{ Name = $name; Enabled = $true; DefaultInboundAction = 'NotConfigured'; DefaultOutboundAction = 'NotConfigured' }
 }
 
 function Get-NetFirewallProfile {
     [CmdletBinding()]
     param([Alias('Profile')] [string[]] $Name, [switch] $All, [Alias('CimSession')] [psobject[]] $ComputerName)
-    Invoke-OnComputer $PSCmdlet { Select-FirewallProfile $PSCmdlet $args[0] }
+    Invoke-OnHostObject $PSCmdlet -BuiltIn $BuiltInProfiles
 }
 
 function Set-NetFirewallProfile {
@@ -68,10 +80,6 @@ function Set-NetFirewallProfile {
     process {
         $changes = Get-GivenProperty $PSCmdlet @{ DefaultInboundAction = 'DefaultInboundAction'; DefaultOutboundAction = 'DefaultOutboundAction' }
         if ($Enabled) { $changes.Enabled = $Enabled -eq 'True' }
-        Invoke-OnComputer $PSCmdlet {
-            foreach ($one in Select-FirewallProfile $PSCmdlet $args[0]) {
-                if (Confirm-Change $PSCmdlet $one.Name) { Set-HostObject $args[0] NetFirewallProfile $one.Name $changes }
-            }
-        }
+        Invoke-OnHostObject $PSCmdlet { Set-HostObject $args[0] NetFirewallProfile $args[1].Name $changes } -BuiltIn $BuiltInProfiles
     }
 }

@@ -104,13 +104,13 @@ function Format-Volume {
     [CmdletBinding(SupportsShouldProcess, DefaultParameterSetName = 'Letter')]
     param([Parameter(Mandatory, ParameterSetName = 'Letter', Position = 0)] [char[]] $DriveLetter,
         [Parameter(Mandatory, ParameterSetName = 'Object', ValueFromPipeline)] [Alias('Partition')] [psobject[]] $InputObject,
-        [ValidateSet('NTFS', 'ReFS')] [string] $FileSystem = 'NTFS', [string] $NewFileSystemLabel, [Alias('ClusterSize')] [uint32] $AllocationUnitSize = 4KB,
+        [ValidateSet('FAT', 'FAT32', 'NTFS', 'ReFS')] [string] $FileSystem = 'NTFS', [string] $NewFileSystemLabel, [Alias('ClusterSize')] [uint32] $AllocationUnitSize = 4KB,
         [switch] $Force, [switch] $Full, [switch] $UseLargeFRS, [Alias('CimSession')] [psobject[]] $ComputerName)
     process {
         Write-Unsimulated $PSCmdlet UseLargeFRS
         Edit-Disk $PSCmdlet {
             if (-not $args[0].NumberOfPartitions) { throw (New-DiskRefusal $args[0] 'has no partition') }
-            @{ FileSystem = $FileSystem -eq 'ReFS' ? 'ReFS' : 'NTFS'; Label = $NewFileSystemLabel; AllocationUnitSize = $AllocationUnitSize }
+            @{ FileSystem = $FileSystem -eq 'ReFS' ? 'ReFS' : $FileSystem.ToUpperInvariant(); Label = $NewFileSystemLabel; AllocationUnitSize = $AllocationUnitSize }
         } | ForEach-Object { Get-Partition $_.Number -ComputerName $_.PSComputerName | Get-Volume -ComputerName $_.PSComputerName }
     }
 }

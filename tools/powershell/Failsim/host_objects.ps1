@@ -1,37 +1,20 @@
-# NAT networks, their port mappings, and guardians. They are stored with the node, and have no effect.
+# NAT networks, their port mappings, and guardians. They are stored with the node, and have no effect. The objects of
+# qos.ps1 are listed and removed in the same way.
 
-# Creates the object of the cmdlet's noun on each computer, and returns it. $Describe returns its properties for a node.
-function New-HostObject([Management.Automation.PSCmdlet] $Cmdlet, [string] $Name, [scriptblock] $Describe) {
-    $kind = $Cmdlet.MyInvocation.MyCommand.Noun
-    Invoke-OnComputer $Cmdlet {
-        if (@(Get-HostObject $args[0] $kind).Where({ $_.Name -eq $Name })) { throw (New-Refusal ERROR_ALREADY_EXISTS ResourceExists "'$Name' exists.") }
-        $properties = & $Describe $args[0]
-        if (-not (Confirm-Change $Cmdlet $Name)) { return }
-        Set-HostObject $args[0] $kind $Name $properties
-        @(Get-HostObject $args[0] $kind).Where({ $_.Name -eq $Name })
-    }
-}
-
-foreach ($noun in 'NetNat', 'HgsGuardian') {
+foreach ($noun in 'NetNat', 'HgsGuardian', 'NetQosPolicy') {
     Add-Command "Get-$noun" {
         [CmdletBinding()]
         param([string[]] $Name, [Alias('CimSession')] [psobject[]] $ComputerName)
-        Invoke-OnComputer $PSCmdlet { Select-Matching $PSCmdlet @(Get-HostObject $args[0] $PSCmdlet.MyInvocation.MyCommand.Noun) @{ Name = 'Name' } }
+        Invoke-OnHostObject $PSCmdlet
     }
+}
+
+foreach ($noun in 'HgsGuardian', 'NetQosPolicy', 'NetQosTrafficClass') {
     Add-Command "Remove-$noun" {
         [CmdletBinding(SupportsShouldProcess)]
         param([Parameter(ValueFromPipelineByPropertyName)] [string[]] $Name,
             [Parameter(ValueFromPipelineByPropertyName)] [Alias('CimSession', 'PSComputerName')] [psobject[]] $ComputerName)
-        process {
-            $kind = $MyInvocation.MyCommand.Noun
-            Invoke-OnComputer $PSCmdlet {
-                foreach ($one in Select-Matching $PSCmdlet @(Get-HostObject $args[0] $kind) @{ Name = 'Name' }) {
-                    if (-not (Confirm-Change $PSCmdlet $one.Name)) { continue }
-                    if ($kind -eq 'NetNat') { foreach ($mapping in Get-NatMapping $args[0] $one.Name) { Remove-HostObject $args[0] NetNatStaticMapping $mapping.Name } }
-                    Remove-HostObject $args[0] $kind $one.Name
-                }
-            }
-        }
+        process { Invoke-OnHostObject $PSCmdlet { Remove-HostObject $args[0] $PSCmdlet.MyInvocation.MyCommand.Noun $args[1].Name } }
     }
 }
 
@@ -44,7 +27,18 @@ function New-NetNat {
     }
 }
 
-function Get-NatMapping([object] $Node, [string] $NatName) { @(Get-HostObject $Node NetNatStaticMapping).Where({ $_.NatName -eq $NatName }) }
+function Remove-NetNat {
+    [CmdletBinding(SupportsShouldProcess)]
+    param([Parameter(ValueFromPipelineByPropertyName)] [string[]] $Name,
+        [Parameter(ValueFromPipelineByPropertyName)] [Alias('CimSession', 'PSComputerName')] [psobject[]] $ComputerName)
+    process {
+        Invoke-OnHostObject $PSCmdlet {
+            param([object] $node, [psobject] $nat)
+            foreach ($mapping in Get-HostObject $node NetNatStaticMapping | Where-Object NatName -EQ $nat.Name) { Remove-HostObject $node NetNatStaticMapping $mapping.Name }
+            Remove-HostObject $node NetNat $nat.Name
+        }
+    }
+}
 
 function Add-NetNatStaticMapping {
     [CmdletBinding(SupportsShouldProcess, PositionalBinding = $false)]
@@ -70,13 +64,8 @@ foreach ($verb in 'Get', 'Remove') {
         param([Parameter(ValueFromPipelineByPropertyName)] [string[]] $NatName, [Parameter(ValueFromPipelineByPropertyName)] [uint32[]] $StaticMappingID,
             [Parameter(ValueFromPipelineByPropertyName)] [Alias('CimSession', 'PSComputerName')] [psobject[]] $ComputerName)
         process {
-            $isRemoval = $MyInvocation.MyCommand.Verb -eq 'Remove'
-            Invoke-OnComputer $PSCmdlet {
-                foreach ($mapping in Select-Matching $PSCmdlet @(Get-HostObject $args[0] NetNatStaticMapping) @{ NatName = 'NatName'; StaticMappingID = 'StaticMappingID' }) {
-                    if (-not $isRemoval) { $mapping }
-                    elseif (Confirm-Change $PSCmdlet $mapping.Name) { Remove-HostObject $args[0] NetNatStaticMapping $mapping.Name }
-                }
-            }
+            $change = $MyInvocation.MyCommand.Verb -eq 'Remove' ? { Remove-HostObject $args[0] NetNatStaticMapping $args[1].Name } : $null
+            Invoke-OnHostObject $PSCmdlet $change -By NatName, StaticMappingID
         }
     }
 }

@@ -12,8 +12,11 @@ function Get-NetAdapter {
             if ($Physical -and $adapter.Virtual) { continue }
             $adapter | Add-Member -PassThru -NotePropertyMembers ([ordered] @{
                     InterfaceAlias = $adapter.Name; ifAlias = $adapter.Name; ifIndex = $adapter.InterfaceIndex; ifDesc = $adapter.InterfaceDescription
-                    Status = $adapter.InterfaceOperationalStatus -eq 'Up' ? 'Up' : 'Disconnected'
+                    Status = $adapter.InterfaceAdminStatus -eq 'Down' ? 'Disabled' : $adapter.InterfaceOperationalStatus -eq 'Up' ? 'Up' : 'Disconnected'
                     MacAddress = $adapter.PermanentAddress -replace '..(?!$)', '$0-'; LinkSpeed = "$($adapter.Speed / 1e9) Gbps"
+                    AdminStatus = $adapter.InterfaceAdminStatus; MediaType = '802.3'; PhysicalMediaType = $adapter.Virtual ? 'Unspecified' : '802.3'
+                    LinkLayerAddress = $adapter.PermanentAddress -replace '..(?!$)', '$0-'; DriverVersion = $adapter.DriverVersionString
+                    DriverFileName = $adapter.DriverName.Split('\')[-1]; DriverInformation = "Driver Date $($adapter.DriverDate) Version $($adapter.DriverVersionString)"
                     MediaConnectionState = $adapter.InterfaceOperationalStatus -eq 'Up' ? 'Connected' : 'Disconnected'
                 })
         }

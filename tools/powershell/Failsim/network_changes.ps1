@@ -1,11 +1,11 @@
 # Renames the adapters of a node, and changes their addresses, DNS settings and bindings. No change affects the cluster's
 # own traffic.
 
-# Runs $Change with the node and the adapter, for each adapter that the cmdlet names or that was piped in. A piped object
-# may also be an address, a binding or the DNS client of an adapter.
-function Invoke-OnAdapter([Management.Automation.PSCmdlet] $Cmdlet, [scriptblock] $Change) {
+# Returns the adapters that the cmdlet names, or the one that was piped in. A piped object may also be an address, a
+# binding or the DNS client of an adapter.
+function Select-Adapter([Management.Automation.PSCmdlet] $Cmdlet) {
     $piped = $Cmdlet.MyInvocation.BoundParameters['InputObject']
-    $adapters = if ($piped) {
+    if ($piped) {
         Invoke-Step $Cmdlet {
             $alias = ($piped.PSObject.Properties['InterfaceAlias'] ?? $piped.PSObject.Properties['Name'])?.Value
             $found = @(Get-NetAdapter -ComputerName ($piped.PSObject.Properties['PSComputerName']?.Value ?? '.')).Where({ $_.Name -eq $alias })
@@ -19,7 +19,11 @@ function Invoke-OnAdapter([Management.Automation.PSCmdlet] $Cmdlet, [scriptblock
             }
         }
     }
-    foreach ($adapter in $adapters) {
+}
+
+# Runs $Change with the node and each of those adapters.
+function Invoke-OnAdapter([Management.Automation.PSCmdlet] $Cmdlet, [scriptblock] $Change) {
+    foreach ($adapter in Select-Adapter $Cmdlet) {
         Invoke-Step $Cmdlet { if (Confirm-Change $Cmdlet $adapter.Name) { & $Change (Find-Computer $adapter.PSComputerName) $adapter } } $adapter
     }
 }

@@ -5,7 +5,7 @@ function Get-StorageOwner([psobject] $Object) {
     if ($Object) { $Object.PSObject.TypeNames[0] -eq 'Failsim.MSFT_StorageScaleUnit' ? $Object.FriendlyName : $Object.PSObject.Properties['PhysicalLocation']?.Value }
 }
 
-# There is one pool, so a piped object only narrows the result to its node, and to what is in the pool.
+# There is one clustered pool, so a piped object only narrows the result to its node, and to what is in the pool.
 $SpacesClasses = @{
     'Get-StorageSubSystem' = 'StorageSubSystem'; 'Get-StoragePool' = 'StoragePool'; 'Get-VirtualDisk' = 'VirtualDisk'; 'Get-PhysicalDisk' = 'PhysicalDisk'
     'Get-StorageFaultDomain' = 'StorageScaleUnit'; 'Get-StorageScaleUnit' = 'StorageScaleUnit'; 'Get-StorageNode' = 'StorageScaleUnit'
@@ -13,23 +13,24 @@ $SpacesClasses = @{
 foreach ($command in $SpacesClasses.Keys) {
     Add-Command $command {
         [CmdletBinding(PositionalBinding = $false)]
-        param([Parameter(Position = 0)] [string[]] $FriendlyName, [string[]] $UniqueId, [string[]] $HealthStatus, [bool] $CanPool, [bool] $IsPrimordial,
+        param([Parameter(Position = 0)] [string[]] $FriendlyName, [string[]] $UniqueId, [string[]] $HealthStatus, [bool] $CanPool, [Nullable[bool]] $IsPrimordial,
             [ValidateSet('StorageScaleUnit', 'PhysicalDisk')] [string] $Type, [switch] $PhysicallyConnected, [string[]] $Model,
             [Parameter(ValueFromPipeline)] [Alias('StorageSubSystem', 'StoragePool', 'StorageNode')] [psobject] $InputObject,
             [Alias('CimSession')] [psobject[]] $ComputerName)
         process {
             $class, $owner = ($Type ? $Type : $SpacesClasses[$MyInvocation.MyCommand.Name]), (Get-StorageOwner $InputObject)
-            $isLocal = $InputObject -and $InputObject.PSObject.Properties['FriendlyName']?.Value -like 'Windows Storage on *'
+            $isLocal = $InputObject -and $InputObject.PSObject.Properties['FriendlyName']?.Value -match '^(Windows Storage on |Primordial$)'
             Invoke-OnComputer $PSCmdlet {
                 $found = foreach ($one in Get-ShownInstance $args[0] $StorageSpace "MSFT_$class") {
                     $node = Get-StorageOwner $one
-                    if (($InputObject -and $isLocal -eq ($class -ne 'PhysicalDisk' -or $node)) -or ($owner -and $node -and $node -ne $owner)) { continue }
+                    $isClustered = $class -eq 'StoragePool' ? $one.IsClustered : $class -ne 'PhysicalDisk' -or $node
+                    if (($InputObject -and $isLocal -eq $isClustered) -or ($owner -and $node -and $node -ne $owner)) { continue }
                     $class -eq 'StorageScaleUnit' ? ($one | Add-Member Name "$node.$($Constants.Domain)" -PassThru) : $one
                 }
                 $filters = @{ FriendlyName = 'FriendlyName'; UniqueId = 'UniqueId'; HealthStatus = 'HealthStatus' }
                 if ($class -eq 'PhysicalDisk') { $filters.CanPool = 'CanPool' }
                 if ($class -eq 'StorageSubSystem') { $filters.Model = 'Model' } else { Write-Unsimulated $PSCmdlet Model }
-                if (-not $IsPrimordial) { Select-Matching $PSCmdlet @($found) $filters }
+                Select-Matching $PSCmdlet @($found).Where({ $null -eq $IsPrimordial -or $_.PSObject.Properties['IsPrimordial']?.Value -eq $IsPrimordial }) $filters
             }
         }
     }
@@ -64,7 +65,7 @@ function New-Volume {
         Write-Unsimulated $PSCmdlet PhysicalDiskRedundancy, ProvisioningType, MediaType
         Invoke-OnComputer $PSCmdlet {
             param([object] $node)
-            $connection, $pool = (Get-Origin $node).Connection, (Get-StoragePool -ComputerName $node | Where-Object FriendlyName -Like $StoragePoolFriendlyName)
+            $connection, $pool = (Get-Origin $node).Connection, (Get-StoragePool -IsPrimordial $false -ComputerName $node | Where-Object FriendlyName -Like $StoragePoolFriendlyName)
             if (-not $pool) { throw (New-Refusal CmdletizationQuery_NotFound_FriendlyName ObjectNotFound 'There is no such pool. Run Enable-ClusterS2D first.') }
             $free = ([long] $pool.Size - $pool.AllocatedSize) / @(Get-VirtualDisk -ComputerName $node)[0].NumberOfDataCopies
             if ($free -lt [math]::Max($Size, 1MB)) { throw (New-Refusal ERROR_DISK_FULL LimitsExceeded 'The pool has insufficient free space.') }

@@ -1,4 +1,4 @@
-# The CIM cmdlets. They are clients of /v1/wmi (docs/reference/wmi.md), and add only the local time to what it returns.
+# The CIM cmdlets. They are clients of /v1/wmi (docs/reference/wmi.md), and add only the values that need a clock.
 
 $CimTypes = @{
     boolean = [bool]; uint16 = [uint16]; uint32 = [uint32]; uint64 = [uint64]; sint32 = [int]; sint64 = [long]
@@ -32,6 +32,7 @@ function ConvertFrom-WmiValue([object] $Node, [string] $Namespace, [hashtable] $
 function New-Instance([object] $Node, [string] $Namespace, [hashtable] $Row, [hashtable] $Values, [hashtable] $TypeOf) {
     $fields = ConvertFrom-WmiValue $Node $Namespace $Values $TypeOf
     if ($Row.class -eq 'Win32_OperatingSystem' -and $fields.Contains('LastBootUpTime')) { $fields.LocalDateTime = [datetime]::Now }
+    if ($Row.class -eq 'Win32_PerfFormattedData_PerfOS_System') { $fields.SystemUpTime = [uint64] (& $Counters['System\System Up Time'] $Node) }
     $fields.PSComputerName = $Node.Name
     $instance = [pscustomobject] $fields
     $instance.PSObject.TypeNames.Insert(0, 'Failsim.CimInstance')

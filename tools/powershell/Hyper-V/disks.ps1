@@ -76,13 +76,14 @@ function New-VHD {
 function Resize-VHD {
     [CmdletBinding(SupportsShouldProcess)]
     param([Parameter(Mandatory, Position = 0, ValueFromPipelineByPropertyName)] [Alias('FullName')] [string[]] $Path,
-        [Parameter(Mandatory, Position = 1)] [uint64] $SizeBytes, [Alias('CimSession')] [psobject[]] $ComputerName, [switch] $Passthru,
-        [pscredential[]] $Credential, [switch] $AsJob)
+        [Parameter(Mandatory, ParameterSetName = 'Size', Position = 1)] [uint64] $SizeBytes, [Parameter(Mandatory, ParameterSetName = 'Minimum')] [switch] $ToMinimumSize,
+        [Alias('CimSession')] [psobject[]] $ComputerName, [switch] $Passthru, [pscredential[]] $Credential, [switch] $AsJob)
     process {
         if ($AsJob) { return Invoke-AsJob $PSCmdlet }
         Invoke-OnVirtualDisk $PSCmdlet {
             param([object] $node, [psobject] $disk)
-            Invoke-AsHyperV { Invoke-Task (Get-Origin $node).Connection POST disks, $disk.Path, resize @{ size_bytes = $SizeBytes } }
+            $bytes = ($ToMinimumSize ? $disk.MinimumSize : $SizeBytes) ?? $(throw (New-Refusal InvalidParameter InvalidArgument "'$($disk.Path)' has no partition."))
+            if ($bytes -ne $disk.Size) { Invoke-AsHyperV { Invoke-Task (Get-Origin $node).Connection POST disks, $disk.Path, resize @{ size_bytes = $bytes } } }
         }
     }
 }

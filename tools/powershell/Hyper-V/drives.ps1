@@ -22,9 +22,20 @@ function Invoke-OnDrive([Management.Automation.PSCmdlet] $Cmdlet, [scriptblock] 
     }
 }
 
+# Hyper-V tries IDE before SCSI. Returns true if a disk can now be added at an IDE location that fits $Wanted.
+function Test-IdePlace([object] $Machine, [hashtable] $Wanted) {
+    if ($Machine.State -ne 'Off') { return $false }
+    foreach ($controller in @(Get-Part $Machine VMIdeController).Where({ $Wanted['number'] -in $null, $_.ControllerNumber })) {
+        $taken = $controller.Drives.ForEach({ $_.ControllerLocation })
+        foreach ($location in 0, 1) { if ($Wanted['location'] -in $null, $location -and $location -notin $taken) { return $true } }
+    }
+    $false
+}
+
 function Add-Drive([Management.Automation.PSCmdlet] $Cmdlet, [object] $Machine, [string] $Kind) {
     if (-not (Confirm-Change $Cmdlet $Machine)) { return }
     $body = (Get-WantedPlace $Cmdlet) + (Get-Body $Cmdlet @{ Path = 'path' }) + (Get-PassiveField $Machine HardDiskDrive $Cmdlet.MyInvocation.BoundParameters)
+    if ($Kind -eq 'HardDiskDrive' -and -not $body['controller'] -and (Test-IdePlace $Machine $body)) { $body.controller = 'ide' }
     Invoke-Hardware $Machine add-drive ($body + @{ dvd = $Kind -eq 'DvdDrive' })
     if ($Cmdlet.MyInvocation.BoundParameters['Passthru']) { @(Get-Part $Machine $Kind)[-1] }
 }

@@ -17,7 +17,7 @@ function Get-VMSwitchExtension {
 function Set-SwitchExtension([object] $Switch, [string[]] $Names, [bool] $IsEnabled) {
     $changes = @{}
     foreach ($extension in Select-SwitchExtension $Switch $Names) { $changes[$extension.Id] = $IsEnabled }
-    Set-AdapterSetting $Switch (Get-ExtensionSettingId $Switch) $changes
+    Set-AdapterSetting $Switch (Get-SwitchPartId $Switch extensions) $changes
     Select-SwitchExtension $Switch $Names
 }
 

@@ -59,7 +59,7 @@ function Get-VMHostSupportedVersion {
     Invoke-OnHyperV $PSCmdlet VMHost {
         $usual = (Get-Row $args[0]).default_vm_version
         foreach ($version in $args[0].SupportedVmVersions.Where({ -not $Default -or $_ -eq $usual })) {
-            [pscustomobject] @{ Name = "Configuration version $version"; Version = [version] $version; IsDefault = $version -eq $usual }
+            [pscustomobject] @{ PSTypeName = 'Failsim.VMHostSupportedVersion'; Name = "Configuration version $version"; Version = [version] $version; IsDefault = $version -eq $usual }
         }
     }
 }
@@ -72,13 +72,23 @@ function Get-VMHostNumaNode {
         $system = Failsim\Get-CimInstance Win32_OperatingSystem -ComputerName $args[0].Name
         [pscustomobject] @{
             NodeId = 0; MemoryTotal = [long] ($system.TotalVisibleMemorySize / 1KB); MemoryAvailable = [long] ($system.FreePhysicalMemory / 1KB)
-            ComputerName = $args[0].Name
+            ProcessorsAvailability = @(100) * (Get-Related $args[0] VMHost).LogicalProcessorCount; ComputerName = $args[0].Name
         }
     }
 }
 
+function Get-VMHostNumaNodeStatus {
+    [CmdletBinding()]
+    param([Alias('CimSession')] [psobject[]] $ComputerName, [pscredential[]] $Credential, [ValidateSet(0)] [int] $Id)
+    Invoke-OnHyperV $PSCmdlet VirtualMachine {
+        param([object] $machine)
+        if (-not $machine.MemoryAssigned) { return }
+        [pscustomobject] @{ NodeId = 0; MemoryUsed = [long] ($machine.MemoryAssigned / 1MB); VMId = $machine.Id; VMName = $machine.Name; ComputerName = $machine.ComputerName }
+    }
+}
+
 # No node has hardware that it could pass to a guest, so these lists are empty.
-foreach ($command in 'Get-VMHostAssignableDevice', 'Get-VMHostPartitionableGpu', 'Get-VMSan') {
+foreach ($command in 'Get-VMHostAssignableDevice', 'Get-VMHostPartitionableGpu', 'Get-VMRemoteFXPhysicalVideoAdapter', 'Get-VMSan') {
     Add-Command $command {
         [CmdletBinding()]
         param([Alias('CimSession')] [psobject[]] $ComputerName, [pscredential[]] $Credential)

@@ -4,13 +4,14 @@ $BandwidthSettings = @{ MinimumBandwidthWeight = 'MinimumBandwidthWeight'; Minim
 $OnOffSettings = @{ AllowTeaming = 'AllowTeaming'; DhcpGuard = 'DhcpGuard'; IeeePriorityTag = 'IeeePriorityTag'; MacAddressSpoofing = 'MacAddressSpoofing'; RouterGuard = 'RouterGuard' }
 
 function Get-ManagementAdapter([object] $Node) {
-    foreach ($adapter in @(Failsim\Get-NetAdapter -ComputerName $Node.Name).Where({ $_.Virtual })) {
+    foreach ($adapter in @(Failsim\Get-NetAdapter -ComputerName $Node.Name).Where({ $_.DeviceID -like 'switch/*' })) {
         $settings, $switch = (Get-AdapterSetting $Node $adapter.DeviceID), ($adapter.DeviceID -replace '^switch/[^/]*/|#\d+\z')
         $vlan, $bandwidth = [int] $settings['VlanId'], [ordered] @{}
         foreach ($name in $BandwidthSettings.Keys | Sort-Object) { $bandwidth[$name] = [long] $settings[$name] }
         $fields = [ordered] @{
             PSTypeName = 'Microsoft.HyperV.PowerShell.VMInternalNetworkAdapter'
             Name = $settings['Name'] ?? $switch; IsManagementOs = $true; VMName = $null; SwitchName = $switch; MacAddress = $adapter.PermanentAddress
+            SwitchId = (Find-Switch $Node $switch).Id; StatusDescription = @('OK'); IsExternalAdapter = $false
             Status = 'Ok'; ComputerName = $Node.Name; DeviceId = $adapter.DeviceID; BandwidthSetting = $bandwidth.Values -ne 0 ? [pscustomobject] $bandwidth : $null
             VlanSetting = [pscustomobject] @{ OperationMode = [Microsoft.HyperV.PowerShell.VMNetworkAdapterVlanMode] ($vlan ? 'Access' : 'Untagged'); AccessVlanId = $vlan }
         }
@@ -36,9 +37,7 @@ function Test-ManagementCall([Management.Automation.PSCmdlet] $Cmdlet) {
 function Edit-ManagementAdapter([Management.Automation.PSCmdlet] $Cmdlet, [string[]] $Supported, [scriptblock] $Change) {
     $bound = $Cmdlet.MyInvocation.BoundParameters
     if (-not $bound['ManagementOS'] -and -not $bound['VMName']) { return Write-Refusal $Cmdlet (New-Refusal InvalidParameter InvalidArgument 'Give a VM, or -ManagementOS.') }
-    $selecting = 'ManagementOS', 'VMName', 'Name', 'VMNetworkAdapterName', 'ComputerName', 'Credential', 'Passthru', 'SwitchName' +
-        [Management.Automation.Cmdlet]::CommonParameters + [Management.Automation.Cmdlet]::OptionalCommonParameters
-    Write-Unsimulated $Cmdlet @($bound.Keys.Where({ $_ -notin $selecting + $Supported }))
+    Write-Unsimulated $Cmdlet @((Get-GivenValue $Cmdlet ($Supported + 'ManagementOS', 'VMName', 'Name', 'VMNetworkAdapterName', 'SwitchName')).Keys)
     foreach ($adapter in $bound['VMName'] ?? (Invoke-OnComputer $Cmdlet { Select-ManagementAdapter $args[0] ($bound['Name'] ?? $bound['VMNetworkAdapterName']) })) {
         Invoke-Step $Cmdlet {
             if (-not (Test-ManagementAdapter $adapter)) { throw (New-Refusal InvalidParameter InvalidArgument 'Give a VM or -ManagementOS, not both.') }

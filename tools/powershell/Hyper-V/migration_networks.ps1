@@ -2,7 +2,7 @@
 # a script adds has no effect.
 
 function ConvertTo-MigrationNetwork([object] $Node, [string] $Subnet, [uint32] $Priority) {
-    [pscustomobject] @{ Subnet = $Subnet; Priority = $Priority; ComputerName = $Node.Name }
+    [pscustomobject] @{ PSTypeName = 'Failsim.VMMigrationNetwork'; Subnet = $Subnet; Priority = $Priority; ComputerName = $Node.Name }
 }
 
 function Select-AddedSubnet([object] $Node, [string] $Subnet) {
@@ -31,7 +31,7 @@ function Add-VMMigrationNetwork {
         [Alias('CimSession')] [psobject[]] $ComputerName, [pscredential[]] $Credential, [switch] $Passthru)
     Invoke-OnComputer $PSCmdlet {
         if (-not (Confirm-Change $PSCmdlet $Subnet)) { return }
-        Set-HostObject $args[0] MigrationNetwork $Subnet @{ Priority = $Priority }
+        Add-HostObject $args[0] MigrationNetwork $Subnet @{ Priority = $Priority }
         if ($Passthru) { ConvertTo-MigrationNetwork $args[0] $Subnet $Priority }
     }
 }
@@ -44,8 +44,7 @@ function Set-VMMigrationNetwork {
         foreach ($one in Select-AddedSubnet $args[0] $Subnet) {
             if (-not (Confirm-Change $PSCmdlet $one.Name)) { continue }
             $name, $priority = ($NewSubnet ? $NewSubnet : $one.Name), ($NewPriority ?? $one.Priority)
-            Set-HostObject $args[0] MigrationNetwork $name @{ Priority = $priority }
-            if ($name -ne $one.Name) { Remove-HostObject $args[0] MigrationNetwork $one.Name }
+            Add-HostObject $args[0] MigrationNetwork $name @{ Priority = $priority } -Replacing $one.Name
             if ($Passthru) { ConvertTo-MigrationNetwork $args[0] $name $priority }
         }
     }

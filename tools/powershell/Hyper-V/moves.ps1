@@ -28,8 +28,8 @@ function Move-Storage([object] $Machine, [Collections.IDictionary] $Bound) {
             $moves, $folder = @{}, ($Machine.Path -like "$($Constants.VolumesRoot)\$volume\*" ? '' : $folder)
         }
     }
-    elseif ($folder -and $Machine.IsClustered -and $Machine.Path -like "$($Constants.VolumesRoot)\*") {
-        throw (New-Refusal InvalidParameter InvalidArgument "'$folder' is not below $($Constants.VolumesRoot).")
+    elseif ($folder -and $Machine.IsClustered -and -not $Bound['AllowUnverifiedPaths'] -and $Machine.Path -like "$($Constants.VolumesRoot)\*") {
+        throw (New-Refusal InvalidParameter InvalidArgument "'$folder' is not below $($Constants.VolumesRoot), and the VM is clustered. Add -AllowUnverifiedPaths to move it there.")
     }
     foreach ($drive in Get-Part $Machine HardDiskDrive) {
         $from, $to = (Get-BasePath $drive), $moves[(Get-BootKey $drive)]
@@ -69,7 +69,7 @@ function Move-VM {
         [switch] $IncludeStorage, [string] $DestinationStoragePath, [pscredential] $DestinationCredential, [switch] $Passthru, [switch] $AsJob,
         [pscredential[]] $Credential,
         [string] $VirtualMachinePath, [Alias('CheckpointFileLocation', 'SnapshotFileLocation')] [string] $SnapshotFilePath,
-        [string] $SmartPagingFilePath, [hashtable[]] $Vhds)
+        [string] $SmartPagingFilePath, [hashtable[]] $Vhds, [switch] $AllowUnverifiedPaths)
     process {
         if ($AsJob) { return Invoke-AsJob $PSCmdlet }
         Invoke-OnVm $PSCmdlet {

@@ -89,7 +89,7 @@ function Get-VMReplicationServer {
     Invoke-OnComputer $PSCmdlet {
         $server = Get-HostObject $args[0] Replica $ReplicationServer | Add-Member ComputerName $args[0].Name -PassThru
         foreach ($alias in $ReplicationServerAliases.GetEnumerator()) { $server | Add-Member AliasProperty $alias.Key $alias.Value }
-        $server
+        $server | Add-Member AuthorizationEntries @(Get-HostObject $args[0] VMReplicationAuthorizationEntry) -PassThru
     }
 }
 
@@ -107,5 +107,25 @@ function Set-VMReplicationServer {
         if (-not (Confirm-Change $PSCmdlet $args[0])) { return }
         Set-HostObject $args[0] Replica $ReplicationServer.Name $changes
         if ($Passthru) { Get-VMReplicationServer $args[0] }
+    }
+}
+
+function New-VMReplicationAuthorizationEntry {
+    [CmdletBinding(SupportsShouldProcess)]
+    param([Parameter(Mandatory)] [Alias('AllowedPS')] [string] $AllowedPrimaryServer, [Parameter(Mandatory)] [Alias('StorageLoc')] [string] $ReplicaStorageLocation,
+        [Parameter(Mandatory)] [string] $TrustGroup, [Alias('CimSession')] [psobject[]] $ComputerName, [pscredential[]] $Credential)
+    New-HostObject $PSCmdlet $AllowedPrimaryServer { Get-GivenValue $PSCmdlet }
+}
+
+foreach ($verb in 'Get', 'Remove') {
+    Add-Command "$verb-VMReplicationAuthorizationEntry" {
+        [CmdletBinding(SupportsShouldProcess)]
+        param([Parameter(ValueFromPipelineByPropertyName)] [Alias('AllowedPS')] [string] $AllowedPrimaryServer, [string] $TrustGroup,
+            [Parameter(ValueFromPipelineByPropertyName)] [Alias('CimSession', 'PSComputerName')] [psobject[]] $ComputerName, [pscredential[]] $Credential)
+        process {
+            # The name of an entry may contain an asterisk, so only that very entry is removed.
+            $remove = { if ($AllowedPrimaryServer -in '', $args[1].Name) { Remove-HostObject $args[0] VMReplicationAuthorizationEntry $args[1].Name } }
+            Invoke-OnHostObject $PSCmdlet ($MyInvocation.MyCommand.Verb -eq 'Remove' ? $remove : $null) -By AllowedPrimaryServer, TrustGroup
+        }
     }
 }

@@ -28,9 +28,9 @@ $SwitchProperties = [ordered] @{
 function Get-UplinkAdapter([Management.Automation.PSCmdlet] $Cmdlet, [object] $Node) {
     $bound = $Cmdlet.MyInvocation.BoundParameters
     if (-not $bound['NetAdapterName']) { return $bound['NetAdapterInterfaceDescription'] }
-    $adapters = @(Failsim\Get-NetAdapter -Physical -ComputerName $Node.Name)
+    $adapters = @(Failsim\Get-NetAdapter -ComputerName $Node.Name).Where({ $_.DeviceID -like 'node/*' })
     foreach ($name in $bound.NetAdapterName) {
-        $found = $adapters.Where({ $_.Name -eq $name })
+        $found = $adapters.Where({ $_.Name -eq $name }) + $adapters.Where({ $_.Name -eq (Get-Synonym $name) })
         if (-not $found) { Write-Caution $Cmdlet "$Node has no adapter '$name'. The switch records the name all the same." }
         $found ? $found[0].InterfaceDescription : $name
     }
@@ -91,9 +91,6 @@ function Rename-VMSwitch {
     }
 }
 
-# The settings of a team are stored beside those of the switch's virtual adapters.
-function Get-TeamId([object] $Switch) { "switch/$((Get-Origin $Switch).Row.name)#team" }
-
 function Set-VMSwitchTeam {
     [CmdletBinding(SupportsShouldProcess)]
     param([Parameter(Mandatory, ValueFromPipeline)] [Alias('Name', 'SwitchName')] [psobject[]] $VMSwitch, [Alias('InterfaceAlias')] [string[]] $NetAdapterName,
@@ -105,7 +102,7 @@ function Set-VMSwitchTeam {
             if (-not $args[0].EmbeddedTeamingEnabled) { throw (New-Refusal InvalidParameter InvalidArgument "'$($args[0])' is not a team.") }
             if (-not (Confirm-Change $PSCmdlet $args[0])) { return }
             Set-Switch $PSCmdlet $args[0]
-            Set-AdapterSetting $args[0] (Get-TeamId $args[0]) (Get-GivenProperty $PSCmdlet @{ LoadBalancingAlgorithm = 'Algorithm' })
+            Set-AdapterSetting $args[0] (Get-SwitchPartId $args[0] team) (Get-GivenProperty $PSCmdlet @{ LoadBalancingAlgorithm = 'Algorithm' })
             if ($Passthru) { Get-VMSwitchTeam $args[0] }
         }
     }
@@ -120,7 +117,8 @@ function Get-VMSwitchTeam {
             if (-not $args[0].EmbeddedTeamingEnabled) { return }
             [pscustomobject] @{
                 Name = $args[0].Name; Id = $args[0].Id; NetAdapterInterfaceDescription = $args[0].NetAdapterInterfaceDescriptions
-                TeamingMode = 'SwitchIndependent'; LoadBalancingAlgorithm = (Get-AdapterSetting $args[0] (Get-TeamId $args[0]))['Algorithm'] ?? 'HyperVPort'
+                NetAdapterInterfaceGuid = $args[0].NetAdapterInterfaceGuid
+                TeamingMode = 'SwitchIndependent'; LoadBalancingAlgorithm = (Get-AdapterSetting $args[0] (Get-SwitchPartId $args[0] team))['Algorithm'] ?? 'HyperVPort'
             }
         }
     }

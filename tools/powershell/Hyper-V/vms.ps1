@@ -50,6 +50,7 @@ function New-VM {
         $body += Get-Body $PSCmdlet @{ Generation = 'generation'; SwitchName = 'switch' }
         if ((Get-PropertyValue $connection cluster Profile) -ne 'fast') {  # These are the defaults of Windows.
             $body.generation, $body.no_disk = ($body['generation'] ?? 1), -not "$VHDPath$NewVHDPath"
+            $Version ??= [version] (Get-Row (Get-Related $node VMHost)).default_vm_version
         }
         if ($Path) { $body.folder = "$((ConvertTo-WindowsPath $Path).TrimEnd('\'))\$Name" }
         elseif ($folder = Get-Setting $node VirtualMachinePath) { $body.folder = $folder }
@@ -95,7 +96,8 @@ function Update-VMVersion {
             param([object] $machine)
             Assert-Off $machine
             if (-not (Confirm-Change $PSCmdlet $machine -Ask)) { return }
-            Set-Setting $machine ConfigurationVersion (Get-Setting (Get-Related $machine ClusterNode) ConfigurationVersionMaximum) 'vm/{0}'
+            $newest = (Get-Row (Get-Related (Get-Related $machine ClusterNode) VMHost)).newest_vm_version
+            if ($newest -gt ([version] $machine.Version).Major) { Set-Setting $machine ConfigurationVersion $newest 'vm/{0}' }
             if ($Passthru) { $machine }
         }
     }
@@ -103,7 +105,7 @@ function Update-VMVersion {
 
 # No VM can get any of these, so the answer is an empty list, or that there is no such VM.
 foreach ($command in 'Get-VMConnectAccess', 'Get-VMFibreChannelHba', 'Get-VMAssignableDevice',
-    'Get-VMGpuPartitionAdapter', 'Get-VMNetworkAdapterAcl', 'Get-VMNetworkAdapterExtendedAcl') {
+    'Get-VMGpuPartitionAdapter', 'Get-VMNetworkAdapterAcl', 'Get-VMNetworkAdapterExtendedAcl', 'Get-VMRemoteFx3dVideoAdapter') {
     Add-Command $command {
         [CmdletBinding()]
         param([Parameter(ValueFromPipeline)] [Alias('VM', 'VMNetworkAdapter')] [psobject[]] $VMName, [Alias('CimSession')] [psobject[]] $ComputerName,

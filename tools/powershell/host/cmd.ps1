@@ -85,6 +85,7 @@ $Builtins = @{
     hostname   = { "$env:COMPUTERNAME`r`n" }
     whoami     = { Get-Identity $args[0] }
     quser      = { @{ stdout = ''; stderr = "No User exists for *`r`n"; exit = 1 } }  # Nobody has a desktop on a node.
+    pause      = { "Press any key to continue . . . `r`n" }  # It does not wait, because there is no keyboard.
     explorer   = { }  # As in any remote session on Windows, nobody sees the window.
     notepad    = { }
     vmconnect  = { }

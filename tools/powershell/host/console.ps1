@@ -6,6 +6,8 @@ using namespace System.Management.Automation.Host
 # So wide that no table is cut, whatever size a script asks for.
 [NoRunspaceAffinity()]
 class JobScreen : PSHostRawUserInterface {
+    hidden [PSHostUserInterface] $Console
+
     [Size] get_BufferSize() { return [Size]::new(4096, 3000) }
     [Size] get_WindowSize() { return [Size]::new(4096, 50) }
     [Size] get_MaxWindowSize() { return $this.WindowSize }
@@ -30,7 +32,12 @@ class JobScreen : PSHostRawUserInterface {
     [void] SetBufferContents([Rectangle] $area, [BufferCell] $fill) { }
     [void] ScrollBufferContents([Rectangle] $source, [Coordinates] $to, [Rectangle] $clip, [BufferCell] $fill) { }
     [BufferCell[, ]] GetBufferContents([Rectangle] $area) { throw [NotImplementedException]::new() }
-    [KeyInfo] ReadKey([ReadKeyOptions] $options) { throw [JobConsole]::Unanswered() }
+
+    # A key is the first character of a line of input, and an empty line is Enter.
+    [KeyInfo] ReadKey([ReadKeyOptions] $options) {
+        $key = "$($this.Console.ReadLine())`r"[0]
+        return [KeyInfo]::new([int] [char]::ToUpperInvariant($key), $key, [ControlKeyStates] 0, $true)
+    }
 }
 
 # Text that one thread writes and another takes. The writer locks itself.
@@ -49,6 +56,8 @@ class JobConsole : PSHostUserInterface {
     [bool] $IsClixml
     [Threading.ManualResetEventSlim] $InputArrived  # It is null with -NonInteractive.
     hidden [JobScreen] $Screen = [JobScreen]::new()
+
+    JobConsole() { $this.Screen.Console = $this }
 
     [PSHostRawUserInterface] get_RawUI() { return $this.Screen }
     [void] Write([string] $text) { $this.Out.Writer.Write($text) }
@@ -86,6 +95,7 @@ class JobConsole : PSHostUserInterface {
         foreach ($field in $fields) {
             $name, $type = $field.Name, "$($field.ParameterTypeName)"
             if ($type -eq 'SecureString') { $answers[$name] = $this.AskSecret("${name}: ") }
+            elseif ($type -eq 'PSCredential') { $answers[$name] = $this.PromptForCredential($caption, $message, '', '') }
             elseif ($type.EndsWith('[]')) { $answers[$name] = @(for ($index = 0; ($line = $this.Ask("$name[$index]: ", $false)); $index++) { $line }) }
             else { $answers[$name] = $this.Ask("${name}: ", $false) }
         }
@@ -101,10 +111,10 @@ class JobConsole : PSHostUserInterface {
         return $default
     }
     [pscredential] PromptForCredential([string] $caption, [string] $message, [string] $user, [string] $target) {
-        throw [JobConsole]::Unanswered()
+        return [pscredential]::new($user ? $user : $this.Ask('User: ', $false), $this.AskSecret('Password: '))
     }
     [pscredential] PromptForCredential([string] $caption, [string] $message, [string] $user, [string] $target,
-        [PSCredentialTypes] $types, [PSCredentialUIOptions] $options) { throw [JobConsole]::Unanswered() }
+        [PSCredentialTypes] $types, [PSCredentialUIOptions] $options) { return $this.PromptForCredential($caption, $message, $user, $target) }
 }
 
 [NoRunspaceAffinity()]
@@ -112,7 +122,7 @@ class JobHost : PSHost {
     [JobConsole] $Console = [JobConsole]::new()
     [Nullable[int]] $ExitCode
     hidden [guid] $Id = [guid]::NewGuid()
-    hidden [cultureinfo] $Culture = [cultureinfo]::CurrentCulture
+    hidden [cultureinfo] $Culture = [cultureinfo]::DefaultThreadCurrentCulture
 
     [string] get_Name() { return 'ConsoleHost' }
     [version] get_Version() { return $global:PSVersionTable.PSVersion }

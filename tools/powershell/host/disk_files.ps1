@@ -27,12 +27,14 @@ function Open-LockedFile([string] $Path) {
     }
 }
 
+function Test-OnDrive([string] $File) { $File -match "^$([regex]::Escape($HOME))/[c-z]/" }
+
 # Returns file -> disk, for the disks on a drive.
 function Get-DiskByFile([hashtable] $Connection) {
     $disks = [Collections.Generic.Dictionary[string, hashtable]]::new([StringComparer]::OrdinalIgnoreCase)
     foreach ($row in Invoke-Api $Connection GET objects, disk) {
         $file = [IO.Path]::GetFullPath($row.path)
-        if ($file -notmatch "^$([regex]::Escape($HOME))/[c-z]/") { continue }
+        if (-not (Test-OnDrive $file)) { continue }
         $disks[$file] = @{ path = $row.path; size_bytes = $row.size_bytes; file_bytes = $row.file_bytes; type = $row.type.name; parent = $row.parent }
     }
     $disks
@@ -78,6 +80,7 @@ function Update-DiskFile([IO.FileStream] $List) {
         [IO.File]::WriteAllText($file, $DiskHeader + (ConvertTo-Json $disk -Compress))
     }
     $List.Write([Text.Encoding]::UTF8.GetBytes($disks.Keys -join "`0"))
+    Sync-VmFile $connection
 }
 
 # Without a quorum, the files stay as they are until a later call.
@@ -114,6 +117,12 @@ Add-CommandHook { if ($DiskState.IsChanged) { Sync-DiskFile }; $DiskState.FreshU
     (Get-Module Hyper-V).ExportedFunctions.Keys -match 'VHD|HardDisk|-VM$|Snapshot|Storage'
     'Export-VMCheckpoint', 'Add-ClusterSharedVolume', 'Get-ClusterSharedVolume', 'New-Volume')
 
+# As a string, a folder is its OriginalPath.
+function ConvertTo-WindowsFolder([IO.DirectoryInfo] $Folder) {
+    if ($Folder) { [IO.FileSystemInfo].GetField('OriginalPath', 'NonPublic, Instance').SetValue($Folder, [string] $Folder.FullName) }
+    $Folder
+}
+
 # Items and locations have Windows paths, and a disk has the length of its data.
 $fullName = { windows\ConvertTo-WindowsPath ($this.PSObject.Properties['GivenPath']?.Value ?? $this.get_FullName()) }
 Add-TypeProperty System.Management.Automation.PathInfo @{
@@ -122,13 +131,9 @@ Add-TypeProperty System.Management.Automation.PathInfo @{
 Add-TypeMethod System.Management.Automation.PathInfo @{ ToString = { $this.Path } }
 $scriptPath = { windows\ConvertTo-WindowsPath $this.get_Path() }
 Add-TypeProperty System.Management.Automation.ExternalScriptInfo @{ Path = $scriptPath; Definition = $scriptPath; Source = $scriptPath }
-Add-TypeProperty System.IO.DirectoryInfo @{ FullName = $fullName }
+Add-TypeProperty System.IO.DirectoryInfo @{ FullName = $fullName; Parent = { windows\ConvertTo-WindowsFolder $this.get_Parent() } }
 Add-TypeProperty System.IO.FileInfo @{
     FullName = $fullName; DirectoryName = { windows\ConvertTo-WindowsPath $this.get_DirectoryName() }
-    Directory = {
-        $folder = $this.get_Directory()  # As a string, it is its OriginalPath.
-        [IO.FileSystemInfo].GetField('OriginalPath', 'NonPublic, Instance').SetValue($folder, [string] $this.DirectoryName)
-        $folder
-    }
+    Directory = { windows\ConvertTo-WindowsFolder $this.get_Directory() }
     Length   = { $this.Exists -and $this.Extension -like '.*vhd*' ? (windows\Read-DiskFile $this.get_FullName())?['file_bytes'] ?? $this.get_Length() : $this.get_Length() }
 }

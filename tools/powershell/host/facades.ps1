@@ -91,6 +91,7 @@ Add-Facade $core.GetType('System.Environment') -Overrides @{
 }
 Add-Facade ([ConsoleColor].Assembly.GetType('System.Console')) -Overrides @{
     OpenStandardInput = { [AppDomain]::CurrentDomain.GetData('Failsim.Stdin') }
+    ReadKey           = { $key = $Host.UI.RawUI.ReadKey(); [ConsoleKeyInfo]::new($key.Character, [enum]::ToObject([ConsoleKey], $key.VirtualKeyCode), $false, $false, $false) }
     # The original would replace the input of the job by that of the process.
     set_InputEncoding = {
         $stream = [AppDomain]::CurrentDomain.GetData('Failsim.Stdin') ?? [IO.Stream]::Null
@@ -115,5 +116,18 @@ class ManagementObject {
     ManagementObject([string] $path) { & (Get-Module Failsim -All)[0] { Initialize-WmiObject $args[0] $args[1] } $this $path }
 }
 
+[NoRunspaceAffinity()]
+class JobEventLog {
+    static [bool] Exists([string] $log) { return $log -in (Failsim\Get-EventLog -List).Log }
+    static [bool] SourceExists([string] $source) { return [JobEventLog]::LogNameFromSourceName($source, '.') }
+    static [string] LogNameFromSourceName([string] $source, [string] $computer) {
+        return & (Get-Module Failsim -All)[0] { (Find-EventSource (Find-Computer $args[1]) $args[0])?.log } $source $computer
+    }
+    static [void] CreateEventSource([string] $source, [string] $log) { Failsim\New-EventLog $log $source -ErrorAction Stop }
+}
+
+# Ansible compiles its C# against the assembly of the type that has this name.
+[JobEventLog].PSObject.Properties.Add([psnoteproperty]::new('Assembly', [Assembly]::Load('System.Diagnostics.EventLog')))
+$TypeNames['System.Diagnostics.EventLog'] = [JobEventLog]
 $TypeNames['System.Management.ManagementDateTimeConverter'] = [ManagementDateTimeConverter]
 $TypeNames['wmi'] = [ManagementObject]

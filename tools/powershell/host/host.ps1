@@ -3,6 +3,7 @@
 Set-StrictMode -Version 3
 $ErrorActionPreference = 'Stop'
 
+Import-Module "$PSHOME/Modules/Microsoft.PowerShell.Utility"  # See lib/core.psm1.
 & "$PSScriptRoot/process.ps1"
 [AppDomain]::CurrentDomain.SetData('Failsim.Asked',
     [Collections.Concurrent.ConcurrentDictionary[string, bool]]::new([StringComparer]::OrdinalIgnoreCase))
@@ -58,7 +59,7 @@ while ($true) {
     # The channel is held between jobs, so that nothing that one has left running takes the next for its answer.
     $session, $job = Use-Channel {
         Write-Message $args[0] $news
-        (Reset-Session $session), (Read-Message $args[0])
+        ($news['ready'] ? $session : (Reset-Session $session)), (Read-Message $args[0])
     }
     if (-not $job) { break }
     $Asked.Clear()

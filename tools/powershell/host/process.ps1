@@ -20,13 +20,19 @@ $moduleFolders = "Users/$env:USERNAME/Documents", 'Program Files' -replace '$', 
 foreach ($folder in $folders + $moduleFolders) { $null = [IO.DirectoryInfo]::new("$env:FAILSIM_DRIVE/$folder").Create() }
 # Scripts import or require these modules of Windows, whose cmdlets are already loaded.
 $systemModules = 'Windows/System32/WindowsPowerShell/v1.0/Modules'
-foreach ($name in 'BitsTransfer', 'CimCmdlets', 'Dism', 'Defender', 'DnsClient', 'HgsClient', 'NetAdapter', 'NetNat', 'NetSecurity', 'NetTCPIP', 'ScheduledTasks', 'SmbShare', 'Storage') {
+foreach ($name in 'BitsTransfer', 'CimCmdlets', 'Dism', 'Defender', 'DnsClient', 'HgsClient', 'NetAdapter', 'NetLbfo', 'NetNat', 'NetQos', 'NetSecurity', 'NetTCPIP', 'ScheduledTasks', 'SmbShare', 'Storage') {
     $file = [IO.FileInfo]::new("$env:FAILSIM_DRIVE/$systemModules/$name/$name.psm1")
     $file.Directory.Create()
     $file.Open('OpenOrCreate', 'Read', 'ReadWrite').Dispose()
 }
 # These folders come last, so that an installed module cannot replace one of failsim's.
 foreach ($folder in $moduleFolders + $systemModules) { $env:PSModulePath += ":$env:FAILSIM_DRIVE/$folder" }
+
+# Windows and ICU differ in these formats of US English.
+$culture = [cultureinfo]::new('en-US')
+$culture.DateTimeFormat.LongTimePattern, $culture.DateTimeFormat.ShortTimePattern = 'h:mm:ss tt', 'h:mm tt'
+$culture.NumberFormat.NumberDecimalDigits = $culture.NumberFormat.PercentDecimalDigits = 2
+[cultureinfo]::CurrentCulture = [cultureinfo]::DefaultThreadCurrentCulture = [cultureinfo]::DefaultThreadCurrentUICulture = [cultureinfo]::ReadOnly($culture)
 
 # PowerShell looks for a type in this table before it searches the assemblies.
 $typeNames = [psobject].Assembly.GetType('System.Management.Automation.TypeAccelerators').GetField(

@@ -1,7 +1,7 @@
 # A reusable runspace with the modules loaded. Opening a runspace costs far more than running a job, so whatever a job
 # adds is removed afterwards. A new runspace is opened only after a job has changed something that existed before it.
 
-$Modules = 'Microsoft.PowerShell.Management', 'Microsoft.PowerShell.Utility', "$PSScriptRoot/../FailoverClusters",
+$Modules = "$PSHOME/Modules/Microsoft.PowerShell.Management", "$PSScriptRoot/../FailoverClusters",
     "$PSScriptRoot/../Hyper-V", "$PSScriptRoot/../ClusterAwareUpdating", "$PSScriptRoot/windows.psm1"
 $Automatic = '?', '^', '$', 'args', 'input', 'MyInvocation', 'PSBoundParameters', 'PSCommandPath', 'PSScriptRoot', 'PWD',
     'PSCulture', 'PSUICulture', 'PSDefaultParameterValues', 'StackTrace'

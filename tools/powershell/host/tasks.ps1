@@ -10,6 +10,11 @@ function Get-TaskFile([string] $Name) {
     "$folder/$([uri]::EscapeDataString($Name.TrimStart('\')))"
 }
 
+# The name of a task includes its folder.
+function Join-TaskName([string] $Folder, [string] $Name) { "$($Folder.Trim('\'))\$Name".TrimStart('\') }
+
+function Get-TaskFolder([string] $Name) { '\' + ($Name.TrimStart('\') -replace '[^\\]*\z') }
+
 function Read-Task([string] $Name) {
     $file = Get-TaskFile $Name
     if (-not [IO.File]::Exists("$file.xml")) { throw (New-Refusal CmdletizationQuery_NotFound_TaskName ObjectNotFound "There is no task '$Name'.") }
@@ -30,7 +35,7 @@ function Remove-Task([string] $Name) {
 
 function Get-TaskAction([xml] $Task) {
     foreach ($action in $Task.SelectNodes('//*[local-name()="Exec"]')) {
-        [pscustomobject] @{ Execute = $action['Command']?.InnerText; Arguments = $action['Arguments']?.InnerText }
+        [pscustomobject] @{ Execute = $action['Command']?.InnerText; Arguments = $action['Arguments']?.InnerText; WorkingDirectory = $action['WorkingDirectory']?.InnerText }
     }
 }
 
@@ -42,7 +47,7 @@ function Set-TaskEnabled([string] $Name, [bool] $IsEnabled) {
     foreach ($child in 'Settings', 'Enabled') { $element = $element[$child] ?? $element.AppendChild($task.CreateElement($child, $TaskXmlns)) }
     $element.InnerText = $IsEnabled ? 'true' : 'false'
     Write-Task $Name $task.OuterXml
-    Get-ScheduledTask $Name
+    Get-TaskObject $Name
 }
 
 function Start-Task([string] $Name) {
@@ -51,7 +56,8 @@ function Start-Task([string] $Name) {
     $Inner.HasConsole = $true
     try {
         foreach ($action in Get-TaskAction (Read-Task $Name)) {
-            $code = (Invoke-Builtin "`"$($action.Execute.Trim('"'))`" $($action.Arguments)" '').exit
+            Push-Location -LiteralPath ($action.WorkingDirectory ? $action.WorkingDirectory : '.')
+            try { $code = (Invoke-Builtin "`"$($action.Execute.Trim('"'))`" $($action.Arguments)" '').exit } finally { Pop-Location }
         }
     }
     finally { $Inner.HasConsole = $false }
@@ -63,7 +69,7 @@ function Get-TaskInfo([string] $Name) {
     $null = Read-Task $Name
     $result = [IO.FileInfo]::new("$(Get-TaskFile $Name).result")
     [pscustomobject] @{
-        TaskName = $Name.TrimStart('\'); TaskPath = '\'; LastRunTime = $result.Exists ? $result.LastWriteTime : $null; NextRunTime = $null
+        TaskName = $Name.Split('\')[-1]; TaskPath = Get-TaskFolder $Name; LastRunTime = $result.Exists ? $result.LastWriteTime : $null; NextRunTime = $null
         LastTaskResult = $result.Exists ? [int] [IO.File]::ReadAllText($result.FullName) : 0x41303
     }
 }
@@ -100,11 +106,11 @@ function New-TaskService {
 
 function New-ScheduledTaskAction {
     [CmdletBinding()]
-    param([Parameter(Mandatory)] [string] $Execute, [string] $Argument)
-    [pscustomobject] @{ Execute = $Execute; Arguments = $Argument }
+    param([Parameter(Mandatory)] [string] $Execute, [string] $Argument, [string] $WorkingDirectory)
+    [pscustomobject] @{ Execute = $Execute; Arguments = $Argument; WorkingDirectory = $WorkingDirectory }
 }
 
-# These cmdlets only collect their parameters in an object, which Register-ScheduledTask ignores with a warning.
+# These cmdlets only collect their parameters in an object. A task keeps those objects in its element Data.
 function New-ScheduledTaskTrigger {
     [CmdletBinding()]
     param([switch] $AtStartup, [switch] $AtLogOn, [switch] $Once, [switch] $Daily, [switch] $Weekly, [datetime] $At, [DayOfWeek[]] $DaysOfWeek,
@@ -126,42 +132,58 @@ function New-ScheduledTaskSettingsSet {
     [pscustomobject] (@{} + $PSBoundParameters)
 }
 
+function New-ScheduledTask {
+    [CmdletBinding()]
+    param([psobject[]] $Action, [psobject[]] $Trigger, [psobject] $Settings, [psobject] $Principal, [string] $Description)
+    [pscustomobject] @{ Actions = $Action; Triggers = $Trigger; Settings = $Settings; Principal = $Principal; Description = $Description }
+}
+
+function Format-TaskXml([psobject] $Task) {
+    $element = { "<$($args[0])>$([Security.SecurityElement]::Escape("$($args[1])"))</$($args[0])>" }
+    $actions = foreach ($one in $Task.Actions) {
+        "<Exec>$(& $element Command $one.Execute)$(& $element Arguments $one.Arguments)$(& $element WorkingDirectory $one.WorkingDirectory)</Exec>"
+    }
+    $data = [Management.Automation.PSSerializer]::Serialize(@{ Triggers = $Task.Triggers; Settings = $Task.Settings; Principal = $Task.Principal }, 4)
+    "<Task xmlns='$TaskXmlns'><RegistrationInfo>$(& $element Description $Task.Description)</RegistrationInfo>$(& $element Data $data)<Actions>$actions</Actions></Task>"
+}
+
+function Get-TaskObject([string] $Name) {
+    $task = Read-Task $Name
+    $text = $task.DocumentElement['Data']?.InnerText
+    $data = $text -like '<Objs *' ? [Management.Automation.PSSerializer]::Deserialize($text) : @{}
+    [pscustomobject] @{
+        TaskPath = Get-TaskFolder $Name; TaskName = $Name.Split('\')[-1]; State = (Test-TaskEnabled $task) ? 'Ready' : 'Disabled'; Actions = @(Get-TaskAction $task)
+        Triggers = $data['Triggers']; Principal = $data['Principal']
+        Settings = $data['Settings'] ?? [pscustomobject] @{} | Add-Member Enabled (Test-TaskEnabled $task) -Force -PassThru
+        Description = $task.SelectSingleNode('//*[local-name()="Description"]')?.InnerText
+    }
+}
+
 function Register-ScheduledTask {
     [CmdletBinding()]
     param([Parameter(Mandatory)] [string] $TaskName, [psobject[]] $Action, [string] $Xml, [string] $Description, [string] $User,
-        [string] $Password, [ValidateSet('Limited', 'Highest')] [string] $RunLevel, [switch] $Force,
-        [psobject[]] $Trigger, [psobject] $Settings, [psobject] $Principal)
-    Write-Unsimulated $PSCmdlet Trigger, Settings, Principal
+        [string] $Password, [ValidateSet('Limited', 'Highest')] [string] $RunLevel = 'Limited', [switch] $Force, [string] $TaskPath,
+        [psobject[]] $Trigger, [psobject] $Settings, [psobject] $Principal, [Parameter(ValueFromPipeline)] [psobject] $InputObject)
     Invoke-Step $PSCmdlet {
-        if (-not $Force -and [IO.File]::Exists("$(Get-TaskFile $TaskName).xml")) {
-            throw (New-Refusal ERROR_ALREADY_EXISTS ResourceExists "The task '$TaskName' already exists.")
+        $name, $task = (Join-TaskName $TaskPath $TaskName), ($InputObject ?? (New-ScheduledTask $Action $Trigger $Settings $Principal $Description))
+        if (-not $Force -and [IO.File]::Exists("$(Get-TaskFile $name).xml")) { throw (New-Refusal ERROR_ALREADY_EXISTS ResourceExists "The task '$name' already exists.") }
+        $task.Principal ??= New-ScheduledTaskPrincipal ($User ? $User : $env:USERNAME) -RunLevel $RunLevel
+        Write-Task $name ($Xml ? $Xml : (Format-TaskXml $task))
+        if ($task.Triggers) {
+            Add-Asked parameter 'Register-ScheduledTask -Trigger' -Missing
+            Write-Caution $PSCmdlet 'No trigger fires. The task runs only when it is started.'
         }
-        $escape = { [Security.SecurityElement]::Escape("$($args[0])") }
-        $actions = foreach ($one in $Action) { "<Exec><Command>$(& $escape $one.Execute)</Command><Arguments>$(& $escape $one.Arguments)</Arguments></Exec>" }
-        $about = "<RegistrationInfo><Description>$(& $escape $Description)</Description></RegistrationInfo>"
-        Write-Task $TaskName ($Xml ? $Xml : "<Task xmlns='$TaskXmlns'>$about<Actions>$actions</Actions></Task>")
-        Get-ScheduledTask $TaskName
+        Get-TaskObject $name
     } $TaskName
 }
 
 function Get-ScheduledTask {
     [CmdletBinding()]
-    param([string[]] $TaskName = '*')
-    $all = foreach ($file in [IO.Directory]::GetFiles((Get-TaskFile ''), '*.xml')) {
-        @{ Name = [uri]::UnescapeDataString([IO.Path]::GetFileNameWithoutExtension($file)) }
-    }
-    foreach ($name in $TaskName) {
-        Invoke-Step $PSCmdlet {
-            foreach ($found in Select-Named @($all) $name (New-Refusal CmdletizationQuery_NotFound_TaskName ObjectNotFound "There is no task '$name'.")) {
-                $task = Read-Task $found.Name
-                [pscustomobject] @{
-                    TaskPath = '\'; TaskName = $found.Name; State = (Test-TaskEnabled $task) ? 'Ready' : 'Disabled'; Actions = @(Get-TaskAction $task)
-                    Settings = [pscustomobject] @{ Enabled = Test-TaskEnabled $task }
-                    Description = $task.SelectSingleNode('//*[local-name()="Description"]')?.InnerText
-                }
-            }
-        } $name
-    }
+    param([string[]] $TaskName, [string[]] $TaskPath)
+    Invoke-Step $PSCmdlet {
+        $all = foreach ($file in [IO.Directory]::GetFiles((Get-TaskFile ''), '*.xml')) { Get-TaskObject ([uri]::UnescapeDataString([IO.Path]::GetFileNameWithoutExtension($file))) }
+        Select-Matching $PSCmdlet @($all) @{ TaskName = 'TaskName'; TaskPath = 'TaskPath' }
+    } $TaskName
 }
 
 $TaskVerbs = @{
@@ -172,7 +194,10 @@ $TaskVerbs = @{
 foreach ($command in $TaskVerbs.Keys) {
     Add-Command $command {
         [CmdletBinding(SupportsShouldProcess)]
-        param([Parameter(Mandatory, ValueFromPipelineByPropertyName)] [string] $TaskName)
-        process { Invoke-Step $PSCmdlet { if (Confirm-Change $PSCmdlet $TaskName) { & $TaskVerbs[$PSCmdlet.MyInvocation.MyCommand.Name] $TaskName } } $TaskName }
+        param([Parameter(Mandatory, ValueFromPipelineByPropertyName)] [string] $TaskName, [Parameter(ValueFromPipelineByPropertyName)] [string] $TaskPath)
+        process {
+            $change = $TaskVerbs[$MyInvocation.MyCommand.Name]
+            Invoke-Step $PSCmdlet { if (Confirm-Change $PSCmdlet $TaskName) { & $change (Join-TaskName $TaskPath $TaskName) } } $TaskName
+        }
     }
 }

@@ -1,5 +1,5 @@
-# The command-line tools findstr, ipconfig, ping, schtasks, systeminfo and timeout, as commands of cmd.ps1. An option that
-# is not simulated is an error.
+# The command-line tools findstr, ipconfig, net, ping, schtasks, systeminfo and timeout, as commands of cmd.ps1. An option
+# that is not simulated is an error.
 
 # Returns { Options, Operands }. The options in $Valued take the next word, and /C:TEXT has its value attached.
 function Split-Option([string] $Tool, [string] $Text, [string[]] $Flags, [string[]] $Valued) {
@@ -62,7 +62,7 @@ $Builtins.schtasks = {
     $options = (Split-Option schtasks $args[0] 'create', 'delete', 'query', 'run', 'f', 'it', 'np' 'tn', 'tr', 'sc', 'mo', 'st', 'sd', 'd', 'ru', 'rp', 'rl').Options
     $name, $lines = "$($options['tn'])", @()
     try {
-        if ($options['query']) { return New-Printed @('TaskName Status'; (Get-ScheduledTask ($name ? $name.TrimStart('\') : '*') -ErrorAction Stop).ForEach({ "$($_.TaskName) $($_.State)" })) }
+        if ($options['query']) { return New-Printed @('TaskName Status'; @($name ? (Get-TaskObject $name) : (Get-ScheduledTask)).ForEach({ "$($_.TaskName) $($_.State)" })) }
         if ($options['run']) { Start-ScheduledTask $name -ErrorAction Stop }
         elseif ($options['delete']) { Unregister-ScheduledTask $name -Confirm:$false -ErrorAction Stop }
         elseif ($options['create'] -and "$($options['tr'])" -match '(?s)^\s*("[^"]*"|\S+)\s*(.*)') {
@@ -95,4 +95,15 @@ $Builtins.systeminfo = {
     if ($format -eq 'csv') { return New-Printed ([pscustomobject] $facts | ConvertTo-Csv) }
     if ($format -notin $null, 'list') { throw [FormatException] 'systeminfo has the formats LIST and CSV.' }
     New-Printed $facts.GetEnumerator().ForEach({ '{0,-27}{1}' -f "$($_.Key):", $_.Value })
+}
+
+$Builtins.net = {
+    $verb, $name = (Split-Option net $args[0] 'y').Operands
+    if ($verb -notin 'start', 'stop' -or $name -isnot [string]) {
+        Add-Asked parameter "net $verb" -Missing
+        throw [FormatException] 'net can only start or stop one service.'
+    }
+    try { $service = & "Failsim\$verb-Service" $name -PassThru -ErrorAction Stop }
+    catch { return @{ stdout = ''; stderr = "$($_.Exception.Message)`r`n"; exit = 2 } }
+    New-Printed "The $($service.DisplayName) service was $($verb -eq 'start' ? 'started' : 'stopped') successfully."
 }

@@ -4,7 +4,7 @@ $ErrorActionPreference = 'Stop'
 
 Import-Module "$PSScriptRoot/../lib/core.psm1"
 foreach ($part in '../lib/asked', 'console', 'output', 'sessions', 'jobs', 'powershell', 'cmd', 'launch', 'computer', 'registry', 'own_keys',
-    'policy', 'tools', 'copying', 'archives', 'reg', 'hooks', 'disk_files', 'drives', 'tasks', 'new_object', 'runspaces') {
+    'policy', 'tools', 'copying', 'archives', 'reg', 'hooks', 'disk_files', 'vm_files', 'drives', 'tasks', 'new_object', 'runspaces') {
     . "$PSScriptRoot/$part.ps1"
 }
 
@@ -38,7 +38,7 @@ $Aliases = @{
     rm = 'Remove-Item'; rmdir = 'Remove-Item'; sasv = 'Start-Service'; sleep = 'Start-Sleep'; sort = 'Sort-Object'
     spsv = 'Stop-Service'; start = 'Start-Process'; tee = 'Tee-Object'; write = 'Write-Output'
 }
-$Programs = 'chcp.com', 'cmd.exe', 'explorer.exe', 'findstr.exe', 'hostname.exe', 'ipconfig.exe', 'mode.com', 'notepad.exe', 'ping.exe',
+$Programs = 'chcp.com', 'cmd.exe', 'explorer.exe', 'findstr.exe', 'hostname.exe', 'ipconfig.exe', 'mode.com', 'net.exe', 'notepad.exe', 'ping.exe',
     'powershell.exe', 'quser.exe', 'reg.exe', 'robocopy.exe', 'schtasks.exe', 'shutdown.exe', 'systeminfo.exe', 'timeout.exe', 'vmconnect.exe', 'whoami.exe'
 foreach ($file in $Programs) {
     $Aliases[$file] = $Aliases[$file.Split('.')[0]] = "$PSScriptRoot/program.ps1"
@@ -60,7 +60,7 @@ Add-CommandHook { if (Test-Path -LiteralPath $args[0].CommandName) { $args[0].Co
 # For program.ps1: writes what the program prints, and leaves its exit code in $Outcome.
 function Invoke-WindowsProgram([string] $Name, [string[]] $Words, [string] $Stdin, [hashtable] $Outcome) {
     $Name = $Name -eq '&' ? $LookedUp.Program : $Name -replace '^.*[\\/]'
-    if ($Name -match '^(findstr|reg|robocopy|schtasks|shutdown)') { $Words = $Words -replace '"', '\"' -replace '(?s)^.*\s.*\z', '"$0"' }
+    if ($Name -match '^(findstr|net|reg|robocopy|schtasks|shutdown)') { $Words = $Words -replace '"', '\"' -replace '(?s)^.*\s.*\z', '"$0"' }
     $printed = $Name -like 'powershell*' ? (Invoke-PowerShell $Words $Stdin) : (Invoke-Builtin "$Name $Words" $Stdin)
     $Outcome.exit = $printed.exit
     Write-Printed $printed
@@ -145,4 +145,4 @@ $ExecutionContext.InvokeCommand.CommandNotFoundAction = {
 Export-ModuleMember -Alias * -Function Invoke-WindowsProgram, Get-HostFact, Get-SpecialFolder, Resolve-HostEntry, Get-RegistryKey,
     Set-OwnKey, Remove-OwnKey, Join-Path, Split-Path, Get-Location, mkdir, *-ExecutionPolicy, Clear-Host, Complete-DiskFile, *-DmtfTime, *-ScheduledTask*, Start-Process, Invoke-Item,
     ImportSystemModules, Add-Asked, Read-DiskFile, ConvertTo-WindowsPath, Initialize-Runspace, Split-Argument, Find-Program, Invoke-Process, Get-DriveSpace,
-    Start-BitsTransfer, Compress-Archive, Expand-Archive
+    ConvertTo-WindowsFolder, Start-BitsTransfer, Compress-Archive, Expand-Archive

@@ -17,6 +17,14 @@ function Get-GivenProperty([Management.Automation.PSCmdlet] $Cmdlet, [Collection
     $properties
 }
 
+# Returns the bound parameters as property -> value, without those that only select a computer or control the cmdlet.
+function Get-GivenValue([Management.Automation.PSCmdlet] $Cmdlet, [string[]] $Except) {
+    $Except += 'ComputerName', 'Credential', 'PassThru' + [Management.Automation.Cmdlet]::CommonParameters + [Management.Automation.Cmdlet]::OptionalCommonParameters
+    $values = [ordered] @{}
+    foreach ($given in $Cmdlet.MyInvocation.BoundParameters.GetEnumerator()) { if ($given.Key -notin $Except) { $values[$given.Key] = $given.Value } }
+    $values
+}
+
 # Adds items to a property that is a list, or removes them.
 function Edit-List([hashtable] $Connection, [string] $Object, [string] $Property, [string[]] $Items, [switch] $Remove) {
     Update-ListProperty $Connection $Object $Property {
@@ -67,3 +75,6 @@ function Set-AdapterSetting([object] $Node, [string] $DeviceId, [Collections.IDi
     $owner, $number = $DeviceId -split '#(?=\w+\z)'
     Set-ListEntry (Get-Origin $Node).Connection $owner Adapters $Changes "$number/"
 }
+
+# A switch stores the settings of its team and its extensions like those of an adapter.
+function Get-SwitchPartId([object] $Switch, [string] $Part) { "switch/$((Get-Origin $Switch).Row.name)#$Part" }

@@ -3,8 +3,11 @@ Set-StrictMode -Version 3
 $ErrorActionPreference = 'Stop'
 $WhatIfPreference, $ConfirmPreference, $VerbosePreference = $false, 'High', 'SilentlyContinue'
 
+# Otherwise, PowerShell would analyse every module on PSModulePath to find the first cmdlet of this one.
+Import-Module "$PSHOME/Modules/Microsoft.PowerShell.Utility" -Global
+
 foreach ($part in 'types', 'asked', 'errors', 'commands', 'channel', 'connection', 'requests', 'properties', 'configuration', 'model',
-    'objects', 'hardware', 'virtual_disks', 'switch_extensions', 'kinds', 'parts', 'views', 'targets', 'nodes', 'events', 'host_objects') {
+    'objects', 'hardware', 'virtual_disks', 'switch_extensions', 'kinds', 'parts', 'views', 'targets', 'nodes', 'events', 'host_objects', 'vm_groups') {
     . "$PSScriptRoot/$part.ps1"
 }
 

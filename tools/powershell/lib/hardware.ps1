@@ -3,7 +3,7 @@
 # Scripts do not see these as properties of a cluster object.
 $StoredProperties = 'Hardware', 'Checkpoints', 'VirtualHardDisks', 'SharedVolumeOwner', 'RoleType', 'MonitoredItems', 'AccessList',
     'AvailableUpdates', 'HotFixes', 'CryptoCheckpoints', 'RegistryCheckpoints', 'Formed', 'Features', 'ServiceStartModes', 'ServiceStates', 'Shares',
-    'Adapters', 'DiskLayout', 'HostObjects'
+    'Adapters', 'DiskLayout', 'HostObjects', 'MacAddressMinimum', 'MacAddressMaximum', 'VirtualHardDiskPath', 'VirtualMachinePath'
 
 $Constants = @{
     Domain        = 'failsim.test'; VolumesRoot = 'C:\ClusterStorage'

@@ -77,7 +77,9 @@ Add-Kind $Clustering ClusterSharedVolume 'shared volume' {
     })
 
 $Heartbeats = @{ OK = 'OkApplicationsHealthy'; ApplicationCritical = 'OkApplicationsCritical' }
-$OfVm = [ordered] @{
+# Scripts pass the CimSession of an object on to the next cmdlet.
+$OfHyperV = [ordered] @{ CimSession = { Add-Member -InputObject ([Failsim.Session]::new()) ComputerName $this.ComputerName -PassThru } }
+$OfVm = $OfHyperV + [ordered] @{
     VMName       = { $Origins.GetOrCreateValue($this).Row.name }
     ComputerName = { (Get-Row $this).owner_node }
 }
@@ -104,6 +106,10 @@ Add-Kind $HyperV VirtualMachine 'virtual machine' { Invoke-Api $args[0] GET vms 
         MemoryStatus            = { $this.DynamicMemoryEnabled -and $this.State -eq 'Running' ? 'OK' : '' }
         NetworkAdapters         = { , [psobject[]] @(Get-Part $this VMNetworkAdapter) }
         HardDrives              = { , [psobject[]] @(Get-Part $this HardDiskDrive) }
+        Groups                  = {
+            $node = Get-Related $this ClusterNode
+            , @(foreach ($group in Get-VmGroupObject $node) { if ($this.Id -in (Get-VmGroupMemberId $node $group.Id)) { $group } })
+        }
         ComPort1                = { @(Get-Part $this VMComPort)[0] }
         ComPort2                = { @(Get-Part $this VMComPort)[1] }
         DVDDrives               = { , [psobject[]] @(Get-Part $this DvdDrive) }
@@ -114,11 +120,22 @@ Add-Kind $HyperV VMSwitch 'virtual switch' {
         $row.label, $row.name = $row.name, "$($row.node)/$($row.name)"
         $row
     }
-} -Links @{ ClusterNode = 'node' } -Members ([ordered] @{
+} -Links @{ ClusterNode = 'node' } -Members ($OfHyperV + [ordered] @{
+        NetAdapterInterfaceGuid = {
+            , [guid[]] @(Failsim\Get-NetAdapter -ComputerName $this | Where-Object InterfaceDescription -In $this.NetAdapterInterfaceDescriptions | ForEach-Object InterfaceGuid)
+        }
         ComputerName = { (Get-Row $this).node }
         Extensions   = { , [psobject[]] @(Get-SwitchExtension $this) }
     })
+$Kinds.VMSwitch.Aliases = @{ DefaultQueueVmmqEnabled = 'DefaultQueueVmmqEnabledRequested'; DefaultQueueVrssEnabled = 'DefaultQueueVrssEnabledRequested' }
 
-Add-Kind $HyperV VMHost host { Invoke-Api $args[0] GET objects, vm_host } -Links @{ ClusterNode = 'name' } -Members ([ordered] @{
+Add-Kind $HyperV VMHost host { Invoke-Api $args[0] GET objects, vm_host } -Links @{ ClusterNode = 'name' } -Members ($OfHyperV + [ordered] @{
+        SecureBootTemplates          = { , @(foreach ($name in $Constants.BootTemplates.Keys | Sort-Object) { [pscustomobject] @{ Name = $name; Id = [guid] $Constants.BootTemplates[$name] } }) }
+        InternalNetworkAdapters      = { , @(Hyper-V\Get-VMNetworkAdapter -ManagementOS -ComputerName $this) }
+        ExternalNetworkAdapters      = {
+            , @(Hyper-V\Get-VMSwitch -SwitchType External -ComputerName $this | ForEach-Object {
+                    [pscustomobject] @{ Name = "${_}_External"; SwitchName = $_.Name; SwitchId = $_.Id; IsExternalAdapter = $true; ComputerName = $_.ComputerName }
+                })
+        }
         ResourceMeteringSaveInterval = { [timespan] (Get-HostObject $this VMHost @{ Name = 'Metering'; Interval = '01:00:00' }).Interval }
     })

@@ -48,19 +48,21 @@ function Invoke-OnComputer([Management.Automation.PSCmdlet] $Cmdlet, [scriptbloc
     }
 }
 
-# Runs a verb of the command line: processes belong to the launcher. Behind the gateway a node runs it.
-function Invoke-Launcher([hashtable] $Connection, [string[]] $Words) {
+# Runs a command of the command line, whose result -PassThru returns. Behind the gateway, a node runs it.
+function Invoke-Launcher([hashtable] $Connection, [string[]] $Words, [switch] $PassThru) {
     if (-not $Connection.Http) {
         $line = $Words[0, 1] + '--output', 'json' + @($Words | Select-Object -Skip 2)
         $printed = Invoke-Api $Connection POST commands @{ words = [string[]] $line }
         if ($printed.exit) { throw (New-ProgramRefusal $Words $printed.output $printed.messages) }
+        if ($PassThru) { ConvertFrom-Answer $printed.output }
         return
     }
     if (-not $Connection.Directory) {
-        throw (New-Refusal NotSimulated NotImplemented 'Nodes and witnesses can be started and stopped only on the machine that runs the cluster.')
+        throw (New-Refusal NotSimulated NotImplemented 'Nodes, witnesses and adapters can be started and stopped only on the machine that runs the cluster.')
     }
-    $null = Invoke-Program ('--dir', $Connection.Directory + $Words)
+    $result = Invoke-Program ('--dir', $Connection.Directory + $Words)
     $Connection.Cache.Clear()
+    if ($PassThru) { $result }
 }
 
 function Invoke-NodeVerb([hashtable] $Connection, [string] $Verb, [string] $Name, [string[]] $Options = @()) {

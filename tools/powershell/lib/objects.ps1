@@ -26,7 +26,7 @@ function Add-Kind([string] $Namespace, [string] $Name, [string] $Noun, [scriptbl
 function New-Member([hashtable] $Connection, [string] $KindName, [string] $Key) {
     $kind, $module = $Kinds[$KindName], $ExecutionContext.SessionState.Module
     foreach ($name in $kind.Members.Keys) { [psscriptproperty]::new($name, $kind.Members[$name]) }
-    $taken = $StoredProperties + 'Name' + @($kind.Members.Keys) + @($kind.Guids.Keys)
+    $taken = @('Name') + @($kind.Members.Keys) + @($kind.Guids.Keys)
     foreach ($member in (Get-ModelMember $Connection $KindName).GetEnumerator()) {
         if ($member.Key -in $taken) { continue }
         $taken += $member.Key
@@ -37,7 +37,7 @@ function New-Member([hashtable] $Connection, [string] $KindName, [string] $Key) 
     if (-not $kind.Owner) { return }
     $table = Get-PropertyTable $Connection ($kind.Owner -f $Key)
     foreach ($name in $table.Keys) {
-        if ($name -notmatch '^\w+\z' -or $name -in $taken -or $table[$name]['private_name']) { continue }
+        if ($name -notmatch '^\w+\z' -or $name -in $taken + $StoredProperties -or $table[$name]['private_name']) { continue }
         [psscriptproperty]::new($name,
             $module.NewBoundScriptBlock([scriptblock]::Create("Get-Setting `$this '$name'")),
             $module.NewBoundScriptBlock([scriptblock]::Create("Set-Setting `$this '$name' `$args[0]")))

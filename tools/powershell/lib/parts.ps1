@@ -32,7 +32,9 @@ function Get-VlanSetting([object] $Adapter) {
         OperationMode     = ($entry.allowed_vlan_id_list ? 'Trunk' : $entry.vlan ? 'Access' : 'Untagged') -as $Types.VMNetworkAdapterVlanMode
         AccessVlanId      = [int] $entry.vlan
         NativeVlanId      = [int] $entry.native_vlan_id
+        AllowedVlanIdList = @(foreach ($range in [regex]::Matches($entry.allowed_vlan_id_list, '\d{1,4}(-\d{1,4})?')) { $ends = [int[]] $range.Value.Split('-'); $ends[0]..$ends[-1] })
         AllowedVlanIdListString = $entry.allowed_vlan_id_list
+        ComputerName      = $Adapter.ComputerName
     }
 }
 
@@ -57,6 +59,9 @@ Add-Part VMNetworkAdapter 'network adapter' { $args[0].adapters } -Members ([ord
         IPAddresses = { , [string[]] (Get-Origin $this).Entry.addresses }
         StatusDescription = { , @($this.Status.ToUpperInvariant()) }
         PoolName    = { $this.ResourcePoolName }
+        IsSynthetic = { -not $this.IsLegacy }
+        VrssEnabled = { $this.VrssEnabledRequested -and $this.Status -eq 'Ok' }
+        VmmqEnabled = { $this.VmmqEnabledRequested -and $this.VmqUsage }
         VlanSetting = { Get-VlanSetting $this }
         BandwidthSetting = {
             if (-not ($this.MaximumBandwidth + $this.MinimumBandwidthAbsolute + $this.MinimumBandwidthWeight)) { return }
@@ -71,6 +76,7 @@ Add-Part VMSnapshot checkpoint { $args[0].checkpoints } -Guids @{ Id = 'id'; Par
         Path                 = { (Get-Related $this VirtualMachine).SnapshotFileLocation }
         HardDrives           = { , [psobject[]] @(Get-Part $this HardDiskDrive) }
         DVDDrives            = { , [psobject[]] @(Get-Part $this DvdDrive) }
+        IsClustered          = { (Get-Row $this).is_clustered }
         ParentCheckpointId   = { $this.ParentSnapshotId }
         ParentCheckpointName = { $this.ParentSnapshotName }
     })
@@ -124,6 +130,9 @@ function Get-ReplicationCycle([object] $Replication) {
 $OfReplication = [ordered] @{
     ReplicationState           = { (Get-Origin $this).Entry.state.value -as $Types.VMReplicationState }
     MonitoringStartTime        = { [DateTimeOffset]::FromUnixTimeSeconds($this.StateSince).LocalDateTime }
+    MonitoringEndTime          = { [datetime]::Now }
+    AverageReplicationLatency  = { [timespan]::Zero }  # No data is sent.
+    ReplicatedDisks            = { , [psobject[]] @(Get-Part $this HardDiskDrive) }
     SuccessfulReplicationCount = { $this.State -eq 'Replicating' ? (Get-ReplicationCycle $this) : 0 }
     MissedReplicationCount     = { $this.State -eq 'Replicating' ? 0 : (Get-ReplicationCycle $this) }
     LastReplicationTime        = {
@@ -137,5 +146,6 @@ $Kinds.VMReplication.Aliases = @{
     State = 'ReplicationState'; Health = 'ReplicationHealth'; Mode = 'ReplicationMode'; FrequencySec = 'ReplicationFrequencySec'
     PrimaryServer = 'PrimaryServerName'; ReplicaServer = 'ReplicaServerName'; CurrentReplicaServerName = 'ReplicaServerName'
     ReplicaPort = 'ReplicaServerPort'; AuthType = 'AuthenticationType'; RelationshipType = 'ReplicationRelationshipType'
+    MaximumReplicationLatency = 'AverageReplicationLatency'; AvgLatency = 'AverageReplicationLatency'
     LReplTime = 'LastReplicationTime'; PReplSize = 'PendingReplicationSize'; AvgReplSize = 'AverageReplicationSize'; SuccReplCount = 'SuccessfulReplicationCount'
 }

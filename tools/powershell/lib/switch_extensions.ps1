@@ -5,10 +5,8 @@ $BuiltInExtensions = @(
     @{ Name = 'Microsoft Azure VFP Switch Extension'; Id = 'E9B59CFA-2BE1-4B21-828F-B6FBDBDDC017'; Type = 'Forwarding'; IsEnabled = $false }
     @{ Name = 'Microsoft NDIS Capture'; Id = 'EA24CD6C-D17A-4348-9190-09F0D5BE83DD'; Type = 'Monitoring'; IsEnabled = $true })
 
-function Get-ExtensionSettingId([object] $Switch) { "switch/$((Get-Origin $Switch).Row.name)#extensions" }
-
 function Get-SwitchExtension([object] $Switch) {
-    $stored = Get-AdapterSetting $Switch (Get-ExtensionSettingId $Switch)
+    $stored = Get-AdapterSetting $Switch (Get-SwitchPartId $Switch extensions)
     foreach ($extension in $BuiltInExtensions) {
         $isEnabled = [bool]::Parse($stored[$extension.Id] ?? $extension.IsEnabled)
         [pscustomobject] @{

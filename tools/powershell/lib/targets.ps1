@@ -10,6 +10,27 @@ function Select-Named([object[]] $Objects, [string] $Name, [Exception] $IfMissin
     foreach ($object in $Objects) { if ($object.Name -like $pattern) { $object } }
 }
 
+# Returns the name that failsim has in place of one that scripts take for granted.
+function Get-Synonym([string] $Name) { $Name -eq 'Ethernet' ? 'Ethernet 1' : $Name }
+
+# Keeps the objects that match the given parameters. $Filters maps each parameter to a property.
+function Select-Matching([Management.Automation.PSCmdlet] $Cmdlet, [object[]] $Objects, [hashtable] $Filters) {
+    foreach ($given in $Cmdlet.MyInvocation.BoundParameters.GetEnumerator()) {
+        if (-not ($property = $Filters[$given.Key])) { continue }
+        $matching = @(foreach ($wanted in $given.Value) {
+                $found = $Objects.Where({ "$($_.$property)" -eq $wanted -or "$($_.$property)" -like ($wanted -replace '[][`]', '`$0') })
+                if (-not $found) { $found = $Objects.Where({ "$($_.$property)" -eq (Get-Synonym $wanted) }) }
+                if (-not $found -and $wanted -notmatch '^[^\\]*[*?]') {
+                    throw (New-Refusal "CmdletizationQuery_NotFound_$property" ObjectNotFound "No object has the $property '$wanted'.")
+                }
+                $found
+            })
+        $seen = [Collections.Generic.HashSet[object]]::new()
+        $Objects = $matching.Where({ $seen.Add($_) })
+    }
+    $Objects
+}
+
 function New-MissingRefusal([string] $Kind, [string] $Name) {
     $noun = $Kinds[$Kind].Noun
     if ($Types[$Kind].Namespace -eq $HyperV) {

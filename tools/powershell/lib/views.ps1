@@ -1,4 +1,5 @@
-# The default columns, of tables and lists alike. A name that ends in (M) shows bytes as MB.
+# The default columns of tables. An object with up to four properties needs them, too, or PowerShell would print all later
+# objects in its columns. A name may end in its unit, and (M) shows bytes as MB.
 
 $Views = @{
     "$Clustering.Cluster"                 = , 'Name'
@@ -20,11 +21,11 @@ $Views = @{
     "$HyperV.VMReplication"               = 'VMName', 'State', 'Health', 'Mode', 'FrequencySec', 'PrimaryServer', 'ReplicaServer'
     "$HyperV.VMFirmware"                  = 'VMName', 'SecureBoot', 'SecureBootTemplate'
     "$HyperV.VMIntegrationComponent"      = 'VMName', 'Name', 'Enabled', 'PrimaryStatusDescription'
-    "$HyperV.VirtualMachine"              = 'Name', 'State', 'MemoryAssigned(M)', 'Status', 'Version'
-    "$HyperV.VMNetworkAdapter"            = 'Name', 'VMName', 'SwitchName', 'MacAddress'
+    "$HyperV.VirtualMachine"              = 'Name', 'State', 'CPUUsage(%)', 'MemoryAssigned(M)', 'Uptime', 'Status', 'Version'
+    "$HyperV.VMNetworkAdapter"            = 'Name', 'IsManagementOs', 'VMName', 'SwitchName', 'MacAddress', 'Status', 'IPAddresses'
     "$HyperV.VMInternalNetworkAdapter"    = 'Name', 'IsManagementOs', 'SwitchName', 'MacAddress', 'Status'
     "$HyperV.VMSwitch"                    = 'Name', 'SwitchType', 'NetAdapterInterfaceDescription', 'ComputerName'
-    "$HyperV.VMHost"                      = 'Name', 'MemoryCapacity(M)', 'VirtualMachineMigrationEnabled'
+    "$HyperV.VMHost"                      = 'Name', 'LogicalProcessorCount', 'MemoryCapacity(M)', 'VirtualMachineMigrationEnabled'
     'Failsim.MSFT_Volume'                 = 'DriveLetter', 'FileSystemLabel', 'FileSystemType', 'HealthStatus', 'SizeRemaining', 'Size'
     'Failsim.MSFT_Disk'                   = 'Number', 'FriendlyName', 'HealthStatus', 'Size', 'PartitionStyle'
     'Failsim.MSFT_PhysicalDisk'           = 'DeviceId', 'FriendlyName', 'MediaType', 'CanPool', 'HealthStatus', 'Size'
@@ -32,24 +33,51 @@ $Views = @{
     'Failsim.MSFT_VirtualDisk'            = 'FriendlyName', 'ResiliencySettingName', 'OperationalStatus', 'HealthStatus', 'Size'
     'Failsim.MSFT_NetAdapter'             = 'Name', 'InterfaceDescription', 'ifIndex', 'Status', 'MacAddress', 'LinkSpeed'
     'Failsim.MSFT_Partition'              = 'DiskNumber', 'PartitionNumber', 'DriveLetter', 'Size', 'Type'
+    'Failsim.ClusterAccessRule'           = 'IdentityReference', 'AccessControlType', 'ClusterRights'
+    'Failsim.ClusterOwnerNodeList'        = 'ClusterObject', 'OwnerNodes'
+    'Failsim.ClusterResourceDependency'   = 'Resource', 'DependencyExpression'
+    'Failsim.FeatureOperationResult'      = 'Success', 'RestartNeeded', 'ExitCode', 'FeatureResult'
+    'Failsim.VMHostSupportedVersion'      = 'Name', 'Version', 'IsDefault'
+    'Failsim.VMMigrationNetwork'          = 'Subnet', 'Priority', 'ComputerName'
+    'Failsim.NetQosDcbxSetting'           = 'Name', 'Willing'
+    'Failsim.NetQosFlowControl'           = 'Priority', 'Enabled'
+    'Failsim.SmbBandwidthLimit'           = 'Category', 'BytesPerSecond'
+    'Failsim.NetAdapterQos'               = 'Name', 'Enabled'
+    'Failsim.NetAdapterRdma'              = 'Name', 'InterfaceDescription', 'Enabled'
     'Failsim.Feature'                     = 'DisplayName', 'Name', 'InstallState'
     'Failsim.Service'                     = 'Status', 'Name', 'DisplayName'
     'Failsim.Event'                       = 'TimeCreated', 'Id', 'LevelDisplayName', 'Message'
 }
 
+# Without the fraction of a second, a table of VMs can fit in 80 columns.
+$ColumnTexts = @{ 'CPUUsage(%)' = 'CPUUsage'; Uptime = 'Uptime -replace "\.\d+\z"' }
+
+# A list has these properties after the columns.
+$ListedToo = @{
+    "$HyperV.VirtualMachine"   = 'MemoryDemand', 'MemoryStatus', 'ReplicationState', 'Generation'
+    "$HyperV.VMMemory"         = 'Buffer', 'Priority'
+    "$HyperV.VMProcessor"      = 'Maximum', 'Reserve', 'RelativeWeight', 'ExposeVirtualizationExtensions'
+    "$HyperV.VMNetworkAdapter" = 'DynamicMacAddressEnabled', 'MacAddressSpoofing', 'DhcpGuard', 'RouterGuard', 'Connected'
+    "$HyperV.VMSwitch"         = 'Id', 'Notes', 'AllowManagementOS', 'EmbeddedTeamingEnabled', 'BandwidthReservationMode'
+    "$HyperV.VMHost"           = 'VirtualMachinePath', 'VirtualHardDiskPath', 'MaximumVirtualMachineMigrations', 'MaximumStorageMigrations'
+}
+
+# Adds the table, and returns the type data for lists.
 function Add-View([string] $Type, [string[]] $Columns) {
     $table = [Management.Automation.TableControl]::Create($false, [bool] $env:FAILSIM_CHANNEL, $false)  # for programs no cell is cut
     $row = $table.StartRowDefinition()
     foreach ($column in $Columns) {
-        $null = $table.AddHeader('Left', 0, $column), $row.AddScriptBlockColumn('$_.' + $column.Replace('(M)', ' / 1MB'))
+        $null = $table.AddHeader('Left', 0, $column), $row.AddScriptBlockColumn('$_.' + ($ColumnTexts[$column] ?? $column.Replace('(M)', ' / 1MB')))
     }
-    Update-TypeData -TypeName $Type -DefaultDisplayPropertySet $Columns.Replace('(M)', '') -Force
     $definition = [Management.Automation.ExtendedTypeDefinition]::new($Type)
     $definition.FormatViewDefinition.Add(
         [Management.Automation.FormatViewDefinition]::new($Type, $row.EndRowDefinition().EndTable()))
     [runspace]::DefaultRunspace.InitialSessionState.Formats.Add(
         [Management.Automation.Runspaces.SessionStateFormatEntry]::new($definition))
+    $data = [Management.Automation.Runspaces.TypeData]::new($Type)
+    $data.DefaultDisplayPropertySet = [Management.Automation.Runspaces.PropertySetData]::new([string[]] ($Columns + ($ListedToo[$Type] ?? @()) -replace '\(.\)'))
+    $data
 }
 
-foreach ($view in $Views.GetEnumerator()) { Add-View $view.Key $view.Value }
+Update-TypeData -Force -TypeData @(foreach ($view in $Views.GetEnumerator()) { Add-View $view.Key $view.Value })
 Update-FormatData

@@ -1,0 +1,90 @@
+# NIC teams (LBFO). A team is an added adapter of the node, and each member has the team's name in its setting Team. The
+# members keep their addresses, and still carry the cluster's traffic.
+
+$FirstTeamNumber = 11  # The numbers below are left to the physical adapters.
+
+function Get-TeamMember([object] $Node) {
+    foreach ($adapter in Get-NetAdapter -Physical -ComputerName $Node) {
+        if (-not ($team = (Get-AdapterSetting $Node $adapter.DeviceID)['Team'])) { continue }
+        [pscustomobject] @{
+            Name = $adapter.Name; InterfaceDescription = $adapter.InterfaceDescription; Team = $team; AdministrativeMode = 'Active'
+            OperationalStatus = $adapter.Status -eq 'Up' ? 'Active' : 'Failed'; TransmitLinkSpeed = $adapter.Speed; ReceiveLinkSpeed = $adapter.Speed
+            PSComputerName = $Node.Name
+        }
+    }
+}
+
+function Get-Team([object] $Node) {
+    $members = @(Get-TeamMember $Node)
+    foreach ($adapter in @(Get-NetAdapter -ComputerName $Node).Where({ $_.Virtual -and $_.DeviceID -like 'node/*' })) {
+        $settings = Get-AdapterSetting $Node $adapter.DeviceID
+        $own = $members.Where({ $_.Team -eq $settings.Name })
+        $active = $own.Where({ $_.OperationalStatus -eq 'Active' }).Count
+        [pscustomobject] @{
+            Name = $settings.Name; Members = [string[]] $own.ForEach('Name'); TeamNics = $adapter.Name; TeamingMode = $settings['TeamingMode']
+            LoadBalancingAlgorithm = $settings['Algorithm']; Status = -not $active ? 'Down' : $active -lt $own.Count ? 'Degraded' : 'Up'
+            InstanceID = $adapter.DeviceID; PSComputerName = $Node.Name
+        }
+    }
+}
+
+function Get-NetLbfoTeam {
+    [CmdletBinding()]
+    param([string[]] $Name, [Alias('CimSession')] [psobject[]] $ComputerName)
+    Invoke-OnComputer $PSCmdlet { Select-Matching $PSCmdlet @(Get-Team $args[0]) @{ Name = 'Name' } }
+}
+
+function Get-NetLbfoTeamMember {
+    [CmdletBinding()]
+    param([string[]] $Name, [string[]] $Team, [Parameter(ValueFromPipeline)] [psobject] $TeamOfTheMember,
+        [Parameter(ValueFromPipelineByPropertyName)] [Alias('CimSession', 'PSComputerName')] [psobject[]] $ComputerName)
+    process {
+        Invoke-OnComputer $PSCmdlet {
+            Select-Matching $PSCmdlet @(Get-TeamMember $args[0]).Where({ -not $TeamOfTheMember -or $_.Team -eq $TeamOfTheMember.Name }) @{ Name = 'Name'; Team = 'Team' }
+        }
+    }
+}
+
+function New-NetLbfoTeam {
+    [CmdletBinding(SupportsShouldProcess)]
+    param([Parameter(Mandatory)] [string] $Name, [Parameter(Mandatory)] [string[]] $TeamMembers, [string] $TeamNicName,
+        [Alias('tm')] [ValidateSet('Static', 'SwitchIndependent', 'Lacp')] [string] $TeamingMode = 'SwitchIndependent',
+        [Alias('lba')] [ValidateSet('TransportPorts', 'IPAddresses', 'MacAddresses', 'HyperVPort', 'Dynamic')] [string] $LoadBalancingAlgorithm = 'Dynamic',
+        [Alias('CimSession')] [psobject[]] $ComputerName)
+    Invoke-OnComputer $PSCmdlet {
+        param([object] $node)
+        $adapters, $alias = @(Get-NetAdapter -ComputerName $node), ($TeamNicName ? $TeamNicName : $Name)
+        $members = @(Select-Matching $PSCmdlet $adapters.Where({ -not $_.Virtual }) @{ TeamMembers = 'Name' })
+        if (-not $members) { throw (New-Refusal CmdletizationQuery_NotFound_Name ObjectNotFound "No adapter of $node matches -TeamMembers.") }
+        if (-not (Confirm-Change $PSCmdlet $Name)) { return }
+        Update-ListProperty (Get-Origin $node).Connection "node/$node" Adapters {
+            param([string[]] $entries)
+            if ($alias -in $adapters.Name -or "Team=$Name" -in ($entries -replace '^\d+/')) {
+                throw (New-Refusal ERROR_ALREADY_EXISTS ResourceExists "$node already has an adapter or a team with that name.")
+            }
+            foreach ($member in $members) {
+                if ($entries -like "$($member.ifIndex)/Team=*") { throw (New-Refusal ERROR_INVALID_STATE ResourceBusy "'$($member.Name)' is already in a team.") }
+                "$($member.ifIndex)/Team=$Name"
+            }
+            for ($number = $FirstTeamNumber; $entries -like "$number/*"; $number++) { }
+            $entries + ("Name=$Name", "Alias=$alias", "TeamingMode=$TeamingMode", "Algorithm=$LoadBalancingAlgorithm" -replace '^', "$number/")
+        }
+        Get-Team $node | Where-Object Name -EQ $Name
+    }
+}
+
+function Remove-NetLbfoTeam {
+    [CmdletBinding(SupportsShouldProcess)]
+    param([Parameter(Mandatory, ValueFromPipelineByPropertyName)] [string[]] $Name,
+        [Parameter(ValueFromPipelineByPropertyName)] [Alias('CimSession', 'PSComputerName')] [psobject[]] $ComputerName)
+    process {
+        Invoke-OnComputer $PSCmdlet {
+            param([object] $node)
+            foreach ($team in Select-Matching $PSCmdlet @(Get-Team $node) @{ Name = 'Name' }) {
+                if (-not (Confirm-Change $PSCmdlet $team.Name)) { continue }
+                $isKept = { $_ -notlike "$($team.InstanceID.Split('#')[-1])/*" -and ($_ -replace '^\d+/') -ne "Team=$($team.Name)" }
+                Update-ListProperty (Get-Origin $node).Connection "node/$node" Adapters { $args[0].Where($isKept) }
+            }
+        }
+    }
+}
