@@ -73,6 +73,9 @@ std::vector<ResourceView> shown_resources(const ClusterState& state, const pb::V
 Value key_of(const Object& object);
 Value cluster_key(const Object& object);
 Value group_owner(const Object& object);
+// Hyper-V lets VMs share a name, but their groups cannot. Import-VM therefore appends the beginning
+// of the VM's GUID to a name that is in use, and this returns the name without it.
+Value vm_label(const Object& vm);
 Value node_site(const Object& object);
 Value node_address(const Object& object);
 // The first network has the real addresses. The others only show addresses, from a range that is

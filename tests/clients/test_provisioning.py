@@ -14,14 +14,15 @@ def test_an_exported_vm_is_imported_as_a_copy_and_in_place(lab):
         $file = Get-ChildItem C:\out -Recurse -Filter *.vmcx
         $file.DirectoryName
         try { Import-VM $file.FullName -ErrorAction Stop } catch { "$_" }
-        $copy = $file | Import-VM -Copy -GenerateNewId -VhdDestinationPath C:\copy -WarningAction Ignore
+        $copy = $file | Import-VM -Copy -GenerateNewId -VhdDestinationPath C:\copy
         "$copy $($copy.Id -eq $id) $($copy.ProcessorCount) $(Get-VMSnapshot $copy) $((Get-VHD $copy.HardDrives.Path).ParentPath)"
         try { $file | Import-VM -Copy -GenerateNewId -VhdDestinationPath C:\copy -ErrorAction Stop } catch { "$(Get-VM old*)" }
-        Remove-VM old -Force
+        Remove-VM $vm -Force
         $again = Import-VM $file.FullName
         "$again $($again.Id -eq $id) $($again.MemoryStartup / 1MB) $($again.Path)"
-        """) == [r"C:\out\old\Virtual Machines", "VM 'old' already has this GUID.", r"old-2 False 3 first C:\copy\old.vhdx",
-                 "old old-2", r"old True 32 C:\out\old"]
+        $copy | Rename-VM -NewName fresh; "$($copy.VMName) $(Get-ClusterGroup -VMId $copy.Id)"
+        """) == [r"C:\out\old\Virtual Machines", "VM 'old' already has this GUID.", r"old False 3 first C:\copy\old.vhdx",
+                 "old old", r"old True 32 C:\out\old", "fresh fresh"]
 
 
 def test_a_mounted_disk_keeps_its_format_and_its_files(lab):
@@ -36,8 +37,8 @@ def test_a_mounted_disk_keeps_its_format_and_its_files(lab):
         $volume = Mount-VHD C:\data.vhdx -ReadOnly -Passthru | Get-Disk | Get-Partition | Get-Volume
         Optimize-VHD C:\data.vhdx -Mode Full
         "$($volume.DriveLetter) $($volume.FileSystemLabel)"
-        """) == ["G:\\", r"'C:\data.vhdx' is in use.", "False", "D data"]
-    assert lab.script(r"Get-Content D:\note.txt; (Get-CimInstance Win32_LogicalDisk).DeviceID") == ["kept", "C:", "D:"]
+        """) == ["G:\\", r"'C:\data.vhdx' is in use.", "False", "G data"]
+    assert lab.script(r"Get-Content G:\note.txt; (Get-CimInstance Win32_LogicalDisk).DeviceID") == ["kept", "C:", "G:"]
 
 
 def test_the_files_of_a_vm_that_is_off_can_be_deleted(lab):
@@ -69,7 +70,9 @@ def test_a_document_and_a_program_can_be_called_by_their_paths(lab):
 def test_new_vm_has_the_defaults_of_windows_in_a_profile_of_windows(tmp_path):
     with Lab(tmp_path, "-n", "1", "--profile", "2022") as lab:
         assert lab.script('$vm = New-VM plain; "$($vm.Generation) $($vm.HardDrives.Count) $($vm.DVDDrives.Count)"') == ["1 0 1"]
-        assert lab.script("(Get-VM plain).Version; (New-VM old -Version 8.0 | Update-VMVersion -Force -Passthru).Version") == ["10.0"] * 2
+        assert lab.script("""
+            (Get-VM plain).Version; (New-VM old -Version 8.0).Version; (Update-VMVersion old -Force -Passthru).Version
+            """) == ["10.0", "8.0", "10.0"]
 
 
 def test_renaming_the_folder_of_a_volume_renames_the_volume(lab):
@@ -102,7 +105,7 @@ def test_a_checkpoint_is_exported_with_its_own_hardware_by_a_background_job(lab)
         Set-VM early -ProcessorCount 3; Checkpoint-VM early second
         "$(Get-VMSnapshot -ChildOf $first) $(Get-VMSnapshot -ParentOf $vm)"
         Start-Job { Export-VMSnapshot first C:\saved -VMName early; Test-Path C:\saved } | Receive-Job -Wait
-        $copy = Get-ChildItem C:\saved -Recurse -Filter *.vmcx | Import-VM -WarningAction Ignore
+        $copy = Get-ChildItem C:\saved -Recurse -Filter *.vmcx | Import-VM
         Restore-VMSnapshot $first
         "$($copy.ProcessorCount) $(@(Get-VMSnapshot $copy).Count) $($vm.ProcessorCount)"
         """) == ["second second", "True", "1 0 1"]
@@ -164,3 +167,12 @@ def test_a_disabled_adapter_is_cut_off_from_its_network(tmp_path):
             $null = New-VMSwitch inner -SwitchType Internal
             (Disable-NetAdapter vEthernet* -PassThru | Restart-NetAdapter -PassThru).Status
             """) == ["Up"]
+
+
+def test_a_disk_gets_its_letter_back_and_is_seen_at_once(lab):
+    assert lab.script(r"""
+        $disk = New-VHD C:\seed.vhdx 1GB; (Get-ItemProperty C:\seed.vhdx).Name
+        ($disk | Mount-VHD -Passthru | Initialize-Disk -PassThru | New-Partition -UseMaximumSize -DriveLetter S |
+            Format-Volume -FileSystem FAT32).FileSystemType
+        Set-Content S:\data kept; Dismount-VHD C:\seed.vhdx; Mount-VHD C:\seed.vhdx; Get-Content S:\data; Dismount-VHD C:\seed.vhdx
+        """) == ["seed.vhdx", "FAT32", "kept"]

@@ -104,6 +104,12 @@ Test-Path $file; Remove-VM filed -Force; Test-Path $file
         @{ Case = 'in the formats of US English'; Out = 'en-US 1/2/2026 3:04:05 PM 1,234.50 50.00%|'
             Job = @{ script = '"{0} {1} {2:N} {3:P}" -f (Get-Culture), [datetime] "2026-01-02 15:04:05", 1234.5, 0.5' } }
         @{ Case = 'with the parent of a folder'; Job = @{ script = '"$((Get-Item C:\Windows\Temp).Parent)"' }; Out = 'C:\Windows|' }
+        @{ Case = 'with the text of a secure string'; Out = 'héllo|'; Job = @{ script = @'
+$marshal = [Runtime.InteropServices.Marshal]; $marshal::PtrToStringAuto($marshal::SecureStringToBSTR((ConvertTo-SecureString héllo -AsPlainText)))
+'@ } }
+        @{ Case = 'with the names of a file from a cast'; Out = 'a.txt a C:\logs logs|'
+            Job = @{ script = '$file = [IO.FileInfo] "C:\logs\a.txt"; "$($file.Name) $($file.BaseName) $($file.DirectoryName) $($file.Directory.Name)"' } }
+        @{ Case = 'a block in the scope of its caller'; Job = @{ script = 'Invoke-Command { $a = 1 } -NoNewScope; Invoke-Command { $a = 2 }; $a' }; Out = '1|' }
         @{ Case = 'net'; Out = 'Stopped|The Print Spooler service was started successfully.|'
             Job = @{ script = '$null = net stop "Print Spooler"; "$((Get-Service Spooler).Status)"; net start spooler' } }
         @{ Case = 'an object after a short one of another type'; Out = 'True|'

@@ -16,6 +16,7 @@ Describe 'Provisioning' {
         (Get-VMProcessor made).HwThreadCountPerCore | Should -Be 2
         $adapter = Rename-VMNetworkAdapter made uplink -Passthru
         "$adapter $($adapter.PortMirroringMode) $($adapter.ClusterMonitored) $($adapter.VlanSetting.OperationMode)" | Should -Be 'uplink Source False Trunk'
+        ($adapter | Get-VMNetworkAdapterVlan).VlanList | Should -Be '1,2-9'
         $adapter.VlanSetting.AllowedVlanIdList | Should -Be (2..9)
         (Get-VM old -ComputerName node-3 | ForEach-Object { Get-VMHost -CimSession $_.CimSession }).Name | Should -Be node-3
         $adapter.BandwidthSetting.MaximumBandwidth | Should -Be 100MB
@@ -53,6 +54,8 @@ Describe 'Provisioning' {
         Remove-VMScsiController first 1
         Get-VMScsiController first | Should -HaveCount 1
         1..3 | ForEach-Object { "$((Add-VMHardDiskDrive first -Path "more$_.vhdx" -Passthru).ControllerType)" } | Should -Be IDE, IDE, SCSI
+        (Set-VMFloppyDiskDrive first -Path $null -Passthru).Name | Should -Be 'Diskette Drive'
+        { Set-VMFloppyDiskDrive first boot.vfd } | Should -Throw '*not simulated*'
         Remove-VM first -Force
     }
 
@@ -328,6 +331,8 @@ Describe 'Provisioning' {
     It 'has counters and services' {
         $samples = (Get-Counter '\Hyper-V Dynamic Memory VM(*)\Physical Memory').CounterSamples | Sort-Object InstanceName
         "$($samples.InstanceName) $($samples.CookedValue)" | Should -Be 'db web 16 16'
+        (Get-Counter '\Memory\Committed Bytes').CounterSamples.CookedValue | Should -Be 32MB
+        (Get-Counter '\Hyper-V Virtual Storage Device(*-web.vhdx)\Latency').CounterSamples.InstanceName | Should -BeLike 'c:-clusterstorage-*'
         { Get-Counter '\Nothing\At All' } | Should -Throw '*not simulated*'
         (Get-SmbShare 'ADMIN$').Path | Should -Be 'C:\Windows'
         (Install-WindowsFeature Hyper-V).ExitCode | Should -Be 'NoChangeNeeded'

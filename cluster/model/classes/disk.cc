@@ -107,6 +107,12 @@ constexpr auto kDiskProperties = with_passive<passive::Part::kDisk, settings_of_
      or_null(kUint64),
      "The end of the partition, which fills the disk. It is null for a blank disk.",
      minimum_disk_size},
+    {{.json = "drive_letter"},
+     kText,
+     "The letter that the disk had when it was last mounted.",
+     [](const Object& disk) -> Value {
+       return passive::value_in(settings_of_disk(disk), "DriveLetter");
+     }},
     {{.json = "disk_number", .cmdlet = "DiskNumber"},
      or_null(kUint32),
      "The number of the disk on the node that has mounted it.",

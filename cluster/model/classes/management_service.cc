@@ -32,7 +32,7 @@ constexpr Property kSummaryProperties[] = {
      kText,
      "The GUID of the VM.",
      [](const Object& vm) -> Value { return vm.group->vm_id(); }},
-    {{.wmi = "ElementName"}, kText, "The name of the VM.", key_of},
+    {{.wmi = "ElementName"}, kText, "The `label` of the VM.", vm_label},
     {{.wmi = "CreationTime"},
      or_null(kTime),
      "When the VM was created.",

@@ -103,7 +103,11 @@ Value task_of_vm(const Object& vm) {
 }
 
 constexpr Property kVmProperties[] = {
-    {{.json = "name", .wmi = "ElementName"}, kText, "The name of the VM.", key_of},
+    {{.json = "name"}, kText, "The name of the VM.", key_of},
+    {{.json = "label", .wmi = "ElementName"},
+     kText,
+     "The name that Hyper-V shows. An imported copy shares it with its original.",
+     vm_label},
     {{.json = "vm_id", .wmi = "Name"},
      kText,
      "The GUID of the VM.",
@@ -293,6 +297,12 @@ Result<Object> find_vm(const Snapshot& snapshot, const std::string& typed) {
 }
 
 }  // namespace
+
+Value vm_label(const Object& vm) {
+  const std::string& name = vm.group->name();
+  const std::string suffix = " (" + vm.group->vm_id().substr(0, 8) + ")";
+  return name.ends_with(suffix) ? name.substr(0, name.size() - suffix.size()) : name;
+}
 
 Object vm_object(const Snapshot& snapshot, const pb::Vm& vm) {
   return {.type = &kVm, .snapshot = &snapshot, .key = vm.name(), .group = &vm};

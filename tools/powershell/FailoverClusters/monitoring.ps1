@@ -10,7 +10,7 @@ function Get-ItemName([Management.Automation.PSCmdlet] $Cmdlet) {
 }
 
 function Edit-MonitoredItem([Management.Automation.PSCmdlet] $Cmdlet, [object] $Machine) {
-    Edit-List (Get-Origin $Machine).Connection "vm/$Machine" MonitoredItems (Get-ItemName $Cmdlet) -Remove:($Cmdlet.MyInvocation.MyCommand.Verb -eq 'Remove')
+    Edit-List (Get-Origin $Machine).Connection "vm/$((Get-Row $Machine).name)" MonitoredItems (Get-ItemName $Cmdlet) -Remove:($Cmdlet.MyInvocation.MyCommand.Verb -eq 'Remove')
     Set-Setting $Machine CheckApplicationHealth ((Get-Setting $Machine MonitoredItems 'vm/{0}').Count -gt 0) 'vm/{0}'
 }
 

@@ -8,6 +8,8 @@ function Get-RunningVm([object] $Node) { @(Get-Related $Node VirtualMachine).Whe
 $Counters = [ordered] @{
     'Memory\Available Bytes'                           = { (Get-SystemInstance $args[0] Win32_OperatingSystem).FreePhysicalMemory * 1KB }
     'Memory\Available MBytes'                          = { [math]::Floor((Get-SystemInstance $args[0] Win32_OperatingSystem).FreePhysicalMemory / 1KB) }
+    'Memory\Committed Bytes'                           = { (Get-SystemInstance $args[0] Win32_ComputerSystem).TotalPhysicalMemory - (& $Counters['Memory\Available Bytes'] $args[0]) }
+    'Memory\% Committed Bytes In Use'                  = { 100 * (& $Counters['Memory\Committed Bytes'] $args[0]) / (Get-SystemInstance $args[0] Win32_ComputerSystem).TotalPhysicalMemory }
     'System\System Up Time'                            = { ([datetime]::Now - (Get-SystemInstance $args[0] Win32_OperatingSystem).LastBootUpTime).TotalSeconds }
     'Processor\% Processor Time'                       = { @{ _Total = (Get-SystemInstance $args[0] Win32_Processor).LoadPercentage } }
     'PhysicalDisk\% Idle Time'                         = { Get-DiskCounter $args[0] | ForEach-Object { @{ $_.Name = $_.PercentIdleTime } } }
@@ -18,6 +20,9 @@ $Counters = [ordered] @{
     'Hyper-V Dynamic Memory VM\Physical Memory'        = { Get-RunningVm $args[0] | ForEach-Object { @{ $_.Name = $_.MemoryAssigned / 1MB } } }
     'Hyper-V Virtual Machine Health Summary\Health Ok' = { @(Get-Related $args[0] VirtualMachine).Where({ $_.State -notlike '*Critical' }).Count }
     'Hyper-V Virtual Machine Health Summary\Health Critical' = { @(Get-Related $args[0] VirtualMachine).Where({ $_.State -like '*Critical' }).Count }
+}
+foreach ($name in 'Average', 'Current') {
+    $Counters["Hyper-V Dynamic Memory VM\$name Pressure"] = { Get-RunningVm $args[0] | ForEach-Object { @{ $_.Name = 100 * $_.MemoryDemand / $_.MemoryAssigned } } }
 }
 
 # No I/O or paging is modelled either, so these counters are 0 for each instance of their set.
@@ -38,6 +43,11 @@ $IdleSets = @{
     'Hyper-V Hypervisor Root Virtual Processor' = $RunTimes, { @{ _Total = 0 } }
     'Hyper-V Virtual Network Adapter' = ('Bytes/sec', 'Bytes Sent/sec', 'Bytes Received/sec'),
         { foreach ($vm in Get-RunningVm $args[0]) { foreach ($adapter in $vm.NetworkAdapters) { @{ "${vm}_$($adapter.Name)" = 0 } } } }
+    'Hyper-V Virtual Storage Device' = ('Read Bytes/sec', 'Write Bytes/sec', 'Read Operations/Sec', 'Write Operations/Sec', 'Read Count', 'Write Count',
+        'Error Count', 'Queue Length', 'Latency', 'Throughput', 'Normalized Throughput'),
+        { foreach ($vm in Get-RunningVm $args[0]) { foreach ($drive in $vm.HardDrives) { @{ $drive.Path.Replace('\', '-') = 0 } } } }
+    'Hyper-V Virtual Switch' = ('Bytes/sec', 'Bytes Sent/sec', 'Bytes Received/sec', 'Packets/sec', 'Dropped Packets Incoming/sec', 'Dropped Packets Outgoing/sec'),
+        { Get-Related $args[0] VMSwitch | ForEach-Object { @{ $_.Name = 0 } } }
     Processor = $ProcessorTimes, { @{ _Total = 0 } }
     'Processor Information' = ($ProcessorTimes + '% Processor Time'), { @{ _Total = 0 } }
     System = 'Processor Queue Length', { 0 }

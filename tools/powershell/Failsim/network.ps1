@@ -29,14 +29,14 @@ function Get-NetIPAddress {
     param([Parameter(Position = 0)] [string[]] $IPAddress, [Alias('ifAlias')] [string[]] $InterfaceAlias,
         [Parameter(ValueFromPipelineByPropertyName)] [Alias('ifIndex')] [uint32[]] $InterfaceIndex,
         [ValidateSet('IPv4', 'IPv6')] [string[]] $AddressFamily, [string[]] $AddressState, [string[]] $PrefixOrigin, [bool[]] $SkipAsSource,
-        [Alias('CimSession')] [psobject[]] $ComputerName)
+        [byte[]] $PrefixLength, [Alias('CimSession')] [psobject[]] $ComputerName)
     process {
         Invoke-OnComputer $PSCmdlet {
             $addresses = Get-ShownInstance $args[0] $NetworkSpace MSFT_NetIPAddress |
                 Add-Member AliasProperty IPv4Address IPAddress -PassThru | Add-Member AliasProperty ifIndex InterfaceIndex -PassThru
             Select-Matching $PSCmdlet @($addresses) @{
                 IPAddress = 'IPAddress'; InterfaceAlias = 'InterfaceAlias'; InterfaceIndex = 'InterfaceIndex'; AddressFamily = 'AddressFamily'
-                AddressState = 'AddressState'; PrefixOrigin = 'PrefixOrigin'; SkipAsSource = 'SkipAsSource'
+                AddressState = 'AddressState'; PrefixOrigin = 'PrefixOrigin'; SkipAsSource = 'SkipAsSource'; PrefixLength = 'PrefixLength'
             }
         }
     }
@@ -98,7 +98,7 @@ function Get-NetRoute {
                     [pscustomobject] @{
                         DestinationPrefix = $way.Key; NextHop = $way.Value
                         InterfaceAlias = $address.InterfaceAlias; InterfaceIndex = $address.InterfaceIndex; AddressFamily = $address.AddressFamily
-                        ifIndex = $address.InterfaceIndex; PSComputerName = $node.Name
+                        ifIndex = $address.InterfaceIndex; RouteMetric = 256; PSComputerName = $node.Name
                     }
                 }
             }
@@ -143,8 +143,8 @@ function Get-NetIPInterface {
                 $settings = Get-AdapterSetting $args[0] $adapter.DeviceID
                 [pscustomobject] @{
                     InterfaceAlias = $adapter.Name; InterfaceIndex = $adapter.ifIndex; ifIndex = $adapter.ifIndex; AddressFamily = 'IPv4'
-                    Dhcp = $usesDhcp[$adapter.ifIndex] ? 'Enabled' : 'Disabled'; ConnectionState = $adapter.Status -eq 'Up' ? 'Connected' : 'Disconnected'
-                    Forwarding = $settings['Forwarding'] ?? 'Disabled'; InterfaceMetric = [uint32] ($settings['InterfaceMetric'] ?? 15)
+                    Dhcp = [Failsim.InterfaceSetting] [int] $usesDhcp[$adapter.ifIndex]; ConnectionState = $adapter.Status -eq 'Up' ? 'Connected' : 'Disconnected'
+                    Forwarding = [Failsim.InterfaceSetting] ($settings['Forwarding'] ?? 0); InterfaceMetric = [uint32] ($settings['InterfaceMetric'] ?? 15)
                     NlMtu = [uint32] ($settings['NlMtu'] ?? 1500); PSComputerName = $adapter.PSComputerName
                 }
             }

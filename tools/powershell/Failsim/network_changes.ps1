@@ -99,12 +99,16 @@ function Set-DnsClientServerAddress {
     param([Parameter(Mandatory, ParameterSetName = 'Alias', Position = 0)] [string[]] $InterfaceAlias,
         [Parameter(Mandatory, ParameterSetName = 'Index')] [uint32[]] $InterfaceIndex,
         [Parameter(Mandatory, ParameterSetName = 'Object', ValueFromPipeline)] [psobject] $InputObject,
-        [Alias('Addresses')] [ipaddress[]] $ServerAddresses, [Alias('ResetAddresses')] [switch] $ResetServerAddresses, [Alias('CimSession')] [psobject[]] $ComputerName)
+        [Alias('Addresses')] [ipaddress[]] $ServerAddresses, [Alias('ResetAddresses')] [switch] $ResetServerAddresses, [switch] $PassThru,
+        [Alias('CimSession')] [psobject[]] $ComputerName)
     process {
         if (-not $ServerAddresses -and -not $ResetServerAddresses) {
             return Write-Refusal $PSCmdlet (New-Refusal PSArgument InvalidArgument 'Give -ServerAddresses or -ResetServerAddresses.')
         }
-        Invoke-OnAdapter $PSCmdlet { Set-AdapterSetting $args[0] $args[1].DeviceID @{ DnsServers = $ResetServerAddresses ? $null : "$ServerAddresses" } }
+        Invoke-OnAdapter $PSCmdlet {
+            Set-AdapterSetting $args[0] $args[1].DeviceID @{ DnsServers = $ResetServerAddresses ? $null : "$ServerAddresses" }
+            if ($PassThru) { Get-DnsClientServerAddress -InterfaceIndex $args[1].ifIndex -ComputerName $args[0] }
+        }
     }
 }
 
@@ -122,7 +126,7 @@ foreach ($command in 'Enable-NetAdapterBinding', 'Disable-NetAdapterBinding') {
         [CmdletBinding(SupportsShouldProcess, DefaultParameterSetName = 'Name')]
         param([Parameter(Mandatory, ParameterSetName = 'Name', Position = 0)] [Alias('ifAlias', 'InterfaceAlias')] [string[]] $Name,
             [Parameter(Mandatory, ParameterSetName = 'Object', ValueFromPipeline)] [psobject] $InputObject,
-            [Parameter(ValueFromPipelineByPropertyName)] [string[]] $ComponentID, [string[]] $DisplayName, [switch] $AllBindings,
+            [Parameter(ValueFromPipelineByPropertyName)] [string[]] $ComponentID, [string[]] $DisplayName, [switch] $AllBindings, [switch] $PassThru,
             [Alias('CimSession')] [psobject[]] $ComputerName)
         process {
             $isEnabled = $MyInvocation.MyCommand.Verb -eq 'Enable'
@@ -133,6 +137,7 @@ foreach ($command in 'Enable-NetAdapterBinding', 'Disable-NetAdapterBinding') {
                 Set-AdapterSetting $node $adapter.DeviceID @{
                     DisabledBindings = { "$((-split $args[0]).Where({ $_ -notin $named }); if (-not $isEnabled) { $named })" }
                 }
+                if ($PassThru) { Get-NetAdapterBinding $adapter.Name -ComponentID $named -ComputerName $node }
             }
         }
     }
@@ -162,7 +167,7 @@ function Get-NetAdapterAdvancedProperty {
 function Set-NetAdapterAdvancedProperty {
     [CmdletBinding(SupportsShouldProcess)]
     param([Alias('ifAlias', 'InterfaceAlias')] [string[]] $Name, [string[]] $DisplayName, [string[]] $RegistryKeyword,
-        [Parameter(Mandatory)] [Alias('DisplayValue')] [string] $RegistryValue, [switch] $NoRestart, [Parameter(ValueFromPipeline)] [psobject] $InputObject,
+        [Parameter(Mandatory)] [Alias('DisplayValue')] [string] $RegistryValue, [switch] $NoRestart, [switch] $PassThru, [Parameter(ValueFromPipeline)] [psobject] $InputObject,
         [Alias('CimSession')] [psobject[]] $ComputerName)
     process {
         Invoke-OnAdapter $PSCmdlet {
@@ -170,6 +175,7 @@ function Set-NetAdapterAdvancedProperty {
             $bytes = $RegistryValue -replace '^Disabled$', '1514' -replace ' Bytes$' -as [int]
             if ($bytes -lt 1514 -or $bytes -gt 9614) { throw (New-Refusal ERROR_INVALID_PARAMETER InvalidArgument 'Give a size from 1514 to 9614.') }
             Set-AdapterSetting $args[0] $args[1].DeviceID @{ JumboPacket = $bytes }
+            if ($PassThru) { Select-JumboPacket $PSCmdlet $args[0] $args[1] }
         }
     }
 }

@@ -98,18 +98,20 @@ function Invoke-InSession([Failsim.Session] $Session, [scriptblock] $Block, [obj
     finally { Set-ComputerName $before }
 }
 
+function Invoke-Locally([scriptblock] $Block, [object[]] $Arguments, [bool] $SharesScope) { if ($SharesScope) { . $Block @Arguments } else { & $Block @Arguments } }
+
 function Invoke-Command {
     [CmdletBinding()]
     param([Alias('Cn', 'Session')] [ValidateNotNullOrEmpty()] [psobject[]] $ComputerName,
         [Alias('Command')] [scriptblock] $ScriptBlock, [Alias('Args')] [object[]] $ArgumentList = @(),
         [pscredential] $Credential, [switch] $HideComputerName, [string] $FilePath, [switch] $AsJob, [string] $JobName, [int] $ThrottleLimit,
-        [string] $Authentication, [switch] $UseSSL, [psobject] $SessionOption)
+        [string] $Authentication, [switch] $UseSSL, [psobject] $SessionOption, [switch] $NoNewScope, [switch] $EnableNetworkAccess)
     Add-Asked cmdlet Invoke-Command
     if ($AsJob) { return Invoke-AsJob $PSCmdlet }
     if ($FilePath) { $ScriptBlock = [scriptblock]::Create((Get-Content -LiteralPath $FilePath -Raw -ErrorAction Stop)) }
-    if ($ComputerName -and $ComputerName[0] -is [scriptblock]) { return & $ComputerName[0] @ArgumentList }
+    if ($ComputerName -and $ComputerName[0] -is [scriptblock]) { return Invoke-Locally $ComputerName[0] $ArgumentList $NoNewScope }
     if (-not $ScriptBlock) { return Write-Refusal $PSCmdlet (New-Refusal PSArgument InvalidArgument 'Give -ScriptBlock.') }
-    if (-not $ComputerName) { return & $ScriptBlock @ArgumentList }
+    if (-not $ComputerName) { return Invoke-Locally $ScriptBlock $ArgumentList $NoNewScope }
     Write-CredentialNote $Credential
     foreach ($computer in $ComputerName) {
         $session, $block = Invoke-Step $PSCmdlet {

@@ -132,7 +132,7 @@ function Restart-Computer {
     [CmdletBinding(SupportsShouldProcess)]
     param([Parameter(ValueFromPipeline)] [psobject[]] $ComputerName, [switch] $Force, [switch] $Wait,
         [ValidateSet('Wmi', 'WinRM', 'PowerShell')] [string] $For, [int] $Timeout, [int] $Delay, [pscredential] $Credential,
-        [ValidateSet('DCOM', 'WSMan')] [string] $Protocol)
+        [ValidateSet('DCOM', 'WSMan')] [string] $Protocol, [string] $WsmanAuthentication)
     begin { Write-Unsimulated $PSCmdlet Timeout, Delay }
     process {
         Invoke-OnComputer $PSCmdlet { if (Confirm-Change $PSCmdlet $args[0]) { Restart-Node $args[0] } }

@@ -111,6 +111,14 @@ function Disconnect-VMNetworkAdapter {
     process { Invoke-OnPart $PSCmdlet VMNetworkAdapter { Set-Adapter $PSCmdlet $args[0] @{ switch = '' } } }
 }
 
+function New-VlanReport([psobject] $Adapter) {
+    $vlan = $Adapter.VlanSetting | Select-Object *
+    $vlan | Add-Member -PassThru -TypeName Failsim.VlanSetting -NotePropertyMembers ([ordered] @{
+            ParentAdapter = $Adapter; VMName = $Adapter.VMName; VMNetworkAdapterName = $Adapter.Name; Mode = $vlan.OperationMode
+            VlanList = switch ("$($vlan.OperationMode)") { Access { $vlan.AccessVlanId } Trunk { "$($vlan.NativeVlanId),$($vlan.AllowedVlanIdListString)" } }
+        })
+}
+
 function Get-VMNetworkAdapterVlan {
     [CmdletBinding()]
     param([Parameter(ValueFromPipeline)] [Alias('VM', 'VMNetworkAdapter')] [ValidateNotNull()] [psobject[]] $VMName,
@@ -119,11 +127,9 @@ function Get-VMNetworkAdapterVlan {
         if ($ManagementOS -and $VMName) { return Write-Refusal $PSCmdlet (New-Refusal InvalidParameter InvalidArgument 'Give a VM or -ManagementOS, not both.') }
         $ofHost = $ManagementOS ? (Invoke-OnComputer $PSCmdlet { Select-ManagementAdapter $args[0] $VMNetworkAdapterName }) :
             @($VMName).Where({ Test-ManagementAdapter $_ })
-        foreach ($adapter in $ofHost) { $adapter.VlanSetting | Select-Object *, @{ Name = 'ParentAdapter'; Expression = { $adapter } } }
+        foreach ($adapter in $ofHost) { New-VlanReport $adapter }
         if ($ManagementOS -or $ofHost) { return }
-        Invoke-OnPart $PSCmdlet VMNetworkAdapter -Among VMNetworkAdapterName {
-            Get-VlanSetting $args[0] | Add-Member ParentAdapter $args[0] -PassThru
-        }
+        Invoke-OnPart $PSCmdlet VMNetworkAdapter -Among VMNetworkAdapterName { New-VlanReport $args[0] }
     }
 }
 

@@ -5,7 +5,7 @@ $PlannedImports = [Runtime.CompilerServices.ConditionalWeakTable[object, hashtab
 
 function New-MoveReport([object] $Machine, [psobject] $Destination) {
     $request = Get-MoveRequest $Machine $Destination
-    $answer = Invoke-Api (Get-Origin $Machine).Connection POST vms, $Machine.Name, check-migration $request
+    $answer = Invoke-Api (Get-Origin $Machine).Connection POST vms, (Get-Row $Machine).name, check-migration $request
     $problems = foreach ($check in $answer.failed_checks) {
         [pscustomobject] @{ Message = $check.message; MessageId = $check.return_value.value; Source = $Machine }
     }

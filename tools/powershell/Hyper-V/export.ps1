@@ -36,7 +36,9 @@ function Write-Export([Management.Automation.PSCmdlet] $Cmdlet, [object] $Source
     }
     if (New-ConfigurationFolder $folder) {
         $null = [IO.Directory]::CreateDirectory("$folder\Snapshots")
-        [IO.File]::WriteAllText("$folder\Virtual Machines\$("$($Source.Id)".ToUpperInvariant()).vmcx", $ExportHeader + (ConvertTo-Json $export))
+        $file = "$folder\Virtual Machines\$("$($Source.Id)".ToUpperInvariant())"
+        [IO.File]::WriteAllText("$file.vmcx", $ExportHeader + (ConvertTo-Json $export))
+        foreach ($extension in 'vmgs', 'VMRS') { [IO.File]::WriteAllText("$file.$extension", 'An export holds no state of the guest.') }
     }
     if ($Cmdlet.MyInvocation.BoundParameters['Passthru']) { $Source }
 }
@@ -112,10 +114,11 @@ function Import-VM {
                 $folder = ConvertTo-WindowsPath ($VirtualMachinePath ? $VirtualMachinePath : $defaults.VirtualMachinePath)
                 $diskFolder = $VhdDestinationPath ? $VhdDestinationPath : $defaults.VirtualHardDiskPath
             }
-            $name, $copies = $export.Name, [Collections.Generic.List[string]]::new()
-            for ($number = 2; (Get-RowTable $connection VirtualMachine)[$name]; $number++) { $name = "$($export.Name)-$number" }
+            $id, $name, $copies = ($GenerateNewId ? "$(New-Guid)" : $export.Id), $export.Name, [Collections.Generic.List[string]]::new()
+            # The object model hides this suffix from Hyper-V's clients.
+            if ((Get-RowTable $connection VirtualMachine)[$name]) { $name += " ($($id.Remove(8).ToUpperInvariant()))" }
             $body = @{ name = $name; memory_bytes = $export.Memory; owner = $node.Name; modelled = $true; no_disk = $true; switch = $export.VirtualSwitch }
-            Invoke-AsHyperV { Invoke-Task $connection POST vms ($body + @{ id = $GenerateNewId ? "$(New-Guid)" : $export.Id }) }
+            Invoke-AsHyperV { Invoke-Task $connection POST vms ($body + @{ id = $id }) }
             $machine = Find-ClusterObject $connection VirtualMachine $name
             Invoke-OrUndo {
                 foreach ($disk in $Copy ? $disks : @()) {
@@ -131,7 +134,6 @@ function Import-VM {
                 foreach ($file in $copies) { Invoke-Task $connection DELETE disks, $file }
             }
             $null = New-ConfigurationFolder $folder
-            if ($name -ne $export.Name) { Write-Caution $PSCmdlet "Two VMs cannot have the same name, so the imported VM is called '$name'." }
             $machine
         }
     }

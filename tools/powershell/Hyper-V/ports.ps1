@@ -83,3 +83,17 @@ function Set-VMVideo {
         [switch] $Passthru, [Alias('CimSession')] [psobject[]] $ComputerName, [pscredential[]] $Credential)
     process { Invoke-OnVm $PSCmdlet { Set-VmSetting $PSCmdlet $args[0] VMVideo; if ($Passthru) { Get-Part $args[0] VMVideo } } }
 }
+
+# There are no floppy images, so the drive is always empty, and only a request to empty it succeeds.
+function Set-VMFloppyDiskDrive {
+    [CmdletBinding(SupportsShouldProcess)]
+    param([Parameter(Mandatory, ValueFromPipeline)] [Alias('VM', 'VMFloppyDiskDrive')] [psobject[]] $VMName, [string] $Path, [switch] $Passthru,
+        [Alias('CimSession')] [psobject[]] $ComputerName, [pscredential[]] $Credential)
+    process {
+        Invoke-OnVm $PSCmdlet {
+            if (-not $args[0].FloppyDrive) { throw (New-Refusal InvalidParameter InvalidArgument "'$($args[0])' is of generation 2, which has no floppy drive.") }
+            if ($Path) { throw (New-Lack feature 'floppy images' 'Floppy images are not simulated.') }
+            if ($Passthru) { $args[0].FloppyDrive }
+        }
+    }
+}

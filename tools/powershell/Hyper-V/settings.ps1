@@ -3,6 +3,7 @@
 $PartOf = @{
     'Get-VMProcessor' = 'VMProcessor'; 'Get-VMFirmware' = 'VMFirmware'; 'Get-VMIntegrationService' = 'VMIntegrationComponent'
     'Get-VMSecurity' = 'VMSecurity'; 'Get-VMMemory' = 'VMMemory'; 'Get-VMBios' = 'VMBios'; 'Get-VMVideo' = 'VMVideo'
+    'Get-VMFloppyDiskDrive' = 'VMFloppyDiskDrive'
 }
 foreach ($command in $PartOf.Keys) {
     Add-Command $command {

@@ -24,7 +24,7 @@ function Set-VMNetworkAdapterTeamMapping {
         Edit-ManagementAdapter $PSCmdlet PhysicalNetAdapterName {
             param([object] $node, [psobject] $adapter)
             $team = (Find-Switch $node $adapter.SwitchName).NetAdapterInterfaceDescriptions
-            $member = @(Failsim\Get-NetAdapter -Physical -ComputerName $node).Where({ $_.Name -eq $PhysicalNetAdapterName -and $_.InterfaceDescription -in $team })
+            $member = @(Failsim\Get-NetAdapter -Physical -ComputerName $node).Where({ $_.Name -in $PhysicalNetAdapterName, (Get-Synonym $PhysicalNetAdapterName) -and $_.InterfaceDescription -in $team })
             if (-not $member) { throw (New-Refusal InvalidParameter InvalidArgument "'$PhysicalNetAdapterName' is not in the team of '$($adapter.SwitchName)'.") }
             @{ TeamMapping = $member[0].ifIndex }
         }

@@ -50,7 +50,7 @@ function New-VM {
         $body += Get-Body $PSCmdlet @{ Generation = 'generation'; SwitchName = 'switch' }
         if ((Get-PropertyValue $connection cluster Profile) -ne 'fast') {  # These are the defaults of Windows.
             $body.generation, $body.no_disk = ($body['generation'] ?? 1), -not "$VHDPath$NewVHDPath"
-            $Version ??= [version] (Get-Row (Get-Related $node VMHost)).default_vm_version
+            if (-not $Version) { $Version = [version] (Get-Row (Get-Related $node VMHost)).default_vm_version }
         }
         if ($Path) { $body.folder = "$((ConvertTo-WindowsPath $Path).TrimEnd('\'))\$Name" }
         elseif ($folder = Get-Setting $node VirtualMachinePath) { $body.folder = $folder }

@@ -110,7 +110,8 @@ function Update-StaleDiskFile {
     if ($DiskState.IsChanged -or [Environment]::TickCount64 -gt $DiskState.FreshUntil) { Sync-DiskFile; Sync-DataDrive }
 }
 
-Add-CommandHook { Update-StaleDiskFile } Test-Path, Get-Item, Get-ChildItem, Resolve-Path, Push-Location, Set-Location, gi, gci, dir, ls, cd, pushd
+Add-CommandHook { Update-StaleDiskFile } Test-Path, Get-Item, Get-ChildItem, Resolve-Path, Push-Location, Set-Location, gi, gci, dir, ls, cd, pushd,
+    Get-ItemProperty, Get-ItemPropertyValue, Set-ItemProperty, Get-FileHash, Convert-Path, gp
 Add-CommandHook { Update-StaleDiskFile; $DiskState.IsChanged = $true } Copy-Item, Move-Item, Remove-Item, Rename-Item,
     copy, cp, cpi, move, mv, mi, del, erase, rd, ri, rm, rmdir, ren, rni
 Add-CommandHook { if ($DiskState.IsChanged) { Sync-DiskFile }; $DiskState.FreshUntil = 0L } @(
@@ -131,9 +132,10 @@ Add-TypeProperty System.Management.Automation.PathInfo @{
 Add-TypeMethod System.Management.Automation.PathInfo @{ ToString = { $this.Path } }
 $scriptPath = { windows\ConvertTo-WindowsPath $this.get_Path() }
 Add-TypeProperty System.Management.Automation.ExternalScriptInfo @{ Path = $scriptPath; Definition = $scriptPath; Source = $scriptPath }
-Add-TypeProperty System.IO.DirectoryInfo @{ FullName = $fullName; Parent = { windows\ConvertTo-WindowsFolder $this.get_Parent() } }
+$leafName = { $this.get_Name() -replace '^.*\\(?=.)' }  # A cast or ::new keeps the backslashes of its path.
+Add-TypeProperty System.IO.DirectoryInfo @{ Name = $leafName; FullName = $fullName; Parent = { windows\ConvertTo-WindowsFolder $this.get_Parent() } }
 Add-TypeProperty System.IO.FileInfo @{
-    FullName = $fullName; DirectoryName = { windows\ConvertTo-WindowsPath $this.get_DirectoryName() }
-    Directory = { windows\ConvertTo-WindowsFolder $this.get_Directory() }
+    Name = $leafName; FullName = $fullName; DirectoryName = { $this.FullName -replace '[\\/][^\\/]*\z' -replace '^\w:\z', '$0\' }
+    Directory = { windows\ConvertTo-WindowsFolder ([IO.Path]::GetFullPath("$($this.DirectoryName)/.")) }
     Length   = { $this.Exists -and $this.Extension -like '.*vhd*' ? (windows\Read-DiskFile $this.get_FullName())?['file_bytes'] ?? $this.get_Length() : $this.get_Length() }
 }

@@ -103,7 +103,10 @@ Add-Facade ([Net.IPHostEntry].Assembly.GetType('System.Net.Dns')) -Overrides @{
     GetHostName = { $env:COMPUTERNAME }; GetHostAddresses = { (Resolve-HostEntry "$($args[0])").AddressList }
     GetHostEntry = $lookUp; GetHostByName = $lookUp; GetHostByAddress = $lookUp; Resolve = $lookUp
 }
-Add-Facade $core.GetType('System.Runtime.InteropServices.Marshal') -Overrides @{ ReleaseComObject = { 0 }; FinalReleaseComObject = { 0 } }
+Add-Facade $core.GetType('System.Runtime.InteropServices.Marshal') -Overrides @{
+    ReleaseComObject = { 0 }; FinalReleaseComObject = { 0 }
+    PtrToStringAuto  = { [Runtime.InteropServices.Marshal]::PtrToStringUni.Invoke($args) }  # On Linux, it would read UTF-8.
+}
 
 [NoRunspaceAffinity()]
 class ManagementDateTimeConverter {

@@ -44,7 +44,7 @@ function Read-StartTime([hashtable] $Connection) {
 # Of a start that is forgotten, the age of the oldest event.
 function Get-TimeRunning([object] $Machine) {
     $known = (Read-Table $Origins.GetOrCreateValue($Machine).Connection starts { @{ name = 'all'; known = Read-StartTime $args[0] } }).all.known
-    $time = [DateTimeOffset]::Now - [DateTimeOffset] ($known.Of[$Machine.Name] ?? $known.Oldest)
+    $time = [DateTimeOffset]::Now - [DateTimeOffset] ($known.Of[(Get-Row $Machine).name] ?? $known.Oldest)
     $time.Ticks -gt 0 ? $time : [timespan]::Zero
 }
 

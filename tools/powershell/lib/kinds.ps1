@@ -78,9 +78,11 @@ Add-Kind $Clustering ClusterSharedVolume 'shared volume' {
 
 $Heartbeats = @{ OK = 'OkApplicationsHealthy'; ApplicationCritical = 'OkApplicationsCritical' }
 # Scripts pass the CimSession of an object on to the next cmdlet.
-$OfHyperV = [ordered] @{ CimSession = { Add-Member -InputObject ([Failsim.Session]::new()) ComputerName $this.ComputerName -PassThru } }
+$OfHyperV = [ordered] @{
+    CimSession = { [Failsim.Session]::new() | Add-Member ComputerName $this.ComputerName -PassThru | Add-Member ScriptMethod ToString { "CimSession: $($this.ComputerName)" } -Force -PassThru }
+}
 $OfVm = $OfHyperV + [ordered] @{
-    VMName       = { $Origins.GetOrCreateValue($this).Row.name }
+    VMName       = { $row = $Origins.GetOrCreateValue($this).Row; $row['label'] ?? $row.name }
     ComputerName = { (Get-Row $this).owner_node }
 }
 
@@ -110,6 +112,7 @@ Add-Kind $HyperV VirtualMachine 'virtual machine' { Invoke-Api $args[0] GET vms 
             $node = Get-Related $this ClusterNode
             , @(foreach ($group in Get-VmGroupObject $node) { if ($this.Id -in (Get-VmGroupMemberId $node $group.Id)) { $group } })
         }
+        FloppyDrive             = { Get-Part $this VMFloppyDiskDrive }
         ComPort1                = { @(Get-Part $this VMComPort)[0] }
         ComPort2                = { @(Get-Part $this VMComPort)[1] }
         DVDDrives               = { , [psobject[]] @(Get-Part $this DvdDrive) }

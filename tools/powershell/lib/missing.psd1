@@ -42,8 +42,8 @@
             'Get-VHDSet', 'Get-VHDSnapshot', 'New-VFD', 'Optimize-VHDSet', 'Remove-VHDSnapshot', 'Set-VHD')
         'A guest has no operating system, console or firmware code.' = @(
             'Reset-ClusterVMMonitoredState', 'Copy-VMFile', 'Debug-VM', 'Disable-VMConsoleSupport',
-            'Enable-VMConsoleSupport', 'Get-VMFloppyDiskDrive', 'Get-VMKeyProtector', 'Grant-VMConnectAccess',
-            'Revoke-VMConnectAccess', 'Set-VMFloppyDiskDrive', 'Set-VMSecurityPolicy')
+            'Enable-VMConsoleSupport', 'Get-VMKeyProtector', 'Grant-VMConnectAccess', 'Revoke-VMConnectAccess',
+            'Set-VMSecurityPolicy')
         'There are no resource pools.' = @(
             'Add-VMStoragePath', 'Get-VMResourcePool', 'Get-VMStoragePath', 'Measure-VMResourcePool',
             'New-VMResourcePool', 'Remove-VMResourcePool', 'Remove-VMStoragePath', 'Rename-VMResourcePool',
@@ -65,7 +65,7 @@
         'Microsoft.FailoverClusters.PowerShell.ClusterNetworkInterface' = @(
             'AdapterId')
         'Microsoft.HyperV.PowerShell.VirtualMachine' = @(
-            'FloppyDrive', 'GuestStatePath', 'RemoteFxAdapter')
+            'GuestStatePath', 'RemoteFxAdapter')
         'Microsoft.HyperV.PowerShell.VMHost' = @(
             'HostNumaStatus', 'NumaStatus')
         'Microsoft.HyperV.PowerShell.VMMemory' = @(

@@ -74,7 +74,7 @@ function Rename-ClusterObject([object] $Object, [object] $How, [string] $Name) {
     foreach ($one in $all) {
         $origin = Get-Origin $one
         $origin.Row = $origin.Row.Clone()
-        $origin.Row.name = $Name
+        $origin.Row.name = $origin.Row.label = $Name
         $NameField.SetValue($one, $Name)
     }
 }
@@ -141,7 +141,7 @@ function Find-RenamedRow([object] $Object, [Collections.IDictionary] $Rows) {
     if (-not $origin.Row['vm_id']) { return }
     foreach ($row in $Rows.get_Values()) {
         if ($row.vm_id -ne $origin.Row.vm_id) { continue }
-        if (-not $origin.Entry.Count) { $NameField.SetValue($Object, [string] $row.name) }
+        if (-not $origin.Entry.Count) { $NameField.SetValue($Object, [string] ($row['label'] ?? $row.name)) }
         return $row
     }
 }

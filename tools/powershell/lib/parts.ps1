@@ -100,6 +100,7 @@ Add-Part VMFirmware firmware {
 Add-Part VMBios BIOS {
     $args[0].bios ?? $(throw (New-Refusal InvalidParameter InvalidArgument "'$($args[0].name)' is of generation 2, which has no BIOS."))
 } -Members ([ordered] @{ StartupOrder = { , (Get-Origin $this).Entry.startup_order.Split(',') } })
+Add-Part VMFloppyDiskDrive 'floppy drive' { if ($args[0].generation -eq 1) { @{ name = 'Diskette Drive' } } } -Members ([ordered] @{ Path = { } })
 Add-Part VMVideo 'video controller' { $args[0].video }
 Add-Part VMComPort 'COM port' {
     foreach ($number in 1, 2) { @{ name = "COM $number"; number = $number; path = $args[0].ports["com_path$number"]; mode = $args[0].ports["com_debugger_mode$number"] } }

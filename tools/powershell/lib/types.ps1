@@ -144,6 +144,7 @@ Add-Enum $HyperV VMSwitchType @{ Private = 0; Internal = 1; External = 2 }
 Add-Enum $HyperV VMSwitchBandwidthMode @{ Default = 0; Weight = 1; Absolute = 2; None = 3 }
 Add-Enum $HyperV VMMigrationPerformance @{ TCPIP = 0; Compression = 1; SMB = 2 }
 Add-Enum $HyperV MigrationAuthenticationType @{ CredSSP = 0; Kerberos = 1 }
+Add-Enum Failsim InterfaceSetting @{ Disabled = 0; Enabled = 1 }
 Add-Enum Microsoft.Vhd.PowerShell VhdType @{ Unknown = 0; Fixed = 2; Dynamic = 3; Differencing = 4 }
 Add-Enum Microsoft.Vhd.PowerShell VhdCompactMode @{ Full = 0; Quick = 1; Retrim = 2; Pretrimmed = 3; Prezeroed = 4 }
 Add-Enum Microsoft.Vhd.PowerShell VhdFormat @{ VHD = 2; VHDX = 3 }

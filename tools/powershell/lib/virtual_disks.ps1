@@ -23,6 +23,8 @@ function Get-FreeDriveLetter([string[]] $Taken) {
 
 function Mount-VirtualDisk([object] $Node, [psobject] $Disk, [bool] $IsReadOnly, [bool] $HasNoLetter) {
     Assert-Detached $Disk
-    $letter = $HasNoLetter ? '' : (Get-FreeDriveLetter (Failsim\Get-Volume -ComputerName $Node).DriveLetter)
+    $taken = (Failsim\Get-Volume -ComputerName $Node).DriveLetter
+    $former = (Invoke-Api (Get-Origin $Node).Connection GET objects, disk, $Disk.Path).drive_letter
+    $letter = $HasNoLetter ? '' : $former -and $former -notin $taken ? $former : (Get-FreeDriveLetter $taken)
     Set-VirtualDiskSetting $Node $Disk.Path @{ MountedOn = $Node.Name; IsReadOnly = $IsReadOnly; IsOffline = $null; DriveLetter = $letter }
 }
