@@ -110,6 +110,16 @@ $marshal = [Runtime.InteropServices.Marshal]; $marshal::PtrToStringAuto($marshal
         @{ Case = 'with the names of a file from a cast'; Out = 'a.txt a C:\logs logs|'
             Job = @{ script = '$file = [IO.FileInfo] "C:\logs\a.txt"; "$($file.Name) $($file.BaseName) $($file.DirectoryName) $($file.Directory.Name)"' } }
         @{ Case = 'a block in the scope of its caller'; Job = @{ script = 'Invoke-Command { $a = 1 } -NoNewScope; Invoke-Command { $a = 2 }; $a' }; Out = '1|' }
+        @{ Case = 'with Windows paths from .NET'; Out = 'True False|D:\y D:\ \\a\b\c True|C:\a\b\c\d\e E:\z /tmp/a|'; Job = @{ script = @'
+"$([IO.Path]::IsPathRooted('D:\x')) $([IO.Path]::IsPathRooted('x\y'))"
+"$([IO.Path]::GetFullPath('D:\x\..\y')) $([IO.Path]::GetPathRoot('D:\x')) $([IO.Path]::GetDirectoryName('\\a\b\c\d')) $($null -eq [IO.Path]::GetDirectoryName('C:\'))"
+"$([IO.Path]::Combine('C:\a\', 'b', 'c', 'd', 'e')) $([IO.Path]::Combine('C:\a', 'E:\z')) $([IO.Path]::Combine('/tmp', 'a'))"
+'@ } }
+        @{ Case = 'a copy through a session'; Out = '60|sent|missing|'; Job = @{ script = @'
+($option = New-PSSessionOption -OperationTimeout 60000 -SkipCACheck).OperationTimeout.TotalSeconds; $to = New-PSSession node-2 -SessionOption $option
+Set-Content C:\sent.txt sent; Copy-Item C:\sent.txt C:\ -ToSession $to; Copy-Item C:\sent.txt C:\back.txt -FromSession $to; Get-Content C:\back.txt
+try { Copy-Item C:\none C:\x -ToSession $to -ErrorAction Stop } catch { 'missing' }; Remove-Item C:\sent.txt, C:\back.txt
+'@ } }
         @{ Case = 'net'; Out = 'Stopped|The Print Spooler service was started successfully.|'
             Job = @{ script = '$null = net stop "Print Spooler"; "$((Get-Service Spooler).Status)"; net start spooler' } }
         @{ Case = 'an object after a short one of another type'; Out = 'True|'

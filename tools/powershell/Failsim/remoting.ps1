@@ -31,7 +31,7 @@ foreach ($noun in 'PSSession', 'CimSession') {
     Add-Command "New-$noun" {
         [CmdletBinding()]
         param([Parameter(ValueFromPipeline)] [psobject[]] $ComputerName, [pscredential] $Credential, [string] $Name,
-            [string] $Authentication, [psobject] $SessionOption, [switch] $UseSSL, [uint32] $OperationTimeoutSec)
+            [string] $Authentication, [psobject] $SessionOption, [switch] $UseSSL, [uint32] $OperationTimeoutSec, [switch] $EnableNetworkAccess)
         process {
             Write-CredentialNote $Credential
             $all = Get-SessionList $PSCmdlet
@@ -72,6 +72,15 @@ function New-CimSessionOption {
     [CmdletBinding()]
     param([ValidateSet('Default', 'Dcom', 'Wsman')] [string] $Protocol = 'Default')
     [pscustomobject] @{ Protocol = $Protocol }
+}
+
+function New-PSSessionOption {
+    [CmdletBinding()]
+    param([int] $OpenTimeout, [int] $OperationTimeout, [int] $IdleTimeout, [int] $CancelTimeout, [int] $MaxConnectionRetryCount, [string] $ProxyAccessType,
+        [switch] $SkipCACheck, [switch] $SkipCNCheck, [switch] $SkipRevocationCheck, [switch] $NoMachineProfile, [switch] $NoCompression, [switch] $IncludePortInSPN)
+    $values = @{} + (Get-GivenValue $PSCmdlet)
+    foreach ($name in @($values.Keys) -like '*Timeout') { $values[$name] = [timespan]::FromMilliseconds([double] $values[$name]) }
+    [Management.Automation.Remoting.PSSessionOption] $values
 }
 
 # The block as one of $Scope. Each $using:NAME becomes a variable there: values never become code.

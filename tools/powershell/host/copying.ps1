@@ -1,4 +1,4 @@
-# Copies files with robocopy, which is a command of cmd.ps1, and with BITS.
+# Copies files with robocopy, which is a command of cmd.ps1, with BITS, and through a session.
 # Options for retries, threads, attributes and the report change nothing here.
 
 # Returns the relative paths of the files that match a pattern.
@@ -17,7 +17,7 @@ $Builtins.robocopy = {
     $options, $patterns = $given.Options, (($given.Operands | Select-Object -Skip 2) ?? '*')
     if ($given.Operands.Count -lt 2) { return New-Printed 'ERROR : robocopy needs a source and a destination.' 16 }
     Update-StaleDiskFile
-    $source, $target = $given.Operands[0, 1].ForEach({ [IO.Path]::GetFullPath((Resolve-DiskPath $_)).TrimEnd('/') })
+    $source, $target = $given.Operands[0, 1].ForEach({ [Failsim.Paths]::ToLinux((Resolve-DiskPath $_)).TrimEnd('/') })
     if (-not [IO.Directory]::Exists($source)) { return New-Printed "ERROR 2 : The folder '$($given.Operands[0])' does not exist." 16 }
     if ("$target/".StartsWith("$source/", 'OrdinalIgnoreCase')) { return New-Printed 'ERROR : The destination is inside the source.' 16 }
     $DiskState.IsChanged, $hasAllFolders = $true, ($options['e'] -or $options['mir'])
@@ -53,3 +53,23 @@ function Start-BitsTransfer {
         if (Confirm-Change $PSCmdlet $Destination) { Copy-Item $Source $Destination }
     } $Source
 }
+
+# Copy-Item takes only real sessions, so a statement that names one gets this replacement. All nodes share the account's
+# drives, and a file that is copied to its own path is therefore already there.
+$CopyWithSession = {
+    [CmdletBinding(SupportsShouldProcess)]
+    param([Parameter(Position = 0, ValueFromPipeline)] [string[]] $Path, [Parameter(Position = 1)] [string] $Destination = '.', [string[]] $LiteralPath,
+        [Alias('FromSession')] [Failsim.Session] $ToSession, [string] $Filter, [string[]] $Include, [string[]] $Exclude, [switch] $Container,
+        [switch] $Recurse, [switch] $Force, [switch] $PassThru)
+    process {
+        if ($ToSession -and -not (Invoke-Step $PSCmdlet { Find-Computer $ToSession } $ToSession)) { return }
+        $ErrorActionPreference = $PSBoundParameters['ErrorAction'] ?? $PSCmdlet.GetVariableValue('ErrorActionPreference')
+        $options, $target = (Get-GivenValue $PSCmdlet -Except Path, LiteralPath, ToSession), (Resolve-DiskPath $Destination).TrimEnd('/')
+        foreach ($item in $LiteralPath ? (Get-Item -LiteralPath $LiteralPath -Force) : (Get-Item $Path -Force)) {
+            if ($item.get_FullName().TrimEnd('/') -in $target, "$target/$($item.Name)" -or -not (Confirm-Change $PSCmdlet $item.FullName)) { continue }
+            Microsoft.PowerShell.Management\Copy-Item -LiteralPath $item.get_FullName() @options -PassThru:$PassThru
+            $DiskState.IsChanged = $true
+        }
+    }
+}
+Add-CommandHook { if ((Get-CallingStatement) -match '\s-(To|From)Session\b') { $args[0].CommandScriptBlock = $CopyWithSession } } Copy-Item, copy, cp, cpi

@@ -33,7 +33,7 @@ function Test-OnDrive([string] $File) { $File -match "^$([regex]::Escape($HOME))
 function Get-DiskByFile([hashtable] $Connection) {
     $disks = [Collections.Generic.Dictionary[string, hashtable]]::new([StringComparer]::OrdinalIgnoreCase)
     foreach ($row in Invoke-Api $Connection GET objects, disk) {
-        $file = [IO.Path]::GetFullPath($row.path)
+        $file = [Failsim.Paths]::ToLinux($row.path)
         if (-not (Test-OnDrive $file)) { continue }
         $disks[$file] = @{ path = $row.path; size_bytes = $row.size_bytes; file_bytes = $row.file_bytes; type = $row.type.name; parent = $row.parent }
     }
@@ -44,7 +44,7 @@ function Get-DiskByFile([hashtable] $Connection) {
 function Get-DiskChange([Collections.IDictionary] $Disks, [Collections.IDictionary] $Files, [string[]] $Before) {
     foreach ($file in $Files.Keys) {
         $source, $path = $Files[$file], (ConvertTo-WindowsPath $file)
-        if ([IO.Path]::GetFullPath($source.path) -eq $file) { continue }
+        if ([Failsim.Paths]::ToLinux($source.path) -eq $file) { continue }
         if ($Disks.ContainsKey($file)) { @{ File = $path; Method = 'DELETE'; Path = 'disks', $path; Body = @{ force = $true } } }
         $body = $source.parent ? @{ parent = $source.parent } : @{ size_bytes = $source.size_bytes; fixed = $source.type -eq 'Fixed' }
         @{ File = $path; Method = 'POST'; Path = 'disks'; Body = $body + @{ path = $path } }
@@ -63,7 +63,7 @@ function Update-DiskFile([IO.FileStream] $List) {
     foreach ($file in @(Get-DriveFolder).ForEach({ [IO.Directory]::GetFiles("$HOME/$($_.Name)/", '*.*vhd*', $Everywhere) })) {
         $described = Read-DiskFile $file
         # The copy of a checkpoint's disk is an ordinary file.
-        if ($described -and ($file -notmatch '\.avhdx?$' -or [IO.Path]::GetFullPath($described.path) -eq $file)) { $files[$file] = $described }
+        if ($described -and ($file -notmatch '\.avhdx?$' -or [Failsim.Paths]::ToLinux($described.path) -eq $file)) { $files[$file] = $described }
     }
     $changes = @(Get-DiskChange $disks $files ([IO.StreamReader]::new($List).ReadToEnd() -split "`0"))
     foreach ($change in $changes) {
@@ -136,6 +136,6 @@ $leafName = { $this.get_Name() -replace '^.*\\(?=.)' }  # A cast or ::new keeps 
 Add-TypeProperty System.IO.DirectoryInfo @{ Name = $leafName; FullName = $fullName; Parent = { windows\ConvertTo-WindowsFolder $this.get_Parent() } }
 Add-TypeProperty System.IO.FileInfo @{
     Name = $leafName; FullName = $fullName; DirectoryName = { $this.FullName -replace '[\\/][^\\/]*\z' -replace '^\w:\z', '$0\' }
-    Directory = { windows\ConvertTo-WindowsFolder ([IO.Path]::GetFullPath("$($this.DirectoryName)/.")) }
+    Directory = { windows\ConvertTo-WindowsFolder ([Failsim.Paths]::ToLinux("$($this.DirectoryName)/.")) }
     Length   = { $this.Exists -and $this.Extension -like '.*vhd*' ? (windows\Read-DiskFile $this.get_FullName())?['file_bytes'] ?? $this.get_Length() : $this.get_Length() }
 }

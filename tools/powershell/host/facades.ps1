@@ -7,7 +7,6 @@ using namespace System.Reflection.Emit
 param([Collections.IDictionary] $TypeNames)
 
 $replace = [regex].GetMethod('Replace', [type[]] ([string], [string], [string]))
-$replacements = ('\\', '/'), ('^[Cc]:', $env:FAILSIM_DRIVE.Replace('$', '$$')), ('^([D-Zd-z]):', ($HOME.Replace('$', '$$') + '/$1'))
 $module = [AssemblyBuilder]::DefineDynamicAssembly([AssemblyName]::new('Failsim.Windows'), 'Run').DefineDynamicModule('Windows')
 
 # Ends the exception block. The caller gets the exception that the script block has thrown, without PowerShell's wrapper.
@@ -32,6 +31,7 @@ function Add-Facade([type] $Original, [string] $Translating, [hashtable] $Overri
         $types = [type[]] @(foreach ($parameter in $parameters) { $parameter.ParameterType })
         $copy = $builder.DefineMethod($name, $method.IsSpecialName ? 'Public, Static, SpecialName' : 'Public, Static', $method.ReturnType, $types)
         $accessors[$name], $code, $block = $copy, $copy.GetILGenerator(), $Overrides[$name]
+        if ($block -and $types.Where({ $_.IsByRefLike })) { $block = $null }  # A script block cannot take a span.
         if ($block) {
             $delegate = [Linq.Expressions.Expression]::GetDelegateType($types + $method.ReturnType)
             $field = $builder.DefineField("override$($values.Count)", $delegate, 'Private, Static')
@@ -45,9 +45,9 @@ function Add-Facade([type] $Original, [string] $Translating, [hashtable] $Overri
                 $declared.SetCustomAttribute([CustomAttributeBuilder]::new([ParamArrayAttribute].GetConstructors()[0], @()))
             }
             $code.Emit([OpCodes]::Ldarg_S, [byte] $parameter.Position)
-            if ($name -notlike $Translating -or $parameter.ParameterType -ne [string] -or
+            if ($block -or $name -notlike $Translating -or $parameter.ParameterType -ne [string] -or
                 $parameter.Name -notmatch '^path$|(File|Dir)Name$') { continue }
-            foreach ($pair in $replacements) {
+            foreach ($pair in [Failsim.Paths]::Replacements) {
                 foreach ($text in $pair) { $code.Emit([OpCodes]::Ldstr, [string] $text) }
                 $code.Emit([OpCodes]::Call, $replace)
             }
@@ -73,7 +73,12 @@ function Add-Facade([type] $Original, [string] $Translating, [hashtable] $Overri
 $core = [object].Assembly
 Add-Facade $core.GetType('System.IO.File') *
 Add-Facade $core.GetType('System.IO.Directory') *
-Add-Facade $core.GetType('System.IO.Path') Get*
+Add-Facade $core.GetType('System.IO.Path') '[GI]*' @{
+    Combine          = { [Failsim.Paths]::Combine($args.Count -eq 1 ? $args[0] : $args) }
+    GetDirectoryName = { [Failsim.Paths]::Call('GetDirectoryName', $args[0]) }
+    GetFullPath      = { [Failsim.Paths]::Call('GetFullPath', [Failsim.Paths]::Combine($args[-1..-$args.Count])) }
+    GetPathRoot      = { [Failsim.Paths]::Call('GetPathRoot', $args[0]) }
+}
 Add-Facade $core.GetType('System.Environment') -Overrides @{
     get_MachineName     = { $env:COMPUTERNAME }
     get_UserDomainName  = { $env:COMPUTERNAME }

@@ -9,6 +9,9 @@ $ExtendedTypes = [Collections.Generic.List[Runspaces.TypeData]]::new()
 # stands for all such files.
 function Add-CommandHook([scriptblock] $Block, [string[]] $Commands) { foreach ($command in $Commands) { $Hooks[$command] += , $Block } }
 
+# For a hook: returns the text of the script's statement that has the command.
+function Get-CallingStatement { @([runspace]::DefaultRunspace.Debugger.GetCallStack()).Where({ $_.ScriptName -notlike "$PSScriptRoot/*" }, 'First')[0].Position.Text }
+
 # PowerShell copies the getters, so they can call only exported functions.
 function Add-TypeProperty([string] $Type, [hashtable] $Getters, [switch] $Hidden) {
     $data = [Runspaces.TypeData]::new($Type)

@@ -6,13 +6,13 @@ $FileClasses = '\bIO\.(DirectoryInfo|FileInfo|FileStream|StreamReader|StreamWrit
 # A file or a folder keeps the path that it was given as its FullName.
 function New-FileObject([Collections.IDictionary] $Parameters) {
     $path = $Parameters.ArgumentList[0]
-    $Parameters.ArgumentList = , [IO.Path]::GetFullPath($path) + @($Parameters.ArgumentList | Select-Object -Skip 1)
+    $Parameters.ArgumentList = , [Failsim.Paths]::ToLinux($path) + @($Parameters.ArgumentList | Select-Object -Skip 1)
     $object = Microsoft.PowerShell.Utility\New-Object @Parameters
     $object -is [IO.FileSystemInfo] ? (Add-Member -InputObject $object GivenPath $path -PassThru) : $object
 }
 
 Add-CommandHook -Commands New-Object {
-    $statement = @([runspace]::DefaultRunspace.Debugger.GetCallStack()).Where({ $_.ScriptName -notlike "$PSScriptRoot/*" }, 'First')[0].Position.Text
+    $statement = Get-CallingStatement
     if ($statement -notmatch "\s-com|$FileClasses") { return }  # This only saves the parsing.
     $tokens = $null
     $null = [Management.Automation.Language.Parser]::ParseInput($statement, [ref] $tokens, [ref] $null)

@@ -37,4 +37,4 @@ $culture.NumberFormat.NumberDecimalDigits = $culture.NumberFormat.PercentDecimal
 # PowerShell looks for a type in this table before it searches the assemblies.
 $typeNames = [psobject].Assembly.GetType('System.Management.Automation.TypeAccelerators').GetField(
     'builtinTypeAccelerators', 'NonPublic, Static').GetValue($null)
-foreach ($part in 'environment', 'facades', 'identity', 'network', 'ansible') { & "$PSScriptRoot/$part.ps1" $typeNames }
+foreach ($part in 'environment', 'paths', 'facades', 'identity', 'network', 'ansible') { & "$PSScriptRoot/$part.ps1" $typeNames }

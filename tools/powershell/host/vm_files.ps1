@@ -11,7 +11,7 @@ function Sync-VmFile([hashtable] $Connection) {
     $wanted = [Collections.Generic.HashSet[string]]::new([StringComparer]::OrdinalIgnoreCase)
     $vms = (Invoke-Api $Connection POST wmi, query @{ namespace = 'root/hypervcluster/v2'; query = $query }).instances
     foreach ($vm in $vms | Select-Object -First $MostVmsWithFiles) {
-        $file = [IO.Path]::GetFullPath("$($vm.properties.ConfigurationDataRoot)\$($vm.properties.ConfigurationFile)")
+        $file = [Failsim.Paths]::ToLinux("$($vm.properties.ConfigurationDataRoot)\$($vm.properties.ConfigurationFile)")
         if (Test-OnDrive $file) { foreach ($extension in 'vmcx', 'VMRS') { $null = $wanted.Add([IO.Path]::ChangeExtension($file, $extension)) } }
     }
     foreach ($file in (Read-FleetingFile $VmFileList) -split "`0") {

@@ -4,7 +4,7 @@ $ErrorActionPreference = 'Stop'
 
 Import-Module "$PSScriptRoot/../lib/core.psm1"
 foreach ($part in '../lib/asked', 'console', 'output', 'sessions', 'jobs', 'powershell', 'cmd', 'launch', 'computer', 'registry', 'own_keys',
-    'policy', 'tools', 'copying', 'archives', 'reg', 'hooks', 'disk_files', 'vm_files', 'drives', 'tasks', 'new_object', 'runspaces') {
+    'policy', 'tools', 'hooks', 'copying', 'archives', 'reg', 'disk_files', 'vm_files', 'drives', 'tasks', 'new_object', 'runspaces') {
     . "$PSScriptRoot/$part.ps1"
 }
 
@@ -131,7 +131,7 @@ Update-FormatData -PrependPath "$PSScriptRoot/files.format.ps1xml"
 $ExecutionContext.InvokeCommand.CommandNotFoundAction = {
     # Scripts add folders to the PATH with semicolons, which PowerShell on Linux does not split.
     foreach ($folder in "$env:PATH".Split(';') | Select-Object -Skip 1 | Where-Object { $_ }) {
-        $file = [IO.Path]::GetFullPath("$folder/$($args[0] -replace '\.ps1$').ps1")
+        $file = [Failsim.Paths]::ToLinux("$folder/$($args[0] -replace '\.ps1$').ps1")
         if ([IO.File]::Exists($file)) {
             $args[1].Command = $ExecutionContext.InvokeCommand.GetCommand($file, 'ExternalScript')
             return
