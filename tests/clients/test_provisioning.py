@@ -15,7 +15,7 @@ def test_an_exported_vm_is_imported_as_a_copy_and_in_place(lab):
         $file.DirectoryName
         try { Import-VM $file.FullName -ErrorAction Stop } catch { "$_" }
         $copy = $file | Import-VM -Copy -GenerateNewId -VhdDestinationPath C:\copy
-        "$copy $($copy.Id -eq $id) $($copy.ProcessorCount) $(Get-VMSnapshot $copy) $((Get-VHD $copy.HardDrives.Path).ParentPath)"
+        "$copy $($copy.Id -eq $id -or $copy -eq $vm) $($copy.ProcessorCount) $(Get-VMSnapshot $copy) $((Get-VHD $copy.HardDrives.Path).ParentPath)"
         try { $file | Import-VM -Copy -GenerateNewId -VhdDestinationPath C:\copy -ErrorAction Stop } catch { "$(Get-VM old*)" }
         Remove-VM $vm -Force
         $again = Import-VM $file.FullName

@@ -103,7 +103,7 @@ Test-Path $file; Remove-VM filed -Force; Test-Path $file
 '@ } }
         @{ Case = 'in the formats of US English'; Out = 'en-US 1/2/2026 3:04:05 PM 1,234.50 50.00%|'
             Job = @{ script = '"{0} {1} {2:N} {3:P}" -f (Get-Culture), [datetime] "2026-01-02 15:04:05", 1234.5, 0.5' } }
-        @{ Case = 'with the parent of a folder'; Job = @{ script = '"$((Get-Item C:\Windows\Temp).Parent)"' }; Out = 'C:\Windows|' }
+        @{ Case = 'with the parent of a folder'; Job = @{ script = '"$((Get-Item C:\Windows\Temp).Parent) $($null -eq (Get-Item C:\Windows).Parent.Parent)"' }; Out = 'C:\Windows True|' }
         @{ Case = 'with the text of a secure string'; Out = 'héllo|'; Job = @{ script = @'
 $marshal = [Runtime.InteropServices.Marshal]; $marshal::PtrToStringAuto($marshal::SecureStringToBSTR((ConvertTo-SecureString héllo -AsPlainText)))
 '@ } }
@@ -115,10 +115,12 @@ $marshal = [Runtime.InteropServices.Marshal]; $marshal::PtrToStringAuto($marshal
 "$([IO.Path]::GetFullPath('D:\x\..\y')) $([IO.Path]::GetPathRoot('D:\x')) $([IO.Path]::GetDirectoryName('\\a\b\c\d')) $($null -eq [IO.Path]::GetDirectoryName('C:\'))"
 "$([IO.Path]::Combine('C:\a\', 'b', 'c', 'd', 'e')) $([IO.Path]::Combine('C:\a', 'E:\z')) $([IO.Path]::Combine('/tmp', 'a'))"
 '@ } }
-        @{ Case = 'a copy through a session'; Out = '60|sent|missing|'; Job = @{ script = @'
+        @{ Case = 'a copy through a session'; Out = '60|sent|missing|b[1].txt|b[1].txt|'; Job = @{ script = @'
 ($option = New-PSSessionOption -OperationTimeout 60000 -SkipCACheck).OperationTimeout.TotalSeconds; $to = New-PSSession node-2 -SessionOption $option
 Set-Content C:\sent.txt sent; Copy-Item C:\sent.txt C:\ -ToSession $to; Copy-Item C:\sent.txt C:\back.txt -FromSession $to; Get-Content C:\back.txt
 try { Copy-Item C:\none C:\x -ToSession $to -ErrorAction Stop } catch { 'missing' }; Remove-Item C:\sent.txt, C:\back.txt
+$null = mkdir C:\s, C:\t; Set-Content -LiteralPath 'C:\s\b[1].txt', C:\s\a.log x; (Copy-Item C:\s\* C:\t -Filter *.txt -ToSession $to -PassThru).Name
+(Get-Item C:\s\*.txt | Copy-Item -Destination C:\t -ToSession $to -PassThru).Name; Remove-Item C:\s, C:\t -Recurse
 '@ } }
         @{ Case = 'net'; Out = 'Stopped|The Print Spooler service was started successfully.|'
             Job = @{ script = '$null = net stop "Print Spooler"; "$((Get-Service Spooler).Status)"; net start spooler' } }
@@ -292,10 +294,10 @@ Remove-Item base.vhdx
 
     It 'keeps a task in a folder, with its trigger and its working directory' {
         $ran = Send-Job $gateway @{ script = @'
-$null = New-ScheduledTask (New-ScheduledTaskAction cmd '/c echo ran> mark' C:\ProgramData) (New-ScheduledTaskTrigger -Daily -At 3am) |
+$null = New-ScheduledTask (New-ScheduledTaskAction cmd '/c echo ran> mark' '%ProgramData%') (New-ScheduledTaskTrigger -Daily -At 3am) |
     Register-ScheduledTask nightly -TaskPath \ours -User SYSTEM -WarningAction Ignore
 $task = Get-ScheduledTask nightly; $task | Start-ScheduledTask
-"$($task.TaskPath) $($task.Triggers.At.Hour) $($task.Principal.UserId) $(Get-Content C:\ProgramData\mark)"; $task | Unregister-ScheduledTask
+"$($task.TaskPath) $($task.Triggers.At.Hour) $($task.Principal.UserId) $(Get-Content C:\ProgramData\mark)"; Unregister-ScheduledTask nightly
 '@ }
         $ran.stdout, $ran.stderr | Should -Be "\ours\ 3 SYSTEM ran`r`n", ''
     }

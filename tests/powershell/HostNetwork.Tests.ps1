@@ -15,7 +15,9 @@ Describe 'HostNetwork' {
         (Get-NetAdapterBinding -ComponentID vms_pp | Where-Object Enabled).Name | Should -Be pair
         (Get-NetAdapterBinding -ComponentID ms_implat | Where-Object Enabled).Name | Should -Be $team.Members
         (Get-VMHost).InternalNetworkAdapters.Name, (Get-VMHost).ExternalNetworkAdapters.Name | Should -Be teamed, teamed_External
+        { $team | Remove-NetLbfoTeam } | Should -Throw '*uses the team*'
         Remove-VMSwitch teamed -Force
+        { Enable-NetAdapterBinding pair -ComponentID vms_pp } | Should -Throw '*Only a switch*'
         $team | Remove-NetLbfoTeam
         (Get-NetAdapter).Name | Should -Be 'Ethernet 1', 'Ethernet 2'
         Get-NetLbfoTeamMember | Should -BeNullOrEmpty
@@ -53,6 +55,8 @@ Describe 'HostNetwork' {
         Disable-NetQosFlowControl 4
         (Get-NetQosFlowControl | Where-Object Enabled).Priority | Should -Be 0, 3
         Set-NetQosDcbxSetting -Willing $false
+        Set-NetQosDcbxSetting Ethernet -Willing $true
+        (Get-NetQosDcbxSetting Ethernet*).Willing | Should -Be $true, $false
         Set-SmbBandwidthLimit LiveMigration 1GB
         (Get-NetQosDcbxSetting).Willing, (Get-SmbBandwidthLimit LiveMigration).BytesPerSecond | Should -Be $false, 1GB
         Remove-NetQosTrafficClass
@@ -70,6 +74,7 @@ Describe 'HostNetwork' {
     }
 
     It 'prepares a replica server' {
+        { Set-NetFirewallRule -Action Block } | Should -Throw 'Give -Name*'
         Set-NetFirewallRule -DisplayName 'Hyper-V Replica HTTP Listener*' -Enabled True
         (Get-NetFirewallRule -DisplayGroup 'Hyper-V Replica*').Enabled | Should -Be True, False
         $null = foreach ($server in '*.failsim.test', 'one.failsim.test') { New-VMReplicationAuthorizationEntry $server D:\replicas trusted }

@@ -15,7 +15,7 @@ $EventToXml = [psscriptmethod]::new('ToXml', { "<Event xmlns='$EventXmlns'>$(For
 
 # Windows compares times, but plain XPath only numbers. Each time therefore becomes its milliseconds since 1970.
 function Select-EventByXPath([object[]] $Records, [string] $XPath) {
-    if ($XPath -match 'Data\s*\[\s*@Name|\b(UserData|Keywords|Task|Security)\b') {
+    if (($XPath -replace '"[^"]*"|''[^'']*''') -match 'Data\s*\[\s*@Name|\b(UserData|Keywords|Task|Security)\b') {
         throw (New-Lack parameter 'Get-WinEvent -FilterXPath' "The events have nothing that '$($Matches[0])' could select.")
     }
     try {

@@ -44,6 +44,7 @@ function Set-NetFirewallRule {
         [Parameter(ValueFromPipelineByPropertyName)] [Alias('CimSession', 'PSComputerName')] [psobject[]] $ComputerName)
     process {
         $keys = 'Name', 'DisplayName', 'DisplayGroup'
+        if (-not "$Name$DisplayName$DisplayGroup") { return Write-Refusal $PSCmdlet (New-Refusal PSArgument InvalidArgument 'Give -Name, -DisplayName or -DisplayGroup.') }
         $changes = Get-GivenValue $PSCmdlet -Except $keys
         if ($Profile) { $changes.Profile = $Profile -join ', ' }
         Invoke-OnHostObject $PSCmdlet { Set-HostObject $args[0] NetFirewallRule $args[1].Name $changes } -By $keys -BuiltIn $BuiltInRules

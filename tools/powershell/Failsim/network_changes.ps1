@@ -137,7 +137,11 @@ foreach ($command in 'Enable-NetAdapterBinding', 'Disable-NetAdapterBinding') {
                 Set-AdapterSetting $node $adapter.DeviceID @{
                     DisabledBindings = { "$((-split $args[0]).Where({ $_ -notin $named }); if (-not $isEnabled) { $named })" }
                 }
-                if ($PassThru) { Get-NetAdapterBinding $adapter.Name -ComponentID $named -ComputerName $node }
+                $now = @(Get-NetAdapterBinding -ComputerName $node).Where({ $_.Name -eq $adapter.Name -and $_.ComponentID -in $named })
+                foreach ($binding in $now.Where({ $_.Enabled -ne $isEnabled -and ($ComponentID -or $DisplayName) })) {
+                    throw (New-Refusal ERROR_INVALID_STATE InvalidOperation "Only a switch or a team can enable $($binding.ComponentID) on '$($adapter.Name)'.")
+                }
+                if ($PassThru) { $now }
             }
         }
     }

@@ -63,18 +63,27 @@ foreach ($verb in 'Get', 'Enable', 'Disable') {
     }
 }
 
+# Returns the name of the adapter whose setting the cmdlet means, or Global.
+function Get-DcbxScope([Management.Automation.PSCmdlet] $Cmdlet, [object] $Node) {
+    if (-not $Cmdlet.MyInvocation.BoundParameters['InterfaceAlias']) { return 'Global' }
+    Select-Matching $Cmdlet @(Get-NetAdapter -ComputerName $Node) @{ InterfaceAlias = 'Name' } | ForEach-Object Name
+}
+
+# An adapter without a setting of its own has the global one.
 function Get-NetQosDcbxSetting {
     [CmdletBinding()]
-    param([Alias('CimSession')] [psobject[]] $ComputerName)
-    Invoke-OnHostObject $PSCmdlet -BuiltIn @{ Name = 'Global'; Willing = $true }
+    param([Alias('IfAlias')] [string] $InterfaceAlias, [Alias('CimSession')] [psobject[]] $ComputerName)
+    Invoke-OnComputer $PSCmdlet {
+        $all = @(Get-HostObject $args[0] NetQosDcbxSetting @{ Name = 'Global'; Willing = $true })
+        foreach ($scope in Get-DcbxScope $PSCmdlet $args[0]) { ($all | Where-Object Name -EQ $scope) ?? $all[0] }
+    }
 }
 
 function Set-NetQosDcbxSetting {
     [CmdletBinding(SupportsShouldProcess)]
-    param([Alias('IfAlias')] [string] $InterfaceAlias = 'Global', [Parameter(Mandatory)] [bool] $Willing, [Alias('CimSession')] [psobject[]] $ComputerName)
+    param([Alias('IfAlias')] [string] $InterfaceAlias, [Parameter(Mandatory)] [bool] $Willing, [Alias('CimSession')] [psobject[]] $ComputerName)
     Invoke-OnComputer $PSCmdlet {
-        $null = Select-Matching $PSCmdlet @(Get-NetAdapter -ComputerName $args[0]) @{ InterfaceAlias = 'Name' }
-        if (Confirm-Change $PSCmdlet $InterfaceAlias) { Set-HostObject $args[0] NetQosDcbxSetting $InterfaceAlias @{ Willing = $Willing } }
+        foreach ($scope in Get-DcbxScope $PSCmdlet $args[0]) { if (Confirm-Change $PSCmdlet $scope) { Set-HostObject $args[0] NetQosDcbxSetting $scope @{ Willing = $Willing } } }
     }
 }
 

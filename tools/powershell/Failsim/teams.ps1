@@ -81,6 +81,9 @@ function Remove-NetLbfoTeam {
         Invoke-OnComputer $PSCmdlet {
             param([object] $node)
             foreach ($team in Select-Matching $PSCmdlet @(Get-Team $node) @{ Name = 'Name' }) {
+                if ((Get-NetAdapterBinding $team.TeamNics -ComponentID vms_pp -ComputerName $node).Enabled) {
+                    throw (New-Refusal ERROR_INVALID_STATE ResourceBusy "A virtual switch uses the team '$($team.Name)'.")
+                }
                 if (-not (Confirm-Change $PSCmdlet $team.Name)) { continue }
                 $isKept = { $_ -notlike "$($team.InstanceID.Split('#')[-1])/*" -and ($_ -replace '^\d+/') -ne "Team=$($team.Name)" }
                 Update-ListProperty (Get-Origin $node).Connection "node/$node" Adapters { $args[0].Where($isKept) }

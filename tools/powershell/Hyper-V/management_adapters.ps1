@@ -41,8 +41,9 @@ function Edit-ManagementAdapter([Management.Automation.PSCmdlet] $Cmdlet, [strin
     foreach ($adapter in $bound['VMName'] ?? (Invoke-OnComputer $Cmdlet { Select-ManagementAdapter $args[0] ($bound['Name'] ?? $bound['VMNetworkAdapterName']) })) {
         Invoke-Step $Cmdlet {
             if (-not (Test-ManagementAdapter $adapter)) { throw (New-Refusal InvalidParameter InvalidArgument 'Give a VM or -ManagementOS, not both.') }
-            if ($bound['SwitchName'] -notin $null, $adapter.SwitchName -or -not (Confirm-Change $Cmdlet $adapter.Name)) { return }
             $node = Find-Computer $adapter.ComputerName
+            if ($bound['SwitchName']) { $null = Find-Switch $node $bound.SwitchName }
+            if ($bound['SwitchName'] -notin $null, $adapter.SwitchName -or -not (Confirm-Change $Cmdlet $adapter.Name)) { return }
             Set-AdapterSetting $node $adapter.DeviceId (& $Change $node $adapter)
             if ($bound['Passthru']) { Get-ManagementAdapter $node | Where-Object DeviceId -EQ $adapter.DeviceId }
         } $adapter

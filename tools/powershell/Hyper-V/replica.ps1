@@ -117,15 +117,24 @@ function New-VMReplicationAuthorizationEntry {
     New-HostObject $PSCmdlet $AllowedPrimaryServer { Get-GivenValue $PSCmdlet }
 }
 
-foreach ($verb in 'Get', 'Remove') {
-    Add-Command "$verb-VMReplicationAuthorizationEntry" {
-        [CmdletBinding(SupportsShouldProcess)]
-        param([Parameter(ValueFromPipelineByPropertyName)] [Alias('AllowedPS')] [string] $AllowedPrimaryServer, [string] $TrustGroup,
-            [Parameter(ValueFromPipelineByPropertyName)] [Alias('CimSession', 'PSComputerName')] [psobject[]] $ComputerName, [pscredential[]] $Credential)
-        process {
-            # The name of an entry may contain an asterisk, so only that very entry is removed.
-            $remove = { if ($AllowedPrimaryServer -in '', $args[1].Name) { Remove-HostObject $args[0] VMReplicationAuthorizationEntry $args[1].Name } }
-            Invoke-OnHostObject $PSCmdlet ($MyInvocation.MyCommand.Verb -eq 'Remove' ? $remove : $null) -By AllowedPrimaryServer, TrustGroup
+function Get-VMReplicationAuthorizationEntry {
+    [CmdletBinding()]
+    param([Alias('AllowedPS')] [string] $AllowedPrimaryServer, [Alias('StorageLoc')] [string] $ReplicaStorageLocation, [string] $TrustGroup,
+        [Alias('CimSession')] [psobject[]] $ComputerName, [pscredential[]] $Credential)
+    Invoke-OnHostObject $PSCmdlet -By AllowedPrimaryServer, ReplicaStorageLocation, TrustGroup
+}
+
+# The name of an entry may contain an asterisk, so it is not a pattern here.
+function Remove-VMReplicationAuthorizationEntry {
+    [CmdletBinding(SupportsShouldProcess, DefaultParameterSetName = 'Server')]
+    param([Parameter(Mandatory, ParameterSetName = 'Server', Position = 0, ValueFromPipelineByPropertyName)] [Alias('AllowedPS')] [string] $AllowedPrimaryServer,
+        [Parameter(Mandatory, ParameterSetName = 'Group')] [string] $TrustGroup,
+        [Parameter(ValueFromPipelineByPropertyName)] [Alias('CimSession', 'PSComputerName')] [psobject[]] $ComputerName, [pscredential[]] $Credential)
+    process {
+        Invoke-OnComputer $PSCmdlet {
+            $entries = @(Get-HostObject $args[0] VMReplicationAuthorizationEntry).Where({ $_.Name -eq $AllowedPrimaryServer -or $_.TrustGroup -eq $TrustGroup })
+            if (-not $entries) { throw (New-Refusal ObjectNotFound ObjectNotFound "There is no authorization entry for '$AllowedPrimaryServer$TrustGroup'.") }
+            foreach ($entry in $entries) { if (Confirm-Change $PSCmdlet $entry.Name) { Remove-HostObject $args[0] VMReplicationAuthorizationEntry $entry.Name } }
         }
     }
 }

@@ -57,17 +57,21 @@ function Start-BitsTransfer {
 # Copy-Item takes only real sessions, so a statement that names one gets this replacement. All nodes share the account's
 # drives, and a file that is copied to its own path is therefore already there.
 $CopyWithSession = {
-    [CmdletBinding(SupportsShouldProcess)]
-    param([Parameter(Position = 0, ValueFromPipeline)] [string[]] $Path, [Parameter(Position = 1)] [string] $Destination = '.', [string[]] $LiteralPath,
+    [CmdletBinding(SupportsShouldProcess, DefaultParameterSetName = 'Path')]
+    param([Parameter(ParameterSetName = 'Path', Position = 0, ValueFromPipeline)] [string[]] $Path, [Parameter(Position = 1)] [string] $Destination = '.',
+        [Parameter(ParameterSetName = 'LiteralPath', ValueFromPipelineByPropertyName)] [Alias('PSPath')] [string[]] $LiteralPath,
         [Alias('FromSession')] [Failsim.Session] $ToSession, [string] $Filter, [string[]] $Include, [string[]] $Exclude, [switch] $Container,
         [switch] $Recurse, [switch] $Force, [switch] $PassThru)
     process {
         if ($ToSession -and -not (Invoke-Step $PSCmdlet { Find-Computer $ToSession } $ToSession)) { return }
-        $ErrorActionPreference = $PSBoundParameters['ErrorAction'] ?? $PSCmdlet.GetVariableValue('ErrorActionPreference')
         $options, $target = (Get-GivenValue $PSCmdlet -Except Path, LiteralPath, ToSession), (Resolve-DiskPath $Destination).TrimEnd('/')
-        foreach ($item in $LiteralPath ? (Get-Item -LiteralPath $LiteralPath -Force) : (Get-Item $Path -Force)) {
-            if ($item.get_FullName().TrimEnd('/') -in $target, "$target/$($item.Name)" -or -not (Confirm-Change $PSCmdlet $item.FullName)) { continue }
-            Microsoft.PowerShell.Management\Copy-Item -LiteralPath $item.get_FullName() @options -PassThru:$PassThru
+        $options.WhatIf = [bool] ($PSBoundParameters['WhatIf'] ?? $PSCmdlet.GetVariableValue('WhatIfPreference'))
+        foreach ($one in $LiteralPath ?? $Path) {
+            $source, $file = @{ $PSCmdlet.ParameterSetName = $one }, (Resolve-DiskPath $one).TrimEnd('/')
+            if ($target -in $file, [IO.Path]::GetDirectoryName($file) -and (Test-Path @source)) { continue }
+            foreach ($result in Microsoft.PowerShell.Management\Copy-Item @source @options -PassThru:$PassThru -ErrorAction Continue 2>&1) {
+                if ($result -is [Management.Automation.ErrorRecord]) { Write-Record $PSCmdlet $result } else { $result }
+            }
             $DiskState.IsChanged = $true
         }
     }

@@ -118,10 +118,13 @@ Add-CommandHook { if ($DiskState.IsChanged) { Sync-DiskFile }; $DiskState.FreshU
     (Get-Module Hyper-V).ExportedFunctions.Keys -match 'VHD|HardDisk|-VM$|Snapshot|Storage'
     'Export-VMCheckpoint', 'Add-ClusterSharedVolume', 'Get-ClusterSharedVolume', 'New-Volume')
 
-# As a string, a folder is its OriginalPath.
-function ConvertTo-WindowsFolder([IO.DirectoryInfo] $Folder) {
-    if ($Folder) { [IO.FileSystemInfo].GetField('OriginalPath', 'NonPublic, Instance').SetValue($Folder, [string] $Folder.FullName) }
-    $Folder
+# Returns nothing for the root of a drive. As a string, a folder is its OriginalPath.
+function Get-ParentFolder([string] $Path) {
+    $above = [IO.Path]::GetDirectoryName($Path.TrimEnd('\', '/'))
+    if (-not $above) { return }
+    $folder = [IO.DirectoryInfo]::new([Failsim.Paths]::ToLinux($above))
+    [IO.FileSystemInfo].GetField('OriginalPath', 'NonPublic, Instance').SetValue($folder, [string] $above)
+    $folder
 }
 
 # Items and locations have Windows paths, and a disk has the length of its data.
@@ -133,9 +136,9 @@ Add-TypeMethod System.Management.Automation.PathInfo @{ ToString = { $this.Path 
 $scriptPath = { windows\ConvertTo-WindowsPath $this.get_Path() }
 Add-TypeProperty System.Management.Automation.ExternalScriptInfo @{ Path = $scriptPath; Definition = $scriptPath; Source = $scriptPath }
 $leafName = { $this.get_Name() -replace '^.*\\(?=.)' }  # A cast or ::new keeps the backslashes of its path.
-Add-TypeProperty System.IO.DirectoryInfo @{ Name = $leafName; FullName = $fullName; Parent = { windows\ConvertTo-WindowsFolder $this.get_Parent() } }
+$parent = { windows\Get-ParentFolder $this.FullName }
+Add-TypeProperty System.IO.DirectoryInfo @{ Name = $leafName; FullName = $fullName; Parent = $parent }
 Add-TypeProperty System.IO.FileInfo @{
-    Name = $leafName; FullName = $fullName; DirectoryName = { $this.FullName -replace '[\\/][^\\/]*\z' -replace '^\w:\z', '$0\' }
-    Directory = { windows\ConvertTo-WindowsFolder ([Failsim.Paths]::ToLinux("$($this.DirectoryName)/.")) }
+    Name = $leafName; FullName = $fullName; DirectoryName = { [IO.Path]::GetDirectoryName($this.FullName) }; Directory = $parent
     Length   = { $this.Exists -and $this.Extension -like '.*vhd*' ? (windows\Read-DiskFile $this.get_FullName())?['file_bytes'] ?? $this.get_Length() : $this.get_Length() }
 }

@@ -15,6 +15,14 @@ function Join-TaskName([string] $Folder, [string] $Name) { "$($Folder.Trim('\'))
 
 function Get-TaskFolder([string] $Name) { '\' + ($Name.TrimStart('\') -replace '[^\\]*\z') }
 
+function Get-TaskName { foreach ($file in [IO.Directory]::GetFiles((Get-TaskFile ''), '*.xml')) { [uri]::UnescapeDataString([IO.Path]::GetFileNameWithoutExtension($file)) } }
+
+# Without a folder, a name that only one task has means that task.
+function Resolve-TaskName([string] $Folder, [string] $Name) {
+    $found = @(Get-TaskName).Where({ $_.Split('\')[-1] -eq $Name })
+    -not $Folder -and $found.Count -eq 1 ? $found[0] : (Join-TaskName $Folder $Name)
+}
+
 function Read-Task([string] $Name) {
     $file = Get-TaskFile $Name
     if (-not [IO.File]::Exists("$file.xml")) { throw (New-Refusal CmdletizationQuery_NotFound_TaskName ObjectNotFound "There is no task '$Name'.") }
@@ -56,7 +64,9 @@ function Start-Task([string] $Name) {
     $Inner.HasConsole = $true
     try {
         foreach ($action in Get-TaskAction (Read-Task $Name)) {
-            Push-Location -LiteralPath ($action.WorkingDirectory ? $action.WorkingDirectory : '.')
+            $folder = $action.WorkingDirectory ? (Expand-Variable $action.WorkingDirectory) : '.'
+            if (-not (Test-Path -LiteralPath $folder -PathType Container)) { $code = 0x8007010B; break }  # This is ERROR_DIRECTORY.
+            Push-Location -LiteralPath $folder
             try { $code = (Invoke-Builtin "`"$($action.Execute.Trim('"'))`" $($action.Arguments)" '').exit } finally { Pop-Location }
         }
     }
@@ -165,15 +175,16 @@ function Register-ScheduledTask {
         [string] $Password, [ValidateSet('Limited', 'Highest')] [string] $RunLevel = 'Limited', [switch] $Force, [string] $TaskPath,
         [psobject[]] $Trigger, [psobject] $Settings, [psobject] $Principal, [Parameter(ValueFromPipeline)] [psobject] $InputObject)
     Invoke-Step $PSCmdlet {
-        $name, $task = (Join-TaskName $TaskPath $TaskName), ($InputObject ?? (New-ScheduledTask $Action $Trigger $Settings $Principal $Description))
+        $name, $task = (Join-TaskName $TaskPath $TaskName), ($InputObject ?? (New-ScheduledTask $Action $Trigger $Settings $Principal)).PSObject.Copy()
         if (-not $Force -and [IO.File]::Exists("$(Get-TaskFile $name).xml")) { throw (New-Refusal ERROR_ALREADY_EXISTS ResourceExists "The task '$name' already exists.") }
-        $task.Principal ??= New-ScheduledTaskPrincipal ($User ? $User : $env:USERNAME) -RunLevel $RunLevel
+        if ($User -or -not $task.Principal) { $task.Principal = New-ScheduledTaskPrincipal ($User ? $User : $env:USERNAME) -RunLevel $RunLevel }
+        if ($Description) { $task.Description = $Description }
         Write-Task $name ($Xml ? $Xml : (Format-TaskXml $task))
         if ($task.Triggers) {
             Add-Asked parameter 'Register-ScheduledTask -Trigger' -Missing
             Write-Caution $PSCmdlet 'No trigger fires. The task runs only when it is started.'
         }
-        Get-TaskObject $name
+        $task.PSObject.Properties['State']?.Value -eq 'Disabled' ? (Set-TaskEnabled $name $false) : (Get-TaskObject $name)
     } $TaskName
 }
 
@@ -181,8 +192,7 @@ function Get-ScheduledTask {
     [CmdletBinding()]
     param([string[]] $TaskName, [string[]] $TaskPath)
     Invoke-Step $PSCmdlet {
-        $all = foreach ($file in [IO.Directory]::GetFiles((Get-TaskFile ''), '*.xml')) { Get-TaskObject ([uri]::UnescapeDataString([IO.Path]::GetFileNameWithoutExtension($file))) }
-        Select-Matching $PSCmdlet @($all) @{ TaskName = 'TaskName'; TaskPath = 'TaskPath' }
+        Select-Matching $PSCmdlet @(Get-TaskName | ForEach-Object { Get-TaskObject $_ }) @{ TaskName = 'TaskName'; TaskPath = 'TaskPath' }
     } $TaskName
 }
 
@@ -197,7 +207,7 @@ foreach ($command in $TaskVerbs.Keys) {
         param([Parameter(Mandatory, ValueFromPipelineByPropertyName)] [string] $TaskName, [Parameter(ValueFromPipelineByPropertyName)] [string] $TaskPath)
         process {
             $change = $TaskVerbs[$MyInvocation.MyCommand.Name]
-            Invoke-Step $PSCmdlet { if (Confirm-Change $PSCmdlet $TaskName) { & $change (Join-TaskName $TaskPath $TaskName) } } $TaskName
+            Invoke-Step $PSCmdlet { if (Confirm-Change $PSCmdlet $TaskName) { & $change (Resolve-TaskName $TaskPath $TaskName) } } $TaskName
         }
     }
 }

@@ -99,11 +99,15 @@ $Builtins.systeminfo = {
 
 $Builtins.net = {
     $verb, $name = (Split-Option net $args[0] 'y').Operands
-    if ($verb -notin 'start', 'stop' -or $name -isnot [string]) {
+    if ($verb -notin 'start', 'stop' -or $name -isnot [string] -or $name -match '[*?]') {
         Add-Asked parameter "net $verb" -Missing
         throw [FormatException] 'net can only start or stop one service.'
     }
-    try { $service = & "Failsim\$verb-Service" $name -PassThru -ErrorAction Stop }
+    try {
+        $service = Failsim\Get-Service $name -ErrorAction Stop
+        if (($service.Status -eq 'Running') -eq ($verb -eq 'start')) { throw "The $($service.DisplayName) service is already $("$($service.Status)".ToLowerInvariant())." }
+        $service | & "Failsim\$verb-Service" -ErrorAction Stop
+    }
     catch { return @{ stdout = ''; stderr = "$($_.Exception.Message)`r`n"; exit = 2 } }
     New-Printed "The $($service.DisplayName) service was $($verb -eq 'start' ? 'started' : 'stopped') successfully."
 }

@@ -145,4 +145,4 @@ $ExecutionContext.InvokeCommand.CommandNotFoundAction = {
 Export-ModuleMember -Alias * -Function Invoke-WindowsProgram, Get-HostFact, Get-SpecialFolder, Resolve-HostEntry, Get-RegistryKey,
     Set-OwnKey, Remove-OwnKey, Join-Path, Split-Path, Get-Location, mkdir, *-ExecutionPolicy, Clear-Host, Complete-DiskFile, *-DmtfTime, *-ScheduledTask*, Start-Process, Invoke-Item,
     ImportSystemModules, Add-Asked, Read-DiskFile, ConvertTo-WindowsPath, Initialize-Runspace, Split-Argument, Find-Program, Invoke-Process, Get-DriveSpace,
-    ConvertTo-WindowsFolder, Start-BitsTransfer, Compress-Archive, Expand-Archive
+    Get-ParentFolder, Start-BitsTransfer, Compress-Archive, Expand-Archive

@@ -1,13 +1,18 @@
 # The .NET types that scripts name in casts and in `catch`. A class of PowerShell cannot have a
 # namespace, so they are emitted, once for a process.
 
-# An object with a name is its name: in strings, comparisons and sorting.
+# An object with a name is its name: in strings, comparisons and sorting. VMs can share a name, so the objects of
+# two VMs also differ by their VMId.
 [NoRunspaceAffinity()]
 class Named : IComparable {
     [string] ToString() { return $this.Name }
-    [bool] Equals([object] $other) { return $this.Name -eq "$other" }
+    [bool] Equals([object] $other) { return $this.CompareTo($other) -eq 0 }
     [int] GetHashCode() { return $this.Name.ToUpperInvariant().GetHashCode() }
-    [int] CompareTo([object] $other) { return [string]::Compare($this.Name, "$other", $true) }
+    [int] CompareTo([object] $other) {
+        $order = [string]::Compare($this.Name, "$other", $true, [cultureinfo]::InvariantCulture)
+        if ($order -or $other -isnot $this.GetType() -or -not $this.PSObject.Properties['VMId']) { return $order }
+        return $this.VMId.CompareTo($other.VMId)
+    }
 }
 
 $Clustering = 'Microsoft.FailoverClusters.PowerShell'
