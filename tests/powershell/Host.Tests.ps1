@@ -284,6 +284,13 @@ Remove-Item base.vhdx
         (Send-Job $gateway @{ script = 'Test-Path C:\ClusterStorage\Volume1\kept.vhdx' }).stdout | Should -Be "False`r`n"
     }
 
+    It 'ends a transcript with its job' {
+        (Send-Job $gateway @{ script = '$null = Start-Transcript C:\left.log; (Get-VM -VM web).Name; exit 4' }).exit | Should -Be 4
+        $lines = Get-Content "$TestDrive/disk/C/left.log"
+        $lines | Should -Contain web
+        $lines -like 'PS>*' | Should -BeNullOrEmpty
+    }
+
     It 'does not start a disabled task' {
         $ran = Send-Job $gateway @{ script = @'
 (Register-ScheduledTask idle (New-ScheduledTaskAction hostname) | Disable-ScheduledTask).State; Start-ScheduledTask idle

@@ -54,7 +54,7 @@ function Set-VM {
         [ValidateRange(1, 2048)] [long] $ProcessorCount, [string] $Notes,
         [Microsoft.HyperV.PowerShell.StartAction] $AutomaticStartAction, [ValidateRange('NonNegative')] [int] $AutomaticStartDelay,
         [Microsoft.HyperV.PowerShell.StopAction] $AutomaticStopAction,
-        [Microsoft.HyperV.PowerShell.CheckpointType] $CheckpointType, [bool] $AutomaticCheckpointsEnabled,
+        [Alias('Checkpoint')] [Microsoft.HyperV.PowerShell.CheckpointType] $CheckpointType, [bool] $AutomaticCheckpointsEnabled,
         [switch] $StaticMemory, [switch] $DynamicMemory, [long] $MemoryStartupBytes, [long] $MemoryMinimumBytes,
         [long] $MemoryMaximumBytes, [string] $NewVMName, [Alias('CimSession')] [psobject[]] $ComputerName, [switch] $Passthru,
         [Microsoft.HyperV.PowerShell.CriticalErrorAction] $AutomaticCriticalErrorAction, [ValidateRange(0, 1440)] [int] $AutomaticCriticalErrorActionTimeout,

@@ -4,9 +4,10 @@ function New-MissingIdRefusal([guid] $Id) {
     New-Refusal ObjectNotFound ObjectNotFound "Hyper-V was unable to find a virtual machine with id `"$Id`"."
 }
 
+# On Windows, -VM abbreviates -VMName. Here it needs an alias, because -VMId would make it ambiguous.
 function Get-VM {
     [CmdletBinding()]
-    param([Alias('VMName')] [string[]] $Name, [Alias('VMId')] [guid] $Id, [Alias('CimSession')] [psobject[]] $ComputerName,
+    param([Alias('VMName', 'VM')] [string[]] $Name, [Alias('VMId')] [guid] $Id, [Alias('CimSession')] [psobject[]] $ComputerName,
         [Parameter(ValueFromPipeline)] [ValidateNotNull()] [psobject[]] $ClusterObject, [pscredential[]] $Credential)
     process {
         if ($ClusterObject -and $ClusterObject[0] -is [guid]) { $Id, $ClusterObject = $ClusterObject[0], @() }

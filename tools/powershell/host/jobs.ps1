@@ -40,14 +40,17 @@ function ConvertTo-Call([hashtable] $Job, [bool] $HasInput) {
 # the end of every command, so the clean block ends it. In front of Out-Default, a program would write to the terminal
 # of this process. $Outcome.HasFailed is true afterwards if the last command of the script has failed.
 $Printer = {
-    param([hashtable] $Outcome)
+    param([hashtable] $Outcome, [scriptblock] $StopTranscripts)
     begin {
         $output = { Microsoft.PowerShell.Core\Out-Host }.GetSteppablePipeline()
         $output.Begin($true)
     }
     process { $output.Process($_) }
     end { $Outcome.HasFailed = -not $? }
-    clean { if ($output) { $output.End() } }
+    clean {
+        if ($output) { $output.End() }
+        & $StopTranscripts  # They would record the host's own commands.
+    }
 }
 
 function New-Pipeline([runspace] $Runspace, [hashtable] $Job, [bool] $HasInput, [hashtable] $Outcome) {
@@ -57,7 +60,7 @@ function New-Pipeline([runspace] $Runspace, [hashtable] $Job, [bool] $HasInput, 
     $shell = [powershell]::Create($Runspace).AddScript($script)
     foreach ($value in $values) { $null = $shell.AddArgument($value) }
     $shell.Commands.Commands[0].MergeMyResults('Error', 'Output')
-    $shell.AddScript($Printer, $true).AddArgument($Outcome)
+    $shell.AddScript($Printer, $true).AddArgument($Outcome).AddArgument($StopTranscripts)
 }
 
 function Restore-Environment([Collections.IDictionary] $Before) {

@@ -29,18 +29,22 @@ function Get-Definition([runspace] $Runspace) {
     $found
 }
 
+# Only an error tells that no transcript is left. The copy of the block runs in its caller's session.
+$StopTranscripts = {
+    if (-not (Microsoft.PowerShell.Core\Get-Module Microsoft.PowerShell.Host)) { return }
+    try { while ($true) { $null = Microsoft.PowerShell.Host\Stop-Transcript -ErrorAction Stop -WhatIf:$false -Confirm:$false } }
+    catch [Management.Automation.PSInvalidOperationException] { }
+}.Ast.GetScriptBlock()
+
 # Ends what runs on, and tells the rest of what a job can change for good. PowerShell's own modules may stay.
 function Clear-Runspace([runspace] $Runspace) {
-    (Invoke-InRunspace $Runspace {
+    (Invoke-InRunspace $Runspace -Arguments $StopTranscripts {
         $ErrorActionPreference, $WhatIfPreference, $ConfirmPreference, $PSDefaultParameterValues = 'Continue', $false, 'High', @{}
         Microsoft.PowerShell.Core\Set-PSDebug -Off
         Microsoft.PowerShell.Core\Set-StrictMode -Off
         foreach ($subscriber in @($ExecutionContext.Events.Subscribers)) { $ExecutionContext.Events.UnsubscribeEvent($subscriber) }
         Microsoft.PowerShell.Core\Get-Job | Microsoft.PowerShell.Core\Remove-Job -Force
-        if (Microsoft.PowerShell.Core\Get-Module Microsoft.PowerShell.Host) {  # only its error tells that no transcript is left
-            try { while ($true) { $null = Microsoft.PowerShell.Host\Stop-Transcript -ErrorAction Stop } }
-            catch [Management.Automation.PSInvalidOperationException] { }
-        }
+        . $args[0]
         $Error.Clear()
         $ExecutionContext.SessionState.Path.LocationStack($null).Count
         $ExecutionContext.SessionState.Drive.GetAll().get_Root()
