@@ -1,14 +1,17 @@
 #include "node/http/session.h"
 
+#include <array>
+#include <limits>
 #include <string_view>
 #include <utility>
 
 #include <boost/asio/write.hpp>
+#include <boost/beast/core/buffers_to_string.hpp>
 #include <boost/beast/core/string.hpp>
+#include <boost/beast/http/empty_body.hpp>
 #include <boost/beast/http/error.hpp>
 #include <boost/beast/http/field.hpp>
 #include <boost/beast/http/read.hpp>
-#include <boost/beast/http/write.hpp>
 
 #include "node/guard/handshake.h"
 #include "node/http/checks.h"
@@ -32,6 +35,29 @@ HttpResponse refused(unsigned status, Code code, std::string message, std::strin
 
 std::string_view view(boost::beast::string_view text) {
   return {text.data(), text.size()};
+}
+
+// A completion condition for async_write(), which by default offers the socket 64 KiB at a time.
+std::size_t as_much_as_fits(const error_code& error, std::size_t /*written*/) {
+  return error ? 0 : std::numeric_limits<std::size_t>::max();
+}
+
+// Returns the status line and the header fields. Beast's serializer for whole messages costs more
+// to compile and to run, and a body of known length does not need it.
+std::string response_header(const HttpResponse& answer, bool keep_alive) {
+  http::response<http::empty_body> response(static_cast<http::status>(answer.status), 11);
+  response.set(http::field::content_type, answer.content_type);
+  response.set(http::field::cache_control, "no-store");
+  response.set("X-Content-Type-Options", "nosniff");
+  response.set("Content-Security-Policy", answer.policy);
+  for (const std::string& challenge : answer.challenges) {
+    response.insert(http::field::www_authenticate, challenge);
+  }
+  if (!answer.allow.empty()) response.set(http::field::allow, answer.allow);
+  response.keep_alive(keep_alive);
+  response.content_length(answer.body.text().size());
+  const http::fields::writer writer(response, response.version(), response.result_int());
+  return boost::beast::buffers_to_string(writer.get());
 }
 
 }  // namespace
@@ -253,32 +279,22 @@ void HttpSession::respond(HttpResponse answer, bool keep_alive) {
                 "Ask again in a moment, or ask another node.");
     shared_->unsent.hold(answer.body);
   }
-  body_ = std::move(answer.body);
-  const std::string& text = body_.text();
-  response_.emplace(static_cast<http::status>(answer.status), 11);
-  if (!is_head_) response_->body() = {text.data(), text.size()};
-  response_->set(http::field::content_type, answer.content_type);
-  response_->set(http::field::cache_control, "no-store");
-  response_->set("X-Content-Type-Options", "nosniff");
-  response_->set("Content-Security-Policy", answer.policy);
   if (answer.status == 401 && answer.challenges.empty()) answer.challenges = {"Bearer"};
-  for (const std::string& challenge : answer.challenges) {
-    response_->insert(http::field::www_authenticate, challenge);
-  }
-  if (!answer.allow.empty()) response_->set(http::field::allow, answer.allow);
-  response_->keep_alive(keep_alive);
-  response_->content_length(text.size());
+  header_ = response_header(answer, keep_alive);
+  body_ = std::move(answer.body);
+  const std::array<boost::asio::const_buffer, 2> parts = {
+      boost::asio::buffer(header_),
+      boost::asio::buffer(body_.text(), is_head_ ? 0 : body_.text().size())};
   limit(limits_.response_time);
-  http::async_write(stream_, *response_,
-                    [self = shared_from_this()](const error_code& error, std::size_t) {
-                      self->timer_.cancel();
-                      self->written(error);
-                    });
+  boost::asio::async_write(
+      stream_, parts, as_much_as_fits,
+      [self = shared_from_this(), keep_alive](const error_code& error, std::size_t) {
+        self->timer_.cancel();
+        self->written(error, keep_alive);
+      });
 }
 
-void HttpSession::written(error_code error) {
-  const bool keep_alive = response_->keep_alive();
-  response_.reset();
+void HttpSession::written(error_code error, bool keep_alive) {
   shared_->unsent.release(body_);
   body_ = {};
   if (error) return close();

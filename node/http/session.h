@@ -4,13 +4,13 @@
 #include <cstddef>
 #include <memory>
 #include <optional>
+#include <string>
 
 #include <boost/asio/ip/tcp.hpp>
 #include <boost/asio/steady_timer.hpp>
 #include <boost/beast/core/flat_buffer.hpp>
 #include <boost/beast/http/message.hpp>
 #include <boost/beast/http/parser.hpp>
-#include <boost/beast/http/span_body.hpp>
 #include <boost/beast/http/string_body.hpp>
 
 #include "node/http/server.h"
@@ -39,7 +39,6 @@ class HttpSession : public std::enable_shared_from_this<HttpSession> {
 
  private:
   using Parser = boost::beast::http::request_parser<boost::beast::http::string_body>;
-  using Response = boost::beast::http::response<boost::beast::http::span_body<const char>>;
 
   void encrypt();
   void meet();
@@ -52,7 +51,7 @@ class HttpSession : public std::enable_shared_from_this<HttpSession> {
   void notice_end();
   std::optional<HttpResponse> refusal() const;
   void respond(HttpResponse answer, bool keep_alive);
-  void written(boost::system::error_code error);
+  void written(boost::system::error_code error, bool keep_alive);
   void limit(std::chrono::milliseconds time);
   bool has_client_left();
   void hang_up();
@@ -70,10 +69,10 @@ class HttpSession : public std::enable_shared_from_this<HttpSession> {
   boost::beast::flat_buffer buffer_;
   std::optional<Parser> parser_;
   const std::shared_ptr<std::any> of_handler_ = std::make_shared<std::any>();
-  std::shared_ptr<Asker> asker_;      // set while the handler has the request
-  std::optional<Response> response_;  // set while it is being written
-  Body body_;                         // of the response
-  bool is_head_ = false;              // the answer has no body
+  std::shared_ptr<Asker> asker_;  // set while the handler has the request
+  std::string header_;            // of the response
+  Body body_;                     // of the response
+  bool is_head_ = false;          // the answer has no body
   bool is_too_late_ = false;
   std::size_t drained_ = 0;
 };
