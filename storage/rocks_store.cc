@@ -5,6 +5,7 @@
 #include <charconv>
 #include <cstdarg>
 #include <map>
+#include <unordered_set>
 #include <utility>
 #include <vector>
 
@@ -285,10 +286,10 @@ void add_log(const DurableBatch& batch, rocksdb::WriteBatch* out) {
 std::vector<const RowChange*> last_changes(const std::vector<RowChange>& rows) {
   std::vector<const RowChange*> last;
   last.reserve(rows.size());
-  for (auto row = rows.rbegin(); row != rows.rend(); ++row) last.push_back(&*row);
-  const auto key = [](const RowChange* row) -> const std::string& { return row->key; };
-  std::ranges::stable_sort(last, {}, key);
-  last.erase(std::ranges::unique(last, {}, key).begin(), last.end());
+  std::unordered_set<std::string_view> seen(rows.size());
+  for (auto row = rows.rbegin(); row != rows.rend(); ++row) {
+    if (seen.insert(row->key).second) last.push_back(&*row);
+  }
   return last;
 }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cassert>
 #include <limits>
+#include <span>
 #include <utility>
 
 #include "cluster/base/little_endian.h"
@@ -53,6 +54,16 @@ Result<Value> multi_sz_of(std::vector<std::string> texts) {
   return Value::multi_sz(std::move(texts));
 }
 
+std::span<const std::string> texts_in(const Value& value) {
+  if (value.format() == Format::kMultiSz) return value.texts();
+  return {&value.text(), 1};
+}
+
+// A NUL would end the text early, and an empty text would end a list early.
+bool ends_early(const std::string& text, Format format) {
+  return text.find('\0') != std::string::npos || (format == Format::kMultiSz && text.empty());
+}
+
 }  // namespace
 
 std::string_view name(Format format) {
@@ -84,23 +95,34 @@ Result<std::string> encode_value(const Value& value) {
       append_u32(data, static_cast<std::uint32_t>(value.number() >> 32));
     }
   } else {
-    const bool is_list = value.format() == Format::kMultiSz;
-    for (const std::string& text : is_list ? value.texts() : std::vector{value.text()}) {
-      if (text.find('\0') != std::string::npos || (is_list && text.empty())) {
+    for (const std::string& text : texts_in(value)) {
+      if (ends_early(text, value.format())) {
         return Error{Code::kInvalidData, "A text contains a NUL, or is an empty one of several.",
                      "Give texts that can be stored."};
       }
       const Result<std::string> utf16 = utf16le_of_utf8(text);
       if (!utf16) return utf16.error();
-      data += utf16.value() + std::string(2, '\0');
+      data.append(utf16.value()).append(2, '\0');
     }
-    if (is_list) data.append(2, '\0');
+    if (value.format() == Format::kMultiSz) data.append(2, '\0');
   }
   assert(data.size() <= std::numeric_limits<std::uint32_t>::max());
   std::string bytes;
+  bytes.reserve(8 + data.size() + padding_of(data.size()));
   append_u32(bytes, syntax_of(value.format()));
   append_u32(bytes, static_cast<std::uint32_t>(data.size()));
-  return bytes + data + std::string(padding_of(data.size()), '\0');
+  bytes.append(data).append(padding_of(data.size()), '\0');
+  return bytes;
+}
+
+std::optional<std::size_t> stored_length(const Value& value) {
+  std::size_t units = 0;
+  for (const std::string& text : texts_in(value)) {
+    const std::optional<std::size_t> length = utf16_length(text);
+    if (!length || ends_early(text, value.format())) return std::nullopt;
+    units += *length;
+  }
+  return units;
 }
 
 Result<Value> decode_value(std::string_view bytes) {

@@ -12,6 +12,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -56,6 +57,10 @@ struct Value {
 
 // With its padding, for example 12 bytes of a DWORD. kInvalidData when a text is not one.
 Result<std::string> encode_value(const Value& value);
+
+// Returns how many UTF-16 code units the texts of an SZ or MULTI_SZ have without their NULs, or
+// nothing if encode_value() would refuse them.
+std::optional<std::size_t> stored_length(const Value& value);
 
 // Exactly one value: nothing may be missing and nothing may follow.
 Result<Value> decode_value(std::string_view bytes);

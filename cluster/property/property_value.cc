@@ -8,7 +8,6 @@
 
 #include "cluster/property/profile.h"
 #include "cluster/property/property_table.h"
-#include "cluster/property/utf16.h"
 #include "cluster/property/value_words.h"
 
 namespace failsim {
@@ -63,11 +62,6 @@ bool is_guid(std::string_view text) {
     if (is_dash ? c != '-' : !is_digit) return false;
   }
   return true;
-}
-
-// In UTF-16 units; the text must be one that can be stored.
-std::int64_t stored_length(const std::string& text) {
-  return static_cast<std::int64_t>(utf16le_of_utf8(text).take().size() / 2);
 }
 
 std::optional<std::int64_t> parse_number(std::string_view text) {
@@ -141,19 +135,13 @@ std::optional<Error> validate(const PropertySpec& spec, const Value& value) {
   if (value.format() != spec.format) {
     return invalid(spec, "has the wrong format, " + std::string(name(value.format())));
   }
-  // Text has to be UTF-8 without NUL; what passes here can be written.
-  if (!encode_value(value)) return invalid(spec, "cannot be stored");
   std::int64_t measure = 0;
-  switch (spec.format) {
-    case Format::kDword:
-    case Format::kUlargeInteger:
-      measure = static_cast<std::int64_t>(value.number());
-      break;
-    case Format::kSz:
-      measure = stored_length(value.text());
-      break;
-    case Format::kMultiSz:
-      for (const std::string& text : value.texts()) measure += stored_length(text);
+  if (is_number(spec)) {
+    measure = static_cast<std::int64_t>(value.number());
+  } else {
+    const std::optional<std::size_t> length = stored_length(value);
+    if (!length) return invalid(spec, "cannot be stored");
+    measure = static_cast<std::int64_t>(*length);
   }
   if (!in_range(spec, measure)) {
     if (is_number(spec)) return invalid(spec, "is out of range: " + std::to_string(measure));

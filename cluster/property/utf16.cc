@@ -12,13 +12,11 @@ bool is_surrogate(std::uint32_t code) {
   return code >= 0xD800 && code <= 0xDFFF;
 }
 
-// The code point at `at`, which moves behind it; kBadCodePoint if there is no valid one.
-std::uint32_t next_of_utf8(std::string_view text, std::size_t& at) {
+std::uint32_t next_multibyte(std::string_view text, std::size_t& at) {
   const auto byte = [&](std::size_t i) -> std::uint32_t {
     return static_cast<unsigned char>(text[i]);
   };
   const std::uint32_t lead = byte(at++);
-  if (lead < 0x80) return lead;
   std::size_t more = 0;
   std::uint32_t code = 0;
   std::uint32_t smallest = 0;
@@ -43,6 +41,14 @@ std::uint32_t next_of_utf8(std::string_view text, std::size_t& at) {
   return code;
 }
 
+// The code point at `at`, which moves behind it; kBadCodePoint if there is no valid one.
+std::uint32_t next_of_utf8(std::string_view text, std::size_t& at) {
+  const auto lead = static_cast<unsigned char>(text[at]);
+  if (lead >= 0x80) return next_multibyte(text, at);
+  ++at;
+  return lead;
+}
+
 void put_utf8(std::string& out, std::uint32_t code) {
   const auto put = [&](std::uint32_t byte) { out.push_back(static_cast<char>(byte)); };
   if (code < 0x80) {
@@ -62,9 +68,9 @@ void put_utf8(std::string& out, std::uint32_t code) {
   }
 }
 
-void put_unit(std::string& out, std::uint32_t unit) {
-  out.push_back(static_cast<char>(unit & 0xFF));
-  out.push_back(static_cast<char>(unit >> 8));
+void put_unit(char*& out, std::uint32_t unit) {
+  *out++ = static_cast<char>(unit & 0xFF);
+  *out++ = static_cast<char>(unit >> 8);
 }
 
 std::uint32_t unit_at(std::string_view bytes, std::size_t at) {
@@ -77,8 +83,8 @@ std::uint32_t unit_at(std::string_view bytes, std::size_t at) {
 }  // namespace
 
 Result<std::string> utf16le_of_utf8(std::string_view text) {
-  std::string out;
-  out.reserve(text.size() * 2);
+  std::string bytes(text.size() * 2, '\0');  // No code point has more code units than UTF-8 bytes.
+  char* out = bytes.data();
   for (std::size_t at = 0; at < text.size();) {
     const std::size_t begin = at;
     const std::uint32_t code = next_of_utf8(text, at);
@@ -94,7 +100,18 @@ Result<std::string> utf16le_of_utf8(std::string_view text) {
       put_unit(out, 0xDC00 + ((code - 0x10000) & 0x3FF));
     }
   }
-  return out;
+  bytes.resize(static_cast<std::size_t>(out - bytes.data()));
+  return bytes;
+}
+
+std::optional<std::size_t> utf16_length(std::string_view text) {
+  std::size_t units = 0;
+  for (std::size_t at = 0; at < text.size();) {
+    const std::uint32_t code = next_of_utf8(text, at);
+    if (code == kBadCodePoint) return std::nullopt;
+    units += code < 0x10000 ? 1 : 2;
+  }
+  return units;
 }
 
 Result<std::string> utf8_of_utf16le(std::string_view bytes) {

@@ -455,11 +455,11 @@ void ClusterState::put(pb::EventRecord row) {
 }
 
 void ClusterState::put(pb::StoredReply row) {
-  const std::string key = reply_key(row.client(), row.sequence());
+  std::string key = reply_key(row.client(), row.sequence());
   replies_by_order_.put(row.order(), key);
   RowPtr<pb::StoredReply> shared = shared_row(std::move(row));
   touched_[key] = {shared, nullptr};
-  replies_.put(key, std::move(shared));
+  replies_.put(std::move(key), std::move(shared));
 }
 
 void ClusterState::put_property(ObjectKind kind, const std::string& object, std::string_view name,

@@ -1,13 +1,28 @@
 #include "cluster/state/row_key.h"
 
 #include <algorithm>
+#include <initializer_list>
 
 namespace failsim {
 namespace {
 
-std::string padded(std::uint64_t number, std::size_t width) {
+// Every log entry needs several keys, so each is built with one allocation.
+std::string key_of_parts(std::initializer_list<std::string_view> parts, std::size_t spare = 0) {
+  std::size_t size = spare;
+  for (const std::string_view part : parts) size += part.size();
+  std::string key;
+  key.reserve(size);
+  for (const std::string_view part : parts) key.append(part);
+  return key;
+}
+
+// The number has leading zeros up to `width`, so that the keys sort by it.
+std::string numbered_key(std::initializer_list<std::string_view> prefix, std::uint64_t number,
+                         std::size_t width) {
   const std::string digits = std::to_string(number);
-  return std::string(width - std::min(width, digits.size()), '0') + digits;
+  std::string key = key_of_parts(prefix, width);
+  key.append(width - std::min(width, digits.size()), '0').append(digits);
+  return key;
 }
 
 }  // namespace
@@ -16,7 +31,7 @@ std::string cluster_key() {
   return "cluster";
 }
 std::string node_key(NodeId id) {
-  return "node/" + padded(id, 3);
+  return numbered_key({"node/"}, id, 3);
 }
 std::string vm_key(const std::string& name) {
   return "vm/" + name;
@@ -37,19 +52,16 @@ std::string disk_key(const std::string& folded_path) {
   return "disk/" + folded_path;
 }
 std::string task_key(TaskId id) {
-  return "task/" + padded(id, 20);
+  return numbered_key({"task/"}, id, 20);
 }
 std::string event_key(std::uint64_t number) {
-  return "event/" + padded(number, 20);
+  return numbered_key({"event/"}, number, 20);
 }
 std::string reply_key(const std::string& client, std::uint64_t sequence) {
-  return "reply/" + client + "/" + padded(sequence, 20);
+  return numbered_key({"reply/", client, "/"}, sequence, 20);
 }
 std::string property_key(ObjectKind kind, const std::string& object, std::string_view name) {
-  std::string key;
-  key.append("property/").append(failsim::name(kind)).append("/").append(object).append("/");
-  key.append(name);
-  return key;
+  return key_of_parts({"property/", failsim::name(kind), "/", object, "/", name});
 }
 
 PropertyKey parse_property_key(std::string_view key) {

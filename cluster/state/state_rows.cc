@@ -125,14 +125,15 @@ std::uint64_t ClusterState::hash_rows() const {
 std::vector<RowChange> ClusterState::take_changes() {
   std::vector<RowChange> changes;
   changes.reserve(touched_.size());
-  for (const auto& [key, touched] : touched_) {
-    RowChange change{key, std::nullopt};
+  while (!touched_.empty()) {
+    auto entry = touched_.extract(touched_.begin());
+    const Touched& touched = entry.mapped();
+    RowChange change{std::move(entry.key()), std::nullopt};
     if (touched.row != nullptr) change.value = touched.row->SerializeAsString();
     if (touched.value != nullptr) change.value = encode_value(*touched.value).take();
     changes.push_back(std::move(change));
   }
-  if (!touched_.empty()) hash_ = std::make_shared<std::optional<std::uint64_t>>();
-  touched_.clear();
+  if (!changes.empty()) hash_ = std::make_shared<std::optional<std::uint64_t>>();
   return changes;
 }
 

@@ -44,7 +44,7 @@ std::optional<std::string> percent_decode(std::string_view text, bool plus_is_sp
     i += 2;
   }
   // What is not UTF-8 must not reach a message or a row: its text fields could not be read back.
-  if (!utf16le_of_utf8(result)) return std::nullopt;
+  if (!utf16_length(result)) return std::nullopt;
   return result;
 }
 

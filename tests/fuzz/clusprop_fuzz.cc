@@ -36,7 +36,10 @@ void check_text(std::string_view bytes) {
   }
   if (const Result<std::string> utf16 = utf16le_of_utf8(bytes)) {
     require(utf8_of_utf16le(utf16.value()).value() == bytes);
+    require(utf16_length(bytes) == utf16.value().size() / 2);
   }
+  const Value value = Value::sz(std::string(bytes));
+  require(stored_length(value).has_value() == encode_value(value).ok());
 }
 
 }  // namespace

@@ -127,7 +127,15 @@ TEST(ClusPropValue, WhatIsNoTextIsNotWritten) {
     const Result<std::string> result = encode_value(value);
     ASSERT_FALSE(result.ok());
     EXPECT_EQ(result.error().code, Code::kInvalidData);
+    EXPECT_EQ(stored_length(value), std::nullopt);
   }
+}
+
+TEST(ClusPropValue, TheStoredLengthCountsUtf16CodeUnitsWithoutNuls) {
+  EXPECT_EQ(stored_length(Value::sz("")), 0U);
+  EXPECT_EQ(stored_length(Value::sz("a\xE2\x82\xAC\xF0\x9F\x98\x80")), 4U);
+  EXPECT_EQ(stored_length(Value::multi_sz({})), 0U);
+  EXPECT_EQ(stored_length(Value::multi_sz({"ab", "\xC3\xA4"})), 3U);
 }
 
 TEST(ClusPropValue, FormatsHaveTheirDocumentedNumbersAndNames) {

@@ -31,6 +31,7 @@ TEST(Utf16, EveryCodePointGoesThereAndBackAndNoSurrogateDoes) {
     }
     ASSERT_TRUE(utf16.ok()) << code;
     ASSERT_EQ(utf16.value().size(), code < 0x10000 ? 2U : 4U) << code;
+    ASSERT_EQ(utf16_length("a" + text), code < 0x10000 ? 2U : 3U) << code;
     const Result<std::string> back = utf8_of_utf16le(utf16.value());
     ASSERT_TRUE(back.ok()) << code;
     ASSERT_EQ(back.value(), text) << code;
@@ -56,6 +57,7 @@ TEST(Utf16, WhatIsNotUtf8IsRefused) {
         std::string("\xF8\x88\x80\x80\x80"), std::string("\xFF"), std::string("\xE2\x82"),
         std::string("\xE2\x82\x41"), std::string("\xC3\x41"), std::string("ok\xF0\x9F\x98")}) {
     const Result<std::string> result = utf16le_of_utf8(text);
+    EXPECT_EQ(utf16_length(text), std::nullopt);
     ASSERT_FALSE(result.ok());
     EXPECT_EQ(result.error().code, Code::kInvalidData);
   }
