@@ -89,5 +89,7 @@ function(failsim_configure_compilation)
       set(headers cold_pch)
     endif()
     target_precompile_headers(${target} REUSE_FROM ${headers})
+    # GCC rejects a precompiled header if the source lacks a macro that the header was compiled with.
+    target_compile_definitions(${target} PRIVATE $<TARGET_PROPERTY:${headers},COMPILE_DEFINITIONS>)
   endforeach()
 endfunction()
