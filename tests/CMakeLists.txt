@@ -7,7 +7,7 @@
 function(failsim_test name)
   cmake_parse_arguments(T "" "COST" "SOURCES;LIBS;LABELS" ${ARGN})
   add_executable(${name} ${T_SOURCES})
-  target_link_libraries(${name} PRIVATE ${T_LIBS} project_options GTest::gtest GTest::gtest_main)
+  target_link_libraries(${name} PRIVATE allocator ${T_LIBS} project_options GTest::gtest GTest::gtest_main)
   if(NOT T_COST)
     set(T_COST 0)
   endif()
