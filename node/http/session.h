@@ -70,9 +70,10 @@ class HttpSession : public std::enable_shared_from_this<HttpSession> {
   std::optional<Parser> parser_;
   const std::shared_ptr<std::any> of_handler_ = std::make_shared<std::any>();
   std::shared_ptr<Asker> asker_;  // set while the handler has the request
-  std::string header_;            // of the response
-  Body body_;                     // of the response
-  bool is_head_ = false;          // the answer has no body
+  // The response's header and body are kept here until they have been written.
+  std::string header_;
+  Body body_;
+  bool is_head_ = false;  // the answer has no body
   bool is_too_late_ = false;
   std::size_t drained_ = 0;
 };
