@@ -23,7 +23,10 @@ async function until(what, look) {
 class Lab {
   folder = fs.mkdtempSync(path.join(os.tmpdir(), 'failsim-page-'));
   directory = path.join(this.folder, 'cluster');
-  options = {cwd: this.folder, env: {...process.env, XDG_STATE_HOME: this.folder, XDG_CONFIG_HOME: this.folder, TMPDIR: this.folder}};
+  options = {
+    cwd: this.folder,
+    env: {...process.env, XDG_STATE_HOME: this.folder, XDG_CONFIG_HOME: this.folder, XDG_CACHE_HOME: this.folder, TMPDIR: this.folder},
+  };
   endings = [];
   isUp = false;
 
