@@ -10,9 +10,9 @@ set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/bin)
 
 # The programs find the PowerShell modules and the bundled scenarios as they do in an installation.
 file(MAKE_DIRECTORY ${PROJECT_BINARY_DIR}/share/failsim)
-file(CREATE_LINK ${PROJECT_SOURCE_DIR}/tools/powershell ${PROJECT_BINARY_DIR}/share/failsim/powershell SYMBOLIC)
+file(CREATE_LINK ${PROJECT_SOURCE_DIR}/tools/windows/powershell ${PROJECT_BINARY_DIR}/share/failsim/powershell SYMBOLIC)
 file(CREATE_LINK ${PROJECT_SOURCE_DIR}/tests/scenarios ${PROJECT_BINARY_DIR}/share/failsim/scenarios SYMBOLIC)
-file(CREATE_LINK ${PROJECT_SOURCE_DIR}/tools/sweep/overrides ${PROJECT_BINARY_DIR}/share/failsim/sweep SYMBOLIC)
+file(CREATE_LINK ${PROJECT_SOURCE_DIR}/tools/analysis/sweep/overrides ${PROJECT_BINARY_DIR}/share/failsim/sweep SYMBOLIC)
 
 add_subdirectory(cluster)
 add_subdirectory(storage)
@@ -30,5 +30,5 @@ endif()
 # The code whose speed matters: the core, storage, the data path of writes and migrations, the simulator, and what
 # the benchmarks measure with.
 set(FAILSIM_HOT_LIBRARIES cluster model storage asio guard hypervisor volume_lib http_routes node_lib invariants
-  history sim scenario whatif bench_lib benchmarks)
+  history sim yaml_files cluster_file scenario whatif bench_lib benchmarks)
 failsim_configure_compilation()

@@ -1,7 +1,7 @@
 # What .ci/run and .ci/deep share: they run named parts, and report the result and the time of each.
 # shellcheck shell=bash
 
-source "$(dirname "${BASH_SOURCE[0]}")/../tools/lib.sh"
+source "$(dirname "${BASH_SOURCE[0]}")/../tools/dev/lib.sh"
 export FAILSIM_CMAKE_ARGS="${FAILSIM_CMAKE_ARGS:-} -DWERROR=ON"
 
 # Installs everything that a test would otherwise be skipped for. What cannot be installed fails this part.

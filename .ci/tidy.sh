@@ -22,7 +22,8 @@ unit_of() {
     cluster/*) echo cluster ;;
     node/http/web_socket.*) echo "${1%.*}" ;;
     node/api/* | node/faults/* | node/http/* | node/loop/* | node/runtime/*) echo node ;;
-    tests/cluster/* | tests/node/* | tests/tools/* | tools/check/* | tools/remote/* | tools/scenario/*) cut -d / -f 1,2 <<<"$1" ;;
+    tests/cluster/* | tests/node/* | tests/tools/* | node/model/*) cut -d / -f 1,2 <<<"$1" ;;
+    tools/check/* | tools/cli/* | tools/scenario/* | tools/windows/*) cut -d / -f 1,2 <<<"$1" ;;
     *) echo "${1%/*}" ;;
   esac
 }

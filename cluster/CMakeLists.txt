@@ -11,7 +11,7 @@ failsim_proto(cluster
   cluster/proto/message.proto)
 
 foreach(part base event request vm property hardware state apply planner raft membership migration leader fault
-    member wire model)
+    member wire)
   add_subdirectory(${part})
 endforeach()
 
@@ -26,5 +26,5 @@ add_custom_command(
   DEPENDS ${core_paths} ${PROJECT_SOURCE_DIR}/cmake/core_fingerprint.cmake
   VERBATIM)
 target_sources(cluster PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/core_fingerprint.cc)
-# It also changes with the object model, which must not rebuild the whole core.
+# It changes with every source, so it is compiled apart.
 set_source_files_properties(${CMAKE_CURRENT_BINARY_DIR}/core_fingerprint.cc PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)

@@ -1,5 +1,5 @@
 // What a member is told and what it wants done: the whole contract between the pure core and a
-// world (the node process in node/, the virtual world in tools/sim/).
+// world (the node process in node/, the virtual world in tools/backend/simulation/).
 //
 // A world performs the effects of a step in this way:
 //  1. `send_now` leaves at once, to each receiver (multicast.h); `lease_until`, then `transfers`,

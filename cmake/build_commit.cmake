@@ -8,7 +8,7 @@ if(GIT)
     set(commit ${found})
   endif()
 endif()
-file(CONFIGURE OUTPUT ${OUTPUT} @ONLY CONTENT "#include \"tools/failsim/build_commit.h\"
+file(CONFIGURE OUTPUT ${OUTPUT} @ONLY CONTENT "#include \"tools/cli/build_commit.h\"
 
 std::string_view failsim::cli::build_commit() {
   return \"${commit}\";

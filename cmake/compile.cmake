@@ -16,8 +16,8 @@ set(standard_headers
 set(core_headers
   cluster/base/random.h cluster/base/units.h cluster/effects.h cluster/fault/order.h cluster/member.h)
 set(json_headers <boost/json/parse.hpp> <boost/json/serialize.hpp> <boost/json/value.hpp>)
-set(simulation_headers tools/scenario/outcome.h tools/scenario/scenario.h tools/sim/world.h)
-set(client_headers tools/client/client.h tools/client/errors.h tools/client/output.h)
+set(simulation_headers tools/scenario/outcome.h tools/scenario/scenario.h tools/backend/simulation/world.h)
+set(client_headers tools/backend/client/client.h tools/base/errors.h tools/backend/client/output.h)
 
 # Adds the target `name`, which precompiles the headers that follow.
 function(failsim_precompile name)

@@ -2,7 +2,7 @@
 include(GNUInstallDirs)
 
 install(TARGETS failsim)
-# Started by failsim, not by people: tools/launcher/birth.cc looks for it here.
+# Started by failsim, not by people: tools/backend/processes/birth.cc looks for it here.
 install(TARGETS failsim-node failsim-remote failsim-paths DESTINATION libexec/failsim)
 
 # The manual page is what the program says of itself.
@@ -18,7 +18,7 @@ add_custom_command(OUTPUT ${made}/changelog.gz
 add_custom_target(installed_files ALL DEPENDS ${made}/failsim.1.gz ${made}/changelog.gz)
 install(FILES ${made}/failsim.1.gz DESTINATION ${CMAKE_INSTALL_MANDIR}/man1)
 
-set(completion ${PROJECT_SOURCE_DIR}/tools/failsim/completion)
+set(completion ${PROJECT_SOURCE_DIR}/tools/cli/completion)
 install(FILES ${completion}/failsim.bash RENAME failsim
   DESTINATION ${CMAKE_INSTALL_DATADIR}/bash-completion/completions)
 install(FILES ${completion}/_failsim DESTINATION ${CMAKE_INSTALL_DATADIR}/zsh/vendor-completions)
@@ -34,11 +34,11 @@ set(shared_files
   docs
   tests/examples=${CMAKE_INSTALL_DOCDIR}/examples
   tests/scenarios=${data}/scenarios
-  tools/explore/campaign=${data}/campaign
-  tools/monitoring=${data}/monitoring
-  tools/powershell=${data}/powershell
-  tools/sweep/overrides=${data}/sweep
-  tools/whatif/clusters=${data}/clusters)
+  tools/analysis/explore/campaign=${data}/campaign
+  tools/windows/monitoring=${data}/monitoring
+  tools/windows/powershell=${data}/powershell
+  tools/analysis/sweep/overrides=${data}/sweep
+  tools/analysis/whatif/clusters=${data}/clusters)
 string(CONFIGURE [[
   execute_process(COMMAND mktemp -d
     OUTPUT_VARIABLE stage OUTPUT_STRIP_TRAILING_WHITESPACE COMMAND_ERROR_IS_FATAL ANY)

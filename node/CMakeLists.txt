@@ -3,7 +3,7 @@
 add_library(asio STATIC base/asio.cc)
 target_link_libraries(asio PUBLIC Boost::headers OpenSSL::SSL Threads::Threads project_options)
 
-foreach(part guard hypervisor volume)
+foreach(part model guard hypervisor volume)
   if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/${part}/CMakeLists.txt)
     add_subdirectory(${part})
   endif()

@@ -28,7 +28,7 @@ function(failsim_test name)
   set_property(DIRECTORY APPEND PROPERTY TEST_INCLUDE_FILES ${labels})
 endfunction()
 
-foreach(part planted lint model cluster storage node sim scenarios tools e2e powershell clients examples docs fuzz)
+foreach(part planted lint model cluster storage node scenarios tools e2e powershell clients examples docs fuzz)
   if(part MATCHES "e2e|powershell|clients|examples|docs" AND SANITIZE)
     continue()  # too slow for a cluster that declares a node Down after 750 ms
   endif()

@@ -1,4 +1,7 @@
-foreach(part check sim client launcher report recording matrix scenario scenario/processes explore whatif
-    watch sweep remote failsim benchmark)
+foreach(part base check check/report
+    backend/client backend/processes backend/processes/recording backend/simulation backend/cluster_file
+    scenario scenario/processes
+    analysis/explore analysis/matrix analysis/whatif analysis/watch analysis/sweep
+    windows/gateway cli dev/benchmark)
   add_subdirectory(${part})
 endforeach()

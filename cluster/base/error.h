@@ -73,7 +73,7 @@ enum class Code : std::uint32_t {
 };
 
 // Exit statuses of the command line that errors have; what each means says
-// tools/failsim/exit_codes.cc.
+// tools/cli/exit_codes.cc.
 inline constexpr int kExitFailed = 1;
 inline constexpr int kExitUsage = 64;
 inline constexpr int kExitNotReachable = 69;

@@ -2,7 +2,7 @@
 // scenario language, the searches and the documentation all derive from this table.
 //
 // The core has no hooks for faults. This is their vocabulary only; the worlds perform them: the
-// virtual world in tools/sim, the process world at the seams of node/ and in the launcher. What a
+// virtual world in tools/backend/simulation, the process world at the seams of node/ and in the launcher. What a
 // world cannot do it refuses with a sentence; nothing is silently ignored.
 #pragma once
 

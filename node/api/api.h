@@ -17,9 +17,6 @@
 #include <boost/json/fwd.hpp>
 
 #include "cluster/base/error.h"
-#include "cluster/model/model.h"
-#include "cluster/model/put.h"
-#include "cluster/model/wql.h"
 #include "cluster/property/property_table.h"
 #include "cluster/proto/command.pb.h"
 #include "cluster/proto/message.pb.h"
@@ -30,6 +27,9 @@
 #include "node/api/service.h"
 #include "node/api/waiters.h"
 #include "node/http/server.h"
+#include "node/model/model.h"
+#include "node/model/put.h"
+#include "node/model/wql.h"
 
 namespace failsim::node {
 

@@ -4,12 +4,12 @@
 #include <boost/json/serialize.hpp>
 
 #include "cluster/base/units.h"
-#include "cluster/model/classes.h"
-#include "cluster/model/condition.h"
 #include "cluster/request/words.h"
 #include "node/api/api.h"
 #include "node/api/model_json.h"
 #include "node/api/render.h"
+#include "node/model/classes.h"
+#include "node/model/condition.h"
 
 namespace failsim::node {
 namespace {

@@ -7,7 +7,6 @@
 
 #include "cluster/apply/apply.h"
 #include "cluster/base/unicode.h"
-#include "cluster/model/method.h"
 #include "cluster/property/clusprop.h"
 #include "cluster/state/functional_level.h"
 #include "cluster/state/networks.h"
@@ -16,6 +15,7 @@
 #include "cluster/state/resource_view.h"
 #include "node/api/api.h"
 #include "node/api/render.h"
+#include "node/model/method.h"
 
 namespace failsim::node {
 namespace {

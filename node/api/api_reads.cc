@@ -8,7 +8,6 @@
 #include <boost/json/serialize.hpp>
 #include <boost/json/value.hpp>
 
-#include "cluster/model/classes.h"
 #include "cluster/state/object_name.h"
 #include "node/api/api.h"
 #include "node/api/metrics.h"
@@ -18,6 +17,7 @@
 #include "node/api/vm_list.h"
 #include "node/api/windows_metrics.h"
 #include "node/http/error_json.h"
+#include "node/model/classes.h"
 
 namespace failsim::node {
 namespace {

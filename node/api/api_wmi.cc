@@ -6,12 +6,12 @@
 #include <boost/json/serialize.hpp>
 
 #include "cluster/base/units.h"
-#include "cluster/model/classes.h"
-#include "cluster/model/put.h"
 #include "node/api/api.h"
 #include "node/api/fault_requests.h"
 #include "node/api/wmi_json.h"
 #include "node/http/error_json.h"
+#include "node/model/classes.h"
+#include "node/model/put.h"
 
 namespace failsim::node {
 

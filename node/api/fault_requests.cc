@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "cluster/model/model.h"
 #include "cluster/property/property_table.h"
+#include "node/model/model.h"
 
 namespace failsim::node {
 

@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "cluster/model/wmi.h"
 #include "node/api/arguments.h"
+#include "node/model/wmi.h"
 
 namespace failsim::node {
 namespace {

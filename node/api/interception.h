@@ -1,4 +1,5 @@
-// Lets a fault sweep see and change the requests of the HTTP API (tools/sweep/interceptor.h).
+// Lets a fault sweep see and change the requests of the HTTP API
+// (tools/analysis/sweep/interceptor.h).
 //
 // For each request, the node connects to a SOCK_SEQPACKET socket in the cluster's directory. If
 // nobody listens, the request is served as usual. Otherwise the node sends two JSON messages, and

@@ -1,8 +1,8 @@
 #include "node/api/model_json.h"
 
-#include "cluster/model/method.h"
 #include "node/api/json_words.h"
 #include "node/base/time_text.h"
+#include "node/model/method.h"
 
 namespace failsim::node {
 namespace {

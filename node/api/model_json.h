@@ -1,11 +1,11 @@
-// Writes the objects of the object model (cluster/model/model.h), and the model itself, as JSON.
+// Writes the objects of the object model (node/model/model.h), and the model itself, as JSON.
 #pragma once
 
 #include <boost/json/array.hpp>
 #include <boost/json/object.hpp>
 #include <boost/json/value.hpp>
 
-#include "cluster/model/model.h"
+#include "node/model/model.h"
 
 namespace failsim::node {
 

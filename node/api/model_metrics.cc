@@ -1,7 +1,7 @@
 #include "node/api/model_metrics.h"
 
 #include "cluster/base/unicode.h"
-#include "cluster/model/wmi.h"
+#include "node/model/wmi.h"
 
 namespace failsim::node {
 namespace {

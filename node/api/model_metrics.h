@@ -1,8 +1,8 @@
 // Writes the metrics that the classes of the object model declare.
 #pragma once
 
-#include "cluster/model/model.h"
 #include "node/api/exposition.h"
+#include "node/model/model.h"
 
 namespace failsim::node {
 

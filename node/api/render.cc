@@ -5,7 +5,6 @@
 #include "cluster/base/time.h"
 #include "cluster/event/event_record.h"
 #include "cluster/migration/migration_state.h"
-#include "cluster/model/classes.h"
 #include "cluster/state/migration_check.h"
 #include "cluster/state/migration_queue.h"
 #include "cluster/state/node_ids.h"
@@ -13,6 +12,7 @@
 #include "node/api/json_words.h"
 #include "node/api/model_json.h"
 #include "node/base/time_text.h"
+#include "node/model/classes.h"
 
 namespace failsim::node::render {
 namespace {

@@ -15,11 +15,11 @@
 #include "cluster/base/time.h"
 #include "cluster/effects.h"
 #include "cluster/membership/quorum_view.h"
-#include "cluster/model/model.h"
 #include "cluster/proto/command.pb.h"
 #include "cluster/proto/message.pb.h"
 #include "cluster/state/cluster_state.h"
 #include "cluster/windows_log.h"
+#include "node/model/model.h"
 #include "node/transport/admission.h"
 
 namespace failsim::node {

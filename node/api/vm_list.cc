@@ -6,8 +6,8 @@
 
 #include <boost/json/serialize.hpp>
 
-#include "cluster/model/classes.h"
 #include "node/api/model_json.h"
+#include "node/model/classes.h"
 
 namespace failsim::node {
 namespace {

@@ -5,8 +5,8 @@
 
 #include "cluster/base/units.h"
 #include "cluster/hardware/hardware.h"
-#include "cluster/model/classes.h"
 #include "cluster/state/vm_hardware.h"
+#include "node/model/classes.h"
 
 namespace failsim::node {
 namespace {

@@ -3,7 +3,7 @@
 
 #include <boost/json/object.hpp>
 
-#include "cluster/model/wmi.h"
+#include "node/model/wmi.h"
 
 namespace failsim::node {
 

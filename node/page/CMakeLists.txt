@@ -4,7 +4,7 @@ set(files
   filter.js grid.js health.js history.js links.js listing.js main.js map.js menus.js migration_faults.js migrations.js
   news.js query.js state.js tables.js timeline.js wording.js)
 list(TRANSFORM files PREPEND ${CMAKE_CURRENT_SOURCE_DIR}/files/)
-list(APPEND files ${PROJECT_SOURCE_DIR}/tools/report/page/lanes.js)
+list(APPEND files ${PROJECT_SOURCE_DIR}/tools/check/report/page/lanes.js)
 set(embedded ${CMAKE_CURRENT_BINARY_DIR}/files.cc)
 add_custom_command(
   OUTPUT ${embedded}

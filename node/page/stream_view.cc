@@ -7,10 +7,10 @@
 
 #include <boost/json/serialize.hpp>
 
-#include "cluster/model/classes.h"
 #include "cluster/state/volumes.h"
 #include "node/api/model_json.h"
 #include "node/api/render.h"
+#include "node/model/classes.h"
 
 namespace failsim::node {
 namespace {

@@ -65,7 +65,7 @@ def measure_commands(lab, minutes):
 def measure_start(home):
     """Compares with a bare PowerShell in turns, without the settings of .NET that the tests use."""
     environment = {name: value for name, value in os.environ.items() if not name.startswith("DOTNET_") or name == "DOTNET_ROOT"}
-    environment["PSModulePath"] = str(pathlib.Path(__file__).parents[2] / "tools/powershell")
+    environment["PSModulePath"] = str(pathlib.Path(__file__).parents[2] / "tools/windows/powershell")
 
     def powershell(script):
         run(os.environ["PWSH"], "-NoProfile", "-NonInteractive", "-Command", script, env=environment, check=True)

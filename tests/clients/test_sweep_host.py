@@ -9,7 +9,7 @@ import pytest
 
 from lab import run
 
-POWER_COMMAND = pathlib.Path(__file__).resolve().parents[2] / "tools/sweep/overrides/power-command"
+POWER_COMMAND = pathlib.Path(__file__).resolve().parents[2] / "tools/analysis/sweep/overrides/power-command"
 LOOK_UP = "$name = $env:COMPUTERNAME; $null = Get-Item /; $name, (Get-Command Re*t-Computer -ListImported).Count, " \
           "(Get-Command Restart-Computer).Source, (Get-Command Stop-Computer).Source, $env:ComputerName -join ' '"
 

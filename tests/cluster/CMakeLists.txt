@@ -13,8 +13,7 @@ failsim_test(units_test
   LIBS cluster
   LABELS unit)
 
-foreach(part request vm property state planner raft membership migration leader fault member wire
-    model)
+foreach(part request vm property state planner raft membership migration leader fault member wire)
   if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/${part}/CMakeLists.txt)
     add_subdirectory(${part})
   endif()

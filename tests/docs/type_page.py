@@ -130,7 +130,7 @@ def isolated_environment(scratch, programs, page):
     path = [str(Path(program).parent) for program in programs] + [os.environ["PATH"]]
     return environment | {
         "PATH": os.pathsep.join(path), "TYPED_PAGE": str(page), "BROWSER": "true", "NO_COLOR": "1",
-        "LC_ALL": "C.UTF-8", "PSModulePath": str(ROOT / "tools/powershell"),
+        "LC_ALL": "C.UTF-8", "PSModulePath": str(ROOT / "tools/windows/powershell"),
         "POWERSHELL_TELEMETRY_OPTOUT": "1", "POWERSHELL_UPDATECHECK": "Off"}
 
 

@@ -9,7 +9,7 @@
 #include <unistd.h>
 
 #include "tests/e2e/running_cluster.h"
-#include "tools/client/process.h"
+#include "tools/base/process.h"
 
 namespace failsim::test {
 namespace {

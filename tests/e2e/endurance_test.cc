@@ -6,7 +6,7 @@
 #include <random>
 
 #include "tests/e2e/running_cluster.h"
-#include "tools/client/errors.h"
+#include "tools/base/errors.h"
 
 namespace failsim::test {
 namespace {

@@ -1,6 +1,6 @@
 // Named points in node processes: a fault exactly there, with what the protocol promises then.
 #include "tests/e2e/running_cluster.h"
-#include "tools/client/nodes.h"
+#include "tools/backend/client/nodes.h"
 
 namespace failsim::test {
 namespace {

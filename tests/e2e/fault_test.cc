@@ -6,7 +6,7 @@
 #include "cluster/fault/kind.h"
 #include "cluster/fault/value.h"
 #include "tests/e2e/running_cluster.h"
-#include "tools/client/nodes.h"
+#include "tools/backend/client/nodes.h"
 
 namespace failsim::test {
 namespace {

@@ -3,7 +3,7 @@
 #include <chrono>
 
 #include "tests/e2e/running_cluster.h"
-#include "tools/launcher/birth.h"
+#include "tools/backend/processes/birth.h"
 
 namespace failsim::test {
 namespace {

@@ -1,5 +1,5 @@
 // After a migration, however it ended, neither side holds what it did not hold before.
-#include "tools/benchmark/leftovers.h"
+#include "tools/dev/benchmark/leftovers.h"
 
 #include "tests/e2e/running_cluster.h"
 

@@ -2,8 +2,8 @@
 #include <csignal>
 
 #include "tests/e2e/running_cluster.h"
-#include "tools/client/nodes.h"
-#include "tools/launcher/store_dump.h"
+#include "tools/backend/client/nodes.h"
+#include "tools/backend/processes/store_dump.h"
 
 namespace failsim::test {
 namespace {

@@ -1,6 +1,6 @@
 // Nodes and witnesses that come and go as processes, and clusters that have lost too much.
 #include "tests/e2e/running_cluster.h"
-#include "tools/client/nodes.h"
+#include "tools/backend/client/nodes.h"
 
 namespace failsim::test {
 namespace {

@@ -6,7 +6,7 @@
 #include "storage/observations.h"
 #include "tests/e2e/running_cluster.h"
 #include "tests/file_content.h"
-#include "tools/client/tasks.h"
+#include "tools/backend/client/tasks.h"
 
 namespace failsim::test {
 namespace {

@@ -5,8 +5,8 @@
 #include <unistd.h>
 
 #include "tests/e2e/running_cluster.h"
-#include "tools/client/nodes.h"
-#include "tools/launcher/cluster_network.h"
+#include "tools/backend/client/nodes.h"
+#include "tools/backend/processes/cluster_network.h"
 
 namespace failsim::test {
 namespace {

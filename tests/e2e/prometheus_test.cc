@@ -1,7 +1,7 @@
 // Prometheus as Debian has it, configured as the page says, with our rules and the queries of our
 // board.
 #include "tests/e2e/running_cluster.h"
-#include "tools/client/nodes.h"
+#include "tools/backend/client/nodes.h"
 
 namespace failsim::test {
 namespace {
@@ -23,7 +23,7 @@ class Prometheus : public QuickDetectionTest {
     put("/usr/share/failsim/monitoring/", "");
     put("DIRECTORY", directory_.string());
     put("ADDRESS", description().node_address(1));
-    cli::replace_file(base_ / "alerts.yml", shipped("tools/monitoring/alerts.yml"));
+    cli::replace_file(base_ / "alerts.yml", shipped("tools/windows/monitoring/alerts.yml"));
     cli::replace_file(base_ / "prometheus.yml", text + "global: {evaluation_interval: 500ms}\n");
     return (base_ / "prometheus.yml").string();
   }
@@ -53,7 +53,8 @@ TEST_F(Prometheus, SeesAMigrationAFailoverAndTheEndOfTheQuorum) {
   ASSERT_TRUE(
       finds(R"(windows_mscluster_resourcegroup_owner_node{name="web",node_name="node-2"} == 1)"));
 
-  const json::object board = cli::parse_object(shipped("tools/monitoring/grafana.json")).value();
+  const json::object board =
+      cli::parse_object(shipped("tools/windows/monitoring/grafana.json")).value();
   for (const json::value& panel : board.at("panels").as_array()) {
     const std::string query = text_in(panel.at("targets").at(0).as_object(), "expr");
     ASSERT_TRUE(finds(query)) << query;

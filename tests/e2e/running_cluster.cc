@@ -6,8 +6,8 @@
 
 #include <unistd.h>
 
-#include "tools/client/nodes.h"
-#include "tools/launcher/launcher.h"
+#include "tools/backend/client/nodes.h"
+#include "tools/backend/processes/launcher.h"
 
 namespace failsim::test {
 namespace {

@@ -14,9 +14,9 @@
 
 #include "tests/temporary_directory.h"
 #include "tests/tools/program.h"
-#include "tools/client/client.h"
-#include "tools/client/directory.h"
-#include "tools/client/json.h"
+#include "tools/backend/client/client.h"
+#include "tools/backend/client/directory.h"
+#include "tools/base/json.h"
 
 namespace failsim::test {
 

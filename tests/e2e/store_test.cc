@@ -4,8 +4,8 @@
 #include <iterator>
 
 #include "tests/e2e/running_cluster.h"
-#include "tools/client/nodes.h"
-#include "tools/launcher/birth.h"
+#include "tools/backend/client/nodes.h"
+#include "tools/backend/processes/birth.h"
 
 namespace failsim::test {
 namespace {

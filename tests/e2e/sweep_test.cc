@@ -165,7 +165,7 @@ TEST_F(FaultSweep, StopsAtItsBudget) {
 }
 
 TEST_F(FaultSweep, RunsInTheShardsOfACampaign) {
-  const std::string scripts = FAILSIM_SOURCE_DIR "/tools/explore/campaign/";
+  const std::string scripts = FAILSIM_SOURCE_DIR "/tools/analysis/explore/campaign/";
   const std::string out = (base_ / "campaign").string();
   for (const char* index : {"0", "1"}) {
     const Outcome shard = run_program(

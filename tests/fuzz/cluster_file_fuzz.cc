@@ -6,9 +6,9 @@
 
 #include "cluster/base/units.h"
 #include "tests/fuzz/target.h"
-#include "tools/whatif/cluster_file.h"
-#include "tools/whatif/cluster_input.h"
-#include "tools/whatif/outlook.h"
+#include "tools/analysis/whatif/outlook.h"
+#include "tools/backend/cluster_file/cluster_file.h"
+#include "tools/backend/cluster_file/cluster_input.h"
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   using namespace failsim;

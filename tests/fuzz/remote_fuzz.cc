@@ -3,16 +3,16 @@
 
 #include <string>
 
-#include "cluster/model/condition.h"
+#include "node/model/condition.h"
 #include "tests/fuzz/target.h"
-#include "tools/remote/shell/path_translation.h"
-#include "tools/remote/shell/sandbox_paths.h"
-#include "tools/remote/shell/single_cmdlet.h"
-#include "tools/remote/text.h"
-#include "tools/remote/wsman/envelope.h"
-#include "tools/remote/wsman/filter.h"
-#include "tools/remote/wsman/login.h"
-#include "tools/remote/wsman/psrp.h"
+#include "tools/windows/gateway/shell/path_translation.h"
+#include "tools/windows/gateway/shell/sandbox_paths.h"
+#include "tools/windows/gateway/shell/single_cmdlet.h"
+#include "tools/windows/gateway/text.h"
+#include "tools/windows/gateway/wsman/envelope.h"
+#include "tools/windows/gateway/wsman/filter.h"
+#include "tools/windows/gateway/wsman/login.h"
+#include "tools/windows/gateway/wsman/psrp.h"
 
 namespace failsim::remote {
 namespace {

@@ -10,14 +10,14 @@ set -euo pipefail
 export LC_ALL=C  # Matching bytes is several times faster than matching characters.
 cd "$1"
 
-pure=(cluster tools/check tools/report tools/sim tools/explore)
+pure=(cluster node/model tools/check tools/backend/simulation tools/analysis/explore)
 # Where runs are written to; and the command around the worlds, which runs seeds side by side and
 # says how long they took.
 not_pure=(tools/check/history_reader.cc tools/check/history_writer.cc
-  tools/report/run_directory.h tools/report/run_directory.cc
-  tools/report/run_recorder.h tools/report/run_recorder.cc
-  tools/explore/campaign.h tools/explore/campaign.cc tools/explore/explore.cc
-  tools/explore/one_seed.cc tools/explore/report.cc tools/explore/assertion.cc)
+  tools/check/report/run_directory.h tools/check/report/run_directory.cc
+  tools/check/report/run_recorder.h tools/check/report/run_recorder.cc
+  tools/analysis/explore/campaign.h tools/analysis/explore/campaign.cc tools/analysis/explore/explore.cc
+  tools/analysis/explore/one_seed.cc tools/analysis/explore/report.cc tools/analysis/explore/assertion.cc)
 
 forbidden=(
   '\bunordered_\w+'                 # iteration order differs between libraries
@@ -40,20 +40,10 @@ layers=(
   'cluster: cluster/'
   'storage: storage/ cluster/'
   'node: node/ storage/ cluster/'
-  'tools/check: tools/check/ cluster/'
+  'tools/check: tools/check/ tools/base/markup.h cluster/'
   'tools/check/invariants: tools/check/invariants/ cluster/'
-  'tools/report: tools/report/ tools/check/ cluster/'
-  'tools/sim: tools/sim/ tools/report/ tools/check/ storage/ cluster/'
-  'tools/client: tools/client/ tools/check/wording.h node/base/ node/guard/ cluster/'
-  'tools/launcher: tools/launcher/ tools/client/ node/base/ node/guard/ node/api/routes.h storage/ cluster/'
-  'tools/recording: tools/recording/ node/loop/release_queue.h tools/client/ tools/report/ tools/check/ storage/ cluster/'
-  'tools/scenario: tools/scenario/ tools/launcher/ tools/recording/ tools/client/ tools/sim/ tools/report/ tools/check/ storage/ cluster/'
-  'tools/scenario/virtual: tools/scenario/ tools/sim/ tools/report/ tools/check/ storage/ cluster/'
-  'tools/explore: tools/explore/ tools/scenario/ tools/sim/ tools/report/ tools/check/ storage/ cluster/'
-  'tools/whatif: tools/whatif/ tools/scenario/ tools/launcher/ tools/client/ tools/sim/ tools/report/ tools/check/ cluster/'
-  'tools/remote: tools/remote/ tools/launcher/ tools/client/ node/ storage/ cluster/'
-  'tools/watch: tools/watch/ tools/scenario/ tools/launcher/ tools/recording/ tools/client/ tools/sim/ node/ cluster/'
-  'tools/sweep: tools/sweep/ tools/watch/ tools/scenario/ tools/launcher/ tools/client/ tools/report/ tools/check/ node/ storage/ cluster/'
+  'node/model: node/model/ cluster/'
+  'tools/backend/simulation: tools/backend/simulation/ tools/check/ storage/ cluster/'
 )
 
 # order TOP FOLDER...: each folder of TOP may include itself, the folders before it, and $below.
@@ -65,12 +55,13 @@ order() {
   done
 }
 below=''
-order cluster proto base event raft wire migration property vm hardware state apply planner request model membership leader
+order cluster proto base event raft wire migration property vm hardware state apply planner request membership leader
 # The files beside the folders are the contract between a member and its caller.
 below+=' cluster/[a-z_]+[.]h'
 order cluster fault member
 below='cluster/ storage/'
-order node base guard http transport volume hypervisor loop faults api page runtime
+order node model base guard http transport volume hypervisor loop faults api page runtime
+order tools base check backend scenario analysis windows cli dev
 
 # The code of files, each line after "file:line:" and a tab: comments gone, literals empty, includes
 # kept.

@@ -6,7 +6,7 @@ set -euo pipefail
 lint=$1
 tree=$(mktemp -d)
 trap 'rm -rf "$tree"' EXIT
-mkdir -p "$tree"/{cluster/raft,node/http,storage,tools/sim}
+mkdir -p "$tree"/{cluster/raft,node/http,storage,tools/backend/simulation}
 
 # expect COUNT WHAT: so many findings in the tree as it stands.
 expect() {
@@ -51,9 +51,9 @@ expect 1 "a proto file"
 rm "$tree/cluster/a.proto"
 
 echo '#include "node/runtime.h"' >"$tree/cluster/a.h"
-echo '#include "tools/sim/world.h"' >"$tree/node/a.h"
+echo '#include "tools/backend/simulation/world.h"' >"$tree/node/a.h"
 echo '#include "node/runtime.h"' >"$tree/storage/a.h"
-echo '#include "node/runtime.h"' >"$tree/tools/sim/a.h"
+echo '#include "node/runtime/runtime.h"' >"$tree/tools/backend/simulation/a.h"
 expect 4 "includes from a layer above"
 
 echo '#include "cluster/base/ids.h"' >"$tree/cluster/a.h"

@@ -1,4 +1,4 @@
-foreach(part guard volume hypervisor runtime transport api faults)
+foreach(part model guard volume hypervisor runtime transport api faults)
   if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/${part}/CMakeLists.txt)
     add_subdirectory(${part})
   endif()

@@ -1,7 +1,7 @@
 # The table that lets a program plant bugs (cluster/base/mistakes.h), and the command line with that table.
 add_library(planted_table OBJECT table.cc)
 target_link_libraries(planted_table PRIVATE project_options)
-add_executable(failsim-planted ${PROJECT_SOURCE_DIR}/tools/failsim/main.cc)
+add_executable(failsim-planted ${PROJECT_SOURCE_DIR}/tools/cli/main.cc)
 target_link_libraries(failsim-planted PRIVATE allocator planted_table failsim_cli)
 
 # The bug that tests/e2e/endurance_test.cc plants in real processes.

@@ -12,7 +12,7 @@
 #include <gtest/gtest.h>
 
 #include "cluster/base/mistakes.h"
-#include "tools/explore/draw.h"
+#include "tools/analysis/explore/draw.h"
 
 namespace failsim::explore {
 namespace {

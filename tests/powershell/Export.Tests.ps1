@@ -4,7 +4,7 @@ using namespace System.Management.Automation.Language
 Describe 'Export' {
     BeforeAll {
         Restore-Lab
-        $script = "$PSScriptRoot/../../tools/powershell/Export-FailsimCluster.ps1"
+        $script = "$PSScriptRoot/../../tools/windows/powershell/Export-FailsimCluster.ps1"
         $settings = ('Priority', '3000', '2000'), ('AntiAffinityClassNames', "it's: #1", ''),
             ('PossibleOwners', 'node-1;node-3', ''), ('SameNodeRules', 'pair', '')
         $null = foreach ($one in $settings) { Invoke-Failsim property set group/web $one[0] $one[1] }

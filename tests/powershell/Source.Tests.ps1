@@ -6,7 +6,7 @@ Describe 'Source' {
 
     It 'parses, and has typed parameters and approved verbs' {
         $verbs = (Get-Verb).Verb
-        $files = Get-ChildItem "$root/tools/powershell", "$root/tests/clients", $PSScriptRoot -Recurse -Include *.ps1, *.psm1
+        $files = Get-ChildItem "$root/tools/windows/powershell", "$root/tests/clients", $PSScriptRoot -Recurse -Include *.ps1, *.psm1
         $files.Count | Should -BeGreaterThan 40
         $findings = foreach ($file in $files) {
             $errors = $null
@@ -22,7 +22,7 @@ Describe 'Source' {
     }
 
     It 'of <_> has the cmdlets that its manifest and the manual name' -ForEach 'FailoverClusters', 'Hyper-V', 'ClusterAwareUpdating', 'Failsim' {
-        $listed = (Import-PowerShellDataFile "$root/tools/powershell/$_/$_.psd1").FunctionsToExport
+        $listed = (Import-PowerShellDataFile "$root/tools/windows/powershell/$_/$_.psd1").FunctionsToExport
         $defined = & (Get-Module $_) { Get-ChildItem function: } | Where-Object ModuleName -eq $_ | Where-Object CmdletBinding
         Compare-Object $listed $defined.Name | Should -BeNullOrEmpty
         $manual = Get-Content "$root/docs/how-to/powershell.md" -Raw
@@ -30,7 +30,7 @@ Describe 'Source' {
     }
 
     It 'lists as missing only what is missing, and the page is current' {
-        $missing = Import-PowerShellDataFile "$root/tools/powershell/lib/missing.psd1"
+        $missing = Import-PowerShellDataFile "$root/tools/windows/powershell/lib/missing.psd1"
         Get-Command -Module FailoverClusters, Hyper-V | Where-Object Name -In $missing.Cmdlets.Values.ForEach({ $_ }) | Should -BeNullOrEmpty
         Restore-Lab
         $objects = @(Get-Cluster; Get-ClusterNode; Get-ClusterGroup; Get-ClusterResource; Get-ClusterNetworkInterface; Get-VM; Get-VMHost

@@ -7,7 +7,7 @@ function Start-Gateway([string] $Disk) {
     $listener.Start()
     $start = [Diagnostics.ProcessStartInfo]::new('bash', [string[]] (
             '-c', 'exec pwsh -NoLogo -NoProfile -NonInteractive -File "$1" 3<>"/dev/tcp/127.0.0.1/$2" </dev/null', 'bash',
-            "$PSScriptRoot/../../tools/powershell/host/host.ps1", $listener.LocalEndpoint.Port))
+            "$PSScriptRoot/../../tools/windows/powershell/host/host.ps1", $listener.LocalEndpoint.Port))
     $start.WorkingDirectory = $Disk
     foreach ($name in @($start.Environment.Keys) -eq 'COMPUTERNAME') { $null = $start.Environment.Remove($name) }
     $variables = @{ HOME = $Disk; XDG_STATE_HOME = $Disk; FAILSIM_CHANNEL = 3; COMPUTERNAME = 'node-1'; USERNAME = 'operator' }

@@ -1,5 +1,5 @@
 # Prints docs/reference/missing.md.
-$missing = Import-PowerShellDataFile "$PSScriptRoot/../../tools/powershell/lib/missing.psd1"
+$missing = Import-PowerShellDataFile "$PSScriptRoot/../../tools/windows/powershell/lib/missing.psd1"
 
 function Format-Row([hashtable] $Table) {
     foreach ($key in $Table.Keys | Sort-Object) { "| $($key -replace '^(Microsoft|Failsim)\..*\.') | ``$($Table[$key] -join '`, `')`` |" }
@@ -7,7 +7,7 @@ function Format-Row([hashtable] $Table) {
 
 '# What the PowerShell modules lack'
 ''
-'`tests/powershell/missing_page.ps1` prints this page from `tools/powershell/lib/missing.psd1`. `failsim coverage` counts'
+'`tests/powershell/missing_page.ps1` prints this page from `tools/windows/powershell/lib/missing.psd1`. `failsim coverage` counts'
 'each use of a missing cmdlet, parameter or listed property behind the gateway.'
 ''
 '## Cmdlets'

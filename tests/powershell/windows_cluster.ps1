@@ -109,4 +109,4 @@ function Get-VMSwitch([string] $ComputerName) {
 
 Import-Module Microsoft.PowerShell.Management, Microsoft.PowerShell.Utility
 $PSModuleAutoLoadingPreference = 'None'
-& "$PSScriptRoot/../../tools/powershell/Export-FailsimCluster.ps1" -Path $Path -Anonymize:$Anonymize
+& "$PSScriptRoot/../../tools/windows/powershell/Export-FailsimCluster.ps1" -Path $Path -Anonymize:$Anonymize

@@ -4,8 +4,8 @@
 # namespaces, so that no process or mount outlives it. `work` is an empty directory that is deleted afterwards.
 # shellcheck shell=bash
 
-source "$(dirname "${BASH_SOURCE[0]}")/../../tools/lib.sh"
-source "$(dirname "${BASH_SOURCE[0]}")/../../tools/debian.sh"
+source "$(dirname "${BASH_SOURCE[0]}")/../../tools/dev/lib.sh"
+source "$(dirname "${BASH_SOURCE[0]}")/../../tools/dev/debian.sh"
 shopt -s inherit_errexit
 export PATH=$PATH:/usr/sbin:/sbin NO_COLOR=1
 exec </dev/null

@@ -1,42 +1,42 @@
 failsim_test(failsim_cli_test
   SOURCES
-    aliases_test.cc
-    bench_figures_test.cc
-    check_test.cc
-    children_test.cc
-    cluster_network_test.cc
-    command_line_test.cc
-    complete_test.cc
-    csv_test.cc
-    gateway_test.cc
-    named_verb_test.cc
-    node_logs_test.cc
-    output_test.cc
-    packet_faults_test.cc
-    packet_rules_test.cc
-    pages_test.cc
-    vm_page_test.cc
-    process_faults_test.cc
-    process_test.cc
     program.cc
-    promises_test.cc
-    readable_test.cc
-    registry_test.cc
-    replay_test.cc
-    recorded_writes_test.cc
-    retelling_test.cc
-    row_filter_test.cc
-    search_command_test.cc
-    shutdown_test.cc
-    side_by_side_test.cc
-    silence_test.cc
-    simulate_test.cc
-    status_text_test.cc
-    store_damage_test.cc
-    sweep_test.cc
-    table_test.cc
-    group_history_test.cc
-    vm_table_test.cc
+    analysis/sweep_test.cc
+    backend/client/output_test.cc
+    backend/client/registry_test.cc
+    backend/client/silence_test.cc
+    backend/processes/children_test.cc
+    backend/processes/cluster_network_test.cc
+    backend/processes/gateway_test.cc
+    backend/processes/node_logs_test.cc
+    backend/processes/packet_faults_test.cc
+    backend/processes/packet_rules_test.cc
+    backend/processes/process_faults_test.cc
+    backend/processes/recorded_writes_test.cc
+    backend/processes/replay_test.cc
+    backend/processes/retelling_test.cc
+    backend/processes/shutdown_test.cc
+    backend/processes/store_damage_test.cc
+    base/csv_test.cc
+    base/process_test.cc
+    base/readable_test.cc
+    base/table_test.cc
+    cli/aliases_test.cc
+    cli/check_test.cc
+    cli/command_line_test.cc
+    cli/complete_test.cc
+    cli/group_history_test.cc
+    cli/named_verb_test.cc
+    cli/pages_test.cc
+    cli/promises_test.cc
+    cli/row_filter_test.cc
+    cli/search_command_test.cc
+    cli/side_by_side_test.cc
+    cli/simulate_test.cc
+    cli/status_text_test.cc
+    cli/vm_page_test.cc
+    cli/vm_table_test.cc
+    dev/bench_figures_test.cc
   LIBS bench_figures failsim_cli http_routes
   LABELS unit)
 target_compile_definitions(failsim_cli_test PRIVATE
@@ -44,10 +44,11 @@ target_compile_definitions(failsim_cli_test PRIVATE
   FAILSIM_PROMISES="${CMAKE_CURRENT_SOURCE_DIR}/promises"
   FAILSIM_PROGRAM="$<TARGET_FILE:failsim>")
 add_dependencies(failsim_cli_test failsim failsim-node)
+add_subdirectory(backend/simulation)
 add_subdirectory(scenario)
 add_subdirectory(check)
-add_subdirectory(report)
-add_subdirectory(explore)
-add_subdirectory(matrix)
-add_subdirectory(remote)
-add_subdirectory(whatif)
+add_subdirectory(check/report)
+add_subdirectory(analysis/explore)
+add_subdirectory(analysis/matrix)
+add_subdirectory(windows)
+add_subdirectory(analysis/whatif)

@@ -12,7 +12,6 @@ add_library(scenario STATIC
   event_text.cc
   fault_text.cc
   field.cc
-  file_text.cc
   folder.cc
   index.cc
   judge.cc
@@ -22,7 +21,6 @@ add_library(scenario STATIC
   new_folder.cc
   outcome.cc
   own_names.cc
-  problem.cc
   reader.cc
   request_text.cc
   requests.cc
@@ -40,7 +38,5 @@ add_library(scenario STATIC
   virtual/virtual_birth.cc
   virtual/virtual_run.cc
   virtual/watched_condition.cc
-  writer.cc
-  yaml_documents.cc
-  yaml_node.cc)
-target_link_libraries(scenario PUBLIC model sim PRIVATE launcher yaml-cpp project_options)
+  writer.cc)
+target_link_libraries(scenario PUBLIC model sim yaml_files PRIVATE launcher yaml-cpp project_options)

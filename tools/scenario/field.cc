@@ -10,11 +10,11 @@
 #include "cluster/base/units.h"
 #include "cluster/migration/migration_state.h"
 #include "cluster/migration/outcome_words.h"
-#include "cluster/model/classes.h"
 #include "cluster/request/typed.h"
 #include "cluster/request/words.h"
 #include "cluster/state/group_status.h"
 #include "cluster/state/node_trouble.h"
+#include "node/model/classes.h"
 #include "tools/scenario/model_field.h"
 
 namespace failsim::scenario {

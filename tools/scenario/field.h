@@ -11,8 +11,8 @@
 #include <vector>
 
 #include "cluster/base/error.h"
-#include "cluster/model/model.h"
 #include "cluster/property/property_table.h"
+#include "node/model/model.h"
 #include "tools/scenario/version.h"
 
 namespace failsim::scenario {

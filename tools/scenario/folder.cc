@@ -7,7 +7,7 @@
 #include <system_error>
 
 #include "cluster/base/units.h"
-#include "tools/scenario/file_text.h"
+#include "tools/base/file_text.h"
 #include "tools/scenario/lead_up.h"
 #include "tools/scenario/lint.h"
 #include "tools/scenario/yaml.h"

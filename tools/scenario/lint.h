@@ -5,7 +5,7 @@
 
 #include <vector>
 
-#include "tools/scenario/problem.h"
+#include "tools/base/problem.h"
 #include "tools/scenario/scenario.h"
 
 namespace failsim::scenario {

@@ -4,7 +4,7 @@
 #include <map>
 
 #include "cluster/base/unicode.h"
-#include "cluster/model/classes.h"
+#include "node/model/classes.h"
 
 namespace failsim::scenario {
 namespace {

@@ -1,4 +1,4 @@
-// The fields of conditions that are properties of the object model (cluster/model/model.h).
+// The fields of conditions that are properties of the object model (node/model/model.h).
 #pragma once
 
 #include <optional>
@@ -7,7 +7,7 @@
 #include <string_view>
 #include <vector>
 
-#include "cluster/model/model.h"
+#include "node/model/model.h"
 #include "tools/scenario/field.h"
 
 namespace failsim::scenario {

@@ -8,14 +8,14 @@
 #include "cluster/property/value_words.h"
 #include "cluster/request/words.h"
 #include "cluster/state/node_names.h"
-#include "tools/scenario/file_text.h"
+#include "tools/base/file_text.h"
+#include "tools/base/yaml_documents.h"
+#include "tools/base/yaml_node.h"
 #include "tools/scenario/own_names.h"
 #include "tools/scenario/requests.h"
 #include "tools/scenario/setup.h"
 #include "tools/scenario/step_reader.h"
 #include "tools/scenario/yaml.h"
-#include "tools/scenario/yaml_documents.h"
-#include "tools/scenario/yaml_node.h"
 
 namespace failsim::scenario {
 namespace {

@@ -20,6 +20,7 @@
 #include "cluster/base/time.h"
 #include "cluster/fault/order.h"
 #include "cluster/proto/state.pb.h"
+#include "tools/base/problem.h"
 #include "tools/scenario/action.h"
 #include "tools/scenario/condition.h"
 
@@ -28,12 +29,6 @@ namespace failsim::scenario {
 inline constexpr std::size_t kLongestFile = std::size_t{1} << 20;
 inline constexpr std::uint64_t kMostNodes = 16;  // unless it is virtual-only
 inline constexpr std::uint64_t kMostWriters = 8;
-
-// Where something stands in its file; 0 when it was not read from one.
-struct Position {
-  std::uint32_t line = 0;
-  std::uint32_t column = 0;
-};
 
 // What clusters of scenarios are born with unless their settings say otherwise or they name a
 // profile: a node is Down after 750 ms of silence. Everything else is at its default.

@@ -3,8 +3,8 @@
 
 #include <vector>
 
+#include "tools/base/yaml_node.h"
 #include "tools/scenario/scenario.h"
-#include "tools/scenario/yaml_node.h"
 
 namespace failsim::scenario {
 

@@ -6,7 +6,7 @@
 #include <string_view>
 #include <vector>
 
-#include "tools/scenario/problem.h"
+#include "tools/base/problem.h"
 #include "tools/scenario/scenario.h"
 
 namespace failsim::scenario {

@@ -5,9 +5,9 @@
 #include <string>
 #include <vector>
 
-#include "cluster/model/classes.h"
 #include "cluster/request/typed.h"
 #include "cluster/request/words.h"
+#include "node/model/classes.h"
 #include "tests/cluster/state/small_cluster.h"
 
 namespace failsim {

@@ -1,9 +1,9 @@
 // Requests for virtual hardware and disks, and the JSON in which older releases stored them.
 #include <gtest/gtest.h>
 
-#include "cluster/model/method.h"
 #include "cluster/state/disks.h"
 #include "cluster/state/vm_hardware.h"
+#include "node/model/method.h"
 #include "tests/cluster/state/commanded_cluster.h"
 
 namespace failsim {

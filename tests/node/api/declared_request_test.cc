@@ -6,7 +6,7 @@
 #include "cluster/state/functional_level.h"
 #include "tests/cluster/request/drawn.h"
 #include "tests/node/api/asked_api.h"
-#include "tools/client/request_call.h"
+#include "tools/backend/client/request_call.h"
 
 namespace failsim::node {
 namespace {

@@ -5,9 +5,9 @@
 #include <gtest/gtest.h>
 
 #include "cluster/migration/job.h"
-#include "cluster/model/classes.h"
 #include "node/api/model_json.h"
 #include "node/api/render.h"
+#include "node/model/classes.h"
 
 namespace failsim::node {
 namespace {

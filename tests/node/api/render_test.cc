@@ -7,10 +7,10 @@
 #include <gtest/gtest.h>
 
 #include "cluster/migration/progress.h"
-#include "cluster/model/classes.h"
 #include "cluster/vm/vm_state.h"
 #include "node/api/model_json.h"
 #include "node/base/time_text.h"
+#include "node/model/classes.h"
 
 namespace failsim::node {
 namespace {

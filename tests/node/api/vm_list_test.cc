@@ -3,9 +3,9 @@
 #include <boost/json/serialize.hpp>
 #include <gtest/gtest.h>
 
-#include "cluster/model/classes.h"
 #include "cluster/state/job_row.h"
 #include "node/api/model_json.h"
+#include "node/model/classes.h"
 
 namespace failsim::node {
 namespace {

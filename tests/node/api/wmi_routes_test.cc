@@ -1,4 +1,4 @@
-// The routes below /v1/wmi. tests/cluster/model/ tests the classes behind them.
+// The routes below /v1/wmi. tests/node/model/ tests the classes behind them.
 #include "node/api/governing_route.h"
 #include "tests/node/api/asked_api.h"
 

@@ -7,7 +7,7 @@
 
 #include <gtest/gtest.h>
 
-#include "tools/failsim/verb.h"
+#include "tools/cli/verb.h"
 #include "tools/scenario/requests.h"
 
 namespace failsim::scenario {

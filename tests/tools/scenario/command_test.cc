@@ -6,7 +6,7 @@
 #include "tests/file_content.h"
 #include "tests/temporary_directory.h"
 #include "tests/tools/program.h"
-#include "tools/client/json.h"
+#include "tools/base/json.h"
 
 namespace failsim::cli {
 namespace {

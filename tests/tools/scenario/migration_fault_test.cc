@@ -5,9 +5,9 @@
 
 #include "cluster/fault/failpoint.h"
 #include "cluster/state/outages.h"
+#include "tools/backend/simulation/world.h"
 #include "tools/scenario/folder.h"
 #include "tools/scenario/virtual/virtual_run.h"
-#include "tools/sim/world.h"
 
 namespace failsim::scenario {
 namespace {

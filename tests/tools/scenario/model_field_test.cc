@@ -4,8 +4,8 @@
 #include <gtest/gtest.h>
 
 #include "node/api/model_json.h"
-#include "tests/cluster/model/optional_parts.h"
-#include "tests/sim/story.h"
+#include "tests/node/model/optional_parts.h"
+#include "tests/tools/backend/simulation/story.h"
 #include "tools/scenario/condition.h"
 #include "tools/scenario/processes/process_sight.h"
 #include "tools/scenario/virtual/view.h"

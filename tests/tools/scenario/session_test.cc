@@ -6,12 +6,12 @@
 #include <gtest/gtest.h>
 
 #include "cluster/property/clusprop.h"
-#include "tests/sim/story.h"
+#include "tests/tools/backend/simulation/story.h"
+#include "tools/backend/simulation/injector.h"
 #include "tools/scenario/lint.h"
 #include "tools/scenario/requests.h"
 #include "tools/scenario/virtual/virtual_run.h"
 #include "tools/scenario/yaml.h"
-#include "tools/sim/injector.h"
 
 namespace failsim::scenario {
 namespace {

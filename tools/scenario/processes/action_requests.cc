@@ -4,8 +4,8 @@
 
 #include "cluster/base/units.h"
 #include "cluster/migration/job.h"
-#include "tools/client/directory.h"
-#include "tools/client/http.h"
+#include "tools/backend/client/directory.h"
+#include "tools/backend/client/http.h"
 #include "tools/scenario/requests.h"
 
 namespace failsim::cli {

@@ -8,7 +8,7 @@
 
 #include "cluster/base/error.h"
 #include "cluster/base/names.h"
-#include "tools/client/request_call.h"
+#include "tools/backend/client/request_call.h"
 #include "tools/scenario/action.h"
 
 namespace failsim::cli {

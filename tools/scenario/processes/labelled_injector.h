@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "storage/failpoint_board.h"
-#include "tools/launcher/fault_injector.h"
+#include "tools/backend/processes/fault_injector.h"
 #include "tools/scenario/scenario.h"
 
 namespace failsim::cli {

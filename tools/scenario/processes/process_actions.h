@@ -7,7 +7,7 @@
 #include <string>
 
 #include "cluster/base/error.h"
-#include "tools/client/client.h"
+#include "tools/backend/client/client.h"
 #include "tools/scenario/action.h"
 
 namespace failsim::cli {

@@ -3,9 +3,9 @@
 #include "cluster/base/units.h"
 #include "storage/volume.h"
 #include "storage/volume_files.h"
-#include "tools/client/errors.h"
-#include "tools/recording/node_logs.h"
-#include "tools/recording/retelling.h"
+#include "tools/backend/processes/recording/node_logs.h"
+#include "tools/backend/processes/recording/retelling.h"
+#include "tools/base/errors.h"
 
 namespace failsim::cli {
 namespace {

@@ -8,11 +8,11 @@
 #include <vector>
 
 #include "cluster/base/units.h"
-#include "tools/launcher/launcher.h"
+#include "tools/backend/processes/launcher.h"
+#include "tools/base/problem.h"
 #include "tools/scenario/action_plan.h"
 #include "tools/scenario/judge.h"
 #include "tools/scenario/own_names.h"
-#include "tools/scenario/problem.h"
 #include "tools/scenario/processes/labelled_injector.h"
 #include "tools/scenario/processes/process_actions.h"
 #include "tools/scenario/processes/process_reactions.h"

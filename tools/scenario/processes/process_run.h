@@ -8,8 +8,8 @@
 #include <string>
 #include <vector>
 
-#include "tools/client/directory.h"
-#include "tools/recording/retelling.h"
+#include "tools/backend/client/directory.h"
+#include "tools/backend/processes/recording/retelling.h"
 #include "tools/scenario/lead_up.h"
 #include "tools/scenario/scenario.h"
 

@@ -4,8 +4,8 @@
 #include <array>
 
 #include "cluster/event/event_table.h"
-#include "cluster/model/classes.h"
-#include "tools/client/cluster_view.h"
+#include "node/model/classes.h"
+#include "tools/backend/client/cluster_view.h"
 #include "tools/scenario/model_field.h"
 
 namespace failsim::cli {

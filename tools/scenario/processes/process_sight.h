@@ -13,7 +13,7 @@
 
 #include "cluster/base/error.h"
 #include "cluster/base/ids.h"
-#include "tools/client/json.h"
+#include "tools/base/json.h"
 #include "tools/scenario/condition.h"
 #include "tools/scenario/field.h"
 

@@ -5,10 +5,10 @@
 #include <csignal>
 #include <set>
 
-#include "tools/client/nodes.h"
-#include "tools/client/request_call.h"
-#include "tools/client/tasks.h"
-#include "tools/launcher/launcher.h"
+#include "tools/backend/client/nodes.h"
+#include "tools/backend/client/request_call.h"
+#include "tools/backend/client/tasks.h"
+#include "tools/backend/processes/launcher.h"
 #include "tools/scenario/processes/process_actions.h"
 #include "tools/scenario/processes/property_writer.h"
 #include "tools/scenario/setup.h"

@@ -7,7 +7,7 @@
 #include <optional>
 #include <string>
 
-#include "tools/launcher/fault_injector.h"
+#include "tools/backend/processes/fault_injector.h"
 #include "tools/scenario/judge.h"
 #include "tools/scenario/processes/process_watch.h"
 #include "tools/scenario/processes/seen_facts.h"

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "tools/client/errors.h"
+#include "tools/base/errors.h"
 
 namespace failsim::cli {
 namespace {

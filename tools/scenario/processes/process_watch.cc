@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "tools/client/nodes.h"
+#include "tools/backend/client/nodes.h"
 
 namespace failsim::cli {
 namespace {

@@ -8,7 +8,7 @@
 #include <thread>
 #include <vector>
 
-#include "tools/client/client.h"
+#include "tools/backend/client/client.h"
 #include "tools/scenario/processes/process_sight.h"
 
 namespace failsim::cli {

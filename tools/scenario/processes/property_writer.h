@@ -9,7 +9,7 @@
 #include <string>
 #include <thread>
 
-#include "tools/client/client.h"
+#include "tools/backend/client/client.h"
 #include "tools/scenario/action.h"
 #include "tools/scenario/processes/seen_facts.h"
 

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "storage/observations.h"
-#include "tools/recording/retelling.h"
+#include "tools/backend/processes/recording/retelling.h"
 
 namespace failsim::cli {
 

@@ -9,8 +9,8 @@
 #include <string>
 #include <vector>
 
+#include "tools/backend/simulation/injector.h"
 #include "tools/scenario/scenario.h"
-#include "tools/sim/injector.h"
 
 namespace failsim::scenario {
 

@@ -8,10 +8,10 @@
 #include <vector>
 
 #include "cluster/fault/migration_fault.h"
+#include "tools/backend/simulation/world.h"
 #include "tools/scenario/virtual/labelled_faults.h"
 #include "tools/scenario/virtual/operator.h"
 #include "tools/scenario/virtual/view.h"
-#include "tools/sim/world.h"
 
 namespace failsim::scenario {
 

@@ -1,6 +1,6 @@
 // Performs the commands that start and stop processes in a simulation: `node kill`, `node start`,
 // `node stop`, `down` and `up`. Version 2 waits and refuses as the command line does; the
-// counterpart for real processes is tools/launcher/node_commands.h.
+// counterpart for real processes is tools/backend/processes/node_commands.h.
 #pragma once
 
 #include <functional>
@@ -8,10 +8,10 @@
 #include <utility>
 #include <vector>
 
+#include "tools/backend/simulation/injector.h"
 #include "tools/scenario/action.h"
 #include "tools/scenario/virtual/operator.h"
 #include "tools/scenario/virtual/view.h"
-#include "tools/sim/injector.h"
 
 namespace failsim::scenario {
 

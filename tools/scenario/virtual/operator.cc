@@ -5,8 +5,8 @@
 #include <utility>
 #include <vector>
 
+#include "tools/backend/simulation/writer.h"
 #include "tools/check/answer.h"
-#include "tools/sim/writer.h"
 
 namespace failsim::scenario {
 namespace {

@@ -10,7 +10,7 @@
 #include <string>
 
 #include "cluster/proto/command.pb.h"
-#include "tools/sim/world.h"
+#include "tools/backend/simulation/world.h"
 
 namespace failsim::scenario {
 

@@ -3,8 +3,8 @@
 
 #include <optional>
 
+#include "tools/backend/simulation/world.h"
 #include "tools/check/invariants/statement.h"
-#include "tools/sim/world.h"
 
 namespace failsim::scenario {
 

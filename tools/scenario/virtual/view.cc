@@ -7,10 +7,10 @@
 #include "cluster/migration/progress.h"
 #include "cluster/property/property_table.h"
 #include "cluster/state/core_groups.h"
+#include "tools/backend/simulation/transfer.h"
 #include "tools/scenario/condition.h"
 #include "tools/scenario/model_field.h"
 #include "tools/scenario/requests.h"
-#include "tools/sim/transfer.h"
 
 namespace failsim::scenario {
 namespace {

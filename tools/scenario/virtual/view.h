@@ -10,13 +10,13 @@
 
 #include "cluster/member.h"
 #include "cluster/membership/quorum_view.h"
-#include "cluster/model/model.h"
 #include "cluster/proto/state.pb.h"
 #include "cluster/windows_log.h"
+#include "node/model/model.h"
+#include "tools/backend/simulation/world.h"
 #include "tools/scenario/event_tally.h"
 #include "tools/scenario/quorum_latch.h"
 #include "tools/scenario/version.h"
-#include "tools/sim/world.h"
 
 namespace failsim::scenario {
 

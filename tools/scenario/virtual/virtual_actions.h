@@ -6,13 +6,13 @@
 #include <optional>
 
 #include "cluster/migration/job.h"
+#include "tools/backend/simulation/world.h"
 #include "tools/scenario/action.h"
 #include "tools/scenario/action_plan.h"
 #include "tools/scenario/virtual/migration_faults.h"
 #include "tools/scenario/virtual/node_commands.h"
 #include "tools/scenario/virtual/operator.h"
 #include "tools/scenario/virtual/view.h"
-#include "tools/sim/world.h"
 
 namespace failsim::scenario {
 

@@ -5,12 +5,12 @@
 #include <optional>
 #include <string>
 
+#include "tools/backend/simulation/world.h"
 #include "tools/scenario/scenario.h"
 #include "tools/scenario/virtual/operator.h"
 #include "tools/scenario/virtual/view.h"
 #include "tools/scenario/virtual/virtual_actions.h"
 #include "tools/scenario/virtual/virtual_run.h"
-#include "tools/sim/world.h"
 
 namespace failsim::scenario {
 

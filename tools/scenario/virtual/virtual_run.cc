@@ -8,11 +8,13 @@
 #include "cluster/base/units.h"
 #include "cluster/event/event_table.h"
 #include "cluster/state/core_groups.h"
+#include "tools/backend/simulation/recovery.h"
+#include "tools/backend/simulation/writer.h"
+#include "tools/base/problem.h"
 #include "tools/scenario/event_text.h"
 #include "tools/scenario/judge.h"
 #include "tools/scenario/lead_up.h"
 #include "tools/scenario/own_names.h"
-#include "tools/scenario/problem.h"
 #include "tools/scenario/requests.h"
 #include "tools/scenario/virtual/labelled_faults.h"
 #include "tools/scenario/virtual/operator.h"
@@ -21,8 +23,6 @@
 #include "tools/scenario/virtual/virtual_actions.h"
 #include "tools/scenario/virtual/virtual_birth.h"
 #include "tools/scenario/virtual/watched_condition.h"
-#include "tools/sim/recovery.h"
-#include "tools/sim/writer.h"
 
 namespace failsim::scenario {
 namespace {

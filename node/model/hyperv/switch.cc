@@ -1,0 +1,112 @@
+// The virtual switches of the nodes.
+#include "node/model/classes.h"
+
+namespace failsim::model {
+namespace {
+
+Value switch_name(const Object& one) {
+  return one.key.substr(one.node->name().size() + 1);
+}
+
+constexpr std::string_view kSwitchTypeNames[] = {"Private", "Internal", "External"};
+constexpr Enum kSwitchType{"VMSwitchType", Kind::kUint16, kRange<0, 2>,
+                           word_from<0, kSwitchTypeNames>};
+constexpr std::string_view kBandwidthModeNames[] = {"Default", "Weight", "Absolute", "None"};
+constexpr Enum kBandwidthMode{"VMSwitchBandwidthMode", Kind::kUint16, kRange<0, 3>,
+                              word_from<0, kBandwidthModeNames>};
+
+std::uint64_t switch_type(const Object& one) {
+  return one.state().property(ObjectKind::kSwitch, one.key, "SwitchType").number();
+}
+
+// An external switch uses the first adapter of its node, unless others were chosen.
+Value switch_adapters(const Object& one) {
+  constexpr std::uint64_t kExternal = 2;
+  if (switch_type(one) != kExternal) return std::vector<std::string>();
+  const failsim::Value chosen = one.state().property(ObjectKind::kSwitch, one.key, "NetAdapters");
+  return chosen.texts().empty() ? std::vector{adapter_description(1)} : chosen.texts();
+}
+
+constexpr Property kSwitchProperties[] = {
+    {{.json = "name", .wmi = "ElementName"}, kText, "The name of the switch.", switch_name},
+    {{.json = "node"},
+     reference_to(kNode),
+     "The node that has the switch.",
+     [](const Object& one) -> Value { return one.node->name(); }},
+    {{.json = "id", .wmi = "Name", .cmdlet = "Id"},
+     kText,
+     "A GUID that is derived from the names of the node and the switch.",
+     derived_id},
+    constant({.wmi = "CreationClassName"}, kText, "Msvm_VirtualEthernetSwitch"),
+    stored({.json = "type", .cmdlet = "SwitchType"}, one_of(kSwitchType), "SwitchType"),
+    {{.json = "adapters", .cmdlet = "NetAdapterInterfaceDescriptions"},
+     many(kText),
+     "",
+     switch_adapters,
+     "NetAdapters"},
+    {{.json = "adapter", .cmdlet = "NetAdapterInterfaceDescription"},
+     or_null(kText),
+     "The first of those adapters.",
+     [](const Object& one) {
+       return switch_adapters(one).items.empty() ? Value() : switch_adapters(one).items.front();
+     }},
+    stored({.json = "allow_management_os", .cmdlet = "AllowManagementOS"}, kFlag,
+           "AllowManagementOS"),
+    stored({.json = "notes", .cmdlet = "Notes"}, kText, "Notes"),
+    stored({.json = "bandwidth_mode", .cmdlet = "BandwidthReservationMode"}, one_of(kBandwidthMode),
+           "BandwidthReservationMode"),
+    stored({.json = "default_bandwidth", .cmdlet = "DefaultFlowMinimumBandwidthAbsolute"}, kSint64,
+           "DefaultFlowMinimumBandwidthAbsolute"),
+    stored({.json = "default_weight", .cmdlet = "DefaultFlowMinimumBandwidthWeight"}, kSint64,
+           "DefaultFlowMinimumBandwidthWeight"),
+    stored({.json = "has_vmmq", .cmdlet = "DefaultQueueVmmqEnabledRequested"}, kFlag,
+           "DefaultQueueVmmqEnabled"),
+    stored({.json = "vmmq_pairs", .cmdlet = "DefaultQueueVmmqQueuePairsRequested"}, kUint32,
+           "DefaultQueueVmmqQueuePairs"),
+    stored({.json = "has_vrss", .cmdlet = "DefaultQueueVrssEnabledRequested"}, kFlag,
+           "DefaultQueueVrssEnabled"),
+    stored({.json = "has_teaming", .cmdlet = "EmbeddedTeamingEnabled"}, kFlag,
+           "EmbeddedTeamingEnabled"),
+    stored({.json = "has_iov", .cmdlet = "IovEnabled"}, kFlag, "IovEnabled"),
+    constant({.json = "queues", .cmdlet = "AvailableVMQueues"}, kUint32, "0"),
+    constant({.json = "used_queues", .cmdlet = "NumberVmqAllocated"}, kUint32, "0"),
+    constant({.json = "virtual_functions", .cmdlet = "IovVirtualFunctionCount"}, kUint32, "0"),
+    constant({.json = "used_virtual_functions", .cmdlet = "IovVirtualFunctionsInUse"}, kUint32,
+             "0"),
+    constant({.json = "has_software_rsc", .cmdlet = "SoftwareRscEnabled"}, kFlag, "true"),
+    constant({.json = "supports_iov", .cmdlet = "IovSupport"}, kFlag, "false"),
+    constant({.json = "iov_reasons", .cmdlet = "IovSupportReasons"}, many(kText),
+             "SR-IOV is not simulated."),
+    stored({.json = "has_packet_direct", .cmdlet = "PacketDirectEnabled"}, kFlag,
+           "PacketDirectEnabled"),
+};
+constexpr std::string_view kSwitchColumns[] = {"name", "node", "type"};
+
+Objects list_switches(const Snapshot& snapshot) {
+  Objects switches;
+  for (const auto& [id, node] : snapshot.state.nodes()) {
+    if (snapshot.computer != kNoNode && id != snapshot.computer) continue;
+    const failsim::Value names =
+        snapshot.state.property(ObjectKind::kNode, node->name(), "VirtualSwitches");
+    for (const std::string& name : names.texts()) {
+      switches.push_back({&kSwitch, &snapshot, node->name() + "/" + name, node.get()});
+    }
+  }
+  return switches;
+}
+
+}  // namespace
+
+const Class kSwitch = {
+    .name = "switch",
+    .schema = "Switch",
+    .cmdlet = "VMSwitch",
+    .help = "A virtual switch on one node. Its key is the node, a slash and the name.",
+    .list = list_switches,
+    .properties = kSwitchProperties,
+    .columns = kSwitchColumns,
+    .stored = ObjectKind::kSwitch,
+    .wmi = {kVirtualization, "Msvm_VirtualEthernetSwitch", kSystemKeys},
+};
+
+}  // namespace failsim::model

@@ -1,0 +1,18 @@
+# Histories, their judge, and reports.
+failsim_test(report_test
+  SOURCES history_test.cc judge_test.cc report_test.cc
+  LIBS report explore story
+  LABELS unit)
+failsim_test(history_fuzz_test
+  SOURCES history_fuzz_test.cc ${PROJECT_SOURCE_DIR}/tests/fuzz/history_fuzz.cc
+  LIBS report explore story
+  LABELS unit)
+
+# The page's model runs without a browser, where there is a program for it.
+find_program(NODE_JS NAMES nodejs node)
+if(NODE_JS)
+  add_test(NAME ReportPage.SaysWhatHoldsAtAMoment
+    COMMAND ${NODE_JS} ${CMAKE_CURRENT_SOURCE_DIR}/page_test.js
+      ${PROJECT_SOURCE_DIR}/tools/check/report/page/model.js)
+  set_tests_properties(ReportPage.SaysWhatHoldsAtAMoment PROPERTIES LABELS unit)
+endif()

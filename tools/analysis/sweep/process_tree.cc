@@ -1,0 +1,281 @@
+#include "tools/analysis/sweep/process_tree.h"
+
+#include <algorithm>
+#include <array>
+#include <cerrno>
+#include <charconv>
+#include <csignal>
+#include <cstdlib>
+#include <iostream>
+#include <sstream>
+
+#include <boost/algorithm/string/trim.hpp>
+#include <fcntl.h>
+#include <poll.h>
+#include <sys/prctl.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include "cluster/base/unicode.h"
+#include "cluster/base/units.h"
+#include "storage/posix_file.h"
+#include "tools/base/errors.h"
+#include "tools/base/files.h"
+
+namespace failsim::cli::sweep {
+namespace {
+
+constexpr std::size_t kOutputKept = std::size_t{256} << 10;
+constexpr int kMeanwhileMs = 20;
+constexpr int kExitCannotRun = 126;
+constexpr int kExitBySignal = 128;
+
+sigset_t guard_signals() {
+  sigset_t signals;
+  sigemptyset(&signals);
+  for (const int signal : {SIGCHLD, SIGINT, SIGTERM}) sigaddset(&signals, signal);
+  // Linux queues a blocked signal even if it is ignored, as SIGHUP is under nohup.
+  struct sigaction hangup = {};
+  ::sigaction(SIGHUP, nullptr, &hangup);
+  if (hangup.sa_handler != SIG_IGN) sigaddset(&signals, SIGHUP);
+  return signals;
+}
+
+int exit_code_in(int status) {
+  return WIFEXITED(status) ? WEXITSTATUS(status) : kExitBySignal + WTERMSIG(status);
+}
+
+void set_signal_mask(const sigset_t& signals) {
+  ::sigprocmask(SIG_SETMASK, &signals, nullptr);
+}
+
+// The guard of a program is forked from a process with threads, so it must not allocate memory.
+// Returns false if the kernel does not list children.
+bool kill_children() {
+  std::array<char, 16384> list;
+  const FileDescriptor file(::open("/proc/thread-self/children", O_RDONLY | O_CLOEXEC));
+  const ssize_t got = ::read(file.get(), list.data(), list.size());
+  const char* const end = list.data() + std::max<ssize_t>(got, 0);
+  for (const char* at = list.data(); at < end;) {
+    pid_t child = 0;
+    at = std::from_chars(at, end, child).ptr;
+    if (at++ < end && child > 0) ::kill(child, SIGKILL);  // A number at the very end is incomplete.
+  }
+  return got >= 0;
+}
+
+// Returns the exit status of the child, or that of the signal which interrupted the wait.
+int guard(pid_t child) {
+  const sigset_t signals = guard_signals();
+  std::optional<int> result;
+  while (!result) {
+    const int signal = ::sigwaitinfo(&signals, nullptr);
+    if (signal > 0 && signal != SIGCHLD) {
+      result = kExitBySignal + signal;
+      ::kill(child, SIGKILL);
+    }
+    int status = 0;
+    for (pid_t ended = 0; !result && (ended = ::waitpid(-1, &status, WNOHANG)) > 0;) {
+      if (ended == child) result = exit_code_in(status);
+    }
+  }
+  while (kill_children() && ::waitpid(-1, nullptr, 0) > 0) {
+  }
+  return *result;
+}
+
+[[noreturn]] void forward_signals_to(pid_t child) {
+  const sigset_t signals = guard_signals();
+  int status = 0;
+  while (::waitpid(child, &status, WNOHANG) == 0) {
+    const int signal = ::sigwaitinfo(&signals, nullptr);
+    if (signal > 0 && signal != SIGCHLD) ::kill(child, signal);
+  }
+  ::_exit(exit_code_in(status));
+}
+
+pid_t fork_with_death_signal(int signal) {
+  const pid_t child = ::fork();
+  if (child < 0) fail_errno("Starting a process failed", "Check the process limit.");
+  if (child == 0) ::prctl(PR_SET_PDEATHSIG, signal);
+  return child;
+}
+
+[[noreturn]] void guard_program(char* const* words, char* const* environment, int output,
+                                pid_t parent) {
+  set_signal_mask(guard_signals());
+  ::prctl(PR_SET_CHILD_SUBREAPER, 1);
+  ::prctl(PR_SET_PDEATHSIG, SIGTERM);
+  if (::getppid() != parent) ::_exit(kExitCannotRun);
+  ::setsid();
+  ::dup2(output, STDOUT_FILENO);
+  ::dup2(output, STDERR_FILENO);
+  ::dup2(::open("/dev/null", O_RDONLY), STDIN_FILENO);
+  ::closefrom(STDERR_FILENO + 1);
+  const pid_t child = ::fork();
+  if (child != 0) ::_exit(child < 0 ? kExitCannotRun : guard(child));
+  ::setpgid(0, 0);  // `kill 0` in a script must not reach the guard.
+  sigset_t none;
+  sigemptyset(&none);
+  set_signal_mask(none);
+  ::execvpe(words[0], words, environment);
+  constexpr std::string_view kMessage = "The program or its interpreter cannot be started.\n";
+  ::_exit(::write(STDERR_FILENO, kMessage.data(), kMessage.size()) < 0 ? kExitFailed
+                                                                       : kExitCannotRun);
+}
+
+std::vector<std::string> variables_with(const Environment& changes) {
+  std::vector<std::string> variables;
+  for (char** at = environ; *at != nullptr; ++at) {
+    const std::string variable = *at;
+    if (!changes.contains(variable.substr(0, variable.find('=')))) variables.push_back(variable);
+  }
+  for (const auto& [name, value] : changes) {
+    if (!value.empty()) variables.push_back(std::string(name).append("=").append(value));
+  }
+  return variables;
+}
+
+std::vector<char*> pointers_to(std::vector<std::string>& texts) {
+  std::vector<char*> pointers(texts.size() + 1);
+  std::ranges::transform(texts, pointers.begin(), [](std::string& text) { return text.data(); });
+  return pointers;
+}
+
+// Ends the guard, and so the program, if it is still running when the object is destroyed.
+class GuardedProgram {
+ public:
+  GuardedProgram(std::vector<std::string> words, std::vector<std::string> variables) {
+    const std::vector<char*> arguments = pointers_to(words);
+    const std::vector<char*> environment = pointers_to(variables);
+    int ends[2];
+    if (::pipe2(ends, O_CLOEXEC) != 0) fail_errno("Opening a pipe failed", "Try again.");
+    output_ = FileDescriptor(ends[0]);
+    const FileDescriptor written(ends[1]);
+    const pid_t parent = ::getpid();
+    guard_ = ::fork();
+    if (guard_ == 0) guard_program(arguments.data(), environment.data(), written.get(), parent);
+    if (guard_ < 0) fail_errno("Starting " + words.front() + " failed", "Check the process limit.");
+  }
+  ~GuardedProgram() {
+    if (guard_ > 0 && ::kill(guard_, SIGTERM) == 0) wait();
+  }
+  GuardedProgram(const GuardedProgram&) = delete;
+  GuardedProgram& operator=(const GuardedProgram&) = delete;
+
+  // Waits briefly for output. Returns false when the guard has exited.
+  bool read(std::string& text) const {
+    pollfd readable{output_.get(), POLLIN, 0};
+    if (::poll(&readable, 1, kMeanwhileMs) <= 0) return true;
+    std::array<char, 65536> buffer;
+    const ssize_t got = ::read(output_.get(), buffer.data(), buffer.size());
+    if (got > 0) text.append(buffer.data(), static_cast<std::size_t>(got));
+    if (text.size() > 2 * kOutputKept) text.erase(0, text.size() - kOutputKept);
+    return got > 0 || (got < 0 && errno == EINTR);
+  }
+
+  int wait() {
+    int status = 0;
+    while (::waitpid(guard_, &status, 0) < 0 && errno == EINTR) {
+    }
+    guard_ = 0;
+    return exit_code_in(status);
+  }
+
+ private:
+  FileDescriptor output_;
+  pid_t guard_ = 0;
+};
+
+bool is_executable(const fs::path& file) {
+  std::error_code absent;
+  return fs::is_regular_file(file, absent) && ::access(file.c_str(), X_OK) == 0;
+}
+
+}  // namespace
+
+std::string in_front_of(const char* variable, const std::string& value, char separator) {
+  const char* const present = std::getenv(variable);
+  return present == nullptr || *present == '\0' ? value : value + separator + present;
+}
+
+std::optional<fs::path> find_program(const std::string& program) {
+  if (program.find('/') != std::string::npos) {
+    return is_executable(program) ? std::optional<fs::path>(program) : std::nullopt;
+  }
+  const char* const path = std::getenv("PATH");
+  std::istringstream folders(path == nullptr ? "" : path);
+  for (std::string folder; std::getline(folders, folder, ':');) {
+    if (is_executable(fs::path(folder) / program)) return fs::path(folder) / program;
+  }
+  return std::nullopt;
+}
+
+void check_program(const std::string& program) {
+  if (find_program(program)) return;
+  const std::string name = "\"" + as_one_line(program) + "\"";
+  std::error_code absent;
+  if (program.find('/') != std::string::npos) {
+    if (!fs::exists(program, absent)) fail_usage("The command " + name + " does not exist.", "");
+    fail_usage("The command " + name + " is not executable.",
+               "Name its interpreter first, such as pwsh or python3.");
+  }
+  fail_usage("The command " + name + " is not on the PATH.",
+             fs::exists(program, absent)
+                 ? "For the file in this directory, write " + shell_word("./" + program) + "."
+                 : "");
+}
+
+ProgramEnd run_program(const std::vector<std::string>& words, const Environment& environment,
+                       std::chrono::milliseconds limit, const std::function<void()>& meanwhile) {
+  using Clock = std::chrono::steady_clock;
+  const Clock::time_point began = Clock::now();
+  ProgramEnd end;
+  end.limit = limit;
+  GuardedProgram program(words, variables_with(environment));
+  for (Clock::time_point due = began; !end.exit && Clock::now() - began < limit;) {
+    if (!program.read(end.output)) end.exit = program.wait();
+    if (!meanwhile || end.exit || Clock::now() < due) continue;
+    meanwhile();
+    due = Clock::now() + std::chrono::milliseconds(kMeanwhileMs);
+  }
+  end.duration = std::chrono::duration_cast<std::chrono::milliseconds>(Clock::now() - began);
+  return end;
+}
+
+void continue_under_guard(const std::function<void()>& clean_up) {
+  std::cout << std::flush;
+  const sigset_t signals = guard_signals();
+  sigset_t before;
+  ::signal(SIGCHLD, SIG_DFL);
+  ::sigprocmask(SIG_BLOCK, &signals, &before);
+  // This process cannot be the guard, because it may have inherited children through exec.
+  if (const pid_t guarding = fork_with_death_signal(SIGTERM)) forward_signals_to(guarding);
+  ::prctl(PR_SET_CHILD_SUBREAPER, 1);
+  const pid_t child = fork_with_death_signal(SIGKILL);
+  if (child == 0) return set_signal_mask(before);
+  const int status = guard(child);
+  clean_up();
+  ::_exit(status);
+}
+
+std::string printable(const std::string& output) {
+  std::string text;
+  for (std::size_t at = 0; at < output.size(); ++at) {
+    if (output.compare(at, 2, "\x1b[") == 0) {
+      at = output.find_first_not_of("0123456789;?", at + 2);
+      if (at == std::string::npos) break;
+    } else if (output[at] != '\r') {
+      text += output[at] == '\t' ? ' ' : output[at];
+    }
+  }
+  return as_lines(text);
+}
+
+std::string last_line_of(const std::string& output) {
+  constexpr std::size_t kColumns = 200;
+  const std::string text = boost::trim_copy(printable(output));
+  return cut_to_columns(boost::trim_copy(text.substr(text.rfind('\n') + 1)), kColumns);
+}
+
+}  // namespace failsim::cli::sweep

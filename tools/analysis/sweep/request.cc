@@ -1,0 +1,110 @@
+#include "tools/analysis/sweep/request.h"
+
+#include <algorithm>
+#include <vector>
+
+#include "cluster/base/unicode.h"
+#include "node/api/arguments.h"
+#include "node/api/routes.h"
+#include "tools/backend/client/http.h"
+
+namespace failsim::cli::sweep {
+namespace {
+
+constexpr std::size_t kTitleColumns = 80;
+constexpr std::size_t kLineColumns = 300;
+
+void collect_words(const json::value& value, std::set<std::string>& words) {
+  if (value.is_string()) words.insert(failsim::folded(plain(value)));
+  if (const json::array* const items = value.if_array()) {
+    for (const json::value& item : *items) collect_words(item, words);
+  }
+  if (const json::object* const fields = value.if_object()) {
+    for (const auto& field : *fields) collect_words(field.value(), words);
+  }
+}
+
+// Returns the parts of the path that stand for a {name} of the route, except tasks and jobs.
+std::vector<std::string> names_in_path(std::string_view pattern,
+                                       const std::vector<std::string>& path) {
+  std::vector<std::string> names;
+  for (const std::string& part : path) {
+    pattern.remove_prefix(std::min<std::size_t>(1, pattern.size()));
+    const std::string_view expected = pattern.substr(0, pattern.find('/'));
+    pattern.remove_prefix(expected.size());
+    if (expected.starts_with('{') && expected != "{task}" && expected != "{job}")
+      names.push_back(part);
+  }
+  return names;
+}
+
+std::vector<std::string> objects_of(const node::HttpRoute& route, const node::Target& target,
+                                    const json::object& body) {
+  std::vector<std::string> objects = names_in_path(route.path, target.path);
+  for (const char* key : {"object", "name"}) {
+    if (target.query.contains(key)) objects.push_back(target.query.at(key));
+  }
+  for (const char* key : {"name", "object", "path"}) {
+    if (objects.empty() && !text_in(body, key).empty()) objects.push_back(text_in(body, key));
+  }
+  if (const std::string key = text_in(object_in(body, "keys"), "Name"); !key.empty())
+    objects.push_back(key);
+  for (const json::value& word : array_in(body, "words")) objects.push_back(plain(word));
+  return objects;
+}
+
+// Any other command sends requests of its own, which are intercepted in their turn.
+bool starts_or_stops_node(const std::vector<std::string>& words) {
+  return words.size() > 2 && words[0] == "node" &&
+         (words[1] == "start" || words[1] == "stop" || words[1] == "kill");
+}
+
+std::string title_of(const node::HttpRoute& route, const std::vector<std::string>& objects,
+                     const json::object& body) {
+  std::string title;
+  const auto add = [&title](std::string_view word) {
+    title.append(title.empty() ? "" : " ").append(word);
+  };
+  if (route.body.starts_with("as ")) add(route.body.substr(3));
+  if (route.operation == "vmMethod") add("vm");
+  if (title.empty() && route.operation != "runCommand" && !route.path.starts_with("/v1/wmi/"))
+    add(route.operation);
+  for (const std::string& object : objects) add(object);
+  if (flag_in(body, "drain")) add("--drain");
+  if (const std::string to = text_in(body, "to"); !to.empty()) add("--to " + to);
+  return cut_to_columns(as_one_line(title), kTitleColumns);
+}
+
+}  // namespace
+
+Request describe_request(const json::object& message, const ClusterNames& names) {
+  const std::string method = text_in(message, "method");
+  const std::string target = text_in(message, "target");
+  const std::string body_text = text_in(message, "body");
+  Request request;
+  request.operation = text_in(message, "operation");
+  request.line = cut_to_columns(as_one_line(method + " " + target + " " + body_text), kLineColumns);
+  request.id = text_in(message, "id");
+  request.node = text_in(message, "node");
+  request.leader = text_in(message, "leader");
+  request.last_event = number_in(message, "last_event");
+
+  const node::HttpRoute* const route = node::find_route(method, target);
+  const std::optional<node::Target> parsed = node::parse_target(target);
+  if (!flag_in(message, "is_change") || route == nullptr || !parsed ||
+      route->path.starts_with("/v1/faults")) {
+    return request;
+  }
+  json::object body = parse_object(body_text).value_or(json::object());
+  if (!text_in(body, "to").empty()) body["to"] = names.canonical(text_in(body, "to"));
+  std::vector<std::string> objects = objects_of(*route, *parsed, body);
+  for (std::string& object : objects) object = names.canonical(object);
+  request.is_change = request.operation != "runCommand" || starts_or_stops_node(objects);
+  request.name = request.operation;
+  for (const std::string& object : objects) request.name += "/" + percent_encoded(object);
+  request.title = title_of(*route, objects, body);
+  collect_words(body, request.words);
+  return request;
+}
+
+}  // namespace failsim::cli::sweep

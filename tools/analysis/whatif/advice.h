@@ -1,0 +1,33 @@
+// Searches for changes that let a cluster survive a set of cases.
+//
+// Every result is checked by running the planner with the changes. The result is minimal in that
+// no single change can be dropped. Another set of changes may be smaller or cheaper.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <vector>
+
+#include "tools/analysis/whatif/outlook.h"
+#include "tools/analysis/whatif/remedies.h"
+
+namespace failsim::whatif {
+
+// Returns the cases that a cluster has to survive. A cluster with a further node has further cases.
+using Goal = std::function<std::vector<Case>(const Forecast&)>;
+
+struct Advice {
+  std::vector<Remedy> remedies;  // in the order in which they are applied
+  std::vector<Case> unsolved;    // the cases for which no remedy was found
+  bool is_minimal = true;        // false if the effort ran out before each remedy was checked
+  bool is_abandoned = false;     // The effort ran out before there was any result.
+};
+
+// The effort counts rehearsed cases and the groups that they place, so the same input always gets
+// the same advice.
+inline constexpr std::uint64_t kUsualEffort = 200'000;
+inline constexpr std::uint64_t kGreatEffort = 50 * kUsualEffort;
+
+Advice advise(const Forecast& cluster, const Goal& goal, std::uint64_t effort = kUsualEffort);
+
+}  // namespace failsim::whatif

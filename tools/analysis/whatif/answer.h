@@ -1,0 +1,46 @@
+// The result of `failsim whatif`, and its output as text, JSON and HTML.
+#pragma once
+
+#include <iosfwd>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "tools/analysis/whatif/advice.h"
+#include "tools/analysis/whatif/headroom.h"
+#include "tools/analysis/whatif/outlook.h"
+#include "tools/base/table.h"
+
+namespace failsim::whatif {
+
+// The cases that a requirement, advice or headroom is about: all of some kinds, or one named case.
+struct Scope {
+  std::vector<CaseKind> kinds;
+  std::optional<Case> named;
+};
+
+struct Requirement {
+  Scope scope;
+  std::vector<Case> failed;
+};
+
+// The requirement, the advice and the headroom are about the cluster with the changes.
+struct Answer {
+  Outlook as_it_is;
+  std::vector<std::string> changes;     // as they were typed
+  std::optional<Outlook> changed = {};  // the same question with them
+  std::vector<std::string> warnings = {};
+  std::optional<Requirement> requirement = {};
+  std::optional<std::pair<Scope, Advice>> advice = {};
+  std::optional<std::pair<Scope, Headroom>> headroom = {};
+};
+
+// Lists every group for a single case. For several cases, prints one line each, then the problems.
+std::string as_text(const Answer& answer, const cli::Screen& screen = {});
+// Writes one line of JSON with the result of every group; it can be very long.
+void write_json(const Answer& answer, std::ostream& out);
+// HTML that needs no other file and no script.
+std::string as_page(const Answer& answer);
+
+}  // namespace failsim::whatif

@@ -1,0 +1,159 @@
+#include <algorithm>
+#include <cctype>
+
+#include "cluster/base/unicode.h"
+#include "cluster/base/units.h"
+#include "tools/analysis/whatif/answer.h"
+#include "tools/analysis/whatif/phrases.h"
+#include "tools/check/wording.h"
+
+namespace failsim::whatif {
+namespace {
+
+constexpr std::size_t kMostPairLines = 10;
+constexpr std::size_t kMostReasonLines = 12;
+constexpr std::size_t kMostDifferenceLines = 40;
+constexpr std::size_t kMostWarningLines = 20;
+constexpr std::size_t kMostAdviceLines = 40;
+
+std::string text_table(Cells headings, const std::vector<Cells>& rows, const cli::Screen& screen) {
+  for (std::string& heading : headings) {
+    for (char& c : heading) c = static_cast<char>(std::toupper(static_cast<unsigned char>(c)));
+  }
+  return "\n" + cli::format_table(headings, rows, screen);
+}
+
+// Keeps the first rows, and returns a line about the others.
+std::string cut_rows(std::vector<Cells>& rows, std::size_t most, std::string_view what) {
+  if (rows.size() <= most) return "";
+  const std::size_t more = rows.size() - most;
+  rows.resize(most);
+  return "... and " + history::counted(more, what) + "\n";
+}
+
+std::string tally_lines(const Outlook& outlook) {
+  const std::vector<Tally> tallies = tallies_of(outlook);
+  std::size_t width = 0;
+  for (const Tally& tally : tallies) width = std::max(width, tally.question.size());
+  std::string text;
+  for (const Tally& tally : tallies) {
+    text += "  " + cli::padded(tally.question + ":", width + 3) + tally.answer + "\n";
+  }
+  return text;
+}
+
+std::string one_case(const Outlook& outlook, const cli::Screen& screen) {
+  if (outlook.outcomes.empty()) return "\nThere is no such case.\n";
+  const Outcome& outcome = outlook.outcomes.front();
+  std::vector<Cells> rows;
+  rows.reserve(outcome.fates.size());
+  for (const Fate& fate : outcome.fates) rows.push_back(cells_of(fate, outlook.names));
+  return text_table(outcome_headings(), {cells_of(outcome)}, screen) +
+         (rows.empty() ? "" : text_table(fate_headings(), rows, {}));
+}
+
+// Of many pairs only the worst: there are 2,016 of 64 nodes.
+std::string case_lines(const Outlook& outlook, const cli::Screen& screen) {
+  std::vector<const Outcome*> pairs;
+  for (const Outcome& one : outlook.outcomes) {
+    if (is_numerous(one.of.kind)) pairs.push_back(&one);
+  }
+  std::stable_sort(pairs.begin(), pairs.end(), is_worse);
+  const std::size_t left_out = pairs.size() - std::min(pairs.size(), kMostPairLines);
+  pairs.resize(pairs.size() - left_out);
+  std::vector<Cells> rows;
+  for (const Outcome& one : outlook.outcomes) {
+    const bool is_shown = std::find(pairs.begin(), pairs.end(), &one) != pairs.end();
+    if (is_shown || !is_numerous(one.of.kind)) rows.push_back(cells_of(one));
+  }
+  return text_table(outcome_headings(), rows, screen) +
+         (left_out == 0 ? ""
+                        : "... and " + history::counted(left_out, "more pair") + ", none worse\n");
+}
+
+// What goes wrong with one node comes before what goes wrong with two.
+std::string reason_lines(const Outlook& outlook) {
+  std::vector<Cells> rows;
+  std::size_t all = 0;
+  for (const bool of_pairs : {false, true}) {
+    for (const Outcome& one : outlook.outcomes) {
+      if (is_numerous(one.of.kind) != of_pairs) continue;
+      for (const Fate& fate : one.fates) {
+        if (fate.rule.empty()) continue;
+        ++all;
+        if (all > kMostReasonLines) continue;
+        rows.push_back({title_of(one.of), fate.group, cells_of(fate, outlook.names).back()});
+      }
+    }
+  }
+  if (rows.empty()) return "";
+  const std::string more = "... and " + std::to_string(all - rows.size()) +
+                           " more: --lose and --drain show one case in full\n";
+  return text_table({"If", "Group", "Why"}, rows, {}) + (all > rows.size() ? more : "");
+}
+
+std::string warning_lines(const std::vector<std::string>& warnings) {
+  std::vector<Cells> rows;
+  rows.reserve(warnings.size());
+  for (const std::string& warning : warnings) rows.push_back({as_one_line(warning)});
+  const std::string more = cut_rows(rows, kMostWarningLines, "more warning");
+  std::string text = rows.empty() ? "" : "\n";
+  for (const Cells& row : rows) text += "Warning: " + row.front() + "\n";
+  return text + more;
+}
+
+std::string advice_lines(const Scope& scope, const Advice& advice) {
+  std::vector<Cells> rows;
+  std::size_t width = 0;
+  for (const Remedy& remedy : advice.remedies) {
+    rows.push_back({as_one_line(remedy.sentence), as_one_line(shell_word(remedy.change))});
+    width = std::max(width, columns_of(rows.back().front()));
+  }
+  const std::string more = cut_rows(rows, kMostAdviceLines, "more change");
+  std::string text = "\n" + sentence_of(scope, advice) + "\n";
+  for (const Cells& row : rows) {
+    text += "  " + cli::padded(row.front(), width) + "  --change " + row.back() + "\n";
+  }
+  if (!more.empty()) text += more + "--output json and --page list them all.\n";
+  for (const std::string& limit : limits_of(advice)) text += limit + "\n";
+  return text;
+}
+
+// These lines follow the verdict directly.
+std::string conclusions(const Answer& answer) {
+  std::string text = warning_lines(answer.warnings);
+  if (answer.requirement) text += "\n" + sentence_of(*answer.requirement) + "\n";
+  const bool is_met = answer.requirement && answer.requirement->failed.empty();
+  if (answer.advice && !is_met) text += advice_lines(answer.advice->first, answer.advice->second);
+  if (answer.headroom) {
+    text += "\n" + sentence_of(answer.headroom->first, answer.headroom->second) + "\n";
+  }
+  return text;
+}
+
+std::string comparison(const Answer& answer, const Outlook& changed, const cli::Screen& screen) {
+  const std::string changes = changes_of(answer.changes);
+  if (changed.outcomes.size() == 1 && answer.as_it_is.outcomes.size() <= 1) {
+    return "\nAs it is:\n" + one_case(answer.as_it_is, screen) + "\nWith " + changes + ":\n" +
+           one_case(changed, screen) + conclusions(answer);
+  }
+  std::string text = "\nAs it is:\n" + tally_lines(answer.as_it_is) + "\nWith " + changes + ":\n" +
+                     tally_lines(changed) + conclusions(answer);
+  std::vector<Cells> rows = differences_of(answer.as_it_is, changed);
+  if (rows.empty()) return text + "\nThe change makes no difference in any case.\n";
+  const std::string more = cut_rows(rows, kMostDifferenceLines, "more case");
+  return text + text_table(difference_headings(), rows, {}) + more;
+}
+
+}  // namespace
+
+std::string as_text(const Answer& answer, const cli::Screen& screen) {
+  const Outlook& outlook = answer.as_it_is;
+  const std::string head = outlook.state.cluster().name() + ": " + summary_of(outlook) + ".\n";
+  if (answer.changed) return head + comparison(answer, *answer.changed, screen);
+  if (outlook.outcomes.size() == 1) return head + one_case(outlook, screen) + conclusions(answer);
+  return head + "\n" + tally_lines(outlook) + conclusions(answer) + case_lines(outlook, screen) +
+         reason_lines(outlook);
+}
+
+}  // namespace failsim::whatif

@@ -1,0 +1,334 @@
+#include "tools/analysis/whatif/phrases.h"
+
+#include <algorithm>
+#include <array>
+#include <map>
+#include <set>
+
+#include "cluster/request/words.h"
+#include "tools/check/wording.h"
+
+namespace failsim::whatif {
+namespace {
+
+using history::counted;
+
+// In whole seconds: nothing is known more exactly.
+std::string about(Duration time) {
+  const Duration seconds = std::max<Duration>(1, (time + kSecond / 2) / kSecond);
+  if (time == 0) return "-";
+  if (seconds < 120) return std::to_string(seconds) + " s";
+  const std::string rest = seconds % 60 == 0 ? "" : " " + std::to_string(seconds % 60) + " s";
+  return std::to_string(seconds / 60) + " min" + rest;
+}
+
+bool is_nowhere(const Fate& fate) {
+  return fate.kind == Fate::Kind::kDown || fate.kind == Fate::Kind::kStuck;
+}
+
+std::size_t moved(const Outcome& outcome) {
+  return outcome.count(Fate::Kind::kRestarts) + outcome.count(Fate::Kind::kMoves);
+}
+
+std::string rules_of(const Outcome& outcome, Fate::Kind kind) {
+  std::set<std::string_view> rules;
+  for (const Fate& fate : outcome.fates) {
+    if (fate.kind == kind) rules.insert(fate.rule);
+  }
+  return list_of({rules.begin(), rules.end()});
+}
+
+std::string answer_of(const std::map<Verdict, std::size_t>& counts, std::size_t cases) {
+  constexpr std::string_view kWhat[] = {"", "anti-affinity is violated",
+                                        "the node cannot be drained", "some VMs stay down",
+                                        "the whole cluster stops"};
+  std::string answer;
+  for (auto one = counts.rbegin(); one != counts.rend() && one->first != Verdict::kFine; ++one) {
+    answer += (answer.empty() ? "" : "; ") + std::string(kWhat[static_cast<int>(one->first)]);
+    if (one->second == cases) continue;
+    answer += " in " + std::to_string(one->second) + " of " + std::to_string(cases) + " cases";
+  }
+  return answer;
+}
+
+// The groups that end otherwise: first those that run with the change and not without, or the other
+// way round.
+std::string ends_that_differ(const Outcome& before, const Outcome& after, const Names& names) {
+  if (before.has_quorum != after.has_quorum) return "-";
+  std::map<std::string, std::array<NodeId, 2>> ends;  // kNoNode: it is not where it should be
+  for (const std::size_t side : {0U, 1U}) {
+    for (const Fate& fate : (side == 0 ? before : after).fates) {
+      auto& end = ends.try_emplace(fate.group, std::array{fate.from, fate.from}).first->second;
+      end[side] = is_nowhere(fate) ? kNoNode : fate.to;
+    }
+  }
+  const char* const nowhere = after.of.kind == CaseKind::kDrain ? " stuck" : " down";
+  std::vector<std::string> told;
+  for (const bool is_grave : {true, false}) {
+    for (const auto& [group, end] : ends) {
+      if (end[0] == end[1] || is_grave != (end[0] == kNoNode || end[1] == kNoNode)) continue;
+      told.push_back(group + (end[1] == kNoNode ? nowhere : " on " + names.nodes.at(end[1])));
+    }
+  }
+  constexpr std::size_t kNamed = 3;
+  const std::size_t more = told.size() - std::min(told.size(), kNamed);
+  told.resize(told.size() - more);
+  if (more > 0) told.push_back("and " + std::to_string(more) + " more");
+  return told.empty() ? "-" : list_of({told.begin(), told.end()});
+}
+
+// Returns "a, b and c".
+std::string enumerated(const std::vector<std::string>& words, const char* last_separator) {
+  std::string text;
+  for (std::size_t i = 0; i < words.size(); ++i) {
+    text += (i == 0 ? "" : i + 1 == words.size() ? last_separator : ", ") + words[i];
+  }
+  return text;
+}
+
+// Returns the object of "to survive".
+std::string phrase_of(const Scope& scope) {
+  if (scope.named) return "this case";
+  if (std::ranges::equal(scope.kinds, kSingleFailures)) return "every single failure";
+  constexpr const char* kPhrases[] = {
+      "the loss of any node",   "the loss of any two nodes",
+      "the loss of any site",   "the loss of any network",
+      "the drain of any node",  "the loss of the witness",
+      "the loss of any volume", "the loss of any node during a drain",
+      "any named set of losses"};
+  std::vector<std::string> phrases;
+  phrases.reserve(scope.kinds.size());
+  for (const CaseKind kind : scope.kinds) phrases.emplace_back(kPhrases[static_cast<int>(kind)]);
+  return enumerated(phrases, " and ");
+}
+
+std::string titles_of(const std::vector<Case>& cases) {
+  constexpr std::size_t kNamed = 3;
+  std::string text;
+  for (std::size_t i = 0; i < std::min(cases.size(), kNamed); ++i) {
+    text += (i == 0 ? "if " : ", if ") + title_of(cases[i]);
+  }
+  if (cases.size() <= kNamed) return text;
+  return text + ", and in " + counted(cases.size() - kNamed, "more case");
+}
+
+}  // namespace
+
+Verdict verdict_of(const Outcome& outcome) {
+  if (!outcome.has_quorum) return Verdict::kNoQuorum;
+  if (outcome.down() > 0) return Verdict::kDown;
+  if (outcome.count(Fate::Kind::kStuck) > 0) return Verdict::kStuck;
+  const bool is_crowded = std::any_of(outcome.fates.begin(), outcome.fates.end(),
+                                      [](const Fate& fate) { return !fate.rule.empty(); });
+  return is_crowded ? Verdict::kCrowded : Verdict::kFine;
+}
+
+bool is_worse(const Outcome* one, const Outcome* other) {
+  return std::pair(verdict_of(*one), one->down()) > std::pair(verdict_of(*other), other->down());
+}
+
+std::string_view name(Verdict verdict) {
+  constexpr std::string_view kNames[] = {"fine", "crowded", "stuck", "down", "no-quorum"};
+  return kNames[static_cast<std::size_t>(verdict)];
+}
+
+std::string_view name(Fate::Kind kind) {
+  constexpr std::string_view kNames[] = {"restarts", "moves", "stays-off", "down", "stuck"};
+  return kNames[static_cast<std::size_t>(kind)];
+}
+
+std::string summary_of(const Outlook& outlook) {
+  const ClusterState& state = outlook.state;
+  std::uint64_t bytes = 0;
+  std::uint64_t used_bytes = 0;
+  std::string absent;
+  for (const auto& [id, node] : state.nodes()) {
+    bytes += node->memory_bytes();
+    used_bytes += state.memory_in_use(id);
+    if (node->state() == pb::NODE_UP && !node->paused()) continue;
+    absent += "; " + outlook.names.nodes.at(id) +
+              (node->state() == pb::NODE_UP ? " is paused" : " is Down");
+  }
+  const std::size_t others = state.groups_without_vm().size();
+  const NodeId witness = state.cluster().witness();
+  const char* const kind = witness == kShareWitness ? "a file share" : "a disk";
+  return counted(state.nodes().size(), "node") + ", " + counted(state.vms().size(), "VM") + ", " +
+         (others == 0 ? "" : counted(others, "other group") + ", ") + show_size(used_bytes) +
+         " of " + show_size(bytes) + " in use, " + (witness == kNoNode ? "no" : kind) + " witness" +
+         absent;
+}
+
+std::string_view question_of(CaseKind kind) {
+  constexpr std::string_view kQuestions[] = {
+      "One node is lost",  "Two nodes are lost at once",    "A site is lost",
+      "A network is lost", "A node is drained and stopped", "The witness is lost",
+      "A volume is lost",  "A loss during a drain",         "Several are lost at once"};
+  return kQuestions[static_cast<std::size_t>(kind)];
+}
+
+std::string changes_of(const std::vector<std::string>& changes) {
+  return list_of({changes.begin(), changes.end()});
+}
+
+std::string title_of(const Case& one) {
+  if (one.kind == CaseKind::kDrain) return one.of.front() + " is drained";
+  if (one.kind == CaseKind::kWitness) return "the witness is lost";
+  if (one.of.size() > 1) {
+    const bool drains = one.drained != kNoNode;
+    const std::vector<std::string> lost(one.of.begin() + (drains ? 1 : 0), one.of.end());
+    return enumerated(lost, " and ") + (lost.size() == 1 ? " is lost" : " are lost") +
+           (drains ? " while " + one.of.front() + " is drained" : "");
+  }
+  const bool says_kind = one.kind == CaseKind::kNode || one.of.front().starts_with(name(one.kind));
+  return (says_kind ? "" : std::string(name(one.kind)) + " ") + one.of.front() + " is lost";
+}
+
+std::string result_of(const Outcome& outcome) {
+  const bool is_drain = outcome.of.kind == CaseKind::kDrain;
+  switch (verdict_of(outcome)) {
+    case Verdict::kNoQuorum:
+      return is_drain ? "no quorum once it is stopped" : "no quorum: everything stops";
+    case Verdict::kDown:
+      return std::to_string(outcome.down()) + " down: " + rules_of(outcome, Fate::Kind::kDown);
+    case Verdict::kStuck:
+      return std::to_string(outcome.count(Fate::Kind::kStuck)) +
+             " cannot leave: " + rules_of(outcome, Fate::Kind::kStuck);
+    case Verdict::kCrowded:
+      return "everything runs, but anti-affinity is violated";
+    case Verdict::kFine:
+      break;
+  }
+  return "everything runs";
+}
+
+std::vector<Tally> tallies_of(const Outlook& outlook) {
+  std::vector<Tally> tallies;
+  for (const CaseKind kind : all_case_kinds()) {
+    std::map<Verdict, std::size_t> counts;
+    std::size_t cases = 0;
+    Duration longest = 0;
+    for (const Outcome& outcome : outlook.outcomes) {
+      if (outcome.of.kind != kind) continue;
+      ++counts[verdict_of(outcome)];
+      ++cases;
+      longest = std::max(longest, outcome.recovery);
+    }
+    if (cases == 0) continue;
+    Tally tally{std::string(question_of(kind)), answer_of(counts, cases), counts.rbegin()->first};
+    if (tally.worst == Verdict::kFine) {
+      const char* const after =
+          kind == CaseKind::kDrain ? "the drain completes" : "everything runs again";
+      tally.answer = longest == 0 ? "nothing stops" : after + (" within " + about(longest));
+    }
+    tallies.push_back(std::move(tally));
+  }
+  return tallies;
+}
+
+bool is_numerous(CaseKind kind) {
+  return kind == CaseKind::kPair || kind == CaseKind::kDrainLoss;
+}
+
+std::string sentence_of(const Requirement& requirement) {
+  const std::string goal = phrase_of(requirement.scope);
+  if (requirement.failed.empty()) return "PASS: the cluster survives " + goal + ".";
+  return "FAIL: the cluster has to survive " + goal + ", but does not " +
+         titles_of(requirement.failed) + ".";
+}
+
+std::string sentence_of(const Scope& scope, const Advice& advice) {
+  const std::string goal = phrase_of(scope);
+  if (!advice.remedies.empty()) {
+    return "To survive " + goal + (advice.unsolved.empty() ? ":" : ", where that is possible:");
+  }
+  if (advice.is_abandoned) {
+    return "The search for advice on " + goal + " reached its limit, which --advise raises.";
+  }
+  if (advice.unsolved.empty()) return "No change is needed to survive " + goal + ".";
+  return "There is no advice on how to survive " + goal + ".";
+}
+
+std::string sentence_of(const Scope& scope, const Headroom& headroom) {
+  const std::string size = " of " + show_size(headroom.vm_bytes);
+  const std::string free = " The free memory would take " + std::to_string(headroom.fitting) + ".";
+  if (!headroom.is_survived_now) {
+    return "Headroom: no more VMs" + size + ", because the cluster does not survive " +
+           phrase_of(scope) + " now." + free;
+  }
+  return "Headroom: the cluster survives " + phrase_of(scope) + " with " +
+         (headroom.survived == kMostHeadroom ? "at least " : "") +
+         counted(headroom.survived, "more VM") + size + "." + free;
+}
+
+std::vector<std::string> limits_of(const Advice& advice) {
+  std::vector<std::string> limits;
+  if (!advice.unsolved.empty()) {
+    limits.push_back("No change was found that helps " + titles_of(advice.unsolved) + ".");
+  }
+  if (!advice.is_minimal) {
+    limits.emplace_back(
+        "These changes work, but some may be unnecessary: the search reached its limit, which "
+        "--advise raises.");
+  }
+  return limits;
+}
+
+Cells outcome_headings() {
+  return {"If", "Votes left", "Moved", "Takes", "Spare memory", "Then"};
+}
+
+Cells cells_of(const Outcome& outcome) {
+  const bool stands_still = !outcome.has_quorum && outcome.of.kind != CaseKind::kDrain;
+  return {title_of(outcome.of),
+          std::to_string(outcome.votes_left) + " of " + std::to_string(outcome.votes),
+          stands_still ? "-" : std::to_string(moved(outcome)),
+          about(outcome.recovery),
+          stands_still ? "-" : show_size(outcome.spare_bytes),
+          result_of(outcome)};
+}
+
+Cells fate_headings() {
+  return {"Group", "Fate", "From", "To", "After", "Why"};
+}
+
+Cells cells_of(const Fate& fate, const Names& names) {
+  return {fate.group,
+          std::string(name(fate.kind)),
+          names.nodes.at(fate.from),
+          is_nowhere(fate) ? "-" : names.nodes.at(fate.to),
+          about(fate.after),
+          fate.rule.empty() ? "-" : fate.rule + ": " + fate.reason};
+}
+
+bool differ(const Outcome& one, const Outcome& other) {
+  const auto is_same = [](const Fate& a, const Fate& b) {
+    return a.group == b.group && a.kind == b.kind && a.to == b.to && a.rule == b.rule;
+  };
+  return one.has_quorum != other.has_quorum || about(one.recovery) != about(other.recovery) ||
+         !std::equal(one.fates.begin(), one.fates.end(), other.fates.begin(), other.fates.end(),
+                     is_same);
+}
+
+Cells difference_headings() {
+  return {"If", "As it is", "With the change", "Difference"};
+}
+
+std::vector<Cells> differences_of(const Outlook& before, const Outlook& after) {
+  const auto told = [](const Outcome& one) {
+    return result_of(one) + (one.recovery == 0 ? "" : " (" + about(one.recovery) + ")");
+  };
+  std::vector<Cells> rows;
+  Names names = after.names;
+  names.nodes.insert(before.names.nodes.begin(), before.names.nodes.end());
+  for (const Outcome& is : after.outcomes) {
+    const Outcome* was = before.outcome_like(is.of);
+    if (was == nullptr) {
+      rows.push_back({title_of(is.of), "-", told(is), "-"});
+    } else if (differ(*was, is)) {
+      rows.push_back({title_of(is.of), told(*was), told(is), ends_that_differ(*was, is, names)});
+    }
+  }
+  return rows;
+}
+
+}  // namespace failsim::whatif

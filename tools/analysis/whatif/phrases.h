@@ -1,0 +1,65 @@
+// The wording that the text, JSON and HTML outputs of `failsim whatif` share.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "tools/analysis/whatif/answer.h"
+#include "tools/analysis/whatif/outlook.h"
+
+namespace failsim::whatif {
+
+using Cells = std::vector<std::string>;
+
+// Ordered from best to worst.
+enum class Verdict : std::uint8_t { kFine, kCrowded, kStuck, kDown, kNoQuorum };
+Verdict verdict_of(const Outcome& outcome);
+bool is_worse(const Outcome* one, const Outcome* other);
+// "fine", "crowded", "stuck", "down", "no-quorum".
+std::string_view name(Verdict verdict);
+// "restarts", "moves", "stays-off", "down", "stuck".
+std::string_view name(Fate::Kind kind);
+
+// "3 nodes with 768 GiB, 12 VMs that use 400 GiB, a file share witness".
+std::string summary_of(const Outlook& outlook);
+// "One node is lost".
+std::string_view question_of(CaseKind kind);
+// One after the other, as they were typed.
+std::string changes_of(const std::vector<std::string>& changes);
+// "HV01 and HV02 are lost".
+std::string title_of(const Case& one);
+// "2 down: memory".
+std::string result_of(const Outcome& outcome);
+
+// How the cases of one kind end.
+struct Tally {
+  std::string question;
+  std::string answer;  // "some VMs stay down in 1 of 3 cases"
+  Verdict worst = Verdict::kFine;
+};
+std::vector<Tally> tallies_of(const Outlook& outlook);
+
+// Returns true if a cluster has too many cases of this kind to list them all.
+bool is_numerous(CaseKind kind);
+
+// Each of these returns one sentence. That of advice is followed by its remedies, if it has any.
+std::string sentence_of(const Requirement& requirement);
+std::string sentence_of(const Scope& scope, const Advice& advice);
+std::string sentence_of(const Scope& scope, const Headroom& headroom);
+// Returns what the remedies do not achieve, in up to two sentences.
+std::vector<std::string> limits_of(const Advice& advice);
+
+Cells outcome_headings();
+Cells cells_of(const Outcome& outcome);
+Cells fate_headings();
+Cells cells_of(const Fate& fate, const Names& names);
+
+// Returns true if the outcomes differ in a way that users notice. Spare memory is ignored.
+bool differ(const Outcome& one, const Outcome& other);
+// The table of the cases whose outcomes differ, one row for each case.
+Cells difference_headings();
+std::vector<Cells> differences_of(const Outlook& before, const Outlook& after);
+
+}  // namespace failsim::whatif

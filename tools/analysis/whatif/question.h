@@ -1,0 +1,37 @@
+// Answers one `failsim whatif`: it chooses the cases, applies the changes, and asks for advice and
+// headroom. The command line only fills in the question and prints the answer.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "cluster/base/error.h"
+#include "tools/analysis/whatif/answer.h"
+
+namespace failsim::whatif {
+
+// The cluster that a question is about.
+struct Subject {
+  ClusterState state;
+  Names names;
+  std::vector<std::string> warnings = {};
+  bool has_known_networks = true;  // A CSV inventory does not tell, so it has no network cases.
+};
+
+// The fields are the options of the command, as they were typed.
+struct Question {
+  std::vector<std::string> lose = {};
+  std::string drain = {};
+  std::vector<std::string> only = {};
+  std::vector<std::string> require = {};
+  std::vector<std::string> changes = {};
+  bool advise = false;
+  std::uint64_t headroom_bytes = 0;
+  std::uint64_t link_bytes_per_second = kUsualLinkBytesPerSecond;
+};
+
+// The error is kNotFound if --lose or --drain names nothing, and otherwise kInvalidParameter.
+Result<Answer> answer_to(const Question& question, const Subject& subject);
+
+}  // namespace failsim::whatif

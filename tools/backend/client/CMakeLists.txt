@@ -1,0 +1,20 @@
+# A running cluster from outside.
+add_library(cluster_client STATIC
+  client.cc
+  cluster_view.cc
+  control.cc
+  directory.cc
+  http.cc
+  migration_control.cc
+  nodes.cc
+  output.cc
+  registry.cc
+  request_call.cc
+  silence.cc
+  tasks.cc)
+target_link_libraries(cluster_client PUBLIC tools_base guard)
+
+# As in node/: Beast's templates take minutes under UBSan.
+if(SANITIZE MATCHES "undefined")
+  set_source_files_properties(http.cc PROPERTIES COMPILE_OPTIONS "-fno-sanitize=undefined")
+endif()

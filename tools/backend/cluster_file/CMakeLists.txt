@@ -1,0 +1,19 @@
+# A cluster as a file: its readers, its writer and its import.
+add_library(cluster_file STATIC
+  cluster_file.cc
+  cluster_input.cc
+  contradictions.cc
+  csv_inventory.cc
+  csv_records.cc
+  csv_table.cc
+  csv_values.cc
+  file_entries.cc
+  file_reader.cc
+  file_writer.cc
+  import.cc
+  keys.cc
+  names.cc
+  rehearsal.cc
+  vm_memory.cc
+  yaml_text.cc)
+target_link_libraries(cluster_file PUBLIC launcher model yaml_files PRIVATE yaml-cpp project_options)

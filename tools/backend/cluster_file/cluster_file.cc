@@ -1,0 +1,82 @@
+#include "tools/backend/cluster_file/cluster_file.h"
+
+#include "cluster/state/functional_level.h"
+#include "tools/backend/cluster_file/contradictions.h"
+#include "tools/backend/cluster_file/file_reader.h"
+#include "tools/backend/cluster_file/rehearsal.h"
+#include "tools/base/file_text.h"
+
+namespace failsim::whatif {
+namespace {
+
+pb::Bootstrap bootstrap_of(const ClusterFile& file) {
+  pb::Bootstrap bootstrap;
+  bootstrap.set_cluster_name(file.name);
+  bootstrap.set_functional_level(kProgramLevel);
+  for (const std::uint64_t bytes : file.node_memory_bytes) {
+    pb::Bootstrap::Node& node = *bootstrap.add_nodes();
+    node.set_id(static_cast<NodeId>(bootstrap.nodes_size()));
+    node.set_memory_bytes(bytes);
+  }
+  for (const auto& [name, value] : file.settings) {
+    pb::Bootstrap::Property& property = *bootstrap.add_properties();
+    property.set_name(name);
+    property.set_value(encode_value(value).take());
+  }
+  return bootstrap;
+}
+
+// What the cluster advises is for those who type commands.
+scenario::Problem problem_of(const SetupStep& step, const Error& refused, const Names& names) {
+  const bool lacks_room = refused.code == Code::kNoSystemResources;
+  return {step.position, with_own_names(refused.message, names),
+          lacks_room ? "Give the node more memory, or the VM another owner or state." : ""};
+}
+
+}  // namespace
+
+scenario::Problem ansi_warning(std::uint32_t line) {
+  return {{line, 1},
+          "This line is not UTF-8, so it is read as Windows-1252.",
+          "Save the file as UTF-8 if names look wrong."};
+}
+
+std::vector<scenario::Problem> perform_steps(const ClusterFile& file, Rehearsal& rehearsal) {
+  std::vector<scenario::Problem> problems;
+  for (const SetupStep& step : file.steps) {
+    if (step.waits) {
+      if (!problems.empty()) break;  // more would follow from these
+      rehearsal.settle();
+    }
+    const std::optional<Error> refused = rehearsal.ask(step.request);
+    if (refused) problems.push_back(problem_of(step, *refused, file.names));
+  }
+  if (problems.empty()) rehearsal.settle();
+  return problems;
+}
+
+ClusterReading read_cluster_file(std::string_view bytes, std::uint64_t node_memory_bytes) {
+  if (bytes.size() > kLongestClusterFile) {
+    const std::string most = show_size(kLongestClusterFile);
+    return {std::nullopt, {{{}, "A cluster file can have " + most + " at most.", ""}}};
+  }
+  const scenario::DecodedText decoded = scenario::decode_text(bytes);
+  if (decoded.problem) return {std::nullopt, {*decoded.problem}};
+  ClusterFile file;
+  if (decoded.first_ansi_line != 0) file.warnings.push_back(ansi_warning(decoded.first_ansi_line));
+  std::vector<scenario::Problem> problems = read_steps(decoded.text, node_memory_bytes, file);
+  if (!problems.empty()) return {std::nullopt, std::move(problems)};
+  Rehearsal rehearsal(ClusterState::born(bootstrap_of(file)));
+  problems = perform_steps(file, rehearsal);
+  if (!problems.empty()) return {std::nullopt, std::move(problems)};
+  for (const NodeId node : file.down_nodes) {
+    rehearsal.lose({node});
+    rehearsal.settle();
+  }
+  rehearsal.forget_past();
+  file.state = rehearsal.state();
+  for (scenario::Problem& one : contradictions_in(file)) file.warnings.push_back(std::move(one));
+  return {std::move(file), {}};
+}
+
+}  // namespace failsim::whatif

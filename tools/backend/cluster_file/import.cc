@@ -1,0 +1,153 @@
+#include "tools/backend/cluster_file/import.h"
+
+#include <algorithm>
+#include <chrono>
+
+#include <boost/json/serialize.hpp>
+
+#include "cluster/base/unicode.h"
+#include "cluster/request/typed.h"
+#include "cluster/state/node_names.h"
+#include "tools/backend/client/nodes.h"
+#include "tools/backend/client/tasks.h"
+#include "tools/backend/cluster_file/rehearsal.h"
+
+namespace failsim::whatif {
+namespace {
+
+// Guests with real memory write all of it when they boot.
+constexpr std::chrono::minutes kBootLimit(10);
+
+// A file may have names that no cluster can have. Each kind of object then keeps its default names.
+ClusterNames usable_names(const ClusterFile& file) {
+  std::vector<std::string> nodes;
+  for (NodeId id = 1; id <= file.node_memory_bytes.size(); ++id) {
+    nodes.push_back(file.names.nodes.contains(id) ? file.names.nodes.at(id) : node_name(id));
+  }
+  ClusterNames names;
+  name_sites(names, file.names.sites);
+  name_networks(names, file.names.networks);
+  if (std::ranges::count(nodes, folded(file.name), folded) == 0) name_nodes(names, nodes);
+  return names;
+}
+
+void keep_names(const cli::ClusterDirectory& directory, const Names& names) {
+  boost::json::object nodes;
+  for (const auto& [id, name] : names.nodes) nodes[node_name(id)] = name;
+  const boost::json::object all = {
+      {"nodes", nodes},
+      {"sites", boost::json::array(names.sites.begin(), names.sites.end())},
+      {"networks", boost::json::array(names.networks.begin(), names.networks.end())}};
+  cli::replace_file(directory.path() / cli::kNamesFile, boost::json::serialize(all) + "\n");
+}
+
+// Once the first events of an import are gone, the others are not worth loading on every node.
+void shorten_history(ClusterState& state) {
+  constexpr std::size_t kLastEvents = 100;
+  while (state.events().size() > kLastEvents) state.erase_event(state.events().begin()->first);
+  pb::Cluster cluster = state.cluster();
+  cluster.set_first_event(state.events().begin()->first);
+  state.put(std::move(cluster));
+  for (const auto& [id, task] : SharedMap(state.tasks())) {
+    if (task->complete()) state.erase_task(id);
+  }
+}
+
+// Returns 0 if the node does not answer.
+std::uint64_t guests_built_on(cli::Client& client, const pb::Node& node) {
+  const cli::HttpAnswer answer = client.ask(node.id(), "/v1/status", client.limit());
+  const auto status = cli::parse_object(answer.body).value_or(boost::json::object());
+  for (const boost::json::value& row : cli::array_in(status, "nodes")) {
+    if (cli::text_in(row.as_object(), "name") != node.name()) continue;
+    return cli::number_in(row.as_object(), "guests");
+  }
+  return 0;
+}
+
+// A VM gets a new owner, or the same one again, only if its guest or its node has failed.
+void require_no_failover(cli::Client& client, std::uint64_t after_event) {
+  for (const boost::json::value& value : cli::events_after(client, after_event)) {
+    const boost::json::object& event = value.as_object();
+    const std::string kind = cli::text_in(event, "kind");
+    if (kind != "owner" && kind != "vm-left-failed") continue;
+    cli::fail(Code::kResourceFailed,
+              cli::text_in(event, "object") + " did not start: " + cli::text_in(event, "reason"),
+              "");
+  }
+}
+
+void wait_for_guests(cli::Client& client, const ClusterState& state, const pb::Node& node) {
+  const auto expected = static_cast<std::uint64_t>(std::ranges::count_if(
+      state.groups_on(node.id()), [](const pb::Vm* vm) { return vm->want() != pb::GUEST_ABSENT; }));
+  const auto are_built = [&] {
+    if (guests_built_on(client, node) >= expected) return true;
+    require_no_failover(client, state.cluster().last_event());
+    return false;
+  };
+  if (cli::poll_until_true(kBootLimit, are_built)) return;
+  cli::fail(Code::kTimeout, "The VMs of " + node.name() + " did not start in time.", "");
+}
+
+}  // namespace
+
+void take_creation_options_from(const ClusterFile& file, cli::CreationOptions& birth) {
+  birth.nodes = static_cast<std::uint32_t>(file.node_memory_bytes.size());
+  birth.names = usable_names(file);
+  birth.memory_bytes_by_node = file.node_memory_bytes;
+  birth.node_memory_bytes = file.node_memory_bytes.back();  // as those that are added later
+  for (const auto& [name, value] : file.settings) {
+    birth.properties.insert(birth.properties.begin(), name + "=" + to_text(value));
+  }
+}
+
+bool uses_all_names(const ClusterFile& file) {
+  const ClusterNames names = usable_names(file);
+  const auto is_used = [&names](const auto& node) { return names.node(node.first) == node.second; };
+  bool is_all = std::ranges::all_of(file.names.nodes, is_used);
+  for (SiteId id = 1; id <= file.names.sites.size(); ++id) {
+    is_all = is_all && names.site(id) == file.names.sites[id - 1];
+  }
+  for (NetworkId id = 1; id <= file.names.networks.size(); ++id) {
+    is_all = is_all && names.network(id) == file.names.networks[id - 1];
+  }
+  return is_all;
+}
+
+void prepare_state(const ClusterFile& file, cli::InitialState& initial) {
+  Rehearsal rehearsal(std::move(initial.state), initial.applied, initial.wall_time_ns);
+  const std::vector<scenario::Problem> problems = perform_steps(file, rehearsal);
+  if (!problems.empty()) {
+    cli::fail(Code::kInvalidData, "The import failed: " + problems.front().text,
+              problems.front().next);
+  }
+  initial.state = rehearsal.state();
+  initial.applied = rehearsal.applied();
+  initial.state.trim_replies(0);
+  if (initial.state.cluster().first_event() != 1) shorten_history(initial.state);
+}
+
+void finish_import(cli::Client& client, const ClusterFile& file, const ClusterState& state) {
+  if (!uses_all_names(file)) keep_names(client.directory(), file.names);
+  for (const auto& [id, node] : state.nodes()) wait_for_guests(client, state, *node);
+  const NodeId witness = state.cluster().witness();
+  if (witness != kNoNode) cli::wait_until_counted(client, node_name(witness));
+  if (!cli::wait_for_votes(client)) {
+    cli::fail(Code::kTimeout, "The votes of the cluster are still changing.",
+              "See what is missing: failsim explain quorum");
+  }
+}
+
+Names imported_names(const cli::ClusterDirectory& directory) {
+  const cli::fs::path path = directory.path() / cli::kNamesFile;
+  const auto all = cli::parse_object(cli::read_file(path).value_or("{}"));
+  if (!all) cli::fail(Code::kInvalidData, path.string() + " is damaged.", "Remove it.");
+  Names names;
+  for (const auto& node : cli::object_in(*all, "nodes")) {
+    names.nodes[request::node_named(node.key())] = cli::plain(node.value());
+  }
+  for (const auto& site : cli::array_in(*all, "sites")) names.sites.push_back(cli::plain(site));
+  for (const auto& one : cli::array_in(*all, "networks")) names.networks.push_back(cli::plain(one));
+  return names;
+}
+
+}  // namespace failsim::whatif

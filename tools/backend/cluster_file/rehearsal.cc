@@ -1,0 +1,262 @@
+#include "tools/backend/cluster_file/rehearsal.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "cluster/state/functional_level.h"
+#include "cluster/state/resource_view.h"
+#include "cluster/state/volumes.h"
+#include "cluster/state/votes.h"
+
+namespace failsim::whatif {
+namespace {
+
+// Longer than groups wait for each other unless somebody says so; shorter than they stay Failed.
+constexpr Duration kLooksAhead = kHour / 4;
+// A resource that fails wherever it is moves for ever.
+constexpr std::size_t kRoundsAtLeast = 1000;
+constexpr std::size_t kRoundsAGroup = 20;
+
+// Of a guest, beside what properties say (cluster/state/vm_turn.h).
+constexpr Duration kStepTakes = 2 * kMillisecond;
+
+// Until the VM's memory has left its node once, if it has the link for itself.
+Duration time_of_migration(const ClusterState& state, const pb::Vm& vm,
+                           std::uint64_t link_bytes_per_second) {
+  constexpr std::uint64_t kLongestMilliseconds = 24 * kHour / kMillisecond;
+  const std::uint64_t limit =
+      state.property(ObjectKind::kNode, state.names().node(vm.owner()), "MigrationBandwidthLimit")
+          .number();
+  const std::uint64_t rate = std::min(link_bytes_per_second, limit == 0 ? UINT64_MAX : limit);
+  const std::uint64_t milliseconds = assigned_memory(vm) * 1000 / rate;
+  return static_cast<Duration>(std::min(milliseconds, kLongestMilliseconds)) * kMillisecond;
+}
+
+pb::Command end_of_step(const pb::Vm& vm) {
+  pb::Command command;
+  command.mutable_vm_step()->set_vm(vm.name());
+  *command.mutable_vm_step()->mutable_epoch() = vm.epoch();
+  command.mutable_vm_step()->set_boot_id(vm.boot_id());
+  command.mutable_vm_step()->set_step(vm.operation().step());
+  return command;
+}
+
+// From Setup to its end: what it has behind it comes too late, and does nothing.
+std::vector<pb::Command> course_of_migration(const pb::Task& task) {
+  const auto of_job = [&task](auto* said) {
+    said->set_vm(task.job().vm());
+    said->set_job(task.id());
+    said->set_attempt(task.job().attempt());
+    return said;
+  };
+  std::vector<pb::Command> commands;
+  for (const MigrationState from : {MigrationState::kSetup, MigrationState::kDataTransfer}) {
+    auto* const advance = of_job(commands.emplace_back().mutable_advance_migration());
+    advance->set_from_phase(static_cast<std::uint32_t>(from));
+    advance->set_to_phase(advance->from_phase() + 1);
+  }
+  of_job(commands.emplace_back().mutable_complete_migration())
+      ->set_target_incarnation(task.job().target_incarnation());
+  of_job(commands.emplace_back().mutable_pages_complete());
+  of_job(commands.emplace_back().mutable_finish_migration());
+  return commands;
+}
+
+}  // namespace
+
+bool runs(const ClusterState& state, const pb::Vm& group) {
+  if (!owner_lives(state, group)) return false;
+  const bool has_no_files = !group.only_group() && state.volumes().contains(volume_of(group)) &&
+                            state.volumes().at(volume_of(group))->state() == pb::VOLUME_UNAVAILABLE;
+  if (has_no_files) return false;
+  const GroupState found = group_state(state, group);
+  return found == GroupState::kOnline || found == GroupState::kPartialOnline;
+}
+
+NodeId node_with_most_memory(const ClusterState& state) {
+  const pb::Node* best = nullptr;
+  for (const auto& [id, node] : state.nodes()) {
+    if (node->state() != pb::NODE_UP || node->paused()) continue;
+    if (best == nullptr || state.memory_free(*node) > state.memory_free(*best)) best = &*node;
+  }
+  return best == nullptr ? kNoNode : best->id();
+}
+
+Rehearsal::Rehearsal(ClusterState state, std::uint64_t link_bytes_per_second)
+    : state_(std::move(state)), link_bytes_per_second_(link_bytes_per_second) {
+  forget_past();
+  become_leader();
+}
+
+Rehearsal::Rehearsal(ClusterState state, Index applied, std::int64_t wall_time_ns)
+    : state_(std::move(state)), index_(applied), wall_time_ns_(wall_time_ns) {
+  become_leader();
+}
+
+void Rehearsal::become_leader() {
+  for (const auto& [id, node] : SharedMap(state_.nodes())) {
+    if (node->state() == pb::NODE_JOINING) join(id);
+  }
+  scheduler_.elected(state_);
+  turns_.elected(state_);
+  for (const pb::Vm* group : state_.groups()) note(group->name());
+}
+
+std::optional<Error> Rehearsal::ask(const pb::Request& request) {
+  pb::Command command;
+  *command.mutable_request() = request;
+  command.mutable_request()->set_sequence(index_);
+  const pb::Reply reply = perform(std::move(command)).reply.value_or(pb::Reply());
+  if (reply.code() == 0) return std::nullopt;
+  return Error{static_cast<Code>(reply.code()), reply.message(), reply.next()};
+}
+
+void Rehearsal::join(NodeId node) {
+  pb::Command command;
+  command.mutable_node_joined()->set_node(node);
+  command.mutable_node_joined()->set_store_id(state_.node(node)->store_id());
+  command.mutable_node_joined()->set_incarnation(state_.node(node)->incarnation() + 1);
+  perform(std::move(command));
+}
+
+void Rehearsal::edit(const std::function<void(ClusterState&)>& change) {
+  change(state_);
+  settle();
+}
+
+void Rehearsal::lose(const std::vector<NodeId>& nodes) {
+  now_ += state_.lease_length();
+  for (const NodeId node : nodes) {
+    pb::Command command;
+    command.mutable_node_down()->set_node(node);
+    command.mutable_node_down()->set_incarnation(state_.node(node)->incarnation());
+    command.mutable_node_down()->set_fenced(true);
+    perform(std::move(command));
+    for (const pb::Vm* group : state_.groups_on(node)) note(group->name());
+  }
+}
+
+void Rehearsal::settle() {
+  change_seats();
+  const std::size_t groups = state_.vms().size() + state_.groups_without_vm().size();
+  const std::size_t most = kRoundsAtLeast + kRoundsAGroup * (groups + state_.resources().size());
+  Time worked_at = now_;
+  bool is_reviewed = false;
+  for (std::size_t round = 0; round < most; ++round) {
+    const Decided decided = decide();
+    if (decided.has_changed) {
+      is_reviewed = false;
+      continue;
+    }
+    // A leader reviews the waiting groups with every heartbeat. Here it is enough when all is
+    // quiet.
+    if (work_.empty() && !std::exchange(is_reviewed, true)) {
+      scheduler_.review();
+      continue;
+    }
+    const Time work_ends =
+        std::min(decided.next_turn, work_.empty() ? kNever : work_.begin()->first);
+    if (work_ends == kNever && decided.next_look > worked_at + kLooksAhead) return;
+    now_ = std::max(now_, std::min(work_ends, decided.next_look));
+    if (now_ < work_ends) continue;
+    end_work();
+    worked_at = now_;
+    is_reviewed = false;
+  }
+}
+
+void Rehearsal::forget_past() {
+  while (!state_.events().empty()) state_.erase_event(state_.events().begin()->first);
+  for (const auto& [id, task] : SharedMap(state_.tasks())) {
+    if (task->complete()) state_.erase_task(id);
+  }
+  state_.trim_replies(0);
+  state_.take_changes();
+  traces_.clear();
+}
+
+Applied Rehearsal::perform(pb::Command command) {
+  command.set_cluster_time_ns(now_);
+  command.set_wall_time_ns(wall_time_ns_);
+  command.set_rules(static_cast<std::uint32_t>(version_in_force(state_)));
+  ++index_;
+  Applied applied = failsim::apply(state_, command, index_);
+  for (const std::string& name : applied.vms) note(name);
+  if (applied.nodes || applied.volumes) turns_.volumes_changed(state_);
+  scheduler_.applied(state_, applied);
+  return applied;
+}
+
+void Rehearsal::note(const std::string& name) {
+  resources_.group_changed(state_, name);
+  turns_.vm_changed(state_, name);
+  const pb::Vm* group = state_.group(name);
+  if (group == nullptr || group->is_core()) return;
+  Trace& trace = traces_[name];
+  trace.touched_at = now_;
+  trace.runs_since = runs(state_, *group) ? std::min(trace.runs_since, now_) : kNever;
+  if (owner_lives(state_, *group)) begin_work(*group);
+}
+
+void Rehearsal::begin_work(const pb::Vm& vm) {
+  if (vm.has_operation() && !vm.operation().has_wait() && stepping_.insert(vm.name()).second) {
+    work_.emplace(now_ + kStepTakes, Work{vm.name(), {end_of_step(vm)}});
+  }
+  const pb::Task* job = state_.job_of(vm);
+  if (job == nullptr || !carried_.insert(job->id()).second) return;
+  Time& free_at = link_free_at_[vm.owner()];
+  free_at = std::max(free_at, now_) + time_of_migration(state_, vm, link_bytes_per_second_);
+  work_.emplace(free_at, Work{vm.name(), course_of_migration(*job)});
+}
+
+void Rehearsal::end_work() {
+  while (!work_.empty() && work_.begin()->first <= now_) {
+    Work work = std::move(work_.extract(work_.begin()).mapped());
+    stepping_.erase(work.vm);
+    // A step that takes its time is ended by its turn.
+    const pb::Vm* vm = state_.vm(work.vm);
+    if (work.commands.front().has_vm_step() && vm != nullptr && vm->operation().has_wait())
+      continue;
+    for (pb::Command& command : work.commands) perform(std::move(command));
+    note(work.vm);  // it may have come to another step meanwhile
+  }
+}
+
+void Rehearsal::change_seats() {
+  const auto contact = [this](NodeId member) {
+    const bool is_there = is_witness(member) || state_.node(member)->state() == pb::NODE_UP;
+    return is_there ? raft::Contact::kCaughtUp : raft::Contact::kSilent;
+  };
+  while (const auto change = next_seat_change(state_, contact)) {
+    pb::Command command;
+    *command.mutable_change_seat() = *change;
+    perform(std::move(command));
+  }
+}
+
+Rehearsal::Decided Rehearsal::decide() {
+  const auto self = std::find_if(state_.nodes().begin(), state_.nodes().end(), [](const auto& one) {
+    return one.second->state() == pb::NODE_UP;
+  });
+  if (self == state_.nodes().end()) return {};
+  const FailureDetector detector(self->first, {}, state_.detection_times(), now_);
+  const LeaseGrantor leases;  // none is in force
+  const LeaderView view{state_,  detector, leases, self->first, self->second->incarnation(),
+                        nullptr, true,     now_,   now_,        now_,
+                        {}};
+  const std::map<std::string, Index> on_their_way;  // everything is applied at once
+  Decision decision(view, on_their_way);
+  Decided decided;
+  turns_.decide(decision);
+  decided.next_turn = decision.next_look();
+  scheduler_.decide(decision, MigrationConductor());
+  resources_.decide(decision);
+  decided.next_look = decision.next_look();
+  for (Proposal& proposal : decision.take_proposals()) {
+    const Applied applied = perform(std::move(proposal.command));
+    if (applied.nodes || applied.volumes || !applied.vms.empty()) decided.has_changed = true;
+  }
+  return decided;
+}
+
+}  // namespace failsim::whatif

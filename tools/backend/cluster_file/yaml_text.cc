@@ -1,0 +1,55 @@
+#include "tools/backend/cluster_file/yaml_text.h"
+
+#include <algorithm>
+#include <string_view>
+
+#include <boost/json/serialize.hpp>
+#include <boost/json/value.hpp>
+
+#include "cluster/base/unicode.h"
+
+namespace failsim::whatif {
+namespace {
+
+std::string between(char open, const std::vector<std::string>& parts, char close) {
+  std::string text(1, open);
+  for (const std::string& part : parts) text += (text.size() == 1 ? "" : ", ") + part;
+  return text + close;
+}
+
+}  // namespace
+
+std::string scalar(const std::string& text) {
+  const auto is_letter = [](char c) { return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z'); };
+  const auto is_plain = [&](char c) {
+    return is_letter(c) || (c >= '0' && c <= '9') || c == '-' || c == '_' || c == '.' || c == ' ';
+  };
+  constexpr std::string_view kWords[] = {"null", "true", "false", "yes", "no",
+                                         "on",   "off",  "y",     "n"};
+  const bool stands = !text.empty() && is_letter(text.front()) && text.back() != ' ' &&
+                      std::all_of(text.begin(), text.end(), is_plain) &&
+                      std::count(std::begin(kWords), std::end(kWords), folded(text)) == 0;
+  if (stands) return text;
+  // JSON leaves DEL and the C1 controls as they are, but YAML does not allow them.
+  std::string quoted;
+  for (const char c : boost::json::serialize(boost::json::value(text))) {
+    const auto byte = static_cast<unsigned char>(c);
+    const bool is_c1 = quoted.ends_with('\xC2') && byte >= 0x80 && byte <= 0x9F;
+    if (is_c1) quoted.pop_back();
+    constexpr std::string_view kHex = "0123456789abcdef";
+    quoted += is_c1 || byte == 0x7F ? std::string("\\u00") + kHex[byte >> 4] + kHex[byte & 0xF]
+                                    : std::string(1, c);
+  }
+  return quoted;
+}
+
+std::string sequence(std::vector<std::string> texts) {
+  for (std::string& text : texts) text = scalar(text);
+  return between('[', texts, ']');
+}
+
+std::string on_one_line(const std::string& name, const std::vector<std::string>& fields) {
+  return scalar(name) + ": " + between('{', fields, '}');
+}
+
+}  // namespace failsim::whatif

@@ -1,0 +1,24 @@
+// Implements `failsim reset`: returns a running cluster to its state at creation, using only public
+// API requests.
+//
+// The members, the witness, the events, the tasks and the cluster time are not reset.
+#pragma once
+
+#include <cstdint>
+
+#include "tools/backend/client/client.h"
+
+namespace failsim::cli {
+
+struct ResetDone {
+  std::uint64_t faults = 0;      // healed
+  std::uint64_t nodes = 0;       // started, resumed or let out of quarantine
+  std::uint64_t groups = 0;      // deleted, those of VMs included
+  std::uint64_t properties = 0;  // written
+};
+
+// Returns when the reset is complete. If the client's time limit expires first, throws a Failure
+// that names what remains.
+ResetDone reset_cluster(Client& client);
+
+}  // namespace failsim::cli

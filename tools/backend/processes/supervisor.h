@@ -1,0 +1,41 @@
+// The parent of a cluster's processes: starts the volume and the nodes, reaps them, tells the
+// others when one has died, and stops all of them in the end.
+//
+// It runs in the process that calls it until the cluster is down; the caller holds the lock of the
+// directory. Its children are killed with it
+// (PR_SET_PDEATHSIG), are in process groups of their own (a Control-C of the terminal does not
+// reach them) and write into log files. A dead node is not started again by itself; the volume and
+// the gateway are.
+#pragma once
+
+#include <functional>
+#include <optional>
+
+#include "node/base/address.h"
+#include "tools/backend/client/directory.h"
+
+namespace failsim::cli {
+
+struct SupervisorOptions {
+  ClusterDirectory directory;
+  ClusterDescription description;
+  bool faults = false;       // faults may be injected: here, and into the nodes
+  bool netns = false;        // each process in a network namespace of its own
+  std::optional<node::Endpoint> outside = std::nullopt;  // see LaunchOptions
+  std::vector<std::string> without = {};                 // likewise
+  std::optional<node::Endpoint> winrm = std::nullopt;    // likewise
+  bool strict = false;                                   // likewise
+  fs::path ready_file = {};                              // likewise
+  bool intercepts = false;                               // likewise
+  bool is_reset = false;     // the files have just been restored from a snapshot
+  bool follow_logs = false;  // copy the nodes' lines to standard output
+  // Called once, with the content of endpoints.json, when every node is Up, there is a leader, and
+  // the gateway listens.
+  std::function<void(const json::object&)> on_ready = nullptr;
+};
+
+// Returns when the cluster was taken down: 0, or 130 after a Control-C. A cluster that does not
+// come up is a Failure, and nothing is left running.
+int supervise(SupervisorOptions options);
+
+}  // namespace failsim::cli

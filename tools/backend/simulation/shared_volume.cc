@@ -1,0 +1,113 @@
+#include "tools/backend/simulation/shared_volume.h"
+
+#include <algorithm>
+#include <cassert>
+#include <utility>
+
+namespace failsim::sim {
+namespace {
+
+constexpr Duration kSyncMin = 50 * kMicrosecond;
+constexpr Duration kSyncMax = 2 * kMillisecond;
+
+bool is_recorded(const pb::VolumeRequest& request) {
+  return request.has_register_() || request.has_append();
+}
+
+}  // namespace
+
+SharedVolume::SharedVolume(EventQueue& queue, Network& network, std::uint64_t seed,
+                           Mistakes mistakes)
+    : queue_(queue), network_(network), random_(seed), mistakes_(mistakes) {
+  open();
+}
+
+void SharedVolume::open() {
+  auto opened = Volume::open(disk_, mistakes_);
+  assert(opened.ok());
+  volume_ = opened.take();
+  ++starts_;
+  if (rules_.is_failing()) disk_.power_off_after(0);
+}
+
+StorageRules::Id SharedVolume::add(const StorageRule& rule) {
+  if (rule.does == fault::Effect::kFailWrites) disk_.power_off_after(0);
+  return rules_.add(rule);
+}
+
+void SharedVolume::remove(StorageRules::Id rule) {
+  const bool has_failed = rules_.is_failing();
+  rules_.remove(rule);
+  if (has_failed && !rules_.is_failing()) restart();
+  if (rules_.is_stalled()) return;
+  std::deque<std::function<void()>> held_up = std::exchange(held_up_, {});
+  for (std::function<void()>& action : held_up) queue_.after(0, std::move(action));
+}
+
+void SharedVolume::when_not_stalled(std::function<void()> action) {
+  if (rules_.is_stalled()) {
+    held_up_.push_back(std::move(action));
+  } else {
+    action();
+  }
+}
+
+void SharedVolume::restart() {
+  volume_.reset();
+  disk_.crash(random_.below(disk_.unsynced() + 1));
+  open();
+}
+
+bool SharedVolume::raise_recovery_epoch(std::uint64_t to) {
+  if (rules_.is_stalled() || rules_.is_failing()) return false;
+  pb::VolumeRequest request;
+  request.mutable_raise_recovery_epoch()->set_from(volume_->recovery_epoch());
+  request.mutable_raise_recovery_epoch()->set_to(to);
+  return volume_->handle(request).code() == 0;
+}
+
+void SharedVolume::ask(NodeId from, Incarnation writer, pb::VolumeRequest&& request,
+                       Answered&& answered) {
+  const auto question = questions_.emplace(questions_.end());
+  question->from = from;
+  question->writer = writer;
+  question->request = std::move(request);
+  question->answered = std::move(answered);
+  network_.send_stream(
+      from, kVolumeSite,
+      Parcel{Traffic::kOther, [this, question] { arrive(question); },
+             [this, question] { answer(question, nullptr); }, question->request.ByteSizeLong()});
+}
+
+void SharedVolume::arrive(Pending question) {
+  question->starts = starts_;
+  const Duration sync = kSyncMin + static_cast<Duration>(random_.below(kSyncMax - kSyncMin + 1));
+  busy_until_ = std::max(queue_.now(), busy_until_) + sync;
+  queue_.at(busy_until_,
+            [this, question] { when_not_stalled([this, question] { perform(question); }); });
+}
+
+void SharedVolume::perform(Pending question) {
+  auto& [from, writer, request, answered, reply, starts] = *question;
+  if (starts != starts_) return answer(question, nullptr);
+  const VolumeVm* before = volume_->vm(request.vm());
+  const Epoch epoch = before == nullptr ? Epoch{} : before->epoch;
+  const std::uint64_t counter = before == nullptr ? 0 : before->last_counter;
+  reply = volume_->handle(request);
+  if (reply.code() != 0 && refused_) refused_(static_cast<Code>(reply.code()));
+  const VolumeVm* after = volume_->vm(request.vm());
+  const bool changed =
+      after != nullptr && (after->epoch != epoch || after->last_counter != counter);
+  if (changed && is_recorded(request) && recorded_) recorded_(request, from, writer);
+  network_.send_stream(
+      kVolumeSite, from,
+      Parcel{Traffic::kOther, [this, question] { answer(question, &question->reply); },
+             [this, question] { answer(question, nullptr); }, reply.ByteSizeLong()});
+}
+
+void SharedVolume::answer(Pending question, const pb::VolumeReply* reply) {
+  question->answered(question->request, reply);
+  questions_.erase(question);
+}
+
+}  // namespace failsim::sim

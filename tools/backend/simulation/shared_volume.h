@@ -1,0 +1,83 @@
+// The cluster shared volume as an actor of the virtual world: the code of the volume process behind
+// the network, on a disk that can be slow, stand still and fail.
+#pragma once
+
+#include <cstdint>
+#include <deque>
+#include <functional>
+#include <list>
+#include <memory>
+#include <optional>
+
+#include "cluster/base/error.h"
+#include "cluster/base/ids.h"
+#include "cluster/base/mistakes.h"
+#include "cluster/base/random.h"
+#include "storage/proto/volume.pb.h"
+#include "storage/volume.h"
+#include "storage/volume_memory.h"
+#include "tools/backend/simulation/event_queue.h"
+#include "tools/backend/simulation/network.h"
+#include "tools/backend/simulation/storage_rules.h"
+
+namespace failsim::sim {
+
+class SharedVolume {
+ public:
+  // An append or a registration was accepted as a new record.
+  using Recorded = std::function<void(const pb::VolumeRequest&, NodeId, Incarnation)>;
+  // A request was refused, with the code of the answer.
+  using Refused = std::function<void(Code)>;
+  // The reply is null if the request or its answer was lost.
+  using Answered = std::function<void(const pb::VolumeRequest&, const pb::VolumeReply*)>;
+
+  SharedVolume(EventQueue& queue, Network& network, std::uint64_t seed, Mistakes mistakes);
+
+  void set_recorded(Recorded recorded) { recorded_ = std::move(recorded); }
+  void set_refused(Refused refused) { refused_ = std::move(refused); }
+  // The node's process `writer` asks; the answer comes through the network, or null after a while.
+  void ask(NodeId from, Incarnation writer, pb::VolumeRequest&& request, Answered&& answered);
+  // A volume that fails refuses everything until the rule is gone; then its process starts anew.
+  StorageRules::Id add(const StorageRule& rule);
+  void remove(StorageRules::Id rule);
+  // The process dies and is started again: what was not synced is lost.
+  void restart();
+  // At once; false if it stalls or fails.
+  bool raise_recovery_epoch(std::uint64_t to);
+
+  const Volume& volume() const { return *volume_; }
+
+ private:
+  struct Question {
+    NodeId from = kNoNode;
+    Incarnation writer = 0;
+    pb::VolumeRequest request;
+    Answered answered;
+    pb::VolumeReply reply;
+    std::uint64_t starts = 0;  // The value of starts_ when the request arrived.
+  };
+  // A closure that holds only this handle and the volume needs no allocation.
+  using Pending = std::list<Question>::iterator;
+
+  void arrive(Pending question);
+  void perform(Pending question);
+  void answer(Pending question, const pb::VolumeReply* reply);
+  void open();
+  void when_not_stalled(std::function<void()> action);
+
+  EventQueue& queue_;
+  Network& network_;
+  Random random_;
+  Mistakes mistakes_;
+  VolumeMemory disk_;
+  std::unique_ptr<Volume> volume_;
+  Recorded recorded_;
+  Refused refused_;
+  StorageRules rules_;
+  std::list<Question> questions_;              // until they are answered or lost
+  std::deque<std::function<void()>> held_up_;  // by a stall
+  Time busy_until_ = 0;                        // one request after another
+  std::uint64_t starts_ = 0;
+};
+
+}  // namespace failsim::sim

@@ -1,0 +1,519 @@
+#include "tools/backend/simulation/world.h"
+
+#include <algorithm>
+#include <bit>
+#include <cassert>
+
+#include "cluster/base/incarnation.h"
+#include "cluster/member/forced_quorum.h"
+#include "cluster/multicast.h"
+#include "cluster/property/clusprop.h"
+#include "cluster/state/functional_level.h"
+#include "cluster/state/node_names.h"
+#include "tools/check/answer.h"
+
+namespace failsim::sim {
+namespace {
+
+// The launcher waits for its children: it knows of a death at once, and tells it over HTTP.
+constexpr Duration kLauncherMin = 1 * kMillisecond;
+constexpr Duration kLauncherMax = 50 * kMillisecond;
+
+// The purposes that draw from streams of their own; those of the nodes follow behind.
+enum Purpose : std::uint64_t {
+  kBootstrap = 1,
+  kNetwork,
+  kVolume,
+  kWorld,
+  kFailpoints,
+  kDisks = 100,
+  kMembers = 200
+};
+
+std::uint64_t stream(std::uint64_t seed, std::uint64_t purpose) {
+  return Random(seed * 0x2545f4914f6cdd1du + purpose).next();
+}
+
+pb::PeerMessage& message_in(Event& letter) {
+  return std::get<MessageReceived>(letter).message;
+}
+
+}  // namespace
+
+pb::Bootstrap World::bootstrap_of(const WorldConfig& config) {
+  Random random(stream(config.seed, kBootstrap));
+  pb::Bootstrap bootstrap;
+  bootstrap.set_format(1);
+  bootstrap.set_functional_level(kProgramLevel);
+  bootstrap.set_cluster_id(random.next());
+  bootstrap.set_cluster_name("virtual");
+  for (std::uint32_t place = 1; place <= config.nodes; ++place) {
+    const NodeId id = nth_node(place);
+    pb::Bootstrap::Node& node = *bootstrap.add_nodes();
+    node.set_id(id);
+    node.set_store_id(random.next());
+    node.set_address("virtual-" + std::to_string(id));
+    node.set_memory_bytes(config.node_memory_bytes);
+  }
+  const auto add = [&bootstrap](const std::string& name, const Value& value) {
+    pb::Bootstrap::Property& property = *bootstrap.add_properties();
+    property.set_name(name);
+    property.set_value(encode_value(value).take());
+  };
+  for (const auto& [name, number] : config.properties) add(name, Value::dword(number));
+  for (const auto& [name, text] : config.text_properties) add(name, Value::sz(text));
+  add_names(bootstrap, config.names);
+  return bootstrap;
+}
+
+World::World(const WorldConfig& config)
+    : config_(config),
+      bootstrap_(bootstrap_of(config)),
+      trace_(config.trace_lines),
+      network_(queue_, stream(config.seed, kNetwork)),
+      volume_(queue_, network_, stream(config.seed, kVolume), config.mistakes),
+      checker_([this] { return queue_.now(); }, config.sink),
+      failpoints_(stream(config.seed, kFailpoints)),
+      random_(stream(config.seed, kWorld)) {
+  history::ClusterFormed formed;
+  for (const pb::Bootstrap::Node& node : bootstrap_.nodes()) {
+    formed.nodes.push_back(node.id());
+    formed.memory.push_back(node.memory_bytes());
+  }
+  formed.names = names_.own_nodes();
+  checker_.tell(formed);
+  network_.set_quality(config.link);
+  network_.set_layout(layout_of(bootstrap_));
+  network_.set_changed([this](NodeId from, NodeId to, bool open) {
+    checker_.tell(history::LinkChanged{from, to, open});
+  });
+  network_.set_damaged([this](NodeId from, NodeId to, bool is_accepted) {
+    checker_.tell(history::DamagedFrame{from, to, is_accepted});
+  });
+  volume_.set_recorded([this](const pb::VolumeRequest& request, NodeId node, Incarnation writer) {
+    trace_.note(now(), node, "volume", {request.epoch().counter(), request.append().counter()},
+                request.vm());
+    const Epoch epoch{request.epoch().recovery(), request.epoch().counter()};
+    checker_.tell(
+        history::VolumeRecord{request.vm(), epoch, request.append().counter(), node, writer});
+  });
+  volume_.set_refused([this](Code code) {
+    if (code == Code::kAccessDenied) checker_.coverage().happened("volume refused a stale epoch");
+  });
+  for (const pb::Bootstrap::Node& node : bootstrap_.nodes()) add_seat(node.id(), node.store_id());
+  check_plans();
+}
+
+// Checks S36 at regular intervals. The check is skipped in clusters where it would dominate the
+// run.
+void World::check_plans() {
+  constexpr Duration kInterval = kSecond;
+  constexpr std::size_t kMostGroups = 100;
+  for (const NodeId node : nodes()) {
+    if (!is_running(node) || is_stopped(node) || !member(node).log().leads()) continue;
+    const ClusterState& state = member(node).state();
+    if (state.vms().size() + state.groups_without_vm().size() > kMostGroups) continue;
+    const bool agrees = member(node).plans_like_successor(process(node)->local_now());
+    checker_.expect("S36", agrees,
+                    agrees ? "" : "a new leader would plan differently from " + node_name(node));
+  }
+  queue_.after(kInterval, [this] { check_plans(); });
+}
+
+World::~World() {
+  checker_.end_recording();
+  for (auto& [node, seat] : seats_) seat.process.reset();
+}
+
+// ---- Time ---------------------------------------------------------------------------------------
+
+void World::run_until(Time end) {
+  while (queue_.run_next(end)) {
+  }
+}
+
+bool World::run_until(const std::function<bool()>& condition, Duration at_most) {
+  const Time end = now() + at_most;
+  if (condition()) return true;
+  // Most conditions walk over all nodes, and a ring has fifty events in a millisecond.
+  const Duration pause = Ring::of(config_.nodes) ? kMillisecond : 0;
+  Time look_at = now() + pause;
+  while (queue_.run_next(end)) {
+    if (now() < look_at) continue;
+    look_at = now() + pause;
+    if (condition()) return true;
+  }
+  return condition();
+}
+
+// ---- Members ------------------------------------------------------------------------------------
+
+// A node that takes over an ID gets the machine with its faults, and a new disk.
+void World::add_seat(NodeId member, StoreId store_id, std::uint32_t generation) {
+  if (!is_witness(member)) nodes_.insert(std::ranges::upper_bound(nodes_, member), member);
+  if (seats_.contains(member)) former_disks_.push_back(std::move(seats_.at(member).disk));
+  seats_[member].generation = generation;
+  seats_[member].is_evicted = false;
+  seats_[member].disk = std::make_unique<Disk>(
+      queue_, stream(config_.seed, kDisks + member) + generation, member, store_id, bootstrap_);
+  seats_[member].disk->set_quality(config_.disk);
+  seats_[member].memory_bytes = config_.node_memory_bytes;
+  if (seat_by_number_.size() <= member) seat_by_number_.resize(member + 1);
+  seat_by_number_[member] = &seats_[member];
+}
+
+std::vector<NodeId> World::members() const {
+  std::vector<NodeId> members;
+  for (const auto& [member, seat] : seats_) members.push_back(member);
+  return members;
+}
+
+void World::follow_members(const ClusterState& agreed) {
+  // What was agreed before the quorum was forced does not count: it may have evicted the very node
+  // that is the cluster now.
+  if (agreed.cluster().recovery_epoch() < volume_.volume().recovery_epoch()) return;
+  for (NodeId node = 1; node <= agreed.last_node(); ++node) {
+    if (!is_node_number(node)) continue;
+    const pb::Node& row = *agreed.node(node);
+    const std::uint32_t generation = generation_of(row.incarnation());
+    const bool is_outdated = seats_.contains(node) && seats_.at(node).generation < generation;
+    if (row.evicted() || is_outdated) {
+      if (has(node) && !is_running(node)) retire(node);  // one that runs is told by the others
+    }
+    if (row.evicted() || (is_outdated && is_running(node))) continue;
+    if (!seats_.contains(node) || is_outdated) {
+      add_seat(node, row.store_id(), generation);
+      follow_row(row, agreed);
+      start(node);
+    } else if (seats_.at(node).generation == generation) {
+      follow_row(row, agreed);  // A forced quorum may have given the ID to another node.
+    }
+  }
+  const NodeId witness = agreed.cluster().witness();
+  if (witness == kNoNode || seats_.contains(witness)) return;
+  add_seat(witness, random_.next());
+  start(witness);
+}
+
+void World::follow_row(const pb::Node& row, const ClusterState& agreed) {
+  seats_.at(row.id()).memory_bytes = row.memory_bytes();
+  if (names_.node(row.id()) != row.name()) names_.name_node(row.id(), row.name());
+  follow_networks(agreed);
+}
+
+void World::follow_networks(const ClusterState& agreed) {
+  const std::pair position(agreed.cluster().recovery_epoch(), agreed.cluster().last_event());
+  if (position <= networks_as_of_) return;
+  networks_as_of_ = position;
+  network_.set_layout(agreed.layout());
+  for (NetworkId id = 1; id <= agreed.layout().networks; ++id) {
+    names_.name_network(id, agreed.names().network(id));
+  }
+}
+
+void World::retire(NodeId node) {
+  seats_.at(node).is_evicted = true;
+  std::erase(nodes_, node);
+}
+
+// ---- Processes ----------------------------------------------------------------------------------
+
+HostWorld World::host_world() {
+  const auto host_of = [this](NodeId node) {
+    Process* running = process(node);
+    return running == nullptr ? nullptr : running->shared_host();
+  };
+  return HostWorld{queue_,       network_,     volume_, checker_,        config_.host,
+                   dirty_rates_, breakpoints_, host_of, config_.mistakes};
+}
+
+void World::start(NodeId node, const Process::Prepare& prepare) {
+  Seat& seat = seats_.at(node);
+  if (seat.process != nullptr || seat.is_evicted) return;
+  if (const auto refused = seat.disk->refused()) {
+    trace_.note(now(), node, "store-refused", {}, refused->message);
+    checker_.coverage().happened("store refused at its start");
+    return;
+  }
+  MemberConfig config;
+  config.self = node;
+  config.store_id = seat.disk->store_id();
+  config.incarnation = make_incarnation(seat.generation, 0, 0);
+  config.mistakes = config_.mistakes;
+  config.bootstrap = bootstrap_;
+  config.compact_every = config_.compact_every;
+  config.check_state_every = config_.check_state_every;
+  config.pace = Ring::of(config_.nodes) ? Pace::kQuick : config_.pace;
+  if (config_.nodes >= config_.lineage_from_nodes) config.lineage = &lineage_;
+  config.wall_time_origin_ns = kWallTimeOrigin + seat.machine.clock.wall_offset();
+  const auto instance = static_cast<std::uint32_t>(random_.next());
+  config.random_seed = stream(config_.seed, kMembers + node) ^ instance;
+  trace_.note(now(), node, "start", {instance});
+  checker_.process_started(node);
+  const ProcessWorld given{
+      queue_,
+      trace_,
+      checker_,
+      host_world(),
+      seat.machine,
+      failpoints_,
+      [this](pb::PeerMessage&& message) { send(std::move(message)); },
+      [this](NodeId from, NodeId to) { network_.reset(from, to, Traffic::kControl); },
+      [this](NodeId gone) { ended_by_itself(gone); }};
+  seat.process = Process::start(given, config, *seat.disk, seat.memory_bytes, instance, prepare);
+  seat.process->begin();
+}
+
+std::optional<Error> World::start_forcing_quorum(NodeId node) {
+  if (network_.is_cut(node, kVolumeSite) || network_.is_cut(kVolumeSite, node)) {
+    return volume_not_raised(node);
+  }
+  kill(node, Evidence::kReported);
+  std::optional<Error> error = disk(node).refused();
+  start(node, [&](MemberConfig& config, Recovered& recovered) {
+    error = force_refused(config, recovered);
+    if (error) return;
+    const std::uint64_t epoch =
+        next_recovery_epoch(config, recovered, volume_.volume().recovery_epoch());
+    if (!volume_.raise_recovery_epoch(epoch)) {
+      error = volume_not_raised(node);
+      return;
+    }
+    disk(node).write_at_once(
+        force_quorum(config, recovered, epoch, config.wall_time_origin_ns + now()));
+  });
+  return error;
+}
+
+void World::start_preventing_quorum(NodeId node) {
+  kill(node, Evidence::kReported);
+  start(node, [](MemberConfig& config, Recovered&) { config.prevents_quorum = true; });
+}
+
+// The launcher reaps it.
+void World::ended_by_itself(NodeId node) {
+  if (!is_running(node)) return;
+  const Ending ending = member(node).is_failed() ? member(node).ending() : Ending::kFailure;
+  ended(node, Evidence::kReported);
+  if (ending == Ending::kEvicted) retire(node);
+  // Its successor has been waiting for the machine.
+  if (const Member* ahead = ending == Ending::kEvicted ? furthest() : nullptr) {
+    if (ahead->state().nodes().contains(node)) follow_members(ahead->state());
+  }
+  if (ending == Ending::kRejoins) start(node);
+}
+
+void World::start_all() {
+  for (const NodeId node : nodes_) start(node);
+}
+
+void World::ended(NodeId node, Evidence evidence) {
+  Seat& seat = seats_.at(node);
+  if (seat.process == nullptr) return;
+  trace_.note(now(), node, "end", {static_cast<std::uint64_t>(evidence)});
+  const Member& last = member(node);
+  if (how_far(last) > memory_.committed) memory_ = {how_far(last), last.state()};
+  const std::shared_ptr<Process> gone = std::move(seat.process);
+  seat.process = nullptr;
+  gone->end();
+  seat.disk->kill();
+  checker_.process_ended(node, gone->incarnation());
+  if (evidence == Evidence::kReported) report_death(node, *gone);
+}
+
+void World::kill(NodeId node, Evidence evidence) {
+  ended(node, evidence);
+}
+
+void World::power_off(NodeId node, Evidence evidence) {
+  if (!is_running(node)) return;
+  const bool has_lied = seats_.at(node).disk->lose_power();
+  ended(node, evidence);
+  if (has_lied) checker_.tell(history::DiskReplaced{node});
+}
+
+void World::report_death(NodeId node, const Process& gone) {
+  const ProcessDied death{node, static_cast<std::uint32_t>(gone.incarnation()),
+                          gone.was_asked_to_leave()};
+  for (const NodeId told : nodes_) {
+    if (told == node) continue;
+    const Duration delay =
+        kLauncherMin + static_cast<Duration>(random_.below(kLauncherMax - kLauncherMin));
+    queue_.after(delay, [this, told, death] {
+      if (Process* running = process(told)) running->deliver(death);
+    });
+  }
+}
+
+void World::stop(NodeId node) {
+  if (!is_running(node)) return;
+  trace_.note(now(), node, "stop", {});
+  checker_.tell(history::ProcessStopped{node});
+  process(node)->stop();
+}
+
+void World::cont(NodeId node) {
+  if (!is_running(node)) return;
+  trace_.note(now(), node, "cont", {});
+  checker_.tell(history::ProcessContinued{node});
+  process(node)->cont();
+}
+
+void World::leave(NodeId node) {
+  if (!is_running(node)) return;
+  trace_.note(now(), node, "leave", {});
+  process(node)->leave();
+}
+
+bool World::is_stopped(NodeId node) const {
+  return is_running(node) && process(node)->is_stopped();
+}
+
+bool World::has_quorum(NodeId node) const {
+  if (!is_running(node) || is_stopped(node)) return false;
+  return member(node).has_quorum(seats_.at(node).machine.clock.local(now()));
+}
+
+const Member& World::member(NodeId node) const {
+  assert(is_running(node));
+  return process(node)->member();
+}
+
+const Member* World::furthest() const {
+  const Member* furthest = nullptr;
+  for (const NodeId node : nodes_) {
+    if (!is_running(node)) continue;
+    const Member& one = member(node);
+    if (furthest == nullptr || how_far(one) > how_far(*furthest)) furthest = &one;
+  }
+  return furthest;
+}
+
+NodeId World::leader(Leads leads) const {
+  NodeId leading = kNoNode;
+  Term term = 0;
+  for (const NodeId node : nodes_) {
+    if (!is_running(node) || is_stopped(node)) continue;
+    const raft::Raft& log = member(node).log();
+    const bool counts = log.leads() && (leads == Leads::kAtAll || log.leader_ready());
+    if (!counts || log.term() < term) continue;
+    leading = node;
+    term = log.term();
+  }
+  return leading;
+}
+
+void World::clock_changed(NodeId node) {
+  checker_.clock_rate(node, seats_.at(node).machine.clock.ppm());
+  if (Process* running = process(node)) running->clock_changed();
+}
+
+// ---- Clients ------------------------------------------------------------------------------------
+
+bool World::ask(NodeId node, const pb::Request& request, Process::Replied replied) {
+  Process* running = process(node);
+  if (running == nullptr || !is_reachable(node)) return false;
+  // Whoever asked: a cancel that was accepted has to end as one.
+  replied = [this, request, tell = std::move(replied)](const pb::Reply& reply) {
+    if (history::is_accepted_cancel(request, reply)) checker_.cancel_accepted(reply.task());
+    tell(reply);
+  };
+  running->ask(request, std::move(replied));
+  return true;
+}
+
+bool World::read(NodeId node, Process::ReadAnswered answered) {
+  Process* running = process(node);
+  if (running == nullptr || !is_reachable(node)) return false;
+  running->read(std::move(answered));
+  return true;
+}
+
+// ---- Messages -----------------------------------------------------------------------------------
+
+void World::send(pb::PeerMessage&& message) {
+  if (network_.layout().networks > 1 && is_running(message.from())) {
+    follow_networks(member(message.from()).state());
+  }
+  if (config_.encode_messages) {
+    const bool parsed = message.ParseFromString(message.SerializeAsString());
+    assert(parsed);
+    static_cast<void>(parsed);
+  }
+  const Letter letter = std::make_shared<Event>(std::in_place_type<MessageReceived>);
+  message_in(*letter) = std::move(message);
+  if (reaches_all_at_once(message_in(*letter))) return broadcast(letter);
+  for_each_receiver(message_in(*letter), [&](const pb::PeerMessage& one) {
+    if (speaks_another_version(one.from()) == speaks_another_version(one.to())) return post(letter);
+    const Letter foreign = std::make_shared<Event>(*letter);
+    message_in(*foreign).set_version(one.version() + 1);
+    post(foreign);
+  });
+}
+
+// Heartbeats grow with the square of the nodes, and their ways cost more than what comes of them.
+bool World::reaches_all_at_once(const pb::PeerMessage& message) const {
+  constexpr int kLargeAudience = 16;
+  return config_.pace == Pace::kQuick && std::popcount(message.also_to()) >= kLargeAudience &&
+         network_.is_flawless() && std::none_of(nodes_.begin(), nodes_.end(), [this](NodeId node) {
+           return speaks_another_version(node);
+         });
+}
+
+void World::broadcast(const Letter& letter) {
+  pb::PeerMessage& message = message_in(*letter);
+  const NodeId from = message.from();
+  const NodeId first = message.to();
+  std::vector<std::pair<NodeId, std::uint64_t>> receivers;  // with the number of the message
+  receivers.reserve(nodes_.size());
+  for_each_receiver(message, [&](const pb::PeerMessage& one) {
+    receivers.emplace_back(one.to(), checker_.is_recorded() ? checker_.message_sent(one) : 0);
+  });
+  auto deliver = [this, letter, receivers = std::move(receivers), sent = now()] {
+    for (const auto& [to, id] : receivers) hand_over(to, *letter, id, sent);
+  };
+  network_.send_datagram(from, first, {Traffic::kHeartbeat, std::move(deliver)});
+}
+
+void World::post(const Letter& letter) {
+  const pb::PeerMessage& message = message_in(*letter);
+  const NodeId from = message.from();
+  const NodeId to = message.to();
+  const std::uint64_t id = checker_.is_recorded() ? checker_.message_sent(message) : 0;
+  Parcel parcel{.deliver = {}, .message = {letter, &message}};
+  if (message.has_heartbeat()) {
+    parcel.traffic = Traffic::kHeartbeat;
+    parcel.deliver = [this, to, letter, id, sent = now()] { hand_over(to, *letter, id, sent); };
+    return network_.send_datagram(from, to, std::move(parcel));
+  }
+  if (seat(to) == nullptr) return;
+  // A connection ends with either process: nothing of it reaches the next one.
+  parcel.deliver = [this, to, letter, id, sent = now(),
+                    listener = std::weak_ptr<Process>(seat(to)->process)] {
+    if (!listener.expired()) hand_over(to, *letter, id, sent);
+  };
+  network_.send_stream(from, to, std::move(parcel));
+}
+
+void World::hand_over(NodeId to, Event& letter, std::uint64_t id, Time sent) {
+  Process* running = process(to);
+  if (running == nullptr) return;
+  pb::PeerMessage& message = message_in(letter);
+  message.set_to(to);
+  if (message.has_heartbeat() && running->member().listens_to(message)) {
+    checker_.heartbeat_heard(to, message.from(), sent);
+  }
+  if (checker_.is_recorded()) checker_.message_received(id);
+  running->deliver(letter);
+}
+
+void World::partition(const std::vector<NodeId>& one, const std::vector<NodeId>& other) {
+  for (const NodeId left : one) {
+    for (const NodeId right : other) {
+      network_.cut(left, right);
+      network_.cut(right, left);
+    }
+  }
+}
+
+}  // namespace failsim::sim

@@ -1,0 +1,220 @@
+// The virtual world: nodes, network, disks, shared volume and checkers in one event queue.
+//
+// Everything follows from the seed: the same world told the same things has the same trace, on any
+// machine. Faults belong to the world; the members know nothing of them.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <map>
+#include <memory>
+#include <ostream>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "cluster/base/ids.h"
+#include "cluster/base/mistakes.h"
+#include "cluster/base/names.h"
+#include "cluster/base/pace.h"
+#include "cluster/base/random.h"
+#include "cluster/base/time.h"
+#include "cluster/member/lineage.h"
+#include "tools/backend/simulation/disk.h"
+#include "tools/backend/simulation/event_queue.h"
+#include "tools/backend/simulation/failpoints.h"
+#include "tools/backend/simulation/host.h"
+#include "tools/backend/simulation/network.h"
+#include "tools/backend/simulation/process.h"
+#include "tools/backend/simulation/shared_volume.h"
+#include "tools/backend/simulation/trace.h"
+#include "tools/check/checker.h"
+#include "tools/check/fact.h"
+
+namespace failsim::sim {
+
+// The first of January 2026: where the wall clocks stand at time 0.
+inline constexpr std::int64_t kWallTimeOrigin = std::int64_t{1'767'225'600} * kSecond;
+
+struct WorldConfig {
+  std::uint64_t seed = 1;
+  std::uint32_t nodes = 3;  // more than 64 are a ring (base/ring.h), and have the quick pace
+  ClusterNames names;
+  std::uint64_t node_memory_bytes = std::uint64_t{4} << 30;
+  // Of the cluster, at birth: heartbeats every 250 ms, a node is Down after three of them.
+  std::vector<std::pair<std::string, std::uint32_t>> properties = {{"SameSubnetDelay", 250},
+                                                                   {"SameSubnetThreshold", 3}};
+  std::vector<std::pair<std::string, std::string>> text_properties;  // such as Profile
+  LinkQuality link;
+  DiskQuality disk;
+  HostQuality host;
+  Index compact_every = 10'000;
+  Index check_state_every = 200;
+  Pace pace = Pace::kPlain;
+  // From so many nodes on an entry is applied once for all (cluster/member/lineage.h). The run is
+  // the same either way; where each applies it, S9 also shows that applying is deterministic.
+  std::uint32_t lineage_from_nodes = 16;
+  bool encode_messages = false;  // every message travels as bytes
+  Mistakes mistakes;
+  std::ostream* trace_lines = nullptr;
+  history::Sink* sink = nullptr;  // gets every fact of the run
+};
+
+class World {
+ public:
+  explicit World(const WorldConfig& config);
+  ~World();
+
+  // ---- time ----
+  Time now() const { return queue_.now(); }
+  void run_until(Time end);
+  void run_for(Duration duration) { run_until(now() + duration); }
+  // Stops as soon as the condition holds; false if it does not within the time. In a ring it is
+  // looked at once a millisecond.
+  bool run_until(const std::function<bool()>& condition, Duration at_most);
+  EventQueue& queue() { return queue_; }
+
+  // ---- processes ----
+  // Without those that were evicted.
+  const std::vector<NodeId>& nodes() const { return nodes_; }
+  // With them, and with the witnesses: whoever has a machine.
+  std::vector<NodeId> members() const;
+  bool has(NodeId member) const { return seats_.contains(member) && !seats_.at(member).is_evicted; }
+  // As a launcher does: nodes that were added and a witness that was chosen get a machine and are
+  // started, nodes that were evicted are never started again. A node that takes over an ID is
+  // started as soon as the process of the evicted node has ended.
+  void follow_members(const ClusterState& agreed);
+  // Nothing starts where one runs, or where the store is refused.
+  void start(NodeId node) { start(node, {}); }
+  // A process that runs there is ended first.
+  std::optional<Error> start_forcing_quorum(NodeId node);
+  void start_preventing_quorum(NodeId node);
+  void start_all();
+  enum class Evidence {
+    kNone,
+    kReported
+  };  // whether the launcher tells that it reaped the process
+  void kill(NodeId node, Evidence evidence = Evidence::kNone);       // kill -9
+  void power_off(NodeId node, Evidence evidence = Evidence::kNone);  // with its disk's cache
+  void stop(NodeId node);                                            // SIGSTOP
+  void cont(NodeId node);
+  void leave(NodeId node);
+  bool is_running(NodeId node) const { return process(node) != nullptr; }
+  bool is_stopped(NodeId node) const;
+  // Whether its process runs, is not stopped and is reached by clients.
+  bool answers(NodeId node) const {
+    return is_running(node) && !is_stopped(node) && is_reachable(node);
+  }
+  // Whether its process runs, is not stopped and is in contact with a quorum, by its own clock.
+  bool has_quorum(NodeId node) const;
+  // Null if no process runs there.
+  Process* process(NodeId node) const {
+    return seat(node) == nullptr ? nullptr : seat(node)->process.get();
+  }
+  const Member& member(NodeId node) const;
+  // Of the running members the one that has committed most, as far as it knows; null if none runs.
+  const Member* furthest() const;
+  // The recovery epoch of its state, and its commit index.
+  static std::pair<std::uint64_t, Index> how_far(const Member& member) {
+    return {member.state().cluster().recovery_epoch(), member.log().commit_index()};
+  }
+  // What was known to the member that had committed most of all whose process has ended.
+  struct Memory {
+    std::pair<std::uint64_t, Index> committed;  // see how_far(); zeros: none has ended
+    ClusterState state;
+  };
+  const Memory& memory() const { return memory_; }
+  // Who leads in the highest term and is not stopped; with kReady only once it has committed an
+  // entry of its term. kNoNode if nobody does.
+  enum class Leads { kAtAll, kReady };
+  NodeId leader(Leads leads) const;
+
+  // ---- clients ----
+  // False if nobody listens there or no client reaches it. The answer may never come.
+  bool ask(NodeId node, const pb::Request& request, Process::Replied replied);
+  // `answered` may look at the member's state, and must not call into the world.
+  bool read(NodeId node, Process::ReadAnswered answered);
+
+  // ---- the rest of the world ----
+  Network& network() { return network_; }
+  SharedVolume& volume() { return volume_; }
+  Disk& disk(NodeId node) { return *seats_.at(node).disk; }
+  // The clock of the node's machine and what is wrong with it. After a change of the clock:
+  // clock_changed().
+  Machine& machine(NodeId node) { return seats_.at(node).machine; }
+  void clock_changed(NodeId node);
+  DirtyRates& dirty_rates() { return dirty_rates_; }
+  Failpoints& failpoints() { return failpoints_; }
+  Breakpoints& breakpoints() { return breakpoints_; }
+  // Cuts are counted: clients reach the node again when each is taken back.
+  bool speaks_another_version(NodeId node) const {
+    return seat(node) != nullptr && seat(node)->machine.other_versions > 0;
+  }
+  void cut_clients(NodeId node) { ++seats_.at(node).client_cuts; }
+  void heal_clients(NodeId node) { --seats_.at(node).client_cuts; }
+  history::Checker& checker() { return checker_; }
+  Trace& trace() { return trace_; }
+  // Includes the nodes that follow_members() has seen.
+  const ClusterNames& names() const { return names_; }
+  const pb::Bootstrap& bootstrap() const { return bootstrap_; }
+  // Cuts both directions between every node of one side and every node of the other.
+  void partition(const std::vector<NodeId>& one, const std::vector<NodeId>& other);
+
+ private:
+  void check_plans();
+  struct Seat {
+    Machine machine;
+    std::unique_ptr<Disk> disk;
+    std::uint64_t memory_bytes = 0;
+    std::uint32_t generation = 0;
+    int client_cuts = 0;
+    bool is_evicted = false;
+    std::shared_ptr<Process> process;
+  };
+
+  // A message as its receiver takes it. Those who get the same heartbeat share one.
+  using Letter = std::shared_ptr<Event>;
+
+  // Null if the member has no machine.
+  const Seat* seat(NodeId member) const {
+    return member < seat_by_number_.size() ? seat_by_number_[member] : nullptr;
+  }
+  bool is_reachable(NodeId node) const { return seats_.at(node).client_cuts == 0; }
+  static pb::Bootstrap bootstrap_of(const WorldConfig& config);
+  void add_seat(NodeId member, StoreId store_id, std::uint32_t generation = 0);
+  void start(NodeId node, const Process::Prepare& prepare);
+  void ended_by_itself(NodeId node);
+  void follow_row(const pb::Node& row, const ClusterState& agreed);
+  void follow_networks(const ClusterState& agreed);
+  void retire(NodeId node);
+  void send(pb::PeerMessage&& message);
+  bool reaches_all_at_once(const pb::PeerMessage& message) const;
+  void broadcast(const Letter& letter);
+  void post(const Letter& letter);
+  void hand_over(NodeId to, Event& letter, std::uint64_t id, Time sent);
+  void ended(NodeId node, Evidence evidence);
+  void report_death(NodeId node, const Process& gone);
+  HostWorld host_world();
+
+  const WorldConfig config_;
+  const pb::Bootstrap bootstrap_;
+  ClusterNames names_ = config_.names;
+  EventQueue queue_;
+  Trace trace_;
+  Network network_;
+  SharedVolume volume_;
+  history::Checker checker_;
+  Failpoints failpoints_;
+  DirtyRates dirty_rates_;
+  Breakpoints breakpoints_;
+  Lineage lineage_;
+  Random random_;  // of what the world itself draws: instances, the launcher's delays
+  std::vector<NodeId> nodes_;
+  std::map<NodeId, Seat> seats_;
+  std::vector<const Seat*> seat_by_number_;
+  std::vector<std::unique_ptr<Disk>> former_disks_;  // Events and faults may still refer to them.
+  std::pair<std::uint64_t, std::uint64_t> networks_as_of_;  // a recovery epoch and an event
+  Memory memory_;
+};
+
+}  // namespace failsim::sim

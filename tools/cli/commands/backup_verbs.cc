@@ -1,0 +1,91 @@
+// The commands `backup` and `restore`, which copy the cluster database to and from a file.
+#include "cluster/member/forced_quorum.h"
+#include "storage/backup.h"
+#include "tools/backend/client/nodes.h"
+#include "tools/backend/processes/members.h"
+#include "tools/backend/processes/snapshot_files.h"
+#include "tools/cli/store_content.h"
+#include "tools/cli/verb.h"
+
+namespace failsim::cli {
+namespace {
+
+std::string file_of(const Recording& content) {
+  return encode_recording_start(content.config(), content.recovered(), 0);
+}
+
+int back_up(Context& context, const Arguments& arguments) {
+  const std::string cluster = context.description().name;
+  const std::string file = arguments.text("FILE");
+  const OperationLock lock = lock_snapshots(context.directory());
+  std::error_code absent;
+  if (fs::exists(file, absent)) {
+    fail(Code::kAlreadyExists, file + " already exists.",
+         "Choose another name, or remove the file.");
+  }
+  const Recording content = newest_store_content(context.directory());
+  replace_file(fs::absolute(file), file_of(content));
+  const std::string node = context.names().node(content.config().self);
+  if (context.json()) {
+    context.output().data(json::object{{"file", file}, {"node", node}});
+  } else {
+    context.output().line(file + " contains the database of cluster " + cluster + ", copied from " +
+                          node + ". It does not contain the disks of the VMs.");
+  }
+  return 0;
+}
+
+// One that runs now, and was a member then.
+NodeId node_to_restore(const ClusterDirectory& directory, const Recording& backup) {
+  for (const NodeId node : directory.nodes()) {
+    if (!process_of_node(directory, node_name(node))) continue;
+    if (!force_refused(store_content(directory, node).config(), backup.recovered())) return node;
+  }
+  fail(Code::kNodeDown, "None of the nodes in the backup is running.",
+       "Start the cluster with 'failsim up --detach', or a node with 'failsim node start NODE'.");
+}
+
+int restore_backup(Context& context, const Arguments& arguments) {
+  const ClusterDirectory directory = context.directory();
+  const ClusterDescription description = context.description();
+  const std::string file = arguments.text("FILE");
+  const OperationLock lock = lock_snapshots(directory);
+  const Result<Recording> backup =
+      read_backup(file, newest_store_content(directory).config().bootstrap);
+  if (!backup) fail(backup.error());
+  const NodeId node = node_to_restore(directory, backup.value());
+  replace_file(directory.backup_file(), file_of(backup.value()));
+  start_node(directory, description, node, context.options().time_limit, Start::kFromBackup);
+  remove_file(directory.backup_file());
+  wait_for_known_leader(context.client(), node);
+  follow_members(context.client());
+  const std::string name = context.names().node(node);
+  wait_until_up(context.client(), name);
+  if (context.json()) {
+    context.output().data(json::object{{"file", file}, {"node", name}});
+  } else {
+    context.output().line("Cluster " + description.name + " was restored from " + file + ", on " +
+                          name +
+                          ". The other nodes copy the restored database, and the VMs restart.");
+  }
+  return 0;
+}
+
+}  // namespace
+
+std::vector<Verb> backup_verbs() {
+  return {
+      {"backup",
+       "Back up the cluster database to a file; the cluster may be running or stopped",
+       {positional("FILE", "The backup file to create; it must not exist yet")},
+       "  failsim backup monday.backup\n",
+       back_up},
+      {"restore",
+       "Restore the cluster database from a backup. Changes made after the backup are lost",
+       {positional("FILE", "A file written by 'failsim backup'")},
+       "  failsim restore monday.backup\n",
+       restore_backup},
+  };
+}
+
+}  // namespace failsim::cli

@@ -1,0 +1,300 @@
+// node list, show, add, evict, pause, resume, kill, start and stop.
+#include <csignal>
+
+#include "cluster/base/units.h"
+#include "cluster/request/commands.h"
+#include "cluster/request/typed.h"
+#include "node/model/classes.h"
+#include "tools/backend/client/cluster_view.h"
+#include "tools/backend/client/nodes.h"
+#include "tools/backend/client/request_call.h"
+#include "tools/backend/client/tasks.h"
+#include "tools/backend/processes/members.h"
+#include "tools/backend/processes/node_commands.h"
+#include "tools/backend/processes/node_stop.h"
+#include "tools/cli/listing.h"
+#include "tools/cli/verb.h"
+
+namespace failsim::cli {
+namespace {
+
+// Returns the canonical name of the argument NODE, which must be a member of the cluster.
+std::string member_in(Context& context, const Arguments& arguments) {
+  const ClusterDescription description = context.description();
+  return description.names.node(node_number(context.directory(), arguments.text("NODE")));
+}
+
+std::string node_in(Context& context, const Arguments& arguments) {
+  return context.names().canonical(arguments.text("NODE"));
+}
+
+// Without any answer the processes still tell something: a dead one is Down.
+json::array nodes_from_directory(const ClusterDirectory& directory,
+                                 const ClusterDescription& description) {
+  json::array nodes;
+  for (const NodeId id : directory.nodes()) {
+    const std::string name = description.names.node(id);
+    const bool alive = process_of_node(directory, name).has_value();
+    nodes.push_back(
+        json::object{{"name", name},
+                     {"id", id},
+                     {"state", alive ? enumeration(3, "Joining") : enumeration(1, "Down")},
+                     {"address", description.node_address(id)}});
+  }
+  return nodes;
+}
+
+// The fullest list that can be had: of the whole cluster, of one node without quorum, of the files.
+json::array list_of_nodes(Context& context, const Arguments&) {
+  json::value nodes;
+  bool has_quorum = false;
+  for (const bool is_full : {true, false}) {
+    try {
+      const json::object status = cluster_view(context.client());
+      has_quorum = flag_in(status, "quorum");
+      nodes = is_full ? context.client().get("/v1/nodes") : array_in(status, "nodes");
+      break;
+    } catch (const Failure& failure) {
+      if (!is_absence(failure)) throw;
+    }
+  }
+  if (!nodes.is_array()) nodes = nodes_from_directory(context.directory(), context.description());
+  annotate_nodes(context.directory(), has_quorum, nodes);
+  return nodes.get_array();
+}
+
+std::string state_and_drain(const json::object& node) {
+  const std::string state = displayed_node_state(node);
+  const std::string drain = enum_name_in(node, "drain_status");
+  if (state != "Paused") return state;
+  if (drain == "In Progress") return state + ", draining";
+  if (drain == "Failed") return state + ", drain failed";
+  return drain == "Completed" ? state + ", drained" : state;
+}
+
+Listing node_listing() {
+  return {.columns = {"name",
+                      {"state", "", state_and_drain},
+                      "site",
+                      count_column("vms"),
+                      "memory_bytes",
+                      {"memory_in_use_bytes", "in use"},
+                      "address",
+                      "pid"},
+          .if_none = "There are no nodes.",
+          .type = &model::kNode,
+          .state_key = "state"};
+}
+
+Columns node_details() {
+  return {"name",         {"state", "", state_and_drain}, "site",
+          "memory_bytes", "memory_in_use_bytes",          names_column("vms", "VMs"),
+          "address",      {"pid", "process ID"},          "booted"};
+}
+
+int show_node(Context& context, const Arguments& arguments) {
+  const std::string name = member_in(context, arguments);
+  for (const json::value& node : list_of_nodes(context, arguments)) {
+    if (text_in(node.as_object(), "name") != name) continue;
+    print_details(context, node_details(), node.as_object());
+    return 0;
+  }
+  fail(Code::kNodeNotFound, "The cluster does not list " + name + ".", "See: failsim node list");
+}
+
+void report(Context& context, const std::string& name, pid_t pid, const std::string& what) {
+  context.output().message(name + " (process " + std::to_string(pid) + ") " + what + ".");
+  if (context.json()) context.output().data(json::object{{"node", name}, {"pid", pid}});
+}
+
+int kill(Context& context, const Arguments& arguments) {
+  const std::string name = member_in(context, arguments);
+  report(context, name, end_node(context.directory(), name, SIGKILL), "was killed");
+  return 0;
+}
+
+int stop(Context& context, const Arguments& arguments) {
+  const std::string name = member_in(context, arguments);
+  const StoppedNode node = run_node_stop(context.client(), command_typed("node stop", arguments));
+  if (!node.drain_problem.empty()) context.output().message(node.drain_problem);
+  report(context, name, node.pid, "has stopped");
+  return 0;
+}
+
+int let_join(Context& context, const Arguments& arguments) {
+  const std::string name = node_in(context, arguments);
+  const json::value answer =
+      context.client().write("POST", "/v1/nodes/" + name + "/clear-quarantine");
+  if (context.json()) {
+    context.output().data(answer);
+  } else {
+    context.output().line(name + " may join again.");
+  }
+  return 0;
+}
+
+bool cluster_has_quorum(Client& client) {
+  try {
+    return flag_in(cluster_view(client), "quorum");
+  } catch (const Failure& failure) {
+    if (!is_absence(failure)) throw;
+    return false;
+  }
+}
+
+int start(Context& context, const Arguments& arguments) {
+  const request::Typed command = command_typed("node start", arguments);
+  if (const auto error = request::usage_error(command)) fail_usage(error->message, error->next);
+  if (arguments.flag("--force-quorum") && !context.json() && cluster_has_quorum(context.client())) {
+    context.confirm(
+        "The cluster has quorum, so there is no need to force it. Forcing quorum "
+        "restarts every VM, and discards the changes that " +
+        member_in(context, arguments) + " does not have.");
+  }
+  const StartedNode node = run_node_start(context.client(), command);
+  report(context, node_in(context, arguments), node.pid,
+         node.was_running ? "has joined"
+         : arguments.flag("--force-quorum")
+             ? "is running, and its copy of the cluster database is now authoritative"
+             : "runs");
+  return 0;
+}
+
+int add_node(Context& context, const Arguments& arguments) {
+  Client& client = context.client();
+  const std::string name =
+      arguments.given("NAME") ? arguments.text("NAME") : text_in(quorum_of(client), "next_node");
+  client.write(call_of(request_typed(context, "node add", arguments.with("NAME", name))));
+  follow_members(client, name);
+  wait_until_up(client, name);
+  wait_until_counted(client, name);
+  if (context.json()) {
+    context.output().data(client.get("/v1/nodes/" + name));
+  } else {
+    context.output().line(name + " has joined. " + sum_of_votes(quorum_of(client)));
+  }
+  return 0;
+}
+
+// Unlike the request, the command can choose the name.
+std::vector<Argument> add_arguments() {
+  std::vector<Argument> arguments = arguments_of("node add", {});
+  arguments.front() = optional_positional(
+      "NAME", "The name of the node (default: `node-N`, where N is the next free node ID)");
+  return arguments;
+}
+
+int evict_node(Context& context, const Arguments& arguments) {
+  Client& client = context.client();
+  const auto call = call_of(request_typed(context, "node evict", arguments));
+  const json::value answer = [&] {
+    const OperationLock lock = lock_for_eviction(client, node_in(context, arguments));
+    return client.write(call);
+  }();
+  const auto task = wait_for_task(client, task_in(answer));
+  require_success(task);
+  follow_members(client);
+  if (context.json()) {
+    context.output().data(task);
+  } else {
+    context.output().line(node_in(context, arguments) + " is evicted. " +
+                          sum_of_votes(quorum_of(client)));
+  }
+  return 0;
+}
+
+std::string drain_sentence(const json::object& node) {
+  const json::object drain = object_in(node, "drain");
+  const std::uint64_t groups = number_in(drain, "vms");  // It counts groups without a VM, too.
+  return text_in(node, "name") + " is paused" +
+         (groups == 0 ? " and had nothing to move."
+                      : " and drained: " + counted(groups, "group") + " moved away.");
+}
+
+// Shows how many are left while they move.
+void follow_drain(Context& context, const std::string& node, std::uint64_t task) {
+  Progress progress(!context.json());
+  const std::string target = "/v1/tasks/" + std::to_string(task);
+  while (progress.on_terminal()) {
+    const json::value found =
+        patient_poll(context.client(), target, std::chrono::milliseconds(200));
+    if (flag_in(found.as_object(), "is_complete")) break;
+    const json::value row = context.client().get("/v1/nodes/" + node);
+    progress.draw(node + ": " +
+                  counted(number_in(object_in(row.as_object(), "drain"), "left"), "group") +
+                  " left");
+  }
+  progress.clear();
+  require_success(wait_for_task(context.client(), task));
+}
+
+int pause(Context& context, const Arguments& arguments) {
+  const std::string name = node_in(context, arguments);
+  const json::value answer =
+      context.client().write(call_of(request_typed(context, "node pause", arguments)));
+  const bool waits = !arguments.flag("--no-wait");
+  if (waits) follow_drain(context, name, task_in(answer));
+  const json::value node = context.client().get("/v1/nodes/" + name);
+  if (context.json()) {
+    context.output().data(waits ? node : answer);
+  } else if (!arguments.flag("--drain")) {
+    context.output().line(name + " is paused.");
+  } else {
+    context.output().line(waits ? drain_sentence(node.as_object())
+                                : name + " is paused; its groups are being moved to other nodes.");
+  }
+  return 0;
+}
+
+int resume(Context& context, const Arguments& arguments) {
+  const std::string name = node_in(context, arguments);
+  const json::value answer =
+      context.client().write(call_of(request_typed(context, "node resume", arguments)));
+  if (context.json()) {
+    context.output().data(answer);
+  } else {
+    context.output().line(name + " is resumed and accepts VMs again.");
+  }
+  return 0;
+}
+
+}  // namespace
+
+std::vector<Verb> node_verbs() {
+  const Argument node = positional("NODE", "The name of a node, for example node-2");
+  return {
+      {"node",
+       "List, add, evict, pause, drain, resume, start, stop and kill nodes",
+       {},
+       "  failsim node list\n",
+       nullptr},
+      list_verb("node list", "List the nodes", node_listing(), list_of_nodes),
+      {"node show", "Show one node", {node}, "  failsim node show node-1\n", show_node},
+      {"node add", "Add a node, start it, and wait until it is Up", add_arguments(),
+       "  failsim node add\n  failsim node add HV04 --memory 512GiB --site West\n", add_node},
+      {"node evict", "Permanently remove a node from the cluster. The node must not own any groups",
+       arguments_of("node evict", {}),
+       "  failsim node pause node-2 --drain\n  failsim node evict node-2\n", evict_node},
+      {"node pause", "Pause a node so that no VMs are placed on it, and optionally drain the node",
+       arguments_of("node pause", {flag("--no-wait", "Do not wait for the drain to finish")}),
+       "  failsim node pause node-2 --drain\n", pause},
+      {"node resume", "Resume a paused node so that it accepts VMs again",
+       arguments_of("node resume", {}), "  failsim node resume node-2 --failback immediate\n",
+       resume},
+      {"node clear-quarantine", "Clear the quarantine of a node so that it can rejoin the cluster",
+       arguments_of("node clear-quarantine", {}), "  failsim node clear-quarantine node-2\n",
+       let_join},
+      {"node kill", "Kill a node's process (SIGKILL) and wait until it has exited",
+       arguments_of("node kill", {}), "  failsim node kill node-2\n", kill},
+      {"node start", "Start a stopped node and wait until it is Up", arguments_of("node start", {}),
+       "  failsim node start node-2\n", start},
+      {"node stop",
+       "Stop a node's process with SIGTERM and wait until the process has exited. The node is "
+       "drained first if `DrainOnShutdown` is 1",
+       arguments_of("node stop", {}), "  failsim node stop node-2\n", stop},
+      task_verb("node set", "Change the memory of a node", " was resized.",
+                "node-2 --memory 512GB"),
+  };
+}
+
+}  // namespace failsim::cli

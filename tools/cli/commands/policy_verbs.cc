@@ -1,0 +1,155 @@
+// The commands `time`, `explain placement` and `explain group`.
+#include <boost/json/value_from.hpp>
+
+#include "cluster/base/units.h"
+#include "tools/backend/client/request_call.h"
+#include "tools/backend/client/tasks.h"
+#include "tools/base/readable.h"
+#include "tools/cli/group_history.h"
+#include "tools/cli/verb.h"
+
+namespace failsim::cli {
+namespace {
+
+// `step_ms` is what this command added, or 0.
+int show_clock(Context& context, const json::value& clock, std::uint64_t step_ms) {
+  if (context.json()) {
+    context.output().data(clock);
+    return 0;
+  }
+  const json::object& row = clock.as_object();
+  const std::uint64_t ahead_ms = number_in(row, "advanced_ms");
+  context.output().line(
+      (step_ms == 0 ? "Cluster time is "
+                    : "Cluster time advanced by " + show_duration_ms(step_ms) + ". It is now ") +
+      readable_in(row, "time") +
+      (ahead_ms == 0 ? "." : ", " + show_duration_ms(ahead_ms) + " ahead of real time."));
+  return 0;
+}
+
+int show_time(Context& context, const Arguments&) {
+  return show_clock(context, context.client().get("/v1/time"), 0);
+}
+
+int advance_time(Context& context, const Arguments& arguments) {
+  const ApiCall call = call_of(request_typed(context, "time advance", arguments));
+  const auto step_ms = static_cast<std::uint64_t>(arguments.duration("TIME") / kMillisecond);
+  return show_clock(context, context.client().write(call), step_ms);
+}
+
+int explain_placement(Context& context, const Arguments& arguments) {
+  const json::value found =
+      context.client().get("/v1/vms/" + percent_encoded(arguments.text("VM")) + "/placement");
+  if (context.json()) {
+    context.output().data(found);
+    return 0;
+  }
+  const json::object& placement = found.as_object();
+  std::vector<Row> rows;
+  int rank = 0;
+  for (const json::value& one : array_in(placement, "nodes")) {
+    const json::object& node = one.as_object();
+    const bool will_do = flag_in(node, "will_do");
+    rows.push_back(
+        {will_do ? std::to_string(++rank) : "-", text_in(node, "name"),
+         text_in(node, "reason") + (text_in(node, "name") == text_in(placement, "owner_node")
+                                        ? "; it is the current owner"
+                                        : "")});
+  }
+  context.output().table({"RANK", "NODE", "BECAUSE"}, rows);
+  if (!is_null_in(placement, "plan")) context.output().line(text_in(placement, "plan"));
+  return 0;
+}
+
+// Every event that is kept.
+json::array all_events(Client& client) {
+  json::array all;
+  for (std::size_t read = kEventPage; read >= kEventPage;) {
+    const std::uint64_t since = all.empty() ? 0 : number_in(all.back().as_object(), "number");
+    const json::array page = events_after(client, since);
+    all.insert(all.end(), page.begin(), page.end());
+    read = page.size();
+  }
+  return all;
+}
+
+// Those that are not as usual, as "PreferredOwners node-2".
+std::vector<std::string> settings_of(const json::value& properties) {
+  std::vector<std::string> settings;
+  for (const json::value& one : properties.as_array()) {
+    const json::object& property = one.as_object();
+    const std::string value = plain_in(property, "value");
+    const bool is_set = value != plain_in(property, "default") && value != "-" && !value.empty();
+    if (!is_set || text_in(property, "access") == "read-only") continue;
+    settings.push_back(text_in(property, "name") + " " + value);
+  }
+  return settings;
+}
+
+int explain_group(Context& context, const Arguments& arguments) {
+  const std::string typed = percent_encoded(arguments.text("VM"));
+  const json::value group = context.client().get("/v1/groups/" + typed);
+  const bool has_vm = flag_in(group.as_object(), "has_vm");
+  const json::value found = has_vm ? context.client().get("/v1/vms/" + typed) : group;
+  const json::object& vm = found.as_object();
+  const std::string name = text_in(vm, "name");
+  const auto settings = settings_of(
+      context.client().get("/v1/properties?object=" + percent_encoded("group/" + name)));
+  const std::vector<GroupHistoryLine> story = group_history(name, all_events(context.client()));
+  if (context.json()) {
+    json::array lines;
+    for (const GroupHistoryLine& line : story) {
+      lines.push_back(json::object{{"time", line.time}, {"text", line.text}});
+    }
+    context.output().data(json::object{{"vm", name},
+                                       {"state", vm.at("state")},
+                                       {"owner_node", vm.at("owner_node")},
+                                       {"settings", json::value_from(settings)},
+                                       {"story", std::move(lines)}});
+    return 0;
+  }
+  context.output().line(name + " is " + enum_name_in(vm, "state") + " on " +
+                        plain_in(vm, "owner_node") + ".");
+  std::string list;
+  for (const std::string& setting : settings) list += (list.empty() ? "" : ", ") + setting;
+  if (!list.empty()) context.output().line("Settings of its group: " + list + ".");
+  std::vector<Row> rows;
+  rows.reserve(story.size());
+  for (const GroupHistoryLine& line : story) rows.push_back({line.time, line.text});
+  context.output().table({"TIME", "WHAT HAPPENED"}, rows);
+  return 0;
+}
+
+}  // namespace
+
+std::vector<Verb> policy_verbs() {
+  return {
+      {"time",
+       "Show or advance cluster time, the clock that failover and failback policies use",
+       {},
+       "  failsim time advance 2h\n",
+       nullptr},
+      {"time show", "Show the cluster time", {}, "  failsim time show\n", show_time},
+      {"time advance",
+       "Advance the cluster time, which is the clock for policies such as failback windows. "
+       "Advancing the time does not affect heartbeats, leases or migrations",
+       arguments_of("time advance", {}), "  failsim time advance 2h\n", advance_time},
+      {"explain",
+       "Explain placement decisions, the history of a group, or the state of quorum",
+       {},
+       "  failsim explain placement web\n",
+       nullptr},
+      {"explain placement",
+       "Show which node a VM would be placed on, and why the other nodes rank lower",
+       {positional("VM", "The name of the VM, or of a group without a VM")},
+       "  failsim explain placement web\n",
+       explain_placement},
+      {"explain group",
+       "Show the history of a VM and its group, and the settings that apply to the VM",
+       {positional("VM", "The name of the VM, or of a group without a VM")},
+       "  failsim explain group web\n",
+       explain_group},
+  };
+}
+
+}  // namespace failsim::cli

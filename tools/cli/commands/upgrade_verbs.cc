@@ -1,0 +1,102 @@
+// The command `upgrade`: a rolling upgrade that restarts one member at a time with the installed
+// version.
+#include <chrono>
+
+#include "cluster/state/functional_level.h"
+#include "tools/backend/client/cluster_view.h"
+#include "tools/backend/client/nodes.h"
+#include "tools/backend/processes/birth.h"
+#include "tools/backend/processes/node_stop.h"
+#include "tools/cli/verb.h"
+
+namespace failsim::cli {
+namespace {
+
+fs::path program_of(const ProcessMark& process) {
+  return "/proc/" + std::to_string(process.pid) + "/exe";
+}
+
+// Those whose process runs another file than the one that would be started now.
+std::vector<NodeId> outdated_members(const ClusterDirectory& directory) {
+  const fs::path program = node_executable();
+  std::vector<NodeId> outdated;
+  for (const NodeId member : directory.members()) {
+    const std::string name = directory.names().node(member);
+    const std::optional<ProcessMark> process = process_of_node(directory, name);
+    std::error_code gone;
+    const fs::path place =
+        process ? fs::read_symlink(program_of(*process), gone).parent_path() : "";
+    if (place.empty()) {
+      fail(Code::kNodeDown, name + " is not running, and an upgrade needs every member.",
+           "Start it with 'failsim node start " + name + "', or evict it.");
+    }
+    if (place != program.parent_path()) {
+      fail(Code::kInvalidState,
+           "The cluster starts its nodes from " + place.string() +
+               ", but this program is installed elsewhere.",
+           "Install it there, or: failsim down && failsim up --detach");
+    }
+    if (!fs::equivalent(program_of(*process), program, gone)) outdated.push_back(member);
+  }
+  return outdated;
+}
+
+void start_anew(Client& client, NodeId member) {
+  const std::string name = client.directory().names().node(member);
+  const Error refusal{
+      Code::kInvalidState,
+      "Without " + name +
+          " the cluster has no quorum, so it cannot be restarted while VMs are running.",
+      "Add a node or a witness, or: failsim down && failsim up --detach"};
+  NodeStop stop(client, name, refusal);
+  const std::string left = drain_for_restart(client, name);
+  if (!left.empty()) {
+    fail(Code::kInvalidState, name + " was not restarted. " + left,
+         "Drain the node and upgrade again, or resume it: failsim node resume " + name);
+  }
+  stop.end_process();
+  start_node(client.directory(), client.description(), member, client.limit());
+  if (!is_witness(member)) {
+    wait_for_known_leader(client, member);
+    wait_until_up(client, name);
+  }
+  wait_until_counted(client, name);
+}
+
+int upgrade(Context& context, const Arguments&) {
+  Client& client = context.client();
+  json::array upgraded;
+  for (const NodeId member : outdated_members(context.directory())) {
+    start_anew(client, member);
+    context.output().message(context.names().node(member) + " is running the new version.");
+    upgraded.emplace_back(context.names().node(member));
+  }
+  if (!poll_until_true(client.limit(), [&] {
+        return cluster_setting(client, "ClusterFunctionalLevel") >= kProgramLevel;
+      })) {
+    fail(Code::kTimeout,
+         "Every member is running this version, but the leader has not received heartbeats from "
+         "all of them.",
+         "See what is missing: failsim explain quorum");
+  }
+  context.output().message("Every member is running this version; the functional level is " +
+                           std::to_string(kProgramLevel) + ".");
+  if (context.json()) {
+    context.output().data(
+        json::object{{"upgraded", upgraded}, {"functional_level", kProgramLevel}});
+  }
+  return 0;
+}
+
+}  // namespace
+
+std::vector<Verb> upgrade_verbs() {
+  return {{"upgrade",
+           "Perform a rolling upgrade to this version of failsim. The nodes restart one at a time "
+           "while the VMs keep running",
+           {},
+           "  failsim upgrade\n",
+           upgrade}};
+}
+
+}  // namespace failsim::cli

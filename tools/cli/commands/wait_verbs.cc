@@ -1,0 +1,71 @@
+// The command `wait`, which waits for a condition of the scenario language. It uses the parser of
+// scenarios, and observes the cluster as a scenario on real processes does.
+#include <chrono>
+#include <optional>
+
+#include <boost/algorithm/string/join.hpp>
+
+#include "cluster/base/units.h"
+#include "tools/cli/verb.h"
+#include "tools/scenario/processes/condition_wait.h"
+
+namespace failsim::cli {
+namespace {
+
+using WaitClock = ConditionWait::Clock;
+
+scenario::Condition typed_condition(Context& context, const std::string& text) {
+  auto parsed = scenario::parse_condition(text, nullptr, scenario::Version::k2, context.names());
+  // Without a cluster, its node names are unknown. The missing cluster is the cause to report.
+  if (!parsed && parsed.error().next.find("name of a node") != std::string::npos)
+    context.description();
+  return observable_condition(std::move(parsed));
+}
+
+int wait_for_condition(Context& context, const Arguments& arguments) {
+  const WaitClock::time_point began = WaitClock::now();
+  const Duration timeout = arguments.duration("--timeout");
+  std::optional<std::uint64_t> since;
+  if (arguments.given("--since")) since = arguments.count("--since", 0, UINT64_MAX);
+  const std::string text = boost::join(arguments.all("CONDITION"), " ");
+  const scenario::Condition condition = typed_condition(context, text);
+
+  if (!context.client().directory().supervised())
+    context.client().get("/v1/status");  // It reports that nothing runs.
+  ConditionWait waiting(context.directory(), context.description(), condition, since);
+  const bool is_met = waiting.run(began + std::chrono::nanoseconds(timeout));
+  const auto waited_ms = static_cast<std::uint64_t>(
+      std::chrono::duration_cast<std::chrono::milliseconds>(WaitClock::now() - began).count());
+  if (!is_met) {
+    fail(Code::kTimeout,
+         "The condition was not met within " +
+             show_duration_ms(static_cast<std::uint64_t>(timeout / kMillisecond)) + ": " +
+             waiting.values_text() + ".",
+         "See: failsim status");
+  }
+  if (context.json()) {
+    context.output().data(
+        json::object{{"condition", to_text(condition)}, {"waited_ms", waited_ms}});
+  }
+  context.output().message("The condition was met after " + show_duration_ms(waited_ms) + ".");
+  return 0;
+}
+
+}  // namespace
+
+std::vector<Verb> wait_verbs() {
+  return {{"wait",
+           "Wait until a condition is met. The exit code is 124 if the timeout expires first",
+           {some_positionals("CONDITION",
+                             "A condition as in scenarios (see docs/reference/scenarios.md)"),
+            option("--timeout", "DURATION", "How long to wait; 0 checks the condition once", "30s"),
+            option("--since", "NUMBER",
+                   "Let `event()` count the events after this event number (default: the events "
+                   "that occur during the wait)")},
+           "  failsim wait 'vm(web).owner != node-1' --timeout 30s\n"
+           "  failsim wait 'node(node-2).state == Up and cluster.quorum'\n"
+           "  failsim wait 'count(vm(*).state != Running) == 0' --timeout 5m\n",
+           wait_for_condition}};
+}
+
+}  // namespace failsim::cli

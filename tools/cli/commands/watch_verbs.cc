@@ -1,0 +1,112 @@
+// The commands `ui` and `top`, which show a cluster live.
+#include "tools/cli/commands/watch_verbs.h"
+
+#include <cstdlib>
+#include <iostream>
+
+#include <fcntl.h>
+#include <spawn.h>
+#include <unistd.h>
+
+#include "cluster/base/units.h"
+#include "cluster/request/typed.h"
+#include "node/page/tickets.h"
+#include "tools/analysis/watch/top.h"
+#include "tools/backend/processes/birth.h"
+
+namespace failsim::cli {
+namespace {
+
+// By way of a file that only its owner reads: every user sees the arguments of a program.
+bool open_in_browser(const std::string& link, const fs::path& directory) {
+  const char* const chosen = std::getenv("BROWSER");
+  const bool has_screen =
+      std::getenv("DISPLAY") != nullptr || std::getenv("WAYLAND_DISPLAY") != nullptr;
+  if (chosen == nullptr && !has_screen) return false;
+  std::string program = chosen != nullptr ? chosen : "xdg-open";
+  std::string file = directory / kLinkFile;
+  replace_file(file, R"(<!doctype html><meta http-equiv="refresh" content="0;url=)" + link + "\">");
+  char* const words[] = {program.data(), file.data(), nullptr};
+  posix_spawn_file_actions_t files;
+  ::posix_spawn_file_actions_init(&files);
+  ::posix_spawn_file_actions_addopen(&files, STDOUT_FILENO, "/dev/null", O_WRONLY, 0);
+  ::posix_spawn_file_actions_addclosefrom_np(&files, STDERR_FILENO + 1);
+  posix_spawnattr_t apart;  // Control-C here is not meant for the browser
+  ::posix_spawnattr_init(&apart);
+  ::posix_spawnattr_setflags(&apart, POSIX_SPAWN_SETSID);
+  const int failure = ::posix_spawnp(nullptr, program.c_str(), &files, &apart, words, environ);
+  ::posix_spawnattr_destroy(&apart);
+  ::posix_spawn_file_actions_destroy(&files);
+  return failure == 0;
+}
+
+void show_link(Context& context, const Arguments& arguments, const std::string& link,
+               const fs::path& directory) {
+  if (context.json()) {
+    context.output().data(json::object{{"link", link}, {"directory", directory.string()}});
+  } else {
+    context.output().line(link);
+  }
+  std::cout << std::flush;
+  if (arguments.flag("--print") || open_in_browser(link, directory)) return;
+  context.output().message("No browser could be started. Open the link yourself; it works once.");
+}
+
+int open_page(Context& context, const Arguments& arguments) {
+  const json::value tickets = context.client().write("POST", "/v1/tickets");
+  const json::object& own = tickets.at(0).as_object();
+  const std::string address =
+      context.description().node_address(context.names().find_node(text_in(own, "node")));
+  show_link(context, arguments, node::link_to(address, kApiPort, text_in(own, "ticket")),
+            context.directory().path());
+  return 0;
+}
+
+int show_top(Context& context, const Arguments&) {
+  watch::top(context.client(), context.output());
+  return 0;
+}
+
+}  // namespace
+
+Argument print_flag() {
+  return flag("--print", "Print the link to the dashboard instead of opening a browser");
+}
+
+bool wants_page(const Arguments& arguments, const std::vector<std::string>& excluded) {
+  if (!arguments.flag("--ui")) {
+    if (arguments.flag("--print")) fail_usage("--print requires --ui.", "Give both, or neither.");
+    return false;
+  }
+  for (const std::string& name : excluded) {
+    if (arguments.given(name))
+      fail_usage(name + " cannot be combined with --ui.", "Give one of them.");
+  }
+  return true;
+}
+
+watch::Announce announcer(Context& context, const Arguments& arguments) {
+  return [&context, &arguments](const std::string& link, const fs::path& directory) {
+    show_link(context, arguments, link, directory);
+    context.output().message(
+        "The run starts when the page is open; Control-C stops it. For a new link: failsim ui "
+        "--dir " +
+        shell_word(directory.string()));
+  };
+}
+
+std::vector<Verb> watch_verbs() {
+  return {{"ui",
+           "Open the dashboard in a browser with a single-use link",
+           {print_flag()},
+           "  failsim ui\n  failsim ui --print\n",
+           open_page},
+          {"top",
+           "Watch the cluster, migrate VMs and inject faults in an interactive terminal view. "
+           "Without a terminal, the command prints the status once",
+           {},
+           "  failsim top\n",
+           show_top}};
+}
+
+}  // namespace failsim::cli

@@ -1,0 +1,16 @@
+// Declares and reads the options that describe a cluster, for `up` and `fault sweep`.
+#pragma once
+
+#include <vector>
+
+#include "tools/backend/processes/launcher.h"
+#include "tools/cli/verb.h"
+
+namespace failsim::cli {
+
+std::vector<Argument> up_arguments();
+
+// Throws a usage error if an option is invalid. A command may declare only some of the options.
+LaunchOptions launch_options(const Context& context, const Arguments& arguments);
+
+}  // namespace failsim::cli

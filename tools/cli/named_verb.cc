@@ -1,0 +1,149 @@
+#include "tools/cli/named_verb.h"
+
+#include <algorithm>
+#include <string_view>
+
+#include "cluster/base/units.h"
+#include "tools/base/errors.h"
+
+namespace failsim::cli {
+namespace {
+
+std::vector<std::string> option_names(const CLI::App* app) {
+  std::vector<std::string> names;
+  for (; app != nullptr; app = app->get_parent()) {
+    for (const CLI::Option* option : app->get_options()) {
+      for (const std::string& name : option->get_lnames()) names.push_back("--" + name);
+      for (const std::string& name : option->get_snames()) names.push_back("-" + name);
+    }
+  }
+  return names;
+}
+
+std::vector<std::string> verb_names(const CLI::App* app) {
+  std::vector<std::string> names;
+  for (const CLI::App* verb : app->get_subcommands(nullptr)) names.push_back(verb->get_name());
+  return names;
+}
+
+bool is_one_of(const std::string& word, const std::vector<std::string>& known) {
+  return std::find(known.begin(), known.end(), word) != known.end();
+}
+
+// "-3" is a value.
+bool is_option(const std::string& word) {
+  return word.size() > 1 && word[0] == '-' && !(word[1] >= '0' && word[1] <= '9');
+}
+
+bool takes_value(const CLI::App* app, const std::string& name) {
+  for (; app != nullptr; app = app->get_parent()) {
+    const CLI::Option* option = app->get_option_no_throw(name);
+    if (option != nullptr) return option->get_items_expected_max() > 0;
+  }
+  return false;
+}
+
+// Returns true if one letter is missing, extra or wrong, or if two neighbours are swapped.
+bool is_one_slip_apart(std::string_view typed, std::string_view word) {
+  while (!typed.empty() && !word.empty() && typed.front() == word.front()) {
+    typed.remove_prefix(1);
+    word.remove_prefix(1);
+  }
+  while (!typed.empty() && !word.empty() && typed.back() == word.back()) {
+    typed.remove_suffix(1);
+    word.remove_suffix(1);
+  }
+  const bool is_swap =
+      typed.size() == 2 && word.size() == 2 && typed[0] == word[1] && typed[1] == word[0];
+  return is_swap || (typed.size() <= 1 && word.size() <= 1);
+}
+
+// A short word, or one with another first letter, may be a different word: "set" is not "reset".
+bool is_misspelling(const std::string& typed, const std::string& word) {
+  constexpr std::size_t kShortestUnambiguous = 5;
+  return typed.size() >= kShortestUnambiguous && typed.front() == word.front() &&
+         is_one_slip_apart(typed, word);
+}
+
+// Any command that is not listed here counts as dangerous, so a new command is safe by default.
+bool is_harmless(const CLI::App* command) {
+  static const std::vector<std::string> kReading = {"list", "show", "get",    "status", "events",
+                                                    "logs", "help", "whatif", "wait",   "watch"};
+  return command->get_require_subcommand_min() > 0 || is_one_of(command->get_name(), kReading);
+}
+
+// A command that changes something is suggested only to a user who clearly meant to type it.
+std::string command_meant(const std::string& typed, const CLI::App* app) {
+  std::string meant;
+  for (const CLI::App* command : app->get_subcommands(nullptr)) {
+    const std::string& name = command->get_name();
+    const bool is_near =
+        is_one_slip_apart(typed, name) || (typed.size() > 2 && name.starts_with(typed));
+    if (is_harmless(command) && is_near) return name;
+    if (meant.empty() && is_misspelling(typed, name)) meant = name;
+  }
+  return meant;
+}
+
+std::string option_meant(const std::string& typed, const CLI::App* app) {
+  static const std::vector<std::string> kDangerous = {
+      "--all",     "--drain", "--force",     "--force-quorum", "--fresh",
+      "--offline", "--purge", "--resources", "--rewrite",      "--yes"};
+  std::vector<std::string> known = option_names(app);
+  std::erase_if(known, [&typed](const std::string& name) {
+    if (!name.starts_with("--")) return true;  // Every short option is near every other.
+    return is_one_of(name, kDangerous) &&
+           !(typed.starts_with("--") && is_misspelling(typed.substr(2), name.substr(2)));
+  });
+  return nearest(typed, std::vector<std::string_view>(known.begin(), known.end()));
+}
+
+[[noreturn]] void unknown_word(const std::string& word, const CLI::App* app) {
+  const std::string path = path_of(app);
+  const std::string meant = is_option(word) ? option_meant(word, app) : command_meant(word, app);
+  fail_usage("`failsim" + path + "` has no " + (is_option(word) ? "option" : "command") + " \"" +
+                 shortened(word) + "\".",
+             meant.empty() ? "See: failsim" + path + " --help" : "Did you mean \"" + meant + "\"?");
+}
+
+}  // namespace
+
+const CLI::App* named_verb(const CLI::App& program, int count, const char* const* words,
+                           bool with_options) {
+  const CLI::App* app = &program;
+  for (int i = 1; i < count; ++i) {
+    const std::string word = words[i];
+    if (word == "--") break;
+    if (is_option(word)) {
+      const std::string name = word.substr(0, word.find('='));
+      if (with_options && !is_one_of(name, option_names(app))) unknown_word(name, app);
+      if (name == word && takes_value(app, name)) ++i;
+      continue;
+    }
+    const std::vector<std::string> known = verb_names(app);
+    if (known.empty()) continue;
+    if (is_one_of(word, known)) {
+      app = app->get_subcommand(word);
+    } else if (app->get_require_subcommand_min() > 0) {
+      unknown_word(word, app);
+    }
+  }
+  return app;
+}
+
+const CLI::App* verb_called(const CLI::App& program, const std::vector<std::string>& names) {
+  const CLI::App* app = &program;
+  for (const std::string& name : names) {
+    if (!is_one_of(name, verb_names(app))) unknown_word(name, app);
+    app = app->get_subcommand(name);
+  }
+  return app;
+}
+
+std::string path_of(const CLI::App* app) {
+  std::string path;
+  for (; app->get_parent() != nullptr; app = app->get_parent()) path = " " + app->get_name() + path;
+  return path;
+}
+
+}  // namespace failsim::cli

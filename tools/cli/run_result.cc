@@ -1,0 +1,69 @@
+#include "tools/cli/run_result.h"
+
+#include <chrono>
+#include <iostream>
+#include <memory>
+#include <utility>
+
+#include <boost/json/serialize.hpp>
+
+#include "tools/base/files.h"
+#include "tools/check/report/run_recorder.h"
+#include "tools/scenario/yaml.h"
+
+namespace failsim::cli {
+namespace {
+
+json::object counts(const std::map<std::string, std::uint64_t>& of) {
+  json::object object;
+  for (const auto& [name, count] : of) object[name] = count;
+  return object;
+}
+
+}  // namespace
+
+json::object result_of(const scenario::Scenario& run, const scenario::Outcome& outcome) {
+  json::array violations;
+  for (const invariants::Violation& violation : outcome.violations) {
+    violations.push_back(json::object{{"label", violation.label},
+                                      {"at_ms", violation.at / kMillisecond},
+                                      {"text", violation.text}});
+  }
+  return {{"name", run.name},
+          {"verdict", json::string(scenario::name(outcome.verdict))},
+          {"exit", static_cast<int>(outcome.verdict)},
+          {"violations", std::move(violations)},
+          {"coverage", counts(outcome.coverage)},
+          {"evaluations", counts(outcome.evaluations)}};
+}
+
+std::string report_place(const Arguments& arguments, const scenario::Outcome& outcome) {
+  if (!arguments.given("--report") && outcome.verdict == scenario::Verdict::kPass) return "";
+  const std::string chosen = arguments.text("--report");
+  return chosen.empty() ? "runs" : chosen;
+}
+
+std::optional<Error> write_report(const scenario::Scenario& run, const scenario::Outcome& outcome,
+                                  const char* world, const std::string& replay,
+                                  const std::string& runs,
+                                  const std::function<void(history::Sink&)>& tell) {
+  history::RunRecorder::About about;
+  about.run.title = run.name;
+  about.run.world = world;
+  about.run.replay = replay;
+  about.options = json::serialize(json::object{
+      {"world", world}, {"scenario", run.name}, {"seed", run.seed}, {"nodes", run.topology.nodes}});
+  about.scenario = run.file.empty() ? scenario::to_yaml(run) : read_file(run.file).value_or("");
+  auto created =
+      history::RunRecorder::create(runs, std::chrono::system_clock::now(), std::move(about));
+  if (!created) return created.error();
+  const std::unique_ptr<history::RunRecorder> recorder = created.take();
+  tell(*recorder);
+  const auto page = recorder->finish(outcome.violations, outcome.evaluations);
+  if (!page) return page.error();
+  std::cerr << "The report of " << run.name << " is " << page.value().string()
+            << ": open it in a browser.\n";
+  return std::nullopt;
+}
+
+}  // namespace failsim::cli

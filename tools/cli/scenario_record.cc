@@ -1,0 +1,99 @@
+#include "tools/cli/scenario_record.h"
+
+#include <chrono>
+#include <iostream>
+#include <optional>
+#include <utility>
+
+#include "cluster/base/units.h"
+#include "storage/recording.h"
+#include "tools/analysis/explore/archive.h"
+#include "tools/base/errors.h"
+#include "tools/base/files.h"
+#include "tools/check/wording.h"
+#include "tools/cli/store_content.h"
+#include "tools/scenario/folder.h"
+#include "tools/scenario/new_folder.h"
+#include "tools/scenario/session.h"
+
+namespace failsim::cli {
+namespace {
+
+using scenario::RecordedSession;
+using scenario::Scenario;
+
+// The log of the node that has got furthest, as far as it is agreed. The cluster may be down.
+scenario::Session session_of(const ClusterDirectory& directory) {
+  const Recording furthest = newest_store_content(directory);
+  scenario::Session session;
+  session.bootstrap = furthest.config().bootstrap;
+  const Recovered& recovered = furthest.recovered();
+  for (const EntryPtr& entry : recovered.entries) {
+    if (entry->index() <= recovered.applied) session.entries.push_back(entry);
+  }
+  return session;
+}
+
+std::int64_t begin_of(const Arguments& arguments) {
+  if (!arguments.given("--since")) return 0;
+  const auto now = std::chrono::system_clock::now().time_since_epoch();
+  return std::chrono::duration_cast<std::chrono::nanoseconds>(now).count() -
+         arguments.duration("--since");
+}
+
+std::string readme_of(const Scenario& scenario, const ClusterDescription& description,
+                      const std::vector<std::string>& remarks) {
+  std::string text = "A session with the cluster " + description.name +
+                     ", recorded: " + std::to_string(scenario.steps.size()) + " steps.\n";
+  if (!remarks.empty()) text += "\nNot recorded:\n\n";
+  for (const std::string& remark : remarks) text += "* " + remark + "\n";
+  return text;
+}
+
+int record(Context& context, const Arguments& arguments) {
+  const std::string folder = arguments.text("DIR");
+  if (const auto refused = scenario::refuse_folder(folder)) fail(*refused);
+  const ClusterDescription description = context.description();
+  auto recorded = scenario::record_session(session_of(context.directory()), begin_of(arguments));
+  if (!recorded) fail(recorded.error());
+  const RecordedSession session = recorded.take();
+  const auto tried = explore::write_tried(
+      folder, session.scenario, readme_of(session.scenario, description, session.remarks));
+  if (!tried) fail(tried.error());
+  const scenario::Outcome& outcome = tried.value();
+  for (const std::string& remark : session.remarks) std::cerr << "failsim: " << remark << '\n';
+  for (const auto& violation : outcome.violations) {
+    std::cerr << "failsim: in virtual time: " << violation.label << ": " << violation.text << '\n';
+  }
+  const std::string file = (fs::path(folder) / scenario::kScenarioFile).string();
+  const std::string verdict(scenario::name(outcome.verdict));
+  if (context.json()) {
+    json::array remarks;
+    for (const std::string& remark : session.remarks) remarks.push_back(json::string(remark));
+    context.output().data(json::object{{"scenario", file},
+                                       {"steps", session.scenario.steps.size()},
+                                       {"in_virtual_time", json::string(verdict)},
+                                       {"remarks", std::move(remarks)}});
+  } else {
+    context.output().message("Recorded " + std::to_string(session.scenario.steps.size()) +
+                             " steps into " + file + "; in virtual time: " + verdict +
+                             ". Run it with: failsim scenario run " + shell_word(folder));
+  }
+  return static_cast<int>(outcome.verdict);
+}
+
+}  // namespace
+
+Verb scenario_record_verb() {
+  return {
+      "scenario record",
+      "Turn the history of a running cluster into a scenario, and run the scenario in simulation",
+      {positional("DIR", "The folder to create for the scenario"),
+       option("--since", "DURATION", "Include only this recent period, for example 10m")},
+      "  failsim scenario record my-scenario\n"
+      "  failsim scenario record my-scenario --since 10m\n"
+      "  failsim scenario run my-scenario --on processes\n",
+      record};
+}
+
+}  // namespace failsim::cli

@@ -1,0 +1,26 @@
+// The text of `failsim status`. It begins with what is wrong, and summarizes a large cluster.
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "tools/base/json.h"
+#include "tools/base/table.h"
+
+namespace failsim::cli {
+
+// In these functions, `status` is the JSON that the command prints. It may also have the arrays
+// "groups", "volumes", "networks" and "faults", and the object "witness".
+
+// Returns one sentence for each thing that is wrong, the most serious first.
+std::vector<std::string> status_problems(const json::object& status);
+// Unless `shows_all` is set, a table that would be long has only the rows that need attention.
+std::string status_text(const json::object& status, bool shows_all, const Screen& screen);
+// Returns a single line, for a log.
+std::string status_line(const json::object& status);
+
+// Names the profile. With the default profile, it also mentions the others.
+std::string profile_sentence(std::string_view profile);
+
+}  // namespace failsim::cli

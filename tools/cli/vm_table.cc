@@ -1,0 +1,102 @@
+#include "tools/cli/vm_table.h"
+
+#include "cluster/base/units.h"
+#include "cluster/migration/migration_state.h"
+#include "cluster/state/group_status.h"
+#include "cluster/state/vm_turn.h"
+#include "cluster/vm/vm_state.h"
+
+namespace failsim::cli {
+namespace {
+
+// What became of its newest migration, or how far it is; "-" if there is nothing to tell.
+std::string migration_of(const json::object& vm) {
+  if ((enum_value_in(vm, "status_information") & kWaitingInQueueForMove) != 0) return "Queued";
+  const auto state = static_cast<MigrationState>(enum_value_in(vm, "migration_state"));
+  if (state == MigrationState::kNoMigration) return "-";
+  const char* key = is_null_in(vm, "migration_status") ? "migration_state" : "migration_status";
+  const bool is_under_way = state != MigrationState::kCanceled && state != MigrationState::kFailure;
+  return plain_in(vm, key) + (is_under_way ? ", " + plain_in(vm, "migration_progress") + " %" : "");
+}
+
+// What its node says of a guest that is to run: it stands still while the node has no lease or the
+// disk does not answer, and nobody knows while the node is silent.
+std::string doubt_about(const json::object& vm) {
+  const json::object& guest = object_in(vm, "guest");
+  if (flag_in(vm, "waits_for_volume")) return "waiting for storage";
+  if (enum_value_in(vm, "state") != static_cast<std::uint64_t>(VmState::kRunning)) return "";
+  if (guest.empty()) return "not responding";
+  const auto heartbeat = static_cast<Heartbeat>(enum_value_in(vm, "heartbeat"));
+  if (heartbeat == Heartbeat::kLostCommunication) return "hung";
+  if (heartbeat == Heartbeat::kApplicationCritical) return "application failed";
+  return flag_in(guest, "executing") ? "" : "frozen";
+}
+
+// How far what takes its time has come.
+std::string work_of(const json::object& vm) {
+  const json::object& task = object_in(vm, "task");
+  if (task.empty()) return "";
+  const std::string percent = plain_in(task, "progress") + " %";
+  return (text_in(task, "kind") == "move-storage" ? ", moving storage, " : ", ") + percent;
+}
+
+std::string state_of(const json::object& vm) {
+  const std::string trouble = vm_trouble(vm);
+  return plain_in(vm, "state") + work_of(vm) + (trouble.empty() ? "" : ", " + trouble);
+}
+
+std::string memory_of(const json::object& vm) {
+  const std::uint64_t first = number_in(vm, "memory_bytes");
+  const std::uint64_t now = number_in(vm, "assigned_memory_bytes");
+  return now > first ? show_size(now) + ", grown from " + show_size(first) : show_size(first);
+}
+
+std::string guest_of(const json::object& vm) {
+  const json::object& guest = object_in(vm, "guest");
+  const auto state = static_cast<VmState>(enum_value_in(vm, "state"));
+  const bool is_off = state == VmState::kTurnedOff || state == VmState::kSaved;
+  if (guest.empty()) return is_off ? "-" : "not responding";
+  return std::string(flag_in(guest, "executing") ? "running" : "frozen") + ", counter " +
+         plain_in(guest, "counter") + ", boot " + plain_in(vm, "boots");
+}
+
+std::string writes_of(const json::object& vm) {
+  return show_rate(number_in(vm, "dirty_bytes_per_second")) + " into " +
+         show_size(number_in(vm, "working_set_bytes")) + ", " + plain_in(vm, "pattern");
+}
+
+}  // namespace
+
+Columns vm_columns() {
+  return {"name",
+          {"state", "", state_of},
+          "owner_node",
+          {"memory_bytes", "", memory_of},
+          {"migration_state", "migration", migration_of}};
+}
+
+Columns vm_details() {
+  return {"name",
+          {"state", "", state_of},
+          "owner_node",
+          {"memory_bytes", "", memory_of},
+          "volume",
+          {"pattern", "guest writes", writes_of},
+          {"guest", "", guest_of},
+          {"migration_state", "migration", migration_of},
+          {"vm_id", "id"}};
+}
+
+std::string vm_trouble(const json::object& vm) {
+  if (flag_in(vm, "waits_for_room")) return "waiting for memory";
+  if (flag_in(vm, "left_failed")) return "left off after too many failovers";
+  return doubt_about(vm);
+}
+
+std::string vm_phrase(const json::object& vm) {
+  const std::string migration = migration_of(vm);
+  return plain_in(vm, "name") + " " + state_of(vm) + " on " + plain_in(vm, "owner_node") +
+         (migration == "-" ? "" : " (" + migration + ")");
+}
+
+}  // namespace failsim::cli

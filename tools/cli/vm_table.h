@@ -1,0 +1,22 @@
+// The VMs of a cluster as people read them.
+#pragma once
+
+#include <string>
+
+#include "tools/base/json.h"
+#include "tools/cli/listing.h"
+
+namespace failsim::cli {
+
+// The columns of a table of VMs: the state, the owner, and how far a migration is.
+Columns vm_columns();
+// The lines of `vm show`.
+Columns vm_details();
+
+// Returns what is wrong with the VM, such as "frozen", or "" if nothing is.
+std::string vm_trouble(const json::object& vm);
+
+// "web Running on node-1 (Data Transfer, 43 %)"
+std::string vm_phrase(const json::object& vm);
+
+}  // namespace failsim::cli

@@ -1,0 +1,48 @@
+// failsim-remote: started by `failsim up --winrm` and `failsim ssh-command`, not by people.
+//
+//   failsim-remote winrm --dir DIR --listen ADDRESS:PORT
+//   failsim-remote ssh --dir DIR --role ROLE
+#include <csignal>
+#include <cstdlib>
+
+#include <sys/stat.h>
+
+#include "tools/backend/client/output.h"
+#include "tools/backend/processes/gateway.h"
+#include "tools/windows/gateway/shell/ssh.h"
+#include "tools/windows/gateway/wsman/winrm.h"
+
+namespace failsim::remote {
+namespace {
+
+[[noreturn]] void serve(const std::vector<std::string>& words) {
+  if (words.size() == 5 && words[1] == "--dir") {
+    const cli::ClusterDirectory directory(cli::fs::absolute(words[2]));
+    const std::string use = words[0] + " " + words[3];
+    const std::optional<node::Endpoint> endpoint = cli::parse_gateway_endpoint(words[4]);
+    const std::optional<Role> role = role_named(words[4]);
+    if (use == "winrm --listen" && endpoint) serve_winrm(directory, *endpoint);
+    if (use == "ssh --role" && role) serve_ssh(directory, *role);
+  }
+  cli::fail_usage("This program is started by failsim.",
+                  "Type 'failsim up --winrm' or 'failsim ssh-command --help'.");
+}
+
+}  // namespace
+}  // namespace failsim::remote
+
+int main(int argc, char** argv) {
+  using namespace failsim;
+  ::signal(SIGPIPE, SIG_IGN);
+  ::umask(077);
+  cli::Failure failure;
+  try {
+    remote::serve({argv + 1, argv + argc});
+  } catch (const cli::Failure& thrown) {
+    failure = thrown;
+  } catch (const std::exception& exception) {
+    failure = cli::unexpected(exception.what());
+  }
+  cli::print_error(failure.error, false);
+  std::_Exit(failure.exit);  // threads may still run
+}

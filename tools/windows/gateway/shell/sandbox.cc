@@ -1,0 +1,279 @@
+#include "tools/windows/gateway/shell/sandbox.h"
+
+#include <algorithm>
+#include <csignal>
+#include <cstdlib>
+#include <cstring>
+#include <fstream>
+
+#include <fcntl.h>
+#include <sched.h>
+#include <sys/mman.h>
+#include <sys/mount.h>
+#include <sys/resource.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include "cluster/base/units.h"
+#include "tools/backend/processes/birth.h"
+#include "tools/base/errors.h"
+#include "tools/windows/gateway/shell/sandbox_paths.h"
+#include "tools/windows/gateway/text.h"
+
+namespace failsim::remote {
+namespace {
+
+namespace fs = std::filesystem;
+using Words = std::vector<std::string>;
+
+constexpr std::uint64_t kDiskBytes = 256 * kMebibyte;
+constexpr std::uint64_t kMostMemoryBytes = kGibibyte;  // of all its processes
+constexpr std::size_t kMostProcesses = 32;
+// Between two looks at it the kernel holds each process to this.
+constexpr rlim_t kMostDataBytes = 4 * kGibibyte;
+constexpr int kInformationDescriptor = 4;
+constexpr const char* kPreloaded = "/windows-paths.so";  // see windows_paths.cc
+
+void append(Words& words, const Words& more) {
+  words.insert(words.end(), more.begin(), more.end());
+}
+
+// On the PATH or in one of these folders, with its links followed.
+std::optional<fs::path> find_program(const std::string& name, Words folders = {}) {
+  const char* const path = std::getenv("PATH");
+  const Words first = list_in(path == nullptr ? "" : path, ':');
+  folders.insert(folders.begin(), first.begin(), first.end());
+  for (const std::string& folder : folders) {
+    const fs::path file = fs::path(folder) / name;
+    if (file.is_absolute() && ::access(file.c_str(), X_OK) == 0) return fs::canonical(file);
+  }
+  return std::nullopt;
+}
+
+// As /powershell/pwsh, whether it is a package of its own or a tool of .NET.
+Result<Words> powershell_mounts() {
+  const char* const home = std::getenv("HOME");
+  const std::string tools = std::string(home == nullptr ? "" : home) + "/.dotnet/tools";
+  const auto pwsh = find_program("pwsh", {tools});
+  // In an environment of conda, the program is a script that starts the one in ../powershell.
+  for (const char* relative : {".", "../powershell"}) {
+    const fs::path folder = pwsh.value_or("").parent_path() / relative;
+    if (pwsh && fs::exists(folder / "pwsh.dll")) return Words{"--ro-bind", folder, "/powershell"};
+  }
+  const auto dotnet = find_program("dotnet");
+  if (pwsh && dotnet && fs::exists(pwsh->parent_path() / ".store/powershell")) {
+    return Words{"--ro-bind",
+                 *pwsh,
+                 "/powershell/pwsh",
+                 "--ro-bind",
+                 pwsh->parent_path() / ".store/powershell",
+                 "/powershell/.store/powershell",
+                 "--ro-bind",
+                 dotnet->parent_path(),
+                 "/dotnet"};
+  }
+  return Error{Code::kNotFound, "Scripts need PowerShell 7, and it is not installed.",
+               "Install it, for example by 'dotnet tool install --global PowerShell', and start "
+               "the cluster again."};
+}
+
+Words system_mounts() {
+  Words words = {"--ro-bind", "/usr/lib", "/usr/lib", "--proc", "/proc", "--dev", "/dev"};
+  for (const char* path : {"/usr/lib64", "/lib", "/lib64", "/etc/ld.so.cache", "/etc/os-release",
+                           "/usr/share/zoneinfo"}) {
+    append(words, {"--ro-bind-try", path, path});
+  }
+  for (const char* path : {"/tmp", "/dev/shm"}) {
+    append(words, {"--size", std::to_string(kDiskBytes), "--tmpfs", path});
+  }
+  return words;
+}
+
+Words environment_words() {
+  constexpr std::pair<const char*, const char*> kVariables[] = {
+      {"DOTNET_EnableDiagnostics", "0"},
+      {"DOTNET_GCHeapHardLimit", "0x20000000"},
+      {"DOTNET_ROOT", "/dotnet"},
+      {"DOTNET_TieredPGO", "0"},
+      {"FAILSIM_CHANNEL", "3"},
+      {"HOME", kSandboxDisk},
+      {"LANG", "C.UTF-8"},
+      {"LD_PRELOAD", kPreloaded},
+      {"NO_COLOR", "1"},
+      {"PATH", "/powershell:/dotnet"},
+      {"POWERSHELL_TELEMETRY_OPTOUT", "1"},
+      {"POWERSHELL_UPDATECHECK", "Off"},
+      {"PSModulePath", "/failsim"},
+      {"XDG_CACHE_HOME", "/tmp/cache"},
+      {"XDG_CONFIG_HOME", "/tmp/config"},
+      {"XDG_DATA_HOME", "/tmp/data"}};
+  Words words;
+  for (const auto& [variable, value] : kVariables) append(words, {"--setenv", variable, value});
+  return words;
+}
+
+bool write_setting(const char* path, const std::string& text) {
+  std::ofstream file(path);
+  file << text << std::flush;
+  return file.good();
+}
+
+// Who is not root needs a namespace of users for it, in which he stays who he is.
+bool unshare_mounts() {
+  const std::string user = std::to_string(::geteuid());
+  const std::string group = std::to_string(::getegid());
+  const bool is_apart = ::unshare(CLONE_NEWNS) == 0 ||
+                        (::unshare(CLONE_NEWUSER | CLONE_NEWNS) == 0 &&
+                         write_setting("/proc/self/setgroups", "deny") &&
+                         write_setting("/proc/self/uid_map", user + " " + user + " 1") &&
+                         write_setting("/proc/self/gid_map", group + " " + group + " 1"));
+  return is_apart && ::mount(nullptr, "/", nullptr, MS_REC | MS_SLAVE, nullptr) == 0;
+}
+
+// FOLDER/USER/disk, and beside it the file by which the sandbox knows its user.
+bool mount_disk(const fs::path& folder, const Account& account) {
+  const fs::path place = folder / account.user;
+  cli::make_directories(place);
+  const std::string options = "mode=700,nr_inodes=20000,size=" + std::to_string(kDiskBytes);
+  if (::mount("tmpfs", place.c_str(), "tmpfs", MS_NOSUID | MS_NODEV, options.c_str()) != 0) {
+    return false;
+  }
+  cli::make_directories(place / "disk");
+  cli::replace_file(place / "passwd",
+                    account.user + ":x:1000:1000::" + kSandboxDisk + ":/powershell/pwsh\n");
+  return true;
+}
+
+// Between fork and exec: only calls that are safe there.
+[[noreturn]] void become_sandbox(char* const* words, std::array<int, 5> descriptors) {
+  // Out of each other's way first, then each to its number.
+  for (int& one : descriptors) one = ::fcntl(one, F_DUPFD, static_cast<int>(descriptors.size()));
+  for (std::size_t i = 0; i < descriptors.size(); ++i) {
+    if (::dup2(descriptors[i], static_cast<int>(i)) < 0) ::_exit(126);
+  }
+  ::closefrom(static_cast<int>(descriptors.size()));
+  const rlimit data{kMostDataBytes, kMostDataBytes};
+  const rlimit none{0, 0};
+  ::setrlimit(RLIMIT_DATA, &data);  // fails where it is lower already
+  ::setrlimit(RLIMIT_CORE, &none);
+  char* const no_variables[] = {nullptr};
+  ::execve(words[0], words, no_variables);
+  ::_exit(127);
+}
+
+}  // namespace
+
+SandboxProcess::SandboxProcess(pid_t pid, FileDescriptor information)
+    : pid_(pid), information_(std::move(information)) {}
+
+SandboxProcess::~SandboxProcess() {
+  if (pid_ == 0) return;
+  ::kill(pid_, SIGKILL);
+  ::waitpid(pid_, nullptr, 0);
+}
+
+std::optional<std::string> SandboxProcess::excess() {
+  if (root_.empty()) {
+    const auto told = cli::parse_object(
+        cli::read_file("/proc/self/fd/" + std::to_string(information_.get())).value_or(""));
+    if (!told) return std::nullopt;
+    root_ = "/proc/" + std::to_string(cli::number_in(*told, "child-pid")) + "/root";
+  }
+  // Until bubblewrap has set it up it has our files; and what has ended has none.
+  std::error_code gone;
+  if (!fs::exists(root_ / "failsim/host", gone)) return std::nullopt;
+  std::size_t processes = 0;
+  std::uint64_t pages = 0;
+  for (fs::directory_iterator entry(root_ / "proc", gone); !gone && entry != fs::end(entry);
+       entry.increment(gone)) {
+    if (!parse_count(entry->path().filename().string(), 1, kMaximumSize)) continue;
+    std::uint64_t mapped = 0;
+    std::uint64_t resident = 0;
+    std::ifstream(entry->path() / "statm") >> mapped >> resident;
+    pages += resident;
+    if (++processes > kMostProcesses) {
+      return "It had more than " + std::to_string(kMostProcesses) + " processes.";
+    }
+  }
+  if (pages * static_cast<std::uint64_t>(::getpagesize()) <= kMostMemoryBytes) return std::nullopt;
+  return "It used more than " + show_size(kMostMemoryBytes) + " of memory.";
+}
+
+int SandboxProcess::exit_status() {
+  constexpr int kLooks = 100;
+  int status = 0;
+  // It may have closed the channel and live on.
+  for (int look = 0; look < kLooks && pid_ != 0; ++look) {
+    if (::waitpid(pid_, &status, WNOHANG) == pid_) {
+      pid_ = 0;
+      return WIFEXITED(status) ? WEXITSTATUS(status) : kExitFailed;
+    }
+    ::usleep(10'000);
+  }
+  return kExitFailed;
+}
+
+Result<Sandbox> Sandbox::prepare(const cli::ClusterDirectory& directory,
+                                 const std::vector<Account>& accounts) {
+  const Result<Words> powershell = powershell_mounts();
+  if (!powershell) return powershell.error();
+  const Result<fs::path> modules = cli::powershell_modules();
+  if (!modules) return modules.error();
+  const fs::path library = fs::read_symlink("/proc/self/exe").replace_filename("failsim-paths.so");
+  if (!fs::exists(library)) {
+    return Error{Code::kNotFound, "Scripts need " + library.string() + ", and it is missing.",
+                 "Build or install all of failsim."};
+  }
+  const auto bubblewrap = find_program("bwrap", {"/usr/bin"});
+  if (!bubblewrap) {
+    return Error{Code::kNotFound, "Scripts need bubblewrap, and it is not installed.",
+                 "Install it by 'apt install bubblewrap', and start the cluster again."};
+  }
+  Sandbox sandbox;
+  sandbox.folder_ = remote_folder(directory);
+  const auto has_disk = [&](const Account& one) { return mount_disk(sandbox.folder_, one); };
+  if (!unshare_mounts() || !std::all_of(accounts.begin(), accounts.end(), has_disk)) {
+    return Error{
+        Code::kAccessDenied,
+        std::string("Scripts need namespaces for their sandbox: ") + std::strerror(errno) + ".",
+        "Run the cluster where its user may create namespaces; most containers forbid it."};
+  }
+  Words& words = sandbox.command_;
+  words = {*bubblewrap,        "--unshare-all", "--unshare-user",
+           "--disable-userns", "--new-session", "--die-with-parent"};
+  append(words, {"--cap-drop", "ALL", "--uid", "1000", "--gid", "1000"});
+  append(words, {"--info-fd", std::to_string(kInformationDescriptor)});
+  append(words, {"--ro-bind", modules.value(), "/failsim", "--ro-bind", library, kPreloaded});
+  for (const Words& more : {system_mounts(), powershell.value(), environment_words()}) {
+    append(words, more);
+  }
+  return sandbox;
+}
+
+std::unique_ptr<SandboxProcess> Sandbox::start(const Account& account, const Computer& computer,
+                                               const Words& arguments,
+                                               const Descriptors& descriptors) const {
+  const fs::path place = folder_ / account.user;
+  Words words = command_;
+  append(words, {"--hostname", computer.name});
+  for (const auto& [name, value] : environment_of(computer))
+    append(words, {"--setenv", name, value});
+  append(words,
+         {"--setenv", "USERNAME", account.user, "--ro-bind", place / "passwd", "/etc/passwd"});
+  append(words, {"--bind", place / "disk", kSandboxDisk, "--chdir", kSandboxDisk});
+  append(words, {"--remount-ro", "/dev", "--remount-ro", "/", "/powershell/pwsh"});
+  append(words, arguments);
+  std::vector<char*> pointers(words.size() + 1);
+  for (std::size_t i = 0; i < words.size(); ++i) pointers[i] = words[i].data();
+
+  FileDescriptor information(::memfd_create("sandbox", MFD_CLOEXEC));
+  const pid_t pid = information.get() < 0 ? -1 : ::fork();
+  if (pid < 0) cli::fail_errno("Starting PowerShell failed", "Check the limits of this user.");
+  if (pid == 0) {
+    const auto [input, output, error, channel] = descriptors;
+    become_sandbox(pointers.data(), {input, output, error, channel, information.get()});
+  }
+  return std::make_unique<SandboxProcess>(pid, std::move(information));
+}
+
+}  // namespace failsim::remote

@@ -1,0 +1,60 @@
+// The sandbox in which the scripts of remote clients run: bubblewrap, with private user, PID, mount
+// and network namespaces. Scripts see the system's libraries, PowerShell, failsim's modules and
+// their account's disk. They can reach the cluster only through the inherited channel.
+#pragma once
+
+#include <array>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include <sys/types.h>
+
+#include "cluster/base/error.h"
+#include "storage/posix_file.h"
+#include "tools/windows/gateway/accounts.h"
+#include "tools/windows/gateway/computer.h"
+
+namespace failsim::remote {
+
+// A running sandbox. It ends with this object, or with the thread that has started it.
+class SandboxProcess {
+ public:
+  SandboxProcess(pid_t pid, FileDescriptor information);
+  ~SandboxProcess();
+  SandboxProcess(const SandboxProcess&) = delete;
+  SandboxProcess& operator=(const SandboxProcess&) = delete;
+
+  // Returns a message if the sandbox exceeds its memory or process limit.
+  std::optional<std::string> excess();
+  // Returns the exit status. Call it after the process has closed its channel.
+  int exit_status();
+
+ private:
+  pid_t pid_;                   // of bubblewrap; 0 when it is reaped
+  FileDescriptor information_;  // where bubblewrap names the first process inside
+  cli::fs::path root_;          // of its files, once that is known
+};
+
+class Sandbox {
+ public:
+  // Standard input, output and error, and the channel.
+  using Descriptors = std::array<int, 4>;
+
+  // Finds the programs, and gives each account a disk in memory that only this process and its
+  // children see. To be called before there are threads. The error says what to install.
+  static Result<Sandbox> prepare(const cli::ClusterDirectory& directory,
+                                 const std::vector<Account>& accounts);
+
+  // Runs pwsh with these arguments; a Failure if it cannot.
+  std::unique_ptr<SandboxProcess> start(const Account& account, const Computer& computer,
+                                        const std::vector<std::string>& arguments,
+                                        const Descriptors& descriptors) const;
+
+ private:
+  cli::fs::path folder_;              // of the disks
+  std::vector<std::string> command_;  // bubblewrap, with what is the same for all
+};
+
+}  // namespace failsim::remote

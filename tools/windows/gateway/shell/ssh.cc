@@ -1,0 +1,76 @@
+#include "tools/windows/gateway/shell/ssh.h"
+
+#include <algorithm>
+#include <cstdlib>
+#include <iostream>
+#include <thread>
+
+#include <unistd.h>
+
+#include "tools/windows/gateway/shell/host.h"
+#include "tools/windows/gateway/shell/hosts.h"
+#include "tools/windows/gateway/shell/shutdown.h"
+#include "tools/windows/gateway/text.h"
+
+namespace failsim::remote {
+namespace {
+
+// sshd tells a subsystem by the command that its configuration has for it.
+bool asks_for_remoting(std::string_view line) {
+  const std::vector<std::string> words = words_of_line(line);
+  return words.size() >= 2 && words.size() <= 4 &&
+         std::any_of(words.begin(), words.end(), [](const std::string& word) {
+           return is_same_word(word, "-sshs") || is_same_word(word, "-SSHServerMode");
+         });
+}
+
+void feed_input(Hosts& hosts, const std::shared_ptr<Job>& job) {
+  char bytes[1 << 16];
+  ssize_t count = 0;
+  try {
+    do {
+      count = std::max<ssize_t>(::read(STDIN_FILENO, bytes, sizeof bytes), 0);
+      hosts.feed(job, {bytes, static_cast<std::size_t>(count)}, count == 0);
+    } while (count > 0);
+  } catch (const cli::Failure& failure) {
+    job->fail(failure.error);
+  }
+}
+
+[[noreturn]] void exit_with(int status) {
+  wait_for_shutdowns();
+  std::_Exit(status);
+}
+
+}  // namespace
+
+void serve_ssh(const cli::ClusterDirectory& directory, Role role) {
+  const char* const line = std::getenv("SSH_ORIGINAL_COMMAND");
+  if (line == nullptr) {
+    cli::fail_usage("Interactive SSH sessions are not supported.",
+                    "Give ssh a command, such as Get-ClusterNode, or use Enter-PSSession.");
+  }
+  const Account account = account_of(role);
+  Result<Sandbox> sandbox = Sandbox::prepare(directory, {account});
+  const Computer computer = computer_of_gateway(directory);
+  if (asks_for_remoting(line)) {
+    if (!sandbox) cli::fail(sandbox.error());
+    Job session({}, {computer});
+    exit_with(Host(sandbox.value(), directory, account, computer,
+                   {STDIN_FILENO, STDOUT_FILENO, STDERR_FILENO})
+                  .serve(session));
+  }
+  // Its thread goes on until the process ends.
+  static Hosts* const hosts = new Hosts(directory, account, std::move(sandbox));
+  const std::shared_ptr<Job> job = hosts->begin(line, {computer});
+  std::thread([job] { feed_input(*hosts, job); }).detach();
+  while (std::cout && std::cerr) {
+    const Job::Output output = job->take(std::chrono::minutes(1), kLongestInputBytes);
+    std::cout << output.out << std::flush;
+    std::cerr << output.err;
+    if (output.exit) exit_with(static_cast<int>(*output.exit));
+  }
+  std::_Exit(kExitFailed);  // the client has left
+}
+
+}  // namespace failsim::remote

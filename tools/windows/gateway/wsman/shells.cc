@@ -1,0 +1,125 @@
+#include "tools/windows/gateway/wsman/shells.h"
+
+#include <algorithm>
+
+#include "tools/windows/gateway/coverage.h"
+#include "tools/windows/gateway/text.h"
+#include "tools/windows/gateway/wsman/command_shell.h"
+#include "tools/windows/gateway/wsman/remoting_shell.h"
+
+namespace failsim::remote {
+
+struct ShellKind {
+  std::string_view resource;
+  std::string_view plural;
+  std::size_t most;  // for each account
+  std::string_view input_streams;
+  std::string_view output_streams;
+  std::shared_ptr<Shell> (*open)(Hosts& hosts, const Request& create, const Computer& computer);
+};
+
+namespace {
+
+constexpr ShellKind kShellKinds[] = {
+    {"http://schemas.microsoft.com/wbem/wsman/1/windows/shell/cmd", "shells", 64, "stdin",
+     "stdout stderr", open_command_shell},
+    {"http://schemas.microsoft.com/powershell/Microsoft.PowerShell", "remoting sessions", 8,
+     "stdin pr", "stdout", open_remoting_shell}};
+// A shell that nobody has used for so long gives way to a new one.
+constexpr std::chrono::minutes kForgottenAfter{2};
+
+const ShellKind* shell_kind(std::string_view resource) {
+  for (const ShellKind& kind : kShellKinds) {
+    if (is_same_word(kind.resource, resource)) return &kind;
+  }
+  return nullptr;
+}
+
+}  // namespace
+
+bool Shells::is_shell(std::string_view resource) {
+  return shell_kind(resource) != nullptr;
+}
+
+std::string Shells::serve(Hosts& hosts, const Request& request, const Computer& computer) {
+  if (request.asks(kTransfer, "Create")) return create(hosts, request, computer);
+  const std::string& user = hosts.account().user;
+  const std::shared_ptr<Shell> shell = find(user, request, computer);
+  if (request.asks(kShell, "Command")) return shell->begin_command(request);
+  if (request.asks(kShell, "Receive")) return shell->receive(request);
+  if (request.asks(kShell, "Send")) {
+    shell->send(request);
+    return "<rsp:SendResponse/>";
+  }
+  if (request.asks(kShell, "Signal")) {
+    shell->signal(request);
+    return "<rsp:SignalResponse/>";
+  }
+  if (request.asks(kTransfer, "Delete")) {
+    shell->close();
+    const std::lock_guard lock(mutex_);
+    std::erase_if(of_user_[user], [&shell](const auto& one) { return one.second.shell == shell; });
+    return "";
+  }
+  note_asked(hosts.directory(), {{"action", request.action, false}});
+  throw Fault{Fault::kActionNotSupported, "Shells do not support this action."};
+}
+
+std::string Shells::create(Hosts& hosts, const Request& request, const Computer& computer) {
+  const ShellKind& kind = *shell_kind(request.resource);
+  const std::string& user = hosts.account().user;
+  const std::string id =
+      canonical_guid(request.content().attribute("ShellId")).value_or(random_guid());
+  const std::lock_guard lock(mutex_);
+  OpenById& open = of_user_[user];
+  make_room(open, kind, user);
+  if (open.contains(id)) throw Fault{Fault::kInvalidParameter, "A shell has that ShellId already."};
+  open[id] = {kind.open(hosts, request, computer), &kind, computer,
+              std::chrono::steady_clock::now()};
+  return around("x:ResourceCreated",
+                reference_xml(request.resource, {text_property("ShellId", id)})) +
+         around("rsp:Shell", leaf("rsp:ShellId", id) + leaf("rsp:ResourceUri", request.resource) +
+                                 leaf("rsp:Owner", user) +
+                                 leaf("rsp:InputStreams", kind.input_streams) +
+                                 leaf("rsp:OutputStreams", kind.output_streams));
+}
+
+void Shells::make_room(OpenById& open, const ShellKind& kind, const std::string& user) {
+  std::size_t count = 0;
+  auto oldest = open.end();
+  for (auto one = open.begin(); one != open.end();) {
+    if (one->second.computer.is_gone()) {
+      one->second.shell->close();
+      one = open.erase(one);
+      continue;
+    }
+    if (one->second.kind == &kind) {
+      ++count;
+      if (oldest == open.end() || one->second.used < oldest->second.used) oldest = one;
+    }
+    ++one;
+  }
+  if (count < kind.most) return;
+  if (std::chrono::steady_clock::now() - oldest->second.used < kForgottenAfter) {
+    throw Fault{Fault::kQuotaLimit, user + " has " + std::to_string(kind.most) + " " +
+                                        std::string(kind.plural) +
+                                        " open, which is the limit. Close one."};
+  }
+  oldest->second.shell->close();
+  open.erase(oldest);
+}
+
+// A shell exists only on the computer on which it was opened.
+std::shared_ptr<Shell> Shells::find(const std::string& user, const Request& request,
+                                    const Computer& computer) {
+  const std::lock_guard lock(mutex_);
+  OpenById& open = of_user_[user];
+  const auto found = open.find(canonical_guid(text_of(request.selectors, "ShellId")).value_or(""));
+  if (found == open.end() || found->second.computer.process != computer.process) {
+    throw Fault{Fault::kInvalidSelectors, "That shell is closed. Open another."};
+  }
+  found->second.used = std::chrono::steady_clock::now();
+  return found->second.shell;
+}
+
+}  // namespace failsim::remote
