@@ -2,7 +2,7 @@
 add_library(cluster STATIC effects_hash.cc windows_log.cc)
 target_link_libraries(cluster PUBLIC project_options PRIVATE ${ISAL} ${UTF8PROC} Boost::json)
 failsim_proto(cluster
-  cluster/proto/said.proto
+  cluster/proto/argument_options.proto
   cluster/proto/raft.proto
   cluster/proto/state.proto
   cluster/proto/hardware.proto

@@ -23,7 +23,7 @@
 
 namespace failsim {
 
-class Lineage;
+class ApplyCache;
 
 struct MemberConfig {
   NodeId self = kNoNode;
@@ -40,7 +40,7 @@ struct MemberConfig {
   Index check_state_every = 10'000;         // log entries between two comparisons of the states
   bool prevents_quorum = false;             // it joins a cluster that runs, and forms none
   Pace pace = Pace::kQuick;
-  Lineage* lineage = nullptr;  // of the members of one virtual world, which it outlives
+  ApplyCache* apply_cache = nullptr;  // of the members of one virtual world, which it outlives
   Mistakes mistakes;           // none, in a product
 };
 

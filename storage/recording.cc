@@ -55,9 +55,9 @@ class Pieces {
 
 // All fields by name: a new one does not compile until it is recorded.
 pb::RecordingStart start_of(const MemberConfig& config, const Recovered& recovered, Time now) {
-  // The lineage and the mistakes are not: only the virtual world has any.
+  // The apply cache and the mistakes are not: only the virtual world has any.
   const auto& [self, incarnation, store_id, bootstrap, random_seed, wall_time_origin_ns,
-               compact_every, check_state_every, prevents_quorum, pace, lineage, mistakes] = config;
+               compact_every, check_state_every, prevents_quorum, pace, apply_cache, mistakes] = config;
   const auto& [hard_state, log_start, entries, rows, applied, starts, synced] = recovered;
   pb::RecordingStart start;
   start.set_version(FAILSIM_VERSION);

@@ -13,7 +13,7 @@
 #include "cluster/state/core_groups.h"
 #include "cluster/state/functional_level.h"
 #include "cluster/state/placement_filters.h"
-#include "cluster/state/resource_turn.h"
+#include "cluster/state/resource_transition.h"
 
 namespace failsim {
 namespace {
@@ -107,7 +107,7 @@ bool restarts_at_once(const ClusterState& state, pb::Resource resource) {
   if (resource.state() == pb::RESOURCE_OFFLINE) return true;
   if (resource.state() != pb::RESOURCE_ONLINE) return false;
   resource.set_state(pb::RESOURCE_ONLINE_PENDING);
-  const std::optional<ResourceTurn> turn = next_turn(state, resource);
+  const std::optional<ResourceTransition> turn = next_transition(state, resource);
   return turn && turn->to == pb::RESOURCE_ONLINE && turn->at == resource.since_ns();
 }
 

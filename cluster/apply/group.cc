@@ -19,7 +19,7 @@
 #include "cluster/state/job_row.h"
 #include "cluster/state/object_name.h"
 #include "cluster/state/placement_filters.h"
-#include "cluster/state/resource_turn.h"
+#include "cluster/state/resource_transition.h"
 #include "cluster/state/resource_view.h"
 
 namespace failsim {

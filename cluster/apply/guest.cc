@@ -5,7 +5,7 @@
 #include "cluster/apply/vm.h"
 #include "cluster/base/units.h"
 #include "cluster/state/object_name.h"
-#include "cluster/state/vm_turn.h"
+#include "cluster/state/vm_transition.h"
 
 namespace failsim {
 namespace {

@@ -20,7 +20,7 @@
 #include "cluster/state/object_name.h"
 #include "cluster/state/post_copy_deadline.h"
 #include "cluster/state/providers.h"
-#include "cluster/state/vm_turn.h"
+#include "cluster/state/vm_transition.h"
 
 namespace failsim {
 namespace {

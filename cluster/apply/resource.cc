@@ -12,7 +12,7 @@
 #include "cluster/state/dependencies.h"
 #include "cluster/state/group_rules.h"
 #include "cluster/state/object_name.h"
-#include "cluster/state/resource_turn.h"
+#include "cluster/state/resource_transition.h"
 #include "cluster/state/resource_view.h"
 
 namespace failsim {

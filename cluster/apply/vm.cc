@@ -29,7 +29,7 @@
 #include "cluster/state/placement_filters.h"
 #include "cluster/state/providers.h"
 #include "cluster/state/seeded.h"
-#include "cluster/state/vm_turn.h"
+#include "cluster/state/vm_transition.h"
 #include "cluster/vm/vm_config.h"
 
 namespace failsim {

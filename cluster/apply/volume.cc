@@ -33,7 +33,7 @@ void put_volume(Change& change, pb::SharedVolume volume) {
   change.state().put(std::move(volume));
 }
 
-void enter_state(Change& change, pb::SharedVolume volume, const VolumeTurn& turn) {
+void enter_state(Change& change, pb::SharedVolume volume, const VolumeTransition& turn) {
   const ClusterState& state = change.state();
   const pb::Node& coordinator = *state.node(turn.coordinator);
   change.event("volume-state", "volume/" + volume.name(), turn.coordinator)
@@ -119,7 +119,7 @@ void settle_volume(Change& change, const std::string& name) {
   put_volume(change, volume_named(state, name));
   for (;;) {
     const pb::SharedVolume volume = volume_named(state, name);
-    const std::optional<VolumeTurn> turn = next_turn(state, volume);
+    const std::optional<VolumeTransition> turn = next_transition(state, volume);
     if (!turn || turn->at > state.policy_time()) return;
     enter_state(change, volume, *turn);
   }

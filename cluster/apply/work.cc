@@ -7,7 +7,7 @@
 #include "cluster/apply/vm.h"
 #include "cluster/apply/volume.h"
 #include "cluster/base/units.h"
-#include "cluster/state/vm_turn.h"
+#include "cluster/state/vm_transition.h"
 
 namespace failsim {
 namespace {
@@ -131,7 +131,7 @@ bool cancel_work(Change& change, const pb::Task& task) {
 }
 
 void take_turn(Change& change, const pb::Vm& found) {
-  const std::optional<VmTurn> turn = next_turn(change.state(), found);
+  const std::optional<VmTransition> turn = next_transition(change.state(), found);
   if (!turn || turn->at > change.state().policy_time()) return change.too_late();
   pb::Vm vm = found;
   if (is_storage_move_orphaned(change.state(), vm)) {
@@ -140,23 +140,23 @@ void take_turn(Change& change, const pb::Vm& found) {
     return change.put(std::move(vm));
   }
   switch (turn->kind) {
-    case VmTurn::Kind::kProgress:
+    case VmTransition::Kind::kProgress:
       change.progress(turn->task, turn->percent);
       break;
-    case VmTurn::Kind::kWorkIsDone:
+    case VmTransition::Kind::kWorkIsDone:
       finish_work(change, vm);
       break;
-    case VmTurn::Kind::kFilesAreMoved:
+    case VmTransition::Kind::kFilesAreMoved:
       finish_storage_move(change, vm);
       break;
-    case VmTurn::Kind::kFilesAreStuck:
+    case VmTransition::Kind::kFilesAreStuck:
       end_storage_move(change, vm,
                        failure_of(VMTaskResult::kDiskRelatedError,
                                   "The files of VM '" + vm.name() + "' stay on '" + volume_of(vm) +
                                       "': one of the two volumes is Unavailable.",
                                   "See 'failsim volume list'."));
       break;
-    case VmTurn::Kind::kFails:
+    case VmTransition::Kind::kFails:
       vm.set_asked_to_fail(true);
       vm.set_fails_because(std::string(turn->reason));
       change.begin(vm, VmMethod::kTurnOff, 0);

@@ -1,4 +1,4 @@
-// Begins, ends and cancels the timed steps of a VM's operations (state/vm_turn.h).
+// Begins, ends and cancels the timed steps of a VM's operations (state/vm_transition.h).
 #pragma once
 
 #include <cstdint>

@@ -27,7 +27,7 @@ struct RowChange {
   std::optional<std::string> value;
 };
 
-// Rows that the replicas of a virtual world have in common (member/lineage.h).
+// Rows that the replicas of a virtual world have in common (member/apply_cache.h).
 struct SharedRows {
   std::vector<RowChange> changed;           // ordered by key
   std::shared_ptr<const ClusterState> all;  // with them: a store in memory keeps just this

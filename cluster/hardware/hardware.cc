@@ -8,7 +8,7 @@
 
 #include "cluster/base/unicode.h"
 #include "cluster/base/units.h"
-#include "cluster/proto/said.pb.h"
+#include "cluster/proto/argument_options.pb.h"
 
 namespace failsim {
 namespace {
@@ -19,14 +19,14 @@ Error bad_setting(std::string message, std::string next) {
   return {Code::kInvalidParameter, std::move(message), std::move(next)};
 }
 
-const pb::Said& declaration_of(const FieldDescriptor& field) {
-  return field.options().GetExtension(pb::said);
+const pb::ArgumentOptions& declaration_of(const FieldDescriptor& field) {
+  return field.options().GetExtension(pb::argument);
 }
 
 std::optional<Error> option_refused(const google::protobuf::Message& options,
                                     const FieldDescriptor& field) {
   const google::protobuf::Reflection& fields = *options.GetReflection();
-  const pb::Said& said = declaration_of(field);
+  const pb::ArgumentOptions& said = declaration_of(field);
   if (field.name() == "notes") {
     if (fields.GetString(options, &field).size() <= kLongestNotes) return std::nullopt;
     return bad_setting("The notes are too long.",
@@ -157,7 +157,7 @@ std::string change_that_needs_off(const google::protobuf::Message& before,
   differencer.set_message_field_comparison(MessageDifferencer::EQUIVALENT);
   for (int i = 0; i < before.GetDescriptor()->field_count(); ++i) {
     const FieldDescriptor* field = before.GetDescriptor()->field(i);
-    const pb::Said& said = declaration_of(*field);
+    const pb::ArgumentOptions& said = declaration_of(*field);
     if (said.needs_off() && !differencer.CompareWithFields(before, after, {field}, {field})) {
       return said.name();
     }

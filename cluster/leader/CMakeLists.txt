@@ -9,4 +9,4 @@ target_sources(cluster PRIVATE
   ${CMAKE_CURRENT_SOURCE_DIR}/plan_commands.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/resource_watch.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/scheduler.cc
-  ${CMAKE_CURRENT_SOURCE_DIR}/turn_watch.cc)
+  ${CMAKE_CURRENT_SOURCE_DIR}/transition_watch.cc)

@@ -6,7 +6,7 @@
 //   migration_conductor.h  migrations whose next condition has come
 //   scheduler.h            every start, stop and move of a group, as the planner decides it
 //   resource_watch.h       resources whose properties say how they behave
-//   turn_watch.h           what takes time for a VM, and shared volumes
+//   transition_watch.h           what takes time for a VM, and shared volumes
 //
 // They only propose. Every command carries what it was decided on, and apply compares, so deciding
 // twice, or by two leaders, is harmless; whatever is seen missing is proposed again. It looks at
@@ -30,7 +30,7 @@
 #include "cluster/leader/node_watch.h"
 #include "cluster/leader/resource_watch.h"
 #include "cluster/leader/scheduler.h"
-#include "cluster/leader/turn_watch.h"
+#include "cluster/leader/transition_watch.h"
 #include "cluster/proto/command.pb.h"
 #include "cluster/proto/message.pb.h"
 #include "cluster/state/cluster_state.h"
@@ -81,7 +81,7 @@ class Coordinator {
   ColdStart cold_start_;
   Scheduler scheduler_;
   ResourceWatch resources_;
-  TurnWatch turns_;
+  TransitionWatch turns_;
 
   std::map<std::string, Index> on_their_way_;  // keys of proposals not applied yet
   std::multimap<Index, std::string> keys_by_entry_;  // the same

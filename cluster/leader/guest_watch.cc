@@ -4,7 +4,7 @@
 
 #include "cluster/leader/plan_commands.h"
 #include "cluster/state/vm_row.h"
-#include "cluster/state/vm_turn.h"
+#include "cluster/state/vm_transition.h"
 
 namespace failsim {
 namespace {

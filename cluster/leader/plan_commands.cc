@@ -73,8 +73,8 @@ void propose_action(const Action& action, Batches& batches, Decision& decision) 
       return about(batches.marked.add(decision, group).mutable_out_of_room()->add_vms(), group)
           .set_waits_for_others(action.kind == kMarkWaiting);
     case kMarkResource:
-      return propose_turn(decision, *state.resource(action.reason), pb::RESOURCE_OFFLINE,
-                          "Its node is gone, and no other will do for its group.");
+      return propose_transition(decision, *state.resource(action.reason), pb::RESOURCE_OFFLINE,
+                                "Its node is gone, and no other will do for its group.");
     case kAbortMigration:
       return decision.propose(migration_key(group.name()),
                               abort_without_owner(group, *state.job_of(group), state.names()));

@@ -6,12 +6,12 @@
 #include <vector>
 
 #include "cluster/planner/order.h"
-#include "cluster/state/resource_turn.h"
+#include "cluster/state/resource_transition.h"
 
 namespace failsim {
 
-void propose_turn(Decision& decision, const pb::Resource& resource, pb::ResourceState to,
-                  const std::string& reason) {
+void propose_transition(Decision& decision, const pb::Resource& resource, pb::ResourceState to,
+                        const std::string& reason) {
   pb::Command command;
   pb::Command::ResourceStep& step = *command.mutable_resource_step();
   step.set_resource(resource.name());
@@ -27,7 +27,7 @@ void ResourceWatch::elected() {
 
 void ResourceWatch::group_changed(const ClusterState& state, const std::string& name) {
   for (const pb::Resource* resource : state.resources_of(name)) {
-    if (const auto turn = next_turn(state, *resource)) {
+    if (const auto turn = next_transition(state, *resource)) {
       turns_[resource->name()] = turn->at;
     } else {
       turns_.erase(resource->name());
@@ -50,14 +50,14 @@ void ResourceWatch::decide(Decision& decision) {
 void ResourceWatch::take_turn(Decision& decision, const pb::Resource& resource) {
   const ClusterState& state = decision.state();
   const pb::Vm& group = *state.group(resource.group());
-  const std::optional<ResourceTurn> turn = next_turn(state, resource);
+  const std::optional<ResourceTransition> turn = next_transition(state, resource);
   if (!turn || !owner_lives(state, group)) return;
   if (turn->to == pb::RESOURCE_ONLINE_PENDING) {
     const Duration since = std::max<Duration>(turn->at, resource.told_ns());
     const Duration ready_at = planner::providers_ready_at(state, group, since);
     if (ready_at > decision.policy_now()) return decision.look_again_at_policy_time(ready_at);
   }
-  propose_turn(decision, resource, turn->to, turn->reason);
+  propose_transition(decision, resource, turn->to, turn->reason);
 }
 
 }  // namespace failsim

@@ -1,5 +1,5 @@
 // When it is time for a resource whose properties say how it behaves: to come online, to fail, to
-// be started again (state/resource_turn.h).
+// be started again (state/resource_transition.h).
 #pragma once
 
 #include <map>
@@ -12,8 +12,8 @@
 namespace failsim {
 
 // It comes too late if the resource has changed by then.
-void propose_turn(Decision& decision, const pb::Resource& resource, pb::ResourceState to,
-                  const std::string& reason);
+void propose_transition(Decision& decision, const pb::Resource& resource, pb::ResourceState to,
+                        const std::string& reason);
 
 class ResourceWatch {
  public:

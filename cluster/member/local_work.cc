@@ -11,7 +11,7 @@
 #include "cluster/state/job_row.h"
 #include "cluster/state/migration_costs.h"
 #include "cluster/state/vm_row.h"
-#include "cluster/state/vm_turn.h"
+#include "cluster/state/vm_transition.h"
 
 namespace failsim {
 namespace {

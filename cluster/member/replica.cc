@@ -17,7 +17,7 @@ ClusterState recovered_state(const pb::Bootstrap& bootstrap, const Recovered& re
 
 // With the steps that came before the changes `newer`: each row once, with its newest value,
 // ordered by key.
-std::vector<RowChange> united(const std::vector<Lineage::StepPtr>& steps,
+std::vector<RowChange> united(const std::vector<ApplyCache::StepPtr>& steps,
                               const std::vector<RowChange>& newer = {}) {
   std::vector<const RowChange*> changes;  // the newest first
   changes.reserve(newer.size());
@@ -59,18 +59,18 @@ Replica::Replica(const MemberConfig& config, const Recovered& recovered, Time no
       applied_(recovered.applied),
       applied_at_(now),
       audit_(config.check_state_every, recovered.log_start.index()),
-      lineage_(config.lineage),
-      entries_(lineage_ == nullptr ? std::make_unique<EntryCache>() : nullptr),
+      apply_cache_(config.apply_cache),
+      entries_(apply_cache_ == nullptr ? std::make_unique<EntryCache>() : nullptr),
       mistakes_(config.mistakes) {
-  if (lineage_ != nullptr && applied_ == 0 && recovered.rows.empty()) inbox_ = lineage_->join();
+  if (apply_cache_ != nullptr && applied_ == 0 && recovered.rows.empty()) inbox_ = apply_cache_->join();
 }
 
 const EntryOutcome& Replica::apply(const EntryPtr& entry, Time now) {
   assert(entry->index() == applied_ + 1);
   applied_ = entry->index();
-  if (!goes_with_lineage(*entry)) inbox_ = nullptr;
+  if (!follows_apply_cache(*entry)) inbox_ = nullptr;
   if (inbox_ == nullptr) outcome_ = work_out(*entry);
-  const EntryOutcome& outcome = inbox_ == nullptr ? outcome_ : step_in_lineage(entry);
+  const EntryOutcome& outcome = inbox_ == nullptr ? outcome_ : step_in_apply_cache(entry);
   if (outcome.command == nullptr) return outcome;
   applied_at_ = now;
   if (outcome.command->has_check_state()) {
@@ -88,20 +88,20 @@ EntryOutcome Replica::work_out(const pb::LogEntry& entry) {
   return {command, std::move(applied), std::move(hosts)};
 }
 
-bool Replica::goes_with_lineage(const pb::LogEntry& entry) const {
+bool Replica::follows_apply_cache(const pb::LogEntry& entry) const {
   if (inbox_ == nullptr || inbox_->is_left_behind) return false;
   return inbox_->steps.empty() || EntryCache::is_same(*inbox_->steps.front()->entry, entry);
 }
 
-const EntryOutcome& Replica::step_in_lineage(const EntryPtr& entry) {
+const EntryOutcome& Replica::step_in_apply_cache(const EntryPtr& entry) {
   if (inbox_->steps.empty()) {
     EntryOutcome outcome = work_out(*entry);
     auto rows = std::make_shared<SharedRows>();
     rows->changed = state_.take_changes();
     rows->all = std::make_shared<const ClusterState>(state_);
-    unstored_.push_back(std::make_shared<const Lineage::Step>(
-        Lineage::Step{entry, std::move(outcome), rows, {}}));
-    lineage_->tell(*inbox_, unstored_.back());
+    unstored_.push_back(std::make_shared<const ApplyCache::Step>(
+        ApplyCache::Step{entry, std::move(outcome), rows, {}}));
+    apply_cache_->tell(*inbox_, unstored_.back());
   } else {
     unstored_.push_back(std::move(inbox_->steps.front()));
     inbox_->steps.pop_front();
@@ -125,7 +125,7 @@ void Replica::install(const raft::InstalledSnapshot& snapshot, Time now, Durable
 }
 
 std::shared_ptr<const SharedRows> Replica::unstored_rows() const {
-  const Lineage::Step& last = *unstored_.back();
+  const ApplyCache::Step& last = *unstored_.back();
   if (unstored_.size() == 1) return last.rows;
   std::shared_ptr<const SharedRows>& rows = last.united[unstored_.size()];
   if (rows == nullptr) {

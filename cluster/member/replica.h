@@ -11,7 +11,7 @@
 #include "cluster/base/ids.h"
 #include "cluster/base/time.h"
 #include "cluster/member.h"
-#include "cluster/member/lineage.h"
+#include "cluster/member/apply_cache.h"
 #include "cluster/member/state_audit.h"
 #include "cluster/proto/command.pb.h"
 #include "cluster/state/cluster_state.h"
@@ -27,7 +27,7 @@ class Replica {
   // Cluster time as this node sees it at `now`.
   Duration cluster_time(Time now) const { return state_.cluster().time_ns() + (now - applied_at_); }
 
-  EntryCache& entries() const { return lineage_ != nullptr ? lineage_->entries() : *entries_; }
+  EntryCache& entries() const { return apply_cache_ != nullptr ? apply_cache_->entries() : *entries_; }
 
   // The entry after the last applied one. The outcome is valid until the next call of any kind.
   const EntryOutcome& apply(const EntryPtr& entry, Time now);
@@ -44,8 +44,8 @@ class Replica {
 
  private:
   EntryOutcome work_out(const pb::LogEntry& entry);
-  bool goes_with_lineage(const pb::LogEntry& entry) const;
-  const EntryOutcome& step_in_lineage(const EntryPtr& entry);
+  bool follows_apply_cache(const pb::LogEntry& entry) const;
+  const EntryOutcome& step_in_apply_cache(const EntryPtr& entry);
   std::shared_ptr<const SharedRows> unstored_rows() const;
 
   ClusterState state_;
@@ -53,11 +53,11 @@ class Replica {
   Time applied_at_;  // local time of the newest cluster time
   StateAudit audit_;
   bool agrees_ = true;
-  EntryOutcome outcome_;  // of the last entry, if it was not a step of the lineage
-  Lineage* lineage_;
-  std::unique_ptr<EntryCache> entries_;     // unless there is a lineage
-  std::shared_ptr<Lineage::Inbox> inbox_;   // null: it applies by itself
-  std::vector<Lineage::StepPtr> unstored_;  // whose rows are not handed over yet
+  EntryOutcome outcome_;  // of the last entry, if it was not a step of the apply cache
+  ApplyCache* apply_cache_;
+  std::unique_ptr<EntryCache> entries_;     // unless there is an apply cache
+  std::shared_ptr<ApplyCache::Inbox> inbox_;   // null: it applies by itself
+  std::vector<ApplyCache::StepPtr> unstored_;  // whose rows are not handed over yet
   Mistakes mistakes_;
 };
 

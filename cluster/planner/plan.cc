@@ -7,7 +7,7 @@
 #include "cluster/planner/planner.h"
 #include "cluster/state/functional_level.h"
 #include "cluster/state/group_rules.h"
-#include "cluster/state/vm_turn.h"
+#include "cluster/state/vm_transition.h"
 
 namespace failsim::planner {
 

@@ -6,7 +6,7 @@
 #include "cluster/planner/planner.h"
 #include "cluster/state/functional_level.h"
 #include "cluster/state/group_rules.h"
-#include "cluster/state/resource_turn.h"
+#include "cluster/state/resource_transition.h"
 #include "cluster/state/resource_view.h"
 #include "cluster/state/vm_hardware.h"
 #include "cluster/state/vm_row.h"

@@ -10,7 +10,7 @@ using google::protobuf::EnumDescriptor;
 using google::protobuf::FieldDescriptor;
 
 // downtime_limit_ns is told in milliseconds.
-std::string json_name(const FieldDescriptor& field, const pb::Said& said) {
+std::string json_name(const FieldDescriptor& field, const pb::ArgumentOptions& said) {
   if (!said.json().empty()) return said.json();
   std::string name = field.name();
   if (name.ends_with("_ns")) name.replace(name.size() - 2, 2, "ms");
@@ -23,7 +23,7 @@ void add_arguments(const Descriptor& message, std::vector<const FieldDescriptor*
   for (int i = 0; i < message.field_count(); ++i) {
     const FieldDescriptor& field = *message.field(i);
     path.push_back(&field);
-    const pb::Said& said = field.options().GetExtension(pb::said);
+    const pb::ArgumentOptions& said = field.options().GetExtension(pb::argument);
     if (field.message_type() != nullptr) {
       add_arguments(*field.message_type(), path, form);
     } else if (!said.name().empty()) {

@@ -9,8 +9,8 @@
 #include <string_view>
 #include <vector>
 
+#include "cluster/proto/argument_options.pb.h"
 #include "cluster/proto/command.pb.h"
-#include "cluster/proto/said.pb.h"
 
 namespace failsim::request {
 
@@ -34,7 +34,7 @@ struct Field {
 };
 
 struct Argument {
-  pb::Said said;
+  pb::ArgumentOptions said;
   // One, or several that take the parts of "20,10,99" in turn; none where no field is meant.
   std::vector<Field> fields;
   // The placeholder that the help shows for the value of an option without a field: "NODES".

@@ -28,12 +28,12 @@ target_sources(cluster PRIVATE
   ${CMAKE_CURRENT_SOURCE_DIR}/post_copy_deadline.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/property_index.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/property_views.cc
-  ${CMAKE_CURRENT_SOURCE_DIR}/resource_turn.cc
+  ${CMAKE_CURRENT_SOURCE_DIR}/resource_transition.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/resource_view.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/row_key.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/state_rows.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/vm_hardware.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/vm_row.cc
-  ${CMAKE_CURRENT_SOURCE_DIR}/vm_turn.cc
+  ${CMAKE_CURRENT_SOURCE_DIR}/vm_transition.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/volumes.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/votes.cc)

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "cluster/proto/said.pb.h"
+#include "cluster/proto/argument_options.pb.h"
 #include "cluster/proto/state.pb.h"
 
 namespace failsim {

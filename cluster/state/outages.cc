@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "cluster/state/vm_row.h"
-#include "cluster/state/vm_turn.h"
+#include "cluster/state/vm_transition.h"
 
 namespace failsim {
 namespace {

@@ -16,7 +16,7 @@
 #include "cluster/state/placement_filters.h"
 #include "cluster/state/resource_view.h"
 #include "cluster/state/vm_hardware.h"
-#include "cluster/state/vm_turn.h"
+#include "cluster/state/vm_transition.h"
 #include "cluster/state/volumes.h"
 #include "cluster/vm/vm_state.h"
 

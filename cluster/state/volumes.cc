@@ -11,7 +11,7 @@
 #include "cluster/state/disks.h"
 #include "cluster/state/vm_hardware.h"
 #include "cluster/state/vm_row.h"
-#include "cluster/state/vm_turn.h"
+#include "cluster/state/vm_transition.h"
 
 namespace failsim {
 namespace {
@@ -38,7 +38,7 @@ std::uint64_t own_bytes(const ClusterState& state, const pb::Vm& vm) {
 }
 
 // The state of a volume that has its coordinator.
-VolumeTurn at_work(const ClusterState& state, const pb::SharedVolume& volume, Duration at) {
+VolumeTransition at_work(const ClusterState& state, const pb::SharedVolume& volume, Duration at) {
   if (of_volume(state, volume.name(), "RedirectedAccess") != 0) {
     return {pb::VOLUME_ACTIVE_REDIRECTED, volume.coordinator(), at, "RedirectedAccess is set"};
   }
@@ -195,35 +195,37 @@ NodeId best_coordinator(const ClusterState& state, const std::string& volume, No
   return best ? std::get<NodeId>(*best) : kNoNode;
 }
 
-std::optional<VolumeTurn> next_turn(const ClusterState& state, const pb::SharedVolume& volume) {
+std::optional<VolumeTransition> next_transition(const ClusterState& state,
+                                                const pb::SharedVolume& volume) {
   const bool is_unavailable = volume.state() == pb::VOLUME_UNAVAILABLE;
   const NodeId best = best_coordinator(state, volume.name(), kNoNode);
   const bool is_in_maintenance = of_volume(state, volume.name(), "MaintenanceMode") != 0;
   if (volume.is_offline() || is_in_maintenance || best == kNoNode) {
     if (is_unavailable) return std::nullopt;
-    return VolumeTurn{pb::VOLUME_UNAVAILABLE, volume.coordinator(), 0,
-                      volume.is_offline() ? "it was taken offline"
-                      : is_in_maintenance ? "MaintenanceMode is set"
-                                          : "no node reaches its disk"};
+    return VolumeTransition{pb::VOLUME_UNAVAILABLE, volume.coordinator(), 0,
+                            volume.is_offline() ? "it was taken offline"
+                            : is_in_maintenance ? "MaintenanceMode is set"
+                                                : "no node reaches its disk"};
   }
   const std::string lost = coordinator_lost(state, volume);
   const NodeId next = lost.empty() ? volume.coordinator() : best;
-  if (is_unavailable) return VolumeTurn{pb::VOLUME_PAUSED, next, 0, "it comes back"};
-  if (!lost.empty()) return VolumeTurn{pb::VOLUME_PAUSED, next, 0, lost};
+  if (is_unavailable) return VolumeTransition{pb::VOLUME_PAUSED, next, 0, "it comes back"};
+  if (!lost.empty()) return VolumeTransition{pb::VOLUME_PAUSED, next, 0, lost};
   const pb::Node& coordinator = *state.node(volume.coordinator());
   if (coordinator.paused() && coordinator.has_drain() && !state.node(best)->paused()) {
-    return VolumeTurn{pb::VOLUME_PAUSED, best, 0, coordinator.name() + " is drained"};
+    return VolumeTransition{pb::VOLUME_PAUSED, best, 0, coordinator.name() + " is drained"};
   }
   const NodeId wanted = coordinator_by_rule(state, volume.name());
   if (wanted != kNoNode && wanted != volume.coordinator() && !state.node(wanted)->paused() &&
       reaches(state, wanted, volume.name())) {
-    return VolumeTurn{pb::VOLUME_PAUSED, wanted, 0, "it follows a group of its affinity rule"};
+    return VolumeTransition{pb::VOLUME_PAUSED, wanted, 0,
+                            "it follows a group of its affinity rule"};
   }
   if (volume.state() == pb::VOLUME_PAUSED) {
     const auto pause = static_cast<Duration>(of_volume(state, volume.name(), "PauseTime"));
     return at_work(state, volume, volume.since_ns() + pause * kMillisecond);
   }
-  VolumeTurn turn = at_work(state, volume, 0);
+  VolumeTransition turn = at_work(state, volume, 0);
   if (turn.to == volume.state()) return std::nullopt;
   return turn;
 }

@@ -4,9 +4,10 @@
 //                                                                     ^
 //   taken offline, or no node that is Up reaches its disk --> Unavailable
 //
-// Like a resource (resource_turn.h) a volume has no process: its properties say how it behaves, and
-// one function of the state decides. The files of all volumes are kept by the one process of the
-// shared volume. While a volume is Paused or Unavailable the guests on it stand still (vm_turn.h).
+// Like a resource (resource_transition.h) a volume has no process: its properties say how it
+// behaves, and one function of the state decides. The files of all volumes are kept by the one
+// process of the shared volume. While a volume is Paused or Unavailable the guests on it stand
+// still (vm_transition.h).
 //
 // The first volume is always there. It has a row only once somebody has said something of volumes;
 // until then it is Active whatever happens, and no event tells of it.
@@ -68,13 +69,14 @@ bool reaches(const ClusterState& state, NodeId node, const std::string& volume);
 // the fewest. kNoNode if there is none.
 NodeId best_coordinator(const ClusterState& state, const std::string& volume, NodeId but);
 
-struct VolumeTurn {
+struct VolumeTransition {
   pb::VolumeState to = pb::VOLUME_UNAVAILABLE;
   NodeId coordinator = kNoNode;
   Duration at = 0;  // as policies count time
   std::string reason;
 };
 // Nothing if it stays as it is.
-std::optional<VolumeTurn> next_turn(const ClusterState& state, const pb::SharedVolume& volume);
+std::optional<VolumeTransition> next_transition(const ClusterState& state,
+                                                const pb::SharedVolume& volume);
 
 }  // namespace failsim

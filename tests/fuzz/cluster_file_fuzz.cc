@@ -6,7 +6,7 @@
 
 #include "cluster/base/units.h"
 #include "tests/fuzz/target.h"
-#include "tools/analysis/whatif/outlook.h"
+#include "tools/analysis/whatif/prediction.h"
 #include "tools/backend/cluster_file/cluster_file.h"
 #include "tools/backend/cluster_file/cluster_input.h"
 

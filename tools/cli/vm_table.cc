@@ -3,7 +3,7 @@
 #include "cluster/base/units.h"
 #include "cluster/migration/migration_state.h"
 #include "cluster/state/group_status.h"
-#include "cluster/state/vm_turn.h"
+#include "cluster/state/vm_transition.h"
 #include "cluster/vm/vm_state.h"
 
 namespace failsim::cli {

@@ -21,7 +21,7 @@ std::vector<Form> all_forms() {
   for (const auto& [verb, flag] : {std::pair("down", "--offline"), std::pair("up", "--detach")}) {
     Form& form = all.emplace_back();
     form.asked.set_verb(verb);
-    pb::Said& option = form.options.emplace_back().said;
+    pb::ArgumentOptions& option = form.options.emplace_back().said;
     option.set_name(flag);
     option.set_takes(pb::TAKES_NOTHING);
   }

@@ -5,7 +5,7 @@
 #include "cluster/state/disks.h"
 #include "cluster/state/vm_hardware.h"
 #include "cluster/state/vm_row.h"
-#include "cluster/state/vm_turn.h"
+#include "cluster/state/vm_transition.h"
 #include "node/model/hyperv/checkpoint_disks.h"
 #include "node/model/hyperv/hardware.h"
 

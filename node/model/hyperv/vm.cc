@@ -5,7 +5,7 @@
 #include "cluster/request/form.h"
 #include "cluster/state/job_row.h"
 #include "cluster/state/object_name.h"
-#include "cluster/state/vm_turn.h"
+#include "cluster/state/vm_transition.h"
 #include "cluster/state/volumes.h"
 #include "cluster/vm/lifecycle.h"
 #include "cluster/vm/vm_state.h"

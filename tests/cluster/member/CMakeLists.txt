@@ -2,7 +2,7 @@ failsim_test(member_test
   SOURCES
     member_cluster.cc
     member_test.cc
-    lineage_test.cc
+    apply_cache_test.cc
     local_work_test.cc
     migration_test.cc
     failover_test.cc

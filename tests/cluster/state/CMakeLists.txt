@@ -19,7 +19,7 @@ failsim_test(apply_test
     resource_test.cc
     rules_test.cc
     shared_map_test.cc
-    vm_turn_test.cc
+    vm_transition_test.cc
     votes_test.cc
     ${PROJECT_SOURCE_DIR}/tests/fuzz/hardware_fuzz.cc
   LIBS invariants model

@@ -1,6 +1,6 @@
 // Resources as people see them, and the state of a group that follows from theirs.
 
-#include "cluster/state/resource_turn.h"
+#include "cluster/state/resource_transition.h"
 #include "cluster/state/resource_view.h"
 #include "tests/cluster/state/small_cluster.h"
 

@@ -7,7 +7,7 @@ add_library(explore STATIC
   draw.cc
   draw_faults.cc
   draw_layout.cc
-  draw_life.cc
+  draw_vm_operations.cc
   draw_members.cc
   draw_objects.cc
   draw_planning.cc

@@ -204,7 +204,7 @@ scenario::Scenario draw(std::uint64_t seed, std::optional<std::uint32_t> nodes) 
     timed.push_back(std::move(setting));
   }
   Dice of_life = dice.split();
-  for (Timed& step : draw_life(plan, of_life)) timed.push_back(std::move(step));
+  for (Timed& step : draw_vm_operations(plan, of_life)) timed.push_back(std::move(step));
   Dice of_planning = dice.split();
   for (Timed& step : draw_planning(plan, drawn.left_broken, of_planning)) {
     timed.push_back(std::move(step));

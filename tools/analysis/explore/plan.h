@@ -61,7 +61,7 @@ std::vector<Timed> draw_members(const Plan& plan, Dice& dice);
 // Sites, networks and partial partitions; their settings go into the topology.
 std::vector<Timed> draw_layout(const Plan& plan, scenario::Topology& topology, Dice& dice);
 // Most seeds have none of it.
-std::vector<Timed> draw_life(const Plan& plan, Dice& dice);
+std::vector<Timed> draw_vm_operations(const Plan& plan, Dice& dice);
 // Hardware and names. Most seeds change neither.
 std::vector<Timed> draw_objects(const Plan& plan, Dice& dice);
 // A node is added and evicted again and again, so that its ID is reused.

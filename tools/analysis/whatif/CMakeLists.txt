@@ -6,9 +6,9 @@ add_library(whatif STATIC
   as_page.cc
   as_text.cc
   cases.cc
-  fates.cc
+  outcomes.cc
   headroom.cc
-  outlook.cc
+  prediction.cc
   phrases.cc
   question.cc
   remedies.cc)

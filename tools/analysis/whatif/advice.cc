@@ -18,7 +18,7 @@ bool contains_case(const std::vector<Case>& cases, const Case& one) {
   return std::ranges::any_of(cases, [&one](const Case& other) { return other.is_like(one); });
 }
 
-// Returns true if the VMs cannot fit wherever they go. This spares the rehearsal of a lost site.
+// Returns true if the VMs cannot fit wherever they go. This spares the dry run of a lost site.
 bool lacks_memory_in_total(const ClusterState& state, const Case& one) {
   if (one.nodes.size() < 2) return false;
   std::uint64_t capacity = 0;
@@ -184,7 +184,7 @@ std::optional<Forecast> Search::with(const std::vector<Remedy>& remedies, std::s
 Outcome Search::outcome_of(const Forecast& cluster, const Case& one, ClusterState* after) {
   Outcome outcome = cluster.outcome_of(one, after);
   // Placing a group costs more when there are more groups that wait.
-  spent_ += kEffortOfStep + outcome.fates.size() * (1 + outcome.fates.size() / 1000);
+  spent_ += kEffortOfStep + outcome.groups.size() * (1 + outcome.groups.size() / 1000);
   return outcome;
 }
 

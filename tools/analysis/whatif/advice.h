@@ -8,7 +8,7 @@
 #include <functional>
 #include <vector>
 
-#include "tools/analysis/whatif/outlook.h"
+#include "tools/analysis/whatif/prediction.h"
 #include "tools/analysis/whatif/remedies.h"
 
 namespace failsim::whatif {

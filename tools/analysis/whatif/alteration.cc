@@ -49,7 +49,7 @@ Result<std::uint64_t> new_size(const std::string& typed, std::uint64_t present,
 
 class Alteration {
  public:
-  Alteration(Rehearsal& cluster, Names& names) : cluster_(cluster), names_(names) {}
+  Alteration(DryRun& cluster, Names& names) : cluster_(cluster), names_(names) {}
 
   Refused add(const ObjectName& object, Settings& settings);
   Refused remove(const ObjectName& object);
@@ -71,7 +71,7 @@ class Alteration {
   Refused move(const std::string& group, const std::string& text);
   Refused set_property(const ObjectName& object, const std::string& key, const std::string& text);
 
-  Rehearsal& cluster_;
+  DryRun& cluster_;
   Names& names_;
 };
 
@@ -365,7 +365,7 @@ Refused Alteration::set_property(const ObjectName& object, const std::string& ke
 
 }  // namespace
 
-std::optional<Error> alter(Rehearsal& cluster, Names& names, const std::string& typed) {
+std::optional<Error> alter(DryRun& cluster, Names& names, const std::string& typed) {
   Result<std::vector<std::string>> split = split_words(typed);
   if (!split) return split.error();
   std::vector<std::string> words = split.take();

@@ -6,13 +6,13 @@
 #include <string>
 
 #include "cluster/base/error.h"
+#include "tools/backend/cluster_file/dry_run.h"
 #include "tools/backend/cluster_file/names.h"
-#include "tools/backend/cluster_file/rehearsal.h"
 
 namespace failsim::whatif {
 
 // Returns when the cluster has settled after the change. After an error, the change may have been
 // applied in part.
-std::optional<Error> alter(Rehearsal& cluster, Names& names, const std::string& typed);
+std::optional<Error> alter(DryRun& cluster, Names& names, const std::string& typed);
 
 }  // namespace failsim::whatif

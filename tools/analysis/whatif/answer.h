@@ -9,7 +9,7 @@
 
 #include "tools/analysis/whatif/advice.h"
 #include "tools/analysis/whatif/headroom.h"
-#include "tools/analysis/whatif/outlook.h"
+#include "tools/analysis/whatif/prediction.h"
 #include "tools/base/table.h"
 
 namespace failsim::whatif {
@@ -27,9 +27,9 @@ struct Requirement {
 
 // The requirement, the advice and the headroom are about the cluster with the changes.
 struct Answer {
-  Outlook as_it_is;
-  std::vector<std::string> changes;     // as they were typed
-  std::optional<Outlook> changed = {};  // the same question with them
+  Prediction as_it_is;
+  std::vector<std::string> changes;        // as they were typed
+  std::optional<Prediction> changed = {};  // the same question with them
   std::vector<std::string> warnings = {};
   std::optional<Requirement> requirement = {};
   std::optional<std::pair<Scope, Advice>> advice = {};

@@ -15,20 +15,21 @@ json::value text_or_null(const std::string& text) {
   return text.empty() ? json::value() : json::value(text);
 }
 
-json::object json_of(const Fate& fate, const Names& names) {
-  const bool has_arrived = fate.kind == Fate::Kind::kRestarts || fate.kind == Fate::Kind::kMoves;
-  return {{"name", fate.group},
-          {"fate", name(fate.kind)},
-          {"from", names.nodes.at(fate.from)},
-          {"owner_node", names.nodes.at(fate.to)},
-          {"after_ms", has_arrived ? json::value(fate.after / kMillisecond) : json::value()},
-          {"rule", text_or_null(fate.rule)},
-          {"reason", text_or_null(fate.reason)}};
+json::object json_of(const GroupOutcome& affected, const Names& names) {
+  const bool has_arrived =
+      affected.kind == GroupOutcome::Kind::kRestarts || affected.kind == GroupOutcome::Kind::kMoves;
+  return {{"name", affected.group},
+          {"fate", name(affected.kind)},
+          {"from", names.nodes.at(affected.from)},
+          {"owner_node", names.nodes.at(affected.to)},
+          {"after_ms", has_arrived ? json::value(affected.after / kMillisecond) : json::value()},
+          {"rule", text_or_null(affected.rule)},
+          {"reason", text_or_null(affected.reason)}};
 }
 
 json::object json_of(const Outcome& outcome, const Names& names) {
   json::array groups;
-  for (const Fate& fate : outcome.fates) groups.push_back(json_of(fate, names));
+  for (const GroupOutcome& affected : outcome.groups) groups.push_back(json_of(affected, names));
   return {{"kind", name(outcome.of.kind)},
           {"of", json::array(outcome.of.of.begin(), outcome.of.of.end())},
           {"verdict", name(verdict_of(outcome))},
@@ -92,24 +93,24 @@ json::object conclusions_json(const Answer& answer) {
 
 // Case by case, so that no more than one is in memory twice.
 void write_json(const Answer& answer, std::ostream& out) {
-  const Outlook& outlook = answer.as_it_is;
+  const Prediction& prediction = answer.as_it_is;
   std::string head = json::serialize(conclusions_json(answer));
   head.pop_back();
   out << head << ",\"cases\":[";
-  for (const Outcome& was : outlook.outcomes) {
-    json::object one = json_of(was, outlook.names);
+  for (const Outcome& was : prediction.outcomes) {
+    json::object one = json_of(was, prediction.names);
     if (answer.changed) {
       const Outcome* is = answer.changed->outcome_like(was.of);
       one["differs"] = is == nullptr || differ(was, *is);
       one["changed"] = is == nullptr ? json::value() : json_of(*is, answer.changed->names);
     }
-    out << (&was == &outlook.outcomes.front() ? "" : ",") << json::serialize(one);
+    out << (&was == &prediction.outcomes.front() ? "" : ",") << json::serialize(one);
   }
   out << "]";
   if (answer.changed) {
     json::array added;
     for (const Outcome& is : answer.changed->outcomes) {
-      if (outlook.outcome_like(is.of) == nullptr)
+      if (prediction.outcome_like(is.of) == nullptr)
         added.push_back(json_of(is, answer.changed->names));
     }
     out << ",\"added_cases\":" << added;

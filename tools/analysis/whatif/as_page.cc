@@ -66,9 +66,9 @@ std::string html_table(const Cells& headings, const std::string& rows) {
                  "wide");
 }
 
-std::string cards_of(const Outlook& outlook) {
+std::string cards_of(const Prediction& prediction) {
   std::string html;
-  for (const Tally& tally : tallies_of(outlook)) {
+  for (const Tally& tally : tallies_of(prediction)) {
     html += element("div", tally.question + element("b", tally.answer), name(tally.worst));
   }
   return element("div", html, "cards");
@@ -84,15 +84,15 @@ std::vector<NodeId> nodes_by_name(const Names& names) {
   return nodes;
 }
 
-std::string nodes_table(const Outlook& outlook) {
-  const ClusterState& state = outlook.state;
+std::string nodes_table(const Prediction& prediction) {
+  const ClusterState& state = prediction.state;
   std::string rows;
-  for (const NodeId id : nodes_by_name(outlook.names)) {
+  for (const NodeId id : nodes_by_name(prediction.names)) {
     const std::uint64_t bytes = state.node(id)->memory_bytes();
     const std::uint64_t used_bytes = bytes - state.memory_free(*state.node(id));
-    const std::string& site = outlook.names.sites[state.layout().site_of(id) - 1];
+    const std::string& site = prediction.names.sites[state.layout().site_of(id) - 1];
     const std::string called =
-        outlook.names.nodes.at(id) + (state.layout().sites > 1 ? " (" + site + ")" : "");
+        prediction.names.nodes.at(id) + (state.layout().sites > 1 ? " (" + site + ")" : "");
     const std::string bar =
         "<div style=\"width:" + std::to_string(used_bytes * 100 / bytes) + "%\"></div>";
     rows += element("tr", element("td", html_of(called)) +
@@ -130,32 +130,32 @@ std::string pair_grid(const std::vector<const Outcome*>& pairs, const Names& nam
 
 // What goes wrong comes first.
 std::string details_of(const Outcome& outcome, const Names& names) {
-  std::vector<Fate> fates = outcome.fates;
-  std::stable_partition(fates.begin(), fates.end(),
-                        [](const Fate& fate) { return !fate.rule.empty(); });
-  const std::size_t more = fates.size() - std::min(fates.size(), kMostFateRows);
-  fates.resize(fates.size() - more);
+  std::vector<GroupOutcome> groups = outcome.groups;
+  std::stable_partition(groups.begin(), groups.end(),
+                        [](const GroupOutcome& affected) { return !affected.rule.empty(); });
+  const std::size_t more = groups.size() - std::min(groups.size(), kMostFateRows);
+  groups.resize(groups.size() - more);
   std::string rows;
-  for (const Fate& fate : fates) rows += html_row(cells_of(fate, names), "td");
+  for (const GroupOutcome& affected : groups) rows += html_row(cells_of(affected, names), "td");
   const std::string lack = outcome.lacking_bytes == 0 ? ""
                                                       : "; " + show_size(outcome.lacking_bytes) +
                                                             " of VMs do not fit in the free memory";
   const std::string summary =
       html_of(title_of(outcome.of)) + ": " + element("b", html_of(result_of(outcome)) + lack);
   return element("details",
-                 element("summary", summary) + html_table(fate_headings(), rows) +
+                 element("summary", summary) + html_table(group_headings(), rows) +
                      (more == 0 ? "" : element("p", "And " + std::to_string(more) + " more.")),
                  name(verdict_of(outcome)));
 }
 
-std::string section_of(const Outlook& outlook, CaseKind kind) {
+std::string section_of(const Prediction& prediction, CaseKind kind) {
   std::vector<const Outcome*> shown;
-  for (const Outcome& one : outlook.outcomes) {
+  for (const Outcome& one : prediction.outcomes) {
     if (one.of.kind == kind) shown.push_back(&one);
   }
   if (shown.empty()) return "";
   std::string html = element("h2", std::string(question_of(kind)));
-  if (kind == CaseKind::kPair && shown.size() > 1) html += pair_grid(shown, outlook.names);
+  if (kind == CaseKind::kPair && shown.size() > 1) html += pair_grid(shown, prediction.names);
   if (is_numerous(kind) && shown.size() > kMostPairRows) {
     std::stable_sort(shown.begin(), shown.end(), is_worse);
     shown.resize(kMostPairRows);
@@ -165,12 +165,12 @@ std::string section_of(const Outlook& outlook, CaseKind kind) {
   std::string details;
   for (const Outcome* one : shown) {
     rows += html_row(cells_of(*one), "td", name(verdict_of(*one)));
-    if (!one->fates.empty()) details += details_of(*one, outlook.names);
+    if (!one->groups.empty()) details += details_of(*one, prediction.names);
   }
   return html + html_table(outcome_headings(), rows) + details;
 }
 
-std::string change_section(const Answer& answer, const Outlook& changed) {
+std::string change_section(const Answer& answer, const Prediction& changed) {
   std::string rows;
   for (const Cells& row : differences_of(answer.as_it_is, changed)) rows += html_row(row, "td");
   return element("h2", "With " + html_of(changes_of(answer.changes))) + cards_of(changed) +
@@ -201,17 +201,17 @@ std::string conclusions_html(const Answer& answer) {
 }  // namespace
 
 std::string as_page(const Answer& answer) {
-  const Outlook& outlook = answer.as_it_is;
-  const std::string title = "What if? Cluster " + html_of(outlook.state.cluster().name());
-  std::string body =
-      element("h1", title) + element("p", html_of(summary_of(outlook)) + ".") + cards_of(outlook);
+  const Prediction& prediction = answer.as_it_is;
+  const std::string title = "What if? Cluster " + html_of(prediction.state.cluster().name());
+  std::string body = element("h1", title) + element("p", html_of(summary_of(prediction)) + ".") +
+                     cards_of(prediction);
   for (const std::string& warning : answer.warnings) {
     body += element("p", "Warning: " + html_of(warning), "note stuck");
   }
   if (answer.changed) body += change_section(answer, *answer.changed);
   body += conclusions_html(answer);
-  body += nodes_table(outlook);
-  for (const CaseKind kind : all_case_kinds()) body += section_of(outlook, kind);
+  body += nodes_table(prediction);
+  for (const CaseKind kind : all_case_kinds()) body += section_of(prediction, kind);
   body += element("footer",
                   "Generated by failsim whatif with failsim's placement rules. Windows may choose "
                   "another node where several are suitable. Only memory is considered, not "

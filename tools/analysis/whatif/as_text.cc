@@ -31,8 +31,8 @@ std::string cut_rows(std::vector<Cells>& rows, std::size_t most, std::string_vie
   return "... and " + history::counted(more, what) + "\n";
 }
 
-std::string tally_lines(const Outlook& outlook) {
-  const std::vector<Tally> tallies = tallies_of(outlook);
+std::string tally_lines(const Prediction& prediction) {
+  const std::vector<Tally> tallies = tallies_of(prediction);
   std::size_t width = 0;
   for (const Tally& tally : tallies) width = std::max(width, tally.question.size());
   std::string text;
@@ -42,27 +42,28 @@ std::string tally_lines(const Outlook& outlook) {
   return text;
 }
 
-std::string one_case(const Outlook& outlook, const cli::Screen& screen) {
-  if (outlook.outcomes.empty()) return "\nThere is no such case.\n";
-  const Outcome& outcome = outlook.outcomes.front();
+std::string one_case(const Prediction& prediction, const cli::Screen& screen) {
+  if (prediction.outcomes.empty()) return "\nThere is no such case.\n";
+  const Outcome& outcome = prediction.outcomes.front();
   std::vector<Cells> rows;
-  rows.reserve(outcome.fates.size());
-  for (const Fate& fate : outcome.fates) rows.push_back(cells_of(fate, outlook.names));
+  rows.reserve(outcome.groups.size());
+  for (const GroupOutcome& affected : outcome.groups)
+    rows.push_back(cells_of(affected, prediction.names));
   return text_table(outcome_headings(), {cells_of(outcome)}, screen) +
-         (rows.empty() ? "" : text_table(fate_headings(), rows, {}));
+         (rows.empty() ? "" : text_table(group_headings(), rows, {}));
 }
 
 // Of many pairs only the worst: there are 2,016 of 64 nodes.
-std::string case_lines(const Outlook& outlook, const cli::Screen& screen) {
+std::string case_lines(const Prediction& prediction, const cli::Screen& screen) {
   std::vector<const Outcome*> pairs;
-  for (const Outcome& one : outlook.outcomes) {
+  for (const Outcome& one : prediction.outcomes) {
     if (is_numerous(one.of.kind)) pairs.push_back(&one);
   }
   std::stable_sort(pairs.begin(), pairs.end(), is_worse);
   const std::size_t left_out = pairs.size() - std::min(pairs.size(), kMostPairLines);
   pairs.resize(pairs.size() - left_out);
   std::vector<Cells> rows;
-  for (const Outcome& one : outlook.outcomes) {
+  for (const Outcome& one : prediction.outcomes) {
     const bool is_shown = std::find(pairs.begin(), pairs.end(), &one) != pairs.end();
     if (is_shown || !is_numerous(one.of.kind)) rows.push_back(cells_of(one));
   }
@@ -72,17 +73,18 @@ std::string case_lines(const Outlook& outlook, const cli::Screen& screen) {
 }
 
 // What goes wrong with one node comes before what goes wrong with two.
-std::string reason_lines(const Outlook& outlook) {
+std::string reason_lines(const Prediction& prediction) {
   std::vector<Cells> rows;
   std::size_t all = 0;
   for (const bool of_pairs : {false, true}) {
-    for (const Outcome& one : outlook.outcomes) {
+    for (const Outcome& one : prediction.outcomes) {
       if (is_numerous(one.of.kind) != of_pairs) continue;
-      for (const Fate& fate : one.fates) {
-        if (fate.rule.empty()) continue;
+      for (const GroupOutcome& affected : one.groups) {
+        if (affected.rule.empty()) continue;
         ++all;
         if (all > kMostReasonLines) continue;
-        rows.push_back({title_of(one.of), fate.group, cells_of(fate, outlook.names).back()});
+        rows.push_back(
+            {title_of(one.of), affected.group, cells_of(affected, prediction.names).back()});
       }
     }
   }
@@ -131,7 +133,7 @@ std::string conclusions(const Answer& answer) {
   return text;
 }
 
-std::string comparison(const Answer& answer, const Outlook& changed, const cli::Screen& screen) {
+std::string comparison(const Answer& answer, const Prediction& changed, const cli::Screen& screen) {
   const std::string changes = changes_of(answer.changes);
   if (changed.outcomes.size() == 1 && answer.as_it_is.outcomes.size() <= 1) {
     return "\nAs it is:\n" + one_case(answer.as_it_is, screen) + "\nWith " + changes + ":\n" +
@@ -148,12 +150,14 @@ std::string comparison(const Answer& answer, const Outlook& changed, const cli::
 }  // namespace
 
 std::string as_text(const Answer& answer, const cli::Screen& screen) {
-  const Outlook& outlook = answer.as_it_is;
-  const std::string head = outlook.state.cluster().name() + ": " + summary_of(outlook) + ".\n";
+  const Prediction& prediction = answer.as_it_is;
+  const std::string head =
+      prediction.state.cluster().name() + ": " + summary_of(prediction) + ".\n";
   if (answer.changed) return head + comparison(answer, *answer.changed, screen);
-  if (outlook.outcomes.size() == 1) return head + one_case(outlook, screen) + conclusions(answer);
-  return head + "\n" + tally_lines(outlook) + conclusions(answer) + case_lines(outlook, screen) +
-         reason_lines(outlook);
+  if (prediction.outcomes.size() == 1)
+    return head + one_case(prediction, screen) + conclusions(answer);
+  return head + "\n" + tally_lines(prediction) + conclusions(answer) +
+         case_lines(prediction, screen) + reason_lines(prediction);
 }
 
 }  // namespace failsim::whatif

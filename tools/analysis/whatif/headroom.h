@@ -5,7 +5,7 @@
 #include <cstdint>
 #include <vector>
 
-#include "tools/analysis/whatif/outlook.h"
+#include "tools/analysis/whatif/prediction.h"
 
 namespace failsim::whatif {
 

@@ -22,18 +22,18 @@ std::string about(Duration time) {
   return std::to_string(seconds / 60) + " min" + rest;
 }
 
-bool is_nowhere(const Fate& fate) {
-  return fate.kind == Fate::Kind::kDown || fate.kind == Fate::Kind::kStuck;
+bool is_nowhere(const GroupOutcome& affected) {
+  return affected.kind == GroupOutcome::Kind::kDown || affected.kind == GroupOutcome::Kind::kStuck;
 }
 
 std::size_t moved(const Outcome& outcome) {
-  return outcome.count(Fate::Kind::kRestarts) + outcome.count(Fate::Kind::kMoves);
+  return outcome.count(GroupOutcome::Kind::kRestarts) + outcome.count(GroupOutcome::Kind::kMoves);
 }
 
-std::string rules_of(const Outcome& outcome, Fate::Kind kind) {
+std::string rules_of(const Outcome& outcome, GroupOutcome::Kind kind) {
   std::set<std::string_view> rules;
-  for (const Fate& fate : outcome.fates) {
-    if (fate.kind == kind) rules.insert(fate.rule);
+  for (const GroupOutcome& affected : outcome.groups) {
+    if (affected.kind == kind) rules.insert(affected.rule);
   }
   return list_of({rules.begin(), rules.end()});
 }
@@ -57,9 +57,10 @@ std::string ends_that_differ(const Outcome& before, const Outcome& after, const 
   if (before.has_quorum != after.has_quorum) return "-";
   std::map<std::string, std::array<NodeId, 2>> ends;  // kNoNode: it is not where it should be
   for (const std::size_t side : {0U, 1U}) {
-    for (const Fate& fate : (side == 0 ? before : after).fates) {
-      auto& end = ends.try_emplace(fate.group, std::array{fate.from, fate.from}).first->second;
-      end[side] = is_nowhere(fate) ? kNoNode : fate.to;
+    for (const GroupOutcome& affected : (side == 0 ? before : after).groups) {
+      auto& end =
+          ends.try_emplace(affected.group, std::array{affected.from, affected.from}).first->second;
+      end[side] = is_nowhere(affected) ? kNoNode : affected.to;
     }
   }
   const char* const nowhere = after.of.kind == CaseKind::kDrain ? " stuck" : " down";
@@ -117,9 +118,10 @@ std::string titles_of(const std::vector<Case>& cases) {
 Verdict verdict_of(const Outcome& outcome) {
   if (!outcome.has_quorum) return Verdict::kNoQuorum;
   if (outcome.down() > 0) return Verdict::kDown;
-  if (outcome.count(Fate::Kind::kStuck) > 0) return Verdict::kStuck;
-  const bool is_crowded = std::any_of(outcome.fates.begin(), outcome.fates.end(),
-                                      [](const Fate& fate) { return !fate.rule.empty(); });
+  if (outcome.count(GroupOutcome::Kind::kStuck) > 0) return Verdict::kStuck;
+  const bool is_crowded =
+      std::any_of(outcome.groups.begin(), outcome.groups.end(),
+                  [](const GroupOutcome& affected) { return !affected.rule.empty(); });
   return is_crowded ? Verdict::kCrowded : Verdict::kFine;
 }
 
@@ -132,13 +134,13 @@ std::string_view name(Verdict verdict) {
   return kNames[static_cast<std::size_t>(verdict)];
 }
 
-std::string_view name(Fate::Kind kind) {
+std::string_view name(GroupOutcome::Kind kind) {
   constexpr std::string_view kNames[] = {"restarts", "moves", "stays-off", "down", "stuck"};
   return kNames[static_cast<std::size_t>(kind)];
 }
 
-std::string summary_of(const Outlook& outlook) {
-  const ClusterState& state = outlook.state;
+std::string summary_of(const Prediction& prediction) {
+  const ClusterState& state = prediction.state;
   std::uint64_t bytes = 0;
   std::uint64_t used_bytes = 0;
   std::string absent;
@@ -146,7 +148,7 @@ std::string summary_of(const Outlook& outlook) {
     bytes += node->memory_bytes();
     used_bytes += state.memory_in_use(id);
     if (node->state() == pb::NODE_UP && !node->paused()) continue;
-    absent += "; " + outlook.names.nodes.at(id) +
+    absent += "; " + prediction.names.nodes.at(id) +
               (node->state() == pb::NODE_UP ? " is paused" : " is Down");
   }
   const std::size_t others = state.groups_without_vm().size();
@@ -189,10 +191,11 @@ std::string result_of(const Outcome& outcome) {
     case Verdict::kNoQuorum:
       return is_drain ? "no quorum once it is stopped" : "no quorum: everything stops";
     case Verdict::kDown:
-      return std::to_string(outcome.down()) + " down: " + rules_of(outcome, Fate::Kind::kDown);
+      return std::to_string(outcome.down()) +
+             " down: " + rules_of(outcome, GroupOutcome::Kind::kDown);
     case Verdict::kStuck:
-      return std::to_string(outcome.count(Fate::Kind::kStuck)) +
-             " cannot leave: " + rules_of(outcome, Fate::Kind::kStuck);
+      return std::to_string(outcome.count(GroupOutcome::Kind::kStuck)) +
+             " cannot leave: " + rules_of(outcome, GroupOutcome::Kind::kStuck);
     case Verdict::kCrowded:
       return "everything runs, but anti-affinity is violated";
     case Verdict::kFine:
@@ -201,13 +204,13 @@ std::string result_of(const Outcome& outcome) {
   return "everything runs";
 }
 
-std::vector<Tally> tallies_of(const Outlook& outlook) {
+std::vector<Tally> tallies_of(const Prediction& prediction) {
   std::vector<Tally> tallies;
   for (const CaseKind kind : all_case_kinds()) {
     std::map<Verdict, std::size_t> counts;
     std::size_t cases = 0;
     Duration longest = 0;
-    for (const Outcome& outcome : outlook.outcomes) {
+    for (const Outcome& outcome : prediction.outcomes) {
       if (outcome.of.kind != kind) continue;
       ++counts[verdict_of(outcome)];
       ++cases;
@@ -287,25 +290,25 @@ Cells cells_of(const Outcome& outcome) {
           result_of(outcome)};
 }
 
-Cells fate_headings() {
+Cells group_headings() {
   return {"Group", "Fate", "From", "To", "After", "Why"};
 }
 
-Cells cells_of(const Fate& fate, const Names& names) {
-  return {fate.group,
-          std::string(name(fate.kind)),
-          names.nodes.at(fate.from),
-          is_nowhere(fate) ? "-" : names.nodes.at(fate.to),
-          about(fate.after),
-          fate.rule.empty() ? "-" : fate.rule + ": " + fate.reason};
+Cells cells_of(const GroupOutcome& affected, const Names& names) {
+  return {affected.group,
+          std::string(name(affected.kind)),
+          names.nodes.at(affected.from),
+          is_nowhere(affected) ? "-" : names.nodes.at(affected.to),
+          about(affected.after),
+          affected.rule.empty() ? "-" : affected.rule + ": " + affected.reason};
 }
 
 bool differ(const Outcome& one, const Outcome& other) {
-  const auto is_same = [](const Fate& a, const Fate& b) {
+  const auto is_same = [](const GroupOutcome& a, const GroupOutcome& b) {
     return a.group == b.group && a.kind == b.kind && a.to == b.to && a.rule == b.rule;
   };
   return one.has_quorum != other.has_quorum || about(one.recovery) != about(other.recovery) ||
-         !std::equal(one.fates.begin(), one.fates.end(), other.fates.begin(), other.fates.end(),
+         !std::equal(one.groups.begin(), one.groups.end(), other.groups.begin(), other.groups.end(),
                      is_same);
 }
 
@@ -313,7 +316,7 @@ Cells difference_headings() {
   return {"If", "As it is", "With the change", "Difference"};
 }
 
-std::vector<Cells> differences_of(const Outlook& before, const Outlook& after) {
+std::vector<Cells> differences_of(const Prediction& before, const Prediction& after) {
   const auto told = [](const Outcome& one) {
     return result_of(one) + (one.recovery == 0 ? "" : " (" + about(one.recovery) + ")");
   };

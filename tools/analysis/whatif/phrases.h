@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "tools/analysis/whatif/answer.h"
-#include "tools/analysis/whatif/outlook.h"
+#include "tools/analysis/whatif/prediction.h"
 
 namespace failsim::whatif {
 
@@ -20,10 +20,10 @@ bool is_worse(const Outcome* one, const Outcome* other);
 // "fine", "crowded", "stuck", "down", "no-quorum".
 std::string_view name(Verdict verdict);
 // "restarts", "moves", "stays-off", "down", "stuck".
-std::string_view name(Fate::Kind kind);
+std::string_view name(GroupOutcome::Kind kind);
 
 // "3 nodes with 768 GiB, 12 VMs that use 400 GiB, a file share witness".
-std::string summary_of(const Outlook& outlook);
+std::string summary_of(const Prediction& prediction);
 // "One node is lost".
 std::string_view question_of(CaseKind kind);
 // One after the other, as they were typed.
@@ -39,7 +39,7 @@ struct Tally {
   std::string answer;  // "some VMs stay down in 1 of 3 cases"
   Verdict worst = Verdict::kFine;
 };
-std::vector<Tally> tallies_of(const Outlook& outlook);
+std::vector<Tally> tallies_of(const Prediction& prediction);
 
 // Returns true if a cluster has too many cases of this kind to list them all.
 bool is_numerous(CaseKind kind);
@@ -53,13 +53,13 @@ std::vector<std::string> limits_of(const Advice& advice);
 
 Cells outcome_headings();
 Cells cells_of(const Outcome& outcome);
-Cells fate_headings();
-Cells cells_of(const Fate& fate, const Names& names);
+Cells group_headings();
+Cells cells_of(const GroupOutcome& affected, const Names& names);
 
 // Returns true if the outcomes differ in a way that users notice. Spare memory is ignored.
 bool differ(const Outcome& one, const Outcome& other);
 // The table of the cases whose outcomes differ, one row for each case.
 Cells difference_headings();
-std::vector<Cells> differences_of(const Outlook& before, const Outlook& after);
+std::vector<Cells> differences_of(const Prediction& before, const Prediction& after);
 
 }  // namespace failsim::whatif

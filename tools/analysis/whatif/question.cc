@@ -9,7 +9,7 @@
 #include "cluster/base/units.h"
 #include "cluster/property/value_words.h"
 #include "cluster/request/words.h"
-#include "tools/backend/cluster_file/rehearsal.h"
+#include "tools/backend/cluster_file/dry_run.h"
 
 namespace failsim::whatif {
 namespace {
@@ -75,7 +75,7 @@ class Inquiry {
   // Returns the named case, or else all cases of these kinds.
   std::vector<Case> cases_in(const Forecast& cluster, const Kinds& kinds) const;
   Scope scope_of(const Forecast& cluster, const Kinds& usual) const;
-  Requirement requirement_of(const Forecast& cluster, const Outlook& known) const;
+  Requirement requirement_of(const Forecast& cluster, const Prediction& known) const;
 
   const Question& question_;
   const Subject& subject_;
@@ -139,7 +139,7 @@ Scope Inquiry::scope_of(const Forecast& cluster, const Kinds& usual) const {
   return {!required_.empty() ? required_ : !only_.empty() ? only_ : usual, std::nullopt};
 }
 
-Requirement Inquiry::requirement_of(const Forecast& cluster, const Outlook& known) const {
+Requirement Inquiry::requirement_of(const Forecast& cluster, const Prediction& known) const {
   Requirement requirement{scope_of(cluster, {}), {}};
   std::vector<Case> others;
   for (const Case& one : cases_in(cluster, required_)) {
@@ -147,7 +147,7 @@ Requirement Inquiry::requirement_of(const Forecast& cluster, const Outlook& know
     if (outcome == nullptr) others.push_back(one);
     if (outcome != nullptr && !outcome->is_survived()) requirement.failed.push_back(one);
   }
-  for (const Outcome& outcome : cluster.outlook(others).outcomes) {
+  for (const Outcome& outcome : cluster.prediction(others).outcomes) {
     if (!outcome.is_survived()) requirement.failed.push_back(outcome.of);
   }
   return requirement;
@@ -165,10 +165,10 @@ Result<Answer> Inquiry::answer() {
   }
   if (const std::optional<Error> error = check_cases(cluster)) return *error;
   const Kinds shown = only_.empty() ? Kinds(std::begin(kCaseKinds), std::end(kCaseKinds)) : only_;
-  Answer answer{as_it_is.outlook(cases_in(as_it_is, shown)), question_.changes};
+  Answer answer{as_it_is.prediction(cases_in(as_it_is, shown)), question_.changes};
   answer.warnings = subject_.warnings;
   warn_of_stopped_groups(as_it_is.state(), cluster.state(), answer.warnings);
-  if (!question_.changes.empty()) answer.changed = cluster.outlook(cases_in(cluster, shown));
+  if (!question_.changes.empty()) answer.changed = cluster.prediction(cases_in(cluster, shown));
   if (!required_.empty()) {
     answer.requirement =
         requirement_of(cluster, answer.changed ? *answer.changed : answer.as_it_is);

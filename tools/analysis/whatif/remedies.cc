@@ -14,7 +14,7 @@
 #include "cluster/state/resource_view.h"
 #include "cluster/state/volumes.h"
 #include "cluster/state/votes.h"
-#include "tools/analysis/whatif/fates.h"
+#include "tools/analysis/whatif/outcomes.h"
 
 namespace failsim::whatif {
 namespace {
@@ -132,18 +132,20 @@ std::vector<Remedy> remedies_for(FilterId filter, const planner::Demand& demand,
 }
 
 // Returns the remedy for a group that stays down although a node could take it.
-std::optional<Remedy> remedy_for_rule(const Fate& fate, const pb::Vm& row, const Case& one) {
-  const std::string object = "group/" + fate.group;
-  if (fate.rule == kRuleOfNoAutoStart) {
+std::optional<Remedy> remedy_for_rule(const GroupOutcome& affected, const pb::Vm& row,
+                                      const Case& one) {
+  const std::string object = "group/" + affected.group;
+  if (affected.rule == kRuleOfNoAutoStart) {
     return Remedy{change_of(object, "Priority", "1000"),
-                  "Give " + fate.group + " a priority, so that it starts after a failover."};
+                  "Give " + affected.group + " a priority, so that it starts after a failover."};
   }
-  if (fate.rule == "FailoverThreshold") {
+  if (affected.rule == "FailoverThreshold") {
     const std::string limit = std::to_string(row.failovers_ns_size() + 2);
     return Remedy{change_of(object, "FailoverThreshold", limit),
-                  "Allow " + fate.group + " " + limit + " failovers."};
+                  "Allow " + affected.group + " " + limit + " failovers."};
   }
-  if (fate.rule != kRuleOfVolume || std::ranges::count(one.volumes, volume_of(row)) != 0) return {};
+  if (affected.rule != kRuleOfVolume || std::ranges::count(one.volumes, volume_of(row)) != 0)
+    return {};
   return Remedy{change_of("volume/" + volume_of(row), "UnreachableFrom", ""),
                 "Connect every node to the volume " + volume_of(row) + "."};
 }
@@ -212,12 +214,13 @@ struct Proposals::Option {
 void Proposals::add_for(const Outcome& outcome, const ClusterState& after) {
   if (!outcome.has_quorum) return restore_quorum(outcome.of);
   std::map<NodeId, std::uint64_t> claimed;
-  for (const Fate& fate : outcome.fates) {
-    if (fate.kind != Fate::Kind::kDown && fate.kind != Fate::Kind::kStuck) continue;
-    if (const auto remedy = remedy_for_rule(fate, *after.group(fate.group), outcome.of)) {
+  for (const GroupOutcome& affected : outcome.groups) {
+    if (affected.kind != GroupOutcome::Kind::kDown && affected.kind != GroupOutcome::Kind::kStuck)
+      continue;
+    if (const auto remedy = remedy_for_rule(affected, *after.group(affected.group), outcome.of)) {
       propose(*remedy, outcome.of);
-    } else if (fate.rule != kRuleOfVolume) {
-      find_node_for(fate, outcome.of, after, claimed);
+    } else if (affected.rule != kRuleOfVolume) {
+      find_node_for(affected, outcome.of, after, claimed);
     }
   }
 }
@@ -265,10 +268,10 @@ void Proposals::restore_quorum(const Case& one) {
   }
 }
 
-void Proposals::find_node_for(const Fate& fate, const Case& one, const ClusterState& after,
-                              std::map<NodeId, std::uint64_t>& claimed) {
-  const pb::Vm& group = *after.group(fate.group);
-  const bool moves = fate.kind == Fate::Kind::kStuck;
+void Proposals::find_node_for(const GroupOutcome& affected, const Case& one,
+                              const ClusterState& after, std::map<NodeId, std::uint64_t>& claimed) {
+  const pb::Vm& group = *after.group(affected.group);
+  const bool moves = affected.kind == GroupOutcome::Kind::kStuck;
   const planner::Way way = group.only_group() ? planner::Way::kOwnership
                            : moves ? planner::way_of(group, planner::usual_move(after, group))
                                    : planner::Way::kStart;

@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "cluster/state/placement_filters.h"
-#include "tools/analysis/whatif/outlook.h"
+#include "tools/analysis/whatif/prediction.h"
 
 namespace failsim::whatif {
 
@@ -46,7 +46,7 @@ class Proposals {
   struct Option;
 
   void restore_quorum(const Case& one);
-  void find_node_for(const Fate& fate, const Case& one, const ClusterState& after,
+  void find_node_for(const GroupOutcome& affected, const Case& one, const ClusterState& after,
                      std::map<NodeId, std::uint64_t>& claimed);
   Option option_of(const planner::Demand& demand, const planner::Host& host,
                    std::uint64_t claimed_bytes);

@@ -13,7 +13,7 @@ add_library(cluster_file STATIC
   import.cc
   keys.cc
   names.cc
-  rehearsal.cc
+  dry_run.cc
   vm_memory.cc
   yaml_text.cc)
 target_link_libraries(cluster_file PUBLIC launcher model yaml_files PRIVATE yaml-cpp project_options)

@@ -2,8 +2,8 @@
 
 #include "cluster/state/functional_level.h"
 #include "tools/backend/cluster_file/contradictions.h"
+#include "tools/backend/cluster_file/dry_run.h"
 #include "tools/backend/cluster_file/file_reader.h"
-#include "tools/backend/cluster_file/rehearsal.h"
 #include "tools/base/file_text.h"
 
 namespace failsim::whatif {
@@ -41,17 +41,17 @@ scenario::Problem ansi_warning(std::uint32_t line) {
           "Save the file as UTF-8 if names look wrong."};
 }
 
-std::vector<scenario::Problem> perform_steps(const ClusterFile& file, Rehearsal& rehearsal) {
+std::vector<scenario::Problem> perform_steps(const ClusterFile& file, DryRun& dry_run) {
   std::vector<scenario::Problem> problems;
   for (const SetupStep& step : file.steps) {
     if (step.waits) {
       if (!problems.empty()) break;  // more would follow from these
-      rehearsal.settle();
+      dry_run.settle();
     }
-    const std::optional<Error> refused = rehearsal.ask(step.request);
+    const std::optional<Error> refused = dry_run.ask(step.request);
     if (refused) problems.push_back(problem_of(step, *refused, file.names));
   }
-  if (problems.empty()) rehearsal.settle();
+  if (problems.empty()) dry_run.settle();
   return problems;
 }
 
@@ -66,15 +66,15 @@ ClusterReading read_cluster_file(std::string_view bytes, std::uint64_t node_memo
   if (decoded.first_ansi_line != 0) file.warnings.push_back(ansi_warning(decoded.first_ansi_line));
   std::vector<scenario::Problem> problems = read_steps(decoded.text, node_memory_bytes, file);
   if (!problems.empty()) return {std::nullopt, std::move(problems)};
-  Rehearsal rehearsal(ClusterState::born(bootstrap_of(file)));
-  problems = perform_steps(file, rehearsal);
+  DryRun dry_run(ClusterState::born(bootstrap_of(file)));
+  problems = perform_steps(file, dry_run);
   if (!problems.empty()) return {std::nullopt, std::move(problems)};
   for (const NodeId node : file.down_nodes) {
-    rehearsal.lose({node});
-    rehearsal.settle();
+    dry_run.lose({node});
+    dry_run.settle();
   }
-  rehearsal.forget_past();
-  file.state = rehearsal.state();
+  dry_run.forget_past();
+  file.state = dry_run.state();
   for (scenario::Problem& one : contradictions_in(file)) file.warnings.push_back(std::move(one));
   return {std::move(file), {}};
 }

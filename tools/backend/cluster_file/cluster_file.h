@@ -21,7 +21,7 @@
 
 namespace failsim::whatif {
 
-class Rehearsal;  // tools/backend/cluster_file/rehearsal.h
+class DryRun;  // tools/backend/cluster_file/dry_run.h
 
 inline constexpr std::uint64_t kLongestClusterFile = 8 * kMebibyte;
 inline constexpr std::size_t kMostObjects = 20'000;  // VMs, groups and resources together
@@ -56,7 +56,7 @@ struct ClusterReading {
 // `node_memory_bytes` is the memory of the nodes for which the file gives none, or 0.
 ClusterReading read_cluster_file(std::string_view bytes, std::uint64_t node_memory_bytes = 0);
 // Applies the file's steps in a dry run, and returns a problem for each step that is rejected.
-std::vector<scenario::Problem> perform_steps(const ClusterFile& file, Rehearsal& rehearsal);
+std::vector<scenario::Problem> perform_steps(const ClusterFile& file, DryRun& dry_run);
 // The warning for a file that was read as Windows-1252 from this line on.
 scenario::Problem ansi_warning(std::uint32_t line);
 

@@ -4,7 +4,7 @@
 #include <string>
 
 #include "cluster/state/placement_filters.h"
-#include "tools/backend/cluster_file/rehearsal.h"
+#include "tools/backend/cluster_file/dry_run.h"
 
 namespace failsim::whatif {
 

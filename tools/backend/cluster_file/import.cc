@@ -10,7 +10,7 @@
 #include "cluster/state/node_names.h"
 #include "tools/backend/client/nodes.h"
 #include "tools/backend/client/tasks.h"
-#include "tools/backend/cluster_file/rehearsal.h"
+#include "tools/backend/cluster_file/dry_run.h"
 
 namespace failsim::whatif {
 namespace {
@@ -114,14 +114,14 @@ bool uses_all_names(const ClusterFile& file) {
 }
 
 void prepare_state(const ClusterFile& file, cli::InitialState& initial) {
-  Rehearsal rehearsal(std::move(initial.state), initial.applied, initial.wall_time_ns);
-  const std::vector<scenario::Problem> problems = perform_steps(file, rehearsal);
+  DryRun dry_run(std::move(initial.state), initial.applied, initial.wall_time_ns);
+  const std::vector<scenario::Problem> problems = perform_steps(file, dry_run);
   if (!problems.empty()) {
     cli::fail(Code::kInvalidData, "The import failed: " + problems.front().text,
               problems.front().next);
   }
-  initial.state = rehearsal.state();
-  initial.applied = rehearsal.applied();
+  initial.state = dry_run.state();
+  initial.applied = dry_run.applied();
   initial.state.trim_replies(0);
   if (initial.state.cluster().first_event() != 1) shorten_history(initial.state);
 }

@@ -13,7 +13,7 @@
 #include "cluster/base/units.h"
 #include "cluster/raft/voters.h"
 #include "cluster/state/functional_level.h"
-#include "cluster/state/vm_turn.h"
+#include "cluster/state/vm_transition.h"
 #include "cluster/vm/saved_state.h"
 #include "storage/recording.h"
 #include "storage/volume.h"

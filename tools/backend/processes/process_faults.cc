@@ -198,7 +198,7 @@ std::vector<ProcessFaults::Victim> ProcessFaults::victims_of(const fault::Order&
 void ProcessFaults::perform(Fault& fault) {
   const fault::Order& order = fault.order;
   if (fault::find_parameter(*order.kind, "every") != nullptr) {
-    fault.next_turn = outside_.now() + clock_duration(order.value("every") / 2);
+    fault.next_transition = outside_.now() + clock_duration(order.value("every") / 2);
   }
   if (changes_disk(order)) check_disks_unchanged(fault);
   if (fault::loses_synced_writes(order.kind->effect)) return change_disks(fault);
@@ -402,8 +402,8 @@ bool ProcessFaults::mend_stores(const Fault& fault) {
 }
 
 void ProcessFaults::take_turn(Fault& fault) {
-  if (!fault.next_turn || *fault.next_turn > outside_.now()) return;
-  fault.next_turn = outside_.now() + clock_duration(fault.order.value("every") / 2);
+  if (!fault.next_transition || *fault.next_transition > outside_.now()) return;
+  fault.next_transition = outside_.now() + clock_duration(fault.order.value("every") / 2);
   fault.is_paused = !fault.is_paused;
   if (fault.is_paused ? undo(fault) : hit_again(fault)) return note(fault, kTurned);
   fault.is_paused = !fault.is_paused;  // It is tried again after half a period.
@@ -504,7 +504,7 @@ std::optional<ProcessFaults::Clock::time_point> ProcessFaults::next_look() const
     // A process that stops itself at a point does not tell its parent.
     const bool is_soon = fault.has_ended || is_point(fault.order);
     Clock::time_point look = is_soon ? outside_.now() + kLook : fault.until;
-    if (!fault.has_ended && fault.next_turn) look = std::min(look, *fault.next_turn);
+    if (!fault.has_ended && fault.next_transition) look = std::min(look, *fault.next_transition);
     if (!at || look < *at) at = look;
   }
   return at;

@@ -86,7 +86,7 @@ class ProcessFaults {
     std::vector<Victim> victims;
     bool has_ended = false;  // but a victim is still on its way out
     // Of one that begins and ends again and again.
-    std::optional<Clock::time_point> next_turn = std::nullopt;
+    std::optional<Clock::time_point> next_transition = std::nullopt;
     bool is_paused = false;
     std::vector<FlippedBit> flipped = {};
   };

@@ -8,9 +8,9 @@
 #include "cluster/state/job_row.h"
 #include "cluster/state/node_trouble.h"
 #include "cluster/state/providers.h"
-#include "cluster/state/resource_turn.h"
+#include "cluster/state/resource_transition.h"
 #include "cluster/state/resource_view.h"
-#include "cluster/state/vm_turn.h"
+#include "cluster/state/vm_transition.h"
 #include "cluster/state/volumes.h"
 #include "cluster/state/votes.h"
 #include "cluster/vm/vm_state.h"
@@ -39,7 +39,7 @@ bool is_stranded(const ClusterState& state, const pb::Vm* vm, Duration now) {
 // As its properties and its volume have it.
 bool takes_its_time(const ClusterState& state, const pb::Vm* vm, Duration policy_now) {
   if (vm == nullptr || (!vm->has_operation() && !vm->has_storage_move())) return false;
-  const std::optional<VmTurn> turn = next_turn(state, *vm);
+  const std::optional<VmTransition> turn = next_transition(state, *vm);
   return turn ? turn->at + kTurnsTakenWithin > policy_now : !is_usable(state, volume_of(*vm));
 }
 
@@ -262,7 +262,7 @@ Duration Recovery::policy_now(const ClusterState& state) const {
 
 void Recovery::look_at_groups(const ClusterState& state, Problems& found) const {
   for (const auto& [name, volume] : state.volumes()) {
-    const auto turn = next_turn(state, *volume);
+    const auto turn = next_transition(state, *volume);
     if (!turn || turn->at + kTurnsTakenWithin > policy_now(state)) continue;
     found.push_back(
         {"L10", "volume " + name + " is still " + std::string(failsim::name(volume->state()))});
@@ -279,7 +279,7 @@ void Recovery::look_at_groups(const ClusterState& state, Problems& found) const 
     found.push_back({"L10", "core group " + name + " has no node that is Up"});
   }
   for (const auto& [name, resource] : state.resources()) {
-    const auto turn = next_turn(state, *resource);
+    const auto turn = next_transition(state, *resource);
     const bool is_in_time = !turn || turn->at + kTurnsTakenWithin > state.policy_time();
     const bool is_off =
         resource->state() == pb::RESOURCE_OFFLINE || resource->state() == pb::RESOURCE_FAILED;

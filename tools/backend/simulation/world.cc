@@ -244,7 +244,7 @@ void World::start(NodeId node, const Process::Prepare& prepare) {
   config.compact_every = config_.compact_every;
   config.check_state_every = config_.check_state_every;
   config.pace = Ring::of(config_.nodes) ? Pace::kQuick : config_.pace;
-  if (config_.nodes >= config_.lineage_from_nodes) config.lineage = &lineage_;
+  if (config_.nodes >= config_.apply_cache_from_nodes) config.apply_cache = &apply_cache_;
   config.wall_time_origin_ns = kWallTimeOrigin + seat.machine.clock.wall_offset();
   const auto instance = static_cast<std::uint32_t>(random_.next());
   config.random_seed = stream(config_.seed, kMembers + node) ^ instance;

@@ -19,7 +19,7 @@
 #include "cluster/base/pace.h"
 #include "cluster/base/random.h"
 #include "cluster/base/time.h"
-#include "cluster/member/lineage.h"
+#include "cluster/member/apply_cache.h"
 #include "tools/backend/simulation/disk.h"
 #include "tools/backend/simulation/event_queue.h"
 #include "tools/backend/simulation/failpoints.h"
@@ -51,9 +51,9 @@ struct WorldConfig {
   Index compact_every = 10'000;
   Index check_state_every = 200;
   Pace pace = Pace::kPlain;
-  // From so many nodes on an entry is applied once for all (cluster/member/lineage.h). The run is
+  // From so many nodes on an entry is applied once for all (cluster/member/apply_cache.h). The run is
   // the same either way; where each applies it, S9 also shows that applying is deterministic.
-  std::uint32_t lineage_from_nodes = 16;
+  std::uint32_t apply_cache_from_nodes = 16;
   bool encode_messages = false;  // every message travels as bytes
   Mistakes mistakes;
   std::ostream* trace_lines = nullptr;
@@ -207,7 +207,7 @@ class World {
   Failpoints failpoints_;
   DirtyRates dirty_rates_;
   Breakpoints breakpoints_;
-  Lineage lineage_;
+  ApplyCache apply_cache_;
   Random random_;  // of what the world itself draws: instances, the launcher's delays
   std::vector<NodeId> nodes_;
   std::map<NodeId, Seat> seats_;

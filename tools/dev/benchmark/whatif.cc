@@ -55,7 +55,7 @@ void play_sample(const whatif::RandomClusterShape& shape, std::uint32_t count, s
     sample.push_back(cases.back());
     cases.pop_back();
   }
-  const whatif::Outlook outlook = look_ahead(file.state, file.names, sample);
+  const whatif::Prediction prediction = look_ahead(file.state, file.names, sample);
   whatif::SimulatedCluster cluster(file, seed);
   std::size_t played = 0;
   std::size_t alike = 0;
@@ -66,7 +66,7 @@ void play_sample(const whatif::RandomClusterShape& shape, std::uint32_t count, s
     children.pop_front();
     if (++played % 10 == 0) report.say(name_of(shape) + ": " + std::to_string(played) + " played");
   };
-  for (const whatif::Outcome& outcome : outlook.outcomes) {
+  for (const whatif::Outcome& outcome : prediction.outcomes) {
     children.emplace_back([&] {
       return goes_as_foretold(cluster, places_predicted(file.state, outcome), outcome, report);
     });

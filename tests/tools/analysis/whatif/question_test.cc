@@ -50,7 +50,7 @@ TEST(Question, LosesANodeDuringADrain) {
   EXPECT_EQ(verdict_for({.lose = {"D"}, .drain = "A"}),
             "D is lost while A is drained: 1 down: memory");
   const Answer answer = answer_for(kFourNodes, {.lose = {"A"}, .drain = "A"});
-  EXPECT_EQ(answer.as_it_is.outcomes.at(0).fates.at(0).kind, Fate::Kind::kRestarts);
+  EXPECT_EQ(answer.as_it_is.outcomes.at(0).groups.at(0).kind, GroupOutcome::Kind::kRestarts);
   EXPECT_EQ(answer_for(kFourNodes, {.only = {"drain-loss"}}).as_it_is.outcomes.size(), 12U);
 }
 

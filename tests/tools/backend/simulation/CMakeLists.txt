@@ -11,7 +11,7 @@ failsim_test(sim_test
     failpoint_test.cc
     injector_test.cc
     lifecycle_test.cc
-    lineage_test.cc
+    apply_cache_test.cc
     migration_failure_test.cc
     migration_test.cc
     network_test.cc

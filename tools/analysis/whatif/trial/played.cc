@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <stdexcept>
 
-#include "tools/backend/cluster_file/rehearsal.h"
+#include "tools/backend/cluster_file/dry_run.h"
 
 namespace failsim::whatif {
 namespace {
@@ -47,11 +47,11 @@ Places places_in(const ClusterState& state) {
 Places places_predicted(const ClusterState& before, const Outcome& outcome) {
   if (!outcome.has_quorum && outcome.of.kind != CaseKind::kDrain) return {};
   Places places = places_in(before);
-  for (const Fate& fate : outcome.fates) {
-    if (fate.kind == Fate::Kind::kDown) {
-      places.erase(fate.group);
-    } else if (fate.kind != Fate::Kind::kStaysOff) {
-      places[fate.group] = fate.to;
+  for (const GroupOutcome& affected : outcome.groups) {
+    if (affected.kind == GroupOutcome::Kind::kDown) {
+      places.erase(affected.group);
+    } else if (affected.kind != GroupOutcome::Kind::kStaysOff) {
+      places[affected.group] = affected.to;
     }
   }
   return places;

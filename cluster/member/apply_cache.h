@@ -4,7 +4,7 @@
 // to reach an entry applies it, and the others reuse the result, so a large simulated cluster needs
 // the time and memory of a single state.
 //
-// A replica leaves the lineage permanently if it sees a different entry, installs a snapshot,
+// A replica leaves the apply cache permanently if it sees a different entry, installs a snapshot,
 // stops, or lags too far behind. It then applies entries itself, as the replica of a real node
 // always does. Not thread-safe.
 #pragma once
@@ -29,7 +29,7 @@ struct EntryOutcome {
   std::vector<NodeId> hosts;  // that own one of its VMs now, send it or receive it
 };
 
-class Lineage {
+class ApplyCache {
  public:
   struct Step {
     EntryPtr entry;
@@ -40,7 +40,7 @@ class Lineage {
   };
   using StepPtr = std::shared_ptr<const Step>;
 
-  // A replica is in the lineage as long as it holds its inbox.
+  // A replica is in the apply cache as long as it holds its inbox.
   struct Inbox {
     std::deque<StepPtr> steps;  // that another has taken and this one not yet, oldest first
     bool is_left_behind = false;
@@ -49,7 +49,7 @@ class Lineage {
   // Every step that waits holds a state: a replica that lags further is left behind.
   static constexpr std::size_t kStepsKept = 1'024;
 
-  // The cache for all replicas of the simulation, including those that left the lineage.
+  // The cache for all replicas of the simulation, including those that left the apply cache.
   EntryCache& entries() { return entries_; }
 
   // Adds a replica that has applied nothing yet. Returns null if the others have already started.

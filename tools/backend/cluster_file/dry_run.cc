@@ -1,4 +1,4 @@
-#include "tools/backend/cluster_file/rehearsal.h"
+#include "tools/backend/cluster_file/dry_run.h"
 
 #include <algorithm>
 #include <utility>
@@ -17,7 +17,7 @@ constexpr Duration kLooksAhead = kHour / 4;
 constexpr std::size_t kRoundsAtLeast = 1000;
 constexpr std::size_t kRoundsAGroup = 20;
 
-// Of a guest, beside what properties say (cluster/state/vm_turn.h).
+// Of a guest, beside what properties say (cluster/state/vm_transition.h).
 constexpr Duration kStepTakes = 2 * kMillisecond;
 
 // Until the VM's memory has left its node once, if it has the link for itself.
@@ -82,18 +82,18 @@ NodeId node_with_most_memory(const ClusterState& state) {
   return best == nullptr ? kNoNode : best->id();
 }
 
-Rehearsal::Rehearsal(ClusterState state, std::uint64_t link_bytes_per_second)
+DryRun::DryRun(ClusterState state, std::uint64_t link_bytes_per_second)
     : state_(std::move(state)), link_bytes_per_second_(link_bytes_per_second) {
   forget_past();
   become_leader();
 }
 
-Rehearsal::Rehearsal(ClusterState state, Index applied, std::int64_t wall_time_ns)
+DryRun::DryRun(ClusterState state, Index applied, std::int64_t wall_time_ns)
     : state_(std::move(state)), index_(applied), wall_time_ns_(wall_time_ns) {
   become_leader();
 }
 
-void Rehearsal::become_leader() {
+void DryRun::become_leader() {
   for (const auto& [id, node] : SharedMap(state_.nodes())) {
     if (node->state() == pb::NODE_JOINING) join(id);
   }
@@ -102,7 +102,7 @@ void Rehearsal::become_leader() {
   for (const pb::Vm* group : state_.groups()) note(group->name());
 }
 
-std::optional<Error> Rehearsal::ask(const pb::Request& request) {
+std::optional<Error> DryRun::ask(const pb::Request& request) {
   pb::Command command;
   *command.mutable_request() = request;
   command.mutable_request()->set_sequence(index_);
@@ -111,7 +111,7 @@ std::optional<Error> Rehearsal::ask(const pb::Request& request) {
   return Error{static_cast<Code>(reply.code()), reply.message(), reply.next()};
 }
 
-void Rehearsal::join(NodeId node) {
+void DryRun::join(NodeId node) {
   pb::Command command;
   command.mutable_node_joined()->set_node(node);
   command.mutable_node_joined()->set_store_id(state_.node(node)->store_id());
@@ -119,12 +119,12 @@ void Rehearsal::join(NodeId node) {
   perform(std::move(command));
 }
 
-void Rehearsal::edit(const std::function<void(ClusterState&)>& change) {
+void DryRun::edit(const std::function<void(ClusterState&)>& change) {
   change(state_);
   settle();
 }
 
-void Rehearsal::lose(const std::vector<NodeId>& nodes) {
+void DryRun::lose(const std::vector<NodeId>& nodes) {
   now_ += state_.lease_length();
   for (const NodeId node : nodes) {
     pb::Command command;
@@ -136,7 +136,7 @@ void Rehearsal::lose(const std::vector<NodeId>& nodes) {
   }
 }
 
-void Rehearsal::settle() {
+void DryRun::settle() {
   change_seats();
   const std::size_t groups = state_.vms().size() + state_.groups_without_vm().size();
   const std::size_t most = kRoundsAtLeast + kRoundsAGroup * (groups + state_.resources().size());
@@ -155,7 +155,7 @@ void Rehearsal::settle() {
       continue;
     }
     const Time work_ends =
-        std::min(decided.next_turn, work_.empty() ? kNever : work_.begin()->first);
+        std::min(decided.next_transition, work_.empty() ? kNever : work_.begin()->first);
     if (work_ends == kNever && decided.next_look > worked_at + kLooksAhead) return;
     now_ = std::max(now_, std::min(work_ends, decided.next_look));
     if (now_ < work_ends) continue;
@@ -165,7 +165,7 @@ void Rehearsal::settle() {
   }
 }
 
-void Rehearsal::forget_past() {
+void DryRun::forget_past() {
   while (!state_.events().empty()) state_.erase_event(state_.events().begin()->first);
   for (const auto& [id, task] : SharedMap(state_.tasks())) {
     if (task->complete()) state_.erase_task(id);
@@ -175,7 +175,7 @@ void Rehearsal::forget_past() {
   traces_.clear();
 }
 
-Applied Rehearsal::perform(pb::Command command) {
+Applied DryRun::perform(pb::Command command) {
   command.set_cluster_time_ns(now_);
   command.set_wall_time_ns(wall_time_ns_);
   command.set_rules(static_cast<std::uint32_t>(version_in_force(state_)));
@@ -187,7 +187,7 @@ Applied Rehearsal::perform(pb::Command command) {
   return applied;
 }
 
-void Rehearsal::note(const std::string& name) {
+void DryRun::note(const std::string& name) {
   resources_.group_changed(state_, name);
   turns_.vm_changed(state_, name);
   const pb::Vm* group = state_.group(name);
@@ -198,7 +198,7 @@ void Rehearsal::note(const std::string& name) {
   if (owner_lives(state_, *group)) begin_work(*group);
 }
 
-void Rehearsal::begin_work(const pb::Vm& vm) {
+void DryRun::begin_work(const pb::Vm& vm) {
   if (vm.has_operation() && !vm.operation().has_wait() && stepping_.insert(vm.name()).second) {
     work_.emplace(now_ + kStepTakes, Work{vm.name(), {end_of_step(vm)}});
   }
@@ -209,7 +209,7 @@ void Rehearsal::begin_work(const pb::Vm& vm) {
   work_.emplace(free_at, Work{vm.name(), course_of_migration(*job)});
 }
 
-void Rehearsal::end_work() {
+void DryRun::end_work() {
   while (!work_.empty() && work_.begin()->first <= now_) {
     Work work = std::move(work_.extract(work_.begin()).mapped());
     stepping_.erase(work.vm);
@@ -222,7 +222,7 @@ void Rehearsal::end_work() {
   }
 }
 
-void Rehearsal::change_seats() {
+void DryRun::change_seats() {
   const auto contact = [this](NodeId member) {
     const bool is_there = is_witness(member) || state_.node(member)->state() == pb::NODE_UP;
     return is_there ? raft::Contact::kCaughtUp : raft::Contact::kSilent;
@@ -234,7 +234,7 @@ void Rehearsal::change_seats() {
   }
 }
 
-Rehearsal::Decided Rehearsal::decide() {
+DryRun::Decided DryRun::decide() {
   const auto self = std::find_if(state_.nodes().begin(), state_.nodes().end(), [](const auto& one) {
     return one.second->state() == pb::NODE_UP;
   });
@@ -248,7 +248,7 @@ Rehearsal::Decided Rehearsal::decide() {
   Decision decision(view, on_their_way);
   Decided decided;
   turns_.decide(decision);
-  decided.next_turn = decision.next_look();
+  decided.next_transition = decision.next_look();
   scheduler_.decide(decision, MigrationConductor());
   resources_.decide(decision);
   decided.next_look = decision.next_look();

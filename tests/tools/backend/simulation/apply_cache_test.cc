@@ -10,11 +10,11 @@
 namespace failsim::sim {
 namespace {
 
-class LineageStory : public Story {
+class ApplyCacheStory : public Story {
  protected:
   static constexpr std::uint32_t kNodes = 5;
 
-  // Nodes leave the lineage one after the other: by the end of their process, with and without
+  // Nodes leave the apply cache one after the other: by the end of their process, with and without
   // what was not synced, and by a snapshot. Returns the hashes of the trace and of the state.
   std::pair<std::uint64_t, std::uint64_t> run(std::uint64_t seed, bool shares) {
     WorldConfig config;
@@ -22,7 +22,7 @@ class LineageStory : public Story {
     config.nodes = kNodes;
     config.compact_every = 8;
     config.check_state_every = 5;
-    config.lineage_from_nodes = shares ? kNodes : kNodes + 1;
+    config.apply_cache_from_nodes = shares ? kNodes : kNodes + 1;
     begin(config);
     for (NodeId node = 1; node <= kNodes; ++node) create(node);
     pass(kSecond);
@@ -62,7 +62,7 @@ class LineageStory : public Story {
   }
 };
 
-TEST_F(LineageStory, TheRunIsTheSameWithItAndWithout) {
+TEST_F(ApplyCacheStory, TheRunIsTheSameWithItAndWithout) {
   for (std::uint64_t seed = 1; seed <= 3; ++seed) {
     EXPECT_EQ(run(seed, true), run(seed, false)) << "seed " << seed;
   }

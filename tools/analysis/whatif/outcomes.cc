@@ -1,4 +1,4 @@
-#include "tools/analysis/whatif/fates.h"
+#include "tools/analysis/whatif/outcomes.h"
 
 #include <algorithm>
 #include <map>
@@ -13,79 +13,80 @@
 namespace failsim::whatif {
 namespace {
 
-void tell(Fate& fate, std::string_view rule, std::string reason) {
-  fate.rule = rule;
-  fate.reason = std::move(reason);
+void tell(GroupOutcome& affected, std::string_view rule, std::string reason) {
+  affected.rule = rule;
+  affected.reason = std::move(reason);
 }
 
 // Reports the planner's reason why the group is down or has not moved.
 void explain_wait(const ClusterState& state, const planner::Plan& plan, const pb::Vm& group,
-                  const Names& names, Fate& fate) {
+                  const Names& names, GroupOutcome& affected) {
   const bool is_stopped = group.left_failed() || group.is_preempted();
   if (!group.only_group() && !is_usable(state, volume_of(group)) &&
       (!is_stopped || volume_named(state, volume_of(group)).is_offline())) {
-    tell(fate, kRuleOfVolume, "no remaining node can reach " + volume_of(group));
+    tell(affected, kRuleOfVolume, "no remaining node can reach " + volume_of(group));
   } else if (!plan.waits.empty()) {
-    tell(fate, plan.waits.front().rule, with_own_names(plan.waits.front().reason, names));
+    tell(affected, plan.waits.front().rule, with_own_names(plan.waits.front().reason, names));
   } else if (group.is_unclustered()) {
-    tell(fate, planner::filter_of(planner::FilterId::kClustered).label,
+    tell(affected, planner::filter_of(planner::FilterId::kClustered).label,
          "it can run only on its own node");
-  } else if (fate.kind == Fate::Kind::kDown && planner::priority_of(state, group) == 0) {
-    tell(fate, kRuleOfNoAutoStart, "its Priority is 0");
-  } else if (fate.kind == Fate::Kind::kDown) {
-    tell(fate, "resources", "one of its resources does not come online");
+  } else if (affected.kind == GroupOutcome::Kind::kDown &&
+             planner::priority_of(state, group) == 0) {
+    tell(affected, kRuleOfNoAutoStart, "its Priority is 0");
+  } else if (affected.kind == GroupOutcome::Kind::kDown) {
+    tell(affected, "resources", "one of its resources does not come online");
   } else {
-    tell(fate, "migration", "it is not moved");
+    tell(affected, "migration", "it is not moved");
   }
 }
 
 // Anti-affinity that is not enforced gives way if no other node can take the group.
 void explain_conflict(const ClusterState& state, const pb::Vm& group, const Names& names,
-                      Fate& fate) {
+                      GroupOutcome& affected) {
   if (affinity_names(state, group.name(), kAntiAffinity).empty()) return;
   if (state.cluster_dword("ClusterEnforcedAntiAffinity") != 0) return;
   const planner::Demand demand(state, &group, pb::TRIGGER_FAILOVER, planner::Way::kOwnership);
   if (!demand.conflicts.contains(group.owner())) return;
-  tell(fate, kAntiAffinity,
+  tell(affected, kAntiAffinity,
        "it shares " + names.nodes.at(group.owner()) +
            " with a group of the same anti-affinity class");
 }
 
 }  // namespace
 
-std::vector<Fate> fates_of(const Rehearsal& before, const Rehearsal& after, const Case& one,
-                           Time lost_at, const Names& names) {
+std::vector<GroupOutcome> outcomes_of(const DryRun& before, const DryRun& after, const Case& one,
+                                      Time lost_at, const Names& names) {
   const NodeId drained = one.drained;
   const ClusterState& state = after.state();
-  std::map<std::string, Rehearsal::Trace> concerned = after.traces();
+  std::map<std::string, DryRun::Trace> concerned = after.traces();
   if (drained != kNoNode) {
     for (const pb::Vm* group : state.groups_on(drained)) concerned.try_emplace(group->name());
   }
   planner::Explainer explainer(state, {after.now() + state.cluster().passed_ns(), after.now()});
-  std::vector<Fate> fates;
+  std::vector<GroupOutcome> groups;
   for (const auto& [name, trace] : concerned) {
     const pb::Vm& was = *before.state().group(name);
     const pb::Vm& is = *state.group(name);
-    Fate fate{Fate::Kind::kStaysOff, name, was.owner(), is.owner(), 0, "", ""};
+    GroupOutcome affected{GroupOutcome::Kind::kStaysOff, name, was.owner(), is.owner(), 0, "", ""};
     if (!runs(before.state(), was)) {
-      if (fate.from == fate.to) continue;
+      if (affected.from == affected.to) continue;
     } else if (!runs(state, is) || is.owner() == drained) {
-      fate.kind = runs(state, is) ? Fate::Kind::kStuck : Fate::Kind::kDown;
-      explain_wait(state, explainer.plan_for(is), is, names, fate);
+      affected.kind = runs(state, is) ? GroupOutcome::Kind::kStuck : GroupOutcome::Kind::kDown;
+      explain_wait(state, explainer.plan_for(is), is, names, affected);
     } else {
       const bool has_stopped = trace.runs_since > before.now();
       // A VM that only pauses while its volume changes coordinator neither moves nor restarts.
-      if (fate.from == fate.to && (!has_stopped || was.boot_id() == is.boot_id())) continue;
+      if (affected.from == affected.to && (!has_stopped || was.boot_id() == is.boot_id())) continue;
       const bool is_planned = one.kind == CaseKind::kDrain ||
                               (was.boot_id() == is.boot_id() && owner_lives(state, was));
-      fate.kind = is_planned ? Fate::Kind::kMoves : Fate::Kind::kRestarts;
-      fate.after = is_planned ? trace.touched_at - before.now()
-                              : std::max<Duration>(0, trace.runs_since - lost_at);
-      explain_conflict(state, is, names, fate);
+      affected.kind = is_planned ? GroupOutcome::Kind::kMoves : GroupOutcome::Kind::kRestarts;
+      affected.after = is_planned ? trace.touched_at - before.now()
+                                  : std::max<Duration>(0, trace.runs_since - lost_at);
+      explain_conflict(state, is, names, affected);
     }
-    fates.push_back(std::move(fate));
+    groups.push_back(std::move(affected));
   }
-  return fates;
+  return groups;
 }
 
 }  // namespace failsim::whatif

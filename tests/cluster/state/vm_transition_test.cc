@@ -1,5 +1,5 @@
 // How long things take, to the nanosecond; what scenarios cannot see of them.
-#include "cluster/state/vm_turn.h"
+#include "cluster/state/vm_transition.h"
 
 #include <string>
 #include <vector>
@@ -10,9 +10,9 @@
 namespace failsim {
 namespace {
 
-class VmTurns : public SmallCluster {
+class VmTransitions : public SmallCluster {
  protected:
-  VmTurns() { run_vm("web", 2); }
+  VmTransitions() { run_vm("web", 2); }
 
   pb::Reply begin(VmMethod method) {
     pb::Request request;
@@ -31,7 +31,7 @@ class VmTurns : public SmallCluster {
   }
 };
 
-TEST_F(VmTurns, ASaveTakesItsMemoryAtTheSpeedOfTheVolumeAndTellsOfEachTenth) {
+TEST_F(VmTransitions, ASaveTakesItsMemoryAtTheSpeedOfTheVolumeAndTellsOfEachTenth) {
   set(ObjectKind::kVolume, "volume1", "Speed", "20");
   const TaskId task = begin(VmMethod::kSave).task();
   EXPECT_EQ(length(), 10 * kSecond);
@@ -39,7 +39,7 @@ TEST_F(VmTurns, ASaveTakesItsMemoryAtTheSpeedOfTheVolumeAndTellsOfEachTenth) {
   std::vector<std::uint32_t> told;
   while (web().operation().has_wait()) {
     EXPECT_EQ(web().want(), pb::GUEST_FROZEN);
-    now = next_turn(state, web())->at;
+    now = next_transition(state, web())->at;
     ASSERT_TRUE(take_turn());
     told.push_back(state.task(task)->progress());
   }
@@ -47,7 +47,7 @@ TEST_F(VmTurns, ASaveTakesItsMemoryAtTheSpeedOfTheVolumeAndTellsOfEachTenth) {
   EXPECT_EQ(web().want(), pb::GUEST_SAVED);
 }
 
-TEST_F(VmTurns, ANodeThatGoesThroughTheCoordinatorHasHalfTheSpeed) {
+TEST_F(VmTransitions, ANodeThatGoesThroughTheCoordinatorHasHalfTheSpeed) {
   set(ObjectKind::kVolume, "Volume1", "Speed", "1");
   set(ObjectKind::kVolume, "Volume1", "UnreachableFrom", "node-2");
   EXPECT_EQ(time_to_pass(state, "Volume1", 2, kMebibyte), 2 * kSecond);
@@ -55,7 +55,7 @@ TEST_F(VmTurns, ANodeThatGoesThroughTheCoordinatorHasHalfTheSpeed) {
   EXPECT_EQ(time_to_pass(state, "Volume1", 3, std::uint64_t{1} << 60), 365 * (24 * kHour));
 }
 
-TEST_F(VmTurns, VolumesAreRowsLikeAnyOther) {
+TEST_F(VmTransitions, VolumesAreRowsLikeAnyOther) {
   pb::Request request;
   request.mutable_add_volume()->set_name("fast");
   ASSERT_EQ(ask(request).code(), 0U);
@@ -66,7 +66,7 @@ TEST_F(VmTurns, VolumesAreRowsLikeAnyOther) {
   EXPECT_EQ(copy.hash(), state.hash());
 }
 
-TEST_F(VmTurns, BeforeLevel7ANewerProgramRefusesWhatAnOlderOneDoesNotKnow) {
+TEST_F(VmTransitions, BeforeLevel7ANewerProgramRefusesWhatAnOlderOneDoesNotKnow) {
   version = ApplyVersion::kTopology;
   pb::Request request;
   request.mutable_hang_guest()->set_vm("web");

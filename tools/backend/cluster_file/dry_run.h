@@ -19,7 +19,7 @@
 #include "cluster/base/units.h"
 #include "cluster/leader/resource_watch.h"
 #include "cluster/leader/scheduler.h"
-#include "cluster/leader/turn_watch.h"
+#include "cluster/leader/transition_watch.h"
 #include "cluster/state/cluster_state.h"
 
 namespace failsim::whatif {
@@ -34,7 +34,7 @@ bool runs(const ClusterState& state, const pb::Vm& group);
 NodeId node_with_most_memory(const ClusterState& state);
 
 // A copy goes on by itself.
-class Rehearsal {
+class DryRun {
  public:
   // When a group was touched last, and since when it runs; kNever while it does not.
   struct Trace {
@@ -43,11 +43,11 @@ class Rehearsal {
   };
 
   // Nodes that have not joined do so.
-  explicit Rehearsal(ClusterState state,
-                     std::uint64_t link_bytes_per_second = kUsualLinkBytesPerSecond);
+  explicit DryRun(ClusterState state,
+                  std::uint64_t link_bytes_per_second = kUsualLinkBytesPerSecond);
   // Prepares a state for real nodes. It keeps the state's events, numbers its commands after
   // `applied`, and gives them a Unix time.
-  Rehearsal(ClusterState state, Index applied, std::int64_t wall_time_ns);
+  DryRun(ClusterState state, Index applied, std::int64_t wall_time_ns);
 
   const ClusterState& state() const { return state_; }
   Index applied() const { return index_; }
@@ -84,8 +84,8 @@ class Rehearsal {
   // Whether that has changed anything; and when the next look may.
   struct Decided {
     bool has_changed = false;
-    Time next_turn = kNever;  // of a VM or a volume that takes its time
-    Time next_look = kNever;  // of any other kind
+    Time next_transition = kNever;  // of a VM or a volume that takes its time
+    Time next_look = kNever;        // of any other kind
   };
   Decided decide();
 
@@ -96,7 +96,7 @@ class Rehearsal {
   std::int64_t wall_time_ns_ = 0;
   Scheduler scheduler_{false};
   ResourceWatch resources_;
-  TurnWatch turns_;
+  TransitionWatch turns_;
   std::multimap<Time, Work> work_;
   std::set<std::string> stepping_;       // VMs whose step is among that work
   std::set<TaskId> carried_;             // migrations that are, or were

@@ -1,4 +1,4 @@
-#include "cluster/state/vm_turn.h"
+#include "cluster/state/vm_transition.h"
 
 #include <algorithm>
 #include <string>
@@ -14,7 +14,7 @@
 namespace failsim {
 namespace {
 
-using TurnKind = VmTurn::Kind;
+using TransitionKind = VmTransition::Kind;
 
 std::uint64_t of_vm(const ClusterState& state, const pb::Vm& vm, std::string_view property) {
   return state.property(ObjectKind::kVm, vm.name(), property).number();
@@ -85,8 +85,8 @@ Course course_of_shutdown(const ClusterState& state, const pb::Vm& vm) {
 // ---- Turns --------------------------------------------------------------------------------------
 
 // People are told of each tenth of what takes a second or more.
-VmTurn turn_of(const ClusterState& state, const pb::Wait& wait, TaskId id, std::uint32_t most,
-               TurnKind end) {
+VmTransition turn_of(const ClusterState& state, const pb::Wait& wait, TaskId id, std::uint32_t most,
+                     TransitionKind end) {
   constexpr std::uint32_t kTenth = 10;
   const pb::Task* task = state.task(id);
   const Duration span = wait.until_ns() - wait.since_ns();
@@ -95,10 +95,11 @@ VmTurn turn_of(const ClusterState& state, const pb::Wait& wait, TaskId id, std::
   const auto reached = static_cast<std::uint32_t>((now - wait.since_ns()) * most / span);
   const std::uint32_t next = (task->progress() / kTenth + 1) * kTenth;
   if (next >= most) return {end, wait.until_ns()};
-  return {TurnKind::kProgress, wait.since_ns() + span * next / most, id, std::max(next, reached)};
+  return {TransitionKind::kProgress, wait.since_ns() + span * next / most, id,
+          std::max(next, reached)};
 }
 
-std::optional<VmTurn> turn_of_operation(const ClusterState& state, const pb::Vm& vm) {
+std::optional<VmTransition> transition_of_operation(const ClusterState& state, const pb::Vm& vm) {
   const Work work = work_under_way(vm);
   if (work == Work::kNone) return std::nullopt;
   const pb::Vm::Operation& operation = vm.operation();
@@ -106,23 +107,23 @@ std::optional<VmTurn> turn_of_operation(const ClusterState& state, const pb::Vm&
   if (needs_volume && !is_usable(state, volume_of(vm))) return std::nullopt;
   // The other half is the start on another node.
   const std::uint32_t most = vm.moves_to() == kNoNode ? 100 : 50;
-  return turn_of(state, operation.wait(), operation.task(), most, TurnKind::kWorkIsDone);
+  return turn_of(state, operation.wait(), operation.task(), most, TransitionKind::kWorkIsDone);
 }
 
-std::optional<VmTurn> turn_of_files(const ClusterState& state, const pb::Vm& vm) {
+std::optional<VmTransition> transition_of_files(const ClusterState& state, const pb::Vm& vm) {
   if (!vm.has_storage_move()) return std::nullopt;
   const pb::Vm::StorageMove& move = vm.storage_move();
   if (is_unavailable(state, volume_of(vm)) || is_unavailable(state, move.to())) {
-    return VmTurn{TurnKind::kFilesAreStuck};
+    return VmTransition{TransitionKind::kFilesAreStuck};
   }
   if (!is_usable(state, volume_of(vm)) || !is_usable(state, move.to())) return std::nullopt;
-  return turn_of(state, move.wait(), move.task(), 100, TurnKind::kFilesAreMoved);
+  return turn_of(state, move.wait(), move.task(), 100, TransitionKind::kFilesAreMoved);
 }
 
-std::optional<VmTurn> turn_of_guest(const ClusterState& state, const pb::Vm& vm) {
+std::optional<VmTransition> transition_of_guest(const ClusterState& state, const pb::Vm& vm) {
   if (vm.has_operation() || vm.job() != 0 || vm.want() != pb::GUEST_RUNNING) return std::nullopt;
   const auto fails = [](Duration at, std::string_view reason) {
-    return VmTurn{.kind = TurnKind::kFails, .at = at, .reason = reason};
+    return VmTransition{.kind = TransitionKind::kFails, .at = at, .reason = reason};
   };
   if (is_unavailable(state, volume_of(vm))) {
     const auto minutes =
@@ -209,10 +210,11 @@ bool is_storage_move_orphaned(const ClusterState& state, const pb::Vm& vm) {
          version_in_force(state) >= ApplyVersion::kPlanner;
 }
 
-std::optional<VmTurn> next_turn(const ClusterState& state, const pb::Vm& vm) {
-  std::optional<VmTurn> first;
-  for (const std::optional<VmTurn>& turn :
-       {turn_of_operation(state, vm), turn_of_files(state, vm), turn_of_guest(state, vm)}) {
+std::optional<VmTransition> next_transition(const ClusterState& state, const pb::Vm& vm) {
+  std::optional<VmTransition> first;
+  for (const std::optional<VmTransition>& turn :
+       {transition_of_operation(state, vm), transition_of_files(state, vm),
+        transition_of_guest(state, vm)}) {
     if (turn && (!first || turn->at < first->at)) first = turn;
   }
   return first;

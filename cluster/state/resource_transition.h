@@ -21,14 +21,15 @@
 
 namespace failsim {
 
-struct ResourceTurn {
+struct ResourceTransition {
   pb::ResourceState to = pb::RESOURCE_OFFLINE;
   Duration at = 0;     // the time of policies
   std::string reason;  // why it fails, for people
 };
 
 // Nothing if it stays as it is until somebody does something.
-std::optional<ResourceTurn> next_turn(const ClusterState& state, const pb::Resource& resource);
+std::optional<ResourceTransition> next_transition(const ClusterState& state,
+                                                  const pb::Resource& resource);
 
 // What the cluster does about a failure now: RestartAction, RestartThreshold, RestartPeriod,
 // RestartDelay and RetryPeriodOnFailure of the resource.

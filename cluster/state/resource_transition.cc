@@ -1,4 +1,4 @@
-#include "cluster/state/resource_turn.h"
+#include "cluster/state/resource_transition.h"
 
 #include <algorithm>
 
@@ -73,7 +73,7 @@ bool is_needed(const ClusterState& state, const pb::Resource& resource) {
   });
 }
 
-ResourceTurn come_online(const ClusterState& state, const pb::Resource& resource) {
+ResourceTransition come_online(const ClusterState& state, const pb::Resource& resource) {
   const Settings settings(state, resource.name());
   const pb::Node& node = *state.node(state.group(resource.group())->owner());
   const Duration since = resource.since_ns();
@@ -99,7 +99,8 @@ Duration next_check(Duration online_since, Duration after, Duration interval) {
 }
 
 // LooksAlive is asked often; if it does not say yes, IsAlive is asked at once.
-std::optional<ResourceTurn> fail_a_check(const ClusterState& state, const pb::Resource& resource) {
+std::optional<ResourceTransition> fail_a_check(const ClusterState& state,
+                                               const pb::Resource& resource) {
   constexpr Duration kUsualInterval = 5 * kSecond;
   const Settings settings(state, resource.name());
   if (resource.type() == kPhysicalDisk && settings.number("MaintenanceMode") != 0)
@@ -112,43 +113,44 @@ std::optional<ResourceTurn> fail_a_check(const ClusterState& state, const pb::Re
   const Duration first_look = next_check(
       since, told, is_usual ? kUsualInterval : settings.milliseconds("LooksAlivePollInterval"));
   const Duration deadlock = settings.milliseconds("DeadlockTimeout");
-  ResourceTurn silent = {pb::RESOURCE_FAILED, first_look + deadlock,
-                         "It did not answer a check (DeadlockTimeout)."};
+  ResourceTransition silent = {pb::RESOURCE_FAILED, first_look + deadlock,
+                               "It did not answer a check (DeadlockTimeout)."};
   if (looks == Answer::kSilence) return silent;
   if (is == Answer::kYes) return std::nullopt;
   const Duration asked =
       std::min(next_check(since, told, settings.milliseconds("IsAlivePollInterval")),
                looks == Answer::kNo ? first_look : kNever);
-  if (is == Answer::kNo) return ResourceTurn{pb::RESOURCE_FAILED, asked, "IsAlive said no."};
-  return ResourceTurn{silent.to, asked + deadlock, silent.reason};
+  if (is == Answer::kNo) return ResourceTransition{pb::RESOURCE_FAILED, asked, "IsAlive said no."};
+  return ResourceTransition{silent.to, asked + deadlock, silent.reason};
 }
 
 }  // namespace
 
-std::optional<ResourceTurn> next_turn(const ClusterState& state, const pb::Resource& resource) {
+std::optional<ResourceTransition> next_transition(const ClusterState& state,
+                                                  const pb::Resource& resource) {
   const Duration since = resource.since_ns();
   const bool begins = is_to_be_online(state, resource);
   switch (resource.state()) {
     case pb::RESOURCE_OFFLINE:
       if (!begins) return std::nullopt;
-      return ResourceTurn{pb::RESOURCE_ONLINE_PENDING, since, ""};
+      return ResourceTransition{pb::RESOURCE_ONLINE_PENDING, since, ""};
     case pb::RESOURCE_FAILED:
       if (!begins || resource.again_at_ns() == 0) return std::nullopt;
-      return ResourceTurn{pb::RESOURCE_ONLINE_PENDING, resource.again_at_ns(), ""};
+      return ResourceTransition{pb::RESOURCE_ONLINE_PENDING, resource.again_at_ns(), ""};
     case pb::RESOURCE_ONLINE_PENDING:
-      if (!begins) return ResourceTurn{pb::RESOURCE_OFFLINE, since, ""};  // given up half way
+      if (!begins) return ResourceTransition{pb::RESOURCE_OFFLINE, since, ""};  // given up half way
       return come_online(state, resource);
     case pb::RESOURCE_ONLINE:
       if (begins) return fail_a_check(state, resource);
       if (is_needed(state, resource)) return std::nullopt;
-      return ResourceTurn{pb::RESOURCE_OFFLINE_PENDING, since, ""};
+      return ResourceTransition{pb::RESOURCE_OFFLINE_PENDING, since, ""};
     case pb::RESOURCE_OFFLINE_PENDING: {
       // One that takes longer is terminated.
       const Settings settings(state, resource.name());
-      return ResourceTurn{pb::RESOURCE_OFFLINE,
-                          since + std::min(settings.milliseconds("OfflineTime"),
-                                           settings.milliseconds("PendingTimeout")),
-                          ""};
+      return ResourceTransition{pb::RESOURCE_OFFLINE,
+                                since + std::min(settings.milliseconds("OfflineTime"),
+                                                 settings.milliseconds("PendingTimeout")),
+                                ""};
     }
     default:
       return std::nullopt;
@@ -194,7 +196,7 @@ void note_restart(google::protobuf::RepeatedField<std::int64_t>& restarts, Durat
 }
 
 bool is_at_rest(const ClusterState& state, const pb::Resource& resource) {
-  const std::optional<ResourceTurn> turn = next_turn(state, resource);
+  const std::optional<ResourceTransition> turn = next_transition(state, resource);
   if (!turn || resource.state() == pb::RESOURCE_ONLINE) {
     return !turn || turn->to == pb::RESOURCE_FAILED;
   }

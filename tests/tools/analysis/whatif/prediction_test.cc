@@ -17,10 +17,10 @@ std::vector<std::string> when(const std::string& title, const std::string& text)
   std::vector<std::string> lines;
   for (const Outcome& outcome : answer.as_it_is.outcomes) {
     if (title_of(outcome.of) != title) continue;
-    for (const Fate& fate : outcome.fates) {
-      const Cells cells = cells_of(fate, answer.as_it_is.names);
+    for (const GroupOutcome& affected : outcome.groups) {
+      const Cells cells = cells_of(affected, answer.as_it_is.names);
       lines.push_back(cells[0] + " " + cells[1] + " " + cells[3] + " " + cells[4] + " " +
-                      fate.rule);
+                      affected.rule);
     }
   }
   return lines;

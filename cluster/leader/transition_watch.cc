@@ -1,33 +1,34 @@
-#include "cluster/leader/turn_watch.h"
+#include "cluster/leader/transition_watch.h"
 
-#include "cluster/state/vm_turn.h"
+#include "cluster/state/vm_transition.h"
 #include "cluster/state/volumes.h"
 
 namespace failsim {
 
-void TurnWatch::elected(const ClusterState& state) {
+void TransitionWatch::elected(const ClusterState& state) {
   of_vms_.clear();
   by_vm_.clear();
   volumes_changed(state);
 }
 
-void TurnWatch::vm_changed(const ClusterState& state, const std::string& name) {
+void TransitionWatch::vm_changed(const ClusterState& state, const std::string& name) {
   if (const auto former = by_vm_.extract(name)) of_vms_.erase({former.mapped(), name});
   const pb::Vm* vm = state.vm(name);
-  const std::optional<VmTurn> turn = vm == nullptr ? std::nullopt : next_turn(state, *vm);
+  const std::optional<VmTransition> turn =
+      vm == nullptr ? std::nullopt : next_transition(state, *vm);
   if (!turn) return;
   by_vm_[name] = turn->at;
   of_vms_.emplace(turn->at, name);
 }
 
-void TurnWatch::volumes_changed(const ClusterState& state) {
+void TransitionWatch::volumes_changed(const ClusterState& state) {
   of_volumes_.clear();
   for (const auto& [name, volume] : state.volumes()) {
-    if (const auto turn = next_turn(state, *volume)) of_volumes_.emplace(turn->at, name);
+    if (const auto turn = next_transition(state, *volume)) of_volumes_.emplace(turn->at, name);
   }
 }
 
-void TurnWatch::decide(Decision& decision) {
+void TransitionWatch::decide(Decision& decision) {
   constexpr int kMostVms = 256;  // of one entry
   if (of_vms_.empty() && of_volumes_.empty()) return;
   const std::string key = "turns";

@@ -4,7 +4,7 @@
 // The guests of both worlds do what they are ordered to as fast as they can. How long it would take
 // a real one follows from properties, of the VM and of its volume, and passes in the time of
 // policies, which clients can turn on. So one function of the state says what comes next and when;
-// the leader only says that the time has come (leader/turn_watch.h).
+// the leader only says that the time has come (leader/transition_watch.h).
 #pragma once
 
 #include <cstdint>
@@ -47,7 +47,7 @@ struct Course {
 };
 Course course_of(const ClusterState& state, const pb::Vm& vm, Work work);
 
-struct VmTurn {
+struct VmTransition {
   enum class Kind : std::uint8_t {
     kProgress,    // of `task`, to `percent`
     kWorkIsDone,  // of its operation
@@ -62,7 +62,7 @@ struct VmTurn {
   std::string_view reason = {};
 };
 // Nothing if time changes nothing.
-std::optional<VmTurn> next_turn(const ClusterState& state, const pb::Vm& vm);
+std::optional<VmTransition> next_transition(const ClusterState& state, const pb::Vm& vm);
 // Returns true if the VM's files are being moved by a node that is gone. The VM's next turn then
 // ends the move, because the VM may never get another owner.
 bool is_storage_move_orphaned(const ClusterState& state, const pb::Vm& vm);

@@ -1,5 +1,5 @@
-// Replicas that share a lineage, beside one that applies the same entries by itself.
-#include "cluster/member/lineage.h"
+// Replicas that share an apply cache, beside one that applies the same entries by itself.
+#include "cluster/member/apply_cache.h"
 
 #include <memory>
 #include <optional>
@@ -14,14 +14,14 @@
 namespace failsim {
 namespace {
 
-class LineageOfReplicas : public testing::Test {
+class ApplyCacheOfReplicas : public testing::Test {
  protected:
   using Rows = std::vector<std::pair<std::string, std::optional<std::string>>>;
 
-  static Replica replica_in(Lineage* lineage) {
+  static Replica replica_in(ApplyCache* apply_cache) {
     MemberConfig config;
     config.bootstrap.add_nodes()->set_id(1);
-    config.lineage = lineage;
+    config.apply_cache = apply_cache;
     return {config, {}, 0};
   }
   // It changes the row of the cluster, and leaves a reply under the client's name.
@@ -49,13 +49,13 @@ class LineageOfReplicas : public testing::Test {
     return rows;
   }
 
-  Lineage lineage_;
-  Replica first_ = replica_in(&lineage_);
-  Replica second_ = replica_in(&lineage_);
+  ApplyCache apply_cache_;
+  Replica first_ = replica_in(&apply_cache_);
+  Replica second_ = replica_in(&apply_cache_);
   Replica alone_ = replica_in(nullptr);
 };
 
-TEST_F(LineageOfReplicas, TheSecondHasTheVeryRowsOfTheFirst) {
+TEST_F(ApplyCacheOfReplicas, TheSecondHasTheVeryRowsOfTheFirst) {
   apply_through(first_, 3);
   apply_through(second_, 3);
   apply_through(alone_, 3);
@@ -64,7 +64,7 @@ TEST_F(LineageOfReplicas, TheSecondHasTheVeryRowsOfTheFirst) {
   EXPECT_EQ(batch_of(second_).shared, batch_of(first_).shared);
 }
 
-TEST_F(LineageOfReplicas, EachStoresWhatItWouldHaveStoredAlone) {
+TEST_F(ApplyCacheOfReplicas, EachStoresWhatItWouldHaveStoredAlone) {
   apply_through(first_, 9);
   for (const Index last : {1u, 5u, 6u, 12u}) {
     apply_through(second_, last);
@@ -73,7 +73,7 @@ TEST_F(LineageOfReplicas, EachStoresWhatItWouldHaveStoredAlone) {
   }
 }
 
-TEST_F(LineageOfReplicas, OneBatchMayBeFilledTwice) {
+TEST_F(ApplyCacheOfReplicas, OneBatchMayBeFilledTwice) {
   DurableBatch shared;
   DurableBatch own;
   for (const Index last : {1u, 2u}) {
@@ -85,7 +85,7 @@ TEST_F(LineageOfReplicas, OneBatchMayBeFilledTwice) {
   EXPECT_EQ(rows_in(shared), rows_in(own));
 }
 
-TEST_F(LineageOfReplicas, OneWithAnotherEntryGoesItsOwnWay) {
+TEST_F(ApplyCacheOfReplicas, OneWithAnotherEntryGoesItsOwnWay) {
   apply_through(first_, 3);
   for (Replica* replica : {&second_, &alone_}) {
     apply_through(*replica, 1);
@@ -99,24 +99,24 @@ TEST_F(LineageOfReplicas, OneWithAnotherEntryGoesItsOwnWay) {
   EXPECT_EQ(rows_in(batch), rows_in(batch_of(alone_)));
 }
 
-TEST_F(LineageOfReplicas, OneThatLagsFarAppliesByItself) {
-  constexpr Index kLast = Lineage::kStepsKept + 1;
+TEST_F(ApplyCacheOfReplicas, OneThatLagsFarAppliesByItself) {
+  constexpr Index kLast = ApplyCache::kStepsKept + 1;
   apply_through(first_, kLast);
   apply_through(second_, kLast);
   EXPECT_NE(&second_.state().cluster(), &first_.state().cluster());
   EXPECT_EQ(second_.state().hash(), first_.state().hash());
 }
 
-TEST_F(LineageOfReplicas, OneThatComesLateAppliesByItself) {
+TEST_F(ApplyCacheOfReplicas, OneThatComesLateAppliesByItself) {
   apply_through(first_, 2);
-  Replica late = replica_in(&lineage_);
+  Replica late = replica_in(&apply_cache_);
   apply_through(late, 2);
   EXPECT_EQ(late.state().hash(), first_.state().hash());
   EXPECT_EQ(batch_of(late).shared, nullptr);
 }
 
-TEST_F(LineageOfReplicas, TheCacheKnowsAnEntryByAllThatIsInIt) {
-  EntryCache& cache = lineage_.entries();
+TEST_F(ApplyCacheOfReplicas, TheCacheKnowsAnEntryByAllThatIsInIt) {
+  EntryCache& cache = apply_cache_.entries();
   const EntryPtr kept = cache.keep(*entry_at(1)).entry;
   EXPECT_EQ(cache.keep(*entry_at(1)).entry, kept);
   EXPECT_EQ(cache.keep(*entry_at(1, "other")).command->request().client(), "other");

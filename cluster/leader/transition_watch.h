@@ -1,5 +1,5 @@
-// Says when the time has come for a VM (state/vm_turn.h) or a volume (state/volumes.h). One entry
-// names all for which it has; what becomes of them is decided when it is applied.
+// Says when the time has come for a VM (state/vm_transition.h) or a volume (state/volumes.h). One
+// entry names all for which it has; what becomes of them is decided when it is applied.
 #pragma once
 
 #include <map>
@@ -13,7 +13,7 @@
 
 namespace failsim {
 
-class TurnWatch {
+class TransitionWatch {
  public:
   // This member was elected: every VM is going to be looked at.
   void elected(const ClusterState& state);

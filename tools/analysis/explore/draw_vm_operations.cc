@@ -65,7 +65,7 @@ std::string order_of_life(const Plan& plan, Dice& dice) {
 
 }  // namespace
 
-std::vector<Timed> draw_life(const Plan& plan, Dice& dice) {
+std::vector<Timed> draw_vm_operations(const Plan& plan, Dice& dice) {
   if (plan.has_sequences || !dice.chance(20)) return {};
   std::vector<Timed> steps;
   for (const std::string& setting : settings_of_life(plan, dice)) {

@@ -1,11 +1,11 @@
-// What has become of each group in a rehearsal, and by which rule.
+// What has become of each group in a dry run, and by which rule.
 #pragma once
 
 #include <string_view>
 #include <vector>
 
-#include "tools/analysis/whatif/outlook.h"
-#include "tools/backend/cluster_file/rehearsal.h"
+#include "tools/analysis/whatif/prediction.h"
+#include "tools/backend/cluster_file/dry_run.h"
 
 namespace failsim::whatif {
 
@@ -15,7 +15,7 @@ inline constexpr std::string_view kRuleOfNoAutoStart = "no automatic start";
 inline constexpr std::string_view kRuleOfVolume = "volume";
 
 // `after` began as a copy of `before`. The time of a restart counts from `lost_at`.
-std::vector<Fate> fates_of(const Rehearsal& before, const Rehearsal& after, const Case& one,
-                           Time lost_at, const Names& names);
+std::vector<GroupOutcome> outcomes_of(const DryRun& before, const DryRun& after, const Case& one,
+                                      Time lost_at, const Names& names);
 
 }  // namespace failsim::whatif

@@ -9,13 +9,13 @@
 
 #include "cluster/state/cluster_state.h"
 #include "tools/analysis/whatif/cases.h"
+#include "tools/backend/cluster_file/dry_run.h"
 #include "tools/backend/cluster_file/names.h"
-#include "tools/backend/cluster_file/rehearsal.h"
 
 namespace failsim::whatif {
 
 // The result for one group that the case affects.
-struct Fate {
+struct GroupOutcome {
   enum class Kind : std::uint8_t {
     kRestarts,  // its node is lost, or it made room for another: it starts anew
     kMoves,     // as its DefaultMoveType says
@@ -33,7 +33,7 @@ struct Fate {
   std::string rule;
   std::string reason;
 
-  bool operator==(const Fate&) const = default;
+  bool operator==(const GroupOutcome&) const = default;
 };
 
 struct Outcome {
@@ -41,22 +41,23 @@ struct Outcome {
   std::size_t votes = 0;  // before
   std::size_t votes_left = 0;
   bool has_quorum = false;
-  std::size_t ran = 0;      // groups, before
-  std::vector<Fate> fates;  // by name; none where the quorum is lost at once, and all stands still
+  std::size_t ran = 0;  // groups, before
+  std::vector<GroupOutcome>
+      groups;  // by name; none where the quorum is lost at once, and all stands still
   std::uint64_t spare_bytes = 0;    // of the nodes that take VMs
   std::uint64_t lacking_bytes = 0;  // of the VMs that found no room
   Duration recovery = 0;            // until the last of those runs that will
 
-  std::size_t count(Fate::Kind kind) const;
+  std::size_t count(GroupOutcome::Kind kind) const;
   // Groups that ran and do not.
-  std::size_t down() const { return has_quorum ? count(Fate::Kind::kDown) : ran; }
+  std::size_t down() const { return has_quorum ? count(GroupOutcome::Kind::kDown) : ran; }
   // Returns true if every group runs again, and none is left on a drained node.
   bool is_survived() const {
-    return has_quorum && count(Fate::Kind::kDown) + count(Fate::Kind::kStuck) == 0;
+    return has_quorum && count(GroupOutcome::Kind::kDown) + count(GroupOutcome::Kind::kStuck) == 0;
   }
 };
 
-struct Outlook {
+struct Prediction {
   ClusterState state;  // when what was under way has ended
   Names names;
   std::vector<Outcome> outcomes;  // in the order of the cases
@@ -80,16 +81,16 @@ class Forecast {
   // Leaves `ran` at 0. `after`, if given, gets the state in which the case ends.
   Outcome outcome_of(const Case& one, ClusterState* after = nullptr) const;
   // Evaluates the cases in parallel on all processors.
-  Outlook outlook(const std::vector<Case>& cases) const;
+  Prediction prediction(const std::vector<Case>& cases) const;
 
  private:
-  Rehearsal cluster_;
+  DryRun cluster_;
   Names names_;
 };
 
-inline Outlook look_ahead(const ClusterState& state, const Names& names,
-                          const std::vector<Case>& cases) {
-  return Forecast(state, names).outlook(cases);
+inline Prediction look_ahead(const ClusterState& state, const Names& names,
+                             const std::vector<Case>& cases) {
+  return Forecast(state, names).prediction(cases);
 }
 
 }  // namespace failsim::whatif

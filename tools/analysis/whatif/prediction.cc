@@ -1,4 +1,4 @@
-#include "tools/analysis/whatif/outlook.h"
+#include "tools/analysis/whatif/prediction.h"
 
 #include <algorithm>
 #include <atomic>
@@ -9,8 +9,8 @@
 #include "cluster/raft/voters.h"
 #include "cluster/state/votes.h"
 #include "tools/analysis/whatif/alteration.h"
-#include "tools/analysis/whatif/fates.h"
-#include "tools/backend/cluster_file/rehearsal.h"
+#include "tools/analysis/whatif/outcomes.h"
+#include "tools/backend/cluster_file/dry_run.h"
 
 namespace failsim::whatif {
 namespace {
@@ -42,37 +42,38 @@ void count_votes(const ClusterState& state, Outcome& outcome) {
 
 // The worst moment to lose another node is when it has received the VMs of the drained node. The
 // worst moment to lose the drained node itself is when the drain begins.
-void rehearse_drain(Rehearsal& rehearsal, const Case& one) {
+void dry_run_drain(DryRun& dry_run, const Case& one) {
   pb::Request request;
   request.mutable_pause_node()->set_node(one.drained);
   request.mutable_pause_node()->set_drain(true);
-  const std::optional<Error> refused = rehearsal.ask(request);
+  const std::optional<Error> refused = dry_run.ask(request);
   assert(!refused || refused->code == Code::kDrainInProgress);
   if (one.kind == CaseKind::kDrain || std::ranges::count(one.nodes, one.drained) == 0) {
-    rehearsal.settle();
+    dry_run.settle();
   }
 }
 
-void rehearse_loss(Rehearsal& rehearsal, const Case& one) {
+void dry_run_loss(DryRun& dry_run, const Case& one) {
   for (const std::string& volume : one.volumes) {
     pb::Request request;
     request.mutable_offline_volume()->set_volume(volume);
-    const std::optional<Error> refused = rehearsal.ask(request);
+    const std::optional<Error> refused = dry_run.ask(request);
     assert(!refused);
   }
   if (one.nodes.empty()) return;
-  rehearsal.lose(one.nodes);
-  rehearsal.settle();
+  dry_run.lose(one.nodes);
+  dry_run.settle();
 }
 
 }  // namespace
 
-std::size_t Outcome::count(Fate::Kind kind) const {
-  return static_cast<std::size_t>(std::count_if(
-      fates.begin(), fates.end(), [kind](const Fate& fate) { return fate.kind == kind; }));
+std::size_t Outcome::count(GroupOutcome::Kind kind) const {
+  return static_cast<std::size_t>(
+      std::count_if(groups.begin(), groups.end(),
+                    [kind](const GroupOutcome& affected) { return affected.kind == kind; }));
 }
 
-const Outcome* Outlook::outcome_like(const Case& one) const {
+const Outcome* Prediction::outcome_like(const Case& one) const {
   const auto found = std::ranges::find_if(
       outcomes, [&one](const Outcome& outcome) { return outcome.of.is_like(one); });
   return found == outcomes.end() ? nullptr : &*found;
@@ -94,38 +95,38 @@ std::optional<Error> Forecast::change(const std::string& typed) {
 Outcome Forecast::outcome_of(const Case& one, ClusterState* after) const {
   Outcome outcome;
   outcome.of = one;
-  Rehearsal rehearsal = cluster_;
+  DryRun dry_run = cluster_;
   // A node may hand over its vote while it is paused, so the votes are counted after the drain.
-  if (one.drained != kNoNode) rehearse_drain(rehearsal, one);
-  count_votes(rehearsal.state(), outcome);
-  const Time lost_at = rehearsal.now();
+  if (one.drained != kNoNode) dry_run_drain(dry_run, one);
+  count_votes(dry_run.state(), outcome);
+  const Time lost_at = dry_run.now();
   if (one.kind != CaseKind::kDrain) {
     if (!outcome.has_quorum) return outcome;
-    rehearse_loss(rehearsal, one);
+    dry_run_loss(dry_run, one);
   }
-  outcome.fates = fates_of(cluster_, rehearsal, one, lost_at, names_);
-  for (const Fate& fate : outcome.fates) {
-    outcome.recovery = std::max(outcome.recovery, fate.after);
-    if (fate.rule != kRuleOfMemory && fate.rule != kRuleOfPreemption) continue;
-    outcome.lacking_bytes += state().group(fate.group)->config().memory_bytes();
+  outcome.groups = outcomes_of(cluster_, dry_run, one, lost_at, names_);
+  for (const GroupOutcome& affected : outcome.groups) {
+    outcome.recovery = std::max(outcome.recovery, affected.after);
+    if (affected.rule != kRuleOfMemory && affected.rule != kRuleOfPreemption) continue;
+    outcome.lacking_bytes += state().group(affected.group)->config().memory_bytes();
   }
-  for (const auto& [id, node] : rehearsal.state().nodes()) {
+  for (const auto& [id, node] : dry_run.state().nodes()) {
     if (node->state() != pb::NODE_UP || node->paused()) continue;
-    outcome.spare_bytes += rehearsal.state().memory_free(*node);
+    outcome.spare_bytes += dry_run.state().memory_free(*node);
   }
-  if (after != nullptr) *after = rehearsal.state();
+  if (after != nullptr) *after = dry_run.state();
   return outcome;
 }
 
-Outlook Forecast::outlook(const std::vector<Case>& cases) const {
+Prediction Forecast::prediction(const std::vector<Case>& cases) const {
   const auto ran = static_cast<std::size_t>(std::ranges::count_if(
       state().groups(), [this](const pb::Vm* one) { return runs(state(), *one); }));
-  Outlook outlook{state(), names_, std::vector<Outcome>(cases.size())};
+  Prediction prediction{state(), names_, std::vector<Outcome>(cases.size())};
   std::atomic<std::size_t> next = 0;
   const auto work = [&] {
     for (std::size_t i = next++; i < cases.size(); i = next++) {
-      outlook.outcomes[i] = outcome_of(cases[i]);
-      outlook.outcomes[i].ran = ran;
+      prediction.outcomes[i] = outcome_of(cases[i]);
+      prediction.outcomes[i].ran = ran;
     }
   };
   constexpr unsigned kMostThreads = 16;  // each has a copy of the cluster
@@ -133,7 +134,7 @@ Outlook Forecast::outlook(const std::vector<Case>& cases) const {
       std::clamp(std::thread::hardware_concurrency(), 1U, kMostThreads));
   for (std::future<void>& worker : workers) worker = std::async(std::launch::async, work);
   for (std::future<void>& worker : workers) worker.get();
-  return outlook;
+  return prediction;
 }
 
 }  // namespace failsim::whatif
