@@ -3,6 +3,9 @@
 #include <algorithm>
 #include <limits>
 #include <utility>
+#include <vector>
+
+#include "cluster/migration/transfer_rate.h"
 
 namespace failsim::sim {
 
@@ -40,6 +43,26 @@ std::optional<std::uint64_t> Guest::execute(
                               [this](std::uint64_t page, std::uint32_t) {
                                 if (dirty_pages_) dirty_pages_->set(page);
                               });
+}
+
+std::optional<DirtyHabit> Guest::measured_habit() const {
+  if (config_.modelled()) return std::nullopt;
+  const DirtyHabit habit = habit_of(config_);
+  if (habit.is_sweep()) {
+    return DirtyHabit::sweep(habit.in_numbers(), device().next_sequential_page * kPageBytes);
+  }
+  constexpr Duration kLongestWindow = 5 * kSecond;
+  const std::uint64_t bytes = habit.working_set_bytes();
+  const std::uint64_t part_bytes = bytes / kDirtyParts;
+  std::vector<DirtySpread> samples;
+  for (Duration window = kMillisecond; window <= kLongestWindow; window += window / 2) {
+    DirtySpread& sample = samples.emplace_back(DirtySpread{window, {}});
+    for (std::size_t part = 0; part < kDirtyParts; ++part) {
+      sample.bytes[part] = habit.dirty_bytes(part * part_bytes, (part + 1) * part_bytes, 0,
+                                             bytes_in(window, habit.steps_per_second()));
+    }
+  }
+  return DirtyHabit::watched({std::move(samples), bytes, config_.memory_bytes()});
 }
 
 void Guest::track_dirty() {

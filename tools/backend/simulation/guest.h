@@ -32,6 +32,9 @@ class Guest {
   const pb::VmConfig& config() const { return config_; }
   void set_dirty_rate(std::uint64_t bytes_per_second);
   std::uint64_t counter() const { return model_.state().counter; }
+  // Returns what a real hypervisor would measure by sampling the pages, which a modelled guest
+  // does not have.
+  std::optional<DirtyHabit> measured_habit() const;
 
   // From now on written pages are remembered; all of them are at first.
   void track_dirty();

@@ -1,7 +1,9 @@
 #include "tools/backend/simulation/host.h"
 
+#include <algorithm>
 #include <utility>
 
+#include "cluster/migration/told_habit.h"
 #include "tools/backend/simulation/guest_runner.h"
 #include "tools/backend/simulation/transfer.h"
 
@@ -257,6 +259,29 @@ std::uint64_t Host::counter(const std::string& vm) const {
 bool Host::is_executing(const std::string& vm) const {
   const auto found = runners_.find(vm);
   return found != runners_.end() && found->second->is_executing();
+}
+
+pb::PeerMessage::LiveReply Host::live(const std::string& guest_name, NodeId target) const {
+  pb::PeerMessage::LiveReply reply;
+  if (has_guest(guest_name)) {
+    const GuestRunner& runner = *runners_.at(guest_name);
+    reply.set_has_guest(true);
+    reply.set_counter(counter(guest_name));
+    reply.set_boot_id(runner.boot_id());
+    reply.set_executing(runner.is_executing());
+    const auto habit = target == kNoNode ? std::nullopt : runner.guest()->measured_habit();
+    if (habit) tell_habit(*habit, reply);
+  }
+  const auto link = link_rates_.find(target);
+  if (link != link_rates_.end()) reply.set_link_bytes_per_second(link->second);
+  const auto sender = senders_.find(guest_name);
+  if (sender != senders_.end() && sender->second != nullptr) sender->second->describe(reply);
+  return reply;
+}
+
+std::size_t Host::guest_count() const {
+  return static_cast<std::size_t>(std::ranges::count_if(
+      runners_, [](const auto& entry) { return entry.second->guest() != nullptr; }));
 }
 
 }  // namespace failsim::sim

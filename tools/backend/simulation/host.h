@@ -96,6 +96,9 @@ class Host : public std::enable_shared_from_this<Host> {
   bool has_guest(const std::string& vm) const;
   std::uint64_t counter(const std::string& vm) const;
   bool is_executing(const std::string& vm) const;
+  // These report what node::Hypervisor reports on a real node, and do not change the run.
+  pb::PeerMessage::LiveReply live(const std::string& guest_name, NodeId target) const;
+  std::size_t guest_count() const;
   HostFaults& faults() { return machine_.faults; }
   // The guest stops by itself; false if none is here.
   bool crash_guest(const std::string& vm);
@@ -139,6 +142,9 @@ class Host : public std::enable_shared_from_this<Host> {
   }
   bool reserve(std::uint64_t bytes);  // false if the memory of the node does not suffice
   void release(std::uint64_t bytes);
+  void link_measured(NodeId peer, std::uint64_t bytes_per_second) {
+    link_rates_[peer] = bytes_per_second;
+  }
   GuestRunner* runner(const std::string& vm);
   Sender* sender(const std::string& vm, TaskId job, std::uint64_t attempt);
   Receiver* receiver(const std::string& vm, TaskId job, std::uint64_t attempt);
@@ -164,6 +170,7 @@ class Host : public std::enable_shared_from_this<Host> {
   bool has_stopped_ = false;  // for good: the process ends
   std::uint64_t used_bytes_ = 0;
   std::deque<std::function<void()>> postponed_;  // while suspended
+  std::map<NodeId, std::uint64_t> link_rates_;
   std::map<std::string, std::unique_ptr<GuestRunner>> runners_;
   std::map<std::string, std::unique_ptr<Sender>> senders_;
   std::map<std::string, std::unique_ptr<Receiver>> receivers_;

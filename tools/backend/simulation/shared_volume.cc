@@ -30,6 +30,25 @@ void SharedVolume::open() {
   if (rules_.is_failing()) disk_.power_off_after(0);
 }
 
+VolumeMemory SharedVolume::content() {
+  VolumeMemory copy = disk_;
+  copy.crash(0);
+  return copy;
+}
+
+void SharedVolume::start_from(VolumeMemory content) {
+  volume_.reset();
+  disk_ = std::move(content);
+  open();
+}
+
+std::optional<Error> SharedVolume::apply(const std::vector<pb::VolumeRequest>& requests) {
+  for (const pb::VolumeReply& reply : volume_->handle_batch(requests)) {
+    if (reply.code() != 0) return Error{static_cast<Code>(reply.code()), reply.message(), ""};
+  }
+  return std::nullopt;
+}
+
 StorageRules::Id SharedVolume::add(const StorageRule& rule) {
   if (rule.does == fault::Effect::kFailWrites) disk_.power_off_after(0);
   return rules_.add(rule);

@@ -8,6 +8,7 @@
 #include <list>
 #include <memory>
 #include <optional>
+#include <vector>
 
 #include "cluster/base/error.h"
 #include "cluster/base/ids.h"
@@ -46,6 +47,12 @@ class SharedVolume {
   bool raise_recovery_epoch(std::uint64_t to);
 
   const Volume& volume() const { return *volume_; }
+  // Returns a copy of the up-to-date files, without any fault of the disk.
+  VolumeMemory content();
+  // Replaces the files with such a copy. Call it before the run.
+  void start_from(VolumeMemory content);
+  // Performs the requests at once, and returns the first refusal. Call it before the run.
+  std::optional<Error> apply(const std::vector<pb::VolumeRequest>& requests);
 
  private:
   struct Question {

@@ -29,6 +29,10 @@ Sender::Sender(Host& host, const TransferOrder& order)
       policy_(settings_of(order.parameters), order.config.memory_bytes()) {}
 
 Sender::~Sender() {
+  if (order_.parameters.bandwidth_bytes_per_second() == 0 && !policy_.record().empty()) {
+    const std::uint64_t measured = statistics().sent_bytes_per_second();
+    if (measured > 0) host_.link_measured(order_.peer, measured);
+  }
   GuestRunner* runner = host_.runner(order_.vm);
   if (runner == nullptr) return;
   runner->throttle(0);
@@ -81,7 +85,17 @@ void Sender::say(pb::TransferStatus status) {
   status_ = status;
   said_at_ = host_.now();
   sending_.status_changed(status, said_at_);
-  host_.report(report(status, 0, ""));
+  TransferReport current = report(status, 0, "");
+  percent_ = std::max(percent_, percent_sent(bytes_sent_, current.statistics.remaining_bytes()));
+  host_.report(std::move(current));
+}
+
+void Sender::describe(pb::PeerMessage::LiveReply& reply) const {
+  reply.set_has_transfer(true);
+  reply.set_migration_progress(percent_);
+  *reply.mutable_statistics() = statistics();
+  reply.set_bytes_remaining(reply.statistics().remaining_bytes());
+  reply.mutable_rounds()->Add(policy_.record().begin(), policy_.record().end());
 }
 
 TransferReport Sender::report(pb::TransferStatus status, std::uint32_t task_result,

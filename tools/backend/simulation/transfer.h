@@ -52,6 +52,8 @@ class Sender {
   PageServer* server() { return server_ ? &*server_ : nullptr; }
   std::uint64_t bytes_sent() const { return bytes_sent_; }
   TransferReport shown() const { return report(status_, 0, ""); }  // to who watches
+  // Fills in the fields that describe the transfer.
+  void describe(pb::PeerMessage::LiveReply& reply) const;
 
  private:
   void connect();
@@ -102,6 +104,7 @@ class Sender {
   Time said_at_ = 0;
   SendingTime sending_;
   std::uint64_t bytes_sent_ = 0;
+  std::uint32_t percent_ = 0;  // The highest progress that has been reported.
   PrecopyPolicy policy_;
   bool forced_switch_ = false;
   bool wants_post_copy_ = false;
