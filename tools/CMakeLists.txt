@@ -1,5 +1,5 @@
 foreach(part base check check/report
-    backend/client backend/processes backend/processes/recording backend/simulation backend/cluster_file
+    backend backend/client backend/processes backend/processes/recording backend/simulation backend/cluster_file
     scenario scenario/processes
     analysis/explore analysis/matrix analysis/whatif analysis/watch analysis/sweep
     windows/gateway cli dev/benchmark)

@@ -32,4 +32,4 @@ add_library(launcher STATIC
   store_damage.cc
   store_dump.cc
   supervisor.cc)
-target_link_libraries(launcher PUBLIC cluster_client http_routes storage Threads::Threads)
+target_link_libraries(launcher PUBLIC cluster_client http_routes prepared_state Threads::Threads)

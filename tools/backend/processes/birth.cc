@@ -79,8 +79,7 @@ std::uint64_t random_id() {
   return id == 0 ? 1 : id;  // 0 means "none" everywhere
 }
 
-pb::Bootstrap bootstrap_of(const ClusterDescription& description, const CreationOptions& options,
-                           const std::vector<pb::Bootstrap::Property>& properties) {
+pb::Bootstrap bootstrap_of(const ClusterDescription& description, const CreationOptions& options) {
   const std::optional<std::uint32_t> seed = options.seed;
   const std::vector<std::uint64_t>& sizes = options.memory_bytes_by_node;
   Random drawn(seed.value_or(0));
@@ -97,8 +96,8 @@ pb::Bootstrap bootstrap_of(const ClusterDescription& description, const Creation
     node->set_address(description.node_address(id));
     node->set_memory_bytes(id <= sizes.size() ? sizes[id - 1] : description.node_memory_bytes);
   }
-  for (const pb::Bootstrap::Property& property : properties) {
-    *bootstrap.add_properties() = property;
+  for (const std::string& text : options.properties) {
+    *bootstrap.add_properties() = parse_property(text);
   }
   add_names(bootstrap, options.names);
   return bootstrap;
@@ -251,15 +250,13 @@ ClusterDescription create_cluster(const ClusterDirectory& directory,
                                   const CreationOptions& options) {
   check_creation(directory, options);
   clear_unfinished(directory);
-  std::vector<pb::Bootstrap::Property> properties;
-  for (const std::string& text : options.properties) properties.push_back(parse_property(text));
   ClusterDescription description{options.name, "", options.nodes, options.node_memory_bytes};
   description.place = directory.place();
   description.names = options.names;
   description.subnet = free_subnet(directory, description);
 
   begin_creation(directory);
-  const pb::Bootstrap bootstrap = bootstrap_of(description, options, properties);
+  const pb::Bootstrap bootstrap = bootstrap_of(description, options);
   std::string text;
   const auto status = google::protobuf::util::MessageToJsonString(bootstrap, &text);
   if (!status.ok()) fail(Code::kInvalidData, "The bootstrap cannot be written as JSON.", "");
@@ -273,6 +270,10 @@ ClusterDescription create_cluster(const ClusterDirectory& directory,
   directory.write_description(description);
   remove_file(marker(directory));
   return description;
+}
+
+pb::Bootstrap bootstrap_for(const CreationOptions& options) {
+  return bootstrap_of({options.name, "127.0.0", options.nodes, options.node_memory_bytes}, options);
 }
 
 pb::Bootstrap bootstrap_in(const ClusterDirectory& directory) {

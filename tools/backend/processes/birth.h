@@ -37,6 +37,9 @@ void begin_creation(const ClusterDirectory& directory);
 ClusterDescription create_cluster(const ClusterDirectory& directory,
                                   const CreationOptions& options);
 
+// Returns the settings of a simulated cluster that has no directory. They depend only on the
+// options if these have a seed.
+pb::Bootstrap bootstrap_for(const CreationOptions& options);
 // Returns the settings that the cluster was created with.
 pb::Bootstrap bootstrap_in(const ClusterDirectory& directory);
 

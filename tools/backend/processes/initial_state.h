@@ -9,22 +9,13 @@
 #pragma once
 
 #include <cstdint>
-#include <functional>
 #include <optional>
 
 #include "cluster/state/cluster_state.h"
 #include "tools/backend/client/directory.h"
+#include "tools/backend/prepared_state.h"
 
 namespace failsim::cli {
-
-struct InitialState {
-  ClusterState state;
-  Index applied = 0;              // the number of commands that were applied to `state`
-  std::int64_t wall_time_ns = 0;  // the Unix time of these commands
-};
-
-// Receives the state in which all nodes are Up, and applies further commands to it.
-using PrepareState = std::function<void(InitialState&)>;
 
 // Writes the state to the directory's initial_state_file(), for `failsim-node format`, and the
 // files of saved VMs to the volume. Returns the state.

@@ -43,6 +43,20 @@ Recovered Disk::open(std::uint32_t instance, User user) {
   return recovered.take();
 }
 
+void Disk::fill(const Recovered& content) {
+  const std::unique_ptr<MemoryStore> unopened = store_->copy();
+  DurableBatch batch;
+  batch.hard_state = content.hard_state;
+  batch.log_start = content.log_start;
+  batch.replace_rows = true;
+  batch.rows = content.rows;
+  batch.applied = content.applied;
+  store_->open();
+  write_at_once(batch);
+  store_->close();
+  store_->take_history_of(*unopened);
+}
+
 void Disk::forget_user() {
   waiting_.clear();
   writing_ = 0;

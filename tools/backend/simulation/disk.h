@@ -53,6 +53,8 @@ class Disk {
   std::optional<Error> refused() const;
 
   // ---- between processes ----
+  // Writes the first content of a database that no process has opened yet.
+  void fill(const Recovered& content);
   // Another store takes the place of the node's own, until that is put back: one formatted anew, an
   // older copy of it (as it was before the last `age` starts), or a copy of another node's.
   void replace();

@@ -41,6 +41,7 @@ pb::PeerMessage& message_in(Event& letter) {
 }  // namespace
 
 pb::Bootstrap World::bootstrap_of(const WorldConfig& config) {
+  if (config.bootstrap) return *config.bootstrap;
   Random random(stream(config.seed, kBootstrap));
   pb::Bootstrap bootstrap;
   bootstrap.set_format(1);
@@ -100,8 +101,34 @@ World::World(const WorldConfig& config)
   volume_.set_refused([this](Code code) {
     if (code == Code::kAccessDenied) checker_.coverage().happened("volume refused a stale epoch");
   });
-  for (const pb::Bootstrap::Node& node : bootstrap_.nodes()) add_seat(node.id(), node.store_id());
+  for (const pb::Bootstrap::Node& node : bootstrap_.nodes()) {
+    add_seat(node.id(), node.store_id());
+    seats_.at(node.id()).memory_bytes = node.memory_bytes();
+  }
+  if (config.prepare) {
+    const auto instance_base = static_cast<std::uint32_t>(random_.below(cli::kLargestInstanceBase));
+    install(cli::prepared_state(bootstrap_, instance_base, config.wall_time_origin, config.prepare));
+  }
   check_plans();
+}
+
+void World::install(const cli::InitialState& initial) {
+  const ClusterState& state = initial.state;
+  const Recovered database = cli::as_database(initial);
+  for (const NodeId node : members()) {
+    const pb::Node* const row = state.node(node);
+    if (row == nullptr || row->evicted()) {
+      retire(node);
+      continue;
+    }
+    disk(node).fill(database);
+    seats_.at(node).reserved_instance = static_cast<std::uint32_t>(row->incarnation());
+    follow_row(*row, state);
+  }
+  if (state.cluster().witness() != kNoNode) add_seat(state.cluster().witness(), random_.next());
+  [[maybe_unused]] const auto refusal = volume_.apply(cli::saved_state_writes(state));
+  assert(!refusal);
+  checker_.begins_with(nodes_.front(), state);
 }
 
 // Checks S36 at regular intervals. The check is skipped in clusters where it would dominate the
@@ -245,8 +272,9 @@ void World::start(NodeId node, const Process::Prepare& prepare) {
   config.check_state_every = config_.check_state_every;
   config.pace = Ring::of(config_.nodes) ? Pace::kQuick : config_.pace;
   if (config_.nodes >= config_.apply_cache_from_nodes) config.apply_cache = &apply_cache_;
-  config.wall_time_origin_ns = kWallTimeOrigin + seat.machine.clock.wall_offset();
-  const auto instance = static_cast<std::uint32_t>(random_.next());
+  config.wall_time_origin_ns = config_.wall_time_origin + seat.machine.clock.wall_offset();
+  const std::uint32_t instance = std::exchange(seat.reserved_instance, std::nullopt)
+                                     .value_or(static_cast<std::uint32_t>(random_.next()));
   config.random_seed = stream(config_.seed, kMembers + node) ^ instance;
   trace_.note(now(), node, "start", {instance});
   checker_.process_started(node);
@@ -304,7 +332,7 @@ void World::ended_by_itself(NodeId node) {
 }
 
 void World::start_all() {
-  for (const NodeId node : nodes_) start(node);
+  for (const NodeId member : members()) start(member);
 }
 
 void World::ended(NodeId node, Evidence evidence) {

@@ -8,6 +8,7 @@
 #include <functional>
 #include <map>
 #include <memory>
+#include <optional>
 #include <ostream>
 #include <string>
 #include <utility>
@@ -20,6 +21,7 @@
 #include "cluster/base/random.h"
 #include "cluster/base/time.h"
 #include "cluster/member/apply_cache.h"
+#include "tools/backend/prepared_state.h"
 #include "tools/backend/simulation/disk.h"
 #include "tools/backend/simulation/event_queue.h"
 #include "tools/backend/simulation/failpoints.h"
@@ -58,6 +60,10 @@ struct WorldConfig {
   Mistakes mistakes;
   std::ostream* trace_lines = nullptr;
   history::Sink* sink = nullptr;  // gets every fact of the run
+  // This replaces the memory sizes and the properties above. `nodes` and `names` must agree with it.
+  std::optional<pb::Bootstrap> bootstrap;
+  cli::PrepareState prepare;  // Without it, the cluster starts empty.
+  std::int64_t wall_time_origin = kWallTimeOrigin;
 };
 
 class World {
@@ -167,6 +173,7 @@ class World {
     std::unique_ptr<Disk> disk;
     std::uint64_t memory_bytes = 0;
     std::uint32_t generation = 0;
+    std::optional<std::uint32_t> reserved_instance;  // for the next process
     int client_cuts = 0;
     bool is_evicted = false;
     std::shared_ptr<Process> process;
@@ -181,6 +188,7 @@ class World {
   }
   bool is_reachable(NodeId node) const { return seats_.at(node).client_cuts == 0; }
   static pb::Bootstrap bootstrap_of(const WorldConfig& config);
+  void install(const cli::InitialState& initial);
   void add_seat(NodeId member, StoreId store_id, std::uint32_t generation = 0);
   void start(NodeId node, const Process::Prepare& prepare);
   void ended_by_itself(NodeId node);
