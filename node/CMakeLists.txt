@@ -10,7 +10,7 @@ foreach(part model guard hypervisor volume)
 endforeach()
 
 # What the interface offers, as data: for the nodes and for the page that tells of it.
-add_library(http_routes STATIC api/routes.cc)
+add_library(http_routes STATIC api/answer_faults.cc api/routes.cc)
 target_link_libraries(http_routes PUBLIC model)
 
 add_library(node_lib STATIC

@@ -158,7 +158,7 @@ std::vector<FailpointBoard::Drawn> FailpointBoard::pass(
       const fault::Term& term = terms.value()[i];
       if (term.times != 0 && slot.used[i].load() >= term.times) continue;
       if (term.per_mille < 1000 && random_below(1000) >= term.per_mille) continue;
-      if (!take(slot.used[i], term.times)) continue;
+      if (!failsim::take(slot.used[i], term.times)) continue;
       drawn.push_back({id, term, slot.lease_ns});
       break;
     }

@@ -16,18 +16,19 @@
 #include "cluster/base/error.h"
 #include "cluster/base/ids.h"
 #include "cluster/base/time.h"
+#include "cluster/fault/armed_points.h"
 #include "cluster/fault/failpoint.h"
 #include "cluster/fault/order.h"
 
 namespace failsim {
 
-class FailpointBoard {
+class FailpointBoard final : public ArmedPoints {
  public:
   // A new and empty one in the directory; whoever has mapped a former one keeps that.
   static Result<std::unique_ptr<FailpointBoard>> create(const std::string& directory);
   // The one in the directory; created if there is none.
   static Result<std::unique_ptr<FailpointBoard>> open(const std::string& directory);
-  ~FailpointBoard();
+  ~FailpointBoard() override;
   FailpointBoard(const FailpointBoard&) = delete;
   FailpointBoard& operator=(const FailpointBoard&) = delete;
 
@@ -36,26 +37,19 @@ class FailpointBoard {
   // what is left of its terms. kClusterBusy when the file is full.
   std::optional<Error> arm(std::uint64_t id, const fault::Order& order);
   void disarm(std::uint64_t id);
-  // How often its point was passed since it was armed, and how often a term of it was performed.
-  struct Counts {
-    std::uint64_t hits = 0;
-    std::uint64_t performed = 0;
-  };
-  Counts counts(std::uint64_t id) const;
+  Counts counts(std::uint64_t id) const override;
 
   // ---- a node process ----
-  struct Drawn {
-    std::uint64_t id = 0;
-    fault::Term term;
-    Duration lease = 0;  // of the failpoint
-  };
   // Counts the passage and gives the terms that apply to it now. `random_below(n)` draws. After a
   // term for which `is_last` holds, later failpoints at this point keep their terms.
   std::vector<Drawn> pass(fault::PointId point,
                           const std::function<std::uint64_t(std::uint64_t)>& random_below,
                           const std::function<bool(const Drawn&)>& is_last = nullptr);
-  // Returns the oldest armed failpoint at this point that can return `word`, without passing it.
-  std::optional<Drawn> find_armed(fault::PointId point, std::string_view word) const;
+  std::vector<Drawn> take(fault::PointId point, const IsLast& is_last) override {
+    const auto always = [](std::uint64_t) { return std::uint64_t{0}; };
+    return pass(point, always, is_last);
+  }
+  std::optional<Drawn> find_armed(fault::PointId point, std::string_view word) const override;
 
   // ---- between the two ----
   // What a process does to itself at a point, and its launcher has to know: it was killed, and how

@@ -97,8 +97,8 @@ on a link has one of three classes: `heartbeat`, `control` (Raft messages, reque
   folder `disks` of the cluster's directory, and are discarded when the whole cluster is started again.
 * `disk-lie` and `disk-restore` are rejected if a majority of the nodes could miss the loss. If a node rejoins
   on the older database all the same, it keeps that database when the fault heals.
-* A `grey` node closes a client's connection without a response. It still serves `/v1/faults` and
-  `/v1/commands`, so that the fault can be healed. It also still receives the pages of a migration.
+* A `grey` node or one with `api-cut` closes a client's connection without a response. It still serves `/v1/faults` and
+  `/v1/commands`, so that the fault can be healed. A `grey` node also still receives the pages of a migration.
 * A fault that a node applies itself, such as `grey` or `link-flap`, ends there when the node's process dies.
 
 ## How network faults are applied

@@ -228,8 +228,7 @@ constexpr std::array kKinds = {
          "Limits the total bandwidth of one class of traffic over all connections on the link."},
     Kind{"link-reset", "network", Place::kLink, Effect::kReset, kOfClass, kByNode, Costs::kNothing,
          kStrikes, kNothingToUndo, "Resets the connections over the link once."},
-    Kind{"api-cut", "network", Place::kNode, Effect::kCutClients, kNone,
-         no("the fault could not be healed, because healing uses the API that it cuts"),
+    Kind{"api-cut", "network", Place::kNode, Effect::kCutClients, kNone, kByNode,
          Costs::kNothing, kLasts, "Clients can reach the node again.",
          "Makes the node's API unreachable for clients. The node still processes the requests that "
          "it has accepted."},
@@ -333,9 +332,7 @@ constexpr std::array kKinds = {
          kLasts,
          "Requests are handled normally again. A response that is already being delayed still "
          "waits for its full delay.",
-         "Rejects or delays requests for one operation of the HTTP API.",
-         no("simulated clients do not use the HTTP API, so only `answer migrate error=21502` "
-            "without a delay works")},
+         "Rejects or delays requests for one operation of the HTTP API."},
 };
 
 }  // namespace

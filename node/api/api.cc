@@ -88,6 +88,7 @@ Error not_now(Code code, const std::string& self) {
 Api::Handler Api::handler_of(std::string_view operation) {
   static const std::map<std::string_view, Handler> kHandlers = {
       {"getStatus", &Api::get_status},
+      {"getHealth", &Api::get_health},
       {"getQuorum", &Api::get_quorum},
       {"getEventLog", &Api::get_event_log},
       {"listVms", &Api::get_vms},
@@ -127,9 +128,9 @@ Api::Handler Api::handler_of(std::string_view operation) {
 }
 
 Api::Api(NodeService& node)
-    : node_(node), waiters_([this](Duration delay, std::function<void()> call) {
-        node_.call_after(delay, std::move(call));
-      }) {}
+    : node_(node),
+      waiters_(std::bind_front(&NodeService::call_after, &node)),
+      event_followers_(std::bind_front(&NodeService::call_after_real_time, &node)) {}
 
 void Api::handle(const HttpRequest& request, Respond respond) {
   auto target = parse_target(request.target);

@@ -46,8 +46,12 @@ class Api {
   void delegate(std::string_view operation, HttpHandler handler) {
     delegates_[operation] = std::move(handler);
   }
+  bool is_delegated(std::string_view operation) const { return delegates_.contains(operation); }
   // To be called when the node has applied something: long polls look again.
-  void state_changed() { waiters_.check(); }
+  void state_changed() {
+    waiters_.check();
+    event_followers_.check();
+  }
 
  private:
   struct Call {
@@ -107,6 +111,7 @@ class Api {
                      const model::Object& identity, const pb::Reply& reply);
 
   // Reads (api_reads.cc).
+  void get_health(const CallPtr& call);
   void get_quorum(const CallPtr& call);
   void get_status(const CallPtr& call);
   void get_vms(const CallPtr& call);
@@ -153,6 +158,7 @@ class Api {
   NodeService& node_;
   std::map<std::string_view, HttpHandler> delegates_;
   Waiters waiters_;
+  Waiters event_followers_;
   RequestCoalescer common_answers_;
   std::shared_ptr<const VmList> vm_list_;  // the newest, if it is short
   NodeMetrics metrics_;

@@ -1,5 +1,4 @@
 // The routes for placement policies, the cluster time that they use, and node maintenance.
-#include <chrono>
 
 #include <boost/json/array.hpp>
 #include <boost/json/object.hpp>
@@ -19,26 +18,25 @@ namespace {
 namespace json = boost::json;
 
 // The Unix time, plus the time by which clients have advanced the clock.
-std::int64_t wall_time(const ClusterState& state) {
-  const auto now = std::chrono::system_clock::now().time_since_epoch();
-  return std::chrono::duration_cast<std::chrono::nanoseconds>(now).count() +
-         state.cluster().passed_ns();
+std::int64_t wall_time(const NodeService& node) {
+  return node.wall_time() + node.state().cluster().passed_ns();
 }
 
-json::object clock(const ClusterState& state) {
-  return {{"time", rfc3339_utc(wall_time(state))},
-          {"advanced_ms", state.cluster().passed_ns() / kMillisecond}};
+json::object clock(const NodeService& node) {
+  return {{"time", rfc3339_utc(wall_time(node))},
+          {"advanced_ms", node.state().cluster().passed_ns() / kMillisecond}};
 }
 
 // Ranks the nodes for the trigger that the group is waiting on, or else for a failover.
-json::array rows_of(const ClusterState& state, const pb::Vm& group, const planner::Plan& plan) {
+json::array rows_of(const ClusterState& state, const pb::Vm& group, const planner::Plan& plan,
+                    std::int64_t now) {
   const pb::Trigger trigger =
       plan.waits.empty() ? pb::TRIGGER_FAILOVER : plan.waits.front().trigger;
   const planner::Way start = group.only_group() ? planner::Way::kOwnership : planner::Way::kStart;
   const planner::Way way = planner::kMoves.has(trigger)
                                ? planner::way_of(group, planner::usual_move(state, group))
                                : start;
-  const planner::Placement placement(state, state.policy_time(), wall_time(state));
+  const planner::Placement placement(state, state.policy_time(), now);
   planner::Demand demand = placement.demand(group, trigger, way);
   demand.leaves_owner = false;
   json::array rows;
@@ -67,27 +65,26 @@ void Api::get_placement(const CallPtr& call) {
     if (vm == nullptr) return refuse(call, no_such_vm(name));
     const pb::Node* const owner = state.node(vm->owner());
     const planner::Plan plan =
-        planner::Explainer(state, {state.policy_time(), wall_time(state)}).plan_for(*vm);
+        planner::Explainer(state, {state.policy_time(), wall_time(node_)}).plan_for(*vm);
     const std::string planned = planner::describe(plan, *vm, state.names());
     answer(call, json::object{
                      {"vm", name},
                      {"owner_node", owner == nullptr ? json::value(nullptr) : text(owner->name())},
                      {"plan", planned.empty() ? json::value(nullptr) : text(planned)},
-                     {"nodes", rows_of(state, *vm, plan)}});
+                     {"nodes", rows_of(state, *vm, plan, wall_time(node_))}});
   });
 }
 
 void Api::get_time(const CallPtr& call) {
   Arguments none = Arguments::of_query(call->query);
   if (!accepts(call, none)) return;
-  after_read(call, [this, call] { answer(call, clock(node_.state())); });
+  after_read(call, [this, call] { answer(call, clock(node_)); });
 }
 
 void Api::advance_time(const CallPtr& call) {
   std::optional<pb::Request> request = asked(call, "time advance");
   if (!request) return;
-  ask(call, std::move(*request),
-      [this, call](const pb::Reply&) { answer(call, clock(node_.state())); });
+  ask(call, std::move(*request), [this, call](const pb::Reply&) { answer(call, clock(node_)); });
 }
 
 }  // namespace failsim::node

@@ -55,6 +55,11 @@ void Api::get_status(const CallPtr& call) {
 }
 
 // As this node sees it, also without a quorum.
+void Api::get_health(const CallPtr& call) {
+  Arguments none = Arguments::of_query(call->query);
+  if (accepts(call, none)) answer(call, boost::json::object{{"quorum", node_.has_quorum()}});
+}
+
 void Api::get_quorum(const CallPtr& call) {
   Arguments none = Arguments::of_query(call->query);
   if (!accepts(call, none)) return;
@@ -101,7 +106,7 @@ void Api::get_metrics(const CallPtr& call) {
           add_model_metrics({.state = state, .live = &*live, .clock_ns = now}, out);
           add_vm_counts(state, out);
         }
-        add_windows_metrics(state, self, live.has_value(), out);
+        add_windows_metrics(state, self, live.has_value(), now, out);
         return HttpResponse{200, out.text(), kMetricsContentType};
       });
     };
@@ -157,8 +162,8 @@ void Api::get_events(const CallPtr& call) {
         return events_after(state, since, limit);
       });
     };
-    waiters_.wait(static_cast<Duration>(wait_ms) * kMillisecond, attempt, write,
-                  call->request.asker);
+    event_followers_.wait(static_cast<Duration>(wait_ms) * kMillisecond, attempt, write,
+                          call->request.asker);
   });
 }
 

@@ -177,7 +177,8 @@ json::object openapi_document() {
        json::object{
            {"title", "failsim"},
            {"version", FAILSIM_VERSION},
-           {"description", "A node of a failover cluster. Every node accepts every request."},
+           {"description",
+            "A failover cluster. Its control endpoint and every node accept every request."},
            {"license", json::object{{"name", "Apache-2.0"}, {"identifier", "Apache-2.0"}}}}},
       {"servers", json::array{json::object{{"url", "/"}}}},
       {"security", json::array{json::object{{"token", json::array()}}}},

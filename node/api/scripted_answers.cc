@@ -1,7 +1,5 @@
 #include "node/api/scripted_answers.h"
 
-#include <algorithm>
-#include <iterator>
 #include <optional>
 #include <utility>
 
@@ -10,6 +8,7 @@
 #include "cluster/fault/answer.h"
 #include "cluster/migration/progress.h"
 #include "cluster/state/vm_row.h"
+#include "node/api/answer_faults.h"
 #include "node/api/arguments.h"
 #include "node/api/governing_route.h"
 #include "node/api/service.h"
@@ -18,39 +17,6 @@
 
 namespace failsim::node {
 namespace {
-
-struct Scripted {
-  std::optional<Error> error;  // of the oldest fault that has one
-  Duration delay = 0;          // the longest
-};
-
-// A move that is not a live migration never reaches the point `prepared`, so its request passes
-// that point instead, and is rejected.
-Scripted scripted_for(const HttpRequest& request, FailpointBoard& board, bool passes_prepared) {
-  Scripted scripted;
-  const HttpRoute* const route = governing_route(request.method, request.target, request.body);
-  const auto operation = route == nullptr ? std::nullopt : scriptable_number(route->operation);
-  if (!operation) return scripted;
-  const auto no_dice = [](std::uint64_t) { return std::uint64_t{0}; };
-  // A request gets one error, so the next fault with an error waits for the next request.
-  const auto refuses = [route](const FailpointBoard::Drawn& drawn) {
-    return drawn.term.action != fault::Term::Action::kOff &&
-           fault::scripted_error(drawn.term, route->operation, drawn.id).has_value();
-  };
-  auto all_drawn = board.pass(fault::point_of_operation(*operation), no_dice, refuses);
-  if (passes_prepared && std::ranges::none_of(all_drawn, refuses)) {
-    std::ranges::copy(board.pass(*fault::find_point(fault::kFailPoint), no_dice, refuses),
-                      std::back_inserter(all_drawn));
-  }
-  for (const auto& drawn : all_drawn) {
-    if (drawn.term.action == fault::Term::Action::kOff) continue;
-    log(Level::kInfo, "answer: fault " + std::to_string(drawn.id) + " scripts that of " +
-                          std::string(route->operation));
-    scripted.delay = std::max(scripted.delay, drawn.lease);
-    scripted.error = fault::scripted_error(drawn.term, route->operation, drawn.id);
-  }
-  return scripted;
-}
 
 // A request to migrate that was accepted, and whose response waits for the end of the Setup phase.
 struct HeldMigration {
@@ -81,15 +47,15 @@ struct HeldMigration {
 
   HttpHandler serve;
   std::function<void(Duration, std::function<void()>)> call_after;
-  FailpointBoard::Drawn armed;
+  ArmedPoints::Drawn armed;
   Respond respond;
   HttpResponse accepted = {};
   std::uint64_t task = 0;
 };
 
 // Returns the fault that may fail the migration which this request begins.
-std::optional<FailpointBoard::Drawn> scripted_failure_of(const HttpRequest& request,
-                                                         const FailpointBoard& board) {
+std::optional<ArmedPoints::Drawn> scripted_failure_of(const HttpRequest& request,
+                                                      const ArmedPoints& board) {
   static const fault::PointId kPoint = *fault::find_point(fault::kFailPoint);
   auto armed = board.find_armed(kPoint, fault::kScriptedFailWord);
   const HttpRoute* const route = armed ? find_route(request.method, request.target) : nullptr;
@@ -105,13 +71,18 @@ bool asks_for_live_migration(const HttpRequest& request, const ClusterState& sta
 
 }  // namespace
 
-HttpHandler with_scripted_answers(HttpHandler serve, FailpointBoard& board, NodeService& node) {
+HttpHandler with_scripted_answers(HttpHandler serve, ArmedPoints& board, NodeService& node) {
   const auto call_after = std::bind_front(&NodeService::call_after, &node);
   return [serve = std::move(serve), &board, &node, call_after](const HttpRequest& request,
                                                                Respond respond) {
     const auto armed = scripted_failure_of(request, board);
     const bool is_live = armed && asks_for_live_migration(request, node.state());
-    const Scripted scripted = scripted_for(request, board, armed && !is_live);
+    const HttpRoute* const route = governing_route(request.method, request.target, request.body);
+    const ScriptedAnswer scripted = take_scripted_answer(route, board, armed && !is_live);
+    for (const std::uint64_t fault : scripted.faults) {
+      log(Level::kInfo, "answer: fault " + std::to_string(fault) + " scripts that of " +
+                            std::string(route->operation));
+    }
     if (scripted.delay > 0) {
       respond = [call_after, delay = scripted.delay, late = std::move(respond)](HttpResponse made) {
         call_after(delay, [late, answer = std::move(made)] { late(answer); });

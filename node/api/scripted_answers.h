@@ -2,8 +2,8 @@
 // the fault names.
 #pragma once
 
+#include "cluster/fault/armed_points.h"
 #include "node/http/server.h"
-#include "storage/failpoint_board.h"
 
 namespace failsim::node {
 
@@ -11,6 +11,6 @@ class NodeService;
 
 // `board` and `node` must outlive the handler. A rejected request does not reach `serve`. A delayed
 // request reaches it immediately, and only the response is delayed.
-HttpHandler with_scripted_answers(HttpHandler serve, FailpointBoard& board, NodeService& node);
+HttpHandler with_scripted_answers(HttpHandler serve, ArmedPoints& board, NodeService& node);
 
 }  // namespace failsim::node

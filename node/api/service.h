@@ -81,6 +81,11 @@ class NodeService {
 
   virtual void process_died(const ProcessDied& event) = 0;
   virtual void call_after(Duration delay, std::function<void()> call) = 0;
+  // The same for what only observes the cluster, and so must neither follow a virtual clock that
+  // skips ahead nor wait for one that is paused.
+  virtual void call_after_real_time(Duration delay, std::function<void()> call) {
+    call_after(delay, std::move(call));
+  }
   // Null unless the process was started with --faults.
   virtual FaultDesk* fault_desk() = 0;
 };

@@ -53,10 +53,10 @@ void collect_shared_volumes(const ClusterState& state, Exposition& out) {
 
 // Processor time is not simulated, so all cores are idle. These series give panels something to
 // show.
-void collect_processors(const ClusterState& state, const pb::Node& host, Exposition& out) {
-  const auto now = std::chrono::system_clock::now().time_since_epoch();
+void collect_processors(const ClusterState& state, const pb::Node& host, std::int64_t now,
+                        Exposition& out) {
   const auto seconds = std::chrono::floor<std::chrono::seconds>(
-      now - std::chrono::nanoseconds(host.booted_wall_ns()));
+      std::chrono::nanoseconds(now - host.booted_wall_ns()));
   const std::int64_t idle =
       host.booted_wall_ns() == 0 ? 0 : std::max<std::int64_t>(seconds.count(), 0);
   const std::uint64_t cores = parse_count(model::kLogicalProcessors, 1, 2048).value();
@@ -87,7 +87,8 @@ void collect_processors(const ClusterState& state, const pb::Node& host, Exposit
 
 }  // namespace
 
-void add_windows_metrics(const ClusterState& state, NodeId self, bool has_quorum, Exposition& out) {
+void add_windows_metrics(const ClusterState& state, NodeId self, bool has_quorum,
+                         std::int64_t wall_time_ns, Exposition& out) {
   for (const char* collector : {"hyperv", "mscluster"}) {
     out.add("windows_exporter_collector_success", "0 without a quorum.",
             labels({{"collector", collector}}), has_quorum);
@@ -102,7 +103,7 @@ void add_windows_metrics(const ClusterState& state, NodeId self, bool has_quorum
   const pb::Node* host = state.node(self);
   if (host == nullptr) return;
   collect_hyperv(state, *host, out);
-  collect_processors(state, *host, out);
+  collect_processors(state, *host, wall_time_ns, out);
 }
 
 }  // namespace failsim::node

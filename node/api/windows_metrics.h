@@ -9,6 +9,7 @@
 namespace failsim::node {
 
 // Without a quorum the collectors fail, and the cluster service counts as stopped.
-void add_windows_metrics(const ClusterState& state, NodeId self, bool has_quorum, Exposition& out);
+void add_windows_metrics(const ClusterState& state, NodeId self, bool has_quorum,
+                         std::int64_t wall_time_ns, Exposition& out);
 
 }  // namespace failsim::node

@@ -36,10 +36,7 @@ std::string_view name(Level level) {
 
 void write_line(Level level, std::string_view text) {
   const auto now = std::chrono::system_clock::now().time_since_epoch();
-  std::string line = rfc3339_utc(std::chrono::duration_cast<std::chrono::nanoseconds>(now).count());
-  line += name(level);
-  line += as_one_line(text);
-  line += '\n';
+  const std::string line = log_line(std::chrono::nanoseconds(now).count(), level, text);
   // A log nobody takes any more must not end the node.
   [[maybe_unused]] const auto written = ::write(STDERR_FILENO, line.data(), line.size());
 }
@@ -64,6 +61,10 @@ void cut_if_full() {
 }
 
 }  // namespace
+
+std::string log_line(std::int64_t unix_time_ns, Level level, std::string_view text) {
+  return rfc3339_utc(unix_time_ns).append(name(level)) + as_one_line(text) + '\n';
+}
 
 void log(Level level, std::string_view text) {
   if (kEverything - static_cast<std::uint32_t>(level) > log_level) return;

@@ -15,11 +15,6 @@ namespace {
 // Beyond this number, the oldest held message is lost, as on a connection that breaks.
 constexpr std::size_t kMostHeldMessages = 10'000;
 
-// The dashboard heals a fault by running a command, which is a client of the whole cluster.
-bool can_heal_faults(const HttpRequest& request) {
-  return request.target.starts_with("/v1/faults") || request.target == "/v1/commands";
-}
-
 }  // namespace
 
 NodeFaults::NodeFaults(boost::asio::io_context& io, Switchboard& switchboard, FailpointBoard& board,
@@ -65,7 +60,7 @@ void NodeFaults::enter(PeerLinksConfig& links) {
 
 void NodeFaults::enter(HttpHandler& handler) {
   handler = [this, serve = std::move(handler)](const HttpRequest& request, Respond respond) {
-    if (switchboard_.is_grey() && !can_heal_faults(request)) return respond(no_response());
+    if (switchboard_.cuts_off_clients() && !can_heal_faults(request)) return respond(no_response());
     serve(request, std::move(respond));
   };
 }

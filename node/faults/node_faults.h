@@ -33,6 +33,12 @@
 
 namespace failsim::node {
 
+// Returns true for the requests that a node serves even while a fault cuts off its clients.
+// The dashboard heals a fault by running a command, which is a client of the whole cluster.
+inline bool can_heal_faults(const HttpRequest& request) {
+  return request.target.starts_with("/v1/faults") || request.target == "/v1/commands";
+}
+
 class NodeFaults {
  public:
   struct Config {

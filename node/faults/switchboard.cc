@@ -353,6 +353,11 @@ bool Switchboard::is_grey() const {
   return find(Effect::kGrey) != nullptr;
 }
 
+bool Switchboard::cuts_off_clients() const {
+  const std::lock_guard lock(mutex_);
+  return find(Effect::kGrey) != nullptr || find(Effect::kCutClients) != nullptr;
+}
+
 bool Switchboard::speaks_another_version() const {
   const std::lock_guard lock(mutex_);
   return find(Effect::kOtherVersion) != nullptr;

@@ -124,6 +124,7 @@ class Switchboard {
   Duration timer_lateness() const;
   Duration stop_delay() const;
   bool is_grey() const;
+  bool cuts_off_clients() const;
   bool speaks_another_version() const;
   std::int64_t clock_drift_ppm() const;
   std::uint64_t memory_pressure_bytes() const;

@@ -15,8 +15,10 @@ add_custom_command(
 add_library(dashboard STATIC
   ${embedded}
   commands.cc
+  control_routes.cc
   dashboard.cc
   feed.cc
+  own_faults.cc
   process_backend.cc
   stream_view.cc
   tickets.cc)

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cerrno>
 #include <csignal>
+#include <filesystem>
 #include <map>
 #include <thread>
 
@@ -19,7 +20,6 @@
 namespace failsim::node {
 namespace {
 
-constexpr int kMostCommands = 8;
 constexpr Duration kLongestCommand = 120 * kSecond;
 constexpr Duration kLookForEnd = 10 * kMillisecond;
 
@@ -53,22 +53,38 @@ Printed printed_of(const Error& error) {
   return {exit_code(error.code), "", error.message + " " + error.next};
 }
 
+// Beside failsim-node where it was built; in bin/ where that is installed in libexec/failsim/.
+std::string command_line_program() {
+  namespace fs = std::filesystem;
+  std::error_code unknown;  // then no command starts, and each says so
+  const fs::path folder = fs::read_symlink("/proc/self/exe", unknown).parent_path();
+  return fs::exists(folder / "failsim", unknown) ? folder / "failsim"
+                                                 : folder / "../../bin/failsim";
+}
+
 struct Commands::Child {
+  // A simulated node can end before its command, while this process goes on.
+  ~Child() {
+    if (pid != 0) std::thread(::waitpid, pid, nullptr, 0).detach();
+  }
+
   // Files and no pipes: it writes on when this process is gone.
   FileDescriptor output{::memfd_create("output", MFD_CLOEXEC)};
   FileDescriptor messages{::memfd_create("messages", MFD_CLOEXEC)};
   pid_t pid = 0;
   Duration waited = 0;
   Done done;
+  std::shared_ptr<const Asker> client;
 };
 
-void Commands::run(const Words& words, Done done) {
-  if (running_ >= kMostCommands) {
-    return done(printed_of({Code::kClusterBusy, "Too many commands are running on this node.",
+void Commands::run(const Words& words, Done done, std::shared_ptr<const Asker> client) {
+  if (running_ >= config_.most_at_once) {
+    return done(printed_of({Code::kClusterBusy, "Too many commands are running at this address.",
                             "Try again when a command has finished."}));
   }
   const auto child = std::make_shared<Child>();
   child->done = std::move(done);
+  child->client = std::move(client);
   int failure = 0;
   // A network namespace is entered by a thread, for good.
   std::thread([&] { failure = spawn(words, *child); }).join();
@@ -100,7 +116,10 @@ int Commands::spawn(const Words& words, Child& child) const {
   ::posix_spawn_file_actions_addclosefrom_np(&files, STDERR_FILENO + 1);
   posix_spawnattr_t attributes;
   ::posix_spawnattr_init(&attributes);
-  ::posix_spawnattr_setflags(&attributes, POSIX_SPAWN_SETSID);
+  sigset_t none;
+  ::sigemptyset(&none);
+  ::posix_spawnattr_setsigmask(&attributes, &none);
+  ::posix_spawnattr_setflags(&attributes, POSIX_SPAWN_SETSID | POSIX_SPAWN_SETSIGMASK);
   const int failure = ::posix_spawn(&child.pid, config_.program.c_str(), &files, &attributes,
                                     arguments.data(), environ);
   ::posix_spawnattr_destroy(&attributes);
@@ -113,10 +132,12 @@ void Commands::await(const std::shared_ptr<Child>& child) {
   const pid_t ended = ::waitpid(child->pid, &status, WNOHANG);
   if (ended == 0) {
     child->waited += kLookForEnd;
-    if (child->waited >= kLongestCommand) ::kill(child->pid, SIGKILL);
+    if (child->client ? child->client->is_gone : child->waited >= kLongestCommand)
+      ::kill(child->pid, SIGKILL);
     return config_.call_after(kLookForEnd, [this, child] { await(child); });
   }
   --running_;
+  child->pid = 0;
   if (ended < 0) return child->done(printed_of(system_error("wait for", config_.program)));
   if (!WIFEXITED(status)) {
     return child->done(printed_of({Code::kOperationAborted, "The command did not finish.",

@@ -5,6 +5,7 @@
 #include "node/api/routes.h"
 #include "node/http/error_json.h"
 #include "node/http/web_socket.h"
+#include "node/page/control_routes.h"
 #include "node/page/files.h"
 
 namespace failsim::node {
@@ -146,23 +147,11 @@ void Dashboard::redeem_ticket(const HttpRequest& request, const Respond& respond
 }
 
 void Dashboard::run_command(const HttpRequest& request, const Respond& respond) {
-  Arguments arguments = Arguments::of_body(request.body);
-  const Words words = arguments.required_texts("words");
-  if (const auto error = arguments.finish()) return respond(response_of(*error));
-  const auto effect = effect_of(words);
-  const bool is_allowed =
-      effect &&
-      (effect == CommandEffect::kReads ||
-       backend_.describe()[effect == CommandEffect::kAsks ? "may_ask" : "may_break"] == true);
-  if (!is_allowed) {
-    return respond(response_of({Code::kAccessDenied, "This command cannot be run over HTTP here.",
-                                "For the commands that can, see: failsim help --markdown http"}));
-  }
-  backend_.run(words, [respond](const Printed& printed) {
-    respond({200, json::serialize(json::object{{"exit", printed.exit},
-                                               {"output", printed.output},
-                                               {"messages", printed.messages}})});
-  });
+  const json::object stage = backend_.describe();
+  const CommandEffect most = stage.at("may_break") == true ? CommandEffect::kBreaks
+                             : stage.at("may_ask") == true ? CommandEffect::kAsks
+                                                           : CommandEffect::kReads;
+  serve_command(request, respond, most, std::bind_front(&DashboardBackend::run, &backend_));
 }
 
 void Dashboard::get_scenario(const HttpRequest& request, const Respond& respond) {

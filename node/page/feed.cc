@@ -54,7 +54,7 @@ void Feed::close_all() {
 void Feed::tell_later() {
   const Duration usual = kRoundPause + kPauseForReader * static_cast<Duration>(readers_.size());
   const Duration to_heartbeat = std::chrono::nanoseconds(heartbeat_at_ - Clock::now()).count();
-  node_.call_after(std::clamp(to_heartbeat, kRoundPause, usual), [this] { tell_all(); });
+  node_.call_after_real_time(std::clamp(to_heartbeat, kRoundPause, usual), [this] { tell_all(); });
 }
 
 void Feed::tell_all() {

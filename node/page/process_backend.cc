@@ -6,7 +6,6 @@
 #include <sstream>
 
 #include <boost/json/parse.hpp>
-#include <unistd.h>
 
 #include "node/base/log.h"
 #include "node/page/stream_view.h"
@@ -20,22 +19,6 @@ namespace fs = std::filesystem;
 constexpr std::chrono::seconds kListFaultsEvery{1};
 constexpr std::chrono::seconds kListFaultsInCalmEvery{30};  // each list costs a process
 
-// Beside failsim-node where it was built; in bin/ where that is installed in libexec/failsim/.
-std::string command_line_program() {
-  std::error_code unknown;  // then no command starts, and each says so
-  const fs::path folder = fs::read_symlink("/proc/self/exe", unknown).parent_path();
-  return fs::exists(folder / "failsim", unknown) ? folder / "failsim"
-                                                 : folder / "../../bin/failsim";
-}
-
-// With `up --netns` the interfaces of the nodes are reached from where the launcher is.
-std::string network_of_launcher() {
-  const std::string file = "/proc/" + std::to_string(::getppid()) + "/ns/net";
-  std::error_code not_ours;
-  const fs::path theirs = fs::read_symlink(file, not_ours);
-  return not_ours || theirs == fs::read_symlink("/proc/self/ns/net", not_ours) ? "" : file;
-}
-
 // What `scenario record` had to leave out, or found in its trial run, as comments of YAML.
 std::string remarks_in(const std::string& messages) {
   std::string comments;
@@ -48,26 +31,23 @@ std::string remarks_in(const std::string& messages) {
 
 }  // namespace
 
-ProcessBackend::ProcessBackend(NodeService& node, std::string node_directory)
+ProcessBackend::ProcessBackend(NodeService& node, const ControlConfig& config)
     : node_(node),
-      node_directory_(std::move(node_directory)),
-      commands_({command_line_program(), directory_above(node_directory_), network_of_launcher(),
-                 std::bind_front(&NodeService::call_after, &node)}) {}
-
-std::int64_t ProcessBackend::wall_time_ns() const {
-  return std::chrono::nanoseconds(std::chrono::system_clock::now().time_since_epoch()).count();
-}
+      node_directory_(config.commands.directory + "/" + node_name(node.self())),
+      may_break_(config.may_break),
+      is_virtual_(config.is_virtual),
+      commands_(config.commands) {}
 
 boost::json::object ProcessBackend::describe() const {
-  return {{"world", "processes"},
+  return {{"world", is_virtual_ ? "virtual" : "processes"},
           {"may_ask", true},
-          {"may_break", node_.fault_desk() != nullptr},
+          {"may_break", may_break_},
           {"note", faults_error_}};
 }
 
 // Events tell of faults only once a quorum has heard of them, so their performers are asked.
 boost::json::value ProcessBackend::faults() {
-  if (node_.fault_desk() == nullptr) return boost::json::array();
+  if (!may_break_) return boost::json::array();
   const auto now = Clock::now();
   if (now - std::exchange(asked_at_, now) > kListFaultsEvery) faults_ = nullptr;
   if (has_news_of_faults()) listed_at_ = {};

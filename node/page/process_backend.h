@@ -1,5 +1,5 @@
-// The dashboard backend for a cluster of real processes. It performs actions by running the failsim
-// command that is installed beside the node.
+// The dashboard backend for a cluster that `failsim up` has started. It performs actions by running
+// the failsim command that is installed beside the node.
 #pragma once
 
 #include <chrono>
@@ -8,14 +8,15 @@
 
 #include "node/api/service.h"
 #include "node/page/backend.h"
+#include "node/page/control_routes.h"
 
 namespace failsim::node {
 
 class ProcessBackend final : public DashboardBackend {
  public:
-  ProcessBackend(NodeService& node, std::string node_directory);
+  ProcessBackend(NodeService& node, const ControlConfig& config);
 
-  std::int64_t wall_time_ns() const override;
+  std::int64_t wall_time_ns() const override { return node_.wall_time(); }
   boost::json::object describe() const override;
   boost::json::value faults() override;
   void run(const Words& words, Commands::Done done) override;
@@ -29,6 +30,8 @@ class ProcessBackend final : public DashboardBackend {
 
   NodeService& node_;
   const std::string node_directory_;
+  const bool may_break_;
+  const bool is_virtual_;
   Commands commands_;
   boost::json::value faults_;  // null: not known
   std::string faults_error_;   // why not

@@ -13,7 +13,6 @@
 #include <boost/asio/ip/address.hpp>
 #include <boost/asio/post.hpp>
 #include <boost/asio/signal_set.hpp>
-#include <boost/asio/steady_timer.hpp>
 #include <signal.h>
 #include <unistd.h>
 
@@ -27,12 +26,14 @@
 #include "node/base/boottime.h"
 #include "node/base/endings.h"
 #include "node/base/log.h"
+#include "node/base/timer.h"
 #include "node/faults/node_faults.h"
 #include "node/http/server.h"
 #include "node/hypervisor/hypervisor.h"
 #include "node/hypervisor/threads.h"
 #include "node/loop/member_loop.h"
 #include "node/page/dashboard.h"
+#include "node/page/own_faults.h"
 #include "node/page/process_backend.h"
 #include "node/runtime/initial_heartbeats.h"
 #include "node/runtime/live_queries.h"
@@ -78,6 +79,15 @@ pb::Bootstrap settled(pb::Bootstrap bootstrap, const std::string& subnet) {
 Duration heartbeats_rest(const ClusterState& state) {
   constexpr std::size_t kLarge = 16;  // nodes
   return state.nodes().size() < kLarge ? 0 : std::min(state.heartbeat_interval(), kSecond) / 4;
+}
+
+// With `up --netns` the interfaces of the nodes are reached from where the launcher is.
+std::string network_of_launcher() {
+  namespace fs = std::filesystem;
+  const std::string file = "/proc/" + std::to_string(::getppid()) + "/ns/net";
+  std::error_code not_ours;
+  const fs::path theirs = fs::read_symlink(file, not_ours);
+  return not_ours || theirs == fs::read_symlink("/proc/self/ns/net", not_ours) ? "" : file;
 }
 
 void mask_leaving(int how) {
@@ -399,7 +409,10 @@ std::optional<Error> Runtime::open_hypervisor() {
 
 std::optional<Error> Runtime::open_api() {
   api_ = std::make_unique<Api>(*this);
-  backend_ = std::make_unique<ProcessBackend>(*this, config_.directory);
+  const ControlConfig control{{command_line_program(), directory_above(config_.directory),
+                               network_of_launcher(), std::bind_front(&Runtime::call_after, this)},
+                              faults_ != nullptr};
+  backend_ = std::make_unique<ProcessBackend>(*this, control);
   dashboard_ = std::make_unique<Dashboard>(*api_, *this, *backend_, config_.secret);
   HttpServerConfig config;
   config.admits = std::bind_front(&Dashboard::admits, dashboard_.get());
@@ -411,6 +424,7 @@ std::optional<Error> Runtime::open_api() {
   HttpHandler handler = [this](const HttpRequest& request, Respond respond) {
     dashboard_->handle(request, std::move(respond));
   };
+  handler = with_own_faults(handler, with_control_routes(handler, control));
   if (faults_ != nullptr) {
     handler = with_scripted_answers(std::move(handler), *config_.failpoints, *this);
   }
@@ -455,11 +469,7 @@ int Runtime::run() {
 }
 
 void Runtime::call_after(Duration delay, std::function<void()> call) {
-  const auto timer = std::make_shared<boost::asio::steady_timer>(io_);
-  timer->expires_after(std::chrono::nanoseconds(delay));
-  timer->async_wait([timer, call = std::move(call)](const error_code& canceled) {
-    if (!canceled) call();
-  });
+  node::call_after(io_, delay, std::move(call));
 }
 
 void Runtime::send(const pb::PeerMessage& message) {

@@ -43,7 +43,7 @@ layers=(
   'tools/check: tools/check/ tools/base/markup.h cluster/'
   'tools/check/invariants: tools/check/invariants/ cluster/'
   'node/model: node/model/ cluster/'
-  'tools/backend/simulation: tools/backend/simulation/ tools/backend/prepared_state.h tools/check/ storage/ cluster/'
+  'tools/backend/simulation: tools/backend/simulation/ tools/backend/prepared_state.h node/api/answer_faults.h tools/check/ storage/ cluster/'
 )
 
 # order TOP FOLDER...: each folder of TOP may include itself, the folders before it, and $below.

@@ -27,6 +27,8 @@ namespace {
     if (place.listener != kInheritedListener) ::dup2(place.listener, kInheritedListener);
     ::fcntl(kInheritedListener, F_SETFD, 0);
   }
+  // Asio does not open its sockets with close-on-exec.
+  ::closefrom(place.listener >= 0 ? kInheritedListener + 1 : kInheritedListener);
   sigset_t none;
   sigemptyset(&none);
   ::sigprocmask(SIG_SETMASK, &none, nullptr);

@@ -56,6 +56,7 @@ add_library(failsim_cli STATIC
   commands/status_verbs.cc
   commands/sweep_verbs.cc
   commands/task_verbs.cc
+  commands/time_verbs.cc
   commands/upgrade_verbs.cc
   commands/vm_verbs.cc
   commands/volume_verbs.cc
@@ -79,7 +80,7 @@ add_custom_target(build_commit
 target_sources(failsim_cli PRIVATE ${commit})
 set_source_files_properties(${commit} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)  # it changes with every commit
 target_link_libraries(failsim_cli
-  PUBLIC process_stage report matrix explore whatif watch sweep http_routes CLI11::CLI11)
+  PUBLIC process_stage report matrix explore whatif watch sweep virtual_backend http_routes CLI11::CLI11)
 
 add_executable(failsim main.cc)
 target_link_libraries(failsim PRIVATE allocator failsim_cli)

@@ -276,7 +276,10 @@ GlobalOptions CommandLine::globals() const {
   options.cluster = cluster_;
   const char* from_environment = std::getenv("FAILSIM_CLUSTER");
   if (directory_.empty() && cluster_.empty() && from_environment != nullptr) {
-    options.cluster = from_environment;
+    // The name of a cluster has no slash, and does not begin with a dot.
+    const std::string chosen = from_environment;
+    const bool is_directory = chosen.find('/') != std::string::npos || chosen.starts_with('.');
+    (is_directory ? options.directory : options.cluster) = chosen;
   }
   if (root_.get_option("--dir")->count() > 0 && directory_.empty()) {
     fail_usage("--dir is empty.", "Name the directory of a cluster.");

@@ -7,6 +7,7 @@
 #include "tools/backend/client/nodes.h"
 #include "tools/backend/cluster_file/import.h"
 #include "tools/backend/cluster_file/keys.h"
+#include "tools/cli/launch_options.h"
 
 namespace failsim::cli {
 namespace {
@@ -50,6 +51,7 @@ void show_imported(Context& context, const whatif::ClusterFile& file,
   context.output().table({"NAME", "IN THE FILE", "MEMORY", "GROUPS"}, rows);
   context.output().message("Cluster " + description.name + " is ready in " +
                            directory.path().string() + ".");
+  if (description.is_virtual) context.output().message(kVirtualClusterNote);
   for (const NodeId id : file.down_nodes) {
     const std::string node = description.names.node(id);
     std::string message = node + " is Down in the file, but only paused here. To stop it, run ";

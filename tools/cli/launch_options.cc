@@ -7,6 +7,7 @@
 #include "cluster/property/profile.h"
 #include "cluster/state/node_names.h"
 #include "tools/backend/processes/gateway.h"
+#include "tools/backend/virtual/virtual_backend.h"
 
 namespace failsim::cli {
 namespace {
@@ -76,6 +77,27 @@ std::uint32_t count_or_names(const Arguments& arguments, const std::string& opti
   return static_cast<std::uint32_t>(list.size());
 }
 
+void choose_backend(const Arguments& arguments, LaunchOptions& options) {
+  const std::optional<ClusterDescription> found = options.directory.description();
+  if (found && found->is_virtual) options.fresh = true;  // It has kept nothing.
+  if (!arguments.given("--on") || arguments.text("--on") == "processes") return;
+  if (arguments.text("--on") != "virtual") {
+    fail_usage("--on cannot be \"" + shortened(arguments.text("--on")) + "\".",
+               "Give virtual or processes.");
+  }
+  const std::string next = "Leave out one of the two options.";
+  if (options.netns) {
+    fail_usage("--netns cannot be combined with --on virtual: a simulation sends no packets.",
+               next);
+  }
+  if (options.record_limit_bytes.value_or(0) != 0) {
+    fail_usage("--record cannot be combined with --on virtual: only real processes are recorded.",
+               "'failsim scenario record' works without it.");
+  }
+  options.birth.is_virtual = true;
+  options.make_backend = virtual_backend_factory();
+}
+
 }  // namespace
 
 LaunchOptions launch_options(const Context& context, const Arguments& arguments) {
@@ -130,6 +152,7 @@ LaunchOptions launch_options(const Context& context, const Arguments& arguments)
   options.winrm = winrm_asked(arguments);
   options.strict = arguments.flag("--strict");
   options.ready_file = ready_file_asked(arguments);
+  choose_backend(arguments, options);
   return options;
 }
 
@@ -146,6 +169,11 @@ std::vector<Argument> up_arguments() {
           "--import", "FILE",
           "Create the cluster from a cluster file, such as one written by `failsim export`, or "
           "from CSV files; repeat the option for each (see docs/how-to/whatif.md)"),
+      option(
+          "--on", "BACKEND",
+          "`processes` runs real processes. `virtual` simulates the whole cluster in one process, "
+          "skips time while a client waits, and keeps nothing after `down`",
+          "processes"),
       flag("--detach",
            "Run in the background; return when every node is Up and a leader is elected"),
       option("--ready-file", "FILE",

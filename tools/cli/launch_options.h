@@ -8,6 +8,10 @@
 
 namespace failsim::cli {
 
+inline constexpr const char* kVirtualClusterNote =
+    "This cluster is virtual: time skips ahead while a client waits, and it keeps nothing after "
+    "'failsim down'.";
+
 std::vector<Argument> up_arguments();
 
 // Throws a usage error if an option is invalid. A command may declare only some of the options.

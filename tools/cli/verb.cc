@@ -256,6 +256,7 @@ const std::vector<Verb>& all_verbs() {
     append(verbs, migrate_verbs());
     append(verbs, property_verbs());
     append(verbs, group_verbs());
+    append(verbs, time_verbs());
     append(verbs, policy_verbs());
     append(verbs, quorum_verbs());
     append(verbs, network_verbs());

@@ -140,6 +140,7 @@ std::vector<Verb> volume_verbs();
 std::vector<Verb> migrate_verbs();
 std::vector<Verb> property_verbs();
 std::vector<Verb> policy_verbs();
+std::vector<Verb> time_verbs();
 std::vector<Verb> quorum_verbs();
 std::vector<Verb> network_verbs();
 std::vector<Verb> upgrade_verbs();

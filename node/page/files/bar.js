@@ -54,7 +54,7 @@ export function showBar() {
           stage.may_break && faults > 0 && button('Heal all', () => run('fault', 'heal', '--all'), {key: 'heal'}),
           stage.may_break && button('Break something', () => openFaultPicker(), {class: 'bad'}),
           stage.may_ask && button('New VM', openNewVm, {class: 'main'})));
-  if (stage.world !== 'processes') showPlayback();
+  if (stage.speed_percent !== undefined) showPlayback();
 }
 
 function showPlayback() {
@@ -79,7 +79,7 @@ function showPlayback() {
 
 export function showNotices() {
   const {quorum, stage} = state.cluster;
-  const isAlone = stage?.world === 'processes' && !quorum.quorum;
+  const isAlone = stage && stage.speed_percent === undefined && !quorum.quorum;
   document.body.classList.toggle('stale', state.trouble !== '');
   document.body.classList.toggle('unsure', stage !== undefined && !isCurrent());
   show(byId('notices'),

@@ -56,7 +56,7 @@ export async function goTo(name, notice) {
 
 function renewTickets() {
   const wanted = [Math.floor(Date.now() / TICKETS_EVERY_MS), ...allNodes().map((node) => node.incarnation)].join();
-  if (wanted === ticketsFor || state.cluster.stage.world !== 'processes') return;
+  if (wanted === ticketsFor || state.cluster.stage.speed_percent !== undefined) return;
   ticketsFor = wanted;
   ask('tickets', {}).then((fresh) => { tickets = fresh; }, () => { ticketsFor = ''; });  // again with the next message
 }

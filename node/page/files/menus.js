@@ -139,7 +139,8 @@ function linksOf(type, object) {
     type === 'node' && button('Its roles', () => openTable('group', {filter: exactTerm('owner', name)})),
     type === 'volume' && button('Its VMs', () => openTable('vm', {filter: exactTerm('volume', name)})),
     name && button('Properties', () => openTable('property', {of: `${type}/${name}`})),
-    type === 'node' && stage.world === 'processes' && name !== quorum.seen_by && button('Open the dashboard of this node', visit),
+    type === 'node' && stage.speed_percent === undefined &&
+        name !== quorum.seen_by && button('Open the dashboard of this node', visit),
   ];
 }
 

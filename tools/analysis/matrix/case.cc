@@ -179,6 +179,16 @@ void Stage::set_up(Placement placement) {
   before_ = {kVm, sides_.source, state().vm(kVm)->boot_id()};
 }
 
+// Calls `passed` whenever a node passes the point: after the failpoints of faults, and in the order
+// of `number`, which must be unique.
+void watch_point(sim::World& world, std::uint64_t number, fault::PointId point,
+                 sim::Failpoints::Perform passed) {
+  constexpr sim::Failpoints::Id kAfterAllFaults = std::uint64_t{1} << 32;
+  fault::Order always;
+  always.terms.emplace_back();
+  world.failpoints().arm(kAfterAllFaults + number, point, always, std::move(passed));
+}
+
 // Takes the course that the case wants, by faults of its own.
 void take_course(Stage& stage, Course course) {
   const auto inject = [&stage](const std::string& line) {
@@ -187,8 +197,8 @@ void take_course(Stage& stage, Course course) {
   };
   if (course == Course::kIsCanceled) inject("failpoint round.1.end terms=1*cancel for=60s");
   if (course != Course::kFails) return;
-  stage.world().failpoints().arm(
-      *fault::find_point("blackout.begin"), {fault::Term{}},
+  watch_point(
+      stage.world(), 0, *fault::find_point("blackout.begin"),
       [inject](const fault::Term&, fault::PointId, NodeId, const std::string&, sim::Passing&) {
         inject("link-reset SOURCE->TARGET class=data");
       });
@@ -223,8 +233,8 @@ class Run {
  private:
   void arm() {
     passings_ = 0;
-    stage_.world().failpoints().arm(
-        case_.moment.point, {fault::Term{}},
+    watch_point(
+        stage_.world(), 1, case_.moment.point,
         [this](const fault::Term&, fault::PointId, NodeId, const std::string&, sim::Passing&) {
           if (++passings_ != case_.moment.nth) return;
           if (case_.moment.later == 0) return strike();
@@ -358,8 +368,8 @@ std::vector<Passed> passed_by(Course course, Placement placement) {
   std::vector<Passed> passed;
   std::map<fault::PointId, std::uint32_t> times;
   for (fault::PointId point = 0; point < fault::point_names().size(); ++point) {
-    stage.world().failpoints().arm(
-        point, {fault::Term{}},
+    watch_point(
+        stage.world(), 1 + std::uint64_t{point}, point,
         [&](const fault::Term&, fault::PointId at, NodeId, const std::string&, sim::Passing&) {
           passed.push_back({Moment{at, ++times[at], 0}, stage.world().now()});
         });

@@ -188,10 +188,10 @@ std::vector<std::string> RunFaults::voters_to_kill(const std::string& spared) {
 // The fault does not hit if the command has already stopped one of the nodes.
 void RunFaults::kill(Planned& planned, const std::vector<std::string>& nodes) {
   const ClusterDirectory& directory = client_.directory();
-  std::vector<ProcessMark> processes;
+  std::vector<NodeProcess> processes;
   std::vector<std::string> children;
   for (const std::string& node : nodes) {
-    const std::optional<ProcessMark> process = process_of_node(directory, node);
+    const std::optional<NodeProcess> process = process_of_node(directory, node);
     if (!process) return;
     processes.push_back(*process);
     children.push_back(directory.child_name(node));
@@ -200,7 +200,7 @@ void RunFaults::kill(Planned& planned, const std::vector<std::string>& nodes) {
   const std::uint64_t fault = inject(client_, "kill " + boost::join(children, ","));
   hit(planned);
   for (const std::string& node : nodes) run_.deaths.push_back({node, last_event_});
-  for (const ProcessMark& process : processes) wait_until_gone(process, kProcessLimit);
+  for (const NodeProcess& process : processes) wait_until_gone(process, kProcessLimit);
   // The command then meets the same cluster in every run, and not a failover at some random step.
   if (planned.step.fault->action != Action::kLoseQuorum && can_have_quorum(client_))
     wait_for_rest(client_);

@@ -1,8 +1,8 @@
 #include "tools/analysis/watch/read_only_node.h"
 
-#include <boost/asio/steady_timer.hpp>
 #include <unistd.h>
 
+#include "node/base/timer.h"
 #include "tools/backend/simulation/world.h"
 
 namespace failsim::watch {
@@ -45,8 +45,7 @@ void ReadOnlyNode::read(std::function<void(Code)> answer) {
 }
 
 void ReadOnlyNode::call_after(Duration delay, std::function<void()> call) {
-  auto timer = std::make_shared<boost::asio::steady_timer>(io_, std::chrono::nanoseconds(delay));
-  timer->async_wait([timer, call = std::move(call)](const auto&) { call(); });
+  node::call_after(io_, delay, std::move(call));
 }
 
 }  // namespace failsim::watch

@@ -1,11 +1,13 @@
 # A running cluster from outside.
 add_library(cluster_client STATIC
   client.cc
+  cluster_clock.cc
   cluster_view.cc
   control.cc
   directory.cc
   http.cc
   migration_control.cc
+  node_process.cc
   nodes.cc
   output.cc
   registry.cc

@@ -1,7 +1,6 @@
 #include "tools/backend/client/client.h"
 
 #include <algorithm>
-#include <thread>
 
 #include <boost/json/serialize.hpp>
 
@@ -59,6 +58,7 @@ Client::Client(const ClusterDirectory& directory, const ClusterDescription& desc
     : directory_(directory),
       description_(description),
       secret_(directory.secret()),
+      clock_(directory, description.is_virtual),
       limit_(limit),
       client_id_(random_hex(8)) {}
 
@@ -115,7 +115,7 @@ HttpAnswer Client::ask(std::uint32_t node, const std::string& method, const std:
 json::value Client::call(HttpRequest request, Milliseconds wait) {
   request.port = kApiPort;
   request.secret = secret_;
-  const steady_clock::time_point deadline = steady_clock::now() + limit_ + wait;
+  const steady_clock::time_point deadline = clock_.now() + limit_ + wait;
   std::optional<Failure> election;
   bool is_taken = false;
   while (true) {
@@ -144,8 +144,8 @@ json::value Client::call(HttpRequest request, Milliseconds wait) {
            asked_again(request.request_id));
     }
     if (round.no_quorum && !round.election) throw *round.no_quorum;
-    if (steady_clock::now() + kElectionPause >= deadline) break;
-    std::this_thread::sleep_for(kElectionPause);
+    if (clock_.now() + kElectionPause >= deadline) break;
+    clock_.sleep(kElectionPause);
   }
   if (election) throw *election;
   const bool may_be_done = is_taken && !request.request_id.empty();
@@ -168,7 +168,7 @@ std::vector<std::uint32_t> Client::nodes_to_ask() const {
 
 void Client::ask_every_node(HttpRequest& request, Round& round) {
   for (const std::uint32_t node : nodes_to_ask()) {
-    const auto left = duration_cast<milliseconds>(round.deadline - steady_clock::now());
+    const auto left = duration_cast<milliseconds>(round.deadline - clock_.now());
     if (round.any_connected && left.count() <= 0) return;
     request.address = description_.node_address(node);
     const milliseconds most = round.pending ? kSecondOpinion : kAttemptLimit + round.wait;

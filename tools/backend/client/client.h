@@ -13,6 +13,7 @@
 #include <string>
 #include <vector>
 
+#include "tools/backend/client/cluster_clock.h"
 #include "tools/backend/client/directory.h"
 #include "tools/backend/client/http.h"
 #include "tools/backend/client/request_call.h"
@@ -50,6 +51,7 @@ class Client {
   // Asks this node first from now on.
   void prefer(std::uint32_t node) { preferred_ = node; }
 
+  ClusterClock& clock() { return clock_; }
   Milliseconds limit() const { return limit_; }
   const ClusterDescription& description() const { return description_; }
   const ClusterDirectory& directory() const { return directory_; }
@@ -64,6 +66,7 @@ class Client {
   ClusterDirectory directory_;
   ClusterDescription description_;
   node::Secret secret_;
+  ClusterClock clock_;
   Milliseconds limit_;
   std::string client_id_;
   std::uint64_t sequence_ = 0;

@@ -11,6 +11,8 @@
 //   {"command":"fault-list"}             {"faults":[...]}: those that the launcher performs
 //   {"command":"fault-heal","id":N}      {"faults":[...]}: those healed; all of them without id
 //
+// tools/backend/virtual/virtual_backend.h lists the further commands of a virtual cluster.
+//
 // The answer is {} or {"error":{...}}. The directory of a cluster may have a path longer than a
 // socket address holds, so both sides reach the socket through a descriptor of the directory.
 #pragma once

@@ -72,7 +72,8 @@ std::optional<ClusterDescription> ClusterDirectory::description() const {
                                   number_in(*object, "node_memory_bytes"),
                                   number_in(*object, "record_limit_bytes"),
                                   number_in(*object, "place"),
-                                  names_in(*object)}
+                                  names_in(*object),
+                                  flag_in(*object, "is_virtual")}
              : ClusterDescription{};
   if (found.name.empty() || found.subnet.empty() || found.nodes == 0 ||
       found.nodes > kMaximumNodes) {
@@ -93,6 +94,7 @@ void ClusterDirectory::write_description(const ClusterDescription& description) 
   const auto write = [&object](const char* key, const std::vector<std::string>& names) {
     if (!names.empty()) object[key] = json::array(names.begin(), names.end());
   };
+  if (description.is_virtual) object["is_virtual"] = true;
   write("node_names", description.names.own_nodes());
   write("site_names", description.names.own_sites());
   write("network_names", description.names.own_networks());
@@ -176,7 +178,8 @@ std::optional<RunningProcesses> ClusterDirectory::processes() const {
     if (!child.is_object()) continue;
     const json::object& row = child.get_object();
     running.children.push_back({text_in(row, "name"), mark_from_json(object_in(row, "process")),
-                                static_cast<std::uint32_t>(number_in(row, "instance"))});
+                                static_cast<std::uint32_t>(number_in(row, "instance")),
+                                flag_in(row, "is_frozen")});
   }
   return running;
 }
@@ -186,6 +189,7 @@ void ClusterDirectory::write_processes(const RunningProcesses& processes) const 
   for (const RunningChild& child : processes.children) {
     children.push_back(json::object{
         {"name", child.name}, {"process", to_json(child.process)}, {"instance", child.instance}});
+    if (child.is_frozen) children.back().as_object()["is_frozen"] = true;
   }
   const json::object object = {{"place", place()},
                                {"supervisor", to_json(processes.supervisor)},
@@ -228,6 +232,8 @@ json::object endpoints_of(const ClusterDirectory& directory, const ClusterDescri
   }
   return {{"cluster", description.name},
           {"directory", directory.path().string()},
+          {"backend", description.is_virtual ? "virtual" : "processes"},
+          {"url", "http://" + description.control_address() + ":" + std::to_string(kApiPort)},
           {"token_file", directory.token_file().string()},
           {"volume", json::object{{"address", description.volume_address()},
                                   {"port", kVolumePort},

@@ -48,9 +48,11 @@ struct ClusterDescription {
   std::uint64_t record_limit_bytes = 0;  // of a recording; 0 = the nodes are not recorded
   std::uint64_t place = 0;  // ClusterDirectory::place() when it was started last; 0 = not noted
   ClusterNames names = {};
+  bool is_virtual = false;  // The supervisor simulates the nodes, and the directory keeps nothing.
 
   std::string node_address(std::uint32_t node) const;
   std::string volume_address() const { return subnet + ".254"; }
+  std::string control_address() const { return subnet + ".253"; }
 };
 
 // A child of the supervisor: "node-K" or "volume".
@@ -58,6 +60,7 @@ struct RunningChild {
   std::string name;
   ProcessMark process;
   std::uint32_t instance = 0;  // of a node
+  bool is_frozen = false;      // of a simulated node, whose process is the supervisor
 };
 
 struct RunningProcesses {

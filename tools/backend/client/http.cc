@@ -1,5 +1,7 @@
 #include "tools/backend/client/http.h"
 
+#include <memory>
+
 #include <boost/asio/connect.hpp>
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/ip/tcp.hpp>
@@ -25,11 +27,13 @@ std::string& user_agent() {
 }
 
 // Connects, writes and reads, one after the other. Beast gives time limits to asynchronous
-// operations only, hence an io_context of its own.
-class Exchange {
+// operations only.
+class Exchange : public std::enable_shared_from_this<Exchange> {
  public:
-  explicit Exchange(const HttpRequest& request) : stream_(context_), secret_(request.secret) {
-    message_.method(http::string_to_verb(request.method));
+  Exchange(asio::io_context& context, const HttpRequest& request,
+           std::function<void(HttpAnswer)> done)
+      : stream_(context), secret_(request.secret), done_(std::move(done)) {
+    message_.method_string(request.method);
     message_.target(request.target);
     message_.version(11);
     message_.set(http::field::host, request.address + ":" + std::to_string(request.port));
@@ -44,11 +48,10 @@ class Exchange {
     stream_.expires_after(request.timeout);
   }
 
-  HttpAnswer run() {
-    stream_.async_connect(endpoint_, [this](beast::error_code error) { connected(error); });
-    context_.run();
-    return std::move(answer_);
+  void begin() {
+    stream_.async_connect(endpoint_, std::bind_front(&Exchange::connected, shared_from_this()));
   }
+  void close() { stream_.close(); }
 
  private:
   void connected(beast::error_code error) {
@@ -57,7 +60,7 @@ class Exchange {
     beast::error_code ignored;  // then it is slower
     stream_.socket().set_option(asio::ip::tcp::no_delay(true), ignored);
     node::handshake_as_caller(stream_, endpoint_, secret_, node::Service::kInterface,
-                              [this](const beast::error_code& e) { met(e); });
+                              std::bind_front(&Exchange::met, shared_from_this()));
   }
 
   void met(beast::error_code error) {
@@ -69,30 +72,34 @@ class Exchange {
     if (error == beast::error::timeout) return ended(error, Transport::kTimeout);
     // A stranger at that address, or nobody any more: it was told nothing.
     if (error) return ended(error, Transport::kRefused);
-    http::async_write(stream_, message_, [this](beast::error_code e, std::size_t) { written(e); });
+    http::async_write(stream_, message_, std::bind_front(&Exchange::written, shared_from_this()));
   }
 
-  void written(beast::error_code error) {
+  void written(beast::error_code error, std::size_t /*bytes*/) {
     if (error) return ended(error, Transport::kBroken);
     http::async_read(stream_, buffer_, parser_,
-                     [this](beast::error_code e, std::size_t) { read(e); });
+                     std::bind_front(&Exchange::read, shared_from_this()));
   }
 
-  void read(beast::error_code error) {
+  void read(beast::error_code error, std::size_t /*bytes*/) {
     if (error) return ended(error, Transport::kBroken);
     answer_.transport = Transport::kAnswered;
     answer_.status = parser_.get().result_int();
     answer_.body = std::move(parser_.get().body());
+    answer_.content_type = parser_.get()[http::field::content_type];
+    answer_.allow = parser_.get()[http::field::allow];
+    done_(std::move(answer_));
   }
 
   void ended(beast::error_code error, Transport otherwise) {
     answer_.transport = error == beast::error::timeout ? Transport::kTimeout : otherwise;
     answer_.detail = error.message();
+    done_(std::move(answer_));
   }
 
-  asio::io_context context_;
   beast::tcp_stream stream_;
   const node::Secret secret_;
+  const std::function<void(HttpAnswer)> done_;
   asio::ip::tcp::endpoint endpoint_;
   http::request<http::string_body> message_;
   beast::flat_buffer buffer_;
@@ -107,7 +114,20 @@ void set_user_agent(const std::string& name) {
 }
 
 HttpAnswer exchange(const HttpRequest& request) {
-  return Exchange(request).run();
+  asio::io_context context;
+  HttpAnswer answer;
+  begin_exchange(context, request, [&answer](HttpAnswer received) { answer = std::move(received); });
+  context.run();
+  return answer;
+}
+
+std::function<void()> begin_exchange(asio::io_context& context, const HttpRequest& request,
+                                     std::function<void(HttpAnswer)> done) {
+  const auto begun = std::make_shared<Exchange>(context, request, std::move(done));
+  begun->begin();
+  return [weak = std::weak_ptr(begun)] {
+    if (const auto under_way = weak.lock()) under_way->close();
+  };
 }
 
 std::string percent_encoded(const std::string& text) {

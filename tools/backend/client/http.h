@@ -3,9 +3,14 @@
 
 #include <chrono>
 #include <cstdint>
+#include <functional>
 #include <string>
 
 #include "node/guard/secret.h"
+
+namespace boost::asio {
+class io_context;
+}  // namespace boost::asio
 
 namespace failsim::cli {
 
@@ -32,9 +37,15 @@ struct HttpAnswer {
   unsigned status = 0;
   std::string body;
   std::string detail;  // what the system said, when not kAnswered
+  std::string content_type = {};
+  std::string allow = {};
 };
 
 HttpAnswer exchange(const HttpRequest& request);
+// The same without blocking. `done` is called once, by the thread that runs `context`. The
+// returned function breaks the connection.
+std::function<void()> begin_exchange(boost::asio::io_context& context, const HttpRequest& request,
+                                     std::function<void(HttpAnswer)> done);
 
 // Sets the User-Agent of all requests of this process. Call it before any thread starts.
 void set_user_agent(const std::string& name);

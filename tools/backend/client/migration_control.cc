@@ -1,7 +1,5 @@
 #include "tools/backend/client/migration_control.h"
 
-#include <thread>
-
 #include "cluster/request/commands.h"
 #include "tools/backend/client/tasks.h"
 
@@ -12,7 +10,7 @@ json::object suspend_or_resume(Client& client, const std::string& vm, RequestedS
   json::object row = client.get(path).as_object();
   while (state == RequestedState::kSuspend &&
          text_in(row, "migration_status") == name(MigrationState::kSetup)) {
-    std::this_thread::sleep_for(std::chrono::milliseconds(5));
+    client.clock().sleep(std::chrono::milliseconds(5));
     row = client.get(path).as_object();
   }
   if (is_null_in(row, "job_id")) fail(request::no_migration_under_way(vm));

@@ -38,7 +38,7 @@ bool has_ended(const ClusterDirectory& directory, const std::string& name) {
   return !running || running->find(directory.child_name(name)) == nullptr;
 }
 
-void wait_for_end(const std::string& name, const ProcessMark& process) {
+void wait_for_end(const std::string& name, const NodeProcess& process) {
   if (wait_until_gone(process, kEndLimit)) return;
   fail(Code::kTimeout,
        name + " (process " + std::to_string(process.pid) + ") did not exit within " +
@@ -90,14 +90,18 @@ std::uint64_t begin_drain(Client& client, const std::string& node, bool takes_of
 
 steady_clock::time_point drain_deadline(Client& client, milliseconds limit) {
   const std::chrono::minutes most(cluster_setting(client, "ShutdownTimeoutInMinutes"));
-  return steady_clock::now() + std::min<milliseconds>(limit, most);
+  return client.clock().now() + std::min<milliseconds>(limit, most);
 }
 
 // Returns why VMs remain on the node, or an empty string.
 std::string wait_for_drain(Client& client, std::uint64_t task, steady_clock::time_point deadline) {
-  while (steady_clock::now() < deadline) {
+  while (client.clock().now() < deadline) {
+    const auto asked_at = client.clock().now();
     const json::value found = patient_poll(client, "/v1/tasks/" + std::to_string(task), kDrainPoll);
-    if (!flag_in(found.as_object(), "is_complete")) continue;
+    if (!flag_in(found.as_object(), "is_complete")) {
+      client.clock().has_waited_until(asked_at + kDrainPoll);
+      continue;
+    }
     if (!wait_for_votes(client))
       return "The time limit expired before the node's vote was transferred.";
     return text_in(object_in(found.as_object(), "error"), "message");
@@ -112,6 +116,16 @@ bool poll_until_true(milliseconds limit, const std::function<bool()>& condition)
   while (!condition()) {
     if (steady_clock::now() >= deadline) return false;
     std::this_thread::sleep_for(kAskPause);
+  }
+  return true;
+}
+
+bool poll_until_true(Client& client, milliseconds limit, const std::function<bool()>& condition) {
+  ClusterClock& clock = client.clock();
+  const auto deadline = clock.now() + limit;
+  while (!condition()) {
+    if (clock.now() >= deadline) return false;
+    clock.wait_for_change(kAskPause, deadline);
   }
   return true;
 }
@@ -158,21 +172,13 @@ void add_process_ids(const ClusterDirectory& directory, json::value& nodes) {
   for (json::value& value : nodes.get_array()) {
     if (!value.is_object()) continue;
     json::object& node = value.get_object();
-    const std::optional<ProcessMark> process = process_of_node(directory, text_in(node, "name"));
+    const std::optional<NodeProcess> process = process_of_node(directory, text_in(node, "name"));
     node["pid"] = process ? json::value(process->pid) : json::value(nullptr);
   }
 }
 
-std::optional<ProcessMark> process_of_node(const ClusterDirectory& directory,
-                                           const std::string& name) {
-  const std::optional<RunningProcesses> running = directory.processes();
-  const RunningChild* child = running ? running->find(directory.child_name(name)) : nullptr;
-  if (child == nullptr || !is_alive(child->process)) return std::nullopt;
-  return child->process;
-}
-
 bool wait_for_votes(Client& client) {
-  return poll_until_true(client.limit(), [&client] {
+  return poll_until_true(client, client.limit(), [&client] {
     const json::object quorum = quorum_of(client);
     return number_in(quorum, "votes_present") < number_in(quorum, "votes_needed") ||
            (flag_in(quorum, "is_settled") && flag_in(quorum, "quorum"));
@@ -184,7 +190,7 @@ void wait_until_counted(Client& client, const std::string& member) {
     const json::object quorum = quorum_of(client);
     return flag_in(seat_of(quorum, member), "is_present") && flag_in(quorum, "is_settled");
   };
-  if (poll_until_true(client.limit(), is_counted)) return;
+  if (poll_until_true(client, client.limit(), is_counted)) return;
   fail(Code::kTimeout, member + " is a running member, but the votes have not been adjusted yet.",
        "See what is missing: failsim explain quorum");
 }
@@ -233,7 +239,7 @@ void take_groups_offline(Client& client) {
 }
 
 pid_t end_node(const ClusterDirectory& directory, const std::string& name, int signal) {
-  const std::optional<ProcessMark> process = process_of_node(directory, name);
+  const std::optional<NodeProcess> process = process_of_node(directory, name);
   if (!process || !send_signal(*process, signal)) {
     fail(Code::kNodeDown, name + " is not running, so there is no process to stop.",
          "Start it with: failsim node start " + name);
@@ -266,7 +272,7 @@ pid_t start_node(const ClusterDirectory& directory, const ClusterDescription& de
              shell_word(directory.path().string()));
   }
   check_node_directory(directory, node);
-  if (const std::optional<ProcessMark> former = process_of_node(directory, name)) {
+  if (const std::optional<NodeProcess> former = process_of_node(directory, name)) {
     if (is_ending(*former)) {
       wait_for_end(name, *former);
     } else if (how != Start::kAsUsual) {
@@ -277,14 +283,14 @@ pid_t start_node(const ClusterDirectory& directory, const ClusterDescription& de
       directory,
       {{"command", "start"}, {"node", node_name(node)}, {"how", static_cast<std::uint64_t>(how)}});
   Client client(directory, description, limit);
-  std::optional<ProcessMark> process;
+  std::optional<NodeProcess> process;
   const auto answers = [&] {
     process = process_of_node(directory, name);
     if (has_ended(directory, name)) ended_at_once(directory, node);
     const HttpAnswer answer = client.ask(node, "/v1/status", kAskLimit);
     return process && answer.transport == Transport::kAnswered && answer.status == 200;
   };
-  if (poll_until_true(limit, answers)) return process->pid;
+  if (poll_until_true(client, limit, answers)) return process->pid;
   fail(Code::kTimeout,
        name + " was started, but its HTTP API did not respond within " +
            show_duration_ms(static_cast<std::uint64_t>(limit.count())) + ".",
@@ -296,7 +302,7 @@ void wait_for_known_leader(Client& client, NodeId node) {
     const auto status = parse_object(client.ask(node, "/v1/status", kAskLimit).body);
     return status && flag_in(*status, "quorum");
   };
-  if (poll_until_true(client.limit(), is_led)) return;
+  if (poll_until_true(client, client.limit(), is_led)) return;
   const std::string name = client.directory().names().node(node);
   fail(Code::kTimeout, name + " is running but has no leader yet.",
        "Read its log with: failsim logs " + name);
@@ -314,7 +320,7 @@ void wait_until_up(Client& client, const std::string& node) {
     }
     return false;
   };
-  if (poll_until_true(client.limit(), has_joined)) return;
+  if (poll_until_true(client, client.limit(), has_joined)) return;
   fail(Code::kTimeout,
        node + " is running, but the cluster still does not report it as Up after " +
            show_duration_ms(static_cast<std::uint64_t>(client.limit().count())) + ".",

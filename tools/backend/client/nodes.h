@@ -9,6 +9,7 @@
 #include <string>
 
 #include "tools/backend/client/directory.h"
+#include "tools/backend/client/node_process.h"
 #include "tools/base/json.h"
 
 namespace failsim::cli {
@@ -19,6 +20,9 @@ inline constexpr std::chrono::hours kNoTimeLimit(24);
 
 // Polls the condition until it is true. Returns false if the time limit expires first.
 bool poll_until_true(std::chrono::milliseconds limit, const std::function<bool()>& condition);
+// The same for a condition of the cluster, which lets a virtual cluster skip ahead.
+bool poll_until_true(Client& client, std::chrono::milliseconds limit,
+                     const std::function<bool()>& condition);
 
 // A property of the cluster that is a number.
 std::uint64_t cluster_setting(Client& client, const std::string& name);
@@ -38,10 +42,6 @@ void add_process_ids(const ClusterDirectory& directory, json::value& nodes);
 
 // A Failure if the node's directory is gone: an empty one would be another voter, not this node.
 void check_node_directory(const ClusterDirectory& directory, std::uint32_t node);
-
-// The process of the node if it is alive.
-std::optional<ProcessMark> process_of_node(const ClusterDirectory& directory,
-                                           const std::string& name);
 
 // Drains a node that is about to stop, if DrainOnShutdown is set and there is quorum. Groups that
 // cannot leave are taken offline. It waits no longer than ShutdownTimeoutInMinutes or `limit`.

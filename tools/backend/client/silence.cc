@@ -21,7 +21,7 @@ Processes processes_of(const ClusterDirectory& directory) {
   const ClusterNames names = directory.names();
   for (const NodeId number : directory.nodes()) {
     const std::string node = names.node(number);
-    const std::optional<ProcessMark> process = process_of_node(directory, node);
+    const std::optional<NodeProcess> process = process_of_node(directory, node);
     if (!process) {
       processes.absent.push_back(node);
     } else if (is_stopped(*process)) {
@@ -63,7 +63,8 @@ Error silence_of(const ClusterDirectory& directory, const ClusterDescription& de
           show_duration_ms(static_cast<std::uint64_t>(limit.count())) +
           (may_be_carried_out ? ", so it is not known whether the request was performed: " : ": ") +
           why + ".",
-      any_stands_still ? "Resume them with: failsim fault heal --all, or, if no fault froze them, "
+      any_stands_still && description.is_virtual ? "Resume them with: failsim fault heal --all"
+      : any_stands_still ? "Resume them with: failsim fault heal --all, or, if no fault froze them, "
                          "with: kill -CONT" +
                              processes.ids_of_standing
                        : "Wait longer with --time-limit, or read the node logs with: failsim logs"};

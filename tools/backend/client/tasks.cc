@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <chrono>
 #include <optional>
-#include <thread>
 
 #include "cluster/base/units.h"
 #include "cluster/event/event_table.h"
@@ -13,7 +12,6 @@ namespace failsim::cli {
 namespace {
 
 using std::chrono::milliseconds;
-using std::chrono::steady_clock;
 
 constexpr milliseconds kLongWait{20'000};
 constexpr milliseconds kTerminalWait{100};
@@ -47,19 +45,19 @@ bool still_holds_image(const json::object& vm, const std::string& owner, const s
 // The background check of the target goes on after the task has ended; it stays unknown if the VM
 // was lost there before its end.
 json::object wait_for_digest(Client& client, const std::string& vm, std::uint64_t job) {
-  const auto deadline = steady_clock::now() + client.limit();
+  const auto deadline = client.clock().now() + client.limit();
   std::optional<std::string> epoch;
   bool lost = false;
   while (true) {
     json::object migration = migration_of_job(client, vm, job);
     if (!succeeded(migration) || !is_null_in(migration, "digest_match") || lost) return migration;
-    if (steady_clock::now() >= deadline) {
+    if (client.clock().now() >= deadline) {
       fail(Code::kTimeout,
            vm + " moved to " + text_in(migration, "to") +
                ", but the verification of its pages has not finished.",
            "See it later with: failsim migrate show " + shell_word(vm));
     }
-    std::this_thread::sleep_for(milliseconds(20));
+    client.clock().sleep(milliseconds(20));
     const json::object now =
         as_object(patient_poll(client, "/v1/vms/" + percent_encoded(vm), milliseconds(0)));
     if (!epoch) epoch = text_in(now, "epoch");
@@ -71,29 +69,29 @@ json::object wait_for_digest(Client& client, const std::string& vm, std::uint64_
 // closed connection. Where the VM is then is asked of the VM, until its guest answers or has a new
 // owner.
 void settle_failure(Client& client, json::object& migration) {
-  const auto deadline = steady_clock::now() + client.limit();
+  const auto deadline = client.clock().now() + client.limit();
   const std::string target = "/v1/vms/" + percent_encoded(text_in(migration, "vm"));
-  while (!flag_in(migration, "restarted_elsewhere") && steady_clock::now() < deadline) {
+  while (!flag_in(migration, "restarted_elsewhere") && client.clock().now() < deadline) {
     const json::object vm = as_object(patient_poll(client, target, milliseconds(0)));
     const bool moved = text_in(vm, "owner_node") != text_in(migration, "from");
     if (moved) migration["restarted_elsewhere"] = true;
     const bool executes = enum_value_in(vm, "state") == kVmRunning;
     if (moved || !executes || !is_null_in(vm, "guest")) return;
-    std::this_thread::sleep_for(kSettlePause);
+    client.clock().sleep(kSettlePause);
   }
 }
 
 // The outage of a failed migration ends just after its job, and its measurement follows. An outage
 // that lasts longer, such as a slow boot, is reported as it is.
 void settle_downtime(Client& client, json::object& migration) {
-  const auto deadline = steady_clock::now() + kDowntimeWait;
+  const auto deadline = client.clock().now() + kDowntimeWait;
   const std::string vm = text_in(migration, "vm");
   const bool has_restarted = flag_in(migration, "restarted_elsewhere");
   // The last read comes after a pause, in which a node that lives has sent its measurement.
-  for (bool is_settled = false; !is_settled && steady_clock::now() < deadline;) {
+  for (bool is_settled = false; !is_settled && client.clock().now() < deadline;) {
     const bool will_be_measured = flag_in(migration, "is_downtime_estimate") && !has_restarted;
     is_settled = !flag_in(migration, "is_vm_down") && !will_be_measured;
-    std::this_thread::sleep_for(kSettlePause);
+    client.clock().sleep(kSettlePause);
     migration = migration_of_job(client, vm, number_in(migration, "job_id"));
   }
   if (has_restarted) migration["restarted_elsewhere"] = true;
@@ -106,18 +104,18 @@ std::uint64_t task_in(const json::value& answer) {
 }
 
 json::value patient_poll(Client& client, const std::string& target, milliseconds wait) {
-  const auto deadline = steady_clock::now() + client.limit();
+  const auto deadline = client.clock().now() + client.limit();
   while (true) {
     try {
       return client.poll(target, wait);
     } catch (const Failure& failure) {
       if (failure.error.code != Code::kNoQuorum) throw;
-      if (steady_clock::now() >= deadline) {
+      if (client.clock().now() >= deadline) {
         fail(Code::kTimeout, "The outcome is not known: " + failure.error.message,
              failure.error.next);
       }
     }
-    std::this_thread::sleep_for(kQuorumPause);
+    client.clock().sleep(kQuorumPause);
   }
 }
 

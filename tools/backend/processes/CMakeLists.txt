@@ -21,6 +21,7 @@ add_library(launcher STATIC
   operation_lock.cc
   packet_rules.cc
   process_faults.cc
+  processes_backend.cc
   readiness.cc
   readiness_watch.cc
   reset.cc
@@ -32,4 +33,4 @@ add_library(launcher STATIC
   store_damage.cc
   store_dump.cc
   supervisor.cc)
-target_link_libraries(launcher PUBLIC cluster_client http_routes prepared_state Threads::Threads)
+target_link_libraries(launcher PUBLIC cluster_client control_endpoint http_routes prepared_state Threads::Threads)

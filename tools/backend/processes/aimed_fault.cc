@@ -4,6 +4,7 @@
 #include <thread>
 #include <utility>
 
+#include "tools/backend/client/control.h"
 #include "tools/backend/client/tasks.h"
 
 namespace failsim::cli {
@@ -31,22 +32,44 @@ AimedFault::AimedFault(Client& client, std::string vm, fault::MigrationFault fau
                                         *fault_.breakpoint);
   if (!created) fail(created.error());
   breakpoint_ = created.take();
+  if (!is_armed_in_simulation()) return;
+  vm_id_ = plain(row.at("vm_id"));
+  command_supervisor(client_.directory(),
+                     {{"command", "fault-aim"},
+                      {"vm_id", vm_id_},
+                      {"line", fault_.line},
+                      {"phase", static_cast<std::uint32_t>(fault_.breakpoint->phase)},
+                      {"percent", fault_.breakpoint->percent}});
 }
 
 NodeId AimedFault::node_in(const json::object& row, const char* key) const {
   return client_.directory().member_named(text_in(row, key)).value_or(kNoNode);
 }
 
+std::optional<BreakpointHit> AimedFault::poll_breakpoint(std::uint64_t job) {
+  if (is_armed_in_simulation()) {
+    simulated_strike_ =
+        command_supervisor(client_.directory(), {{"command", "fault-struck"}, {"vm_id", vm_id_}});
+    if (simulated_strike_.empty()) return std::nullopt;
+    return BreakpointHit{job, kNoNode, kNoNode, fault_.breakpoint.value()};
+  }
+  constexpr int kChecksBetweenReads = 100;
+  for (int i = 0; breakpoint_ != nullptr && i < kChecksBetweenReads; ++i) {
+    if (const auto hit = breakpoint_->hit(); hit && hit->job == job) return hit;
+    std::this_thread::sleep_for(std::chrono::milliseconds(1));
+  }
+  return std::nullopt;
+}
+
 BreakpointHit AimedFault::await_hit(std::uint64_t job,
                                     const std::function<void(const json::object&)>& waiting) {
-  constexpr int kChecksBetweenReads = 100;
   if (job == 0) fail(fault_.missed(vm_));
   while (true) {
-    for (int i = 0; breakpoint_ != nullptr && i < kChecksBetweenReads; ++i) {
-      if (const auto hit = breakpoint_->hit(); hit && hit->job == job) return *hit;
-      std::this_thread::sleep_for(std::chrono::milliseconds(1));
-    }
+    if (const auto hit = poll_breakpoint(job)) return *hit;
     const json::object migration = migration_of_job(client_, vm_, job);
+    // A simulation may have struck during that read.
+    if (const auto hit = is_armed_in_simulation() ? poll_breakpoint(job) : std::nullopt)
+      return *hit;
     const fault::Breakpoint now{
         static_cast<MigrationState>(enum_value_in(migration, "migration_state")),
         static_cast<std::uint32_t>(number_in(migration, "migration_progress"))};
@@ -59,12 +82,18 @@ BreakpointHit AimedFault::await_hit(std::uint64_t job,
     if (!fault_.breakpoint) return {job, node_in(migration, "from"), node_in(migration, "to"), now};
     if (now.phase > fault_.breakpoint->phase) fail(fault_.missed(vm_));
     if (waiting) waiting(migration);
+    client_.clock().wait_for_change({});
   }
 }
 
 Strike AimedFault::strike(std::uint64_t job,
                           const std::function<void(const json::object&)>& waiting) {
   const BreakpointHit hit = await_hit(job, waiting);
+  if (is_armed_in_simulation()) {
+    InjectedFault injected = simulated_fault(simulated_strike_, {}, names_);
+    injected.order = injected.parts.front().order;
+    return {injected, hit.at};
+  }
   const std::unique_ptr<BreakpointFile> released_on_return = std::move(breakpoint_);
   try {
     const NodeId leader = node_in(client_.get("/v1/status").as_object(), "leader");

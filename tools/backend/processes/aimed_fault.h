@@ -1,4 +1,4 @@
-// Injects a fault into real processes at one moment of a live migration
+// Injects a fault into a running cluster at one moment of a live migration
 // (cluster/fault/migration_fault.h). Every function throws a Failure if it cannot do its part.
 #pragma once
 
@@ -40,6 +40,11 @@ class AimedFault {
  private:
   BreakpointHit await_hit(std::uint64_t job,
                           const std::function<void(const json::object&)>& waiting);
+  // A simulation cannot wait for its client, so it gets the fault in advance.
+  bool is_armed_in_simulation() const {
+    return breakpoint_ != nullptr && client_.description().is_virtual;
+  }
+  std::optional<BreakpointHit> poll_breakpoint(std::uint64_t job);
   NodeId node_in(const json::object& row, const char* key) const;
 
   Client& client_;
@@ -49,6 +54,8 @@ class AimedFault {
   ClusterNames names_;
   std::uint64_t job_under_way_ = 0;
   std::unique_ptr<BreakpointFile> breakpoint_;
+  std::string vm_id_;
+  json::object simulated_strike_;
 };
 
 }  // namespace failsim::cli

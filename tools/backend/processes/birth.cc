@@ -107,6 +107,7 @@ void format_stores(const ClusterDirectory& directory, const ClusterDescription& 
                    const std::vector<std::string>& options = {}) {
   const std::string node_program = node_executable().string();
   const auto format = [&](std::uint32_t id) {
+    if (description.is_virtual) return make_directories(directory.node(id) / "db");
     std::vector<std::string> command = options;
     command.insert(command.begin(),
                    {node_program, "format", "--dir", directory.node(id).string(), "--node",
@@ -130,12 +131,14 @@ void format_prepared_stores(const ClusterDirectory& directory,
                             const PrepareState& prepare) {
   const ClusterState state = write_initial_state(directory, bootstrap, prepare);
   format_stores(directory, description, {"--state", directory.initial_state_file().string()});
-  remove_file(directory.initial_state_file());
+  if (!description.is_virtual) remove_file(directory.initial_state_file());
   for (NodeId id = 1; id <= description.nodes; ++id) {
     if (state.node(id)->evicted()) directory.set_evicted(id, true);
   }
   const NodeId witness = state.cluster().witness();
-  if (witness != kNoNode) make_member(directory, witness, node_name(witness));
+  if (witness == kNoNode) return;
+  if (description.is_virtual) return make_directories(directory.node(witness) / "db");
+  make_member(directory, witness, node_name(witness));
 }
 
 // A marker says that what else lies there is ours, from a birth that did not end.
@@ -187,6 +190,9 @@ std::optional<std::string> port_in_use(const ClusterDescription& description) {
       if (!can_bind(address, port, SOCK_STREAM)) return shown(address, port);
     }
     if (!can_bind(address, kPeerPort, SOCK_DGRAM)) return shown(address, kPeerPort) + " (UDP)";
+  }
+  if (!can_bind(description.control_address(), kApiPort, SOCK_STREAM)) {
+    return shown(description.control_address(), kApiPort);
   }
   if (!can_bind(description.volume_address(), kVolumePort, SOCK_STREAM)) {
     return shown(description.volume_address(), kVolumePort);
@@ -253,6 +259,7 @@ ClusterDescription create_cluster(const ClusterDirectory& directory,
   ClusterDescription description{options.name, "", options.nodes, options.node_memory_bytes};
   description.place = directory.place();
   description.names = options.names;
+  description.is_virtual = options.is_virtual;
   description.subnet = free_subnet(directory, description);
 
   begin_creation(directory);
@@ -289,7 +296,10 @@ void make_member(const ClusterDirectory& directory, NodeId member, const std::st
                  std::optional<std::uint32_t> successor) {
   const fs::path place = directory.node(member);
   std::error_code error;
-  if (successor || !fs::exists(place / "db", error)) {
+  std::optional<ClusterDescription> description = directory.description();
+  if (description && description->is_virtual) {
+    make_directories(place / "db");
+  } else if (successor || !fs::exists(place / "db", error)) {
     const fs::path beside = place / "being-formatted";
     make_directories(place);
     fs::remove_all(beside, error);
@@ -309,7 +319,6 @@ void make_member(const ClusterDirectory& directory, NodeId member, const std::st
   if (successor) directory.set_generation(member, *successor);
   directory.set_evicted(member, false);
   if (is_witness(member)) return;
-  std::optional<ClusterDescription> description = directory.description();
   if (!description) return;
   description->nodes = std::max(description->nodes, member);
   ClusterNames& names = description->names;

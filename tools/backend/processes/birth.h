@@ -24,6 +24,7 @@ struct CreationOptions {
   std::vector<std::uint64_t> memory_bytes_by_node = {};
   ClusterNames names = {};
   PrepareState prepare = nullptr;  // Without it, the cluster starts empty.
+  bool is_virtual = false;         // The folders of its databases stay empty.
 };
 
 // Throws a Failure unless every property is known and in range. Writes nothing.

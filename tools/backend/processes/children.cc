@@ -11,6 +11,7 @@
 #include "tools/backend/processes/birth.h"
 #include "tools/backend/processes/initial_state.h"
 #include "tools/backend/processes/readiness.h"
+#include "tools/backend/processes/restart_backoff.h"
 #include "tools/base/errors.h"
 #include "tools/base/spawn.h"
 
@@ -31,6 +32,15 @@ void wait_until_stopped_or_ended(pid_t process) {
 }
 
 }  // namespace
+
+std::string start_sentence(const Child& child) {
+  return child.name + " runs as process " + std::to_string(child.pid);
+}
+
+std::string crash_loop_sentence(const Child& child) {
+  return "the " + child.name + " keeps ending and is started again every " +
+         std::to_string(RestartBackoff::kPause.count()) + " s: " + last_line(child.log);
+}
 
 node::Endpoint outside_of(const node::Endpoint& first, std::uint32_t node) {
   return {first.address, static_cast<std::uint16_t>(first.port + node - 1)};
@@ -121,11 +131,9 @@ bool Children::does_volume_listen() const {
 
 std::optional<Children::Ended> Children::reap() {
   int status = 0;
-  pid_t pid = 0;
-  while ((pid = ::waitpid(-1, &status, WNOHANG)) > 0) {
-    const auto found = std::find_if(children_.begin(), children_.end(),
-                                    [&](const Child& child) { return child.pid == pid; });
-    if (found == children_.end()) continue;
+  // The commands that the control endpoint runs are children of this process, too.
+  for (auto found = children_.begin(); found != children_.end(); ++found) {
+    if (::waitpid(found->pid, &status, WNOHANG) <= 0) continue;
     Ended ended{std::move(*found), status};
     children_.erase(found);
     return ended;

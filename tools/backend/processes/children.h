@@ -33,6 +33,10 @@ struct Child {
   std::chrono::steady_clock::time_point started;
 };
 
+// These return lines for the log of the supervisor.
+std::string start_sentence(const Child& child);
+std::string crash_loop_sentence(const Child& child);
+
 // Where a node serves other machines, when node-1 does so at `first`.
 node::Endpoint outside_of(const node::Endpoint& first, std::uint32_t node);
 

@@ -68,10 +68,4 @@ void EvidenceReports::request_stop() {
   for (auto& [node, thread] : reports_) thread.request_stop();
 }
 
-void EvidenceReports::stop() {
-  request_stop();
-  withdrawn_.clear();
-  reports_.clear();
-}
-
 }  // namespace failsim::cli

@@ -22,8 +22,6 @@ class EvidenceReports {
   void withdraw(std::uint32_t node);
   // None is needed any more. Returns at once.
   void request_stop();
-  // Returns when every thread has ended.
-  void stop();
 
  private:
   const ClusterDirectory directory_;

@@ -33,7 +33,6 @@ class FaultCommands {
   ProcessFaults& faults() { return *faults_; }
   const ProcessFaults& faults() const { return *faults_; }
   // What is not told to the cluster yet stays untold.
-  void request_stop() { teller_.request_stop(); }
 
  private:
   FaultTeller teller_;

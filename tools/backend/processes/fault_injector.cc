@@ -121,7 +121,21 @@ std::string FaultPart::performer(const ClusterNames& names) const {
   return node == 0 ? "launcher" : names.node(node);
 }
 
+InjectedFault simulated_fault(const json::object& row, const fault::Order& order,
+                              const ClusterNames& names) {
+  return {row.at("id").to_number<std::uint64_t>(),
+          order,
+          {{0, must(fault::parse_order(plain(row.at("order")), names))}},
+          std::string(row.at("weakened").as_string())};
+}
+
 InjectedFault FaultInjector::inject(const fault::Order& order) {
+  if (is_virtual()) {
+    const json::object command = {
+        {"command", "fault"}, {"order", fault::to_text(order)}, {"by", by_}};
+    return simulated_fault(command_supervisor(client_.directory(), command), order,
+                           client_.directory().names());
+  }
   InjectedFault fault = plan(order);
   fault.id = number_in(command_supervisor(client_.directory(), {{"command", "fault-id"}}), "id");
   try {
@@ -165,12 +179,11 @@ void FaultInjector::perform(const FaultPart& part, std::uint64_t id) {
 // ---- who does what ------------------------------------------------------------------------------
 
 void FaultInjector::check_supported(const fault::Order& order) {
-  if (!order.kind->in_processes.is_performed) {
+  if (!order.kind->in_processes.is_performed && !is_virtual()) {
     fail(Code::kInvalidState,
          "The fault " + std::string(order.kind->name) + " is not supported on real processes: " +
              std::string(order.kind->in_processes.reason) + ".",
-         order.kind->in_virtual.is_performed ? "Use it in a simulation: failsim simulate."
-                                             : "List the kinds of faults: failsim fault kinds");
+         "Use it in a simulation: failsim up --on virtual.");
   }
   if (const auto error = fault::network_refused(order, Seen(client_).layout())) fail(*error);
 }
@@ -408,6 +421,7 @@ void FaultInjector::check_running(const fault::Order& order,
 
 json::array FaultInjector::list() {
   json::array rows = supervisor_faults(client_.directory(), {{"command", "fault-list"}});
+  if (is_virtual()) return rows;
   for (const NodeId node : client_.directory().members()) {
     if (!is_running(node) || stands_still(node)) continue;
     try {
@@ -456,7 +470,8 @@ json::value FaultInjector::ask_node(std::uint32_t node, const std::string& metho
   const std::string name = client_.directory().names().node(node);
   const auto process = process_of_node(client_.directory(), node_name(node));
   const HttpAnswer answer =
-      client_.ask(node, method, target, body.empty() ? "" : json::serialize(body), kNodeLimit);
+      client_.ask(node, method, target + "?local=true",  // see node/page/own_faults.h
+                  body.empty() ? "" : json::serialize(body), kNodeLimit);
   if (answer.transport == Transport::kRefused) {
     fail(Code::kNodeDown, name + " is not accepting connections.",
          "List the nodes: failsim node list");

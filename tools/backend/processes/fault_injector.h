@@ -32,6 +32,10 @@ struct InjectedFault {
   std::string weakened;  // how --survivable has changed it, as a sentence; empty if it has not
 };
 
+// The supervisor of a virtual cluster resolves and performs the whole fault. `row` is its answer.
+InjectedFault simulated_fault(const json::object& row, const fault::Order& order,
+                              const ClusterNames& names);
+
 // Networks can be renamed, so only the cluster knows their current names.
 ClusterNames names_with_networks(Client& client);
 
@@ -57,6 +61,7 @@ class FaultInjector {
   json::array heal(std::optional<std::uint64_t> id);
 
  private:
+  bool is_virtual() const { return client_.description().is_virtual; }
   void check_supported(const fault::Order& order);
   InjectedFault plan(const fault::Order& order);
   bool is_on_packets(const fault::Order& order) const;

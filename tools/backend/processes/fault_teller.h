@@ -25,7 +25,6 @@ class FaultTeller {
   // Returns at once.
   void tell(const json::object& note);
   // Ends the thread as soon as the request under way has been answered.
-  void request_stop() { thread_.request_stop(); }
 
  private:
   void run(const std::stop_token& stop);

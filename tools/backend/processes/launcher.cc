@@ -61,6 +61,11 @@ class DirectoryLock {
 void refuse_contradiction(const LaunchOptions& options, const ClusterDescription& found) {
   const std::string there = "The cluster in " + options.directory.path().string();
   const std::string next = "Leave the option out, or choose another directory with --dir.";
+  if (options.birth.is_virtual) {
+    fail_usage(there + " consists of real processes and has data, so it cannot be started as a "
+                       "virtual cluster.",
+               "Replace it with --fresh, or choose another --name or --dir.");
+  }
   if (options.name_given && options.birth.name != found.name) {
     fail_usage(there + " is named " + found.name + ", not " + options.birth.name + ".", next);
   }
@@ -278,6 +283,7 @@ SupervisorOptions supervision_of(const LaunchOptions& options, ClusterDescriptio
   supervisor.strict = options.strict;
   supervisor.intercepts = options.intercepts;
   supervisor.ready_file = options.ready_file;
+  supervisor.make_backend = options.make_backend;
   return supervisor;
 }
 

@@ -7,6 +7,7 @@
 #include "node/base/address.h"
 #include "tools/backend/client/directory.h"
 #include "tools/backend/processes/birth.h"
+#include "tools/backend/processes/processes_backend.h"
 
 namespace failsim::cli {
 
@@ -29,6 +30,7 @@ struct LaunchOptions {
   bool strict = false;       // what remote clients ask for and is not there is refused loudly
   fs::path ready_file = {};  // there while the cluster is ready; absolute, or empty
   bool intercepts = false;   // the nodes show their requests to a fault sweep
+  MakeBackend make_backend = make_processes_backend;
 };
 
 // How long a cluster in the background lives.

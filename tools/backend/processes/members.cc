@@ -24,10 +24,13 @@ std::map<NodeId, json::object> members_by_id(const json::object& quorum) {
 // behind would have a new node put aside.
 json::object agreed_quorum(Client& client) {
   constexpr std::chrono::milliseconds kReadLimit{3'000};
-  const auto deadline = std::chrono::steady_clock::now() + client.limit();
-  while (std::chrono::steady_clock::now() < deadline) {
+  const auto deadline = client.clock().now() + client.limit();
+  while (client.clock().now() < deadline) {
     const NodeId node = client.directory().names().find_node(text_in(quorum_of(client), "seen_by"));
-    if (client.ask(node, "/v1/time", kReadLimit).status != 200) continue;
+    if (client.ask(node, "/v1/time", kReadLimit).status != 200) {
+      client.clock().wait_for_change(std::chrono::milliseconds(10), deadline);
+      continue;
+    }
     const HttpAnswer answer = client.ask(node, "/v1/quorum", kReadLimit);
     const std::optional<json::object> quorum = parse_object(answer.body);
     if (answer.status == 200 && quorum) return *quorum;

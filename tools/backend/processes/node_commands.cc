@@ -13,7 +13,7 @@ namespace {
 
 // A node that was added over HTTP, or a witness whose directory is gone, has no database yet. This
 // creates and starts such a member, and returns its process.
-std::optional<ProcessMark> start_newcomer(Client& client, const std::string& name) {
+std::optional<NodeProcess> start_newcomer(Client& client, const std::string& name) {
   if (client.directory().member_named(name)) return std::nullopt;
   try {
     for (const json::object& seat : quorum_members_in(quorum_of(client))) {
@@ -47,7 +47,7 @@ StartedNode run_node_start(Client& client, const request::Typed& command) {
       return {process->pid, true};
     }
   }
-  const std::optional<ProcessMark> newcomer = start_newcomer(client, name);
+  const std::optional<NodeProcess> newcomer = start_newcomer(client, name);
   const NodeId member = node_number(directory, name);
   const pid_t pid = newcomer
                         ? newcomer->pid

@@ -77,7 +77,7 @@ QuorumAfterStop quorum_after_stop(Client& client, const std::string& node,
     if (!loses_majority(quorum)) return kUnchanged;
     if (leaving.size() > 1) return kDependsOnOtherStops;
     // Dynamic quorum may be about to make the node dispensable.
-    poll_until_true(client.limit(), [&client] { return has_noticed_exits(client); });
+    poll_until_true(client, client.limit(), [&client] { return has_noticed_exits(client); });
     wait_for_votes(client);
     return is_needed_for_quorum(client, node) ? kLost : kUnchanged;
   } catch (const Failure& failure) {
@@ -133,7 +133,7 @@ OperationLock lock_for_eviction(Client& client, const std::string& node) {
   OperationLock lock(client.directory(), kQuorumCheckLock);
   const NodeId evicted = client.directory().names().find_node(node);
   if (!has_majority_without(client.directory(), quorum_of(client), {evicted})) {
-    poll_until_true(client.limit(), [&client] { return has_noticed_exits(client); });
+    poll_until_true(client, client.limit(), [&client] { return has_noticed_exits(client); });
   }
   return lock;
 }

@@ -12,7 +12,7 @@
 #include "cluster/fault/effect_traits.h"
 #include "cluster/fault/value.h"
 #include "cluster/request/typed.h"
-#include "node/api/routes.h"
+#include "node/api/answer_faults.h"
 #include "storage/sync_ledger.h"
 #include "tools/base/errors.h"
 #include "tools/base/process.h"
@@ -36,18 +36,9 @@ bool is_point(const fault::Order& order) {
 
 // What stands on the board for it.
 fault::Order as_armed(const fault::Order& order) {
-  if (!fault::is_answer(*order.kind)) return order;
-  const std::string& operation = order.on.from.names.front();
-  if (const auto number = node::scriptable_number(operation)) {
-    return fault::failpoint_of(order, *number);
-  }
-  std::vector<std::string_view> known;
-  for (const node::HttpRoute& route : node::scriptable_routes()) known.push_back(route.operation);
-  const std::string near = nearest(operation, known);
-  fail(Code::kInvalidParameter,
-       "There is no operation \"" + shortened(operation) + "\" whose answer can be scripted.",
-       near.empty() ? "They are listed at the end of: failsim help --markdown http"
-                    : "Did you mean \"" + near + "\"?");
+  Result<fault::Order> armed = node::as_failpoint(order);
+  if (!armed) fail(armed.error());
+  return armed.take();
 }
 
 bool damages_store(const fault::Order& order) {

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <chrono>
-#include <thread>
 
 #include "tools/backend/client/cluster_view.h"
 #include "tools/backend/client/nodes.h"
@@ -98,13 +97,12 @@ bool can_have_quorum(Client& client) {
 // A VM or a resource can take minutes to start, so the pause grows with the time that has passed.
 std::string wait_for_rest(Client& client) {
   using std::chrono::milliseconds;
-  const auto began = std::chrono::steady_clock::now();
+  const auto began = client.clock().now();
   while (true) {
     std::string in_progress = what_is_in_progress(client);
-    const auto waited =
-        std::chrono::duration_cast<milliseconds>(std::chrono::steady_clock::now() - began);
+    const auto waited = std::chrono::duration_cast<milliseconds>(client.clock().now() - began);
     if (in_progress.empty() || waited >= client.limit()) return in_progress;
-    std::this_thread::sleep_for(std::clamp(waited / 8, milliseconds(5), milliseconds(200)));
+    client.clock().sleep(std::clamp(waited / 8, milliseconds(5), milliseconds(200)));
   }
 }
 

@@ -1,5 +1,5 @@
-// The parent of a cluster's processes: starts the volume and the nodes, reaps them, tells the
-// others when one has died, and stops all of them in the end.
+// Runs a cluster: its backend, its control endpoint and its gateway. It publishes what runs, and
+// takes the commands of clients.
 //
 // It runs in the process that calls it until the cluster is down; the caller holds the lock of the
 // directory. Its children are killed with it
@@ -12,6 +12,7 @@
 #include <optional>
 
 #include "node/base/address.h"
+#include "tools/backend/backend.h"
 #include "tools/backend/client/directory.h"
 
 namespace failsim::cli {
@@ -27,7 +28,8 @@ struct SupervisorOptions {
   bool strict = false;                                   // likewise
   fs::path ready_file = {};                              // likewise
   bool intercepts = false;                               // likewise
-  bool is_reset = false;     // the files have just been restored from a snapshot
+  MakeBackend make_backend = nullptr;                    // likewise
+  std::optional<std::string> snapshot = std::nullopt;    // from which the files were just restored
   bool follow_logs = false;  // copy the nodes' lines to standard output
   // Called once, with the content of endpoints.json, when every node is Up, there is a leader, and
   // the gateway listens.

@@ -21,4 +21,4 @@ add_library(sim STATIC
   wire.cc
   world.cc
   writer.cc)
-target_link_libraries(sim PUBLIC cluster history prepared_state)
+target_link_libraries(sim PUBLIC cluster history http_routes prepared_state)

@@ -43,6 +43,12 @@ Recovered Disk::open(std::uint32_t instance, User user) {
   return recovered.take();
 }
 
+std::unique_ptr<MemoryStore> Disk::content() const {
+  auto copy = std::make_unique<MemoryStore>(*store_);
+  if (copy->is_open()) copy->close();
+  return copy;
+}
+
 void Disk::fill(const Recovered& content) {
   const std::unique_ptr<MemoryStore> unopened = store_->copy();
   DurableBatch batch;

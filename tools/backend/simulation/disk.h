@@ -52,9 +52,13 @@ class Disk {
   // What a process that opened it now would refuse: damage, or the store of another node.
   std::optional<Error> refused() const;
 
+  // Returns a closed copy of the database, as a kill of the process would leave it.
+  std::unique_ptr<MemoryStore> content() const;
+
   // ---- between processes ----
   // Writes the first content of a database that no process has opened yet.
   void fill(const Recovered& content);
+  void start_from(const MemoryStore& content) { store_ = content.copy(); }
   // Another store takes the place of the node's own, until that is put back: one formatted anew, an
   // older copy of it (as it was before the last `age` starts), or a copy of another node's.
   void replace();

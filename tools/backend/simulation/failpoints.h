@@ -11,6 +11,8 @@
 #include "cluster/base/ids.h"
 #include "cluster/base/random.h"
 #include "cluster/base/time.h"
+#include "cluster/fault/answer.h"
+#include "cluster/fault/armed_points.h"
 #include "cluster/fault/failpoint.h"
 
 namespace failsim::sim {
@@ -22,20 +24,27 @@ struct Passing {
   std::optional<std::string> error;  // the write or the migration fails
 };
 
-class Failpoints {
+class Failpoints final : public ArmedPoints {
  public:
   using Id = std::uint64_t;
   // Performs a term at a point that a node passes with a VM.
   using Perform = std::function<void(const fault::Term&, fault::PointId, NodeId,
                                      const std::string& vm, Passing&)>;
 
-  explicit Failpoints(std::uint64_t seed) : random_(seed), hits_(fault::point_names().size(), 0) {}
+  explicit Failpoints(std::uint64_t seed)
+      : random_(seed), hits_(fault::point_names().size() + fault::kMostOperations, 0) {}
 
-  Id arm(fault::PointId point, std::vector<fault::Term> terms, Perform perform);
+  // `id` is the number of the fault.
+  void arm(Id id, fault::PointId point, const fault::Order& order, Perform perform);
   void disarm(Id id);
 
   // A node passes these points. The node may be dead afterwards.
   Passing pass(NodeId node, const std::vector<fault::Passage>& passages);
+
+  // ---- ArmedPoints ----
+  std::vector<Drawn> take(fault::PointId point, const IsLast& is_last) override;
+  std::optional<Drawn> find_armed(fault::PointId point, std::string_view word) const override;
+  Counts counts(Id id) const override;
 
   std::uint64_t hits(fault::PointId point) const { return hits_[point]; }
 
@@ -45,6 +54,8 @@ class Failpoints {
     std::vector<fault::Term> terms;
     std::vector<std::uint32_t> used;  // of each term
     Perform perform;
+    Duration lease = 0;
+    Counts counts = {};
   };
   // The term that applies now; null if none does.
   const fault::Term* draw(Armed& armed);
@@ -52,7 +63,6 @@ class Failpoints {
   Random random_;
   std::vector<std::uint64_t> hits_;
   std::map<Id, Armed> armed_;
-  Id last_ = 0;
 };
 
 }  // namespace failsim::sim

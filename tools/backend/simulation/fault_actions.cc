@@ -142,7 +142,7 @@ Result<FaultActions::Undo> FaultActions::begin(const Order& order, const Hit& hi
     case Effect::kDirtyRate:
       return dirty_guests(order, hit);
     case Effect::kArm:
-      return arm(order);
+      return arm(order, hit.fault);
   }
   return Undo();
 }

@@ -22,6 +22,7 @@ struct Hit {
   std::vector<NodeId> nodes;
   std::vector<fault::Link> links;
   std::vector<std::string> vms;
+  std::uint64_t fault = 0;  // the number that the fault will have
 };
 
 World::Evidence evidence_of(const fault::Order& order);
@@ -74,7 +75,7 @@ class FaultActions {
   Undo dirty_guests(const fault::Order& order, const Hit& hit);
   void dirty_rate_changed(const std::string& vm);
   // named points
-  Undo arm(const fault::Order& order);
+  Result<Undo> arm(const fault::Order& asked, Failpoints::Id id);
   void perform_term(const fault::Term& term, fault::PointId point, NodeId node,
                     const std::string& vm, Duration lease, Passing& passing);
   void cancel_migration(const std::string& vm);

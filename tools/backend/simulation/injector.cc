@@ -5,7 +5,6 @@
 #include <set>
 #include <utility>
 
-#include "cluster/fault/answer.h"
 #include "cluster/fault/failpoint.h"
 
 namespace failsim::sim {
@@ -188,16 +187,11 @@ std::optional<Error> Injector::weaken(const fault::Order& order, Hit& hit,
 // ---- Faults -------------------------------------------------------------------------------------
 
 Result<FaultId> Injector::inject(const fault::Order& order) {
-  if (!fault::is_simulated(order)) {
-    return Error{Code::kInvalidParameter,
-                 "The virtual world cannot do " + std::string(order.kind->name) + ": " +
-                     std::string(order.kind->in_virtual.reason) + ".",
-                 "Use a cluster of real processes."};
-  }
   if (const auto error = fault::network_refused(order, layout())) return *error;
   Result<Hit> resolved = resolve(order);
   if (!resolved) return resolved.error();
   Hit hit = resolved.take();
+  hit.fault = last_ + 1;
   std::string weakened;
   if (const auto error = weaken(order, hit, weakened)) return *error;
   Result<FaultActions::Undo> undo = actions_.perform(order, hit);
@@ -216,17 +210,24 @@ Result<FaultId> Injector::inject(const fault::Order& order) {
     keep(id, order, hit, weakened, undo.take());
     in_force_.at(id).told = told;
   }
+  if (listener_.injected) listener_.injected(id, order, hit, weakened);
   return id;
 }
 
 void Injector::keep(FaultId id, const fault::Order& order, const Hit& hit,
                     const std::string& weakened, FaultActions::Undo undo) {
-  const Time until = world_.now() + order.lease;
-  in_force_[id] = InForce{{id, to_text(order), text_of(order, hit), weakened, world_.now(), until},
+  in_force_[id] = InForce{{id, to_text(order), text_of(order, hit), weakened, world_.now()},
                           order.kind,
                           hit.nodes,
                           std::move(undo)};
-  world_.queue().at(until, [this, id] { heal(id); });
+  renew(id, order.lease);
+}
+
+void Injector::renew(FaultId id, Duration lease) {
+  const Time until = in_force_.at(id).shown.until = world_.now() + lease;
+  world_.queue().at(until, [this, id, until] {
+    if (is_in_force(id) && in_force_.at(id).shown.until == until) heal(id);
+  });
 }
 
 std::optional<Error> Injector::heal(FaultId id) {
@@ -238,6 +239,7 @@ std::optional<Error> Injector::heal(FaultId id) {
   world_.trace().note(world_.now(), kNoNode, "healed", {id});
   found.mapped().undo();
   world_.checker().fault_healed(found.mapped().told);
+  if (listener_.ended) listener_.ended(found.mapped().shown);
   return std::nullopt;
 }
 

@@ -6,6 +6,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <string>
 #include <vector>
@@ -35,11 +36,21 @@ class Injector : private fault::Surroundings {
  public:
   Injector(World& world, std::uint64_t seed);
 
+  // These also learn of the faults that failpoints inject, and of those that expire.
+  struct Listener {
+    std::function<void(FaultId, const fault::Order&, const Hit&, const std::string& weakened)>
+        injected;
+    std::function<void(const ActiveFault&)> ended;
+  };
+  void set_listener(Listener listener) { listener_ = std::move(listener); }
+
   // Errors: a selector that hits nothing (kNodeNotFound, kResourceNotFound, kNotReady), a node that
-  // is down (kNodeDown), a kind the virtual world does not perform or that does nothing there
+  // is down (kNodeDown), a fault that would do nothing
   // (kInvalidParameter), one that the quorum does not survive (kNoQuorum).
   // The number is new for each fault; one that has nothing to undo is over at once.
   Result<FaultId> inject(const fault::Order& order);
+  // An active fault now ends after this time.
+  void renew(FaultId id, Duration lease);
   // kNotFound if no such fault is in force.
   std::optional<Error> heal(FaultId id);
   void heal_all();
@@ -83,6 +94,7 @@ class Injector : private fault::Surroundings {
   World& world_;
   Random random_;
   FaultActions actions_;
+  Listener listener_;
   FaultId last_ = 0;
   std::map<FaultId, InForce> in_force_;
   std::map<std::string, std::uint64_t> injected_;

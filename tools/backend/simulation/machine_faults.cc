@@ -6,6 +6,7 @@
 #include "cluster/base/incarnation.h"
 #include "cluster/fault/answer.h"
 #include "cluster/fault/value.h"
+#include "node/api/answer_faults.h"
 #include "tools/backend/simulation/fault_actions.h"
 
 namespace failsim::sim {
@@ -256,17 +257,20 @@ FaultActions::Undo FaultActions::dirty_guests(const Order& order, const Hit& hit
 
 // ---- Named points -------------------------------------------------------------------------------
 
-FaultActions::Undo FaultActions::arm(const Order& asked) {
-  const Order order = fault::is_answer(*asked.kind) ? fault::failpoint_of(asked, 0) : asked;
-  const std::optional<fault::PointId> point = fault::find_point(order.on.from.names.front());
+Result<FaultActions::Undo> FaultActions::arm(const Order& asked, Failpoints::Id id) {
+  const Result<Order> armed = node::as_failpoint(asked);
+  if (!armed) return armed.error();
+  const Order& order = armed.value();
+  std::optional<fault::PointId> point = fault::find_point(order.on.from.names.front());
+  if (!point) point = fault::find_operation_point(order.on.from.names.front());
   assert(point.has_value());
-  const Failpoints::Id id = world_.failpoints().arm(
-      *point, order.terms,
+  world_.failpoints().arm(
+      id, *point, order,
       [this, lease = order.lease](const fault::Term& term, fault::PointId passed, NodeId node,
                                   const std::string& vm, Passing& passing) {
         perform_term(term, passed, node, vm, lease, passing);
       });
-  return [this, id] { world_.failpoints().disarm(id); };
+  return Undo([this, id] { world_.failpoints().disarm(id); });
 }
 
 void FaultActions::perform_term(const fault::Term& term, fault::PointId point, NodeId node,

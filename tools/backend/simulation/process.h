@@ -24,6 +24,18 @@
 
 namespace failsim::sim {
 
+class Process;
+
+// Learns what happens to the processes of a simulation. It must not change the simulation.
+class ProcessListener {
+ public:
+  virtual ~ProcessListener() = default;
+  virtual void stepped(const Member& member, const Effects& effects) = 0;
+  virtual void ending(const Process& process) = 0;
+  // A process has started, was frozen or continues.
+  virtual void changed() = 0;
+};
+
 // What a process is given of its world; all of it outlives the process.
 struct ProcessWorld {
   EventQueue& queue;
@@ -35,6 +47,7 @@ struct ProcessWorld {
   std::function<void(pb::PeerMessage&&)> send;
   std::function<void(NodeId, NodeId)> reset;  // the connection between them, in this direction
   std::function<void(NodeId)> ended;          // the process ends by itself: its disk has failed
+  ProcessListener* listener = nullptr;
 };
 
 class Process : public std::enable_shared_from_this<Process> {

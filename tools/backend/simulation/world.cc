@@ -9,6 +9,7 @@
 #include "cluster/multicast.h"
 #include "cluster/property/clusprop.h"
 #include "cluster/state/functional_level.h"
+#include "cluster/state/node_ids.h"
 #include "cluster/state/node_names.h"
 #include "tools/check/answer.h"
 
@@ -222,6 +223,19 @@ void World::follow_members(const ClusterState& agreed) {
   start(witness);
 }
 
+void World::admit(NodeId member, std::uint32_t generation, const std::string& name) {
+  if (!seats_.contains(member) || seats_.at(member).generation != generation) {
+    std::erase(nodes_, member);
+    add_seat(member,
+             is_witness(member) ? random_.next() : store_id_of(bootstrap_, member, generation),
+             generation);
+  } else if (std::exchange(seats_.at(member).is_evicted, false) && !is_witness(member)) {
+    nodes_.insert(std::ranges::upper_bound(nodes_, member), member);
+  }
+  if (!is_witness(member) && names_.node(member) != name) names_.name_node(member, name);
+  if (const Member* ahead = furthest()) follow_networks(ahead->state());
+}
+
 void World::follow_row(const pb::Node& row, const ClusterState& agreed) {
   seats_.at(row.id()).memory_bytes = row.memory_bytes();
   if (names_.node(row.id()) != row.name()) names_.name_node(row.id(), row.name());
@@ -287,28 +301,33 @@ void World::start(NodeId node, const Process::Prepare& prepare) {
       failpoints_,
       [this](pb::PeerMessage&& message) { send(std::move(message)); },
       [this](NodeId from, NodeId to) { network_.reset(from, to, Traffic::kControl); },
-      [this](NodeId gone) { ended_by_itself(gone); }};
+      [this](NodeId gone) { ended_by_itself(gone); },
+      config_.listener};
   seat.process = Process::start(given, config, *seat.disk, seat.memory_bytes, instance, prepare);
   seat.process->begin();
+  if (config_.listener != nullptr) config_.listener->changed();
 }
 
-std::optional<Error> World::start_forcing_quorum(NodeId node) {
+std::optional<Error> World::start_forcing_quorum(NodeId node, const Recovered* backup) {
   if (network_.is_cut(node, kVolumeSite) || network_.is_cut(kVolumeSite, node)) {
     return volume_not_raised(node);
   }
   kill(node, Evidence::kReported);
   std::optional<Error> error = disk(node).refused();
   start(node, [&](MemberConfig& config, Recovered& recovered) {
-    error = force_refused(config, recovered);
+    error = force_refused(config, backup != nullptr ? *backup : recovered);
     if (error) return;
+    Recovered forced = recovered;
+    DurableBatch first = backup != nullptr ? take_backup(forced, *backup) : DurableBatch();
     const std::uint64_t epoch =
-        next_recovery_epoch(config, recovered, volume_.volume().recovery_epoch());
+        next_recovery_epoch(config, forced, volume_.volume().recovery_epoch());
     if (!volume_.raise_recovery_epoch(epoch)) {
       error = volume_not_raised(node);
       return;
     }
-    disk(node).write_at_once(
-        force_quorum(config, recovered, epoch, config.wall_time_origin_ns + now()));
+    recovered = std::move(forced);
+    disk(node).write_at_once(force_quorum(config, recovered, epoch,
+                                          config.wall_time_origin_ns + now(), std::move(first)));
   });
   return error;
 }
@@ -324,8 +343,9 @@ void World::ended_by_itself(NodeId node) {
   const Ending ending = member(node).is_failed() ? member(node).ending() : Ending::kFailure;
   ended(node, Evidence::kReported);
   if (ending == Ending::kEvicted) retire(node);
-  // Its successor has been waiting for the machine.
-  if (const Member* ahead = ending == Ending::kEvicted ? furthest() : nullptr) {
+  // Its successor has been waiting for the machine. A listener admits new members itself.
+  const bool is_succeeded = ending == Ending::kEvicted && config_.listener == nullptr;
+  if (const Member* ahead = is_succeeded ? furthest() : nullptr) {
     if (ahead->state().nodes().contains(node)) follow_members(ahead->state());
   }
   if (ending == Ending::kRejoins) start(node);
@@ -339,6 +359,7 @@ void World::ended(NodeId node, Evidence evidence) {
   Seat& seat = seats_.at(node);
   if (seat.process == nullptr) return;
   trace_.note(now(), node, "end", {static_cast<std::uint64_t>(evidence)});
+  if (config_.listener != nullptr) config_.listener->ending(*seat.process);
   const Member& last = member(node);
   if (how_far(last) > memory_.committed) memory_ = {how_far(last), last.state()};
   const std::shared_ptr<Process> gone = std::move(seat.process);
@@ -378,6 +399,7 @@ void World::stop(NodeId node) {
   trace_.note(now(), node, "stop", {});
   checker_.tell(history::ProcessStopped{node});
   process(node)->stop();
+  if (config_.listener != nullptr) config_.listener->changed();
 }
 
 void World::cont(NodeId node) {
@@ -385,6 +407,7 @@ void World::cont(NodeId node) {
   trace_.note(now(), node, "cont", {});
   checker_.tell(history::ProcessContinued{node});
   process(node)->cont();
+  if (config_.listener != nullptr) config_.listener->changed();
 }
 
 void World::leave(NodeId node) {

@@ -64,6 +64,7 @@ struct WorldConfig {
   std::optional<pb::Bootstrap> bootstrap;
   cli::PrepareState prepare;  // Without it, the cluster starts empty.
   std::int64_t wall_time_origin = kWallTimeOrigin;
+  ProcessListener* listener = nullptr;
 };
 
 class World {
@@ -90,10 +91,14 @@ class World {
   // started, nodes that were evicted are never started again. A node that takes over an ID is
   // started as soon as the process of the evicted node has ended.
   void follow_members(const ClusterState& agreed);
+  // Gives one member a machine, unless it has one of this generation, and does not start it.
+  void admit(NodeId member, std::uint32_t generation, const std::string& name);
+  // The member is not started again until it is admitted.
+  void retire(NodeId node);
   // Nothing starts where one runs, or where the store is refused.
   void start(NodeId node) { start(node, {}); }
   // A process that runs there is ended first.
-  std::optional<Error> start_forcing_quorum(NodeId node);
+  std::optional<Error> start_forcing_quorum(NodeId node, const Recovered* backup = nullptr);
   void start_preventing_quorum(NodeId node);
   void start_all();
   enum class Evidence {
@@ -194,7 +199,6 @@ class World {
   void ended_by_itself(NodeId node);
   void follow_row(const pb::Node& row, const ClusterState& agreed);
   void follow_networks(const ClusterState& agreed);
-  void retire(NodeId node);
   void send(pb::PeerMessage&& message);
   bool reaches_all_at_once(const pb::PeerMessage& message) const;
   void broadcast(const Letter& letter);

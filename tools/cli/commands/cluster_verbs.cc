@@ -55,6 +55,7 @@ void show_ready(Context& context, const json::object& endpoints, bool goes_on) {
   const ClusterDirectory directory(text_in(endpoints, "directory"));
   context.output().message(
       profile_sentence(ClusterState::born(bootstrap_in(directory)).profile().name));
+  if (endpoints.at("backend") == "virtual") context.output().message(kVirtualClusterNote);
   const bool only = Registry(state_directory()).running().size() == 1;
   const std::string failsim =
       only ? "  failsim " : "  failsim --dir " + shell_word(text_in(endpoints, "directory")) + " ";
@@ -122,9 +123,10 @@ int down(Context& context, const Arguments& arguments) {
   const bool is_purged = arguments.flag("--purge");
   if (is_purged) purge(directory);
   context.output().message("Cluster " + description.name + (ran ? " is down" : " was not running") +
-                           (is_purged ? ", and its data has been removed."
-                            : ran     ? "; " + directory.path().string() + " keeps its state."
-                                      : "."));
+                           (description.is_virtual ? "; a virtual cluster keeps nothing."
+                            : is_purged            ? ", and its data has been removed."
+                            : ran ? "; " + directory.path().string() + " keeps its state."
+                                  : "."));
   if (context.json()) {
     context.output().data(json::object{{"cluster", description.name},
                                        {"directory", directory.path().string()},
@@ -182,6 +184,7 @@ std::vector<Verb> cluster_verbs() {
        "  failsim up --dir ./c1 --set SameSubnetDelay=250 --set SameSubnetThreshold=3\n"
        "  failsim up --profile 2019 --detach\n"
        "  failsim up --import cluster.yaml --detach\n"
+       "  failsim up --on virtual --profile 2022 --detach\n"
        "  failsim up --winrm --detach\n"
        "  failsim up --dir ./c1 --seed 7 --ready-file ready.json --detach\n"
        "  failsim up --netns --detach\n"

@@ -3,7 +3,6 @@
 #include <chrono>
 #include <ctime>
 #include <random>
-#include <thread>
 
 #include "cluster/base/units.h"
 #include "cluster/fault/describe.h"
@@ -22,10 +21,9 @@ using std::chrono::milliseconds;
 constexpr Duration kHeldLease = 3 * kSecond;
 constexpr Duration kRenewal = kSecond;
 
-FaultInjector injector(Context& context) {
+FaultInjector injector(Context& context, const std::string& by = "") {
   std::random_device device;
-  return FaultInjector(context.client(), "failsim fault inject",
-                       (std::uint64_t{device()} << 32) | device());
+  return FaultInjector(context.client(), by, (std::uint64_t{device()} << 32) | device());
 }
 
 // Most faults name no network, and then need no answer from the cluster.
@@ -83,7 +81,7 @@ std::string time_text(std::time_t at) {
   return text;
 }
 
-void show_fault(Context& context, const InjectedFault& fault) {
+void show_fault(Context& context, const InjectedFault& fault, const std::string& by) {
   const ClusterNames names = context.names();
   json::array hits;
   for (const FaultPart& part : fault.parts) {
@@ -95,6 +93,7 @@ void show_fault(Context& context, const InjectedFault& fault) {
   if (context.json()) {
     context.output().data(json::object{{"id", fault.id},
                                        {"order", line},
+                                       {"by", by},
                                        {"lease_ms", fault.order.lease / kMillisecond},
                                        {"weakened", fault.weakened},
                                        {"is_over", fault::is_over_at_once(*fault.order.kind)},
@@ -103,8 +102,12 @@ void show_fault(Context& context, const InjectedFault& fault) {
   }
   const bool is_over = fault::is_over_at_once(*fault.order.kind);
   const std::time_t until = std::time(nullptr) + fault.order.lease / kSecond;
+  const auto lease_ms = static_cast<std::uint64_t>(fault.order.lease / kMillisecond);
+  const std::string end = context.description().is_virtual
+                              ? ", for " + show_duration_ms(lease_ms) + " of virtual time"
+                              : ", until " + time_text(until);
   context.output().line("fault " + std::to_string(fault.id) + ": " + line +
-                        (is_over ? ", done" : ", until " + time_text(until)));
+                        (is_over ? ", done" : end));
   context.output().table_of(hits, {"node", "order"});
   if (!fault.weakened.empty()) context.output().message(fault.weakened);
   if (is_over)
@@ -113,14 +116,14 @@ void show_fault(Context& context, const InjectedFault& fault) {
 }
 
 // Until the whole time is over, or the fault is healed, or this process ends.
-void hold(FaultInjector& faults, const InjectedFault& fault, Duration whole) {
+void hold(ClusterClock& clock, FaultInjector& faults, const InjectedFault& fault, Duration whole) {
   Duration rest = whole;
   while (rest > kHeldLease) {
-    std::this_thread::sleep_for(std::chrono::nanoseconds(kRenewal));
+    clock.sleep(std::chrono::nanoseconds(kRenewal));
     rest -= kRenewal;
     if (!faults.renew(fault, std::min(rest, kHeldLease))) return;
   }
-  std::this_thread::sleep_for(std::chrono::nanoseconds(rest));
+  clock.sleep(std::chrono::nanoseconds(rest));
 }
 
 int inject(Context& context, const Arguments& arguments) {
@@ -128,11 +131,13 @@ int inject(Context& context, const Arguments& arguments) {
   const Duration whole = order.lease;
   const bool is_held = arguments.flag("--hold");
   if (is_held) order.lease = std::min(whole, kHeldLease);
-  FaultInjector faults = injector(context);
+  FaultInjector faults = injector(context, arguments.text("--by"));
   InjectedFault fault = faults.inject(order);
   fault.order.lease = whole;
-  show_fault(context, fault);
-  if (is_held && !fault::is_over_at_once(*order.kind)) hold(faults, fault, whole);
+  show_fault(context, fault, arguments.text("--by"));
+  if (is_held && !fault::is_over_at_once(*order.kind)) {
+    hold(context.client().clock(), faults, fault, whole);
+  }
   return 0;
 }
 
@@ -188,6 +193,7 @@ std::vector<Verb> fault_inject_verbs() {
                "60s"),
         flag("--survivable",
              "Affect only as many nodes as the cluster can lose without losing quorum"),
+        option("--by", "TEXT", "Who injects the fault, for lists and events", "failsim fault inject"),
         flag("--hold",
              "Wait until the fault ends. If the command is interrupted, the fault ends shortly "
              "afterwards")},

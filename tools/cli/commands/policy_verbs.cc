@@ -1,4 +1,4 @@
-// The commands `time`, `explain placement` and `explain group`.
+// The commands `explain placement` and `explain group`.
 #include <boost/json/value_from.hpp>
 
 #include "cluster/base/units.h"
@@ -10,32 +10,6 @@
 
 namespace failsim::cli {
 namespace {
-
-// `step_ms` is what this command added, or 0.
-int show_clock(Context& context, const json::value& clock, std::uint64_t step_ms) {
-  if (context.json()) {
-    context.output().data(clock);
-    return 0;
-  }
-  const json::object& row = clock.as_object();
-  const std::uint64_t ahead_ms = number_in(row, "advanced_ms");
-  context.output().line(
-      (step_ms == 0 ? "Cluster time is "
-                    : "Cluster time advanced by " + show_duration_ms(step_ms) + ". It is now ") +
-      readable_in(row, "time") +
-      (ahead_ms == 0 ? "." : ", " + show_duration_ms(ahead_ms) + " ahead of real time."));
-  return 0;
-}
-
-int show_time(Context& context, const Arguments&) {
-  return show_clock(context, context.client().get("/v1/time"), 0);
-}
-
-int advance_time(Context& context, const Arguments& arguments) {
-  const ApiCall call = call_of(request_typed(context, "time advance", arguments));
-  const auto step_ms = static_cast<std::uint64_t>(arguments.duration("TIME") / kMillisecond);
-  return show_clock(context, context.client().write(call), step_ms);
-}
 
 int explain_placement(Context& context, const Arguments& arguments) {
   const json::value found =
@@ -124,16 +98,6 @@ int explain_group(Context& context, const Arguments& arguments) {
 
 std::vector<Verb> policy_verbs() {
   return {
-      {"time",
-       "Show or advance cluster time, the clock that failover and failback policies use",
-       {},
-       "  failsim time advance 2h\n",
-       nullptr},
-      {"time show", "Show the cluster time", {}, "  failsim time show\n", show_time},
-      {"time advance",
-       "Advance the cluster time, which is the clock for policies such as failback windows. "
-       "Advancing the time does not affect heartbeats, leases or migrations",
-       arguments_of("time advance", {}), "  failsim time advance 2h\n", advance_time},
       {"explain",
        "Explain placement decisions, the history of a group, or the state of quorum",
        {},

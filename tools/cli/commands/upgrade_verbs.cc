@@ -12,17 +12,22 @@
 namespace failsim::cli {
 namespace {
 
-fs::path program_of(const ProcessMark& process) {
+fs::path program_of(const NodeProcess& process) {
   return "/proc/" + std::to_string(process.pid) + "/exe";
 }
 
 // Those whose process runs another file than the one that would be started now.
 std::vector<NodeId> outdated_members(const ClusterDirectory& directory) {
+  if (directory.description().value_or(ClusterDescription()).is_virtual) {
+    fail(Code::kInvalidState,
+         "A virtual cluster cannot be upgraded, because all its nodes run in one process.",
+         "Start a new one: failsim down && failsim up --on virtual --detach");
+  }
   const fs::path program = node_executable();
   std::vector<NodeId> outdated;
   for (const NodeId member : directory.members()) {
     const std::string name = directory.names().node(member);
-    const std::optional<ProcessMark> process = process_of_node(directory, name);
+    const std::optional<NodeProcess> process = process_of_node(directory, name);
     std::error_code gone;
     const fs::path place =
         process ? fs::read_symlink(program_of(*process), gone).parent_path() : "";

@@ -17,10 +17,9 @@ std::map<std::string, std::string> environment_of(const Computer& computer) {
 }
 
 std::optional<Computer> running_node(const cli::ClusterDirectory& directory, NodeId node) {
-  const auto processes = directory.processes();
-  const cli::RunningChild* child = processes ? processes->find(node_name(node)) : nullptr;
-  if (child == nullptr || !cli::is_alive(child->process)) return std::nullopt;
-  return Computer{directory.names().node(node), child->process};
+  const auto process = cli::process_of_node(directory, node_name(node));
+  if (!process) return std::nullopt;
+  return Computer{directory.names().node(node), process};
 }
 
 std::optional<Computer> owner_of_cluster_group(const cli::ClusterDirectory& directory) {

@@ -7,6 +7,7 @@
 #include <string>
 
 #include "tools/backend/client/directory.h"
+#include "tools/backend/client/node_process.h"
 
 namespace failsim::remote {
 
@@ -17,7 +18,7 @@ struct Computer {
 
   std::string name;
   // The node's process. Clients of the gateway's own address have none, and outlive every node.
-  std::optional<cli::ProcessMark> process = std::nullopt;
+  std::optional<cli::NodeProcess> process = std::nullopt;
 };
 
 // Returns the environment variables by which PowerShell knows the computer.

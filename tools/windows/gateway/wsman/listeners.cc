@@ -60,9 +60,9 @@ std::map<std::string, Address> Listeners::wanted_addresses() const {
   std::map<std::string, Address> wanted;
   if (!description || !processes) return wanted;
   for (NodeId node = 1; node <= description->nodes; ++node) {
-    const cli::RunningChild* child = processes->find(node_name(node));
-    if (child == nullptr || !cli::is_alive(child->process)) continue;
-    wanted[description->node_address(node)].node = {description->names.node(node), child->process};
+    const auto process = cli::process_among(directory_, *processes, node_name(node));
+    if (!process) continue;
+    wanted[description->node_address(node)].node = {description->names.node(node), process};
     wanted[cli::cluster_address(*description)].is_of_cluster = true;
   }
   return wanted;

@@ -195,7 +195,7 @@ function Update-Endpoint([hashtable] $Connection) {
     foreach ($node in (ConvertFrom-Answer $endpoints).nodes) {
         $defaultName = $node['id'] ? "node-$($node.id)" : $node.name
         if ($env:COMPUTERNAME -eq $defaultName) { Set-ComputerName $node.name }
-        foreach ($child in $children.Where({ $_.name -eq $defaultName -and $_.name -like 'node-*' })) {
+        foreach ($child in $children.Where({ $_.name -eq $defaultName -and $_.name -like 'node-*' -and -not $_['is_frozen'] })) {
             $Connection.Endpoints += @{ Url = "http://$($node.address):$($node.api_port)"; Process = $child.process }
         }
     }

@@ -89,7 +89,10 @@ function Invoke-Task([hashtable] $Connection, [string] $Method, [string[]] $Path
     $number = (Invoke-Api $Connection $Method $Path $Body).task
     $deadline = [Environment]::TickCount64 + 1000L * ($Seconds ?? [int]::MaxValue)
     while ($number -and ($left = $deadline - [Environment]::TickCount64) -gt 0) {
-        $task = Invoke-Api $Connection GET tasks, $number -Query @{ wait_ms = [math]::Min($left, 1000L) }
+        $wait = [math]::Min($left, 1000L)
+        $task = Invoke-Api $Connection GET tasks, $number -Query @{ wait_ms = $wait }
+        # The wait counts in full, even if a virtual cluster has skipped it.
+        $deadline = [math]::Min($deadline, [Environment]::TickCount64 + $left - $wait)
         if (-not $task.is_complete) { continue }
         if ($task.result.name -eq 'Success') { return }
         if ($task.result.name -like 'Cancel*' -and $Path[-1] -eq 'cancel-migration') { return }

@@ -1,0 +1,36 @@
+#include "tools/backend/client/cluster_clock.h"
+
+#include <algorithm>
+#include <thread>
+
+#include "tools/backend/client/control.h"
+
+namespace failsim::cli {
+
+void ClusterClock::sleep(Nanoseconds duration, const std::function<void(Nanoseconds)>& progress) {
+  for (Nanoseconds passed(0); passed < duration;) {
+    passed += pass(duration - passed, false);
+    if (progress) progress(passed);
+  }
+}
+
+void ClusterClock::wait_for_change(Nanoseconds pause, TimePoint deadline) {
+  const Nanoseconds most = is_virtual_ ? std::chrono::seconds(1) : pause;
+  pass(std::clamp(deadline - now(), Nanoseconds(0), most), true);
+}
+
+ClusterClock::Nanoseconds ClusterClock::pass(Nanoseconds most, bool ends_at_change) {
+  const TimePoint began = now();
+  if (!is_virtual_) {
+    std::this_thread::sleep_for(std::min<Nanoseconds>(most, std::chrono::milliseconds(250)));
+    return now() - began;
+  }
+  const json::object answer = command_supervisor(
+      directory_,
+      {{"command", "time-run"}, {"ns", most.count()}, {"ends_at_change", ends_at_change}});
+  const Nanoseconds passed(answer.at("ns").to_number<std::int64_t>());
+  skipped_ += passed - (now() - began);
+  return passed;
+}
+
+}  // namespace failsim::cli

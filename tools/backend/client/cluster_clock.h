@@ -1,0 +1,45 @@
+// The clock by which a client waits for its cluster. With real processes, it is the system's
+// monotonic clock. A virtual cluster skips ahead instead of letting the client sleep.
+//
+// The clock counts real time and its own skips. A client's time limit therefore means the same on
+// both backends, and never expires because another client has skipped time.
+#pragma once
+
+#include <algorithm>
+#include <chrono>
+#include <functional>
+
+#include "tools/backend/client/directory.h"
+
+namespace failsim::cli {
+
+class ClusterClock {
+ public:
+  using TimePoint = std::chrono::steady_clock::time_point;
+  using Nanoseconds = std::chrono::nanoseconds;
+
+  ClusterClock(ClusterDirectory directory, bool is_virtual)
+      : directory_(std::move(directory)), is_virtual_(is_virtual) {}
+
+  TimePoint now() const { return std::chrono::steady_clock::now() + skipped_; }
+
+  // `progress` gets the time that has passed, several times in each real second.
+  void sleep(Nanoseconds duration, const std::function<void(Nanoseconds)>& progress = nullptr);
+
+  // Waits between two reads of a polling loop, but not beyond the deadline. With real processes, it
+  // sleeps for `pause`. A virtual cluster skips to its next change, or by a second without one.
+  void wait_for_change(Nanoseconds pause, TimePoint deadline = TimePoint::max());
+
+  // A long poll has lasted until this time, which a virtual cluster may have skipped to.
+  void has_waited_until(TimePoint time) { skipped_ += std::max(time - now(), Nanoseconds(0)); }
+
+ private:
+  // Lets at most this time pass, and returns how much has passed.
+  Nanoseconds pass(Nanoseconds most, bool ends_at_change);
+
+  ClusterDirectory directory_;
+  bool is_virtual_;
+  Nanoseconds skipped_{0};
+};
+
+}  // namespace failsim::cli

@@ -1,0 +1,210 @@
+#include "tools/backend/processes/processes_backend.h"
+
+#include <iostream>
+#include <thread>
+
+#include <sys/wait.h>
+
+#include "cluster/request/typed.h"
+#include "node/base/endings.h"
+#include "tools/backend/processes/cluster_network.h"
+#include "tools/backend/processes/evidence.h"
+#include "tools/backend/processes/fault_commands.h"
+#include "tools/backend/processes/initial_state.h"
+#include "tools/backend/processes/launcher_notes.h"
+#include "tools/backend/processes/log_follower.h"
+#include "tools/backend/processes/restart_backoff.h"
+#include "tools/backend/processes/snapshot_files.h"
+#include "tools/backend/processes/supervisor.h"
+#include "tools/base/spawn.h"
+
+namespace failsim::cli {
+namespace {
+
+constexpr std::chrono::seconds kVolumeLimit{5};  // A volume that was started listens by then.
+constexpr std::chrono::milliseconds kLogPause{100};
+
+class ProcessesBackend final : public Backend {
+ public:
+  explicit ProcessesBackend(BackendHost& host);
+
+  void start_all(const std::vector<NodeId>& members) override;
+  void start(NodeId node, Start how) override;
+  std::vector<RunningChild> running() const override { return children_.running().children; }
+  void child_ended(const Child& child, int status) override;
+  json::object fault_command(const std::string& name, const json::object& command) override {
+    return faults_.value().obey(name, command);
+  }
+  void save_snapshot(const std::string& name) override {
+    children_.while_frozen([&] { copy_to_snapshot_draft(options_.directory, name); });
+  }
+  Clock::time_point advance() override;
+  void stop() override;
+
+ private:
+  void open_network();
+  void open_faults();
+  void start_volume() { started(children_.start_volume()); }
+  void started(const Child& child) {
+    host_.say(start_sentence(child));
+    host_.publish();
+  }
+  void restart_volume_when_due();
+  void follow_logs();
+
+  BackendHost& host_;
+  const SupervisorOptions& options_;
+  Children& children_;
+  NodeDisks disks_;
+  EvidenceReports evidence_;
+  RestartBackoff volume_revival_;
+  std::map<NodeId, LogFollower> logs_;
+  std::optional<LauncherNotes> notes_;     // only with --record
+  std::optional<ClusterNetwork> network_;  // only with --netns
+  std::optional<FaultCommands> faults_;    // none with --no-faults
+};
+
+ProcessesBackend::ProcessesBackend(BackendHost& host)
+    : host_(host),
+      options_(host.options()),
+      children_(host.children()),
+      disks_(options_.directory, std::bind_front(&BackendHost::say, &host)),
+      evidence_(options_.directory, options_.description, options_.directory.secret()) {
+  if (options_.description.record_limit_bytes > 0) {
+    notes_.emplace(options_.directory.path(), options_.description.record_limit_bytes);
+  }
+  if (options_.intercepts) children_.intercept_requests();
+  disks_.recover();
+  if (options_.netns) open_network();
+  if (options_.faults) open_faults();
+}
+
+void ProcessesBackend::open_network() {
+  Result<ClusterNetwork> network = ClusterNetwork::build(options_.description);
+  if (!network) fail(network.error());
+  network_ = network.take();
+  children_.move_to(*network_);
+  host_.say(std::string("each process has a network of its own; this kernel has ") +
+            (network_->skills().netem
+                 ? "netem"
+                 : "no netem, so the node processes delay, reorder and corrupt"));
+}
+
+void ProcessesBackend::open_faults() {
+  ProcessFaults::Outside outside;
+  outside.process = [this](const std::string& name) { return children_.process_of(name); };
+  outside.start = [this](const std::string& name) {
+    const std::optional<NodeId> member = options_.directory.member_named(name);
+    if (member && !host_.is_stopping()) start(*member, Start::kAsUsual);
+  };
+  outside.store = [this](const std::string& name) {
+    return options_.directory.node(request::node_named(name)) / "db";
+  };
+  outside.note = [this](const json::object& note) {
+    if (notes_) notes_->fault(note);
+    host_.say("fault " + std::to_string(number_in(note, "fault")) + " " + text_in(note, "what") +
+              ": " + text_in(note, "order"));
+  };
+  outside.disks = &disks_;
+  outside.now = Clock::now;
+  if (network_) {
+    outside.members = [this] { return network_->members(); };
+    outside.skills = network_->skills();
+    outside.treat = [this](PacketTreatments treatments) {
+      auto error = network_->treat(std::move(treatments));
+      if (error) host_.say(error->message);
+      return error;
+    };
+  }
+  faults_.emplace(options_.directory, options_.description, options_.directory.secret(),
+                  std::move(outside));
+}
+
+void ProcessesBackend::start_all(const std::vector<NodeId>& members) {
+  start_volume();
+  const auto deadline = Clock::now() + kVolumeLimit;
+  while (!children_.does_volume_listen() && Clock::now() < deadline &&
+         children_.is_volume_alive()) {
+    std::this_thread::sleep_for(std::chrono::milliseconds(5));
+  }
+  // After a reset, the first node leads. That saves an election timeout, and makes runs repeatable.
+  // In an imported state, the nodes are Up already. One that started late would lose its VMs.
+  const bool is_imported = has_reserved_instances(options_.directory);
+  const Start usually = is_imported ? Start::kWithOthers : Start::kAsUsual;
+  Start how = options_.snapshot ? Start::kCampaigning : usually;
+  for (const NodeId member : members) start(member, std::exchange(how, usually));
+  if (is_imported) children_.release_together();
+}
+
+void ProcessesBackend::start(NodeId node, Start how) {
+  if (const auto error = network_ ? network_->plug_in(node) : std::nullopt) fail(*error);
+  if (options_.follow_logs) logs_.try_emplace(node, options_.directory.node_log(node));
+  evidence_.withdraw(node);
+  if (faults_) faults_->faults().before_start(node);
+  started(children_.start_node(node, how));
+}
+
+void ProcessesBackend::child_ended(const Child& child, int status) {
+  if (notes_ && child.node != 0) notes_->node_ended(child, status);
+  if (host_.is_stopping()) return;
+  const int exit_status = WIFEXITED(status) ? WEXITSTATUS(status) : -1;
+  const bool is_silent =
+      faults_ && faults_->faults().child_ended(child.name, child.pid, exit_status);
+  if (child.node != 0 && exit_status == node::kExitRejoins)
+    return start(child.node, Start::kAsUsual);
+  const bool is_missed = !is_witness(child.node) && !options_.directory.is_evicted(child.node);
+  if (!host_.is_ready() && is_missed) {
+    const std::string name = options_.description.names.canonical(child.name);
+    const std::string last = last_line(child.log);
+    host_.give_up(
+        {{Code::kNodeNotAvailable,
+          name + " " + describe_end(status) + " while the cluster started" +
+              (last.empty() ? "." : ": " + last),
+          "Its log is " + child.log.string() + "." +
+              (child.node == 0 ? "" : " The others start with: failsim up --without " + name)},
+         kExitFailed});
+  } else if (child.node == 0) {
+    if (volume_revival_.ended(child.started, Clock::now())) host_.say(crash_loop_sentence(child));
+  } else if (!is_silent) {
+    evidence_.report(child.node, child.instance, exit_status == 0);
+  }
+}
+
+void ProcessesBackend::restart_volume_when_due() {
+  volume_revival_.start_when_due(Clock::now(), [this] {
+    if (!children_.is_volume_alive()) start_volume();
+  });
+}
+
+void ProcessesBackend::follow_logs() {
+  for (auto& [node, log] : logs_) {
+    for (const std::string& line : log.new_lines()) {
+      std::cout << options_.directory.names().node(node) << " | " << line << "\n";
+    }
+  }
+  if (!logs_.empty()) std::cout << std::flush;
+}
+
+Backend::Clock::time_point ProcessesBackend::advance() {
+  constexpr auto kNoLook = Clock::time_point::max();
+  follow_logs();
+  if (host_.is_stopping()) return kNoLook;
+  if (faults_) faults_->faults().end_due();
+  restart_volume_when_due();
+  return std::min({options_.follow_logs ? Clock::now() + kLogPause : kNoLook,
+                   volume_revival_.due().value_or(kNoLook),
+                   faults_ ? faults_->faults().next_look().value_or(kNoLook) : kNoLook});
+}
+
+void ProcessesBackend::stop() {
+  if (faults_) faults_->faults().heal(std::nullopt);  // A frozen node would not notice a signal.
+  evidence_.request_stop();
+}
+
+}  // namespace
+
+std::unique_ptr<Backend> make_processes_backend(BackendHost& host) {
+  return std::make_unique<ProcessesBackend>(host);
+}
+
+}  // namespace failsim::cli

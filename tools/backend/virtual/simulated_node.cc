@@ -1,0 +1,246 @@
+#include "tools/backend/virtual/simulated_node.h"
+
+#include <unistd.h>
+
+#include "cluster/migration/job.h"
+#include "node/api/routes.h"
+#include "node/api/scripted_answers.h"
+#include "node/base/timer.h"
+#include "node/faults/node_faults.h"
+#include "node/guard/certificate.h"
+#include "node/runtime/local_events.h"
+#include "tools/backend/processes/supervisor.h"
+
+namespace failsim::cli {
+namespace {
+
+TaskId task_awaited_by(const node::HttpRoute& route, const node::HttpRequest& request) {
+  if (route.operation == "waitForWmiMethod")
+    return node::Arguments::of_body(request.body).number("task", 0, node::kNoLimit);
+  const auto target =
+      route.operation == "getTask" ? node::parse_target(request.target) : std::nullopt;
+  return target ? node::parse_number(target->path.back(), node::kNoLimit).value_or(0) : 0;
+}
+
+// Only another client can end such a wait, however much time is skipped.
+bool is_suspended(const pb::Task* task) {
+  if (task == nullptr || !task->has_job()) return false;
+  const auto state = static_cast<JobState>(task->job().job_state());
+  return state == JobState::kSuspended || state == JobState::kService;
+}
+
+}  // namespace
+
+SimulatedNode::SimulatedNode(const Surroundings& around, NodeId self)
+    : host_(around.host),
+      world_(around.world),
+      clock_(around.clock),
+      files_(around.files),
+      self_(self),
+      incarnation_(process().incarnation()),
+      started_at_(world_.now()),
+      api_(*this),
+      commands_(*this, control_config()),
+      dashboard_(api_, *this, commands_, host_.options().directory.secret()),
+      scripted_api_(node::with_scripted_answers(
+          std::bind_front(&node::Dashboard::handle, &dashboard_), world_.failpoints(), *this)),
+      handler_(node::with_control_routes(std::bind_front(&SimulatedNode::serve_api, this),
+                                         control_config())) {
+  const SupervisorOptions& options = host_.options();
+  const node::Endpoint address{options.description.node_address(self), kApiPort};
+  listen(address, false);
+  files_.log(member(), "start: " + world_.names().node(self) + " is simulated, and serves on " +
+                           address.text());
+  if (is_witness(self)) return;
+  if (options.outside) listen(outside_of(*options.outside, self), true);
+  watch_quorum();
+}
+
+SimulatedNode::~SimulatedNode() {
+  for (const auto& [number, request] : pending_) request.respond(node::no_response());
+}
+
+node::ControlConfig SimulatedNode::control_config() {
+  const SupervisorOptions& options = host_.options();
+  return {{node::command_line_program(), options.directory.path(), "",
+           std::bind_front(&SimulatedNode::call_after_real_time, this)},
+          options.faults,
+          true};
+}
+
+// ---- Clients ------------------------------------------------------------------------------------
+
+// An idle connection can outlive the node, and is closed at its next request.
+void SimulatedNode::listen(const node::Endpoint& at, bool uses_tls) {
+  const ClusterDirectory& directory = host_.options().directory;
+  const std::weak_ptr<bool> alive = alive_;
+  node::HttpServerConfig config;
+  config.address = at.address;
+  config.port = at.port;
+  config.token = directory.token();
+  config.secret = directory.secret();
+  config.admits = [this, alive](std::string_view target, std::string_view authorization) {
+    return alive.expired() || dashboard_.admits(target, authorization);
+  };
+  if (uses_tls) {
+    auto certificate = node::open_certificate(directory.path());
+    if (!certificate) fail(certificate.error());
+    config.tls = certificate.take();
+  }
+  auto server = node::HttpServer::open(
+      host_.io(), config,
+      [this, alive](const node::HttpRequest& request, const node::Respond& respond) {
+        if (alive.expired()) return respond(node::no_response());
+        in_process(std::bind_front(&SimulatedNode::receive, this, request, respond))();
+      });
+  if (!server) fail(server.error());
+  servers_.push_back(server.take());
+}
+
+void SimulatedNode::receive(const node::HttpRequest& request, const node::Respond& respond) {
+  if (!world_.answers(self_) && !node::can_heal_faults(request))
+    return respond(node::no_response());
+  handler_(request, respond);
+}
+
+// A client that follows the events or the dashboard's stream observes the cluster, and does not
+// wait for it.
+void SimulatedNode::serve_api(const node::HttpRequest& request, node::Respond respond) {
+  const node::HttpRoute* const route = node::find_route(request.method, request.target);
+  if (route == nullptr || route->operation == "listEvents" || api_.is_delegated(route->operation)) {
+    return scripted_api_(request, std::move(respond));
+  }
+  pending_[++last_request_] = {std::move(respond), request.asker, task_awaited_by(*route, request)};
+  scripted_api_(request, [this, number = last_request_](node::HttpResponse response) {
+    const auto answered = pending_.extract(number);
+    if (!answered.empty()) answered.mapped().respond(std::move(response));
+    clock_.notify();
+  });
+}
+
+TimeNeed SimulatedNode::time_need() const {
+  if (is_frozen()) return TimeNeed::kNone;
+  TimeNeed need = operations_ > 0 ? TimeNeed::kSkip : TimeNeed::kNone;
+  for (const auto& [number, request] : pending_) {
+    if (request.client->is_gone) continue;
+    need = std::max(need, is_suspended(state().task(request.awaited_task)) ? TimeNeed::kRealTime
+                                                                           : TimeNeed::kSkip);
+  }
+  return need;
+}
+
+void SimulatedNode::follow() {
+  if (is_frozen()) return;
+  for (const std::function<void()>& call : std::exchange(postponed_, {})) call();
+  api_.state_changed();
+  std::erase_if(pending_, [](const auto& entry) { return entry.second.client->is_gone; });
+  if (leader() != kNoNode) quorum_events_.has_quorum();
+}
+
+// ---- The simulated process
+// ------------------------------------------------------------------------
+
+std::function<void()> SimulatedNode::in_process(std::function<void()> call) {
+  return [this, alive = std::weak_ptr(alive_), call = std::move(call)] {
+    if (alive.expired()) return;
+    is_frozen() ? postponed_.push_back(call) : call();
+  };
+}
+
+// A call can end the process at a failpoint, so each one is an event of its own, also after a
+// freeze.
+void SimulatedNode::call_after(Duration delay, std::function<void()> call) {
+  world_.queue().after(delay, [this, alive = std::weak_ptr(alive_), call = std::move(call)] {
+    if (alive.expired()) return;
+    if (!is_frozen()) return call();
+    postponed_.emplace_back([this, call] { call_after(0, call); });
+  });
+}
+
+void SimulatedNode::call_after_real_time(Duration delay, std::function<void()> call) {
+  node::call_after(host_.io(), delay, in_process(std::move(call)));
+}
+
+void SimulatedNode::finish_operation(const std::function<void()>& then) {
+  call_after(0, [this, then] {
+    --operations_;
+    clock_.notify();
+    then();
+  });
+}
+
+void SimulatedNode::work_aside(std::function<std::function<void()>()> work) {
+  ++operations_;
+  finish_operation(work());
+}
+
+void SimulatedNode::ask(pb::Request request, std::function<void(pb::Reply)> answer) {
+  const auto replied = [this, alive = std::weak_ptr(alive_),
+                        answer = std::move(answer)](const pb::Reply& reply) {
+    if (!alive.expired()) call_after(0, std::bind_front(answer, reply));
+  };
+  call_after(0, [this, request = std::move(request), replied] { process().ask(request, replied); });
+}
+
+void SimulatedNode::read(std::function<void(Code)> answer) {
+  ++operations_;
+  call_after(0, [this, answer = std::move(answer)] {
+    process().read([this, answer](Code code) { finish_operation(std::bind_front(answer, code)); });
+  });
+}
+
+void SimulatedNode::process_died(const ProcessDied& event) {
+  call_after(0, [this, event] { process().deliver(event); });
+}
+
+// A real node asks the owner with a message, so an owner that cannot be reached gives no report.
+SimulatedNode::Live SimulatedNode::report_on(const std::string& vm, NodeId target) const {
+  const pb::Vm* const row = state().vm(vm);
+  const NodeId owner = row == nullptr ? kNoNode : row->owner();
+  if (!world_.is_running(owner) || world_.is_stopped(owner)) return std::nullopt;
+  const sim::Network& network = world_.network();
+  if (owner != self_ && (!member().hears(owner, process().local_now()) ||
+                         network.is_cut(self_, owner) || network.is_cut(owner, self_))) {
+    return std::nullopt;
+  }
+  return world_.process(owner)->host().live(guest_name_of(state(), vm), target);
+}
+
+void SimulatedNode::live_all(const std::vector<std::string>& vms,
+                             std::function<void(node::LiveByVm)> answer) {
+  node::LiveByVm reports;
+  for (const std::string& vm : vms) {
+    if (Live report = report_on(vm, kNoNode)) reports[vm] = std::move(report);
+  }
+  answer(std::move(reports));
+}
+
+void SimulatedNode::watch_quorum() {
+  if (process().was_asked_to_leave() || member().is_failed()) return;
+  if (has_quorum()) {
+    quorum_events_.has_quorum();
+  } else if (const auto id = quorum_events_.has_no_leader(quorum(), world_.now() - started_at_,
+                                                          state().detection_time())) {
+    files_.add_event(member(), *id);
+  }
+  call_after(state().heartbeat_interval(), [this] { watch_quorum(); });
+}
+
+std::uint64_t SimulatedNode::process_id() const {
+  return static_cast<std::uint64_t>(::getpid());
+}
+
+const std::string& SimulatedNode::subnet() const {
+  return host_.options().description.subnet;
+}
+
+std::optional<node::LogFigures> SimulatedNode::log_figures() const {
+  const raft::Raft& log = member().log();
+  return node::LogFigures{log.term(), log.commit_index(), log.last_index() + 1 - log.first_index()};
+}
+
+std::vector<LocalEvent> SimulatedNode::local_events(NodeId node) const {
+  return node::read_local_events(host_.options().directory.node(node));
+}
+
+}  // namespace failsim::cli

@@ -1,0 +1,337 @@
+#include "tools/backend/virtual/virtual_backend.h"
+
+#include <csignal>
+
+#include <unistd.h>
+
+#include "node/base/time_text.h"
+#include "storage/recording.h"
+#include "tools/backend/processes/birth.h"
+#include "tools/backend/processes/snapshot_files.h"
+#include "tools/backend/processes/supervisor.h"
+#include "tools/backend/virtual/cluster_image.h"
+#include "tools/backend/virtual/simulated_faults.h"
+#include "tools/backend/virtual/simulated_node.h"
+
+namespace failsim::cli {
+namespace {
+
+constexpr Duration kFormingLimit = 60 * kSecond;
+
+struct AcrossResets {
+  std::map<std::string, ClusterImage> images;
+  bool is_paused = false;
+};
+
+Recording read_database(const fs::path& file) {
+  Result<Recording> database = Recording::read(file);
+  if (!database) fail(database.error());
+  return database.take();
+}
+
+class VirtualBackend final : public Backend, private sim::ProcessListener {
+ public:
+  VirtualBackend(BackendHost& host, std::shared_ptr<AcrossResets> kept);
+
+  void start_all(const std::vector<NodeId>& members) override;
+  void start(NodeId member, Start how) override;
+  std::vector<RunningChild> running() const override;
+  json::object fault_command(const std::string& name, const json::object& command) override;
+  std::optional<json::object> own_command(const std::string& name,
+                                          const json::object& command) override;
+  void save_snapshot(const std::string& name) override;
+  Clock::time_point advance() override;
+  void stop() override;
+
+ private:
+  // ---- ProcessListener ----
+  void stepped(const Member& member, const Effects& effects) override;
+  void ending(const sim::Process& process) override;
+  void changed() override;
+
+  const ClusterImage* restored_image() const;
+  std::int64_t first_wall_time() const;
+  sim::WorldConfig world_config();
+  bool has_formed() const;
+  void admit(NodeId member);
+  void retire_evicted();
+  // Brings the nodes' servers and the published processes up to date with the simulation.
+  void follow();
+  NodeId member_in(const json::object& command) const;
+  bool signal(const json::object& command);
+  void dump(NodeId member, const fs::path& file);
+  Duration run_time(const json::object& command);
+
+  BackendHost& host_;
+  const ClusterDirectory& directory_;
+  const std::shared_ptr<AcrossResets> kept_;
+  const std::int64_t wall_time_origin_;
+  sim::World world_;
+  VirtualClock clock_;
+  NodeFiles files_;
+  SimulatedFaults faults_;
+  std::map<NodeId, std::unique_ptr<SimulatedNode>> nodes_;
+  bool have_processes_changed_ = false;
+};
+
+VirtualBackend::VirtualBackend(BackendHost& host, std::shared_ptr<AcrossResets> kept)
+    : host_(host),
+      directory_(host.options().directory),
+      kept_(std::move(kept)),
+      wall_time_origin_(first_wall_time()),
+      world_(world_config()),
+      clock_(world_, [this] { follow(); }),
+      files_(host, [this] { return wall_time_origin_ + world_.now(); }),
+      faults_(host, world_, world_.bootstrap().cluster_id(), [this] { clock_.notify(); }) {
+  remove_file(directory_.initial_state_file());
+  if (const ClusterImage* image = restored_image()) restore_image(*image, directory_, world_);
+  retire_evicted();
+  clock_.set_paused(kept_->is_paused);
+}
+
+const ClusterImage* VirtualBackend::restored_image() const {
+  const std::optional<std::string>& name = host_.options().snapshot;
+  return name ? &kept_->images.at(*name) : nullptr;
+}
+
+std::int64_t VirtualBackend::first_wall_time() const {
+  const std::chrono::nanoseconds now = std::chrono::system_clock::now().time_since_epoch();
+  const ClusterImage* const image = restored_image();
+  return std::max(now.count(), image == nullptr ? 0 : image->wall_time_ns);
+}
+
+sim::WorldConfig VirtualBackend::world_config() {
+  sim::WorldConfig config;
+  const pb::Bootstrap& bootstrap = config.bootstrap.emplace(bootstrap_in(directory_));
+  // After a reset, the processes must not have the instances of those that the snapshot knows.
+  const ClusterImage* const image = restored_image();
+  config.seed =
+      bootstrap.cluster_id() + (image == nullptr ? 0 : 1 + image->state.cluster().last_event());
+  config.nodes = static_cast<std::uint32_t>(bootstrap.nodes_size());
+  config.names = directory_.names();
+  config.node_memory_bytes = host_.options().description.node_memory_bytes;
+  config.wall_time_origin = wall_time_origin_;
+  config.listener = this;
+  if (!fs::exists(directory_.initial_state_file())) return config;
+  config.prepare = [file = directory_.initial_state_file()](InitialState& initial) {
+    const Recording imported = read_database(file);
+    initial.state = ClusterState::from_rows(imported.recovered().rows);
+    initial.applied = imported.recovered().applied;
+  };
+  return config;
+}
+
+// ---- Machines -----------------------------------------------------------------------------------
+
+void VirtualBackend::start_all(const std::vector<NodeId>& members) {
+  for (const NodeId member : members) world_.start(member);
+  world_.run_until([this] { return has_formed(); }, kFormingLimit);
+  for (const NodeId member : members) admit(member);  // The sites are known only now.
+  follow();
+}
+
+bool VirtualBackend::has_formed() const {
+  const auto has_joined = [this](const Member& observer, NodeId node) {
+    const pb::Node* const row = observer.state().node(node);
+    return !world_.is_running(node) ||
+           (row != nullptr && row->incarnation() == world_.member(node).incarnation());
+  };
+  return std::ranges::all_of(world_.nodes(), [&](NodeId node) {
+    if (!world_.is_running(node)) return true;
+    const Member& observer = world_.member(node);
+    return observer.leader() != kNoNode &&
+           std::ranges::all_of(world_.nodes(), std::bind_front(has_joined, std::cref(observer)));
+  });
+}
+
+void VirtualBackend::admit(NodeId member) {
+  world_.admit(member, directory_.generation(member), directory_.names().node(member));
+}
+
+void VirtualBackend::start(NodeId member, Start how) {
+  admit(member);
+  std::optional<Error> error = world_.disk(member).refused();
+  if (error) fail(*error);
+  if (how == Start::kFromBackup) {
+    error =
+        world_.start_forcing_quorum(member, &read_database(directory_.backup_file()).recovered());
+  } else if (how == Start::kForcingQuorum) {
+    error = world_.start_forcing_quorum(member);
+  } else if (how == Start::kPreventingQuorum) {
+    world_.start_preventing_quorum(member);
+  } else {
+    world_.start(member);
+  }
+  if (error) world_.kill(member, sim::World::Evidence::kReported);
+  follow();
+  if (error) fail(*error);
+}
+
+bool VirtualBackend::signal(const json::object& command) {
+  const NodeId member = member_in(command);
+  if (!world_.is_running(member) ||
+      command.at("instance") != static_cast<std::uint32_t>(world_.member(member).incarnation()))
+    return false;
+  const int number = command.at("signal").to_number<int>();
+  if (number == SIGKILL) {
+    world_.kill(member, sim::World::Evidence::kReported);
+  } else if (number == SIGTERM) {
+    world_.leave(member);
+  } else if ((number == SIGSTOP) != world_.is_stopped(member)) {
+    number == SIGSTOP ? world_.stop(member) : world_.cont(member);
+  }
+  follow();
+  return true;
+}
+
+void VirtualBackend::retire_evicted() {
+  for (const NodeId member : world_.members()) {
+    if (directory_.is_evicted(member)) world_.retire(member);
+  }
+}
+
+std::vector<RunningChild> VirtualBackend::running() const {
+  if (host_.is_stopping()) return {};
+  const ProcessMark self = mark_of(::getpid()).value();
+  std::vector<RunningChild> children = {{"volume", self}};
+  for (const auto& [member, node] : nodes_) {
+    children.push_back({node_name(member), self, static_cast<std::uint32_t>(node->incarnation()),
+                        node->is_frozen()});
+  }
+  return children;
+}
+
+void VirtualBackend::stop() {
+  kept_->is_paused = clock_.is_paused();
+  nodes_.clear();
+}
+
+// ---- Following the simulation -------------------------------------------------------------------
+
+void VirtualBackend::stepped(const Member& member, const Effects& effects) {
+  for (const Fact& fact : effects.trace) files_.log(member, fact.kind + ": " + fact.text);
+  if (effects.durable.applied || !effects.new_events.empty()) clock_.notify();
+}
+
+void VirtualBackend::ending(const sim::Process& process) {
+  files_.note_end(process);
+  host_.say(node_name(process.member().self()) + " has ended");
+  changed();
+}
+
+void VirtualBackend::changed() {
+  have_processes_changed_ = true;
+  clock_.notify();
+}
+
+void VirtualBackend::follow() {
+  if (std::exchange(have_processes_changed_, false)) {
+    std::erase_if(nodes_, [this](const auto& entry) {
+      return !world_.is_running(entry.first) ||
+             world_.member(entry.first).incarnation() != entry.second->incarnation();
+    });
+    for (const NodeId member : world_.members()) {
+      if (!world_.is_running(member) || nodes_.contains(member)) continue;
+      try {
+        nodes_[member] = std::make_unique<SimulatedNode>(
+            SimulatedNode::Surroundings{host_, world_, clock_, files_}, member);
+      } catch (const Failure& failure) {  // A real node ends, too, if it cannot listen.
+        if (!host_.is_ready()) throw;
+        files_.log(world_.member(member), failure.error.message);
+        world_.kill(member, sim::World::Evidence::kReported);
+      }
+    }
+    host_.publish();
+  }
+  for (const auto& [member, node] : nodes_) node->follow();
+}
+
+Backend::Clock::time_point VirtualBackend::advance() {
+  if (host_.is_stopping()) return Clock::time_point::max();
+  return clock_.advance([this] {
+    TimeNeed need = host_.is_ready() ? TimeNeed::kNone : TimeNeed::kRealTime;
+    for (const auto& [member, node] : nodes_) need = std::max(need, node->time_need());
+    return need;
+  });
+}
+
+// ---- Commands -----------------------------------------------------------------------------------
+
+json::object VirtualBackend::fault_command(const std::string& name, const json::object& command) {
+  json::object answer = faults_.perform(name, command);
+  follow();
+  return answer;
+}
+
+std::optional<json::object> VirtualBackend::own_command(const std::string& name,
+                                                        const json::object& command) {
+  if (host_.is_stopping())
+    fail(Code::kConnectionRefused, "The cluster is being reset or taken down.", "");
+  if (name == "signal") return json::object{{"sent", signal(command)}};
+  if (name == "time-run") return json::object{{"ns", run_time(command)}};
+  if (name == "dump") {
+    dump(member_in(command), std::string(command.at("file").as_string()));
+    return json::object();
+  }
+  if (name == "time") {
+    if (command.contains("is_paused")) clock_.set_paused(command.at("is_paused").as_bool());
+    const Duration advanced = newest_state(world_).cluster().passed_ns();
+    return json::object{{"time", node::rfc3339_utc(files_.wall_time() + advanced)},
+                        {"advanced_ms", advanced / kMillisecond},
+                        {"is_paused", clock_.is_paused()}};
+  }
+  // The supervisor performs the rest of these two.
+  if (name == "members-changed") retire_evicted();
+  if (name == "snapshot-reset" && !kept_->images.contains(plain(command.at("name")))) {
+    fail(Code::kNotFound, "This virtual cluster has not saved that snapshot.",
+         "A virtual cluster keeps its snapshots in memory, so they cannot be copied.");
+  }
+  return std::nullopt;
+}
+
+// A change reaches the nodes one after another, and often leads to more. The client reads them all
+// at once.
+Duration VirtualBackend::run_time(const json::object& command) {
+  constexpr Duration kAfterChange = 20 * kMillisecond;
+  const auto most = command.at("ns").to_number<Duration>();
+  const bool ends_at_change = command.at("ends_at_change").as_bool();
+  const Duration passed = clock_.skip(most, [ends_at_change] { return ends_at_change; });
+  if (!ends_at_change) return passed;
+  return passed + clock_.skip(std::min(most - passed, kAfterChange), [] { return false; });
+}
+
+NodeId VirtualBackend::member_in(const json::object& command) const {
+  const NodeId member = ClusterNames().find_node(plain(command.at("node")));
+  if (std::ranges::count(world_.members(), member) != 0) return member;
+  fail(Code::kNodeNotFound, "The simulation has no member " + plain(command.at("node")) + ".", "");
+}
+
+void VirtualBackend::dump(NodeId member, const fs::path& file) {
+  const std::unique_ptr<MemoryStore> database = world_.disk(member).content();
+  database->open();
+  const Result<Recovered> content = database->recover();
+  if (!content) fail(content.error());
+  MemberConfig config;
+  config.self = member;
+  config.store_id = database->identity().store_id;
+  config.bootstrap = world_.bootstrap();
+  replace_file(file, encode_recording_start(config, content.value(), 0));
+}
+
+void VirtualBackend::save_snapshot(const std::string& name) {
+  std::erase_if(kept_->images, [this](const auto& entry) {
+    return !fs::exists(snapshots_folder(directory_) / entry.first);
+  });
+  copy_to_snapshot_draft(directory_, name);
+  kept_->images.insert_or_assign(name, take_image(world_, files_.wall_time()));
+}
+
+}  // namespace
+
+MakeBackend virtual_backend_factory() {
+  return [kept = std::make_shared<AcrossResets>()](BackendHost& host) {
+    return std::make_unique<VirtualBackend>(host, kept);
+  };
+}
+
+}  // namespace failsim::cli

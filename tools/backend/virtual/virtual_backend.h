@@ -1,0 +1,22 @@
+// The backend of `up --on virtual`. The supervisor runs the whole cluster as a simulation, and
+// serves each node at its usual address. Nothing of the cluster outlives the supervisor.
+//
+// It takes these commands besides those of tools/backend/client/control.h:
+//
+//   signal        {"node","instance","signal"} -> {"sent"}: what a signal does to a real node
+//   dump          {"node","file"}: writes the node's database, as `failsim-node dump` does
+//   time          {"is_paused"?} -> {"time","advanced_ms","is_paused"}
+//   time-run      {"ns","ends_at_change"} -> {"ns"}: skips some of that time, in a short real time
+//   fault         without "id", it resolves the fault -> {"id","order","weakened"}
+//   fault-aim     {"vm_id","line","phase","percent"}: injects a fault at a migration's breakpoint
+//   fault-struck  {"vm_id"} -> the answer of `fault`, or {} while the breakpoint is ahead
+#pragma once
+
+#include "tools/backend/backend.h"
+
+namespace failsim::cli {
+
+// The backends that one factory makes share their snapshots, and whether the clock is paused.
+MakeBackend virtual_backend_factory();
+
+}  // namespace failsim::cli

@@ -1,0 +1,38 @@
+#include "tools/backend/virtual/virtual_clock.h"
+
+#include "cluster/base/units.h"
+
+namespace failsim::cli {
+namespace {
+
+constexpr std::chrono::milliseconds kTimeSlice{20};
+constexpr std::uint64_t kEventsBetweenClockReads = 64;
+
+}  // namespace
+
+Duration VirtualClock::skip(Duration most, const std::function<bool()>& is_done) {
+  const Time began = world_.now();
+  const RealClock::time_point began_really = RealClock::now();
+  sim::EventQueue& queue = world_.queue();
+  while (queue.run_next(began + most)) {
+    if (std::exchange(has_news_, false)) {
+      follow_();
+      if (is_done()) break;
+    }
+    if (queue.executed() % kEventsBetweenClockReads == 0 &&
+        RealClock::now() > began_really + kTimeSlice)
+      break;
+  }
+  return world_.now() - began;
+}
+
+VirtualClock::RealClock::time_point VirtualClock::advance(const std::function<TimeNeed()>& need) {
+  const RealClock::time_point now = RealClock::now();
+  const std::chrono::nanoseconds passed = now - std::exchange(advanced_at_, now);
+  const auto is_skip_over = [&need] { return need() != TimeNeed::kSkip; };
+  if (!is_paused_ || need() == TimeNeed::kRealTime) skip(passed.count(), [] { return false; });
+  if (!is_skip_over()) skip(kMaximumDuration, is_skip_over);
+  return is_skip_over() ? now + kTimeSlice : now;
+}
+
+}  // namespace failsim::cli
