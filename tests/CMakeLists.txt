@@ -28,6 +28,18 @@ function(failsim_test name)
   set_property(DIRECTORY APPEND PROPERTY TEST_INCLUDE_FILES ${labels})
 endfunction()
 
+# Adds one file of a suite of clients, which the script `run` of the current folder runs on a cluster of its own: a
+# virtual cluster in the quick run, and real processes in the deep run. `run` limits the time of each test in the file.
+function(failsim_client_test name file)
+  foreach(test ${name} Deep/${name})
+    add_test(NAME ${test} COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/run $<TARGET_FILE:failsim>
+      ${PROJECT_BINARY_DIR}/tests/powershell/installed ${file})
+    set_tests_properties(${test} PROPERTIES LABELS e2e COST 300 TIMEOUT 1800 SKIP_RETURN_CODE 77)
+  endforeach()
+  set_tests_properties(${name} PROPERTIES ENVIRONMENT TEST_BACKEND=virtual)
+  set_tests_properties(Deep/${name} PROPERTIES ENVIRONMENT TEST_BACKEND=processes)
+endfunction()
+
 foreach(part planted lint model cluster storage node scenarios tools e2e powershell clients examples docs fuzz)
   if(part MATCHES "e2e|powershell|clients|examples|docs" AND SANITIZE)
     continue()  # too slow for a cluster that declares a node Down after 750 ms

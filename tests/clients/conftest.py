@@ -1,4 +1,4 @@
-"""One cluster for all tests, and the table of what they did.
+"""One cluster for the tests of a run, and the table of what they did.
 
 The first line of a test's description is its row: "CLIENT: OPERATION".
 """

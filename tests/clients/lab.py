@@ -15,6 +15,7 @@ HYPERV = WMI + "/virtualization/v2/Msvm_"
 TRANSFER = "http://schemas.xmlsoap.org/ws/2004/09/transfer/"
 SHELL = "http://schemas.microsoft.com/wbem/wsman/1/windows/shell"
 ENUMERATION = "http://schemas.xmlsoap.org/ws/2004/09/enumeration/"
+BACKEND = ["--on", os.environ["TEST_BACKEND"]] if "TEST_BACKEND" in os.environ else []
 
 
 def run(*words, **options):
@@ -54,12 +55,12 @@ class Lab:
         if powershell and os.environ["PWSH"]:
             folders.insert(0, os.path.dirname(os.environ["PWSH"]))
         self.environment["PATH"] = ":".join(folders)
-        self.failsim("up", "--detach", "--winrm", listen, *options)
+        self.failsim("up", "--detach", "--winrm", listen, *BACKEND, *options)
         self.access = json.loads((self.directory / "winrm.json").read_text())
         self.endpoint, self.user, self.password = (self.access[key] for key in ("endpoint", "user", "password"))
         self.port = int(self.endpoint.split(":")[2].split("/")[0])
         # Of the cluster's own addresses one that nobody has, for the servers of tests.
-        self.address = self.failsim("node", "list")[0]["address"].rsplit(".", 1)[0] + ".253"
+        self.address = self.failsim("node", "list")[0]["address"].rsplit(".", 1)[0] + ".252"
 
     def __enter__(self):
         return self

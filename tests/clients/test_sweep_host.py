@@ -68,7 +68,7 @@ def test_a_sweep_warns_of_a_powershell_that_keeps_its_cmdlets(tmp_path, powershe
     ("shutdown", {}), ("shutdown /a", {}), ("shutdown -c now", {}), ("reboot --help", {})])
 def test_a_power_command_acts_on_a_node(lab, tmp_path, line, outcome):
     def processes():
-        return {node["name"]: node["pid"] for node in lab.failsim("node", "list")}
+        return {node["name"]: node["pid"] and node["incarnation"] for node in lab.failsim("node", "list")}
 
     name, *arguments = line.split()
     (tmp_path / name).symlink_to(POWER_COMMAND)

@@ -2,6 +2,7 @@
 # They wait more than they compute, so they begin first.
 add_executable(e2e_test
   ../tools/program.cc
+  backends_test.cc
   bad_input_test.cc
   cluster_test.cc
   command_line_test.cc
@@ -36,7 +37,8 @@ add_executable(e2e_test
   snapshot_test.cc
   store_test.cc
   stranger_test.cc
-  sweep_test.cc)
+  sweep_test.cc
+  virtual_cluster_test.cc)
 target_link_libraries(e2e_test PRIVATE failsim_cli leftovers volume_lib OpenSSL::SSL project_options GTest::gtest GTest::gtest_main)
 target_compile_definitions(e2e_test PRIVATE FAILSIM_PROGRAM="$<TARGET_FILE:failsim>"
   FAILSIM_SOURCE_DIR="${PROJECT_SOURCE_DIR}"

@@ -6,7 +6,8 @@ $ErrorActionPreference = 'Stop'
 $Homes = @{ db = 'node-1'; web = 'node-1'; shop = 'node-2'; old = 'node-3' }
 
 function Invoke-Failsim {
-    $text = failsim --output json @args 2>&1
+    $backend = @(if ($args[0] -eq 'up' -and $env:TEST_BACKEND) { '--on', $env:TEST_BACKEND })
+    $text = failsim --output json @args @backend 2>&1
     if ($LASTEXITCODE) { throw "failsim $args ended with ${LASTEXITCODE}: $text" }
     foreach ($line in $text) { if ($line -is [string]) { ConvertFrom-Json $line } }
 }

@@ -1,12 +1,12 @@
-# Started by `run`: one cluster for all tests.
-param([string] $Pester, [string] $Pattern)
+# Started by `run`: one cluster for the tests of a run.
+param([string] $Pester, [string] $File, [string] $Pattern)
 Set-StrictMode -Version 3
 
 Import-Module $Pester, FailoverClusters, Hyper-V, ClusterAwareUpdating, "$PSScriptRoot/lab.psm1" -ErrorAction Stop
 if ((Get-Command Restart-Computer, Stop-Computer).CommandType -ne 'Function') { throw 'A test would stop this machine.' }
 Start-Lab
 $result = Invoke-Pester -Configuration @{
-    Run    = @{ Path = $PSScriptRoot; PassThru = $true }
+    Run    = @{ Path = "$PSScriptRoot/$File"; PassThru = $true }
     Filter = @{ FullName = $Pattern }
     Output = @{ Verbosity = 'Detailed' }
 }
