@@ -40,9 +40,9 @@ layers=(
   'cluster: cluster/'
   'storage: storage/ cluster/'
   'node: node/ storage/ cluster/'
-  'tools/check: tools/check/ tools/base/markup.h cluster/'
+  'tools/check: tools/check/ tools/base/junit.h node/base/markup.h cluster/'
   'tools/check/invariants: tools/check/invariants/ cluster/'
-  'node/model: node/model/ cluster/'
+  'node/model: node/model/ node/base/markup.h cluster/'
   'tools/backend/simulation: tools/backend/simulation/ tools/backend/prepared_state.h node/api/answer_faults.h tools/check/ storage/ cluster/'
 )
 
@@ -60,7 +60,7 @@ order cluster proto base event raft wire migration property vm hardware state ap
 below+=' cluster/[a-z_]+[.]h'
 order cluster fault member
 below='cluster/ storage/'
-order node model base guard http transport volume hypervisor loop faults api page runtime
+order node base model guard http transport volume hypervisor loop faults api page runtime
 order tools base check backend scenario analysis windows cli dev
 
 # The code of files, each line after "file:line:" and a tab: comments gone, literals empty, includes

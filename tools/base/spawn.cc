@@ -1,6 +1,8 @@
 #include "tools/base/spawn.h"
 
+#include <cerrno>
 #include <csignal>
+#include <cstring>
 
 #include <fcntl.h>
 #include <sched.h>
@@ -37,56 +39,57 @@ namespace {
   ::_exit(127);
 }
 
+// Without `input`, the child reads /dev/null. Returns -1 if it cannot be started.
+pid_t start_child(const std::vector<std::string>& command, int output, int input, Place place) {
+  const int nothing = ::open("/dev/null", O_RDONLY | O_CLOEXEC);
+  std::vector<char*> words;
+  for (const std::string& word : command) words.push_back(const_cast<char*>(word.c_str()));
+  words.push_back(nullptr);
+  const pid_t parent = ::getpid();
+  const pid_t child = ::fork();
+  if (child == 0) become(words.data(), output, input < 0 ? nothing : input, place, parent);
+  ::close(nothing);
+  return child;
+}
+
 }  // namespace
 
 pid_t spawn(const std::vector<std::string>& command, const fs::path& log, Place place) {
   const int output = ::open(log.c_str(), O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0600);
   if (output < 0) fail_errno("Opening " + log.string() + " failed", "Check the permissions there.");
-  const int input = ::open("/dev/null", O_RDONLY | O_CLOEXEC);
-  std::vector<char*> words;
-  for (const std::string& word : command) words.push_back(const_cast<char*>(word.c_str()));
-  words.push_back(nullptr);
-  const pid_t parent = ::getpid();
-  const pid_t child = ::fork();
-  if (child == 0) become(words.data(), output, input, place, parent);
+  const pid_t child = start_child(command, output, -1, place);
   ::close(output);
-  ::close(input);
   if (child < 0) fail_errno("Starting " + command.front() + " failed", "Check the process limit.");
   return child;
 }
 
-void run_to_end(const std::vector<std::string>& command, const std::string& what,
-                const std::string& next) {
+Result<Finished> run_and_capture(const std::vector<std::string>& command, Place place, int input) {
+  const auto not_started = [&command] {
+    return Error{Code::kNoSystemResources,
+                 "Starting " + command.front() + " failed: " + std::strerror(errno) + ".",
+                 "Try again."};
+  };
   int channel[2];
-  if (::pipe2(channel, O_CLOEXEC) != 0) fail_errno("Opening a pipe failed", "Try again.");
-  std::vector<char*> words;
-  for (const std::string& word : command) words.push_back(const_cast<char*>(word.c_str()));
-  words.push_back(nullptr);
-  const pid_t parent = ::getpid();
-  const pid_t child = ::fork();
-  if (child == 0) {
-    // Nothing of it goes on when the caller is killed: who begins anew would meet it.
-    ::prctl(PR_SET_PDEATHSIG, SIGKILL);
-    if (::getppid() != parent) ::_exit(125);
-    ::dup2(channel[1], STDERR_FILENO);
-    ::dup2(channel[1], STDOUT_FILENO);
-    ::closefrom(STDERR_FILENO + 1);
-    ::execv(words[0], words.data());
-    ::_exit(127);
-  }
+  if (::pipe2(channel, O_CLOEXEC) != 0) return not_started();
+  const pid_t child = start_child(command, channel[1], input, place);
   ::close(channel[1]);
   std::string printed;
   char buffer[4096];
-  ssize_t got = 0;
-  while ((got = ::read(channel[0], buffer, sizeof buffer)) > 0) {
+  for (ssize_t got = 0; (got = TEMP_FAILURE_RETRY(::read(channel[0], buffer, sizeof buffer))) > 0;) {
     printed.append(buffer, static_cast<std::size_t>(got));
   }
   ::close(channel[0]);
   int status = 0;
-  if (child < 0 || ::waitpid(child, &status, 0) != child) {
-    fail_errno("Starting " + command.front() + " failed", "Try again.");
-  }
-  if (WIFEXITED(status) && WEXITSTATUS(status) == 0) return;
+  if (child < 0 || TEMP_FAILURE_RETRY(::waitpid(child, &status, 0)) != child) return not_started();
+  return Finished{WIFEXITED(status) && WEXITSTATUS(status) == 0, printed};
+}
+
+void run_to_end(const std::vector<std::string>& command, const std::string& what,
+                const std::string& next) {
+  Result<Finished> finished = run_and_capture(command);
+  if (!finished) fail(finished.error());
+  auto [has_succeeded, printed] = finished.take();
+  if (has_succeeded) return;
   while (!printed.empty() && printed.back() == '\n') printed.pop_back();
   fail(Code::kWriteFault, what + " failed: " + (printed.empty() ? command.front() : printed), next);
 }

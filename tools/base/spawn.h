@@ -6,6 +6,7 @@
 
 #include <sys/types.h>
 
+#include "cluster/base/error.h"
 #include "tools/base/files.h"
 
 namespace failsim::cli {
@@ -24,6 +25,14 @@ struct Place {
 // The child inherits `listener` as descriptor kInheritedListener, and runs in the network namespace
 // of `network`; where these are -1, in that of the caller and without one.
 pid_t spawn(const std::vector<std::string>& command, const fs::path& log, Place place = {});
+
+struct Finished {
+  bool has_succeeded = false;
+  std::string printed;  // both output streams
+};
+// Runs the command to its end, from any thread. It reads the descriptor `input`, unless that is -1.
+Result<Finished> run_and_capture(const std::vector<std::string>& command, Place place = {},
+                                 int input = -1);
 
 // Runs the command to its end; what it printed is the reason if it fails. `what` begins that
 // Failure's sentence, and `next` says what to do.

@@ -4,6 +4,7 @@
 
 #include "cluster/base/unicode.h"
 #include "cluster/state/vm_row.h"
+#include "node/base/markup.h"
 #include "node/model/hyperv/hardware.h"
 #include "node/model/method.h"
 
@@ -17,19 +18,11 @@ Objects list_running(const Snapshot& snapshot) {
   return all;
 }
 
-std::string xml_text(std::string_view text) {
-  std::string escaped;
-  for (const char c : text) {
-    escaped += c == '&' ? "&amp;" : c == '<' ? "&lt;" : c == '>' ? "&gt;" : std::string(1, c);
-  }
-  return escaped;
-}
-
 // Each item is an instance of Msvm_KvpExchangeDataItem in CIM-XML.
 Value intrinsic_items(const Object& exchange) {
   const std::map<std::string, std::string> items = guest_items_of(exchange);
   const auto property = [](const std::string& name, const std::string& value) {
-    return "<PROPERTY NAME=\"" + name + R"(" TYPE="string"><VALUE>)" + xml_text(value) +
+    return "<PROPERTY NAME=\"" + name + R"(" TYPE="string"><VALUE>)" + as_markup(value) +
            "</VALUE></PROPERTY>";
   };
   std::vector<std::string> instances;

@@ -9,6 +9,7 @@
 #include "cluster/state/migration_queue.h"
 #include "cluster/state/object_name.h"
 #include "cluster/vm/task_result.h"
+#include "node/base/markup.h"
 #include "node/model/classes.h"
 
 namespace failsim::model {
@@ -259,10 +260,7 @@ Value error_instance(const pb::Task& task) {
   std::string xml = "<INSTANCE CLASSNAME=\"Msvm_Error\">";
   const auto add = [&xml](const char* name, const std::string& text) {
     xml += std::string("<PROPERTY NAME=\"") + name + "\" TYPE=\"string\"><VALUE>";
-    for (const char c : text) {
-      xml += c == '&' ? "&amp;" : c == '<' ? "&lt;" : c == '>' ? "&gt;" : std::string(1, c);
-    }
-    xml += "</VALUE></PROPERTY>";
+    xml += as_markup(text) + "</VALUE></PROPERTY>";
   };
   add("ErrorSource", "vm/" + task.job().vm());
   add("OwningEntity", "failsim");

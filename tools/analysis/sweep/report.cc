@@ -11,7 +11,7 @@
 #include "cluster/base/unicode.h"
 #include "cluster/base/units.h"
 #include "tools/backend/client/output.h"
-#include "tools/base/markup.h"
+#include "tools/base/junit.h"
 #include "tools/check/report/run_directory.h"
 #include "tools/check/verdict.h"
 
@@ -34,10 +34,6 @@ std::string first_problem(const json::object& run) {
 std::string label_of(const json::object& run) {
   const std::string verdict = text_in(run, "verdict");
   return verdict == "pass" ? "pass" : verdict == "fail" ? "FAIL" : "INCONCLUSIVE";
-}
-
-std::string attribute(const std::string& name, const std::string& value) {
-  return " " + name + "=\"" + history::as_markup(as_one_line(value)) + "\"";
 }
 
 void write_report_file(const fs::path& file, const std::string& content) {
@@ -135,28 +131,20 @@ std::vector<std::string> summary_lines(const json::object& result) {
 }
 
 std::string junit_of(const json::object& result) {
-  const json::array& runs = array_in(result, "runs");
-  std::string xml = "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites>\n  <testsuite" +
-                    attribute("name", text_in(result, "command")) +
-                    attribute("tests", std::to_string(runs.size())) +
-                    attribute("failures", std::to_string(count_of(result, "fail"))) +
-                    attribute("errors", std::to_string(count_of(result, "inconclusive"))) + ">\n";
-  for (const json::value& value : runs) {
+  std::vector<JunitCase> cases;
+  for (const json::value& value : array_in(result, "runs")) {
     const json::object& run = value.as_object();
     const std::string time = history::in_seconds(
         static_cast<Duration>(number_in(run, "duration_ms") % UINT32_MAX) * kMillisecond);
-    xml += "    <testcase" + attribute("classname", "fault sweep") +
-           attribute("name", text_in(run, "case")) +
-           attribute("time", time.substr(0, time.find(' '))) + ">\n";
-    if (const std::string verdict = text_in(run, "verdict"); verdict != "pass") {
-      const std::string element = verdict == "fail" ? "failure" : "error";
-      xml += "      <" + element +
-             attribute("message", first_problem(run) + " " + text_in(run, "when")) + ">";
-      xml += history::as_markup(as_lines(text_in(run, "replay"))) + "</" + element + ">\n";
-    }
-    xml += "    </testcase>\n";
+    cases.push_back(
+        {"fault sweep", as_one_line(text_in(run, "case")), time.substr(0, time.find(' '))});
+    const std::string verdict = text_in(run, "verdict");
+    if (verdict == "pass") continue;
+    cases.back().problems.push_back({verdict == "fail" ? "failure" : "error",
+                                     as_one_line(first_problem(run) + " " + text_in(run, "when")),
+                                     as_lines(text_in(run, "replay"))});
   }
-  return xml + "  </testsuite>\n</testsuites>\n";
+  return junit_document(as_one_line(text_in(result, "command")), cases);
 }
 
 int exit_code_of(const json::object& result) {

@@ -4,11 +4,11 @@
 
 #include "cluster/base/unicode.h"
 #include "cluster/base/units.h"
+#include "node/base/markup.h"
 #include "node/base/time_text.h"
 #include "tools/analysis/sweep/cases.h"
 #include "tools/analysis/sweep/report.h"
 #include "tools/analysis/watch/event_line.h"
-#include "tools/base/markup.h"
 
 namespace failsim::cli::sweep {
 namespace {
@@ -38,7 +38,7 @@ pre .fault, pre .error { color: var(--mark); } pre .fault { background: var(--wa
 )";
 
 std::string html_text(const std::string& text) {
-  return history::as_markup(as_lines(text));
+  return as_markup(as_lines(text));
 }
 
 std::string element(const std::string& name, const std::string& style, const std::string& content) {

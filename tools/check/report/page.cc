@@ -4,6 +4,7 @@
 #include <map>
 #include <string>
 
+#include "node/base/markup.h"
 #include "tools/check/judge.h"
 #include "tools/check/report/account.h"
 #include "tools/check/report/page_files.h"
@@ -230,24 +231,10 @@ std::string filled(std::string_view page, const std::map<std::string_view, std::
   }
 }
 
-std::string html_text(std::string_view text) {
-  std::string result;
-  for (const char character : text) {
-    if (character == '<') {
-      result += "&lt;";
-    } else if (character == '&') {
-      result += "&amp;";
-    } else {
-      result += character;
-    }
-  }
-  return result;
-}
-
 }  // namespace
 
 std::string page_of(const Account& account) {
-  return filled(kPageHtml, {{"title", html_text(account.run.title)},
+  return filled(kPageHtml, {{"title", as_markup(account.run.title)},
                             {"style", std::string(kPageStyle)},
                             {"data", embeddable(PageData(account).text())},
                             {"script", std::string(kPageScript)}});

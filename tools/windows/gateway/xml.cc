@@ -4,6 +4,7 @@
 
 #include <expat.h>
 
+#include "node/base/markup.h"
 #include "tools/windows/gateway/text.h"
 
 namespace failsim::remote {
@@ -98,23 +99,7 @@ Result<Element> parse_xml(std::string_view text) {
 }
 
 std::string escaped(std::string_view text) {
-  static const std::map<char, std::string_view> kEntities = {
-      {'&', "&amp;"}, {'<', "&lt;"},   {'>', "&gt;"},  {'"', "&quot;"},
-      {'\t', "&#9;"}, {'\n', "&#10;"}, {'\r', "&#13;"}};
-  const std::string sound = from_code_page(text, kUtf8CodePage);
-  std::string xml;
-  for (std::string_view rest = sound; !rest.empty(); rest.remove_prefix(1)) {
-    const auto entity = kEntities.find(rest.front());
-    if (entity != kEntities.end()) {
-      xml += entity->second;
-    } else if (rest.starts_with("\xEF\xBF\xBE") || rest.starts_with("\xEF\xBF\xBF")) {
-      xml += '?';  // U+FFFE and U+FFFF
-      rest.remove_prefix(2);
-    } else {
-      xml += static_cast<unsigned char>(rest.front()) < ' ' ? '?' : rest.front();
-    }
-  }
-  return xml;
+  return as_markup(from_code_page(text, kUtf8CodePage));
 }
 
 std::string leaf(std::string_view tag, std::string_view text) {
