@@ -25,7 +25,9 @@ target_sources(cluster PRIVATE
   ${CMAKE_CURRENT_SOURCE_DIR}/property.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/references.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/rename.cc
+  ${CMAKE_CURRENT_SOURCE_DIR}/reset.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/resource.cc
+  ${CMAKE_CURRENT_SOURCE_DIR}/snapshot_mark.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/stored_hardware.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/vm.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/vm_settings.cc

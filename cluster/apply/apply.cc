@@ -27,7 +27,9 @@
 #include "cluster/apply/property.h"
 #include "cluster/apply/references.h"
 #include "cluster/apply/rename.h"
+#include "cluster/apply/reset.h"
 #include "cluster/apply/resource.h"
+#include "cluster/apply/snapshot_mark.h"
 #include "cluster/apply/vm.h"
 #include "cluster/apply/vm_settings.h"
 #include "cluster/apply/volume.h"
@@ -58,6 +60,7 @@ std::optional<Error> unclustered_refusal(const ClusterState& state, const pb::Re
 void perform(Change& change, const pb::Request& request) {
   // As a program does that does not know it.
   const bool is_known =
+      (change.version() >= ApplyVersion::kOutages || !needs_level_13(request)) &&
       (change.version() >= ApplyVersion::kConfiguration || !needs_level_11(request)) &&
       (change.version() >= ApplyVersion::kHardware || !needs_level_10(request)) &&
       (change.version() >= ApplyVersion::kTimedOperations || !needs_level_7(request));
@@ -199,6 +202,10 @@ void perform(Change& change, const pb::Request& request) {
       return apply_rename_switch(change, request.rename_switch());
     case pb::Request::kRenameCheckpoint:
       return apply_rename_checkpoint(change, request.rename_checkpoint());
+    case pb::Request::kReset:
+      return apply_reset(change, request.reset());
+    case pb::Request::kMarkSnapshot:
+      return apply_mark_snapshot(change, request.mark_snapshot());
     case pb::Request::BODY_NOT_SET:
       return change.refuse({Code::kInvalidParameter, "The request asks for nothing.",
                             "Send a request with a body this version knows."});
@@ -306,6 +313,8 @@ pb::Request with_known_names(const ClusterState& state, pb::Request request) {
 Applied apply(ClusterState& state, const pb::Command& command, Index index, Mistakes mistakes) {
   const Duration time_before = state.policy_time();
   Change change(state, command, index, mistakes);
+  const bool is_restore =
+      command.has_node_joined() && has_snapshot_mark(state, command.node_joined().node());
   switch (command.body_case()) {
     case pb::Command::kRequest:
       apply_request(change, command.request());
@@ -417,7 +426,7 @@ Applied apply(ClusterState& state, const pb::Command& command, Index index, Mist
   settle_core_groups(change);
   if (change.slots_noted()) begin_due_migrations(change);
   if (change.version() >= ApplyVersion::kPlanner) settle_waiting_tasks(change);
-  begin_balancing_if_due(change, time_before);
+  if (!is_restore) begin_balancing_if_due(change, time_before);
   if (state.has_related_groups() && !change.applied().vms.empty() &&
       !state.objects_with(ObjectKind::kAffinityRule, "Volumes").empty()) {
     change.applied().volumes = true;  // A volume may have to follow a group.

@@ -26,8 +26,7 @@ const pb::Node* first_node_up(const ClusterState& state) {
 }
 
 // A resource that a user has given the same name stays as it is.
-void add_core_resource(Change& change, std::string_view name, std::string_view type,
-                       std::string_view provider) {
+void add_core_resource(Change& change, std::string_view name, std::string_view type) {
   const ClusterState& state = change.state();
   if (state.resource(state.resource_name(std::string(name))) != nullptr) return;
   pb::Resource resource;
@@ -38,8 +37,7 @@ void add_core_resource(Change& change, std::string_view name, std::string_view t
   resource.set_wanted(true);
   resource.set_state(pb::RESOURCE_ONLINE);
   resource.set_since_ns(state.policy_time());
-  const pb::Resource* needed = state.resource(std::string(provider));
-  if (needed != nullptr && needed->is_core()) resource.add_depends_on(needed->name());
+  set_dependencies(resource, initial_dependencies(state, name));
   change.put(std::move(resource));
 }
 
@@ -65,8 +63,8 @@ void create_core_group(Change& change, const std::string& name) {
   group.set_is_core(true);
   change.put(std::move(group));
   if (name != kClusterGroup) return;
-  add_core_resource(change, kClusterIpAddress, kIpAddress, "");
-  add_core_resource(change, kClusterName, kNetworkName, kClusterIpAddress);
+  add_core_resource(change, kClusterIpAddress, kIpAddress);
+  add_core_resource(change, kClusterName, kNetworkName);
 }
 
 // Returns why the group has to leave its node, if it has to.
@@ -157,6 +155,12 @@ void settle_core_group(Change& change, const std::string& name) {
 }
 
 }  // namespace
+
+Dependencies initial_dependencies(const ClusterState& state, std::string_view resource) {
+  const pb::Resource* address = state.resource(std::string(kClusterIpAddress));
+  if (resource != kClusterName || address == nullptr || !address->is_core()) return {};
+  return {Clause{address->name()}};
+}
 
 void settle_core_groups(Change& change) {
   if (version_in_force(change.state()) < ApplyVersion::kOwnNames) return;

@@ -10,6 +10,7 @@
 #include <string_view>
 
 #include "cluster/apply/change.h"
+#include "cluster/state/dependencies.h"
 
 namespace failsim {
 
@@ -18,5 +19,7 @@ void settle_core_groups(Change& change);
 
 // Refuses a property that only the planner would act on, if the group is a core group.
 std::optional<Error> core_property_refused(const pb::Vm& group, std::string_view property);
+// Returns the dependencies that a core resource has in a new cluster.
+Dependencies initial_dependencies(const ClusterState& state, std::string_view resource);
 
 }  // namespace failsim

@@ -230,6 +230,8 @@ void apply_set_node(Change& change, const pb::Request::SetNode& request) {
                           "Give the new size with --memory."});
   }
   pb::Node node = *found;
+  if (change.version() >= ApplyVersion::kOutages && node.first_memory_bytes() == 0)
+    node.set_first_memory_bytes(node.memory_bytes());
   node.set_memory_bytes(request.memory_bytes());
   const std::uint64_t in_use = state.memory_in_use(node.id());
   if (node.memory_bytes() - reserved_on(state, node) < in_use) {

@@ -9,6 +9,7 @@
 #include "cluster/apply/group.h"
 #include "cluster/apply/homes.h"
 #include "cluster/apply/intent.h"
+#include "cluster/apply/snapshot_mark.h"
 #include "cluster/apply/vm.h"
 #include "cluster/apply/work.h"
 #include "cluster/base/units.h"
@@ -359,8 +360,11 @@ void apply_node_joined(Change& change, const pb::Command::NodeJoined& command) {
                       found->incarnation() < command.incarnation() && !found->evicted();
   if (!stands || is_quarantined(*found, change.state().policy_time())) return change.too_late();
   pb::Node node = *found;
+  const bool is_restore = has_snapshot_mark(change.state(), node.id());
+  const Incarnation former = node.incarnation();
+  node.clear_snapshot_until_ns();
   // It failed, and was started again before anybody had noticed.
-  if (node.state() == pb::NODE_UP && !command.left()) count_departure(change, node);
+  if (node.state() == pb::NODE_UP && !command.left() && !is_restore) count_departure(change, node);
   if (is_quarantined(node, change.state().policy_time())) {
     end_drain(change, node, DrainStatus::kFailed, node.name() + " went Down while it was drained.");
     node.set_fenced(true);
@@ -373,7 +377,7 @@ void apply_node_joined(Change& change, const pb::Command::NodeJoined& command) {
   node.set_fenced(false);
   node.clear_quarantined_until_ns();
   end_isolation(change, node, "its next process joined");
-  if (node.paused_until_start()) {
+  if (node.paused_until_start() && !is_restore) {
     node.set_paused(false);
     node.set_paused_until_start(false);
     node.clear_drain();
@@ -382,6 +386,7 @@ void apply_node_joined(Change& change, const pb::Command::NodeJoined& command) {
   }
   set_node_state(change, node, pb::NODE_UP, kProcessJoined);
   change.put(std::move(node));
+  if (is_restore) take_over_in_place(change, command.node(), former);
 }
 
 void apply_node_down(Change& change, const pb::Command::NodeDown& command) {

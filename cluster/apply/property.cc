@@ -25,14 +25,6 @@
 namespace failsim {
 namespace {
 
-// Longer leases than before bind at once; shorter ones only when a leader has waited (coordinator).
-void raise_lease_bound(Change& change) {
-  pb::Cluster cluster = change.state().cluster();
-  cluster.set_lease_bound_ns(
-      std::max<std::int64_t>(cluster.lease_bound_ns(), longest_lease(change)));
-  change.state().put(std::move(cluster));
-}
-
 void write_migration_state(Change& change, const pb::Vm& vm, const Value& value) {
   if (vm.job() != 0) {
     return change.refuse(
@@ -189,6 +181,14 @@ std::optional<Error> change_refused(const ClusterState& state, ObjectKind kind,
 
 }  // namespace
 
+// Longer leases than before bind at once; shorter ones only when a leader has waited (coordinator).
+void raise_lease_bound(Change& change) {
+  pb::Cluster cluster = change.state().cluster();
+  cluster.set_lease_bound_ns(
+      std::max<std::int64_t>(cluster.lease_bound_ns(), longest_lease(change)));
+  change.state().put(std::move(cluster));
+}
+
 void apply_set_property(Change& change, const pb::Request::SetProperty& request) {
   ClusterState& state = change.state();
   const auto kind = object_kind_named(request.kind());
@@ -211,6 +211,11 @@ void apply_set_property(Change& change, const pb::Request::SetProperty& request)
     return change.refuse(*error);
   }
   const std::string_view property = spec.value()->name;
+  const bool is_long = is_hardware_json(property) && is_long_json(value.value().text());
+  if (is_long && change.version() < ApplyVersion::kOutages) {
+    return change.refuse({Code::kInvalidData, "A value of this length needs ClusterFunctionalLevel 13.",
+                          "Run: failsim upgrade"});
+  }
   if (request.has_expected() &&
       request.expected() != to_text(state.property(*kind, request.object(), property))) {
     return change.refuse({Code::kRevisionMismatch,
@@ -254,7 +259,7 @@ void apply_set_property(Change& change, const pb::Request::SetProperty& request)
   }
   const std::string object =
       request.object().empty() ? request.kind() : request.kind() + "/" + request.object();
-  change.event("property", object).text("name", property).text("value", to_text(value.value()));
+  change.event("property", object).text("name", property).text("value", is_long ? shortened(value.value().text()) : to_text(value.value()));
   if (*kind == ObjectKind::kVolume) settle_volume(change, request.object());
   note_configuration(change, {*kind, request.object()});
   if (*kind == ObjectKind::kGroup) change.applied().replanned.insert(request.object());

@@ -186,6 +186,10 @@ void apply_rename_network(Change& change, const pb::Request::RenameNetwork& requ
   for (NetworkId one = 1; one <= state.layout().networks; ++one) {
     all.push_back(one == id ? to : state.names().network(one));
   }
+  if (change.version() < ApplyVersion::kOutages && folded(to) == "cluster") {
+    return change.refuse({Code::kInvalidParameter, "This name needs ClusterFunctionalLevel 13.",
+                          "Run: failsim upgrade"});
+  }
   ClusterNames names = state.names();
   if (const auto error = name_networks(names, all)) return change.refuse(*error);
   if (from == to) return report_rename(change, "network", from, to);

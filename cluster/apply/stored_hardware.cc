@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "cluster/base/unicode.h"
+#include "cluster/hardware/hardware.h"
 #include "cluster/hardware/passive_settings.h"
 #include "cluster/hardware/stored_json.h"
 #include "cluster/state/functional_level.h"
@@ -37,6 +38,11 @@ bool is_hardware_json(std::string_view property) {
   return property == kHardwareJson || property == kCheckpointsJson || property == kDisksJson;
 }
 
+bool is_long_json(const std::string& text) {
+  constexpr std::size_t kFormerLimit = 16'384;
+  return stored_length(Value::sz(text)) > kFormerLimit;
+}
+
 std::optional<Error> write_hardware_json(ClusterState& state, const std::string& object,
                                          std::string_view property, const std::string& text) {
   // An older program refuses this key.
@@ -59,6 +65,14 @@ std::optional<Error> write_hardware_json(ClusterState& state, const std::string&
   hardware.set_vm(object);
   const auto read = property == kHardwareJson ? read_hardware_json : read_checkpoints_json;
   if (auto error = read(text, hardware)) return error;
+  // Shorter texts were always accepted without this check.
+  if ((hardware.checkpoints_size() > kMostCheckpoints || hardware.data_size() > kMostDataItems) &&
+      is_long_json(text)) {
+    return Error{Code::kInvalidData,
+                 "A VM has at most " + std::to_string(kMostCheckpoints) + " checkpoints and " +
+                     std::to_string(kMostDataItems) + " key-value items.",
+                 "Remove some of them."};
+  }
   if (auto error = stored_settings_refused(state, hardware.settings().options().settings()))
     return error;
   prefer_created_disk(state, object, *hardware.mutable_settings());

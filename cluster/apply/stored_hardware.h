@@ -11,6 +11,8 @@
 namespace failsim {
 
 bool is_hardware_json(std::string_view property);
+// Returns true if the JSON is longer than apply versions before 13 accept.
+bool is_long_json(const std::string& text);
 // Replaces the rows that the property shows. After an error, nothing has changed.
 std::optional<Error> write_hardware_json(ClusterState& state, const std::string& object,
                                          std::string_view property, const std::string& text);

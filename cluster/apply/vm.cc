@@ -256,7 +256,10 @@ void apply_create_vm(Change& change, const pb::Request::CreateVm& request) {
   vm.set_owner_incarnation(node->incarnation());
   vm.set_state(static_cast<std::uint32_t>(VmState::kTurnedOff));
   vm.set_is_unclustered(request.unclustered());
-  vm.set_volume(state.cluster().first_volume());
+  vm.set_volume(request.volume().empty() ? state.cluster().first_volume()
+                                         : volume_called(state, request.volume()));
+  if (!state.has(ObjectKind::kVolume, volume_of(vm)))
+    return change.refuse(no_such_volume(request.volume()));
   if (state.vm_of_guest(vm.name()) != nullptr) {
     // In a seeded cluster, the VM that had this name before its rename has the same GUID.
     if (change.version() >= ApplyVersion::kConditionalWrites)
@@ -281,6 +284,7 @@ void apply_create_vm(Change& change, const pb::Request::CreateVm& request) {
   state.put_property(ObjectKind::kVm, vm.name(), "VmId", Value::sz(vm.vm_id()));
   state.put_property(ObjectKind::kVm, vm.name(), "StartMemory",
                      Value::dword(static_cast<std::uint32_t>(memory / kMebibyte)));
+  if (request.undoable()) state.put_property(ObjectKind::kVm, vm.name(), "Undoable", Value::dword(1));
   const TaskId task = change.create_task("create", "vm/" + vm.name());
   change.vm_event("vm-created", vm).text("vm_id", vm.vm_id()).number("memory_bytes", memory);
   if (vm.is_unclustered()) change.vm_event("vm-clustered", vm).flag("is_clustered", false);

@@ -206,6 +206,8 @@ std::optional<Index> Leadership::propose(Time now, pb::Command command, raft::Ou
   command.set_proposer(config_.self);
   command.set_rules(static_cast<std::uint32_t>(version_in_force(replica_.state())));
   if (command.has_request()) planner::choose_place(replica_.state(), *command.mutable_request());
+  if (command.request().has_reset())
+    *command.mutable_request()->mutable_reset()->mutable_bootstrap() = config_.bootstrap;
   coordinator_.observe(replica_.state(), command);
   if (command.has_node_down() || command.has_node_joined()) {
     const NodeId node = std::max(command.node_down().node(), command.node_joined().node());

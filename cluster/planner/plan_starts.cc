@@ -66,6 +66,11 @@ void Planner::start_or_stop(const pb::Vm& group) {
     if (trigger == pb::TRIGGER_COLD_START) note_start(group, group.owner());
     return wait({&group, trigger, "log", "its last change is not committed yet"});
   }
+  if (trigger == pb::TRIGGER_COLD_START &&
+      waits_until(state_.node(group.owner())->snapshot_until_ns(), group, trigger, "snapshot",
+                  "its node is starting from a snapshot")) {
+    return;
+  }
   if (has_owner && group.requested() == pb::REQUESTED_OFFLINE) {
     if (is_busy(group)) return wait({&group, trigger, "busy", "an operation has to end first"});
     return act({Kind::kStop, &group, pb::TRIGGER_START});

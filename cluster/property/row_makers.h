@@ -33,6 +33,8 @@ constexpr std::int64_t kMax = 0xFFFFFFFF;
 constexpr std::int64_t kNameLength = 255;
 constexpr std::int64_t kTextLength = 1024;
 constexpr std::int64_t kJsonLength = 16'384;
+// The hardware of one VM may fill a whole cluster file.
+constexpr std::int64_t kHardwareJsonLength = 8'388'608;
 
 constexpr PropertySpec number(ObjectKind kind, std::string_view name, Access access,
                               std::int64_t minimum, std::int64_t maximum,

@@ -52,7 +52,8 @@ enum class ApplyVersion : std::uint32_t {
   // and mounted, and a VM can be created with its GUID. There are more passive settings.
   kConditionalWrites = 11,
   // 13: The outages of each VM are recorded. A migration has a set-up time, and completes only if
-  // its target still passes the checks of its start.
+  // its target still passes the checks of its start. The cluster can be reset, and marked for a
+  // snapshot. The JSON of hardware may be longer, and a network may be called "Cluster".
   kOutages = 12,
 };
 inline constexpr ApplyVersion kNewestVersion = ApplyVersion::kOutages;

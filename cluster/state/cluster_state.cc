@@ -105,6 +105,7 @@ ClusterState ClusterState::born(const pb::Bootstrap& bootstrap) {
   cluster.set_functional_level(bootstrap.functional_level());
   *cluster.mutable_site_names() = bootstrap.site_names();
   *cluster.mutable_network_names() = bootstrap.network_names();
+  cluster.set_first_volume(bootstrap.first_volume());
   state.put(std::move(cluster));
   for (const pb::Bootstrap::Node& birth : bootstrap.nodes()) {
     pb::Node node;
@@ -114,6 +115,12 @@ ClusterState ClusterState::born(const pb::Bootstrap& bootstrap) {
     node.set_state(pb::NODE_JOINING);
     node.set_memory_bytes(birth.memory_bytes());
     node.set_address(birth.address());
+    node.set_site(birth.site());
+    if (birth.is_vacant()) {
+      node.set_state(pb::NODE_DOWN);
+      node.set_seat(pb::SEAT_NONE);
+      node.set_evicted(true);
+    }
     state.put(std::move(node));
   }
   for (const pb::Bootstrap::Property& property : bootstrap.properties()) {

@@ -64,6 +64,11 @@ inline bool needs_level_12(const pb::Request& request) {
          !request.create_vm().hardware().id().empty();
 }
 
+inline bool needs_level_13(const pb::Request& request) {
+  return request.body_case() >= pb::Request::kReset || !request.create_vm().volume().empty() ||
+         request.create_vm().undoable();
+}
+
 // To be asked before a write is sent on: an older program would refuse what a newer one stores.
 inline std::optional<Error> level_too_low(const ClusterState& state, std::string_view what,
                                           std::uint32_t level) {
@@ -85,6 +90,7 @@ inline std::optional<Error> level_too_low(const ClusterState& state, const pb::R
   const pb::Request::AddNode& added = request.add_node();
   const bool has_own_name =
       request.has_add_node() && ClusterNames().find_node(added.name()) == kNoNode;
+  if (needs_level_13(request)) return level_too_low(state, "This request", 13);
   if (needs_level_12(request)) return level_too_low(state, "This request", 12);
   if (needs_level_11(request)) return level_too_low(state, "This request", 11);
   if (needs_level_10(request)) return level_too_low(state, "This request", 10);

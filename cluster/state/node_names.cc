@@ -126,7 +126,10 @@ std::optional<Error> name_sites(ClusterNames& names, const std::vector<std::stri
 std::optional<Error> name_networks(ClusterNames& names, const std::vector<std::string>& list) {
   return name_all(names, list, "network", kLastNetwork, &ClusterNames::name_network,
                   [](const std::string& name, NetworkId id) {
-                    return name == network_name(id) ? std::nullopt : label_refused("network", name);
+                    // This is the usual name of a heartbeat network, and no command takes either a
+                    // network or the cluster.
+                    const bool is_free = name == network_name(id) || folded(name) == "cluster";
+                    return is_free ? std::nullopt : label_refused("network", name);
                   });
 }
 

@@ -108,6 +108,8 @@ Api::Handler Api::handler_of(std::string_view operation) {
       {"getPlacement", &Api::get_placement},
       {"getTime", &Api::get_time},
       {"advanceTime", &Api::advance_time},
+      {"resetDatabase", &Api::reset_database},
+      {"markSnapshot", &Api::mark_snapshot},
       {"reportEvidence", &Api::report_evidence},
       {"injectFault", &Api::inject_fault},
       {"listFaults", &Api::get_faults},

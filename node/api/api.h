@@ -87,6 +87,10 @@ class Api {
   void get_time(const CallPtr& call);
   void advance_time(const CallPtr& call);
 
+  // The steps of a reset and of a snapshot (api_reset.cc).
+  void reset_database(const CallPtr& call);
+  void mark_snapshot(const CallPtr& call);
+
   // The object model (api_objects.cc).
   void get_model(const CallPtr& call);
   void get_objects(const CallPtr& call);

@@ -6,6 +6,7 @@ add_executable(e2e_test
   bad_input_test.cc
   cluster_test.cc
   command_line_test.cc
+  changed_cluster.cc
   endurance_test.cc
   failpoint_test.cc
   failure_test.cc
@@ -19,6 +20,7 @@ add_executable(e2e_test
   maintenance_test.cc
   migration_fault_test.cc
   migration_test.cc
+  model_round_trip_test.cc
   netns_test.cc
   old_store_test.cc
   outside_test.cc

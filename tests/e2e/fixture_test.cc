@@ -123,6 +123,28 @@ TEST_F(AsFixture, AResetDeletesTheConfigurationObjects) {
   EXPECT_EQ(run("object create fault_domain/rack").exit, 0);
 }
 
+TEST_F(AsFixture, AResetRestoresSwappedNamesAndAddedNodesAndPassesTheCheck) {
+  up("--record --networks LAN,SAN --set MigrationNetworkOrder=SAN");
+  object("node add --memory 2GiB");
+  const std::string before = run_text("export").out;
+  for (const char* command :
+       {"network rename LAN --to other", "network rename SAN --to LAN",
+        "network rename other --to SAN", "node set node-4 --memory 3GiB",
+        "node set node-4 --memory 1GiB", "volume add Slow", "property set volume/Slow Speed 1",
+        "vm create web db slow --modelled --owner node-1 --start",
+        "vm move-storage slow --to Slow --no-wait",
+        "migrate web db --to node-2 --bandwidth 1MiB/s --no-wait", "vm create late --modelled",
+        "property set vm/late BootTime 3600000", "vm start late --no-wait"}) {
+    const Outcome outcome = run(command);
+    ASSERT_EQ(outcome.exit, 0) << command << ": " << outcome.err;
+  }
+  EXPECT_EQ(number_in(object("reset"), "groups"), 4U);
+  EXPECT_EQ(run_text("export").out, before);
+  object("down");
+  const Outcome checked = run("check " + directory_.string());
+  EXPECT_EQ(checked.exit, 0) << checked.out << checked.err;
+}
+
 TEST_F(AsFixture, AResetNeedsNeitherAQuorumNorFaults) {
   up("--no-faults");
   object("vm create web --owner node-2 --modelled --start");

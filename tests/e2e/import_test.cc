@@ -1,5 +1,6 @@
 // A cluster from its file, and what `whatif` says of it while it runs.
 #include <fstream>
+#include <set>
 
 #include "tests/e2e/running_cluster.h"
 #include "tests/file_content.h"
@@ -68,6 +69,53 @@ configuration:
 
   ASSERT_EQ(run("up --detach").exit, 0);
   EXPECT_EQ(run("wait vm(web).state==Running").exit, 0);
+}
+
+TEST_F(ClusterTest, AnImportKeepsValidNamesAndInventsNoEvents) {
+  const std::string file = (base_ / "lab.yaml").string();
+  std::ofstream(file) << R"(failsim-cluster: 1
+sites: [East, West]
+networks: [LAN, Cluster, "a;b"]
+first-volume: First
+nodes:
+  A: {memory: 1GiB, site: West}
+  B: {memory: 1GiB, site: West}
+  node-5: {memory: 1GiB, site: West}
+volumes: [Data]
+vms:
+  web: {owner: A, memory: 16MiB, volume: Data}
+)";
+  const Outcome imported = run_text("up --detach --record --import " + file);
+  ASSERT_EQ(imported.exit, 0) << imported.err;
+  EXPECT_NE(imported.err.find("A network cannot be called 'a;b'"), std::string::npos);
+  EXPECT_EQ(object("node show node-5").at("site"), "West");
+  std::set<std::string> kinds;
+  for (const json::object& event : events()) {
+    kinds.insert(text_in(event, "kind"));
+    EXPECT_NE(event.at("object"), "node/node-1") << event;
+  }
+  EXPECT_EQ(kinds, (std::set<std::string>{"node-state", "task", "vm-created", "vm-state",
+                                          "volume-added"}));
+  object("network rename network-3 --to Backup");
+  EXPECT_NE(run_text("export").out.find("[LAN, Cluster, Backup]"), std::string::npos);
+  object("node kill A");
+  EXPECT_NE(wait_for_restart_elsewhere("web", "A"), "A");
+  object("node add node-3");
+  EXPECT_EQ(object("node show node-3").at("memory_bytes"), 1 << 30);
+
+  object("reset");
+  EXPECT_EQ(array("volume list").at(0).at("name"), "First");
+  EXPECT_EQ(array("network list").at(1).at("name"), "Cluster");
+  object("down");
+  const Outcome checked = run("check " + directory_.string());
+  EXPECT_EQ(checked.exit, 0) << checked.out << checked.err;
+}
+
+TEST_F(ClusterTest, AnExportWarnsIfItCannotBeImported) {
+  up();
+  object("vm create web --modelled --start");
+  object("property set cluster RootMemoryReserved 100000000");
+  EXPECT_NE(run_text("export").err.find("cannot be imported"), std::string::npos);
 }
 
 TEST_F(ClusterTest, ALargeImportKeepsOnlyItsLastEvents) {

@@ -61,6 +61,25 @@ TEST_F(Snapshot, RestoresTheStatesThatAColdStartChanges) {
   EXPECT_EQ(boot_id("saved"), boot) << "it continues from its saved state";
 }
 
+TEST_F(Snapshot, KeepsTheOwnersThatAColdStartWouldChange) {
+  up("--set ClusterGroupWaitDelay=0");
+  object("vm create web --modelled --owner node-2 --start");
+  object("vm create away --memory 4MiB --owner node-1 --start");
+  object("migrate away --to node-3 --wait");
+  object("property set group/away PreferredOwners node-1");
+  object("node pause node-2");
+  object("snapshot save start");
+  object("reset --to start");
+  EXPECT_EQ(owner("web"), "node-2");
+  EXPECT_EQ(owner("away"), "node-3");
+  for (const char* name : {"web", "away"}) wait_for_counter_above(name, counter(name));
+
+  object("snapshot save again");
+  object("down");
+  object("up --detach");
+  EXPECT_NE(wait_for_restart_elsewhere("web", "node-2"), "node-2") << "No mark is left behind.";
+}
+
 TEST_F(Snapshot, ForgetsTheFailuresThatCountTowardsQuarantine) {
   up("--set QuarantineThreshold=2");
   object("snapshot save start");

@@ -57,10 +57,6 @@ void show_imported(Context& context, const whatif::ClusterFile& file,
     std::string message = node + " is Down in the file, but only paused here. To stop it, run ";
     context.output().message(message.append("'failsim node stop ").append(node).append("'."));
   }
-  if (whatif::uses_all_names(file)) return;
-  context.output().message(
-      "A cluster cannot use some of the names in the file. 'export' and 'whatif' use them; all "
-      "other commands use node-1, site-1 or network-1 and so on instead.");
 }
 
 }  // namespace
@@ -103,6 +99,8 @@ whatif::ClusterFile file_to_import(Context& context, const Arguments& arguments)
         "Use --detach, which returns when the VMs are running.");
   }
   whatif::ClusterInput input = cluster_in_files(arguments.all("--import"), arguments);
+  for (const std::string& one : whatif::name_warnings(*input.cluster))
+    input.warnings.push_back(one);
   for (const std::string& warning : input.warnings) {
     context.output().message("Warning: " + as_one_line(warning));
   }

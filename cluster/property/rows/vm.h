@@ -20,7 +20,7 @@ constexpr PropertySpec kVmRows[] = {
            "If 1, loss of the guest's heartbeat counts as a failure of the VM.", kVmPage,
            Effect::kInForce),
     of_cmdlets(
-        kVm, "Checkpoints", kJsonLength,
+        kVm, "Checkpoints", kHardwareJsonLength,
         "The checkpoints of the VM as JSON. To change one checkpoint, use `failsim checkpoint`."),
     number(kVm, "ConfigurationVersion", kRW, 5, 255, 9, "version",
            "The configuration version of the VM. The owner node must support the VM's version.",
@@ -36,7 +36,7 @@ constexpr PropertySpec kVmRows[] = {
            Effect::kInForce),
     of_life(kVm, "DiskSize", 0, kMax, 10'240, "MB",
             "The file size of the VM's own disk, which is the disk that the VM was created with."),
-    of_cmdlets(kVm, "Hardware", kJsonLength,
+    of_cmdlets(kVm, "Hardware", kHardwareJsonLength,
                "The virtual hardware of the VM as JSON. To change one setting, use `failsim vm "
                "set`, `failsim drive` or `failsim adapter`."),
     number(kVm, "Heartbeat", kRO, 0, 65536, 12, "code",

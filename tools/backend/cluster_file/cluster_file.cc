@@ -23,6 +23,7 @@ pb::Bootstrap bootstrap_of(const ClusterFile& file) {
     property.set_name(name);
     property.set_value(encode_value(value).take());
   }
+  add_layout(file, bootstrap);
   return bootstrap;
 }
 
@@ -34,6 +35,14 @@ scenario::Problem problem_of(const SetupStep& step, const Error& refused, const 
 }
 
 }  // namespace
+
+void add_layout(const ClusterFile& file, pb::Bootstrap& bootstrap) {
+  bootstrap.set_first_volume(file.first_volume);
+  for (pb::Bootstrap::Node& node : *bootstrap.mutable_nodes()) {
+    node.set_is_vacant(!file.names.nodes.contains(node.id()));
+    if (file.chosen_sites.contains(node.id())) node.set_site(file.chosen_sites.at(node.id()));
+  }
+}
 
 scenario::Problem ansi_warning(std::uint32_t line) {
   return {{line, 1},

@@ -7,6 +7,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -36,8 +37,10 @@ struct ClusterFile {
   std::string name = "failsim";
   Names names;
   // The memory of node-1, node-2 and so on. If the sites differ in size, some node numbers have no
-  // name; those nodes are evicted first.
+  // name; those are vacant.
   std::vector<std::uint64_t> node_memory_bytes;
+  std::map<NodeId, SiteId> chosen_sites;  // where a node's site does not follow from its number
+  std::string first_volume;               // empty = Volume1
   bool uses_node_memory = false;  // A node has the memory that the caller gave for such nodes.
   std::vector<std::pair<std::string, Value>> settings;  // of the cluster, at its birth
   std::vector<SetupStep> steps;
@@ -55,6 +58,9 @@ struct ClusterReading {
 };
 // `node_memory_bytes` is the memory of the nodes for which the file gives none, or 0.
 ClusterReading read_cluster_file(std::string_view bytes, std::uint64_t node_memory_bytes = 0);
+// Adds the vacant node numbers, the chosen sites and the first volume to a bootstrap that has a
+// node for each entry of `node_memory_bytes`. The steps expect a cluster that was created from it.
+void add_layout(const ClusterFile& file, pb::Bootstrap& bootstrap);
 // Applies the file's steps in a dry run, and returns a problem for each step that is rejected.
 std::vector<scenario::Problem> perform_steps(const ClusterFile& file, DryRun& dry_run);
 // The warning for a file that was read as Windows-1252 from this line on.

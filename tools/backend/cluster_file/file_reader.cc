@@ -5,14 +5,17 @@
 #include <map>
 #include <set>
 
+#include "cluster/apply/stored_hardware.h"
 #include "cluster/base/unicode.h"
 #include "cluster/base/units.h"
 #include "cluster/hardware/stored_json.h"
 #include "cluster/property/profile.h"
+#include "cluster/property/resource_types.h"
 #include "cluster/property/value_words.h"
 #include "cluster/request/typed.h"
 #include "cluster/request/words.h"
 #include "cluster/state/affinity.h"
+#include "cluster/state/core_groups.h"
 #include "cluster/state/networks.h"
 #include "cluster/state/object_name.h"
 #include "cluster/state/volumes.h"
@@ -36,7 +39,7 @@ enum class Stage : std::uint8_t {
   kConfiguration,
   kSavedVms,  // one by one: each needs its memory for a moment
   kGroups,
-  kFiles,  // one by one: a node moves those of few VMs at a time
+  kCoreOwners,
   kResources,
   kDependencies,
   kStates,
@@ -44,6 +47,7 @@ enum class Stage : std::uint8_t {
   kDifferencingDisks,
   kSwitches,
   kGrowth,
+  kLimits,   // A limit may have been set below what is in use.
   kCompany,  // The members of rules and sets come last, because they make VMs move or wait.
   kPaused,
   kOutOfService,
@@ -60,6 +64,8 @@ bool needs_request(const PropertySpec& spec) {
 
 Stage stage_of(const PropertySpec& spec) {
   if (spec.kind == ObjectKind::kSwitch) return Stage::kSwitches;
+  if (spec.name == "MaximumMemory" || (spec.kind == ObjectKind::kVolume && spec.name == "Size"))
+    return Stage::kLimits;
   const bool relates = spec.name == kSameNode || spec.name == kMembers || spec.name == "Parent";
   return relates ? Stage::kCompany : Stage::kProperties;
 }
@@ -84,11 +90,14 @@ class FileReader {
   void read_volume(const Entry& entry);
   void read_disk(const Entry& entry);
   void read_group(const Entry& entry, bool has_vm);
+  void read_core_group(const Entry& entry);
   void read_vm(const Entry& entry, Entries& fields, NodeId owner);
   void read_vm_state(const Entry& entry, Entries& fields, std::string_view state,
                      std::uint64_t startup_bytes);
   void read_adapters(const Entry* switches, const std::string& vm);
   void read_resource(const Entry& entry, const std::string& group);
+  bool read_dependencies(const Entry& entry, Entries& fields);
+  void count_object(const Entry& entry);
   void read_properties(const Entries& fields, const std::vector<ObjectKind>& kinds,
                        const std::string& object);
   Result<Value> value_in(const Entry& entry, const PropertySpec& spec);
@@ -125,7 +134,12 @@ class FileReader {
   ClusterFile& file_;
   scenario::Problems problems_;
   std::map<Stage, std::vector<SetupStep>> steps_;
-  std::size_t objects_ = 0;
+  std::size_t objects_ = 0;  // VMs, groups and resources
+  // Aliases can give a short file very many entries. Without them, each takes two bytes or more.
+  std::size_t entries_ = 0;
+  std::size_t most_entries_ = 0;
+  std::string witness_resource_;
+  std::set<std::string> undoable_vms_;  // A VM that has started can no longer be made undoable.
   std::map<std::string, VmMemory> vm_memory_;
   // The cluster compares the names of classes, rules and switches exactly, and Windows does not.
   std::map<std::string, std::string> spellings_;
@@ -133,11 +147,14 @@ class FileReader {
 };
 
 std::vector<scenario::Problem> FileReader::read(std::string_view text) {
+  most_entries_ = kMostObjects + text.size() / 2;
   std::vector<scenario::Problem> problems = scenario::read_document(
       text, "cluster", problems_, [this](const YAML::Node& root) { read_cluster(root); });
   for (auto& [stage, steps] : steps_) {
     for (SetupStep& step : steps) {
-      step.waits = stage <= Stage::kSavedVms || stage == Stage::kFiles || &step == &steps.front();
+      step.waits = stage <= Stage::kSavedVms || &step == &steps.front();
+      if (step.request.has_create_vm() && undoable_vms_.contains(step.request.create_vm().name()))
+        step.request.mutable_create_vm()->set_undoable(true);
       file_.steps.push_back(std::move(step));
     }
   }
@@ -176,6 +193,11 @@ void FileReader::read_cluster(const YAML::Node& node) {
   const Entry* witness = root.take("witness");
   if (const auto request = parsed(witness, witness_request)) {
     add(Stage::kMembers, witness->position) = *request;
+    const pb::Witness kind = request->set_quorum().witness();
+    witness_resource_ = kind == pb::WITNESS_DISK    ? kWitnessDisk
+                        : kind == pb::WITNESS_CLOUD ? kCloudWitness
+                        : kind == pb::WITNESS_SHARE ? kFileShareWitness
+                                                    : "";
   }
   if (const Entry* settings = root.take("settings")) {
     read_properties(Entries(settings->value, "settings", problems_), {ObjectKind::kCluster}, "");
@@ -185,14 +207,14 @@ void FileReader::read_cluster(const YAML::Node& node) {
   const Entry* first = root.take("first-volume");
   first_volume_ = parsed(first, as_written).value_or(first_volume_);
   if (first_volume_ != kFirstVolume) {
-    auto& rename = *add(Stage::kVolumes, first->position).mutable_rename_volume();
-    rename.set_volume(std::string(kFirstVolume));
-    rename.set_to(first_volume_);
+    if (const auto error = volume_name_refused(first_volume_)) refuse(*first, *error);
+    file_.first_volume = first_volume_;
   }
   each_in(root.take("volumes"), [this](const Entry& volume) { read_volume(volume); });
   each_in(root.take("disks"), [this](const Entry& disk) { read_disk(disk); });
   each_in(root.take("vms"), [this](const Entry& vm) { read_group(vm, true); });
   each_in(root.take("groups"), [this](const Entry& group) { read_group(group, false); });
+  each_in(root.take("core-groups"), [this](const Entry& group) { read_core_group(group); });
   each_in(root.take("switch-settings"), [this](const Entry& one) { read_switch(one); });
   each_in(root.take("configuration"), [this](const Entry& one) { read_configuration(one); });
   read_properties(root, {}, "");
@@ -252,8 +274,8 @@ void FileReader::read_layout(const Entry* entry, const char* count, std::size_t 
   if (size > 1) file_.settings.emplace_back(count, Value::dword(size));
 }
 
-// A number tells the site (cluster/base/layout.h). A node that is called by one that fits keeps it,
-// and the others get the lowest that are free in their sites.
+// A node with a default name keeps its number. Any other node gets the lowest free number that
+// implies its site (cluster/base/layout.h), or else the lowest free one.
 void FileReader::read_nodes(const Entry& all) {
   const Entries nodes(all.value, "nodes", problems_);
   const Layout layout{static_cast<std::uint32_t>(file_.names.sites.size())};
@@ -271,23 +293,26 @@ void FileReader::read_nodes(const Entry& all) {
       const bool says_site = layout.sites > 1 && !by_name;
       const auto site = parsed(says_site ? needed(fields, "site", *entry) : fields.take("site"),
                                [&](const auto& name) { return file_.names.site_called(name); });
-      if (!by_name || (site && *site != layout.site_of(id))) id = site.value_or(1);
+      if (!by_name) id = site.value_or(1);
       while (numbered.contains(id)) id += layout.sites;
+      if (id > kLastNode) id = 1;
+      while (numbered.contains(id)) ++id;
       if (id > kLastNode) {
-        const std::string most = std::to_string(kLastNode / layout.sites);
-        return refuse(*entry, {Code::kInvalidData, "A site has " + most + " nodes at most.", ""});
+        const std::string most = std::to_string(kLastNode);
+        return refuse(*entry,
+                      {Code::kInvalidData, "A cluster has " + most + " nodes at most.", ""});
       }
+      if (site && *site != layout.site_of(id)) file_.chosen_sites[id] = *site;
       numbered.emplace(id, std::pair(entry, std::move(fields)));
       file_.names.nodes[id] = entry->key;
     }
   }
   if (numbered.empty()) return;
-  file_.node_memory_bytes.assign(numbered.rbegin()->first, kMebibyte);
-  for (NodeId id = 1; id < numbered.rbegin()->first; ++id) {
-    if (numbered.contains(id)) continue;
-    add(Stage::kMembers, all.position).mutable_evict_node()->set_node(id);
-  }
+  file_.node_memory_bytes.resize(numbered.rbegin()->first);
   for (auto& [id, node] : numbered) read_node(*node.first, node.second, id);
+  // A node that is added under a vacant number gets as much memory as any other added node.
+  const std::uint64_t of_last = file_.node_memory_bytes.back();
+  std::ranges::replace(file_.node_memory_bytes, std::uint64_t{0}, of_last);
 }
 
 void FileReader::read_node(const Entry& entry, Entries& fields, NodeId id) {
@@ -336,9 +361,15 @@ void FileReader::read_disk(const Entry& entry) {
                       .mutable_create_disk();
   create.set_path(entry.key);
   create.set_parent(parent.value_or(""));
-  create.set_size_bytes(parsed(size, parse_size).value_or(0));
+  const std::uint64_t bytes = parsed(size, parse_size).value_or(0);
+  create.set_size_bytes(parent ? 0 : bytes);
   create.set_fixed(choice(fields.take("type"), {"dynamic", "fixed"}) == "fixed");
   create.set_settings(parsed(fields.take("settings"), as_written).value_or(""));
+  if (parent && size != nullptr) {
+    auto& resize = *add(Stage::kDifferencingDisks, size->position).mutable_resize_disk();
+    resize.set_path(entry.key);
+    resize.set_size_bytes(bytes);
+  }
   read_properties(fields, {}, "");
 }
 
@@ -354,6 +385,7 @@ void FileReader::read_volume(const Entry& entry) {
 }
 
 void FileReader::read_group(const Entry& entry, bool has_vm) {
+  count_object(entry);
   Entries fields(entry.value, has_vm ? "A VM" : "A group", problems_);
   const NodeId owner = parsed(needed(fields, "owner", entry), [this](const std::string& name) {
                          return file_.names.node_called(name);
@@ -369,6 +401,27 @@ void FileReader::read_group(const Entry& entry, bool has_vm) {
   std::vector kinds = {ObjectKind::kGroup};
   if (has_vm) kinds.push_back(ObjectKind::kVm);
   read_properties(fields, kinds, entry.key);
+}
+
+// Every cluster has these groups, at first on its first node.
+void FileReader::read_core_group(const Entry& entry) {
+  const auto* const core = std::ranges::find(kCoreGroups, folded(entry.key), folded);
+  if (core == std::end(kCoreGroups)) {
+    return refuse(entry,
+                  {Code::kInvalidData, "This is not a core group.", "Write it below 'groups'."});
+  }
+  const std::string group(*core);
+  Entries fields(entry.value, "A group", problems_);
+  const auto owner = parsed(fields.take("owner"), [this](const std::string& name) {
+    return file_.names.node_called(name);
+  });
+  if (owner && *owner != file_.names.nodes.begin()->first) {
+    auto& move = *add(Stage::kCoreOwners, entry.position).mutable_move_group();
+    move.set_group(group);
+    move.set_target(*owner);
+  }
+  each_in(fields.take("resources"), [&](const Entry& one) { read_resource(one, group); });
+  read_properties(fields, {ObjectKind::kGroup}, group);
 }
 
 // Its keys are the options of `vm create`.
@@ -391,13 +444,7 @@ void FileReader::read_vm(const Entry& entry, Entries& fields, NodeId owner) {
     });
     if (text) typed.options[option.name()] = *text;
   }
-  const Entry* volume = fields.take("volume");
-  const auto stored_on = parsed(volume, as_written);
-  if (stored_on && !is_first_volume(*stored_on)) {
-    auto& move = *add(Stage::kFiles, volume->position).mutable_move_storage();
-    move.set_vm(entry.key);
-    move.set_volume(*stored_on);
-  }
+  const std::string volume = parsed(fields.take("volume"), as_written).value_or("");
   const bool is_modelled = parsed(fields.take("modelled"), truth_called).value_or(true);
   const bool is_clustered = parsed(fields.take("clustered"), truth_called).value_or(true);
   const std::string_view state = parsed(fields.take("state"), vm_state_called).value_or("running");
@@ -408,6 +455,7 @@ void FileReader::read_vm(const Entry& entry, Entries& fields, NodeId owner) {
   create = made.take();
   create.mutable_create_vm()->mutable_config()->set_modelled(is_modelled);
   create.mutable_create_vm()->set_owner(owner);
+  create.mutable_create_vm()->set_volume(volume);
   create.mutable_create_vm()->set_unclustered(!is_clustered);
   create.mutable_create_vm()->set_start(state != "off");
   read_vm_state(entry, fields, state, create.create_vm().config().memory_bytes());
@@ -447,7 +495,7 @@ void FileReader::read_adapters(const Entry* switches, const std::string& vm) {
   if (switches == nullptr) return;
   const Result<std::vector<std::string>> names = names_in(*switches);
   if (!names) return refuse(*switches, names.error());
-  objects_ += names.value().size() / 2;
+  entries_ += names.value().size();
   for (const std::string& name : names.value()) {
     pb::Request& request = add(Stage::kSwitches, switches->position);
     const bool is_first = &name == &names.value().front();
@@ -459,39 +507,55 @@ void FileReader::read_adapters(const Entry* switches, const std::string& vm) {
   }
 }
 
-// Those of a VM are there, and have only properties.
+// The core resources exist already. So do those of a VM and of the witness, which have only
+// properties.
 void FileReader::read_resource(const Entry& entry, const std::string& group) {
   Entries fields(entry.value, "A resource", problems_);
-  const std::vector<std::string> of_vm = resources_of_vm(group);
-  const auto is_this = [&entry](const std::string& one) {
-    return folded(one) == folded(entry.key);
-  };
-  if (std::none_of(of_vm.begin(), of_vm.end(), is_this)) {
+  const auto is_this = [&entry](std::string_view one) { return folded(one) == folded(entry.key); };
+  const bool is_in_core = group == kClusterGroup;
+  if (is_in_core ? is_this(witness_resource_)
+                 : std::ranges::any_of(resources_of_vm(group), is_this))
+    return read_properties(fields, {ObjectKind::kResource}, entry.key);
+  const bool is_core = is_in_core && std::ranges::any_of(kCoreResources, is_this);
+  if (!is_core) {
+    count_object(entry);
     auto& resource = *add(Stage::kResources, entry.position).mutable_add_resource();
     resource.set_name(entry.key);
     resource.set_group(group);
     resource.set_type(parsed(fields.take("type"), as_written).value_or(""));
-    if (choice(fields.take("state"), {"online", "offline"}) == "online") {
-      add(Stage::kStates, entry.position).mutable_online_resource()->set_resource(entry.key);
-    }
-    const Entry* all = fields.take("dependencies");
-    if (const auto expression = parsed(all, as_written)) {
-      auto& depend = *add(Stage::kDependencies, all->position).mutable_depend_resource();
-      depend.set_resource(entry.key);
-      depend.set_expression(*expression);
-    }
-    if (const Entry* depends = fields.take("depends-on")) {
-      const Result<std::vector<std::string>> others = names_in(*depends);
-      if (!others) return refuse(*depends, others.error());
-      objects_ += others.value().size();
-      for (const std::string& other : others.value()) {
-        auto& depend = *add(Stage::kDependencies, depends->position).mutable_depend_resource();
-        depend.set_resource(entry.key);
-        depend.set_on(other);
-      }
-    }
   }
+  const bool is_online = choice(fields.take("state"), {"online", "offline"}) == "online";
+  // The dependencies of a resource change while it is offline.
+  const bool is_stopped = read_dependencies(entry, fields) || !is_online;
+  if (is_core && is_stopped)
+    add(Stage::kResources, entry.position).mutable_offline_resource()->set_resource(entry.key);
+  if (is_online)
+    add(Stage::kStates, entry.position).mutable_online_resource()->set_resource(entry.key);
   read_properties(fields, {ObjectKind::kResource}, entry.key);
+}
+
+// Returns true if the entry says anything about dependencies.
+bool FileReader::read_dependencies(const Entry& entry, Entries& fields) {
+  const Entry* all = fields.take("dependencies");
+  if (const auto expression = parsed(all, as_written)) {
+    auto& depend = *add(Stage::kDependencies, all->position).mutable_depend_resource();
+    depend.set_resource(entry.key);
+    depend.set_expression(*expression);
+  }
+  const Entry* depends = fields.take("depends-on");
+  if (depends == nullptr) return all != nullptr;
+  const Result<std::vector<std::string>> others = names_in(*depends);
+  if (!others) {
+    refuse(*depends, others.error());
+    return true;
+  }
+  entries_ += others.value().size();
+  for (const std::string& other : others.value()) {
+    auto& depend = *add(Stage::kDependencies, depends->position).mutable_depend_resource();
+    depend.set_resource(entry.key);
+    depend.set_on(other);
+  }
+  return true;
 }
 
 // Every key that was not taken is a property of one of these kinds.
@@ -515,6 +579,7 @@ void FileReader::read_properties(const Entries& fields, const std::vector<Object
     } else if (spec.kind == ObjectKind::kCluster && !needs_request(spec)) {
       file_.settings.emplace_back(spec.name, value.value());
     } else {
+      if (spec.name == "Undoable" && value.value().number() != 0) undoable_vms_.insert(object);
       add(stage_of(spec), entry->position) = property_request(spec, object, value.value());
     }
   }
@@ -524,6 +589,8 @@ Result<Value> FileReader::value_in(const Entry& entry, const PropertySpec& spec)
   Result<std::vector<std::string>> read = texts_in(entry);
   if (!read) return read.error();
   std::vector<std::string> texts = read.take();
+  // An alias can also repeat a very long text.
+  if (entry.value.IsScalar() && is_long_json(texts[0])) entries_ += texts[0].size() / 4;
   if (entry.value.IsScalar()) texts[0] = with_list_separators(spec, texts[0]);
   Result<Value> value = value_of(spec, texts, file_.names);
   if (value && spec.name == "VirtualSwitch") return Value::sz(spelling_of(value.value().text()));
@@ -535,16 +602,20 @@ Result<Value> FileReader::value_in(const Entry& entry, const PropertySpec& spec)
   return Value::multi_sz(std::move(texts));
 }
 
-// By aliases a short file may have very many.
+void FileReader::count_object(const Entry& entry) {
+  if (++objects_ != kMostObjects + 1) return;
+  const std::string most = std::to_string(kMostObjects);
+  problems_.add(entry.position, "A file has " + most + " VMs, groups and resources at most.", "");
+}
+
 void FileReader::each_in(const Entry* all, const std::function<void(const Entry&)>& read_one) {
-  if (all == nullptr || objects_ > kMostObjects) return;
+  if (all == nullptr) return;
   const Entries entries(all->value, all->key, problems_);
   for (const Entry* entry : entries.rest()) {
-    ++objects_;
-    if (objects_ > kMostObjects) {
-      const std::string most = std::to_string(kMostObjects);
-      return problems_.add(entry->position,
-                           "A file has " + most + " VMs, groups and resources at most.", "");
+    if (objects_ > kMostObjects) return;
+    if (++entries_ > most_entries_) {
+      return problems_.add(entry->position, "The aliases of this file expand to too many entries.",
+                           "Write the entries out.");
     }
     read_one(*entry);
   }

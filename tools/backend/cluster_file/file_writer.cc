@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <map>
 
+#include "cluster/apply/core_groups.h"
 #include "cluster/base/unicode.h"
 #include "cluster/hardware/stored_json.h"
 #include "cluster/request/typed.h"
@@ -41,6 +42,8 @@ class FileWriter {
   Fields configuration() const;
   Fields volumes() const;
   Fields disks() const;
+  std::string path_after_import(const std::string& path) const;
+  Fields core_groups() const;
   std::string group(const pb::Vm& row) const;
   Fields resources(const pb::Vm& row) const;
   void add_properties(ObjectKind kind, const std::string& object, Fields& fields) const;
@@ -79,6 +82,7 @@ std::string FileWriter::write() const {
   section("disks", disks());
   section("vms", lines_of(state_.vms(), &FileWriter::group));
   section("groups", lines_of(state_.groups_without_vm(), &FileWriter::group));
+  section("core-groups", core_groups());
   section("switch-settings", switches());
   section("configuration", configuration());
   return text;
@@ -145,12 +149,36 @@ Fields FileWriter::disks() const {
     }
     for (auto one = chain.rbegin(); one != chain.rend(); ++one) {
       const pb::Disk& disk = **one;
-      Fields fields = {disk.parent().empty() ? "size: " + exact_size(disk.size_bytes())
-                                             : "parent: " + scalar(disk.parent())};
+      Fields fields;
+      if (!disk.parent().empty())
+        fields.push_back("parent: " + scalar(path_after_import(disk.parent())));
+      const auto parent = disk.parent().empty() ? std::nullopt : find_disk(state_, disk.parent());
+      if (!parent || parent->disk.size_bytes() != disk.size_bytes())
+        fields.push_back("size: " + exact_size(disk.size_bytes()));
       if (disk.type() == pb::DISK_FIXED) fields.emplace_back("type: fixed");
       if (!disk.settings().empty()) fields.push_back("settings: " + scalar(disk.settings()));
       lines.push_back(on_one_line(disk.path(), fields));
     }
+  }
+  return lines;
+}
+
+// The own disk of a renamed VM has the former name, but an import names it after the VM.
+std::string FileWriter::path_after_import(const std::string& path) const {
+  const auto file = find_disk(state_, path);
+  if (!file || file->owner == nullptr) return path;
+  pb::Vm vm = *file->owner;
+  vm.clear_guest_name();
+  return own_disk_path(vm);
+}
+
+// A core group is left out unless a client has configured it.
+Fields FileWriter::core_groups() const {
+  Fields lines;
+  for (const auto& [name, row] : state_.core_groups()) {
+    Fields changes = resources(*row);
+    add_properties(ObjectKind::kGroup, name, changes);
+    if (!changes.empty()) lines.push_back(group(*row));
   }
   return lines;
 }
@@ -202,15 +230,20 @@ Fields FileWriter::resources(const pb::Vm& row) const {
   for (const ResourceView& view : resources_in(state_, row)) {
     const pb::Resource* own = state_.resource(view.name);  // those of a VM have no row
     Fields fields;
-    if (own != nullptr && !own->type().empty()) fields.push_back("type: " + scalar(own->type()));
+    const bool is_added = own != nullptr && !own->is_core();
+    if (is_added && !own->type().empty()) fields.push_back("type: " + scalar(own->type()));
     if (own != nullptr && !own->wanted()) fields.emplace_back("state: offline");
-    if (own != nullptr && !own->alternatives().empty()) {
+    const bool has_expression =
+        is_added
+            ? !own->alternatives().empty()
+            : own != nullptr && dependencies_of(*own) != initial_dependencies(state_, view.name);
+    if (has_expression) {
       fields.push_back("dependencies: " + scalar(expression_of(dependencies_of(*own))));
-    } else if (own != nullptr && !view.depends_on.empty()) {
+    } else if (is_added && !view.depends_on.empty()) {
       fields.push_back("depends-on: " + sequence(view.depends_on));
     }
     add_properties(ObjectKind::kResource, view.name, fields);
-    if (own != nullptr || !fields.empty()) lines.push_back(on_one_line(view.name, fields));
+    if (is_added || !fields.empty()) lines.push_back(on_one_line(view.name, fields));
   }
   return lines;
 }

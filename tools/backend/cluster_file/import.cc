@@ -18,17 +18,48 @@ namespace {
 // Guests with real memory write all of it when they boot.
 constexpr std::chrono::minutes kBootLimit(10);
 
-// A file may have names that no cluster can have. Each kind of object then keeps its default names.
-ClusterNames usable_names(const ClusterFile& file) {
+struct UsableNames {
+  ClusterNames names;
+  std::vector<std::string> warnings;
+};
+
+void take_valid_names(const std::vector<std::string>& wanted, NameObjects name_all,
+                      std::string (*default_name)(std::uint32_t), UsableNames& usable) {
+  std::vector<std::string> taken;
+  for (const std::string& name : wanted) {
+    taken.push_back(name);
+    const std::optional<Error> error = name_all(usable.names, taken);
+    if (!error) continue;
+    taken.back() = default_name(static_cast<std::uint32_t>(taken.size()));
+    usable.warnings.push_back(error->message +
+                              " Only 'export' and 'whatif' use that name; other commands use " +
+                              taken.back() + ".");
+  }
+}
+
+// A file may have names that no cluster can have.
+UsableNames usable_names(const ClusterFile& file) {
+  UsableNames usable;
+  take_valid_names(file.names.sites, name_sites, site_name, usable);
+  take_valid_names(file.names.networks, name_networks, network_name, usable);
   std::vector<std::string> nodes;
   for (NodeId id = 1; id <= file.node_memory_bytes.size(); ++id) {
     nodes.push_back(file.names.nodes.contains(id) ? file.names.nodes.at(id) : node_name(id));
   }
-  ClusterNames names;
-  name_sites(names, file.names.sites);
-  name_networks(names, file.names.networks);
-  if (std::ranges::count(nodes, folded(file.name), folded) == 0) name_nodes(names, nodes);
-  return names;
+  const auto is_namesake = [&file](const auto& node) {
+    return folded(node.second) == folded(file.name) && node.second != node_name(node.first);
+  };
+  const std::optional<Error> error =
+      std::ranges::any_of(file.names.nodes, is_namesake)
+          ? Error{Code::kInvalidParameter,
+                  "A node cannot be called '" + file.name + "': the cluster has that name.", ""}
+          : name_nodes(usable.names, nodes);
+  if (error) {
+    usable.warnings.push_back(error->message +
+                              " Only 'export' and 'whatif' use the node names of the file; other "
+                              "commands use node-1 and so on.");
+  }
+  return usable;
 }
 
 void keep_names(const cli::ClusterDirectory& directory, const Names& names) {
@@ -92,25 +123,19 @@ void wait_for_guests(cli::Client& client, const ClusterState& state, const pb::N
 
 void take_creation_options_from(const ClusterFile& file, cli::CreationOptions& birth) {
   birth.nodes = static_cast<std::uint32_t>(file.node_memory_bytes.size());
-  birth.names = usable_names(file);
+  birth.names = usable_names(file).names;
+  birth.amend_bootstrap = [&file](pb::Bootstrap& bootstrap) { add_layout(file, bootstrap); };
   birth.memory_bytes_by_node = file.node_memory_bytes;
   birth.node_memory_bytes = file.node_memory_bytes.back();  // as those that are added later
   for (const auto& [name, value] : file.settings) {
-    birth.properties.insert(birth.properties.begin(), name + "=" + to_text(value));
+    birth.properties.insert(
+        birth.properties.begin(),
+        name + "=" + with_names_of(birth.names, *find(ObjectKind::kCluster, name), value));
   }
 }
 
-bool uses_all_names(const ClusterFile& file) {
-  const ClusterNames names = usable_names(file);
-  const auto is_used = [&names](const auto& node) { return names.node(node.first) == node.second; };
-  bool is_all = std::ranges::all_of(file.names.nodes, is_used);
-  for (SiteId id = 1; id <= file.names.sites.size(); ++id) {
-    is_all = is_all && names.site(id) == file.names.sites[id - 1];
-  }
-  for (NetworkId id = 1; id <= file.names.networks.size(); ++id) {
-    is_all = is_all && names.network(id) == file.names.networks[id - 1];
-  }
-  return is_all;
+std::vector<std::string> name_warnings(const ClusterFile& file) {
+  return usable_names(file).warnings;
 }
 
 void prepare_state(const ClusterFile& file, cli::InitialState& initial) {
@@ -127,7 +152,7 @@ void prepare_state(const ClusterFile& file, cli::InitialState& initial) {
 }
 
 void finish_import(cli::Client& client, const ClusterFile& file, const ClusterState& state) {
-  if (!uses_all_names(file)) keep_names(client.directory(), file.names);
+  if (!name_warnings(file).empty()) keep_names(client.directory(), file.names);
   for (const auto& [id, node] : state.nodes()) wait_for_guests(client, state, *node);
   const NodeId witness = state.cluster().witness();
   if (witness != kNoNode) cli::wait_until_counted(client, node_name(witness));

@@ -8,11 +8,11 @@
 namespace failsim::whatif {
 
 // Copies the nodes, sizes and settings. Properties that are already set take precedence over the
-// file.
+// file, which must exist until the cluster has been created.
 void take_creation_options_from(const ClusterFile& file, cli::CreationOptions& birth);
 
-// Returns false if the file names a node, a site or a network in a way that no cluster can.
-bool uses_all_names(const ClusterFile& file);
+// Returns a warning for the names of nodes, sites and networks that a cluster cannot have.
+std::vector<std::string> name_warnings(const ClusterFile& file);
 
 // Adds everything in the file to the state of a new cluster. Throws a cli::Failure if the cluster
 // rejects something, which can happen if its settings differ from the file's.

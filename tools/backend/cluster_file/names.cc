@@ -12,11 +12,12 @@
 namespace failsim::whatif {
 namespace {
 
-enum class Naming : std::uint8_t { kNothing, kNodes, kNodeNumber, kSite, kNetworks };
+enum class Naming : std::uint8_t { kNothing, kNodes, kNodeNumber, kSite, kSiteOrRack, kNetworks };
 
 Naming naming_of(const PropertySpec& spec) {
   if (spec.unit == "node") return Naming::kNodeNumber;
   if (spec.name == "PreferredSite") return Naming::kSite;
+  if (spec.kind == ObjectKind::kFaultDomain && spec.name == "Parent") return Naming::kSiteOrRack;
   if (spec.name == kMigrationOrder || spec.name == kMigrationExcluded) return Naming::kNetworks;
   const bool has_nodes = spec.name.ends_with("Owners") || spec.name == "SharedVolumeOwner" ||
                          spec.name == "FailingNodes" || spec.name == "UnreachableFrom";
@@ -32,8 +33,9 @@ Error none_called(Code code, const std::string& what, const std::string& typed,
 Result<std::string> numbered(Naming naming, const std::string& text, const Names& names) {
   const bool is_none = text.empty() || (naming == Naming::kNodeNumber && text == "0");
   if (naming == Naming::kNothing || is_none) return text;
-  if (naming == Naming::kSite) {
+  if (naming == Naming::kSite || naming == Naming::kSiteOrRack) {
     const Result<SiteId> site = names.site_called(text);
+    if (!site && naming == Naming::kSiteOrRack) return text;
     if (!site) return site.error();
     return site_name(site.value());
   }
@@ -86,9 +88,11 @@ Names names_of(const ClusterState& state, const Names& known) {
   for (auto site = static_cast<SiteId>(names.sites.size()); site < state.layout().sites; ++site) {
     names.sites.push_back(state.names().site(site + 1));
   }
-  while (names.networks.size() < state.layout().networks) {
-    names.networks.push_back(
-        state.names().network(static_cast<NetworkId>(names.networks.size()) + 1));
+  names.networks.resize(state.layout().networks);
+  for (NetworkId id = 1; id <= names.networks.size(); ++id) {
+    // A network may have been renamed since the import.
+    const std::string own = state.names().network(id);
+    if (id > known.networks.size() || own != network_name(id)) names.networks[id - 1] = own;
   }
   return names;
 }
@@ -126,9 +130,10 @@ std::vector<std::string> texts_of(const PropertySpec& spec, const Value& value,
   const Naming naming = naming_of(spec);
   if (naming == Naming::kNothing) return texts;
   for (std::string& text : texts) {
-    if (naming == Naming::kSite) {
+    if (naming == Naming::kSite || naming == Naming::kSiteOrRack) {
       const SiteId site = own.find_site(text);
-      text = site == kNoSite || site > names.sites.size() ? "" : names.sites[site - 1];
+      const bool exists = site != kNoSite && site <= names.sites.size();
+      if (exists || naming == Naming::kSite) text = exists ? names.sites[site - 1] : "";
       continue;
     }
     if (naming == Naming::kNetworks) {
@@ -143,6 +148,11 @@ std::vector<std::string> texts_of(const PropertySpec& spec, const Value& value,
   }
   if (is_list) std::erase(texts, "");
   return texts;
+}
+
+std::string with_names_of(const ClusterNames& own, const PropertySpec& spec, const Value& value) {
+  const bool is_name = spec.format == Format::kSz && naming_of(spec) != Naming::kNothing;
+  return is_name ? own.canonical(value.text()) : to_text(value);
 }
 
 bool is_same_host(const std::string& one, const std::string& other) {

@@ -36,6 +36,9 @@ Result<Value> value_of(const PropertySpec& spec, const std::vector<std::string>&
 std::vector<std::string> texts_of(const PropertySpec& spec, const Value& value,
                                   const ClusterNames& own, const Names& names);
 
+// Returns the text of a value from value_of(), in which a node or a site has its name in `own`.
+std::string with_names_of(const ClusterNames& own, const PropertySpec& spec, const Value& value);
+
 // Ignores letter case, and a domain that only one of the two names has.
 bool is_same_host(const std::string& one, const std::string& other);
 

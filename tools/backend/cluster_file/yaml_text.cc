@@ -49,7 +49,11 @@ std::string sequence(std::vector<std::string> texts) {
 }
 
 std::string on_one_line(const std::string& name, const std::vector<std::string>& fields) {
-  return scalar(name) + ": " + between('{', fields, '}');
+  // YAML needs a longer key to be marked with a question mark.
+  constexpr std::size_t kLongestImplicitKey = 1000;
+  const std::string key = scalar(name);
+  return (key.size() > kLongestImplicitKey ? "? " + key + "\n" : key) + ": " +
+         between('{', fields, '}');
 }
 
 }  // namespace failsim::whatif

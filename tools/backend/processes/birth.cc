@@ -100,6 +100,7 @@ pb::Bootstrap bootstrap_of(const ClusterDescription& description, const Creation
     *bootstrap.add_properties() = parse_property(text);
   }
   add_names(bootstrap, options.names);
+  if (options.amend_bootstrap) options.amend_bootstrap(bootstrap);
   return bootstrap;
 }
 

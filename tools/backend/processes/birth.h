@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <string>
 #include <vector>
@@ -25,6 +26,8 @@ struct CreationOptions {
   ClusterNames names = {};
   PrepareState prepare = nullptr;  // Without it, the cluster starts empty.
   bool is_virtual = false;         // The folders of its databases stay empty.
+  // Adds what only an imported cluster has to the finished bootstrap.
+  std::function<void(pb::Bootstrap&)> amend_bootstrap = nullptr;
 };
 
 // Throws a Failure unless every property is known and in range. Writes nothing.

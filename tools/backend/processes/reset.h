@@ -1,7 +1,5 @@
-// Implements `failsim reset`: returns a running cluster to its state at creation, using only public
-// API requests.
-//
-// The members, the witness, the events, the tasks and the cluster time are not reset.
+// Implements `failsim reset`: heals the faults, starts the stopped members, and has the cluster
+// return its database to the state at creation (cluster/apply/reset.h).
 #pragma once
 
 #include <cstdint>
@@ -14,7 +12,7 @@ struct ResetDone {
   std::uint64_t faults = 0;      // healed
   std::uint64_t nodes = 0;       // started, resumed or let out of quarantine
   std::uint64_t groups = 0;      // deleted, those of VMs included
-  std::uint64_t properties = 0;  // written
+  std::uint64_t properties = 0;  // restored, including names and the memory of nodes
 };
 
 // Returns when the reset is complete. If the client's time limit expires first, throws a Failure

@@ -20,7 +20,10 @@ namespace {
 // The files of saved VMs can be as large as their memory.
 constexpr std::chrono::minutes kCopyLimit{10};
 
-// A state that a cold start can lose, and the request that brings it back.
+constexpr std::uint64_t kLevelWithMarks = 13;
+
+// A snapshot from a lower functional level has no marks, so the cluster performs a cold start. This
+// is a state that a cold start can lose, and the request that brings it back.
 struct LostState {
   const char* type;
   const char* path;
@@ -61,6 +64,21 @@ void restore_lost_states(Client& client, const json::object& manifest) {
       if (task != 0) require_success(wait_for_task(client, task));
     }
   }
+}
+
+void copy_databases(Client& client, const std::string& name, bool with_marks) {
+  const auto mark = [&](bool is_marked) {
+    if (with_marks) client.write("PUT", "/v1/database/snapshot-mark", {{"is_marked", is_marked}});
+  };
+  mark(true);
+  try {
+    command_supervisor(client.directory(), {{"command", "snapshot-save"}, {"name", name}},
+                       kCopyLimit);
+  } catch (const Failure&) {
+    mark(false);
+    throw;
+  }
+  mark(false);
 }
 
 void require_rest(Client& client, const std::string& consequence) {
@@ -118,7 +136,8 @@ json::object save_snapshot(Client& client, const std::string& name) {
   const OperationLock lock = lock_snapshots(directory);
   require_running_without_recording(client);
   require_no_faults(client);
-  client.get("/v1/time");  // It fails at once without quorum.
+  // This read fails at once without quorum.
+  const bool has_marks = cluster_setting(client, "ClusterFunctionalLevel") >= kLevelWithMarks;
   require_rest(client, "The snapshot was not saved");
   const std::chrono::nanoseconds now = std::chrono::system_clock::now().time_since_epoch();
   json::object manifest = {{"time", node::rfc3339_utc(now.count())}};
@@ -128,7 +147,8 @@ json::object save_snapshot(Client& client, const std::string& name) {
     if (!process_of_node(directory, node_name(member))) stopped.emplace_back(node_name(member));
   }
   manifest["stopped"] = std::move(stopped);
-  command_supervisor(directory, {{"command", "snapshot-save"}, {"name", name}}, kCopyLimit);
+  if (has_marks) manifest["has_marks"] = true;
+  copy_databases(client, name, has_marks);
   commit_snapshot_draft(directory, name, manifest);
   return snapshot_row(name, manifest);
 }
@@ -149,7 +169,7 @@ json::object reset_to_snapshot(Client& client, const std::string& name) {
              ", or in the output of `failsim up`.");
   }
   require_rest(client, "The reset has not finished");
-  restore_lost_states(client, manifest);
+  if (!manifest.contains("has_marks")) restore_lost_states(client, manifest);
   return snapshot_row(name, manifest);
 }
 

@@ -2,9 +2,9 @@
 //
 // A snapshot has every member's cluster database and the files of the Cluster Shared Volumes, but
 // not the memory of running VMs. A reset kills all processes and starts them from these files, so
-// the VMs boot again. The snapshot's manifest lists the states that such a cold start can change,
-// and the reset restores them with requests. Every refusal is thrown as a Failure. Concurrent calls
-// take turns.
+// the guests boot again. The nodes take over the saved rows unchanged
+// (cluster/apply/snapshot_mark.h). Every refusal is thrown as a Failure. Concurrent calls take
+// turns.
 #pragma once
 
 #include <string>

@@ -39,6 +39,10 @@ int export_cluster(Context& context, const Arguments&) {
   } else {
     std::cout << text << std::flush;
   }
+  if (const auto problems = whatif::read_cluster_file(text).problems; !problems.empty()) {
+    context.output().message("Warning: This file cannot be imported as it is. " +
+                             scenario::to_line("export", problems.front()));
+  }
   return 0;
 }
 

@@ -36,7 +36,7 @@ TEST(ClusterFile, IsWrittenAsItWasRead) {
   EXPECT_EQ(written_again(everything()), everything());
 }
 
-TEST(ClusterFile, NumbersNodesByTheirSitesAndEvictsWhatIsBetween) {
+TEST(ClusterFile, NumbersNodesByTheirSitesAndLeavesTheOtherNumbersVacant) {
   const ClusterFile file = cluster_of(everything());
   const std::map<NodeId, std::string> expected = {
       {1, "HV01"}, {2, "Knoten ä"}, {3, "HV02"}, {5, "HV03"}};

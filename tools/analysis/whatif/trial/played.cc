@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <stdexcept>
 
+#include "cluster/state/volumes.h"
 #include "tools/backend/cluster_file/dry_run.h"
 
 namespace failsim::whatif {
@@ -73,6 +74,21 @@ SimulatedCluster::SimulatedCluster(const ClusterFile& file, std::uint64_t seed)
     : world_(world_of(file, seed)) {
   world_.start_all();
   come_to_rest(2 * kSecond);
+  // The simulation does not start from the file's bootstrap, so requests give it the same layout.
+  if (!file.chosen_sites.empty()) throw std::runtime_error("A trial cannot choose a node's site.");
+  for (NodeId id = 1; id <= file.node_memory_bytes.size(); ++id) {
+    if (file.names.nodes.contains(id)) continue;
+    pb::Request request;
+    request.mutable_evict_node()->set_node(id);
+    ask(request);
+    come_to_rest(kGlance);
+  }
+  if (!file.first_volume.empty()) {
+    pb::Request request;
+    request.mutable_rename_volume()->set_volume(std::string(kFirstVolume));
+    request.mutable_rename_volume()->set_to(file.first_volume);
+    ask(request);
+  }
   for (const SetupStep& step : file.steps) {
     if (step.waits) come_to_rest(kGlance);
     ask(step.request);

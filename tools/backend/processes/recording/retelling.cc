@@ -56,13 +56,15 @@ void Retelling::form() {
   history::ClusterFormed formed;
   if (cluster_.recordings.empty()) {
     formed.memory.assign(cluster_.description.nodes, cluster_.description.node_memory_bytes);
+    for (NodeId node = 1; node <= formed.memory.size(); ++node) formed.nodes.push_back(node);
   } else {
     const pb::Bootstrap bootstrap = cluster_.recordings[0].config().bootstrap;
     for (const pb::Bootstrap::Node& node : bootstrap.nodes()) {
+      if (node.is_vacant()) continue;
+      formed.nodes.push_back(node.id());
       formed.memory.push_back(node.memory_bytes());
     }
   }
-  for (NodeId node = 1; node <= formed.memory.size(); ++node) formed.nodes.push_back(node);
   formed.names = cluster_.description.names.own_nodes();
   checker_.tell(formed);
   if (cluster_.imported)
