@@ -23,6 +23,7 @@ add_library(node_lib STATIC
   api/api_properties.cc
   api/api_reads.cc
   api/api_reset.cc
+  api/api_state.cc
   api/api_wmi.cc
   api/api_writes.cc
   api/arguments.cc

@@ -91,6 +91,7 @@ Api::Handler Api::handler_of(std::string_view operation) {
       {"getHealth", &Api::get_health},
       {"getQuorum", &Api::get_quorum},
       {"getEventLog", &Api::get_event_log},
+      {"getState", &Api::get_state},
       {"listVms", &Api::get_vms},
       {"forecastMigration", &Api::forecast_migration},
       {"checkMigration", &Api::check_migration},

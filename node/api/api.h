@@ -124,6 +124,7 @@ class Api {
   void get_task(const CallPtr& call);
   void get_events(const CallPtr& call);
   void get_event_log(const CallPtr& call);
+  void get_state(const CallPtr& call);  // api_state.cc
 
   // Writes (api_writes.cc).
   void vm_method(const CallPtr& call);

@@ -323,6 +323,9 @@ constexpr HttpRoute kRoutes[] = {
     {"markSnapshot", "PUT", "/v1/database/snapshot-mark",
      "`failsim snapshot save` marks the cluster database while it is copied", "",
      "is_marked: boolean", "Nothing", "", std::nullopt},
+    {"getState", "GET", "/v1/state",
+     "failsim's own tools read the replicated state, in a format that may change",
+     "since: integer, known: string", "", "StateRows", "", std::nullopt},
     {"noteFault", "POST", "/v1/fault-notes",
      "the supervisor reports that it injected or ended a fault", "",
      "what: string, fault: integer, order!: string, by: string", "Nothing", "", std::nullopt},
@@ -341,6 +344,8 @@ constexpr HttpShape kShapes[] = {
      "name: string, id: integer, weight: integer, votes: integer, is_present: boolean, "
      "is_needed: boolean, may_stop: boolean, generation: integer, has_joined: boolean"},
     {"Entry", "term: integer, index: integer"},
+    {"StateRows", "rows: StateRow[]"},
+    {"StateRow", "key: string, value?: string"},
     {"NodeState",
      "name: string, state: enumeration, status_information: enumeration, pid: integer?, "
      "guests: integer?, address: string"},

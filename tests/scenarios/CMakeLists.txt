@@ -19,10 +19,21 @@ if(TARGET failsim-node)
                frozen-guest-goes-on network-one-of-two-fails last-votes-refuse-to-stop
                owners-and-locks-as-typed orderly-down-restores-the-vms
                eviction-and-weights-take-effect last-node-logs-the-loss-of-quorum
-               named-node-is-replaced cluster-group-follows-the-nodes)
+               named-node-is-replaced cluster-group-follows-the-nodes
+               settings-keep-vms-offline imported-cluster-is-patched)
     add_test(NAME scenario-on-processes.${name}
              COMMAND failsim scenario run --on processes ${CMAKE_CURRENT_SOURCE_DIR}/${name})
     set_tests_properties(scenario-on-processes.${name}
       PROPERTIES LABELS e2e COST 200 TIMEOUT 120)
+  endforeach()
+  # Each scenario passes in simulation (above), so it must also pass on processes unless it is virtual-only.
+  foreach(scenario ${scenarios})
+    file(STRINGS ${scenario} is_virtual_only REGEX "^virtual-only: true")
+    if(NOT is_virtual_only)
+      get_filename_component(name ${scenario} DIRECTORY)
+      add_test(NAME Deep/Backends.${name}
+               COMMAND failsim scenario run --on processes --timeout 20m ${CMAKE_CURRENT_SOURCE_DIR}/${name})
+      set_tests_properties(Deep/Backends.${name} PROPERTIES LABELS e2e TIMEOUT 1500 FAIL_REGULAR_EXPRESSION "^skipped")
+    endif()
   endforeach()
 endif()

@@ -59,6 +59,21 @@ pb::LogStart last_entry(const Recovered& recovered) {
   return recovered.entries.empty() ? recovered.log_start : position_of(*recovered.entries.back());
 }
 
+// Returns the settings that differ from the defaults, and the paused nodes.
+std::vector<InitialProperty> initial_properties(const ClusterState& state) {
+  std::vector<InitialProperty> all;
+  for (const PropertySpec& spec : all_properties()) {
+    if (spec.access == Access::kReadOnly) continue;
+    for (const std::string& object : state.objects_with(spec.kind, spec.name)) {
+      all.push_back({std::string(name(spec.kind)) + (object.empty() ? "" : "/" + object), std::string(spec.name), to_text(state.property(spec.kind, object, spec.name))});
+    }
+  }
+  for (const auto& [id, node] : state.nodes()) {
+    if (node->paused()) all.push_back({"node/" + node->name(), "State", "Paused"});
+  }
+  return all;
+}
+
 // ---- Messages, as people know them --------------------------------------------------------------
 
 std::string name_in(const google::protobuf::Message& message, const std::string& oneof) {
@@ -154,6 +169,7 @@ void Checker::after_step(const Member& member, const Effects& effects) {
   if (!std::exchange(are_slots_told_, true)) {
     // Nobody has applied anything yet.
     tell(history::SlotsFormed{member.state().cluster_dword("MaximumParallelMigrations")});
+    for (const InitialProperty& property : initial_properties(member.state())) tell(property);
   }
   look_at_log(member, effects);
   look_at_orders(member, effects);

@@ -285,6 +285,13 @@ struct LinkChanged {
 // Nothing breaks any more, and what can be healed is healed.
 struct FaultsEnded {};
 
+// A property that the cluster was created or imported with. The fields are those of the event `property`, which reports later changes.
+struct InitialProperty {
+  std::string object;
+  std::string name;
+  std::string value;
+};
+
 // MaximumParallelMigrations when the cluster was formed; events of record tell how it changes.
 struct SlotsFormed {
   std::uint32_t most = 0;
@@ -362,7 +369,7 @@ using Fact =
                  FaultInjected, FaultHealed, LinkChanged, ClockRate, WriteBegan, WriteAcknowledged,
                  WriteRefused, ReadSaw, Answered, CancelAccepted, DiskReplaced, Held, Expectation,
                  Violated, NodeRow, Complaint, Unheard, CalledSilent, DamagedFrame, FaultsEnded,
-                 SlotsFormed, Told, Votes, CalledCutOff, HandsOver>;
+                 SlotsFormed, Told, Votes, CalledCutOff, HandsOver, InitialProperty>;
 
 // Who wants to know everything, in the order of one clock.
 class Sink {

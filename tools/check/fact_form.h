@@ -371,6 +371,13 @@ void describe(Form& form, X& x) {
 template <typename Form, Is<FaultsEnded> X>
 void describe(Form&, X&) {}
 
+template <typename Form, Is<InitialProperty> X>
+void describe(Form& form, X& x) {
+  form.text("object", x.object);
+  form.text("name", x.name);
+  form.text("value", x.value);
+}
+
 template <typename Form, Is<SlotsFormed> X>
 void describe(Form& form, X& x) {
   form.number("most", x.most);
@@ -448,7 +455,7 @@ inline constexpr std::string_view kKindNames[] = {"cluster",
                                                   "told",
                                                   "votes",
                                                   "called-cut-off",
-                                                  "hands-over"};
+                                                  "hands-over", "initial-property"};
 static_assert(std::size(kKindNames) == std::variant_size_v<Fact>);
 
 }  // namespace failsim::history

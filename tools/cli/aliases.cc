@@ -5,33 +5,18 @@
 #include <iterator>
 
 #include "tools/cli/verb.h"
+#include "tools/scenario/command_aliases.h"
 
 namespace failsim::cli {
 namespace {
 
-struct Alias {
-  std::string name;
-  std::string path;
-  std::string flag = {};  // The alias implies this option.
-};
+using scenario::Alias;
 
 const std::vector<Alias>& all_aliases() {
   static const std::vector<Alias> kAliases = [] {
-    std::vector<Alias> all = {{"ls", "ps"},
-                              {"vm stop", "vm shutdown"},
-                              {"vm move", "migrate"},
-                              {"vm migrate", "migrate"},
-                              {"node drain", "node pause", "--drain"},
-                              {"node rm", "node evict"}};
-    for (const Verb& verb : all_verbs()) {
-      const std::string group = verb.path.substr(0, verb.path.find(' ') + 1);
-      const std::string word = verb.path.substr(group.size());
-      if (word == "list") all.push_back({group + "ls", verb.path});
-      if (word != "delete" && word != "remove") continue;
-      all.push_back({group + "rm", verb.path});
-      all.push_back({group + (word == "delete" ? "remove" : "delete"), verb.path});
-    }
-    return all;
+    std::vector<std::string> paths;
+    for (const Verb& verb : all_verbs()) paths.push_back(verb.path);
+    return scenario::aliases_for(paths);
   }();
   return kAliases;
 }

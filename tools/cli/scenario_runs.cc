@@ -1,3 +1,4 @@
+#include "cluster/request/words.h"
 #include "tools/cli/scenario_runs.h"
 
 #include <chrono>
@@ -34,14 +35,19 @@ void add_error(json::object& result, const std::optional<Error>& error) {
 // Adds the cause of a failure, and the steps and events before it, to result_of().
 json::object explained_result(const Scenario& run, const Outcome& outcome) {
   json::object result = result_of(run, outcome);
+  if (!run.description.empty()) result["description"] = run.description;
   if (outcome.verdict == Verdict::kPass) return result;
   result["cause"] = scenario::cause_of(outcome);
   result["lead_up"] = json::array(outcome.lead_up.begin(), outcome.lead_up.end());
   return result;
 }
 
-std::string replay_line(const Scenario& run) {
-  return "failsim scenario run " + shell_word(run.file);
+std::string replay_line(const Scenario& run, const Arguments& arguments) {
+  std::string line = "failsim scenario run " + shell_word(run.file);
+  for (const std::string option : {"--import", "--node-memory"}) {
+    for (const std::string& value : arguments.all(option)) line += " " + option + " " + shell_word(value);
+  }
+  return line;
 }
 
 // Renews the expected events, or compares with them. Returns a note where there are none.
@@ -68,7 +74,7 @@ json::object run_virtual(const Scenario& run, const Arguments& arguments) {
   if (outcome.verdict == Verdict::kPass) note = look_at_events(run, arguments, outcome, error);
   if (const std::string runs = report_place(arguments, outcome); !runs.empty()) {
     const auto failed =
-        write_report(run, outcome, "virtual", replay_line(run), runs, [&run](auto& sink) {
+        write_report(run, outcome, "virtual", replay_line(run, arguments), runs, [&run](auto& sink) {
           scenario::VirtualRunOptions recorded;
           recorded.sink = &sink;
           scenario::run_virtual(run, recorded);
@@ -107,10 +113,13 @@ json::object run_in_directory(const Scenario& run, const Arguments& arguments) {
   json::object result = explained_result(run, outcome);
   if (const std::string runs = report_place(arguments, outcome); !runs.empty()) {
     const std::string replay =
-        replay_line(run) + " --on processes" + (arguments.flag("--netns") ? " --netns" : "");
+        replay_line(run, arguments) + " --on processes" + (arguments.flag("--netns") ? " --netns" : "");
     add_error(result, write_report(run, outcome, "processes", replay, runs, [&](auto& sink) {
                 judge_process_run(directory, story, &sink);
               }));
+  }
+  if (const std::vector<std::string>& keys = run.simulation_keys; !keys.empty()) {
+    result["note"] = "These keys tune the simulation, and had no effect on real processes: " + list_of({keys.begin(), keys.end()}) + ".";
   }
   result["real_ms"] = outcome.duration / kMillisecond;
   if (outcome.verdict == Verdict::kPass) {

@@ -1,7 +1,10 @@
-# The scenario language and its runner in virtual time.
+# The scenario language, its interpreter, and the backend for the simulation.
 add_library(scenario STATIC
   action.cc
   action_plan.cc
+  cluster_import.cc
+  command_aliases.cc
+  command_step.cc
   condition.cc
   condition_count.cc
   condition_parser.cc
@@ -24,19 +27,26 @@ add_library(scenario STATIC
   reader.cc
   request_text.cc
   requests.cc
+  run/faults.cc
+  run/interpreter.cc
+  run/policy_checks.cc
+  run/preparation.cc
+  run/recovery.cc
+  run/status.cc
+  run/view.cc
+  scenario.cc
   session.cc
   setup.cc
   step_reader.cc
-  virtual/labelled_faults.cc
   virtual/migration_faults.cc
   virtual/node_commands.cc
   virtual/operator.cc
   virtual/survival.cc
-  virtual/told.cc
-  virtual/view.cc
   virtual/virtual_actions.cc
-  virtual/virtual_birth.cc
+  virtual/virtual_faults.cc
+  virtual/virtual_machines.cc
+  virtual/virtual_observer.cc
   virtual/virtual_run.cc
   virtual/watched_condition.cc
   writer.cc)
-target_link_libraries(scenario PUBLIC model sim yaml_files PRIVATE launcher yaml-cpp project_options)
+target_link_libraries(scenario PUBLIC cluster_file model sim yaml_files PRIVATE yaml-cpp project_options)

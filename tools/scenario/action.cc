@@ -6,6 +6,7 @@
 #include "cluster/base/units.h"
 #include "cluster/request/commands.h"
 #include "cluster/request/words.h"
+#include "tools/scenario/command_aliases.h"
 
 namespace failsim::scenario {
 namespace {
@@ -25,6 +26,7 @@ std::vector<Form> all_forms() {
     option.set_name(flag);
     option.set_takes(pb::TAKES_NOTHING);
   }
+  for (const char* verb : {"cluster stop", "cluster start"}) all.emplace_back().asked.set_verb(verb);
   return all;
 }
 
@@ -48,6 +50,22 @@ Error needs_version_2(const std::string& what) {
 }
 
 // ---- The line -----------------------------------------------------------------------------------
+
+// Replaces an alias with its command. The new words get the offset of the alias.
+void expand_alias(std::vector<std::string>& words, std::vector<std::size_t>& offsets) {
+  static const std::vector<Alias> kAliases = [] {
+    std::vector<std::string> paths;
+    for (const Form& form : action_forms()) paths.push_back(form.verb());
+    return aliases_for(paths);
+  }();
+  if (words.size() < 2) return;
+  const auto alias = std::ranges::find(kAliases, words[0] + " " + words[1], &Alias::name);
+  if (alias == kAliases.end()) return;
+  const std::vector<std::string> command = split_words(alias->path + " " + alias->flag).take();
+  const std::size_t offset = offsets.front();
+  words.insert(words.erase(words.begin(), words.begin() + 2), command.begin(), command.end());
+  offsets.insert(offsets.erase(offsets.begin(), offsets.begin() + 2), command.size(), offset);
+}
 
 // The longest verb the words begin with.
 const Form* verb_of(const std::vector<std::string>& words) {
@@ -85,6 +103,9 @@ Error unknown_option(const Form& verb, const std::string& typed) {
     return bad_action(
         "A scenario never waits for a task, so " + typed + " is not needed.",
         "Add an expect step for the result, for example: task(last).result == Success");
+  }
+  if (typed == "--all" || typed == "--where") {
+    return bad_action("A scenario cannot use " + typed + ", because its objects are checked before it runs.", "Name the objects.");
   }
   if (verb.verb() == "migrate" && (typed == "--check" || typed == "--dry-run")) {
     return bad_action("A scenario cannot use " + typed + ", which only prints a forecast.",
@@ -201,7 +222,7 @@ bool is_of_launcher(std::string_view verb) {
 }
 
 bool is_of_cluster(std::string_view verb) {
-  return verb == "down" || verb == "up";
+  return verb == "down" || verb == "up" || verb == "cluster stop" || verb == "cluster start";
 }
 
 const std::vector<Form>& action_forms() {
@@ -226,6 +247,7 @@ Result<Action> parse_action(std::string_view text, std::size_t* at, Version vers
     words.erase(words.begin());
     offsets.erase(offsets.begin());
   }
+  expand_alias(words, offsets);
   const Form* verb = verb_of(words);
   if (verb == nullptr) return unknown_verb(words);
   if (version == Version::k1 && !is_in_version_1(*verb)) {

@@ -76,15 +76,15 @@ Result<std::vector<std::string>> find_scenarios(const std::vector<std::string>& 
   return files;
 }
 
-Loaded load(const std::string& file) {
+Loaded load(const std::string& file, const Import& imported) {
   const std::optional<std::string> text = contents(file);
   if (!text) return {std::nullopt, {file + ": The file cannot be read. Check its permissions."}};
   const fs::path readme = fs::absolute(file).parent_path() / kReadmeFile;
-  return read_scenario(file, *text, contents(readme).value_or(""));
+  return read_scenario(file, *text, contents(readme).value_or(""), imported);
 }
 
-Loaded read_scenario(const std::string& file, const std::string& yaml, const std::string& readme) {
-  Reading reading = read_yaml(yaml);
+Loaded read_scenario(const std::string& file, const std::string& yaml, const std::string& readme, const Import& imported) {
+  Reading reading = read_yaml(yaml, fs::absolute(file).parent_path().string(), imported);
   Loaded loaded;
   for (const Problem& problem : reading.problems) loaded.problems.push_back(to_line(file, problem));
   if (!reading.scenario) return loaded;
@@ -101,6 +101,8 @@ Loaded read_scenario(const std::string& file, const std::string& yaml, const std
                                 "scenario shows.");
     }
   }
+  if (!scenario.given_name.empty()) scenario.name = scenario.given_name;
+  if (!scenario.description.empty()) scenario.sentence = scenario.description.substr(0, scenario.description.find('\n'));
   if (loaded.problems.empty()) loaded.scenario = std::move(scenario);
   return loaded;
 }

@@ -26,9 +26,9 @@ struct Loaded {
   std::optional<Scenario> scenario;
   std::vector<std::string> problems;
 };
-Loaded load(const std::string& file);
+Loaded load(const std::string& file, const Import& imported = {});
 // The same of a file with this text and this README beside it, whether or not there is one yet.
-Loaded read_scenario(const std::string& file, const std::string& yaml, const std::string& readme);
+Loaded read_scenario(const std::string& file, const std::string& yaml, const std::string& readme, const Import& imported = {});
 
 // Whether events.expected beside it belongs to this file: only a scenario.yaml has a folder to
 // itself.

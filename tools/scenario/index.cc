@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <filesystem>
 #include <map>
 #include <set>
 #include <string_view>
@@ -75,7 +76,8 @@ std::string cell(const std::string& text) {
 std::string row_of(const Scenario& scenario, const Content& content) {
   std::string kinds;
   for (const std::string& kind : content.kinds) kinds += (kinds.empty() ? "`" : ", `") + kind + "`";
-  return "| [" + scenario.name + "](" + scenario.name + "/scenario.yaml) | " +
+  const std::string folder = scenario.given_name.empty() ? scenario.name : std::filesystem::absolute(scenario.file).parent_path().filename().string();
+  return "| [" + cell(scenario.name) + "](" + folder + "/scenario.yaml) | " +
          cell(scenario.sentence) + " | " + kinds + " | " +
          (scenario.virtual_only ? "virtual" : "both") + " |\n";
 }

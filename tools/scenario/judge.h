@@ -1,5 +1,4 @@
-// What both runners say of a step that did not go as the scenario asks: the same file, the same
-// verdict, the same words.
+// The label and the message for a step that did not go as the scenario requires.
 #pragma once
 
 #include <optional>

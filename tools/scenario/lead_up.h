@@ -1,4 +1,4 @@
-// Selects the steps and events that are printed with a failed run, for both runners.
+// Selects the steps and events that are printed with a failed run.
 #pragma once
 
 #include <cstddef>

@@ -1,3 +1,4 @@
+#include "tools/scenario/cluster_import.h"
 #include "tools/scenario/lint.h"
 
 #include <algorithm>
@@ -80,6 +81,7 @@ class Linter {
   void check_named_in_fault(const std::string& name, const Position& position);
   void check_network(const std::string& name, const Position& position);
   Layout layout() const;
+  std::uint64_t memory_for(const Vm& vm) const;
   bool check_vm_name(const std::string& name, const Position& position);
   void add(const Position& position, std::string text, std::string next) {
     problems_.push_back({position, std::move(text), std::move(next)});
@@ -90,6 +92,7 @@ class Linter {
   const ClusterNames& names_ = nodes_.names;
   const NodeId last_node_ = nodes_.last;
   const std::map<std::string, std::string> settings_ = creation_properties(scenario_.topology);
+  std::optional<ClusterState> imported_;
   std::set<std::string> vms_;     // that exist, or that some action creates
   std::set<std::string> labels_;  // of faults
   std::vector<Problem> problems_;
@@ -105,6 +108,15 @@ void note_names(const Effect& effect, std::set<std::string>& vms, std::set<std::
 }
 
 Linter::Linter(const Scenario& scenario) : scenario_(scenario) {
+  if (scenario.imported.cluster) {
+    Result<ClusterState> state = imported_state(scenario);
+    if (!state) {
+      add({}, state.error().message, state.error().next);
+      return;
+    }
+    imported_ = state.take();
+    for (const auto& [name, vm] : imported_->vms()) vms_.insert(name);
+  }
   for (const Vm& vm : scenario.vms) vms_.insert(vm.name);
   for (const Step& step : scenario.steps) note_names(step.effect, vms_, labels_);
   for (const Reaction& reaction : scenario.reactions) note_names(reaction.effect, vms_, labels_);
@@ -132,6 +144,7 @@ bool Linter::check_node(const std::string& name, const Position& position) {
 }
 
 Layout Linter::layout() const {
+  if (imported_) return imported_->layout();
   const auto count = [&settings = scenario_.topology.settings](const char* name) {
     return static_cast<std::uint32_t>(settings.contains(name) ? std::stoul(settings.at(name)) : 1);
   };
@@ -181,6 +194,7 @@ bool Linter::can_exist(const ObjectName& object) const {
     });
   };
   if (is_new_name(scenario_, object)) return true;
+  if (imported_ && imported_->has(object.kind, object.name)) return true;
   if (is_core_object(std::string(name(object.kind)) + "/" + object.name)) return true;
   const NodeId node = names_.find_node(object.name);
   switch (object.kind) {
@@ -220,11 +234,23 @@ void Linter::check_can_exist(const ObjectName& object, const Position& position)
 
 // ---- The cluster --------------------------------------------------------------------------------
 
+// Returns the memory of the largest node on which the VM may be created.
+std::uint64_t Linter::memory_for(const Vm& vm) const {
+  if (!imported_) return scenario_.topology.node_memory_bytes;
+  if (const pb::Node* owner = imported_->find_node(vm.owner)) return owner->memory_bytes();
+  std::uint64_t most = 0;
+  for (const auto& [id, node] : imported_->nodes()) most = std::max(most, node->memory_bytes());
+  return most;
+}
+
 void Linter::check_vm(const Vm& vm) {
   if (const auto error = vm_name_refused(vm.name)) add(vm.position, error->message, error->next);
   if (!vm.owner.empty()) check_node(vm.owner, vm.position);
   check_vm_properties(vm);
-  const std::uint64_t memory = scenario_.topology.node_memory_bytes;
+  if (imported_ && imported_->group(imported_->vm_name(vm.name)) != nullptr) {
+    add(vm.position, "The imported cluster already has \"" + vm.name + "\".", "Choose another name, or change the VM in a step.");
+  }
+  const std::uint64_t memory = memory_for(vm);
   if (vm.config.memory_bytes() > memory) {
     add(vm.position,
         "VM \"" + vm.name + "\" needs " + show_size(vm.config.memory_bytes()) +
@@ -241,7 +267,7 @@ void Linter::check_vm_properties(const Vm& vm) {
     for (const std::string& item : list.texts()) {
       if (names_nodes) {
         check_node(item, vm.position);
-      } else if (std::ranges::count(scenario_.vms.data(), &vm, item, &Vm::name) == 0) {
+      } else if (std::ranges::count(scenario_.vms.data(), &vm, item, &Vm::name) == 0 && !(imported_ && imported_->group(item) != nullptr)) {
         add(vm.position, "The provider \"" + shortened(item) + "\" is not a VM above this one.",
             "VMs are created in the order of the file, so list the provider first.");
       }
@@ -251,7 +277,7 @@ void Linter::check_vm_properties(const Vm& vm) {
 
 void Linter::check_size() {
   const Topology& topology = scenario_.topology;
-  if (topology.nodes > kMostNodes && !scenario_.virtual_only) {
+  if (topology.nodes > kMostNodes && !imported_ && !scenario_.virtual_only) {
     add(topology.nodes_position,
         "Only a simulation can run more than " + std::to_string(kMostNodes) + " nodes.",
         "Choose fewer, or write virtual-only: true and the reason in the README.");
@@ -276,10 +302,10 @@ void Linter::check_topology() {
     check_vm(vm);
     if (!vm.start || vm.owner.empty()) continue;
     std::uint64_t& bytes = used[vm.owner];
-    const bool fitted = bytes <= scenario_.topology.node_memory_bytes;
+    const bool fitted = bytes <= memory_for(vm);
     bytes += vm.config.memory_bytes();
-    if (fitted && bytes > scenario_.topology.node_memory_bytes &&
-        vm.config.memory_bytes() <= scenario_.topology.node_memory_bytes) {
+    if (fitted && bytes > memory_for(vm) &&
+        vm.config.memory_bytes() <= memory_for(vm)) {
       add(vm.position, "The VMs of " + vm.owner + " need more memory than the node has.",
           "Place one elsewhere, or raise node-memory.");
     }
@@ -304,7 +330,7 @@ void Linter::check_left_broken() {
     check_node(node, scenario_.left_broken_position);
   if (scenario_.left_broken.size() * 2 < scenario_.topology.nodes) return;
   const std::vector<const Action*> actions = actions_of(scenario_);
-  const bool votes_change = settings_.contains("DynamicQuorum") || settings_.contains("Profile") ||
+  const bool votes_change = imported_ || settings_.contains("DynamicQuorum") || settings_.contains("Profile") ||
                             !scenario_.topology.witness.empty() ||
                             std::any_of(actions.begin(), actions.end(), [](const Action* action) {
                               return action->verb == "quorum set" || action->has("--force-quorum");
@@ -559,6 +585,7 @@ void Linter::check_condition(const Condition& condition, const Position& positio
 }
 
 std::vector<Problem> Linter::run() {
+  if (!problems_.empty()) return std::move(problems_);  // The import has failed.
   check_topology();
   check_plant();
   for (const Step& step : scenario_.steps) check_step(step);

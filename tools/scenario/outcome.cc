@@ -1,3 +1,5 @@
+#include "tools/check/checker.h"
+#include "tools/scenario/lead_up.h"
 #include "tools/scenario/outcome.h"
 
 #include <algorithm>
@@ -9,6 +11,13 @@ namespace failsim::scenario {
 void Outcome::add(const std::string& label, std::string text, Time at) {
   violations.push_back({label, std::move(text), at});
   verdict = worse(verdict, verdict_of(label));
+}
+
+void Outcome::add_findings(const history::Checker& checker, const LeadUp& steps, Time ready_at) {
+  for (const invariants::Violation& found : checker.violations()) add(found.label, found.text, found.at);
+  if (!violations.empty()) lead_up = steps.until(violations.front().at - ready_at);
+  evaluations = checker.findings().evaluations();
+  for (const auto& [what, count] : checker.coverage().counts()) coverage[what] += count;
 }
 
 std::string cause_of(const Outcome& outcome) {

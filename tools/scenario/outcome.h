@@ -10,7 +10,13 @@
 #include "tools/check/invariants/invariants.h"
 #include "tools/check/verdict.h"
 
+namespace failsim::history {
+class Checker;
+}  // namespace failsim::history
+
 namespace failsim::scenario {
+
+class LeadUp;
 
 using history::name;
 using history::Verdict;
@@ -32,6 +38,8 @@ struct Outcome {
   Duration duration = 0;
 
   void add(const std::string& label, std::string text, Time at = 0);  // the verdict follows
+  // Adds what the checker has found. `ready_at` is the time of the first step on the checker's clock.
+  void add_findings(const history::Checker& checker, const LeadUp& steps, Time ready_at);
 };
 
 // Names the kind of the worst violation in a few words, such as "an invariant was violated".

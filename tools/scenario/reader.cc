@@ -1,4 +1,5 @@
 #include <algorithm>
+#include <filesystem>
 #include <limits>
 
 #include "cluster/base/units.h"
@@ -8,9 +9,11 @@
 #include "cluster/property/value_words.h"
 #include "cluster/request/words.h"
 #include "cluster/state/node_names.h"
+#include "tools/backend/cluster_file/cluster_file.h"
 #include "tools/base/file_text.h"
 #include "tools/base/yaml_documents.h"
 #include "tools/base/yaml_node.h"
+#include "tools/scenario/cluster_import.h"
 #include "tools/scenario/own_names.h"
 #include "tools/scenario/requests.h"
 #include "tools/scenario/setup.h"
@@ -123,8 +126,18 @@ Result<std::string> any_text(const std::string& text) {
   return text;
 }
 
+Result<std::string> scenario_name(const std::string& text) {
+  if (!text.empty() && text.find_first_of("\r\n") == std::string::npos) return text;
+  return refused("It has to be one line of text.", "Put a longer text into the key description.");
+}
+
+bool is_list_of_texts(const YAML::Node& node) {
+  return node.IsSequence() && std::all_of(node.begin(), node.end(), [](const YAML::Node& item) { return item.IsScalar(); });
+}
+
 class Reader {
  public:
+  Reader(std::string folder, const Import& imported) : folder_(std::move(folder)) { scenario_.imported = imported; }
   Reading read(std::string_view text);
 
  private:
@@ -134,6 +147,8 @@ class Reader {
   std::optional<std::uint32_t> read_count_or_names(Mapping& root, const std::string& key,
                                                    std::uint32_t most, NameObjects name_objects);
   void read_topology(Mapping& root);
+  void read_import_key(Mapping& root);
+  void apply_import(Mapping& root);
   void read_steps_and_reactions(Mapping& root, const ClusterNames& names, Problems& problems);
   void read_settings(const YAML::Node& node);
   void read_network(const YAML::Node& node);
@@ -144,6 +159,7 @@ class Reader {
   void read_end(Mapping& root);
   void read_left_broken(const YAML::Node& node);
 
+  const std::string folder_;
   Scenario scenario_;
   Problems problems_;
 };
@@ -297,6 +313,47 @@ void Reader::read_topology(Mapping& root) {
   if (networks) set_count("networks", "NetworkCount", *networks);
   read_network(root.take("network"));
   read_disk(root.take("disk"));
+  for (const char* key : {"network", "disk", "prepare-rate", "guest-quantum", "compact-every"}) {
+    if (root.has(key)) scenario_.simulation_keys.emplace_back(key);
+  }
+  if (root.has("pace") && topology.pace == Pace::kPlain) scenario_.simulation_keys.emplace_back("pace");
+}
+
+void Reader::read_import_key(Mapping& root) {
+  const YAML::Node node = root.take("import");
+  if (scenario_.imported.cluster) {
+    return problems_.add(node, refused("The key import cannot be combined with --import.", "Leave one of them out."));
+  }
+  std::vector<std::string> paths;
+  if (node.IsScalar()) paths = {node.Scalar()};
+  if (is_list_of_texts(node)) paths = node.as<std::vector<std::string>>();
+  if (paths.empty() || folder_.empty()) {
+    return problems_.add(position_of(node), "import has to name one or more files, relative to the scenario's file.", "Write it like import: cluster.yaml, or import: [vms.csv, hosts.csv].");
+  }
+  for (std::string& path : paths) path = (std::filesystem::path(folder_) / path).string();
+  Result<Import> read = read_import(paths, root.has("node-memory") ? scenario_.topology.node_memory_bytes : 0);
+  if (!read) return problems_.add(node, read.error());
+  scenario_.imported = read.take();
+}
+
+// Takes the nodes from the imported files, and refuses the keys that would then have no effect.
+void Reader::apply_import(Mapping& root) {
+  const whatif::ClusterFile& file = *scenario_.imported.cluster;
+  Topology& topology = scenario_.topology;
+  const auto refuse = [&](const std::string& key) {
+    if (!root.has(key)) return;
+    problems_.add(root.position_of_key(key), key + " cannot be set here, because the import sets it.", "Leave it out.");
+  };
+  for (const char* key : {"nodes", "sites", "networks"}) refuse(key);
+  if (!root.has("import") || !file.uses_node_memory) refuse("node-memory");
+  if (file.state.cluster().witness() != kNoNode) refuse("witness");
+  const cli::CreationOptions options = creation_options(scenario_);
+  topology.nodes = options.nodes;
+  topology.names = options.names;
+  // A failback of production-sized VMs is slow. The key `recovery` is read later.
+  constexpr Duration kRecoveryOfImport = 7200 * kSecond;
+  scenario_.recovery = kRecoveryOfImport;
+  if (!root.has("node-memory")) topology.node_memory_bytes = options.node_memory_bytes;
 }
 
 // Reads the keys that are not among `keys` yet but name a property, and adds them to `keys`.
@@ -363,7 +420,10 @@ void Reader::read_vm(const std::string& name, const YAML::Node& node, const Posi
   if (!parsed) return problems_.add(position, parsed.error().message, parsed.error().next);
   const auto request = request_of(parsed.value(), kMostNodes, nullptr);
   if (!request) return problems_.add(position, request.error().message, request.error().next);
-  vm.config = request.value().create_vm().config();
+  vm.options = request.value().create_vm();
+  vm.config = vm.options.config();
+  vm.options.clear_name();
+  vm.options.clear_config();
   scenario_.vms.push_back(std::move(vm));
 }
 
@@ -380,13 +440,13 @@ void Reader::read_vms(const YAML::Node& node) {
 
 void Reader::read_left_broken(const YAML::Node& node) {
   if (!node.IsDefined()) return;
-  if (!node.IsSequence()) {
+  if (!is_list_of_texts(node)) {
     problems_.add(position_of(node), "left-broken has to be a list of nodes.",
                   "Write it like: left-broken: [node-3]");
     return;
   }
   for (const YAML::Node& name : node) {
-    if (name.IsScalar()) scenario_.left_broken.push_back(name.Scalar());
+    scenario_.left_broken.push_back(name.Scalar());
   }
 }
 
@@ -416,7 +476,14 @@ void Reader::read_scenario(const YAML::Node& node) {
   Mapping root(node, "A scenario", problems_);
   if (!root.is_valid()) return;
   read_version(root);
+  root.read<std::string>("name", scenario_name, [&](const std::string& name) { scenario_.given_name = name; });
+  scenario_.description = root.text("description").value_or("");
   read_topology(root);
+  if (root.has("import")) {
+    read_import_key(root);
+    if (!scenario_.imported.cluster) return;  // The steps cannot be read without the names of the nodes.
+  }
+  if (scenario_.imported.cluster) apply_import(root);
   read_vms(root.take("vms"));
   // A step may mention a node that a later step adds, so a first pass collects the names.
   Problems of_first_pass;
@@ -429,7 +496,7 @@ void Reader::read_scenario(const YAML::Node& node) {
                "settings",      "network",  "disk",        "guest-quantum", "prepare-rate",
                "compact-every", "pace",     "vms",         "writers",       "steps",
                "reactions",     "recovery", "left-broken", "virtual-only",  "plant",
-               "profile",       "witness",  "sites",       "networks"});
+               "profile",       "witness",  "sites",       "networks", "name", "description", "import"});
 }
 
 Reading Reader::read(std::string_view text) {
@@ -446,8 +513,8 @@ Reading Reader::read(std::string_view text) {
 
 }  // namespace
 
-Reading read_yaml(std::string_view text) {
-  return Reader().read(text);
+Reading read_yaml(std::string_view text, const std::string& folder, const Import& imported) {
+  return Reader(folder, imported).read(text);
 }
 
 }  // namespace failsim::scenario

@@ -8,6 +8,7 @@
 
 #include <cstdint>
 #include <map>
+#include <memory>
 #include <optional>
 #include <string>
 #include <utility>
@@ -19,10 +20,15 @@
 #include "cluster/base/ring.h"
 #include "cluster/base/time.h"
 #include "cluster/fault/order.h"
+#include "cluster/proto/command.pb.h"
 #include "cluster/proto/state.pb.h"
 #include "tools/base/problem.h"
 #include "tools/scenario/action.h"
 #include "tools/scenario/condition.h"
+
+namespace failsim::whatif {
+struct ClusterFile;
+}  // namespace failsim::whatif
 
 namespace failsim::scenario {
 
@@ -77,6 +83,15 @@ struct Vm {
   bool start = true;
   Position position;
   std::vector<VmProperty> properties;
+  // The other options of `vm create`. The name, owner, start and configuration are not set here.
+  pb::Request::CreateVm options = {};
+};
+
+// The cluster file or CSV files from which the cluster starts, instead of being empty.
+struct Import {
+  std::vector<std::string> paths;
+  std::shared_ptr<const whatif::ClusterFile> cluster;  // It is null without an import.
+  std::vector<std::string> warnings;
 };
 
 // ---- Steps --------------------------------------------------------------------------------------
@@ -138,10 +153,14 @@ struct Reaction {
 struct Scenario {
   Version version = Version::k1;
   std::string file;      // where it was read from; empty if it was not
-  std::string name;      // of its folder
-  std::string sentence;  // what it shows: the first line of its README
+  std::string name;      // `given_name`, or else that of its folder or file
+  std::string sentence;  // the first line of `description`, or else of its README
+  std::string given_name;  // the key `name`
+  std::string description;
   std::uint64_t seed = 1;
   Topology topology;
+  Import imported;
+  std::vector<std::string> simulation_keys;  // The file has these keys, which tune only the simulation.
   std::vector<Vm> vms;
   std::uint32_t writers = 0;  // clients that write and read back unique property values (S7)
   std::vector<Step> steps;
@@ -157,16 +176,10 @@ struct Scenario {
   Position plant_position;
 };
 
-// Of its steps and reactions.
-inline std::vector<const Action*> actions_of(const Scenario& scenario) {
-  std::vector<const Action*> actions;
-  const auto take = [&actions](const Effect& effect) {
-    if (const auto* done = std::get_if<Do>(&effect)) actions.push_back(&done->action);
-  };
-  for (const Step& step : scenario.steps) take(step.effect);
-  for (const Reaction& reaction : scenario.reactions) take(reaction.effect);
-  return actions;
-}
+// These three cover the steps and the reactions.
+std::vector<const Effect*> effects_of(const Scenario& scenario);
+std::vector<const Action*> actions_of(const Scenario& scenario);
+std::vector<const Condition*> conditions_of(const Scenario& scenario);
 
 // The nodes that a scenario has if all its `node add` steps succeed.
 struct AllNodes {

@@ -240,6 +240,7 @@ void Recorder::add_vms() {
     vm.name = name;
     vm.owner = state_.names().node(row->owner());
     vm.config = row->config();
+    vm.options.set_unclustered(row->is_unclustered());
     vm.start = should_run(*row);
     const auto at = vm_state_of(row->state());
     const bool is_kept = at == VmState::kRunning || at == VmState::kTurnedOff;

@@ -31,6 +31,7 @@ const PropertySpec* find_vm_property(std::string_view name) {
 pb::Request creation_request(const Vm& vm, const ClusterNames& names) {
   pb::Request request;
   pb::Request::CreateVm& create = *request.mutable_create_vm();
+  create = vm.options;
   create.set_name(vm.name);
   *create.mutable_config() = vm.config;
   create.set_owner(names.find_node(first_owner(vm)));

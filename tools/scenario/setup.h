@@ -1,4 +1,4 @@
-// What both runners do to prepare the cluster of a scenario before its first step.
+// The settings and requests that prepare the cluster of a scenario before its first step.
 #pragma once
 
 #include <map>

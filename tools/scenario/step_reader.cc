@@ -1,3 +1,4 @@
+#include "tools/scenario/command_step.h"
 #include "tools/scenario/step_reader.h"
 
 #include <functional>
@@ -8,7 +9,6 @@
 #include "cluster/request/words.h"
 #include "tools/scenario/fault_text.h"
 #include "tools/scenario/field.h"
-#include "tools/scenario/own_names.h"
 
 namespace failsim::scenario {
 namespace {
@@ -64,13 +64,24 @@ std::optional<Effect> StepReader::action(Mapping& step) {
   const std::optional<std::string> text = step.text("do");
   if (!text) return std::nullopt;
   std::size_t at = 0;
-  Result<Action> parsed = parse_action(*text, &at, version_);
+  Result<Effect> parsed = parse_command(*text, at, version_, names_);
   if (!parsed) {
     problems_.add(step.take("do"), parsed.error(), at);
     return std::nullopt;
   }
-  Do done{parsed.take(), Do::Answer::kAccepted, ""};
-  use_own_names(done.action, names_);
+  Effect command = parsed.take();
+  if (auto* inject = std::get_if<Inject>(&command)) {
+    inject->label = step.text("label").value_or("");
+  } else {
+    only_beside(step, "label", "fault");
+  }
+  if (!std::holds_alternative<Do>(command)) {
+    if (step.has("refused") || step.has("answer")) {
+      problems_.add(step.position(), "In a scenario, this command has no reply to check.", "Remove 'refused' and 'answer'.");
+    }
+    return command;
+  }
+  Do done = std::get<Do>(std::move(command));
   if (step.has("refused") && step.has("answer")) {
     problems_.add(step.position(), "A step cannot have both 'refused' and 'answer'.",
                   "Remove one of them.");
@@ -152,7 +163,7 @@ std::optional<Effect> StepReader::effect(Mapping& step, Position& position) {
   position = position_of(step.take(chosen));
   only_beside(step, "refused", "do");
   only_beside(step, "answer", "do");
-  only_beside(step, "label", "fault");
+  if (chosen != "do") only_beside(step, "label", "fault");
   only_beside(step, "within", "expect");
   only_beside(step, "for", "hold");
   only_beside(step, "during", "hold");
@@ -201,6 +212,9 @@ std::optional<Reaction> StepReader::reaction(const YAML::Node& node) {
   std::optional<Effect> what = effect(mapping, read.position);
   mapping.finish({"when", "after", "times", "do", "refused", "answer", "fault", "label", "heal"});
   if (!when || !what) return std::nullopt;
+  if (mapping.has("do") && (std::holds_alternative<Expect>(*what) || std::holds_alternative<Pause>(*what))) {
+    problems_.add(read.position, "A reaction cannot wait.", "Delay it with 'after', or make it a step.");
+  }
   read.when = std::move(*when);
   read.effect = std::move(*what);
   return read;

@@ -6,6 +6,7 @@
 
 #include "cluster/base/unicode.h"
 #include "cluster/base/units.h"
+#include "tools/backend/cluster_file/cluster_file.h"
 #include "tools/scenario/fault_text.h"
 #include "tools/scenario/request_text.h"
 #include "tools/scenario/yaml.h"
@@ -121,8 +122,12 @@ void Writer::name_list(const std::string& key, std::uint32_t count,
 void Writer::topology() {
   const Topology& topology = scenario_.topology;
   const Topology usual;
-  const ClusterNames& names = topology.names;
-  if (names.own_nodes().empty()) {
+  const auto& file = scenario_.imported.cluster;
+  const ClusterNames& names = file ? usual.names : topology.names;
+  if (file) {
+    text_ += "import:\n";
+    for (const std::string& path : scenario_.imported.paths) text_ += "  - " + scalar(path) + "\n";
+  } else if (names.own_nodes().empty()) {
     line("nodes", std::to_string(topology.nodes));
   } else {
     name_list("nodes", topology.nodes, &ClusterNames::node);
@@ -141,7 +146,7 @@ void Writer::topology() {
     name_list("networks", take_count("NetworkCount"), &ClusterNames::network);
   }
   if (!topology.witness.empty()) line("witness", topology.witness);
-  if (topology.node_memory_bytes != usual.node_memory_bytes) {
+  if (file ? file->uses_node_memory : topology.node_memory_bytes != usual.node_memory_bytes) {
     line("node-memory", exact_size(topology.node_memory_bytes));
   }
   flow("settings", {settings.begin(), settings.end()});
@@ -179,6 +184,7 @@ void Writer::topology() {
 
 Writer::Entries Writer::vm_entries(const Vm& vm) {
   pb::Request request;
+  *request.mutable_create_vm() = vm.options;
   *request.mutable_create_vm()->mutable_config() = vm.config;
   const Action create = *action_of(request, nullptr);
   Entries entries;
@@ -230,7 +236,7 @@ void Writer::add_effect(const Effect& effect, Entries& entries) const {
 
 void Writer::end() {
   if (scenario_.writers != 0) line("writers", std::to_string(scenario_.writers));
-  if (scenario_.recovery != Scenario().recovery) {
+  if (scenario_.imported.cluster || scenario_.recovery != Scenario().recovery) {
     line("recovery", exact_duration(scenario_.recovery));
   }
   if (!scenario_.left_broken.empty()) {
@@ -269,6 +275,8 @@ void Writer::steps(std::span<const Step> list, const std::string& indent) {
 
 std::string Writer::write() {
   line("failsim", std::to_string(static_cast<int>(scenario_.version)));
+  if (!scenario_.given_name.empty()) line("name", scalar(scenario_.given_name));
+  if (!scenario_.description.empty()) line("description", scalar(scenario_.description));
   if (scenario_.seed != Scenario().seed) line("seed", std::to_string(scenario_.seed));
   topology();
   vms();

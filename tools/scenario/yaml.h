@@ -17,9 +17,10 @@ struct Reading {
   std::optional<Scenario> scenario;
   std::vector<Problem> problems;
 };
-Reading read_yaml(std::string_view text);
+// The key `import` is relative to `folder`, and is refused without one. `imported` is the option --import.
+Reading read_yaml(std::string_view text, const std::string& folder = "", const Import& imported = {});
 
-// The text that reads back to the same scenario (its name, file and sentence are not in it).
+// The text that reads back to the same scenario, except for what comes from its folder.
 std::string to_yaml(const Scenario& scenario);
 
 }  // namespace failsim::scenario

@@ -1,4 +1,5 @@
 // The operator's actions are the command line's verbs, and are refused like them.
+#include "tools/cli/aliases.h"
 #include "tools/scenario/action.h"
 
 #include <algorithm>
@@ -8,84 +9,25 @@
 #include <gtest/gtest.h>
 
 #include "tools/cli/verb.h"
+#include "tools/scenario/command_step.h"
 #include "tools/scenario/requests.h"
 
 namespace failsim::scenario {
 namespace {
 
-// Verbs that show something, or are about the whole cluster and its processes.
-const std::set<std::string> kNoActions = {"demo",
-                                          "ui",
-                                          "top",
-                                          "status",
-                                          "ps",
-                                          "logs",
-                                          "wait",
-                                          "reset",
-                                          "snapshot save",
-                                          "snapshot list",
-                                          "snapshot delete",
-                                          "inventory",
-                                          "ssh-command",
-                                          "coverage",
-                                          "cluster start",
-                                          "cluster stop",
-                                          "node list",
-                                          "node show",
-                                          "vm list",
-                                          "export",
-                                          "whatif",
-                                          "volume list",
-                                          "disk list",
-                                          "drive list",
-                                          "adapter list",
-                                          "switch list",
-                                          "checkpoint list",
-                                          "volume show",
-                                          "vm show",
-                                          "migrate list",
-                                          "migrate show",
-                                          "migrate watch",
-                                          "property get",
-                                          "property list",
-                                          "job list",
-                                          "job show",
-                                          "job get-error",
-                                          "matrix",
-                                          "task list",
-                                          "task show",
-                                          "task wait",
-                                          "events",
-                                          "simulate",
-                                          "explore",
-                                          "explore merge",
-                                          "scenario run",
-                                          "scenario lint",
-                                          "scenario list",
-                                          "scenario record",
-                                          "replay",
-                                          "check",
-                                          "version",
-                                          "complete",
-                                          "time show",
-                                          "explain placement",
-                                          "explain group",
-                                          "explain quorum",
-                                          "quorum show",
-                                          "network list",
-                                          "network show",
-                                          "object classes",
-                                          "object list",
-                                          "object show",
-                                          "object query",
-                                          "upgrade",
-                                          "quorum table",
-                                          "backup",
-                                          "restore",
-                                          "group list",
-                                          "group show",
-                                          "resource list",
-                                          "resource show"};
+// Returns true if the command only reads the cluster, or does not use a running cluster at all.
+bool leaves_cluster_alone(const std::string& path) {
+  static const std::set<std::string> kFirstWords = {"check", "complete", "coverage", "demo", "events", "explain", "explore", "export", "inventory", "logs", "matrix", "ps", "replay", "scenario", "simulate", "ssh-command", "status", "top", "ui", "version", "whatif"};
+  static const std::set<std::string> kLastWords = {"classes", "get", "get-error", "kinds", "list", "points", "query", "show", "sweep", "table", "watch"};
+  return kFirstWords.contains(path.substr(0, path.find(' '))) || kLastWords.contains(path.substr(path.find(' ') + 1));
+}
+
+// Without its arguments, most commands have some problem.
+std::string problem_of_step(const std::string& command) {
+  std::size_t at = 0;
+  const Result<Effect> step = parse_command(command, at, kLatestVersion);
+  return step ? "" : step.error().message;
+}
 
 const cli::Verb* cli_verb(std::string_view path) {
   for (const cli::Verb& verb : cli::all_verbs()) {
@@ -138,11 +80,16 @@ TEST(Actions, HaveTheDefaultsOfTheCommandLine) {
   }
 }
 
-TEST(Actions, LeaveOutNoVerbThatChangesSomething) {
+TEST(Actions, EveryActingCommandIsAStepOrIsRefusedWithAReason) {
+  constexpr char kUnknown[] = "is not an action";
+  ASSERT_NE(problem_of_step("vm list").find(kUnknown), std::string::npos);
   for (const cli::Verb& verb : cli::all_verbs()) {
-    const bool is_fault = verb.path.starts_with("fault ");  // a kind of step of its own
-    if (!verb.run || is_fault || kNoActions.contains(verb.path)) continue;
-    EXPECT_NE(find_action(verb.path), nullptr) << verb.path << " is neither an action nor known";
+    if (!verb.run || leaves_cluster_alone(verb.path)) continue;
+    const std::string problem = problem_of_step(verb.path);
+    EXPECT_EQ(problem.find(kUnknown), std::string::npos) << problem;
+    for (const std::string& alias : cli::aliases_of(verb.path)) {
+      EXPECT_EQ(problem_of_step(alias.substr(0, alias.find(" ("))), problem) << alias;
+    }
   }
 }
 

@@ -6,12 +6,24 @@
 #include "node/api/model_json.h"
 #include "tests/node/model/optional_parts.h"
 #include "tests/tools/backend/simulation/story.h"
+#include "tools/base/json.h"
 #include "tools/scenario/condition.h"
-#include "tools/scenario/processes/process_sight.h"
-#include "tools/scenario/virtual/view.h"
+#include "tools/scenario/run/view.h"
+#include "tools/scenario/virtual/virtual_observer.h"
 
 namespace failsim::scenario {
 namespace {
+
+std::optional<std::string> field_in_json(const Field& field, const boost::json::object& row) {
+  if (field.property == nullptr) return "true";
+  const std::string_view key = field.property->names.json;
+  const model::Kind kind = field.property->type.kind;
+  model::Value value = cli::text_in(row, key);
+  if (kind == model::Kind::kFlag) value = cli::flag_in(row, key);
+  if (kind == model::Kind::kEnum) value = cli::enum_value_in(row, key);
+  if (is_integer(kind)) value = cli::number_in(row, key);
+  return canonical_text(field, cli::is_null_in(row, key) ? model::Value() : value);
+}
 
 class ModelFields : public sim::Story {};
 
@@ -20,11 +32,10 @@ TEST_F(ModelFields, HaveTheSameValueInASimulationAndInJson) {
   run_vm("web", 1);
   for (const pb::Request& request : requests_for_optional_parts(state(), "web")) ask(request);
   wait_for_task(migrate("web", 2).task());
-  const View view(world(), Version::k2);
-  const Look look = [&view](const auto& subject, const auto& object, const auto& field) {
-    return view.look(subject, object, field);
-  };
-  const model::Snapshot snapshot{*view.state()};
+  const VirtualObserver cluster(world(), Version::k2);
+  const View view(cluster, Version::k2);
+  const Look look = view.values();
+  const model::Snapshot snapshot{*cluster.state()};
   std::size_t compared = 0;
   for (const Field& field : fields()) {
     if (field.of == nullptr) continue;
@@ -34,7 +45,7 @@ TEST_F(ModelFields, HaveTheSameValueInASimulationAndInJson) {
     const std::string operand = (subject == "cluster" ? subject : subject_text(subject, key)) +
                                 "." + std::string(field.name);
     const boost::json::object row = node::json_of(object);
-    const std::optional<std::string> value = cli::field_in_row(field, &row);
+    const std::optional<std::string> value = field_in_json(field, row);
     EXPECT_EQ(look(subject, subject == "cluster" ? "" : key, std::string(field.name)), value)
         << operand;
     if (!value) continue;

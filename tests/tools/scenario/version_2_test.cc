@@ -2,6 +2,8 @@
 #include <gtest/gtest.h>
 
 #include "tools/scenario/folder.h"
+#include "tools/scenario/requests.h"
+#include "tools/scenario/setup.h"
 #include "tools/scenario/virtual/virtual_run.h"
 #include "tools/scenario/yaml.h"
 
@@ -42,6 +44,75 @@ TEST(Version2, CanAddAnEvictedNodeAgain) {
       "nodes: 3\nsteps:\n  - do: node evict node-3\n  - pause: 1s\n  - do: node add node-3\n";
   EXPECT_EQ(result_of(2, "writers: 4\n" + steps + "  - pause: 3s\n"), "pass");
   EXPECT_EQ(result_of(1, steps + "    refused: ERROR_INVALID_PARAMETER\n"), "pass");
+}
+
+TEST(Version2, ACommandMeansTheSameAsItsStep) {
+  const auto written = [](const std::string& step) {
+    return to_yaml(valid_scenario(2, kWeb + "steps:\n  - " + step + "\n"));
+  };
+  for (const auto& [command, step] :
+       {std::pair("do: node drain node-1", "do: node pause node-1 --drain"),
+        {"do: failsim vm move web --to node-1", "do: migrate web --to node-1"},
+        {"do: time run 2h", "pause: 2h"},
+        {"do: wait 'vm(web).executing' --timeout=5s", "{expect: vm(web).executing, within: 5s}"},
+        {"{do: fault inject --for 5s freeze leader, label: a}",
+         "{fault: freeze leader for=5s, label: a}"},
+        {"do: fault inject 'isolate minority' --survivable", "fault: isolate minority survivable"},
+        {"do: fault heal --all", "heal: all"}}) {
+    EXPECT_EQ(written(command), written(step));
+  }
+  expect_rejected(2, "steps: [do: time pause]", "because the scenario controls the clock");
+  expect_rejected(2, "steps: [do: fault clear 3]", "by its label");
+  expect_rejected(2, "steps: [{do: time run 1s, refused: any}]", "no reply");
+  expect_rejected(2, "reactions: [{when: cluster.quorum, do: time run 1s}]", "cannot wait");
+}
+
+TEST(Version2, EveryOptionOfVmCreateReachesTheRequest) {
+  for (const request::Argument& option : request::find_form("vm create")->options) {
+    std::vector<std::string> values = option.choices();
+    values.insert(values.end(), {"node-2", "1", "8MiB", "2MiB/s", "5s"});
+    if (option.is_flag()) values = {"true"};
+    std::size_t compared = 0;
+    for (const std::string& value : values) {
+      Action create{"vm create", {"web"}, {{"--start", ""}}};
+      create.options[option.name()] = option.is_flag() ? "" : value;
+      const auto expected = request_of(create, 3, nullptr);
+      if (!expected) continue;
+      const Scenario first =
+          valid_scenario(2, "vms: {web: {" + option.name().substr(2) + ": " + value + "}}");
+      const Scenario again = read_yaml(to_yaml(first)).scenario.value();
+      EXPECT_EQ(creation_request(again.vms.at(0), {}).DebugString(),
+                expected.value().DebugString());
+      ++compared;
+    }
+    EXPECT_GT(compared, 0u) << option.name();
+  }
+}
+
+TEST(Version2, KeepsItsNameAndDescription) {
+  const Scenario first = valid_scenario(2, "name: Patch night\ndescription: |\n  One.\n  Two.\n");
+  const Scenario again = read_scenario("s.yaml", to_yaml(first), "").scenario.value();
+  EXPECT_EQ(again.name, "Patch night");
+  EXPECT_EQ(again.description, "One.\nTwo.\n");
+  EXPECT_EQ(again.sentence, "One.");
+  expect_rejected(2, "name: ''", "one line");
+}
+
+TEST(Version2, RefusesAMalformedListOfBrokenNodes) {
+  expect_rejected(2, "left-broken: [[node-1]]", "list of nodes");
+}
+
+TEST(Version2, TheInvariantsKnowTheSettingsAtCreation) {
+  std::string rest = "guest-quantum: 100ms\nvms:\n";
+  for (const std::string number : {"1", "2", "3"}) {
+    rest.append("  vm" + number)
+        .append(": {memory: 1GiB, modelled: true, AntiAffinityClassNames: x, owner: node-" +
+                number + "}\n");
+  }
+  rest += "steps: [do: node kill node-1, {hold: not vm(vm1).executing, for: 20s}]\n";
+  EXPECT_EQ(result_of(2, "settings: {ClusterEnforcedAntiAffinity: 1}\n" + rest), "pass");
+  EXPECT_EQ(result_of(2, "settings: {RootMemoryReserved: 2560}\n" + rest), "pass");
+  EXPECT_EQ(result_of(2, rest), "hold");
 }
 
 TEST(Version2, UsesThePaceOfRealProcesses) {

@@ -7,4 +7,4 @@ add_library(matrix STATIC
   outcome.cc
   page.cc
   rules.cc)
-target_link_libraries(matrix PUBLIC sim report cluster)
+target_link_libraries(matrix PUBLIC scenario sim report cluster)

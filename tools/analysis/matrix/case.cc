@@ -12,10 +12,11 @@
 #include "cluster/migration/job.h"
 #include "cluster/proto/command.pb.h"
 #include "tools/backend/simulation/injector.h"
-#include "tools/backend/simulation/recovery.h"
 #include "tools/backend/simulation/world.h"
 #include "tools/backend/simulation/writer.h"
 #include "tools/check/answer.h"
+#include "tools/scenario/run/recovery.h"
+#include "tools/scenario/virtual/virtual_machines.h"
 
 namespace failsim::matrix {
 namespace {
@@ -308,11 +309,12 @@ class Run {
 
   void recover() {
     sim::World& world = stage_.world();
-    sim::Recovery recovery(world);
+    scenario::VirtualMachines machines(world);
+    scenario::Recovery recovery(machines);
     recovery.begin();
     world.run_until([&recovery] { return recovery.is_over(); }, kRestLimit);
     recovery.check();
-    if (const Member* leader = recovery.leader()) stage_.writer().check(leader->state());
+    if (const ClusterState* state = recovery.leader_state()) stage_.writer().check(*state);
     is_at_rest_ = recovery.is_over();
     // It watches from the queue of the world, which does not run any more.
   }

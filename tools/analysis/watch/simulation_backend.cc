@@ -5,6 +5,7 @@
 #include "tools/backend/simulation/transfer.h"
 #include "tools/base/errors.h"
 #include "tools/scenario/requests.h"
+#include "tools/scenario/virtual/virtual_observer.h"
 #include "tools/scenario/yaml.h"
 
 namespace failsim::watch {

@@ -73,4 +73,32 @@ StoppedNode run_node_stop(Client& client, const request::Typed& command) {
   return {stop.end_process(), drain_problem};
 }
 
+json::array stop_all_nodes(Client& client) {
+  const ClusterDirectory& directory = client.directory();
+  json::array stopped;
+  for (const NodeId id : directory.nodes()) {
+    const std::string node = directory.names().node(id);
+    if (process_of_node(directory, node)) stopped.emplace_back(node);
+  }
+  if (!stopped.empty()) take_groups_offline(client);
+  for (const json::value& node : stopped) end_node(directory, plain(node), SIGTERM);
+  return stopped;
+}
+
+json::array start_all_nodes(Client& client) {
+  const ClusterDirectory& directory = client.directory();
+  json::array started;
+  for (const NodeId id : directory.nodes()) {
+    const std::string node = directory.names().node(id);
+    if (process_of_node(directory, node)) continue;
+    start_node(directory, client.description(), id, client.limit());
+    started.emplace_back(node);
+  }
+  for (const NodeId id : directory.nodes()) {
+    wait_for_known_leader(client, id);
+    wait_until_up(client, directory.names().node(id));
+  }
+  return started;
+}
+
 }  // namespace failsim::cli

@@ -32,4 +32,8 @@ StoppedNode run_node_stop(Client& client, const request::Typed& command);
 // Returns true if a request failed because there is no quorum, or no node that could respond.
 bool is_absence(const Failure& failure);
 
+// These two perform `cluster stop` and `cluster start`, and return the names of the affected nodes.
+json::array stop_all_nodes(Client& client);
+json::array start_all_nodes(Client& client);
+
 }  // namespace failsim::cli

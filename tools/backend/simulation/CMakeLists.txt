@@ -10,11 +10,9 @@ add_library(sim STATIC
   injector.cc
   machine_faults.cc
   network.cc
-  policy_checks.cc
   post_copy.cc
   postponed.cc
   process.cc
-  recovery.cc
   shared_volume.cc
   trace.cc
   transfer.cc

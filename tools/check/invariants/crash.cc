@@ -312,6 +312,9 @@ bool Failovers::nothing_else_is_wrong(NodeId lost) const {
 
 // Otherwise a VM may have to wait for memory, which is right.
 bool Failovers::all_fit_one_node() const {
+  // The size of an imported VM is unknown until its row changes.
+  const auto is_known = [this](const auto& guest) { return all_vms_.contains(guest.first); };
+  if (!std::ranges::all_of(executions_, is_known)) return false;
   std::uint64_t all = 0;
   for (const auto& [vm, bytes] : all_vms_) all += bytes;
   return memory_.size() == nodes_.size() &&
@@ -335,7 +338,7 @@ void Failovers::process_ended(NodeId node, Time now) {
 void Failovers::vm_row(const pb::Vm& vm) {
   all_vms_[vm.name()] = vm.config().memory_bytes();
   const bool has_to_run = vm.want() == pb::GUEST_RUNNING || vm.waits_for_room();
-  const bool is_left_alone = has_to_run && vm.job() == 0 && vm.operation().task() == 0;
+  const bool is_left_alone = has_to_run && !vm.is_unclustered() && vm.job() == 0 && vm.operation().task() == 0;
   if (is_left_alone) {
     undisturbed_[vm.name()] = vm.config().memory_bytes();
   } else {

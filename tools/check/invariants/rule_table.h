@@ -129,22 +129,19 @@ inline constexpr Rule kRules[] = {
     {"L10",
      "After all faults are healed, every group is on a node that is Up, and no resource is in a "
      "pending state",
-     "This invariant is not checked, because the run may end just before the cluster has "
-     "recovered"},
+     "This invariant is checked only in scenarios"},
     {"L11",
      "After all faults are healed, the nodes and the witness have the votes that the quorum "
      "settings require",
-     "This invariant is not checked, because the run may end just before the cluster has "
-     "recovered"},
+     "This invariant is checked only in scenarios"},
     {"L12", "After all faults are healed, every network and interface is Up",
-     "This invariant is not checked, because the run may end just before the cluster has "
-     "recovered"},
+     "This invariant is checked only in scenarios"},
     {"L13",
      "After all faults are healed and the last request has ended, no group keeps moving, "
      "stopping or starting. Even during a fault, no VM is preempted again and again in vain",
-     "Only the preemptions are checked"},
+     "Outside scenarios, only the preemptions are checked"},
     {"L14", "No VM is shown as running on a node that is Down and whose lease has ended",
-     "This invariant is checked only in the simulation"},
+     "This invariant is checked only in scenarios"},
 };
 
 constexpr std::span<const Rule> rules() {

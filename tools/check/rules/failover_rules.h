@@ -20,6 +20,7 @@ class FailoverRules {
   void take(const ProcessStopped& fact) { failovers_.process_stopped(fact.node); }
   void take(const ProcessContinued& fact) { failovers_.process_continued(fact.node); }
   void take(const EventApplied& fact);
+  void take(const InitialProperty& fact);
   void take(const VmRow& fact) { failovers_.vm_row(*fact.vm); }
   void take(const Executes& fact) {
     failovers_.executes(fact.vm, fact.node, standing_.until(fact), standing_.findings);
@@ -30,6 +31,8 @@ class FailoverRules {
   void take(const LinkChanged& fact) { failovers_.link(fact.from, fact.to, fact.open); }
 
  private:
+  void take_property(const std::string& object, const std::string& name, const std::string& value);
+
   Standing& standing_;
   invariants::Failovers failovers_;
 };

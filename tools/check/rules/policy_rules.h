@@ -15,6 +15,7 @@ class PolicyRules {
   explicit PolicyRules(Standing& standing) : standing_(standing) {}
 
   void take(const EventApplied& fact);
+  void take(const InitialProperty& fact) { policies_.property(fact.object, fact.name, fact.value); }
 
  private:
   void check_comes_to_rest(const pb::EventRecord& event);

@@ -1,8 +1,6 @@
 // The commands `cluster stop` and `cluster start`. Unlike `down` and `up`, they leave the
 // supervisor and the gateway running, so a remote client can use them.
-#include <csignal>
-
-#include "tools/backend/client/nodes.h"
+#include "tools/backend/processes/node_commands.h"
 #include "tools/cli/verb.h"
 
 namespace failsim::cli {
@@ -15,32 +13,11 @@ int report_power(Context& context, const std::string& outcome, const json::array
 }
 
 int stop_cluster(Context& context, const Arguments&) {
-  const ClusterDirectory directory = context.directory();
-  json::array stopped;
-  for (const NodeId id : directory.nodes()) {
-    const std::string node = directory.names().node(id);
-    if (process_of_node(directory, node)) stopped.emplace_back(node);
-  }
-  if (!stopped.empty()) take_groups_offline(context.client());
-  for (const json::value& node : stopped) end_node(directory, plain(node), SIGTERM);
-  return report_power(context, " has stopped.", stopped);
+  return report_power(context, " has stopped.", stop_all_nodes(context.client()));
 }
 
 int start_cluster(Context& context, const Arguments&) {
-  Client& client = context.client();
-  const ClusterDirectory& directory = client.directory();
-  json::array started;
-  for (const NodeId id : directory.nodes()) {
-    const std::string node = directory.names().node(id);
-    if (process_of_node(directory, node)) continue;
-    start_node(directory, client.description(), id, client.limit());
-    started.emplace_back(node);
-  }
-  for (const NodeId id : directory.nodes()) {
-    wait_for_known_leader(client, id);
-    wait_until_up(client, directory.names().node(id));
-  }
-  return report_power(context, " runs.", started);
+  return report_power(context, " runs.", start_all_nodes(context.client()));
 }
 
 }  // namespace

@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <iostream>
 #include <optional>
+#include <set>
 #include <utility>
 
 #include "cluster/base/unicode.h"
@@ -9,6 +10,7 @@
 #include "cluster/request/words.h"
 #include "tools/backend/processes/cluster_network.h"
 #include "tools/cli/commands/watch_verbs.h"
+#include "tools/cli/import_option.h"
 #include "tools/cli/listing.h"
 #include "tools/cli/scenario_record.h"
 #include "tools/cli/scenario_runs.h"
@@ -71,15 +73,25 @@ std::vector<std::string> files_of(const Arguments& arguments) {
   return files.take();
 }
 
+scenario::Import import_of(const Arguments& arguments) {
+  if (!arguments.given("--import")) {
+    if (!arguments.given("--node-memory")) return {};
+    fail_usage("--node-memory works only with --import.", "Use the key node-memory in the scenario.");
+  }
+  whatif::ClusterInput input = cluster_in_files(arguments.all("--import"), arguments);
+  return {arguments.all("--import"), std::make_shared<whatif::ClusterFile>(std::move(*input.cluster)), std::move(input.warnings)};
+}
+
 struct AllLoaded {
   std::vector<Scenario> scenarios;
   std::vector<std::string> problems;
 };
 
-AllLoaded load_files(const std::vector<std::string>& files) {
+AllLoaded load_files(const Arguments& arguments, const std::vector<std::string>& files) {
+  const scenario::Import imported = import_of(arguments);
   AllLoaded all;
   for (const std::string& file : files) {
-    Loaded loaded = scenario::load(file);
+    Loaded loaded = scenario::load(file, imported);
     all.problems.insert(all.problems.end(), loaded.problems.begin(), loaded.problems.end());
     if (loaded.scenario) all.scenarios.push_back(std::move(*loaded.scenario));
   }
@@ -87,8 +99,8 @@ AllLoaded load_files(const std::vector<std::string>& files) {
 }
 
 // Every scenario, or no run at all: what is wrong with one of them is told before anything starts.
-std::vector<Scenario> load_all(Context& context, const std::vector<std::string>& files) {
-  AllLoaded all = load_files(files);
+std::vector<Scenario> load_all(Context& context, const Arguments& arguments, const std::vector<std::string>& files) {
+  AllLoaded all = load_files(arguments, files);
   if (all.problems.empty()) return std::move(all.scenarios);
   std::string last = all.problems.back();
   all.problems.pop_back();
@@ -193,7 +205,13 @@ int run(Context& context, const Arguments& arguments) {
   }
   const std::vector<std::string> files = files_of(arguments);
   refuse_lone_files(arguments, files);
-  const std::vector<Scenario> scenarios = load_all(context, files);
+  const std::vector<Scenario> scenarios = load_all(context, arguments, files);
+  std::set<std::string> warned;
+  for (const Scenario& one : scenarios) {
+    for (const std::string& warning : one.imported.warnings) {
+      if (warned.insert(warning).second) context.output().message("Warning: " + as_one_line(warning));
+    }
+  }
   if (wants_page(arguments, {"--on", "--jobs", "--timeout", "--report", "--rewrite",
                              "--require-events", "--verbose"})) {
     if (scenarios.size() != 1) fail_usage("--ui shows one scenario.", "Name its folder or file.");
@@ -207,8 +225,8 @@ int run(Context& context, const Arguments& arguments) {
 }
 
 // What is wrong with them is the answer here, and no error.
-int lint_as_json(Context& context, const std::vector<std::string>& files) {
-  const AllLoaded all = load_files(files);
+int lint_as_json(Context& context, const Arguments& arguments, const std::vector<std::string>& files) {
+  const AllLoaded all = load_files(arguments, files);
   json::array problems;
   for (const std::string& problem : all.problems) problems.push_back(json::string(problem));
   context.output().data(json::object{{"scenarios", files.size()},
@@ -219,8 +237,8 @@ int lint_as_json(Context& context, const std::vector<std::string>& files) {
 
 int lint(Context& context, const Arguments& arguments) {
   const std::vector<std::string> files = files_of(arguments);
-  if (context.json()) return lint_as_json(context, files);
-  const std::size_t count = load_all(context, files).size();
+  if (context.json()) return lint_as_json(context, arguments, files);
+  const std::size_t count = load_all(context, arguments, files).size();
   context.output().message(counted(count, "scenario") + (count == 1 ? " is" : " are") +
                            " ready to run.");
   return 0;
@@ -233,7 +251,7 @@ int list_scenarios(Context& context, const Arguments& arguments) {
   const std::optional<fs::path> bundled = bundled_scenarios();
   const bool lists_bundled = bundled && !arguments.given("PATH");
   const std::vector<Scenario> scenarios = load_all(
-      context, files_of(lists_bundled ? arguments.with("PATH", bundled->string()) : arguments));
+      context, arguments, files_of(lists_bundled ? arguments.with("PATH", bundled->string()) : arguments));
   if (arguments.flag("--markdown")) {
     std::cout << scenario::index_page(scenarios);
     return 0;
@@ -245,6 +263,7 @@ int list_scenarios(Context& context, const Arguments& arguments) {
                                 {"steps", one.steps.size()},
                                 {"world", one.virtual_only ? "virtual" : "any"},
                                 {"sentence", one.sentence},
+{"description", one.description},
                                 {"file", one.file}});
   }
   print_list(context, arguments,
@@ -260,6 +279,8 @@ std::vector<Verb> scenario_verbs() {
   const Argument paths = repeated_positional("PATH",
                                              "A scenario folder, a directory of scenario folders, "
                                              "a YAML file, or the name of a bundled scenario");
+  const Argument imports = repeated_option("--import", "FILE", "Start from a cluster file or from CSV files, like `failsim up --import`");
+  const Argument node_memory = option("--node-memory", "SIZE", "With --import: the memory of the nodes for which the files give none");
   return {
       {"scenario",
        "Run, lint, list and record test scenarios",
@@ -271,6 +292,7 @@ std::vector<Verb> scenario_verbs() {
        "each scenario runs twice",
        {paths,
         option("--on", "WORLD", "Where to run: virtual (simulation) or processes", "virtual"),
+imports, node_memory,
         option("--jobs", "COUNT", "The number of scenarios to run in parallel", "1"),
         option("--timeout", "DURATION", "The wall-clock time limit for each scenario", "10m"),
         optional_option("--report", "DIR",
@@ -288,7 +310,7 @@ std::vector<Verb> scenario_verbs() {
        run},
       {"scenario lint",
        "Check scenarios for errors without running them",
-       {paths},
+       {paths, imports, node_memory},
        "  failsim scenario lint tests/scenarios\n",
        lint},
       {"scenario list",

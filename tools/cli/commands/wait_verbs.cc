@@ -7,6 +7,7 @@
 
 #include "cluster/base/units.h"
 #include "tools/cli/verb.h"
+#include "tools/scenario/command_step.h"
 #include "tools/scenario/processes/condition_wait.h"
 
 namespace failsim::cli {
@@ -58,7 +59,8 @@ std::vector<Verb> wait_verbs() {
            "Wait until a condition is met. The exit code is 124 if the timeout expires first",
            {some_positionals("CONDITION",
                              "A condition as in scenarios (see docs/reference/scenarios.md)"),
-            option("--timeout", "DURATION", "How long to wait; 0 checks the condition once", "30s"),
+            option("--timeout", "DURATION", "How long to wait; 0 checks the condition once",
+                   scenario::kDefaultWaitTimeout),
             option("--since", "NUMBER",
                    "Let `event()` count the events after this event number (default: the events "
                    "that occur during the wait)")},

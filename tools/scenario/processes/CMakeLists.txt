@@ -1,17 +1,18 @@
-# Scenarios on real processes.
+# The backend of real processes for scenarios and `failsim wait`.
 add_library(process_stage STATIC
   action_requests.cc
   condition_wait.cc
-  labelled_injector.cc
+  past_values.cc
+  poller.cc
   process_actions.cc
   process_judge.cc
-  process_reactions.cc
+  process_machines.cc
+  process_observer.cc
   process_run.cc
-  process_sight.cc
   process_skip.cc
-  process_stage.cc
-  process_view.cc
-  process_watch.cc
   property_writer.cc
-  told.cc)
+  sample.cc
+  sampled_condition.cc
+  scenario_faults.cc
+  state_reader.cc)
 target_link_libraries(process_stage PUBLIC scenario launcher recordings)

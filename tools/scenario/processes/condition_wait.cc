@@ -3,10 +3,10 @@
 #include <algorithm>
 #include <memory>
 #include <set>
-#include <thread>
 
 #include <boost/algorithm/string/join.hpp>
 
+#include "storage/observations.h"
 #include "tools/backend/processes/node_commands.h"
 #include "tools/scenario/condition_count.h"
 #include "tools/scenario/event_tally.h"
@@ -104,25 +104,39 @@ ConditionWait::ConditionWait(const ClusterDirectory& directory,
     : client_(directory, description, kWaitRequestLimit),
       condition_(std::move(condition)),
       since_(since),
-      watch_(directory, description, kBetweenConditionLooks),
-      no_faults_(client_, "", 0),
-      view_(watch_, client_, no_faults_, scenario::Version::k2) {}
+      began_(observation_clock()),
+      cluster_(directory, description, kBetweenConditionLooks),
+      view_(cluster_, scenario::Version::k2),
+      watch_(std::in_place, condition_, cluster_, view_.values(), began_, UINT64_MAX) {}
 
 std::optional<bool> ConditionWait::look() {
-  if (!newest_at_start_ && !view_.sight().leader().empty()) begin_with_quorum();
-  has_past_events_ = newest_at_start_ && watch_.last_event() >= *newest_at_start_;
-  view_.look();
-  return can_evaluate() ? std::optional(view_.was(condition_, true, window_)) : std::nullopt;
+  cluster_.refresh();
+  if (!newest_at_start_ && cluster_.sample().is_state_current) begin_with_quorum();
+  view_.update(cluster_.sample().taken_at);
+  if (newest_at_start_) count_events();
+  return can_evaluate() ? std::optional(watch_->reaches(true)) : std::nullopt;
+}
+
+void ConditionWait::count_events() {
+  for (; events_seen_ < cluster_.events().size(); ++events_seen_) {
+    const pb::EventRecord& event = cluster_.events()[events_seen_];
+    if (event.number() > since_.value_or(*newest_at_start_)) view_.count(event);
+  }
+}
+
+bool ConditionWait::has_seen(std::uint64_t event) {
+  cluster_.refresh();
+  return cluster_.last_event() >= event;
 }
 
 bool ConditionWait::run(Clock::time_point deadline) {
+  const Clock::time_point first_answer_by = Clock::now() + kWaitRequestLimit;
   while (true) {
     const std::optional<bool> is_met = look();
     if (is_met.value_or(false)) return true;
     const Clock::time_point now = Clock::now();
-    if (now >= deadline && (is_met.has_value() || now >= window_.began + kWaitRequestLimit))
-      return false;
-    std::this_thread::sleep_for(kBetweenConditionLooks);
+    if (now >= deadline && (is_met.has_value() || now >= first_answer_by)) return false;
+    cluster_.poller().wait(kBetweenConditionLooks.count() * kMillisecond);
   }
 }
 
@@ -131,7 +145,7 @@ std::string ConditionWait::values_text() {
   for (const scenario::Operand* operand : operands_of(condition_)) {
     if (wildcard_kind(*operand)) continue;
     const std::optional<std::string> value =
-        is_known(*operand) ? value_of(*operand, view_.looking(nullptr)) : std::nullopt;
+        is_known(*operand) ? value_of(*operand, view_.values()) : std::nullopt;
     values.insert(to_text(*operand) + " is " + value.value_or("unknown"));
   }
   return boost::join(values, ", ");
@@ -141,34 +155,34 @@ std::string ConditionWait::values_text() {
 void ConditionWait::begin_with_quorum() {
   try {
     ObjectLookup(client_, condition_).resolve(condition_);
-    const json::array events = client_.get("/v1/events").as_array();
-    newest_at_start_ = events.empty() ? 0 : number_in(events.back().as_object(), "number");
   } catch (const Failure& failure) {
     if (!is_absence(failure)) throw;
     return;  // Quorum was lost again, so a later round does this.
   }
-  view_.count_events_after(since_.value_or(*newest_at_start_));
+  newest_at_start_ = cluster_.last_event();
   // Events reveal states that end between two looks. A count is too slow to redo for each event.
   const auto is_count = [](const scenario::Operand* one) { return one->counted != nullptr; };
-  if (std::ranges::none_of(operands_of(condition_), is_count)) window_.cursor = *newest_at_start_;
+  if (std::ranges::none_of(operands_of(condition_), is_count)) {
+    watch_.emplace(condition_, cluster_, view_.values(), began_, std::nullopt);
+  }
 }
 
 bool ConditionWait::can_evaluate() const {
-  const Sight& sight = view_.sight();
-  if (sight.as_of < window_.began || (!newest_at_start_ && !sight.leader().empty())) return false;
+  if (cluster_.sample().as_of < began_ || (!newest_at_start_ && cluster_.leader() != kNoNode))
+    return false;
   return std::ranges::all_of(operands_of(condition_),
                              [this](const scenario::Operand* one) { return is_known(*one); });
 }
 
 // A comparison with an unknown value is false, so its negation would be met by mistake.
 bool ConditionWait::is_known(const scenario::Operand& operand) const {
-  if (operand.subject == "event") return has_past_events_;
+  if (operand.subject == "event") return newest_at_start_.has_value();
   const scenario::Field* field = scenario::find_field(operand.subject, operand.field);
   const bool is_observed = field != nullptr && field->of == nullptr;
   if (is_observed && (operand.subject == "cluster" || operand.subject == "node")) return true;
   // Once a VM has been seen, its disk shows whether it executes.
-  if (is_observed && operand.subject == "vm") return !view_.sight().node_rows.empty();
-  return view_.sight().is_agreed_now;
+  if (is_observed && operand.subject == "vm") return cluster_.state() != nullptr;
+  return cluster_.sample().is_state_current;
 }
 
 }  // namespace failsim::cli

@@ -2,12 +2,14 @@
 // wait` and the fault sweep use it.
 #pragma once
 
+#include <chrono>
 #include <cstdint>
 #include <optional>
 #include <string>
 
 #include "tools/scenario/condition.h"
-#include "tools/scenario/processes/process_view.h"
+#include "tools/scenario/processes/sampled_condition.h"
+#include "tools/scenario/run/view.h"
 
 namespace failsim::cli {
 
@@ -18,7 +20,7 @@ scenario::Condition observable_condition(Result<scenario::Condition> parsed);
 // names an object that does not exist.
 class ConditionWait {
  public:
-  using Clock = ProcessView::Clock;
+  using Clock = std::chrono::steady_clock;
 
   // event() counts the events after `since`, or by default those from now on.
   ConditionWait(const ClusterDirectory& directory, const ClusterDescription& description,
@@ -27,27 +29,29 @@ class ConditionWait {
   // Returns true if the condition has been met since the last call, or nothing if that is unknown.
   std::optional<bool> look();
   // Returns false if the time is over first. It gives the cluster time to answer at least once.
+  // No other method sleeps or has a deadline.
   bool run(Clock::time_point deadline);
 
   // Returns true if the next look() takes this event into account.
-  bool has_seen(std::uint64_t event) const { return watch_.last_event() >= event; }
+  bool has_seen(std::uint64_t event);
   // Returns "vm(web).owner is node-1, cluster.quorum is true".
   std::string values_text();
 
  private:
   void begin_with_quorum();
+  void count_events();
   bool can_evaluate() const;
   bool is_known(const scenario::Operand& operand) const;
 
   Client client_;
   scenario::Condition condition_;
   std::optional<std::uint64_t> since_;
-  ProcessView::Window window_{UINT64_MAX, Clock::now()};
-  ProcessWatch watch_;
-  LabelledInjector no_faults_;
-  ProcessView view_;
+  const Time began_;
+  ProcessObserver cluster_;
+  scenario::View view_;
+  std::optional<SampledCondition> watch_;
+  std::size_t events_seen_ = 0;
   std::optional<std::uint64_t> newest_at_start_;  // It is unknown until the cluster has quorum.
-  bool has_past_events_ = false;
 };
 
 }  // namespace failsim::cli

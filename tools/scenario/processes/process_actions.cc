@@ -76,6 +76,8 @@ json::value perform_part(scenario::Action action, const NewestJobs& jobs, Client
     take_down(client.directory());
     return nullptr;
   }
+  if (action.verb == "cluster stop") return stop_all_nodes(client);
+  if (action.verb == "cluster start") return start_all_nodes(client);
   if (scenario::is_of_launcher(action.verb)) {
     perform_node_action(action, client, version);
     return nullptr;
@@ -125,6 +127,8 @@ json::value perform_with_fault(const scenario::Action& action, const fault::Migr
   return json::object{{"task", job}};
 }
 
+}  // namespace
+
 Performed result_of_call(const std::function<json::value()>& call) {
   try {
     return {Code::kOk, "", call()};
@@ -132,8 +136,6 @@ Performed result_of_call(const std::function<json::value()>& call) {
     return {failure.error.code, failure.error.message, nullptr};
   }
 }
-
-}  // namespace
 
 Performed perform_action(const scenario::Action& action, const NewestJobs& jobs, Client& client,
                          Version version) {

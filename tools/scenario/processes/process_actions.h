@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <future>
 #include <map>
 #include <string>
@@ -17,6 +18,9 @@ struct Performed {
   std::string message;
   json::value body;
 };
+
+// Converts a Failure that the call throws to a result.
+Performed result_of_call(const std::function<json::value()>& call);
 
 // The newest migration of each VM, as far as is known without asking: a cluster whose log stands
 // still answers no reads.

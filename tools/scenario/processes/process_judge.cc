@@ -16,20 +16,7 @@ void judge_recorded(const RecordedCluster& cluster, const ProcessStory& story, h
   retelling.tell_until(story.ended_at);
   const bool is_known = cluster.known_until >= story.ended_at;
   if (story.is_whole && is_known) retelling.tell_rest();
-  const history::Checker& checker = retelling.checker();
-  for (const invariants::Violation& found : checker.violations()) {
-    outcome.add(found.label, found.text, found.at);
-  }
-  if (!outcome.violations.empty()) {
-    scenario::LeadUp lead_up = story.lead_up;
-    for (const pb::EventRecord& event : checker.events()) {
-      lead_up.add(event.wall_time_ns() - story.ready_wall_ns, event, checker.names());
-    }
-    outcome.lead_up =
-        lead_up.until(outcome.violations.front().at + cluster.began_at - story.ready_at);
-  }
-  outcome.evaluations = checker.findings().evaluations();
-  for (const auto& [what, count] : checker.coverage().counts()) outcome.coverage[what] += count;
+  outcome.add_findings(retelling.checker(), story.lead_up, story.ready_at - cluster.began_at);
   if (is_known) return;
   const Time known = cluster.known_until - cluster.began_at;
   outcome.add("facts", "What happened is known up to " +

@@ -20,9 +20,8 @@ namespace failsim::cli {
 struct ProcessStory {
   std::vector<SeenFact> facts;  // complaints are expectations that were not held
   std::map<std::string, std::uint64_t> coverage;
-  scenario::LeadUp lead_up;        // its actions and faults; the recordings have the events
+  scenario::LeadUp lead_up;
   Time ready_at = 0;               // the first step, by the kernel's clock
-  std::int64_t ready_wall_ns = 0;  // the same moment as Unix time
   Time ended_at = 0;               // by the kernel's clock: then the cluster was taken down
   bool is_whole = false;           // and was whole and at rest
   Duration duration = 0;           // how long the steps and the recovery took

@@ -30,7 +30,8 @@ PropertyWriter::PropertyWriter(Client client, std::string object, std::uint64_t 
   thread_ = std::jthread([this, seed](const std::stop_token& stop) { run(stop, seed); });
 }
 
-void PropertyWriter::stop() {
+// A sampled state may be older than the last write, so the value is read again.
+void PropertyWriter::check_final_value(const ClusterState& /*state*/) {
   thread_.request_stop();
   thread_.join();
   read();
@@ -85,7 +86,8 @@ void PropertyWriter::run(const std::stop_token& stop, std::uint64_t seed) {
     } else {
       write(stop);
     }
-  } while (pause(stop, Client::Milliseconds(20 + random.below(580))));
+  } while (pause(stop, Client::Milliseconds(20 + random.below(580))) && !is_stopping_);
+  has_ended_ = true;
 }
 
 }  // namespace failsim::cli

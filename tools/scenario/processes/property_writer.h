@@ -2,6 +2,7 @@
 // done to the cluster: what was acknowledged must not be lost (S7).
 #pragma once
 
+#include <atomic>
 #include <condition_variable>
 #include <mutex>
 #include <optional>
@@ -12,22 +13,23 @@
 #include "tools/backend/client/client.h"
 #include "tools/scenario/action.h"
 #include "tools/scenario/processes/seen_facts.h"
+#include "tools/scenario/run/backend.h"
 
 namespace failsim::cli {
 
 // What an action writes to a property that a PropertyWriter may write, too; nothing if it does not.
 std::optional<history::WriteBegan> description_written(const scenario::Action& action);
 
-class PropertyWriter {
+class PropertyWriter final : public scenario::BackgroundWriter {
  public:
   // `object`: "cluster" or "node/NAME". A thread of its own until stop().
   // What it writes and reads is told as facts.
   PropertyWriter(Client client, std::string object, std::uint64_t seed, SeenFacts& facts);
 
-  // Returns when the write or read under way has ended, and has read the final value.
-  void stop();
-  // After stop().
-  std::uint64_t acknowledged() const { return acknowledged_; }
+  void stop() override { is_stopping_ = true; }
+  std::string unanswered() const override { return has_ended_ ? "" : register_; }
+  void check_final_value(const ClusterState& state) override;
+  std::uint64_t acknowledged() const override { return acknowledged_; }
 
  private:
   void run(const std::stop_token& stop, std::uint64_t seed);
@@ -42,7 +44,9 @@ class PropertyWriter {
   const std::string register_;  // as facts name it
   SeenFacts& facts_;
   std::uint64_t written_ = 0;
-  std::uint64_t acknowledged_ = 0;
+  std::atomic<std::uint64_t> acknowledged_ = 0;
+  std::atomic<bool> is_stopping_ = false;
+  std::atomic<bool> has_ended_ = false;
   std::mutex mutex_;
   std::condition_variable_any stopped_;
   std::jthread thread_;

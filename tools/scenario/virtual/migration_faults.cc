@@ -50,8 +50,7 @@ void MigrationFaults::give_up() {
 void MigrationFaults::strike(Aim& aim, NodeId source, NodeId target) {
   const auto order = aim.fault.order(world_.names(), {source, target, view_.leader()});
   const Result<sim::FaultId> injected =
-      order ? faults_.inject(injected_.emplace_back(Inject{order.value(), ""}), version_, {})
-            : order.error();
+      order ? faults_.inject(Inject{order.value(), ""}, version_, {}) : order.error();
   aim.outcome = injected ? Error{} : aim.fault.never_struck(injected.error().message);
   conclude(aim);
 }

@@ -1,7 +1,6 @@
 // Performs `migrate --fault` and `migrate break` in the simulation.
 #pragma once
 
-#include <deque>
 #include <functional>
 #include <memory>
 #include <string>
@@ -9,9 +8,9 @@
 
 #include "cluster/fault/migration_fault.h"
 #include "tools/backend/simulation/world.h"
-#include "tools/scenario/virtual/labelled_faults.h"
 #include "tools/scenario/virtual/operator.h"
-#include "tools/scenario/virtual/view.h"
+#include "tools/scenario/virtual/virtual_faults.h"
+#include "tools/scenario/virtual/virtual_observer.h"
 
 namespace failsim::scenario {
 
@@ -20,7 +19,8 @@ class MigrationFaults {
   // Starts or finds the migration, and answers with its job.
   using Begin = std::function<void(const Operator::Done&)>;
 
-  MigrationFaults(sim::World& world, const View& view, LabelledFaults& faults, Version version)
+  MigrationFaults(sim::World& world, const VirtualObserver& view, VirtualFaults& faults,
+                  Version version)
       : world_(world), view_(view), faults_(faults), version_(version) {}
 
   // Calls `done` once: with the answer of `begin` when the fault has struck, or with the reason why
@@ -39,10 +39,9 @@ class MigrationFaults {
   static void conclude(Aim& aim);
 
   sim::World& world_;
-  const View& view_;
-  LabelledFaults& faults_;
+  const VirtualObserver& view_;
+  VirtualFaults& faults_;
   const Version version_;
-  std::deque<Inject> injected_;  // LabelledFaults refers to these.
   std::vector<std::shared_ptr<Aim>> aims_;
 };
 

@@ -8,7 +8,7 @@
 #include "cluster/state/node_trouble.h"
 #include "cluster/state/object_name.h"
 #include "tools/scenario/requests.h"
-#include "tools/scenario/virtual/told.h"
+#include "tools/scenario/run/status.h"
 
 namespace failsim::scenario {
 namespace {
@@ -53,7 +53,7 @@ bool NodeCommands::is_in_quarantine(NodeId node) const {
 }
 
 bool NodeCommands::is_needed_for_quorum(NodeId node) const {
-  const NodeId asked = best_informed_node(world_);
+  const NodeId asked = best_informed_node(view_);
   if (asked == kNoNode) return false;
   return std::ranges::any_of(view_.votes_seen_by(asked).seats, [node](const auto& seat) {
     return seat.id == node && !seat.may_stop;
@@ -62,10 +62,16 @@ bool NodeCommands::is_needed_for_quorum(NodeId node) const {
 
 void NodeCommands::run(const Action& action, const Operator::Done& done) {
   if (action.verb == "down") {
-    if (action.has("--offline") && !is_cluster_down_) return take_groups_offline(done);
+    if (action.has("--offline") && !is_cluster_down_)
+      return take_groups_offline(done, [this, done] { take_down(done); });
     return take_down(done);
   }
   if (action.verb == "up") return bring_up(done);
+  if (action.verb == "cluster stop") return stop_all_nodes(done);
+  if (action.verb == "cluster start") {
+    if (is_cluster_down_) return answer(done, Code::kConnectionRefused, "The cluster is down.");
+    return start_processes(world_.nodes(), done);
+  }
   const ClusterState* agreed = view_.state();
   if (agreed != nullptr && !is_cluster_down_) world_.follow_members(*agreed);
   const NodeId node = world_.names().find_node(action.words[0]);
@@ -121,7 +127,7 @@ void NodeCommands::start_process(NodeId node, const Action& action, const Operat
 void NodeCommands::wait_until_up(NodeId node, bool needs_leader, const Operator::Done& done) {
   const auto has_joined = [this, node, needs_leader] {
     if (needs_leader && !world_.has_quorum(node)) return false;
-    const NodeId asked = best_informed_node(world_);
+    const NodeId asked = best_informed_node(view_);
     return asked == kNoNode || !world_.has_quorum(asked) || is_up(node);
   };
   const auto is_decided = [this, node, has_joined] {
@@ -141,7 +147,7 @@ void NodeCommands::wait_until_up(NodeId node, bool needs_leader, const Operator:
 // ---- node stop ----------------------------------------------------------------------------------
 
 bool NodeCommands::conflicts_with_other_stops(NodeId node) const {
-  const NodeId asked = best_informed_node(world_);
+  const NodeId asked = best_informed_node(view_);
   if (asked == kNoNode || stopping_.size() == stopping_.count(node)) return false;
   const QuorumView votes = view_.votes_seen_by(asked);
   const auto remaining = std::ranges::count_if(votes.seats, [&](const auto& member) {
@@ -158,14 +164,14 @@ void NodeCommands::refuse_stop(NodeId node, const Operator::Done& done) const {
 void NodeCommands::stop(NodeId node, const Action& action, const Operator::Done& done) {
   if (version_ == Version::k1 || action.has("--force")) return drain_and_end(node, true, done);
   if (conflicts_with_other_stops(node) &&
-      view_.votes_seen_by(best_informed_node(world_)).is_dynamic) {
+      view_.votes_seen_by(best_informed_node(view_)).is_dynamic) {
     return poll([this, node] { return !conflicts_with_other_stops(node); }, Operator::kTimeLimit,
                 [this, node, action, done](bool) { stop(node, action, done); });
   }
   // Dynamic quorum may be about to make the node dispensable.
   const auto is_decided = [this, node] {
     if (!is_needed_for_quorum(node)) return true;
-    const QuorumView votes = view_.votes_seen_by(best_informed_node(world_));
+    const QuorumView votes = view_.votes_seen_by(best_informed_node(view_));
     const auto has_exited_unnoticed = [this](const auto& row) {
       return row.second->state() == pb::NODE_UP && !world_.is_running(row.first);
     };
@@ -221,7 +227,8 @@ void NodeCommands::drain(NodeId node, const std::function<void()>& then) {
 // ---- down and up --------------------------------------------------------------------------------
 
 // All nodes are paused before the first is drained, so that no group has anywhere to go.
-void NodeCommands::take_groups_offline(const Operator::Done& done) {
+void NodeCommands::take_groups_offline(const Operator::Done& done,
+                                       const std::function<void()>& then) {
   if (view_.state() == nullptr) return answer(done, Code::kNoQuorum);
   std::vector<pb::Request> requests;
   for (const bool drains : {false, true}) {
@@ -230,17 +237,17 @@ void NodeCommands::take_groups_offline(const Operator::Done& done) {
       if (is_needed) requests.push_back(pause_for_stop(id, drains));
     }
   }
-  ask_all(std::move(requests), done, [this, done] {
+  ask_all(std::move(requests), done, [this, done, then] {
     const auto have_ended = [this] {
       return std::ranges::none_of(view_.state()->nodes(),
                                   [](const auto& node) { return is_draining(*node.second); });
     };
-    poll(have_ended, shutdown_timeout(*view_.state()), [this, done](bool is_in_time) {
+    poll(have_ended, shutdown_timeout(*view_.state()), [this, done, then](bool is_in_time) {
       const bool has_failed = std::ranges::any_of(view_.state()->nodes(), [](const auto& node) {
         return node.second->state() == pb::NODE_UP &&
                drain_status(*node.second) == DrainStatus::kFailed;
       });
-      if (is_in_time && !has_failed) return take_down(done);
+      if (is_in_time && !has_failed) return then();
       answer(done, Code::kOperationAborted,
              "The cluster is still running, and its nodes are paused.");
     });
@@ -263,18 +270,31 @@ void NodeCommands::ask_all(std::vector<pb::Request> requests, const Operator::Do
 void NodeCommands::take_down(const Operator::Done& done) {
   is_cluster_down_ = true;
   faults_.heal_all();
-  for (const NodeId member : world_.members()) {
+  end_processes(world_.members(), [this, done] {
+    world_.volume().restart();
+    answer(done, Code::kOk);
+  });
+}
+
+void NodeCommands::stop_all_nodes(const Operator::Done& done) {
+  if (world_.furthest() == nullptr) return answer(done, Code::kOk);
+  take_groups_offline(
+      done, [this, done] { end_processes(world_.nodes(), [done] { answer(done, Code::kOk); }); });
+}
+
+void NodeCommands::end_processes(const std::vector<NodeId>& members,
+                                 const std::function<void()>& then) {
+  for (const NodeId member : members) {
     world_.cont(member);
     world_.leave(member);
   }
-  const auto have_ended = [this] {
-    return std::ranges::none_of(world_.members(),
+  const auto have_ended = [this, members] {
+    return std::ranges::none_of(members,
                                 [this](NodeId member) { return world_.is_running(member); });
   };
-  poll(have_ended, kNodeEnds, [this, done](bool) {
-    for (const NodeId member : world_.members()) world_.kill(member);
-    world_.volume().restart();
-    answer(done, Code::kOk);
+  poll(have_ended, kNodeEnds, [this, members, then](bool) {
+    for (const NodeId member : members) world_.kill(member);
+    then();
   });
 }
 
@@ -282,7 +302,11 @@ void NodeCommands::bring_up(const Operator::Done& done) {
   if (!std::exchange(is_cluster_down_, false)) {
     return answer(done, Code::kAlreadyExists, "The cluster is already running.");
   }
-  for (const NodeId member : world_.members()) world_.start(member);
+  start_processes(world_.members(), done);
+}
+
+void NodeCommands::start_processes(const std::vector<NodeId>& members, const Operator::Done& done) {
+  for (const NodeId member : members) world_.start(member);
   const auto is_ready = [this] {
     return view_.leader() != kNoNode && std::ranges::all_of(world_.nodes(), [this](NodeId node) {
              return is_up(node) || is_in_quarantine(node);

@@ -1,6 +1,6 @@
 // Performs the commands that start and stop processes in a simulation: `node kill`, `node start`,
-// `node stop`, `down` and `up`. Version 2 waits and refuses as the command line does; the
-// counterpart for real processes is tools/backend/processes/node_commands.h.
+// `node stop`, `cluster stop`, `cluster start`, `down` and `up`. Version 2 waits and refuses as the
+// command line does; the counterpart for real processes is tools/backend/processes/node_commands.h.
 #pragma once
 
 #include <functional>
@@ -11,14 +11,14 @@
 #include "tools/backend/simulation/injector.h"
 #include "tools/scenario/action.h"
 #include "tools/scenario/virtual/operator.h"
-#include "tools/scenario/virtual/view.h"
+#include "tools/scenario/virtual/virtual_observer.h"
 
 namespace failsim::scenario {
 
 class NodeCommands {
  public:
-  NodeCommands(sim::World& world, const View& view, Operator& asked, sim::Injector& faults,
-               Version version)
+  NodeCommands(sim::World& world, const VirtualObserver& view, Operator& asked,
+               sim::Injector& faults, Version version)
       : world_(world), view_(view), operator_(asked), faults_(faults), version_(version) {}
 
   // Calls back once, now or later, with the result of the command.
@@ -33,12 +33,15 @@ class NodeCommands {
   void stop(NodeId node, const Action& action, const Operator::Done& done);
   void drain_and_end(NodeId node, bool is_forced, const Operator::Done& when_done);
   void drain(NodeId node, const std::function<void()>& then);
-  void take_groups_offline(const Operator::Done& done);
+  void take_groups_offline(const Operator::Done& done, const std::function<void()>& then);
   // Sends the requests one after another, and stops at the first that is refused.
   void ask_all(std::vector<pb::Request> requests, const Operator::Done& refused,
                const std::function<void()>& then);
   void take_down(const Operator::Done& done);
   void bring_up(const Operator::Done& done);
+  void stop_all_nodes(const Operator::Done& done);
+  void end_processes(const std::vector<NodeId>& members, const std::function<void()>& then);
+  void start_processes(const std::vector<NodeId>& members, const Operator::Done& done);
 
   bool is_up(NodeId node) const;
   bool is_in_quarantine(NodeId node) const;
@@ -51,7 +54,7 @@ class NodeCommands {
             const std::function<void(bool)>& then);
 
   sim::World& world_;
-  const View& view_;
+  const VirtualObserver& view_;
   Operator& operator_;
   sim::Injector& faults_;
   const Version version_;

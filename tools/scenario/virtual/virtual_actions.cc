@@ -165,13 +165,6 @@ void VirtualActions::suspend_or_resume(const std::string& name, RequestedState s
 
 // ---- Actions and their parts --------------------------------------------------------------------
 
-// In version 2, ShutdownTimeoutInMinutes limits the drain of `node stop`.
-Duration VirtualActions::longest(const Action& action) const {
-  const bool waits_for_phase = action.has("--fault") || action.verb == "migrate suspend";
-  if (version_ != Version::k1 || waits_for_phase) return kMaximumDuration;
-  return Operator::kTimeLimit + kDrainLimit + 15 * kSecond;
-}
-
 // Without a leader nothing can be read, and the first part reports why.
 std::optional<Error> VirtualActions::missing(const ObjectName& object) const {
   if (view_.leader() == kNoNode) return std::nullopt;

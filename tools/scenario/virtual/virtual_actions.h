@@ -12,13 +12,13 @@
 #include "tools/scenario/virtual/migration_faults.h"
 #include "tools/scenario/virtual/node_commands.h"
 #include "tools/scenario/virtual/operator.h"
-#include "tools/scenario/virtual/view.h"
+#include "tools/scenario/virtual/virtual_observer.h"
 
 namespace failsim::scenario {
 
 class VirtualActions {
  public:
-  VirtualActions(sim::World& world, const View& view, Operator& asked, LabelledFaults& faults,
+  VirtualActions(sim::World& world, const VirtualObserver& view, Operator& asked, VirtualFaults& faults,
                  Version version)
       : world_(world),
         view_(view),
@@ -27,9 +27,8 @@ class VirtualActions {
         nodes_(world, view, asked, faults.injector(), version),
         migration_faults_(world, view, faults, version) {}
 
-  // Calls back once, now or within longest(), with the answer that the command line would get.
+  // Calls back once, now or later, with the answer that the command line would get.
   void start(const Action& action, const Operator::Done& done);
-  Duration longest(const Action& action) const;
   void give_up_waiting_faults() { migration_faults_.give_up(); }
   bool is_cluster_down() const { return nodes_.is_cluster_down(); }
 
@@ -52,7 +51,7 @@ class VirtualActions {
   Operator::Done within(Duration period, TaskId job, const Operator::Done& done);
 
   sim::World& world_;
-  const View& view_;
+  const VirtualObserver& view_;
   Operator& operator_;
   const Version version_;
   NodeCommands nodes_;

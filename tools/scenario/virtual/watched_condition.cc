@@ -26,7 +26,8 @@ WatchedCondition::Input input_of(const Operand& operand) {
 
 }  // namespace
 
-WatchedCondition::WatchedCondition(const Condition& condition, const View& view, Look look)
+WatchedCondition::WatchedCondition(const Condition& condition, const VirtualObserver& view,
+                                   Look look)
     : condition_(&condition), view_(&view), look_(std::move(look)) {
   for (const Operand* operand : operands_of(condition)) {
     input_ = std::max(input_, input_of(*operand));
@@ -58,7 +59,7 @@ bool WatchedCondition::may_have_changed() {
   const std::uint64_t trace = view_->trace();
   if (std::exchange(trace_, trace) == trace) return false;
   if (input_ == Input::kTrace) return true;
-  const View::StateVersion state = view_->state_version();
+  const VirtualObserver::StateVersion state = view_->state_version();
   return std::exchange(state_, state) != state;
 }
 

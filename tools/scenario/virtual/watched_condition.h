@@ -7,31 +7,34 @@
 #include <vector>
 
 #include "tools/scenario/condition.h"
-#include "tools/scenario/virtual/view.h"
+#include "tools/scenario/run/backend.h"
+#include "tools/scenario/virtual/virtual_observer.h"
 
 namespace failsim::scenario {
 
-class WatchedCondition {
+class WatchedCondition final : public ConditionWatch {
  public:
   // What can change the value of a field. Each includes the one before it.
   enum class Input { kAgreedState, kTrace, kAnything };
 
   // The condition and the view must outlive this object. `look` reads the values from that view.
-  WatchedCondition(const Condition& condition, const View& view, Look look);
+  WatchedCondition(const Condition& condition, const VirtualObserver& view, Look look);
 
-  bool holds();
+  bool reaches(bool value) override { return holds() == value; }
+  Look values() override { return look_; }
 
  private:
+  bool holds();
   bool may_have_changed();
   bool evaluate();
 
   const Condition* condition_;
-  const View* view_;
+  const VirtualObserver* view_;
   Look look_;
   std::vector<WatchedCondition> parts_;  // These are the operands of `and`, `or` or `not`.
   Input input_ = Input::kAgreedState;
   std::optional<std::uint64_t> trace_;
-  std::optional<View::StateVersion> state_;
+  std::optional<VirtualObserver::StateVersion> state_;
   bool holds_ = false;
 };
 

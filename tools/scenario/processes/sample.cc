@@ -1,0 +1,38 @@
+#include "tools/scenario/processes/sample.h"
+
+#include "cluster/vm/vm_state.h"
+
+namespace failsim::cli {
+
+Sample::Node Sample::node(NodeId id) const {
+  const auto found = nodes.find(id);
+  return found == nodes.end() ? Node() : found->second;
+}
+
+// A deposed leader may still claim to lead, but it has no quorum.
+NodeId Sample::leader() const {
+  for (const auto& [id, node] : nodes) {
+    if (node.has_quorum && node.status.claims_leadership) return id;
+  }
+  return kNoNode;
+}
+
+const pb::PeerMessage::LiveReply* Sample::report_on(const std::string& vm) const {
+  const auto found = live.find(vm);
+  return found == live.end() || !found->second ? nullptr : &*found->second;
+}
+
+bool Sample::executes(const pb::Vm& vm, const GuestAssumption& assumption) const {
+  constexpr Duration kWritesWithin = 400 * kMillisecond;
+  if (!node(vm.owner()).status.is_running) return false;
+  const pb::PeerMessage::LiveReply* report = report_on(vm.name());
+  if (is_state_current && report != nullptr && report->has_guest()) return report->executing();
+  const std::optional<VmState> vm_state = vm_state_of(vm.state());
+  if (vm_state == VmState::kTurnedOff || vm_state == VmState::kSaved) return false;
+  const auto last = last_executed_at.find(guest_name_of(vm));
+  if (last == last_executed_at.end()) return false;
+  const Duration quiet_for = taken_at - last->second;
+  return quiet_for < kWritesWithin || (assumption.executes && quiet_for < assumption.stopped_after);
+}
+
+}  // namespace failsim::cli

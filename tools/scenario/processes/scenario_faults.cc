@@ -1,0 +1,70 @@
+#include "tools/scenario/processes/scenario_faults.h"
+
+#include <algorithm>
+#include <memory>
+
+#include "storage/failpoint_board.h"
+
+namespace failsim::cli {
+
+Result<ScenarioFaults::Id> ScenarioFaults::begin(const fault::Order& order) {
+  try {
+    return injector_.inject(order).id;
+  } catch (const Failure& failure) {
+    return failure.error;
+  }
+}
+
+// Without a supervisor there are no faults, because `down` has ended them.
+void ScenarioFaults::end(Id id) {
+  try {
+    if (client_.directory().supervised()) injector_.heal(id);
+  } catch (const Failure& failure) {
+    if (failure.error.code != Code::kNotFound) throw;  // Otherwise, the fault has expired.
+  }
+}
+
+void ScenarioFaults::end_all() {
+  if (client_.directory().supervised()) injector_.heal(std::nullopt);
+}
+
+json::array ScenarioFaults::rows() {
+  return client_.directory().supervised() ? injector_.list() : json::array();
+}
+
+bool ScenarioFaults::lasts(Id id) {
+  return std::ranges::any_of(
+      rows(), [id](const json::value& row) { return row.at("id").to_number<Id>() == id; });
+}
+
+std::map<ScenarioFaults::Id, ScenarioFaults::Targets> ScenarioFaults::active() {
+  const ClusterNames names = client_.directory().names();
+  std::map<Id, Targets> faults;
+  for (const json::value& row : rows()) {
+    Targets& targets = faults[row.at("id").to_number<Id>()];
+    // A fault on a renamed network cannot be parsed with these names. It gets no nodes, and is
+    // healed.
+    const Result<fault::Order> order = fault::parse_order(plain(row.at("order")), names);
+    const fault::Selector on = order ? order.value().on : fault::Selector();
+    if (!on.is_link) targets.resize(1);
+    for (const std::string& from : on.from.names) {
+      if (!on.is_link) targets.front().push_back(names.find_node(from));
+      for (const std::string& to : on.to.names) {
+        if (to != from) targets.push_back({names.find_node(from), names.find_node(to)});
+      }
+    }
+  }
+  return faults;
+}
+
+// The board keeps its counts after `down`.
+std::function<bool()> ScenarioFaults::strike_detector(const fault::Order& order, Id id) {
+  if (order.kind->place != fault::Place::kPoint) return nullptr;
+  auto opened = FailpointBoard::open(client_.directory().path().string());
+  if (!opened) fail(opened.error());
+  return [id, board = std::shared_ptr<FailpointBoard>(opened.take())] {
+    return board->counts(id).hits != 0;
+  };
+}
+
+}  // namespace failsim::cli

@@ -1,0 +1,166 @@
+#include "tools/scenario/run/view.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "cluster/migration/job.h"
+#include "cluster/state/core_groups.h"
+#include "cluster/state/resource_view.h"
+#include "cluster/windows_log.h"
+#include "tools/scenario/model_field.h"
+
+namespace failsim::scenario {
+namespace {
+
+std::string flag(bool value) {
+  return value ? "true" : "false";
+}
+
+std::string job_state_text(std::uint32_t number) {
+  const auto state = job_state_of(number);
+  return state ? std::string(failsim::name(*state)) : "none";
+}
+
+std::string digest_text(const pb::MigrationStatistics& statistics) {
+  switch (statistics.digest()) {
+    case pb::MigrationStatistics::DIGEST_MATCH:
+      return "Match";
+    case pb::MigrationStatistics::DIGEST_MISMATCH:
+      return "Mismatch";
+    default:
+      return "Unknown";
+  }
+}
+
+// The HTTP API accepts the name of an object in any letter case.
+std::string stored_name(const ClusterState& state, const ObjectName& object) {
+  if (object.kind == ObjectKind::kVm || object.kind == ObjectKind::kGroup)
+    return state.vm_name(object.name);
+  return object.kind == ObjectKind::kResource ? resource_called(state, object.name) : object.name;
+}
+
+}  // namespace
+
+bool View::has_led_node() const {
+  return std::ranges::any_of(cluster_.nodes(),
+                             [this](NodeId node) { return cluster_.has_quorum(node); });
+}
+
+void View::update(Time now) {
+  if (version_ == Version::k1) return;
+  const auto reaches_majority = [this](NodeId node) { return cluster_.reaches_majority(node); };
+  const bool has_leader = has_led_node();
+  quorum_.update(now, has_leader,
+                 has_leader || (quorum_.has_quorum() &&
+                                std::ranges::any_of(cluster_.nodes(), reaches_majority)));
+}
+
+void View::count(const pb::EventRecord& event) {
+  std::vector<std::uint64_t> ids;
+  for (const WindowsEvent* written : windows_events_of(event)) ids.push_back(written->id);
+  events_.add(event.kind(), std::move(ids), event.object());
+}
+
+std::string View::names_of(std::string_view subject) const {
+  const model::Snapshot snapshot{*state()};
+  std::string names;
+  for (const model::Object& one : model::find_class(subject)->list(snapshot)) {
+    if (!is_core_object(std::string(subject) + "/" + one.key)) names += one.key + '\n';
+  }
+  return names;
+}
+
+void View::answered(const pb::Reply& reply) {
+  answer_ = reply;
+  if (reply.code() == 0 && reply.task() != 0) last_task_ = reply.task();
+}
+
+std::string View::node_or_none(NodeId node) const {
+  return node == kNoNode ? "none" : cluster_.names().node(node);
+}
+
+Look View::values() const {
+  return [this](const std::string& subject, const std::string& object, const std::string& field) {
+    return look(subject, object, field);
+  };
+}
+
+View::Text View::look(std::string_view subject, const std::string& object,
+                      std::string_view field) const {
+  if (subject == "fault") return flag(faults_->is_active(object));
+  if (subject == "answer") return look_at_answer(field);
+  if (subject == "event") return events_.look(object, field);
+  if (object == kEveryObject && field.empty()) {
+    return state() == nullptr ? std::nullopt : Text(names_of(subject));
+  }
+  const Field* const known = find_field(subject, field);
+  if (known == nullptr) return std::nullopt;
+  if (known->is_virtual_only) return cluster_.internal_field(object, field);
+  if (known->of != nullptr) {
+    if (state() == nullptr) return std::nullopt;
+    const bool is_last_task = subject == "task" && object == "last";
+    return read_field(*known, cluster_.snapshot_for(*known),
+                      is_last_task ? std::to_string(last_task_) : object);
+  }
+  if (subject == "node") return look_at_node(object, field);
+  if (subject == "cluster" && field == "leader") return node_or_none(cluster_.leader());
+  if (subject == "cluster" && field == "quorum")
+    return flag(version_ == Version::k1 ? has_led_node() : quorum_.has_quorum());
+  if (state() == nullptr) return std::nullopt;
+  if (subject == "vm") return look_at_vm(object, field);
+  if (subject == "migration") return look_at_migration(object, field);
+  return subject == "property" ? look_at_property(object) : std::nullopt;
+}
+
+View::Text View::look_at_vm(const std::string& vm, std::string_view field) const {
+  const pb::Vm* row = state()->vm(vm);
+  if (row == nullptr) return std::nullopt;
+  if (field == "boot") return std::to_string(row->boots());
+  const NodeId where = cluster_.executes_on(*row);
+  if (field == "executing") return flag(where != kNoNode);
+  if (field == "executes_on") return node_or_none(where);
+  if (field != "counter") return std::nullopt;
+  return std::to_string(where == kNoNode ? 0 : cluster_.counter_of(*row));
+}
+
+// The replicated state learns the number of rounds only at the end of a phase.
+View::Text View::look_at_migration(const std::string& vm, std::string_view field) const {
+  if (state()->vm(vm) == nullptr) return std::nullopt;
+  const pb::Task* task = state()->last_migration(vm);
+  if (task == nullptr) return std::nullopt;
+  const pb::MigrationJob& job = task->job();
+  if (field == "round")
+    return std::to_string(std::max(job.statistics().rounds(), cluster_.rounds_sent(*task)));
+  if (field == "not_converging") return flag(!job.statistics().not_converging().empty());
+  if (field == "digest") return digest_text(job.statistics());
+  return std::nullopt;
+}
+
+View::Text View::look_at_node(const std::string& name, std::string_view field) const {
+  const NodeId node = cluster_.names().find_node(name);
+  if (field == "running") return flag(cluster_.status_of(node).is_running);
+  if (field == "leads") return flag(node != kNoNode && cluster_.leader() == node);
+  if (field == "quorum") return flag(cluster_.has_quorum(node));
+  return std::nullopt;
+}
+
+View::Text View::look_at_answer(std::string_view field) const {
+  if (field == "code") return code_name(static_cast<Code>(answer_.code()));
+  if (field == "return_value") return std::to_string(answer_.return_value());
+  if (field == "job_state") return job_state_text(answer_.job_state());
+  return std::nullopt;
+}
+
+// "web/StartMemory", "vm/web/StartMemory", "cluster/SameSubnetDelay".
+View::Text View::look_at_property(const std::string& path) const {
+  const std::size_t last = path.rfind('/');
+  if (last == std::string::npos) return std::nullopt;
+  std::optional<ObjectName> object = parse_object(path.substr(0, last));
+  if (object) object->name = stored_name(*state(), *object);
+  if (!object || !state()->has(object->kind, object->name)) return std::nullopt;
+  const PropertySpec* spec = find(object->kind, path.substr(last + 1));
+  if (spec == nullptr) return std::nullopt;
+  return to_text(state()->property(object->kind, object->name, spec->name));
+}
+
+}  // namespace failsim::scenario
