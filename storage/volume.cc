@@ -70,6 +70,19 @@ pb::VolumeReply Volume::handle(const pb::VolumeRequest& request) {
   return reply;
 }
 
+pb::VolumeReply Volume::handle_appends(const pb::VolumeRequest& first, std::uint64_t last_counter) {
+  pb::VolumeReply reply = perform(first);
+  if (reply.code() == 0 && reply.last_counter() < last_counter) {
+    VolumeVm& vm = contents_.vms.at(first.vm());
+    failure_ = disk_.append_range(
+        first.vm(), record_of(vm.epoch, vm.last_counter + 1, first.append().boot_id()), last_counter);
+    if (!failure_) vm.last_counter = last_counter;
+    describe(vm, reply);
+  }
+  commit({&first, 1}, {&reply, 1});
+  return reply;
+}
+
 void Volume::commit(std::span<const pb::VolumeRequest> requests,
                     std::span<pb::VolumeReply> replies) {
   if (!failure_) {

@@ -41,6 +41,15 @@ class VolumeDisk {
   virtual Result<VolumeContents> load() = 0;
 
   virtual std::optional<Error> append(const std::string& vm, const pb::JournalRecord& record) = 0;
+  // Appends the record once for each counter from its own to `last_counter`.
+  virtual std::optional<Error> append_range(const std::string& vm, const pb::JournalRecord& first,
+                                            std::uint64_t last_counter) {
+    for (pb::JournalRecord record = first; record.counter() <= last_counter;
+         record.set_counter(record.counter() + 1)) {
+      if (auto error = append(vm, record)) return error;
+    }
+    return std::nullopt;
+  }
   // Writes `data` at `offset` of the partial state and cuts it off behind; offset 0 begins anew.
   virtual std::optional<Error> write_partial(const std::string& vm, std::uint64_t offset,
                                              std::string_view data) = 0;

@@ -21,7 +21,7 @@ Result<VolumeContents> VolumeMemory::load() {
     VolumeVm vm;
     for (const Line& line : files.journal) {
       if (line.counter == 0) vm.epoch = line.epoch;
-      if (line.counter != 0) vm.last_counter = line.counter;
+      if (line.counter != 0) vm.last_counter = line.last_counter;
     }
     vm.state_bytes = files.state.size();
     vm.partial_bytes = files.partial.size();
@@ -32,6 +32,13 @@ Result<VolumeContents> VolumeMemory::load() {
 
 std::optional<Error> VolumeMemory::append(const std::string& vm, const pb::JournalRecord& record) {
   return change({Kind::kAppend, vm, line_of(record), 0, {}});
+}
+
+std::optional<Error> VolumeMemory::append_range(const std::string& vm, const pb::JournalRecord& first,
+                                                std::uint64_t last_counter) {
+  Line line = line_of(first);
+  line.last_counter = last_counter;
+  return change({Kind::kAppend, vm, line, 0, {}});
 }
 
 std::optional<Error> VolumeMemory::write_partial(const std::string& vm, std::uint64_t offset,
@@ -71,20 +78,33 @@ Result<std::vector<pb::JournalRecord>> VolumeMemory::journal(const std::string& 
   std::vector<pb::JournalRecord> records;
   const auto found = live_.vms.find(vm);
   if (found == live_.vms.end()) return records;
-  records.reserve(found->second.journal.size());
   for (const Line& line : found->second.journal) {
+for (std::uint64_t counter = line.counter; counter <= line.last_counter; ++counter) {
     pb::JournalRecord& record = records.emplace_back();
     record.mutable_epoch()->set_recovery(line.epoch.recovery);
     record.mutable_epoch()->set_counter(line.epoch.counter);
-    record.set_counter(line.counter);
+    record.set_counter(counter);
     record.set_boot_id(line.boot_id);
+}
   }
   return records;
 }
 
 VolumeMemory::Line VolumeMemory::line_of(const pb::JournalRecord& record) {
   return {
-      {record.epoch().recovery(), record.epoch().counter()}, record.counter(), record.boot_id()};
+      {record.epoch().recovery(), record.epoch().counter()}, record.counter(), record.boot_id(), record.counter()};
+}
+
+void VolumeMemory::extend(std::vector<Line>& journal, const Line& line) {
+  if (!journal.empty()) {
+    Line& last = journal.back();
+    if (last.counter != 0 && last.last_counter + 1 == line.counter && last.epoch == line.epoch &&
+        last.boot_id == line.boot_id) {
+      last.last_counter = line.last_counter;
+      return;
+    }
+  }
+  journal.push_back(line);
 }
 
 void VolumeMemory::perform(const Change& change, Image& image) {
@@ -95,7 +115,7 @@ void VolumeMemory::perform(const Change& change, Image& image) {
   Files& files = image.vms[change.vm];
   switch (change.kind) {
     case Kind::kAppend:
-      files.journal.push_back(change.line);
+      extend(files.journal, change.line);
       break;
     case Kind::kWritePartial:
       files.partial.resize(change.number);

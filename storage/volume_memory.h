@@ -27,6 +27,8 @@ class VolumeMemory : public VolumeDisk {
   // ---- VolumeDisk ----
   Result<VolumeContents> load() override;
   std::optional<Error> append(const std::string& vm, const pb::JournalRecord& record) override;
+  std::optional<Error> append_range(const std::string& vm, const pb::JournalRecord& first,
+                                    std::uint64_t last_counter) override;
   std::optional<Error> write_partial(const std::string& vm, std::uint64_t offset,
                                      std::string_view data) override;
   std::optional<Error> publish_state(const std::string& vm) override;
@@ -38,11 +40,12 @@ class VolumeMemory : public VolumeDisk {
   Result<std::vector<pb::JournalRecord>> journal(const std::string& vm) override;
 
  private:
-  // A journal record without the size of a message: millions of them are kept.
+  // A registration, or a range of consecutive appends, so that a journal does not grow with time.
   struct Line {
     Epoch epoch;
     std::uint64_t counter = 0;
     std::uint64_t boot_id = 0;
+    std::uint64_t last_counter = 0;
   };
   struct Files {
     std::vector<Line> journal;
@@ -63,6 +66,7 @@ class VolumeMemory : public VolumeDisk {
   };
 
   static Line line_of(const pb::JournalRecord& record);
+  static void extend(std::vector<Line>& journal, const Line& line);
   static void perform(const Change& change, Image& image);
   std::optional<Error> change(Change change);
   std::optional<Error> spend_power();

@@ -69,6 +69,7 @@ class Checker : public Observer {
   void target_holds_pages(const handover::Process& process, const std::string& vm,
                           TaskId job) override;
   void guest_begins(NodeId node, const std::string& vm, std::uint64_t counter) override;
+  void idle_guest_wrote(const history::VolumeRecord& records) override { tell(records); }
   void memory_used(NodeId node, std::uint64_t used, std::uint64_t memory) override;
   void image_verified(NodeId node, const std::string& vm, TaskId job, bool match) override;
   void round_ended(history::RoundEnded round) override;
@@ -100,6 +101,9 @@ class Checker : public Observer {
 
   // The status that users were shown.
   void told(invariants::Statement statement);
+  // Returns true if the last list of VMs was correct and nothing has happened since. A statement
+  // may then omit the list, because it would get the same verdict.
+  bool is_vm_list_confirmed() const { return judge_.is_vm_list_confirmed(now_()); }
   // Whatever else happens.
   void tell(const history::Fact& fact);
 

@@ -229,6 +229,7 @@ struct VolumeRecord {
   std::uint64_t counter = 0;
   NodeId node = kNoNode;
   Incarnation writer = 0;
+  std::uint64_t count = 1;  // The number of consecutive records, of which `counter` is the last.
 };
 
 // ---- The way of an ownership --------------------------------------------------------------------

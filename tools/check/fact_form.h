@@ -199,6 +199,7 @@ void describe(Form& form, X& x) {
   form.number("counter", x.counter);
   form.number("node", x.node);
   form.identity("writer", x.writer);
+  form.added_number("count", x.count, std::uint64_t{1});
 }
 
 template <typename Form, Is<OwnershipBegan> X>

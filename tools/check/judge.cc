@@ -15,6 +15,7 @@ void Judge::take(Time now, const Fact& fact) {
   standing_.findings.set_now(now);
   standing_.broken_assumptions.set_now(now);
   std::get<FailoverRules>(families_).time_passes();
+  std::get<StatementRules>(families_).before(fact);
   std::visit(
       [this](const auto& one) {
         note(one);

@@ -47,6 +47,9 @@ class Judge {
   const invariants::HandoverTrace& handover() const {
     return std::get<HandoverRules>(families_).trace();
   }
+  bool is_vm_list_confirmed(Time now) const {
+    return std::get<StatementRules>(families_).is_vm_list_confirmed(now);
+  }
 
  private:
   // What is no rule's own: the standing of the run.

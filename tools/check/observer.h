@@ -37,6 +37,8 @@ class Observer {
                                   TaskId job) = 0;
   // A guest executes for the first time here and believes that its journal ends with this counter.
   virtual void guest_begins(NodeId node, const std::string& vm, std::uint64_t counter) = 0;
+  // The shared volume has accepted all writes of a guest's idle period.
+  virtual void idle_guest_wrote(const history::VolumeRecord& records) = 0;
   virtual void memory_used(NodeId node, std::uint64_t used, std::uint64_t memory) = 0;
   // The image that resumed was compared with what the source had.
   virtual void image_verified(NodeId node, const std::string& vm, TaskId job, bool match) = 0;

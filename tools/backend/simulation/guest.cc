@@ -19,6 +19,12 @@ void Guest::set_dirty_rate(std::uint64_t bytes_per_second) {
   if (dirty_pieces_) dirty_pieces_->set_steps_per_second(bytes_per_second);
 }
 
+void Guest::set_counter(std::uint64_t counter) {
+  DeviceState state = model_.state();
+  state.counter = counter;
+  model_ = GuestModel(config_, std::move(state));
+}
+
 void Guest::execute(Duration elapsed) {
   if (config_.modelled()) {
     if (dirty_pieces_) dirty_pieces_->execute(elapsed);

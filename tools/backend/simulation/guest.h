@@ -27,6 +27,7 @@ class Guest {
                                        const std::function<bool(std::uint64_t page)>& is_here);
   // The next value of its counter, for its disk.
   std::uint64_t count() { return model_.count(); }
+  void set_counter(std::uint64_t counter);
 
   const DeviceState& device() const { return model_.state(); }
   const pb::VmConfig& config() const { return config_; }

@@ -16,6 +16,7 @@ constexpr Duration kBootTime = 2 * kMillisecond;
 constexpr std::uint64_t kStatePieceBytes = 256 * 1024;
 constexpr const char* kImageIsGone = "its image is not there any more";
 
+std::uint64_t TEMPQ(std::uint64_t q) { static const char* e = getenv("Q"); static const std::uint64_t n = e ? strtoull(e, nullptr, 10) : 0; return e && q == 20000 ? n : q; }
 bool is_refused(const pb::VolumeReply& reply) {
   return reply.code() == static_cast<std::uint32_t>(Code::kAccessDenied);
 }
@@ -37,6 +38,7 @@ GuestRunner::~GuestRunner() {
 // ---- Orders -------------------------------------------------------------------------------------
 
 void GuestRunner::order(const GuestOrder& order) {
+  wake();
   notice_expired_lease();
   const bool is_other_boot = phase_ != Phase::kAbsent && order.boot_id != order_.boot_id;
   if (is_other_boot) {
@@ -156,6 +158,7 @@ void GuestRunner::say_pause_reached() {
 }
 
 void GuestRunner::destroy() {
+  wake();
   ++work_;
   if (is_executing_) {
     host_.observer().guest_stops(host_.process(), vm_);
@@ -288,6 +291,7 @@ void GuestRunner::settle() {
                            !host_.is_suspended() && now < host_.lease_until();
   catch_up();
   const bool executed = is_executing();
+  if (!may_execute || !executed) wake();
   follow_pauses(may_execute);
   if (!may_execute) {
     if (executed) host_.observer().guest_stops(host_.process(), vm_);
@@ -305,7 +309,7 @@ void GuestRunner::settle() {
   }
   is_executing_ = true;
   executes_until_ = host_.lease_until();
-  if (!has_quantum_) await_quantum();
+  if (!has_quantum_ && !idle_) await_quantum();
 }
 
 void GuestRunner::follow_pauses(bool may_execute) {
@@ -337,6 +341,11 @@ void GuestRunner::catch_up(Time to) {
   if (!is_executing_) return;
   const Time end = std::min({to, host_.now(), executes_until()});
   if (end <= executed_to_) return;
+  if (idle_) {
+    // Only a transfer can tell which pages are written, and it wakes the guest first.
+    progressed_to_ = executed_to_ = end;
+    return;
+  }
   const Duration hundredths =
       (end - std::exchange(executed_to_, end)) * (100 - Duration{throttle_percent_}) +
       throttle_fraction_;
@@ -368,9 +377,12 @@ void GuestRunner::throttle(std::uint32_t percent) {
 
 // The guest counts in its own time.
 void GuestRunner::await_quantum() {
+  schedule_quantum(host_.quality().quantum * 100 / (100 - Duration{throttle_percent_}));
+}
+
+void GuestRunner::schedule_quantum(Duration delay) {
   has_quantum_ = true;
-  const Duration length = host_.quality().quantum * 100 / (100 - Duration{throttle_percent_});
-  host_.later(length, [this, number = ++quantum_number_] {
+  host_.later(delay, [this, number = ++quantum_number_] {
     if (number == quantum_number_) quantum();
   });
 }
@@ -379,6 +391,7 @@ void GuestRunner::quantum() {
   has_quantum_ = false;
   if (!is_executing()) return notice_expired_lease();
   catch_up();
+  if (host_.volume().count_quantum() > TEMPQ(host_.quality().quanta_before_idle) && try_to_idle()) return;
   const FollowingPages* pages = following();
   if (!is_appending_ && (pages == nullptr || !pages->is_stalled())) {
     guest_->count();
@@ -387,13 +400,18 @@ void GuestRunner::quantum() {
   await_quantum();
 }
 
-void GuestRunner::append() {
-  is_appending_ = true;
+pb::VolumeRequest GuestRunner::append_request(std::uint64_t counter) const {
   pb::VolumeRequest asked = request();
   asked.mutable_epoch()->set_recovery(registered_epoch_->recovery);
   asked.mutable_epoch()->set_counter(registered_epoch_->counter);
-  asked.mutable_append()->set_counter(guest_->counter());
+  asked.mutable_append()->set_counter(counter);
   asked.mutable_append()->set_boot_id(order_.boot_id);
+  return asked;
+}
+
+void GuestRunner::append() {
+  is_appending_ = true;
+  pb::VolumeRequest asked = append_request(guest_->counter());
   ask(std::move(asked), [this, epoch = *registered_epoch_](const pb::VolumeReply& reply) {
     if (is_refused(reply) && registered_epoch_ && registered_epoch_ != epoch) {
       return append();  // it was under way while the guest registered anew
@@ -432,6 +450,44 @@ void GuestRunner::hold(TaskId job, std::function<void()> drained) {
     });
   }
   if (!is_appending_) std::exchange(drained_, {})();
+}
+
+// ---- Idle periods -------------------------------------------------------------------------------
+
+bool GuestRunner::try_to_idle() {
+  if (is_appending_ || host_.has_transfer(vm_)) return false;
+  pb::VolumeRequest first = append_request(guest_->counter() + 1);
+  const std::optional<Duration> latency = host_.volume().predict_append(host_.self(), first);
+  if (!latency) return false;
+  // A guest does not count in the quanta in which it waits for its disk.
+  const Duration quantum = host_.quality().quantum;
+  idle_ = IdlePeriod{host_.now(), (*latency / quantum + 1) * quantum};
+  host_.volume().begin_idle(
+      {host_.self(), std::move(first), [this] { return counter(); }, [this] { wake(); }});
+  host_.wake_guests_at_lease_end();
+  return true;
+}
+
+std::int64_t GuestRunner::idle_writes() const {
+  if (!idle_) return 0;
+  return (std::min(host_.now(), executes_until() - 1) - idle_->since) / idle_->interval + 1;
+}
+
+std::uint64_t GuestRunner::counter() const {
+  return guest_ == nullptr ? 0 : guest_->counter() + static_cast<std::uint64_t>(idle_writes());
+}
+
+void GuestRunner::wake() {
+  if (!idle_) return;
+  catch_up();
+  const std::int64_t writes = idle_writes();
+  const Time next = idle_->since + writes * idle_->interval;
+  host_.volume().end_idle(vm_);
+  guest_->set_counter(counter());
+  idle_.reset();
+  host_.observer().idle_guest_wrote({vm_, *registered_epoch_, guest_->counter(), host_.self(),
+                                     host_.process().incarnation, static_cast<std::uint64_t>(writes)});
+  schedule_quantum(std::max<Duration>(next - host_.now(), 0));
 }
 
 // ---- Saving -------------------------------------------------------------------------------------

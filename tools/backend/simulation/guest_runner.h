@@ -35,6 +35,10 @@ class GuestRunner {
   void settle();
   // Its pages are written up to this moment, or an earlier one.
   void catch_up(Time to = kNever);
+  // Ends the idle period, if any: its writes reach the journal, and the next quantum is an event.
+  void wake();
+  // Includes the writes of the current idle period. Returns 0 without a guest.
+  std::uint64_t counter() const;
 
   // A transfer takes so much of its time from the guest, until it sets 0 again.
   void throttle(std::uint32_t percent);
@@ -54,6 +58,11 @@ class GuestRunner {
 
  private:
   enum class Phase { kAbsent, kStarting, kPresent, kSaving, kSaved, kFailed, kImageLost };
+  // An idle guest has no events. It counts at `since`, and then once per interval.
+  struct IdlePeriod {
+    Time since = 0;
+    Duration interval = 0;
+  };
 
   Time executes_until() const { return std::max(executes_until_, host_.settled_until()); }
   void reach_want();
@@ -82,6 +91,10 @@ class GuestRunner {
   FollowingPages* following();
   void quantum();
   void await_quantum();
+  void schedule_quantum(Duration delay);
+  bool try_to_idle();
+  std::int64_t idle_writes() const;
+  pb::VolumeRequest append_request(std::uint64_t counter) const;
   void append();
   void append_answered(const pb::VolumeReply& reply);
   void drain_ended();
@@ -107,6 +120,7 @@ class GuestRunner {
   Time executed_to_ = 0;
   Time progressed_to_ = 0;  // This lags behind executed_to_ while the guest waits for a page.
   std::optional<GuestPause> pause_;
+  std::optional<IdlePeriod> idle_;
   bool has_quantum_ = false;  // one is under way
   std::uint64_t quantum_number_ = 0;
   std::uint32_t throttle_percent_ = 0;

@@ -38,7 +38,10 @@ void Host::order(const TransferOrder& order) {
   if (has_stopped_) return;
   ordered_.insert(order.vm);
   // The transfer finds it as if it had been settled each time, as it is when the run is recorded.
-  if (GuestRunner* guest = runner(order.vm)) guest->catch_up(settled_at_);
+  if (GuestRunner* guest = runner(order.vm)) {
+ guest->wake();
+ guest->catch_up(settled_at_);
+}
   if (order.role == TransferRole::kSource) {
     std::unique_ptr<Sender>& kept = senders_[order.vm];
     if (kept != nullptr && !kept->is(order.job, order.attempt)) {
@@ -73,6 +76,19 @@ void Host::settle() {
   ordered_.clear();
   settled_until_ = lease_until();
   settled_at_ = now();
+  if (lease_timer_at_) wake_guests_at_lease_end();  // The lease may have become shorter.
+}
+
+void Host::wake_guests_at_lease_end() {
+  const Time end = std::max(settled_until_, now());
+  if (lease_timer_at_ && *lease_timer_at_ <= end) return;
+  lease_timer_at_ = end;
+  later(end - now(), [this, end] {
+    if (lease_timer_at_ != end) return;
+    lease_timer_at_.reset();
+    if (now() < settled_until_) return wake_guests_at_lease_end();
+    for (const auto& [vm, runner] : runners_) runner->wake();
+  });
 }
 
 void Host::follow_orders() {
@@ -252,8 +268,7 @@ bool Host::has_guest(const std::string& vm) const {
 
 std::uint64_t Host::counter(const std::string& vm) const {
   const auto found = runners_.find(vm);
-  if (found == runners_.end() || found->second->guest() == nullptr) return 0;
-  return found->second->guest()->counter();
+  return found == runners_.end() ? 0 : found->second->counter();
 }
 
 bool Host::is_executing(const std::string& vm) const {

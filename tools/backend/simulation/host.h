@@ -10,6 +10,7 @@
 #include <functional>
 #include <map>
 #include <memory>
+#include <optional>
 #include <set>
 #include <string>
 #include <variant>
@@ -40,6 +41,8 @@ struct HostQuality {
   Duration quantum = 10 * kMillisecond;  // of a guest: one value of its counter
   std::uint64_t link_bytes_per_second = std::uint64_t{1} << 30;
   std::uint64_t prepare_bytes_per_second = std::uint64_t{1} << 30;
+  // No guest becomes idle before all guests together have simulated this many quanta (README.md).
+  std::uint64_t quanta_before_idle = 20'000;
 };
 
 // Breakpoints (cluster/fault/migration_fault.h) by the GUID of their VM. Each strikes once.
@@ -130,6 +133,9 @@ class Host : public std::enable_shared_from_this<Host> {
   // Returns true if the transfer has reached its breakpoint. The fault then strikes as the next
   // event, and the transfer must continue with later().
   bool hits_breakpoint(const TransferOrder& order, const fault::Breakpoint& here);
+  SharedVolume& volume() { return world_.volume; }
+  // Idle guests have no quantum in which to notice an expired lease, so they share one timer.
+  void wake_guests_at_lease_end();
   void ask_volume(pb::VolumeRequest&& request, SharedVolume::Answered&& answered);
   // The number of the connection on which data to the peer goes now.
   std::uint64_t connection_to(NodeId peer) const;
@@ -148,6 +154,9 @@ class Host : public std::enable_shared_from_this<Host> {
   GuestRunner* runner(const std::string& vm);
   Sender* sender(const std::string& vm, TaskId job, std::uint64_t attempt);
   Receiver* receiver(const std::string& vm, TaskId job, std::uint64_t attempt);
+  bool has_transfer(const std::string& vm) const {
+    return senders_.contains(vm) || receivers_.contains(vm);
+  }
   bool has_sender(const std::string& vm, TaskId job) const;
   // Whether the memory of a guest that a transfer has paused goes to who serves its pages.
   bool keeps_pages(const std::string& vm, TaskId held_by, std::uint64_t bytes);
@@ -165,6 +174,7 @@ class Host : public std::enable_shared_from_this<Host> {
   Time lease_until_ = 0;
   Time settled_until_ = 0;
   Time settled_at_ = 0;
+  std::optional<Time> lease_timer_at_;
   std::set<std::string> ordered_;  // VMs, since the guests were settled
   bool is_suspended_ = false;
   bool has_stopped_ = false;  // for good: the process ends

@@ -94,6 +94,7 @@ RuleId Network::add(NodeId from, NodeId to, const LinkRule& rule) {
     const bool is_hit = rule.does == Does::kCut && concerns(rule, traffic);
     if (is_hit && cuts(link(from, to), traffic)) reset(from, to, traffic);
   }
+  if (rule_added_) rule_added_(from, to);
   return id;
 }
 
@@ -172,6 +173,16 @@ std::uint64_t Network::rate(NodeId from, NodeId to, Traffic traffic) const {
     }
   }
   return slowest;
+}
+
+std::optional<Duration> Network::healthy_delay(NodeId from, NodeId to, Traffic traffic) const {
+  if (const Link* found = find(from, to)) {
+    for (const auto& [id, rule] : found->rules) {
+      if (concerns(rule, traffic)) return std::nullopt;
+    }
+  }
+  return (quality_.delay_min + std::max(quality_.delay_min, quality_.delay_max)) / 2 +
+         layout_.latency(from, to) + kRetransmission * quality_.loss_per_mille / 1000;
 }
 
 // ---- Chance -------------------------------------------------------------------------------------

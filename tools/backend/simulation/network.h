@@ -71,6 +71,7 @@ class Network {
  public:
   using Changed = std::function<void(NodeId from, NodeId to, bool open)>;
   using Damaged = std::function<void(NodeId from, NodeId to, bool is_accepted)>;
+  using RuleAdded = std::function<void(NodeId from, NodeId to)>;
 
   Network(EventQueue& queue, std::uint64_t seed) : queue_(queue), random_(seed) {}
 
@@ -85,6 +86,7 @@ class Network {
   void set_changed(Changed changed) { changed_ = std::move(changed); }
   // Told when a frame arrives with a flipped bit, and whether its receiver would have taken it.
   void set_damaged(Damaged damaged) { damaged_ = std::move(damaged); }
+  void set_rule_added(RuleAdded added) { rule_added_ = std::move(added); }
   RuleId add(NodeId from, NodeId to, const LinkRule& rule);
   void remove(RuleId rule);  // nothing happens if it is gone already
   // Connections of this direction break; the next ones stand.
@@ -105,6 +107,8 @@ class Network {
   }
   // Of the slowest rule; the largest number if there is none.
   std::uint64_t rate(NodeId from, NodeId to, Traffic traffic) const;
+  // Returns the mean delay of a message, or nothing if a rule applies to this traffic.
+  std::optional<Duration> healthy_delay(NodeId from, NodeId to, Traffic traffic) const;
 
   void send_datagram(NodeId from, NodeId to, Parcel&& parcel);
   void send_stream(NodeId from, NodeId to, Parcel&& parcel);
@@ -163,6 +167,7 @@ class Network {
   std::uint64_t corrupted_ = 0;
   Changed changed_;
   Damaged damaged_;
+  RuleAdded rule_added_;
 };
 
 }  // namespace failsim::sim

@@ -14,12 +14,22 @@ bool is_recorded(const pb::VolumeRequest& request) {
   return request.has_register_() || request.has_append();
 }
 
+void append_idle_period(Volume& volume, const SharedVolume::IdleWriter& writer) {
+  [[maybe_unused]] const pb::VolumeReply reply =
+      volume.handle_appends(writer.first_append, writer.counter());
+  assert(reply.code() == 0);
+}
+
 }  // namespace
 
 SharedVolume::SharedVolume(EventQueue& queue, Network& network, std::uint64_t seed,
                            Mistakes mistakes)
     : queue_(queue), network_(network), random_(seed), mistakes_(mistakes) {
   open();
+  network_.set_rule_added([this](NodeId from, NodeId to) {
+    if (from == kVolumeSite) wake_writers(to);
+    if (to == kVolumeSite) wake_writers(from);
+  });
 }
 
 void SharedVolume::open() {
@@ -30,19 +40,23 @@ void SharedVolume::open() {
   if (rules_.is_failing()) disk_.power_off_after(0);
 }
 
-VolumeMemory SharedVolume::content() {
+VolumeMemory SharedVolume::content() const {
   VolumeMemory copy = disk_;
   copy.crash(0);
+  const std::unique_ptr<Volume> volume = Volume::open(copy).take();
+  for (const auto& [vm, writer] : idle_writers_) append_idle_period(*volume, writer);
   return copy;
 }
 
 void SharedVolume::start_from(VolumeMemory content) {
+  wake_writers();
   volume_.reset();
   disk_ = std::move(content);
   open();
 }
 
 std::optional<Error> SharedVolume::apply(const std::vector<pb::VolumeRequest>& requests) {
+  wake_writers();
   for (const pb::VolumeReply& reply : volume_->handle_batch(requests)) {
     if (reply.code() != 0) return Error{static_cast<Code>(reply.code()), reply.message(), ""};
   }
@@ -50,6 +64,7 @@ std::optional<Error> SharedVolume::apply(const std::vector<pb::VolumeRequest>& r
 }
 
 StorageRules::Id SharedVolume::add(const StorageRule& rule) {
+  wake_writers();
   if (rule.does == fault::Effect::kFailWrites) disk_.power_off_after(0);
   return rules_.add(rule);
 }
@@ -79,6 +94,7 @@ void SharedVolume::restart() {
 
 bool SharedVolume::raise_recovery_epoch(std::uint64_t to) {
   if (rules_.is_stalled() || rules_.is_failing()) return false;
+  wake_writers();
   pb::VolumeRequest request;
   request.mutable_raise_recovery_epoch()->set_from(volume_->recovery_epoch());
   request.mutable_raise_recovery_epoch()->set_to(to);
@@ -109,6 +125,10 @@ void SharedVolume::arrive(Pending question) {
 void SharedVolume::perform(Pending question) {
   auto& [from, writer, request, answered, reply, starts] = *question;
   if (starts != starts_) return answer(question, nullptr);
+  if (request.epoch().recovery() > volume_->recovery_epoch()) wake_writers();
+  if (const auto idle = idle_writers_.find(request.vm()); idle != idle_writers_.end()) {
+    std::exchange(idle->second.wake, {})();
+  }
   const VolumeVm* before = volume_->vm(request.vm());
   const Epoch epoch = before == nullptr ? Epoch{} : before->epoch;
   const std::uint64_t counter = before == nullptr ? 0 : before->last_counter;
@@ -127,6 +147,39 @@ void SharedVolume::perform(Pending question) {
 void SharedVolume::answer(Pending question, const pb::VolumeReply* reply) {
   question->answered(question->request, reply);
   questions_.erase(question);
+}
+
+// ---- Idle guests --------------------------------------------------------------------------------
+
+std::optional<Duration> SharedVolume::predict_append(NodeId from, const pb::VolumeRequest& append) const {
+  if (rules_.is_stalled() || rules_.is_failing()) return std::nullopt;
+  const Epoch epoch{append.epoch().recovery(), append.epoch().counter()};
+  const VolumeVm* vm = volume_->vm(append.vm());
+  if (vm == nullptr || vm->epoch != epoch || epoch.recovery != volume_->recovery_epoch() ||
+      vm->last_counter + 1 != append.append().counter() || idle_writers_.contains(append.vm())) {
+    return std::nullopt;
+  }
+  const auto there = network_.healthy_delay(from, kVolumeSite, Traffic::kOther);
+  const auto back = network_.healthy_delay(kVolumeSite, from, Traffic::kOther);
+  if (!there || !back) return std::nullopt;
+  return *there + (kSyncMin + kSyncMax) / 2 + *back;
+}
+
+void SharedVolume::begin_idle(IdleWriter writer) {
+  std::string vm = writer.first_append.vm();
+  idle_writers_.emplace(std::move(vm), std::move(writer));
+}
+
+void SharedVolume::end_idle(const std::string& vm) {
+  append_idle_period(*volume_, idle_writers_.at(vm));
+  idle_writers_.erase(vm);
+}
+
+void SharedVolume::wake_writers(std::optional<NodeId> node) {
+  for (auto next = idle_writers_.begin(); next != idle_writers_.end();) {
+    IdleWriter& writer = (next++)->second;  // Waking erases the entry.
+    if (!node || writer.node == *node) std::exchange(writer.wake, {})();
+  }
 }
 
 }  // namespace failsim::sim

@@ -6,8 +6,10 @@
 #include <deque>
 #include <functional>
 #include <list>
+#include <map>
 #include <memory>
 #include <optional>
+#include <string>
 #include <vector>
 
 #include "cluster/base/error.h"
@@ -31,6 +33,14 @@ class SharedVolume {
   using Refused = std::function<void(Code)>;
   // The reply is null if the request or its answer was lost.
   using Answered = std::function<void(const pb::VolumeRequest&, const pb::VolumeReply*)>;
+  // A guest whose appends are certain to succeed, and are therefore not sent one by one.
+  struct IdleWriter {
+    NodeId node = kNoNode;
+    pb::VolumeRequest first_append;
+    std::function<std::uint64_t()> counter;
+    // This is called before anything that could affect an append, and must call end_idle().
+    std::function<void()> wake;
+  };
 
   SharedVolume(EventQueue& queue, Network& network, std::uint64_t seed, Mistakes mistakes);
 
@@ -46,9 +56,18 @@ class SharedVolume {
   // At once; false if it stalls or fails.
   bool raise_recovery_epoch(std::uint64_t to);
 
+  // Counts a quantum that a guest has simulated as an event, and returns the total of all guests.
+  std::uint64_t count_quantum() { return ++quanta_; }
+  // Returns the mean time until the reply, if the append is certain to succeed.
+  std::optional<Duration> predict_append(NodeId from, const pb::VolumeRequest& append) const;
+  void begin_idle(IdleWriter writer);
+  // Adds the appends of the idle period to the journal.
+  void end_idle(const std::string& vm);
+
+  // Its journals lack the appends of guests that are still idle, which content() includes.
   const Volume& volume() const { return *volume_; }
   // Returns a copy of the up-to-date files, without any fault of the disk.
-  VolumeMemory content();
+  VolumeMemory content() const;
   // Replaces the files with such a copy. Call it before the run.
   void start_from(VolumeMemory content);
   // Performs the requests at once, and returns the first refusal. Call it before the run.
@@ -70,6 +89,8 @@ class SharedVolume {
   void perform(Pending question);
   void answer(Pending question, const pb::VolumeReply* reply);
   void open();
+  // Wakes the idle guests of one node, or of all.
+  void wake_writers(std::optional<NodeId> node = std::nullopt);
   void when_not_stalled(std::function<void()> action);
 
   EventQueue& queue_;
@@ -85,6 +106,8 @@ class SharedVolume {
   std::deque<std::function<void()>> held_up_;  // by a stall
   Time busy_until_ = 0;                        // one request after another
   std::uint64_t starts_ = 0;
+  std::uint64_t quanta_ = 0;
+  std::map<std::string, IdleWriter> idle_writers_;
 };
 
 }  // namespace failsim::sim

@@ -164,6 +164,7 @@ class World {
   void cut_clients(NodeId node) { ++seats_.at(node).client_cuts; }
   void heal_clients(NodeId node) { --seats_.at(node).client_cuts; }
   history::Checker& checker() { return checker_; }
+  const history::Checker& checker() const { return checker_; }
   Trace& trace() { return trace_; }
   // Includes the nodes that follow_members() has seen.
   const ClusterNames& names() const { return names_; }

@@ -427,7 +427,7 @@ void check_memory(NodeId node, std::uint64_t used, std::uint64_t memory, Finding
 // ---- S11, S12 -----------------------------------------------------------------------------------
 
 void Journals::record(const std::string& vm, const Epoch& epoch, std::uint64_t counter, NodeId node,
-                      Incarnation writer, Findings& findings) {
+                      Incarnation writer, Findings& findings, std::uint64_t count) {
   findings.evaluated("S12");
   Journal& journal = journals_[vm];
   if (epoch < journal.epoch) {
@@ -443,9 +443,10 @@ void Journals::record(const std::string& vm, const Epoch& epoch, std::uint64_t c
   }
   if (counter == 0) return;
   findings.evaluated("S11");
-  if (counter != journal.counter + 1) {
+  const std::uint64_t first = counter - count + 1;
+  if (first != journal.counter + 1 || first > counter) {
     findings.add("S11", "the counter of VM " + vm + " goes from " +
-                            std::to_string(journal.counter) + " to " + std::to_string(counter));
+                            std::to_string(journal.counter) + " to " + std::to_string(first));
   }
   journal.counter = counter;
 }

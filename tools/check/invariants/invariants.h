@@ -260,9 +260,9 @@ class StateHashes {
 // a repetition; epochs never fall; an epoch is written by one process.
 class Journals {
  public:
-  // counter = 0: a registration.
+  // counter = 0: a registration. Otherwise it is the last of `count` consecutive counters.
   void record(const std::string& vm, const Epoch& epoch, std::uint64_t counter, NodeId node,
-              Incarnation writer, Findings& findings);
+              Incarnation writer, Findings& findings, std::uint64_t count = 1);
   // A guest is about to execute and believes that its journal ends here.
   void begins(const std::string& vm, NodeId node, std::uint64_t counter, Findings& findings);
   void deleted(const std::string& vm) { journals_.erase(vm); }

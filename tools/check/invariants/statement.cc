@@ -77,18 +77,32 @@ void Statements::judge_node(const Statement::Node& node, Time now, Findings& fin
         "it holds a lease", now, findings);
 }
 
-void Statements::judge_vm(const Statement::Vm& vm, Time now, Findings& findings) {
+bool Statements::judge_vm(const Statement::Vm& vm, Time now, Findings& findings) {
   const NodeId place = place_of(vm.name, now);
   const bool runs = vm.state == static_cast<std::uint32_t>(VmState::kRunning) && !vm.stands_still;
-  const std::string of_vm = "VM " + vm.name;
-  judge(of_vm + " runs", !runs || place != kNoNode, "it executes nowhere", now, findings);
-  judge(of_vm + " runs on " + node_name(vm.owner), !runs || place == kNoNode || place == vm.owner,
-        "it executes on " + node_name(place), now, findings);
   // A guest executes while it boots, and while it shuts down.
   const bool may_run = runs || vm.state == static_cast<std::uint32_t>(VmState::kTurningOn) ||
                        vm.state == static_cast<std::uint32_t>(VmState::kTurningOff);
-  judge(of_vm + " does not run", may_run || place == kNoNode, "it executes on " + node_name(place),
-        now, findings);
+  const bool is_missing = runs && place == kNoNode;
+  const bool is_elsewhere = runs && place != kNoNode && place != vm.owner;
+  const bool is_unexpected = !may_run && place != kNoNode;
+  const bool is_correct = !is_missing && !is_elsewhere && !is_unexpected;
+  if (is_correct && doubts_.empty()) {
+    findings.evaluated("S25");
+    return true;
+  }
+  const std::string of_vm = "VM " + vm.name;
+  const std::string actual = "it executes on " + node_name(place);
+  judge(of_vm + " runs", !is_missing, "it executes nowhere", now, findings);
+  judge(of_vm + " runs on " + node_name(vm.owner), !is_elsewhere, actual, now, findings);
+  judge(of_vm + " does not run", !is_unexpected, actual, now, findings);
+  return is_correct;
+}
+
+bool Statements::is_vm_list_confirmed(Time now) const {
+  return vms_confirmed_at_ && std::ranges::none_of(leased_until_, [&](const auto& lease) {
+           return *vms_confirmed_at_ < lease.second && lease.second <= now;
+         });
 }
 
 void Statements::told(const Statement& statement, Time now, Findings& findings) {
@@ -109,7 +123,10 @@ void Statements::told(const Statement& statement, Time now, Findings& findings) 
         statement.leader == kNoNode || is_running(statement.leader),
         node_name(statement.leader) + " does not run", now, findings);
   for (const Statement::Node& node : statement.nodes) judge_node(node, now, findings);
-  for (const Statement::Vm& vm : statement.vms) judge_vm(vm, now, findings);
+  if (!statement.vms.empty()) vms_confirmed_at_ = now;
+  for (const Statement::Vm& vm : statement.vms) {
+    if (!judge_vm(vm, now, findings)) vms_confirmed_at_.reset();
+  }
 }
 
 }  // namespace failsim::invariants

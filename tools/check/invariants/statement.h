@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <vector>
@@ -49,6 +50,10 @@ class Statements {
   }
   void stops(const std::string& vm, NodeId node);
   void told(const Statement& statement, Time now, Findings& findings);
+  void cluster_changed() { vms_confirmed_at_.reset(); }
+  // Returns true if the last list of VMs was correct, and since then the cluster has not changed
+  // and no lease has expired.
+  bool is_vm_list_confirmed(Time now) const;
 
  private:
   struct Doubt {
@@ -60,7 +65,8 @@ class Statements {
   void judge(const std::string& sentence, bool is_so, const std::string& text, Time now,
              Findings& findings);
   void judge_node(const Statement::Node& node, Time now, Findings& findings);
-  void judge_vm(const Statement::Vm& vm, Time now, Findings& findings);
+  // Returns true if everything that is stated about the VM is correct.
+  bool judge_vm(const Statement::Vm& vm, Time now, Findings& findings);
   bool is_running(NodeId node) const { return running_.contains(node); }
   // Where the VM executes; kNoNode if nowhere.
   NodeId place_of(const std::string& vm, Time now) const;
@@ -74,6 +80,7 @@ class Statements {
   std::map<std::string, std::map<NodeId, Until>> until_;  // by the VM: who may execute it, how long
   std::map<std::string, Doubt> doubts_;                   // by the sentence that is not so
   NodeId leader_ = kNoNode;                               // as it was told last
+  std::optional<Time> vms_confirmed_at_;
 };
 
 }  // namespace failsim::invariants

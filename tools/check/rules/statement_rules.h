@@ -1,6 +1,8 @@
 // Checks invariant S25: the status that the cluster reports to users is true.
 #pragma once
 
+#include <variant>
+
 #include "tools/check/invariants/statement.h"
 #include "tools/check/rules/standing.h"
 
@@ -9,6 +11,15 @@ namespace failsim::history {
 class StatementRules {
  public:
   explicit StatementRules(Standing& standing) : standing_(standing) {}
+
+  // Any fact may affect the list of VMs, except the three kinds that an idle cluster produces.
+  void before(const Fact& fact) {
+    if (!std::holds_alternative<LeaseLasts>(fact) && !std::holds_alternative<Told>(fact) &&
+        !std::holds_alternative<Expectation>(fact)) {
+      statements_.cluster_changed();
+    }
+  }
+  bool is_vm_list_confirmed(Time now) const { return statements_.is_vm_list_confirmed(now); }
 
   void take(const ClusterFormed& fact) { statements_.formed(fact.nodes); }
   void take(const Votes& fact) { statements_.votes(fact.leader, fact.voters); }
