@@ -33,11 +33,6 @@ bool is_scripted_migration_failure(const Order& order) {
          static_cast<std::uint64_t>(order.value("error")) == kLiveMigrationFailed;
 }
 
-bool is_simulated(const Order& order) {
-  return order.kind->in_virtual.is_performed ||
-         (is_scripted_migration_failure(order) && order.value("delay") == 0);
-}
-
 std::string injected_failure_message(std::string_view word) {
   return "An injected fault failed the live migration" +
          (word == kFailWord ? "" : " with " + std::string(word)) + ".";
@@ -70,6 +65,12 @@ std::optional<PointId> find_operation_point(std::string_view name) {
   if (!name.starts_with(kOperationPoint)) return std::nullopt;
   const auto number = parse_count(name.substr(kOperationPoint.size()), 0, kMostOperations - 1);
   return number ? std::optional(point_of_operation(number.value())) : std::nullopt;
+}
+
+PointId point_of(const Order& failpoint) {
+  const std::string& name = failpoint.on.from.names.front();
+  const std::optional<PointId> named = find_point(name);
+  return named ? *named : find_operation_point(name).value();
 }
 
 Order failpoint_of(const Order& answer, std::size_t operation) {

@@ -5,7 +5,7 @@
 // file knows them only by index.
 //
 // The error 21502 of the operation `migrate` means that a live migration began and failed. That
-// fault is therefore a failpoint of the migration itself, and works in the simulation, too.
+// fault is therefore a failpoint of the migration itself.
 #pragma once
 
 #include <cstddef>
@@ -32,8 +32,6 @@ inline constexpr std::string_view kFailPoint = "prepared";
 bool is_answer(const Kind& kind);
 // Returns true for `answer migrate error=21502`.
 bool is_scripted_migration_failure(const Order& order);
-// Returns true if the simulation can perform the fault.
-bool is_simulated(const Order& order);
 // Returns the report that replaces the target's READY when a failpoint returns `word`.
 TransferReport failed_report(TransferReport ready, std::string_view word);
 // Returns the error message of such a report.
@@ -44,6 +42,8 @@ std::optional<Error> answer_refused(const Order& order);
 PointId point_of_operation(std::size_t operation);
 // Looks up a point by the name that failpoint_of() gives it.
 std::optional<PointId> find_operation_point(std::string_view name);
+// Returns the point of a valid failpoint, which may be that of an operation.
+PointId point_of(const Order& failpoint);
 
 // Returns the failpoint that implements the fault. Its duration field carries the response delay.
 // A scripted migration failure ignores `operation`.

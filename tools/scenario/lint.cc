@@ -1,3 +1,4 @@
+#include "node/api/answer_faults.h"
 #include "tools/scenario/cluster_import.h"
 #include "tools/scenario/lint.h"
 
@@ -500,11 +501,8 @@ void Linter::check_fault_can_run(const fault::Order& order, const Position& posi
   if (const auto error = fault::network_refused(order, layout())) {
     add(position, error->message, error->next);
   }
-  if (!fault::is_simulated(order)) {
-    add(position,
-        "The simulation does not support " + std::string(kind.name) + ": " +
-            std::string(kind.in_virtual.reason) + ".",
-        "Choose another fault.");
+  if (const auto armed = node::as_failpoint(order); !armed) {
+    add(position, armed.error().message, armed.error().next);
   }
   if (!kind.in_processes.is_performed && !scenario_.virtual_only) {
     add(position,

@@ -19,10 +19,8 @@ TEST(ScriptedAnswer, IsAFailpointThatSparesFirstAndHitsThen) {
 TEST(ScriptedAnswer, FailsARealMigrationOnlyWith21502) {
   const Order failure = parse_order("answer migrate error=21502 skip=2").value();
   EXPECT_EQ(failpoint_of(failure, 5).on.from.names.front(), "prepared");
-  EXPECT_TRUE(is_simulated(failure));
-  for (const char* line : {"answer migrate error=5", "answer createVm error=21502",
-                           "answer migrate error=21502 delay=1s"}) {
-    EXPECT_FALSE(is_simulated(parse_order(line).value())) << line;
+  for (const char* line : {"answer migrate error=5", "answer createVm error=21502"}) {
+    EXPECT_EQ(point_of(failpoint_of(parse_order(line).value(), 5)), point_of_operation(5)) << line;
   }
 }
 

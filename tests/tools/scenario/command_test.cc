@@ -212,10 +212,10 @@ TEST_F(ScenarioCommand, WantsASentence) {
 TEST_F(ScenarioCommand, SaysWhatProcessesCannotPlay) {
   write("one/README.md", "It shows something.\n");
   write("one/scenario.yaml",
-        std::string("virtual-only: true\n") + kHead + "  - fault: api-cut node-1\n");
+        std::string("virtual-only: true\n") + kHead + "  - fault: clock-jump node-1 by=1s\n");
   const Outcome outcome = run({"run", "--on", "processes"}, "one");
   EXPECT_EQ(outcome.exit, 0) << outcome.err;
-  EXPECT_NE(outcome.out.find("skipped  one: the fault api-cut is not supported on real processes"),
+  EXPECT_NE(outcome.out.find("skipped  one: the fault clock-jump is not supported on real processes"),
             std::string::npos)
       << outcome.out;
 }

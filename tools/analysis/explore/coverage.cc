@@ -88,8 +88,9 @@ bool is_to_be_passed(std::string_view point) {
 }
 
 // No seed draws what may break a rule by design: a page that the sender forgets, a disk that lies.
+// A scripted answer tests clients, and not the cluster.
 bool is_drawn(const failsim::fault::Kind& kind) {
-  return kind.in_virtual.is_performed && kind.name != "forget-page" && kind.name != "disk-lie";
+  return kind.name != "answer" && kind.name != "forget-page" && kind.name != "disk-lie";
 }
 
 }  // namespace

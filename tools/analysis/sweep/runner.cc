@@ -154,7 +154,7 @@ Run Runner::execute(const Case& faults, const Run* baseline) {
   for (const std::string& text : options_.always) {
     Invariant& added =
         invariants.emplace_back(client_, text, condition_of("not (" + text + ")"), first_event);
-    added.violation.run(ConditionWait::Clock::now());  // It returns when the cluster has answered.
+    added.violation.run(0);  // It returns when the cluster has answered.
   }
   std::vector<Problem> violated;
   const auto check_invariants = [&] {
@@ -220,7 +220,7 @@ void Runner::run_user_checks(Run& run, std::uint64_t first_event) {
                             first_event);
     std::string reason;
     try {
-      if (condition.run(ConditionWait::Clock::now())) continue;
+      if (condition.run(0)) continue;
       reason = condition.values_text();
     } catch (const Failure& failure) {
       if (failure.exit != kExitNotFound) throw;

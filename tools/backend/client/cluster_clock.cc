@@ -15,8 +15,10 @@ void ClusterClock::sleep(Nanoseconds duration, const std::function<void(Nanoseco
 }
 
 void ClusterClock::wait_for_change(Nanoseconds pause, TimePoint deadline) {
-  const Nanoseconds most = is_virtual_ ? std::chrono::seconds(1) : pause;
-  pass(std::clamp(deadline - now(), Nanoseconds(0), most), true);
+  if (is_virtual_)
+    pause = std::max<Nanoseconds>(std::chrono::milliseconds(250), unchanged_for_ / 4);
+  const Nanoseconds most = std::clamp(deadline - now(), Nanoseconds(0), pause);
+  pass(most, true);
 }
 
 ClusterClock::Nanoseconds ClusterClock::pass(Nanoseconds most, bool ends_at_change) {
@@ -30,6 +32,7 @@ ClusterClock::Nanoseconds ClusterClock::pass(Nanoseconds most, bool ends_at_chan
       {{"command", "time-run"}, {"ns", most.count()}, {"ends_at_change", ends_at_change}});
   const Nanoseconds passed(answer.at("ns").to_number<std::int64_t>());
   skipped_ += passed - (now() - began);
+  unchanged_for_ = answer.at("has_changed").as_bool() ? Nanoseconds(0) : unchanged_for_ + passed;
   return passed;
 }
 

@@ -22,12 +22,14 @@ class ClusterClock {
       : directory_(std::move(directory)), is_virtual_(is_virtual) {}
 
   TimePoint now() const { return std::chrono::steady_clock::now() + skipped_; }
+  Nanoseconds skipped() const { return skipped_; }
 
   // `progress` gets the time that has passed, several times in each real second.
   void sleep(Nanoseconds duration, const std::function<void(Nanoseconds)>& progress = nullptr);
 
   // Waits between two reads of a polling loop, but not beyond the deadline. With real processes, it
-  // sleeps for `pause`. A virtual cluster skips to its next change, or by a second without one.
+  // sleeps for `pause`. A virtual cluster skips to its next change, in steps that grow while there
+  // is none.
   void wait_for_change(Nanoseconds pause, TimePoint deadline = TimePoint::max());
 
   // A long poll has lasted until this time, which a virtual cluster may have skipped to.
@@ -40,6 +42,7 @@ class ClusterClock {
   ClusterDirectory directory_;
   bool is_virtual_;
   Nanoseconds skipped_{0};
+  Nanoseconds unchanged_for_{0};
 };
 
 }  // namespace failsim::cli

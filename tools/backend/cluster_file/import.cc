@@ -115,7 +115,7 @@ void wait_for_guests(cli::Client& client, const ClusterState& state, const pb::N
     require_no_failover(client, state.cluster().last_event());
     return false;
   };
-  if (cli::poll_until_true(kBootLimit, are_built)) return;
+  if (cli::poll_until_true(client, kBootLimit, are_built)) return;
   cli::fail(Code::kTimeout, "The VMs of " + node.name() + " did not start in time.", "");
 }
 

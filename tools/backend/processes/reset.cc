@@ -20,7 +20,7 @@ class Resetting {
 
   ResetDone run() {
     done_.faults = heal();
-    if (!poll_until_true(client_.limit(), [this] { return try_to_finish(); })) {
+    if (!poll_until_true(client_, client_.limit(), [this] { return try_to_finish(); })) {
       fail(Code::kTimeout,
            "The cluster has not finished resetting after " +
                show_duration_ms(static_cast<std::uint64_t>(client_.limit().count())) + ": " +

@@ -261,11 +261,8 @@ Result<FaultActions::Undo> FaultActions::arm(const Order& asked, Failpoints::Id 
   const Result<Order> armed = node::as_failpoint(asked);
   if (!armed) return armed.error();
   const Order& order = armed.value();
-  std::optional<fault::PointId> point = fault::find_point(order.on.from.names.front());
-  if (!point) point = fault::find_operation_point(order.on.from.names.front());
-  assert(point.has_value());
   world_.failpoints().arm(
-      id, *point, order,
+      id, fault::point_of(order), order,
       [this, lease = order.lease](const fault::Term& term, fault::PointId passed, NodeId node,
                                   const std::string& vm, Passing& passing) {
         perform_term(term, passed, node, vm, lease, passing);

@@ -60,7 +60,8 @@ class VirtualBackend final : public Backend, private sim::ProcessListener {
   NodeId member_in(const json::object& command) const;
   bool signal(const json::object& command);
   void dump(NodeId member, const fs::path& file);
-  Duration run_time(const json::object& command);
+  json::object run_time(const json::object& command);
+  json::array executing_guests() const;
 
   BackendHost& host_;
   const ClusterDirectory& directory_;
@@ -210,7 +211,8 @@ void VirtualBackend::stop() {
 
 void VirtualBackend::stepped(const Member& member, const Effects& effects) {
   for (const Fact& fact : effects.trace) files_.log(member, fact.kind + ": " + fact.text);
-  if (effects.durable.applied || !effects.new_events.empty()) clock_.notify();
+  if (effects.durable.applied || !effects.new_events.empty() || !effects.trace.empty())
+    clock_.notify();
 }
 
 void VirtualBackend::ending(const sim::Process& process) {
@@ -268,7 +270,8 @@ std::optional<json::object> VirtualBackend::own_command(const std::string& name,
   if (host_.is_stopping())
     fail(Code::kConnectionRefused, "The cluster is being reset or taken down.", "");
   if (name == "signal") return json::object{{"sent", signal(command)}};
-  if (name == "time-run") return json::object{{"ns", run_time(command)}};
+  if (name == "time-run") return run_time(command);
+  if (name == "guests") return json::object{{"executing", executing_guests()}};
   if (name == "dump") {
     dump(member_in(command), std::string(command.at("file").as_string()));
     return json::object();
@@ -291,13 +294,28 @@ std::optional<json::object> VirtualBackend::own_command(const std::string& name,
 
 // A change reaches the nodes one after another, and often leads to more. The client reads them all
 // at once.
-Duration VirtualBackend::run_time(const json::object& command) {
+json::object VirtualBackend::run_time(const json::object& command) {
   constexpr Duration kAfterChange = 20 * kMillisecond;
   const auto most = command.at("ns").to_number<Duration>();
   const bool ends_at_change = command.at("ends_at_change").as_bool();
-  const Duration passed = clock_.skip(most, [ends_at_change] { return ends_at_change; });
-  if (!ends_at_change) return passed;
-  return passed + clock_.skip(std::min(most - passed, kAfterChange), [] { return false; });
+  bool has_changed = false;
+  Duration passed = clock_.skip(most, [&] {
+    has_changed = true;
+    return ends_at_change;
+  });
+  if (ends_at_change)
+    passed += clock_.skip(std::min(most - passed, kAfterChange), [] { return false; });
+  return {{"ns", passed}, {"has_changed", has_changed}};
+}
+
+json::array VirtualBackend::executing_guests() const {
+  json::array guests;
+  for (const auto& [name, vm] : newest_state(world_).vms()) {
+    const sim::Process* const owner = world_.process(vm->owner());
+    if (owner != nullptr && owner->host().is_executing(guest_name_of(*vm)))
+      guests.emplace_back(guest_name_of(*vm));
+  }
+  return guests;
 }
 
 NodeId VirtualBackend::member_in(const json::object& command) const {

@@ -6,7 +6,8 @@
 //   signal        {"node","instance","signal"} -> {"sent"}: what a signal does to a real node
 //   dump          {"node","file"}: writes the node's database, as `failsim-node dump` does
 //   time          {"is_paused"?} -> {"time","advanced_ms","is_paused"}
-//   time-run      {"ns","ends_at_change"} -> {"ns"}: skips some of that time, in a short real time
+//   time-run      {"ns","ends_at_change"} -> {"ns","has_changed"}: skips for a short real time
+//   guests        -> {"executing"}: what the growth of the journals shows on real processes
 //   fault         without "id", it resolves the fault -> {"id","order","weakened"}
 //   fault-aim     {"vm_id","line","phase","percent"}: injects a fault at a migration's breakpoint
 //   fault-struck  {"vm_id"} -> the answer of `fault`, or {} while the breakpoint is ahead

@@ -13,8 +13,6 @@
 namespace failsim::cli {
 namespace {
 
-using WaitClock = ConditionWait::Clock;
-
 scenario::Condition typed_condition(Context& context, const std::string& text) {
   auto parsed = scenario::parse_condition(text, nullptr, scenario::Version::k2, context.names());
   // Without a cluster, its node names are unknown. The missing cluster is the cause to report.
@@ -24,7 +22,6 @@ scenario::Condition typed_condition(Context& context, const std::string& text) {
 }
 
 int wait_for_condition(Context& context, const Arguments& arguments) {
-  const WaitClock::time_point began = WaitClock::now();
   const Duration timeout = arguments.duration("--timeout");
   std::optional<std::uint64_t> since;
   if (arguments.given("--since")) since = arguments.count("--since", 0, UINT64_MAX);
@@ -34,16 +31,15 @@ int wait_for_condition(Context& context, const Arguments& arguments) {
   if (!context.client().directory().supervised())
     context.client().get("/v1/status");  // It reports that nothing runs.
   ConditionWait waiting(context.directory(), context.description(), condition, since);
-  const bool is_met = waiting.run(began + std::chrono::nanoseconds(timeout));
-  const auto waited_ms = static_cast<std::uint64_t>(
-      std::chrono::duration_cast<std::chrono::milliseconds>(WaitClock::now() - began).count());
-  if (!is_met) {
+  const std::optional<Duration> waited = waiting.run(timeout);
+  if (!waited) {
     fail(Code::kTimeout,
          "The condition was not met within " +
              show_duration_ms(static_cast<std::uint64_t>(timeout / kMillisecond)) + ": " +
              waiting.values_text() + ".",
          "See: failsim status");
   }
+  const auto waited_ms = static_cast<std::uint64_t>(*waited / kMillisecond);
   if (context.json()) {
     context.output().data(
         json::object{{"condition", to_text(condition)}, {"waited_ms", waited_ms}});

@@ -129,14 +129,15 @@ bool ConditionWait::has_seen(std::uint64_t event) {
   return cluster_.last_event() >= event;
 }
 
-bool ConditionWait::run(Clock::time_point deadline) {
-  const Clock::time_point first_answer_by = Clock::now() + kWaitRequestLimit;
+std::optional<Duration> ConditionWait::run(Duration timeout) {
   while (true) {
     const std::optional<bool> is_met = look();
-    if (is_met.value_or(false)) return true;
-    const Clock::time_point now = Clock::now();
-    if (now >= deadline && (is_met.has_value() || now >= first_answer_by)) return false;
-    cluster_.poller().wait(kBetweenConditionLooks.count() * kMillisecond);
+    const Duration waited = cluster_.poller().now() - began_;
+    if (is_met.value_or(false)) return waited;
+    const Duration limit =
+        is_met ? timeout : std::max(timeout, kWaitRequestLimit.count() * kMillisecond);
+    if (waited >= limit) return std::nullopt;
+    cluster_.poller().wait(limit - waited);
   }
 }
 

@@ -20,17 +20,15 @@ scenario::Condition observable_condition(Result<scenario::Condition> parsed);
 // names an object that does not exist.
 class ConditionWait {
  public:
-  using Clock = std::chrono::steady_clock;
-
   // event() counts the events after `since`, or by default those from now on.
   ConditionWait(const ClusterDirectory& directory, const ClusterDescription& description,
                 scenario::Condition condition, std::optional<std::uint64_t> since);
 
   // Returns true if the condition has been met since the last call, or nothing if that is unknown.
   std::optional<bool> look();
-  // Returns false if the time is over first. It gives the cluster time to answer at least once.
-  // No other method sleeps or has a deadline.
-  bool run(Clock::time_point deadline);
+  // Returns how long it has waited, or nothing if the time is over first. It gives the cluster time
+  // to answer at least once. No other method sleeps or has a deadline.
+  std::optional<Duration> run(Duration timeout);
 
   // Returns true if the next look() takes this event into account.
   bool has_seen(std::uint64_t event);

@@ -5,6 +5,7 @@
 
 #include "cluster/vm/vm_state.h"
 #include "storage/observations.h"
+#include "tools/backend/client/control.h"
 #include "tools/backend/client/nodes.h"
 
 namespace failsim::cli {
@@ -47,7 +48,12 @@ Poller::Poller(ClusterDirectory directory, ClusterDescription description,
     : directory_(std::move(directory)),
       description_(std::move(description)),
       interval_(interval),
-      reader_(directory_, description_) {
+      reader_(directory_, description_),
+      clock_(directory_, description_.is_virtual) {
+  if (description_.is_virtual) {
+    poll_simulation();
+    return;
+  }
   for (NodeId node = 1; node <= description_.nodes; ++node) {
     start([this, node, client = Client(directory_, description_, kStatusLimit)]() mutable {
       poll_node(client, node);
@@ -82,7 +88,7 @@ Sample Poller::sample() const {
   const std::lock_guard lock(mutex_);
   if (error_) std::rethrow_exception(error_);
   Sample sample = sample_;
-  sample.taken_at = observation_clock();
+  sample.taken_at = now();
   sample.is_state_current = sample.state && sample.taken_at - state_read_at_ < kStateIsCurrentFor;
   sample.as_of = status_asked_at_.size() < description_.nodes ? 0 : state_asked_at_;
   for (const auto& [node, asked_at] : status_asked_at_)
@@ -91,13 +97,31 @@ Sample Poller::sample() const {
 }
 
 void Poller::wait(Duration at_most) {
+  if (description_.is_virtual) {
+    clock_.wait_for_change({}, clock_.now() + std::chrono::nanoseconds(at_most));
+    return poll_simulation();
+  }
   std::unique_lock lock(mutex_);
-  state_polled_.wait_for(lock, std::chrono::nanoseconds(at_most),
-                         [this, before = state_asked_at_] { return state_asked_at_ != before; });
+  state_polled_.wait_for(
+      lock, std::min<std::chrono::nanoseconds>(std::chrono::nanoseconds(at_most), interval_),
+      [this, before = state_asked_at_] { return state_asked_at_ != before; });
+}
+
+Time Poller::now() const {
+  return observation_clock() + clock_.skipped().count();
+}
+
+void Poller::poll_simulation() {
+  Client client(directory_, description_, kStatusLimit);
+  for (NodeId node = 1; node <= description_.nodes; ++node) poll_node(client, node);
+  poll_state();
+  const json::object guests = command_supervisor(directory_, {{"command", "guests"}});
+  for (const json::value& guest : guests.at("executing").as_array())
+    sample_.last_executed_at[std::string(guest.as_string())] = now();
 }
 
 void Poller::poll_node(Client& client, NodeId node) {
-  const Time asked_at = observation_clock();
+  const Time asked_at = now();
   const Sample::Node seen = status_from(client, node);
   const std::lock_guard lock(mutex_);
   sample_.nodes[node] = seen;
@@ -116,9 +140,10 @@ NodeId Poller::node_to_read() const {
 }
 
 void Poller::poll_state() {
-  const Time asked_at = observation_clock();
+  const Time asked_at = now();
   std::unique_lock lock(mutex_);
-  status_polled_.wait_for(lock, interval_, [this] { return node_to_read() != kNoNode; });
+  status_polled_.wait_for(lock, interval_,
+                          [this] { return description_.is_virtual || node_to_read() != kNoNode; });
   const NodeId node = node_to_read();
   lock.unlock();
   const bool is_read = node != kNoNode && reader_.read_from(node);
@@ -128,15 +153,14 @@ void Poller::poll_state() {
   sample_.members = std::move(members);
   if (is_read) take_state();
   // One failure proves nothing. If the reads keep failing, the last state is all there is to know.
-  if (is_read || observation_clock() - state_read_at_ > kStateIsCurrentFor)
-    state_asked_at_ = asked_at;
+  if (is_read || now() - state_read_at_ > kStateIsCurrentFor) state_asked_at_ = asked_at;
   state_polled_.notify_all();
 }
 
 void Poller::take_state() {
   const auto before = std::exchange(sample_.state, reader_.state());
   sample_.live = reader_.live();
-  state_read_at_ = observation_clock();
+  state_read_at_ = now();
   const auto is_running = [](const pb::Vm* vm) {
     return vm != nullptr && vm_state_of(vm->state()) == VmState::kRunning;
   };
@@ -160,7 +184,7 @@ void Poller::poll_journals() {
     const std::string guest = entry.path().stem().string();
     if (error || std::exchange(journal_bytes_[guest], bytes) == bytes) continue;
     const std::lock_guard lock(mutex_);
-    sample_.last_executed_at[guest] = observation_clock();
+    sample_.last_executed_at[guest] = now();
   }
 }
 

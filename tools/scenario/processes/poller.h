@@ -1,6 +1,8 @@
 // Polls a running cluster from threads of its own: each node for its status, one node for the
 // replicated state, and the shared volume for the growth of the guests' journals. Times are those
 // of observation_clock().
+//
+// A virtual cluster is polled by wait() instead, which first lets it skip to its next change.
 #pragma once
 
 #include <condition_variable>
@@ -28,12 +30,15 @@ class Poller {
   Sample sample() const;
   // Returns when the state has been polled again, or after this time.
   void wait(Duration at_most);
+  // Includes the time that wait() has skipped.
+  Time now() const;
 
  private:
   void start(std::function<void()> poll);
   void poll_node(Client& client, NodeId node);
   void poll_state();
   void poll_journals();
+  void poll_simulation();
   // These two need the mutex.
   NodeId node_to_read() const;
   void take_state();
@@ -46,6 +51,7 @@ class Poller {
   NodeId failed_node_ = kNoNode;
   std::map<std::string, std::uintmax_t> journal_bytes_;
 
+  ClusterClock clock_;
   mutable std::mutex mutex_;
   std::condition_variable_any status_polled_;
   std::condition_variable_any state_polled_;

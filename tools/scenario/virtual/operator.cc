@@ -5,6 +5,8 @@
 #include <utility>
 #include <vector>
 
+#include "cluster/request/form.h"
+#include "node/api/answer_faults.h"
 #include "tools/backend/simulation/writer.h"
 #include "tools/check/answer.h"
 
@@ -42,6 +44,16 @@ void answer(const Operator::Done& done, Code code, const std::string& message) {
 }
 
 void Operator::ask(pb::Request request, Done done) {
+  const request::Form* const form = request::form_of(request);
+  const node::ScriptedAnswer scripted = node::take_scripted_answer(
+      form == nullptr ? nullptr : node::find_route(form->asked.method(), form->asked.path()),
+      world_.failpoints(), false);
+  if (scripted.delay > 0) {
+    done = [this, delay = scripted.delay, late = std::move(done)](const pb::Reply& reply) {
+      world_.queue().after(delay, std::bind_front(late, reply));
+    };
+  }
+  if (scripted.error) return answer(done, scripted.error->code, scripted.error->message);
   auto question = std::make_shared<Question>();
   question->request = std::move(request);
   question->request.set_client("operator-" + std::to_string(++asked_));

@@ -5,6 +5,7 @@
 
 #include "cluster/fault/answer.h"
 #include "cluster/fault/failpoint.h"
+#include "node/api/answer_faults.h"
 
 namespace failsim::scenario {
 namespace {
@@ -24,9 +25,7 @@ std::function<std::uint64_t()> VirtualFaults::strike_counter(const fault::Order&
                                                               Id id) const {
   const fault::Effect effect = order.kind->effect;
   if (effect == fault::Effect::kArm) {
-    const fault::PointId point = *fault::find_point(
-        fault::is_answer(*order.kind) ? fault::kFailPoint
-                                      : std::string_view(order.on.from.names.front()));
+    const fault::PointId point = fault::point_of(node::as_failpoint(order).value());
     return [this, point] { return world_.failpoints().hits(point); };
   }
   if (effect != fault::Effect::kFailStep && effect != fault::Effect::kForgetPage) return nullptr;

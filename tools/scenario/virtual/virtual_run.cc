@@ -92,6 +92,7 @@ class VirtualBackend final : public Backend {
   std::unique_ptr<BackgroundWriter> start_writer(const ObjectName& object, std::uint64_t seed) override {
     return std::make_unique<VirtualWriter>(world_, object, seed);
   }
+  bool needs_vm_list() const override { return !world_.checker().is_vm_list_confirmed(); }
   void record_status(invariants::Statement status) override { world_.checker().told(std::move(status)); }
   bool is_aborted() const override { return stops_at_violation_ && !world_.checker().violations().empty(); }
   std::unique_ptr<ConditionWatch> watch(const Condition& condition, Look look, std::optional<std::uint64_t> /*since*/) override {

@@ -74,9 +74,8 @@ TEST(Draw, EveryKindOfFaultAndClusterIsDrawnSometimes) {
   EXPECT_EQ(sizes, (std::set<std::uint32_t>{1, 2, 3, 4, 5, 6, 7}));
   EXPECT_GT(damaged, 50);
   for (const fault::Kind& kind : fault::kinds()) {
-    if (!kind.in_virtual.is_performed) continue;
     // A lost page is a violation by design, and so may be what disks forget that lie.
-    if (kind.name == "forget-page" || kind.name == "disk-lie") {
+    if (kind.name == "forget-page" || kind.name == "disk-lie" || kind.name == "answer") {
       EXPECT_EQ(kinds.count(std::string(kind.name)), 0u);
     } else {
       EXPECT_GT(kinds[std::string(kind.name)], 0) << kind.name;
