@@ -79,6 +79,7 @@ World::World(const WorldConfig& config)
       random_(stream(config.seed, kWorld)) {
   history::ClusterFormed formed;
   for (const pb::Bootstrap::Node& node : bootstrap_.nodes()) {
+    if (node.is_vacant()) continue;
     formed.nodes.push_back(node.id());
     formed.memory.push_back(node.memory_bytes());
   }

@@ -13,11 +13,13 @@ namespace {
 constexpr std::uint32_t kResets = 9;
 constexpr int kVms = 20;
 
-// A cluster of three nodes, which may run another release.
+// A cluster, which may run another release.
 class ResetCluster {
  public:
-  explicit ResetCluster(std::string program) : program_(std::move(program)) {
-    run({"up", "--detach"});
+  explicit ResetCluster(std::string program, std::vector<std::string> options = {})
+      : program_(std::move(program)) {
+    options.insert(options.begin(), {"up", "--detach"});
+    run(options);
   }
   ~ResetCluster() { remove(); }
   ResetCluster(const ResetCluster&) = delete;
@@ -31,9 +33,9 @@ class ResetCluster {
     return result.seconds * 1e3;
   }
 
-  void create_vms() const {
+  void create_vms(int count = kVms) const {
     std::vector<std::string> words = {"vm", "create", "--modelled", "--memory", "16MiB", "--start"};
-    for (int vm = 1; vm <= kVms; ++vm) words.push_back("vm" + std::to_string(vm));
+    for (int vm = 1; vm <= count; ++vm) words.push_back("vm" + std::to_string(vm));
     run(words);
   }
 
@@ -69,6 +71,24 @@ void measure_resets(const Options& options, Report& report) {
                 "a reset to a snapshot takes at most twice a plain reset");
 }
 
+void measure_virtual_resets(const Options& options, Report& report) {
+  const auto times_on = [&options](const std::string& backend) {
+    const ResetCluster cluster(beside("failsim"),
+                               {"--on", backend, "--nodes", "8", "--profile", "2022"});
+    cluster.create_vms(200);
+    cluster.run({"snapshot", "save", "start"});
+    std::vector<double> times(options.count.value_or(kResets));
+    for (double& time : times) time = cluster.run({"reset", "--to", "start"});
+    return times;
+  };
+  const std::vector<double> real = times_on("processes");
+  const std::vector<double> simulated = times_on("virtual");
+  report.add("8 nodes, 200 VMs", "virtual_reset_to_snapshot", simulated, "ms",
+             peer_of("real processes", real));
+  report.expect(median(simulated) <= median(real) / 4,
+                "a virtual cluster is reset in at most a quarter of the time of real processes");
+}
+
 void measure_overhead(Report& report) {
   const cli::fs::path place = new_directory();
   const Undo undo([&place] { discard(place); });
@@ -97,6 +117,7 @@ void measure_overhead(Report& report) {
 
 void bench_sweep(const Options& options, Report& report) {
   measure_resets(options, report);
+  measure_virtual_resets(options, report);
   measure_overhead(report);
 }
 
