@@ -16,7 +16,6 @@ constexpr Duration kBootTime = 2 * kMillisecond;
 constexpr std::uint64_t kStatePieceBytes = 256 * 1024;
 constexpr const char* kImageIsGone = "its image is not there any more";
 
-std::uint64_t TEMPQ(std::uint64_t q) { static const char* e = getenv("Q"); static const std::uint64_t n = e ? strtoull(e, nullptr, 10) : 0; return e && q == 20000 ? n : q; }
 bool is_refused(const pb::VolumeReply& reply) {
   return reply.code() == static_cast<std::uint32_t>(Code::kAccessDenied);
 }
@@ -391,7 +390,7 @@ void GuestRunner::quantum() {
   has_quantum_ = false;
   if (!is_executing()) return notice_expired_lease();
   catch_up();
-  if (host_.volume().count_quantum() > TEMPQ(host_.quality().quanta_before_idle) && try_to_idle()) return;
+  if (host_.volume().count_quantum() > host_.quality().quanta_before_idle && try_to_idle()) return;
   const FollowingPages* pages = following();
   if (!is_appending_ && (pages == nullptr || !pages->is_stalled())) {
     guest_->count();

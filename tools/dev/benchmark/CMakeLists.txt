@@ -30,6 +30,7 @@ add_library(benchmarks STATIC EXCLUDE_FROM_ALL
   failover.cc
   guest_watch.cc
   http_load.cc
+  idle.cc
   import.cc
   journals.cc
   kills.cc

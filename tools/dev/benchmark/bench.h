@@ -43,6 +43,7 @@ void bench_rewriting(const Options& options, Report& report);
 void bench_log(const Options& options, Report& report);
 void bench_suspicions(const Options& options, Report& report);
 void bench_crowd(const Options& options, Report& report);
+void bench_idle(const Options& options, Report& report);
 void bench_curves(const Options& options, Report& report);
 void bench_migrations(const Options& options, Report& report);
 void bench_kills(const Options& options, Report& report);
@@ -79,6 +80,8 @@ inline std::vector<Bench> all_benches() {
        bench_crowd},
       {"import", "`up --import` with up to 20,000 VMs, beside as many empty nodes", Chosen::kByAll,
        bench_import},
+      {"idle", "ten idle simulated minutes with 200 and 2,000 VMs, beside empty nodes",
+       Chosen::kByAll, bench_idle},
       {"curves", "how costs grow with the nodes and the VMs", Chosen::kByAll, bench_curves},
       {"migrations", "200 live migrations back to back, all checked", Chosen::kByName,
        bench_migrations},
