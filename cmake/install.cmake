@@ -2,7 +2,7 @@
 include(GNUInstallDirs)
 
 install(TARGETS failsim)
-# Started by failsim, not by people: tools/backend/processes/birth.cc looks for it here.
+# Started by failsim, not by people: tools/backend/birth.cc looks for it here.
 install(TARGETS failsim-node failsim-remote failsim-paths DESTINATION libexec/failsim)
 
 # The manual page is what the program says of itself.

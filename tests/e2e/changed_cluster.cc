@@ -8,7 +8,7 @@
 #include "cluster/hardware/passive_settings.h"
 #include "cluster/request/form.h"
 #include "node/model/model.h"
-#include "tools/backend/processes/rest.h"
+#include "tools/backend/operations/rest.h"
 
 namespace failsim::test {
 namespace {

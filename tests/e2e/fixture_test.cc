@@ -3,7 +3,7 @@
 #include <chrono>
 
 #include "tests/e2e/running_cluster.h"
-#include "tools/backend/processes/birth.h"
+#include "tools/backend/birth.h"
 
 namespace failsim::test {
 namespace {

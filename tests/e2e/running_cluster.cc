@@ -7,7 +7,7 @@
 #include <unistd.h>
 
 #include "tools/backend/client/nodes.h"
-#include "tools/backend/processes/launcher.h"
+#include "tools/backend/launcher.h"
 
 namespace failsim::test {
 namespace {

@@ -4,8 +4,8 @@
 #include <iterator>
 
 #include "tests/e2e/running_cluster.h"
+#include "tools/backend/birth.h"
 #include "tools/backend/client/nodes.h"
-#include "tools/backend/processes/birth.h"
 
 namespace failsim::test {
 namespace {

@@ -5,9 +5,9 @@ failsim_test(failsim_cli_test
     backend/client/output_test.cc
     backend/client/registry_test.cc
     backend/client/silence_test.cc
-    backend/processes/children_test.cc
+    backend/children_test.cc
     backend/processes/cluster_network_test.cc
-    backend/processes/gateway_test.cc
+    backend/gateway_test.cc
     backend/processes/node_logs_test.cc
     backend/processes/packet_faults_test.cc
     backend/processes/packet_rules_test.cc
@@ -15,7 +15,7 @@ failsim_test(failsim_cli_test
     backend/processes/recorded_writes_test.cc
     backend/processes/replay_test.cc
     backend/processes/retelling_test.cc
-    backend/processes/shutdown_test.cc
+    backend/shutdown_test.cc
     backend/processes/store_damage_test.cc
     base/csv_test.cc
     base/process_test.cc

@@ -3,3 +3,40 @@ target_link_libraries(prepared_state PUBLIC cluster storage)
 
 add_library(control_endpoint STATIC control_endpoint.cc node_proxy.cc)
 target_link_libraries(control_endpoint PUBLIC cluster_client PRIVATE dashboard)
+
+# The supervisor, the operations on a running cluster, and the backend of real processes.
+add_library(launcher STATIC
+  birth.cc
+  children.cc
+  gateway.cc
+  initial_state.cc
+  launcher.cc
+  readiness.cc
+  readiness_watch.cc
+  shutdown.cc
+  snapshot_files.cc
+  snapshot_manifest.cc
+  supervisor.cc
+  operations/aimed_fault.cc
+  operations/fault_injector.cc
+  operations/members.cc
+  operations/node_commands.cc
+  operations/node_stop.cc
+  operations/operation_lock.cc
+  operations/reset.cc
+  operations/rest.cc
+  operations/snapshot.cc
+  operations/store_dump.cc
+  processes/cluster_network.cc
+  processes/evidence.cc
+  processes/fault_commands.cc
+  processes/fault_teller.cc
+  processes/launcher_notes.cc
+  processes/log_follower.cc
+  processes/network_namespace.cc
+  processes/node_disks.cc
+  processes/packet_rules.cc
+  processes/process_faults.cc
+  processes/processes_backend.cc
+  processes/store_damage.cc)
+target_link_libraries(launcher PUBLIC cluster_client control_endpoint http_routes prepared_state Threads::Threads)

@@ -13,9 +13,9 @@
 #include <string>
 #include <vector>
 
+#include "tools/backend/children.h"
 #include "tools/backend/client/http.h"
 #include "tools/backend/client/nodes.h"
-#include "tools/backend/processes/children.h"
 #include "tools/base/errors.h"
 
 namespace failsim::cli {

@@ -11,7 +11,7 @@
 #include "cluster/base/units.h"
 #include "tools/backend/client/nodes.h"
 #include "tools/backend/client/tasks.h"
-#include "tools/backend/processes/launcher.h"
+#include "tools/backend/launcher.h"
 #include "tools/cli/migration_account.h"
 
 namespace failsim::cli {

@@ -6,7 +6,7 @@
 
 #include "tools/backend/cluster_file/cluster_file.h"
 #include "tools/backend/cluster_file/cluster_input.h"
-#include "tools/backend/processes/launcher.h"
+#include "tools/backend/launcher.h"
 #include "tools/cli/verb.h"
 
 namespace failsim::cli {

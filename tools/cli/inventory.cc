@@ -6,7 +6,7 @@
 #include <boost/json/serialize.hpp>
 
 #include "cluster/base/subnet.h"
-#include "tools/backend/processes/gateway.h"
+#include "tools/backend/gateway.h"
 
 namespace failsim::cli {
 namespace {

@@ -6,7 +6,7 @@
 #include "cluster/base/units.h"
 #include "cluster/property/profile.h"
 #include "cluster/state/node_names.h"
-#include "tools/backend/processes/gateway.h"
+#include "tools/backend/gateway.h"
 #include "tools/backend/virtual/virtual_backend.h"
 
 namespace failsim::cli {

@@ -3,7 +3,7 @@
 
 #include <vector>
 
-#include "tools/backend/processes/launcher.h"
+#include "tools/backend/launcher.h"
 #include "tools/cli/verb.h"
 
 namespace failsim::cli {

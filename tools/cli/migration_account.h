@@ -9,7 +9,7 @@
 #include <string>
 
 #include "tools/backend/client/output.h"
-#include "tools/backend/processes/aimed_fault.h"
+#include "tools/backend/operations/aimed_fault.h"
 
 namespace failsim::cli {
 

@@ -4,7 +4,7 @@
 #include <tuple>
 #include <utility>
 
-#include "tools/backend/processes/store_dump.h"
+#include "tools/backend/operations/store_dump.h"
 #include "tools/base/errors.h"
 
 namespace failsim::cli {

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "tools/backend/processes/birth.h"
+#include "tools/backend/birth.h"
 #include "tools/scenario/scenario.h"
 
 namespace failsim::scenario {

@@ -12,7 +12,7 @@
 
 #include "cluster/base/units.h"
 #include "tools/analysis/sweep/process_tree.h"
-#include "tools/backend/processes/birth.h"
+#include "tools/backend/birth.h"
 #include "tools/base/errors.h"
 
 namespace failsim::cli::sweep {

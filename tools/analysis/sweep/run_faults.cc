@@ -11,8 +11,8 @@
 #include "tools/backend/client/cluster_view.h"
 #include "tools/backend/client/control.h"
 #include "tools/backend/client/nodes.h"
-#include "tools/backend/processes/fault_injector.h"
-#include "tools/backend/processes/rest.h"
+#include "tools/backend/operations/fault_injector.h"
+#include "tools/backend/operations/rest.h"
 
 namespace failsim::cli::sweep {
 namespace {

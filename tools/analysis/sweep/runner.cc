@@ -11,8 +11,8 @@
 #include "tools/backend/client/nodes.h"
 #include "tools/backend/client/output.h"
 #include "tools/backend/client/tasks.h"
-#include "tools/backend/processes/rest.h"
-#include "tools/backend/processes/snapshot.h"
+#include "tools/backend/operations/rest.h"
+#include "tools/backend/operations/snapshot.h"
 #include "tools/scenario/processes/condition_wait.h"
 
 namespace failsim::cli::sweep {

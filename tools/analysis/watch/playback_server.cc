@@ -7,7 +7,7 @@
 #include <unistd.h>
 
 #include "cluster/base/units.h"
-#include "tools/backend/processes/birth.h"
+#include "tools/backend/birth.h"
 #include "tools/base/errors.h"
 
 namespace failsim::watch {

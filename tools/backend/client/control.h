@@ -3,7 +3,7 @@
 //   {"command":"start","node":"node-2"}  the node was stopped and is to be started again
 //   {"command":"down"}                   stop every process and end
 //   {"command":"snapshot-save","name":"a"}    copy the cluster's files
-//   (tools/backend/processes/snapshot_files.h)
+//   (tools/backend/snapshot_files.h)
 //   {"command":"snapshot-reset","name":"a","without":["node-2"]}   restart the cluster from them
 //   {"command":"fault-id"}               {"id":N}: a number for a fault
 //   {"command":"fault","id":N,"order":"freeze node-2","by":"..."}    inject it, or renew its lease

@@ -16,7 +16,7 @@
 //   node-K/          store, node.log, run.json and recordings (*.fsrec, *.fsobs) of a node
 //   share-witness/   the same of a witness, as disk-witness/
 //   volume/          the shared volume
-//   snapshots/       a folder for each snapshot (tools/backend/processes/snapshot_files.h)
+//   snapshots/       a folder for each snapshot (tools/backend/snapshot_files.h)
 #pragma once
 
 #include <cstdint>
@@ -86,7 +86,7 @@ class ClusterDirectory {
   fs::path endpoints_file() const { return path_ / "endpoints.json"; }
   fs::path processes_file() const { return path_ / "processes.json"; }
   fs::path backup_file() const { return path_ / "being-restored"; }
-  // See tools/backend/processes/initial_state.h for these two.
+  // See tools/backend/initial_state.h for these two.
   fs::path initial_state_file() const { return path_ / "initial-state"; }
   fs::path reserved_instances_file() const { return path_ / "reserved-instances"; }
   fs::path lock_file() const { return path_ / "lock"; }

@@ -1,9 +1,9 @@
 // Implements `failsim up --import`: creates a cluster of real processes from a cluster file.
 #pragma once
 
+#include "tools/backend/birth.h"
 #include "tools/backend/client/client.h"
 #include "tools/backend/cluster_file/cluster_file.h"
-#include "tools/backend/processes/birth.h"
 
 namespace failsim::whatif {
 

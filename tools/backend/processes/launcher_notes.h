@@ -7,7 +7,7 @@
 #include <memory>
 
 #include "storage/observations.h"
-#include "tools/backend/processes/children.h"
+#include "tools/backend/children.h"
 #include "tools/base/json.h"
 
 namespace failsim::cli {

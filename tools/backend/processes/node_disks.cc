@@ -5,9 +5,9 @@
 #include "cluster/base/incarnation.h"
 #include "cluster/fault/named_hit.h"
 #include "cluster/state/cluster_state.h"
+#include "tools/backend/birth.h"
 #include "tools/backend/client/nodes.h"
-#include "tools/backend/processes/birth.h"
-#include "tools/backend/processes/store_dump.h"
+#include "tools/backend/operations/store_dump.h"
 #include "tools/base/errors.h"
 #include "tools/base/spawn.h"
 

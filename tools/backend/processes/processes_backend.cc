@@ -7,15 +7,15 @@
 
 #include "cluster/request/typed.h"
 #include "node/base/endings.h"
+#include "tools/backend/initial_state.h"
 #include "tools/backend/processes/cluster_network.h"
 #include "tools/backend/processes/evidence.h"
 #include "tools/backend/processes/fault_commands.h"
-#include "tools/backend/processes/initial_state.h"
 #include "tools/backend/processes/launcher_notes.h"
 #include "tools/backend/processes/log_follower.h"
-#include "tools/backend/processes/restart_backoff.h"
-#include "tools/backend/processes/snapshot_files.h"
-#include "tools/backend/processes/supervisor.h"
+#include "tools/backend/restart_backoff.h"
+#include "tools/backend/snapshot_files.h"
+#include "tools/backend/supervisor.h"
 #include "tools/base/spawn.h"
 
 namespace failsim::cli {

@@ -7,7 +7,7 @@
 #include "node/base/log.h"
 #include "node/runtime/local_events.h"
 #include "node/runtime/node_files.h"
-#include "tools/backend/processes/supervisor.h"
+#include "tools/backend/supervisor.h"
 
 namespace failsim::cli {
 

@@ -2,7 +2,7 @@
 
 #include "cluster/base/unicode.h"
 #include "storage/breakpoint_file.h"
-#include "tools/backend/processes/supervisor.h"
+#include "tools/backend/supervisor.h"
 
 namespace failsim::cli {
 

@@ -9,7 +9,7 @@
 #include "node/faults/node_faults.h"
 #include "node/guard/certificate.h"
 #include "node/runtime/local_events.h"
-#include "tools/backend/processes/supervisor.h"
+#include "tools/backend/supervisor.h"
 
 namespace failsim::cli {
 namespace {

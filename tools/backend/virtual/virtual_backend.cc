@@ -6,9 +6,9 @@
 
 #include "node/base/time_text.h"
 #include "storage/recording.h"
-#include "tools/backend/processes/birth.h"
-#include "tools/backend/processes/snapshot_files.h"
-#include "tools/backend/processes/supervisor.h"
+#include "tools/backend/birth.h"
+#include "tools/backend/snapshot_files.h"
+#include "tools/backend/supervisor.h"
 #include "tools/backend/virtual/cluster_image.h"
 #include "tools/backend/virtual/simulated_faults.h"
 #include "tools/backend/virtual/simulated_node.h"

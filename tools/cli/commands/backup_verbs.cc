@@ -2,8 +2,8 @@
 #include "cluster/member/forced_quorum.h"
 #include "storage/backup.h"
 #include "tools/backend/client/nodes.h"
-#include "tools/backend/processes/members.h"
-#include "tools/backend/processes/snapshot_files.h"
+#include "tools/backend/operations/members.h"
+#include "tools/backend/snapshot_files.h"
 #include "tools/cli/store_content.h"
 #include "tools/cli/verb.h"
 

@@ -8,7 +8,7 @@
 #include "cluster/fault/describe.h"
 #include "cluster/fault/order.h"
 #include "cluster/request/words.h"
-#include "tools/backend/processes/fault_injector.h"
+#include "tools/backend/operations/fault_injector.h"
 #include "tools/cli/listing.h"
 #include "tools/cli/verb.h"
 

@@ -9,9 +9,9 @@
 #include "tools/backend/client/nodes.h"
 #include "tools/backend/client/request_call.h"
 #include "tools/backend/client/tasks.h"
-#include "tools/backend/processes/members.h"
-#include "tools/backend/processes/node_commands.h"
-#include "tools/backend/processes/node_stop.h"
+#include "tools/backend/operations/members.h"
+#include "tools/backend/operations/node_commands.h"
+#include "tools/backend/operations/node_stop.h"
 #include "tools/cli/listing.h"
 #include "tools/cli/verb.h"
 

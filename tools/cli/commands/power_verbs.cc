@@ -1,6 +1,6 @@
 // The commands `cluster stop` and `cluster start`. Unlike `down` and `up`, they leave the
 // supervisor and the gateway running, so a remote client can use them.
-#include "tools/backend/processes/node_commands.h"
+#include "tools/backend/operations/node_commands.h"
 #include "tools/cli/verb.h"
 
 namespace failsim::cli {

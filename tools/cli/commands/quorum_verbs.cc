@@ -2,7 +2,7 @@
 #include "tools/backend/client/cluster_view.h"
 #include "tools/backend/client/nodes.h"
 #include "tools/backend/client/request_call.h"
-#include "tools/backend/processes/members.h"
+#include "tools/backend/operations/members.h"
 #include "tools/cli/verb.h"
 #include "tools/scenario/virtual/survival.h"
 

@@ -7,7 +7,7 @@
 
 #include "cluster/base/unicode.h"
 #include "cluster/base/units.h"
-#include "tools/backend/processes/birth.h"
+#include "tools/backend/birth.h"
 #include "tools/cli/inventory.h"
 #include "tools/cli/verb.h"
 

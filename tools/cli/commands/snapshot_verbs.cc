@@ -1,5 +1,5 @@
 // The commands `snapshot save`, `snapshot list` and `snapshot delete`.
-#include "tools/backend/processes/snapshot.h"
+#include "tools/backend/operations/snapshot.h"
 #include "tools/cli/listing.h"
 #include "tools/cli/verb.h"
 

@@ -7,8 +7,8 @@
 #include <unistd.h>
 
 #include "tools/backend/client/cluster_view.h"
-#include "tools/backend/processes/fault_injector.h"
-#include "tools/backend/processes/node_commands.h"
+#include "tools/backend/operations/fault_injector.h"
+#include "tools/backend/operations/node_commands.h"
 #include "tools/cli/status_text.h"
 #include "tools/cli/verb.h"
 

@@ -3,10 +3,10 @@
 #include <chrono>
 
 #include "cluster/state/functional_level.h"
+#include "tools/backend/birth.h"
 #include "tools/backend/client/cluster_view.h"
 #include "tools/backend/client/nodes.h"
-#include "tools/backend/processes/birth.h"
-#include "tools/backend/processes/node_stop.h"
+#include "tools/backend/operations/node_stop.h"
 #include "tools/cli/verb.h"
 
 namespace failsim::cli {

@@ -12,7 +12,7 @@
 #include "cluster/request/typed.h"
 #include "node/page/tickets.h"
 #include "tools/analysis/watch/top.h"
-#include "tools/backend/processes/birth.h"
+#include "tools/backend/birth.h"
 
 namespace failsim::cli {
 namespace {

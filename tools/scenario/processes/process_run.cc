@@ -7,7 +7,7 @@
 #include <utility>
 
 #include "cluster/base/units.h"
-#include "tools/backend/processes/launcher.h"
+#include "tools/backend/launcher.h"
 #include "tools/scenario/cluster_import.h"
 #include "tools/scenario/processes/process_actions.h"
 #include "tools/scenario/processes/process_machines.h"

@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "cluster/base/units.h"
-#include "tools/backend/processes/fault_injector.h"
+#include "tools/backend/operations/fault_injector.h"
 #include "tools/scenario/run/faults.h"
 
 namespace failsim::cli {

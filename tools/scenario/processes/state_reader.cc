@@ -5,7 +5,7 @@
 #include <google/protobuf/util/json_util.h>
 
 #include "node/api/state_rows.h"
-#include "tools/backend/processes/store_dump.h"
+#include "tools/backend/operations/store_dump.h"
 
 namespace failsim::cli {
 namespace {

@@ -1,6 +1,7 @@
 // Performs the commands that start and stop processes in a simulation: `node kill`, `node start`,
 // `node stop`, `cluster stop`, `cluster start`, `down` and `up`. Version 2 waits and refuses as the
-// command line does; the counterpart for real processes is tools/backend/processes/node_commands.h.
+// command line does; the counterpart for real processes is
+// tools/backend/operations/node_commands.h.
 #pragma once
 
 #include <functional>

@@ -8,7 +8,7 @@
 #include <sys/stat.h>
 
 #include "tools/backend/client/output.h"
-#include "tools/backend/processes/gateway.h"
+#include "tools/backend/gateway.h"
 #include "tools/windows/gateway/shell/ssh.h"
 #include "tools/windows/gateway/wsman/winrm.h"
 

@@ -15,7 +15,7 @@
 #include <unistd.h>
 
 #include "cluster/base/units.h"
-#include "tools/backend/processes/birth.h"
+#include "tools/backend/birth.h"
 #include "tools/base/errors.h"
 #include "tools/windows/gateway/shell/sandbox_paths.h"
 #include "tools/windows/gateway/text.h"

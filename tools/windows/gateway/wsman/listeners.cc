@@ -1,7 +1,7 @@
 #include "tools/windows/gateway/wsman/listeners.h"
 
 #include "node/base/log.h"
-#include "tools/backend/processes/gateway.h"
+#include "tools/backend/gateway.h"
 #include "tools/base/errors.h"
 
 namespace failsim::remote {

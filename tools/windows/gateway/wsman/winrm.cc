@@ -16,7 +16,7 @@
 #include "node/base/log.h"
 #include "node/guard/certificate.h"
 #include "node/http/server.h"
-#include "tools/backend/processes/gateway.h"
+#include "tools/backend/gateway.h"
 #include "tools/windows/gateway/coverage.h"
 #include "tools/windows/gateway/text.h"
 #include "tools/windows/gateway/wsman/listeners.h"

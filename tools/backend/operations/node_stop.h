@@ -1,0 +1,42 @@
+// Keeps orderly stops of nodes from ending the quorum, also when several commands overlap.
+//
+// A stop is announced before its drain begins, and later stops count the node as gone. Stops that
+// the quorum can spare together drain in parallel. `node stop` and `upgrade` use this class.
+#pragma once
+
+#include <optional>
+#include <string>
+
+#include <sys/types.h>
+
+#include "tools/backend/client/client.h"
+#include "tools/backend/operations/operation_lock.h"
+
+namespace failsim::cli {
+
+class NodeStop {
+ public:
+  // Announces the stop until the object is destroyed. Throws `refusal` if the cluster would lose
+  // quorum; without a refusal, the stop is forced. With dynamic quorum, this waits for earlier
+  // stops if the answer depends on the votes that they leave.
+  NodeStop(Client& client, std::string node, std::optional<Error> refusal);
+
+  // Checks the quorum again, because a member may have failed or left during the drain. Then it
+  // ends the node's process, and returns the process ID.
+  pid_t end_process();
+
+ private:
+  bool try_to_announce();
+  void announce();
+
+  Client& client_;
+  const std::string node_;
+  const std::optional<Error> refusal_;
+  std::optional<OperationLock> announcement_;
+};
+
+// `node evict` holds this lock while it sends its request. The cluster then checks the eviction
+// either before a stop's last check, or after it has noticed that the stopped node is gone.
+[[nodiscard]] OperationLock lock_for_eviction(Client& client, const std::string& node);
+
+}  // namespace failsim::cli

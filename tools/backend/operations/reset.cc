@@ -1,0 +1,115 @@
+#include "tools/backend/operations/reset.h"
+
+#include <chrono>
+#include <set>
+#include <string>
+
+#include "cluster/base/units.h"
+#include "tools/backend/client/nodes.h"
+#include "tools/backend/operations/fault_injector.h"
+#include "tools/backend/operations/rest.h"
+
+namespace failsim::cli {
+namespace {
+
+constexpr std::chrono::milliseconds kTaskWait{500};  // Then the next step is tried anyway.
+
+class Resetting {
+ public:
+  explicit Resetting(Client& client) : client_(client) {}
+
+  ResetDone run() {
+    done_.faults = heal();
+    if (!poll_until_true(client_, client_.limit(), [this] { return try_to_finish(); })) {
+      fail(Code::kTimeout,
+           "The cluster has not finished resetting after " +
+               show_duration_ms(static_cast<std::uint64_t>(client_.limit().count())) + ": " +
+               remaining_,
+           "Check it with `failsim status`, or create a new cluster: failsim down && failsim up "
+           "--fresh");
+    }
+    remove_file(client_.directory().coverage_file());
+    done_.nodes = nodes_.size();
+    return done_;
+  }
+
+ private:
+  std::uint64_t heal() {
+    std::set<std::uint64_t> faults;
+    try {
+      for (const json::value& part : FaultInjector(client_, "failsim reset", 0).heal({})) {
+        faults.insert(number_in(part.as_object(), "id"));
+      }
+    } catch (const Failure& failure) {
+      if (failure.error.code != Code::kInvalidState) throw;  // of --no-faults: there are none
+    }
+    return faults.size();
+  }
+
+  bool try_to_finish() {
+    if (!client_.directory().supervised()) {
+      fail(Code::kConnectionRefused, "Cluster " + client_.description().name + " does not run.",
+           "Create a new cluster with: failsim up --fresh --detach");
+    }
+    try {
+      start_members();
+      if (!reset_database()) return false;
+      const std::string in_progress = what_is_in_progress(client_);
+      remaining_ = in_progress + ".";
+      // A node that has just been started may have been quarantined when it tried to join.
+      return in_progress.empty() && reset_database();
+    } catch (const Failure& failure) {
+      // The quorum may still be coming back, or the functional level may be about to rise.
+      remaining_ = failure.error.message;
+      return false;
+    }
+  }
+
+  void start_members() {
+    const ClusterDirectory& directory = client_.directory();
+    for (const NodeId member : directory.members()) {
+      if (process_of_node(directory, node_name(member))) continue;
+      nodes_.insert(directory.names().node(member));
+      start_node(directory, client_.description(), member, client_.limit());
+    }
+  }
+
+  // Returns true if nothing remains. The first step stops the VMs, the second one deletes them, and
+  // the third one finds the core groups back on the first node.
+  bool reset_database() {
+    constexpr int kUsualSteps = 3;
+    for (int number = 0; number < kUsualSteps; ++number) {
+      const json::value step = send_step();
+      for (const json::value& node : step.at("nodes").as_array()) nodes_.insert(plain(node));
+      done_.groups += step.at("groups").to_number<std::uint64_t>();
+      done_.properties += step.at("settings").to_number<std::uint64_t>();
+      remaining_ = step.at("remaining").as_string().c_str();
+      if (step.at("task") == 0) break;
+      client_.poll("/v1/tasks/" + plain(step.at("task")), kTaskWait);
+    }
+    return remaining_.empty();
+  }
+
+  json::value send_step() {
+    try {
+      return client_.write("POST", "/v1/database/reset");
+    } catch (const Failure& failure) {
+      if (failure.error.code != Code::kNotFound) throw;
+      fail(Code::kInvalidState, "A node runs an older release, so run `failsim upgrade` first.",
+           "");
+    }
+  }
+
+  Client& client_;
+  ResetDone done_;
+  std::set<std::string> nodes_;
+  std::string remaining_;  // a sentence for the error after the time limit
+};
+
+}  // namespace
+
+ResetDone reset_cluster(Client& client) {
+  return Resetting(client).run();
+}
+
+}  // namespace failsim::cli

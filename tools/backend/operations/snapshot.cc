@@ -1,0 +1,203 @@
+#include "tools/backend/operations/snapshot.h"
+
+#include <chrono>
+#include <set>
+#include <vector>
+
+#include "cluster/base/units.h"
+#include "node/base/time_text.h"
+#include "tools/backend/client/control.h"
+#include "tools/backend/client/nodes.h"
+#include "tools/backend/client/tasks.h"
+#include "tools/backend/operations/fault_injector.h"
+#include "tools/backend/operations/rest.h"
+#include "tools/backend/snapshot_files.h"
+#include "tools/backend/snapshot_manifest.h"
+
+namespace failsim::cli {
+namespace {
+
+// The files of saved VMs can be as large as their memory.
+constexpr std::chrono::minutes kCopyLimit{10};
+
+constexpr std::uint64_t kLevelWithMarks = 13;
+
+// A snapshot from a lower functional level has no marks, so the cluster performs a cold start. This
+// is a state that a cold start can lose, and the request that brings it back.
+struct LostState {
+  const char* type;
+  const char* path;
+  const char* saved;
+  const char* method;
+};
+// In order. A paused VM has to be started first.
+constexpr LostState kLostStates[] = {{"vm", "/v1/vms/", "Running", "/start"},
+                                     {"vm", "/v1/vms/", "Paused", "/start"},
+                                     {"vm", "/v1/vms/", "Paused", "/pause"},
+                                     {"role", "/v1/groups/", "Online", "/online"},
+                                     {"node", "/v1/nodes/", "Paused", "/pause"}};
+
+// Returns the state of each object by its name. A role is a group without a VM.
+json::object states_of(Client& client, const std::string& type) {
+  const json::value rows =
+      client.get(type == "role" ? "/v1/objects/group?select=name,state&where=has_vm%3DFALSE"
+                                : "/v1/objects/" + type + "?select=name,state");
+  json::object states;
+  for (const json::value& row : rows.as_array()) {
+    states[text_in(row.as_object(), "name")] = enum_name_in(row.as_object(), "state");
+  }
+  return states;
+}
+
+void restore_lost_states(Client& client, const json::object& manifest) {
+  for (const LostState& lost : kLostStates) {
+    std::vector<std::uint64_t> tasks;
+    const json::object present = states_of(client, lost.type);
+    for (const auto& [name, saved] : object_in(manifest, lost.type)) {
+      const std::string state = text_in(present, name);
+      const bool has_started = state == "Running" && std::string_view(lost.method) == "/start";
+      if (saved != lost.saved || saved == state.c_str() || has_started) continue;
+      tasks.push_back(
+          task_in(client.write("POST", lost.path + percent_encoded(name) + lost.method)));
+    }
+    for (const std::uint64_t task : tasks) {
+      if (task != 0) require_success(wait_for_task(client, task));
+    }
+  }
+}
+
+void copy_databases(Client& client, const std::string& name, bool with_marks) {
+  const auto mark = [&](bool is_marked) {
+    if (with_marks) client.write("PUT", "/v1/database/snapshot-mark", {{"is_marked", is_marked}});
+  };
+  mark(true);
+  try {
+    command_supervisor(client.directory(), {{"command", "snapshot-save"}, {"name", name}},
+                       kCopyLimit);
+  } catch (const Failure&) {
+    mark(false);
+    throw;
+  }
+  mark(false);
+}
+
+void require_rest(Client& client, const std::string& consequence) {
+  const std::string in_progress = wait_for_rest(client);
+  if (in_progress.empty()) return;
+  fail(Code::kTimeout,
+       consequence + ": after " +
+           show_duration_ms(static_cast<std::uint64_t>(client.limit().count())) + ", " +
+           in_progress + ".",
+       "See: failsim status");
+}
+
+RunningProcesses require_running_without_recording(const Client& client) {
+  const std::optional<RunningProcesses> running = client.directory().supervised();
+  if (!running) {
+    fail(Code::kConnectionRefused, "Cluster " + client.description().name + " is not running.",
+         "Start it with: failsim up --detach");
+  }
+  if (client.description().record_limit_bytes == 0) return *running;
+  fail(Code::kInvalidState,
+       "A cluster that is being recorded cannot use snapshots, because a recording has only one "
+       "history.",
+       "Start it again without recording: failsim down && failsim up --no-record --detach");
+}
+
+void require_no_faults(Client& client) {
+  try {
+    if (FaultInjector(client, "", 0).list().empty()) return;
+  } catch (const Failure& failure) {
+    if (failure.error.code == Code::kInvalidState) return;  // It was started with --no-faults.
+    throw;
+  }
+  fail(Code::kInvalidState, "A fault is active, and a snapshot cannot contain faults.",
+       "Heal it first: failsim fault heal --all");
+}
+
+fs::path existing_snapshot(const ClusterDirectory& directory, const std::string& name) {
+  fs::path snapshot = snapshots_folder(directory) / name;
+  if (fs::exists(snapshot)) return snapshot;
+  fail(Code::kNotFound, "There is no snapshot named \"" + shortened(name) + "\".",
+       "List the snapshots: failsim snapshot list");
+}
+
+json::object snapshot_row(const std::string& name, const json::object& manifest) {
+  return {{"name", name},
+          {"time", text_in(manifest, "time")},
+          {"nodes", object_in(manifest, "node").size()},
+          {"vms", object_in(manifest, "vm").size()}};
+}
+
+}  // namespace
+
+json::object save_snapshot(Client& client, const std::string& name) {
+  const ClusterDirectory& directory = client.directory();
+  const OperationLock lock = lock_snapshots(directory);
+  require_running_without_recording(client);
+  require_no_faults(client);
+  // This read fails at once without quorum.
+  const bool has_marks = cluster_setting(client, "ClusterFunctionalLevel") >= kLevelWithMarks;
+  require_rest(client, "The snapshot was not saved");
+  const std::chrono::nanoseconds now = std::chrono::system_clock::now().time_since_epoch();
+  json::object manifest = {{"time", node::rfc3339_utc(now.count())}};
+  for (const char* type : {"node", "vm", "role"}) manifest[type] = states_of(client, type);
+  json::array stopped;
+  for (const NodeId member : directory.members()) {
+    if (!process_of_node(directory, node_name(member))) stopped.emplace_back(node_name(member));
+  }
+  manifest["stopped"] = std::move(stopped);
+  if (has_marks) manifest["has_marks"] = true;
+  copy_databases(client, name, has_marks);
+  commit_snapshot_draft(directory, name, manifest);
+  return snapshot_row(name, manifest);
+}
+
+json::object reset_to_snapshot(Client& client, const std::string& name) {
+  const ClusterDirectory& directory = client.directory();
+  const OperationLock lock = lock_snapshots(directory);
+  const json::object manifest = verified_manifest(existing_snapshot(directory, name));
+  const ProcessMark supervisor = require_running_without_recording(client).supervisor;
+  command_supervisor(
+      directory,
+      {{"command", "snapshot-reset"}, {"name", name}, {"without", array_in(manifest, "stopped")}});
+  const auto is_ready = [&directory] { return fs::exists(directory.endpoints_file()); };
+  poll_until_true(kCopyLimit, [&] { return is_ready() || !is_alive(supervisor); });
+  if (!is_ready()) {
+    fail(Code::kNodeNotAvailable, "The cluster did not start from the snapshot " + name + ".",
+         "The cause is in " + directory.supervisor_log().string() +
+             ", or in the output of `failsim up`.");
+  }
+  require_rest(client, "The reset has not finished");
+  if (!manifest.contains("has_marks")) restore_lost_states(client, manifest);
+  return snapshot_row(name, manifest);
+}
+
+json::array list_snapshots(const ClusterDirectory& directory) {
+  const OperationLock lock = lock_snapshots(directory);
+  std::set<std::string> names;
+  std::error_code absent;
+  for (const fs::directory_entry& entry :
+       fs::directory_iterator(snapshots_folder(directory), absent)) {
+    names.insert(entry.path().filename().string());
+  }
+  json::array rows;
+  for (const std::string& name : names) {
+    const fs::path snapshot = snapshots_folder(directory) / name;
+    if (name.starts_with('.') || !fs::is_directory(snapshot)) continue;
+    if (const std::optional<json::object> manifest = read_manifest(snapshot)) {
+      rows.push_back(snapshot_row(name, *manifest));
+    } else {
+      rows.push_back({{"name", name}, {"time", nullptr}, {"nodes", nullptr}, {"vms", nullptr}});
+    }
+  }
+  return rows;
+}
+
+void delete_snapshot(const ClusterDirectory& directory, const std::string& name) {
+  const OperationLock lock = lock_snapshots(directory);
+  existing_snapshot(directory, name);
+  remove_snapshot_files(directory, name);
+}
+
+}  // namespace failsim::cli

@@ -1,0 +1,200 @@
+#include "tools/backend/snapshot_files.h"
+
+#include <functional>
+#include <vector>
+
+#include <fcntl.h>
+#include <unistd.h>
+
+#include "storage/observations.h"
+#include "storage/posix_file.h"
+#include "storage/recording.h"
+#include "tools/backend/snapshot_manifest.h"
+#include "tools/base/errors.h"
+
+namespace failsim::cli {
+namespace {
+
+constexpr const char* kCheckSpace = "Check the permissions and the free space there.";
+
+// The names of snapshots cannot begin with a dot.
+fs::path draft_of(const ClusterDirectory& directory, const std::string& name) {
+  return snapshots_folder(directory) / (".draft-" + name);
+}
+
+// A snapshot waits in this folder until its replacement is in place. Exchanging the two in one step
+// would need RENAME_EXCHANGE, which some file systems lack.
+fs::path replaced_snapshots(const ClusterDirectory& directory) {
+  return snapshots_folder(directory) / ".replaced";
+}
+
+fs::path restore_marker(const ClusterDirectory& directory) {
+  return snapshots_folder(directory) / ".restoring";
+}
+
+// The names of the folders that contain the state of the cluster.
+std::vector<std::string> state_folders() {
+  std::vector<std::string> names = {"volume"};
+  for (NodeId member = 1; member <= kLastMember; ++member) names.push_back(node_name(member));
+  return names;
+}
+
+// Returns the entries of such a folder, except logs, recordings and locks.
+std::vector<fs::path> state_in(const fs::path& folder) {
+  std::vector<fs::path> paths;
+  if (!fs::exists(folder)) return paths;
+  for (const fs::directory_entry& entry : fs::directory_iterator(folder)) {
+    const std::string name = entry.path().filename().string();
+    const bool is_history = name.starts_with("node.log") || name.starts_with("volume.log") ||
+                            name.ends_with(kRecordingExtension) ||
+                            name.ends_with(kObservationsExtension);
+    if (!is_history && name != "lock" && name != "run.json") paths.push_back(entry.path());
+  }
+  return paths;
+}
+
+void copy_state(const fs::path& from, const fs::path& to) {
+  for (const std::string& folder : state_folders()) {
+    for (const fs::path& path : state_in(from / folder)) {
+      make_directories(to / folder);
+      fs::copy(path, to / folder / path.filename(), fs::copy_options::recursive);
+    }
+  }
+}
+
+// Starting all writes before the first sync lets the file system commit them together.
+void sync_state(const fs::path& root) {
+  std::vector<fs::path> paths = {root};
+  for (const std::string& folder : state_folders()) {
+    if (fs::exists(root / folder)) paths.push_back(root / folder);
+    for (const fs::path& path : state_in(root / folder)) {
+      paths.push_back(path);
+      if (!fs::is_directory(path)) continue;
+      paths.insert(paths.end(), fs::recursive_directory_iterator(path),
+                   fs::recursive_directory_iterator());
+    }
+  }
+  for (const bool waits : {false, true}) {
+    for (const fs::path& path : paths) {
+      const FileDescriptor file(::open(path.c_str(), O_RDONLY | O_CLOEXEC));
+      const int result =
+          waits ? ::fsync(file.get()) : ::sync_file_range(file.get(), 0, 0, SYNC_FILE_RANGE_WRITE);
+      if (result != 0 && waits) fail_errno("Writing " + path.string() + " failed", kCheckSpace);
+    }
+  }
+}
+
+void sync_folder(const fs::path& folder) {
+  if (const std::optional<Error> error = sync_directory(folder.string())) fail(*error);
+}
+
+// Puts back each snapshot whose replacement has not arrived, and removes the others.
+void finish_replacements(const ClusterDirectory& directory) {
+  const fs::path replaced = replaced_snapshots(directory);
+  if (fs::exists(replaced)) {
+    for (const fs::directory_entry& former : fs::directory_iterator(replaced)) {
+      const fs::path snapshot = snapshots_folder(directory) / former.path().filename();
+      if (!fs::exists(snapshot)) fs::rename(former.path(), snapshot);
+    }
+  }
+  sync_folder(snapshots_folder(directory));
+  fs::remove_all(replaced);
+}
+
+void with_file_errors(const std::function<void()>& work) {
+  try {
+    work();
+  } catch (const fs::filesystem_error& error) {
+    fail(Code::kWriteFault,
+         "Copying or removing " + error.path1().string() + " failed: " + error.code().message() +
+             ".",
+         kCheckSpace);
+  }
+}
+
+}  // namespace
+
+fs::path snapshots_folder(const ClusterDirectory& directory) {
+  return directory.path() / "snapshots";
+}
+
+OperationLock lock_snapshots(const ClusterDirectory& directory) {
+  OperationLock lock(directory, "snapshots");
+  with_file_errors([&] {
+    if (fs::exists(replaced_snapshots(directory))) finish_replacements(directory);
+  });
+  return lock;
+}
+
+void copy_to_snapshot_draft(const ClusterDirectory& directory, const std::string& name) {
+  const fs::path draft = draft_of(directory, name);
+  with_file_errors([&] {
+    fs::remove_all(draft);
+    make_directories(draft);
+    copy_state(directory.path(), draft);
+  });
+}
+
+void commit_snapshot_draft(const ClusterDirectory& directory, const std::string& name,
+                           const json::object& manifest) {
+  const fs::path draft = draft_of(directory, name);
+  const fs::path snapshot = snapshots_folder(directory) / name;
+  with_file_errors([&] {
+    ClusterDirectory(draft).write_description(directory.description().value());
+    write_manifest(draft, manifest);
+    sync_state(draft);
+    if (fs::exists(snapshot)) {
+      make_directories(replaced_snapshots(directory));
+      fs::rename(snapshot, replaced_snapshots(directory) / name);
+    }
+    fs::rename(draft, snapshot);
+    finish_replacements(directory);
+  });
+}
+
+void remove_snapshot_files(const ClusterDirectory& directory, const std::string& name) {
+  if (interrupted_restore(directory) == name) {
+    fail(Code::kInvalidState, "The cluster is being reset to the snapshot " + name + ".",
+         "If the cluster has stopped, finish the reset with: failsim up");
+  }
+  const fs::path draft = draft_of(directory, name);
+  with_file_errors([&] {
+    fs::remove_all(draft);
+    fs::rename(snapshots_folder(directory) / name, draft);
+    fs::remove_all(draft);
+  });
+}
+
+ClusterDescription restore_snapshot_files(const ClusterDirectory& directory,
+                                          const std::string& name) {
+  const ClusterDirectory snapshot(snapshots_folder(directory) / name);
+  const std::optional<ClusterDescription> saved = snapshot.description();
+  if (!saved) {
+    fail(Code::kNotFound, "The snapshot " + snapshot.path().string() + " is missing.",
+         "Restore it from a copy, or create a new cluster: failsim up --fresh");
+  }
+  ClusterDescription description = directory.description().value();
+  description.nodes = saved->nodes;
+  description.names = saved->names;
+  with_file_errors([&] {
+    replace_file(restore_marker(directory), name);
+    sync_folder(snapshots_folder(directory));
+    for (const std::string& folder : state_folders()) {
+      if (!fs::exists(snapshot.path() / folder)) fs::remove_all(directory.path() / folder);
+      for (const fs::path& path : state_in(directory.path() / folder)) fs::remove_all(path);
+    }
+    copy_state(snapshot.path(), directory.path());
+    directory.write_description(description);
+    sync_state(directory.path());
+    remove_file(directory.coverage_file());
+    remove_file(restore_marker(directory));
+    sync_folder(snapshots_folder(directory));
+  });
+  return description;
+}
+
+std::optional<std::string> interrupted_restore(const ClusterDirectory& directory) {
+  return read_own_file(restore_marker(directory));
+}
+
+}  // namespace failsim::cli

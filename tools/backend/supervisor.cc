@@ -1,0 +1,471 @@
+#include "tools/backend/supervisor.h"
+
+#include <algorithm>
+#include <cerrno>
+#include <chrono>
+#include <csignal>
+#include <ctime>
+#include <iostream>
+
+#include <boost/asio/io_context.hpp>
+#include <boost/asio/posix/stream_descriptor.hpp>
+#include <boost/json/serialize.hpp>
+#include <poll.h>
+#include <sys/signalfd.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "tools/backend/birth.h"
+#include "tools/backend/children.h"
+#include "tools/backend/client/control.h"
+#include "tools/backend/client/registry.h"
+#include "tools/backend/control_endpoint.h"
+#include "tools/backend/gateway.h"
+#include "tools/backend/readiness_watch.h"
+#include "tools/backend/shutdown.h"
+#include "tools/backend/snapshot_files.h"
+#include "tools/base/errors.h"
+#include "tools/base/spawn.h"
+
+namespace failsim::cli {
+namespace {
+
+using std::chrono::milliseconds;
+using std::chrono::steady_clock;
+
+constexpr milliseconds kEndLimit{5'000};     // of who is asked to end; then SIGKILL
+constexpr milliseconds kStopPause{100};
+
+sigset_t caught_signals() {
+  sigset_t caught;
+  sigemptyset(&caught);
+  for (const int signal : {SIGCHLD, SIGINT, SIGTERM, SIGHUP}) sigaddset(&caught, signal);
+  return caught;
+}
+
+class Supervisor final : public BackendHost {
+ public:
+  explicit Supervisor(SupervisorOptions options);
+  ~Supervisor() override;
+  Supervisor(const Supervisor&) = delete;
+  Supervisor& operator=(const Supervisor&) = delete;
+
+  int run();
+  // Call it after run(). If the cluster was stopped for a reset, this restores the files and
+  // returns the options with which the cluster starts again.
+  std::optional<SupervisorOptions> finish_reset() const;
+
+ private:
+  const SupervisorOptions& options() const override { return options_; }
+  boost::asio::io_context& io() override { return io_; }
+  Children& children() override { return children_; }
+  bool is_ready() const override { return ready_; }
+  bool is_stopping() const override { return shutdown_.has_begun(); }
+
+  void open();
+  void register_cluster();
+  void start_all();
+
+  void turn();
+  void wait_until(steady_clock::time_point time);
+  void take_signals();
+  void take_readiness();
+  void announce_if_ready();
+  void take_command();
+  json::object obey(const json::object& command);
+  json::object obey_about_node(const std::string& verb, const json::object& command);
+  json::object obey_about_faults(const std::string& verb, const json::object& command);
+  json::object obey_about_snapshot(const std::string& verb, const json::object& command);
+  void reap();
+  void gateway_ended(const Child& child, int status);
+  void look_after_gateway();
+
+  void give_up(Failure failure) override;
+  void stop(int signal);
+
+  json::object endpoints(const RunningProcesses& running) const;
+  void publish() override;
+  void write_ready_file(json::object content) const;
+  void close_down();
+  void say(const std::string& text) const override;
+
+  SupervisorOptions options_;
+  int signals_ = -1;
+  int listener_ = -1;
+  Children children_;
+  ReadinessWatch readiness_;
+  bool are_nodes_ready_ = false;
+  bool ready_ = false;  // the gateway, too
+  std::uint32_t registered_nodes_ = 0;
+  std::optional<Failure> failure_;
+  Shutdown shutdown_;
+  bool interrupted_ = false;
+  std::optional<json::object> reset_;  // the command, while the cluster stops for a reset
+  std::optional<Gateway> gateway_;     // only with --winrm
+  boost::asio::io_context io_{1};
+  struct Watched {
+    boost::asio::posix::stream_descriptor descriptor;
+    bool is_awaited = false;
+  };
+  std::vector<Watched> watched_;
+  steady_clock::time_point backend_due_;
+  std::unique_ptr<Backend> backend_;  // null if it could not be made
+};
+
+Supervisor::Supervisor(SupervisorOptions options)
+    : options_(std::move(options)),
+      children_(options_.directory, options_.description, options_.faults, options_.outside),
+      shutdown_(children_, kEndLimit) {}
+
+Supervisor::~Supervisor() {
+  for (const int descriptor : {signals_, listener_}) {
+    if (descriptor >= 0) ::close(descriptor);
+  }
+}
+
+int Supervisor::run() {
+  try {
+    open();
+    start_all();
+  } catch (const Failure& failure) {
+    give_up(failure);
+  }
+  while (!shutdown_.is_over()) {
+    try {
+      turn();
+    } catch (const Failure& failure) {
+      // A full disk, say, is no reason to take a running cluster down.
+      say(failure.error.message);
+    }
+  }
+  close_down();
+  if (failure_) throw *failure_;
+  return interrupted_ ? kExitInterrupted : 0;
+}
+
+std::optional<SupervisorOptions> Supervisor::finish_reset() const {
+  if (!reset_) return std::nullopt;
+  SupervisorOptions next = options_;
+  next.description = restore_snapshot_files(options_.directory, text_in(*reset_, "name"));
+  next.without.clear();
+  for (const json::value& node : array_in(*reset_, "without")) next.without.push_back(plain(node));
+  if (gateway_) next.winrm = gateway_->endpoint();
+  next.snapshot = text_in(*reset_, "name");
+  next.on_ready = nullptr;
+  return next;
+}
+
+void Supervisor::open() {
+  const sigset_t caught = caught_signals();
+  signals_ = ::signalfd(-1, &caught, SFD_CLOEXEC | SFD_NONBLOCK);
+  if (signals_ < 0) fail_errno("Starting the supervisor failed", "Try again.");
+  remove_file(options_.directory.endpoints_file());
+  remove_file(options_.directory.winrm_file());
+  remove_file(options_.directory.strict_file());
+  if (options_.strict) replace_file(options_.directory.strict_file(), "");
+  listener_ = listen_for_commands(options_.directory.path());
+  for (const int descriptor : {signals_, listener_, readiness_.descriptor()}) {
+    watched_.push_back({{io_, ::dup(descriptor)}});
+  }
+  publish();
+  register_cluster();
+  backend_ = options_.make_backend(*this);
+}
+
+// For `failsim ps`; again when the number of its nodes has changed.
+void Supervisor::register_cluster() {
+  const auto nodes = static_cast<std::uint32_t>(options_.directory.nodes().size());
+  if (std::exchange(registered_nodes_, nodes) == nodes) return;
+  Registry(state_directory())
+      .note({options_.description.name, options_.directory.path(), nodes, *mark_of(::getpid())});
+}
+
+void Supervisor::start_all() {
+  std::vector<NodeId> members = options_.directory.members();
+  for (const std::string& name : options_.without) {
+    std::erase(members, options_.description.names.find_node(name));
+  }
+  backend_->start_all(members);
+  if (options_.winrm) {
+    say(start_sentence(gateway_.emplace(options_.directory, *options_.winrm, children_).start()));
+  }
+  readiness_.start(options_.directory, options_.description, options_.directory.secret());
+}
+
+void Supervisor::turn() {
+  auto due = backend_due_;
+  if (shutdown_.has_begun()) {
+    due = steady_clock::now() + std::min(shutdown_.time_left(), kStopPause);
+  } else if (gateway_) {
+    due = std::min(due, gateway_->next_look().value_or(due));
+  }
+  wait_until(due);
+  backend_due_ = steady_clock::now() + kStopPause;  // in case that the following throws
+  pollfd waiting[] = {
+      {signals_, POLLIN, 0}, {listener_, POLLIN, 0}, {readiness_.descriptor(), POLLIN, 0}};
+  if (::poll(waiting, 3, 0) < 0) return;  // EINTR
+  if (waiting[0].revents != 0) take_signals();
+  reap();
+  if (waiting[1].revents != 0) take_command();
+  if (waiting[2].revents != 0) take_readiness();
+  look_after_gateway();
+  shutdown_.advance();
+  backend_due_ = backend_->advance();
+}
+
+// Returns earlier if a descriptor is readable, or if the backend has handled input or a timer.
+void Supervisor::wait_until(steady_clock::time_point time) {
+  for (Watched& one : watched_) {
+    if (std::exchange(one.is_awaited, true)) continue;
+    one.descriptor.async_wait(one.descriptor.wait_read,
+                              [&one](const boost::system::error_code&) { one.is_awaited = false; });
+  }
+  io_.restart();
+  io_.run_one_until(time);
+  constexpr int kMostHandlers = 256;  // Busy clients must not keep the clock from advancing.
+  for (int handlers = 0; handlers < kMostHandlers && io_.poll_one() != 0;) ++handlers;
+}
+
+void Supervisor::take_signals() {
+  signalfd_siginfo info;
+  while (::read(signals_, &info, sizeof info) == sizeof info) {
+    if (info.ssi_signo == SIGCHLD) continue;
+    reset_.reset();
+    if (info.ssi_signo == SIGINT && interrupted_) {
+      stop(SIGKILL);
+      continue;
+    }
+    if (info.ssi_signo == SIGINT) {
+      interrupted_ = true;
+      say("stopping; another Control-C kills");
+    }
+    if (!shutdown_.has_begun()) stop(SIGTERM);
+  }
+}
+
+void Supervisor::take_readiness() {
+  if (!readiness_.take_end() || shutdown_.has_begun()) return;
+  if (readiness_.missing()) return give_up({*readiness_.missing(), kExitTimeout});
+  are_nodes_ready_ = true;
+  announce_if_ready();
+}
+
+void Supervisor::announce_if_ready() {
+  if (!are_nodes_ready_ || (gateway_ && !gateway_->access())) return;
+  ready_ = true;
+  try {
+    release_reserved_instances(options_.directory);
+    publish();
+  } catch (const Failure& failure) {
+    return give_up(failure);  // whoever waits for its files would wait for ever
+  }
+  say("the cluster is ready");
+  if (options_.on_ready) {
+    const std::optional<RunningProcesses> running = options_.directory.processes();
+    options_.on_ready(endpoints(running.value_or(RunningProcesses{})));
+  }
+}
+
+void Supervisor::take_command() {
+  int connection = -1;
+  const std::optional<json::object> command = accept_command(listener_, connection);
+  if (connection < 0) return;
+  json::object answer;
+  try {
+    answer = obey(command.value_or(json::object{}));
+  } catch (const Failure& failure) {
+    answer = {{"error", to_json(failure.error)}};
+  }
+  answer_command(connection, answer);
+}
+
+json::object Supervisor::obey(const json::object& command) {
+  const std::string verb = text_in(command, "command");
+  if (verb == "down") {
+    reset_.reset();
+    stop(SIGTERM);
+    return {};
+  }
+  if (auto answer = backend_->own_command(verb, command)) {
+    return *answer;
+  }
+  if (verb == "members-changed") {
+    publish();
+    return {};
+  }
+  if (verb.rfind("fault", 0) == 0) return obey_about_faults(verb, command);
+  if (verb.starts_with("snapshot-")) return obey_about_snapshot(verb, command);
+  return obey_about_node(verb, command);
+}
+
+json::object Supervisor::obey_about_snapshot(const std::string& verb, const json::object& command) {
+  if (!ready_ || shutdown_.has_begun()) {
+    fail(Code::kInvalidState, "The cluster is starting or stopping.", "Try again in a moment.");
+  }
+  if (verb == "snapshot-save") {
+    backend_->save_snapshot(text_in(command, "name"));
+    return {};
+  }
+  remove_file(options_.directory.endpoints_file());  // The client waits for the next one.
+  if (!options_.ready_file.empty()) remove_file(options_.ready_file);
+  reset_ = command;
+  say("resetting to the snapshot " + text_in(command, "name"));
+  stop(SIGKILL);
+  return {};
+}
+
+json::object Supervisor::obey_about_node(const std::string& verb, const json::object& command) {
+  const std::string name = options_.directory.names().canonical(text_in(command, "node"));
+  const std::optional<std::uint32_t> node = options_.directory.member_named(name);
+  if (verb != "start" || !node) {
+    fail(Code::kInvalidParameter, "The supervisor does not know that command.",
+         "Use failsim and failsim-node of the same version.");
+  }
+  if (shutdown_.has_begun()) {
+    fail(Code::kInvalidState, "The cluster is being taken down, so " + name + " is not started.",
+         "Start the cluster again with: failsim up");
+  }
+  reap();  // it may have ended a moment ago
+  const RunningProcesses running{{}, backend_->running()};
+  if (const RunningChild* child = running.find(node_name(*node))) {
+    fail(Code::kInvalidState,
+         name + " runs already, as process " + std::to_string(child->process.pid) + ".",
+         "See it with: failsim node show " + name);
+  }
+  backend_->start(*node, static_cast<Start>(number_in(command, "how")));
+  return {};
+}
+
+json::object Supervisor::obey_about_faults(const std::string& verb, const json::object& command) {
+  if (!options_.faults) {
+    fail(Code::kInvalidState,
+         "Cluster " + options_.description.name +
+             " was started with --no-faults, so no fault can be injected.",
+         "Start it again without that: failsim down && failsim up --detach");
+  }
+  if (shutdown_.has_begun()) {
+    fail(Code::kInvalidState, "The cluster is being taken down.", "");
+  }
+  return backend_->fault_command(verb, command);
+}
+
+void Supervisor::reap() {
+  while (const std::optional<Children::Ended> ended = children_.reap()) {
+    const auto& [child, status] = *ended;
+    say(child.name + " (process " + std::to_string(child.pid) + ") " + describe_end(status));
+    child.node == kGatewayChild ? gateway_ended(child, status) : backend_->child_ended(child, status);
+    publish();
+  }
+}
+
+void Supervisor::gateway_ended(const Child& child, int status) {
+  if (!ready_ && !shutdown_.has_begun()) {
+    give_up({gateway_->not_started(describe_end(status) + " while the cluster started")});
+  }
+  if (gateway_->ended(child)) say(crash_loop_sentence(child));
+}
+
+void Supervisor::look_after_gateway() {
+  if (!gateway_ || shutdown_.has_begun()) return;
+  if (const Child* child = gateway_->restart_when_due()) say(start_sentence(*child));
+  if (gateway_->has_begun_to_listen()) {
+    say("the gateway listens at " + text_in(*gateway_->access(), "endpoint"));
+    ready_ ? publish() : announce_if_ready();
+  } else if (!ready_ && gateway_->is_overdue()) {
+    give_up({gateway_->not_started("did not begin to listen"), kExitTimeout});
+  }
+}
+
+// The cluster does not come up.
+void Supervisor::give_up(Failure failure) {
+  failure_ = std::move(failure);
+  stop(SIGKILL);
+}
+
+void Supervisor::stop(int signal) {
+  shutdown_.begin();  // first: a node that was killed by a fault is not started again now
+  if (backend_ != nullptr) backend_->stop();
+  readiness_.request_stop();
+  shutdown_.ask(signal);
+}
+
+json::object Supervisor::endpoints(const RunningProcesses& running) const {
+  json::object found = endpoints_of(options_.directory, options_.description, running);
+  if (gateway_ && gateway_->access()) {
+    found["winrm"] = json::object{{"endpoint", text_in(*gateway_->access(), "endpoint")},
+                                  {"user", text_in(*gateway_->access(), "user")},
+                                  {"no_scripts", text_in(*gateway_->access(), "no_scripts")},
+                                  {"file", options_.directory.winrm_file().string()}};
+  }
+  if (!options_.outside) return found;
+  found["certificate_file"] = options_.directory.certificate_file().string();
+  for (json::value& row : found["nodes"].get_array()) {
+    const NodeId node = static_cast<NodeId>(number_in(row.get_object(), "id"));
+    row.get_object()["outside"] = outside_of(*options_.outside, node).text();
+  }
+  return found;
+}
+
+// What others may know of us: who runs, and where the cluster answers.
+void Supervisor::publish() {
+  RunningProcesses running{*mark_of(::getpid()), {}};
+  if (backend_ != nullptr) running.children = backend_->running();
+  options_.directory.write_processes(running);
+  if (!ready_ || shutdown_.has_begun()) return;
+  register_cluster();
+  json::object found = endpoints(running);
+  replace_file(options_.directory.endpoints_file(), json::serialize(found) + "\n");
+  if (!options_.ready_file.empty()) write_ready_file(std::move(found));
+}
+
+// With the secrets, which endpoints.json only points to.
+void Supervisor::write_ready_file(json::object content) const {
+  content["token"] = options_.directory.token();
+  if (gateway_ && gateway_->access()) content["winrm"] = *gateway_->access();
+  replace_file(options_.ready_file, json::serialize(content) + "\n");
+}
+
+void Supervisor::close_down() {
+  readiness_.request_stop();
+  backend_.reset();
+  readiness_.join();
+  if (reset_) return;  // This process remains the cluster's supervisor.
+  remove_file(options_.directory.endpoints_file());
+  if (!options_.ready_file.empty()) remove_file(options_.ready_file);
+  remove_file(options_.directory.strict_file());
+  remove_file(options_.directory.processes_file());
+  remove_file(options_.directory.path() / "control.sock");
+  Registry(state_directory()).forget(options_.directory.path());
+  if (options_.description.is_virtual) fs::remove_all(snapshots_folder(options_.directory));
+  say("all processes have ended");
+}
+
+void Supervisor::say(const std::string& text) const {
+  const std::time_t now = std::time(nullptr);
+  std::tm utc = {};
+  ::gmtime_r(&now, &utc);
+  char stamp[32];
+  std::strftime(stamp, sizeof stamp, "%Y-%m-%dT%H:%M:%SZ", &utc);
+  std::cerr << stamp << " supervisor: " << options_.directory.names().in_message(text) << "\n"
+            << std::flush;
+}
+
+}  // namespace
+
+int supervise(SupervisorOptions options) {
+  ::umask(077);  // what a cluster writes is for its owner
+  const sigset_t caught = caught_signals();
+  // Blocked before any thread exists, so that no thread ever takes one.
+  ::sigprocmask(SIG_BLOCK, &caught, nullptr);
+  ::signal(SIGPIPE, SIG_IGN);
+  const ControlEndpoint control(options.directory, options.description, options.faults);
+  while (true) {
+    Supervisor supervisor(std::move(options));
+    const int status = supervisor.run();
+    std::optional<SupervisorOptions> next = supervisor.finish_reset();
+    if (!next) return status;
+    options = std::move(*next);
+  }
+}
+
+}  // namespace failsim::cli
