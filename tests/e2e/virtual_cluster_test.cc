@@ -113,6 +113,20 @@ TEST_F(VirtualCluster, RestoresABackupAndImportsItsExport) {
   succeed("vm start saved");
 }
 
+TEST_F(VirtualCluster, RecordsTheLastPeriodBetweenResetsAsAScenario) {
+  start();
+  for (const std::string node : {"node-2", "node-3"}) {
+    create_web();
+    succeed("migrate web --to " + node);
+    succeed("reset");
+  }
+  const cli::fs::path folder = base_ / "recorded";
+  EXPECT_EQ(object("scenario record " + folder.string()).at("in_virtual_time"), "pass");
+  const std::string text = cli::read_file(folder / "scenario.yaml").value();
+  EXPECT_EQ(text.find("--to node-2"), std::string::npos) << text;
+  EXPECT_NE(text.find("--to node-3"), std::string::npos) << text;
+}
+
 TEST_F(VirtualCluster, KeepsNothingAndSaysSo) {
   EXPECT_NE(run_text("up --on virtual --detach").err.find("keeps nothing"), std::string::npos);
   create_web();

@@ -123,13 +123,14 @@ class Recorder {
   std::optional<Condition> trigger(const Effect& effect, bool& is_in_migration) const;
   void end();
 
+  std::vector<pb::Command> between_resets(std::vector<pb::Command> commands);
   bool is_on() const { return begins_.has_value(); }
   std::string task_word(TaskId task) const;
   std::string label(std::uint64_t fault) const { return "fault-" + std::to_string(fault); }
   void remark(std::string text) { recorded_.remarks.push_back(std::move(text)); }
 
   const Session& session_;
-  const std::int64_t since_;
+  std::int64_t since_;
   ClusterState state_;
   RecordedSession recorded_;
   std::optional<std::int64_t> begins_;  // wall time of the first step
@@ -197,12 +198,31 @@ void Recorder::read_faults(const std::vector<pb::Command>& commands) {
   }
 }
 
+// A scenario cannot reset its cluster, so it covers the last period between resets in which
+// something was done.
+std::vector<pb::Command> Recorder::between_resets(std::vector<pb::Command> commands) {
+  const auto is_reset = [](const pb::Command& one) { return one.request().has_reset(); };
+  const auto last_action = std::find_if(commands.rbegin(), commands.rend(), [&](const auto& one) {
+    const pb::Request& request = one.request();
+    const bool is_healing = request.note_fault().what() != pb::Request::NoteFault::INJECTED;
+    return one.has_node_down() || (one.has_request() && !is_reset(one) && !is_healing);
+  });
+  const auto before = std::find_if(last_action, commands.rend(), is_reset);
+  if (before != commands.rend() && before->wall_time_ns() >= since_) {
+    since_ = before->wall_time_ns() + 1;
+    remark("The cluster was reset, and what happened before that is left out.");
+  }
+  commands.erase(std::find_if(last_action.base(), commands.end(), is_reset), commands.end());
+  return commands;
+}
+
 Result<RecordedSession> Recorder::record() {
-  const auto commands = read_commands();
-  if (!commands) return commands.error();
-  read_faults(commands.value());
+  auto all = read_commands();
+  if (!all) return all.error();
+  const std::vector<pb::Command> commands = between_resets(all.take());
+  read_faults(commands);
   Index index = 0;
-  for (const pb::Command& command : commands.value()) {
+  for (const pb::Command& command : commands) {
     ++index;
     if (command.body_case() == pb::Command::BODY_NOT_SET) continue;  // the no-op of a new term
     now_ = command.wall_time_ns();
@@ -290,7 +310,7 @@ void Recorder::take_request(const pb::Command& command, Index index) {
   const bool is_repeated = state_.reply(request.client(), request.sequence()) != nullptr;
   const ClusterState before = state_;
   const Applied applied = apply(state_, command, index);
-  if (!is_on() || is_repeated) return;
+  if (!is_on() || is_repeated || request.has_mark_snapshot()) return;
   if (request.has_note_fault()) return take_note(request.note_fault());
   const auto action = action_of(request, [this](TaskId task) { return task_word(task); });
   if (!action || !applied.reply) {

@@ -115,7 +115,7 @@ void SimulatedFaults::began(sim::FaultId id, const fault::Order& order, const si
   if (!hit.nodes.empty()) resolved.on.from = {};
   for (const NodeId node : hit.nodes) resolved.on.from.names.push_back(world_.names().node(node));
   last_injected_ = {{"id", id}, {"order", fault::to_text(resolved)}, {"weakened", weakened}};
-  active_[id] = {resolved, injecting_client_.value_or("a failpoint")};
+  active_[id] = {resolved, injecting_client_.value_or("failpoint")};
   note(pb::Request::NoteFault::INJECTED, id);
   if (!injector_.is_in_force(id)) active_.erase(id);
 }
