@@ -36,6 +36,12 @@ Result<Duration> duration(const std::string& text) {
   return parse_duration(text);
 }
 
+Result<Duration> positive_duration(const std::string& text) {
+  Result<Duration> parsed = parse_duration(text);
+  if (!parsed || parsed.value() > 0) return parsed;
+  return Error{Code::kInvalidParameter, "The duration must not be zero.", "Write it like 10ms."};
+}
+
 Result<std::uint64_t> size(const std::string& text) {
   return parse_size(text);
 }
@@ -288,7 +294,7 @@ void Reader::read_topology(Mapping& root) {
                            [&](std::uint64_t bytes) { topology.node_memory_bytes = bytes; });
   root.read<std::uint64_t>("prepare-rate", rate,
                            [&](std::uint64_t bytes) { topology.prepare_bytes_per_second = bytes; });
-  root.read<Duration>("guest-quantum", duration,
+  root.read<Duration>("guest-quantum", positive_duration,
                       [&](Duration quantum) { topology.guest_quantum = quantum; });
   root.read<std::uint64_t>("compact-every", count(1, 1'000'000),
                            [&](std::uint64_t entries) { topology.compact_every = entries; });

@@ -112,6 +112,7 @@ sim::WorldConfig VirtualBackend::world_config() {
   config.names = directory_.names();
   config.node_memory_bytes = host_.options().description.node_memory_bytes;
   config.wall_time_origin = wall_time_origin_;
+  config.host.quanta_before_idle = 0;
   config.listener = this;
   if (!fs::exists(directory_.initial_state_file())) return config;
   config.prepare = [file = directory_.initial_state_file()](InitialState& initial) {

@@ -45,6 +45,9 @@ sim::WorldConfig world_config(const Scenario& scenario, const VirtualRunOptions&
   config.host.prepare_bytes_per_second = topology.prepare_bytes_per_second;
   config.compact_every = topology.compact_every;
   config.pace = topology.pace;
+  // With many VMs, as with many nodes, applying each entry on every node would dominate the run.
+  constexpr std::size_t kManyVms = 100;
+  if (scenario.vms.size() >= kManyVms) config.apply_cache_from_nodes = 2;
   config.encode_messages = options.encodes_messages;
   config.trace_lines = options.trace_lines;
   config.sink = options.sink;
