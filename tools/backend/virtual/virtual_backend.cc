@@ -306,7 +306,7 @@ json::object VirtualBackend::run_time(const json::object& command) {
   });
   if (ends_at_change)
     passed += clock_.skip(std::min(most - passed, kAfterChange), [] { return false; });
-  return {{"ns", passed}, {"has_changed", has_changed}};
+  return {{"ns", passed}, {"has_changed", has_changed}, {"now_ns", world_.now()}};
 }
 
 json::array VirtualBackend::executing_guests() const {
