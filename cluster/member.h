@@ -40,7 +40,7 @@ struct MemberConfig {
   Index check_state_every = 10'000;         // log entries between two comparisons of the states
   bool prevents_quorum = false;             // it joins a cluster that runs, and forms none
   Pace pace = Pace::kQuick;
-  ApplyCache* apply_cache = nullptr;  // of the members of one virtual world, which it outlives
+  ApplyCache* apply_cache = nullptr;  // It is shared by simulated members, and outlives them.
   Mistakes mistakes;           // none, in a product
 };
 

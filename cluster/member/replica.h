@@ -53,7 +53,7 @@ class Replica {
   Time applied_at_;  // local time of the newest cluster time
   StateAudit audit_;
   bool agrees_ = true;
-  EntryOutcome outcome_;  // of the last entry, if it was not a step of the apply cache
+  EntryOutcome outcome_;  // The last entry's outcome, unless the apply cache has it.
   ApplyCache* apply_cache_;
   std::unique_ptr<EntryCache> entries_;     // unless there is an apply cache
   std::shared_ptr<ApplyCache::Inbox> inbox_;   // null: it applies by itself

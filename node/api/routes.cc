@@ -296,7 +296,7 @@ constexpr HttpRoute kRoutes[] = {
      "WmiOutput", "", Role::kRead},
     {"getOpenApi", "GET", "/v1/openapi.json",
      "get the OpenAPI 3.1 document that describes the HTTP API", "", "", "any", "/v1/openapi.json"},
-    // Of the dashboard: node/page/ and tools/analysis/watch/ serve them.
+    // node/page/ and tools/analysis/watch/ serve these dashboard routes.
     {"getStream", "GET", "/v1/stream",
      "get a snapshot of the cluster state; a WebSocket client also receives every later change",
      "since: integer, partial: boolean, key: string", "", "Snapshot", "/v1/stream", std::nullopt},

@@ -43,7 +43,7 @@ struct Outcome {
   bool has_quorum = false;
   std::size_t ran = 0;  // groups, before
   std::vector<GroupOutcome>
-      groups;  // by name; none where the quorum is lost at once, and all stands still
+      groups;  // They are sorted by name. There are none if quorum is lost at once.
   std::uint64_t spare_bytes = 0;    // of the nodes that take VMs
   std::uint64_t lacking_bytes = 0;  // of the VMs that found no room
   Duration recovery = 0;            // until the last of those runs that will

@@ -60,7 +60,7 @@ struct RunningChild {
   std::string name;
   ProcessMark process;
   std::uint32_t instance = 0;  // of a node
-  bool is_frozen = false;      // of a simulated node, whose process is the supervisor
+  bool is_frozen = false;      // This is set only for a simulated node.
 };
 
 struct RunningProcesses {

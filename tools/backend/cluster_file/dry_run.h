@@ -84,7 +84,7 @@ class DryRun {
   // Whether that has changed anything; and when the next look may.
   struct Decided {
     bool has_changed = false;
-    Time next_transition = kNever;  // of a VM or a volume that takes its time
+    Time next_transition = kNever;  // A VM or a volume changes its state then.
     Time next_look = kNever;        // of any other kind
   };
   Decided decide();
