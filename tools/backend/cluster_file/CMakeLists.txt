@@ -7,13 +7,15 @@ add_library(cluster_file STATIC
   csv_records.cc
   csv_table.cc
   csv_values.cc
+  dry_run.cc
   file_entries.cc
   file_reader.cc
   file_writer.cc
+  group_reader.cc
   import.cc
   keys.cc
   names.cc
-  dry_run.cc
+  step_builder.cc
   vm_memory.cc
   yaml_text.cc)
 target_link_libraries(cluster_file PUBLIC launcher model yaml_files PRIVATE yaml-cpp project_options)
