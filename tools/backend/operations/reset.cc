@@ -1,6 +1,7 @@
 #include "tools/backend/operations/reset.h"
 
 #include <chrono>
+#include <optional>
 #include <set>
 #include <string>
 
@@ -8,11 +9,13 @@
 #include "tools/backend/client/nodes.h"
 #include "tools/backend/operations/fault_injector.h"
 #include "tools/backend/operations/rest.h"
+#include "tools/base/spawn.h"
 
 namespace failsim::cli {
 namespace {
 
 constexpr std::chrono::milliseconds kTaskWait{500};  // Then the next step is tried anyway.
+constexpr std::uint64_t kLevelWithReset = 13;
 
 class Resetting {
  public:
@@ -29,7 +32,7 @@ class Resetting {
            "--fresh");
     }
     remove_file(client_.directory().coverage_file());
-    done_.nodes = nodes_.size();
+    done_.nodes += nodes_.size();
     return done_;
   }
 
@@ -41,7 +44,7 @@ class Resetting {
         faults.insert(number_in(part.as_object(), "id"));
       }
     } catch (const Failure& failure) {
-      if (failure.error.code != Code::kInvalidState) throw;  // of --no-faults: there are none
+      if (failure.error.code != Code::kInvalidState) throw;  // It was started with --no-faults.
     }
     return faults.size();
   }
@@ -53,6 +56,7 @@ class Resetting {
     }
     try {
       start_members();
+      if (const auto program = older_program()) return reset_with(*program);
       if (!reset_database()) return false;
       const std::string in_progress = what_is_in_progress(client_);
       remaining_ = in_progress + ".";
@@ -74,12 +78,37 @@ class Resetting {
     }
   }
 
+  // Until a rolling upgrade has finished, the cluster does not know the request. Its supervisor
+  // still runs the older release, whose program is reachable even if its file has been replaced.
+  std::optional<fs::path> older_program() {
+    const std::optional<RunningProcesses> running = client_.directory().supervised();
+    if (!running) return std::nullopt;
+    fs::path program = "/proc/" + std::to_string(running->supervisor.pid) + "/exe";
+    if (cluster_setting(client_, "ClusterFunctionalLevel") >= kLevelWithReset ||
+        fs::equivalent(program, "/proc/self/exe"))
+      return std::nullopt;
+    return program;
+  }
+
+  bool reset_with(const fs::path& program) {
+    const Result<Finished> finished = run_and_capture(
+        {program, "--dir", client_.directory().path(), "--output", "json", "reset"});
+    if (!finished) fail(finished.error());
+    remaining_ = finished.value().printed;
+    const std::optional<json::object> counts = parse_object(remaining_);
+    if (!counts || !finished.value().has_succeeded) return false;
+    done_.nodes += counts->at("nodes").to_number<std::uint64_t>();
+    done_.groups += counts->at("groups").to_number<std::uint64_t>();
+    done_.properties += counts->at("properties").to_number<std::uint64_t>();
+    return true;
+  }
+
   // Returns true if nothing remains. The first step stops the VMs, the second one deletes them, and
   // the third one finds the core groups back on the first node.
   bool reset_database() {
     constexpr int kUsualSteps = 3;
     for (int number = 0; number < kUsualSteps; ++number) {
-      const json::value step = send_step();
+      const json::value step = client_.write("POST", "/v1/database/reset");
       for (const json::value& node : step.at("nodes").as_array()) nodes_.insert(plain(node));
       done_.groups += step.at("groups").to_number<std::uint64_t>();
       done_.properties += step.at("settings").to_number<std::uint64_t>();
@@ -88,16 +117,6 @@ class Resetting {
       client_.poll("/v1/tasks/" + plain(step.at("task")), kTaskWait);
     }
     return remaining_.empty();
-  }
-
-  json::value send_step() {
-    try {
-      return client_.write("POST", "/v1/database/reset");
-    } catch (const Failure& failure) {
-      if (failure.error.code != Code::kNotFound) throw;
-      fail(Code::kInvalidState, "A node runs an older release, so run `failsim upgrade` first.",
-           "");
-    }
   }
 
   Client& client_;
