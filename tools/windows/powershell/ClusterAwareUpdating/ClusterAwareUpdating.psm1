@@ -36,7 +36,7 @@ function Update-Node([Management.Automation.PSCmdlet] $Cmdlet, [object] $Node, [
     Invoke-UpdateScript $Cmdlet PreUpdateScript $Node
     try {
         Invoke-Verb $Node nodes pause @{ drain = -not $bound['ForcePauseNoDrain']; force = [bool] $bound['ForcePauseAndDrain'] }
-        $installed = @(Get-MissingUpdate $Node).ForEach({ "$_ $([datetime]::Now.ToString('yyyy-MM-dd'))" })
+        $installed = @(Get-MissingUpdate $Node).ForEach({ "$_ $((Get-NodeTime $Node).LocalDateTime.ToString('yyyy-MM-dd'))" })
         Edit-List (Get-Origin $Node).Connection "node/$Node" HotFixes $installed
         Stop-Node $Node
         Invoke-NodeVerb (Get-Origin $Node).Connection start $Node.Name

@@ -27,7 +27,7 @@ function Get-ClusterLog {
             if (-not [IO.Directory]::Exists($folder)) {
                 throw (New-Refusal PSArgument ObjectNotFound "There is no folder '$Destination'.")
             }
-            $connection, $id, $now = (Get-Origin $member).Connection, $member.Id, [datetime]::Now
+            $connection, $id, $now = (Get-Origin $member).Connection, $member.Id, (Get-NodeTime $member -ForEvents).LocalDateTime
             $read.Events ??= @(Get-ClusterEvent $connection).Where({
                     -not $TimeSpan -or ($now - $_.time).TotalMinutes -le $TimeSpan })
             $lines = @(

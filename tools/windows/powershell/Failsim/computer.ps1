@@ -36,7 +36,7 @@ function Get-ComputerInfo {
             }
         }
         $fields.OsName, $fields.WindowsProductName = $fields.OsCaption, ($fields.OsCaption -replace '^Microsoft ')
-        $fields.OsUptime, $fields.HyperVisorPresent = ([datetime]::Now - $fields.OsLastBootUpTime), $fields.CsHypervisorPresent
+        $fields.OsUptime, $fields.HyperVisorPresent = ($fields.OsLocalDateTime - $fields.OsLastBootUpTime), $fields.CsHypervisorPresent
         foreach ($name in $Property) { if (-not ($fields.Keys -like $name)) { Add-Asked property "Get-ComputerInfo $name" -Missing } }
         [pscustomobject] $fields | Select-Object $Property
     }

@@ -10,7 +10,7 @@ $Counters = [ordered] @{
     'Memory\Available MBytes'                          = { [math]::Floor((Get-SystemInstance $args[0] Win32_OperatingSystem).FreePhysicalMemory / 1KB) }
     'Memory\Committed Bytes'                           = { (Get-SystemInstance $args[0] Win32_ComputerSystem).TotalPhysicalMemory - (& $Counters['Memory\Available Bytes'] $args[0]) }
     'Memory\% Committed Bytes In Use'                  = { 100 * (& $Counters['Memory\Committed Bytes'] $args[0]) / (Get-SystemInstance $args[0] Win32_ComputerSystem).TotalPhysicalMemory }
-    'System\System Up Time'                            = { ([datetime]::Now - (Get-SystemInstance $args[0] Win32_OperatingSystem).LastBootUpTime).TotalSeconds }
+    'System\System Up Time'                            = { ((Get-NodeTime $args[0]).LocalDateTime - (Get-SystemInstance $args[0] Win32_OperatingSystem).LastBootUpTime).TotalSeconds }
     'Processor\% Processor Time'                       = { @{ _Total = (Get-SystemInstance $args[0] Win32_Processor).LoadPercentage } }
     'PhysicalDisk\% Idle Time'                         = { Get-DiskCounter $args[0] | ForEach-Object { @{ $_.Name = $_.PercentIdleTime } } }
     'LogicalDisk\% Free Space'                         = { Get-SystemInstance $args[0] Win32_LogicalDisk | ForEach-Object { @{ $_.DeviceID = 100 * $_.FreeSpace / $_.Size } } }
@@ -70,7 +70,7 @@ function Read-Counter([object] $Node, [string] $Path) {
             if ($instance -and $instance -notlike $parts[3]) { continue }
             [pscustomobject] @{
                 Path = "\\$Node\$set$($instance ? "($instance)" : '')\$counter".ToLowerInvariant(); InstanceName = $instance.ToLowerInvariant()
-                CookedValue = [double] $value; Timestamp = [datetime]::Now
+                CookedValue = [double] $value; Timestamp = (Get-NodeTime $Node).LocalDateTime
             }
         }
     }
@@ -102,7 +102,7 @@ function Get-Counter {
             $samples = @(Invoke-OnComputer $PSCmdlet { foreach ($path in $Counter) { Read-Counter $args[0] $path } })
             if (-not $samples) { return }
             $readings = -join $samples.ForEach({ "$($_.Path) :`n$($_.CookedValue)`n`n" })
-            [pscustomobject] @{ Timestamp = [datetime]::Now; CounterSamples = $samples; Readings = $readings }
+            [pscustomobject] @{ Timestamp = $samples[0].Timestamp; CounterSamples = $samples; Readings = $readings }
         }
     }
 }

@@ -31,7 +31,7 @@ function Update-MpSignature {
     [CmdletBinding()]
     param([ValidateSet('InternalDefinitionUpdateServer', 'MicrosoftUpdateServer', 'MMPC', 'FileShares')] [string] $UpdateSource,
         [Alias('CimSession')] [psobject[]] $ComputerName)
-    Invoke-OnComputer $PSCmdlet { Set-HostObject $args[0] Defender Signatures @{ UpdatedAt = [DateTimeOffset]::Now.ToUnixTimeMilliseconds() } }
+    Invoke-OnComputer $PSCmdlet { Set-HostObject $args[0] Defender Signatures @{ UpdatedAt = (Get-NodeTime $args[0]).ToUnixTimeMilliseconds() } }
 }
 
 # Signatures that were never updated are as old as the node's last start.
@@ -45,7 +45,7 @@ function Get-MpComputerStatus {
         $fields = [ordered] @{ AMServiceEnabled = $true; RealTimeProtectionEnabled = $true }
         foreach ($engine in 'Antispyware', 'Antivirus') {
             $fields["${engine}Enabled"] = $true
-            $fields["${engine}SignatureAge"] = [uint32] [math]::Max(0, ([datetime]::Now - $updated).Days)
+            $fields["${engine}SignatureAge"] = [uint32] [math]::Max(0, ((Get-NodeTime $args[0]).LocalDateTime - $updated).Days)
             $fields["${engine}SignatureLastUpdated"] = $updated
         }
         [pscustomobject] ($fields + @{ PSComputerName = $args[0].Name })

@@ -14,12 +14,12 @@ function Format-EventXml([psobject] $Record, [string] $Time) {
 $EventToXml = [psscriptmethod]::new('ToXml', { "<Event xmlns='$EventXmlns'>$(Format-EventXml $this $this.TimeCreated.ToUniversalTime().ToString('o'))</Event>" })
 
 # Windows compares times, but plain XPath only numbers. Each time therefore becomes its milliseconds since 1970.
-function Select-EventByXPath([object[]] $Records, [string] $XPath) {
+function Select-EventByXPath([object] $Node, [object[]] $Records, [string] $XPath) {
     if (($XPath -replace '"[^"]*"|''[^'']*''') -match 'Data\s*\[\s*@Name|\b(UserData|Keywords|Task|Security)\b') {
         throw (New-Lack parameter 'Get-WinEvent -FilterXPath' "The events have nothing that '$($Matches[0])' could select.")
     }
     try {
-        $numeric = $XPath -replace 'timediff\(\s*@SystemTime\s*\)', "($([DateTimeOffset]::Now.ToUnixTimeMilliseconds()) - @SystemTime)" -replace
+        $numeric = $XPath -replace 'timediff\(\s*@SystemTime\s*\)', { "($((Get-NodeTime $Node -ForEvents).ToUnixTimeMilliseconds()) - @SystemTime)" } -replace
             '(?<=@SystemTime\s*[<>=!]+\s*)(["''])(.*?)\1', { [DateTimeOffset]::Parse($_.Groups[2].Value, [cultureinfo]::InvariantCulture, 'AssumeUniversal').ToUnixTimeMilliseconds() }
         $query = [Xml.XPath.XPathExpression]::Compile("boolean($numeric)")
         foreach ($record in $Records) {
@@ -31,13 +31,13 @@ function Select-EventByXPath([object[]] $Records, [string] $XPath) {
 }
 
 # Returns the records that some Query of the list selects and does not suppress.
-function Select-EventByQueryList([object[]] $Records, [xml] $List) {
+function Select-EventByQueryList([object] $Node, [object[]] $Records, [xml] $List) {
     $wanted = [Collections.Generic.HashSet[object]]::new()
     foreach ($query in $List.SelectNodes('//Query')) {
         $found = @{ Select = [Collections.Generic.HashSet[object]]::new(); Suppress = [Collections.Generic.HashSet[object]]::new() }
         foreach ($part in $query.SelectNodes('Select | Suppress')) {
             $log = ($part.HasAttribute('Path') ? $part : $query).GetAttribute('Path')
-            $found[$part.LocalName].UnionWith(@(Select-EventByXPath $Records.Where({ $_.LogName -eq $log }) $part.InnerText))
+            $found[$part.LocalName].UnionWith(@(Select-EventByXPath $Node $Records.Where({ $_.LogName -eq $log }) $part.InnerText))
         }
         $found.Select.ExceptWith($found.Suppress)
         $wanted.UnionWith($found.Select)

@@ -56,8 +56,8 @@ function Get-WinEvent {
             }
             $records = $records.Where($test)
         }
-        if ($FilterXPath) { $records = @(Select-EventByXPath $records $FilterXPath) }
-        if ($FilterXml) { $records = @(Select-EventByQueryList $records $FilterXml) }
+        if ($FilterXPath) { $records = @(Select-EventByXPath $node $records $FilterXPath) }
+        if ($FilterXml) { $records = @(Select-EventByQueryList $node $records $FilterXml) }
         if (-not $records) { throw (New-Refusal NoMatchingEventsFound ObjectNotFound 'No events were found that match.') }
         $records | Select-Object -First $MaxEvents
     }

@@ -40,7 +40,7 @@ function Write-EventLog {
         if (-not $known -or $known.log -ne $LogName) { throw (New-Refusal SourceNotFound InvalidOperation "The log '$LogName' has no source '$Source'. Register it with New-EventLog.") }
         $level = $EntryType -in 'Error', 'Warning' ? @{ value = $EntryType -eq 'Error' ? 2 : 3; name = $EntryType } : @{ value = 4; name = 'Information' }
         Write-OwnLog $args[0] entries @{
-            time = [datetime]::UtcNow.ToString('o'); log = $known.log; provider = $known.source; event_id = $EventId; level = $level
+            time = (Get-NodeTime $args[0] -ForEvents).UtcDateTime.ToString('o'); log = $known.log; provider = $known.source; event_id = $EventId; level = $level
             properties = @($Message); message = $Message
         }
     }

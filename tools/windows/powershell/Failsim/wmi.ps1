@@ -31,7 +31,7 @@ function ConvertFrom-WmiValue([object] $Node, [string] $Namespace, [hashtable] $
 
 function New-Instance([object] $Node, [string] $Namespace, [hashtable] $Row, [hashtable] $Values, [hashtable] $TypeOf) {
     $fields = ConvertFrom-WmiValue $Node $Namespace $Values $TypeOf
-    if ($Row.class -eq 'Win32_OperatingSystem' -and $fields.Contains('LastBootUpTime')) { $fields.LocalDateTime = [datetime]::Now }
+    if ($Row.class -eq 'Win32_OperatingSystem' -and $fields.Contains('LastBootUpTime')) { $fields.LocalDateTime = (Get-NodeTime $Node).LocalDateTime }
     if ($Row.class -eq 'Win32_PerfFormattedData_PerfOS_System') { $fields.SystemUpTime = [uint64] (& $Counters['System\System Up Time'] $Node) }
     $fields.PSComputerName = $Node.Name
     $instance = [pscustomobject] $fields

@@ -25,7 +25,7 @@ function Checkpoint-VM {
         Invoke-OnVm $PSCmdlet {
             param([object] $machine)
             if (-not (Confirm-Change $PSCmdlet $machine)) { return }
-            $now = [datetime]::Now.ToString('M/d/yyyy - h:mm:ss tt', [cultureinfo]::InvariantCulture)
+            $now = (Get-NodeTime $machine).LocalDateTime.ToString('M/d/yyyy - h:mm:ss tt', [cultureinfo]::InvariantCulture)
             Invoke-Hardware $machine create-checkpoint @{ name = $SnapshotName ? $SnapshotName : "$machine - ($now)" }
             if ($Passthru) { @(Get-Part $machine VMSnapshot)[-1] }
         }

@@ -9,7 +9,7 @@ foreach ($command in 'Enable-VMResourceMetering', 'Disable-VMResourceMetering', 
             $action = $MyInvocation.MyCommand.Verb
             Invoke-OnVm $PSCmdlet {
                 if ($args[0].ResourceMeteringEnabled -eq ($action -eq 'Enable')) { return }
-                Set-VmSetting $PSCmdlet $args[0] VirtualMachine @{ MeteredSince = $action -eq 'Disable' ? 0 : [DateTimeOffset]::Now.ToUnixTimeSeconds() }
+                Set-VmSetting $PSCmdlet $args[0] VirtualMachine @{ MeteredSince = $action -eq 'Disable' ? 0 : (Get-NodeTime $args[0]).ToUnixTimeSeconds() }
             }
         }
     }
@@ -28,7 +28,7 @@ function Measure-VM {
             [pscustomobject] @{
                 PSTypeName = 'Microsoft.HyperV.PowerShell.VMMeteringReportForVirtualMachine'
                 ComputerName = $machine.ComputerName; VMId = $machine.Id; VMName = $machine.Name
-                MeteringDuration = [DateTimeOffset]::Now - [DateTimeOffset]::FromUnixTimeSeconds($machine.MeteredSince)
+                MeteringDuration = (Get-NodeTime $machine) - [DateTimeOffset]::FromUnixTimeSeconds($machine.MeteredSince)
                 AverageMemoryUsage = $memory; MaximumMemoryUsage = $memory; MinimumMemoryUsage = $memory; AvgRAM = $memory; MaxRAM = $memory; MinRAM = $memory
                 TotalDiskAllocation = $disks; TotalDisk = $disks; AverageProcessorUsage = 0; AvgCPU = 0
                 AggregatedAverageNormalizedIOPS = 0; AggregatedAverageLatency = 0; AggregatedDiskDataRead = 0; AggregatedDiskDataWritten = 0

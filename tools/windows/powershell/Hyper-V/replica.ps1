@@ -5,7 +5,7 @@ function Get-Replication([object] $Machine) {
 }
 
 function Set-ReplicationState([object] $Machine, [string] $State) {
-    Invoke-Hardware $Machine set (Format-PassiveField @{ ReplicationState = $State; StateSince = [DateTimeOffset]::Now.ToUnixTimeSeconds() })
+    Invoke-Hardware $Machine set (Format-PassiveField @{ ReplicationState = $State; StateSince = (Get-NodeTime $Machine).ToUnixTimeSeconds() })
 }
 
 foreach ($command in 'Get-VMReplication', 'Measure-VMReplication') {

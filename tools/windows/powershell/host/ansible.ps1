@@ -21,7 +21,7 @@ class AnsibleFacts {
     [long] $TotalPhysical = $this.Computer.TotalPhysicalMemory
     [long] $AvailablePhysical = 1KB * $this.System.FreePhysicalMemory
 
-    static [long] GetTickCount64() { return ([datetime]::Now - [datetime] (Get-HostFact Win32_OperatingSystem).LastBootUpTime).TotalMilliseconds }
+    static [long] GetTickCount64() { return (Get-HostUptime).TotalMilliseconds }
 }
 
 [NoRunspaceAffinity()]

@@ -6,6 +6,11 @@ function Get-HostFact([string] $Class) {
     (Invoke-Api (Get-Connection) POST wmi, query $body).instances[0].properties
 }
 
+function Get-HostUptime {
+    $now = Get-NodeTime (Get-ClusterObject (Get-Connection) Cluster)
+    $now - [DateTimeOffset] (Get-HostFact Win32_OperatingSystem).LastBootUpTime
+}
+
 # As on Windows, the path of a folder that does not exist is empty.
 function Get-SpecialFolder([string] $Name) {
     $user = "C:\Users\$env:USERNAME"

@@ -142,7 +142,7 @@ $ExecutionContext.InvokeCommand.CommandNotFoundAction = {
     if ($args[0] -notmatch '[\\/]') { Add-Asked cmdlet $args[0] -Missing }
 }
 
-Export-ModuleMember -Alias * -Function Invoke-WindowsProgram, Get-HostFact, Get-SpecialFolder, Resolve-HostEntry, Get-RegistryKey,
+Export-ModuleMember -Alias * -Function Invoke-WindowsProgram, Get-HostFact, Get-HostUptime, Get-SpecialFolder, Resolve-HostEntry, Get-RegistryKey,
     Set-OwnKey, Remove-OwnKey, Join-Path, Split-Path, Get-Location, mkdir, *-ExecutionPolicy, Clear-Host, Complete-DiskFile, *-DmtfTime, *-ScheduledTask*, Start-Process, Invoke-Item,
     ImportSystemModules, Add-Asked, Read-DiskFile, ConvertTo-WindowsPath, Initialize-Runspace, Split-Argument, Find-Program, Invoke-Process, Get-DriveSpace,
     Get-ParentFolder, Start-BitsTransfer, Compress-Archive, Expand-Archive

@@ -20,6 +20,17 @@ function Get-ClusterEvent([hashtable] $Connection) {
     }
 }
 
+# Returns the time of the nodes, which is ahead of this computer's after a virtual cluster has skipped. $Object is any
+# object of the cluster. The times of events also include what `failsim time advance` has added.
+function Get-NodeTime([object] $Object, [switch] $ForEvents) {
+    $clock = (Read-Table (Get-Origin $Object).Connection clock {
+            param([hashtable] $connection)
+            $row = Invoke-Api $connection GET time
+            @{ name = 'now'; ahead = [DateTimeOffset] $row.time - [DateTimeOffset]::Now; advanced = $row.advanced_ms }
+        }).now
+    ([DateTimeOffset]::Now + $clock.ahead).AddMilliseconds($ForEvents ? 0 : -$clock.advanced)
+}
+
 # VM -> when it was last started or restored. Only the events since the last call are read.
 function Read-StartTime([hashtable] $Connection) {
     $known = ($Connection.Starts ??= @{ Number = 0L; Time = ''; Oldest = $null; Of = @{} })
@@ -44,7 +55,7 @@ function Read-StartTime([hashtable] $Connection) {
 # Of a start that is forgotten, the age of the oldest event.
 function Get-TimeRunning([object] $Machine) {
     $known = (Read-Table $Origins.GetOrCreateValue($Machine).Connection starts { @{ name = 'all'; known = Read-StartTime $args[0] } }).all.known
-    $time = [DateTimeOffset]::Now - [DateTimeOffset] ($known.Of[(Get-Row $Machine).name] ?? $known.Oldest)
+    $time = (Get-NodeTime $Machine -ForEvents) - [DateTimeOffset] ($known.Of[(Get-Row $Machine).name] ?? $known.Oldest)
     $time.Ticks -gt 0 ? $time : [timespan]::Zero
 }
 

@@ -125,13 +125,13 @@ Add-Part VMScsiController 'SCSI controller' -Members $OfController {
 
 # Returns how many replications have been due since the state last changed.
 function Get-ReplicationCycle([object] $Replication) {
-    [int] [math]::Floor(([datetime]::Now - $Replication.MonitoringStartTime).TotalSeconds / [math]::Max($Replication.ReplicationFrequencySec, 1))
+    [int] [math]::Floor(((Get-NodeTime $Replication).LocalDateTime - $Replication.MonitoringStartTime).TotalSeconds / [math]::Max($Replication.ReplicationFrequencySec, 1))
 }
 
 $OfReplication = [ordered] @{
     ReplicationState           = { (Get-Origin $this).Entry.state.value -as $Types.VMReplicationState }
     MonitoringStartTime        = { [DateTimeOffset]::FromUnixTimeSeconds($this.StateSince).LocalDateTime }
-    MonitoringEndTime          = { [datetime]::Now }
+    MonitoringEndTime          = { (Get-NodeTime $this).LocalDateTime }
     AverageReplicationLatency  = { [timespan]::Zero }  # No data is sent.
     ReplicatedDisks            = { , [psobject[]] @(Get-Part $this HardDiskDrive) }
     SuccessfulReplicationCount = { $this.State -eq 'Replicating' ? (Get-ReplicationCycle $this) : 0 }
