@@ -1,4 +1,4 @@
-// The processor time of the simulation, beside that of the release d8773cf. Both programs run the
+// The processor time of the simulation, beside that of the release 990375aa. Both programs run the
 // same scenario files, because a seed generates a different scenario in each release.
 #include <cstdlib>
 #include <optional>
@@ -12,7 +12,7 @@
 namespace failsim::bench {
 namespace {
 
-constexpr char kRelease[] = "d8773cf";
+constexpr char kRelease[] = "990375aa";
 constexpr std::uint32_t kRounds = 3;
 constexpr std::uint64_t kSeeds = 50;
 
@@ -88,8 +88,8 @@ void bench_search(const Options& options, Report& report) {
   add(std::to_string(kSeeds) + " written seeds", &Times::seeds);
   add("scenarios and seeds", &Times::total);
   if (!released) return;
-  report.expect(2 * median(ours.total) <= median(released->total),
-                "the scenarios and seeds take at most half of the release's processor time");
+  report.expect(median(ours.total) <= 1.1 * median(released->total),
+                "the scenarios and seeds take at most 1.1 times the release's processor time");
 }
 
 }  // namespace failsim::bench
