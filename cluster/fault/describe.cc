@@ -260,11 +260,11 @@ std::string markdown() {
   std::string text = std::string(kHead) + packets_table() + std::string(kPacketsText);
   text +=
       "## Kinds of faults\n\n"
-      "| fault | in simulation | on real processes |\n"
-      "|---|---|---|\n";
+      "The simulation performs every kind.\n\n"
+      "| fault | on real processes |\n"
+      "|---|---|\n";
   for (const Kind& kind : kinds()) {
-    text += "| `" + std::string(kind.name) + "` | " + world(kind.in_virtual) + " | " +
-            world(kind.in_processes) + " |\n";
+    text += "| `" + std::string(kind.name) + "` | " + world(kind.in_processes) + " |\n";
   }
   std::string_view group;
   for (const Kind& kind : kinds()) {

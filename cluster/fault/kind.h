@@ -2,8 +2,8 @@
 // scenario language, the searches and the documentation all derive from this table.
 //
 // The core has no hooks for faults. This is their vocabulary only; the worlds perform them: the
-// virtual world in tools/backend/simulation, the process world at the seams of node/ and in the launcher. What a
-// world cannot do it refuses with a sentence; nothing is silently ignored.
+// virtual world in tools/backend/simulation, the process world at the seams of node/ and in the
+// launcher. What a world cannot do it refuses with a sentence; nothing is silently ignored.
 #pragma once
 
 #include <cstdint>
@@ -117,14 +117,13 @@ struct Kind {
   Effect effect;
   // With one that is called "every" the fault begins and ends again and again.
   std::span<const Parameter> parameters;
-  Support in_processes;
+  Support in_processes;  // The simulation performs every kind.
   Costs costs;
   // The fault lasts for its lease and is undone then; otherwise it happens at once, and the lease
   // says only when `undo` follows (a killed process is started again).
   bool lasts;
   std::string_view undo;  // what healing does, as a sentence: "The process is started again."
   std::string_view help;  // one sentence
-  Support in_virtual = {true, {}};
 };
 
 // In the order of the documentation.

@@ -14,22 +14,19 @@
 namespace failsim::fault {
 namespace {
 
-TEST(Kinds, HaveNamesOfTheirOwnAndAWorldToHappenIn) {
+TEST(Kinds, HaveNamesOfTheirOwn) {
   std::set<std::string_view> names;
   for (const Kind& kind : kinds()) {
     EXPECT_TRUE(names.insert(kind.name).second) << kind.name;
     EXPECT_FALSE(kind.help.empty()) << kind.name;
     EXPECT_FALSE(kind.undo.empty()) << kind.name;
-    EXPECT_TRUE(kind.in_virtual.is_performed || kind.in_processes.is_performed) << kind.name;
     EXPECT_EQ(find_kind(kind.name), &kind);
   }
 }
 
 TEST(Kinds, SayWhyAWorldCannotPerformThem) {
   for (const Kind& kind : kinds()) {
-    for (const Support& support : {kind.in_virtual, kind.in_processes}) {
-      EXPECT_EQ(support.is_performed, support.reason.empty()) << kind.name;
-    }
+    EXPECT_EQ(kind.in_processes.is_performed, kind.in_processes.reason.empty()) << kind.name;
   }
 }
 

@@ -55,7 +55,7 @@ int kinds(Context& context, const Arguments& arguments) {
                    {"usage", fault::usage(kind)},
                    {"help", std::string(kind.help)},
                    {"undo", std::string(kind.undo)},
-                   {"virtual", support(kind.in_virtual)},
+                   {"virtual", support({true, {}})},
                    {"processes", support(kind.in_processes)},
                    {"parameters", parameters(kind)}});
   }
