@@ -138,12 +138,15 @@ Result<std::string> scenario_name(const std::string& text) {
 }
 
 bool is_list_of_texts(const YAML::Node& node) {
-  return node.IsSequence() && std::all_of(node.begin(), node.end(), [](const YAML::Node& item) { return item.IsScalar(); });
+  return node.IsSequence() && std::all_of(node.begin(), node.end(),
+                                          [](const YAML::Node& item) { return item.IsScalar(); });
 }
 
 class Reader {
  public:
-  Reader(std::string folder, const Import& imported) : folder_(std::move(folder)) { scenario_.imported = imported; }
+  Reader(std::string folder, const Import& imported) : folder_(std::move(folder)) {
+    scenario_.imported = imported;
+  }
   Reading read(std::string_view text);
 
  private:
@@ -322,22 +325,32 @@ void Reader::read_topology(Mapping& root) {
   for (const char* key : {"network", "disk", "prepare-rate", "guest-quantum", "compact-every"}) {
     if (root.has(key)) scenario_.simulation_keys.emplace_back(key);
   }
-  if (root.has("pace") && topology.pace == Pace::kPlain) scenario_.simulation_keys.emplace_back("pace");
+  if (!root.has("pace") || topology.pace != Pace::kPlain) return;
+  scenario_.simulation_keys.emplace_back("pace");
+  if (topology.nodes <= kLastNode) return;
+  scenario_.warnings.push_back(
+      {root.position_of_key("pace"),
+       "pace: plain has no effect with more than " + std::to_string(kLastNode) + " nodes.",
+       "Leave it out."});
 }
 
 void Reader::read_import_key(Mapping& root) {
   const YAML::Node node = root.take("import");
   if (scenario_.imported.cluster) {
-    return problems_.add(node, refused("The key import cannot be combined with --import.", "Leave one of them out."));
+    return problems_.add(node, refused("The key import cannot be combined with --import.",
+                                       "Leave one of them out."));
   }
   std::vector<std::string> paths;
   if (node.IsScalar()) paths = {node.Scalar()};
   if (is_list_of_texts(node)) paths = node.as<std::vector<std::string>>();
   if (paths.empty() || folder_.empty()) {
-    return problems_.add(position_of(node), "import has to name one or more files, relative to the scenario's file.", "Write it like import: cluster.yaml, or import: [vms.csv, hosts.csv].");
+    return problems_.add(position_of(node),
+                         "import has to name one or more files, relative to the scenario's file.",
+                         "Write it like import: cluster.yaml, or import: [vms.csv, hosts.csv].");
   }
   for (std::string& path : paths) path = (std::filesystem::path(folder_) / path).string();
-  Result<Import> read = read_import(paths, root.has("node-memory") ? scenario_.topology.node_memory_bytes : 0);
+  Result<Import> read =
+      read_import(paths, root.has("node-memory") ? scenario_.topology.node_memory_bytes : 0);
   if (!read) return problems_.add(node, read.error());
   scenario_.imported = read.take();
 }
@@ -348,7 +361,8 @@ void Reader::apply_import(Mapping& root) {
   Topology& topology = scenario_.topology;
   const auto refuse = [&](const std::string& key) {
     if (!root.has(key)) return;
-    problems_.add(root.position_of_key(key), key + " cannot be set here, because the import sets it.", "Leave it out.");
+    problems_.add(root.position_of_key(key),
+                  key + " cannot be set here, because the import sets it.", "Leave it out.");
   };
   for (const char* key : {"nodes", "sites", "networks"}) refuse(key);
   if (!root.has("import") || !file.uses_node_memory) refuse("node-memory");
@@ -470,6 +484,9 @@ void Reader::read_end(Mapping& root) {
   scenario_.plant_position = root.position_of_key("plant");
   scenario_.left_broken_position = root.position_of_key("left-broken");
   read_left_broken(root.take("left-broken"));
+  if (scenario_.left_broken.empty() || scenario_.recovery != 0) return;
+  scenario_.warnings.push_back({scenario_.left_broken_position,
+                                "left-broken has no effect with recovery: 0s.", "Leave it out."});
 }
 
 void Reader::read_steps_and_reactions(Mapping& root, const ClusterNames& names,
@@ -482,12 +499,14 @@ void Reader::read_scenario(const YAML::Node& node) {
   Mapping root(node, "A scenario", problems_);
   if (!root.is_valid()) return;
   read_version(root);
-  root.read<std::string>("name", scenario_name, [&](const std::string& name) { scenario_.given_name = name; });
+  root.read<std::string>("name", scenario_name,
+                         [&](const std::string& name) { scenario_.given_name = name; });
   scenario_.description = root.text("description").value_or("");
   read_topology(root);
   if (root.has("import")) {
     read_import_key(root);
-    if (!scenario_.imported.cluster) return;  // The steps cannot be read without the names of the nodes.
+    if (!scenario_.imported.cluster)
+      return;  // The steps cannot be read without the names of the nodes.
   }
   if (scenario_.imported.cluster) apply_import(root);
   read_vms(root.take("vms"));

@@ -160,7 +160,9 @@ struct Scenario {
   std::uint64_t seed = 1;
   Topology topology;
   Import imported;
-  std::vector<std::string> simulation_keys;  // The file has these keys, which tune only the simulation.
+  std::vector<std::string>
+      simulation_keys;            // The file has these keys, which tune only the simulation.
+  std::vector<Problem> warnings;  // These are about keys that other keys make ineffective.
   std::vector<Vm> vms;
   std::uint32_t writers = 0;  // clients that write and read back unique property values (S7)
   std::vector<Step> steps;

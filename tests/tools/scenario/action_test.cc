@@ -17,9 +17,15 @@ namespace {
 
 // Returns true if the command only reads the cluster, or does not use a running cluster at all.
 bool leaves_cluster_alone(const std::string& path) {
-  static const std::set<std::string> kFirstWords = {"check", "complete", "coverage", "demo", "events", "explain", "explore", "export", "inventory", "logs", "matrix", "ps", "replay", "scenario", "simulate", "ssh-command", "status", "top", "ui", "version", "whatif"};
-  static const std::set<std::string> kLastWords = {"classes", "get", "get-error", "kinds", "list", "points", "query", "show", "sweep", "table", "watch"};
-  return kFirstWords.contains(path.substr(0, path.find(' '))) || kLastWords.contains(path.substr(path.find(' ') + 1));
+  static const std::set<std::string> kFirstWords = {
+      "check",    "complete",    "coverage", "demo",   "events", "explain", "explore",
+      "export",   "inventory",   "logs",     "matrix", "ps",     "replay",  "scenario",
+      "simulate", "ssh-command", "status",   "top",    "ui",     "version", "whatif"};
+  static const std::set<std::string> kLastWords = {"classes", "get",    "get-error", "kinds",
+                                                   "list",    "points", "query",     "show",
+                                                   "sweep",   "table",  "watch"};
+  return kFirstWords.contains(path.substr(0, path.find(' '))) ||
+         kLastWords.contains(path.substr(path.find(' ') + 1));
 }
 
 // Without its arguments, most commands have some problem.

@@ -215,8 +215,9 @@ TEST_F(ScenarioCommand, SaysWhatProcessesCannotPlay) {
         std::string("virtual-only: true\n") + kHead + "  - fault: clock-jump node-1 by=1s\n");
   const Outcome outcome = run({"run", "--on", "processes"}, "one");
   EXPECT_EQ(outcome.exit, 0) << outcome.err;
-  EXPECT_NE(outcome.out.find("skipped  one: the fault clock-jump is not supported on real processes"),
-            std::string::npos)
+  EXPECT_NE(
+      outcome.out.find("skipped  one: the fault clock-jump is not supported on real processes"),
+      std::string::npos)
       << outcome.out;
 }
 

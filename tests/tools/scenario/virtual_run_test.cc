@@ -54,6 +54,25 @@ TEST(VirtualRun, PassesWhenEverythingIsAsExpected) {
   EXPECT_NE(std::find(outcome.events.begin(), outcome.events.end(), moved), outcome.events.end());
 }
 
+TEST(VirtualRun, GivesAScriptedAnswerUntilItsFaultIsHealed) {
+  const Outcome outcome = played(
+      "steps:\n"
+      "  - fault: answer pauseNode error=5 for=1m\n"
+      "  - {do: node pause node-2, refused: ERROR_ACCESS_DENIED}\n"
+      "  - heal: all\n"
+      "  - do: node pause node-2\n");
+  EXPECT_EQ(outcome.verdict, Verdict::kPass);
+  EXPECT_EQ(outcome.coverage.at("answer node pause ERROR_ACCESS_DENIED"), 1u);
+}
+
+TEST(ScenarioKeys, ThatCannotTakeEffectAreReported) {
+  const std::string steps = "steps:\n  - pause: 1s\n";
+  EXPECT_TRUE(parsed("pace: plain\nleft-broken: [node-3]\n" + steps).warnings.empty());
+  EXPECT_EQ(parsed("recovery: 0s\nleft-broken: [node-3]\n" + steps).warnings.size(), 1u);
+  EXPECT_EQ(parsed("pace: plain\nnodes: 65\nvirtual-only: true\n" + steps).warnings.size(), 1u);
+  EXPECT_EQ(read_yaml("failsim: 2\nguest-quantum: 0s\n" + steps).problems.size(), 1u);
+}
+
 TEST(VirtualRun, IsTheSameEveryTime) {
   const std::string text =
       "steps:\n  - fault: kill one for=2s\n  - pause: 5s\n  - fault: kill one for=2s\n";

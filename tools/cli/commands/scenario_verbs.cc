@@ -76,10 +76,13 @@ std::vector<std::string> files_of(const Arguments& arguments) {
 scenario::Import import_of(const Arguments& arguments) {
   if (!arguments.given("--import")) {
     if (!arguments.given("--node-memory")) return {};
-    fail_usage("--node-memory works only with --import.", "Use the key node-memory in the scenario.");
+    fail_usage("--node-memory works only with --import.",
+               "Use the key node-memory in the scenario.");
   }
   whatif::ClusterInput input = cluster_in_files(arguments.all("--import"), arguments);
-  return {arguments.all("--import"), std::make_shared<whatif::ClusterFile>(std::move(*input.cluster)), std::move(input.warnings)};
+  return {arguments.all("--import"),
+          std::make_shared<whatif::ClusterFile>(std::move(*input.cluster)),
+          std::move(input.warnings)};
 }
 
 struct AllLoaded {
@@ -87,7 +90,19 @@ struct AllLoaded {
   std::vector<std::string> problems;
 };
 
-AllLoaded load_files(const Arguments& arguments, const std::vector<std::string>& files) {
+void print_warnings(Context& context, const std::vector<Scenario>& scenarios) {
+  std::set<std::string> printed;
+  for (const Scenario& one : scenarios) {
+    std::vector<std::string> lines = one.imported.warnings;
+    for (const scenario::Problem& key : one.warnings) lines.push_back(to_line(one.file, key));
+    for (const std::string& line : lines) {
+      if (printed.insert(line).second) context.output().message("Warning: " + as_one_line(line));
+    }
+  }
+}
+
+AllLoaded load_files(Context& context, const Arguments& arguments,
+                     const std::vector<std::string>& files) {
   const scenario::Import imported = import_of(arguments);
   AllLoaded all;
   for (const std::string& file : files) {
@@ -95,12 +110,14 @@ AllLoaded load_files(const Arguments& arguments, const std::vector<std::string>&
     all.problems.insert(all.problems.end(), loaded.problems.begin(), loaded.problems.end());
     if (loaded.scenario) all.scenarios.push_back(std::move(*loaded.scenario));
   }
+  print_warnings(context, all.scenarios);
   return all;
 }
 
 // Every scenario, or no run at all: what is wrong with one of them is told before anything starts.
-std::vector<Scenario> load_all(Context& context, const Arguments& arguments, const std::vector<std::string>& files) {
-  AllLoaded all = load_files(arguments, files);
+std::vector<Scenario> load_all(Context& context, const Arguments& arguments,
+                               const std::vector<std::string>& files) {
+  AllLoaded all = load_files(context, arguments, files);
   if (all.problems.empty()) return std::move(all.scenarios);
   std::string last = all.problems.back();
   all.problems.pop_back();
@@ -206,12 +223,6 @@ int run(Context& context, const Arguments& arguments) {
   const std::vector<std::string> files = files_of(arguments);
   refuse_lone_files(arguments, files);
   const std::vector<Scenario> scenarios = load_all(context, arguments, files);
-  std::set<std::string> warned;
-  for (const Scenario& one : scenarios) {
-    for (const std::string& warning : one.imported.warnings) {
-      if (warned.insert(warning).second) context.output().message("Warning: " + as_one_line(warning));
-    }
-  }
   if (wants_page(arguments, {"--on", "--jobs", "--timeout", "--report", "--rewrite",
                              "--require-events", "--verbose"})) {
     if (scenarios.size() != 1) fail_usage("--ui shows one scenario.", "Name its folder or file.");
@@ -225,8 +236,9 @@ int run(Context& context, const Arguments& arguments) {
 }
 
 // What is wrong with them is the answer here, and no error.
-int lint_as_json(Context& context, const Arguments& arguments, const std::vector<std::string>& files) {
-  const AllLoaded all = load_files(arguments, files);
+int lint_as_json(Context& context, const Arguments& arguments,
+                 const std::vector<std::string>& files) {
+  const AllLoaded all = load_files(context, arguments, files);
   json::array problems;
   for (const std::string& problem : all.problems) problems.push_back(json::string(problem));
   context.output().data(json::object{{"scenarios", files.size()},
@@ -250,8 +262,9 @@ int list_scenarios(Context& context, const Arguments& arguments) {
   }
   const std::optional<fs::path> bundled = bundled_scenarios();
   const bool lists_bundled = bundled && !arguments.given("PATH");
-  const std::vector<Scenario> scenarios = load_all(
-      context, arguments, files_of(lists_bundled ? arguments.with("PATH", bundled->string()) : arguments));
+  const std::vector<Scenario> scenarios =
+      load_all(context, arguments,
+               files_of(lists_bundled ? arguments.with("PATH", bundled->string()) : arguments));
   if (arguments.flag("--markdown")) {
     std::cout << scenario::index_page(scenarios);
     return 0;
@@ -279,8 +292,12 @@ std::vector<Verb> scenario_verbs() {
   const Argument paths = repeated_positional("PATH",
                                              "A scenario folder, a directory of scenario folders, "
                                              "a YAML file, or the name of a bundled scenario");
-  const Argument imports = repeated_option("--import", "FILE", "Start from a cluster file or from CSV files, like `failsim up --import`");
-  const Argument node_memory = option("--node-memory", "SIZE", "With --import: the memory of the nodes for which the files give none");
+  const Argument imports =
+      repeated_option("--import", "FILE",
+                      "Start from a cluster file or from CSV files, like `failsim up --import`");
+  const Argument node_memory =
+      option("--node-memory", "SIZE",
+             "With --import: the memory of the nodes for which the files give none");
   return {
       {"scenario",
        "Run, lint, list and record test scenarios",
