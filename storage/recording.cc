@@ -57,7 +57,8 @@ class Pieces {
 pb::RecordingStart start_of(const MemberConfig& config, const Recovered& recovered, Time now) {
   // The apply cache and the mistakes are not: only the virtual world has any.
   const auto& [self, incarnation, store_id, bootstrap, random_seed, wall_time_origin_ns,
-               compact_every, check_state_every, prevents_quorum, pace, apply_cache, mistakes] = config;
+               compact_every, check_state_every, prevents_quorum, pace, apply_cache, mistakes] =
+      config;
   const auto& [hard_state, log_start, entries, rows, applied, starts, synced] = recovered;
   pb::RecordingStart start;
   start.set_version(FAILSIM_VERSION);

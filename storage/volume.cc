@@ -75,7 +75,8 @@ pb::VolumeReply Volume::handle_appends(const pb::VolumeRequest& first, std::uint
   if (reply.code() == 0 && reply.last_counter() < last_counter) {
     VolumeVm& vm = contents_.vms.at(first.vm());
     failure_ = disk_.append_range(
-        first.vm(), record_of(vm.epoch, vm.last_counter + 1, first.append().boot_id()), last_counter);
+        first.vm(), record_of(vm.epoch, vm.last_counter + 1, first.append().boot_id()),
+        last_counter);
     if (!failure_) vm.last_counter = last_counter;
     describe(vm, reply);
   }

@@ -34,7 +34,8 @@ std::optional<Error> VolumeMemory::append(const std::string& vm, const pb::Journ
   return change({Kind::kAppend, vm, line_of(record), 0, {}});
 }
 
-std::optional<Error> VolumeMemory::append_range(const std::string& vm, const pb::JournalRecord& first,
+std::optional<Error> VolumeMemory::append_range(const std::string& vm,
+                                                const pb::JournalRecord& first,
                                                 std::uint64_t last_counter) {
   Line line = line_of(first);
   line.last_counter = last_counter;
@@ -91,8 +92,10 @@ for (std::uint64_t counter = line.counter; counter <= line.last_counter; ++count
 }
 
 VolumeMemory::Line VolumeMemory::line_of(const pb::JournalRecord& record) {
-  return {
-      {record.epoch().recovery(), record.epoch().counter()}, record.counter(), record.boot_id(), record.counter()};
+  return {{record.epoch().recovery(), record.epoch().counter()},
+          record.counter(),
+          record.boot_id(),
+          record.counter()};
 }
 
 void VolumeMemory::extend(std::vector<Line>& journal, const Line& line) {

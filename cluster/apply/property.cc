@@ -213,7 +213,8 @@ void apply_set_property(Change& change, const pb::Request::SetProperty& request)
   const std::string_view property = spec.value()->name;
   const bool is_long = is_hardware_json(property) && is_long_json(value.value().text());
   if (is_long && change.version() < ApplyVersion::kOutages) {
-    return change.refuse({Code::kInvalidData, "A value of this length needs ClusterFunctionalLevel 13.",
+    return change.refuse({Code::kInvalidData,
+                          "A value of this length needs ClusterFunctionalLevel 13.",
                           "Run: failsim upgrade"});
   }
   if (request.has_expected() &&
@@ -259,7 +260,9 @@ void apply_set_property(Change& change, const pb::Request::SetProperty& request)
   }
   const std::string object =
       request.object().empty() ? request.kind() : request.kind() + "/" + request.object();
-  change.event("property", object).text("name", property).text("value", is_long ? shortened(value.value().text()) : to_text(value.value()));
+  change.event("property", object)
+      .text("name", property)
+      .text("value", is_long ? shortened(value.value().text()) : to_text(value.value()));
   if (*kind == ObjectKind::kVolume) settle_volume(change, request.object());
   note_configuration(change, {*kind, request.object()});
   if (*kind == ObjectKind::kGroup) change.applied().replanned.insert(request.object());

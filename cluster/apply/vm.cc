@@ -284,7 +284,8 @@ void apply_create_vm(Change& change, const pb::Request::CreateVm& request) {
   state.put_property(ObjectKind::kVm, vm.name(), "VmId", Value::sz(vm.vm_id()));
   state.put_property(ObjectKind::kVm, vm.name(), "StartMemory",
                      Value::dword(static_cast<std::uint32_t>(memory / kMebibyte)));
-  if (request.undoable()) state.put_property(ObjectKind::kVm, vm.name(), "Undoable", Value::dword(1));
+  if (request.undoable())
+    state.put_property(ObjectKind::kVm, vm.name(), "Undoable", Value::dword(1));
   const TaskId task = change.create_task("create", "vm/" + vm.name());
   change.vm_event("vm-created", vm).text("vm_id", vm.vm_id()).number("memory_bytes", memory);
   if (vm.is_unclustered()) change.vm_event("vm-clustered", vm).flag("is_clustered", false);

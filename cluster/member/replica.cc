@@ -62,7 +62,8 @@ Replica::Replica(const MemberConfig& config, const Recovered& recovered, Time no
       apply_cache_(config.apply_cache),
       entries_(apply_cache_ == nullptr ? std::make_unique<EntryCache>() : nullptr),
       mistakes_(config.mistakes) {
-  if (apply_cache_ != nullptr && applied_ == 0 && recovered.rows.empty()) inbox_ = apply_cache_->join();
+  if (apply_cache_ != nullptr && applied_ == 0 && recovered.rows.empty())
+    inbox_ = apply_cache_->join();
 }
 
 const EntryOutcome& Replica::apply(const EntryPtr& entry, Time now) {

@@ -27,7 +27,9 @@ class Replica {
   // Cluster time as this node sees it at `now`.
   Duration cluster_time(Time now) const { return state_.cluster().time_ns() + (now - applied_at_); }
 
-  EntryCache& entries() const { return apply_cache_ != nullptr ? apply_cache_->entries() : *entries_; }
+  EntryCache& entries() const {
+    return apply_cache_ != nullptr ? apply_cache_->entries() : *entries_;
+  }
 
   // The entry after the last applied one. The outcome is valid until the next call of any kind.
   const EntryOutcome& apply(const EntryPtr& entry, Time now);

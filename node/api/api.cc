@@ -216,7 +216,7 @@ void Api::ask_any(const CallPtr& call, pb::Request request,
                          "Correct it, or leave it out."});
   }
   if (const auto error = level_too_low(node_.state(), request)) return refuse(call, *error);
-  if (injects_fault(request) && desk_or_refuse(call) == nullptr) return;
+  if (injects_fault(request) && !accepts_faults(call)) return;
   request.set_client(client_of(node_.state(), {id->client + call->part, id->sequence}));
   request.set_sequence(id->sequence);
   node_.ask(std::move(request), std::move(replied));

@@ -149,6 +149,8 @@ class Api {
 
   // Faults (api_faults.cc).
   FaultDesk* desk_or_refuse(const CallPtr& call);
+  // If it returns false, it has refused the call.
+  bool accepts_faults(const CallPtr& call);
   void inject_fault(const CallPtr& call);
   void get_faults(const CallPtr& call);
   void heal_fault(const CallPtr& call);

@@ -39,15 +39,17 @@ json::array fault_json(const NodeService& node, const std::vector<FaultInForce>&
 
 }  // namespace
 
+bool Api::accepts_faults(const CallPtr& call) {
+  if (node_.active_fault_count()) return true;
+  refuse(call, {Code::kInvalidState,
+                node_.state().names().node(node_.self()) +
+                    " was started with --no-faults, so no fault can be injected into it.",
+                "Restart the cluster without that option: failsim down && failsim up --detach"});
+  return false;
+}
+
 FaultDesk* Api::desk_or_refuse(const CallPtr& call) {
-  FaultDesk* const desk = node_.fault_desk();
-  if (desk == nullptr) {
-    refuse(call, {Code::kInvalidState,
-                  node_.state().names().node(node_.self()) +
-                      " was started with --no-faults, so no fault can be injected into it.",
-                  "Restart the cluster without that option: failsim down && failsim up --detach"});
-  }
-  return desk;
+  return accepts_faults(call) ? node_.fault_desk() : nullptr;
 }
 
 void Api::inject_fault(const CallPtr& call) {

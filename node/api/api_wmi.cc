@@ -134,7 +134,7 @@ void Api::put_wmi(const CallPtr& call) {
     Result<model::Put> put = plan_put(object.value(), request->input);
     if (!put) return refuse(call, put.error());
     const bool has_fault = std::ranges::any_of(put.value().requests, injects_fault);
-    if (has_fault && desk_or_refuse(call) == nullptr) return;
+    if (has_fault && !accepts_faults(call)) return;
     write_next_property(call, std::make_shared<const model::Put>(put.take()), 0);
   });
 }

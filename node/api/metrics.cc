@@ -10,7 +10,6 @@
 #include "cluster/event/event_record.h"
 #include "cluster/vm/vm_state.h"
 #include "node/api/render.h"
-#include "node/faults/fault_desk.h"
 
 namespace failsim::node {
 
@@ -54,9 +53,8 @@ Exposition NodeMetrics::read(NodeService& node) {
     out.add("failsim_store_bytes", "Size of this node's copy of the cluster database.", "",
             log->store_bytes);
   }
-  if (const FaultDesk* desk = node.fault_desk()) {
-    out.add("failsim_faults_active", "Active faults in this node's process.", "",
-            desk->in_force().size());
+  if (const std::optional<std::size_t> faults = node.active_fault_count()) {
+    out.add("failsim_faults_active", "Active faults in this node's process.", "", *faults);
   }
   count_events(node.state());
   for (const EventKind& kind : event_kinds()) {

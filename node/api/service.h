@@ -88,6 +88,8 @@ class NodeService {
   }
   // Null unless the process was started with --faults.
   virtual FaultDesk* fault_desk() = 0;
+  // Returns nothing if the node accepts no faults. A simulated node has faults, but no FaultDesk.
+  virtual std::optional<std::size_t> active_fault_count() const { return std::nullopt; }
 };
 
 }  // namespace failsim::node

@@ -53,6 +53,7 @@ struct HttpRequest {
   std::string identify = {};  // WSMANIDENTIFY
   std::shared_ptr<std::any> connection = nullptr;
   std::string user_agent = {};
+  std::string time_limit = {};  // the header kTimeLimitHeader
 };
 
 // The text of an answer, which all who get the same one share.
@@ -79,6 +80,7 @@ struct HttpResponse {
   // If set, it gets the connection, and nothing is answered.
   std::function<void(std::shared_ptr<HttpStream>)> take_over = nullptr;
   std::vector<std::string> challenges = {};  // WWW-Authenticate; of a 401 without any: Bearer
+  std::string time_taken = {};               // the header kTimeTakenHeader
 };
 
 // Closes the connection without a response, as a computer does that has failed.

@@ -16,6 +16,7 @@
 #include "node/guard/handshake.h"
 #include "node/http/checks.h"
 #include "node/http/error_json.h"
+#include "node/http/virtual_time_headers.h"
 
 namespace failsim::node {
 namespace {
@@ -54,6 +55,7 @@ std::string response_header(const HttpResponse& answer, bool keep_alive) {
     response.insert(http::field::www_authenticate, challenge);
   }
   if (!answer.allow.empty()) response.set(http::field::allow, answer.allow);
+  if (!answer.time_taken.empty()) response.set(kTimeTakenHeader, answer.time_taken);
   response.keep_alive(keep_alive);
   response.content_length(answer.body.text().size());
   const http::fields::writer writer(response, response.version(), response.result_int());
@@ -231,6 +233,7 @@ void HttpSession::serve() {
   request.identify = std::string(view(message["WSMANIDENTIFY"]));
   request.connection = of_handler_;
   request.user_agent = std::string(view(message[http::field::user_agent]));
+  request.time_limit = std::string(view(message[kTimeLimitHeader]));
   // RFC 6455, section 4.1. An offer of another protocol, such as h2c, is ignored.
   if (message.method() == http::verb::get && message.version() >= 11 &&
       http::token_list(message[http::field::upgrade]).exists("websocket")) {

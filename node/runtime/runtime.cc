@@ -147,6 +147,9 @@ class Runtime final : public NodeService {
   void process_died(const ProcessDied& event) override { loop_.post(event); }
   void call_after(Duration delay, std::function<void()> call) override;
   FaultDesk* fault_desk() override { return faults_ == nullptr ? nullptr : &faults_->desk(); }
+  std::optional<std::size_t> active_fault_count() const override {
+    return faults_ == nullptr ? std::nullopt : std::optional(faults_->desk().in_force().size());
+  }
 
  private:
   const Member& member() const { return loop_.member(); }

@@ -47,7 +47,7 @@ def selectors(**keys):
 
 
 class Lab:
-    def __init__(self, home, *options, powershell=True, listen="0"):
+    def __init__(self, home, *options, powershell=True, listen="0", backend=BACKEND):
         self.home = home
         self.directory = home / "cluster"
         self.environment = dict(os.environ, HOME=str(home), XDG_STATE_HOME=str(home))
@@ -55,7 +55,7 @@ class Lab:
         if powershell and os.environ["PWSH"]:
             folders.insert(0, os.path.dirname(os.environ["PWSH"]))
         self.environment["PATH"] = ":".join(folders)
-        self.failsim("up", "--detach", "--winrm", listen, *BACKEND, *options)
+        self.failsim("up", "--detach", "--winrm", listen, *backend, *options)
         self.access = json.loads((self.directory / "winrm.json").read_text())
         self.endpoint, self.user, self.password = (self.access[key] for key in ("endpoint", "user", "password"))
         self.port = int(self.endpoint.split(":")[2].split("/")[0])

@@ -130,7 +130,7 @@ def test_without_powershell(tmp_path):
 
 
 def test_a_key_of_another_type_than_the_certificate_is_refused(tmp_path):
-    with Lab(tmp_path, "--nodes", "1", powershell=False) as lab:
+    with Lab(tmp_path, "--nodes", "1", powershell=False, backend=[]) as lab:  # A virtual cluster keeps no key.
         lab.failsim("down")
         assert lab.run("openssl", "genrsa", "-out", lab.directory / "certificate-key.pem", "2048").returncode == 0
         refused = lab.try_failsim("up", "--detach", "--winrm", "0")

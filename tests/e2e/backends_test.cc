@@ -82,6 +82,14 @@ TEST_P(BothBackends, ANodeTakesEveryFaultAndHealsWhatItHasTaken) {
   EXPECT_EQ(array("fault list"), json::array());
 }
 
+TEST_P(BothBackends, ANodeTakesRequestsThatBreakAGuestAndCountsItsFaults) {
+  start("-n 1");
+  create_web();
+  EXPECT_EQ(run("guest hang web").exit, 0);
+  object("fault inject disk-slow node-1 min=1ms --for 10m");
+  EXPECT_NE(send("GET", "/metrics").body.find("\nfailsim_faults_active 1\n"), std::string::npos);
+}
+
 TEST_P(BothBackends, ARepeatedControlRequestIsPerformedOnce) {
   start("-n 1");
   const json::object fault = {{"order", "answer listVms error=5"}};
@@ -110,6 +118,8 @@ TEST_P(BothBackends, TheControlEndpointHasTheGuardsOfANode) {
                              "/v1/snapshots/start/restore"}) {
     EXPECT_NE(send("POST", target).body.find("--no-faults"), std::string::npos) << target;
   }
+  create_web();
+  EXPECT_NE(run("guest hang web").err.find("--no-faults"), std::string::npos);
   EXPECT_EQ(send("POST", "/v1/commands", {{"words", json::array{"node", "kill", "node-1"}}}).status,
             http_status(Code::kAccessDenied));
   for (const json::object& body :

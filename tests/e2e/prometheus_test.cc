@@ -12,7 +12,7 @@ class Prometheus : public QuickDetectionTest {
     return cli::read_file(cli::fs::path(FAILSIM_SOURCE_DIR) / name).value();
   }
   // Of the cluster's own addresses one that nobody has.
-  std::string server() const { return description().subnet + ".253:7080"; }
+  std::string server() const { return description().subnet + ".252:7080"; }
   std::string configure() {
     const std::string page = shipped("docs/how-to/monitoring.md");
     const std::size_t begin = page.find("rule_files");

@@ -24,11 +24,33 @@ TEST_F(VirtualCluster, SkipsTheResiliencyPeriodButNotATimeout) {
   succeed("time pause");
   succeed("fault inject isolate node-1 --for 1h");
   EXPECT_EQ(run("wait vm(web).owner != node-1 --timeout 200s").exit, 124);
-  EXPECT_EQ(owner("web"), "node-1");
   const std::uint64_t waited_ms =
       number_in(object("wait vm(web).owner != node-1 --timeout 10m"), "waited_ms");
-  EXPECT_GT(waited_ms, 40'000U);
-  EXPECT_LT(waited_ms, 120'000U);
+  // The node is isolated after 20 s, and its VMs fail over 240 s later.
+  EXPECT_GT(waited_ms, 55'000U);
+  EXPECT_LT(waited_ms, 65'000U);
+}
+
+TEST_F(VirtualCluster, ARequestSkipsNoMoreThanItsTimeLimit) {
+  using std::chrono::seconds;
+  start("--profile 2022");
+  succeed("time pause");
+  succeed("fault inject isolate node-1 --for 1h");
+  const cli::ClusterClock& clock = client().clock();
+  const auto virtual_start = clock.wall_time();
+  const auto client_start = clock.now();
+  EXPECT_EQ(client().ask(1, "/v1/vms", seconds(2)).transport, cli::Transport::kTimeout);
+  EXPECT_GE(clock.now() - client_start, seconds(2));
+  const auto virtual_end = clock.wall_time();
+  EXPECT_LT(virtual_end - virtual_start, clock.now() - client_start + seconds(1));
+}
+
+TEST_F(VirtualCluster, MeasuresTheAgeOfEventsInVirtualTime) {
+  start();
+  create_web();
+  succeed("time run 2m");
+  EXPECT_EQ(run("events --since 1m --kind vm-state").out.find("web"), std::string::npos);
+  EXPECT_NE(run("events --since 10m --kind vm-state").out.find("web"), std::string::npos);
 }
 
 TEST_F(VirtualCluster, SkipsALongMigration) {

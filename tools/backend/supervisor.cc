@@ -353,7 +353,8 @@ void Supervisor::reap() {
   while (const std::optional<Children::Ended> ended = children_.reap()) {
     const auto& [child, status] = *ended;
     say(child.name + " (process " + std::to_string(child.pid) + ") " + describe_end(status));
-    child.node == kGatewayChild ? gateway_ended(child, status) : backend_->child_ended(child, status);
+    child.node == kGatewayChild ? gateway_ended(child, status)
+                                : backend_->child_ended(child, status);
     publish();
   }
 }

@@ -75,7 +75,8 @@ Result<Finished> run_and_capture(const std::vector<std::string>& command, Place 
   ::close(channel[1]);
   std::string printed;
   char buffer[4096];
-  for (ssize_t got = 0; (got = TEMP_FAILURE_RETRY(::read(channel[0], buffer, sizeof buffer))) > 0;) {
+  for (ssize_t got = 0;
+       (got = TEMP_FAILURE_RETRY(::read(channel[0], buffer, sizeof buffer))) > 0;) {
     printed.append(buffer, static_cast<std::size_t>(got));
   }
   ::close(channel[0]);

@@ -65,7 +65,9 @@ std::vector<InitialProperty> initial_properties(const ClusterState& state) {
   for (const PropertySpec& spec : all_properties()) {
     if (spec.access == Access::kReadOnly) continue;
     for (const std::string& object : state.objects_with(spec.kind, spec.name)) {
-      all.push_back({std::string(name(spec.kind)) + (object.empty() ? "" : "/" + object), std::string(spec.name), to_text(state.property(spec.kind, object, spec.name))});
+      all.push_back({std::string(name(spec.kind)) + (object.empty() ? "" : "/" + object),
+                     std::string(spec.name),
+                     to_text(state.property(spec.kind, object, spec.name))});
     }
   }
   for (const auto& [id, node] : state.nodes()) {

@@ -286,7 +286,8 @@ struct LinkChanged {
 // Nothing breaks any more, and what can be healed is healed.
 struct FaultsEnded {};
 
-// A property that the cluster was created or imported with. The fields are those of the event `property`, which reports later changes.
+// A property that the cluster was created or imported with. The fields are those of the event
+// `property`, which reports later changes.
 struct InitialProperty {
   std::string object;
   std::string name;

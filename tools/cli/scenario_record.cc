@@ -34,11 +34,9 @@ scenario::Session session_of(const ClusterDirectory& directory) {
   return session;
 }
 
-std::int64_t begin_of(const Arguments& arguments) {
+std::int64_t begin_of(Context& context, const Arguments& arguments) {
   if (!arguments.given("--since")) return 0;
-  const auto now = std::chrono::system_clock::now().time_since_epoch();
-  return std::chrono::duration_cast<std::chrono::nanoseconds>(now).count() -
-         arguments.duration("--since");
+  return context.client().clock().wall_time().count() - arguments.duration("--since");
 }
 
 std::string readme_of(const Scenario& scenario, const ClusterDescription& description,
@@ -54,7 +52,8 @@ int record(Context& context, const Arguments& arguments) {
   const std::string folder = arguments.text("DIR");
   if (const auto refused = scenario::refuse_folder(folder)) fail(*refused);
   const ClusterDescription description = context.description();
-  auto recorded = scenario::record_session(session_of(context.directory()), begin_of(arguments));
+  auto recorded =
+      scenario::record_session(session_of(context.directory()), begin_of(context, arguments));
   if (!recorded) fail(recorded.error());
   const RecordedSession session = recorded.take();
   const auto tried = explore::write_tried(

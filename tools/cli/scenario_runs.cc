@@ -45,7 +45,8 @@ json::object explained_result(const Scenario& run, const Outcome& outcome) {
 std::string replay_line(const Scenario& run, const Arguments& arguments) {
   std::string line = "failsim scenario run " + shell_word(run.file);
   for (const std::string option : {"--import", "--node-memory"}) {
-    for (const std::string& value : arguments.all(option)) line += " " + option + " " + shell_word(value);
+    for (const std::string& value : arguments.all(option))
+      line += " " + option + " " + shell_word(value);
   }
   return line;
 }
@@ -73,12 +74,12 @@ json::object run_virtual(const Scenario& run, const Arguments& arguments) {
   // The events of what fails tell nothing more.
   if (outcome.verdict == Verdict::kPass) note = look_at_events(run, arguments, outcome, error);
   if (const std::string runs = report_place(arguments, outcome); !runs.empty()) {
-    const auto failed =
-        write_report(run, outcome, "virtual", replay_line(run, arguments), runs, [&run](auto& sink) {
-          scenario::VirtualRunOptions recorded;
-          recorded.sink = &sink;
-          scenario::run_virtual(run, recorded);
-        });
+    const auto failed = write_report(run, outcome, "virtual", replay_line(run, arguments), runs,
+                                     [&run](auto& sink) {
+                                       scenario::VirtualRunOptions recorded;
+                                       recorded.sink = &sink;
+                                       scenario::run_virtual(run, recorded);
+                                     });
     if (failed) error = failed;
   }
   json::object result = explained_result(run, outcome);
@@ -112,14 +113,15 @@ json::object run_in_directory(const Scenario& run, const Arguments& arguments) {
   const Outcome outcome = judge_process_run(directory, story, nullptr);
   json::object result = explained_result(run, outcome);
   if (const std::string runs = report_place(arguments, outcome); !runs.empty()) {
-    const std::string replay =
-        replay_line(run, arguments) + " --on processes" + (arguments.flag("--netns") ? " --netns" : "");
+    const std::string replay = replay_line(run, arguments) + " --on processes" +
+                               (arguments.flag("--netns") ? " --netns" : "");
     add_error(result, write_report(run, outcome, "processes", replay, runs, [&](auto& sink) {
                 judge_process_run(directory, story, &sink);
               }));
   }
   if (const std::vector<std::string>& keys = run.simulation_keys; !keys.empty()) {
-    result["note"] = "These keys tune the simulation, and had no effect on real processes: " + list_of({keys.begin(), keys.end()}) + ".";
+    result["note"] = "These keys tune the simulation, and had no effect on real processes: " +
+                     list_of({keys.begin(), keys.end()}) + ".";
   }
   result["real_ms"] = outcome.duration / kMillisecond;
   if (outcome.verdict == Verdict::kPass) {

@@ -26,7 +26,8 @@ std::vector<Form> all_forms() {
     option.set_name(flag);
     option.set_takes(pb::TAKES_NOTHING);
   }
-  for (const char* verb : {"cluster stop", "cluster start"}) all.emplace_back().asked.set_verb(verb);
+  for (const char* verb : {"cluster stop", "cluster start"})
+    all.emplace_back().asked.set_verb(verb);
   return all;
 }
 
@@ -105,7 +106,9 @@ Error unknown_option(const Form& verb, const std::string& typed) {
         "Add an expect step for the result, for example: task(last).result == Success");
   }
   if (typed == "--all" || typed == "--where") {
-    return bad_action("A scenario cannot use " + typed + ", because its objects are checked before it runs.", "Name the objects.");
+    return bad_action(
+        "A scenario cannot use " + typed + ", because its objects are checked before it runs.",
+        "Name the objects.");
   }
   if (verb.verb() == "migrate" && (typed == "--check" || typed == "--dry-run")) {
     return bad_action("A scenario cannot use " + typed + ", which only prints a forecast.",

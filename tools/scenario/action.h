@@ -21,11 +21,12 @@ using Action = request::Typed;
 // What the launcher does with the process of a node: node kill, node start and node stop.
 bool is_of_launcher(std::string_view verb);
 
-// Returns true for `down`, `up`, `cluster stop` and `cluster start`, which stop and start the whole cluster.
+// Returns true for `down`, `up`, `cluster stop` and `cluster start`, which stop and start the whole
+// cluster.
 bool is_of_cluster(std::string_view verb);
 
-// The commands of cluster/request/commands.h, and those of the whole cluster. A scenario never waits for a
-// task: the result of the task is checked by a later step.
+// The commands of cluster/request/commands.h, and those of the whole cluster. A scenario never
+// waits for a task: the result of the task is checked by a later step.
 const std::vector<request::Form>& action_forms();
 // Null if there is none.
 const request::Form* find_action(std::string_view verb);

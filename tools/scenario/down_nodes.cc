@@ -106,8 +106,8 @@ bool Follower::reactions_may_start_nodes() const {
                      [](const Reaction& reaction) {
                        const auto* done = std::get_if<Do>(&reaction.effect);
                        return std::holds_alternative<Heal>(reaction.effect) ||
-                              (done != nullptr &&
-                               (done->action.verb == "node start" || is_of_cluster(done->action.verb)));
+                              (done != nullptr && (done->action.verb == "node start" ||
+                                                   is_of_cluster(done->action.verb)));
                      });
 }
 

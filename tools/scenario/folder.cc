@@ -83,7 +83,8 @@ Loaded load(const std::string& file, const Import& imported) {
   return read_scenario(file, *text, contents(readme).value_or(""), imported);
 }
 
-Loaded read_scenario(const std::string& file, const std::string& yaml, const std::string& readme, const Import& imported) {
+Loaded read_scenario(const std::string& file, const std::string& yaml, const std::string& readme,
+                     const Import& imported) {
   Reading reading = read_yaml(yaml, fs::absolute(file).parent_path().string(), imported);
   Loaded loaded;
   for (const Problem& problem : reading.problems) loaded.problems.push_back(to_line(file, problem));
@@ -102,7 +103,8 @@ Loaded read_scenario(const std::string& file, const std::string& yaml, const std
     }
   }
   if (!scenario.given_name.empty()) scenario.name = scenario.given_name;
-  if (!scenario.description.empty()) scenario.sentence = scenario.description.substr(0, scenario.description.find('\n'));
+  if (!scenario.description.empty())
+    scenario.sentence = scenario.description.substr(0, scenario.description.find('\n'));
   if (loaded.problems.empty()) loaded.scenario = std::move(scenario);
   return loaded;
 }

@@ -28,7 +28,8 @@ struct Loaded {
 };
 Loaded load(const std::string& file, const Import& imported = {});
 // The same of a file with this text and this README beside it, whether or not there is one yet.
-Loaded read_scenario(const std::string& file, const std::string& yaml, const std::string& readme, const Import& imported = {});
+Loaded read_scenario(const std::string& file, const std::string& yaml, const std::string& readme,
+                     const Import& imported = {});
 
 // Whether events.expected beside it belongs to this file: only a scenario.yaml has a folder to
 // itself.

@@ -76,7 +76,10 @@ std::string cell(const std::string& text) {
 std::string row_of(const Scenario& scenario, const Content& content) {
   std::string kinds;
   for (const std::string& kind : content.kinds) kinds += (kinds.empty() ? "`" : ", `") + kind + "`";
-  const std::string folder = scenario.given_name.empty() ? scenario.name : std::filesystem::absolute(scenario.file).parent_path().filename().string();
+  const std::string folder =
+      scenario.given_name.empty()
+          ? scenario.name
+          : std::filesystem::absolute(scenario.file).parent_path().filename().string();
   return "| [" + cell(scenario.name) + "](" + folder + "/scenario.yaml) | " +
          cell(scenario.sentence) + " | " + kinds + " | " +
          (scenario.virtual_only ? "virtual" : "both") + " |\n";

@@ -249,7 +249,8 @@ void Linter::check_vm(const Vm& vm) {
   if (!vm.owner.empty()) check_node(vm.owner, vm.position);
   check_vm_properties(vm);
   if (imported_ && imported_->group(imported_->vm_name(vm.name)) != nullptr) {
-    add(vm.position, "The imported cluster already has \"" + vm.name + "\".", "Choose another name, or change the VM in a step.");
+    add(vm.position, "The imported cluster already has \"" + vm.name + "\".",
+        "Choose another name, or change the VM in a step.");
   }
   const std::uint64_t memory = memory_for(vm);
   if (vm.config.memory_bytes() > memory) {
@@ -268,7 +269,8 @@ void Linter::check_vm_properties(const Vm& vm) {
     for (const std::string& item : list.texts()) {
       if (names_nodes) {
         check_node(item, vm.position);
-      } else if (std::ranges::count(scenario_.vms.data(), &vm, item, &Vm::name) == 0 && !(imported_ && imported_->group(item) != nullptr)) {
+      } else if (std::ranges::count(scenario_.vms.data(), &vm, item, &Vm::name) == 0 &&
+                 !(imported_ && imported_->group(item) != nullptr)) {
         add(vm.position, "The provider \"" + shortened(item) + "\" is not a VM above this one.",
             "VMs are created in the order of the file, so list the provider first.");
       }
@@ -331,8 +333,8 @@ void Linter::check_left_broken() {
     check_node(node, scenario_.left_broken_position);
   if (scenario_.left_broken.size() * 2 < scenario_.topology.nodes) return;
   const std::vector<const Action*> actions = actions_of(scenario_);
-  const bool votes_change = imported_ || settings_.contains("DynamicQuorum") || settings_.contains("Profile") ||
-                            !scenario_.topology.witness.empty() ||
+  const bool votes_change = imported_ || settings_.contains("DynamicQuorum") ||
+                            settings_.contains("Profile") || !scenario_.topology.witness.empty() ||
                             std::any_of(actions.begin(), actions.end(), [](const Action* action) {
                               return action->verb == "quorum set" || action->has("--force-quorum");
                             });

@@ -14,7 +14,8 @@ void Outcome::add(const std::string& label, std::string text, Time at) {
 }
 
 void Outcome::add_findings(const history::Checker& checker, const LeadUp& steps, Time ready_at) {
-  for (const invariants::Violation& found : checker.violations()) add(found.label, found.text, found.at);
+  for (const invariants::Violation& found : checker.violations())
+    add(found.label, found.text, found.at);
   if (!violations.empty()) lead_up = steps.until(violations.front().at - ready_at);
   evaluations = checker.findings().evaluations();
   for (const auto& [what, count] : checker.coverage().counts()) coverage[what] += count;

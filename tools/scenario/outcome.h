@@ -38,7 +38,8 @@ struct Outcome {
   Duration duration = 0;
 
   void add(const std::string& label, std::string text, Time at = 0);  // the verdict follows
-  // Adds what the checker has found. `ready_at` is the time of the first step on the checker's clock.
+  // Adds what the checker has found. `ready_at` is the time of the first step on the checker's
+  // clock.
   void add_findings(const history::Checker& checker, const LeadUp& steps, Time ready_at);
 };
 

@@ -77,7 +77,8 @@ std::optional<Effect> StepReader::action(Mapping& step) {
   }
   if (!std::holds_alternative<Do>(command)) {
     if (step.has("refused") || step.has("answer")) {
-      problems_.add(step.position(), "In a scenario, this command has no reply to check.", "Remove 'refused' and 'answer'.");
+      problems_.add(step.position(), "In a scenario, this command has no reply to check.",
+                    "Remove 'refused' and 'answer'.");
     }
     return command;
   }
@@ -212,8 +213,10 @@ std::optional<Reaction> StepReader::reaction(const YAML::Node& node) {
   std::optional<Effect> what = effect(mapping, read.position);
   mapping.finish({"when", "after", "times", "do", "refused", "answer", "fault", "label", "heal"});
   if (!when || !what) return std::nullopt;
-  if (mapping.has("do") && (std::holds_alternative<Expect>(*what) || std::holds_alternative<Pause>(*what))) {
-    problems_.add(read.position, "A reaction cannot wait.", "Delay it with 'after', or make it a step.");
+  if (mapping.has("do") &&
+      (std::holds_alternative<Expect>(*what) || std::holds_alternative<Pause>(*what))) {
+    problems_.add(read.position, "A reaction cannot wait.",
+                  "Delay it with 'after', or make it a step.");
   }
   read.when = std::move(*when);
   read.effect = std::move(*what);

@@ -17,8 +17,10 @@ struct Reading {
   std::optional<Scenario> scenario;
   std::vector<Problem> problems;
 };
-// The key `import` is relative to `folder`, and is refused without one. `imported` is the option --import.
-Reading read_yaml(std::string_view text, const std::string& folder = "", const Import& imported = {});
+// The key `import` is relative to `folder`, and is refused without one. `imported` is the option
+// --import.
+Reading read_yaml(std::string_view text, const std::string& folder = "",
+                  const Import& imported = {});
 
 // The text that reads back to the same scenario, except for what comes from its folder.
 std::string to_yaml(const Scenario& scenario);

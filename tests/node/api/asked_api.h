@@ -68,6 +68,9 @@ class AskedNode final : public NodeService {
   }
   void call_after(Duration, std::function<void()> call) override { timers.push_back(call); }
   FaultDesk* fault_desk() override { return faults.get(); }
+  std::optional<std::size_t> active_fault_count() const override {
+    return faults == nullptr ? std::nullopt : std::optional(faults->in_force().size());
+  }
 
   std::unique_ptr<FaultDesk> faults;
   ClusterState cluster;

@@ -109,7 +109,15 @@ HttpAnswer Client::ask(std::uint32_t node, const std::string& method, const std:
   request.target = target;
   request.secret = secret_;
   request.timeout = timeout;
-  return exchange(request);
+  return send(request);
+}
+
+HttpAnswer Client::send(HttpRequest& request) {
+  request.is_virtual = description_.is_virtual;
+  const ClusterClock::TimePoint began = clock_.now();
+  HttpAnswer answer = exchange(request);
+  clock_.has_waited_until(began + answer.virtual_time);
+  return answer;
 }
 
 json::value Client::call(HttpRequest request, Milliseconds wait) {
@@ -173,7 +181,7 @@ void Client::ask_every_node(HttpRequest& request, Round& round) {
     request.address = description_.node_address(node);
     const milliseconds most = round.pending ? kSecondOpinion : kAttemptLimit + round.wait;
     request.timeout = std::max(milliseconds(1), std::min(most, left));
-    const HttpAnswer answer = exchange(request);
+    const HttpAnswer answer = send(request);
     if (answer.transport == Transport::kRefused) continue;
     round.any_connected = true;
     if (answer.transport != Transport::kAnswered || answer.status == 408) {

@@ -59,6 +59,7 @@ class Client {
  private:
   struct Round;
 
+  HttpAnswer send(HttpRequest& request);
   json::value call(HttpRequest request, Milliseconds wait);
   std::vector<std::uint32_t> nodes_to_ask() const;
   void ask_every_node(HttpRequest& request, Round& round);

@@ -6,6 +6,29 @@
 #include "tools/backend/client/control.h"
 
 namespace failsim::cli {
+namespace {
+
+// One command uses several clients, and each of them has a clock.
+ClusterClock::Nanoseconds& skipped_by_thread() {
+  thread_local ClusterClock::Nanoseconds skipped{0};
+  return skipped;
+}
+
+}  // namespace
+
+ClusterClock::Nanoseconds ClusterClock::skipped() const {
+  return is_virtual_ ? skipped_by_thread() : Nanoseconds(0);
+}
+
+ClusterClock::Nanoseconds ClusterClock::wall_time() const {
+  if (!is_virtual_) return std::chrono::system_clock::now().time_since_epoch();
+  const json::object answer = command_supervisor(directory_, {{"command", "wall-time"}});
+  return Nanoseconds(answer.at("ns").to_number<std::int64_t>());
+}
+
+void ClusterClock::has_waited_until(TimePoint time) const {
+  skipped_by_thread() += std::max(time - now(), Nanoseconds(0));
+}
 
 void ClusterClock::sleep(Nanoseconds duration, const std::function<void(Nanoseconds)>& progress) {
   for (Nanoseconds passed(0); passed < duration;) {
@@ -31,7 +54,7 @@ ClusterClock::Nanoseconds ClusterClock::pass(Nanoseconds most, bool ends_at_chan
       directory_,
       {{"command", "time-run"}, {"ns", most.count()}, {"ends_at_change", ends_at_change}});
   const Nanoseconds passed(answer.at("ns").to_number<std::int64_t>());
-  skipped_ += passed - (now() - began);
+  skipped_by_thread() += passed - (now() - began);
   unchanged_for_ = answer.at("has_changed").as_bool() ? Nanoseconds(0) : unchanged_for_ + passed;
   return passed;
 }

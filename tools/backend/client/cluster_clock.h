@@ -1,11 +1,11 @@
 // The clock by which a client waits for its cluster. With real processes, it is the system's
 // monotonic clock. A virtual cluster skips ahead instead of letting the client sleep.
 //
-// The clock counts real time and its own skips. A client's time limit therefore means the same on
-// both backends, and never expires because another client has skipped time.
+// The clock counts real time and all skips of the calling thread, including those during its
+// requests. A time limit therefore means the same on both backends, and never expires because
+// another client has skipped time.
 #pragma once
 
-#include <algorithm>
 #include <chrono>
 #include <functional>
 
@@ -21,8 +21,10 @@ class ClusterClock {
   ClusterClock(ClusterDirectory directory, bool is_virtual)
       : directory_(std::move(directory)), is_virtual_(is_virtual) {}
 
-  TimePoint now() const { return std::chrono::steady_clock::now() + skipped_; }
-  Nanoseconds skipped() const { return skipped_; }
+  TimePoint now() const { return std::chrono::steady_clock::now() + skipped(); }
+  Nanoseconds skipped() const;
+  // Returns the nodes' Unix time, without what `time advance` has added.
+  Nanoseconds wall_time() const;
 
   // `progress` gets the time that has passed, several times in each real second.
   void sleep(Nanoseconds duration, const std::function<void(Nanoseconds)>& progress = nullptr);
@@ -32,8 +34,8 @@ class ClusterClock {
   // is none.
   void wait_for_change(Nanoseconds pause, TimePoint deadline = TimePoint::max());
 
-  // A long poll has lasted until this time, which a virtual cluster may have skipped to.
-  void has_waited_until(TimePoint time) { skipped_ += std::max(time - now(), Nanoseconds(0)); }
+  // A request has lasted until this time, which a virtual cluster may have skipped to.
+  void has_waited_until(TimePoint time) const;
 
  private:
   // Lets at most this time pass, and returns how much has passed.
@@ -41,7 +43,6 @@ class ClusterClock {
 
   ClusterDirectory directory_;
   bool is_virtual_;
-  Nanoseconds skipped_{0};
   Nanoseconds unchanged_for_{0};
 };
 

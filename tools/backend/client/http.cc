@@ -9,7 +9,9 @@
 #include <boost/beast/core/tcp_stream.hpp>
 #include <boost/beast/http.hpp>
 
+#include "cluster/base/units.h"
 #include "node/guard/handshake.h"
+#include "node/http/virtual_time_headers.h"
 #include "tools/base/errors.h"
 
 namespace failsim::cli {
@@ -41,6 +43,10 @@ class Exchange : public std::enable_shared_from_this<Exchange> {
     message_.keep_alive(false);
     if (!request.request_id.empty()) message_.set("Request-Id", request.request_id);
     if (!request.body.empty()) message_.set(http::field::content_type, "application/json");
+    if (request.is_virtual) {
+      message_.set(node::kTimeLimitHeader,
+                   std::to_string(std::chrono::nanoseconds(request.timeout).count()));
+    }
     message_.body() = request.body;
     message_.prepare_payload();
     parser_.body_limit(kMaximumAnswer);
@@ -88,6 +94,10 @@ class Exchange : public std::enable_shared_from_this<Exchange> {
     answer_.body = std::move(parser_.get().body());
     answer_.content_type = parser_.get()[http::field::content_type];
     answer_.allow = parser_.get()[http::field::allow];
+    if (const auto taken = parse_count(parser_.get()[node::kTimeTakenHeader], 0, INT64_MAX)) {
+      answer_.virtual_time = std::chrono::nanoseconds(taken.value());
+      if (answer_.status == 408) return ended(beast::error::timeout, Transport::kTimeout);
+    }
     done_(std::move(answer_));
   }
 
@@ -116,7 +126,8 @@ void set_user_agent(const std::string& name) {
 HttpAnswer exchange(const HttpRequest& request) {
   asio::io_context context;
   HttpAnswer answer;
-  begin_exchange(context, request, [&answer](HttpAnswer received) { answer = std::move(received); });
+  begin_exchange(context, request,
+                 [&answer](HttpAnswer received) { answer = std::move(received); });
   context.run();
   return answer;
 }

@@ -23,6 +23,7 @@ struct HttpRequest {
   std::string request_id;                   // empty = none
   std::string body;                         // JSON; empty = none
   std::chrono::milliseconds timeout{5000};  // of the whole exchange
+  bool is_virtual = false;                  // If set, the timeout also applies to virtual time.
 };
 
 enum class Transport {
@@ -39,6 +40,7 @@ struct HttpAnswer {
   std::string detail;  // what the system said, when not kAnswered
   std::string content_type = {};
   std::string allow = {};
+  std::chrono::nanoseconds virtual_time{0};  // how long a virtual cluster has taken
 };
 
 HttpAnswer exchange(const HttpRequest& request);

@@ -96,12 +96,8 @@ steady_clock::time_point drain_deadline(Client& client, milliseconds limit) {
 // Returns why VMs remain on the node, or an empty string.
 std::string wait_for_drain(Client& client, std::uint64_t task, steady_clock::time_point deadline) {
   while (client.clock().now() < deadline) {
-    const auto asked_at = client.clock().now();
     const json::value found = patient_poll(client, "/v1/tasks/" + std::to_string(task), kDrainPoll);
-    if (!flag_in(found.as_object(), "is_complete")) {
-      client.clock().has_waited_until(asked_at + kDrainPoll);
-      continue;
-    }
+    if (!flag_in(found.as_object(), "is_complete")) continue;
     if (!wait_for_votes(client))
       return "The time limit expired before the node's vote was transferred.";
     return text_in(object_in(found.as_object(), "error"), "message");

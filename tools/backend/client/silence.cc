@@ -64,10 +64,11 @@ Error silence_of(const ClusterDirectory& directory, const ClusterDescription& de
           (may_be_carried_out ? ", so it is not known whether the request was performed: " : ": ") +
           why + ".",
       any_stands_still && description.is_virtual ? "Resume them with: failsim fault heal --all"
-      : any_stands_still ? "Resume them with: failsim fault heal --all, or, if no fault froze them, "
-                         "with: kill -CONT" +
-                             processes.ids_of_standing
-                       : "Wait longer with --time-limit, or read the node logs with: failsim logs"};
+      : any_stands_still
+          ? "Resume them with: failsim fault heal --all, or, if no fault froze them, "
+            "with: kill -CONT" +
+                processes.ids_of_standing
+          : "Wait longer with --time-limit, or read the node logs with: failsim logs"};
 }
 
 }  // namespace failsim::cli

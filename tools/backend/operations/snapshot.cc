@@ -139,8 +139,7 @@ json::object save_snapshot(Client& client, const std::string& name) {
   // This read fails at once without quorum.
   const bool has_marks = cluster_setting(client, "ClusterFunctionalLevel") >= kLevelWithMarks;
   require_rest(client, "The snapshot was not saved");
-  const std::chrono::nanoseconds now = std::chrono::system_clock::now().time_since_epoch();
-  json::object manifest = {{"time", node::rfc3339_utc(now.count())}};
+  json::object manifest = {{"time", node::rfc3339_utc(client.clock().wall_time().count())}};
   for (const char* type : {"node", "vm", "role"}) manifest[type] = states_of(client, type);
   json::array stopped;
   for (const NodeId member : directory.members()) {

@@ -485,7 +485,8 @@ void GuestRunner::wake() {
   guest_->set_counter(counter());
   idle_.reset();
   host_.observer().idle_guest_wrote({vm_, *registered_epoch_, guest_->counter(), host_.self(),
-                                     host_.process().incarnation, static_cast<std::uint64_t>(writes)});
+                                     host_.process().incarnation,
+                                     static_cast<std::uint64_t>(writes)});
   schedule_quantum(std::max<Duration>(next - host_.now(), 0));
 }
 

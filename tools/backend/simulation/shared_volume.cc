@@ -151,7 +151,8 @@ void SharedVolume::answer(Pending question, const pb::VolumeReply* reply) {
 
 // ---- Idle guests --------------------------------------------------------------------------------
 
-std::optional<Duration> SharedVolume::predict_append(NodeId from, const pb::VolumeRequest& append) const {
+std::optional<Duration> SharedVolume::predict_append(NodeId from,
+                                                     const pb::VolumeRequest& append) const {
   if (rules_.is_stalled() || rules_.is_failing()) return std::nullopt;
   const Epoch epoch{append.epoch().recovery(), append.epoch().counter()};
   const VolumeVm* vm = volume_->vm(append.vm());

@@ -109,7 +109,8 @@ World::World(const WorldConfig& config)
   }
   if (config.prepare) {
     const auto instance_base = static_cast<std::uint32_t>(random_.below(cli::kLargestInstanceBase));
-    install(cli::prepared_state(bootstrap_, instance_base, config.wall_time_origin, config.prepare));
+    install(
+        cli::prepared_state(bootstrap_, instance_base, config.wall_time_origin, config.prepare));
   }
   check_plans();
 }

@@ -53,14 +53,15 @@ struct WorldConfig {
   Index compact_every = 10'000;
   Index check_state_every = 200;
   Pace pace = Pace::kPlain;
-  // From so many nodes on an entry is applied once for all (cluster/member/apply_cache.h). The run is
-  // the same either way; where each applies it, S9 also shows that applying is deterministic.
+  // From so many nodes on an entry is applied once for all (cluster/member/apply_cache.h). The run
+  // is the same either way; where each applies it, S9 also shows that applying is deterministic.
   std::uint32_t apply_cache_from_nodes = 16;
   bool encode_messages = false;  // every message travels as bytes
   Mistakes mistakes;
   std::ostream* trace_lines = nullptr;
   history::Sink* sink = nullptr;  // gets every fact of the run
-  // This replaces the memory sizes and the properties above. `nodes` and `names` must agree with it.
+  // This replaces the memory sizes and the properties above. `nodes` and `names` must agree with
+  // it.
   std::optional<pb::Bootstrap> bootstrap;
   cli::PrepareState prepare;  // Without it, the cluster starts empty.
   std::int64_t wall_time_origin = kWallTimeOrigin;

@@ -1,5 +1,7 @@
 #include "tools/backend/virtual/simulated_faults.h"
 
+#include <algorithm>
+
 #include "cluster/base/unicode.h"
 #include "storage/breakpoint_file.h"
 #include "tools/backend/supervisor.h"
@@ -53,7 +55,7 @@ json::array SimulatedFaults::list(std::optional<sim::FaultId> only) const {
   json::array rows;
   for (const sim::ActiveFault& fault : injector_.list()) {
     if (only && fault.id != *only) continue;
-    const auto& [order, by] = active_.at(fault.id);
+    const auto& [order, by, hit] = active_.at(fault.id);
     json::object row = {{"id", fault.id},
                         {"node", "launcher"},
                         {"order", fault::to_text(order)},
@@ -70,6 +72,20 @@ json::array SimulatedFaults::list(std::optional<sim::FaultId> only) const {
     rows.push_back(std::move(row));
   }
   return rows;
+}
+
+std::size_t SimulatedFaults::count_on(NodeId node) const {
+  const auto is_own_link = [node](const fault::Link& link) { return link.first == node; };
+  const auto is_own_vm = [&](const std::string& name) {
+    const pb::Vm* const vm = world_.member(node).state().vm(name);
+    return vm != nullptr && vm->owner() == node;
+  };
+  return static_cast<std::size_t>(std::ranges::count_if(active_, [&](const auto& entry) {
+    const sim::Hit& hit = entry.second.hit;
+    return std::ranges::count(hit.nodes, node) != 0 ||
+           std::ranges::any_of(hit.links, is_own_link) || std::ranges::any_of(hit.vms, is_own_vm) ||
+           (hit.nodes.empty() && hit.links.empty() && hit.vms.empty());
+  }));
 }
 
 // ---- Faults that are aimed at a migration -------------------------------------------------------
@@ -115,7 +131,7 @@ void SimulatedFaults::began(sim::FaultId id, const fault::Order& order, const si
   if (!hit.nodes.empty()) resolved.on.from = {};
   for (const NodeId node : hit.nodes) resolved.on.from.names.push_back(world_.names().node(node));
   last_injected_ = {{"id", id}, {"order", fault::to_text(resolved)}, {"weakened", weakened}};
-  active_[id] = {resolved, injecting_client_.value_or("failpoint")};
+  active_[id] = {resolved, injecting_client_.value_or("failpoint"), hit};
   note(pb::Request::NoteFault::INJECTED, id);
   if (!injector_.is_in_force(id)) active_.erase(id);
 }

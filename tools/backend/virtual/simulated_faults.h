@@ -19,11 +19,14 @@ class SimulatedFaults {
                   std::function<void()> changed);
 
   json::object perform(const std::string& name, const json::object& command);
+  // Counts the active faults that affect the node, its links or its VMs, or that have no target.
+  std::size_t count_on(NodeId node) const;
 
  private:
   struct Injected {
     fault::Order order;  // Its selector is replaced by the nodes that it has hit.
     std::string by;
+    sim::Hit hit;
   };
 
   json::object inject(const fault::Order& order, const std::string& by);

@@ -2,6 +2,7 @@
 
 #include <unistd.h>
 
+#include "cluster/base/units.h"
 #include "cluster/migration/job.h"
 #include "node/api/routes.h"
 #include "node/api/scripted_answers.h"
@@ -22,6 +23,10 @@ TaskId task_awaited_by(const node::HttpRoute& route, const node::HttpRequest& re
   return target ? node::parse_number(target->path.back(), node::kNoLimit).value_or(0) : 0;
 }
 
+bool follows_events(const node::HttpRoute& route, const node::HttpRequest& request) {
+  return route.operation == "listEvents" && request.target.find("wait_ms=") != std::string::npos;
+}
+
 // Only another client can end such a wait, however much time is skipped.
 bool is_suspended(const pb::Task* task) {
   if (task == nullptr || !task->has_job()) return false;
@@ -36,6 +41,7 @@ SimulatedNode::SimulatedNode(const Surroundings& around, NodeId self)
       world_(around.world),
       clock_(around.clock),
       files_(around.files),
+      faults_(around.faults),
       self_(self),
       incarnation_(process().incarnation()),
       started_at_(world_.now()),
@@ -49,7 +55,7 @@ SimulatedNode::SimulatedNode(const Surroundings& around, NodeId self)
   const SupervisorOptions& options = host_.options();
   const node::Endpoint address{options.description.node_address(self), kApiPort};
   listen(address, false);
-  files_.log(member(), "start: " + world_.names().node(self) + " is simulated, and serves on " +
+  files_.log(member(), "api: " + world_.names().node(self) + " is simulated, and serves on " +
                            address.text());
   if (is_witness(self)) return;
   if (options.outside) listen(outside_of(*options.outside, self), true);
@@ -107,20 +113,26 @@ void SimulatedNode::receive(const node::HttpRequest& request, const node::Respon
 // wait for it.
 void SimulatedNode::serve_api(const node::HttpRequest& request, node::Respond respond) {
   const node::HttpRoute* const route = node::find_route(request.method, request.target);
-  if (route == nullptr || route->operation == "listEvents" || api_.is_delegated(route->operation)) {
+  if (route == nullptr || follows_events(*route, request) || api_.is_delegated(route->operation)) {
     return scripted_api_(request, std::move(respond));
   }
   pending_[++last_request_] = {std::move(respond), request.asker, task_awaited_by(*route, request)};
-  scripted_api_(request, [this, number = last_request_](node::HttpResponse response) {
+  const auto finish = [this, number = last_request_,
+                       began = world_.now()](node::HttpResponse response) {
     const auto answered = pending_.extract(number);
-    if (!answered.empty()) answered.mapped().respond(std::move(response));
+    if (answered.empty()) return;
+    response.time_taken = std::to_string(world_.now() - began);
+    answered.mapped().respond(std::move(response));
     clock_.notify();
-  });
+  };
+  if (const auto limit = node::parse_number(request.time_limit, kMaximumDuration))
+    call_after(static_cast<Duration>(*limit), std::bind_front(finish, node::HttpResponse{408, ""}));
+  scripted_api_(request, finish);
 }
 
 TimeNeed SimulatedNode::time_need() const {
   if (is_frozen()) return TimeNeed::kNone;
-  TimeNeed need = operations_ > 0 ? TimeNeed::kSkip : TimeNeed::kNone;
+  TimeNeed need = operations_ > 0 ? TimeNeed::kRealTime : TimeNeed::kNone;
   for (const auto& [number, request] : pending_) {
     if (request.client->is_gone) continue;
     need = std::max(need, is_suspended(state().task(request.awaited_task)) ? TimeNeed::kRealTime
@@ -137,8 +149,7 @@ void SimulatedNode::follow() {
   if (leader() != kNoNode) quorum_events_.has_quorum();
 }
 
-// ---- The simulated process
-// ------------------------------------------------------------------------
+// ---- The simulated process ----------------------------------------------------------------------
 
 std::function<void()> SimulatedNode::in_process(std::function<void()> call) {
   return [this, alive = std::weak_ptr(alive_), call = std::move(call)] {
@@ -224,6 +235,10 @@ void SimulatedNode::watch_quorum() {
     files_.add_event(member(), *id);
   }
   call_after(state().heartbeat_interval(), [this] { watch_quorum(); });
+}
+
+std::optional<std::size_t> SimulatedNode::active_fault_count() const {
+  return host_.options().faults ? std::optional(faults_.count_on(self_)) : std::nullopt;
 }
 
 std::uint64_t SimulatedNode::process_id() const {

@@ -10,6 +10,7 @@
 #include "node/page/dashboard.h"
 #include "node/page/process_backend.h"
 #include "tools/backend/virtual/node_files.h"
+#include "tools/backend/virtual/simulated_faults.h"
 #include "tools/backend/virtual/virtual_clock.h"
 
 namespace failsim::cli {
@@ -22,6 +23,7 @@ class SimulatedNode final : private node::NodeService {
     sim::World& world;
     VirtualClock& clock;
     const NodeFiles& files;
+    const SimulatedFaults& faults;
   };
 
   // Throws a Failure if the address cannot be used.
@@ -70,9 +72,9 @@ class SimulatedNode final : private node::NodeService {
   void process_died(const ProcessDied& event) override;
   void call_after(Duration delay, std::function<void()> call) override;
   void call_after_real_time(Duration delay, std::function<void()> call) override;
-  node::FaultDesk* fault_desk() override {
-    return nullptr;
-  }  // The control routes inject all faults.
+  // The control routes inject all faults.
+  node::FaultDesk* fault_desk() override { return nullptr; }
+  std::optional<std::size_t> active_fault_count() const override;
 
   sim::Process& process() const { return *world_.process(self_); }
   const Member& member() const { return process().member(); }
@@ -90,6 +92,7 @@ class SimulatedNode final : private node::NodeService {
   sim::World& world_;
   VirtualClock& clock_;
   const NodeFiles& files_;
+  const SimulatedFaults& faults_;
   const NodeId self_;
   const Incarnation incarnation_;
   const Time started_at_;

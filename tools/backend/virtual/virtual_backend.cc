@@ -237,7 +237,7 @@ void VirtualBackend::follow() {
       if (!world_.is_running(member) || nodes_.contains(member)) continue;
       try {
         nodes_[member] = std::make_unique<SimulatedNode>(
-            SimulatedNode::Surroundings{host_, world_, clock_, files_}, member);
+            SimulatedNode::Surroundings{host_, world_, clock_, files_, faults_}, member);
       } catch (const Failure& failure) {  // A real node ends, too, if it cannot listen.
         if (!host_.is_ready()) throw;
         files_.log(world_.member(member), failure.error.message);
@@ -272,6 +272,7 @@ std::optional<json::object> VirtualBackend::own_command(const std::string& name,
     fail(Code::kConnectionRefused, "The cluster is being reset or taken down.", "");
   if (name == "signal") return json::object{{"sent", signal(command)}};
   if (name == "time-run") return run_time(command);
+  if (name == "wall-time") return json::object{{"ns", files_.wall_time()}};
   if (name == "guests") return json::object{{"executing", executing_guests()}};
   if (name == "dump") {
     dump(member_in(command), std::string(command.at("file").as_string()));
@@ -306,7 +307,7 @@ json::object VirtualBackend::run_time(const json::object& command) {
   });
   if (ends_at_change)
     passed += clock_.skip(std::min(most - passed, kAfterChange), [] { return false; });
-  return {{"ns", passed}, {"has_changed", has_changed}, {"now_ns", world_.now()}};
+  return {{"ns", passed}, {"has_changed", has_changed}};
 }
 
 json::array VirtualBackend::executing_guests() const {

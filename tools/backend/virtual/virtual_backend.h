@@ -7,6 +7,7 @@
 //   dump          {"node","file"}: writes the node's database, as `failsim-node dump` does
 //   time          {"is_paused"?} -> {"time","advanced_ms","is_paused"}
 //   time-run      {"ns","ends_at_change"} -> {"ns","has_changed"}: skips for a short real time
+//   wall-time     -> {"ns"}: the simulated Unix time, without what `time advance` has added
 //   guests        -> {"executing"}: what the growth of the journals shows on real processes
 //   fault         without "id", it resolves the fault -> {"id","order","weakened"}
 //   fault-aim     {"vm_id","line","phase","percent"}: injects a fault at a migration's breakpoint

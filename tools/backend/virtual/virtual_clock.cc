@@ -6,6 +6,7 @@ namespace failsim::cli {
 namespace {
 
 constexpr std::chrono::milliseconds kTimeSlice{20};
+constexpr std::chrono::milliseconds kStepForWaitingClient{2};
 constexpr std::uint64_t kEventsBetweenClockReads = 64;
 
 }  // namespace
@@ -30,9 +31,11 @@ VirtualClock::RealClock::time_point VirtualClock::advance(const std::function<Ti
   const RealClock::time_point now = RealClock::now();
   const std::chrono::nanoseconds passed = now - std::exchange(advanced_at_, now);
   const auto is_skip_over = [&need] { return need() != TimeNeed::kSkip; };
-  if (!is_paused_ || need() == TimeNeed::kRealTime) skip(passed.count(), [] { return false; });
+  if (!is_paused_ || last_need_ == TimeNeed::kRealTime) skip(passed.count(), [] { return false; });
   if (!is_skip_over()) skip(kMaximumDuration, is_skip_over);
-  return is_skip_over() ? now + kTimeSlice : now;
+  last_need_ = need();
+  if (last_need_ == TimeNeed::kSkip) return now;
+  return now + (last_need_ == TimeNeed::kNone ? kTimeSlice : kStepForWaitingClient);
 }
 
 }  // namespace failsim::cli

@@ -40,6 +40,7 @@ class VirtualClock {
   sim::World& world_;
   const std::function<void()> follow_;
   RealClock::time_point advanced_at_ = RealClock::now();
+  TimeNeed last_need_ = TimeNeed::kNone;
   bool has_news_ = false;
   bool is_paused_ = false;
 };

@@ -338,7 +338,8 @@ void Failovers::process_ended(NodeId node, Time now) {
 void Failovers::vm_row(const pb::Vm& vm) {
   all_vms_[vm.name()] = vm.config().memory_bytes();
   const bool has_to_run = vm.want() == pb::GUEST_RUNNING || vm.waits_for_room();
-  const bool is_left_alone = has_to_run && !vm.is_unclustered() && vm.job() == 0 && vm.operation().task() == 0;
+  const bool is_left_alone =
+      has_to_run && !vm.is_unclustered() && vm.job() == 0 && vm.operation().task() == 0;
   if (is_left_alone) {
     undisturbed_[vm.name()] = vm.config().memory_bytes();
   } else {

@@ -26,18 +26,21 @@ void FailoverRules::take(const EventApplied& fact) {
       is_event(event.kind(), "hardware") && event_field(event, "change").text() != "set";
   if (may_need_switch || is_event(event.kind(), "vm-clustered")) failovers_.restrict(vm_of(event));
   if (!is_event(event.kind(), "property")) return;
-  take_property(event.object(), event_field(event, "name").text(), event_field(event, "value").text());
+  take_property(event.object(), event_field(event, "name").text(),
+                event_field(event, "value").text());
 }
 
 void FailoverRules::take(const InitialProperty& fact) {
   constexpr std::string_view kNodePrefix = "node/";
   if (fact.object.starts_with(kNodePrefix) && fact.name == "State") {
-    failovers_.paused(standing_.names.find_node(fact.object.substr(kNodePrefix.size())), fact.value == "Paused");
+    failovers_.paused(standing_.names.find_node(fact.object.substr(kNodePrefix.size())),
+                      fact.value == "Paused");
   }
   take_property(fact.object, fact.name, fact.value);
 }
 
-void FailoverRules::take_property(const std::string& object, const std::string& name, const std::string& value) {
+void FailoverRules::take_property(const std::string& object, const std::string& name,
+                                  const std::string& value) {
   failovers_.property(object, name, value);
   if (name != "RootMemoryReserved") return;
   const std::uint64_t mebibytes = invariants::number_told(value);

@@ -26,7 +26,8 @@ void GuestRules::take(const Stops& fact) {
 }
 
 void GuestRules::take(const VolumeRecord& fact) {
-  journals_.record(fact.vm, fact.epoch, fact.counter, fact.node, fact.writer, standing_.findings, fact.count);
+  journals_.record(fact.vm, fact.epoch, fact.counter, fact.node, fact.writer, standing_.findings,
+                   fact.count);
 }
 
 void GuestRules::take(const HandoverStep& fact) {

@@ -151,11 +151,9 @@ bool is_lost(Context& context, const EventPosition& seen) {
 // How long ago that was, by the clock that the events have.
 std::string time_before(Context& context, Duration duration) {
   const json::value clock = context.client().get("/v1/time");
-  const auto now = std::chrono::system_clock::now().time_since_epoch();
   const auto advanced =
       static_cast<Duration>(number_in(clock.as_object(), "advanced_ms")) * kMillisecond;
-  return node::rfc3339_utc(std::chrono::duration_cast<std::chrono::nanoseconds>(now).count() +
-                           advanced - duration);
+  return node::rfc3339_utc(context.client().clock().wall_time().count() + advanced - duration);
 }
 
 std::uint64_t level_in(const Arguments& arguments) {

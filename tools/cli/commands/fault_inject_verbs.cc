@@ -193,7 +193,8 @@ std::vector<Verb> fault_inject_verbs() {
                "60s"),
         flag("--survivable",
              "Affect only as many nodes as the cluster can lose without losing quorum"),
-        option("--by", "TEXT", "Who injects the fault, for lists and events", "failsim fault inject"),
+        option("--by", "TEXT", "Who injects the fault, for lists and events",
+               "failsim fault inject"),
         flag("--hold",
              "Wait until the fault ends. If the command is interrupted, the fault ends shortly "
              "afterwards")},

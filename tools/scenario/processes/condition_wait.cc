@@ -104,7 +104,7 @@ ConditionWait::ConditionWait(const ClusterDirectory& directory,
     : client_(directory, description, kWaitRequestLimit),
       condition_(std::move(condition)),
       since_(since),
-      began_(observation_clock()),
+      began_(observation_clock() + client_.clock().skipped().count()),
       cluster_(directory, description, kBetweenConditionLooks),
       view_(cluster_, scenario::Version::k2),
       watch_(std::in_place, condition_, cluster_, view_.values(), began_, UINT64_MAX) {}
@@ -154,6 +154,7 @@ std::string ConditionWait::values_text() {
 
 // Checks the names, and finds out which events belong to the past.
 void ConditionWait::begin_with_quorum() {
+  client_.prefer(cluster_.leader());
   try {
     ObjectLookup(client_, condition_).resolve(condition_);
   } catch (const Failure& failure) {

@@ -114,15 +114,7 @@ Time Poller::now() const {
 void Poller::poll_simulation() {
   Client client(directory_, description_, kStatusLimit);
   for (NodeId node = 1; node <= description_.nodes; ++node) poll_node(client, node);
-  // A read from a node that is losing quorum skips time, which counts as waiting.
-  const auto virtual_time = [this] {
-    const json::object command = {{"command", "time-run"}, {"ns", 0}, {"ends_at_change", false}};
-    const json::object answer = command_supervisor(directory_, command);
-    return std::chrono::nanoseconds(answer.at("now_ns").to_number<Time>());
-  };
-  const ClusterClock::TimePoint origin = clock_.now() - virtual_time();
   poll_state();
-  clock_.has_waited_until(origin + virtual_time());
   const json::object guests = command_supervisor(directory_, {{"command", "guests"}});
   for (const json::value& guest : guests.at("executing").as_array())
     sample_.last_executed_at[std::string(guest.as_string())] = now();

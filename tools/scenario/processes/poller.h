@@ -30,7 +30,7 @@ class Poller {
   Sample sample() const;
   // Returns when the state has been polled again, or after this time.
   void wait(Duration at_most);
-  // Includes the time that wait() has skipped.
+  // Includes the time that a virtual cluster has skipped for this thread.
   Time now() const;
 
  private:

@@ -41,9 +41,16 @@ pb::Reply as_reply(const Performed& performed) {
 // Each command runs on a thread of its own, and its reply is delivered during a wait.
 class ProcessBackend final : public scenario::Backend {
  public:
-  ProcessBackend(const Scenario& scenario, ClusterDirectory directory, ClusterDescription description, Time deadline, bool netns, SeenFacts& facts)
-      : version_(scenario.version), directory_(std::move(directory)), description_(std::move(description)), deadline_(deadline), netns_(netns), facts_(facts),
-        machines_(new_client(), netns, facts), faults_(new_client(), scenario) {}
+  ProcessBackend(const Scenario& scenario, ClusterDirectory directory,
+                 ClusterDescription description, Time deadline, bool netns, SeenFacts& facts)
+      : version_(scenario.version),
+        directory_(std::move(directory)),
+        description_(std::move(description)),
+        deadline_(deadline),
+        netns_(netns),
+        facts_(facts),
+        machines_(new_client(), netns, facts),
+        faults_(new_client(), scenario) {}
 
   scenario::Machines& machines() override { return machines_; }
   scenario::Faults& faults() override { return faults_; }
@@ -51,16 +58,26 @@ class ProcessBackend final : public scenario::Backend {
   void send(const pb::Request& request, const Done& done) override;
   void end_commands() override;
   bool is_down() const override { return !directory_.supervised(); }
-  std::unique_ptr<scenario::BackgroundWriter> start_writer(const ObjectName& object, std::uint64_t seed) override {
-    return std::make_unique<PropertyWriter>(new_client(), object.kind == ObjectKind::kCluster ? "cluster" : "node/" + object.name, seed, facts_);
+  std::unique_ptr<scenario::BackgroundWriter> start_writer(const ObjectName& object,
+                                                           std::uint64_t seed) override {
+    return std::make_unique<PropertyWriter>(
+        new_client(), object.kind == ObjectKind::kCluster ? "cluster" : "node/" + object.name, seed,
+        facts_);
   }
-  void record_status(invariants::Statement status) override { facts_.tell(history::Told{std::move(status)}); }
+  void record_status(invariants::Statement status) override {
+    facts_.tell(history::Told{std::move(status)});
+  }
   bool is_aborted() const override { return machines_.now() >= deadline_; }
-  std::unique_ptr<scenario::ConditionWatch> watch(const scenario::Condition& condition, scenario::Look look, std::optional<std::uint64_t> since) override {
-    return std::make_unique<SampledCondition>(condition, machines_.observer(), std::move(look), machines_.now(), since);
+  std::unique_ptr<scenario::ConditionWatch> watch(const scenario::Condition& condition,
+                                                  scenario::Look look,
+                                                  std::optional<std::uint64_t> since) override {
+    return std::make_unique<SampledCondition>(condition, machines_.observer(), std::move(look),
+                                              machines_.now(), since);
   }
   Duration latency() const override { return kSecond; }
-  bool has_observed(Time moment) const override { return machines_.observer().sample().as_of >= moment; }
+  bool has_observed(Time moment) const override {
+    return machines_.observer().sample().as_of >= moment;
+  }
   std::uint64_t newest_event() override { return machines_.observer().newest_event(); }
 
  private:
@@ -98,7 +115,8 @@ NewestJobs ProcessBackend::newest_jobs() const {
   const ClusterState* state = machines_.observer().state();
   if (state == nullptr) return jobs;
   for (const auto& [name, vm] : state->vms()) {
-    if (const pb::Task* task = state->last_migration(name)) jobs[name] = std::max(jobs[name], task->id());
+    if (const pb::Task* task = state->last_migration(name))
+      jobs[name] = std::max(jobs[name], task->id());
   }
   return jobs;
 }
@@ -106,16 +124,20 @@ NewestJobs ProcessBackend::newest_jobs() const {
 void ProcessBackend::perform(const Action& action, const Done& done) {
   const std::optional<history::WriteBegan> written = description_written(action);
   if (written) facts_.tell(*written);
-  auto work = [action, jobs = newest_jobs(), client = new_command_client(), version = version_]() mutable {
+  auto work = [action, jobs = newest_jobs(), client = new_command_client(),
+               version = version_]() mutable {
     return perform_action(action, jobs, client, version);
   };
   const auto take_reply = [this, action, written, done](const pb::Reply& reply) {
-    if (written && reply.code() == 0) facts_.tell(history::WriteAcknowledged{written->name, written->value});
-    if (action.verb == "migrate" && reply.task() != 0) started_jobs_[action.words.back()] = reply.task();
+    if (written && reply.code() == 0)
+      facts_.tell(history::WriteAcknowledged{written->name, written->value});
+    if (action.verb == "migrate" && reply.task() != 0)
+      started_jobs_[action.words.back()] = reply.task();
     done(reply);
   };
-  commands_.push_front({action.verb == "up" ? bring_up(directory_, netns_) : std::async(std::launch::async, std::move(work)), take_reply,
-                        action.has("--fault") || scenario::is_of_cluster(action.verb)});
+  commands_.push_front({action.verb == "up" ? bring_up(directory_, netns_)
+                                            : std::async(std::launch::async, std::move(work)),
+                        take_reply, action.has("--fault") || scenario::is_of_cluster(action.verb)});
   deliver_when_ready(commands_.begin());
 }
 
@@ -129,7 +151,8 @@ void ProcessBackend::send(const pb::Request& request, const Done& done) {
 
 void ProcessBackend::deliver_when_ready(std::list<Command>::iterator command) {
   if (command->result.wait_for(std::chrono::seconds(0)) != std::future_status::ready) {
-    return machines_.call_after(kReplyCheckInterval, [this, command] { deliver_when_ready(command); });
+    return machines_.call_after(kReplyCheckInterval,
+                                [this, command] { deliver_when_ready(command); });
   }
   command->done(as_reply(command->result.get()));
   commands_.erase(command);
@@ -137,11 +160,14 @@ void ProcessBackend::deliver_when_ready(std::list<Command>::iterator command) {
 
 void ProcessBackend::end_commands() {
   machines_.wait([this] { return commands_.empty(); }, latency());
-  machines_.wait([this] { return std::ranges::none_of(commands_, &Command::disturbs_recovery); }, deadline_ - machines_.now());
+  machines_.wait([this] { return std::ranges::none_of(commands_, &Command::disturbs_recovery); },
+                 deadline_ - machines_.now());
 }
 
-// The cluster ends with the calling process at the latest. The result includes the nodes that steps will add, so that they are polled, too.
-ClusterDescription launch_for(const Scenario& scenario, const ClusterDirectory& directory, bool netns) {
+// The cluster ends with the calling process at the latest. The result includes the nodes that steps
+// will add, so that they are polled, too.
+ClusterDescription launch_for(const Scenario& scenario, const ClusterDirectory& directory,
+                              bool netns) {
   LaunchOptions options{directory, creation_options(scenario)};
   options.faults = true;
   options.netns = netns;
@@ -156,12 +182,14 @@ ClusterDescription launch_for(const Scenario& scenario, const ClusterDirectory& 
 
 }  // namespace
 
-ProcessStory run_on_processes(const Scenario& scenario, const ClusterDirectory& directory, std::chrono::milliseconds timeout, bool netns) {
+ProcessStory run_on_processes(const Scenario& scenario, const ClusterDirectory& directory,
+                              std::chrono::milliseconds timeout, bool netns) {
   ProcessStory story;
   SeenFacts facts;
   const Time deadline = observation_clock() + timeout.count() * kMillisecond;
   try {
-    ProcessBackend backend(scenario, directory, launch_for(scenario, directory, netns), deadline, netns, facts);
+    ProcessBackend backend(scenario, directory, launch_for(scenario, directory, netns), deadline,
+                           netns, facts);
     scenario::Transcript transcript = scenario::Interpreter(scenario, backend).run();
     story.coverage = std::move(transcript.coverage);
     story.lead_up = std::move(transcript.lead_up);
@@ -169,10 +197,14 @@ ProcessStory run_on_processes(const Scenario& scenario, const ClusterDirectory& 
     story.duration = observation_clock() - story.ready_at;
     story.is_whole = transcript.has_recovered && scenario.left_broken.empty();
     if (backend.is_aborted()) {
-      facts.tell(history::Expectation{"timeout", false, scenario.name + " had not ended after " + show_duration_ms(static_cast<std::uint64_t>(timeout.count())) + "."});
+      facts.tell(history::Expectation{
+          "timeout", false,
+          scenario.name + " had not ended after " +
+              show_duration_ms(static_cast<std::uint64_t>(timeout.count())) + "."});
     }
   } catch (const Failure& failure) {
-    facts.tell(history::Expectation{"L1", false, "The scenario could not continue: " + failure.error.message});
+    facts.tell(history::Expectation{"L1", false,
+                                    "The scenario could not continue: " + failure.error.message});
   }
   story.ended_at = observation_clock();
   try {

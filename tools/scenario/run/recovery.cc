@@ -71,7 +71,8 @@ void Recovery::watch() {
     for (const auto& [id, row] : state->nodes()) no_members_.erase(id);
     // Every change of an owner takes a new epoch, and every migration a new task.
     const pb::Cluster& cluster = state->cluster();
-    const std::uint64_t moves = cluster.grant_counter() + cluster.last_task() + last_vm_state_change(*state);
+    const std::uint64_t moves =
+        cluster.grant_counter() + cluster.last_task() + last_vm_state_change(*state);
     has_moved_ = std::exchange(moves_, moves).value_or(moves) != moves;
   }
   if (!problems().empty()) {
@@ -89,7 +90,9 @@ bool Recovery::is_over() const {
 
 std::vector<NodeId> Recovery::healthy_nodes() const {
   std::vector<NodeId> nodes = cluster_.nodes();
-  std::erase_if(nodes, [this](NodeId node) { return left_broken_.contains(node) || no_members_.contains(node); });
+  std::erase_if(nodes, [this](NodeId node) {
+    return left_broken_.contains(node) || no_members_.contains(node);
+  });
   return nodes;
 }
 
@@ -108,7 +111,8 @@ NodeId Recovery::leader() const {
 NodeId Recovery::damaged_leader() const {
   for (const NodeId node : left_broken_) {
     const auto follows = [&](NodeId other) { return cluster_.status_of(other).leader == node; };
-    if (cluster_.status_of(node).claims_leadership && std::ranges::all_of(healthy_nodes(), follows)) return node;
+    if (cluster_.status_of(node).claims_leadership && std::ranges::all_of(healthy_nodes(), follows))
+      return node;
   }
   return kNoNode;
 }
@@ -163,7 +167,8 @@ void Recovery::look_at_members(const ClusterState& state, Problems& found) const
   for (const NodeId node : healthy_nodes()) {
     const NodeStatus status = cluster_.status_of(node);
     if (status.leader != leading) {
-      found.push_back({"L1", node_name(node) + " does not follow the leader " + node_name(leading)});
+      found.push_back(
+          {"L1", node_name(node) + " does not follow the leader " + node_name(leading)});
     }
     if (!cluster_.has_caught_up(node, leading)) {
       found.push_back({"L8", node_name(node) + " has not caught up with the leader"});

@@ -1,4 +1,5 @@
-// Checks that a cluster recovers after all faults are healed (L1 to L3, L8, and L10 to L14). It reads what should run from the replicated state, and is the same for both backends.
+// Checks that a cluster recovers after all faults are healed (L1 to L3, L8, and L10 to L14). It
+// reads what should run from the replicated state, and is the same for both backends.
 #pragma once
 
 #include <cstdint>
@@ -22,7 +23,8 @@ class Recovery {
   void begin();
   // Everything has been whole for a while: there is nothing to wait for any more.
   bool is_over() const;
-  // Records the results when the time for the recovery is over. Returns true if the cluster has recovered.
+  // Records the results when the time for the recovery is over. Returns true if the cluster has
+  // recovered.
   bool check();
   // Returns null unless there is exactly one leader.
   const ClusterState* leader_state() const;

@@ -18,8 +18,8 @@ namespace failsim::scenario {
 
 class VirtualActions {
  public:
-  VirtualActions(sim::World& world, const VirtualObserver& view, Operator& asked, VirtualFaults& faults,
-                 Version version)
+  VirtualActions(sim::World& world, const VirtualObserver& view, Operator& asked,
+                 VirtualFaults& faults, Version version)
       : world_(world),
         view_(view),
         operator_(asked),

@@ -61,8 +61,10 @@ std::map<Faults::Id, Faults::Targets> VirtualFaults::active() {
   for (const sim::ActiveFault& fault : injector_.list()) {
     const bool is_on_links = fault.hit.find("->") != std::string::npos;
     for (std::size_t at = 0; at <= fault.hit.size();) {
-      const std::string target = is_on_links ? fault.hit.substr(at, fault.hit.find(kSeparator, at) - at) : fault.hit;
-      std::erase_if(faults[fault.id].emplace_back(world_.members()), [&target](NodeId node) { return !names(target, node_name(node)); });
+      const std::string target =
+          is_on_links ? fault.hit.substr(at, fault.hit.find(kSeparator, at) - at) : fault.hit;
+      std::erase_if(faults[fault.id].emplace_back(world_.members()),
+                    [&target](NodeId node) { return !names(target, node_name(node)); });
       at += target.size() + kSeparator.size();
     }
   }

@@ -1,4 +1,5 @@
-// Observes a simulated cluster by reading its members and hosts directly. Observing never changes the run.
+// Observes a simulated cluster by reading its members and hosts directly. Observing never changes
+// the run.
 #pragma once
 
 #include <map>
@@ -45,7 +46,8 @@ class VirtualObserver final : public Observer {
   std::optional<bool> owner_reports_executing(const pb::Vm& vm) const override;
   std::uint64_t counter_of(const pb::Vm& vm) const override;
   std::uint32_t rounds_sent(const pb::Task& migration) const override;
-  std::optional<std::string> internal_field(const std::string& object, std::string_view field) const override;
+  std::optional<std::string> internal_field(const std::string& object,
+                                            std::string_view field) const override;
 
   // Differs whenever the contents of state() may differ.
   using StateVersion = std::pair<const ClusterState*, std::pair<std::uint64_t, Index>>;

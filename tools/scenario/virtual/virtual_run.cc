@@ -61,10 +61,10 @@ sim::WorldConfig world_config(const Scenario& scenario, const VirtualRunOptions&
   return config;
 }
 
-
 class VirtualWriter final : public BackgroundWriter {
  public:
-  VirtualWriter(sim::World& world, const ObjectName& object, std::uint64_t seed) : writer_(world, seed, object.kind, object.name) {
+  VirtualWriter(sim::World& world, const ObjectName& object, std::uint64_t seed)
+      : writer_(world, seed, object.kind, object.name) {
     writer_.begin();
   }
 
@@ -80,8 +80,11 @@ class VirtualWriter final : public BackgroundWriter {
 class VirtualBackend final : public Backend {
  public:
   VirtualBackend(sim::World& world, const Scenario& scenario, bool stops_at_violation)
-      : world_(world), stops_at_violation_(stops_at_violation), machines_(world, scenario.version),
-        faults_(world, scenario.seed ^ kFaultStream), operator_(world),
+      : world_(world),
+        stops_at_violation_(stops_at_violation),
+        machines_(world, scenario.version),
+        faults_(world, scenario.seed ^ kFaultStream),
+        operator_(world),
         actions_(world, machines_.observer(), operator_, faults_, scenario.version) {}
 
   VirtualActions& actions() { return actions_; }
@@ -92,13 +95,19 @@ class VirtualBackend final : public Backend {
   void send(const pb::Request& request, const Done& done) override { operator_.ask(request, done); }
   void end_commands() override { actions_.give_up_waiting_faults(); }
   bool is_down() const override { return actions_.is_cluster_down(); }
-  std::unique_ptr<BackgroundWriter> start_writer(const ObjectName& object, std::uint64_t seed) override {
+  std::unique_ptr<BackgroundWriter> start_writer(const ObjectName& object,
+                                                 std::uint64_t seed) override {
     return std::make_unique<VirtualWriter>(world_, object, seed);
   }
   bool needs_vm_list() const override { return !world_.checker().is_vm_list_confirmed(); }
-  void record_status(invariants::Statement status) override { world_.checker().told(std::move(status)); }
-  bool is_aborted() const override { return stops_at_violation_ && !world_.checker().violations().empty(); }
-  std::unique_ptr<ConditionWatch> watch(const Condition& condition, Look look, std::optional<std::uint64_t> /*since*/) override {
+  void record_status(invariants::Statement status) override {
+    world_.checker().told(std::move(status));
+  }
+  bool is_aborted() const override {
+    return stops_at_violation_ && !world_.checker().violations().empty();
+  }
+  std::unique_ptr<ConditionWatch> watch(const Condition& condition, Look look,
+                                        std::optional<std::uint64_t> /*since*/) override {
     return std::make_unique<WatchedCondition>(condition, machines_.observer(), std::move(look));
   }
 
@@ -115,7 +124,9 @@ InterpreterOptions interpreter_options(const VirtualRunOptions& given) {
   InterpreterOptions options{given.skips_refused_faults};
   if (given.spectator != nullptr) options.on_change = [&given] { given.spectator->stepped(); };
   if (given.faults != nullptr) {
-    options.on_fault = [&given](const Inject& inject, bool is_injected) { (*given.faults)[&inject].push_back(is_injected); };
+    options.on_fault = [&given](const Inject& inject, bool is_injected) {
+      (*given.faults)[&inject].push_back(is_injected);
+    };
   }
   return options;
 }
@@ -138,7 +149,8 @@ Outcome run_virtual(const Scenario& scenario, const VirtualRunOptions& options) 
   VirtualBackend backend(world, scenario, options.stops_at_violation);
   Interpreter interpreter(scenario, backend, interpreter_options(options));
   Spectator* const spectator = options.spectator;
-  if (spectator != nullptr) spectator->seated(world, backend.faults().injector(), backend.actions());
+  if (spectator != nullptr)
+    spectator->seated(world, backend.faults().injector(), backend.actions());
   world.start_all();
   Outcome outcome = simulated_outcome(interpreter.run(), world, backend.faults());
   if (spectator != nullptr) spectator->ended(outcome);
