@@ -19,7 +19,9 @@ void note_attempt(const Change& change, pb::Vm& group, NodeId id, pb::Vm::Attemp
     return one.node() == id && one.outcome() == outcome;
   });
   pb::Vm::Attempt& attempt = found == attempts.end() ? *attempts.Add() : *found;
-  const bool continues = is_recent(attempt, *node, now);
+  const bool continues =
+      is_recent(attempt, *node, now) || (change.version() >= ApplyVersion::kOutages &&
+                                         is_of_same_drain(attempt, group.moved_by(), *node));
   attempt.set_count(continues ? attempt.count() + 1 : 1);
   attempt.set_node(id);
   attempt.set_incarnation(node->incarnation());

@@ -31,7 +31,8 @@ NextAttempt allowed_after(const Attempt& attempt, const pb::Vm& group, pb::Trigg
     const bool is_tried = trigger == pb::TRIGGER_FAILURE && attempt.count() > 0;
     return {is_tried || planner::kVoluntary.has(trigger) ? expiry : 0, false, attempt.error()};
   }
-  if (attempt.count() >= kMovesPerNode) return {expiry, false, attempt.error()};
+  if (attempt.count() >= kMovesPerNode)
+    return {is_of_same_drain(attempt, trigger, node) ? kNever : expiry, false, attempt.error()};
   return {attempt.at_ns() + (kFirstBackoff << (attempt.count() - 1)), true, attempt.error()};
 }
 
@@ -48,6 +49,11 @@ NextAttempt next_attempt(const pb::Vm& group, pb::Trigger trigger, const pb::Nod
 
 bool is_recent(const Attempt& attempt, const pb::Node& node, Duration now) {
   return is_about(attempt, node) && now < attempt.at_ns() + kAttemptExpiry;
+}
+
+bool is_of_same_drain(const Attempt& attempt, pb::Trigger trigger, const pb::Node& node) {
+  return trigger == pb::TRIGGER_DRAIN && attempt.trigger() == trigger &&
+         attempt.outcome() == Attempt::MOVE_FAILED && is_about(attempt, node);
 }
 
 Duration last_failure_on(const pb::Vm& group, const pb::Node& node, Duration now) {

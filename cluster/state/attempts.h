@@ -27,6 +27,9 @@ struct NextAttempt {
 NextAttempt next_attempt(const pb::Vm& group, pb::Trigger trigger, const pb::Node& node);
 // Returns true if the attempt was made on the current process of `node`, and has not expired.
 bool is_recent(const pb::Vm::Attempt& attempt, const pb::Node& node, Duration now);
+// A drain's failed moves do not expire for that drain, which could otherwise go on for ever. Each
+// drain begins with forget_failed_moves().
+bool is_of_same_drain(const pb::Vm::Attempt& attempt, pb::Trigger trigger, const pb::Node& node);
 // Returns the time of the last failed attempt on `node` that has not expired, or 0.
 Duration last_failure_on(const pb::Vm& group, const pb::Node& node, Duration now);
 

@@ -34,7 +34,8 @@ not move a VM away from its preferred owner, or to a node that the VM would over
 * A move that an operator has canceled is not started again by the same trigger.
 * A group that reaches `RestartThreshold` on one node tries each other node once. If it comes online nowhere, it stays
   Failed for `RetryPeriodOnFailure`. The group does not return voluntarily to a node on which it has failed.
-* A failed attempt is forgotten after an hour, or when the node restarts. A new drain forgets all failed moves.
+* A failed attempt is forgotten after an hour, or when the node restarts. A new drain forgets all failed moves, and
+  remembers its own until it ends.
 
 ## Exemptions
 
