@@ -60,6 +60,18 @@ TEST_F(VirtualCluster, SkipsALongMigration) {
   EXPECT_EQ(owner("web"), "node-2");
 }
 
+TEST_F(VirtualCluster, SkipsTheDrainOfManyLargeVms) {
+  start("--profile 2022 --node-memory 2048GiB");
+  std::string names;
+  for (int vm = 1; vm <= 25; ++vm) names += " vm" + std::to_string(vm);
+  succeed("vm create --modelled --memory 64GiB --owner node-1 --start" + names);
+  succeed("node drain node-1");
+  const json::array migrations = array("migrate list");
+  EXPECT_EQ(migrations.size(), 25U);
+  for (const json::value& one : migrations)
+    EXPECT_EQ(one.at("total_ms").to_number<int>() / 1000, 64);
+}
+
 TEST_F(VirtualCluster, APausedClockAdvancesOnlyForClientsThatWait) {
   start();
   succeed("time pause");

@@ -65,6 +65,31 @@ TEST(VirtualRun, GivesAScriptedAnswerUntilItsFaultIsHealed) {
   EXPECT_EQ(outcome.coverage.at("answer node pause ERROR_ACCESS_DENIED"), 1u);
 }
 
+TEST(VirtualRun, MigratesALargeVmInTheTimeOfRealProcesses) {
+  const Outcome outcome = played(R"(  big: {memory: 64GiB, modelled: true, owner: node-1}
+node-memory: 128GiB
+steps:
+  - do: migrate big --to node-2
+  - {expect: vm(big).executes_on == node-2, within: 70s}
+)");
+  EXPECT_EQ(outcome.verdict, Verdict::kPass);
+}
+
+// Each move fails when its Setup times out. Each VM tries each of the two other nodes three times.
+TEST(VirtualRun, ADrainThatLastsForHoursRepeatsNoFailedMove) {
+  const Outcome outcome = played(R"(  db: {memory: 4MiB, owner: node-1}
+prepare-rate: 4KiB/s
+steps:
+  - do: property set cluster MaximumParallelMigrations 1
+  - do: node pause node-1 --drain
+  - pause: 270s
+  - do: time advance 2h
+  - pause: 10m
+)");
+  EXPECT_EQ(outcome.verdict, Verdict::kPass);
+  EXPECT_EQ(outcome.coverage.at("migration Setup -> Failure"), 12u);
+}
+
 TEST(ScenarioKeys, ThatCannotTakeEffectAreReported) {
   const std::string steps = "steps:\n  - pause: 1s\n";
   EXPECT_TRUE(parsed("pace: plain\nleft-broken: [node-3]\n" + steps).warnings.empty());

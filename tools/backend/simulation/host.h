@@ -41,6 +41,8 @@ struct HostQuality {
   Duration quantum = 10 * kMillisecond;  // of a guest: one value of its counter
   std::uint64_t link_bytes_per_second = std::uint64_t{1} << 30;
   std::uint64_t prepare_bytes_per_second = std::uint64_t{1} << 30;
+  // A real node prepares for a large VM at once, because such a VM is modelled.
+  Duration longest_preparation = kSecond;
   // No guest becomes idle before all guests together have simulated this many quanta (README.md).
   std::uint64_t quanta_before_idle = 20'000;
 };

@@ -437,7 +437,8 @@ void Receiver::prepare() {
   }
   reserved_bytes_ = memory;
   if (!order_.config.modelled()) counts_.assign(memory / kPageBytes, 0);
-  const Duration time = duration_at(memory, host_.quality().prepare_bytes_per_second);
+  const Duration time = std::min(duration_at(memory, host_.quality().prepare_bytes_per_second),
+                                 host_.quality().longest_preparation);
   host_.later(time, [host = &host_, vm = order_.vm, job = order_.job, attempt = order_.attempt] {
     Receiver* receiver = host->receiver(vm, job, attempt);
     if (receiver == nullptr) return;

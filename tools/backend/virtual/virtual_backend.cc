@@ -113,6 +113,7 @@ sim::WorldConfig VirtualBackend::world_config() {
   config.node_memory_bytes = host_.options().description.node_memory_bytes;
   config.wall_time_origin = wall_time_origin_;
   config.host.quanta_before_idle = 0;
+  config.host.longest_preparation = 10 * kMillisecond;  // This is the time on real processes.
   config.listener = this;
   if (!fs::exists(directory_.initial_state_file())) return config;
   config.prepare = [file = directory_.initial_state_file()](InitialState& initial) {

@@ -43,6 +43,8 @@ sim::WorldConfig world_config(const Scenario& scenario, const VirtualRunOptions&
   config.host.quantum = topology.guest_quantum;
   config.host.link_bytes_per_second = topology.link_bytes_per_second;
   config.host.prepare_bytes_per_second = topology.prepare_bytes_per_second;
+  if (topology.prepare_bytes_per_second != Topology().prepare_bytes_per_second)
+    config.host.longest_preparation = kNever;
   config.compact_every = topology.compact_every;
   config.pace = topology.pace;
   // With many VMs, as with many nodes, applying each entry on every node would dominate the run.
