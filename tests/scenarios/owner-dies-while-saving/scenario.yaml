@@ -4,7 +4,7 @@ leader: node-3
 vms:
   web: {memory: 16MiB, owner: node-1, dirty-rate: 1MiB/s, working-set: 4MiB}
 steps:
-  - fault: volume-slow min=100ms max=150ms for=5s  # Saving lasts that long on processes
+  - fault: volume-slow min=400ms max=450ms for=5s  # Saving lasts that long on processes
   - do: vm save web
   - when: vm(web).state == Saving
     fault: kill node-1 for=30s
