@@ -51,6 +51,7 @@ add_library(node_lib STATIC
   loop/boottime_timer.cc
   loop/member_loop.cc
   loop/outbox.cc
+  loop/pending_requests.cc
   loop/recorder.cc
   loop/storage_writer.cc
   loop/unite.cc

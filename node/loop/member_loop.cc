@@ -14,20 +14,8 @@ namespace failsim::node {
 namespace {
 
 constexpr Duration kShortestTick = kMillisecond;
-// How long a client waits for a leader, and for an answer of one.
-constexpr Duration kLeaderLimit = 3 * kSecond;
-constexpr Duration kAnswerLimit = 10 * kSecond;
-constexpr Duration kLimitCheck = 50 * kMillisecond;
 // Nothing waits for rows, and the next entry is often about to come: one write takes both.
 constexpr Duration kRowsWait = 2 * kMillisecond;
-
-pb::Reply reply_of(const Error& error) {
-  pb::Reply reply;
-  reply.set_code(static_cast<std::uint32_t>(error.code));
-  reply.set_message(error.message);
-  reply.set_next(error.next);
-  return reply;
-}
 
 }  // namespace
 
@@ -39,6 +27,7 @@ MemberLoop::MemberLoop(boost::asio::io_context& io, const MemberConfig& config,
       recorder_(recorder),
       member_(config, recovered, now),
       timer_(io, [this] { post(Tick{}); }),
+      pending_(member_, boottime_now, outside_.call_after),
       writer_(store, {[this](std::uint64_t sequence) {
                         boost::asio::post(io_, [this, sequence] { post(Persisted{sequence}); });
                       },
@@ -197,10 +186,10 @@ void MemberLoop::say(After& item) {
   if (auto* message = std::get_if<pb::PeerMessage>(&item)) {
     send(std::move(*message));
   } else if (auto* reply = std::get_if<ReplyToClient>(&item)) {
-    replies_.give(reply->token, std::move(reply->reply));
+    pending_.answer_write(reply->token, std::move(reply->reply));
   } else {
     const auto& allowed = std::get<ReadAllowed>(item);
-    reads_.give(allowed.token, static_cast<Code>(allowed.code));
+    pending_.answer_read(allowed.token, static_cast<Code>(allowed.code));
   }
 }
 
@@ -214,72 +203,17 @@ void MemberLoop::arm_timer() {
 }
 
 void MemberLoop::ask(pb::Request request, std::function<void(pb::Reply)> answer) {
-  const std::uint64_t token = ++last_token_;
-  replies_.await(token, std::move(answer));
-  if (is_overloaded()) {
-    boost::asio::post(io_, [this, token] {
-      replies_.give(token, reply_of({Code::kClusterBusy,
-                                     member_.state().names().node(member_.self()) +
-                                         " has more to write than its disk "
-                                         "takes.",
-                                     "Try again in a moment."}));
-    });
-    return;
-  }
-  post(ClientAsks{token, std::move(request)});
-  limit_wait(token);
+  const std::uint64_t token = pending_.add_write(std::move(answer));
+  if (!is_overloaded()) return post(ClientAsks{token, std::move(request)});
+  boost::asio::post(io_, [this, token] {
+    const std::string self = member_.state().names().node(member_.self());
+    pending_.fail(token, {Code::kClusterBusy, self + " has more to write than its disk takes.",
+                          "Try again in a moment."});
+  });
 }
 
 void MemberLoop::read(std::function<void(Code)> answer) {
-  const std::uint64_t token = ++last_token_;
-  reads_.await(token, std::move(answer));
-  post(ClientReads{token});
-  limit_wait(token);
-}
-
-void MemberLoop::limit_wait(std::uint64_t token) {
-  if (asked_at_.empty()) outside_.call_after(kLimitCheck, [this] { end_long_waits(); });
-  asked_at_.emplace_back(token, boottime_now());
-}
-
-// Who is answered may ask again at once.
-void MemberLoop::end_long_waits() {
-  std::vector<std::pair<std::uint64_t, Error>> ended;
-  std::erase_if(asked_at_, [&](const auto& asked) {
-    const auto& [token, at] = asked;
-    if (!replies_.awaits(token) && !reads_.awaits(token)) return true;
-    const auto error = waited_too_long(at);
-    if (error) ended.emplace_back(token, *error);
-    return error.has_value();
-  });
-  if (!asked_at_.empty()) outside_.call_after(kLimitCheck, [this] { end_long_waits(); });
-  for (const auto& [token, error] : ended) {
-    replies_.give(token, reply_of(error));
-    reads_.give(token, error.code);
-  }
-}
-
-std::optional<Error> MemberLoop::waited_too_long(Time asked_at) const {
-  const Time now = boottime_now();
-  const std::string self = member_.state().names().node(member_.self());
-  if (now - asked_at >= kLeaderLimit && !member_.has_quorum(now)) {
-    return Error{Code::kNoQuorum,
-                 self +
-                     " is not in contact with a majority of the cluster's nodes; whether the "
-                     "request was performed is not known.",
-                 "Start more nodes, then repeat it with the same Request-Id."};
-  }
-  if (now - asked_at >= kLeaderLimit && member_.leader() == kNoNode) {
-    return Error{Code::kNotReady,
-                 "The cluster is electing a leader; whether the request was performed is not "
-                 "known.",
-                 "Repeat it with the same Request-Id."};
-  }
-  if (now - asked_at < kAnswerLimit) return std::nullopt;
-  return Error{Code::kTimeout,
-               "The leader " + member_.state().names().node(member_.leader()) + " did not answer " +
-                   self + " in time; whether the request was performed is not known.",
-               "Repeat it with the same Request-Id."};
+  post(ClientReads{pending_.add_read(std::move(answer))});
 }
 
 }  // namespace failsim::node

@@ -16,9 +16,9 @@
 #include "cluster/base/time.h"
 #include "cluster/effects.h"
 #include "cluster/member.h"
-#include "node/loop/answers.h"
 #include "node/loop/boottime_timer.h"
 #include "node/loop/outbox.h"
+#include "node/loop/pending_requests.h"
 #include "node/loop/recorder.h"
 #include "node/loop/release_queue.h"
 #include "node/loop/step_points.h"
@@ -83,9 +83,6 @@ class MemberLoop {
   void release();
   void say(After& item);
   void arm_timer();
-  void limit_wait(std::uint64_t token);
-  void end_long_waits();
-  std::optional<Error> waited_too_long(Time asked_at) const;
   bool is_overloaded() const { return writer_.is_full(); }
 
   boost::asio::io_context& io_;
@@ -109,10 +106,7 @@ class MemberLoop {
   ReleaseQueue releases_;
   std::uint64_t releases_added_ = 0;  // items so far; for points
   std::uint64_t releases_said_ = 0;
-  std::uint64_t last_token_ = 0;
-  Answers<pb::Reply> replies_;
-  Answers<Code> reads_;
-  std::vector<std::pair<std::uint64_t, Time>> asked_at_;  // by token; some have their answer
+  PendingRequests pending_;
   StorageWriter writer_;  // last: its thread ends before anything it calls is gone
 };
 

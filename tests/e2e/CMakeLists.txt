@@ -55,6 +55,15 @@ gtest_discover_tests(e2e_test DISCOVERY_TIMEOUT 60 TEST_FILTER "-Deep/*"
 add_test(NAME Deep/Endurance COMMAND e2e_test "--gtest_filter=Deep/Endurance.*")
 set_tests_properties(Deep/Endurance PROPERTIES LABELS e2e TIMEOUT 3600)
 
+# These tests use no process IDs, files or restarts of the supervisor, so a virtual cluster must pass them, too.
+foreach(tests ChangedCluster.* Failpoints.* Maintenance.* OverlappingStops.* PropertyTest.* WithoutFaults.*
+    Faults.AGuestThatCrashes* Faults.EveryKind* Faults.Survivable* Quorum.OfTwoNodes* ClusterTest.ASavedVmThat*)
+  string(REGEX REPLACE "[.]?[*]" "" name Deep/Backends.Virtual.${tests})
+  add_test(NAME ${name} COMMAND e2e_test --gtest_filter=${tests})
+  set_tests_properties(${name} PROPERTIES LABELS e2e ENVIRONMENT TEST_BACKEND=virtual
+    FAIL_REGULAR_EXPRESSION "Running 0 tests")
+endforeach()
+
 # The guest waits for each sync of its volume. On a disk, a slow sync would look like downtime, so the cluster is in memory.
 add_test(NAME Deep/Migrations COMMAND e2e_test "--gtest_filter=Deep/Migration*")
 set_tests_properties(Deep/Migrations PROPERTIES LABELS e2e TIMEOUT 1800 RUN_SERIAL ON ENVIRONMENT TMPDIR=/dev/shm)

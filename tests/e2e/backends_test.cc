@@ -90,6 +90,15 @@ TEST_P(BothBackends, ANodeTakesRequestsThatBreakAGuestAndCountsItsFaults) {
   EXPECT_NE(send("GET", "/metrics").body.find("\nfailsim_faults_active 1\n"), std::string::npos);
 }
 
+TEST_P(BothBackends, ReadsAndWritesReportALostQuorum) {
+  missed_heartbeats_ = 8;
+  start("-n 2");
+  object("node kill node-2");
+  await("not cluster.quorum");
+  expect_refused("vm create web", 106, Code::kNoQuorum);
+  expect_refused("vm list", 106, Code::kNoQuorum);
+}
+
 TEST_P(BothBackends, ARepeatedControlRequestIsPerformedOnce) {
   start("-n 1");
   const json::object fault = {{"order", "answer listVms error=5"}};

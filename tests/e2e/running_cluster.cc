@@ -47,6 +47,8 @@ void ClusterTest::print_logs() const {
 }
 
 Outcome ClusterTest::run(std::vector<std::string> words) {
+  const char* const backend = std::getenv("TEST_BACKEND");
+  if (backend != nullptr && words.at(0) == "up") words.insert(words.end(), {"--on", backend});
   const std::vector<std::string> front = {FAILSIM_PROGRAM, "--dir", directory_.string(), "--output",
                                           "json"};
   words.insert(words.begin(), front.begin(), front.end());

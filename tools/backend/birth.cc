@@ -273,6 +273,7 @@ ClusterDescription create_cluster(const ClusterDirectory& directory,
   if (options.prepare) {
     format_prepared_stores(directory, description, bootstrap, options.prepare);
   } else {
+    remove_file(directory.initial_state_file());  // A failed import may have left it.
     format_stores(directory, description);
   }
   directory.write_description(description);

@@ -63,7 +63,7 @@ bool GuestRunner::crash() {
   settle();
   if (is_executing_) begin_pause(pb::Outage::GUEST_FAILURE, progressed_to_);
   destroy();
-  fail(number(VMTaskResult::kThreadCrashError), "the guest has stopped by itself");
+  fail(number(VMTaskResult::kThreadCrashError), "the guest stopped with a stop error");
   return true;
 }
 

@@ -171,9 +171,9 @@ std::optional<Error> Injector::weaken(const fault::Order& order, Hit& hit,
     }
   }
   if (left.empty()) {
-    return Error{Code::kNoQuorum,
-                 "The quorum survives no more: " + std::to_string(out) + " of " +
-                     std::to_string(all) + " nodes are out already.",
+    return Error{Code::kInvalidState,
+                 "The cluster would lose quorum: " + std::to_string(out) + " of " +
+                     std::to_string(all) + " voters have already failed.",
                  "Heal a fault first, or leave survivable out."};
   }
   if (left.size() < hit.nodes.size()) {

@@ -46,7 +46,7 @@ class Injector : private fault::Surroundings {
 
   // Errors: a selector that hits nothing (kNodeNotFound, kResourceNotFound, kNotReady), a node that
   // is down (kNodeDown), a fault that would do nothing
-  // (kInvalidParameter), one that the quorum does not survive (kNoQuorum).
+  // (kInvalidParameter), one that the quorum does not survive (kInvalidState).
   // The number is new for each fault; one that has nothing to undo is over at once.
   Result<FaultId> inject(const fault::Order& order);
   // An active fault now ends after this time.

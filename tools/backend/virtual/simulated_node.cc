@@ -45,6 +45,9 @@ SimulatedNode::SimulatedNode(const Surroundings& around, NodeId self)
       self_(self),
       incarnation_(process().incarnation()),
       started_at_(world_.now()),
+      member_requests_(
+          member(), [this] { return process().local_now(); },
+          std::bind_front(&SimulatedNode::call_after, this)),
       api_(*this),
       commands_(*this, control_config()),
       dashboard_(api_, *this, commands_, host_.options().directory.secret()),
@@ -186,17 +189,21 @@ void SimulatedNode::work_aside(std::function<std::function<void()>()> work) {
 }
 
 void SimulatedNode::ask(pb::Request request, std::function<void(pb::Reply)> answer) {
-  const auto replied = [this, alive = std::weak_ptr(alive_),
-                        answer = std::move(answer)](const pb::Reply& reply) {
-    if (!alive.expired()) call_after(0, std::bind_front(answer, reply));
+  const std::uint64_t token = member_requests_.add_write(std::move(answer));
+  const auto replied = [this, alive = std::weak_ptr(alive_), token](const pb::Reply& reply) {
+    if (!alive.expired()) call_after(0, [=, this] { member_requests_.answer_write(token, reply); });
   };
   call_after(0, [this, request = std::move(request), replied] { process().ask(request, replied); });
 }
 
 void SimulatedNode::read(std::function<void(Code)> answer) {
   ++operations_;
-  call_after(0, [this, answer = std::move(answer)] {
-    process().read([this, answer](Code code) { finish_operation(std::bind_front(answer, code)); });
+  const std::uint64_t token =
+      member_requests_.add_read([this, answer = std::move(answer)](Code code) {
+        finish_operation(std::bind_front(answer, code));
+      });
+  call_after(0, [this, token] {
+    process().read([this, token](Code code) { member_requests_.answer_read(token, code); });
   });
 }
 

@@ -7,6 +7,7 @@
 #include <memory>
 #include <vector>
 
+#include "node/loop/pending_requests.h"
 #include "node/page/dashboard.h"
 #include "node/page/process_backend.h"
 #include "tools/backend/virtual/node_files.h"
@@ -103,6 +104,7 @@ class SimulatedNode final : private node::NodeService {
   std::uint64_t last_request_ = 0;
   std::size_t operations_ = 0;  // These reads and renderings have begun, and have not finished.
   QuorumEvents quorum_events_;
+  node::PendingRequests member_requests_;
   node::Api api_;
   node::ProcessBackend commands_;
   node::Dashboard dashboard_;

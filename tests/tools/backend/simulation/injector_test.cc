@@ -106,7 +106,7 @@ TEST_F(InjectorStory, ANodeWithAnotherDiskHasNoVoteUntilItsOwnComesBack) {
   EXPECT_TRUE(world().is_running(follower));
   EXPECT_NE(world().disk(follower).store_id(), own);
   EXPECT_EQ(refused("disk-replace " + name), Code::kInvalidState);
-  EXPECT_EQ(refused("freeze leader survivable"), Code::kNoQuorum);
+  EXPECT_EQ(refused("freeze leader survivable"), Code::kInvalidState);
   const NodeId leading = leader();
   done("kill " + node_name(leading));
   pass(10 * kSecond);
@@ -353,8 +353,8 @@ TEST_F(InjectorStory, SurvivableLeavesAQuorum) {
   EXPECT_EQ(running(), 2u);
   ASSERT_EQ(injector().list().size(), 1u);
   EXPECT_NE(injector().list().front().weakened.find("1 instead of 3"), std::string::npos);
-  EXPECT_EQ(refused("freeze majority survivable"), Code::kNoQuorum);
-  EXPECT_EQ(refused("isolate leader survivable"), Code::kNoQuorum);
+  EXPECT_EQ(refused("freeze majority survivable"), Code::kInvalidState);
+  EXPECT_EQ(refused("isolate leader survivable"), Code::kInvalidState);
   expect_whole();
 }
 
