@@ -1,4 +1,4 @@
-// Groups the effects of faults by what they do to a node's disk.
+// Groups the effects of faults by what they do to a node.
 #pragma once
 
 #include "cluster/fault/kind.h"
@@ -15,6 +15,11 @@ constexpr bool cuts_power(Effect effect) {
 constexpr bool loses_synced_writes(Effect effect) {
   return effect == Effect::kLieAboutSyncs || effect == Effect::kReplaceStore ||
          effect == Effect::kRestoreStore;
+}
+
+// Returns true if the fault does nothing until the node attempts a certain operation on a guest.
+constexpr bool waits_for_operation(Effect effect) {
+  return effect == Effect::kFailStep || effect == Effect::kForgetPage;
 }
 
 }  // namespace failsim::fault

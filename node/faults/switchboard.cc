@@ -373,6 +373,11 @@ std::uint64_t Switchboard::memory_pressure_bytes() const {
   return bytes;
 }
 
+void Switchboard::strike(Rule& rule) {
+  rule.is_used_up = true;
+  if (on_strike_) on_strike_(rule.fault.id);
+}
+
 bool Switchboard::use_guest_failure(std::string_view step) {
   const std::lock_guard lock(mutex_);
   for (Rule& rule : rules_) {
@@ -380,7 +385,7 @@ bool Switchboard::use_guest_failure(std::string_view step) {
     if (order.kind->effect != Effect::kFailStep || !is_in_force(rule)) continue;
     const auto wanted = static_cast<std::size_t>(order.value("step"));
     if (fault::find_parameter(*order.kind, "step")->choices[wanted] != step) continue;
-    rule.is_used_up = true;
+    strike(rule);
     return true;
   }
   return false;
@@ -401,7 +406,7 @@ bool Switchboard::use_guest_crash(const std::string& vm) {
 bool Switchboard::use_forget_page() {
   const std::lock_guard lock(mutex_);
   const Rule* const rule = find(Effect::kForgetPage);
-  if (rule != nullptr) numbered(rule->fault.id)->is_used_up = true;
+  if (rule != nullptr) strike(*numbered(rule->fault.id));
   return rule != nullptr;
 }
 

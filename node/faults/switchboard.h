@@ -71,6 +71,11 @@ class Switchboard {
   Switchboard(std::function<Time()> clock, std::uint64_t seed);
   // Which node of which this is; to be said once, before the first fault and any other thread.
   void set_place(NodeId self, std::vector<NodeId> nodes, const Layout& layout = {});
+  // The listener gets the ID of each `guest-fail` and `forget-page` that strikes, on any thread.
+  // Set it before the first fault.
+  void set_strike_listener(std::function<void(std::uint64_t)> listener) {
+    on_strike_ = std::move(listener);
+  }
   // They have changed; on the thread that injects.
   void set_members(std::vector<NodeId> nodes) { nodes_ = std::move(nodes); }
   void set_layout(const Layout& layout) {
@@ -154,6 +159,7 @@ class Switchboard {
   bool is_in_force(const Rule& rule) const;
   // The first that does this there and is in force; null if there is none.
   const Rule* find(fault::Effect effect, fault::Place place = fault::Place::kNode) const;
+  void strike(Rule& rule);
   void reset_links(Rule& rule);
   // Returns which of the cluster's networks are cut for this traffic.
   fault::Cuts cuts_of(const fault::Link& link, Traffic traffic) const;
@@ -168,6 +174,7 @@ class Switchboard {
   std::vector<NodeId> nodes_;
   Layout layout_;
   SharedMap<std::string, std::string> renamed_vms_;
+  std::function<void(std::uint64_t)> on_strike_;
   mutable std::mutex mutex_;
   std::condition_variable changed_;
   const std::function<Time()> clock_;

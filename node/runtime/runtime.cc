@@ -26,6 +26,7 @@
 #include "node/base/boottime.h"
 #include "node/base/endings.h"
 #include "node/base/log.h"
+#include "node/base/strike_mark.h"
 #include "node/base/timer.h"
 #include "node/faults/node_faults.h"
 #include "node/http/server.h"
@@ -256,6 +257,12 @@ std::unique_ptr<NodeFaults> Runtime::node_faults() {
   config.set_memory_pressure = [this](std::uint64_t bytes) {
     hypervisor_->set_memory_pressure(bytes);
   };
+  if (config.observations != nullptr) {
+    config_.faults->set_strike_listener([directory = config_.directory](std::uint64_t fault) {
+      const auto error = write_file_atomically(directory + "/" + strike_mark(fault), "");
+      if (error) log(Level::kError, error->message);
+    });
+  }
   return std::make_unique<NodeFaults>(io_, *config_.faults, *config_.failpoints, std::move(config));
 }
 

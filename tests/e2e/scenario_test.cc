@@ -56,6 +56,21 @@ TEST_F(ScenarioOnProcesses, IsJudgedByTheInvariantsAndReported) {
   }
 }
 
+TEST_F(ScenarioOnProcesses, IsInconclusiveUnlessAWaitingFaultStrikes) {
+  const std::string armed = R"(failsim: 2
+vms:
+  web: {memory: 4MiB, owner: node-1}
+steps:
+  - fault: guest-fail node-2 step=prepare
+)";
+  const Outcome unused = play(armed);
+  EXPECT_NE(unused.out.find("inconclusive"), std::string::npos) << unused.out << unused.err;
+  const Outcome struck = play(armed + R"(  - do: migrate web --to node-2
+  - {expect: migration(web).state == Failure, within: 30s}
+)");
+  EXPECT_EQ(struck.exit, 0) << struck.out << struck.err;
+}
+
 TEST_F(ScenarioOnProcesses, ARunThatDoesNotEndInTimeSaysSo) {
   const Outcome played =
       play("failsim: 1\nnodes: 3\nsteps:\n  - pause: 300s\nrecovery: 0s\n", "--timeout 5s");

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <memory>
 
+#include "cluster/fault/effect_traits.h"
+#include "node/base/strike_mark.h"
 #include "storage/failpoint_board.h"
 
 namespace failsim::cli {
@@ -57,8 +59,15 @@ std::map<ScenarioFaults::Id, ScenarioFaults::Targets> ScenarioFaults::active() {
   return faults;
 }
 
-// The board keeps its counts after `down`.
+// The marks and the counts of the board outlive `down`.
 std::function<bool()> ScenarioFaults::strike_detector(const fault::Order& order, Id id) {
+  if (fault::waits_for_operation(order.kind->effect)) {
+    return [id, directory = client_.directory()] {
+      return std::ranges::count_if(directory.nodes(), [&](NodeId member) {
+               return fs::remove(directory.node(member) / node::strike_mark(id));
+             }) != 0;
+    };
+  }
   if (order.kind->place != fault::Place::kPoint) return nullptr;
   auto opened = FailpointBoard::open(client_.directory().path().string());
   if (!opened) fail(opened.error());

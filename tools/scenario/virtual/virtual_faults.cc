@@ -4,6 +4,7 @@
 #include <string_view>
 
 #include "cluster/fault/answer.h"
+#include "cluster/fault/effect_traits.h"
 #include "cluster/fault/failpoint.h"
 #include "node/api/answer_faults.h"
 
@@ -22,13 +23,13 @@ bool names(const std::string& hit, const std::string& node) {
 }  // namespace
 
 std::function<std::uint64_t()> VirtualFaults::strike_counter(const fault::Order& order,
-                                                              Id id) const {
+                                                             Id id) const {
   const fault::Effect effect = order.kind->effect;
   if (effect == fault::Effect::kArm) {
     const fault::PointId point = fault::point_of(node::as_failpoint(order).value());
     return [this, point] { return world_.failpoints().hits(point); };
   }
-  if (effect != fault::Effect::kFailStep && effect != fault::Effect::kForgetPage) return nullptr;
+  if (!fault::waits_for_operation(effect)) return nullptr;
   const auto step = effect == fault::Effect::kFailStep
                         ? static_cast<sim::HostStep>(order.value("step"))
                         : sim::HostStep::kKeepPage;
@@ -42,7 +43,6 @@ std::function<std::uint64_t()> VirtualFaults::strike_counter(const fault::Order&
     return failures;
   };
 }
-
 
 // After the fault has ended, a strike belongs to another fault.
 std::function<bool()> VirtualFaults::strike_detector(const fault::Order& order, Id id) {
