@@ -106,7 +106,7 @@ inline std::vector<Bench> all_benches() {
        Chosen::kByName, bench_foretold},
       {"sweep", "a reset to a snapshot, and the cost of a fault sweep for each run",
        Chosen::kByName, bench_sweep},
-      {"search", "the processor time of scenarios and seeds, beside the release d8773cf",
+      {"search", "the processor time of scenarios and seeds, beside the release 990375aa",
        Chosen::kByName, bench_search},
       {"soak", "migrations disturbed at random for --count minutes, each judged", Chosen::kByName,
        bench_soak},

@@ -47,6 +47,21 @@ void remove_expected_events(const cli::fs::path& folder) {
   }
 }
 
+// Small changes of timing can make a random fault miss its target, which ends the run early.
+// Returns the number of seeds that remain.
+std::uint64_t remove_inconclusive_seeds(const std::string& program, const cli::fs::path& place) {
+  std::uint64_t remaining = kSeeds;
+  for (std::uint64_t seed = 1; seed <= kSeeds; ++seed) {
+    const cli::fs::path folder = place / "seeds" / std::to_string(seed);
+    const CommandResult result = run_command(
+        {program, "scenario", "run", folder.string(), "--report", (place / "runs").string()});
+    if (!result.output.starts_with("inconclusive")) continue;
+    cli::fs::remove_all(folder);
+    --remaining;
+  }
+  return remaining;
+}
+
 // The processor seconds of one program in each round.
 struct Times {
   std::string program;
@@ -75,6 +90,7 @@ void bench_search(const Options& options, Report& report) {
   write_seeds(released.value_or(ours).program, place / "seeds");
   remove_expected_events(place / "scenarios");
   remove_expected_events(place / "seeds");
+  const std::uint64_t seeds = remove_inconclusive_seeds(ours.program, place);
   for (std::uint32_t round = 0; round < options.count.value_or(kRounds); ++round) {
     if (released) released->measure(place);
     ours.measure(place);
@@ -85,7 +101,7 @@ void bench_search(const Options& options, Report& report) {
                released ? std::optional(peer_of(kRelease, *released.*times)) : std::nullopt);
   };
   add("released scenarios", &Times::scenarios);
-  add(std::to_string(kSeeds) + " written seeds", &Times::seeds);
+  add(std::to_string(seeds) + " written seeds", &Times::seeds);
   add("scenarios and seeds", &Times::total);
   if (!released) return;
   report.expect(median(ours.total) <= 1.1 * median(released->total),
