@@ -20,7 +20,7 @@ void MemoryStore::open(std::uint32_t instance) {
   assert(!is_open_);
   is_open_ = true;
   failure_.reset();
-  starts_.push_back({instance, read().synced});
+  starts_.push_back({instance, read_shared().synced});
   ++identity_.starts;
 }
 
@@ -49,11 +49,19 @@ Result<Recovered> MemoryStore::recover() {
 }
 
 Recovered MemoryStore::read() const {
+  Recovered recovered = read_shared();
+  if (recovered.state == nullptr) return recovered;
+  recovered.rows = std::exchange(recovered.state, nullptr)->rows();
+  std::ranges::sort(recovered.rows, {}, &RowChange::key);
+  return recovered;
+}
+
+Recovered MemoryStore::read_shared() const {
   Image image = image_;
   for (const DurableBatch& batch : unsynced_) perform(batch, image);
-  own_rows(image);
 
   Recovered recovered;
+  recovered.state = image.state;
   recovered.hard_state = image.hard_state;
   recovered.log_start = image.log_start;
   recovered.entries.assign(image.entries.begin(), image.entries.end());
@@ -78,7 +86,7 @@ void MemoryStore::take_history_of(const MemoryStore& other) {
   identity_.starts = other.identity_.starts;
   starts_ = other.starts_;
   settle(unsynced_.size());
-  image_.synced = other.read().synced;
+  image_.synced = other.read_shared().synced;
 }
 
 void MemoryStore::flip_log_bit(Random& random) {

@@ -59,6 +59,8 @@ class MemoryStore : public Store {
   const StoreIdentity& identity() const override { return identity_; }
   // kInvalidData if a bit has flipped, kInvalidState if it is superseded.
   Result<Recovered> recover() override;
+  // Returns the same without checking it, and leaves a shared state as it is (Recovered::state).
+  Recovered read_shared() const;
   std::optional<Error> write(const DurableBatch& batch) override;
 
  private:

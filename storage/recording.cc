@@ -59,7 +59,8 @@ pb::RecordingStart start_of(const MemberConfig& config, const Recovered& recover
   const auto& [self, incarnation, store_id, bootstrap, random_seed, wall_time_origin_ns,
                compact_every, check_state_every, prevents_quorum, pace, apply_cache, mistakes] =
       config;
-  const auto& [hard_state, log_start, entries, rows, applied, starts, synced] = recovered;
+  const auto& [hard_state, log_start, entries, rows, applied, starts, synced, state] = recovered;
+  assert(state == nullptr);  // Only a simulated node starts from a shared state.
   pb::RecordingStart start;
   start.set_version(FAILSIM_VERSION);
   start.set_core(std::string(core_fingerprint()));

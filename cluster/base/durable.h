@@ -72,6 +72,8 @@ struct Recovered {
   Index applied = 0;
   std::vector<StoreStart> starts;  // all there were; the last is that of the process that reads it
   std::uint64_t synced = 0;        // batches so far
+  // If not null, it replaces `rows`. The nodes of a simulation can start from one shared state.
+  std::shared_ptr<const ClusterState> state = nullptr;
 };
 
 }  // namespace failsim

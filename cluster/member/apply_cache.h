@@ -1,6 +1,6 @@
 // Shares the work of applying Raft log entries among the replicas of one simulation.
 //
-// Replicas that have applied the same entries from the start have the same state. The first replica
+// Replicas that have applied the same entries to one state have the same result. The first replica
 // to reach an entry applies it, and the others reuse the result, so a large simulated cluster needs
 // the time and memory of a single state.
 //
@@ -52,9 +52,13 @@ class ApplyCache {
   // The cache for all replicas of the simulation, including those that left the apply cache.
   EntryCache& entries() { return entries_; }
 
-  // Adds a replica that has applied nothing yet. Returns null if the others have already started.
-  std::shared_ptr<Inbox> join() {
-    if (has_begun_) return nullptr;
+  bool has_begun() const { return has_begun_; }
+
+  // Adds a replica that starts from `origin`, or from the bootstrap if that is null. Returns null
+  // if the others have another origin, or have already applied an entry.
+  std::shared_ptr<Inbox> join(const std::shared_ptr<const ClusterState>& origin) {
+    if (has_begun_ || (!inboxes_.empty() && origin != origin_)) return nullptr;
+    origin_ = origin;
     auto inbox = std::make_shared<Inbox>();
     inboxes_.push_back(inbox);
     return inbox;
@@ -75,6 +79,7 @@ class ApplyCache {
 
  private:
   std::vector<std::weak_ptr<Inbox>> inboxes_;
+  std::shared_ptr<const ClusterState> origin_;
   bool has_begun_ = false;
   EntryCache entries_{kStepsKept};
 };

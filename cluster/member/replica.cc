@@ -11,6 +11,7 @@ namespace failsim {
 namespace {
 
 ClusterState recovered_state(const pb::Bootstrap& bootstrap, const Recovered& recovered) {
+  if (recovered.state != nullptr) return *recovered.state;
   return recovered.rows.empty() ? ClusterState::born(bootstrap)
                                 : ClusterState::from_rows(recovered.rows);
 }
@@ -62,8 +63,9 @@ Replica::Replica(const MemberConfig& config, const Recovered& recovered, Time no
       apply_cache_(config.apply_cache),
       entries_(apply_cache_ == nullptr ? std::make_unique<EntryCache>() : nullptr),
       mistakes_(config.mistakes) {
-  if (apply_cache_ != nullptr && applied_ == 0 && recovered.rows.empty())
-    inbox_ = apply_cache_->join();
+  const bool is_new = applied_ == 0 && recovered.rows.empty();
+  if (apply_cache_ != nullptr && (is_new || recovered.state != nullptr))
+    inbox_ = apply_cache_->join(recovered.state);
 }
 
 const EntryOutcome& Replica::apply(const EntryPtr& entry, Time now) {

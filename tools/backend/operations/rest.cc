@@ -33,7 +33,7 @@ std::string node_in_progress(Client& client) {
 }
 
 std::string vm_in_progress(Client& client) {
-  const json::value vms = client.get("/v1/vms");
+  const json::value vms = client.get("/v1/objects/vm?select=name,state,guest,owner_node");
   for (const json::value& value : vms.as_array()) {
     const json::object& vm = value.as_object();
     const std::string state = enum_name_in(vm, "state");

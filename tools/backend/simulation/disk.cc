@@ -29,7 +29,7 @@ Disk::Disk(EventQueue& queue, std::uint64_t seed, NodeId node, StoreId store_id,
       bootstrap_(bootstrap),
       store_(MemoryStore::format(node, store_id, bootstrap)) {}
 
-Recovered Disk::open(std::uint32_t instance, User user) {
+Recovered Disk::open(std::uint32_t instance, User user, bool may_share_state) {
   if (!is_replaced()) {
     copies_.push_front(store_->copy());
     if (copies_.size() > kCopies) copies_.pop_back();
@@ -38,6 +38,7 @@ Recovered Disk::open(std::uint32_t instance, User user) {
   user_ = std::move(user);
   ++openings_;
   has_failed_ = false;
+  if (may_share_state) return store_->read_shared();
   Result<Recovered> recovered = store_->recover();
   assert(recovered.ok());
   return recovered.take();
@@ -54,8 +55,7 @@ void Disk::fill(const Recovered& content) {
   DurableBatch batch;
   batch.hard_state = content.hard_state;
   batch.log_start = content.log_start;
-  batch.replace_rows = true;
-  batch.rows = content.rows;
+  batch.shared = std::make_shared<SharedRows>(SharedRows{{}, content.state});
   batch.applied = content.applied;
   store_->open();
   write_at_once(batch);

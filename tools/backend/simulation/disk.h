@@ -40,7 +40,7 @@ class Disk {
        const pb::Bootstrap& bootstrap);
 
   // A process starts: what it finds.
-  Recovered open(std::uint32_t instance, User user);
+  Recovered open(std::uint32_t instance, User user, bool may_share_state = false);
   // Of a blank disk, too: the count goes on, so that nothing but the store id tells it from the
   // old.
   std::uint64_t starts() const { return store_->identity().starts; }
@@ -56,7 +56,7 @@ class Disk {
   std::unique_ptr<MemoryStore> content() const;
 
   // ---- between processes ----
-  // Writes the first content of a database that no process has opened yet.
+  // Writes the first content of a database that no process has opened yet, from its `state`.
   void fill(const Recovered& content);
   void start_from(const MemoryStore& content) { store_ = content.copy(); }
   // Another store takes the place of the node's own, until that is put back: one formatted anew, an

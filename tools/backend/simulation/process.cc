@@ -5,6 +5,7 @@
 
 #include "cluster/base/incarnation.h"
 #include "cluster/fault/answer.h"
+#include "cluster/member/apply_cache.h"
 #include "cluster/multicast.h"
 
 namespace failsim::sim {
@@ -41,6 +42,9 @@ std::shared_ptr<Process> Process::start(const ProcessWorld& world, MemberConfig 
     });
   };
   process->disk_ = &disk;
+  // A node that restarts later reads its rows, so that S9 checks them.
+  const bool may_share_state =
+      !prepare && config.apply_cache != nullptr && !config.apply_cache->has_begun();
   Recovered recovered = disk.open(
       instance,
       Disk::User{[in_process](std::uint64_t sequence) {
@@ -48,7 +52,8 @@ std::shared_ptr<Process> Process::start(const ProcessWorld& world, MemberConfig 
                  },
                  [in_process](const std::string& reason) {
                    in_process([reason](Process& self) { self.deliver(StorageFailed{reason}); });
-                 }});
+                 }},
+      may_share_state);
   if (prepare) prepare(config, recovered);
   config.incarnation = make_incarnation(generation_of(config.incarnation), disk.starts(), instance);
   world.checker.store_opened(config.self, recovered, config.incarnation);

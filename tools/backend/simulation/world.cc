@@ -117,7 +117,8 @@ World::World(const WorldConfig& config)
 
 void World::install(const cli::InitialState& initial) {
   const ClusterState& state = initial.state;
-  const Recovered database = cli::as_database(initial);
+  Recovered database = cli::as_database(initial);
+  database.state = std::make_shared<ClusterState>(ClusterState::from_rows(database.rows));
   for (const NodeId node : members()) {
     const pb::Node* const row = state.node(node);
     if (row == nullptr || row->evicted()) {

@@ -114,6 +114,7 @@ sim::WorldConfig VirtualBackend::world_config() {
   config.wall_time_origin = wall_time_origin_;
   config.host.quanta_before_idle = 0;
   config.host.longest_preparation = 10 * kMillisecond;  // This is the time on real processes.
+  config.apply_cache_from_nodes = 2;
   config.listener = this;
   if (!fs::exists(directory_.initial_state_file())) return config;
   config.prepare = [file = directory_.initial_state_file()](InitialState& initial) {
@@ -343,6 +344,9 @@ void VirtualBackend::save_snapshot(const std::string& name) {
   std::erase_if(kept_->images, [this](const auto& entry) {
     return !fs::exists(snapshots_folder(directory_) / entry.first);
   });
+  // Nodes that have stored the same entries share their state after a reset.
+  constexpr Duration kReplicationTime = 50 * kMillisecond;
+  clock_.skip(kReplicationTime, [] { return false; });
   copy_to_snapshot_draft(directory_, name);
   kept_->images.insert_or_assign(name, take_image(world_, files_.wall_time()));
 }

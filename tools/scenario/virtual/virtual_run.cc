@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "cluster/base/mistakes.h"
+#include "tools/backend/cluster_file/cluster_file.h"
 #include "tools/backend/simulation/writer.h"
 #include "tools/scenario/cluster_import.h"
 #include "tools/scenario/run/interpreter.h"
@@ -49,7 +50,9 @@ sim::WorldConfig world_config(const Scenario& scenario, const VirtualRunOptions&
   config.pace = topology.pace;
   // With many VMs, as with many nodes, applying each entry on every node would dominate the run.
   constexpr std::size_t kManyVms = 100;
-  if (scenario.vms.size() >= kManyVms) config.apply_cache_from_nodes = 2;
+  const auto& imported = scenario.imported.cluster;
+  if (scenario.vms.size() + (imported ? imported->state.vms().size() : 0) >= kManyVms)
+    config.apply_cache_from_nodes = 2;
   config.encode_messages = options.encodes_messages;
   config.trace_lines = options.trace_lines;
   config.sink = options.sink;

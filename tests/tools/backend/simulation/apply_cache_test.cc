@@ -16,13 +16,14 @@ class ApplyCacheStory : public Story {
 
   // Nodes leave the apply cache one after the other: by the end of their process, with and without
   // what was not synced, and by a snapshot. Returns the hashes of the trace and of the state.
-  std::pair<std::uint64_t, std::uint64_t> run(std::uint64_t seed, bool shares) {
+  std::pair<std::uint64_t, std::uint64_t> run(std::uint64_t seed, bool shares, bool is_prepared) {
     WorldConfig config;
     config.seed = seed;
     config.nodes = kNodes;
     config.compact_every = 8;
     config.check_state_every = 5;
     config.apply_cache_from_nodes = shares ? kNodes : kNodes + 1;
+    if (is_prepared) config.prepare = [](cli::InitialState&) {};
     begin(config);
     for (NodeId node = 1; node <= kNodes; ++node) create(node);
     pass(kSecond);
@@ -64,7 +65,8 @@ class ApplyCacheStory : public Story {
 
 TEST_F(ApplyCacheStory, TheRunIsTheSameWithItAndWithout) {
   for (std::uint64_t seed = 1; seed <= 3; ++seed) {
-    EXPECT_EQ(run(seed, true), run(seed, false)) << "seed " << seed;
+    for (const bool is_prepared : {false, true})
+      EXPECT_EQ(run(seed, true, is_prepared), run(seed, false, is_prepared)) << "seed " << seed;
   }
 }
 
