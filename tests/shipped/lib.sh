@@ -14,7 +14,7 @@ if (($$ != 1)) || [[ -z ${FAILSIM_SHIPPED_WORK:-} ]]; then
   ((EUID == 0)) || die "this test needs root."
   "${root:?}/tools/setup" tests/shipped
   work=$(mktemp -d /var/tmp/failsim.XXXXXX)
-  FAILSIM_SHIPPED_WORK=$work unshare --pid --mount-proc --kill-child "$0" &
+  FAILSIM_SHIPPED_WORK=$work unshare --pid --mount-proc --kill-child "$0" "$@" &
   trap 'kill -KILL $! && wait $!' INT TERM
   trap 'rm -rf --one-file-system "$work"' EXIT
   wait $!
