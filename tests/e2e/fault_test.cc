@@ -250,7 +250,7 @@ TEST_F(Faults, EveryKindThatProcessesPerformIsInjectedAndHealed) {
     }
     SCOPED_TRACE(words);
     // Who was ended by the fault before may still be on its way back.
-    EXPECT_TRUE(until([&] { return run("fault inject " + words).exit == 0; }))
+    ASSERT_TRUE(until([&] { return run("fault inject " + words).exit == 0; }))
         << run("fault inject " + words).err;
     EXPECT_EQ(run("fault heal --all").exit, 0);
     EXPECT_TRUE(array("fault list").empty());

@@ -138,8 +138,11 @@ InjectedFault FaultInjector::inject(const fault::Order& order) {
   }
   InjectedFault fault = plan(order);
   fault.id = number_in(command_supervisor(client_.directory(), {{"command", "fault-id"}}), "id");
+  // The supervisor is told first, because a node whose disk fails may exit at once.
+  std::vector<FaultPart> parts = fault.parts;
+  std::ranges::stable_partition(parts, [](const FaultPart& part) { return part.node == 0; });
   try {
-    for (const FaultPart& part : fault.parts) perform(part, fault.id);
+    for (const FaultPart& part : parts) perform(part, fault.id);
   } catch (const Failure&) {
     try {
       heal(fault.id);

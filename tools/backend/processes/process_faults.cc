@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <csignal>
+#include <deque>
 
 #include <sys/resource.h>
 #include <sys/wait.h>
@@ -157,8 +158,11 @@ void ProcessFaults::hold_down(const Fault& fault) {
   for (const Victim& victim : fault.victims) held_down_[victim.child].insert(fault.id);
 }
 
+// Several faults can each ask for a start after the same exit. Only the first one starts a process.
 void ProcessFaults::start_unless_held_down(const std::string& child) {
-  if (held_down_[child].empty()) outside_.start(child);
+  const std::optional<pid_t> process = outside_.process(child);
+  const bool is_running = process && mark_of(*process);
+  if (!is_running && held_down_[child].empty()) outside_.start(child);
 }
 
 void ProcessFaults::before_start(NodeId node) {
@@ -321,19 +325,22 @@ void ProcessFaults::damage_stores(Fault& fault) {
     fail(Code::kInvalidParameter, "The fault disk-swap needs two nodes, whose disks it exchanges.",
          "Name them, as in: disk-swap node-1,node-2");
   }
+  // The bits are chosen before the kill, so that a fault that is refused leaves the nodes running.
+  std::deque<BriefFreeze> frozen;
+  if (effect == Effect::kFlipBit) {
+    const auto part = fault.order.value("part") == 0 ? StorePart::kLog : StorePart::kTable;
+    for (const Victim& victim : fault.victims) {
+      frozen.emplace_back(victim.process);
+      fault.flipped.push_back(choose_bit(outside_.store(victim.child), part));
+    }
+  }
   kill_victims(fault);
   for (const Victim& victim : fault.victims) {
     if (effect != Effect::kTearStore) restarting_.insert(victim.process);
   }
-  if (effect == Effect::kSwapStores) return rotate_stores(stores);
-  for (const std::filesystem::path& store : stores) {
-    if (effect == Effect::kTearStore) {
-      tear_log(store);
-    } else {
-      const auto part = fault.order.value("part") == 0 ? StorePart::kLog : StorePart::kTable;
-      fault.flipped.push_back(flip_bit(store, part));
-    }
-  }
+  if (effect == Effect::kSwapStores) rotate_stores(stores);
+  if (effect == Effect::kTearStore) std::ranges::for_each(stores, tear_log);
+  for (const StoreBit& bit : fault.flipped) flip(bit);
 }
 
 bool ProcessFaults::undo(const Fault& fault) {
@@ -384,11 +391,8 @@ bool ProcessFaults::mend_stores(const Fault& fault) {
   }
   std::reverse(stores.begin(), stores.end());
   if (fault.order.kind->effect == Effect::kSwapStores) rotate_stores(stores);
-  for (const FlippedBit& bit : fault.flipped) flip_back(bit);
-  for (const Victim& victim : fault.victims) {
-    const std::optional<pid_t> process = outside_.process(victim.child);
-    if (!is_torn || !process || process == victim.process) start_unless_held_down(victim.child);
-  }
+  for (const StoreBit& bit : fault.flipped) flip(bit);
+  for (const Victim& victim : fault.victims) start_unless_held_down(victim.child);
   return true;
 }
 

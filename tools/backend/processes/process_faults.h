@@ -88,7 +88,7 @@ class ProcessFaults {
     // Of one that begins and ends again and again.
     std::optional<Clock::time_point> next_transition = std::nullopt;
     bool is_paused = false;
-    std::vector<FlippedBit> flipped = {};
+    std::vector<StoreBit> flipped = {};
   };
 
   std::vector<Victim> victims_of(const fault::Order& order) const;

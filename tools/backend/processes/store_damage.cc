@@ -74,7 +74,7 @@ class OpenFile {
 
 }  // namespace
 
-FlippedBit flip_bit(const fs::path& store, StorePart part) {
+StoreBit choose_bit(const fs::path& store, StorePart part) {
   const bool is_log = part == StorePart::kLog;
   const auto file = newest(store, is_log ? ".log" : ".sst");
   if (!file) fail_missing(store, is_log ? "no log" : "no table yet");
@@ -83,12 +83,11 @@ FlippedBit flip_bit(const fs::path& store, StorePart part) {
     fail_missing(store, "fewer than two records in its log");
   }
   if (bytes.size() <= kInsideTheFirstRecord) fail_missing(store, "nothing in its newest table");
-  OpenFile(*file).flip(kInsideTheFirstRecord);
   return {*file, kInsideTheFirstRecord};
 }
 
-void flip_back(const FlippedBit& flipped) {
-  if (fs::exists(flipped.file)) OpenFile(flipped.file).flip(flipped.offset);
+void flip(const StoreBit& bit) {
+  if (fs::exists(bit.file)) OpenFile(bit.file).flip(bit.offset);
 }
 
 // A header that announces a whole record of 100 bytes, and 20 of them.

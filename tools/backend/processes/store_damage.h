@@ -13,17 +13,17 @@ enum class StorePart {
   kTable  // a table: what was settled before
 };
 
-struct FlippedBit {
+struct StoreBit {
   std::filesystem::path file;
   std::uint64_t offset = 0;
 };
 
-// Flips a bit of the first record of the newest log, or of the first block of the newest table. A
-// Failure, and nothing has changed, if there is no such file, or if the log has one record only:
-// damage to the last record looks like a write that was cut off, and would be repaired as one.
-FlippedBit flip_bit(const std::filesystem::path& store, StorePart part);
-// Nothing happens if the file is gone.
-void flip_back(const FlippedBit& flipped);
+// Chooses a bit in the first record of the newest log, or in the first block of the newest table.
+// Throws a Failure if there is no such file, or if the log has only one record: damage to the last
+// record looks like a torn write, and would be repaired as one.
+StoreBit choose_bit(const std::filesystem::path& store, StorePart part);
+// A second call flips the bit back. Nothing happens if the file is gone.
+void flip(const StoreBit& bit);
 
 // Behind the last record of the newest log: the first part of another one.
 void tear_log(const std::filesystem::path& store);

@@ -12,6 +12,8 @@
 #include "tests/temporary_directory.h"
 #include "tests/tools/program.h"
 #include "tools/base/errors.h"
+#include "tools/base/files.h"
+#include "tools/base/process.h"
 
 namespace failsim::cli {
 namespace {
@@ -33,6 +35,7 @@ class ProcessFaultsTest : public testing::Test {
       return found->second->pid();
     };
     outside.start = [this](const std::string& node) { start(node); };
+    outside.store = [this](const std::string& node) { return directory / node; };
     outside.note = [this](const json::object& note) { notes += text_in(note, "what") + " "; };
     outside.now = [this] { return now; };
     outside.board = board.get();
@@ -44,12 +47,12 @@ class ProcessFaultsTest : public testing::Test {
     ++starts[child];
   }
   // Waits until the process has ended and takes it away, as the supervisor does.
-  void reap(const std::string& child) {
+  void reap(const std::string& child, int exit_status = -1) {
     const pid_t process = processes.at(child)->pid();
     siginfo_t info;
     ASSERT_EQ(::waitid(P_PID, static_cast<id_t>(process), &info, WEXITED | WNOWAIT), 0);
     processes.erase(child);
-    is_silent = faults.child_ended(child, process, -1);
+    is_silent = faults.child_ended(child, process, exit_status);
   }
   // Waits until the process has stopped, or continued.
   void await(const std::string& child, int which) {
@@ -148,8 +151,29 @@ TEST_F(ProcessFaultsTest, ANodeWhoseDiskFailedIsStartedAgainHoweverLateItEnds) {
   const std::uint64_t id = inject("disk-fail node-1 error=EIO");
   EXPECT_EQ(faults.heal(id).size(), 1u);
   EXPECT_EQ(starts["node-1"], 1) << "it runs still";
-  faults.child_ended("node-1", processes.at("node-1")->pid(), 74);
+  ::kill(processes.at("node-1")->pid(), SIGKILL);
+  reap("node-1", 74);
   EXPECT_EQ(starts["node-1"], 2);
+}
+
+TEST_F(ProcessFaultsTest, ANodeThatExitsJustAsAnotherFaultKillsItIsStartedOnce) {
+  for (const char* node : {"node-1", "node-2"}) fs::create_directory(directory / node);
+  faults.heal(inject("disk-fail node-1"));
+  inject("disk-swap node-1,node-2");
+  reap("node-1", 74);
+  EXPECT_EQ(starts["node-1"], 2);
+}
+
+TEST_F(ProcessFaultsTest, ARefusedBitFlipChangesNoFileAndKillsNoNode) {
+  fs::create_directory(directory / "node-1");
+  const std::string table(64, 'x');
+  replace_file(directory / "node-1/000007.sst", table);
+  EXPECT_THROW(inject("disk-flip node-1,node-2 part=table"), Failure) << "node-2 has no table";
+  EXPECT_EQ(read_file(directory / "node-1/000007.sst"), table);
+  for (const char* node : {"node-1", "node-2"}) {
+    const std::optional<ProcessMark> mark = mark_of(processes.at(node)->pid());
+    EXPECT_TRUE(mark && !is_stopped(*mark)) << node;
+  }
 }
 
 TEST_F(ProcessFaultsTest, AProcessThatKilledItselfAtAPointStaysDownForTheLeaseOfThePoint) {

@@ -63,20 +63,22 @@ class StoreDamage : public testing::Test {
 };
 
 TEST_F(StoreDamage, AFlippedBitOfTheLogIsRefusedUntilItIsFlippedBack) {
-  const FlippedBit flipped = flip_bit(path_, StorePart::kLog);
+  const StoreBit bit = choose_bit(path_, StorePart::kLog);
+  flip(bit);
   EXPECT_EQ(found(), 0u);
   EXPECT_EQ(refusal_.code, Code::kInvalidData);
   EXPECT_NE(refusal_.message.find("is damaged"), std::string::npos) << refusal_.message;
-  flip_back(flipped);
+  flip(bit);
   EXPECT_EQ(found(), 5u);
 }
 
 TEST_F(StoreDamage, AFlippedBitOfATableIsRefusedUntilItIsFlippedBack) {
   EXPECT_EQ(found(), 5u) << "opening has settled the log into a table";
-  const FlippedBit flipped = flip_bit(path_, StorePart::kTable);
+  const StoreBit bit = choose_bit(path_, StorePart::kTable);
+  flip(bit);
   EXPECT_EQ(found(), 0u);
   EXPECT_EQ(refusal_.code, Code::kInvalidData) << refusal_.message;
-  flip_back(flipped);
+  flip(bit);
   EXPECT_EQ(found(), 5u);
 }
 
@@ -93,7 +95,7 @@ TEST_F(StoreDamage, AWriteThatWasCutOffIsCutOffForGood) {
 
 TEST_F(StoreDamage, DamageToTheOnlyRecordWouldBeTakenForACutOffWriteAndIsNotDone) {
   EXPECT_EQ(found(), 5u) << "opening begins a new log with one record";
-  EXPECT_THROW(flip_bit(path_, StorePart::kLog), Failure);
+  EXPECT_THROW(choose_bit(path_, StorePart::kLog), Failure);
   EXPECT_EQ(found(), 5u);
 }
 
