@@ -1,5 +1,3 @@
-#include "node/api/answer_faults.h"
-#include "tools/scenario/cluster_import.h"
 #include "tools/scenario/lint.h"
 
 #include <algorithm>
@@ -20,8 +18,10 @@
 #include "cluster/state/object_name.h"
 #include "cluster/state/resource_view.h"
 #include "cluster/state/volumes.h"
+#include "node/api/answer_faults.h"
 #include "tools/check/wording.h"
 #include "tools/scenario/action_plan.h"
+#include "tools/scenario/cluster_import.h"
 #include "tools/scenario/condition_count.h"
 #include "tools/scenario/contradictions.h"
 #include "tools/scenario/down_nodes.h"

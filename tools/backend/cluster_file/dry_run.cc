@@ -17,7 +17,7 @@ constexpr Duration kLooksAhead = kHour / 4;
 constexpr std::size_t kRoundsAtLeast = 1000;
 constexpr std::size_t kRoundsAGroup = 20;
 
-// Of a guest, beside what properties say (cluster/state/vm_transition.h).
+// A guest operation takes this long, plus its configured time (cluster/state/vm_transition.h).
 constexpr Duration kStepTakes = 2 * kMillisecond;
 
 // Until the VM's memory has left its node once, if it has the link for itself.

@@ -85,7 +85,7 @@ class DryRun {
   struct Decided {
     bool has_changed = false;
     Time next_transition = kNever;  // A VM or a volume changes its state then.
-    Time next_look = kNever;        // of any other kind
+    Time next_look = kNever;        // The planner has some other work then.
   };
   Decided decide();
 
