@@ -28,15 +28,22 @@ function(failsim_test name)
   set_property(DIRECTORY APPEND PROPERTY TEST_INCLUDE_FILES ${labels})
 endfunction()
 
+# These files take minutes, so the deep run has them on both backends.
+set(long_client_tests Clients.ansible Clients.model Clients.provisioning Clients.shell PowerShell.Scripts)
+
 # Adds one file of a suite of clients, which the script `run` of the current folder runs on a cluster of its own: a
 # virtual cluster in the quick run, and real processes in the deep run. `run` limits the time of each test in the file.
 function(failsim_client_test name file)
-  foreach(test ${name} Deep/${name})
+  set(virtual ${name})
+  if(name IN_LIST long_client_tests)
+    set(virtual Deep/${name}.virtual)
+  endif()
+  foreach(test ${virtual} Deep/${name})
     add_test(NAME ${test} COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/run $<TARGET_FILE:failsim>
       ${PROJECT_BINARY_DIR}/tests/powershell/installed ${file})
     set_tests_properties(${test} PROPERTIES LABELS e2e COST 300 TIMEOUT 1800 SKIP_RETURN_CODE 77)
   endforeach()
-  set_tests_properties(${name} PROPERTIES ENVIRONMENT TEST_BACKEND=virtual)
+  set_tests_properties(${virtual} PROPERTIES ENVIRONMENT TEST_BACKEND=virtual)
   set_tests_properties(Deep/${name} PROPERTIES ENVIRONMENT TEST_BACKEND=processes)
 endfunction()
 
