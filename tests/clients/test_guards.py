@@ -30,6 +30,17 @@ def test_ntlm(shared_lab):
     assert done.stdout == "b'Up'\n" * 2, done.stderr
 
 
+@pytest.mark.parametrize("user", [r"node-2\reader", r"NODE-2\READER", r"failsim.test\reader", "reader@failsim.test"])
+def test_ntlm_takes_any_spelling_of_an_account_but_only_its_password(shared_lab, user):
+    assert ntlm_status(shared_lab, user, shared_lab.login("read")[1]) == "200"
+    assert ntlm_status(shared_lab, user, shared_lab.password) == "401"
+
+
+def ntlm_status(lab, user, password):
+    return lab.run("curl", "-s", "--ntlm", "-u", f"{user}:{password}", "-w", "%{http_code}",
+                   "-d", envelope(TRANSFER + "Get", CLUSTER + "Cluster"), lab.endpoint).stdout[-3:]
+
+
 def with_md4(lab):
     """The NTLM of Python takes MD4 from OpenSSL, which has it among its legacy algorithms."""
     settings = lab.home / "openssl.cnf"
@@ -86,19 +97,41 @@ def test_a_script_sees_nothing_of_the_machine(lab, powershell):
     assert told == {"files": [], "interfaces": [], "gateway": True, "modules": True, "disk": True, "variables": []}
 
 
-def test_a_script_that_takes_too_much_memory_is_ended(lab, powershell):
-    answer = lab.session().run_cmd("powershell -c", ["""
-        $bytes = [byte[]]::new(50MB); $native = [Runtime.InteropServices.Marshal]
-        1..25 | ForEach-Object { $native::Copy($bytes, 0, $native::AllocHGlobal(50MB), 50MB) }; while ($true) {}"""])
-    assert (answer.status_code, answer.std_err) == (1, b"PowerShell was terminated. It used more than 1 GiB of memory.\r\n")
-    assert lab.script("'again'") == ["again"]
+def test_a_script_that_takes_too_much_memory_is_ended(tmp_path, powershell):
+    with Lab(tmp_path, "--nodes", "1", "--sandbox-memory", "1GiB") as lab:
+        answer = lab.session().run_cmd("powershell -c", ["""
+            $bytes = [byte[]]::new(50MB); $native = [Runtime.InteropServices.Marshal]
+            1..25 | ForEach-Object { $native::Copy($bytes, 0, $native::AllocHGlobal(50MB), 50MB) }; while ($true) {}"""])
+        assert answer.status_code == 1
+        assert answer.std_err.startswith(b"PowerShell was terminated. It used more than 1 GiB of memory.")
+        assert lab.script("'again'") == ["again"]
+
+
+def test_a_sandbox_that_cannot_start_is_reported(tmp_path, powershell, monkeypatch):
+    (tmp_path / "bwrap").write_text("#!/bin/sh\necho 'bwrap: no proc' >&2; exit 1\n")
+    (tmp_path / "bwrap").chmod(0o700)
+    monkeypatch.setenv("PATH", str(tmp_path), prepend=":")
+    with Lab(tmp_path, "--nodes", "1") as lab:
+        assert "(bwrap: no proc). The sandbox needs bubblewrap 0.8" in lab.access["no_scripts"]
+        assert "node-1" in "".join(lab.script("Get-ClusterNode"))
+
+
+def test_the_certificate_has_every_name_of_the_inventory(tmp_path):
+    with Lab(tmp_path, "--nodes", "hv01.corp.example,hv_02", powershell=False) as lab:
+        lines = lab.run("failsim", "--dir", lab.directory, "inventory").stdout.splitlines()
+        names = [name for line in lines for name in line.split()[1:]]
+        assert len(names) == 6
+        for name in names:
+            checked = lab.run("openssl", "x509", "-in", lab.access["certificate"], "-noout", "-checkhost", name)
+            assert "does match" in checked.stdout
 
 
 def test_coverage(lab, powershell):
-    assert lab.script("$null = Get-VM; try { Get-ADUser x } catch { 'went on' }") == ["went on"]
+    assert lab.script("$null = Get-VM; Get-StorageJob; try { Get-ADUser x } catch { 'went on' }") == ["went on"]
     lab.soap(TRANSFER + "Get", CLUSTER + "Tape")
     rows = {(row["kind"], row["name"], row["is_there"]) for row in lab.failsim("coverage")}
     assert rows == {("cmdlet", "Get-VM", True), ("cmdlet", "Get-ADUser", False),
+                    ("cmdlet", "Get-StorageJob", True), ("empty", "Get-StorageJob", True),
                     ("class", "root/mscluster/MSCluster_Tape", False)}
     (lab.directory / "strict").touch()  # as `up --strict` does, which the next test starts
     try:

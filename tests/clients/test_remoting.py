@@ -8,7 +8,7 @@ from xml.sax.saxutils import escape
 
 import pytest
 
-from lab import SHELL, TRANSFER, selectors, texts
+from lab import SHELL, TRANSFER, eventually, selectors, texts
 
 pytestmark = pytest.mark.usefixtures("powershell")
 
@@ -109,6 +109,14 @@ def test_a_session(lab):
         session.ask(SHELL + "/Signal", f'<p:Signal CommandId="{endless}"><p:Code>powershell/signal/crtl_c</p:Code></p:Signal>')
         assert session.finish(endless) == ([], STOPPED)
     assert lab.vm()["state"]["name"] == "Running"
+
+
+def test_unread_output_does_not_block_another_pipeline(lab):
+    with Session(lab) as session:
+        first = session.begin("1..30 | ForEach-Object { 'x' * 100000 }; $env:WRITTEN = 'all'")
+        eventually(lambda: session.run('"$env:WRITTEN"') == (["all"], COMPLETED))
+        output, state = session.finish(first)
+        assert (len(output), state) == (30, COMPLETED)
 
 
 def test_the_limits_are_told(lab):

@@ -121,3 +121,8 @@ def test_paths_of_windows(lab):
         Remove-Item C:\ClusterStorage\volume1\MIXED.vhdx
     """) == ["a", "b", "DOC.xml", "Note.txt", "False", "False", "1"]
     assert not [disk for disk in lab.failsim("object", "list", "disk") if "mixed" in disk["path"].lower()]
+
+
+def test_eight_background_jobs_fit_into_the_sandbox(lab):
+    assert lab.script("""$jobs = foreach ($i in 1..8) { Start-Job { (Get-Cluster).Name } }
+                         $jobs | Receive-Job -Wait""") == ["failsim"] * 8

@@ -13,6 +13,7 @@
 #include "tools/windows/gateway/wsman/filter.h"
 #include "tools/windows/gateway/wsman/login.h"
 #include "tools/windows/gateway/wsman/psrp.h"
+#include "tools/windows/gateway/wsman/xpress.h"
 
 namespace failsim::remote {
 namespace {
@@ -101,14 +102,26 @@ void try_path(const std::string& text) {
   require(translated(once) == once);
 }
 
+void try_xpress(const std::string& text) {
+  constexpr std::size_t kLimit = 100'000;
+  require(from_xpress(to_xpress(text), text.size()) == text);
+  require(from_xpress(text, kLimit).value_or("").size() <= kLimit);
+}
+
+// A name becomes part of a line in the file of passwords, so it must not contain a separator.
+void try_ntlm_name(const std::string& text) {
+  const NtlmName name = claimed_name(text).value_or(NtlmName());
+  require((name.domain + name.user).find_first_of(std::string(":\r\n#\\\0", 6)) == text.npos);
+}
+
 }  // namespace
 }  // namespace failsim::remote
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   using namespace failsim::remote;
   constexpr void (*kParsers[])(const std::string&) = {
-      try_envelope, try_query,    try_command_line, try_cmdlet,   try_login,
-      try_base64,   try_escaping, try_selector,     try_remoting, try_path};
+      try_envelope, try_query,    try_command_line, try_cmdlet, try_login,  try_base64,
+      try_escaping, try_selector, try_remoting,     try_path,   try_xpress, try_ntlm_name};
   if (size > 0) kParsers[data[0] % std::size(kParsers)]({data + 1, data + size});
   return 0;
 }

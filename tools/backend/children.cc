@@ -112,13 +112,14 @@ const Child& Children::start_node(std::uint32_t node, Start how) {
   return start(std::move(child), command, listener.value().get());
 }
 
-const Child& Children::start_gateway(const node::Endpoint& at) {
+const Child& Children::start_gateway(const node::Endpoint& at, std::uint64_t sandbox_memory) {
   Child child;
   child.name = "gateway";
   child.node = kGatewayChild;
   child.log = directory_.winrm_log();
   return start(std::move(child), {remote_executable().string(), "winrm", "--dir",
-                                  directory_.path().string(), "--listen", at.text()});
+                                  directory_.path().string(), "--listen", at.text(),
+                                  "--sandbox-memory", std::to_string(sandbox_memory)});
 }
 
 bool Children::does_volume_listen() const {

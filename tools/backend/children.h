@@ -58,7 +58,7 @@ class Children {
   const Child& start_volume();
   const Child& start_node(std::uint32_t node, Start how = Start::kAsUsual);
   // In the network of its parent. It is signalled and waited for with the nodes.
-  const Child& start_gateway(const node::Endpoint& at);
+  const Child& start_gateway(const node::Endpoint& at, std::uint64_t sandbox_memory);
 
   struct Ended {
     Child child;

@@ -1,6 +1,7 @@
 #include "tools/backend/gateway.h"
 
 #include <algorithm>
+#include <cctype>
 #include <charconv>
 #include <set>
 #include <sstream>
@@ -27,13 +28,23 @@ std::uint16_t port_in_url(const std::string& url) {
 
 }  // namespace
 
+std::string cluster_host_name(const ClusterDescription& description) {
+  const auto is_allowed = [](unsigned char one) { return std::isalnum(one) != 0 || one == '-'; };
+  return std::ranges::all_of(description.name, is_allowed) ? description.name : "cluster";
+}
+
 void make_cluster_certificate(const ClusterDirectory& directory,
                               const ClusterDescription& description) {
   std::set<std::string> names = {"DNS:*." + std::string(kDomain),
                                  "IP:" + cluster_address(description)};
+  // The wildcard does not match a name with a dot or an underscore.
+  const auto add_host = [&names](const std::string& name) {
+    names.insert({"DNS:" + name, "DNS:" + name + "." + std::string(kDomain)});
+  };
+  add_host(cluster_host_name(description));
   for (NodeId node = 1; node <= kMaximumNodes; ++node) {
     names.insert("IP:" + description.node_address(node));
-    if (node <= description.nodes) names.insert("DNS:" + description.names.node(node));
+    if (node <= description.nodes) add_host(description.names.node(node));
   }
   if (const auto error = node::make_certificate(directory.path(), names)) fail(*error);
 }
@@ -54,15 +65,19 @@ bool is_on_loopback(const node::Endpoint& endpoint) {
   return endpoint.address.starts_with("127.") || endpoint.address == "::1";
 }
 
-Gateway::Gateway(ClusterDirectory directory, node::Endpoint at, Children& children)
-    : directory_(std::move(directory)), at_(std::move(at)), children_(children) {}
+Gateway::Gateway(ClusterDirectory directory, node::Endpoint at, std::uint64_t sandbox_memory,
+                 Children& children)
+    : directory_(std::move(directory)),
+      at_(std::move(at)),
+      sandbox_memory_(sandbox_memory),
+      children_(children) {}
 
 const Child& Gateway::start() {
   remove_file(directory_.winrm_file());
   std::error_code absent;
   const std::uintmax_t size = fs::file_size(directory_.winrm_log(), absent);
   log_begin_ = absent ? 0 : size;
-  const Child& child = children_.start_gateway(at_);
+  const Child& child = children_.start_gateway(at_, sandbox_memory_);
   starting_since_ = child.started;
   return child;
 }

@@ -9,6 +9,7 @@
 #include <optional>
 #include <string>
 
+#include "cluster/base/units.h"
 #include "node/base/address.h"
 #include "tools/backend/children.h"
 #include "tools/backend/client/directory.h"
@@ -18,14 +19,19 @@ namespace failsim::cli {
 
 inline constexpr std::uint16_t kWinrmPort = 5985;
 inline constexpr std::uint16_t kWinrmTlsPort = 5986;
+// This is enough for a script with eight background jobs.
+inline constexpr std::uint64_t kDefaultSandboxMemory = 2 * kGibibyte;
 
 // Returns the address of the resource Cluster IP Address.
 inline std::string cluster_address(const ClusterDescription& description) {
   return description.subnet + ".250";
 }
 
+// Returns the name of the cluster, or "cluster" if that is not a valid host name.
+std::string cluster_host_name(const ClusterDescription& description);
+
 // Generates the TLS certificate, unless the cluster has one. It names this machine, the cluster and
-// its nodes. Nodes that are added later are covered, but not by their short names.
+// its nodes. A node that is added later is covered only by its address and a wildcard.
 void make_cluster_certificate(const ClusterDirectory& directory,
                               const ClusterDescription& description);
 
@@ -39,7 +45,8 @@ class Gateway {
   using Clock = RestartBackoff::Clock;
 
   // `children` must outlive the gateway; it reaps the gateway's process.
-  Gateway(ClusterDirectory directory, node::Endpoint at, Children& children);
+  Gateway(ClusterDirectory directory, node::Endpoint at, std::uint64_t sandbox_memory,
+          Children& children);
 
   const Child& start();
   // Called when the process was reaped. Returns true once, when a crash loop is detected.
@@ -64,6 +71,7 @@ class Gateway {
  private:
   const ClusterDirectory directory_;
   node::Endpoint at_;
+  const std::uint64_t sandbox_memory_;
   Children& children_;
   RestartBackoff revival_;
   std::optional<Clock::time_point> starting_since_;

@@ -280,6 +280,7 @@ SupervisorOptions supervision_of(const LaunchOptions& options, ClusterDescriptio
   supervisor.netns = options.netns;
   supervisor.without = options.without;
   supervisor.winrm = options.winrm;
+  supervisor.sandbox_memory = options.sandbox_memory;
   supervisor.strict = options.strict;
   supervisor.intercepts = options.intercepts;
   supervisor.ready_file = options.ready_file;

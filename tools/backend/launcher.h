@@ -7,6 +7,7 @@
 #include "node/base/address.h"
 #include "tools/backend/birth.h"
 #include "tools/backend/client/directory.h"
+#include "tools/backend/gateway.h"
 #include "tools/backend/processes/processes_backend.h"
 
 namespace failsim::cli {
@@ -27,6 +28,7 @@ struct LaunchOptions {
   std::optional<node::Endpoint> outside = std::nullopt;
   std::vector<std::string> without = {};               // members that are not started
   std::optional<node::Endpoint> winrm = std::nullopt;  // where the gateway listens; none: nowhere
+  std::uint64_t sandbox_memory = kDefaultSandboxMemory;
   bool strict = false;       // what remote clients ask for and is not there is refused loudly
   fs::path ready_file = {};  // there while the cluster is ready; absolute, or empty
   bool intercepts = false;   // the nodes show their requests to a fault sweep

@@ -187,7 +187,8 @@ void Supervisor::start_all() {
   }
   backend_->start_all(members);
   if (options_.winrm) {
-    say(start_sentence(gateway_.emplace(options_.directory, *options_.winrm, children_).start()));
+    gateway_.emplace(options_.directory, *options_.winrm, options_.sandbox_memory, children_);
+    say(start_sentence(gateway_->start()));
   }
   readiness_.start(options_.directory, options_.description, options_.directory.secret());
 }

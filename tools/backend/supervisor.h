@@ -25,6 +25,7 @@ struct SupervisorOptions {
   std::optional<node::Endpoint> outside = std::nullopt;  // see LaunchOptions
   std::vector<std::string> without = {};                 // likewise
   std::optional<node::Endpoint> winrm = std::nullopt;    // likewise
+  std::uint64_t sandbox_memory = 0;                      // likewise
   bool strict = false;                                   // likewise
   fs::path ready_file = {};                              // likewise
   bool intercepts = false;                               // likewise

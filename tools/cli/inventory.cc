@@ -1,8 +1,5 @@
 #include "tools/cli/inventory.h"
 
-#include <algorithm>
-#include <cctype>
-
 #include <boost/json/serialize.hpp>
 
 #include "cluster/base/subnet.h"
@@ -10,12 +7,6 @@
 
 namespace failsim::cli {
 namespace {
-
-// Nodes always have such a name, but a cluster need not.
-bool is_host_name(const std::string& name) {
-  return std::ranges::all_of(
-      name, [](unsigned char letter) { return std::isalnum(letter) != 0 || letter == '-'; });
-}
 
 json::array inventory_rows(const ClusterDirectory& directory, const ClusterDescription& cluster) {
   json::array rows;
@@ -25,7 +16,7 @@ json::array inventory_rows(const ClusterDirectory& directory, const ClusterDescr
   const ClusterNames names = directory.names();
   for (const NodeId node : directory.nodes())
     add("node", names.node(node), cluster.node_address(node));
-  add("cluster", is_host_name(cluster.name) ? cluster.name : "cluster", cluster_address(cluster));
+  add("cluster", cluster_host_name(cluster), cluster_address(cluster));
   return rows;
 }
 

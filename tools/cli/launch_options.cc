@@ -150,10 +150,31 @@ LaunchOptions launch_options(const Context& context, const Arguments& arguments)
   options.netns = arguments.flag("--netns");
   options.without = arguments.all("--without");
   options.winrm = winrm_asked(arguments);
+  options.sandbox_memory = sandbox_memory(arguments);
+  if (arguments.given("--sandbox-memory") && !options.winrm) {
+    fail_usage("--sandbox-memory has no effect without --winrm.", "Add --winrm.");
+  }
   options.strict = arguments.flag("--strict");
   options.ready_file = ready_file_asked(arguments);
   choose_backend(arguments, options);
   return options;
+}
+
+Argument sandbox_memory_option() {
+  return option("--sandbox-memory", "SIZE",
+                "The memory limit of a remote client's PowerShell process and its background jobs",
+                std::to_string(kDefaultSandboxMemory / kGibibyte) + "GiB");
+}
+
+std::uint64_t sandbox_memory(const Arguments& arguments) {
+  constexpr std::uint64_t kSmallest = 512 * kMebibyte;
+  constexpr std::uint64_t kLargest = 64 * kGibibyte;
+  if (!arguments.given("--sandbox-memory")) return kDefaultSandboxMemory;
+  const std::uint64_t bytes = arguments.size("--sandbox-memory");
+  if (bytes >= kSmallest && bytes <= kLargest) return bytes;
+  fail_usage(
+      "--sandbox-memory must be from " + show_size(kSmallest) + " to " + show_size(kLargest) + ".",
+      "Write it like --sandbox-memory 4GiB.");
 }
 
 std::vector<Argument> up_arguments() {
@@ -198,6 +219,7 @@ std::vector<Argument> up_arguments() {
       optional_option("--winrm", "[ADDRESS:]PORT",
                       "Serve WinRM clients at this address (default: 127.0.0.1:5985). An address "
                       "other than loopback uses TLS. Port 0 selects a free port"),
+      sandbox_memory_option(),
       flag("--strict",
            "Return an error when a remote client asks for something that is not simulated"),
       flag("--netns",

@@ -14,6 +14,10 @@ inline constexpr const char* kVirtualClusterNote =
 
 std::vector<Argument> up_arguments();
 
+// These declare and read --sandbox-memory, which `ssh-command` has, too.
+Argument sandbox_memory_option();
+std::uint64_t sandbox_memory(const Arguments& arguments);
+
 // Throws a usage error if an option is invalid. A command may declare only some of the options.
 LaunchOptions launch_options(const Context& context, const Arguments& arguments);
 

@@ -6,6 +6,7 @@ failsim_test(remote_test
     remote_fuzz_test.cc
     text_test.cc
     xml_test.cc
+    xpress_test.cc
     ${PROJECT_SOURCE_DIR}/tests/fuzz/remote_fuzz.cc
     ${PROJECT_SOURCE_DIR}/tools/windows/gateway/shell/path_translation.cc
   LIBS remote

@@ -7,6 +7,7 @@
 #include <gtest/gtest.h>
 
 #include "tests/fuzz/target.h"
+#include "tests/tools/windows/xpress_sample.h"
 
 namespace failsim {
 namespace {
@@ -32,7 +33,10 @@ TEST(RemoteFuzz, HoldsForChangedRequests) {
       "<a b=\"c\">\t\x01ü\xEF\xBF\xBF\xff&",
       R"(web" OR Name = 'a\\b)",
       "<Data Stream='Default' PSGuid='00000000-0000-0000-0000-00000000000a'>QsO8cm8=</Data>",
-      R"(/disk/C/Users\\HV01\admin$\Temp/../c:\Büro\ClusterStorage$//a.txt)"};
+      R"(/disk/C/Users\\HV01\admin$\Temp/../c:\Büro\ClusterStorage$//a.txt)",
+      remote::xpress_sample(),
+      std::string("NTLMSSP\0\3", 9) + std::string(19, '\0') +
+          std::string("\4\0\4\0@\0\0\0\6\0\6\0D", 13) + std::string(23, '\0') + "HV01reader:\n"};
   std::mt19937_64 random(18);
   for (std::size_t i = 0; i < 8000; ++i) {
     const std::string& seed = seeds[i % seeds.size()];

@@ -9,6 +9,7 @@
 #include "cluster/base/units.h"
 #include "tools/backend/birth.h"
 #include "tools/cli/inventory.h"
+#include "tools/cli/launch_options.h"
 #include "tools/cli/verb.h"
 
 namespace failsim::cli {
@@ -21,9 +22,10 @@ int ssh_command(Context& context, const Arguments& arguments) {
   }
   context.description();  // or there is no cluster
   const std::string directory = context.directory().path().string();
+  const std::string memory = std::to_string(sandbox_memory(arguments));
   const std::string program = remote_executable().string();
   ::execl(program.c_str(), program.c_str(), "ssh", "--dir", directory.c_str(), "--role",
-          role.c_str(), nullptr);
+          role.c_str(), "--sandbox-memory", memory.c_str(), nullptr);
   fail_errno("Starting " + program + " failed", "Build or install all of failsim's programs.");
 }
 
@@ -107,7 +109,8 @@ std::vector<Verb> remote_verbs() {
        "in `authorized_keys`",
        {option("--role", "ROLE",
                "The role that sets the client's permissions: `read`, `operate` or `break`",
-               "break")},
+               "break"),
+        sandbox_memory_option()},
        "  failsim ssh-command --cluster lab --role read\n",
        ssh_command},
       {"coverage",

@@ -31,6 +31,7 @@ std::vector<Argument> sweep_run_arguments() {
   arguments.insert(
       arguments.end(),
       {flag("--winrm", "Serve WinRM, and give the command an Ansible inventory"),
+       sandbox_memory_option(),
        option("--setup", "COMMAND",
               "A shell command that prepares the cluster once, before all runs"),
        repeated_option("--expect", "CONDITION",

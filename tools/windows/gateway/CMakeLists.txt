@@ -18,6 +18,7 @@ add_library(remote STATIC
   shell/single_cmdlet.cc
   shell/ssh.cc
   wsman/command_shell.cc
+  wsman/enumerations.cc
   wsman/envelope.cc
   wsman/filter.cc
   wsman/listeners.cc
@@ -27,8 +28,10 @@ add_library(remote STATIC
   wsman/psrp.cc
   wsman/remoting_shell.cc
   wsman/shells.cc
+  wsman/stream_encoding.cc
   wsman/winrm.cc
-  wsman/wmi_client.cc)
+  wsman/wmi_client.cc
+  wsman/xpress.cc)
 target_link_libraries(remote
   PUBLIC cluster_client model storage project_options
   PRIVATE dashboard launcher EXPAT::EXPAT OpenSSL::Crypto ${GSSAPI})

@@ -5,6 +5,7 @@
 #include <cstdlib>
 #include <cstring>
 #include <fstream>
+#include <sstream>
 
 #include <fcntl.h>
 #include <sched.h>
@@ -14,6 +15,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "cluster/base/unicode.h"
 #include "cluster/base/units.h"
 #include "tools/backend/birth.h"
 #include "tools/base/errors.h"
@@ -27,10 +29,12 @@ namespace fs = std::filesystem;
 using Words = std::vector<std::string>;
 
 constexpr std::uint64_t kDiskBytes = 256 * kMebibyte;
-constexpr std::uint64_t kMostMemoryBytes = kGibibyte;  // of all its processes
 constexpr std::size_t kMostProcesses = 32;
-// Between two looks at it the kernel holds each process to this.
-constexpr rlim_t kMostDataBytes = 4 * kGibibyte;
+constexpr std::uint64_t kSmallestHeapBytes = 512 * kMebibyte;
+// Between two checks, the kernel holds each process to the memory limit plus this much. .NET maps
+// far more than it uses.
+constexpr rlim_t kUnusedDataBytes = 2 * kGibibyte;
+constexpr std::chrono::milliseconds kLongestTrial = std::chrono::seconds(40);
 constexpr int kInformationDescriptor = 4;
 constexpr const char* kPreloaded = "/windows-paths.so";  // see windows_paths.cc
 
@@ -89,10 +93,9 @@ Words system_mounts() {
   return words;
 }
 
-Words environment_words() {
+Words environment_words(std::uint64_t memory_limit) {
   constexpr std::pair<const char*, const char*> kVariables[] = {
       {"DOTNET_EnableDiagnostics", "0"},
-      {"DOTNET_GCHeapHardLimit", "0x20000000"},
       {"DOTNET_ROOT", "/dotnet"},
       {"DOTNET_TieredPGO", "0"},
       {"FAILSIM_CHANNEL", "3"},
@@ -107,9 +110,15 @@ Words environment_words() {
       {"XDG_CACHE_HOME", "/tmp/cache"},
       {"XDG_CONFIG_HOME", "/tmp/config"},
       {"XDG_DATA_HOME", "/tmp/data"}};
-  Words words;
+  std::ostringstream heap;
+  heap << "0x" << std::hex << std::max(memory_limit / 4, kSmallestHeapBytes);
+  Words words = {"--setenv", "DOTNET_GCHeapHardLimit", heap.str()};
   for (const auto& [variable, value] : kVariables) append(words, {"--setenv", variable, value});
   return words;
+}
+
+std::string content_of_memory_file(const FileDescriptor& file) {
+  return cli::read_file("/proc/self/fd/" + std::to_string(file.get())).value_or("");
 }
 
 bool write_setting(const char* path, const std::string& text) {
@@ -145,14 +154,15 @@ bool mount_disk(const fs::path& folder, const Account& account) {
 }
 
 // Between fork and exec: only calls that are safe there.
-[[noreturn]] void become_sandbox(char* const* words, std::array<int, 5> descriptors) {
+[[noreturn]] void become_sandbox(char* const* words, std::array<int, 5> descriptors,
+                                 rlim_t data_bytes) {
   // Out of each other's way first, then each to its number.
   for (int& one : descriptors) one = ::fcntl(one, F_DUPFD, static_cast<int>(descriptors.size()));
   for (std::size_t i = 0; i < descriptors.size(); ++i) {
     if (::dup2(descriptors[i], static_cast<int>(i)) < 0) ::_exit(126);
   }
   ::closefrom(static_cast<int>(descriptors.size()));
-  const rlimit data{kMostDataBytes, kMostDataBytes};
+  const rlimit data{data_bytes, data_bytes};
   const rlimit none{0, 0};
   ::setrlimit(RLIMIT_DATA, &data);  // fails where it is lower already
   ::setrlimit(RLIMIT_CORE, &none);
@@ -163,8 +173,8 @@ bool mount_disk(const fs::path& folder, const Account& account) {
 
 }  // namespace
 
-SandboxProcess::SandboxProcess(pid_t pid, FileDescriptor information)
-    : pid_(pid), information_(std::move(information)) {}
+SandboxProcess::SandboxProcess(pid_t pid, FileDescriptor information, std::uint64_t memory_limit)
+    : pid_(pid), information_(std::move(information)), memory_limit_(memory_limit) {}
 
 SandboxProcess::~SandboxProcess() {
   if (pid_ == 0) return;
@@ -174,8 +184,7 @@ SandboxProcess::~SandboxProcess() {
 
 std::optional<std::string> SandboxProcess::excess() {
   if (root_.empty()) {
-    const auto told = cli::parse_object(
-        cli::read_file("/proc/self/fd/" + std::to_string(information_.get())).value_or(""));
+    const auto told = cli::parse_object(content_of_memory_file(information_));
     if (!told) return std::nullopt;
     root_ = "/proc/" + std::to_string(cli::number_in(*told, "child-pid")) + "/root";
   }
@@ -195,15 +204,16 @@ std::optional<std::string> SandboxProcess::excess() {
       return "It had more than " + std::to_string(kMostProcesses) + " processes.";
     }
   }
-  if (pages * static_cast<std::uint64_t>(::getpagesize()) <= kMostMemoryBytes) return std::nullopt;
-  return "It used more than " + show_size(kMostMemoryBytes) + " of memory.";
+  if (pages * static_cast<std::uint64_t>(::getpagesize()) <= memory_limit_) return std::nullopt;
+  return "It used more than " + show_size(memory_limit_) +
+         " of memory. The option --sandbox-memory raises the limit.";
 }
 
-int SandboxProcess::exit_status() {
-  constexpr int kLooks = 100;
+int SandboxProcess::exit_status(std::chrono::milliseconds limit) {
+  const auto deadline = std::chrono::steady_clock::now() + limit;
   int status = 0;
   // It may have closed the channel and live on.
-  for (int look = 0; look < kLooks && pid_ != 0; ++look) {
+  while (pid_ != 0 && std::chrono::steady_clock::now() < deadline) {
     if (::waitpid(pid_, &status, WNOHANG) == pid_) {
       pid_ = 0;
       return WIFEXITED(status) ? WEXITSTATUS(status) : kExitFailed;
@@ -214,7 +224,7 @@ int SandboxProcess::exit_status() {
 }
 
 Result<Sandbox> Sandbox::prepare(const cli::ClusterDirectory& directory,
-                                 const std::vector<Account>& accounts) {
+                                 const std::vector<Account>& accounts, std::uint64_t memory_limit) {
   const Result<Words> powershell = powershell_mounts();
   if (!powershell) return powershell.error();
   const Result<fs::path> modules = cli::powershell_modules();
@@ -231,6 +241,7 @@ Result<Sandbox> Sandbox::prepare(const cli::ClusterDirectory& directory,
   }
   Sandbox sandbox;
   sandbox.folder_ = remote_folder(directory);
+  sandbox.memory_limit_ = memory_limit;
   const auto has_disk = [&](const Account& one) { return mount_disk(sandbox.folder_, one); };
   if (!unshare_mounts() || !std::all_of(accounts.begin(), accounts.end(), has_disk)) {
     return Error{
@@ -244,10 +255,25 @@ Result<Sandbox> Sandbox::prepare(const cli::ClusterDirectory& directory,
   append(words, {"--cap-drop", "ALL", "--uid", "1000", "--gid", "1000"});
   append(words, {"--info-fd", std::to_string(kInformationDescriptor)});
   append(words, {"--ro-bind", modules.value(), "/failsim", "--ro-bind", library, kPreloaded});
-  for (const Words& more : {system_mounts(), powershell.value(), environment_words()}) {
+  for (const Words& more : {system_mounts(), powershell.value(), environment_words(memory_limit)}) {
     append(words, more);
   }
   return sandbox;
+}
+
+std::optional<Error> Sandbox::try_start(const Account& account) const {
+  const FileDescriptor null(::open("/dev/null", O_RDWR | O_CLOEXEC));
+  const FileDescriptor errors(::memfd_create("errors", MFD_CLOEXEC));
+  const auto process =
+      start(account, {"trial"}, {"-Version"}, {null.get(), null.get(), errors.get(), null.get()});
+  const int status = process->exit_status(kLongestTrial);
+  if (status == 0) return std::nullopt;
+  const std::string said = as_one_line(trimmed(content_of_memory_file(errors)));
+  return Error{Code::kOperationAborted,
+               "Scripts cannot run, because PowerShell does not start in its sandbox (" +
+                   (said.empty() ? "exit code " + std::to_string(status) : said) + ").",
+               "The sandbox needs bubblewrap 0.8 or later, user namespaces, and the right to mount "
+               "/proc. For a container, see docs/how-to/services.md."};
 }
 
 std::unique_ptr<SandboxProcess> Sandbox::start(const Account& account, const Computer& computer,
@@ -271,9 +297,10 @@ std::unique_ptr<SandboxProcess> Sandbox::start(const Account& account, const Com
   if (pid < 0) cli::fail_errno("Starting PowerShell failed", "Check the limits of this user.");
   if (pid == 0) {
     const auto [input, output, error, channel] = descriptors;
-    become_sandbox(pointers.data(), {input, output, error, channel, information.get()});
+    become_sandbox(pointers.data(), {input, output, error, channel, information.get()},
+                   memory_limit_ + kUnusedDataBytes);
   }
-  return std::make_unique<SandboxProcess>(pid, std::move(information));
+  return std::make_unique<SandboxProcess>(pid, std::move(information), memory_limit_);
 }
 
 }  // namespace failsim::remote

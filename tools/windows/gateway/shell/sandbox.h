@@ -4,6 +4,7 @@
 #pragma once
 
 #include <array>
+#include <chrono>
 #include <memory>
 #include <optional>
 #include <string>
@@ -21,20 +22,21 @@ namespace failsim::remote {
 // A running sandbox. It ends with this object, or with the thread that has started it.
 class SandboxProcess {
  public:
-  SandboxProcess(pid_t pid, FileDescriptor information);
+  SandboxProcess(pid_t pid, FileDescriptor information, std::uint64_t memory_limit);
   ~SandboxProcess();
   SandboxProcess(const SandboxProcess&) = delete;
   SandboxProcess& operator=(const SandboxProcess&) = delete;
 
   // Returns a message if the sandbox exceeds its memory or process limit.
   std::optional<std::string> excess();
-  // Returns the exit status. Call it after the process has closed its channel.
-  int exit_status();
+  // Returns the exit status. A process that is still running after `limit` counts as failed.
+  int exit_status(std::chrono::milliseconds limit = std::chrono::seconds(1));
 
  private:
   pid_t pid_;                   // of bubblewrap; 0 when it is reaped
   FileDescriptor information_;  // where bubblewrap names the first process inside
   cli::fs::path root_;          // of its files, once that is known
+  const std::uint64_t memory_limit_;
 };
 
 class Sandbox {
@@ -44,8 +46,12 @@ class Sandbox {
 
   // Finds the programs, and gives each account a disk in memory that only this process and its
   // children see. To be called before there are threads. The error says what to install.
+  // `memory_limit` applies to one PowerShell process with its children.
   static Result<Sandbox> prepare(const cli::ClusterDirectory& directory,
-                                 const std::vector<Account>& accounts);
+                                 const std::vector<Account>& accounts, std::uint64_t memory_limit);
+
+  // Starts PowerShell once. If that fails, the error gives the reason and says what to do.
+  std::optional<Error> try_start(const Account& account) const;
 
   // Runs pwsh with these arguments; a Failure if it cannot.
   std::unique_ptr<SandboxProcess> start(const Account& account, const Computer& computer,
@@ -55,6 +61,7 @@ class Sandbox {
  private:
   cli::fs::path folder_;              // of the disks
   std::vector<std::string> command_;  // bubblewrap, with what is the same for all
+  std::uint64_t memory_limit_ = 0;
 };
 
 }  // namespace failsim::remote

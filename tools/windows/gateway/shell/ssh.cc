@@ -44,14 +44,14 @@ void feed_input(Hosts& hosts, const std::shared_ptr<Job>& job) {
 
 }  // namespace
 
-void serve_ssh(const cli::ClusterDirectory& directory, Role role) {
+void serve_ssh(const cli::ClusterDirectory& directory, Role role, std::uint64_t sandbox_memory) {
   const char* const line = std::getenv("SSH_ORIGINAL_COMMAND");
   if (line == nullptr) {
     cli::fail_usage("Interactive SSH sessions are not supported.",
                     "Give ssh a command, such as Get-ClusterNode, or use Enter-PSSession.");
   }
   const Account account = account_of(role);
-  Result<Sandbox> sandbox = Sandbox::prepare(directory, {account});
+  Result<Sandbox> sandbox = Sandbox::prepare(directory, {account}, sandbox_memory);
   const Computer computer = computer_of_gateway(directory);
   if (asks_for_remoting(line)) {
     if (!sandbox) cli::fail(sandbox.error());

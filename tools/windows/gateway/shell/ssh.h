@@ -7,6 +7,7 @@
 namespace failsim::remote {
 
 // Ends the process with the status of that command. To be called before there are threads.
-[[noreturn]] void serve_ssh(const cli::ClusterDirectory& directory, Role role);
+[[noreturn]] void serve_ssh(const cli::ClusterDirectory& directory, Role role,
+                            std::uint64_t sandbox_memory);
 
 }  // namespace failsim::remote

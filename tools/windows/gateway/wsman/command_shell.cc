@@ -5,6 +5,7 @@
 
 #include "cluster/base/units.h"
 #include "tools/windows/gateway/text.h"
+#include "tools/windows/gateway/wsman/stream_encoding.h"
 
 namespace failsim::remote {
 namespace {
@@ -13,8 +14,8 @@ constexpr std::size_t kMostCommandsOfShell = 32;
 
 class CommandShell final : public Shell {
  public:
-  CommandShell(Hosts& hosts, JobSettings settings)
-      : hosts_(hosts), settings_(std::move(settings)) {}
+  CommandShell(Hosts& hosts, JobSettings settings, StreamEncoding encoding)
+      : hosts_(hosts), settings_(std::move(settings)), encoding_(encoding) {}
 
   std::string begin_command(const Request& request) override {
     std::string line = request.content()["Command"].text;
@@ -47,7 +48,7 @@ class CommandShell final : public Shell {
     std::string xml;
     const auto add = [&](const std::string& name, const std::string& bytes) {
       const std::string tag = of_command("rsp:Stream Name=\"" + name + "\"", id);
-      if (!bytes.empty()) xml += around(tag, base64_of(bytes));
+      if (!bytes.empty()) xml += around(tag, encoding_.encode(bytes));
       if (output.exit) xml += around(tag + " End=\"true\"", "");
     };
     add("stdout", output.out);
@@ -57,10 +58,9 @@ class CommandShell final : public Shell {
 
   void send(const Request& request) override {
     for (const Element& stream : request.content().children) {
-      const auto bytes = bytes_of_base64(stream.text);
-      if (!bytes) throw Fault{Fault::kInvalidParameter, "The stream is not in base64."};
       const std::string end = stream.attribute("End");
-      hosts_.feed(command_of(stream), *bytes, is_same_word(end, "true") || end == "1");
+      hosts_.feed(command_of(stream), encoding_.decode(stream),
+                  is_same_word(end, "true") || end == "1");
     }
   }
 
@@ -87,6 +87,7 @@ class CommandShell final : public Shell {
 
   Hosts& hosts_;
   const JobSettings settings_;
+  const StreamEncoding encoding_;
   std::mutex mutex_;
   std::map<std::string, std::shared_ptr<Job>> commands_;
 };
@@ -105,7 +106,7 @@ std::shared_ptr<Shell> open_command_shell(Hosts& hosts, const Request& create,
   for (const Element& variable : create.content()["Environment"].children) {
     settings.environment[variable.attribute("Name")] = variable.text;
   }
-  return std::make_shared<CommandShell>(hosts, std::move(settings));
+  return std::make_shared<CommandShell>(hosts, std::move(settings), StreamEncoding(create));
 }
 
 }  // namespace failsim::remote

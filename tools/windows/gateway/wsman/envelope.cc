@@ -16,9 +16,9 @@ constexpr std::size_t kLeastEnvelopeBytes = 8192;
 constexpr std::uint32_t kWin32Result = 0x80070000;
 
 constexpr std::string_view kKnownHeaders[] = {
-    "Action",      "DataLocale",  "FaultTo",          "Locale",    "MaxEnvelopeSize",
-    "MessageID",   "OperationID", "OperationTimeout", "OptionSet", "ReplyTo",
-    "ResourceURI", "SelectorSet", "SequenceId",       "SessionId", "To"};
+    "Action",      "CompressionType", "DataLocale",       "FaultTo",   "Locale",  "MaxEnvelopeSize",
+    "MessageID",   "OperationID",     "OperationTimeout", "OptionSet", "ReplyTo", "ResourceURI",
+    "SelectorSet", "SequenceId",      "SessionId",        "To"};
 
 std::string envelope(const Request& request, std::string_view action, std::string_view body) {
   static const std::string kEnvelope =
@@ -136,6 +136,7 @@ Request parse_request(std::string_view xml) {
   request.message_id = trimmed(header["MessageID"].text);
   request.selectors = selectors_in(header["SelectorSet"]);
   request.options = selectors_in(header["OptionSet"]);
+  request.compression = trimmed(header["CompressionType"].text);
   request.body = root["Body"];
   if (header.has("OperationTimeout")) {
     const auto timeout = parse_xml_duration(trimmed(header["OperationTimeout"].text));

@@ -34,6 +34,7 @@ struct Fault {
   static constexpr Kind kNotFound{"a:DestinationUnreachable", 0x80338000};
   static constexpr Kind kNotUnderstood{"", 0x80338010};
   static constexpr Kind kActionNotSupported{"a:ActionNotSupported", 0x80338013};
+  static constexpr Kind kFilterNotSupported{"n:FilteringNotSupported", 0x80338018};
   static constexpr Kind kUnknownDialect{"n:FilterDialectRequestedUnavailable", 0x80338019};
   static constexpr Kind kInvalidFilter{"n:CannotProcessFilter", 0x8033801A};
   static constexpr Kind kInvalidContext{"n:InvalidEnumerationContext", 0x8033801B, false};
@@ -57,6 +58,7 @@ struct Request {
   std::string message_id;
   Properties selectors;
   Properties options;
+  std::string compression;  // the algorithm for the streams of a new shell, or empty
   Duration timeout = 60 * kSecond;
   std::size_t most_answer_bytes = kLongestXmlBytes;
   std::string not_understood;  // a header that has to be obeyed, and is not known

@@ -1,12 +1,16 @@
 #include "tools/windows/gateway/wsman/login.h"
 
 #include <algorithm>
+#include <cctype>
 #include <cstdlib>
 
 #include <gssapi/gssapi.h>
 #include <openssl/crypto.h>
+#include <sys/mman.h>
+#include <unistd.h>
 
 #include "cluster/base/little_endian.h"
+#include "storage/posix_file.h"
 #include "tools/base/errors.h"
 #include "tools/windows/gateway/text.h"
 
@@ -17,6 +21,7 @@ constexpr std::string_view kBeforeSealed = "Content-Type: application/octet-stre
 constexpr std::string_view kLastBoundary = "--Encrypted Boundary--\r\n";
 constexpr std::string_view kSignatureLength{"\x10\0\0\0", 4};  // of NTLM, least byte first
 constexpr std::size_t kSignatureBytes = 16;
+constexpr std::string_view kAuthenticate{"NTLMSSP\0\3", 9};
 
 // What GSSAPI hands out.
 struct GssBuffer : gss_buffer_desc {
@@ -55,12 +60,55 @@ Login::Verdict verdict_for(const Account* account) {
   return {nullptr, {"Negotiate", "Basic realm=\"WSMAN\""}};
 }
 
+// Reads the text whose length and offset are at `at` in an AUTHENTICATE message (MS-NLMP 2.2.1.3).
+std::optional<std::string> ntlm_text(std::string_view message, std::size_t at) {
+  constexpr std::size_t kFlagsAt = 60;
+  constexpr std::size_t kLongestText = 255;
+  if (message.size() < kFlagsAt + 4) return std::nullopt;
+  const std::size_t width = (load_u32(message.substr(kFlagsAt)) & 1) != 0 ? 2 : 1;
+  const std::size_t length = load_u32(message.substr(at)) & 0xFFFF;
+  const std::size_t offset = load_u32(message.substr(at + 4));
+  if (offset + length > message.size() || length % width != 0 || length / width > kLongestText) {
+    return std::nullopt;
+  }
+  std::string text;
+  for (std::size_t i = offset; i < offset + length; i += width) {
+    const bool is_allowed = std::isalnum(static_cast<unsigned char>(message[i])) != 0 ||
+                            std::string_view(".-_@").find(message[i]) != std::string_view::npos;
+    if (!is_allowed || (width == 2 && message[i + 1] != 0)) return std::nullopt;
+    text += message[i];
+  }
+  return text;
+}
+
+// Returns the file in memory from which gss-ntlmssp reads lines of the form DOMAIN:USER:PASSWORD.
+const FileDescriptor& ntlm_user_file() {
+  static const FileDescriptor kFile(::memfd_create("ntlm-users", MFD_CLOEXEC));
+  return kFile;
+}
+
+// The client's spelling of its name is part of its proof, but gss-ntlmssp verifies the proof with
+// the spelling in its file. So the file is rewritten for each token. Returns the only account
+// whose password the library then knows, or null.
+const Account* offer_password(const std::vector<Account>& accounts, std::string_view token) {
+  const std::optional<NtlmName> name = claimed_name(token);
+  const Account* const account = name ? account_named(accounts, name->user) : nullptr;
+  const int file = ntlm_user_file().get();
+  std::string line;
+  if (name && account != nullptr)
+    line = name->domain + ":" + name->user + ":" + account->password + "\n";
+  if (::ftruncate(file, 0) != 0 ||
+      ::pwrite(file, line.data(), line.size(), 0) != std::ssize(line)) {
+    cli::fail_errno("Preparing an NTLM login failed", "Check the limits of this user.");
+  }
+  return account;
+}
+
 }  // namespace
 
 // The layouts are those of MS-NLMP 2.2.1.1 and 2.2.1.3.
 std::string with_room_for_version(std::string token) {
   constexpr std::string_view kNegotiate{"NTLMSSP\0\1", 9};
-  constexpr std::string_view kAuthenticate{"NTLMSSP\0\3", 9};
   constexpr std::size_t kNegotiateBytes = 40;
   constexpr std::size_t kOffsets[] = {16, 24, 32, 40, 48, 56};  // of the six parts of the payload
   constexpr std::uint32_t kVersionAt = 64;
@@ -79,20 +127,20 @@ std::string with_room_for_version(std::string token) {
   return token.insert(kVersionAt, kVersionAndMicBytes, '\0');
 }
 
-void prepare_ntlm(const cli::ClusterDirectory& directory, const std::vector<Account>& accounts) {
-  // DOMAIN:USER:PASSWORD. The domain is part of the proof: clients name none, or ours as we spell
-  // it.
-  const std::string computer = "NODE-1";
-  std::string lines;
-  for (const Account& account : accounts) {
-    for (const std::string& domain : {computer, std::string("."), std::string("FAILSIM")}) {
-      lines += domain + ":" + account.user + ":" + account.password + "\n";
-    }
-  }
-  const cli::fs::path file = remote_folder(directory) / "ntlm-users";
-  cli::replace_file(file, lines);
+void prepare_ntlm(const std::string& computer) {
+  const std::string file = "/proc/self/fd/" + std::to_string(ntlm_user_file().get());
   ::setenv("NTLM_USER_FILE", file.c_str(), 1);
   ::setenv("NETBIOS_COMPUTER_NAME", computer.c_str(), 1);
+}
+
+std::optional<NtlmName> claimed_name(std::string_view token) {
+  constexpr std::size_t kDomainAt = 28;
+  constexpr std::size_t kUserAt = 36;
+  token.remove_prefix(std::min(token.find(kAuthenticate), token.size()));
+  const std::optional<std::string> domain = ntlm_text(token, kDomainAt);
+  const std::optional<std::string> user = ntlm_text(token, kUserAt);
+  if (!domain || !user) return std::nullopt;
+  return NtlmName{*domain, *user};
 }
 
 std::optional<std::string_view> sealed_part(std::string_view body) {
@@ -124,6 +172,7 @@ Login::Verdict Login::negotiate(const std::vector<Account>& accounts, std::strin
                                 std::string token) {
   if (account_ != nullptr) forget();  // it logs in anew
   token = with_room_for_version(std::move(token));
+  const Account* const claimed = offer_password(accounts, token);
   gss_buffer_desc input{token.size(), token.data()};
   GssBuffer output;
   gss_name_t client = nullptr;
@@ -133,8 +182,9 @@ Login::Verdict Login::negotiate(const std::vector<Account>& accounts, std::strin
                              nullptr, nullptr, nullptr);
   if (status == GSS_S_COMPLETE) {
     GssBuffer shown;
-    if (gss_display_name(&minor, client, &shown, nullptr) == GSS_S_COMPLETE) {
-      account_ = account_named(accounts, shown.text());
+    if (gss_display_name(&minor, client, &shown, nullptr) == GSS_S_COMPLETE &&
+        account_named(accounts, shown.text()) == claimed) {
+      account_ = claimed;
     }
   }
   if (client != nullptr) gss_release_name(&minor, &client);

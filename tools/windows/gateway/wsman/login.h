@@ -18,8 +18,19 @@ inline constexpr std::string_view kSealedType =
     "multipart/encrypted;protocol=\"application/HTTP-SPNEGO-session-encrypted\";"
     "boundary=\"Encrypted Boundary\"";
 
-// Registers the accounts with GSSAPI. Call it once, before any thread is started.
-void prepare_ntlm(const cli::ClusterDirectory& directory, const std::vector<Account>& accounts);
+// Sets up GSSAPI. Call it once, before any thread is started. All logins must then run on one
+// thread.
+void prepare_ntlm(const std::string& computer);
+
+struct NtlmName {
+  std::string domain;
+  std::string user;
+};
+
+// Returns the name in an NTLM AUTHENTICATE message, which may be inside a SPNEGO token. Returns
+// nothing for other tokens, and for a name with other characters than ASCII letters, digits and
+// ".-_@".
+std::optional<NtlmName> claimed_name(std::string_view token);
 
 // An NTLM message may omit its version field, as those of curl and Go do, but gss-ntlmssp 1.2
 // requires space for it. Returns other tokens unchanged.

@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "cluster/base/unicode.h"
-#include "cluster/base/units.h"
 #include "node/model/wmi.h"
 #include "tools/windows/gateway/coverage.h"
 #include "tools/windows/gateway/text.h"
@@ -13,9 +12,6 @@
 namespace failsim::remote {
 namespace {
 
-// Each account may have this many enumerations open. Beyond that, its oldest one is dropped.
-constexpr std::size_t kMostCursors = 32;
-constexpr std::size_t kAroundItemsBytes = 2048;
 constexpr std::string_view kDmtfClasses = "http://schemas.dmtf.org/wbem/wscim/1/cim-schema/2/";
 
 [[noreturn]] void miss(const Access& access, const Asked& asked, const Fault::Kind& kind) {
@@ -82,19 +78,6 @@ std::string instance_xml(const Resource& resource, const Instance& instance) {
                       instance.properties);
 }
 
-// A query that names properties gets fragments, as it does from Windows.
-std::string item_xml(const Resource& resource, const Instance& instance, std::string_view mode,
-                     bool is_fragment) {
-  const std::string uri = resource.uri_of(instance.class_name);
-  std::string item;
-  if (mode != "EnumerateEPR") {
-    item = is_fragment ? in_namespace("w:XmlFragment", uri, instance.properties)
-                       : instance_xml(resource, instance);
-  }
-  if (!mode.empty()) item += around("a:EndpointReference", reference_xml(uri, instance.keys));
-  return mode == "EnumerateObjectAndEPR" ? around("w:Item", item) : item;
-}
-
 std::string query_of(const Access& access, const Request& request, const Resource& resource) {
   if (resource.name != "*") known_class(access, resource, resource.name);
   if (!request.content().has("Filter")) return query_of_selectors(resource.name, {});
@@ -125,15 +108,7 @@ std::string invoke(Access& access, const Request& request, const Resource& resou
 
 }  // namespace
 
-std::string Objects::serve(Access& access, const Request& request) {
-  if (request.asks(kEnumeration, "Enumerate")) return enumerate(access, request);
-  if (request.asks(kEnumeration, "Pull")) {
-    return around("n:PullResponse", next_items(access, request, take(access, request), "n:"));
-  }
-  if (request.asks(kEnumeration, "Release")) {
-    take(access, request);
-    return "";
-  }
+std::string serve_object(Access& access, const Request& request) {
   const Resource resource = resource_of(access, request);
   if (request.asks(kTransfer, "Put")) {
     put_instance(access, selected_instance(access, request, resource),
@@ -144,7 +119,7 @@ std::string Objects::serve(Access& access, const Request& request) {
   return instance_xml(resource, selected_instance(access, request, resource));
 }
 
-std::string Objects::enumerate(Access& access, const Request& request) {
+Enumerations::Items list_objects(Access& access, const Request& request) {
   const Resource resource = resource_of(access, request);
   const std::string wql = query_of(access, request, resource);
   const Result<model::Query> parsed = model::parse_query(wql);
@@ -161,55 +136,16 @@ std::string Objects::enumerate(Access& access, const Request& request) {
   const std::string class_name =
       known_class(access, resource, is_select ? query.class_name : query.source.class_name);
 
-  const std::string_view mode = trimmed(request.content()["EnumerationMode"].text);
-  Cursor cursor;
+  Enumerations::Items items;
   for (const Instance& instance : query_instances(access, resource.space, class_name, wql)) {
-    cursor.items.push_back(item_xml(resource, instance, mode, !query.selected.empty()));
+    const std::string uri = resource.uri_of(instance.class_name);
+    // A query that names properties gets fragments, as it does from Windows.
+    const std::string xml = query.selected.empty()
+                                ? instance_xml(resource, instance)
+                                : in_namespace("w:XmlFragment", uri, instance.properties);
+    items.push_back(enumeration_item(request, xml, uri, instance.keys));
   }
-  return around("n:EnumerateResponse", request.content().has("OptimizeEnumeration")
-                                           ? next_items(access, request, std::move(cursor), "w:")
-                                           : keep(access, std::move(cursor)));
-}
-
-// Items and EndOfSequence belong to WS-Management in the first response, and to WS-Enumeration in
-// the response to a Pull. `prefix` selects the namespace.
-std::string Objects::next_items(const Access& access, const Request& request, Cursor cursor,
-                                const std::string& prefix) {
-  const Element& asked = request.content()["MaxElements"];
-  const auto most = parse_count(asked.name.empty() ? "1" : trimmed(asked.text), 1, kMaximumSize);
-  if (!most) throw Fault{Fault::kInvalidXml, "MaxElements is not a positive number."};
-  std::string items;
-  for (std::uint64_t count = 0; count < most.value() && !cursor.items.empty(); ++count) {
-    const std::size_t size = items.size() + cursor.items.front().size() + kAroundItemsBytes;
-    if (count > 0 && size > request.most_answer_bytes) break;
-    items += cursor.items.front();
-    cursor.items.pop_front();
-  }
-  items = around(prefix + "Items", items);
-  if (!cursor.items.empty()) return keep(access, std::move(cursor)) + items;
-  return (prefix == "w:" ? "<n:EnumerationContext/>" : "") + items + "<" + prefix +
-         "EndOfSequence/>";
-}
-
-// Returns the element that names the cursor.
-std::string Objects::keep(const Access& access, Cursor cursor) {
-  const std::string context = "uuid:" + random_guid();
-  cursor.used = std::chrono::steady_clock::now();
-  const std::lock_guard lock(mutex_);
-  std::map<std::string, Cursor>& open = cursors_[access.account().user];
-  if (open.size() >= kMostCursors) {
-    open.erase(std::ranges::min_element(open, {}, [](auto& one) { return one.second.used; }));
-  }
-  open.emplace(context, std::move(cursor));
-  return leaf("n:EnumerationContext", context);
-}
-
-Objects::Cursor Objects::take(const Access& access, const Request& request) {
-  const std::lock_guard lock(mutex_);
-  auto found = cursors_[access.account().user].extract(
-      std::string(trimmed(request.content()["EnumerationContext"].text)));
-  if (!found) throw Fault{Fault::kInvalidContext, "The enumeration has ended. Start a new one."};
-  return std::move(found.mapped());
+  return items;
 }
 
 }  // namespace failsim::remote

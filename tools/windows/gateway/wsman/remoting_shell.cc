@@ -8,26 +8,24 @@
 
 #include <sys/socket.h>
 
+#include "cluster/base/units.h"
 #include "tools/windows/gateway/shell/host.h"
 #include "tools/windows/gateway/text.h"
 #include "tools/windows/gateway/wsman/psrp.h"
+#include "tools/windows/gateway/wsman/stream_encoding.h"
 
 namespace failsim::remote {
 namespace {
 
 constexpr std::size_t kMostPipelines = 32;
-constexpr std::size_t kMostUnreceivedBytes = std::size_t{1} << 20;
-
-std::string fragments_in(const Element& element) {
-  auto bytes = bytes_of_base64(element.text);
-  if (!bytes) throw Fault{Fault::kInvalidParameter, element.name + " is not in base64."};
-  return std::move(*bytes);
-}
+// All pipelines share one socket, so the whole session waits once this much output is unread.
+constexpr std::size_t kMostUnreceivedBytes = 64 * kMebibyte;
 
 // One thread runs the process and serves its requests to the cluster. Another reads its output.
 class RemotingShell final : public Shell, public std::enable_shared_from_this<RemotingShell> {
  public:
-  explicit RemotingShell(const Computer& computer) : session_({}, {computer}) {
+  RemotingShell(const Computer& computer, StreamEncoding encoding)
+      : encoding_(encoding), session_({}, {computer}) {
     outputs_[std::string(kSessionId)];
   }
 
@@ -46,7 +44,7 @@ class RemotingShell final : public Shell, public std::enable_shared_from_this<Re
   std::string begin_command(const Request& request) override {
     const Element& content = request.content();
     const std::string id = canonical_guid(content.attribute("CommandId")).value_or(random_guid());
-    const std::string fragments = fragments_in(content["Arguments"]);
+    const std::string fragments = StreamEncoding().decode(content["Arguments"]);
     {
       const std::lock_guard lock(mutex_);
       if (outputs_.size() > kMostPipelines) {
@@ -78,7 +76,7 @@ class RemotingShell final : public Shell, public std::enable_shared_from_this<Re
         of_command("rsp:Stream Name=\"stdout\"", desired.attribute("CommandId"));
     std::string xml;
     for (; !unreceived.empty(); unreceived.pop_front()) {
-      const std::string stream = around(tag, base64_of(unreceived.front()));
+      const std::string stream = around(tag, encoding_.encode(unreceived.front()));
       if (!xml.empty() && xml.size() + stream.size() > room_for_streams(request)) break;
       xml += stream;
       unreceived_bytes_ -= unreceived.front().size();
@@ -97,7 +95,7 @@ class RemotingShell final : public Shell, public std::enable_shared_from_this<Re
     for (const Element& stream : request.content().children) {
       const std::string id = id_in(stream);
       if (!is_open(id)) throw no_such_command();
-      exchange({"Data", id, fragments_in(stream), stream.attribute("Name") == "pr"}, request);
+      exchange({"Data", id, encoding_.decode(stream), stream.attribute("Name") == "pr"}, request);
     }
   }
 
@@ -184,6 +182,10 @@ class RemotingShell final : public Shell, public std::enable_shared_from_this<Re
     lock.lock();
     if (!changed_.wait_for(lock, receive_time(request),
                            [&] { return end_ || count() != before; })) {
+      if (unreceived_bytes_ >= kMostUnreceivedBytes) {
+        throw Fault{Fault::kQuotaLimit, "This session has " + show_size(kMostUnreceivedBytes) +
+                                            " of unread output. Receive it first."};
+      }
       throw Fault{Fault::kTimedOut, "PowerShell has not answered within the OperationTimeout."};
     }
     if (end_) throw ended();
@@ -224,6 +226,7 @@ class RemotingShell final : public Shell, public std::enable_shared_from_this<Re
     changed_.notify_all();
   }
 
+  const StreamEncoding encoding_;
   Job session_;  // It has no command, and serves to cancel the process.
   FileDescriptor socket_;
   std::mutex writing_;
@@ -240,11 +243,11 @@ class RemotingShell final : public Shell, public std::enable_shared_from_this<Re
 
 std::shared_ptr<Shell> open_remoting_shell(Hosts& hosts, const Request& create,
                                            const Computer& computer) {
-  std::string creation = fragments_in(create.content()["creationXml"]);
+  std::string creation = StreamEncoding().decode(create.content()["creationXml"]);
   if (creation.empty()) throw Fault{Fault::kInvalidParameter, "The shell has no creationXml."};
   if (!hosts.sandbox()) cli::fail(hosts.sandbox().error());
   auto shell = std::make_shared<RemotingShell>(
-      computer.process ? computer : computer_of_gateway(hosts.directory()));
+      computer.process ? computer : computer_of_gateway(hosts.directory()), StreamEncoding(create));
   shell->start(hosts, std::move(creation));
   return shell;
 }

@@ -6,6 +6,7 @@
 #include "tools/windows/gateway/text.h"
 #include "tools/windows/gateway/wsman/command_shell.h"
 #include "tools/windows/gateway/wsman/remoting_shell.h"
+#include "tools/windows/gateway/wsman/stream_encoding.h"
 
 namespace failsim::remote {
 
@@ -35,16 +36,34 @@ const ShellKind* shell_kind(std::string_view resource) {
   return nullptr;
 }
 
+std::string shell_xml(const Request& create, const ShellKind& kind, const std::string& id,
+                      const std::string& owner) {
+  const std::string name = create.content().attribute("Name");
+  const bool is_compressed = StreamEncoding(create).is_compressed();
+  std::string xml = leaf("rsp:ShellId", id);
+  if (!name.empty()) xml += leaf("rsp:Name", name);
+  xml += leaf("rsp:ResourceUri", create.resource);
+  xml += leaf("rsp:Owner", owner);
+  xml += leaf("rsp:InputStreams", kind.input_streams);
+  xml += leaf("rsp:OutputStreams", kind.output_streams);
+  xml += leaf("rsp:CompressionMode", is_compressed ? "XpressCompression" : "NoCompression");
+  xml += leaf("rsp:State", "Connected");
+  return around("rsp:Shell", xml);
+}
+
 }  // namespace
 
 bool Shells::is_shell(std::string_view resource) {
-  return shell_kind(resource) != nullptr;
+  // The URI kShell stands for all kinds.
+  return shell_kind(resource) != nullptr || is_same_word(resource, kShell);
 }
 
 std::string Shells::serve(Hosts& hosts, const Request& request, const Computer& computer) {
   if (request.asks(kTransfer, "Create")) return create(hosts, request, computer);
   const std::string& user = hosts.account().user;
-  const std::shared_ptr<Shell> shell = find(user, request, computer);
+  const Open open = find(user, request, computer);
+  const std::shared_ptr<Shell>& shell = open.shell;
+  if (request.asks(kTransfer, "Get")) return open.xml;
   if (request.asks(kShell, "Command")) return shell->begin_command(request);
   if (request.asks(kShell, "Receive")) return shell->receive(request);
   if (request.asks(kShell, "Send")) {
@@ -65,23 +84,39 @@ std::string Shells::serve(Hosts& hosts, const Request& request, const Computer& 
   throw Fault{Fault::kActionNotSupported, "Shells do not support this action."};
 }
 
+Enumerations::Items Shells::list(const std::string& user, const Request& request,
+                                 const Computer& computer) {
+  if (request.content().has("Filter")) {
+    throw Fault{Fault::kFilterNotSupported, "An enumeration of shells cannot have a filter."};
+  }
+  const ShellKind* const kind = shell_kind(request.resource);
+  Enumerations::Items items;
+  const std::lock_guard lock(mutex_);
+  for (const auto& [id, open] : of_user_[user]) {
+    if (open.computer.process != computer.process || (kind != nullptr && open.kind != kind))
+      continue;
+    items.push_back(
+        enumeration_item(request, open.xml, open.kind->resource, {text_property("ShellId", id)}));
+  }
+  return items;
+}
+
 std::string Shells::create(Hosts& hosts, const Request& request, const Computer& computer) {
-  const ShellKind& kind = *shell_kind(request.resource);
+  const ShellKind* const kind = shell_kind(request.resource);
+  if (kind == nullptr) throw Fault{Fault::kNotFound, "The resource URI names no kind of shell."};
   const std::string& user = hosts.account().user;
   const std::string id =
       canonical_guid(request.content().attribute("ShellId")).value_or(random_guid());
+  const std::string xml = shell_xml(request, *kind, id, user);
   const std::lock_guard lock(mutex_);
   OpenById& open = of_user_[user];
-  make_room(open, kind, user);
+  make_room(open, *kind, user);
   if (open.contains(id)) throw Fault{Fault::kInvalidParameter, "A shell has that ShellId already."};
-  open[id] = {kind.open(hosts, request, computer), &kind, computer,
+  open[id] = {kind->open(hosts, request, computer), kind, computer, xml,
               std::chrono::steady_clock::now()};
   return around("x:ResourceCreated",
                 reference_xml(request.resource, {text_property("ShellId", id)})) +
-         around("rsp:Shell", leaf("rsp:ShellId", id) + leaf("rsp:ResourceUri", request.resource) +
-                                 leaf("rsp:Owner", user) +
-                                 leaf("rsp:InputStreams", kind.input_streams) +
-                                 leaf("rsp:OutputStreams", kind.output_streams));
+         xml;
 }
 
 void Shells::make_room(OpenById& open, const ShellKind& kind, const std::string& user) {
@@ -110,8 +145,8 @@ void Shells::make_room(OpenById& open, const ShellKind& kind, const std::string&
 }
 
 // A shell exists only on the computer on which it was opened.
-std::shared_ptr<Shell> Shells::find(const std::string& user, const Request& request,
-                                    const Computer& computer) {
+Shells::Open Shells::find(const std::string& user, const Request& request,
+                          const Computer& computer) {
   const std::lock_guard lock(mutex_);
   OpenById& open = of_user_[user];
   const auto found = open.find(canonical_guid(text_of(request.selectors, "ShellId")).value_or(""));
@@ -119,7 +154,7 @@ std::shared_ptr<Shell> Shells::find(const std::string& user, const Request& requ
     throw Fault{Fault::kInvalidSelectors, "That shell is closed. Open another."};
   }
   found->second.used = std::chrono::steady_clock::now();
-  return found->second.shell;
+  return found->second;
 }
 
 }  // namespace failsim::remote

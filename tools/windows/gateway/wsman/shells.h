@@ -8,6 +8,7 @@
 #include <mutex>
 
 #include "tools/windows/gateway/shell/hosts.h"
+#include "tools/windows/gateway/wsman/enumerations.h"
 #include "tools/windows/gateway/wsman/shell.h"
 
 namespace failsim::remote {
@@ -20,20 +21,23 @@ class Shells {
 
   // Returns the body of the response. Thread-safe. Throws a Fault or a cli::Failure.
   std::string serve(Hosts& hosts, const Request& request, const Computer& computer);
+  // Returns the user's shells on that computer, for an Enumerate request. Thread-safe.
+  Enumerations::Items list(const std::string& user, const Request& request,
+                           const Computer& computer);
 
  private:
   struct Open {
     std::shared_ptr<Shell> shell;
     const ShellKind* kind = nullptr;
     Computer computer;
+    std::string xml;  // the element rsp:Shell
     std::chrono::steady_clock::time_point used;
   };
   using OpenById = std::map<std::string, Open>;
 
   std::string create(Hosts& hosts, const Request& request, const Computer& computer);
   static void make_room(OpenById& open, const ShellKind& kind, const std::string& user);
-  std::shared_ptr<Shell> find(const std::string& user, const Request& request,
-                              const Computer& computer);
+  Open find(const std::string& user, const Request& request, const Computer& computer);
 
   std::mutex mutex_;
   std::map<std::string, OpenById> of_user_;

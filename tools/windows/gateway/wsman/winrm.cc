@@ -147,7 +147,13 @@ class Winrm {
       throw Fault{Fault::kNotUnderstood, "The header " + request.not_understood + " is not known."};
     }
     if (request.body.has("Identify")) return identity();
-    if (Shells::is_shell(request.resource)) return shells_.serve(hosts, request, computer);
+    const std::string& user = hosts.account().user;
+    if (auto body = enumerations_.serve(user, request)) return std::move(*body);
+    const bool enumerates = request.asks(kEnumeration, "Enumerate");
+    if (Shells::is_shell(request.resource)) {
+      if (!enumerates) return shells_.serve(hosts, request, computer);
+      return enumerations_.begin(user, request, shells_.list(user, request, computer));
+    }
     if (is_same_word(request.resource, kConfiguration) && request.asks(kTransfer, "Get")) {
       return configuration();
     }
@@ -156,7 +162,8 @@ class Winrm {
       throw Fault{Fault::kNotFound, "The only session configuration is Microsoft.PowerShell."};
     }
     Access access(hosts.directory(), hosts.account(), computer.name);
-    return objects_.serve(access, request);
+    if (!enumerates) return serve_object(access, request);
+    return enumerations_.begin(user, request, list_objects(access, request));
   }
 
   boost::asio::io_context& io_;
@@ -164,7 +171,7 @@ class Winrm {
   const std::vector<Account> accounts_;
   std::map<Role, Hosts> hosts_;
   Shells shells_;
-  Objects objects_;
+  Enumerations enumerations_;
   std::map<Role, std::size_t> running_;  // used only by the connections' thread
 };
 
@@ -206,10 +213,14 @@ json::object told_of(const cli::ClusterDirectory& directory, const std::vector<A
 
 }  // namespace
 
-void serve_winrm(const cli::ClusterDirectory& directory, const node::Endpoint& at) {
+void serve_winrm(const cli::ClusterDirectory& directory, const node::Endpoint& at,
+                 std::uint64_t sandbox_memory) {
   const std::vector<Account> accounts = accounts_of(directory);
-  prepare_ntlm(directory, accounts);
-  const Result<Sandbox> sandbox = Sandbox::prepare(directory, accounts);
+  prepare_ntlm(directory.names().node(1));
+  Result<Sandbox> sandbox = Sandbox::prepare(directory, accounts, sandbox_memory);
+  if (sandbox) {
+    if (const auto error = sandbox.value().try_start(accounts.front())) sandbox = *error;
+  }
   if (!sandbox) {
     node::log(node::Level::kWarning, sandbox.error().message + " " + sandbox.error().next);
   }

@@ -9,6 +9,7 @@ namespace failsim::remote {
 // Serves until SIGTERM or SIGINT, then exits the process. DIR/winrm.json exists while it listens.
 // It listens at `at`, with TLS unless that is on the loopback, and at the addresses of listeners.h.
 // Call it before any thread is started.
-[[noreturn]] void serve_winrm(const cli::ClusterDirectory& directory, const node::Endpoint& at);
+[[noreturn]] void serve_winrm(const cli::ClusterDirectory& directory, const node::Endpoint& at,
+                              std::uint64_t sandbox_memory);
 
 }  // namespace failsim::remote

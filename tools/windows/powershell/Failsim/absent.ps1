@@ -9,6 +9,7 @@ foreach ($command in $AbsentCommands) {
         [CmdletBinding()]
         param([string[]] $Name, [string[]] $FriendlyName, [string[]] $DisplayName, [string[]] $RegistryKeyword,
             [Parameter(ValueFromPipeline)] [psobject] $InputObject, [Alias('CimSession')] [psobject[]] $ComputerName)
+        begin { Add-Asked empty $MyInvocation.MyCommand.Name }
         process {
             Invoke-OnComputer $PSCmdlet {
                 Select-Matching $PSCmdlet @() @{ Name = 'Name'; FriendlyName = 'FriendlyName'; DisplayName = 'DisplayName'; RegistryKeyword = 'RegistryKeyword' }
