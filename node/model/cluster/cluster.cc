@@ -78,6 +78,7 @@ constexpr Property kClusterProperties[] = {
     constant({.json = "access_point", .cmdlet = "AdministrativeAccessPoint"}, kText,
              "ActiveDirectoryAndDns"),
     constant({.json = "has_shared_volumes", .cmdlet = "EnableSharedVolumes"}, kText, "Enabled"),
+    constant({.wmi = "EnableSharedVolumes"}, kUint32, "1"),
     constant({.json = "s2d_bus_types", .cmdlet = "S2DBusTypes"}, kUint32, "0"),
     constant({.json = "s2d_cache", .cmdlet = "S2DCacheDesiredState"}, kText, "Enabled"),
     constant({.json = "compatible_filters", .cmdlet = "SharedVolumeCompatibleFilters"}, many(kText),

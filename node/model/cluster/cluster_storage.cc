@@ -1,5 +1,10 @@
 // The disks, partitions and Cluster Shared Volumes in the WMI namespace of the cluster.
+#include <array>
+#include <utility>
+
+#include "cluster/base/joined.h"
 #include "cluster/base/units.h"
+#include "cluster/property/property_table.h"
 #include "cluster/property/resource_types.h"
 #include "node/model/computer/host_disks.h"
 
@@ -73,7 +78,26 @@ Value volume_resource_owner(const Object& volume) {
   return volume.state().property(ObjectKind::kVolume, volume.key, "OwnerNode").text();
 }
 
-constexpr Property kVolumeResourceProperties[] = {
+// A volume does not store these common properties of resources, so it shows their defaults.
+constexpr std::string_view kResourcePolicies[] = {
+    "DeadlockTimeout", "IsAlivePollInterval", "LooksAlivePollInterval",
+    "PendingTimeout",  "RestartAction",       "RestartDelay",
+    "RestartPeriod",   "RestartThreshold",    "RetryPeriodOnFailure"};
+
+template <std::size_t kRow>
+Value default_policy(const Object&) {
+  return default_value(*find(ObjectKind::kResource, kResourcePolicies[kRow])).number();
+}
+
+constexpr auto kDefaultPolicies = []<std::size_t... kRows>(std::index_sequence<kRows...>) {
+  return std::array{Property{{.wmi = kResourcePolicies[kRows]},
+                             kUint32,
+                             "The default of a resource. It has no effect on the volume.",
+                             default_policy<kRows>}...};
+}
+(std::make_index_sequence<std::size(kResourcePolicies)>());
+
+constexpr Property kOwnVolumeProperties[] = {
     {{.wmi = "Name"}, kText, "The name of the volume as a resource.", name_as_resource},
     {{.wmi = "State"},
      kUint32,
@@ -101,9 +125,9 @@ constexpr Property kVolumeResourceProperties[] = {
     constant({.wmi = "ResourceType"}, kText, kPhysicalDisk),
     constant({.wmi = "CoreResource"}, kFlag, "false"),
     constant({.wmi = "Description"}, kText, ""),
-    constant({.wmi = "RestartAction"}, kUint32, "2"),
     constant({.wmi = "IsClusterSharedVolume"}, kFlag, "true"),
 };
+constexpr auto kVolumeResourceProperties = joined(kOwnVolumeProperties, kDefaultPolicies);
 constexpr Association kVolumeResourceAssociations[] = {
     {"MSCluster_NodeToActiveResource", kPart, kWhole, &kNode, volume_resource_owner},
     {"MSCluster_ResourceToDisk", kWhole, kPart, &kClusterDisk, key_of}};

@@ -156,6 +156,7 @@ constexpr Method kManagementMethods[] = {
 constexpr Property kManagementProperties[] = {
     constant({.wmi = "CreationClassName"}, kText, "Msvm_VirtualSystemManagementService"),
     constant({.wmi = "Name"}, kText, "vmms"),
+    constant({.wmi = "Status"}, kText, "OK"),
     {{.wmi = "SystemName"}, kText, "The name of the node.", key_of},
     constant({.wmi = "EnabledState"}, kUint16, "2"),
     constant({.wmi = "HealthState"}, kUint16, "5"),

@@ -7,6 +7,7 @@ function Get-ClusterStorageSpacesDirect {
         if ($AsJob) { return Invoke-AsJob $PSCmdlet }
         Invoke-OnCluster $PSCmdlet Cluster -Unnamed All {
             [pscustomobject] @{  # There is no cache, so its settings are constants.
+                CacheMetadataReserveBytes = [uint64] 32GB
                 CacheModeHDD = 'ReadWrite'; CacheModeSSD = 'WriteOnly'; CachePageSizeKBytes = 16; CacheState = 'Disabled'
                 Name = $args[0].Name; State = $args[0].S2DEnabled ? 'Enabled' : 'Disabled'
             }
