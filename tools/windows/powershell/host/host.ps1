@@ -40,13 +40,14 @@ function Receive-Input([hashtable] $Stdin) {
     if ($Stdin.HasEnded = $piece.is_end) { $Stdin.Writer.Dispose() }
 }
 
-# What these answer does not matter: they make .NET compile the code that the first client would wait for.
+# What these answer does not matter: they make .NET compile the code that the first client would wait for. None of
+# them may list the VMs, which takes long in a large cluster.
 $session = Open-Session
 $practice = @(
     @{ script = 'Get-ClusterNode; Get-Cluster | Format-List; Write-Host warm' }
-    @{ script = 'Get-VM; Get-ClusterGroup | Select-Object -First 4 | Where-Object State | Select-Object Name | ConvertTo-Json' }
-    @{ script = 'Get-VM "?*?" -Id (New-Guid); Get-Nothing'; errors = 'clixml' }
-    @{ script = 'Get-ClusterGroup | Select-Object -First 4 | Get-VM | ConvertTo-Json' }
+    @{ script = 'Get-VMHost; Get-ClusterNode | Where-Object State | Select-Object Name -First 4 | ConvertTo-Json' }
+    @{ script = 'Get-VMSwitch (New-Guid); Get-Nothing'; errors = 'clixml' }
+    @{ script = 'Get-ClusterGroup "Cluster Group" | Get-ClusterResource; Get-VMHost | ConvertTo-Json' }
     @{ cmd = 'echo warm > nul' })
 foreach ($job in $practice) {
     if (-not (Use-Channel { Write-Message $args[0] @{ may_warm_up = $true }; Read-Message $args[0] }).has_time) { break }

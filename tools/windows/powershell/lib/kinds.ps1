@@ -6,6 +6,10 @@ function Read-Agreed([hashtable] $Connection, [string] $Path) {
     Invoke-Api $Connection GET $Path
 }
 
+function Read-Object([hashtable] $Connection, [string] $Class, [string] $Name) {
+    Invoke-Api $Connection GET objects, $Class, $Name -MayBeMissing
+}
+
 function Assert-ClusterName([hashtable] $Connection, [string] $Name) {
     if ($Name -match '^[a-z0-9][\w-]{0,62}\z' -and -not (Get-RowTable $Connection ClusterNode)[$Name]) { return }
     throw (New-Refusal ERROR_INVALID_NAME InvalidArgument "'$Name' is not a valid DNS name for the cluster, or a node has that name.")
@@ -23,13 +27,22 @@ Add-Kind $Clustering ClusterNode node { Read-Agreed $args[0] nodes } -Owner 'nod
     -Members ([ordered] @{ Id = { [string] (Get-Row $this).id } })
 
 Add-Kind $Clustering ClusterGroup 'clustered role' { Invoke-Api $args[0] GET objects, group } -Owner 'group/{0}' -Renames groups `
-    -Links @{ ClusterNode = 'owner_node'; VirtualMachine = 'name' }
+    -Row { param([hashtable] $connection, [string] $name) Read-Object $connection group $name } `
+    -Links @{ ClusterNode = 'owner_node'; VirtualMachine = 'name'; ClusterResource = 'resources' }
 
-Add-Kind $Clustering ClusterResource resource {
-    foreach ($row in Invoke-Api $args[0] GET objects, resource) {
+function Add-VmField([hashtable[]] $Resources) {
+    foreach ($row in $Resources) {
         $row.vm = $row.type -eq 'Virtual Machine' ? $row.group : ''
         $row
     }
+}
+
+Add-Kind $Clustering ClusterResource resource {
+    param([hashtable] $connection)
+    Add-VmField (Invoke-Api $connection GET objects, resource)
+} -Row {
+    param([hashtable] $connection, [string] $name)
+    Add-VmField (Read-Object $connection resource $name)
 } -Owner 'resource/{0}' -Renames resources -Links @{
     ClusterNode = 'owner_node'; ClusterGroup = 'group'; ClusterResourceType = 'type'; VirtualMachine = 'vm'
 }
@@ -87,6 +100,7 @@ $OfVm = $OfHyperV + [ordered] @{
 }
 
 Add-Kind $HyperV VirtualMachine 'virtual machine' { Invoke-Api $args[0] GET vms } -Guids @{ Id = 'vm_id'; VMId = 'vm_id' } `
+    -Row { param([hashtable] $connection, [string] $name) Read-Object $connection vm $name } `
     -Links @{ ClusterNode = 'owner_node'; ClusterGroup = 'name' } -Members ($OfVm + [ordered] @{
         Heartbeat               = {
             $row = Get-Row $this

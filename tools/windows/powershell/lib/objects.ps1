@@ -7,7 +7,8 @@ $Origins = [Runtime.CompilerServices.ConditionalWeakTable[object, hashtable]]::n
 
 # Declares a kind of object.
 #   Rows     reads all of them; `name` is the key of a row, `label` the Name where that differs
-#   Links    other kind -> the field that names one of it: what may be piped to what
+#   Row      reads the one with a name, if it exists. A kind that can have thousands of objects needs it
+#   Links    other kind -> the field that names one or several of it: what may be piped to what
 #   Owner    the format of its name in /v1/properties, which then are its properties, too
 #   Guids    property -> a field with a GUID. As one of Members, JSON would show it as an object
 #   Renames  if an assignment to Name renames it: its collection in the HTTP API, or a block that does it
@@ -15,10 +16,11 @@ $Origins = [Runtime.CompilerServices.ConditionalWeakTable[object, hashtable]]::n
 #   Members  the properties that the object model does not declare (model.ps1)
 function Add-Kind([string] $Namespace, [string] $Name, [string] $Noun, [scriptblock] $Rows,
     [hashtable] $Links = @{}, [string] $Owner, [hashtable] $Guids = @{}, [object] $Renames, [scriptblock] $Alias,
-    [Collections.Specialized.OrderedDictionary] $Members = [ordered] @{}) {
+    [Collections.Specialized.OrderedDictionary] $Members = [ordered] @{}, [scriptblock] $Row) {
     Add-NamedType $Namespace $Name
     $Kinds[$Name] = @{
-        Noun = $Noun; Rows = $Rows; Links = $Links; Owner = $Owner; Guids = $Guids; Renames = $Renames; Alias = $Alias; Members = $Members
+        Noun = $Noun; Rows = $Rows; Row = $Row; Links = $Links; Owner = $Owner; Guids = $Guids; Renames = $Renames
+        Alias = $Alias; Members = $Members
     }
 }
 
@@ -45,6 +47,15 @@ function New-Member([hashtable] $Connection, [string] $KindName, [string] $Key) 
 }
 
 function Get-RowTable([hashtable] $Connection, [string] $Kind) { Read-Table $Connection "all $Kind" $Kinds[$Kind].Rows }
+
+# Returns the row with that name, or null. It reads no other rows if the kind allows that, so that the cost of one
+# object does not grow with the cluster.
+function Find-Row([hashtable] $Connection, [string] $Kind, [string] $Name) {
+    $all, $readRow = $Connection.Cache["all $Kind"], $Kinds[$Kind].Row
+    if ($all -and [Environment]::TickCount64 -lt $all.Until) { return $all.Rows[$Name] }
+    if (-not $readRow) { return (Get-RowTable $Connection $Kind)[$Name] }
+    if ($Name) { (Read-Table $Connection "one $Kind $Name" { & $readRow $Connection $Name })[$Name] }
+}
 
 # $Entry describes a part of the VM that $Row describes.
 function New-ClusterObject([hashtable] $Connection, [string] $Kind, [hashtable] $Row, [hashtable] $Entry = @{}) {
@@ -131,26 +142,30 @@ function Get-Origin([object] $Object) {
 function Get-Row([object] $Object) {
     $origin = $Origins.GetOrCreateValue($Object)
     $kept = $origin.Connection.Cache["all $($origin.Kind)"]
-    $rows = $kept -and [Environment]::TickCount64 -lt $kept.Until ? $kept.Rows : (Get-RowTable $origin.Connection $origin.Kind)
-    ($origin.Row = $rows[$origin.Row.name] ?? (Find-RenamedRow $Object $rows) ?? $origin.Row)
+    $row = $kept -and [Environment]::TickCount64 -lt $kept.Until ? $kept.Rows[$origin.Row.name] :
+        (Find-Row $origin.Connection $origin.Kind $origin.Row.name)
+    ($origin.Row = $row ?? (Find-RenamedRow $Object) ?? $origin.Row)
 }
 
 # A VM that has been renamed by another client is found by its GUID.
-function Find-RenamedRow([object] $Object, [Collections.IDictionary] $Rows) {
+function Find-RenamedRow([object] $Object) {
     $origin = Get-Origin $Object
     if (-not $origin.Row['vm_id']) { return }
-    foreach ($row in $Rows.get_Values()) {
+    foreach ($row in (Get-RowTable $origin.Connection $origin.Kind).get_Values()) {
         if ($row.vm_id -ne $origin.Row.vm_id) { continue }
         if (-not $origin.Entry.Count) { $NameField.SetValue($Object, [string] ($row['label'] ?? $row.name)) }
         return $row
     }
 }
 
-# Returns the object of $Kind whose name is in a field of the row of $Object.
+# Returns the objects of $Kind whose names are in a field of the row of $Object, sorted by name.
 function Get-Referenced([object] $Object, [string] $Kind, [string] $Field) {
     $connection = (Get-Origin $Object).Connection
-    $row = (Get-RowTable $connection $Kind)["$((Get-Row $Object)[$Field])"]
-    if ($row) { New-ClusterObject $connection $Kind $row }
+    $names = [string[]] @((Get-Row $Object)[$Field])
+    [array]::Sort($names, [StringComparer]::OrdinalIgnoreCase)
+    foreach ($name in $names) {
+        if ($row = Find-Row $connection $Kind $name) { New-ClusterObject $connection $Kind $row }
+    }
 }
 
 # The objects of $Kind that belong to $Object, or the one that it belongs to.

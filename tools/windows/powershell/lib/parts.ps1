@@ -4,6 +4,7 @@
 function Add-Part([string] $Name, [string] $Noun, [scriptblock] $Read, [string] $Class = $Name, [hashtable] $Guids = @{},
     [Collections.Specialized.OrderedDictionary] $Members = [ordered] @{}) {
     Add-Kind $HyperV $Name $Noun { (Get-RowTable $args[0] VirtualMachine).get_Values() } -Guids (@{ VMId = 'vm_id' } + $Guids) `
+        -Row { param([hashtable] $connection, [string] $name) Find-Row $connection VirtualMachine $name } `
         -Links @{ VirtualMachine = 'name' } -Members ($OfVm + $Members)
     $Kinds[$Name].Parts, $Kinds[$Name].Class = $Read, $Class
 }

@@ -42,21 +42,23 @@ function Send-Request([hashtable] $Connection, [string] $Method, [string] $Url, 
 }
 
 # Asks once: the gateway goes from node to node, and gives the request its id.
-function Invoke-Gateway([string] $Method, [string] $Target, [hashtable] $Body) {
+function Invoke-Gateway([string] $Method, [string] $Target, [hashtable] $Body, [switch] $MayBeMissing) {
     $ask = @{ method = $Method; target = $Target; body = $Body.Count ? (ConvertTo-Json $Body -Compress -Depth 4) : '' }
     $answer = Use-Channel { Write-Message $args[0] @{ ask = $ask }; Read-Message $args[0] }
     if (-not $answer) { throw (New-ServiceRefusal 'The gateway closed the connection.') }
     if ($answer.status -lt 400) { return (ConvertFrom-Answer $answer.body) ?? @() }
     $problem = (ConvertFrom-Answer $answer.body).error
+    if ($MayBeMissing -and $problem.name -like '*_NOT_FOUND') { return }
     throw ($problem.name -in $Unserved ? (New-ServiceRefusal $problem.message) : (ConvertTo-Refusal $problem))
 }
 
-# Asks node after node, and through an election, under one id: nothing is done twice.
+# Asks node after node, and through an election, under one id: nothing is done twice. With -MayBeMissing, it returns
+# nothing for an object that does not exist.
 function Invoke-Api([hashtable] $Connection, [string] $Method, [string[]] $Path, [hashtable] $Body = @{},
-    [hashtable] $Query = @{}) {
+    [hashtable] $Query = @{}, [switch] $MayBeMissing) {
     $target = Format-Target $Path $Query
     if ($Method -ne 'GET') { $Connection.Cache.Clear(); $Connection.FormedUntil = 0L }
-    if (-not $Connection.Http) { return Invoke-Gateway $Method $target $Body }
+    if (-not $Connection.Http) { return Invoke-Gateway $Method $target $Body -MayBeMissing:$MayBeMissing }
     $id = "$([guid]::NewGuid()):1"
     $deadline = [Environment]::TickCount64 + $PatienceMs
     do {
@@ -75,6 +77,7 @@ function Invoke-Api([hashtable] $Connection, [string] $Method, [string[]] $Path,
             }
             if ($problem.name -in 'ERROR_NOT_READY', 'ERROR_TIMEOUT') { $passing = $problem }
             elseif ($problem.name -in $Unserved) { $cause = $problem.message }
+            elseif ($MayBeMissing -and $problem.name -like '*_NOT_FOUND') { return }
             else { throw (ConvertTo-Refusal $problem) }
         }
         if (-not $passing) { throw (New-ServiceRefusal $cause) }

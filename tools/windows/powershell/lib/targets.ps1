@@ -49,7 +49,7 @@ function Resolve-Alias([hashtable] $Connection, [string] $Kind, [string] $Name) 
 }
 
 function Find-ClusterObject([hashtable] $Connection, [string] $Kind, [string] $Name) {
-    $row = (Get-RowTable $Connection $Kind)[(Resolve-Alias $Connection $Kind $Name)]
+    $row = Find-Row $Connection $Kind (Resolve-Alias $Connection $Kind $Name)
     if (-not $row) { throw (New-MissingRefusal $Kind $Name) }
     New-ClusterObject $Connection $Kind $row
 }
@@ -88,6 +88,13 @@ function Invoke-OnNamed([Management.Automation.PSCmdlet] $Cmdlet, [string] $Kind
     foreach ($object in $chosen) { if ($Action) { Invoke-Step $Cmdlet $Action $object } else { $object } }
 }
 
+# Returns all objects of a kind, unless a single name is that of a group or a resource. Those names are unique.
+function Get-NamedCandidate([hashtable] $Connection, [string] $Kind, [string[]] $Names) {
+    $isSingle = $Kind -in 'ClusterGroup', 'ClusterResource' -and $Names -and $Names.Count -eq 1
+    $row = $isSingle ? (Find-Row $Connection $Kind $Names[0]) : $null
+    if ($row) { New-ClusterObject $Connection $Kind $row } else { Get-ClusterObject $Connection $Kind }
+}
+
 function Get-ClusterCandidate([hashtable] $Bound, [string] $Kind, [string] $By, [string] $Unnamed) {
     $isPiped = $Bound.ContainsKey('InputObject')
     foreach ($source in $isPiped ? @($Bound.InputObject) : @($null)) {
@@ -102,7 +109,8 @@ function Get-ClusterCandidate([hashtable] $Bound, [string] $Kind, [string] $By, 
         elseif (-not $isWhole) {
             if (Get-Origin $source) { Get-Related $source $Kind } else { Find-ClusterObject $connection $Kind $source }
         }
-        elseif ($Unnamed -eq 'All' -or $Bound.ContainsKey($By)) { Get-ClusterObject $connection $Kind }
+        elseif ($Bound.ContainsKey($By)) { Get-NamedCandidate $connection $Kind $Bound[$By] }
+        elseif ($Unnamed -eq 'All') { Get-ClusterObject $connection $Kind }
         elseif ($Unnamed -eq 'Local') { Find-ClusterObject $connection $Kind $env:COMPUTERNAME }
         else { throw (New-Refusal PSArgument InvalidArgument "Name the $($Kinds[$Kind].Noun) with -$By, or pipe it in.") }
     }
