@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cctype>
 #include <climits>
+#include <cstring>
 #include <utility>
 
 #include <fcntl.h>
@@ -56,10 +57,11 @@ std::string folder_on_drive(const std::string& name) {
   return "";
 }
 
-// PowerShell turns \\NODE\C$ into an absolute path.
+// PowerShell turns \\NODE\C$ into an absolute path. DriveInfo and the target of a link keep C:\.
 bool is_on_disk(std::string_view path) {
-  if (!path.starts_with('/')) return false;
+  const bool is_absolute = path.starts_with('/');
   const std::string first = take_name(path);
+  if (!is_absolute) return first.ends_with(':') && !folder_on_drive(first).empty();
   return "/" + first == kSandboxDisk ||
          (!exists("/" + first) && !folder_on_drive(take_name(path)).empty());
 }
@@ -85,6 +87,13 @@ std::string translated(std::string_view path, bool keeps_name) {
     }
   }
   return result;
+}
+
+bool has_forbidden_name(std::string_view path) {
+  const auto is_forbidden = [](unsigned char one) {
+    return one < ' ' || std::strchr("<>:\"|?*", one) != nullptr;
+  };
+  return is_on_disk(path) && std::ranges::any_of(path, is_forbidden);
 }
 
 }  // namespace failsim::remote

@@ -19,4 +19,8 @@ DIR* open_folder(const char* path);
 // is, and so is one that is too long for the kernel.
 std::string translated(std::string_view path, bool keeps_name = false);
 
+// Returns true if a translated path is on the disk, and has a character that Windows does not allow
+// in the name of a file.
+bool has_forbidden_name(std::string_view path);
+
 }  // namespace failsim::remote

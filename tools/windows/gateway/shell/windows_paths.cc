@@ -5,19 +5,33 @@
 // path, and then calls the variant for a directory descriptor, which is not replaced. Paths outside
 // the disk stay as they are. The library grants nothing: a script can reach the same files without
 // it.
+#include <cerrno>
 #include <cstdarg>
+#include <cstdint>
 #include <cstdio>
 #include <string>
 
 #include <dirent.h>
 #include <fcntl.h>
 #include <sys/stat.h>
+#include <sys/statfs.h>
 #include <sys/syscall.h>
 #include <unistd.h>
 
 #include "tools/windows/gateway/shell/path_translation.h"
 
 namespace failsim::remote {
+namespace {
+
+// Calls `create` with a translated path, unless Windows would refuse the name.
+template <typename Create>
+int create_at(const std::string& path, const Create& create) {
+  if (!has_forbidden_name(path)) return create(path.c_str());
+  errno = EINVAL;
+  return -1;
+}
+
+}  // namespace
 
 // The labels give these functions the names of those that they replace.
 int replace_access(const char* path, int mode) __asm__("access");
@@ -30,6 +44,9 @@ DIR* replace_opendir(const char* path) __asm__("opendir");
 ssize_t replace_readlink(const char* path, char* buffer, std::size_t size) __asm__("readlink");
 int replace_rename(const char* from, const char* to) __asm__("rename");
 int replace_rmdir(const char* path) __asm__("rmdir");
+int replace_statfs(const char* path, struct statfs* status) __asm__("statfs64");
+int replace_symlink(const char* target, const char* path) __asm__("symlink");
+int replace_watch(int queue, const char* path, std::uint32_t mask) __asm__("inotify_add_watch");
 int replace_unlink(const char* path) __asm__("unlink");
 int replace_utimensat(int folder, const char* path, const timespec* times,
                       int flags) __asm__("utimensat");
@@ -55,11 +72,14 @@ int replace_chmod(const char* path, mode_t mode) {
 }
 
 int replace_link(const char* from, const char* to) {
-  return ::linkat(AT_FDCWD, translated(from).c_str(), AT_FDCWD, translated(to).c_str(), 0);
+  return create_at(translated(to), [from](const char* name) {
+    return ::linkat(AT_FDCWD, translated(from).c_str(), AT_FDCWD, name, 0);
+  });
 }
 
 int replace_mkdir(const char* path, mode_t mode) {
-  return ::mkdirat(AT_FDCWD, translated(path).c_str(), mode);
+  return create_at(translated(path),
+                   [mode](const char* name) { return ::mkdirat(AT_FDCWD, name, mode); });
 }
 
 int replace_open(const char* path, int flags, ...) {
@@ -70,7 +90,8 @@ int replace_open(const char* path, int flags, ...) {
     mode = va_arg(more, mode_t);
     va_end(more);
   }
-  return ::openat(AT_FDCWD, translated(path).c_str(), flags, mode);
+  return create_at(translated(path),
+                   [=](const char* name) { return ::openat(AT_FDCWD, name, flags, mode); });
 }
 
 DIR* replace_opendir(const char* path) {
@@ -84,12 +105,27 @@ ssize_t replace_readlink(const char* path, char* buffer, std::size_t size) {
 // A rename may change only the letter case of a name.
 int replace_rename(const char* from, const char* to) {
   const std::string source = translated(from);
-  return ::renameat(AT_FDCWD, source.c_str(), AT_FDCWD,
-                    translated(to, translated(to) == source).c_str());
+  return create_at(translated(to, translated(to) == source), [&source](const char* name) {
+    return ::renameat(AT_FDCWD, source.c_str(), AT_FDCWD, name);
+  });
 }
 
 int replace_rmdir(const char* path) {
   return ::unlinkat(AT_FDCWD, translated(path).c_str(), AT_REMOVEDIR);
+}
+
+int replace_statfs(const char* path, struct statfs* status) {
+  return static_cast<int>(::syscall(SYS_statfs, translated(path).c_str(), status));
+}
+
+int replace_symlink(const char* target, const char* path) {
+  return create_at(translated(path), [target](const char* name) {
+    return ::symlinkat(translated(target).c_str(), AT_FDCWD, name);
+  });
+}
+
+int replace_watch(int queue, const char* path, std::uint32_t mask) {
+  return static_cast<int>(::syscall(SYS_inotify_add_watch, queue, translated(path).c_str(), mask));
 }
 
 int replace_unlink(const char* path) {

@@ -6,7 +6,7 @@ function Join-FileName([string] $Folder, [string] $File) { "$((ConvertTo-Windows
 # The copy of a differencing disk has no parent.
 function Copy-VirtualDisk([object] $Node, [string] $Path, [string] $Target, [string] $Type, [hashtable] $Fields = @{}) {
     $source = Get-VirtualDiskObject $Node $Path
-    $body = @{ path = ConvertTo-WindowsPath $Target; size_bytes = $source.Size; fixed = ($Type ? $Type : $source.VhdType) -eq 'Fixed' }
+    $body = @{ path = ConvertTo-NewFilePath $Target; size_bytes = $source.Size; fixed = ($Type ? $Type : $source.VhdType) -eq 'Fixed' }
     Invoke-AsHyperV { Invoke-Task (Get-Origin $Node).Connection POST disks ($body + $Fields) }
 }
 
@@ -64,7 +64,8 @@ function New-VHD {
     Invoke-OnComputer $PSCmdlet {
         param([object] $node)
         if (-not (Confirm-Change $PSCmdlet $Path)) { return }
-        $wanted = (Get-Body $PSCmdlet @{ Path = 'path'; SizeBytes = 'size_bytes'; ParentPath = 'parent' }) + @{ fixed = [bool] $Fixed }
+        $wanted = @{ path = ConvertTo-NewFilePath $Path; fixed = [bool] $Fixed }
+        $wanted += Get-Body $PSCmdlet @{ SizeBytes = 'size_bytes'; ParentPath = 'parent' }
         $wanted += Get-PassiveField $node VirtualHardDisk $PSCmdlet.MyInvocation.BoundParameters
         if ($ParentPath) { $wanted.Remove('size_bytes') }
         Invoke-AsHyperV { Invoke-Task (Get-Origin $node).Connection POST disks $wanted }

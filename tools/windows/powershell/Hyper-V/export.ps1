@@ -25,7 +25,8 @@ function Move-StoredHardware([string] $Text, [string] $VmName, [string] $Folder,
 function Write-Export([Management.Automation.PSCmdlet] $Cmdlet, [object] $Source, [string] $Path) {
     if (-not (Confirm-Change $Cmdlet $Source)) { return }
     $machine = Get-Related $Source VirtualMachine
-    $folder, $export = (Join-FileName $Path $machine.Name), @{ Name = $machine.Name; Id = $Source.Id; Memory = $Source.MemoryStartup }
+    $folder = ConvertTo-NewFilePath (Join-FileName $Path $machine.Name)
+    $export = @{ Name = $machine.Name; Id = $Source.Id; Memory = $Source.MemoryStartup }
     foreach ($property in $ExportedProperties) { $export[$property] = Get-Setting $machine $property 'vm/{0}' }
     if ($Source -is [Microsoft.HyperV.PowerShell.VMSnapshot]) {
         $export.Hardware, $export.Checkpoints = (ConvertFrom-Answer $export.Checkpoints).All.Where({ $_.Id -eq $Source.Id })[0].Hardware, ''

@@ -53,9 +53,10 @@ function New-VM {
             $body.generation, $body.no_disk = ($body['generation'] ?? 1), -not "$VHDPath$NewVHDPath"
             if (-not $Version) { $Version = [version] (Get-Row (Get-Related $node VMHost)).default_vm_version }
         }
-        if ($Path) { $body.folder = "$((ConvertTo-WindowsPath $Path).TrimEnd('\'))\$Name" }
+        if ($Path) { $body.folder = "$((ConvertTo-NewFilePath $Path).TrimEnd('\'))\$Name" }
         elseif ($folder = Get-Setting $node VirtualMachinePath) { $body.folder = $folder }
-        if ($VHDPath -or $NewVHDPath) { $body.disk = ConvertTo-WindowsPath "$VHDPath$NewVHDPath" }
+        if ($VHDPath) { $body.disk = ConvertTo-WindowsPath $VHDPath }
+        if ($NewVHDPath) { $body.disk = ConvertTo-NewFilePath $NewVHDPath }
         if ($body['disk'] -match '^[^\\/:]+$' -and ($folder = Get-Setting $node VirtualHardDiskPath)) { $body.disk = "$($folder.TrimEnd('\'))\$($body.disk)" }
         if ($NewVHDPath) { $body.disk_size_bytes = $NewVHDSizeBytes }
         Invoke-AsHyperV { Invoke-Task $connection POST vms $body }
@@ -111,6 +112,7 @@ foreach ($command in 'Get-VMConnectAccess', 'Get-VMFibreChannelHba', 'Get-VMAssi
         [CmdletBinding()]
         param([Parameter(ValueFromPipeline)] [Alias('VM', 'VMNetworkAdapter')] [psobject[]] $VMName, [Alias('CimSession')] [psobject[]] $ComputerName,
             [pscredential[]] $Credential)
+        begin { Add-Asked empty $MyInvocation.MyCommand.Name }
         process { $null = Invoke-OnVm $PSCmdlet }
     }
 }

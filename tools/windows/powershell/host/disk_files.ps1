@@ -27,7 +27,8 @@ function Open-LockedFile([string] $Path) {
     }
 }
 
-function Test-OnDrive([string] $File) { $File -match "^$([regex]::Escape($HOME))/[c-z]/" }
+# The command line can give a disk a path that is invalid on Windows. Such a disk is not shown.
+function Test-OnDrive([string] $File) { $File -match "^$([regex]::Escape($HOME))/[c-z]/" -and (Test-ValidPath $File) }
 
 # Returns file -> disk, for the disks on a drive.
 function Get-DiskByFile([hashtable] $Connection) {
@@ -133,8 +134,11 @@ Add-TypeProperty System.Management.Automation.PathInfo @{
     Path = { windows\ConvertTo-WindowsPath $this.get_Path() }; ProviderPath = { windows\ConvertTo-WindowsPath $this.get_ProviderPath() }
 }
 Add-TypeMethod System.Management.Automation.PathInfo @{ ToString = { $this.Path } }
-$scriptPath = { windows\ConvertTo-WindowsPath $this.get_Path() }
-Add-TypeProperty System.Management.Automation.ExternalScriptInfo @{ Path = $scriptPath; Definition = $scriptPath; Source = $scriptPath }
+$ownPath = { windows\ConvertTo-WindowsPath $this.get_Path() }
+Add-TypeProperty System.Management.Automation.ExternalScriptInfo @{ Path = $ownPath; Definition = $ownPath; Source = $ownPath }
+foreach ($type in 'FileHashInfo', 'MatchInfo') {
+    Add-TypeProperty "Microsoft.PowerShell.Commands.$type" @{ Path = $ownPath }
+}
 $leafName = { $this.get_Name() -replace '^.*\\(?=.)' }  # A cast or ::new keeps the backslashes of its path.
 $parent = { windows\Get-ParentFolder $this.FullName }
 Add-TypeProperty System.IO.DirectoryInfo @{ Name = $leafName; FullName = $fullName; Parent = $parent }

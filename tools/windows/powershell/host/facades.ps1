@@ -46,7 +46,7 @@ function Add-Facade([type] $Original, [string] $Translating, [hashtable] $Overri
             }
             $code.Emit([OpCodes]::Ldarg_S, [byte] $parameter.Position)
             if ($block -or $name -notlike $Translating -or $parameter.ParameterType -ne [string] -or
-                $parameter.Name -notmatch '^path$|(File|Dir)Name$') { continue }
+                $parameter.Name -notmatch '^path$|(File|Dir|Directory)Name$') { continue }
             foreach ($pair in [Failsim.Paths]::Replacements) {
                 foreach ($text in $pair) { $code.Emit([OpCodes]::Ldstr, [string] $text) }
                 $code.Emit([OpCodes]::Call, $replace)
@@ -72,7 +72,13 @@ function Add-Facade([type] $Original, [string] $Translating, [hashtable] $Overri
 # The originals are not named in brackets, because PowerShell would remember them under those names.
 $core = [object].Assembly
 Add-Facade $core.GetType('System.IO.File') *
-Add-Facade $core.GetType('System.IO.Directory') *
+$listings = @{}
+foreach ($entries in 'Files', 'Directories', 'FileSystemEntries') {
+    $list = [scriptblock]::Create(", [Failsim.Paths]::List('Get$entries', `$args)")
+    $listings["Get$entries"] = $listings["Enumerate$entries"] = $list
+}
+Add-Facade $core.GetType('System.IO.Directory') * $listings
+Add-Facade ([Assembly]::Load('System.IO.Compression.ZipFile').GetType('System.IO.Compression.ZipFile')) *
 Add-Facade $core.GetType('System.IO.Path') '[GI]*' @{
     Combine          = { [Failsim.Paths]::Combine($args.Count -eq 1 ? $args[0] : $args) }
     GetDirectoryName = { [Failsim.Paths]::Call('GetDirectoryName', $args[0]) }

@@ -23,6 +23,24 @@ class Paths {
         return $null -eq $result ? [NullString]::Value : $start ? $start + $result.Replace('/', '\') : $result
     }
 
+    # Calls a method of [IO.Directory] that lists entries. As on Windows, the pattern ignores case, and each result begins
+    # with the folder as it was given.
+    static [string[]] List([string] $method, [object[]] $arguments) {
+        $folder, $pattern, $options = $arguments
+        if ($options -isnot [IO.EnumerationOptions]) {
+            $options = [IO.EnumerationOptions] @{
+                RecurseSubdirectories = $options -eq 'AllDirectories'; MatchCasing = 'CaseInsensitive'
+                MatchType = 'Win32'; AttributesToSkip = 'None'; IgnoreInaccessible = $false
+            }
+        }
+        $hasRoot = [Paths]::Root.IsMatch($folder)
+        $start = $hasRoot ? [Paths]::ToLinux($folder).TrimEnd('/') : $folder.Replace('\', '/')
+        $found = [object].Assembly.GetType('System.IO.Directory')::$method($start, $pattern ?? '*', $options)
+        if (-not $hasRoot) { return $found }
+        $given = $folder.TrimEnd('\', '/')
+        return @(foreach ($entry in $found) { $given + $entry.Substring($start.Length).Replace('/', '\') })
+    }
+
     static [string] Combine([string[]] $parts) {
         $path = ''
         foreach ($part in $parts -ne '') {

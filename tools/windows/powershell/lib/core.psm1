@@ -7,7 +7,7 @@ $WhatIfPreference, $ConfirmPreference, $VerbosePreference = $false, 'High', 'Sil
 Import-Module "$PSHOME/Modules/Microsoft.PowerShell.Utility" -Global
 
 foreach ($part in 'types', 'asked', 'errors', 'commands', 'channel', 'connection', 'requests', 'properties', 'configuration', 'model',
-    'objects', 'hardware', 'virtual_disks', 'switch_extensions', 'kinds', 'parts', 'views', 'targets', 'nodes', 'events', 'host_objects', 'vm_groups') {
+    'objects', 'paths', 'hardware', 'virtual_disks', 'switch_extensions', 'kinds', 'parts', 'views', 'targets', 'nodes', 'events', 'host_objects', 'vm_groups') {
     . "$PSScriptRoot/$part.ps1"
 }
 

@@ -72,16 +72,6 @@ function Get-Body([Management.Automation.PSCmdlet] $Cmdlet, [hashtable] $Fields)
     $body
 }
 
-# Behind the gateway, .NET shows files with their Linux paths, and a path that begins with a dot is in the current folder.
-function ConvertTo-WindowsPath([string] $Path) {
-    if ($env:FAILSIM_DRIVE) {
-        if ($Path -match '^\.\.?([\\/]|\z)') { $Path = $ExecutionContext.SessionState.Path.GetUnresolvedProviderPathFromPSPath($Path) }
-        if ($Path -match "(?s)^$([regex]::Escape($HOME))/(?:.*/(?=[c-z]:))?([c-z]):?(?:[\\/](.*))?\z") { $Path = "$($Matches[1]):\$($Matches[2])" }
-        if ($Path -match '^[a-z]:') { $Path = $Path.Replace('/', '\') }
-    }
-    $Path -replace '(?<=[^\\])\\\\+', '\'
-}
-
 function Format-PassiveField([Collections.IDictionary] $Values) {
     $pairs = foreach ($entry in $Values.GetEnumerator()) {
         if ("$($entry.Value)".Contains('|')) { throw (New-Refusal InvalidParameter InvalidArgument "$($entry.Key) cannot contain '|'.") }
