@@ -206,3 +206,59 @@ Describe 'Core groups' {
         $resource | Remove-ClusterResource -Force -ErrorAction Stop
     }
 }
+
+Describe 'Pipelines' {
+    BeforeAll { Restore-Lab }
+
+    It 'read no list of groups, resources or VMs for one object' {
+        $core = (Get-Module core -All)[0]
+        $group = Get-ClusterGroup web
+        $cache = & $core { param([object] $object) (Get-Origin $object).Connection.Cache } $group
+        $calls = { Get-ClusterGroup WEB }, { $group | Get-VM }, { $group | Get-ClusterResource },
+            { Get-ClusterResource 'Virtual Machine web' | Get-VM }
+        $states = foreach ($call in $calls) {
+            "$((& $call).State)"
+            $cache.Keys -match '^all (ClusterGroup|ClusterResource|VirtualMachine)$' | Should -BeNullOrEmpty
+        }
+        $states | Should -Be 'Online', 'Running', 'Online Online', 'Running'
+    }
+
+    It 'pass over a group without a VM, and leave no error' {
+        $global:Error.Clear()
+        (Get-ClusterGroup | Get-VM).Name | Should -Be 'db', 'old', 'web'
+        $global:Error.Count | Should -Be 0
+    }
+
+    It 'give <_> nothing to return if they are empty' -ForEach @(
+        'Get-NetAdapter', 'Get-Service', 'Get-WindowsFeature', 'Get-ClusterFaultDomain', 'Get-VMHostNumaNode'
+    ) {
+        & $_ | Should -Not -BeNullOrEmpty
+        @() | & $_ | Should -BeNullOrEmpty
+    }
+
+    It 'keep the computer of an object' {
+        $adapter = Get-NetIPAddress -CimSession node-2 -InterfaceAlias 'Ethernet 2' | Get-NetAdapter
+        "$($adapter.PSComputerName) $($adapter.Name)" | Should -Be 'node-2 Ethernet 2'
+        (Get-Service WinRM -ComputerName node-3 | Get-Service).MachineName | Should -Be 'node-3'
+        (Invoke-Command node-1, node-2 { 7; $false }).ForEach({ "$($_.PSComputerName)=$_/$([bool] $_)" }) |
+            Should -Be 'node-1=7/True', 'node-1=False/False', 'node-2=7/True', 'node-2=False/False'
+        $false.PSObject.Properties['PSComputerName'] | Should -BeNullOrEmpty
+    }
+
+    It 'take the first argument of a move as the node' {
+        (Get-ClusterGroup shop | Move-ClusterGroup node-3).OwnerNode | Should -Be 'node-3'
+        (Get-ClusterGroup web | Move-ClusterVirtualMachineRole node-3).OwnerNode | Should -Be 'node-3'
+        (Get-ClusterSharedVolume | Move-ClusterSharedVolume node-3).OwnerNode | Should -Be 'node-3'
+        (Get-ClusterGroup shop | Move-ClusterGroup shop).OwnerNode | Should -BeIn 'node-1', 'node-2'
+    }
+}
+
+Describe 'Monitors' {
+    It 'find the WMI properties that they read' {
+        $cluster = @{ Namespace = 'root/mscluster' }
+        (Get-CimInstance Msvm_VirtualSystemManagementService -Namespace root/virtualization/v2).Status | Should -Be 'OK'
+        (Get-CimInstance MSCluster_Cluster @cluster).EnableSharedVolumes | Should -Be 1
+        $volume = Get-CimInstance MSCluster_Resource @cluster -Filter 'IsClusterSharedVolume = TRUE'
+        $volume.PendingTimeout, $volume.RestartAction | Should -Be 180000, 2
+    }
+}

@@ -18,6 +18,19 @@ function Format-Row([hashtable] $Table) {
 '|---|---|'
 Format-Row $missing.Cmdlets
 ''
+'## Cmdlets that always return nothing'
+''
+'These cmdlets exist, but failsim has none of their objects. A check that relies on one of them therefore always passes.'
+'`failsim coverage` lists each use with the kind `empty`. `up --strict` allows them.'
+''
+'| module | cmdlets |'
+'|---|---|'
+$empty = @{}
+foreach ($module in Import-Module Failsim, Hyper-V -PassThru) {
+    $empty[$module.Name] = $module.ExportedFunctions.Values.Where({ $_.Definition -match 'Add-Asked empty' }).Name | Sort-Object
+}
+Format-Row $empty
+''
 '## Properties'
 ''
 'These properties read as `$null`, because the cluster has nothing to compute them from. The list covers the types that'

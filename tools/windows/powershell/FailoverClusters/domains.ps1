@@ -56,10 +56,13 @@ $DomainParameters = [ordered] @{ FaultDomain = 'Parent'; Description = 'Descript
 
 function Get-ClusterFaultDomain {
     [CmdletBinding()]
-    param([string[]] $Name, [Alias('FaultDomainType')] [ValidateSet('Site', 'Rack', 'Chassis', 'Node')] [string[]] $Type,
+    param([Parameter(ValueFromPipelineByPropertyName)] [string[]] $Name,
+        [Alias('FaultDomainType')] [ValidateSet('Site', 'Rack', 'Chassis', 'Node')] [string[]] $Type,
         [Alias('CimSession', 'Session')] [psobject] $Cluster, [string[]] $Id, [int] $ThrottleLimit, [switch] $AsJob)
-    if ($AsJob) { return Invoke-AsJob $PSCmdlet }
-    Invoke-OnFaultDomain $PSCmdlet { $args[1] }
+    process {
+        if ($AsJob) { return Invoke-AsJob $PSCmdlet }
+        Invoke-OnFaultDomain $PSCmdlet { $args[1] }
+    }
 }
 
 function New-ClusterFaultDomain {

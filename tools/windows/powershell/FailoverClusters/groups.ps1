@@ -64,15 +64,25 @@ function Get-Destination([object] $Object, [string] $Node) {
     $Node ? @{ to = (Find-ClusterObject (Get-Origin $Object).Connection ClusterNode $Node).Name } : @{}
 }
 
+# Runs $Move with each object and the name of its target node, which may be empty. If the object itself is piped, the
+# first argument is the node, unless it is the name of that object or a pattern.
+function Invoke-Move([Management.Automation.PSCmdlet] $Cmdlet, [string] $Kind, [scriptblock] $Move) {
+    $bound = $Cmdlet.MyInvocation.BoundParameters
+    $isNameOfNode = (Get-Origin $bound['InputObject'])?['Kind'] -eq $Kind -and -not $bound['Node'] -and
+        -not $bound['Cancel'] -and $bound['Name'] -match '^[^*?]+\z' -and $bound.Name -ne $bound.InputObject.Name
+    $by, $target = $isNameOfNode ? ('None', $bound.Name) : ('Name', $bound['Node'])
+    Invoke-OnCluster $Cmdlet $Kind -By $by { param([object] $object) & $Move $object $target }
+}
+
 function Move-ClusterGroup {
     [CmdletBinding()]
     param([string] $Name, [string] $Node, [switch] $IgnoreLocked, [ValidateRange('NonNegative')] [Nullable[int]] $Wait,
         [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster)
     process {
-        Invoke-OnCluster $PSCmdlet ClusterGroup {
-            param([object] $group)
-            $body = @{ ignore_locked = [bool] $IgnoreLocked } + (Get-Destination $group $Node)
-            if ($group.OwnerNode -ne $Node) { Invoke-Verb $group groups move $body $Wait }
+        Invoke-Move $PSCmdlet ClusterGroup {
+            param([object] $group, [string] $to)
+            $body = @{ ignore_locked = [bool] $IgnoreLocked } + (Get-Destination $group $to)
+            if ($group.OwnerNode -ne $to) { Invoke-Verb $group groups move $body $Wait }
             $group
         }
     }
@@ -89,12 +99,12 @@ function Move-ClusterVirtualMachineRole {
         [ValidateRange('NonNegative')] [Nullable[int]] $Wait,
         [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster)
     process {
-        Invoke-OnCluster $PSCmdlet ClusterGroup {
-            param([object] $group)
+        Invoke-Move $PSCmdlet ClusterGroup {
+            param([object] $group, [string] $to)
             $type = @{ ShutdownForce = 'shutdown'; TurnOff = 'turn-off' }[$MigrationType] ?? $MigrationType
             $body = @{ type = $type.ToLowerInvariant(); ignore_locked = [bool] $IgnoreLocked }
             if ($Cancel) { Invoke-Verb $group vms cancel-migration -Seconds $Wait }
-            else { Invoke-Verb $group vms migrate ($body + (Get-Destination $group $Node)) $Wait }
+            else { Invoke-Verb $group vms migrate ($body + (Get-Destination $group $to)) $Wait }
             $group
         }
     }

@@ -22,9 +22,12 @@ function Edit-Member([Management.Automation.PSCmdlet] $Cmdlet, [string] $Kind, [
 
 function Get-ClusterAffinityRule {
     [CmdletBinding()]
-    param([string[]] $Name, [Alias('CimSession', 'Session')] [psobject] $Cluster, [int] $ThrottleLimit, [switch] $AsJob)
-    if ($AsJob) { return Invoke-AsJob $PSCmdlet }
-    Invoke-OnCluster $PSCmdlet ClusterAffinityRule -Unnamed All
+    param([Parameter(ValueFromPipelineByPropertyName)] [string[]] $Name,
+        [Alias('CimSession', 'Session')] [psobject] $Cluster, [int] $ThrottleLimit, [switch] $AsJob)
+    process {
+        if ($AsJob) { return Invoke-AsJob $PSCmdlet }
+        Invoke-OnCluster $PSCmdlet ClusterAffinityRule -Unnamed All
+    }
 }
 
 function New-ClusterAffinityRule {
@@ -90,9 +93,12 @@ foreach ($command in 'Add-ClusterSharedVolumeToAffinityRule', 'Remove-ClusterSha
 
 function Get-ClusterGroupSet {
     [CmdletBinding()]
-    param([string[]] $Name, [bool[]] $IsGlobal, [Alias('CimSession', 'Session')] [psobject] $Cluster, [int] $ThrottleLimit, [switch] $AsJob)
-    if ($AsJob) { return Invoke-AsJob $PSCmdlet }
-    Invoke-OnCluster $PSCmdlet ClusterGroupSet -Unnamed All { if ($null -eq $IsGlobal -or $args[0].IsGlobal -in $IsGlobal) { $args[0] } }
+    param([Parameter(ValueFromPipelineByPropertyName)] [string[]] $Name, [bool[]] $IsGlobal,
+        [Alias('CimSession', 'Session')] [psobject] $Cluster, [int] $ThrottleLimit, [switch] $AsJob)
+    process {
+        if ($AsJob) { return Invoke-AsJob $PSCmdlet }
+        Invoke-OnCluster $PSCmdlet ClusterGroupSet -Unnamed All { if ($null -eq $IsGlobal -or $args[0].IsGlobal -in $IsGlobal) { $args[0] } }
+    }
 }
 
 function New-ClusterGroupSet {

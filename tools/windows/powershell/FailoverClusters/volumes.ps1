@@ -39,11 +39,9 @@ function Move-ClusterSharedVolume {
     param([string] $Name, [string] $Node, [ValidateRange('NonNegative')] [int] $Wait,
         [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster)
     process {
-        Invoke-OnCluster $PSCmdlet ClusterSharedVolume {
-            param([object] $volume)
-            $connection = (Get-Origin $volume).Connection
-            $body = $Node ? @{ to = (Find-ClusterObject $connection ClusterNode $Node).Name } : @{}
-            Invoke-Task $connection POST volumes, (Get-Row $volume).name, move $body
+        Invoke-Move $PSCmdlet ClusterSharedVolume {
+            param([object] $volume, [string] $to)
+            Invoke-Verb $volume volumes move (Get-Destination $volume $to)
             $volume
         }
     }

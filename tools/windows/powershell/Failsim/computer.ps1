@@ -14,13 +14,17 @@ function Get-ShownInstance([object] $Node, [string] $Namespace, [string] $Class)
 
 function Get-HotFix {
     [CmdletBinding()]
-    param([Alias('HFID')] [string[]] $Id, [Alias('CN')] [psobject[]] $ComputerName, [string[]] $Description, [pscredential] $Credential)
-    Invoke-OnComputer $PSCmdlet {
-        $fixes = foreach ($fix in Invoke-Wql $args[0] root/cimv2 'SELECT * FROM Win32_QuickFixEngineering') {
-            $fix.InstalledOn = $fix.InstalledOn -as [datetime]
-            $fix | Add-Member Source $fix.CSName -PassThru
+    param([Alias('HFID')] [string[]] $Id,
+        [Parameter(ValueFromPipelineByPropertyName)] [Alias('CN')] [psobject[]] $ComputerName, [string[]] $Description,
+        [pscredential] $Credential)
+    process {
+        Invoke-OnComputer $PSCmdlet {
+            $fixes = foreach ($fix in Invoke-Wql $args[0] root/cimv2 'SELECT * FROM Win32_QuickFixEngineering') {
+                $fix.InstalledOn = $fix.InstalledOn -as [datetime]
+                $fix | Add-Member Source $fix.CSName -PassThru
+            }
+            Select-Matching $PSCmdlet @($fixes) @{ Id = 'HotFixID'; Description = 'Description' }
         }
-        Select-Matching $PSCmdlet @($fixes) @{ Id = 'HotFixID'; Description = 'Description' }
     }
 }
 

@@ -43,8 +43,11 @@ function Set-Feature([Management.Automation.PSCmdlet] $Cmdlet, [object] $Node, [
 
 function Get-WindowsFeature {
     [CmdletBinding()]
-    param([string[]] $Name = '*', [Alias('Cn')] [psobject] $ComputerName, [pscredential] $Credential)
-    Invoke-OnComputer $PSCmdlet { foreach ($row in Select-Feature @(Get-FeatureRow $args[0]) name $Name) { New-FeatureObject $row } }
+    param([Parameter(ValueFromPipeline, ValueFromPipelineByPropertyName)] [string[]] $Name = '*',
+        [Alias('Cn')] [psobject] $ComputerName, [pscredential] $Credential)
+    process {
+        Invoke-OnComputer $PSCmdlet { foreach ($row in Select-Feature @(Get-FeatureRow $args[0]) name $Name) { New-FeatureObject $row } }
+    }
 }
 
 # No change needs a restart or a source, and every node has the management tools.
@@ -69,10 +72,13 @@ foreach ($command in 'Install-WindowsFeature', 'Uninstall-WindowsFeature') {
 
 function Get-WindowsOptionalFeature {
     [CmdletBinding()]
-    param([Parameter(Mandatory)] [switch] $Online, [string] $FeatureName = '*')
-    Invoke-OnComputer $PSCmdlet {
-        foreach ($row in Select-Feature @(Get-FeatureRow $args[0]) optional_name $FeatureName) {
-            [pscustomobject] @{ FeatureName = $row.optional_name; DisplayName = $row.display_name; State = $row.is_installed ? 'Enabled' : 'Disabled'; RestartRequired = 'Possible'; Online = $true }
+    param([Parameter(Mandatory)] [switch] $Online,
+        [Parameter(ValueFromPipelineByPropertyName)] [string] $FeatureName = '*')
+    process {
+        Invoke-OnComputer $PSCmdlet {
+            foreach ($row in Select-Feature @(Get-FeatureRow $args[0]) optional_name $FeatureName) {
+                [pscustomobject] @{ FeatureName = $row.optional_name; DisplayName = $row.display_name; State = $row.is_installed ? 'Enabled' : 'Disabled'; RestartRequired = 'Possible'; Online = $true }
+            }
         }
     }
 }

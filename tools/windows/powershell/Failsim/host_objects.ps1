@@ -4,8 +4,9 @@
 foreach ($noun in 'NetNat', 'HgsGuardian', 'NetQosPolicy') {
     Add-Command "Get-$noun" {
         [CmdletBinding()]
-        param([string[]] $Name, [Alias('CimSession')] [psobject[]] $ComputerName)
-        Invoke-OnHostObject $PSCmdlet
+        param([Parameter(ValueFromPipelineByPropertyName)] [string[]] $Name,
+            [Parameter(ValueFromPipelineByPropertyName)] [Alias('CimSession', 'PSComputerName')] [psobject[]] $ComputerName)
+        process { Invoke-OnHostObject $PSCmdlet }
     }
 }
 

@@ -5,22 +5,27 @@ $NetworkSpace = 'root/standardcimv2'
 # No adapter is hidden.
 function Get-NetAdapter {
     [CmdletBinding(PositionalBinding = $false)]
-    param([Parameter(Position = 0)] [Alias('ifAlias', 'InterfaceAlias')] [string[]] $Name, [Alias('ifDesc')] [string[]] $InterfaceDescription,
-        [Alias('ifIndex')] [uint32[]] $InterfaceIndex, [switch] $Physical, [switch] $IncludeHidden, [Alias('CimSession')] [psobject[]] $ComputerName)
-    Invoke-OnComputer $PSCmdlet {
-        $adapters = foreach ($adapter in Get-ShownInstance $args[0] $NetworkSpace MSFT_NetAdapter) {
-            if ($Physical -and $adapter.Virtual) { continue }
-            $adapter | Add-Member -PassThru -NotePropertyMembers ([ordered] @{
-                    InterfaceAlias = $adapter.Name; ifAlias = $adapter.Name; ifIndex = $adapter.InterfaceIndex; ifDesc = $adapter.InterfaceDescription
-                    Status = $adapter.InterfaceAdminStatus -eq 'Down' ? 'Disabled' : $adapter.InterfaceOperationalStatus -eq 'Up' ? 'Up' : 'Disconnected'
-                    MacAddress = $adapter.PermanentAddress -replace '..(?!$)', '$0-'; LinkSpeed = "$($adapter.Speed / 1e9) Gbps"
-                    AdminStatus = $adapter.InterfaceAdminStatus; MediaType = '802.3'; PhysicalMediaType = $adapter.Virtual ? 'Unspecified' : '802.3'
-                    LinkLayerAddress = $adapter.PermanentAddress -replace '..(?!$)', '$0-'; DriverVersion = $adapter.DriverVersionString
-                    DriverFileName = $adapter.DriverName.Split('\')[-1]; DriverInformation = "Driver Date $($adapter.DriverDate) Version $($adapter.DriverVersionString)"
-                    MediaConnectionState = $adapter.InterfaceOperationalStatus -eq 'Up' ? 'Connected' : 'Disconnected'
-                })
+    param([Parameter(Position = 0)] [Alias('ifAlias', 'InterfaceAlias')] [string[]] $Name,
+        [Parameter(ValueFromPipelineByPropertyName)] [Alias('ifDesc')] [string[]] $InterfaceDescription,
+        [Parameter(ValueFromPipelineByPropertyName)] [Alias('ifIndex')] [uint32[]] $InterfaceIndex, [switch] $Physical,
+        [switch] $IncludeHidden,
+        [Parameter(ValueFromPipelineByPropertyName)] [Alias('CimSession', 'PSComputerName')] [psobject[]] $ComputerName)
+    process {
+        Invoke-OnComputer $PSCmdlet {
+            $adapters = foreach ($adapter in Get-ShownInstance $args[0] $NetworkSpace MSFT_NetAdapter) {
+                if ($Physical -and $adapter.Virtual) { continue }
+                $adapter | Add-Member -PassThru -NotePropertyMembers ([ordered] @{
+                        InterfaceAlias = $adapter.Name; ifAlias = $adapter.Name; ifIndex = $adapter.InterfaceIndex; ifDesc = $adapter.InterfaceDescription
+                        Status = $adapter.InterfaceAdminStatus -eq 'Down' ? 'Disabled' : $adapter.InterfaceOperationalStatus -eq 'Up' ? 'Up' : 'Disconnected'
+                        MacAddress = $adapter.PermanentAddress -replace '..(?!$)', '$0-'; LinkSpeed = "$($adapter.Speed / 1e9) Gbps"
+                        AdminStatus = $adapter.InterfaceAdminStatus; MediaType = '802.3'; PhysicalMediaType = $adapter.Virtual ? 'Unspecified' : '802.3'
+                        LinkLayerAddress = $adapter.PermanentAddress -replace '..(?!$)', '$0-'; DriverVersion = $adapter.DriverVersionString
+                        DriverFileName = $adapter.DriverName.Split('\')[-1]; DriverInformation = "Driver Date $($adapter.DriverDate) Version $($adapter.DriverVersionString)"
+                        MediaConnectionState = $adapter.InterfaceOperationalStatus -eq 'Up' ? 'Connected' : 'Disconnected'
+                    })
+            }
+            Select-Matching $PSCmdlet @($adapters) @{ Name = 'Name'; InterfaceDescription = 'InterfaceDescription'; InterfaceIndex = 'InterfaceIndex' }
         }
-        Select-Matching $PSCmdlet @($adapters) @{ Name = 'Name'; InterfaceDescription = 'InterfaceDescription'; InterfaceIndex = 'InterfaceIndex' }
     }
 }
 

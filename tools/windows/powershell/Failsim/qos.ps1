@@ -72,10 +72,13 @@ function Get-DcbxScope([Management.Automation.PSCmdlet] $Cmdlet, [object] $Node)
 # An adapter without a setting of its own has the global one.
 function Get-NetQosDcbxSetting {
     [CmdletBinding()]
-    param([Alias('IfAlias')] [string] $InterfaceAlias, [Alias('CimSession')] [psobject[]] $ComputerName)
-    Invoke-OnComputer $PSCmdlet {
-        $all = @(Get-HostObject $args[0] NetQosDcbxSetting @{ Name = 'Global'; Willing = $true })
-        foreach ($scope in Get-DcbxScope $PSCmdlet $args[0]) { ($all | Where-Object Name -EQ $scope) ?? $all[0] }
+    param([Parameter(ValueFromPipelineByPropertyName)] [Alias('IfAlias')] [string] $InterfaceAlias,
+        [Parameter(ValueFromPipelineByPropertyName)] [Alias('CimSession', 'PSComputerName')] [psobject[]] $ComputerName)
+    process {
+        Invoke-OnComputer $PSCmdlet {
+            $all = @(Get-HostObject $args[0] NetQosDcbxSetting @{ Name = 'Global'; Willing = $true })
+            foreach ($scope in Get-DcbxScope $PSCmdlet $args[0]) { ($all | Where-Object Name -EQ $scope) ?? $all[0] }
+        }
     }
 }
 
@@ -89,8 +92,9 @@ function Set-NetQosDcbxSetting {
 
 function Get-SmbBandwidthLimit {
     [CmdletBinding()]
-    param([string[]] $Category, [Alias('CimSession')] [psobject[]] $ComputerName)
-    Invoke-OnHostObject $PSCmdlet -By Category
+    param([Parameter(ValueFromPipelineByPropertyName)] [string[]] $Category,
+        [Parameter(ValueFromPipelineByPropertyName)] [Alias('CimSession', 'PSComputerName')] [psobject[]] $ComputerName)
+    process { Invoke-OnHostObject $PSCmdlet -By Category }
 }
 
 function Set-SmbBandwidthLimit {

@@ -134,8 +134,10 @@ function Invoke-Command {
         if (-not $session) { continue }
         foreach ($result in Invoke-InSession $session $block $ArgumentList) {
             if ($result -is [Failsim.NamedObject]) { $result = Get-Snapshot $result }
+            # PowerShell shares one object for all uses of a small number or a Boolean, so the member goes on a copy.
+            if ($result -is [ValueType]) { $result = $result.PSObject.Copy() }
             if ($result -is [Management.Automation.ErrorRecord]) { Write-Record $PSCmdlet $result }
-            elseif ($HideComputerName -or $null -eq $result -or $result -is [ValueType]) { $result }
+            elseif ($HideComputerName -or $null -eq $result) { $result }
             else { Add-Member -InputObject $result PSComputerName $session.ComputerName -Force -PassThru }
         }
     }

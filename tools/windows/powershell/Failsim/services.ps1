@@ -95,9 +95,14 @@ function Restart-Node([object] $Node) {
 
 function Get-Service {
     [CmdletBinding()]
-    param([Alias('ServiceName', 'DisplayName')] [string[]] $Name = '*', [ValidateNotNull()] [psobject[]] $ComputerName = '.')
-    foreach ($computer in $ComputerName) {
-        foreach ($one in $Name) { Invoke-Step $PSCmdlet { Find-Service $computer $one } $one }
+    param([Parameter(ValueFromPipeline, ValueFromPipelineByPropertyName)] [Alias('ServiceName', 'DisplayName')]
+        [string[]] $Name = '*',
+        [Parameter(ValueFromPipelineByPropertyName)] [Alias('MachineName')] [ValidateNotNull()]
+        [psobject[]] $ComputerName = '.')
+    process {
+        foreach ($computer in $ComputerName) {
+            foreach ($one in $Name) { Invoke-Step $PSCmdlet { Find-Service $computer $one } $one }
+        }
     }
 }
 

@@ -16,8 +16,11 @@ function Get-AccessKind([string] $Share) { "SmbAccess:$([uri]::EscapeDataString(
 
 function Get-SmbShare {
     [CmdletBinding()]
-    param([string[]] $Name, [string[]] $ScopeName, [bool] $Special, [Alias('CimSession')] [psobject[]] $ComputerName)
-    Invoke-OnComputer $PSCmdlet { Select-Matching $PSCmdlet @(Get-Share $args[0]) @{ Name = 'Name'; ScopeName = 'ScopeName'; Special = 'Special' } }
+    param([Parameter(ValueFromPipelineByPropertyName)] [string[]] $Name, [string[]] $ScopeName, [bool] $Special,
+        [Parameter(ValueFromPipelineByPropertyName)] [Alias('CimSession', 'PSComputerName')] [psobject[]] $ComputerName)
+    process {
+        Invoke-OnComputer $PSCmdlet { Select-Matching $PSCmdlet @(Get-Share $args[0]) @{ Name = 'Name'; ScopeName = 'ScopeName'; Special = 'Special' } }
+    }
 }
 
 function New-SmbShare {

@@ -30,8 +30,9 @@ function Get-Team([object] $Node) {
 
 function Get-NetLbfoTeam {
     [CmdletBinding()]
-    param([string[]] $Name, [Alias('CimSession')] [psobject[]] $ComputerName)
-    Invoke-OnComputer $PSCmdlet { Select-Matching $PSCmdlet @(Get-Team $args[0]) @{ Name = 'Name' } }
+    param([Parameter(ValueFromPipelineByPropertyName)] [string[]] $Name,
+        [Parameter(ValueFromPipelineByPropertyName)] [Alias('CimSession', 'PSComputerName')] [psobject[]] $ComputerName)
+    process { Invoke-OnComputer $PSCmdlet { Select-Matching $PSCmdlet @(Get-Team $args[0]) @{ Name = 'Name' } } }
 }
 
 function Get-NetLbfoTeamMember {

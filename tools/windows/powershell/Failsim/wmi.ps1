@@ -86,16 +86,19 @@ foreach ($command in 'Get-CimInstance', 'Get-WmiObject') {
             [Parameter(ParameterSetName = 'Class')] [string] $Filter,
             [Parameter(ParameterSetName = 'Class')] [string[]] $Property = '*',
             [Parameter(Mandatory, ParameterSetName = 'Query')] [string] $Query,
-            [Parameter(Mandatory, ParameterSetName = 'Instance')] [Alias('CimInstance')] [psobject] $InputObject,
-            [Alias('NS')] [string] $Namespace = 'root/cimv2', [Alias('CimSession', 'Cn')] [psobject[]] $ComputerName, [pscredential] $Credential,
-            [string] $Authentication, [string] $Impersonation, [switch] $EnableAllPrivileges, [uint32] $OperationTimeoutSec)
-        $isWmi = $MyInvocation.MyCommand.Noun -eq 'WmiObject'
-        if (-not $isWmi -and $null -eq $ComputerName) { $null = $PSBoundParameters.Remove('ComputerName') }  # Null means this computer.
-        if ($InputObject) { return Invoke-Step $PSCmdlet { Find-Instance (Get-Source $InputObject) } $InputObject }
-        if (-not $Query) {
-            $Query = "SELECT $('*' -in $Property ? '*' : $Property -join ', ') FROM $ClassName$($Filter ? " WHERE $Filter" : '')"
+            [Parameter(Mandatory, ParameterSetName = 'Instance', ValueFromPipeline)] [Alias('CimInstance')] [psobject] $InputObject,
+            [Alias('NS')] [string] $Namespace = 'root/cimv2', [Alias('CimSession', 'Cn')] [psobject[]] $ComputerName,
+            [pscredential] $Credential, [string] $Authentication, [string] $Impersonation,
+            [switch] $EnableAllPrivileges, [uint32] $OperationTimeoutSec)
+        process {
+            $isWmi = $MyInvocation.MyCommand.Noun -eq 'WmiObject'
+            if (-not $isWmi -and $null -eq $ComputerName) { $null = $PSBoundParameters.Remove('ComputerName') }  # Null means this computer.
+            if ($InputObject) { return Invoke-Step $PSCmdlet { Find-Instance (Get-Source $InputObject) } $InputObject }
+            if (-not $Query) {
+                $Query = "SELECT $('*' -in $Property ? '*' : $Property -join ', ') FROM $ClassName$($Filter ? " WHERE $Filter" : '')"
+            }
+            Invoke-OnComputer $PSCmdlet { foreach ($found in Invoke-Wql $args[0] $Namespace $Query) { $isWmi ? (ConvertTo-WmiObject $found) : $found } }
         }
-        Invoke-OnComputer $PSCmdlet { foreach ($found in Invoke-Wql $args[0] $Namespace $Query) { $isWmi ? (ConvertTo-WmiObject $found) : $found } }
     }
 }
 

@@ -55,11 +55,14 @@ foreach ($command in 'Enable-VMMigration', 'Disable-VMMigration') {
 
 function Get-VMHostSupportedVersion {
     [CmdletBinding()]
-    param([Alias('CimSession')] [psobject[]] $ComputerName, [switch] $Default, [pscredential[]] $Credential)
-    Invoke-OnHyperV $PSCmdlet VMHost {
-        $usual = (Get-Row $args[0]).default_vm_version
-        foreach ($version in $args[0].SupportedVmVersions.Where({ -not $Default -or $_ -eq $usual })) {
-            [pscustomobject] @{ PSTypeName = 'Failsim.VMHostSupportedVersion'; Name = "Configuration version $version"; Version = [version] $version; IsDefault = $version -eq $usual }
+    param([Parameter(ValueFromPipeline)] [Alias('CimSession')] [psobject[]] $ComputerName, [switch] $Default,
+        [pscredential[]] $Credential)
+    process {
+        Invoke-OnHyperV $PSCmdlet VMHost {
+            $usual = (Get-Row $args[0]).default_vm_version
+            foreach ($version in $args[0].SupportedVmVersions.Where({ -not $Default -or $_ -eq $usual })) {
+                [pscustomobject] @{ PSTypeName = 'Failsim.VMHostSupportedVersion'; Name = "Configuration version $version"; Version = [version] $version; IsDefault = $version -eq $usual }
+            }
         }
     }
 }
@@ -67,23 +70,29 @@ function Get-VMHostSupportedVersion {
 # Every node has one NUMA node.
 function Get-VMHostNumaNode {
     [CmdletBinding()]
-    param([Alias('CimSession')] [psobject[]] $ComputerName, [pscredential[]] $Credential)
-    Invoke-OnComputer $PSCmdlet {
-        $system = Failsim\Get-CimInstance Win32_OperatingSystem -ComputerName $args[0].Name
-        [pscustomobject] @{
-            NodeId = 0; MemoryTotal = [long] ($system.TotalVisibleMemorySize / 1KB); MemoryAvailable = [long] ($system.FreePhysicalMemory / 1KB)
-            ProcessorsAvailability = @(100) * (Get-Related $args[0] VMHost).LogicalProcessorCount; ComputerName = $args[0].Name
+    param([Parameter(ValueFromPipelineByPropertyName)] [Alias('CimSession')] [psobject[]] $ComputerName,
+        [pscredential[]] $Credential)
+    process {
+        Invoke-OnComputer $PSCmdlet {
+            $system = Failsim\Get-CimInstance Win32_OperatingSystem -ComputerName $args[0].Name
+            [pscustomobject] @{
+                NodeId = 0; MemoryTotal = [long] ($system.TotalVisibleMemorySize / 1KB); MemoryAvailable = [long] ($system.FreePhysicalMemory / 1KB)
+                ProcessorsAvailability = @(100) * (Get-Related $args[0] VMHost).LogicalProcessorCount; ComputerName = $args[0].Name
+            }
         }
     }
 }
 
 function Get-VMHostNumaNodeStatus {
     [CmdletBinding()]
-    param([Alias('CimSession')] [psobject[]] $ComputerName, [pscredential[]] $Credential, [ValidateSet(0)] [int] $Id)
-    Invoke-OnHyperV $PSCmdlet VirtualMachine {
-        param([object] $machine)
-        if (-not $machine.MemoryAssigned) { return }
-        [pscustomobject] @{ NodeId = 0; MemoryUsed = [long] ($machine.MemoryAssigned / 1MB); VMId = $machine.Id; VMName = $machine.Name; ComputerName = $machine.ComputerName }
+    param([Parameter(ValueFromPipelineByPropertyName)] [Alias('CimSession')] [psobject[]] $ComputerName,
+        [pscredential[]] $Credential, [ValidateSet(0)] [int] $Id)
+    process {
+        Invoke-OnHyperV $PSCmdlet VirtualMachine {
+            param([object] $machine)
+            if (-not $machine.MemoryAssigned) { return }
+            [pscustomobject] @{ NodeId = 0; MemoryUsed = [long] ($machine.MemoryAssigned / 1MB); VMId = $machine.Id; VMName = $machine.Name; ComputerName = $machine.ComputerName }
+        }
     }
 }
 
@@ -92,6 +101,7 @@ foreach ($command in 'Get-VMHostAssignableDevice', 'Get-VMHostPartitionableGpu',
     Add-Command $command {
         [CmdletBinding()]
         param([Alias('CimSession')] [psobject[]] $ComputerName, [pscredential[]] $Credential)
+        Add-Asked empty $MyInvocation.MyCommand.Name
         Invoke-OnComputer $PSCmdlet { }
     }
 }

@@ -11,16 +11,19 @@ function Select-AddedSubnet([object] $Node, [string] $Subnet) {
 
 function Get-VMMigrationNetwork {
     [CmdletBinding()]
-    param([string[]] $Subnet = '*', [Alias('CimSession')] [psobject[]] $ComputerName, [pscredential[]] $Credential, [uint32[]] $Priority)
-    Invoke-OnComputer $PSCmdlet {
-        param([object] $node)
-        $connection, $rank = (Get-Origin $node).Connection, 0
-        $excluded = Get-PropertyValue $connection cluster MigrationExcludeNetworks
-        $usable = @(Get-Related $node ClusterNetworkInterface).Where({ $_.Network.Name -notin $excluded -and $_.Network.Id -notin $excluded })
-        $ofCluster = foreach ($interface in $usable) { @{ Name = "$($interface.Address)/32"; Priority = ++$rank } }
-        foreach ($one in Get-HostObject $node MigrationNetwork $ofCluster) {
-            if ($null -ne $Priority -and $one.Priority -notin $Priority) { continue }
-            if ($Subnet.Where({ $one.Name -like $_ })) { ConvertTo-MigrationNetwork $node $one.Name $one.Priority }
+    param([string[]] $Subnet = '*', [Parameter(ValueFromPipeline)] [Alias('CimSession')] [psobject[]] $ComputerName,
+        [pscredential[]] $Credential, [uint32[]] $Priority)
+    process {
+        Invoke-OnComputer $PSCmdlet {
+            param([object] $node)
+            $connection, $rank = (Get-Origin $node).Connection, 0
+            $excluded = Get-PropertyValue $connection cluster MigrationExcludeNetworks
+            $usable = @(Get-Related $node ClusterNetworkInterface).Where({ $_.Network.Name -notin $excluded -and $_.Network.Id -notin $excluded })
+            $ofCluster = foreach ($interface in $usable) { @{ Name = "$($interface.Address)/32"; Priority = ++$rank } }
+            foreach ($one in Get-HostObject $node MigrationNetwork $ofCluster) {
+                if ($null -ne $Priority -and $one.Priority -notin $Priority) { continue }
+                if ($Subnet.Where({ $one.Name -like $_ })) { ConvertTo-MigrationNetwork $node $one.Name $one.Priority }
+            }
         }
     }
 }

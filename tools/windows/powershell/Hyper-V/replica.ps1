@@ -85,11 +85,13 @@ $ReplicationServerAliases = [ordered] @{
 
 function Get-VMReplicationServer {
     [CmdletBinding()]
-    param([Alias('CimSession')] [psobject[]] $ComputerName, [pscredential[]] $Credential)
-    Invoke-OnComputer $PSCmdlet {
-        $server = Get-HostObject $args[0] Replica $ReplicationServer | Add-Member ComputerName $args[0].Name -PassThru
-        foreach ($alias in $ReplicationServerAliases.GetEnumerator()) { $server | Add-Member AliasProperty $alias.Key $alias.Value }
-        $server | Add-Member AuthorizationEntries @(Get-HostObject $args[0] VMReplicationAuthorizationEntry) -PassThru
+    param([Parameter(ValueFromPipeline)] [Alias('CimSession')] [psobject[]] $ComputerName, [pscredential[]] $Credential)
+    process {
+        Invoke-OnComputer $PSCmdlet {
+            $server = Get-HostObject $args[0] Replica $ReplicationServer | Add-Member ComputerName $args[0].Name -PassThru
+            foreach ($alias in $ReplicationServerAliases.GetEnumerator()) { $server | Add-Member AliasProperty $alias.Key $alias.Value }
+            $server | Add-Member AuthorizationEntries @(Get-HostObject $args[0] VMReplicationAuthorizationEntry) -PassThru
+        }
     }
 }
 
@@ -119,9 +121,10 @@ function New-VMReplicationAuthorizationEntry {
 
 function Get-VMReplicationAuthorizationEntry {
     [CmdletBinding()]
-    param([Alias('AllowedPS')] [string] $AllowedPrimaryServer, [Alias('StorageLoc')] [string] $ReplicaStorageLocation, [string] $TrustGroup,
+    param([Parameter(ValueFromPipeline)] [Alias('AllowedPS')] [string] $AllowedPrimaryServer,
+        [Alias('StorageLoc')] [string] $ReplicaStorageLocation, [string] $TrustGroup,
         [Alias('CimSession')] [psobject[]] $ComputerName, [pscredential[]] $Credential)
-    Invoke-OnHostObject $PSCmdlet -By AllowedPrimaryServer, ReplicaStorageLocation, TrustGroup
+    process { Invoke-OnHostObject $PSCmdlet -By AllowedPrimaryServer, ReplicaStorageLocation, TrustGroup }
 }
 
 # The name of an entry may contain an asterisk, so it is not a pattern here.

@@ -9,9 +9,12 @@ function Find-Switch([object] $Node, [string] $Name) {
 function Get-VMSwitch {
     [CmdletBinding()]
     param([Alias('SwitchName')] [string[]] $Name, [Alias('CimSession')] [psobject[]] $ComputerName,
-        [Microsoft.HyperV.PowerShell.VMSwitchType[]] $SwitchType, [Alias('SwitchId')] [guid[]] $Id, [pscredential[]] $Credential)
-    Invoke-OnHyperV $PSCmdlet VMSwitch {
-        if (($null -eq $SwitchType -or $args[0].SwitchType -in $SwitchType) -and (-not $Id -or [guid] $args[0].Id -in $Id)) { $args[0] }
+        [Microsoft.HyperV.PowerShell.VMSwitchType[]] $SwitchType,
+        [Parameter(ValueFromPipeline)] [Alias('SwitchId')] [guid[]] $Id, [pscredential[]] $Credential)
+    process {
+        Invoke-OnHyperV $PSCmdlet VMSwitch {
+            if (($null -eq $SwitchType -or $args[0].SwitchType -in $SwitchType) -and (-not $Id -or [guid] $args[0].Id -in $Id)) { $args[0] }
+        }
     }
 }
 
