@@ -132,7 +132,9 @@ function Get-NameInFile([string] $Kind, [string] $Name, [string] $Key = $Name) {
         $new = $wanted
         for ($number = 2; $Taken[$Kind].ContainsKey($new); $number++) { $new = "$wanted $number" }
         if ($Anonymize) { Write-Verbose "$new is $Name" }
-        elseif ($new -cne $Name) { Write-Warning "'$Name' is called '$new' in the file: failsim does not accept the original name." }
+        elseif ($new -cne $Name) {
+            Write-Warning "'$Name' is called '$new' in the file: failsim does not accept the original name."
+        }
         $Called[$Kind][$Key] = $new
         $Taken[$Kind][$new] = $true
     }
@@ -170,7 +172,8 @@ function Get-SiteOfNode {
     if ($sizes.Count -le 1) { return @{} }
     $fits = $sizes.Count -le $MostOfEach -and -not ($sizes | Where-Object { $_ * $sizes.Count -gt 64 })
     if ($fits -and $found.Count -eq $Nodes.Count) { return $found }
-    Add-Gap 'The sites are left out, so the loss of a site is not analyzed: there are too many, one is too large, or a node is in none'
+    Add-Gap ('The sites are left out, so the loss of a site is not analyzed: ' +
+        'there are too many, one is too large, or a node is in none')
     @{}
 }
 
@@ -181,7 +184,11 @@ function Format-Witness {
     $state = Get-Word $resource State
     if (-not $state) { Add-Gap 'The state of the witness is unknown, and it is written as healthy' }
     elseif ($state -ne 'Online') { Add-Gap "The witness is $state, so the file has none"; return 'none' }
-    switch (Get-Name (Get-Field $resource ResourceType)) { 'Physical Disk' { 'disk' } 'Cloud Witness' { 'cloud' } default { 'share' } }
+    switch (Get-Name (Get-Field $resource ResourceType)) {
+        'Physical Disk' { 'disk' }
+        'Cloud Witness' { 'cloud' }
+        default { 'share' }
+    }
 }
 
 function Format-Profile {
@@ -194,7 +201,9 @@ function Format-Profile {
 function Format-Setting {
     foreach ($name in $ClusterSettings.Keys) {
         $lowest, $highest, $meaning = $ClusterSettings[$name]
-        foreach ($value in Get-Number $TheCluster $name) { "${name}: $(Limit-Number $name $value $lowest $highest)  # $meaning" }
+        foreach ($value in Get-Number $TheCluster $name) {
+            "${name}: $(Limit-Number $name $value $lowest $highest)  # $meaning"
+        }
     }
     foreach ($site in Get-Field $TheCluster PreferredSite | Where-Object { $_ -in $Sites }) {
         "PreferredSite: $(Format-Name site $site)  # keeps quorum when the sites are partitioned"
@@ -207,12 +216,17 @@ function Format-Setting {
 # The memory that VMs can have is what they have now and what is available. Windows itself uses the rest.
 function Get-NodeMemory([string] $Node) {
     $capacity = [int64] $Machines[$Node].MemoryCapacity
-    $available = @(Read-Optional Get-VMHostNumaNode @{ ComputerName = $Node } | ForEach-Object { Get-Number $_ MemoryAvailable })
+    $available = @(Read-Optional Get-VMHostNumaNode @{ ComputerName = $Node } |
+            ForEach-Object { Get-Number $_ MemoryAvailable })
     $assigned = [int64] 0
     foreach ($vm in $Vms | Where-Object { $_.ComputerName -eq $Node }) { $assigned += $vm.MemoryAssigned }
-    $usable = if ($available) { [math]::Min($capacity, $assigned + [int64] ($available | Measure-Object -Sum).Sum * 1MB) } else { $capacity }
+    $usable = if ($available) {
+        [math]::Min($capacity, $assigned + [int64] ($available | Measure-Object -Sum).Sum * 1MB)
+    }
+    else { $capacity }
     # failsim subtracts RootMemoryReserved from the node's memory.
-    $reserved = Get-Number $TheCluster RootMemoryReserved | Where-Object { $_ -ne $None } | ForEach-Object { [math]::Max($_, 64) * 1MB }
+    $reserved = Get-Number $TheCluster RootMemoryReserved | Where-Object { $_ -ne $None } |
+        ForEach-Object { [math]::Max($_, 64) * 1MB }
     [math]::Max([math]::Min($capacity, $usable + [int64] $reserved), $assigned + [int64] $reserved)
 }
 
@@ -220,11 +234,12 @@ function Get-NodeMemory([string] $Node) {
 function Format-Node([object] $Node) {
     $asked = $Node.Name
     if ($asked -notin $UpNames) {
-        Add-Gap 'A node that is not Up is written as Down, equipped like the smallest node, and without its roles' (Get-NameInFile host $Node.Name)
+        $gap = 'A node that is not Up is written as Down, equipped like the smallest node, and without its roles'
+        Add-Gap $gap (Get-NameInFile host $Node.Name)
         $asked = $UpNames | Sort-Object { $Machines[$_].MemoryCapacity } | Select-Object -First 1
     }
-    $versions = @(Read-Optional Get-VMHostSupportedVersion @{ ComputerName = $asked } | ForEach-Object { Get-MajorVersion $_ } |
-            Where-Object { $_ -lt 254 } | Sort-Object)
+    $versions = @(Read-Optional Get-VMHostSupportedVersion @{ ComputerName = $asked } |
+            ForEach-Object { Get-MajorVersion $_ } | Where-Object { $_ -lt 254 } | Sort-Object)
     Format-Entry (Format-Name host $Node.Name) @(
         "memory: $(Format-Size (Get-NodeMemory $asked))"
         if ($Sites) { "site: $(Format-Name site $SiteOf[$Node.Name])" }
@@ -246,14 +261,17 @@ function Format-LocalPath([string] $Node) { Format-Text "/local disks of $(Get-N
 # Warns of what decides whether VMs survive, but has no place in the file.
 function Find-GapOfCluster {
     if (Get-Number $TheCluster S2DEnabled) {
-        Add-Gap 'Storage Spaces Direct is not modelled: its volumes go offline if more nodes are lost than they tolerate'
+        Add-Gap ('Storage Spaces Direct is not modelled: ' +
+            'its volumes go offline if more nodes are lost than they tolerate')
     }
     foreach ($state in Read-Optional Get-ClusterSharedVolumeState $OfCluster) {
         if ((Get-Word $state BlockRedirectedIOReason) -notmatch 'NoDiskConnectivity') { continue }
-        Add-Gap 'A node reaches a Cluster Shared Volume only through other nodes, which is not in the file' (Get-NameInFile host (Get-Name $state.Node))
+        $gap = 'A node reaches a Cluster Shared Volume only through other nodes, which is not in the file'
+        Add-Gap $gap (Get-NameInFile host (Get-Name $state.Node))
     }
     $processors = @(foreach ($name in $UpNames) {
-            Read-Optional Get-CimInstance @{ ClassName = 'Win32_Processor'; ComputerName = $name } | ForEach-Object { Get-Name $_ }
+            Read-Optional Get-CimInstance @{ ClassName = 'Win32_Processor'; ComputerName = $name } |
+                ForEach-Object { Get-Name $_ }
         })
     if (@($processors | Sort-Object -Unique).Count -gt 1) {
         Add-Gap 'The nodes have different processors, which may prevent live migrations that whatif shows'
@@ -271,7 +289,8 @@ function Get-OwnerName([hashtable] $Of) {
 function Format-Rule([object] $Group) {
     foreach ($name in $GroupSettings.Keys) {
         $default, $highest = $GroupSettings[$name]
-        Get-Number $Group $name | Where-Object { $_ -ne $default } | ForEach-Object { "${name}: $(Limit-Number $name $_ 0 $highest)" }
+        Get-Number $Group $name | Where-Object { $_ -ne $default } |
+            ForEach-Object { "${name}: $(Limit-Number $name $_ 0 $highest)" }
     }
     $possible = $NodeNames
     foreach ($resource in $ResourcesOf[$Group.Name]) {
@@ -308,10 +327,12 @@ function Find-Vm([object] $Group) {
         if ($parameters['VmId']) { $vm = $VmOfId["$($parameters['VmId'].Value)".Trim('{}')] }
         else {
             # Get-ClusterParameter does not take the deserialized objects of PowerShell 7.
-            Add-Gap 'VMs were matched with their roles by name, and their DefaultMoveType is unknown. Windows PowerShell 5.1 can read both'
+            Add-Gap ('VMs were matched with their roles by name, and their DefaultMoveType is unknown. ' +
+                'Windows PowerShell 5.1 can read both')
             $vm = $Vms | Where-Object {
                 $_.ComputerName -eq (Get-Name $Group.OwnerNode) -and $_.IsClustered -and -not $HasRole["$($_.Id)"] -and
-                ($Group.Name -eq $_.Name -or $resource.Name -match "^(Virtual Machine|SCVMM) $([regex]::Escape($_.Name))$")
+                ($Group.Name -eq $_.Name -or
+                    $resource.Name -match "^(Virtual Machine|SCVMM) $([regex]::Escape($_.Name))$")
             } | Select-Object -First 1
         }
         if (-not $vm) { continue }
@@ -324,7 +345,8 @@ function Find-Vm([object] $Group) {
 function Format-Storage([object] $Vm, [string] $Name, [bool] $IsTiedByLocalFiles) {
     $drives = @(Get-Field $Vm HardDrives) + @(Get-Field $Vm DVDDrives)
     $paths = @(Get-Field $Vm ConfigurationLocation) + @($drives | ForEach-Object { Get-Field $_ Path })
-    $volumes = @($paths | ForEach-Object { if ($_ -match '^\w:\\ClusterStorage\\([^\\]+)') { $Matches[1] } } | Select-Object -Unique)
+    $volumes = @($paths | ForEach-Object { if ($_ -match '^\w:\\ClusterStorage\\([^\\]+)') { $Matches[1] } } |
+            Select-Object -Unique)
     if ($volumes) { "volume: $(Format-Name volume $volumes[0])" }
     if ($volumes.Count -gt 1) { Add-Gap 'A VM with files on several volumes is written with the first one only' $Name }
     if ($paths -like '\\*') { Add-Gap 'The loss of a file share with the files of VMs is not analyzed' $Name }
@@ -335,7 +357,8 @@ function Format-Storage([object] $Vm, [string] $Name, [bool] $IsTiedByLocalFiles
 }
 
 function Find-GapOfDevice([object] $Vm, [string] $Name) {
-    $devices = @(Get-Field $Vm FibreChannelHostBusAdapters) + @(Get-Field $Vm HardDrives | ForEach-Object { Get-Field $_ DiskNumber }) +
+    $devices = @(Get-Field $Vm FibreChannelHostBusAdapters) +
+        @(Get-Field $Vm HardDrives | ForEach-Object { Get-Field $_ DiskNumber }) +
         @('Get-VMAssignableDevice', 'Get-VMGpuPartitionAdapter' | ForEach-Object { Read-Optional $_ @{ VM = $Vm } })
     if ($devices.Count) { Add-Gap 'A VM uses devices of its host, which other nodes may lack' $Name }
     if (Read-Optional Get-VMSecurity @{ VM = $Vm } | Where-Object { Get-Field $_ TpmEnabled }) {
@@ -346,9 +369,12 @@ function Find-GapOfDevice([object] $Vm, [string] $Name) {
 # $Group is null for a VM without a role.
 function Format-Vm([object] $Vm, [string] $Name, [object] $Group, [string[]] $More) {
     $state = Get-Word $Vm State
-    $adapters = @(Get-Field $Vm NetworkAdapters | ForEach-Object { Get-Field $_ SwitchName } | Where-Object { $_ } | Select-Object -Unique)
+    $adapters = @(Get-Field $Vm NetworkAdapters | ForEach-Object { Get-Field $_ SwitchName } |
+            Where-Object { $_ } | Select-Object -Unique)
     $connected = @($adapters | Where-Object { $_ -in $Switches[$Vm.ComputerName] })
-    if ($connected.Count -lt $adapters.Count) { Add-Gap 'A VM is connected to a virtual switch that its own node lacks' $Name }
+    if ($connected.Count -lt $adapters.Count) {
+        Add-Gap 'A VM is connected to a virtual switch that its own node lacks' $Name
+    }
     if ($Vm.IsClustered) { Find-GapOfDevice $Vm $Name }
     $hasDisk = $Group -and ($ResourcesOf[$Group.Name] | Where-Object { Test-Type $_ 'Physical Disk' })
     Format-Entry (Format-Text $Name) @(
@@ -360,7 +386,8 @@ function Format-Vm([object] $Vm, [string] $Name, [object] $Group, [string[]] $Mo
         if (-not $Group -and -not $Vm.IsClustered) { 'clustered: false' }
         Format-Storage $Vm $Name ($Vm.IsClustered -and -not $hasDisk)
         Get-MajorVersion $Vm | Where-Object { $_ -ne 9 } | ForEach-Object { "ConfigurationVersion: $_" }
-        if ($connected.Count -eq 1) { "VirtualSwitch: $(Format-Name switch $connected[0])" } else { Format-NameList switches switch $connected }
+        if ($connected.Count -eq 1) { "VirtualSwitch: $(Format-Name switch $connected[0])" }
+        else { Format-NameList switches switch $connected }
         if ($Group) { Format-Rule $Group }
         $More)
 }
@@ -374,8 +401,8 @@ function Format-VmRole([object] $Group, [object[]] $Found) {
     $name = Get-NameInFile vm $Group.Name
     foreach ($one in $Found) {
         if (-not $name) { $name = Get-NameInFile vm $one.Vm.Name "$($one.Vm.Id)" }
-        Format-Vm $one.Vm $name $Group @(Get-Number $one.Parameters['DefaultMoveType'] Value | Where-Object { $_ -ne $None } |
-                ForEach-Object { "DefaultMoveType: $_" })
+        Format-Vm $one.Vm $name $Group @(Get-Number $one.Parameters['DefaultMoveType'] Value |
+                Where-Object { $_ -ne $None } | ForEach-Object { "DefaultMoveType: $_" })
         $name = $null
     }
 }
@@ -433,13 +460,15 @@ $OfNode = if ($Cluster) { @{ CimSession = $UpNames[0] } } else { @{} }
 $SiteOf = Get-SiteOfNode
 $Sites = @($NodeNames | ForEach-Object { $SiteOf[$_] } | Where-Object { $_ } | Select-Object -Unique)
 $Networks = @(Get-ClusterNetwork @OfCluster | Where-Object { (Get-Number $_ Role) -band 1 } | Where-Object {
-        if ((Get-Word $_ State) -in '', 'Up') { $true } else { Add-Gap 'A network that is not Up is left out' (Get-NameInFile network $_.Name) }
+        if ((Get-Word $_ State) -in '', 'Up') { $true }
+        else { Add-Gap 'A network that is not Up is left out' (Get-NameInFile network $_.Name) }
     } | ForEach-Object { $_.Name })
 $Rules = @(Read-Optional Get-ClusterAffinityRule $OfNode | Where-Object { $_.Enabled })
 $Apart = Get-RuleOfGroup $NumberOfWord.DifferentNode
 $Together = Get-RuleOfGroup $NumberOfWord.SameNode
 if ($Apart.Count -and -not (Get-Number $TheCluster ClusterEnforcedAntiAffinity)) {
-    Add-Gap 'Where whatif shows that anti-affinity is violated, an affinity rule of Windows may keep the VM offline instead'
+    Add-Gap ('Where whatif shows that anti-affinity is violated, ' +
+        'an affinity rule of Windows may keep the VM offline instead')
 }
 $Resources = @(Get-ClusterResource @OfCluster)
 $ResourcesOf = @{}
@@ -456,8 +485,9 @@ foreach ($vm in $Vms) { $VmOfId["$($vm.Id)"] = $vm }
 $HasRole = @{}     # by the ID of a VM
 $HasLocalVm = @{}  # by the name of a node
 $OfStorage = 'Cluster', 'AvailableStorage', 'ClusterSharedVolume', 'ClusterStoragePool'
-$Groups = @(Get-ClusterGroup @OfCluster |
-        Where-Object { -not $_.IsCoreGroup -and (Get-Word $_ GroupType) -notin $OfStorage -and (Get-Name $_.OwnerNode) -in $UpNames })
+$Groups = @(Get-ClusterGroup @OfCluster | Where-Object {
+        -not $_.IsCoreGroup -and (Get-Word $_ GroupType) -notin $OfStorage -and (Get-Name $_.OwnerNode) -in $UpNames
+    })
 $GroupNames = @($Groups | ForEach-Object { $_.Name })
 $GroupNames | ForEach-Object { $null = Get-NameInFile vm $_ }
 Find-GapOfCluster
@@ -467,12 +497,16 @@ $vmLines = @(
     foreach ($group in $Groups) {
         $found = @(Find-Vm $group)
         if ($found) { Format-VmRole $group $found; continue }
-        if ((Get-Word $group GroupType) -eq 'VirtualMachine') { Add-Gap 'The VM of a role was not found, so the role takes no memory' (Get-NameInFile vm $group.Name) }
+        if ((Get-Word $group GroupType) -eq 'VirtualMachine') {
+            Add-Gap 'The VM of a role was not found, so the role takes no memory' (Get-NameInFile vm $group.Name)
+        }
         $roleLines += Format-Role $group
     }
     foreach ($vm in $Vms | Where-Object { -not $HasRole["$($_.Id)"] }) {
         $name = Get-NameInFile vm $vm.Name "$($vm.Id)"
-        if ($vm.IsClustered) { Add-Gap 'The role of a clustered VM was not found, so its placement rules are missing' $name }
+        if ($vm.IsClustered) {
+            Add-Gap 'The role of a clustered VM was not found, so its placement rules are missing' $name
+        }
         Format-Vm $vm $name $null @()
     })
 $Volumes = @(if ($Called.ContainsKey('volume')) { $Called.volume.Values | Sort-Object })

@@ -9,12 +9,17 @@ function Get-MissingUpdate([object] $Node) {
 }
 
 function Invoke-CauScan {
+    # .SYNOPSIS
+    # Lists, for each node, the updates in the cluster property AvailableUpdates that the node lacks.
     [CmdletBinding()]
-    param([string] $ClusterName, [string[]] $CauPluginName, [hashtable[]] $CauPluginArguments, [pscredential] $Credential)
+    param([string] $ClusterName, [string[]] $CauPluginName, [hashtable[]] $CauPluginArguments,
+        [pscredential] $Credential)
     Write-Unsimulated $PSCmdlet CauPluginArguments
     Invoke-Step $PSCmdlet {
         foreach ($node in Get-ClusterObject (Get-ClusterConnection $null $ClusterName) ClusterNode) {
-            foreach ($id in Get-MissingUpdate $node) { [pscustomobject] @{ NodeName = $node.Name; UpdateId = $id; UpdateTitle = "Update ($id)" } }
+            foreach ($id in Get-MissingUpdate $node) {
+                [pscustomobject] @{ NodeName = $node.Name; UpdateId = $id; UpdateTitle = "Update ($id)" }
+            }
         }
     }
 }
@@ -24,7 +29,9 @@ function Invoke-UpdateScript([Management.Automation.PSCmdlet] $Cmdlet, [string] 
     $before = $env:COMPUTERNAME
     Set-ComputerName $Node.Name
     try { $null = & $Cmdlet.GetUnresolvedProviderPathFromPSPath($path) }
-    catch { throw (New-Refusal ScriptFailed InvalidResult "The script '$path' failed on ${Node}: $($_.Exception.Message)") }
+    catch {
+        throw (New-Refusal ScriptFailed InvalidResult "The script '$path' failed on ${Node}: $($_.Exception.Message)")
+    }
     finally { Set-ComputerName $before }
 }
 
@@ -35,34 +42,48 @@ function Update-Node([Management.Automation.PSCmdlet] $Cmdlet, [object] $Node, [
     $wasPaused = $Node.State -eq 'Paused'
     Invoke-UpdateScript $Cmdlet PreUpdateScript $Node
     try {
-        Invoke-Verb $Node nodes pause @{ drain = -not $bound['ForcePauseNoDrain']; force = [bool] $bound['ForcePauseAndDrain'] }
-        $installed = @(Get-MissingUpdate $Node).ForEach({ "$_ $((Get-NodeTime $Node).LocalDateTime.ToString('yyyy-MM-dd'))" })
+        Invoke-Verb $Node nodes pause @{
+            drain = -not $bound['ForcePauseNoDrain']
+            force = [bool] $bound['ForcePauseAndDrain']
+        }
+        $installed = @(Get-MissingUpdate $Node).ForEach({
+                "$_ $((Get-NodeTime $Node).LocalDateTime.ToString('yyyy-MM-dd'))"
+            })
         Edit-List (Get-Origin $Node).Connection "node/$Node" HotFixes $installed
         Stop-Node $Node
         Invoke-NodeVerb (Get-Origin $Node).Connection start $Node.Name
     }
-    finally { if (-not $wasPaused -and $Node.State -eq 'Paused') { Invoke-Verb $Node nodes resume @{ failback = $Failback } } }
+    finally {
+        if (-not $wasPaused -and $Node.State -eq 'Paused') { Invoke-Verb $Node nodes resume @{ failback = $Failback } }
+    }
     Invoke-UpdateScript $Cmdlet PostUpdateScript $Node
 }
 
 # Returns the nodes that -NodeOrder names, and then the others, the one with the fewest roles first.
 function Get-UpdateOrder([hashtable] $Connection, [string[]] $First) {
     $named = @(foreach ($name in $First) { Find-ClusterObject $Connection ClusterNode (Get-ShortName $name) })
-    $named + @(Get-ClusterObject $Connection ClusterNode | Where-Object { $_ -notin $named } | Sort-Object -Stable { @(Get-Related $_ ClusterGroup).Count })
+    $named + @(Get-ClusterObject $Connection ClusterNode | Where-Object { $_ -notin $named } |
+            Sort-Object -Stable { @(Get-Related $_ ClusterGroup).Count })
 }
 
 function Invoke-CauRun {
+    # .SYNOPSIS
+    # Drains, updates, restarts and resumes in turn each node that lacks an update. Installing an update only adds its
+    # ID from the cluster property AvailableUpdates to the node's HotFixes.
     [CmdletBinding(SupportsShouldProcess)]
-    param([string] $ClusterName, [string[]] $CauPluginName, [hashtable[]] $CauPluginArguments, [int] $MaxFailedNodes = -1,
-        [ValidateRange(0, 64)] [int] $MaxRetriesPerNode = 3, [string[]] $NodeOrder, [string] $PreUpdateScript, [string] $PostUpdateScript,
-        [ValidateSet('NoFailback', 'Immediate', 'Policy')] [string] $FailbackMode = 'Immediate', [switch] $RequireAllNodesOnline,
-        [switch] $ForcePauseNoDrain, [switch] $ForcePauseAndDrain, [switch] $EnableFirewallRules, [switch] $Force,
-        [timespan] $WarnAfter, [timespan] $StopAfter, [int] $RebootTimeoutMinutes, [pscredential] $Credential)
+    param([string] $ClusterName, [string[]] $CauPluginName, [hashtable[]] $CauPluginArguments,
+        [int] $MaxFailedNodes = -1, [ValidateRange(0, 64)] [int] $MaxRetriesPerNode = 3, [string[]] $NodeOrder,
+        [string] $PreUpdateScript, [string] $PostUpdateScript,
+        [ValidateSet('NoFailback', 'Immediate', 'Policy')] [string] $FailbackMode = 'Immediate',
+        [switch] $RequireAllNodesOnline, [switch] $ForcePauseNoDrain, [switch] $ForcePauseAndDrain,
+        [switch] $EnableFirewallRules, [switch] $Force, [timespan] $WarnAfter, [timespan] $StopAfter,
+        [int] $RebootTimeoutMinutes, [pscredential] $Credential)
     Write-Unsimulated $PSCmdlet CauPluginArguments, WarnAfter, StopAfter, RebootTimeoutMinutes
     $nodes = Invoke-Step $PSCmdlet {
         $connection = Get-ClusterConnection $null $ClusterName
         if ($env:FAILSIM_ENDS_WITH) {
-            throw (New-Refusal CauRunOnClusterNode InvalidOperation "An updating run cannot be coordinated by $env:FAILSIM_ENDS_WITH, which it would restart.")
+            $message = "An updating run cannot be coordinated by $env:FAILSIM_ENDS_WITH, which it would restart."
+            throw (New-Refusal CauRunOnClusterNode InvalidOperation $message)
         }
         $ordered = Get-UpdateOrder $connection $NodeOrder
         if ($RequireAllNodesOnline -and ($absent = $ordered.Where({ $_.State -ne 'Up' }))) {
@@ -80,7 +101,10 @@ function Invoke-CauRun {
             Invoke-Step $PSCmdlet {
                 $updates = @(Get-MissingUpdate $node)
                 for ($retries = $MaxRetriesPerNode; $updates; $retries--) {
-                    try { Update-Node $PSCmdlet $node $FailbackMode.ToLowerInvariant().Replace('nofailback', 'never'); break }
+                    try {
+                        Update-Node $PSCmdlet $node $FailbackMode.ToLowerInvariant().Replace('nofailback', 'never')
+                        break
+                    }
                     catch [ApplicationException] { if (-not $retries) { throw } }
                 }
                 $result.Status, $result.InstallResults = 'Succeeded', $updates

@@ -4,7 +4,9 @@ function Get-ResourceCheckpoint([Management.Automation.PSCmdlet] $Cmdlet, [objec
     $bound = $Cmdlet.MyInvocation.BoundParameters
     $found = @(
         if (-not $bound['CryptoCheckpoint']) {
-            foreach ($key in (Get-Setting $Resource RegistryCheckpoints)) { [pscustomobject] @{ Resource = $Resource; Name = $key } }
+            foreach ($key in (Get-Setting $Resource RegistryCheckpoints)) {
+                [pscustomobject] @{ Resource = $Resource; Name = $key }
+            }
         }
         if (-not $bound['RegistryCheckpoint']) {
             foreach ($entry in (Get-Setting $Resource CryptoCheckpoints)) {
@@ -17,28 +19,47 @@ function Get-ResourceCheckpoint([Management.Automation.PSCmdlet] $Cmdlet, [objec
 
 function Edit-Checkpoint([psobject] $Checkpoint, [switch] $Remove) {
     $property, $entry = $Checkpoint.PSObject.Properties['Key'] ?
-        ('CryptoCheckpoints', "$($Checkpoint.Type)\$($Checkpoint.Name)\$($Checkpoint.Key)") : ('RegistryCheckpoints', $Checkpoint.Name)
-    Edit-List (Get-Origin $Checkpoint.Resource).Connection "resource/$($Checkpoint.Resource)" $property $entry -Remove:$Remove
+        ('CryptoCheckpoints', "$($Checkpoint.Type)\$($Checkpoint.Name)\$($Checkpoint.Key)") :
+        ('RegistryCheckpoints', $Checkpoint.Name)
+    $connection = (Get-Origin $Checkpoint.Resource).Connection
+    Edit-List $connection "resource/$($Checkpoint.Resource)" $property $entry -Remove:$Remove
 }
 
 function Get-ClusterCheckpoint {
+    # .SYNOPSIS
+    # Gets the registry and cryptographic checkpoints that are stored for resources.
     [CmdletBinding()]
     param([string[]] $ResourceName, [string] $CheckpointName, [switch] $RegistryCheckpoint, [switch] $CryptoCheckpoint,
         [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster)
-    process { Invoke-OnCluster $PSCmdlet ClusterResource -By ResourceName -Unnamed All { Get-ResourceCheckpoint $PSCmdlet $args[0] } }
+    process {
+        Invoke-OnCluster $PSCmdlet ClusterResource -By ResourceName -Unnamed All {
+            param([object] $resource)
+            Get-ResourceCheckpoint $PSCmdlet $resource
+        }
+    }
 }
 
 function Add-ClusterCheckpoint {
+    # .SYNOPSIS
+    # Adds a registry or cryptographic checkpoint to a resource. The checkpoint is stored, but nothing is copied between
+    # nodes.
     [CmdletBinding()]
-    param([Parameter(Position = 0)] [string] $ResourceName, [Parameter(Mandatory, ParameterSetName = 'Registry')] [string] $RegistryCheckpoint,
+    param([Parameter(Position = 0)] [string] $ResourceName,
+        [Parameter(Mandatory, ParameterSetName = 'Registry')] [string] $RegistryCheckpoint,
         [Parameter(Mandatory, ParameterSetName = 'Crypto')] [string] $CryptoCheckpointName,
         [Parameter(Mandatory, ParameterSetName = 'Crypto')] [string] $CryptoCheckpointType,
         [Parameter(Mandatory, ParameterSetName = 'Crypto')] [string] $CryptoCheckpointKey,
         [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster)
     process {
         Invoke-OnCluster $PSCmdlet ClusterResource -By ResourceName {
-            $checkpoint = $RegistryCheckpoint ? [pscustomobject] @{ Resource = $args[0]; Name = $RegistryCheckpoint } :
-                [pscustomobject] @{ Resource = $args[0]; Name = $CryptoCheckpointName; Type = $CryptoCheckpointType; Key = $CryptoCheckpointKey }
+            param([object] $resource)
+            $checkpoint = $RegistryCheckpoint ? [pscustomobject] @{ Resource = $resource; Name = $RegistryCheckpoint } :
+                [pscustomobject] @{
+                    Resource = $resource
+                    Name     = $CryptoCheckpointName
+                    Type     = $CryptoCheckpointType
+                    Key      = $CryptoCheckpointKey
+                }
             Edit-Checkpoint $checkpoint
             $checkpoint
         }
@@ -46,14 +67,21 @@ function Add-ClusterCheckpoint {
 }
 
 function Remove-ClusterCheckpoint {
+    # .SYNOPSIS
+    # Removes stored registry or cryptographic checkpoints from a resource.
     [CmdletBinding(SupportsShouldProcess)]
-    param([string] $ResourceName, [string] $CheckpointName, [switch] $RegistryCheckpoint, [switch] $CryptoCheckpoint, [switch] $Force,
-        [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster)
+    param([string] $ResourceName, [string] $CheckpointName, [switch] $RegistryCheckpoint, [switch] $CryptoCheckpoint,
+        [switch] $Force, [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster)
     process {
         $checkpoints = $InputObject -and $InputObject.PSObject.Properties['Resource'] ? $InputObject :
-            (Invoke-OnCluster $PSCmdlet ClusterResource -By ResourceName { Get-ResourceCheckpoint $PSCmdlet $args[0] })
+            (Invoke-OnCluster $PSCmdlet ClusterResource -By ResourceName {
+                param([object] $resource)
+                Get-ResourceCheckpoint $PSCmdlet $resource
+            })
         foreach ($checkpoint in $checkpoints) {
-            Invoke-Step $PSCmdlet { if (Confirm-Change $PSCmdlet $checkpoint.Name -Ask) { Edit-Checkpoint $checkpoint -Remove } } $checkpoint
+            Invoke-Step $PSCmdlet {
+                if (Confirm-Change $PSCmdlet $checkpoint.Name -Ask) { Edit-Checkpoint $checkpoint -Remove }
+            } $checkpoint
         }
     }
 }

@@ -1,20 +1,29 @@
 # The cluster as a whole: its quorum and its networks.
 
 function Get-Cluster {
+    # .SYNOPSIS
+    # Gets a failsim cluster. Assigning to a property of the result changes the cluster immediately.
     [CmdletBinding()]
     param([Parameter(ValueFromPipeline)] [string] $Name, [string] $Domain)
     process {
         if ($Domain -and $Domain -notin '.', $Constants.Domain, $Constants.Domain.Split('.')[0], $env:USERDOMAIN) {
-            return Write-Refusal $PSCmdlet (New-Refusal ClusterNotFound ConnectionError "The only domain is $($Constants.Domain).") $Domain
+            $refusal = New-Refusal ClusterNotFound ConnectionError "The only domain is $($Constants.Domain)."
+            return Write-Refusal $PSCmdlet $refusal $Domain
         }
         if ($Domain) {  # This is a search, which may find nothing.
             return Invoke-Step $PSCmdlet {
                 $connection = Get-Connection ($env:FAILSIM_CHANNEL -or $Name -match '[*?]' ? '' : $Name)
-                if ((Test-Formed $connection) -and (-not $Name -or $connection.Label -like $Name -or (Test-ClusterName $connection $Name))) { Get-ClusterObject $connection Cluster }
+                if (-not (Test-Formed $connection)) { return }
+                if (-not $Name -or $connection.Label -like $Name -or (Test-ClusterName $connection $Name)) {
+                    Get-ClusterObject $connection Cluster
+                }
             } $Name
         }
         $isPattern = $Name -match '[*?]'
-        Invoke-Step $PSCmdlet { @(Get-ClusterObject (Get-ClusterConnection $null ($isPattern ? '' : $Name)) Cluster).Where({ -not $isPattern -or $_ -like $Name }) } $Name
+        Invoke-Step $PSCmdlet {
+            $connection = Get-ClusterConnection $null ($isPattern ? '' : $Name)
+            @(Get-ClusterObject $connection Cluster).Where({ -not $isPattern -or $_ -like $Name })
+        } $Name
     }
 }
 
@@ -49,12 +58,22 @@ function New-QuorumSetting([object] $Cluster) {
 }
 
 function Get-ClusterQuorum {
+    # .SYNOPSIS
+    # Gets the witness resource of the cluster, if it has one. The quorum type is always Majority.
     [CmdletBinding()]
     param([string] $Cluster, [Parameter(ValueFromPipeline)] [psobject] $InputObject)
-    process { Invoke-OnCluster $PSCmdlet Cluster -Unnamed All { New-QuorumSetting $args[0] } }
+    process {
+        Invoke-OnCluster $PSCmdlet Cluster -Unnamed All {
+            param([object] $whole)
+            New-QuorumSetting $whole
+        }
+    }
 }
 
 function Set-ClusterQuorum {
+    # .SYNOPSIS
+    # Gives the cluster a disk, file share or cloud witness, or removes the witness. The witness is simulated, so no
+    # share or cloud account is contacted.
     [CmdletBinding()]
     param([Parameter(Mandatory, ParameterSetName = 'none')] [Alias('NodeMajority')] [switch] $NoWitness,
         [Parameter(Mandatory, ParameterSetName = 'disk')] [Alias('NodeAndDiskMajority')] [string] $DiskWitness,
@@ -67,29 +86,36 @@ function Set-ClusterQuorum {
         [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster)
     process {
         Invoke-OnCluster $PSCmdlet Cluster -Unnamed All {
-            $disk = Get-ClusterObject (Get-ConnectionOf $args[0]) ClusterResource type 'Physical Disk' | Where-Object Name -EQ $DiskWitness
-            Set-Witness $args[0] $PSCmdlet.ParameterSetName $disk
+            param([object] $whole)
+            $disk = Get-ClusterObject (Get-ConnectionOf $whole) ClusterResource type 'Physical Disk' |
+                Where-Object Name -EQ $DiskWitness
+            Set-Witness $whole $PSCmdlet.ParameterSetName $disk
             if (-not $NoWitness -and -not $disk) {
-                $witness = Get-Witness $args[0]
+                $witness = Get-Witness $whole
                 if ($witness -and $FileShareWitness) { Set-Setting $witness SharePath $FileShareWitness }
                 if ($witness -and $CloudWitness) {
                     Set-Setting $witness AccountName $AccountName
                     Set-Setting $witness EndpointInfo $Endpoint
                 }
-                Write-Caution $PSCmdlet "The witness is simulated: '$DiskWitness$FileShareWitness$AccountName' is not used."
+                $unused = "$DiskWitness$FileShareWitness$AccountName"
+                Write-Caution $PSCmdlet "The witness is simulated: '$unused' is not used."
             }
-            New-QuorumSetting $args[0]
+            New-QuorumSetting $whole
         }
     }
 }
 
 function Get-ClusterNetwork {
+    # .SYNOPSIS
+    # Gets the networks that connect the nodes, with their state and role.
     [CmdletBinding()]
     param([string[]] $Name, [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster)
     process { Invoke-OnCluster $PSCmdlet ClusterNetwork -Unnamed All }
 }
 
 function Get-ClusterNetworkInterface {
+    # .SYNOPSIS
+    # Gets the interfaces that connect each node to each cluster network.
     [CmdletBinding()]
     param([string[]] $Name, [string[]] $Node, [string[]] $Network,
         [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster)

@@ -9,11 +9,15 @@ function Find-Volume([hashtable] $Connection, [string] $Name) {
 }
 
 # $Source is the name of the available disk or the volume in /v1/properties.
-function Add-DiskResource([hashtable] $Connection, [string] $Name, [long] $Bytes, [string] $Source, [scriptblock] $GiveUpSource) {
+function Add-DiskResource([hashtable] $Connection, [string] $Name, [long] $Bytes, [string] $Source,
+    [scriptblock] $GiveUpSource) {
     Invoke-Task $Connection POST resources @{ name = $Name; group = $AvailableStorage; type = 'Physical Disk' }
     $disk = Find-ClusterObject $Connection ClusterResource $Name
     Invoke-OrUndo {
-        Set-Configuration $Connection "resource/$Name" @{ DiskSize = [long] ($Bytes / 1MB); DiskLayout = Get-PropertyValue $Connection $Source DiskLayout }
+        Set-Configuration $Connection "resource/$Name" @{
+            DiskSize   = [long] ($Bytes / 1MB)
+            DiskLayout = Get-PropertyValue $Connection $Source DiskLayout
+        }
         & $GiveUpSource
     } { Remove-ClusterObject $disk resources }
     Invoke-Verb $disk resources online
@@ -22,12 +26,15 @@ function Add-DiskResource([hashtable] $Connection, [string] $Name, [long] $Bytes
 
 function Assert-AvailableStorage([object] $Disk) {
     if ($Disk.ResourceType -eq 'Physical Disk' -and $Disk.OwnerGroup -eq $AvailableStorage) { return }
-    throw (New-Refusal ERROR_RESOURCE_NOT_IN_AVAILABLE_STORAGE InvalidOperation "'$Disk' is not a disk in $AvailableStorage.")
+    $message = "'$Disk' is not a disk in $AvailableStorage."
+    throw (New-Refusal ERROR_RESOURCE_NOT_IN_AVAILABLE_STORAGE InvalidOperation $message)
 }
 
 # A disk that leaves the cluster is available again.
 function Remove-Resource([object] $Resource) {
-    if ((Get-Row $Resource).is_chosen_witness) { throw (New-Refusal ERROR_CORE_RESOURCE InvalidOperation "'$Resource' is the witness. Choose another one first.") }
+    if ((Get-Row $Resource).is_chosen_witness) {
+        throw (New-Refusal ERROR_CORE_RESOURCE InvalidOperation "'$Resource' is the witness. Choose another one first.")
+    }
     $isDisk = $Resource.ResourceType -eq 'Physical Disk' -and -not $Resource.IsCoreResource
     $size, $layout = ($isDisk ? (Get-Setting $Resource DiskSize) : 0), (Get-Setting $Resource DiskLayout)
     if ($isDisk -and $Resource.OwnerGroup -eq $AvailableStorage) { Invoke-Verb $Resource resources offline }
@@ -38,20 +45,27 @@ function Remove-Resource([object] $Resource) {
     }
 }
 
-function Test-Initialized([object] $Disk) { 'PartitionStyle=RAW' -notin (Get-Setting $Disk DiskLayout 'available_disk/{0}') }
+function Test-Initialized([object] $Disk) {
+    'PartitionStyle=RAW' -notin (Get-Setting $Disk DiskLayout 'available_disk/{0}')
+}
 
-# Every initialised disk is suitable for the cluster, so -All adds none.
 function Get-ClusterAvailableDisk {
+    # .SYNOPSIS
+    # Gets the initialised disks that Add-ClusterDisk can add. Every such disk is suitable for the cluster, so -All
+    # changes nothing.
     [CmdletBinding()]
     param([psobject] $Disk, [switch] $All, [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster)
     process {
         Invoke-OnCluster $PSCmdlet ClusterDiskInfo -Unnamed All {
-            if ((-not $Disk -or $Disk.Number -eq $args[0].Number) -and (Test-Initialized $args[0])) { $args[0] }
+            param([object] $candidate)
+            if ((-not $Disk -or $Disk.Number -eq $candidate.Number) -and (Test-Initialized $candidate)) { $candidate }
         }
     }
 }
 
 function Add-ClusterDisk {
+    # .SYNOPSIS
+    # Turns available disks into Physical Disk resources in Available Storage, and brings them online.
     [CmdletBinding()]
     param([Parameter(Mandatory, ValueFromPipeline)] [psobject[]] $InputObject, [string] $Cluster)
     process {
@@ -62,16 +76,21 @@ function Add-ClusterDisk {
                         $given -is $_.GetType() ? $_ -eq $given : $_.Id -eq $given.PSObject.Properties['Guid']?.Value
                     })
                 if (-not $disk -or -not (Test-Initialized $disk[0])) {
-                    throw (New-Refusal PSArgument InvalidArgument 'The object is not an initialised disk that is available to the cluster.')
+                    $message = 'The object is not an initialised disk that is available to the cluster.'
+                    throw (New-Refusal PSArgument InvalidArgument $message)
                 }
                 $source = "available_disk/$($disk[0])"
-                Add-DiskResource $connection $disk[0].Name $disk[0].Size $source { Invoke-Task $connection DELETE configuration, $source }
+                Add-DiskResource $connection $disk[0].Name $disk[0].Size $source {
+                    Invoke-Task $connection DELETE configuration, $source
+                }
             } $given
         }
     }
 }
 
 function Add-ClusterSharedVolume {
+    # .SYNOPSIS
+    # Turns a disk in Available Storage into a Cluster Shared Volume (CSV).
     [CmdletBinding()]
     param([string[]] $Name, [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster)
     process {
@@ -81,7 +100,10 @@ function Add-ClusterSharedVolume {
             $connection, $size = (Get-Origin $disk).Connection, (Get-Setting $disk DiskSize)
             Invoke-Task $connection POST volumes @{ name = $disk.Name }
             Invoke-OrUndo {
-                Set-Configuration $connection "volume/$disk" @{ Size = $size; DiskLayout = Get-Setting $disk DiskLayout }
+                Set-Configuration $connection "volume/$disk" @{
+                    Size       = $size
+                    DiskLayout = Get-Setting $disk DiskLayout
+                }
                 Invoke-Verb $disk resources offline
                 Remove-ClusterObject $disk resources
             } { Invoke-Task $connection DELETE volumes, $disk.Name }
@@ -91,6 +113,9 @@ function Add-ClusterSharedVolume {
 }
 
 function Remove-ClusterSharedVolume {
+    # .SYNOPSIS
+    # Turns a Cluster Shared Volume (CSV) back into a disk in Available Storage. The cluster's first CSV cannot be
+    # removed.
     [CmdletBinding(SupportsShouldProcess)]
     param([string[]] $Name, [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster)
     process {
@@ -98,10 +123,13 @@ function Remove-ClusterSharedVolume {
             param([object] $volume)
             $connection, $row = (Get-Origin $volume).Connection, (Get-Row $volume)
             if ($row.name -eq (Get-RowTable $connection ClusterSharedVolume)[0].name) {
-                throw (New-Lack feature 'removing the first volume' "'$volume' is the first volume, which a failsim cluster always has.")
+                $message = "'$volume' is the first volume, which a failsim cluster always has."
+                throw (New-Lack feature 'removing the first volume' $message)
             }
             if (-not (Confirm-Change $PSCmdlet $volume)) { return }
-            Add-DiskResource $connection $volume.Name $row.capacity_bytes "volume/$($row.name)" { Remove-ClusterObject $volume volumes }
+            Add-DiskResource $connection $volume.Name $row.capacity_bytes "volume/$($row.name)" {
+                Remove-ClusterObject $volume volumes
+            }
         }
     }
 }
@@ -112,21 +140,26 @@ function Invoke-OnDisk([Management.Automation.PSCmdlet] $Cmdlet, [scriptblock] $
     Invoke-Step $Cmdlet {
         $connection = Get-ClusterConnection $bound['InputObject'] $bound['Cluster']
         $name = "$($bound['Name'] ?? $bound['InputObject'])"
-        $isResource = (Get-RowTable $connection ClusterResource)[$name] -and (Get-Origin $bound['InputObject'])?['Kind'] -ne 'ClusterSharedVolume'
+        $isResource = (Get-RowTable $connection ClusterResource)[$name] -and
+            (Get-Origin $bound['InputObject'])?['Kind'] -ne 'ClusterSharedVolume'
         $disk = $isResource ? (Find-ClusterObject $connection ClusterResource $name) : (Find-Volume $connection $name)
         & $Each $disk ($isResource ? 'resource/{0}' : 'volume/{0}')
     } $bound['Name']
 }
 
-# A disk has one volume, which is all that -VolumeName can name.
 function Suspend-ClusterResource {
+    # .SYNOPSIS
+    # Puts a disk or a Cluster Shared Volume (CSV) into maintenance mode, or redirects access to a CSV. A disk has only
+    # one volume, so -VolumeName is ignored.
     [CmdletBinding(SupportsShouldProcess)]
-    param([string] $Name, [string] $VolumeName, [Alias('FileSystemRedirectedAccess')] [switch] $RedirectedAccess, [switch] $Force,
-        [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster)
+    param([string] $Name, [string] $VolumeName, [Alias('FileSystemRedirectedAccess')] [switch] $RedirectedAccess,
+        [switch] $Force, [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster)
     process {
         Invoke-OnDisk $PSCmdlet {
             param([object] $disk, [string] $owner)
-            if (-not (Confirm-Change $PSCmdlet $disk -Ask:($owner -like 'volume/*' -and -not $RedirectedAccess))) { return }
+            if (-not (Confirm-Change $PSCmdlet $disk -Ask:($owner -like 'volume/*' -and -not $RedirectedAccess))) {
+                return
+            }
             Set-Setting $disk ($RedirectedAccess ? 'RedirectedAccess' : 'MaintenanceMode') 1 $owner
             $disk
         }
@@ -134,8 +167,11 @@ function Suspend-ClusterResource {
 }
 
 function Resume-ClusterResource {
+    # .SYNOPSIS
+    # Ends the maintenance mode of a disk or a Cluster Shared Volume (CSV), and the redirected access of a CSV.
     [CmdletBinding()]
-    param([string] $Name, [string] $VolumeName, [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster)
+    param([string] $Name, [string] $VolumeName, [Parameter(ValueFromPipeline)] [psobject] $InputObject,
+        [string] $Cluster)
     process {
         Invoke-OnDisk $PSCmdlet {
             param([object] $disk, [string] $owner)

@@ -14,7 +14,8 @@ function Invoke-OnFaultDomain([Management.Automation.PSCmdlet] $Cmdlet, [scriptb
     $bound = $Cmdlet.MyInvocation.BoundParameters
     $names = $bound['InputObject'] ? $bound.InputObject.Name : $bound['Name']
     if (-not $names -and -not $bound['Id'] -and $Cmdlet.MyInvocation.MyCommand.Verb -ne 'Get') {
-        return Write-Refusal $Cmdlet (New-Refusal PSArgument InvalidArgument 'Name the fault domain with -Name or -Id, or pipe it in.')
+        $refusal = New-Refusal PSArgument InvalidArgument 'Name the fault domain with -Name or -Id, or pipe it in.'
+        return Write-Refusal $Cmdlet $refusal
     }
     foreach ($name in $names ?? '*') {
         Invoke-Step $Cmdlet {
@@ -29,25 +30,33 @@ function Invoke-OnFaultDomain([Management.Automation.PSCmdlet] $Cmdlet, [scriptb
 }
 
 function New-SiteRefusal {
-    New-Lack feature 'changing sites' 'Sites and their nodes are fixed when a cluster is created: use failsim up --sites.'
+    $message = 'Sites and their nodes are fixed when a cluster is created: use failsim up --sites.'
+    New-Lack feature 'changing sites' $message
 }
 
 # $Changes may have Description, Location and Parent.
 function Set-FaultDomain([hashtable] $Connection, [psobject] $Domain, [Collections.IDictionary] $Changes) {
-    foreach ($key in @($Changes.Keys)) { if ($key -eq 'Parent' ? $Changes[$key] -eq $Domain.ParentName : $Changes[$key] -ceq $Domain.$key) { $Changes.Remove($key) } }
+    foreach ($key in @($Changes.Keys)) {
+        if ($key -eq 'Parent' ? $Changes[$key] -eq $Domain.ParentName : $Changes[$key] -ceq $Domain.$key) {
+            $Changes.Remove($key)
+        }
+    }
     if (-not $Changes.Count) { return }
     if ($Domain.Type -eq 'Site') { throw (New-SiteRefusal) }
     if ($Domain.Type -ne 'Node') { return Set-Configuration $Connection "fault_domain/$($Domain.Name)" $Changes }
     if ($Changes.Contains('Parent')) {
         $isOwnSite = $Changes.Parent -eq (Get-PropertyValue $Connection "node/$($Domain.Name)" Site)
-        if (-not $isOwnSite -and @(Get-FaultDomain $Connection).Where({ $_.Type -eq 'Site' -and $_.Name -eq $Changes.Parent })) { throw (New-SiteRefusal) }
+        $isOtherSite = -not $isOwnSite -and
+            @(Get-FaultDomain $Connection).Where({ $_.Type -eq 'Site' -and $_.Name -eq $Changes.Parent })
+        if ($isOtherSite) { throw (New-SiteRefusal) }
         $Changes.Insert(0, 'FaultDomain', $isOwnSite ? '' : $Changes.Parent)
         $Changes.Remove('Parent')
     }
     Set-Configuration $Connection "node/$($Domain.Name)" $Changes
 }
 
-function Add-FaultDomain([hashtable] $Connection, [string] $Name, [string] $Type, [Collections.IDictionary] $Properties) {
+function Add-FaultDomain([hashtable] $Connection, [string] $Name, [string] $Type,
+    [Collections.IDictionary] $Properties) {
     if (-not $DomainTypes[$Type]) { throw (New-SiteRefusal) }
     New-Configuration $Connection "fault_domain/$Name" ([ordered] @{ DomainType = $DomainTypes[$Type] } + $Properties)
 }
@@ -55,22 +64,27 @@ function Add-FaultDomain([hashtable] $Connection, [string] $Name, [string] $Type
 $DomainParameters = [ordered] @{ FaultDomain = 'Parent'; Description = 'Description'; Location = 'Location' }
 
 function Get-ClusterFaultDomain {
+    # .SYNOPSIS
+    # Gets the sites, racks, chassis and nodes of the cluster as fault domains.
     [CmdletBinding()]
     param([Parameter(ValueFromPipelineByPropertyName)] [string[]] $Name,
         [Alias('FaultDomainType')] [ValidateSet('Site', 'Rack', 'Chassis', 'Node')] [string[]] $Type,
         [Alias('CimSession', 'Session')] [psobject] $Cluster, [string[]] $Id, [int] $ThrottleLimit, [switch] $AsJob)
     process {
         if ($AsJob) { return Invoke-AsJob $PSCmdlet }
-        Invoke-OnFaultDomain $PSCmdlet { $args[1] }
+        Invoke-OnFaultDomain $PSCmdlet { param([hashtable] $connection, [psobject] $domain) $domain }
     }
 }
 
 function New-ClusterFaultDomain {
+    # .SYNOPSIS
+    # Creates a rack or a chassis. Sites can be created only with the cluster, by failsim up --sites.
     [CmdletBinding()]
     param([Parameter(Mandatory)] [string] $Name,
-        [Parameter(Mandatory)] [Alias('Type')] [ValidateSet('Site', 'Rack', 'Chassis', 'Node')] [string] $FaultDomainType,
-        [Alias('Parent')] [string] $FaultDomain, [string] $Description, [string] $Location, [ValidateSet(0)] [uint32] $Flags,
-        [Alias('CimSession', 'Session')] [psobject] $Cluster, [int] $ThrottleLimit, [switch] $AsJob)
+        [Parameter(Mandatory)] [Alias('Type')] [ValidateSet('Site', 'Rack', 'Chassis', 'Node')]
+        [string] $FaultDomainType, [Alias('Parent')] [string] $FaultDomain, [string] $Description, [string] $Location,
+        [ValidateSet(0)] [uint32] $Flags, [Alias('CimSession', 'Session')] [psobject] $Cluster, [int] $ThrottleLimit,
+        [switch] $AsJob)
     if ($AsJob) { return Invoke-AsJob $PSCmdlet }
     Invoke-Step $PSCmdlet {
         $connection = Get-ClusterConnection $null $Cluster
@@ -80,32 +94,46 @@ function New-ClusterFaultDomain {
 }
 
 function Set-ClusterFaultDomain {
+    # .SYNOPSIS
+    # Changes the parent, description or location of a rack, a chassis or a node, or renames a rack or a chassis. Sites
+    # are fixed, and a node cannot move to another site.
     [CmdletBinding()]
     param([string[]] $Name, [string[]] $Id, [Parameter(ValueFromPipeline)] [psobject[]] $InputObject, [string] $NewName,
-        [Alias('Parent')] [string] $FaultDomain, [string] $Description, [string] $Location, [ValidateSet(0)] [uint32] $Flags,
-        [Alias('CimSession', 'Session')] [psobject] $Cluster, [int] $ThrottleLimit, [switch] $PassThru, [switch] $AsJob)
+        [Alias('Parent')] [string] $FaultDomain, [string] $Description, [string] $Location,
+        [ValidateSet(0)] [uint32] $Flags, [Alias('CimSession', 'Session')] [psobject] $Cluster, [int] $ThrottleLimit,
+        [switch] $PassThru, [switch] $AsJob)
     process {
         if ($AsJob) { return Invoke-AsJob $PSCmdlet }
         Invoke-OnFaultDomain $PSCmdlet {
             param([hashtable] $connection, [psobject] $domain)
             if ($NewName -and -not $DomainTypes[$domain.Type]) { throw (New-SiteRefusal) }
             Set-FaultDomain $connection $domain (Get-GivenProperty $PSCmdlet $DomainParameters)
-            if ($NewName) { Invoke-Task $connection POST configuration, "fault_domain/$($domain.Name)", rename @{ to = $NewName } }
-            if ($PassThru) { @(Get-FaultDomain $connection).Where({ $_.Name -eq ($NewName ? $NewName : $domain.Name) }) }
+            if ($NewName) {
+                Invoke-Task $connection POST configuration, "fault_domain/$($domain.Name)", rename @{ to = $NewName }
+            }
+            if ($PassThru) {
+                @(Get-FaultDomain $connection).Where({ $_.Name -eq ($NewName ? $NewName : $domain.Name) })
+            }
         }
     }
 }
 
 function Remove-ClusterFaultDomain {
+    # .SYNOPSIS
+    # Removes an empty rack or chassis. Sites cannot be removed.
     [CmdletBinding(SupportsShouldProcess)]
-    param([string[]] $Name, [string[]] $Id, [Parameter(ValueFromPipeline)] [psobject[]] $InputObject, [ValidateSet(0)] [uint32] $Flags,
-        [Alias('CimSession', 'Session')] [psobject] $Cluster, [int] $ThrottleLimit, [switch] $PassThru, [switch] $AsJob)
+    param([string[]] $Name, [string[]] $Id, [Parameter(ValueFromPipeline)] [psobject[]] $InputObject,
+        [ValidateSet(0)] [uint32] $Flags, [Alias('CimSession', 'Session')] [psobject] $Cluster, [int] $ThrottleLimit,
+        [switch] $PassThru, [switch] $AsJob)
     process {
         if ($AsJob) { return Invoke-AsJob $PSCmdlet }
         Invoke-OnFaultDomain $PSCmdlet {
             param([hashtable] $connection, [psobject] $domain)
             if (-not $DomainTypes[$domain.Type]) { throw (New-SiteRefusal) }
-            if ($domain.ChildrenNames) { throw (New-Refusal ERROR_DIR_NOT_EMPTY InvalidOperation "The fault domain '$($domain.Name)' is not empty.") }
+            if ($domain.ChildrenNames) {
+                $message = "The fault domain '$($domain.Name)' is not empty."
+                throw (New-Refusal ERROR_DIR_NOT_EMPTY InvalidOperation $message)
+            }
             if (-not (Confirm-Change $PSCmdlet $domain.Name)) { return }
             Invoke-Task $connection DELETE configuration, "fault_domain/$($domain.Name)"
             if ($PassThru) { $domain }
@@ -123,8 +151,11 @@ function Add-DomainElement([Xml.Linq.XElement] $Parent, [string] $ParentName, [p
 }
 
 function Get-ClusterFaultDomainXML {
+    # .SYNOPSIS
+    # Returns the tree of fault domains as XML text, which Set-ClusterFaultDomainXML accepts.
     [CmdletBinding()]
-    param([ValidateSet(0)] [uint32] $Flags, [Alias('CimSession', 'Session')] [psobject] $Cluster, [int] $ThrottleLimit, [switch] $AsJob)
+    param([ValidateSet(0)] [uint32] $Flags, [Alias('CimSession', 'Session')] [psobject] $Cluster, [int] $ThrottleLimit,
+        [switch] $AsJob)
     if ($AsJob) { return Invoke-AsJob $PSCmdlet }
     Invoke-Step $PSCmdlet {
         $topology = [Xml.Linq.XElement]::new([Xml.Linq.XName] 'Topology')
@@ -133,8 +164,10 @@ function Get-ClusterFaultDomainXML {
     }
 }
 
-# Fault domains that the XML does not mention stay as they are.
 function Set-ClusterFaultDomainXML {
+    # .SYNOPSIS
+    # Creates and changes fault domains to match an XML topology, but cannot create or change sites. Fault domains that
+    # the XML does not mention stay as they are.
     [CmdletBinding()]
     param([Parameter(Mandatory, ValueFromPipeline)] [string] $XML, [ValidateSet(0)] [uint32] $Flags,
         [Alias('CimSession', 'Session')] [psobject] $Cluster, [int] $ThrottleLimit, [switch] $AsJob)
@@ -149,9 +182,12 @@ function Set-ClusterFaultDomainXML {
                 $entry = @{ Type = $element.LocalName; Name = ''; Changes = [ordered] @{} }
                 foreach ($attribute in $element.Attributes) {
                     if ($attribute.LocalName -eq 'Name') { $entry.Name = $attribute.Value }
-                    foreach ($key in @('Description', 'Location') -eq $attribute.LocalName) { $entry.Changes[$key] = $attribute.Value }
+                    foreach ($key in @('Description', 'Location') -eq $attribute.LocalName) {
+                        $entry.Changes[$key] = $attribute.Value
+                    }
                 }
-                $entry.Changes.Parent = "$($element.ParentNode.Attributes.Where({ $_.LocalName -eq 'Name' }).ForEach('Value'))"
+                $parentName = $element.ParentNode.Attributes.Where({ $_.LocalName -eq 'Name' }).ForEach('Value')
+                $entry.Changes.Parent = "$parentName"
                 if (-not $known[$entry.Name] -and -not $DomainTypes[$entry.Type]) { throw (New-SiteRefusal) }
                 $entry
             }

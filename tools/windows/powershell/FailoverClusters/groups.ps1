@@ -1,12 +1,16 @@
 # Groups, which Windows also calls clustered roles.
 
 function Get-ClusterGroup {
+    # .SYNOPSIS
+    # Gets groups (clustered roles) with their state and owner node.
     [CmdletBinding()]
     param([string[]] $Name, [guid] $VMId, [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster)
     process { Invoke-OnCluster $PSCmdlet ClusterGroup -Unnamed All }
 }
 
 function Add-ClusterGroup {
+    # .SYNOPSIS
+    # Creates groups that have no resources yet.
     [CmdletBinding()]
     param([Parameter(Mandatory)] [string[]] $Name, [Microsoft.FailoverClusters.PowerShell.GroupType] $GroupType,
         [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster)
@@ -16,15 +20,19 @@ function Add-ClusterGroup {
                 $connection = Get-ClusterConnection $InputObject $Cluster
                 Invoke-Task $connection POST groups @{ name = $one }
                 $group = Find-ClusterObject $connection ClusterGroup $one
-                if ($GroupType) { Invoke-OrUndo { Set-Setting $group RoleType $GroupType } { Remove-ClusterObject $group groups } }
+                if ($GroupType) {
+                    Invoke-OrUndo { Set-Setting $group RoleType $GroupType } { Remove-ClusterObject $group groups }
+                }
                 $group
             } $one
         }
     }
 }
 
-# New-VM has clustered its VM already. For such a VM, this only returns the role.
 function Add-ClusterVirtualMachineRole {
+    # .SYNOPSIS
+    # Makes a VM a clustered role with the VM's name. New-VM has clustered its VM already, so for such a VM the cmdlet
+    # only returns the role.
     [CmdletBinding()]
     param([Alias('VirtualMachine', 'VM')] [string] $VMName, [string] $Name, [guid] $VMId,
         [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster)
@@ -42,6 +50,8 @@ function Add-ClusterVirtualMachineRole {
 }
 
 function Remove-ClusterGroup {
+    # .SYNOPSIS
+    # Removes groups, and with -RemoveResources also their resources. A VM whose role is removed stays on its node.
     [CmdletBinding(SupportsShouldProcess)]
     param([string[]] $Name, [guid] $VMId, [switch] $Force, [switch] $RemoveResources,
         [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster)
@@ -50,7 +60,8 @@ function Remove-ClusterGroup {
             param([object] $group)
             $hasVm = $group.GroupType -eq 'VirtualMachine'
             if ($hasVm -and -not $RemoveResources) {
-                throw (New-Refusal ERROR_DIR_NOT_EMPTY InvalidOperation "The clustered role '$group' has resources: add -RemoveResources.")
+                $message = "The clustered role '$group' has resources: add -RemoveResources."
+                throw (New-Refusal ERROR_DIR_NOT_EMPTY InvalidOperation $message)
             }
             if (-not (Confirm-Change $PSCmdlet $group -Ask)) { return }
             if ($hasVm) { Invoke-Verb $group vms set @{ clustered = 'off' } }  # The VM stays on its node.
@@ -75,6 +86,8 @@ function Invoke-Move([Management.Automation.PSCmdlet] $Cmdlet, [string] $Kind, [
 }
 
 function Move-ClusterGroup {
+    # .SYNOPSIS
+    # Moves a group to another node. Without -Node, the cluster chooses the target node.
     [CmdletBinding()]
     param([string] $Name, [string] $Node, [switch] $IgnoreLocked, [ValidateRange('NonNegative')] [Nullable[int]] $Wait,
         [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster)
@@ -89,6 +102,9 @@ function Move-ClusterGroup {
 }
 
 function Move-ClusterVirtualMachineRole {
+    # .SYNOPSIS
+    # Moves a clustered VM to another node, by live migration unless -MigrationType names another method. With -Cancel,
+    # the cmdlet cancels a running migration.
     [CmdletBinding(DefaultParameterSetName = 'Move')]
     param([Parameter(Position = 0)] [string] $Name, [guid] $VMId,
         [Parameter(ParameterSetName = 'Move', Position = 1)] [string] $Node,
@@ -110,19 +126,23 @@ function Move-ClusterVirtualMachineRole {
     }
 }
 
-# A lock only blocks moves, so -IgnoreLocked changes nothing.
 foreach ($command in 'Start-ClusterGroup', 'Stop-ClusterGroup', 'Start-ClusterResource', 'Stop-ClusterResource') {
     Add-Command $command {
+        # .SYNOPSIS
+        # Brings a group or a resource online (Start), or takes it offline (Stop). A lock only blocks moves, so
+        # -IgnoreLocked changes nothing.
         [CmdletBinding()]
         param([string] $Name, [ValidateRange('NonNegative')] [Nullable[int]] $Wait,
-            [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster, [switch] $IgnoreLocked, [switch] $ChooseBestNode)
+            [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster, [switch] $IgnoreLocked,
+            [switch] $ChooseBestNode)
         process {
             Write-Unsimulated $PSCmdlet ChooseBestNode
             $verb, $kind = $MyInvocation.MyCommand.Name.Split('-')
             $collection = $kind -eq 'ClusterGroup' ? 'groups' : 'resources'
             Invoke-OnCluster $PSCmdlet $kind {
-                Invoke-Verb $args[0] $collection ($verb -eq 'Start' ? 'online' : 'offline') -Seconds $Wait
-                $args[0]
+                param([object] $object)
+                Invoke-Verb $object $collection ($verb -eq 'Start' ? 'online' : 'offline') -Seconds $Wait
+                $object
             }
         }
     }

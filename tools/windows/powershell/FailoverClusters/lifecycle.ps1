@@ -4,23 +4,28 @@
 function Find-FreeComputer([string[]] $Names) {
     if (-not $env:FAILSIM_CHANNEL -and -not $env:FAILSIM_ADDRESS) {
         $found = @(Invoke-Program ps).ForEach({ Open-LocalConnection $_ }).Where({
-                $Names[0] -in (ConvertFrom-Answer (Read-FleetingFile "$($_.Directory)/endpoints.json")).nodes.name -and -not (Test-Formed $_)
+                $Names[0] -in (ConvertFrom-Answer (Read-FleetingFile "$($_.Directory)/endpoints.json")).nodes.name -and
+                    -not (Test-Formed $_)
             }, 'First')
         return $found ? $found[0] : $null
     }
     $connection = Get-Connection
     if (-not (Test-Formed $connection)) { return $connection }
     if ($members = (Get-RowTable $connection ClusterNode).get_Keys().Where({ $_ -in $Names })) {
-        throw (New-Refusal ERROR_CLUSTER_NODE_ALREADY_MEMBER ResourceExists "The computer '$($members[0])' is joined to a cluster.")
+        $message = "The computer '$($members[0])' is joined to a cluster."
+        throw (New-Refusal ERROR_CLUSTER_NODE_ALREADY_MEMBER ResourceExists $message)
     }
-    throw (New-Refusal NotSimulated NotImplemented 'A second cluster can be created only on the machine that runs the first, and not through its gateway.')
+    $message = 'A second cluster can be created only on the machine that runs the first, and not through its gateway.'
+    throw (New-Refusal NotSimulated NotImplemented $message)
 }
 
 # A computer exists only as a node, so those that do not join the cluster are evicted.
 function Join-Computer([hashtable] $Connection, [string] $Name, [string[]] $Names) {
     Assert-ClusterName $Connection $Name
     if ($vms = @((Get-RowTable $Connection VirtualMachine).get_Values()).Where({ $_.owner_node -notin $Names })) {
-        throw (New-Refusal NotSimulated NotImplemented "The computer '$($vms[0].owner_node)' has the VM '$($vms[0].name)', so it has to join the cluster, too.")
+        $vm = $vms[0]
+        $message = "The computer '$($vm.owner_node)' has the VM '$($vm.name)', so it has to join the cluster, too."
+        throw (New-Refusal NotSimulated NotImplemented $message)
     }
     $computers = @((Get-RowTable $Connection ClusterNode).get_Keys())
     foreach ($one in $Names.Where({ $_ -notin $computers })) { Invoke-NodeVerb $Connection add $one }
@@ -29,18 +34,23 @@ function Join-Computer([hashtable] $Connection, [string] $Name, [string[]] $Name
     Set-PropertyValue $Connection cluster Formed 1
 }
 
-# The nodes bring no disks and need no directory, so -NoStorage and -Force change nothing.
 function New-Cluster {
+    # .SYNOPSIS
+    # Forms a cluster from unclustered computers, evicting those that -Node does not name, or else starts a new local
+    # cluster. The nodes bring no disks and need no Active Directory, so -NoStorage and -Force change nothing.
     [CmdletBinding()]
-    param([Parameter(Mandatory)] [string] $Name, [string[]] $Node = $env:COMPUTERNAME, [string[]] $StaticAddress, [string[]] $IgnoreNetwork,
-        [Alias('aap')] [string] $AdministrativeAccessPoint, [string] $ManagementPointNetworkType, [switch] $S2D, [switch] $NoStorage, [switch] $Force)
+    param([Parameter(Mandatory)] [string] $Name, [string[]] $Node = $env:COMPUTERNAME, [string[]] $StaticAddress,
+        [string[]] $IgnoreNetwork, [Alias('aap')] [string] $AdministrativeAccessPoint,
+        [string] $ManagementPointNetworkType, [switch] $S2D, [switch] $NoStorage, [switch] $Force)
     Write-Unsimulated $PSCmdlet IgnoreNetwork, AdministrativeAccessPoint, ManagementPointNetworkType, S2D
     Invoke-Step $PSCmdlet {
         $static = @(ConvertTo-AddressSetting $StaticAddress)
         $names = @($Node.ForEach({ $_ -in '.', 'localhost' ? $env:COMPUTERNAME : $_.Split('.')[0] }))
         if ($connection = Find-FreeComputer $names) { Join-Computer $connection $Name $names }
         else {
-            if (@(Invoke-Program ps).Where({ $_.name -eq $Name })) { throw (New-Refusal ERROR_ALREADY_EXISTS ResourceExists "The cluster '$Name' exists.") }
+            if (@(Invoke-Program ps).Where({ $_.name -eq $Name })) {
+                throw (New-Refusal ERROR_ALREADY_EXISTS ResourceExists "The cluster '$Name' exists.")
+            }
             $null = Invoke-Program 'up', '--detach', "--name=$Name", "--nodes=$($names -join ',')"
             $connection = Get-Connection $Name
         }
@@ -49,15 +59,19 @@ function New-Cluster {
     } $Name
 }
 
-# As on Windows, the computers keep running. There is no directory in which -CleanupAD could remove anything.
 function Remove-Cluster {
+    # .SYNOPSIS
+    # Removes a cluster that has no clustered roles, and leaves its computers running. There is no Active Directory, so
+    # -CleanupAD changes nothing.
     [CmdletBinding(SupportsShouldProcess)]
-    param([string] $Cluster, [switch] $CleanupAD, [switch] $Force, [Parameter(ValueFromPipeline)] [psobject] $InputObject)
+    param([string] $Cluster, [switch] $CleanupAD, [switch] $Force,
+        [Parameter(ValueFromPipeline)] [psobject] $InputObject)
     process {
         Invoke-OnCluster $PSCmdlet Cluster -Unnamed All {
             param([object] $whole)
             if ($roles = @(Get-Related $whole ClusterGroup).Where({ -not $_.IsCoreGroup })) {
-                throw (New-Refusal ERROR_DIR_NOT_EMPTY InvalidOperation "The cluster still has the clustered role '$($roles[0])'.")
+                $message = "The cluster still has the clustered role '$($roles[0])'."
+                throw (New-Refusal ERROR_DIR_NOT_EMPTY InvalidOperation $message)
             }
             if (-not (Confirm-Change $PSCmdlet $whole -Ask)) { return }
             $connection = (Get-Origin $whole).Connection
@@ -73,18 +87,23 @@ function Switch-Cluster([hashtable] $Connection, [string] $Verb) {
     else { Invoke-Launcher $Connection cluster, $Verb }
 }
 
-# Both cmdlets return when they are done, whatever -Wait says.
 function Stop-Cluster {
+    # .SYNOPSIS
+    # Stops all nodes of the cluster. The cmdlet ignores -Wait and returns when it is done.
     [CmdletBinding(SupportsShouldProcess)]
-    param([Alias('Name')] [string] $Cluster, [switch] $Force, [int] $Wait, [Parameter(ValueFromPipeline)] [psobject] $InputObject)
+    param([Alias('Name')] [string] $Cluster, [switch] $Force, [int] $Wait,
+        [Parameter(ValueFromPipeline)] [psobject] $InputObject)
     process {
         Invoke-OnCluster $PSCmdlet Cluster -Unnamed All {
-            if (Confirm-Change $PSCmdlet $args[0] -Ask) { Switch-Cluster (Get-Origin $args[0]).Connection stop }
+            param([object] $whole)
+            if (Confirm-Change $PSCmdlet $whole -Ask) { Switch-Cluster (Get-Origin $whole).Connection stop }
         }
     }
 }
 
 function Start-Cluster {
+    # .SYNOPSIS
+    # Starts the nodes of a stopped cluster. The cmdlet ignores -Wait and returns when it is done.
     [CmdletBinding()]
     param([Alias('Cluster')] [string] $Name, [Alias('ips')] [switch] $IgnorePersistentState, [int] $Wait)
     Write-Unsimulated $PSCmdlet IgnorePersistentState
@@ -94,15 +113,18 @@ function Start-Cluster {
     } $Name
 }
 
-# The leader raises the level by itself, so what is left is to check that it has.
 function Update-ClusterFunctionalLevel {
+    # .SYNOPSIS
+    # Checks that no node is Down, and returns the cluster. The cmdlet changes nothing, because the leader raises the
+    # functional level by itself.
     [CmdletBinding(SupportsShouldProcess)]
     param([switch] $Force, [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster)
     process {
         Invoke-OnCluster $PSCmdlet Cluster -Unnamed All {
             param([object] $whole)
             if ($down = @(Get-Related $whole ClusterNode).Where({ $_.State -eq 'Down' })) {
-                throw (New-Refusal ERROR_CLUSTER_NODE_DOWN InvalidOperation "The functional level cannot rise while $($down[0]) is Down.")
+                $message = "The functional level cannot rise while $($down[0]) is Down."
+                throw (New-Refusal ERROR_CLUSTER_NODE_DOWN InvalidOperation $message)
             }
             if (Confirm-Change $PSCmdlet $whole -Ask) { $whole }
         }

@@ -13,8 +13,10 @@ function Format-LogLine([hashtable] $Row, [int] $NodeId, [bool] $IsLocalTime) {
         @($NodeId, $Row.number, $time, $level, $component, $Row.text))
 }
 
-# Only Storage Spaces Direct writes a health log, so -Health adds nothing.
 function Get-ClusterLog {
+    # .SYNOPSIS
+    # Writes the cluster's events in the format of Cluster.log to one file for each node, by default in the current
+    # folder. There is no health log, so -Health adds nothing.
     [CmdletBinding()]
     param([string[]] $Node, [string] $Destination = '.', [Alias('Span')] [uint32] $TimeSpan,
         [Alias('lt')] [switch] $UseLocalTime, [Alias('scs')] [switch] $SkipClusterState, [switch] $Health,
@@ -27,7 +29,8 @@ function Get-ClusterLog {
             if (-not [IO.Directory]::Exists($folder)) {
                 throw (New-Refusal PSArgument ObjectNotFound "There is no folder '$Destination'.")
             }
-            $connection, $id, $now = (Get-Origin $member).Connection, $member.Id, (Get-NodeTime $member -ForEvents).LocalDateTime
+            $connection, $id = (Get-Origin $member).Connection, $member.Id
+            $now = (Get-NodeTime $member -ForEvents).LocalDateTime
             $read.Events ??= @(Get-ClusterEvent $connection).Where({
                     -not $TimeSpan -or ($now - $_.time).TotalMinutes -le $TimeSpan })
             $lines = @(
@@ -46,12 +49,21 @@ function Get-ClusterLog {
 }
 
 function Set-ClusterLog {
+    # .SYNOPSIS
+    # Sets the maximum size and the level of detail of the node logs. The settings do not affect what Get-ClusterLog
+    # writes.
     [CmdletBinding()]
     param([int] $Size, [int] $Level, [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster)
     process {
         Invoke-OnCluster $PSCmdlet Cluster -Unnamed All {
-            Set-Configuration (Get-Origin $args[0]).Connection cluster (Get-GivenProperty $PSCmdlet @{ Size = 'ClusterLogSize'; Level = 'ClusterLogLevel' })
-            [pscustomobject] @{ Name = $args[0].Name; ClusterLogLevel = $args[0].ClusterLogLevel; ClusterLogSize = $args[0].ClusterLogSize }
+            param([object] $whole)
+            $changes = Get-GivenProperty $PSCmdlet @{ Size = 'ClusterLogSize'; Level = 'ClusterLogLevel' }
+            Set-Configuration (Get-Origin $whole).Connection cluster $changes
+            [pscustomobject] @{
+                Name            = $whole.Name
+                ClusterLogLevel = $whole.ClusterLogLevel
+                ClusterLogSize  = $whole.ClusterLogSize
+            }
         }
     }
 }

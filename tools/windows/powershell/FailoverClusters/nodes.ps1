@@ -1,13 +1,16 @@
-# Nodes: pausing, draining, stopping, starting, adding and evicting. The last four return when they are done, whatever
-# -Wait says.
+# Nodes: pausing, draining, stopping, starting, adding and evicting.
 
 function Get-ClusterNode {
+    # .SYNOPSIS
+    # Gets the nodes of the cluster with their state.
     [CmdletBinding()]
     param([string[]] $Name, [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster)
     process { Invoke-OnCluster $PSCmdlet ClusterNode -Unnamed All }
 }
 
 function Suspend-ClusterNode {
+    # .SYNOPSIS
+    # Pauses nodes, and with -Drain moves their roles to other nodes. Add -Wait to return only when the drain has ended.
     [CmdletBinding(SupportsShouldProcess)]
     param([string[]] $Name, [string] $TargetNode, [switch] $Drain, [switch] $ForceDrain, [switch] $Wait,
         [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster)
@@ -15,7 +18,8 @@ function Suspend-ClusterNode {
         Invoke-OnCluster $PSCmdlet ClusterNode -Unnamed Local {
             param([object] $node)
             if (-not (Confirm-Change $PSCmdlet $node)) { return }
-            $body = @{ drain = $Drain -or $ForceDrain; force = [bool] $ForceDrain } + (Get-Destination $node $TargetNode)
+            $body = @{ drain = $Drain -or $ForceDrain; force = [bool] $ForceDrain } +
+                (Get-Destination $node $TargetNode)
             Invoke-Verb $node nodes pause $body ($Wait ? $null : 0)
             $node
         }
@@ -23,6 +27,8 @@ function Suspend-ClusterNode {
 }
 
 function Resume-ClusterNode {
+    # .SYNOPSIS
+    # Resumes paused nodes. The drained roles move back only if -Failback asks for it.
     [CmdletBinding()]
     param([string[]] $Name, [ValidateSet('NoFailback', 'Immediate', 'Policy')] [string] $Failback = 'NoFailback',
         [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster)
@@ -36,6 +42,8 @@ function Resume-ClusterNode {
 }
 
 function Stop-ClusterNode {
+    # .SYNOPSIS
+    # Stops the processes of nodes. The cmdlet ignores -Wait and returns when the nodes are Down.
     [CmdletBinding(SupportsShouldProcess)]
     param([string[]] $Name, [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster, [int] $Wait)
     process {
@@ -48,10 +56,14 @@ function Stop-ClusterNode {
 
 # It looks nothing up before it starts the node: there may be no quorum until then.
 function Start-ClusterNode {
+    # .SYNOPSIS
+    # Starts the processes of nodes, and can force quorum or clear a quarantine. The cmdlet ignores -Wait and returns
+    # when it is done.
     [CmdletBinding()]
     param([ValidateNotNullOrEmpty()] [string[]] $Name, [Alias('fq', 'FixQuorum')] [switch] $ForceQuorum,
-        [Alias('cq')] [switch] $ClearQuarantine, [Alias('pq')] [switch] $PreventQuorum, [Alias('ips')] [switch] $IgnorePersistentState,
-        [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster, [int] $Wait)
+        [Alias('cq')] [switch] $ClearQuarantine, [Alias('pq')] [switch] $PreventQuorum,
+        [Alias('ips')] [switch] $IgnorePersistentState, [Parameter(ValueFromPipeline)] [psobject] $InputObject,
+        [string] $Cluster, [int] $Wait)
     process {
         Write-Unsimulated $PSCmdlet IgnorePersistentState
         $options = @(
@@ -69,8 +81,9 @@ function Start-ClusterNode {
     }
 }
 
-# A node brings no disks, so each is added as with -NoStorage.
 function Add-ClusterNode {
+    # .SYNOPSIS
+    # Creates nodes and joins them to the cluster. A node brings no disks, so -NoStorage changes nothing.
     [CmdletBinding()]
     param([Parameter(Mandatory)] [string[]] $Name, [switch] $NoStorage,
         [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster)
@@ -86,14 +99,17 @@ function Add-ClusterNode {
     }
 }
 
-# A node has no disks in Storage Spaces Direct, so the two switches for those change nothing.
 function Remove-ClusterNode {
+    # .SYNOPSIS
+    # Evicts nodes from the cluster, and returns when it is done. The cmdlet ignores -Wait, -CleanupDisks and
+    # -IgnoreStorageConnectivityLoss.
     [CmdletBinding(SupportsShouldProcess)]
-    param([string[]] $Name, [switch] $Force, [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster, [int] $Wait,
-        [switch] $CleanupDisks, [switch] $IgnoreStorageConnectivityLoss)
+    param([string[]] $Name, [switch] $Force, [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster,
+        [int] $Wait, [switch] $CleanupDisks, [switch] $IgnoreStorageConnectivityLoss)
     process {
         Invoke-OnCluster $PSCmdlet ClusterNode {
-            if (Confirm-Change $PSCmdlet $args[0] -Ask) { Invoke-NodeVerb (Get-Origin $args[0]).Connection evict $args[0] }
+            param([object] $node)
+            if (Confirm-Change $PSCmdlet $node -Ask) { Invoke-NodeVerb (Get-Origin $node).Connection evict $node }
         }
     }
 }

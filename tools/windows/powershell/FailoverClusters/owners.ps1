@@ -7,14 +7,20 @@ function Invoke-OnOwned([Management.Automation.PSCmdlet] $Cmdlet, [scriptblock] 
         @($bound['InputObject'])[0] -is [Microsoft.FailoverClusters.PowerShell.ClusterResource]
     $noun, $property = $isResource ? ('Resource', 'PossibleOwners') : ('Group', 'PreferredOwners')
     Invoke-OnCluster $Cmdlet "Cluster$noun" -By $noun {
-        $isOfVm = $isResource -and (Get-Origin $args[0]).Row.type -like 'Virtual Machine*'
-        & $Each $args[0] ($isOfVm ? (Get-Related $args[0] ClusterGroup) : $args[0]) $property
+        param([object] $object)
+        $isOfVm = $isResource -and (Get-Origin $object).Row.type -like 'Virtual Machine*'
+        & $Each $object ($isOfVm ? (Get-Related $object ClusterGroup) : $object) $property
     }
 }
 
-function New-OwnerList([object] $Object, [object[]] $Nodes) { [pscustomobject] @{ PSTypeName = 'Failsim.ClusterOwnerNodeList'; ClusterObject = $Object; OwnerNodes = $Nodes } }
+function New-OwnerList([object] $Object, [object[]] $Nodes) {
+    [pscustomobject] @{ PSTypeName = 'Failsim.ClusterOwnerNodeList'; ClusterObject = $Object; OwnerNodes = $Nodes }
+}
 
 function Get-ClusterOwnerNode {
+    # .SYNOPSIS
+    # Gets the preferred owners of a group, or the possible owners of a resource. For a resource type or a Cluster
+    # Shared Volume, the cmdlet lists all nodes.
     [CmdletBinding(DefaultParameterSetName = 'Group')]
     param([Parameter(ParameterSetName = 'Group')] [string] $Group,
         [Parameter(ParameterSetName = 'Resource')] [Alias('Res')] [string] $Resource,
@@ -23,10 +29,12 @@ function Get-ClusterOwnerNode {
     process {
         if ($ResourceType -or $InputObject -is [Microsoft.FailoverClusters.PowerShell.ClusterResourceType]) {
             return Invoke-OnCluster $PSCmdlet ClusterResourceType -By ResourceType {  # Every node has every type.
-                New-OwnerList $args[0] @(Get-ClusterObject (Get-Origin $args[0]).Connection ClusterNode)
+                param([object] $type)
+                New-OwnerList $type @(Get-ClusterObject (Get-Origin $type).Connection ClusterNode)
             }
         }
-        if ($InputObject -is [Microsoft.FailoverClusters.PowerShell.ClusterSharedVolume]) {  # Every node can coordinate a volume.
+        if ($InputObject -is [Microsoft.FailoverClusters.PowerShell.ClusterSharedVolume]) {
+            # Every node can coordinate a volume.
             return Invoke-Step $PSCmdlet { New-OwnerList $InputObject @(Get-Related $InputObject.Cluster ClusterNode) }
         }
         Invoke-OnOwned $PSCmdlet {
@@ -40,6 +48,9 @@ function Get-ClusterOwnerNode {
 }
 
 function Set-ClusterOwnerNode {
+    # .SYNOPSIS
+    # Sets the preferred owners of a group, or the possible owners of a resource. The resources of a VM share one list
+    # of possible owners.
     [CmdletBinding(DefaultParameterSetName = 'Group')]
     param([Parameter(Mandatory, Position = 0)] [AllowEmptyCollection()] [AllowEmptyString()] [string[]] $Owners,
         [Parameter(ParameterSetName = 'Group')] [string] $Group,
@@ -48,7 +59,9 @@ function Set-ClusterOwnerNode {
     process {
         Invoke-OnOwned $PSCmdlet {
             param([object] $object, [object] $role, [string] $property)
-            $nodes = foreach ($name in $Owners -ne '') { Find-ClusterObject (Get-Origin $role).Connection ClusterNode $name }
+            $nodes = foreach ($name in $Owners -ne '') {
+                Find-ClusterObject (Get-Origin $role).Connection ClusterNode $name
+            }
             Set-Setting $role $property @($nodes)
         }
     }

@@ -12,7 +12,11 @@ function Get-ParameterOwner([object] $Object) {
     if ($origin.Kind -eq 'ClusterSharedVolume') {
         $query = @{ namespace = 'root/mscluster'; query = 'SELECT Name, Id FROM MSCluster_Disk' }
         foreach ($disk in (Invoke-Api $origin.Connection POST wmi, query $query).instances.properties) {
-            if ($disk.Name -eq $Object.Name) { @{ Name = 'DiskIdGuid'; Value = $disk.Id }, @{ Name = 'DiskIdType'; Value = [uint32] 1 }, @{ Name = 'DiskSignature'; Value = '0x0' } }
+            if ($disk.Name -eq $Object.Name) {
+                @{ Name = 'DiskIdGuid'; Value = $disk.Id }
+                @{ Name = 'DiskIdType'; Value = [uint32] 1 }
+                @{ Name = 'DiskSignature'; Value = '0x0' }
+            }
         }
     }
     if ($origin.Kind -ne 'ClusterResource') { return }
@@ -31,7 +35,9 @@ function Get-ParameterOwner([object] $Object) {
 
 function Find-Parameter([object] $Object, [string] $Name) {
     $all = @(Get-ParameterOwner $Object)
-    if (-not $all.Where({ $_.Name -eq $Name }) -and $Name -notmatch '[*?]') { Add-Asked property "$((Get-Origin $Object).Row['type']) parameter $Name".Trim() -Missing }
+    if (-not $all.Where({ $_.Name -eq $Name }) -and $Name -notmatch '[*?]') {
+        Add-Asked property "$((Get-Origin $Object).Row['type']) parameter $Name".Trim() -Missing
+    }
     Select-Named $all $Name (
         New-Refusal ClusterObjectNotFound ObjectNotFound "'$Object' has no parameter '$Name'.")
 }
@@ -39,7 +45,9 @@ function Find-Parameter([object] $Object, [string] $Name) {
 # The cluster lists networks by name, and Windows by ID. Any other item stays as it is.
 function Convert-NetworkList([hashtable] $Connection, [string[]] $Items, [string] $From, [string] $To) {
     $networks = @((Get-RowTable $Connection ClusterNetwork).get_Values())
-    foreach ($item in $Items -split ';' -ne '') { @($networks.Where({ $_[$From] -eq $item }).ForEach({ $_[$To] })) + $item | Select-Object -First 1 }
+    foreach ($item in $Items -split ';' -ne '') {
+        @($networks.Where({ $_[$From] -eq $item }).ForEach({ $_[$To] })) + $item | Select-Object -First 1
+    }
 }
 
 function New-Parameter([object] $Object, [hashtable] $Connection, [hashtable] $Found) {
@@ -52,11 +60,14 @@ function New-Parameter([object] $Object, [hashtable] $Connection, [hashtable] $F
         Name          = $Found.Name
         Value         = $value
         Type          = $value.GetType().Name
-        IsReadOnly    = -not $Found['Owner'] -or (Get-PropertyTable $Connection $Found.Owner)[$Found.Property].access -eq 'read-only'
+        IsReadOnly    = -not $Found['Owner'] -or
+            (Get-PropertyTable $Connection $Found.Owner)[$Found.Property].access -eq 'read-only'
     }
 }
 
 function Get-ClusterParameter {
+    # .SYNOPSIS
+    # Gets the private properties of a piped resource, resource type or Cluster Shared Volume.
     [CmdletBinding()]
     param([string[]] $Name = '*', [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster)
     process {
@@ -71,10 +82,13 @@ function Get-ClusterParameter {
     }
 }
 
-# An object has only its declared parameters. -Create sets one of them, and -Delete gives one its default again.
 function Set-ClusterParameter {
+    # .SYNOPSIS
+    # Sets private properties of a piped cluster object. An object has only its declared parameters: -Create sets one of
+    # them, and -Delete restores its default.
     [CmdletBinding(DefaultParameterSetName = 'One')]
-    param([Parameter(Mandatory, ParameterSetName = 'One', Position = 0)] [Parameter(Mandatory, ParameterSetName = 'Delete', Position = 0)] [string] $Name,
+    param([Parameter(Mandatory, ParameterSetName = 'One', Position = 0)]
+        [Parameter(Mandatory, ParameterSetName = 'Delete', Position = 0)] [string] $Name,
         [Parameter(Mandatory, ParameterSetName = 'One', Position = 1)] [psobject] $Value,
         [Parameter(Mandatory, ParameterSetName = 'Delete')] [switch] $Delete, [switch] $Create,
         [Parameter(Mandatory, ParameterSetName = 'Several', Position = 0)] [hashtable] $Multiple,
@@ -86,12 +100,19 @@ function Set-ClusterParameter {
                 # Every name is checked before anything is written.
                 $changes = foreach ($entry in ($Multiple ?? @{ $Name = $Value }).GetEnumerator()) {
                     if ($Create -and $entry.Key -notin @(Get-ParameterOwner $object).ForEach({ $_.Name })) {
-                        throw (New-Lack parameter 'Set-ClusterParameter -Create' "The parameter '$($entry.Key)' cannot be added to '$object'.")
+                        $message = "The parameter '$($entry.Key)' cannot be added to '$object'."
+                        throw (New-Lack parameter 'Set-ClusterParameter -Create' $message)
                     }
                     foreach ($found in Find-Parameter $object $entry.Key) {
-                        if (-not $found['Owner']) { throw (New-Refusal PSArgument InvalidArgument "The parameter '$($found.Name)' is read-only.") }
-                        $found.Value = $Delete ? (Get-PropertyTable $connection $found.Owner)[$found.Property].default : $entry.Value
-                        if ($found['ListsNetworks']) { $found.Value = @(Convert-NetworkList $connection $found.Value id name) }
+                        if (-not $found['Owner']) {
+                            $message = "The parameter '$($found.Name)' is read-only."
+                            throw (New-Refusal PSArgument InvalidArgument $message)
+                        }
+                        $found.Value = $Delete ? (Get-PropertyTable $connection $found.Owner)[$found.Property].default :
+                            $entry.Value
+                        if ($found['ListsNetworks']) {
+                            $found.Value = @(Convert-NetworkList $connection $found.Value id name)
+                        }
                         $found
                     }
                 }
@@ -102,7 +123,11 @@ function Set-ClusterParameter {
                         Set-PropertyValue $connection $change.Owner $change.Property $change.Value
                         $written.Add($change)
                     }
-                } { foreach ($change in $written) { Set-PropertyValue $connection $change.Owner $change.Property $change.Before } }
+                } {
+                    foreach ($change in $written) {
+                        Set-PropertyValue $connection $change.Owner $change.Property $change.Before
+                    }
+                }
             } $object
         }
     }

@@ -1,26 +1,33 @@
 # Resources, their types and dependencies. They are started and stopped as groups are (groups.ps1).
 
 function Get-ClusterResource {
+    # .SYNOPSIS
+    # Gets resources with their state, type and group.
     [CmdletBinding()]
     param([string[]] $Name, [guid] $VMId, [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster)
     process { Invoke-OnCluster $PSCmdlet ClusterResource -Unnamed All }
 }
 
 function Get-ClusterResourceType {
+    # .SYNOPSIS
+    # Gets the built-in resource types, and those that Add-ClusterResourceType has registered.
     [CmdletBinding()]
     param([string[]] $Name, [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster)
     process { Invoke-OnCluster $PSCmdlet ClusterResourceType -Unnamed All }
 }
 
 function Add-ClusterResource {
+    # .SYNOPSIS
+    # Creates a simulated resource of the given type in a group.
     [CmdletBinding()]
     param([Parameter(Mandatory)] [string] $Name, [string] $Group,
         [Parameter(Mandatory)] [Alias('Type', 'ResType')] [string] $ResourceType,
         [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster, [switch] $SeparateMonitor)
     process {
         Invoke-OnCluster $PSCmdlet ClusterGroup -By Group {
-            $connection = Get-ConnectionOf $args[0]
-            $body = @{ name = $Name; group = (Get-Origin $args[0]).Row.name }
+            param([object] $role)
+            $connection = Get-ConnectionOf $role
+            $body = @{ name = $Name; group = (Get-Origin $role).Row.name }
             if ($ResourceType -ne 'Generic Application') { $body.type = $ResourceType }  # older nodes know no types
             Invoke-Task $connection POST resources $body
             if ($SeparateMonitor) { Set-PropertyValue $connection "resource/$Name" SeparateMonitor 1 }
@@ -30,69 +37,108 @@ function Add-ClusterResource {
 }
 
 function Remove-ClusterResource {
+    # .SYNOPSIS
+    # Removes resources from their groups. A removed disk becomes an available disk again.
     [CmdletBinding(SupportsShouldProcess)]
     param([string[]] $Name, [switch] $Force, [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster)
     process {
         Invoke-OnCluster $PSCmdlet ClusterResource {
-            if (Confirm-Change $PSCmdlet $args[0] -Ask) { Remove-Resource $args[0] }
+            param([object] $resource)
+            if (Confirm-Change $PSCmdlet $resource -Ask) { Remove-Resource $resource }
         }
     }
 }
 
 function Test-ClusterResourceFailure {
+    # .SYNOPSIS
+    # Makes a resource fail, so that the cluster applies its restart and failover policies.
     [CmdletBinding()]
     param([string] $Name, [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster)
-    process { Invoke-OnCluster $PSCmdlet ClusterResource { Invoke-Verb $args[0] resources fail; $args[0] } }
+    process {
+        Invoke-OnCluster $PSCmdlet ClusterResource {
+            param([object] $resource)
+            Invoke-Verb $resource resources fail
+            $resource
+        }
+    }
 }
 
 function Get-ClusterResourceDependency {
+    # .SYNOPSIS
+    # Gets the dependency expression of resources. With -Guid, the expression has IDs in place of names.
     [CmdletBinding()]
-    param([string[]] $Resource, [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster, [switch] $Guid)
+    param([string[]] $Resource, [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster,
+        [switch] $Guid)
     process {
         Invoke-OnCluster $PSCmdlet ClusterResource -By Resource {
-            $row, $rows = (Get-Row $args[0]), (Get-RowTable (Get-Origin $args[0]).Connection ClusterResource)
+            param([object] $dependent)
+            $row = Get-Row $dependent
+            $rows = Get-RowTable (Get-Origin $dependent).Connection ClusterResource
             $expression = $row.dependency_expression
-            if ($Guid) { foreach ($name in $row.depends_on) { $expression = $expression.Replace("[$name]", "[$($rows[$name].id)]") } }
-            [pscustomobject] @{ PSTypeName = 'Failsim.ClusterResourceDependency'; Resource = $args[0]; DependencyExpression = $expression }
+            if ($Guid) {
+                foreach ($name in $row.depends_on) {
+                    $expression = $expression.Replace("[$name]", "[$($rows[$name].id)]")
+                }
+            }
+            [pscustomobject] @{
+                PSTypeName           = 'Failsim.ClusterResourceDependency'
+                Resource             = $dependent
+                DependencyExpression = $expression
+            }
         }
     }
 }
 
 function Set-ClusterResourceDependency {
+    # .SYNOPSIS
+    # Replaces the dependencies of a resource with an expression such as '[a] or [b]'. An empty expression removes them
+    # all.
     [CmdletBinding()]
     param([string] $Resource, [Parameter(Mandatory)] [AllowEmptyString()] [string] $Dependency,
         [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster)
     process {
         Invoke-OnCluster $PSCmdlet ClusterResource -By Resource {
-            Invoke-Verb $args[0] resources depend @{ expression = $Dependency }
-            $args[0]
+            param([object] $dependent)
+            Invoke-Verb $dependent resources depend @{ expression = $Dependency }
+            $dependent
         }
     }
 }
 
 foreach ($command in 'Add-ClusterResourceDependency', 'Remove-ClusterResourceDependency') {
     Add-Command $command {
+        # .SYNOPSIS
+        # Adds or removes the dependency of a resource on the resource that -Provider names.
         [CmdletBinding(SupportsShouldProcess)]
         param([string] $Resource, [Parameter(Mandatory)] [string] $Provider,
             [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster)
         process {
             $body = @{ on = $Provider; remove = $MyInvocation.MyCommand.Verb -eq 'Remove' }
             Invoke-OnCluster $PSCmdlet ClusterResource -By Resource {
-                if (Confirm-Change $PSCmdlet $args[0]) { Invoke-Verb $args[0] resources depend $body; $args[0] }
+                param([object] $dependent)
+                if (Confirm-Change $PSCmdlet $dependent) { Invoke-Verb $dependent resources depend $body; $dependent }
             }
         }
     }
 }
 
 function Get-ClusterResourceDependencyReport {
+    # .SYNOPSIS
+    # Writes an HTML table of a group's resources and their dependencies to the temporary folder, and returns the file.
     [CmdletBinding()]
-    param([string] $Resource, [string] $Group, [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster)
+    param([string] $Resource, [string] $Group, [Parameter(ValueFromPipeline)] [psobject] $InputObject,
+        [string] $Cluster)
     process {
         $noun = $Resource ? 'Resource' : 'Group'
         Invoke-OnCluster $PSCmdlet "Cluster$noun" -By $noun {
-            $role = Get-Related $args[0] ClusterGroup
+            param([object] $object)
+            $role = Get-Related $object ClusterGroup
             $rows = foreach ($one in Get-Related $role ClusterResource) {
-                [pscustomobject] @{ Resource = $one.Name; Type = "$($one.ResourceType)"; Dependencies = (Get-Row $one).dependency_expression }
+                [pscustomobject] @{
+                    Resource     = $one.Name
+                    Type         = "$($one.ResourceType)"
+                    Dependencies = (Get-Row $one).dependency_expression
+                }
             }
             Write-Report $PSCmdlet "$(Get-ReportFolder)/$($role.Id).htm" "Dependencies in $role" @($rows)
         }
@@ -100,12 +146,23 @@ function Get-ClusterResourceDependencyReport {
 }
 
 function Move-ClusterResource {
+    # .SYNOPSIS
+    # Moves a resource to another group. An online resource is offline during the move.
     [CmdletBinding()]
-    param([string] $Name, [Parameter(Mandatory)] [string] $Group, [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster)
-    process { Invoke-OnCluster $PSCmdlet ClusterResource { Move-Resource $args[0] $Group; $args[0] } }
+    param([string] $Name, [Parameter(Mandatory)] [string] $Group,
+        [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster)
+    process {
+        Invoke-OnCluster $PSCmdlet ClusterResource {
+            param([object] $resource)
+            Move-Resource $resource $Group
+            $resource
+        }
+    }
 }
 
 function Add-ClusterResourceType {
+    # .SYNOPSIS
+    # Registers a resource type. The name of the DLL is stored, but no DLL is loaded.
     [CmdletBinding()]
     param([Parameter(Mandatory)] [string] $Name, [Parameter(Mandatory)] [string] $Dll, [string] $DisplayName,
         [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster)
@@ -119,26 +176,36 @@ function Add-ClusterResourceType {
 }
 
 function Remove-ClusterResourceType {
+    # .SYNOPSIS
+    # Removes resource types that Add-ClusterResourceType has registered. Built-in types cannot be removed.
     [CmdletBinding(SupportsShouldProcess)]
     param([string[]] $Name, [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster)
     process {
         Invoke-OnCluster $PSCmdlet ClusterResourceType {
             param([object] $type)
-            if (-not (Get-Row $type).is_created) { throw (New-Lack feature 'removing a built-in type' "The type '$type' is built in.") }
-            if (Confirm-Change $PSCmdlet $type) { Invoke-Task (Get-Origin $type).Connection DELETE configuration, "resource_type/$type" }
+            if (-not (Get-Row $type).is_created) {
+                throw (New-Lack feature 'removing a built-in type' "The type '$type' is built in.")
+            }
+            if (Confirm-Change $PSCmdlet $type) {
+                Invoke-Task (Get-Origin $type).Connection DELETE configuration, "resource_type/$type"
+            }
         }
     }
 }
 
-# No lease ever expires, so -Renew leaves the address as it is. A released address is offline.
 function Update-ClusterIPResource {
+    # .SYNOPSIS
+    # Releases the DHCP address of an IP Address resource with -Release, which takes the resource offline. No lease ever
+    # expires, so -Renew leaves the address as it is.
     [CmdletBinding()]
-    param([string] $Name, [switch] $Renew, [switch] $Release, [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster)
+    param([string] $Name, [switch] $Renew, [switch] $Release, [Parameter(ValueFromPipeline)] [psobject] $InputObject,
+        [string] $Cluster)
     process {
         Invoke-OnCluster $PSCmdlet ClusterResource {
             param([object] $address)
             if ($address.ResourceType -ne 'IP Address' -or -not (Get-Setting $address EnableDhcp)) {
-                throw (New-Refusal ERROR_INVALID_STATE InvalidOperation "'$address' is not an IP address that comes from DHCP.")
+                $message = "'$address' is not an IP address that comes from DHCP."
+                throw (New-Refusal ERROR_INVALID_STATE InvalidOperation $message)
             }
             if ($Release) { Invoke-Verb $address resources offline; Set-Setting $address Address '0.0.0.0' }
             $address
@@ -146,15 +213,19 @@ function Update-ClusterIPResource {
     }
 }
 
-# The cluster reads the hardware of a VM directly, so it is always up to date. This only checks the resource.
 function Update-ClusterVirtualMachineConfiguration {
+    # .SYNOPSIS
+    # Returns the configuration resource of a VM, and changes nothing. The cluster reads the hardware of a VM directly,
+    # so the resource is always up to date.
     [CmdletBinding()]
     param([string] $Name, [guid] $VMId, [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster)
     process {
         Invoke-OnCluster $PSCmdlet ClusterResource {
-            if ($args[0].ResourceType -eq 'Virtual Machine Configuration') { return $args[0] }
-            if ($Name -or $InputObject -is $args[0].GetType()) {
-                throw (New-Refusal PSArgument InvalidArgument "'$($args[0])' is not the configuration of a virtual machine.")
+            param([object] $resource)
+            if ($resource.ResourceType -eq 'Virtual Machine Configuration') { return $resource }
+            if ($Name -or $InputObject -is $resource.GetType()) {
+                $message = "'$resource' is not the configuration of a virtual machine."
+                throw (New-Refusal PSArgument InvalidArgument $message)
             }
         }
     }

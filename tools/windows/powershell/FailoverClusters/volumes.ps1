@@ -1,21 +1,30 @@
 # Cluster Shared Volumes (CSV).
 
-$StateInfos = @{ Active = 'Direct'; ActiveRedirected = 'FileSystemRedirected'; ActiveVolumeRedirected = 'BlockRedirected' }
+$StateInfos = @{
+    Active                 = 'Direct'
+    ActiveRedirected       = 'FileSystemRedirected'
+    ActiveVolumeRedirected = 'BlockRedirected'
+}
 
 function Get-ClusterSharedVolume {
+    # .SYNOPSIS
+    # Gets the Cluster Shared Volumes (CSV) with their state and coordinator node.
     [CmdletBinding()]
     param([string[]] $Name, [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster)
     process { Invoke-OnCluster $PSCmdlet ClusterSharedVolume -Unnamed All }
 }
 
 function Get-ClusterSharedVolumeState {
+    # .SYNOPSIS
+    # Reports for each node whether its access to a Cluster Shared Volume is direct or redirected, and why.
     [CmdletBinding()]
     param([string[]] $Name, [string[]] $Node, [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster)
     process {
         Invoke-OnCluster $PSCmdlet ClusterSharedVolume -Unnamed All {
             param([object] $volume)
             $connection = (Get-Origin $volume).Connection
-            $members = $Node ? $Node.ForEach({ Find-ClusterObject $connection ClusterNode $_ }) : (Get-ClusterObject $connection ClusterNode)
+            $members = $Node ? $Node.ForEach({ Find-ClusterObject $connection ClusterNode $_ }) :
+                (Get-ClusterObject $connection ClusterNode)
             $row = Get-Row $volume
             foreach ($member in $members) {
                 $state = $row.nodes.Where({ $_.name -eq $member.Name })[0].state.name
@@ -25,16 +34,19 @@ function Get-ClusterSharedVolumeState {
                     VolumeName                   = $volume.SharedVolumeInfo[0].Partition.Name
                     Node                         = $member.Name
                     StateInfo                    = $StateInfos[$state] ?? $state
-                    FileSystemRedirectedIOReason = $state -eq 'ActiveRedirected' ? 'UserRequest' : 'NotFileSystemRedirected'
-                    BlockRedirectedIOReason      = $state -eq 'ActiveVolumeRedirected' ? 'NoDiskConnectivity' : 'NotBlockRedirected'
+                    FileSystemRedirectedIOReason = $state -eq 'ActiveRedirected' ?
+                        'UserRequest' : 'NotFileSystemRedirected'
+                    BlockRedirectedIOReason      = $state -eq 'ActiveVolumeRedirected' ?
+                        'NoDiskConnectivity' : 'NotBlockRedirected'
                 }
             }
         }
     }
 }
 
-# It is done at once, which is all that -Wait can ask.
 function Move-ClusterSharedVolume {
+    # .SYNOPSIS
+    # Makes another node the coordinator of a Cluster Shared Volume. The move is immediate, so -Wait is ignored.
     [CmdletBinding()]
     param([string] $Name, [string] $Node, [ValidateRange('NonNegative')] [int] $Wait,
         [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster)

@@ -1,5 +1,6 @@
-# In a sweep, PowerShell finds this manifest before its own one of the same name. It loads the same assembly, but leaves out
-# the cmdlets that the module Failsim replaces. Restart-Computer and Stop-Computer would otherwise act on this machine.
+# In a sweep, PowerShell finds this manifest before its own one of the same name. It loads the same assembly, but leaves
+# out the cmdlets that the module Failsim replaces. Restart-Computer and Stop-Computer would otherwise act on this
+# machine.
 @{
     ModuleVersion     = '7.0.0.0'
     NestedModules     = 'Microsoft.PowerShell.Commands.Management.dll'
