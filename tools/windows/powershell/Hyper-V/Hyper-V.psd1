@@ -4,7 +4,8 @@
     ModuleVersion     = '2.0.0.0'
     PowerShellVersion = '7.5'
     CmdletsToExport   = @()
-    AliasesToExport   = @('Export-VMCheckpoint', 'Get-VMCheckpoint', 'Remove-VMCheckpoint', 'Rename-VMCheckpoint', 'Restore-VMCheckpoint')
+    AliasesToExport   = @(
+        'Export-VMCheckpoint', 'Get-VMCheckpoint', 'Remove-VMCheckpoint', 'Rename-VMCheckpoint', 'Restore-VMCheckpoint')
     FunctionsToExport = @(
         'Add-VMDvdDrive', 'Add-VMGroupMember', 'Add-VMHardDiskDrive', 'Add-VMMigrationNetwork', 'Add-VMNetworkAdapter',
         'Add-VMScsiController', 'Add-VMSwitchTeamMember', 'Checkpoint-VM', 'Compare-VM', 'Connect-VMNetworkAdapter',

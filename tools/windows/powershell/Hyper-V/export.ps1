@@ -1,5 +1,5 @@
-# Exports and imports VMs. An export is a folder with copies of the disks and a configuration file. The file is JSON that
-# only failsim reads. It is written only behind the gateway, because elsewhere a script has no Windows paths.
+# Exports and imports VMs. An export is a folder with copies of the disks and a configuration file. The file is JSON
+# that only failsim reads. It is written only behind the gateway, because elsewhere a script has no Windows paths.
 
 $ExportHeader = 'failsim virtual machine '
 $ExportedProperties = 'Hardware', 'Checkpoints', 'ConfigurationVersion', 'MaximumMemory', 'VirtualSwitch'
@@ -7,7 +7,8 @@ $ExportedProperties = 'Hardware', 'Checkpoints', 'ConfigurationVersion', 'Maximu
 # Parses the property Hardware, and adds the drive that it leaves out if the VM has only its own disk.
 function Read-StoredHardware([string] $Text, [string] $VmName) {
     $hardware = ConvertFrom-Answer ($Text ? $Text : '{}')
-    $hardware['Drives'] ??= @(@{ ControllerType = 'SCSI'; ControllerNumber = 0; ControllerLocation = 0; Path = "$VmName.vhdx" })
+    $hardware['Drives'] ??= @(
+        @{ ControllerType = 'SCSI'; ControllerNumber = 0; ControllerLocation = 0; Path = "$VmName.vhdx" })
     $hardware
 }
 
@@ -29,49 +30,75 @@ function Write-Export([Management.Automation.PSCmdlet] $Cmdlet, [object] $Source
     $export = @{ Name = $machine.Name; Id = $Source.Id; Memory = $Source.MemoryStartup }
     foreach ($property in $ExportedProperties) { $export[$property] = Get-Setting $machine $property 'vm/{0}' }
     if ($Source -is [Microsoft.HyperV.PowerShell.VMSnapshot]) {
-        $export.Hardware, $export.Checkpoints = (ConvertFrom-Answer $export.Checkpoints).All.Where({ $_.Id -eq $Source.Id })[0].Hardware, ''
+        $export.Hardware = (ConvertFrom-Answer $export.Checkpoints).All.Where({ $_.Id -eq $Source.Id })[0].Hardware
+        $export.Checkpoints = ''
     }
     $stored, $index = @(Get-StoredDisk (Read-StoredHardware $export.Hardware $machine.Name)), 0
     foreach ($drive in Get-Part $Source HardDiskDrive) {
-        Copy-VirtualDisk (Get-Related $machine ClusterNode) (Get-BasePath $drive) (Join-FileName "$folder\Virtual Hard Disks" $stored[$index++].Path)
+        $copyPath = Join-FileName "$folder\Virtual Hard Disks" $stored[$index++].Path
+        Copy-VirtualDisk (Get-Related $machine ClusterNode) (Get-BasePath $drive) $copyPath
     }
     if (New-ConfigurationFolder $folder) {
         $null = [IO.Directory]::CreateDirectory("$folder\Snapshots")
         $file = "$folder\Virtual Machines\$("$($Source.Id)".ToUpperInvariant())"
         [IO.File]::WriteAllText("$file.vmcx", $ExportHeader + (ConvertTo-Json $export))
-        foreach ($extension in 'vmgs', 'VMRS') { [IO.File]::WriteAllText("$file.$extension", 'An export holds no state of the guest.') }
+        foreach ($extension in 'vmgs', 'VMRS') {
+            [IO.File]::WriteAllText("$file.$extension", 'An export holds no state of the guest.')
+        }
     }
     if ($Cmdlet.MyInvocation.BoundParameters['Passthru']) { $Source }
 }
 
 function Export-VM {
+    # .SYNOPSIS
+    # Copies the disks and the configuration of a VM to a folder, without guest state. The configuration is written only
+    # behind the gateway, and only failsim can read it.
     [CmdletBinding(SupportsShouldProcess)]
-    param([Parameter(Mandatory, ValueFromPipeline)] [Alias('Name', 'VM')] [psobject[]] $VMName, [Parameter(Mandatory)] [string] $Path,
-        [Alias('CimSession')] [psobject[]] $ComputerName, [pscredential[]] $Credential, [switch] $Passthru, [switch] $AsJob,
-        [ValidateSet('CaptureCrashConsistentState', 'CaptureSavedState', 'CaptureDataConsistentState')] [string] $CaptureLiveState)
+    param([Parameter(Mandatory, ValueFromPipeline)] [Alias('Name', 'VM')] [psobject[]] $VMName,
+        [Parameter(Mandatory)] [string] $Path, [Alias('CimSession')] [psobject[]] $ComputerName,
+        [pscredential[]] $Credential, [switch] $Passthru, [switch] $AsJob,
+        [ValidateSet('CaptureCrashConsistentState', 'CaptureSavedState', 'CaptureDataConsistentState')]
+        [string] $CaptureLiveState)
     process {
         if ($AsJob) { return Invoke-AsJob $PSCmdlet }
         if ($CaptureLiveState -eq 'CaptureSavedState') { Write-Unsimulated $PSCmdlet CaptureLiveState }
-        Invoke-OnVm $PSCmdlet { Write-Export $PSCmdlet $args[0] $Path }
+        Invoke-OnVm $PSCmdlet {
+            param([object] $machine)
+            Write-Export $PSCmdlet $machine $Path
+        }
     }
 }
 
 function Export-VMSnapshot {
+    # .SYNOPSIS
+    # Exports a checkpoint as a VM that has no checkpoints. The configuration is written only behind the gateway, and
+    # only failsim can read it.
     [CmdletBinding(SupportsShouldProcess)]
-    param([psobject] $Name, [Parameter(Mandatory)] [string] $Path, [Parameter(ValueFromPipeline)] [Alias('VM', 'VMSnapshot', 'VMCheckpoint')] [psobject[]] $VMName,
-        [Alias('CimSession')] [psobject[]] $ComputerName, [pscredential[]] $Credential, [switch] $Passthru, [switch] $AsJob)
+    param([psobject] $Name, [Parameter(Mandatory)] [string] $Path,
+        [Parameter(ValueFromPipeline)] [Alias('VM', 'VMSnapshot', 'VMCheckpoint')] [psobject[]] $VMName,
+        [Alias('CimSession')] [psobject[]] $ComputerName, [pscredential[]] $Credential, [switch] $Passthru,
+        [switch] $AsJob)
     process {
         if ($AsJob) { return Invoke-AsJob $PSCmdlet }
-        Invoke-OnCheckpoint $PSCmdlet { Assert-Checkpoint $args[0]; Write-Export $PSCmdlet $args[0] $Path }
+        Invoke-OnCheckpoint $PSCmdlet {
+            param([object] $snapshot)
+            Assert-Checkpoint $snapshot
+            Write-Export $PSCmdlet $snapshot $Path
+        }
     }
 }
 
 function Read-Export([string] $Path) {
-    if (-not $env:FAILSIM_DRIVE) { throw (New-Refusal NotSimulated NotImplemented 'A VM can be imported only behind the gateway.') }
-    if (-not [IO.File]::Exists($Path)) { throw (New-Refusal ObjectNotFound ObjectNotFound "The file '$Path' does not exist.") }
+    if (-not $env:FAILSIM_DRIVE) {
+        throw (New-Refusal NotSimulated NotImplemented 'A VM can be imported only behind the gateway.')
+    }
+    if (-not [IO.File]::Exists($Path)) {
+        throw (New-Refusal ObjectNotFound ObjectNotFound "The file '$Path' does not exist.")
+    }
     $text = [IO.FileInfo]::new($Path).get_Length() -le 1MB ? [IO.File]::ReadAllText($Path) : ''
     if ($text.StartsWith($ExportHeader, 'Ordinal')) { return ConvertFrom-Answer $text.Substring($ExportHeader.Length) }
-    throw (New-Refusal InvalidParameter InvalidData "'$Path' is not a configuration that failsim's Export-VM has written.")
+    $message = "'$Path' is not a configuration that failsim's Export-VM has written."
+    throw (New-Refusal InvalidParameter InvalidData $message)
 }
 
 # Returns the properties of the imported VM.
@@ -81,24 +108,35 @@ function Get-ImportedProperty([hashtable] $Export, [string] $Folder, [string] $D
     $properties.Hardware = Move-StoredHardware $Export.Hardware $Export.Name $Folder $DiskFolder
     if (-not $Export.Checkpoints) { return $properties }
     $checkpoints = ConvertFrom-Answer $Export.Checkpoints
-    foreach ($one in $checkpoints.All) { $one.Hardware = Move-StoredHardware $one.Hardware $Export.Name $Folder $DiskFolder }
+    foreach ($one in $checkpoints.All) {
+        $one.Hardware = Move-StoredHardware $one.Hardware $Export.Name $Folder $DiskFolder
+    }
     $properties.Checkpoints = ConvertTo-Json $checkpoints -Compress -Depth 4
     $properties
 }
 
 function Import-VM {
+    # .SYNOPSIS
+    # Creates a VM from an export that failsim has written. It works only behind the gateway.
     [CmdletBinding(SupportsShouldProcess, DefaultParameterSetName = 'Register')]
-    param([Parameter(Mandatory, Position = 0, ValueFromPipeline)] [Alias('CompatibilityReport')] [psobject] $Path, [Parameter(ParameterSetName = 'Register')] [switch] $Register,
-        [Parameter(Mandatory, ParameterSetName = 'Copy')] [switch] $Copy, [Parameter(ParameterSetName = 'Copy')] [switch] $GenerateNewId,
-        [Parameter(ParameterSetName = 'Copy', Position = 1)] [string] $VhdDestinationPath, [Parameter(ParameterSetName = 'Copy')] [string] $VhdSourcePath,
-        [Parameter(ParameterSetName = 'Copy')] [string] $VirtualMachinePath, [Parameter(ParameterSetName = 'Copy')] [string] $SmartPagingFilePath,
-        [Parameter(ParameterSetName = 'Copy')] [Alias('CheckpointFileLocation', 'SnapshotFilePath')] [string] $SnapshotFileLocation,
+    param([Parameter(Mandatory, Position = 0, ValueFromPipeline)] [Alias('CompatibilityReport')] [psobject] $Path,
+        [Parameter(ParameterSetName = 'Register')] [switch] $Register,
+        [Parameter(Mandatory, ParameterSetName = 'Copy')] [switch] $Copy,
+        [Parameter(ParameterSetName = 'Copy')] [switch] $GenerateNewId,
+        [Parameter(ParameterSetName = 'Copy', Position = 1)] [string] $VhdDestinationPath,
+        [Parameter(ParameterSetName = 'Copy')] [string] $VhdSourcePath,
+        [Parameter(ParameterSetName = 'Copy')] [string] $VirtualMachinePath,
+        [Parameter(ParameterSetName = 'Copy')] [string] $SmartPagingFilePath,
+        [Parameter(ParameterSetName = 'Copy')] [Alias('CheckpointFileLocation', 'SnapshotFilePath')]
+        [string] $SnapshotFileLocation,
         [Alias('CimSession')] [psobject[]] $ComputerName, [pscredential[]] $Credential, [switch] $AsJob)
     process {
         if ($AsJob) { return Invoke-AsJob $PSCmdlet }
         $planned = $null
         if ($PlannedImports.TryGetValue($Path, [ref] $planned)) {
-            if (Confirm-Change $PSCmdlet $Path.VM.Name) { Import-VM @planned -Confirm:$false -ErrorAction $PSCmdlet.GetVariableValue('ErrorActionPreference') }
+            if (Confirm-Change $PSCmdlet $Path.VM.Name) {
+                Import-VM @planned -Confirm:$false -ErrorAction $PSCmdlet.GetVariableValue('ErrorActionPreference')
+            }
             return
         }
         Invoke-OnComputer $PSCmdlet {
@@ -112,13 +150,19 @@ function Import-VM {
             }
             if ($Copy) {
                 $defaults = Get-Related $node VMHost
-                $folder = ConvertTo-WindowsPath ($VirtualMachinePath ? $VirtualMachinePath : $defaults.VirtualMachinePath)
+                $folder = $VirtualMachinePath ? $VirtualMachinePath : $defaults.VirtualMachinePath
+                $folder = ConvertTo-WindowsPath $folder
                 $diskFolder = $VhdDestinationPath ? $VhdDestinationPath : $defaults.VirtualHardDiskPath
             }
-            $id, $name, $copies = ($GenerateNewId ? "$(New-Guid)" : $export.Id), $export.Name, [Collections.Generic.List[string]]::new()
+            $id = $GenerateNewId ? "$(New-Guid)" : $export.Id
+            $name = $export.Name
+            $copies = [Collections.Generic.List[string]]::new()
             # The object model hides this suffix from Hyper-V's clients.
             if ((Get-RowTable $connection VirtualMachine)[$name]) { $name += " ($($id.Remove(8).ToUpperInvariant()))" }
-            $body = @{ name = $name; memory_bytes = $export.Memory; owner = $node.Name; modelled = $true; no_disk = $true; switch = $export.VirtualSwitch }
+            $body = @{
+                name = $name; memory_bytes = $export.Memory; owner = $node.Name
+                modelled = $true; no_disk = $true; switch = $export.VirtualSwitch
+            }
             Invoke-AsHyperV { Invoke-Task $connection POST vms ($body + @{ id = $id }) }
             $machine = Find-ClusterObject $connection VirtualMachine $name
             Invoke-OrUndo {
@@ -128,7 +172,8 @@ function Import-VM {
                 }
                 Set-Configuration $connection "vm/$name" (Get-ImportedProperty $export $folder $diskFolder)
                 Set-PassiveSetting $machine VirtualMachine @{
-                    SmartPagingFilePath = $SmartPagingFilePath; SnapshotFileLocation = $SnapshotFileLocation; ReplicationState = 'Disabled'
+                    SmartPagingFilePath = $SmartPagingFilePath
+                    SnapshotFileLocation = $SnapshotFileLocation; ReplicationState = 'Disabled'
                 }
             } {
                 Remove-ClusterObject $machine vms

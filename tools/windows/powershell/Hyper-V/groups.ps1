@@ -3,7 +3,8 @@
 # Runs $Change with the node and each group that the cmdlet's -VMGroup holds or names.
 function Invoke-OnVmGroup([Management.Automation.PSCmdlet] $Cmdlet, [scriptblock] $Change, [switch] $Ask) {
     $groups = foreach ($given in $Cmdlet.MyInvocation.BoundParameters.VMGroup) {
-        $given -isnot [string] -and $given -isnot [guid] ? $given : (Invoke-OnComputer $Cmdlet { Find-VmGroup $args[0] $given })
+        $given -isnot [string] -and $given -isnot [guid] ? $given :
+            (Invoke-OnComputer $Cmdlet { param([object] $node) Find-VmGroup $node $given })
     }
     foreach ($group in $groups) {
         Invoke-Step $Cmdlet {
@@ -16,33 +17,59 @@ function Invoke-OnVmGroup([Management.Automation.PSCmdlet] $Cmdlet, [scriptblock
 
 function Find-VmGroup([object] $Node, [string] $NameOrId) {
     $all = @(Get-VmGroupObject $Node)
-    ($all | Where-Object { "$($_.Id)" -eq $NameOrId }) ?? (Select-Named $all $NameOrId (New-Refusal ObjectNotFound ObjectNotFound "$Node has no VM group '$NameOrId'."))
+    ($all | Where-Object { "$($_.Id)" -eq $NameOrId }) ??
+        (Select-Named $all $NameOrId (New-Refusal ObjectNotFound ObjectNotFound "$Node has no VM group '$NameOrId'."))
 }
 
 # Returns the group, and all groups below it.
-function Expand-VmGroup([psobject] $Group) { $Group; foreach ($member in $Group.VMGroupMembers) { Expand-VmGroup $member } }
+function Expand-VmGroup([psobject] $Group) {
+    $Group
+    foreach ($member in $Group.VMGroupMembers) { Expand-VmGroup $member }
+}
 
 function Get-VMGroup {
+    # .SYNOPSIS
+    # Gets the VM groups of a node. A group shows only the members that are on that node.
     [CmdletBinding()]
-    param([Alias('Id')] [string[]] $Name = '*', [Alias('CimSession')] [psobject[]] $ComputerName, [pscredential[]] $Credential)
-    foreach ($one in $Name) { Invoke-OnComputer $PSCmdlet { Find-VmGroup $args[0] $one } }
+    param([Alias('Id')] [string[]] $Name = '*', [Alias('CimSession')] [psobject[]] $ComputerName,
+        [pscredential[]] $Credential)
+    foreach ($one in $Name) {
+        Invoke-OnComputer $PSCmdlet {
+            param([object] $node)
+            Find-VmGroup $node $one
+        }
+    }
 }
 
 function New-VMGroup {
+    # .SYNOPSIS
+    # Creates a group of VMs or of other VM groups. The group belongs to one node, and does not affect placement.
     [CmdletBinding(SupportsShouldProcess)]
-    param([Parameter(Mandatory)] [string] $Name, [Parameter(Mandatory)] [ValidateSet('VMCollectionType', 'ManagementCollectionType')] [string] $GroupType,
+    param([Parameter(Mandatory)] [string] $Name,
+        [Parameter(Mandatory)] [ValidateSet('VMCollectionType', 'ManagementCollectionType')] [string] $GroupType,
         [guid] $Id = [guid]::NewGuid(), [Alias('CimSession')] [psobject[]] $ComputerName, [pscredential[]] $Credential)
-    New-HostObject $PSCmdlet $Id { @{ Label = $Name; GroupType = $GroupType } } | ForEach-Object { Find-VmGroup (Find-Computer $_.PSComputerName) $Id }
+    New-HostObject $PSCmdlet $Id { @{ Label = $Name; GroupType = $GroupType } } |
+        ForEach-Object { Find-VmGroup (Find-Computer $_.PSComputerName) $Id }
 }
 
 function Rename-VMGroup {
+    # .SYNOPSIS
+    # Gives a VM group a new name.
     [CmdletBinding(SupportsShouldProcess)]
-    param([Parameter(Mandatory, ValueFromPipeline)] [Alias('Name', 'Id')] [psobject[]] $VMGroup, [Parameter(Mandatory)] [string] $NewName, [switch] $Passthru,
+    param([Parameter(Mandatory, ValueFromPipeline)] [Alias('Name', 'Id')] [psobject[]] $VMGroup,
+        [Parameter(Mandatory)] [string] $NewName, [switch] $Passthru,
         [Alias('CimSession')] [psobject[]] $ComputerName, [pscredential[]] $Credential)
-    process { Invoke-OnVmGroup $PSCmdlet { Set-HostObject $args[0] VMGroup $args[1].Id @{ Label = $NewName } } }
+    process {
+        Invoke-OnVmGroup $PSCmdlet {
+            param([object] $node, [object] $group)
+            Set-HostObject $node VMGroup $group.Id @{ Label = $NewName }
+        }
+    }
 }
 
 function Remove-VMGroup {
+    # .SYNOPSIS
+    # Deletes a VM group, but not its members.
     [CmdletBinding(SupportsShouldProcess)]
     param([Parameter(Mandatory, ValueFromPipeline)] [Alias('Name', 'Id')] [psobject[]] $VMGroup, [switch] $Force,
         [Alias('CimSession')] [psobject[]] $ComputerName, [pscredential[]] $Credential)
@@ -50,26 +77,35 @@ function Remove-VMGroup {
         Invoke-OnVmGroup $PSCmdlet -Ask {
             param([object] $node, [psobject] $group)
             # The GUID is in the keys of the group, of its members, and of its own memberships.
-            Update-ListProperty (Get-Origin $node).Connection "node/$node" HostObjects { $args[0] -notlike "VMGroup*$($group.Id)/*" }
+            Update-ListProperty (Get-Origin $node).Connection "node/$node" HostObjects {
+                param([object] $entries)
+                $entries -notlike "VMGroup*$($group.Id)/*"
+            }
         }
     }
 }
 
 foreach ($verb in 'Add', 'Remove') {
     Add-Command "$verb-VMGroupMember" {
+        # .SYNOPSIS
+        # Adds or removes members of a VM group. The members must be on the node of the group.
         [CmdletBinding(SupportsShouldProcess)]
         param([Parameter(Mandatory, Position = 0, ValueFromPipeline)] [Alias('Name', 'Id')] [psobject[]] $VMGroup,
-            [Parameter(Mandatory, Position = 1, ParameterSetName = 'VMCollectionType')] [Microsoft.HyperV.PowerShell.VirtualMachine[]] $VM,
-            [Parameter(Mandatory, ParameterSetName = 'ManagementCollectionType')] [PSTypeName('Microsoft.HyperV.PowerShell.VMGroup')] [psobject[]] $VMGroupMember,
+            [Parameter(Mandatory, Position = 1, ParameterSetName = 'VMCollectionType')]
+            [Microsoft.HyperV.PowerShell.VirtualMachine[]] $VM,
+            [Parameter(Mandatory, ParameterSetName = 'ManagementCollectionType')]
+            [PSTypeName('Microsoft.HyperV.PowerShell.VMGroup')] [psobject[]] $VMGroupMember,
             [switch] $Passthru, [Alias('CimSession')] [psobject[]] $ComputerName, [pscredential[]] $Credential)
         process {
             $isAdded = $MyInvocation.MyCommand.Verb -eq 'Add'
             Invoke-OnVmGroup $PSCmdlet {
                 param([object] $node, [psobject] $group)
                 foreach ($member in $VM ?? $VMGroupMember) {
-                    $problem = $group.GroupType -ne $PSCmdlet.ParameterSetName ? "does not fit the type $($group.GroupType)" :
+                    $problem =
+                        $group.GroupType -ne $PSCmdlet.ParameterSetName ? "does not fit the type $($group.GroupType)" :
                         $member.ComputerName -ne $node.Name ? "is not on $node" :
-                        ($member.Id -in (Get-VmGroupMemberId $node $group.Id)) -eq $isAdded ? "is $($isAdded ? 'already' : 'not') in the group" :
+                        ($member.Id -in (Get-VmGroupMemberId $node $group.Id)) -eq $isAdded ?
+                            "is $($isAdded ? 'already' : 'not') in the group" :
                         $VMGroupMember -and $group.Id -in (Expand-VmGroup $member).Id ? 'would contain itself' : ''
                     if ($problem) { throw (New-Refusal InvalidParameter InvalidArgument "'$($member.Name)' $problem.") }
                     if ($isAdded) { Add-HostObject $node "VMGroupMember-$($group.Id)" $member.Id @{ IsMember = $true } }

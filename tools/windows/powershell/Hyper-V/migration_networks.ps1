@@ -1,15 +1,20 @@
-# The subnets on which a node accepts migrations. The cluster chooses the networks of its own migrations, so a subnet that
-# a script adds has no effect.
+# The subnets on which a node accepts migrations. The cluster chooses the networks of its own migrations, so a subnet
+# that a script adds has no effect.
 
 function ConvertTo-MigrationNetwork([object] $Node, [string] $Subnet, [uint32] $Priority) {
-    [pscustomobject] @{ PSTypeName = 'Failsim.VMMigrationNetwork'; Subnet = $Subnet; Priority = $Priority; ComputerName = $Node.Name }
+    [pscustomobject] @{
+        PSTypeName = 'Failsim.VMMigrationNetwork'; Subnet = $Subnet; Priority = $Priority; ComputerName = $Node.Name
+    }
 }
 
 function Select-AddedSubnet([object] $Node, [string] $Subnet) {
-    Select-Named @(Get-HostObject $Node MigrationNetwork) $Subnet (New-Refusal ObjectNotFound ObjectNotFound "No script has added the subnet '$Subnet'.")
+    $ifMissing = New-Refusal ObjectNotFound ObjectNotFound "No script has added the subnet '$Subnet'."
+    Select-Named @(Get-HostObject $Node MigrationNetwork) $Subnet $ifMissing
 }
 
 function Get-VMMigrationNetwork {
+    # .SYNOPSIS
+    # Gets a node's addresses on the cluster's migration networks, and the subnets that scripts have added.
     [CmdletBinding()]
     param([string[]] $Subnet = '*', [Parameter(ValueFromPipeline)] [Alias('CimSession')] [psobject[]] $ComputerName,
         [pscredential[]] $Credential, [uint32[]] $Priority)
@@ -18,7 +23,8 @@ function Get-VMMigrationNetwork {
             param([object] $node)
             $connection, $rank = (Get-Origin $node).Connection, 0
             $excluded = Get-PropertyValue $connection cluster MigrationExcludeNetworks
-            $usable = @(Get-Related $node ClusterNetworkInterface).Where({ $_.Network.Name -notin $excluded -and $_.Network.Id -notin $excluded })
+            $interfaces = @(Get-Related $node ClusterNetworkInterface)
+            $usable = $interfaces.Where({ $_.Network.Name -notin $excluded -and $_.Network.Id -notin $excluded })
             $ofCluster = foreach ($interface in $usable) { @{ Name = "$($interface.Address)/32"; Priority = ++$rank } }
             foreach ($one in Get-HostObject $node MigrationNetwork $ofCluster) {
                 if ($null -ne $Priority -and $one.Priority -notin $Priority) { continue }
@@ -29,38 +35,49 @@ function Get-VMMigrationNetwork {
 }
 
 function Add-VMMigrationNetwork {
+    # .SYNOPSIS
+    # Stores a migration subnet on a node. It has no effect, because the cluster chooses its own migration networks.
     [CmdletBinding(SupportsShouldProcess)]
     param([Parameter(Mandatory)] [ValidatePattern('^[\d.]+(/\d+)?$')] [string] $Subnet, [uint32] $Priority,
         [Alias('CimSession')] [psobject[]] $ComputerName, [pscredential[]] $Credential, [switch] $Passthru)
     Invoke-OnComputer $PSCmdlet {
+        param([object] $node)
         if (-not (Confirm-Change $PSCmdlet $Subnet)) { return }
-        Add-HostObject $args[0] MigrationNetwork $Subnet @{ Priority = $Priority }
-        if ($Passthru) { ConvertTo-MigrationNetwork $args[0] $Subnet $Priority }
+        Add-HostObject $node MigrationNetwork $Subnet @{ Priority = $Priority }
+        if ($Passthru) { ConvertTo-MigrationNetwork $node $Subnet $Priority }
     }
 }
 
 function Set-VMMigrationNetwork {
+    # .SYNOPSIS
+    # Changes the address or the priority of a migration subnet that a script has added. Migrations are not affected.
     [CmdletBinding(SupportsShouldProcess)]
-    param([Parameter(Mandatory)] [string] $Subnet, [ValidatePattern('^[\d.]+(/\d+)?$')] [string] $NewSubnet, [Nullable[uint32]] $NewPriority,
+    param([Parameter(Mandatory)] [string] $Subnet, [ValidatePattern('^[\d.]+(/\d+)?$')] [string] $NewSubnet,
+        [Nullable[uint32]] $NewPriority,
         [Alias('CimSession')] [psobject[]] $ComputerName, [pscredential[]] $Credential, [switch] $Passthru)
     Invoke-OnComputer $PSCmdlet {
-        foreach ($one in Select-AddedSubnet $args[0] $Subnet) {
+        param([object] $node)
+        foreach ($one in Select-AddedSubnet $node $Subnet) {
             if (-not (Confirm-Change $PSCmdlet $one.Name)) { continue }
             $name, $priority = ($NewSubnet ? $NewSubnet : $one.Name), ($NewPriority ?? $one.Priority)
-            Add-HostObject $args[0] MigrationNetwork $name @{ Priority = $priority } -Replacing $one.Name
-            if ($Passthru) { ConvertTo-MigrationNetwork $args[0] $name $priority }
+            Add-HostObject $node MigrationNetwork $name @{ Priority = $priority } -Replacing $one.Name
+            if ($Passthru) { ConvertTo-MigrationNetwork $node $name $priority }
         }
     }
 }
 
 function Remove-VMMigrationNetwork {
+    # .SYNOPSIS
+    # Removes a migration subnet that a script has added. Migrations are not affected.
     [CmdletBinding(SupportsShouldProcess)]
-    param([Parameter(Mandatory)] [string] $Subnet, [Alias('CimSession')] [psobject[]] $ComputerName, [pscredential[]] $Credential, [switch] $Passthru)
+    param([Parameter(Mandatory)] [string] $Subnet, [Alias('CimSession')] [psobject[]] $ComputerName,
+        [pscredential[]] $Credential, [switch] $Passthru)
     Invoke-OnComputer $PSCmdlet {
-        foreach ($one in Select-AddedSubnet $args[0] $Subnet) {
+        param([object] $node)
+        foreach ($one in Select-AddedSubnet $node $Subnet) {
             if (-not (Confirm-Change $PSCmdlet $one.Name)) { continue }
-            Remove-HostObject $args[0] MigrationNetwork $one.Name
-            if ($Passthru) { ConvertTo-MigrationNetwork $args[0] $one.Name $one.Priority }
+            Remove-HostObject $node MigrationNetwork $one.Name
+            if ($Passthru) { ConvertTo-MigrationNetwork $node $one.Name $one.Priority }
         }
     }
 }

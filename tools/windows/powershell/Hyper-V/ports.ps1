@@ -2,98 +2,147 @@
 
 foreach ($command in 'Get-VMScsiController', 'Get-VMIdeController', 'Get-VMComPort') {
     Add-Command $command {
+        # .SYNOPSIS
+        # Gets the controllers or COM ports of a VM, or only the one that has the given number.
         [CmdletBinding()]
-        param([Parameter(Mandatory, ValueFromPipeline)] [Alias('VM')] [psobject[]] $VMName, [Alias('ControllerNumber')] [Nullable[int]] $Number,
+        param([Parameter(Mandatory, ValueFromPipeline)] [Alias('VM')] [psobject[]] $VMName,
+            [Alias('ControllerNumber')] [Nullable[int]] $Number,
             [Alias('CimSession')] [psobject[]] $ComputerName, [pscredential[]] $Credential)
-        process { Invoke-OnPart $PSCmdlet $MyInvocation.MyCommand.Noun { if ($Number -in $null, (Get-Origin $args[0]).Entry.number) { $args[0] } } }
+        process {
+            Invoke-OnPart $PSCmdlet $MyInvocation.MyCommand.Noun {
+                param([object] $device)
+                if ($Number -in $null, (Get-Origin $device).Entry.number) { $device }
+            }
+        }
     }
 }
 
 function Add-VMScsiController {
+    # .SYNOPSIS
+    # Adds a SCSI controller to a VM that is off.
     [CmdletBinding(SupportsShouldProcess)]
     param([Parameter(Mandatory, ValueFromPipeline)] [Alias('VM')] [psobject[]] $VMName, [switch] $Passthru,
         [Alias('CimSession')] [psobject[]] $ComputerName, [pscredential[]] $Credential)
     process {
         Invoke-OnVm $PSCmdlet {
-            Assert-Off $args[0]
-            Set-VmSetting $PSCmdlet $args[0] VMPorts @{ ScsiControllers = @(Get-Part $args[0] VMScsiController).Count + 1 }
-            if ($Passthru) { @(Get-Part $args[0] VMScsiController)[-1] }
+            param([object] $machine)
+            Assert-Off $machine
+            Set-VmSetting $PSCmdlet $machine VMPorts @{
+                ScsiControllers = @(Get-Part $machine VMScsiController).Count + 1
+            }
+            if ($Passthru) { @(Get-Part $machine VMScsiController)[-1] }
         }
     }
 }
 
 function Remove-VMScsiController {
+    # .SYNOPSIS
+    # Removes a SCSI controller from a VM that is off. Neither that controller nor a later one may have drives.
     [CmdletBinding(SupportsShouldProcess)]
-    param([Parameter(Mandatory, ValueFromPipeline)] [Alias('VMScsiController')] [psobject[]] $VMName, [Nullable[int]] $ControllerNumber,
+    param([Parameter(Mandatory, ValueFromPipeline)] [Alias('VMScsiController')] [psobject[]] $VMName,
+        [Nullable[int]] $ControllerNumber,
         [switch] $Passthru, [Alias('CimSession')] [psobject[]] $ComputerName, [pscredential[]] $Credential)
     process {
         Invoke-OnVm $PSCmdlet {
-            Assert-Off $args[0]
-            $number, $all = ($ControllerNumber ?? (Get-WantedPlace $PSCmdlet)['number']), @(Get-Part $args[0] VMScsiController)
-            if ($null -eq $number -or $number -lt 0 -or $number -ge $all.Count) { throw (New-MissingRefusal VMScsiController $number) }
-            if ($all.Where({ $_.ControllerNumber -ge $number -and $_.Drives })) {
-                throw (New-Lack feature 'removing a controller with drives' 'Remove the drives of this controller and of the later ones first.')
+            param([object] $machine)
+            Assert-Off $machine
+            $number = $ControllerNumber ?? (Get-WantedPlace $PSCmdlet)['number']
+            $all = @(Get-Part $machine VMScsiController)
+            if ($null -eq $number -or $number -lt 0 -or $number -ge $all.Count) {
+                throw (New-MissingRefusal VMScsiController $number)
             }
-            Set-VmSetting $PSCmdlet $args[0] VMPorts @{ ScsiControllers = $all.Count - 1 }
+            if ($all.Where({ $_.ControllerNumber -ge $number -and $_.Drives })) {
+                $message = 'Remove the drives of this controller and of the later ones first.'
+                throw (New-Lack feature 'removing a controller with drives' $message)
+            }
+            Set-VmSetting $PSCmdlet $machine VMPorts @{ ScsiControllers = $all.Count - 1 }
             if ($Passthru) { $all[$number] }
         }
     }
 }
 
 function Set-VMComPort {
+    # .SYNOPSIS
+    # Stores the path and the debugger mode of a COM port. No pipe is opened.
     [CmdletBinding(SupportsShouldProcess)]
-    param([Parameter(Mandatory, ValueFromPipeline)] [Alias('VM', 'VMComPort')] [psobject[]] $VMName, [ValidateRange(1, 2)] [int] $Number, [string] $Path,
-        [Microsoft.HyperV.PowerShell.OnOffState] $DebuggerMode, [switch] $Passthru, [Alias('CimSession')] [psobject[]] $ComputerName, [pscredential[]] $Credential)
+    param([Parameter(Mandatory, ValueFromPipeline)] [Alias('VM', 'VMComPort')] [psobject[]] $VMName,
+        [ValidateRange(1, 2)] [int] $Number, [string] $Path, [Microsoft.HyperV.PowerShell.OnOffState] $DebuggerMode,
+        [switch] $Passthru, [Alias('CimSession')] [psobject[]] $ComputerName, [pscredential[]] $Credential)
     process {
         if (-not $Number -and (Get-Origin $VMName[0])?['Kind'] -ne 'VMComPort') {
-            return Write-Refusal $PSCmdlet (New-Refusal InvalidParameter InvalidArgument 'Give a COM port, or its -Number.')
+            $refusal = New-Refusal InvalidParameter InvalidArgument 'Give a COM port, or its -Number.'
+            return Write-Refusal $PSCmdlet $refusal
         }
         Invoke-OnPart $PSCmdlet VMComPort {
-            $own = (Get-Origin $args[0]).Entry.number
+            param([object] $port)
+            $own = (Get-Origin $port).Entry.number
             if ($Number -notin 0, $own) { return }
-            Set-VmSetting $PSCmdlet $args[0] VMPorts (Get-GivenProperty $PSCmdlet @{ Path = "ComPath$own"; DebuggerMode = "ComDebuggerMode$own" })
-            if ($Passthru) { @(Get-Part $args[0] VMComPort)[$own - 1] }
+            $changes = Get-GivenProperty $PSCmdlet @{ Path = "ComPath$own"; DebuggerMode = "ComDebuggerMode$own" }
+            Set-VmSetting $PSCmdlet $port VMPorts $changes
+            if ($Passthru) { @(Get-Part $port VMComPort)[$own - 1] }
         }
     }
 }
 
 function Set-VMBios {
+    # .SYNOPSIS
+    # Stores the startup order and the Num Lock setting of a generation 1 VM. They do not affect the guest.
     [CmdletBinding(SupportsShouldProcess)]
-    param([Parameter(Mandatory, ValueFromPipeline)] [Alias('VM', 'VMBios')] [psobject[]] $VMName, [switch] $EnableNumLock, [switch] $DisableNumLock,
-        [ValidateCount(4, 4)] [ValidateSet('Floppy', 'CD', 'IDE', 'LegacyNetworkAdapter', 'NetworkAdapter', 'VHD')] [string[]] $StartupOrder,
+    param([Parameter(Mandatory, ValueFromPipeline)] [Alias('VM', 'VMBios')] [psobject[]] $VMName,
+        [switch] $EnableNumLock, [switch] $DisableNumLock,
+        [ValidateCount(4, 4)] [ValidateSet('Floppy', 'CD', 'IDE', 'LegacyNetworkAdapter', 'NetworkAdapter', 'VHD')]
+        [string[]] $StartupOrder,
         [switch] $Passthru, [Alias('CimSession')] [psobject[]] $ComputerName, [pscredential[]] $Credential)
     process {
         $values = @{ StartupOrder = $StartupOrder ? (Format-StartupOrder $StartupOrder) : $null }
         if ($EnableNumLock -or $DisableNumLock) { $values.NumLockEnabled = [bool] $EnableNumLock }
         Invoke-OnPart $PSCmdlet VMBios {
-            if (Confirm-Change $PSCmdlet $args[0].VMName) { Set-PassiveSetting $args[0] VMBios $values }
-            if ($Passthru) { Get-Part $args[0] VMBios }
+            param([object] $bios)
+            if (Confirm-Change $PSCmdlet $bios.VMName) { Set-PassiveSetting $bios VMBios $values }
+            if ($Passthru) { Get-Part $bios VMBios }
         }
     }
 }
 
 function Format-StartupOrder([string[]] $Devices) {
-    ($Devices -replace '^VHD$', 'IDE' -replace '^NetworkAdapter$', 'LegacyNetworkAdapter' | Select-Object -Unique -CaseInsensitive) -join ','
+    $biosDevices = $Devices -replace '^VHD$', 'IDE' -replace '^NetworkAdapter$', 'LegacyNetworkAdapter'
+    ($biosDevices | Select-Object -Unique -CaseInsensitive) -join ','
 }
 
 function Set-VMVideo {
+    # .SYNOPSIS
+    # Stores the screen resolution of a VM. It does not affect the guest.
     [CmdletBinding(SupportsShouldProcess)]
     param([Parameter(Mandatory, ValueFromPipeline)] [Alias('VM', 'VMVideo')] [psobject[]] $VMName,
-        [ValidateSet('Maximum', 'Single', 'Default')] [string] $ResolutionType, [uint16] $HorizontalResolution, [uint16] $VerticalResolution,
+        [ValidateSet('Maximum', 'Single', 'Default')] [string] $ResolutionType, [uint16] $HorizontalResolution,
+        [uint16] $VerticalResolution,
         [switch] $Passthru, [Alias('CimSession')] [psobject[]] $ComputerName, [pscredential[]] $Credential)
-    process { Invoke-OnVm $PSCmdlet { Set-VmSetting $PSCmdlet $args[0] VMVideo; if ($Passthru) { Get-Part $args[0] VMVideo } } }
+    process {
+        Invoke-OnVm $PSCmdlet {
+            param([object] $machine)
+            Set-VmSetting $PSCmdlet $machine VMVideo
+            if ($Passthru) { Get-Part $machine VMVideo }
+        }
+    }
 }
 
-# There are no floppy images, so the drive is always empty, and only a request to empty it succeeds.
 function Set-VMFloppyDiskDrive {
+    # .SYNOPSIS
+    # Accepts only a request to empty the floppy drive of a VM. There are no floppy images, so the drive is always
+    # empty.
     [CmdletBinding(SupportsShouldProcess)]
-    param([Parameter(Mandatory, ValueFromPipeline)] [Alias('VM', 'VMFloppyDiskDrive')] [psobject[]] $VMName, [string] $Path, [switch] $Passthru,
+    param([Parameter(Mandatory, ValueFromPipeline)] [Alias('VM', 'VMFloppyDiskDrive')] [psobject[]] $VMName,
+        [string] $Path, [switch] $Passthru,
         [Alias('CimSession')] [psobject[]] $ComputerName, [pscredential[]] $Credential)
     process {
         Invoke-OnVm $PSCmdlet {
-            if (-not $args[0].FloppyDrive) { throw (New-Refusal InvalidParameter InvalidArgument "'$($args[0])' is of generation 2, which has no floppy drive.") }
+            param([object] $machine)
+            if (-not $machine.FloppyDrive) {
+                $message = "'$machine' is of generation 2, which has no floppy drive."
+                throw (New-Refusal InvalidParameter InvalidArgument $message)
+            }
             if ($Path) { throw (New-Lack feature 'floppy images' 'Floppy images are not simulated.') }
-            if ($Passthru) { $args[0].FloppyDrive }
+            if ($Passthru) { $machine.FloppyDrive }
         }
     }
 }

@@ -1,20 +1,26 @@
 # The primary side of Hyper-V Replica. The cmdlets store the settings and the state, but no data is sent.
 
 function Get-Replication([object] $Machine) {
-    (Get-Part $Machine VMReplication) ?? $(throw (New-Refusal InvalidState InvalidOperation "Replication is not enabled for '$Machine'."))
+    (Get-Part $Machine VMReplication) ??
+        $(throw (New-Refusal InvalidState InvalidOperation "Replication is not enabled for '$Machine'."))
 }
 
 function Set-ReplicationState([object] $Machine, [string] $State) {
-    Invoke-Hardware $Machine set (Format-PassiveField @{ ReplicationState = $State; StateSince = (Get-NodeTime $Machine).ToUnixTimeSeconds() })
+    $now = (Get-NodeTime $Machine).ToUnixTimeSeconds()
+    Invoke-Hardware $Machine set (Format-PassiveField @{ ReplicationState = $State; StateSince = $now })
 }
 
 foreach ($command in 'Get-VMReplication', 'Measure-VMReplication') {
     Add-Command $command {
+        # .SYNOPSIS
+        # Gets the replication settings, state and health of VMs. Only the primary side is simulated, and no data is
+        # sent.
         [CmdletBinding()]
-        param([Parameter(ValueFromPipeline)] [Alias('VM', 'Name')] [psobject[]] $VMName, [Alias('CimSession')] [psobject[]] $ComputerName, [pscredential[]] $Credential,
+        param([Parameter(ValueFromPipeline)] [Alias('VM', 'Name')] [psobject[]] $VMName,
+            [Alias('CimSession')] [psobject[]] $ComputerName, [pscredential[]] $Credential,
             [Alias('ReplicaServer')] [string] $ReplicaServerName, [Alias('PrimaryServer')] [string] $PrimaryServerName,
-            [Alias('State')] [string] $ReplicationState, [Alias('Health')] [string] $ReplicationHealth, [Alias('Mode')] [string] $ReplicationMode,
-            [Alias('Relationship')] [string] $ReplicationRelationshipType)
+            [Alias('State')] [string] $ReplicationState, [Alias('Health')] [string] $ReplicationHealth,
+            [Alias('Mode')] [string] $ReplicationMode, [Alias('Relationship')] [string] $ReplicationRelationshipType)
         process {
             $filters = $PSBoundParameters.GetEnumerator().Where({ $_.Key -match '^(Replica|Primary)' })
             Invoke-OnPart $PSCmdlet VMReplication {
@@ -27,20 +33,27 @@ foreach ($command in 'Get-VMReplication', 'Measure-VMReplication') {
 
 foreach ($command in 'Enable-VMReplication', 'Set-VMReplication') {
     Add-Command $command {
+        # .SYNOPSIS
+        # Configures Hyper-V Replica for a VM. The settings are stored, but the replica server is never contacted.
         [CmdletBinding(SupportsShouldProcess)]
-        param([Parameter(Mandatory, ValueFromPipeline)] [Alias('VM', 'Name', 'VMReplication')] [psobject[]] $VMName, [Alias('ReplicaServer')] [string] $ReplicaServerName,
-            [Alias('ReplicaPort')] [uint16] $ReplicaServerPort, [Alias('AuthType')] [ValidateSet('Kerberos', 'Certificate')] [string] $AuthenticationType,
-            [Alias('Thumbprint')] [string] $CertificateThumbprint, [bool] $CompressionEnabled, [bool] $AutoResynchronizeEnabled,
-            [Alias('RecHist')] [int] $RecoveryHistory, [Alias('RepFreq')] [ValidateSet(30, 300, 900)] [int] $ReplicationFrequencySec,
+        param([Parameter(Mandatory, ValueFromPipeline)] [Alias('VM', 'Name', 'VMReplication')] [psobject[]] $VMName,
+            [Alias('ReplicaServer')] [string] $ReplicaServerName, [Alias('ReplicaPort')] [uint16] $ReplicaServerPort,
+            [Alias('AuthType')] [ValidateSet('Kerberos', 'Certificate')] [string] $AuthenticationType,
+            [Alias('Thumbprint')] [string] $CertificateThumbprint, [bool] $CompressionEnabled,
+            [bool] $AutoResynchronizeEnabled, [Alias('RecHist')] [int] $RecoveryHistory,
+            [Alias('RepFreq')] [ValidateSet(30, 300, 900)] [int] $ReplicationFrequencySec,
             [switch] $Passthru, [Alias('CimSession')] [psobject[]] $ComputerName, [pscredential[]] $Credential)
         process {
             $isNew = $MyInvocation.MyCommand.Verb -eq 'Enable'
             Invoke-OnVm $PSCmdlet {
                 param([object] $machine)
                 if (-not $isNew) { $null = Get-Replication $machine }
-                elseif ($machine.ReplicationState -ne 'Disabled') { throw (New-Refusal InvalidState InvalidOperation "Replication is already enabled for '$machine'.") }
+                elseif ($machine.ReplicationState -ne 'Disabled') {
+                    throw (New-Refusal InvalidState InvalidOperation "Replication is already enabled for '$machine'.")
+                }
                 elseif (-not ($ReplicaServerName -and $ReplicaServerPort -and $AuthenticationType)) {
-                    throw (New-Refusal InvalidParameter InvalidArgument 'Give -ReplicaServerName, -ReplicaServerPort and -AuthenticationType.')
+                    $message = 'Give -ReplicaServerName, -ReplicaServerPort and -AuthenticationType.'
+                    throw (New-Refusal InvalidParameter InvalidArgument $message)
                 }
                 if (-not (Confirm-Change $PSCmdlet $machine)) { return }
                 Set-PassiveSetting $machine VMReplication $PSCmdlet.MyInvocation.BoundParameters
@@ -54,72 +67,103 @@ foreach ($command in 'Enable-VMReplication', 'Set-VMReplication') {
 # For each cmdlet, a pattern for the states in which it works, and the state afterwards.
 $ReplicationSteps = @{
     'Start-VMInitialReplication' = '^Ready', 'Replicating'; 'Suspend-VMReplication' = '^Replicating', 'Suspended'
-    'Resume-VMReplication' = '^(Suspended|Error|Waiting)', 'Replicating'; 'Remove-VMReplication' = '.', 'Disabled'; 'Reset-VMReplicationStatistics' = '.', $null
+    'Resume-VMReplication' = '^(Suspended|Error|Waiting)', 'Replicating'
+    'Remove-VMReplication' = '.', 'Disabled'; 'Reset-VMReplicationStatistics' = '.', $null
 }
 foreach ($command in $ReplicationSteps.Keys) {
     Add-Command $command {
+        # .SYNOPSIS
+        # Starts, suspends, resumes or removes the replication of a VM, or resets its statistics. The state is stored,
+        # but no data is sent.
         [CmdletBinding(SupportsShouldProcess)]
-        param([Parameter(Mandatory, ValueFromPipeline)] [Alias('VM', 'Name', 'VMReplication')] [psobject[]] $VMName, [Alias('Resync')] [switch] $Resynchronize,
-            [switch] $Passthru, [switch] $AsJob, [Alias('CimSession')] [psobject[]] $ComputerName, [pscredential[]] $Credential)
+        param([Parameter(Mandatory, ValueFromPipeline)] [Alias('VM', 'Name', 'VMReplication')] [psobject[]] $VMName,
+            [Alias('Resync')] [switch] $Resynchronize, [switch] $Passthru, [switch] $AsJob,
+            [Alias('CimSession')] [psobject[]] $ComputerName, [pscredential[]] $Credential)
         process {
             if ($AsJob) { return Invoke-AsJob $PSCmdlet }
             $before, $after = $ReplicationSteps[$MyInvocation.MyCommand.Name]
             Invoke-OnVm $PSCmdlet {
-                $state = (Get-Replication $args[0]).State
-                if ($state -notmatch $before) { throw (New-Refusal InvalidState InvalidOperation "The replication of '$($args[0])' is in the state $state.") }
-                if (Confirm-Change $PSCmdlet $args[0]) { Set-ReplicationState $args[0] ($after ?? $state) }
-                if ($Passthru) { Get-Part $args[0] VMReplication }
+                param([object] $machine)
+                $state = (Get-Replication $machine).State
+                if ($state -notmatch $before) {
+                    $message = "The replication of '$machine' is in the state $state."
+                    throw (New-Refusal InvalidState InvalidOperation $message)
+                }
+                if (Confirm-Change $PSCmdlet $machine) { Set-ReplicationState $machine ($after ?? $state) }
+                if ($Passthru) { Get-Part $machine VMReplication }
             }
         }
     }
 }
 
 $ReplicationServer = [ordered] @{
-    Name = 'Replica server'; ReplicationEnabled = $false; AllowedAuthenticationType = 'Kerberos'; ReplicationAllowedFromAnyServer = $false
-    KerberosAuthenticationPort = 80; CertificateAuthenticationPort = 443; CertificateThumbprint = ''; DefaultStorageLocation = ''
+    Name = 'Replica server'; ReplicationEnabled = $false
+    AllowedAuthenticationType = 'Kerberos'; ReplicationAllowedFromAnyServer = $false
+    KerberosAuthenticationPort = 80; CertificateAuthenticationPort = 443
+    CertificateThumbprint = ''; DefaultStorageLocation = ''
 }
 $ReplicationServerAliases = [ordered] @{
-    RepEnabled = 'ReplicationEnabled'; AuthType = 'AllowedAuthenticationType'; KerbAuthPort = 'KerberosAuthenticationPort'
+    RepEnabled = 'ReplicationEnabled'; AuthType = 'AllowedAuthenticationType'
+    KerbAuthPort = 'KerberosAuthenticationPort'
     CertAuthPort = 'CertificateAuthenticationPort'; AllowAnyServer = 'ReplicationAllowedFromAnyServer'
 }
 
 function Get-VMReplicationServer {
+    # .SYNOPSIS
+    # Gets the replica server settings and the authorization entries of a node.
     [CmdletBinding()]
     param([Parameter(ValueFromPipeline)] [Alias('CimSession')] [psobject[]] $ComputerName, [pscredential[]] $Credential)
     process {
         Invoke-OnComputer $PSCmdlet {
-            $server = Get-HostObject $args[0] Replica $ReplicationServer | Add-Member ComputerName $args[0].Name -PassThru
-            foreach ($alias in $ReplicationServerAliases.GetEnumerator()) { $server | Add-Member AliasProperty $alias.Key $alias.Value }
-            $server | Add-Member AuthorizationEntries @(Get-HostObject $args[0] VMReplicationAuthorizationEntry) -PassThru
+            param([object] $node)
+            $server = Get-HostObject $node Replica $ReplicationServer | Add-Member ComputerName $node.Name -PassThru
+            foreach ($alias in $ReplicationServerAliases.GetEnumerator()) {
+                $server | Add-Member AliasProperty $alias.Key $alias.Value
+            }
+            $server | Add-Member AuthorizationEntries @(Get-HostObject $node VMReplicationAuthorizationEntry) -PassThru
         }
     }
 }
 
 function Set-VMReplicationServer {
+    # .SYNOPSIS
+    # Stores the replica server settings of a node. The node receives no replicas.
     [CmdletBinding(SupportsShouldProcess)]
     param([Alias('RepEnabled')] [bool] $ReplicationEnabled,
-        [Alias('AuthType')] [ValidateSet('Kerberos', 'Certificate', 'CertificateAndKerberos')] [string] $AllowedAuthenticationType,
-        [Alias('AllowAnyServer')] [bool] $ReplicationAllowedFromAnyServer, [Alias('KerbAuthPort')] [uint16] $KerberosAuthenticationPort,
-        [Alias('CertAuthPort')] [uint16] $CertificateAuthenticationPort, [Alias('Thumbprint')] [string] $CertificateThumbprint,
+        [Alias('AuthType')] [ValidateSet('Kerberos', 'Certificate', 'CertificateAndKerberos')]
+        [string] $AllowedAuthenticationType,
+        [Alias('AllowAnyServer')] [bool] $ReplicationAllowedFromAnyServer,
+        [Alias('KerbAuthPort')] [uint16] $KerberosAuthenticationPort,
+        [Alias('CertAuthPort')] [uint16] $CertificateAuthenticationPort,
+        [Alias('Thumbprint')] [string] $CertificateThumbprint,
         [Alias('StorageLoc')] [string] $DefaultStorageLocation, [switch] $Force, [switch] $Passthru,
         [Alias('CimSession')] [psobject[]] $ComputerName, [pscredential[]] $Credential)
     $changes = @{}
-    foreach ($name in $PSBoundParameters.Keys) { if ($ReplicationServer.Contains($name)) { $changes[$name] = $PSBoundParameters[$name] } }
+    foreach ($name in $PSBoundParameters.Keys) {
+        if ($ReplicationServer.Contains($name)) { $changes[$name] = $PSBoundParameters[$name] }
+    }
     Invoke-OnComputer $PSCmdlet {
-        if (-not (Confirm-Change $PSCmdlet $args[0])) { return }
-        Set-HostObject $args[0] Replica $ReplicationServer.Name $changes
-        if ($Passthru) { Get-VMReplicationServer $args[0] }
+        param([object] $node)
+        if (-not (Confirm-Change $PSCmdlet $node)) { return }
+        Set-HostObject $node Replica $ReplicationServer.Name $changes
+        if ($Passthru) { Get-VMReplicationServer $node }
     }
 }
 
 function New-VMReplicationAuthorizationEntry {
+    # .SYNOPSIS
+    # Records that a primary server may replicate to a node. The entry is stored, but has no effect.
     [CmdletBinding(SupportsShouldProcess)]
-    param([Parameter(Mandatory)] [Alias('AllowedPS')] [string] $AllowedPrimaryServer, [Parameter(Mandatory)] [Alias('StorageLoc')] [string] $ReplicaStorageLocation,
-        [Parameter(Mandatory)] [string] $TrustGroup, [Alias('CimSession')] [psobject[]] $ComputerName, [pscredential[]] $Credential)
+    param([Parameter(Mandatory)] [Alias('AllowedPS')] [string] $AllowedPrimaryServer,
+        [Parameter(Mandatory)] [Alias('StorageLoc')] [string] $ReplicaStorageLocation,
+        [Parameter(Mandatory)] [string] $TrustGroup, [Alias('CimSession')] [psobject[]] $ComputerName,
+        [pscredential[]] $Credential)
     New-HostObject $PSCmdlet $AllowedPrimaryServer { Get-GivenValue $PSCmdlet }
 }
 
 function Get-VMReplicationAuthorizationEntry {
+    # .SYNOPSIS
+    # Gets the replication authorization entries that are stored on a node.
     [CmdletBinding()]
     param([Parameter(ValueFromPipeline)] [Alias('AllowedPS')] [string] $AllowedPrimaryServer,
         [Alias('StorageLoc')] [string] $ReplicaStorageLocation, [string] $TrustGroup,
@@ -127,17 +171,30 @@ function Get-VMReplicationAuthorizationEntry {
     process { Invoke-OnHostObject $PSCmdlet -By AllowedPrimaryServer, ReplicaStorageLocation, TrustGroup }
 }
 
-# The name of an entry may contain an asterisk, so it is not a pattern here.
 function Remove-VMReplicationAuthorizationEntry {
+    # .SYNOPSIS
+    # Removes the authorization entries of a primary server or a trust group. The name of an entry may contain an
+    # asterisk, so -AllowedPrimaryServer is not a pattern.
     [CmdletBinding(SupportsShouldProcess, DefaultParameterSetName = 'Server')]
-    param([Parameter(Mandatory, ParameterSetName = 'Server', Position = 0, ValueFromPipelineByPropertyName)] [Alias('AllowedPS')] [string] $AllowedPrimaryServer,
+    param([Parameter(Mandatory, ParameterSetName = 'Server', Position = 0, ValueFromPipelineByPropertyName)]
+        [Alias('AllowedPS')] [string] $AllowedPrimaryServer,
         [Parameter(Mandatory, ParameterSetName = 'Group')] [string] $TrustGroup,
-        [Parameter(ValueFromPipelineByPropertyName)] [Alias('CimSession', 'PSComputerName')] [psobject[]] $ComputerName, [pscredential[]] $Credential)
+        [Parameter(ValueFromPipelineByPropertyName)] [Alias('CimSession', 'PSComputerName')] [psobject[]] $ComputerName,
+        [pscredential[]] $Credential)
     process {
         Invoke-OnComputer $PSCmdlet {
-            $entries = @(Get-HostObject $args[0] VMReplicationAuthorizationEntry).Where({ $_.Name -eq $AllowedPrimaryServer -or $_.TrustGroup -eq $TrustGroup })
-            if (-not $entries) { throw (New-Refusal ObjectNotFound ObjectNotFound "There is no authorization entry for '$AllowedPrimaryServer$TrustGroup'.") }
-            foreach ($entry in $entries) { if (Confirm-Change $PSCmdlet $entry.Name) { Remove-HostObject $args[0] VMReplicationAuthorizationEntry $entry.Name } }
+            param([object] $node)
+            $all = @(Get-HostObject $node VMReplicationAuthorizationEntry)
+            $entries = $all.Where({ $_.Name -eq $AllowedPrimaryServer -or $_.TrustGroup -eq $TrustGroup })
+            if (-not $entries) {
+                $message = "There is no authorization entry for '$AllowedPrimaryServer$TrustGroup'."
+                throw (New-Refusal ObjectNotFound ObjectNotFound $message)
+            }
+            foreach ($entry in $entries) {
+                if (Confirm-Change $PSCmdlet $entry.Name) {
+                    Remove-HostObject $node VMReplicationAuthorizationEntry $entry.Name
+                }
+            }
         }
     }
 }

@@ -1,12 +1,15 @@
 # The name and the settings of a VM, and its processors, memory, firmware and integration services.
 
 $PartOf = @{
-    'Get-VMProcessor' = 'VMProcessor'; 'Get-VMFirmware' = 'VMFirmware'; 'Get-VMIntegrationService' = 'VMIntegrationComponent'
+    'Get-VMProcessor' = 'VMProcessor'; 'Get-VMFirmware' = 'VMFirmware'
+    'Get-VMIntegrationService' = 'VMIntegrationComponent'
     'Get-VMSecurity' = 'VMSecurity'; 'Get-VMMemory' = 'VMMemory'; 'Get-VMBios' = 'VMBios'; 'Get-VMVideo' = 'VMVideo'
     'Get-VMFloppyDiskDrive' = 'VMFloppyDiskDrive'
 }
 foreach ($command in $PartOf.Keys) {
     Add-Command $command {
+        # .SYNOPSIS
+        # Gets the settings of the VM component that the cmdlet is named after.
         [CmdletBinding()]
         param([Parameter(ValueFromPipeline)] [Alias('VM')] [ValidateNotNull()] [psobject[]] $VMName, [string[]] $Name,
             [Alias('CimSession')] [psobject[]] $ComputerName, [pscredential[]] $Credential)
@@ -19,10 +22,12 @@ $SettingFields = @{
     ProcessorCount = 'processor_count'; Reserve = 'processor_reserve'; Maximum = 'processor_maximum'
     RelativeWeight = 'processor_weight'; CompatibilityForMigrationEnabled = 'migration_compatibility'
     ExposeVirtualizationExtensions = 'nested_virtualization'
-    MemoryStartupBytes = 'memory_bytes'; MemoryMinimumBytes = 'minimum_memory_bytes'; MemoryMaximumBytes = 'maximum_memory_bytes'
+    MemoryStartupBytes = 'memory_bytes'; MemoryMinimumBytes = 'minimum_memory_bytes'
+    MemoryMaximumBytes = 'maximum_memory_bytes'
     DynamicMemoryEnabled = 'dynamic_memory'; Buffer = 'memory_buffer'; Priority = 'memory_priority'
     Notes = 'notes'; AutomaticStartAction = 'start_action'; AutomaticStartDelay = 'start_delay_seconds'
-    AutomaticStopAction = 'stop_action'; CheckpointType = 'checkpoint_type'; AutomaticCheckpointsEnabled = 'automatic_checkpoints'
+    AutomaticStopAction = 'stop_action'; CheckpointType = 'checkpoint_type'
+    AutomaticCheckpointsEnabled = 'automatic_checkpoints'
     EnableSecureBoot = 'secure_boot'; SecureBootTemplate = 'secure_boot_template'
 }
 
@@ -30,16 +35,21 @@ function Assert-Off([object] $Machine) {
     if ($Machine.State -ne 'Off') { throw (New-Refusal InvalidState InvalidOperation "'$Machine' has to be off.") }
 }
 
-function Set-PassiveSetting([object] $Machine, [string] $Kind, [hashtable] $Values) { Invoke-Hardware $Machine set (Get-PassiveField $Machine $Kind $Values) }
+function Set-PassiveSetting([object] $Machine, [string] $Kind, [hashtable] $Values) {
+    Invoke-Hardware $Machine set (Get-PassiveField $Machine $Kind $Values)
+}
 
 # $Kind is the object whose passive settings the cmdlet takes. $More holds those that are not parameters.
-function Set-VmSetting([Management.Automation.PSCmdlet] $Cmdlet, [object] $Machine, [string] $Kind, [hashtable] $More = @{}) {
+function Set-VmSetting([Management.Automation.PSCmdlet] $Cmdlet, [object] $Machine, [string] $Kind,
+    [hashtable] $More = @{}) {
     if (-not (Confirm-Change $Cmdlet $Machine)) { return }
     $body, $bound = (Get-Body $Cmdlet $SettingFields), $Cmdlet.MyInvocation.BoundParameters
     if ($bound['DynamicMemory'] -and $bound['StaticMemory']) {
         throw (New-Refusal InvalidParameter InvalidArgument 'Give -DynamicMemory or -StaticMemory, not both.')
     }
-    if ($bound['DynamicMemory'] -or $bound['StaticMemory']) { $body.dynamic_memory = $bound['DynamicMemory'] ? 'on' : 'off' }
+    if ($bound['DynamicMemory'] -or $bound['StaticMemory']) {
+        $body.dynamic_memory = $bound['DynamicMemory'] ? 'on' : 'off'
+    }
     if ($Kind) { $body += Get-PassiveField $Machine $Kind ($More + $bound) }
     if ($body.Count) { Invoke-Hardware $Machine set $body }
     if ($bound.ContainsKey('AutomaticCriticalErrorActionTimeout')) {
@@ -49,79 +59,130 @@ function Set-VmSetting([Management.Automation.PSCmdlet] $Cmdlet, [object] $Machi
 }
 
 function Set-VM {
+    # .SYNOPSIS
+    # Changes the general settings of a VM, such as its name, memory, processor count and automatic actions.
     [CmdletBinding(SupportsShouldProcess)]
     param([Parameter(Mandatory, ValueFromPipeline)] [Alias('Name', 'VM')] [psobject[]] $VMName,
         [ValidateRange(1, 2048)] [long] $ProcessorCount, [string] $Notes,
-        [Microsoft.HyperV.PowerShell.StartAction] $AutomaticStartAction, [ValidateRange('NonNegative')] [int] $AutomaticStartDelay,
+        [Microsoft.HyperV.PowerShell.StartAction] $AutomaticStartAction,
+        [ValidateRange('NonNegative')] [int] $AutomaticStartDelay,
         [Microsoft.HyperV.PowerShell.StopAction] $AutomaticStopAction,
-        [Alias('Checkpoint')] [Microsoft.HyperV.PowerShell.CheckpointType] $CheckpointType, [bool] $AutomaticCheckpointsEnabled,
+        [Alias('Checkpoint')] [Microsoft.HyperV.PowerShell.CheckpointType] $CheckpointType,
+        [bool] $AutomaticCheckpointsEnabled,
         [switch] $StaticMemory, [switch] $DynamicMemory, [long] $MemoryStartupBytes, [long] $MemoryMinimumBytes,
-        [long] $MemoryMaximumBytes, [string] $NewVMName, [Alias('CimSession')] [psobject[]] $ComputerName, [switch] $Passthru,
-        [Microsoft.HyperV.PowerShell.CriticalErrorAction] $AutomaticCriticalErrorAction, [ValidateRange(0, 1440)] [int] $AutomaticCriticalErrorActionTimeout,
+        [long] $MemoryMaximumBytes, [string] $NewVMName, [Alias('CimSession')] [psobject[]] $ComputerName,
+        [switch] $Passthru, [Microsoft.HyperV.PowerShell.CriticalErrorAction] $AutomaticCriticalErrorAction,
+        [ValidateRange(0, 1440)] [int] $AutomaticCriticalErrorActionTimeout,
         [bool] $GuestControlledCacheTypes, [uint64] $HighMemoryMappedIoSpace, [uint32] $LowMemoryMappedIoSpace,
         [Microsoft.HyperV.PowerShell.OnOffState] $LockOnDisconnect, [string] $SmartPagingFilePath,
-        [Alias('CheckpointFileLocation')] [string] $SnapshotFileLocation, [switch] $AllowUnverifiedPaths, [pscredential[]] $Credential,
+        [Alias('CheckpointFileLocation')] [string] $SnapshotFileLocation, [switch] $AllowUnverifiedPaths,
+        [pscredential[]] $Credential,
         [ValidateSet('VMBus', 'HvSocket')] [string] $EnhancedSessionTransportType, [bool] $BatteryPassthroughEnabled)
-    process { Invoke-OnVm $PSCmdlet { Set-VmSetting $PSCmdlet $args[0] VirtualMachine; if ($Passthru) { $args[0] } } }
+    process {
+        Invoke-OnVm $PSCmdlet {
+            param([object] $machine)
+            Set-VmSetting $PSCmdlet $machine VirtualMachine
+            if ($Passthru) { $machine }
+        }
+    }
 }
 
 function Rename-VM {
+    # .SYNOPSIS
+    # Gives a VM a new name.
     [CmdletBinding(SupportsShouldProcess)]
     param([Parameter(Mandatory, ValueFromPipeline, Position = 0)] [Alias('Name', 'VM')] [psobject[]] $VMName,
         [Parameter(Mandatory, Position = 1)] [Alias('NewName')] [string] $NewVMName,
         [Alias('CimSession')] [psobject[]] $ComputerName, [switch] $Passthru, [pscredential[]] $Credential)
-    process { Invoke-OnVm $PSCmdlet { Set-VmSetting $PSCmdlet $args[0]; if ($Passthru) { $args[0] } } }
+    process {
+        Invoke-OnVm $PSCmdlet {
+            param([object] $machine)
+            Set-VmSetting $PSCmdlet $machine
+            if ($Passthru) { $machine }
+        }
+    }
 }
 
 function Set-VMMemory {
+    # .SYNOPSIS
+    # Changes the startup memory and the dynamic memory settings of a VM.
     [CmdletBinding(SupportsShouldProcess)]
     param([Parameter(Mandatory, ValueFromPipeline)] [Alias('VM', 'VMMemory')] [psobject[]] $VMName,
         [Alias('StartupBytes')] [long] $MemoryStartupBytes, [Alias('MinimumBytes')] [long] $MemoryMinimumBytes,
-        [Alias('MaximumBytes')] [long] $MemoryMaximumBytes, [bool] $DynamicMemoryEnabled, [int] $Buffer, [int] $Priority,
+        [Alias('MaximumBytes')] [long] $MemoryMaximumBytes, [bool] $DynamicMemoryEnabled, [int] $Buffer,
+        [int] $Priority,
         [Alias('CimSession')] [psobject[]] $ComputerName, [switch] $Passthru, [pscredential[]] $Credential,
         [ValidateSet('', 'Primordial')] [string] $ResourcePoolName)
-    process { Invoke-OnVm $PSCmdlet { Set-VmSetting $PSCmdlet $args[0]; if ($Passthru) { Get-Part $args[0] VMMemory } } }
+    process {
+        Invoke-OnVm $PSCmdlet {
+            param([object] $machine)
+            Set-VmSetting $PSCmdlet $machine
+            if ($Passthru) { Get-Part $machine VMMemory }
+        }
+    }
 }
 
 function Set-VMProcessor {
+    # .SYNOPSIS
+    # Changes the number and the settings of a VM's processors. The NUMA limits are stored, but have no effect.
     [CmdletBinding(SupportsShouldProcess)]
     param([Parameter(Mandatory, ValueFromPipeline)] [Alias('VM', 'VMProcessor')] [psobject[]] $VMName,
         [Alias('Count')] [ValidateRange(1, 2048)] [long] $ProcessorCount,
         [bool] $CompatibilityForMigrationEnabled, [bool] $ExposeVirtualizationExtensions,
         [ValidateRange(0, 100)] [long] $Reserve, [ValidateRange(0, 100)] [long] $Maximum,
-        [ValidateRange(1, 10000)] [int] $RelativeWeight, [Alias('CimSession')] [psobject[]] $ComputerName, [switch] $Passthru,
-        [bool] $CompatibilityForOlderOperatingSystemsEnabled, [bool] $EnableHostResourceProtection, [long] $HwThreadCountPerCore,
+        [ValidateRange(1, 10000)] [int] $RelativeWeight, [Alias('CimSession')] [psobject[]] $ComputerName,
+        [switch] $Passthru, [bool] $CompatibilityForOlderOperatingSystemsEnabled, [bool] $EnableHostResourceProtection,
+        [long] $HwThreadCountPerCore,
         [int] $MaximumCountPerNumaNode, [int] $MaximumCountPerNumaSocket, [pscredential[]] $Credential,
         [ValidateSet('', 'Primordial')] [string] $ResourcePoolName)
-    process { Invoke-OnVm $PSCmdlet { Set-VmSetting $PSCmdlet $args[0] VMProcessor; if ($Passthru) { Get-Part $args[0] VMProcessor } } }
+    process {
+        Invoke-OnVm $PSCmdlet {
+            param([object] $machine)
+            Set-VmSetting $PSCmdlet $machine VMProcessor
+            if ($Passthru) { Get-Part $machine VMProcessor }
+        }
+    }
 }
 
 function Set-VMFirmware {
+    # .SYNOPSIS
+    # Stores the boot order, Secure Boot and the other firmware settings of a generation 2 VM.
     [CmdletBinding(SupportsShouldProcess)]
     param([Parameter(Mandatory, ValueFromPipeline)] [Alias('VM', 'VMFirmware')] [psobject[]] $VMName,
         [Microsoft.HyperV.PowerShell.OnOffState] $EnableSecureBoot,
-        [ValidateSet('MicrosoftWindows', 'MicrosoftUEFICertificateAuthority', 'OpenSourceShieldedVM')] [string] $SecureBootTemplate,
-        [Alias('CimSession')] [psobject[]] $ComputerName, [switch] $Passthru, [psobject[]] $BootOrder, [psobject] $FirstBootDevice,
-        [Microsoft.HyperV.PowerShell.ConsoleModeType] $ConsoleMode, [Microsoft.HyperV.PowerShell.OnOffState] $PauseAfterBootFailure,
-        [Microsoft.HyperV.PowerShell.IPProtocolPreference] $PreferredNetworkBootProtocol, [pscredential[]] $Credential, [guid] $SecureBootTemplateId)
+        [ValidateSet('MicrosoftWindows', 'MicrosoftUEFICertificateAuthority', 'OpenSourceShieldedVM')]
+        [string] $SecureBootTemplate,
+        [Alias('CimSession')] [psobject[]] $ComputerName, [switch] $Passthru, [psobject[]] $BootOrder,
+        [psobject] $FirstBootDevice, [Microsoft.HyperV.PowerShell.ConsoleModeType] $ConsoleMode,
+        [Microsoft.HyperV.PowerShell.OnOffState] $PauseAfterBootFailure,
+        [Microsoft.HyperV.PowerShell.IPProtocolPreference] $PreferredNetworkBootProtocol, [pscredential[]] $Credential,
+        [guid] $SecureBootTemplateId)
     process {
         Invoke-OnPart $PSCmdlet VMFirmware {
             param([object] $firmware)
             $machine = Get-Related $firmware VirtualMachine
             if ($SecureBootTemplateId) {
                 $template = $Constants.BootTemplates.GetEnumerator().Where({ $_.Value -eq $SecureBootTemplateId })
-                if (-not $template) { throw (New-Refusal InvalidParameter InvalidArgument "No Secure Boot template has the ID $SecureBootTemplateId.") }
+                if (-not $template) {
+                    $message = "No Secure Boot template has the ID $SecureBootTemplateId."
+                    throw (New-Refusal InvalidParameter InvalidArgument $message)
+                }
                 $PSCmdlet.MyInvocation.BoundParameters.SecureBootTemplate = $template[0].Key
             }
             $keys = foreach ($source in $FirstBootDevice ? @($FirstBootDevice) + $firmware.BootOrder : $BootOrder) {
                 $device = $source.PSObject.Properties['Device'] ? $source.Device : $source
                 if ((Get-Origin $device)?['Kind'] -notmatch 'Drive|Adapter' -or $device.VMId -ne $machine.Id) {
-                    throw (New-Refusal InvalidParameter InvalidArgument "'$device' is not a drive or an adapter of '$machine'.")
+                    $message = "'$device' is not a drive or an adapter of '$machine'."
+                    throw (New-Refusal InvalidParameter InvalidArgument $message)
                 }
                 Get-BootKey $device
             }
-            if ($keys) { $keys = @($keys) + (@(Get-BootDevice $machine @()).ForEach({ Get-BootKey $_ }).Where({ $_ -notin $keys }) -replace '^', '-') }
-            Set-VmSetting $PSCmdlet $machine VMFirmware ($keys ? @{ BootDevices = ($keys | Select-Object -Unique) -join ',' } : @{})
+            if ($keys) {
+                $omitted = @(Get-BootDevice $machine @()).ForEach({ Get-BootKey $_ }).Where({ $_ -notin $keys })
+                $keys = @($keys) + ($omitted -replace '^', '-')
+            }
+            $bootSettings = $keys ? @{ BootDevices = ($keys | Select-Object -Unique) -join ',' } : @{}
+            Set-VmSetting $PSCmdlet $machine VMFirmware $bootSettings
             if ($Passthru) { Get-Part $machine VMFirmware }
         }
     }
@@ -129,18 +190,25 @@ function Set-VMFirmware {
 
 foreach ($command in 'Enable-VMIntegrationService', 'Disable-VMIntegrationService') {
     Add-Command $command {
+        # .SYNOPSIS
+        # Turns an integration service of a VM on or off.
         [CmdletBinding(SupportsShouldProcess)]
-        param([psobject[]] $Name, [Parameter(ValueFromPipeline)] [Alias('VM', 'VMIntegrationService')] [psobject[]] $VMName,
+        param([psobject[]] $Name,
+            [Parameter(ValueFromPipeline)] [Alias('VM', 'VMIntegrationService')] [psobject[]] $VMName,
             [Alias('CimSession')] [psobject[]] $ComputerName, [pscredential[]] $Credential, [switch] $Passthru)
         process {
             if (-not $VMName) {  # The service itself may come first.
-                if (-not $Name -or -not (Get-Origin $Name[0])) { return Write-Refusal $PSCmdlet (New-Refusal InvalidParameter InvalidArgument 'Give a VM or a service.') }
+                if (-not $Name -or -not (Get-Origin $Name[0])) {
+                    $refusal = New-Refusal InvalidParameter InvalidArgument 'Give a VM or a service.'
+                    return Write-Refusal $PSCmdlet $refusal
+                }
                 $PSBoundParameters.VMName = $Name
             }
             $field = "$($MyInvocation.MyCommand.Verb)_service".ToLowerInvariant()
             Invoke-OnPart $PSCmdlet VMIntegrationComponent {
-                if (Confirm-Change $PSCmdlet $args[0]) { Invoke-Hardware $args[0] set @{ $field = $args[0].Name } }
-                if ($Passthru) { @(Get-Part $args[0] VMIntegrationComponent) -eq $args[0] }
+                param([object] $service)
+                if (Confirm-Change $PSCmdlet $service) { Invoke-Hardware $service set @{ $field = $service.Name } }
+                if ($Passthru) { @(Get-Part $service VMIntegrationComponent) -eq $service }
             }
         }
     }

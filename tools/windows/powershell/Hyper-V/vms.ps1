@@ -6,8 +6,11 @@ function New-MissingIdRefusal([guid] $Id) {
 
 # On Windows, -VM abbreviates -VMName. Here it needs an alias, because -VMId would make it ambiguous.
 function Get-VM {
+    # .SYNOPSIS
+    # Gets the VMs of the local node, of the nodes that -ComputerName names, or of piped cluster objects.
     [CmdletBinding()]
-    param([Alias('VMName', 'VM')] [string[]] $Name, [Alias('VMId')] [guid] $Id, [Alias('CimSession')] [psobject[]] $ComputerName,
+    param([Alias('VMName', 'VM')] [string[]] $Name, [Alias('VMId')] [guid] $Id,
+        [Alias('CimSession')] [psobject[]] $ComputerName,
         [Parameter(ValueFromPipeline)] [ValidateNotNull()] [psobject[]] $ClusterObject, [pscredential[]] $Credential)
     process {
         if ($ClusterObject -and $ClusterObject[0] -is [guid]) { $Id, $ClusterObject = $ClusterObject[0], @() }
@@ -20,25 +23,32 @@ function Get-VM {
 function Set-FirstBootDevice([object] $Machine, [string] $Device) {
     if ($Device -eq 'CD' -and -not $Machine.DVDDrives) { Invoke-Hardware $Machine add-drive @{ dvd = $true } }
     if ($Machine.Generation -eq 1) {
-        return Set-PassiveSetting $Machine VMBios @{ StartupOrder = Format-StartupOrder (, $Device + (Get-Part $Machine VMBios).StartupOrder) }
+        return Set-PassiveSetting $Machine VMBios @{
+            StartupOrder = Format-StartupOrder (, $Device + (Get-Part $Machine VMBios).StartupOrder)
+        }
     }
-    $first = @(Get-Part $Machine ($Device -eq 'CD' ? 'DvdDrive' : $Device -like '*Adapter' ? 'VMNetworkAdapter' : 'HardDiskDrive'))
+    $kind = $Device -eq 'CD' ? 'DvdDrive' : $Device -like '*Adapter' ? 'VMNetworkAdapter' : 'HardDiskDrive'
+    $first = @(Get-Part $Machine $kind)
     if ($first) { Set-PassiveSetting $Machine VMFirmware @{ BootDevices = Get-BootKey $first[0] } }
 }
 
 # Returns false if the script cannot see the drive that the folder is on.
 function New-ConfigurationFolder([string] $Folder) {
-    $env:FAILSIM_DRIVE -and $Folder -match '^([c-z]:|\\\\[^\\]+\\([c-z]|ClusterStorage)\$)' -and [IO.Directory]::CreateDirectory("$Folder\Virtual Machines".Replace('\', '/'))
+    $env:FAILSIM_DRIVE -and $Folder -match '^([c-z]:|\\\\[^\\]+\\([c-z]|ClusterStorage)\$)' -and
+        [IO.Directory]::CreateDirectory("$Folder\Virtual Machines".Replace('\', '/'))
 }
 
-# Its memory is modelled: a VM of 2GB takes none of this machine's.
 function New-VM {
+    # .SYNOPSIS
+    # Creates a VM on a node. Its memory is simulated without being allocated, so a VM of 2GB takes none of the real
+    # machine's memory.
     [CmdletBinding(SupportsShouldProcess)]
     param([Alias('VMName')] [string] $Name = 'New Virtual Machine', [long] $MemoryStartupBytes = 1GB,
         [ValidateRange(1, 2)] [int16] $Generation, [string] $SwitchName, [string] $Path, [string] $VHDPath,
         [string] $NewVHDPath, [uint64] $NewVHDSizeBytes = 127GB, [switch] $NoVHD,
         [Alias('CimSession')] [psobject[]] $ComputerName, [version] $Version, [switch] $Force,
-        [ValidateSet('CD', 'IDE', 'LegacyNetworkAdapter', 'NetworkAdapter', 'VHD')] [string] $BootDevice, [pscredential[]] $Credential, [switch] $AsJob)
+        [ValidateSet('CD', 'IDE', 'LegacyNetworkAdapter', 'NetworkAdapter', 'VHD')] [string] $BootDevice,
+        [pscredential[]] $Credential, [switch] $AsJob)
     if ($AsJob) { return Invoke-AsJob $PSCmdlet }
     Invoke-OnComputer $PSCmdlet {
         param([object] $node)
@@ -47,7 +57,10 @@ function New-VM {
             throw (New-Refusal InvalidParameter InvalidArgument 'Give one of -VHDPath, -NewVHDPath and -NoVHD.')
         }
         if (-not (Confirm-Change $PSCmdlet $Name)) { return }
-        $body = @{ name = $Name; memory_bytes = $MemoryStartupBytes; owner = $node.Name; modelled = $true; no_disk = [bool] $NoVHD }
+        $body = @{
+            name = $Name; memory_bytes = $MemoryStartupBytes
+            owner = $node.Name; modelled = $true; no_disk = [bool] $NoVHD
+        }
         $body += Get-Body $PSCmdlet @{ Generation = 'generation'; SwitchName = 'switch' }
         if ((Get-PropertyValue $connection cluster Profile) -ne 'fast') {  # These are the defaults of Windows.
             $body.generation, $body.no_disk = ($body['generation'] ?? 1), -not "$VHDPath$NewVHDPath"
@@ -57,13 +70,17 @@ function New-VM {
         elseif ($folder = Get-Setting $node VirtualMachinePath) { $body.folder = $folder }
         if ($VHDPath) { $body.disk = ConvertTo-WindowsPath $VHDPath }
         if ($NewVHDPath) { $body.disk = ConvertTo-NewFilePath $NewVHDPath }
-        if ($body['disk'] -match '^[^\\/:]+$' -and ($folder = Get-Setting $node VirtualHardDiskPath)) { $body.disk = "$($folder.TrimEnd('\'))\$($body.disk)" }
+        if ($body['disk'] -match '^[^\\/:]+$' -and ($folder = Get-Setting $node VirtualHardDiskPath)) {
+            $body.disk = "$($folder.TrimEnd('\'))\$($body.disk)"
+        }
         if ($NewVHDPath) { $body.disk_size_bytes = $NewVHDSizeBytes }
         Invoke-AsHyperV { Invoke-Task $connection POST vms $body }
         $machine = Find-ClusterObject $connection VirtualMachine $Name
         Invoke-OrUndo {
             if ($Version) { Set-Setting $machine ConfigurationVersion $Version.Major 'vm/{0}' }
-            if ($body['generation'] -eq 1) { Invoke-Hardware $machine add-drive @{ dvd = $true; number = 1; location = 0 } }
+            if ($body['generation'] -eq 1) {
+                Invoke-Hardware $machine add-drive @{ dvd = $true; number = 1; location = 0 }
+            }
             if ($BootDevice) { Set-FirstBootDevice $machine $BootDevice }
         } { Remove-ClusterObject $machine vms @{ disks = [bool] $NewVHDPath } }
         if ($Path) { $null = New-ConfigurationFolder $body.folder }
@@ -72,25 +89,33 @@ function New-VM {
 }
 
 function Remove-VM {
+    # .SYNOPSIS
+    # Deletes a VM. Behind the gateway its disks remain, as on Windows; elsewhere a disk is deleted with its last VM.
     [CmdletBinding(SupportsShouldProcess, DefaultParameterSetName = 'Name')]
-    param([Parameter(Mandatory, ParameterSetName = 'Name', Position = 0, ValueFromPipeline)] [Alias('VMName')] [string[]] $Name,
+    param([Parameter(Mandatory, ParameterSetName = 'Name', Position = 0, ValueFromPipeline)] [Alias('VMName')]
+        [string[]] $Name,
         [Parameter(ParameterSetName = 'Name')] [Alias('CimSession')] [psobject[]] $ComputerName,
         [Parameter(Mandatory, ParameterSetName = 'Object', Position = 0, ValueFromPipeline)]
-        [Microsoft.HyperV.PowerShell.VirtualMachine[]] $VM, [switch] $Force, [switch] $Passthru, [pscredential[]] $Credential, [switch] $AsJob)
+        [Microsoft.HyperV.PowerShell.VirtualMachine[]] $VM, [switch] $Force, [switch] $Passthru,
+        [pscredential[]] $Credential, [switch] $AsJob)
     process {
         if ($AsJob) { return Invoke-AsJob $PSCmdlet }
         Invoke-OnHyperV $PSCmdlet VirtualMachine -From $VM {
-            if (-not (Confirm-Change $PSCmdlet $args[0] -Ask)) { return }
+            param([object] $machine)
+            if (-not (Confirm-Change $PSCmdlet $machine -Ask)) { return }
             # Only behind the gateway can a script delete a disk as a file. Elsewhere, the disks go with their last VM.
-            Remove-VirtualMachine $args[0] @{ disks = -not $env:FAILSIM_DRIVE }
-            if ($Passthru) { $args[0] }
+            Remove-VirtualMachine $machine @{ disks = -not $env:FAILSIM_DRIVE }
+            if ($Passthru) { $machine }
         }
     }
 }
 
 function Update-VMVersion {
+    # .SYNOPSIS
+    # Raises the configuration version of a VM to the newest that its node supports. The VM must be off.
     [CmdletBinding(SupportsShouldProcess)]
-    param([Parameter(Mandatory, ValueFromPipeline)] [Alias('Name', 'VM')] [psobject[]] $VMName, [Alias('CimSession')] [psobject[]] $ComputerName,
+    param([Parameter(Mandatory, ValueFromPipeline)] [Alias('Name', 'VM')] [psobject[]] $VMName,
+        [Alias('CimSession')] [psobject[]] $ComputerName,
         [switch] $Force, [switch] $Passthru, [pscredential[]] $Credential, [switch] $AsJob)
     process {
         if ($AsJob) { return Invoke-AsJob $PSCmdlet }
@@ -99,19 +124,24 @@ function Update-VMVersion {
             Assert-Off $machine
             if (-not (Confirm-Change $PSCmdlet $machine -Ask)) { return }
             $newest = (Get-Row (Get-Related (Get-Related $machine ClusterNode) VMHost)).newest_vm_version
-            if ($newest -gt ([version] $machine.Version).Major) { Set-Setting $machine ConfigurationVersion $newest 'vm/{0}' }
+            if ($newest -gt ([version] $machine.Version).Major) {
+                Set-Setting $machine ConfigurationVersion $newest 'vm/{0}'
+            }
             if ($Passthru) { $machine }
         }
     }
 }
 
-# No VM can get any of these, so the answer is an empty list, or that there is no such VM.
 foreach ($command in 'Get-VMConnectAccess', 'Get-VMFibreChannelHba', 'Get-VMAssignableDevice',
-    'Get-VMGpuPartitionAdapter', 'Get-VMNetworkAdapterAcl', 'Get-VMNetworkAdapterExtendedAcl', 'Get-VMRemoteFx3dVideoAdapter') {
+    'Get-VMGpuPartitionAdapter', 'Get-VMNetworkAdapterAcl', 'Get-VMNetworkAdapterExtendedAcl',
+    'Get-VMRemoteFx3dVideoAdapter') {
     Add-Command $command {
+        # .SYNOPSIS
+        # Always returns nothing, because a simulated VM cannot have such objects. A VM that does not exist causes an
+        # error.
         [CmdletBinding()]
-        param([Parameter(ValueFromPipeline)] [Alias('VM', 'VMNetworkAdapter')] [psobject[]] $VMName, [Alias('CimSession')] [psobject[]] $ComputerName,
-            [pscredential[]] $Credential)
+        param([Parameter(ValueFromPipeline)] [Alias('VM', 'VMNetworkAdapter')] [psobject[]] $VMName,
+            [Alias('CimSession')] [psobject[]] $ComputerName, [pscredential[]] $Credential)
         begin { Add-Asked empty $MyInvocation.MyCommand.Name }
         process { $null = Invoke-OnVm $PSCmdlet }
     }
