@@ -3,24 +3,35 @@
 $ExclusionKinds = 'ExclusionExtension', 'ExclusionPath', 'ExclusionProcess'
 
 function Get-MpPreference {
+    # .SYNOPSIS
+    # Gets the Defender exclusions that are stored for a node.
     [CmdletBinding()]
     param([Alias('CimSession')] [psobject[]] $ComputerName)
     Invoke-OnComputer $PSCmdlet {
+        param([object] $node)
         $fields = [ordered] @{}
-        foreach ($kind in $ExclusionKinds) { $fields[$kind] = [string[]] (Get-HostObject $args[0] $kind | ForEach-Object Name) }
+        foreach ($kind in $ExclusionKinds) {
+            $fields[$kind] = [string[]] (Get-HostObject $node $kind | ForEach-Object Name)
+        }
         [pscustomobject] $fields
     }
 }
 
 foreach ($command in 'Add-MpPreference', 'Remove-MpPreference') {
     Add-Command $command {
+        # .SYNOPSIS
+        # Adds or removes Defender exclusions. They are stored, but nothing is scanned.
         [CmdletBinding()]
-        param([string[]] $ExclusionPath, [string[]] $ExclusionExtension, [string[]] $ExclusionProcess, [switch] $Force, [Alias('CimSession')] [psobject[]] $ComputerName)
+        param([string[]] $ExclusionPath, [string[]] $ExclusionExtension, [string[]] $ExclusionProcess, [switch] $Force,
+            [Alias('CimSession')] [psobject[]] $ComputerName)
         Invoke-OnComputer $PSCmdlet {
+            param([object] $node)
             foreach ($kind in $ExclusionKinds) {
                 foreach ($item in $PSCmdlet.MyInvocation.BoundParameters[$kind]) {
-                    if ($PSCmdlet.MyInvocation.MyCommand.Verb -eq 'Add') { Set-HostObject $args[0] $kind $item @{ Enabled = $true } }
-                    else { Remove-HostObject $args[0] $kind $item }
+                    if ($PSCmdlet.MyInvocation.MyCommand.Verb -eq 'Add') {
+                        Set-HostObject $node $kind $item @{ Enabled = $true }
+                    }
+                    else { Remove-HostObject $node $kind $item }
                 }
             }
         }
@@ -28,26 +39,35 @@ foreach ($command in 'Add-MpPreference', 'Remove-MpPreference') {
 }
 
 function Update-MpSignature {
+    # .SYNOPSIS
+    # Records the current time as that of the last signature update. Nothing is downloaded.
     [CmdletBinding()]
-    param([ValidateSet('InternalDefinitionUpdateServer', 'MicrosoftUpdateServer', 'MMPC', 'FileShares')] [string] $UpdateSource,
-        [Alias('CimSession')] [psobject[]] $ComputerName)
-    Invoke-OnComputer $PSCmdlet { Set-HostObject $args[0] Defender Signatures @{ UpdatedAt = (Get-NodeTime $args[0]).ToUnixTimeMilliseconds() } }
+    param([ValidateSet('InternalDefinitionUpdateServer', 'MicrosoftUpdateServer', 'MMPC', 'FileShares')]
+        [string] $UpdateSource, [Alias('CimSession')] [psobject[]] $ComputerName)
+    Invoke-OnComputer $PSCmdlet {
+        param([object] $node)
+        Set-HostObject $node Defender Signatures @{ UpdatedAt = (Get-NodeTime $node).ToUnixTimeMilliseconds() }
+    }
 }
 
-# Signatures that were never updated are as old as the node's last start.
 function Get-MpComputerStatus {
+    # .SYNOPSIS
+    # Gets the status of Defender, which is always enabled. Signatures that were never updated are as old as the node's
+    # last start.
     [CmdletBinding()]
     param([Alias('CimSession')] [psobject[]] $ComputerName)
     Invoke-OnComputer $PSCmdlet {
-        $stored = Get-HostObject $args[0] Defender
+        param([object] $node)
+        $stored = Get-HostObject $node Defender
         $updated = $stored ? [DateTimeOffset]::FromUnixTimeMilliseconds($stored.UpdatedAt).LocalDateTime :
-            (Get-SystemInstance $args[0] Win32_OperatingSystem).LastBootUpTime
+            (Get-SystemInstance $node Win32_OperatingSystem).LastBootUpTime
         $fields = [ordered] @{ AMServiceEnabled = $true; RealTimeProtectionEnabled = $true }
         foreach ($engine in 'Antispyware', 'Antivirus') {
             $fields["${engine}Enabled"] = $true
-            $fields["${engine}SignatureAge"] = [uint32] [math]::Max(0, ((Get-NodeTime $args[0]).LocalDateTime - $updated).Days)
+            $fields["${engine}SignatureAge"] =
+                [uint32] [math]::Max(0, ((Get-NodeTime $node).LocalDateTime - $updated).Days)
             $fields["${engine}SignatureLastUpdated"] = $updated
         }
-        [pscustomobject] ($fields + @{ PSComputerName = $args[0].Name })
+        [pscustomobject] ($fields + @{ PSComputerName = $node.Name })
     }
 }

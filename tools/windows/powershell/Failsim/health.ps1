@@ -3,30 +3,45 @@
 
 function New-HealthFault([object] $Object, [string] $Type, [string] $Severity, [string] $Reason, [string] $Action) {
     [pscustomobject] @{
-        FaultId = "{$(Get-DerivedId $Object)}"; FaultType = "Microsoft.Health.FaultType.$Type"; PerceivedSeverity = $Severity
-        FaultingObjectDescription = $Object.Name; Reason = $Reason; RecommendedActions = @($Action)
+        FaultId = "{$(Get-DerivedId $Object)}"; FaultType = "Microsoft.Health.FaultType.$Type"
+        PerceivedSeverity = $Severity; FaultingObjectDescription = $Object.Name; Reason = $Reason
+        RecommendedActions = @($Action)
     }
 }
 
 function Get-ServerFault([object] $Node) {
     $status = "$($Node.StatusInformation)"
-    if ($status -match 'Quarantined') { New-HealthFault $Node Server.Quarantined Critical "$Node is quarantined." 'Repair the node, and clear its quarantine.' }
-    elseif ($status -match 'Isolated') { New-HealthFault $Node Server.Isolated Critical "$Node is isolated." 'Check the networks of the node.' }
+    if ($status -match 'Quarantined') {
+        $advice = 'Repair the node, and clear its quarantine.'
+        New-HealthFault $Node Server.Quarantined Critical "$Node is quarantined." $advice
+    }
+    elseif ($status -match 'Isolated') {
+        New-HealthFault $Node Server.Isolated Critical "$Node is isolated." 'Check the networks of the node.'
+    }
     elseif ($Node.State -eq 'Down') { New-HealthFault $Node Server.Down Critical "$Node is down." 'Start the node.' }
 }
 
 function Get-CapacityFault([object] $Volume) {
     $percentUsed = 100 - $Volume.SharedVolumeInfo[0].Partition.PercentFree
     if ($percentUsed -lt 80) { return }
-    New-HealthFault $Volume Volume.Capacity ($percentUsed -lt 90 ? 'Minor' : 'Major') "$Volume is nearly full." 'Free space on the volume, or enlarge it.'
+    $severity = $percentUsed -lt 90 ? 'Minor' : 'Major'
+    $advice = 'Free space on the volume, or enlarge it.'
+    New-HealthFault $Volume Volume.Capacity $severity "$Volume is nearly full." $advice
 }
 
 function Get-HealthFault {
+    # .SYNOPSIS
+    # Reports nodes that are down, isolated or quarantined, and volumes that are at least 80 % full. Storage Spaces
+    # Direct must be enabled.
     [CmdletBinding()]
     param([Alias('CimSession')] [psobject[]] $ComputerName)
     Invoke-OnComputer $PSCmdlet {
-        $cluster = Get-Related $args[0] Cluster
-        if (-not $cluster.S2DEnabled) { throw (New-Refusal ERROR_INVALID_STATE InvalidOperation 'The Health Service is not running. Run Enable-ClusterS2D first.') }
+        param([object] $computer)
+        $cluster = Get-Related $computer Cluster
+        if (-not $cluster.S2DEnabled) {
+            $reason = 'The Health Service is not running. Run Enable-ClusterS2D first.'
+            throw (New-Refusal ERROR_INVALID_STATE InvalidOperation $reason)
+        }
         foreach ($node in Get-Related $cluster ClusterNode) { Get-ServerFault $node }
         foreach ($volume in Get-Related $cluster ClusterSharedVolume) { Get-CapacityFault $volume }
     }

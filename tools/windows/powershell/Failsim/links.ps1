@@ -6,7 +6,9 @@ $LongestOutage, $RestartOutage = '24h', '100ms'
 # Returns the ID of the fault, or 0 for a virtual adapter.
 function Stop-Link([object] $Node, [psobject] $Adapter, [string] $Duration) {
     if ($Adapter.Virtual) { return 0 }
-    (Invoke-Launcher (Get-Origin $Node).Connection 'fault', 'inject', 'isolate', "node-$($Node.Id)", "network=$($Adapter.ifIndex)", "--for=$Duration" -PassThru).id
+    $connection = (Get-Origin $Node).Connection
+    $words = 'fault', 'inject', 'isolate', "node-$($Node.Id)", "network=$($Adapter.ifIndex)", "--for=$Duration"
+    (Invoke-Launcher $connection $words -PassThru).id
 }
 
 function Start-Link([object] $Node, [long] $Fault) {
@@ -20,11 +22,14 @@ $LinkChanges = @{
     Disable = {
         param([object] $node, [psobject] $adapter)
         if ($adapter.Status -eq 'Disabled') { return }
-        if (-not @(Get-NetAdapter -Physical -ComputerName $node).Where({ $_.Status -eq 'Up' -and $_.DeviceID -ne $adapter.DeviceID })) {
-            throw (New-Lack feature 'disabling the last adapter' "No script could enable the last adapter of $node again. Use: failsim fault inject isolate $node")
+        $physical = @(Get-NetAdapter -Physical -ComputerName $node)
+        if (-not $physical.Where({ $_.Status -eq 'Up' -and $_.DeviceID -ne $adapter.DeviceID })) {
+            $reason = "No script could enable the last adapter of $node again. Use: failsim fault inject isolate $node"
+            throw (New-Lack feature 'disabling the last adapter' $reason)
         }
         $fault = Stop-Link $node $adapter $LongestOutage
-        Invoke-OrUndo { Set-AdapterSetting $node $adapter.DeviceID @{ DisabledBy = $fault } } { Start-Link $node $fault }
+        $undo = { Start-Link $node $fault }
+        Invoke-OrUndo { Set-AdapterSetting $node $adapter.DeviceID @{ DisabledBy = $fault } } $undo
     }
     Enable  = {
         param([object] $node, [psobject] $adapter)
@@ -38,15 +43,20 @@ $LinkChanges = @{
 }
 foreach ($verb in $LinkChanges.Keys) {
     Add-Command "$verb-NetAdapter" {
+        # .SYNOPSIS
+        # Disables, enables or restarts network adapters. For a physical adapter, this injects or heals the fault
+        # `isolate` on its network.
         [CmdletBinding(SupportsShouldProcess, DefaultParameterSetName = 'Name')]
-        param([Parameter(Mandatory, ParameterSetName = 'Name', Position = 0)] [Alias('ifAlias', 'InterfaceAlias')] [string[]] $Name,
+        param([Parameter(Mandatory, ParameterSetName = 'Name', Position = 0)] [Alias('ifAlias', 'InterfaceAlias')]
+            [string[]] $Name,
             [Parameter(Mandatory, ParameterSetName = 'Description')] [Alias('ifDesc')] [string[]] $InterfaceDescription,
-            [Parameter(Mandatory, ParameterSetName = 'Object', ValueFromPipeline)] [psobject] $InputObject, [switch] $PassThru,
-            [Alias('CimSession')] [psobject[]] $ComputerName)
+            [Parameter(Mandatory, ParameterSetName = 'Object', ValueFromPipeline)] [psobject] $InputObject,
+            [switch] $PassThru, [Alias('CimSession')] [psobject[]] $ComputerName)
         process {
             Invoke-OnAdapter $PSCmdlet {
-                & $LinkChanges[$PSCmdlet.MyInvocation.MyCommand.Verb] @args
-                if ($PassThru) { Get-NetAdapter -InterfaceIndex $args[1].ifIndex -ComputerName $args[0] }
+                param([object] $node, [psobject] $adapter)
+                & $LinkChanges[$PSCmdlet.MyInvocation.MyCommand.Verb] $node $adapter
+                if ($PassThru) { Get-NetAdapter -InterfaceIndex $adapter.ifIndex -ComputerName $node }
             }
         }
     }

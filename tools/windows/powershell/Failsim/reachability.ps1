@@ -1,9 +1,12 @@
 # Whether a node answers. The answers come from the state of the cluster, and no packet is sent.
 
 function Test-Connection {
+    # .SYNOPSIS
+    # Simulates a ping of a node or the cluster. A node replies unless it is Down, and no packet is sent.
     [CmdletBinding()]
-    param([Parameter(Mandatory)] [Alias('TargetName', 'cn')] [psobject[]] $ComputerName, [ValidateRange(1, 1000)] [int] $Count = 4, [switch] $Quiet,
-        [Alias('Size')] [int] $BufferSize = 32, [Alias('TTL', 'MaxHops')] [int] $TimeToLive = 128, [int] $Delay, [int] $TimeoutSeconds)
+    param([Parameter(Mandatory)] [Alias('TargetName', 'cn')] [psobject[]] $ComputerName,
+        [ValidateRange(1, 1000)] [int] $Count = 4, [switch] $Quiet, [Alias('Size')] [int] $BufferSize = 32,
+        [Alias('TTL', 'MaxHops')] [int] $TimeToLive = 128, [int] $Delay, [int] $TimeoutSeconds)
     foreach ($computer in $ComputerName) {
         Invoke-Step $PSCmdlet {
             $found = Find-Host $computer
@@ -11,8 +14,9 @@ function Test-Connection {
             if (-not $found -or -not $found.Answers) { $null = Find-Computer $computer }  # It throws the reason.
             foreach ($ping in 1..$Count) {
                 [pscustomobject] @{
-                    Ping = $ping; Destination = $found.Name; IPV4Address = $found.Address; Address = "$computer"; ProtocolAddress = $found.Address
-                    StatusCode = 0; ResponseTime = 0; BufferSize = $BufferSize; TimeToLive = $TimeToLive
+                    Ping = $ping; Destination = $found.Name; IPV4Address = $found.Address; Address = "$computer"
+                    ProtocolAddress = $found.Address; StatusCode = 0; ResponseTime = 0; BufferSize = $BufferSize
+                    TimeToLive = $TimeToLive
                 }
             }
         } $computer
@@ -23,10 +27,15 @@ function Test-Connection {
 $OpenPorts = 135, 445, 3343, 3389, 5985, 5986, 6600
 
 function Test-NetConnection {
+    # .SYNOPSIS
+    # Tests whether a node or the cluster is reachable, or has a port open. The open ports are fixed, and no packet is
+    # sent.
     [CmdletBinding(PositionalBinding = $false)]
-    param([Parameter(Mandatory, Position = 0, ValueFromPipeline)] [Alias('RemoteAddress', 'cn')] [psobject] $ComputerName,
+    param([Parameter(Mandatory, Position = 0, ValueFromPipeline)] [Alias('RemoteAddress', 'cn')]
+        [psobject] $ComputerName,
         [Parameter(Position = 1)] [ValidateSet('HTTP', 'RDP', 'SMB', 'WINRM')] [string] $CommonTCPPort,
-        [Alias('RemotePort')] [ValidateRange(1, 65535)] [int] $Port, [ValidateSet('Quiet', 'Detailed')] [string] $InformationLevel)
+        [Alias('RemotePort')] [ValidateRange(1, 65535)] [int] $Port,
+        [ValidateSet('Quiet', 'Detailed')] [string] $InformationLevel)
     process {
         if ($CommonTCPPort) { $Port = @{ HTTP = 80; RDP = 3389; SMB = 445; WINRM = 5985 }[$CommonTCPPort] }
         Invoke-Step $PSCmdlet {
@@ -34,19 +43,25 @@ function Test-NetConnection {
             $answers = $found -and $found.Answers
             $isOpen = $answers -and $Port -in $OpenPorts
             $hasSucceeded = $Port ? $isOpen : $answers
-            if (-not $hasSucceeded) { Write-Caution $PSCmdlet "$($Port ? "TCP connect to port $Port of" : 'Ping to') $ComputerName failed." }
+            if (-not $hasSucceeded) {
+                Write-Caution $PSCmdlet "$($Port ? "TCP connect to port $Port of" : 'Ping to') $ComputerName failed."
+            }
             if ($InformationLevel -eq 'Quiet') { return $hasSucceeded }
             [pscustomobject] @{
-                ComputerName = "$ComputerName"; RemoteAddress = $found ? [ipaddress] $found.Address : $null; RemotePort = [uint32] $Port
-                NameResolutionSucceeded = [bool] $found; PingSucceeded = $answers; TcpTestSucceeded = $isOpen
+                ComputerName = "$ComputerName"; RemoteAddress = $found ? [ipaddress] $found.Address : $null
+                RemotePort = [uint32] $Port; NameResolutionSucceeded = [bool] $found; PingSucceeded = $answers
+                TcpTestSucceeded = $isOpen
             }
         } $ComputerName
     }
 }
 
 function Test-WSMan {
+    # .SYNOPSIS
+    # Returns the WinRM identity of a node, and fails if the node is Down. No packet is sent.
     [CmdletBinding()]
-    param([Parameter(ValueFromPipeline)] [Alias('cn')] [psobject] $ComputerName, [pscredential] $Credential, [string] $Authentication, [switch] $UseSSL)
+    param([Parameter(ValueFromPipeline)] [Alias('cn')] [psobject] $ComputerName, [pscredential] $Credential,
+        [string] $Authentication, [switch] $UseSSL)
     process {
         Invoke-OnComputer $PSCmdlet {
             [pscustomobject] @{

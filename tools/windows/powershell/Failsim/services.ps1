@@ -17,7 +17,8 @@ $ServiceMethods = @{
     Start         = { Switch-Service $this Start }
     Stop          = { Switch-Service $this Stop }
     WaitForStatus = {
-        $service, $wanted = $this, $args[0]
+        param([object] $wanted = $(throw 'Give the status to wait for.'))
+        $service = $this
         Wait-Outcome "$($service.Name) is not $wanted" { $service.Refresh(); $service.Status -eq $wanted }
     }
 }
@@ -33,34 +34,46 @@ function New-ServiceObject([string] $Node, [psobject] $Instance) {
         StartType   = [ServiceProcess.ServiceStartMode] ($Instance.StartMode -replace '^Auto$', 'Automatic')
         MachineName = $Node
     }
-    foreach ($name in $ServiceMethods.Keys) { $service.PSObject.Methods.Add([psscriptmethod]::new($name, $ServiceMethods[$name])) }
+    foreach ($name in $ServiceMethods.Keys) {
+        $service.PSObject.Methods.Add([psscriptmethod]::new($name, $ServiceMethods[$name]))
+    }
     $service
 }
 
 # While the node or the cluster is down, only the cluster service is known.
 function Find-Service([psobject] $Computer, [string] $Name) {
-    $instances = (Test-Service $Computer) ? (Invoke-Wql (Find-Computer $Computer) root/cimv2 'SELECT * FROM Win32_Service') :
+    $instances = (Test-Service $Computer) ?
+        (Invoke-Wql (Find-Computer $Computer) root/cimv2 'SELECT * FROM Win32_Service') :
         [pscustomobject] @{ Name = 'ClusSvc'; DisplayName = 'Cluster Service'; State = 'Stopped'; StartMode = 'Auto' }
     $found = @($instances).Where({ $_.DisplayName -eq $Name })
-    if (-not $found) { $found = Select-Named $instances $Name (New-Refusal NoServiceFoundForGivenName ObjectNotFound "There is no service '$Name'.") }
+    if (-not $found) {
+        $ifMissing = New-Refusal NoServiceFoundForGivenName ObjectNotFound "There is no service '$Name'."
+        $found = Select-Named $instances $Name $ifMissing
+    }
     if (-not $found) { $found = @($instances).Where({ $_.DisplayName -like $Name }) }
     $node = Resolve-ComputerName (Get-ConnectionOf $Computer) $Computer
     foreach ($instance in $found) { New-ServiceObject $node $instance }
 }
 
 function Get-ServiceInstance([psobject] $Service) {
-    @(Invoke-Wql (Find-Computer $Service.MachineName) root/cimv2 'SELECT * FROM Win32_Service').Where({ $_.Name -eq $Service.Name })[0]
+    $instances = @(Invoke-Wql (Find-Computer $Service.MachineName) root/cimv2 'SELECT * FROM Win32_Service')
+    $instances.Where({ $_.Name -eq $Service.Name })[0]
 }
 
 # $Verb is Start, Stop or Restart. A service that stops only with its node is running after a restart, as it was before.
 function Switch-Service([psobject] $Service, [string] $Verb) {
     $node = $Service.MachineName
-    if ($Service.Name -eq 'ClusSvc' -and $Service.StartType -ne 'Disabled' -and $Verb -eq 'Start') { return Start-Node $node }
-    if ($Service.Name -eq 'ClusSvc' -and $Verb -ne 'Start' -and ($Service.Status -eq 'Running' -or $Service.StartType -ne 'Disabled')) {
+    if ($Service.Name -eq 'ClusSvc' -and $Service.StartType -ne 'Disabled' -and $Verb -eq 'Start') {
+        return Start-Node $node
+    }
+    if ($Service.Name -eq 'ClusSvc' -and $Verb -ne 'Start' -and
+        ($Service.Status -eq 'Running' -or $Service.StartType -ne 'Disabled')) {
         return & "$Verb-Node" (Find-Computer $node -EvenDown)
     }
     $instance = Get-ServiceInstance $Service
-    if ($instance.AcceptStop ? $Verb -ne 'Start' : $Verb -eq 'Stop' -and $instance.Started) { $null = Invoke-WmiCall (Get-Source $instance) StopService @{} }
+    if ($instance.AcceptStop ? $Verb -ne 'Start' : $Verb -eq 'Stop' -and $instance.Started) {
+        $null = Invoke-WmiCall (Get-Source $instance) StopService @{}
+    }
     if ($Verb -ne 'Stop') { $null = Invoke-WmiCall (Get-Source $instance) StartService @{} }
 }
 
@@ -86,7 +99,9 @@ function Start-Node([psobject] $Node) {
 # A script that ends with this node could not start it again, so the gateway has to.
 function Restart-Node([object] $Node) {
     if ($Node.Name -eq $env:FAILSIM_ENDS_WITH) {
-        $null = Invoke-Api (Get-ConnectionOf $Node) POST shutdown @{ computer = $Node.Name; action = 'restart'; delay_seconds = 1 }
+        $null = Invoke-Api (Get-ConnectionOf $Node) POST shutdown @{
+            computer = $Node.Name; action = 'restart'; delay_seconds = 1
+        }
         return
     }
     Stop-Node $Node
@@ -94,6 +109,8 @@ function Restart-Node([object] $Node) {
 }
 
 function Get-Service {
+    # .SYNOPSIS
+    # Gets the services of a node. While the node or the cluster is down, only ClusSvc is listed.
     [CmdletBinding()]
     param([Parameter(ValueFromPipeline, ValueFromPipelineByPropertyName)] [Alias('ServiceName', 'DisplayName')]
         [string[]] $Name = '*',
@@ -108,45 +125,78 @@ function Get-Service {
 
 foreach ($command in 'Start-Service', 'Stop-Service', 'Restart-Service') {
     Add-Command $command {
+        # .SYNOPSIS
+        # Starts, stops or restarts services. ClusSvc represents the node process, and the other services run no
+        # program.
         [CmdletBinding(SupportsShouldProcess, DefaultParameterSetName = 'Name')]
-        param([Parameter(Mandatory, ParameterSetName = 'Name', Position = 0)] [Alias('ServiceName', 'DisplayName')] [string[]] $Name,
+        param([Parameter(Mandatory, ParameterSetName = 'Name', Position = 0)] [Alias('ServiceName', 'DisplayName')]
+            [string[]] $Name,
             [Parameter(Mandatory, ParameterSetName = 'Object', Position = 0, ValueFromPipeline)]
             [PSTypeName('Failsim.Service')] [psobject] $InputObject,
             [switch] $Force, [switch] $PassThru)  # No service depends on another, so each stop is one with -Force.
-        process { Invoke-OnService $PSCmdlet { Switch-Service $args[0] $PSCmdlet.MyInvocation.MyCommand.Verb } }
-    }
-}
-
-function Set-Service {
-    [CmdletBinding(SupportsShouldProcess, DefaultParameterSetName = 'Name')]
-    param([Parameter(Mandatory, ParameterSetName = 'Name', Position = 0)] [Alias('ServiceName', 'SN')] [string] $Name,
-        [Parameter(Mandatory, ParameterSetName = 'Object', ValueFromPipeline)] [PSTypeName('Failsim.Service')] [psobject] $InputObject,
-        [Alias('StartMode', 'SM', 'ST')] [ValidateSet('Automatic', 'Manual', 'Disabled')] [string] $StartupType,
-        [ValidateSet('Running', 'Stopped')] [string] $Status, [Alias('cn')] [psobject[]] $ComputerName, [switch] $PassThru)
-    process {
-        Invoke-OnService $PSCmdlet {
-            param([psobject] $service)
-            if ($service.Name -eq 'ClusSvc' -and $Status -and $Status -ne $service.Status) { Assert-NodeControl (Get-ConnectionOf $service.MachineName) }
-            if ($StartupType) { $null = Invoke-WmiCall (Get-Source (Get-ServiceInstance $service)) ChangeStartMode @{ StartMode = $StartupType } }
-            if ($Status) { Switch-Service (Find-Service $service.MachineName $service.Name) ($Status -eq 'Running' ? 'Start' : 'Stop') }
+        process {
+            Invoke-OnService $PSCmdlet {
+                param([psobject] $service)
+                Switch-Service $service $PSCmdlet.MyInvocation.MyCommand.Verb
+            }
         }
     }
 }
 
-# It returns when another node is back, which is all that -Wait and -For can ask; nobody holds it up.
+function Set-Service {
+    # .SYNOPSIS
+    # Changes the start mode or the status of a service. Changing the status of ClusSvc starts or stops the node.
+    [CmdletBinding(SupportsShouldProcess, DefaultParameterSetName = 'Name')]
+    param([Parameter(Mandatory, ParameterSetName = 'Name', Position = 0)] [Alias('ServiceName', 'SN')] [string] $Name,
+        [Parameter(Mandatory, ParameterSetName = 'Object', ValueFromPipeline)] [PSTypeName('Failsim.Service')]
+        [psobject] $InputObject,
+        [Alias('StartMode', 'SM', 'ST')] [ValidateSet('Automatic', 'Manual', 'Disabled')] [string] $StartupType,
+        [ValidateSet('Running', 'Stopped')] [string] $Status, [Alias('cn')] [psobject[]] $ComputerName,
+        [switch] $PassThru)
+    process {
+        Invoke-OnService $PSCmdlet {
+            param([psobject] $service)
+            if ($service.Name -eq 'ClusSvc' -and $Status -and $Status -ne $service.Status) {
+                Assert-NodeControl (Get-ConnectionOf $service.MachineName)
+            }
+            if ($StartupType) {
+                $source = Get-Source (Get-ServiceInstance $service)
+                $null = Invoke-WmiCall $source ChangeStartMode @{ StartMode = $StartupType }
+            }
+            if ($Status) {
+                $verb = $Status -eq 'Running' ? 'Start' : 'Stop'
+                Switch-Service (Find-Service $service.MachineName $service.Name) $verb
+            }
+        }
+    }
+}
+
 function Restart-Computer {
+    # .SYNOPSIS
+    # Restarts the process of a node. With or without -Wait and -For, it returns when the node is running again, unless
+    # the script ends with that node.
     [CmdletBinding(SupportsShouldProcess)]
     param([Parameter(ValueFromPipeline)] [psobject[]] $ComputerName, [switch] $Force, [switch] $Wait,
-        [ValidateSet('Wmi', 'WinRM', 'PowerShell')] [string] $For, [int] $Timeout, [int] $Delay, [pscredential] $Credential,
-        [ValidateSet('DCOM', 'WSMan')] [string] $Protocol, [string] $WsmanAuthentication)
+        [ValidateSet('Wmi', 'WinRM', 'PowerShell')] [string] $For, [int] $Timeout, [int] $Delay,
+        [pscredential] $Credential, [ValidateSet('DCOM', 'WSMan')] [string] $Protocol, [string] $WsmanAuthentication)
     begin { Write-Unsimulated $PSCmdlet Timeout, Delay }
     process {
-        Invoke-OnComputer $PSCmdlet { if (Confirm-Change $PSCmdlet $args[0]) { Restart-Node $args[0] } }
+        Invoke-OnComputer $PSCmdlet {
+            param([object] $node)
+            if (Confirm-Change $PSCmdlet $node) { Restart-Node $node }
+        }
     }
 }
 
 function Stop-Computer {
+    # .SYNOPSIS
+    # Stops the process of a node.
     [CmdletBinding(SupportsShouldProcess)]
     param([Parameter(ValueFromPipeline)] [psobject[]] $ComputerName, [switch] $Force, [pscredential] $Credential)
-    process { Invoke-OnComputer $PSCmdlet { if (Confirm-Change $PSCmdlet $args[0]) { Stop-Node $args[0] } } }
+    process {
+        Invoke-OnComputer $PSCmdlet {
+            param([object] $node)
+            if (Confirm-Change $PSCmdlet $node) { Stop-Node $node }
+        }
+    }
 }

@@ -7,9 +7,9 @@ function Get-TeamMember([object] $Node) {
     foreach ($adapter in Get-NetAdapter -Physical -ComputerName $Node) {
         if (-not ($team = (Get-AdapterSetting $Node $adapter.DeviceID)['Team'])) { continue }
         [pscustomobject] @{
-            Name = $adapter.Name; InterfaceDescription = $adapter.InterfaceDescription; Team = $team; AdministrativeMode = 'Active'
-            OperationalStatus = $adapter.Status -eq 'Up' ? 'Active' : 'Failed'; TransmitLinkSpeed = $adapter.Speed; ReceiveLinkSpeed = $adapter.Speed
-            PSComputerName = $Node.Name
+            Name = $adapter.Name; InterfaceDescription = $adapter.InterfaceDescription; Team = $team
+            AdministrativeMode = 'Active'; OperationalStatus = $adapter.Status -eq 'Up' ? 'Active' : 'Failed'
+            TransmitLinkSpeed = $adapter.Speed; ReceiveLinkSpeed = $adapter.Speed; PSComputerName = $Node.Name
         }
     }
 }
@@ -21,60 +21,83 @@ function Get-Team([object] $Node) {
         $own = $members.Where({ $_.Team -eq $settings.Name })
         $active = $own.Where({ $_.OperationalStatus -eq 'Active' }).Count
         [pscustomobject] @{
-            Name = $settings.Name; Members = [string[]] $own.ForEach('Name'); TeamNics = $adapter.Name; TeamingMode = $settings['TeamingMode']
-            LoadBalancingAlgorithm = $settings['Algorithm']; Status = -not $active ? 'Down' : $active -lt $own.Count ? 'Degraded' : 'Up'
-            InstanceID = $adapter.DeviceID; PSComputerName = $Node.Name
+            Name = $settings.Name; Members = [string[]] $own.ForEach('Name'); TeamNics = $adapter.Name
+            TeamingMode = $settings['TeamingMode']; LoadBalancingAlgorithm = $settings['Algorithm']
+            Status = -not $active ? 'Down' : $active -lt $own.Count ? 'Degraded' : 'Up'; InstanceID = $adapter.DeviceID
+            PSComputerName = $Node.Name
         }
     }
 }
 
 function Get-NetLbfoTeam {
+    # .SYNOPSIS
+    # Gets the NIC teams of a node. A team is Degraded while only some of its members are up.
     [CmdletBinding()]
     param([Parameter(ValueFromPipelineByPropertyName)] [string[]] $Name,
         [Parameter(ValueFromPipelineByPropertyName)] [Alias('CimSession', 'PSComputerName')] [psobject[]] $ComputerName)
-    process { Invoke-OnComputer $PSCmdlet { Select-Matching $PSCmdlet @(Get-Team $args[0]) @{ Name = 'Name' } } }
+    process {
+        Invoke-OnComputer $PSCmdlet {
+            param([object] $node)
+            Select-Matching $PSCmdlet @(Get-Team $node) @{ Name = 'Name' }
+        }
+    }
 }
 
 function Get-NetLbfoTeamMember {
+    # .SYNOPSIS
+    # Gets the adapters that belong to a node's NIC teams.
     [CmdletBinding()]
     param([string[]] $Name, [string[]] $Team, [Parameter(ValueFromPipeline)] [psobject] $TeamOfTheMember,
         [Parameter(ValueFromPipelineByPropertyName)] [Alias('CimSession', 'PSComputerName')] [psobject[]] $ComputerName)
     process {
         Invoke-OnComputer $PSCmdlet {
-            Select-Matching $PSCmdlet @(Get-TeamMember $args[0]).Where({ -not $TeamOfTheMember -or $_.Team -eq $TeamOfTheMember.Name }) @{ Name = 'Name'; Team = 'Team' }
+            param([object] $node)
+            $members = @(Get-TeamMember $node).Where({ -not $TeamOfTheMember -or $_.Team -eq $TeamOfTheMember.Name })
+            Select-Matching $PSCmdlet $members @{ Name = 'Name'; Team = 'Team' }
         }
     }
 }
 
 function New-NetLbfoTeam {
+    # .SYNOPSIS
+    # Creates a NIC team, which appears as a further adapter. Its members keep their addresses.
     [CmdletBinding(SupportsShouldProcess)]
     param([Parameter(Mandatory)] [string] $Name, [Parameter(Mandatory)] [string[]] $TeamMembers, [string] $TeamNicName,
         [Alias('tm')] [ValidateSet('Static', 'SwitchIndependent', 'Lacp')] [string] $TeamingMode = 'SwitchIndependent',
-        [Alias('lba')] [ValidateSet('TransportPorts', 'IPAddresses', 'MacAddresses', 'HyperVPort', 'Dynamic')] [string] $LoadBalancingAlgorithm = 'Dynamic',
-        [Alias('CimSession')] [psobject[]] $ComputerName)
+        [Alias('lba')] [ValidateSet('TransportPorts', 'IPAddresses', 'MacAddresses', 'HyperVPort', 'Dynamic')]
+        [string] $LoadBalancingAlgorithm = 'Dynamic', [Alias('CimSession')] [psobject[]] $ComputerName)
     Invoke-OnComputer $PSCmdlet {
         param([object] $node)
         $adapters, $alias = @(Get-NetAdapter -ComputerName $node), ($TeamNicName ? $TeamNicName : $Name)
         $members = @(Select-Matching $PSCmdlet $adapters.Where({ -not $_.Virtual }) @{ TeamMembers = 'Name' })
-        if (-not $members) { throw (New-Refusal CmdletizationQuery_NotFound_Name ObjectNotFound "No adapter of $node matches -TeamMembers.") }
+        if (-not $members) {
+            $reason = "No adapter of $node matches -TeamMembers."
+            throw (New-Refusal CmdletizationQuery_NotFound_Name ObjectNotFound $reason)
+        }
         if (-not (Confirm-Change $PSCmdlet $Name)) { return }
         Update-ListProperty (Get-Origin $node).Connection "node/$node" Adapters {
             param([string[]] $entries)
             if ($alias -in $adapters.Name -or "Team=$Name" -in ($entries -replace '^\d+/')) {
-                throw (New-Refusal ERROR_ALREADY_EXISTS ResourceExists "$node already has an adapter or a team with that name.")
+                $reason = "$node already has an adapter or a team with that name."
+                throw (New-Refusal ERROR_ALREADY_EXISTS ResourceExists $reason)
             }
             foreach ($member in $members) {
-                if ($entries -like "$($member.ifIndex)/Team=*") { throw (New-Refusal ERROR_INVALID_STATE ResourceBusy "'$($member.Name)' is already in a team.") }
+                if ($entries -like "$($member.ifIndex)/Team=*") {
+                    throw (New-Refusal ERROR_INVALID_STATE ResourceBusy "'$($member.Name)' is already in a team.")
+                }
                 "$($member.ifIndex)/Team=$Name"
             }
             for ($number = $FirstTeamNumber; $entries -like "$number/*"; $number++) { }
-            $entries + ("Name=$Name", "Alias=$alias", "TeamingMode=$TeamingMode", "Algorithm=$LoadBalancingAlgorithm" -replace '^', "$number/")
+            $settings = "Name=$Name", "Alias=$alias", "TeamingMode=$TeamingMode", "Algorithm=$LoadBalancingAlgorithm"
+            $entries + ($settings -replace '^', "$number/")
         }
         Get-Team $node | Where-Object Name -EQ $Name
     }
 }
 
 function Remove-NetLbfoTeam {
+    # .SYNOPSIS
+    # Removes a NIC team, unless a virtual switch uses it.
     [CmdletBinding(SupportsShouldProcess)]
     param([Parameter(Mandatory, ValueFromPipelineByPropertyName)] [string[]] $Name,
         [Parameter(ValueFromPipelineByPropertyName)] [Alias('CimSession', 'PSComputerName')] [psobject[]] $ComputerName)
@@ -83,11 +106,18 @@ function Remove-NetLbfoTeam {
             param([object] $node)
             foreach ($team in Select-Matching $PSCmdlet @(Get-Team $node) @{ Name = 'Name' }) {
                 if ((Get-NetAdapterBinding $team.TeamNics -ComponentID vms_pp -ComputerName $node).Enabled) {
-                    throw (New-Refusal ERROR_INVALID_STATE ResourceBusy "A virtual switch uses the team '$($team.Name)'.")
+                    $reason = "A virtual switch uses the team '$($team.Name)'."
+                    throw (New-Refusal ERROR_INVALID_STATE ResourceBusy $reason)
                 }
                 if (-not (Confirm-Change $PSCmdlet $team.Name)) { continue }
-                $isKept = { $_ -notlike "$($team.InstanceID.Split('#')[-1])/*" -and ($_ -replace '^\d+/') -ne "Team=$($team.Name)" }
-                Update-ListProperty (Get-Origin $node).Connection "node/$node" Adapters { $args[0].Where($isKept) }
+                $isKept = {
+                    $_ -notlike "$($team.InstanceID.Split('#')[-1])/*" -and
+                        ($_ -replace '^\d+/') -ne "Team=$($team.Name)"
+                }
+                Update-ListProperty (Get-Origin $node).Connection "node/$node" Adapters {
+                    param([object] $entries)
+                    $entries.Where($isKept)
+                }
             }
         }
     }

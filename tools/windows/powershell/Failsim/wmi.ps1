@@ -10,7 +10,8 @@ foreach ($name in @($CimTypes.Keys)) { $CimTypes["$name[]"] = $CimTypes[$name].M
 $Sources = [Runtime.CompilerServices.ConditionalWeakTable[object, hashtable]]::new()
 
 # Converts JSON values to the .NET types of their CIM types.
-function ConvertFrom-WmiValue([object] $Node, [string] $Namespace, [hashtable] $Values, [hashtable] $TypeOf, [string] $Prefix) {
+function ConvertFrom-WmiValue([object] $Node, [string] $Namespace, [hashtable] $Values, [hashtable] $TypeOf,
+    [string] $Prefix) {
     $fields = [ordered] @{}
     foreach ($entry in $Values.GetEnumerator()) {
         $value, $type = $entry.Value, "$($TypeOf["$Prefix$($entry.Key)"])"
@@ -20,10 +21,14 @@ function ConvertFrom-WmiValue([object] $Node, [string] $Namespace, [hashtable] $
             $fields[$entry.Key] = [timespan]::ParseExact($value.Remove(21), 'ddddddddhhmmss\.ffffff', $null)
         }
         elseif ($type -like 'object*') {
-            $objects = @(foreach ($one in $value) { [pscustomobject] (ConvertFrom-WmiValue $Node $Namespace $one $TypeOf "$Prefix$($entry.Key).") })
+            $objects = @(foreach ($one in $value) {
+                    [pscustomobject] (ConvertFrom-WmiValue $Node $Namespace $one $TypeOf "$Prefix$($entry.Key).")
+                })
             $fields[$entry.Key] = $type -eq 'object' ? $objects[0] : $objects
         }
-        elseif ($value -is [hashtable]) { $fields[$entry.Key] = New-Instance $Node $Namespace $value $value['keys'] @{} }
+        elseif ($value -is [hashtable]) {
+            $fields[$entry.Key] = New-Instance $Node $Namespace $value $value['keys'] @{}
+        }
         else { $fields[$entry.Key] = $value }
     }
     $fields
@@ -31,13 +36,20 @@ function ConvertFrom-WmiValue([object] $Node, [string] $Namespace, [hashtable] $
 
 function New-Instance([object] $Node, [string] $Namespace, [hashtable] $Row, [hashtable] $Values, [hashtable] $TypeOf) {
     $fields = ConvertFrom-WmiValue $Node $Namespace $Values $TypeOf
-    if ($Row.class -eq 'Win32_OperatingSystem' -and $fields.Contains('LastBootUpTime')) { $fields.LocalDateTime = (Get-NodeTime $Node).LocalDateTime }
-    if ($Row.class -eq 'Win32_PerfFormattedData_PerfOS_System') { $fields.SystemUpTime = [uint64] (& $Counters['System\System Up Time'] $Node) }
+    if ($Row.class -eq 'Win32_OperatingSystem' -and $fields.Contains('LastBootUpTime')) {
+        $fields.LocalDateTime = (Get-NodeTime $Node).LocalDateTime
+    }
+    if ($Row.class -eq 'Win32_PerfFormattedData_PerfOS_System') {
+        $fields.SystemUpTime = [uint64] (& $Counters['System\System Up Time'] $Node)
+    }
     $fields.PSComputerName = $Node.Name
     $instance = [pscustomobject] $fields
     $instance.PSObject.TypeNames.Insert(0, 'Failsim.CimInstance')
     $instance.PSObject.TypeNames.Insert(0, "Failsim.Wmi.$($Row.class)")
-    $Sources.Add($instance, @{ Node = $Node; Namespace = $Namespace; Class = $Row.class; Path = $Row.path; Keys = $Row['keys']; Values = $Values; TypeOf = $TypeOf })
+    $Sources.Add($instance, @{
+            Node = $Node; Namespace = $Namespace; Class = $Row.class; Path = $Row.path; Keys = $Row['keys']
+            Values = $Values; TypeOf = $TypeOf
+        })
     $instance
 }
 
@@ -58,7 +70,9 @@ function Invoke-Wql([object] $Node, [string] $Namespace, [string] $Query) {
     catch [ApplicationException] {
         # The refusal is changed and thrown again, because a second one would stay in $Error.
         $data = $_.Exception.Data
-        if ($data['Id'] -eq 'ERROR_INVALID_PARAMETER') { $data['Id'], $data['Category'] = 'InvalidQuery', 'InvalidArgument' }
+        if ($data['Id'] -eq 'ERROR_INVALID_PARAMETER') {
+            $data['Id'], $data['Category'] = 'InvalidQuery', 'InvalidArgument'
+        }
         if ($data['Id'] -eq 'ERROR_NOT_FOUND' -and $_.Exception.Message -match "the class '(.*)'") {
             $data['Id'], $data['Category'], $data['Lack'] = 'NotSimulated', 'NotImplemented', ('class', $Matches[1])
         }
@@ -67,7 +81,8 @@ function Invoke-Wql([object] $Node, [string] $Namespace, [string] $Query) {
     foreach ($name in $result.unknown_properties) {
         # A documented property that is not simulated is null, so a query may select it, but must not filter by it.
         $class, $filter = [regex]::Match($Query, '(?is)\bFROM\s+(\w+)(.*)').Groups[1, 2].Value
-        if ($name -in (Import-PowerShellDataFile "$PSScriptRoot/../lib/missing.psd1").Properties["Failsim.Wmi.$class"] -and $filter -notmatch "\b$name\b") { continue }
+        $unsimulated = (Import-PowerShellDataFile "$PSScriptRoot/../lib/missing.psd1").Properties["Failsim.Wmi.$class"]
+        if ($name -in $unsimulated -and $filter -notmatch "\b$name\b") { continue }
         throw (New-Refusal InvalidQuery InvalidArgument "The class has no property '$name'.")
     }
     foreach ($row in $result.instances) { New-Instance $Node $Namespace $row $row.properties $result.types[$row.class] }
@@ -75,42 +90,59 @@ function Invoke-Wql([object] $Node, [string] $Namespace, [string] $Query) {
 
 # Returns the instance that has the Keys of $Source, as it is now.
 function Find-Instance([hashtable] $Source) {
-    $filter = $Source['Keys'].GetEnumerator().ForEach({ "$($_.Key) = '$($_.Value -replace "['\\]", '\$0')'" }) -join ' AND '
+    $conditions = $Source['Keys'].GetEnumerator().ForEach({ "$($_.Key) = '$($_.Value -replace "['\\]", '\$0')'" })
+    $filter = $conditions -join ' AND '
     Invoke-Wql $Source.Node $Source.Namespace "SELECT * FROM $($Source.Class)$($filter ? " WHERE $filter" : '')"
 }
 
 foreach ($command in 'Get-CimInstance', 'Get-WmiObject') {
     Add-Command $command {
+        # .SYNOPSIS
+        # Queries the simulated WMI of a node. Each instance is a PSCustomObject with the values at the time of the
+        # query.
         [CmdletBinding(DefaultParameterSetName = 'Class')]
         param([Parameter(Mandatory, ParameterSetName = 'Class', Position = 0)] [Alias('Class')] [string] $ClassName,
             [Parameter(ParameterSetName = 'Class')] [string] $Filter,
             [Parameter(ParameterSetName = 'Class')] [string[]] $Property = '*',
             [Parameter(Mandatory, ParameterSetName = 'Query')] [string] $Query,
-            [Parameter(Mandatory, ParameterSetName = 'Instance', ValueFromPipeline)] [Alias('CimInstance')] [psobject] $InputObject,
-            [Alias('NS')] [string] $Namespace = 'root/cimv2', [Alias('CimSession', 'Cn')] [psobject[]] $ComputerName,
-            [pscredential] $Credential, [string] $Authentication, [string] $Impersonation,
-            [switch] $EnableAllPrivileges, [uint32] $OperationTimeoutSec)
+            [Parameter(Mandatory, ParameterSetName = 'Instance', ValueFromPipeline)] [Alias('CimInstance')]
+            [psobject] $InputObject, [Alias('NS')] [string] $Namespace = 'root/cimv2',
+            [Alias('CimSession', 'Cn')] [psobject[]] $ComputerName, [pscredential] $Credential,
+            [string] $Authentication, [string] $Impersonation, [switch] $EnableAllPrivileges,
+            [uint32] $OperationTimeoutSec)
         process {
             $isWmi = $MyInvocation.MyCommand.Noun -eq 'WmiObject'
-            if (-not $isWmi -and $null -eq $ComputerName) { $null = $PSBoundParameters.Remove('ComputerName') }  # Null means this computer.
+            # Null means this computer.
+            if (-not $isWmi -and $null -eq $ComputerName) { $null = $PSBoundParameters.Remove('ComputerName') }
             if ($InputObject) { return Invoke-Step $PSCmdlet { Find-Instance (Get-Source $InputObject) } $InputObject }
             if (-not $Query) {
-                $Query = "SELECT $('*' -in $Property ? '*' : $Property -join ', ') FROM $ClassName$($Filter ? " WHERE $Filter" : '')"
+                $columns = '*' -in $Property ? '*' : $Property -join ', '
+                $Query = "SELECT $columns FROM $ClassName$($Filter ? " WHERE $Filter" : '')"
             }
-            Invoke-OnComputer $PSCmdlet { foreach ($found in Invoke-Wql $args[0] $Namespace $Query) { $isWmi ? (ConvertTo-WmiObject $found) : $found } }
+            Invoke-OnComputer $PSCmdlet {
+                param([object] $node)
+                foreach ($found in Invoke-Wql $node $Namespace $Query) {
+                    $isWmi ? (ConvertTo-WmiObject $found) : $found
+                }
+            }
         }
     }
 }
 
 function Get-CimAssociatedInstance {
+    # .SYNOPSIS
+    # Gets the WMI instances that are associated with an instance.
     [CmdletBinding()]
     param([Parameter(Mandatory, ValueFromPipeline)] [Alias('CimInstance')] [psobject] $InputObject,
-        [string] $Association, [string] $ResultClassName, [string] $Namespace, [Alias('CimSession')] [psobject[]] $ComputerName)
+        [string] $Association, [string] $ResultClassName, [string] $Namespace,
+        [Alias('CimSession')] [psobject[]] $ComputerName)
     process {
         Invoke-Step $PSCmdlet {
             $source = Get-Source $InputObject
-            $clauses = "$($Association ? " AssocClass = $Association" : '')$($ResultClassName ? " ResultClass = $ResultClassName" : '')"
-            Invoke-Wql $source.Node $source.Namespace "ASSOCIATORS OF {$($source.Path)}$($clauses ? " WHERE$clauses" : '')"
+            $clauses = ($Association ? " AssocClass = $Association" : '') +
+                ($ResultClassName ? " ResultClass = $ResultClassName" : '')
+            $query = "ASSOCIATORS OF {$($source.Path)}$($clauses ? " WHERE$clauses" : '')"
+            Invoke-Wql $source.Node $source.Namespace $query
         } $InputObject
     }
 }

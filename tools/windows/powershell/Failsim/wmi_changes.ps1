@@ -8,8 +8,12 @@ function ConvertTo-WmiArgument([object] $Value) {
     if ($Value -is [array]) { return , @(foreach ($item in $Value) { ConvertTo-WmiArgument $item }) }
     $fields = @{}
     if ($Value -is [string] -and $Value -match '^\s*<INSTANCE\b' -and ($document = $Value -as [xml])) {
-        foreach ($one in $document.SelectNodes('/INSTANCE/PROPERTY')) { $fields[$one.GetAttribute('NAME')] = $one.InnerText }
-        foreach ($one in $document.SelectNodes('/INSTANCE/PROPERTY.ARRAY')) { $fields[$one.GetAttribute('NAME')] = @($one.SelectNodes('*/VALUE') | ForEach-Object InnerText) }
+        foreach ($one in $document.SelectNodes('/INSTANCE/PROPERTY')) {
+            $fields[$one.GetAttribute('NAME')] = $one.InnerText
+        }
+        foreach ($one in $document.SelectNodes('/INSTANCE/PROPERTY.ARRAY')) {
+            $fields[$one.GetAttribute('NAME')] = @($one.SelectNodes('*/VALUE') | ForEach-Object InnerText)
+        }
         return $fields
     }
     if ($Value -isnot [Management.Automation.PSCustomObject]) { return $null -eq $Value ? $null : "$Value" }
@@ -29,14 +33,18 @@ function Invoke-WmiCall([hashtable] $Source, [string] $Method, [Collections.IDic
         }
         if (-not $data['Code'] -or $data['Id'] -like '*_NOT_FOUND' -or $data['Lack']) { throw }
         # A Hyper-V method reports a missing role or a scripted error in its ReturnValue, too.
-        $values = (Get-Model $connection).Where({ $_.wmi -eq $Source.Class }).return_values.ForEach({ $_.GetEnumerator() }).
-            Where({ $_.Key -eq $Method }, 'First')
+        $declared = (Get-Model $connection).Where({ $_.wmi -eq $Source.Class })
+        $values = $declared.return_values.ForEach({ $_.GetEnumerator() }).Where({ $_.Key -eq $Method }, 'First')
         if (-not $values) { throw }
         $returned = $values[0].Value["$($data['Code'])"] ?? $values[0].Value.other
-        $answer = @{ output = @{ ReturnValue = $returned }; types = @{ ReturnValue = 'uint32' }; pending = $null; ignored = @() }
+        $answer = @{
+            output = @{ ReturnValue = $returned }; types = @{ ReturnValue = 'uint32' }; pending = $null; ignored = @()
+        }
     }
     Add-Asked method $name
-    while ($answer.pending) { $answer = Invoke-Api $connection POST wmi, $Source.Class, $Method, wait ($body + $answer.pending) }
+    while ($answer.pending) {
+        $answer = Invoke-Api $connection POST wmi, $Source.Class, $Method, wait ($body + $answer.pending)
+    }
     foreach ($ignored in $answer.ignored) { Add-Asked parameter "$name($ignored)" -Missing }
     $output = ConvertFrom-WmiValue $Source.Node $Source.Namespace $answer.output $answer.types
     $output.PSComputerName = $Source.Node.Name
@@ -44,6 +52,8 @@ function Invoke-WmiCall([hashtable] $Source, [string] $Method, [Collections.IDic
 }
 
 function Invoke-CimMethod {
+    # .SYNOPSIS
+    # Calls a method of a WMI instance, or of each result of a query. Static methods are unsupported.
     [CmdletBinding(SupportsShouldProcess, DefaultParameterSetName = 'Instance')]
     param([Parameter(Mandatory, ValueFromPipeline, ParameterSetName = 'Instance', Position = 0)]
         [Alias('CimInstance')] [psobject] $InputObject,
@@ -53,7 +63,8 @@ function Invoke-CimMethod {
         [Parameter(ParameterSetName = 'Query')] [string] $Namespace = 'root/cimv2',
         [Alias('CimSession')] [psobject[]] $ComputerName)
     process {
-        $instances = $Query ? (Invoke-OnComputer $PSCmdlet { Invoke-Wql $args[0] $Namespace $Query }) : $InputObject
+        $runQuery = { param([object] $node) Invoke-Wql $node $Namespace $Query }
+        $instances = $Query ? (Invoke-OnComputer $PSCmdlet $runQuery) : $InputObject
         foreach ($instance in $instances) {
             Invoke-Step $PSCmdlet {
                 $source = Get-Source $instance
@@ -66,7 +77,9 @@ function Invoke-CimMethod {
 # Returns dotted name -> value, as Put takes them. Times are left out, because none can be written.
 function Get-FlatValue([psobject] $Object, [string] $Prefix, [hashtable] $Flat = @{}) {
     foreach ($one in $Object.PSObject.Properties) {
-        if ($one.Value -is [Management.Automation.PSCustomObject]) { $null = Get-FlatValue $one.Value "$Prefix$($one.Name)." $Flat }
+        if ($one.Value -is [Management.Automation.PSCustomObject]) {
+            $null = Get-FlatValue $one.Value "$Prefix$($one.Name)." $Flat
+        }
         elseif ($one.Value -isnot [datetime]) { $Flat["$Prefix$($one.Name)"] = ConvertTo-WmiArgument $one.Value }
     }
     $Flat
@@ -75,13 +88,21 @@ function Get-FlatValue([psobject] $Object, [string] $Prefix, [hashtable] $Flat =
 # Writes the properties that a script has changed in the instance, and those in $Changes.
 function Write-Instance([psobject] $Instance, [Collections.IDictionary] $Changes = @{}) {
     $source, $wanted = (Get-Source $Instance), @{}
-    $before = Get-FlatValue ([pscustomobject] (ConvertFrom-WmiValue $source.Node $source.Namespace $source['Values'] $source.TypeOf))
+    $original = ConvertFrom-WmiValue $source.Node $source.Namespace $source['Values'] $source.TypeOf
+    $before = Get-FlatValue ([pscustomobject] $original)
     $now = Get-FlatValue $Instance
-    foreach ($name in $before.Keys) { if (($now[$name] -join "`n") -cne ($before[$name] -join "`n")) { $wanted[$name] = $now[$name] } }
+    foreach ($name in $before.Keys) {
+        if (($now[$name] -join "`n") -cne ($before[$name] -join "`n")) { $wanted[$name] = $now[$name] }
+    }
     foreach ($name in $Changes.Keys) { $wanted[$name] = ConvertTo-WmiArgument $Changes[$name] }
-    $body = @{ namespace = $source.Namespace; computer = $source.Node.Name; keys = $source['Keys']; properties = $wanted }
+    $body = @{
+        namespace = $source.Namespace; computer = $source.Node.Name; keys = $source['Keys']; properties = $wanted
+    }
     $ignored = (Invoke-Api (Get-Origin $source.Node).Connection PUT wmi, $source.Class $body).ignored
-    if ($ignored) { throw (New-Lack property "$($source.Class).$($ignored[0]) (write)" "These properties cannot be written: $($ignored -join ', ').") }
+    if ($ignored) {
+        $reason = "These properties cannot be written: $($ignored -join ', ')."
+        throw (New-Lack property "$($source.Class).$($ignored[0]) (write)" $reason)
+    }
     Update-Instance $Instance
 }
 
@@ -97,9 +118,13 @@ function Update-Instance([psobject] $Instance) {
 
 foreach ($command in 'Set-CimInstance', 'Set-WmiInstance') {
     Add-Command $command {
+        # .SYNOPSIS
+        # Writes the changed properties of a WMI instance. A read-only property causes an error, but the others are
+        # still written.
         [CmdletBinding(SupportsShouldProcess)]
         param([Parameter(Mandatory, ValueFromPipeline)] [Alias('CimInstance')] [psobject] $InputObject,
-            [Alias('Arguments')] [Collections.IDictionary] $Property = @{}, [switch] $PassThru, [Alias('CimSession')] [psobject[]] $ComputerName)
+            [Alias('Arguments')] [Collections.IDictionary] $Property = @{}, [switch] $PassThru,
+            [Alias('CimSession')] [psobject[]] $ComputerName)
         process {
             $returnsInstance = $PassThru -or $MyInvocation.MyCommand.Noun -eq 'WmiInstance'
             Invoke-Step $PSCmdlet {

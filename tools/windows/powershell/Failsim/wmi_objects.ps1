@@ -1,17 +1,24 @@
 # What Get-WmiObject adds to an instance: system properties, times as DMTF text, references as paths, and methods.
 
 $WmiObjectMethods = @{
-    ConvertToDateTime = { ConvertFrom-DmtfTime $args[0] }
-    ConvertFromDateTime = { ConvertTo-DmtfTime $args[0] }
-    GetPropertyValue  = { , $this.($args[0]) }
+    ConvertToDateTime = { param([object] $dmtfTime) ConvertFrom-DmtfTime $dmtfTime }
+    ConvertFromDateTime = { param([object] $time) ConvertTo-DmtfTime $time }
+    GetPropertyValue  = { param([object] $propertyName) , $this.$propertyName }
     Get               = { Update-Instance $this }
-    Put               = { Write-Instance $this; [pscustomobject] @{ Path = $this.__PATH; RelativePath = $this.__RELPATH; ClassName = $this.__CLASS } }
+    Put               = {
+        Write-Instance $this
+        [pscustomobject] @{ Path = $this.__PATH; RelativePath = $this.__RELPATH; ClassName = $this.__CLASS }
+    }
     ToString          = { $this.__PATH }
     GetText           = { ConvertTo-CimXml $this }
     Dispose           = { }
     GetRelated        = {
-        $options = @{ ResultClassName = "$($args | Select-Object -First 1)"; Association = "$($args | Select-Object -Index 1)" }
-        , @(foreach ($related in Get-CimAssociatedInstance $this @options -ErrorAction Stop) { ConvertTo-WmiObject $related })
+        $options = @{
+            ResultClassName = "$($args | Select-Object -First 1)"; Association = "$($args | Select-Object -Index 1)"
+        }
+        , @(foreach ($related in Get-CimAssociatedInstance $this @options -ErrorAction Stop) {
+                ConvertTo-WmiObject $related
+            })
     }
 }
 
@@ -19,31 +26,46 @@ function ConvertTo-CimXml([psobject] $Instance) {
     $source = Get-Source $Instance
     $properties = foreach ($name in $source['Values'].get_Keys()) {
         $type = "$($source.TypeOf[$name])"
-        $values = -join @(foreach ($value in $Instance.$name) { "<VALUE>$([Security.SecurityElement]::Escape("$value").Replace("`r", '&#13;'))</VALUE>" })
+        $values = -join @(foreach ($value in $Instance.$name) {
+                "<VALUE>$([Security.SecurityElement]::Escape("$value").Replace("`r", '&#13;'))</VALUE>"
+            })
         $attributes = "NAME=`"$name`" TYPE=`"$($type -replace '\[\]')`""
-        $type.EndsWith('[]') ? "<PROPERTY.ARRAY $attributes><VALUE.ARRAY>$values</VALUE.ARRAY></PROPERTY.ARRAY>" : "<PROPERTY $attributes>$values</PROPERTY>"
+        $type.EndsWith('[]') ? "<PROPERTY.ARRAY $attributes><VALUE.ARRAY>$values</VALUE.ARRAY></PROPERTY.ARRAY>" :
+            "<PROPERTY $attributes>$values</PROPERTY>"
     }
     "<INSTANCE CLASSNAME=`"$($source.Class)`">$(-join $properties)</INSTANCE>"
 }
 
-# The model declares the parameters up to the last one that has an effect. The cluster reports any further one as ignored.
+# The model declares the parameters up to the last one that has an effect. The cluster reports any further one as
+# ignored.
 function Invoke-WmiObjectMethod([psobject] $Instance, [string] $Method, [string[]] $Parameters, [object[]] $Values) {
     $arguments = @{}
-    for ($index = 0; $index -lt $Values.Count; $index++) { $arguments[$index -lt $Parameters.Count ? $Parameters[$index] : "Argument$($index + 1)"] = $Values[$index] }
+    for ($index = 0; $index -lt $Values.Count; $index++) {
+        $arguments[$index -lt $Parameters.Count ? $Parameters[$index] : "Argument$($index + 1)"] = $Values[$index]
+    }
     $output = Invoke-WmiCall (Get-Source $Instance) $Method $arguments
     if (@($output.PSObject.Properties).Count -gt 1) { $output }  # A method without a result has only PSComputerName.
 }
 
 function Invoke-WmiMethod {
+    # .SYNOPSIS
+    # Calls a method of a WMI instance, with the arguments in the alphabetical order of their names. Static methods are
+    # unsupported.
     [CmdletBinding(SupportsShouldProcess)]
-    param([Parameter(Mandatory)] [string] $Name, [Alias('Args')] [object[]] $ArgumentList = @(), [Parameter(Mandatory, ValueFromPipeline)] [psobject] $InputObject)
+    param([Parameter(Mandatory)] [string] $Name, [Alias('Args')] [object[]] $ArgumentList = @(),
+        [Parameter(Mandatory, ValueFromPipeline)] [psobject] $InputObject)
     process {
         Invoke-Step $PSCmdlet {
             $source = Get-Source $InputObject
-            $declared = (Get-Model (Get-Origin $source.Node).Connection).Where({ $_.wmi -eq $source.Class -and $_['parameters'] })
+            $declared = (Get-Model (Get-Origin $source.Node).Connection).Where({
+                    $_.wmi -eq $source.Class -and $_['parameters']
+                })
             # Unlike a method of the object, the cmdlet takes the arguments in the alphabetical order of their names.
-            $parameters = $declared.ForEach({ $_.parameters.GetEnumerator() }).Where({ $_.Key -eq $Name }).ForEach({ $_.Value }) | Sort-Object
-            if (Confirm-Change $PSCmdlet $source.Path) { Invoke-WmiObjectMethod $InputObject $Name @($parameters) $ArgumentList }
+            $methods = $declared.ForEach({ $_.parameters.GetEnumerator() }).Where({ $_.Key -eq $Name })
+            $parameters = $methods.ForEach({ $_.Value }) | Sort-Object
+            if (Confirm-Change $PSCmdlet $source.Path) {
+                Invoke-WmiObjectMethod $InputObject $Name @($parameters) $ArgumentList
+            }
         } $InputObject
     }
 }
@@ -53,7 +75,8 @@ function New-WmiObjectMethod([hashtable] $Connection, [string] $Class) {
     foreach ($declared in (Get-Model $Connection).Where({ $_.wmi -eq $Class -and $_['parameters'] })) {
         foreach ($method in $declared.parameters.GetEnumerator()) {
             if ("$($method.Key) $($method.Value)" -notmatch '^[\w ]+\z') { continue }  # The names become code.
-            $call = [scriptblock]::Create("Invoke-WmiObjectMethod `$this $($method.Key) (-split '$($method.Value)') `$args")
+            $code = "Invoke-WmiObjectMethod `$this $($method.Key) (-split '$($method.Value)') `$args"
+            $call = [scriptblock]::Create($code)
             [psscriptmethod]::new($method.Key, $ExecutionContext.SessionState.Module.NewBoundScriptBlock($call))
         }
     }
@@ -64,7 +87,8 @@ function ConvertTo-WmiObject([psobject] $Instance) {
     foreach ($one in @($Instance.PSObject.Properties)) {
         $target = $null
         if ($one.Value -is [datetime]) { $one.Value = ConvertTo-DmtfTime $one.Value }
-        elseif ($one.Value -is [Management.Automation.PSCustomObject] -and $Sources.TryGetValue($one.Value, [ref] $target)) {
+        elseif ($one.Value -is [Management.Automation.PSCustomObject] -and
+            $Sources.TryGetValue($one.Value, [ref] $target)) {
             $one.Value = Add-Member -InputObject $target.Path -NotePropertyMembers $target['Keys'] -PassThru
         }
     }
@@ -84,14 +108,20 @@ function ConvertTo-WmiObject([psobject] $Instance) {
 function Initialize-WmiObject([object] $Object, [string] $Path) {
     $members = $Object.PSObject.Members
     if (-not $Path) {
-        foreach ($name in 'ConvertToDateTime', 'ConvertFromDateTime') { $members.Add([psscriptmethod]::new($name, $WmiObjectMethods[$name])) }
+        foreach ($name in 'ConvertToDateTime', 'ConvertFromDateTime') {
+            $members.Add([psscriptmethod]::new($name, $WmiObjectMethods[$name]))
+        }
         return
     }
-    $parts = [regex]::Match($Path, '^(?:\\\\([^\\]+)\\)?(?:([\w\\/]+):)?(\w+)(?:=@|((?:[.,](\w+)=("(?:\\.|[^"\\])*"|''[^'']*''|\d+))+))\z').Groups
-    if (-not $parts[0].Success) { throw "'$Path' is not the path of an instance, such as Win32_Service.Name=`"WinRM`"." }
+    $pattern = '^(?:\\\\([^\\]+)\\)?(?:([\w\\/]+):)?(\w+)(?:=@|((?:[.,](\w+)=("(?:\\.|[^"\\])*"|''[^'']*''|\d+))+))\z'
+    $parts = [regex]::Match($Path, $pattern).Groups
+    if (-not $parts[0].Success) {
+        throw "'$Path' is not the path of an instance, such as Win32_Service.Name=`"WinRM`"."
+    }
     $keys = @{}
     for ($index = 0; $index -lt $parts[5].Captures.Count; $index++) {
-        $keys[$parts[5].Captures[$index].Value] = $parts[6].Captures[$index].Value -replace '^(["''])(.*)\1\z', '$2' -replace '\\([\\"])', '$1'
+        $keys[$parts[5].Captures[$index].Value] =
+            $parts[6].Captures[$index].Value -replace '^(["''])(.*)\1\z', '$2' -replace '\\([\\"])', '$1'
     }
     $found = Find-Instance @{
         Node = Find-Computer ($parts[1].Success ? $parts[1].Value : '.'); Class = $parts[3].Value; Keys = $keys
@@ -99,6 +129,8 @@ function Initialize-WmiObject([object] $Object, [string] $Path) {
     }
     if (-not $found) { throw "There is no instance '$Path'." }
     $instance = ConvertTo-WmiObject @($found)[0]
-    foreach ($member in $instance.PSObject.Members.Where({ $_.MemberType -in 'NoteProperty', 'ScriptMethod' })) { $members.Add($member) }
+    foreach ($member in $instance.PSObject.Members.Where({ $_.MemberType -in 'NoteProperty', 'ScriptMethod' })) {
+        $members.Add($member)
+    }
     $Sources.Add($Object, (Get-Source $instance))
 }
