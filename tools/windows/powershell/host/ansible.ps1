@@ -31,14 +31,18 @@ class AnsibleProcess {
     static [string] SearchPath([string] $file) { return Find-Program $file }
 
     # The output is text from the start, so it needs no encoding.
-    static [object] CreateProcess([string] $file, [string] $line, [string] $folder, [Collections.IDictionary] $variables, [string] $stdin, [string] $encoding) {
+    static [object] CreateProcess([string] $file, [string] $line, [string] $folder,
+        [Collections.IDictionary] $variables, [string] $stdin, [string] $encoding) {
         if ($variables.Count) { throw [NotSupportedException] 'A program cannot get an environment of its own.' }
         $printed = Invoke-Process $line $folder $stdin
-        return [pscustomobject] @{ StandardOut = $printed.stdout; StandardError = $printed.stderr; ExitCode = $printed.exit }
+        return [pscustomobject] @{
+            StandardOut = $printed.stdout; StandardError = $printed.stderr; ExitCode = $printed.exit
+        }
     }
-    static [object] CreateProcess([string] $file, [string] $line, [string] $folder, [Collections.IDictionary] $variables, [byte[]] $stdin, [string] $encoding,
-        [bool] $waitsForChildren) {
-        return [AnsibleProcess]::CreateProcess($file, $line, $folder, $variables, ($stdin ? [Text.Encoding]::UTF8.GetString($stdin) : ''), $encoding)
+    static [object] CreateProcess([string] $file, [string] $line, [string] $folder,
+        [Collections.IDictionary] $variables, [byte[]] $stdin, [string] $encoding, [bool] $waitsForChildren) {
+        $text = $stdin ? [Text.Encoding]::UTF8.GetString($stdin) : ''
+        return [AnsibleProcess]::CreateProcess($file, $line, $folder, $variables, $text, $encoding)
     }
 }
 
@@ -66,19 +70,30 @@ class AnsibleService {
     AnsibleService([string] $name, [object] $rights) {
         $this.Service = Get-Service $name -ErrorAction Stop
         $constants = @{
-            ServiceName = $this.Service.Name; DisplayName = $this.Service.DisplayName; Description = $null; Path = $null; LoadOrderGroup = ''
-            Account = [Security.Principal.NTAccount] 'NT AUTHORITY\SYSTEM'; DependentOn = @(); DependedBy = @(); RequiredPrivileges = @()
-            ErrorControl = 'Normal'; ServiceSidInfo = 'None'; PreShutdownTimeout = $null; FailureActionsOnNonCrashFailures = $false
+            ServiceName = $this.Service.Name; DisplayName = $this.Service.DisplayName; Description = $null; Path = $null
+            LoadOrderGroup = ''; Account = [Security.Principal.NTAccount] 'NT AUTHORITY\SYSTEM'; DependentOn = @()
+            DependedBy = @(); RequiredPrivileges = @(); ErrorControl = 'Normal'; ServiceSidInfo = 'None'
+            PreShutdownTimeout = $null; FailureActionsOnNonCrashFailures = $false
             FailureActions = @{ Actions = @(); Command = $null; RebootMsg = $null; ResetPeriod = 0 }
             ServiceType = 'Win32OwnProcess' -as 'Ansible.Windows.SCManager.ServiceType'
             ControlsAccepted = 'Stop' -as 'Ansible.Windows.SCManager.ControlsAccepted'
         }
         $properties = $this.PSObject.Properties
-        foreach ($key in $constants.Keys) { $properties.Add([Management.Automation.PSVariableProperty]::new([psvariable]::new($key, $constants[$key], 'ReadOnly'))) }
-        $properties.Add([psscriptproperty]::new('State', { $this.Refresh(); "$($this.Service.Status)" -as 'Ansible.Windows.SCManager.ServiceStatus' }))
+        foreach ($key in $constants.Keys) {
+            $properties.Add([Management.Automation.PSVariableProperty]::new(
+                [psvariable]::new($key, $constants[$key], 'ReadOnly')))
+        }
+        $properties.Add([psscriptproperty]::new('State', {
+                $this.Refresh()
+                "$($this.Service.Status)" -as 'Ansible.Windows.SCManager.ServiceStatus'
+            }))
         $properties.Add([psscriptproperty]::new('StartType',
                 { $this.Refresh(); [int] $this.Service.StartType -as 'Ansible.Windows.SCManager.ServiceStartType' },
-                { $this.Service | Set-Service -StartupType ([ServiceProcess.ServiceStartMode] [int] $args[0]) -ErrorAction Stop }))
+                {
+                    param([object] $startType)
+                    $this.Service |
+                        Set-Service -StartupType ([ServiceProcess.ServiceStartMode] [int] $startType) -ErrorAction Stop
+                }))
     }
 
     [void] Refresh() { $this.Service.Refresh() }
@@ -86,7 +101,9 @@ class AnsibleService {
 }
 
 $TypeNames['Ansible.Windows.SCManager.Service'] = [AnsibleService]
-foreach ($name in 'LinkUtil', 'Privilege.PrivilegeUtil', 'Windows.WinPowerShell.NativeMethods') { $TypeNames["Ansible.$name"] = [AnsibleSystem] }
+foreach ($name in 'LinkUtil', 'Privilege.PrivilegeUtil', 'Windows.WinPowerShell.NativeMethods') {
+    $TypeNames["Ansible.$name"] = [AnsibleSystem]
+}
 foreach ($name in 'DomainInfo', 'MemoryInfo', 'NativeMethods', 'OSVersionInfo', 'SMBIOSInfo', 'SystemInfo') {
     $TypeNames["Ansible.Windows.Setup.$name"] = [AnsibleFacts]
 }

@@ -10,16 +10,21 @@ function Invoke-ArchiveCommand([Management.Automation.PSCmdlet] $Cmdlet, [string
     foreach ($name in 'Path', 'LiteralPath', 'ErrorAction') { $parameters.Remove($name) }
     $plain = [initialsessionstate]::CreateDefault2()
     # Expand-Archive reads the platform from [Environment]::OSVersion, for which facades.ps1 calls this function.
-    $plain.Commands.Add([Management.Automation.Runspaces.SessionStateFunctionEntry]::new('Get-HostFact', "@{ Version = '10.0' }"))
+    $plain.Commands.Add(
+        [Management.Automation.Runspaces.SessionStateFunctionEntry]::new('Get-HostFact', "@{ Version = '10.0' }"))
     $runspace = [runspacefactory]::CreateRunspace($Host, $plain)
     $shell = [powershell]::Create($runspace).PSBase  # PSBase bypasses runspaces.ps1.
     try {
         $paths = @($Sources.ForEach({ $Cmdlet.GetUnresolvedProviderPathFromPSPath($_) }))
         $parameters[$Cmdlet.ParameterSetName] = $paths.Count -eq 1 ? $paths[0] : $paths
-        if ($parameters['DestinationPath']) { $parameters.DestinationPath = $Cmdlet.GetUnresolvedProviderPathFromPSPath($parameters.DestinationPath) }
+        if ($parameters['DestinationPath']) {
+            $parameters.DestinationPath = $Cmdlet.GetUnresolvedProviderPathFromPSPath($parameters.DestinationPath)
+        }
         $runspace.Open()
-        $null = $runspace.SessionStateProxy.Path.SetLocation([WildcardPattern]::Escape($Cmdlet.SessionState.Path.CurrentFileSystemLocation.get_ProviderPath()))
-        $items = $shell.AddCommand("Microsoft.PowerShell.Archive\$($Cmdlet.MyInvocation.MyCommand.Name)").AddParameters($parameters).Invoke()
+        $folder = $Cmdlet.SessionState.Path.CurrentFileSystemLocation.get_ProviderPath()
+        $null = $runspace.SessionStateProxy.Path.SetLocation([WildcardPattern]::Escape($folder))
+        $command = "Microsoft.PowerShell.Archive\$($Cmdlet.MyInvocation.MyCommand.Name)"
+        $items = $shell.AddCommand($command).AddParameters($parameters).Invoke()
     }
     catch [Management.Automation.RuntimeException] {
         $cause = $shell.InvocationStateInfo.Reason -as [Management.Automation.IContainsErrorRecord]
@@ -31,19 +36,32 @@ function Invoke-ArchiveCommand([Management.Automation.PSCmdlet] $Cmdlet, [string
 }
 
 function Compress-Archive {
+    # .SYNOPSIS
+    # Packs files and folders into a ZIP file. It accepts Windows paths.
     [CmdletBinding(SupportsShouldProcess, DefaultParameterSetName = 'Path')]
-    param([Parameter(Mandatory, ParameterSetName = 'Path', Position = 0, ValueFromPipeline, ValueFromPipelineByPropertyName)] [string[]] $Path,
-        [Parameter(Mandatory, ParameterSetName = 'LiteralPath', ValueFromPipelineByPropertyName)] [Alias('PSPath')] [string[]] $LiteralPath,
-        [Parameter(Mandatory, Position = 1)] [string] $DestinationPath, [string] $CompressionLevel, [switch] $Update, [switch] $Force, [switch] $PassThru)
+    param(
+        [Parameter(Mandatory, ParameterSetName = 'Path', Position = 0, ValueFromPipeline,
+            ValueFromPipelineByPropertyName)]
+        [string[]] $Path,
+        [Parameter(Mandatory, ParameterSetName = 'LiteralPath', ValueFromPipelineByPropertyName)] [Alias('PSPath')]
+        [string[]] $LiteralPath,
+        [Parameter(Mandatory, Position = 1)] [string] $DestinationPath, [string] $CompressionLevel, [switch] $Update,
+        [switch] $Force, [switch] $PassThru)
     begin { $sources = [Collections.Generic.List[string]]::new() }
     process { $sources.AddRange([string[]] ($Path ?? $LiteralPath)) }
     end { Invoke-ArchiveCommand $PSCmdlet $sources }
 }
 
 function Expand-Archive {
+    # .SYNOPSIS
+    # Unpacks a ZIP file into a folder. It accepts Windows paths.
     [CmdletBinding(SupportsShouldProcess, DefaultParameterSetName = 'Path')]
-    param([Parameter(Mandatory, ParameterSetName = 'Path', Position = 0, ValueFromPipeline, ValueFromPipelineByPropertyName)] [string] $Path,
-        [Parameter(Mandatory, ParameterSetName = 'LiteralPath', ValueFromPipelineByPropertyName)] [Alias('PSPath')] [string] $LiteralPath,
+    param(
+        [Parameter(Mandatory, ParameterSetName = 'Path', Position = 0, ValueFromPipeline,
+            ValueFromPipelineByPropertyName)]
+        [string] $Path,
+        [Parameter(Mandatory, ParameterSetName = 'LiteralPath', ValueFromPipelineByPropertyName)] [Alias('PSPath')]
+        [string] $LiteralPath,
         [Parameter(Position = 1)] [string] $DestinationPath, [switch] $Force, [switch] $PassThru)
     process { Invoke-ArchiveCommand $PSCmdlet "$Path$LiteralPath" }
 }

@@ -1,6 +1,8 @@
 # As much of cmd.exe as clients use: %NAME%, quotes and ^, the joints & && ||, redirection, and a few commands.
 
-function Resolve-DiskPath([string] $Path) { $ExecutionContext.SessionState.Path.GetUnresolvedProviderPathFromPSPath($Path) }
+function Resolve-DiskPath([string] $Path) {
+    $ExecutionContext.SessionState.Path.GetUnresolvedProviderPathFromPSPath($Path)
+}
 
 function Expand-Variable([string] $Line) {
     $values = @{}
@@ -31,11 +33,14 @@ function Split-CommandLine([string] $Line) {
 
 # As a program of Windows reads its arguments.
 function Split-Argument([string] $Text) {
-    foreach ($word in [regex]::Matches($Text, '(?:\\"|"(?:\\"|[^"])*"?|[^\s"])+')) { $word.Value -replace '\\(")|"', '$1' }
+    foreach ($word in [regex]::Matches($Text, '(?:\\"|"(?:\\"|[^"])*"?|[^\s"])+')) {
+        $word.Value -replace '\\(")|"', '$1'
+    }
 }
 
 function Get-Operand([string] $Text) {
-    $paths = @([regex]::Matches($Text, '(?:"[^"]*"?|[^\s"])+').ForEach({ $_.Value.Replace('"', '') })) -notmatch '^/[a-z]$'
+    $words = @([regex]::Matches($Text, '(?:"[^"]*"?|[^\s"])+').ForEach({ $_.Value.Replace('"', '') }))
+    $paths = $words -notmatch '^/[a-z]$'
     if (-not $paths) { throw [FormatException] 'The syntax of the command is incorrect.' }
     foreach ($path in $paths) { Resolve-DiskPath $path }
 }
@@ -72,34 +77,46 @@ function Get-Identity([string] $Option) {
     if (-not $Option.Trim()) { return "$($identity.Name)`r`n".ToLowerInvariant() }
     if ($Option.Trim() -ne '/groups') { throw [FormatException] 'whoami can only be used with /groups.' }
     foreach ($sid in [Security.Principal.SecurityIdentifier[]] $identity::GroupIds) {
-        "{0,-40} {1,-14} Mandatory group, Enabled by default, Enabled group`r`n" -f $sid.Translate([Security.Principal.NTAccount]), $sid
+        "{0,-40} {1,-14} Mandatory group, Enabled by default, Enabled group`r`n" -f
+            $sid.Translate([Security.Principal.NTAccount]), $sid
     }
 }
 
 # Each gets the text behind its name, and gives its output or { stdout, stderr, exit }.
 $Builtins = @{
-    echo       = { "$($args[0] -replace '(?s)^.')`r`n" }
-    chcp       = { "Active code page: $($args[0].Trim() -replace '^$', '65001')`r`n" }  # The client's shell has set it.
-    shutdown   = { Invoke-Shutdown @(Split-Argument $args[0]) }
-    mode       = { Invoke-Mode $args[0] }
+    echo       = { param([string] $arguments) "$($arguments -replace '(?s)^.')`r`n" }
+    # The client's shell has set the code page.
+    chcp       = { param([string] $arguments) "Active code page: $($arguments.Trim() -replace '^$', '65001')`r`n" }
+    shutdown   = { param([string] $arguments) Invoke-Shutdown @(Split-Argument $arguments) }
+    mode       = { param([string] $arguments) Invoke-Mode $arguments }
     hostname   = { "$env:COMPUTERNAME`r`n" }
-    whoami     = { Get-Identity $args[0] }
+    whoami     = { param([string] $arguments) Get-Identity $arguments }
     quser      = { @{ stdout = ''; stderr = "No User exists for *`r`n"; exit = 1 } }  # Nobody has a desktop on a node.
     pause      = { "Press any key to continue . . . `r`n" }  # It does not wait, because there is no keyboard.
     explorer   = { }  # As in any remote session on Windows, nobody sees the window.
     notepad    = { }
     vmconnect  = { }
-    type       = { foreach ($path in Get-Operand $args[0]) { [IO.File]::ReadAllText($path) } }
-    mkdir      = { foreach ($path in Get-Operand $args[0]) { $null = [IO.Directory]::CreateDirectory($path) } }
+    type       = {
+        param([string] $arguments)
+        foreach ($path in Get-Operand $arguments) { [IO.File]::ReadAllText($path) }
+    }
+    mkdir      = {
+        param([string] $arguments)
+        foreach ($path in Get-Operand $arguments) { $null = [IO.Directory]::CreateDirectory($path) }
+    }
     del        = {
-        foreach ($path in Get-Operand $args[0]) {
+        param([string] $arguments)
+        foreach ($path in Get-Operand $arguments) {
             $files = [IO.Directory]::GetFiles([IO.Path]::GetDirectoryName($path), [IO.Path]::GetFileName($path))
             if (-not $files) { return @{ stdout = ''; stderr = "Could Not Find $path`r`n"; exit = 0 } }
             foreach ($file in $files) { [IO.File]::Delete($file) }
         }
     }
-    cmd        = { Invoke-CommandLine ($args[0] -replace '^(\s*/[a-z]\b)*\s*' -replace '(?s)^"(.*)"\s*$', '$1') $args[1] }
-    powershell = { Invoke-PowerShell @(Split-Argument $args[0]) $args[1] }
+    cmd        = {
+        param([string] $arguments, [string] $stdin)
+        Invoke-CommandLine ($arguments -replace '^(\s*/[a-z]\b)*\s*' -replace '(?s)^"(.*)"\s*$', '$1') $stdin
+    }
+    powershell = { param([string] $arguments, [string] $stdin) Invoke-PowerShell @(Split-Argument $arguments) $stdin }
 }
 $Builtins.md, $Builtins.erase, $Builtins.pwsh = $Builtins.mkdir, $Builtins.del, $Builtins.powershell
 
@@ -109,7 +126,8 @@ function Invoke-Builtin([string] $Text, [string] $Stdin) {
     $name = $word.Trim('"') -replace '^.*\\|\.(exe|com)$'
     if (-not $Builtins.ContainsKey($name)) {
         Add-Asked cmdlet $name -Missing
-        $message = "'$word' is not recognized as an internal or external command,`r`noperable program or batch file.`r`n"
+        $message = "'$word' is not recognized as an internal or external command,`r`n" +
+            "operable program or batch file.`r`n"
         return @{ stdout = ''; stderr = $message; exit = 1 }
     }
     $result = & $Builtins[$name] $rest $Stdin
@@ -119,10 +137,15 @@ function Invoke-Builtin([string] $Text, [string] $Stdin) {
 function Invoke-Redirected([hashtable] $Command, [string] $Stdin) {
     $printed = Invoke-Builtin $Command.Text $Stdin
     # PowerShell writes errors to stderr only if that is redirected. In a scheduled task, it is not by default.
-    if ($Inner.HasConsole -and $Command.Text -match '^\s*\S*(powershell|pwsh)\b') { $Command.Targets['stderr'] ??= @{ Path = '&1' } }
+    if ($Inner.HasConsole -and $Command.Text -match '^\s*\S*(powershell|pwsh)\b') {
+        $Command.Targets['stderr'] ??= @{ Path = '&1' }
+    }
     foreach ($stream in 'stdout', 'stderr') {
-        $other = $Command.Targets[$stream] ? @{ '&1' = 'stdout'; '&2' = 'stderr' }[$Command.Targets[$stream].Path] : $null
-        if ($other -and $other -ne $stream) { $printed[$other], $printed[$stream] = ($printed[$other] + $printed[$stream]), '' }
+        $other = $Command.Targets[$stream] ?
+            @{ '&1' = 'stdout'; '&2' = 'stderr' }[$Command.Targets[$stream].Path] : $null
+        if ($other -and $other -ne $stream) {
+            $printed[$other], $printed[$stream] = ($printed[$other] + $printed[$stream]), ''
+        }
     }
     foreach ($stream in $Command.Targets.Keys) {
         $target = $Command.Targets[$stream]
@@ -148,7 +171,8 @@ function Invoke-CommandLine([string] $Line, [string] $Stdin) {
             break
         }
         try { $printed = Invoke-Redirected $command $Stdin }
-        catch [IO.IOException], [UnauthorizedAccessException], [FormatException], [Management.Automation.DriveNotFoundException] {
+        catch [IO.IOException], [UnauthorizedAccessException], [FormatException],
+            [Management.Automation.DriveNotFoundException] {
             $printed = @{ stdout = ''; stderr = "$($_.Exception.GetBaseException().Message)`r`n"; exit = 1 }
         }
         $all.stdout += $printed.stdout

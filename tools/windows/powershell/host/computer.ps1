@@ -15,8 +15,9 @@ function Get-HostUptime {
 function Get-SpecialFolder([string] $Name) {
     $user = "C:\Users\$env:USERNAME"
     $folders = @{
-        ApplicationData = $env:APPDATA; LocalApplicationData = $env:LOCALAPPDATA; CommonApplicationData = $env:ProgramData
-        Desktop = "$user\Desktop"; DesktopDirectory = "$user\Desktop"; MyDocuments = "$user\Documents"; Personal = "$user\Documents"
+        ApplicationData = $env:APPDATA; LocalApplicationData = $env:LOCALAPPDATA
+        CommonApplicationData = $env:ProgramData; Desktop = "$user\Desktop"; DesktopDirectory = "$user\Desktop"
+        MyDocuments = "$user\Documents"; Personal = "$user\Documents"
         ProgramFiles = $env:ProgramFiles; ProgramFilesX86 = ${env:ProgramFiles(x86)}; UserProfile = $env:USERPROFILE
         System = "$env:SystemRoot\System32"; Windows = $env:SystemRoot
     }

@@ -52,7 +52,8 @@ class JobText {
 class JobConsole : PSHostUserInterface {
     [JobText] $Out = [JobText]::new()
     [JobText] $Err = [JobText]::new()  # of [Console]::Error
-    [Collections.Concurrent.ConcurrentQueue[string[]]] $Records = [Collections.Concurrent.ConcurrentQueue[string[]]]::new()
+    [Collections.Concurrent.ConcurrentQueue[string[]]] $Records =
+        [Collections.Concurrent.ConcurrentQueue[string[]]]::new()
     [bool] $IsClixml
     [Threading.ManualResetEventSlim] $InputArrived  # It is null with -NonInteractive.
     hidden [JobScreen] $Screen = [JobScreen]::new()
@@ -74,7 +75,9 @@ class JobConsole : PSHostUserInterface {
         else { $this.Out.Writer.WriteLine("$($stream.ToUpperInvariant()): $text") }
     }
 
-    static [Exception] Unanswered() { return [PSInvalidOperationException]::new('This session is not interactive and cannot show a prompt.') }
+    static [Exception] Unanswered() {
+        return [PSInvalidOperationException]::new('This session is not interactive and cannot show a prompt.')
+    }
 
     # A prompt is answered by a line of standard input. Many clients neither send nor end the input, so a prompt fails
     # unless the first input arrives soon.
@@ -86,27 +89,41 @@ class JobConsole : PSHostUserInterface {
         $this.WriteLine($isSecret ? '*' * $line.Length : $line)
         return $line
     }
-    hidden [securestring] AskSecret([string] $prompt) { return [Net.NetworkCredential]::new('', $this.Ask($prompt, $true)).SecurePassword }
+    hidden [securestring] AskSecret([string] $prompt) {
+        return [Net.NetworkCredential]::new('', $this.Ask($prompt, $true)).SecurePassword
+    }
 
     [string] ReadLine() { return $this.Ask('', $false) }
     [securestring] ReadLineAsSecureString() { return $this.AskSecret('') }
-    [Collections.Generic.Dictionary[string, psobject]] Prompt([string] $caption, [string] $message, [Collection[FieldDescription]] $fields) {
+    [Collections.Generic.Dictionary[string, psobject]] Prompt([string] $caption, [string] $message,
+        [Collection[FieldDescription]] $fields) {
         $answers = [Collections.Generic.Dictionary[string, psobject]]::new()
         foreach ($field in $fields) {
             $name, $type = $field.Name, "$($field.ParameterTypeName)"
             if ($type -eq 'SecureString') { $answers[$name] = $this.AskSecret("${name}: ") }
-            elseif ($type -eq 'PSCredential') { $answers[$name] = $this.PromptForCredential($caption, $message, '', '') }
-            elseif ($type.EndsWith('[]')) { $answers[$name] = @(for ($index = 0; ($line = $this.Ask("$name[$index]: ", $false)); $index++) { $line }) }
+            elseif ($type -eq 'PSCredential') {
+                $answers[$name] = $this.PromptForCredential($caption, $message, '', '')
+            }
+            elseif ($type.EndsWith('[]')) {
+                $answers[$name] = @(for ($index = 0; ($line = $this.Ask("$name[$index]: ", $false)); $index++) {
+                        $line
+                    })
+            }
             else { $answers[$name] = $this.Ask("${name}: ", $false) }
         }
         return $answers
     }
-    [int] PromptForChoice([string] $caption, [string] $message, [Collection[ChoiceDescription]] $choices, [int] $default) {
+    [int] PromptForChoice([string] $caption, [string] $message, [Collection[ChoiceDescription]] $choices,
+        [int] $default) {
         $keys, $labels = (@($choices.Label) -replace '^.*?&(.).*', '$1'), (@($choices.Label) -replace '&')
-        $menu = for ($index = 0; $index -lt $keys.Count; $index++) { "[$($keys[$index].ToUpperInvariant())] $($labels[$index])" }
+        $menu = for ($index = 0; $index -lt $keys.Count; $index++) {
+            "[$($keys[$index].ToUpperInvariant())] $($labels[$index])"
+        }
         do {
             $answer = $this.Ask("$caption`n$message`n$($menu -join '  '): ", $false).Trim()
-            for ($index = 0; $index -lt $keys.Count; $index++) { if ($answer -in $keys[$index], $labels[$index]) { return $index } }
+            for ($index = 0; $index -lt $keys.Count; $index++) {
+                if ($answer -in $keys[$index], $labels[$index]) { return $index }
+            }
         } while ($answer -or $default -lt 0)
         return $default
     }
@@ -114,7 +131,9 @@ class JobConsole : PSHostUserInterface {
         return [pscredential]::new($user ? $user : $this.Ask('User: ', $false), $this.AskSecret('Password: '))
     }
     [pscredential] PromptForCredential([string] $caption, [string] $message, [string] $user, [string] $target,
-        [PSCredentialTypes] $types, [PSCredentialUIOptions] $options) { return $this.PromptForCredential($caption, $message, $user, $target) }
+        [PSCredentialTypes] $types, [PSCredentialUIOptions] $options) {
+        return $this.PromptForCredential($caption, $message, $user, $target)
+    }
 }
 
 [NoRunspaceAffinity()]

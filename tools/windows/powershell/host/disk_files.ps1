@@ -1,13 +1,16 @@
 # Shows the virtual hard disks as files, and makes changes to those files in the cluster.
 #
 # The file of a disk holds one line that describes it. A file that describes another path is a copy, and becomes a new
-# disk. A file that is in the list of the last synchronization but is gone has been deleted. An account has one such list.
+# disk. A file that is in the list of the last synchronization but is gone has been deleted. An account has one such
+# list.
 
 $DiskHeader = 'failsim virtual hard disk '
 $DiskList = "$HOME/disk-files.txt"
 $DiskState = @{ FreshUntil = 0L; IsChanged = $false }
 $FreshDisksMs = 2000
-$Everywhere = [IO.EnumerationOptions] @{ RecurseSubdirectories = $true; MatchCasing = 'CaseInsensitive'; AttributesToSkip = 'ReparsePoint' }
+$Everywhere = [IO.EnumerationOptions] @{
+    RecurseSubdirectories = $true; MatchCasing = 'CaseInsensitive'; AttributesToSkip = 'ReparsePoint'
+}
 
 # Returns nothing for a file that is not a disk.
 function Read-DiskFile([string] $File) {
@@ -36,7 +39,10 @@ function Get-DiskByFile([hashtable] $Connection) {
     foreach ($row in Invoke-Api $Connection GET objects, disk) {
         $file = [Failsim.Paths]::ToLinux($row.path)
         if (-not (Test-OnDrive $file)) { continue }
-        $disks[$file] = @{ path = $row.path; size_bytes = $row.size_bytes; file_bytes = $row.file_bytes; type = $row.type.name; parent = $row.parent }
+        $disks[$file] = @{
+            path = $row.path; size_bytes = $row.size_bytes; file_bytes = $row.file_bytes; type = $row.type.name
+            parent = $row.parent
+        }
     }
     $disks
 }
@@ -46,8 +52,11 @@ function Get-DiskChange([Collections.IDictionary] $Disks, [Collections.IDictiona
     foreach ($file in $Files.Keys) {
         $source, $path = $Files[$file], (ConvertTo-WindowsPath $file)
         if ([Failsim.Paths]::ToLinux($source.path) -eq $file) { continue }
-        if ($Disks.ContainsKey($file)) { @{ File = $path; Method = 'DELETE'; Path = 'disks', $path; Body = @{ force = $true } } }
-        $body = $source.parent ? @{ parent = $source.parent } : @{ size_bytes = $source.size_bytes; fixed = $source.type -eq 'Fixed' }
+        if ($Disks.ContainsKey($file)) {
+            @{ File = $path; Method = 'DELETE'; Path = 'disks', $path; Body = @{ force = $true } }
+        }
+        $body = $source.parent ? @{ parent = $source.parent } :
+            @{ size_bytes = $source.size_bytes; fixed = $source.type -eq 'Fixed' }
         @{ File = $path; Method = 'POST'; Path = 'disks'; Body = $body + @{ path = $path } }
     }
     $gone = $Before.Where({ $Disks.ContainsKey($_) -and -not $Files.ContainsKey($_) })
@@ -58,13 +67,17 @@ function Get-DiskChange([Collections.IDictionary] $Disks, [Collections.IDictiona
 
 # Returns a message for each change that the cluster has refused. Its file is restored.
 function Update-DiskFile([IO.FileStream] $List) {
-    $connection, $files = (Get-Connection), [Collections.Generic.Dictionary[string, hashtable]]::new([StringComparer]::OrdinalIgnoreCase)
+    $connection = Get-Connection
+    $files = [Collections.Generic.Dictionary[string, hashtable]]::new([StringComparer]::OrdinalIgnoreCase)
     Sync-VolumeFolder $connection $List
     $disks = Get-DiskByFile $connection
-    foreach ($file in @(Get-DriveFolder).ForEach({ [IO.Directory]::GetFiles("$HOME/$($_.Name)/", '*.*vhd*', $Everywhere) })) {
+    $found = @(Get-DriveFolder).ForEach({ [IO.Directory]::GetFiles("$HOME/$($_.Name)/", '*.*vhd*', $Everywhere) })
+    foreach ($file in $found) {
         $described = Read-DiskFile $file
         # The copy of a checkpoint's disk is an ordinary file.
-        if ($described -and ($file -notmatch '\.avhdx?$' -or [Failsim.Paths]::ToLinux($described.path) -eq $file)) { $files[$file] = $described }
+        if ($described -and ($file -notmatch '\.avhdx?$' -or [Failsim.Paths]::ToLinux($described.path) -eq $file)) {
+            $files[$file] = $described
+        }
     }
     $changes = @(Get-DiskChange $disks $files ([IO.StreamReader]::new($List).ReadToEnd() -split "`0"))
     foreach ($change in $changes) {
@@ -89,7 +102,9 @@ function Sync-DiskFile {
     $DiskState.IsChanged, $DiskState.FreshUntil = $false, ([Environment]::TickCount64 + $FreshDisksMs)
     $errors, $list = @($global:Error), (Open-LockedFile $DiskList)
     try { $refusals = @(Update-DiskFile $list) }
-    catch [ApplicationException] { $refusals = @(if ($_.Exception.Data['Id'] -ne 'ClusterEndpointNotRegistered') { $_.Exception.Message }) }
+    catch [ApplicationException] {
+        $refusals = @(if ($_.Exception.Data['Id'] -ne 'ClusterEndpointNotRegistered') { $_.Exception.Message })
+    }
     catch [IO.IOException] { $refusals = @("The files of the disks cannot be updated: $($_.Exception.Message)") }
     finally { $list.Dispose() }
     $global:Error.Clear()
@@ -111,8 +126,9 @@ function Update-StaleDiskFile {
     if ($DiskState.IsChanged -or [Environment]::TickCount64 -gt $DiskState.FreshUntil) { Sync-DiskFile; Sync-DataDrive }
 }
 
-Add-CommandHook { Update-StaleDiskFile } Test-Path, Get-Item, Get-ChildItem, Resolve-Path, Push-Location, Set-Location, gi, gci, dir, ls, cd, pushd,
-    Get-ItemProperty, Get-ItemPropertyValue, Set-ItemProperty, Get-FileHash, Convert-Path, gp
+Add-CommandHook { Update-StaleDiskFile } Test-Path, Get-Item, Get-ChildItem, Resolve-Path, Push-Location, Set-Location,
+    gi, gci, dir, ls, cd, pushd, Get-ItemProperty, Get-ItemPropertyValue, Set-ItemProperty, Get-FileHash, Convert-Path,
+    gp
 Add-CommandHook { Update-StaleDiskFile; $DiskState.IsChanged = $true } Copy-Item, Move-Item, Remove-Item, Rename-Item,
     copy, cp, cpi, move, mv, mi, del, erase, rd, ri, rm, rmdir, ren, rni
 Add-CommandHook { if ($DiskState.IsChanged) { Sync-DiskFile }; $DiskState.FreshUntil = 0L } @(
@@ -131,11 +147,14 @@ function Get-ParentFolder([string] $Path) {
 # Items and locations have Windows paths, and a disk has the length of its data.
 $fullName = { windows\ConvertTo-WindowsPath ($this.PSObject.Properties['GivenPath']?.Value ?? $this.get_FullName()) }
 Add-TypeProperty System.Management.Automation.PathInfo @{
-    Path = { windows\ConvertTo-WindowsPath $this.get_Path() }; ProviderPath = { windows\ConvertTo-WindowsPath $this.get_ProviderPath() }
+    Path = { windows\ConvertTo-WindowsPath $this.get_Path() }
+    ProviderPath = { windows\ConvertTo-WindowsPath $this.get_ProviderPath() }
 }
 Add-TypeMethod System.Management.Automation.PathInfo @{ ToString = { $this.Path } }
 $ownPath = { windows\ConvertTo-WindowsPath $this.get_Path() }
-Add-TypeProperty System.Management.Automation.ExternalScriptInfo @{ Path = $ownPath; Definition = $ownPath; Source = $ownPath }
+Add-TypeProperty System.Management.Automation.ExternalScriptInfo @{
+    Path = $ownPath; Definition = $ownPath; Source = $ownPath
+}
 foreach ($type in 'FileHashInfo', 'MatchInfo') {
     Add-TypeProperty "Microsoft.PowerShell.Commands.$type" @{ Path = $ownPath }
 }
@@ -143,6 +162,10 @@ $leafName = { $this.get_Name() -replace '^.*\\(?=.)' }  # A cast or ::new keeps 
 $parent = { windows\Get-ParentFolder $this.FullName }
 Add-TypeProperty System.IO.DirectoryInfo @{ Name = $leafName; FullName = $fullName; Parent = $parent }
 Add-TypeProperty System.IO.FileInfo @{
-    Name = $leafName; FullName = $fullName; DirectoryName = { [IO.Path]::GetDirectoryName($this.FullName) }; Directory = $parent
-    Length   = { $this.Exists -and $this.Extension -like '.*vhd*' ? (windows\Read-DiskFile $this.get_FullName())?['file_bytes'] ?? $this.get_Length() : $this.get_Length() }
+    Name = $leafName; FullName = $fullName; DirectoryName = { [IO.Path]::GetDirectoryName($this.FullName) }
+    Directory = $parent
+    Length   = {
+        $this.Exists -and $this.Extension -like '.*vhd*' ?
+            (windows\Read-DiskFile $this.get_FullName())?['file_bytes'] ?? $this.get_Length() : $this.get_Length()
+    }
 }

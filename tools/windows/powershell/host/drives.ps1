@@ -12,7 +12,9 @@ function Get-DriveFolder { [IO.DirectoryInfo]::new($HOME).GetDirectories('?').Wh
 # PowerShell mounts and removes drives by itself, too. The description tells ours from those.
 function Remove-DataDrive([string[]] $Except) {
     foreach ($drive in $ExecutionContext.SessionState.Drive.GetAll()) {
-        if ($drive.Description -eq $DataDriveDescription -and $drive.Name -notin $Except) { $ExecutionContext.SessionState.Drive.Remove($drive.Name, $true, 'Global') }
+        if ($drive.Description -eq $DataDriveDescription -and $drive.Name -notin $Except) {
+            $ExecutionContext.SessionState.Drive.Remove($drive.Name, $true, 'Global')
+        }
     }
 }
 
@@ -28,8 +30,8 @@ function Set-DriveLink([string] $Letter, [string] $Target) {
     finally { $list.Dispose() }
 }
 
-# The folder of a shared volume has a hidden file with the volume's name. If that file is in another folder, a script has
-# renamed the folder, and the volume gets the new name. Returns a message if the cluster refuses that.
+# The folder of a shared volume has a hidden file with the volume's name. If that file is in another folder, a script
+# has renamed the folder, and the volume gets the new name. Returns a message if the cluster refuses that.
 function Sync-VolumeFolder([hashtable] $Connection, [IO.FileStream] $List) {
     $root = [IO.Directory]::CreateDirectory($Constants.VolumesRoot).get_FullName()
     $names = @(Invoke-Api $Connection GET volumes).name
@@ -44,25 +46,38 @@ function Sync-VolumeFolder([hashtable] $Connection, [IO.FileStream] $List) {
         }
         $names = @(Invoke-Api $Connection GET volumes).name
         $List.SetLength(0)  # The files of the disks describe their old paths, so they are written again.
-        foreach ($file in [IO.Directory]::GetFiles($folder, '*.*vhd*', $Everywhere)) { if (Read-DiskFile $file) { [IO.File]::Delete($file) } }
+        foreach ($file in [IO.Directory]::GetFiles($folder, '*.*vhd*', $Everywhere)) {
+            if (Read-DiskFile $file) { [IO.File]::Delete($file) }
+        }
     }
     foreach ($name in $names) {
         $null = [IO.Directory]::CreateDirectory("$root/$name")
-        if ((Read-FleetingFile "$root/$name/.volume") -cne $name) { [IO.File]::WriteAllText("$root/$name/.volume", $name) }
+        if ((Read-FleetingFile "$root/$name/.volume") -cne $name) {
+            [IO.File]::WriteAllText("$root/$name/.volume", $name)
+        }
     }
 }
 
 # Without a quorum, the links stay as they are.
 function Sync-DriveLink {
-    $body = @{ namespace = 'root/cimv2'; computer = $env:COMPUTERNAME; query = "SELECT * FROM Win32_Volume WHERE FileSystem <> ''" }
+    $body = @{
+        namespace = 'root/cimv2'; computer = $env:COMPUTERNAME
+        query = "SELECT * FROM Win32_Volume WHERE FileSystem <> ''"
+    }
     try { $volumes = (Invoke-Api (Get-Connection) POST wmi, query $body).instances.properties }
     catch [ApplicationException] { return Clear-Refusal $_.Exception }
     $targets = @{}
     foreach ($folder in Get-DriveFolder) { $targets[$folder.Name] = $null }
     foreach ($volume in $volumes) {
-        if ($volume.DriveLetter -cmatch '^([D-Z]):\z') { $targets[$Matches[1]] = "$HOME/volumes/$($volume.DeviceID -replace '^.*\{|\}.*')" }
+        if ($volume.DriveLetter -cmatch '^([D-Z]):\z') {
+            $targets[$Matches[1]] = "$HOME/volumes/$($volume.DeviceID -replace '^.*\{|\}.*')"
+        }
     }
-    foreach ($letter in $targets.Keys) { if ([IO.FileInfo]::new("$HOME/$letter").LinkTarget -ne $targets[$letter]) { Set-DriveLink $letter $targets[$letter] } }
+    foreach ($letter in $targets.Keys) {
+        if ([IO.FileInfo]::new("$HOME/$letter").LinkTarget -ne $targets[$letter]) {
+            Set-DriveLink $letter $targets[$letter]
+        }
+    }
     Remove-DataDrive -Except (Get-DriveFolder).Name
 }
 
@@ -70,14 +85,15 @@ function Sync-DataDrive {
     if (-not $DriveState.IsCurrent) { $DriveState.IsCurrent = $true; Sync-DriveLink }
     foreach ($letter in (Get-DriveFolder).Name) {
         if ($letter -in $ExecutionContext.SessionState.Drive.GetAll().Name) { continue }
-        $null = New-PSDrive $letter FileSystem "$HOME/$letter" -Description $DataDriveDescription -Scope Global -WhatIf:$false -Confirm:$false -Verbose:$false
+        $quietly = @{ WhatIf = $false; Confirm = $false; Verbose = $false }
+        $null = New-PSDrive $letter FileSystem "$HOME/$letter" -Description $DataDriveDescription -Scope Global @quietly
     }
 }
 
-Add-CommandHook { Sync-DataDrive } New-Item, ni, Join-Path, Get-PSDrive, Out-File, Set-Content, Add-Content, Get-Content, Export-Csv, Import-Csv,
-    Start-Transcript, New-VM, Export-VM, Import-VM
-Add-CommandHook { Update-StaleDiskFile; $DriveState.IsCurrent = $false } New-Partition, Set-Partition, Format-Volume, Clear-Disk, Mount-VHD, Dismount-VHD,
-    Mount-DiskImage, Dismount-DiskImage
+Add-CommandHook { Sync-DataDrive } New-Item, ni, Join-Path, Get-PSDrive, Out-File, Set-Content, Add-Content,
+    Get-Content, Export-Csv, Import-Csv, Start-Transcript, New-VM, Export-VM, Import-VM
+Add-CommandHook { Update-StaleDiskFile; $DriveState.IsCurrent = $false } New-Partition, Set-Partition, Format-Volume,
+    Clear-Disk, Mount-VHD, Dismount-VHD, Mount-DiskImage, Dismount-DiskImage
 
 # A letter without a volume shares the space of C:.
 function Get-DriveSpace([Management.Automation.PSDriveInfo] $Drive) {
@@ -87,5 +103,6 @@ function Get-DriveSpace([Management.Automation.PSDriveInfo] $Drive) {
     @{ Free = $volume.SizeRemaining; Used = $volume.Size - $volume.SizeRemaining }
 }
 Add-TypeProperty System.Management.Automation.PSDriveInfo @{
-    Free = { (windows\Get-DriveSpace $this)?.Free }; Used = { (windows\Get-DriveSpace $this)?.Used }; Root = { windows\ConvertTo-WindowsPath $this.get_Root() }
+    Free = { (windows\Get-DriveSpace $this)?.Free }; Used = { (windows\Get-DriveSpace $this)?.Used }
+    Root = { windows\ConvertTo-WindowsPath $this.get_Root() }
 }

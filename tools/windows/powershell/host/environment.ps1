@@ -20,7 +20,9 @@ class EnvironmentVariable : IContentReader, IContentWriter {
     }
 
     # As in Windows PowerShell, an empty value removes the variable.
-    [void] Set([string] $value) { [EnvironmentVariable]::Original::SetEnvironmentVariable($this.Name, $value ? $value : [NullString]::Value) }
+    [void] Set([string] $value) {
+        [EnvironmentVariable]::Original::SetEnvironmentVariable($this.Name, $value ? $value : [NullString]::Value)
+    }
 
     [IList] Read([long] $count) {
         $lines, $this.Value = ($null -eq $this.Value ? @() : @($this.Value)), $null
@@ -43,17 +45,22 @@ class WindowsEnvironmentProvider : ContainerCmdletProvider, IContentCmdletProvid
     [bool] HasChildItems([string] $path) { return -not $path }
 
     [void] GetItem([string] $path) {
-        foreach ($name in $path ? $path : [EnvironmentVariable]::Original::GetEnvironmentVariables().Keys | Sort-Object) {
+        $names = $path ? $path : [EnvironmentVariable]::Original::GetEnvironmentVariables().Keys
+        foreach ($name in $names | Sort-Object) {
             $variable = [EnvironmentVariable]::new($name)
             $this.WriteItemObject([DictionaryEntry]::new($variable.Name, $variable.Value), $variable.Name, $false)
         }
     }
     [void] GetChildItems([string] $path, [bool] $recurse) { $this.GetItem($path) }
     [void] GetChildNames([string] $path, [ReturnContainers] $containers) {
-        foreach ($name in $path ? $path : [EnvironmentVariable]::Original::GetEnvironmentVariables().Keys) { $this.WriteItemObject($name, $name, $false) }
+        foreach ($name in $path ? $path : [EnvironmentVariable]::Original::GetEnvironmentVariables().Keys) {
+            $this.WriteItemObject($name, $name, $false)
+        }
     }
 
-    [void] SetItem([string] $path, [object] $value) { if ($this.ShouldProcess($path)) { [EnvironmentVariable]::new($path).Set($value) } }
+    [void] SetItem([string] $path, [object] $value) {
+        if ($this.ShouldProcess($path)) { [EnvironmentVariable]::new($path).Set($value) }
+    }
     [void] ClearItem([string] $path) { $this.SetItem($path, '') }
     [void] RemoveItem([string] $path, [bool] $recurse) { $this.SetItem($path, '') }
     [void] NewItem([string] $path, [string] $type, [object] $value) {
@@ -64,7 +71,9 @@ class WindowsEnvironmentProvider : ContainerCmdletProvider, IContentCmdletProvid
     [IContentReader] GetContentReader([string] $path) { return [EnvironmentVariable]::new($path) }
     [IContentWriter] GetContentWriter([string] $path) { return [EnvironmentVariable]::new($path) }
     # An assignment clears the variable before it writes, and must not change its spelling.
-    [void] ClearContent([string] $path) { [EnvironmentVariable]::Original::SetEnvironmentVariable([EnvironmentVariable]::new($path).Name, '') }
+    [void] ClearContent([string] $path) {
+        [EnvironmentVariable]::Original::SetEnvironmentVariable([EnvironmentVariable]::new($path).Name, '')
+    }
     [object] GetContentReaderDynamicParameters([string] $path) { return $null }
     [object] GetContentWriterDynamicParameters([string] $path) { return $null }
     [object] ClearContentDynamicParameters([string] $path) { return $null }

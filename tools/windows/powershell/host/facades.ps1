@@ -7,9 +7,11 @@ using namespace System.Reflection.Emit
 param([Collections.IDictionary] $TypeNames)
 
 $replace = [regex].GetMethod('Replace', [type[]] ([string], [string], [string]))
-$module = [AssemblyBuilder]::DefineDynamicAssembly([AssemblyName]::new('Failsim.Windows'), 'Run').DefineDynamicModule('Windows')
+$module = [AssemblyBuilder]::DefineDynamicAssembly([AssemblyName]::new('Failsim.Windows'), 'Run').
+    DefineDynamicModule('Windows')
 
-# Ends the exception block. The caller gets the exception that the script block has thrown, without PowerShell's wrapper.
+# Ends the exception block. The caller gets the exception that the script block has thrown, without PowerShell's
+# wrapper.
 function Add-OverrideCall([ILGenerator] $Code, [MethodInfo] $Invoke) {
     $result = $Invoke.ReturnType -eq [void] ? $null : $Code.DeclareLocal($Invoke.ReturnType)
     $Code.Emit([OpCodes]::Callvirt, $Invoke)
@@ -29,7 +31,8 @@ function Add-Facade([type] $Original, [string] $Translating, [hashtable] $Overri
         if ($method.IsGenericMethod) { continue }  # Those of Marshal have overloads that take a type.
         $name, $parameters = $method.Name, $method.GetParameters()
         $types = [type[]] @(foreach ($parameter in $parameters) { $parameter.ParameterType })
-        $copy = $builder.DefineMethod($name, $method.IsSpecialName ? 'Public, Static, SpecialName' : 'Public, Static', $method.ReturnType, $types)
+        $attributes = $method.IsSpecialName ? 'Public, Static, SpecialName' : 'Public, Static'
+        $copy = $builder.DefineMethod($name, $attributes, $method.ReturnType, $types)
         $accessors[$name], $code, $block = $copy, $copy.GetILGenerator(), $Overrides[$name]
         if ($block -and $types.Where({ $_.IsByRefLike })) { $block = $null }  # A script block cannot take a span.
         if ($block) {
@@ -42,7 +45,8 @@ function Add-Facade([type] $Original, [string] $Translating, [hashtable] $Overri
         foreach ($parameter in $parameters) {
             $declared = $copy.DefineParameter($parameter.Position + 1, 'None', $parameter.Name)
             if ($parameter.IsDefined([ParamArrayAttribute], $false)) {
-                $declared.SetCustomAttribute([CustomAttributeBuilder]::new([ParamArrayAttribute].GetConstructors()[0], @()))
+                $declared.SetCustomAttribute(
+                    [CustomAttributeBuilder]::new([ParamArrayAttribute].GetConstructors()[0], @()))
             }
             $code.Emit([OpCodes]::Ldarg_S, [byte] $parameter.Position)
             if ($block -or $name -notlike $Translating -or $parameter.ParameterType -ne [string] -or
@@ -52,7 +56,8 @@ function Add-Facade([type] $Original, [string] $Translating, [hashtable] $Overri
                 $code.Emit([OpCodes]::Call, $replace)
             }
         }
-        if ($block) { Add-OverrideCall $code $delegate.GetMethod('Invoke') } else { $code.Emit([OpCodes]::Call, $method) }
+        if ($block) { Add-OverrideCall $code $delegate.GetMethod('Invoke') }
+        else { $code.Emit([OpCodes]::Call, $method) }
         $code.Emit([OpCodes]::Ret)
     }
     foreach ($property in $Original.GetProperties('Public, Static')) {
@@ -65,7 +70,9 @@ function Add-Facade([type] $Original, [string] $Translating, [hashtable] $Overri
         $values[$field.Name] = $field.GetValue($null)
     }
     $type = $builder.CreateType()
-    foreach ($name in $values.Keys) { $type.GetField($name, 'Public, NonPublic, Static').SetValue($null, $values[$name]) }
+    foreach ($name in $values.Keys) {
+        $type.GetField($name, 'Public, NonPublic, Static').SetValue($null, $values[$name])
+    }
     $TypeNames[$Original.FullName] = $type
 }
 
@@ -80,10 +87,16 @@ foreach ($entries in 'Files', 'Directories', 'FileSystemEntries') {
 Add-Facade $core.GetType('System.IO.Directory') * $listings
 Add-Facade ([Assembly]::Load('System.IO.Compression.ZipFile').GetType('System.IO.Compression.ZipFile')) *
 Add-Facade $core.GetType('System.IO.Path') '[GI]*' @{
-    Combine          = { [Failsim.Paths]::Combine($args.Count -eq 1 ? $args[0] : $args) }
-    GetDirectoryName = { [Failsim.Paths]::Call('GetDirectoryName', $args[0]) }
-    GetFullPath      = { [Failsim.Paths]::Call('GetFullPath', [Failsim.Paths]::Combine($args[-1..-$args.Count])) }
-    GetPathRoot      = { [Failsim.Paths]::Call('GetPathRoot', $args[0]) }
+    Combine          = {
+        $parts = $args  # The overloads take several strings, or one array.
+        [Failsim.Paths]::Combine($parts.Count -eq 1 ? $parts[0] : $parts)
+    }
+    GetDirectoryName = { param([object] $path) [Failsim.Paths]::Call('GetDirectoryName', $path) }
+    GetFullPath      = {
+        param([object] $path)  # A base path may follow.
+        [Failsim.Paths]::Call('GetFullPath', [Failsim.Paths]::Combine($args + $path))
+    }
+    GetPathRoot      = { param([object] $path) [Failsim.Paths]::Call('GetPathRoot', $path) }
 }
 Add-Facade $core.GetType('System.Environment') -Overrides @{
     get_MachineName     = { $env:COMPUTERNAME }
@@ -91,32 +104,43 @@ Add-Facade $core.GetType('System.Environment') -Overrides @{
     get_SystemDirectory = { "$env:SystemRoot\System32" }
     get_OSVersion       = { [OperatingSystem]::new('Win32NT', "$((Get-HostFact Win32_OperatingSystem).Version).0") }
     get_ProcessorCount  = { (Get-HostFact Win32_ComputerSystem).NumberOfLogicalProcessors }
-    GetFolderPath       = { Get-SpecialFolder $args[0] }
+    GetFolderPath       = { param([object] $folder) Get-SpecialFolder $folder }
 
     # The user and the machine have the variables of the process.
-    GetEnvironmentVariable = { [Failsim.EnvironmentVariable]::new($args[0]).Value ?? [NullString]::Value }
+    GetEnvironmentVariable = {
+        param([object] $name)
+        [Failsim.EnvironmentVariable]::new($name).Value ?? [NullString]::Value
+    }
     SetEnvironmentVariable = {
-        if ($args.Count -gt 2 -and $args[2] -ne 'Process') { throw [NotSupportedException] 'Only the variables of the process can be set.' }
-        [Failsim.EnvironmentVariable]::new($args[0]).Set($args[1])
+        param([object] $name, [object] $value, [object] $target = 'Process')
+        if ($target -ne 'Process') { throw [NotSupportedException] 'Only the variables of the process can be set.' }
+        [Failsim.EnvironmentVariable]::new($name).Set($value)
     }
 }
 Add-Facade ([ConsoleColor].Assembly.GetType('System.Console')) -Overrides @{
     OpenStandardInput = { [AppDomain]::CurrentDomain.GetData('Failsim.Stdin') }
-    ReadKey           = { $key = $Host.UI.RawUI.ReadKey(); [ConsoleKeyInfo]::new($key.Character, [enum]::ToObject([ConsoleKey], $key.VirtualKeyCode), $false, $false, $false) }
+    ReadKey           = {
+        $key = $Host.UI.RawUI.ReadKey()
+        [ConsoleKeyInfo]::new(
+            $key.Character, [enum]::ToObject([ConsoleKey], $key.VirtualKeyCode), $false, $false, $false)
+    }
     # The original would replace the input of the job by that of the process.
     set_InputEncoding = {
+        param([object] $encoding)
         $stream = [AppDomain]::CurrentDomain.GetData('Failsim.Stdin') ?? [IO.Stream]::Null
-        [ConsoleColor].Assembly.GetType('System.Console')::SetIn([IO.StreamReader]::new($stream, $args[0]))
+        [ConsoleColor].Assembly.GetType('System.Console')::SetIn([IO.StreamReader]::new($stream, $encoding))
     }
 }
-$lookUp = { Resolve-HostEntry "$($args[0])" }
+$lookUp = { param([object] $nameOrAddress) Resolve-HostEntry "$nameOrAddress" }
 Add-Facade ([Net.IPHostEntry].Assembly.GetType('System.Net.Dns')) -Overrides @{
-    GetHostName = { $env:COMPUTERNAME }; GetHostAddresses = { (Resolve-HostEntry "$($args[0])").AddressList }
+    GetHostName = { $env:COMPUTERNAME }
+    GetHostAddresses = { param([object] $nameOrAddress) (Resolve-HostEntry "$nameOrAddress").AddressList }
     GetHostEntry = $lookUp; GetHostByName = $lookUp; GetHostByAddress = $lookUp; Resolve = $lookUp
 }
 Add-Facade $core.GetType('System.Runtime.InteropServices.Marshal') -Overrides @{
     ReleaseComObject = { 0 }; FinalReleaseComObject = { 0 }
-    PtrToStringAuto  = { [Runtime.InteropServices.Marshal]::PtrToStringUni.Invoke($args) }  # On Linux, it would read UTF-8.
+    # On Linux, the original would read UTF-8.
+    PtrToStringAuto  = { [Runtime.InteropServices.Marshal]::PtrToStringUni.Invoke($args) }
 }
 
 [NoRunspaceAffinity()]
@@ -127,7 +151,12 @@ class ManagementDateTimeConverter {
 
 [NoRunspaceAffinity()]
 class ManagementObject {
-    ManagementObject([string] $path) { & (Get-Module Failsim -All)[0] { Initialize-WmiObject $args[0] $args[1] } $this $path }
+    ManagementObject([string] $path) {
+        & (Get-Module Failsim -All)[0] {
+            param([object] $instance, [string] $path)
+            Initialize-WmiObject $instance $path
+        } $this $path
+    }
 }
 
 [NoRunspaceAffinity()]
@@ -135,13 +164,19 @@ class JobEventLog {
     static [bool] Exists([string] $log) { return $log -in (Failsim\Get-EventLog -List).Log }
     static [bool] SourceExists([string] $source) { return [JobEventLog]::LogNameFromSourceName($source, '.') }
     static [string] LogNameFromSourceName([string] $source, [string] $computer) {
-        return & (Get-Module Failsim -All)[0] { (Find-EventSource (Find-Computer $args[1]) $args[0])?.log } $source $computer
+        return & (Get-Module Failsim -All)[0] {
+            param([string] $source, [string] $computer)
+            (Find-EventSource (Find-Computer $computer) $source)?.log
+        } $source $computer
     }
-    static [void] CreateEventSource([string] $source, [string] $log) { Failsim\New-EventLog $log $source -ErrorAction Stop }
+    static [void] CreateEventSource([string] $source, [string] $log) {
+        Failsim\New-EventLog $log $source -ErrorAction Stop
+    }
 }
 
 # Ansible compiles its C# against the assembly of the type that has this name.
-[JobEventLog].PSObject.Properties.Add([psnoteproperty]::new('Assembly', [Assembly]::Load('System.Diagnostics.EventLog')))
+[JobEventLog].PSObject.Properties.Add(
+    [psnoteproperty]::new('Assembly', [Assembly]::Load('System.Diagnostics.EventLog')))
 $TypeNames['System.Diagnostics.EventLog'] = [JobEventLog]
 $TypeNames['System.Management.ManagementDateTimeConverter'] = [ManagementDateTimeConverter]
 $TypeNames['wmi'] = [ManagementObject]

@@ -7,7 +7,9 @@ Import-Module "$PSHOME/Modules/Microsoft.PowerShell.Utility"  # See lib/core.psm
 & "$PSScriptRoot/process.ps1"
 [AppDomain]::CurrentDomain.SetData('Failsim.Asked',
     [Collections.Concurrent.ConcurrentDictionary[string, bool]]::new([StringComparer]::OrdinalIgnoreCase))
-foreach ($part in '../lib/asked', '../lib/channel', 'console', 'output', 'sessions', 'jobs') { . "$PSScriptRoot/$part.ps1" }
+foreach ($part in '../lib/asked', '../lib/channel', 'console', 'output', 'sessions', 'jobs') {
+    . "$PSScriptRoot/$part.ps1"
+}
 
 $MostAsked, $LongestName = 500, 200
 $InputArrived = [Threading.ManualResetEventSlim]::new()
@@ -25,7 +27,10 @@ function Test-ForeignAssembly {
     $own = "$PSHOME/", [Runtime.InteropServices.RuntimeEnvironment]::GetRuntimeDirectory()
     foreach ($assembly in [AppDomain]::CurrentDomain.GetAssemblies()) {
         if ($assembly.IsDynamic) { continue }
-        if (-not $assembly.Location.StartsWith($own[0], 'Ordinal') -and -not $assembly.Location.StartsWith($own[1], 'Ordinal')) { return $true }
+        if (-not $assembly.Location.StartsWith($own[0], 'Ordinal') -and
+            -not $assembly.Location.StartsWith($own[1], 'Ordinal')) {
+            return $true
+        }
     }
     $false
 }
@@ -33,7 +38,7 @@ function Test-ForeignAssembly {
 # Moves the input that the client has sent so far into the pipe.
 function Receive-Input([hashtable] $Stdin) {
     if ($Stdin.HasEnded) { return }
-    $piece = Use-Channel { Write-Message $args[0] @{ read = $true }; Read-Message $args[0] }
+    $piece = Use-Channel { param([hashtable] $channel) Write-Message $channel @{ read = $true }; Read-Message $channel }
     $bytes = [Convert]::FromBase64String($piece.stdin)
     $Stdin.Writer.Write($bytes, 0, $bytes.Length)
     if ($bytes.Length) { $InputArrived.Set() }
@@ -50,7 +55,12 @@ $practice = @(
     @{ script = 'Get-ClusterGroup "Cluster Group" | Get-ClusterResource; Get-VMHost | ConvertTo-Json' }
     @{ cmd = 'echo warm > nul' })
 foreach ($job in $practice) {
-    if (-not (Use-Channel { Write-Message $args[0] @{ may_warm_up = $true }; Read-Message $args[0] }).has_time) { break }
+    $reply = Use-Channel {
+        param([hashtable] $channel)
+        Write-Message $channel @{ may_warm_up = $true }
+        Read-Message $channel
+    }
+    if (-not $reply.has_time) { break }
     $null = Invoke-Job $session $job ([IO.Stream]::Null) { }
     $session = Reset-Session $session
 }
@@ -59,8 +69,9 @@ $news = @{ ready = $true }
 while ($true) {
     # The channel is held between jobs, so that nothing that one has left running takes the next for its answer.
     $session, $job = Use-Channel {
-        Write-Message $args[0] $news
-        ($news['ready'] ? $session : (Reset-Session $session)), (Read-Message $args[0])
+        param([hashtable] $channel)
+        Write-Message $channel $news
+        ($news['ready'] ? $session : (Reset-Session $session)), (Read-Message $channel)
     }
     if (-not $job) { break }
     $Asked.Clear()
@@ -69,13 +80,13 @@ while ($true) {
     $pipe = [IO.Pipelines.Pipe]::new([IO.Pipelines.PipeOptions]::new($null, $null, $null, 0, 0, -1, $false))
     $clientInput = @{ Writer = $pipe.Writer.AsStream($false); HasEnded = $false }
     $code = Invoke-Job $session $job $pipe.Reader.AsStream($false) -Meanwhile { Receive-Input $clientInput } {
-        $piece = $args[0]
-        $null = Use-Channel { Write-Message $args[0] $piece }
+        param([hashtable] $piece)
+        $null = Use-Channel { param([hashtable] $channel) Write-Message $channel $piece }
     }
     $clientInput.Writer.Dispose()
     $news = @{ exit = $code; asked = @(Get-Asked); is_spent = Test-ForeignAssembly }
     if ($news.is_spent) {
-        $null = Use-Channel { Write-Message $args[0] $news }
+        $null = Use-Channel { param([hashtable] $channel) Write-Message $channel $news }
         break
     }
 }

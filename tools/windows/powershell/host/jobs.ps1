@@ -1,10 +1,13 @@
-# One job, as powershell.exe would run it: { script | file, arguments | cmd; code_page, errors, environment, folder, is_interactive }.
+# One job, as powershell.exe would run it:
+# { script | file, arguments | cmd; code_page, errors, environment, folder, is_interactive }.
 using namespace System.Management.Automation.Language
 
 $SendEveryMs = 50
 
 # A background job is another process, which gets only the drives. PowerShell runs the outer block to get the inner one.
-$MountDrives = { { $null = Get-Item $HOME/[C-Z] | ForEach-Object { New-PSDrive $_.Name FileSystem $_.FullName -Scope Global } } }.Ast.GetScriptBlock()
+$MountDrives = {
+    { $null = Get-Item $HOME/[C-Z] | ForEach-Object { New-PSDrive $_.Name FileSystem $_.FullName -Scope Global } }
+}.Ast.GetScriptBlock()
 
 # As in PowerShell itself, a script gets standard input as pipeline input only if its top level uses that. The
 # process block of a file does not count: many clients never end the input, and such a file would wait for ever.
@@ -12,16 +15,23 @@ function Test-PipelineInput([runspace] $Runspace, [hashtable] $Job) {
     $text = $Job['script']
     if ($Job.ContainsKey('file')) {
         $provider, $drive = $null, $null
-        try { $path = $Runspace.SessionStateProxy.Path.GetUnresolvedProviderPathFromPSPath($Job.file, [ref] $provider, [ref] $drive) }
+        try {
+            $path = $Runspace.SessionStateProxy.Path.GetUnresolvedProviderPathFromPSPath(
+                $Job.file, [ref] $provider, [ref] $drive)
+        }
         catch [Management.Automation.DriveNotFoundException] { return $false }  # The call of the file reports that.
         if ([IO.File]::Exists($path)) { $text = [IO.File]::ReadAllText($path) }
     }
     if ($text -notmatch 'input|process') { return $false }  # This only saves the parsing.
     $tree = [Parser]::ParseInput($text, [ref] $null, [ref] $null)
-    ($tree.ProcessBlock -and -not $Job.ContainsKey('file')) -or $tree.Find({ $args[0] -is [VariableExpressionAst] -and $args[0].VariablePath.UserPath -eq 'input' }, $false)
+    ($tree.ProcessBlock -and -not $Job.ContainsKey('file')) -or $tree.Find({
+            param([Ast] $part)
+            $part -is [VariableExpressionAst] -and $part.VariablePath.UserPath -eq 'input'
+        }, $false)
 }
 
 # The script that calls a file as -File does, and its arguments. Only names of parameters become code.
+# The script indexes $args, because named parameters would become variables that the user's script can see.
 function ConvertTo-Call([hashtable] $Job, [bool] $HasInput) {
     $values = [Collections.Generic.List[object]] @($Job.file -match '^([\\/]|\w:)' ? $Job.file : "./$($Job.file)")
     $words = foreach ($word in $Job['arguments']) {
@@ -55,6 +65,7 @@ $Printer = {
 
 function New-Pipeline([runspace] $Runspace, [hashtable] $Job, [bool] $HasInput, [hashtable] $Outcome) {
     $script, $values = if ($Job.ContainsKey('file')) { ConvertTo-Call $Job $HasInput }
+    # As in ConvertTo-Call, a named parameter would become a variable of the job's session.
     elseif ($Job.ContainsKey('cmd')) { 'cmd /c $args[0]; exit $LASTEXITCODE', @("`"$($Job.cmd)`"") }
     else { $Job.script, @() }
     $shell = [powershell]::Create($Runspace).AddScript($script)
@@ -76,7 +87,8 @@ function Add-UnknownParameter([runspace] $Runspace) {
         if ($record -isnot [Management.Automation.ErrorRecord] -or
             $record.FullyQualifiedErrorId -notlike 'NamedParameterNotFound,*') { continue }
         $command = $record.InvocationInfo.MyCommand
-        if ($command -and $command.ModuleName -in 'FailoverClusters', 'Hyper-V', 'ClusterAwareUpdating', 'Failsim', 'windows') {
+        if ($command -and
+            $command.ModuleName -in 'FailoverClusters', 'Hyper-V', 'ClusterAwareUpdating', 'Failsim', 'windows') {
             Add-Asked parameter "$($command.Name) -$($record.Exception.ParameterName)" -Missing
         }
     }
@@ -89,7 +101,9 @@ function Invoke-Pipeline([hashtable] $Session, [hashtable] $Job, [IO.TextReader]
     if (Test-PipelineInput $Session.Runspace $Job) {
         $reading = $Reader.ReadToEndAsync()
         do { & $Tick } until ($reading.Wait($SendEveryMs))
-        if ($reading.Result) { foreach ($line in $reading.Result -replace '\r?\n\z' -split '\r?\n') { $lines.Add($line) } }
+        if ($reading.Result) {
+            foreach ($line in $reading.Result -replace '\r?\n\z' -split '\r?\n') { $lines.Add($line) }
+        }
     }
     $lines.Complete()
     $shell = New-Pipeline $Session.Runspace $Job ($lines.Count -gt 0) $outcome
@@ -102,6 +116,7 @@ function Invoke-Pipeline([hashtable] $Session, [hashtable] $Job, [IO.TextReader]
     if ($null -ne $Session.Host.ExitCode) { return $Session.Host.ExitCode }
     if ($failure) {
         $record = $failure -is [Management.Automation.IContainsErrorRecord] ? $failure.ErrorRecord : $failure.Message
+        # A named parameter would become a variable of the job's session.
         $text = Invoke-InRunspace $Session.Runspace '$args[0] | Microsoft.PowerShell.Utility\Out-String' $record
         $Session.Host.Console.WriteErrorLine("$text".TrimEnd())
         return 1
@@ -110,25 +125,32 @@ function Invoke-Pipeline([hashtable] $Session, [hashtable] $Job, [IO.TextReader]
 }
 
 # Calls $Send with each piece of output and $Meanwhile now and then, and gives the exit code.
-function Invoke-Job([hashtable] $Session, [hashtable] $Job, [IO.Stream] $Stdin, [scriptblock] $Send, [scriptblock] $Meanwhile = { }) {
+function Invoke-Job([hashtable] $Session, [hashtable] $Job, [IO.Stream] $Stdin, [scriptblock] $Send,
+    [scriptblock] $Meanwhile = { }) {
     if ($Job['cmd'] -match '^\s*(\w+)-\w+(\s|[;|]|$)' -and (Get-Verb $Matches[1])) {
-        $Job = @{ script = $Job.cmd; code_page = $Job['code_page']; environment = $Job['environment']; folder = $Job['folder'] }
+        $Job = @{
+            script = $Job.cmd; code_page = $Job['code_page']; environment = $Job['environment']; folder = $Job['folder']
+        }
     }
     $console, $progress, $variables = $Session.Host.Console, @{ HasBegun = $false }, $Session.Runspace.SessionStateProxy
     $console.IsClixml = $Job['errors'] -eq 'clixml' -and -not $Job.ContainsKey('cmd')
     $console.InputArrived = $Job['is_interactive'] -eq $false ? $null :
-        $Stdin -is [IO.MemoryStream] ? [Threading.ManualResetEventSlim]::new($true) : [AppDomain]::CurrentDomain.GetData('Failsim.InputArrived')
+        $Stdin -is [IO.MemoryStream] ? [Threading.ManualResetEventSlim]::new($true) :
+        [AppDomain]::CurrentDomain.GetData('Failsim.InputArrived')
     if ($Job['environment'] -and (@($Job.environment.get_Keys()) -notmatch '^[^=\0]+\z').Count) {
         & $Send @{ stderr = "The name of an environment variable is empty, or has '=' or NUL in it.`r`n" }
         return 1
     }
     $Session.Host.ExitCode = $null
     $environment, $folder = [Environment]::GetEnvironmentVariables(), [Environment]::CurrentDirectory
-    $in, $out, $err, $outerStdin = [Console]::In, [Console]::Out, [Console]::Error, [AppDomain]::CurrentDomain.GetData('Failsim.Stdin')
+    $in, $out, $err = [Console]::In, [Console]::Out, [Console]::Error
+    $outerStdin = [AppDomain]::CurrentDomain.GetData('Failsim.Stdin')
     $reader = [IO.StreamReader]::new($Stdin, [Text.Encoding]::GetEncoding([int] ($Job['code_page'] ?? 65001)))
     try {
         $null = [IO.Directory]::CreateDirectory($env:TEMP)
-        foreach ($entry in ($Job['environment'] ?? @{}).GetEnumerator()) { [Environment]::SetEnvironmentVariable($entry.Key, $entry.Value) }
+        foreach ($entry in ($Job['environment'] ?? @{}).GetEnumerator()) {
+            [Environment]::SetEnvironmentVariable($entry.Key, $entry.Value)
+        }
         [AppDomain]::CurrentDomain.SetData('Failsim.Stdin', $Stdin)
         [Console]::SetIn($reader)
         [Console]::SetOut($console.Out.Writer)

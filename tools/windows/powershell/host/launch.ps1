@@ -1,7 +1,8 @@
-# Start-Process and Invoke-Item, for the programs of cmd.ps1 and for documents. A job has no desktop, so opening a
-# document shows nothing. A program has ended when the call returns.
+# Start-Process and Invoke-Item, for the programs of cmd.ps1 and for documents.
 
 function Invoke-Item {
+    # .SYNOPSIS
+    # Checks that an item exists. Nothing is opened, because a job has no desktop.
     [CmdletBinding()]
     param([Parameter(Mandatory, ValueFromPipeline)] [Alias('LiteralPath')] [string[]] $Path)
     process { $null = Get-Item $Path -ErrorAction $PSCmdlet.GetVariableValue('ErrorActionPreference') }
@@ -11,19 +12,31 @@ function Invoke-Item {
 Set-Alias Unblock-File Invoke-Item
 
 function Start-Process {
+    # .SYNOPSIS
+    # Runs a simulated Windows program, which has ended when the cmdlet returns. Opening a document or a URL shows
+    # nothing.
     [CmdletBinding()]
-    param([Parameter(Mandatory)] [Alias('Path')] [string] $FilePath, [Alias('Args')] [string[]] $ArgumentList, [string] $WorkingDirectory,
-        [string] $RedirectStandardOutput, [string] $RedirectStandardError, [switch] $Wait, [switch] $PassThru, [switch] $NoNewWindow,
-        [string] $WindowStyle, [ValidateSet('Open', 'RunAs')] [string] $Verb)
+    param([Parameter(Mandatory)] [Alias('Path')] [string] $FilePath, [Alias('Args')] [string[]] $ArgumentList,
+        [string] $WorkingDirectory, [string] $RedirectStandardOutput, [string] $RedirectStandardError, [switch] $Wait,
+        [switch] $PassThru, [switch] $NoNewWindow, [string] $WindowStyle, [ValidateSet('Open', 'RunAs')] [string] $Verb)
     if (Get-Command $FilePath -CommandType Application -ErrorAction Ignore | Where-Object Name -In pwsh, dotnet) {
         return Microsoft.PowerShell.Management\Start-Process @PSBoundParameters
     }
-    if ($FilePath -notmatch '\.(exe|com|bat|cmd|msi)$' -and ($FilePath -match '^https?:' -or (Test-Path -LiteralPath $FilePath))) { return }
+    if ($FilePath -notmatch '\.(exe|com|bat|cmd|msi)$' -and
+        ($FilePath -match '^https?:' -or (Test-Path -LiteralPath $FilePath))) {
+        return
+    }
     Invoke-Step $PSCmdlet {
         try { $printed = Invoke-Process "`"$FilePath`" $ArgumentList" $WorkingDirectory '' }
-        catch [ComponentModel.Win32Exception] { throw (New-Refusal InvalidOperationException InvalidOperation $_.Exception.Message) }
-        if ($RedirectStandardOutput) { [IO.File]::WriteAllText((Resolve-DiskPath $RedirectStandardOutput), $printed.stdout) }
-        if ($RedirectStandardError) { [IO.File]::WriteAllText((Resolve-DiskPath $RedirectStandardError), $printed.stderr) }
+        catch [ComponentModel.Win32Exception] {
+            throw (New-Refusal InvalidOperationException InvalidOperation $_.Exception.Message)
+        }
+        if ($RedirectStandardOutput) {
+            [IO.File]::WriteAllText((Resolve-DiskPath $RedirectStandardOutput), $printed.stdout)
+        }
+        if ($RedirectStandardError) {
+            [IO.File]::WriteAllText((Resolve-DiskPath $RedirectStandardError), $printed.stderr)
+        }
         if ($PassThru) { New-ComMock @{ ExitCode = $printed.exit; HasExited = $true } @{ WaitForExit = { } } }
     } $FilePath
 }

@@ -29,8 +29,12 @@ class JobInterface {
 
     [object] GetPhysicalAddress() { return [Net.NetworkInformation.PhysicalAddress]::Parse($this.Adapter.MacAddress) }
     [JobInterfaceProperties] GetIPProperties() {
-        $addresses = Failsim\Get-NetIPAddress -InterfaceIndex $this.Adapter.ifIndex | Select-Object @{ n = 'Address'; e = { [ipaddress] $_.IPAddress } }, PrefixLength
-        return @{ DnsSuffix = [JobIPProperties]::new().DomainName; UnicastAddresses = $addresses; Index = $this.Adapter.ifIndex }
+        $addresses = Failsim\Get-NetIPAddress -InterfaceIndex $this.Adapter.ifIndex |
+            Select-Object @{ n = 'Address'; e = { [ipaddress] $_.IPAddress } }, PrefixLength
+        return @{
+            DnsSuffix = [JobIPProperties]::new().DomainName; UnicastAddresses = $addresses
+            Index = $this.Adapter.ifIndex
+        }
     }
     static [JobInterface[]] GetAllNetworkInterfaces() {
         return @(foreach ($one in Failsim\Get-NetAdapter) {

@@ -1,5 +1,5 @@
-# On Linux, New-Object has no -ComObject, and the classes of files take no Windows path. Only a statement that uses one of
-# these gets a replacement.
+# On Linux, New-Object has no -ComObject, and the classes of files take no Windows path. Only a statement that uses one
+# of these gets a replacement.
 
 $FileClasses = '\bIO\.(DirectoryInfo|FileInfo|FileStream|StreamReader|StreamWriter)\b'
 
@@ -12,20 +12,28 @@ function New-FileObject([Collections.IDictionary] $Parameters) {
 }
 
 Add-CommandHook -Commands New-Object {
+    param([Management.Automation.CommandLookupEventArgs] $lookup)
     $statement = Get-CallingStatement
     if ($statement -notmatch "\s-com|$FileClasses") { return }  # This only saves the parsing.
     $tokens = $null
     $null = [Management.Automation.Language.Parser]::ParseInput($statement, [ref] $tokens, [ref] $null)
-    $usesCom = $tokens.Where({ $_.Kind -eq 'Parameter' -and 'ComObject'.StartsWith($_.ParameterName, 'OrdinalIgnoreCase') })
+    $usesCom = $tokens.Where({
+            $_.Kind -eq 'Parameter' -and 'ComObject'.StartsWith($_.ParameterName, 'OrdinalIgnoreCase')
+        })
     if (-not $usesCom -and $statement -notmatch $FileClasses) { return }
-    $args[0].CommandScriptBlock = {
+    $lookup.CommandScriptBlock = {
         [CmdletBinding()]
-        param([string] $TypeName, [object[]] $ArgumentList, [Collections.IDictionary] $Property, [string] $ComObject, [switch] $Strict)
-        if ($TypeName -match $FileClasses -and $ArgumentList -and $ArgumentList[0] -is [string] -and $ArgumentList[0] -match '^C:') { return New-FileObject $PSBoundParameters }
+        param([string] $TypeName, [object[]] $ArgumentList, [Collections.IDictionary] $Property, [string] $ComObject,
+            [switch] $Strict)
+        if ($TypeName -match $FileClasses -and
+            $ArgumentList -and $ArgumentList[0] -is [string] -and $ArgumentList[0] -match '^C:') {
+            return New-FileObject $PSBoundParameters
+        }
         if (-not $ComObject) { return Microsoft.PowerShell.Utility\New-Object @PSBoundParameters }
         if ($ComObject -eq 'Schedule.Service') { return New-TaskService }
         Add-Asked class $ComObject -Missing
         $PSCmdlet.ThrowTerminatingError([Management.Automation.ErrorRecord]::new(
-                [NotSupportedException] "The COM class '$ComObject' is not simulated.", 'NoCOMClassIdentified', 'ResourceUnavailable', $ComObject))
+                [NotSupportedException] "The COM class '$ComObject' is not simulated.", 'NoCOMClassIdentified',
+                'ResourceUnavailable', $ComObject))
     }
 }

@@ -8,7 +8,9 @@ function Read-Written([object] $Text, [bool] $IsLast) {
     [Threading.Monitor]::Enter($Text.Writer)
     try {
         $written = $Text.Kept.ToString()
-        if (-not $IsLast -and $written -and $written[-1] -match '[\r\p{Cs}]') { $written = $written -replace '[\r\uD800-\uDBFF]\z' }
+        if (-not $IsLast -and $written -and $written[-1] -match '[\r\p{Cs}]') {
+            $written = $written -replace '[\r\uD800-\uDBFF]\z'
+        }
         $null = $Text.Kept.Remove(0, $written.Length)
     }
     finally { [Threading.Monitor]::Exit($Text.Writer) }
@@ -43,7 +45,9 @@ function Send-Output([object] $Console, [hashtable] $Progress, [scriptblock] $Se
             $text = ConvertTo-Plain $record[1]
             $Console.IsClixml ? (ConvertTo-Element $record[0] $text) : $text
         })
-    if ($Console.IsClixml -and $errors -and -not $Progress.HasBegun) { $errors, $Progress.HasBegun = "$ClixmlHead$errors", $true }
+    if ($Console.IsClixml -and $errors -and -not $Progress.HasBegun) {
+        $errors, $Progress.HasBegun = "$ClixmlHead$errors", $true
+    }
     if ($IsLast -and $Progress.HasBegun) { $errors += '</Objs>' }
     Send-Piece $Send stderr $errors
 }

@@ -1,7 +1,10 @@
 # The registry keys and values that scripts write. They change nothing in the cluster, and are kept in a file on the
 # drive C: for each node.
 
-$RegistryKinds = @{ String = [string]; ExpandString = [string]; MultiString = [string[]]; DWord = [int]; QWord = [long]; Binary = [byte[]] }
+$RegistryKinds = @{
+    String = [string]; ExpandString = [string]; MultiString = [string[]]; DWord = [int]; QWord = [long]
+    Binary = [byte[]]
+}
 
 function Get-OwnKeyFile { "$env:FAILSIM_DRIVE/Windows/System32/config/$env:COMPUTERNAME.xml" }
 
@@ -11,7 +14,9 @@ function Read-OwnKey {
     if (-not [IO.File]::Exists($file)) { return $keys }
     foreach ($row in [Management.Automation.PSSerializer]::Deserialize([IO.File]::ReadAllText($file))) {
         $keys[$row.Path] ??= [ordered] @{}
-        if ($row.Name) { $keys[$row.Path][$row.Name] = $row.Value -is [Collections.ArrayList] ? [string[]] $row.Value : $row.Value }
+        if ($row.Name) {
+            $keys[$row.Path][$row.Name] = $row.Value -is [Collections.ArrayList] ? [string[]] $row.Value : $row.Value
+        }
     }
     $keys
 }
@@ -26,7 +31,9 @@ function Edit-OwnKey([scriptblock] $Edit) {
         & $Edit $keys
         $rows = @(foreach ($key in $keys.GetEnumerator()) {
                 @{ Path = $key.Key; Name = '' }
-                foreach ($entry in $key.Value.GetEnumerator()) { @{ Path = $key.Key; Name = $entry.Key; Value = $entry.Value } }
+                foreach ($entry in $key.Value.GetEnumerator()) {
+                    @{ Path = $key.Key; Name = $entry.Key; Value = $entry.Value }
+                }
             })
         [IO.File]::WriteAllText("$file.new", [Management.Automation.PSSerializer]::Serialize($rows, 3))
         [IO.File]::Move("$file.new", $file, $true)
@@ -38,14 +45,20 @@ function Edit-OwnKey([scriptblock] $Edit) {
 function Set-OwnKey([string] $Path, [string] $Name, [object] $Value, [string] $Kind) {
     $Path = ConvertTo-KeyPath $Path
     if ("$Path\" -like 'Cluster\*' -or ($Name -and ((Get-ComputedKey $Path)[$Path] ?? @{}).Contains($Name))) {
-        throw [Management.Automation.PSNotSupportedException]::new("HKLM\$Path describes the node or the cluster, and is read-only.")
+        throw [Management.Automation.PSNotSupportedException]::new(
+            "HKLM\$Path describes the node or the cluster, and is read-only.")
     }
-    if ($Name -and -not (Get-RegistryKey $Path)) { throw [Management.Automation.ItemNotFoundException]::new("The key HKLM\$Path does not exist.") }
-    $type = $Kind ? $RegistryKinds[$Kind] : $RegistryKinds.Values.Where({ $Value -is $_ }) + ($Value -is [array] ? [string[]] : [string]) | Select-Object -First 1
+    if ($Name -and -not (Get-RegistryKey $Path)) {
+        throw [Management.Automation.ItemNotFoundException]::new("The key HKLM\$Path does not exist.")
+    }
+    $type = $Kind ? $RegistryKinds[$Kind] :
+        $RegistryKinds.Values.Where({ $Value -is $_ }) + ($Value -is [array] ? [string[]] : [string]) |
+        Select-Object -First 1
     if (-not $type) { throw [ArgumentException]::new("The type has to be one of $($RegistryKinds.Keys -join ', ').") }
     Edit-OwnKey {
-        $args[0][$Path] ??= [ordered] @{}
-        if ($Name) { $args[0][$Path][$Name] = [Management.Automation.LanguagePrimitives]::ConvertTo($Value, $type) }
+        param([Collections.IDictionary] $own)
+        $own[$Path] ??= [ordered] @{}
+        if ($Name) { $own[$Path][$Name] = [Management.Automation.LanguagePrimitives]::ConvertTo($Value, $type) }
     }
 }
 
@@ -58,6 +71,7 @@ function Remove-OwnKey([string] $Path, [string] $Name) {
         if ($Name ? -not ($own[$Path] ?? @{}).Contains($Name) : @((Get-ComputedKey $Path).get_Keys()).Where($isInKey)) {
             throw [ArgumentException]::new("$("HKLM\$Path\$Name".TrimEnd('\')) does not exist or is read-only.")
         }
-        if ($Name) { $own[$Path].Remove($Name) } else { foreach ($key in @($own.get_Keys()).Where($isInKey)) { $own.Remove($key) } }
+        if ($Name) { $own[$Path].Remove($Name) }
+        else { foreach ($key in @($own.get_Keys()).Where($isInKey)) { $own.Remove($key) } }
     }
 }

@@ -1,5 +1,5 @@
-# The rules of Windows paths, for the copy of [IO.Path] in facades.ps1. A path with a drive or a share gives a result of the
-# same kind. Any other path is left to .NET, with slashes for its backslashes.
+# The rules of Windows paths, for the copy of [IO.Path] in facades.ps1. A path with a drive or a share gives a result of
+# the same kind. Any other path is left to .NET, with slashes for its backslashes.
 param([Collections.IDictionary] $TypeNames)
 
 [NoRunspaceAffinity()]
@@ -7,7 +7,8 @@ class Paths {
     hidden static [type] $Original = [object].Assembly.GetType('System.IO.Path')
     hidden static [regex] $Root = '^([A-Za-z]:|\\\\[^\\/]+[\\/][^\\/]+)(?=[\\/]|\z)'
     # These patterns and their replacements turn a Windows path into a Linux path.
-    static [string[][]] $Replacements = ('\\', '/'), ('^[Cc]:', $env:FAILSIM_DRIVE.Replace('$', '$$')), ('^([D-Zd-z]):', ($global:HOME.Replace('$', '$$') + '/$1'))
+    static [string[][]] $Replacements = ('\\', '/'), ('^[Cc]:', $env:FAILSIM_DRIVE.Replace('$', '$$')),
+        ('^([D-Zd-z]):', ($global:HOME.Replace('$', '$$') + '/$1'))
 
     # Returns the full Linux path of the file.
     static [string] ToLinux([string] $path) {
@@ -23,8 +24,8 @@ class Paths {
         return $null -eq $result ? [NullString]::Value : $start ? $start + $result.Replace('/', '\') : $result
     }
 
-    # Calls a method of [IO.Directory] that lists entries. As on Windows, the pattern ignores case, and each result begins
-    # with the folder as it was given.
+    # Calls a method of [IO.Directory] that lists entries. As on Windows, the pattern ignores case, and each result
+    # begins with the folder as it was given.
     static [string[]] List([string] $method, [object[]] $arguments) {
         $folder, $pattern, $options = $arguments
         if ($options -isnot [IO.EnumerationOptions]) {

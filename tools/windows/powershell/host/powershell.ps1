@@ -18,7 +18,9 @@ function ConvertTo-Job([string[]] $Words, [string] $Stdin) {
         if ($name -match '^(no|sta|mta)') { continue }
         if (++$index -eq $Words.Count) { throw [FormatException] "-$name needs a value." }
         if ($name -eq 'command') { break }
-        if ($name -eq 'file') { return $job + @{ file = $Words[$index]; arguments = @($Words | Select-Object -Skip ($index + 1)) } }
+        if ($name -eq 'file') {
+            return $job + @{ file = $Words[$index]; arguments = @($Words | Select-Object -Skip ($index + 1)) }
+        }
         if ($name -in 'encodedcommand', 'ec') {
             return $job + @{ script = [Text.Encoding]::Unicode.GetString([Convert]::FromBase64String($Words[$index])) }
         }
@@ -30,13 +32,19 @@ function ConvertTo-Job([string[]] $Words, [string] $Stdin) {
 # Gives { stdout, stderr, exit }.
 function Invoke-PowerShell([string[]] $Words, [string] $Stdin) {
     try { $job = ConvertTo-Job $Words $Stdin }
-    catch [FormatException] { return @{ stdout = ''; stderr = "$($_.Exception.GetBaseException().Message)`r`n"; exit = 1 } }
+    catch [FormatException] {
+        return @{ stdout = ''; stderr = "$($_.Exception.GetBaseException().Message)`r`n"; exit = 1 }
+    }
     $job.folder = $ExecutionContext.SessionState.Path.CurrentFileSystemLocation.ProviderPath
     $written = @{ stdout = [Text.StringBuilder]::new(); stderr = [Text.StringBuilder]::new() }
     $Inner.Session ??= Open-Session
     # Without input of its own, it shares that of the outer job.
-    $stream = $Stdin ? [IO.MemoryStream]::new([Text.Encoding]::UTF8.GetBytes($Stdin)) : [Console]::OpenStandardInput() ?? [IO.Stream]::Null
-    $code = Invoke-Job $Inner.Session $job $stream { foreach ($stream in $args[0].Keys) { $null = $written[$stream].Append($args[0][$stream]) } }
+    $stream = $Stdin ? [IO.MemoryStream]::new([Text.Encoding]::UTF8.GetBytes($Stdin)) :
+        [Console]::OpenStandardInput() ?? [IO.Stream]::Null
+    $code = Invoke-Job $Inner.Session $job $stream {
+        param([hashtable] $piece)
+        foreach ($stream in $piece.Keys) { $null = $written[$stream].Append($piece[$stream]) }
+    }
     $Inner.Session = Reset-Session $Inner.Session
     @{ stdout = "$($written.stdout)"; stderr = "$($written.stderr)"; exit = $code }
 }

@@ -1,4 +1,5 @@
-# Makes this process look like one on Windows: its environment and some classes of .NET. It runs once, before any script.
+# Makes this process look like one on Windows: its environment and some classes of .NET. It runs once, before any
+# script.
 Set-StrictMode -Version 3
 $ErrorActionPreference = 'Stop'
 
@@ -12,15 +13,21 @@ $windows = @{
     ProgramFiles = 'C:\Program Files'; 'ProgramFiles(x86)' = 'C:\Program Files (x86)'
     APPDATA = "C:\Users\$env:USERNAME\AppData\Roaming"; LOCALAPPDATA = "C:\Users\$env:USERNAME\AppData\Local"
 }
-foreach ($name in $windows.Keys) { [object].Assembly.GetType('System.Environment')::SetEnvironmentVariable($name, $windows[$name]) }
-$folders = 'Windows/Temp', 'Windows/System32', 'Windows/Logs', 'Windows/Cluster/Reports', 'ProgramData', 'Program Files', 'Program Files (x86)', 'Users/Public' +
+foreach ($name in $windows.Keys) {
+    [object].Assembly.GetType('System.Environment')::SetEnvironmentVariable($name, $windows[$name])
+}
+$folders = 'Windows/Temp', 'Windows/System32', 'Windows/Logs', 'Windows/Cluster/Reports', 'ProgramData',
+    'Program Files', 'Program Files (x86)', 'Users/Public' +
     ('CurrentUser/My', 'LocalMachine/My', 'LocalMachine/Root' -replace '^', 'Windows/Certificates/') +
     ('AppData/Roaming', 'AppData/Local', 'Desktop', 'Documents' -replace '^', "Users/$env:USERNAME/")
 $moduleFolders = "Users/$env:USERNAME/Documents", 'Program Files' -replace '$', '/WindowsPowerShell/Modules'
-foreach ($folder in $folders + $moduleFolders) { $null = [IO.DirectoryInfo]::new("$env:FAILSIM_DRIVE/$folder").Create() }
+foreach ($folder in $folders + $moduleFolders) {
+    $null = [IO.DirectoryInfo]::new("$env:FAILSIM_DRIVE/$folder").Create()
+}
 # Scripts import or require these modules of Windows, whose cmdlets are already loaded.
 $systemModules = 'Windows/System32/WindowsPowerShell/v1.0/Modules'
-foreach ($name in 'BitsTransfer', 'CimCmdlets', 'Dism', 'Defender', 'DnsClient', 'HgsClient', 'NetAdapter', 'NetLbfo', 'NetNat', 'NetQos', 'NetSecurity', 'NetTCPIP', 'ScheduledTasks', 'SmbShare', 'Storage') {
+foreach ($name in 'BitsTransfer', 'CimCmdlets', 'Dism', 'Defender', 'DnsClient', 'HgsClient', 'NetAdapter', 'NetLbfo',
+    'NetNat', 'NetQos', 'NetSecurity', 'NetTCPIP', 'ScheduledTasks', 'SmbShare', 'Storage') {
     $file = [IO.FileInfo]::new("$env:FAILSIM_DRIVE/$systemModules/$name/$name.psm1")
     $file.Directory.Create()
     $file.Open('OpenOrCreate', 'Read', 'ReadWrite').Dispose()
@@ -32,9 +39,12 @@ foreach ($folder in $moduleFolders + $systemModules) { $env:PSModulePath += ":$e
 $culture = [cultureinfo]::new('en-US')
 $culture.DateTimeFormat.LongTimePattern, $culture.DateTimeFormat.ShortTimePattern = 'h:mm:ss tt', 'h:mm tt'
 $culture.NumberFormat.NumberDecimalDigits = $culture.NumberFormat.PercentDecimalDigits = 2
-[cultureinfo]::CurrentCulture = [cultureinfo]::DefaultThreadCurrentCulture = [cultureinfo]::DefaultThreadCurrentUICulture = [cultureinfo]::ReadOnly($culture)
+[cultureinfo]::CurrentCulture = [cultureinfo]::DefaultThreadCurrentCulture =
+    [cultureinfo]::DefaultThreadCurrentUICulture = [cultureinfo]::ReadOnly($culture)
 
 # PowerShell looks for a type in this table before it searches the assemblies.
 $typeNames = [psobject].Assembly.GetType('System.Management.Automation.TypeAccelerators').GetField(
     'builtinTypeAccelerators', 'NonPublic, Static').GetValue($null)
-foreach ($part in 'environment', 'paths', 'facades', 'identity', 'network', 'ansible') { & "$PSScriptRoot/$part.ps1" $typeNames }
+foreach ($part in 'environment', 'paths', 'facades', 'identity', 'network', 'ansible') {
+    & "$PSScriptRoot/$part.ps1" $typeNames
+}

@@ -1,6 +1,9 @@
 # The tool reg, as a command of cmd.ps1. It works on the same keys as the drives HKLM: and HKCU:.
 
-$RegTypes = [ordered] @{ REG_SZ = 'String'; REG_EXPAND_SZ = 'ExpandString'; REG_MULTI_SZ = 'MultiString'; REG_DWORD = 'DWord'; REG_QWORD = 'QWord' }
+$RegTypes = [ordered] @{
+    REG_SZ = 'String'; REG_EXPAND_SZ = 'ExpandString'; REG_MULTI_SZ = 'MultiString'; REG_DWORD = 'DWord'
+    REG_QWORD = 'QWord'
+}
 
 function Format-RegValue([string] $Name, [object] $Value) {
     $type = $RegTypes.Keys.Where({ $Value -is $RegistryKinds[$RegTypes[$_]] }, 'First')
@@ -8,10 +11,12 @@ function Format-RegValue([string] $Name, [object] $Value) {
 }
 
 $Builtins.reg = {
-    $given = Split-Option reg $args[0] 'f' 'v', 't', 'd'
+    param([string] $arguments)
+    $given = Split-Option reg $arguments 'f' 'v', 't', 'd'
     $verb, $path = $given.Operands
     $name, $data, $kind = $given.Options['v'], "$($given.Options['d'])", $RegTypes[$given.Options['t'] ?? 'REG_SZ']
-    if ($given.Operands.Count -ne 2 -or $verb -notin 'add', 'delete', 'query' -or $path -notmatch '^HK(LM|CU|EY_LOCAL_MACHINE|EY_CURRENT_USER)\\' -or -not $kind) {
+    if ($given.Operands.Count -ne 2 -or $verb -notin 'add', 'delete', 'query' -or
+        $path -notmatch '^HK(LM|CU|EY_LOCAL_MACHINE|EY_CURRENT_USER)\\' -or -not $kind) {
         throw [FormatException] 'reg can add, delete and query texts and numbers below HKLM and HKCU.'
     }
     if ($data) { $name ??= '(default)' }
@@ -24,6 +29,9 @@ $Builtins.reg = {
         return @{ stdout = ''; stderr = "ERROR: The key or the value does not exist.`r`n"; exit = 1 }
     }
     elseif ($verb -eq 'delete') { Remove-OwnKey $path $name }
-    else { return New-Printed @('', $key.Name; foreach ($one in $name ?? $key.Property) { Format-RegValue $one $key.GetValue($one) }; '') }
+    else {
+        $lines = @(foreach ($one in $name ?? $key.Property) { Format-RegValue $one $key.GetValue($one) })
+        return New-Printed @('', $key.Name; $lines; '')
+    }
     New-Printed 'The operation completed successfully.'
 }

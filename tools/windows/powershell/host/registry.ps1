@@ -14,8 +14,9 @@ $RegistryRoots = [ordered] @{
         $major, $minor, $build = $system.Version.Split('.')
         @{
             '' = [ordered] @{
-                ProductName = $system.Caption -replace '^Microsoft '; EditionID = 'ServerDatacenter'; InstallationType = 'Server'
-                CurrentMajorVersionNumber = [int] $major; CurrentMinorVersionNumber = [int] $minor; CurrentVersion = '6.3'
+                ProductName = $system.Caption -replace '^Microsoft '; EditionID = 'ServerDatacenter'
+                InstallationType = 'Server'; CurrentMajorVersionNumber = [int] $major
+                CurrentMinorVersionNumber = [int] $minor; CurrentVersion = '6.3'
                 CurrentBuild = $build; CurrentBuildNumber = $build; UBR = 1; LCUVer = "$($system.Version).1"
                 SystemRoot = $env:SystemRoot
             }
@@ -23,7 +24,10 @@ $RegistryRoots = [ordered] @{
         }
     }
     'SOFTWARE\Microsoft\Windows\CurrentVersion' = {
-        @{ '' = @{ ProgramFilesDir = $env:ProgramFiles }; 'Component Based Servicing' = @{}; 'WindowsUpdate\Auto Update' = @{}; Run = @{}; RunOnce = @{} }
+        @{
+            '' = @{ ProgramFilesDir = $env:ProgramFiles }; 'Component Based Servicing' = @{}
+            'WindowsUpdate\Auto Update' = @{}; Run = @{}; RunOnce = @{}
+        }
     }
     'HKEY_CURRENT_USER' = @{ '' = @{}; Environment = @{}; 'Software\Microsoft\Windows\CurrentVersion' = @{} }
     'WSMan' = @{ 'localhost\Client\TrustedHosts' = @{} }
@@ -36,7 +40,8 @@ $RegistryRoots = [ordered] @{
             'Control\Lsa'                             = @{}
             'Control\Terminal Server'                 = @{}
             'Control\Session Manager'                 = @{}
-            'Services\ClusSvc\Parameters'             = (Test-Formed ($connection = Get-Connection)) ? @{ ClusterName = $connection.Label } : @{}
+            'Services\ClusSvc\Parameters'             =
+                (Test-Formed ($connection = Get-Connection)) ? @{ ClusterName = $connection.Label } : @{}
             'Services\Tcpip\Parameters'               = @{ Hostname = $env:COMPUTERNAME; Domain = $Constants.Domain }
         }
     }
@@ -48,14 +53,16 @@ $RegistryRoots = [ordered] @{
         foreach ($row in Invoke-Api $connection GET nodes) { $keys["Nodes\$($row.id)"] = @{ NodeName = $row.name } }
         foreach ($kind in 'Group', 'Network', 'Resource') {
             foreach ($row in Invoke-Api $connection GET objects, $kind.ToLowerInvariant()) {
-                $keys["${kind}s\$($row.id)"] = [ordered] @{ Name = $row.name } + ($kind -eq 'Resource' ? @{ Type = $row.type } : @{})
+                $keys["${kind}s\$($row.id)"] =
+                    [ordered] @{ Name = $row.name } + ($kind -eq 'Resource' ? @{ Type = $row.type } : @{})
             }
         }
         $keys
     }
 }
 
-# Windows has these keys only while a restart is pending, or in a cluster. Any other key that a script misses is counted as not simulated.
+# Windows has these keys only while a restart is pending, or in a cluster. Any other key that a script misses is counted
+# as not simulated.
 $OptionalKeys = '\\(RebootPending|RebootInProgress|PackagesPending|RebootRequired|PostRebootReporting)$|^Cluster$'
 
 [NoRunspaceAffinity()]
@@ -75,7 +82,9 @@ class RegistryKey {
     [string] ToString() { return $this.Name }
 }
 
-function ConvertTo-KeyPath([string] $Path) { $Path.Replace('/', '\') -replace '^\\*HKEY_LOCAL_MACHINE' -replace '^\\+|\\+$' }
+function ConvertTo-KeyPath([string] $Path) {
+    $Path.Replace('/', '\') -replace '^\\*HKEY_LOCAL_MACHINE' -replace '^\\+|\\+$'
+}
 
 # Returns path -> values, with at least the key $Path and the keys directly below it.
 function Get-ComputedKey([string] $Path) {
@@ -83,7 +92,9 @@ function Get-ComputedKey([string] $Path) {
     foreach ($root in $RegistryRoots.Keys) {
         if (-not "$Path\".StartsWith("$root\", 'OrdinalIgnoreCase')) { $keys[$root] = @{}; continue }
         $read = $RegistryRoots[$root] -is [hashtable] ? @{ all = @{ below = $RegistryRoots[$root] } } :
-            (Read-Table (Get-GatewayConnection) "registry $env:COMPUTERNAME $root" { @{ name = 'all'; below = & $RegistryRoots[$root] } })
+            (Read-Table (Get-GatewayConnection) "registry $env:COMPUTERNAME $root" {
+                @{ name = 'all'; below = & $RegistryRoots[$root] }
+            })
         foreach ($entry in $read.all.below.GetEnumerator()) { $keys["$root\$($entry.Key)".TrimEnd('\')] = $entry.Value }
     }
     $keys
@@ -93,10 +104,14 @@ function Get-ComputedKey([string] $Path) {
 function Get-RegistryKey([string] $Path) {
     $Path = ConvertTo-KeyPath $Path
     $prefix, $keys = "$Path\".TrimStart('\'), (Get-ComputedKey $Path)
-    foreach ($entry in (Read-OwnKey).GetEnumerator()) { $keys[$entry.Key] = [ordered] @{} + ($keys[$entry.Key] ?? @{}) + $entry.Value }
+    foreach ($entry in (Read-OwnKey).GetEnumerator()) {
+        $keys[$entry.Key] = [ordered] @{} + ($keys[$entry.Key] ?? @{}) + $entry.Value
+    }
     $below = [ordered] @{}
     foreach ($key in $keys.Keys) {
-        if ($key.StartsWith($prefix, 'OrdinalIgnoreCase')) { $below[$key.Substring($prefix.Length).Split('\')[0]] = $true }
+        if ($key.StartsWith($prefix, 'OrdinalIgnoreCase')) {
+            $below[$key.Substring($prefix.Length).Split('\')[0]] = $true
+        }
     }
     if (-not $keys.Contains($Path) -and -not $below.Count) {
         if ($Path -notmatch $OptionalKeys) { Add-Asked key "HKLM\$Path" -Missing }
@@ -129,7 +144,9 @@ class RegistryProvider : NavigationCmdletProvider, IDynamicPropertyCmdletProvide
     }
 
     [void] GetChildNames([string] $path, [ReturnContainers] $containers) {
-        foreach ($name in (Get-RegistryKey $path).SubKeys) { $this.WriteItemObject($name, $this.MakePath($path, $name), $true) }
+        foreach ($name in (Get-RegistryKey $path).SubKeys) {
+            $this.WriteItemObject($name, $this.MakePath($path, $name), $true)
+        }
     }
 
     [void] GetProperty([string] $path, [Collection[string]] $names) {
@@ -138,47 +155,69 @@ class RegistryProvider : NavigationCmdletProvider, IDynamicPropertyCmdletProvide
             foreach ($name in $key.Property -like $pattern) { $fields[$name] = $key.Values[$name] }
             if ($key.Property -like $pattern -or [WildcardPattern]::ContainsWildcardCharacters($pattern)) { continue }
             $missing = [PSArgumentException]::new("Property $pattern does not exist at path $key.")
-            $this.WriteError([ErrorRecord]::new($missing, 'System.Management.Automation.PSArgumentException', 'InvalidArgument', $pattern))
+            $this.WriteError([ErrorRecord]::new(
+                $missing, 'System.Management.Automation.PSArgumentException', 'InvalidArgument', $pattern))
         }
         if ($fields.get_Count()) { $this.WritePropertyObject([pscustomobject] $fields, $path) }
     }
 
     [void] NewItem([string] $path, [string] $type, [object] $value) {
-        if ($this.ItemExists($path) -and -not $this.Force) { throw [IO.IOException]::new('A key in this path already exists.') }
+        if ($this.ItemExists($path) -and -not $this.Force) {
+            throw [IO.IOException]::new('A key in this path already exists.')
+        }
         if (-not $this.ShouldProcess($path)) { return }
         Set-OwnKey $path
         $this.GetItem($path)
     }
-    [void] SetItem([string] $path, [object] $value) { if ($this.ShouldProcess($path)) { Set-OwnKey $path '(default)' $value } }
+    [void] SetItem([string] $path, [object] $value) {
+        if ($this.ShouldProcess($path)) { Set-OwnKey $path '(default)' $value }
+    }
     [void] RemoveItem([string] $path, [bool] $recurse) { if ($this.ShouldProcess($path)) { Remove-OwnKey $path } }
 
     [void] SetProperty([string] $path, [psobject] $value) {
         if (-not $this.ShouldProcess($path)) { return }
-        foreach ($one in $value.PSObject.Properties) { Set-OwnKey $path $one.Name $one.Value $this.DynamicParameters['Type'].Value }
+        foreach ($one in $value.PSObject.Properties) {
+            Set-OwnKey $path $one.Name $one.Value $this.DynamicParameters['Type'].Value
+        }
     }
     [void] NewProperty([string] $path, [string] $name, [string] $type, [object] $value) {
-        if ($name -in (Get-RegistryKey $path).Property -and -not $this.Force) { throw [IO.IOException]::new('The property already exists.') }
+        if ($name -in (Get-RegistryKey $path).Property -and -not $this.Force) {
+            throw [IO.IOException]::new('The property already exists.')
+        }
         if (-not $this.ShouldProcess($path)) { return }
         Set-OwnKey $path $name $value $type
         $this.GetProperty($path, [Collection[string]] @([WildcardPattern]::Escape($name)))
     }
-    [void] RemoveProperty([string] $path, [string] $name) { if ($this.ShouldProcess($path)) { Remove-OwnKey $path $name } }
+    [void] RemoveProperty([string] $path, [string] $name) {
+        if ($this.ShouldProcess($path)) { Remove-OwnKey $path $name }
+    }
 
     [void] ClearProperty([string] $path, [Collection[string]] $names) { throw [PSNotSupportedException]::new() }
     [void] RenameProperty([string] $path, [string] $from, [string] $to) { throw [PSNotSupportedException]::new() }
-    [void] CopyProperty([string] $path, [string] $name, [string] $toPath, [string] $toName) { throw [PSNotSupportedException]::new() }
-    [void] MoveProperty([string] $path, [string] $name, [string] $toPath, [string] $toName) { throw [PSNotSupportedException]::new() }
+    [void] CopyProperty([string] $path, [string] $name, [string] $toPath, [string] $toName) {
+        throw [PSNotSupportedException]::new()
+    }
+    [void] MoveProperty([string] $path, [string] $name, [string] $toPath, [string] $toName) {
+        throw [PSNotSupportedException]::new()
+    }
 
     [object] SetPropertyDynamicParameters([string] $path, [psobject] $value) {
         $parameters = [RuntimeDefinedParameterDictionary]::new()
-        $parameters['Type'] = [RuntimeDefinedParameter]::new('Type', [string], [Collection[Attribute]] @([Parameter]::new()))
+        $parameters['Type'] =
+            [RuntimeDefinedParameter]::new('Type', [string], [Collection[Attribute]] @([Parameter]::new()))
         return $parameters
     }
-    [object] NewPropertyDynamicParameters([string] $path, [string] $name, [string] $type, [object] $value) { return $null }
+    [object] NewPropertyDynamicParameters([string] $path, [string] $name, [string] $type, [object] $value) {
+        return $null
+    }
     [object] RemovePropertyDynamicParameters([string] $path, [string] $name) { return $null }
     [object] RenamePropertyDynamicParameters([string] $path, [string] $from, [string] $to) { return $null }
-    [object] CopyPropertyDynamicParameters([string] $path, [string] $name, [string] $toPath, [string] $toName) { return $null }
-    [object] MovePropertyDynamicParameters([string] $path, [string] $name, [string] $toPath, [string] $toName) { return $null }
+    [object] CopyPropertyDynamicParameters([string] $path, [string] $name, [string] $toPath, [string] $toName) {
+        return $null
+    }
+    [object] MovePropertyDynamicParameters([string] $path, [string] $name, [string] $toPath, [string] $toName) {
+        return $null
+    }
     [object] GetPropertyDynamicParameters([string] $path, [Collection[string]] $names) { return $null }
     [object] ClearPropertyDynamicParameters([string] $path, [Collection[string]] $names) { return $null }
 }

@@ -2,12 +2,16 @@
 
 $ShellRunspace = [powershell].GetField('_rsConnection', [Reflection.BindingFlags] 'NonPublic, Instance')
 
-# The property Runspace would open a runspace, which is wasted if the script assigns another one before it starts the shell.
+# The property Runspace would open a runspace, which is wasted if the script assigns another one before it starts the
+# shell.
 function Initialize-Runspace([powershell] $Shell, [switch] $IsStarting) {
     $runspace = $ShellRunspace.GetValue($Shell) ?? ($IsStarting ? $Shell.Runspace : $null)
-    if ($runspace -isnot [runspace] -or $runspace.RunspaceIsRemote -or $runspace.RunspaceAvailability -ne 'Available' -or
-        $runspace.InitialSessionState.LanguageMode -ne 'FullLanguage' -or $runspace.SessionStateProxy.InvokeCommand.PreCommandLookupAction) { return }
-    $null = Invoke-InRunspace $runspace 'Import-Module $args -ErrorAction Stop' "$PSScriptRoot/../Hyper-V", "$PSScriptRoot/windows.psm1"
+    if ($runspace -isnot [runspace] -or $runspace.RunspaceIsRemote -or
+        $runspace.RunspaceAvailability -ne 'Available' -or
+        $runspace.InitialSessionState.LanguageMode -ne 'FullLanguage' -or
+        $runspace.SessionStateProxy.InvokeCommand.PreCommandLookupAction) { return }
+    $imports = "$PSScriptRoot/../Hyper-V", "$PSScriptRoot/windows.psm1"
+    $null = Invoke-InRunspace $runspace 'Import-Module $args -ErrorAction Stop' $imports
 }
 
 # Invoke is left as it is, because a script method would wrap its exceptions once more.

@@ -3,8 +3,8 @@
 
 $Modules = "$PSHOME/Modules/Microsoft.PowerShell.Management", "$PSScriptRoot/../FailoverClusters",
     "$PSScriptRoot/../Hyper-V", "$PSScriptRoot/../ClusterAwareUpdating", "$PSScriptRoot/windows.psm1"
-$Automatic = '?', '^', '$', 'args', 'input', 'MyInvocation', 'PSBoundParameters', 'PSCommandPath', 'PSScriptRoot', 'PWD',
-    'PSCulture', 'PSUICulture', 'PSDefaultParameterValues', 'StackTrace'
+$Automatic = '?', '^', '$', 'args', 'input', 'MyInvocation', 'PSBoundParameters', 'PSCommandPath', 'PSScriptRoot',
+    'PWD', 'PSCulture', 'PSUICulture', 'PSDefaultParameterValues', 'StackTrace'
 
 function Invoke-InRunspace([runspace] $Runspace, [string] $Script, [object[]] $Arguments = @()) {
     $shell = [powershell]::Create($Runspace).PSBase.AddScript($Script)  # PSBase bypasses runspaces.ps1.
@@ -32,19 +32,27 @@ function Get-Definition([runspace] $Runspace) {
 # Only an error tells that no transcript is left. The copy of the block runs in its caller's session.
 $StopTranscripts = {
     if (-not (Microsoft.PowerShell.Core\Get-Module Microsoft.PowerShell.Host)) { return }
-    try { while ($true) { $null = Microsoft.PowerShell.Host\Stop-Transcript -ErrorAction Stop -WhatIf:$false -Confirm:$false } }
+    try {
+        while ($true) {
+            $null = Microsoft.PowerShell.Host\Stop-Transcript -ErrorAction Stop -WhatIf:$false -Confirm:$false
+        }
+    }
     catch [Management.Automation.PSInvalidOperationException] { }
 }.Ast.GetScriptBlock()
 
 # Ends what runs on, and tells the rest of what a job can change for good. PowerShell's own modules may stay.
 function Clear-Runspace([runspace] $Runspace) {
     (Invoke-InRunspace $Runspace -Arguments $StopTranscripts {
-        $ErrorActionPreference, $WhatIfPreference, $ConfirmPreference, $PSDefaultParameterValues = 'Continue', $false, 'High', @{}
+        $ErrorActionPreference, $WhatIfPreference, $ConfirmPreference, $PSDefaultParameterValues =
+            'Continue', $false, 'High', @{}
         Microsoft.PowerShell.Core\Set-PSDebug -Off
         Microsoft.PowerShell.Core\Set-StrictMode -Off
-        foreach ($subscriber in @($ExecutionContext.Events.Subscribers)) { $ExecutionContext.Events.UnsubscribeEvent($subscriber) }
+        foreach ($subscriber in @($ExecutionContext.Events.Subscribers)) {
+            $ExecutionContext.Events.UnsubscribeEvent($subscriber)
+        }
         Microsoft.PowerShell.Core\Get-Job | Microsoft.PowerShell.Core\Remove-Job -Force
-        . $args[0]
+        # A parameter of the outer block would become a global variable that the next job can see.
+        & { param([scriptblock] $stopTranscripts) . $stopTranscripts } @args
         $Error.Clear()
         $ExecutionContext.SessionState.Path.LocationStack($null).Count
         $ExecutionContext.SessionState.Drive.GetAll().get_Root()

@@ -7,12 +7,17 @@ $VmFileText = 'failsim keeps the content of this file in the cluster database.'
 
 # The caller holds the lock of disk_files.ps1. An export that was registered in place keeps its own file.
 function Sync-VmFile([hashtable] $Connection) {
-    $query = "SELECT ConfigurationDataRoot, ConfigurationFile FROM Msvm_VirtualSystemSettingData WHERE VirtualSystemType LIKE '%:System:%'"
+    $query = "SELECT ConfigurationDataRoot, ConfigurationFile FROM Msvm_VirtualSystemSettingData " +
+        "WHERE VirtualSystemType LIKE '%:System:%'"
     $wanted = [Collections.Generic.HashSet[string]]::new([StringComparer]::OrdinalIgnoreCase)
     $vms = (Invoke-Api $Connection POST wmi, query @{ namespace = 'root/hypervcluster/v2'; query = $query }).instances
     foreach ($vm in $vms | Select-Object -First $MostVmsWithFiles) {
         $file = [Failsim.Paths]::ToLinux("$($vm.properties.ConfigurationDataRoot)\$($vm.properties.ConfigurationFile)")
-        if (Test-OnDrive $file) { foreach ($extension in 'vmcx', 'VMRS') { $null = $wanted.Add([IO.Path]::ChangeExtension($file, $extension)) } }
+        if (Test-OnDrive $file) {
+            foreach ($extension in 'vmcx', 'VMRS') {
+                $null = $wanted.Add([IO.Path]::ChangeExtension($file, $extension))
+            }
+        }
     }
     foreach ($file in (Read-FleetingFile $VmFileList) -split "`0") {
         if (-not $wanted.Contains($file) -and (Read-FleetingFile $file) -ceq $VmFileText) { [IO.File]::Delete($file) }

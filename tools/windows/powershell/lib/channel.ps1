@@ -7,7 +7,8 @@ function Get-Channel {
     $descriptor = [int] $env:FAILSIM_CHANNEL
     $socket = [IO.FileInfo]::new("/proc/self/fd/$descriptor").LinkTarget
     if ($socket -notlike 'socket:*') { throw "FAILSIM_CHANNEL is $descriptor, which is not a socket." }
-    $stream = [IO.FileStream]::new([Microsoft.Win32.SafeHandles.SafeFileHandle]::new($descriptor, $false), 'ReadWrite', 0)
+    $handle = [Microsoft.Win32.SafeHandles.SafeFileHandle]::new($descriptor, $false)
+    $stream = [IO.FileStream]::new($handle, 'ReadWrite', 0)
     $channel = @{
         Descriptor = $descriptor
         Stream     = $stream

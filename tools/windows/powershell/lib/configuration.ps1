@@ -3,7 +3,9 @@
 # Creates the object "KIND/NAME" with its properties, or nothing.
 function New-Configuration([hashtable] $Connection, [string] $Object, [Collections.IDictionary] $Properties = @{}) {
     Invoke-Task $Connection POST configuration @{ object = $Object }
-    Invoke-OrUndo { Set-Configuration $Connection $Object $Properties } { Invoke-Task $Connection DELETE configuration, $Object }
+    Invoke-OrUndo { Set-Configuration $Connection $Object $Properties } {
+        Invoke-Task $Connection DELETE configuration, $Object
+    }
 }
 
 function Set-Configuration([hashtable] $Connection, [string] $Object, [Collections.IDictionary] $Properties) {
@@ -19,9 +21,12 @@ function Get-GivenProperty([Management.Automation.PSCmdlet] $Cmdlet, [Collection
 
 # Returns the bound parameters as property -> value, without those that only select a computer or control the cmdlet.
 function Get-GivenValue([Management.Automation.PSCmdlet] $Cmdlet, [string[]] $Except) {
-    $Except += 'ComputerName', 'Credential', 'PassThru' + [Management.Automation.Cmdlet]::CommonParameters + [Management.Automation.Cmdlet]::OptionalCommonParameters
+    $Except += 'ComputerName', 'Credential', 'PassThru' + [Management.Automation.Cmdlet]::CommonParameters +
+        [Management.Automation.Cmdlet]::OptionalCommonParameters
     $values = [ordered] @{}
-    foreach ($given in $Cmdlet.MyInvocation.BoundParameters.GetEnumerator()) { if ($given.Key -notin $Except) { $values[$given.Key] = $given.Value } }
+    foreach ($given in $Cmdlet.MyInvocation.BoundParameters.GetEnumerator()) {
+        if ($given.Key -notin $Except) { $values[$given.Key] = $given.Value }
+    }
     $values
 }
 
@@ -30,8 +35,13 @@ function Edit-List([hashtable] $Connection, [string] $Object, [string] $Property
     Update-ListProperty $Connection $Object $Property {
         param([string[]] $list)
         foreach ($item in $Items) {
-            if ($Remove -and $item -notin $list) { throw (New-Refusal ClusterObjectNotFound ObjectNotFound "'$item' is not in the $Property of $Object.") }
-            if (-not $Remove -and $item -in $list) { throw (New-Refusal ERROR_ALREADY_EXISTS ResourceExists "'$item' is already in the $Property of $Object.") }
+            if ($Remove -and $item -notin $list) {
+                throw (New-Refusal ClusterObjectNotFound ObjectNotFound "'$item' is not in the $Property of $Object.")
+            }
+            if (-not $Remove -and $item -in $list) {
+                $message = "'$item' is already in the $Property of $Object."
+                throw (New-Refusal ERROR_ALREADY_EXISTS ResourceExists $message)
+            }
             $list = $Remove ? @($list -ne $item) : $list + $item
         }
         $list
@@ -53,9 +63,11 @@ function Get-ListEntry([hashtable] $Connection, [string] $Object, [string] $Prop
 }
 
 # A value of $null removes its entry. A script block computes the value from the current one.
-function Set-ListEntry([hashtable] $Connection, [string] $Object, [string] $Property, [Collections.IDictionary] $Changes, [string] $Prefix) {
+function Set-ListEntry([hashtable] $Connection, [string] $Object, [string] $Property,
+    [Collections.IDictionary] $Changes, [string] $Prefix) {
     Update-ListProperty $Connection $Object $Property {
-        $entries = ConvertFrom-EntryList $args[0]
+        param([string[]] $list)
+        $entries = ConvertFrom-EntryList $list
         foreach ($change in $Changes.GetEnumerator()) {
             $key = $Prefix + $change.Key
             $value = $change.Value -is [scriptblock] ? (& $change.Value "$($entries[$key])") : $change.Value

@@ -4,7 +4,9 @@
 $Connections = [Collections.Generic.Dictionary[string, hashtable]]::new()
 
 function New-ProgramRefusal([string[]] $Words, [string] $Output, [string] $Messages) {
-    if ("$Output`n$Messages" -match '(?m)^\{"error".*') { return ConvertTo-Refusal (ConvertFrom-Answer $Matches[0]).error }
+    if ("$Output`n$Messages" -match '(?m)^\{"error".*') {
+        return ConvertTo-Refusal (ConvertFrom-Answer $Matches[0]).error
+    }
     New-Refusal ProgramFailed InvalidOperation "failsim $Words failed: $Messages"
 }
 
@@ -103,8 +105,8 @@ function Test-Formed([hashtable] $Connection) {
     $row.is_formed
 }
 
-# A cluster answers to the name that it was started with, and to the one that a script has given it. If $Name is neither,
-# the second one is read again, which needs a quorum. -AsLastSeen skips that.
+# A cluster answers to the name that it was started with, and to the one that a script has given it. If $Name is
+# neither, the second one is read again, which needs a quorum. -AsLastSeen skips that.
 function Test-ClusterName([hashtable] $Connection, [string] $Name, [switch] $AsLastSeen) {
     $names = $Name, $Name.Split('.')[0]
     if ($Connection.Name -in $names -or ($Connection.Label -and $Connection.Label -in $names)) { return $true }
@@ -157,7 +159,8 @@ function Get-LocalConnection([string] $Name) {
 
 # Scripts put the domain behind the names of clusters and nodes.
 function Get-ShortName([string] $Name) {
-    $Name.EndsWith(".$($Constants.Domain)", 'OrdinalIgnoreCase') ? $Name.Remove($Name.Length - $Constants.Domain.Length - 1) : $Name
+    $Name.EndsWith(".$($Constants.Domain)", 'OrdinalIgnoreCase') ?
+        $Name.Remove($Name.Length - $Constants.Domain.Length - 1) : $Name
 }
 
 # For the value of -Cluster, where a node stands for its cluster. What was read before is forgotten.
@@ -167,9 +170,10 @@ function Get-Connection([string] $Cluster) {
     if ($env:FAILSIM_CHANNEL -or $env:FAILSIM_ADDRESS) {
         $connection = $env:FAILSIM_CHANNEL ? (Get-GatewayConnection) : (Get-RemoteConnection)
         if ($Cluster -and -not (Test-ClusterName $connection $Cluster -AsLastSeen) -and
-            -not @(Invoke-Api $connection GET nodes).Where({ $_.name -in $Cluster, $Cluster.Split('.')[0] }) -and -not (Test-ClusterName $connection $Cluster)) {
-            throw (New-Refusal ClusterNotFound ConnectionError `
-                    "The cluster that answers is '$($connection.Label ? $connection.Label : $connection.Name)', not '$Cluster'.")
+            -not @(Invoke-Api $connection GET nodes).Where({ $_.name -in $Cluster, $Cluster.Split('.')[0] }) -and
+            -not (Test-ClusterName $connection $Cluster)) {
+            $actual = $connection.Label ? $connection.Label : $connection.Name
+            throw (New-Refusal ClusterNotFound ConnectionError "The cluster that answers is '$actual', not '$Cluster'.")
         }
     }
     else { $connection = Get-LocalConnection ($Cluster ? $Cluster : $env:FAILSIM_CLUSTER) }
@@ -195,7 +199,8 @@ function Update-Endpoint([hashtable] $Connection) {
     foreach ($node in (ConvertFrom-Answer $endpoints).nodes) {
         $defaultName = $node['id'] ? "node-$($node.id)" : $node.name
         if ($env:COMPUTERNAME -eq $defaultName) { Set-ComputerName $node.name }
-        foreach ($child in $children.Where({ $_.name -eq $defaultName -and $_.name -like 'node-*' -and -not $_['is_frozen'] })) {
+        $unfrozen = $children.Where({ $_.name -eq $defaultName -and $_.name -like 'node-*' -and -not $_['is_frozen'] })
+        foreach ($child in $unfrozen) {
             $Connection.Endpoints += @{ Url = "http://$($node.address):$($node.api_port)"; Process = $child.process }
         }
     }

@@ -6,8 +6,9 @@ $WhatIfPreference, $ConfirmPreference, $VerbosePreference = $false, 'High', 'Sil
 # Otherwise, PowerShell would analyse every module on PSModulePath to find the first cmdlet of this one.
 Import-Module "$PSHOME/Modules/Microsoft.PowerShell.Utility" -Global
 
-foreach ($part in 'types', 'asked', 'errors', 'commands', 'channel', 'connection', 'requests', 'properties', 'configuration', 'model',
-    'objects', 'paths', 'hardware', 'virtual_disks', 'switch_extensions', 'kinds', 'parts', 'views', 'targets', 'nodes', 'events', 'host_objects', 'vm_groups') {
+foreach ($part in 'types', 'asked', 'errors', 'commands', 'channel', 'connection', 'requests', 'properties',
+    'configuration', 'model', 'objects', 'paths', 'hardware', 'virtual_disks', 'switch_extensions', 'kinds', 'parts',
+    'views', 'targets', 'nodes', 'events', 'host_objects', 'vm_groups') {
     . "$PSScriptRoot/$part.ps1"
 }
 

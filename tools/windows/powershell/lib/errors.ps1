@@ -83,7 +83,8 @@ function Confirm-Change([Management.Automation.PSCmdlet] $Cmdlet, [string] $Targ
     catch {
         if ($_.Exception.GetBaseException() -isnot [Management.Automation.PSInvalidOperationException]) { throw }
         $global:Error.RemoveAt(0)  # the refusal takes its place
-        throw (New-Refusal NotConfirmed InvalidOperation "Nobody can be asked to confirm '$Target' in this session: add -Force.")
+        $message = "Nobody can be asked to confirm '$Target' in this session: add -Force."
+        throw (New-Refusal NotConfirmed InvalidOperation $message)
     }
 }
 
@@ -132,7 +133,9 @@ function Invoke-UntilUncontended([scriptblock] $Attempt) {
     while ($true) {
         try { return & $Attempt }
         catch [ApplicationException] {
-            if ($_.Exception.Data['Id'] -ne 'ERROR_REVISION_MISMATCH' -or [Environment]::TickCount64 -gt $giveUpAt) { throw }
+            if ($_.Exception.Data['Id'] -ne 'ERROR_REVISION_MISMATCH' -or [Environment]::TickCount64 -gt $giveUpAt) {
+                throw
+            }
             Clear-Refusal $_.Exception
         }
     }

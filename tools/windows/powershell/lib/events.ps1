@@ -42,7 +42,8 @@ function Read-StartTime([hashtable] $Connection) {
     while ($page -and $page[-1].number -gt $known.Number) {
         $known.Oldest ??= $page[0].time
         foreach ($row in $page) {
-            if ($row.kind -eq 'vm-state' -and $row.to.name -eq 'Running' -and $row.from.name -in 'TurningOn', 'Restoring') {
+            if ($row.kind -eq 'vm-state' -and $row.to.name -eq 'Running' -and
+                $row.from.name -in 'TurningOn', 'Restoring') {
                 $known.Of[$row.vm] = $row.time
             }
         }
@@ -54,7 +55,10 @@ function Read-StartTime([hashtable] $Connection) {
 
 # Of a start that is forgotten, the age of the oldest event.
 function Get-TimeRunning([object] $Machine) {
-    $known = (Read-Table $Origins.GetOrCreateValue($Machine).Connection starts { @{ name = 'all'; known = Read-StartTime $args[0] } }).all.known
+    $known = (Read-Table $Origins.GetOrCreateValue($Machine).Connection starts {
+            param([hashtable] $connection)
+            @{ name = 'all'; known = Read-StartTime $connection }
+        }).all.known
     $time = (Get-NodeTime $Machine -ForEvents) - [DateTimeOffset] ($known.Of[(Get-Row $Machine).name] ?? $known.Oldest)
     $time.Ticks -gt 0 ? $time : [timespan]::Zero
 }
@@ -65,4 +69,6 @@ function ConvertFrom-DmtfTime([string] $Text) {
     [DateTimeOffset]::new($time, [timespan]::FromMinutes([double] $Text.Substring(21))).LocalDateTime
 }
 
-function ConvertTo-DmtfTime([datetime] $Time) { $Time.ToUniversalTime().ToString('yyyyMMddHHmmss.ffffff', [cultureinfo]::InvariantCulture) + '+000' }
+function ConvertTo-DmtfTime([datetime] $Time) {
+    $Time.ToUniversalTime().ToString('yyyyMMddHHmmss.ffffff', [cultureinfo]::InvariantCulture) + '+000'
+}

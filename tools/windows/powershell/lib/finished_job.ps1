@@ -8,7 +8,8 @@ class FinishedJob : Management.Automation.Job {
     FinishedJob([string] $command, [string] $place, [object[]] $results) : base($command) {
         $this.Place = $place
         foreach ($result in $results) {
-            if ($result -is [Management.Automation.ErrorRecord]) { $this.Error.Add($result) } else { $this.Output.Add($result) }
+            if ($result -is [Management.Automation.ErrorRecord]) { $this.Error.Add($result) }
+            else { $this.Output.Add($result) }
         }
         $this.SetJobState($this.Error.Count ? 'Failed' : 'Completed')
     }
@@ -18,7 +19,9 @@ class FinishedJob : Management.Automation.Job {
     [void] StopJob() { }
 }
 
-$places = foreach ($one in $Cmdlet.MyInvocation.BoundParameters['ComputerName'] ?? $env:COMPUTERNAME) { $one -is [Failsim.Session] ? $one.ComputerName : "$one" }
+$places = foreach ($one in $Cmdlet.MyInvocation.BoundParameters['ComputerName'] ?? $env:COMPUTERNAME) {
+    $one -is [Failsim.Session] ? $one.ComputerName : "$one"
+}
 $job = [FinishedJob]::new($Cmdlet.MyInvocation.MyCommand.Name, $places -join ',', $Results)
 $Cmdlet.JobRepository.Add($job)
 $job

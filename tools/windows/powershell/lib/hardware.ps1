@@ -1,14 +1,16 @@
 # Reads and changes the virtual hardware of VMs. The cluster holds the defaults and checks every change.
 
 # Scripts do not see these as properties of a cluster object.
-$StoredProperties = 'Hardware', 'Checkpoints', 'VirtualHardDisks', 'SharedVolumeOwner', 'RoleType', 'MonitoredItems', 'AccessList',
-    'AvailableUpdates', 'HotFixes', 'CryptoCheckpoints', 'RegistryCheckpoints', 'Formed', 'Features', 'ServiceStartModes', 'ServiceStates', 'Shares',
-    'Adapters', 'DiskLayout', 'HostObjects', 'MacAddressMinimum', 'MacAddressMaximum', 'VirtualHardDiskPath', 'VirtualMachinePath'
+$StoredProperties = 'Hardware', 'Checkpoints', 'VirtualHardDisks', 'SharedVolumeOwner', 'RoleType', 'MonitoredItems',
+    'AccessList', 'AvailableUpdates', 'HotFixes', 'CryptoCheckpoints', 'RegistryCheckpoints', 'Formed', 'Features',
+    'ServiceStartModes', 'ServiceStates', 'Shares', 'Adapters', 'DiskLayout', 'HostObjects', 'MacAddressMinimum',
+    'MacAddressMaximum', 'VirtualHardDiskPath', 'VirtualMachinePath'
 
 $Constants = @{
     Domain        = 'failsim.test'; VolumesRoot = 'C:\ClusterStorage'
     BootTemplates = @{
-        MicrosoftWindows = '1734c6e8-3154-4dda-ba5f-a874cc483422'; MicrosoftUEFICertificateAuthority = '272e7447-90a4-4563-a4b9-8e4ab00526ce'
+        MicrosoftWindows = '1734c6e8-3154-4dda-ba5f-a874cc483422'
+        MicrosoftUEFICertificateAuthority = '272e7447-90a4-4563-a4b9-8e4ab00526ce'
         OpenSourceShieldedVM = '4292ae2b-ee2c-42b5-a969-dd8f8689f6f3'
     }
 }
@@ -42,7 +44,10 @@ function Get-Hardware([object] $Object) {
     $key = "hardware/$($origin.Row.name)"
     $kept = $origin.Connection.Cache[$key]  # as Get-Row does
     $rows = $kept -and [Environment]::TickCount64 -lt $kept.Until ? $kept.Rows :
-        (Read-Table $origin.Connection $key { Invoke-Api $args[0] GET objects, hardware, $origin.Row.name })
+        (Read-Table $origin.Connection $key {
+            param([hashtable] $connection)
+            Invoke-Api $connection GET objects, hardware, $origin.Row.name
+        })
     if ($rows[0].error) { throw (New-Refusal ERROR_INVALID_DATA InvalidData $rows[0].error) }
     $rows[0]
 }
@@ -52,7 +57,9 @@ function Remove-VirtualMachine([object] $Machine, [hashtable] $Body) {
     $origin = Get-Origin $Machine
     $hardware = Invoke-Api $origin.Connection GET objects, hardware, $origin.Row.name
     Remove-ClusterObject $Machine vms $Body
-    foreach ($entry in $origin.Connection.VmObjects[$origin.Row.vm_id]) { (Get-Origin $entry.Key).LastHardware = $hardware }
+    foreach ($entry in $origin.Connection.VmObjects[$origin.Row.vm_id]) {
+        (Get-Origin $entry.Key).LastHardware = $hardware
+    }
 }
 
 # Sends /v1/vms/NAME/VERB for a VM, or for the VM of a part.
@@ -74,7 +81,9 @@ function Get-Body([Management.Automation.PSCmdlet] $Cmdlet, [hashtable] $Fields)
 
 function Format-PassiveField([Collections.IDictionary] $Values) {
     $pairs = foreach ($entry in $Values.GetEnumerator()) {
-        if ("$($entry.Value)".Contains('|')) { throw (New-Refusal InvalidParameter InvalidArgument "$($entry.Key) cannot contain '|'.") }
+        if ("$($entry.Value)".Contains('|')) {
+            throw (New-Refusal InvalidParameter InvalidArgument "$($entry.Key) cannot contain '|'.")
+        }
         "$($entry.Key)=$($entry.Value)"
     }
     $pairs ? @{ settings = $pairs -join '|' } : @{}
@@ -85,7 +94,9 @@ function Get-PassiveField([object] $Object, [string] $Kind, [Collections.IDictio
     $passive = [ordered] @{}
     foreach ($found in Get-ModelProperty (Get-Origin $Object).Connection $Kind) {
         $name = $found.Property.cmdlet
-        if ($found.Property['is_passive'] -and $name -in $Values.Keys -and $null -ne $Values[$name]) { $passive[$name] = $Values[$name] }
+        if ($found.Property['is_passive'] -and $name -in $Values.Keys -and $null -ne $Values[$name]) {
+            $passive[$name] = $Values[$name]
+        }
     }
     Format-PassiveField $passive
 }

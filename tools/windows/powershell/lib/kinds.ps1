@@ -12,7 +12,8 @@ function Read-Object([hashtable] $Connection, [string] $Class, [string] $Name) {
 
 function Assert-ClusterName([hashtable] $Connection, [string] $Name) {
     if ($Name -match '^[a-z0-9][\w-]{0,62}\z' -and -not (Get-RowTable $Connection ClusterNode)[$Name]) { return }
-    throw (New-Refusal ERROR_INVALID_NAME InvalidArgument "'$Name' is not a valid DNS name for the cluster, or a node has that name.")
+    $message = "'$Name' is not a valid DNS name for the cluster, or a node has that name."
+    throw (New-Refusal ERROR_INVALID_NAME InvalidArgument $message)
 }
 
 # As on Windows, the name of the cluster is that of its core network name.
@@ -21,14 +22,28 @@ function Set-ClusterName([hashtable] $Connection, [string] $Name) {
     Set-Configuration $Connection 'resource/Cluster Name' ([ordered] @{ DnsName = $Name; NetBiosName = $Name })
 }
 
-Add-Kind $Clustering Cluster cluster { Invoke-Api $args[0] GET objects, cluster } -Owner cluster -Renames ${function:Set-ClusterName}
+Add-Kind $Clustering Cluster cluster {
+    param([hashtable] $connection)
+    Invoke-Api $connection GET objects, cluster
+} -Owner cluster -Renames ${function:Set-ClusterName}
 
-Add-Kind $Clustering ClusterNode node { Read-Agreed $args[0] nodes } -Owner 'node/{0}' -Alias { "node-$($args[0].id)", "$([WildcardPattern]::Escape($args[0].name)).?*" } `
-    -Members ([ordered] @{ Id = { [string] (Get-Row $this).id } })
+Add-Kind $Clustering ClusterNode node {
+    param([hashtable] $connection)
+    Read-Agreed $connection nodes
+} -Alias {
+    param([hashtable] $row)
+    "node-$($row.id)", "$([WildcardPattern]::Escape($row.name)).?*"
+} -Owner 'node/{0}' -Members ([ordered] @{ Id = { [string] (Get-Row $this).id } })
 
-Add-Kind $Clustering ClusterGroup 'clustered role' { Invoke-Api $args[0] GET objects, group } -Owner 'group/{0}' -Renames groups `
-    -Row { param([hashtable] $connection, [string] $name) Read-Object $connection group $name } `
-    -Links @{ ClusterNode = 'owner_node'; VirtualMachine = 'name'; ClusterResource = 'resources' }
+Add-Kind $Clustering ClusterGroup 'clustered role' {
+    param([hashtable] $connection)
+    Invoke-Api $connection GET objects, group
+} -Row {
+    param([hashtable] $connection, [string] $name)
+    Read-Object $connection group $name
+} -Owner 'group/{0}' -Renames groups -Links @{
+    ClusterNode = 'owner_node'; VirtualMachine = 'name'; ClusterResource = 'resources'
+}
 
 function Add-VmField([hashtable[]] $Resources) {
     foreach ($row in $Resources) {
@@ -47,27 +62,48 @@ Add-Kind $Clustering ClusterResource resource {
     ClusterNode = 'owner_node'; ClusterGroup = 'group'; ClusterResourceType = 'type'; VirtualMachine = 'vm'
 }
 
-Add-Kind $Clustering ClusterResourceType 'resource type' { Invoke-Api $args[0] GET objects, resource_type }
+Add-Kind $Clustering ClusterResourceType 'resource type' {
+    param([hashtable] $connection)
+    Invoke-Api $connection GET objects, resource_type
+}
 
-Add-Kind $Clustering ClusterNetwork network { Invoke-Api $args[0] GET networks } -Owner 'network/{0}' -Renames networks `
-    -Alias { "Cluster Network $($args[1])" }
+Add-Kind $Clustering ClusterNetwork network {
+    param([hashtable] $connection)
+    Invoke-Api $connection GET networks
+} -Alias {
+    param([hashtable] $row, [int] $position)
+    "Cluster Network $position"
+} -Owner 'network/{0}' -Renames networks
 
-Add-Kind $Clustering ClusterNetworkInterface 'network interface' { Invoke-Api $args[0] GET objects, interface } `
-    -Links @{ ClusterNode = 'node'; ClusterNetwork = 'network' }
+Add-Kind $Clustering ClusterNetworkInterface 'network interface' {
+    param([hashtable] $connection)
+    Invoke-Api $connection GET objects, interface
+} -Links @{ ClusterNode = 'node'; ClusterNetwork = 'network' }
 
-Add-Kind $Clustering ClusterAffinityRule 'affinity rule' { Invoke-Api $args[0] GET objects, affinity_rule }
+Add-Kind $Clustering ClusterAffinityRule 'affinity rule' {
+    param([hashtable] $connection)
+    Invoke-Api $connection GET objects, affinity_rule
+}
 
-Add-Kind $Clustering ClusterGroupSet 'group set' { Invoke-Api $args[0] GET objects, group_set }
+Add-Kind $Clustering ClusterGroupSet 'group set' {
+    param([hashtable] $connection)
+    Invoke-Api $connection GET objects, group_set
+}
 
-Add-Kind $Clustering ClusterDiskInfo 'available disk' { Invoke-Api $args[0] GET objects, available_disk }
+Add-Kind $Clustering ClusterDiskInfo 'available disk' {
+    param([hashtable] $connection)
+    Invoke-Api $connection GET objects, available_disk
+}
 
 Add-Kind $Clustering ClusterSharedVolume 'shared volume' {
-    foreach ($row in Invoke-Api $args[0] GET volumes) { $row + @{ label = $row.resource_name } }
+    param([hashtable] $connection)
+    foreach ($row in Invoke-Api $connection GET volumes) { $row + @{ label = $row.resource_name } }
 } -Renames volumes -Links @{ ClusterNode = 'owner_node' } -Members ([ordered] @{
         Id               = { Get-DerivedId $this }
         State            = {
             $row = Get-Row $this
-            ($row.is_offline ? 'Offline' : $row.state.name -eq 'Unavailable' ? 'Failed' : 'Online') -as $Types.ClusterResourceState
+            $state = $row.is_offline ? 'Offline' : $row.state.name -eq 'Unavailable' ? 'Failed' : 'Online'
+            $state -as $Types.ClusterResourceState
         }
         OwnerNode        = { Get-Related $this ClusterNode }
         SharedVolumeInfo = {
@@ -77,13 +113,14 @@ Add-Kind $Clustering ClusterSharedVolume 'shared volume' {
             $partition = [pscustomobject] @{
                 Name = "\\?\Volume{$($this.Id)}\"; FileSystem = 'CSVFS'; Size = $size
                 UsedSpace = $used; FreeSpace = [uint64] $free; PercentFree = [float] (100 * $free / $size)
-                DriveLetter = ''; HasDriveLetter = $false; IsFormatted = $true; IsNtfs = $false; IsCompressed = $false; IsDirty = 'Unknown'
-                PartitionNumber = [uint32] 1
+                DriveLetter = ''; HasDriveLetter = $false; IsFormatted = $true; IsNtfs = $false; IsCompressed = $false
+                IsDirty = 'Unknown'; PartitionNumber = [uint32] 1
             }
+            $faultStates = @{ Unavailable = 'NoAccess'; ActiveVolumeRedirected = 'NoDirectIO' }
             , @([pscustomobject] @{
                     FriendlyVolumeName = "$($Constants.VolumesRoot)\$($row.name)"; Partition = $partition
                     PartitionNumber = [uint32] 1; VolumeOffset = [uint64] 1MB
-                    FaultState = @{ Unavailable = 'NoAccess'; ActiveVolumeRedirected = 'NoDirectIO' }[$row.state.name] ?? 'NoFaults'
+                    FaultState = $faultStates[$row.state.name] ?? 'NoFaults'
                     MaintenanceMode = $row.is_in_maintenance; RedirectedAccess = $row.state.name -eq 'ActiveRedirected'
                 })
         }
@@ -92,16 +129,25 @@ Add-Kind $Clustering ClusterSharedVolume 'shared volume' {
 $Heartbeats = @{ OK = 'OkApplicationsHealthy'; ApplicationCritical = 'OkApplicationsCritical' }
 # Scripts pass the CimSession of an object on to the next cmdlet.
 $OfHyperV = [ordered] @{
-    CimSession = { [Failsim.Session]::new() | Add-Member ComputerName $this.ComputerName -PassThru | Add-Member ScriptMethod ToString { "CimSession: $($this.ComputerName)" } -Force -PassThru }
+    CimSession = {
+        [Failsim.Session]::new() | Add-Member ComputerName $this.ComputerName -PassThru |
+            Add-Member ScriptMethod ToString { "CimSession: $($this.ComputerName)" } -Force -PassThru
+    }
 }
 $OfVm = $OfHyperV + [ordered] @{
     VMName       = { $row = $Origins.GetOrCreateValue($this).Row; $row['label'] ?? $row.name }
     ComputerName = { (Get-Row $this).owner_node }
 }
 
-Add-Kind $HyperV VirtualMachine 'virtual machine' { Invoke-Api $args[0] GET vms } -Guids @{ Id = 'vm_id'; VMId = 'vm_id' } `
-    -Row { param([hashtable] $connection, [string] $name) Read-Object $connection vm $name } `
-    -Links @{ ClusterNode = 'owner_node'; ClusterGroup = 'name' } -Members ($OfVm + [ordered] @{
+Add-Kind $HyperV VirtualMachine 'virtual machine' {
+    param([hashtable] $connection)
+    Invoke-Api $connection GET vms
+} -Row {
+    param([hashtable] $connection, [string] $name)
+    Read-Object $connection vm $name
+} -Guids @{ Id = 'vm_id'; VMId = 'vm_id' } -Links @{
+    ClusterNode = 'owner_node'; ClusterGroup = 'name'
+} -Members ($OfVm + [ordered] @{
         Heartbeat               = {
             $row = Get-Row $this
             if ($row.assigned_memory_bytes) { $Heartbeats[$row.heartbeat.name] ?? $row.heartbeat.name }
@@ -126,7 +172,9 @@ Add-Kind $HyperV VirtualMachine 'virtual machine' { Invoke-Api $args[0] GET vms 
         HardDrives              = { , [psobject[]] @(Get-Part $this HardDiskDrive) }
         Groups                  = {
             $node = Get-Related $this ClusterNode
-            , @(foreach ($group in Get-VmGroupObject $node) { if ($this.Id -in (Get-VmGroupMemberId $node $group.Id)) { $group } })
+            , @(foreach ($group in Get-VmGroupObject $node) {
+                    if ($this.Id -in (Get-VmGroupMemberId $node $group.Id)) { $group }
+                })
         }
         FloppyDrive             = { Get-Part $this VMFloppyDiskDrive }
         ComPort1                = { @(Get-Part $this VMComPort)[0] }
@@ -135,26 +183,44 @@ Add-Kind $HyperV VirtualMachine 'virtual machine' { Invoke-Api $args[0] GET vms 
     })
 
 Add-Kind $HyperV VMSwitch 'virtual switch' {
-    foreach ($row in Invoke-Api $args[0] GET objects, switch) {
+    param([hashtable] $connection)
+    foreach ($row in Invoke-Api $connection GET objects, switch) {
         $row.label, $row.name = $row.name, "$($row.node)/$($row.name)"
         $row
     }
 } -Links @{ ClusterNode = 'node' } -Members ($OfHyperV + [ordered] @{
         NetAdapterInterfaceGuid = {
-            , [guid[]] @(Failsim\Get-NetAdapter -ComputerName $this | Where-Object InterfaceDescription -In $this.NetAdapterInterfaceDescriptions | ForEach-Object InterfaceGuid)
+            , [guid[]] @(Failsim\Get-NetAdapter -ComputerName $this |
+                Where-Object InterfaceDescription -In $this.NetAdapterInterfaceDescriptions |
+                ForEach-Object InterfaceGuid)
         }
         ComputerName = { (Get-Row $this).node }
         Extensions   = { , [psobject[]] @(Get-SwitchExtension $this) }
     })
-$Kinds.VMSwitch.Aliases = @{ DefaultQueueVmmqEnabled = 'DefaultQueueVmmqEnabledRequested'; DefaultQueueVrssEnabled = 'DefaultQueueVrssEnabledRequested' }
+$Kinds.VMSwitch.Aliases = @{
+    DefaultQueueVmmqEnabled = 'DefaultQueueVmmqEnabledRequested'
+    DefaultQueueVrssEnabled = 'DefaultQueueVrssEnabledRequested'
+}
 
-Add-Kind $HyperV VMHost host { Invoke-Api $args[0] GET objects, vm_host } -Links @{ ClusterNode = 'name' } -Members ($OfHyperV + [ordered] @{
-        SecureBootTemplates          = { , @(foreach ($name in $Constants.BootTemplates.Keys | Sort-Object) { [pscustomobject] @{ Name = $name; Id = [guid] $Constants.BootTemplates[$name] } }) }
+Add-Kind $HyperV VMHost host {
+    param([hashtable] $connection)
+    Invoke-Api $connection GET objects, vm_host
+} -Links @{ ClusterNode = 'name' } -Members ($OfHyperV + [ordered] @{
+        SecureBootTemplates          = {
+            , @(foreach ($name in $Constants.BootTemplates.Keys | Sort-Object) {
+                    [pscustomobject] @{ Name = $name; Id = [guid] $Constants.BootTemplates[$name] }
+                })
+        }
         InternalNetworkAdapters      = { , @(Hyper-V\Get-VMNetworkAdapter -ManagementOS -ComputerName $this) }
         ExternalNetworkAdapters      = {
             , @(Hyper-V\Get-VMSwitch -SwitchType External -ComputerName $this | ForEach-Object {
-                    [pscustomobject] @{ Name = "${_}_External"; SwitchName = $_.Name; SwitchId = $_.Id; IsExternalAdapter = $true; ComputerName = $_.ComputerName }
+                    [pscustomobject] @{
+                        Name = "${_}_External"; SwitchName = $_.Name; SwitchId = $_.Id; IsExternalAdapter = $true
+                        ComputerName = $_.ComputerName
+                    }
                 })
         }
-        ResourceMeteringSaveInterval = { [timespan] (Get-HostObject $this VMHost @{ Name = 'Metering'; Interval = '01:00:00' }).Interval }
+        ResourceMeteringSaveInterval = {
+            [timespan] (Get-HostObject $this VMHost @{ Name = 'Metering'; Interval = '01:00:00' }).Interval
+        }
     })

@@ -73,8 +73,8 @@
         'Microsoft.HyperV.PowerShell.VMNetworkAdapter' = @(
             'BandwidthPercentage', 'IsolationSetting', 'RoutingDomainList', 'VirtualFunction')
         'Microsoft.HyperV.PowerShell.VMInternalNetworkAdapter' = @(
-            'AdapterId', 'BandwidthPercentage', 'Id', 'IsolationSetting', 'PortMirroringMode', 'VmmqEnabled', 'VmqUsage',
-            'VmqWeight', 'VrssEnabled')
+            'AdapterId', 'BandwidthPercentage', 'Id', 'IsolationSetting', 'PortMirroringMode', 'VmmqEnabled',
+            'VmqUsage', 'VmqWeight', 'VrssEnabled')
         'Microsoft.HyperV.PowerShell.VMProcessor' = @(
             'EnableLegacyApicMode', 'EnablePerfmonPmu', 'Id', 'OperationalStatus', 'StatusDescription')
         'Microsoft.HyperV.PowerShell.VMSwitch' = @(

@@ -1,6 +1,9 @@
 # Builds the members of objects from the cluster's object model, which GET /v1/model returns.
 
-$Casts = @{ uint16 = '[uint16]'; uint32 = '[uint32]'; uint64 = '[uint64]'; sint32 = '[int]'; sint64 = '[long]'; datetime = '[datetime]' }
+$Casts = @{
+    uint16 = '[uint16]'; uint32 = '[uint32]'; uint64 = '[uint64]'; sint32 = '[int]'; sint64 = '[long]'
+    datetime = '[datetime]'
+}
 
 # Returns the text of the getter. It reads the row directly, because a function call costs more than all the rest.
 function Format-Getter([hashtable] $Property, [hashtable[]] $Model, [string] $Namespace, [string] $Row) {
@@ -43,8 +46,9 @@ function Get-ModelMember([hashtable] $Connection, [string] $KindName) {
             $found.Class -eq 'hardware' ? '(Get-Hardware $this)' : '(Get-Row $this)'
         $texts = , (Format-Getter $property $Connection.Model $Types[$KindName].Namespace $row)
         if ($kind.Owner -and $property['stored']) {
-            $value = $property.type -eq 'enumeration' ? "(`$args[0] -as `$Types['$($property.enumeration.name)']) ?? `$args[0]" : '$args[0]'
-            $texts += "Set-Setting `$this '$($property.stored)' ($value)"
+            $converted = $property.type -eq 'enumeration' ?
+                "(`$value -as `$Types['$($property.enumeration.name)']) ?? `$value" : '$value'
+            $texts += "param([object] `$value) Set-Setting `$this '$($property.stored)' ($converted)"
         }
         $members[$property.cmdlet] = $texts
     }
@@ -54,7 +58,8 @@ function Get-ModelMember([hashtable] $Connection, [string] $KindName) {
 # Returns a function that turns a row of $Kind into the fields of a plain object.
 function Get-ModelReader([hashtable] $Connection, [string] $Kind, [string] $Namespace) {
     $fields = foreach ($found in Get-ModelProperty $Connection $Kind) {
-        "$($found.Property.cmdlet) = `$($(Format-Getter $found.Property $Connection.Model $Namespace '$args[0]'))"
+        "$($found.Property.cmdlet) = `$($(Format-Getter $found.Property $Connection.Model $Namespace '$row'))"
     }
-    $ExecutionContext.SessionState.Module.NewBoundScriptBlock([scriptblock]::Create("[ordered] @{ $($fields -join '; ') }"))
+    $reader = [scriptblock]::Create("param([object] `$row) [ordered] @{ $($fields -join '; ') }")
+    $ExecutionContext.SessionState.Module.NewBoundScriptBlock($reader)
 }

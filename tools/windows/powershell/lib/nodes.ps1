@@ -1,14 +1,20 @@
 # A node as a computer. The script itself runs on the one that $env:COMPUTERNAME names.
 
 # Outside the gateway, the names of environment variables are case-sensitive, so the usual spellings are set.
-function Set-ComputerName([string] $Name) { $env:COMPUTERNAME = $env:ComputerName = $env:Computername = $env:computername = $Name }
+function Set-ComputerName([string] $Name) {
+    $env:COMPUTERNAME = $env:ComputerName = $env:Computername = $env:computername = $Name
+}
 
 # The name of the node that a value of -ComputerName or a session means. The cluster's is its leader's.
 function Resolve-ComputerName([hashtable] $Connection, [psobject] $Computer) {
     $name = $Computer -and $Computer.PSObject.Properties['ComputerName'] ? $Computer.ComputerName : "$Computer"
     $name = Get-ShortName $name
     if ($name -in '.', 'localhost', '127.0.0.1') { $name = $env:COMPUTERNAME }
-    if ($name -match '^[\d.]+$') { foreach ($interface in Get-ClusterObject $Connection ClusterNetworkInterface address $name) { $name = $interface.Node.Name } }
+    if ($name -match '^[\d.]+$') {
+        foreach ($interface in Get-ClusterObject $Connection ClusterNetworkInterface address $name) {
+            $name = $interface.Node.Name
+        }
+    }
     if ($name -match '^node-\d+$') { $name = $name.ToLowerInvariant() }
     (Test-ClusterName $Connection $name -AsLastSeen) ? (Read-Agreed $Connection status).leader : "$name"
 }
@@ -16,7 +22,9 @@ function Resolve-ComputerName([hashtable] $Connection, [psobject] $Computer) {
 function Find-Computer([psobject] $Computer, [switch] $EvenDown) {
     $connection = Get-ConnectionOf $Computer
     $name = Resolve-ComputerName $connection $Computer
-    if (-not (Get-RowTable $connection ClusterNode)[$name] -and (Test-ClusterName $connection $name)) { $name = Resolve-ComputerName $connection $name }
+    if (-not (Get-RowTable $connection ClusterNode)[$name] -and (Test-ClusterName $connection $name)) {
+        $name = Resolve-ComputerName $connection $name
+    }
     $node = Find-ClusterObject $connection ClusterNode $name
     if (-not $EvenDown -and $node.State -eq 'Down') {
         throw (New-Refusal ComputerDown ConnectionError "The computer '$node' does not answer: the node is Down.")
@@ -52,7 +60,8 @@ function Invoke-OnComputer([Management.Automation.PSCmdlet] $Cmdlet, [scriptbloc
 function Assert-NodeControl([hashtable] $Connection) {
     if (-not $Connection.Http) { $null = Invoke-Api $Connection POST shutdown @{ action = 'check' } }
     elseif (-not $Connection.Directory) {
-        throw (New-Refusal NotSimulated NotImplemented 'Nodes, witnesses and adapters can be started and stopped only on the machine that runs the cluster.')
+        $message = 'Nodes, witnesses and adapters can be started and stopped only on the machine that runs the cluster.'
+        throw (New-Refusal NotSimulated NotImplemented $message)
     }
 }
 

@@ -39,10 +39,13 @@ function New-Member([hashtable] $Connection, [string] $KindName, [string] $Key) 
     if (-not $kind.Owner) { return }
     $table = Get-PropertyTable $Connection ($kind.Owner -f $Key)
     foreach ($name in $table.Keys) {
-        if ($name -notmatch '^\w+\z' -or $name -in $taken + $StoredProperties -or $table[$name]['private_name']) { continue }
+        if ($name -notmatch '^\w+\z' -or $name -in $taken + $StoredProperties -or $table[$name]['private_name']) {
+            continue
+        }
         [psscriptproperty]::new($name,
             $module.NewBoundScriptBlock([scriptblock]::Create("Get-Setting `$this '$name'")),
-            $module.NewBoundScriptBlock([scriptblock]::Create("Set-Setting `$this '$name' `$args[0]")))
+            $module.NewBoundScriptBlock(
+                [scriptblock]::Create("param([object] `$value) Set-Setting `$this '$name' `$value")))
     }
 }
 
@@ -67,7 +70,8 @@ function New-ClusterObject([hashtable] $Connection, [string] $Kind, [hashtable] 
     foreach ($member in $Connection.Members[$Kind]) { $properties.Add($member, $true) }
     foreach ($id in $Kinds[$Kind].Guids.GetEnumerator()) {
         $guid = [Nullable[guid]] ($Entry.ContainsKey($id.Value) ? $Entry[$id.Value] : $Row[$id.Value])
-        $properties.Add([Management.Automation.PSVariableProperty]::new([psvariable]::new($id.Key, $guid, 'ReadOnly')), $true)
+        $variable = [psvariable]::new($id.Key, $guid, 'ReadOnly')
+        $properties.Add([Management.Automation.PSVariableProperty]::new($variable), $true)
     }
     $Origins.Add($object, @{ Connection = $Connection; Kind = $Kind; Row = $Row; Entry = $Entry })
     if ($Kind -eq 'VirtualMachine') {
@@ -79,7 +83,8 @@ function New-ClusterObject([hashtable] $Connection, [string] $Kind, [hashtable] 
 
 # As on Windows, every object of a VM gets its new name at once.
 function Rename-ClusterObject([object] $Object, [object] $How, [string] $Name) {
-    if ($How -is [scriptblock]) { & $How (Get-Origin $Object).Connection $Name } else { Invoke-Verb $Object $How rename @{ to = $Name } }
+    if ($How -is [scriptblock]) { & $How (Get-Origin $Object).Connection $Name }
+    else { Invoke-Verb $Object $How rename @{ to = $Name } }
     $origin = Get-Origin $Object
     $all = $origin.Kind -eq 'VirtualMachine' ? @($origin.Connection.VmObjects[$origin.Row.vm_id]).Key : $Object
     foreach ($one in $all) {
@@ -110,8 +115,8 @@ function Get-ClusterObject([hashtable] $Connection, [string] $Kind, [string] $Fi
     }
 }
 
-# Returns the values that an object has now. As in remoting, an enumeration becomes its word. Cmdlets accept the copy like
-# the object.
+# Returns the values that an object has now. As in remoting, an enumeration becomes its word. Cmdlets accept the copy
+# like the object.
 function Get-Snapshot([object] $Object) {
     $fields = [ordered] @{ PSTypeName = "Deserialized.$($Object.GetType().FullName)" }
     foreach ($property in $Object.PSObject.Properties) {
@@ -190,7 +195,8 @@ function Get-Setting([object] $Object, [string] $Name, [string] $Owner) {
 
 function Set-Setting([object] $Object, [string] $Name, [object] $Value, [string] $Owner) {
     $origin = Get-Origin $Object
-    Set-PropertyValue $origin.Connection (($Owner ? $Owner : $Kinds[$origin.Kind].Owner) -f $origin.Row.name) $Name $Value
+    $ownerName = ($Owner ? $Owner : $Kinds[$origin.Kind].Owner) -f $origin.Row.name
+    Set-PropertyValue $origin.Connection $ownerName $Name $Value
 }
 
 # Asks for /v1/COLLECTION/NAME/VERB, and waits as Invoke-Task does.

@@ -1,10 +1,15 @@
 # The rules of Windows for the paths that cmdlets are given.
 
-# Behind the gateway, .NET shows files with their Linux paths, and a path that begins with a dot is in the current folder.
+# Behind the gateway, .NET shows files with their Linux paths, and a path that begins with a dot is in the current
+# folder.
 function ConvertTo-WindowsPath([string] $Path) {
     if ($env:FAILSIM_DRIVE) {
-        if ($Path -match '^\.\.?([\\/]|\z)') { $Path = $ExecutionContext.SessionState.Path.GetUnresolvedProviderPathFromPSPath($Path) }
-        if ($Path -match "(?s)^$([regex]::Escape($HOME))/(?:.*/(?=[c-z]:))?([c-z]):?(?:[\\/](.*))?\z") { $Path = "$($Matches[1]):\$($Matches[2])" }
+        if ($Path -match '^\.\.?([\\/]|\z)') {
+            $Path = $ExecutionContext.SessionState.Path.GetUnresolvedProviderPathFromPSPath($Path)
+        }
+        if ($Path -match "(?s)^$([regex]::Escape($HOME))/(?:.*/(?=[c-z]:))?([c-z]):?(?:[\\/](.*))?\z") {
+            $Path = "$($Matches[1]):\$($Matches[2])"
+        }
         if ($Path -match '^[a-z]:') { $Path = $Path.Replace('/', '\') }
     }
     $Path = $Path -replace '(?<=[^\\])\\\\+', '\'

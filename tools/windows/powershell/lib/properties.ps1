@@ -4,7 +4,10 @@ $PropertyTypes = @{ DWORD = [uint32]; ULARGE_INTEGER = [uint64]; SZ = [string]; 
 
 # $Owner is "cluster", or as "group/web".
 function Get-PropertyTable([hashtable] $Connection, [string] $Owner) {
-    Read-Table $Connection $Owner { Invoke-Api $args[0] GET properties -Query @{ object = $args[1] } }
+    Read-Table $Connection $Owner {
+        param([hashtable] $connection, [string] $owner)
+        Invoke-Api $connection GET properties -Query @{ object = $owner }
+    }
 }
 
 function Get-PropertyValue([hashtable] $Connection, [string] $Owner, [string] $Name) {
@@ -13,7 +16,8 @@ function Get-PropertyValue([hashtable] $Connection, [string] $Owner, [string] $N
     $row.value -as $PropertyTypes[$row.type]
 }
 
-function Set-PropertyValue([hashtable] $Connection, [string] $Owner, [string] $Name, [object] $Value, [hashtable] $Condition = @{}) {
+function Set-PropertyValue([hashtable] $Connection, [string] $Owner, [string] $Name, [object] $Value,
+    [hashtable] $Condition = @{}) {
     $row = (Get-PropertyTable $Connection $Owner)[$Name]
     if ($row -and $row.type -eq 'MULTI_SZ' -and @($Value) -like '*;*') {
         throw (New-Refusal PSArgument InvalidArgument "An entry of $Name cannot contain a semicolon.")
@@ -22,7 +26,8 @@ function Set-PropertyValue([hashtable] $Connection, [string] $Owner, [string] $N
         if ($Value -is [bool] -or $Value -is [enum]) { $Value = [int] $Value }
         if ($Value -is [int] -and $Value -eq 0xFFFFFFFF) { $Value = [uint32]::MaxValue }  # PowerShell reads it as -1
     }
-    $null = Invoke-Api $Connection PUT property (@{ value = $Value -join ';' } + $Condition) @{ object = $Owner; name = $Name }
+    $body = @{ value = $Value -join ';' } + $Condition
+    $null = Invoke-Api $Connection PUT property $body @{ object = $Owner; name = $Name }
 }
 
 # Replaces a list by what $Edit makes of it. $Edit runs again if another client has changed the list meanwhile.

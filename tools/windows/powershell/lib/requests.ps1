@@ -25,7 +25,9 @@ function Send-Request([hashtable] $Connection, [string] $Method, [string] $Url, 
     if ($sending.IsCompletedSuccessfully) {
         $text = $sending.Result.Content.ReadAsStringAsync().Result
         if ($text.StartsWith('{"error":{')) { return @{ Error = (ConvertFrom-Answer $text).error } }
-        if ($sending.Result.IsSuccessStatusCode -and $text -match '^[[{]') { return @{ Value = ConvertFrom-Answer $text } }
+        if ($sending.Result.IsSuccessStatusCode -and $text -match '^[[{]') {
+            return @{ Value = ConvertFrom-Answer $text }
+        }
         throw (New-Refusal NoInterface ProtocolError "The server at $Url is not a cluster node.")
     }
     $failure = $sending.IsFaulted ? $sending.Exception.InnerException : $null
@@ -38,13 +40,14 @@ function Send-Request([hashtable] $Connection, [string] $Method, [string] $Url, 
             return @{ Error = @{ name = 'ERROR_CONNECTION_REFUSED'; message = $cause } }
         }
     }
-    @{ Error = @{ name = 'ERROR_TIMEOUT'; code = 1460; message = 'The request timed out; it may or may not have been performed.' } }
+    $message = 'The request timed out; it may or may not have been performed.'
+    @{ Error = @{ name = 'ERROR_TIMEOUT'; code = 1460; message = $message } }
 }
 
 # Asks once: the gateway goes from node to node, and gives the request its id.
 function Invoke-Gateway([string] $Method, [string] $Target, [hashtable] $Body, [switch] $MayBeMissing) {
     $ask = @{ method = $Method; target = $Target; body = $Body.Count ? (ConvertTo-Json $Body -Compress -Depth 4) : '' }
-    $answer = Use-Channel { Write-Message $args[0] @{ ask = $ask }; Read-Message $args[0] }
+    $answer = Use-Channel { param([hashtable] $channel) Write-Message $channel @{ ask = $ask }; Read-Message $channel }
     if (-not $answer) { throw (New-ServiceRefusal 'The gateway closed the connection.') }
     if ($answer.status -lt 400) { return (ConvertFrom-Answer $answer.body) ?? @() }
     $problem = (ConvertFrom-Answer $answer.body).error

@@ -18,10 +18,13 @@ function Select-Matching([Management.Automation.PSCmdlet] $Cmdlet, [object[]] $O
     foreach ($given in $Cmdlet.MyInvocation.BoundParameters.GetEnumerator()) {
         if (-not ($property = $Filters[$given.Key])) { continue }
         $matching = @(foreach ($wanted in $given.Value) {
-                $found = $Objects.Where({ "$($_.$property)" -eq $wanted -or "$($_.$property)" -like ($wanted -replace '[][`]', '`$0') })
+                $found = $Objects.Where({
+                        "$($_.$property)" -eq $wanted -or "$($_.$property)" -like ($wanted -replace '[][`]', '`$0')
+                    })
                 if (-not $found) { $found = $Objects.Where({ "$($_.$property)" -eq (Get-Synonym $wanted) }) }
                 if (-not $found -and $wanted -notmatch '^[^\\]*[*?]') {
-                    throw (New-Refusal "CmdletizationQuery_NotFound_$property" ObjectNotFound "No object has the $property '$wanted'.")
+                    $message = "No object has the $property '$wanted'."
+                    throw (New-Refusal "CmdletizationQuery_NotFound_$property" ObjectNotFound $message)
                 }
                 $found
             })
@@ -56,7 +59,8 @@ function Find-ClusterObject([hashtable] $Connection, [string] $Kind, [string] $N
 
 # That of the object if it is one of a cluster, else that of -Cluster.
 function Get-ConnectionOf([object] $Object, [psobject] $Cluster) {
-    if ($Cluster -and $Cluster.PSObject.Properties['ComputerName']) { $Cluster = $Cluster.ComputerName }  # It is a session.
+    # The value of -Cluster may be a session.
+    if ($Cluster -and $Cluster.PSObject.Properties['ComputerName']) { $Cluster = $Cluster.ComputerName }
     $origin = Get-Origin $Object
     if (-not $origin) { return Get-Connection $Cluster }
     if ($Cluster -and (Get-Connection $Cluster) -ne $origin.Connection) {
@@ -69,7 +73,9 @@ function Get-ConnectionOf([object] $Object, [psobject] $Cluster) {
 # The same for a cmdlet of FailoverClusters, which fails on a computer that has not joined a cluster.
 function Get-ClusterConnection([object] $Object, [psobject] $Cluster) {
     $connection = Get-ConnectionOf $Object $Cluster
-    if (-not (Test-Formed $connection)) { throw (New-ServiceRefusal 'The computer has not joined a cluster. Create one with New-Cluster.') }
+    if (-not (Test-Formed $connection)) {
+        throw (New-ServiceRefusal 'The computer has not joined a cluster. Create one with New-Cluster.')
+    }
     $connection
 }
 
@@ -100,7 +106,8 @@ function Get-ClusterCandidate([hashtable] $Bound, [string] $Kind, [string] $By, 
     foreach ($source in $isPiped ? @($Bound.InputObject) : @($null)) {
         $connection = Get-ClusterConnection $source $Bound['Cluster']
         $isWhole = -not $isPiped -or $source -is $Types.Cluster
-        $id = $Bound['VMId'] ?? ($source -is [Management.Automation.PSCustomObject] ? $source.PSObject.Properties['VMId']?.Value : $null)
+        $id = $Bound['VMId'] ??
+            ($source -is [Management.Automation.PSCustomObject] ? $source.PSObject.Properties['VMId']?.Value : $null)
         if ($id -and $id -ne [guid]::Empty) {
             $vm = @(Get-ClusterObject $connection VirtualMachine).Where({ $_.Id -eq $id })
             if (-not $vm) { throw (New-Refusal PSArgument InvalidArgument "No virtual machine has the id $id.") }
@@ -112,14 +119,18 @@ function Get-ClusterCandidate([hashtable] $Bound, [string] $Kind, [string] $By, 
         elseif ($Bound.ContainsKey($By)) { Get-NamedCandidate $connection $Kind $Bound[$By] }
         elseif ($Unnamed -eq 'All') { Get-ClusterObject $connection $Kind }
         elseif ($Unnamed -eq 'Local') { Find-ClusterObject $connection $Kind $env:COMPUTERNAME }
-        else { throw (New-Refusal PSArgument InvalidArgument "Name the $($Kinds[$Kind].Noun) with -$By, or pipe it in.") }
+        else {
+            throw (New-Refusal PSArgument InvalidArgument "Name the $($Kinds[$Kind].Noun) with -$By, or pipe it in.")
+        }
     }
 }
 
 # For a cmdlet of FailoverClusters. $Unnamed says which are meant when none is named.
 function Invoke-OnCluster([Management.Automation.PSCmdlet] $Cmdlet, [string] $Kind, [scriptblock] $Action,
     [ValidateSet('All', 'Local', 'None')] [string] $Unnamed = 'None', [string] $By = 'Name') {
-    $found = Invoke-Step $Cmdlet { @{ All = @(Get-ClusterCandidate $Cmdlet.MyInvocation.BoundParameters $Kind $By $Unnamed) } }
+    $found = Invoke-Step $Cmdlet {
+        @{ All = @(Get-ClusterCandidate $Cmdlet.MyInvocation.BoundParameters $Kind $By $Unnamed) }
+    }
     if ($found) { Invoke-OnNamed $Cmdlet $Kind $By $found.All $Action }
 }
 
@@ -127,14 +138,15 @@ function Invoke-OnCluster([Management.Automation.PSCmdlet] $Cmdlet, [string] $Ki
 function Invoke-OnHyperV([Management.Automation.PSCmdlet] $Cmdlet, [string] $Kind, [scriptblock] $Action,
     [string] $By = 'Name', [object[]] $From) {
     if ($From -and (Get-Origin $From[0]) -and $Cmdlet.MyInvocation.BoundParameters.ContainsKey('ComputerName')) {
-        return Write-Refusal $Cmdlet (New-Refusal InvalidParameter InvalidArgument 'Give objects or -ComputerName, not both.')
+        $refusal = New-Refusal InvalidParameter InvalidArgument 'Give objects or -ComputerName, not both.'
+        return Write-Refusal $Cmdlet $refusal
     }
-    if (-not $From) { $From = @(Invoke-OnComputer $Cmdlet { $args[0] }) }
+    if (-not $From) { $From = @(Invoke-OnComputer $Cmdlet { param([object] $node) $node }) }
     $found = foreach ($source in $From) {
         Invoke-Step $Cmdlet {
             $null = Get-ConnectionOf $source
             if (Get-Origin $source) { return @{ All = @(Get-Related $source $Kind) } }
-            $near = Invoke-OnComputer $Cmdlet { Get-Related $args[0] $Kind }
+            $near = Invoke-OnComputer $Cmdlet { param([object] $node) Get-Related $node $Kind }
             @{ All = @(Select-Named $near $source (New-MissingRefusal $Kind $source)) }
         } $source
     }
@@ -147,12 +159,16 @@ function Invoke-OnVm([Management.Automation.PSCmdlet] $Cmdlet, [scriptblock] $Ac
 }
 
 # Runs $Each for the parts of those VMs that the parameter $Among names; a part that was given stands for itself.
-function Invoke-OnPart([Management.Automation.PSCmdlet] $Cmdlet, [string] $Kind, [scriptblock] $Each, [string] $Among = 'Name') {
+function Invoke-OnPart([Management.Automation.PSCmdlet] $Cmdlet, [string] $Kind, [scriptblock] $Each,
+    [string] $Among = 'Name') {
     $given = $Cmdlet.MyInvocation.BoundParameters['VMName']
-    if ($given -and (Get-Origin $given[0])?['Kind'] -eq $Kind) { return Invoke-OnHyperV $Cmdlet $Kind $Each -By $Among -From $given }
-    $isOfCheckpoint = $given -and (Get-Origin $given[0])?['Kind'] -eq 'VMSnapshot' -and $Cmdlet.MyInvocation.MyCommand.Verb -eq 'Get'
+    if ($given -and (Get-Origin $given[0])?['Kind'] -eq $Kind) {
+        return Invoke-OnHyperV $Cmdlet $Kind $Each -By $Among -From $given
+    }
+    $isOfCheckpoint = $given -and (Get-Origin $given[0])?['Kind'] -eq 'VMSnapshot' -and
+        $Cmdlet.MyInvocation.MyCommand.Verb -eq 'Get'
     foreach ($machine in $isOfCheckpoint ? $given : (Invoke-OnVm $Cmdlet)) {
-        $found = Invoke-Step $Cmdlet { @{ All = @(Get-Part $args[0] $Kind) } } $machine
+        $found = Invoke-Step $Cmdlet { param([object] $machine) @{ All = @(Get-Part $machine $Kind) } } $machine
         if ($found) { Invoke-OnNamed $Cmdlet $Kind $Among $found.All $Each }
     }
 }

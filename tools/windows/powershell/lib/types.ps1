@@ -39,7 +39,8 @@ function Add-Enum([string] $Namespace, [string] $Name, [hashtable] $Values, [swi
 function Add-Instruction([Reflection.Emit.ILGenerator] $Code, [object[]] $Instructions) {
     foreach ($instruction in $Instructions + 'Ret') {
         $name, $operand = $instruction
-        if ($null -eq $operand) { $Code.Emit([Reflection.Emit.OpCodes]::$name) } else { $Code.Emit([Reflection.Emit.OpCodes]::$name, $operand) }
+        if ($null -eq $operand) { $Code.Emit([Reflection.Emit.OpCodes]::$name) }
+        else { $Code.Emit([Reflection.Emit.OpCodes]::$name, $operand) }
     }
 }
 
@@ -58,7 +59,8 @@ function New-NamedObjectType {
     $getter = $builder.DefineMethod('get_Name', 'Public, SpecialName, HideBySig', [string], [type[]] @())
     Add-Instruction $getter.GetILGenerator() 'Ldarg_0', ('Ldfld', $builder.DefineField('name', [string], 'Private'))
     $setter = $builder.DefineMethod('set_Name', 'Public, SpecialName, HideBySig', [void], [type[]] [string])
-    Add-Instruction $setter.GetILGenerator() 'Ldarg_0', ('Ldfld', $builder.DefineField('rename', [Action[object, string]], 'Private')),
+    $field = $builder.DefineField('rename', [Action[object, string]], 'Private')
+    Add-Instruction $setter.GetILGenerator() 'Ldarg_0', ('Ldfld', $field),
         'Ldarg_0', 'Ldarg_1', ('Callvirt', [Action[object, string]].GetMethod('Invoke'))
     $property = $builder.DefineProperty('Name', 'None', [string], [type[]] @())
     $property.SetGetMethod($getter)
@@ -89,9 +91,9 @@ Add-Enum $Clustering ClusterGroupState @{
 }
 Add-Enum $Clustering GroupType @{
     Cluster = 1; AvailableStorage = 2; Temporary = 3; ClusterSharedVolume = 4; ClusterStoragePool = 5; FileServer = 100
-    DhcpServer = 102; Dtc = 103; Msmq = 104; Wins = 105; StandAloneDfs = 106; GenericApplication = 107; GenericService = 108
-    GenericScript = 109; IScsiNameService = 110; VirtualMachine = 111; TsSessionBroker = 112; IScsiTarget = 113
-    ScaleoutFileServer = 114; VMReplicaBroker = 115; TaskScheduler = 116; Unknown = 9999
+    DhcpServer = 102; Dtc = 103; Msmq = 104; Wins = 105; StandAloneDfs = 106; GenericApplication = 107
+    GenericService = 108; GenericScript = 109; IScsiNameService = 110; VirtualMachine = 111; TsSessionBroker = 112
+    IScsiTarget = 113; ScaleoutFileServer = 114; VMReplicaBroker = 115; TaskScheduler = 116; Unknown = 9999
 }
 Add-Enum $Clustering RuleType @{ SameFaultDomain = 1; SameNode = 2; DifferentFaultDomain = 3; DifferentNode = 4 }
 Add-Enum $Clustering StartupSettingType @{ Delay = 1; Online = 2 }
@@ -109,27 +111,31 @@ Add-Enum $HyperV VMState @{
     Other = 1; Running = 2; Off = 3; Stopping = 4; Saved = 6; Paused = 9; Starting = 10; Reset = 11
     Saving = 32773; Pausing = 32776; Resuming = 32777; FastSaved = 32779; FastSaving = 32780; ForceShutdown = 32781
     ForceReboot = 32782; Hibernated = 32783; RunningCritical = 32785; OffCritical = 32786; StoppingCritical = 32787
-    SavedCritical = 32788; PausedCritical = 32789; StartingCritical = 32790; ResetCritical = 32791; SavingCritical = 32792
-    PausingCritical = 32793; ResumingCritical = 32794; FastSavedCritical = 32795; FastSavingCritical = 32796
+    SavedCritical = 32788; PausedCritical = 32789; StartingCritical = 32790; ResetCritical = 32791
+    SavingCritical = 32792; PausingCritical = 32793; ResumingCritical = 32794; FastSavedCritical = 32795
+    FastSavingCritical = 32796
 }
 Add-Enum $HyperV StartAction @{ Nothing = 2; StartIfRunning = 3; Start = 4 }
 Add-Enum $HyperV StopAction @{ TurnOff = 2; Save = 3; ShutDown = 4 }
 Add-Enum $HyperV CheckpointType @{ Disabled = 2; Production = 3; ProductionOnly = 4; Standard = 5 }
-Add-Enum $HyperV SnapshotType @{ Standard = 0; Recovery = 1; Planned = 2; Missing = 5; Replica = 6; AppConsistentReplica = 7; SyncedReplica = 8 }
+Add-Enum $HyperV SnapshotType @{
+    Standard = 0; Recovery = 1; Planned = 2; Missing = 5; Replica = 6; AppConsistentReplica = 7; SyncedReplica = 8
+}
 Add-Enum $HyperV VMReplicationState @{
-    Disabled = 0; ReadyForInitialReplication = 1; InitialReplicationInProgress = 2; WaitingForInitialReplication = 3; Replicating = 4
-    PreparedForFailover = 5; FailedOverWaitingCompletion = 6; FailedOver = 7; Suspended = 8; Error = 9; WaitingForStartResynchronize = 10
-    Resynchronizing = 11; ResynchronizeSuspended = 12
+    Disabled = 0; ReadyForInitialReplication = 1; InitialReplicationInProgress = 2; WaitingForInitialReplication = 3
+    Replicating = 4; PreparedForFailover = 5; FailedOverWaitingCompletion = 6; FailedOver = 7; Suspended = 8; Error = 9
+    WaitingForStartResynchronize = 10; Resynchronizing = 11; ResynchronizeSuspended = 12
 }
 Add-Enum $HyperV VMReplicationHealthState @{ NotApplicable = 0; Normal = 1; Warning = 2; Critical = 3 }
 Add-Enum $HyperV VMReplicationMode @{ None = 0; Primary = 1; Replica = 2; TestReplica = 3; ExtendedReplica = 4 }
 Add-Enum $HyperV VMHeartbeatStatus @{
-    Unknown = 0; Disabled = 1; NoContact = 2; Error = 3; LostCommunication = 4; OkApplicationsUnknown = 5; OkApplicationsHealthy = 6
-    OkApplicationsCritical = 7; Paused = 8
+    Unknown = 0; Disabled = 1; NoContact = 2; Error = 3; LostCommunication = 4; OkApplicationsUnknown = 5
+    OkApplicationsHealthy = 6; OkApplicationsCritical = 7; Paused = 8
 }
 Add-Enum $HyperV VMOperationalStatus @{
-    Ok = 2; Degraded = 3; PredictiveFailure = 5; InService = 11; CreatingSnapshot = 32768; DeletingSnapshot = 32770; MergingDisks = 32772
-    ExportingVirtualMachine = 32773; MigratingVirtualMachine = 32774; BackingUpVirtualMachine = 32776
+    Ok = 2; Degraded = 3; PredictiveFailure = 5; InService = 11; CreatingSnapshot = 32768; DeletingSnapshot = 32770
+    MergingDisks = 32772; ExportingVirtualMachine = 32773; MigratingVirtualMachine = 32774
+    BackingUpVirtualMachine = 32776
 }
 Add-Enum $HyperV BootDevice @{ Floppy = 0; CD = 1; IDE = 2; LegacyNetworkAdapter = 3; NetworkAdapter = 4; VHD = 5 }
 Add-Enum $HyperV VMSwitchLoadBalancingAlgorithm @{ HyperVPort = 4; Dynamic = 5 }
@@ -143,8 +149,12 @@ Add-Enum $HyperV CriticalErrorAction @{ None = 0; Pause = 1 }
 Add-Enum $HyperV ConsoleModeType @{ Default = 0; COM1 = 1; COM2 = 2; None = 3 }
 Add-Enum $HyperV IPProtocolPreference @{ IPv4 = 0; IPv6 = 1 }
 Add-Enum $HyperV VMNetworkAdapterPortMirroringMode @{ None = 0; Destination = 1; Source = 2 }
-Add-Enum $HyperV IovInterruptModerationValue @{ Default = 0; Adaptive = 1; Off = 2; Low = 100; Medium = 200; High = 300 }
-Add-Enum $HyperV CacheAttributes @{ Default = 0; WriteCacheEnabled = 1; WriteCacheAndFUAEnabled = 2; WriteCacheDisabled = 3 }
+Add-Enum $HyperV IovInterruptModerationValue @{
+    Default = 0; Adaptive = 1; Off = 2; Low = 100; Medium = 200; High = 300
+}
+Add-Enum $HyperV CacheAttributes @{
+    Default = 0; WriteCacheEnabled = 1; WriteCacheAndFUAEnabled = 2; WriteCacheDisabled = 3
+}
 Add-Enum $HyperV VMSwitchType @{ Private = 0; Internal = 1; External = 2 }
 Add-Enum $HyperV VMSwitchBandwidthMode @{ Default = 0; Weight = 1; Absolute = 2; None = 3 }
 Add-Enum $HyperV VMMigrationPerformance @{ TCPIP = 0; Compression = 1; SMB = 2 }
@@ -160,7 +170,9 @@ if (-not $Types['VmMigrationType']) {
     $inner = $outer.DefineNestedType('VmMigrationType', 'NestedPublic, Sealed', [enum])
     $null = $inner.DefineField('value__', [int], 'Public, SpecialName, RTSpecialName')
     $number = 0
-    foreach ($word in 'TurnOff', 'Quick', 'Shutdown', 'ShutdownForce', 'Live') { $inner.DefineField($word, $inner, 'Public, Static, Literal').SetConstant($number++) }
+    foreach ($word in 'TurnOff', 'Quick', 'Shutdown', 'ShutdownForce', 'Live') {
+        $inner.DefineField($word, $inner, 'Public, Static, Literal').SetConstant($number++)
+    }
     $Types.NativeGroupHelp, $Types.VmMigrationType = $outer.CreateType(), $inner.CreateType()
     Remove-Variable outer, inner, number, word
 }

@@ -1,5 +1,5 @@
-# The default columns of tables. An object with up to four properties needs them, too, or PowerShell would print all later
-# objects in its columns. A name may end in its unit, and (M) shows bytes as MB.
+# The default columns of tables. An object with up to four properties needs them, too, or PowerShell would print all
+# later objects in its columns. A name may end in its unit, and (M) shows bytes as MB.
 
 $Views = @{
     "$Clustering.Cluster"                 = , 'Name'
@@ -18,22 +18,29 @@ $Views = @{
     "$HyperV.VMMemory"                    = 'VMName', 'DynamicMemoryEnabled', 'Minimum(M)', 'Startup(M)', 'Maximum(M)'
     "$HyperV.VMSnapshot"                  = 'VMName', 'Name', 'SnapshotType', 'CreationTime', 'ParentSnapshotName'
     "$HyperV.VMProcessor"                 = 'VMName', 'Count', 'CompatibilityForMigrationEnabled'
-    "$HyperV.VMReplication"               = 'VMName', 'State', 'Health', 'Mode', 'FrequencySec', 'PrimaryServer', 'ReplicaServer'
+    "$HyperV.VMReplication"               = 'VMName', 'State', 'Health', 'Mode', 'FrequencySec', 'PrimaryServer',
+        'ReplicaServer'
     "$HyperV.VMBios"                      = 'VMName', 'StartupOrder', 'NumLockEnabled'
     "$HyperV.VMComPort"                   = 'VMName', 'Name', 'Path'
     "$HyperV.VMFirmware"                  = 'VMName', 'SecureBoot', 'SecureBootTemplate'
     "$HyperV.VMIntegrationComponent"      = 'VMName', 'Name', 'Enabled', 'PrimaryStatusDescription'
-    "$HyperV.VirtualMachine"              = 'Name', 'State', 'CPUUsage(%)', 'MemoryAssigned(M)', 'Uptime', 'Status', 'Version'
-    "$HyperV.VMNetworkAdapter"            = 'Name', 'IsManagementOs', 'VMName', 'SwitchName', 'MacAddress', 'Status', 'IPAddresses'
+    "$HyperV.VirtualMachine"              = 'Name', 'State', 'CPUUsage(%)', 'MemoryAssigned(M)', 'Uptime', 'Status',
+        'Version'
+    "$HyperV.VMNetworkAdapter"            = 'Name', 'IsManagementOs', 'VMName', 'SwitchName', 'MacAddress', 'Status',
+        'IPAddresses'
     "$HyperV.VMInternalNetworkAdapter"    = 'Name', 'IsManagementOs', 'SwitchName', 'MacAddress', 'Status'
     "$HyperV.VMSwitch"                    = 'Name', 'SwitchType', 'NetAdapterInterfaceDescription', 'ComputerName'
-    "$HyperV.VMHost"                      = 'Name', 'LogicalProcessorCount', 'MemoryCapacity(M)', 'VirtualMachineMigrationEnabled'
-    'Failsim.MSFT_Volume'                 = 'DriveLetter', 'FileSystemLabel', 'FileSystemType', 'HealthStatus', 'SizeRemaining', 'Size'
+    "$HyperV.VMHost"                      = 'Name', 'LogicalProcessorCount', 'MemoryCapacity(M)',
+        'VirtualMachineMigrationEnabled'
+    'Failsim.MSFT_Volume'                 = 'DriveLetter', 'FileSystemLabel', 'FileSystemType', 'HealthStatus',
+        'SizeRemaining', 'Size'
     'Failsim.MSFT_Disk'                   = 'Number', 'FriendlyName', 'HealthStatus', 'Size', 'PartitionStyle'
     'Failsim.MSFT_PhysicalDisk'           = 'DeviceId', 'FriendlyName', 'MediaType', 'CanPool', 'HealthStatus', 'Size'
     'Failsim.MSFT_StoragePool'            = 'FriendlyName', 'OperationalStatus', 'HealthStatus', 'Size', 'AllocatedSize'
-    'Failsim.MSFT_VirtualDisk'            = 'FriendlyName', 'ResiliencySettingName', 'OperationalStatus', 'HealthStatus', 'Size'
-    'Failsim.MSFT_NetAdapter'             = 'Name', 'InterfaceDescription', 'ifIndex', 'Status', 'MacAddress', 'LinkSpeed'
+    'Failsim.MSFT_VirtualDisk'            = 'FriendlyName', 'ResiliencySettingName', 'OperationalStatus',
+        'HealthStatus', 'Size'
+    'Failsim.MSFT_NetAdapter'             = 'Name', 'InterfaceDescription', 'ifIndex', 'Status', 'MacAddress',
+        'LinkSpeed'
     'Failsim.MSFT_Partition'              = 'DiskNumber', 'PartitionNumber', 'DriveLetter', 'Size', 'Type'
     'Failsim.VlanSetting'                 = 'VMName', 'VMNetworkAdapterName', 'Mode', 'VlanList'
     'Failsim.ClusterAccessRule'           = 'IdentityReference', 'AccessControlType', 'ClusterRights'
@@ -60,17 +67,22 @@ $ListedToo = @{
     "$HyperV.VirtualMachine"   = 'MemoryDemand', 'MemoryStatus', 'ReplicationState', 'Generation'
     "$HyperV.VMMemory"         = 'Buffer', 'Priority'
     "$HyperV.VMProcessor"      = 'Maximum', 'Reserve', 'RelativeWeight', 'ExposeVirtualizationExtensions'
-    "$HyperV.VMNetworkAdapter" = 'DynamicMacAddressEnabled', 'MacAddressSpoofing', 'DhcpGuard', 'RouterGuard', 'Connected'
-    "$HyperV.VMSwitch"         = 'Id', 'Notes', 'AllowManagementOS', 'EmbeddedTeamingEnabled', 'BandwidthReservationMode'
-    "$HyperV.VMHost"           = 'VirtualMachinePath', 'VirtualHardDiskPath', 'MaximumVirtualMachineMigrations', 'MaximumStorageMigrations'
+    "$HyperV.VMNetworkAdapter" = 'DynamicMacAddressEnabled', 'MacAddressSpoofing', 'DhcpGuard', 'RouterGuard',
+        'Connected'
+    "$HyperV.VMSwitch"         = 'Id', 'Notes', 'AllowManagementOS', 'EmbeddedTeamingEnabled',
+        'BandwidthReservationMode'
+    "$HyperV.VMHost"           = 'VirtualMachinePath', 'VirtualHardDiskPath', 'MaximumVirtualMachineMigrations',
+        'MaximumStorageMigrations'
 }
 
 # Adds the table, and returns the type data for lists.
 function Add-View([string] $Type, [string[]] $Columns) {
-    $table = [Management.Automation.TableControl]::Create($false, [bool] $env:FAILSIM_CHANNEL, $false)  # for programs no cell is cut
+    # Behind the gateway, no cell is cut.
+    $table = [Management.Automation.TableControl]::Create($false, [bool] $env:FAILSIM_CHANNEL, $false)
     $row = $table.StartRowDefinition()
     foreach ($column in $Columns) {
-        $null = $table.AddHeader('Left', 0, $column), $row.AddScriptBlockColumn('$_.' + ($ColumnTexts[$column] ?? $column.Replace('(M)', ' / 1MB')))
+        $null = $table.AddHeader('Left', 0, $column)
+        $null = $row.AddScriptBlockColumn('$_.' + ($ColumnTexts[$column] ?? $column.Replace('(M)', ' / 1MB')))
     }
     $definition = [Management.Automation.ExtendedTypeDefinition]::new($Type)
     $definition.FormatViewDefinition.Add(
@@ -78,7 +90,8 @@ function Add-View([string] $Type, [string[]] $Columns) {
     [runspace]::DefaultRunspace.InitialSessionState.Formats.Add(
         [Management.Automation.Runspaces.SessionStateFormatEntry]::new($definition))
     $data = [Management.Automation.Runspaces.TypeData]::new($Type)
-    $data.DefaultDisplayPropertySet = [Management.Automation.Runspaces.PropertySetData]::new([string[]] ($Columns + ($ListedToo[$Type] ?? @()) -replace '\(.\)'))
+    $listed = [string[]] ($Columns + ($ListedToo[$Type] ?? @()) -replace '\(.\)')
+    $data.DefaultDisplayPropertySet = [Management.Automation.Runspaces.PropertySetData]::new($listed)
     $data
 }
 

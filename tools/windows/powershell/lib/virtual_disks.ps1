@@ -11,14 +11,18 @@ function Get-VirtualDiskObject([object] $Node, [string] $Path) {
     $disk
 }
 
-function Assert-Detached([psobject] $Disk) { if ($Disk.Attached) { throw (New-Refusal ObjectInUse ResourceBusy "'$($Disk.Path)' is in use.") } }
+function Assert-Detached([psobject] $Disk) {
+    if ($Disk.Attached) { throw (New-Refusal ObjectInUse ResourceBusy "'$($Disk.Path)' is in use.") }
+}
 
 function Set-VirtualDiskSetting([object] $Node, [string] $Path, [Collections.IDictionary] $Values) {
     Invoke-AsHyperV { Invoke-Task (Get-Origin $Node).Connection POST disks, $Path, set (Format-PassiveField $Values) }
 }
 
 function Get-FreeDriveLetter([string[]] $Taken) {
-    ('D'..'Z').Where({ "$_" -notin $Taken -and -not ($env:FAILSIM_DRIVE -and [IO.Directory]::Exists("$HOME/$_")) }, 'First')
+    ('D'..'Z').Where({
+            "$_" -notin $Taken -and -not ($env:FAILSIM_DRIVE -and [IO.Directory]::Exists("$HOME/$_"))
+        }, 'First')
 }
 
 function Mount-VirtualDisk([object] $Node, [psobject] $Disk, [bool] $IsReadOnly, [bool] $HasNoLetter) {
@@ -26,5 +30,7 @@ function Mount-VirtualDisk([object] $Node, [psobject] $Disk, [bool] $IsReadOnly,
     $taken = (Failsim\Get-Volume -ComputerName $Node).DriveLetter
     $former = (Invoke-Api (Get-Origin $Node).Connection GET objects, disk, $Disk.Path).drive_letter
     $letter = $HasNoLetter ? '' : $former -and $former -notin $taken ? $former : (Get-FreeDriveLetter $taken)
-    Set-VirtualDiskSetting $Node $Disk.Path @{ MountedOn = $Node.Name; IsReadOnly = $IsReadOnly; IsOffline = $null; DriveLetter = $letter }
+    Set-VirtualDiskSetting $Node $Disk.Path @{
+        MountedOn = $Node.Name; IsReadOnly = $IsReadOnly; IsOffline = $null; DriveLetter = $letter
+    }
 }

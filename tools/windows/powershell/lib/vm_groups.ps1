@@ -1,8 +1,10 @@
-# Reads the VM groups of a node. A group is a host object whose name is its GUID. Each membership is a host object, too, so
-# that concurrent changes do not overwrite each other. As on a host without a shared configuration store, a group shows
-# only the VMs that are on its node.
+# Reads the VM groups of a node. A group is a host object whose name is its GUID. Each membership is a host object, too,
+# so that concurrent changes do not overwrite each other. As on a host without a shared configuration store, a group
+# shows only the VMs that are on its node.
 
-function Get-VmGroupMemberId([object] $Node, [guid] $Group) { foreach ($member in Get-HostObject $Node "VMGroupMember-$Group") { [guid] $member.Name } }
+function Get-VmGroupMemberId([object] $Node, [guid] $Group) {
+    foreach ($member in Get-HostObject $Node "VMGroupMember-$Group") { [guid] $member.Name }
+}
 
 # $List returns the possible members on a node.
 function Select-VmGroupMember([psobject] $Group, [scriptblock] $List) {
@@ -13,12 +15,16 @@ function Select-VmGroupMember([psobject] $Group, [scriptblock] $List) {
 function Get-VmGroupObject([object] $Node) {
     foreach ($stored in Get-HostObject $Node VMGroup) {
         $group = [pscustomobject] @{
-            PSTypeName = "$HyperV.VMGroup"; Name = $stored.Label; InstanceId = [guid] $stored.Name; Id = [guid] $stored.Name
-            GroupType = $stored.GroupType; ComputerName = $Node.Name
+            PSTypeName = "$HyperV.VMGroup"; Name = $stored.Label; InstanceId = [guid] $stored.Name
+            Id = [guid] $stored.Name; GroupType = $stored.GroupType; ComputerName = $Node.Name
         }
         $members = $group.PSObject.Members
-        $members.Add([psscriptproperty]::new('VMMembers', { Select-VmGroupMember $this { Get-Related $args[0] VirtualMachine } }))
-        $members.Add([psscriptproperty]::new('VMGroupMembers', { Select-VmGroupMember $this { Get-VmGroupObject $args[0] } }))
+        $members.Add([psscriptproperty]::new('VMMembers', {
+                Select-VmGroupMember $this { param([object] $node) Get-Related $node VirtualMachine }
+            }))
+        $members.Add([psscriptproperty]::new('VMGroupMembers', {
+                Select-VmGroupMember $this { param([object] $node) Get-VmGroupObject $node }
+            }))
         $members.Add([psscriptmethod]::new('ToString', { $this.Name }))
         $group
     }
