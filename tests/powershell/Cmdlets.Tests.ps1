@@ -118,7 +118,8 @@ Describe 'Cmdlets' {
     }
 
     It 'go on after a name that is missing' {
-        "$(Get-ClusterGroup web, none, 'd*', 'x*' -ErrorAction SilentlyContinue -ErrorVariable problems)" | Should -Be 'web db'
+        "$(Get-ClusterGroup web, none, 'd*', 'x*' -ErrorAction SilentlyContinue -ErrorVariable problems)" |
+            Should -Be 'web db'
         $problems.TargetObject | Should -Be 'none'
     }
 
@@ -139,7 +140,8 @@ Describe 'Cmdlets' {
 
     It 'write what the command line reads' {
         $resource = Get-ClusterResource 'Virtual Machine old'
-        $resource | Set-ClusterParameter -Multiple @{ CheckHeartbeat = $true; DefaultMoveType = 0xFFFFFFFF } -ErrorAction Stop
+        $resource |
+            Set-ClusterParameter -Multiple @{ CheckHeartbeat = $true; DefaultMoveType = 0xFFFFFFFF } -ErrorAction Stop
         (Invoke-Failsim property get vm/old CheckHeartbeat).value | Should -Be 1
     }
 
@@ -148,13 +150,14 @@ Describe 'Cmdlets' {
         @{ Where = 'ElementName = "db" or EnabledState > 2 and ElementName <> "db"'; Names = 'db old' }
     ) {
         $query = "select ElementName from Msvm_ComputerSystem where $Where"
-        "$((gcim -Namespace root/virtualization/v2 -Query $query -ComputerName node-1, node-3).ElementName)" | Should -Be $Names
+        "$((gcim -Namespace root/virtualization/v2 -Query $query -ComputerName node-1, node-3).ElementName)" |
+            Should -Be $Names
     }
 
     It 'pass values and errors through Invoke-Command' {
         $text = '$(throw 1)'
         Failsim\Invoke-Command node-2 { "<$using:text>" } | Should -Be '<$(throw 1)>'
-        Failsim\Invoke-Command { $args[0] } -ArgumentList 7 | Should -Be 7
+        Failsim\Invoke-Command { $args } -ArgumentList 7 | Should -Be 7
         { Failsim\Invoke-Command node-2 { Get-VM web } -ErrorAction Stop } | Should -Throw '*unable to find*'
         $env:COMPUTERNAME | Should -Be 'node-1'
     }
@@ -163,7 +166,8 @@ Describe 'Cmdlets' {
         $vm = Get-VM web | Select-Object Id, NetworkAdapters | ConvertTo-Json | ConvertFrom-Json
         $vm.Id | Should -Be (Invoke-Failsim vm show web).vm_id
         $vm.NetworkAdapters[0].VMName | Should -Be 'web'
-        Get-ClusterGroup web | Select-Object ProviderNames | ConvertTo-Json -Compress | Should -Be '{"ProviderNames":[]}'
+        Get-ClusterGroup web | Select-Object ProviderNames | ConvertTo-Json -Compress |
+            Should -Be '{"ProviderNames":[]}'
     }
 
     It 'export no token' {
@@ -193,8 +197,8 @@ Describe 'Core groups' {
             Should -Be 'Available Storage AvailableStorage Offline', 'Cluster Group Cluster Online'
         (Get-ClusterResource 'Cluster Name' | Get-ClusterParameter Name).Value | Should -Be 'lab'
         (Get-ClusterResource 'Cluster IP Address' | Get-ClusterParameter Address).Value | Should -BeLike '127.*.250'
-        (Get-CimInstance -Namespace root/mscluster MSCluster_Resource -Filter "Type = 'Network Name'").PrivateProperties.Name |
-            Should -Be 'lab'
+        $resource = Get-CimInstance -Namespace root/mscluster MSCluster_Resource -Filter "Type = 'Network Name'"
+        $resource.PrivateProperties.Name | Should -Be 'lab'
         (Move-ClusterGroup 'Cluster Group' -Node node-3).OwnerNode | Should -Be 'node-3'
     }
 

@@ -10,14 +10,19 @@ Describe 'Computer' {
         $partition = $shared.SharedVolumeInfo.Partition
         $volume = Get-Volume -FilePath C:\ClusterStorage\Volume1\web -CimSession node-2
         $win32 = Get-CimInstance Win32_Volume -Filter "FileSystem = 'CSVFS'"
-        $clustered = Get-CimInstance -Namespace root/MSCluster MSCluster_Resource -Filter 'IsClusterSharedVolume = TRUE' |
-            Get-CimAssociatedInstance -ResultClassName MSCluster_Disk | Get-CimAssociatedInstance -ResultClassName MSCluster_DiskPartition
+        $filter = 'IsClusterSharedVolume = TRUE'
+        $clustered = Get-CimInstance -Namespace root/MSCluster MSCluster_Resource -Filter $filter |
+            Get-CimAssociatedInstance -ResultClassName MSCluster_Disk |
+            Get-CimAssociatedInstance -ResultClassName MSCluster_DiskPartition
         $mounted = Get-CimInstance -Namespace root/MSCluster MSCluster_ClusterSharedVolume
-        $volume.Size, $win32.Capacity, (Get-Disk 1).Size, ($clustered.TotalSize * 1MB) | Should -Be (@($partition.Size) * 4)
+        $volume.Size, $win32.Capacity, (Get-Disk 1).Size, ($clustered.TotalSize * 1MB) |
+            Should -Be (@($partition.Size) * 4)
         $volume.SizeRemaining, $win32.FreeSpace | Should -Be (@($partition.FreeSpace) * 2)
         $volume.Path, $win32.DeviceID, $clustered.Path, $mounted.VolumeName | Should -Be (@($partition.Name) * 4)
-        "$($volume.FileSystemType) $($volume.HealthStatus) $($mounted.Name)" | Should -Be 'CSVFS_NTFS Healthy C:\ClusterStorage\Volume1'
-        (Get-CimInstance -Namespace root/MSCluster MSCluster_ResourceToDisk).PartComponent.Id | Should -Be (Get-Disk 1).Guid
+        "$($volume.FileSystemType) $($volume.HealthStatus) $($mounted.Name)" |
+            Should -Be 'CSVFS_NTFS Healthy C:\ClusterStorage\Volume1'
+        (Get-CimInstance -Namespace root/MSCluster MSCluster_ResourceToDisk).PartComponent.Id |
+            Should -Be (Get-Disk 1).Guid
         (Get-Disk 1 | Get-Partition | Get-Volume).Path | Should -Be $partition.Name
         (Get-Volume -Path $partition.Name, $partition.Name).FileSystemLabel | Should -Be $shared.Name
     }
@@ -42,7 +47,8 @@ Describe 'Computer' {
         $adapters = Get-NetAdapter -CimSession node-2
         $adapters.InterfaceDescription | Should -Be $interfaces.Adapter
         "$($adapters[1].Status) $($adapters[1].MacAddress)" | Should -Be 'Up 02-00-00-00-02-02'
-        ($adapters[0] | Get-NetIPAddress -CimSession node-2 -AddressFamily IPv4).IPAddress | Should -Be $interfaces[0].Address
+        ($adapters[0] | Get-NetIPAddress -CimSession node-2 -AddressFamily IPv4).IPAddress |
+            Should -Be $interfaces[0].Address
         Get-VMNetworkAdapter -ManagementOS | Should -BeNullOrEmpty
         (Get-NetRoute -InterfaceIndex 1).DestinationPrefix | Should -Be "$((Get-ClusterNetwork)[0].Address)/24"
         (Get-DnsClient).InterfaceAlias | Should -Be $adapters.Name
@@ -51,13 +57,16 @@ Describe 'Computer' {
     It 'renames an adapter of one node, and changes its addresses and bindings' {
         $ofNode = @{ CimSession = 'node-2' }
         Get-NetAdapter 'Ethernet 2' @ofNode | Rename-NetAdapter -NewName 'Live=1'
-        (Get-NetAdapter @ofNode).Name + (Get-NetAdapter).Name | Should -Be 'Ethernet 1', 'Live=1', 'Ethernet 1', 'Ethernet 2'
+        (Get-NetAdapter @ofNode).Name + (Get-NetAdapter).Name |
+            Should -Be 'Ethernet 1', 'Live=1', 'Ethernet 1', 'Ethernet 2'
         { Rename-NetAdapter 'Ethernet 1' 'live=1' @ofNode } | Should -Throw '*already has*'
-        (New-NetIPAddress 10.1.6.7 -InterfaceAlias 'Live=1' -PrefixLength 22 -DefaultGateway 10.1.4.1 @ofNode).InterfaceIndex | Should -Be 2
+        $added = New-NetIPAddress 10.1.6.7 -InterfaceAlias 'Live=1' -PrefixLength 22 -DefaultGateway 10.1.4.1 @ofNode
+        $added.InterfaceIndex | Should -Be 2
         Set-DnsClientServerAddress 'Live=1' -ServerAddresses 10.0.0.1, 10.0.0.2 @ofNode
         Get-DnsClient 'Live=1' @ofNode | Set-DnsClient -RegisterThisConnectionsAddress $false
         $settings = Get-CimInstance Win32_NetworkAdapterConfiguration -Filter 'Index = 2' @ofNode
-        "$($settings.IPAddress[1]) $($settings.IPSubnet) $($settings.DNSServerSearchOrder) $($settings.FullDNSRegistrationEnabled)" |
+        $dns = "$($settings.DNSServerSearchOrder) $($settings.FullDNSRegistrationEnabled)"
+        "$($settings.IPAddress[1]) $($settings.IPSubnet) $dns" |
             Should -Be '10.1.6.7 255.255.255.0 255.255.252.0 10.0.0.1 10.0.0.2 False'
         (Get-NetRoute -InterfaceIndex 2 @ofNode).DestinationPrefix | Should -Contain '10.1.4.0/22'
         (Get-NetIPConfiguration 'Live=1' @ofNode).IPv4DefaultGateway.NextHop | Should -Be '10.1.4.1'
@@ -66,26 +75,31 @@ Describe 'Computer' {
         { Remove-NetIPAddress -InterfaceIndex 2 @ofNode } | Should -Throw '*cannot do without*'
         Disable-NetAdapterBinding 'Live=1' -ComponentID ms_tcpip6, ms_server @ofNode
         Get-NetAdapterBinding 'Live=1' -ComponentID ms_server @ofNode | Enable-NetAdapterBinding
-        Get-NetAdapterBinding -ComponentID ms_tcp* @ofNode | Where-Object Enabled -EQ $false | ForEach-Object { "$($_.Name) $($_.ComponentID)" } | Should -Be 'Live=1 ms_tcpip6'
+        Get-NetAdapterBinding -ComponentID ms_tcp* @ofNode | Where-Object Enabled -EQ $false |
+            ForEach-Object { "$($_.Name) $($_.ComponentID)" } | Should -Be 'Live=1 ms_tcpip6'
         $null = Invoke-Failsim property set node/node-2 Adapters ''
     }
 
     It 'adds virtual adapters of the node, which go with their switch' {
         $null = New-VMSwitch team -NetAdapterName 'Ethernet 1'
         Rename-VMNetworkAdapter -ManagementOS -Name team -NewName Management
-        Add-VMNetworkAdapter -ManagementOS -Name Live -SwitchName team -Passthru | Set-VMNetworkAdapterVlan -Access -VlanId 12
+        Add-VMNetworkAdapter -ManagementOS -Name Live -SwitchName team -Passthru |
+            Set-VMNetworkAdapterVlan -Access -VlanId 12
         Set-VMNetworkAdapter -ManagementOS -Name L* -MinimumBandwidthWeight 40 -DhcpGuard On
         $null = New-NetIPAddress 10.2.0.1 -InterfaceAlias 'vEthernet (Live)' -PrefixLength 24 -SkipAsSource $false
-        { New-NetIPAddress 10.2.0.2 -InterfaceAlias 'vEthernet (Live)' -SkipAsSource $true } | Should -Throw '*not simulated*'
+        { New-NetIPAddress 10.2.0.2 -InterfaceAlias 'vEthernet (Live)' -SkipAsSource $true } |
+            Should -Throw '*not simulated*'
         Rename-VMSwitch team set
         $adapters = Get-VMNetworkAdapter -ManagementOS
-        $adapters.ForEach({ "$($_.Name) $($_.SwitchName) $($_.VlanSetting.AccessVlanId)" }) | Should -Be 'Management set 0', 'Live set 12'
+        $adapters.ForEach({ "$($_.Name) $($_.SwitchName) $($_.VlanSetting.AccessVlanId)" }) |
+            Should -Be 'Management set 0', 'Live set 12'
         (Get-VMNetworkAdapter -ManagementOS Live).Name | Should -Be Live
         $adapters[1].BandwidthSetting.MinimumBandwidthWeight | Should -Be 40
         "$($adapters.DhcpGuard)" | Should -Be 'Off On'
         (Get-NetIPAddress -InterfaceAlias 'vEthernet (Live)').IPAddress | Should -Be '10.2.0.1'
         $configuration = Get-NetIPConfiguration 'vEthernet (Live)'
-        "$($configuration.IPv4Address.IPv4Address) $($configuration.NetAdapter.MediaConnectionState)" | Should -Be '10.2.0.1 Connected'
+        "$($configuration.IPv4Address.IPv4Address) $($configuration.NetAdapter.MediaConnectionState)" |
+            Should -Be '10.2.0.1 Connected'
         Remove-VMNetworkAdapter -ManagementOS -Name Management
         (Get-VMSwitch set).AllowManagementOS | Should -BeFalse
         (Get-NetAdapter v*).Name | Should -Be 'vEthernet (Live)'
@@ -108,7 +122,8 @@ Describe 'Computer' {
         { $disk | New-Partition -UseMaximumSize } | Should -Throw '*offline*'
         $volume = $disk | Initialize-Disk -PassThru | New-Partition -UseMaximumSize -AssignDriveLetter |
             Format-Volume -FileSystem refs -NewFileSystemLabel Data -AllocationUnitSize 64KB
-        "$($volume.DriveLetter) $($volume.FileSystem) $($volume.FileSystemLabel) $($volume.AllocationUnitSize)" | Should -Be 'D ReFS Data 65536'
+        "$($volume.DriveLetter) $($volume.FileSystem) $($volume.FileSystemLabel) $($volume.AllocationUnitSize)" |
+            Should -Be 'D ReFS Data 65536'
         { Initialize-Disk $number } | Should -Throw '*already*'
 
         $shared = Get-ClusterAvailableDisk | Add-ClusterDisk | Add-ClusterSharedVolume
@@ -137,9 +152,11 @@ Describe 'Computer' {
     }
 
     It 'installs a feature with its parent on one node, and removes it' {
-        (Install-WindowsFeature FS-FileServer -ComputerName node-2).FeatureResult.Name | Should -Be File-Services, FS-FileServer
+        (Install-WindowsFeature FS-FileServer -ComputerName node-2).FeatureResult.Name |
+            Should -Be File-Services, FS-FileServer
         (Install-WindowsFeature FS-FileServer -ComputerName node-2).ExitCode | Should -Be 'NoChangeNeeded'
-        (Get-WindowsFeature FS-FileServer -ComputerName node-2).Installed, (Get-WindowsFeature FS-FileServer).Installed | Should -Be $true, $false
+        (Get-WindowsFeature FS-FileServer -ComputerName node-2).Installed | Should -Be $true
+        (Get-WindowsFeature FS-FileServer).Installed | Should -Be $false
         (Get-CimInstance Win32_ServerFeature -Filter 'ID = 255' -ComputerName node-2).Name | Should -Be 'File Server'
         { Uninstall-WindowsFeature Hyper-V } | Should -Throw '*cannot do without*'
         (Uninstall-WindowsFeature File-Services -ComputerName node-2).FeatureResult.Count | Should -Be 2
@@ -147,10 +164,13 @@ Describe 'Computer' {
     }
 
     It 'keeps the state and the start mode of a service for each node' {
-        function Get-State([string] $Node) { Get-Service MSiSCSI -ComputerName $Node | ForEach-Object { "$($_.Status) $($_.StartType)" } }
+        function Get-State([string] $Node) {
+            Get-Service MSiSCSI -ComputerName $Node | ForEach-Object { "$($_.Status) $($_.StartType)" }
+        }
         Get-Service *iscsi* -ComputerName node-2 | Set-Service -StartupType Automatic -PassThru | Start-Service
         (Get-State node-2), (Get-State node-1) | Should -Be 'Running Automatic', 'Stopped Manual'
-        (Get-WmiObject Win32_Service -Filter "Name = 'MSiSCSI'" -ComputerName node-2 | Invoke-WmiMethod -Name StopService).ReturnValue | Should -Be 0
+        $service = Get-WmiObject Win32_Service -Filter "Name = 'MSiSCSI'" -ComputerName node-2
+        ($service | Invoke-WmiMethod -Name StopService).ReturnValue | Should -Be 0
         Set-Service MSiSCSI -StartupType Disabled -ComputerName node-2
         { Get-Service MSiSCSI -ComputerName node-2 | Start-Service } | Should -Throw '*disabled*'
         Get-State node-2 | Should -Be 'Stopped Disabled'
@@ -167,7 +187,9 @@ Describe 'Computer' {
     }
 
     It 'does not answer while its node is down, and has a new boot time afterwards' {
-        function Get-BootTime([string] $Node) { (Get-CimInstance Win32_OperatingSystem -ComputerName $Node).LastBootUpTime }
+        function Get-BootTime([string] $Node) {
+            (Get-CimInstance Win32_OperatingSystem -ComputerName $Node).LastBootUpTime
+        }
         $second, $third = (Get-BootTime node-2), (Get-BootTime node-3)
         (Test-NetConnection node-3 -Port 5985).TcpTestSucceeded | Should -BeTrue
         Test-NetConnection node-3 HTTP -InformationLevel Quiet -WarningAction Ignore | Should -BeFalse
@@ -214,22 +236,27 @@ Describe 'Computer through WMI objects' {
         (Get-VM web).State | Should -Be 'Saved'
         (Start-ClusterResource 'Virtual Machine web').State | Should -Be 'Online'
         $links = Get-WmiObject MSCluster_ResourceGroupToResource -Namespace root\MSCluster
-        $links.Where({ $_.PartComponent -eq $resource.__RELPATH }).GroupComponent | Should -BeExactly 'MSCluster_ResourceGroup.Name="web"'
+        $links.Where({ $_.PartComponent -eq $resource.__RELPATH }).GroupComponent |
+            Should -BeExactly 'MSCluster_ResourceGroup.Name="web"'
     }
 
     It 'lists the networks for live migration by their IDs' {
         $type, $networks = (Get-ClusterResourceType 'Virtual Machine'), (Get-ClusterNetwork)
         $type | Set-ClusterParameter MigrationNetworkOrder "$($networks[1].Id);$($networks[0].Id)"
         (Get-Cluster).MigrationNetworkOrder | Should -Be $networks[1].Name, $networks[0].Name
-        ($type | Get-ClusterParameter MigrationNetworkOrder).Value.Split(';') | Should -Be $networks[1].Id, $networks[0].Id
+        ($type | Get-ClusterParameter MigrationNetworkOrder).Value.Split(';') |
+            Should -Be $networks[1].Id, $networks[0].Id
         $type | Set-ClusterParameter -Delete MigrationNetworkOrder
         ($type | Get-ClusterParameter MigrationNetworkOrder).Value | Should -BeExactly ''
     }
 
     It 'summarises the VMs that are asked for' {
         $service = Get-WmiObject Msvm_VirtualSystemManagementService -Namespace root\virtualization\v2
-        $answer = $service.GetSummaryInformation(@("Msvm_VirtualSystemSettingData.InstanceID=`"Microsoft:$((Get-VM web).Id)`""), @(1, 100, 103))
-        $answer.SummaryInformation.ForEach({ "$($_.ElementName) $($_.EnabledState) $($_.MemoryUsage) [$($_.UpTime)]" }) | Should -Be 'web 2 16 []'
+        $path = "Msvm_VirtualSystemSettingData.InstanceID=`"Microsoft:$((Get-VM web).Id)`""
+        $answer = $service.GetSummaryInformation(@($path), @(1, 100, 103))
+        $answer.SummaryInformation |
+            ForEach-Object { "$($_.ElementName) $($_.EnabledState) $($_.MemoryUsage) [$($_.UpTime)]" } |
+            Should -Be 'web 2 16 []'
         $service.GetSummaryInformation($null, @(1)).SummaryInformation.ElementName | Should -Be 'db', 'web'
         $service.GetSummaryInformation(@('Microsoft:none'), @(1)).ReturnValue | Should -Be 32773
     }
@@ -265,7 +292,8 @@ Describe 'Computer through WMI objects' {
         ($adapter | Get-NetRoute).DestinationPrefix | Should -Be '10.3.0.1/32'
         $adapter | Set-NetIPInterface -Forwarding Enabled
         $adapter | Set-NetConnectionProfile -NetworkCategory Private
-        "$(($adapter | Get-NetIPInterface).Forwarding) $(($adapter | Get-NetConnectionProfile).NetworkCategory)" | Should -Be 'Enabled Private'
+        "$(($adapter | Get-NetIPInterface).Forwarding) $(($adapter | Get-NetConnectionProfile).NetworkCategory)" |
+            Should -Be 'Enabled Private'
         Remove-VMSwitch inside -Force
     }
 
@@ -279,7 +307,8 @@ Describe 'Computer through WMI objects' {
     }
 
     It 'reports its storage subsystems and its CredSSP settings' {
-        (Get-StorageSubSystem -Model 'Clustered Windows Storage').FriendlyName | Should -Be 'Clustered Windows Storage on lab'
+        (Get-StorageSubSystem -Model 'Clustered Windows Storage').FriendlyName |
+            Should -Be 'Clustered Windows Storage on lab'
         $null = Enable-WSManCredSSP Client node-2
         (Get-WSManCredSSP)[0] | Should -BeLike '*: wsman/node-2'
         Disable-WSManCredSSP client
@@ -297,8 +326,10 @@ Describe 'Computer through WMI objects' {
     It 'resolves the nodes and the cluster, and nothing else' {
         $address = (Resolve-DnsName node-2.failsim.test).IPAddress
         $address | Should -Be (Get-NetIPConfiguration -CimSession node-2)[0].IPv4Address.IPAddress
-        (Get-CimInstance Win32_BIOS -ComputerName $address).SerialNumber | Should -Be (Get-ClusterNode node-2).SerialNumber
-        Test-Connection $address, lab, node-2.example.org, elsewhere.example.org -Quiet | Should -Be $true, $true, $true, $false
+        (Get-CimInstance Win32_BIOS -ComputerName $address).SerialNumber |
+            Should -Be (Get-ClusterNode node-2).SerialNumber
+        Test-Connection $address, lab, node-2.example.org, elsewhere.example.org -Quiet |
+            Should -Be $true, $true, $true, $false
         { Resolve-DnsName elsewhere } | Should -Throw -ErrorId 'DNS_ERROR_RCODE_NAME_ERROR,*'
     }
 
@@ -310,7 +341,8 @@ Describe 'Computer through WMI objects' {
 
     It 'names owners of types, providers by GUID, and resets a parameter' {
         (Get-ClusterOwnerNode -ResourceType 'Virtual Machine').OwnerNodes | Should -Be (Get-ClusterNode)
-        (Get-ClusterResourceDependency site -Guid).DependencyExpression | Should -BeLike "*$((Get-ClusterResource disk).Id)*"
+        (Get-ClusterResourceDependency site -Guid).DependencyExpression |
+            Should -BeLike "*$((Get-ClusterResource disk).Id)*"
         $name = Get-ClusterResource 'Cluster Name'
         $name | Set-ClusterParameter -Create HostRecordTTL 300
         $name | Set-ClusterParameter -Delete HostRecordTTL

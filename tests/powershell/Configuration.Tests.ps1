@@ -51,7 +51,8 @@ Describe 'Configuration' {
     It 'turns an available disk into a shared volume and back' {
         $null = Invoke-Failsim object create available_disk/data
         $null = Invoke-Failsim property set available_disk/data Size 2048
-        $volume = Get-Disk | Where-Object IsClustered -EQ $false | Where-Object Number | Add-ClusterDisk | Add-ClusterSharedVolume
+        $volume = Get-Disk | Where-Object IsClustered -EQ $false | Where-Object Number | Add-ClusterDisk |
+            Add-ClusterSharedVolume
         $volume.SharedVolumeInfo.Partition.Size | Should -Be 2GB
         Get-ClusterAvailableDisk | Should -BeNullOrEmpty
         (Get-Cluster | Get-ClusterStorageSpacesDirect).State | Should -Be 'Disabled'
@@ -75,7 +76,8 @@ Describe 'Configuration' {
         foreach ($name in $names) {
             $witness = (Set-ClusterQuorum -DiskWitness $name).QuorumResource
             "$witness $($witness.State)" | Should -Be "$name Online"
-            (Get-ClusterGroup 'Cluster Group' | Get-ClusterResource | Where-Object ResourceType -EQ 'Physical Disk').Name | Should -Be $name
+            $core = Get-ClusterGroup 'Cluster Group' | Get-ClusterResource
+            ($core | Where-Object ResourceType -EQ 'Physical Disk').Name | Should -Be $name
         }
         { Remove-ClusterResource $names[-1] -Force -ErrorAction Stop } | Should -Throw '*is the witness*'
         $null = Set-ClusterQuorum -NoWitness
@@ -86,12 +88,14 @@ Describe 'Configuration' {
 
     It 'creates a role that has only a name and an address' {
         foreach ($wrong in '10.0.0.8/33', '10.0.0.8/', 'plain') {
-            { Add-ClusterServerRole plain -StaticAddress $wrong -ErrorAction Stop } | Should -Throw "'$wrong' is not an address*"
+            { Add-ClusterServerRole plain -StaticAddress $wrong -ErrorAction Stop } |
+                Should -Throw "'$wrong' is not an address*"
         }
         $role = Add-ClusterServerRole plain -StaticAddress 10.0.0.8/20
         (Get-ClusterResource 'IP Address 10.0.0.8' | Get-ClusterParameter SubnetMask).Value | Should -Be '255.255.240.0'
         $null = Add-ClusterResource transactions -Group plain -ResourceType 'Distributed Transaction Coordinator'
-        ($role | Start-ClusterGroup | Get-ClusterResource).ForEach({ "$_ $($_.State)" }) | Should -Be 'IP Address 10.0.0.8 Online', 'plain Online', 'transactions Online'
+        ($role | Start-ClusterGroup | Get-ClusterResource).ForEach({ "$_ $($_.State)" }) |
+            Should -Be 'IP Address 10.0.0.8 Online', 'plain Online', 'transactions Online'
         $role | Stop-ClusterGroup | Remove-ClusterGroup -RemoveResources -Force
     }
 
@@ -121,7 +125,8 @@ Describe 'Configuration' {
         Remove-VMSwitch '<only here>' -Force
         "$warnings" | Should -BeLike '*no witness*differ in VirtualSwitches*ClusterConditionallyApproved*'
         Get-Content $report -Raw | Should -BeLike '*&lt;only here&gt;*'
-        $null = Test-Cluster -Include Network, 'Validate Compatibility of Virtual Switches' -ReportName "$TestDrive/report" -WarningVariable warnings
+        $tests = 'Network', 'Validate Compatibility of Virtual Switches'
+        $null = Test-Cluster -Include $tests -ReportName "$TestDrive/report" -WarningVariable warnings
         $warnings | Should -BeNullOrEmpty
     }
 
@@ -129,7 +134,9 @@ Describe 'Configuration' {
         $boot = (Invoke-Failsim object show vm web).guest.boot_id
         $null = Invoke-Failsim property set cluster AvailableUpdates KB1
         (Invoke-CauScan).NodeName | Should -Be node-1, node-2, node-3
-        function Get-Layout { (Invoke-Failsim vm list).ForEach({ "$($_.name) $($_.owner_node) $($_.job_id)" }) -join ',' }
+        function Get-Layout {
+            (Invoke-Failsim vm list).ForEach({ "$($_.name) $($_.owner_node) $($_.job_id)" }) -join ','
+        }
         $before = Get-Layout
         $null = Invoke-CauRun -Force
         Wait-Until { (Get-Layout) -eq $before }  # The last failback continues after the run.
@@ -145,7 +152,8 @@ Describe 'Configuration' {
             $null = Invoke-Failsim --cluster computers property set cluster Formed 0
             $env:FAILSIM_CLUSTER = 'computers'
             { Get-ClusterNode } | Should -Throw '*not running*'
-            { Get-CimInstance MSCluster_Node -Namespace root/mscluster -ComputerName HV1 } | Should -Throw '*has not joined*'
+            { Get-CimInstance MSCluster_Node -Namespace root/mscluster -ComputerName HV1 } |
+                Should -Throw '*has not joined*'
             $service = Get-Service ClusSvc -ComputerName HV2
             "$($service.Status) $($service.StartType)" | Should -Be 'Stopped Disabled'
             { $service | Start-Service } | Should -Throw '*disabled*'
@@ -173,7 +181,8 @@ Describe 'Configuration' {
         $cluster, $address = (Get-Cluster), (Get-ClusterResource 'Cluster IP Address')
         $cluster.SecurityLevel, $cluster.CsvBalancer = 2, 1
         $address | Set-ClusterParameter -Multiple @{ ProbePort = 59999; ProbeFailureThreshold = 5 }
-        (Get-Cluster).SecurityLevel, (Get-Cluster).CsvBalancer, ($address | Get-ClusterParameter ProbePort).Value | Should -Be 2, 1, 59999
+        (Get-Cluster).SecurityLevel, (Get-Cluster).CsvBalancer, ($address | Get-ClusterParameter ProbePort).Value |
+            Should -Be 2, 1, 59999
         $cluster.SecurityLevel, $cluster.CsvBalancer = 1, 0
         $address | Set-ClusterParameter -Multiple @{ ProbePort = 0; ProbeFailureThreshold = 0 }
     }
@@ -181,7 +190,8 @@ Describe 'Configuration' {
     It 'creates, stops, starts and removes another cluster' {
         (New-Cluster second -Node HV1, HV2 -StaticAddress 10.0.0.5/16).Name | Should -Be 'second'
         try {
-            (Get-ClusterResource 'Cluster IP Address' -Cluster second | Get-ClusterParameter Address, SubnetMask).Value | Should -Be '10.0.0.5', '255.255.0.0'
+            $address = Get-ClusterResource 'Cluster IP Address' -Cluster second
+            ($address | Get-ClusterParameter Address, SubnetMask).Value | Should -Be '10.0.0.5', '255.255.0.0'
             $null = Add-ClusterGenericScriptRole job -ScriptFilePath job.vbs -Cluster second
             Stop-Cluster second -Force
             { Get-ClusterNode -Cluster second } | Should -Throw '*not running*'
@@ -193,6 +203,10 @@ Describe 'Configuration' {
             { Get-Cluster second } | Should -Throw '*not running*'
             { New-ClusterGroupSet early -CimSession second } | Should -Throw '*not running*'
         }
-        finally { foreach ($left in @(Invoke-Failsim ps).Where({ $_.name -eq 'second' })) { Invoke-Failsim down --purge --dir $left.directory } }
+        finally {
+            foreach ($left in @(Invoke-Failsim ps).Where({ $_.name -eq 'second' })) {
+                Invoke-Failsim down --purge --dir $left.directory
+            }
+        }
     }
 }

@@ -47,7 +47,8 @@ Describe 'Connection' {
         $listener = [Net.Sockets.TcpListener]::new([ipaddress] $node.address, $node.api_port)
         $listener.Start()
         try {
-            { Get-Cluster far -ErrorAction Stop } | Should -Throw -ErrorId 'ClusterEndpointNotRegistered,*.GetClusterCommand'
+            { Get-Cluster far -ErrorAction Stop } |
+                Should -Throw -ErrorId 'ClusterEndpointNotRegistered,*.GetClusterCommand'
             $listener.Pending() | Should -BeFalse
         }
         finally { $listener.Stop() }

@@ -1,4 +1,5 @@
-# Export-FailsimCluster.ps1, which is for real clusters, against the lab and against objects shaped like those of Windows.
+# Export-FailsimCluster.ps1, which is for real clusters, against the lab and against objects shaped like those of
+# Windows.
 using namespace System.Management.Automation.Language
 
 Describe 'Export' {
@@ -21,7 +22,8 @@ Describe 'Export' {
         $copy -like '  old: {owner: node-3, memory: 16MiB*state: off}' | Should -HaveCount 1
         $copy -like '    resources:' | Should -HaveCount 1
         "$($copy -like '  web:*')" | Should -Match ([regex]::Escape(
-                'AntiAffinityClassNames: ["it''s: #1"], PossibleOwners: [node-1, node-3], Priority: 3000, SameNodeRules: [pair]}'))
+                'AntiAffinityClassNames: ["it''s: #1"], PossibleOwners: [node-1, node-3], ' +
+                'Priority: 3000, SameNodeRules: [pair]}'))
     }
 
     It 'leaves no name in it on request, and what becomes of the cluster is the same' {
@@ -38,7 +40,8 @@ Describe 'Export' {
         $tree = [Parser]::ParseFile($script, [ref] $tokens, [ref] $null)
         $tokens.Where({ $_.Kind -match '^(Question|AndAnd|OrOr)' }) | Should -BeNullOrEmpty
         (Get-Content -LiteralPath $script -Raw) -cmatch '[^\x00-\x7F]' | Should -BeFalse
-        $called = $tree.FindAll({ $args[0] -is [CommandAst] }, $true).GetCommandName() | Sort-Object -Unique
+        $called = $tree.FindAll({ param([Ast] $part) $part -is [CommandAst] }, $true).GetCommandName() |
+            Sort-Object -Unique
         $ofCluster = @((Get-Command -Module FailoverClusters, Hyper-V, Failsim).Name.Where({ $_ -in $called }))
         $ofCluster.Count | Should -BeGreaterThan 10
         $ofCluster -notlike 'Get-*' | Should -BeNullOrEmpty
@@ -68,8 +71,8 @@ Describe 'Export from Windows with Deserialized <_>' -ForEach $false, $true {
     }
 
     It 'has whatif repeat what the file lacks' {
-        foreach ($cause in 'witness is Failed', 'Priority 4000', 'not Up.*HV04', 'Storage Spaces Direct', 'devices.*storage',
-            'Get-ClusterAffinityRule failed') {
+        foreach ($cause in 'witness is Failed', 'Priority 4000', 'not Up.*HV04', 'Storage Spaces Direct',
+            'devices.*storage', 'Get-ClusterAffinityRule failed') {
             $answer.warnings -match $cause | Should -HaveCount 1 -Because $cause
         }
         $answer.warnings -match 'matched with their roles by name' | Should -HaveCount ([int] $deserialized)
@@ -86,7 +89,8 @@ Describe 'Export from Windows with Deserialized <_>' -ForEach $false, $true {
 
     It 'leaves no name in the warnings on request' {
         Export-Fake "$TestDrive/anonymous.yaml" $true
-        (Get-Content "$TestDrive/anonymous.yaml") -replace '#.*' -cmatch 'HV0|Corp|Gold|192|storage|Dmz|early' | Should -BeNullOrEmpty
+        (Get-Content "$TestDrive/anonymous.yaml") -replace '#.*' -cmatch 'HV0|Corp|Gold|192|storage|Dmz|early' |
+            Should -BeNullOrEmpty
         (Invoke-Failsim whatif "$TestDrive/anonymous.yaml" --lose host1).cases[0].down | Should -Be 5
     }
 }

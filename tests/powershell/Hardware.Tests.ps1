@@ -1,4 +1,5 @@
-# What cmdlets keep in the cluster: settings, adapters, disks and checkpoints of a VM "new" on node-1; the shared volume.
+# What cmdlets keep in the cluster: settings, adapters, disks and checkpoints of a VM "new" on node-1;
+# the shared volume.
 Describe 'Hardware' {
     BeforeAll {
         Restore-Lab
@@ -10,13 +11,16 @@ Describe 'Hardware' {
 
     It 'keeps settings in the cluster' {
         "$($vm.ProcessorCount) $($vm.Generation) $($vm.Path)" | Should -Be "1 2 $volume\new"
-        Set-VM new -ProcessorCount 2 -Notes 'a "b"; 2026-01-02T03:04:05Z' -AutomaticStartAction Start -MemoryStartupBytes 16MB
+        $notes = 'a "b"; 2026-01-02T03:04:05Z'
+        Set-VM new -ProcessorCount 2 -Notes $notes -AutomaticStartAction Start -MemoryStartupBytes 16MB
         $vm | Set-VMProcessor -Count 4 -CompatibilityForMigrationEnabled $true
         Set-VMFirmware $vm -EnableSecureBoot Off
         Get-VMIntegrationService new VSS | Disable-VMIntegrationService
         Enable-VMIntegrationService 'Guest*' new
-        "$($vm.ProcessorCount) $($vm.AutomaticStartAction) $($vm.Notes)" | Should -Be '4 Start a "b"; 2026-01-02T03:04:05Z'
-        "$((Get-VMProcessor new).CompatibilityForMigrationEnabled) $((Get-VMFirmware new).SecureBoot)" | Should -Be 'True Off'
+        "$($vm.ProcessorCount) $($vm.AutomaticStartAction) $($vm.Notes)" |
+            Should -Be '4 Start a "b"; 2026-01-02T03:04:05Z'
+        "$((Get-VMProcessor new).CompatibilityForMigrationEnabled) $((Get-VMFirmware new).SecureBoot)" |
+            Should -Be 'True Off'
         "$($vm | Get-VMIntegrationService | Where-Object Enabled -eq $false)" | Should -Be 'VSS'
         ((Invoke-Failsim property get vm/new Hardware).value | ConvertFrom-Json).ProcessorCount | Should -Be 4
         (Get-ClusterResource 'Virtual Machine new' | Get-ClusterParameter).Name | Should -Not -Contain Hardware
@@ -58,7 +62,8 @@ Describe 'Hardware' {
         $vm.NetworkAdapters.MacAddress | Select-Object -Unique | Should -HaveCount 2
         $second | Set-VMNetworkAdapter -StaticMacAddress 00-15-5d-01-02-03 -MacAddressSpoofing On
         Set-VMNetworkAdapterVlan new -VMNetworkAdapterName second -Access -VlanId 7
-        (Get-VMNetworkAdapterVlan new).ForEach({ "$($_.OperationMode) $($_.AccessVlanId)" }) | Should -Be 'Untagged 0', 'Access 7'
+        (Get-VMNetworkAdapterVlan new).ForEach({ "$($_.OperationMode) $($_.AccessVlanId)" }) |
+            Should -Be 'Untagged 0', 'Access 7'
         Connect-VMNetworkAdapter new lan -Name 'Network Adapter'
         (Invoke-Failsim property get vm/new VirtualSwitch).value | Should -Be 'lan'
         Remove-VMNetworkAdapter new 'Network Adapter'
@@ -101,7 +106,8 @@ Describe 'Hardware' {
         Restore-VMSnapshot -VMName new -Name first -Confirm:$false
         "$($vm.State) $($vm.ProcessorCount) $($vm.ParentSnapshotName)" | Should -Be 'Off 1 first'
         Remove-VMSnapshot new first
-        ($vm | Get-VMSnapshot | ForEach-Object { "$_<$($_.ParentSnapshotName)$($vm.ParentSnapshotId)>" }) | Should -Be 'second<>'
+        ($vm | Get-VMSnapshot | ForEach-Object { "$_<$($_.ParentSnapshotName)$($vm.ParentSnapshotId)>" }) |
+            Should -Be 'second<>'
         $second | Restore-VMSnapshot
         $vm.ProcessorCount | Should -Be 2
         $second | Remove-VMSnapshot

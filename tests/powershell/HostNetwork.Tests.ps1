@@ -14,7 +14,8 @@ Describe 'HostNetwork' {
         (New-VMSwitch teamed -NetAdapterName pair).NetAdapterInterfaceDescription | Should -BeLike '*Multiplexor*'
         (Get-NetAdapterBinding -ComponentID vms_pp | Where-Object Enabled).Name | Should -Be pair
         (Get-NetAdapterBinding -ComponentID ms_implat | Where-Object Enabled).Name | Should -Be $team.Members
-        (Get-VMHost).InternalNetworkAdapters.Name, (Get-VMHost).ExternalNetworkAdapters.Name | Should -Be teamed, teamed_External
+        (Get-VMHost).InternalNetworkAdapters.Name, (Get-VMHost).ExternalNetworkAdapters.Name |
+            Should -Be teamed, teamed_External
         { $team | Remove-NetLbfoTeam } | Should -Throw '*uses the team*'
         Remove-VMSwitch teamed -Force
         { Enable-NetAdapterBinding pair -ComponentID vms_pp } | Should -Throw '*Only a switch*'
@@ -25,7 +26,8 @@ Describe 'HostNetwork' {
 
     It 'maps a virtual adapter to a member of the team' {
         $null = New-VMSwitch set -NetAdapterName 'Ethernet 2' -EnableEmbeddedTeaming $true
-        { Set-VMNetworkAdapterTeamMapping -ManagementOS -PhysicalNetAdapterName 'Ethernet 1' } | Should -Throw '*not in the team*'
+        { Set-VMNetworkAdapterTeamMapping -ManagementOS -PhysicalNetAdapterName 'Ethernet 1' } |
+            Should -Throw '*not in the team*'
         Get-VMNetworkAdapter -ManagementOS | Set-VMNetworkAdapterTeamMapping -PhysicalNetAdapterName 'Ethernet 2'
         (Get-VMNetworkAdapterTeamMapping -ManagementOS).NetAdapterName | Should -Be 'Ethernet 2'
         Remove-VMNetworkAdapterTeamMapping -ManagementOS -Name set
@@ -38,8 +40,10 @@ Describe 'HostNetwork' {
         Get-NetAdapter 'Ethernet 2' -CimSession node-3 | Enable-NetAdapterRdma
         (Get-NetAdapterRdma -CimSession node-3, node-1).Enabled | Should -Be $false, $true, $false, $false
         $queues = Set-NetAdapterVmq 'Ethernet 1' -BaseProcessorNumber 2 -Enabled $false -PassThru
-        $queues.BaseProcessorNumber, $queues.Enabled, (Get-NetAdapterRss 'Ethernet 1').BaseProcessorNumber | Should -Be 2, $false, 0
-        Disable-NetAdapterRsc 'Ethernet 1' -IPv6 -PassThru | ForEach-Object { $_.IPv4Enabled, $_.IPv6Enabled } | Should -Be $true, $false
+        $queues.BaseProcessorNumber, $queues.Enabled, (Get-NetAdapterRss 'Ethernet 1').BaseProcessorNumber |
+            Should -Be 2, $false, 0
+        Disable-NetAdapterRsc 'Ethernet 1' -IPv6 -PassThru | ForEach-Object { $_.IPv4Enabled, $_.IPv6Enabled } |
+            Should -Be $true, $false
         { Set-NetAdapterRdma 'Ethernet 1' -MaxProcessors 2 } | Should -Throw '*no setting*'
     }
 
@@ -50,7 +54,8 @@ Describe 'HostNetwork' {
         $null = New-NetQosTrafficClass storage ETS 0, 3 -BandwidthPercentage 60
         { New-NetQosTrafficClass more ETS 0 } | Should -Throw '*are free*'
         { New-NetQosTrafficClass more ETS 5 -BandwidthPercentage 41 } | Should -Throw '*are free*'
-        (Get-NetQosTrafficClass).ForEach({ "$($_.Bandwidth): $($_.Priority)" }) | Should -Be '40: 1 2 4 5 6 7', '60: 0 3'
+        (Get-NetQosTrafficClass).ForEach({ "$($_.Bandwidth): $($_.Priority)" }) |
+            Should -Be '40: 1 2 4 5 6 7', '60: 0 3'
         Enable-NetQosFlowControl 0, 3, 4
         Disable-NetQosFlowControl 4
         (Get-NetQosFlowControl | Where-Object Enabled).Priority | Should -Be 0, 3
@@ -77,7 +82,9 @@ Describe 'HostNetwork' {
         { Set-NetFirewallRule -Action Block } | Should -Throw 'Give -Name*'
         Set-NetFirewallRule -DisplayName 'Hyper-V Replica HTTP Listener*' -Enabled True
         (Get-NetFirewallRule -DisplayGroup 'Hyper-V Replica*').Enabled | Should -Be True, False
-        $null = foreach ($server in '*.failsim.test', 'one.failsim.test') { New-VMReplicationAuthorizationEntry $server D:\replicas trusted }
+        $null = foreach ($server in '*.failsim.test', 'one.failsim.test') {
+            New-VMReplicationAuthorizationEntry $server D:\replicas trusted
+        }
         Remove-VMReplicationAuthorizationEntry *.failsim.test
         (Get-VMReplicationAuthorizationEntry -TrustGroup trusted).AllowedPrimaryServer | Should -Be one.failsim.test
     }

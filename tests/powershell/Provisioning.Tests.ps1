@@ -12,27 +12,33 @@ Describe 'Provisioning' {
         Set-VMProcessor made -HwThreadCountPerCore 2
         Set-VMNetworkAdapter made -PortMirroring Source -NotMonitoredInCluster $true -MaximumBandwidth 100MB
         Set-VMNetworkAdapterVlan made -Trunk -NativeVlanId 1 -AllowedVlanIdList 2-9
-        "$($vm.LockOnDisconnect) $($vm.SnapshotFileLocation) $($vm.AutomaticCriticalErrorActionTimeout)" | Should -Be 'On D:\points 5'
+        "$($vm.LockOnDisconnect) $($vm.SnapshotFileLocation) $($vm.AutomaticCriticalErrorActionTimeout)" |
+            Should -Be 'On D:\points 5'
         (Get-VMProcessor made).HwThreadCountPerCore | Should -Be 2
         $adapter = Rename-VMNetworkAdapter made uplink -Passthru
-        "$adapter $($adapter.PortMirroringMode) $($adapter.ClusterMonitored) $($adapter.VlanSetting.OperationMode)" | Should -Be 'uplink Source False Trunk'
+        "$adapter $($adapter.PortMirroringMode) $($adapter.ClusterMonitored) $($adapter.VlanSetting.OperationMode)" |
+            Should -Be 'uplink Source False Trunk'
         ($adapter | Get-VMNetworkAdapterVlan).VlanList | Should -Be '1,2-9'
         $adapter.VlanSetting.AllowedVlanIdList | Should -Be (2..9)
-        (Get-VM old -ComputerName node-3 | ForEach-Object { Get-VMHost -CimSession $_.CimSession }).Name | Should -Be node-3
+        (Get-VM old -ComputerName node-3 | ForEach-Object { Get-VMHost -CimSession $_.CimSession }).Name |
+            Should -Be node-3
         $adapter.BandwidthSetting.MaximumBandwidth | Should -Be 100MB
         { Set-VM made -SmartPagingFilePath 'a|LockOnDisconnect=Off' } | Should -Throw "*cannot contain '|'*"
     }
 
     It 'has a boot order, and drives that change their place' {
         (Get-VMFirmware made).BootOrder.Device.Name -replace ' on .*' | Should -Be 'DVD Drive', 'Hard Drive', 'uplink'
-        (Set-VMFirmware made -FirstBootDevice (Get-VMNetworkAdapter made) -Passthru).BootOrder.BootType | Should -Be Network, Drive, Drive
+        (Set-VMFirmware made -FirstBootDevice (Get-VMNetworkAdapter made) -Passthru).BootOrder.BootType |
+            Should -Be Network, Drive, Drive
         (Set-VMFirmware made -BootOrder (Get-VMDvdDrive made) -Passthru).BootOrder.Device.Name | Should -BeLike 'DVD*'
-        { Set-VMFirmware made -FirstBootDevice (Get-VMNetworkAdapter web) } | Should -Throw '*not a drive or an adapter*'
+        { Set-VMFirmware made -FirstBootDevice (Get-VMNetworkAdapter web) } |
+            Should -Throw '*not a drive or an adapter*'
         $null = New-VHD extra.vhdx 1GB -LogicalSectorSizeBytes 4096
         $drive = Add-VMHardDiskDrive made -Path extra.vhdx -MinimumIOPS 10 -Passthru
         { $drive | Set-VMHardDiskDrive -ToControllerLocation 0 } | Should -Throw
         $drive = $drive | Set-VMHardDiskDrive -ToControllerLocation 7 -MaximumIOPS 500 -Passthru
-        $drive.ControllerLocation, $drive.MinimumIOPS, $drive.MaximumIOPS, (Get-VHD extra.vhdx).LogicalSectorSize | Should -Be 7, 10, 500, 4096
+        $drive.ControllerLocation, $drive.MinimumIOPS, $drive.MaximumIOPS, (Get-VHD extra.vhdx).LogicalSectorSize |
+            Should -Be 7, 10, 500, 4096
         (Get-VMScsiController made).Drives | Should -HaveCount 3
         "$((Convert-VHD extra.vhdx extra.vhd -VHDType Fixed -Passthru).VhdType)" | Should -Be 'Fixed'
         Test-VHD extra.vhd | Should -BeTrue
@@ -41,7 +47,8 @@ Describe 'Provisioning' {
 
     It 'has a BIOS, a DVD drive and ports in generation 1' {
         $first = New-VM first 16MB -Generation 1 -BootDevice VHD
-        "$((Get-VMBios first).StartupOrder) $($first.DVDDrives.ControllerNumber)" | Should -Be 'IDE CD LegacyNetworkAdapter Floppy 1'
+        "$((Get-VMBios first).StartupOrder) $($first.DVDDrives.ControllerNumber)" |
+            Should -Be 'IDE CD LegacyNetworkAdapter Floppy 1'
         (Set-VMBios first -EnableNumLock -Passthru).NumLockEnabled | Should -BeTrue
         { Get-VMBios made } | Should -Throw '*has no BIOS*'
         Set-VMComPort first 2 \\.\pipe\debug
@@ -53,7 +60,8 @@ Describe 'Provisioning' {
         $drive | Remove-VMHardDiskDrive
         Remove-VMScsiController first 1
         Get-VMScsiController first | Should -HaveCount 1
-        1..3 | ForEach-Object { "$((Add-VMHardDiskDrive first -Path "more$_.vhdx" -Passthru).ControllerType)" } | Should -Be IDE, IDE, SCSI
+        1..3 | ForEach-Object { "$((Add-VMHardDiskDrive first -Path "more$_.vhdx" -Passthru).ControllerType)" } |
+            Should -Be IDE, IDE, SCSI
         (Set-VMFloppyDiskDrive first -Path $null -Passthru).Name | Should -Be 'Diskette Drive'
         { Set-VMFloppyDiskDrive first boot.vfd } | Should -Throw '*not simulated*'
         Remove-VM first -Force
@@ -85,22 +93,26 @@ Describe 'Provisioning' {
         (Get-NetNat).Name, @(Get-NetNat -CimSession node-2).Count | Should -Be 'a/b;c=*', 0
         $mapping = @{ NatName = 'a/b;c=*'; ExternalIPAddress = '0.0.0.0/24'; InternalIPAddress = '10.0.0.2' }
         $web = Add-NetNatStaticMapping @mapping -Protocol tcp -ExternalPort 8080 -InternalPort 80
-        "$($web.StaticMappingID) $($web.Protocol) $($web.ExternalIPAddress) $($web.InternalPort)" | Should -Be '0 TCP 0.0.0.0 80'
+        "$($web.StaticMappingID) $($web.Protocol) $($web.ExternalIPAddress) $($web.InternalPort)" |
+            Should -Be '0 TCP 0.0.0.0 80'
         { Add-NetNatStaticMapping @mapping -Protocol TCP -ExternalPort 8080 } | Should -Throw '*exists*'
-        { Add-NetNatStaticMapping @mapping -Protocol TCP -ExternalPort 1 -CimSession node-2 } | Should -Throw '*no NAT network*'
+        { Add-NetNatStaticMapping @mapping -Protocol TCP -ExternalPort 1 -CimSession node-2 } |
+            Should -Throw '*no NAT network*'
         $null = Add-NetNatStaticMapping @mapping -Protocol UDP -ExternalPort 8080
         $web | Remove-NetNatStaticMapping -Confirm:$false
         Get-NetNatStaticMapping | ForEach-Object { "$($_.StaticMappingID) $($_.InternalPort)" } | Should -Be '1 8080'
         Get-NetNat | Remove-NetNat
         @(Get-NetNat; Get-NetNatStaticMapping) | Should -BeNullOrEmpty
         New-NetFirewallRule -DisplayName probe -LocalPort 80, 443 -CimSession node-2 | Disable-NetFirewallRule
-        (Get-NetFirewallRule -Enabled False -CimSession node-2 | Where-Object DisplayGroup -NotLike Hyper-V*).LocalPort | Should -Be 80, 443
+        $disabled = Get-NetFirewallRule -Enabled False -CimSession node-2
+        ($disabled | Where-Object DisplayGroup -NotLike Hyper-V*).LocalPort | Should -Be 80, 443
         Set-NetFirewallProfile Public -Enabled False
         (Get-NetFirewallProfile).Enabled | Should -Be $true, $true, $false
         Add-MpPreference -ExclusionPath C:\a, C:\b
         Remove-MpPreference -ExclusionPath c:\A
         (Get-MpPreference).ExclusionPath | Should -Be C:\b
-        Set-VMKeyProtector old -ComputerName node-3 -KeyProtector (New-HgsGuardian own -GenerateCertificates | New-HgsKeyProtector).RawData
+        $protector = New-HgsGuardian own -GenerateCertificates | New-HgsKeyProtector
+        Set-VMKeyProtector old -ComputerName node-3 -KeyProtector $protector.RawData
         (Get-VMSecurity old -ComputerName node-3).HasKeyProtector | Should -BeTrue
     }
 
@@ -132,7 +144,8 @@ Describe 'Provisioning' {
         $null = New-VHD C:\ClusterStorage\tight\large.vhdx 850MB -Fixed
         $null = Invoke-Failsim node stop node-3
         Get-HealthFault | ForEach-Object { "$($_.FaultType) $($_.PerceivedSeverity)" } |
-            Should -Be 'Microsoft.Health.FaultType.Server.Down Critical', 'Microsoft.Health.FaultType.Volume.Capacity Minor'
+            Should -Be 'Microsoft.Health.FaultType.Server.Down Critical',
+                'Microsoft.Health.FaultType.Volume.Capacity Minor'
         $null = Invoke-Failsim node start node-3
         $null = Invoke-Failsim disk delete C:\ClusterStorage\tight\large.vhdx
         $null = Invoke-Failsim volume remove tight
@@ -143,8 +156,9 @@ Describe 'Provisioning' {
         $global:Error.Clear()
         & (Get-Module Failsim) {
             Update-ListProperty (Get-Connection) node/node-3 Shares {
-                if (-not $args[0]) { $null = failsim property set node/node-3 Shares theirs=C:\ }
-                $args[0] + 'mine=C:\'
+                param([object] $shares)
+                if (-not $shares) { $null = failsim property set node/node-3 Shares theirs=C:\ }
+                $shares + 'mine=C:\'
             }
         }
         (Get-SmbShare -Special $false -CimSession node-3).Name | Should -Be theirs, mine
@@ -159,9 +173,11 @@ Describe 'Provisioning' {
 
     It 'keeps the state of a replication, from which its health follows' {
         { Suspend-VMReplication made } | Should -Throw '*not enabled*'
-        (Enable-VMReplication made far.example 80 Kerberos -ReplicationFrequencySec 30 -Passthru).LastReplicationTime | Should -BeNullOrEmpty
+        $enabled = Enable-VMReplication made far.example 80 Kerberos -ReplicationFrequencySec 30 -Passthru
+        $enabled.LastReplicationTime | Should -BeNullOrEmpty
         $started = Start-VMInitialReplication made -Passthru
-        "$started $($started.State) $($started.Health) $($started.ReplicaServer) $($vm.ReplicationMode)" | Should -Be 'made Replicating Normal far.example Primary'
+        "$started $($started.State) $($started.Health) $($started.ReplicaServer) $($vm.ReplicationMode)" |
+            Should -Be 'made Replicating Normal far.example Primary'
         $started.LastReplicationTime | Should -BeGreaterThan $vm.CreationTime.AddSeconds(-1)
         Get-VMReplication -ReplicationHealth Critical | Should -BeNullOrEmpty
         $null = Invoke-Failsim vm set made --settings ReplicationState=Error
@@ -171,9 +187,11 @@ Describe 'Provisioning' {
     }
 
     It 'stores further settings of a host, and shows the port of an adapter in WMI' {
-        (Set-VMReplicationServer $true -KerbAuthPort 8080 -ComputerName node-3 -Passthru).ComputerName | Should -Be node-3
+        (Set-VMReplicationServer $true -KerbAuthPort 8080 -ComputerName node-3 -Passthru).ComputerName |
+            Should -Be node-3
         (Get-VMReplicationServer node-2, node-3).KerberosAuthenticationPort | Should -Be 80, 8080
-        (Get-VMReplicationServer node-3 | ForEach-Object { "$($_.RepEnabled) $($_.AuthType) $($_.KerbAuthPort)" }) | Should -Be 'True Kerberos 8080'
+        (Get-VMReplicationServer node-3 | ForEach-Object { "$($_.RepEnabled) $($_.AuthType) $($_.KerbAuthPort)" }) |
+            Should -Be 'True Kerberos 8080'
         (Set-VMHost -ResourceMeteringSaveInterval 02:00:00 -Passthru).ResourceMeteringSaveInterval.Hours | Should -Be 2
         Add-VMMigrationNetwork 10.1.0.0/16 7
         (Get-VMMigrationNetwork 10.*).Priority | Should -Be 7
@@ -185,7 +203,8 @@ Describe 'Provisioning' {
         (Set-VMSwitchTeam teamed -LoadBalancingAlgorithm Dynamic -Passthru).Name | Should -Be teamed
         (Get-VMSwitchTeam teamed).LoadBalancingAlgorithm | Should -Be Dynamic
         Add-VMNetworkAdapter made teamed tagged -Passthru | Set-VMNetworkAdapterVlan -VlanId 77
-        $port = Get-CimInstance Msvm_EthernetSwitchPortVlanSettingData -Namespace root/virtualization/v2 -Filter 'AccessVlanId = 77' | Get-CimAssociatedInstance
+        $query = @{ Namespace = 'root/virtualization/v2'; Filter = 'AccessVlanId = 77' }
+        $port = Get-CimInstance Msvm_EthernetSwitchPortVlanSettingData @query | Get-CimAssociatedInstance
         $port.InstanceID | Should -Be "$((Get-VMNetworkAdapter made tagged).Id)\C"
         $port.HostResource | Should -BeLike "*Name=?$($team.Id)?"
         (Get-CimInstance Msvm_Memory -Namespace root/virtualization/v2).NumberOfBlocks | Should -Be 16, 16
@@ -201,22 +220,26 @@ Describe 'Provisioning' {
         { New-Volume -FriendlyName huge -Size 1PB } | Should -Throw '*insufficient free space*'
         $first, $second, $null = Get-StorageFaultDomain -Type StorageScaleUnit
         $first | Enable-StorageMaintenanceMode
-        (Get-StoragePool -IsPrimordial $false | Get-PhysicalDisk -HealthStatus Warning).DeviceId | Should -Be (1000..1003)
+        (Get-StoragePool -IsPrimordial $false | Get-PhysicalDisk -HealthStatus Warning).DeviceId |
+            Should -Be (1000..1003)
         (Get-VirtualDisk pooled).OperationalStatus | Should -Be Degraded
         { $second | Enable-StorageMaintenanceMode } | Should -Throw '*node-1 are unavailable*'
         $first | Disable-StorageMaintenanceMode
-        ($second | Get-PhysicalDisk).Count, (Get-StorageSubSystem Clu* | Get-StoragePool).HealthStatus | Should -Be 4, Healthy
+        ($second | Get-PhysicalDisk).Count, (Get-StorageSubSystem Clu* | Get-StoragePool).HealthStatus |
+            Should -Be 4, Healthy
         Disable-ClusterS2D
         Get-VirtualDisk | Should -BeNullOrEmpty
         $null = Invoke-Failsim volume remove pooled
     }
 
     It 'finds an integration service by its GUID, and the drives of a checkpoint' {
-        (Disable-VMIntegrationService (Get-VMIntegrationService made | Where-Object Id -Match 5CED1297) -Passthru).Name | Should -Be VSS
+        $backup = Get-VMIntegrationService made | Where-Object Id -Match 5CED1297
+        (Disable-VMIntegrationService $backup -Passthru).Name | Should -Be VSS
         $base, $point = $vm.HardDrives[0].Path, (Checkpoint-VM made -Passthru)
         ($point | Get-VMHardDiskDrive)[0].Path | Should -Be $base
         $point | Remove-VMSnapshot
-        (Get-NetAdapter | Get-NetIPInterface)[0].Dhcp, (Get-ClusterResource 'Cluster Name' | Get-ClusterParameter DnsSuffix).Value | Should -Be Disabled, failsim.test
+        (Get-NetAdapter | Get-NetIPInterface)[0].Dhcp | Should -Be Disabled
+        (Get-ClusterResource 'Cluster Name' | Get-ClusterParameter DnsSuffix).Value | Should -Be failsim.test
     }
 
     It 'needs a key protector for a TPM' {
@@ -251,8 +274,10 @@ Describe 'Provisioning' {
     It 'is compared with a host, and moves to it' {
         $team = New-VMSwitch team -NetAdapterName (Get-NetAdapter)[0].Name -EnableEmbeddedTeaming $true -Notes first
         (Add-VMSwitchTeamMember team (Get-NetAdapter)[1].Name -Passthru).Name | Should -Be team
-        (Get-VMSwitchTeam team).NetAdapterInterfaceDescription | Should -Be (Get-NetAdapter -Physical).InterfaceDescription
-        (Get-VMNetworkAdapter -ManagementOS).MacAddress | Should -Be (Get-NetAdapter 'vEthernet (team)').PermanentAddress
+        (Get-VMSwitchTeam team).NetAdapterInterfaceDescription |
+            Should -Be (Get-NetAdapter -Physical).InterfaceDescription
+        (Get-VMNetworkAdapter -ManagementOS).MacAddress |
+            Should -Be (Get-NetAdapter 'vEthernet (team)').PermanentAddress
         Set-VMSwitch team -AllowManagementOS $false
         Get-VMNetworkAdapter -ManagementOS | Should -BeNullOrEmpty
         Connect-VMNetworkAdapter made team
@@ -267,26 +292,31 @@ Describe 'Provisioning' {
         (Move-VM made node-3 -Passthru).ComputerName | Should -Be 'node-3'
         $log = Get-WinEvent -FilterHashtable @{ LogName = '*VMMS-Admin'; Id = 20415, 20417 } -MaxEvents 1
         $log.Properties[0].Value | Should -Be 'made'
-        $service = Get-CimInstance -Namespace root/virtualization/v2 Msvm_ComputerSystem -Filter "ElementName = 'made'" -ComputerName node-3 |
+        $query = @{ Namespace = 'root/virtualization/v2'; Filter = "ElementName = 'made'" }
+        $service = Get-CimInstance Msvm_ComputerSystem @query -ComputerName node-3 |
             Get-CimAssociatedInstance -ResultClassName Msvm_ShutdownComponent
-        ($service | Invoke-CimMethod -MethodName InitiateShutdown -Arguments @{ Force = $true }).ReturnValue | Should -Be 0
+        ($service | Invoke-CimMethod -MethodName InitiateShutdown -Arguments @{ Force = $true }).ReturnValue |
+            Should -Be 0
         Wait-Until { $vm.State -eq 'Off' }
         ($vm | Update-VMVersion -Force -Passthru).Version | Should -Be (Get-VMHost).SupportedVmVersions[-1]
     }
 
     It 'follows the settings of a host' {
         $before = Get-VMHost | Select-Object MaximumVirtualMachineMigrations, VirtualMachineMigrationPerformanceOption
-        Set-VMHost -VirtualHardDiskPath E:\disks -MaximumVirtualMachineMigrations 5 -VirtualMachineMigrationPerformanceOption SMB
+        $migration = @{ MaximumVirtualMachineMigrations = 5; VirtualMachineMigrationPerformanceOption = 'SMB' }
+        Set-VMHost -VirtualHardDiskPath E:\disks @migration
         Disable-VMMigration
         try {
-            "$((Get-Cluster).MaximumParallelMigrations) $((Get-VMHost).VirtualMachineMigrationPerformanceOption)" | Should -Be '5 SMB'
+            "$((Get-Cluster).MaximumParallelMigrations) $((Get-VMHost).VirtualMachineMigrationPerformanceOption)" |
+                Should -Be '5 SMB'
             (New-VM other -NewVHDPath o.vhdx).HardDrives.Path | Should -Be 'E:\disks\o.vhdx'
             Remove-VM other -Force
             { Move-VM web node-2 } | Should -Throw '*migration*'
         }
         finally {
             Enable-VMMigration
-            Set-VMHost -VirtualHardDiskPath '' -MaximumVirtualMachineMigrations $before.MaximumVirtualMachineMigrations `
+            Set-VMHost -VirtualHardDiskPath '' `
+                -MaximumVirtualMachineMigrations $before.MaximumVirtualMachineMigrations `
                 -VirtualMachineMigrationPerformanceOption $before.VirtualMachineMigrationPerformanceOption
         }
     }
@@ -300,13 +330,17 @@ Describe 'Provisioning' {
         { Add-VMGroupMember all -VMGroupMember $all } | Should -Throw '*contain itself*'
         Remove-VMGroupMember tier (Get-VM db)
         $tier | Rename-VMGroup -NewName front
-        "$((Get-VM web).Groups.Name) $((Get-VM db).Groups.Count) $((Get-VMGroup -Id $all.Id).VMGroupMembers.VMMembers)" | Should -Be 'front 0 web'
+        $nested = (Get-VMGroup -Id $all.Id).VMGroupMembers.VMMembers
+        "$((Get-VM web).Groups.Name) $((Get-VM db).Groups.Count) $nested" | Should -Be 'front 0 web'
         Get-VMGroup | Remove-VMGroup -Force
         (Invoke-Failsim property get node/node-1 HostObjects).value | Should -Not -BeLike '*VMGroup*'
     }
 
     It 'reports the health of a guest in its Heartbeat service' {
-        $status = { Get-VMIntegrationService web Heartbeat | ForEach-Object { "$($_.PrimaryStatusDescription)/$($_.SecondaryOperationalStatus)" } }
+        $status = {
+            Get-VMIntegrationService web Heartbeat |
+                ForEach-Object { "$($_.PrimaryStatusDescription)/$($_.SecondaryOperationalStatus)" }
+        }
         & $status | Should -Be OK/Ok
         $null = Invoke-Failsim guest hang web
         & $status | Should -Be 'Lost Communication/'
@@ -329,17 +363,21 @@ Describe 'Provisioning' {
     }
 
     It 'has counters and services' {
-        $samples = (Get-Counter '\Hyper-V Dynamic Memory VM(*)\Physical Memory').CounterSamples | Sort-Object InstanceName
+        $samples = (Get-Counter '\Hyper-V Dynamic Memory VM(*)\Physical Memory').CounterSamples |
+            Sort-Object InstanceName
         "$($samples.InstanceName) $($samples.CookedValue)" | Should -Be 'db web 16 16'
         (Get-Counter '\Memory\Committed Bytes').CounterSamples.CookedValue | Should -Be 32MB
-        (Get-Counter '\Hyper-V Virtual Storage Device(*-web.vhdx)\Latency').CounterSamples.InstanceName | Should -BeLike 'c:-clusterstorage-*'
+        (Get-Counter '\Hyper-V Virtual Storage Device(*-web.vhdx)\Latency').CounterSamples.InstanceName |
+            Should -BeLike 'c:-clusterstorage-*'
         { Get-Counter '\Nothing\At All' } | Should -Throw '*not simulated*'
         (Get-SmbShare 'ADMIN$').Path | Should -Be 'C:\Windows'
         (Install-WindowsFeature Hyper-V).ExitCode | Should -Be 'NoChangeNeeded'
         (Get-Service vmms).Status | Should -Be 'Running'
         { Stop-Service vmms } | Should -Throw '*only with its node*'
         $system = Get-WmiObject Win32_OperatingSystem
-        $system.ConvertToDateTime($system.LastBootUpTime) | Should -Be (Get-CimInstance Win32_OperatingSystem).LastBootUpTime
-        @(Get-WmiObject -Namespace root/MSCluster MSCluster_ResourceGroup -Filter "Name = 'shop'")[0].GetRelated('MSCluster_Resource').Name | Should -Be disk, site
+        $system.ConvertToDateTime($system.LastBootUpTime) |
+            Should -Be (Get-CimInstance Win32_OperatingSystem).LastBootUpTime
+        $shop = @(Get-WmiObject -Namespace root/MSCluster MSCluster_ResourceGroup -Filter "Name = 'shop'")[0]
+        $shop.GetRelated('MSCluster_Resource').Name | Should -Be disk, site
     }
 }

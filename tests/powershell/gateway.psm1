@@ -6,11 +6,14 @@ function Start-Gateway([string] $Disk) {
     $listener = [Net.Sockets.TcpListener]::new([ipaddress]::Loopback, 0)
     $listener.Start()
     $start = [Diagnostics.ProcessStartInfo]::new('bash', [string[]] (
-            '-c', 'exec pwsh -NoLogo -NoProfile -NonInteractive -File "$1" 3<>"/dev/tcp/127.0.0.1/$2" </dev/null', 'bash',
+            '-c', 'exec pwsh -NoLogo -NoProfile -NonInteractive -File "$1" 3<>"/dev/tcp/127.0.0.1/$2" </dev/null',
+            'bash',
             "$PSScriptRoot/../../tools/windows/powershell/host/host.ps1", $listener.LocalEndpoint.Port))
     $start.WorkingDirectory = $Disk
     foreach ($name in @($start.Environment.Keys) -eq 'COMPUTERNAME') { $null = $start.Environment.Remove($name) }
-    $variables = @{ HOME = $Disk; XDG_STATE_HOME = $Disk; FAILSIM_CHANNEL = 3; COMPUTERNAME = 'node-1'; USERNAME = 'operator' }
+    $variables = @{
+        HOME = $Disk; XDG_STATE_HOME = $Disk; FAILSIM_CHANNEL = 3; COMPUTERNAME = 'node-1'; USERNAME = 'operator'
+    }
     foreach ($name in $variables.Keys) { $start.Environment[$name] = $variables[$name] }
     $process = [Diagnostics.Process]::Start($start)
     $client = $listener.AcceptTcpClient()
@@ -35,7 +38,9 @@ function Stop-Gateway([hashtable] $Gateway) {
 
 function Get-Answer([hashtable] $Gateway, [hashtable] $Ask) {
     if ($Ask.method -ne 'GET' -and -not $Gateway.MayWrite) {
-        return @{ status = 403; body = '{"error":{"code":5,"name":"ERROR_ACCESS_DENIED","message":"It may only read."}}' }
+        return @{
+            status = 403; body = '{"error":{"code":5,"name":"ERROR_ACCESS_DENIED","message":"It may only read."}}'
+        }
     }
     $lab = "$env:XDG_STATE_HOME/failsim/lab"
     $node = (Get-Content "$lab/endpoints.json" | ConvertFrom-Json).nodes[0]
@@ -51,10 +56,13 @@ function Receive-Outcome([hashtable] $Gateway, [string] $Stdin) {
     while ($line = $Gateway.Reader.ReadLine()) {
         $all.longest = [math]::Max($all.longest, [Text.Encoding]::UTF8.GetByteCount($line))
         $message = ConvertFrom-Json $line -AsHashtable -DateKind String
-        if ($message.ContainsKey('ask')) { $Gateway.Writer.WriteLine((Get-Answer $Gateway $message.ask | ConvertTo-Json -Compress)) }
+        if ($message.ContainsKey('ask')) {
+            $Gateway.Writer.WriteLine((Get-Answer $Gateway $message.ask | ConvertTo-Json -Compress))
+        }
         elseif ($message.ContainsKey('may_warm_up')) { $Gateway.Writer.WriteLine('{"has_time":false}') }
         elseif ($message.ContainsKey('read')) {
-            $Gateway.Writer.WriteLine((@{ stdin = [Convert]::ToBase64String([Text.Encoding]::UTF8.GetBytes($Stdin)); is_end = $true } | ConvertTo-Json -Compress))
+            $encoded = [Convert]::ToBase64String([Text.Encoding]::UTF8.GetBytes($Stdin))
+            $Gateway.Writer.WriteLine((@{ stdin = $encoded; is_end = $true } | ConvertTo-Json -Compress))
         }
         elseif ($message.ContainsKey('exit') -or $message.ContainsKey('ready')) { return $all + $message }
         else { foreach ($stream in $message.Keys) { $all[$stream] += $message[$stream] } }

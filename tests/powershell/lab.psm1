@@ -6,7 +6,8 @@ $ErrorActionPreference = 'Stop'
 $Homes = @{ db = 'node-1'; web = 'node-1'; shop = 'node-2'; old = 'node-3' }
 
 function Invoke-Failsim {
-    $backend = @(if ($args[0] -eq 'up' -and $env:TEST_BACKEND) { '--on', $env:TEST_BACKEND })
+    $command, $null = $args
+    $backend = @(if ($command -eq 'up' -and $env:TEST_BACKEND) { '--on', $env:TEST_BACKEND })
     $text = failsim --output json @args @backend 2>&1
     if ($LASTEXITCODE) { throw "failsim $args ended with ${LASTEXITCODE}: $text" }
     foreach ($line in $text) { if ($line -is [string]) { ConvertFrom-Json $line } }
@@ -24,7 +25,9 @@ function Start-Lab {
     $null = Invoke-Failsim up --detach --name lab --sites 2 --networks 2 --set SiteLatency=0
     $env:FAILSIM_CLUSTER = 'lab'
     $null = @(
-        foreach ($vm in 'db', 'web', 'old') { Invoke-Failsim vm create $vm --modelled --memory 16MiB --owner $Homes[$vm] }
+        foreach ($vm in 'db', 'web', 'old') {
+            Invoke-Failsim vm create $vm --modelled --memory 16MiB --owner $Homes[$vm]
+        }
         Invoke-Failsim group create shop --owner $Homes.shop
         Invoke-Failsim resource add disk --group shop
         Invoke-Failsim resource add site --group shop --depends-on disk)
@@ -41,12 +44,15 @@ function Restore-Lab {
         $verb = $group.name -in 'db', 'web', 'shop' ? 'online' : 'offline'
         if ($group.state.name -ne $verb) { Invoke-Failsim group $verb $group.name }
         if ($Homes[$group.name]) {
-            if ($group.owner_node -ne $Homes[$group.name]) { Invoke-Failsim group move $group.name --to $Homes[$group.name] }
+            if ($group.owner_node -ne $Homes[$group.name]) {
+                Invoke-Failsim group move $group.name --to $Homes[$group.name]
+            }
         }
         elseif ($group.has_vm) { Invoke-Failsim vm delete $group.name }
         else { Invoke-Failsim group delete $group.name --resources }
     }
-    $null = foreach ($group in @(Invoke-Failsim group list --all).Where({ $_.is_core -and $_.owner_node -ne 'node-1' })) {
+    $displaced = @(Invoke-Failsim group list --all).Where({ $_.is_core -and $_.owner_node -ne 'node-1' })
+    $null = foreach ($group in $displaced) {
         Invoke-Failsim group move $group.name --to node-1
     }
     # The first holds VMs, so it stays; they are not to stand still when a later test stops its coordinator.

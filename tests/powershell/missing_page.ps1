@@ -2,12 +2,15 @@
 $missing = Import-PowerShellDataFile "$PSScriptRoot/../../tools/windows/powershell/lib/missing.psd1"
 
 function Format-Row([hashtable] $Table) {
-    foreach ($key in $Table.Keys | Sort-Object) { "| $($key -replace '^(Microsoft|Failsim)\..*\.') | ``$($Table[$key] -join '`, `')`` |" }
+    foreach ($key in $Table.Keys | Sort-Object) {
+        "| $($key -replace '^(Microsoft|Failsim)\..*\.') | ``$($Table[$key] -join '`, `')`` |"
+    }
 }
 
 '# What the PowerShell modules lack'
 ''
-'`tests/powershell/missing_page.ps1` prints this page from `tools/windows/powershell/lib/missing.psd1`. `failsim coverage` counts'
+'`tests/powershell/missing_page.ps1` prints this page from `tools/windows/powershell/lib/missing.psd1`. ' +
+    '`failsim coverage` counts'
 'each use of a missing cmdlet, parameter or listed property behind the gateway.'
 ''
 '## Cmdlets'
@@ -20,14 +23,16 @@ Format-Row $missing.Cmdlets
 ''
 '## Cmdlets that always return nothing'
 ''
-'These cmdlets exist, but failsim has none of their objects. A check that relies on one of them therefore always passes.'
+'These cmdlets exist, but failsim has none of their objects. ' +
+    'A check that relies on one of them therefore always passes.'
 '`failsim coverage` lists each use with the kind `empty`. `up --strict` allows them.'
 ''
 '| module | cmdlets |'
 '|---|---|'
 $empty = @{}
 foreach ($module in Import-Module Failsim, Hyper-V -PassThru) {
-    $empty[$module.Name] = $module.ExportedFunctions.Values.Where({ $_.Definition -match 'Add-Asked empty' }).Name | Sort-Object
+    $empty[$module.Name] = $module.ExportedFunctions.Values.Where({ $_.Definition -match 'Add-Asked empty' }).Name |
+        Sort-Object
 }
 Format-Row $empty
 ''

@@ -3,7 +3,9 @@ param([string] $Pester, [string] $File, [string] $Pattern)
 Set-StrictMode -Version 3
 
 Import-Module $Pester, FailoverClusters, Hyper-V, ClusterAwareUpdating, "$PSScriptRoot/lab.psm1" -ErrorAction Stop
-if ((Get-Command Restart-Computer, Stop-Computer).CommandType -ne 'Function') { throw 'A test would stop this machine.' }
+if ((Get-Command Restart-Computer, Stop-Computer).CommandType -ne 'Function') {
+    throw 'A test would stop this machine.'
+}
 Start-Lab
 $result = Invoke-Pester -Configuration @{
     Run    = @{ Path = "$PSScriptRoot/$File"; PassThru = $true }

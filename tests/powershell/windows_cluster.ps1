@@ -26,43 +26,57 @@ filter Send-Object {
 $fake = @{ Nodes = [ordered] @{}; Groups = @(); Resources = @(); Vms = @(); VmIds = @{} }
 foreach ($id in 1..4) {
     $state = [NodeState] ($id -eq 4 ? 'Down' : 'Up')
-    $fake.Nodes["HV0$id"] = New-ClusterObject "HV0$id" @{ Id = "$id"; State = $state; NodeWeight = 1; BuildNumber = 17763 }
+    $fake.Nodes["HV0$id"] = New-ClusterObject "HV0$id" @{
+        Id = "$id"; State = $state; NodeWeight = 1; BuildNumber = 17763
+    }
 }
 
-function Add-Role([string] $Name, [string] $Node, [GroupType] $Type, [hashtable] $Resources, [uint32] $Priority = 2000) {
-    $group = New-ClusterObject $Name @{ OwnerNode = $fake.Nodes[$Node]; GroupType = $Type; IsCoreGroup = $Type -eq 'Cluster'
-        Priority = $Priority; FailoverThreshold = -1 }
+function Add-Role([string] $Name, [string] $Node, [GroupType] $Type, [hashtable] $Resources,
+    [uint32] $Priority = 2000) {
+    $group = New-ClusterObject $Name @{ OwnerNode = $fake.Nodes[$Node]; GroupType = $Type
+        IsCoreGroup = $Type -eq 'Cluster'; Priority = $Priority; FailoverThreshold = -1 }
     $fake.Groups += $group
     foreach ($one in $Resources.Keys | Sort-Object) {
-        $fake.Resources += New-ClusterObject $one @{ OwnerGroup = $group; ResourceType = New-ClusterObject $Resources[$one]
+        $fake.Resources += New-ClusterObject $one @{ OwnerGroup = $group
+            ResourceType = New-ClusterObject $Resources[$one]
             State = $Type -eq 'Cluster' ? 'Failed' : 'Online' }
     }
 }
 
-function Add-Machine([string] $Name, [string] $Node, [int64] $Startup, [hashtable] $Other = @{}, [uint32] $Priority = 2000) {
-    $vm = @{ Name = $Name; Id = [guid]::NewGuid(); ComputerName = $Node; State = 'Running'; IsClustered = $true; Version = '9.0'
+function Add-Machine([string] $Name, [string] $Node, [int64] $Startup, [hashtable] $Other = @{},
+    [uint32] $Priority = 2000) {
+    $vm = @{ Name = $Name; Id = [guid]::NewGuid(); ComputerName = $Node; State = 'Running'
+        IsClustered = $true; Version = '9.0'
         MemoryStartup = $Startup; MemoryAssigned = $Startup; ConfigurationLocation = 'C:\ClusterStorage\Gold\vms'
         NetworkAdapters = @([pscustomobject] @{ SwitchName = 'Lan' }) }
     foreach ($key in $Other.Keys) { $vm[$key] = $Other[$key] }
     $fake.Vms += [pscustomobject] $vm
     $fake.VmIds["Virtual Machine $Name"] = "$($vm.Id)"
-    if ($vm.IsClustered) { Add-Role $Name $Node VirtualMachine @{ "Virtual Machine $Name" = 'Virtual Machine' } $Priority }
+    if ($vm.IsClustered) {
+        Add-Role $Name $Node VirtualMachine @{ "Virtual Machine $Name" = 'Virtual Machine' } $Priority
+    }
 }
 
 Add-Role 'Cluster Group' HV01 Cluster @{ 'Cloud Witness' = 'Cloud Witness' }
 Add-Role shares HV02 FileServer @{ 'IP Address 192.0.2.7' = 'IP Address'; 'name [old]' = 'Network Name' }
 Add-Machine elastic HV01 24GB @{ MemoryAssigned = 2GB }
-Add-Machine gateway HV01 1GB @{ NetworkAdapters = 'Lan', 'Dmz' | ForEach-Object { [pscustomobject] @{ SwitchName = $_ } } }
+Add-Machine gateway HV01 1GB @{
+    NetworkAdapters = 'Lan', 'Dmz' | ForEach-Object { [pscustomobject] @{ SwitchName = $_ } }
+}
 Add-Machine installer HV01 1GB @{ DVDDrives = @([pscustomobject] @{ Path = 'D:\setup.iso' }) }
 Add-Machine modern HV01 1GB @{ Version = '10.0' }
 Add-Machine pinned HV01 1GB -Priority 4000
 Add-Machine standalone HV02 40GB @{ IsClustered = $false }
 Add-Machine standalone HV03 40GB @{ IsClustered = $false }
-Add-Machine storage HV03 1GB @{ FibreChannelHostBusAdapters = @('adapter'); ConfigurationLocation = 'C:\ClusterStorage\Silver' }
+Add-Machine storage HV03 1GB @{
+    FibreChannelHostBusAdapters = @('adapter'); ConfigurationLocation = 'C:\ClusterStorage\Silver'
+}
 Add-Machine ([string] [char] 0x4EEE * 70) HV03 1TB @{ State = 'Off'; MemoryAssigned = 0 }
 
 function Get-Cluster {
-    [pscustomobject] @{ Name = 'Corp'; DynamicQuorum = 1; ResiliencyLevel = [Resiliency] 2; RootMemoryReserved = -1; S2DEnabled = 1 } | Send-Object
+    [pscustomobject] @{
+        Name = 'Corp'; DynamicQuorum = 1; ResiliencyLevel = [Resiliency] 2; RootMemoryReserved = -1; S2DEnabled = 1
+    } | Send-Object
 }
 function Get-ClusterNode { $fake.Nodes.Values | Send-Object }
 function Get-ClusterGroup { $fake.Groups | Send-Object }
@@ -86,8 +100,12 @@ function Get-ClusterResourceDependency([string] $Resource) {
     [pscustomobject] @{ DependencyExpression = $Resource -like 'name*' ? '([IP Address 192.0.2.7])' : '' } | Send-Object
 }
 function Get-ClusterGroupSet {
-    [pscustomobject] @{ Name = 'later'; GroupNames = @('elastic'); ProviderNames = @('early'); StartupDelay = 30; IsGlobal = $false }
-    [pscustomobject] @{ Name = 'early'; GroupNames = @('shares'); ProviderNames = @(); StartupDelay = 30; IsGlobal = $false }
+    [pscustomobject] @{
+        Name = 'later'; GroupNames = @('elastic'); ProviderNames = @('early'); StartupDelay = 30; IsGlobal = $false
+    }
+    [pscustomobject] @{
+        Name = 'early'; GroupNames = @('shares'); ProviderNames = @(); StartupDelay = 30; IsGlobal = $false
+    }
 }
 function Get-ClusterAffinityRule { throw 'Access is denied.' }
 function Get-VM([string[]] $ComputerName) { $fake.Vms | Where-Object ComputerName -In $ComputerName }
@@ -101,7 +119,8 @@ function Get-VMHostNumaNode([string] $ComputerName) {
     1..2 | ForEach-Object { [pscustomobject] @{ MemoryAvailable = $free / 2MB } }
 }
 function Get-VMHostSupportedVersion([string] $ComputerName) {
-    '5.0', ($ComputerName -eq 'HV01' ? '10.0' : '9.0'), '254.0' | ForEach-Object { [pscustomobject] @{ Version = [version] $_ } }
+    '5.0', ($ComputerName -eq 'HV01' ? '10.0' : '9.0'), '254.0' |
+        ForEach-Object { [pscustomobject] @{ Version = [version] $_ } }
 }
 function Get-VMSwitch([string] $ComputerName) {
     ($ComputerName -eq 'HV01' ? @('Lan', 'Dmz') : 'Lan') | ForEach-Object { [pscustomobject] @{ Name = $_ } }

@@ -1,6 +1,7 @@
 # Fields with a separator, for an agent.
 '<<<cluster_resources:sep(124)>>>'
-get-clusternode node-2 | get-clusterresource | foreach { $_.Name, $_.OwnerGroup, $_.ResourceType.Name, [int] $_.State -join '|' }
+get-clusternode node-2 | get-clusterresource |
+    foreach { $_.Name, $_.OwnerGroup, $_.ResourceType.Name, [int] $_.State -join '|' }
 
 <# prints
 <<<cluster_resources:sep(124)>>>

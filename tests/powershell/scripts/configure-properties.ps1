@@ -3,7 +3,8 @@ $cluster = Get-Cluster
 foreach ($level in 2, 1) {
     $cluster.AutoBalancerLevel = $level
     Get-ClusterResource 'Virtual Machine db' | Set-ClusterParameter -Name OfflineAction -Value $level
-    "$((Get-Cluster).AutoBalancerLevel) $((Get-ClusterResource 'Virtual Machine db' | Get-ClusterParameter Offline*).Value)"
+    $action = Get-ClusterResource 'Virtual Machine db' | Get-ClusterParameter Offline*
+    "$((Get-Cluster).AutoBalancerLevel) $($action.Value)"
 }
 try { $cluster.SameSubnetDelay = 1 } catch { "refused, and still $($cluster.SameSubnetDelay)" }
 

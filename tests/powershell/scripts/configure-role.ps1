@@ -1,6 +1,7 @@
 # A role of three resources, from its beginning to its end.
 $group = Add-ClusterGroup mail
-'store', 'queue', 'smtp' | ForEach-Object { $group | Add-ClusterResource -Name $_ -ResourceType 'Generic Application' } | Out-Null
+'store', 'queue', 'smtp' |
+    ForEach-Object { $group | Add-ClusterResource -Name $_ -ResourceType 'Generic Application' } | Out-Null
 foreach ($expression in '[queue] and [store]', '[store]') {
     (Set-ClusterResourceDependency smtp $expression | Get-ClusterResourceDependency).DependencyExpression
 }

@@ -1,7 +1,8 @@
 # The shared volume: its room, its way to each node, and its owner around maintenance.
 $volume = Get-ClusterSharedVolume -Cluster "$((Get-Cluster).Name).$((Get-Cluster).Domain)"
 foreach ($info in $volume.SharedVolumeInfo) {
-    '{0}: {1:N0} TB, {2:N0} % free' -f $info.FriendlyVolumeName, ($info.Partition.Size / 1TB), $info.Partition.PercentFree
+    '{0}: {1:N0} TB, {2:N0} % free' -f
+        $info.FriendlyVolumeName, ($info.Partition.Size / 1TB), $info.Partition.PercentFree
 }
 $volume | Get-ClusterSharedVolumeState -Node node-3 | ForEach-Object { "$($_.Node) $($_.StateInfo)" }
 $volume | Move-ClusterSharedVolume -Node node-3

@@ -3,7 +3,8 @@ foreach ($node in Get-ClusterNode node-1, node-2) {
     $session = New-CimSession -ComputerName $node.Name
     $system = Get-CimInstance Win32_OperatingSystem -CimSession $session
     $hyperV = Get-VMHost -CimSession $session
-    "$($hyperV.ComputerName): $([math]::Round($system.FreePhysicalMemory / 1KB)) of $($hyperV.MemoryCapacity / 1MB) MB free"
+    $free = [math]::Round($system.FreePhysicalMemory / 1KB)
+    "$($hyperV.ComputerName): $free of $($hyperV.MemoryCapacity / 1MB) MB free"
     Remove-CimSession $session
 }
 

@@ -2,7 +2,9 @@
 $wanted = @{ State = 'Running' }
 Invoke-Command -ComputerName (Get-ClusterNode).Name -ArgumentList 'runs' -ScriptBlock {
     param([string] $Word)
-    [pscustomobject] @{ Text = "$env:COMPUTERNAME $Word $(@(Get-VM | Where-Object State -eq $using:wanted.State).Count)" }
+    [pscustomobject] @{
+        Text = "$env:COMPUTERNAME $Word $(@(Get-VM | Where-Object State -eq $using:wanted.State).Count)"
+    }
 } | ForEach-Object { "$($_.PSComputerName) to ${env:COMPUTERNAME}: $($_.Text)" }
 
 <# prints

@@ -1,6 +1,7 @@
 # The VMs of all nodes.
 Import-Module Hyper-V
-(Get-VM -ComputerName (Get-ClusterNode) | Sort-Object Name | Out-String -Stream) -replace '\d\d:[\d:.]+', 'TIME' -replace ' +', ' '
+$table = Get-VM -ComputerName (Get-ClusterNode) | Sort-Object Name | Out-String -Stream
+$table -replace '\d\d:[\d:.]+', 'TIME' -replace ' +', ' '
 
 <# prints
 Name State CPUUsage(%) MemoryAssigned(M) Uptime Status Version
