@@ -351,3 +351,55 @@ Describe 'Computer through WMI objects' {
         { $name | Set-ClusterParameter -Create Other 1 } | Should -Throw -ErrorId 'NotSimulated,*'
     }
 }
+
+Describe 'Computer settings, sessions and empty inventories' {
+    BeforeAll {
+        Restore-Lab
+        $ErrorActionPreference = 'Stop'
+    }
+
+    It 'enables and disables an optional feature' {
+        (Enable-WindowsOptionalFeature -Online -FeatureName TelnetClient).RestartNeeded | Should -BeFalse
+        (Get-WindowsFeature Telnet-Client).Installed | Should -BeTrue
+        $null = Disable-WindowsOptionalFeature -Online -FeatureName TelnetClient
+        (Get-WindowsFeature Telnet-Client).Installed | Should -BeFalse
+    }
+
+    It 'revokes the access of one account to a share' {
+        $null = New-SmbShare reports C:\ -FullAccess lab\ops -ReadAccess lab\guests
+        $null = Revoke-SmbShareAccess reports -AccountName lab\guests -Force
+        (Get-SmbShareAccess reports).AccountName | Should -Be lab\ops
+        Remove-SmbShare reports -Force
+    }
+
+    It 'keeps the variables of a session while it is disconnected' {
+        $session = New-PSSession node-2
+        Invoke-Command $session { $kept = 7 }
+        (Disconnect-PSSession $session).State | Should -Be Disconnected
+        (Connect-PSSession $session).State | Should -Be Opened
+        Invoke-Command $session { $kept } | Should -Be 7
+        Remove-PSSession $session
+    }
+
+    It 'lists a CIM session until it is removed' {
+        $option = New-CimSessionOption -Protocol Dcom
+        $option.Protocol | Should -Be Dcom
+        $session = New-CimSession node-3 -Name listed -SessionOption $option
+        (Get-CimSession -Name listed).ComputerName | Should -Be node-3
+        Remove-CimSession $session
+        Get-CimSession | Where-Object Name -EQ listed | Should -BeNullOrEmpty
+    }
+
+    It '<_> returns nothing for a node, and rejects an unknown computer' -ForEach @(
+        'Clear-DnsClientCache', 'Get-InitiatorPort', 'Get-IscsiConnection', 'Get-IscsiSession', 'Get-IscsiTarget'
+        'Get-IscsiTargetPortal', 'Get-MpThreatDetection', 'Get-NetAdapterSriov', 'Get-SmbConnection'
+        'Get-SmbMultichannelConnection', 'Get-SmbOpenFile', 'Get-SmbSession', 'Get-StorageEnclosure'
+        'Get-StorageQosFlow', 'Get-StorageQosPolicy', 'Get-StorageTier', 'Get-VMHostAssignableDevice'
+        'Get-VMHostPartitionableGpu', 'Get-VMRemoteFXPhysicalVideoAdapter', 'Get-VMSan', 'Update-HostStorageCache'
+        'Update-StorageProviderCache'
+    ) {
+        $command = $_
+        @(& $command -CimSession node-2).Count | Should -Be 0
+        { & $command -CimSession node-9 } | Should -Throw '*node-9*'
+    }
+}

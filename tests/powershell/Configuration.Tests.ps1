@@ -210,3 +210,112 @@ Describe 'Configuration' {
         }
     }
 }
+
+Describe 'Changes to resources, roles and the cluster' {
+    BeforeAll {
+        Restore-Lab
+        $ErrorActionPreference = 'Stop'
+    }
+    AfterAll { Restore-Lab }
+
+    It 'add and remove the checkpoints of a resource' {
+        $null = Add-ClusterCheckpoint site -RegistryCheckpoint SOFTWARE\site
+        $null = Add-ClusterCheckpoint site -CryptoCheckpointName vault -CryptoCheckpointType 1 -CryptoCheckpointKey key
+        (Get-ClusterCheckpoint site).Name | Should -Be SOFTWARE\site, vault
+        Remove-ClusterCheckpoint site -RegistryCheckpoint -Force
+        $left = Get-ClusterCheckpoint site
+        "$($left.Name) $($left.Type) $($left.Key)" | Should -Be 'vault 1 key'
+        $left | Remove-ClusterCheckpoint -Force
+        Get-ClusterCheckpoint site | Should -BeNullOrEmpty
+    }
+
+    It 'move a resource to another group, and report its new dependency' {
+        $null = foreach ($name in 'mail', 'spool') {
+            Invoke-Failsim group create $name --owner node-1
+            Invoke-Failsim resource add "$name-service" --group $name
+        }
+        (Move-ClusterResource spool-service -Group mail).OwnerGroup.Name | Should -Be mail
+        $null = Add-ClusterResourceDependency mail-service spool-service
+        (Get-ClusterResourceDependency mail-service).DependencyExpression | Should -Be '([spool-service])'
+        $report = Get-ClusterResourceDependencyReport -Group mail | Move-Item -Destination $TestDrive -PassThru
+        $report.FullName | Should -FileContentMatch '<td>mail-service</td>.*\[spool-service\]'
+    }
+
+    It 'create a Scale-Out File Server with a distributed name' {
+        $role = Add-ClusterScaleOutFileServerRole wide
+        "$($role.GroupType) $($role.State)" | Should -Be 'ScaleoutFileServer Online'
+        ($role | Get-ClusterResource).ResourceType.Name | Sort-Object |
+            Should -Be 'Distributed Network Name', 'Scale Out File Server'
+    }
+
+    It 'create an iSCSI target server that depends on its disk' {
+        $null = Invoke-Failsim object create available_disk/luns
+        $null = Get-ClusterAvailableDisk | Add-ClusterDisk
+        $role = Add-ClusteriSCSITargetServerRole target -Storage luns -StaticAddress 10.0.0.7
+        "$($role.GroupType) $($role.State)" | Should -Be 'IScsiTarget Online'
+        (Get-ClusterResourceDependency 'iSCSI Target Server (target)').DependencyExpression |
+            Should -Be '([target]) and ([luns])'
+        $null = $role | Stop-ClusterGroup
+        $null = Remove-ClusterResourceDependency 'iSCSI Target Server (target)' luns
+        Remove-ClusterResource luns -Force
+        $null = Invoke-Failsim object delete available_disk/luns
+    }
+
+    It 'renew and release only an address from DHCP' {
+        $address = Add-ClusterServerRole leased | Get-ClusterResource | Where-Object ResourceType -EQ 'IP Address' |
+            Select-Object -Last 1
+        ($address | Update-ClusterIPResource -Renew).State | Should -Be Online
+        ($address | Update-ClusterIPResource -Release).State | Should -Be Offline
+        ($address | Get-ClusterParameter Address).Value | Should -Be '0.0.0.0'
+        { Update-ClusterIPResource site -Renew } | Should -Throw '*not an IP address that comes from DHCP*'
+    }
+
+    It 'refresh only the configuration resource of a VM' {
+        $name = 'Virtual Machine Configuration web'
+        (Update-ClusterVirtualMachineConfiguration $name).Name | Should -Be $name
+        (Update-ClusterVirtualMachineConfiguration -VMId (Get-VM web).Id).Name | Should -Be $name
+        { Update-ClusterVirtualMachineConfiguration site } | Should -Throw '*not the configuration*'
+    }
+
+    It 'remove a group and a provider from a group set' {
+        $null = New-ClusterGroupSet lower
+        $null = New-ClusterGroupSet upper -Group shop, old -Providers lower
+        Remove-ClusterGroupFromSet upper old
+        $set = Get-ClusterGroupSet upper
+        "$($set.GroupNames) $($set.ProviderNames)" | Should -Be 'shop lower'
+        Remove-ClusterGroupSetDependency upper lower
+        (Get-ClusterGroupSet upper).ProviderNames | Should -BeNullOrEmpty
+        Remove-ClusterGroupSet upper, lower
+    }
+
+    It 'remove a Cluster Shared Volume from an affinity rule' {
+        $null = New-ClusterAffinityRule near -RuleType SameNode
+        Add-ClusterSharedVolumeToAffinityRule near 'Cluster Disk 2'
+        (Invoke-Failsim property get affinity_rule/near Volumes).value | Should -Be Volume1
+        Remove-ClusterSharedVolumeFromAffinityRule near 'Cluster Disk 2'
+        (Invoke-Failsim property get affinity_rule/near Volumes).value | Should -BeNullOrEmpty
+        Remove-ClusterAffinityRule near
+    }
+
+    It 'set the size and the level of the cluster log' {
+        $log = Set-ClusterLog -Size 64 -Level 2
+        $log.ClusterLogSize, $log.ClusterLogLevel | Should -Be 64, 2
+        (Invoke-Failsim property get cluster ClusterLogSize).value | Should -Be 64
+        $null = Set-ClusterLog -Size 300 -Level 3
+    }
+
+    It 'enable and disable Storage Spaces Direct, in which each node is a scale unit' {
+        Enable-ClusterStorageSpacesDirect
+        (Get-ClusterStorageSpacesDirect).State | Should -Be Enabled
+        (Get-StorageScaleUnit).FriendlyName | Should -Be node-1, node-2, node-3
+        (Get-StorageNode).Name | Should -Be node-1.failsim.test, node-2.failsim.test, node-3.failsim.test
+        Disable-ClusterStorageSpacesDirect
+        (Get-ClusterStorageSpacesDirect).State | Should -Be Disabled
+    }
+
+    It 'update the functional level only while no node is down' {
+        (Update-ClusterFunctionalLevel -Force).Name | Should -Be lab
+        $null = Stop-ClusterNode node-3
+        { Update-ClusterFunctionalLevel -Force } | Should -Throw '*node-3 is Down*'
+    }
+}

@@ -149,3 +149,52 @@ Describe 'Hardware' {
         "$(Add-ClusterVirtualMachineRole new) $($vm.IsClustered)" | Should -Be 'new True'
     }
 }
+
+Describe 'Devices of a VM, and disk images' {
+    BeforeAll {
+        Restore-Lab
+        $ErrorActionPreference = 'Stop'
+        $null = New-VM legacy 16MB -Generation 1
+    }
+    AfterAll { Remove-VM legacy -Force }
+
+    It 'has IDE controllers and a floppy drive only in generation 1' {
+        (Get-VMIdeController legacy).ControllerNumber | Should -Be 0, 1
+        (Get-VMIdeController legacy -ControllerNumber 1).Drives.Name | Should -BeLike 'DVD Drive*'
+        (Get-VMFloppyDiskDrive legacy).Name | Should -Be 'Diskette Drive'
+        @(Get-VMIdeController web; Get-VMFloppyDiskDrive web).Count | Should -Be 0
+    }
+
+    It 'reads back the COM ports and the video resolution' {
+        Set-VMComPort legacy 2 \\.\pipe\kernel
+        (Get-VMComPort legacy).Path | Should -Be '', \\.\pipe\kernel
+        Set-VMVideo legacy Single 800 600
+        $video = Get-VMVideo legacy
+        $video.HorizontalResolution, $video.VerticalResolution | Should -Be 800, 600
+    }
+
+    It 'keeps the ID of a renamed checkpoint' {
+        $id = (Checkpoint-VM legacy before -Passthru).Id
+        Rename-VMSnapshot legacy -Name before -NewName after
+        Get-VMSnapshot legacy | ForEach-Object { "$($_.Name) $($_.Id)" } | Should -Be "after $id"
+    }
+
+    It '<_> returns nothing for a VM, and rejects an unknown VM' -ForEach @(
+        'Get-VMAssignableDevice', 'Get-VMConnectAccess', 'Get-VMFibreChannelHba', 'Get-VMGpuPartitionAdapter'
+        'Get-VMNetworkAdapterAcl', 'Get-VMNetworkAdapterExtendedAcl', 'Get-VMRemoteFx3dVideoAdapter'
+    ) {
+        $command = $_
+        @(& $command legacy).Count | Should -Be 0
+        { & $command nobody } | Should -Throw '*unable to find*nobody*'
+    }
+
+    It 'shows whether a disk image is attached' {
+        $path = (New-VHD attached.vhdx 1GB).Path
+        $null = Mount-DiskImage $path
+        $image = Get-DiskImage $path
+        $image.ImagePath, $image.Size, $image.Attached | Should -Be $path, 1GB, $true
+        $null = Dismount-DiskImage $path
+        (Get-DiskImage $path).Attached | Should -BeFalse
+        $null = Invoke-Failsim disk delete $path
+    }
+}

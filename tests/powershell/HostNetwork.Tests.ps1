@@ -89,3 +89,76 @@ Describe 'HostNetwork' {
         (Get-VMReplicationAuthorizationEntry -TrustGroup trusted).AllowedPrimaryServer | Should -Be one.failsim.test
     }
 }
+
+Describe 'Offloads, teams, DNS servers and firewall rules of a host' {
+    BeforeAll {
+        Restore-Lab
+        $ErrorActionPreference = 'Stop'
+        $adapter = @{ Name = 'Ethernet 2'; CimSession = 'node-2' }
+    }
+
+    It '<Get> shows the effect of <Disable> and <Enable>' -ForEach @(
+        @{ Get = 'Get-NetAdapterLso'; Disable = 'Disable-NetAdapterLso'; Enable = 'Enable-NetAdapterLso' }
+        @{ Get = 'Get-NetAdapterQos'; Disable = 'Disable-NetAdapterQos'; Enable = 'Enable-NetAdapterQos' }
+        @{ Get = 'Get-NetAdapterRdma'; Disable = 'Disable-NetAdapterRdma'; Enable = 'Enable-NetAdapterRdma' }
+        @{ Get = 'Get-NetAdapterRsc'; Disable = 'Disable-NetAdapterRsc'; Enable = 'Enable-NetAdapterRsc' }
+        @{ Get = 'Get-NetAdapterRss'; Disable = 'Disable-NetAdapterRss'; Enable = 'Enable-NetAdapterRss' }
+        @{ Get = 'Get-NetAdapterVmq'; Disable = 'Disable-NetAdapterVmq'; Enable = 'Enable-NetAdapterVmq' }
+    ) {
+        function Get-State { (& $Get @adapter).PSObject.Properties.Match('*Enabled').Value | Select-Object -Unique }
+        $wasEnabled = Get-State
+        foreach ($isEnabled in (-not $wasEnabled), $wasEnabled) {
+            & ($isEnabled ? $Enable : $Disable) @adapter
+            Get-State | Should -Be $isEnabled
+        }
+    }
+
+    It 'changes only the given setting of an offload' {
+        $lso = Set-NetAdapterLso @adapter -IPv4Enabled $false -PassThru
+        $lso.IPv4Enabled, $lso.IPv6Enabled | Should -Be $false, $true
+        $rsc = Set-NetAdapterRsc @adapter -IPv6Enabled $false -PassThru
+        $rsc.IPv4Enabled, $rsc.IPv6Enabled | Should -Be $true, $false
+        $rss = Set-NetAdapterRss @adapter -Profile Closest -PassThru
+        $rss.Profile, $rss.MaxProcessors | Should -Be Closest, 8
+        Set-NetAdapterQos @adapter -Enabled $true
+        (Get-NetAdapterQos Ethernet* -CimSession node-2).Enabled | Should -Be $false, $true
+    }
+
+    It 'lists a team only on its node' {
+        $team = New-NetLbfoTeam single 'Ethernet 2' -CimSession node-2
+        (Get-NetLbfoTeam single -CimSession node-2).Members | Should -Be 'Ethernet 2'
+        Get-NetLbfoTeam -CimSession node-3 | Should -BeNullOrEmpty
+        $team | Remove-NetLbfoTeam
+    }
+
+    It 'removes a member from the team of a switch, but not the last one' {
+        $null = New-VMSwitch shrunk -NetAdapterName 'Ethernet 1', 'Ethernet 2' -EnableEmbeddedTeaming $true
+        Remove-VMSwitchTeamMember shrunk 'Ethernet 1'
+        (Get-VMSwitchTeam shrunk).NetAdapterInterfaceDescription |
+            Should -Be (Get-NetAdapter 'Ethernet 2').InterfaceDescription
+        { Remove-VMSwitchTeamMember shrunk 'Ethernet 2' } | Should -Throw '*leave it empty*'
+        Remove-VMSwitch shrunk -Force
+    }
+
+    It 'reads back the DNS servers of an adapter in their order' {
+        Set-DnsClientServerAddress 'Ethernet 2' -ServerAddresses 192.0.2.9, 192.0.2.1
+        (Get-DnsClientServerAddress 'Ethernet 2').ServerAddresses | Should -Be 192.0.2.9, 192.0.2.1
+        Set-DnsClientServerAddress 'Ethernet 2' -ResetServerAddresses
+    }
+
+    It 'enables and removes a firewall rule' {
+        (New-NetFirewallRule -DisplayName backup -Enabled False).Enabled | Should -Be 'False'
+        Enable-NetFirewallRule -DisplayName backup
+        (Get-NetFirewallRule -DisplayName backup).Enabled | Should -Be 'True'
+        Remove-NetFirewallRule -DisplayName backup
+        (Get-NetFirewallRule).DisplayName | Should -Not -Contain backup
+        { Remove-NetFirewallRule WINRM-HTTP-In-TCP } | Should -Throw '*can only be disabled*'
+    }
+
+    It 'enables the firewall rule of WinRM for remoting' {
+        Disable-NetFirewallRule WINRM-HTTP-In-TCP
+        (Get-NetFirewallRule WINRM-HTTP-In-TCP).Enabled | Should -Be 'False'
+        Enable-PSRemoting -Force
+        (Get-NetFirewallRule WINRM-HTTP-In-TCP).Enabled | Should -Be 'True'
+    }
+}

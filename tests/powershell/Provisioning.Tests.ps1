@@ -381,3 +381,51 @@ Describe 'Provisioning' {
         $shop.GetRelated('MSCluster_Resource').Name | Should -Be disk, site
     }
 }
+
+Describe 'Security, replication and metering of a VM' {
+    BeforeAll {
+        Restore-Lab
+        $ErrorActionPreference = 'Stop'
+        $null = New-VM guarded 16MB
+    }
+    AfterAll { Remove-VM guarded -Force }
+
+    It 'disables the TPM, and keeps the other security settings' {
+        Set-VMKeyProtector guarded -NewLocalKeyProtector
+        Enable-VMTPM guarded
+        (Set-VMSecurity guarded -EncryptStateAndVmMigrationTraffic $true -Passthru).TpmEnabled | Should -BeTrue
+        Disable-VMTPM guarded
+        $security = Get-VMSecurity guarded
+        $security.TpmEnabled, $security.EncryptStateAndVmMigrationTraffic | Should -Be $false, $true
+    }
+
+    It 'lists a guardian until it is removed' {
+        $null = New-HgsGuardian keeper -GenerateCertificates
+        (Get-HgsGuardian keeper).Name | Should -Be keeper
+        Remove-HgsGuardian keeper
+        Get-HgsGuardian | Where-Object Name -EQ keeper | Should -BeNullOrEmpty
+    }
+
+    It 'changes a replication, and resets its statistics' {
+        { Set-VMReplication guarded -ReplicationFrequencySec 900 } | Should -Throw '*not enabled*'
+        Enable-VMReplication guarded far.example 80 Kerberos
+        Set-VMReplication guarded -ReplicationFrequencySec 900
+        $dayAgo = [DateTimeOffset]::new((Measure-VMReplication guarded).MonitoringStartTime).ToUnixTimeSeconds() - 86400
+        Start-VMInitialReplication guarded
+        $null = Invoke-Failsim vm set guarded --settings "StateSince=$dayAgo"
+        $before = (Measure-VMReplication guarded).SuccessfulReplicationCount
+        Reset-VMReplicationStatistics guarded
+        $after = Measure-VMReplication guarded
+        $before - $after.SuccessfulReplicationCount | Should -Be (86400 / 900)
+        "$($after.State) $($after.FrequencySec) $($after.ReplicaServer)" | Should -Be 'Replicating 900 far.example'
+    }
+
+    It 'restarts the metering period, but does not enable metering' {
+        Reset-VMResourceMetering guarded
+        (Get-VM guarded).ResourceMeteringEnabled | Should -BeFalse
+        $null = Invoke-Failsim vm set guarded --settings MeteredSince=1
+        (Measure-VM guarded).MeteringDuration.TotalDays | Should -BeGreaterThan 365
+        Reset-VMResourceMetering guarded
+        (Measure-VM guarded).MeteringDuration.TotalMinutes | Should -BeLessThan 10
+    }
+}
