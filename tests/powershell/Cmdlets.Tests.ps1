@@ -26,6 +26,7 @@ Describe 'Cmdlets' {
         @{ Call = { Remove-ClusterGroup web -Force }; Id = 'ERROR_DIR_NOT_EMPTY,*' }
         @{ Call = { Set-ClusterResourceDependency site '[disk] or [site]' }; Id = 'ERROR_CIRCULAR_DEPENDENCY,*' }
         @{ Call = { New-VMSwitch 'a;b' }; Id = 'InvalidParameter,*' }
+        @{ Call = { Remove-ClusterFaultDomain -Id none }; Id = 'ClusterObjectNotFound,*' }
         @{ Call = { Get-ClusterParameter }; Id = 'PSArgument,*' }
         @{ Call = { Get-CimInstance Win32_Fan }; Id = 'NotSimulated,*' }
         @{ Call = { Get-CimInstance Win32_Service -Filter 'Name = $(1)' }; Id = 'InvalidQuery,*' }
@@ -36,6 +37,19 @@ Describe 'Cmdlets' {
         $written | Should -HaveCount 1
         $written[0].FullyQualifiedErrorId | Should -BeLike $Id
         $global:Error.Count | Should -Be 1
+    }
+
+    It 'leave no differencing disk behind if its size is refused' {
+        $null = New-VHD parent.vhdx 1GB
+        { New-VHD child.vhdx -ParentPath parent.vhdx -SizeBytes 65TB -ErrorAction Stop } | Should -Throw '*64TB*'
+        (Invoke-Failsim object list disk).path -like '*child.vhdx' | Should -BeNullOrEmpty
+    }
+
+    It 'wait for a service only as long as the timeout says' {
+        $service = Get-Service WinRM | Add-Member Refreshes 0 -PassThru |
+            Add-Member ScriptMethod Refresh { $this.Refreshes++ } -Force -PassThru
+        { $service.WaitForStatus('Stopped', [timespan]::Zero) } | Should -Throw '*not Stopped*'
+        $service.Refreshes | Should -BeIn 1, 2
     }
 
     It 'refuse to assign <Property> of the object of <Call>' -ForEach @(

@@ -146,6 +146,15 @@ Describe 'Configuration' {
         (Invoke-Failsim object show vm web).guest.boot_id | Should -Be $boot
     }
 
+    It 'resumes a node whose first update attempt has left it paused' {
+        $null = Invoke-Failsim property set cluster AvailableUpdates KB2
+        foreach ($node in 'node-1', 'node-2') { $null = Invoke-Failsim property set node/$node HotFixes KB2 }
+        $null = Invoke-Failsim fault inject answer resumeNode error=5023 count=1 --for 1h
+        (Invoke-CauRun -Force).Status | Should -Be Succeeded, Succeeded, Succeeded
+        (Get-ClusterNode).State | Should -Be Up, Up, Up
+        $null = Invoke-Failsim fault heal --all
+    }
+
     It 'forms a cluster of computers that have none, and renames it' {
         $null = Invoke-Failsim up --detach --name computers --nodes 'HV1,HV2,HV3'
         try {
@@ -172,7 +181,7 @@ Describe 'Configuration' {
             (Resolve-DnsName fourth).Name | Should -Be 'fourth.failsim.test'
         }
         finally {
-            $env:FAILSIM_CLUSTER = 'lab'
+            $env:FAILSIM_CLUSTER, $env:COMPUTERNAME = 'lab', 'node-1'
             $null = Invoke-Failsim --cluster computers down --purge
         }
     }
@@ -274,6 +283,7 @@ Describe 'Changes to resources, roles and the cluster' {
         $name = 'Virtual Machine Configuration web'
         (Update-ClusterVirtualMachineConfiguration $name).Name | Should -Be $name
         (Update-ClusterVirtualMachineConfiguration -VMId (Get-VM web).Id).Name | Should -Be $name
+        (Get-VM web | Update-ClusterVirtualMachineConfiguration).Name | Should -Be $name
         { Update-ClusterVirtualMachineConfiguration site } | Should -Throw '*not the configuration*'
     }
 

@@ -36,10 +36,9 @@ function Invoke-UpdateScript([Management.Automation.PSCmdlet] $Cmdlet, [string] 
 }
 
 # A node that an administrator had paused stays paused.
-function Update-Node([Management.Automation.PSCmdlet] $Cmdlet, [object] $Node, [string] $Failback) {
+function Update-Node([Management.Automation.PSCmdlet] $Cmdlet, [object] $Node, [string] $Failback, [bool] $WasPaused) {
     $bound = $Cmdlet.MyInvocation.BoundParameters
     if ($Node.State -eq 'Down') { throw (New-Refusal ComputerDown ConnectionError "$Node is Down.") }
-    $wasPaused = $Node.State -eq 'Paused'
     Invoke-UpdateScript $Cmdlet PreUpdateScript $Node
     try {
         Invoke-Verb $Node nodes pause @{
@@ -54,7 +53,7 @@ function Update-Node([Management.Automation.PSCmdlet] $Cmdlet, [object] $Node, [
         Invoke-NodeVerb (Get-Origin $Node).Connection start $Node.Name
     }
     finally {
-        if (-not $wasPaused -and $Node.State -eq 'Paused') { Invoke-Verb $Node nodes resume @{ failback = $Failback } }
+        if (-not $WasPaused -and $Node.State -eq 'Paused') { Invoke-Verb $Node nodes resume @{ failback = $Failback } }
     }
     Invoke-UpdateScript $Cmdlet PostUpdateScript $Node
 }
@@ -93,6 +92,7 @@ function Invoke-CauRun {
         Assert-NodeControl $connection
         $ordered
     }
+    $failback = $FailbackMode.ToLowerInvariant().Replace('nofailback', 'never')
     $failuresLeft = $MaxFailedNodes -ge 0 ? $MaxFailedNodes : [math]::Floor(@($nodes).Count / 3)
     foreach ($node in $nodes) {
         $result = [pscustomobject] @{ Node = $node.Name; Status = 'Skipped'; InstallResults = @() }
@@ -100,12 +100,13 @@ function Invoke-CauRun {
             $result.Status = 'Failed'
             Invoke-Step $PSCmdlet {
                 $updates = @(Get-MissingUpdate $node)
+                $wasPaused = $node.State -eq 'Paused'  # A failed attempt can leave the node paused, too.
                 for ($retries = $MaxRetriesPerNode; $updates; $retries--) {
                     try {
-                        Update-Node $PSCmdlet $node $FailbackMode.ToLowerInvariant().Replace('nofailback', 'never')
+                        Update-Node $PSCmdlet $node $failback $wasPaused
                         break
                     }
-                    catch [ApplicationException] { if (-not $retries) { throw } }
+                    catch [ApplicationException] { if ($retries) { Clear-Refusal $_.Exception } else { throw } }
                 }
                 $result.Status, $result.InstallResults = 'Succeeded', $updates
             } $node

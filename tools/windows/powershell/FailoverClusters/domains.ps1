@@ -23,6 +23,9 @@ function Invoke-OnFaultDomain([Management.Automation.PSCmdlet] $Cmdlet, [scriptb
             $domains = @(Get-FaultDomain $connection).Where({
                     (-not $bound['Id'] -or $_.Id -in $bound.Id) -and (-not $bound['Type'] -or $_.Type -in $bound.Type)
                 })
+            if ($bound['Id'] -and -not $domains) {
+                throw (New-Refusal ClusterObjectNotFound ObjectNotFound "No fault domain has the ID '$($bound.Id)'.")
+            }
             $missing = New-Refusal ClusterObjectNotFound ObjectNotFound "There is no fault domain '$name'."
             foreach ($domain in Select-Named $domains $name $missing) { & $Each $connection $domain }
         } $name

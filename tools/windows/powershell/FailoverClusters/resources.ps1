@@ -223,6 +223,10 @@ function Update-ClusterVirtualMachineConfiguration {
         Invoke-OnCluster $PSCmdlet ClusterResource {
             param([object] $resource)
             if ($resource.ResourceType -eq 'Virtual Machine Configuration') { return $resource }
+            if ($VMId -or (Get-Origin $InputObject)?['Kind'] -eq 'VirtualMachine') {
+                return Get-Related $resource.OwnerGroup ClusterResource |
+                    Where-Object ResourceType -EQ 'Virtual Machine Configuration'
+            }
             if ($Name -or $InputObject -is $resource.GetType()) {
                 $message = "'$resource' is not the configuration of a virtual machine."
                 throw (New-Refusal PSArgument InvalidArgument $message)

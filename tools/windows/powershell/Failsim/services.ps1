@@ -17,9 +17,9 @@ $ServiceMethods = @{
     Start         = { Switch-Service $this Start }
     Stop          = { Switch-Service $this Stop }
     WaitForStatus = {
-        param([object] $wanted = $(throw 'Give the status to wait for.'))
+        param([object] $wanted = $(throw 'Give the status to wait for.'), [Nullable[timespan]] $timeout)
         $service = $this
-        Wait-Outcome "$($service.Name) is not $wanted" { $service.Refresh(); $service.Status -eq $wanted }
+        Wait-Outcome "$($service.Name) is not $wanted" { $service.Refresh(); $service.Status -eq $wanted } $timeout
     }
 }
 

@@ -86,9 +86,10 @@ function New-VHD {
         if ($ParentPath) { $wanted.Remove('size_bytes') }
         Invoke-AsHyperV { Invoke-Task (Get-Origin $node).Connection POST disks $wanted }
         if ($ParentPath -and $SizeBytes) {
-            Invoke-AsHyperV {
-                Invoke-Task (Get-Origin $node).Connection POST disks, $wanted.path, resize @{ size_bytes = $SizeBytes }
-            }
+            $connection, $size = (Get-Origin $node).Connection, @{ size_bytes = $SizeBytes }
+            Invoke-OrUndo {
+                Invoke-AsHyperV { Invoke-Task $connection POST disks, $wanted.path, resize $size }
+            } { Invoke-Task $connection DELETE disks, $wanted.path }
         }
         Get-VirtualDiskObject $node $Path
     }

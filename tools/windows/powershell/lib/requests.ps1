@@ -108,8 +108,8 @@ function Invoke-Task([hashtable] $Connection, [string] $Method, [string[]] $Path
 }
 
 # For what follows an order and has no task.
-function Wait-Outcome([string] $Lack, [scriptblock] $IsReached) {
-    $deadline = [Environment]::TickCount64 + $PatienceMs
+function Wait-Outcome([string] $Lack, [scriptblock] $IsReached, [Nullable[timespan]] $Timeout) {
+    $deadline = [Environment]::TickCount64 + (${Timeout}?.TotalMilliseconds ?? $PatienceMs)
     while (-not (& $IsReached)) {
         if ([Environment]::TickCount64 -gt $deadline) {
             throw (New-Refusal ERROR_TIMEOUT OperationTimeout "The request was accepted, but $Lack yet.")
