@@ -1,5 +1,7 @@
 # Rules, sets, fault domains, disks, roles and the cmdlets for the whole cluster.
 Describe 'Configuration' {
+    # A connection to another cluster gives the script the name of that cluster's first node.
+    AfterEach { $env:COMPUTERNAME = 'node-1' }
     BeforeAll { $ErrorActionPreference = 'Stop' }
     BeforeEach { Restore-Lab }
 
@@ -181,7 +183,7 @@ Describe 'Configuration' {
             (Resolve-DnsName fourth).Name | Should -Be 'fourth.failsim.test'
         }
         finally {
-            $env:FAILSIM_CLUSTER, $env:COMPUTERNAME = 'lab', 'node-1'
+            $env:FAILSIM_CLUSTER = 'lab'
             $null = Invoke-Failsim --cluster computers down --purge
         }
     }
