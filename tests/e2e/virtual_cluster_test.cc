@@ -19,7 +19,8 @@ class VirtualCluster : public ClusterTest {
 };
 
 TEST_F(VirtualCluster, SkipsTheResiliencyPeriodButNotATimeout) {
-  start("--profile 2022");
+  // Dynamic quorum could take the leader's vote, and a new leader waits for a whole lease again.
+  start("--profile 2022 --set DynamicQuorum=0");
   create_web();
   succeed("time pause");
   succeed("fault inject isolate node-1 --for 1h");
