@@ -8,9 +8,8 @@ include(cmake/compile.cmake)
 # The executables lie side by side: failsim starts the failsim-node next to it.
 set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/bin)
 
-# The programs find the PowerShell modules and the bundled scenarios as they do in an installation.
+# The programs find their data files as they do in an installation.
 file(MAKE_DIRECTORY ${PROJECT_BINARY_DIR}/share/failsim)
-file(CREATE_LINK ${PROJECT_SOURCE_DIR}/tools/windows/powershell ${PROJECT_BINARY_DIR}/share/failsim/powershell SYMBOLIC)
 file(CREATE_LINK ${PROJECT_SOURCE_DIR}/tests/scenarios ${PROJECT_BINARY_DIR}/share/failsim/scenarios SYMBOLIC)
 file(CREATE_LINK ${PROJECT_SOURCE_DIR}/tools/analysis/sweep/overrides ${PROJECT_BINARY_DIR}/share/failsim/sweep SYMBOLIC)
 

@@ -3,6 +3,6 @@ foreach(part base check check/report
     backend/cluster_file
     scenario scenario/processes
     analysis/explore analysis/matrix analysis/whatif analysis/watch analysis/sweep
-    windows/gateway cli dev/benchmark)
+    windows/gateway cli windows/cmdlet_generator dev/benchmark)
   add_subdirectory(${part})
 endforeach()

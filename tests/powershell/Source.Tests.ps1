@@ -33,6 +33,9 @@ Describe 'Source' {
             $module = $_
             $manifest = Import-PowerShellDataFile "$root/tools/windows/powershell/$module/$module.psd1"
             $listed = $manifest.FunctionsToExport
+            # The page of objects lists the generated cmdlets, and Records.Tests.ps1 calls them.
+            $functions = (Get-Module $module).ExportedFunctions
+            $written = $listed.Where({ $functions[$_].ScriptBlock.File -notlike '*/generated/*' })
         }
 
         It 'has the cmdlets that its manifest and the manual name' {
@@ -40,7 +43,7 @@ Describe 'Source' {
                 Where-Object ModuleName -EQ $module | Where-Object CmdletBinding
             Compare-Object $listed $defined.Name | Should -BeNullOrEmpty
             $manual = Get-Content "$root/docs/how-to/powershell.md" -Raw
-            $listed.Where({ -not $manual.Contains("``$_``") }) | Should -BeNullOrEmpty
+            $written.Where({ -not $manual.Contains("``$_``") }) | Should -BeNullOrEmpty
         }
 
         # Without help, the synopsis is the syntax of the cmdlet.
@@ -52,7 +55,7 @@ Describe 'Source' {
         It 'has no cmdlet that the tests do not name' {
             $tests = Get-ChildItem $PSScriptRoot, "$root/tests/clients" -Recurse -File | Get-Content -Raw
             $named = [regex]::Matches("$tests", '\b\w+-\w+').Value
-            [Linq.Enumerable]::Except([string[]] $listed, [string[]] $named) | Should -BeNullOrEmpty
+            [Linq.Enumerable]::Except([string[]] $written, [string[]] $named) | Should -BeNullOrEmpty
         }
     }
 

@@ -6,3 +6,7 @@ if (-not $env:FAILSIM_CHANNEL -and -not $env:FAILSIM_SWEEP) {
 }
 
 foreach ($part in [IO.Directory]::GetFiles($PSScriptRoot, '*.ps1')) { . $part }
+
+$generated = "$PSScriptRoot/generated/cmdlets.ps1"
+if (-not [IO.File]::Exists($generated)) { throw 'The generated cmdlets are missing. Build failsim first.' }
+. $generated

@@ -1,6 +1,6 @@
 # Microsoft Defender. Its exclusions and the time of its last update are stored with the node. Nothing is scanned.
 
-$ExclusionKinds = 'ExclusionExtension', 'ExclusionPath', 'ExclusionProcess'
+$ExclusionKinds = 'Extension', 'Path', 'Process'
 
 function Get-MpPreference {
     # .SYNOPSIS
@@ -11,7 +11,7 @@ function Get-MpPreference {
         param([object] $node)
         $fields = [ordered] @{}
         foreach ($kind in $ExclusionKinds) {
-            $fields[$kind] = [string[]] (Get-HostObject $node $kind | ForEach-Object Name)
+            $fields["Exclusion$kind"] = [string[]] (Get-RecordName $node DefenderExclusion "$kind/")
         }
         [pscustomobject] $fields
     }
@@ -27,11 +27,11 @@ foreach ($command in 'Add-MpPreference', 'Remove-MpPreference') {
         Invoke-OnComputer $PSCmdlet {
             param([object] $node)
             foreach ($kind in $ExclusionKinds) {
-                foreach ($item in $PSCmdlet.MyInvocation.BoundParameters[$kind]) {
+                foreach ($item in $PSCmdlet.MyInvocation.BoundParameters["Exclusion$kind"]) {
                     if ($PSCmdlet.MyInvocation.MyCommand.Verb -eq 'Add') {
-                        Set-HostObject $node $kind $item @{ Enabled = $true }
+                        Set-Record $node DefenderExclusion "$kind/$item"
                     }
-                    else { Remove-HostObject $node $kind $item }
+                    else { Remove-Record $node DefenderExclusion "$kind/$item" }
                 }
             }
         }
@@ -46,7 +46,7 @@ function Update-MpSignature {
         [string] $UpdateSource, [Alias('CimSession')] [psobject[]] $ComputerName)
     Invoke-OnComputer $PSCmdlet {
         param([object] $node)
-        Set-HostObject $node Defender Signatures @{ UpdatedAt = (Get-NodeTime $node).ToUnixTimeMilliseconds() }
+        Set-Record $node DefenderUpdate Signatures @{ UpdatedAt = (Get-NodeTime $node).ToUnixTimeMilliseconds() }
     }
 }
 
@@ -58,7 +58,7 @@ function Get-MpComputerStatus {
     param([Alias('CimSession')] [psobject[]] $ComputerName)
     Invoke-OnComputer $PSCmdlet {
         param([object] $node)
-        $stored = Get-HostObject $node Defender
+        $stored = (Get-Record $node DefenderUpdate Signatures)?.fields
         $updated = $stored ? [DateTimeOffset]::FromUnixTimeMilliseconds($stored.UpdatedAt).LocalDateTime :
             (Get-SystemInstance $node Win32_OperatingSystem).LastBootUpTime
         $fields = [ordered] @{ AMServiceEnabled = $true; RealTimeProtectionEnabled = $true }

@@ -1,5 +1,4 @@
-# Quality of service: policies, Data Center Bridging and the bandwidth limits of SMB. They are stored with the node, and
-# do not shape the cluster's traffic.
+# The cmdlets for QoS policies and Data Center Bridging that are not generated. They shape no traffic.
 
 function New-NetQosPolicy {
     # .SYNOPSIS
@@ -13,9 +12,7 @@ function New-NetQosPolicy {
         [ValidateRange(0, 7)] [sbyte] $PriorityValue8021Action, [ValidateRange(0, 63)] [sbyte] $DSCPAction,
         [ValidateRange(1, 100)] [byte] $MinBandwidthWeightAction, [uint64] $ThrottleRateActionBitsPerSecond,
         [string] $NetworkProfile, [uint32] $Precedence, [Alias('CimSession')] [psobject[]] $ComputerName)
-    $policy = [ordered] @{
-        Owner = 'Group Policy (Machine)'; NetworkProfile = 'All'; Precedence = 127; Template = 'None'
-    }
+    $policy = @{}
     foreach ($given in (Get-GivenValue $PSCmdlet -Except Name).GetEnumerator()) {
         # A policy has each value under the name of its parameter, and under a short name.
         if ($given.Value -isnot [switch]) {
@@ -23,7 +20,7 @@ function New-NetQosPolicy {
         }
         elseif ($given.Value) { $policy.Template = $given.Key }
     }
-    New-HostObject $PSCmdlet $Name { $policy }
+    New-RecordObject $PSCmdlet $Name { $policy }
 }
 
 # The default class has the priorities and the bandwidth that no other class has.
@@ -31,7 +28,7 @@ function Get-DefaultTrafficClass([object] $Node) {
     $rest = [ordered] @{
         Name = '[Default]'; Algorithm = 'ETS'; BandwidthPercentage = 100; Priority = 0..7; PSComputerName = $Node.Name
     }
-    foreach ($class in Get-HostObject $Node NetQosTrafficClass) {
+    foreach ($class in Get-RecordObject $Node NetQosTrafficClass) {
         $rest.BandwidthPercentage -= $class.BandwidthPercentage
         $rest.Priority = @($rest.Priority.Where({ $_ -notin $class.Priority }))
     }
@@ -45,49 +42,9 @@ function Get-NetQosTrafficClass {
     param([string[]] $Name, [Alias('CimSession')] [psobject[]] $ComputerName)
     Invoke-OnComputer $PSCmdlet {
         param([object] $node)
-        $classes = @(Get-DefaultTrafficClass $node; Get-HostObject $node NetQosTrafficClass)
+        $classes = @(Get-DefaultTrafficClass $node; Get-RecordObject $node NetQosTrafficClass)
         Select-Matching $PSCmdlet $classes @{ Name = 'Name' } |
             Add-Member AliasProperty Bandwidth BandwidthPercentage -PassThru
-    }
-}
-
-function New-NetQosTrafficClass {
-    # .SYNOPSIS
-    # Creates a traffic class from unassigned priorities and bandwidth. The class is stored, but shapes no traffic.
-    [CmdletBinding(SupportsShouldProcess)]
-    param([Parameter(Mandatory)] [string] $Name,
-        [Parameter(Mandatory)] [ValidateSet('ETS', 'Strict')] [string] $Algorithm,
-        [Parameter(Mandatory)] [ValidateRange(0, 7)] [int[]] $Priority, [byte] $BandwidthPercentage,
-        [Alias('CimSession')] [psobject[]] $ComputerName)
-    New-HostObject $PSCmdlet $Name {
-        param([object] $node)
-        $free = Get-DefaultTrafficClass $node
-        if ($BandwidthPercentage -gt $free.BandwidthPercentage -or
-            $Priority.Where({ $_ -notin $free.Priority }).Count) {
-            $reason = "Only $($free.BandwidthPercentage) % and the priorities $($free.Priority -join ', ') are free."
-            throw (New-Refusal ERROR_INVALID_PARAMETER InvalidArgument $reason)
-        }
-        [ordered] @{ Algorithm = $Algorithm; BandwidthPercentage = $BandwidthPercentage; Priority = $Priority }
-    }
-}
-
-foreach ($verb in 'Get', 'Enable', 'Disable') {
-    Add-Command "$verb-NetQosFlowControl" {
-        # .SYNOPSIS
-        # Gets, enables or disables flow control by priority. The setting is stored, but has no effect.
-        [CmdletBinding(SupportsShouldProcess)]
-        param([Parameter(ValueFromPipelineByPropertyName)] [ValidateRange(0, 7)] [int[]] $Priority,
-            [Parameter(ValueFromPipelineByPropertyName)] [Alias('CimSession', 'PSComputerName')]
-            [psobject[]] $ComputerName)
-        process {
-            $verb = $MyInvocation.MyCommand.Verb
-            $change = $verb -eq 'Get' ? $null : {
-                param([object] $node, [object] $flowControl)
-                Set-HostObject $node NetQosFlowControl $flowControl.Name @{ Enabled = $verb -eq 'Enable' }
-            }
-            $defaults = (0..7).ForEach({ [ordered] @{ Name = "Priority $_"; Priority = $_; Enabled = $false } })
-            Invoke-OnHostObject $PSCmdlet $change -By Priority -BuiltIn $defaults
-        }
     }
 }
 
@@ -106,7 +63,7 @@ function Get-NetQosDcbxSetting {
     process {
         Invoke-OnComputer $PSCmdlet {
             param([object] $node)
-            $all = @(Get-HostObject $node NetQosDcbxSetting @{ Name = 'Global'; Willing = $true })
+            $all = @(Get-RecordObject $node NetQosDcbxSetting)
             foreach ($scope in Get-DcbxScope $PSCmdlet $node) { ($all | Where-Object Name -EQ $scope) ?? $all[0] }
         }
     }
@@ -122,31 +79,8 @@ function Set-NetQosDcbxSetting {
         param([object] $node)
         foreach ($scope in Get-DcbxScope $PSCmdlet $node) {
             if (Confirm-Change $PSCmdlet $scope) {
-                Set-HostObject $node NetQosDcbxSetting $scope @{ Willing = $Willing }
+                Set-Record $node NetQosDcbxSetting $scope @{ Willing = $Willing }
             }
         }
-    }
-}
-
-function Get-SmbBandwidthLimit {
-    # .SYNOPSIS
-    # Gets the SMB bandwidth limits that are stored for a node.
-    [CmdletBinding()]
-    param([Parameter(ValueFromPipelineByPropertyName)] [string[]] $Category,
-        [Parameter(ValueFromPipelineByPropertyName)] [Alias('CimSession', 'PSComputerName')] [psobject[]] $ComputerName)
-    process { Invoke-OnHostObject $PSCmdlet -By Category }
-}
-
-function Set-SmbBandwidthLimit {
-    # .SYNOPSIS
-    # Stores an SMB bandwidth limit, which has no effect. To limit migrations, set the node property
-    # MigrationBandwidthLimit.
-    [CmdletBinding()]
-    param([Parameter(Mandatory)] [ValidateSet('Default', 'VirtualMachine', 'LiveMigration', 'StorageReplication')]
-        [string] $Category, [Parameter(Mandatory)] [uint64] $BytesPerSecond,
-        [Alias('CimSession')] [psobject[]] $ComputerName)
-    Invoke-OnComputer $PSCmdlet {
-        param([object] $node)
-        Set-HostObject $node SmbBandwidthLimit $Category (Get-GivenValue $PSCmdlet)
     }
 }

@@ -8,7 +8,7 @@ function Enable-PSRemoting {
     Invoke-OnComputer $PSCmdlet {
         param([object] $node)
         if (Confirm-Change $PSCmdlet $node) {
-            Set-HostObject $node NetFirewallRule WINRM-HTTP-In-TCP @{ Enabled = 'True' }
+            Set-Record $node NetFirewallRule WINRM-HTTP-In-TCP @{ Enabled = 'True' }
         }
     }
 }
@@ -26,7 +26,7 @@ function Enable-WSManCredSSP {
             throw (New-Refusal PSArgument InvalidArgument $reason)
         }
         foreach ($target in $DelegateComputer ?? 'any') {
-            Set-HostObject $node "CredSSP-$Role".ToLowerInvariant() $target @{ Enabled = $true }
+            Set-Record $node CredSSP "$($Role.ToLowerInvariant())/$target"
         }
         [pscustomobject] @{ CredSSP = 'true' }
     }
@@ -37,10 +37,9 @@ function Disable-WSManCredSSP {
     # Removes the stored CredSSP setting of the client or server role.
     [CmdletBinding()]
     param([Parameter(Mandatory)] [ValidateSet('Client', 'Server')] [string] $Role)
-    $kind = "CredSSP-$Role".ToLowerInvariant()
     Invoke-OnComputer $PSCmdlet {
         param([object] $node)
-        foreach ($target in Get-HostObject $node $kind) { Remove-HostObject $node $kind $target.Name }
+        Remove-Record $node CredSSP @(Get-Record $node CredSSP -Prefix "$Role/").ForEach({ $_.key })
     }
 }
 
@@ -52,9 +51,9 @@ function Get-WSManCredSSP {
     param()
     Invoke-OnComputer $PSCmdlet {
         param([object] $node)
-        $targets = @(Get-HostObject $node credssp-client).ForEach({ "wsman/$($_.Name)" }) -join ','
+        $targets = @(Get-RecordName $node CredSSP client/).ForEach({ "wsman/$_" }) -join ','
         $targets ? "The machine is configured to delegate credentials to: $targets" :
             'The machine is not configured to delegate credentials.'
-        "This computer is $((Get-HostObject $node credssp-server) ? '' : 'not ')configured to receive credentials."
+        "This computer is $((Get-RecordName $node CredSSP server/) ? '' : 'not ')configured to receive credentials."
     }
 }

@@ -48,7 +48,7 @@ function New-VMGroup {
     param([Parameter(Mandatory)] [string] $Name,
         [Parameter(Mandatory)] [ValidateSet('VMCollectionType', 'ManagementCollectionType')] [string] $GroupType,
         [guid] $Id = [guid]::NewGuid(), [Alias('CimSession')] [psobject[]] $ComputerName, [pscredential[]] $Credential)
-    New-HostObject $PSCmdlet $Id { @{ Label = $Name; GroupType = $GroupType } } |
+    New-RecordObject $PSCmdlet $Id { @{ Label = $Name; GroupType = $GroupType } } |
         ForEach-Object { Find-VmGroup (Find-Computer $_.PSComputerName) $Id }
 }
 
@@ -62,7 +62,7 @@ function Rename-VMGroup {
     process {
         Invoke-OnVmGroup $PSCmdlet {
             param([object] $node, [object] $group)
-            Set-HostObject $node VMGroup $group.Id @{ Label = $NewName }
+            Update-Record $node VMGroup $group.Id { param([hashtable] $now) if ($now) { @{ Label = $NewName } } }
         }
     }
 }
@@ -76,11 +76,9 @@ function Remove-VMGroup {
     process {
         Invoke-OnVmGroup $PSCmdlet -Ask {
             param([object] $node, [psobject] $group)
-            # The GUID is in the keys of the group, of its members, and of its own memberships.
-            Update-ListProperty (Get-Origin $node).Connection "node/$node" HostObjects {
-                param([object] $entries)
-                $entries -notlike "VMGroup*$($group.Id)/*"
-            }
+            # The GUID is in the keys of the group's members, and of its own memberships.
+            Remove-Record $node VMGroupMember (@(Get-RecordName $node VMGroupMember) -like "*$($group.Id)*")
+            Remove-Record $node VMGroup $group.Id
         }
     }
 }
@@ -108,8 +106,8 @@ foreach ($verb in 'Add', 'Remove') {
                             "is $($isAdded ? 'already' : 'not') in the group" :
                         $VMGroupMember -and $group.Id -in (Expand-VmGroup $member).Id ? 'would contain itself' : ''
                     if ($problem) { throw (New-Refusal InvalidParameter InvalidArgument "'$($member.Name)' $problem.") }
-                    if ($isAdded) { Add-HostObject $node "VMGroupMember-$($group.Id)" $member.Id @{ IsMember = $true } }
-                    else { Remove-HostObject $node "VMGroupMember-$($group.Id)" $member.Id }
+                    if ($isAdded) { Add-Record $node VMGroupMember "$($group.Id)/$($member.Id)" }
+                    else { Remove-Record $node VMGroupMember "$($group.Id)/$($member.Id)" }
                 }
             }
         }

@@ -44,7 +44,7 @@ function Set-VMHost {
             Set-Configuration (Get-Origin $vmHost).Connection cluster $ofCluster
             Set-Configuration (Get-Origin $vmHost).Connection "node/$vmHost" $changes
             if ($ResourceMeteringSaveInterval) {
-                Set-HostObject $vmHost VMHost Metering @{ Interval = "$ResourceMeteringSaveInterval" }
+                Set-Record $vmHost VMHostSetting Metering @{ Interval = "$ResourceMeteringSaveInterval" }
             }
             if ($Passthru) { $vmHost }
         }

@@ -9,7 +9,7 @@ function ConvertTo-MigrationNetwork([object] $Node, [string] $Subnet, [uint32] $
 
 function Select-AddedSubnet([object] $Node, [string] $Subnet) {
     $ifMissing = New-Refusal ObjectNotFound ObjectNotFound "No script has added the subnet '$Subnet'."
-    Select-Named @(Get-HostObject $Node MigrationNetwork) $Subnet $ifMissing
+    Select-Named @(Get-RecordObject $Node MigrationNetwork) $Subnet $ifMissing
 }
 
 function Get-VMMigrationNetwork {
@@ -26,7 +26,9 @@ function Get-VMMigrationNetwork {
             $interfaces = @(Get-Related $node ClusterNetworkInterface)
             $usable = $interfaces.Where({ $_.Network.Name -notin $excluded -and $_.Network.Id -notin $excluded })
             $ofCluster = foreach ($interface in $usable) { @{ Name = "$($interface.Address)/32"; Priority = ++$rank } }
-            foreach ($one in Get-HostObject $node MigrationNetwork $ofCluster) {
+            $all = [ordered] @{}
+            foreach ($one in @($ofCluster) + @(Get-RecordObject $node MigrationNetwork)) { $all[$one.Name] = $one }
+            foreach ($one in $all.Values) {
                 if ($null -ne $Priority -and $one.Priority -notin $Priority) { continue }
                 if ($Subnet.Where({ $one.Name -like $_ })) { ConvertTo-MigrationNetwork $node $one.Name $one.Priority }
             }
@@ -43,7 +45,7 @@ function Add-VMMigrationNetwork {
     Invoke-OnComputer $PSCmdlet {
         param([object] $node)
         if (-not (Confirm-Change $PSCmdlet $Subnet)) { return }
-        Add-HostObject $node MigrationNetwork $Subnet @{ Priority = $Priority }
+        Add-Record $node MigrationNetwork $Subnet @{ Priority = $Priority }
         if ($Passthru) { ConvertTo-MigrationNetwork $node $Subnet $Priority }
     }
 }
@@ -60,7 +62,9 @@ function Set-VMMigrationNetwork {
         foreach ($one in Select-AddedSubnet $node $Subnet) {
             if (-not (Confirm-Change $PSCmdlet $one.Name)) { continue }
             $name, $priority = ($NewSubnet ? $NewSubnet : $one.Name), ($NewPriority ?? $one.Priority)
-            Add-HostObject $node MigrationNetwork $name @{ Priority = $priority } -Replacing $one.Name
+            $change = @{ class = 'MigrationNetwork'; key = $name; fields = @{ Priority = $priority } }
+            $removal = @{ class = 'MigrationNetwork'; key = $one.Name; remove = $true }
+            Submit-Record $node ($name -eq $one.Name ? $change : ($removal, ($change + @{ revision = 0 })))
             if ($Passthru) { ConvertTo-MigrationNetwork $node $name $priority }
         }
     }
@@ -76,7 +80,7 @@ function Remove-VMMigrationNetwork {
         param([object] $node)
         foreach ($one in Select-AddedSubnet $node $Subnet) {
             if (-not (Confirm-Change $PSCmdlet $one.Name)) { continue }
-            Remove-HostObject $node MigrationNetwork $one.Name
+            Remove-Record $node MigrationNetwork $one.Name
             if ($Passthru) { ConvertTo-MigrationNetwork $node $one.Name $one.Priority }
         }
     }

@@ -5,9 +5,22 @@ function Get-Replication([object] $Machine) {
         $(throw (New-Refusal InvalidState InvalidOperation "Replication is not enabled for '$Machine'."))
 }
 
-function Set-ReplicationState([object] $Machine, [string] $State) {
-    $now = (Get-NodeTime $Machine).ToUnixTimeSeconds()
-    Invoke-Hardware $Machine set (Format-PassiveField @{ ReplicationState = $State; StateSince = $now })
+# Returns the state, or fails unless it matches the pattern.
+function Assert-ReplicationState([object] $Machine, [string] $Pattern) {
+    $state = $Pattern -eq 'Disabled' ? $Machine.ReplicationState : (Get-Replication $Machine).State
+    if ($state -match $Pattern) { return "$state" }
+    $message = $Pattern -eq 'Disabled' ? "Replication is already enabled for '$Machine'." :
+        "The replication of '$Machine' is in the state $state."
+    throw (New-Refusal InvalidState InvalidOperation $message)
+}
+
+# Moves from a state that matches $Before to the state $After, or else to the same state.
+function Set-ReplicationState([object] $Machine, [string] $Before, [string] $After, [hashtable] $Body = @{}) {
+    Update-PassiveSetting $Machine {
+        $state = Assert-ReplicationState $Machine $Before
+        @{ ReplicationState = $state }
+        @{ ReplicationState = $After ? $After : $state; StateSince = (Get-NodeTime $Machine).ToUnixTimeSeconds() }
+    } $Body
 }
 
 foreach ($command in 'Get-VMReplication', 'Measure-VMReplication') {
@@ -47,17 +60,15 @@ foreach ($command in 'Enable-VMReplication', 'Set-VMReplication') {
             $isNew = $MyInvocation.MyCommand.Verb -eq 'Enable'
             Invoke-OnVm $PSCmdlet {
                 param([object] $machine)
-                if (-not $isNew) { $null = Get-Replication $machine }
-                elseif ($machine.ReplicationState -ne 'Disabled') {
-                    throw (New-Refusal InvalidState InvalidOperation "Replication is already enabled for '$machine'.")
-                }
-                elseif (-not ($ReplicaServerName -and $ReplicaServerPort -and $AuthenticationType)) {
+                $null = Assert-ReplicationState $machine ($isNew ? 'Disabled' : '.')
+                if ($isNew -and -not ($ReplicaServerName -and $ReplicaServerPort -and $AuthenticationType)) {
                     $message = 'Give -ReplicaServerName, -ReplicaServerPort and -AuthenticationType.'
                     throw (New-Refusal InvalidParameter InvalidArgument $message)
                 }
                 if (-not (Confirm-Change $PSCmdlet $machine)) { return }
-                Set-PassiveSetting $machine VMReplication $PSCmdlet.MyInvocation.BoundParameters
-                if ($isNew) { Set-ReplicationState $machine ReadyForInitialReplication }
+                $body = Get-PassiveField $machine VMReplication $PSCmdlet.MyInvocation.BoundParameters
+                if ($isNew) { Set-ReplicationState $machine Disabled ReadyForInitialReplication $body }
+                else { Invoke-Hardware $machine set $body }
                 if ($Passthru) { Get-Replication $machine }
             }
         }
@@ -84,24 +95,14 @@ foreach ($command in $ReplicationSteps.Keys) {
             $before, $after = $ReplicationSteps[$MyInvocation.MyCommand.Name]
             Invoke-OnVm $PSCmdlet {
                 param([object] $machine)
-                $state = (Get-Replication $machine).State
-                if ($state -notmatch $before) {
-                    $message = "The replication of '$machine' is in the state $state."
-                    throw (New-Refusal InvalidState InvalidOperation $message)
-                }
-                if (Confirm-Change $PSCmdlet $machine) { Set-ReplicationState $machine ($after ?? $state) }
+                $null = Assert-ReplicationState $machine $before
+                if (Confirm-Change $PSCmdlet $machine) { Set-ReplicationState $machine $before $after }
                 if ($Passthru) { Get-Part $machine VMReplication }
             }
         }
     }
 }
 
-$ReplicationServer = [ordered] @{
-    Name = 'Replica server'; ReplicationEnabled = $false
-    AllowedAuthenticationType = 'Kerberos'; ReplicationAllowedFromAnyServer = $false
-    KerberosAuthenticationPort = 80; CertificateAuthenticationPort = 443
-    CertificateThumbprint = ''; DefaultStorageLocation = ''
-}
 $ReplicationServerAliases = [ordered] @{
     RepEnabled = 'ReplicationEnabled'; AuthType = 'AllowedAuthenticationType'
     KerbAuthPort = 'KerberosAuthenticationPort'
@@ -116,11 +117,12 @@ function Get-VMReplicationServer {
     process {
         Invoke-OnComputer $PSCmdlet {
             param([object] $node)
-            $server = Get-HostObject $node Replica $ReplicationServer | Add-Member ComputerName $node.Name -PassThru
+            $server = Get-RecordObject $node Replica | Add-Member ComputerName $node.Name -PassThru
             foreach ($alias in $ReplicationServerAliases.GetEnumerator()) {
                 $server | Add-Member AliasProperty $alias.Key $alias.Value
             }
-            $server | Add-Member AuthorizationEntries @(Get-HostObject $node VMReplicationAuthorizationEntry) -PassThru
+            $entries = @(Get-RecordObject $node VMReplicationAuthorizationEntry)
+            $server | Add-Member AuthorizationEntries $entries -PassThru
         }
     }
 }
@@ -138,14 +140,11 @@ function Set-VMReplicationServer {
         [Alias('Thumbprint')] [string] $CertificateThumbprint,
         [Alias('StorageLoc')] [string] $DefaultStorageLocation, [switch] $Force, [switch] $Passthru,
         [Alias('CimSession')] [psobject[]] $ComputerName, [pscredential[]] $Credential)
-    $changes = @{}
-    foreach ($name in $PSBoundParameters.Keys) {
-        if ($ReplicationServer.Contains($name)) { $changes[$name] = $PSBoundParameters[$name] }
-    }
+    $changes = Get-GivenValue $PSCmdlet -Except Force
     Invoke-OnComputer $PSCmdlet {
         param([object] $node)
         if (-not (Confirm-Change $PSCmdlet $node)) { return }
-        Set-HostObject $node Replica $ReplicationServer.Name $changes
+        Set-Record $node Replica 'Replica server' $changes
         if ($Passthru) { Get-VMReplicationServer $node }
     }
 }
@@ -158,7 +157,7 @@ function New-VMReplicationAuthorizationEntry {
         [Parameter(Mandatory)] [Alias('StorageLoc')] [string] $ReplicaStorageLocation,
         [Parameter(Mandatory)] [string] $TrustGroup, [Alias('CimSession')] [psobject[]] $ComputerName,
         [pscredential[]] $Credential)
-    New-HostObject $PSCmdlet $AllowedPrimaryServer { Get-GivenValue $PSCmdlet }
+    New-RecordObject $PSCmdlet $AllowedPrimaryServer { Get-GivenValue $PSCmdlet }
 }
 
 function Get-VMReplicationAuthorizationEntry {
@@ -168,7 +167,15 @@ function Get-VMReplicationAuthorizationEntry {
     param([Parameter(ValueFromPipeline)] [Alias('AllowedPS')] [string] $AllowedPrimaryServer,
         [Alias('StorageLoc')] [string] $ReplicaStorageLocation, [string] $TrustGroup,
         [Alias('CimSession')] [psobject[]] $ComputerName, [pscredential[]] $Credential)
-    process { Invoke-OnHostObject $PSCmdlet -By AllowedPrimaryServer, ReplicaStorageLocation, TrustGroup }
+    process {
+        Invoke-OnComputer $PSCmdlet {
+            param([object] $node)
+            Select-Matching $PSCmdlet @(Get-RecordObject $node VMReplicationAuthorizationEntry) @{
+                AllowedPrimaryServer = 'AllowedPrimaryServer'; ReplicaStorageLocation = 'ReplicaStorageLocation'
+                TrustGroup = 'TrustGroup'
+            }
+        }
+    }
 }
 
 function Remove-VMReplicationAuthorizationEntry {
@@ -184,7 +191,7 @@ function Remove-VMReplicationAuthorizationEntry {
     process {
         Invoke-OnComputer $PSCmdlet {
             param([object] $node)
-            $all = @(Get-HostObject $node VMReplicationAuthorizationEntry)
+            $all = @(Get-RecordObject $node VMReplicationAuthorizationEntry)
             $entries = $all.Where({ $_.Name -eq $AllowedPrimaryServer -or $_.TrustGroup -eq $TrustGroup })
             if (-not $entries) {
                 $message = "There is no authorization entry for '$AllowedPrimaryServer$TrustGroup'."
@@ -192,7 +199,7 @@ function Remove-VMReplicationAuthorizationEntry {
             }
             foreach ($entry in $entries) {
                 if (Confirm-Change $PSCmdlet $entry.Name) {
-                    Remove-HostObject $node VMReplicationAuthorizationEntry $entry.Name
+                    Remove-Record $node VMReplicationAuthorizationEntry $entry.Name
                 }
             }
         }

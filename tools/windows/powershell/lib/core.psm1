@@ -8,8 +8,8 @@ Import-Module "$PSHOME/Modules/Microsoft.PowerShell.Utility" -Global
 
 foreach ($part in 'types', 'asked', 'errors', 'commands', 'channel', 'connection', 'requests', 'properties',
     'configuration', 'model', 'objects', 'paths', 'hardware', 'virtual_disks', 'switch_extensions', 'kinds', 'parts',
-    'views', 'targets', 'nodes', 'events', 'host_objects', 'vm_groups') {
+    'views', 'targets', 'nodes', 'power', 'events', 'records', 'vm_groups') {
     . "$PSScriptRoot/$part.ps1"
 }
 
-Export-ModuleMember -Function * -Variable Constants, StoredProperties
+Export-ModuleMember -Function * -Variable Constants, LargestBatch, StoredProperties

@@ -221,6 +221,6 @@ Add-Kind $HyperV VMHost host {
                 })
         }
         ResourceMeteringSaveInterval = {
-            [timespan] (Get-HostObject $this VMHost @{ Name = 'Metering'; Interval = '01:00:00' }).Interval
+            [timespan] (Get-Record $this VMHostSetting Metering).fields.Interval
         }
     })

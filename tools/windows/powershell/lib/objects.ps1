@@ -36,7 +36,7 @@ function New-Member([hashtable] $Connection, [string] $KindName, [string] $Key) 
         [psscriptproperty]::new($member.Key, $getter, $setter)
     }
     foreach ($name in $kind['Aliases']?.Keys) { [psaliasproperty]::new($name, $kind.Aliases[$name]) }
-    if (-not $kind.Owner) { return }
+    if (-not $kind.Owner -or -not $Key) { return }
     $table = Get-PropertyTable $Connection ($kind.Owner -f $Key)
     foreach ($name in $table.Keys) {
         if ($name -notmatch '^\w+\z' -or $name -in $taken + $StoredProperties -or $table[$name]['private_name']) {
@@ -60,14 +60,26 @@ function Find-Row([hashtable] $Connection, [string] $Kind, [string] $Name) {
     if ($Name) { (Read-Table $Connection "one $Kind $Name" { & $readRow $Connection $Name })[$Name] }
 }
 
-# $Entry describes a part of the VM that $Row describes.
-function New-ClusterObject([hashtable] $Connection, [string] $Kind, [hashtable] $Row, [hashtable] $Entry = @{}) {
-    $Connection.Members[$Kind] ??= New-Member $Connection $Kind $Row.name
+# Without quorum, a node lacks its stored properties. Asking for them is slow then, so it is not repeated at once.
+function Get-ComputerMember([hashtable] $Connection, [string] $Name) {
+    $partial = $Connection.Members['computer']
+    if ($partial -and [Environment]::TickCount64 -lt $partial.Until) { return $partial.Members }
+    $all = Invoke-UnlessUnserved { , @(New-Member $Connection ClusterNode $Name) }
+    if ($all) { return ($Connection.Members.ClusterNode = $all) }
+    $partial = @{ Members = New-Member $Connection ClusterNode; Until = [Environment]::TickCount64 + $PatienceMs }
+    ($Connection.Members.computer = $partial).Members
+}
+
+# $Entry describes a part of the VM that $Row describes. With -AsComputer, a node is returned even without quorum.
+function New-ClusterObject([hashtable] $Connection, [string] $Kind, [hashtable] $Row, [hashtable] $Entry = @{},
+    [switch] $AsComputer) {
+    $members = $Connection.Members[$Kind] ?? ($AsComputer ? (Get-ComputerMember $Connection $Row.name) :
+        ($Connection.Members[$Kind] = New-Member $Connection $Kind $Row.name))
     $object = $Types[$Kind]::new()
     $NameField.SetValue($object, [string] ($Row['label'] ?? $Row.name))
     $RenameField.SetValue($object, $Rename)
     $properties = $object.PSObject.Properties
-    foreach ($member in $Connection.Members[$Kind]) { $properties.Add($member, $true) }
+    foreach ($member in $members) { $properties.Add($member, $true) }
     foreach ($id in $Kinds[$Kind].Guids.GetEnumerator()) {
         $guid = [Nullable[guid]] ($Entry.ContainsKey($id.Value) ? $Entry[$id.Value] : $Row[$id.Value])
         $variable = [psvariable]::new($id.Key, $guid, 'ReadOnly')

@@ -1,9 +1,9 @@
-# Reads the VM groups of a node. A group is a host object whose name is its GUID. Each membership is a host object, too,
+# Reads the VM groups of a node. A group is a record whose name is its GUID. Each membership is a record, too,
 # so that concurrent changes do not overwrite each other. As on a host without a shared configuration store, a group
 # shows only the VMs that are on its node.
 
 function Get-VmGroupMemberId([object] $Node, [guid] $Group) {
-    foreach ($member in Get-HostObject $Node "VMGroupMember-$Group") { [guid] $member.Name }
+    foreach ($id in Get-RecordName $Node VMGroupMember "$Group/") { [guid] $id }
 }
 
 # $List returns the possible members on a node.
@@ -13,7 +13,7 @@ function Select-VmGroupMember([psobject] $Group, [scriptblock] $List) {
 }
 
 function Get-VmGroupObject([object] $Node) {
-    foreach ($stored in Get-HostObject $Node VMGroup) {
+    foreach ($stored in Get-RecordObject $Node VMGroup) {
         $group = [pscustomobject] @{
             PSTypeName = "$HyperV.VMGroup"; Name = $stored.Label; InstanceId = [guid] $stored.Name
             Id = [guid] $stored.Name; GroupType = $stored.GroupType; ComputerName = $Node.Name
