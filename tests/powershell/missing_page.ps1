@@ -39,7 +39,7 @@ Format-Row $empty
 '## Properties'
 ''
 'These properties read as `$null`, because the cluster has nothing to compute them from. The list covers the types that'
-'scripts read most. A missing property of another type is not counted.'
+'scripts read most. Any other missing property is counted only for an instance that a WMI query has returned.'
 ''
 '| type | properties |'
 '|---|---|'

@@ -83,6 +83,7 @@ function Invoke-Wql([object] $Node, [string] $Namespace, [string] $Query) {
         $class, $filter = [regex]::Match($Query, '(?is)\bFROM\s+(\w+)(.*)').Groups[1, 2].Value
         $unsimulated = (Import-PowerShellDataFile "$PSScriptRoot/../lib/missing.psd1").Properties["Failsim.Wmi.$class"]
         if ($name -in $unsimulated -and $filter -notmatch "\b$name\b") { continue }
+        Add-Asked property "$class.$name" -Missing
         throw (New-Refusal InvalidQuery InvalidArgument "The class has no property '$name'.")
     }
     foreach ($row in $result.instances) { New-Instance $Node $Namespace $row $row.properties $result.types[$row.class] }
@@ -93,6 +94,23 @@ function Find-Instance([hashtable] $Source) {
     $conditions = $Source['Keys'].GetEnumerator().ForEach({ "$($_.Key) = '$($_.Value -replace "['\\]", '\$0')'" })
     $filter = $conditions -join ' AND '
     Invoke-Wql $Source.Node $Source.Namespace "SELECT * FROM $($Source.Class)$($filter ? " WHERE $filter" : '')"
+}
+
+# Returns the instances. In a job of the gateway, `failsim coverage` then counts each read of a property that they lack.
+function Watch-Instance([psobject[]] $Instances) {
+    if ($null -eq [AppDomain]::CurrentDomain.GetData('Failsim.Asked')) { return $Instances }
+    $watches = @{}
+    foreach ($instance in $Instances) {
+        $source = $Sources.GetOrCreateValue($instance)
+        if (-not $watches[$source.Class]) {
+            $declared = (Get-Model (Get-Origin $source.Node).Connection).Where({ $_.wmi -eq $source.Class })
+            $existing = $instance.PSObject.Members.Name +
+                @(foreach ($class in $declared) { foreach ($property in $class.properties) { $property.wmi } })
+            $watches[$source.Class] = [Failsim.PropertyWatch]::new($source.Class, $existing)
+        }
+        $watches[$source.Class].Watch($instance)
+        $instance
+    }
 }
 
 foreach ($command in 'Get-CimInstance', 'Get-WmiObject') {
@@ -114,16 +132,18 @@ foreach ($command in 'Get-CimInstance', 'Get-WmiObject') {
             $isWmi = $MyInvocation.MyCommand.Noun -eq 'WmiObject'
             # Null means this computer.
             if (-not $isWmi -and $null -eq $ComputerName) { $null = $PSBoundParameters.Remove('ComputerName') }
-            if ($InputObject) { return Invoke-Step $PSCmdlet { Find-Instance (Get-Source $InputObject) } $InputObject }
+            if ($InputObject) {
+                return Invoke-Step $PSCmdlet { Watch-Instance @(Find-Instance (Get-Source $InputObject)) } $InputObject
+            }
             if (-not $Query) {
                 $columns = '*' -in $Property ? '*' : $Property -join ', '
                 $Query = "SELECT $columns FROM $ClassName$($Filter ? " WHERE $Filter" : '')"
             }
             Invoke-OnComputer $PSCmdlet {
                 param([object] $node)
-                foreach ($found in Invoke-Wql $node $Namespace $Query) {
-                    $isWmi ? (ConvertTo-WmiObject $found) : $found
-                }
+                Watch-Instance @(foreach ($found in Invoke-Wql $node $Namespace $Query) {
+                        $isWmi ? (ConvertTo-WmiObject $found) : $found
+                    })
             }
         }
     }
@@ -142,7 +162,7 @@ function Get-CimAssociatedInstance {
             $clauses = ($Association ? " AssocClass = $Association" : '') +
                 ($ResultClassName ? " ResultClass = $ResultClassName" : '')
             $query = "ASSOCIATORS OF {$($source.Path)}$($clauses ? " WHERE$clauses" : '')"
-            Invoke-Wql $source.Node $source.Namespace $query
+            Watch-Instance @(Invoke-Wql $source.Node $source.Namespace $query)
         } $InputObject
     }
 }

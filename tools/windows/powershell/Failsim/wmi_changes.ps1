@@ -21,7 +21,31 @@ function ConvertTo-WmiArgument([object] $Value) {
     $fields
 }
 
+# These methods of Win32_OperatingSystem act on the computer, which the cluster's WMI cannot do.
+$ShutdownMethods = @{ Reboot = @(); Shutdown = @(); Win32Shutdown = 'Flags', 'Reserved' }
+
+# The flags are 1 to shut down, 2 to restart and 8 to power off, and 4 forces that. The flag 0 logs nobody off.
+function Invoke-ShutdownMethod([object] $Node, [string] $Method, [Collections.IDictionary] $Arguments) {
+    $flags = @{ Reboot = 2; Shutdown = 1 }[$Method] ?? (($Arguments['Flags'] ?? -1) -as [int])
+    $result = $flags -in 0, 1, 2, 4, 5, 6, 8, 12 ? 0 : 87
+    if (-not $result -and $flags -notin 0, 4) { $null = Request-Shutdown $Node -Restart:($flags -in 2, 6) }
+    Add-Asked method "Win32_OperatingSystem.$Method"
+    [pscustomobject] @{ ReturnValue = [uint32] $result; PSComputerName = $Node.Name }
+}
+
+# Returns method -> the names of its parameters.
+function Get-WmiMethodTable([hashtable] $Connection, [string] $Class) {
+    $methods = $Class -eq 'Win32_OperatingSystem' ? $ShutdownMethods.Clone() : @{}
+    foreach ($declared in (Get-Model $Connection).Where({ $_.wmi -eq $Class -and $_['parameters'] })) {
+        foreach ($method in $declared.parameters.GetEnumerator()) { $methods[$method.Key] = $method.Value }
+    }
+    $methods
+}
+
 function Invoke-WmiCall([hashtable] $Source, [string] $Method, [Collections.IDictionary] $Arguments) {
+    if ($Source.Class -eq 'Win32_OperatingSystem' -and $ShutdownMethods.ContainsKey($Method)) {
+        return Invoke-ShutdownMethod $Source.Node $Method $Arguments
+    }
     $body = @{ namespace = $Source.Namespace; computer = $Source.Node.Name; keys = $Source['Keys']; arguments = @{} }
     foreach ($entry in $Arguments.GetEnumerator()) { $body.arguments[$entry.Key] = ConvertTo-WmiArgument $entry.Value }
     $connection, $name = (Get-Origin $Source.Node).Connection, "$($Source.Class).$Method"

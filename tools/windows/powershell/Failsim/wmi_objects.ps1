@@ -47,38 +47,44 @@ function Invoke-WmiObjectMethod([psobject] $Instance, [string] $Method, [string[
     if (@($output.PSObject.Properties).Count -gt 1) { $output }  # A method without a result has only PSComputerName.
 }
 
+function Find-OnlyInstance([object] $Node, [string] $Namespace, [string] $Class, [string] $Method) {
+    $instances = @(Invoke-Wql $Node $Namespace "SELECT * FROM $Class")
+    if ($instances.Count -eq 1) { return $instances }
+    throw (New-Lack method "$Class.$Method (static)" 'Static methods are not simulated. Pipe an instance instead.')
+}
+
 function Invoke-WmiMethod {
     # .SYNOPSIS
-    # Calls a method of a WMI instance, with the arguments in the alphabetical order of their names. Static methods are
-    # unsupported.
-    [CmdletBinding(SupportsShouldProcess)]
-    param([Parameter(Mandatory)] [string] $Name, [Alias('Args')] [object[]] $ArgumentList = @(),
-        [Parameter(Mandatory, ValueFromPipeline)] [psobject] $InputObject)
+    # Calls a method of a WMI instance, or of the only instance of a class, with the arguments in the alphabetical order
+    # of their names. Static methods are unsupported.
+    [CmdletBinding(SupportsShouldProcess, DefaultParameterSetName = 'Object')]
+    param([Parameter(Mandatory, Position = 0)] [string] $Name,
+        [Parameter(Position = 1)] [Alias('Args')] [object[]] $ArgumentList = @(),
+        [Parameter(Mandatory, ValueFromPipeline, ParameterSetName = 'Object', Position = 2)] [psobject] $InputObject,
+        [Parameter(Mandatory, ParameterSetName = 'Class')] [ValidatePattern('^\w+\z')] [string] $Class,
+        [Parameter(ParameterSetName = 'Class')] [Alias('NS')] [string] $Namespace = 'root/cimv2',
+        [Parameter(ParameterSetName = 'Class')] [Alias('Cn')] [psobject[]] $ComputerName, [pscredential] $Credential,
+        [string] $Authentication, [string] $Impersonation, [switch] $EnableAllPrivileges)
     process {
-        Invoke-Step $PSCmdlet {
-            $source = Get-Source $InputObject
-            $declared = (Get-Model (Get-Origin $source.Node).Connection).Where({
-                    $_.wmi -eq $source.Class -and $_['parameters']
-                })
-            # Unlike a method of the object, the cmdlet takes the arguments in the alphabetical order of their names.
-            $methods = $declared.ForEach({ $_.parameters.GetEnumerator() }).Where({ $_.Key -eq $Name })
-            $parameters = $methods.ForEach({ $_.Value }) | Sort-Object
-            if (Confirm-Change $PSCmdlet $source.Path) {
-                Invoke-WmiObjectMethod $InputObject $Name @($parameters) $ArgumentList
-            }
-        } $InputObject
+        $find = { param([object] $node) Find-OnlyInstance $node $Namespace $Class $Name }
+        foreach ($instance in $Class ? (Invoke-OnComputer $PSCmdlet $find) : $InputObject) {
+            Invoke-Step $PSCmdlet {
+                $source = Get-Source $instance
+                $methods = Get-WmiMethodTable (Get-Origin $source.Node).Connection $source.Class
+                if (Confirm-Change $PSCmdlet $source.Path) {
+                    Invoke-WmiObjectMethod $instance $Name @($methods[$Name] | Sort-Object) $ArgumentList
+                }
+            } $instance
+        }
     }
 }
 
 function New-WmiObjectMethod([hashtable] $Connection, [string] $Class) {
     foreach ($name in $WmiObjectMethods.Keys) { [psscriptmethod]::new($name, $WmiObjectMethods[$name]) }
-    foreach ($declared in (Get-Model $Connection).Where({ $_.wmi -eq $Class -and $_['parameters'] })) {
-        foreach ($method in $declared.parameters.GetEnumerator()) {
-            if ("$($method.Key) $($method.Value)" -notmatch '^[\w ]+\z') { continue }  # The names become code.
-            $code = "Invoke-WmiObjectMethod `$this $($method.Key) (-split '$($method.Value)') `$args"
-            $call = [scriptblock]::Create($code)
-            [psscriptmethod]::new($method.Key, $ExecutionContext.SessionState.Module.NewBoundScriptBlock($call))
-        }
+    foreach ($method in (Get-WmiMethodTable $Connection $Class).GetEnumerator()) {
+        if ("$($method.Key) $($method.Value)" -notmatch '^[\w ]+\z') { continue }  # The names become code.
+        $call = [scriptblock]::Create("Invoke-WmiObjectMethod `$this $($method.Key) (-split '$($method.Value)') `$args")
+        [psscriptmethod]::new($method.Key, $ExecutionContext.SessionState.Module.NewBoundScriptBlock($call))
     }
 }
 

@@ -27,7 +27,7 @@ foreach ($folder in $folders + $moduleFolders) {
 # Scripts import or require these modules of Windows, whose cmdlets are already loaded.
 $systemModules = 'Windows/System32/WindowsPowerShell/v1.0/Modules'
 foreach ($name in 'BitsTransfer', 'CimCmdlets', 'Dism', 'Defender', 'DnsClient', 'HgsClient', 'NetAdapter', 'NetLbfo',
-    'NetNat', 'NetQos', 'NetSecurity', 'NetTCPIP', 'ScheduledTasks', 'SmbShare', 'Storage') {
+    'NetNat', 'NetQos', 'NetSecurity', 'NetTCPIP', 'PSScheduledJob', 'ScheduledTasks', 'SmbShare', 'Storage') {
     $file = [IO.FileInfo]::new("$env:FAILSIM_DRIVE/$systemModules/$name/$name.psm1")
     $file.Directory.Create()
     $file.Open('OpenOrCreate', 'Read', 'ReadWrite').Dispose()
@@ -45,6 +45,6 @@ $culture.NumberFormat.NumberDecimalDigits = $culture.NumberFormat.PercentDecimal
 # PowerShell looks for a type in this table before it searches the assemblies.
 $typeNames = [psobject].Assembly.GetType('System.Management.Automation.TypeAccelerators').GetField(
     'builtinTypeAccelerators', 'NonPublic, Static').GetValue($null)
-foreach ($part in 'environment', 'paths', 'facades', 'identity', 'network', 'ansible') {
+foreach ($part in 'environment', 'paths', 'facades', 'identity', 'network', 'ansible', 'property_watch') {
     & "$PSScriptRoot/$part.ps1" $typeNames
 }
