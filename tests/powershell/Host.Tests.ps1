@@ -37,7 +37,6 @@ $shell = [powershell]::Create().AddScript({ Test-Path HKLM:\Cluster }); $shell.E
 New-EventLog Application mine; Write-EventLog Application mine 7 Warning late
 Get-EventLog Application -Newest 1 | % { "$($_.EventID) $($_.EntryType) $($_.Message)" };
         (Get-WinEvent Application).ProviderName
-Remove-Item C:\Windows\System32\winevt -Recurse
 '@ -replace '\n {8}', ' ' } }
         @{ Case = 'with the aliases of Windows PowerShell'
             Out = 'node-1|node-1|New-PSDrive Invoke-CimMethod Set-WmiInstance|'
@@ -123,7 +122,6 @@ $login = (Get-Credential).GetNetworkCredential(); "$($login.UserName) $($login.P
         Path="Own"><Select>*</Select><Suppress>*[System/EventID = 2]</Suppress></Query></QueryList>').Id)"
 ([xml] (Get-WinEvent Own)[1].ToXml()).Event.EventData.Data
 try { Get-WinEvent Own -FilterXPath '*[' -ErrorAction Stop } catch { $_.FullyQualifiedErrorId.Split(',')[0] }
-Remove-Item C:\Windows\System32\winevt -Recurse
 '@ -replace '\n {8}', ' ' } }
         @{ Case = 'with the configuration file of a VM while it exists'; Out = 'True|False|'; Job = @{ script = @'
 $vm = New-VM filed 16MB -NoVHD -Path C:\vms; $file = "C:\vms\filed\Virtual Machines\$("$($vm.Id)".ToUpper()).vmcx"
@@ -244,8 +242,7 @@ Set-ItemProperty $key Step '7' -Type DWord; $null = New-ItemProperty $key Nodes 
 $values = Get-ItemProperty $key.ToLower(); "$($values.Step.GetType().Name) $($values.Step + 1)"; "$($values.Nodes)"
 (Get-ChildItem HKLM:\SOFTWARE\Patching).PSChildName; Invoke-Command node-2 { Test-Path $using:key }
 try { Remove-Item HKLM:\SOFTWARE -Recurse -ErrorAction Stop } catch { 'refused' }
-Remove-ItemProperty $key Step; Remove-Item HKLM:\SOFTWARE\Patching -Recurse; Test-Path $key;
-        Remove-Item C:\Windows\System32\config -Recurse
+Remove-ItemProperty $key Step; Remove-Item HKLM:\SOFTWARE\Patching -Recurse; Test-Path $key
 '@ -replace '\n {8}', ' ' } }
         @{ Case = 'with the type wmi'; Out = '2025|node-2 Running|0|'; Job = @{ script = @'
 ([wmi] '').ConvertToDateTime('20250601120000.000000+000').Year

@@ -42,6 +42,7 @@ function Get-Answer([hashtable] $Gateway, [hashtable] $Ask) {
             status = 403; body = '{"error":{"code":5,"name":"ERROR_ACCESS_DENIED","message":"It may only read."}}'
         }
     }
+    if ($Ask.target -eq '/v1/shutdown') { $Ask.target = '/v1/commands' }  # The real gateway runs the command itself.
     $lab = "$env:XDG_STATE_HOME/failsim/lab"
     $node = (Get-Content "$lab/endpoints.json" | ConvertFrom-Json).nodes[0]
     $response = Invoke-WebRequest "http://$($node.address):$($node.api_port)$($Ask.target)" -Method $Ask.method `

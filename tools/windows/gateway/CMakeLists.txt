@@ -17,6 +17,7 @@ add_library(remote STATIC
   shell/shutdown.cc
   shell/single_cmdlet.cc
   shell/ssh.cc
+  shell/task_scheduler.cc
   wsman/command_shell.cc
   wsman/enumerations.cc
   wsman/envelope.cc

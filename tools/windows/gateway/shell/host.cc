@@ -11,6 +11,7 @@
 #include "cluster/base/unicode.h"
 #include "tools/windows/gateway/coverage.h"
 #include "tools/windows/gateway/shell/shutdown.h"
+#include "tools/windows/gateway/shell/task_scheduler.h"
 #include "tools/windows/gateway/text.h"
 
 namespace failsim::remote {
@@ -141,7 +142,8 @@ std::optional<json::object> Host::next(Job& job, Clock::time_point deadline) {
     unread_.erase(0, end + 1);
     if (!message) give_up("It sent the gateway a line that was not JSON.");
     if (message->contains("ask")) {
-      answer(cli::object_in(*message, "ask"));
+      // A script must not act between the end of its computer and the next periodic check.
+      job.computer().is_gone() ? job.cancel() : answer(cli::object_in(*message, "ask"));
     } else if (message->contains("read")) {
       send(job.take_input());
     } else {
@@ -185,9 +187,14 @@ void Host::answer(const json::object& request) {
     const std::string target = cli::text_in(request, "target");
     const json::object arguments =
         cli::parse_object(cli::text_in(request, "body")).value_or(json::object());
-    body = target == kShutdownTarget
-               ? request_shutdown(access, arguments)
-               : access.ask(cli::text_in(request, "method"), target, arguments);
+    notice_boots_before(arguments);
+    if (target == kShutdownTarget) {
+      body = request_shutdown(access, arguments);
+    } else if (target == kStartTaskTarget) {
+      body = request_task_start(access, arguments);
+    } else {
+      body = access.ask(cli::text_in(request, "method"), target, arguments);
+    }
   } catch (const cli::Failure& failure) {
     status = http_status(failure.error.code);
     body = json::object{{"error", cli::to_json(failure.error)}};

@@ -9,7 +9,7 @@
 
 #include "tools/windows/gateway/shell/host.h"
 #include "tools/windows/gateway/shell/hosts.h"
-#include "tools/windows/gateway/shell/shutdown.h"
+#include "tools/windows/gateway/shell/task_scheduler.h"
 #include "tools/windows/gateway/text.h"
 
 namespace failsim::remote {
@@ -37,11 +37,6 @@ void feed_input(Hosts& hosts, const std::shared_ptr<Job>& job) {
   }
 }
 
-[[noreturn]] void exit_with(int status) {
-  wait_for_shutdowns();
-  std::_Exit(status);
-}
-
 }  // namespace
 
 void serve_ssh(const cli::ClusterDirectory& directory, Role role, std::uint64_t sandbox_memory) {
@@ -51,14 +46,17 @@ void serve_ssh(const cli::ClusterDirectory& directory, Role role, std::uint64_t 
                     "Give ssh a command, such as Get-ClusterNode, or use Enter-PSSession.");
   }
   const Account account = account_of(role);
-  Result<Sandbox> sandbox = Sandbox::prepare(directory, {account}, sandbox_memory);
+  std::vector<Account> accounts = {account};
+  if (role == Role::kBreak) accounts.push_back(account_of(Role::kOperate));  // for its tasks
+  Result<Sandbox> sandbox = Sandbox::prepare(directory, accounts, sandbox_memory);
+  if (sandbox) open_task_scheduler(directory, sandbox.value(), false);
   const Computer computer = computer_of_gateway(directory);
   if (asks_for_remoting(line)) {
     if (!sandbox) cli::fail(sandbox.error());
     Job session({}, {computer});
-    exit_with(Host(sandbox.value(), directory, account, computer,
-                   {STDIN_FILENO, STDOUT_FILENO, STDERR_FILENO})
-                  .serve(session));
+    std::_Exit(Host(sandbox.value(), directory, account, computer,
+                    {STDIN_FILENO, STDOUT_FILENO, STDERR_FILENO})
+                   .serve(session));
   }
   // Its thread goes on until the process ends.
   static Hosts* const hosts = new Hosts(directory, account, std::move(sandbox));
@@ -68,7 +66,7 @@ void serve_ssh(const cli::ClusterDirectory& directory, Role role, std::uint64_t 
     const Job::Output output = job->take(std::chrono::minutes(1), kLongestInputBytes);
     std::cout << output.out << std::flush;
     std::cerr << output.err;
-    if (output.exit) exit_with(static_cast<int>(*output.exit));
+    if (output.exit) std::_Exit(static_cast<int>(*output.exit));
   }
   std::_Exit(kExitFailed);  // the client has left
 }

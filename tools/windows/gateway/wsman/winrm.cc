@@ -18,6 +18,7 @@
 #include "node/http/server.h"
 #include "tools/backend/gateway.h"
 #include "tools/windows/gateway/coverage.h"
+#include "tools/windows/gateway/shell/task_scheduler.h"
 #include "tools/windows/gateway/text.h"
 #include "tools/windows/gateway/wsman/listeners.h"
 #include "tools/windows/gateway/wsman/login.h"
@@ -251,6 +252,7 @@ void serve_winrm(const cli::ClusterDirectory& directory, const node::Endpoint& a
       told_of(directory, accounts, {at.address, server.value()->port()}, config.tls != nullptr);
   if (!sandbox) told["no_scripts"] = sandbox.error().message + " " + sandbox.error().next;
   cli::replace_file(directory.winrm_file(), json::serialize(told) + "\n");
+  if (sandbox) open_task_scheduler(directory, sandbox.value(), true);
   if (sandbox) winrm.keep_warm();
   // Threads use what lives here, and may wait for minutes: it is never taken apart.
   int status = 0;

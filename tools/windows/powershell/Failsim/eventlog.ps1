@@ -3,7 +3,7 @@
 function Get-EventRecord([object] $Node) {
     $number = 0L
     $nodeEntries = @(Invoke-Api (Get-ConnectionOf $Node) GET nodes, $Node.Name, event-log)
-    $records = foreach ($entry in $nodeEntries + @(Read-OwnLog $Node.Name entries)) {
+    $records = foreach ($entry in $nodeEntries + @(Get-OwnEvent $Node)) {
         # A local entry has no cluster event, and keeps the number of the entry before it.
         if ($entry['event']) { $number = $entry.event.number }
         [pscustomobject] @{
@@ -28,7 +28,7 @@ function Get-EventRecord([object] $Node) {
 function Get-LogSummary([object] $Node, [string[]] $Patterns) {
     $records = @(Get-EventRecord $Node)
     $names = @('Application', 'System') + $records.ForEach({ $_.LogName }) +
-        @(Read-OwnLog $Node.Name sources).ForEach({ $_.log }) | Sort-Object -Unique
+        @(Invoke-UnlessOff { Get-Record $Node EventSource }).ForEach({ $_.fields.Log }) | Sort-Object -Unique
     foreach ($pattern in $Patterns) {
         if (-not ($names -like $pattern)) {
             throw (New-Refusal NoMatchingLogsFound ObjectNotFound "No event log of $Node matches '$pattern'.")

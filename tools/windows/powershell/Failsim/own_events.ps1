@@ -1,53 +1,45 @@
-# The event sources and the entries that scripts write themselves. They are files on the drive C:, which exists only
-# behind the gateway.
+# The event sources and the entries that scripts write themselves. They are records of the computer.
 
-function Get-OwnLogFile([string] $Node, [string] $Kind) {
-    "$env:FAILSIM_DRIVE/Windows/System32/winevt/$Node-$Kind.jsonl"
-}
+$OwnEventLevels = @{ Error = 2; Warning = 3; Information = 4 }
 
-# $Kind is sources or entries.
-function Read-OwnLog([string] $Node, [string] $Kind) {
-    $file = Get-OwnLogFile $Node $Kind
-    if ($env:FAILSIM_DRIVE -and [IO.File]::Exists($file)) {
-        foreach ($line in [IO.File]::ReadAllLines($file)) { ConvertFrom-Answer $line }
+# Returns the entries in the form of the node's other entries.
+function Get-OwnEvent([object] $Node) {
+    foreach ($record in Invoke-UnlessOff { Get-Record $Node EventEntry }) {
+        $entry = $record.fields
+        @{
+            time = [DateTimeOffset]::FromUnixTimeMilliseconds($entry.Time).LocalDateTime; log = $entry.Log
+            provider = $entry.Source; event_id = $entry.EventId; properties = @($entry.Message)
+            level = @{ value = $OwnEventLevels[$entry.Level]; name = $entry.Level }; message = $entry.Message
+        }
     }
 }
 
-function Write-OwnLog([string] $Node, [string] $Kind, [hashtable] $Row) {
-    if (-not $env:FAILSIM_DRIVE) {
-        throw (New-Refusal NotSimulated NotImplemented 'Event logs can be written only behind the gateway.')
-    }
-    $file = Get-OwnLogFile $Node $Kind
-    $null = [IO.Directory]::CreateDirectory([IO.Path]::GetDirectoryName($file))
-    [IO.File]::AppendAllText($file, (ConvertTo-Json $Row -Compress) + "`n")
-}
-
-function Find-EventSource([string] $Node, [string] $Source) {
-    Read-OwnLog $Node sources | Where-Object source -EQ $Source
+function Find-EventSource([object] $Node, [string] $Source) {
+    ConvertFrom-Record $Node EventSource @(Get-Record $Node EventSource $Source)
 }
 
 function New-EventLog {
     # .SYNOPSIS
-    # Registers event sources for a log of a node. It works only behind the gateway.
+    # Registers event sources for a log of a node.
     [CmdletBinding()]
     param([Parameter(Mandatory)] [Alias('LN')] [string] $LogName,
         [Parameter(Mandatory)] [Alias('SRC')] [string[]] $Source, [Alias('CN')] [psobject[]] $ComputerName)
     Invoke-OnComputer $PSCmdlet {
         param([object] $node)
         foreach ($name in $Source) {
-            if (Find-EventSource $node $name) {
+            Update-Record $node EventSource $name {
+                param([hashtable] $known)
+                if (-not $known) { return @{ Log = $LogName } }
                 $reason = "The source '$name' is already registered on $node."
                 throw (New-Refusal SourceAlreadyExists InvalidOperation $reason)
             }
-            Write-OwnLog $node sources @{ log = $LogName; source = $name }
         }
     }
 }
 
 function Write-EventLog {
     # .SYNOPSIS
-    # Adds an entry to an event log of a node. It works only behind the gateway, and only the same account sees the
-    # entry.
+    # Adds an entry to an event log of a node.
     [CmdletBinding()]
     param([Parameter(Mandatory)] [Alias('LN')] [string] $LogName,
         [Parameter(Mandatory)] [Alias('SRC')] [string] $Source,
@@ -62,11 +54,9 @@ function Write-EventLog {
             $reason = "The log '$LogName' has no source '$Source'. Register it with New-EventLog."
             throw (New-Refusal SourceNotFound InvalidOperation $reason)
         }
-        $level = $EntryType -in 'Error', 'Warning' ? @{ value = $EntryType -eq 'Error' ? 2 : 3; name = $EntryType } :
-            @{ value = 4; name = 'Information' }
-        Write-OwnLog $node entries @{
-            time = (Get-NodeTime $node -ForEvents).UtcDateTime.ToString('o'); log = $known.log; provider = $known.source
-            event_id = $EventId; level = $level; properties = @($Message); message = $Message
+        Add-Record $node EventEntry ([guid]::NewGuid()) @{
+            Time = (Get-NodeTime $node -ForEvents).ToUnixTimeMilliseconds(); Log = $known.Log; Source = $known.Name
+            EventId = $EventId; Level = $OwnEventLevels[$EntryType] ? $EntryType : 'Information'; Message = $Message
         }
     }
 }

@@ -103,6 +103,7 @@ function Sync-DiskFile {
     $errors, $list = @($global:Error), (Open-LockedFile $DiskList)
     try { $refusals = @(Update-DiskFile $list) }
     catch [ApplicationException] {
+        $DiskState.FreshUntil = [Environment]::TickCount64 + $FreshDisksMs  # The refusal may have taken that long.
         $refusals = @(if ($_.Exception.Data['Id'] -ne 'ClusterEndpointNotRegistered') { $_.Exception.Message })
     }
     catch [IO.IOException] { $refusals = @("The files of the disks cannot be updated: $($_.Exception.Message)") }

@@ -1,77 +1,95 @@
-# The registry keys and values that scripts write. They change nothing in the cluster, and are kept in a file on the
-# drive C: for each node.
+# The registry keys and values that scripts write, which have no effect. Those of HKLM are records of the computer.
+# HKCU belongs to the account's profile, so the same records are kept in a file on its drive C:.
+#
+# The key of a record is the path of its parent, two backslashes and its name, so a prefix selects one level.
 
 $RegistryKinds = @{
     String = [string]; ExpandString = [string]; MultiString = [string[]]; DWord = [int]; QWord = [long]
     Binary = [byte[]]
 }
 
-function Get-OwnKeyFile { "$env:FAILSIM_DRIVE/Windows/System32/config/$env:COMPUTERNAME.xml" }
+function Test-UserKey([string] $Path) { "$Path\" -like 'HKEY_CURRENT_USER\*' -or $Path -eq '\\HKEY_CURRENT_USER' }
 
-# Returns path -> values. CLIXML keeps the types of the values, except those of arrays.
-function Read-OwnKey {
-    $keys, $file = [ordered] @{}, (Get-OwnKeyFile)
-    if (-not [IO.File]::Exists($file)) { return $keys }
-    foreach ($row in [Management.Automation.PSSerializer]::Deserialize([IO.File]::ReadAllText($file))) {
-        $keys[$row.Path] ??= [ordered] @{}
-        if ($row.Name) {
-            $keys[$row.Path][$row.Name] = $row.Value -is [Collections.ArrayList] ? [string[]] $row.Value : $row.Value
-        }
-    }
-    $keys
+function Get-UserHiveFile { "$env:FAILSIM_DRIVE/Windows/System32/config/$env:COMPUTERNAME.json" }
+
+function Read-UserHive {
+    $file = Get-UserHiveFile
+    if ([IO.File]::Exists($file)) { ConvertFrom-Answer ([IO.File]::ReadAllText($file)) }
 }
 
-# $Edit changes the table of Read-OwnKey. Readers take no lock, so the file is replaced as a whole.
-function Edit-OwnKey([scriptblock] $Edit) {
-    $file = Get-OwnKeyFile
+function Get-RegistryRecord([string] $Class, [string] $Key, [string] $Prefix) {
+    if (-not (Test-UserKey "$Key$Prefix")) { return Get-Record $env:COMPUTERNAME @PSBoundParameters }
+    @(Read-UserHive).Where({
+            $_.class -eq $Class -and ($Key ? $_.key -eq $Key : $_.key.StartsWith($Prefix, 'OrdinalIgnoreCase'))
+        })
+}
+
+# Readers of the file take no lock, so it is replaced as a whole.
+function Submit-RegistryRecord([hashtable[]] $Changes) {
+    if (-not (Test-UserKey $Changes[0].key)) { return Submit-Record $env:COMPUTERNAME $Changes }
+    $file = Get-UserHiveFile
     $null = [IO.Directory]::CreateDirectory([IO.Path]::GetDirectoryName($file))
     $lock = Open-LockedFile "$file.lock"
     try {
-        $keys = Read-OwnKey
-        & $Edit $keys
-        $rows = @(foreach ($key in $keys.GetEnumerator()) {
-                @{ Path = $key.Key; Name = '' }
-                foreach ($entry in $key.Value.GetEnumerator()) {
-                    @{ Path = $key.Key; Name = $entry.Key; Value = $entry.Value }
-                }
-            })
-        [IO.File]::WriteAllText("$file.new", [Management.Automation.PSSerializer]::Serialize($rows, 3))
+        $records = [ordered] @{}
+        foreach ($one in @(Read-UserHive) + $Changes) { $records["$($one.class) $($one.key)"] = $one }
+        $kept = @($records.Values).Where({ -not $_['remove'] })
+        [IO.File]::WriteAllText("$file.new", (ConvertTo-Json $kept -Depth 4 -Compress))
         [IO.File]::Move("$file.new", $file, $true)
     }
     finally { $lock.Dispose() }
 }
 
-# Creates the key, and sets the value $Name if there is one. Without a $Kind, the type of $Value decides.
+function Get-KeyId([string] $Path) { $Path -replace '(^|\\)([^\\]*)\z', '\\$2' }
+
+# Returns name -> value, for all values of the key or only for $Name.
+function Get-OwnValue([string] $Path, [string] $Name) {
+    $values, $selection = [ordered] @{}, ($Name ? @{ Key = "$Path\\$Name" } : @{ Prefix = "$Path\\" })
+    foreach ($record in Get-RegistryRecord RegistryValue @selection) {
+        $kind = $record.fields.Kind -replace 'Expand'
+        $values[$record.key.Substring($Path.Length + 2)] = $record.fields[$kind] -as $RegistryKinds[$kind]
+    }
+    $values
+}
+
+# Creates the key with its parents, or else sets its value $Name. Without a $Kind, the type of $Value decides.
 function Set-OwnKey([string] $Path, [string] $Name, [object] $Value, [string] $Kind) {
     $Path = ConvertTo-KeyPath $Path
     if ("$Path\" -like 'Cluster\*' -or ($Name -and ((Get-ComputedKey $Path)[$Path] ?? @{}).Contains($Name))) {
         throw [Management.Automation.PSNotSupportedException]::new(
             "HKLM\$Path describes the node or the cluster, and is read-only.")
     }
-    if ($Name -and -not (Get-RegistryKey $Path)) {
+    if (-not $Name) {
+        return Submit-RegistryRecord @(for ($one = $Path; $one; $one = $one -replace '\\?[^\\]*\z') {
+                @{ class = 'RegistryKey'; key = Get-KeyId $one; fields = @{ Path = $one } }
+            })
+    }
+    if (-not (Test-RegistryKey $Path)) {
         throw [Management.Automation.ItemNotFoundException]::new("The key HKLM\$Path does not exist.")
     }
-    $type = $Kind ? $RegistryKinds[$Kind] :
-        $RegistryKinds.Values.Where({ $Value -is $_ }) + ($Value -is [array] ? [string[]] : [string]) |
-        Select-Object -First 1
-    if (-not $type) { throw [ArgumentException]::new("The type has to be one of $($RegistryKinds.Keys -join ', ').") }
-    Edit-OwnKey {
-        param([Collections.IDictionary] $own)
-        $own[$Path] ??= [ordered] @{}
-        if ($Name) { $own[$Path][$Name] = [Management.Automation.LanguagePrimitives]::ConvertTo($Value, $type) }
-    }
+    $kinds = $Kind ? @($RegistryKinds.Keys) -eq $Kind :
+        ('DWord', 'QWord', 'Binary').Where({ $Value -is $RegistryKinds[$_] }) +
+        ($Value -is [array] ? 'MultiString' : 'String')
+    if (-not $kinds) { throw [ArgumentException]::new("The type has to be one of $($RegistryKinds.Keys -join ', ').") }
+    $fields = @{ Kind = $kinds[0]; String = $null; MultiString = $null; DWord = $null; QWord = $null; Binary = $null }
+    $fields[$kinds[0] -replace 'Expand'] =
+        [Management.Automation.LanguagePrimitives]::ConvertTo($Value, $RegistryKinds[$kinds[0]])
+    Submit-RegistryRecord @{ class = 'RegistryValue'; key = "$Path\\$Name"; fields = $fields }
 }
 
 # Removes the value $Name, or else the key with all that is below it.
 function Remove-OwnKey([string] $Path, [string] $Name) {
     $Path = ConvertTo-KeyPath $Path
-    $isInKey = { "$_\".StartsWith("$Path\".TrimStart('\'), 'OrdinalIgnoreCase') }
-    Edit-OwnKey {
-        param([Collections.IDictionary] $own)
-        if ($Name ? -not ($own[$Path] ?? @{}).Contains($Name) : @((Get-ComputedKey $Path).get_Keys()).Where($isInKey)) {
-            throw [ArgumentException]::new("$("HKLM\$Path\$Name".TrimEnd('\')) does not exist or is read-only.")
-        }
-        if ($Name) { $own[$Path].Remove($Name) }
-        else { foreach ($key in @($own.get_Keys()).Where($isInKey)) { $own.Remove($key) } }
+    if ($Name ? -not (Get-OwnValue $Path $Name).get_Count() : (Test-ComputedKey $Path)) {
+        throw [ArgumentException]::new("$("HKLM\$Path\$Name".TrimEnd('\')) does not exist or is read-only.")
     }
+    if ($Name) { return Submit-RegistryRecord @{ class = 'RegistryValue'; key = "$Path\\$Name"; remove = $true } }
+    $removals = [hashtable[]] @(
+        foreach ($class in 'RegistryValue', 'RegistryKey') {
+            foreach ($record in Get-RegistryRecord $class -Prefix "$Path\") {
+                @{ class = $class; key = $record.key; remove = $true }
+            }
+        }
+        @{ class = 'RegistryKey'; key = Get-KeyId $Path; remove = $true })
+    foreach ($batch in [Linq.Enumerable]::Chunk($removals, $LargestBatch)) { Submit-RegistryRecord $batch }
 }

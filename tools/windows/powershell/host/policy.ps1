@@ -2,18 +2,16 @@
 # fail.
 
 $PolicyKey = 'SOFTWARE\Microsoft\PowerShell\1\ShellIds\Microsoft.PowerShell'
-$PolicyValues = @{ LocalMachine = 'ExecutionPolicy'; CurrentUser = 'UserExecutionPolicy' }
+$PolicyKeys = @{ LocalMachine = $PolicyKey; CurrentUser = "HKEY_CURRENT_USER\$PolicyKey" }
 
 function Get-ExecutionPolicy {
     # .SYNOPSIS
     # Gets the stored execution policy, which is RemoteSigned by default. The policy is not enforced.
     [CmdletBinding()]
     param([Microsoft.PowerShell.ExecutionPolicyScope] $Scope, [switch] $List)
-    $stored = (Read-OwnKey)[$PolicyKey] ?? @{}
-    $given = @{
-        Process = $env:PSExecutionPolicyPreference; CurrentUser = $stored[$PolicyValues.CurrentUser]
-        LocalMachine = $stored[$PolicyValues.LocalMachine] ?? 'RemoteSigned'
-    }
+    $given = @{ Process = $env:PSExecutionPolicyPreference }
+    foreach ($one in $PolicyKeys.Keys) { $given[$one] = (Get-OwnValue $PolicyKeys[$one])['ExecutionPolicy'] }
+    $given.LocalMachine ??= 'RemoteSigned'
     $scopes = 'MachinePolicy', 'UserPolicy', 'Process', 'CurrentUser', 'LocalMachine'
     $rows = foreach ($one in [Microsoft.PowerShell.ExecutionPolicyScope[]] $scopes) {
         [pscustomobject] @{
@@ -34,9 +32,9 @@ function Set-ExecutionPolicy {
     if (-not $PSCmdlet.ShouldProcess($Scope)) { return }
     if ($Scope -eq 'Process') { $env:PSExecutionPolicyPreference = "$ExecutionPolicy" }
     else {
-        Edit-OwnKey {
-            param([Collections.IDictionary] $own)
-            ($own[$PolicyKey] ??= [ordered] @{})[$PolicyValues[$Scope]] = "$ExecutionPolicy"
+        Invoke-Step $PSCmdlet {
+            Set-OwnKey $PolicyKeys[$Scope]
+            Set-OwnKey $PolicyKeys[$Scope] ExecutionPolicy "$ExecutionPolicy"
         }
     }
 }

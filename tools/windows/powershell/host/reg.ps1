@@ -10,9 +10,8 @@ function Format-RegValue([string] $Name, [object] $Value) {
     "    $Name    $type    $($Value -is [ValueType] ? '0x{0:x}' -f $Value : $Value -join '\0')"
 }
 
-$Builtins.reg = {
-    param([string] $arguments)
-    $given = Split-Option reg $arguments 'f' 'v', 't', 'd'
+function Invoke-Reg([string] $Arguments) {
+    $given = Split-Option reg $Arguments 'f' 'v', 't', 'd'
     $verb, $path = $given.Operands
     $name, $data, $kind = $given.Options['v'], "$($given.Options['d'])", $RegTypes[$given.Options['t'] ?? 'REG_SZ']
     if ($given.Operands.Count -ne 2 -or $verb -notin 'add', 'delete', 'query' -or
@@ -34,4 +33,10 @@ $Builtins.reg = {
         return New-Printed @('', $key.Name; $lines; '')
     }
     New-Printed 'The operation completed successfully.'
+}
+
+$Builtins.reg = {
+    param([string] $arguments)
+    try { Invoke-Reg $arguments }
+    catch [ApplicationException] { @{ stdout = ''; stderr = "ERROR: $($_.Exception.Message)`r`n"; exit = 1 } }
 }

@@ -40,10 +40,11 @@ $RegistryRoots = [ordered] @{
             'Control\Lsa'                             = @{}
             'Control\Terminal Server'                 = @{}
             'Control\Session Manager'                 = @{}
-            'Services\ClusSvc\Parameters'             =
-                (Test-Formed ($connection = Get-Connection)) ? @{ ClusterName = $connection.Label } : @{}
             'Services\Tcpip\Parameters'               = @{ Hostname = $env:COMPUTERNAME; Domain = $Constants.Domain }
         }
+    }
+    'SYSTEM\CurrentControlSet\Services\ClusSvc\Parameters' = {
+        @{ '' = (Test-Formed ($connection = Get-Connection)) ? @{ ClusterName = $connection.Label } : @{} }
     }
     'Cluster' = {
         $connection, $keys = (Get-Connection), [ordered] @{}
@@ -83,7 +84,7 @@ class RegistryKey {
 }
 
 function ConvertTo-KeyPath([string] $Path) {
-    $Path.Replace('/', '\') -replace '^\\*HKEY_LOCAL_MACHINE' -replace '^\\+|\\+$'
+    $Path.Replace('/', '\') -replace '^\\*HKEY_LOCAL_MACHINE' -replace '^\\+|\\+$|\\(?=\\)'
 }
 
 # Returns path -> values, with at least the key $Path and the keys directly below it.
@@ -100,25 +101,33 @@ function Get-ComputedKey([string] $Path) {
     $keys
 }
 
-# Returns nothing if there is no such key.
-function Get-RegistryKey([string] $Path) {
+function Test-ComputedKey([string] $Path) {
+    $isInKey = { "$_\".StartsWith("$Path\".TrimStart('\'), 'OrdinalIgnoreCase') }
+    [bool] @((Get-ComputedKey $Path).get_Keys()).Where($isInKey, 'First')
+}
+
+function Test-RegistryKey([string] $Path) {
     $Path = ConvertTo-KeyPath $Path
-    $prefix, $keys = "$Path\".TrimStart('\'), (Get-ComputedKey $Path)
-    foreach ($entry in (Read-OwnKey).GetEnumerator()) {
-        $keys[$entry.Key] = [ordered] @{} + ($keys[$entry.Key] ?? @{}) + $entry.Value
-    }
-    $below = [ordered] @{}
+    if ((Test-ComputedKey $Path) -or (Get-RegistryRecord RegistryKey (Get-KeyId $Path))) { return $true }
+    if ($Path -notmatch $OptionalKeys) { Add-Asked key "HKLM\$Path" -Missing }
+    $false
+}
+
+# Returns nothing if there is no such key. With $Name, only that value is read, and no subkey.
+function Get-RegistryKey([string] $Path, [string] $Name) {
+    if (-not (Test-RegistryKey $Path)) { return }
+    $Path = ConvertTo-KeyPath $Path
+    $prefix, $keys, $below = "$Path\".TrimStart('\'), (Get-ComputedKey $Path), [ordered] @{}
     foreach ($key in $keys.Keys) {
         if ($key.StartsWith($prefix, 'OrdinalIgnoreCase')) {
             $below[$key.Substring($prefix.Length).Split('\')[0]] = $true
         }
     }
-    if (-not $keys.Contains($Path) -and -not $below.Count) {
-        if ($Path -notmatch $OptionalKeys) { Add-Asked key "HKLM\$Path" -Missing }
-        return
+    foreach ($record in $Name ? @() : (Get-RegistryRecord RegistryKey -Prefix "$Path\\")) {
+        $below[$record.key.Substring($Path.Length + 2)] ??= $true
     }
     if (-not $Path) { $below.Remove('HKEY_CURRENT_USER'); $below.Remove('WSMan') }  # These are drives of their own.
-    $values = $keys[$Path] ?? @{}
+    $values = [ordered] @{} + ($keys[$Path] ?? @{}) + (Get-OwnValue $Path $Name)
     [RegistryKey] @{
         Name = "HKEY_LOCAL_MACHINE\$Path".TrimEnd('\') -replace '^\w+\\(?=HKEY_|WSMan)'
         Value = $values['(default)']; Values = $values; Property = @($values.get_Keys())
@@ -131,7 +140,7 @@ function Get-RegistryKey([string] $Path) {
 [CmdletProvider('Registry', [ProviderCapabilities]::ShouldProcess)]
 class RegistryProvider : NavigationCmdletProvider, IDynamicPropertyCmdletProvider {
     [bool] IsValidPath([string] $path) { return $true }
-    [bool] ItemExists([string] $path) { return $null -ne (Get-RegistryKey $path) }
+    [bool] ItemExists([string] $path) { return Test-RegistryKey $path }
     [bool] IsItemContainer([string] $path) { return $this.ItemExists($path) }
     [bool] HasChildItems([string] $path) { return (Get-RegistryKey $path).SubKeyCount -gt 0 }
     [void] GetItem([string] $path) { $this.WriteItemObject((Get-RegistryKey $path), $path, $true) }
@@ -150,7 +159,8 @@ class RegistryProvider : NavigationCmdletProvider, IDynamicPropertyCmdletProvide
     }
 
     [void] GetProperty([string] $path, [Collection[string]] $names) {
-        $key, $fields = (Get-RegistryKey $path), [ordered] @{}
+        $only = $names.Count -eq 1 -and $names[0] -notmatch '[*?[`]' ? $names[0] : ''
+        $key, $fields = (Get-RegistryKey $path $only), [ordered] @{}
         foreach ($pattern in $names.Count ? $names : '*') {
             foreach ($name in $key.Property -like $pattern) { $fields[$name] = $key.Values[$name] }
             if ($key.Property -like $pattern -or [WildcardPattern]::ContainsWildcardCharacters($pattern)) { continue }
@@ -181,7 +191,7 @@ class RegistryProvider : NavigationCmdletProvider, IDynamicPropertyCmdletProvide
         }
     }
     [void] NewProperty([string] $path, [string] $name, [string] $type, [object] $value) {
-        if ($name -in (Get-RegistryKey $path).Property -and -not $this.Force) {
+        if ($name -in (Get-RegistryKey $path $name).Property -and -not $this.Force) {
             throw [IO.IOException]::new('The property already exists.')
         }
         if (-not $this.ShouldProcess($path)) { return }

@@ -102,9 +102,13 @@ $Builtins.schtasks = {
         elseif ($options['delete']) { Unregister-ScheduledTask $name -Confirm:$false -ErrorAction Stop }
         elseif ($options['create'] -and "$($options['tr'])" -match '(?s)^\s*("[^"]*"|\S+)\s*(.*)') {
             $action = New-ScheduledTaskAction $Matches[1] $Matches[2]
-            $null = Register-ScheduledTask $name $action -Force:([bool] $options['f']) -ErrorAction Stop
-            Add-Asked parameter 'schtasks /sc' -Missing
-            $lines += 'WARNING: The schedule is not simulated. The task runs only when it is started.'
+            $trigger = $options['sc'] -eq 'onstart' ? (New-ScheduledTaskTrigger -AtStartup) : $null
+            $replaces = [bool] $options['f']
+            $null = Register-ScheduledTask $name $action -Trigger $trigger -Force:$replaces -ErrorAction Stop
+            if (-not $trigger) {
+                Add-Asked parameter 'schtasks /sc' -Missing
+                $lines += 'WARNING: The schedule is not simulated. The task runs only when it is started.'
+            }
         }
         else { throw [FormatException] 'schtasks needs /create with /tr, /delete, /query or /run.' }
     }

@@ -5,7 +5,7 @@ $ErrorActionPreference = 'Stop'
 Import-Module "$PSScriptRoot/../lib/core.psm1"
 foreach ($part in '../lib/asked', 'console', 'output', 'sessions', 'jobs', 'powershell', 'cmd', 'launch', 'computer',
     'registry', 'own_keys', 'policy', 'tools', 'hooks', 'copying', 'archives', 'reg', 'disk_files', 'vm_files',
-    'drives', 'tasks', 'new_object', 'runspaces') {
+    'drives', 'task_store', 'tasks', 'scheduled_jobs', 'powercfg', 'new_object', 'runspaces') {
     . "$PSScriptRoot/$part.ps1"
 }
 
@@ -45,7 +45,7 @@ $Aliases = @{
 }
 $Programs = 'chcp.com', 'cmd.exe', 'explorer.exe', 'findstr.exe', 'hostname.exe', 'ipconfig.exe', 'mode.com', 'net.exe',
     'notepad.exe', 'ping.exe', 'powershell.exe', 'quser.exe', 'reg.exe', 'robocopy.exe', 'schtasks.exe', 'shutdown.exe',
-    'systeminfo.exe', 'timeout.exe', 'vmconnect.exe', 'whoami.exe'
+    'systeminfo.exe', 'timeout.exe', 'vmconnect.exe', 'whoami.exe', 'powercfg.exe'
 foreach ($file in $Programs) {
     $Aliases[$file] = $Aliases[$file.Split('.')[0]] = "$PSScriptRoot/program.ps1"
 }
@@ -187,4 +187,5 @@ Export-ModuleMember -Alias * -Function Invoke-WindowsProgram, Get-HostFact, Get-
     Resolve-HostEntry, Get-RegistryKey, Set-OwnKey, Remove-OwnKey, Join-Path, Split-Path, Get-Location, mkdir,
     *-ExecutionPolicy, Clear-Host, Complete-DiskFile, *-DmtfTime, *-ScheduledTask*, Start-Process, Invoke-Item,
     ImportSystemModules, Add-Asked, Read-DiskFile, ConvertTo-WindowsPath, Initialize-Runspace, Split-Argument,
+    Test-RegistryKey, New-JobTrigger, New-ScheduledJobOption, Get-ScheduledJob, *Register-ScheduledJob,
     Find-Program, Invoke-Process, Get-DriveSpace, Get-ParentFolder, Start-BitsTransfer, Compress-Archive, Expand-Archive
