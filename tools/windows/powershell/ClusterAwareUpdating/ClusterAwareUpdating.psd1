@@ -5,5 +5,5 @@
     PowerShellVersion = '7.5'
     CmdletsToExport   = @()
     AliasesToExport   = @()
-    FunctionsToExport = @('Invoke-CauRun', 'Invoke-CauScan')
+    FunctionsToExport = @('Get-CauReport', 'Get-CauRun', 'Invoke-CauRun', 'Invoke-CauScan', 'Stop-CauRun')
 }

@@ -2,6 +2,8 @@
 # to the HotFixes of a node, and always needs a restart.
 Set-StrictMode -Version 3
 Import-Module "$PSScriptRoot/../lib/core.psm1" -Verbose:$false -ErrorAction Stop
+. "$PSScriptRoot/runs.ps1"
+. "$PSScriptRoot/reports.ps1"
 
 function Get-MissingUpdate([object] $Node) {
     $installed = (Get-Setting $Node HotFixes) -replace ' .*'
@@ -36,26 +38,45 @@ function Invoke-UpdateScript([Management.Automation.PSCmdlet] $Cmdlet, [string] 
 }
 
 # A node that an administrator had paused stays paused.
-function Update-Node([Management.Automation.PSCmdlet] $Cmdlet, [object] $Node, [string] $Failback, [bool] $WasPaused) {
+function Update-Node([Management.Automation.PSCmdlet] $Cmdlet, [hashtable] $Run, [object] $Node, [string] $Failback,
+    [bool] $WasPaused) {
     $bound = $Cmdlet.MyInvocation.BoundParameters
     if ($Node.State -eq 'Down') { throw (New-Refusal ComputerDown ConnectionError "$Node is Down.") }
     Invoke-UpdateScript $Cmdlet PreUpdateScript $Node
+    Set-RunNodeState $Run $Node Suspending
     try {
         Invoke-Verb $Node nodes pause @{
             drain = -not $bound['ForcePauseNoDrain']
             force = [bool] $bound['ForcePauseAndDrain']
         }
-        $installed = @(Get-MissingUpdate $Node).ForEach({
-                "$_ $((Get-NodeTime $Node).LocalDateTime.ToString('yyyy-MM-dd'))"
-            })
-        Edit-List (Get-Origin $Node).Connection "node/$Node" HotFixes $installed
-        Stop-Node $Node
-        Invoke-NodeVerb (Get-Origin $Node).Connection start $Node.Name
+        Set-RunNodeState $Run $Node Installing
+        foreach ($id in Get-MissingUpdate $Node) {
+            Set-Record $Node HotFix $id @{ InstalledOn = (Get-NodeTime $Node).LocalDateTime.ToString('yyyy-MM-dd') }
+            $Run.Fields.Updates += $id
+            $Run.Fields.UpdatedNodes += $Node.Name
+        }
+        Set-RunNodeState $Run $Node Restarting
+        Restart-Node $Node
+        Set-RunNodeState $Run $Node Resuming
     }
     finally {
         if (-not $WasPaused -and $Node.State -eq 'Paused') { Invoke-Verb $Node nodes resume @{ failback = $Failback } }
     }
     Invoke-UpdateScript $Cmdlet PostUpdateScript $Node
+}
+
+# Returns the updates that were installed.
+function Update-WithRetry([Management.Automation.PSCmdlet] $Cmdlet, [hashtable] $Run, [object] $Node,
+    [string] $Failback, [int] $Retries) {
+    $updates = @(Get-MissingUpdate $Node)
+    $wasPaused = $Node.State -eq 'Paused'  # A failed attempt can leave the node paused, too.
+    for (; $updates; $Retries--) {
+        try {
+            $null = Update-Node $Cmdlet $Run $Node $Failback $wasPaused
+            return $updates
+        }
+        catch [ApplicationException] { if ($Retries) { Clear-Refusal $_.Exception } else { throw } }
+    }
 }
 
 # Returns the nodes that -NodeOrder names, and then the others, the one with the fewest roles first.
@@ -65,10 +86,20 @@ function Get-UpdateOrder([hashtable] $Connection, [string[]] $First) {
             Sort-Object -Stable { @(Get-Related $_ ClusterGroup).Count })
 }
 
+function Unlock-Cluster([Management.Automation.PSCmdlet] $Cmdlet, [string] $ClusterName) {
+    $connection = Get-ClusterConnection $null $ClusterName
+    if (-not (Confirm-Change $Cmdlet $connection.Label -Ask)) { return }
+    foreach ($run in @(Read-Run $connection).Where({ $_.Fields.Status -eq 'InProgress' })) {
+        $run.Fields.Status = 'Failed'
+        Save-Run $run
+    }
+}
+
 function Invoke-CauRun {
     # .SYNOPSIS
     # Drains, updates, restarts and resumes in turn each node that lacks an update. Installing an update only adds its
-    # ID from the cluster property AvailableUpdates to the node's HotFixes.
+    # ID from the cluster property AvailableUpdates to the node's HotFixes. -ForceRecovery only unlocks the cluster
+    # after a run whose coordinator has ended.
     [CmdletBinding(SupportsShouldProcess)]
     param([string] $ClusterName, [string[]] $CauPluginName, [hashtable[]] $CauPluginArguments,
         [int] $MaxFailedNodes = -1, [ValidateRange(0, 64)] [int] $MaxRetriesPerNode = 3, [string[]] $NodeOrder,
@@ -76,9 +107,10 @@ function Invoke-CauRun {
         [ValidateSet('NoFailback', 'Immediate', 'Policy')] [string] $FailbackMode = 'Immediate',
         [switch] $RequireAllNodesOnline, [switch] $ForcePauseNoDrain, [switch] $ForcePauseAndDrain,
         [switch] $EnableFirewallRules, [switch] $Force, [timespan] $WarnAfter, [timespan] $StopAfter,
-        [int] $RebootTimeoutMinutes, [pscredential] $Credential)
+        [int] $RebootTimeoutMinutes, [pscredential] $Credential, [Alias('Recover')] [switch] $ForceRecovery)
     Write-Unsimulated $PSCmdlet CauPluginArguments, WarnAfter, StopAfter, RebootTimeoutMinutes
-    $nodes = Invoke-Step $PSCmdlet {
+    if ($ForceRecovery) { return Invoke-Step $PSCmdlet { Unlock-Cluster $PSCmdlet $ClusterName } }
+    $run, $nodes = Invoke-Step $PSCmdlet {
         $connection = Get-ClusterConnection $null $ClusterName
         if ($env:FAILSIM_ENDS_WITH) {
             $message = "An updating run cannot be coordinated by $env:FAILSIM_ENDS_WITH, which it would restart."
@@ -90,28 +122,30 @@ function Invoke-CauRun {
         }
         if (-not (Confirm-Change $PSCmdlet $connection.Label -Ask)) { return }
         Assert-NodeControl $connection
+        Start-Run $connection $ordered.Name
         $ordered
     }
+    if (-not $run) { return }
     $failback = $FailbackMode.ToLowerInvariant().Replace('nofailback', 'never')
-    $failuresLeft = $MaxFailedNodes -ge 0 ? $MaxFailedNodes : [math]::Floor(@($nodes).Count / 3)
-    foreach ($node in $nodes) {
-        $result = [pscustomobject] @{ Node = $node.Name; Status = 'Skipped'; InstallResults = @() }
-        if ($failuresLeft -ge 0) {
-            $result.Status = 'Failed'
+    $tolerated = $MaxFailedNodes -ge 0 ? $MaxFailedNodes : [math]::Floor(@($nodes).Count / 3)
+    try {
+        foreach ($node in $nodes) {
+            $result = [pscustomobject] @{ Node = $node.Name; Status = 'Skipped'; InstallResults = @() }
             Invoke-Step $PSCmdlet {
-                $updates = @(Get-MissingUpdate $node)
-                $wasPaused = $node.State -eq 'Paused'  # A failed attempt can leave the node paused, too.
-                for ($retries = $MaxRetriesPerNode; $updates; $retries--) {
-                    try {
-                        Update-Node $PSCmdlet $node $failback $wasPaused
-                        break
-                    }
-                    catch [ApplicationException] { if ($retries) { Clear-Refusal $_.Exception } else { throw } }
+                if (@($run.Fields.NodeStates -eq 'Failed').Count -gt $tolerated -or -not (Confirm-Run $run)) { return }
+                $result.Status = 'Failed'
+                try {
+                    $result.InstallResults = @(Update-WithRetry $PSCmdlet $run $node $failback $MaxRetriesPerNode)
+                    $result.Status = 'Succeeded'
                 }
-                $result.Status, $result.InstallResults = 'Succeeded', $updates
+                finally { Set-RunNodeState $run $node $result.Status }
             } $node
-            if ($result.Status -eq 'Failed') { $failuresLeft-- }
+            $result
         }
-        $result
+        if ($run.Fields.Status -ne 'InProgress') {
+            $cause = $run.Fields.Status -eq 'Canceled' ? 'was canceled' : 'has lost its lock on the cluster'
+            Write-Refusal $PSCmdlet (New-Refusal CauRunCanceled OperationStopped "The updating run $cause.")
+        }
     }
+    finally { Invoke-Step $PSCmdlet { Complete-Run $run $tolerated } }
 }
