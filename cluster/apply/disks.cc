@@ -220,6 +220,9 @@ void apply_set_disk(Change& change, const pb::Request::SetDisk& request) {
   if (file.value().owner != nullptr)
     disk.set_settings("WrittenBytes=" +
                       std::to_string(std::min(file.value().file_bytes, passive::kAny64)));
+  if (auto error = passive::check_expected(passive::Part::kDisk, disk.settings(),
+                                           request.expected_settings()))
+    return change.refuse(*error);
   Result<std::string> settings =
       passive::merged(passive::Part::kDisk, disk.settings(), request.settings());
   if (!settings) return change.refuse(settings.error());

@@ -7,6 +7,7 @@
 #include "cluster/apply/disks.h"
 #include "cluster/apply/drives.h"
 #include "cluster/apply/hardware_edit.h"
+#include "cluster/apply/unclustered.h"
 #include "cluster/base/unicode.h"
 #include "cluster/base/units.h"
 #include "cluster/hardware/hardware.h"
@@ -83,19 +84,6 @@ std::optional<Error> set_service(HardwareEdit& edit, const std::string& typed, b
   return std::nullopt;
 }
 
-std::optional<Error> set_clustered(const ClusterState& state, pb::Vm& vm, bool is_clustered) {
-  if (is_clustered == !vm.is_unclustered()) return std::nullopt;
-  if (auto error = vm_busy(vm)) return error;
-  if (!state.resources_of(vm.name()).empty()) {
-    return Error{Code::kNotEmpty, "The group of VM '" + vm.name() + "' has other resources.",
-                 "Remove them first: see 'failsim resource list'."};
-  }
-  vm.set_is_unclustered(!is_clustered);
-  vm.clear_homes();
-  vm.clear_fails_back();
-  return std::nullopt;
-}
-
 }  // namespace
 
 std::optional<Error> set_startup_memory(const ClusterState& state, HardwareEdit& edit,
@@ -162,7 +150,10 @@ Result<std::optional<pb::Disk>> equip(const ClusterState& state, HardwareEdit& e
 void apply_set_vm(Change& change, const pb::Request::SetVm& request) {
   const ClusterState& state = change.state();
   edit_hardware(change, request.vm(), "set", [&](HardwareEdit& edit) {
-    std::optional<Error> error = set_options(state, edit, request.options());
+    std::optional<Error> error =
+        passive::check_expected(passive::Part::kVm, edit.hardware.settings().options().settings(),
+                                request.expected_settings());
+    if (!error) error = set_options(state, edit, request.options());
     if (!error && request.has_memory_bytes()) {
       error = set_startup_memory(state, edit, request.memory_bytes());
     }
@@ -179,7 +170,8 @@ void apply_set_vm(Change& change, const pb::Request::SetVm& request) {
       edit.settings().set_path(request.folder());
     }
     if (!error && request.has_clustered()) {
-      error = set_clustered(state, edit.vm, request.clustered() == pb::SETTING_ON);
+      edit.is_clustered = request.clustered() == pb::SETTING_ON;
+      error = clustering_refused(change, edit.vm, *edit.is_clustered);
     }
     return error;
   });

@@ -77,6 +77,21 @@ Result<std::string> merged(Part holder, std::string_view stored, std::string_vie
   return all;
 }
 
+std::optional<Error> check_expected(Part holder, std::string_view stored,
+                                    std::string_view expected) {
+  if (expected.empty()) return std::nullopt;
+  const Result<std::string> assumed = merged(holder, stored, expected);
+  if (!assumed) return assumed.error();
+  const auto agrees = [&](const Setting& one) {
+    return !is_held_by(one, holder) || value_in(stored, one) == value_in(assumed.value(), one);
+  };
+  const Setting* changed = std::ranges::find_if_not(kSettings, agrees);
+  if (changed == std::end(kSettings)) return std::nullopt;
+  return Error{Code::kRevisionMismatch,
+               std::string(changed->name) + " has changed since it was read.",
+               "Read the setting again, and repeat the change."};
+}
+
 std::string_view value_in(std::string_view stored, const Setting& setting) {
   for (const std::string_view assignment : assignments_in(stored)) {
     const std::size_t equals = assignment.find('=');

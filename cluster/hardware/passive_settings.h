@@ -233,6 +233,9 @@ inline constexpr Setting kSettings[] = {
 // Returns the text to store for `holder`, which is kVm, kAdapter, kDrive or kDisk. `changes` has
 // the same form, but its names and words may be in any case.
 Result<std::string> merged(Part holder, std::string_view stored, std::string_view changes);
+// Returns kRevisionMismatch unless `stored` has the values that `expected` assigns.
+std::optional<Error> check_expected(Part holder, std::string_view stored,
+                                    std::string_view expected);
 // Returns the value in a text that merged() has made.
 std::string_view value_in(std::string_view stored, const Setting& setting);
 // `name` must be that of a setting.

@@ -165,6 +165,21 @@ Describe 'Provisioning' {
         $global:Error | Should -BeNullOrEmpty
     }
 
+    It 'repeats the change of a VM setting that another client has changed meanwhile' {
+        $raced = New-VM raced -MemoryStartupBytes 16MB
+        & (Get-Module Hyper-V) {
+            param([object] $machine)
+            Update-PassiveSetting $machine {
+                param([hashtable] $hardware)
+                $count = $hardware.ports.scsi_controllers
+                if ($count -eq 1) { $null = failsim vm set raced --settings ScsiControllers=2 }
+                @{ ScsiControllers = $count }, @{ ScsiControllers = $count + 1 }
+            }
+        } $raced
+        Get-VMScsiController $raced | Should -HaveCount 3
+        Remove-VM $raced -Force
+    }
+
     It 'gives each network its own subnet, and copies states as words' {
         (Get-ClusterNetwork)[1].Address | Should -Be 198.18.2.0
         (Get-VMHost 198.18.2.3).Name | Should -Be node-3

@@ -107,6 +107,12 @@ constexpr auto kDiskProperties = with_passive<passive::Part::kDisk, settings_of_
      or_null(kUint64),
      "The end of the partition, which fills the disk. It is null for a blank disk.",
      minimum_disk_size},
+    {{.json = "mounted_on"},
+     kText,
+     "The node that has mounted the disk, or empty text.",
+     [](const Object& disk) -> Value {
+       return passive::value_in(settings_of_disk(disk), "MountedOn");
+     }},
     {{.json = "drive_letter"},
      kText,
      "The letter that the disk had when it was last mounted.",

@@ -27,12 +27,28 @@ function Add-VMScsiController {
         Invoke-OnVm $PSCmdlet {
             param([object] $machine)
             Assert-Off $machine
-            Set-VmSetting $PSCmdlet $machine VMPorts @{
-                ScsiControllers = @(Get-Part $machine VMScsiController).Count + 1
+            if (-not (Confirm-Change $PSCmdlet $machine)) { return }
+            Update-PassiveSetting $machine {
+                param([hashtable] $hardware)
+                @{ ScsiControllers = $hardware.ports.scsi_controllers }
+                @{ ScsiControllers = @(Get-Part $machine VMScsiController).Count + 1 }
             }
             if ($Passthru) { @(Get-Part $machine VMScsiController)[-1] }
         }
     }
+}
+
+# Returns all SCSI controllers of the VM, or fails if the one with this number cannot be removed.
+function Get-ControllerBeforeRemoval([object] $Machine, [Nullable[int]] $Number) {
+    $all = @(Get-Part $Machine VMScsiController)
+    if ($null -eq $Number -or $Number -lt 0 -or $Number -ge $all.Count) {
+        throw (New-MissingRefusal VMScsiController $Number)
+    }
+    if ($all.Where({ $_.ControllerNumber -ge $Number -and $_.Drives })) {
+        $message = 'Remove the drives of this controller and of the later ones first.'
+        throw (New-Lack feature 'removing a controller with drives' $message)
+    }
+    $all
 }
 
 function Remove-VMScsiController {
@@ -47,15 +63,13 @@ function Remove-VMScsiController {
             param([object] $machine)
             Assert-Off $machine
             $number = $ControllerNumber ?? (Get-WantedPlace $PSCmdlet)['number']
-            $all = @(Get-Part $machine VMScsiController)
-            if ($null -eq $number -or $number -lt 0 -or $number -ge $all.Count) {
-                throw (New-MissingRefusal VMScsiController $number)
+            $all = @(Get-ControllerBeforeRemoval $machine $number)
+            if (-not (Confirm-Change $PSCmdlet $machine)) { return }
+            Update-PassiveSetting $machine {
+                param([hashtable] $hardware)
+                @{ ScsiControllers = $hardware.ports.scsi_controllers }
+                @{ ScsiControllers = @(Get-ControllerBeforeRemoval $machine $number).Count - 1 }
             }
-            if ($all.Where({ $_.ControllerNumber -ge $number -and $_.Drives })) {
-                $message = 'Remove the drives of this controller and of the later ones first.'
-                throw (New-Lack feature 'removing a controller with drives' $message)
-            }
-            Set-VmSetting $PSCmdlet $machine VMPorts @{ ScsiControllers = $all.Count - 1 }
             if ($Passthru) { $all[$number] }
         }
     }

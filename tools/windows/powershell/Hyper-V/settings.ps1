@@ -39,9 +39,10 @@ function Set-PassiveSetting([object] $Machine, [string] $Kind, [hashtable] $Valu
     Invoke-Hardware $Machine set (Get-PassiveField $Machine $Kind $Values)
 }
 
-# $Kind is the object whose passive settings the cmdlet takes. $More holds those that are not parameters.
+# $Kind is the object whose passive settings the cmdlet takes. $More holds those that are not parameters. $Edit
+# computes further ones, as for Update-PassiveSetting.
 function Set-VmSetting([Management.Automation.PSCmdlet] $Cmdlet, [object] $Machine, [string] $Kind,
-    [hashtable] $More = @{}) {
+    [hashtable] $More = @{}, [scriptblock] $Edit) {
     if (-not (Confirm-Change $Cmdlet $Machine)) { return }
     $body, $bound = (Get-Body $Cmdlet $SettingFields), $Cmdlet.MyInvocation.BoundParameters
     if ($bound['DynamicMemory'] -and $bound['StaticMemory']) {
@@ -51,7 +52,8 @@ function Set-VmSetting([Management.Automation.PSCmdlet] $Cmdlet, [object] $Machi
         $body.dynamic_memory = $bound['DynamicMemory'] ? 'on' : 'off'
     }
     if ($Kind) { $body += Get-PassiveField $Machine $Kind ($More + $bound) }
-    if ($body.Count) { Invoke-Hardware $Machine set $body }
+    if ($Edit) { Update-PassiveSetting $Machine $Edit $body }
+    elseif ($body.Count) { Invoke-Hardware $Machine set $body }
     if ($bound.ContainsKey('AutomaticCriticalErrorActionTimeout')) {
         Set-Setting $Machine AutomaticCriticalErrorActionTimeout $bound.AutomaticCriticalErrorActionTimeout 'vm/{0}'
     }
@@ -144,6 +146,19 @@ function Set-VMProcessor {
     }
 }
 
+function Format-BootOrder([object] $Machine, [psobject[]] $Sources) {
+    $keys = foreach ($source in $Sources) {
+        $device = $source.PSObject.Properties['Device'] ? $source.Device : $source
+        if ((Get-Origin $device)?['Kind'] -notmatch 'Drive|Adapter' -or $device.VMId -ne $Machine.Id) {
+            $message = "'$device' is not a drive or an adapter of '$Machine'."
+            throw (New-Refusal InvalidParameter InvalidArgument $message)
+        }
+        Get-BootKey $device
+    }
+    $omitted = @(Get-BootDevice $Machine @()).ForEach({ Get-BootKey $_ }).Where({ $_ -notin $keys })
+    (@($keys) + ($omitted -replace '^', '-') | Select-Object -Unique) -join ','
+}
+
 function Set-VMFirmware {
     # .SYNOPSIS
     # Stores the boot order, Secure Boot and the other firmware settings of a generation 2 VM.
@@ -169,20 +184,13 @@ function Set-VMFirmware {
                 }
                 $PSCmdlet.MyInvocation.BoundParameters.SecureBootTemplate = $template[0].Key
             }
-            $keys = foreach ($source in $FirstBootDevice ? @($FirstBootDevice) + $firmware.BootOrder : $BootOrder) {
-                $device = $source.PSObject.Properties['Device'] ? $source.Device : $source
-                if ((Get-Origin $device)?['Kind'] -notmatch 'Drive|Adapter' -or $device.VMId -ne $machine.Id) {
-                    $message = "'$device' is not a drive or an adapter of '$machine'."
-                    throw (New-Refusal InvalidParameter InvalidArgument $message)
-                }
-                Get-BootKey $device
+            $reorder = {
+                $current = Get-Part $machine VMFirmware
+                $sources = $FirstBootDevice ? @($FirstBootDevice) + $current.BootOrder : $BootOrder
+                @{ BootDevices = $current.BootDevices }
+                @{ BootDevices = Format-BootOrder $machine $sources }
             }
-            if ($keys) {
-                $omitted = @(Get-BootDevice $machine @()).ForEach({ Get-BootKey $_ }).Where({ $_ -notin $keys })
-                $keys = @($keys) + ($omitted -replace '^', '-')
-            }
-            $bootSettings = $keys ? @{ BootDevices = ($keys | Select-Object -Unique) -join ',' } : @{}
-            Set-VmSetting $PSCmdlet $machine VMFirmware $bootSettings
+            Set-VmSetting $PSCmdlet $machine VMFirmware -Edit ($FirstBootDevice -or $BootOrder ? $reorder : $null)
             if ($Passthru) { Get-Part $machine VMFirmware }
         }
     }

@@ -89,6 +89,28 @@ function Format-PassiveField([Collections.IDictionary] $Values) {
     $pairs ? @{ settings = $pairs -join '|' } : @{}
 }
 
+# Returns the field of a request that refuses it unless these passive settings still have these values. During a rolling
+# upgrade, the cluster does not know that field yet.
+function Get-ExpectedField([object] $Object, [Collections.IDictionary] $Values) {
+    if (-not $Values.Count) { return @{} }
+    $level = Invoke-Api (Get-Origin $Object).Connection GET property -Query @{
+        object = 'cluster'; name = 'ClusterFunctionalLevel'
+    }
+    $level.value -lt 13 ? @{} : @{ expected_settings = (Format-PassiveField $Values).settings }
+}
+
+# Changes passive settings of a VM whose new values depend on the present ones. $Edit gets the hardware, and returns the
+# settings that it has relied on, and then the new ones. It runs again if another client has changed the former.
+function Update-PassiveSetting([object] $Machine, [scriptblock] $Edit, [hashtable] $Body = @{}) {
+    Invoke-UntilUncontended {
+        (Get-Origin $Machine).Connection.Cache.Clear()
+        $expected, $wanted = & $Edit (Get-Hardware $Machine)
+        $request = $Body + (Get-ExpectedField $Machine $expected)
+        $request.settings = @($Body['settings']; (Format-PassiveField $wanted)['settings']) -ne $null -join '|'
+        Invoke-Hardware $Machine set $request
+    }
+}
+
 # Returns the field `settings` of a request, with those of $Values that the model calls passive for objects of $Kind.
 function Get-PassiveField([object] $Object, [string] $Kind, [Collections.IDictionary] $Values) {
     $passive = [ordered] @{}

@@ -15,8 +15,10 @@ function Assert-Detached([psobject] $Disk) {
     if ($Disk.Attached) { throw (New-Refusal ObjectInUse ResourceBusy "'$($Disk.Path)' is in use.") }
 }
 
-function Set-VirtualDiskSetting([object] $Node, [string] $Path, [Collections.IDictionary] $Values) {
-    Invoke-AsHyperV { Invoke-Task (Get-Origin $Node).Connection POST disks, $Path, set (Format-PassiveField $Values) }
+function Set-VirtualDiskSetting([object] $Node, [string] $Path, [Collections.IDictionary] $Values,
+    [Collections.IDictionary] $Expected = @{}) {
+    $body = (Format-PassiveField $Values) + (Get-ExpectedField $Node $Expected)
+    Invoke-AsHyperV { Invoke-Task (Get-Origin $Node).Connection POST disks, $Path, set $body }
 }
 
 function Get-FreeDriveLetter([string[]] $Taken) {
@@ -26,11 +28,13 @@ function Get-FreeDriveLetter([string[]] $Taken) {
 }
 
 function Mount-VirtualDisk([object] $Node, [psobject] $Disk, [bool] $IsReadOnly, [bool] $HasNoLetter) {
-    Assert-Detached $Disk
-    $taken = (Failsim\Get-Volume -ComputerName $Node).DriveLetter
-    $former = (Invoke-Api (Get-Origin $Node).Connection GET objects, disk, $Disk.Path).drive_letter
-    $letter = $HasNoLetter ? '' : $former -and $former -notin $taken ? $former : (Get-FreeDriveLetter $taken)
-    Set-VirtualDiskSetting $Node $Disk.Path @{
-        MountedOn = $Node.Name; IsReadOnly = $IsReadOnly; IsOffline = $null; DriveLetter = $letter
+    Invoke-UntilUncontended {
+        $row = Invoke-Api (Get-Origin $Node).Connection GET objects, disk, $Disk.Path
+        Assert-Detached @{ Path = $row.path; Attached = $row.is_attached }
+        $taken, $former = (Failsim\Get-Volume -ComputerName $Node).DriveLetter, $row.drive_letter
+        $letter = $HasNoLetter ? '' : $former -and $former -notin $taken ? $former : (Get-FreeDriveLetter $taken)
+        Set-VirtualDiskSetting $Node $Disk.Path @{
+            MountedOn = $Node.Name; IsReadOnly = $IsReadOnly; IsOffline = $null; DriveLetter = $letter
+        } -Expected @{ MountedOn = $row.mounted_on }
     }
 }
