@@ -3,7 +3,7 @@
 add_library(asio STATIC base/asio.cc)
 target_link_libraries(asio PUBLIC Boost::headers OpenSSL::SSL Threads::Threads project_options)
 
-foreach(part model guard hypervisor volume)
+foreach(part power model journal guard hypervisor volume)
   if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/${part}/CMakeLists.txt)
     add_subdirectory(${part})
   endif()
@@ -15,6 +15,7 @@ target_link_libraries(http_routes PUBLIC model)
 
 add_library(node_lib STATIC
   api/api.cc
+  api/api_computers.cc
   api/api_event_log.cc
   api/api_faults.cc
   api/api_jobs.cc
@@ -22,6 +23,7 @@ add_library(node_lib STATIC
   api/api_policies.cc
   api/api_properties.cc
   api/api_reads.cc
+  api/api_records.cc
   api/api_reset.cc
   api/api_state.cc
   api/api_wmi.cc
@@ -61,13 +63,16 @@ add_library(node_lib STATIC
   runtime/node_files.cc
   runtime/node_start.cc
   runtime/runtime.cc
+  runtime/runtime_lifetime.cc
+  runtime/service_control.cc
+  runtime/service_orders.cc
   transport/admission.cc
   transport/heartbeat_socket.cc
   transport/incoming_link.cc
   transport/outgoing_link.cc
   transport/peer_links.cc)
 target_link_libraries(node_lib
-  PUBLIC cluster storage guard http_routes asio Boost::json Threads::Threads project_options)
+  PUBLIC cluster storage guard power record_journal http_routes asio Boost::json Threads::Threads project_options)
 if(TARGET hypervisor)
   target_link_libraries(node_lib PUBLIC hypervisor)
 endif()

@@ -17,6 +17,7 @@
 #include "cluster/base/unicode.h"
 #include "cluster/property/property_table.h"
 #include "cluster/property/resource_types.h"
+#include "cluster/proto/command.pb.h"
 #include "cluster/state/apply_version.h"
 #include "cluster/state/cluster_state.h"
 #include "cluster/vm/lifecycle.h"
@@ -66,7 +67,8 @@ inline bool needs_level_12(const pb::Request& request) {
 
 inline bool needs_level_13(const pb::Request& request) {
   return request.body_case() >= pb::Request::kReset || !request.create_vm().volume().empty() ||
-         request.create_vm().undoable();
+         request.create_vm().undoable() || !request.set_vm().expected_settings().empty() ||
+         !request.set_disk().expected_settings().empty();
 }
 
 // To be asked before a write is sent on: an older program would refuse what a newer one stores.

@@ -10,6 +10,8 @@
 #include "node/api/openapi.h"
 #include "node/api/routes.h"
 #include "node/http/error_json.h"
+#include "node/loop/pending_requests.h"
+#include "node/model/records/property_views.h"
 
 namespace failsim::node {
 
@@ -66,6 +68,14 @@ std::string client_of(const ClusterState& state, const RequestId& id) {
   }
 }
 
+// These routes need no quorum, but only a node that takes part in the cluster can serve them.
+bool reports_own_view(const HttpRoute& route, const std::vector<std::string>& names) {
+  return route.operation == "getStatus" || route.operation == "getQuorum" ||
+         route.operation == "getState" || route.operation == "reportEvidence" ||
+         route.path.starts_with("/v1/nodes") ||
+         (route.path.starts_with("/v1/objects/") && names.front() == "node");
+}
+
 Error not_now(Code code, const std::string& self) {
   if (code == Code::kNoQuorum) {
     return {code,
@@ -89,6 +99,8 @@ Api::Handler Api::handler_of(std::string_view operation) {
   static const std::map<std::string_view, Handler> kHandlers = {
       {"getStatus", &Api::get_status},
       {"getHealth", &Api::get_health},
+      {"listComputers", &Api::get_computers},
+      {"announceShutdown", &Api::announce_shutdown},
       {"getQuorum", &Api::get_quorum},
       {"getEventLog", &Api::get_event_log},
       {"getState", &Api::get_state},
@@ -111,12 +123,15 @@ Api::Handler Api::handler_of(std::string_view operation) {
       {"advanceTime", &Api::advance_time},
       {"resetDatabase", &Api::reset_database},
       {"markSnapshot", &Api::mark_snapshot},
+      {"stopUnclusteredVms", &Api::stop_unclustered_vms},
       {"reportEvidence", &Api::report_evidence},
       {"injectFault", &Api::inject_fault},
       {"listFaults", &Api::get_faults},
       {"healFaults", &Api::heal_faults},
       {"healFault", &Api::heal_fault},
       {"noteFault", &Api::note_fault},
+      {"listRecords", &Api::get_records},
+      {"changeRecords", &Api::change_records},
       {"getModel", &Api::get_model},
       {"listObjects", &Api::get_objects},
       {"getObject", &Api::get_objects},
@@ -147,6 +162,9 @@ void Api::handle(const HttpRequest& request, Respond respond) {
     if (request.method != route.method) continue;
     const auto call = std::make_shared<const Call>(
         Call{request, std::move(*names), std::move(target->query), std::move(respond)});
+    if (!node_.is_service_running() && reports_own_view(route, call->names)) {
+      return refuse(call, service_stopped(node_.state().names().node(node_.self())));
+    }
     const Handler handler = handler_of(route.operation);
     if (handler != nullptr) return (this->*handler)(call);
     if (const model::Class* type = class_served_by(route)) {
@@ -191,10 +209,16 @@ bool Api::accepts(const CallPtr& call, Arguments& arguments) {
 }
 
 void Api::after_read(const CallPtr& call, std::function<void()> serve) {
+  if (!node_.is_service_running()) {
+    return refuse(call, service_stopped(node_.state().names().node(node_.self())));
+  }
   node_.read([this, call, serve = std::move(serve)](Code code) {
-    code == Code::kOk ? serve()
-                      : refuse(call, not_now(code, node_.state().names().node(node_.self())));
+    code == Code::kOk ? serve() : refuse_read(call, code);
   });
+}
+
+void Api::refuse_read(const CallPtr& call, Code code) const {
+  refuse(call, not_now(code, node_.state().names().node(node_.self())));
 }
 
 void Api::ask(const CallPtr& call, pb::Request request,
@@ -209,16 +233,14 @@ void Api::ask(const CallPtr& call, pb::Request request,
 void Api::ask_any(const CallPtr& call, pb::Request request,
                   std::function<void(const pb::Reply&)> replied) {
   const auto id = parse_request_id(call->request.request_id);
-  if (!id) {
-    return refuse(call, {Code::kInvalidParameter,
-                         "The header Request-Id is not 'CLIENT:SEQUENCE': up to 64 letters, "
-                         "digits, '-', '_' and '.', a colon and a whole number.",
-                         "Correct it, or leave it out."});
-  }
+  if (!id) return refuse(call, malformed_request_id());
   if (const auto error = level_too_low(node_.state(), request)) return refuse(call, *error);
   if (injects_fault(request) && !accepts_faults(call)) return;
   request.set_client(client_of(node_.state(), {id->client + call->part, id->sequence}));
   request.set_sequence(id->sequence);
+  const pb::Request::SetProperty& set = request.set_property();
+  if (set.kind() == name(ObjectKind::kNode) && records::view_named(set.name()) != nullptr)
+    return after_read(call, [=, this] { set_viewed_property(call, request, replied); });
   node_.ask(std::move(request), std::move(replied));
 }
 

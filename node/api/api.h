@@ -27,6 +27,7 @@
 #include "node/api/service.h"
 #include "node/api/waiters.h"
 #include "node/http/server.h"
+#include "node/model/computer/computer_view.h"
 #include "node/model/model.h"
 #include "node/model/put.h"
 #include "node/model/wql.h"
@@ -71,6 +72,7 @@ class Api {
   static void refuse(const CallPtr& call, const Error& error);
   static bool accepts(const CallPtr& call, Arguments& arguments);
   void after_read(const CallPtr& call, std::function<void()> serve);
+  void refuse_read(const CallPtr& call, Code code) const;
   void ask(const CallPtr& call, pb::Request request,
            std::function<void(const pb::Reply&)> accepted);
   void ask_any(const CallPtr& call, pb::Request request,
@@ -84,12 +86,14 @@ class Api {
 
   // Policies (api_policies.cc).
   void get_placement(const CallPtr& call);
+  static boost::json::object clock(const NodeService& node);
   void get_time(const CallPtr& call);
   void advance_time(const CallPtr& call);
 
   // The steps of a reset and of a snapshot (api_reset.cc).
   void reset_database(const CallPtr& call);
   void mark_snapshot(const CallPtr& call);
+  void stop_unclustered_vms(const CallPtr& call);
 
   // The object model (api_objects.cc).
   void get_model(const CallPtr& call);
@@ -98,12 +102,30 @@ class Api {
   void list_objects(const CallPtr& call, const model::Class& type, model::Query query);
   void get_object(const CallPtr& call, const model::Class& type);
 
+  // The records of computers (api_records.cc).
+  using ViewPtr = std::shared_ptr<model::ComputerView>;
+  using RecordEdit = std::function<std::optional<Error>(records::RecordSet&)>;
+  void get_records(const CallPtr& call);
+  void change_records(const CallPtr& call);
+  ViewPtr computer_view();
+  // Answers with the error instead, if the view could not read some records.
+  static HttpResponse checked_response(const ViewPtr& view, const boost::json::value& body);
+  void with_records_of(const CallPtr& call, const std::function<void(const pb::Node&)>& serve);
+  void after_computer_read(const CallPtr& call, const std::string& name, bool may_be_off,
+                           std::function<void(const pb::Node&, const ViewPtr&)> serve);
+  void write_records(const CallPtr& call, NodeId node, RecordEdit edit,
+                     std::function<void(const Result<records::RecordSet>&)> written);
+  void set_viewed_property(const CallPtr& call, const pb::Request& request,
+                           const std::function<void(const pb::Reply&)>& replied);
+
   // WMI (api_wmi.cc).
   struct WmiRequest;
   static std::shared_ptr<WmiRequest> wmi_request(const CallPtr& call, Arguments& arguments,
                                                  std::string_view values);
   static Result<model::Object> checked_target(const CallPtr& call, model::Snapshot& snapshot,
                                               const WmiRequest& request);
+  void after_wmi_read(const CallPtr& call, const std::shared_ptr<WmiRequest>& request,
+                      const std::function<void()>& serve);
   void query_wmi(const CallPtr& call);
   void put_wmi(const CallPtr& call);
   void write_next_property(const CallPtr& call, const std::shared_ptr<const model::Put>& put,
@@ -111,10 +133,14 @@ class Api {
   void call_wmi_method(const CallPtr& call);
   void wait_for_wmi_method(const CallPtr& call);
   void begin_method(const CallPtr& call, const std::shared_ptr<const WmiRequest>& request);
+  void change_by_method(const CallPtr& call, const std::shared_ptr<const WmiRequest>& request,
+                        const model::Object& object);
   void await_outcome(const CallPtr& call, const std::shared_ptr<const WmiRequest>& request,
                      const model::Object& identity, const pb::Reply& reply);
 
   // Reads (api_reads.cc).
+  void get_computers(const CallPtr& call);
+  void announce_shutdown(const CallPtr& call);
   void get_health(const CallPtr& call);
   void get_quorum(const CallPtr& call);
   void get_status(const CallPtr& call);

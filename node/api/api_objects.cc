@@ -1,8 +1,6 @@
 // Serves every class of the object model: below /v1/objects, and at the path that a class declares.
 #include <utility>
 
-#include <boost/json/serialize.hpp>
-
 #include "cluster/base/units.h"
 #include "cluster/request/words.h"
 #include "node/api/api.h"
@@ -96,12 +94,12 @@ void Api::list_at_own_path(const CallPtr& call, const model::Class& type) {
 // A list may be long, so another thread writes it.
 void Api::list_objects(const CallPtr& call, const model::Class& type, model::Query query) {
   const auto serve = [this, &type, query = std::move(query)](const CallPtr& common, LiveByVm live) {
-    answer_aside(common,
-                 [&type, query, live = std::move(live), now = node_.wall_time(),
-                  subnet = node_.subnet()](const ClusterState& state) -> HttpResponse {
-                   return {200, json::serialize(selected_objects(
-                                    type, {state, &live, subnet, kNoNode, now}, query))};
-                 });
+    answer_aside(
+        common, [&type, query, live = std::move(live), now = node_.wall_time(),
+                 subnet = node_.subnet(), view = computer_view()](const ClusterState& state) {
+          return checked_response(
+              view, selected_objects(type, {state, &live, subnet, kNoNode, now, view}, query));
+        });
   };
   type.needs_quorum ? with_live(call, type.live, serve) : serve(call, {});
 }
@@ -111,15 +109,15 @@ void Api::get_object(const CallPtr& call, const model::Class& type) {
   if (!accepts(call, none)) return;
   // The object is looked up twice, because it may change while its owner is asked.
   const auto serve = [this, call, &type](const LiveByVm& live) {
-    const model::Snapshot snapshot{node_.state(), &live, node_.subnet(), kNoNode,
-                                   node_.wall_time()};
+    const model::Snapshot snapshot{node_.state(),     &live,          node_.subnet(), kNoNode,
+                                   node_.wall_time(), computer_view()};
     const Result<model::Object> found = model::find_object(type, snapshot, call->names.back());
-    if (!found) return refuse(call, found.error());
+    if (!found) return refuse(call, snapshot.computers->error.value_or(found.error()));
     json::object object = json_of(found.value());
     if (&type == &model::kNode && found.value().node->id() == node_.self()) {
       object["transport"] = render::transport(node_.transport_counters());
     }
-    answer(call, object);
+    call->respond(checked_response(snapshot.computers, object));
   };
   if (!type.needs_quorum) return serve({});
   after_read(call, [this, call, &type, serve] {

@@ -16,6 +16,7 @@
 #include "node/api/api.h"
 #include "node/api/render.h"
 #include "node/model/method.h"
+#include "node/model/records/property_views.h"
 
 namespace failsim::node {
 namespace {
@@ -44,10 +45,17 @@ bool is_volatile(const ObjectName& object, const PropertySpec& spec) {
   return object.kind == ObjectKind::kVm && spec.name == kVolatile;
 }
 
-boost::json::object rendered(const ClusterState& state, const ObjectName& object,
-                             const PropertySpec& spec, const LiveByVm& live) {
-  return render::property(spec, model::read_stored({state, &live}, object, spec),
-                          default_in_profile(state, object.name, spec));
+boost::json::object rendered(const model::Snapshot& snapshot, const ObjectName& object,
+                             const PropertySpec& spec) {
+  return render::property(spec, model::read_stored(snapshot, object, spec),
+                          default_in_profile(snapshot.state, object.name, spec));
+}
+
+// Returns true if the property describes a computer, and so can be read without quorum.
+bool describes_computer(const PropertySpec& spec) {
+  return spec.kind == ObjectKind::kNode
+             ? records::view_named(spec.name) != nullptr
+             : spec.kind == ObjectKind::kSwitch && spec.name == "Adapters";
 }
 
 std::vector<std::string> asked_live(const ClusterState& state, const ObjectName& object) {
@@ -67,12 +75,14 @@ void Api::get_properties(const CallPtr& call) {
     if (auto error = missing(node_.state(), object)) return refuse(call, *error);
     node_.live_all(asked_live(node_.state(), object), [this, call, object](const LiveByVm& live) {
       if (auto error = missing(node_.state(), object)) return refuse(call, *error);
+      const model::Snapshot snapshot{
+          .state = node_.state(), .live = &live, .computers = computer_view()};
       boost::json::array properties;
       for (const PropertySpec& spec : properties_of(object.kind)) {
         if (missing_property(node_.state(), object.name, spec)) continue;
-        properties.push_back(rendered(node_.state(), object, spec, live));
+        properties.push_back(rendered(snapshot, object, spec));
       }
-      answer(call, properties);
+      call->respond(checked_response(snapshot.computers, properties));
     });
   });
 }
@@ -85,17 +95,23 @@ void Api::get_property(const CallPtr& call) {
   if (!asked) return refuse(call, unknown_kind());
   const auto spec = lookup(asked->kind, property_name);
   if (!spec) return refuse(call, spec.error());
-  after_read(call, [this, call, named = *asked, spec = spec.value()] {
+  const auto serve = [this, call, named = *asked, spec = spec.value()](const LiveByVm& live) {
     const ObjectName object = known(node_.state(), named);
     if (auto error = missing(node_.state(), object)) return refuse(call, *error);
     if (auto error = missing_property(node_.state(), object.name, *spec))
       return refuse(call, *error);
-    const auto vms =
-        is_volatile(object, *spec) ? asked_live(node_.state(), object) : std::vector<std::string>{};
-    node_.live_all(vms, [this, call, object, spec](const LiveByVm& live) {
-      if (auto error = missing(node_.state(), object)) return refuse(call, *error);
-      answer(call, rendered(node_.state(), object, *spec, live));
-    });
+    const model::Snapshot snapshot{
+        .state = node_.state(), .live = &live, .computers = computer_view()};
+    call->respond(checked_response(snapshot.computers, rendered(snapshot, object, *spec)));
+  };
+  if (describes_computer(*spec.value())) {
+    return after_computer_read(call, asked->name.substr(0, asked->name.find('/')), true,
+                               [serve](const pb::Node&, const ViewPtr&) { serve({}); });
+  }
+  after_read(call, [this, serve, named = *asked, spec = spec.value()] {
+    const ObjectName object = known(node_.state(), named);
+    if (!is_volatile(object, *spec) || missing(node_.state(), object)) return serve({});
+    node_.live_all(asked_live(node_.state(), object), serve);
   });
 }
 

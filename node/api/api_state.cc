@@ -7,6 +7,7 @@
 #include "node/api/api.h"
 #include "node/api/state_rows.h"
 #include "node/http/error_json.h"
+#include "node/model/records/property_views.h"
 
 namespace failsim::node {
 namespace {
@@ -28,6 +29,33 @@ void add_state_rows(pb::RowBatch& batch, const ClusterState& state, std::uint64_
   }
 }
 
+// Loads the records that have replaced the text properties. Returns the sum of their revisions.
+std::uint64_t load_converted(const ClusterState& state, model::ComputerView& computers) {
+  if (!computers.load) return 0;
+  std::uint64_t revisions = 0;
+  for (const auto& [id, node] : state.nodes()) {
+    const Result<records::RecordSet> set = computers.load(id);
+    if (!set) computers.error = set.error();
+    if (!set || !is_converted(set.value())) continue;
+    computers.loaded[id] = set.value();
+    revisions += set.value().revision();
+  }
+  return revisions;
+}
+
+// Conditions read the properties that are views of records, too.
+ClusterState with_viewed_properties(ClusterState state, const model::ComputerView& computers) {
+  for (const auto& [id, set] : computers.loaded) {
+    for (const records::PropertyView& view : records::kPropertyViews) {
+      Value value = Value::multi_sz(read_view(set, view));
+      if (validate(*find(ObjectKind::kNode, view.property), value))
+        value = Value::multi_sz({"(too long for a condition)"});
+      state.put_property(ObjectKind::kNode, state.node(id)->name(), view.property, value);
+    }
+  }
+  return state;
+}
+
 }  // namespace
 
 void Api::get_state(const CallPtr& call) {
@@ -36,11 +64,14 @@ void Api::get_state(const CallPtr& call) {
   const std::string known = arguments.text("known", "");
   if (!accepts(call, arguments)) return;
   with_live(call, model::LiveData::kAllVms, [=, this](const CallPtr& common, LiveByVm reports) {
-    const std::string hash = std::to_string(node_.state().hash());
+    const std::uint64_t state_hash = node_.state().hash();
+    const ViewPtr view = computer_view();
     answer_aside(common, [=, live = std::move(reports)](const ClusterState& state) {
+      const std::string hash = std::to_string(state_hash + load_converted(state, *view));
+      if (view->error) return checked_response(view, {});
       pb::RowBatch batch;
       add_to_batch(batch, std::string(kStateHashKey), hash);
-      if (hash != known) add_state_rows(batch, state, since);
+      if (hash != known) add_state_rows(batch, with_viewed_properties(state, *view), since);
       for (const auto& [vm, report] : live) {
         if (report)
           add_to_batch(batch, std::string(kLiveKeyPrefix) + vm, report->SerializeAsString());

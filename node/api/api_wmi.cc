@@ -5,13 +5,16 @@
 
 #include <boost/json/serialize.hpp>
 
+#include "cluster/base/unicode.h"
 #include "cluster/base/units.h"
 #include "node/api/api.h"
 #include "node/api/fault_requests.h"
 #include "node/api/wmi_json.h"
 #include "node/http/error_json.h"
+#include "node/loop/pending_requests.h"
 #include "node/model/classes.h"
 #include "node/model/put.h"
+#include "node/model/records/changes.h"
 
 namespace failsim::node {
 
@@ -24,6 +27,7 @@ struct Api::WmiRequest {
   model::Input input;
   const model::Method* method = nullptr;
   Duration waited = 0;
+  ViewPtr computers;
 };
 
 namespace {
@@ -74,30 +78,60 @@ HttpResponse method_response(const model::Method& method, const model::Input& in
 
 }  // namespace
 
+// Completes the request with the computer that answers, and with what is known about it.
+void Api::after_wmi_read(const CallPtr& call, const std::shared_ptr<WmiRequest>& request,
+                         const std::function<void()>& serve) {
+  const model::ObjectPath& path = request->path;
+  if (!model::is_computer_class(path.space, path.class_name)) {
+    const pb::Node* const asked = node_.state().find_node(request->computer);
+    if (asked != nullptr && folded(path.space).ends_with("mscluster")) {
+      const ComputerStatus status = node_.computers()[asked->id()];
+      if (status.is_on() && !status.service) return refuse(call, service_stopped(asked->name()));
+    }
+    request->computers = computer_view();
+    return after_read(call, serve);
+  }
+  // Scripts look at the services of a node that they have stopped, and expect them to be Stopped.
+  const bool may_be_off = model::is_same_name(path.class_name, model::kService.wmi.name);
+  after_computer_read(call, request->computer, may_be_off,
+                      [request, serve](const pb::Node& node, const ViewPtr& view) {
+                        request->computer = node.name();
+                        request->computers = view;
+                        serve();
+                      });
+}
+
 void Api::query_wmi(const CallPtr& call) {
   Arguments arguments = Arguments::of_body(call->request.body);
+  const auto request = std::make_shared<WmiRequest>();
   const std::string space = arguments.text("namespace");
-  const std::string computer = arguments.text("computer");
+  request->computer = arguments.text("computer");
   const std::string text = arguments.required_text("query");
   if (!accepts(call, arguments)) return;
   Result<model::Query> query = model::parse_query(text);
   if (!query) return refuse(call, query.error());
-  const auto run = [space, computer, query = query.take(), subnet = node_.subnet(),
+  request->path = query.value().source;
+  if (request->path.space.empty()) request->path.space = space;
+  if (query.value().form == model::Query::Form::kSelect)
+    request->path.class_name = query.value().class_name;
+  const auto run = [space, request, query = query.take(), subnet = node_.subnet(),
                     now = node_.wall_time()](const ClusterState& state,
                                              const LiveByVm& live) -> HttpResponse {
-    const Result<NodeId> node = computer_of(state, space, computer);
+    const Result<NodeId> node = computer_of(state, space, request->computer);
     if (!node) return failure(node.error());
-    const auto result = run_query({state, &live, subnet, node.value(), now}, space, query);
+    const auto result =
+        run_query({state, &live, subnet, node.value(), now, request->computers}, space, query);
     if (!result) return failure(result.error());
-    return {200, json::serialize(wmi_result(result.value()))};
+    return checked_response(request->computers, wmi_result(result.value()));
   };
-  after_read(call, [this, call, run] {
-    node_.live_all(live_vms(model::LiveData::kMigratingVms, node_.state()),
-                   [this, call, run](LiveByVm live) {
-                     answer_aside(call, [run, live = std::move(live)](const ClusterState& state) {
-                       return run(state, live);
-                     });
-                   });
+  const auto serve = [this, call, run](LiveByVm live) {
+    answer_aside(call, [run, live = std::move(live)](const ClusterState& state) {
+      return run(state, live);
+    });
+  };
+  after_wmi_read(call, request, [this, request, serve] {
+    if (!request->computers->has_quorum) return serve({});
+    node_.live_all(live_vms(model::LiveData::kMigratingVms, node_.state()), serve);
   });
 }
 
@@ -128,10 +162,11 @@ void Api::put_wmi(const CallPtr& call) {
   const std::shared_ptr<const WmiRequest> request = wmi_request(call, arguments, "properties");
   if (request == nullptr) return;
   after_read(call, [this, call, request] {
-    model::Snapshot snapshot{node_.state()};
+    model::Snapshot snapshot{.state = node_.state(), .computers = computer_view()};
     const Result<model::Object> object = find_instance(snapshot, request->path, request->computer);
     if (!object) return refuse(call, object.error());
     Result<model::Put> put = plan_put(object.value(), request->input);
+    if (snapshot.computers->error) return refuse(call, *snapshot.computers->error);
     if (!put) return refuse(call, put.error());
     const bool has_fault = std::ranges::any_of(put.value().requests, injects_fault);
     if (has_fault && !accepts_faults(call)) return;
@@ -153,8 +188,9 @@ void Api::write_next_property(const CallPtr& call, const std::shared_ptr<const m
 
 void Api::call_wmi_method(const CallPtr& call) {
   Arguments arguments = Arguments::of_body(call->request.body);
-  const std::shared_ptr<const WmiRequest> request = wmi_request(call, arguments, "arguments");
-  if (request != nullptr) after_read(call, [this, call, request] { begin_method(call, request); });
+  const std::shared_ptr<WmiRequest> request = wmi_request(call, arguments, "arguments");
+  if (request != nullptr)
+    after_wmi_read(call, request, [this, call, request] { begin_method(call, request); });
 }
 
 void Api::wait_for_wmi_method(const CallPtr& call) {
@@ -176,6 +212,7 @@ void Api::wait_for_wmi_method(const CallPtr& call) {
 Result<model::Object> Api::checked_target(const CallPtr& call, model::Snapshot& snapshot,
                                           const WmiRequest& request) {
   const model::Method& method = *request.method;
+  snapshot.computers = request.computers;
   Result<model::Object> object = find_instance(snapshot, request.path, request.computer);
   if (object && find_method(*object.value().type, method.name) != &method) {
     object =
@@ -196,6 +233,7 @@ void Api::begin_method(const CallPtr& call, const std::shared_ptr<const WmiReque
   model::Snapshot snapshot{node_.state(), nullptr, node_.subnet()};
   const Result<model::Object> object = checked_target(call, snapshot, *request);
   if (!object) return;
+  if (method.changes != nullptr) return change_by_method(call, request, object.value());
   Result<pb::Request> built =
       method.request == nullptr ? pb::Request() : method.request({object.value(), request->input});
   if (!built) return call->respond(method_response(method, request->input, built.error()));
@@ -209,6 +247,25 @@ void Api::begin_method(const CallPtr& call, const std::shared_ptr<const WmiReque
   });
 }
 
+void Api::change_by_method(const CallPtr& call, const std::shared_ptr<const WmiRequest>& request,
+                           const model::Object& object) {
+  const auto fail = [call, request](const Error& error) {
+    call->respond(method_response(*request->method, request->input, error));
+  };
+  const Result<std::vector<records::Change>> changes =
+      request->method->changes({object, request->input});
+  if (!changes) return fail(changes.error());
+  const model::Object identity{.type = object.type, .key = object.key};
+  write_records(
+      call, object.node->id(),
+      [changes](records::RecordSet& set) {
+        return apply_batch(set, changes.value(), records::kOperatorRole);
+      },
+      [=, this](const Result<records::RecordSet>& set) {
+        set ? await_outcome(call, request, identity, {}) : fail(set.error());
+      });
+}
+
 // Only the class and the key of `identity` are used, because its rows may have been replaced.
 void Api::await_outcome(const CallPtr& call, const std::shared_ptr<const WmiRequest>& request,
                         const model::Object& identity, const pb::Reply& reply) {
@@ -220,6 +277,7 @@ void Api::await_outcome(const CallPtr& call, const std::shared_ptr<const WmiRequ
     const Result<NodeId> node = computer_of(snapshot.state, request->path.space, request->computer);
     if (!node) return failure(node.error());
     snapshot.computer = node.value();
+    snapshot.computers = request->computers;
     const Result<model::Object> object = find_object(*type, snapshot, key);
     if (!object) return method_response(method, request->input, object.error());
     const Duration waited = request->waited + (is_last ? wait : 0);

@@ -210,6 +210,19 @@ boost::json::object Arguments::object(std::string_view name) {
   return {};
 }
 
+std::vector<Arguments> Arguments::required_objects(std::string_view name) {
+  const boost::json::value* value = find(name);
+  std::vector<Arguments> objects;
+  if (value == nullptr || !value->is_array() ||
+      !std::ranges::all_of(value->get_array(), &boost::json::value::is_object)) {
+    refuse("The argument '" + std::string(name) + "' has to be a list of objects.");
+    return objects;
+  }
+  for (const boost::json::value& item : value->get_array())
+    objects.emplace_back().values_ = item.get_object();
+  return objects;
+}
+
 std::string Arguments::required_scalar(std::string_view name) {
   const boost::json::value* value = find(name);
   if (value != nullptr && value->is_string()) return text(name);
@@ -235,6 +248,13 @@ std::optional<Error> Arguments::finish() {
     if (known_.count(name) == 0) refuse("There is no argument " + shown(name) + " here.");
   }
   return error_;
+}
+
+Error malformed_request_id() {
+  return {Code::kInvalidParameter,
+          "The header Request-Id is not 'CLIENT:SEQUENCE': up to 64 letters, "
+          "digits, '-', '_' and '.', a colon and a whole number.",
+          "Correct it, or leave it out."};
 }
 
 std::optional<RequestId> parse_request_id(std::string_view header) {

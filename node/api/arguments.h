@@ -50,6 +50,8 @@ class Arguments {
                      std::size_t fallback);
   // An empty object if the argument is missing.
   boost::json::object object(std::string_view name);
+  // The arguments in each object of a list. The caller has to finish() them, too.
+  std::vector<Arguments> required_objects(std::string_view name);
   // A text or a number or a flag, as text.
   std::string required_scalar(std::string_view name);
 
@@ -72,5 +74,6 @@ struct RequestId {
   std::uint64_t sequence = 0;
 };
 std::optional<RequestId> parse_request_id(std::string_view header);
+Error malformed_request_id();
 
 }  // namespace failsim::node

@@ -3,6 +3,7 @@
 #include "node/api/json_words.h"
 #include "node/base/time_text.h"
 #include "node/model/method.h"
+#include "node/model/records/description.h"
 
 namespace failsim::node {
 namespace {
@@ -113,6 +114,7 @@ json::array model_document() {
                                    {"methods", std::move(methods)},
                                    {"parameters", std::move(parameters)},
                                    {"return_values", std::move(return_values)}});
+    if (type->record != nullptr) classes.back().get_object()["record"] = describe(*type->record);
   }
   return classes;
 }

@@ -20,10 +20,12 @@
 #include "cluster/state/cluster_state.h"
 #include "cluster/windows_log.h"
 #include "node/model/model.h"
+#include "node/power/computer_status.h"
 #include "node/transport/admission.h"
 
 namespace failsim::node {
 
+class RecordJournal;  // node/journal/record_journal.h
 class FaultDesk;  // node/faults/fault_desk.h
 
 using LiveByVm = model::LiveReports;
@@ -54,11 +56,20 @@ class NodeService {
   virtual bool has_quorum() const = 0;
   virtual QuorumView quorum() const = 0;
   virtual const TransportCounters& transport_counters() const = 0;
+  // Returns what the backend knows about the computers. Without a backend, the node's rows decide.
+  virtual Computers computers() const;
+  // While this is false, state() is the last copy, and ask() and read() fail with kNoQuorum.
+  virtual bool is_service_running() const { return true; }
+  bool is_service_running(NodeId node) const { return computers()[node].service.has_value(); }
+  bool is_computer_on(NodeId node) const { return node == self() || computers()[node].is_on(); }
+  std::int64_t booted_wall_ns(NodeId node) const { return computers()[node].booted_ns; }
   // Nothing where no process with a store is behind it.
   virtual std::optional<LogFigures> log_figures() const { return std::nullopt; }
   virtual std::optional<std::size_t> guest_count() const { return std::nullopt; }
   // The events that any node of the cluster has written by itself.
   virtual std::vector<LocalEvent> local_events(NodeId) const { return {}; }
+  // The records of all computers, for any thread. Null if the cluster has no directory.
+  virtual RecordJournal* record_journal() { return nullptr; }
 
   // What this node has applied. After a successful read() it contains everything acknowledged
   // before read() was called. Valid until control returns to the loop.

@@ -1,3 +1,5 @@
+add_subdirectory(records)
+
 # The object model is a library of its own, because only the interfaces use it.
 add_library(model STATIC
   classes.cc
@@ -21,6 +23,7 @@ add_library(model STATIC
   cluster/storage_spaces.cc
   cluster/task.cc
   cluster/volume.cc
+  computer/computer_view.cc
   computer/feature.cc
   computer/host.cc
   computer/host_disks.cc
@@ -29,6 +32,7 @@ add_library(model STATIC
   computer/host_storage.cc
   computer/namespaces.cc
   computer/performance.cc
+  computer/record_objects.cc
   computer/service.cc
   hyperv/allocations.cc
   hyperv/checkpoint_disks.cc
@@ -45,4 +49,4 @@ add_library(model STATIC
   hyperv/switch.cc
   hyperv/vm.cc
   hyperv/vm_host.cc)
-target_link_libraries(model PUBLIC cluster PRIVATE OpenSSL::Crypto)
+target_link_libraries(model PUBLIC cluster records PRIVATE OpenSSL::Crypto)

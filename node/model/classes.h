@@ -32,7 +32,7 @@ extern const Class kLogicalDisk, kWin32Volume, kStorageVolume, kStorageDisk, kCl
 extern const Class kHostAdapter, kAdapterBinding, kHostAddress, kHostAdapterConfiguration,
     kWin32Adapter, kAdapterDriver;
 extern const Class kBios, kBaseBoard, kEnclosure, kMemoryModule, kPageFileUsage, kPageFileSetting,
-    kTimeZone, kPowerPlan, kLocalGroup;
+    kTimeZone, kLocalGroup;
 extern const Class kProcessorPerformance, kMemoryPerformance, kDiskPerformance, kVolumePerformance,
     kSystemPerformance;
 extern const Class kRootNamespace, kVirtualizationNamespace, kPrimordialPool;

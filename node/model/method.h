@@ -72,6 +72,8 @@ struct Method {
   Result<pb::Request> (*request)(const Call& call);
   // When the call is resumed after a wait, only the `task` of the reply is set.
   Outcome (*outcome)(const Call& call, const pb::Reply& reply);
+  // It replaces `request` in a method that changes the records of the object's computer.
+  Result<std::vector<records::Change>> (*changes)(const Call& call) = nullptr;
 };
 
 // Returns the names of the parameters by their positions.

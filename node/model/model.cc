@@ -3,6 +3,8 @@
 #include "cluster/base/unicode.h"
 #include "cluster/base/units.h"
 #include "node/model/classes.h"
+#include "node/model/computer/computer_view.h"
+#include "node/model/records/property_views.h"
 
 namespace failsim::model {
 namespace {
@@ -96,7 +98,6 @@ constexpr const Class* kClasses[] = {&kCluster,
                                      &kPageFileUsage,
                                      &kPageFileSetting,
                                      &kTimeZone,
-                                     &kPowerPlan,
                                      &kLocalGroup,
                                      &kProcessorPerformance,
                                      &kProcessPerformance,
@@ -106,6 +107,15 @@ constexpr const Class* kClasses[] = {&kCluster,
                                      &kSystemPerformance,
                                      &kRootNamespace,
                                      &kVirtualizationNamespace};
+
+failsim::Value stored_value(const Snapshot& snapshot, const ObjectName& object,
+                            std::string_view property) {
+  const records::PropertyView* view = records::find_view(snapshot.state, object.kind, property);
+  if (view == nullptr || snapshot.computers == nullptr)
+    return snapshot.state.property(object.kind, object.name, property);
+  return failsim::Value::multi_sz(
+      read_view(records_of(snapshot, *snapshot.state.node_named(object.name)), *view));
+}
 
 Value constant_value(const Property& property) {
   const Kind kind = property.type.kind;
@@ -128,12 +138,21 @@ const pb::PeerMessage::LiveReply* Object::live(const std::string& vm) const {
 }
 
 std::span<const Class* const> classes() {
-  return kClasses;
+  static const auto kAll = [] {
+    std::vector<const Class*> all(std::begin(kClasses), std::end(kClasses));
+    for (const Class& type : classes_of_records()) all.push_back(&type);
+    return all;
+  }();
+  return kAll;
 }
 
 const Class* find_class(std::string_view name) {
+  // Every command looks up some of these, and should not pay for deriving the others.
   for (const Class* type : kClasses) {
     if (!name.empty() && type->name == name) return type;
+  }
+  for (const Class& type : classes_of_records()) {
+    if (type.name == name || is_same_name(type.record->name, name)) return &type;
   }
   return nullptr;
 }
@@ -160,7 +179,7 @@ Value read(const Property& property, const Object& object) {
   if (property.get != nullptr) return property.get(object);
   if (property.stored.empty()) return constant_value(property);
   const ObjectName name = stored_object(object);
-  return convert(object.state().property(name.kind, name.name, property.stored), property.type);
+  return convert(stored_value(*object.snapshot, name, property.stored), property.type);
 }
 
 Fields read_all(const Object& object) {
@@ -215,7 +234,7 @@ failsim::Value read_stored(const Snapshot& snapshot, const ObjectName& object,
   if (object.kind == ObjectKind::kVm && spec.name == "MigrationProgress") {
     return failsim::Value::dword(migration_progress(snapshot, object.name));
   }
-  return snapshot.state.property(object.kind, object.name, spec.name);
+  return stored_value(snapshot, object, spec.name);
 }
 
 Value convert(const failsim::Value& value, Type type) {

@@ -21,10 +21,17 @@
 #include "cluster/state/resource_view.h"
 #include "node/model/value.h"
 
+namespace failsim::records {
+struct Change;
+struct Record;
+struct RecordClass;
+}  // namespace failsim::records
+
 namespace failsim::model {
 
-struct DiskEntry;  // classes/disk.cc
-struct Method;     // method.h
+struct ComputerView;  // computer/computer_view.h
+struct DiskEntry;     // classes/disk.cc
+struct Method;        // method.h
 
 // What the owner of each VM reports right now. The value is empty if the owner did not answer.
 using LiveReports = std::map<std::string, std::optional<pb::PeerMessage::LiveReply>>;
@@ -39,6 +46,8 @@ struct Snapshot {
   NodeId computer = kNoNode;
   // The Unix time of the reader's clock. With 0, the time of the last log entry stands in for it.
   std::int64_t clock_ns = 0;
+  // If it is null, the replicated state stands in for what the computers know.
+  std::shared_ptr<ComputerView> computers = {};
 
   std::int64_t now() const { return std::max(clock_ns, state.cluster().wall_ns()); }
 };
@@ -62,6 +71,7 @@ struct Object {
   RowPtr<pb::Hardware> hardware = {};
   int part = 0;  // the position of a drive, an adapter or another part in `hardware`
   std::shared_ptr<const DiskEntry> disk = {};
+  std::shared_ptr<const records::Record> record = {};
 };
 using Objects = std::vector<Object>;
 using Getter = Value (*)(const Object& object);
@@ -159,6 +169,7 @@ struct Class {
   Wmi wmi = {};
   Metrics metrics = {};
   Metrics exporter = {};
+  const records::RecordClass* record = nullptr;  // the declaration that the class is derived from
 };
 
 std::span<const Class* const> classes();
@@ -181,7 +192,8 @@ std::vector<std::string> live_vms(const Object& object);
 // The stored properties (cluster/property/) as seen through the model.
 Type type_of(const PropertySpec& spec);
 ObjectName stored_object(const Object& object);
-// Unlike ClusterState::property, this includes the live part of MigrationProgress.
+// Unlike ClusterState::property, this includes the live part of MigrationProgress, and the
+// properties that are views of records.
 failsim::Value read_stored(const Snapshot& snapshot, const ObjectName& object,
                            const PropertySpec& spec);
 // Converts a stored value to the type that a property declares.

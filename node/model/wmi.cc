@@ -286,6 +286,18 @@ std::string_view wmi_class_name(std::string_view space, std::string_view name) {
   return name.empty() || links.empty() ? "" : links.front().association->name;
 }
 
+bool is_computer_class(std::string_view space, std::string_view name) {
+  std::vector<const Class*> types = classes_named(canonical_space(space), name);
+  for (const Link& link : links_named(canonical_space(space), name)) types.push_back(link.owner);
+  return !types.empty() && std::ranges::all_of(types, [](const Class* type) {
+    if (type->record != nullptr) return true;
+    // The other storage classes show the health of Storage Spaces Direct.
+    if (type->wmi.space == kStorageSpace)
+      return type == &kStorageVolume || type == &kStorageDisk || type == &kStoragePartition;
+    return type->wmi.space != kMsCluster && type->wmi.space != kVirtualization;
+  });
+}
+
 const std::vector<Property>& wmi_properties(const Class& type) {
   static const auto kByClass = [] {
     std::map<const Class*, std::vector<Property>> by_class;

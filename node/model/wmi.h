@@ -42,6 +42,9 @@ bool is_cluster_wide(std::string_view space);
 // An empty `space` stands for every namespace.
 std::string_view wmi_class_name(std::string_view space, std::string_view name);
 
+// Returns true if the class or association describes only a computer, and so needs no quorum.
+bool is_computer_class(std::string_view space, std::string_view name);
+
 // Returns the WMI properties of a class: the declared ones, and then its other stored properties.
 const std::vector<Property>& wmi_properties(const Class& type);
 // These ignore letter case, and return null if there is no such member.

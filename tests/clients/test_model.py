@@ -85,6 +85,9 @@ def lab(shared_lab):
     shared_lab.failsim("vm", "create", "web", "--memory", "16MiB", "--modelled", "--owner", "node-1", "--start")
     for line in SETUP.strip().splitlines():
         shared_lab.failsim(*line.split())
+    examples = [{"class": of["record"]["name"], **of["record"]["example"]}
+                for of in shared_lab.http("GET", "/v1/model") if "record" in of]
+    assert "records" in shared_lab.http("POST", "/v1/computers/node-1/records", {"changes": examples})
     eventually(lambda: shared_lab.http("GET", "/v1/migrations/web")["is_complete"])
     return shared_lab
 
@@ -149,6 +152,8 @@ def test_wmi_shows_what_http_does(lab, model):
         # Some WMI classes have instances of two classes of the model, such as VMs and hosts.
         if of["name"] == "checkpoint":
             instances = [one for one in instances if ":Snapshot:" in one["VirtualSystemType"]]
+        if "record" in of:
+            rows = [row for row in rows if row["node"] == "node-1"]
         assert rows and len(instances) >= len(rows), of["wmi"]
         for row, instance in zip(rows, instances):
             for one in named(of["properties"], "wmi"):
@@ -206,3 +211,14 @@ def test_the_metrics_show_what_http_does(lab, model):
             row = ([row for row in matching if row.get("name") == labels[0]] or matching)[-1]
             scale = 1000 if one["name"].endswith("_ms") else 1
             assert float(value) == pytest.approx(row[one["name"]] / scale), one["metric"]
+
+
+def test_the_gateway_decides_the_role_that_writes_a_record(lab, powershell):
+    write = """& (Get-Module Failsim) {
+        $change = @{ class = 'ScheduledTask'; key = 'patch1'; fields = @{ Role = 'break' } }
+        $body = @{ changes = @($change); writer = 'break' }
+        try { (Invoke-Api (Get-Connection) POST computers, node-1, records $body).records.fields.Role }
+        catch { $_.Exception.Data['Id'] }
+    }"""
+    assert lab.script(write, "operate") == ["operate"]
+    assert lab.script(write, "read") == ["ERROR_ACCESS_DENIED"]

@@ -7,6 +7,7 @@ add_executable(e2e_test
   cluster_test.cc
   command_line_test.cc
   changed_cluster.cc
+  computer_records_test.cc
   endurance_test.cc
   failpoint_test.cc
   failure_test.cc
@@ -32,6 +33,7 @@ add_executable(e2e_test
   members_test.cc
   node_log_test.cc
   prometheus_test.cc
+  reboot_test.cc
   record_test.cc
   running_cluster.cc
   scenario_test.cc
@@ -56,7 +58,7 @@ add_test(NAME Deep/Endurance COMMAND e2e_test "--gtest_filter=Deep/Endurance.*")
 set_tests_properties(Deep/Endurance PROPERTIES LABELS e2e TIMEOUT 3600)
 
 # These tests use no process IDs, files or restarts of the supervisor, so a virtual cluster must pass them, too.
-foreach(tests ChangedCluster.* Failpoints.* Maintenance.* OverlappingStops.* PropertyTest.* WithoutFaults.*
+foreach(tests ChangedCluster.* RecordsOfComputers.* Failpoints.* Maintenance.* OverlappingStops.* PropertyTest.* WithoutFaults.*
     Faults.AGuestThatCrashes* Faults.EveryKind* Faults.Survivable* Quorum.OfTwoNodes* ClusterTest.ASavedVmThat*)
   string(REGEX REPLACE "[.]?[*]" "" name Deep/Backends.Virtual.${tests})
   add_test(NAME ${name} COMMAND e2e_test --gtest_filter=${tests})

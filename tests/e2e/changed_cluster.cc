@@ -8,6 +8,7 @@
 #include "cluster/hardware/passive_settings.h"
 #include "cluster/request/form.h"
 #include "node/model/model.h"
+#include "node/model/records/description.h"
 #include "tools/backend/operations/rest.h"
 
 namespace failsim::test {
@@ -165,6 +166,7 @@ void ChangedCluster::SetUp() {
   change_options("adapter set");
   change_passive_settings();
   for (const PropertySpec& spec : all_properties()) change_property(spec);
+  change_records();
   perform("node pause B");
   ASSERT_EQ(cli::wait_for_rest(client()), "");
   changed_ = read_model();
@@ -190,7 +192,7 @@ void ChangedCluster::change_options(const std::string& verb) {
                                                     {"--secure-boot", "off"}};
   std::string command = verb + " off";
   for (const request::Argument& option : request::find_form(verb)->options) {
-    if (option.name() == "--settings") continue;  // See change_passive_settings().
+    if (option.name().ends_with("-settings")) continue;  // See change_passive_settings().
     const std::string value = texts.contains(option.name())           ? texts.at(option.name())
                               : !option.choices().empty()             ? option.choices().back()
                               : option.said.takes() == pb::TAKES_SIZE ? "128MiB"
@@ -218,6 +220,16 @@ void ChangedCluster::change_passive_settings() {
         .append(other_value_of(setting));
   }
   for (const auto& [command, list] : by_command) perform(command + list);
+}
+
+void ChangedCluster::change_records() {
+  json::array changes;
+  for (const records::RecordClass* type : records::record_classes()) {
+    const records::Change change = example_change(*type, 1);
+    changes.push_back({{"class", type->name}, {"key", change.key}, {"fields", change.fields}});
+  }
+  for (const std::string node : {"B", "C"})
+    client().write("POST", "/v1/computers/" + node + "/records", {{"changes", changes}});
 }
 
 void ChangedCluster::change_property(const PropertySpec& spec) {

@@ -36,6 +36,7 @@ class ChangedCluster : public ClusterTest {
   void perform(const std::string& command);
   void change_options(const std::string& verb);
   void change_passive_settings();
+  void change_records();
   void change_property(const PropertySpec& spec);
   void expect_everything_changed();
 

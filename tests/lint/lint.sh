@@ -10,7 +10,7 @@ set -euo pipefail
 export LC_ALL=C  # Matching bytes is several times faster than matching characters.
 cd "$1"
 
-pure=(cluster node/model tools/check tools/backend/simulation tools/analysis/explore)
+pure=(cluster node/power node/model tools/check tools/backend/simulation tools/analysis/explore)
 # Where runs are written to; and the command around the worlds, which runs seeds side by side and
 # says how long they took.
 not_pure=(tools/check/history_reader.cc tools/check/history_writer.cc
@@ -43,7 +43,7 @@ layers=(
   'tools/check: tools/check/ tools/base/junit.h node/base/markup.h cluster/'
   'tools/check/invariants: tools/check/invariants/ cluster/'
   'node/model: node/model/ node/base/markup.h cluster/'
-  'tools/backend/simulation: tools/backend/simulation/ tools/backend/prepared_state.h node/api/answer_faults.h tools/check/ storage/ cluster/'
+  'tools/backend/simulation: tools/backend/simulation/ tools/backend/prepared_state.h node/api/answer_faults.h node/power/ tools/check/ storage/ cluster/'
 )
 
 # order TOP FOLDER...: each folder of TOP may include itself, the folders before it, and $below.
@@ -60,7 +60,7 @@ order cluster proto base event raft wire migration property vm hardware state ap
 below+=' cluster/[a-z_]+[.]h'
 order cluster fault member
 below='cluster/ storage/'
-order node base model guard http transport volume hypervisor loop faults api page runtime
+order node base power model journal guard http transport volume hypervisor loop faults api page runtime
 order tools base check backend scenario analysis windows cli dev
 
 # The code of files, each line after "file:line:" and a tab: comments gone, literals empty, includes

@@ -8,9 +8,11 @@ target_link_libraries(control_endpoint PUBLIC cluster_client PRIVATE dashboard)
 add_library(launcher STATIC
   birth.cc
   children.cc
+  computer_records.cc
   gateway.cc
   initial_state.cc
   launcher.cc
+  machine_commands.cc
   readiness.cc
   readiness_watch.cc
   shutdown.cc
@@ -36,7 +38,8 @@ add_library(launcher STATIC
   processes/network_namespace.cc
   processes/node_disks.cc
   processes/packet_rules.cc
+  processes/process_computers.cc
   processes/process_faults.cc
   processes/processes_backend.cc
   processes/store_damage.cc)
-target_link_libraries(launcher PUBLIC cluster_client control_endpoint http_routes prepared_state Threads::Threads)
+target_link_libraries(launcher PUBLIC cluster_client control_endpoint http_routes prepared_state record_journal Threads::Threads)

@@ -20,10 +20,12 @@
 #include "cluster/base/units.h"
 #include "cluster/property/clusprop.h"
 #include "cluster/property/property_table.h"
+#include "cluster/property/realistic.h"
 #include "cluster/state/functional_level.h"
 #include "cluster/state/node_names.h"
 #include "cluster/state/seeded.h"
 #include "tools/backend/client/registry.h"
+#include "tools/backend/computer_records.h"
 #include "tools/base/errors.h"
 #include "tools/base/spawn.h"
 
@@ -79,6 +81,17 @@ std::uint64_t random_id() {
   return id == 0 ? 1 : id;  // 0 means "none" everywhere
 }
 
+// The preset `--realistic` has a column for each backend, whichever one an export came from.
+pb::Bootstrap::Property for_backend(pb::Bootstrap::Property property, bool is_virtual) {
+  const auto encoded = [](Realism realism) {
+    return encode_value(Value::dword(static_cast<std::uint32_t>(realism))).take();
+  };
+  if (property.name() == "Realistic" && property.value() != encoded(Realism::kOff)) {
+    property.set_value(encoded(is_virtual ? Realism::kInVirtualTime : Realism::kOnProcesses));
+  }
+  return property;
+}
+
 pb::Bootstrap bootstrap_of(const ClusterDescription& description, const CreationOptions& options) {
   const std::optional<std::uint32_t> seed = options.seed;
   const std::vector<std::uint64_t>& sizes = options.memory_bytes_by_node;
@@ -97,7 +110,7 @@ pb::Bootstrap bootstrap_of(const ClusterDescription& description, const Creation
     node->set_memory_bytes(id <= sizes.size() ? sizes[id - 1] : description.node_memory_bytes);
   }
   for (const std::string& text : options.properties) {
-    *bootstrap.add_properties() = parse_property(text);
+    *bootstrap.add_properties() = for_backend(parse_property(text), description.is_virtual);
   }
   add_names(bootstrap, options.names);
   if (options.amend_bootstrap) options.amend_bootstrap(bootstrap);
@@ -282,7 +295,9 @@ ClusterDescription create_cluster(const ClusterDirectory& directory,
 }
 
 pb::Bootstrap bootstrap_for(const CreationOptions& options) {
-  return bootstrap_of({options.name, "127.0.0", options.nodes, options.node_memory_bytes}, options);
+  ClusterDescription description{options.name, "127.0.0", options.nodes, options.node_memory_bytes};
+  description.is_virtual = true;
+  return bootstrap_of(description, options);
 }
 
 pb::Bootstrap bootstrap_in(const ClusterDirectory& directory) {
@@ -318,7 +333,10 @@ void make_member(const ClusterDirectory& directory, NodeId member, const std::st
     fail(Code::kWriteFault, place.string() + " cannot be created: " + error.message() + ".",
          "Correct that, then: failsim node start " + name);
   }
-  if (successor) directory.set_generation(member, *successor);
+  if (successor) {
+    remove_computer_records(directory, member);
+    directory.set_generation(member, *successor);
+  }
   directory.set_evicted(member, false);
   if (is_witness(member)) return;
   if (!description) return;

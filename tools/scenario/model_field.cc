@@ -35,7 +35,9 @@ std::string_view object_word(const model::Class& type) {
 std::vector<Subject> model_subjects() {
   std::vector<Subject> all;
   for (const model::Class* type : model::classes()) {
-    if (!type->name.empty()) all.push_back({type->name, object_word(*type)});
+    // A condition sees only the replicated state, which has no records.
+    if (!type->name.empty() && type->record == nullptr)
+      all.push_back({type->name, object_word(*type)});
   }
   return all;
 }

@@ -38,7 +38,8 @@ constexpr PropertySpec kNodeRows[] = {
         script_list(
             kNode, "HostObjects",
             "The firewall rules, NAT networks and similar objects that scripts have configured, "
-            "each property as `KIND/NAME/PROPERTY=VALUE`. Names and values are percent-encoded.",
+            "each property as `KIND/NAME/PROPERTY=VALUE`. Names and values are percent-encoded. "
+            "This is a view of the computer's records.",
             "New-NetNat (NetNat)"),
         12),
     script_list(kNode, "HotFixes",

@@ -10,6 +10,7 @@
 #include "cluster/state/node_trouble.h"
 #include "cluster/state/object_name.h"
 #include "node/model/classes.h"
+#include "node/model/computer/computer_view.h"
 
 namespace failsim::model {
 namespace {
@@ -228,7 +229,8 @@ Value node_site(const Object& object) {
 }
 
 Value boot_time(const Object& object) {
-  return object.node->booted_wall_ns() == 0 ? Value() : object.node->booted_wall_ns();
+  const std::int64_t time = power_of(*object.snapshot, *object.node).booted_wall_ns;
+  return time == 0 ? Value() : time;
 }
 
 Value node_address(const Object& object) {

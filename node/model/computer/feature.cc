@@ -1,9 +1,8 @@
 // The roles and features of Windows Server. Every node has those of a Hyper-V cluster. A script can
-// install the others, which only adds them to the node property Features.
-#include <algorithm>
+// install the others, which only adds a record of the class AddedFeature.
 
-#include "cluster/base/unicode.h"
 #include "node/model/classes.h"
+#include "node/model/computer/computer_view.h"
 
 namespace failsim::model {
 namespace {
@@ -69,9 +68,8 @@ Value feature_field(const Object& feature) {
 }
 
 bool has_feature(const pb::Node& node, const Object& feature) {
-  const failsim::Value added = feature.state().property(ObjectKind::kNode, node.name(), "Features");
-  const auto is_this = [&](const std::string& name) { return is_same_name(name, feature.key); };
-  return kServerFeatures[feature.part].is_built_in || std::ranges::any_of(added.texts(), is_this);
+  return kServerFeatures[feature.part].is_built_in ||
+         records_of(*feature.snapshot, node).find("AddedFeature", feature.key).has_value();
 }
 
 Value nodes_with_feature(const Object& feature) {
@@ -145,6 +143,7 @@ const Class kFeature = {
     .list = list_features<kFeature>,
     .properties = kFeatureProperties,
     .columns = kFeatureColumns,
+    .needs_quorum = false,
 };
 
 const Class kInstalledFeature = {

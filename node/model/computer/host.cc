@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "node/model/classes.h"
+#include "node/model/computer/computer_view.h"
 
 namespace failsim::model {
 namespace {
@@ -175,60 +176,34 @@ constexpr Property kProcessorProperties[] = {
     constant({.wmi = "Status"}, kText, "OK"),
 };
 
-// The key of a share is its name, `=` and its path, as in the node property Shares.
-constexpr std::string_view kAdministrativeShares[] = {R"(C$=C:\)", R"(ADMIN$=C:\Windows)",
-                                                      R"(ClusterStorage$=C:\ClusterStorage)"};
-
 Objects list_shares(const Snapshot& snapshot) {
-  const pb::Node& node = host_of(snapshot);
-  const failsim::Value created = snapshot.state.property(ObjectKind::kNode, node.name(), "Shares");
-  Objects shares;
-  for (const std::string_view entry : kAdministrativeShares)
-    shares.push_back({&kShare, &snapshot, std::string(entry), &node});
-  for (const std::string& entry : created.texts())
-    shares.push_back({&kShare, &snapshot, entry, &node});
-  return shares;
+  return record_objects(kShare, snapshot, host_of(snapshot), "SmbShare");
 }
 
 constexpr Property kShareProperties[] = {
-    {{.wmi = "Name"},
-     kText,
-     "The name of the share.",
-     [](const Object& share) -> Value { return share.key.substr(0, share.key.find('=')); }},
+    {{.wmi = "Name"}, kText, "The name of the share.", key_of},
     {{.wmi = "Path"},
      kText,
      "The folder that is shared. Nothing serves it.",
-     [](const Object& share) -> Value { return share.key.substr(share.key.find('=') + 1); }},
+     [](const Object& share) -> Value { return share.record->text("Path"); }},
     {{.wmi = "Type"},
      kUint32,
      "0 for a folder, or 2147483648 for an administrative share.",
      [](const Object& share) -> Value {
-       return std::ranges::count(kAdministrativeShares, share.key) == 0 ? 0U : 0x8000'0000U;
+       return share.record->flag("Special") ? 0x8000'0000U : 0U;
      }},
 };
 
-// An entry of the node property HotFixes is the ID, a space and the date.
 Objects list_hot_fixes(const Snapshot& snapshot) {
-  const pb::Node& node = host_of(snapshot);
-  const failsim::Value entries =
-      snapshot.state.property(ObjectKind::kNode, node.name(), "HotFixes");
-  Objects fixes;
-  for (const std::string& entry : entries.texts())
-    fixes.push_back({&kHotFix, &snapshot, entry, &node});
-  return fixes;
+  return record_objects(kHotFix, snapshot, host_of(snapshot), "HotFix");
 }
 
 constexpr Property kHotFixProperties[] = {
-    {{.wmi = "HotFixID"},
-     kText,
-     "The ID of the update.",
-     [](const Object& fix) -> Value { return fix.key.substr(0, fix.key.find(' ')); }},
+    {{.wmi = "HotFixID"}, kText, "The ID of the update.", key_of},
     {{.wmi = "InstalledOn"},
      kText,
      "The date of the installation.",
-     [](const Object& fix) -> Value {
-       return fix.key.substr(std::min(fix.key.find(' '), fix.key.size() - 1) + 1);
-     }},
+     [](const Object& fix) -> Value { return fix.record->text("InstalledOn"); }},
     {{.wmi = "CSName"},
      kText,
      "The name of the node.",
@@ -301,15 +276,14 @@ const Class kProcessor = {
 };
 
 const Class kShare = {
-    .help =
-        "A file share of the node: an administrative one, or one from the node property `Shares`.",
+    .help = "A file share of the node, from its records of the class `SmbShare`.",
     .list = list_shares,
     .properties = kShareProperties,
     .wmi = {kCimv2, "Win32_Share", kNameKey},
 };
 
 const Class kHotFix = {
-    .help = "An installed update, from the node property `HotFixes`.",
+    .help = "An installed update, from the records of the class `HotFix`.",
     .list = list_hot_fixes,
     .properties = kHotFixProperties,
     .wmi = {kCimv2, "Win32_QuickFixEngineering", kHotFixKey},

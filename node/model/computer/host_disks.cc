@@ -7,6 +7,7 @@
 #include "cluster/property/resource_types.h"
 #include "cluster/state/configuration.h"
 #include "cluster/state/disks.h"
+#include "node/model/computer/computer_view.h"
 
 namespace failsim::model {
 namespace {
@@ -22,6 +23,9 @@ const pb::Disk* mounted_row(const Object& disk) {
 }  // namespace
 
 Objects host_disks(const Class& type, const Snapshot& snapshot, int uses) {
+  // Without quorum, the cluster's disks are not available.
+  if (snapshot.computers != nullptr && !snapshot.computers->has_quorum)
+    uses &= ~(kSharedUse | kResourceUse);
   Objects disks;
   int number = 0;
   const auto add = [&](DiskUse use, const std::string& key) {

@@ -66,13 +66,6 @@ constexpr Property kTimeZoneProperties[] = {
 };
 constexpr std::string_view kTimeZoneKey[] = {"StandardName"};
 
-constexpr Property kPowerPlanProperties[] = {
-    constant({.wmi = "InstanceID"}, kText,
-             R"(Microsoft:PowerPlan\{8c5e7fda-e8bf-4a96-9a85-a6e23a8c635c})"),
-    constant({.wmi = "ElementName"}, kText, "High performance"),
-    constant({.wmi = "IsActive"}, kFlag, "true"),
-};
-
 // The names of the built-in groups, and the last numbers of their SIDs.
 constexpr std::pair<std::string_view, int> kLocalGroups[] = {{"Administrators", 544},
                                                              {"Users", 545},
@@ -160,13 +153,6 @@ const Class kTimeZone = {
     .list = host_objects<kTimeZone>,
     .properties = kTimeZoneProperties,
     .wmi = {kCimv2, "Win32_TimeZone", kTimeZoneKey},
-};
-
-const Class kPowerPlan = {
-    .help = "The power plan of the node.",
-    .list = host_objects<kPowerPlan>,
-    .properties = kPowerPlanProperties,
-    .wmi = {"root/cimv2/power", "Win32_PowerPlan", kInstanceIdKey},
 };
 
 const Class kLocalGroup = {

@@ -2,13 +2,16 @@
 // switch that it shares. All of these have its address. Scripts can add NIC teams, further
 // virtual adapters and addresses, which carry no traffic.
 //
-// The key of an adapter is `OWNER#NUMBER`, where OWNER is the node or the switch whose property
-// Adapters holds its settings. The key of an address or a binding is `ITEM@OWNER#NUMBER`.
+// The key of an adapter is `OWNER#NUMBER`. OWNER is the node whose records have its settings, or
+// the switch whose property Adapters has them. The key of an address or a binding is
+// `ITEM@OWNER#NUMBER`.
 #include <algorithm>
 #include <sstream>
 
 #include "cluster/state/networks.h"
 #include "node/model/classes.h"
+#include "node/model/computer/computer_view.h"
+#include "node/model/records/field_value.h"
 
 namespace failsim::model {
 namespace {
@@ -16,6 +19,7 @@ namespace {
 constexpr std::string_view kStandardCimv2 = "root/standardcimv2";
 
 constexpr std::string_view kAdapterSettings = "Adapters";
+constexpr std::string_view kAdapterRecords = "NetAdapterSetting";
 
 std::string item_of(const Object& object) {
   return object.key.substr(0, object.key.find('@'));
@@ -34,8 +38,13 @@ ObjectName owner_of_adapter(const Object& adapter) {
 std::string adapter_setting(const Object& adapter, const std::string& name,
                             std::string_view usual = "") {
   const std::string number = adapter.key.substr(adapter.key.rfind('#') + 1);
-  return list_entry(adapter.state(), owner_of_adapter(adapter), kAdapterSettings,
-                    number + "/" + name, usual);
+  const ObjectName owner = owner_of_adapter(adapter);
+  if (owner.kind == ObjectKind::kSwitch)
+    return list_entry(adapter.state(), owner, kAdapterSettings, number + "/" + name, usual);
+  const records::RecordSet all = records_of(*adapter.snapshot, *adapter.node);
+  const records::Record* settings = all.stored(kAdapterRecords, number);
+  if (settings == nullptr || !settings->fields.contains(name)) return std::string(usual);
+  return records::plain_text(settings->fields.at(name));
 }
 
 std::vector<std::string> adapter_items(const Object& adapter, const std::string& name) {
@@ -47,12 +56,19 @@ std::vector<std::string> adapter_items(const Object& adapter, const std::string&
 
 enum : std::uint8_t { kInternalSwitch = 1, kExternalSwitch };
 
-// Returns the numbers of the adapters that scripts have added to a switch, or as teams to a node.
-// Such an adapter has a name.
-std::vector<std::string> added_adapters(const ClusterState& state, ObjectKind kind,
-                                        const std::string& key) {
+std::vector<std::string> team_numbers(const Snapshot& snapshot, const pb::Node& node) {
   std::vector<std::string> numbers;
-  const auto settings = state.property(kind, key, kAdapterSettings);
+  for (const records::Record& adapter : records_of(snapshot, node).list(kAdapterRecords, "")) {
+    const bool is_number = adapter.key.find_first_not_of("0123456789") == std::string::npos;
+    if (is_number && !adapter.fields.at("Name").is_null()) numbers.push_back(adapter.key);
+  }
+  return numbers;
+}
+
+// Returns the numbers of the adapters that scripts have added to a switch. Each has a name.
+std::vector<std::string> added_adapters(const ClusterState& state, const std::string& key) {
+  std::vector<std::string> numbers;
+  const auto settings = state.property(ObjectKind::kSwitch, key, kAdapterSettings);
   for (const std::string& entry : settings.texts()) {
     const std::string number = entry.substr(0, entry.find_first_not_of("0123456789"));
     if (number != "0" && entry.starts_with(number + "/Name=")) numbers.push_back(number);
@@ -66,7 +82,7 @@ std::vector<std::string> management_adapters(const ClusterState& state, const st
     return state.property(ObjectKind::kSwitch, key, name).number();
   };
   const std::uint64_t type = setting("SwitchType");
-  std::vector<std::string> numbers = added_adapters(state, ObjectKind::kSwitch, key);
+  std::vector<std::string> numbers = added_adapters(state, key);
   if (type == kInternalSwitch || (type == kExternalSwitch && setting("AllowManagementOS") != 0))
     numbers.insert(numbers.begin(), "0");
   return numbers;
@@ -91,8 +107,7 @@ Objects list_host_adapters(const Snapshot& snapshot) {
       adapter.part = ++count;
     }
   };
-  add_virtual("node/" + node.name() + "#",
-              added_adapters(snapshot.state, ObjectKind::kNode, node.name()));
+  add_virtual("node/" + node.name() + "#", team_numbers(snapshot, node));
   const Snapshot of_host = {snapshot.state, nullptr, {}, node.id()};
   for (const Object& one : kSwitch.list(of_host))
     add_virtual("switch/" + one.key + "#", management_adapters(snapshot.state, one.key));

@@ -4,6 +4,8 @@
 
 #include "cluster/base/unicode.h"
 #include "node/model/classes.h"
+#include "node/model/computer/computer_view.h"
+#include "node/model/records/changes.h"
 
 namespace failsim::model {
 namespace {
@@ -44,25 +46,21 @@ constexpr WindowsService kServices[] = {
     {"WinRM", "Windows Remote Management (WS-Management)", "Auto", Running::kWithNode},
     {"wuauserv", "Windows Update", "Manual", Running::kOnRequest}};
 
-// The entries of these node properties are the name of a service, `=` and a value.
-constexpr std::string_view kServiceStartModes = "ServiceStartModes";
-constexpr std::string_view kServiceStates = "ServiceStates";
+constexpr std::string_view kServiceRecords = "ServiceSetting";
+using ServiceChanges = std::vector<records::Change>;
 
-std::string service_setting(const Object& service, std::string_view property,
-                            std::string_view usual) {
-  return list_entry(service.state(), {ObjectKind::kNode, service.node->name()}, property,
-                    service.key, usual);
+std::string service_setting(const Object& service, std::string_view field, std::string_view usual) {
+  const auto changed =
+      records_of(*service.snapshot, *service.node).find(kServiceRecords, service.key);
+  return changed && !changed->fields.at(field).is_null() ? changed->text(field)
+                                                         : std::string(usual);
 }
 
-Result<pb::Request> change_service(const Object& service, std::string_view property,
-                                   std::string_view value) {
-  std::vector<std::string> entries =
-      service.state().property(ObjectKind::kNode, service.node->name(), property).texts();
-  const std::string prefix = service.key + "=";
-  std::erase_if(entries, [&](const std::string& entry) { return entry.starts_with(prefix); });
-  entries.push_back(prefix + std::string(value));
-  return edit_list_request(service.state(), {ObjectKind::kNode, service.node->name()}, property,
-                           entries);
+ServiceChanges change_service(const Object& service, std::string_view field,
+                              std::string_view value) {
+  records::Change change{records::find_record_class(kServiceRecords), service.key};
+  change.fields[field] = value;
+  return {change};
 }
 
 bool lacks_cluster(const Object& service) {
@@ -71,15 +69,16 @@ bool lacks_cluster(const Object& service) {
 
 std::string service_start_mode(const Object& service) {
   if (lacks_cluster(service)) return "Disabled";
-  return service_setting(service, kServiceStartModes, kServices[service.part].start_mode);
+  return service_setting(service, "StartMode", kServices[service.part].start_mode);
 }
 
 bool is_service_running(const Object& service) {
-  if (service.node->state() == pb::NODE_DOWN || lacks_cluster(service)) return false;
+  const ComputerPower power = power_of(*service.snapshot, *service.node);
+  if (!power.is_on || lacks_cluster(service)) return false;
+  if (service.key == kClusterService) return power.runs_cluster_service;
   const Running running = kServices[service.part].running;
   const std::string_view usual = running == Running::kAtFirst ? "Running" : "Stopped";
-  return running == Running::kWithNode ||
-         service_setting(service, kServiceStates, usual) == "Running";
+  return running == Running::kWithNode || service_setting(service, "State", usual) == "Running";
 }
 
 Value service_display_name(const Object& service) {
@@ -92,7 +91,7 @@ constexpr Property kServiceProperties[] = {
     {{.wmi = "Caption"}, kText, "The name that is shown to people.", service_display_name},
     {{.wmi = "State"},
      kText,
-     "Running or Stopped. No service runs on a node that is Down.",
+     "Running or Stopped. No service runs on a computer that is off.",
      [](const Object& service) -> Value {
        return is_service_running(service) ? "Running" : "Stopped";
      }},
@@ -121,33 +120,32 @@ constexpr Property kServiceProperties[] = {
     constant({.wmi = "DelayedAutoStart"}, kFlag, "false"),
 };
 
-Result<pb::Request> start_service(const Call& call) {
+Result<ServiceChanges> start_service(const Call& call) {
   const Object& service = call.object;
-  if (is_service_running(service)) return pb::Request();
+  if (is_service_running(service)) return ServiceChanges();
   if (service_start_mode(service) == "Disabled") {
     return Error{Code::kInvalidState, "The service " + service.key + " is disabled.", ""};
   }
-  if (service.node->state() == pb::NODE_DOWN) {
+  if (service.key == kClusterService || !power_of(*service.snapshot, *service.node).is_on) {
     return Error{Code::kInvalidState, "The node " + service.node->name() + " is Down.",
                  "Start the node first."};
   }
-  return change_service(service, kServiceStates, "Running");
+  return change_service(service, "State", "Running");
 }
 
-Result<pb::Request> stop_service(const Call& call) {
+Result<ServiceChanges> stop_service(const Call& call) {
   if (kServices[call.object.part].running == Running::kWithNode) {
     return Error{Code::kInvalidState,
                  "The service " + call.object.key + " stops only with its node.", ""};
   }
-  return change_service(call.object, kServiceStates, "Stopped");
+  return change_service(call.object, "State", "Stopped");
 }
 
-Result<pb::Request> change_start_mode(const Call& call) {
+Result<ServiceChanges> change_start_mode(const Call& call) {
   const std::string typed = call.input.text("StartMode");
-  if (is_same_name(typed, "Automatic"))
-    return change_service(call.object, kServiceStartModes, "Auto");
+  if (is_same_name(typed, "Automatic")) return change_service(call.object, "StartMode", "Auto");
   for (const std::string_view mode : {"Manual", "Disabled"}) {
-    if (is_same_name(typed, mode)) return change_service(call.object, kServiceStartModes, mode);
+    if (is_same_name(typed, mode)) return change_service(call.object, "StartMode", mode);
   }
   return Error{Code::kInvalidParameter, "StartMode has to be Automatic, Manual or Disabled.", ""};
 }
@@ -159,9 +157,10 @@ Outcome service_outcome(const Call& call, const pb::Reply& reply) {
 
 constexpr Parameter kStartModeParameter[] = {{"StartMode", kText, true}};
 constexpr Method kServiceMethods[] = {
-    {"StartService", {}, "setProperty", start_service, service_outcome},
-    {"StopService", {}, "setProperty", stop_service, service_outcome},
-    {"ChangeStartMode", kStartModeParameter, "setProperty", change_start_mode, service_outcome}};
+    {"StartService", {}, "setProperty", nullptr, service_outcome, start_service},
+    {"StopService", {}, "setProperty", nullptr, service_outcome, stop_service},
+    {"ChangeStartMode", kStartModeParameter, "setProperty", nullptr, service_outcome,
+     change_start_mode}};
 
 Objects list_services(const Snapshot& snapshot) {
   Objects services;

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "cluster/state/disks.h"
+#include "cluster/state/unclustered.h"
 #include "cluster/state/vm_hardware.h"
 #include "cluster/state/vm_row.h"
 #include "cluster/state/vm_transition.h"
@@ -35,7 +36,7 @@ Objects list_parts(const Snapshot& snapshot) {
 }
 
 bool guest_runs(const Object& part) {
-  return state_of(*part.group) == VmState::kRunning;
+  return shown_state(part.state(), *part.group) == VmState::kRunning;
 }
 
 // ---- Drives ----

@@ -3,6 +3,7 @@
 #include <map>
 
 #include "cluster/base/unicode.h"
+#include "cluster/state/unclustered.h"
 #include "cluster/state/vm_row.h"
 #include "node/base/markup.h"
 #include "node/model/hyperv/hardware.h"
@@ -14,7 +15,9 @@ namespace {
 template <const Class& kType>
 Objects list_running(const Snapshot& snapshot) {
   Objects all = list_per_vm<kType>(snapshot);
-  std::erase_if(all, [](const Object& one) { return state_of(*one.group) != VmState::kRunning; });
+  std::erase_if(all, [](const Object& one) {
+    return shown_state(one.state(), *one.group) != VmState::kRunning;
+  });
   return all;
 }
 

@@ -5,6 +5,7 @@
 
 #include "cluster/base/unicode.h"
 #include "cluster/base/units.h"
+#include "cluster/state/unclustered.h"
 #include "cluster/state/vm_row.h"
 #include "node/model/hyperv/hardware.h"
 #include "node/model/method.h"
@@ -21,7 +22,7 @@ Value read_from(const Class& type, std::string_view property, Object object) {
 }
 
 Value summary_of_guest(const Object& vm, Value value) {
-  return state_of(*vm.group) == VmState::kRunning ? std::move(value) : Value();
+  return shown_state(vm.state(), *vm.group) == VmState::kRunning ? std::move(value) : Value();
 }
 
 // Hyper-V reports the largest sint32 for a percentage that does not apply.

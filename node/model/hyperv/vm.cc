@@ -5,6 +5,7 @@
 #include "cluster/request/form.h"
 #include "cluster/state/job_row.h"
 #include "cluster/state/object_name.h"
+#include "cluster/state/unclustered.h"
 #include "cluster/state/vm_transition.h"
 #include "cluster/state/volumes.h"
 #include "cluster/vm/lifecycle.h"
@@ -16,6 +17,7 @@ namespace {
 
 // The states as the Hyper-V cmdlets number them. Most are also values of EnabledState.
 enum PowerState : std::uint32_t {
+  kPowerOther = 1,
   kPowerRunning = 2,
   kPowerOff = 3,
   kPowerStopping = 4,
@@ -25,12 +27,12 @@ enum PowerState : std::uint32_t {
   kPowerSaving = 32773,
   kPowerPausedCritical = 32789,
 };
-constexpr std::uint32_t kPowerStates[] = {kPowerRunning, kPowerOff,           kPowerStopping,
-                                          kPowerSaved,   kPowerPaused,        kPowerStarting,
-                                          kPowerSaving,  kPowerPausedCritical};
+constexpr std::uint32_t kPowerStates[] = {kPowerOther,    kPowerRunning, kPowerOff,
+                                          kPowerStopping, kPowerSaved,   kPowerPaused,
+                                          kPowerStarting, kPowerSaving,  kPowerPausedCritical};
 std::string power_state_word(std::uint32_t state) {
-  constexpr const char* kWords[] = {"Running", "Off",      "Stopping", "Saved",
-                                    "Paused",  "Starting", "Saving",   "PausedCritical"};
+  constexpr const char* kWords[] = {"Other",  "Running",  "Off",    "Stopping",      "Saved",
+                                    "Paused", "Starting", "Saving", "PausedCritical"};
   for (std::size_t i = 0; i < std::size(kPowerStates); ++i) {
     if (kPowerStates[i] == state) return kWords[i];
   }
@@ -53,8 +55,19 @@ bool waits_for_volume(const Object& vm) {
   return holds_memory(*vm.group) && !is_usable(vm.state(), volume_of(*vm.group));
 }
 
+// A node that is Down, as in quarantine, may still answer for its unclustered VMs.
+VmState best_known_state(const Object& vm) {
+  const VmState shown = shown_state(vm.state(), *vm.group);
+  const auto* live = is_out_of_reach(vm.state(), *vm.group) ? vm.live(vm.key) : nullptr;
+  if (live == nullptr) return shown;
+  if (!live->has_guest()) return VmState::kInvalid;
+  return live->executing() ? VmState::kRunning : shown;
+}
+
 PowerState power_state(const Object& vm) {
-  switch (static_cast<VmState>(vm.group->state())) {
+  switch (best_known_state(vm)) {
+    case VmState::kInvalid:
+      return kPowerOther;
     case VmState::kRunning:
       return waits_for_volume(vm) ? kPowerPausedCritical : kPowerRunning;
     case VmState::kTurnedOff:
@@ -116,7 +129,7 @@ constexpr Property kVmProperties[] = {
     {{.json = "state", .scenario = "state"},
      one_of(kVmState),
      "The state of the VM.",
-     [](const Object& vm) -> Value { return vm.group->state(); }},
+     [](const Object& vm) -> Value { return static_cast<std::uint32_t>(best_known_state(vm)); }},
     {{.json = "waits_for_room"},
      kFlag,
      "True if the VM starts as soon as a node can take it.",

@@ -4,6 +4,8 @@
 #include <set>
 
 #include "node/model/classes.h"
+#include "node/model/computer/computer_view.h"
+#include "node/model/records/description.h"
 #include "tests/cluster/state/small_cluster.h"
 #include "tests/node/model/optional_parts.h"
 
@@ -68,8 +70,12 @@ TEST_F(WmiTest, EveryPropertyOfEveryClassCanBeRead) {
   pb::Vm with_outage = *state.vm("web");
   with_outage.add_outages()->set_cause(pb::Outage::HOST_FROZEN);
   state.put(with_outage);
+  const Snapshot with_records{.state = state, .computers = std::make_shared<ComputerView>()};
+  for (const records::RecordClass* type : records::record_classes())
+    ASSERT_FALSE(load_change(with_records.computers->loaded[1], example_change(*type, 1)));
   for (const Class* type : classes()) {
-    const Objects objects = type->list(snapshot);
+    EXPECT_TRUE(type->name.empty() || find_class(type->name) == type) << type->name;
+    const Objects objects = type->list(with_records);
     ASSERT_EQ(objects.empty(), type == &kPageFileSetting) << type->help;
     if (objects.empty()) continue;
     std::set<std::string_view> json_names;

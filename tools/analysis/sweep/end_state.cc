@@ -4,6 +4,9 @@
 
 #include <boost/algorithm/string/join.hpp>
 
+#include "node/model/records/property_views.h"
+#include "tools/backend/computer_records.h"
+
 namespace failsim::cli::sweep {
 namespace {
 
@@ -84,6 +87,20 @@ std::string read_property(Client& client, const std::string& object, const std::
 }
 
 }  // namespace
+
+PropertyNames properties_with_records(Client& client) {
+  PropertyNames names;
+  for (const auto& computer : read_computer_records(client.directory())) {
+    const std::string object = "node/" + client.directory().names().node(computer.first);
+    const json::value rows = client.get("/v1/properties?object=" + percent_encoded(object));
+    for (const json::value& row : rows.as_array()) {
+      const std::string name = plain(row.at("name"));
+      if (records::view_named(name) != nullptr && row.at("value") != row.at("default"))
+        names.emplace(object, name);
+    }
+  }
+  return names;
+}
 
 EndState read_end_state(Client& client, const PropertyNames& properties) {
   EndState state;

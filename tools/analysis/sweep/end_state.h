@@ -33,4 +33,7 @@ struct EndState {
 // A cluster has too many properties to read them all, so the caller names those that matter.
 EndState read_end_state(Client& client, const PropertyNames& properties);
 
+// Returns the node properties that show changed records. No event reports such a change.
+PropertyNames properties_with_records(Client& client);
+
 }  // namespace failsim::cli::sweep

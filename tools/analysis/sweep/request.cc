@@ -6,6 +6,7 @@
 #include "cluster/base/unicode.h"
 #include "node/api/arguments.h"
 #include "node/api/routes.h"
+#include "node/model/records/record_class.h"
 #include "tools/backend/client/http.h"
 
 namespace failsim::cli::sweep {
@@ -38,6 +39,13 @@ std::vector<std::string> names_in_path(std::string_view pattern,
   return names;
 }
 
+// Returns the class of the first change in a batch of records, or null.
+const records::RecordClass* changed_record_class(const json::object& body) {
+  const json::array& changes = array_in(body, "changes");
+  if (changes.empty() || !changes[0].is_object()) return nullptr;
+  return records::find_record_class(text_in(changes[0].get_object(), "class"));
+}
+
 std::vector<std::string> objects_of(const node::HttpRoute& route, const node::Target& target,
                                     const json::object& body) {
   std::vector<std::string> objects = names_in_path(route.path, target.path);
@@ -50,6 +58,9 @@ std::vector<std::string> objects_of(const node::HttpRoute& route, const node::Ta
   if (const std::string key = text_in(object_in(body, "keys"), "Name"); !key.empty())
     objects.push_back(key);
   for (const json::value& word : array_in(body, "words")) objects.push_back(plain(word));
+  // The key of a record may be random, so only its class names the request.
+  if (const records::RecordClass* type = changed_record_class(body))
+    objects.emplace_back(type->name);
   return objects;
 }
 
@@ -96,6 +107,9 @@ Request describe_request(const json::object& message, const ClusterNames& names)
     return request;
   }
   json::object body = parse_object(body_text).value_or(json::object());
+  // An entry in a log is not a step of the procedure.
+  if (const auto* type = changed_record_class(body); type != nullptr && type->drops_oldest)
+    return request;
   if (!text_in(body, "to").empty()) body["to"] = names.canonical(text_in(body, "to"));
   std::vector<std::string> objects = objects_of(*route, *parsed, body);
   for (std::string& object : objects) object = names.canonical(object);

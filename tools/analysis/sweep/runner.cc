@@ -176,6 +176,11 @@ Run Runner::execute(const Case& faults, const Run* baseline) {
   }
   injected.finish();
   run.program = end;
+  // A restart that the command did not wait for is still its doing.
+  poll_until_true(options_.timeout.value_or(kWithoutFaults), [&] {
+    check_invariants();
+    return computer_in_progress(client_).empty();
+  });
   observe_end(run, first_event);
   for (Invariant& invariant : invariants) {
     if (run.end)
@@ -210,6 +215,7 @@ void Runner::observe_end(Run& run, std::uint64_t first_event) {
     if (text_in(event, "kind") == "property")
       run.properties.emplace(text_in(event, "object"), text_in(event, "name"));
   }
+  run.properties.merge(properties_with_records(client_));
   run.end = read_end_state(client_, run.properties);
   if (run.program.exit) run_user_checks(run, first_event);
 }

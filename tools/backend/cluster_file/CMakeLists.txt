@@ -15,6 +15,7 @@ add_library(cluster_file STATIC
   import.cc
   keys.cc
   names.cc
+  record_section.cc
   step_builder.cc
   vm_memory.cc
   yaml_text.cc)

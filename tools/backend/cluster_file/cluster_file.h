@@ -17,6 +17,7 @@
 #include "cluster/base/units.h"
 #include "cluster/proto/command.pb.h"
 #include "cluster/state/cluster_state.h"
+#include "node/model/records/changes.h"
 #include "tools/backend/cluster_file/names.h"
 #include "tools/base/problem.h"
 
@@ -44,6 +45,7 @@ struct ClusterFile {
   bool uses_node_memory = false;  // A node has the memory that the caller gave for such nodes.
   std::vector<std::pair<std::string, Value>> settings;  // of the cluster, at its birth
   std::vector<SetupStep> steps;
+  std::map<NodeId, std::vector<records::Change>> records;  // Only `up --import` uses them.
   // The steps only pause these nodes. They are Down in `state`.
   std::vector<NodeId> down_nodes;
   ClusterState state;  // what comes of them

@@ -41,7 +41,7 @@ void take_reading(ClusterReading reading, ClusterInput& input,
 }  // namespace
 
 ClusterInput read_cluster_input(const std::vector<InputFile>& files,
-                                std::uint64_t node_memory_bytes) {
+                                std::uint64_t node_memory_bytes, bool assumes_newest_profile) {
   ClusterInput input;
   std::vector<std::pair<std::string, CsvTable>> tables;
   for (const InputFile& file : files) {
@@ -78,6 +78,7 @@ ClusterInput read_cluster_input(const std::vector<InputFile>& files,
   if (tables.empty() || !input.problems.empty()) return input;
   input.is_inventory = true;
   CsvInventory inventory(node_memory_bytes != 0);
+  if (assumes_newest_profile) inventory.assume_profile(profiles().back().name);
   for (const bool of_vms : {false, true}) {
     for (auto& [path, table] : tables) {
       if (table.lists_vms() == of_vms) inventory.add(path, table);

@@ -29,7 +29,9 @@ struct ClusterInput {
 };
 
 // `node_memory_bytes` is the memory of the nodes for which the files give none, or 0.
+// `assumes_newest_profile` applies to a CSV inventory that does not tell the release of Windows.
 ClusterInput read_cluster_input(const std::vector<InputFile>& files,
-                                std::uint64_t node_memory_bytes = 0);
+                                std::uint64_t node_memory_bytes = 0,
+                                bool assumes_newest_profile = false);
 
 }  // namespace failsim::whatif

@@ -17,8 +17,6 @@
 namespace failsim::whatif {
 namespace {
 
-constexpr std::string_view kAssumedProfile = "2022";
-
 std::string profile_of_build(const std::string& build) {
   constexpr std::pair<std::uint64_t, std::string_view> kFirstBuilds[] = {
       {26100, "2025"}, {20348, "2022"}, {17763, "2019"}, {14393, "2016"}, {0, "2012R2"}};
@@ -237,13 +235,12 @@ std::string CsvInventory::truth_in(const Row& row, Column column) {
 }
 
 void CsvInventory::state_assumptions() {
-  const bool lacks_profile = cluster_.fields.try_emplace("profile", kAssumedProfile).second;
+  const bool lacks_profile = cluster_.fields.try_emplace("profile", assumed_profile_).second;
   warnings_.push_back(
       "A CSV inventory lacks the witness, networks, placement rules and the memory that Windows "
       "itself uses, so they are left out. Export-FailsimCluster.ps1 exports them.");
   if (lacks_profile) {
-    warnings_.push_back("The defaults of Windows Server " + std::string(kAssumedProfile) +
-                        " are assumed.");
+    warnings_.push_back("The defaults of Windows Server " + assumed_profile_ + " are assumed.");
   }
   if (!has_node_table_) {
     warnings_.emplace_back(

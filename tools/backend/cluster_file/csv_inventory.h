@@ -17,6 +17,8 @@ class CsvInventory {
  public:
   // Unless the caller `has_node_memory`, a node for which no table has a size is a problem.
   explicit CsvInventory(bool has_node_memory) : has_node_memory_(has_node_memory) {}
+  // Sets the profile of an inventory that does not tell the release of Windows.
+  void assume_profile(std::string_view name) { assumed_profile_ = name; }
 
   // Add the tables of nodes before those of VMs. Several tables may describe the same node.
   void add(const std::string& path, CsvTable& table);
@@ -61,6 +63,7 @@ class CsvInventory {
   void warn(const std::string& topic, const Origin& origin, const std::string& text);
 
   bool has_node_memory_;
+  std::string assumed_profile_ = "2022";
   Object cluster_;
   Object cluster_of_vms_;  // has the name in the rows of VMs, which must all be of one cluster
   bool has_node_table_ = false;

@@ -107,6 +107,15 @@ std::optional<Error> DryRun::ask(const pb::Request& request) {
   *command.mutable_request() = request;
   command.mutable_request()->set_sequence(index_);
   const pb::Reply reply = perform(std::move(command)).reply.value_or(pb::Reply());
+  const pb::Vm* changed =
+      request.has_set_vm() ? state_.vm(state_.vm_name(request.set_vm().vm())) : nullptr;
+  if (changed != nullptr && changed->has_lease_change()) {
+    pb::Command acknowledgement;
+    acknowledgement.mutable_end_lease_change()->set_vm(changed->name());
+    acknowledgement.mutable_end_lease_change()->set_task(changed->lease_change().task());
+    acknowledgement.mutable_end_lease_change()->set_is_acknowledged(true);
+    perform(std::move(acknowledgement));
+  }
   if (reply.code() == 0) return std::nullopt;
   return Error{static_cast<Code>(reply.code()), reply.message(), reply.next()};
 }

@@ -14,6 +14,7 @@
 #include "cluster/state/volumes.h"
 #include "tools/backend/cluster_file/group_reader.h"
 #include "tools/backend/cluster_file/keys.h"
+#include "tools/backend/cluster_file/record_section.h"
 #include "tools/backend/cluster_file/step_builder.h"
 #include "tools/backend/cluster_file/vm_memory.h"
 #include "tools/base/yaml_documents.h"
@@ -107,6 +108,8 @@ void FileReader::read_cluster(const YAML::Node& node) {
                              {ObjectKind::kCluster}, "");
   }
   read_profile(root.take("profile"));
+  if (builder_.parsed(root.take("realistic"), truth_called).value_or(false))
+    file_.settings.emplace_back("Realistic", Value::dword(1));
   builder_.each_in(root.take("network-settings"), [this](const Entry& one) { read_network(one); });
   const Entry* first = root.take("first-volume");
   first_volume_ = builder_.parsed(first, as_written).value_or(first_volume_);
@@ -124,6 +127,7 @@ void FileReader::read_cluster(const YAML::Node& node) {
   builder_.each_in(root.take("switch-settings"), [this](const Entry& one) { read_switch(one); });
   builder_.each_in(root.take("configuration"),
                    [this](const Entry& one) { read_configuration(one); });
+  read_record_section(root.take("records"), builder_, file_);
   builder_.read_properties(root, {}, "");
 }
 

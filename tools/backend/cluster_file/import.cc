@@ -11,6 +11,7 @@
 #include "tools/backend/client/nodes.h"
 #include "tools/backend/client/tasks.h"
 #include "tools/backend/cluster_file/dry_run.h"
+#include "tools/backend/cluster_file/record_section.h"
 
 namespace failsim::whatif {
 namespace {
@@ -152,6 +153,7 @@ void prepare_state(const ClusterFile& file, cli::InitialState& initial) {
 }
 
 void finish_import(cli::Client& client, const ClusterFile& file, const ClusterState& state) {
+  cli::replace_computer_records(client.directory(), imported_records(file, state));
   if (!name_warnings(file).empty()) keep_names(client.directory(), file.names);
   for (const auto& [id, node] : state.nodes()) wait_for_guests(client, state, *node);
   const NodeId witness = state.cluster().witness();

@@ -6,7 +6,9 @@
 #include <string>
 
 #include "cluster/base/units.h"
+#include "tools/backend/client/computers.h"
 #include "tools/backend/client/nodes.h"
+#include "tools/backend/computer_records.h"
 #include "tools/backend/operations/fault_injector.h"
 #include "tools/backend/operations/rest.h"
 #include "tools/base/spawn.h"
@@ -23,6 +25,8 @@ class Resetting {
 
   ResetDone run() {
     done_.faults = heal();
+    remove_records();  // A disabled Cluster service would not start.
+    reset_power(client_);
     if (!poll_until_true(client_, client_.limit(), [this] { return try_to_finish(); })) {
       fail(Code::kTimeout,
            "The cluster has not finished resetting after " +
@@ -31,6 +35,7 @@ class Resetting {
            "Check it with `failsim status`, or create a new cluster: failsim down && failsim up "
            "--fresh");
     }
+    remove_records();  // Until now, a write has converted the former properties again.
     remove_file(client_.directory().coverage_file());
     done_.nodes += nodes_.size();
     return done_;
@@ -47,6 +52,14 @@ class Resetting {
       if (failure.error.code != Code::kInvalidState) throw;  // It was started with --no-faults.
     }
     return faults.size();
+  }
+
+  void remove_records() {
+    const ClusterDirectory& directory = client_.directory();
+    if (!directory.supervised()) return;  // The reset is refused.
+    for (const NodeId node : directory.nodes()) {
+      if (remove_computer_records(directory, node)) ++done_.properties;
+    }
   }
 
   bool try_to_finish() {
@@ -72,7 +85,7 @@ class Resetting {
   void start_members() {
     const ClusterDirectory& directory = client_.directory();
     for (const NodeId member : directory.members()) {
-      if (process_of_node(directory, node_name(member))) continue;
+      if (runs_service(directory, member)) continue;
       nodes_.insert(directory.names().node(member));
       start_node(directory, client_.description(), member, client_.limit());
     }

@@ -2,6 +2,7 @@
 #include "cluster/member/forced_quorum.h"
 #include "storage/backup.h"
 #include "tools/backend/client/nodes.h"
+#include "tools/backend/computer_records.h"
 #include "tools/backend/operations/members.h"
 #include "tools/backend/snapshot_files.h"
 #include "tools/cli/store_content.h"
@@ -9,10 +10,6 @@
 
 namespace failsim::cli {
 namespace {
-
-std::string file_of(const Recording& content) {
-  return encode_recording_start(content.config(), content.recovered(), 0);
-}
 
 int back_up(Context& context, const Arguments& arguments) {
   const std::string cluster = context.description().name;
@@ -24,7 +21,9 @@ int back_up(Context& context, const Arguments& arguments) {
          "Choose another name, or remove the file.");
   }
   const Recording content = newest_store_content(context.directory());
-  replace_file(fs::absolute(file), file_of(content));
+  Recovered backup = content.recovered();
+  add_backup_rows(backup, read_computer_records(context.directory()));
+  replace_file(fs::absolute(file), encode_recording_start(content.config(), backup, 0));
   const std::string node = context.names().node(content.config().self);
   if (context.json()) {
     context.output().data(json::object{{"file", file}, {"node", node}});
@@ -36,10 +35,10 @@ int back_up(Context& context, const Arguments& arguments) {
 }
 
 // One that runs now, and was a member then.
-NodeId node_to_restore(const ClusterDirectory& directory, const Recording& backup) {
+NodeId node_to_restore(const ClusterDirectory& directory, const Recovered& backup) {
   for (const NodeId node : directory.nodes()) {
     if (!process_of_node(directory, node_name(node))) continue;
-    if (!force_refused(store_content(directory, node).config(), backup.recovered())) return node;
+    if (!force_refused(store_content(directory, node).config(), backup)) return node;
   }
   fail(Code::kNodeDown, "None of the nodes in the backup is running.",
        "Start the cluster with 'failsim up --detach', or a node with 'failsim node start NODE'.");
@@ -53,12 +52,16 @@ int restore_backup(Context& context, const Arguments& arguments) {
   const Result<Recording> backup =
       read_backup(file, newest_store_content(directory).config().bootstrap);
   if (!backup) fail(backup.error());
-  const NodeId node = node_to_restore(directory, backup.value());
-  replace_file(directory.backup_file(), file_of(backup.value()));
+  Recovered database = backup.value().recovered();
+  const ComputerRecords computers = take_backup_rows(database);
+  const NodeId node = node_to_restore(directory, database);
+  replace_file(directory.backup_file(),
+               encode_recording_start(backup.value().config(), database, 0));
   start_node(directory, description, node, context.options().time_limit, Start::kFromBackup);
   remove_file(directory.backup_file());
   wait_for_known_leader(context.client(), node);
   follow_members(context.client());
+  replace_computer_records(directory, computers);
   const std::string name = context.names().node(node);
   wait_until_up(context.client(), name);
   if (context.json()) {

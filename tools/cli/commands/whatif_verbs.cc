@@ -11,7 +11,9 @@
 #include "tools/analysis/whatif/question.h"
 #include "tools/backend/cluster_file/import.h"
 #include "tools/backend/cluster_file/keys.h"
+#include "tools/backend/cluster_file/record_section.h"
 #include "tools/cli/import_option.h"
+#include "tools/cli/launch_options.h"
 #include "tools/cli/store_content.h"
 #include "tools/cli/verb.h"
 
@@ -32,7 +34,8 @@ whatif::Subject stored_cluster(const Context& context) {
 
 int export_cluster(Context& context, const Arguments&) {
   const whatif::Subject cluster = stored_cluster(context);
-  const std::string text = whatif::to_cluster_file(cluster.state, cluster.names);
+  const std::string text = whatif::to_cluster_file(cluster.state, cluster.names,
+                                                   read_computer_records(context.directory()));
   if (context.json()) {
     context.output().data(
         json::object{{"cluster", cluster.state.cluster().name()}, {"yaml", text}});
@@ -93,8 +96,10 @@ void check_writable(const std::string& page) {
 int what_if(Context& context, const Arguments& arguments) {
   const whatif::Question question = question_in(arguments);
   if (arguments.given("--page")) check_writable(arguments.text("--page"));
-  const Result<whatif::Answer> result =
-      whatif::answer_to(question, cluster_asked_about(context, arguments));
+  whatif::Subject cluster = cluster_asked_about(context, arguments);
+  if (arguments.flag("--realistic"))
+    cluster.state.put_property(ObjectKind::kCluster, "", "Realistic", Value::dword(1));
+  const Result<whatif::Answer> result = whatif::answer_to(question, cluster);
   if (!result && result.error().code == Code::kNotFound) fail(result.error());
   if (!result) fail_usage(result.error().message, result.error().next);
   const whatif::Answer& answer = result.value();
@@ -127,6 +132,7 @@ std::vector<Verb> whatif_verbs() {
                             "A cluster file, the CSV files of `Get-VM`, `Get-ClusterNode` and "
                             "`Get-VMHost`, or - for standard input (default: the running cluster)"),
         option("--node-memory", "SIZE", "The memory of the nodes for which the files give none"),
+        realistic_option(),
         repeated_option("--lose", "NAME",
                         "Analyze only the loss of this node, site, network or volume, or of the "
                         "`witness`, and list every VM. Repeat the option to lose several at once"),

@@ -15,6 +15,7 @@
 #include "cluster/vm/vm_config.h"
 #include "node/http/limits.h"
 #include "node/http/outlet.h"
+#include "node/model/records/changes.h"
 #include "tools/analysis/sweep/run.h"
 #include "tools/backend/client/directory.h"
 #include "tools/backend/cluster_file/cluster_file.h"
@@ -55,6 +56,16 @@ std::vector<Limit> limits() {
       {"key-value items of a VM", std::to_string(kMostDataItems), kRefused},
       {"notes of a VM", show_size(kLongestNotes), kRefused},
       {"another text in the hardware of a VM", show_size(kLongestSetting), kRefused},
+      {"records of one class on a computer, unless the class has another limit",
+       std::to_string(records::RecordClass().max_records),
+       "refused; a log discards its oldest entries"},
+      {"size of all records of one class on a computer", show_size(records::kMostClassBytes),
+       "refused; a log discards its oldest entries"},
+      {"fields of a record, unless its class has another limit",
+       show_size(records::RecordClass().max_bytes), kRefused},
+      {"key of a record", show_size(records::kLongestKey), kRefused},
+      {"record writes of a computer that are recognised when retried",
+       std::to_string(records::kRequestsKept), kOldestDiscarded},
       {"size of a virtual hard disk", show_size(kLargestDisk), kRefused},
       {"a dependency expression", show_size(kLongestExpression), kRefused},
       {"Cluster Shared Volumes", std::to_string(kVolumesMax), kRefused},

@@ -93,6 +93,12 @@ json::value Access::ask(const std::string& method, const std::string& target,
   }
   require(*needed);
   if (target.starts_with(kCommands)) return run_command(body);
+  // The node stores this role with a scheduled task, so no client may choose it.
+  if (node::find_route(method, target)->operation == "changeRecords") {
+    json::object stamped = body;
+    stamped["writer"] = name(account_.role);
+    return client_.write(method, target, stamped);
+  }
   return method == "GET" ? client_.get(target) : client_.write(method, target, body);
 }
 

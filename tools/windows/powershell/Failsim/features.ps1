@@ -1,4 +1,4 @@
-# The roles and features of Windows Server. Installing one only records it in the node property Features.
+# The roles and features of Windows Server. Installing one only adds a record of the class AddedFeature.
 
 function Get-FeatureRow([object] $Node) {
     foreach ($row in Invoke-Api (Get-Origin $Node).Connection GET objects, feature) {
@@ -47,7 +47,7 @@ function Set-Feature([Management.Automation.PSCmdlet] $Cmdlet, [object] $Node, [
         throw (New-Lack feature "removing $($needed[0].name)" "A node cannot do without '$($needed[0].name)'.")
     }
     if (-not $changed -or -not (Confirm-Change $Cmdlet $Node)) { return }
-    Edit-List (Get-Origin $Node).Connection "node/$Node" Features $changed.name -Remove:(-not $IsInstalled)
+    Submit-Record $Node $changed.ForEach({ @{ class = 'AddedFeature'; key = $_.name; remove = -not $IsInstalled } })
     $changed
 }
 

@@ -81,8 +81,8 @@ function New-NetIPAddress {
             if ("$IPAddress" -in (Get-NetIPAddress -ComputerName $node).IPAddress) {
                 throw (New-Refusal ERROR_ALREADY_EXISTS ResourceExists "$node already has the address $IPAddress.")
             }
-            $changes = @{ Addresses = { param([object] $addresses) "$addresses $IPAddress/$PrefixLength".Trim() } }
-            if ($DefaultGateway) { $changes.Gateway = $DefaultGateway }
+            $changes = @{ Addresses = { param([object] $addresses) -split "$addresses $IPAddress/$PrefixLength" } }
+            if ($DefaultGateway) { $changes.Gateway = "$DefaultGateway" }
             Set-AdapterSetting $node $adapter.DeviceID $changes
             Get-NetIPAddress $IPAddress -ComputerName $node
         }
@@ -112,7 +112,7 @@ function Remove-NetIPAddress {
                     throw (New-Lack feature "removing a node's address" $reason)
                 }
                 Set-AdapterSetting $node $adapter.DeviceID @{
-                    Addresses = { param([object] $addresses) "$((-split $addresses) -ne $entry)" }
+                    Addresses = { param([object] $addresses) (-split $addresses) -ne $entry }
                 }
             }
         }
@@ -139,7 +139,7 @@ function Set-DnsClientServerAddress {
         Invoke-OnAdapter $PSCmdlet {
             param([object] $node, [psobject] $adapter)
             Set-AdapterSetting $node $adapter.DeviceID @{
-                DnsServers = $ResetServerAddresses ? $null : "$ServerAddresses"
+                DnsServers = $ResetServerAddresses ? $null : [string[]] $ServerAddresses
             }
             if ($PassThru) { Get-DnsClientServerAddress -InterfaceIndex $adapter.ifIndex -ComputerName $node }
         }
@@ -182,7 +182,8 @@ foreach ($command in 'Enable-NetAdapterBinding', 'Disable-NetAdapterBinding') {
                 Set-AdapterSetting $node $adapter.DeviceID @{
                     DisabledBindings = {
                         param([object] $disabled)
-                        "$((-split $disabled).Where({ $_ -notin $named }); if (-not $isEnabled) { $named })"
+                        (-split $disabled).Where({ $_ -notin $named })
+                        if (-not $isEnabled) { $named }
                     }
                 }
                 $now = @(Get-NetAdapterBinding -ComputerName $node).Where({
@@ -204,7 +205,7 @@ function Select-JumboPacket([Management.Automation.PSCmdlet] $Cmdlet, [object] $
     $property = [pscustomobject] @{
         Name = $Adapter.Name; DisplayName = 'Jumbo Packet'
         DisplayValue = $bytes -eq '1514' ? 'Disabled' : "$bytes Bytes"; RegistryKeyword = '*JumboPacket'
-        RegistryValue = @($bytes); PSComputerName = $Node.Name
+        RegistryValue = @("$bytes"); PSComputerName = $Node.Name
     }
     Select-Matching $Cmdlet @($property) @{ DisplayName = 'DisplayName'; RegistryKeyword = 'RegistryKeyword' }
 }

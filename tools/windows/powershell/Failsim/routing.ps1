@@ -22,7 +22,7 @@ function New-NetRoute {
         [Parameter(Mandatory, ParameterSetName = 'Alias')] [Alias('ifAlias')] [string] $InterfaceAlias,
         [Parameter(Mandatory, ParameterSetName = 'Index')] [Alias('ifIndex')] [uint32] $InterfaceIndex,
         [Alias('CimSession')] [psobject[]] $ComputerName)
-    foreach ($adapter in Set-DefaultGateway $PSCmdlet $DestinationPrefix { $NextHop }) {
+    foreach ($adapter in Set-DefaultGateway $PSCmdlet $DestinationPrefix { "$NextHop" }) {
         Get-NetRoute $DestinationPrefix -InterfaceIndex $adapter.ifIndex -ComputerName $adapter.PSComputerName
     }
 }

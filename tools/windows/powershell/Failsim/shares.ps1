@@ -1,19 +1,12 @@
 # The file shares of a node. Their settings and rights are stored, but nothing serves them.
 
-$ShareSettings = [ordered] @{
-    ScopeName = '*'; Description = ''; ContinuouslyAvailable = $false; EncryptData = $false; CachingMode = 'Manual'
-    FolderEnumerationMode = 'Unrestricted'
-}
+function Get-Share([object] $Node) { Get-RecordObject $Node SmbShare }
 
-function Get-Share([object] $Node) {
-    $shares = foreach ($share in Invoke-Wql $Node root/cimv2 'SELECT * FROM Win32_Share') {
-        [ordered] @{ Name = $share.Name; Path = $share.Path; Special = $share.Type -ne 0 } + $ShareSettings
-    }
-    Get-HostObject $Node SmbShare $shares | Where-Object Name -In $shares.Name
+# Returns the change that grants a right, or without one, the change that revokes it.
+function New-AccessChange([string] $Share, [string] $Account, [string] $Right) {
+    @{ class = 'SmbShareAccess'; key = "$Share/$Account" } +
+        ($Right ? @{ fields = @{ Right = $Right } } : @{ remove = $true })
 }
-
-# The rights on a share are one kind of host object, with an object for each account.
-function Get-AccessKind([string] $Share) { "SmbAccess:$([uri]::EscapeDataString($Share.ToLowerInvariant()))" }
 
 function Get-SmbShare {
     # .SYNOPSIS
@@ -40,31 +33,28 @@ function New-SmbShare {
         [string[]] $ChangeAccess, [string[]] $ReadAccess, [bool] $ContinuouslyAvailable, [string] $CachingMode,
         [bool] $EncryptData, [ValidateSet('AccessBased', 'Unrestricted')] [string] $FolderEnumerationMode,
         [Alias('CimSession')] [psobject[]] $ComputerName)
-    $settings = @{}
+    $settings = Get-GivenValue $PSCmdlet -Except Name, FullAccess, ChangeAccess, ReadAccess
     $rights = @{
         Full = $FullAccess; Change = $ChangeAccess
         Read = $FullAccess -or $ChangeAccess ? $ReadAccess : $ReadAccess ?? 'Everyone'
     }
-    foreach ($key in $ShareSettings.Keys) {
-        if ($PSBoundParameters.ContainsKey($key)) { $settings[$key] = $PSBoundParameters[$key] }
-    }
     Invoke-OnComputer $PSCmdlet {
         param([object] $node)
-        if ($Name -in (Get-Share $node).Name) {
+        if (Get-Record $node SmbShare $Name) {
             throw (New-Refusal ERROR_ALREADY_EXISTS ResourceExists "The name '$Name' has already been shared.")
         }
         if ($env:FAILSIM_DRIVE -and -not (Test-Path -LiteralPath $Path -PathType Container)) {
             throw (New-Refusal ERROR_FILE_NOT_FOUND ObjectNotFound "The folder '$Path' does not exist.")
         }
         if (-not (Confirm-Change $PSCmdlet $Name)) { return }
-        Edit-List (Get-Origin $node).Connection "node/$node" Shares "$Name=$(ConvertTo-WindowsPath $Path)"
-        Set-HostObject $node SmbShare $Name $settings
-        foreach ($right in $rights.Keys) {
-            foreach ($account in $rights[$right]) {
-                Set-HostObject $node (Get-AccessKind $Name) $account @{ Right = $right }
+        $settings.Path = ConvertTo-WindowsPath $Path
+        Submit-Record $node @(
+            @{ class = 'SmbShare'; key = $Name; revision = 0; fields = $settings }
+            foreach ($right in 'Read', 'Change', 'Full') {
+                foreach ($account in $rights[$right]) { New-AccessChange $Name $account $right }
             }
-        }
-        Get-Share $node | Where-Object Name -EQ $Name
+        )
+        ConvertFrom-Record $node SmbShare (Get-Record $node SmbShare $Name)
     }
 }
 
@@ -83,11 +73,10 @@ function Remove-SmbShare {
                     throw (New-Lack feature 'removing an administrative share' $reason)
                 }
                 if (-not (Confirm-Change $PSCmdlet $share.Name -Ask)) { continue }
-                Edit-List (Get-Origin $node).Connection "node/$node" Shares "$($share.Name)=$($share.Path)" -Remove
-                Remove-HostObject $node SmbShare $share.Name
-                foreach ($account in Get-HostObject $node (Get-AccessKind $share.Name)) {
-                    Remove-HostObject $node (Get-AccessKind $share.Name) $account.Name
-                }
+                # Once the share is gone, no client can grant a further right on it.
+                Remove-Record $node SmbShare $share.Name
+                $rights = @(Get-Record $node SmbShareAccess -Prefix "$($share.Name)/")
+                Remove-Record $node SmbShareAccess $rights.ForEach({ $_.key })
             }
         }
     }
@@ -107,17 +96,15 @@ foreach ($verb in 'Get', 'Grant', 'Revoke') {
                 param([object] $node)
                 $filters = @{ Name = 'Name'; ScopeName = 'ScopeName' }
                 foreach ($share in Select-Matching $PSCmdlet @(Get-Share $node) $filters) {
-                    $kind = Get-AccessKind $share.Name
                     $shouldChange = $action -ne 'Get' -and (Confirm-Change $PSCmdlet $share.Name -Ask)
                     foreach ($account in $shouldChange ? $AccountName : @()) {
-                        if ($action -eq 'Grant') { Set-HostObject $node $kind $account @{ Right = $AccessRight } }
-                        else { Remove-HostObject $node $kind $account }
+                        $right = $action -eq 'Grant' ? $AccessRight : ''
+                        Submit-Record $node (New-AccessChange $share.Name $account $right)
                     }
-                    $builtIn = @(if ($share.Special) { @{ Name = 'BUILTIN\Administrators'; Right = 'Full' } })
-                    foreach ($one in Get-HostObject $node $kind $builtIn) {
+                    foreach ($one in Get-Record $node SmbShareAccess -Prefix "$($share.Name)/") {
                         [pscustomobject] @{
-                            Name = $share.Name; ScopeName = $share.ScopeName; AccountName = $one.Name
-                            AccessControlType = 'Allow'; AccessRight = $one.Right
+                            Name = $share.Name; ScopeName = $share.ScopeName; AccountName = $one.key.Split('/', 2)[1]
+                            AccessControlType = 'Allow'; AccessRight = $one.fields.Right
                         }
                     }
                 }

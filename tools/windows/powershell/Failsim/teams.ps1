@@ -29,6 +29,31 @@ function Get-Team([object] $Node) {
     }
 }
 
+# A member is in only one team, and each team has its own number, even if two clients create teams at once.
+function Add-Team([object] $Node, [psobject[]] $Members, [hashtable] $Settings) {
+    Update-RecordSet $Node NetAdapterSetting {
+        param([hashtable] $adapters)
+        foreach ($member in $Members) {
+            if ($adapters["$($member.ifIndex)"]?.Team) {
+                throw (New-Refusal ERROR_INVALID_STATE ResourceBusy "'$($member.Name)' is already in a team.")
+            }
+            @{ key = "$($member.ifIndex)"; fields = @{ Team = $Settings.Name } }
+        }
+        for ($number = $FirstTeamNumber; $adapters["$number"]; $number++) { }
+        @{ key = "$number"; fields = $Settings }
+    }
+}
+
+function Remove-Team([object] $Node, [string] $Name) {
+    Update-RecordSet $Node NetAdapterSetting {
+        param([hashtable] $adapters)
+        foreach ($number in $adapters.Keys) {
+            if ($adapters[$number].Name -eq $Name) { @{ key = $number; remove = $true } }
+            elseif ($adapters[$number].Team -eq $Name) { @{ key = $number; fields = @{ Team = $null } } }
+        }
+    }
+}
+
 function Get-NetLbfoTeam {
     # .SYNOPSIS
     # Gets the NIC teams of a node. A team is Degraded while only some of its members are up.
@@ -75,21 +100,12 @@ function New-NetLbfoTeam {
             throw (New-Refusal CmdletizationQuery_NotFound_Name ObjectNotFound $reason)
         }
         if (-not (Confirm-Change $PSCmdlet $Name)) { return }
-        Update-ListProperty (Get-Origin $node).Connection "node/$node" Adapters {
-            param([string[]] $entries)
-            if ($alias -in $adapters.Name -or "Team=$Name" -in ($entries -replace '^\d+/')) {
-                $reason = "$node already has an adapter or a team with that name."
-                throw (New-Refusal ERROR_ALREADY_EXISTS ResourceExists $reason)
-            }
-            foreach ($member in $members) {
-                if ($entries -like "$($member.ifIndex)/Team=*") {
-                    throw (New-Refusal ERROR_INVALID_STATE ResourceBusy "'$($member.Name)' is already in a team.")
-                }
-                "$($member.ifIndex)/Team=$Name"
-            }
-            for ($number = $FirstTeamNumber; $entries -like "$number/*"; $number++) { }
-            $settings = "Name=$Name", "Alias=$alias", "TeamingMode=$TeamingMode", "Algorithm=$LoadBalancingAlgorithm"
-            $entries + ($settings -replace '^', "$number/")
+        if ($alias -in $adapters.Name) {
+            $reason = "$node already has an adapter or a team with that name."
+            throw (New-Refusal ERROR_ALREADY_EXISTS ResourceExists $reason)
+        }
+        Add-Team $node $members @{
+            Name = $Name; Alias = $alias; TeamingMode = $TeamingMode; Algorithm = $LoadBalancingAlgorithm
         }
         Get-Team $node | Where-Object Name -EQ $Name
     }
@@ -109,15 +125,7 @@ function Remove-NetLbfoTeam {
                     $reason = "A virtual switch uses the team '$($team.Name)'."
                     throw (New-Refusal ERROR_INVALID_STATE ResourceBusy $reason)
                 }
-                if (-not (Confirm-Change $PSCmdlet $team.Name)) { continue }
-                $isKept = {
-                    $_ -notlike "$($team.InstanceID.Split('#')[-1])/*" -and
-                        ($_ -replace '^\d+/') -ne "Team=$($team.Name)"
-                }
-                Update-ListProperty (Get-Origin $node).Connection "node/$node" Adapters {
-                    param([object] $entries)
-                    $entries.Where($isKept)
-                }
+                if (Confirm-Change $PSCmdlet $team.Name) { Remove-Team $node $team.Name }
             }
         }
     }

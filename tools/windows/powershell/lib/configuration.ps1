@@ -58,10 +58,6 @@ function ConvertFrom-EntryList([string[]] $List, [string] $Prefix) {
     $entries
 }
 
-function Get-ListEntry([hashtable] $Connection, [string] $Object, [string] $Property, [string] $Prefix) {
-    ConvertFrom-EntryList (Get-PropertyValue $Connection $Object $Property) $Prefix
-}
-
 # A value of $null removes its entry. A script block computes the value from the current one.
 function Set-ListEntry([hashtable] $Connection, [string] $Object, [string] $Property,
     [Collections.IDictionary] $Changes, [string] $Prefix) {
@@ -77,15 +73,29 @@ function Set-ListEntry([hashtable] $Connection, [string] $Object, [string] $Prop
     }
 }
 
-# The DeviceID of a node's adapter says where its settings are stored.
+# The DeviceID of a node's adapter says where its settings are stored: in a record of the node, or with its switch.
 function Get-AdapterSetting([object] $Node, [string] $DeviceId) {
     $owner, $number = $DeviceId -split '#(?=\w+\z)'
-    Get-ListEntry (Get-Origin $Node).Connection $owner Adapters "$number/"
+    if ($owner -like 'node/*') { return (Get-Record $Node NetAdapterSetting $number)?.fields ?? @{} }
+    $property = Invoke-Api (Get-Origin $Node).Connection GET property -Query @{ object = $owner; name = 'Adapters' }
+    ConvertFrom-EntryList $property.value.Split(';') "$number/"
 }
 
+# $Changes are as for Set-ListEntry, so a script block gets a list as one text with spaces.
 function Set-AdapterSetting([object] $Node, [string] $DeviceId, [Collections.IDictionary] $Changes) {
     $owner, $number = $DeviceId -split '#(?=\w+\z)'
-    Set-ListEntry (Get-Origin $Node).Connection $owner Adapters $Changes "$number/"
+    if ($owner -notlike 'node/*') {
+        return Set-ListEntry (Get-Origin $Node).Connection $owner Adapters $Changes "$number/"
+    }
+    Update-Record $Node NetAdapterSetting $number {
+        param([object] $current)
+        $fields = @{}
+        foreach ($name in $Changes.Keys) {
+            $value = $Changes[$name]
+            $fields[$name] = $value -is [scriptblock] ? (& $value "$(${current}?[$name])") : $value
+        }
+        $fields
+    }
 }
 
 # A switch stores the settings of its team and its extensions like those of an adapter.

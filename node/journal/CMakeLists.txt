@@ -1,0 +1,2 @@
+add_library(record_journal STATIC record_journal.cc)
+target_link_libraries(record_journal PUBLIC records storage Threads::Threads)
