@@ -57,6 +57,7 @@ struct GuestReport {
   pb::GuestCondition condition = pb::CONDITION_ABSENT;
   std::uint32_t task_result = 0;  // VMTaskResult of a failure
   std::string error;              // one sentence, for CONDITION_FAILED and CONDITION_IMAGE_LOST
+  TaskId lease_change = 0;        // from the latest order that the hypervisor has performed
 };
 
 // A guest on this node does not execute although it is ordered to run. The hypervisor reports each
@@ -99,10 +100,13 @@ struct ProcessDied {
   NodeId node = kNoNode;
   std::uint32_t instance = 0;  // the low 32 bits of its incarnation
   bool left = false;           // it was asked to stop
+  bool computer_is_on = false;  // Only its Cluster service has ended: unleased guests run on.
 };
 
 // This process is asked to leave and its guests are stopped already.
-struct Leaving {};
+struct Leaving {
+  bool computer_stays_on = false;  // Only the Cluster service stops: unleased guests run on.
+};
 
 // Only time has passed.
 struct Tick {};
@@ -133,7 +137,7 @@ using After = std::variant<pb::PeerMessage, ReplyToClient, ReadAllowed>;
 
 // The desired state of one guest on this node: a level, never an edge. A world that holds a guest
 // of another boot destroys it first. The guest executes only while the world's clock is before the
-// lease deadline, whatever this order says. A boot that was reported as lost never begins again: it may
+// lease deadline, unless it is unleased. A boot that was reported as lost never begins again: it may
 // have been started elsewhere, so orders for it are answered with the same report.
 struct GuestOrder {
   std::string vm;
@@ -146,6 +150,9 @@ struct GuestOrder {
   pb::VmConfig config;
   MachineKind machine = {};  // where a saved state is written or read
   bool is_deleted = false;   // The VM is gone, so its saved state can be dropped.
+  // The guest executes whatever the lease is, and outlives the Cluster service.
+  bool is_unleased = false;
+  TaskId lease_change = 0;  // Reports repeat it, which acknowledges `is_unleased`.
 };
 
 enum class TransferRole { kSource, kTarget };

@@ -30,6 +30,8 @@ struct MemberConfig {
   // Of this process start: (starts of the store << 32) | random instance. A later start compares
   // greater, so a delayed message of a former one is recognised.
   Incarnation incarnation = 0;
+  // The first incarnation since the computer booted; 0 = this one.
+  Incarnation boot_incarnation = 0;
   // Of the store this process has opened. One that the bootstrap record does not name for this
   // node, because it was formatted anew, has no vote. 0 = the one it names.
   StoreId store_id = 0;

@@ -28,12 +28,13 @@ struct Encoder {
     to.mutable_client_reads()->set_token(event.token);
   }
   void operator()(const GuestReport& event) const {
-    const auto& [vm, epoch, boot_id, condition, task_result, error] = event;
+    const auto& [vm, epoch, boot_id, condition, task_result, error, lease_change] = event;
     pb::RecordedEvent::GuestReport& report = *to.mutable_guest_report();
     report.set_vm(vm);
     set(*report.mutable_epoch(), epoch);
     report.set_boot_id(boot_id);
     report.set_condition(condition);
+    report.set_lease_change(lease_change);
     report.set_task_result(task_result);
     report.set_error(error);
   }
@@ -61,8 +62,11 @@ struct Encoder {
     to.mutable_process_died()->set_node(event.node);
     to.mutable_process_died()->set_instance(event.instance);
     to.mutable_process_died()->set_left(event.left);
+    to.mutable_process_died()->set_computer_is_on(event.computer_is_on);
   }
-  void operator()(const Leaving&) const { to.mutable_leaving(); }
+  void operator()(const Leaving& event) const {
+    to.mutable_leaving()->set_computer_stays_on(event.computer_stays_on);
+  }
   void operator()(const GuestPause& event) const {
     const auto& [vm, epoch, boot_id, cause, since, until] = event;
     pb::RecordedEvent::GuestPause& pause = *to.mutable_guest_pause();
@@ -81,6 +85,7 @@ GuestReport decode(const pb::RecordedEvent::GuestReport& report) {
   event.epoch = {report.epoch().recovery(), report.epoch().counter()};
   event.boot_id = report.boot_id();
   event.condition = report.condition();
+  event.lease_change = report.lease_change();
   event.task_result = report.task_result();
   event.error = report.error();
   return event;
@@ -133,9 +138,9 @@ std::optional<Event> decode_event(const pb::RecordedEvent& recorded) {
       return StorageFailed{recorded.storage_failed().reason()};
     case pb::RecordedEvent::kProcessDied:
       return ProcessDied{recorded.process_died().node(), recorded.process_died().instance(),
-                         recorded.process_died().left()};
+                         recorded.process_died().left(), recorded.process_died().computer_is_on()};
     case pb::RecordedEvent::kLeaving:
-      return Leaving{};
+      return Leaving{recorded.leaving().computer_stays_on()};
     case pb::RecordedEvent::kGuestPause:
       return decode(recorded.guest_pause());
     case pb::RecordedEvent::EVENT_NOT_SET:

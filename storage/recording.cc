@@ -56,9 +56,9 @@ class Pieces {
 // All fields by name: a new one does not compile until it is recorded.
 pb::RecordingStart start_of(const MemberConfig& config, const Recovered& recovered, Time now) {
   // The apply cache and the mistakes are not: only the virtual world has any.
-  const auto& [self, incarnation, store_id, bootstrap, random_seed, wall_time_origin_ns,
-               compact_every, check_state_every, prevents_quorum, pace, apply_cache, mistakes] =
-      config;
+  const auto& [self, incarnation, boot_incarnation, store_id, bootstrap, random_seed,
+               wall_time_origin_ns, compact_every, check_state_every, prevents_quorum, pace,
+               apply_cache, mistakes] = config;
   const auto& [hard_state, log_start, entries, rows, applied, starts, synced, state] = recovered;
   assert(state == nullptr);  // Only a simulated node starts from a shared state.
   pb::RecordingStart start;
@@ -66,6 +66,7 @@ pb::RecordingStart start_of(const MemberConfig& config, const Recovered& recover
   start.set_core(std::string(core_fingerprint()));
   start.set_self(self);
   start.set_incarnation(incarnation);
+  start.set_boot_incarnation(boot_incarnation);
   start.set_store_id(store_id);
   *start.mutable_bootstrap() = bootstrap;
   start.set_random_seed(random_seed);
@@ -143,6 +144,7 @@ MemberConfig Recording::config() const {
   config.wall_time_origin_ns = start_.wall_time_origin_ns();
   config.compact_every = start_.compact_every();
   config.check_state_every = start_.check_state_every();
+  config.boot_incarnation = start_.boot_incarnation();
   config.prevents_quorum = start_.prevents_quorum();
   config.pace = start_.is_quick() ? Pace::kQuick : Pace::kPlain;
   return config;

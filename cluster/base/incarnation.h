@@ -40,4 +40,10 @@ constexpr std::uint32_t instance_of(Incarnation incarnation) {
   return static_cast<std::uint32_t>(incarnation & 0xffffffff);
 }
 
+// Returns true if `earlier` ran in the same boot of the computer as a later incarnation, whose
+// MemberConfig::boot_incarnation is `boot`.
+constexpr bool is_same_boot(Incarnation earlier, Incarnation boot) {
+  return boot != 0 && boot <= earlier;
+}
+
 }  // namespace failsim

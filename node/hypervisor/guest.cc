@@ -22,6 +22,7 @@ Guest::Guest(GuestHost& host, GuestOrder order, std::shared_ptr<GuestView> view)
     : host_(host), order_(std::move(order)), view_(std::move(view)) {
   ordered_at_ = boottime_now();
   view_->boot_id.store(order_.boot_id);
+  view_->is_unleased.store(order_.is_unleased);
 }
 
 Guest::~Guest() {
@@ -36,7 +37,10 @@ void Guest::begin() {
 
 void Guest::order(const GuestOrder& order) {
   assert(order.boot_id == order_.boot_id);
+  if (order.is_unleased != order_.is_unleased) note_stops();  // The next quantum is noted again.
   order_ = order;
+  view_->is_unleased.store(order_.is_unleased);
+  if (waiting_for_lease_ && order_.is_unleased) lease_extended(boottime_now());
   notice_freeze();
   if (order.want != pb::GUEST_RUNNING && phase_ != Phase::kGone) end_pause(boottime_now());
   if (hold_ == Hold::kDropped) hold_ = Hold::kNone;
@@ -257,6 +261,7 @@ void Guest::report_condition() {
   report.condition = condition_;
   report.task_result = static_cast<std::uint32_t>(task_result_);
   report.error = error_;
+  report.lease_change = order_.lease_change;
   host_.report(report);
 }
 

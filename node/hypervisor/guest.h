@@ -7,8 +7,8 @@
 //                      -> execute | stand frozen | save
 //
 // A guest executes only when it is registered under the epoch of its latest order, is wanted
-// running, is not held by a transfer, and the lease of the node is not over. Stopping is the
-// absence of quanta: it waits for nothing.
+// running, is not held by a transfer, and the lease of the node is not over (unless the guest is
+// unleased). Stopping is the absence of quanta: it waits for nothing.
 //
 // The hold of a transfer: from freeze_for() on, only drop_hold() and *after it* an order that wants
 // the guest running let it execute again (a released guest runs again only when the node has
@@ -48,6 +48,7 @@ class Guest : public std::enable_shared_from_this<Guest> {
   void order(const GuestOrder& order);
   // Stops and gives the memory back, at once. Nothing is reported.
   void destroy(const std::string& why);
+  void report_condition();
 
   // The time it asked for has come.
   void run(Time now);
@@ -75,6 +76,7 @@ class Guest : public std::enable_shared_from_this<Guest> {
 
   const std::string& vm() const { return order_.vm; }
   std::uint64_t boot_id() const { return order_.boot_id; }
+  bool is_unleased() const { return order_.is_unleased; }
   bool is_waiting_for_lease() const { return waiting_for_lease_; }
   bool checks_pages() const { return checker_.has_value() && !missing_; }
 
@@ -142,7 +144,6 @@ class Guest : public std::enable_shared_from_this<Guest> {
   void suffer_faults();
   void fail(VMTaskResult result, const std::string& error,
             pb::GuestCondition condition = pb::CONDITION_FAILED);
-  void report_condition();
   void leave_pages();
   void drop_memory();
   void stop_observer(const std::string& why);

@@ -27,6 +27,11 @@ void Guest::build() {
     return;
   }
   if (order_.want == pb::GUEST_SHUT_DOWN) return shut_down();
+  if (order_.origin == pb::ORIGIN_ADOPTED) {
+    return fail(VMTaskResult::kUnexpectedError,
+                "VM '" + order_.vm + "' on " + host_.node() + " ended with the Cluster service",
+                pb::CONDITION_IMAGE_LOST);
+  }
   if (order_.origin == pb::ORIGIN_IMAGE) {
     if (!is_refused(HypervisorFaults::Step::kResume)) build_image();
     return;

@@ -49,7 +49,7 @@ class GuestHost {
   // Guest::run is to be called at this time (kNever: not at all).
   virtual void wake_at(Guest& guest, Time at) = 0;
   // Looks at the clock and the lease at this very moment.
-  virtual bool may_execute() const = 0;
+  virtual bool may_execute(bool is_unleased) const = 0;
   // Returns when the guest thread last continued after it had been frozen, or 0.
   virtual Time thawed_at() const = 0;
   // Guest time between two counts: kGuestCountInterval, longer when very many guests share a node.
@@ -69,6 +69,7 @@ class GuestView {
   std::atomic<std::uint64_t> boot_id = 0;
   std::atomic<bool> exists = false;
   std::atomic<bool> runnable = false;  // it executes whenever the lease allows
+  std::atomic<bool> is_unleased = false;
 
   // How it was seen to dirty its memory, as it is at the time `at`.
   void set_habit(DirtyHabit habit, Time at) {

@@ -45,7 +45,7 @@ void Guest::lease_extended(Time now) {
 
 void Guest::quantum(Time now) {
   notice_freeze();
-  if (!host_.may_execute()) {
+  if (!host_.may_execute(order_.is_unleased)) {
     begin_pause(pb::Outage::LEASE_EXPIRED, executed_ ? last_quantum_at_ : now);
     note_stops();
     waiting_for_lease_ = true;
@@ -206,6 +206,7 @@ void Guest::note_executes() {
   executes.set_vm(order_.vm);
   set_epoch(executes.mutable_epoch(), *registered_);
   executes.set_counter(model_->state().counter);
+  executes.set_is_unleased(order_.is_unleased);
   executes.set_is_first(!std::exchange(has_begun_, true));
   host_.observations()->note(std::move(observation));
 }

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cassert>
+#include <future>
 #include <utility>
 
 #include "node/base/boottime.h"
@@ -66,6 +67,26 @@ void GuestScheduler::stop() {
   if (thread_.joinable()) thread_.join();
 }
 
+void GuestScheduler::end_leased_guests() {
+  assert(!stopping_.load());
+  const auto ended = std::make_shared<std::promise<void>>();
+  const std::future<void> end = ended->get_future();
+  post([this, ended] {
+    lease_until_.store(0, std::memory_order_release);
+    for (const auto& [vm, guest] : std::map(guests_)) {
+      if (!guest->is_unleased()) destroy(vm, "the Cluster service of " + node_ + " stops");
+    }
+    ended->set_value();
+  });
+  end.wait();
+}
+
+void GuestScheduler::report_guests() {
+  post([this] {
+    for (const auto& [vm, guest] : guests_) guest->report_condition();
+  });
+}
+
 std::shared_ptr<const GuestView> GuestScheduler::view(const std::string& vm) const {
   const std::lock_guard lock(views_mutex_);
   const auto found = views_.find(vm);
@@ -103,8 +124,8 @@ void GuestScheduler::post(std::function<void()> task) {
   if (wake) signal_.wake();
 }
 
-bool GuestScheduler::may_execute() const {
-  return !stopping_.load(std::memory_order_acquire) && leased();
+bool GuestScheduler::may_execute(bool is_unleased) const {
+  return !stopping_.load(std::memory_order_acquire) && (is_unleased || leased());
 }
 
 // ---- the guest thread ---------------------------------------------------------------------------
@@ -163,7 +184,7 @@ void GuestScheduler::run_due_guests() {
 }
 
 void GuestScheduler::after_lease_change() {
-  if (!may_execute()) return;
+  if (!leased()) return;
   const Time now = boottime_now();
   for (const auto& [vm, guest] : guests_) {
     if (guest->is_waiting_for_lease()) guest->lease_extended(now);
@@ -216,6 +237,7 @@ void GuestScheduler::perform(const GuestOrder& order) {
     report.epoch = order.epoch;
     report.boot_id = order.boot_id;
     report.condition = pb::CONDITION_ABSENT;
+    report.lease_change = order.lease_change;
     report_guest_(report);
     return;
   }

@@ -42,6 +42,9 @@ class GuestScheduler : public GuestHost {
   void set_lease(Time until);
   // Stops every guest; when it returns none executes, and none ever will. Idempotent.
   void stop();
+  // Voids the lease, and returns when only unleased guests are left. Must not follow stop().
+  void end_leased_guests();
+  void report_guests();
   // Null if there was never a guest of this VM here.
   std::shared_ptr<const GuestView> view(const std::string& vm) const;
   std::size_t guest_count() const;
@@ -65,7 +68,7 @@ class GuestScheduler : public GuestHost {
   Time thawed_at() const override { return thawed_at_; }
   void post(std::function<void()> task) override;
   void wake_at(Guest& guest, Time at) override;
-  bool may_execute() const override;
+  bool may_execute(bool is_unleased) const override;
   Duration count_interval() const override;
   Duration watch_interval() const override;
   std::optional<Image> take_image(const std::string& vm, TaskId job, std::uint64_t attempt,

@@ -70,7 +70,7 @@ class Hypervisor {
   virtual void order(const GuestOrder& order) = 0;
   virtual void order(const TransferOrder& order) = 0;
   // Guests execute only while CLOCK_BOOTTIME is before `until`; each compares it itself at the
-  // start of every quantum.
+  // start of every quantum. Unleased guests are exempt.
   virtual void set_lease(Time until) = 0;
   // What is true this moment; `token` is left 0.
   virtual pb::PeerMessage::LiveReply live(const std::string& vm, NodeId target = kNoNode) const = 0;
@@ -78,6 +78,11 @@ class Hypervisor {
   virtual std::size_t guest_count() const = 0;
   // Stops every guest and transfer; returns when none can execute any more.
   virtual void stop_guests() = 0;
+  // The Cluster service stops. Returns when the lease is void, and all transfers and all guests
+  // that need the lease have ended. Orders and leases are then ignored until start_service().
+  virtual void stop_service() = 0;
+  // The Cluster service starts again. Each remaining guest is reported, for the new Member.
+  virtual void start_service() = 0;
   // Of VMs that have left with a migration the pages are kept, for as long as there is room and
   // this boot of the VM may come back; asked on the caller's thread.
   using MayReturn = std::function<bool(const std::string& vm, std::uint64_t boot_id)>;

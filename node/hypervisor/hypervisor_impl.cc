@@ -66,16 +66,16 @@ HypervisorImpl::~HypervisorImpl() {
 // ---- orders -------------------------------------------------------------------------------------
 
 void HypervisorImpl::order(const GuestOrder& order) {
-  scheduler_->order(order);
+  if (has_service_.load()) scheduler_->order(order);
 }
 
 void HypervisorImpl::set_lease(Time until) {
-  scheduler_->set_lease(until);
+  if (has_service_.load()) scheduler_->set_lease(until);
 }
 
 void HypervisorImpl::order(const TransferOrder& order) {
   const std::lock_guard lock(mutex_);
-  if (stopped_.load()) return;
+  if (stopped_.load() || !has_service_.load()) return;
   if (order.stage == TransferStage::kDrop) {
     drop(order);
   } else {
@@ -199,6 +199,30 @@ void HypervisorImpl::stop_guests() {
   workers_.stop();
 }
 
+void HypervisorImpl::stop_service() {
+  if (stopped_.load() || !has_service_.exchange(false)) return;
+  scheduler_->end_leased_guests();
+  {
+    const std::lock_guard lock(mutex_);
+    while (!transfers_.empty()) {
+      TransferOrder order = transfers_.begin()->second.order();
+      order.post_copy = false;  // A guest that is left has all its pages.
+      drop(order);
+    }
+  }
+  threads_.join_all();
+  kept_.drop_all();
+  if (config_.observations == nullptr) return;
+  pb::Observation observation;
+  observation.mutable_service_stopped();
+  config_.observations->note(std::move(observation));
+}
+
+void HypervisorImpl::start_service() {
+  has_service_.store(true);
+  scheduler_->report_guests();
+}
+
 // ---- what others ask for ------------------------------------------------------------------------
 
 bool HypervisorImpl::accept(const pb::TransferHello& hello, Fd& socket) {
@@ -230,7 +254,8 @@ pb::PeerMessage::LiveReply HypervisorImpl::live(const std::string& vm, NodeId ta
     reply.set_boot_id(view->boot_id.load());
     const auto habit = target == kNoNode ? std::nullopt : view->habit(boottime_now());
     if (habit) tell_habit(*habit, reply);
-    reply.set_executing(!stopped_.load() && view->runnable.load() && scheduler_->leased());
+    reply.set_executing(!stopped_.load() && view->runnable.load() &&
+                        scheduler_->may_execute(view->is_unleased.load()));
   }
   const std::lock_guard lock(mutex_);
   const auto link = link_rates_.find(target);

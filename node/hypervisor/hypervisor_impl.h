@@ -39,6 +39,8 @@ class HypervisorImpl : public Hypervisor {
   pb::PeerMessage::LiveReply live(const std::string& vm, NodeId target = kNoNode) const override;
   std::size_t guest_count() const override { return scheduler_->guest_count(); }
   void stop_guests() override;
+  void stop_service() override;
+  void start_service() override;
   void keep_pages_if(const MayReturn& may_return) override { kept_.drop_unless(may_return); }
   void set_memory(std::uint64_t bytes) override { budget_.set_total(bytes); }
   void set_memory_pressure(std::uint64_t bytes) override { budget_.set_pressure(bytes); }
@@ -76,6 +78,7 @@ class HypervisorImpl : public Hypervisor {
   Workers workers_;
   KeptPages kept_;
   std::atomic<bool> stopped_ = false;
+  std::atomic<bool> has_service_ = true;
 
   mutable std::mutex mutex_;
   std::map<std::string, Transfer> transfers_;

@@ -40,8 +40,8 @@ std::vector<Event> every_event() {
           transfer,
           Persisted{9},
           StorageFailed{"\x80"},
-          ProcessDied{3, 10},
-          Leaving{},
+          ProcessDied{3, 10, false, true},
+          Leaving{true},
           GuestPause{"web", {1, 2}, 3, pb::Outage::HOST_FROZEN, 4, 5}};
 }
 

@@ -133,6 +133,35 @@ TEST_F(Guests, TheEndOfTheLeaseFreezesAndTheNextThaws) {
   check_journal();
 }
 
+TEST_F(Guests, AnUnleasedGuestOutlivesTheLeaseAndTheService) {
+  node.lease(0);
+  GuestOrder order = vm.want(pb::GUEST_RUNNING);
+  node.order(order);
+  node.await_that([&] { return node.hypervisor().live(vm.name).has_guest(); });
+  order.is_unleased = true;
+  node.order(order);
+  node.await(pb::CONDITION_RUNNING);
+  node.hypervisor().stop_service();
+  await_counter(counter() + 3);
+  node.hypervisor().start_service();
+  EXPECT_EQ(node.await(pb::CONDITION_RUNNING).boot_id, vm.boot_id);
+  order.is_unleased = false;
+  order.lease_change = 7;
+  node.order(order);
+  EXPECT_EQ(node.await(pb::CONDITION_RUNNING).lease_change, 7u);
+  EXPECT_FALSE(node.hypervisor().live(vm.name).executing());
+  check_journal();
+}
+
+TEST_F(Guests, ALeasedGuestEndsWithTheServiceAndCannotBeAdopted) {
+  start();
+  node.hypervisor().stop_service();
+  EXPECT_FALSE(node.hypervisor().live(vm.name).has_guest());
+  node.hypervisor().start_service();
+  node.order(vm.want(pb::GUEST_RUNNING, pb::ORIGIN_ADOPTED));
+  EXPECT_EQ(node.await(pb::CONDITION_IMAGE_LOST).boot_id, vm.boot_id);
+}
+
 TEST_F(Guests, WithoutALeaseNothingExecutes) {
   node.lease(0);
   node.order(vm.want(pb::GUEST_RUNNING));

@@ -44,6 +44,12 @@ void GuestRunner::order(const GuestOrder& order) {
     destroy();
     phase_ = Phase::kAbsent;
   }
+  if (order.is_unleased != is_unleased()) {
+    // The next settle() lets it continue under the other rule, at the same instant.
+    catch_up();
+    if (is_executing()) host_.observer().guest_stops(host_.process(), vm_);
+    is_executing_ = false;
+  }
   order_ = order;
   // A guest that a transfer has paused runs again only by an order given after the transfer's end.
   if (held_by_ != 0 && !host_.has_sender(vm_, held_by_)) {
@@ -56,6 +62,15 @@ void GuestRunner::order(const GuestOrder& order) {
 void GuestRunner::stop() {
   destroy();
   phase_ = Phase::kAbsent;
+}
+
+void GuestRunner::report_to_new_service() {
+  if (phase_ == Phase::kAbsent) return;
+  if (phase_ == Phase::kFailed || phase_ == Phase::kImageLost) return report(*lost_);
+  say(phase_ == Phase::kStarting ? pb::CONDITION_STARTING
+      : phase_ == Phase::kSaved  ? pb::CONDITION_SAVED
+      : is_executing()           ? pb::CONDITION_RUNNING
+                                 : pb::CONDITION_FROZEN);
 }
 
 bool GuestRunner::crash() {
@@ -103,7 +118,7 @@ void GuestRunner::reach_want() {
   if (order_.want == pb::GUEST_SHUT_DOWN) return shut_down();
   if (phase_ == Phase::kFailed || phase_ == Phase::kImageLost) {
     lost_->epoch = order_.epoch;
-    return host_.report(*lost_);
+    return report(*lost_);
   }
   if (phase_ != Phase::kPresent) {
     start();
@@ -125,8 +140,13 @@ void GuestRunner::shut_down() {
   say(pb::CONDITION_ABSENT);
 }
 
+void GuestRunner::report(GuestReport report) {
+  report.lease_change = order_.lease_change;
+  host_.report(std::move(report));
+}
+
 void GuestRunner::say(pb::GuestCondition condition) {
-  host_.report(GuestReport{vm_, order_.epoch, order_.boot_id, condition, 0, ""});
+  report(GuestReport{vm_, order_.epoch, order_.boot_id, condition, 0, ""});
 }
 
 void GuestRunner::fail(std::uint32_t task_result, const std::string& error) {
@@ -138,7 +158,7 @@ void GuestRunner::fail(std::uint32_t task_result, const std::string& error) {
     phase_ = Phase::kFailed;
     lost_ = failed;
   }
-  host_.report(failed);
+  report(failed);
 }
 
 void GuestRunner::lose_image(const std::string& error) {
@@ -146,7 +166,7 @@ void GuestRunner::lose_image(const std::string& error) {
   phase_ = Phase::kImageLost;
   lost_ = GuestReport{vm_, order_.epoch, order_.boot_id, pb::CONDITION_IMAGE_LOST, 0,
                       "VM '" + vm_ + "' on " + node_name(host_.self()) + ": " + error + "."};
-  host_.report(*lost_);
+  report(*lost_);
 }
 
 // Frozen is said once the guest's last write is at rest.
@@ -179,6 +199,7 @@ void GuestRunner::destroy() {
 void GuestRunner::start() {
   destroy();
   phase_ = Phase::kStarting;
+  if (order_.origin == pb::ORIGIN_ADOPTED) return lose_image("it ended with the Cluster service");
   if (order_.origin == pb::ORIGIN_IMAGE) {
     const Receiver* image = host_.receiver(vm_, order_.image_job, order_.image_attempt);
     if (image == nullptr || !image->may_resume()) return lose_image(kImageIsGone);
@@ -287,7 +308,7 @@ void GuestRunner::settle() {
   const Time now = host_.now();
   const bool may_execute = phase_ == Phase::kPresent && order_.want == pb::GUEST_RUNNING &&
                            registered_epoch_ == order_.epoch && held_by_ == 0 &&
-                           !host_.is_suspended() && now < host_.lease_until();
+                           !host_.is_suspended() && now < permitted_until();
   catch_up();
   const bool executed = is_executing();
   if (!may_execute || !executed) wake();
@@ -302,12 +323,12 @@ void GuestRunner::settle() {
     host_.observer().guest_begins(host_.self(), vm_, guest_->counter());
   }
   if (!executed) {
-    host_.observer().guest_runs(host_.process(), vm_, order_.epoch, host_.lease_until());
-  } else if (executes_until_ != host_.lease_until()) {
-    host_.observer().guest_runs_on(host_.process(), vm_, order_.epoch, host_.lease_until());
+    host_.observer().guest_runs(host_.process(), vm_, order_.epoch, permitted_until());
+  } else if (executes_until_ != permitted_until()) {
+    host_.observer().guest_runs_on(host_.process(), vm_, order_.epoch, permitted_until());
   }
   is_executing_ = true;
-  executes_until_ = host_.lease_until();
+  executes_until_ = permitted_until();
   if (!has_quantum_ && !idle_) await_quantum();
 }
 
@@ -463,7 +484,7 @@ bool GuestRunner::try_to_idle() {
   idle_ = IdlePeriod{host_.now(), (*latency / quantum + 1) * quantum};
   host_.volume().begin_idle(
       {host_.self(), std::move(first), [this] { return counter(); }, [this] { wake(); }});
-  host_.wake_guests_at_lease_end();
+  if (!is_unleased()) host_.wake_guests_at_lease_end();
   return true;
 }
 
@@ -485,7 +506,7 @@ void GuestRunner::wake() {
   guest_->set_counter(counter());
   idle_.reset();
   host_.observer().idle_guest_wrote({vm_, *registered_epoch_, guest_->counter(), host_.self(),
-                                     host_.process().incarnation,
+                                     host_.boot_incarnation(),
                                      static_cast<std::uint64_t>(writes)});
   schedule_quantum(std::max<Duration>(next - host_.now(), 0));
 }

@@ -28,6 +28,8 @@ class GuestRunner {
   void lose_pages(std::uint64_t boot_id);
   // The process is about to leave: no guest, whatever is ordered.
   void stop();
+  // Reports what is left of the guest to a Cluster service that has just started.
+  void report_to_new_service();
   // The guest stops by itself, as after a stop error; false if there is none.
   bool crash();
   void dirty_rate_changed();
@@ -52,6 +54,7 @@ class GuestRunner {
   Guest* guest() { return guest_.get(); }
   const Guest* guest() const { return guest_.get(); }
   std::uint64_t boot_id() const { return order_.boot_id; }
+  bool is_unleased() const { return order_.is_unleased; }
   bool is_held() const { return held_by_ != 0; }
   bool is_executing() const { return is_executing_ && host_.now() < executes_until(); }
   Time paused_at() const { return executed_to_; }
@@ -65,6 +68,8 @@ class GuestRunner {
   };
 
   Time executes_until() const { return std::max(executes_until_, host_.settled_until()); }
+  Time permitted_until() const { return is_unleased() ? kNever : host_.lease_until(); }
+  void report(GuestReport report);
   void reach_want();
   void shut_down();
   void start();

@@ -14,6 +14,7 @@ Host::Host(HostWorld world, Machine& machine, NodeId self, Incarnation incarnati
     : world_(std::move(world)),
       machine_(machine),
       self_(self),
+      boot_incarnation_(incarnation),
       incarnation_(incarnation),
       memory_bytes_(memory_bytes),
       random_(random_seed),
@@ -106,11 +107,29 @@ void Host::follow_orders() {
 }
 
 void Host::stop_guests() {
+  for (const auto& [vm, runner] : runners_) {
+    if (runner->is_unleased()) runner->stop();
+  }
+  stop_service();
+}
+
+void Host::stop_service() {
   has_stopped_ = true;
   senders_.clear();
   receivers_.clear();
-  for (const auto& [vm, runner] : runners_) runner->stop();
+  for (const auto& [vm, runner] : runners_) {
+    if (!runner->is_unleased()) runner->stop();
+  }
   world_.observer.memory_used(self_, used_bytes_, memory_bytes_);
+}
+
+void Host::start_service(Incarnation incarnation, Report report) {
+  incarnation_ = incarnation;
+  report_ = std::move(report);
+  has_stopped_ = false;
+  lease_until_ = 0;
+  settle();
+  for (const auto& [vm, runner] : runners_) runner->report_to_new_service();
 }
 
 bool Host::crash_guest(const std::string& vm) {
@@ -167,7 +186,7 @@ bool Host::hits_breakpoint(const TransferOrder& order, const fault::Breakpoint& 
 
 void Host::ask_volume(pb::VolumeRequest&& request, SharedVolume::Answered&& answered) {
   world_.volume.ask(
-      self_, incarnation_, std::move(request),
+      self_, boot_incarnation_, std::move(request),
       [weak = weak_from_this(), answered = std::move(answered)](const pb::VolumeRequest& asked,
                                                                 const pb::VolumeReply* reply) {
         const std::shared_ptr<Host> host = weak.lock();

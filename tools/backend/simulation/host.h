@@ -1,7 +1,7 @@
 // The virtual hypervisor of one node process: its guests, its transfers, their memory.
 //
 // It does what node/hypervisor does in the process world, for the same orders and with the same
-// reports. It lives and dies with its process; a stopped process (SIGSTOP) does nothing, and what
+// reports. It lives and dies with its computer; a stopped process (SIGSTOP) does nothing, and what
 // happened meanwhile is done when it continues.
 #pragma once
 
@@ -93,6 +93,9 @@ class Host : public std::enable_shared_from_this<Host> {
   // The same after the orders of one step. A lease that only goes on costs nothing for each guest.
   void follow_orders();
   void stop_guests();
+  // As in node::Hypervisor. Reports go to `report` from then on.
+  void stop_service();
+  void start_service(Incarnation incarnation, Report report);
   void suspend();
   void resume();
 
@@ -120,6 +123,7 @@ class Host : public std::enable_shared_from_this<Host> {
   bool is_suspended() const { return is_suspended_; }
   NodeId self() const { return self_; }
   handover::Process process() const { return {self_, incarnation_}; }
+  Incarnation boot_incarnation() const { return boot_incarnation_; }
   bool makes(Mistake mistake) const { return world_.mistakes.has(mistake); }
   Mistakes mistakes() const { return world_.mistakes; }
   const HostQuality& quality() const { return world_.quality; }
@@ -169,17 +173,18 @@ class Host : public std::enable_shared_from_this<Host> {
   const HostWorld world_;
   Machine& machine_;
   const NodeId self_;
-  const Incarnation incarnation_;
+  const Incarnation boot_incarnation_;  // The shared volume knows the computer by it.
+  Incarnation incarnation_;
   std::uint64_t memory_bytes_;
   Random random_;
-  const Report report_;
+  Report report_;
   Time lease_until_ = 0;
   Time settled_until_ = 0;
   Time settled_at_ = 0;
   std::optional<Time> lease_timer_at_;
   std::set<std::string> ordered_;  // VMs, since the guests were settled
   bool is_suspended_ = false;
-  bool has_stopped_ = false;  // for good: the process ends
+  bool has_stopped_ = false;  // The Cluster service has ended, so orders are ignored.
   std::uint64_t used_bytes_ = 0;
   std::deque<std::function<void()>> postponed_;  // while suspended
   std::map<NodeId, std::uint64_t> link_rates_;

@@ -30,7 +30,7 @@ std::uint64_t number(Time time) {
 
 std::shared_ptr<Process> Process::start(const ProcessWorld& world, MemberConfig config, Disk& disk,
                                         std::uint64_t memory_bytes, std::uint32_t instance,
-                                        const Prepare& prepare) {
+                                        const Prepare& prepare, std::shared_ptr<Host> host) {
   std::shared_ptr<Process> process(new Process(world));
   const std::weak_ptr<Process> weak = process;
   // Weak throughout: what waits for a process must not keep it alive.
@@ -57,16 +57,33 @@ std::shared_ptr<Process> Process::start(const ProcessWorld& world, MemberConfig 
   if (prepare) prepare(config, recovered);
   config.incarnation = make_incarnation(generation_of(config.incarnation), disk.starts(), instance);
   world.checker.store_opened(config.self, recovered, config.incarnation);
-  process->member_ = std::make_unique<Member>(config, recovered, process->local_now());
-  process->host_ = std::make_shared<Host>(
-      world.host_world, world.machine, config.self, config.incarnation, memory_bytes,
-      config.random_seed ^ instance, [weak, &queue = world.queue](Event event) {
-        // A report is posted to the loop, as hypervisor threads do.
-        queue.after(0, [weak, event = std::move(event)] {
-          if (const std::shared_ptr<Process> alive = weak.lock()) alive->deliver(event);
-        });
-      });
+  if (host != nullptr) config.boot_incarnation = host->boot_incarnation();
+  process->member_ = std::make_shared<Member>(config, recovered, process->local_now());
+  const auto report = [weak, &queue = world.queue](Event event) {
+    // A report is posted to the loop, as hypervisor threads do.
+    queue.after(0, [weak, event = std::move(event)] {
+      if (const std::shared_ptr<Process> alive = weak.lock()) alive->deliver(event);
+    });
+  };
+  if (host == nullptr) {
+    host = std::make_shared<Host>(world.host_world, world.machine, config.self, config.incarnation,
+                                  memory_bytes, config.random_seed ^ instance, report);
+  } else {
+    world.checker.tell(
+        history::ServiceRestarted{{config.self, config.incarnation}, config.boot_incarnation});
+    host->start_service(config.incarnation, report);
+  }
+  process->host_ = std::move(host);
   return process;
+}
+
+std::shared_ptr<Process> Process::without_service() const {
+  std::shared_ptr<Process> computer(new Process(world_));
+  computer->has_service_ = false;
+  computer->member_ = member_;
+  computer->host_ = host_;
+  computer->is_stopped_ = is_stopped_;
+  return computer;
 }
 
 // ---- Inputs -------------------------------------------------------------------------------------
@@ -80,6 +97,7 @@ void Process::post(std::function<void()> action) {
 }
 
 void Process::deliver(const Event& event) {
+  if (!has_service_) return;
   if (!is_held()) return receive(event);
   postponed_.push_back([weak = weak_from_this(), event] {
     if (const std::shared_ptr<Process> alive = weak.lock()) alive->deliver(event);
@@ -139,17 +157,19 @@ void Process::tell_lease() {
 }
 
 void Process::clock_changed() {
-  tell_lease();
+  if (has_service_) tell_lease();
   host_->settle();
   wake_at_ = kNever;
   wake_at(due(member_->next_deadline()));
 }
 
-void Process::leave() {
+void Process::leave(Leaving leaving) {
+  if (is_shutting_down_ && leaving.computer_stays_on) return;
   const std::shared_ptr<Process> self = shared_from_this();
-  host_->stop_guests();
-  world_.checker.guests_stopped(member_->self(), member_->incarnation());
-  deliver(Leaving{});
+  is_shutting_down_ = !leaving.computer_stays_on;
+  is_shutting_down_ ? host_->stop_guests() : host_->stop_service();
+  world_.checker.guests_stopped(member_->self(), member_->incarnation(), leaving.computer_stays_on);
+  deliver(leaving);
   if (is_ending_ || is_gone_) return;
   is_ending_ = true;
   // Long enough for its farewell to leave, also behind a write.
@@ -360,7 +380,7 @@ Time Process::due(Time deadline) const {
 
 // One wake-up is enough: when it comes too early it asks for the next.
 void Process::wake_at(Time time) {
-  if (time == kNever || time >= wake_at_) return;
+  if (time == kNever || time >= wake_at_ || !has_service_) return;
   const Time due = std::max(time, world_.queue.now());
   wake_at_ = due;
   world_.queue.at(due, [weak = weak_from_this(), due] {

@@ -32,8 +32,10 @@ class ProcessListener {
   virtual ~ProcessListener() = default;
   virtual void stepped(const Member& member, const Effects& effects) = 0;
   virtual void ending(const Process& process) = 0;
-  // A process has started, was frozen or continues.
+  // A computer or its Cluster service has started or ended, was frozen or continues.
   virtual void changed() = 0;
+  // Returns true if the start mode of the computer's Cluster service is Automatic.
+  virtual bool has_automatic_service(NodeId node) const = 0;
 };
 
 // What a process is given of its world; all of it outlives the process.
@@ -58,10 +60,14 @@ class Process : public std::enable_shared_from_this<Process> {
   // What is done between the opening of the store and the making of the member; may be empty.
   using Prepare = std::function<void(MemberConfig&, Recovered&)>;
 
-  // Opens the disk and forms the member. begin() has to follow.
+  // Opens the disk and forms the member. begin() has to follow. `host` is null unless the computer
+  // is already on.
   static std::shared_ptr<Process> start(const ProcessWorld& world, MemberConfig config, Disk& disk,
                                         std::uint64_t memory_bytes, std::uint32_t instance,
-                                        const Prepare& prepare);
+                                        const Prepare& prepare, std::shared_ptr<Host> host);
+  // Returns the computer that is left when this Cluster service has ended. It has the same Host and
+  // Member, but the Member takes no more steps, and nothing that waits for this process reaches it.
+  std::shared_ptr<Process> without_service() const;
 
   void begin() { deliver(Tick{}); }
   // Handed to the member, now or when the stopped process continues.
@@ -72,7 +78,9 @@ class Process : public std::enable_shared_from_this<Process> {
 
   void stop();   // SIGSTOP
   void cont();   // SIGCONT
-  void leave();  // SIGTERM: guests are stopped, the member says farewell
+  // SIGTERM, or a stop of only the service: guests are stopped, the member says farewell.
+  void leave(Leaving leaving);
+  bool is_shutting_down() const { return is_shutting_down_; }
   // Dead from now on, whoever is in the middle of performing something.
   void end() { is_gone_ = true; }
   bool was_asked_to_leave() const { return farewell_until_ != 0; }
@@ -131,11 +139,13 @@ class Process : public std::enable_shared_from_this<Process> {
 
   const ProcessWorld world_;
   Disk* disk_ = nullptr;
-  std::unique_ptr<Member> member_;
+  std::shared_ptr<Member> member_;
   std::shared_ptr<Host> host_;
   bool is_stopped_ = false;
   bool is_hung_ = false;  // at a point
   bool is_ending_ = false;
+  bool is_shutting_down_ = false;  // The whole computer was asked to end.
+  bool has_service_ = true;
   Time farewell_until_ = 0;
   bool is_gone_ = false;
   std::deque<std::function<void()>> postponed_;  // while stopped or hung

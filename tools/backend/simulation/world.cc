@@ -5,35 +5,16 @@
 #include <cassert>
 
 #include "cluster/base/incarnation.h"
-#include "cluster/member/forced_quorum.h"
 #include "cluster/multicast.h"
 #include "cluster/property/clusprop.h"
 #include "cluster/state/functional_level.h"
 #include "cluster/state/node_ids.h"
 #include "cluster/state/node_names.h"
+#include "tools/backend/simulation/random_streams.h"
 #include "tools/check/answer.h"
 
 namespace failsim::sim {
 namespace {
-
-// The launcher waits for its children: it knows of a death at once, and tells it over HTTP.
-constexpr Duration kLauncherMin = 1 * kMillisecond;
-constexpr Duration kLauncherMax = 50 * kMillisecond;
-
-// The purposes that draw from streams of their own; those of the nodes follow behind.
-enum Purpose : std::uint64_t {
-  kBootstrap = 1,
-  kNetwork,
-  kVolume,
-  kWorld,
-  kFailpoints,
-  kDisks = 100,
-  kMembers = 200
-};
-
-std::uint64_t stream(std::uint64_t seed, std::uint64_t purpose) {
-  return Random(seed * 0x2545f4914f6cdd1du + purpose).next();
-}
 
 pb::PeerMessage& message_in(Event& letter) {
   return std::get<MessageReceived>(letter).message;
@@ -43,7 +24,7 @@ pb::PeerMessage& message_in(Event& letter) {
 
 pb::Bootstrap World::bootstrap_of(const WorldConfig& config) {
   if (config.bootstrap) return *config.bootstrap;
-  Random random(stream(config.seed, kBootstrap));
+  Random random(stream(config.seed, Purpose::kBootstrap));
   pb::Bootstrap bootstrap;
   bootstrap.set_format(1);
   bootstrap.set_functional_level(kProgramLevel);
@@ -72,11 +53,11 @@ World::World(const WorldConfig& config)
     : config_(config),
       bootstrap_(bootstrap_of(config)),
       trace_(config.trace_lines),
-      network_(queue_, stream(config.seed, kNetwork)),
-      volume_(queue_, network_, stream(config.seed, kVolume), config.mistakes),
+      network_(queue_, stream(config.seed, Purpose::kNetwork)),
+      volume_(queue_, network_, stream(config.seed, Purpose::kVolume), config.mistakes),
       checker_([this] { return queue_.now(); }, config.sink),
-      failpoints_(stream(config.seed, kFailpoints)),
-      random_(stream(config.seed, kWorld)) {
+      failpoints_(stream(config.seed, Purpose::kFailpoints)),
+      random_(stream(config.seed, Purpose::kWorld)) {
   history::ClusterFormed formed;
   for (const pb::Bootstrap::Node& node : bootstrap_.nodes()) {
     if (node.is_vacant()) continue;
@@ -153,7 +134,7 @@ void World::check_plans() {
 
 World::~World() {
   checker_.end_recording();
-  for (auto& [node, seat] : seats_) seat.process.reset();
+  for (auto& [node, seat] : seats_) seat.process = seat.computer = nullptr;
 }
 
 // ---- Time ---------------------------------------------------------------------------------------
@@ -181,12 +162,13 @@ bool World::run_until(const std::function<bool()>& condition, Duration at_most) 
 
 // A node that takes over an ID gets the machine with its faults, and a new disk.
 void World::add_seat(NodeId member, StoreId store_id, std::uint32_t generation) {
+  if (is_on(member) && !is_running(member)) kill(member);
   if (!is_witness(member)) nodes_.insert(std::ranges::upper_bound(nodes_, member), member);
   if (seats_.contains(member)) former_disks_.push_back(std::move(seats_.at(member).disk));
   seats_[member].generation = generation;
   seats_[member].is_evicted = false;
   seats_[member].disk = std::make_unique<Disk>(
-      queue_, stream(config_.seed, kDisks + member) + generation, member, store_id, bootstrap_);
+      queue_, stream(config_.seed, Purpose::kDisks, member) + generation, member, store_id, bootstrap_);
   seats_[member].disk->set_quality(config_.disk);
   seats_[member].memory_bytes = config_.node_memory_bytes;
   if (seat_by_number_.size() <= member) seat_by_number_.resize(member + 1);
@@ -260,179 +242,6 @@ void World::retire(NodeId node) {
   std::erase(nodes_, node);
 }
 
-// ---- Processes ----------------------------------------------------------------------------------
-
-HostWorld World::host_world() {
-  const auto host_of = [this](NodeId node) {
-    Process* running = process(node);
-    return running == nullptr ? nullptr : running->shared_host();
-  };
-  return HostWorld{queue_,       network_,     volume_, checker_,        config_.host,
-                   dirty_rates_, breakpoints_, host_of, config_.mistakes};
-}
-
-void World::start(NodeId node, const Process::Prepare& prepare) {
-  Seat& seat = seats_.at(node);
-  if (seat.process != nullptr || seat.is_evicted) return;
-  if (const auto refused = seat.disk->refused()) {
-    trace_.note(now(), node, "store-refused", {}, refused->message);
-    checker_.coverage().happened("store refused at its start");
-    return;
-  }
-  MemberConfig config;
-  config.self = node;
-  config.store_id = seat.disk->store_id();
-  config.incarnation = make_incarnation(seat.generation, 0, 0);
-  config.mistakes = config_.mistakes;
-  config.bootstrap = bootstrap_;
-  config.compact_every = config_.compact_every;
-  config.check_state_every = config_.check_state_every;
-  config.pace = Ring::of(config_.nodes) ? Pace::kQuick : config_.pace;
-  if (config_.nodes >= config_.apply_cache_from_nodes) config.apply_cache = &apply_cache_;
-  config.wall_time_origin_ns = config_.wall_time_origin + seat.machine.clock.wall_offset();
-  const std::uint32_t instance = std::exchange(seat.reserved_instance, std::nullopt)
-                                     .value_or(static_cast<std::uint32_t>(random_.next()));
-  config.random_seed = stream(config_.seed, kMembers + node) ^ instance;
-  trace_.note(now(), node, "start", {instance});
-  checker_.process_started(node);
-  const ProcessWorld given{
-      queue_,
-      trace_,
-      checker_,
-      host_world(),
-      seat.machine,
-      failpoints_,
-      [this](pb::PeerMessage&& message) { send(std::move(message)); },
-      [this](NodeId from, NodeId to) { network_.reset(from, to, Traffic::kControl); },
-      [this](NodeId gone) { ended_by_itself(gone); },
-      config_.listener};
-  seat.process = Process::start(given, config, *seat.disk, seat.memory_bytes, instance, prepare);
-  seat.process->begin();
-  if (config_.listener != nullptr) config_.listener->changed();
-}
-
-std::optional<Error> World::start_forcing_quorum(NodeId node, const Recovered* backup) {
-  if (network_.is_cut(node, kVolumeSite) || network_.is_cut(kVolumeSite, node)) {
-    return volume_not_raised(node);
-  }
-  kill(node, Evidence::kReported);
-  std::optional<Error> error = disk(node).refused();
-  start(node, [&](MemberConfig& config, Recovered& recovered) {
-    error = force_refused(config, backup != nullptr ? *backup : recovered);
-    if (error) return;
-    Recovered forced = recovered;
-    DurableBatch first = backup != nullptr ? take_backup(forced, *backup) : DurableBatch();
-    const std::uint64_t epoch =
-        next_recovery_epoch(config, forced, volume_.volume().recovery_epoch());
-    if (!volume_.raise_recovery_epoch(epoch)) {
-      error = volume_not_raised(node);
-      return;
-    }
-    recovered = std::move(forced);
-    disk(node).write_at_once(force_quorum(config, recovered, epoch,
-                                          config.wall_time_origin_ns + now(), std::move(first)));
-  });
-  return error;
-}
-
-void World::start_preventing_quorum(NodeId node) {
-  kill(node, Evidence::kReported);
-  start(node, [](MemberConfig& config, Recovered&) { config.prevents_quorum = true; });
-}
-
-// The launcher reaps it.
-void World::ended_by_itself(NodeId node) {
-  if (!is_running(node)) return;
-  const Ending ending = member(node).is_failed() ? member(node).ending() : Ending::kFailure;
-  ended(node, Evidence::kReported);
-  if (ending == Ending::kEvicted) retire(node);
-  // Its successor has been waiting for the machine. A listener admits new members itself.
-  const bool is_succeeded = ending == Ending::kEvicted && config_.listener == nullptr;
-  if (const Member* ahead = is_succeeded ? furthest() : nullptr) {
-    if (ahead->state().nodes().contains(node)) follow_members(ahead->state());
-  }
-  if (ending == Ending::kRejoins) start(node);
-}
-
-void World::start_all() {
-  for (const NodeId member : members()) start(member);
-}
-
-void World::ended(NodeId node, Evidence evidence) {
-  Seat& seat = seats_.at(node);
-  if (seat.process == nullptr) return;
-  trace_.note(now(), node, "end", {static_cast<std::uint64_t>(evidence)});
-  if (config_.listener != nullptr) config_.listener->ending(*seat.process);
-  const Member& last = member(node);
-  if (how_far(last) > memory_.committed) memory_ = {how_far(last), last.state()};
-  const std::shared_ptr<Process> gone = std::move(seat.process);
-  seat.process = nullptr;
-  gone->end();
-  seat.disk->kill();
-  checker_.process_ended(node, gone->incarnation());
-  if (evidence == Evidence::kReported) report_death(node, *gone);
-}
-
-void World::kill(NodeId node, Evidence evidence) {
-  ended(node, evidence);
-}
-
-void World::power_off(NodeId node, Evidence evidence) {
-  if (!is_running(node)) return;
-  const bool has_lied = seats_.at(node).disk->lose_power();
-  ended(node, evidence);
-  if (has_lied) checker_.tell(history::DiskReplaced{node});
-}
-
-void World::report_death(NodeId node, const Process& gone) {
-  const ProcessDied death{node, static_cast<std::uint32_t>(gone.incarnation()),
-                          gone.was_asked_to_leave()};
-  for (const NodeId told : nodes_) {
-    if (told == node) continue;
-    const Duration delay =
-        kLauncherMin + static_cast<Duration>(random_.below(kLauncherMax - kLauncherMin));
-    queue_.after(delay, [this, told, death] {
-      if (Process* running = process(told)) running->deliver(death);
-    });
-  }
-}
-
-void World::stop(NodeId node) {
-  if (!is_running(node)) return;
-  trace_.note(now(), node, "stop", {});
-  checker_.tell(history::ProcessStopped{node});
-  process(node)->stop();
-  if (config_.listener != nullptr) config_.listener->changed();
-}
-
-void World::cont(NodeId node) {
-  if (!is_running(node)) return;
-  trace_.note(now(), node, "cont", {});
-  checker_.tell(history::ProcessContinued{node});
-  process(node)->cont();
-  if (config_.listener != nullptr) config_.listener->changed();
-}
-
-void World::leave(NodeId node) {
-  if (!is_running(node)) return;
-  trace_.note(now(), node, "leave", {});
-  process(node)->leave();
-}
-
-bool World::is_stopped(NodeId node) const {
-  return is_running(node) && process(node)->is_stopped();
-}
-
-bool World::has_quorum(NodeId node) const {
-  if (!is_running(node) || is_stopped(node)) return false;
-  return member(node).has_quorum(seats_.at(node).machine.clock.local(now()));
-}
-
-const Member& World::member(NodeId node) const {
-  assert(is_running(node));
-  return process(node)->member();
-}
-
 const Member* World::furthest() const {
   const Member* furthest = nullptr;
   for (const NodeId node : nodes_) {
@@ -455,11 +264,6 @@ NodeId World::leader(Leads leads) const {
     term = log.term();
   }
   return leading;
-}
-
-void World::clock_changed(NodeId node) {
-  checker_.clock_rate(node, seats_.at(node).machine.clock.ppm());
-  if (Process* running = process(node)) running->clock_changed();
 }
 
 // ---- Clients ------------------------------------------------------------------------------------

@@ -29,6 +29,7 @@
 #include "tools/backend/simulation/network.h"
 #include "tools/backend/simulation/process.h"
 #include "tools/backend/simulation/shared_volume.h"
+#include "tools/backend/simulation/simulated_power.h"
 #include "tools/backend/simulation/trace.h"
 #include "tools/check/checker.h"
 #include "tools/check/fact.h"
@@ -96,7 +97,8 @@ class World {
   void admit(NodeId member, std::uint32_t generation, const std::string& name);
   // The member is not started again until it is admitted.
   void retire(NodeId node);
-  // Nothing starts where one runs, or where the store is refused.
+  // Nothing starts where one runs, or where the store is refused. On a computer that is on, this
+  // and the next two start only the Cluster service.
   void start(NodeId node) { start(node, {}); }
   // A process that runs there is ended first.
   std::optional<Error> start_forcing_quorum(NodeId node, const Recovered* backup = nullptr);
@@ -111,6 +113,20 @@ class World {
   void stop(NodeId node);                                            // SIGSTOP
   void cont(NodeId node);
   void leave(NodeId node);
+  // Turns the computer on, and leaves its Cluster service stopped.
+  void power_on(NodeId node);
+  // These end only the Cluster service, with its transfers and the guests that need the lease.
+  void stop_service(NodeId node);
+  void crash_service(NodeId node, Evidence evidence);
+  bool is_on(NodeId node) const { return computer(node) != nullptr; }
+  // Returns null if the computer is off. While the service is stopped, the Member is its last copy.
+  // The pointer changes whenever the service starts or ends.
+  Process* computer(NodeId node) const {
+    return seat(node) == nullptr ? nullptr : seat(node)->computer.get();
+  }
+  // Returns the instance of the first incarnation since the computer booted, or 0 if it is off.
+  std::uint32_t boot_of(NodeId node) const;
+  // Returns true if the Cluster service runs.
   bool is_running(NodeId node) const { return process(node) != nullptr; }
   bool is_stopped(NodeId node) const;
   // Whether its process runs, is not stopped and is reached by clients.
@@ -142,12 +158,15 @@ class World {
   NodeId leader(Leads leads) const;
 
   // ---- clients ----
+  bool is_reachable(NodeId node) const { return seats_.at(node).client_cuts == 0; }
   // False if nobody listens there or no client reaches it. The answer may never come.
   bool ask(NodeId node, const pb::Request& request, Process::Replied replied);
   // `answered` may look at the member's state, and must not call into the world.
   bool read(NodeId node, Process::ReadAnswered answered);
 
   // ---- the rest of the world ----
+  node::Power& power() { return power_.power(); }
+  const node::Power& power() const { return power_.power(); }
   Network& network() { return network_; }
   SharedVolume& volume() { return volume_; }
   Disk& disk(NodeId node) { return *seats_.at(node).disk; }
@@ -183,7 +202,9 @@ class World {
     std::optional<std::uint32_t> reserved_instance;  // for the next process
     int client_cuts = 0;
     bool is_evicted = false;
-    std::shared_ptr<Process> process;
+    bool is_reported_on = false;  // The nodes were told that this boot has outlived a service.
+    std::shared_ptr<Process> computer;
+    std::shared_ptr<Process> process;  // the same, while the Cluster service runs
   };
 
   // A message as its receiver takes it. Those who get the same heartbeat share one.
@@ -193,11 +214,12 @@ class World {
   const Seat* seat(NodeId member) const {
     return member < seat_by_number_.size() ? seat_by_number_[member] : nullptr;
   }
-  bool is_reachable(NodeId node) const { return seats_.at(node).client_cuts == 0; }
   static pb::Bootstrap bootstrap_of(const WorldConfig& config);
   void install(const cli::InitialState& initial);
   void add_seat(NodeId member, StoreId store_id, std::uint32_t generation = 0);
   void start(NodeId node, const Process::Prepare& prepare);
+  // Returns false if no process could be created. The process has not taken its first step.
+  bool create_process(NodeId node, const Process::Prepare& prepare);
   void ended_by_itself(NodeId node);
   void follow_row(const pb::Node& row, const ClusterState& agreed);
   void follow_networks(const ClusterState& agreed);
@@ -206,7 +228,9 @@ class World {
   void broadcast(const Letter& letter);
   void post(const Letter& letter);
   void hand_over(NodeId to, Event& letter, std::uint64_t id, Time sent);
-  void ended(NodeId node, Evidence evidence);
+  enum class Ends { kService, kComputer };
+  void ended(NodeId node, Ends ends, Evidence evidence);
+  void tell_listener() const;
   void report_death(NodeId node, const Process& gone);
   HostWorld host_world();
 
@@ -229,6 +253,7 @@ class World {
   std::vector<std::unique_ptr<Disk>> former_disks_;  // Events and faults may still refer to them.
   std::pair<std::uint64_t, std::uint64_t> networks_as_of_;  // a recovery epoch and an event
   Memory memory_;
+  SimulatedPower power_{*this, config_.listener};
 };
 
 }  // namespace failsim::sim
