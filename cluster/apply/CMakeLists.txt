@@ -14,6 +14,7 @@ target_sources(cluster PRIVATE
   ${CMAKE_CURRENT_SOURCE_DIR}/guest.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/hardware_edit.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/homes.cc
+  ${CMAKE_CURRENT_SOURCE_DIR}/host_actions.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/intent.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/job.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/members.cc
@@ -29,6 +30,7 @@ target_sources(cluster PRIVATE
   ${CMAKE_CURRENT_SOURCE_DIR}/resource.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/snapshot_mark.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/stored_hardware.cc
+  ${CMAKE_CURRENT_SOURCE_DIR}/unclustered.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/vm.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/vm_settings.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/volume.cc

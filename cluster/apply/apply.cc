@@ -16,6 +16,7 @@
 #include "cluster/apply/drives.h"
 #include "cluster/apply/group.h"
 #include "cluster/apply/guest.h"
+#include "cluster/apply/host_actions.h"
 #include "cluster/apply/intent.h"
 #include "cluster/apply/job.h"
 #include "cluster/apply/members.h"
@@ -30,6 +31,7 @@
 #include "cluster/apply/reset.h"
 #include "cluster/apply/resource.h"
 #include "cluster/apply/snapshot_mark.h"
+#include "cluster/apply/unclustered.h"
 #include "cluster/apply/vm.h"
 #include "cluster/apply/vm_settings.h"
 #include "cluster/apply/volume.h"
@@ -204,6 +206,8 @@ void perform(Change& change, const pb::Request& request) {
       return apply_rename_checkpoint(change, request.rename_checkpoint());
     case pb::Request::kReset:
       return apply_reset(change, request.reset());
+    case pb::Request::kStopUnclusteredVms:
+      return apply_stop_unclustered_vms(change, request.stop_unclustered_vms());
     case pb::Request::kMarkSnapshot:
       return apply_mark_snapshot(change, request.mark_snapshot());
     case pb::Request::BODY_NOT_SET:
@@ -382,6 +386,9 @@ Applied apply(ClusterState& state, const pb::Command& command, Index index, Mist
     case pb::Command::kSetLeaseBound:
       apply_set_lease_bound(change, command.set_lease_bound());
       break;
+    case pb::Command::kNodeJoining:
+      apply_node_joining(change, command.node_joining());
+      break;
     case pb::Command::kIsolationOver:
       apply_isolation_over(change, command.isolation_over());
       break;
@@ -415,6 +422,9 @@ Applied apply(ClusterState& state, const pb::Command& command, Index index, Mist
     case pb::Command::kRecordPauses:
       apply_record_pauses(change, command.record_pauses());
       break;
+    case pb::Command::kEndLeaseChange:
+      apply_end_lease_change(change, command.end_lease_change());
+      break;
     case pb::Command::kCheckState:
       break;  // about the state, not of it: the member compares
     case pb::Command::BODY_NOT_SET:
@@ -424,6 +434,7 @@ Applied apply(ClusterState& state, const pb::Command& command, Index index, Mist
   }
   if (change.applied().nodes) end_forced_quorum(change);
   settle_core_groups(change);
+  settle_unclustered_vms(change);
   if (change.slots_noted()) begin_due_migrations(change);
   if (change.version() >= ApplyVersion::kPlanner) settle_waiting_tasks(change);
   if (!is_restore) begin_balancing_if_due(change, time_before);

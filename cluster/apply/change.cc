@@ -126,7 +126,8 @@ const pb::Vm& Change::row_before(const pb::Vm& group) const {
 void Change::put(pb::Node node) {
   const pb::Node* before = state_.node(node.id());
   if (before != nullptr &&
-      (before->state() != node.state() || before->incarnation() != node.incarnation())) {
+      (before->state() != node.state() || before->incarnation() != node.incarnation() ||
+       before->fenced() != node.fenced() || before->computer_fate() != node.computer_fate())) {
     came_or_went_.insert(node.id());
   }
   applied_.nodes = true;
@@ -204,6 +205,7 @@ void Change::give(pb::Vm& vm, const pb::Node& to, std::string_view reason) {
   vm.set_owner_incarnation(to.incarnation());
   vm.set_image_job(0);
   vm.set_image_attempt(0);
+  vm.clear_starts_at_ns();
   note_arrival(*this, vm, from);
   begin_wait(vm);
   note_slots();
@@ -305,6 +307,7 @@ void Change::begin(pb::Vm& vm, VmMethod method, TaskId task) {
   if (method == VmMethod::kStartUp) {
     vm.clear_is_preempted();
     vm.clear_stopped_for_drain();
+    vm.clear_stopped_with_host();
   }
   enter_step(vm, plan, 0);
 }
@@ -379,6 +382,7 @@ void Change::enter_last_step(pb::Vm& vm, const Plan& plan) {
 
 // It was saved or turned off for that. If the node will not do any more it goes on where it was.
 void Change::start_elsewhere(pb::Vm& vm, const pb::Node& node, TaskId task) {
+  if (vm.is_unclustered() && node.id() == vm.owner()) return begin(vm, VmMethod::kStartUp, task);
   std::optional<Error> error = start_refused(*this, vm, node);
   if (node.state() != pb::NODE_UP) {
     error = Error{Code::kNodeNotAvailable, node.name() + " is not Up any more.",

@@ -81,7 +81,7 @@ class Change {
   void put(pb::Resource resource);  // marks its group
   // Returns the row that the group had before the command, or its first one if it is new.
   const pb::Vm& row_before(const pb::Vm& group) const;
-  // Returns the nodes whose state or process the command has changed.
+  // Returns the nodes whose state, process or fencing the command has changed.
   const std::set<NodeId>& nodes_that_came_or_went() const { return came_or_went_; }
 
   // The next state of a resource, with its event; the row is not put. `reason`: why it failed.

@@ -5,6 +5,7 @@
 #include "cluster/apply/vm.h"
 #include "cluster/base/units.h"
 #include "cluster/state/object_name.h"
+#include "cluster/state/unclustered.h"
 #include "cluster/state/vm_transition.h"
 
 namespace failsim {
@@ -15,6 +16,9 @@ namespace {
 std::optional<pb::Vm> able_guest(Change& change, const std::string& vm, bool may_hang = false) {
   const pb::Vm* found = change.state().vm(vm);
   std::optional<Error> error = found == nullptr ? no_such_vm(vm) : vm_busy(*found);
+  if (!error && is_out_of_reach(change.state(), *found)) {
+    error = owner_out_of_reach(change.state(), *found);
+  }
   if (!error && state_of(*found) != VmState::kRunning) {
     error = Error{Code::kVmNotRunning,
                   "VM '" + vm + "' is " + std::string(name(state_of(*found))) +
@@ -103,7 +107,8 @@ void apply_shut_down_guest(Change& change, const pb::Request::ShutDownGuest& req
   std::optional<pb::Vm> vm = able_guest(change, request.vm());
   if (!vm) return;
   guest_does(change, *vm, "shutdown");
-  if (change.state().property(ObjectKind::kVm, vm->name(), "ShutdownAction").number() == 0) {
+  if (belongs_to_computer(change.state(), *vm) ||
+      change.state().property(ObjectKind::kVm, vm->name(), "ShutdownAction").number() == 0) {
     note_persistent_state(change, vm->name(), false);
   } else {
     vm->set_asked_to_fail(true);

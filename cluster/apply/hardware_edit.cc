@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "cluster/apply/references.h"
+#include "cluster/apply/unclustered.h"
 #include "cluster/base/units.h"
 #include "cluster/hardware/stored_json.h"
 #include "cluster/state/object_name.h"
@@ -63,18 +64,16 @@ void edit_hardware(Change& change, const std::string& vm, std::string_view kind,
     write_property(change, ObjectKind::kVm, vm, "StartMemory",
                    Value::dword(static_cast<std::uint32_t>(memory / kMebibyte)));
   }
-  if (edited.vm.is_unclustered() != found->is_unclustered()) {
-    change.vm_event("vm-clustered", *found).flag("is_clustered", !edited.vm.is_unclustered());
-    if (edited.vm.is_unclustered()) {
-      forget_provider(change, vm);
-      state.erase_properties(ObjectKind::kGroup, vm);
-    }
-  }
-  change.vm_event("hardware", *found).text("change", kind);
+  if (edited.is_clustered) set_clustered(change, edited.vm, *edited.is_clustered);
+  const TaskId awaited = edited.is_clustered ? edited.vm.lease_change().task() : 0;
+  // A request that waits to cluster the VM gets this event when it ends.
+  if (awaited == 0 || !*edited.is_clustered)
+    change.vm_event("hardware", *found).text("change", kind);
   change.put(edited.vm);
   put_hardware(change, std::move(edited));
   change.note_slots();
-  change.accept_as_done(kind, "vm/" + vm);
+  if (awaited == 0) return change.accept_as_done(kind, "vm/" + vm);
+  change.accept(awaited);
 }
 
 }  // namespace failsim

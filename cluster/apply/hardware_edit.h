@@ -21,8 +21,9 @@ struct HardwareEdit {
 
   pb::Vm vm;
   pb::Hardware hardware;
-  std::string first_switch;         // the property VirtualSwitch
-  std::uint32_t maximum_memory_mb;  // the property MaximumMemory
+  std::string first_switch;                         // the property VirtualSwitch
+  std::uint32_t maximum_memory_mb;                  // the property MaximumMemory
+  std::optional<bool> is_clustered = std::nullopt;  // if the request sets it
 };
 
 // Returns the current hardware of `vm`, which need not be in the state yet.

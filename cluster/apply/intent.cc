@@ -73,6 +73,7 @@ void give_up_start(pb::Vm& vm) {
   vm.clear_gives_up();
   vm.clear_is_preempted();
   vm.clear_stopped_for_drain();
+  vm.clear_stopped_with_host();
 }
 
 void apply_start_group(Change& change, const pb::Command::StartGroup& command) {

@@ -15,6 +15,7 @@
 #include "cluster/state/node_ids.h"
 #include "cluster/state/node_names.h"
 #include "cluster/state/object_name.h"
+#include "cluster/state/unclustered.h"
 #include "cluster/state/votes.h"
 
 namespace failsim {
@@ -296,6 +297,10 @@ void apply_raise_level(Change& change, const pb::Command::RaiseLevel& command) {
   change.event("functional-level", "cluster").number("functional_level", command.to());
   if (version_in_force(change.state()) >= ApplyVersion::kHardware) convert_stored_hardware(change);
   if (version_in_force(change.state()) < ApplyVersion::kConfiguration) return;
+  for (const auto& [name, vm] : change.state().vms()) {
+    // Its owner now releases the guest from the lease.
+    if (belongs_to_computer(change.state(), *vm)) change.applied().vms.insert(name);
+  }
   // A rolling upgrade has just restarted the nodes.
   for (const auto& [id, row] : SharedMap(change.state().nodes())) {
     if (row->booted_wall_ns() != 0) continue;

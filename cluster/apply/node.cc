@@ -8,13 +8,17 @@
 #include "cluster/apply/drain.h"
 #include "cluster/apply/group.h"
 #include "cluster/apply/homes.h"
+#include "cluster/apply/host_actions.h"
 #include "cluster/apply/intent.h"
 #include "cluster/apply/snapshot_mark.h"
+#include "cluster/apply/unclustered.h"
 #include "cluster/apply/vm.h"
 #include "cluster/apply/work.h"
+#include "cluster/base/incarnation.h"
 #include "cluster/base/units.h"
 #include "cluster/migration/post_copy.h"
 #include "cluster/state/attempts.h"
+#include "cluster/state/functional_level.h"
 #include "cluster/state/group_rules.h"
 #include "cluster/state/node_state.h"
 #include "cluster/state/node_trouble.h"
@@ -22,6 +26,7 @@
 #include "cluster/state/placement_filters.h"
 #include "cluster/state/resource_transition.h"
 #include "cluster/state/resource_view.h"
+#include "cluster/state/unclustered.h"
 
 namespace failsim {
 namespace {
@@ -29,6 +34,7 @@ namespace {
 void set_node_state(Change& change, pb::Node& node, pb::NodeState to, std::string_view reason) {
   const pb::NodeState from = node.state();
   node.set_state(to);
+  node.clear_is_joining();
   if (change.version() >= ApplyVersion::kPlanner) node.set_changed_ns(change.state().policy_time());
   change.event("node-state", "node/" + node.name(), node.id())
       .named("from", from)
@@ -195,6 +201,8 @@ void fail_over(Change& change, const pb::Command::Failover::Assignment& assignme
       owner_lives && (found->boot_id() != assignment.boot_id() ||
                       (found->operation().task() != 0 && !is_restoring(*found)));
   if (is_tried_anew && compares) return change.too_late();
+  // Only the owner's report of a failure proves that an unleased guest is gone.
+  if (!owner_lives && is_pinned(change.state(), *found)) return change.too_late();
   // The owner has become unreachable since this was planned, so the group has to wait for it.
   const bool is_isolated = reason != kOwnerGone && change.state().node(found->owner())->isolated();
   if (is_isolated && change.version() >= ApplyVersion::kPlanner) return change.too_late();
@@ -273,10 +281,11 @@ void fail_over(Change& change, const pb::Command::Failover::Assignment& assignme
   if (is_restart) note_restart(*vm.mutable_restarts_ns(), now);
   const bool is_to_start = !vm.has_operation() && has_to_run && !vm.only_group();
   // Unless its node died while it was being stopped.
-  const bool was_stopped = (vm.is_preempted() || vm.stopped_for_drain()) &&
+  const bool was_stopped = (vm.is_preempted() || vm.stopped_for_drain() || vm.stopped_with_host()) &&
                            (state_of(vm) == VmState::kSaved || state_of(vm) == VmState::kTurnedOff);
   vm.clear_is_preempted();
   vm.clear_stopped_for_drain();
+  vm.clear_stopped_with_host();
   if (is_to_start && was_stopped) {
     change.begin(vm, VmMethod::kStartUp, no_task);  // from its saved state, if it has one
   } else if (is_to_start) {
@@ -308,6 +317,22 @@ void count_departure(Change& change, pb::Node& node) {
   if (change.makes(Mistake::kForgetQuarantine)) node.clear_quarantined_until_ns();
 }
 
+// The level decides, because the entry may have been proposed just before the level was raised.
+void set_fate(const Change& change, pb::Node& node, pb::ComputerFate fate) {
+  if (version_in_force(change.state()) >= ApplyVersion::kOutages) node.set_computer_fate(fate);
+}
+
+// The leader has learned more about the computer of a fenced node. Its end is final.
+void revise_fate(Change& change, const pb::Command::NodeDown& command) {
+  const pb::Node* found = change.state().node(command.node());
+  const bool stands = found != nullptr && found->incarnation() == command.incarnation() &&
+                      command.fenced() && found->computer_fate() != pb::FATE_ENDED;
+  if (!stands) return change.too_late();
+  pb::Node node = *found;
+  set_fate(change, node, command.computer_fate());
+  change.put(std::move(node));
+}
+
 // Nobody can run it. What a client is waiting for fails; what ran by itself will run again.
 void put_off(Change& change, const pb::Command::OutOfRoom::Of& of) {
   const pb::Vm* found = change.state().vm(of.vm());
@@ -318,6 +343,7 @@ void put_off(Change& change, const pb::Command::OutOfRoom::Of& of) {
       (found->want() != pb::GUEST_ABSENT || is_reset) &&
       (change.version() >= ApplyVersion::kPlanner ? !owner_lives(change.state(), *found)
                                                   : is_guest_dead(change.state(), *found));
+  if (stands && is_pinned(change.state(), *found)) return change.too_late();
   if (!stands || (of.waits_for_others() && vm_busy(*found))) return change.too_late();
   pb::Vm vm = *found;
   vm.set_waits_for_others(of.waits_for_others());
@@ -362,24 +388,31 @@ void apply_node_joined(Change& change, const pb::Command::NodeJoined& command) {
   pb::Node node = *found;
   const bool is_restore = has_snapshot_mark(change.state(), node.id());
   const Incarnation former = node.incarnation();
+  const bool has_rebooted = !is_same_boot(former, command.boot_incarnation());
   node.clear_snapshot_until_ns();
   // It failed, and was started again before anybody had noticed.
   if (node.state() == pb::NODE_UP && !command.left() && !is_restore) count_departure(change, node);
   if (is_quarantined(node, change.state().policy_time())) {
     end_drain(change, node, DrainStatus::kFailed, node.name() + " went Down while it was drained.");
     node.set_fenced(true);
+    set_fate(change, node, has_rebooted ? pb::FATE_ENDED : pb::FATE_SURVIVED);
     set_node_state(change, node, pb::NODE_DOWN, "its process is dead");
     return change.put(std::move(node));
   }
+  if (!has_rebooted) adopt_unclustered_vms(change, node.id(), command.incarnation());
   node.set_incarnation(command.incarnation());
   if (change.version() >= ApplyVersion::kConfiguration)
     node.set_booted_wall_ns(change.command().wall_time_ns());
   node.set_fenced(false);
+  node.clear_computer_fate();
   node.clear_quarantined_until_ns();
   end_isolation(change, node, "its next process joined");
   if (node.paused_until_start() && !is_restore) {
     node.set_paused(false);
     node.set_paused_until_start(false);
+    if (change.version() >= ApplyVersion::kOutages) {
+      end_drain(change, node, DrainStatus::kFailed, node.name() + " restarted during its drain.");
+    }
     node.clear_drain();
     change.event("node-resumed", "node/" + node.name(), node.id());
     note_restart_of_drained(change, node.id());
@@ -387,14 +420,16 @@ void apply_node_joined(Change& change, const pb::Command::NodeJoined& command) {
   set_node_state(change, node, pb::NODE_UP, kProcessJoined);
   change.put(std::move(node));
   if (is_restore) take_over_in_place(change, command.node(), former);
+  if (!is_restore && has_rebooted) begin_start_actions(change, command.node());
 }
 
 void apply_node_down(Change& change, const pb::Command::NodeDown& command) {
   const pb::Node* found = change.state().node(command.node());
   const bool says_more = found != nullptr && found->incarnation() == command.incarnation() &&
                          (found->state() == pb::NODE_UP || (command.fenced() && !found->fenced()));
-  if (!says_more) return change.too_late();
+  if (!says_more) return revise_fate(change, command);
   pb::Node node = *found;
+  if (command.fenced()) set_fate(change, node, command.computer_fate());
   node.set_fenced(node.fenced() || command.fenced());
   end_drain(change, node, DrainStatus::kFailed, node.name() + " went Down while it was drained.");
   if (command.fenced()) end_isolation(change, node, "its process is dead");
@@ -424,6 +459,16 @@ void apply_node_up(Change& change, const pb::Command::NodeUp& command) {
   node.clear_quarantined_until_ns();
   end_isolation(change, node, "heard again");
   set_node_state(change, node, pb::NODE_UP, "heard again");
+  change.put(std::move(node));
+}
+
+void apply_node_joining(Change& change, const pb::Command::NodeJoining& command) {
+  const pb::Node* found = change.state().node(command.node());
+  const bool stands = found != nullptr && found->incarnation() == command.incarnation() &&
+                      found->state() == pb::NODE_DOWN && !found->evicted();
+  if (!stands) return change.too_late();
+  pb::Node node = *found;
+  node.set_is_joining(command.is_joining());
   change.put(std::move(node));
 }
 

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "cluster/state/outages.h"
+#include "cluster/state/unclustered.h"
 
 namespace failsim {
 namespace {
@@ -100,6 +101,12 @@ void settle_outages_of(Change& change, const pb::Vm& vm) {
   if (!is_open && !has_migrated) return;
   Outages outages(vm.outages().begin(), vm.outages().end());
   if (is_open) end_outage(change, vm, outages.back());
+  // The node was only out of reach. If the guest did pause, its hypervisor reports that.
+  const bool has_run_on = is_open && outages.back().cause() == pb::Outage::HOST_LOST &&
+                          is_pinned(change.state(), vm) &&
+                          !change.row_before(vm).was_left_leased() &&
+                          is_same_guest(outages.back().guest(), guest_id_of(vm));
+  if (has_run_on) outages.pop_back();
   if (has_migrated) record_blackout(finish, outages);
   put_outages(change, vm, std::move(outages));
 }

@@ -29,6 +29,7 @@
 #include "cluster/state/placement_filters.h"
 #include "cluster/state/providers.h"
 #include "cluster/state/seeded.h"
+#include "cluster/state/unclustered.h"
 #include "cluster/state/vm_transition.h"
 #include "cluster/vm/vm_config.h"
 
@@ -98,6 +99,10 @@ NodeId emptiest_node(const ClusterState& state, std::uint64_t bytes) {
 // The VM is off although the cluster would run it: it can be told to stay off. Where there is no
 // room there is nothing to start.
 void ask_waiting(Change& change, pb::Vm vm, VmMethod method) {
+  if (method == VmMethod::kStartUp && vm.starts_at_ns() > change.state().policy_time()) {
+    vm.clear_starts_at_ns();  // An operator does not have to wait for the start delay.
+    return request_start(change, std::move(vm));
+  }
   if (method == VmMethod::kStartUp) return change.refuse(no_room_for(change, vm));
   const TaskId task = change.create_task(verb(method), "vm/" + vm.name());
   vm.set_waits_for_room(false);
@@ -172,6 +177,12 @@ void use_up_next_offline_action(Change& change, const std::string& vm) {
 }
 
 Error no_room_for(const Change& change, const pb::Vm& vm) {
+  const bool is_down = change.state().node(vm.owner())->state() != pb::NODE_UP;
+  if (is_down && belongs_to_computer(change.state(), vm)) {
+    Error error = owner_out_of_reach(change.state(), vm);
+    error.code = Code::kNoPossibleOwner;
+    return error;
+  }
   const std::string memory = show_mebibytes(vm.config().memory_bytes());
   const pb::Node& owner = *change.state().node(vm.owner());
   const bool has_owner = change.version() >= ApplyVersion::kResources &&
@@ -337,6 +348,11 @@ void apply_vm_method(Change& change, const pb::Request::VmMethod& request) {
     return change.refuse({Code::kInvalidParameter,
                           "There is no method " + std::to_string(request.method()) + ".",
                           "Use start, save, reset, pause, resume or turn-off."});
+  }
+  const bool needs_owner = *method == VmMethod::kStartUp ? may_outlive_service(change.state(), *found)
+                                                         : is_pinned(change.state(), *found);
+  if (needs_owner && !owner_lives(change.state(), *found)) {
+    return change.refuse(owner_out_of_reach(change.state(), *found));
   }
   const Work work = work_under_way(*found);
   if (*method == VmMethod::kTurnOff && work != Work::kNone && work != Work::kMerge) {

@@ -62,6 +62,8 @@ enum class Mistake : std::uint8_t {
   kKeepVoteAway,
   kForceInOldEpoch,
   kReuseStoreId,
+  // Unclustered VMs.
+  kClusterWithoutAcknowledgement,
 };
 
 struct PlantedMistake {

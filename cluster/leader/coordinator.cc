@@ -15,7 +15,7 @@ bool is_unsettled(const ClusterState& state, const pb::Vm& vm) {
   const bool digest_open =
       vm.origin() == pb::ORIGIN_IMAGE && image != nullptr &&
       image->job().statistics().digest() == pb::MigrationStatistics::DIGEST_UNKNOWN;
-  return vm.has_operation() || vm.job() != 0 || digest_open;
+  return vm.has_operation() || vm.job() != 0 || vm.has_lease_change() || digest_open;
 }
 
 }  // namespace

@@ -91,11 +91,25 @@ bool GuestWatch::report(NodeId from, Incarnation incarnation,
   const auto changed = changed_at_.find(guest.vm());
   const Index change = changed == changed_at_.end() ? elected_at_ : changed->second;
   if (is_failure(guest.condition()) && applied < change) return false;
-  said_[guest.vm()] = {from, incarnation, guest};
+  said_[guest.vm()] = {from, incarnation, guest, applied >= change};
   return true;
 }
 
+void GuestWatch::decide_lease_change(Decision& decision, const pb::Vm& vm) const {
+  const pb::Vm::LeaseChange& change = vm.lease_change();
+  const auto said = said_.find(vm.name());
+  const bool is_acknowledged = said != said_.end() && said->second.from == vm.owner() &&
+                               said->second.guest.lease_change() == change.task();
+  if (!is_acknowledged && decision.view().cluster_now < change.deadline_ns()) return;
+  pb::Command command;
+  command.mutable_end_lease_change()->set_vm(vm.name());
+  command.mutable_end_lease_change()->set_task(change.task());
+  command.mutable_end_lease_change()->set_is_acknowledged(is_acknowledged);
+  decision.propose("lease/" + vm.name(), std::move(command));
+}
+
 std::optional<planner::GuestFailure> GuestWatch::decide(Decision& decision, const pb::Vm& vm) {
+  if (vm.has_lease_change()) decide_lease_change(decision, vm);
   const auto found = said_.find(vm.name());
   if (found == said_.end()) return std::nullopt;
   const Said& said = found->second;
@@ -103,6 +117,8 @@ std::optional<planner::GuestFailure> GuestWatch::decide(Decision& decision, cons
                        same_epoch(said.guest.epoch(), vm.epoch()) &&
                        said.guest.boot_id() == vm.boot_id();
   if (!current || !owner_lives(decision.state(), vm)) return std::nullopt;
+  // An owner that lags behind could still start the guest, and no lease would stop it.
+  if (vm.is_unclustered() && !said.knows_row) return std::nullopt;
   // One that stops while it shuts down is off, as it was to be.
   const bool is_ending = vm.want() == pb::GUEST_SHUT_DOWN || work_under_way(vm) == Work::kShutdown;
   const pb::GuestCondition condition = said.guest.condition();

@@ -37,8 +37,10 @@ class GuestWatch {
     NodeId from = kNoNode;
     Incarnation incarnation = 0;
     pb::PeerMessage::Report::Guest guest;
+    bool knows_row = false;  // The node had applied the row's last change.
   };
 
+  void decide_lease_change(Decision& decision, const pb::Vm& vm) const;
   static std::optional<planner::GuestFailure> decide_lost(Decision& decision, const pb::Vm& vm,
                                                           const Said& said);
 

@@ -163,7 +163,9 @@ std::string migration_key(const std::string& vm) {
 pb::Command abort_without_owner(const pb::Vm& vm, const pb::Task& task, const ClusterNames& names) {
   const std::string side = vm.owner() == task.job().source() ? "source " : "target ";
   return abort_of(task, VMTaskResult::kUnexpectedError, Code::kNodeDown,
-                  "The " + side + names.node(vm.owner()) + " died and no other node has room.");
+                  "The " + side + names.node(vm.owner()) +
+                      (vm.is_unclustered() ? " is not Up, and the VM is not clustered."
+                                           : " died and no other node has room."));
 }
 
 // ---- What is said -------------------------------------------------------------------------------

@@ -6,9 +6,28 @@
 #include "cluster/leader/network_watch.h"
 #include "cluster/raft/voters.h"
 #include "cluster/state/functional_level.h"
+#include "cluster/state/node_state.h"
 #include "cluster/state/node_trouble.h"
 
 namespace failsim {
+namespace {
+
+Incarnation boot_incarnation_of(const LeaderView& view, NodeId node) {
+  return node == view.self ? view.boot_incarnation : view.detector.boot_incarnation(node);
+}
+
+}  // namespace
+
+void NodeWatch::evidence(const pb::PeerMessage::Evidence& evidence) {
+  const std::pair process(evidence.node(), evidence.instance());
+  const bool is_new = dead_.insert(process).second;
+  if (evidence.left()) left_.insert(process);
+  if (evidence.computer_is_on()) {
+    if (is_new) on_.insert(evidence.node());
+  } else if (off_.insert(process).second) {
+    on_.erase(evidence.node());
+  }
+}
 
 void NodeWatch::elected(Index applied) {
   nodes_changed_at_ = applied;
@@ -110,7 +129,18 @@ void NodeWatch::note_ups(const LeaderView& view) {
   }
 }
 
-void NodeWatch::decide(Decision& decision, const pb::Node& node) const {
+// A leader admits itself at once, because nothing else can happen before that.
+bool NodeWatch::is_still_joining(Decision& decision, const pb::Node& node, Incarnation next) {
+  const LeaderView& view = decision.view();
+  if (node.state() != pb::NODE_DOWN || node.id() == view.self) return false;
+  auto& [process, since] = joining_[node.id()];
+  if (std::exchange(process, next) != next) since = view.now;
+  const Time end = since + join_time(view.state.cluster_dword("RebootTime") * kMillisecond);
+  if (view.now < end) decision.look_again_at(end);
+  return view.now < end;
+}
+
+void NodeWatch::decide(Decision& decision, const pb::Node& node) {
   const LeaderView& view = decision.view();
   const bool is_self = node.id() == view.self;
   const Incarnation heard = is_self ? view.incarnation : view.detector.incarnation(node.id());
@@ -122,18 +152,23 @@ void NodeWatch::decide(Decision& decision, const pb::Node& node) const {
   if (node.isolated()) end_isolation(decision, node);
   pb::Command command;
   const bool is_heard = view.detector.hears(node.id(), view.now);
-  if (may_join && is_replaced && is_heard && !is_dead(node.id(), heard)) {
+  const bool wants_to_join = may_join && is_replaced && is_heard && !is_dead(node.id(), heard);
+  const bool is_joining = wants_to_join && is_still_joining(decision, node, heard);
+  if (wants_to_join && !is_joining) {
     pb::Command::NodeJoined& joined = *command.mutable_node_joined();
     joined.set_node(node.id());
     joined.set_store_id(node.store_id());
     joined.set_incarnation(heard);
+    joined.set_boot_incarnation(boot_incarnation_of(view, node.id()));
     joined.set_left(has_left(node));
     return decision.propose(key, std::move(command));
   }
-  const bool proven_dead = is_replaced || is_dead(node.id(), node.incarnation());
+  const bool proven_dead = is_replaced || node.fenced() || is_dead(node.id(), node.incarnation());
   std::optional<std::string> reason;
   if (proven_dead) {
-    const bool is_told = node.state() == pb::NODE_DOWN ? node.fenced() : is_self;
+    const bool has_fate =
+        node.computer_fate() == pb::FATE_ENDED || node.computer_fate() == fate_of(view, node);
+    const bool is_told = node.state() == pb::NODE_DOWN ? node.fenced() && has_fate : is_self;
     if (!is_told && node.state() != pb::NODE_JOINING) reason = "its process is dead";
   } else if (node.state() == pb::NODE_UP && !is_self && view.now >= regroups_until_) {
     reason = why_down(decision, node);
@@ -143,8 +178,15 @@ void NodeWatch::decide(Decision& decision, const pb::Node& node) const {
     down.set_node(node.id());
     down.set_incarnation(node.incarnation());
     down.set_fenced(proven_dead);
+    if (proven_dead) down.set_computer_fate(fate_of(view, node));
     down.set_left(has_left(node));
     down.set_reason(*reason);
+    return decision.propose(key, std::move(command));
+  }
+  if (is_joining != node.is_joining()) {
+    command.mutable_node_joining()->set_node(node.id());
+    command.mutable_node_joining()->set_incarnation(node.incarnation());
+    command.mutable_node_joining()->set_is_joining(is_joining);
     return decision.propose(key, std::move(command));
   }
   const bool has_survived = node.state() == pb::NODE_UP && heard == node.incarnation() &&
@@ -156,6 +198,23 @@ void NodeWatch::decide(Decision& decision, const pb::Node& node) const {
     up.set_incarnation(node.incarnation());
     decision.propose(key, std::move(command));
   }
+}
+
+// The node's agreed process is dead. Only FATE_ENDED needs proof: the other two are for display.
+pb::ComputerFate NodeWatch::fate_of(const LeaderView& view, const pb::Node& node) const {
+  const NodeId id = node.id();
+  const Incarnation heard = id == view.self ? view.incarnation : view.detector.incarnation(id);
+  const auto is_off = [&](Incarnation process) { return off_.contains({id, instance_of(process)}); };
+  if (is_off(node.incarnation())) return pb::FATE_ENDED;
+  if (heard > node.incarnation()) {
+    if (is_off(heard) || !is_same_boot(node.incarnation(), boot_incarnation_of(view, id))) {
+      return pb::FATE_ENDED;
+    }
+    if (!is_dead(id, heard)) {
+      return view.detector.hears(id, view.now) ? pb::FATE_SURVIVED : pb::FATE_UNKNOWN;
+    }
+  }
+  return on_.contains(id) ? pb::FATE_SURVIVED : pb::FATE_UNKNOWN;
 }
 
 // Whether the agreed process of the node was asked to stop.

@@ -14,7 +14,7 @@
 // Nodes that fall silent together go Down together: the first waits a little for those that are
 // nearly silent, so that no VM is given to one of them.
 //
-// A process that is proven dead is Down for good (fenced): it has no guest that could run. A leader
+// A process that is proven dead is Down for good (fenced): it has no leased guest left. A leader
 // that is Up does not take itself down.
 #pragma once
 
@@ -36,11 +36,7 @@ namespace failsim {
 class NodeWatch {
  public:
   // Heard by every member, leader or not: the process (node, instance) is dead, and its guests.
-  void evidence(const pb::PeerMessage::Evidence& evidence) {
-    const std::pair process(evidence.node(), evidence.instance());
-    dead_.insert(process);
-    if (evidence.left()) left_.insert(process);
-  }
+  void evidence(const pb::PeerMessage::Evidence& evidence);
   bool is_dead(NodeId node, Incarnation process) const;
 
   // This member was elected, with everything up to `applied` in its state.
@@ -56,7 +52,9 @@ class NodeWatch {
  private:
   void note_ups(const LeaderView& view);
   void note_regroup(const Decision& decision);
-  void decide(Decision& decision, const pb::Node& node) const;
+  void decide(Decision& decision, const pb::Node& node);
+  bool is_still_joining(Decision& decision, const pb::Node& node, Incarnation next);
+  pb::ComputerFate fate_of(const LeaderView& view, const pb::Node& node) const;
   bool has_left(const pb::Node& node) const;
   static void end_isolation(Decision& decision, const pb::Node& node);
   Time last_leased(const LeaderView& view, const pb::Node& node) const;
@@ -71,6 +69,9 @@ class NodeWatch {
   std::set<std::pair<NodeId, std::uint32_t>> dead_;    // (node, instance)
   std::set<std::pair<NodeId, std::uint32_t>> left_;    // those of them that were asked to stop
   std::map<NodeId, std::pair<Incarnation, Time>> up_;  // processes that are Up, since when
+  std::map<NodeId, std::pair<Incarnation, Time>> joining_;  // the same for those that wait to join
+  std::set<std::pair<NodeId, std::uint32_t>> off_;     // dead ones whose computer has ended
+  std::set<NodeId> on_;  // nodes whose computer was last reported to have outlived its service
   std::set<NodeId> voters_;                            // at this look
   Index nodes_changed_at_ = 0;                         // the last change of a node's row
   Time leased_from_ = 0;                               // since when this leader holds a lease

@@ -34,6 +34,7 @@ class Bulletins {
     LocalWork& local;
     const StoreHistory& history;
     LeaseHolder& lease;
+    Incarnation boot_incarnation = 0;
   };
 
   Bulletins(const Parts& parts, Pace pace, Time now)

@@ -117,10 +117,13 @@ void ClientDesk::hold(Time now, const pb::Request& request, const pb::Reply& rep
   forget(asked);
 }
 
-void ClientDesk::release(Time now, bool is_effective, std::vector<After>& out) {
-  while (!held_.empty() && (is_effective || held_.begin()->first <= now)) {
-    out.emplace_back(std::move(held_.extract(held_.begin()).mapped()));
-  }
+void ClientDesk::release(Time now, const std::function<bool(const pb::Reply&)>& is_effective,
+                         std::vector<After>& out) {
+  std::erase_if(held_, [&](const auto& held) {
+    const bool is_due = held.first <= now || is_effective(held.second.reply);
+    if (is_due) out.emplace_back(held.second);
+    return is_due;
+  });
 }
 
 void ClientDesk::read_index(std::uint64_t question, Index index) {

@@ -10,6 +10,7 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <set>
 #include <string>
@@ -52,8 +53,9 @@ class ClientDesk {
   // The same, but the clients get the reply only from release(), when the change is effective.
   void hold(Time now, const pb::Request& request, const pb::Reply& reply);
   bool holds_replies() const { return !held_.empty(); }
-  // Sends all held replies if `is_effective`, and otherwise those that have waited too long.
-  void release(Time now, bool is_effective, std::vector<After>& out);
+  // Sends the held replies whose change is effective, and those that have waited too long.
+  void release(Time now, const std::function<bool(const pb::Reply&)>& is_effective,
+               std::vector<After>& out);
   void read_index(std::uint64_t question, Index index);
   void question_failed(std::uint64_t question);
   void applied(Index index, std::vector<After>& out);

@@ -170,7 +170,8 @@ LeaderView Leadership::view_at(Time now, bool leased) const {
           now,
           replica_.cluster_time(now),
           config_.wall_time_origin_ns + now + replica_.state().cluster().passed_ns(),
-          config_.mistakes};
+          config_.mistakes,
+          config_.boot_incarnation};
 }
 
 void Leadership::decide(Time now, bool leased, raft::Output& out) {
@@ -212,6 +213,10 @@ std::optional<Index> Leadership::propose(Time now, pb::Command command, raft::Ou
   if (command.has_node_down() || command.has_node_joined()) {
     const NodeId node = std::max(command.node_down().node(), command.node_joined().node());
     *command.mutable_last_seen() = last_seen_.of(node, replica_.state().node(node)->incarnation());
+    // The computer has outlived that process, and so have its unleased guests.
+    if (replica_.state().node(node)->computer_fate() == pb::FATE_SURVIVED) {
+      command.mutable_last_seen()->set_wall_ns(command.wall_time_ns());
+    }
   }
   if (!command.has_change_seat()) return log_.propose(now, command.SerializeAsString(), out);
   return log_.reconfigure(now, step_of(replica_.state(), command.change_seat()),

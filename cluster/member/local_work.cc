@@ -10,6 +10,7 @@
 #include "cluster/migration/progress.h"
 #include "cluster/state/job_row.h"
 #include "cluster/state/migration_costs.h"
+#include "cluster/state/unclustered.h"
 #include "cluster/state/vm_row.h"
 #include "cluster/state/vm_transition.h"
 
@@ -18,7 +19,8 @@ namespace {
 
 bool same(const GuestOrder& a, const GuestOrder& b) {
   return a.epoch == b.epoch && a.boot_id == b.boot_id && a.want == b.want && a.origin == b.origin &&
-         a.image_job == b.image_job && a.image_attempt == b.image_attempt;
+         a.image_job == b.image_job && a.image_attempt == b.image_attempt &&
+         a.is_unleased == b.is_unleased && a.lease_change == b.lease_change;
 }
 
 std::uint32_t percent_sent(const TransferReport& said) {
@@ -57,12 +59,13 @@ void add(const GuestReport& said, const ClusterState& state, pb::PeerMessage::Re
   const pb::Vm* vm = state.vm_of_guest(said.vm);
   const bool failed =
       said.condition == pb::CONDITION_FAILED || said.condition == pb::CONDITION_IMAGE_LOST;
-  if (vm == nullptr || (!vm->has_operation() && !failed)) return;
+  if (vm == nullptr || (!vm->has_operation() && !vm->has_lease_change() && !failed)) return;
   pb::PeerMessage::Report::Guest& guest = *out.add_guests();
   guest.set_vm(vm->name());
   set_epoch(guest.mutable_epoch(), said.epoch);
   guest.set_boot_id(said.boot_id);
   guest.set_condition(said.condition);
+  guest.set_lease_change(said.lease_change);
   guest.set_task_result(said.task_result);
   guest.set_error(sentence(said.error));
 }
@@ -171,6 +174,8 @@ void LocalWork::order_guest(const ClusterState& state, const std::string& name, 
     order.image_job = vm->image_job();
     order.image_attempt = vm->image_attempt();
     order.config = vm->config();
+    order.is_unleased = is_unleased(state, *vm);
+    order.lease_change = vm->lease_change().task();
     if (order.want == pb::GUEST_SAVED || order.origin == pb::ORIGIN_SAVED_STATE) {
       order.machine = machine_of(state, *vm);
     }
@@ -298,6 +303,14 @@ void LocalWork::take(const GuestReport& report) {
   guest_reports_[report.vm] = report;
   guest_news_.insert(report.vm);
   open_guests_.insert(report.vm);
+}
+
+void LocalWork::end_if_inherited(const GuestReport& report, Effects& out) const {
+  if (report.condition == pb::CONDITION_ABSENT || guests_.contains(report.vm)) return;
+  GuestOrder& order = out.guests.emplace_back();
+  order.vm = report.vm;
+  order.epoch = report.epoch;
+  order.boot_id = report.boot_id;
 }
 
 void LocalWork::take(const TransferReport& report, std::int64_t at) {

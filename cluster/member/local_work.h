@@ -46,6 +46,9 @@ class LocalWork {
 
   // What the world says.
   void take(const GuestReport& report);
+  // A forced quorum has fenced this guest. Ends it if an earlier Cluster service left it behind,
+  // because the state may not know of it.
+  void end_if_inherited(const GuestReport& report, Effects& out) const;
   // `at` is the present, in the time of an outage (cluster/state/outages.h).
   void take(const TransferReport& report, std::int64_t at = 0);
   // What was said of the VM is said anew: of an older row it means nothing.

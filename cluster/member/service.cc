@@ -22,7 +22,15 @@ pb::PeerMessage::Evidence evidence_of(const ProcessDied& event) {
   evidence.set_node(event.node);
   evidence.set_instance(event.instance);
   evidence.set_left(event.left);
+  evidence.set_computer_is_on(event.computer_is_on);
   return evidence;
+}
+
+// A reply is held back until the owner of a VM has acknowledged, or else until the votes are settled.
+bool has_effect(const ClusterState& state, const pb::Reply& reply) {
+  const pb::Task* task = state.task(reply.task());
+  const bool is_of_vm = task != nullptr && task->object().starts_with("vm/");
+  return is_of_vm ? task->complete() : votes_are_settled(state);
 }
 
 }  // namespace
@@ -40,7 +48,9 @@ Member::Service::Service(const MemberConfig& config, const Recovered& recovered,
       pauses_(config.self, config.incarnation),
       last_seen_(config.wall_time_origin_ns + now, state().cluster().wall_ns()),
       leadership_(config_, peers_, detector_, last_seen_, replica_, raft_),
-      bulletins_({peers_, replica_, raft_, detector_, local_, history_, lease_}, config.pace, now),
+      bulletins_({peers_, replica_, raft_, detector_, local_, history_, lease_,
+                  config.boot_incarnation},
+                 config.pace, now),
       now_(now),
       promised_(now),
       has_void_state_(raft_.is_void() && raft_.last_index() > 0) {
@@ -101,7 +111,10 @@ void Member::Service::follow_log() {
   if (serves()) send_if_any(bulletins_.report(now_));
   if (now_ >= pauses_.next_deadline()) report_pauses();
   settle_log();
-  if (clients_.holds_replies()) clients_.release(now_, votes_are_settled(state()), out_->after);
+  if (clients_.holds_replies()) {
+    const auto is_effective = [this](const pb::Reply& reply) { return has_effect(state(), reply); };
+    clients_.release(now_, is_effective, out_->after);
+  }
   if (!clients_.empty()) {
     clients_.expire(now_, raft_.leader() != kNoNode, has_quorum(now_), out_->after);
   }
@@ -135,6 +148,7 @@ void Member::Service::take(const GuestReport& event) {
   GuestReport report = event;
   report.error = state().names().in_message(report.error);
   local_.take(report);
+  if (report.epoch.recovery < peers_.recovery_epoch()) local_.end_if_inherited(report, *out_);
 }
 
 void Member::Service::take(const TransferReport& event) {
@@ -182,8 +196,9 @@ void Member::Service::take(const ProcessDied& event) {
   if (event.node != config_.self) spread(evidence);
 }
 
-void Member::Service::take(const Leaving&) {
-  spread(evidence_of({config_.self, instance_of(config_.incarnation), true}));
+void Member::Service::take(const Leaving& event) {
+  spread(evidence_of({config_.self, instance_of(config_.incarnation), true,
+                      event.computer_stays_on}));
   raft_.step_down(now_, log_);
   leaving_ = true;
 }
@@ -374,7 +389,8 @@ void Member::Service::apply_entry(const EntryPtr& entry) {
   out_->new_events.insert(out_->new_events.end(), applied.events.begin(), applied.events.end());
   if (command->has_request()) {
     const pb::Request& request = command->request();
-    if (applied.reply->code() == 0 && changes_votes(request) && !votes_are_settled(state())) {
+    const bool takes_time = changes_votes(request) || request.set_vm().has_clustered();
+    if (applied.reply->code() == 0 && takes_time && !has_effect(state(), *applied.reply)) {
       clients_.hold(now_, request, *applied.reply);
     } else {
       clients_.answered(request.client(), request.sequence(), *applied.reply, out_->after);

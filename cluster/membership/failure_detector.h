@@ -41,6 +41,7 @@ class FailureDetector {
   NodeSet view(Time now) const;
   // What the newest beat named; 0 if none came.
   Incarnation incarnation(NodeId node) const;
+  Incarnation boot_incarnation(NodeId node) const;
   std::uint32_t program_level(NodeId node) const;
 
   // Of `member`, which is this one or is heard by it: whom it does not hear at all, and whom it
@@ -62,6 +63,7 @@ class FailureDetector {
     NodeSet view = ~NodeSet{0};  // nobody is silent until it says so
     std::uint32_t program_level = 0;
     bool is_known = false;  // never of this member itself
+    Incarnation boot_incarnation = 0;
   };
   using Routes = std::array<Route, kLastNetwork>;
 

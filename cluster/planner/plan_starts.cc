@@ -8,6 +8,7 @@
 #include "cluster/state/group_rules.h"
 #include "cluster/state/resource_transition.h"
 #include "cluster/state/resource_view.h"
+#include "cluster/state/unclustered.h"
 #include "cluster/state/vm_hardware.h"
 #include "cluster/state/vm_row.h"
 
@@ -81,6 +82,11 @@ void Planner::start_or_stop(const pb::Vm& group) {
   if (!is_released) {
     return wait({&group, trigger, "lease", "its guest may still be running on its node"});
   }
+  if (is_out_of_reach(state_, group)) {
+    if (group.job() != 0) return act({Kind::kAbortMigration, &group, trigger});
+    return wait(
+        {&group, trigger, "clustered", "it is not clustered and may still run on its node"});
+  }
   const bool stays_off = stays_offline(group, trigger);
   const bool starts_vm = !stays_off && !group.only_group() &&
                          (needs_memory(group) || group.left_failed() || has_owner);
@@ -92,7 +98,7 @@ void Planner::start_or_stop(const pb::Vm& group) {
   demand.leaves_owner = has_owner && group.gives_up();
   const std::optional<NodeId> target = placement().best(demand);
   if (!target) return find_no_node(demand);
-  if (trigger == pb::TRIGGER_COLD_START && starts_vm) {
+  if (trigger == pb::TRIGGER_COLD_START && starts_vm && !belongs_to_computer(state_, group)) {
     if (priority_of(state_, group) < starting_priority(*target)) {
       placement().assign(demand, *target);
       wait({&group, trigger, "Priority", "VMs of a higher priority start first on its node"});
@@ -132,6 +138,10 @@ bool Planner::waits_to_start(const pb::Vm& group, pb::Trigger trigger, bool star
                  : waits(retry_at, "RestartThreshold", "it has failed and waits for its retry")) {
     return true;
   }
+  if (belongs_to_computer(state_, group)) {
+    return starts_vm && !is_started_by_operator(group) && group.job() == 0 &&
+           waits(group.starts_at_ns(), "AutomaticStartDelay", "its start delay has not passed");
+  }
   const std::optional<Duration> formed = cold_start_of(group);
   if (formed && owner.incarnation() == group.owner_incarnation()) {
     const Duration delay = Duration{state_.cluster_dword("ClusterGroupWaitDelay")} * kSecond;
@@ -153,7 +163,8 @@ bool Planner::waits_to_start(const pb::Vm& group, pb::Trigger trigger, bool star
 void Planner::mark_offline_while_waiting(const pb::Vm& group, pb::Trigger trigger) {
   const bool is_shown_online = holds_memory(group) && !group.has_operation() && group.job() == 0;
   if (!is_shown_online || owner_lives(state_, group) || !has_level_8()) return;
-  const Duration at = state_.node(group.owner())->changed_ns() + kBriefWait;
+  const Duration at = state_.node(group.owner())->changed_ns() +
+                      (belongs_to_computer(state_, group) ? 0 : kBriefWait);
   if (at <= observed_.now) return act({Kind::kMarkWaiting, &group, trigger});
   plan_.waits.back().until = std::min(plan_.waits.back().until, at);
   plan_.next_at = std::min(plan_.next_at, at);

@@ -32,6 +32,7 @@ target_sources(cluster PRIVATE
   ${CMAKE_CURRENT_SOURCE_DIR}/resource_view.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/row_key.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/state_rows.cc
+  ${CMAKE_CURRENT_SOURCE_DIR}/unclustered.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/vm_hardware.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/vm_row.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/vm_transition.cc

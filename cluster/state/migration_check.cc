@@ -126,7 +126,7 @@ void Check::place() {
   if (source_.state() != pb::NODE_UP || source_.incarnation() != vm_.owner_incarnation()) {
     fail("source", CheckReturn::kFailed, Code::kNodeNotAvailable,
          "The owner of " + vm() + ", " + source_.name() + ", is not Up.",
-         "Wait until the VM has failed over.");
+         vm_.is_unclustered() ? "Reconnect or start the node." : "Wait until the VM has failed over.");
   }
   for (auto refusal = about_group; refusal != refusals.end(); ++refusal) filter(*refusal);
 }

@@ -4,6 +4,8 @@
 #include <span>
 #include <utility>
 
+#include "cluster/state/unclustered.h"
+#include "cluster/state/vm_hardware.h"
 #include "cluster/state/vm_row.h"
 #include "cluster/state/vm_transition.h"
 
@@ -75,6 +77,10 @@ bool is_same_guest(const pb::GuestId& one, const pb::GuestId& other) {
 }
 
 std::optional<pb::Outage::Cause> interruption_of(const ClusterState& state, const pb::Vm& vm) {
+  if (vm.stopped_with_host() &&
+      start_action_of(vm, hardware_row(state, vm.name())) != pb::AT_START_NOTHING) {
+    return pb::Outage::RESTART;
+  }
   const bool is_pending = vm.has_operation() || vm.waits_for_room();
   const bool is_preempted = is_pending && vm.is_preempted();
   const bool is_moved = is_pending && (vm.moves_to() != kNoNode || vm.stopped_for_drain());
@@ -82,7 +88,8 @@ std::optional<pb::Outage::Cause> interruption_of(const ClusterState& state, cons
   if (!should_run(vm) && !is_starting(vm) && !is_preempted && !is_moved && !has_failed) {
     return std::nullopt;
   }
-  if (!owner_lives(state, vm)) return pb::Outage::HOST_LOST;
+  const bool has_survived = is_pinned(state, vm) && shown_state(state, vm) != VmState::kInvalid;
+  if (!owner_lives(state, vm) && !has_survived) return pb::Outage::HOST_LOST;
   if (is_preempted) return pb::Outage::PREEMPTION;
   if (is_moved) return pb::Outage::OFFLINE_MOVE;
   if (has_failed || vm.is_hung()) return pb::Outage::GUEST_FAILURE;

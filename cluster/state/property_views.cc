@@ -15,6 +15,7 @@
 #include "cluster/state/node_trouble.h"
 #include "cluster/state/placement_filters.h"
 #include "cluster/state/resource_view.h"
+#include "cluster/state/unclustered.h"
 #include "cluster/state/vm_hardware.h"
 #include "cluster/state/vm_transition.h"
 #include "cluster/state/volumes.h"
@@ -99,7 +100,7 @@ std::optional<Value> vm_view(const ClusterState& state, const std::string& objec
   if (name == "UndoDiskSize") {
     return Value::dword(static_cast<std::uint32_t>(undo_bytes(state, *vm) / kMebibyte));
   }
-  return Value::dword(enabled_state(vm_state_of(vm->state()).value_or(VmState::kInvalid)));
+  return Value::dword(enabled_state(shown_state(state, *vm)));
 }
 
 std::optional<Value> volume_view(const ClusterState& state, const std::string& object,
@@ -167,6 +168,10 @@ Value default_in_profile(const ClusterState& state, const std::string& object,
   if (spec.kind == ObjectKind::kResource && spec.name == "RetryPeriodOnFailure") {
     if (!profile.is_windows() && state.resource(object) == nullptr) return Value::dword(0);
   } else if (spec.kind == ObjectKind::kCluster) {
+    for (const RealisticSetting& one : kRealisticSettings) {
+      if (state.realism() == Realism::kOff || one.property != spec.name) continue;
+      return Value::dword(state.realism() == Realism::kOnProcesses ? one.on_processes : one.in_virtual_time);
+    }
     for (const Profile::Default& one : profile.defaults) {
       if (one.property != spec.name) continue;
       // The nodes of a ring do not know which of them can reach each other.

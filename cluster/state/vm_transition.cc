@@ -7,6 +7,7 @@
 #include "cluster/base/units.h"
 #include "cluster/migration/precopy.h"
 #include "cluster/state/functional_level.h"
+#include "cluster/state/unclustered.h"
 #include "cluster/state/vm_row.h"
 #include "cluster/state/volumes.h"
 #include "cluster/vm/guest_model.h"
@@ -132,6 +133,7 @@ std::optional<VmTransition> transition_of_guest(const ClusterState& state, const
                  "Its volume was Unavailable for too long (AutomaticCriticalErrorActionTimeout).");
   }
   if (!vm.is_hung() && !vm.has_failed_application()) return std::nullopt;
+  if (belongs_to_computer(state, vm)) return std::nullopt;  // Only the cluster monitors guests.
   const Duration at = vm.unwell_since_ns() + time_of_vm(state, vm, "HeartbeatTimeout");
   if (vm.is_hung()) {
     if (of_vm(state, vm, "CheckHeartbeat") == 0) return std::nullopt;
@@ -161,6 +163,7 @@ std::string_view name(Heartbeat heartbeat) {
 
 Heartbeat heartbeat_of(const ClusterState& state, const pb::Vm& vm) {
   if (!holds_memory(vm) || is_starting(vm)) return Heartbeat::kNoContact;
+  if (shown_state(state, vm) == VmState::kInvalid) return Heartbeat::kNoContact;
   if (vm.want() != pb::GUEST_RUNNING || !is_usable(state, volume_of(vm))) return Heartbeat::kPaused;
   if (vm.is_hung()) return Heartbeat::kLostCommunication;
   return vm.has_failed_application() ? Heartbeat::kApplicationCritical : Heartbeat::kOk;

@@ -100,18 +100,29 @@ void Api::cancel_task(const CallPtr& call) {
   ask_declared(call, "task cancel");
 }
 
+void Api::stop_unclustered_vms(const CallPtr& call) {
+  Arguments none = Arguments::of_body(call->request.body);
+  if (!accepts(call, none)) return;
+  const pb::Node* const node = node_.state().find_node(call->names[0]);
+  if (node == nullptr) return refuse(call, no_such_node(call->names[0]));
+  pb::Request request;
+  request.mutable_stop_unclustered_vms()->set_node(node->id());
+  ask_for_task(call, std::move(request));
+}
+
 void Api::report_evidence(const CallPtr& call) {
   Arguments arguments = Arguments::of_body(call->request.body);
   const std::string name = arguments.required_text("node");
   if (!arguments.has("instance")) arguments.refuse("The argument 'instance' is missing.");
   const auto instance = static_cast<std::uint32_t>(arguments.number("instance", 0, kMost32));
   const bool left = arguments.flag("left", false);
+  const bool computer_is_on = arguments.flag("computer_is_on", false);
   if (!accepts(call, arguments)) return;
   const NodeId member = node_.state().names().find_node(name);
   if (node_.state().node(member) == nullptr && !is_witness(member)) {
     return refuse(call, no_such_node(name));
   }
-  node_.process_died({member, instance, left});
+  node_.process_died({member, instance, left, computer_is_on});
   answer(call, json::object());
 }
 

@@ -8,6 +8,7 @@
 #include <boost/json/value.hpp>
 
 #include "cluster/event/event_record.h"
+#include "cluster/state/unclustered.h"
 #include "cluster/vm/vm_state.h"
 #include "node/api/render.h"
 
@@ -69,7 +70,7 @@ void add_vm_counts(const ClusterState& state, Exposition& out) {
   std::map<std::uint32_t, std::uint64_t> by_state;
   std::map<MigrationState, std::uint64_t> by_phase;
   for (const auto& [called, vm] : state.vms()) {
-    ++by_state[vm->state()];
+    ++by_state[static_cast<std::uint32_t>(shown_state(state, *vm))];
     ++by_phase[state.migration_state(called)];
   }
   for (std::uint32_t number = 1; const auto one = vm_state_of(number); ++number) {

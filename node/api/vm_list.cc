@@ -6,6 +6,7 @@
 
 #include <boost/json/serialize.hpp>
 
+#include "cluster/state/unclustered.h"
 #include "node/api/model_json.h"
 #include "node/model/classes.h"
 
@@ -47,7 +48,8 @@ std::string VmList::text(const LiveByVm& live) const {
     if (text.size() > 1) text += ',';
     const auto found = live.find(written.vm->name());
     const auto* const said = found != live.end() && found->second ? &*found->second : nullptr;
-    if (said != nullptr && said->has_transfer()) {  // its progress is new, too
+    if (said != nullptr && (said->has_transfer() ||
+                            is_out_of_reach(*state_, *written.vm))) {  // its progress is new, too
       text += boost::json::serialize(json_of(model::vm_object({*state_, &live}, *written.vm)));
     } else if (said != nullptr && said->has_guest()) {
       text.append(written.text, 0, written.guest);

@@ -153,7 +153,7 @@ pb::MigrationParameters Story::slow() {
 // ---- Looking ------------------------------------------------------------------------------------
 
 bool Story::executes(const std::string& vm, NodeId node) const {
-  const Process* process = world_->process(node);
+  const Process* process = world_->computer(node);
   return process != nullptr && process->host().is_executing(vm);
 }
 
@@ -163,7 +163,7 @@ bool Story::stands_still(const std::string& vm) const {
 }
 
 std::uint64_t Story::counter(const std::string& vm, NodeId node) const {
-  const Process* process = world_->process(node);
+  const Process* process = world_->computer(node);
   return process == nullptr ? 0 : process->host().counter(vm);
 }
 
