@@ -131,6 +131,9 @@ const std::vector<PlantedMistake>& planted_mistakes() {
       {Mistake::kReuseStoreId, "reuse-store-id",
        "A node that takes over the ID of an evicted node also gets its database ID.",
        "Members: a node that reuses an ID has a database ID of its own", "S37"},
+      {Mistake::kClusterWithoutAcknowledgement, "cluster-without-acknowledgement",
+       "An unclustered VM becomes clustered before its owner has put the guest under the lease.",
+       "Unclustered VMs: clustering needs the owner's acknowledgement", "S2"},
   };
   return kTable;
 }

@@ -140,13 +140,13 @@ void Checker::process_started(NodeId node) {
   tell(history::ProcessStarted{node});
 }
 
-void Checker::process_ended(NodeId node, Incarnation incarnation) {
+void Checker::process_ended(NodeId node, Incarnation incarnation, bool computer_is_on) {
   for (const history::Unheard& gap : hearing_.ended(node, patience_, now_())) tell(gap);
-  tell(history::ProcessEnded{node, incarnation});
+  tell(history::ProcessEnded{node, incarnation, computer_is_on});
 }
 
-void Checker::guests_stopped(NodeId node, Incarnation incarnation) {
-  tell(history::GuestsStopped{{node, incarnation}});
+void Checker::guests_stopped(NodeId node, Incarnation incarnation, bool computer_is_on) {
+  tell(history::GuestsStopped{{node, incarnation}, computer_is_on});
 }
 
 void Checker::store_opened(NodeId node, const Recovered& recovered, Incarnation process) {
@@ -376,7 +376,8 @@ void Checker::guest_executes(const handover::Process& process, const std::string
 // A history names each renewal for each guest; the judge alone does not need that.
 void Checker::guest_runs(const handover::Process& process, const std::string& vm,
                          const Epoch& epoch, Time until) {
-  tell(history::Executes{process.node, vm, until, process.incarnation, epoch, !is_recorded()});
+  const bool follows_lease = until != kNever && !is_recorded();
+  tell(history::Executes{process.node, vm, until, process.incarnation, epoch, follows_lease});
   coverage_.guest_executes(process.node, vm, now_(), until);
 }
 

@@ -34,9 +34,9 @@ class Checker : public Observer {
   // The state must still have all its events.
   void begins_with(NodeId node, const ClusterState& state);
   void process_started(NodeId node);
-  void process_ended(NodeId node, Incarnation incarnation);
+  void process_ended(NodeId node, Incarnation incarnation, bool computer_is_on = false);
   // The process is about to leave: its guests are stopped for good.
-  void guests_stopped(NodeId node, Incarnation incarnation);
+  void guests_stopped(NodeId node, Incarnation incarnation, bool computer_is_on = false);
   void store_opened(NodeId node, const Recovered& recovered, Incarnation process);
   void batches_written(NodeId node, std::uint64_t sequence);
   void after_step(const Member& member, const Effects& effects);

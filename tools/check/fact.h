@@ -43,9 +43,16 @@ struct DetectionTime {
 struct ProcessStarted {
   NodeId node = kNoNode;
 };
+// Follows ProcessStarted if the computer was already on. `boot` is its first incarnation.
+struct ServiceRestarted {
+  handover::Process process;
+  Incarnation boot = 0;
+};
+// If only the Cluster service has ended, the fact is repeated when the computer ends.
 struct ProcessEnded {
   NodeId node = kNoNode;
   Incarnation incarnation = 0;
+  bool computer_is_on = false;
 };
 // SIGSTOP and SIGCONT.
 struct ProcessStopped {
@@ -169,8 +176,9 @@ struct LeaseLasts {
 // The process is about to leave: its guests are stopped for good.
 struct GuestsStopped {
   handover::Process process;
+  bool computer_is_on = false;  // Unleased guests are not stopped.
 };
-// From now on, until it stops or `until`.
+// From now on, until it stops or `until`, which is kNever for an unleased guest.
 struct Executes {
   NodeId node = kNoNode;
   std::string vm;
@@ -371,7 +379,8 @@ using Fact =
                  FaultInjected, FaultHealed, LinkChanged, ClockRate, WriteBegan, WriteAcknowledged,
                  WriteRefused, ReadSaw, Answered, CancelAccepted, DiskReplaced, Held, Expectation,
                  Violated, NodeRow, Complaint, Unheard, CalledSilent, DamagedFrame, FaultsEnded,
-                 SlotsFormed, Told, Votes, CalledCutOff, HandsOver, InitialProperty>;
+                 SlotsFormed, Told, Votes, CalledCutOff, HandsOver, InitialProperty,
+                 ServiceRestarted>;
 
 // Who wants to know everything, in the order of one clock.
 class Sink {

@@ -36,10 +36,17 @@ void describe_epoch(Form& form, OneEpoch& epoch) {
   form.number("epoch", epoch.counter);
 }
 
+template <typename Form, Is<ServiceRestarted> X>
+void describe(Form& form, X& x) {
+  describe_process(form, x.process);
+  form.identity("boot", x.boot);
+}
+
 template <typename Form, Is<ProcessEnded> X>
 void describe(Form& form, X& x) {
   form.number("node", x.node);
   form.identity("incarnation", x.incarnation);
+  form.optional_flag("computer_is_on", x.computer_is_on);
 }
 
 template <typename Form, Is<LeaseLasts> X>
@@ -51,6 +58,7 @@ void describe(Form& form, X& x) {
 template <typename Form, Is<GuestsStopped> X>
 void describe(Form& form, X& x) {
   describe_process(form, x.process);
+  form.optional_flag("computer_is_on", x.computer_is_on);
 }
 
 template <typename Form, Is<ClusterFormed> X>
@@ -456,7 +464,8 @@ inline constexpr std::string_view kKindNames[] = {"cluster",
                                                   "told",
                                                   "votes",
                                                   "called-cut-off",
-                                                  "hands-over", "initial-property"};
+                                                  "hands-over", "initial-property",
+                                                  "service-restarted"};
 static_assert(std::size(kKindNames) == std::variant_size_v<Fact>);
 
 }  // namespace failsim::history

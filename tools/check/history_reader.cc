@@ -87,6 +87,9 @@ class Reading {
       if (!read_number(element, values.emplace_back())) return note_wrong(name);
     }
   }
+  void optional_flag(std::string_view name, bool& value) {
+    if (object_.contains(name)) flag(name, value);
+  }
   void optional_texts(std::string_view name, std::vector<std::string>& values) {
     const json::value* found = object_.if_contains(name);
     if (found == nullptr) return;

@@ -68,6 +68,9 @@ class Writing {
     }
     out_ += values.empty() ? "[]" : "]";
   }
+  void optional_flag(std::string_view name, bool value) {
+    if (value) flag(name, value);
+  }
   void optional_texts(std::string_view name, const std::vector<std::string>& values) {
     if (values.empty()) return;
     key(name);

@@ -11,6 +11,9 @@ namespace failsim::history {
 void Judge::take(Time now, const Fact& fact) {
   // Messages are told only when somebody records, and not all of them: no verdict may hang on them.
   if (std::holds_alternative<Sent>(fact) || std::holds_alternative<Received>(fact)) return;
+  // A computer that continues does not bring its stopped Cluster service back.
+  const auto* continued = std::get_if<ProcessContinued>(&fact);
+  if (continued != nullptr && without_service_.contains(continued->node)) return;
   standing_.now = now;
   standing_.findings.set_now(now);
   standing_.broken_assumptions.set_now(now);
@@ -31,7 +34,18 @@ void Judge::note(const ClusterFormed& fact) {
   learn_names(fact, standing_.names);
 }
 
+void Judge::note(const ProcessEnded& fact) {
+  if (fact.computer_is_on) without_service_.insert(fact.node);
+}
+
 void Judge::note(const EventApplied& fact) {
+  if (is_event(fact.event->kind(), "quorum-forced")) {
+    const std::uint64_t epoch = event_field(*fact.event, "recovery_epoch").number();
+    if (epoch > standing_.recovery_epoch) {
+      standing_.recovery_epoch = epoch;
+      *std::exchange(standing_.unleased_until, std::make_shared<Time>(kNever)) = standing_.now;
+    }
+  }
   standing_.is_first_seen = fact.event->number() > last_event_;
   if (!standing_.is_first_seen) return;
   last_event_ = fact.event->number();

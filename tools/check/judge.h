@@ -7,6 +7,7 @@
 
 #include <cstdint>
 #include <map>
+#include <set>
 #include <tuple>
 
 #include "tools/check/fact.h"
@@ -56,6 +57,8 @@ class Judge {
   template <typename Kind>
   void note(const Kind&) {}
   void note(const ClusterFormed& fact);
+  void note(const ProcessStarted& fact) { without_service_.erase(fact.node); }
+  void note(const ProcessEnded& fact);
   void note(const EventApplied& fact);
   void note(const LeaseLasts& fact);
   void note(const ClockRate& fact);
@@ -66,6 +69,7 @@ class Judge {
   Time last_event_at_ = 0;
   std::int64_t last_wall_time_ = 0;
   std::map<NodeId, std::int64_t> clock_ppm_;
+  std::set<NodeId> without_service_;  // Their computers are on.
   std::tuple<LogRules, RecordRules, GuestRules, MigrationRules, MembershipRules, FailoverRules,
              HandoverRules, ClientRules, StatementRules, PolicyRules, ResourceRules>
       families_{standing_, standing_, standing_, standing_, standing_, standing_,

@@ -47,6 +47,18 @@ void HandoverTrace::deleted(const std::string& vm, Time now) {
   ++found->second.agreed.epoch.counter;
 }
 
+void HandoverTrace::follow_adoption(const pb::Vm& vm) {
+  const auto found = vms_.find(vm.name());
+  if (found == vms_.end()) return;
+  handover::Agreed& agreed = found->second.agreed;
+  handover::World& world = found->second.world;
+  const Process next{vm.owner(), vm.owner_incarnation()};
+  const Epoch epoch{vm.epoch().recovery(), vm.epoch().counter()};
+  if (epoch != agreed.epoch || next <= agreed.owner || !boots_.are_same(agreed.owner, next)) return;
+  if (world.runner == agreed.owner) world.runner = next;
+  agreed.owner = next;
+}
+
 const handover::Agreed* HandoverTrace::agreed(const std::string& vm) const {
   const auto found = vms_.find(vm);
   return found == vms_.end() ? nullptr : &found->second.agreed;
@@ -58,10 +70,11 @@ void HandoverTrace::leased(const Process& process, Time until) {
   leases_[process] = until;
 }
 
-void HandoverTrace::gone(const Process& process, Time now) {
+void HandoverTrace::gone(const Process& process, Time now, bool computer_is_on) {
   gone_.insert(process);
+  if (computer_is_on) return;
   for (auto& [vm, followed] : vms_) {
-    if (followed.world.runner == process) stops(vm, process, now);
+    if (boots_.are_same(followed.world.runner, process)) stops(vm, process, now);
   }
 }
 
@@ -84,9 +97,14 @@ void HandoverTrace::executes(const std::string& vm, const Process& process, cons
   action.step = Step::kExecute;
   action.process = process;
   action.epoch = epoch;
-  takes(vm, action, now);
   Followed& followed = vms_[vm];
-  if (followed.world.runner == process) followed.runs_until = until;
+  let_lease_end(followed, now);
+  // An unleased guest belongs to the computer. S2 checks that its VM is unclustered.
+  const bool is_unleased = until == kNever && boots_.are_same(process, followed.agreed.owner);
+  if (is_unleased) action.process = followed.agreed.owner;
+  action.leased = is_unleased || is_leased(process, now);
+  take(vm, followed, action);
+  if (followed.world.runner == action.process) followed.runs_until = until;
   followed.has_executed = true;
 }
 
@@ -100,6 +118,11 @@ void HandoverTrace::stops(const std::string& vm, const Process& process, Time no
 void HandoverTrace::takes(const std::string& vm, Action action, Time now) {
   Followed& followed = vms_[vm];
   let_lease_end(followed, now);
+  // The hypervisor takes these two steps, and it outlives the Cluster service.
+  if (action.step == Step::kRegister || action.step == Step::kStop) {
+    const Process& known = action.step == Step::kStop ? followed.world.runner : followed.agreed.owner;
+    if (boots_.are_same(action.process, known)) action.process = known;
+  }
   action.leased = is_leased(action.process, now);
   action.owner_leased = is_leased(followed.agreed.owner, now);
   take(vm, followed, action);

@@ -27,7 +27,11 @@ class HandoverTrace {
   // The lease of this process lasts until then.
   void leased(const handover::Process& process, Time until);
   // It is dead, or has stopped its guests for good: it executes nothing any more.
-  void gone(const handover::Process& process, Time now);
+  // If its computer is on, that is taken for granted only of its lease.
+  void gone(const handover::Process& process, Time now, bool computer_is_on = false);
+  Boots& boots() { return boots_; }
+  // The row may name a later incarnation of the owner's boot, in the same epoch.
+  void follow_adoption(const pb::Vm& vm);
 
   // The guest executes until it stops or until its lease is over; also when that is only moved.
   void executes(const std::string& vm, const handover::Process& process, const Epoch& epoch,
@@ -59,6 +63,7 @@ class HandoverTrace {
   std::map<std::string, Followed> vms_;
   std::map<handover::Process, Time> leases_;
   std::set<handover::Process> gone_;
+  Boots boots_;
 };
 
 }  // namespace failsim::invariants

@@ -130,11 +130,11 @@ bool Executions::is_executing(const std::string& vm, Time now) const {
 void Ownership::row(NodeId replica, const pb::Vm& vm, Findings& findings) {
   findings.evaluated("S3");
   const Epoch epoch = epoch_of(vm.epoch());
-  const Owner owner(vm.owner(), vm.owner_incarnation());
+  const Owner owner{vm.owner(), vm.owner_incarnation()};
   const auto [found, added] = owners_.emplace(std::pair(vm.name(), epoch), owner);
-  if (!added && found->second != owner) {
+  if (!added && !boots_.are_same(found->second, owner)) {
     findings.add("S3", "epoch " + to_string(epoch) + " of VM " + vm.name() + " belongs to both " +
-                           node_name(found->second.first) + " and " + node_name(owner.first));
+                           node_name(found->second.node) + " and " + node_name(owner.node));
   }
   Epoch& newest = newest_[std::pair(replica, vm.name())];
   if (epoch < newest) {
@@ -287,7 +287,8 @@ void MigrationEnds::vm_row(NodeId replica, const pb::Vm& vm, Findings& findings)
                             node_name(job.target()) + " and keeps the epoch of its source");
   }
   if (has_completed || !is_same_grant) return;
-  if (vm.owner() != job.source() || vm.owner_incarnation() != job.source_incarnation()) {
+  // A later incarnation may have adopted the VM. S3 checks that it is of the same boot.
+  if (vm.owner() != job.source() || vm.owner_incarnation() < job.source_incarnation()) {
     findings.add("S13", "a migration of VM " + vm.name() + " from " + node_name(job.source()) +
                             " did not complete, and " + node_name(vm.owner()) + " owns it");
   }

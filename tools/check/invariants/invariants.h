@@ -23,6 +23,7 @@
 #include "cluster/base/time.h"
 #include "cluster/proto/raft.pb.h"
 #include "cluster/proto/state.pb.h"
+#include "tools/check/invariants/boots.h"
 #include "tools/check/invariants/rule_table.h"
 #include "tools/check/invariants/until.h"
 
@@ -116,9 +117,11 @@ class Ownership {
   void row(NodeId replica, const pb::Vm& vm, Findings& findings);
   // The replica starts from an older state again: a restart, or an installed snapshot.
   void restarted(NodeId replica);
+  Boots& boots() { return boots_; }
 
  private:
-  using Owner = std::pair<NodeId, Incarnation>;
+  using Owner = handover::Process;
+  Boots boots_;
   std::map<std::pair<std::string, Epoch>, Owner> owners_;
   std::map<std::pair<NodeId, std::string>, Epoch> newest_;
 };

@@ -22,8 +22,8 @@ inline constexpr Rule kRules[] = {
      "Committed log entries are never lost"},
     {"S1", "A VM runs on at most one node at a time"},
     {"S2",
-     "A node that loses contact with a majority of the voters stops running its guests within one "
-     "lease period",
+     "A node that loses contact with a majority of the voters stops running its clustered VMs "
+     "within one lease period",
      "The lease period is counted from the moment when a link cut is injected, even if the cut "
      "takes effect later"},
     {"S3",
@@ -140,7 +140,7 @@ inline constexpr Rule kRules[] = {
      "After all faults are healed and the last request has ended, no group keeps moving, "
      "stopping or starting. Even during a fault, no VM is preempted again and again in vain",
      "Outside scenarios, only the preemptions are checked"},
-    {"L14", "No VM is shown as running on a node that is Down and whose lease has ended",
+    {"L14", "No clustered VM is shown as running on a node that is Down and whose lease has ended",
      "This invariant is checked only in scenarios"},
 };
 

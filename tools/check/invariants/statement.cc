@@ -33,9 +33,10 @@ void Statements::runs(NodeId node, bool runs) {
   }
 }
 
-void Statements::died(NodeId node) {
+void Statements::died(NodeId node, bool computer_is_on) {
   running_.erase(node);
   leased_until_.erase(node);
+  if (computer_is_on) return;
   for (auto& [vm, places] : until_) places.erase(node);
 }
 

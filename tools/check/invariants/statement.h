@@ -43,7 +43,7 @@ class Statements {
   void votes(NodeId leader, const std::vector<NodeId>& voters) { voters_[leader] = voters; }
   void times(Duration detection, Duration lease);
   void runs(NodeId node, bool runs);
-  void died(NodeId node);
+  void died(NodeId node, bool computer_is_on = false);
   void leased(NodeId node, Time until) { leased_until_[node] = until; }
   void executes(const std::string& vm, NodeId node, const Until& until) {
     until_[vm][node] = until;

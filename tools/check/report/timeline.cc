@@ -99,12 +99,16 @@ void Timeline::draw(const ProcessStarted& fact) {
 
 void Timeline::draw(const ProcessEnded& fact) {
   change_process(fact.node, false, false);
-  for (const std::string& vm : vms_) end_execution(vm, fact.node);
+  if (!fact.computer_is_on) {
+    for (const std::string& vm : vms_) end_execution(vm, fact.node);
+  }
   if (!leaders_.empty() && leaders_.back().node == fact.node) end_leadership();
-  note(Moment::Class::kProcess, fact.node, names_.node(fact.node) + " ends");
+  note(Moment::Class::kProcess, fact.node,
+       names_.node(fact.node) + (fact.computer_is_on ? " stops its Cluster service" : " ends"));
 }
 
 void Timeline::draw(const ProcessStopped& fact) {
+  if (!open_process_.contains(fact.node)) return;
   change_process(fact.node, true, true);
   note(Moment::Class::kProcess, fact.node, names_.node(fact.node) + " is frozen");
 }

@@ -6,7 +6,8 @@
 namespace failsim::history {
 
 void GuestRules::take(const ProcessEnded& fact) {
-  executions_.node_died(fact.node, standing_.now);
+  // If only the service has ended, each guest counts as executing until it reports its stop.
+  if (!fact.computer_is_on) executions_.node_died(fact.node, standing_.now);
   quorum_contact_.died(fact.node, standing_.now, standing_.of_clocks());
 }
 
@@ -17,7 +18,28 @@ void GuestRules::take(const LinkChanged& fact) {
 void GuestRules::take(const Executes& fact) {
   const invariants::Until until = standing_.until(fact);
   executions_.executes(fact.vm, fact.node, standing_.now, until, standing_.of_clocks());
-  quorum_contact_.executes(fact.vm, fact.node, until, standing_.of_clocks());
+  if (fact.until != kNever) {
+    return quorum_contact_.executes(fact.vm, fact.node, until, standing_.of_clocks());
+  }
+  standing_.findings.evaluated("S2");
+  if (until <= standing_.now || unclustered_.contains(fact.vm)) return;
+  standing_.findings.add("S2", "the clustered VM " + fact.vm + " executes on " +
+                                   node_name(fact.node) + " without a lease");
+}
+
+void GuestRules::take(const EventApplied& fact) {
+  if (!standing_.is_first_seen) return;
+  const pb::EventRecord& event = *fact.event;
+  if (is_event(event.kind(), "vm-deleted")) unclustered_.erase(vm_of(event));
+  if (!is_event(event.kind(), "vm-clustered")) return;
+  const std::string vm = vm_of(event);
+  if (!event_field(event, "is_clustered").flag()) {
+    unclustered_.insert(vm);
+    return;
+  }
+  unclustered_.erase(vm);
+  if (!executions_.is_executing(vm, kNever - 1)) return;
+  standing_.findings.add("S2", "VM " + vm + " becomes clustered while it executes without a lease");
 }
 
 void GuestRules::take(const Stops& fact) {

@@ -2,6 +2,9 @@
 // disks.
 #pragma once
 
+#include <set>
+#include <string>
+
 #include "tools/check/invariants/crash.h"
 #include "tools/check/invariants/invariants.h"
 #include "tools/check/rules/standing.h"
@@ -22,6 +25,7 @@ class GuestRules {
   void take(const ProcessStopped& fact) { runs(fact.node, false); }
   void take(const ProcessContinued& fact) { runs(fact.node, true); }
   void take(const LinkChanged& fact);
+  void take(const EventApplied& fact);
   void take(const LeaseLasts& fact) {
     quorum_contact_.leased(fact.process.node, standing_.of_clocks());
   }
@@ -53,6 +57,7 @@ class GuestRules {
   invariants::QuorumContact quorum_contact_;
   invariants::Journals journals_;
   invariants::Images images_;
+  std::set<std::string> unclustered_;
 };
 
 }  // namespace failsim::history

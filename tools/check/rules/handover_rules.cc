@@ -11,8 +11,8 @@ void HandoverRules::take(const LeaseLasts& fact) {
   if (is_judged()) trace_.leased(fact.process, fact.until);
 }
 
-void HandoverRules::gone(const handover::Process& process) {
-  if (is_judged()) trace_.gone(process, standing_.now);
+void HandoverRules::gone(const handover::Process& process, bool computer_is_on) {
+  if (is_judged()) trace_.gone(process, standing_.now, computer_is_on);
 }
 
 void HandoverRules::take(const Executes& fact) {

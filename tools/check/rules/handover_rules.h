@@ -12,8 +12,10 @@ class HandoverRules {
 
   void take(const EventApplied& fact);
   void take(const LeaseLasts& fact);
-  void take(const ProcessEnded& fact) { gone({fact.node, fact.incarnation}); }
-  void take(const GuestsStopped& fact) { gone(fact.process); }
+  void take(const ProcessEnded& fact) { gone({fact.node, fact.incarnation}, fact.computer_is_on); }
+  void take(const GuestsStopped& fact) { gone(fact.process, fact.computer_is_on); }
+  void take(const ServiceRestarted& fact) { trace_.boots().restarted(fact.process, fact.boot); }
+  void take(const VmRow& fact) { trace_.follow_adoption(*fact.vm); }
   void take(const Executes& fact);
   void take(const Stops& fact);
   void take(const VolumeRecord& fact);
@@ -25,7 +27,7 @@ class HandoverRules {
 
  private:
   bool is_judged() const { return standing_.clocks_are_bounded; }
-  void gone(const handover::Process& process);
+  void gone(const handover::Process& process, bool computer_is_on);
   void step(const std::string& vm, const handover::Action& action);
 
   Standing& standing_;

@@ -15,6 +15,7 @@ class MigrationRules {
  public:
   explicit MigrationRules(Standing& standing) : standing_(standing) {}
 
+  void take(const ServiceRestarted& fact) { ownership_.boots().restarted(fact.process, fact.boot); }
   void take(const ProcessStarted& fact) { restarted(fact.node); }
   void take(const RowsReplaced& fact) { restarted(fact.node); }
   void take(const EventApplied& fact);

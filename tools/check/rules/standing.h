@@ -39,7 +39,14 @@ struct Standing {
   // When the lease of each process ends; after a break it is another one.
   std::map<handover::Process, std::shared_ptr<Time>> leases;
 
+  // An unleased guest counts as executing until a forced quorum fences its recovery epoch.
+  std::uint64_t recovery_epoch = 0;
+  std::shared_ptr<Time> unleased_until = std::make_shared<Time>(kNever);
+
   invariants::Until until(const Executes& fact) const {
+    if (fact.until == kNever) {
+      return fact.epoch.recovery < recovery_epoch ? invariants::Until(now) : invariants::Until(unleased_until);
+    }
     if (!fact.follows_lease) return fact.until;
     return invariants::Until(leases.at({fact.node, fact.incarnation}));
   }

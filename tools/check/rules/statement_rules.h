@@ -25,7 +25,7 @@ class StatementRules {
   void take(const Votes& fact) { statements_.votes(fact.leader, fact.voters); }
   void take(const DetectionTime& fact) { statements_.times(fact.length, fact.lease); }
   void take(const ProcessStarted& fact) { statements_.runs(fact.node, true); }
-  void take(const ProcessEnded& fact) { statements_.died(fact.node); }
+  void take(const ProcessEnded& fact) { statements_.died(fact.node, fact.computer_is_on); }
   void take(const ProcessStopped& fact) { statements_.runs(fact.node, false); }
   void take(const ProcessContinued& fact) { statements_.runs(fact.node, true); }
   void take(const LeaseLasts& fact) { statements_.leased(fact.process.node, fact.until); }

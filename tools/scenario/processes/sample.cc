@@ -24,8 +24,10 @@ const pb::PeerMessage::LiveReply* Sample::report_on(const std::string& vm) const
 
 bool Sample::executes(const pb::Vm& vm, const GuestAssumption& assumption) const {
   constexpr Duration kWritesWithin = 400 * kMillisecond;
-  if (!node(vm.owner()).status.is_running) return false;
-  const pb::PeerMessage::LiveReply* report = report_on(vm.name());
+  // Without the Cluster service, only the journal shows that an unclustered VM executes.
+  const bool has_service = node(vm.owner()).status.is_running;
+  if (!has_service && !vm.is_unclustered()) return false;
+  const pb::PeerMessage::LiveReply* report = has_service ? report_on(vm.name()) : nullptr;
   if (is_state_current && report != nullptr && report->has_guest()) return report->executing();
   const std::optional<VmState> vm_state = vm_state_of(vm.state());
   if (vm_state == VmState::kTurnedOff || vm_state == VmState::kSaved) return false;

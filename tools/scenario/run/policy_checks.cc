@@ -63,6 +63,7 @@ bool waits_in_cold_start(const ClusterState& state, const pb::Vm& group, Duratio
 }  // namespace
 
 bool may_run_somewhere(const ClusterState& state, const pb::Vm& group, Duration now) {
+  if (group.starts_at_ns() > now) return false;
   if (starts_after_providers(state, group.name()) > now || waits_in_cold_start(state, group, now)) {
     return false;
   }

@@ -10,6 +10,7 @@
 #include "cluster/state/providers.h"
 #include "cluster/state/resource_transition.h"
 #include "cluster/state/resource_view.h"
+#include "cluster/state/unclustered.h"
 #include "cluster/state/vm_transition.h"
 #include "cluster/state/volumes.h"
 #include "cluster/state/votes.h"
@@ -261,6 +262,7 @@ void Recovery::look_at_groups(const ClusterState& state, Problems& found) const 
 // Every VM that should run does, where the state says; no other VM does anywhere.
 void Recovery::look_at_guests(const ClusterState& state, Problems& found) const {
   for (const auto& [name, vm] : state.vms()) {
+    if (is_out_of_reach(state, *vm)) continue;  // Its computer decides, and not the cluster.
     const bool runs = cluster_.owner_reports_executing(*vm).value_or(false);
     const std::string where = " on " + node_name(vm->owner());
     const bool is_still = is_held_still(state, *vm);

@@ -1,6 +1,7 @@
 #include "tools/scenario/run/status.h"
 
 #include "cluster/base/view_rank.h"
+#include "cluster/state/unclustered.h"
 #include "cluster/vm/vm_state.h"
 
 namespace failsim::scenario {
@@ -37,6 +38,7 @@ std::vector<invariants::Statement::Vm> reported_vms(const Observer& cluster) {
   const ClusterState* state = cluster.has_quorum(leader) ? cluster.state_of(leader) : nullptr;
   if (state == nullptr) return vms;
   for (const auto& [name, vm] : state->vms()) {
+    if (is_out_of_reach(*state, *vm)) continue;
     const std::optional<bool> executes = cluster.status_of(vm->owner()).answers
                                              ? cluster.owner_reports_executing(*vm)
                                              : std::nullopt;

@@ -145,12 +145,18 @@ void find_end_of_knowledge(RecordedCluster& cluster) {
     }
     const bool is_newest = i + 1 == cluster.recordings.size() ||
                            cluster.recordings[i + 1].config().self != process.node;
+    const handover::Process boot{process.node, boot_of(recording)};
     const bool has_ended =
         std::any_of(cluster.observed.begin(), cluster.observed.end(), [&](const Observed& seen) {
-          return seen.what.kind() == pb::Observation::kProcessEnded &&
-                 is_end_of(seen.what.open().process_ended(), process);
+          if (seen.what.kind() != pb::Observation::kProcessEnded) return false;
+          const pb::Observation what = seen.what.open();
+          return is_end_of(what.process_ended(), process) || is_end_of(what.process_ended(), boot);
         });
-    if (is_newest && !has_ended) {
+    const bool has_service_stopped = std::ranges::any_of(cluster.observed, [&](const Observed& seen) {
+      return seen.what.kind() == pb::Observation::kServiceStopped && seen.by == boot &&
+             seen.at >= recording.started_at();
+    });
+    if (is_newest && !has_ended && !has_service_stopped) {
       know_until(cluster, last_step_of(recording), "The process of " + name + " is still running.");
     }
   }
@@ -165,6 +171,11 @@ void find_end_of_knowledge(RecordedCluster& cluster) {
 }
 
 }  // namespace
+
+Incarnation boot_of(const Recording& recording) {
+  const MemberConfig config = recording.config();
+  return config.boot_incarnation != 0 ? config.boot_incarnation : config.incarnation;
+}
 
 std::string RecordedCluster::crash_of(const handover::Process& process) const {
   for (const Observed& seen : observed) {

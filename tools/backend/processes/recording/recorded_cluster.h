@@ -39,4 +39,7 @@ struct RecordedCluster {
 // machine was started anew meanwhile (kInvalidState), if a file is damaged (kInvalidData).
 RecordedCluster read_recorded_cluster(const ClusterDirectory& directory);
 
+// Returns the first incarnation since the recorded computer booted.
+Incarnation boot_of(const Recording& recording);
+
 }  // namespace failsim::cli

@@ -9,18 +9,41 @@ Epoch epoch_of(const pb::Epoch& epoch) {
 
 }  // namespace
 
-void RecordedGuests::happened(const handover::Process& process,
-                              const pb::Observation& observation) {
+handover::Process RecordedGuests::service_of(const handover::Process& boot) const {
+  const auto found = services_.find(boot);
+  return found == services_.end() ? boot : found->second;
+}
+
+void RecordedGuests::service_restarted(const handover::Process& service, Incarnation boot) {
+  const auto former = sites_.extract(service_of({service.node, boot}));
+  services_[{service.node, boot}] = service;
+  if (former.empty()) return;
+  Site& site = sites_[service] = std::move(former.mapped());
+  site.has_service_stopped = false;
+  site.lease_until = 0;
+}
+
+bool RecordedGuests::has_service_stopped(const handover::Process& service) const {
+  const auto found = sites_.find(service);
+  return found != sites_.end() && found->second.has_service_stopped;
+}
+
+void RecordedGuests::happened(const handover::Process& boot, const pb::Observation& observation) {
+  const handover::Process process = service_of(boot);
   Site& site = sites_[process];
-  if (observation.has_guest_executes()) {
+  if (observation.has_service_stopped()) {
+    site.has_service_stopped = true;
+    checker_.guests_stopped(process.node, process.incarnation, true);
+  } else if (observation.has_guest_executes()) {
     const auto& executes = observation.guest_executes();
     if (executes.is_first()) {
       checker_.guest_begins(process.node, executes.vm(), executes.counter());
     }
     const Epoch epoch = epoch_of(executes.epoch());
-    site.executing[executes.vm()] = epoch;
+    site.executing[executes.vm()] = {epoch, executes.is_unleased()};
     site.guests[executes.vm()].is_held_by_transfer = false;
-    checker_.guest_executes(process, executes.vm(), epoch, site.lease_until);
+    checker_.guest_executes(process, executes.vm(), epoch,
+                            executes.is_unleased() ? kNever : site.lease_until);
   } else if (observation.has_guest_stops()) {
     site.executing.erase(observation.guest_stops().vm());
     checker_.guest_stops(process, observation.guest_stops().vm());
@@ -64,19 +87,20 @@ void RecordedGuests::round_ended(NodeId node, const pb::Observation::RoundEnded&
 }
 
 // A quantum that began after the lease is executed time, whatever was granted.
-void RecordedGuests::ran_last(const handover::Process& process, const std::string& vm, Time at) {
+void RecordedGuests::ran_last(const handover::Process& boot, const std::string& vm, Time at) {
+  const handover::Process process = service_of(boot);
   const Site& site = sites_[process];
   const auto found = site.executing.find(vm);
-  if (found == site.executing.end() || at < site.lease_until) return;
-  checker_.guest_executes(process, vm, found->second, at + 1);
+  if (found == site.executing.end() || found->second.is_unleased || at < site.lease_until) return;
+  checker_.guest_executes(process, vm, found->second.epoch, at + 1);
 }
 
 void RecordedGuests::lease_lasts(const handover::Process& process, Time until) {
   checker_.lease_lasts(process, until);
   Site& site = sites_[process];
   site.lease_until = until;
-  for (const auto& [vm, epoch] : site.executing) {
-    checker_.guest_executes(process, vm, epoch, until);
+  for (const auto& [vm, execution] : site.executing) {
+    if (!execution.is_unleased) checker_.guest_executes(process, vm, execution.epoch, until);
   }
 }
 

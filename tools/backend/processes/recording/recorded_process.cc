@@ -8,6 +8,7 @@
 #include "cluster/multicast.h"
 #include "cluster/state/field_hash.h"
 #include "cluster/wire/frame.h"
+#include "tools/backend/processes/recording/recorded_cluster.h"
 #include "tools/check/answer.h"
 
 namespace failsim::cli {
@@ -59,6 +60,7 @@ RecordedProcess::RecordedProcess(const Recording& recording, Time origin, bool h
     : recording_(recording),
       origin_(origin),
       process_{recording.config().self, recording.config().incarnation},
+      boot_(boot_of(recording)),
       writes_(writes),
       steps_(recording.steps()),
       hash_(kHashSeed),
@@ -76,6 +78,7 @@ std::optional<Time> RecordedProcess::next_at() const {
 void RecordedProcess::start(history::Checker& checker, RecordedMail& mail) {
   mail.begins(process_);
   checker.process_started(process_.node);
+  if (boot_ != process_.incarnation) checker.tell(history::ServiceRestarted{process_, boot_});
   checker.store_opened(process_.node, recording_.recovered(), process_.incarnation);
   member_ = std::make_unique<Member>(recording_.config(), recording_.recovered(),
                                      recording_.started_at());
@@ -100,13 +103,12 @@ std::optional<std::string> RecordedProcess::step(history::Checker& checker, Reco
   return std::nullopt;
 }
 
-void RecordedProcess::end(history::Checker& checker, RecordedGuests& guests) {
+void RecordedProcess::end(history::Checker& checker, bool computer_is_on) {
   // What it had applied in the end, whether or not it was a round number of entries.
   if (applied_ != 0 && !member_->is_failed()) {
     checker.tell(history::StateHash{process_.node, applied_, member_->state().hash()});
   }
-  checker.process_ended(process_.node, process_.incarnation);
-  guests.ended(process_);
+  checker.process_ended(process_.node, process_.incarnation, computer_is_on);
   member_.reset();
   next_.reset();
 }
@@ -154,8 +156,8 @@ void RecordedProcess::look_at_event(const Event& event, history::Checker& checke
       checker.image_verified(process_.node, report->vm, report->job,
                              digest == pb::MigrationStatistics::DIGEST_MATCH);
     }
-  } else if (std::holds_alternative<Leaving>(event)) {
-    checker.guests_stopped(process_.node, process_.incarnation);
+  } else if (const auto* leaving = std::get_if<Leaving>(&event)) {
+    checker.guests_stopped(process_.node, process_.incarnation, leaving->computer_stays_on);
   }
 }
 

@@ -63,6 +63,8 @@ class RecordedProcess {
                   RecordedWrites& writes);
 
   const handover::Process& process() const { return process_; }
+  // Returns the first incarnation since the computer booted.
+  Incarnation boot() const { return boot_; }
   // By the kernel's clock: of the next step; nothing when the last is taken.
   std::optional<Time> next_at() const;
   // True once the store is opened and until it has ended.
@@ -74,7 +76,7 @@ class RecordedProcess {
   // process did: then nothing that follows can be believed.
   std::optional<std::string> step(history::Checker& checker, RecordedGuests& guests,
                                   RecordedMail& mail);
-  void end(history::Checker& checker, RecordedGuests& guests);
+  void end(history::Checker& checker, bool computer_is_on);
 
  private:
   void receive(const pb::PeerMessage& message, history::Checker& checker, RecordedMail& mail);
@@ -86,6 +88,7 @@ class RecordedProcess {
   const Recording& recording_;
   const Time origin_;
   const handover::Process process_;
+  const Incarnation boot_;
   RecordedWrites& writes_;  // of all processes
   std::unique_ptr<Member> member_;
   std::size_t steps_;  // to be taken

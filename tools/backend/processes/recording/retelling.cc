@@ -5,6 +5,8 @@
 #include <limits>
 #include <utility>
 
+#include "cluster/base/incarnation.h"
+
 namespace failsim::cli {
 namespace {
 
@@ -134,45 +136,69 @@ void Retelling::tell(const Observed& observed) {
     faults_.ended(observed.by, what.fault_ended().id());
   } else {
     guests_.happened(observed.by, what);
+    if (what.has_service_stopped()) end_service_if_stopped(observed.by.node);
   }
 }
 
 // ---- processes ----------------------------------------------------------------------------------
 
-RecordedProcess* Retelling::running(NodeId node) {
-  for (RecordedProcess& process : processes_) {
-    if (process.is_running() && process.process().node == node) return &process;
-  }
-  return nullptr;
-}
-
 void Retelling::start(RecordedProcess& process) {
+  const auto [node, incarnation] = process.process();
   // Nobody has seen it end, and a node has one process at a time: the lock of its store says so.
-  if (RecordedProcess* former = running(process.process().node)) end(*former);
-  faults_.process_starts(process.process().node);
+  if (const auto former = computers_.find(node); former != computers_.end()) {
+    if (former->second->boot() != process.boot()) {
+      end_computer(node);
+    } else if (former->second->is_running()) {
+      end_service(*former->second, true);
+    }
+  }
+  if (process.boot() != incarnation) guests_.service_restarted(process.process(), process.boot());
+  if (computers_.insert_or_assign(node, &process).second) faults_.process_starts(node);
   process.start(checker_, mail_);
+  end_service_if_stopped(node);
 }
 
 void Retelling::step(RecordedProcess& process) {
   const std::optional<std::string> diverged = process.step(checker_, guests_, mail_);
-  if (!diverged) return;
+  if (!diverged) return end_service_if_stopped(process.process().node);
   checker_.expect("replay", false, *diverged);
   is_over_ = true;
 }
 
-void Retelling::end(RecordedProcess& process) {
+void Retelling::end_service(RecordedProcess& process, bool computer_is_on) {
   if (before_end_) before_end_();
-  process.end(checker_, guests_);
-  faults_.process_ended(process.process());
+  process.end(checker_, computer_is_on);
+}
+
+// A service that leaves in order takes some more steps after its guests have ended.
+void Retelling::end_service_if_stopped(NodeId node) {
+  const auto found = computers_.find(node);
+  if (found == computers_.end()) return;
+  RecordedProcess& process = *found->second;
+  if (process.is_running() && !process.next_at() && guests_.has_service_stopped(process.process())) {
+    end_service(process, true);
+  }
+}
+
+void Retelling::end_computer(NodeId node) {
+  RecordedProcess& last = *computers_.extract(node).mapped();
+  if (last.is_running()) {
+    end_service(last, false);
+  } else {
+    checker_.process_ended(node, last.process().incarnation);
+  }
+  guests_.ended(last.process());
+  faults_.process_ended({node, last.boot()});
 }
 
 void Retelling::process_ended(const pb::Observation::ProcessEnded& ended) {
-  RecordedProcess* process = running(ended.node());
-  if (process == nullptr) return;
-  if (static_cast<std::uint32_t>(process->process().incarnation) != ended.instance()) return;
-  const std::string crash = cluster_.crash_of(process->process());
-  const handover::Process crashed = process->process();
-  end(*process);
+  const auto found = computers_.find(ended.node());
+  if (found == computers_.end()) return;
+  handover::Process crashed = found->second->process();
+  if (instance_of(crashed.incarnation) != ended.instance()) crashed.incarnation = found->second->boot();
+  if (instance_of(crashed.incarnation) != ended.instance()) return;
+  const std::string crash = cluster_.crash_of(crashed);
+  end_computer(ended.node());
   if (crash.empty()) return;
   checker_.expect("crash", false,
                   "the process of " + node_name(crashed.node) + " ended by itself: " + crash);

@@ -5,6 +5,7 @@
 #include <cstddef>
 #include <deque>
 #include <functional>
+#include <map>
 #include <optional>
 #include <string>
 #include <utility>
@@ -57,9 +58,10 @@ class Retelling {
   void tell(const Observed& observed);
   void start(RecordedProcess& process);
   void step(RecordedProcess& process);
-  void end(RecordedProcess& process);
+  void end_service(RecordedProcess& process, bool computer_is_on);
+  void end_service_if_stopped(NodeId node);
+  void end_computer(NodeId node);
   void process_ended(const pb::Observation::ProcessEnded& ended);
-  RecordedProcess* running(NodeId node);
 
   const RecordedCluster& cluster_;
   const std::vector<SeenFact> seen_;
@@ -71,6 +73,7 @@ class Retelling {
   RecordedMail mail_;
   RecordedWrites writes_;
   std::deque<RecordedProcess> processes_;
+  std::map<NodeId, RecordedProcess*> computers_;  // those that are on, with their latest service
   std::deque<const Recording*> to_start_;  // by time; the same places in processes_
   std::vector<LastQuantum> last_quanta_;   // by time
   std::size_t next_start_ = 0;
