@@ -383,7 +383,10 @@ void Change::enter_last_step(pb::Vm& vm, const Plan& plan) {
 // It was saved or turned off for that. If the node will not do any more it goes on where it was.
 void Change::start_elsewhere(pb::Vm& vm, const pb::Node& node, TaskId task) {
   if (vm.is_unclustered() && node.id() == vm.owner()) return begin(vm, VmMethod::kStartUp, task);
-  std::optional<Error> error = start_refused(*this, vm, node);
+  // An unclustered VM may leave its node for this start, because its owner has stopped the guest.
+  pb::Vm movable = vm;
+  if (version() >= ApplyVersion::kOutages) movable.clear_is_unclustered();
+  std::optional<Error> error = start_refused(*this, movable, node);
   if (node.state() != pb::NODE_UP) {
     error = Error{Code::kNodeNotAvailable, node.name() + " is not Up any more.",
                   "Choose another node: 'failsim node list'."};

@@ -239,6 +239,18 @@ TEST_F(Unclustered, AMigrationPutsItUnderTheLeaseAndEndsWithTheSource) {
   expect_uninterrupted();
 }
 
+TEST_F(Unclustered, AfterAMoveItIsUnleasedOnItsNewNode) {
+  for (const pb::MoveType type : {pb::MOVE_QUICK, pb::MOVE_LIVE}) {
+    ASSERT_EQ(outcome(ask(move_to(other, type))), Code::kOk);
+    std::swap(host, other);
+    pass(kSecond);
+    cut_host(true);
+    expect_uninterrupted();
+    cut_host(false);
+    expect_uninterrupted();
+  }
+}
+
 TEST_F(Unclustered, AForcedQuorumBootsItAgain) {
   for (const NodeId node : world().nodes()) world().crash_service(node, kReported);
   ASSERT_FALSE(world().start_forcing_quorum(host));
