@@ -115,6 +115,7 @@ LaunchOptions launch_options(const Context& context, const Arguments& arguments)
   if (options.birth.node_memory_bytes < (std::uint64_t{1} << 20)) {
     fail_usage("--node-memory: a node needs at least 1 MiB.", "Write it like --node-memory 4GiB.");
   }
+  if (arguments.flag("--realistic")) options.birth.properties.emplace_back("Realistic=1");
   if (arguments.given("--profile")) {
     const std::string profile = arguments.text("--profile");
     if (find_profile(profile) == nullptr) {
@@ -158,6 +159,12 @@ LaunchOptions launch_options(const Context& context, const Arguments& arguments)
   options.ready_file = ready_file_asked(arguments);
   choose_backend(arguments, options);
   return options;
+}
+
+Argument realistic_option() {
+  return flag("--realistic",
+              "Turn off failsim's conveniences, such as instant reboots (see "
+              "docs/reference/realistic.md). Without a profile, the newest Windows Server is used");
 }
 
 Argument sandbox_memory_option() {
@@ -209,6 +216,7 @@ std::vector<Argument> up_arguments() {
       option("--profile", "RELEASE",
              "Create the cluster with the defaults of Windows Server 2012R2, 2016, 2019, 2022 or "
              "2025. Without this option the profile is `fast`, which fails over within seconds"),
+      realistic_option(),
       option("--node-memory", "SIZE", "The memory available to VMs on each node of a new cluster",
              "4GiB"),
       flag("--faults", "Allow fault injection (the default)"),

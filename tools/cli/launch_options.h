@@ -13,6 +13,7 @@ inline constexpr const char* kVirtualClusterNote =
     "'failsim down'.";
 
 std::vector<Argument> up_arguments();
+Argument realistic_option();
 
 // These declare and read --sandbox-memory, which `ssh-command` has, too.
 Argument sandbox_memory_option();

@@ -69,6 +69,8 @@ constexpr PropertySpec kClusterRows[] = {
            "Cluster common properties (MsCS). Microsoft documents a maximum of 1024 MB, but real "
            "clusters use larger values.",
            Effect::kInForce),
+    since_level(13, number(kCluster, "ClusterNewVms", kRW, 0, 1, 1, "switch",
+                           "If 1, `New-VM` and `Import-VM` make their VM a clustered role.", kOwn)),
     since_level(
         6,
         number(
@@ -211,6 +213,13 @@ constexpr PropertySpec kClusterRows[] = {
     ignored_because(number(kCluster, "QuorumArbitrationTimeMin", kRW, 1, 3600, 7, "s",
                            "The minimum time that witness arbitration takes.", kClusterPage),
                     "the witness votes in Raft elections instead"),
+    since_level(13, creation_only(number(
+                        kCluster, "Realistic", kRW, 0, 2, 0, "code",
+                        "If 1, the defaults are those of [`--realistic`](realistic.md). A cluster "
+                        "of real processes turns 1 into 2, which selects their shorter times.",
+                        kOwn))),
+    since_level(13, number(kCluster, "RebootTime", kRW, 0, 86'400'000, 0, "ms",
+                           "How long a computer takes from being off until its node is Up.", kOwn)),
     ignored_because(number(kCluster, "RequestReplyTimeout", kRW, 5, 1440, 60, "minutes",
                            "How long a cluster state update waits for replies from all nodes.",
                            "Cluster common properties (MsCS). The documented unit is minutes, but "
@@ -227,6 +236,10 @@ constexpr PropertySpec kClusterRows[] = {
            "Cluster common properties (MsCS). The documentation gives 1 as the default, but "
            "failsim uses the actual default of Windows Server.",
            Effect::kInForce),
+    since_level(13, number(kCluster, "RestartAlwaysWaits", kRW, 0, 1, 1, "switch",
+                           "If 1, `Restart-Computer` returns only when the node is Up, and "
+                           "`Stop-Computer` when it is Down.",
+                           kOwn)),
     in_force(
         number_or_none(kCluster, "RootMemoryReserved", 64, kMax, "MB",
                        "The memory that each node reserves for the host. With the value "
@@ -253,16 +266,28 @@ constexpr PropertySpec kClusterRows[] = {
            "Cluster common properties (MsCS). The documentation gives 5 as the default, but "
            "failsim uses the actual default of Windows Server.",
            Effect::kInForce),
+    since_level(13, number(kCluster, "ScriptsOutliveComputer", kRW, 0, 1, 1, "switch",
+                           "If 1, a script that was sent to the gateway's own address keeps "
+                           "running when its computer goes off.",
+                           kOwn)),
     for_scripts(number(kCluster, "SecurityLevel", kRW, 0, 2, 1, "code",
                        "The protection of cluster messages: 0 none, 1 signed, 2 encrypted.",
                        kClusterPage)),
     for_scripts(number(kCluster, "SecurityLevelForStorage", kRW, 0, 2, 0, "code",
                        "The protection of storage traffic: 0 none, 1 signed, 2 encrypted.",
                        kClusterPage)),
+    since_level(13, number(kCluster, "SeparateClusterService", kRW, 0, 1, 0, "switch",
+                           "If 1, the cmdlets that stop and start the Cluster service leave the "
+                           "computer as it is. If 0, they turn the computer off and on.",
+                           kOwn)),
     ignored_because(of_cmdlets(kCluster, "SharedVolumeOwner", kNameLength,
                                "In older releases of failsim, `Move-ClusterSharedVolume` stored "
                                "the coordinator node in this property."),
                     "each volume has its own OwnerNode"),
+    since_level(13, number(kCluster, "ShutdownProtectsQuorum", kRW, 0, 1, 1, "switch",
+                           "If 1, `Restart-Computer`, `Stop-Computer` and `Stop-Service` refuse to "
+                           "end the quorum.",
+                           kOwn)),
     number(kCluster, "ShutdownTimeoutInMinutes", kRW, 0, 1440, 20, "minutes",
            "The time limit for draining a node that is shutting down.", kClusterPage,
            Effect::kInForce),
