@@ -76,6 +76,7 @@ struct RunOptions {
   bool forces_quorum = false;
   bool prevents_quorum = false;
   bool campaigns = false;
+  bool leaves_service_stopped = false;
   bool waits_for_others = false;
   bool is_intercepted = false;
   std::string backup_file;
@@ -261,6 +262,8 @@ int run(const RunOptions& options) {
   }
   config.prevents_quorum = options.prevents_quorum;
   config.campaigns = options.campaigns;
+  config.starts_service = !options.leaves_service_stopped;
+  config.count_start = std::bind_front(&RocksStore::count_start, store.get());
   config.waits_for_others = options.waits_for_others;
   config.is_intercepted = options.is_intercepted;
   if (switchboard) {
@@ -351,6 +354,8 @@ int main_of(int argc, char** argv) {
       ->excludes("--record");
   run_verb->add_flag("--wait-for-others", run_options.waits_for_others,
                      "Load the database, then stop until the signal SIGCONT arrives");
+  run_verb->add_flag("--no-service", run_options.leaves_service_stopped,
+                     "Leave the Cluster service stopped until the supervisor starts it");
   run_verb->add_flag("--intercept", run_options.is_intercepted,
                      "Show every request to a fault sweep before and after serving it");
   run_verb->add_flag("--faults", run_options.faults, "Allow fault injection into this process");

@@ -468,6 +468,7 @@ std::optional<Error> RocksStore::take_over() {
 }
 
 std::optional<Error> RocksStore::count_start(std::uint32_t instance) {
+  if (failure_) return failure_;
   std::string text;
   const rocksdb::Status status = db_->Get({}, kStartsKey, &text);
   if (status.IsCorruption()) return damaged_store(path_, status.ToString());

@@ -69,6 +69,8 @@ class RocksStore : public Store {
 
   const StoreIdentity& identity() const override { return identity_; }
   Result<Recovered> recover() override;
+  // Records another start of the Cluster service, as open() does. recover() may follow again.
+  std::optional<Error> count_start(std::uint32_t instance);
   // A failed write closes the database; each later call returns the same error.
   std::optional<Error> write(const DurableBatch& batch) override;
 
@@ -80,7 +82,6 @@ class RocksStore : public Store {
   static Result<StoreContent> look_once(const std::string& path);
   std::optional<Error> load_identity();
   std::optional<Error> take_over();
-  std::optional<Error> count_start(std::uint32_t instance);
   Result<Recovered> read();
   std::optional<Error> commit(rocksdb::WriteBatch& batch, bool sync);
   rocksdb::Status begin_new_log();

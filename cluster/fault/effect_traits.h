@@ -22,4 +22,15 @@ constexpr bool waits_for_operation(Effect effect) {
   return effect == Effect::kFailStep || effect == Effect::kForgetPage;
 }
 
+// Returns true if the fault acts on how a computer or its Cluster service starts and stops.
+constexpr bool acts_on_power(Effect effect) {
+  return effect >= Effect::kBootSlowly && effect <= Effect::kBlockService;
+}
+
+// Returns true if the fault can also be injected into a computer that is off.
+constexpr bool acts_on_boot(Effect effect) {
+  return effect == Effect::kBootSlowly || effect == Effect::kHangBoot ||
+         effect == Effect::kBlockService;
+}
+
 }  // namespace failsim::fault

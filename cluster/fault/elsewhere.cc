@@ -45,6 +45,10 @@ constexpr std::array kElsewhere = {
     Elsewhere{"Processes", "file descriptor exhaustion", "no-descriptors node-1", ""},
     Elsewhere{"Processes", "slow close, slow shutdown", "slow-stop node-1 by=20s\nterminate node-1",
               ""},
+    Elsewhere{"Processes", "a reboot that is slow or never ends",
+              "reboot-slow node-1 by=10m\nreboot-hang node-1\nshutdown-hang node-1", ""},
+    Elsewhere{"Processes", "a service that crashes or does not start",
+              "service-crash node-1\nservice-no-start node-1", ""},
     // network
     Elsewhere{"Network", "partition (single node, halves, ring or bridge)",
               "isolate one\nlink-cut minority<->majority\nlink-cut node-1<->node-2", ""},

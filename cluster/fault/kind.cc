@@ -100,6 +100,8 @@ constexpr std::array kCrashes = {every(20 * kMillisecond, 10 * kMinute, 2 * kSec
 constexpr std::array kStutter = {every(20 * kMillisecond, 10 * kMinute, kSecond)};
 constexpr std::array kSlowStop = {required("by", Unit::kDuration, kMillisecond, 10 * kMinute,
                                            "how much longer the process takes to exit")};
+constexpr std::array kSlowBoot = {
+    required("by", Unit::kDuration, kMillisecond, kHour * 24, "how much longer a boot takes")};
 constexpr Parameter kBy = required("by", Unit::kSignedDuration, -kMaximumDuration, kMaximumDuration,
                                    "how far the wall clock jumps");
 constexpr std::array kJump = {kBy};
@@ -198,6 +200,25 @@ constexpr std::array kKinds = {
          Costs::kVote, kLasts, "The node uses the common protocol version again.",
          "Makes the node use a different protocol version, as after an incomplete upgrade. The "
          "node and its peers reject each other's messages and report the mismatch."},
+    Kind{"reboot-slow", "process", Place::kNode, Effect::kBootSlowly, kSlowBoot, kByLauncher,
+         Costs::kNothing, kLasts, "Later restarts take their usual time.",
+         "Lengthens each restart or boot that begins while the fault is active, as the "
+         "installation of updates does."},
+    Kind{"reboot-hang", "process", Place::kNode, Effect::kHangBoot, kNone, kByLauncher,
+         Costs::kNothing, kLasts, "The boot continues.",
+         "Keeps a computer that restarts or boots from returning. It does not answer ping."},
+    Kind{"shutdown-hang", "process", Place::kNode, Effect::kHangShutdown, kNone, kByLauncher,
+         Costs::kNothing, kLasts, "The shutdown continues.",
+         "Makes a shutdown hang after the Cluster service has stopped. The node is Down, and the "
+         "computer still answers."},
+    Kind{"service-crash", "process", Place::kNode, Effect::kCrashService, kEnd, kByLauncher,
+         Costs::kVote, kStrikes, "The Cluster service is started again.",
+         "Crashes the Cluster service, which ends the node's clustered VMs. The computer and its "
+         "unclustered VMs keep running."},
+    Kind{"service-no-start", "process", Place::kNode, Effect::kBlockService, kNone, kByLauncher,
+         Costs::kNothing, kLasts, "A service that should have started by itself starts.",
+         "Keeps the Cluster service from starting. After a restart, the computer answers, but its "
+         "node stays Down."},
     // network
     Kind{"link-cut", "network", Place::kLink, Effect::kCut, kCut, kOrFiltered, Costs::kNothing,
          kLasts, kLinkWhole,

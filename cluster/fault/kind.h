@@ -59,6 +59,12 @@ enum class Effect {
   kOpenNothing,
   kOtherVersion,
   kCutClients,
+  // A computer and its Cluster service.
+  kBootSlowly,
+  kHangBoot,
+  kHangShutdown,
+  kCrashService,
+  kBlockService,
   // What is sent over links: those named, those of a node to the others, those to the volume.
   kCut,
   kHold,

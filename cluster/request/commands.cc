@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "cluster/base/units.h"
 #include "cluster/vm/lifecycle.h"
 
 namespace failsim::request {
@@ -110,16 +111,26 @@ void add_process_commands(std::vector<Form>& all) {
   all.push_back(plain_form("node kill", {node}));
   all.push_back(plain_form(
       "node start", {node},
-      {plain_flag("--no-wait", "Return as soon as the node responds"),
+      {plain_flag("--no-wait",
+                  "Return as soon as the node responds, or has begun a boot that takes time"),
+       plain_flag("--service",
+                  "Start only the Cluster service, and fail if the computer is not on"),
        plain_flag("--clear-quarantine", "Clear the node's quarantine so that it can join"),
        plain_flag("--force-quorum",
                   "Force quorum, which makes this node's copy of the cluster database "
                   "authoritative. Changes that are missing from the node's copy are lost"),
        plain_flag("--prevent-quorum",
                   "Let the node join a running cluster, but not form a new quorum")}));
-  all.push_back(
-      plain_form("node stop", {node},
-                 {plain_flag("--force", "Stop the node even if the cluster loses quorum")}));
+  std::vector<Argument> of_shutdown = {
+      plain_flag("--force", "Stop the node even if the cluster loses quorum"),
+      plain_flag("--no-wait", "Return as soon as the shutdown has been requested"),
+      plain_argument("--delay", pb::TAKES_TEXT,
+                     "Schedule the shutdown after this time, and return at once", "DURATION")};
+  all.push_back(plain_form("node restart", {node}, of_shutdown));
+  of_shutdown.push_back(
+      plain_flag("--service", "Stop only the Cluster service, and leave the computer on"));
+  all.push_back(plain_form("node stop", {node}, of_shutdown));
+  all.push_back(plain_form("node cancel-shutdown", {node}));
 }
 
 std::vector<std::string> items_of_list(const std::string& list) {
@@ -194,6 +205,15 @@ std::optional<Error> usage_error(const Typed& command) {
     return Error{Code::kInvalidParameter, "Nothing to change was given.",
                  "See 'failsim help " + command.verb + "'."};
   }
+  if (command.verb == "node stop" || command.verb == "node restart") {
+    const Result<std::optional<Duration>> delay = shutdown_delay(command);
+    if (!delay) return delay.error();
+    if (delay.value() && command.has("--service")) {
+      return Error{Code::kInvalidParameter,
+                   "--service cannot be combined with --no-wait or --delay.",
+                   "Leave one of them out."};
+    }
+  }
   if (!command.has("--force-quorum")) return std::nullopt;
   if (command.has("--prevent-quorum")) {
     return Error{Code::kInvalidParameter,
@@ -203,6 +223,20 @@ std::optional<Error> usage_error(const Typed& command) {
   if (!is_witness(node_named(command.words.front()))) return std::nullopt;
   return Error{Code::kInvalidParameter, "A witness cannot force quorum.",
                "Force quorum on the node that ran last."};
+}
+
+Result<std::optional<Duration>> shutdown_delay(const Typed& command) {
+  using Delay = std::optional<Duration>;
+  if (!command.has("--delay")) return command.has("--no-wait") ? Delay(0) : Delay();
+  const Result<Duration> delay = parse_duration(command.option("--delay"));
+  if (!delay) return delay.error();
+  return Delay(delay.value());
+}
+
+Error computer_not_on(const std::string& node) {
+  return {Code::kNodeDown,
+          "The computer " + node + " does not answer, so its Cluster service cannot be started.",
+          "Turn it on with: failsim node start " + node};
 }
 
 Error needed_for_quorum(const std::string& node) {

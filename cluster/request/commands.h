@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "cluster/base/error.h"
+#include "cluster/base/time.h"
 #include "cluster/migration/job.h"
 #include "cluster/request/typed.h"
 
@@ -36,6 +37,12 @@ Error state_not_reached(const std::string& vm);
 // Returns kInvalidParameter if the arguments of the command contradict each other.
 std::optional<Error> usage_error(const Typed& command);
 
+// Returns the time after which `node stop` or `node restart` begins a shutdown that it does not
+// wait for. Returns nothing if the command waits.
+Result<std::optional<Duration>> shutdown_delay(const Typed& command);
+
+// Returns the error of `node start --service` for a computer that is off or booting.
+Error computer_not_on(const std::string& node);
 // Returns the error of `node stop` for a node whose vote the quorum needs.
 Error needed_for_quorum(const std::string& node);
 

@@ -303,7 +303,10 @@ SiteId ClusterState::preferred_site(ObjectKind kind, const std::string& group) c
 
 void ClusterState::read_settings() {
   const Value* profile = stored_property(ObjectKind::kCluster, "", "Profile");
-  profile_ = profile == nullptr ? &profiles().front() : find_profile(profile->text());
+  const Value* realism = stored_property(ObjectKind::kCluster, "", "Realistic");
+  realism_ = realism == nullptr ? Realism::kOff : static_cast<Realism>(realism->number());
+  const Profile* unnamed = realism_ == Realism::kOff ? &profiles().front() : &profiles().back();
+  profile_ = profile == nullptr ? unnamed : find_profile(profile->text());
   Layout layout{cluster_dword("SiteCount"), cluster_dword("NetworkCount"),
                 cluster_dword("SiteLatency") * kMillisecond};
   for (const auto* table : {&nodes_, &evicted_}) {

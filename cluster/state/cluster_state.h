@@ -26,6 +26,7 @@
 #include "cluster/property/clusprop.h"
 #include "cluster/property/profile.h"
 #include "cluster/property/property_table.h"
+#include "cluster/property/realistic.h"
 #include "cluster/proto/hardware.pb.h"
 #include "cluster/proto/state.pb.h"
 #include "cluster/state/held_row.h"
@@ -138,6 +139,7 @@ class ClusterState {
   }
   std::vector<std::string> objects_with(ObjectKind kind, std::string_view property) const;
   const Profile& profile() const { return *profile_; }
+  Realism realism() const { return realism_; }
   // The value of a DWORD property of the cluster that the table declares.
   std::uint32_t cluster_dword(std::string_view name) const;
   MigrationState migration_state(const std::string& vm) const;
@@ -233,6 +235,7 @@ class ClusterState {
   bool has_ever_evicted_ = false;
   std::shared_ptr<ClusterNames> names_ = std::make_shared<ClusterNames>();
   const Profile* profile_ = nullptr;
+  Realism realism_ = Realism::kOff;
   TimeByDistance heartbeat_intervals_;
   TimeByDistance detection_times_;
   Duration lease_length_ = 0;

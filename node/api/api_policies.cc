@@ -22,11 +22,6 @@ std::int64_t wall_time(const NodeService& node) {
   return node.wall_time() + node.state().cluster().passed_ns();
 }
 
-json::object clock(const NodeService& node) {
-  return {{"time", rfc3339_utc(wall_time(node))},
-          {"advanced_ms", node.state().cluster().passed_ns() / kMillisecond}};
-}
-
 // Ranks the nodes for the trigger that the group is waiting on, or else for a failover.
 json::array rows_of(const ClusterState& state, const pb::Vm& group, const planner::Plan& plan,
                     std::int64_t now) {
@@ -73,6 +68,11 @@ void Api::get_placement(const CallPtr& call) {
                      {"plan", planned.empty() ? json::value(nullptr) : text(planned)},
                      {"nodes", rows_of(state, *vm, plan, wall_time(node_))}});
   });
+}
+
+json::object Api::clock(const NodeService& node) {
+  return {{"time", rfc3339_utc(wall_time(node))},
+          {"advanced_ms", node.state().cluster().passed_ns() / kMillisecond}};
 }
 
 void Api::get_time(const CallPtr& call) {

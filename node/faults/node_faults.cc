@@ -23,7 +23,7 @@ NodeFaults::NodeFaults(boost::asio::io_context& io, Switchboard& switchboard, Fa
       switchboard_(switchboard),
       config_(std::move(config)),
       desk_(config_.self, config_.incarnation, switchboard, outside_of_desk()),
-      points_(failpoints(config_.self, board, switchboard, outside_of_points())),
+      board_(board),
       hypervisor_faults_(hypervisor_faults(config_.self, switchboard)) {}
 
 FaultDesk::Outside NodeFaults::outside_of_desk() {
@@ -48,6 +48,8 @@ FailpointsOutside NodeFaults::outside_of_points() {
 
 void NodeFaults::enter(MemberLoop::Outside& loop) {
   loop.timer_lateness = [this] { return switchboard_.timer_lateness(); };
+  held_.clear();
+  points_ = failpoints(config_.self, board_, switchboard_, outside_of_points());
   loop.points = points_.get();
 }
 

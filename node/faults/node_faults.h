@@ -56,6 +56,7 @@ class NodeFaults {
              Config config);
 
   // ---- the seams, each before it is opened ----
+  // Each start of the Cluster service has a loop of its own. The former one must be halted.
   void enter(MemberLoop::Outside& loop);
   // Hears for the links; heartbeats are to be received by the same function.
   void enter(PeerLinksConfig& links);
@@ -85,7 +86,8 @@ class NodeFaults {
   Switchboard& switchboard_;
   const Config config_;
   FaultDesk desk_;
-  const std::unique_ptr<StepPoints> points_;
+  FailpointBoard& board_;
+  std::unique_ptr<StepPoints> points_;
   const std::unique_ptr<HypervisorFaults> hypervisor_faults_;
   FaultyLinks* links_ = nullptr;            // of the node
   FaultyHeartbeats* heartbeats_ = nullptr;  // likewise

@@ -40,10 +40,22 @@ MemberLoop::MemberLoop(boost::asio::io_context& io, const MemberConfig& config,
 }
 
 void MemberLoop::post(Event event) {
+  if (is_halted_) {
+    if (const auto* persisted = std::get_if<Persisted>(&event)) written_ = persisted->sequence;
+    if (std::holds_alternative<StorageFailed>(event)) written_ = submitted_;
+    return;
+  }
   // While the disk is far behind, what peers say is dropped: they will say it again.
   if (std::holds_alternative<MessageReceived>(event) && is_overloaded()) return;
   events_.push_back(std::move(event));
   schedule();
+}
+
+void MemberLoop::halt() {
+  is_halted_ = true;
+  for (Event& event : std::exchange(events_, {})) post(std::move(event));
+  timer_.arm(kNever);
+  pending_.close();
 }
 
 void MemberLoop::schedule() {
@@ -53,6 +65,7 @@ void MemberLoop::schedule() {
 }
 
 void MemberLoop::turn() {
+  if (is_halted_) return;
   is_turn_due_ = false;
   has_applied_ = false;
   // What came before this turn and no more: then sockets and timers have theirs, and as every turn

@@ -60,6 +60,12 @@ class MemberLoop {
   void ask(pb::Request request, std::function<void(pb::Reply)> answer);
   void read(std::function<void(Code)> answer);
 
+  // The member takes no further step, as if its process had died. Batches that were handed to the
+  // disk are still written. Handlers that refer to this object may be pending for another second.
+  void halt();
+  bool is_halted() const { return is_halted_; }
+  bool is_writing() const { return written_ != submitted_; }
+
   const Member& member() const { return member_; }
   // How often the member's state has changed.
   std::uint64_t changes() const { return changes_; }
@@ -92,6 +98,7 @@ class MemberLoop {
   BoottimeTimer timer_;
   std::deque<Event> events_;
   bool is_turn_due_ = false;
+  bool is_halted_ = false;
   bool has_applied_ = false;  // in this turn
   std::uint64_t changes_ = 0;
   bool is_failure_told_ = false;

@@ -12,6 +12,11 @@ constexpr Duration kLimitCheck = 50 * kMillisecond;
 
 }  // namespace
 
+Error service_stopped(const std::string& node) {
+  return {Code::kNoQuorum, "The Cluster service is not running on " + node + ".",
+          "Start it with: failsim node start " + node};
+}
+
 std::uint64_t PendingRequests::add_write(std::function<void(pb::Reply)> answer) {
   writes_.await(begin_wait(), std::move(answer));
   return last_token_;
@@ -53,15 +58,16 @@ void PendingRequests::end_long_waits() {
 
 std::optional<Error> PendingRequests::waited_too_long(Time asked_at) const {
   const Time now = now_();
-  const std::string self = member_.state().names().node(member_.self());
-  if (now - asked_at >= kLeaderLimit && !member_.has_quorum(now)) {
+  const std::string self = member_->state().names().node(member_->self());
+  if (is_closed_) return service_stopped(self);
+  if (now - asked_at >= kLeaderLimit && !member_->has_quorum(now)) {
     return Error{Code::kNoQuorum,
                  self +
                      " is not in contact with a majority of the cluster's nodes; whether the "
                      "request was performed is not known.",
                  "Start more nodes, then repeat it with the same Request-Id."};
   }
-  if (now - asked_at >= kLeaderLimit && member_.leader() == kNoNode) {
+  if (now - asked_at >= kLeaderLimit && member_->leader() == kNoNode) {
     return Error{Code::kNotReady,
                  "The cluster is electing a leader; whether the request was performed is not "
                  "known.",
@@ -69,8 +75,9 @@ std::optional<Error> PendingRequests::waited_too_long(Time asked_at) const {
   }
   if (now - asked_at < kAnswerLimit) return std::nullopt;
   return Error{Code::kTimeout,
-               "The leader " + member_.state().names().node(member_.leader()) + " did not answer " +
-                   self + " in time; whether the request was performed is not known.",
+               "The leader " + member_->state().names().node(member_->leader()) +
+                   " did not answer " + self +
+                   " in time; whether the request was performed is not known.",
                "Repeat it with the same Request-Id."};
 }
 

@@ -17,13 +17,17 @@
 
 namespace failsim::node {
 
+// Returns the error of a node whose Cluster service is stopped. Its code sends clients to other
+// nodes.
+Error service_stopped(const std::string& node);
+
 class PendingRequests {
  public:
   using CallAfter = std::function<void(Duration, std::function<void()>)>;
 
   // `now` returns the Member's time.
   PendingRequests(const Member& member, std::function<Time()> now, CallAfter call_after)
-      : member_(member), now_(std::move(now)), call_after_(std::move(call_after)) {}
+      : member_(&member), now_(std::move(now)), call_after_(std::move(call_after)) {}
 
   // These return the token of the request.
   std::uint64_t add_write(std::function<void(pb::Reply)> answer);
@@ -33,16 +37,23 @@ class PendingRequests {
   void answer_write(std::uint64_t token, pb::Reply reply) { writes_.give(token, std::move(reply)); }
   void answer_read(std::uint64_t token, Code code) { reads_.give(token, code); }
   void fail(std::uint64_t token, const Error& error);
+  // The service has stopped, so these and all later requests fail.
+  void close() { is_closed_ = true; }
+  void reopen(const Member& member) {
+    member_ = &member;
+    is_closed_ = false;
+  }
 
  private:
   std::uint64_t begin_wait();
   void end_long_waits();
   std::optional<Error> waited_too_long(Time asked_at) const;
 
-  const Member& member_;
+  const Member* member_;
   const std::function<Time()> now_;
   const CallAfter call_after_;
   std::uint64_t last_token_ = 0;
+  bool is_closed_ = false;
   Answers<pb::Reply> writes_;
   Answers<Code> reads_;
   std::vector<std::pair<std::uint64_t, Time>>

@@ -36,7 +36,7 @@ std::optional<CommandEffect> effect_of(const Words& words) {
       {"explain group", kReads}, {"explain placement", kReads}, {"explain quorum", kReads},
       {"fault kinds", kReads},   {"fault points", kReads},      {"fault inject", kBreaks},
       {"fault heal", kBreaks},   {"node kill", kBreaks},        {"node start", kBreaks},
-      {"node stop", kBreaks}};
+      {"node stop", kBreaks},    {"node restart", kBreaks},     {"node cancel-shutdown", kBreaks}};
   if (words.size() < 2) return std::nullopt;
   const std::string verb = words[0] + " " + words[1];
   const auto found = kBesideRequests.find(verb);

@@ -55,6 +55,8 @@ const ControlCommand* find_control_command(const HttpRoute* route) {
       {"healFaults", {{"fault", "heal", "--all"}, kBreak}},
       {"killNode", {{"node", "kill"}, kBreak}},
       {"stopNode", {{"node", "stop"}, kBreak}},
+      {"restartNode", {{"node", "restart"}, kBreak}},
+      {"cancelShutdown", {{"node", "cancel-shutdown"}, kBreak}},
       {"startNode", {{"node", "start"}, kBreak}},
       {"waitFor", {{"wait"}, kWait}},
       {"reset", {{"reset"}}},

@@ -25,8 +25,9 @@ std::int64_t wall_time_origin() {
 }
 
 MemberConfig member_config(const StoreIdentity& identity, Incarnation incarnation,
-                           bool prevents_quorum) {
+                           bool prevents_quorum, Incarnation boot_incarnation) {
   MemberConfig config;
+  config.boot_incarnation = boot_incarnation;
   config.prevents_quorum = prevents_quorum;
   config.self = identity.node;
   config.store_id = identity.store_id;
@@ -76,10 +77,11 @@ std::unique_ptr<ObservationLog> observation_log(const StoreIdentity& identity,
 
 NodeStart::NodeStart(const StoreIdentity& identity, Incarnation incarnation,
                      const Recovered& recovered, const std::string& directory,
-                     std::uint64_t record_limit_bytes, bool prevents_quorum)
+                     std::uint64_t record_limit_bytes, bool prevents_quorum,
+                     Incarnation boot_incarnation)
     : number_(unused_start_number(directory, incarnation)),
       observations_(observation_log(identity, incarnation, number_, directory, record_limit_bytes)),
-      member_(member_config(identity, incarnation, prevents_quorum)),
+      member_(member_config(identity, incarnation, prevents_quorum, boot_incarnation)),
       at_(time_of_start(identity, number_)),
       recorder_(record_limit_bytes == 0 ? Recorder()
                                         : Recorder(directory + "/" + recording_name(number_),

@@ -25,7 +25,7 @@ class NodeStart {
   // on.
   NodeStart(const StoreIdentity& identity, Incarnation incarnation, const Recovered& recovered,
             const std::string& directory, std::uint64_t record_limit_bytes,
-            bool prevents_quorum = false);
+            bool prevents_quorum = false, Incarnation boot_incarnation = 0);
 
   const MemberConfig& member() const { return member_; }
   Time at() const { return at_; }

@@ -12,37 +12,21 @@
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/ip/address.hpp>
 #include <boost/asio/post.hpp>
-#include <boost/asio/signal_set.hpp>
 #include <signal.h>
 #include <unistd.h>
 
+#include "cluster/base/incarnation.h"
 #include "cluster/base/subnet.h"
-#include "cluster/fault/order.h"
-#include "node/api/api.h"
 #include "node/api/interception.h"
 #include "node/api/scripted_answers.h"
-#include "node/api/service.h"
 #include "node/base/address.h"
-#include "node/base/boottime.h"
-#include "node/base/endings.h"
 #include "node/base/log.h"
 #include "node/base/strike_mark.h"
 #include "node/base/timer.h"
-#include "node/faults/node_faults.h"
-#include "node/http/server.h"
-#include "node/hypervisor/hypervisor.h"
-#include "node/hypervisor/threads.h"
-#include "node/loop/member_loop.h"
-#include "node/page/dashboard.h"
 #include "node/page/own_faults.h"
 #include "node/page/process_backend.h"
-#include "node/runtime/initial_heartbeats.h"
-#include "node/runtime/live_queries.h"
-#include "node/runtime/local_events.h"
 #include "node/runtime/node_files.h"
-#include "node/runtime/node_start.h"
-#include "node/transport/heartbeat_socket.h"
-#include "node/transport/peer_links.h"
+#include "node/runtime/runtime_impl.h"
 #include "storage/posix_file.h"
 
 namespace failsim::node {
@@ -50,8 +34,6 @@ namespace {
 
 using boost::system::error_code;
 
-constexpr Duration kFarewellLimit = kSecond;
-constexpr Duration kFarewellCheck = 5 * kMillisecond;
 constexpr Duration kCampaignHeadStart = kSecond;  // twice the default of LogElectionTimeout
 
 const pb::Bootstrap::Node& node_of(const pb::Bootstrap& bootstrap, NodeId id) {
@@ -99,125 +81,31 @@ void mask_leaving(int how) {
   ::pthread_sigmask(how, &signals, nullptr);
 }
 
-class Runtime final : public NodeService {
- public:
-  Runtime(const RuntimeConfig& config, Store& store, const Recovered& recovered);
-
-  std::optional<Error> open();
-  int run();
-
-  // NodeService.
-  NodeId self() const override { return self_; }
-  Incarnation incarnation() const override { return config_.incarnation; }
-  std::uint64_t process_id() const override { return static_cast<std::uint64_t>(::getpid()); }
-  const std::string& subnet() const override { return config_.subnet; }
-  NodeId leader() const override { return member().leader(); }
-  bool has_quorum() const override { return member().has_quorum(boottime_now()); }
-  QuorumView quorum() const override { return member().quorum(boottime_now()); }
-  const TransportCounters& transport_counters() const override { return admission_.counters(); }
-  std::optional<LogFigures> log_figures() const override;
-  std::optional<std::size_t> guest_count() const override { return hypervisor_->guest_count(); }
-  // The directories of all nodes are in one folder.
-  std::vector<LocalEvent> local_events(NodeId node) const override {
-    return read_local_events(config_.directory + "/../" + node_name(node));
-  }
-  const ClusterState& state() const override { return member().state(); }
-  std::shared_ptr<const ClusterState> snapshot() override;
-  void work_aside(std::function<std::function<void()>()> work) override {
-    readers_.run([this, work = std::move(work)] { boost::asio::post(io_, work()); });
-  }
-  void ask(pb::Request request, std::function<void(pb::Reply)> answer) override {
-    if (request.has_note_fault()) {
-      pb::Request::NoteFault& note = *request.mutable_note_fault();
-      note.set_order(fault::with_own_names(note.order(), state().names()));
-    }
-    loop_.ask(std::move(request), std::move(answer));
-  }
-  void read(std::function<void(Code)> answer) override { loop_.read(std::move(answer)); }
-  void live(const std::string& vm, NodeId target,
-            std::function<void(std::optional<pb::PeerMessage::LiveReply>)> answer) override {
-    live_queries_.ask(vm, target, boottime_now(), std::move(answer));
-  }
-  void live_all(const std::vector<std::string>& vms,
-                std::function<void(LiveByVm)> answer) override {
-    live_queries_.ask_all(vms, boottime_now(), std::move(answer));
-  }
-  std::int64_t wall_time() const override {
-    return std::chrono::nanoseconds(std::chrono::system_clock::now().time_since_epoch()).count();
-  }
-  void process_died(const ProcessDied& event) override { loop_.post(event); }
-  void call_after(Duration delay, std::function<void()> call) override;
-  FaultDesk* fault_desk() override { return faults_ == nullptr ? nullptr : &faults_->desk(); }
-  std::optional<std::size_t> active_fault_count() const override {
-    return faults_ == nullptr ? std::nullopt : std::optional(faults_->desk().in_force().size());
-  }
-
- private:
-  const Member& member() const { return loop_.member(); }
-  std::string name() const { return state().names().node(self_); }
-  std::unique_ptr<NodeFaults> node_faults();
-  MemberLoop::Outside outside();
-  LiveQueries::Config live_config();
-  std::optional<Error> open_transport();
-  std::optional<Error> open_hypervisor();
-  std::optional<Error> open_api();
-  void send(const pb::PeerMessage& message);
-  void receive(pb::PeerMessage message);
-  void await_signal();
-  void leave();
-  void await_farewell(Time until);
-  void end_in_time(Time due);
-  void drop_pages_of_the_gone();
-  void follow_state();
-  void watch_quorum();
-  void write_local_event(std::uint16_t id);
-  void member_failed(const std::string& reason);
-  void await_lease_end();
-  void end(int exit_code);
-
-  const RuntimeConfig config_;
-  const StoreIdentity identity_;
-  const NodeId self_;
-  const pb::Bootstrap addresses_;  // where the nodes are now
-  boost::asio::io_context io_{1};
-  Admission admission_;
-  NodeStart start_;
-  const std::unique_ptr<NodeFaults> faults_;  // null: none can be injected
-  std::unique_ptr<Hypervisor> hypervisor_;
-  std::unique_ptr<PeerLinks> links_;
-  std::unique_ptr<HeartbeatSocket> heartbeats_;
-  InitialHeartbeats first_beats_;
-  std::unique_ptr<Api> api_;
-  std::unique_ptr<DashboardBackend> backend_;
-  std::unique_ptr<Dashboard> dashboard_;
-  std::unique_ptr<HttpServer> http_;
-  std::unique_ptr<HttpServer> outside_;  // for other machines; null: there is none
-  MemberLoop loop_;
-  LiveQueries live_queries_;
-  boost::asio::signal_set signals_;
-  QuorumEvents quorum_events_;
-  bool is_leaving_ = false;
-  int exit_code_ = kExitDone;
-  std::weak_ptr<const ClusterState> snapshot_;
-  std::uint64_t snapshot_change_ = 0;  // the last change it holds
-  Workers readers_{1};                 // last: its thread ends before anything it uses is gone
-};
+}  // namespace
 
 Runtime::Runtime(const RuntimeConfig& config, Store& store, const Recovered& recovered)
     : config_(config),
+      store_(store),
       identity_(store.identity()),
       self_(identity_.node),
       addresses_(settled(identity_.bootstrap, config_.subnet)),
       admission_(
           self_, addresses_, [this] { return member().recovery_epoch(); }, config_.secret),
-      start_(identity_, config_.incarnation, recovered, config_.directory,
-             config_.record_limit_bytes, config_.prevents_quorum),
+      start_(std::make_shared<NodeStart>(identity_, config_.incarnation, recovered,
+                                         config_.directory, config_.record_limit_bytes,
+                                         config_.prevents_quorum)),
       faults_(node_faults()),
-      loop_(io_, start_.member(), recovered,
-            start_.at() - (config_.campaigns ? kCampaignHeadStart : 0), store, start_.recorder(),
-            outside()),
-      live_queries_(member(), live_config()),
-      signals_(io_, SIGTERM, SIGINT) {}
+      control_(io_, config_.directory, instance_of(config_.incarnation), *this),
+      signals_(io_, SIGTERM, SIGINT) {
+  form_member(recovered, config_.campaigns ? kCampaignHeadStart : 0);
+  if (!config_.starts_service) loop_->halt();
+}
+
+void Runtime::form_member(const Recovered& recovered, Duration head_start) {
+  loop_ = std::make_shared<MemberLoop>(io_, start_->member(), recovered, start_->at() - head_start,
+                                       store_, start_->recorder(), outside());
+  live_queries_ = std::make_shared<LiveQueries>(member(), live_config());
+}
 
 std::optional<LogFigures> Runtime::log_figures() const {
   const raft::Raft& kept = member().log();
@@ -233,10 +121,10 @@ std::optional<LogFigures> Runtime::log_figures() const {
 // All who read between two changes share one.
 std::shared_ptr<const ClusterState> Runtime::snapshot() {
   auto shared = snapshot_.lock();
-  if (shared == nullptr || snapshot_change_ != loop_.changes()) {
+  if (shared == nullptr || snapshot_change_ != loop_->changes()) {
     shared = std::make_shared<const ClusterState>(state());
     snapshot_ = shared;
-    snapshot_change_ = loop_.changes();
+    snapshot_change_ = loop_->changes();
   }
   return shared;
 }
@@ -247,7 +135,7 @@ std::unique_ptr<NodeFaults> Runtime::node_faults() {
   config.self = self_;
   config.incarnation = config_.incarnation;
   config.bootstrap = addresses_;
-  config.observations = start_.observations();
+  config.observations = start_->observations();
   config.ask = [this](pb::Request request, std::function<void(pb::Reply)> answer) {
     ask(std::move(request), std::move(answer));
   };
@@ -276,6 +164,7 @@ MemberLoop::Outside Runtime::outside() {
     api_->state_changed();
     drop_pages_of_the_gone();
     follow_state();
+    control_.report();
     // The quorum may be lost again before the next look.
     if (member().leader() != kNoNode) quorum_events_.has_quorum();
   };
@@ -304,14 +193,14 @@ void Runtime::follow_state() {
 }
 
 void Runtime::watch_quorum() {
-  if (is_leaving_ || member().is_failed()) return;
+  call_after(state().heartbeat_interval(), [this] { watch_quorum(); });
+  if (is_ending() || !is_service_running()) return;
   if (has_quorum()) {
     quorum_events_.has_quorum();
-  } else if (const auto id = quorum_events_.has_no_leader(quorum(), boottime_now() - start_.at(),
+  } else if (const auto id = quorum_events_.has_no_leader(quorum(), boottime_now() - start_->at(),
                                                           state().detection_time())) {
     write_local_event(*id);
   }
-  call_after(state().heartbeat_interval(), [this] { watch_quorum(); });
 }
 
 void Runtime::write_local_event(std::uint16_t id) {
@@ -372,7 +261,7 @@ std::optional<Error> Runtime::open_transport() {
   config.receive = [this](pb::PeerMessage message) { receive(std::move(message)); };
   config.link_changed = [this](NodeId peer, bool is_up) {
     log(Level::kInfo, "link: to " + state().names().node(peer) + (is_up ? " is up" : " is down"));
-    if (!is_up) return;
+    if (!is_up || !is_service_running()) return;
     for (const auto& [network, beat] : first_beats_.link_is_up(peer)) heartbeats_->send(beat);
   };
   if (faults_ != nullptr) faults_->enter(config);
@@ -403,13 +292,13 @@ std::optional<Error> Runtime::open_hypervisor() {
   config.volume_port = config_.volume_port;
   config.memory_bytes = own.memory_bytes();
   config.incarnation = config_.incarnation;
-  config.observations = start_.observations();
+  config.observations = start_->observations();
   if (faults_ != nullptr) faults_->enter(config);
   if (faults_ != nullptr) config.breakpoint_directory = directory_above(config_.directory);
   auto hypervisor =
       Hypervisor::open(config, [this](Hypervisor::Reported report) {
         boost::asio::post(io_, [this, report = std::move(report)] {
-          std::visit([this](const auto& kind) { loop_.post(kind); }, report);
+          std::visit([this](const auto& kind) { loop_->post(kind); }, report);
         });
       });
   if (!hypervisor) return hypervisor.error();
@@ -470,8 +359,9 @@ int Runtime::run() {
                         std::to_string(kApiPort) + ", start " + std::to_string(identity_.starts) +
                         " of its store");
   if (config_.waits_for_others) ::raise(SIGSTOP);
-  if (config_.campaigns) loop_.campaign();
+  if (config_.campaigns) loop_->campaign();
   if (!is_witness(self_)) watch_quorum();
+  control_.begin();
   await_signal();
   mask_leaving(SIG_UNBLOCK);
   io_.run();
@@ -492,82 +382,8 @@ void Runtime::send(const pb::PeerMessage& message) {
 }
 
 void Runtime::receive(pb::PeerMessage message) {
-  if (!live_queries_.handle(message)) loop_.post(MessageReceived{std::move(message)});
+  if (!live_queries_->handle(message)) loop_->post(MessageReceived{std::move(message)});
 }
-
-void Runtime::await_signal() {
-  signals_.async_wait([this](const error_code& canceled, int) {
-    if (canceled) return;
-    leave();
-    await_signal();
-  });
-}
-
-// The guests first: what the farewell says must be true before it is said.
-void Runtime::leave() {
-  if (is_leaving_) return;
-  is_leaving_ = true;
-  log(Level::kInfo, "leave: " + name() + " was asked to stop");
-  hypervisor_->stop_guests();
-  write_local_event(kServiceStopped);
-  if (member().is_failed()) return end(kExitStorageFailed);
-  // Behind the last reports of the stopped guests, which are posted already.
-  boost::asio::post(io_, [this] {
-    loop_.post(Leaving{});
-    await_farewell(boottime_now() + kFarewellLimit);
-  });
-}
-
-void Runtime::await_farewell(Time until) {
-  const Time now = boottime_now();
-  const bool is_said = loop_.is_idle() && links_->is_flushed();
-  if (is_said || now >= until) return end_in_time(now);
-  call_after(kFarewellCheck, [this, until] { await_farewell(until); });
-}
-
-// Looked at again and again: a fault that keeps the process longer may be healed.
-void Runtime::end_in_time(Time due) {
-  const Duration longer = faults_ == nullptr ? 0 : faults_->stop_delay();
-  if (boottime_now() >= due + longer) return end(kExitDone);
-  call_after(kFarewellCheck, [this, due] { end_in_time(due); });
-}
-
-void Runtime::member_failed(const std::string& reason) {
-  if (member().ending() != Ending::kFailure) {
-    log(Level::kWarning, name() + " ends: " + reason);
-    hypervisor_->stop_guests();
-    if (member().ending() == Ending::kRejoins) {
-      write_local_event(kOverruled);
-      return end(kExitRejoins);
-    }
-    const auto error = write_file_atomically(config_.directory + "/" + kEvictedFile, "");
-    if (error) log(Level::kError, error->message);
-    return end(error ? kExitStorageFailed : kExitDone);
-  }
-  log(Level::kError, name() + " has left the cluster and exits when its lease expires: " + reason);
-  write_local_event(kServiceHalted);
-  await_lease_end();
-}
-
-void Runtime::await_lease_end() {
-  const Duration rest = member().lease_until() - boottime_now();
-  if (rest > 0) return call_after(rest, [this] { await_lease_end(); });
-  hypervisor_->stop_guests();
-  end(kExitStorageFailed);
-}
-
-void Runtime::end(int exit_code) {
-  exit_code_ = exit_code;
-  if (faults_ != nullptr) faults_->close();
-  log(Level::kInfo, "end: " + name() + " ends with exit code " + std::to_string(exit_code));
-  http_->close();
-  if (outside_ != nullptr) outside_->close();
-  links_->close();
-  heartbeats_->close();
-  io_.stop();
-}
-
-}  // namespace
 
 void defer_leaving() {
   mask_leaving(SIG_BLOCK);

@@ -1,4 +1,5 @@
-// A node process: the event loop around one Member.
+// A node process, which is a computer: the event loop around one Member, which is its Cluster
+// service. The service can be stopped and started again (service_control.h).
 //
 // One thread runs everything except what has a thread of its own: the storage writer and the
 // hypervisor, which post their results. Events gather in a queue; a turn of the loop steps the
@@ -7,6 +8,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
@@ -43,6 +45,9 @@ struct RuntimeConfig {
   int api_socket = -1;  // listens for the HTTP interface already; -1 = it is opened
   Incarnation incarnation = 0;
   bool prevents_quorum = false;
+  bool starts_service = true;
+  // Records another start of the service in the store, so that the store can be recovered again.
+  std::function<std::optional<Error>(std::uint32_t instance)> count_start = nullptr;
   // The node starts an election at once. This is safe only if no earlier process of the cluster
   // runs.
   bool campaigns = false;

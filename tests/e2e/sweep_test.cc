@@ -142,6 +142,11 @@ TEST_F(FaultSweep, AppliesTheUsersChecks) {
                 "pauseNode/node-2:source-dies-before fail always node(node-2).state != Down"}));
 }
 
+TEST_F(FaultSweep, WatchesARestartThatTheCommandDidNotWaitFor) {
+  expect_bad_input({"--set", "RebootTime=3000", "--always", "node(node-2).state != Down"},
+                   "failsim node restart node-2 --delay 1s", 1, "was not always true");
+}
+
 TEST_F(FaultSweep, ChecksThatASecondRunRepairsTheCluster) {
   EXPECT_EQ(verdicts({"--rerun", "--only", "1:refused", "--only", "1:answer-lost"},
                      "failsim vm create web --modelled", 1),

@@ -13,6 +13,7 @@
 #include <string>
 #include <vector>
 
+#include "node/power/power.h"
 #include "tools/backend/children.h"
 #include "tools/backend/client/http.h"
 #include "tools/backend/client/nodes.h"
@@ -48,7 +49,11 @@ class Backend {
 
   // Starts the shared volume and these members.
   virtual void start_all(const std::vector<NodeId>& members) = 0;
+  // Starts the member at once. On a computer that is on, it starts only the Cluster service.
   virtual void start(NodeId member, Start how) = 0;
+  // Calls `act`, and publishes what it has changed.
+  virtual void use_power(const std::function<void(node::Power&)>& act) = 0;
+  virtual node::Computers computers() const = 0;
   virtual std::vector<RunningChild> running() const = 0;
   // One of BackendHost::children() has ended. `status` is that of waitpid().
   virtual void child_ended(const Child& /*child*/, int /*status*/) {}

@@ -18,6 +18,13 @@
 namespace failsim::cli {
 namespace {
 
+void wait_until_stopped_or_ended(pid_t process) {
+  siginfo_t ignored;
+  ::waitid(P_PID, static_cast<id_t>(process), &ignored, WSTOPPED | WEXITED | WNOWAIT);
+}
+
+}  // namespace
+
 std::uint32_t random_instance() {
   std::uint32_t instance = 0;
   if (::getrandom(&instance, sizeof instance, 0) != sizeof instance) {
@@ -25,13 +32,6 @@ std::uint32_t random_instance() {
   }
   return instance == 0 ? 1 : instance;
 }
-
-void wait_until_stopped_or_ended(pid_t process) {
-  siginfo_t ignored;
-  ::waitid(P_PID, static_cast<id_t>(process), &ignored, WSTOPPED | WEXITED | WNOWAIT);
-}
-
-}  // namespace
 
 std::string start_sentence(const Child& child) {
   return child.name + " runs as process " + std::to_string(child.pid);
@@ -96,6 +96,7 @@ const Child& Children::start_node(std::uint32_t node, Start how) {
   if (intercepts_) command.push_back("--intercept");
   if (how == Start::kCampaigning) command.push_back("--campaign");
   if (how == Start::kWithOthers) command.push_back("--wait-for-others");
+  if (how == Start::kWithoutService) command.push_back("--no-service");
   if (how == Start::kForcingQuorum) command.push_back("--force-quorum");
   if (how == Start::kPreventingQuorum) command.push_back("--prevent-quorum");
   if (how == Start::kFromBackup) {

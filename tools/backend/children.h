@@ -33,6 +33,9 @@ struct Child {
   std::chrono::steady_clock::time_point started;
 };
 
+// Returns a new instance for a node, which is never 0.
+std::uint32_t random_instance();
+
 // These return lines for the log of the supervisor.
 std::string start_sentence(const Child& child);
 std::string crash_loop_sentence(const Child& child);

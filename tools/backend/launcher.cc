@@ -99,8 +99,8 @@ void refuse_contradiction(const LaunchOptions& options, const ClusterDescription
   }
   if (!options.birth.properties.empty()) {
     fail_usage(there + " already exists, and --set applies only at creation.",
-               "The same is true of --profile, --sites and --networks. Start the cluster without "
-               "them, then use: "
+               "The same is true of --profile, --realistic, --sites and --networks. Start the "
+               "cluster without them, then use: "
                "failsim property set cluster NAME VALUE");
   }
 }

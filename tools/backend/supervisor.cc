@@ -21,6 +21,7 @@
 #include "tools/backend/client/registry.h"
 #include "tools/backend/control_endpoint.h"
 #include "tools/backend/gateway.h"
+#include "tools/backend/machine_commands.h"
 #include "tools/backend/readiness_watch.h"
 #include "tools/backend/shutdown.h"
 #include "tools/backend/snapshot_files.h"
@@ -73,7 +74,6 @@ class Supervisor final : public BackendHost {
   void announce_if_ready();
   void take_command();
   json::object obey(const json::object& command);
-  json::object obey_about_node(const std::string& verb, const json::object& command);
   json::object obey_about_faults(const std::string& verb, const json::object& command);
   json::object obey_about_snapshot(const std::string& verb, const json::object& command);
   void reap();
@@ -296,7 +296,9 @@ json::object Supervisor::obey(const json::object& command) {
   }
   if (verb.rfind("fault", 0) == 0) return obey_about_faults(verb, command);
   if (verb.starts_with("snapshot-")) return obey_about_snapshot(verb, command);
-  return obey_about_node(verb, command);
+  reap();  // A node may have ended a moment ago.
+  perform_machine_command(*this, *backend_, verb, command);
+  return {};
 }
 
 json::object Supervisor::obey_about_snapshot(const std::string& verb, const json::object& command) {
@@ -312,28 +314,6 @@ json::object Supervisor::obey_about_snapshot(const std::string& verb, const json
   reset_ = command;
   say("resetting to the snapshot " + text_in(command, "name"));
   stop(SIGKILL);
-  return {};
-}
-
-json::object Supervisor::obey_about_node(const std::string& verb, const json::object& command) {
-  const std::string name = options_.directory.names().canonical(text_in(command, "node"));
-  const std::optional<std::uint32_t> node = options_.directory.member_named(name);
-  if (verb != "start" || !node) {
-    fail(Code::kInvalidParameter, "The supervisor does not know that command.",
-         "Use failsim and failsim-node of the same version.");
-  }
-  if (shutdown_.has_begun()) {
-    fail(Code::kInvalidState, "The cluster is being taken down, so " + name + " is not started.",
-         "Start the cluster again with: failsim up");
-  }
-  reap();  // it may have ended a moment ago
-  const RunningProcesses running{{}, backend_->running()};
-  if (const RunningChild* child = running.find(node_name(*node))) {
-    fail(Code::kInvalidState,
-         name + " runs already, as process " + std::to_string(child->process.pid) + ".",
-         "See it with: failsim node show " + name);
-  }
-  backend_->start(*node, static_cast<Start>(number_in(command, "how")));
   return {};
 }
 
@@ -411,7 +391,7 @@ json::object Supervisor::endpoints(const RunningProcesses& running) const {
 // What others may know of us: who runs, and where the cluster answers.
 void Supervisor::publish() {
   RunningProcesses running{*mark_of(::getpid()), {}};
-  if (backend_ != nullptr) running.children = backend_->running();
+  if (backend_ != nullptr) running = {running.supervisor, backend_->running(), backend_->computers()};
   options_.directory.write_processes(running);
   if (!ready_ || shutdown_.has_begun()) return;
   register_cluster();

@@ -14,20 +14,21 @@ namespace {
 using request::Argument;
 using request::Form;
 
-constexpr const char* kLauncherVerbs[] = {"node kill", "node start", "node stop"};
+constexpr const char* kLauncherVerbs[] = {"node kill", "node start", "node stop", "node restart",
+                                          "node cancel-shutdown"};
 
 // The other options of `down` and `up` describe a new cluster or the machine that it runs on.
 std::vector<Form> all_forms() {
   std::vector<Form> all = request::command_forms();
-  for (const auto& [verb, flag] : {std::pair("down", "--offline"), std::pair("up", "--detach")}) {
+  for (const auto& [verb, flag] : {std::pair("down", "--offline"), std::pair("up", "--detach"),
+                                   std::pair("cluster stop", "--service"),
+                                   std::pair("cluster start", "--service")}) {
     Form& form = all.emplace_back();
     form.asked.set_verb(verb);
     pb::ArgumentOptions& option = form.options.emplace_back().said;
     option.set_name(flag);
     option.set_takes(pb::TAKES_NOTHING);
   }
-  for (const char* verb : {"cluster stop", "cluster start"})
-    all.emplace_back().asked.set_verb(verb);
   return all;
 }
 
@@ -38,7 +39,8 @@ bool is_in_version_1(const Form& verb) {
 }
 
 bool is_in_version_1(const Form& verb, const Argument& option) {
-  return !is_of_launcher(verb.verb()) || option.name().ends_with("-quorum");
+  return !is_of_launcher(verb.verb()) || option.name().ends_with("-quorum") ||
+         option.name() == "--service" || verb.verb() == "node restart";
 }
 
 Error bad_action(std::string text, std::string next) {

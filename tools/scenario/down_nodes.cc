@@ -4,6 +4,8 @@
 #include <map>
 #include <string>
 
+#include "cluster/fault/effect_traits.h"
+
 namespace failsim::scenario {
 namespace {
 
@@ -20,7 +22,8 @@ Duration longest(const Step& step) {
 }
 
 bool is_of_processes(const fault::Kind& kind) {
-  return kind.place == fault::Place::kNode && kind.group != "network";
+  return kind.place == fault::Place::kNode && kind.group != "network" &&
+         !fault::acts_on_boot(kind.effect);
 }
 
 const std::vector<std::string>* named_nodes(const fault::Order& order) {
@@ -73,6 +76,9 @@ void Follower::perform(const Do& done, const Position& position) {
   }
   const bool is_wanted = done.answer == Do::Answer::kAccepted;
   if (is_wanted && down_.contains(node)) refuse(position, verb, node);
+  const Action& action = done.action;
+  const bool may_stay_on = action.has("--service") || action.has("--no-wait") || action.has("--delay");
+  if (may_stay_on || (verb != "node stop" && verb != "node kill")) return;
   const bool may_be_refused = scenario_.version != Version::k1 && verb == "node stop";
   if (is_wanted || (done.answer == Do::Answer::kAny && !may_be_refused)) down_[node] = {"", kNever};
 }

@@ -15,6 +15,7 @@
 #include "cluster/state/group_status.h"
 #include "cluster/state/node_trouble.h"
 #include "node/model/classes.h"
+#include "node/power/computer_status.h"
 #include "tools/scenario/model_field.h"
 
 namespace failsim::scenario {
@@ -40,7 +41,14 @@ std::vector<Field> observed_fields() {
       {"migration", "round", kNumber, {}, false, "The number of completed pre-copy rounds."},
       {"migration", "not_converging", kFlag, {}, false, "Pre-copy will not converge."},
       {"migration", "digest", kChoice, kDigests, false, "The result of verifying every page."},
-      {"node", "running", kFlag, {}, false, "The node's process is alive and not frozen."},
+      {"node", "running", kFlag, {}, false, "The Cluster service runs, and is not frozen."},
+      {"node", "computer", kChoice,
+       {std::begin(node::kComputerStates), std::end(node::kComputerStates)}, false,
+       "The state of the computer."},
+      {"node", "service", kChoice,
+       {std::begin(node::kServiceStates), std::end(node::kServiceStates)}, false,
+       "The state of the Cluster service."},
+      {"node", "pings", kFlag, {}, false, "The computer has booted far enough to answer ping."},
       {"node", "leads", kFlag, {}, false, "The node is the Raft leader."},
       {"node", "role", kChoice, kRoles, true, "The Raft role, even of a leader that is not ready."},
       {"node", "caught_up", kFlag, {}, true, "The node has applied as much as the leader."},

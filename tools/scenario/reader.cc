@@ -306,6 +306,11 @@ void Reader::read_topology(Mapping& root) {
     root.read<std::string>("profile", profile,
                            [&](const std::string& name) { topology.settings["Profile"] = name; });
   }
+  if (!needs_version_2(root.take("realistic"), "The key realistic")) {
+    root.read<bool>("realistic", flag, [&](bool is_on) {
+      topology.settings["Realistic"] = is_on ? "1" : "0";
+    });
+  }
   if (!needs_version_2(root.take("witness"), "The key witness")) {
     root.read<std::string>("witness", witness,
                            [&](const std::string& kind) { topology.witness = kind; });
@@ -350,7 +355,9 @@ void Reader::read_import_key(Mapping& root) {
   }
   for (std::string& path : paths) path = (std::filesystem::path(folder_) / path).string();
   Result<Import> read =
-      read_import(paths, root.has("node-memory") ? scenario_.topology.node_memory_bytes : 0);
+      read_import(paths, root.has("node-memory") ? scenario_.topology.node_memory_bytes : 0,
+                  scenario_.topology.settings.contains("Realistic") &&
+                      scenario_.topology.settings.at("Realistic") != "0");
   if (!read) return problems_.add(node, read.error());
   scenario_.imported = read.take();
 }
@@ -521,7 +528,8 @@ void Reader::read_scenario(const YAML::Node& node) {
                "settings",      "network",  "disk",        "guest-quantum", "prepare-rate",
                "compact-every", "pace",     "vms",         "writers",       "steps",
                "reactions",     "recovery", "left-broken", "virtual-only",  "plant",
-               "profile",       "witness",  "sites",       "networks", "name", "description", "import"});
+               "profile",       "witness",  "sites",       "networks", "name", "description", "import",
+               "realistic"});
 }
 
 Reading Reader::read(std::string_view text) {

@@ -136,6 +136,9 @@ void Writer::topology() {
   std::map<std::string, std::string> settings = topology.settings;
   if (scenario_.version != Version::k1) {
     if (const auto profile = settings.extract("Profile")) line("profile", scalar(profile.mapped()));
+    if (const auto realism = settings.extract("Realistic")) {
+      line("realistic", realism.mapped() == "0" ? "false" : "true");
+    }
   }
   const auto take_count = [&settings](const char* property) {
     const auto count = settings.extract(property);

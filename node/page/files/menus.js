@@ -100,6 +100,7 @@ const ACTIONS = {
     {label: 'Resume', when: (node) => node.state.name === 'Paused', words: ({name}) => ['node', 'resume', name]},
     {label: 'Start', breaks: true, when: (node) => healthOf('node', node).look === 'bad',
      words: ({name, status_information}) => ['node', 'start', name, ...status_information.name.includes('Quarantined') ? ['--clear-quarantine'] : []]},
+    {label: 'Restart', breaks: true, when: (node) => node.state.name !== 'Down', words: ({name}) => ['node', 'restart', name, '--no-wait']},
     {label: 'Kill', breaks: true, words: ({name}) => ['node', 'kill', name]},
     {label: 'Freeze', breaks: true, words: ({name}) => ['fault', 'inject', 'freeze', name]},
     {label: 'Isolate', breaks: true, words: ({name}) => ['fault', 'inject', 'isolate', name]},

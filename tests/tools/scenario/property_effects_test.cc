@@ -420,6 +420,12 @@ const std::set<std::string_view> kElsewhere = {
     "Description",              // is shown, and nothing follows from it
     "EnableCompression",        // tests/cluster/state/migration_check_test.cc
     "Formed",                   // tests/powershell/Configuration.Tests.ps1
+    "ClusterNewVms",            // tests/powershell/Realistic.Tests.ps1
+    "RestartAlwaysWaits",       // the same
+    "SeparateClusterService",   // the same
+    "ShutdownProtectsQuorum",   // the same
+    "ScriptsOutliveComputer",   // tests/clients/test_realistic.py
+    "RebootTime",               // tests/e2e/reboot_test.cc
     "ShutdownTimeoutInMinutes"  // tests/e2e/maintenance_test.cc
 };
 

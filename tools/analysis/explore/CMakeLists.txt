@@ -7,12 +7,14 @@ add_library(explore STATIC
   draw.cc
   draw_faults.cc
   draw_layout.cc
+  draw_unclustered.cc
   draw_vm_operations.cc
   draw_members.cc
   draw_objects.cc
   draw_planning.cc
   draw_policies.cc
   draw_reactions.cc
+  draw_reboots.cc
   draw_requests.cc
   draw_sequences.cc
   explore.cc

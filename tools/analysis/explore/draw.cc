@@ -219,6 +219,15 @@ scenario::Scenario draw(std::uint64_t seed, std::optional<std::uint32_t> nodes) 
     // The other seeds have faults that only a fixed majority survives.
     if (!changes_members(seed)) drawn.topology.settings["DynamicQuorum"] = "0";
   }
+  // A node that is to stay broken must not be in the middle of a boot when it is broken.
+  Dice of_reboots = dice.split();
+  if (drawn.left_broken.empty() && !plan.has_sequences && of_reboots.chance(40)) {
+    for (Timed& step : draw_reboots(plan, drawn.topology, of_reboots)) {
+      timed.push_back(std::move(step));
+    }
+  }
+  Dice of_unclustered = of_objects.split();
+  for (Timed& step : draw_unclustered(plan, timed, of_unclustered)) timed.push_back(std::move(step));
   // What stays broken needs time: the lost are waited for before the work they had is ended.
   // So does a node that is emptied at the last moment: a large VM may take all its rounds.
   drawn.recovery = changes_members(seed)       ? 200 * kSecond

@@ -64,8 +64,13 @@ std::vector<Timed> draw_layout(const Plan& plan, scenario::Topology& topology, D
 std::vector<Timed> draw_vm_operations(const Plan& plan, Dice& dice);
 // Hardware and names. Most seeds change neither.
 std::vector<Timed> draw_objects(const Plan& plan, Dice& dice);
+// Unclustered VMs, with some requests just before the faults among `others`.
+std::vector<Timed> draw_unclustered(const Plan& plan, const std::vector<Timed>& others, Dice& dice);
 // A node is added and evicted again and again, so that its ID is reused.
 std::vector<Timed> draw_replacements(const Plan& plan, Dice& dice);
+// Restarts of computers and of their Cluster services, and the faults that disturb them. The topology
+// may become realistic, with a reboot time that fits into a run.
+std::vector<Timed> draw_reboots(const Plan& plan, scenario::Topology& topology, Dice& dice);
 std::vector<Timed> draw_faults(const Plan& plan, Dice& dice);
 std::vector<scenario::Reaction> draw_reactions(const Plan& plan, Dice& dice);
 // Steps, not in order, and the reactions that belong to them. Needs three nodes; nothing if the

@@ -3,6 +3,7 @@ add_library(cluster_client STATIC
   client.cc
   cluster_clock.cc
   cluster_view.cc
+  computers.cc
   control.cc
   directory.cc
   http.cc
@@ -14,7 +15,7 @@ add_library(cluster_client STATIC
   request_call.cc
   silence.cc
   tasks.cc)
-target_link_libraries(cluster_client PUBLIC tools_base guard)
+target_link_libraries(cluster_client PUBLIC tools_base guard power)
 
 # As in node/: Beast's templates take minutes under UBSan.
 if(SANITIZE MATCHES "undefined")

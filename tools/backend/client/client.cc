@@ -167,8 +167,14 @@ json::value Client::call(HttpRequest request, Milliseconds wait) {
 std::vector<std::uint32_t> Client::nodes_to_ask() const {
   std::vector<std::uint32_t> nodes = directory_.nodes();
   std::rotate(nodes.begin(), std::lower_bound(nodes.begin(), nodes.end(), preferred_), nodes.end());
-  std::stable_partition(nodes.begin(), nodes.end(), [this](std::uint32_t node) {
-    const auto process = process_of_node(directory_, "node-" + std::to_string(node));
+  const RunningProcesses running = directory_.processes().value_or(RunningProcesses());
+  // A node without its Cluster service answers from a copy that is out of date.
+  std::ranges::stable_partition(nodes, [&running](NodeId node) {
+    return !running.computers || !running.computers->contains(node) ||
+           running.computers->at(node).service;
+  });
+  std::stable_partition(nodes.begin(), nodes.end(), [&](std::uint32_t node) {
+    const auto process = process_among(directory_, running, node_name(node));
     return !process || !is_stopped(*process);
   });
   return nodes;

@@ -9,6 +9,7 @@
 #include "cluster/base/view_rank.h"
 #include "cluster/request/typed.h"
 #include "cluster/state/node_trouble.h"
+#include "tools/backend/client/computers.h"
 #include "tools/backend/client/nodes.h"
 #include "tools/backend/client/output.h"
 
@@ -32,8 +33,8 @@ struct View {
 
 View look(Client& client, std::uint32_t node) {
   const auto process = process_of_node(client.directory(), node_name(node));
-  View view{node, process.has_value(), std::nullopt};
-  if (!process || is_stopped(*process)) return view;
+  View view{node, runs_service(client.directory(), node), std::nullopt};
+  if (!process || !view.is_running || is_stopped(*process)) return view;
   const HttpAnswer answer = client.ask(node, "/v1/status", kLimit);
   if (answer.transport == Transport::kAnswered && answer.status == 200) {
     view.status = parse_object(answer.body);
@@ -105,7 +106,7 @@ void annotate_nodes(const ClusterDirectory& directory, bool has_quorum, json::va
   if (!nodes.is_array()) return;
   for (json::value& value : nodes.get_array()) {
     json::object& node = value.as_object();
-    if (is_null_in(node, "pid")) {
+    if (node.at("service") == "Stopped") {
       node["state"] = enumeration(1, "Down");
     } else if (!has_quorum) {
       node["state"] = json::object{{"value", -1}, {"name", "Unknown"}};

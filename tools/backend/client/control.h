@@ -1,6 +1,9 @@
 // The socket on which a supervisor takes commands: one line of JSON each way, one connection each.
 //
-//   {"command":"start","node":"node-2"}  the node was stopped and is to be started again
+//   {"command":"start","node":"node-2"}  the node was stopped and is to be started again; with
+//                                        "boots", this takes the time of a boot
+//   {"command":"shut-down","node":"node-2","restarts":true,"delay_ns":0}   see node/power/power.h,
+//   also for "cancel-shutdown", "stop-service", "cut-power" and, without a node, "reset-power"
 //   {"command":"down"}                   stop every process and end
 //   {"command":"snapshot-save","name":"a"}    copy the cluster's files
 //   (tools/backend/snapshot_files.h)

@@ -181,6 +181,9 @@ std::optional<RunningProcesses> ClusterDirectory::processes() const {
                                 static_cast<std::uint32_t>(number_in(row, "instance")),
                                 flag_in(row, "is_frozen")});
   }
+  if (const json::value* rows = object->if_contains("computers")) {
+    running.computers = node::computers_from_json(*rows);
+  }
   return running;
 }
 
@@ -191,9 +194,10 @@ void ClusterDirectory::write_processes(const RunningProcesses& processes) const 
         {"name", child.name}, {"process", to_json(child.process)}, {"instance", child.instance}});
     if (child.is_frozen) children.back().as_object()["is_frozen"] = true;
   }
-  const json::object object = {{"place", place()},
-                               {"supervisor", to_json(processes.supervisor)},
-                               {"children", std::move(children)}};
+  json::object object = {{"place", place()},
+                         {"supervisor", to_json(processes.supervisor)},
+                         {"children", std::move(children)}};
+  if (processes.computers) object["computers"] = node::computers_as_json(*processes.computers);
   replace_file(processes_file(), json::serialize(object) + "\n");
 }
 

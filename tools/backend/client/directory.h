@@ -27,6 +27,7 @@
 #include "cluster/base/ids.h"
 #include "cluster/base/names.h"
 #include "node/guard/secret.h"
+#include "node/power/computer_status.h"
 #include "tools/base/files.h"
 #include "tools/base/json.h"
 #include "tools/base/process.h"
@@ -59,13 +60,15 @@ struct ClusterDescription {
 struct RunningChild {
   std::string name;
   ProcessMark process;
-  std::uint32_t instance = 0;  // of a node
+  std::uint32_t instance = 0;  // of a node, at its boot
   bool is_frozen = false;      // This is set only for a simulated node.
 };
 
 struct RunningProcesses {
   ProcessMark supervisor;
   std::vector<RunningChild> children;
+  // A supervisor of an older release does not publish these.
+  std::optional<node::Computers> computers = {};
 
   const RunningChild* find(const std::string& name) const;
 };

@@ -9,6 +9,7 @@
 #include "cluster/request/typed.h"
 #include "tools/backend/client/client.h"
 #include "tools/backend/client/cluster_view.h"
+#include "tools/backend/client/computers.h"
 #include "tools/backend/client/control.h"
 #include "tools/backend/client/tasks.h"
 #include "tools/base/errors.h"
@@ -26,6 +27,10 @@ constexpr milliseconds kDrainPoll{1'000};
 
 [[noreturn]] void ended_at_once(const ClusterDirectory& directory, std::uint32_t node) {
   const std::string name = directory.names().node(node);
+  if (computer_status(directory, node).is_on()) {
+    fail(Code::kNodeNotAvailable, name + " is on, but its Cluster service is not running.",
+         "Check the start mode of ClusSvc, and read the log with: failsim logs " + name);
+  }
   fail(Code::kNodeNotAvailable,
        name + " exited immediately after it was started: " + last_line(directory.node_log(node)),
        "Read its log with: failsim logs " + name);
@@ -35,7 +40,9 @@ constexpr milliseconds kDrainPoll{1'000};
 // has seen a process end it is listed.
 bool has_ended(const ClusterDirectory& directory, const std::string& name) {
   const std::optional<RunningProcesses> running = directory.supervised();
-  return !running || running->find(directory.child_name(name)) == nullptr;
+  if (!running || running->find(directory.child_name(name)) == nullptr) return true;
+  const node::ComputerStatus status = computer_status(*running, directory.names().find_node(name));
+  return status.is_on() && !status.service;
 }
 
 void wait_for_end(const std::string& name, const NodeProcess& process) {
@@ -58,12 +65,11 @@ json::object row_of_node(Client& client, const std::string& node) {
 
 // Whether the cluster has this very process of the node for Up.
 bool is_up(Client& client, const std::string& node) {
-  const std::optional<RunningProcesses> running = client.directory().processes();
-  const RunningChild* const child =
-      running ? running->find(client.directory().child_name(node)) : nullptr;
+  const NodeId id = client.directory().names().find_node(node);
+  const std::optional<std::uint32_t> service = computer_status(client.directory(), id).service;
   const json::object row = row_of_node(client, node);
   constexpr std::uint64_t kInstance = 0xffff'ffff;  // the low half of an incarnation
-  return child != nullptr && (number_in(row, "incarnation") & kInstance) == child->instance &&
+  return (number_in(row, "incarnation") & kInstance) == service &&
          (enum_name_in(row, "state") == "Up" || enum_name_in(row, "state") == "Paused");
 }
 
@@ -170,6 +176,11 @@ void add_process_ids(const ClusterDirectory& directory, json::value& nodes) {
     json::object& node = value.get_object();
     const std::optional<NodeProcess> process = process_of_node(directory, text_in(node, "name"));
     node["pid"] = process ? json::value(process->pid) : json::value(nullptr);
+    const node::ComputerStatus status = computer_status(directory, id_of_member(node));
+    pb::Node row;
+    row.set_incarnation(number_in(node, "incarnation"));
+    node["computer"] = status.state_name();
+    node["service"] = status.service_state_name(&row);
   }
 }
 
@@ -211,7 +222,7 @@ std::string drain_for_restart(Client& client, const std::string& node) {
   return wait_for_drain(client, begin_drain(client, node, false), deadline);
 }
 
-void take_groups_offline(Client& client) {
+void take_groups_offline(Client& client, bool computers_stay_on) {
   const json::value all = client.get("/v1/nodes");
   std::vector<std::string> nodes;
   // All nodes are paused first, so that no group has anywhere to go.
@@ -226,6 +237,13 @@ void take_groups_offline(Client& client) {
   std::vector<std::uint64_t> drains;
   drains.reserve(nodes.size());
   for (const std::string& node : nodes) drains.push_back(begin_drain(client, node, true));
+  if (!computers_stay_on && cluster_setting(client, "ClusterFunctionalLevel") >= 13) {
+    const json::value vms = client.get("/v1/objects/vm?select=owner_node&where=is_clustered%3DFALSE");
+    for (const std::string& node : nodes) {
+      if (std::ranges::count(vms.as_array(), json::value{{"owner_node", node}}) == 0) continue;
+      drains.push_back(task_in(client.write("POST", "/v1/nodes/" + node + "/stop-unclustered-vms")));
+    }
+  }
   for (const std::uint64_t drain : drains) {
     const std::string left = wait_for_drain(client, drain, deadline);
     if (left.empty()) continue;
@@ -260,6 +278,13 @@ void check_node_directory(const ClusterDirectory& directory, std::uint32_t node)
 
 pid_t start_node(const ClusterDirectory& directory, const ClusterDescription& description,
                  std::uint32_t node, milliseconds limit, Start how) {
+  begin_start(directory, description, node, how, false);
+  Client client(directory, description, limit);
+  return wait_until_served(client, node);
+}
+
+void begin_start(const ClusterDirectory& directory, const ClusterDescription& description,
+                 NodeId node, Start how, bool boots) {
   const std::string name = directory.names().node(node);
   if (!directory.supervised()) {
     fail(Code::kConnectionRefused,
@@ -271,14 +296,22 @@ pid_t start_node(const ClusterDirectory& directory, const ClusterDescription& de
   if (const std::optional<NodeProcess> former = process_of_node(directory, name)) {
     if (is_ending(*former)) {
       wait_for_end(name, *former);
-    } else if (how != Start::kAsUsual) {
+    } else if (how == Start::kFromBackup ||
+               (how != Start::kAsUsual && runs_service(directory, node))) {
       end_node(directory, name, SIGTERM);
     }
   }
-  command_supervisor(
-      directory,
-      {{"command", "start"}, {"node", node_name(node)}, {"how", static_cast<std::uint64_t>(how)}});
-  Client client(directory, description, limit);
+  json::object command = {
+      {"command", "start"}, {"node", node_name(node)}, {"how", static_cast<std::uint64_t>(how)}};
+  if (boots && how == Start::kAsUsual) command["boots"] = true;
+  command_supervisor(directory, command);
+}
+
+pid_t wait_until_served(Client& client, NodeId node) {
+  const ClusterDirectory& directory = client.directory();
+  const std::string name = directory.names().node(node);
+  const milliseconds limit = client.limit();
+  wait_for_computer(client, node);
   std::optional<NodeProcess> process;
   const auto answers = [&] {
     process = process_of_node(directory, name);

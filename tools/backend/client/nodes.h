@@ -37,7 +37,7 @@ NodeId find_node(Client& client, const std::string& name);
 // The number of a node or of the witness; a Failure (105) if the cluster has no such member.
 std::uint32_t node_number(const ClusterDirectory& directory, const std::string& name);
 
-// Sets "pid" of each node of an array, null where no process runs.
+// Sets "pid" of each node of an array, null where no process runs, and "computer" and "service".
 void add_process_ids(const ClusterDirectory& directory, json::value& nodes);
 
 // A Failure if the node's directory is gone: an empty one would be another voter, not this node.
@@ -51,7 +51,8 @@ std::string drain_for_stop(Client& client, const std::string& node,
 // The same for a node that is about to restart. It is always drained, and no group goes offline.
 std::string drain_for_restart(Client& client, const std::string& node);
 // Takes all groups offline until their nodes have restarted. Throws a Failure if a group remains.
-void take_groups_offline(Client& client);
+// Unless the computers stay on, their unclustered VMs perform their stop actions.
+void take_groups_offline(Client& client, bool computers_stay_on = false);
 
 // Sends the signal to the node's process and returns its id when the process is gone; a Failure if
 // it does not run or does not end.
@@ -71,12 +72,18 @@ enum class Start {
   kFromBackup,   // the quorum is forced with what ClusterDirectory::backup_file() holds
   kCampaigning,  // it starts an election at once; no earlier process of the cluster may run
   kWithOthers,   // it loads its database, and waits for Children::release_together()
+  kWithoutService,
 };
 
 // Starts the node's process again and returns its id when its interface answers, quorum or not.
-// Unless it is started as usual, one that runs is ended first.
+// Unless it is started as usual, one that runs is ended first. If the process runs without its
+// Cluster service, only that is started.
 pid_t start_node(const ClusterDirectory& directory, const ClusterDescription& description,
                  std::uint32_t node, std::chrono::milliseconds limit, Start how = Start::kAsUsual);
+// These are the two halves of start_node(). With `boots`, a computer that is off takes `RebootTime`.
+void begin_start(const ClusterDirectory& directory, const ClusterDescription& description,
+                 NodeId node, Start how, bool boots);
+pid_t wait_until_served(Client& client, NodeId node);
 
 // Returns when the node has a leader; a Failure if it has none in time.
 void wait_for_known_leader(Client& client, NodeId node);

@@ -13,7 +13,7 @@
 namespace failsim::cli {
 
 struct StartedNode {
-  pid_t pid = 0;
+  pid_t pid = 0;             // It is 0 if the computer is still booting.
   bool was_running = false;  // only its quarantine was cleared
 };
 
@@ -25,15 +25,16 @@ struct StoppedNode {
   std::string drain_problem;  // It says why VMs remained on the node, if any did.
 };
 
-// Performs the command `node stop`: checks that the quorum can spare the node, drains the node, and
-// ends its process.
+// Performs the command `node stop` or `node restart`: checks that the quorum can spare the node,
+// drains the node, and shuts it down.
 StoppedNode run_node_stop(Client& client, const request::Typed& command);
+void cancel_shutdown(const ClusterDirectory& directory, NodeId member);
 
 // Returns true if a request failed because there is no quorum, or no node that could respond.
 bool is_absence(const Failure& failure);
 
 // These two perform `cluster stop` and `cluster start`, and return the names of the affected nodes.
-json::array stop_all_nodes(Client& client);
-json::array start_all_nodes(Client& client);
+json::array stop_all_nodes(Client& client, bool only_service = false);
+json::array start_all_nodes(Client& client, bool only_service = false);
 
 }  // namespace failsim::cli

@@ -1,11 +1,11 @@
 #include "tools/backend/operations/node_stop.h"
 
 #include <algorithm>
-#include <csignal>
 #include <set>
 #include <utility>
 
 #include "tools/backend/client/cluster_view.h"
+#include "tools/backend/client/computers.h"
 #include "tools/backend/client/nodes.h"
 #include "tools/backend/operations/node_commands.h"
 
@@ -22,7 +22,10 @@ std::string announcement_lock(NodeId member) {
 std::set<NodeId> announced_stops(const ClusterDirectory& directory) {
   std::set<NodeId> members;
   for (const NodeId member : directory.members()) {
-    if (OperationLock::is_held(directory, announcement_lock(member))) members.insert(member);
+    const node::ComputerStatus status = computer_status(directory, member);
+    const bool is_leaving = status.state == node::ComputerState::kShuttingDown && status.service;
+    if (is_leaving || OperationLock::is_held(directory, announcement_lock(member)))
+      members.insert(member);
   }
   return members;
 }
@@ -34,7 +37,7 @@ bool has_majority_without(const ClusterDirectory& directory, const json::object&
   for (const json::object& member : quorum_members_in(quorum)) {
     const NodeId id = id_of_member(member);
     if (!flag_in(member, "is_present") || leaving.contains(id)) continue;
-    if (process_of_node(directory, node_name(id))) votes += number_in(member, "votes");
+    if (runs_service(directory, id)) votes += number_in(member, "votes");
   }
   return votes >= number_in(quorum, "votes_needed");
 }
@@ -48,7 +51,7 @@ bool has_noticed_exits(Client& client) {
   return std::ranges::none_of(nodes.as_array(), [&client](const json::value& node) {
     const std::string state = enum_name_in(node.as_object(), "state");
     return (state == "Up" || state == "Paused") &&
-           !process_of_node(client.directory(), text_in(node.as_object(), "name"));
+           !runs_service(client.directory(), id_of_member(node.as_object()));
   });
 }
 
@@ -92,7 +95,7 @@ NodeStop::NodeStop(Client& client, std::string node, std::optional<Error> refusa
     : client_(client), node_(std::move(node)), refusal_(std::move(refusal)) {
   if (!refusal_) {
     announce();
-  } else if (!poll_until_true(kNoTimeLimit, [this] { return try_to_announce(); })) {
+  } else if (!poll_until_true(client_, kNoTimeLimit, [this] { return try_to_announce(); })) {
     fail(*refusal_);
   }
 }
@@ -119,14 +122,14 @@ bool NodeStop::try_to_announce() {
   fail(error);
 }
 
-pid_t NodeStop::end_process() {
-  if (!refusal_) return end_node(client_.directory(), node_, SIGTERM);
+void NodeStop::finish(const std::function<void()>& stop) {
+  if (!refusal_) return stop();
   const OperationLock lock(client_.directory(), kQuorumCheckLock);
   if (quorum_after_stop(client_, node_, {}) == QuorumAfterStop::kLost) {
     fail(refusal_->code, refusal_->message + " Another member left after the stop had begun.",
          refusal_->next + " To undo the drain: failsim node resume " + node_);
   }
-  return end_node(client_.directory(), node_, SIGTERM);
+  stop();
 }
 
 OperationLock lock_for_eviction(Client& client, const std::string& node) {

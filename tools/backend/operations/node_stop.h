@@ -4,10 +4,9 @@
 // the quorum can spare together drain in parallel. `node stop` and `upgrade` use this class.
 #pragma once
 
+#include <functional>
 #include <optional>
 #include <string>
-
-#include <sys/types.h>
 
 #include "tools/backend/client/client.h"
 #include "tools/backend/operations/operation_lock.h"
@@ -22,8 +21,8 @@ class NodeStop {
   NodeStop(Client& client, std::string node, std::optional<Error> refusal);
 
   // Checks the quorum again, because a member may have failed or left during the drain. Then it
-  // ends the node's process, and returns the process ID.
-  pid_t end_process();
+  // calls `stop`, which must have stopped the Cluster service when it returns.
+  void finish(const std::function<void()>& stop);
 
  private:
   bool try_to_announce();

@@ -4,6 +4,7 @@
 #include <chrono>
 
 #include "tools/backend/client/cluster_view.h"
+#include "tools/backend/client/computers.h"
 #include "tools/backend/client/nodes.h"
 #include "tools/backend/operations/node_commands.h"
 
@@ -15,14 +16,17 @@ std::string node_in_progress(Client& client) {
   const json::value nodes = client.get("/v1/nodes");
   for (const json::value& value : nodes.as_array()) {
     const json::object& node = value.as_object();
-    const RunningChild* const child = running.find(node_name(id_of_member(node)));
-    const bool runs = child != nullptr && is_alive(child->process);
+    const std::optional<std::uint32_t> service =
+        computer_status(running, id_of_member(node)).service;
+    const bool runs = service.has_value();
     const std::string state = enum_name_in(node, "state");
     const bool is_up = state == "Up" || state == "Paused";
     const auto instance = static_cast<std::uint32_t>(number_in(node, "incarnation"));
     if (!runs && is_up) return text_in(node, "name") + " has exited but is still " + state;
-    if (!runs || is_kept_out(node) || (is_up && instance == child->instance)) continue;
-    if (state == "Down" && instance != child->instance) {
+    if (!runs || is_kept_out(node) || (is_up && instance == service)) continue;
+    // After a restart of only the service, the report would declare the unclustered VMs dead.
+    const bool is_new_process = running.find(node_name(id_of_member(node)))->instance == service;
+    if (state == "Down" && instance != service && is_new_process) {
       // The leader looks for new processes once per heartbeat interval, and after such a report.
       client.write("POST", "/v1/evidence",
                    {{"node", text_in(node, "name")}, {"instance", instance}});
@@ -40,7 +44,9 @@ std::string vm_in_progress(Client& client) {
     if (state == "TurnedOff" || state == "Saved") continue;
     // The VMs of an isolated node keep their state until the resiliency period ends.
     const bool has_guest =
-        !is_null_in(vm, "guest") || !process_of_node(client.directory(), text_in(vm, "owner_node"));
+        !is_null_in(vm, "guest") ||
+        !runs_service(client.directory(),
+                      client.directory().names().find_node(text_in(vm, "owner_node")));
     if (state != "Running" && state != "Paused")
       return "VM " + text_in(vm, "name") + " is " + state;
     if (!has_guest) return "VM " + text_in(vm, "name") + " has not been restarted";
@@ -66,9 +72,22 @@ std::string task_in_progress(Client& client) {
 
 }  // namespace
 
+std::string computer_in_progress(Client& client) {
+  const RunningProcesses running = client.directory().processes().value_or(RunningProcesses());
+  for (const NodeId node : client.directory().nodes()) {
+    const node::ComputerStatus status = computer_status(running, node);
+    if (status.is_changing)
+      return client.directory().names().node(node) + " is shutting down or booting";
+    if (status.is_shutdown_scheduled)
+      return client.directory().names().node(node) + " has a scheduled shutdown";
+  }
+  return "";
+}
+
 std::string what_is_in_progress(Client& client) {
   try {
-    for (const auto look : {node_in_progress, vm_in_progress, task_in_progress}) {
+    for (const auto look :
+         {computer_in_progress, node_in_progress, vm_in_progress, task_in_progress}) {
       if (std::string found = look(client); !found.empty()) return found;
     }
     return flag_in(client.get("/v1/quorum").as_object(), "is_settled") ? ""
@@ -84,8 +103,8 @@ bool can_have_quorum(Client& client) {
     const json::object quorum = quorum_of(client);
     std::uint64_t votes = 0;
     for (const json::object& member : quorum_members_in(quorum)) {
-      if (process_of_node(client.directory(), text_in(member, "name")))
-        votes += number_in(member, "votes");
+      const node::ComputerStatus status = computer_status(client.directory(), id_of_member(member));
+      if (status.service || status.is_changing) votes += number_in(member, "votes");
     }
     return votes >= number_in(quorum, "votes_needed");
   } catch (const Failure& failure) {

@@ -13,6 +13,8 @@ bool can_have_quorum(Client& client);
 
 // Returns a text such as "VM web is TurningOn", or an empty one if the cluster is at rest.
 std::string what_is_in_progress(Client& client);
+// The same for only the shutdowns and boots of computers.
+std::string computer_in_progress(Client& client);
 // The same, but waits for rest until the client's time limit expires.
 std::string wait_for_rest(Client& client);
 

@@ -6,6 +6,7 @@
 
 #include "cluster/base/units.h"
 #include "node/base/time_text.h"
+#include "tools/backend/client/computers.h"
 #include "tools/backend/client/control.h"
 #include "tools/backend/client/nodes.h"
 #include "tools/backend/client/tasks.h"
@@ -143,6 +144,12 @@ json::object save_snapshot(Client& client, const std::string& name) {
   for (const char* type : {"node", "vm", "role"}) manifest[type] = states_of(client, type);
   json::array stopped;
   for (const NodeId member : directory.members()) {
+    if (computer_status(directory, member).is_on() && !runs_service(directory, member)) {
+      fail(Code::kInvalidState,
+           "The snapshot was not saved, because " + directory.names().node(member) +
+               " is on without its Cluster service.",
+           "Start or stop that node first.");
+    }
     if (!process_of_node(directory, node_name(member))) stopped.emplace_back(node_name(member));
   }
   manifest["stopped"] = std::move(stopped);

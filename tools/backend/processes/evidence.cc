@@ -36,16 +36,19 @@ EvidenceReports::EvidenceReports(ClusterDirectory directory, ClusterDescription 
       description_(std::move(description)),
       secret_(std::move(secret)) {}
 
-void EvidenceReports::report(std::uint32_t dead_node, std::uint32_t instance, bool left) {
-  const auto tell = [this, dead_node, instance, left](const std::stop_token& stop) {
+void EvidenceReports::report(std::uint32_t dead_node, std::uint32_t instance, bool left,
+                             bool computer_is_on) {
+  json::object body = {{"node", node_name(dead_node)}, {"instance", instance}, {"left", left}};
+  if (computer_is_on) body["computer_is_on"] = true;
+  withdraw(dead_node);
+  const auto tell = [this, dead_node, body](const std::stop_token& stop) {
     HttpRequest request;
     request.method = "POST";
     request.target = "/v1/evidence";
     request.port = kApiPort;
     request.secret = secret_;
     request.timeout = kReportLimit;
-    request.body = json::serialize(
-        json::object{{"node", node_name(dead_node)}, {"instance", instance}, {"left", left}});
+    request.body = json::serialize(body);
     std::mutex mutex;
     std::condition_variable_any stopped;
     while (!stop.stop_requested() && !tell_all(directory_, description_, request, dead_node)) {

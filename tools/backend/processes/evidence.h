@@ -17,7 +17,8 @@ class EvidenceReports {
  public:
   EvidenceReports(ClusterDirectory directory, ClusterDescription description, node::Secret secret);
 
-  void report(std::uint32_t dead_node, std::uint32_t instance, bool left);
+  void report(std::uint32_t dead_node, std::uint32_t instance, bool left,
+              bool computer_is_on = false);
   // A next process of the node is all the evidence that is needed from now on.
   void withdraw(std::uint32_t node);
   // None is needed any more. Returns at once.

@@ -179,13 +179,13 @@ std::vector<ProcessFaults::Victim> ProcessFaults::victims_of(const fault::Order&
   std::vector<Victim> victims;
   for (const std::string& child : children) {
     const std::optional<pid_t> process = outside_.process(child);
-    if (!process) {
+    if (!process && !fault::acts_on_boot(order.kind->effect)) {
       fail(Code::kNodeDown,
            child + " is not running, so " + std::string(order.kind->name) +
                " cannot be injected there.",
            "List the nodes: failsim node list");
     }
-    victims.push_back({child, *process});
+    victims.push_back({child, process.value_or(0)});
   }
   return victims;
 }
@@ -194,6 +194,12 @@ void ProcessFaults::perform(Fault& fault) {
   const fault::Order& order = fault.order;
   if (fault::find_parameter(*order.kind, "every") != nullptr) {
     fault.next_transition = outside_.now() + clock_duration(order.value("every") / 2);
+  }
+  if (fault::acts_on_power(order.kind->effect)) {
+    for (const Victim& victim : fault.victims) {
+      outside_.power->begin_fault(request::node_named(victim.child), order);
+    }
+    return;
   }
   if (changes_disk(order)) check_disks_unchanged(fault);
   if (fault::loses_synced_writes(order.kind->effect)) return change_disks(fault);
@@ -344,6 +350,10 @@ void ProcessFaults::damage_stores(Fault& fault) {
 }
 
 bool ProcessFaults::undo(const Fault& fault) {
+  for (const Victim& victim : fault.victims) {
+    if (!fault::acts_on_power(fault.order.kind->effect)) break;
+    outside_.power->end_fault(request::node_named(victim.child), fault.order);
+  }
   for (const Victim& victim : fault.victims) held_down_[victim.child].erase(fault.id);
   if (fault::loses_synced_writes(fault.order.kind->effect)) put_disks_back(fault);
   if (damages_store(fault.order)) return mend_stores(fault);

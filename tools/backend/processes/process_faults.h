@@ -18,6 +18,7 @@
 #include <sys/types.h>
 
 #include "cluster/fault/order.h"
+#include "node/power/power.h"
 #include "storage/failpoint_board.h"
 #include "tools/backend/processes/node_disks.h"
 #include "tools/backend/processes/packet_rules.h"
@@ -44,6 +45,7 @@ class ProcessFaults {
     std::function<Clock::time_point()> now;
     FailpointBoard* board = nullptr;  // outlives it
     const NodeDisks* disks = nullptr;  // likewise
+    node::Power* power = nullptr;      // likewise
     // Where each process has a network of its own: makes the packets be treated so, or says why
     // they go on as before.
     std::function<std::optional<Error>(PacketTreatments)> treat;

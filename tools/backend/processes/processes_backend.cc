@@ -13,6 +13,7 @@
 #include "tools/backend/processes/fault_commands.h"
 #include "tools/backend/processes/launcher_notes.h"
 #include "tools/backend/processes/log_follower.h"
+#include "tools/backend/processes/process_computers.h"
 #include "tools/backend/restart_backoff.h"
 #include "tools/backend/snapshot_files.h"
 #include "tools/backend/supervisor.h"
@@ -30,8 +31,10 @@ class ProcessesBackend final : public Backend {
 
   void start_all(const std::vector<NodeId>& members) override;
   void start(NodeId node, Start how) override;
+  void use_power(const std::function<void(node::Power&)>& act) override { act(computers_.power()); }
+  node::Computers computers() const override { return computers_.statuses(); }
   std::vector<RunningChild> running() const override { return children_.running().children; }
-  void child_ended(const Child& child, int status) override;
+  void child_ended(const Child& ended, int status) override;
   json::object fault_command(const std::string& name, const json::object& command) override {
     return faults_.value().obey(name, command);
   }
@@ -44,9 +47,10 @@ class ProcessesBackend final : public Backend {
  private:
   void open_network();
   void open_faults();
-  void start_volume() { started(children_.start_volume()); }
-  void started(const Child& child) {
-    host_.say(start_sentence(child));
+  void start_process(NodeId node, Start how);
+  void service_ended(const ProcessComputers::ServiceEnd& end);
+  void start_volume() {
+    host_.say(start_sentence(children_.start_volume()));
     host_.publish();
   }
   void restart_volume_when_due();
@@ -57,6 +61,7 @@ class ProcessesBackend final : public Backend {
   Children& children_;
   NodeDisks disks_;
   EvidenceReports evidence_;
+  ProcessComputers computers_;
   RestartBackoff volume_revival_;
   std::map<NodeId, LogFollower> logs_;
   std::optional<LauncherNotes> notes_;     // only with --record
@@ -69,7 +74,9 @@ ProcessesBackend::ProcessesBackend(BackendHost& host)
       options_(host.options()),
       children_(host.children()),
       disks_(options_.directory, std::bind_front(&BackendHost::say, &host)),
-      evidence_(options_.directory, options_.description, options_.directory.secret()) {
+      evidence_(options_.directory, options_.description, options_.directory.secret()),
+      computers_(host, {std::bind_front(&ProcessesBackend::start_process, this),
+                        std::bind_front(&ProcessesBackend::service_ended, this)}) {
   if (options_.description.record_limit_bytes > 0) {
     notes_.emplace(options_.directory.path(), options_.description.record_limit_bytes);
   }
@@ -95,8 +102,9 @@ void ProcessesBackend::open_faults() {
   outside.process = [this](const std::string& name) { return children_.process_of(name); };
   outside.start = [this](const std::string& name) {
     const std::optional<NodeId> member = options_.directory.member_named(name);
-    if (member && !host_.is_stopping()) start(*member, Start::kAsUsual);
+    if (member && !host_.is_stopping()) computers_.power().boot(*member);
   };
+  outside.power = &computers_.power();
   outside.store = [this](const std::string& name) {
     return options_.directory.node(request::node_named(name)) / "db";
   };
@@ -137,14 +145,28 @@ void ProcessesBackend::start_all(const std::vector<NodeId>& members) {
 }
 
 void ProcessesBackend::start(NodeId node, Start how) {
-  if (const auto error = network_ ? network_->plug_in(node) : std::nullopt) fail(*error);
-  if (options_.follow_logs) logs_.try_emplace(node, options_.directory.node_log(node));
-  evidence_.withdraw(node);
-  if (faults_) faults_->faults().before_start(node);
-  started(children_.start_node(node, how));
+  computers_.has_process(node) ? computers_.start_service(node, how) : start_process(node, how);
+  computers_.publish();
 }
 
-void ProcessesBackend::child_ended(const Child& child, int status) {
+void ProcessesBackend::start_process(NodeId node, Start how) {
+  if (const auto error = network_ ? network_->plug_in(node) : std::nullopt) fail(*error);
+  if (options_.follow_logs) logs_.try_emplace(node, options_.directory.node_log(node));
+  if (how != Start::kWithoutService) evidence_.withdraw(node);
+  if (faults_) faults_->faults().before_start(node);
+  const Child& child = children_.start_node(node, how);
+  computers_.process_started(child, how);
+  host_.say(start_sentence(child));
+}
+
+void ProcessesBackend::service_ended(const ProcessComputers::ServiceEnd& end) {
+  host_.say("the Cluster service of " + node_name(end.node) + " has ended");
+  if (end.is_reported) evidence_.report(end.node, end.instance, end.is_orderly, true);
+}
+
+void ProcessesBackend::child_ended(const Child& ended, int status) {
+  Child child = ended;
+  if (child.node != 0) child.instance = computers_.process_ended(ended);
   if (notes_ && child.node != 0) notes_->node_ended(child, status);
   if (host_.is_stopping()) return;
   const int exit_status = WIFEXITED(status) ? WEXITSTATUS(status) : -1;
@@ -191,7 +213,7 @@ Backend::Clock::time_point ProcessesBackend::advance() {
   if (host_.is_stopping()) return kNoLook;
   if (faults_) faults_->faults().end_due();
   restart_volume_when_due();
-  return std::min({options_.follow_logs ? Clock::now() + kLogPause : kNoLook,
+  return std::min({computers_.advance(), options_.follow_logs ? Clock::now() + kLogPause : kNoLook,
                    volume_revival_.due().value_or(kNoLook),
                    faults_ ? faults_->faults().next_look().value_or(kNoLook) : kNoLook});
 }

@@ -14,9 +14,11 @@ add_library(sim STATIC
   postponed.cc
   process.cc
   shared_volume.cc
+  simulated_power.cc
   trace.cc
   transfer.cc
   wire.cc
   world.cc
+  world_processes.cc
   writer.cc)
-target_link_libraries(sim PUBLIC cluster history http_routes prepared_state)
+target_link_libraries(sim PUBLIC cluster history http_routes power prepared_state)

@@ -104,6 +104,14 @@ Result<FaultActions::Undo> FaultActions::begin(const Order& order, const Hit& hi
       return open_nothing(hit);
     case Effect::kCutClients:
       return cut_clients(hit);
+    case Effect::kBootSlowly:
+    case Effect::kHangBoot:
+    case Effect::kHangShutdown:
+    case Effect::kCrashService:
+    case Effect::kBlockService:
+      return on_nodes(
+          hit, [&](NodeId node) { world_.power().begin_fault(node, order); },
+          [this, order](NodeId node) { world_.power().end_fault(node, order); });
     case Effect::kCut:
     case Effect::kHold:
     case Effect::kDelay:
@@ -178,12 +186,12 @@ FaultActions::Undo FaultActions::change_machines(const Order& order, const Hit& 
 
 // Unless another fault holds it down.
 void FaultActions::start_if_free(NodeId node) {
-  if (down_[node] == 0) world_.start(node);
+  if (down_[node] == 0 && !world_.is_on(node)) world_.power().boot(node);
 }
 
 // A process that is about to end is waited for.
 void FaultActions::start_when_gone(NodeId node, Incarnation gone) {
-  const Process* running = world_.process(node);
+  const Process* running = world_.computer(node);
   if (running == nullptr) return start_if_free(node);
   if (down_[node] > 0 || running->incarnation() != gone) return;
   world_.queue().after(kLook, [this, node, gone] { start_when_gone(node, gone); });
@@ -199,6 +207,7 @@ FaultActions::Undo FaultActions::kill(const Order& order, const Hit& hit) {
       hit,
       [&](NodeId node) {
         ++down_[node];
+        world_.power().cut(node);
         (world_.*end)(node, evidence_of(order));
       },
       [this](NodeId node) {
@@ -209,11 +218,12 @@ FaultActions::Undo FaultActions::kill(const Order& order, const Hit& hit) {
 
 FaultActions::Undo FaultActions::terminate(const Hit& hit) {
   std::map<NodeId, Incarnation> leaving;
-  for (const NodeId node : hit.nodes) leaving[node] = world_.process(node)->incarnation();
+  for (const NodeId node : hit.nodes) leaving[node] = world_.computer(node)->incarnation();
   return on_nodes(
       hit,
       [this](NodeId node) {
         ++down_[node];
+        world_.power().cut(node);
         world_.leave(node);
       },
       [this, leaving](NodeId node) {

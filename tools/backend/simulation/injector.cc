@@ -5,6 +5,7 @@
 #include <set>
 #include <utility>
 
+#include "cluster/fault/effect_traits.h"
 #include "cluster/fault/failpoint.h"
 
 namespace failsim::sim {
@@ -95,7 +96,7 @@ Result<std::vector<NodeId>> Injector::resolve_running(const fault::Order& order)
   const fault::Members& on = order.on.from;
   std::vector<NodeId> running;
   for (const NodeId node : resolved.value()) {
-    if (world_.is_running(node)) {
+    if (world_.is_on(node) || (world_.has(node) && fault::acts_on_boot(order.kind->effect))) {
       running.push_back(node);
     } else if (on.role == fault::Members::Role::kNames &&
                std::ranges::count(on.names, world_.names().canonical(node_name(node))) > 0) {

@@ -220,7 +220,7 @@ Result<FaultActions::Undo> FaultActions::crash_guests(const Hit& hit) {
     const std::string guest = guest_of(world_, vm);
     Host* host = nullptr;
     for (const NodeId node : world_.nodes()) {
-      Process* running = world_.process(node);
+      Process* running = world_.computer(node);
       if (running != nullptr && running->host().has_guest(guest)) host = &running->host();
     }
     if (host == nullptr) {
@@ -235,7 +235,7 @@ Result<FaultActions::Undo> FaultActions::crash_guests(const Hit& hit) {
 
 void FaultActions::dirty_rate_changed(const std::string& vm) {
   for (const NodeId node : world_.nodes()) {
-    if (Process* running = world_.process(node)) running->host().dirty_rate_changed(vm);
+    if (Process* running = world_.computer(node)) running->host().dirty_rate_changed(vm);
   }
 }
 

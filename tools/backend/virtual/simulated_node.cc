@@ -42,6 +42,8 @@ SimulatedNode::SimulatedNode(const Surroundings& around, NodeId self)
       clock_(around.clock),
       files_(around.files),
       faults_(around.faults),
+      record_journal_(host_.options().directory.path()),
+      backend_(around.backend),
       self_(self),
       incarnation_(process().incarnation()),
       started_at_(world_.now()),
@@ -107,7 +109,7 @@ void SimulatedNode::listen(const node::Endpoint& at, bool uses_tls) {
 }
 
 void SimulatedNode::receive(const node::HttpRequest& request, const node::Respond& respond) {
-  if (!world_.answers(self_) && !node::can_heal_faults(request))
+  if (!world_.is_reachable(self_) && !node::can_heal_faults(request))
     return respond(node::no_response());
   handler_(request, respond);
 }
@@ -144,7 +146,17 @@ TimeNeed SimulatedNode::time_need() const {
   return need;
 }
 
+void SimulatedNode::follow_service() {
+  if (std::exchange(incarnation_, process().incarnation()) != process().incarnation()) {
+    member_requests_.reopen(member());
+    started_at_ = world_.now();
+    quorum_events_ = {};
+  }
+  if (!is_service_running()) member_requests_.close();
+}
+
 void SimulatedNode::follow() {
+  follow_service();
   if (is_frozen()) return;
   for (const std::function<void()>& call : std::exchange(postponed_, {})) call();
   api_.state_changed();
@@ -193,7 +205,9 @@ void SimulatedNode::ask(pb::Request request, std::function<void(pb::Reply)> answ
   const auto replied = [this, alive = std::weak_ptr(alive_), token](const pb::Reply& reply) {
     if (!alive.expired()) call_after(0, [=, this] { member_requests_.answer_write(token, reply); });
   };
-  call_after(0, [this, request = std::move(request), replied] { process().ask(request, replied); });
+  call_after(0, [this, request = std::move(request), replied] {
+    if (is_service_running()) process().ask(request, replied);
+  });
 }
 
 void SimulatedNode::read(std::function<void(Code)> answer) {
@@ -203,25 +217,28 @@ void SimulatedNode::read(std::function<void(Code)> answer) {
         finish_operation(std::bind_front(answer, code));
       });
   call_after(0, [this, token] {
+    if (!is_service_running()) return member_requests_.answer_read(token, Code::kNoQuorum);
     process().read([this, token](Code code) { member_requests_.answer_read(token, code); });
   });
 }
 
 void SimulatedNode::process_died(const ProcessDied& event) {
-  call_after(0, [this, event] { process().deliver(event); });
+  call_after(0, [this, event] {
+    if (is_service_running()) process().deliver(event);
+  });
 }
 
 // A real node asks the owner with a message, so an owner that cannot be reached gives no report.
 SimulatedNode::Live SimulatedNode::report_on(const std::string& vm, NodeId target) const {
   const pb::Vm* const row = state().vm(vm);
   const NodeId owner = row == nullptr ? kNoNode : row->owner();
-  if (!world_.is_running(owner) || world_.is_stopped(owner)) return std::nullopt;
+  if (!world_.is_on(owner) || world_.is_stopped(owner)) return std::nullopt;
   const sim::Network& network = world_.network();
   if (owner != self_ && (!member().hears(owner, process().local_now()) ||
                          network.is_cut(self_, owner) || network.is_cut(owner, self_))) {
     return std::nullopt;
   }
-  return world_.process(owner)->host().live(guest_name_of(state(), vm), target);
+  return world_.computer(owner)->host().live(guest_name_of(state(), vm), target);
 }
 
 void SimulatedNode::live_all(const std::vector<std::string>& vms,
@@ -234,14 +251,14 @@ void SimulatedNode::live_all(const std::vector<std::string>& vms,
 }
 
 void SimulatedNode::watch_quorum() {
-  if (process().was_asked_to_leave() || member().is_failed()) return;
+  call_after(state().heartbeat_interval(), [this] { watch_quorum(); });
+  if (!is_service_running() || process().was_asked_to_leave() || member().is_failed()) return;
   if (has_quorum()) {
     quorum_events_.has_quorum();
   } else if (const auto id = quorum_events_.has_no_leader(quorum(), world_.now() - started_at_,
                                                           state().detection_time())) {
     files_.add_event(member(), *id);
   }
-  call_after(state().heartbeat_interval(), [this] { watch_quorum(); });
 }
 
 std::optional<std::size_t> SimulatedNode::active_fault_count() const {

@@ -1,4 +1,4 @@
-// Serves one run of a simulated node at the node's address, with the HTTP API and the dashboard of
+// Serves one boot of a simulated node at the node's address, with the HTTP API and the dashboard of
 // a real node. Its owner destroys it as soon as the simulated process has ended, which closes the
 // connections of the clients that are still waiting.
 #pragma once
@@ -7,6 +7,7 @@
 #include <memory>
 #include <vector>
 
+#include "node/journal/record_journal.h"
 #include "node/loop/pending_requests.h"
 #include "node/page/dashboard.h"
 #include "node/page/process_backend.h"
@@ -25,13 +26,15 @@ class SimulatedNode final : private node::NodeService {
     VirtualClock& clock;
     const NodeFiles& files;
     const SimulatedFaults& faults;
+    const Backend& backend;
   };
 
   // Throws a Failure if the address cannot be used.
   SimulatedNode(const Surroundings& around, NodeId self);
   ~SimulatedNode() override;
 
-  Incarnation incarnation() const override { return incarnation_; }
+  std::uint32_t boot() const { return boot_; }
+  std::int64_t booted_ns() const { return booted_ns_; }
   bool is_frozen() const { return world_.is_stopped(self_); }
   TimeNeed time_need() const;
   // Call it when the node may have applied an entry, or may have been unfrozen.
@@ -50,14 +53,20 @@ class SimulatedNode final : private node::NodeService {
   NodeId self() const override { return self_; }
   std::uint64_t process_id() const override;
   const std::string& subnet() const override;
-  NodeId leader() const override { return member().leader(); }
+  Incarnation incarnation() const override { return incarnation_; }
+  bool is_service_running() const override { return world_.is_running(self_); }
+  node::Computers computers() const override { return backend_.computers(); }
+  NodeId leader() const override { return is_service_running() ? member().leader() : kNoNode; }
   std::int64_t wall_time() const override { return files_.wall_time(); }
-  bool has_quorum() const override { return member().has_quorum(process().local_now()); }
+  bool has_quorum() const override {
+    return is_service_running() && member().has_quorum(process().local_now());
+  }
   QuorumView quorum() const override { return member().quorum(process().local_now()); }
   const node::TransportCounters& transport_counters() const override { return counters_; }
   std::optional<node::LogFigures> log_figures() const override;
   std::optional<std::size_t> guest_count() const override { return process().host().guest_count(); }
   std::vector<LocalEvent> local_events(NodeId node) const override;
+  node::RecordJournal* record_journal() override { return &record_journal_; }
   const ClusterState& state() const override { return member().state(); }
   std::shared_ptr<const ClusterState> snapshot() override {
     return std::make_shared<const ClusterState>(state());
@@ -77,7 +86,7 @@ class SimulatedNode final : private node::NodeService {
   node::FaultDesk* fault_desk() override { return nullptr; }
   std::optional<std::size_t> active_fault_count() const override;
 
-  sim::Process& process() const { return *world_.process(self_); }
+  sim::Process& process() const { return *world_.computer(self_); }
   const Member& member() const { return process().member(); }
   node::ControlConfig control_config();
   void listen(const node::Endpoint& at, bool uses_tls);
@@ -88,15 +97,20 @@ class SimulatedNode final : private node::NodeService {
   void finish_operation(const std::function<void()>& then);
   Live report_on(const std::string& vm, NodeId target) const;
   void watch_quorum();
+  void follow_service();
 
   BackendHost& host_;
   sim::World& world_;
   VirtualClock& clock_;
   const NodeFiles& files_;
   const SimulatedFaults& faults_;
+  node::RecordJournal record_journal_;
+  const Backend& backend_;
   const NodeId self_;
-  const Incarnation incarnation_;
-  const Time started_at_;
+  const std::uint32_t boot_ = world_.boot_of(self_);
+  const std::int64_t booted_ns_ = files_.wall_time();
+  Incarnation incarnation_;
+  Time started_at_;
   const node::TransportCounters counters_ = {};
   const std::shared_ptr<bool> alive_ = std::make_shared<bool>();
   std::vector<std::function<void()>> postponed_;

@@ -7,6 +7,7 @@
 #include "node/base/time_text.h"
 #include "storage/recording.h"
 #include "tools/backend/birth.h"
+#include "tools/backend/machine_commands.h"
 #include "tools/backend/snapshot_files.h"
 #include "tools/backend/supervisor.h"
 #include "tools/backend/virtual/cluster_image.h"
@@ -35,6 +36,8 @@ class VirtualBackend final : public Backend, private sim::ProcessListener {
 
   void start_all(const std::vector<NodeId>& members) override;
   void start(NodeId member, Start how) override;
+  void use_power(const std::function<void(node::Power&)>& act) override;
+  node::Computers computers() const override;
   std::vector<RunningChild> running() const override;
   json::object fault_command(const std::string& name, const json::object& command) override;
   std::optional<json::object> own_command(const std::string& name,
@@ -48,6 +51,9 @@ class VirtualBackend final : public Backend, private sim::ProcessListener {
   void stepped(const Member& member, const Effects& effects) override;
   void ending(const sim::Process& process) override;
   void changed() override;
+  bool has_automatic_service(NodeId node) const override {
+    return starts_service_at_boot(host_, node);
+  }
 
   const ClusterImage* restored_image() const;
   std::int64_t first_wall_time() const;
@@ -154,6 +160,7 @@ void VirtualBackend::admit(NodeId member) {
 
 void VirtualBackend::start(NodeId member, Start how) {
   admit(member);
+  const bool was_on = world_.is_on(member);
   std::optional<Error> error = world_.disk(member).refused();
   if (error) fail(*error);
   if (how == Start::kFromBackup) {
@@ -166,16 +173,29 @@ void VirtualBackend::start(NodeId member, Start how) {
   } else {
     world_.start(member);
   }
-  if (error) world_.kill(member, sim::World::Evidence::kReported);
+  if (error && was_on) world_.crash_service(member, sim::World::Evidence::kReported);
+  if (error && !was_on) world_.kill(member, sim::World::Evidence::kReported);
   follow();
   if (error) fail(*error);
 }
 
+void VirtualBackend::use_power(const std::function<void(node::Power&)>& act) {
+  act(world_.power());
+  changed();
+  follow();
+}
+
+node::Computers VirtualBackend::computers() const {
+  node::Computers computers;
+  if (host_.is_stopping()) return computers;
+  for (const NodeId member : world_.members()) computers[member] = world_.power().status(member);
+  for (const auto& [member, node] : nodes_) computers[member].booted_ns = node->booted_ns();
+  return computers;
+}
+
 bool VirtualBackend::signal(const json::object& command) {
   const NodeId member = member_in(command);
-  if (!world_.is_running(member) ||
-      command.at("instance") != static_cast<std::uint32_t>(world_.member(member).incarnation()))
-    return false;
+  if (!world_.is_on(member) || command.at("instance") != world_.boot_of(member)) return false;
   const int number = command.at("signal").to_number<int>();
   if (number == SIGKILL) {
     world_.kill(member, sim::World::Evidence::kReported);
@@ -199,8 +219,7 @@ std::vector<RunningChild> VirtualBackend::running() const {
   const ProcessMark self = mark_of(::getpid()).value();
   std::vector<RunningChild> children = {{"volume", self}};
   for (const auto& [member, node] : nodes_) {
-    children.push_back({node_name(member), self, static_cast<std::uint32_t>(node->incarnation()),
-                        node->is_frozen()});
+    children.push_back({node_name(member), self, node->boot(), node->is_frozen()});
   }
   return children;
 }
@@ -232,17 +251,16 @@ void VirtualBackend::changed() {
 void VirtualBackend::follow() {
   if (std::exchange(have_processes_changed_, false)) {
     std::erase_if(nodes_, [this](const auto& entry) {
-      return !world_.is_running(entry.first) ||
-             world_.member(entry.first).incarnation() != entry.second->incarnation();
+      return !world_.is_on(entry.first) || world_.boot_of(entry.first) != entry.second->boot();
     });
     for (const NodeId member : world_.members()) {
-      if (!world_.is_running(member) || nodes_.contains(member)) continue;
+      if (!world_.is_on(member) || nodes_.contains(member)) continue;
       try {
         nodes_[member] = std::make_unique<SimulatedNode>(
-            SimulatedNode::Surroundings{host_, world_, clock_, files_, faults_}, member);
+            SimulatedNode::Surroundings{host_, world_, clock_, files_, faults_, *this}, member);
       } catch (const Failure& failure) {  // A real node ends, too, if it cannot listen.
         if (!host_.is_ready()) throw;
-        files_.log(world_.member(member), failure.error.message);
+        files_.log(world_.computer(member)->member(), failure.error.message);
         world_.kill(member, sim::World::Evidence::kReported);
       }
     }
@@ -315,7 +333,7 @@ json::object VirtualBackend::run_time(const json::object& command) {
 json::array VirtualBackend::executing_guests() const {
   json::array guests;
   for (const auto& [name, vm] : newest_state(world_).vms()) {
-    const sim::Process* const owner = world_.process(vm->owner());
+    const sim::Process* const owner = world_.computer(vm->owner());
     if (owner != nullptr && owner->host().is_executing(guest_name_of(*vm)))
       guests.emplace_back(guest_name_of(*vm));
   }

@@ -6,6 +6,7 @@
 #include "cluster/request/typed.h"
 #include "node/model/classes.h"
 #include "tools/backend/client/cluster_view.h"
+#include "tools/backend/client/computers.h"
 #include "tools/backend/client/nodes.h"
 #include "tools/backend/client/request_call.h"
 #include "tools/backend/client/tasks.h"
@@ -66,6 +67,10 @@ json::array list_of_nodes(Context& context, const Arguments&) {
 std::string state_and_drain(const json::object& node) {
   const std::string state = displayed_node_state(node);
   const std::string drain = enum_name_in(node, "drain_status");
+  const std::string computer = text_in(node, "computer");
+  if (computer == "Booting") return state + ", booting";
+  if (computer == "ShuttingDown") return state + ", shutting down";
+  if (computer == "On" && text_in(node, "service") == "Stopped") return state + ", service stopped";
   if (state != "Paused") return state;
   if (drain == "In Progress") return state + ", draining";
   if (drain == "Failed") return state + ", drain failed";
@@ -103,21 +108,42 @@ int show_node(Context& context, const Arguments& arguments) {
 }
 
 void report(Context& context, const std::string& name, pid_t pid, const std::string& what) {
-  context.output().message(name + " (process " + std::to_string(pid) + ") " + what + ".");
+  const std::string process = pid == 0 ? "" : " (process " + std::to_string(pid) + ")";
+  context.output().message(name + process + " " + what + ".");
   if (context.json()) context.output().data(json::object{{"node", name}, {"pid", pid}});
 }
 
 int kill(Context& context, const Arguments& arguments) {
   const std::string name = member_in(context, arguments);
-  report(context, name, end_node(context.directory(), name, SIGKILL), "was killed");
+  const NodeId member = node_number(context.directory(), name);
+  report(context, name, cut_power(context.directory(), member), "was killed");
   return 0;
 }
 
-int stop(Context& context, const Arguments& arguments) {
+std::string outcome_of_stop(const request::Typed& command) {
+  const bool restarts = command.verb == "node restart";
+  if (command.has("--service")) return "has stopped its Cluster service";
+  if (command.has("--delay")) {
+    return (restarts ? "restarts in " : "shuts down in ") + command.option("--delay");
+  }
+  if (command.has("--no-wait")) return restarts ? "is restarting" : "is shutting down";
+  return restarts ? "has restarted" : "has stopped";
+}
+
+int stop(const std::string& verb, Context& context, const Arguments& arguments) {
   const std::string name = member_in(context, arguments);
-  const StoppedNode node = run_node_stop(context.client(), command_typed("node stop", arguments));
+  const request::Typed command = command_typed(verb, arguments);
+  const StoppedNode node = run_node_stop(context.client(), command);
   if (!node.drain_problem.empty()) context.output().message(node.drain_problem);
-  report(context, name, node.pid, "has stopped");
+  report(context, name, node.pid, outcome_of_stop(command));
+  return 0;
+}
+
+int keep_on(Context& context, const Arguments& arguments) {
+  const std::string name = member_in(context, arguments);
+  cancel_shutdown(context.directory(), node_number(context.directory(), name));
+  const pid_t pid = process_of_node(context.directory(), name).value_or(NodeProcess()).pid;
+  report(context, name, pid, "stays on");
   return 0;
 }
 
@@ -154,6 +180,7 @@ int start(Context& context, const Arguments& arguments) {
   const StartedNode node = run_node_start(context.client(), command);
   report(context, node_in(context, arguments), node.pid,
          node.was_running ? "has joined"
+         : node.pid == 0  ? "is booting"
          : arguments.flag("--force-quorum")
              ? "is running, and its copy of the cluster database is now authoritative"
              : "runs");
@@ -264,7 +291,7 @@ std::vector<Verb> node_verbs() {
   const Argument node = positional("NODE", "The name of a node, for example node-2");
   return {
       {"node",
-       "List, add, evict, pause, drain, resume, start, stop and kill nodes",
+       "List, add, evict, pause, drain, resume, start, stop, restart and kill nodes",
        {},
        "  failsim node list\n",
        nullptr},
@@ -291,7 +318,16 @@ std::vector<Verb> node_verbs() {
       {"node stop",
        "Stop a node's process with SIGTERM and wait until the process has exited. The node is "
        "drained first if `DrainOnShutdown` is 1",
-       arguments_of("node stop", {}), "  failsim node stop node-2\n", stop},
+       arguments_of("node stop", {}), "  failsim node stop node-2\n",
+       std::bind_front(stop, "node stop")},
+      {"node restart",
+       "Stop a node as `node stop` does, boot its computer, and wait until the node is Up. The boot "
+       "takes `RebootTime`",
+       arguments_of("node restart", {}),
+       "  failsim node restart node-2\n  failsim node restart node-2 --force --delay 5m\n",
+       std::bind_front(stop, "node restart")},
+      {"node cancel-shutdown", "Cancel a shutdown or restart that was scheduled with `--delay`",
+       arguments_of("node cancel-shutdown", {}), "  failsim node cancel-shutdown node-2\n", keep_on},
       task_verb("node set", "Change the memory of a node", " was resized.",
                 "node-2 --memory 512GB"),
   };

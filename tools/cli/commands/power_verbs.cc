@@ -12,12 +12,14 @@ int report_power(Context& context, const std::string& outcome, const json::array
   return 0;
 }
 
-int stop_cluster(Context& context, const Arguments&) {
-  return report_power(context, " has stopped.", stop_all_nodes(context.client()));
+int stop_cluster(Context& context, const Arguments& arguments) {
+  return report_power(context, " has stopped.",
+                      stop_all_nodes(context.client(), arguments.flag("--service")));
 }
 
-int start_cluster(Context& context, const Arguments&) {
-  return report_power(context, " runs.", start_all_nodes(context.client()));
+int start_cluster(Context& context, const Arguments& arguments) {
+  return report_power(context, " runs.",
+                      start_all_nodes(context.client(), arguments.flag("--service")));
 }
 
 }  // namespace
@@ -30,12 +32,13 @@ std::vector<Verb> power_verbs() {
            nullptr},
           {"cluster stop",
            "Take every group offline with its `OfflineAction`, and stop all nodes",
-           {},
+           {flag("--service", "Stop only the Cluster service, and leave the computers on")},
            "  failsim cluster stop\n",
            stop_cluster},
           {"cluster start",
            "Start all nodes that do not run. The groups that were online start again",
-           {},
+           {flag("--service",
+                 "Start the Cluster service on the computers that are on, and boot no other")},
            "  failsim cluster start\n",
            start_cluster}};
 }

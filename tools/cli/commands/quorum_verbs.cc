@@ -1,5 +1,6 @@
 // The commands `quorum show`, `quorum set`, `quorum table` and `explain quorum`.
 #include "tools/backend/client/cluster_view.h"
+#include "tools/backend/client/computers.h"
 #include "tools/backend/client/nodes.h"
 #include "tools/backend/client/request_call.h"
 #include "tools/backend/operations/members.h"
@@ -51,7 +52,7 @@ void tell_missing(Context& context, const json::object& quorum) {
   for (const json::object& seat : quorum_members_in(quorum)) {
     if (flag_in(seat, "is_present")) continue;
     const std::string name = text_in(seat, "name");
-    if (process_of_node(context.directory(), name)) {
+    if (runs_service(context.directory(), id_of_member(seat))) {
       silent += (silent.empty() ? "" : ", ") + name;
     } else {
       context.output().line(not_running(name));

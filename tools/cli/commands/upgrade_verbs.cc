@@ -5,6 +5,7 @@
 #include "cluster/state/functional_level.h"
 #include "tools/backend/birth.h"
 #include "tools/backend/client/cluster_view.h"
+#include "tools/backend/client/computers.h"
 #include "tools/backend/client/nodes.h"
 #include "tools/backend/operations/node_stop.h"
 #include "tools/cli/verb.h"
@@ -59,7 +60,7 @@ void start_anew(Client& client, NodeId member) {
     fail(Code::kInvalidState, name + " was not restarted. " + left,
          "Drain the node and upgrade again, or resume it: failsim node resume " + name);
   }
-  stop.end_process();
+  stop.finish([&] { shut_down(client, member, {}); });
   start_node(client.directory(), client.description(), member, client.limit());
   if (!is_witness(member)) {
     wait_for_known_leader(client, member);

@@ -5,6 +5,7 @@
 
 #include "cluster/vm/vm_state.h"
 #include "storage/observations.h"
+#include "tools/backend/client/computers.h"
 #include "tools/backend/client/control.h"
 #include "tools/backend/client/nodes.h"
 
@@ -23,7 +24,8 @@ std::optional<json::object> object_from(Client& client, NodeId node, const std::
 Sample::Node status_from(Client& client, NodeId node) {
   Sample::Node seen;
   const auto process = process_of_node(client.directory(), node_name(node));
-  seen.status.is_running = process && !is_stopped(*process);
+  seen.status.is_running =
+      process && !is_stopped(*process) && runs_service(client.directory(), node);
   const auto status =
       seen.status.is_running ? object_from(client, node, "/v1/status") : std::nullopt;
   if (!status) return seen;

@@ -6,6 +6,7 @@
 
 #include "cluster/request/commands.h"
 #include "tools/backend/client/cluster_view.h"
+#include "tools/backend/client/computers.h"
 #include "tools/backend/client/migration_control.h"
 #include "tools/backend/client/nodes.h"
 #include "tools/backend/client/tasks.h"
@@ -31,12 +32,12 @@ void perform_unchecked(const scenario::Action& action, std::uint32_t number, Cli
   if (action.verb == "node stop") {
     // What is left there is started elsewhere, as the scenario will see.
     drain_for_stop(client, node, std::chrono::milliseconds(scenario::kDrainLimit / kMillisecond));
-    end_node(client.directory(), node, SIGTERM);
+    shut_down(client, number, {});
   }
   const Start how = action.has("--force-quorum")     ? Start::kForcingQuorum
                     : action.has("--prevent-quorum") ? Start::kPreventingQuorum
                                                      : Start::kAsUsual;
-  const bool runs_as_asked = how == Start::kAsUsual && process_of_node(client.directory(), node);
+  const bool runs_as_asked = how == Start::kAsUsual && runs_service(client.directory(), number);
   if (action.verb == "node start" && !runs_as_asked) {
     start_node(client.directory(), client.description(), number, kActionLimit, how);
   }
@@ -46,7 +47,9 @@ void perform_node_action(const scenario::Action& action, Client& client, Version
   const std::string& node = action.words[0];
   const std::uint32_t number = node_number(client.directory(), node);
   if (action.verb == "node kill") {
-    end_node(client.directory(), node, SIGKILL);
+    cut_power(client.directory(), number);
+  } else if (action.verb == "node cancel-shutdown") {
+    cancel_shutdown(client.directory(), number);
   } else if (version == Version::k1) {
     perform_unchecked(action, number, client);
   } else if (action.verb == "node start") {
@@ -76,8 +79,8 @@ json::value perform_part(scenario::Action action, const NewestJobs& jobs, Client
     take_down(client.directory());
     return nullptr;
   }
-  if (action.verb == "cluster stop") return stop_all_nodes(client);
-  if (action.verb == "cluster start") return start_all_nodes(client);
+  if (action.verb == "cluster stop") return stop_all_nodes(client, action.has("--service"));
+  if (action.verb == "cluster start") return start_all_nodes(client, action.has("--service"));
   if (scenario::is_of_launcher(action.verb)) {
     perform_node_action(action, client, version);
     return nullptr;

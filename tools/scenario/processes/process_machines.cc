@@ -4,6 +4,7 @@
 #include <csignal>
 #include <utility>
 
+#include "tools/backend/client/computers.h"
 #include "tools/backend/client/nodes.h"
 #include "tools/scenario/processes/process_actions.h"
 
@@ -51,7 +52,7 @@ void ProcessMachines::thaw(NodeId node) {
 }
 
 void ProcessMachines::begin_recovery(const std::set<NodeId>& /*left_broken*/) {
-  if (client_.directory().supervised()) return;
+  if (client_.directory().supervised()) return reset_power(client_);
   const Performed restarted = bring_up(client_.directory(), netns_).get();
   if (restarted.code != Code::kOk) fail(restarted.code, restarted.message, "");
 }

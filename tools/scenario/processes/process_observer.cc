@@ -2,6 +2,7 @@
 
 #include <chrono>
 
+#include "tools/backend/client/computers.h"
 #include "tools/backend/client/nodes.h"
 #include "tools/scenario/run/status.h"
 
@@ -78,7 +79,11 @@ void ProcessObserver::count_quorum_events(scenario::EventTally& tally) {
 }
 
 bool ProcessObserver::has_process(NodeId member) const {
-  return process_of_node(client_.directory(), node_name(member)).has_value();
+  return runs_service(client_.directory(), member);
+}
+
+node::ComputerStatus ProcessObserver::computer(NodeId node) const {
+  return computer_status(client_.directory(), node);
 }
 
 scenario::NodeStatus ProcessObserver::status_of(NodeId node) const {

@@ -33,6 +33,7 @@ class ProcessObserver final : public scenario::Observer {
   }
   const std::vector<pb::EventRecord>& events() const override { return events_; }
   const std::vector<NodeId>& nodes() const override { return sample_.members; }
+  node::ComputerStatus computer(NodeId node) const override;
   bool has_process(NodeId member) const override;
   bool has_quorum(NodeId node) const override { return sample_.node(node).has_quorum; }
   const ClusterState* state_of(NodeId node) const override;

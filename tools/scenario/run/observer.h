@@ -11,6 +11,7 @@
 
 #include "cluster/state/cluster_state.h"
 #include "node/model/model.h"
+#include "node/power/computer_status.h"
 #include "tools/scenario/event_tally.h"
 #include "tools/scenario/field.h"
 
@@ -46,7 +47,8 @@ class Observer {
 
   // Leaves out the witnesses and the evicted nodes.
   virtual const std::vector<NodeId>& nodes() const = 0;
-  // Returns true if the node or witness has a process, even a frozen one.
+  virtual node::ComputerStatus computer(NodeId node) const = 0;
+  // Returns true if the node or witness runs its Cluster service, even in a frozen process.
   virtual bool has_process(NodeId member) const = 0;
   virtual NodeStatus status_of(NodeId node) const = 0;
   // Returns the leader that can commit, or kNoNode.

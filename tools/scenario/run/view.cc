@@ -139,6 +139,12 @@ View::Text View::look_at_migration(const std::string& vm, std::string_view field
 View::Text View::look_at_node(const std::string& name, std::string_view field) const {
   const NodeId node = cluster_.names().find_node(name);
   if (field == "running") return flag(cluster_.status_of(node).is_running);
+  if (field == "computer") return std::string(cluster_.computer(node).state_name());
+  if (field == "pings") return flag(cluster_.computer(node).answers_ping);
+  if (field == "service") {
+    return std::string(cluster_.computer(node).service_state_name(
+        state() == nullptr ? nullptr : state()->node(node)));
+  }
   if (field == "leads") return flag(node != kNoNode && cluster_.leader() == node);
   if (field == "quorum") return flag(cluster_.has_quorum(node));
   return std::nullopt;

@@ -25,6 +25,10 @@ pb::Request pause_for_stop(NodeId node, bool drains) {
   return request;
 }
 
+void answer_with(const Operator::Done& done, const std::optional<Error>& error) {
+  error ? answer(done, error->code, error->message) : answer(done, Code::kOk);
+}
+
 Duration shutdown_timeout(const ClusterState& state) {
   return 60 * kSecond * state.cluster_dword("ShutdownTimeoutInMinutes");
 }
@@ -63,14 +67,14 @@ bool NodeCommands::is_needed_for_quorum(NodeId node) const {
 void NodeCommands::run(const Action& action, const Operator::Done& done) {
   if (action.verb == "down") {
     if (action.has("--offline") && !is_cluster_down_)
-      return take_groups_offline(done, [this, done] { take_down(done); });
+      return take_groups_offline(false, done, [this, done] { take_down(done); });
     return take_down(done);
   }
   if (action.verb == "up") return bring_up(done);
-  if (action.verb == "cluster stop") return stop_all_nodes(done);
+  if (action.verb == "cluster stop") return stop_all_nodes(action.has("--service"), done);
   if (action.verb == "cluster start") {
     if (is_cluster_down_) return answer(done, Code::kConnectionRefused, "The cluster is down.");
-    return start_processes(world_.nodes(), done);
+    return start_all_nodes(action.has("--service"), done);
   }
   const ClusterState* agreed = view_.state();
   if (agreed != nullptr && !is_cluster_down_) world_.follow_members(*agreed);
@@ -79,12 +83,30 @@ void NodeCommands::run(const Action& action, const Operator::Done& done) {
     return answer(done, Code::kNodeNotFound, no_such_node(action.words[0]).message);
   }
   if (action.verb == "node start") return start(node, action, done);
-  if (!world_.is_running(node)) {
+  if (world_.power().status(node).state == node::ComputerState::kOff) {
     return answer(done, Code::kNodeDown, world_.names().node(node) + " is not running.");
   }
-  if (action.verb == "node stop") return stop(node, action, done);
+  if (action.verb == "node cancel-shutdown")
+    return answer_with(done, world_.power().cancel_shutdown(node));
+  if (action.verb != "node kill") return stop(node, action, done);
+  world_.power().cut(node);
   world_.kill(node, sim::World::Evidence::kReported);
   answer(done, Code::kOk);
+}
+
+void NodeCommands::wait_for_computer(NodeId node, const Operator::Done& failed,
+                                     const std::function<void()>& then) {
+  const auto has_ended = [this, node] { return !world_.power().status(node).is_changing; };
+  const bool was_stuck = world_.power().status(node).is_stuck;
+  const auto has_news = [=, this] {
+    return has_ended() || world_.power().status(node).is_stuck != was_stuck;
+  };
+  poll(has_news, was_stuck ? Operator::kTimeLimit : kNever, [=, this](bool is_in_time) {
+    if (has_ended()) return then();
+    if (is_in_time) return wait_for_computer(node, failed, then);
+    answer(failed, Code::kTimeout,
+           "A fault holds up the shutdown or the boot of " + world_.names().node(node) + ".");
+  });
 }
 
 // ---- node start ---------------------------------------------------------------------------------
@@ -106,6 +128,16 @@ void NodeCommands::start(NodeId node, const Action& action, const Operator::Done
 }
 
 void NodeCommands::start_process(NodeId node, const Action& action, const Operator::Done& done) {
+  if (world_.is_on(node) && !world_.is_running(node)) {
+    if (const auto refusal = world_.power().service_start_refusal(node))
+      return answer_with(done, refusal);
+    world_.power().cut(node);
+  } else if (action.has("--service") && !world_.is_on(node)) {
+    return answer_with(done, request::computer_not_on(world_.names().node(node)));
+  } else if (action.has("--service") &&
+             (action.has("--force-quorum") || action.has("--prevent-quorum"))) {
+    world_.crash_service(node, sim::World::Evidence::kReported);
+  }
   if (action.has("--force-quorum")) {
     const auto error = world_.start_forcing_quorum(node);
     if (error) return answer(done, error->code, error->message);
@@ -114,13 +146,15 @@ void NodeCommands::start_process(NodeId node, const Action& action, const Operat
   } else if (version_ != Version::k1 && world_.is_running(node)) {
     return answer(done, Code::kInvalidState, world_.names().node(node) + " is already running.");
   } else {
-    world_.start(node);
+    world_.is_on(node) ? world_.start(node) : world_.power().boot(node);
   }
   const bool waits = !action.has("--no-wait") && !is_witness(node);
-  if (version_ == Version::k1 || (!waits && world_.is_running(node))) {
+  if (version_ == Version::k1 ||
+      (!waits && (world_.is_running(node) || world_.power().status(node).is_changing))) {
     return answer(done, Code::kOk);
   }
-  wait_until_up(node, action.has("--force-quorum"), done);
+  wait_for_computer(node, done,
+                    [=, this] { wait_until_up(node, action.has("--force-quorum"), done); });
 }
 
 // Without quorum no node can be reported as Up, so the command returns at once.
@@ -148,10 +182,15 @@ void NodeCommands::wait_until_up(NodeId node, bool needs_leader, const Operator:
 
 bool NodeCommands::conflicts_with_other_stops(NodeId node) const {
   const NodeId asked = best_informed_node(view_);
-  if (asked == kNoNode || stopping_.size() == stopping_.count(node)) return false;
+  const auto is_stopping = [this, node](NodeId other) {
+    return other != node && world_.is_running(other) &&
+           (stopping_.contains(other) ||
+            world_.power().status(other).state == node::ComputerState::kShuttingDown);
+  };
+  if (asked == kNoNode || std::ranges::none_of(world_.members(), is_stopping)) return false;
   const QuorumView votes = view_.votes_seen_by(asked);
   const auto remaining = std::ranges::count_if(votes.seats, [&](const auto& member) {
-    return member.votes && member.is_present && member.id != node && !stopping_.contains(member.id);
+    return member.votes && member.is_present && member.id != node && !is_stopping(member.id);
   });
   return votes.has_votes() && std::cmp_less(remaining, votes.needed);
 }
@@ -162,7 +201,10 @@ void NodeCommands::refuse_stop(NodeId node, const Operator::Done& done) const {
 }
 
 void NodeCommands::stop(NodeId node, const Action& action, const Operator::Done& done) {
-  if (version_ == Version::k1 || action.has("--force")) return drain_and_end(node, true, done);
+  if (const auto error = request::usage_error(action)) return answer_with(done, error);
+  if (!world_.is_running(node) || world_.power().status(node).is_changing)
+    return end(node, action, done);
+  if (version_ == Version::k1 || action.has("--force")) return drain_and_end(node, action, done);
   if (conflicts_with_other_stops(node) &&
       view_.votes_seen_by(best_informed_node(view_)).is_dynamic) {
     return poll([this, node] { return !conflicts_with_other_stops(node); }, Operator::kTimeLimit,
@@ -178,25 +220,38 @@ void NodeCommands::stop(NodeId node, const Action& action, const Operator::Done&
     return votes.is_settled && (!votes.is_dynamic ||
                                 std::ranges::none_of(view_.state()->nodes(), has_exited_unnoticed));
   };
-  poll(is_decided, Operator::kTimeLimit, [this, node, done](bool) {
+  poll(is_decided, Operator::kTimeLimit, [this, node, action, done](bool) {
     if (is_needed_for_quorum(node) || conflicts_with_other_stops(node)) {
       return refuse_stop(node, done);
     }
-    drain_and_end(node, false, done);
+    drain_and_end(node, action, done);
   });
 }
 
-void NodeCommands::drain_and_end(NodeId node, bool is_forced, const Operator::Done& when_done) {
+void NodeCommands::drain_and_end(NodeId node, const Action& action, const Operator::Done& done) {
+  if (request::shutdown_delay(action).value()) return end(node, action, done);
   stopping_.insert(node);
-  const Operator::Done done = [this, node, when_done](const pb::Reply& reply) {
+  drain(node, [this, node, action, done] {
     stopping_.erase(node);
-    when_done(reply);
-  };
-  drain(node, [this, node, is_forced, done] {
     // Another member may have failed or left during the drain.
+    const bool is_forced = version_ == Version::k1 || action.has("--force");
     if (!is_forced && is_needed_for_quorum(node)) return refuse_stop(node, done);
-    world_.cont(node);  // a stopped one would not notice
-    world_.leave(node);
+    if (!world_.is_on(node) && action.verb == "node stop") return answer(done, Code::kOk);
+    end(node, action, done);
+  });
+}
+
+void NodeCommands::end(NodeId node, const Action& action, const Operator::Done& done) {
+  const node::Power::Shutdown shutdown{action.verb == "node restart",
+                                       request::shutdown_delay(action).value()};
+  if (!shutdown.delay) world_.cont(node);  // A frozen node would not notice.
+  const std::optional<Error> refusal = action.has("--service")
+                                           ? world_.power().stop_service(node)
+                                           : world_.power().shut_down(node, shutdown);
+  if (refusal || shutdown.delay) return answer_with(done, refusal);
+  wait_for_computer(node, done, [this, node, shutdown, done] {
+    if (shutdown.restarts)
+      return is_witness(node) ? answer(done, Code::kOk) : wait_until_up(node, false, done);
     poll([this, node] { return !world_.is_running(node); }, kNodeEnds,
          [done](bool has_ended) { answer(done, has_ended ? Code::kOk : Code::kTimeout); });
   });
@@ -227,7 +282,7 @@ void NodeCommands::drain(NodeId node, const std::function<void()>& then) {
 // ---- down and up --------------------------------------------------------------------------------
 
 // All nodes are paused before the first is drained, so that no group has anywhere to go.
-void NodeCommands::take_groups_offline(const Operator::Done& done,
+void NodeCommands::take_groups_offline(bool computers_stay_on, const Operator::Done& done,
                                        const std::function<void()>& then) {
   if (view_.state() == nullptr) return answer(done, Code::kNoQuorum);
   std::vector<pb::Request> requests;
@@ -237,9 +292,19 @@ void NodeCommands::take_groups_offline(const Operator::Done& done,
       if (is_needed) requests.push_back(pause_for_stop(id, drains));
     }
   }
+  for (const auto& [id, row] : view_.state()->nodes()) {
+    if (computers_stay_on || row->state() != pb::NODE_UP ||
+        std::ranges::none_of(view_.state()->groups_on(id), &pb::Vm::is_unclustered))
+      continue;
+    requests.emplace_back().mutable_stop_unclustered_vms()->set_node(id);
+  }
   ask_all(std::move(requests), done, [this, done, then] {
     const auto have_ended = [this] {
-      return std::ranges::none_of(view_.state()->nodes(),
+      const auto stops_vms = [](const auto& task) {
+        return task.second->kind() == "stop-unclustered-vms" && !task.second->complete();
+      };
+      return std::ranges::none_of(view_.state()->tasks(), stops_vms) &&
+             std::ranges::none_of(view_.state()->nodes(),
                                   [](const auto& node) { return is_draining(*node.second); });
     };
     poll(have_ended, shutdown_timeout(*view_.state()), [this, done, then](bool is_in_time) {
@@ -276,21 +341,25 @@ void NodeCommands::take_down(const Operator::Done& done) {
   });
 }
 
-void NodeCommands::stop_all_nodes(const Operator::Done& done) {
-  if (world_.furthest() == nullptr) return answer(done, Code::kOk);
-  take_groups_offline(
-      done, [this, done] { end_processes(world_.nodes(), [done] { answer(done, Code::kOk); }); });
+void NodeCommands::stop_all_nodes(bool only_service, const Operator::Done& done) {
+  const auto stop = [this, only_service, done] {
+    if (!only_service) return end_processes(world_.nodes(), [done] { answer(done, Code::kOk); });
+    for (const NodeId node : world_.nodes()) world_.stop_service(node);
+    poll([this] { return world_.furthest() == nullptr; }, kNodeEnds,
+         [done](bool have_ended) { answer(done, have_ended ? Code::kOk : Code::kTimeout); });
+  };
+  world_.furthest() == nullptr ? stop() : take_groups_offline(only_service, done, stop);
 }
 
 void NodeCommands::end_processes(const std::vector<NodeId>& members,
                                  const std::function<void()>& then) {
+  world_.power().reset();
   for (const NodeId member : members) {
     world_.cont(member);
     world_.leave(member);
   }
   const auto have_ended = [this, members] {
-    return std::ranges::none_of(members,
-                                [this](NodeId member) { return world_.is_running(member); });
+    return std::ranges::none_of(members, [this](NodeId member) { return world_.is_on(member); });
   };
   poll(have_ended, kNodeEnds, [this, members, then](bool) {
     for (const NodeId member : members) world_.kill(member);
@@ -302,14 +371,33 @@ void NodeCommands::bring_up(const Operator::Done& done) {
   if (!std::exchange(is_cluster_down_, false)) {
     return answer(done, Code::kAlreadyExists, "The cluster is already running.");
   }
-  start_processes(world_.members(), done);
+  world_.start_all();
+  wait_until_ready(world_.nodes(), done);
 }
 
-void NodeCommands::start_processes(const std::vector<NodeId>& members, const Operator::Done& done) {
-  for (const NodeId member : members) world_.start(member);
-  const auto is_ready = [this] {
-    return view_.leader() != kNoNode && std::ranges::all_of(world_.nodes(), [this](NodeId node) {
-             return is_up(node) || is_in_quarantine(node);
+void NodeCommands::start_all_nodes(bool only_service, const Operator::Done& done) {
+  std::vector<NodeId> nodes = world_.nodes();
+  std::erase_if(nodes, [&](NodeId node) { return only_service && !world_.is_on(node); });
+  for (const NodeId node : nodes) {
+    if (!world_.is_on(node)) {
+      world_.power().boot(node);
+    } else if (!world_.is_running(node)) {
+      if (const auto refusal = world_.power().service_start_refusal(node))
+        return answer_with(done, refusal);
+      world_.start(node);
+    }
+  }
+  wait_until_ready(nodes, done);
+}
+
+void NodeCommands::wait_until_ready(const std::vector<NodeId>& nodes, const Operator::Done& done) {
+  for (const NodeId node : nodes) {
+    if (world_.power().status(node).is_changing)
+      return wait_for_computer(node, done, [=, this] { wait_until_ready(nodes, done); });
+  }
+  const auto is_ready = [this, nodes] {
+    return view_.leader() != kNoNode && std::ranges::all_of(nodes, [this](NodeId node) {
+             return !world_.has(node) || is_up(node) || is_in_quarantine(node);
            });
   };
   poll(is_ready, Operator::kTimeLimit, [done](bool is_in_time) {

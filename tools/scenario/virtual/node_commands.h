@@ -1,6 +1,6 @@
 // Performs the commands that start and stop processes in a simulation: `node kill`, `node start`,
-// `node stop`, `cluster stop`, `cluster start`, `down` and `up`. Version 2 waits and refuses as the
-// command line does; the counterpart for real processes is
+// `node stop`, `node restart`, `node cancel-shutdown`, `cluster stop`, `cluster start`, `down` and
+// `up`. Version 2 waits and refuses as the command line does; the counterpart for real processes is
 // tools/backend/operations/node_commands.h.
 #pragma once
 
@@ -32,17 +32,24 @@ class NodeCommands {
   void start_process(NodeId node, const Action& action, const Operator::Done& done);
   void wait_until_up(NodeId node, bool needs_leader, const Operator::Done& done);
   void stop(NodeId node, const Action& action, const Operator::Done& done);
-  void drain_and_end(NodeId node, bool is_forced, const Operator::Done& when_done);
+  void drain_and_end(NodeId node, const Action& action, const Operator::Done& done);
+  void end(NodeId node, const Action& action, const Operator::Done& done);
+  // Calls `then` when the boot or shutdown has ended, or fails once a fault holds it up for too
+  // long.
+  void wait_for_computer(NodeId node, const Operator::Done& failed,
+                         const std::function<void()>& then);
   void drain(NodeId node, const std::function<void()>& then);
-  void take_groups_offline(const Operator::Done& done, const std::function<void()>& then);
+  void take_groups_offline(bool computers_stay_on, const Operator::Done& done,
+                           const std::function<void()>& then);
   // Sends the requests one after another, and stops at the first that is refused.
   void ask_all(std::vector<pb::Request> requests, const Operator::Done& refused,
                const std::function<void()>& then);
   void take_down(const Operator::Done& done);
   void bring_up(const Operator::Done& done);
-  void stop_all_nodes(const Operator::Done& done);
+  void stop_all_nodes(bool only_service, const Operator::Done& done);
+  void start_all_nodes(bool only_service, const Operator::Done& done);
   void end_processes(const std::vector<NodeId>& members, const std::function<void()>& then);
-  void start_processes(const std::vector<NodeId>& members, const Operator::Done& done);
+  void wait_until_ready(const std::vector<NodeId>& nodes, const Operator::Done& done);
 
   bool is_up(NodeId node) const;
   bool is_in_quarantine(NodeId node) const;

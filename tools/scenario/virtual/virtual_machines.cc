@@ -21,6 +21,7 @@ void watch_broken_leader(sim::World& world, NodeId node, Term term) {
 // Message loss counts as a fault, because a leader may lose its followers for as long as it lasts.
 void VirtualMachines::begin_recovery(const std::set<NodeId>& left_broken) {
   world_.network().lose_nothing();
+  world_.power().reset();
   world_.checker().tell(history::FaultsEnded());
   for (const NodeId node : left_broken) {
     if (world_.is_running(node))

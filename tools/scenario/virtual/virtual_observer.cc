@@ -136,7 +136,7 @@ bool VirtualObserver::are_votes_settled(NodeId leader) const {
 
 NodeId VirtualObserver::executes_on(const pb::Vm& vm) const {
   for (const NodeId node : world_.nodes()) {
-    const sim::Process* process = world_.process(node);
+    const sim::Process* process = world_.computer(node);
     if (process != nullptr && !process->is_stopped() &&
         process->host().is_executing(guest_name_of(vm))) {
       return node;
@@ -146,12 +146,12 @@ NodeId VirtualObserver::executes_on(const pb::Vm& vm) const {
 }
 
 std::optional<bool> VirtualObserver::owner_reports_executing(const pb::Vm& vm) const {
-  const sim::Process* owner = world_.process(vm.owner());
+  const sim::Process* owner = world_.computer(vm.owner());
   return owner != nullptr && owner->host().is_executing(guest_name_of(vm));
 }
 
 std::uint64_t VirtualObserver::counter_of(const pb::Vm& vm) const {
-  return world_.process(executes_on(vm))->host().counter(guest_name_of(vm));
+  return world_.computer(executes_on(vm))->host().counter(guest_name_of(vm));
 }
 
 std::uint32_t VirtualObserver::rounds_sent(const pb::Task& migration) const {

@@ -32,6 +32,7 @@ class VirtualObserver final : public Observer {
   const std::vector<pb::EventRecord>& events() const override { return world_.checker().events(); }
   const ClusterNames& names_in_events() const override { return world_.checker().names(); }
   const std::vector<NodeId>& nodes() const override { return world_.nodes(); }
+  node::ComputerStatus computer(NodeId node) const override { return world_.power().status(node); }
   bool has_process(NodeId member) const override { return world_.is_running(member); }
   bool has_quorum(NodeId node) const override { return world_.has_quorum(node); }
   const ClusterState* state_of(NodeId node) const override;

@@ -17,7 +17,8 @@ struct Computer {
   bool operator==(const Computer&) const = default;
 
   std::string name;
-  // The node's process. Clients of the gateway's own address have none, and outlive every node.
+  // The node's process. Clients of the gateway's own address have none, and outlive every node,
+  // unless the cluster property `ScriptsOutliveComputer` is 0.
   std::optional<cli::NodeProcess> process = std::nullopt;
 };
 
