@@ -9,6 +9,8 @@ import time
 
 from lab import Lab, run
 
+ROOT = pathlib.Path(__file__).parents[2]
+RELEASE = "990375aa"
 COMMANDS = ["Get-ClusterNode", "Get-ClusterGroup | Select-Object Name, State | ConvertTo-Json", "Get-VM",
             "Get-VM web-1 | ConvertTo-Json"]
 
@@ -62,29 +64,52 @@ def measure_commands(lab, minutes):
         figure("gateway with PowerShell", f"memory after minute {minute + 1}", resident_mib(gateway), "MiB")
 
 
+def powershell(script, modules=ROOT / "tools/windows/powershell", environment=os.environ):
+    """Returns the output. It runs without the settings of .NET that the tests use."""
+    usual = {name: value for name, value in environment.items() if not name.startswith("DOTNET_") or name == "DOTNET_ROOT"}
+    return run(os.environ["PWSH"], "-NoProfile", "-NonInteractive", "-Command", script,
+               env=dict(usual, PSModulePath=str(modules)), check=True).stdout
+
+
+def measure_pipeline(home):
+    """Pipes 3,000 groups in each cluster, so that .NET has compiled as much code in both."""
+    costs = {}
+    for count in 30, 3000:
+        vms = {f"vm{number}": {"owner": f"HV{number % 3}", "memory": "64MiB"} for number in range(count)}
+        nodes = {f"HV{number}": {"memory": "1TiB"} for number in range(3)}
+        (home / "cluster.yaml").write_text(json.dumps({"failsim-cluster": 1, "name": "lab", "nodes": nodes, "vms": vms}))
+        with Lab(home, "--import", "cluster.yaml", powershell=False) as lab:
+            costs[count] = float(powershell(f"""$null = Get-ClusterGroup vm1 | Get-VM
+                $time = Measure-Command {{ $vms = foreach ($round in 1..{3000 // count}) {{ Get-ClusterGroup | Get-VM }} }}
+                if ($vms.Count -ne 3000) {{ exit 1 }}
+                $time.TotalMilliseconds / 3000""", environment=lab.environment))
+        figure(f"Get-ClusterGroup | Get-VM, {count} VMs", "time for each VM", costs[count], "ms")
+    figure("Get-ClusterGroup | Get-VM", "each of 3,000 VMs against each of 30", costs[3000] / costs[30], "times", 2)
+
+
 def measure_start(home):
-    """Compares with a bare PowerShell in turns, without the settings of .NET that the tests use."""
-    environment = {name: value for name, value in os.environ.items() if not name.startswith("DOTNET_") or name == "DOTNET_ROOT"}
-    environment["PSModulePath"] = str(pathlib.Path(__file__).parents[2] / "tools/windows/powershell")
-
-    def powershell(script):
-        run(os.environ["PWSH"], "-NoProfile", "-NonInteractive", "-Command", script, env=environment, check=True)
-
+    """Compares with a bare PowerShell and with the modules of the last release, in turns."""
+    run("git", "-C", ROOT, "archive", "--output", home / "released.tar", RELEASE, "tools/powershell", check=True)
+    run("tar", "-xf", "released.tar", cwd=home, check=True)
+    importing = "Import-Module FailoverClusters, Hyper-V -ErrorAction Stop; 1"
     rounds = []
     for _ in range(7):
         began = time.monotonic()
         with Lab(home) as lab:
             lab.script("1")
             first = (time.monotonic() - began) * 1000
-        rounds.append((first, milliseconds(powershell, "1"), milliseconds(powershell, "Import-Module FailoverClusters, Hyper-V; 1")))
-    first, bare, imported = map(statistics.median, zip(*rounds))
+        rounds.append((first, milliseconds(powershell, "1"), milliseconds(powershell, importing),
+                       milliseconds(powershell, importing, home / "tools/powershell")))
+    first, bare, imported, released = map(statistics.median, zip(*rounds))
     figure("PowerShell", "bare start, median of 7", bare, "ms")
     figure("PowerShell", "from up to the first answer", first / bare, "bare starts")
     figure("PowerShell", "importing both modules", imported / bare - 1, "bare starts")
+    figure("PowerShell", f"importing them against {RELEASE}", (imported - bare) / (released - bare), "times", 1)
 
 
 with tempfile.TemporaryDirectory() as home:
     measure_start(pathlib.Path(home))
+    measure_pipeline(pathlib.Path(home))
 with tempfile.TemporaryDirectory() as home, Lab(pathlib.Path(home)) as lab:
     figure("PowerShell", "first command after up", milliseconds(lab.script, "1"), "ms")
     measure_fixture(lab)

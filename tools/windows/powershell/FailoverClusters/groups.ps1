@@ -31,8 +31,8 @@ function Add-ClusterGroup {
 
 function Add-ClusterVirtualMachineRole {
     # .SYNOPSIS
-    # Makes a VM a clustered role with the VM's name. New-VM has clustered its VM already, so for such a VM the cmdlet
-    # only returns the role.
+    # Makes a VM a clustered role with the VM's name. Without --realistic, New-VM has clustered its VM already, so for
+    # such a VM the cmdlet only returns the role.
     [CmdletBinding()]
     param([Alias('VirtualMachine', 'VM')] [string] $VMName, [string] $Name, [guid] $VMId,
         [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster)

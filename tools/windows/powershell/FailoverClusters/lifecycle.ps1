@@ -81,10 +81,9 @@ function Remove-Cluster {
     }
 }
 
-# $Verb is start or stop. No node may be running, so the gateway does it.
+# $Verb is start or stop.
 function Switch-Cluster([hashtable] $Connection, [string] $Verb) {
-    if ($env:FAILSIM_CHANNEL) { $null = Invoke-Api $Connection POST shutdown @{ action = "$Verb-cluster" } }
-    else { Invoke-Launcher $Connection cluster, $Verb }
+    Invoke-PowerCommand $Connection ('cluster', $Verb + (Get-ServiceOption $Connection))
 }
 
 function Stop-Cluster {

@@ -43,13 +43,16 @@ function Resume-ClusterNode {
 
 function Stop-ClusterNode {
     # .SYNOPSIS
-    # Stops the processes of nodes. The cmdlet ignores -Wait and returns when the nodes are Down.
+    # Stops the Cluster service on nodes and, without --realistic, their computers. It refuses to end the quorum. The
+    # cmdlet ignores -Wait and returns when the nodes are Down.
     [CmdletBinding(SupportsShouldProcess)]
     param([string[]] $Name, [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster, [int] $Wait)
     process {
         Invoke-OnCluster $PSCmdlet ClusterNode -Unnamed Local {
             param([object] $node)
-            if (Confirm-Change $PSCmdlet $node) { Stop-Node $node; $node }
+            if (-not (Confirm-Change $PSCmdlet $node)) { return }
+            Stop-Node $node (Get-ServiceOption (Get-Origin $node).Connection)
+            $node
         }
     }
 }
@@ -57,8 +60,8 @@ function Stop-ClusterNode {
 # It looks nothing up before it starts the node: there may be no quorum until then.
 function Start-ClusterNode {
     # .SYNOPSIS
-    # Starts the processes of nodes, and can force quorum or clear a quarantine. The cmdlet ignores -Wait and returns
-    # when it is done.
+    # Starts the Cluster service on nodes, and can force quorum or clear a quarantine. Without --realistic, it turns
+    # their computers on. The cmdlet ignores -Wait and returns when it is done.
     [CmdletBinding()]
     param([ValidateNotNullOrEmpty()] [string[]] $Name, [Alias('fq', 'FixQuorum')] [switch] $ForceQuorum,
         [Alias('cq')] [switch] $ClearQuarantine, [Alias('pq')] [switch] $PreventQuorum,
@@ -74,7 +77,7 @@ function Start-ClusterNode {
             Invoke-Step $PSCmdlet {
                 $connection = Get-ConnectionOf $InputObject $Cluster
                 $node = Resolve-ComputerName $connection $one
-                Invoke-NodeVerb $connection start $node $options
+                Invoke-NodeVerb $connection start $node ($options + (Get-ServiceOption $connection))
                 Find-ClusterObject $connection ClusterNode $node
             } $one
         }

@@ -1,8 +1,9 @@
-# Whether a node answers. The answers come from the state of the cluster, and no packet is sent.
+# Whether a node answers. The answers come from the state of its computer, and no packet is sent.
 
 function Test-Connection {
     # .SYNOPSIS
-    # Simulates a ping of a node or the cluster. A node replies unless it is Down, and no packet is sent.
+    # Simulates a ping of a node or the cluster. A computer replies from late in its boot, unless the cluster
+    # cannot reach it. No packet is sent.
     [CmdletBinding()]
     param([Parameter(Mandatory)] [Alias('TargetName', 'cn')] [psobject[]] $ComputerName,
         [ValidateRange(1, 1000)] [int] $Count = 4, [switch] $Quiet, [Alias('Size')] [int] $BufferSize = 32,
@@ -23,9 +24,6 @@ function Test-Connection {
     }
 }
 
-# The ports of RPC, SMB, the cluster service, Remote Desktop, WinRM and live migration.
-$OpenPorts = 135, 445, 3343, 3389, 5985, 5986, 6600
-
 function Test-NetConnection {
     # .SYNOPSIS
     # Tests whether a node or the cluster is reachable, or has a port open. The open ports are fixed, and no packet is
@@ -41,7 +39,7 @@ function Test-NetConnection {
         Invoke-Step $PSCmdlet {
             $found = Find-Host $ComputerName
             $answers = $found -and $found.Answers
-            $isOpen = $answers -and $Port -in $OpenPorts
+            $isOpen = $answers -and $Port -in $found.Ports
             $hasSucceeded = $Port ? $isOpen : $answers
             if (-not $hasSucceeded) {
                 Write-Caution $PSCmdlet "$($Port ? "TCP connect to port $Port of" : 'Ping to') $ComputerName failed."
@@ -58,7 +56,7 @@ function Test-NetConnection {
 
 function Test-WSMan {
     # .SYNOPSIS
-    # Returns the WinRM identity of a node, and fails if the node is Down. No packet is sent.
+    # Returns the WinRM identity of a node, and fails if its computer does not answer. No packet is sent.
     [CmdletBinding()]
     param([Parameter(ValueFromPipeline)] [Alias('cn')] [psobject] $ComputerName, [pscredential] $Credential,
         [string] $Authentication, [switch] $UseSSL)

@@ -3,10 +3,13 @@
 # Session -> the scope in which its commands run.
 $Scopes = [Runtime.CompilerServices.ConditionalWeakTable[object, psmoduleinfo]]::new()
 
-function New-NodeSession([string] $ComputerName, [string] $Name) {
-    $session = [Failsim.Session]::new()
-    $Scopes.Add($session, [psmoduleinfo]::new($true))
-    $members = [ordered] @{ ComputerName = $ComputerName; Name = $Name; State = 'Opened' }
+function Get-Boot([object] $Node) { "$((Find-ComputerRow (Get-Origin $Node).Connection $Node).booted)" }
+
+function New-NodeSession([object] $Node, [string] $Name) {
+    $session, $scope = [Failsim.Session]::new(), [psmoduleinfo]::new($true)
+    $scope.PrivateData = Get-Boot $Node
+    $Scopes.Add($session, $scope)
+    $members = [ordered] @{ ComputerName = $Node.Name; Name = $Name; State = 'Opened' }
     Add-Member -InputObject $session -NotePropertyMembers $members -PassThru
 }
 
@@ -44,7 +47,7 @@ foreach ($noun in 'PSSession', 'CimSession') {
                 param([object] $node)
                 $id = $all.Count ? $all[-1].Id + 1 : 1
                 $null = $all.RemoveAll({ param([object] $session) $session.State -eq 'Closed' })
-                $all.Add((New-NodeSession $node.Name ($Name ? $Name : "Session$id") | Add-Member Id $id -PassThru))
+                $all.Add((New-NodeSession $node ($Name ? $Name : "Session$id") | Add-Member Id $id -PassThru))
                 $all[-1]
             }
         }
@@ -125,11 +128,12 @@ function Copy-Block([Management.Automation.PSCmdlet] $Cmdlet, [scriptblock] $Blo
 
 # Gives the output of the block, and among it its errors.
 function Invoke-InSession([Failsim.Session] $Session, [scriptblock] $Block, [object[]] $Arguments) {
-    $before = $env:COMPUTERNAME
+    $before, $outerSession = $env:COMPUTERNAME, $env:FAILSIM_IN_SESSION
+    $env:FAILSIM_IN_SESSION = $Session.ComputerName
     Set-ComputerName $Session.ComputerName
     try { . (Get-SessionScope $Session) $Block @Arguments 2>&1 }
     catch { $_ }
-    finally { Set-ComputerName $before }
+    finally { Set-ComputerName $before; $env:FAILSIM_IN_SESSION = $outerSession }
 }
 
 function Invoke-Locally([scriptblock] $Block, [object[]] $Arguments, [bool] $SharesScope) {
@@ -159,8 +163,15 @@ function Invoke-Command {
     Write-CredentialNote $Credential
     foreach ($computer in $ComputerName) {
         $session, $block = Invoke-Step $PSCmdlet {
-            $node = Find-Computer $computer -EvenDown  # where only the service is stopped, a script starts it this way
-            $session = $computer -is [Failsim.Session] ? $computer : (New-NodeSession $node.Name)
+            $node = Find-Computer $computer -EvenDown
+            $session = $computer -is [Failsim.Session] ? $computer : (New-NodeSession $node)
+            # If stopping the service turns the computer off, a script must still be able to start it this way.
+            if (Test-Setting (Get-Origin $node).Connection SeparateClusterService) {
+                if ($session.State -eq 'Opened' -and (Get-SessionScope $session).PrivateData -ne (Get-Boot $node)) {
+                    $session.State = 'Broken'
+                }
+                $null = Find-Computer $node
+            }
             if ($session.State -ne 'Opened') {
                 throw (New-Refusal InvalidSessionState InvalidOperation "The session with $node is not open.")
             }

@@ -1,12 +1,12 @@
-# The services of a node, and the node as a computer. The cluster service and the computer are both the node process.
+# The services of a node. Only ClusSvc, the Cluster service, has an effect.
 
-# As on Windows, it runs nowhere while there is no quorum.
+# As on Windows, the Cluster service counts as stopped everywhere while there is no quorum.
 function Test-Service([psobject] $Computer) {
-    try { (Find-Computer $Computer -EvenDown).State -ne 'Down' }
-    catch [ApplicationException] {
-        if ($_.Exception.Data['Id'] -ne 'ClusterEndpointNotRegistered') { throw }
-        $false
-    }
+    [bool] (Invoke-UnlessUnserved {
+            $connection = (Get-Origin (Find-Computer $Computer -EvenDown)).Connection
+            $row = Find-ComputerRow $connection $Computer
+            $row.service -ne 'Stopped' -and -not $row.is_unreachable -and (Get-RowTable $connection ClusterNode)
+        })
 }
 
 $ServiceMethods = @{
@@ -40,10 +40,13 @@ function New-ServiceObject([string] $Node, [psobject] $Instance) {
     $service
 }
 
-# While the node or the cluster is down, only the cluster service is known.
+# If stopping the Cluster service turns the computer off, that service is still listed then.
 function Find-Service([psobject] $Computer, [string] $Name) {
-    $instances = (Test-Service $Computer) ?
-        (Invoke-Wql (Find-Computer $Computer) root/cimv2 'SELECT * FROM Win32_Service') :
+    $connection = Get-ConnectionOf $Computer
+    $answers = (Test-Setting $connection SeparateClusterService) -or (Invoke-UnlessUnserved {
+            -not (Get-SilenceCause (Find-ComputerRow $connection (Find-Computer $Computer -EvenDown)))
+        })
+    $instances = $answers ? (Invoke-Wql (Find-Computer $Computer) root/cimv2 'SELECT * FROM Win32_Service') :
         [pscustomobject] @{ Name = 'ClusSvc'; DisplayName = 'Cluster Service'; State = 'Stopped'; StartMode = 'Auto' }
     $found = @($instances).Where({ $_.DisplayName -eq $Name })
     if (-not $found) {
@@ -52,7 +55,13 @@ function Find-Service([psobject] $Computer, [string] $Name) {
     }
     if (-not $found) { $found = @($instances).Where({ $_.DisplayName -like $Name }) }
     $node = Resolve-ComputerName (Get-ConnectionOf $Computer) $Computer
-    foreach ($instance in $found) { New-ServiceObject $node $instance }
+    foreach ($instance in $found) {
+        $service = New-ServiceObject $node $instance
+        if ($service.Name -eq 'ClusSvc' -and -not (Test-Service $Computer)) {
+            $service.Status = [ServiceProcess.ServiceControllerStatus]::Stopped
+        }
+        $service
+    }
 }
 
 function Get-ServiceInstance([psobject] $Service) {
@@ -64,11 +73,19 @@ function Get-ServiceInstance([psobject] $Service) {
 function Switch-Service([psobject] $Service, [string] $Verb) {
     $node = $Service.MachineName
     if ($Service.Name -eq 'ClusSvc' -and $Service.StartType -ne 'Disabled' -and $Verb -eq 'Start') {
-        return Start-Node $node
+        return Start-ClusterService $node
     }
     if ($Service.Name -eq 'ClusSvc' -and $Verb -ne 'Start' -and
         ($Service.Status -eq 'Running' -or $Service.StartType -ne 'Disabled')) {
-        return & "$Verb-Node" (Find-Computer $node -EvenDown)
+        $computer = Find-Computer $node -EvenDown
+        $onlyService = Get-ServiceOption (Get-Origin $computer).Connection
+        # A script that ends with this computer could not start it again.
+        if ($Verb -eq 'Restart' -and -not $onlyService -and $computer.Name -eq $env:FAILSIM_ENDS_WITH) {
+            return Request-Shutdown $computer -Restart
+        }
+        Stop-Node $computer ($onlyService + (Get-QuorumOption (Get-Origin $computer).Connection))
+        if ($Verb -eq 'Restart') { Start-ClusterService $node }
+        return
     }
     $instance = Get-ServiceInstance $Service
     if ($instance.AcceptStop ? $Verb -ne 'Start' : $Verb -eq 'Stop' -and $instance.Started) {
@@ -92,25 +109,19 @@ function Invoke-OnService([Management.Automation.PSCmdlet] $Cmdlet, [scriptblock
     }
 }
 
-function Start-Node([psobject] $Node) {
-    if (-not (Test-Service $Node)) { Invoke-NodeVerb (Get-ConnectionOf $Node) start $Node }
-}
-
-# A script that ends with this node could not start it again, so the gateway has to.
-function Restart-Node([object] $Node) {
-    if ($Node.Name -eq $env:FAILSIM_ENDS_WITH) {
-        $null = Invoke-Api (Get-ConnectionOf $Node) POST shutdown @{
-            computer = $Node.Name; action = 'restart'; delay_seconds = 1
-        }
-        return
-    }
-    Stop-Node $Node
-    Start-Node $Node
+# A separate service counts as started before its node has joined.
+function Start-ClusterService([string] $Node) {
+    $connection = Get-Connection
+    $row = Invoke-UnlessUnserved { Find-ComputerRow $connection $Node }
+    if ($row -and $row.service -ne 'Stopped') { return }
+    $options = Get-ServiceOption $connection
+    if ($options) { $options += '--no-wait' }
+    Invoke-NodeVerb $connection start $Node $options
 }
 
 function Get-Service {
     # .SYNOPSIS
-    # Gets the services of a node. While the node or the cluster is down, only ClusSvc is listed.
+    # Gets the services of a node. Without quorum, ClusSvc is shown as stopped.
     [CmdletBinding()]
     param([Parameter(ValueFromPipeline, ValueFromPipelineByPropertyName)] [Alias('ServiceName', 'DisplayName')]
         [string[]] $Name = '*',
@@ -126,8 +137,8 @@ function Get-Service {
 foreach ($command in 'Start-Service', 'Stop-Service', 'Restart-Service') {
     Add-Command $command {
         # .SYNOPSIS
-        # Starts, stops or restarts services. ClusSvc represents the node process, and the other services run no
-        # program.
+        # Starts, stops or restarts services. ClusSvc takes the node out of the cluster, and the other services run
+        # no program.
         [CmdletBinding(SupportsShouldProcess, DefaultParameterSetName = 'Name')]
         param([Parameter(Mandatory, ParameterSetName = 'Name', Position = 0)] [Alias('ServiceName', 'DisplayName')]
             [string[]] $Name,
@@ -167,36 +178,6 @@ function Set-Service {
                 $verb = $Status -eq 'Running' ? 'Start' : 'Stop'
                 Switch-Service (Find-Service $service.MachineName $service.Name) $verb
             }
-        }
-    }
-}
-
-function Restart-Computer {
-    # .SYNOPSIS
-    # Restarts the process of a node. With or without -Wait and -For, it returns when the node is running again, unless
-    # the script ends with that node.
-    [CmdletBinding(SupportsShouldProcess)]
-    param([Parameter(ValueFromPipeline)] [psobject[]] $ComputerName, [switch] $Force, [switch] $Wait,
-        [ValidateSet('Wmi', 'WinRM', 'PowerShell')] [string] $For, [int] $Timeout, [int] $Delay,
-        [pscredential] $Credential, [ValidateSet('DCOM', 'WSMan')] [string] $Protocol, [string] $WsmanAuthentication)
-    begin { Write-Unsimulated $PSCmdlet Timeout, Delay }
-    process {
-        Invoke-OnComputer $PSCmdlet {
-            param([object] $node)
-            if (Confirm-Change $PSCmdlet $node) { Restart-Node $node }
-        }
-    }
-}
-
-function Stop-Computer {
-    # .SYNOPSIS
-    # Stops the process of a node.
-    [CmdletBinding(SupportsShouldProcess)]
-    param([Parameter(ValueFromPipeline)] [psobject[]] $ComputerName, [switch] $Force, [pscredential] $Credential)
-    process {
-        Invoke-OnComputer $PSCmdlet {
-            param([object] $node)
-            if (Confirm-Change $PSCmdlet $node) { Stop-Node $node }
         }
     }
 }

@@ -163,6 +163,7 @@ function Import-VM {
                 name = $name; memory_bytes = $export.Memory; owner = $node.Name
                 modelled = $true; no_disk = $true; switch = $export.VirtualSwitch
             }
+            if (-not (Test-Setting $connection ClusterNewVms)) { $body.unclustered = $true }
             Invoke-AsHyperV { Invoke-Task $connection POST vms ($body + @{ id = $id }) }
             $machine = Find-ClusterObject $connection VirtualMachine $name
             Invoke-OrUndo {

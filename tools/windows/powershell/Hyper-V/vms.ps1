@@ -74,6 +74,7 @@ function New-VM {
             $body.disk = "$($folder.TrimEnd('\'))\$($body.disk)"
         }
         if ($NewVHDPath) { $body.disk_size_bytes = $NewVHDSizeBytes }
+        if (-not (Test-Setting $connection ClusterNewVms)) { $body.unclustered = $true }
         Invoke-AsHyperV { Invoke-Task $connection POST vms $body }
         $machine = Find-ClusterObject $connection VirtualMachine $Name
         Invoke-OrUndo {

@@ -47,7 +47,7 @@ function Get-Operand([string] $Text) {
 
 function Invoke-Shutdown([string[]] $Words) {
     $request = @{ computer = $env:COMPUTERNAME; action = ''; delay_seconds = 30 }
-    $actions = @{ r = 'restart'; g = 'restart'; s = 'stop'; p = 'stop'; a = 'abort' }
+    $actions = @{ r = 'restart'; g = 'restart'; s = 'stop'; p = 'stop'; a = 'cancel-shutdown' }
     for ($index = 0; $index -lt $Words.Count; $index++) {
         $option = $Words[$index] -replace '^[-/]'
         $value = $option -in 't', 'm', 'c', 'd' -and ++$index -lt $Words.Count ? $Words[$index] : ''
@@ -58,9 +58,13 @@ function Invoke-Shutdown([string[]] $Words) {
         if ($option -eq 'p') { $request.delay_seconds = 0 }
     }
     if (-not $request.action) { throw [FormatException] 'shutdown needs /r, /s or /a.' }
-    try { $null = Invoke-Api (Get-Connection) POST shutdown $request }
+    # The command must be able to report its success before its computer goes off.
+    $delay = "$([math]::Max(1000L * $request.delay_seconds, 200L))ms"
+    $options = @(if ($request.action -ne 'cancel-shutdown') { '--force', '--delay', $delay })
+    try { Invoke-NodeVerb (Get-Connection) $request.action $request.computer $options }
     catch [ApplicationException] {
         $code = $_.Exception.Data['Code'] ?? 1
+        if ($code -eq 5042) { $code = 1168 }  # shutdown.exe knows computers, not nodes.
         @{ stdout = ''; stderr = "$($_.Exception.Message)($code)`r`n"; exit = $code }
     }
 }

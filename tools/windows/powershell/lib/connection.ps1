@@ -52,6 +52,8 @@ function New-Connection([Net.Http.HttpClient] $Http) {
         Directory = ''; Processes = ''  # of a local cluster; the text that Endpoints was made of
         Endpoints = @(); First = 0      # the one that answered last is asked first
         Cache     = @{}; Members = @{}  # of Read-Table and New-Member
+        Settings  = @{}                 # of Test-Setting
+        WithoutService = @()            # Test-Formed lists the computers that are on, but whose service is stopped.
         Model     = $null               # of Get-ModelProperty
         VmObjects = @{}                 # GUID -> a weak table of the objects of that VM
         Starts    = $null               # of Read-StartTime
@@ -85,14 +87,14 @@ function Get-RemoteConnection {
     $connection = New-Connection (New-HttpClient $certificate)
     $connection.Token = $token
     $connection.Endpoints = @($endpoints)
-    $connection.Name = (Invoke-Api $connection GET status).cluster
+    $connection.Name = (Read-Computer $connection).cluster
     ($Connections[$key] = $connection)
 }
 
 function Get-GatewayConnection {
     if ($Connections.ContainsKey('gateway')) { return $Connections['gateway'] }
     $connection = New-Connection
-    $connection.Name = (Invoke-Api $connection GET status).cluster
+    $connection.Name = (Read-Computer $connection).cluster
     ($Connections['gateway'] = $connection)
 }
 
@@ -100,6 +102,8 @@ function Get-GatewayConnection {
 function Test-Formed([hashtable] $Connection) {
     if ([Environment]::TickCount64 -lt $Connection.FormedUntil) { return $true }
     $row = Invoke-Api $Connection GET objects, cluster
+    $Connection.WithoutService =
+        (Read-Computer $Connection).computers.Where({ $_.service -eq 'Stopped' -and $_.state -in 'On', 'ShuttingDown' })
     $Connection.Label = $row.is_formed ? $row.name : ''
     if ($row.is_formed) { $Connection.FormedUntil = [Environment]::TickCount64 + $FreshMs }
     $row.is_formed
@@ -195,7 +199,12 @@ function Update-Endpoint([hashtable] $Connection) {
     $Connection.Endpoints = @()
     if (-not $processes -or -not $endpoints) { return }
     $Connection.Token = (Read-FleetingFile "$($Connection.Directory)/token").Trim()
-    $children = (ConvertFrom-Answer $processes).children
+    $published = ConvertFrom-Answer $processes
+    $children = $published.children
+    # A node without its Cluster service answers from a copy that is out of date, so it is the last resort.
+    $serving = @(foreach ($one in $published['computers']) { if ($null -ne $one.service) { "node-$($one.id)" } })
+    $current = $children.Where({ $_.name -in $serving -and -not $_['is_frozen'] })
+    if ($current) { $children = $current }
     foreach ($node in (ConvertFrom-Answer $endpoints).nodes) {
         $defaultName = $node['id'] ? "node-$($node.id)" : $node.name
         if ($env:COMPUTERNAME -eq $defaultName) { Set-ComputerName $node.name }

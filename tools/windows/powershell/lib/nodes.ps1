@@ -11,6 +11,9 @@ function Resolve-ComputerName([hashtable] $Connection, [psobject] $Computer) {
     $name = Get-ShortName $name
     if ($name -in '.', 'localhost', '127.0.0.1') { $name = $env:COMPUTERNAME }
     if ($name -match '^[\d.]+$') {
+        foreach ($row in (Get-ComputerTable $Connection).get_Values()) {
+            if ($row.node.address -eq $name) { return $row.name }
+        }
         foreach ($interface in Get-ClusterObject $Connection ClusterNetworkInterface address $name) {
             $name = $interface.Node.Name
         }
@@ -19,32 +22,106 @@ function Resolve-ComputerName([hashtable] $Connection, [psobject] $Computer) {
     (Test-ClusterName $Connection $name -AsLastSeen) ? (Read-Agreed $Connection status).leader : "$name"
 }
 
-function Find-Computer([psobject] $Computer, [switch] $EvenDown) {
-    $connection = Get-ConnectionOf $Computer
-    $name = Resolve-ComputerName $connection $Computer
-    if (-not (Get-RowTable $connection ClusterNode)[$name] -and (Test-ClusterName $connection $name)) {
-        $name = Resolve-ComputerName $connection $name
+# Returns the answer of GET /v1/computers, which needs no quorum. During a rolling upgrade, a node may lack the route.
+function Read-Computer([hashtable] $Connection, [switch] $WithNodes) {
+    (Invoke-Api $Connection GET computers -Query ($WithNodes ? @{ nodes = 'true' } : @{}) -MayBeMissing) ?? @{
+        cluster   = (Invoke-Api $Connection GET status).cluster
+        settings  = @{ RestartAlwaysWaits = 1; ShutdownProtectsQuorum = 1; ClusterNewVms = 1 }
+        computers = @(foreach ($node in Invoke-Api $Connection GET nodes) {
+                $isOn = $node.state.name -ne 'Down'
+                @{
+                    name = $node.name; id = $node.id; node = $node; booted = $null; is_changing = $false
+                    state = $isOn ? 'On' : 'Off'; service = $isOn ? 'Running' : 'Stopped'
+                    answers_ping = $isOn; is_unreachable = $false
+                }
+            })
     }
-    $node = Find-ClusterObject $connection ClusterNode $name
-    if (-not $EvenDown -and $node.State -eq 'Down') {
-        throw (New-Refusal ComputerDown ConnectionError "The computer '$node' does not answer: the node is Down.")
-    }
-    $node
 }
 
-# Returns { Name, Address, Answers } for the name or the address of a node or of the cluster. No other name resolves.
+function Get-ComputerTable([hashtable] $Connection) {
+    Read-Table $Connection computers {
+        $answer = Read-Computer $Connection -WithNodes
+        $Connection.Settings = $answer.settings
+        $answer.computers
+    }
+}
+
+# Returns whether a switch of the preset --realistic is 1. While no node answers, its last known value counts.
+function Test-Setting([hashtable] $Connection, [string] $Name) {
+    $null = Invoke-UnlessUnserved { Get-ComputerTable $Connection }
+    [bool] $Connection.Settings[$Name]
+}
+
+# Returns nothing if no node can serve the block's request.
+function Invoke-UnlessUnserved([scriptblock] $Request) {
+    try { & $Request }
+    catch [ApplicationException] {
+        if ($_.Exception.Data['Id'] -ne 'ClusterEndpointNotRegistered') { throw }
+        Clear-Refusal $_.Exception
+    }
+}
+
+# Returns null if no node has that name or address.
+function Find-ComputerRow([hashtable] $Connection, [psobject] $Computer) {
+    $name, $table = (Resolve-ComputerName $Connection $Computer), (Get-ComputerTable $Connection)
+    if ($table.Contains($name)) { return $table[$name] }
+    foreach ($row in $table.get_Values()) {
+        if ((& $Kinds.ClusterNode.Alias $row).Where({ $name -like $_ })) { return $row }
+    }
+}
+
+# Returns why the script cannot reach the computer over WinRM, or nothing if it can.
+function Get-SilenceCause([hashtable] $Row) {
+    if ($Row.state -eq 'Booting') { 'the node is Down, and its computer is booting' }
+    elseif ($Row.state -eq 'Off' -or ($Row.is_unreachable -and $Row.name -ne $env:COMPUTERNAME)) { 'the node is Down' }
+}
+
+function Find-Computer([psobject] $Computer, [switch] $EvenDown) {
+    $connection = Get-ConnectionOf $Computer
+    $row = Find-ComputerRow $connection $Computer
+    if (-not $row) {
+        $name = Resolve-ComputerName $connection $Computer
+        if (-not (Test-ClusterName $connection $name)) { throw (New-MissingRefusal ClusterNode $name) }
+        $row = Find-ComputerRow $connection $name
+    }
+    if (-not $EvenDown -and ($cause = Get-SilenceCause $row)) {
+        throw (New-Refusal ComputerDown ConnectionError "The computer '$($row.name)' does not answer: $cause.")
+    }
+    New-ClusterObject $connection ClusterNode $row.node -AsComputer
+}
+
+# Returns { Name, Address, Answers, Ports } for the name or the address of a node or of the cluster. No other name
+# resolves. The ports are those of RPC, SMB, Remote Desktop, WinRM, live migration and the Cluster service.
 function Find-Host([psobject] $Computer) {
     $connection = Get-ConnectionOf $Computer
-    $nodes = @((Get-RowTable $connection ClusterNode).get_Values())
-    $address = $nodes[0].address -replace '\d+$', '250'
+    $table = Invoke-UnlessUnserved { Get-ComputerTable $connection }
+    if (-not $table) { return }
+    $ports = 135, 445, 3389, 5985, 5986, 6600
+    $address = $table[0].node.address -replace '\d+$', '250'
     if (-not (Test-ClusterName $connection "$Computer" -AsLastSeen)) {
-        $name = Resolve-Alias $connection ClusterNode (Resolve-ComputerName $connection $Computer)
-        foreach ($row in $nodes.Where({ $_.name -eq $name })) {
-            return @{ Name = $row.name; Address = $row.address; Answers = $row.state.name -ne 'Down' }
+        if ($row = Invoke-UnlessUnserved { Find-ComputerRow $connection $Computer }) {
+            $isSilent = [bool] (Get-SilenceCause $row)
+            return @{
+                Name = $row.name; Address = $row.node.address
+                Answers = $row.state -eq 'Booting' ? $row.answers_ping : -not $isSilent
+                Ports = $isSilent ? @() : $row.service -eq 'Stopped' ? $ports : $ports + 3343
+            }
         }
     }
-    if (("$Computer" -eq $address -or (Test-ClusterName $connection "$Computer")) -and (Test-Formed $connection)) {
-        @{ Name = $connection.Label; Address = $address; Answers = $true }
+    Invoke-UnlessUnserved {
+        if ("$Computer" -ne $address -and -not (Test-ClusterName $connection "$Computer")) { return }
+        if (-not (Test-Formed $connection)) { return }
+        @{ Name = $connection.Label; Address = $address; Answers = $true; Ports = $ports + 3343 }
+    }
+}
+
+# Throws if a cmdlet of FailoverClusters would connect to a computer whose Cluster service is stopped. Outside the
+# gateway and Invoke-Command, a script only borrows the name of a node, and is not affected while that node restarts.
+function Assert-ClusterService([hashtable] $Connection, [string] $Cluster) {
+    $name = $Cluster -in '', '.', 'localhost' ? $env:COMPUTERNAME : (Get-ShortName $Cluster)
+    foreach ($row in $Connection.WithoutService.Where({ $name -in $_.name, "node-$($_.id)" })) {
+        if ($row.is_changing -and -not "$Cluster$env:FAILSIM_ENDS_WITH$env:FAILSIM_IN_SESSION") { return }
+        throw (New-ServiceRefusal "The service is stopped on $($row.name). Start it, or use -Cluster.")
     }
 }
 
@@ -58,7 +135,7 @@ function Invoke-OnComputer([Management.Automation.PSCmdlet] $Cmdlet, [scriptbloc
 
 # Throws unless this client may stop and start nodes. A cmdlet that does so in a later step calls it before its first.
 function Assert-NodeControl([hashtable] $Connection) {
-    if (-not $Connection.Http) { $null = Invoke-Api $Connection POST shutdown @{ action = 'check' } }
+    if (-not $Connection.Http) { $null = Invoke-Api $Connection POST shutdown }
     elseif (-not $Connection.Directory) {
         $message = 'Nodes, witnesses and adapters can be started and stopped only on the machine that runs the cluster.'
         throw (New-Refusal NotSimulated NotImplemented $message)
@@ -77,18 +154,8 @@ function Invoke-Launcher([hashtable] $Connection, [string[]] $Words, [switch] $P
     Assert-NodeControl $Connection
     $result = Invoke-Program ('--dir', $Connection.Directory + $Words)
     $Connection.Cache.Clear()
+    $Connection.FormedUntil = 0L
     if ($PassThru) { $result }
-}
-
-function Invoke-NodeVerb([hashtable] $Connection, [string] $Verb, [string] $Name, [string[]] $Options = @()) {
-    Invoke-Launcher $Connection ('node', $Verb + $Options + '--', $Name)
-}
-
-# Returns when the others know that it has left.
-function Stop-Node([object] $Node) {
-    if ($Node.State -eq 'Down') { return }
-    Invoke-NodeVerb (Get-Origin $Node).Connection stop (Get-Origin $Node).Row.name
-    Wait-Outcome "$Node is not Down" { (Find-Computer $Node -EvenDown).State -eq 'Down' }
 }
 
 function ConvertTo-SubnetMask([int] $PrefixLength) { [ipaddress] "$(4GB - (1L -shl (32 - $PrefixLength)))" }

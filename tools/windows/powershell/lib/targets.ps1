@@ -76,6 +76,7 @@ function Get-ClusterConnection([object] $Object, [psobject] $Cluster) {
     if (-not (Test-Formed $connection)) {
         throw (New-ServiceRefusal 'The computer has not joined a cluster. Create one with New-Cluster.')
     }
+    if ($connection.WithoutService -and -not (Get-Origin $Object)) { Assert-ClusterService $connection "$Cluster" }
     $connection
 }
 

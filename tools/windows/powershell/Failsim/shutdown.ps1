@@ -1,0 +1,67 @@
+# Restarts and shuts down computers. docs/reference/realistic.md lists the settings that these cmdlets obey.
+
+# $Verb is stop or restart. Returns true if the computer has only begun to shut down.
+function Invoke-ComputerShutdown([Management.Automation.PSCmdlet] $Cmdlet, [object] $Node, [string] $Verb) {
+    $connection = (Get-Origin $Node).Connection
+    $options = Get-QuorumOption $connection
+    $endsScript = $Node.Name -eq $env:FAILSIM_ENDS_WITH
+    if (Test-Setting $connection RestartAlwaysWaits) {
+        if ($Verb -eq 'restart' -and $endsScript) { Request-Shutdown $Node -Restart }
+        else { & "$Verb-Node" $Node $options }
+        return $false
+    }
+    if ($Cmdlet.MyInvocation.BoundParameters['Wait'] -and ($endsScript -or $Node.Name -eq $env:FAILSIM_IN_SESSION)) {
+        $message = "$Node is not restarted, because -Wait cannot be used for the computer that the script runs on."
+        throw (New-Refusal CannotWaitLocalComputer InvalidOperation $message)
+    }
+    Invoke-NodeVerb $connection $Verb $Node ($options + '--no-wait')
+    $true
+}
+
+# Returns when WinRM answers again. $Seconds is -1 for the longest wait, which is a day.
+function Wait-ComputerRestart([object[]] $Nodes, [int] $Seconds) {
+    $condition = $Nodes.ForEach({ "node(node-$((Get-Origin $_).Row.id)).computer == On" }) -join ' and '
+    $limit = "$($Seconds -lt 0 ? 86400 : [math]::Clamp($Seconds, 1, 86400))s"
+    try { Invoke-PowerCommand (Get-Origin $Nodes[0]).Connection wait, '--timeout', $limit, $condition }
+    catch [ApplicationException] {
+        if ($_.Exception.Data['Code'] -ne 1460) { throw }
+        $global:Error.RemoveAt(0)
+        $message = "The restart of $($Nodes -join ', ') did not finish within the time-out period."
+        throw (New-Refusal RestartComputerTimeout OperationTimeout $message)
+    }
+}
+
+function Restart-Computer {
+    # .SYNOPSIS
+    # Restarts the computers of nodes. By default, it returns when each node is Up again. With --realistic, it restarts
+    # them all at once, and only -Wait makes it wait until WinRM answers.
+    [CmdletBinding(SupportsShouldProcess)]
+    param([Parameter(ValueFromPipeline)] [psobject[]] $ComputerName, [switch] $Force, [switch] $Wait,
+        [ValidateSet('Wmi', 'WinRM', 'PowerShell')] [string] $For, [Alias('TimeoutSec')] [int] $Timeout = -1,
+        [int] $Delay, [pscredential] $Credential, [ValidateSet('DCOM', 'WSMan')] [string] $Protocol,
+        [string] $WsmanAuthentication)
+    process {
+        $restarting = Invoke-OnComputer $PSCmdlet {
+            param([object] $node)
+            if (Test-Setting (Get-Origin $node).Connection RestartAlwaysWaits) {
+                Write-Unsimulated $PSCmdlet Timeout, Delay
+            }
+            if ((Confirm-Change $PSCmdlet $node) -and (Invoke-ComputerShutdown $PSCmdlet $node restart)) { $node }
+        }
+        if ($Wait -and $restarting) { Invoke-Step $PSCmdlet { Wait-ComputerRestart $restarting $Timeout } }
+    }
+}
+
+function Stop-Computer {
+    # .SYNOPSIS
+    # Shuts down the computers of nodes. By default, it returns when each node is Down. With --realistic, it returns at
+    # once.
+    [CmdletBinding(SupportsShouldProcess)]
+    param([Parameter(ValueFromPipeline)] [psobject[]] $ComputerName, [switch] $Force, [pscredential] $Credential)
+    process {
+        Invoke-OnComputer $PSCmdlet {
+            param([object] $node)
+            if (Confirm-Change $PSCmdlet $node) { $null = Invoke-ComputerShutdown $PSCmdlet $node stop }
+        }
+    }
+}
