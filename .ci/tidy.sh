@@ -20,6 +20,7 @@ unit_of() {
   case $1 in
     tests/fuzz/*.cc) echo "${1%.cc}" ;;
     cluster/*) echo cluster ;;
+    tools/windows/cmdlet_generator/*) echo "${1%/*}" ;;
     node/http/web_socket.*) echo "${1%.*}" ;;
     node/api/* | node/faults/* | node/http/* | node/loop/* | node/runtime/*) echo node ;;
     tests/cluster/* | tests/node/* | tests/tools/* | node/model/*) cut -d / -f 1,2 <<<"$1" ;;

@@ -16,19 +16,19 @@ struct PropertyView {
 
   std::string_view property;
   Form form;
+  char separator = '=';
   std::string_view type = {};
   std::string_view field = {};
-  char separator = '=';
 };
 
 // HostObjects is last, because it adds fields to the records of Shares.
 inline constexpr PropertyView kPropertyViews[] = {
-    {"Adapters", PropertyView::Form::kEachField, "NetAdapterSetting"},
-    {"Features", PropertyView::Form::kOneField, "AddedFeature"},
-    {"HotFixes", PropertyView::Form::kOneField, "HotFix", "InstalledOn", ' '},
-    {"ServiceStartModes", PropertyView::Form::kOneField, "ServiceSetting", "StartMode"},
-    {"ServiceStates", PropertyView::Form::kOneField, "ServiceSetting", "State"},
-    {"Shares", PropertyView::Form::kOneField, "SmbShare", "Path"},
+    {"Adapters", PropertyView::Form::kEachField, '=', "NetAdapterSetting"},
+    {"Features", PropertyView::Form::kOneField, '=', "AddedFeature"},
+    {"HotFixes", PropertyView::Form::kOneField, ' ', "HotFix", "InstalledOn"},
+    {"ServiceStartModes", PropertyView::Form::kOneField, '=', "ServiceSetting", "StartMode"},
+    {"ServiceStates", PropertyView::Form::kOneField, '=', "ServiceSetting", "State"},
+    {"Shares", PropertyView::Form::kOneField, '=', "SmbShare", "Path"},
     {"HostObjects", PropertyView::Form::kHostObjects}};
 
 // Returns the change that writes the entry, or nothing if the entry fits no record class.

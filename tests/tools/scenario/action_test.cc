@@ -59,7 +59,7 @@ TEST(Actions, AreThoseOfTheCommandLine) {
       } else if (argument.name != "--wait" && argument.name != "--dry-run" &&
                  argument.name != "--check" && argument.name != "--all" &&
                  argument.name != "--where" &&
-                 (argument.name != "--no-wait" || verb.verb() == "node start")) {
+                 (argument.name != "--no-wait" || is_of_launcher(verb.verb()))) {
         options.insert(argument.name);
       }
     }

@@ -63,7 +63,8 @@ TEST(RemoteRoles, AWmiMethodNeedsTheRoleOfTheRouteThatDoesTheSame) {
       ASSERT_EQ(
           std::ranges::count(node::http_routes(), method.operation, &node::HttpRoute::operation), 1)
           << target;
-      EXPECT_EQ(role_needed("POST", target, {}) == Role::kRead, method.request == nullptr)
+      EXPECT_EQ(role_needed("POST", target, {}) == Role::kRead,
+                method.request == nullptr && method.changes == nullptr)
           << target;
     }
   }

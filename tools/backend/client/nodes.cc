@@ -171,14 +171,21 @@ NodeId find_node(Client& client, const std::string& name) {
 
 void add_process_ids(const ClusterDirectory& directory, json::value& nodes) {
   if (!nodes.is_array()) return;
+  const ClusterNames names = directory.names();
   for (json::value& value : nodes.get_array()) {
     if (!value.is_object()) continue;
     json::object& node = value.get_object();
     const std::optional<NodeProcess> process = process_of_node(directory, text_in(node, "name"));
     node["pid"] = process ? json::value(process->pid) : json::value(nullptr);
-    const node::ComputerStatus status = computer_status(directory, id_of_member(node));
+    const node::ComputerStatus status =
+        computer_status(directory, names.find_node(text_in(node, "name")));
     pb::Node row;
     row.set_incarnation(number_in(node, "incarnation"));
+    // The rows of `status` have no incarnation.
+    const std::string state = enum_name_in(node, "state");
+    if (!node.contains("incarnation") && (state == "Up" || state == "Paused")) {
+      row.set_incarnation(status.service.value_or(0));
+    }
     node["computer"] = status.state_name();
     node["service"] = status.service_state_name(&row);
   }

@@ -55,6 +55,12 @@ bool has_noticed_exits(Client& client) {
   });
 }
 
+bool hears_all_running(const ClusterDirectory& directory, const json::object& quorum) {
+  return std::ranges::all_of(quorum_members_in(quorum), [&directory](const json::object& member) {
+    return flag_in(member, "is_present") || !runs_service(directory, id_of_member(member));
+  });
+}
+
 enum class QuorumAfterStop : std::uint8_t { kUnchanged, kLost, kDependsOnOtherStops };
 
 QuorumAfterStop quorum_after_stop(Client& client, const std::string& node,
@@ -68,7 +74,13 @@ QuorumAfterStop quorum_after_stop(Client& client, const std::string& node,
            !has_majority_without(directory, quorum, leaving);
   };
   try {
-    json::object quorum = quorum_of(client);
+    // A node that has just restarted may lead before it has received everybody's heartbeat.
+    constexpr std::chrono::seconds kLongestHeartbeatInterval{4};
+    json::object quorum;
+    poll_until_true(client, kLongestHeartbeatInterval, [&] {
+      quorum = quorum_of(client);
+      return !loses_majority(quorum) || hears_all_running(directory, quorum);
+    });
     if (!flag_in(quorum, "is_dynamic")) {
       // An eviction or an addition may be about to change the voters.
       if (!flag_in(quorum, "is_settled") && (flag_in(quorum, "quorum") || loses_majority(quorum))) {
