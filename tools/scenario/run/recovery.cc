@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <optional>
 
+#include "cluster/base/incarnation.h"
 #include "cluster/event/event_table.h"
 #include "cluster/state/group_rules.h"
 #include "cluster/state/job_row.h"
@@ -69,7 +70,11 @@ void Recovery::begin() {
 void Recovery::watch() {
   if (const ClusterState* state = machines_.start_members(left_broken_)) {
     no_members_ = {cluster_.nodes().begin(), cluster_.nodes().end()};
-    for (const auto& [id, row] : state->nodes()) no_members_.erase(id);
+    for (const auto& [id, row] : state->nodes()) {
+      // A forced quorum can bring back an evicted node whose ID another computer has taken over.
+      const Incarnation running = cluster_.status_of(id).incarnation.value_or(0);
+      if (generation_of(running) <= generation_of(row->incarnation())) no_members_.erase(id);
+    }
     // Every change of an owner takes a new epoch, and every migration a new task.
     const pb::Cluster& cluster = state->cluster();
     const std::uint64_t moves =
@@ -156,7 +161,8 @@ bool Recovery::check() {
 
 void Recovery::look_at_members(const ClusterState& state, Problems& found) const {
   const auto due = next_seat_change(state, [this](NodeId member) {
-    const bool is_whole = cluster_.has_process(member) && !left_broken_.contains(member);
+    const bool is_whole = cluster_.has_process(member) && !left_broken_.contains(member) &&
+                          !no_members_.contains(member);
     return is_whole ? raft::Contact::kCaughtUp : raft::Contact::kSilent;
   });
   if (due) found.push_back({"L11", "the seat of " + node_name(due->member()) + " has not changed"});
@@ -197,7 +203,8 @@ void Recovery::look_at_work(const ClusterState& state, Problems& found) const {
     if (task->complete() || stands_still_as_asked(*task)) continue;
     if (is_excused(group_of_object(state, task->object()))) continue;
     // It waits for one that stands still, or for its slot.
-    const bool waits = task->has_job() ? waits_for_its_turn(task->job()) : task->kind() == "drain";
+    const bool empties_node = task->kind() == "drain" || task->kind() == "stop-unclustered-vms";
+    const bool waits = task->has_job() ? waits_for_its_turn(task->job()) : empties_node;
     if (waits && some_stand_still) continue;
     found.push_back({"L3", "task " + std::to_string(id) + " (" + task->kind() + " of " +
                                task->object() + ") has not ended"});

@@ -1,5 +1,7 @@
 #include "tools/scenario/virtual/virtual_machines.h"
 
+#include "cluster/state/drain_status.h"
+
 namespace failsim::scenario {
 namespace {
 
@@ -34,6 +36,12 @@ const ClusterState* VirtualMachines::start_members(const std::set<NodeId>& left_
   if (furthest != nullptr) world_.follow_members(furthest->state());
   for (const NodeId member : world_.members()) {
     if (left_broken.contains(member)) continue;
+    // A stop that a step has begun disturbs the cluster until the node has gone.
+    const pb::Node* const row = furthest == nullptr ? nullptr : furthest->state().node(member);
+    if (world_.power().status(member).is_changing ||
+        (row != nullptr && row->paused_until_start() && is_draining(*row))) {
+      world_.checker().tell(history::FaultsEnded());
+    }
     world_.start(member);
     // A process whose disk has failed stays until its lease is over, and so long does that fault
     // last: nobody can start the next one.
