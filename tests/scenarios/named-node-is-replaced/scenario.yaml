@@ -3,6 +3,8 @@ nodes: [HV01, HV02, HV03]
 sites: [East, West]
 networks: [Management, Storage]
 leader: HV01
+# Each election on the way to that leader waits for twice the longest detection time.
+settings: {CrossSiteDelay: 250, CrossSiteThreshold: 6}
 node-memory: 64MiB
 vms:
   web: {memory: 16MiB, dirty-rate: 1MiB/s, working-set: 4MiB, owner: hv03, PreferredOwners: [HV03, node-1]}
