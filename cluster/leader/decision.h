@@ -36,7 +36,7 @@ struct LeaderView {
   Duration cluster_now;  // cluster time
   std::int64_t wall_now;  // Unix time, as clients have turned it on
   Mistakes mistakes;
-  Incarnation boot_incarnation = 0;  // of the leader itself, as in MemberConfig
+  Incarnation boot_incarnation = 0;  // This is the leader's own value from MemberConfig.
 };
 
 // A command to propose, and the names under which it is not proposed again while it is on its way.

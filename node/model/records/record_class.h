@@ -106,7 +106,7 @@ struct RecordClass {
   BuiltIn example = {"example#"};
 
   std::size_t max_records = 10'000;  // on one computer
-  std::size_t max_bytes = 16'384;    // of the fields of one record, as JSON
+  std::size_t max_bytes = 16'384;    // This limits one record's fields, measured as JSON.
   bool drops_oldest = false;  // At max_records, a new record replaces the oldest, as in a log.
   bool needs_administrator = false;  // Otherwise, the gateway's operator may write too.
 

@@ -16,7 +16,7 @@ class RecordSet final : public Reader {
  public:
   struct Usage {
     std::size_t records = 0;
-    std::size_t bytes = 0;  // of the keys, and of the fields as JSON
+    std::size_t bytes = 0;  // This counts the keys, and the fields as JSON.
   };
 
   // `type` must be the name of a record class.

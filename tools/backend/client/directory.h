@@ -60,7 +60,7 @@ struct ClusterDescription {
 struct RunningChild {
   std::string name;
   ProcessMark process;
-  std::uint32_t instance = 0;  // of a node, at its boot
+  std::uint32_t instance = 0;  // A node had this instance when it booted.
   bool is_frozen = false;      // This is set only for a simulated node.
 };
 
