@@ -64,6 +64,8 @@ enum class Mistake : std::uint8_t {
   kReuseStoreId,
   // Unclustered VMs.
   kClusterWithoutAcknowledgement,
+  // Dependencies.
+  kForgetDataDisks,
 };
 
 struct PlantedMistake {

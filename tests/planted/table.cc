@@ -134,6 +134,9 @@ const std::vector<PlantedMistake>& planted_mistakes() {
       {Mistake::kClusterWithoutAcknowledgement, "cluster-without-acknowledgement",
        "An unclustered VM becomes clustered before its owner has put the guest under the lease.",
        "Unclustered VMs: clustering needs the owner's acknowledgement", "S2"},
+      {Mistake::kForgetDataDisks, "forget-data-disks",
+       "The loss of a volume reaches only the VMs whose first disk is on that volume.",
+       "Dependencies: a VM needs the volume of each of its disks", "S38"},
   };
   return kTable;
 }

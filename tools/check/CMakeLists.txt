@@ -1,6 +1,7 @@
 # The checkers of the invariants need only the core, so its tests can use them.
 add_library(invariants STATIC
   invariants/crash.cc
+  invariants/dependency.cc
   invariants/handover_trace.cc
   invariants/invariants.cc
   invariants/membership.cc

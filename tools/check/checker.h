@@ -98,6 +98,8 @@ class Checker : public Observer {
   void check_handover_traces(const ClusterState& state);
   // What only the world can see: a rule holds, or it does not, and why.
   void expect(const std::string& rule, bool held, const std::string& text = "");
+  // Returns false once clocks have run further apart than leases allow.
+  bool clocks_are_bounded() const { return judge_.clocks_are_bounded(); }
 
   // The status that users were shown.
   void told(invariants::Statement statement);

@@ -166,6 +166,11 @@ struct VmRow {
   std::uint32_t migration_state = 0;
 };
 
+// The VM waits for a node, and has a file on a local drive that keeps it from failing over.
+struct PinnedByLocalFile {
+  std::string vm;
+};
+
 // ---- Guests, transfers and the shared volume ----------------------------------------------------
 
 // The lease of the process lasts until then; also when that has moved.
@@ -380,7 +385,7 @@ using Fact =
                  WriteRefused, ReadSaw, Answered, CancelAccepted, DiskReplaced, Held, Expectation,
                  Violated, NodeRow, Complaint, Unheard, CalledSilent, DamagedFrame, FaultsEnded,
                  SlotsFormed, Told, Votes, CalledCutOff, HandsOver, InitialProperty,
-                 ServiceRestarted>;
+                 ServiceRestarted, PinnedByLocalFile>;
 
 // Who wants to know everything, in the order of one clock.
 class Sink {

@@ -357,6 +357,11 @@ void describe(Form& form, X& x) {
   form.number("from", x.from);
 }
 
+template <typename Form, Is<PinnedByLocalFile> X>
+void describe(Form& form, X& x) {
+  form.text("vm", x.vm);
+}
+
 template <typename Form, Is<HandsOver> X>
 void describe(Form& form, X& x) {
   form.number("leader", x.leader);
@@ -465,7 +470,8 @@ inline constexpr std::string_view kKindNames[] = {"cluster",
                                                   "votes",
                                                   "called-cut-off",
                                                   "hands-over", "initial-property",
-                                                  "service-restarted"};
+                                                  "service-restarted",
+                                                  "pinned-by-local-file"};
 static_assert(std::size(kKindNames) == std::variant_size_v<Fact>);
 
 }  // namespace failsim::history

@@ -43,6 +43,7 @@ class Judge {
   const invariants::Findings& findings() const { return standing_.findings; }
   // What broke a rule while an assumption of it was broken: no fault of the product.
   const invariants::Findings& broken_assumptions() const { return standing_.broken_assumptions; }
+  bool clocks_are_bounded() const { return standing_.clocks_are_bounded; }
   const ClusterNames& names() const { return standing_.names; }
   // What is agreed about each VM: who follows the log names the next step by it.
   const invariants::HandoverTrace& handover() const {

@@ -1,6 +1,7 @@
 failsim_test(invariants_test
   SOURCES
     crash_test.cc
+    dependency_test.cc
     invariants_test.cc
     membership_test.cc
     record_test.cc

@@ -5,6 +5,7 @@ add_library(explore STATIC
   campaign.cc
   coverage.cc
   draw.cc
+  draw_dependencies.cc
   draw_faults.cc
   draw_layout.cc
   draw_unclustered.cc

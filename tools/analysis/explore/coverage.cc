@@ -58,6 +58,12 @@ constexpr std::array kSometimes = {
     Sometimes{"VMs", "vm Restoring", "a VM was started from its saved state"},
     Sometimes{"VMs", "event vm-operation-failed", "an operation of a VM failed"},
     Sometimes{"VMs", "event vm-deleted", "a VM was deleted"},
+    // dependencies
+    Sometimes{"dependencies", "event vm-disconnected", "a VM lost its switch or its network"},
+    Sometimes{"dependencies", "event vm-reconnected", "a VM got its network back"},
+    Sometimes{"dependencies", "event local-file", "a VM with a local disk changed its owner"},
+    Sometimes{"dependencies", "event volume-degraded", "a volume lost a copy"},
+    Sometimes{"dependencies", "event volume-repaired", "a volume was repaired"},
     // nodes and the log
     Sometimes{"nodes and the log", "node Down", "a node was declared Down"},
     Sometimes{"nodes and the log", "node Up", "a node came up"},

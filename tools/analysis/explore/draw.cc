@@ -228,6 +228,13 @@ scenario::Scenario draw(std::uint64_t seed, std::optional<std::uint32_t> nodes) 
   }
   Dice of_unclustered = of_objects.split();
   for (Timed& step : draw_unclustered(plan, timed, of_unclustered)) timed.push_back(std::move(step));
+  Dice of_dependencies = dice.split();
+  Time faults_end = plan.safety;
+  for (Timed& step :
+       draw_dependencies(plan, changes_members(seed), drawn.topology, of_dependencies)) {
+    faults_end = std::max(faults_end, step.at);
+    timed.push_back(std::move(step));
+  }
   // What stays broken needs time: the lost are waited for before the work they had is ended.
   // So does a node that is emptied at the last moment: a large VM may take all its rounds.
   drawn.recovery = changes_members(seed)       ? 200 * kSecond
@@ -235,7 +242,7 @@ scenario::Scenario draw(std::uint64_t seed, std::optional<std::uint32_t> nodes) 
                                                : 60 * kSecond;
   // In a chain of providers, each VM is restored only after the one before it.
   drawn.recovery = std::max<Duration>(drawn.recovery, 20 * kSecond * plan.vms);
-  for (Timed& damage : draw_lasting_damage(plan, drawn.left_broken, plan.safety, of_end)) {
+  for (Timed& damage : draw_lasting_damage(plan, drawn.left_broken, faults_end, of_end)) {
     timed.push_back(std::move(damage));
   }
   drawn.steps = in_order(std::move(timed));

@@ -71,6 +71,10 @@ std::vector<Timed> draw_replacements(const Plan& plan, Dice& dice);
 // Restarts of computers and of their Cluster services, and the faults that disturb them. The topology
 // may become realistic, with a reboot time that fits into a run.
 std::vector<Timed> draw_reboots(const Plan& plan, scenario::Topology& topology, Dice& dice);
+// Generates disks, volumes, switches, addresses, group sets, Storage Spaces Direct and witness
+// resources, and their losses. The topology may get a second network.
+std::vector<Timed> draw_dependencies(const Plan& plan, bool may_change_votes,
+                                     scenario::Topology& topology, Dice& dice);
 std::vector<Timed> draw_faults(const Plan& plan, Dice& dice);
 std::vector<scenario::Reaction> draw_reactions(const Plan& plan, Dice& dice);
 // Steps, not in order, and the reactions that belong to them. Needs three nodes; nothing if the

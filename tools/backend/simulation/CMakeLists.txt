@@ -1,6 +1,7 @@
 # The virtual world: the same members, with everything around them simulated.
 add_library(sim STATIC
   client.cc
+  dependency_audit.cc
   disk.cc
   failpoints.cc
   fault_actions.cc

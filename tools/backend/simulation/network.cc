@@ -163,6 +163,18 @@ bool Network::has_cuts() const {
   });
 }
 
+bool Network::cuts_heartbeats(NodeId from, NodeId to, NetworkId network) const {
+  const Link* found = find(from, to);
+  return found != nullptr && cuts(*found, Traffic::kHeartbeat, network);
+}
+
+bool Network::disturbs_heartbeats() const {
+  return std::ranges::any_of(placed_, [this](const auto& placed) {
+    const LinkRule& rule = find(placed.second.first, placed.second.second)->rules.at(placed.first);
+    return rule.does != Does::kCut && concerns(rule, Traffic::kHeartbeat);
+  });
+}
+
 std::uint64_t Network::rate(NodeId from, NodeId to, Traffic traffic) const {
   std::uint64_t slowest = std::numeric_limits<std::uint64_t>::max();
   const Link* found = find(from, to);

@@ -100,6 +100,12 @@ class Network {
   // next.
   std::uint64_t breaks(NodeId from, NodeId to, Traffic traffic) const;
   bool has_cuts() const;
+  // Without a network, this returns true if all networks that the cluster uses are cut.
+  bool cuts_heartbeats(NodeId from, NodeId to, NetworkId network = 0) const;
+  // Returns true if a rule other than a cut applies to any heartbeats.
+  bool disturbs_heartbeats() const;
+  // Returns a number that grows whenever a rule is added or removed.
+  std::uint64_t changes() const { return (2 * next_rule_) - placed_.size(); }
   // No link differs from another, and none loses or doubles anything.
   bool is_flawless() const {
     return placed_.empty() && layout_.sites == 1 && quality_.loss_per_mille == 0 &&

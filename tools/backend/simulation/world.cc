@@ -5,9 +5,12 @@
 #include <cassert>
 
 #include "cluster/base/incarnation.h"
+#include "cluster/event/event_record.h"
+#include "cluster/event/event_table.h"
 #include "cluster/multicast.h"
 #include "cluster/property/clusprop.h"
 #include "cluster/state/functional_level.h"
+#include "cluster/state/leases.h"
 #include "cluster/state/node_ids.h"
 #include "cluster/state/node_names.h"
 #include "tools/backend/simulation/random_streams.h"
@@ -93,7 +96,7 @@ World::World(const WorldConfig& config)
     install(
         cli::prepared_state(bootstrap_, instance_base, config.wall_time_origin, config.prepare));
   }
-  check_plans();
+  check_periodically();
 }
 
 void World::install(const cli::InitialState& initial) {
@@ -116,10 +119,14 @@ void World::install(const cli::InitialState& initial) {
   checker_.begins_with(nodes_.front(), state);
 }
 
-// Checks S36 at regular intervals. The check is skipped in clusters where it would dominate the
-// run.
+void World::check_periodically() {
+  check_plans();
+  dependency_audit_.sample();
+  queue_.after(kSecond, [this] { check_periodically(); });
+}
+
+// Checks S36. The check is skipped in clusters where it would dominate the run.
 void World::check_plans() {
-  constexpr Duration kInterval = kSecond;
   constexpr std::size_t kMostGroups = 100;
   for (const NodeId node : nodes()) {
     if (!is_running(node) || is_stopped(node) || !member(node).log().leads()) continue;
@@ -129,7 +136,29 @@ void World::check_plans() {
     checker_.expect("S36", agrees,
                     agrees ? "" : "a new leader would plan differently from " + node_name(node));
   }
-  queue_.after(kInterval, [this] { check_plans(); });
+}
+
+// Checks S40 when the first node applies a failover, by asking the previous owner itself.
+void World::check_role_lease(const ClusterState& state, std::uint64_t event_number) {
+  if (event_number <= last_checked_event_ || !state.events().contains(event_number)) return;
+  last_checked_event_ = event_number;
+  const pb::EventRecord& event = *state.events().at(event_number);
+  if (!is_event(event.kind(), "group-owner") || !checker_.clocks_are_bounded()) return;
+  const std::string reason = event_field(event, "reason").text();
+  if (reason != kOwnerGone && !reason.ends_with(kIsNotUp)) return;
+  const pb::Node* from = state.node_named(event_field(event, "from").text());
+  if (from == nullptr || !is_running(from->id())) return;
+  const Member& owner = member(from->id());
+  // Neither a forced quorum nor an older functional level lets the core groups wait.
+  if (owner.state().cluster().recovery_epoch() != state.cluster().recovery_epoch()) return;
+  const pb::Vm* group = owner.state().group(event.object().substr(event.object().find('/') + 1));
+  if (group == nullptr || lease_kind_of(state, *group) != LeaseKind::kRoles) return;
+  const bool is_served = group->owner() == owner.self() &&
+                         group->owner_incarnation() == owner.incarnation() &&
+                         event.node() != owner.self() &&
+                         owner.holds_role_lease(process(owner.self())->local_now());
+  checker_.expect("S40", !is_served,
+                  is_served ? event.object() + " fails over while " + from->name() + " holds its lease" : "");
 }
 
 World::~World() {
@@ -358,7 +387,9 @@ void World::hand_over(NodeId to, Event& letter, std::uint64_t id, Time sent) {
   if (running == nullptr) return;
   pb::PeerMessage& message = message_in(letter);
   message.set_to(to);
-  if (message.has_heartbeat() && running->member().listens_to(message)) {
+  dependency_audit_.message_arrived(message.from(), now());
+  if (message.has_heartbeat() && !message.heartbeat().is_probe() &&
+      running->member().listens_to(message)) {
     checker_.heartbeat_heard(to, message.from(), sent);
   }
   if (checker_.is_recorded()) checker_.message_received(id);

@@ -22,6 +22,7 @@
 #include "cluster/base/time.h"
 #include "cluster/member/apply_cache.h"
 #include "tools/backend/prepared_state.h"
+#include "tools/backend/simulation/dependency_audit.h"
 #include "tools/backend/simulation/disk.h"
 #include "tools/backend/simulation/event_queue.h"
 #include "tools/backend/simulation/failpoints.h"
@@ -193,7 +194,9 @@ class World {
   void partition(const std::vector<NodeId>& one, const std::vector<NodeId>& other);
 
  private:
+  void check_periodically();
   void check_plans();
+  void check_role_lease(const ClusterState& state, std::uint64_t event_number);
   struct Seat {
     Machine machine;
     std::unique_ptr<Disk> disk;
@@ -242,6 +245,7 @@ class World {
   Network network_;
   SharedVolume volume_;
   history::Checker checker_;
+  std::uint64_t last_checked_event_ = 0;
   Failpoints failpoints_;
   DirtyRates dirty_rates_;
   Breakpoints breakpoints_;
@@ -253,6 +257,7 @@ class World {
   std::vector<std::unique_ptr<Disk>> former_disks_;  // Events and faults may still refer to them.
   std::pair<std::uint64_t, std::uint64_t> networks_as_of_;  // a recovery epoch and an event
   Memory memory_;
+  DependencyAudit dependency_audit_{*this};
   SimulatedPower power_{*this, config_.listener};
 };
 

@@ -271,6 +271,15 @@ bool Failovers::is_survived(NodeId lost) const {
   return go_on(voters_) && go_on(former_voters_);
 }
 
+void Failovers::volume_state(const std::string& volume, bool is_unavailable) {
+  if (is_unavailable) {
+    unavailable_volumes_.insert(volume);
+    lost_.clear();
+  } else {
+    unavailable_volumes_.erase(volume);
+  }
+}
+
 void Failovers::times(Duration detection, Duration lease) {
   detection_time_ = std::max(detection_time_, detection);
   lease_ = std::max(lease_, lease);
@@ -307,7 +316,8 @@ bool Failovers::nothing_else_is_wrong(NodeId lost) const {
     return fault.second == std::vector<NodeId>{lost};
   });
   const bool all_run = std::includes(evicted_.begin(), evicted_.end(), down_.begin(), down_.end());
-  return only_its_faults && cut_.empty() && all_run && is_survived(lost);
+  return only_its_faults && cut_.empty() && unavailable_volumes_.empty() && all_run &&
+         is_survived(lost);
 }
 
 // Otherwise a VM may have to wait for memory, which is right.

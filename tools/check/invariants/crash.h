@@ -127,6 +127,8 @@ class Failovers {
     restricted_.insert(vm);
     lost_.clear();
   }
+  // No failover is timed while a volume is Unavailable, because a VM may have to wait for it.
+  void volume_state(const std::string& volume, bool is_unavailable);
   void times(Duration detection, Duration lease);
   void memory(NodeId node, std::uint64_t bytes) { memory_[node] = bytes; }
   // What each node keeps of that for itself (RootMemoryReserved).
@@ -182,6 +184,7 @@ class Failovers {
   std::map<std::string, std::uint64_t> all_vms_;      // memory
   std::map<std::string, Lost> lost_;
   std::set<NodeId> paused_;
+  std::set<std::string> unavailable_volumes_;
   std::map<std::string, std::string> possible_owners_;  // by VM
   // The VMs with another setting that may keep them down. The empty name stands for all VMs.
   std::set<std::string> restricted_;

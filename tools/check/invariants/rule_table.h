@@ -101,6 +101,15 @@ inline constexpr Rule kRules[] = {
     {"S37",
      "A node that takes over the ID of an evicted node has a new store ID, so it cannot vote in "
      "place of the evicted node"},
+    {"S38",
+     "Nothing stays healthy while a host, volume, local disk, switch, network or witness that it "
+     "needs is gone. The cluster has the detection time, any lease and a few seconds to react, "
+     "counted while it has quorum",
+     "This invariant is checked only in simulations of up to 64 nodes"},
+    {"S40",
+     "A group without a VM fails over from an unreachable node only after that node has stopped "
+     "treating the group as online",
+     "This invariant is checked only in the simulation"},
     {"slots", "A node takes part in no more migrations than `MaximumParallelMigrations` allows"},
     {"handover", "Ownership of a VM changes only by the steps of the handover protocol"},
     {"L1", "After all faults are healed, there is one leader and every node is Up",

@@ -22,6 +22,10 @@ void FailoverRules::take(const EventApplied& fact) {
   if (is_event(event.kind(), "node-paused")) failovers_.paused(event.node(), true);
   if (is_event(event.kind(), "node-resumed")) failovers_.paused(event.node(), false);
   if (is_event(event.kind(), "node-resized")) failovers_.restrict("");
+  if (is_event(event.kind(), "volume-state")) {
+    failovers_.volume_state(event.object(),
+                            event_field(event, "to").named().value() == pb::VOLUME_UNAVAILABLE);
+  }
   const bool may_need_switch =
       is_event(event.kind(), "hardware") && event_field(event, "change").text() != "set";
   if (may_need_switch || is_event(event.kind(), "vm-clustered")) failovers_.restrict(vm_of(event));

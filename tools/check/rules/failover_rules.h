@@ -22,6 +22,7 @@ class FailoverRules {
   void take(const EventApplied& fact);
   void take(const InitialProperty& fact);
   void take(const VmRow& fact) { failovers_.vm_row(*fact.vm); }
+  void take(const PinnedByLocalFile& fact) { failovers_.restrict(fact.vm); }
   void take(const Executes& fact) {
     failovers_.executes(fact.vm, fact.node, standing_.until(fact), standing_.findings);
   }

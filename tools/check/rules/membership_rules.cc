@@ -47,7 +47,7 @@ void MembershipRules::take_trouble(const pb::EventRecord& event) {
   } else if (is_event(event.kind(), "vm-created") || is_event(event.kind(), "group-created")) {
     troubles_.owned(event.object());
   } else if (is_event(event.kind(), "owner") || is_event(event.kind(), "group-owner")) {
-    if (is_failover(event_field(event, "reason").text())) {
+    if (is_event(event.kind(), "owner") && is_failover(event_field(event, "reason").text())) {
       troubles_.failed_over(event.object(), event_field(event, "from").text(), standing_.findings);
     }
     troubles_.owned(event.object());
