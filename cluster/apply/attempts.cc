@@ -37,6 +37,7 @@ void note_failed_move(const Change& change, pb::Vm& group, NodeId target, const 
                       bool is_canceled) {
   if (change.version() < ApplyVersion::kPlanner) return stay(group);
   if (!is_moved_by_cluster(group)) return;
+  note_stay(group);
   if (is_canceled && group.moved_by() == pb::TRIGGER_FAILBACK) return cancel_failback(group);
   note_attempt(change, group, target,
                is_canceled ? pb::Vm::Attempt::MOVE_CANCELED : pb::Vm::Attempt::MOVE_FAILED, error);

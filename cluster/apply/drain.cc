@@ -14,6 +14,7 @@
 #include "cluster/state/drain_status.h"
 #include "cluster/state/object_name.h"
 #include "cluster/state/planned_migration.h"
+#include "cluster/state/storage_spaces.h"
 
 namespace failsim {
 namespace {
@@ -63,6 +64,10 @@ std::optional<Error> pause_refused(const ClusterState& state,
   }
   if (!request.drain() && (request.target() != kNoNode || request.force() || request.offline())) {
     return Error{Code::kInvalidParameter, "Without --drain nothing is moved.", "Add --drain."};
+  }
+  // A node that is shutting down leaves in any case, so its VMs are better moved first.
+  if (request.drain() && !request.until_start()) {
+    if (auto error = degraded_space_refusal(state, *node)) return error;
   }
   if (request.target() == kNoNode) return std::nullopt;
   const pb::Node* target = state.node(request.target());
@@ -175,6 +180,9 @@ void apply_move(Change& change, const pb::Command::Move& command) {
   const pb::Request::Migrate& migrate = command.migrate();
   const pb::Vm* found = change.state().group(migrate.vm());
   if (found == nullptr || !same_epoch(found->epoch(), command.epoch())) return change.too_late();
+  const bool is_called_off =
+      command.trigger() == pb::TRIGGER_DRAIN && !is_draining(*change.state().node(found->owner()));
+  if (is_called_off && change.version() >= ApplyVersion::kOutages) return change.too_late();
   if (found->only_group()) return move_by_itself(change, command);
   if (const auto error = migration_refused(change.state(), migrate, change.version())) {
     pb::Vm vm = *found;

@@ -1,6 +1,7 @@
 #include "cluster/apply/homes.h"
 
 #include <algorithm>
+#include <optional>
 #include <utility>
 #include <vector>
 
@@ -32,6 +33,23 @@ std::vector<pb::Vm> drained_from(const ClusterState& state, NodeId node) {
   return drained;
 }
 
+// A group gets its home when it arrives. If the drain is called off before that, it gets it now.
+void add_home_to_leaving(Change& change, NodeId node) {
+  std::vector<pb::Vm> leaving;
+  for (const pb::Vm* group : change.state().groups_on(node)) {
+    const pb::Task* task = change.state().open_migration(*group);
+    const NodeId target = task == nullptr ? group->moves_to() : task->job().target();
+    if (group->moved_by() == pb::TRIGGER_DRAIN && target != kNoNode && target != node)
+      leaving.push_back(*group);
+  }
+  for (pb::Vm& group : leaving) {
+    Homes homes = homes_of(group);
+    if (find_home(homes, node) == homes.end()) homes.emplace_back().set_node(node);
+    set_homes(group, homes);
+    change.put_intent(std::move(group));
+  }
+}
+
 }  // namespace
 
 void stay(pb::Vm& group) {
@@ -47,8 +65,13 @@ void cancel_failback(pb::Vm& group) {
   group.clear_fails_back();
 }
 
+void note_stay(pb::Vm& group) {
+  if (group.homes().empty() || group.homes().rbegin()->node() != group.owner()) return;
+  group.mutable_homes()->RemoveLast();
+}
+
 void note_arrival(const Change& change, pb::Vm& group, NodeId from) {
-  if (from == group.owner()) return;
+  if (from == group.owner()) return note_stay(group);
   const pb::Node* const left = change.state().node(from);
   if (change.version() < ApplyVersion::kPlanner) {
     group.set_drained_from(left != nullptr && is_draining(*left) ? from : kNoNode);
@@ -58,12 +81,19 @@ void note_arrival(const Change& change, pb::Vm& group, NodeId from) {
   const pb::Trigger trigger = group.moved_by();
   const bool was_drained = is_draining(*left) || group.stopped_for_drain();
   Homes homes = homes_of(group);
+  std::optional<pb::Vm::Home> resumed;  // The drain was called off during this move.
+  if (!homes.empty() && homes.back().node() == from) {
+    resumed = homes.back();
+    homes.pop_back();
+  }
   const auto home = find_home(homes, group.owner());
   // A drain may pass a group through a home that is not due. That group still has to go back.
   const bool is_back = home != homes.end() && (home->is_due() || trigger != pb::TRIGGER_DRAIN);
   homes.erase(trigger == pb::TRIGGER_MOVE ? homes.begin() : home, homes.end());
   if (was_drained && !is_back && trigger != pb::TRIGGER_FAILBACK) {
     homes.emplace_back().set_node(from);
+  } else if (resumed && !is_back && trigger != pb::TRIGGER_MOVE) {
+    homes.push_back(*resumed);
   }
   // A group that follows its unit gives up its own failback, or the two could alternate for ever.
   const std::vector<NodeId> preferred = group_rules(change.state(), group.name()).preferred;
@@ -75,6 +105,7 @@ void note_arrival(const Change& change, pb::Vm& group, NodeId from) {
 }
 
 void note_resume(Change& change, NodeId node, pb::Failback failback) {
+  if (change.version() >= ApplyVersion::kOutages) add_home_to_leaving(change, node);
   for (pb::Vm& group : drained_from(change.state(), node)) {
     const bool by_policy =
         failback == pb::FAILBACK_POLICY &&
