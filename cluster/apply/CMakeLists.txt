@@ -17,21 +17,27 @@ target_sources(cluster PRIVATE
   ${CMAKE_CURRENT_SOURCE_DIR}/host_actions.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/intent.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/job.cc
+  ${CMAKE_CURRENT_SOURCE_DIR}/leases.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/members.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/migration.cc
+  ${CMAKE_CURRENT_SOURCE_DIR}/needs.cc
+  ${CMAKE_CURRENT_SOURCE_DIR}/operation_needs.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/networks.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/node.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/note.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/outages.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/property.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/references.cc
+  ${CMAKE_CURRENT_SOURCE_DIR}/registration.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/rename.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/reset.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/resource.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/snapshot_mark.cc
+  ${CMAKE_CURRENT_SOURCE_DIR}/storage_spaces.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/stored_hardware.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/unclustered.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/vm.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/vm_settings.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/volume.cc
+  ${CMAKE_CURRENT_SOURCE_DIR}/witness.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/work.cc)

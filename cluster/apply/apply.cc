@@ -19,18 +19,23 @@
 #include "cluster/apply/host_actions.h"
 #include "cluster/apply/intent.h"
 #include "cluster/apply/job.h"
+#include "cluster/apply/leases.h"
 #include "cluster/apply/members.h"
 #include "cluster/apply/migration.h"
+#include "cluster/apply/needs.h"
 #include "cluster/apply/networks.h"
 #include "cluster/apply/node.h"
 #include "cluster/apply/note.h"
+#include "cluster/apply/operation_needs.h"
 #include "cluster/apply/outages.h"
 #include "cluster/apply/property.h"
 #include "cluster/apply/references.h"
+#include "cluster/apply/registration.h"
 #include "cluster/apply/rename.h"
 #include "cluster/apply/reset.h"
 #include "cluster/apply/resource.h"
 #include "cluster/apply/snapshot_mark.h"
+#include "cluster/apply/storage_spaces.h"
 #include "cluster/apply/unclustered.h"
 #include "cluster/apply/vm.h"
 #include "cluster/apply/vm_settings.h"
@@ -67,6 +72,10 @@ void perform(Change& change, const pb::Request& request) {
       (change.version() >= ApplyVersion::kHardware || !needs_level_10(request)) &&
       (change.version() >= ApplyVersion::kTimedOperations || !needs_level_7(request));
   if (const auto error = unclustered_refusal(change.state(), request)) return change.refuse(*error);
+  if (change.version() >= ApplyVersion::kOutages) {
+    if (const auto error = unmet_need_of(change.state(), request)) return change.refuse(*error);
+  }
+  if (auto error = unregistered_refusal(change.state(), request)) return change.refuse(*error);
   switch (is_known ? request.body_case() : pb::Request::BODY_NOT_SET) {
     case pb::Request::kCreateVm:
       return apply_create_vm(change, request.create_vm());
@@ -389,6 +398,9 @@ Applied apply(ClusterState& state, const pb::Command& command, Index index, Mist
     case pb::Command::kNodeJoining:
       apply_node_joining(change, command.node_joining());
       break;
+    case pb::Command::kRoleLeaseOver:
+      apply_role_lease_over(change, command.role_lease_over());
+      break;
     case pb::Command::kIsolationOver:
       apply_isolation_over(change, command.isolation_over());
       break;
@@ -433,9 +445,11 @@ Applied apply(ClusterState& state, const pb::Command& command, Index index, Mist
       break;
   }
   if (change.applied().nodes) end_forced_quorum(change);
+  settle_storage_spaces(change);
   settle_core_groups(change);
   settle_unclustered_vms(change);
   if (change.slots_noted()) begin_due_migrations(change);
+  settle_needs(change);
   if (change.version() >= ApplyVersion::kPlanner) settle_waiting_tasks(change);
   if (!is_restore) begin_balancing_if_due(change, time_before);
   if (state.has_related_groups() && !change.applied().vms.empty() &&

@@ -7,6 +7,7 @@
 #include "cluster/apply/attempts.h"
 #include "cluster/apply/guest.h"
 #include "cluster/apply/homes.h"
+#include "cluster/apply/registration.h"
 #include "cluster/apply/resource.h"
 #include "cluster/apply/vm.h"
 #include "cluster/apply/volume.h"
@@ -108,6 +109,7 @@ void Change::put(pb::Vm vm) {
 }
 
 void Change::put_intent(pb::Vm group) {
+  if (group.stops_configuration() && needs_configuration(group)) group.clear_stops_configuration();
   const auto& table = state_.core_groups().contains(group.name()) ? state_.core_groups()
                       : group.only_group()                        ? state_.groups_without_vm()
                                                                   : state_.vms();

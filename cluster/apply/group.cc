@@ -10,6 +10,7 @@
 #include "cluster/apply/migration.h"
 #include "cluster/apply/node.h"
 #include "cluster/apply/references.h"
+#include "cluster/apply/registration.h"
 #include "cluster/apply/resource.h"
 #include "cluster/apply/vm.h"
 #include "cluster/base/units.h"
@@ -95,6 +96,10 @@ bool is_failing_over_live(const ClusterState& state, const pb::Vm& group) {
 // Returns the resources that an administrator has taken offline, and all that depend on them.
 std::set<std::string> held_offline(const ClusterState& state, const std::string& group) {
   std::set<std::string> held;
+  if (const pb::Vm* vm = state.vm(group); vm && is_off(*vm) && has_separate_configurations(state)) {
+    held.insert(vm_resource(group));
+    if (!is_registered(state, *vm)) held.insert(configuration_resource(group));
+  }
   const auto is_held = [&held](const Clause& clause) {
     return std::ranges::all_of(clause,
                                [&held](const std::string& name) { return held.contains(name); });
@@ -185,6 +190,7 @@ void settle_group(Change& change, const std::string& name) {
                       {Code::kNodeNotAvailable, "Group '" + name + "' stays where it is: " + cause,
                        "See 'failsim node list'."});
       group.clear_group_task();
+      note_stay(group);
     }
     change.put(std::move(group));
     return settle_group(change, name);
@@ -359,6 +365,7 @@ void apply_online_group(Change& change, const pb::Request::OnlineGroup& request)
   pb::Vm group = *found;
   group.set_left_failed(false);
   if (group.requested() == pb::REQUESTED_OFFLINE) group.clear_requested();
+  group.clear_stops_configuration();
   begin_retry_round(group);
   note_persistent_state(change, group.name(), true);
   change.accept(begin_group_task(change, group, "online"));
@@ -385,6 +392,7 @@ void apply_offline_group(Change& change, const pb::Request::OfflineGroup& reques
     stop.set_method(static_cast<std::uint32_t>(way_offline(change, *found)));
     with_its_vm(change, stop, false);
     if (change.applied().reply->code() == 0) {
+      stop_configuration(change, request.group());
       return use_up_next_offline_action(change, request.group());
     }
     // A VM that is busy, paused, failed or waiting goes offline, too, but not with this method.
@@ -396,6 +404,7 @@ void apply_offline_group(Change& change, const pb::Request::OfflineGroup& reques
   note_persistent_state(change, group.name(), false);
   change.accept(begin_group_task(change, group, "offline"));
   change.put(std::move(group));
+  stop_configuration(change, request.group());
   settle_group(change, request.group());
 }
 

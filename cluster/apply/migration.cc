@@ -104,18 +104,21 @@ void move_stopped(Change& change, const pb::Request::Migrate& request) {
   change.put(std::move(vm));
 }
 
+VMTaskResult result_of_checks(const std::vector<FailedCheck>& failed) {
+  return failed.front().error.code == Code::kNoSystemResources ? VMTaskResult::kOutOfMemoryError
+                                                               : VMTaskResult::kUnexpectedError;
+}
+
 // If the job cannot begin, ends it and returns false.
 bool begin_migration(Change& change, TaskId id) {
   ClusterState& state = change.state();
   pb::Task task = *state.task(id);
   pb::MigrationJob& job = *task.mutable_job();
   pb::Vm vm = *state.vm(job.vm());
-  if (const auto failed = failed_at_its_turn(state, task, change.version()); !failed.empty()) {
-    const Error error = joined(failed);
-    const bool no_memory = error.code == Code::kNoSystemResources;
-    end_waiting_migration(
-        change, vm, MigrationState::kFailure, JobState::kException,
-        no_memory ? VMTaskResult::kOutOfMemoryError : VMTaskResult::kUnexpectedError, error);
+  const std::vector<FailedCheck> failed = failed_at_its_turn(state, task, change.version());
+  if (!failed.empty() && !fails_in_setup(state, failed)) {
+    end_waiting_migration(change, vm, MigrationState::kFailure, JobState::kException,
+                          result_of_checks(failed), joined(failed));
     return false;
   }
   job.set_source(vm.owner());
@@ -138,15 +141,21 @@ bool begin_migration(Change& change, TaskId id) {
   vm.set_job(id);
   change.set_failure_reason(vm.name(), MigrationFailure::kNone);
   change.set_migration_state(vm, MigrationState::kSetup, id);
+  // The job fails in the same log entry, so it never reserves memory that the target lacks.
+  if (!failed.empty()) {
+    change.end_migration(vm, MigrationState::kFailure, JobState::kException,
+                         result_of_checks(failed), joined(failed), false);
+  }
   change.put(std::move(vm));
-  return true;
+  return failed.empty();
 }
 
 }  // namespace
 
 void apply_migrate(Change& change, const pb::Request::Migrate& request, pb::Trigger trigger) {
   ClusterState& state = change.state();
-  if (const auto error = migration_refused(state, request, change.version())) {
+  const bool may_fail_in_setup = trigger == pb::TRIGGER_MOVE;
+  if (const auto error = migration_refused(state, request, change.version(), may_fail_in_setup)) {
     if (error->code == Code::kClusterBusy) {
       change.set_failure_reason(request.vm(), MigrationFailure::kBusy);
     }
@@ -314,6 +323,7 @@ void apply_complete_migration(Change& change, const pb::Command::CompleteMigrati
   vm.set_origin(pb::ORIGIN_IMAGE);
   vm.set_image_job(id);
   vm.set_image_attempt(attempt);
+  if (migrates_like_windows(change.state())) vm.set_migrated_ns(change.state().policy_time());
   note_arrival(change, vm, source);
   change.vm_event("owner", vm)
       .text("from", change.state().names().node(source))

@@ -5,6 +5,8 @@
 
 #include "cluster/apply/attempts.h"
 #include "cluster/apply/group.h"
+#include "cluster/apply/registration.h"
+#include "cluster/apply/witness.h"
 #include "cluster/base/unicode.h"
 #include "cluster/base/units.h"
 #include "cluster/property/resource_types.h"
@@ -288,6 +290,8 @@ void apply_move_resource(Change& change, const pb::Request::MoveResource& reques
 }
 
 void apply_online_resource(Change& change, const pb::Request::OnlineResource& request) {
+  if (answer_for_witness(change, request.resource(), pb::RESOURCE_ONLINE)) return;
+  if (bring_vm_resource_online(change, request.resource())) return;
   const pb::Resource* found = resource_row(change, request.resource(), "vm start");
   if (found == nullptr) return;
   const std::string group = found->group();
@@ -297,6 +301,8 @@ void apply_online_resource(Change& change, const pb::Request::OnlineResource& re
 
 // Those that depend on it go offline first, and come back with it.
 void apply_offline_resource(Change& change, const pb::Request::OfflineResource& request) {
+  if (answer_for_witness(change, request.resource(), pb::RESOURCE_OFFLINE)) return;
+  if (take_vm_resource_offline(change, request.resource())) return;
   const pb::Resource* found = resource_row(change, request.resource(), "group offline");
   if (found == nullptr) return;
   if (found->state() == pb::RESOURCE_ONLINE_PENDING ||
@@ -339,6 +345,7 @@ void recover_vm(Change& change, pb::Vm& vm, pb::ResourceState from) {
 
 // A VM is turned off for that, and then dealt with as after any failure.
 void apply_fail_resource(Change& change, const pb::Request::FailResource& request) {
+  if (answer_for_witness(change, request.resource(), pb::RESOURCE_FAILED)) return;
   const ClusterState& state = change.state();
   if (!state.has(ObjectKind::kResource, request.resource())) {
     return change.refuse(no_such_resource(request.resource()));
@@ -407,6 +414,9 @@ void apply_depend_resource(Change& change, const pb::Request::DependResource& re
 }
 
 void apply_resource_step(Change& change, const pb::Command::ResourceStep& command) {
+  const pb::Resource& witness = change.state().cluster().witness_resource();
+  if (witness.again_at_ns() != 0 && witness.name() == command.resource())
+    return witness.turn() == command.turn() ? restart_witness(change) : change.too_late();
   const pb::Resource* found = change.state().resource(command.resource());
   const bool stands = found != nullptr && found->turn() == command.turn() &&
                       may_become(change.state(), *found, command.to());

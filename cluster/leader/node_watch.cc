@@ -49,13 +49,22 @@ void NodeWatch::decide(Decision& decision) {
   decide_witness(decision);
 }
 
-// The state of the witness's resource. It has no influence on the witness's vote.
+// Records if the witness is reachable, and restarts its built-in resource after a failure.
 void NodeWatch::decide_witness(Decision& decision) {
   const LeaderView& view = decision.view();
   const pb::Cluster& cluster = view.state.cluster();
   const NodeId witness = cluster.seated_witness();
   if (witness == kNoNode || witness != cluster.witness()) return;
   if (version_in_force(view.state) < ApplyVersion::kHardware) return;
+  const pb::Resource& resource = cluster.witness_resource();
+  if (resource.again_at_ns() > decision.policy_now()) {
+    decision.look_again_at_policy_time(resource.again_at_ns());
+  } else if (resource.again_at_ns() != 0) {
+    pb::Command restart;
+    restart.mutable_resource_step()->set_resource(resource.name());
+    restart.mutable_resource_step()->set_turn(resource.turn());
+    decision.propose("witness-restart", std::move(restart));
+  }
   const raft::Contact contact = view.contact(witness);
   const bool is_missing = contact == raft::Contact::kSilent;
   if (contact == raft::Contact::kLate || is_missing == cluster.is_witness_missing()) return;
@@ -134,7 +143,7 @@ bool NodeWatch::is_still_joining(Decision& decision, const pb::Node& node, Incar
   const LeaderView& view = decision.view();
   if (node.state() != pb::NODE_DOWN || node.id() == view.self) return false;
   auto& [process, since] = joining_[node.id()];
-  if (std::exchange(process, next) != next) since = view.now;
+  if (std::exchange(process, next) != next || since == kNever) since = view.now;
   const Time end = since + join_time(view.state.cluster_dword("RebootTime") * kMillisecond);
   if (view.now < end) decision.look_again_at(end);
   return view.now < end;
@@ -150,10 +159,15 @@ void NodeWatch::decide(Decision& decision, const pb::Node& node) {
   const bool may_join = !is_quarantined(node, decision.policy_now());
   if (!may_join) decision.look_again_at_policy_time(node.quarantined_until_ns());
   if (node.isolated()) end_isolation(decision, node);
+  if (node.holds_core_groups()) release_core_groups(decision, node);
   pb::Command command;
   const bool is_heard = view.detector.hears(node.id(), view.now);
   const bool wants_to_join = may_join && is_replaced && is_heard && !is_dead(node.id(), heard);
-  const bool is_joining = wants_to_join && is_still_joining(decision, node, heard);
+  // On Windows, a quarantine stops the service. A process that outlives it has to join again, too.
+  if (!may_join) joining_[node.id()] = {node.incarnation(), kNever};
+  const bool may_rejoin = may_join && is_heard && !is_replaced && !node.fenced() &&
+                          joining_.contains(node.id()) && joining_[node.id()].first == heard;
+  const bool is_joining = (wants_to_join || may_rejoin) && is_still_joining(decision, node, heard);
   if (wants_to_join && !is_joining) {
     pb::Command::NodeJoined& joined = *command.mutable_node_joined();
     joined.set_node(node.id());
@@ -183,7 +197,9 @@ void NodeWatch::decide(Decision& decision, const pb::Node& node) {
     down.set_reason(*reason);
     return decision.propose(key, std::move(command));
   }
-  if (is_joining != node.is_joining()) {
+  const bool returns = may_join && !is_joining && node.state() == pb::NODE_DOWN && !node.fenced() &&
+                       is_back(decision, node);
+  if (is_joining != node.is_joining() && !returns) {
     command.mutable_node_joining()->set_node(node.id());
     command.mutable_node_joining()->set_incarnation(node.incarnation());
     command.mutable_node_joining()->set_is_joining(is_joining);
@@ -191,8 +207,7 @@ void NodeWatch::decide(Decision& decision, const pb::Node& node) {
   }
   const bool has_survived = node.state() == pb::NODE_UP && heard == node.incarnation() &&
                             heard == node.cold_incarnation();
-  if (has_survived ||
-      (may_join && node.state() == pb::NODE_DOWN && !node.fenced() && is_back(decision, node))) {
+  if (has_survived || returns) {
     pb::Command::NodeUp& up = *command.mutable_node_up();
     up.set_node(node.id());
     up.set_incarnation(node.incarnation());
@@ -229,6 +244,15 @@ void NodeWatch::end_isolation(Decision& decision, const pb::Node& node) {
   command.mutable_isolation_over()->set_node(node.id());
   command.mutable_isolation_over()->set_incarnation(node.incarnation());
   decision.propose("isolation/" + node.name(), std::move(command));
+}
+
+void NodeWatch::release_core_groups(Decision& decision, const pb::Node& node) {
+  const Time end = decision.view().leases.ends(node.id(), LeaseKind::kRoles);
+  if (decision.view().now < end) return decision.look_again_at(end);
+  pb::Command command;
+  command.mutable_role_lease_over()->set_node(node.id());
+  command.mutable_role_lease_over()->set_incarnation(node.incarnation());
+  decision.propose("role-lease/" + node.name(), std::move(command));
 }
 
 bool NodeWatch::is_dead(NodeId node, Incarnation process) const {

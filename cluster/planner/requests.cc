@@ -5,6 +5,7 @@
 #include "cluster/planner/placement.h"
 #include "cluster/planner/preemption.h"
 #include "cluster/property/resource_types.h"
+#include "cluster/state/migration_check.h"
 #include "cluster/state/resource_view.h"
 #include "cluster/state/vm_row.h"
 
@@ -43,6 +44,13 @@ void choose_start(const ClusterState& state, const std::string& name, Request& r
     request.set_preempts(Preemption(state).victims(placement, demand).has_value());
 }
 
+// Hyper-V starts a VM where it is. Only the cluster can find memory for it.
+bool start_lacks_memory(const ClusterState& state, const std::string& name) {
+  const pb::Vm* vm = state.vm(state.vm_name(name));
+  return vm != nullptr && state.cluster_dword("StartFindsMemory") == 0 &&
+         state.memory_free(*state.node(vm->owner())) < vm->config().memory_bytes();
+}
+
 NodeId first_owner(const ClusterState& state, const std::string& name, const pb::VmConfig* vm) {
   Demand demand(state, nullptr, pb::TRIGGER_CREATE, vm == nullptr ? Way::kOwnership : Way::kStart);
   if (vm != nullptr) {
@@ -64,6 +72,8 @@ std::string group_of_lone_vm(const ClusterState& state, const std::string& resou
 void address_group_of_vm(const ClusterState& state, pb::Request& request) {
   const bool is_online = request.has_online_resource();
   if (!is_online && !request.has_offline_resource()) return;
+  // The group would take the configuration resource offline, too.
+  if (!is_online && has_separate_configurations(state)) return;
   const std::string group =
       group_of_lone_vm(state, is_online ? request.online_resource().resource()
                                         : request.offline_resource().resource());
@@ -79,6 +89,7 @@ void address_group_of_vm(const ClusterState& state, pb::Request& request) {
 
 void choose_place(const ClusterState& state, pb::Request::Migrate& request) {
   if (state.vm(state.vm_name(request.vm())) == nullptr) return;
+  if (request.type() == pb::MOVE_LIVE && migrates_like_windows(state)) request.set_only_live(true);
   choose_target(state, request.vm(), request.type(), request);
 }
 
@@ -89,7 +100,8 @@ void choose_place(const ClusterState& state, pb::Request& request) {
     choose_target(state, request.move_group().group(), pb::MOVE_LIVE,
                   *request.mutable_move_group());
   }
-  if (request.has_vm_method() && vm_method_of(request.vm_method().method()) == VmMethod::kStartUp) {
+  if (request.has_vm_method() && vm_method_of(request.vm_method().method()) == VmMethod::kStartUp &&
+      !start_lacks_memory(state, request.vm_method().vm())) {
     choose_start(state, request.vm_method().vm(), *request.mutable_vm_method());
   }
   if (request.has_online_group()) {

@@ -25,9 +25,10 @@ inline constexpr RealisticSetting kRealisticSettings[] = {
     {"RebootTime", 180'000, 10'000, "A computer restarts at once.",
      "A returning computer answers ping, then WinRM. Then its node is Joining, and then Up."},
     {"RestartAlwaysWaits", 0, 0,
-     "`Restart-Computer` and `Stop-Computer` wait until the node is Up or Down.",
-     "They return at once. `Restart-Computer -Wait` returns when WinRM answers, which is before "
-     "the node is Up."},
+     "`Restart-Computer`, `Stop-Computer` and `Start-ClusterNode` wait until the node is Up or "
+     "Down.",
+     "The first two return at once. `Restart-Computer -Wait` returns when WinRM answers, and "
+     "`Start-ClusterNode` when the node is Joining."},
     {"ShutdownProtectsQuorum", 0, 0,
      "`Restart-Computer`, `Stop-Computer` and `Stop-Service` refuse to end the quorum.",
      "They protect nothing."},
@@ -40,8 +41,34 @@ inline constexpr RealisticSetting kRealisticSettings[] = {
     {"ScriptsOutliveComputer", 0, 0,
      "A script that was sent to the gateway's own address survives the restart of its computer.",
      "The script ends with its computer."},
+    {"LocalFilesPinVms", 1, 1,
+     "A clustered VM with a disk, an image or its configuration on a local drive moves with a "
+     "warning.",
+     "The VM can neither move nor fail over."},
+    {"PauseIsolatedVms", 1, 1, "The VMs of an isolated node keep running.",
+     "A VM on a Cluster Shared Volume is PausedCritical until its node returns. A VM on an SMB "
+     "share keeps running."},
+    {"EndVmsWithoutQuorum", 1, 1,
+     "A node without quorum freezes its VMs when its lease expires, and they continue later.",
+     "The node ends its VMs, and they boot when quorum returns."},
+    {"S2DStrictMaintenance", 1, 1,
+     "With Storage Spaces Direct, the next node can be drained or stopped without waiting for the "
+     "repair.",
+     "A drain is refused with error 5987 until all volumes are healthy. Stopping a node meanwhile "
+     "can take volumes offline."},
     {"ClusterNewVms", 0, 0, "`New-VM` and `Import-VM` cluster their VM.",
      "The VM does not fail over until `Add-ClusterVirtualMachineRole` has clustered it."},
+    {"MigrateLikeWindows", 1, 1,
+     "A role stays Online during a live migration, and the VM's uptime continues. An incompatible "
+     "or full target is refused beforehand. A VM that is off just changes its owner.",
+     "The role is Pending, unless the migration is queued, and the uptime restarts. A migration to "
+     "such a target starts, and fails in Setup. A VM that is off needs a quick migration or "
+     "`Move-ClusterGroup`."},
+    {"SeparateVmConfiguration", 1, 1, "A VM's configuration resource is always Online.",
+     "`Stop-ClusterGroup` and `Stop-ClusterResource` take it offline. Hyper-V then does not know "
+     "the VM until the role or that resource is started."},
+    {"StartFindsMemory", 0, 0, "`Start-VM` on a full node moves the VM, or preempts others.",
+     "`Start-VM` fails. `Start-ClusterGroup` still finds a node."},
 };
 
 }  // namespace failsim

@@ -113,6 +113,7 @@ void add_process_commands(std::vector<Form>& all) {
       "node start", {node},
       {plain_flag("--no-wait",
                   "Return as soon as the node responds, or has begun a boot that takes time"),
+       plain_flag("--until-joining", "Return as soon as the node is Joining"),
        plain_flag("--service",
                   "Start only the Cluster service, and fail if the computer is not on"),
        plain_flag("--clear-quarantine", "Clear the node's quarantine so that it can join"),

@@ -5,6 +5,7 @@
 
 #include "cluster/base/units.h"
 #include "cluster/proto/state.pb.h"
+#include "cluster/state/functional_level.h"
 #include "cluster/state/vm_hardware.h"
 
 namespace failsim {
@@ -24,6 +25,15 @@ std::string missing_switch(const HostNeeds& needs, const HostOffer& offer) {
   return "";
 }
 
+// Processor compatibility mode hides from the guest all features that some node could lack.
+std::uint64_t needed_processor(const ClusterState& state, const std::string& vm) {
+  constexpr std::uint64_t kBaseline = 1;
+  const std::uint64_t level = state.property(ObjectKind::kVm, vm, "ProcessorProfile").number();
+  if (level == kBaseline || version_in_force(state) < ApplyVersion::kOutages) return level;
+  const pb::OnOff mode = hardware_row(state, vm).settings().options().migration_compatibility();
+  return mode == pb::SETTING_ON ? kBaseline : level;
+}
+
 }  // namespace
 
 bool has_processor(const HostNeeds& needs, const HostOffer& offer) {
@@ -35,7 +45,8 @@ Error no_processor(const HostNeeds& needs, const HostOffer& offer) {
   return {Code::kInvalidState,
           "VM '" + needs.vm + "' needs the processor profile x86-64-v" + needed + " and " +
               offer.node + " has x86-64-v" + std::to_string(offer.processor) + ".",
-          "Choose a node with the ProcessorProfile " + needed + "."};
+          "Choose a node with the ProcessorProfile " + needed +
+              ", or turn on processor compatibility mode while the VM is off."};
 }
 
 bool has_switch(const HostNeeds& needs, const HostOffer& offer) {
@@ -103,7 +114,7 @@ HostNeeds needs_of(const ClusterState& state, const std::string& vm) {
     if (!adapter.options().switch_name().empty())
       switches.push_back(adapter.options().switch_name());
   }
-  return {vm, of_vm("ProcessorProfile").number(), std::move(switches),
+  return {vm, needed_processor(state, vm), std::move(switches),
           of_vm("ConfigurationVersion").number(), of_vm("VmStoreRootPath").text()};
 }
 

@@ -97,7 +97,9 @@ void Check::vm_state() {
     return;  // it waits until the VM runs
   fail("VM state", CheckReturn::kInvalidState, Code::kInvalidState,
        vm() + " is " + std::string(name(state)) + " and only a Running VM can be migrated live.",
-       "Start it first: 'failsim vm start " + quoted_name(vm_.name()) + "'.");
+       is_off(vm_) && migrates_like_windows(state_)
+           ? "Start it first, or move it with a quick migration: --type quick."
+           : "Start it first: 'failsim vm start " + quoted_name(vm_.name()) + "'.");
 }
 
 void Check::place() {
@@ -135,7 +137,9 @@ void Check::place() {
 void Check::filter(const planner::Refusal& refusal) {
   using enum planner::FilterId;
   const auto report = [&](std::string_view check, CheckReturn returns) {
-    failed_.push_back({check, returns, refusal.error});
+    const bool is_about_target = refusal.filter == kMemory || refusal.filter == kProcessor ||
+                                 refusal.filter == kSwitch || refusal.filter == kVersion;
+    failed_.push_back({check, returns, refusal.error, is_about_target && is_live()});
   };
   const auto report_once = [&](std::string_view check) {
     if (failed_.empty() || failed_.back().check != check) report(check, CheckReturn::kFailed);
@@ -197,6 +201,15 @@ std::vector<FailedCheck> failed_checks(const ClusterState& state, const pb::Vm& 
   const std::string named =
       asked.target_name().empty() ? node_name(asked.target()) : asked.target_name();
   return {{"target", CheckReturn::kInvalidParameter, no_such_node(named)}};
+}
+
+bool migrates_like_windows(const ClusterState& state) {
+  return state.cluster_dword("MigrateLikeWindows") != 0;
+}
+
+bool fails_in_setup(const ClusterState& state, const std::vector<FailedCheck>& failed) {
+  return !failed.empty() && std::ranges::all_of(failed, &FailedCheck::is_made_in_setup) &&
+         migrates_like_windows(state);
 }
 
 std::optional<Error> new_obstacle(const ClusterState& state, const pb::MigrationJob& job) {

@@ -40,12 +40,18 @@ struct FailedCheck {
   std::string_view check;  // what was looked at: "memory", "processor profile", ...
   CheckReturn returns = CheckReturn::kFailed;
   Error error;
+  bool is_made_in_setup = false;  // On Windows, the target node makes it during a live migration.
 };
 
 // The checks that fail, in a fixed order; empty if the VM may go as it was asked.
 std::vector<FailedCheck> failed_checks(const ClusterState& state, const pb::Vm& vm,
                                        const pb::Request::Migrate& asked,
                                        ApplyVersion version = kNewestVersion);
+
+// Returns the cluster property `MigrateLikeWindows`.
+bool migrates_like_windows(const ClusterState& state);
+// Returns true if a migration with these failed checks begins, and then fails in Setup.
+bool fails_in_setup(const ClusterState& state, const std::vector<FailedCheck>& failed);
 
 // Returns the error if a change since the job began has made its target unfit for the VM.
 std::optional<Error> new_obstacle(const ClusterState& state, const pb::MigrationJob& job);

@@ -82,7 +82,8 @@ std::uint64_t observed_link(const ClusterState& state, NodeId one, NodeId other)
 }  // namespace
 
 std::optional<Error> migration_refused(const ClusterState& state,
-                                       const pb::Request::Migrate& request, ApplyVersion version) {
+                                       const pb::Request::Migrate& request, ApplyVersion version,
+                                       bool may_fail_in_setup) {
   const pb::Vm* vm = state.vm(request.vm());
   if (vm == nullptr && state.group(request.vm()) != nullptr &&
       version >= ApplyVersion::kMembership) {
@@ -92,7 +93,8 @@ std::optional<Error> migration_refused(const ClusterState& state,
   if (vm == nullptr) return no_such_vm(request.vm());
   if (const auto error = parameters_refused(request.parameters())) return error;
   const auto failed = failed_checks(state, *vm, request, version);
-  if (!failed.empty()) return joined(failed);
+  const bool begins = failed.empty() || (may_fail_in_setup && fails_in_setup(state, failed));
+  if (!begins) return joined(failed);
   if (request.no_queue() && would_wait(state, vm->owner(), request.target())) {
     return Error{Code::kClusterBusy,
                  "The migration of VM '" + vm->name() + "' would have to wait for its turn.",

@@ -14,10 +14,12 @@
 
 namespace failsim {
 
-// Everything that can be known before a job exists; nothing if it may begin.
+// Everything that can be known before a job exists; nothing if it may begin. With
+// `may_fail_in_setup`, a migration for which fails_in_setup() is true may begin, too.
 std::optional<Error> migration_refused(const ClusterState& state,
                                        const pb::Request::Migrate& request,
-                                       ApplyVersion version = kNewestVersion);
+                                       ApplyVersion version = kNewestVersion,
+                                       bool may_fail_in_setup = false);
 
 // What the owner has seen lately.
 struct Watched {

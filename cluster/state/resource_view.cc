@@ -6,6 +6,9 @@
 #include "cluster/property/resource_types.h"
 #include "cluster/state/core_groups.h"
 #include "cluster/state/functional_level.h"
+#include "cluster/state/migration_check.h"
+#include "cluster/state/vm_row.h"
+#include "cluster/state/witness.h"
 #include "cluster/vm/vm_state.h"
 
 namespace failsim {
@@ -62,8 +65,10 @@ ResourceView view_of(const pb::Resource& row) {
 std::vector<ResourceView> views_of(const ClusterState& state, const pb::Vm& vm) {
   const std::string configuration = called(kConfigurationType, vm.name());
   const pb::ResourceState of_vm = state_of_vm(vm);
-  const pb::ResourceState of_configuration =
-      version_in_force(state) >= ApplyVersion::kOwnNames ? pb::RESOURCE_ONLINE : of_vm;
+  const pb::ResourceState of_configuration = version_in_force(state) < ApplyVersion::kOwnNames
+                                                 ? of_vm
+                                             : is_registered(state, vm) ? pb::RESOURCE_ONLINE
+                                                                        : pb::RESOURCE_OFFLINE;
   return {{called(kVmType, vm.name()), vm.name(), kVmType, of_vm, {configuration}},
           {configuration, vm.name(), kConfigurationType, of_configuration, {}}};
 }
@@ -106,6 +111,14 @@ std::string configuration_resource(const std::string& vm) {
   return called(kConfigurationType, vm);
 }
 
+bool has_separate_configurations(const ClusterState& state) {
+  return state.cluster_dword("SeparateVmConfiguration") != 0;
+}
+
+bool is_registered(const ClusterState& state, const pb::Vm& vm) {
+  return !vm.stops_configuration() || !is_off(vm) || !has_separate_configurations(state);
+}
+
 std::optional<ResourceView> witness_resource(const ClusterState& state) {
   const pb::Cluster& cluster = state.cluster();
   const std::string group(kClusterGroup);
@@ -117,8 +130,8 @@ std::optional<ResourceView> witness_resource(const ClusterState& state) {
   const std::string name(is_disk ? kWitnessDisk : type);
   // A resource that a user has given the same name hides it.
   if (state.resource(state.resource_name(name)) != nullptr) return std::nullopt;
-  const pb::ResourceState now =
-      cluster.is_witness_missing() ? pb::RESOURCE_FAILED : pb::RESOURCE_ONLINE;
+  pb::ResourceState now = built_in_witness_state(cluster);
+  if (now == pb::RESOURCE_ONLINE && cluster.is_witness_missing()) now = pb::RESOURCE_FAILED;
   return ResourceView{name, group, type, now, {}, true};
 }
 
@@ -212,6 +225,11 @@ GroupState group_state(const ClusterState& state, const pb::Vm& group) {
   if (!group.only_group()) states.push_back(state_of_vm(group));
   for (const pb::Resource* row : state.resources_of(group.name())) states.push_back(row->state());
   return combined_state(states);
+}
+
+bool is_pending_in_migration(const ClusterState& state, const pb::Vm& group) {
+  return group.job() != 0 && migrates_like_windows(state) &&
+         group_state(state, group) != GroupState::kFailed;
 }
 
 }  // namespace failsim

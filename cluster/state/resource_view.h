@@ -2,8 +2,8 @@
 // that follows from theirs.
 //
 // A VM has two: "Virtual Machine web" follows the state of the VM, and depends on "Virtual Machine
-// Configuration web", which is always online. They are no rows of their own. The state of the group
-// does not depend on the configuration resource.
+// Configuration web", which is online while the VM is registered. They are no rows of their own.
+// The state of the group does not depend on the configuration resource.
 #pragma once
 
 #include <cstdint>
@@ -36,8 +36,12 @@ std::string_view name(GroupState state);
 std::string resource_called(const ClusterState& state, const std::string& typed);
 std::string vm_resource(const std::string& vm);  // "Virtual Machine web"
 std::string configuration_resource(const std::string& vm);
+bool has_separate_configurations(const ClusterState& state);
+// Returns false while the VM's configuration resource is offline. Hyper-V then does not know the
+// VM.
+bool is_registered(const ClusterState& state, const pb::Vm& vm);
 // From functional level 10 on, the Cluster Group shows the witness as a resource. That resource has
-// no row and only reports the witness: quorum must never wait for a group, whose moves need quorum.
+// no row, and ignores its group: quorum must never wait for a group, whose moves need quorum.
 std::optional<ResourceView> witness_resource(const ClusterState& state);
 bool is_witness_resource(const ClusterState& state, const std::string& name);
 // The VM that this resource belongs to; null if it belongs to none.
@@ -60,5 +64,8 @@ std::vector<const pb::Resource*> dependents_first(std::vector<const pb::Resource
 // Failed if one is, else Pending if one is; an empty group is Offline.
 GroupState state_of(const std::vector<ResourceView>& resources);
 GroupState group_state(const ClusterState& state, const pb::Vm& group);
+// Returns true if clients see the group as Pending because of a live migration. For the cluster's
+// own decisions, such a group keeps its state.
+bool is_pending_in_migration(const ClusterState& state, const pb::Vm& group);
 
 }  // namespace failsim

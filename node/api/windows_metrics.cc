@@ -5,6 +5,7 @@
 
 #include "cluster/base/units.h"
 #include "cluster/hardware/hardware.h"
+#include "cluster/state/resource_view.h"
 #include "cluster/state/vm_hardware.h"
 #include "node/model/classes.h"
 
@@ -15,7 +16,7 @@ void collect_hyperv(const ClusterState& state, const pb::Node& host, Exposition&
   constexpr std::uint64_t kBytesOfPage = 4096;
   std::map<std::string_view, std::uint64_t> health = {{"ok", 0}, {"critical", 0}};
   for (const auto& [name, vm] : state.vms()) {
-    if (vm->owner() != host.id()) continue;
+    if (vm->owner() != host.id() || !is_registered(state, *vm)) continue;
     ++health[vm->left_failed() ? "critical" : "ok"];
     if (!holds_memory(*vm)) continue;
     const std::string of_vm = labels({{"vm", name}});

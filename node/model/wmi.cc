@@ -168,6 +168,17 @@ Instance link_instance(const Link& link, const Object& owner, const Object& targ
   return {link.owner->wmi.space, association.name, make_path(association.name, ends), ends};
 }
 
+bool is_unknown_to_hyperv(const Object& object) {
+  return object.group != nullptr && !is_registered(object.state(), *object.group) &&
+         object.type->wmi.space == kVirtualization;
+}
+
+Objects wmi_objects(const Class& type, const Snapshot& snapshot) {
+  Objects objects = type.list(snapshot);
+  std::erase_if(objects, is_unknown_to_hyperv);
+  return objects;
+}
+
 // A target may be missing, for example a VM that was deleted after its job had ended.
 Objects targets_of(const Link& link, const Object& owner) {
   Value keys = link.association->targets(owner);
@@ -175,7 +186,7 @@ Objects targets_of(const Link& link, const Object& owner) {
   Objects targets;
   for (const Value& key : keys.items) {
     Result<Object> target = find_object(*link.association->target, *owner.snapshot, key.text);
-    if (target) targets.push_back(target.take());
+    if (target && !is_unknown_to_hyperv(target.value())) targets.push_back(target.take());
   }
   return targets;
 }
@@ -200,7 +211,7 @@ QueryResult select_objects(const Snapshot& snapshot, const std::vector<const Cla
     std::erase_if(result.unknown_properties, [type](const std::string& name) {
       return is_system_property(name) || find_wmi_property(*type, name) != nullptr;
     });
-    for (const Object& object : type->list(snapshot)) {
+    for (const Object& object : wmi_objects(*type, snapshot)) {
       if (!holds(query.condition, reader_of(object))) continue;
       result.instances.push_back(instance_of(object, query.selected));
     }
@@ -214,7 +225,7 @@ void select_links(const Snapshot& snapshot, const Link& link, const Query& query
     return is_system_property(name) || is_same_name(name, link.association->role) ||
            is_same_name(name, link.association->target_role);
   });
-  for (const Object& owner : link.owner->list(snapshot)) {
+  for (const Object& owner : wmi_objects(*link.owner, snapshot)) {
     for (const Object& target : targets_of(link, owner)) {
       Instance instance = link_instance(link, owner, target);
       const PropertyReader read = [&](std::string_view name) -> std::optional<Field> {
@@ -253,7 +264,7 @@ void follow(const Link& link, const Object& source, const Query& query, QueryRes
       !is_wanted(association.target_role, association.role, *link.owner)) {
     return;
   }
-  for (const Object& owner : link.owner->list(*source.snapshot)) {
+  for (const Object& owner : wmi_objects(*link.owner, *source.snapshot)) {
     for (const Object& target : targets_of(link, owner)) {
       if (target.key == source.key) add(owner, source, owner);
     }
@@ -368,7 +379,7 @@ Result<Object> resolve_path(const Snapshot& snapshot, std::string_view typed_spa
       has_keys.parts.push_back(
           {Condition::Test::kEqual, key.empty() ? std::string(type->wmi.keys.back()) : key, value});
     }
-    for (Object& object : type->list(snapshot)) {
+    for (Object& object : wmi_objects(*type, snapshot)) {
       if (holds(has_keys, reader_of(object))) return std::move(object);
     }
   }

@@ -16,6 +16,30 @@ Describe 'A realistic cluster' {
         $env:FAILSIM_CLUSTER = 'lab'
     }
 
+    It 'updates the next node of Storage Spaces Direct only after the repair' {
+        Enable-ClusterS2D
+        $null = Invoke-Failsim property set cluster S2DRepairTime 3
+        $null = New-Volume -FriendlyName cold -Size 2GB -ResiliencySettingName Parity
+        (Get-VirtualDisk cold).ForEach({ $_.PhysicalDiskRedundancy, $_.FootprintOnPool }) | Should -Be 1, 3GB
+        $null = Invoke-Failsim property set cluster AvailableUpdates KB1
+        (Invoke-CauRun -Force -MaxRetriesPerNode 0).Status | Should -Be Succeeded, Succeeded, Succeeded
+        Get-HealthFault | Should -BeNullOrEmpty
+        $null = Suspend-ClusterNode node-1 -Drain -Wait
+        (Get-HealthFault).FaultType -like '*.VirtualDisks.NeedsRepair' | Should -HaveCount 2
+        Get-StorageScaleUnit node-2 | Enable-StorageMaintenanceMode -ValidateVirtualDisksHealthy $false
+        (Get-VirtualDisk).OperationalStatus | Should -Be Degraded, Detached
+    }
+
+    It 'lets an updating run wait for the failback, whose memory the next drain needs' {
+        Invoke-Failsim property set cluster RebootTime 0
+        foreach ($number in 1..3) { Invoke-Failsim node set "node-$number" --memory 8GiB }
+        foreach ($number in 1..2) {
+            Invoke-Failsim vm create "vm$number" --modelled --memory 5GiB --owner "node-$number" --start
+        }
+        (Invoke-CauRun -Force -MaxRetriesPerNode 0).Status | Should -Be Succeeded, Succeeded, Succeeded
+        (Get-ClusterGroup vm1, vm2).OwnerNode.Name | Should -Be node-1, node-2
+    }
+
     It 'leaves a new VM out of the cluster' {
         $vm = New-VM web -MemoryStartupBytes 64MB | Start-VM -Passthru
         $vm.IsClustered | Should -BeFalse
@@ -62,7 +86,8 @@ Describe 'A realistic cluster' {
         { Get-CimInstance MSCluster_Node -Namespace root/mscluster -ComputerName node-3 -ErrorAction Stop } |
             Should -Throw '*not running*'
         { Stop-ClusterNode node-2 -ErrorAction Stop } | Should -Throw '*quorum*'
-        (Start-ClusterNode node-3).State | Should -Be Up
+        (Start-ClusterNode node-3).State | Should -Be Joining
+        Wait-Condition 'node(node-3).state == Up'
         Stop-Cluster -Force
         (Get-Service ClusSvc -ComputerName node-3).Status | Should -Be Stopped
         Start-Cluster | Out-Null

@@ -115,6 +115,12 @@ constexpr PropertySpec kClusterRows[] = {
            Effect::kInForce),
     number(kCluster, "DynamicQuorum", kRW, 0, 1, 0, "switch",
            "If 1, nodes that are Down lose their votes.", kClusterPage, Effect::kInForce),
+    since_level(13,
+                number(kCluster, "EndVmsWithoutQuorum", kRW, 0, 1, 0, "switch",
+                       "If 1, a node ends its clustered VMs when it has been without quorum for "
+                       "the failure detection time and the isolation period. If 0, it freezes "
+                       "them.",
+                       kOwn)),
     number(kCluster, "FixQuorum", kRO, 0, 1, 0, "switch",
            "The value is 1 from the moment that quorum is forced until a majority of the nodes has "
            "rejoined.",
@@ -136,6 +142,10 @@ constexpr PropertySpec kClusterRows[] = {
         kCluster, "IgnorePersistentStateOnStartup", kRW, 0, 1, 0, "switch",
         "If 1, groups stay offline when the cluster forms, regardless of their `PersistentState`.",
         kClusterPage, Effect::kInForce),
+    since_level(13, number(kCluster, "LocalFilesPinVms", kRW, 0, 1, 0, "switch",
+                           "If 1, a clustered VM with a file on a local drive can neither move nor "
+                           "fail over. If 0, it does both with a warning.",
+                           kOwn)),
     number(kCluster, "LogElectionTimeout", kRW, 100, 60'000, 500, "ms",
            "The Raft election timeout. Before starting an election, a follower waits for a random "
            "time between one and two election timeouts. A node reads this property when it starts.",
@@ -151,6 +161,11 @@ constexpr PropertySpec kClusterRows[] = {
            "observed on Windows clusters. Windows versions that lack this property allow two "
            "simultaneous migrations.",
            Effect::kInForce),
+    since_level(13, number(kCluster, "MigrateLikeWindows", kRW, 0, 1, 0, "switch",
+                           "If 1, a live migration needs a running VM, fails in Setup on an "
+                           "incompatible or full node, shows its group as Pending, and restarts "
+                           "the VM's uptime.",
+                           kOwn)),
     since_level(10, text(kCluster, "MigrationExcludeNetworks", Format::kMultiSz, kRW, kTextLength,
                          "The networks that live migration must not use.", kMigrationNetworksPage)),
     since_level(
@@ -185,6 +200,10 @@ constexpr PropertySpec kClusterRows[] = {
                   "If 1, Windows may use IPsec between the nodes.", kClusterPage),
     creation_only(number(kCluster, "NetworkCount", kRW, 1, kLastNetwork, 1, "networks",
                          "The number of networks that connect the nodes.", kOwn)),
+    since_level(13, number(kCluster, "PauseIsolatedVms", kRW, 0, 1, 0, "switch",
+                           "If 1, an isolated node pauses the clustered VMs that have a file on a "
+                           "Cluster Shared Volume.",
+                           kOwn)),
     for_scripts(number(kCluster, "PlacementOptions", kRW, 0, kMax, 0, "bits",
                        "Options for the placement of VMs.", kClusterPage)),
     for_scripts(number(kCluster, "PlumbAllCrossSubnetRoutes", kRW, 0, 2, 0, "code",
@@ -237,8 +256,8 @@ constexpr PropertySpec kClusterRows[] = {
            "failsim uses the actual default of Windows Server.",
            Effect::kInForce),
     since_level(13, number(kCluster, "RestartAlwaysWaits", kRW, 0, 1, 1, "switch",
-                           "If 1, `Restart-Computer` returns only when the node is Up, and "
-                           "`Stop-Computer` when it is Down.",
+                           "If 1, `Restart-Computer` and `Start-ClusterNode` return only when the "
+                           "node is Up, and `Stop-Computer` when it is Down.",
                            kOwn)),
     in_force(
         number_or_none(kCluster, "RootMemoryReserved", 64, kMax, "MB",
@@ -250,13 +269,19 @@ constexpr PropertySpec kClusterRows[] = {
                            "network route between two nodes.",
                            kClusterPage),
                     "only the last heartbeat of a route counts"),
-    for_scripts(
-        script_switch(
-            kCluster,
-            "S2DEnabled", false,
-            "If 1, scripts see the shared volumes as virtual disks of Storage Spaces Direct.",
-            "Enable-ClusterStorageSpacesDirect (FailoverClusters)"),
-        12),
+    since_level(12, number(kCluster, "S2DEnabled", kRW, 0, 1, 0, "switch",
+                           "If 1, the Cluster Shared Volumes are stored on the nodes' own disks by "
+                           "[Storage Spaces Direct](../how-to/storage-spaces-direct.md).",
+                           "Enable-ClusterStorageSpacesDirect (FailoverClusters)")),
+    since_level(13, number(kCluster, "S2DRepairTime", kRW, 0, 86'400, 30, "s",
+                           "How long the repair of a returning node's copies takes. Every five "
+                           "minutes of absence, up to one day, add the same time again.",
+                           kOwn)),
+    since_level(13, number(kCluster, "S2DStrictMaintenance", kRW, 0, 1, 0, "switch",
+                           "If 1, a drain is refused while a volume is degraded or being repaired. "
+                           "If 0, a repair ends at once when the maintenance of another node needs "
+                           "its copies.",
+                           kOwn)),
     number(kCluster, "SameSubnetDelay", kRW, 250, 2000, 1000, "ms",
            "The interval between heartbeats of nodes in the same subnet.", kClusterPage,
            Effect::kInForce),
@@ -280,6 +305,10 @@ constexpr PropertySpec kClusterRows[] = {
                            "If 1, the cmdlets that stop and start the Cluster service leave the "
                            "computer as it is. If 0, they turn the computer off and on.",
                            kOwn)),
+    since_level(13, number(kCluster, "SeparateVmConfiguration", kRW, 0, 1, 0, "switch",
+                           "If 1, a VM's configuration resource can go offline, alone or with its "
+                           "group. Hyper-V then does not know the VM.",
+                           kOwn)),
     ignored_because(of_cmdlets(kCluster, "SharedVolumeOwner", kNameLength,
                                "In older releases of failsim, `Move-ClusterSharedVolume` stored "
                                "the coordinator node in this property."),
@@ -296,6 +325,15 @@ constexpr PropertySpec kClusterRows[] = {
                          kOwn)),
     creation_only(number(kCluster, "SiteLatency", kRW, 0, 100, 5, "ms",
                          "The one-way network latency between sites.", kOwn)),
+    for_scripts(script_list(kCluster, "SiteTexts",
+                            "The descriptions and locations of sites, each like `1.Location=TEXT`. "
+                            "The text has `%3B` for a semicolon and `%25` for a percent sign.",
+                            "Set-ClusterFaultDomain (FailoverClusters)"),
+                13),
+    since_level(13, number(kCluster, "StartFindsMemory", kRW, 0, 1, 1, "switch",
+                           "If 1, starting a VM on a full node moves the VM or preempts others. If "
+                           "0, only bringing its group online does so.",
+                           kOwn)),
     for_scripts(number(kCluster, "UseClientAccessNetworksForSharedVolumes", kRW, 0, 2, 2, "code",
                        "Whether CSV traffic may use client networks: 0 no, 1 yes, 2 if no other "
                        "network is available.",

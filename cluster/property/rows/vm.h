@@ -77,7 +77,8 @@ constexpr PropertySpec kVmRows[] = {
            "2 shut down, 3 forced shutdown.",
            kVmPage, Effect::kInForce),
     number(kVm, "ProcessorProfile", kRW, 1, 4, 1, "x86-64-v",
-           "The x86-64 microarchitecture level that the guest requires of a node's processors.",
+           "The x86-64 microarchitecture level that the guest requires of a node's processors. In "
+           "processor compatibility mode, it requires only level 1.",
            kOwn, Effect::kInForce),
     number(kVm, "ShutdownAction", kRW, 0, 1, 0, "code",
            "What happens when the guest shuts itself down: 0 the VM goes offline, 1 the VM fails.",

@@ -1,7 +1,9 @@
 // Clustered roles (groups), with or without a VM.
 #include "cluster/state/core_groups.h"
 #include "cluster/state/group_status.h"
+#include "cluster/state/leases.h"
 #include "cluster/state/object_name.h"
+#include "cluster/state/vm_files.h"
 #include "node/model/classes.h"
 #include "node/model/passive.h"
 
@@ -44,7 +46,8 @@ Value group_type(const Object& group) {
 constexpr Enum kGroupState{"ClusterGroupState", Kind::kUint32, kRange<0, 4>, word_of<GroupState>};
 constexpr std::uint32_t kGroupStatusBits[] = {
     kLockedMode,     kPreempted,       kWaitingInQueueForMove,  kPhysicalResourcesLacking,
-    kWaitingToStart, kEmbeddedFailure, kOfflineForAntiAffinity, kUnmonitored};
+    kWaitingToStart, kEmbeddedFailure, kOfflineForAntiAffinity, kNetworkFailure,
+    kUnmonitored};
 
 Value resources_of_group(const Object& group) {
   std::vector<std::string> names;
@@ -63,7 +66,11 @@ constexpr Property kGroupProperties[] = {
     {{.json = "state", .wmi = "State", .cmdlet = "State", .scenario = "state"},
      one_of(kGroupState),
      "The state of the group, which follows from the states of its resources.",
-     [](const Object& group) -> Value { return group_state(group.state(), *group.group); }},
+     [](const Object& group) -> Value {
+       if (is_orphaned(*group.snapshot, *group.group)) return GroupState::kOffline;
+       if (is_pending_in_migration(group.state(), *group.group)) return GroupState::kPending;
+       return group_state(group.state(), *group.group);
+     }},
     {{.json = "owner_node", .wmi = "OwnerNode", .cmdlet = "OwnerNode", .scenario = "owner"},
      or_null(reference_to(kNode)),
      "The node that owns the group.",
@@ -91,6 +98,10 @@ constexpr Property kGroupProperties[] = {
      kFlag,
      "True for the Cluster Group and Available Storage.",
      [](const Object& group) -> Value { return group.group->is_core(); }},
+    {{.json = "move_warning"},
+     kText,
+     "Why Windows would not move the VM, or empty.",
+     [](const Object& one) -> Value { return local_file_warning(one.state(), *one.group); }},
     kClusterOfObject,
     constant({.json = "fault_domain", .cmdlet = "FaultDomain"}, kUint32, "0"),
     constant({.json = "update_domain", .cmdlet = "UpdateDomain"}, kUint32, "0"),
@@ -236,5 +247,10 @@ const Class kGroup = {
     .wmi = {kMsCluster, "MSCluster_ResourceGroup", kNameKey, kGroupMethods, kGroupAssociations},
     .exporter = {"windows_mscluster_resourcegroup", kNameLabel, nullptr, kGroupExported},
 };
+
+bool is_orphaned(const Snapshot& snapshot, const pb::Vm& group) {
+  return is_owner_absent(snapshot.state, group) ||
+         (group.only_group() && group.owner() == snapshot.without_role_lease);
+}
 
 }  // namespace failsim::model

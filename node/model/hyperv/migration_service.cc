@@ -4,6 +4,7 @@
 #include "cluster/migration/job.h"
 #include "cluster/request/typed.h"
 #include "cluster/state/migration_check.h"
+#include "cluster/state/vm_row.h"
 #include "node/model/classes.h"
 #include "node/model/wmi.h"
 
@@ -56,8 +57,13 @@ Result<pb::Request> migration_request(const Call& call) {
   const std::string id = call.input.text("ComputerSystem.Name");
   for (const auto& [name, vm] : call.state().vms()) {
     if (!is_same_name(vm->vm_id(), id)) continue;
+    if (!is_registered(call.state(), *vm)) break;
+    // Unlike the cluster's live migration, this service also moves a VM that is off.
+    const char* type = is_off(*vm) && migrates_like_windows(call.state()) ? "quick" : "live";
     const request::Typed typed{
-        "migrate", {name}, {{"--to", folded(call.input.text("DestinationHost"))}}};
+        "migrate",
+        {name},
+        {{"--to", folded(call.input.text("DestinationHost"))}, {"--type", type}}};
     return request::request_of(
         *request::find_form("migrate"), typed,
         {[&call](const std::string&) { return call.node("DestinationHost"); }, nullptr});

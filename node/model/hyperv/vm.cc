@@ -4,8 +4,11 @@
 #include "cluster/migration/job.h"
 #include "cluster/request/form.h"
 #include "cluster/state/job_row.h"
+#include "cluster/state/leases.h"
 #include "cluster/state/object_name.h"
+#include "cluster/state/resource_view.h"
 #include "cluster/state/unclustered.h"
+#include "cluster/state/vm_files.h"
 #include "cluster/state/vm_transition.h"
 #include "cluster/state/volumes.h"
 #include "cluster/vm/lifecycle.h"
@@ -52,7 +55,8 @@ constexpr std::uint32_t kHeartbeats[] = {2, 12, 13, 15, 32782};
 constexpr Enum kHeartbeat{"HeartbeatStatus", Kind::kUint16, kHeartbeats, word_of<Heartbeat>};
 
 bool waits_for_volume(const Object& vm) {
-  return holds_memory(*vm.group) && !is_usable(vm.state(), volume_of(*vm.group));
+  if (is_paused_by_isolation(vm.state(), *vm.group)) return true;
+  return holds_memory(*vm.group) && !has_usable_volumes(vm.state(), *vm.group);
 }
 
 // A node that is Down, as in quarantine, may still answer for its unclustered VMs.
@@ -228,11 +232,23 @@ constexpr Property kVmProperties[] = {
      kFlag,
      "True if the VM is paused on storage.",
      [](const Object& vm) -> Value { return waits_for_volume(vm); }},
+    {{.json = "is_disconnected"},
+     kFlag,
+     "True if a network adapter has lost its virtual switch or that switch's network.",
+     [](const Object& vm) -> Value { return vm.group->disconnected_ns() != 0; }},
+    {{.json = "move_warning"},
+     kText,
+     "Why Windows would not move the VM, or empty.",
+     [](const Object& one) -> Value { return local_file_warning(one.state(), *one.group); }},
     {{.json = "task"}, or_null(embedded(kTask)), "The operation that is in progress.", task_of_vm},
     {{.json = "is_clustered", .cmdlet = "IsClustered"},
      kFlag,
      "True if the VM is a clustered role, which fails over.",
      [](const Object& vm) -> Value { return !vm.group->is_unclustered(); }},
+    {{.json = "is_registered"},
+     kFlag,
+     "False while the configuration resource is offline, which hides the VM from Hyper-V.",
+     [](const Object& vm) -> Value { return is_registered(vm.state(), *vm.group); }},
     {{.json = "power_state", .cmdlet = "State"},
      one_of(kPowerState),
      "The state as the Hyper-V cmdlets show it.",
@@ -246,13 +262,17 @@ constexpr Property kVmProperties[] = {
     constant({.wmi = "CreationClassName"}, kText, "Msvm_ComputerSystem"),
     constant({.wmi = "Caption"}, kText, "Virtual Machine"),
     constant({.wmi = "Description"}, kText, "Microsoft Virtual Machine"),
-    constant({.wmi = "HealthState"}, kUint16, "5"),
+    {{.wmi = "HealthState"},
+     kUint16,
+     "5 OK, or 25 Critical Failure while the VM is paused on storage.",
+     [](const Object& vm) -> Value { return waits_for_volume(vm) ? 25U : 5U; }},
     {{.wmi = "OnTimeInMilliseconds"},
      kUint64,
      "How long the guest had run at the latest change of the cluster.",
      [](const Object& vm) -> Value {
        const Duration since = vm.group->online_since_ns();
-       return since == 0 ? 0 : (vm.state().policy_time() - since) / kMillisecond;
+       const Duration start = std::max<Duration>(since, vm.group->migrated_ns());
+       return since == 0 ? 0 : (vm.state().policy_time() - start) / kMillisecond;
      }},
 };
 

@@ -46,6 +46,9 @@ const char kSiteIsCutOff[] = "- pause: 5s\n- fault: isolate site-2\n- pause: 3s\
 
 // The first network is too slow for a migration of three seconds.
 const std::string kTwoNetworks = std::string("settings: {NetworkCount: 2}\n") + kVms;
+const char kSwitchLosesNetwork[] =
+    "- do: switch add lan\n- do: adapter set web --switch lan\n"
+    "SET- fault: isolate node-1 network=1 for=90s\n- pause: 60s\n";
 const char kOverSlowNetwork[] =
     "SET- fault: link-rate all<->all rate=1MiB/s network=1\n"
     "- do: migrate web --to node-2\n- pause: 3s\n";
@@ -202,6 +205,27 @@ const std::vector<Row>& rows() {
        first("volume/Volume1", "Speed 2",
              std::string("- do: volume move Volume1\n- pause: 1s\n") + kSave),
        kIsSaved, "vm(web).state == Saving"},
+      {"cluster", "S2DEnabled", "0", "1",
+       "- do: property set volume/Volume1 Resiliency 1\n- do: node kill node-2\n- pause: 3s\n",
+       "vm(web).executing", "not vm(web).executing"},
+      {"volume/Volume1", "Resiliency", "2", "1",
+       first("cluster", "S2DEnabled 1", "- do: node kill node-2\n- pause: 3s\n"),
+       "vm(web).executing", "not vm(web).executing"},
+      {"node/node-2", "StorageMaintenanceMode", "0", "1",
+       "- do: property set volume/Volume1 Resiliency 1\n" +
+           first("cluster", "S2DEnabled 1", "- pause: 1s\n"),
+       "vm(web).executing", "not vm(web).executing"},
+      {"cluster", "S2DRepairTime", "1", "30",
+       "- do: property set volume/Volume1 Resiliency 2\n" +
+           first("cluster", "S2DEnabled 1",
+                 "- do: node pause node-3 --drain\n- do: node resume node-3\n- pause: 2s\n- do: "
+                 "node kill node-2\n- pause: 3s\n"),
+       "vm(web).executing", "not vm(web).executing"},
+      {"cluster", "S2DStrictMaintenance", "0", "1",
+       first("cluster", "S2DEnabled 1",
+             "- do: node pause node-2 --drain\n- do: node pause node-1 --drain\n  answer: any\n- "
+             "pause: 3s\n"),
+       kApart, kTogether},
       {"volume/Volume1", "Size", "0", "20480", kSave, kIsSaved, kRuns},
       {"volume/Volume1", "Speed", "2", "1", kSave, kIsSaved, "vm(web).state == Saving"},
       {"volume/Volume1", "UnreachableFrom", "node-1", "node-1;node-2;node-3", "- pause: 3s\n",
@@ -298,6 +322,16 @@ const std::vector<Row>& rows() {
       {"node/node-2", "ConfigurationVersionMinimum", "5", "10", kMigrate, kAccepted, kRefused},
       {"node/node-2", "EnableVirtualSystemMigration", "1", "0", kMigrate, kAccepted, kRefused},
       {"cluster", "MigrationLinkSpeed", "12500000000", "65536", kMigrate, kAccepted, kRefused},
+      {"cluster", "MigrateLikeWindows", "0", "1",
+       "- do: migrate web --to node-2 --bandwidth 2MiB/s\n- pause: 1s\n",
+       "group(web).state == Online", "group(web).state == Pending"},
+      {"cluster", "SeparateVmConfiguration", "0", "1",
+       "- do: group offline web\n- pause: 3s\n- do: vm start web\n  answer: any\n- pause: 3s\n",
+       kRuns, "vm(web).state == Saved"},
+      {"cluster", "StartFindsMemory", "1", "0",
+       "- do: vm turn-off web\n- pause: 1s\n- do: migrate db --to node-1\n- pause: 5s\n"
+       "- do: vm start web\n  answer: any\n- pause: 3s\n",
+       kRuns, kIsOff, kFull},
       {"cluster", "MigrationSetupTime", "2900", "40000", kMigrate, kAccepted,
        "migration(web).state == Setup"},
       {"node/node-1", "MigrationBandwidthLimit", "0", "65536",
@@ -372,6 +406,13 @@ const std::vector<Row>& rows() {
       {"cluster", "ResiliencyDefaultPeriod", "0", "60",
        "- pause: 3s\n- fault: isolate node-1 for=60s\n- pause: 15s\n", "vm(web).owner != node-1",
        "vm(web).owner == node-1 and vm(web).executing"},
+      {"cluster", "PauseIsolatedVms", "0", "1",
+       "- do: property set cluster ResiliencyDefaultPeriod 60\n- pause: 3s\n"
+       "- fault: isolate node-1 for=60s\n- pause: 15s\n",
+       "vm(web).executing", "vm(web).owner == node-1 and not vm(web).executing"},
+      {"cluster", "EndVmsWithoutQuorum", "0", "1",
+       "- fault: isolate node-1 for=15s\n- fault: isolate node-2 for=15s\n- pause: 25s\n",
+       "vm(web).executing and vm(web).boot == 1", "vm(web).executing and vm(web).boot > 1"},
       {"cluster", "ResiliencyLevel", "1", "2",
        "- do: property set cluster ResiliencyDefaultPeriod 60\n- pause: 3s\n"
        "- fault: isolate node-1 for=60s\n- pause: 15s\n",
@@ -400,6 +441,18 @@ const std::vector<Row>& rows() {
        first("network/network-1", "Metric 90000", kOverSlowNetwork), kAccepted, kRefused,
        kTwoNetworks},
       {"network/network-1", "Role", "0", "3", kOverSlowNetwork, kAccepted, kRefused, kTwoNetworks},
+      {"cluster", "LocalFilesPinVms", "0", "1",
+       "- do: drive add web --path 'D:\\data.vhdx'\n- fault: kill node-1\n- pause: 5s\n",
+       "vm(web).state == Running and vm(web).owner != node-1", "vm(web).state == TurnedOff"},
+      {"switch/node-1/lan", "NetAdapters", "network-1", "network-1;network-2", kSwitchLosesNetwork,
+       "vm(web).owner != node-1", "vm(web).owner == node-1", kTwoNetworks},
+      {"switch/node-1/lan", "SwitchType", "2", "1", kSwitchLosesNetwork, "vm(web).owner != node-1",
+       "vm(web).owner == node-1", kTwoNetworks},
+      {"resource/address", "Network", "network-1", "network-2",
+       "- do: group create shop --owner node-1\n"
+       "- do: resource add address --group shop --type 'IP Address'\n"
+       "SET- do: group online shop\n- fault: isolate node-1 network=1 for=90s\n- pause: 60s\n",
+       "group(shop).owner != node-1", "group(shop).owner == node-1", kTwoNetworks},
       {"resource/site", "PossibleOwners", "node-1;node-2", "node-1;node-3",
        site("", "- do: group move shop\n- pause: 3s\n"), "group(shop).owner == node-2",
        "group(shop).owner == node-3"},

@@ -344,13 +344,15 @@ void wait_for_known_leader(Client& client, NodeId node) {
        "Read its log with: failsim logs " + name);
 }
 
-void wait_until_up(Client& client, const std::string& node) {
+void wait_until_up(Client& client, const std::string& node, bool or_joining) {
   const auto has_joined = [&] {
     if (has_ended(client.directory(), node)) {
       ended_at_once(client.directory(), node_number(client.directory(), node));
     }
     if (!flag_in(cluster_view(client), "quorum") || is_up(client, node)) return true;
-    if (is_kept_out(row_of_node(client, node))) {
+    const json::object row = row_of_node(client, node);
+    if (or_joining && enum_name_in(row, "state") == "Joining") return true;
+    if (is_kept_out(row)) {
       fail(Code::kNodeNotAvailable, node + " is running but cannot join: it is in quarantine.",
            "'failsim node clear-quarantine " + node + "' clears the quarantine.");
     }

@@ -89,7 +89,7 @@ pid_t wait_until_served(Client& client, NodeId node);
 void wait_for_known_leader(Client& client, NodeId node);
 
 // Returns when this process of the node is Up, or at once if there is no quorum that could say so;
-// a Failure if it ends, or is not Up in time.
-void wait_until_up(Client& client, const std::string& node);
+// a Failure if it ends, or is not Up in time. With `or_joining`, the state Joining is enough.
+void wait_until_up(Client& client, const std::string& node, bool or_joining = false);
 
 }  // namespace failsim::cli

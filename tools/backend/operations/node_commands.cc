@@ -51,7 +51,7 @@ StartedNode run_node_start(Client& client, const request::Typed& command) {
     client.write("POST", "/v1/nodes/" + name + "/clear-quarantine");
     const auto process = process_of_node(directory, name);
     if (process && runs_service(directory, node_number(directory, name))) {
-      wait_until_up(client, name);
+      wait_until_up(client, name, command.has("--until-joining"));
       return {process->pid, true};
     }
   }
@@ -65,7 +65,7 @@ StartedNode run_node_start(Client& client, const request::Typed& command) {
       wait_for_known_leader(client, member);
       follow_members(client);
     }
-    wait_until_up(client, name);
+    wait_until_up(client, name, command.has("--until-joining"));
   }
   const auto now = process_of_node(directory, name);  // another process, if the node had to rejoin
   return {now ? now->pid : pid, false};
@@ -93,7 +93,9 @@ StoppedNode run_node_stop(Client& client, const request::Typed& command) {
   }
   if (!shutdown.restarts || shutdown.delay) return stopped;
   stopped.pid = wait_until_served(client, member);
-  if (!is_witness(member)) wait_until_up(client, name);
+  if (is_witness(member)) return stopped;
+  wait_for_known_leader(client, member);  // Without quorum, the node cannot come Up.
+  wait_until_up(client, name);
   return stopped;
 }
 

@@ -122,7 +122,7 @@ void NodeCommands::start(NodeId node, const Action& action, const Operator::Done
   request.mutable_clear_quarantine()->set_node(node);
   operator_.ask(request, [this, node, action, done](const pb::Reply& reply) {
     if (reply.code() != 0) return done(reply);
-    if (world_.is_running(node)) return wait_until_up(node, false, done);
+    if (world_.is_running(node)) return wait_until_up(node, action, done);
     start_process(node, action, done);
   });
 }
@@ -153,14 +153,16 @@ void NodeCommands::start_process(NodeId node, const Action& action, const Operat
       (!waits && (world_.is_running(node) || world_.power().status(node).is_changing))) {
     return answer(done, Code::kOk);
   }
-  wait_for_computer(node, done,
-                    [=, this] { wait_until_up(node, action.has("--force-quorum"), done); });
+  wait_for_computer(node, done, [=, this] { wait_until_up(node, action, done); });
 }
 
-// Without quorum no node can be reported as Up, so the command returns at once.
-void NodeCommands::wait_until_up(NodeId node, bool needs_leader, const Operator::Done& done) {
-  const auto has_joined = [this, node, needs_leader] {
+// Without quorum no node can be reported as Up, so `node start` returns at once.
+void NodeCommands::wait_until_up(NodeId node, const Action& action, const Operator::Done& done) {
+  const bool needs_leader = action.has("--force-quorum") || action.verb == "node restart";
+  const bool or_joining = action.has("--until-joining");
+  const auto has_joined = [this, node, needs_leader, or_joining] {
     if (needs_leader && !world_.has_quorum(node)) return false;
+    if (or_joining && view_.node(node) != nullptr && view_.node(node)->is_joining()) return true;
     const NodeId asked = best_informed_node(view_);
     return asked == kNoNode || !world_.has_quorum(asked) || is_up(node);
   };
@@ -249,9 +251,9 @@ void NodeCommands::end(NodeId node, const Action& action, const Operator::Done& 
                                            ? world_.power().stop_service(node)
                                            : world_.power().shut_down(node, shutdown);
   if (refusal || shutdown.delay) return answer_with(done, refusal);
-  wait_for_computer(node, done, [this, node, shutdown, done] {
+  wait_for_computer(node, done, [this, node, action, shutdown, done] {
     if (shutdown.restarts)
-      return is_witness(node) ? answer(done, Code::kOk) : wait_until_up(node, false, done);
+      return is_witness(node) ? answer(done, Code::kOk) : wait_until_up(node, action, done);
     poll([this, node] { return !world_.is_running(node); }, kNodeEnds,
          [done](bool has_ended) { answer(done, has_ended ? Code::kOk : Code::kTimeout); });
   });

@@ -30,7 +30,7 @@ class NodeCommands {
  private:
   void start(NodeId node, const Action& action, const Operator::Done& done);
   void start_process(NodeId node, const Action& action, const Operator::Done& done);
-  void wait_until_up(NodeId node, bool needs_leader, const Operator::Done& done);
+  void wait_until_up(NodeId node, const Action& action, const Operator::Done& done);
   void stop(NodeId node, const Action& action, const Operator::Done& done);
   void drain_and_end(NodeId node, const Action& action, const Operator::Done& done);
   void end(NodeId node, const Action& action, const Operator::Done& done);

@@ -37,11 +37,34 @@ function Invoke-UpdateScript([Management.Automation.PSCmdlet] $Cmdlet, [string] 
     finally { Set-ComputerName $before }
 }
 
+# Waits until Storage Spaces Direct has repaired its volumes. The lock of the run is renewed meanwhile.
+function Wait-StorageRepair([hashtable] $Run, [object] $Node, [string] $State) {
+    $repairing = @(Invoke-Api $Run.Connection GET volumes).Where({ $null -ne $_['repair_percent'] })
+    for ($round = 0; $repairing; $round++) {
+        if ($round % 60 -eq 0) { Set-RunNodeState $Run $Node $State }
+        $repairing = @(Invoke-Api $Run.Connection GET repairs -Query @{ wait_ms = 1000 })
+    }
+}
+
+# A VM that is failing back has memory on two nodes, which the next drain may need. Only an operator can end a suspended
+# migration, so the run waits neither for that nor for the queue behind it.
+function Wait-Failback([hashtable] $Run, [object] $Node) {
+    $query = @{
+        select = 'job_id'
+        where  = "to='$Node' AND is_complete=FALSE AND status<>'Suspended' AND status<>'Queued'"
+    }
+    for ($round = 1; ($moving = @(Invoke-Api $Run.Connection GET objects, migration -Query $query)); $round++) {
+        if ($round % 12 -eq 0) { Set-RunNodeState $Run $Node Resuming }  # This renews the lock of the run.
+        $null = Invoke-Api $Run.Connection GET tasks, $moving[0].job_id -Query @{ wait_ms = 5000 }
+    }
+}
+
 # A node that an administrator had paused stays paused.
 function Update-Node([Management.Automation.PSCmdlet] $Cmdlet, [hashtable] $Run, [object] $Node, [string] $Failback,
     [bool] $WasPaused) {
     $bound = $Cmdlet.MyInvocation.BoundParameters
     if ($Node.State -eq 'Down') { throw (New-Refusal ComputerDown ConnectionError "$Node is Down.") }
+    Wait-StorageRepair $Run $Node Waiting
     Invoke-UpdateScript $Cmdlet PreUpdateScript $Node
     Set-RunNodeState $Run $Node Suspending
     try {
@@ -62,6 +85,8 @@ function Update-Node([Management.Automation.PSCmdlet] $Cmdlet, [hashtable] $Run,
     finally {
         if (-not $WasPaused -and $Node.State -eq 'Paused') { Invoke-Verb $Node nodes resume @{ failback = $Failback } }
     }
+    Wait-Failback $Run $Node
+    Wait-StorageRepair $Run $Node Resuming
     Invoke-UpdateScript $Cmdlet PostUpdateScript $Node
 }
 

@@ -61,7 +61,7 @@ function Stop-ClusterNode {
 function Start-ClusterNode {
     # .SYNOPSIS
     # Starts the Cluster service on nodes, and can force quorum or clear a quarantine. Without --realistic, it turns
-    # their computers on. The cmdlet ignores -Wait and returns when it is done.
+    # their computers on and returns when they are Up. With it, they are still Joining. The cmdlet ignores -Wait.
     [CmdletBinding()]
     param([ValidateNotNullOrEmpty()] [string[]] $Name, [Alias('fq', 'FixQuorum')] [switch] $ForceQuorum,
         [Alias('cq')] [switch] $ClearQuarantine, [Alias('pq')] [switch] $PreventQuorum,
@@ -77,7 +77,8 @@ function Start-ClusterNode {
             Invoke-Step $PSCmdlet {
                 $connection = Get-ConnectionOf $InputObject $Cluster
                 $node = Resolve-ComputerName $connection $one
-                Invoke-NodeVerb $connection start $node ($options + (Get-ServiceOption $connection))
+                $until = @(if (-not (Test-Setting $connection RestartAlwaysWaits)) { '--until-joining' })
+                Invoke-NodeVerb $connection start $node ($options + $until + (Get-ServiceOption $connection))
                 Find-ClusterObject $connection ClusterNode $node
             } $one
         }

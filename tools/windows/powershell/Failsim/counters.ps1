@@ -59,7 +59,7 @@ $Counters = [ordered] @{
     }
     'Hyper-V Virtual Machine Health Summary\Health Ok' = {
         param([object] $node)
-        @(Get-Related $node VirtualMachine).Where({ $_.State -notlike '*Critical' }).Count
+        @(Get-Registered $node VirtualMachine).Where({ $_.State -notlike '*Critical' }).Count
     }
     'Hyper-V Virtual Machine Health Summary\Health Critical' = {
         param([object] $node)

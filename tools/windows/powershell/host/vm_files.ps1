@@ -19,8 +19,13 @@ function Sync-VmFile([hashtable] $Connection) {
             }
         }
     }
+    $stopped = $null
     foreach ($file in (Read-FleetingFile $VmFileList) -split "`0") {
-        if (-not $wanted.Contains($file) -and (Read-FleetingFile $file) -ceq $VmFileText) { [IO.File]::Delete($file) }
+        if ($wanted.Contains($file) -or (Read-FleetingFile $file) -cne $VmFileText) { continue }
+        # The VM of a stopped role is missing from WMI, but keeps its files.
+        $stopped ??= @(Invoke-Api $Connection GET objects, vm -Query @{ where = 'is_registered=FALSE' })
+        if ($stopped.Where({ $file -like "*/$($_.vm_id).*" })) { $null = $wanted.Add($file) }
+        else { [IO.File]::Delete($file) }
     }
     [IO.File]::WriteAllText($VmFileList, $wanted -join "`0")
     foreach ($file in $wanted) {

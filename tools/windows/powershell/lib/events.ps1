@@ -31,7 +31,7 @@ function Get-NodeTime([object] $Object, [switch] $ForEvents) {
     ([DateTimeOffset]::Now + $clock.ahead).AddMilliseconds($ForEvents ? 0 : -$clock.advanced)
 }
 
-# VM -> when it was last started or restored. Only the events since the last call are read.
+# VM -> when its uptime began. Only the events since the last call are read.
 function Read-StartTime([hashtable] $Connection) {
     $known = ($Connection.Starts ??= @{ Number = 0L; Time = ''; Oldest = $null; Of = @{} })
     $page = @(Invoke-Api $Connection GET events -Query @{ since = [math]::Max(0L, $known.Number - 1) })
@@ -44,6 +44,9 @@ function Read-StartTime([hashtable] $Connection) {
         foreach ($row in $page) {
             if ($row.kind -eq 'vm-state' -and $row.to.name -eq 'Running' -and
                 $row.from.name -in 'TurningOn', 'Restoring') {
+                $known.Of[$row.vm] = $row.time
+            }
+            elseif ($row.kind -eq 'migrated' -and (Test-Setting $Connection MigrateLikeWindows)) {
                 $known.Of[$row.vm] = $row.time
             }
         }

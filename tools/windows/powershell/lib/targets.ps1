@@ -135,6 +135,16 @@ function Invoke-OnCluster([Management.Automation.PSCmdlet] $Cmdlet, [string] $Ki
     if ($found) { Invoke-OnNamed $Cmdlet $Kind $By $found.All $Action }
 }
 
+# Like Get-Related, but without the VMs whose configuration resource is offline, because Hyper-V does not know them.
+function Get-Registered([object] $Source, [string] $Kind) {
+    foreach ($object in Get-Related $Source $Kind) {
+        if ($Origins.GetOrCreateValue($object).Row['is_registered'] -ne $false -or (Get-Row $object).is_registered) {
+            $object
+        }
+        elseif ((Get-Origin $Source).Kind -notin 'Cluster', 'ClusterNode') { throw (New-MissingRefusal $Kind $object) }
+    }
+}
+
 # For a cmdlet of Hyper-V: it sees what is on the computers that it names. $From may hold objects instead.
 function Invoke-OnHyperV([Management.Automation.PSCmdlet] $Cmdlet, [string] $Kind, [scriptblock] $Action,
     [string] $By = 'Name', [object[]] $From) {
@@ -146,8 +156,8 @@ function Invoke-OnHyperV([Management.Automation.PSCmdlet] $Cmdlet, [string] $Kin
     $found = foreach ($source in $From) {
         Invoke-Step $Cmdlet {
             $null = Get-ConnectionOf $source
-            if (Get-Origin $source) { return @{ All = @(Get-Related $source $Kind) } }
-            $near = Invoke-OnComputer $Cmdlet { param([object] $node) Get-Related $node $Kind }
+            if (Get-Origin $source) { return @{ All = @(Get-Registered $source $Kind) } }
+            $near = Invoke-OnComputer $Cmdlet { param([object] $node) Get-Registered $node $Kind }
             @{ All = @(Select-Named $near $source (New-MissingRefusal $Kind $source)) }
         } $source
     }

@@ -20,7 +20,7 @@ function Get-VmGroupObject([object] $Node) {
         }
         $members = $group.PSObject.Members
         $members.Add([psscriptproperty]::new('VMMembers', {
-                Select-VmGroupMember $this { param([object] $node) Get-Related $node VirtualMachine }
+                Select-VmGroupMember $this { param([object] $node) Get-Registered $node VirtualMachine }
             }))
         $members.Add([psscriptproperty]::new('VMGroupMembers', {
                 Select-VmGroupMember $this { param([object] $node) Get-VmGroupObject $node }
