@@ -1,0 +1,42 @@
+# The virtual cluster on which one case is replayed. Its clock is paused, so time passes only while a command waits.
+Set-StrictMode -Version 3
+$ErrorActionPreference = 'Stop'
+
+$Cases = 0
+
+# Replaces the cluster of the previous case. The arguments are options of `failsim up`.
+function Start-Case {
+    Stop-Case
+    $name = "case$((++$script:Cases))"
+    $text = failsim --cluster $name up --on virtual --detach --realistic @args 2>&1
+    if ($LASTEXITCODE) { throw "failsim up $args ended with ${LASTEXITCODE}: $text" }
+    $env:FAILSIM_CLUSTER = $name
+    Invoke-Step time pause
+}
+
+function Stop-Case {
+    if ($env:FAILSIM_CLUSTER -like 'case*') { Invoke-Step down --purge }
+    $env:FAILSIM_CLUSTER = 'lab'
+}
+
+# Runs a failsim command, which must succeed.
+function Invoke-Step { $null = Invoke-Failsim @args }
+
+# Fails unless a condition of the scenario language is true now, or becomes true within a virtual duration.
+function Assert-Condition([string] $Condition, [string] $Within = '0s') {
+    Invoke-Step wait $Condition --timeout $Within
+}
+
+# Creates a clustered VM that is running. Further arguments are options of `failsim vm create`.
+function Add-RunningVM([string] $Name, [string] $Node, [string] $Size = '64MiB') {
+    Invoke-Step vm create $Name --modelled --memory $Size --owner $Node --start @args
+}
+
+# Returns the default columns of a role as one text.
+filter Format-Role { "$($_.Name) $($_.OwnerNode) $($_.State)" }
+
+# Fails unless a live migration to node-2 ends with such a message, and the guest keeps running on node-1.
+function Assert-FailedMigration([string] $Name, [string] $Message) {
+    { Move-ClusterVirtualMachineRole $Name -Node node-2 -ErrorAction Stop } | Should -Throw $Message
+    Assert-Condition "vm($Name).executes_on == node-1 and vm($Name).boots == 1 and group($Name).state == Online"
+}
