@@ -7,6 +7,7 @@
 #include "cluster/apply/node.h"
 #include "cluster/apply/references.h"
 #include "cluster/apply/stored_hardware.h"
+#include "cluster/apply/witness.h"
 #include "cluster/base/incarnation.h"
 #include "cluster/base/unicode.h"
 #include "cluster/base/units.h"
@@ -17,6 +18,7 @@
 #include "cluster/state/object_name.h"
 #include "cluster/state/unclustered.h"
 #include "cluster/state/votes.h"
+#include "cluster/state/witness.h"
 
 namespace failsim {
 namespace {
@@ -182,7 +184,7 @@ std::optional<Error> vote_needed(const ClusterState& state, const pb::Node& node
     return Error{Code::kInvalidState, node.name() + " is the last node that can vote.",
                  "Start or add another one first, or give one the NodeWeight 1."};
   }
-  const NodeId witness = state.cluster().witness();
+  const NodeId witness = is_witness_stopped(state) ? kNoNode : state.cluster().witness();
   if (witness != kNoNode && rest.size() % 2 == 0) rest.insert(witness);
   const auto is_up = [&](NodeId id) {
     return id == witness || state.node(id)->state() == pb::NODE_UP;
@@ -266,21 +268,14 @@ void apply_set_quorum(Change& change, const pb::Request::SetQuorum& request) {
   if (witness == cluster.witness() && is_cloud == cluster.is_cloud_witness()) {
     return change.accept_as_done("set-quorum", "cluster");
   }
-  std::set<NodeId> nodes = voters_of(change.state());
-  nodes.erase(cluster.seated_witness());
-  const auto is_up = [&](NodeId id) { return change.state().node(id)->state() == pb::NODE_UP; };
-  const bool is_needed = cluster.witness_votes() && witness != cluster.seated_witness() &&
-                         !has_dynamic_quorum(change.state()) && !raft::is_quorum(nodes, is_up);
-  if (is_needed) {
-    return change.refuse({Code::kInvalidState,
-                          "Without the vote of the " + node_name(cluster.seated_witness()) +
-                              " the nodes that are Up would be no quorum.",
-                          "Start or evict those that are Down first: see 'failsim quorum show'."});
+  if (witness != cluster.seated_witness()) {
+    if (const auto error = witness_needed(change.state())) return change.refuse(*error);
   }
   if (const std::optional<ResourceView> former = witness_resource(change.state())) {
     change.state().erase_properties(ObjectKind::kResource, former->name);
   }
   if (witness != cluster.witness()) cluster.clear_is_witness_missing();
+  cluster.clear_witness_resource();
   cluster.set_witness(witness);
   cluster.set_is_cloud_witness(is_cloud);
   change.state().put(std::move(cluster));

@@ -8,12 +8,14 @@
 #include "cluster/apply/drain.h"
 #include "cluster/apply/group.h"
 #include "cluster/apply/job.h"
+#include "cluster/apply/leases.h"
 #include "cluster/apply/members.h"
 #include "cluster/apply/node.h"
 #include "cluster/apply/property.h"
 #include "cluster/apply/resource.h"
 #include "cluster/apply/vm.h"
 #include "cluster/apply/volume.h"
+#include "cluster/apply/witness.h"
 #include "cluster/state/configuration.h"
 #include "cluster/state/dependencies.h"
 #include "cluster/state/node_trouble.h"
@@ -101,6 +103,7 @@ class ResetStep {
 
   void restore_configuration() {
     restore_storage();
+    restore_witness();
     for (const ObjectKind kind : kObjectKinds) {
       if (kind != ObjectKind::kCluster) restore_objects(kind);
     }
@@ -129,6 +132,13 @@ class ResetStep {
     cluster.set_first_volume(initial_.cluster().first_volume());
     state_.put(std::move(cluster));
     for (const auto& [key, disk] : initial_.disks()) state_.put(*disk);
+  }
+
+  void restore_witness() {
+    restart_witness(change_);
+    pb::Cluster cluster = state_.cluster();
+    cluster.clear_witness_resource();
+    state_.put(std::move(cluster));
   }
 
   void restore_network_names() {

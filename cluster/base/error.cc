@@ -106,6 +106,8 @@ constexpr DeclaredError kErrors[] = {
      "The group is locked and cannot be moved."},
     {Code::kDrainInProgress, "ERROR_CLUSTER_NODE_DRAIN_IN_PROGRESS", kExitFailed, 409,
      "The node is being drained."},
+    {Code::kSpaceDegraded, "ERROR_CLUSTER_SPACE_DEGRADED", kExitFailed, 409,
+     "A volume of Storage Spaces Direct is degraded, so no further node can be drained."},
     {Code::kVmNotRunning, "VM_E_VM_NOT_RUNNING", kExitFailed, 409, "The VM is not running."},
     {Code::kVmRunning, "VM_E_VM_RUNNING", kExitFailed, 409, "The VM is running."},
     {Code::kVmNoSavedState, "VM_E_VM_NO_SAVED_STATE", kExitFailed, 409,

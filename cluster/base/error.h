@@ -70,6 +70,7 @@ enum class Code : std::uint32_t {
   kNoQuorum = 5925,
   kResourceLocked = 5960,
   kDrainInProgress = 5962,
+  kSpaceDegraded = 5987,
   kVmNotRunning = 0xA0040206,
   kVmRunning = 0xA0040500,
   kVmNoSavedState = 0xA0040501,

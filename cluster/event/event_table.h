@@ -36,6 +36,8 @@ struct EventKind {
   EventField declared[kMostFields] = {};  // as they are written; the rest is empty
   EventLevel level = EventLevel::kInformation;
   std::uint16_t id = 0;  // in the logs of a real cluster; 0 if there is none
+  // A new kind is left out of the expected events of scenarios, so that released ones still pass.
+  bool is_pinned = true;
 
   constexpr std::span<const EventField> fields() const {
     std::size_t count = 0;
@@ -59,6 +61,7 @@ inline constexpr EventField kEpoch{
     "increases when quorum is forced or the cluster is restored or re-created. The second "
     "number increases whenever a node takes ownership."};
 inline constexpr EventField kBy{"by", kText, "who injected the fault", true};
+inline constexpr EventField kCopiesOf{"of", kText, "the node that has the copies"};
 inline constexpr EventField kOnNetwork{"network", kText, "the name of the network", true};
 
 inline constexpr EventKind kKinds[] = {
@@ -93,6 +96,25 @@ inline constexpr EventKind kKinds[] = {
      {kVm, {"method", kText, "the operation", true}, {"reason", kText, "why the operation failed"}},
      EventLevel::kError,
      1069},
+    {"vm-disconnected",
+     "A network adapter of a VM lost its virtual switch, or the switch lost its network.",
+     {kVm, {"reason", kText, "what the adapter has lost"}},
+     EventLevel::kWarning,
+     0,
+     false},
+    {"vm-reconnected",
+     "All network adapters of a VM work again.",
+     {kVm},
+     EventLevel::kInformation,
+     0,
+     false},
+    {"local-file",
+     "A VM with a file on a local drive has a new owner node, which Windows would not allow "
+     "(`LocalFilesPinVms`).",
+     {kVm, {"reason", kText, "which file is local"}},
+     EventLevel::kWarning,
+     0,
+     false},
     {"vm-waits-for-room",
      "The owner node of a VM failed, and no other node can take the VM. The VM stays off until a "
      "node can.",
@@ -151,6 +173,25 @@ inline constexpr EventKind kKinds[] = {
      {kVm, {"to", kText, "the volume that now contains the files", true}}},
     {"volume-added", "A Cluster Shared Volume was added.", {}},
     {"volume-removed", "A Cluster Shared Volume was removed.", {}},
+    {"volume-degraded",
+     "A node's copies of a Storage Spaces Direct volume became stale, or their repair was "
+     "interrupted.",
+     {kCopiesOf},
+     EventLevel::kWarning,
+     0,
+     false},
+    {"volume-repairing",
+     "The repair of a node's copies of a volume began.",
+     {kCopiesOf},
+     EventLevel::kInformation,
+     0,
+     false},
+    {"volume-repaired",
+     "A node's copies of a volume are up to date again.",
+     {kCopiesOf},
+     EventLevel::kInformation,
+     0,
+     false},
     {"volume-state",
      "The state or the coordinator node of a Cluster Shared Volume changed.",
      {kFromState,
@@ -397,6 +438,8 @@ inline constexpr std::string_view kWasResumed = " was drained and takes VMs agai
 inline constexpr std::string_view kByFailbackPolicy = " (AutoFailbackType)";
 // The reason of a "node-state" event for a restarted node, whose previous guests are dead.
 inline constexpr std::string_view kProcessJoined = "a process joined";
+// The reason for the failover of a core group is the name of its node, followed by this.
+inline constexpr std::string_view kIsNotUp = " is not Up";
 // The reason of a "group-owner" event that is a failover.
 inline constexpr std::string_view kResourceFailedThere = "a resource failed too often there";
 

@@ -1,5 +1,6 @@
 #include "cluster/leader/transition_watch.h"
 
+#include "cluster/state/storage_spaces.h"
 #include "cluster/state/vm_transition.h"
 #include "cluster/state/volumes.h"
 
@@ -25,6 +26,7 @@ void TransitionWatch::volumes_changed(const ClusterState& state) {
   of_volumes_.clear();
   for (const auto& [name, volume] : state.volumes()) {
     if (const auto turn = next_transition(state, *volume)) of_volumes_.emplace(turn->at, name);
+    for (const Repair& repair : repairs_of(state, *volume)) of_volumes_.emplace(repair.until, name);
   }
 }
 

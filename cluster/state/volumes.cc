@@ -9,6 +9,7 @@
 #include "cluster/base/wide.h"
 #include "cluster/state/affinity.h"
 #include "cluster/state/disks.h"
+#include "cluster/state/storage_spaces.h"
 #include "cluster/state/vm_hardware.h"
 #include "cluster/state/vm_row.h"
 #include "cluster/state/vm_transition.h"
@@ -206,6 +207,13 @@ std::optional<VolumeTransition> next_transition(const ClusterState& state,
                             volume.is_offline() ? "it was taken offline"
                             : is_in_maintenance ? "MaintenanceMode is set"
                                                 : "no node reaches its disk"};
+  }
+  if (volume.lacks_copies()) {
+    if (is_unavailable) return std::nullopt;
+    const char* const cause = has_pool_quorum(state) ? "it lacks too many copies, because "
+                                                     : "its pool has no quorum, because ";
+    return VolumeTransition{pb::VOLUME_UNAVAILABLE, volume.coordinator(), 0,
+                            cause + missing_copies(state, volume)};
   }
   const std::string lost = coordinator_lost(state, volume);
   const NodeId next = lost.empty() ? volume.coordinator() : best;

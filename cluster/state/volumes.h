@@ -2,7 +2,7 @@
 //
 //   Active, ActiveRedirected, ActiveVolumeRedirected <--PauseTime-- Paused <-- another coordinator
 //                                                                     ^
-//   taken offline, or no node that is Up reaches its disk --> Unavailable
+//   offline, unreachable, or too few copies (storage_spaces.h) --> Unavailable
 //
 // Like a resource (resource_transition.h) a volume has no process: its properties say how it
 // behaves, and one function of the state decides. The files of all volumes are kept by the one

@@ -5,6 +5,8 @@
 #include <tuple>
 
 #include "cluster/raft/voters.h"
+#include "cluster/state/resource_view.h"
+#include "cluster/state/witness.h"
 
 namespace failsim {
 namespace {
@@ -19,8 +21,10 @@ pb::Command::ChangeSeat seat_change(NodeId member, pb::Seat to, const std::strin
   return change;
 }
 
-bool can_witness(const pb::Cluster& cluster, const ContactWith& contact) {
+bool can_witness(const ClusterState& state, const ContactWith& contact) {
+  const pb::Cluster& cluster = state.cluster();
   if (cluster.witness() == kNoNode || cluster.witness() != cluster.seated_witness()) return false;
+  if (is_witness_stopped(state)) return false;
   return contact(cluster.witness()) >=
          (cluster.witness_votes() ? Contact::kLate : Contact::kCaughtUp);
 }
@@ -46,7 +50,7 @@ std::set<NodeId> wanted_voters(const ClusterState& state, const ContactWith& con
     }
   }
   if (wanted.empty()) return voters_of(state);
-  if (can_witness(state.cluster(), contact)) {
+  if (can_witness(state, contact)) {
     if (wanted.size() == 1 && down_voter != kNoNode) wanted.insert(down_voter);
     if (wanted.size() % 2 == 0) wanted.insert(state.cluster().witness());
   } else if (is_dynamic && wanted.size() % 2 == 0) {
@@ -58,6 +62,7 @@ std::set<NodeId> wanted_voters(const ClusterState& state, const ContactWith& con
 std::string why_no_vote(const ClusterState& state, NodeId member, const ContactWith& contact) {
   if (is_witness(member)) {
     if (member != state.cluster().witness()) return "it is the witness no more";
+    if (is_witness_stopped(state)) return "its resource is not online";
     return contact(member) == Contact::kSilent ? "it does not answer"
                                                : "an odd number of nodes votes";
   }
@@ -149,7 +154,11 @@ NodeId member_of(pb::Witness witness) {
   return witness == pb::WITNESS_DISK ? kDiskWitness : kNoNode;
 }
 
-bool changes_votes(const pb::Request& request) {
+bool changes_votes(const ClusterState& state, const pb::Request& request) {
+  const std::string resource = request.online_resource().resource() +
+                               request.offline_resource().resource() +
+                               request.fail_resource().resource();
+  if (!resource.empty()) return stands_for_witness(state, resource_called(state, resource));
   const std::string& property = request.set_property().name();
   if (request.set_property().kind() == name(ObjectKind::kGroup)) return false;
   return property == "NodeWeight" || property == "DynamicQuorum" ||

@@ -42,8 +42,9 @@ std::optional<pb::Command::ChangeSeat> next_seat_change(const ClusterState& stat
 // kNoNode for none.
 NodeId member_of(pb::Witness witness);
 
-// Returns true if the request sets a property that decides which members vote.
-bool changes_votes(const pb::Request& request);
+// Returns true if the request sets a property that decides which members vote, or changes the state
+// of the witness's resource.
+bool changes_votes(const ClusterState& state, const pb::Request& request);
 // Returns true if no vote has to change, provided that the witness and all Up nodes respond.
 bool votes_are_settled(const ClusterState& state);
 

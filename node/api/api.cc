@@ -117,6 +117,7 @@ Api::Handler Api::handler_of(std::string_view operation) {
       {"setProperty", &Api::put_property},
       {"getTask", &Api::get_task},
       {"cancelTask", &Api::cancel_task},
+      {"listRepairs", &Api::get_repairs},
       {"listEvents", &Api::get_events},
       {"getPlacement", &Api::get_placement},
       {"getTime", &Api::get_time},

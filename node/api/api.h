@@ -149,6 +149,7 @@ class Api {
   void get_metrics(const CallPtr& call);
   void get_task(const CallPtr& call);
   void get_events(const CallPtr& call);
+  void get_repairs(const CallPtr& call);
   void get_event_log(const CallPtr& call);
   void get_state(const CallPtr& call);  // api_state.cc
 

@@ -9,6 +9,7 @@
 #include <boost/json/value.hpp>
 
 #include "cluster/state/object_name.h"
+#include "cluster/state/storage_spaces.h"
 #include "node/api/api.h"
 #include "node/api/metrics.h"
 #include "node/api/model_json.h"
@@ -136,6 +137,24 @@ void Api::get_task(const CallPtr& call) {
       const model::Snapshot snapshot{node_.state()};
       return HttpResponse{
           200, json::serialize(json_of(model::task_object(model::kTask, snapshot, *task)))};
+    };
+    waiters_.wait(static_cast<Duration>(wait_ms) * kMillisecond, attempt, call->respond,
+                  call->request.asker);
+  });
+}
+
+void Api::get_repairs(const CallPtr& call) {
+  Arguments arguments = Arguments::of_query(call->query);
+  const std::uint64_t wait_ms = arguments.number("wait_ms", 0, kLongestWaitMs);
+  if (!accepts(call, arguments)) return;
+  after_read(call, [this, call, wait_ms] {
+    const auto attempt = [this](bool is_last) -> std::optional<HttpResponse> {
+      if (repairs_end_at(node_.state()) && !is_last) return std::nullopt;
+      const model::Snapshot snapshot{.state = node_.state(), .clock_ns = node_.wall_time()};
+      json::array volumes;
+      for (const model::Object& job : model::kStorageJob.list(snapshot))
+        volumes.emplace_back(json_of(model::Object{&model::kVolume, &snapshot, job.key}));
+      return HttpResponse{200, json::serialize(volumes)};
     };
     waiters_.wait(static_cast<Duration>(wait_ms) * kMillisecond, attempt, call->respond,
                   call->request.asker);

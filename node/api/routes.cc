@@ -229,6 +229,10 @@ constexpr HttpRoute kRoutes[] = {
      "", "as object rename", "Begun", ""},
     {"deleteObject", "DELETE", "/v1/configuration/{object}", "delete a configuration object", "",
      "as object delete", "Begun", ""},
+    {"listRepairs", "GET", "/v1/repairs",
+     "list the volumes that Storage Spaces Direct is repairing; with `wait_ms`, the request waits "
+     "until there are none",
+     "wait_ms: integer", "", "Volume[]", "/v1/repairs?wait_ms=60000"},
     {"listEvents", "GET", "/v1/events",
      "list the cluster events; with `wait_ms`, the request waits for a new event",
      "since: integer, limit: integer, wait_ms: integer", "", "Event[]",

@@ -48,8 +48,11 @@ struct Snapshot {
   std::int64_t clock_ns = 0;
   // If it is null, the replicated state stands in for what the computers know.
   std::shared_ptr<ComputerView> computers = {};
+  // This is the reading node if its role lease has ended, which `state` may not show yet.
+  NodeId without_role_lease = kNoNode;
 
   std::int64_t now() const { return std::max(clock_ns, state.cluster().wall_ns()); }
+  Duration policy_now() const { return state.policy_time() + (now() - state.cluster().wall_ns()); }
 };
 
 // One object in a snapshot: its key, and the rows that the getters of its class read.

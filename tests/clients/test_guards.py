@@ -127,11 +127,11 @@ def test_the_certificate_has_every_name_of_the_inventory(tmp_path):
 
 
 def test_coverage(lab, powershell):
-    assert lab.script("$null = Get-VM; Get-StorageJob; try { Get-ADUser x } catch { 'went on' }") == ["went on"]
+    assert lab.script("$null = Get-VM; Get-StorageTier; try { Get-ADUser x } catch { 'went on' }") == ["went on"]
     lab.soap(TRANSFER + "Get", CLUSTER + "Tape")
     rows = {(row["kind"], row["name"], row["is_there"]) for row in lab.failsim("coverage")}
     assert rows == {("cmdlet", "Get-VM", True), ("cmdlet", "Get-ADUser", False),
-                    ("cmdlet", "Get-StorageJob", True), ("empty", "Get-StorageJob", True),
+                    ("cmdlet", "Get-StorageTier", True), ("empty", "Get-StorageTier", True),
                     ("class", "root/mscluster/MSCluster_Tape", False)}
     (lab.directory / "strict").touch()  # as `up --strict` does, which the next test starts
     try:

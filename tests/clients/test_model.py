@@ -62,7 +62,7 @@ function Write-Object($objects, $names) {
 }
 """
 VMS = "Get-VM -ComputerName node-1, node-2, node-3"
-ALWAYS_EMPTY = {"Win32_PageFileSetting"}
+ALWAYS_EMPTY = {"MSFT_StorageJob", "Win32_PageFileSetting"}
 CMDLETS = {
     "ClusterDiskInfo": "Get-ClusterAvailableDisk",
     "VirtualMachine": VMS,

@@ -71,6 +71,21 @@ Describe 'Configuration' {
         $null = Invoke-Failsim object delete available_disk/data
     }
 
+    It 'gives a site a location and a description' {
+        Set-ClusterFaultDomainXML '<Topology><Site Name="site-2" Location="Hall 2; a=%3B"/></Topology>'
+        Set-ClusterFaultDomain site-2 -Description spare
+        Get-ClusterFaultDomain -Type Site | ForEach-Object { "$($_.Location)|$($_.Description)" } |
+            Should -Be '|', 'Hall 2; a=%3B|spare'
+        (Set-ClusterFaultDomain site-2 -Description '' -Location '' -PassThru).Location | Should -Be ''
+    }
+
+    It 'stops and starts a shared volume as a resource' {
+        $null = Invoke-Failsim volume add idle
+        (Get-ClusterSharedVolume idle | Stop-ClusterResource).State | Should -Be Offline
+        (Start-ClusterResource idle).State | Should -Be Online
+        $null = Invoke-Failsim volume remove idle
+    }
+
     It 'makes the named disk the witness, and gives it back' {
         $names = 'spare', 'Cluster Disk 1'
         $null = foreach ($name in $names) { Invoke-Failsim object create "available_disk/$name" }
@@ -250,6 +265,7 @@ Describe 'Changes to resources, roles and the cluster' {
         (Get-ClusterResourceDependency mail-service).DependencyExpression | Should -Be '([spool-service])'
         $report = Get-ClusterResourceDependencyReport -Group mail | Move-Item -Destination $TestDrive -PassThru
         $report.FullName | Should -FileContentMatch '<td>mail-service</td>.*\[spool-service\]'
+        $report.FullName | Should -FileContentMatch '<td>host</td><td>node</td><td>node-1</td>'
     }
 
     It 'create a Scale-Out File Server with a distributed name' {

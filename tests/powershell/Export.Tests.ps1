@@ -66,8 +66,8 @@ Describe 'Export from Windows with Deserialized <_>' -ForEach $false, $true {
 
     It 'keeps down every VM that could not start on another node' {
         ($answer.cases[0].groups | ForEach-Object { "$($_.name) $($_.fate): $($_.rule)" }) -join ', ' | Should -Be (
-            'elastic down: memory, gateway down: virtual switch, installer down: storage path, ' +
-            'modern down: configuration version, pinned down: PossibleOwners')
+            'elastic down: memory, gateway down: virtual switch, installer down: local file, ' +
+            'modern down: configuration version, pinned down: PossibleOwners, storage down: volume')
     }
 
     It 'has whatif repeat what the file lacks' {
@@ -87,10 +87,22 @@ Describe 'Export from Windows with Deserialized <_>' -ForEach $false, $true {
         $text | Should -Match ([regex]::Escape("'group_set/later': {Groups: ['elastic'], Providers: ['early']"))
     }
 
+    It 'writes what each role needs' {
+        foreach ($volume in 'Bronze', 'Templates') {
+            (Invoke-Failsim whatif $file --lose $volume).cases[0].groups.name | Should -Be storage
+        }
+        $text = Get-Content $file -Raw
+        $expected = 'S2DEnabled: 1', "'Gold': {Resiliency: ThreeWayMirror}", "'Silver': {Resiliency: DualParity}",
+            "'Bronze': {Resiliency: TwoWayMirror}", "images: ['D:\setup.iso']", "'Back': {Role: 1}",
+            "adapters: ['Lan', {switch: 'Dmz', protected: false}]", "'HV02/Lan': {NetAdapters: ['Front']}",
+            'processor-compatibility: true', "{type: IP Address$($deserialized ? '' : ", Network: 'Front'")}"
+        foreach ($part in $expected) { $text | Should -Match ([regex]::Escape($part)) }
+    }
+
     It 'leaves no name in the warnings on request' {
         Export-Fake "$TestDrive/anonymous.yaml" $true
-        (Get-Content "$TestDrive/anonymous.yaml") -replace '#.*' -cmatch 'HV0|Corp|Gold|192|storage|Dmz|early' |
-            Should -BeNullOrEmpty
-        (Invoke-Failsim whatif "$TestDrive/anonymous.yaml" --lose host1).cases[0].down | Should -Be 5
+        (Get-Content "$TestDrive/anonymous.yaml") -replace '#.*' -cmatch
+            'HV0|Corp|Gold|192|storage|Dmz|early|setup|data' | Should -BeNullOrEmpty
+        (Invoke-Failsim whatif "$TestDrive/anonymous.yaml" --lose host1).cases[0].down | Should -Be 6
     }
 }

@@ -61,7 +61,8 @@ Add-Role 'Cluster Group' HV01 Cluster @{ 'Cloud Witness' = 'Cloud Witness' }
 Add-Role shares HV02 FileServer @{ 'IP Address 192.0.2.7' = 'IP Address'; 'name [old]' = 'Network Name' }
 Add-Machine elastic HV01 24GB @{ MemoryAssigned = 2GB }
 Add-Machine gateway HV01 1GB @{
-    NetworkAdapters = 'Lan', 'Dmz' | ForEach-Object { [pscustomobject] @{ SwitchName = $_ } }
+    NetworkAdapters = 'Lan', 'Dmz' |
+        ForEach-Object { [pscustomobject] @{ SwitchName = $_; ClusterMonitored = $_ -eq 'Lan' } }
 }
 Add-Machine installer HV01 1GB @{ DVDDrives = @([pscustomobject] @{ Path = 'D:\setup.iso' }) }
 Add-Machine modern HV01 1GB @{ Version = '10.0' }
@@ -70,6 +71,8 @@ Add-Machine standalone HV02 40GB @{ IsClustered = $false }
 Add-Machine standalone HV03 40GB @{ IsClustered = $false }
 Add-Machine storage HV03 1GB @{
     FibreChannelHostBusAdapters = @('adapter'); ConfigurationLocation = 'C:\ClusterStorage\Silver'
+    HardDrives = 'Gold\os.avhdx', 'Bronze\data.vhdx', 'Gold\shared.vhds' |
+        ForEach-Object { [pscustomobject] @{ Path = "C:\ClusterStorage\$_" } }
 }
 Add-Machine ([string] [char] 0x4EEE * 70) HV03 1TB @{ State = 'Off'; MemoryAssigned = 0 }
 
@@ -94,6 +97,7 @@ function Get-ClusterParameter([Parameter(ValueFromPipeline)] [object] $InputObje
     process {
         if ($InputObject -isnot [ClusterObject]) { throw 'The input object cannot be bound.' }
         [pscustomobject] @{ Name = 'VmID'; Value = $fake.VmIds[$InputObject.Name] }
+        [pscustomobject] @{ Name = 'Network'; Value = 'Front' }
     }
 }
 function Get-ClusterResourceDependency([string] $Resource) {
@@ -106,6 +110,33 @@ function Get-ClusterGroupSet {
     [pscustomobject] @{
         Name = 'early'; GroupNames = @('shares'); ProviderNames = @(); StartupDelay = 30; IsGlobal = $false
     }
+}
+function Get-ClusterNetworkInterface {
+    foreach ($node in $fake.Nodes.Values) {
+        'Back', 'Front' | ForEach-Object {
+            New-ClusterObject "$node - $_" @{ Node = $node; Network = New-ClusterObject $_; AdapterId = "id-$_" }
+        } | Send-Object
+    }
+}
+function Get-VMNetworkAdapter([switch] $ManagementOS, [string] $ComputerName) {
+    'Back', 'Front' | ForEach-Object { [pscustomobject] @{ SwitchName = 'Lan'; DeviceId = "{id-$_}" } }
+}
+function Get-VirtualDisk {
+    ('Gold', 'Mirror', 2), ('Silver', 'Parity', 2), ('Bronze', $null, $null) | ForEach-Object {
+        [pscustomobject] @{
+            FriendlyName = $_[0]; ResiliencySettingName = $_[1]; PhysicalDiskRedundancy = $_[2]
+            HealthStatus = 'Healthy'
+        }
+    }
+}
+function Get-StorageTier([object] $VirtualDisk) {
+    2, 1 | ForEach-Object { [pscustomobject] @{ ResiliencySettingName = 'Mirror'; PhysicalDiskRedundancy = $_ } }
+}
+function Get-VHD([string] $Path, [string] $ComputerName) {
+    [pscustomobject] @{ ParentPath = $Path -like '*.avhdx' ? 'C:\ClusterStorage\Templates\base.vhdx' : '' }
+}
+function Get-VMProcessor([object] $VM) {
+    [pscustomobject] @{ CompatibilityForMigrationEnabled = $VM.Name -eq 'pinned' }
 }
 function Get-ClusterAffinityRule { throw 'Access is denied.' }
 function Get-VM([string[]] $ComputerName) { $fake.Vms | Where-Object ComputerName -In $ComputerName }

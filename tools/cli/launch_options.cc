@@ -116,6 +116,7 @@ LaunchOptions launch_options(const Context& context, const Arguments& arguments)
     fail_usage("--node-memory: a node needs at least 1 MiB.", "Write it like --node-memory 4GiB.");
   }
   if (arguments.flag("--realistic")) options.birth.properties.emplace_back("Realistic=1");
+  if (arguments.flag("--s2d")) options.birth.properties.emplace_back("S2DEnabled=1");
   if (arguments.given("--profile")) {
     const std::string profile = arguments.text("--profile");
     if (find_profile(profile) == nullptr) {
@@ -165,6 +166,12 @@ Argument realistic_option() {
   return flag("--realistic",
               "Turn off failsim's conveniences, such as instant reboots (see "
               "docs/reference/realistic.md). Without a profile, the newest Windows Server is used");
+}
+
+Argument s2d_option() {
+  return flag("--s2d",
+              "Store the volumes on the nodes' own disks with Storage Spaces Direct (see "
+              "docs/how-to/storage-spaces-direct.md)");
 }
 
 Argument sandbox_memory_option() {
@@ -217,6 +224,7 @@ std::vector<Argument> up_arguments() {
              "Create the cluster with the defaults of Windows Server 2012R2, 2016, 2019, 2022 or "
              "2025. Without this option the profile is `fast`, which fails over within seconds"),
       realistic_option(),
+      s2d_option(),
       option("--node-memory", "SIZE", "The memory available to VMs on each node of a new cluster",
              "4GiB"),
       flag("--faults", "Allow fault injection (the default)"),

@@ -14,6 +14,7 @@ inline constexpr const char* kVirtualClusterNote =
 
 std::vector<Argument> up_arguments();
 Argument realistic_option();
+Argument s2d_option();
 
 // These declare and read --sandbox-memory, which `ssh-command` has, too.
 Argument sandbox_memory_option();

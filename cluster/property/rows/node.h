@@ -111,11 +111,9 @@ constexpr PropertySpec kNodeRows[] = {
            "Status flags of the node: 0x1 isolated, 0x2 quarantined, 0x4 drain in progress, 0x8 "
            "drain completed, 0x10 drain failed.",
            kNodePage, Effect::kInForce),
-    for_scripts(
-        script_switch(kNode, "StorageMaintenanceMode", false,
-                      "If 1, the node's disks in Storage Spaces Direct are in maintenance mode.",
-                      "Enable-StorageMaintenanceMode (Storage)"),
-        12),
+    since_level(12, number(kNode, "StorageMaintenanceMode", kRW, 0, 1, 0, "switch",
+                           "If 1, the node's disks in Storage Spaces Direct are out of service.",
+                           "Enable-StorageMaintenanceMode (Storage)")),
     text(kNode, "StoragePaths", Format::kMultiSz, kRW, kTextLength,
          "The directory trees that the node can access in addition to the Cluster Shared Volume.",
          kOwn, Effect::kInForce),

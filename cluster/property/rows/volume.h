@@ -19,6 +19,11 @@ constexpr PropertySpec kVolumeRows[] = {
             "If 1, all nodes redirect their I/O through the coordinator node. Redirected I/O runs "
             "at half of the volume's `Speed`.",
             "Suspend-ClusterResource (FailoverClusters)"),
+    since_level(13, number(kVolume, "Resiliency", kRW, 0, 5, 0, "code",
+                           "How Storage Spaces Direct protects the volume: 0 Automatic (a mirror "
+                           "with up to three copies), 1 Simple, 2 TwoWayMirror, 3 ThreeWayMirror, "
+                           "4 SingleParity, 5 DualParity.",
+                           "New-Volume (Storage)")),
     of_life(kVolume, "Size", 0, kMax, 0, "MB",
             "The capacity of the volume, which stores disks, undo disks and saved states. The "
             "value 0 means no limit."),

@@ -11,9 +11,26 @@ bool is_created(const Object& domain) {
   return domain.node == nullptr && domain.state().has(ObjectKind::kFaultDomain, domain.key);
 }
 
-// A site stores nothing.
+// A site is no configuration object, so its texts are in a property of the cluster.
+std::string site_text(const Object& site, std::string_view name) {
+  const std::string prefix =
+      std::to_string(site.state().names().find_site(site.key)) + "." + std::string(name) + "=";
+  const failsim::Value entries = site.state().property(ObjectKind::kCluster, "", "SiteTexts");
+  for (const std::string& entry : entries.texts()) {
+    if (!entry.starts_with(prefix)) continue;
+    std::string text = entry.substr(prefix.size());
+    for (auto at = text.find('%'); at != std::string::npos; at = text.find('%', at + 1)) {
+      const std::string escape = text.substr(at, 3);
+      if (escape == "%3B" || escape == "%25") text.replace(at, 3, escape == "%3B" ? ";" : "%");
+    }
+    return text;
+  }
+  return "";
+}
+
 template <const std::string_view& kName>
 Value domain_text(const Object& domain) {
+  if (domain.node == nullptr && !is_created(domain)) return site_text(domain, kName);
   const ObjectKind kind = domain.node != nullptr ? ObjectKind::kNode : ObjectKind::kFaultDomain;
   return domain.state().property(kind, domain.key, kName).text();
 }

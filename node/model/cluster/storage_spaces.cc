@@ -1,9 +1,6 @@
-// Storage Spaces Direct, as a view of the nodes and the Cluster Shared Volumes.
-//
-// While the cluster property S2DEnabled is 1, each node has four disks in one pool, and each volume
-// is a mirrored virtual disk. A node that is Down or in storage maintenance degrades the pool. No
-// data is stored, so nothing has to be repaired afterwards, and the volumes stay available.
-#include <algorithm>
+// The WMI classes of Storage Spaces Direct (cluster/state/storage_spaces.h). Each node has four
+// disks in one pool, and each Cluster Shared Volume is a virtual disk.
+#include "cluster/state/storage_spaces.h"
 
 #include "cluster/base/units.h"
 #include "node/model/computer/host_disks.h"
@@ -14,33 +11,62 @@ namespace {
 constexpr int kPooledDisksPerNode = 4;
 constexpr std::uint64_t kPooledDiskBytes = 8192 * kGibibyte;
 
-bool has_pool(const ClusterState& state) {
-  return state.cluster_dword("S2DEnabled") != 0;
+struct StorageStatus {
+  std::string_view operational = "OK";
+  std::uint32_t health = kStorageHealthy;
+};
+constexpr StorageStatus kDegradedStorage = {"Degraded", kStorageWarning};
+
+StorageStatus status_of_disks(const Object& disks) {
+  const DiskService service = disk_service(disks.state(), *disks.node);
+  if (service == DiskService::kInService) return {};
+  return {service == DiskService::kLost ? "Lost Communication" : "In Maintenance Mode",
+          kStorageWarning};
 }
 
-std::string status_of_disks(const ClusterState& state, const pb::Node& node) {
-  if (node.state() == pb::NODE_DOWN) return "Lost Communication";
-  return state.property(ObjectKind::kNode, node.name(), "StorageMaintenanceMode").number() != 0
-             ? "In Maintenance Mode"
-             : "OK";
-}
-
-// The object belongs to one node if it has one, and otherwise to the whole pool.
-Value spaces_status(const Object& object) {
-  const ClusterState& state = object.state();
-  if (object.node != nullptr) return status_of_disks(state, *object.node);
-  for (const Object& unit : kScaleUnit.list(*object.snapshot)) {
-    if (status_of_disks(state, *unit.node) != "OK") return "Degraded";
+StorageStatus status_of_pool(const Object& pool) {
+  if (!has_pool_quorum(pool.state())) return {"Read-only", kStorageUnknown};
+  for (const auto& [id, node] : pool.state().nodes()) {
+    if (disk_service(pool.state(), *node) >= DiskService::kMaintenance) return kDegradedStorage;
   }
-  return "OK";
+  return {};
 }
 
-std::uint64_t data_copies(const Object& object) {
-  return std::min<std::uint64_t>(3, kNode.list(*object.snapshot).size());
+StorageStatus status_of_virtual_disk(const Object& disk) {
+  constexpr StorageStatus kByHealth[] = {
+      {}, {"InService", kStorageWarning}, kDegradedStorage, {"Detached", kStorageUnknown}};
+  const SpaceHealth health = health_of(disk.state(), volume_named(disk.state(), disk.key));
+  return kByHealth[static_cast<std::size_t>(health)];
 }
 
+StorageStatus status_of_subsystem(const Object& subsystem) {
+  StorageStatus status;
+  if (!subsystem.key.starts_with("Clustered")) return status;
+  for (const Object& disk : kStorageVirtualDisk.list(*subsystem.snapshot)) {
+    const pb::SharedVolume volume = volume_named(disk.state(), disk.key);
+    if (volume.lacks_copies()) return {"Degraded", kStorageUnhealthy};
+    if (!nodes_without_copy(disk.state(), volume).empty()) status = kDegradedStorage;
+  }
+  return status;
+}
+
+Value detached_reason(const Object& disk) {
+  const pb::SharedVolume volume = volume_named(disk.state(), disk.key);
+  if (volume.is_offline()) return "By Policy";
+  if (!volume.lacks_copies()) return "None";
+  return has_pool_quorum(disk.state()) ? "Incomplete" : "Majority Disks Unhealthy";
+}
+
+std::uint64_t data_copies(const Object& disk) {
+  const Resiliency& resiliency = resiliency_of(disk.state(), disk.key);
+  return resiliency.setting == "Parity" ? 1 : resiliency.minimum_nodes;
+}
+
+// Parity has the efficiency of its smallest layout, whatever the number of nodes is.
 std::uint64_t pool_footprint(const Object& disk) {
-  return capacity_of(disk.state(), disk.key) * data_copies(disk);
+  const Resiliency& resiliency = resiliency_of(disk.state(), disk.key);
+  return capacity_of(disk.state(), disk.key) * resiliency.minimum_nodes /
+         (resiliency.minimum_nodes - resiliency.tolerated_losses);
 }
 
 Objects list_virtual_disks(const Snapshot& snapshot) {
@@ -95,25 +121,33 @@ Value spaces_id(const Object& object) {
 constexpr Property kSpacesId = {
     {.wmi = "UniqueId"}, kText, "A GUID that is derived from the name.", spaces_id};
 constexpr Property kSpacesName = {{.wmi = "FriendlyName"}, kText, "The name.", key_of};
-constexpr Property kSpacesStatus = {{.wmi = "OperationalStatus"},
-                                    kText,
-                                    "OK unless a node is Down or in storage maintenance.",
-                                    spaces_status};
-constexpr Property kSpacesHealth = {{.wmi = "HealthStatus"},
-                                    one_of(kStorageHealth),
-                                    "Warning unless the OperationalStatus is OK.",
-                                    [](const Object& object) -> Value {
-                                      return spaces_status(object).text == "OK" ? kStorageHealthy
-                                                                                : kStorageWarning;
-                                    }};
 
-constexpr Property kSpacesProperties[] = {kSpacesId, kSpacesName, kSpacesStatus, kSpacesHealth};
+template <StorageStatus (*kStatus)(const Object&)>
+constexpr Property operational_status(std::string_view help) {
+  return {{.wmi = "OperationalStatus"}, kText, help, [](const Object& object) -> Value {
+            return std::string(kStatus(object).operational);
+          }};
+}
+
+template <StorageStatus (*kStatus)(const Object&)>
+constexpr Property kSpacesHealth = {
+    {.wmi = "HealthStatus"},
+    one_of(kStorageHealth),
+    "Healthy if the OperationalStatus is OK.",
+    [](const Object& object) -> Value { return kStatus(object).health; }};
+
+constexpr Property kDiskStatus = operational_status<status_of_disks>(
+    "OK, Lost Communication if the node is Down, or In Maintenance Mode, also after a drain.");
+
+constexpr Property kSpacesProperties[] = {kSpacesId, kSpacesName, kDiskStatus,
+                                          kSpacesHealth<status_of_disks>};
 
 constexpr Property kSubsystemProperties[] = {
     kSpacesId,
     kSpacesName,
-    kSpacesStatus,
-    kSpacesHealth,
+    operational_status<status_of_subsystem>(
+        "OK, or Degraded while a virtual disk of the subsystem lacks copies."),
+    kSpacesHealth<status_of_subsystem>,
     {{.wmi = "Model"},
      kText,
      "Windows Storage, or Clustered Windows Storage.",
@@ -123,8 +157,9 @@ constexpr Property kSubsystemProperties[] = {
 constexpr Property kPoolProperties[] = {
     kSpacesId,
     kSpacesName,
-    kSpacesStatus,
-    kSpacesHealth,
+    operational_status<status_of_pool>("OK, Degraded while a node is Down or in storage "
+                                       "maintenance, or Read-only without quorum."),
+    kSpacesHealth<status_of_pool>,
     {{.wmi = "Size"},
      kUint64,
      "The size of all pooled disks in bytes.",
@@ -133,7 +168,10 @@ constexpr Property kPoolProperties[] = {
      }},
     {{.wmi = "AllocatedSize"}, kUint64, "The footprint of all virtual disks.", pool_allocation},
     constant({.wmi = "IsPrimordial"}, kFlag, "false"),
-    constant({.wmi = "IsReadOnly"}, kFlag, "false"),
+    {{.wmi = "IsReadOnly"},
+     kFlag,
+     "True while the pool has no quorum.",
+     [](const Object& pool) -> Value { return !has_pool_quorum(pool.state()); }},
     constant({.wmi = "IsClustered"}, kFlag, "true"),
 };
 
@@ -146,8 +184,8 @@ Value primordial_bytes(const Object& pool) {
 constexpr Property kPrimordialPoolProperties[] = {
     kSpacesId,
     constant({.wmi = "FriendlyName"}, kText, "Primordial"),
-    kSpacesStatus,
-    kSpacesHealth,
+    constant({.wmi = "OperationalStatus"}, kText, "OK"),
+    constant({.wmi = "HealthStatus"}, one_of(kStorageHealth), "0"),
     {{.wmi = "Size"}, kUint64, "The size of the disks in bytes.", primordial_bytes},
     constant({.wmi = "AllocatedSize"}, kUint64, "0"),
     constant({.wmi = "IsPrimordial"}, kFlag, "true"),
@@ -158,8 +196,9 @@ constexpr Property kPrimordialPoolProperties[] = {
 constexpr Property kVirtualDiskProperties[] = {
     kSpacesId,
     kSpacesName,
-    kSpacesStatus,
-    kSpacesHealth,
+    operational_status<status_of_virtual_disk>(
+        "OK, Degraded, InService during a repair, or Detached."),
+    kSpacesHealth<status_of_virtual_disk>,
     {{.wmi = "Size"},
      kUint64,
      "The size of the volume in bytes.",
@@ -167,16 +206,31 @@ constexpr Property kVirtualDiskProperties[] = {
     {{.wmi = "FootprintOnPool"}, kUint64, "The size of all copies.", in_units<pool_footprint>},
     {{.wmi = "NumberOfDataCopies"},
      kUint16,
-     "The number of nodes, but at most 3.",
+     "The number of copies of a mirror, and otherwise 1.",
      in_units<data_copies>},
-    constant({.wmi = "ResiliencySettingName"}, kText, "Mirror"),
+    {{.wmi = "ResiliencySettingName"},
+     kText,
+     "Simple, Mirror or Parity.",
+     [](const Object& disk) -> Value {
+       return std::string(resiliency_of(disk.state(), disk.key).setting);
+     }},
+    {{.wmi = "PhysicalDiskRedundancy"},
+     kUint16,
+     "The number of nodes whose loss the virtual disk tolerates.",
+     [](const Object& disk) -> Value {
+       return resiliency_of(disk.state(), disk.key).tolerated_losses;
+     }},
+    {{.wmi = "DetachedReason"},
+     kText,
+     "None, By Policy, Incomplete, or Majority Disks Unhealthy.",
+     detached_reason},
     constant({.wmi = "IsManualAttach"}, kFlag, "true"),
 };
 
 constexpr Property kPooledDiskProperties[] = {
     kSpacesId,
-    kSpacesStatus,
-    kSpacesHealth,
+    kDiskStatus,
+    kSpacesHealth<status_of_disks>,
     {{.wmi = "DeviceId"}, kText, "The node's ID times 1000, plus the slot.", key_of},
     {{.wmi = "SerialNumber"}, kText, "The GUID again.", spaces_id},
     {{.wmi = "PhysicalLocation"},

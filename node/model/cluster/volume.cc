@@ -1,6 +1,8 @@
 // Cluster Shared Volumes (CSVs).
 #include "cluster/base/units.h"
 #include "cluster/state/object_name.h"
+#include "cluster/state/storage_spaces.h"
+#include "cluster/state/vm_files.h"
 #include "cluster/state/volumes.h"
 #include "node/model/classes.h"
 
@@ -53,12 +55,29 @@ Value volume_on_nodes(const Object& volume) {
   return nodes;
 }
 
-Value vms_on_volume(const Object& volume) {
-  std::vector<std::string> names;
-  for (const auto& [name, vm] : volume.state().vms()) {
-    if (volume_of(*vm) == volume.key) names.push_back(name);
-  }
+Value vms_needing_volume(const Object& volume) {
+  const ClusterState& state = volume.state();
+  std::vector<std::string> names = vms_on_volume(state, volume.key);
+  std::erase_if(names, [&](const std::string& vm) {
+    return std::ranges::count(volumes_of(state, *state.vm(vm)), volume.key) == 0;
+  });
   return names;
+}
+
+Value volume_health(const Object& volume) {
+  if (!has_pool(volume.state())) return {};
+  return std::string(name(health_of(volume.state(), volume_row(volume))));
+}
+
+Value volume_resiliency(const Object& volume) {
+  if (!has_pool(volume.state())) return {};
+  return std::string(resiliency_of(volume.state(), volume.key).name);
+}
+
+Value volume_repair_percent(const Object& volume) {
+  const std::vector<Repair> repairs = repairs_of(volume.state(), volume_row(volume));
+  if (repairs.empty()) return {};
+  return repairs.back().percent_at(volume.snapshot->policy_now());
 }
 
 constexpr Property kVolumeProperties[] = {
@@ -92,7 +111,7 @@ constexpr Property kVolumeProperties[] = {
     {{.json = "vms"},
      many(reference_to(kVm)),
      "The VMs whose files are on the volume.",
-     vms_on_volume},
+     vms_needing_volume},
     {{.json = "nodes"},
      many(embedded(kVolumeOnNode)),
      "The volume as each node sees it.",
@@ -102,6 +121,24 @@ constexpr Property kVolumeProperties[] = {
      "The name that `Get-ClusterSharedVolume` shows.",
      [](const Object& volume) -> Value { return volume_resource_name(volume.key); }},
     stored({.json = "is_in_maintenance"}, kFlag, "MaintenanceMode"),
+    {{.json = "health"},
+     or_null(kText),
+     "With Storage Spaces Direct: Healthy, Degraded, Repairing or Detached.",
+     volume_health},
+    {{.json = "resiliency"},
+     or_null(kText),
+     "With Storage Spaces Direct: the effective `Resiliency`, such as ThreeWayMirror.",
+     volume_resiliency},
+    {{.json = "missing_copies"},
+     kText,
+     "The nodes whose copies do not count, and why.",
+     [](const Object& volume) -> Value {
+       return missing_copies(volume.state(), volume_row(volume));
+     }},
+    ticking({{.json = "repair_percent"},
+             or_null(kUint32),
+             "The progress of the repair, if one is under way.",
+             volume_repair_percent}),
 };
 constexpr std::string_view kVolumeColumns[] = {"name", "state", "owner_node", "used_bytes"};
 

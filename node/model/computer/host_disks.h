@@ -26,9 +26,13 @@ inline constexpr int kAllUses = kSystemUse | kClusterUses | kNoUse | kMountedUse
 
 inline constexpr std::string_view kUniqueIdKey[] = {"UniqueId"};
 
-inline constexpr std::uint32_t kStorageHealthy = 0, kStorageWarning = 1, kStorageUnhealthy = 2;
-inline constexpr std::string_view kStorageHealthNames[] = {"Healthy", "Warning", "Unhealthy"};
-inline constexpr Enum kStorageHealth{"HealthStatus", Kind::kUint16, kRange<0, 2>,
+inline constexpr std::uint32_t kStorageHealthy = 0, kStorageWarning = 1, kStorageUnhealthy = 2,
+                               kStorageUnknown = 5;
+inline constexpr std::uint32_t kStorageHealths[] = {kStorageHealthy, kStorageWarning,
+                                                    kStorageUnhealthy, kStorageUnknown};
+inline constexpr std::string_view kStorageHealthNames[] = {"Healthy", "Warning", "Unhealthy",
+                                                           "",        "",        "Unknown"};
+inline constexpr Enum kStorageHealth{"HealthStatus", Kind::kUint16, kStorageHealths,
                                      word_from<0, kStorageHealthNames>};
 inline constexpr Enum kBusType{"BusType", Kind::kUint16, kRange<10, 10>,
                                [](std::uint32_t) { return std::string("SAS"); }};

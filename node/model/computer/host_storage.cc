@@ -1,6 +1,7 @@
 // The disks and volumes of a node, in the several WMI classes that Windows has for them.
 #include <sstream>
 
+#include "cluster/state/storage_spaces.h"
 #include "node/model/computer/host_disks.h"
 
 namespace failsim::model {
@@ -133,6 +134,14 @@ constexpr Property kStorageHealthProperty = {
       return is_usable(volume) ? kStorageHealthy : kStorageUnhealthy;
     }};
 
+Value health_of_volume(const Object& volume) {
+  if (!is_usable(volume)) return kStorageUnhealthy;
+  const ClusterState& state = volume.state();
+  const bool is_degraded = is_shared(volume) && health_of(state, volume_named(state, volume.key)) !=
+                                                    SpaceHealth::kHealthy;
+  return is_degraded ? kStorageWarning : kStorageHealthy;
+}
+
 constexpr Property kStorageVolumeProperties[] = {
     {{.wmi = "UniqueId"}, kText, "The path that contains the GUID of the volume.", device_path},
     {{.wmi = "Path"}, kText, "The path that contains the GUID of the volume.", device_path},
@@ -143,7 +152,10 @@ constexpr Property kStorageVolumeProperties[] = {
     {{.wmi = "FileSystemLabel"}, kText, "The label of the volume.", volume_label},
     {{.wmi = "FileSystem"}, kText, "NTFS, ReFS or CSVFS.", file_system},
     {{.wmi = "FileSystemType"}, one_of(kFileSystemType), "The file system.", file_system_type},
-    kStorageHealthProperty,
+    {{.wmi = "HealthStatus"},
+     one_of(kStorageHealth),
+     "Unhealthy if the shared volume is Unavailable on the node, and Warning if it lacks copies.",
+     health_of_volume},
     {{.wmi = "Size"}, kUint64, "The size in bytes.", in_units<total_bytes>},
     {{.wmi = "SizeRemaining"}, kUint64, "The free space in bytes.", in_units<free_bytes>},
     constant({.wmi = "DriveType"}, one_of(kDriveType), "3"),

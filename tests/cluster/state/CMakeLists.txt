@@ -3,6 +3,7 @@ failsim_test(apply_test
     apply_job_test.cc
     apply_node_test.cc
     configuration_test.cc
+    vm_files_test.cc
     core_groups_test.cc
     dependencies_test.cc
     hardware_fuzz_test.cc
@@ -19,6 +20,7 @@ failsim_test(apply_test
     resource_test.cc
     rules_test.cc
     shared_map_test.cc
+    storage_spaces_test.cc
     vm_transition_test.cc
     votes_test.cc
     ${PROJECT_SOURCE_DIR}/tests/fuzz/hardware_fuzz.cc

@@ -31,6 +31,11 @@ inline std::vector<pb::Request> requests_for_optional_parts(const ClusterState& 
   requests.push_back(model::set_property_request({ObjectKind::kCluster, ""},
                                                  *find(ObjectKind::kCluster, "S2DEnabled"), "1")
                          .take());
+  for (const char* is_on : {"1", "0"}) {  // A repair follows.
+    const PropertySpec& spec = *find(ObjectKind::kNode, "StorageMaintenanceMode");
+    requests.push_back(
+        model::set_property_request({ObjectKind::kNode, "node-1"}, spec, is_on).take());
+  }
   return requests;
 }
 

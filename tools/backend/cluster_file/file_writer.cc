@@ -10,8 +10,10 @@
 #include "cluster/state/dependencies.h"
 #include "cluster/state/disks.h"
 #include "cluster/state/resource_view.h"
+#include "cluster/state/storage_spaces.h"
 #include "cluster/state/vm_row.h"
 #include "cluster/state/volumes.h"
+#include "cluster/state/witness.h"
 #include "tools/backend/cluster_file/cluster_file.h"
 #include "tools/backend/cluster_file/keys.h"
 #include "tools/backend/cluster_file/yaml_text.h"
@@ -95,6 +97,16 @@ std::string FileWriter::node(const pb::Node& row) const {
   }
   if (row.paused()) fields.emplace_back("state: paused");
   add_properties(ObjectKind::kNode, row.name(), fields);
+  // An import does not drain a paused node, but its copies must not count.
+  const auto lacks_node = [&](const auto& volume) {
+    return nodes_without_copy(state_, *volume.second).contains(row.id());
+  };
+  if (disk_service(state_, row) == DiskService::kDrained &&
+      std::all_of(state_.volumes().begin(), state_.volumes().end(), lacks_node) &&
+      !state_.volumes().empty()) {
+    std::erase(fields, "StorageMaintenanceMode: 0");
+    fields.emplace_back("StorageMaintenanceMode: 1");
+  }
   return on_one_line(names_.nodes.at(row.id()), fields);
 }
 
@@ -232,7 +244,11 @@ Fields FileWriter::resources(const pb::Vm& row) const {
     Fields fields;
     const bool is_added = own != nullptr && !own->is_core();
     if (is_added && !own->type().empty()) fields.push_back("type: " + scalar(own->type()));
-    if (own != nullptr && !own->wanted()) fields.emplace_back("state: offline");
+    const bool is_stopped = own != nullptr
+                                ? !own->wanted()
+                                : is_witness_resource(state_, view.name) &&
+                                      witness_disk(state_) == nullptr && is_witness_stopped(state_);
+    if (is_stopped) fields.emplace_back("state: offline");
     const bool has_expression =
         is_added
             ? !own->alternatives().empty()
@@ -273,6 +289,8 @@ void FileWriter::add_properties(ObjectKind kind, const std::string& object, Fiel
 bool FileWriter::is_its_own(const PropertySpec& spec, const std::string& object,
                             const Value& value) const {
   if (spec.kind == ObjectKind::kResource) return spec.name == "PersistentState";
+  // After an eviction, the pool may be too small for it.
+  if (spec.name == "Resiliency") return resiliency_refused(state_, value.number()).has_value();
   if (spec.kind != ObjectKind::kVm) return false;
   const pb::Vm& vm = *state_.vm(object);
   if (spec.name == "VmId") return value.text() == vm.vm_id();

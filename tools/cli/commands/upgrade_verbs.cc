@@ -1,5 +1,6 @@
 // The command `upgrade`: a rolling upgrade that restarts one member at a time with the installed
 // version.
+#include <algorithm>
 #include <chrono>
 
 #include "cluster/state/functional_level.h"
@@ -47,6 +48,21 @@ std::vector<NodeId> outdated_members(const ClusterDirectory& directory) {
   return outdated;
 }
 
+// The nodes of older releases know no repairs.
+void wait_for_repairs(Client& client) {
+  const auto is_repairing = [](const json::value& volume) {
+    const json::value* percent = volume.as_object().if_contains("repair_percent");
+    return percent != nullptr && !percent->is_null();
+  };
+  const auto are_repaired = [&] {
+    const json::value volumes = client.get("/v1/volumes");
+    return std::ranges::none_of(volumes.as_array(), is_repairing);
+  };
+  if (poll_until_true(std::chrono::minutes(10), are_repaired)) return;
+  fail(Code::kSpaceDegraded, "A volume of Storage Spaces Direct is still being repaired.",
+       "Upgrade again when 'failsim volume list' shows Healthy.");
+}
+
 void start_anew(Client& client, NodeId member) {
   const std::string name = client.directory().names().node(member);
   const Error refusal{
@@ -73,6 +89,7 @@ int upgrade(Context& context, const Arguments&) {
   Client& client = context.client();
   json::array upgraded;
   for (const NodeId member : outdated_members(context.directory())) {
+    wait_for_repairs(client);
     start_anew(client, member);
     context.output().message(context.names().node(member) + " is running the new version.");
     upgraded.emplace_back(context.names().node(member));

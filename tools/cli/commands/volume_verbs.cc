@@ -7,8 +7,18 @@
 namespace failsim::cli {
 namespace {
 
+// The nodes of older releases report no health.
+bool is_pooled(const json::object& volume) {
+  return volume.contains("health") && !volume.at("health").is_null();
+}
+
 std::string state_of_volume(const json::object& volume) {
-  return enum_name_in(volume, "state") + (flag_in(volume, "is_offline") ? ", taken offline" : "");
+  std::string state = enum_name_in(volume, "state");
+  if (flag_in(volume, "is_offline")) return state + ", taken offline";
+  if (!is_pooled(volume)) return state;
+  state += ", " + plain(volume.at("health"));
+  const json::value& percent = volume.at("repair_percent");
+  return percent.is_null() ? state : state + " (" + plain(percent) + " % repaired)";
 }
 
 std::string space_of_volume(const json::object& volume) {
@@ -34,7 +44,10 @@ Columns volume_columns(Column vms) {
 int show_volume(Context& context, const Arguments& arguments) {
   const json::object volume =
       context.client().get("/v1/volumes/" + percent_encoded(arguments.text("NAME"))).as_object();
-  print_details(context, volume_columns(names_column("vms", "VMs")), volume);
+  Columns columns = volume_columns(names_column("vms", "VMs"));
+  if (is_pooled(volume))
+    columns.insert(columns.end(), {Column("resiliency"), Column("missing_copies")});
+  print_details(context, columns, volume);
   if (context.json()) return 0;
   context.output().line("");
   context.output().table_of(array_in(volume, "nodes"), {"name", "state", "reaches_disk"});

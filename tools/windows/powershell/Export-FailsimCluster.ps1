@@ -6,9 +6,9 @@ Exports a failover cluster to the file that `failsim whatif` and `failsim up --i
 The script changes nothing: it calls only the Get cmdlets of the cluster. It needs the modules FailoverClusters and
 Hyper-V, and Windows PowerShell 5.1 or PowerShell 7. Run it on a node, as an administrator.
 
-The file has names, memory sizes, owners and the settings that decide where VMs run. Comments in it explain each
-field. Whatever the file cannot express becomes a warning in it, which `failsim whatif` repeats. The file has no
-accounts or notes, but names may contain IP addresses unless you use -Anonymize.
+The file has names, memory sizes, owners, the paths of disks, and the settings that decide where VMs run. Comments in
+it explain each field. Whatever the file cannot express becomes a warning in it, which `failsim whatif` repeats. The
+file has no accounts or notes, but names may contain IP addresses unless you use -Anonymize.
 
 .PARAMETER Path
 The file to write, as UTF-8. Without it, the script writes to the pipeline.
@@ -17,7 +17,7 @@ The file to write, as UTF-8. Without it, the script writes to the pipeline.
 The name of the cluster, if it is not the local cluster.
 
 .PARAMETER Anonymize
-Replaces every name by a number: host1, vm1, switch1. -Verbose prints the mapping.
+Replaces every name and path by a number: host1, vm1, switch1. -Verbose prints the mapping.
 
 .EXAMPLE
 .\Export-FailsimCluster.ps1 -Path cluster.yaml -Anonymize
@@ -29,6 +29,9 @@ Set-StrictMode -Version 3
 $ErrorActionPreference = 'Stop'
 
 $MostOfEach = 4  # sites and networks
+$MostDrives = 32  # of one VM
+$LocalPath = '^\w:\\(?!ClusterStorage\\)'
+$VolumePath = '^\w:\\ClusterStorage\\([^\\]+)'
 $None = [uint32]::MaxValue
 # Each has the lowest and the highest value that failsim accepts, and its meaning.
 $ClusterSettings = [ordered] @{
@@ -177,14 +180,12 @@ function Get-SiteOfNode {
     @{}
 }
 
-function Format-Witness {
-    $resource = (Get-ClusterQuorum @OfCluster).QuorumResource
-    if (-not $resource) { return 'none' }
-    $resource = @($Resources | Where-Object { $_.Name -eq (Get-Name $resource) }) + $resource | Select-Object -First 1
-    $state = Get-Word $resource State
+function Format-Witness([object] $Resource) {
+    if (-not $Resource) { return 'none' }
+    $state = Get-Word $Resource State
     if (-not $state) { Add-Gap 'The state of the witness is unknown, and it is written as healthy' }
     elseif ($state -ne 'Online') { Add-Gap "The witness is $state, so the file has none"; return 'none' }
-    switch (Get-Name (Get-Field $resource ResourceType)) {
+    switch (Get-Name (Get-Field $Resource ResourceType)) {
         'Physical Disk' { 'disk' }
         'Cloud Witness' { 'cloud' }
         default { 'share' }
@@ -205,6 +206,9 @@ function Format-Setting {
             "${name}: $(Limit-Number $name $value $lowest $highest)  # $meaning"
         }
     }
+    if ($HasPool) { 'S2DEnabled: 1  # the volumes are on the disks of the nodes (Storage Spaces Direct)' }
+    if ($HasPool) { 'S2DStrictMaintenance: 1  # no node can be drained while a volume is degraded' }
+    if ($WrittenPaths.Keys -match $LocalPath) { 'LocalFilesPinVms: 1  # a VM with a local file cannot move' }
     foreach ($site in Get-Field $TheCluster PreferredSite | Where-Object { $_ -in $Sites }) {
         "PreferredSite: $(Format-Name site $site)  # keeps quorum when the sites are partitioned"
     }
@@ -244,11 +248,11 @@ function Format-Node([object] $Node) {
         "memory: $(Format-Size (Get-NodeMemory $asked))"
         if ($Sites) { "site: $(Format-Name site $SiteOf[$Node.Name])" }
         if ($asked -ne $Node.Name) { 'state: down' } elseif ((Get-Word $Node State) -eq 'Paused') { 'state: paused' }
+        if ($asked -eq $Node.Name -and (Test-StorageMaintenance $Node)) { 'StorageMaintenanceMode: 1' }
         if ($Node.NodeWeight -eq 0) { 'NodeWeight: 0' }
         if (-not $Machines[$asked].VirtualMachineMigrationEnabled) { 'EnableVirtualSystemMigration: 0' }
         if ($versions -and $versions[0] -ne 5) { "ConfigurationVersionMinimum: $($versions[0])" }
         if ($versions -and $versions[-1] -ne 12) { "ConfigurationVersionMaximum: $($versions[-1])" }
-        if ($HasLocalVm[$Node.Name]) { "StoragePaths: [$(Format-LocalPath $Node.Name)]" }
         Format-NameList VirtualSwitches switch $Switches[$asked])
 }
 
@@ -256,26 +260,181 @@ function Get-MajorVersion([object] $Object) {
     if ("$(Get-Field $Object Version)" -match '^\d+') { [math]::Min([math]::Max([int] $Matches[0], 5), 255) }
 }
 
-function Format-LocalPath([string] $Node) { Format-Text "/local disks of $(Get-NameInFile host $Node)" }
-
-# Warns of what decides whether VMs survive, but has no place in the file.
-function Find-GapOfCluster {
-    if (Get-Number $TheCluster S2DEnabled) {
-        Add-Gap ('Storage Spaces Direct is not modelled: ' +
-            'its volumes go offline if more nodes are lost than they tolerate')
-    }
-    foreach ($state in Read-Optional Get-ClusterSharedVolumeState $OfCluster) {
-        if ((Get-Word $state BlockRedirectedIOReason) -notmatch 'NoDiskConnectivity') { continue }
-        $gap = 'A node reaches a Cluster Shared Volume only through other nodes, which is not in the file'
-        Add-Gap $gap (Get-NameInFile host (Get-Name $state.Node))
-    }
+function Test-MixedProcessor {
     $processors = @(foreach ($name in $UpNames) {
             Read-Optional Get-CimInstance @{ ClassName = 'Win32_Processor'; ComputerName = $name } |
                 ForEach-Object { Get-Name $_ }
         })
-    if (@($processors | Sort-Object -Unique).Count -gt 1) {
-        Add-Gap 'The nodes have different processors, which may prevent live migrations that whatif shows'
+    @($processors | Sort-Object -Unique).Count -gt 1
+}
+
+# ---- Storage ----
+
+function Test-StorageMaintenance([object] $Node) {
+    $isDrained = (Get-Word $Node State) -eq 'Paused' -and (Get-Word $Node DrainStatus) -ne 'NotInitiated'
+    $HasPool -and ($isDrained -or ($ScaleUnits | Where-Object {
+                $_.FriendlyName -eq $Node.Name -and "$(Get-Field $_ OperationalStatus)" -match 'Maintenance'
+            }))
+}
+
+# A volume with tiers is as resilient as its weakest tier. Nested resiliency still tolerates only one node of two.
+function Get-Resiliency([object] $Disk, [string] $Name) {
+    $parts = @($Disk | Where-Object { Get-Field $_ ResiliencySettingName })
+    if ($Disk -and -not $parts) { $parts = @(Read-Optional Get-StorageTier (@{ VirtualDisk = $Disk } + $OfNode)) }
+    $weakest = $parts | Sort-Object { Get-Number $_ PhysicalDiskRedundancy } | Select-Object -First 1
+    $losses = Get-Number $weakest PhysicalDiskRedundancy
+    if ($null -eq $losses) {
+        Add-Gap 'The resiliency of a Storage Spaces Direct volume is unknown, and is written as a two-way mirror' $Name
+        $losses = 1
     }
+    elseif ((Get-Word $Disk HealthStatus) -ne 'Healthy') {
+        Add-Gap 'A virtual disk is not healthy, but failed drives and unfinished repairs are not in the file' $Name
+    }
+    $awareness = "$(Get-Field $weakest FaultDomainAwareness)"
+    if ($awareness -eq 'PhysicalDisk') { $losses = 0 }
+    elseif ($awareness -notin '', 'StorageScaleUnit') {
+        Add-Gap 'The copies of a volume are in separate racks or chassis, but the file only separates nodes' $Name
+    }
+    $losses = [math]::Min([math]::Min($losses, 2), $Nodes.Count - 1)
+    $isParity = "$(Get-Field $weakest ResiliencySettingName)" -eq 'Parity' -and $Nodes.Count -ge $losses + 2
+    if ($isParity) { ('Simple', 'SingleParity', 'DualParity')[$losses] }
+    else { ('Simple', 'TwoWayMirror', 'ThreeWayMirror')[$losses] }
+}
+
+function Format-SharedVolume([string] $Folder) {
+    $name = Get-NameInFile volume $Folder
+    $volume = $SharedVolumes | Where-Object {
+        $path = Get-Field (Get-Field $_ SharedVolumeInfo | Select-Object -First 1) FriendlyVolumeName
+        if ($path) { "$path" -match $VolumePath -and $Matches[1] -eq $Folder }
+        else { $_.Name -in $Folder, "Cluster Virtual Disk ($Folder)" }
+    } | Select-Object -First 1
+    $resource = Get-Name $volume
+    $disk = @($VirtualDisks | Where-Object { $resource -eq "Cluster Virtual Disk ($($_.FriendlyName))" }) +
+        @($VirtualDisks | Where-Object { $_.FriendlyName -in $Folder, $resource }) | Select-Object -First 1
+    $cutOff = @($LostPaths | Where-Object { $_.Name -eq $resource } | ForEach-Object { Get-Name $_.Node })
+    if ($LostPaths -and -not $volume) {
+        Add-Gap 'A node may reach a Cluster Shared Volume only through other nodes, which is not in the file' $name
+    }
+    Format-Entry (Format-Text $name) @(
+        if ($volume -and (Get-Word $volume State) -in 'Offline', 'Failed') { 'state: offline' }
+        if ($HasPool) { "Resiliency: $(Get-Resiliency $disk $name)" }
+        Format-NameList UnreachableFrom host $cutOff)
+}
+
+# Returns the volume, the drive or the share that a path is on, as the file names it.
+function Get-Root([string] $File) {
+    if ($File -match $VolumePath) { "C:\ClusterStorage\$(Get-NameInFile volume $Matches[1])" }
+    elseif ($File -match '^\\\\[^\\?]+\\[^\\]+') {
+        if ($Anonymize) { "\\server\$(Get-NameInFile share $Matches[0])" } else { $Matches[0] }
+    }
+    elseif ($File -match '^\w:') { $Matches[0] }
+    else { 'C:' }
+}
+
+# Only the root decides a verdict. So the rest is replaced if failsim might refuse it, or take it for a VM's first disk.
+function Format-File([string] $File, [string] $Extension) {
+    $root = Get-Root $File
+    $isKept = -not $Anonymize -and $File.Length -lt 200 -and $File -notmatch '[;|=\p{C}]|[^\S ]' -and
+        $File.StartsWith("$root\", 'OrdinalIgnoreCase') -and
+        -not ($File -match $VolumePath -and $VmNames[$File -replace '^.*\\|\.vhdx$'])
+    if (-not $isKept) { $File = "$root\file$($WrittenPaths.Count + 1).$Extension" }
+    $WrittenPaths[$File] = $true
+    Format-Text $File
+}
+
+# Returns the paths of the VM's disks, and of those parents of differencing disks that are somewhere else.
+function Get-DiskPath([object] $Vm) {
+    foreach ($file in @(Get-Field $Vm HardDrives | ForEach-Object { Get-Field $_ Path }) -match '\\') {
+        $file
+        for ($child = $file; $child; $child = $parent) {
+            $parent = Get-Field (Read-Optional Get-VHD @{ Path = $child; ComputerName = $Vm.ComputerName }) ParentPath
+            if ($parent -and (Get-Root $parent) -ne (Get-Root $child)) { $parent }
+        }
+    }
+}
+
+# If the VM's role has a disk of its own, a drive other than C: is taken for that disk, which moves with the role.
+function Format-Storage([object] $Vm, [string] $Name, [bool] $HasClusterDisk) {
+    $isKept = { $_ -match '\\' -and -not ($HasClusterDisk -and $_ -match '^[^c]:' -and $_ -match $LocalPath) }
+    $folder = @(Get-Field $Vm ConfigurationLocation | Where-Object $isKept)
+    $disks = [Collections.ArrayList] @(Get-DiskPath $Vm | Where-Object $isKept)
+    $images = @(Get-Field $Vm DVDDrives | ForEach-Object { Get-Field $_ Path } | Where-Object $isKept)
+    if (($folder + $disks + $images) -like '\\*') {
+        Add-Gap 'The loss of a file share with the files of VMs is not analyzed' $Name
+    }
+    # Every VM of failsim has one disk on its own volume.
+    foreach ($first in ($folder + $disks) -match $VolumePath | Select-Object -First 1) {
+        $root = Get-Root $first
+        "volume: $(Format-Text $root.Split('\')[-1])"
+        $disks.Remove("$($disks | Where-Object { (Get-Root $_) -eq $root } | Select-Object -First 1)")
+    }
+    if ($disks.Count -gt $MostDrives) {
+        $disks = @($disks | Group-Object { Get-Root $_ } | ForEach-Object { $_.Group[0] })
+    }
+    if ($disks) { "disks: [$(@($disks | ForEach-Object { Format-File $_ vhdx }) -join ', ')]" }
+    if ($images) { "images: [$(@($images | ForEach-Object { Format-File $_ iso }) -join ', ')]" }
+    foreach ($one in $folder -notmatch $VolumePath) {
+        $shown = "$(Get-Root $one)\$Name"
+        $WrittenPaths[$shown] = $true
+        "folder: $(Format-Text $shown)"
+    }
+}
+
+# ---- Networks ----
+
+# Returns the cluster networks of the switch's physical adapters. Usually the host has only virtual adapters on the
+# switch, and then the network of one of those stands for the switch, preferably one that clients use.
+function Get-NetworkOfSwitch([object] $Switch, [string] $Node) {
+    $own = @($Interfaces | Where-Object { (Get-Name $_.Node) -eq $Node })
+    $uplinks = @(Get-Field $Switch NetAdapterInterfaceDescriptions) + (Get-Field $Switch NetAdapterInterfaceDescription)
+    $direct = @($own | Where-Object { "$(Get-Field $_ Adapter)" -in $uplinks })
+    if ($direct) { return $direct | ForEach-Object { Get-Name $_.Network } }
+    $ids = @(Read-Optional Get-VMNetworkAdapter @{ ManagementOS = $true; ComputerName = $Node } |
+            Where-Object { $_.SwitchName -eq $Switch.Name } | ForEach-Object { Get-Field $_ DeviceId }) -replace '[{}]'
+    $own | Where-Object { "$(Get-Field $_ AdapterId)".Trim('{}') -in $ids } | ForEach-Object { Get-Name $_.Network } |
+        Sort-Object { $RoleOf[$_] } -Descending | Select-Object -First 1
+}
+
+# Returns the networks that carry heartbeats or that something needs. If there are too many, the needed ones are kept.
+function Select-Network([object[]] $All) {
+    $needed = @($AllSwitches | ForEach-Object { $_.Networks }) + @($NetworkOfAddress.Values)
+    $names = @($All | Where-Object { $RoleOf[$_.Name] -band 1 -or $_.Name -in $needed } | Where-Object {
+            if ((Get-Word $_ State) -in '', 'Up') { $true }
+            else { Add-Gap 'A network that is not Up is left out' (Get-NameInFile network $_.Name) }
+        } | ForEach-Object { $_.Name })
+    $best = @($names | Where-Object { $RoleOf[$_] } | Sort-Object { $RoleOf[$_] } -Descending | Select-Object -First 1)
+    if (-not $best) { return }
+    $kept = @($best + @($names | Where-Object { $_ -in $needed }) + $names | Select-Object -Unique)
+    $names | Where-Object { $_ -in ($kept | Select-Object -First $MostOfEach) }
+}
+
+function Format-Switch([hashtable] $Switch) {
+    $name = Get-NameInFile switch $Switch.Name
+    $fields = if ($Switch.Type -in 'Private', 'Internal') { "SwitchType: $($Switch.Type)" }
+    else { Format-NameList NetAdapters network @($Switch.Networks | Where-Object { $_ -in $Networks }) }
+    if ($fields) { return Format-Entry (Format-Text "$(Get-NameInFile host $Switch.Node)/$name") $fields }
+    if ($Networks.Count -gt 1) {
+        Add-Gap 'A virtual switch is on none of the networks, and is written as on the first client network' $name
+    }
+}
+
+function Format-NetworkOfAddress([object] $Resource) {
+    $network = $NetworkOfAddress[$Resource.Name]
+    if ($network -in $Networks) { return "Network: $(Format-Name network $network)" }
+    if ($Networks.Count -le 1) { return }
+    $gap = 'The network of an IP address is unknown, and is written as the first client network'
+    Add-Gap $gap (Get-NameInFile resource $Resource.Name)
+}
+
+function Format-Adapter([object] $Vm, [string] $Name) {
+    $adapters = foreach ($adapter in Get-Field $Vm NetworkAdapters | Where-Object { Get-Field $_ SwitchName }) {
+        if ($adapter.SwitchName -notin $Switches[$Vm.ComputerName]) {
+            Add-Gap 'A VM is connected to a virtual switch that its own node lacks' $Name
+        }
+        elseif ((Get-Word $adapter ClusterMonitored) -ne 'False') { Format-Name switch $adapter.SwitchName }
+        else { "{switch: $(Format-Name switch $adapter.SwitchName), protected: false}" }
+    }
+    if ($adapters) { "adapters: [$(@($adapters | Select-Object -Unique) -join ', ')]" }
 }
 
 # ---- Roles ----
@@ -318,12 +477,37 @@ function Get-RuleOfGroup([int] $Type) {
 
 function Test-Type([object] $Resource, [string] $Type) { (Get-Name $Resource.ResourceType) -eq $Type }
 
+function Get-ParameterTable([object] $Resource) {
+    $parameters = @{}
+    try { $Resource | Get-ClusterParameter -ErrorAction Stop | ForEach-Object { $parameters[$_.Name] = $_ } }
+    catch { Write-Verbose "Get-ClusterParameter: $_" }
+    $parameters
+}
+
+# Only addresses and disks need their type. $More has further fields.
+function Format-Resource([object] $Resource, [string[]] $More) {
+    Format-Entry (Format-Name resource $Resource.Name) @(
+        if ($NetworkOfAddress.ContainsKey($Resource.Name)) { 'type: IP Address'; Format-NetworkOfAddress $Resource }
+        if (Test-Type $Resource 'Physical Disk') { 'type: Physical Disk' }
+        if ((Get-Word $Resource State) -ne 'Online') { 'state: offline' }
+        $More)
+}
+
+function Format-CoreGroup {
+    $default = $Networks | Where-Object { $_ -notin $OtherNetworks } | Select-Object -First 1
+    $network = $NetworkOfAddress['Cluster IP Address']
+    $entries = @(
+        if ($HasNamedWitnessDisk) { Format-Entry (Format-Name resource (Get-Name $Witness)) 'type: Physical Disk' }
+        if ($network -in $Networks -and $network -ne $default) {
+            "Cluster IP Address: {Network: $(Format-Name network $network)}"
+        })
+    if ($entries) { Format-Entry 'Cluster Group' (Format-Entry resources $entries) }
+}
+
 # Returns the group's VMs, each with the private properties of its resource.
 function Find-Vm([object] $Group) {
     foreach ($resource in $ResourcesOf[$Group.Name] | Where-Object { Test-Type $_ 'Virtual Machine' }) {
-        $parameters = @{}
-        try { $resource | Get-ClusterParameter -ErrorAction Stop | ForEach-Object { $parameters[$_.Name] = $_ } }
-        catch { Write-Verbose "Get-ClusterParameter: $_" }
+        $parameters = Get-ParameterTable $resource
         if ($parameters['VmId']) { $vm = $VmOfId["$($parameters['VmId'].Value)".Trim('{}')] }
         else {
             # Get-ClusterParameter does not take the deserialized objects of PowerShell 7.
@@ -341,18 +525,12 @@ function Find-Vm([object] $Group) {
     }
 }
 
-# A VM with files on a local disk cannot start elsewhere, unless its role has a disk of its own.
-function Format-Storage([object] $Vm, [string] $Name, [bool] $IsTiedByLocalFiles) {
-    $drives = @(Get-Field $Vm HardDrives) + @(Get-Field $Vm DVDDrives)
-    $paths = @(Get-Field $Vm ConfigurationLocation) + @($drives | ForEach-Object { Get-Field $_ Path })
-    $volumes = @($paths | ForEach-Object { if ($_ -match '^\w:\\ClusterStorage\\([^\\]+)') { $Matches[1] } } |
-            Select-Object -Unique)
-    if ($volumes) { "volume: $(Format-Name volume $volumes[0])" }
-    if ($volumes.Count -gt 1) { Add-Gap 'A VM with files on several volumes is written with the first one only' $Name }
-    if ($paths -like '\\*') { Add-Gap 'The loss of a file share with the files of VMs is not analyzed' $Name }
-    if ($IsTiedByLocalFiles -and ($paths | Where-Object { $_ -match '^\w:\\(?!ClusterStorage\\)' })) {
-        $HasLocalVm[$Vm.ComputerName] = $true
-        "VmStoreRootPath: $(Format-LocalPath $Vm.ComputerName)"
+function Format-Processor([object] $Vm, [string] $Name) {
+    if (Get-Field (Read-Optional Get-VMProcessor @{ VM = $Vm }) CompatibilityForMigrationEnabled) {
+        'processor-compatibility: true'
+    }
+    elseif ($HasMixedProcessors -and $Vm.IsClustered) {
+        Add-Gap 'The nodes have different processors, which may prevent live migrations that whatif shows' $Name
     }
 }
 
@@ -369,12 +547,6 @@ function Find-GapOfDevice([object] $Vm, [string] $Name) {
 # $Group is null for a VM without a role.
 function Format-Vm([object] $Vm, [string] $Name, [object] $Group, [string[]] $More) {
     $state = Get-Word $Vm State
-    $adapters = @(Get-Field $Vm NetworkAdapters | ForEach-Object { Get-Field $_ SwitchName } |
-            Where-Object { $_ } | Select-Object -Unique)
-    $connected = @($adapters | Where-Object { $_ -in $Switches[$Vm.ComputerName] })
-    if ($connected.Count -lt $adapters.Count) {
-        Add-Gap 'A VM is connected to a virtual switch that its own node lacks' $Name
-    }
     if ($Vm.IsClustered) { Find-GapOfDevice $Vm $Name }
     $hasDisk = $Group -and ($ResourcesOf[$Group.Name] | Where-Object { Test-Type $_ 'Physical Disk' })
     Format-Entry (Format-Text $Name) @(
@@ -384,10 +556,10 @@ function Format-Vm([object] $Vm, [string] $Name, [object] $Group, [string[]] $Mo
         elseif ($state -match '^Paused') { 'state: paused' }
         if ($Vm.MemoryAssigned -notin 0, $Vm.MemoryStartup) { "MemoryAssigned: $(Format-Size $Vm.MemoryAssigned)" }
         if (-not $Group -and -not $Vm.IsClustered) { 'clustered: false' }
-        Format-Storage $Vm $Name ($Vm.IsClustered -and -not $hasDisk)
+        Format-Storage $Vm $Name $hasDisk
         Get-MajorVersion $Vm | Where-Object { $_ -ne 9 } | ForEach-Object { "ConfigurationVersion: $_" }
-        if ($connected.Count -eq 1) { "VirtualSwitch: $(Format-Name switch $connected[0])" }
-        else { Format-NameList switches switch $connected }
+        Format-Adapter $Vm $Name
+        Format-Processor $Vm $Name
         if ($Group) { Format-Rule $Group }
         $More)
 }
@@ -399,11 +571,15 @@ function Format-VmRole([object] $Group, [object[]] $Found) {
         Add-Gap 'The VMs of one role are written as separate roles that prefer one node' (Get-NameInFile vm $Group.Name)
     }
     $name = Get-NameInFile vm $Group.Name
+    $entries = @($ResourcesOf[$Group.Name] |
+            Where-Object { $NetworkOfAddress.ContainsKey($_.Name) -or (Test-Type $_ 'Physical Disk') } |
+            ForEach-Object { Format-Resource $_ @() })
     foreach ($one in $Found) {
         if (-not $name) { $name = Get-NameInFile vm $one.Vm.Name "$($one.Vm.Id)" }
         Format-Vm $one.Vm $name $Group @(Get-Number $one.Parameters['DefaultMoveType'] Value |
-                Where-Object { $_ -ne $None } | ForEach-Object { "DefaultMoveType: $_" })
-        $name = $null
+                Where-Object { $_ -ne $None } | ForEach-Object { "DefaultMoveType: $_" }
+            if ($entries) { Format-Entry resources $entries })
+        $name = $entries = $null
     }
 }
 
@@ -413,9 +589,7 @@ function Format-Role([object] $Group) {
             ForEach-Object { Get-Field $_ DependencyExpression }
         $parts = [regex]::Split("$expression", '(?<=\[)(.+?)(?=\](?:[ )]|$))')
         for ($i = 1; $i -lt $parts.Count; $i += 2) { $parts[$i] = Get-NameInFile resource $parts[$i] }
-        Format-Entry (Format-Name resource $resource.Name) @(
-            if ((Get-Word $resource State) -ne 'Online') { 'state: offline' }
-            if ($parts.Count -gt 1) { "dependencies: $(Format-Text (-join $parts))" })
+        Format-Resource $resource @(if ($parts.Count -gt 1) { "dependencies: $(Format-Text (-join $parts))" })
     }
     Format-Entry (Format-Name vm $Group.Name) @(
         "owner: $(Format-Name host (Get-Name $Group.OwnerNode))"
@@ -459,10 +633,6 @@ $NodeNames | ForEach-Object { $null = Get-NameInFile host $_ }
 $OfNode = if ($Cluster) { @{ CimSession = $UpNames[0] } } else { @{} }
 $SiteOf = Get-SiteOfNode
 $Sites = @($NodeNames | ForEach-Object { $SiteOf[$_] } | Where-Object { $_ } | Select-Object -Unique)
-$Networks = @(Get-ClusterNetwork @OfCluster | Where-Object { (Get-Number $_ Role) -band 1 } | Where-Object {
-        if ((Get-Word $_ State) -in '', 'Up') { $true }
-        else { Add-Gap 'A network that is not Up is left out' (Get-NameInFile network $_.Name) }
-    } | ForEach-Object { $_.Name })
 $Rules = @(Read-Optional Get-ClusterAffinityRule $OfNode | Where-Object { $_.Enabled })
 $Apart = Get-RuleOfGroup $NumberOfWord.DifferentNode
 $Together = Get-RuleOfGroup $NumberOfWord.SameNode
@@ -473,24 +643,53 @@ if ($Apart.Count -and -not (Get-Number $TheCluster ClusterEnforcedAntiAffinity))
 $Resources = @(Get-ClusterResource @OfCluster)
 $ResourcesOf = @{}
 foreach ($resource in $Resources) { $ResourcesOf[(Get-Name $resource.OwnerGroup)] += @($resource) }
-$Machines = @{}
-$Switches = @{}
-foreach ($name in $UpNames) {
-    $Machines[$name] = Get-VMHost -ComputerName $name
-    $Switches[$name] = @(Get-VMSwitch -ComputerName $name | ForEach-Object { $_.Name })
+$Witness = (Get-ClusterQuorum @OfCluster).QuorumResource
+$Witness = @($Resources | Where-Object { $_.Name -eq (Get-Name $Witness) }) + $Witness | Select-Object -First 1
+$WitnessKind = Format-Witness $Witness
+# The disk witness of failsim brings a resource of this name.
+$HasNamedWitnessDisk = $WitnessKind -eq 'disk' -and (Get-Name $Witness) -ne 'Cluster Disk 1'
+if ($HasNamedWitnessDisk) { $null = Get-NameInFile resource 'Cluster Disk 1' '/built-in' }
+$AllNetworks = @(Get-ClusterNetwork @OfCluster)
+$RoleOf = @{}
+foreach ($network in $AllNetworks) { $RoleOf[$network.Name] = Get-Number $network Role }
+$Interfaces = @(Read-Optional Get-ClusterNetworkInterface $OfCluster)
+$NetworkOfAddress = @{}
+foreach ($resource in $Resources | Where-Object { (Get-Name $_.ResourceType) -in 'IP Address', 'IPv6 Address' }) {
+    $NetworkOfAddress[$resource.Name] = "$(Get-Field (Get-ParameterTable $resource)['Network'] Value)"
 }
+$Machines = @{}
+$Switches = @{}  # node -> the names of its switches
+$AllSwitches = @(foreach ($name in $UpNames) {
+        $Machines[$name] = Get-VMHost -ComputerName $name
+        foreach ($one in Get-VMSwitch -ComputerName $name) {
+            $Switches[$name] += @($one.Name)
+            @{ Node = $name; Name = $one.Name; Type = Get-Word $one SwitchType
+                Networks = @(Get-NetworkOfSwitch $one $name) }
+        }
+    })
+$Networks = @(Select-Network $AllNetworks)
+$OtherNetworks = @($Networks | Where-Object { $RoleOf[$_] -ne $NumberOfWord.ClusterAndClient })
+$HasPool = [bool] (Get-Number $TheCluster S2DEnabled)
+$VirtualDisks = @(if ($HasPool) { Read-Optional Get-VirtualDisk $OfNode })
+$ScaleUnits = @(if ($HasPool) { Read-Optional Get-StorageFaultDomain (@{ Type = 'StorageScaleUnit' } + $OfNode) })
+if ($HasPool -and $Sites) { Add-Gap 'All sites are written as one storage pool, without Storage Replica' }
+$SharedVolumes = @(Read-Optional Get-ClusterSharedVolume $OfCluster)
+$LostPaths = @(Read-Optional Get-ClusterSharedVolumeState $OfCluster |
+        Where-Object { (Get-Word $_ BlockRedirectedIOReason) -match 'NoDiskConnectivity' })
 $Vms = @(Get-VM -ComputerName $UpNames)
 $VmOfId = @{}
 foreach ($vm in $Vms) { $VmOfId["$($vm.Id)"] = $vm }
-$HasRole = @{}     # by the ID of a VM
-$HasLocalVm = @{}  # by the name of a node
+$HasRole = @{}  # by the ID of a VM
 $OfStorage = 'Cluster', 'AvailableStorage', 'ClusterSharedVolume', 'ClusterStoragePool'
 $Groups = @(Get-ClusterGroup @OfCluster | Where-Object {
         -not $_.IsCoreGroup -and (Get-Word $_ GroupType) -notin $OfStorage -and (Get-Name $_.OwnerNode) -in $UpNames
     })
 $GroupNames = @($Groups | ForEach-Object { $_.Name })
 $GroupNames | ForEach-Object { $null = Get-NameInFile vm $_ }
-Find-GapOfCluster
+$HasMixedProcessors = Test-MixedProcessor
+$WrittenPaths = @{}
+$VmNames = @{}
+foreach ($one in $Groups + $Vms) { $VmNames[$one.Name] = $true }
 
 $roleLines = @()
 $vmLines = @(
@@ -509,17 +708,18 @@ $vmLines = @(
         }
         Format-Vm $vm $name $null @()
     })
-$Volumes = @(if ($Called.ContainsKey('volume')) { $Called.volume.Values | Sort-Object })
+$Volumes = @(if ($Called.ContainsKey('volume')) { $Called.volume.get_Keys() | Sort-Object { $Called.volume[$_] } })
 
 # ---- Writing ----
 
 $body = @(
     "name: $(Format-Name cluster $TheCluster.Name)"
     Format-Profile
-    "witness: $(Format-Witness)  # none, disk, share or cloud"
+    "witness: $WitnessKind  # none, disk, share or cloud"
     Format-NameList sites site $Sites | ForEach-Object { "$_  # the fault domains of the type Site" }
-    Format-NameList networks network @($Networks | Select-Object -First $MostOfEach) |
-        ForEach-Object { "$_  # up to four of the networks that carry heartbeats" }
+    Format-NameList networks network $Networks | ForEach-Object { "$_  # up to four of the networks that are in use" }
+    if ($OtherNetworks) { 'network-settings:  # Role: 0 no heartbeats, 1 only the cluster, otherwise also clients' }
+    $OtherNetworks | ForEach-Object { "  $(Format-Name network $_): {Role: $($RoleOf[$_])}" }
     ''
     '# Properties of the cluster, as Get-Cluster shows them.'
     'settings:'
@@ -528,17 +728,24 @@ $body = @(
     '# memory: what Windows leaves for VMs. state: up, unless it is paused or down. NodeWeight 0: it has no vote.'
     '# EnableVirtualSystemMigration 0: no live migration. VirtualSwitches: a VM runs only where its switches are.'
     '# ConfigurationVersionMinimum, ConfigurationVersionMaximum: the versions of VMs that it runs.'
+    '# StorageMaintenanceMode 1: its disks are out of service, as after a drain.'
     'nodes:'
     $Nodes | ForEach-Object { "  $(Format-Node $_)" }
     ''
+    '# The virtual switches of each node. NetAdapters: the networks that a switch is on.'
+    'switch-settings:'
+    $AllSwitches | ForEach-Object { Format-Switch $_ } | ForEach-Object { "  $_" }
+    ''
     '# The Cluster Shared Volumes that have VMs, by the names of their folders.'
-    $Volumes | Select-Object -First 1 | ForEach-Object { "first-volume: $(Format-Text $_)" }
+    '# Resiliency: how Storage Spaces Direct protects it. UnreachableFrom: the nodes without a path to its disk.'
+    $Volumes | Select-Object -First 1 | ForEach-Object { "first-volume: $(Format-Name volume $_)" }
     'volumes:'
-    $Volumes | ForEach-Object { "  $(Format-Text $_): {}" }
+    $Volumes | ForEach-Object { "  $(Format-SharedVolume $_)" }
     ''
     '# owner: the current node. memory: startup memory. MemoryAssigned: what it has now, if that differs.'
     '# state: running, unless off, saved or paused. clustered false: it takes memory, but does not fail over.'
-    '# VmStoreRootPath: it has files on a local disk. VirtualSwitch, switches: what its adapters are connected to.'
+    '# volume: where its configuration and first disk are. folder: its configuration is on this drive or share.'
+    '# disks, images: its other files. adapters: their switches; a VM moves when a protected one is disconnected.'
     '# Priority: 3000 high, 2000 medium, 1000 low, 0 no automatic start.'
     '# PossibleOwners: the only nodes that may run the VM. PreferredOwners, PreferredSite: tried first.'
     '# AntiAffinityClassNames: VMs that share a name are kept apart. SameNodeRules: they are kept together.'
@@ -552,6 +759,10 @@ $body = @(
     '# The other roles, with the same fields and their resources. They take no memory.'
     'groups:'
     $roleLines | ForEach-Object { "  $_" }
+    ''
+    '# The witness disk, and the network of the address of the cluster.'
+    'core-groups:'
+    Format-CoreGroup | ForEach-Object { "  $_" }
     ''
     '# Affinity rules for sites, and the group sets that decide which roles start first.'
     'configuration:'

@@ -45,7 +45,7 @@ function Set-Witness([object] $Cluster, [string] $Kind, [object] $Disk) {
     }
     if ($Disk -eq $former) { return }
     if ($wasChosen) { Move-Resource $former $AvailableStorage }
-    if ($Disk) { Move-Resource $Disk 'Cluster Group' }
+    if ($Disk) { Move-Resource $Disk 'Cluster Group'; Invoke-Verb $Disk resources online }
 }
 
 function New-QuorumSetting([object] $Cluster) {

@@ -37,6 +37,16 @@ function New-SiteRefusal {
     New-Lack feature 'changing sites' $message
 }
 
+function Set-SiteText([hashtable] $Connection, [string] $Name, [Collections.IDictionary] $Changes) {
+    if ($Changes.Contains('Parent')) { throw (New-SiteRefusal) }
+    $number = 1 + @(@(Get-FaultDomain $Connection).Where({ $_.Type -eq 'Site' }).Name).IndexOf($Name)
+    $entries = [ordered] @{}
+    foreach ($key in $Changes.Keys) {
+        $entries[$key] = $Changes[$key] ? $Changes[$key].Replace('%', '%25').Replace(';', '%3B') : $null
+    }
+    Set-ListEntry $Connection cluster SiteTexts $entries "$number."
+}
+
 # $Changes may have Description, Location and Parent.
 function Set-FaultDomain([hashtable] $Connection, [psobject] $Domain, [Collections.IDictionary] $Changes) {
     foreach ($key in @($Changes.Keys)) {
@@ -45,7 +55,7 @@ function Set-FaultDomain([hashtable] $Connection, [psobject] $Domain, [Collectio
         }
     }
     if (-not $Changes.Count) { return }
-    if ($Domain.Type -eq 'Site') { throw (New-SiteRefusal) }
+    if ($Domain.Type -eq 'Site') { return Set-SiteText $Connection $Domain.Name $Changes }
     if ($Domain.Type -ne 'Node') { return Set-Configuration $Connection "fault_domain/$($Domain.Name)" $Changes }
     if ($Changes.Contains('Parent')) {
         $isOwnSite = $Changes.Parent -eq (Get-PropertyValue $Connection "node/$($Domain.Name)" Site)
@@ -98,8 +108,8 @@ function New-ClusterFaultDomain {
 
 function Set-ClusterFaultDomain {
     # .SYNOPSIS
-    # Changes the parent, description or location of a rack, a chassis or a node, or renames a rack or a chassis. Sites
-    # are fixed, and a node cannot move to another site.
+    # Changes the parent, description or location of a fault domain, or renames a rack or a chassis. A node cannot move
+    # to another site.
     [CmdletBinding()]
     param([string[]] $Name, [string[]] $Id, [Parameter(ValueFromPipeline)] [psobject[]] $InputObject, [string] $NewName,
         [Alias('Parent')] [string] $FaultDomain, [string] $Description, [string] $Location,
@@ -169,8 +179,8 @@ function Get-ClusterFaultDomainXML {
 
 function Set-ClusterFaultDomainXML {
     # .SYNOPSIS
-    # Creates and changes fault domains to match an XML topology, but cannot create or change sites. Fault domains that
-    # the XML does not mention stay as they are.
+    # Creates and changes fault domains to match an XML topology, but cannot create sites. Fault domains that the XML
+    # does not mention stay as they are.
     [CmdletBinding()]
     param([Parameter(Mandatory, ValueFromPipeline)] [string] $XML, [ValidateSet(0)] [uint32] $Flags,
         [Alias('CimSession', 'Session')] [psobject] $Cluster, [int] $ThrottleLimit, [switch] $AsJob)

@@ -82,7 +82,11 @@ function Invoke-Move([Management.Automation.PSCmdlet] $Cmdlet, [string] $Kind, [
     $isNameOfNode = (Get-Origin $bound['InputObject'])?['Kind'] -eq $Kind -and -not $bound['Node'] -and
         -not $bound['Cancel'] -and $bound['Name'] -match '^[^*?]+\z' -and $bound.Name -ne $bound.InputObject.Name
     $by, $target = $isNameOfNode ? ('None', $bound.Name) : ('Name', $bound['Node'])
-    Invoke-OnCluster $Cmdlet $Kind -By $by { param([object] $object) & $Move $object $target }
+    Invoke-OnCluster $Cmdlet $Kind -By $by {
+        param([object] $object)
+        & $Move $object $target
+        if (-not $Cmdlet.MyInvocation.BoundParameters['Cancel']) { Write-MoveWarning $Cmdlet $object }
+    }
 }
 
 function Move-ClusterGroup {
@@ -129,8 +133,8 @@ function Move-ClusterVirtualMachineRole {
 foreach ($command in 'Start-ClusterGroup', 'Stop-ClusterGroup', 'Start-ClusterResource', 'Stop-ClusterResource') {
     Add-Command $command {
         # .SYNOPSIS
-        # Brings a group or a resource online (Start), or takes it offline (Stop). A lock only blocks moves, so
-        # -IgnoreLocked changes nothing.
+        # Brings a group, a resource or a Cluster Shared Volume online (Start), or takes it offline (Stop). A lock only
+        # blocks moves, so -IgnoreLocked changes nothing.
         [CmdletBinding()]
         param([string] $Name, [ValidateRange('NonNegative')] [Nullable[int]] $Wait,
             [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster, [switch] $IgnoreLocked,
@@ -138,6 +142,12 @@ foreach ($command in 'Start-ClusterGroup', 'Stop-ClusterGroup', 'Start-ClusterRe
         process {
             Write-Unsimulated $PSCmdlet ChooseBestNode
             $verb, $kind = $MyInvocation.MyCommand.Name.Split('-')
+            if ($kind -eq 'ClusterResource' -and (Test-VolumeGiven $PSBoundParameters)) {
+                return Invoke-OnCluster $PSCmdlet ClusterSharedVolume {
+                    param([object] $volume)
+                    Switch-Volume $volume ($verb -eq 'Start')
+                }
+            }
             $collection = $kind -eq 'ClusterGroup' ? 'groups' : 'resources'
             Invoke-OnCluster $PSCmdlet $kind {
                 param([object] $object)

@@ -6,6 +6,27 @@ $StateInfos = @{
     ActiveVolumeRedirected = 'BlockRedirected'
 }
 
+# A CSV is a resource too, although Get-ClusterResource does not list it. Returns true if the parameters of a cmdlet for
+# resources name a CSV. If the cluster cannot be read, the cmdlet reports that when it looks for the resource.
+function Test-VolumeGiven([hashtable] $Bound) {
+    $source = @($Bound['InputObject'])[0]
+    if ((Get-Origin $source)?['Kind'] -eq 'ClusterSharedVolume') { return $true }
+    if (-not $Bound['Name']) { return $false }
+    try {
+        $connection = Get-ClusterConnection $source $Bound['Cluster']
+        -not (Find-Row $connection ClusterResource $Bound.Name) -and
+            $Bound.Name -in (Get-ClusterObject $connection ClusterSharedVolume).Name
+    }
+    catch [ApplicationException] { Clear-Refusal $_.Exception; $false }
+}
+
+function Switch-Volume([object] $Volume, [bool] $IsOnline) {
+    Invoke-Verb $Volume volumes ($IsOnline ? 'online' : 'offline')
+    if (-not $IsOnline -or $Volume.State -eq 'Online') { return $Volume }
+    $reason = "'$Volume' did not come online. 'failsim volume show' reports why."
+    throw (New-Refusal ERROR_RESOURCE_FAILED InvalidResult $reason)
+}
+
 function Get-ClusterSharedVolume {
     # .SYNOPSIS
     # Gets the Cluster Shared Volumes (CSV) with their state and coordinator node.

@@ -1,9 +1,9 @@
-# The cmdlets for things of which a node has none: iSCSI, SR-IOV, storage jobs and tiers, SMB connections and malware.
+# The cmdlets for things of which a node has none: iSCSI, SR-IOV, storage tiers, SMB connections and malware.
 # Scripts ask for them in inventories, and before they drain a node.
 
 $AbsentCommands = 'Get-InitiatorPort', 'Get-IscsiConnection', 'Get-IscsiSession', 'Get-IscsiTarget',
     'Get-IscsiTargetPortal', 'Get-MpThreatDetection', 'Get-NetAdapterSriov', 'Get-SmbConnection',
-    'Get-SmbMultichannelConnection', 'Get-SmbOpenFile', 'Get-SmbSession', 'Get-StorageEnclosure', 'Get-StorageJob',
+    'Get-SmbMultichannelConnection', 'Get-SmbOpenFile', 'Get-SmbSession', 'Get-StorageEnclosure',
     'Get-StorageQosFlow', 'Get-StorageQosPolicy', 'Get-StorageTier'
 foreach ($command in $AbsentCommands) {
     Add-Command $command {

@@ -29,10 +29,23 @@ function Get-CapacityFault([object] $Volume) {
     New-HealthFault $Volume Volume.Capacity $severity "$Volume is nearly full." $advice
 }
 
+# Like Windows, this reports only the root cause if a server fault explains why copies are missing.
+function Get-ResiliencyFault([object] $Volume, [bool] $HasServerFault) {
+    $row, $advice = (Get-Row $Volume), 'Return all nodes to service, and wait for the repair.'
+    if (-not $row['missing_copies'] -or $row.is_offline) { return }
+    if ($row.health -eq 'Detached') {
+        New-HealthFault $Volume VirtualDisks.Detached Critical "$Volume is offline: $($row.missing_copies)." $advice
+    }
+    elseif (-not $HasServerFault) {
+        $reason = "$Volume is not fully resilient: $($row.missing_copies)."
+        New-HealthFault $Volume VirtualDisks.NeedsRepair Information $reason $advice
+    }
+}
+
 function Get-HealthFault {
     # .SYNOPSIS
-    # Reports nodes that are down, isolated or quarantined, and volumes that are at least 80 % full. Storage Spaces
-    # Direct must be enabled.
+    # Reports nodes that are down, isolated or quarantined, and volumes that lack copies or are at least 80 % full.
+    # Storage Spaces Direct must be enabled.
     [CmdletBinding()]
     param([Alias('CimSession')] [psobject[]] $ComputerName)
     Invoke-OnComputer $PSCmdlet {
@@ -42,7 +55,11 @@ function Get-HealthFault {
             $reason = 'The Health Service is not running. Run Enable-ClusterS2D first.'
             throw (New-Refusal ERROR_INVALID_STATE InvalidOperation $reason)
         }
-        foreach ($node in Get-Related $cluster ClusterNode) { Get-ServerFault $node }
-        foreach ($volume in Get-Related $cluster ClusterSharedVolume) { Get-CapacityFault $volume }
+        $ofServers = @(foreach ($node in Get-Related $cluster ClusterNode) { Get-ServerFault $node })
+        $ofServers
+        foreach ($volume in Get-Related $cluster ClusterSharedVolume) {
+            Get-ResiliencyFault $volume $ofServers.Count
+            Get-CapacityFault $volume
+        }
     }
 }

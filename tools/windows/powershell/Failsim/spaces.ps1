@@ -8,6 +8,10 @@ function Get-StorageOwner([psobject] $Object) {
     }
 }
 
+function Test-LocalStorage([psobject] $Object) {
+    $Object -and $Object.PSObject.Properties['FriendlyName']?.Value -match '^(Windows Storage on |Primordial$)'
+}
+
 # There is one clustered pool, so a piped object only narrows the result to its node, and to what is in the pool.
 $SpacesClasses = @{
     'Get-StorageSubSystem' = 'StorageSubSystem'; 'Get-StoragePool' = 'StoragePool'; 'Get-VirtualDisk' = 'VirtualDisk'
@@ -28,8 +32,7 @@ foreach ($command in $SpacesClasses.Keys) {
         process {
             $class = $Type ? $Type : $SpacesClasses[$MyInvocation.MyCommand.Name]
             $owner = Get-StorageOwner $InputObject
-            $isLocal = $InputObject -and
-                $InputObject.PSObject.Properties['FriendlyName']?.Value -match '^(Windows Storage on |Primordial$)'
+            $isLocal = Test-LocalStorage $InputObject
             Invoke-OnComputer $PSCmdlet {
                 param([object] $computer)
                 $found = foreach ($one in Get-ShownInstance $computer $StorageSpace "MSFT_$class") {
@@ -54,10 +57,47 @@ foreach ($command in $SpacesClasses.Keys) {
     }
 }
 
+function Get-StorageJob {
+    # .SYNOPSIS
+    # Gets the repair jobs of Storage Spaces Direct. A job disappears when it is complete.
+    [CmdletBinding()]
+    param([string[]] $Name, [string[]] $FriendlyName, [string[]] $UniqueId, [string[]] $JobState,
+        [Parameter(ValueFromPipeline)] [Alias('StorageSubSystem', 'StoragePool', 'VirtualDisk')]
+        [psobject] $InputObject, [Alias('CimSession')] [psobject[]] $ComputerName)
+    process {
+        if (Test-LocalStorage $InputObject) { return }
+        $isOfDisk = $InputObject -and $InputObject.PSObject.TypeNames[0] -eq 'Failsim.MSFT_VirtualDisk'
+        Invoke-OnComputer $PSCmdlet {
+            param([object] $computer)
+            $jobs = @(Get-ShownInstance $computer $StorageSpace MSFT_StorageJob).Where({
+                    -not $isOfDisk -or $_.Name -eq "$($InputObject.FriendlyName)-Repair"
+                })
+            Select-Matching $PSCmdlet $jobs @{
+                Name = 'Name'; FriendlyName = 'Name'; UniqueId = 'UniqueId'; JobState = 'JobState'
+            }
+        }
+    }
+}
+
+# Without S2DStrictMaintenance, neither a repair nor a drained node stands in the way.
+function Assert-SafeMaintenance([hashtable] $Connection, [string] $Name) {
+    $isStrict = (Get-PropertyTable $Connection cluster)['S2DStrictMaintenance'] -and
+        (Get-PropertyValue $Connection cluster S2DStrictMaintenance)
+    $causes = @(foreach ($node in Get-ClusterObject $Connection ClusterNode) {
+            $isAway = $node.State -notin 'Up', 'Paused' -or (Get-Setting $node StorageMaintenanceMode) -or
+                ($isStrict -and $node.DrainStatus -ne 'NotInitiated')
+            if ($isAway -and $node.Name -ne $Name) { "the disks of $node are unavailable" }
+        })
+    if ($isStrict -and (Invoke-Api $Connection GET repairs)) { $causes += 'their repair is not complete' }
+    if (-not $causes) { return }
+    $reason = "Currently unsafe to perform the operation. The virtual disks are degraded, because $($causes[0])."
+    throw (New-Refusal ERROR_INVALID_STATE InvalidOperation $reason)
+}
+
 foreach ($command in 'Enable-StorageMaintenanceMode', 'Disable-StorageMaintenanceMode') {
     Add-Command $command {
         # .SYNOPSIS
-        # Starts or ends storage maintenance for the disks of a node. The pool is degraded during maintenance.
+        # Starts or ends storage maintenance for the disks of a node. The volumes are repaired afterwards.
         [CmdletBinding()]
         param([Parameter(Mandatory, ValueFromPipeline)] [PSTypeName('Failsim.MSFT_StorageScaleUnit')]
             [psobject] $InputObject, [bool] $ValidateVirtualDisksHealthy = $true,
@@ -66,35 +106,43 @@ foreach ($command in 'Enable-StorageMaintenanceMode', 'Disable-StorageMaintenanc
             $isOn = $MyInvocation.MyCommand.Verb -eq 'Enable'
             Invoke-OnComputer $PSCmdlet {
                 param([object] $node)
-                $others = @(Get-StorageScaleUnit -ComputerName $node).Where({
-                        $_.FriendlyName -ne $InputObject.FriendlyName -and $_.HealthStatus -ne 'Healthy'
-                    })
-                if ($isOn -and $ValidateVirtualDisksHealthy -and $others) {
-                    $reason = 'The virtual disks are degraded, ' +
-                        "because the disks of $($others[0].FriendlyName) are unavailable."
-                    throw (New-Refusal ERROR_INVALID_STATE InvalidOperation $reason)
+                $connection = Get-ConnectionOf $node
+                if ($isOn -and $ValidateVirtualDisksHealthy) {
+                    Assert-SafeMaintenance $connection $InputObject.FriendlyName
                 }
-                $connection = (Get-Origin $node).Connection
                 Set-PropertyValue $connection "node/$($InputObject.FriendlyName)" StorageMaintenanceMode $isOn
             }
         }
     }
 }
 
+# Returns the value of the property Resiliency, and how many bytes of the pool each byte of data takes. A mirror
+# has at most one copy on each node.
+function Select-Resiliency([string] $Setting, [Nullable[uint16]] $Redundancy, [int] $Nodes) {
+    if ($Setting -eq 'Simple') { return 'Simple', 1 }
+    if ($Setting -eq 'Parity') {
+        return ($Redundancy ?? $Nodes - 2) -ge 2 ? ('DualParity', 2) : ('SingleParity', 1.5)
+    }
+    $widest = [math]::Min(3, $Nodes)
+    if ($null -eq $Redundancy -or $Redundancy -ge $widest) { return 'Automatic', $widest }
+    ('Simple', 'TwoWayMirror', 'ThreeWayMirror')[$Redundancy], ($Redundancy + 1)
+}
+
 function New-Volume {
     # .SYNOPSIS
-    # Creates a mirrored Cluster Shared Volume (CSV) in the pool of Storage Spaces Direct.
+    # Creates a Cluster Shared Volume (CSV) in the pool of Storage Spaces Direct. By default, it is mirrored.
     [CmdletBinding(PositionalBinding = $false)]
     param([Parameter(Mandatory)] [string] $FriendlyName,
         [Parameter(Mandatory, ParameterSetName = 'Size')] [ValidateRange(1MB, [long]::MaxValue)] [long] $Size,
         [Parameter(Mandatory, ParameterSetName = 'Maximum')] [switch] $UseMaximumSize,
         [ValidateSet('CSVFS_ReFS', 'CSVFS_NTFS')] [string] $FileSystem = 'CSVFS_ReFS',
         [string] $StoragePoolFriendlyName = '*', [Parameter(ValueFromPipeline)] [psobject] $StoragePool,
-        [uint32] $AllocationUnitSize = 4KB, [ValidateSet('Mirror')] [string] $ResiliencySettingName,
-        [uint16] $PhysicalDiskRedundancy, [string] $ProvisioningType, [string] $MediaType,
-        [Alias('CimSession')] [psobject[]] $ComputerName)
+        [uint32] $AllocationUnitSize = 4KB, [ValidateSet('Simple', 'Mirror', 'Parity')] [string] $ResiliencySettingName,
+        [Nullable[uint16]] $PhysicalDiskRedundancy, [ValidateRange(1, 3)] [uint16] $NumberOfDataCopies,
+        [string] $ProvisioningType, [string] $MediaType, [Alias('CimSession')] [psobject[]] $ComputerName)
     process {
-        Write-Unsimulated $PSCmdlet PhysicalDiskRedundancy, ProvisioningType, MediaType
+        Write-Unsimulated $PSCmdlet ProvisioningType, MediaType
+        $redundancy = $PhysicalDiskRedundancy ?? ($NumberOfDataCopies ? $NumberOfDataCopies - 1 : $null)
         Invoke-OnComputer $PSCmdlet {
             param([object] $node)
             $connection = (Get-Origin $node).Connection
@@ -104,8 +152,10 @@ function New-Volume {
                 $reason = 'There is no such pool. Run Enable-ClusterS2D first.'
                 throw (New-Refusal CmdletizationQuery_NotFound_FriendlyName ObjectNotFound $reason)
             }
-            $free = ([long] $pool.Size - $pool.AllocatedSize) /
-                @(Get-VirtualDisk -ComputerName $node)[0].NumberOfDataCopies
+            $nodes = @(Get-ClusterObject $connection ClusterNode).Count
+            $resiliency, $footprint = Select-Resiliency $ResiliencySettingName $redundancy $nodes
+            if ($resiliency -eq 'Automatic') { Write-Unsimulated $PSCmdlet PhysicalDiskRedundancy, NumberOfDataCopies }
+            $free = ([long] $pool.Size - $pool.AllocatedSize) / $footprint
             if ($free -lt [math]::Max($Size, 1MB)) {
                 throw (New-Refusal ERROR_DISK_FULL LimitsExceeded 'The pool has insufficient free space.')
             }
@@ -115,6 +165,9 @@ function New-Volume {
             Invoke-OrUndo {
                 Set-Configuration $connection "volume/$FriendlyName" @{
                     Size = [math]::Floor(($Size ? $Size : $free) / 1MB); DiskLayout = $layout
+                }
+                if ($resiliency -ne 'Automatic') {
+                    Set-PropertyValue $connection "volume/$FriendlyName" Resiliency $resiliency
                 }
             } {
                 Invoke-Task $connection DELETE volumes, $FriendlyName

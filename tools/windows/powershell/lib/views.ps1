@@ -37,6 +37,8 @@ $Views = @{
     'Failsim.MSFT_Disk'                   = 'Number', 'FriendlyName', 'HealthStatus', 'Size', 'PartitionStyle'
     'Failsim.MSFT_PhysicalDisk'           = 'DeviceId', 'FriendlyName', 'MediaType', 'CanPool', 'HealthStatus', 'Size'
     'Failsim.MSFT_StoragePool'            = 'FriendlyName', 'OperationalStatus', 'HealthStatus', 'Size', 'AllocatedSize'
+    'Failsim.MSFT_StorageJob'             = 'Name', 'IsBackgroundTask', 'ElapsedTime', 'JobState', 'PercentComplete',
+        'BytesProcessed', 'BytesTotal'
     'Failsim.MSFT_VirtualDisk'            = 'FriendlyName', 'ResiliencySettingName', 'OperationalStatus',
         'HealthStatus', 'Size'
     'Failsim.MSFT_NetAdapter'             = 'Name', 'InterfaceDescription', 'ifIndex', 'Status', 'MacAddress',
