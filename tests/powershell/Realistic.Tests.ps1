@@ -19,6 +19,7 @@ Describe 'A realistic cluster' {
     It 'updates the next node of Storage Spaces Direct only after the repair' {
         Enable-ClusterS2D
         $null = Invoke-Failsim property set cluster S2DRepairTime 3
+        $null = Invoke-Failsim property set cluster RebootTime 0
         $null = New-Volume -FriendlyName cold -Size 2GB -ResiliencySettingName Parity
         (Get-VirtualDisk cold).ForEach({ $_.PhysicalDiskRedundancy, $_.FootprintOnPool }) | Should -Be 1, 3GB
         $null = Invoke-Failsim property set cluster AvailableUpdates KB1
