@@ -73,8 +73,9 @@ whatif::ClusterInput cluster_in_files(const std::vector<std::string>& paths,
   std::vector<whatif::InputFile> files;
   files.reserve(paths.size());
   for (const std::string& path : paths) files.push_back({path, beginning_of(path)});
-  whatif::ClusterInput input =
-      whatif::read_cluster_input(files, node_memory.value(), arguments.flag("--realistic"));
+  whatif::ClusterInput input = whatif::read_cluster_input(
+      files, node_memory.value(),
+      {arguments.flag("--realistic"), arguments.given("--profile"), arguments.given("--witness")});
   if (input.cluster && node_memory.value() != 0 && !input.cluster->uses_node_memory) {
     fail_usage("--node-memory has no effect, because the file gives the memory of every node.",
                "Leave it out.");

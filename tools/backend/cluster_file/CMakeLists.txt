@@ -5,6 +5,7 @@ add_library(cluster_file STATIC
   contradictions.cc
   csv_inventory.cc
   csv_records.cc
+  csv_samples.cc
   csv_table.cc
   csv_values.cc
   dry_run.cc
@@ -12,11 +13,13 @@ add_library(cluster_file STATIC
   file_reader.cc
   file_writer.cc
   group_reader.cc
+  hardware_reader.cc
   import.cc
   keys.cc
   names.cc
   record_section.cc
   step_builder.cc
+  switch_reader.cc
   vm_memory.cc
   yaml_text.cc)
 target_link_libraries(cluster_file PUBLIC launcher model yaml_files PRIVATE yaml-cpp project_options)

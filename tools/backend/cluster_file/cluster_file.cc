@@ -4,6 +4,7 @@
 #include "tools/backend/cluster_file/contradictions.h"
 #include "tools/backend/cluster_file/dry_run.h"
 #include "tools/backend/cluster_file/file_reader.h"
+#include "tools/backend/cluster_file/keys.h"
 #include "tools/base/file_text.h"
 
 namespace failsim::whatif {
@@ -34,6 +35,19 @@ scenario::Problem problem_of(const SetupStep& step, const Error& refused, const 
           lacks_room ? "Give the node more memory, or the VM another owner or state." : ""};
 }
 
+// The steps use default names, and the cluster stores these properties as they are written.
+pb::Request with_own_networks(pb::Request request, const ClusterNames& own) {
+  const Value value = value_set_by(request);
+  const bool is_list = value.format() == Format::kMultiSz;
+  std::vector<std::string> texts = is_list ? value.texts() : std::vector{value.text()};
+  for (std::string& text : texts) {
+    if (const NetworkId network = own.find_network(text)) text = own.network(network);
+  }
+  request.mutable_set_property()->set_value(
+      encode_value(is_list ? Value::multi_sz(texts) : Value::sz(texts.front())).take());
+  return request;
+}
+
 }  // namespace
 
 void add_layout(const ClusterFile& file, pb::Bootstrap& bootstrap) {
@@ -57,7 +71,10 @@ std::vector<scenario::Problem> perform_steps(const ClusterFile& file, DryRun& dr
       if (!problems.empty()) break;  // more would follow from these
       dry_run.settle();
     }
-    const std::optional<Error> refused = dry_run.ask(step.request);
+    const std::optional<Error> refused =
+        names_uplinks(step.request.set_property().name())
+            ? dry_run.ask(with_own_networks(step.request, dry_run.state().names()))
+            : dry_run.ask(step.request);
     if (refused) problems.push_back(problem_of(step, *refused, file.names));
   }
   if (problems.empty()) dry_run.settle();
@@ -79,6 +96,9 @@ ClusterReading read_cluster_file(std::string_view bytes, std::uint64_t node_memo
   problems = perform_steps(file, dry_run);
   if (!problems.empty()) return {std::nullopt, std::move(problems)};
   for (const NodeId node : file.down_nodes) {
+    dry_run.edit([](ClusterState& state) {
+      state.put_property(ObjectKind::kCluster, "", "LocalFilesPinVms", Value::dword(1));
+    });
     dry_run.lose({node});
     dry_run.settle();
   }

@@ -41,7 +41,7 @@ void take_reading(ClusterReading reading, ClusterInput& input,
 }  // namespace
 
 ClusterInput read_cluster_input(const std::vector<InputFile>& files,
-                                std::uint64_t node_memory_bytes, bool assumes_newest_profile) {
+                                std::uint64_t node_memory_bytes, const InventoryOptions& options) {
   ClusterInput input;
   std::vector<std::pair<std::string, CsvTable>> tables;
   for (const InputFile& file : files) {
@@ -77,12 +77,12 @@ ClusterInput read_cluster_input(const std::vector<InputFile>& files,
   }
   if (tables.empty() || !input.problems.empty()) return input;
   input.is_inventory = true;
-  CsvInventory inventory(node_memory_bytes != 0);
-  if (assumes_newest_profile) inventory.assume_profile(profiles().back().name);
-  for (const bool of_vms : {false, true}) {
-    for (auto& [path, table] : tables) {
-      if (table.lists_vms() == of_vms) inventory.add(path, table);
-    }
+  CsvInventory inventory(node_memory_bytes != 0, options);
+  std::ranges::stable_sort(tables, {}, [](const auto& one) { return one.second.kind(); });
+  for (auto& [path, table] : tables) {
+    inventory.add(path, table);
+    std::vector<std::string> titles = table.ignored_titles();
+    if (!titles.empty()) input.ignored_columns.push_back({path, std::move(titles)});
   }
   const std::string yaml = inventory.to_yaml();
   input.problems = inventory.problems();

@@ -20,18 +20,32 @@ struct InputFile {
   std::string bytes;
 };
 
+// The columns of one CSV file that have no effect on the cluster.
+struct IgnoredColumns {
+  std::string path;
+  std::vector<std::string> titles;
+};
+
 // Each problem and warning is one line, which starts with its place in a file if it has one.
 struct ClusterInput {
   std::optional<ClusterFile> cluster;  // empty if there are problems
   std::vector<std::string> problems;
   std::vector<std::string> warnings;
   bool is_inventory = false;
+  std::vector<IgnoredColumns> ignored_columns;
+};
+
+// What the caller supplies beside a CSV inventory, which then does not warn of lacking it.
+struct InventoryOptions {
+  bool is_realistic =
+      false;  // An inventory that does not tell its release gets the newest profile.
+  bool has_profile = false;
+  bool has_witness = false;
 };
 
 // `node_memory_bytes` is the memory of the nodes for which the files give none, or 0.
-// `assumes_newest_profile` applies to a CSV inventory that does not tell the release of Windows.
 ClusterInput read_cluster_input(const std::vector<InputFile>& files,
                                 std::uint64_t node_memory_bytes = 0,
-                                bool assumes_newest_profile = false);
+                                const InventoryOptions& options = {});
 
 }  // namespace failsim::whatif

@@ -7,9 +7,11 @@
 #include "cluster/base/ids.h"
 #include "cluster/base/unicode.h"
 #include "cluster/base/units.h"
+#include "cluster/hardware/hardware.h"
 #include "cluster/state/object_name.h"
 #include "tools/backend/cluster_file/cluster_file.h"
 #include "tools/backend/cluster_file/csv_values.h"
+#include "tools/backend/cluster_file/hardware_reader.h"
 #include "tools/backend/cluster_file/keys.h"
 #include "tools/backend/cluster_file/names.h"
 #include "tools/backend/cluster_file/yaml_text.h"
@@ -46,22 +48,30 @@ std::string allowed_name(const std::string& name) {
 
 void CsvInventory::add(const std::string& path, CsvTable& table) {
   if (cluster_.origin.path.empty()) cluster_.origin.path = path;
-  has_node_table_ = has_node_table_ || !table.lists_vms();
+  using enum CsvTable::Kind;
+  has_node_table_ = has_node_table_ || table.kind() == kNodes;
+  if (has_node_memory_ && table.is_inferred(Column::kMemory)) table.ignore(Column::kMemory);
+  for (const auto& warning : table.warnings())
+    warnings_.push_back(scenario::to_line(path, warning));
   std::size_t rows = 0;
   while (const std::optional<CsvRecord> record = table.next()) {
     const Row row{table, *record, {path, record->line}};
     ++rows;
+    if (table.kind() == kDrives) {
+      add_drive_row(row);
+      continue;
+    }
     if (std::max(rows, vms_.size() + 1) > kMostObjects || nodes_.size() > kLastNode) {
       return refuse(row.origin,
                     "An inventory has at most " + std::to_string(kLastNode) + " nodes and " +
                         std::to_string(kMostObjects) + " VMs.",
                     "Export one cluster at a time.");
     }
-    if (row[Column::kName].empty() || (table.lists_vms() && row[Column::kHost].empty())) {
+    if (row[Column::kName].empty() || (table.kind() == kVms && row[Column::kHost].empty())) {
       const Column empty = row[Column::kName].empty() ? Column::kName : Column::kHost;
       refuse(row.origin, table.title(empty) + " is empty.",
              "Fill it in, or remove the row if it is a total or a note.");
-    } else if (table.lists_vms()) {
+    } else if (table.kind() == kVms) {
       add_vm(row);
     } else {
       add_node(row);
@@ -75,9 +85,15 @@ void CsvInventory::add_node(const Row& row) {
   Object& node = node_called(row[Column::kName], row.origin);
   const std::uint64_t bytes = size_in(row, Column::kMemory);
   set(node, "memory", bytes == 0 ? "" : exact_size(bytes), row);
-  set(node, "state", row[Column::kState], row);
-  const Result<std::string_view> state = node_state_called(row[Column::kState]);
-  if (state && state.value() == "down") {
+  const std::string said = state_in(row);
+  const Result<std::string_view> state = node_state_called(said);
+  const bool is_down = state && state.value() == "down";
+  const Result<bool> is_paused = truth_in_cell(row[Column::kMaintenance]);
+  if (!row.table.is_inferred(Column::kState)) set(node, "state", said, row);
+  if (is_down || (state && state.value() == "paused") || (is_paused && is_paused.value())) {
+    if (absences_[node.name] != "down") absences_[node.name] = is_down ? "down" : "paused";
+  }
+  if (is_down) {
     warn("down " + node.name, row.origin,
          shortened(node.name) +
              " is not Up, so every case begins with it Down. An import only pauses it.");
@@ -98,7 +114,9 @@ void CsvInventory::add_vm(const Row& row) {
   // With a table of nodes, the reader of the YAML refuses a host that the table does not have.
   const std::string host = row[Column::kHost];
   vm.fields["owner"] = has_node_table_ ? host : node_called(host, row.origin).name;
-  if (row.table.has(Column::kState)) vm.fields["state"] = row[Column::kState];
+  const std::string state = state_in(row);
+  const bool is_unknown = state.empty() && row.table.is_inferred(Column::kState);
+  if (row.table.has(Column::kState) && !is_unknown) vm.fields["state"] = state;
   if (row.table.has(Column::kClustered) && row[Column::kClustered].empty()) {
     refuse(row.origin, row.table.title(Column::kClustered) + " is empty.", "Write True or False.");
   }
@@ -118,7 +136,22 @@ void CsvInventory::add_vm(const Row& row) {
       vm.fields[property] = cell;
     }
   }
+  vm_positions_.emplace(folded(row[Column::kName]), vms_.size());
+  if (!row[Column::kId].empty()) vm_positions_.emplace(folded(row[Column::kId]), vms_.size());
   vms_.push_back(std::move(vm));
+}
+
+std::string CsvInventory::state_in(const Row& row) {
+  std::string cell = row[Column::kState];
+  const bool is_vm = row.table.kind() == CsvTable::Kind::kVms;
+  if (!row.table.is_inferred(Column::kState) ||
+      (is_vm ? vm_state_called(cell) : node_state_called(cell)))
+    return cell;
+  warn("state " + cell, row.origin,
+       row.table.title(Column::kState) + ": \"" + shortened(cell) + "\" is not a known state, so " +
+           (is_vm ? "each such VM counts as running if it has memory."
+                  : "each such node counts as Up."));
+  return "";
 }
 
 void CsvInventory::add_memory(const Row& row, Object& vm) {
@@ -126,7 +159,14 @@ void CsvInventory::add_memory(const Row& row, Object& vm) {
   const std::uint64_t startup = size_in(row, Column::kMemory);
   const std::uint64_t assigned = size_in(row, Column::kAssigned);
   if (problems_.size() > known_problems) return;
-  if (!row.table.has(Column::kState) && row.table.has(Column::kAssigned) && assigned == 0) {
+  const bool is_inferred = row.table.is_inferred(Column::kState);
+  const bool lacks_state = !vm.fields.contains("state") || (is_inferred && startup == 0);
+  if (lacks_state && row.table.has(Column::kAssigned) && assigned == 0) {
+    const Result<std::string_view> said = vm_state_called(row[Column::kState]);
+    if (said && said.value() == "running") {
+      warn("assigned " + vm.name, row.origin,
+           vm.name + " runs but has no memory, so it counts as off.");
+    }
     vm.fields["state"] = "off";
   }
   const Result<std::string_view> state =
@@ -138,7 +178,9 @@ void CsvInventory::add_memory(const Row& row, Object& vm) {
   }
   // A VM that is off takes no memory, so its size matters only if somebody starts it.
   vm.fields["memory"] = exact_size(startup != 0 ? startup : assigned != 0 ? assigned : kMebibyte);
-  if (assigned != 0) vm.fields["MemoryAssigned"] = exact_size(assigned);
+  // A hand-made sheet may call the configured size of a VM its assigned memory.
+  if (assigned != 0 && !(is_inferred && is_stopped))
+    vm.fields["MemoryAssigned"] = exact_size(assigned);
   if (assigned == 0 && !is_stopped && row.table.has(Column::kAssigned)) {
     warn("assigned " + vm.name, row.origin,
          vm.name + " runs but has no " + row.table.title(Column::kAssigned) +
@@ -152,19 +194,75 @@ void CsvInventory::add_memory(const Row& row, Object& vm) {
 }
 
 void CsvInventory::add_storage(const Row& row, Object& vm) {
-  constexpr std::string_view kRoot = ":\\clusterstorage\\";
-  const std::string path = row[Column::kPath];
-  if (path.size() > kRoot.size() + 1 && folded(path.substr(1, kRoot.size())) == kRoot) {
-    const std::string rest = path.substr(1 + kRoot.size());
-    const Object volume{allowed_name(rest.substr(0, rest.find('\\'))), row.origin, {}};
-    if (volumes_.empty()) cluster_.fields["first-volume"] = volume.name;
-    vm.fields["volume"] = volumes_.try_emplace(folded(volume.name), volume).first->second.name;
-  } else if (path.size() > 1 && path[1] == ':' && !vm.fields.contains("clustered")) {
+  const std::string cell = row[Column::kPath];
+  const std::vector<std::string> paths = paths_in_cell(cell);
+  const std::string path = paths.empty() ? "" : paths.front();
+  // RVTools writes "[datastore] web/web.vmx".
+  const bool has_datastore = cell.starts_with('[') && cell.ends_with(".vmx");
+  const std::string volume =
+      has_datastore ? cell.substr(1, cell.find(']') - 1) : volume_in_path(path);
+  if (!volume.empty()) {
+    vm.fields["volume"] = volume_called(volume, row.origin);
+  } else if (path.find(':') == 1 && !is_drive_path(path) && !vm.fields.contains("clustered") &&
+             check_path(path, row, vm)) {
+    vm.fields["folder"] = path;
+  }
+  add_drives(row, vm);
+}
+
+void CsvInventory::add_drive_row(const Row& row) {
+  const std::string id = folded(row[Column::kId]);
+  const auto [first, end] =
+      vm_positions_.equal_range(vm_positions_.contains(id) ? id : folded(row[Column::kName]));
+  if (first != end && std::next(first) == end) return add_drives(row, vms_[first->second]);
+  refuse(row.origin,
+         std::string(first == end ? "No VM is" : "Several VMs are") + " called \"" +
+             shortened(row[Column::kName]) + "\".",
+         first == end ? "This file has no column MemoryStartup, so it is read as a list of drives. "
+                        "Name the CSV file of Get-VM, too."
+                      : "Export the column VMId in both files.");
+}
+
+void CsvInventory::add_drives(const Row& row, Object& vm) {
+  std::vector<std::string> paths;
+  for (const std::string& cell : row.table.drive_cells(row.record)) {
+    const std::vector<std::string> found = paths_in_cell(cell);
+    paths.insert(paths.end(), found.begin(), found.end());
+    if (!found.empty()) continue;
+    warn("drive " + cell, row.origin,
+         "The drive \"" + shortened(cell) + "\" is ignored, because it is not a full path.");
+  }
+  for (std::string& path : paths) {
+    const bool is_image = is_image_path(path);
+    has_drives_ = has_drives_ || !is_image;
+    if (!check_path(path, row, vm)) continue;
+    if (const std::string given = volume_in_path(path); !given.empty()) {
+      const std::string volume = volume_called(given, row.origin);
+      path.replace(0, volume_folder(given).size(), volume_folder(volume));
+      if (!is_image) vm.fields.try_emplace("volume", volume);
+    }
+    vm.lists[is_image ? "images" : "disks"].push_back(std::move(path));
+  }
+}
+
+std::string CsvInventory::volume_called(const std::string& name, const Origin& origin) {
+  const Object volume{allowed_name(name), origin, {}};
+  if (volumes_.empty()) cluster_.fields["first-volume"] = volume.name;
+  return volumes_.try_emplace(folded(volume.name), volume).first->second.name;
+}
+
+bool CsvInventory::check_path(const std::string& path, const Row& row, const Object& vm) {
+  if (const auto error = setting_refused("A path", path)) {
+    warn("path " + vm.name, row.origin, "A file of " + vm.name + " is ignored. " + error->message);
+    return false;
+  }
+  if (path.find(':') == 1 && volume_in_path(path).empty() && !vm.fields.contains("clustered")) {
     warn("local", row.origin,
          vm.name +
-             " is the first VM that is not on a Cluster Shared Volume or a share. A VM on a "
-             "local drive cannot fail over as shown.");
+             " is the first VM with a file that is not on a Cluster Shared Volume or a share. Such "
+             "a VM cannot leave its node.");
   }
+  return true;
 }
 
 // VMs with different IDs may have the same name. Without IDs, a repeated name is a mistake.
@@ -235,12 +333,19 @@ std::string CsvInventory::truth_in(const Row& row, Column column) {
 }
 
 void CsvInventory::state_assumptions() {
-  const bool lacks_profile = cluster_.fields.try_emplace("profile", assumed_profile_).second;
-  warnings_.push_back(
-      "A CSV inventory lacks the witness, networks, placement rules and the memory that Windows "
-      "itself uses, so they are left out. Export-FailsimCluster.ps1 exports them.");
-  if (lacks_profile) {
-    warnings_.push_back("The defaults of Windows Server " + assumed_profile_ + " are assumed.");
+  const std::string profile(options_.is_realistic ? profiles().back().name : "2022");
+  const bool lacks_profile = cluster_.fields.try_emplace("profile", profile).second;
+  warnings_.push_back(std::string("A CSV inventory lacks the ") +
+                      (options_.has_witness ? "" : "witness, ") +
+                      "networks, placement rules and the memory that Windows itself uses, so they "
+                      "are left out. Export-FailsimCluster.ps1 exports them.");
+  if (lacks_profile && !options_.has_profile) {
+    warnings_.push_back("The defaults of Windows Server " + profile + " are assumed.");
+  }
+  if (!volumes_.empty() && !has_drives_) {
+    warnings_.emplace_back(
+        "Each VM's disks are assumed to be on the volume of its configuration. Name the CSV file "
+        "of Get-VMHardDiskDrive, too.");
   }
   if (!has_node_table_) {
     warnings_.emplace_back(
@@ -254,6 +359,7 @@ std::string CsvInventory::to_yaml() {
   state_assumptions();
   std::vector<std::string> sites;
   for (Object& node : nodes_) {
+    if (absences_.contains(node.name)) node.fields["state"] = absences_.at(node.name);
     const auto site = node.fields.find("site");
     if (site != node.fields.end() && std::ranges::count(sites, folded(site->second), folded) == 0) {
       sites.push_back(site->second);
@@ -276,6 +382,7 @@ std::string CsvInventory::to_yaml() {
     std::vector<std::string> fields;
     fields.reserve(object.fields.size());
     for (const auto& [key, value] : object.fields) fields.push_back(key + ": " + scalar(value));
+    for (const auto& [key, list] : object.lists) fields.push_back(key + ": " + sequence(list));
     add_line("  " + on_one_line(object.name, fields), object.origin);
   };
   add_line("failsim-cluster: 1", cluster_.origin);

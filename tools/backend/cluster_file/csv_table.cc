@@ -6,6 +6,7 @@
 #include "cluster/base/units.h"
 #include "cluster/property/property_table.h"
 #include "cluster/property/value_words.h"
+#include "tools/backend/cluster_file/csv_values.h"
 
 namespace failsim::whatif {
 namespace {
@@ -55,6 +56,9 @@ constexpr ColumnName kColumnNames[] = {
     {"buildnumber", Column::kBuild, Listing::kNodes},
 };
 
+// RVTools gives the memory of a host in this column, in MiB.
+constexpr std::string_view kRvToolsHostMemory = "#memory";
+
 struct KnownColumn {
   const ColumnName* name = nullptr;
   std::string unit;
@@ -77,8 +81,9 @@ KnownColumn known_column(const std::string& title) {
 }  // namespace
 
 std::optional<CsvTable> CsvTable::open(std::string_view text) {
-  std::optional<CsvRecords> records = CsvRecords::open(
-      text, [](const std::string& title) { return known_column(title).name != nullptr; });
+  std::optional<CsvRecords> records = CsvRecords::open(text, [](const std::string& title) {
+    return known_column(title).name != nullptr || bare_word(title) == kRvToolsHostMemory;
+  });
   if (!records) return std::nullopt;
   return CsvTable(std::move(*records));
 }
@@ -99,7 +104,21 @@ CsvTable::CsvTable(CsvRecords records) : records_(std::move(records)) {
                (!listings.contains(Listing::kNodes) && all.contains(Column::kName) &&
                 all.contains(Column::kHost));
   find_columns();
-  if (!problem_) check_columns();
+  if (problem_) return;
+  const std::vector<ColumnSample> samples = sample_columns(records_);
+  infer_columns(samples);
+  infer_unit(samples);
+  if (kind() == Kind::kDrives) return;
+  check_columns();
+  for (std::size_t index = 0; index < samples.size(); ++index) {
+    if (!is_used(index)) warn_of_ignored(samples[index], records_.header().cells[index]);
+  }
+}
+
+CsvTable::Kind CsvTable::kind() const {
+  if (!lists_vms_) return Kind::kNodes;
+  const bool has_memory = has(Column::kMemory) || has(Column::kAssigned);
+  return has_memory || drive_columns_.empty() || !has(Column::kName) ? Kind::kVms : Kind::kDrives;
 }
 
 void CsvTable::find_columns() {
@@ -125,6 +144,85 @@ void CsvTable::find_columns() {
     if (place.rank < known->second.rank) known->second = place;
     needed_cells_ = index + 1;
   }
+}
+
+void CsvTable::infer_columns(const std::vector<ColumnSample>& samples) {
+  const bool lists_dvd_drives =
+      std::ranges::count(samples, "dvdmediatype", &ColumnSample::word) != 0;
+  constexpr std::string_view kDriveWords[] = {"disk",  "drive", "vhd",     "iso", "dvd",
+                                              "image", "path",  "storage", "file"};
+  for (std::size_t index = 0; index < samples.size(); ++index) {
+    const ColumnSample& sample = samples[index];
+    const auto is_in_name = [&](std::string_view part) {
+      return sample.word.find(part) != std::string::npos;
+    };
+    const auto infer = [&](Column column, const char* unit) {
+      columns_.try_emplace(column, Place{index, 0, unit, true});
+    };
+    if (sample.is_state(lists_vms_)) infer(Column::kState, "");
+    if (lists_vms_) {
+      // The paths of Get-VMDvdDrive are all empty unless an image is mounted.
+      const bool has_drives =
+          sample.has_drive_paths() || (lists_dvd_drives && sample.word == "path");
+      if (has_drives && std::ranges::any_of(kDriveWords, is_in_name))
+        drive_columns_.push_back(index);
+    } else if (sample.word == kRvToolsHostMemory) {
+      infer(Column::kMemory, "mb");
+    } else if (sample.word.ends_with("maintenancemode")) {
+      infer(Column::kMaintenance, "");
+    }
+  }
+}
+
+// RVTools gives the memory of a VM in MiB without saying so. In a sheet that only resembles its
+// tab vInfo, small numbers may be GiB, so they are refused as having no unit.
+void CsvTable::infer_unit(const std::vector<ColumnSample>& samples) {
+  const auto has_word = [&](std::string_view word) {
+    return std::ranges::count(samples, word, &ColumnSample::word) != 0;
+  };
+  if (!has_word("vm") || !has_word("powerstate") || !has(Column::kMemory)) return;
+  Place& place = columns_.at(Column::kMemory);
+  const std::uint64_t least_bytes = (has_word("template") ? 128 : 1024) * kMebibyte;
+  const ColumnSample& sample = samples[place.index];
+  if (sample.word != "memory" || !sample.has_mebibytes(has_word("visdkserver") ? 0 : least_bytes))
+    return;
+  place.unit = "mb";
+  warnings_.push_back(
+      {{records_.header().line, 1}, "The column Memory is read as MiB, as RVTools writes it.", ""});
+}
+
+void CsvTable::warn_of_ignored(const ColumnSample& sample, const std::string& title) {
+  const bool lacks_state = !has(Column::kState);
+  const bool is_named = sample.is_named_like_state();
+  if (!(is_named && lacks_state) && !sample.is_state(lists_vms_) &&
+      !sample.has_values_like_states(lists_vms_, is_named || lacks_state))
+    return;
+  const std::string instead =
+      !lacks_state  ? "The states come from the column " + this->title(Column::kState) + "."
+      : !lists_vms_ ? "A node counts as Up unless another file has its state."
+      : has(Column::kAssigned) ? "Every VM with assigned memory counts as running."
+                               : "Every VM counts as running.";
+  const std::string words = lists_vms_ ? "Running, Off, Saved or Paused." : "Up, Paused or Down.";
+  warnings_.push_back(
+      {{records_.header().line, 1},
+       "The column \"" + shortened(title) + "\" looks like a state, but is ignored. " + instead,
+       lacks_state ? "To use the column, call it State and write " + words : ""});
+}
+
+bool CsvTable::is_used(std::size_t index) const {
+  return std::ranges::count(drive_columns_, index) != 0 ||
+         std::ranges::any_of(columns_,
+                             [index](const auto& one) { return one.second.index == index; }) ||
+         std::ranges::any_of(properties_, [index](const auto& one) { return one.second == index; });
+}
+
+std::vector<std::string> CsvTable::ignored_titles() const {
+  const std::vector<std::string>& all = records_.header().cells;
+  std::vector<std::string> titles;
+  for (std::size_t index = 0; index < all.size(); ++index) {
+    if (!all[index].empty() && !is_used(index)) titles.push_back(all[index]);
+  }
+  return titles;
 }
 
 void CsvTable::check_columns() {
@@ -156,7 +254,10 @@ std::optional<CsvRecord> CsvTable::next() {
   };
   const std::size_t columns = width(records_.header().cells);
   const bool is_short = row->cells.size() < needed_cells_;
-  if (!is_short && width(row->cells) <= columns) return row;
+  if (!is_short && width(row->cells) <= columns) {
+    row->cells.resize(records_.header().cells.size());
+    return row;
+  }
   problem_ = {{row->line, 1},
               "The number of cells in this row is " + std::to_string(row->cells.size()) +
                   ", but the header has " + std::to_string(columns) + " columns.",
@@ -167,6 +268,14 @@ std::optional<CsvRecord> CsvTable::next() {
 
 std::string CsvTable::cell(const CsvRecord& row, Column column) const {
   return has(column) ? row.cells[columns_.at(column).index] : "";
+}
+
+std::vector<std::string> CsvTable::drive_cells(const CsvRecord& row) const {
+  std::vector<std::string> cells;
+  for (const std::size_t index : drive_columns_) {
+    if (!row.cells[index].empty()) cells.push_back(row.cells[index]);
+  }
+  return cells;
 }
 
 }  // namespace failsim::whatif

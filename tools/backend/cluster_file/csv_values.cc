@@ -91,4 +91,28 @@ Result<bool> truth_in_cell(const std::string& cell) {
                "Write one of them."};
 }
 
+std::vector<std::string> paths_in_cell(const std::string& cell) {
+  constexpr std::string_view kSeparators = ",;| \t\r\n{}\"'";
+  std::string text = cell;
+  std::ranges::replace(text, '/', '\\');
+  std::vector<std::string> paths;
+  for (std::size_t at = 0; at < text.size(); ++at) {
+    const bool may_begin = at == 0 || kSeparators.find(text[at - 1]) != std::string_view::npos;
+    const bool is_root = text.compare(at, 2, "\\\\") == 0 || text.compare(at + 1, 2, ":\\") == 0;
+    if (may_begin && is_root) paths.emplace_back();
+    if (!paths.empty()) paths.back() += text[at];
+  }
+  for (std::string& path : paths) path.erase(path.find_last_not_of(kSeparators) + 1);
+  return paths;
+}
+
+bool is_image_path(const std::string& path) {
+  return folded(path).ends_with(".iso");
+}
+
+bool is_drive_path(const std::string& path) {
+  constexpr std::string_view kExtensions[] = {"vhdx", "vhd", "avhdx", "avhd", "vhds", "iso"};
+  return std::ranges::count(kExtensions, folded(path.substr(path.rfind('.') + 1))) != 0;
+}
+
 }  // namespace failsim::whatif

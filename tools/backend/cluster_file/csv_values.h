@@ -1,8 +1,9 @@
-// Reads the cells of a CSV inventory that Excel rewrites: sizes and truth values.
+// Reads the cells of a CSV inventory: sizes and truth values, which Excel rewrites, and paths.
 #pragma once
 
 #include <cstdint>
 #include <string>
+#include <vector>
 
 #include "cluster/base/error.h"
 
@@ -20,5 +21,11 @@ Result<CellSize> size_in_cell(const std::string& cell, const std::string& unit,
 
 // Accepts the words that Excel writes for TRUE and FALSE in other languages, too.
 Result<bool> truth_in_cell(const std::string& cell);
+
+// Returns the full Windows paths in a cell. Commas, semicolons, bars or blanks may separate them.
+std::vector<std::string> paths_in_cell(const std::string& cell);
+// These judge a path by its extension.
+bool is_image_path(const std::string& path);
+bool is_drive_path(const std::string& path);  // a virtual hard disk or an image
 
 }  // namespace failsim::whatif

@@ -21,6 +21,8 @@ constexpr std::pair<std::string_view, std::string_view> kOtherKeys[] = {
     {"memory", "memorycapacity"},
     {"grown-to", "memoryassigned"},
     {"clustered", "isclustered"},
+    {"adapters", "switches"},
+    {"processor-compatibility", "compatibilityformigrationenabled"},
     {"nodes", "hosts"}};
 
 }  // namespace

@@ -16,6 +16,7 @@
 #include "tools/backend/cluster_file/keys.h"
 #include "tools/backend/cluster_file/record_section.h"
 #include "tools/backend/cluster_file/step_builder.h"
+#include "tools/backend/cluster_file/switch_reader.h"
 #include "tools/backend/cluster_file/vm_memory.h"
 #include "tools/base/yaml_documents.h"
 
@@ -29,7 +30,8 @@ class FileReader {
         node_memory_bytes_(node_memory_bytes),
         file_(file),
         builder_(file, problems_, text.size()),
-        groups_(builder_, file.names, problems_) {}
+        hardware_(builder_, problems_),
+        groups_(builder_, hardware_, file.names, problems_) {}
   std::vector<scenario::Problem> read();
 
  private:
@@ -41,7 +43,6 @@ class FileReader {
   void read_nodes(const Entry& all);
   void read_node(const Entry& entry, Entries& fields, NodeId id);
   void read_network(const Entry& entry);
-  void read_switch(const Entry& entry);
   void read_configuration(const Entry& entry);
   void read_volume(const Entry& entry);
   void read_disk(const Entry& entry);
@@ -54,6 +55,7 @@ class FileReader {
   ClusterFile& file_;
   scenario::Problems problems_;
   StepBuilder builder_;
+  HardwareReader hardware_;
   GroupReader groups_;
   std::string first_volume_{kFirstVolume};
 };
@@ -117,6 +119,7 @@ void FileReader::read_cluster(const YAML::Node& node) {
     if (const auto error = volume_name_refused(first_volume_)) builder_.refuse(*first, *error);
     file_.first_volume = first_volume_;
   }
+  hardware_.declare_volume(first_volume_);
   builder_.each_in(root.take("volumes"), [this](const Entry& volume) { read_volume(volume); });
   builder_.each_in(root.take("disks"), [this](const Entry& disk) { read_disk(disk); });
   builder_.each_in(root.take("vms"), [this](const Entry& vm) { groups_.read_group(vm, true); });
@@ -124,7 +127,7 @@ void FileReader::read_cluster(const YAML::Node& node) {
                    [this](const Entry& group) { groups_.read_group(group, false); });
   builder_.each_in(root.take("core-groups"),
                    [this](const Entry& group) { groups_.read_core_group(group); });
-  builder_.each_in(root.take("switch-settings"), [this](const Entry& one) { read_switch(one); });
+  read_switches(root, builder_, file_, problems_);
   builder_.each_in(root.take("configuration"),
                    [this](const Entry& one) { read_configuration(one); });
   read_record_section(root.take("records"), builder_, file_);
@@ -132,15 +135,7 @@ void FileReader::read_cluster(const YAML::Node& node) {
 }
 
 void FileReader::read_profile(const Entry* entry) {
-  const auto profile = builder_.parsed(entry, [](const std::string& text) -> Result<std::string> {
-    constexpr std::string_view kProduct = "windowsserver";
-    const std::string word = bare_word(text);
-    const Profile* found =
-        find_profile(word.substr(word.starts_with(kProduct) ? kProduct.size() : 0));
-    if (found != nullptr) return std::string(found->name);
-    return Error{Code::kInvalidData, "There is no profile \"" + shortened(text) + "\".",
-                 "Choose " + profile_names() + "."};
-  });
+  const auto profile = builder_.parsed(entry, profile_called);
   if (!profile) return;
   for (const auto& [name, value] : file_.settings) {
     if (name != "Profile" || find_profile(value.text()) == find_profile(*profile)) continue;
@@ -164,7 +159,6 @@ void FileReader::read_layout(const Entry* entry, const char* count, std::size_t 
   if (entry == nullptr) return;
   Result<std::vector<std::string>> texts = names_in(*entry);
   if (!texts) return builder_.refuse(*entry, texts.error());
-  // Further networks only add redundancy, so no prediction is better than it should be.
   if (&names == &file_.names.networks && texts.value().size() > most) {
     std::vector<std::string> first = texts.take();
     first.resize(most);
@@ -254,14 +248,6 @@ void FileReader::read_network(const Entry& entry) {
                            network_name(network.value()));
 }
 
-void FileReader::read_switch(const Entry& entry) {
-  const std::size_t slash = std::min(entry.key.find('/'), entry.key.size());
-  const Result<NodeId> node = file_.names.node_called(entry.key.substr(0, slash));
-  if (!node) return builder_.refuse(entry, node.error());
-  builder_.read_properties(Entries(entry.value, "A switch", problems_), {ObjectKind::kSwitch},
-                           node_name(node.value()) + entry.key.substr(slash));
-}
-
 void FileReader::read_configuration(const Entry& entry) {
   builder_.add(Stage::kConfiguration, entry.position)
       .mutable_create_object()
@@ -274,6 +260,7 @@ void FileReader::read_configuration(const Entry& entry) {
 
 void FileReader::read_disk(const Entry& entry) {
   Entries fields(entry.value, "A disk", problems_);
+  hardware_.declare_disk(entry.key);
   const std::optional<std::string> parent = builder_.parsed(fields.take("parent"), as_written);
   const Entry* size = parent ? fields.take("size") : builder_.needed(fields, "size", entry);
   auto& create = *builder_.add(parent ? Stage::kDifferencingDisks : Stage::kDisks, entry.position)
@@ -294,6 +281,7 @@ void FileReader::read_disk(const Entry& entry) {
 
 void FileReader::read_volume(const Entry& entry) {
   Entries fields(entry.value, "A volume", problems_);
+  hardware_.declare_volume(entry.key);
   if (!is_first_volume(entry.key)) {
     builder_.add(Stage::kVolumes, entry.position).mutable_add_volume()->set_name(entry.key);
   }

@@ -86,7 +86,7 @@ void GroupReader::read_vm(const Entry& entry, Entries& fields, NodeId owner) {
   const bool is_clustered = builder_.parsed(fields.take("clustered"), truth_called).value_or(true);
   const std::string_view state =
       builder_.parsed(fields.take("state"), vm_state_called).value_or("running");
-  read_adapters(fields.take("switches"), entry.key);
+  hardware_.read(entry, fields, volume);
   Result<pb::Request> made = request::request_of(form, typed, {});
   if (!made) return problems_.add(entry.position, made.error().message, made.error().next);
   pb::Request& create =
@@ -130,29 +130,18 @@ void GroupReader::read_vm_state(const Entry& entry, Entries& fields, std::string
   then.set_method(static_cast<std::uint32_t>(is_saved ? VmMethod::kSave : VmMethod::kPause));
 }
 
-// The first switch is that of the adapter which every VM has.
-void GroupReader::read_adapters(const Entry* switches, const std::string& vm) {
-  if (switches == nullptr) return;
-  const Result<std::vector<std::string>> names = names_in(*switches);
-  if (!names) return builder_.refuse(*switches, names.error());
-  builder_.count_entries(names.value().size());
-  for (const std::string& name : names.value()) {
-    pb::Request& request = builder_.add(Stage::kSwitches, switches->position);
-    const bool is_first = &name == &names.value().front();
-    if (is_first) request.mutable_set_adapter()->set_vm(vm);
-    if (!is_first) request.mutable_add_adapter()->set_vm(vm);
-    pb::AdapterOptions& options = is_first ? *request.mutable_set_adapter()->mutable_options()
-                                           : *request.mutable_add_adapter()->mutable_options();
-    options.set_switch_name(builder_.spelling_of(name));
-  }
-}
-
 // The core resources exist already. So do those of a VM and of the witness, which have only
 // properties.
 void GroupReader::read_resource(const Entry& entry, const std::string& group) {
   Entries fields(entry.value, "A resource", problems_);
   const auto is_this = [&entry](std::string_view one) { return folded(one) == folded(entry.key); };
   const bool is_in_core = group == kClusterGroup;
+  if (is_in_core && is_this(witness_resource_) &&
+      builder_.choice(fields.take("state"), {"online", "offline"}) == "offline") {
+    builder_.add(Stage::kStates, entry.position)
+        .mutable_offline_resource()
+        ->set_resource(entry.key);
+  }
   if (is_in_core ? is_this(witness_resource_)
                  : std::ranges::any_of(resources_of_vm(group), is_this))
     return builder_.read_properties(fields, {ObjectKind::kResource}, entry.key);

@@ -4,6 +4,7 @@
 #include <map>
 #include <string>
 
+#include "tools/backend/cluster_file/hardware_reader.h"
 #include "tools/backend/cluster_file/step_builder.h"
 #include "tools/backend/cluster_file/vm_memory.h"
 
@@ -11,8 +12,9 @@ namespace failsim::whatif {
 
 class GroupReader {
  public:
-  GroupReader(StepBuilder& builder, const Names& names, scenario::Problems& problems)
-      : builder_(builder), names_(names), problems_(problems) {}
+  GroupReader(StepBuilder& builder, HardwareReader& hardware, const Names& names,
+              scenario::Problems& problems)
+      : builder_(builder), hardware_(hardware), names_(names), problems_(problems) {}
 
   // The witness adds a resource to the cluster group, so this precedes read_core_group().
   void set_witness(pb::Witness kind);
@@ -25,11 +27,11 @@ class GroupReader {
   void read_vm(const Entry& entry, Entries& fields, NodeId owner);
   void read_vm_state(const Entry& entry, Entries& fields, std::string_view state,
                      std::uint64_t startup_bytes);
-  void read_adapters(const Entry* switches, const std::string& vm);
   void read_resource(const Entry& entry, const std::string& group);
   bool read_dependencies(const Entry& entry, Entries& fields);
 
   StepBuilder& builder_;
+  HardwareReader& hardware_;
   const Names& names_;
   scenario::Problems& problems_;
   std::string witness_resource_;

@@ -6,6 +6,7 @@
 
 #include "cluster/base/units.h"
 #include "cluster/migration/precopy.h"
+#include "cluster/property/profile.h"
 #include "cluster/property/value_words.h"
 #include "cluster/request/typed.h"
 #include "cluster/request/words.h"
@@ -73,6 +74,10 @@ pb::Request property_request(const PropertySpec& spec, const std::string& object
   return request;
 }
 
+Value value_set_by(const pb::Request& request) {
+  return decode_value(request.set_property().value()).take();
+}
+
 Result<pb::Request> witness_request(const std::string& typed) {
   constexpr Synonyms kKinds[] = {{"none", "no false nowitness nodemajority"},
                                  {"share", "fileshare filesharewitness nodeandfilesharemajority"},
@@ -83,6 +88,16 @@ Result<pb::Request> witness_request(const std::string& typed) {
   const request::Form& form = *request::find_form("quorum set");
   return request::request_of(form, {form.verb(), {}, {{"--witness", std::string(kind.value())}}},
                              {});
+}
+
+Result<std::string> profile_called(const std::string& text) {
+  constexpr std::string_view kProduct = "windowsserver";
+  const std::string word = bare_word(text);
+  const Profile* found =
+      find_profile(word.substr(word.starts_with(kProduct) ? kProduct.size() : 0));
+  if (found != nullptr) return std::string(found->name);
+  return Error{Code::kInvalidData, "There is no profile \"" + shortened(text) + "\".",
+               "Choose " + profile_names() + "."};
 }
 
 Result<std::uint64_t> parse_memory(const std::string& typed) {
@@ -126,20 +141,23 @@ bool has_three_digits_after_point(std::string_view text) {
 Result<std::string_view> vm_state_called(const std::string& typed) {
   constexpr Synonyms kStates[] = {
       {"running",
-       "2 online on true started poweredon starting stopping saving fastsaving pausing "
+       "2 online on up true yes started poweredon starting stopping saving fastsaving pausing "
        "resuming reset runningcritical startingcritical stoppingcritical savingcritical "
        "pausingcritical resumingcritical resetcritical"},
-      {"off", "3 offline false turnedoff stopped poweredoff failed offcritical"},
-      {"saved", "6 fastsaved hibernated savedcritical fastsavedcritical"},
+      {"off",
+       "3 offline down false no shutoff notrunning turnedoff stopped poweredoff failed "
+       "offcritical"},
+      {"saved", "6 suspended fastsaved hibernated savedcritical fastsavedcritical"},
       {"paused", "9 pausedcritical"}};
   return meaning_of(typed, kStates);
 }
 
 // The numbers are those of CLUSTER_NODE_STATE.
 Result<std::string_view> node_state_called(const std::string& typed) {
-  constexpr Synonyms kStates[] = {{"up", "0 online"},
-                                  {"paused", "2 draining maintenance"},
-                                  {"down", "1 3 offline joining isolated quarantined"}};
+  constexpr Synonyms kStates[] = {
+      {"up", "0 online running connected"},
+      {"paused", "2 draining maintenance"},
+      {"down", "1 3 off offline notresponding joining isolated quarantined"}};
   return meaning_of(typed, kStates);
 }
 

@@ -29,8 +29,12 @@ Result<const PropertySpec*> property_called(const std::string& key,
 
 pb::Request property_request(const PropertySpec& spec, const std::string& object,
                              const Value& value);
+// Returns the value in a request that property_request() made.
+Value value_set_by(const pb::Request& request);
 // Takes none, share, disk or cloud, or a name that Windows has for one of them.
 Result<pb::Request> witness_request(const std::string& typed);
+// Takes a name such as 2022 or "Windows Server 2022", and returns that of the profile.
+Result<std::string> profile_called(const std::string& text);
 
 // Reads a memory size. A small number without a unit is refused.
 Result<std::uint64_t> parse_memory(const std::string& typed);

@@ -12,13 +12,22 @@
 namespace failsim::whatif {
 namespace {
 
-enum class Naming : std::uint8_t { kNothing, kNodes, kNodeNumber, kSite, kSiteOrRack, kNetworks };
+enum class Naming : std::uint8_t {
+  kNothing,
+  kNodes,
+  kNodeNumber,
+  kSite,
+  kSiteOrRack,
+  kNetworks,
+  kUplinks
+};
 
 Naming naming_of(const PropertySpec& spec) {
   if (spec.unit == "node") return Naming::kNodeNumber;
   if (spec.name == "PreferredSite") return Naming::kSite;
   if (spec.kind == ObjectKind::kFaultDomain && spec.name == "Parent") return Naming::kSiteOrRack;
   if (spec.name == kMigrationOrder || spec.name == kMigrationExcluded) return Naming::kNetworks;
+  if (names_uplinks(spec.name)) return Naming::kUplinks;
   const bool has_nodes = spec.name.ends_with("Owners") || spec.name == "SharedVolumeOwner" ||
                          spec.name == "FailingNodes" || spec.name == "UnreachableFrom";
   return has_nodes ? Naming::kNodes : Naming::kNothing;
@@ -39,8 +48,9 @@ Result<std::string> numbered(Naming naming, const std::string& text, const Names
     if (!site) return site.error();
     return site_name(site.value());
   }
-  if (naming == Naming::kNetworks) {
+  if (naming == Naming::kNetworks || naming == Naming::kUplinks) {
     const Result<NetworkId> network = names.network_called(text);
+    if (!network && naming == Naming::kUplinks) return text;
     if (!network) return network.error();
     return network_name(network.value());
   }
@@ -136,9 +146,10 @@ std::vector<std::string> texts_of(const PropertySpec& spec, const Value& value,
       if (exists || naming == Naming::kSite) text = exists ? names.sites[site - 1] : "";
       continue;
     }
-    if (naming == Naming::kNetworks) {
+    if (naming == Naming::kNetworks || naming == Naming::kUplinks) {
       const NetworkId network = own.find_network(text);
-      text = network == 0 || network > names.networks.size() ? "" : names.networks[network - 1];
+      const bool exists = network != 0 && network <= names.networks.size();
+      if (exists || naming == Naming::kNetworks) text = exists ? names.networks[network - 1] : "";
       continue;
     }
     const bool by_number = naming == Naming::kNodeNumber;
@@ -176,7 +187,11 @@ std::string with_own_names(std::string_view sentence, const Names& names) {
     const std::size_t end = std::min(sentence.find_first_of(" ,.:;", begin), sentence.size());
     const std::string_view word = sentence.substr(begin, end - begin);
     const auto node = names.nodes.find(request::node_named(word));
-    text += node == names.nodes.end() ? word : node->second;
+    std::string_view own = node == names.nodes.end() ? word : node->second;
+    for (NetworkId id = 1; word.starts_with("network-") && id <= names.networks.size(); ++id) {
+      if (word == network_name(id)) own = names.networks[id - 1];
+    }
+    text += own;
     text += sentence.substr(end, 1);
     begin = end + 1;
   }

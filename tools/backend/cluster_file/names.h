@@ -36,6 +36,12 @@ Result<Value> value_of(const PropertySpec& spec, const std::vector<std::string>&
 std::vector<std::string> texts_of(const PropertySpec& spec, const Value& value,
                                   const ClusterNames& own, const Names& names);
 
+// Returns true for the properties that put an IP Address or a switch on a network. They accept
+// other texts too, such as the description of an adapter.
+inline bool names_uplinks(std::string_view property) {
+  return property == "Network" || property == "NetAdapters";
+}
+
 // Returns the text of a value from value_of(), in which a node or a site has its name in `own`.
 std::string with_names_of(const ClusterNames& own, const PropertySpec& spec, const Value& value);
 
@@ -45,7 +51,7 @@ bool is_same_host(const std::string& one, const std::string& other);
 // In the order in which people list them: HV2 before HV10.
 bool is_before(const std::string& one, const std::string& other);
 
-// A sentence of the cluster with these names for those of its nodes.
+// A sentence of the cluster with these names for those of its nodes and networks.
 std::string with_own_names(std::string_view sentence, const Names& names);
 
 }  // namespace failsim::whatif

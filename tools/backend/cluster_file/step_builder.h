@@ -48,6 +48,7 @@ class StepBuilder {
   pb::Request& add(Stage stage, scenario::Position position) {
     return steps_[stage].emplace_back(SetupStep{{}, position}).request;
   }
+  std::vector<SetupStep>& steps_of(Stage stage) { return steps_[stage]; }
   // Reads every key that was not taken as a property of one of these kinds.
   void read_properties(const Entries& fields, const std::vector<ObjectKind>& kinds,
                        const std::string& object);

@@ -134,7 +134,8 @@ TEST(ClusterFile, WarnsOfWhatItCannotTakeAsItIs) {
       {"warnings: [Something is missing.]", "f: Something is missing."},
       {"networks: [a, b, c, d, e]", "f:3:1: Only the first 4 networks are used."},
       {"vms: {v: {owner: A, memory: 1GiB, VirtualSwitch: DMZ}}",
-       "f:3:7: v is on A, which could not start it: its virtual switch does not fit the VM."},
+       "f:3:35: No node lists its virtual switches, so every node is assumed to have DMZ. List "
+       "them in 'switches', or in the VirtualSwitches of each node."},
       {"vms:\n v: {owner: A, memory: 1GiB, SameNodeRules: r}\n w: {owner: B, memory: 1GiB, "
        "SameNodeRules: R}",
        "f:4:2: v is on A, but its rules move it to B."},
@@ -157,7 +158,8 @@ TEST(ClusterFile, WarnsOfARunningVmThatCannotRun) {
   };
   EXPECT_EQ(first_warning(three_nodes(
                 "volumes: {V: {state: offline}}\nvms: {v: {owner: A, memory: 1GiB, volume: V}}")),
-            "v is on A, but it cannot run there. No case counts it as down.");
+            "v is on A, but it cannot run there: the volume V is Unavailable. No case counts it as "
+            "down.");
   EXPECT_EQ(first_warning(replaced(three_nodes("vms: {v: {owner: C, memory: 32GiB}}"),
                                    "C: {memory: 10GiB", "C: {state: down, memory: 64GiB")),
             "v is on C, which is Down, and no other node can start it. No case counts it as down.");

@@ -7,10 +7,12 @@
 
 #include "cluster/base/random.h"
 #include "cluster/property/utf16.h"
+#include "cluster/state/vm_files.h"
 #include "tests/file_content.h"
 #include "tests/fuzz/target.h"
 #include "tests/tools/analysis/whatif/read_cluster.h"
 #include "tools/backend/cluster_file/cluster_input.h"
+#include "tools/backend/cluster_file/csv_values.h"
 
 namespace failsim::whatif {
 namespace {
@@ -113,6 +115,95 @@ TEST(CsvInventory, WarnsOfANodeThatIsDown) {
       read_cluster_input({{"f", "Name,State\nA,Up\nB,Paused\nC,Down\n"}}, kGibibyte).warnings);
   EXPECT_TRUE(warnings.starts_with("f:4:1: C is not Up, so every case begins with it Down."))
       << warnings;
+}
+
+TEST(CsvInventory, UsesOrReportsEveryColumnThatLooksLikeAState) {
+  struct Sheet {
+    std::string column, first, second;
+    std::uint64_t running_gibibytes;
+    std::string warning;
+  };
+  for (const Sheet& sheet : std::vector<Sheet>{
+           {"Status", "Running", "Off", 8, ""},
+           {"VM State", "powered on", "Suspended", 8, ""},
+           {"Running", "yes", "no", 8, ""},
+           {"Status", "Off", "Retired", 40, "f:3:1: Status: \"Retired\" is not a known state"},
+           {"Status", "Operating normally", "OK", 48, "f:1:1: The column \"Status\" looks like"},
+           {"Remark", "Running", "Stopped", 48, "f:1:1: The column \"Remark\" looks like"},
+           {"LockOnDisconnect", "Off", "Off", 48, "Every VM counts as running."},
+           {"State,Status", "Running,Running", "Running,Off", 48, "come from the column State."}}) {
+    const std::string text =
+        "VM,Host,RAM (GB)," + sheet.column + "\na,A,8," + sheet.first + "\nb,A,40," + sheet.second;
+    const ClusterInput input = read_cluster_input({{"f", text}}, 64 * kGibibyte);
+    EXPECT_EQ(input.cluster.value().state.memory_in_use(1), sheet.running_gibibytes * kGibibyte)
+        << text;
+    EXPECT_NE(joined_lines(input.warnings).find(sheet.warning), std::string::npos) << text;
+  }
+  EXPECT_EQ(read_cluster_input({{"f", "Host,RAM GB,Status\nA,8,Up\nB,8,Up\nC,8,Down\n"}})
+                .cluster.value()
+                .down_nodes,
+            std::vector<NodeId>{3});
+}
+
+TEST(CsvInventory, ReadsTheTabsOfRvTools) {
+  const std::string vms =
+      "VM,Powerstate,Template,CPUs,Memory,Disks,Path,Host\nweb,poweredOn,False,2,\"4,096\",1,[gold]"
+      " web/web.vmx,h1\ndb,poweredOff,False,4,16384,2,[tin] db/db.vmx,h2\n";
+  const InputFile hosts{"h", "Host,in Maintenance Mode,# Memory\nh1,False,65536\nh2,True,32768\n"};
+  EXPECT_EQ(inventory_of({{"v", vms}, hosts}, 0), R"(nodes:
+  h1: {memory: 64GiB}
+  h2: {memory: 32GiB, state: paused}
+
+volumes:
+  tin: {}
+
+vms:
+  db: {owner: h2, memory: 16GiB, volume: tin, state: off}
+  web: {owner: h1, memory: 4GiB}
+)");
+  EXPECT_EQ(joined_lines(read_cluster_input({{"v", vms}, hosts}).ignored_columns.at(0).titles),
+            "Template\nCPUs\nDisks\n");
+  EXPECT_TRUE(inventory_of({{"v", "VM,Powerstate,Memory,Host\nweb,on,16,h1\n"}})
+                  .starts_with("v:2:1: Memory: \"16\" has no unit"));
+}
+
+TEST(CsvInventory, TakesEveryDiskFromAColumnOrFromAFileOfDrives) {
+  const std::string drives = R"(VMName,Name,Path
+sql,Hard Drive 0,C:\ClusterStorage\Gold\sql\sql.vhdx
+SQL,Hard Drive 1,C:\ClusterStorage\Logs\log.vhdx
+sql,DVD Drive,D:\setup.iso)";
+  const std::string sheet = R"(Name,Host,MemoryGB,Disks,ISO
+sql,A,1,C:\ClusterStorage\Gold\os.vhdx; C:\ClusterStorage\Logs\log.vhdx,D:\setup.iso)";
+  const InputFile vms{"v", "Name,Host,MemoryGB\nsql,A,1\n"};
+  for (const auto& files :
+       {std::vector<InputFile>{{"d", drives}, vms}, std::vector{InputFile{"v", sheet}}}) {
+    const ClusterState state = read_cluster_input(files, kGibibyte).cluster.value().state;
+    EXPECT_EQ(joined_lines(volumes_of(state, *state.vm("sql"))), "Gold\nLogs\n");
+    EXPECT_EQ(local_file(state, *state.vm("sql")).value().path, "D:\\setup.iso");
+  }
+  EXPECT_TRUE(inventory_of({{"d", replaced(drives, "SQL", "web")}, vms})
+                  .starts_with("d:3:1: No VM is called \"web\"."));
+  const InputFile physical{"d", drives + "\nsql,Hard Drive 2,Disk 3 Bus 0 Lun 1"};
+  EXPECT_NE(joined_lines(read_cluster_input({physical, vms}, kGibibyte).warnings)
+                .find("d:5:1: The drive \"Disk 3 Bus 0 Lun 1\" is ignored"),
+            std::string::npos);
+}
+
+TEST(CsvInventory, SplitsRandomListsOfPaths) {
+  const std::vector<std::string> roots = {"C:\\", R"(\\server\share\)"};
+  const std::vector<std::string> parts = {"Hard Disks\\", "a, b", "x;y", "Büro", "'s"};
+  const std::vector<std::string> separators = {";", ", ", " ", "|", "\n"};
+  Random random(3);
+  const auto any_of = [&random](const auto& all) { return all[random.below(all.size())]; };
+  for (int round = 0; round < 200; ++round) {
+    std::vector<std::string> paths(random.below(4));
+    std::string cell;
+    for (std::string& path : paths) {
+      path = any_of(roots).append(any_of(parts)).append(any_of(parts)).append(".vhdx");
+      cell += path + any_of(separators);
+    }
+    EXPECT_EQ(paths_in_cell(cell), paths) << cell;
+  }
 }
 
 TEST(CsvInventory, IsRefusedWithTheLineAndTheCause) {
