@@ -9,7 +9,10 @@
 #include "cluster/base/units.h"
 #include "cluster/property/value_words.h"
 #include "cluster/request/words.h"
+#include "cluster/state/migration_costs.h"
+#include "tools/analysis/whatif/impairments.h"
 #include "tools/backend/cluster_file/dry_run.h"
+#include "tools/backend/cluster_file/keys.h"
 
 namespace failsim::whatif {
 namespace {
@@ -64,6 +67,7 @@ class Inquiry {
       : question_(question), subject_(subject) {}
 
   Result<Answer> answer();
+  Result<NightAnswer> night_answer();
 
  private:
   bool is_named() const { return !question_.lose.empty() || !question_.drain.empty(); }
@@ -71,6 +75,11 @@ class Inquiry {
     return named_case(cluster.state(), cluster.names(), question_.lose, question_.drain);
   }
   std::optional<Error> read_kinds();
+  std::optional<Error> check_night_options() const;
+  std::uint64_t link_speed() const;
+  // Returns the cluster without and with the changes. Both have the profile and the witness.
+  Result<std::pair<Forecast, Forecast>> forecasts() const;
+  Assumptions assumptions_of(const Forecast& cluster) const;
   std::optional<Error> check_cases(const Forecast& cluster) const;
   // Returns the named case, or else all cases of these kinds.
   std::vector<Case> cases_in(const Forecast& cluster, const Kinds& kinds) const;
@@ -126,7 +135,9 @@ std::vector<Case> Inquiry::cases_in(const Forecast& cluster, const Kinds& kinds)
     return cases;
   }
   for (const CaseKind kind : kinds) {
-    if (kind == CaseKind::kNetwork && !subject_.has_known_networks) continue;
+    if ((kind == CaseKind::kNetwork || kind == CaseKind::kInterface) &&
+        !subject_.has_known_networks)
+      continue;
     for (Case& one : cases_of(cluster.state(), cluster.names(), kind)) {
       cases.push_back(std::move(one));
     }
@@ -141,21 +152,46 @@ Scope Inquiry::scope_of(const Forecast& cluster, const Kinds& usual) const {
 
 Requirement Inquiry::requirement_of(const Forecast& cluster, const Prediction& known) const {
   Requirement requirement{scope_of(cluster, {}), {}};
+  if (!subject_.has_quorum) return {requirement.scope, cases_in(cluster, required_), true};
   std::vector<Case> others;
   for (const Case& one : cases_in(cluster, required_)) {
-    const Outcome* outcome = known.outcome_like(one);
-    if (outcome == nullptr) others.push_back(one);
-    if (outcome != nullptr && !outcome->is_survived()) requirement.failed.push_back(one);
+    if (!known.is_final_for(one)) {
+      others.push_back(one);
+    } else {
+      requirement.check(*known.outcome_like(one));
+    }
   }
+  if (others.empty()) return requirement;
   for (const Outcome& outcome : cluster.prediction(others).outcomes) {
-    if (!outcome.is_survived()) requirement.failed.push_back(outcome.of);
+    requirement.check(outcome);
   }
   return requirement;
 }
 
-Result<Answer> Inquiry::answer() {
-  if (const std::optional<Error> error = read_kinds()) return *error;
-  const Forecast as_it_is(subject_.state, subject_.names, question_.link_bytes_per_second);
+std::uint64_t Inquiry::link_speed() const {
+  if (question_.link_bytes_per_second != 0) return question_.link_bytes_per_second;
+  const std::uint64_t own = migration_link_speed(subject_.state);
+  return own != 0 ? own : kUsualLinkBytesPerSecond;
+}
+
+Result<std::pair<Forecast, Forecast>> Inquiry::forecasts() const {
+  ClusterState state = subject_.state;
+  if (question_.profile) {
+    const Result<std::string> profile = profile_called(*question_.profile);
+    if (!profile)
+      return bad_question("--profile: " + profile.error().message, profile.error().next);
+    state.put_property(ObjectKind::kCluster, "", "Profile", Value::sz(profile.value()));
+  }
+  if (question_.link_bytes_per_second != 0)
+    state.erase_property(ObjectKind::kCluster, "", "MigrationLinkSpeed");
+  Forecast as_it_is(state, subject_.names, link_speed());
+  if (question_.witness) {
+    const Result<pb::Request> request = witness_request(*question_.witness);
+    const std::optional<Error> refused =
+        request ? as_it_is.change("cluster witness " + quoted_word(*question_.witness))
+                : request.error();
+    if (refused) return bad_question("--witness: " + refused->message, refused->next);
+  }
   Forecast cluster = as_it_is;
   for (const std::string& change : question_.changes) {
     if (const std::optional<Error> refused = cluster.change(change)) {
@@ -164,21 +200,37 @@ Result<Answer> Inquiry::answer() {
     }
   }
   if (const std::optional<Error> error = check_cases(cluster)) return *error;
+  return std::pair(std::move(as_it_is), std::move(cluster));
+}
+
+Assumptions Inquiry::assumptions_of(const Forecast& cluster) const {
+  return {assumptions_about(cluster.state(), link_speed()), subject_.ignored_columns,
+          ignored_settings_of({&subject_.state, &cluster.state()})};
+}
+
+Result<Answer> Inquiry::answer() {
+  if (const std::optional<Error> error = read_kinds()) return *error;
+  const Result<std::pair<Forecast, Forecast>> both = forecasts();
+  if (!both) return both.error();
+  const auto& [as_it_is, cluster] = both.value();
   const Kinds shown = only_.empty() ? Kinds(std::begin(kCaseKinds), std::end(kCaseKinds)) : only_;
-  Answer answer{as_it_is.prediction(cases_in(as_it_is, shown)), question_.changes};
+  const bool is_overview = !is_named() && only_.empty() && !question_.advise;
+  const auto depth = is_overview ? Forecast::Depth::kOverview : Forecast::Depth::kFull;
+  Answer answer{as_it_is.prediction(cases_in(as_it_is, shown), depth), question_.changes};
   answer.warnings = subject_.warnings;
+  answer.assumptions = assumptions_of(cluster);
   warn_of_stopped_groups(as_it_is.state(), cluster.state(), answer.warnings);
-  if (!question_.changes.empty()) answer.changed = cluster.prediction(cases_in(cluster, shown));
+  if (!question_.changes.empty())
+    answer.changed = cluster.prediction(cases_in(cluster, shown), depth);
   if (!required_.empty()) {
-    answer.requirement =
-        requirement_of(cluster, answer.changed ? *answer.changed : answer.as_it_is);
+    answer.requirement = requirement_of(cluster, answer.latest());
   }
-  if (question_.advise || !required_.empty() || (!is_named() && only_.empty())) {
+  if (subject_.has_quorum && (question_.advise || !required_.empty() || is_overview)) {
     const Scope scope = scope_of(cluster, {std::begin(kSingleFailures), std::end(kSingleFailures)});
     const Goal goal = [&](const Forecast& one) { return cases_in(one, scope.kinds); };
     const bool is_met = answer.requirement && answer.requirement->failed.empty();
     const std::uint64_t effort = question_.advise ? kGreatEffort : kUsualEffort;
-    answer.advice = {scope, is_met ? Advice() : advise(cluster, goal, effort)};
+    answer.advice = {scope, is_met ? Advice() : advise(cluster, goal, effort, &answer.latest())};
   }
   if (question_.headroom_bytes != 0) {
     const Scope scope = scope_of(cluster, {CaseKind::kNode});
@@ -190,10 +242,71 @@ Result<Answer> Inquiry::answer() {
   return answer;
 }
 
+std::optional<Error> Inquiry::check_night_options() const {
+  if (is_named() || question_.advise || question_.headroom_bytes != 0) {
+    return bad_question(
+        "--rolling cannot be combined with --lose, --drain, --advise or --headroom.",
+        "Ask for those without --rolling.");
+  }
+  for (const CaseKind kind : {CaseKind::kDrain, CaseKind::kDrainLoss}) {
+    if (std::ranges::count(only_, kind) + std::ranges::count(required_, kind) == 0) continue;
+    return bad_question(
+        "--rolling drains every node, so " + std::string(name(kind)) + " is not a further failure.",
+        "Choose a kind of loss, such as node.");
+  }
+  if (subject_.has_quorum) return std::nullopt;
+  return Error{Code::kNoQuorum, "The cluster has no quorum, so no node can be drained.",
+               "See: failsim explain quorum"};
+}
+
+Result<NightAnswer> Inquiry::night_answer() {
+  if (const std::optional<Error> error = read_kinds()) return *error;
+  if (const std::optional<Error> error = check_night_options()) return *error;
+  const Result<std::pair<Forecast, Forecast>> both = forecasts();
+  if (!both) return both.error();
+  const auto& [as_it_is, cluster] = both.value();
+  if (nodes_to_patch(cluster).empty()) {
+    return bad_question("--rolling: every node is Down or paused.",
+                        "Resume a node with --change \"node/NAME state up\".");
+  }
+  const auto kinds_in = [this](const Forecast& one) {
+    const Kinds shown =
+        only_.empty() ? Kinds(std::begin(kSingleFailures), std::end(kSingleFailures)) : only_;
+    Kinds kinds = all_case_kinds();
+    std::erase_if(kinds, [&](CaseKind kind) {
+      return std::ranges::count(shown, kind) + std::ranges::count(required_, kind) == 0 ||
+             cases_in(one, {kind}).empty();
+    });
+    return kinds;
+  };
+  const auto reboot_time = [this](const Forecast& one) {
+    return question_.reboot_time != 0 ? question_.reboot_time : usual_reboot_time(one.state());
+  };
+  const auto play = [&](const Forecast& one) {
+    return play_night(one, reboot_time(one), kinds_in(one));
+  };
+  NightAnswer answer{play(cluster), kinds_in(cluster), question_.changes};
+  if (!question_.changes.empty() && !nodes_to_patch(as_it_is).empty())
+    answer.without_changes = play(as_it_is);
+  if (!required_.empty()) answer.requirement = requirement_during(answer.night, required_);
+  answer.warnings = impairments_of(cluster.dry_run(), cluster.names()).sentences;
+  answer.warnings.insert(answer.warnings.end(), subject_.warnings.begin(), subject_.warnings.end());
+  warn_of_stopped_groups(as_it_is.state(), cluster.state(), answer.warnings);
+  answer.assumptions = assumptions_of(cluster);
+  const std::vector<Assumption> own =
+      assumptions_about_night(cluster.state(), reboot_time(cluster));
+  answer.assumptions.made.insert(answer.assumptions.made.begin(), own.begin(), own.end());
+  return answer;
+}
+
 }  // namespace
 
 Result<Answer> answer_to(const Question& question, const Subject& subject) {
   return Inquiry(question, subject).answer();
+}
+
+Result<NightAnswer> night_answer_to(const Question& question, const Subject& subject) {
+  return Inquiry(question, subject).night_answer();
 }
 
 }  // namespace failsim::whatif

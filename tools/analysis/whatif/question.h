@@ -3,11 +3,13 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
 #include "cluster/base/error.h"
 #include "tools/analysis/whatif/answer.h"
+#include "tools/analysis/whatif/rolling/night_answer.h"
 
 namespace failsim::whatif {
 
@@ -17,6 +19,8 @@ struct Subject {
   Names names;
   std::vector<std::string> warnings = {};
   bool has_known_networks = true;  // A CSV inventory does not tell, so it has no network cases.
+  bool has_quorum = true;          // Without quorum, a running cluster meets no requirement.
+  std::vector<IgnoredColumns> ignored_columns = {};
 };
 
 // The fields are the options of the command, as they were typed.
@@ -28,10 +32,15 @@ struct Question {
   std::vector<std::string> changes = {};
   bool advise = false;
   std::uint64_t headroom_bytes = 0;
-  std::uint64_t link_bytes_per_second = kUsualLinkBytesPerSecond;
+  std::uint64_t link_bytes_per_second = 0;  // 0 stands for MigrationLinkSpeed, or the usual link.
+  std::optional<std::string> profile = {};
+  std::optional<std::string> witness = {};
+  Duration reboot_time = 0;  // 0 stands for usual_reboot_time().
 };
 
 // The error is kNotFound if --lose or --drain names nothing, and otherwise kInvalidParameter.
 Result<Answer> answer_to(const Question& question, const Subject& subject);
+// Answers `--rolling`, for which `only` and `require` are about further failures during the night.
+Result<NightAnswer> night_answer_to(const Question& question, const Subject& subject);
 
 }  // namespace failsim::whatif

@@ -6,9 +6,9 @@
 
 #include <unistd.h>
 
-#include "cluster/member/replica.h"
 #include "tools/analysis/whatif/answer.h"
 #include "tools/analysis/whatif/question.h"
+#include "tools/backend/client/cluster_view.h"
 #include "tools/backend/cluster_file/import.h"
 #include "tools/backend/cluster_file/keys.h"
 #include "tools/backend/cluster_file/record_section.h"
@@ -20,16 +20,10 @@
 namespace failsim::cli {
 namespace {
 
-// With the whole of the longest log: its rows may lack what was acknowledged last.
 whatif::Subject stored_cluster(const Context& context) {
   context.description();  // or there is no cluster
-  const Recording content = newest_store_content(context.directory());
-  Replica replica(content.config(), content.recovered(), 0);
-  for (const EntryPtr& entry : content.recovered().entries) {
-    if (entry->index() > replica.applied()) replica.apply(entry, 0);
-  }
-  return {replica.state(),
-          whatif::names_of(replica.state(), whatif::imported_names(context.directory()))};
+  const ClusterState state = newest_state(context.directory());
+  return {state, whatif::names_of(state, whatif::imported_names(context.directory()))};
 }
 
 int export_cluster(Context& context, const Arguments&) {
@@ -49,18 +43,46 @@ int export_cluster(Context& context, const Arguments&) {
   return 0;
 }
 
-whatif::Subject cluster_asked_about(const Context& context, const Arguments& arguments) {
+// The cluster database cannot record a loss of quorum.
+bool has_quorum_now(Context& context) {
+  try {
+    return flag_in(cluster_view(context.client()), "quorum");
+  } catch (const Failure&) {
+    return false;  // No node answers.
+  }
+}
+
+whatif::Subject cluster_asked_about(Context& context, const Arguments& arguments) {
   if (!arguments.all("FILE").empty()) {
     whatif::ClusterInput input = cluster_in_files(arguments.all("FILE"), arguments);
-    return {std::move(input.cluster->state), std::move(input.cluster->names),
-            std::move(input.warnings), !input.is_inventory};
+    return {std::move(input.cluster->state),
+            std::move(input.cluster->names),
+            std::move(input.warnings),
+            !input.is_inventory,
+            true,
+            std::move(input.ignored_columns)};
   }
   if (arguments.given("--node-memory")) {
     fail_usage("--node-memory needs a file.", "Use --change \"node/NAME memory SIZE\" instead.");
   }
-  if (context.directory().supervised()) return stored_cluster(context);
+  if (context.directory().supervised()) {
+    whatif::Subject cluster = stored_cluster(context);
+    cluster.has_quorum = has_quorum_now(context);
+    if (!cluster.has_quorum) {
+      cluster.warnings.emplace_back(
+          "The cluster has no quorum now. These results are for its last state with quorum.");
+    }
+    return cluster;
+  }
   fail(Code::kConnectionRefused, "Cluster " + context.description().name + " is not running.",
        "Start it, or analyze its export: failsim export | failsim whatif -");
+}
+
+Duration reboot_time_in(const Arguments& arguments) {
+  if (!arguments.flag("--rolling")) fail_usage("--reboot-time needs --rolling.", "Add --rolling.");
+  const Duration time = arguments.duration("--reboot-time");
+  if (time >= kSecond && time <= 24 * kHour) return time;
+  fail_usage("--reboot-time must be between 1 s and 24 h.", "Write it like --reboot-time 15min.");
 }
 
 whatif::Question question_in(const Arguments& arguments) {
@@ -70,8 +92,12 @@ whatif::Question question_in(const Arguments& arguments) {
   if (arguments.given("--drain") && question.drain.empty()) {
     fail_usage("--drain needs the name of a node.", "Name one.");
   }
-  question.link_bytes_per_second = arguments.rate("--bandwidth");
-  if (question.link_bytes_per_second == 0) {
+  if (arguments.given("--profile")) question.profile = arguments.text("--profile");
+  if (arguments.given("--witness")) question.witness = arguments.text("--witness");
+  if (arguments.given("--reboot-time")) question.reboot_time = reboot_time_in(arguments);
+  if (arguments.given("--bandwidth"))
+    question.link_bytes_per_second = arguments.rate("--bandwidth");
+  if (arguments.rate("--bandwidth") == 0) {
     fail_usage("--bandwidth must be greater than 0.", "Give a larger rate.");
   }
   if (!arguments.given("--headroom")) return question;
@@ -93,25 +119,36 @@ void check_writable(const std::string& page) {
   if (!is_new || ::access(fs::absolute(page).parent_path().c_str(), W_OK) != 0) fail_to_write(page);
 }
 
+// Fails if there is no answer. Otherwise writes the page and the JSON, if they are asked for.
+template <typename Answer>
+Answer report_answer(const Context& context, const Arguments& arguments, Result<Answer> result) {
+  if (!result && result.error().code != Code::kInvalidParameter) fail(result.error());
+  if (!result) fail_usage(result.error().message, result.error().next);
+  if (arguments.given("--page")) {
+    const std::string page = arguments.text("--page");
+    if (!(std::ofstream(page) << whatif::as_page(result.value()) << std::flush))
+      fail_to_write(page);
+  }
+  if (context.json()) whatif::write_json(result.value(), std::cout);
+  return result.take();
+}
+
 int what_if(Context& context, const Arguments& arguments) {
   const whatif::Question question = question_in(arguments);
   if (arguments.given("--page")) check_writable(arguments.text("--page"));
   whatif::Subject cluster = cluster_asked_about(context, arguments);
   if (arguments.flag("--realistic"))
     cluster.state.put_property(ObjectKind::kCluster, "", "Realistic", Value::dword(1));
-  const Result<whatif::Answer> result = whatif::answer_to(question, cluster);
-  if (!result && result.error().code == Code::kNotFound) fail(result.error());
-  if (!result) fail_usage(result.error().message, result.error().next);
-  const whatif::Answer& answer = result.value();
-  if (arguments.given("--page")) {
-    const std::string page = arguments.text("--page");
-    if (!(std::ofstream(page) << whatif::as_page(answer) << std::flush)) fail_to_write(page);
+  if (arguments.flag("--s2d"))
+    cluster.state.put_property(ObjectKind::kCluster, "", "S2DEnabled", Value::dword(1));
+  if (arguments.flag("--rolling")) {
+    const auto night =
+        report_answer(context, arguments, whatif::night_answer_to(question, cluster));
+    if (!context.json()) std::cout << whatif::as_text(night) << std::flush;
+    return night.has_passed() ? 0 : kExitFailed;
   }
-  if (context.json()) {
-    whatif::write_json(answer, std::cout);
-  } else {
-    std::cout << whatif::as_text(answer, screen_of(STDOUT_FILENO)) << std::flush;
-  }
+  const auto answer = report_answer(context, arguments, whatif::answer_to(question, cluster));
+  if (!context.json()) std::cout << whatif::as_text(answer, screen_of(STDOUT_FILENO)) << std::flush;
   return answer.requirement && !answer.requirement->failed.empty() ? kExitFailed : 0;
 }
 
@@ -129,20 +166,35 @@ std::vector<Verb> whatif_verbs() {
        "Predict what happens to the VMs if a node, a site or a network fails, and advise what to "
        "change",
        {repeated_positional("FILE",
-                            "A cluster file, the CSV files of `Get-VM`, `Get-ClusterNode` and "
+                            "A cluster file, the CSV files of `Get-VM`, `Get-VMHardDiskDrive`, "
+                            "`Get-ClusterNode` and "
                             "`Get-VMHost`, or - for standard input (default: the running cluster)"),
         option("--node-memory", "SIZE", "The memory of the nodes for which the files give none"),
-        realistic_option(),
+        realistic_option(), s2d_option(),
+        option("--profile", "RELEASE",
+               "Use the defaults of this Windows Server release instead of the cluster's: " +
+                   profile_names()),
+        option("--witness", "KIND",
+               "Assume this witness instead of the cluster's: none, share, disk or cloud"),
+        flag("--rolling",
+             "Play a patch night, which drains, reboots and resumes one node after the other. Exit "
+             "with 1 if it fails. `--only` and `--require` then choose the further failures that "
+             "are tried during the night"),
+        option("--reboot-time", "DURATION",
+               "How long `--rolling` takes to update and reboot a node (default: the cluster's "
+               "`RebootTime`, or 3min)"),
         repeated_option("--lose", "NAME",
-                        "Analyze only the loss of this node, site, network or volume, or of the "
-                        "`witness`, and list every VM. Repeat the option to lose several at once"),
+                        "Analyze only the loss of this node, site, network, volume or switch, of "
+                        "NODE/NETWORK or NODE/SWITCH, or of the `witness`, and list every VM. "
+                        "Repeat the option to lose several at once"),
         option("--drain", "NODE",
                "Analyze only the drain of this node, and list every VM. With `--lose`, the loss "
                "happens during the drain"),
         repeated_option(
             "--only", "KIND",
             "Analyze only this kind of case: node, pair, site, network, drain, witness, "
-            "volume or drain-loss. `single` stands for node, site, network and witness"),
+            "volume, interface, switch or drain-loss. `single` stands for node, site, network and "
+            "witness"),
         repeated_option("--require", "KIND",
                         "Exit with 1 unless the cluster survives every case of this kind"),
         repeated_option("--change", "\"OBJECT NAME VALUE\"",
@@ -153,12 +205,16 @@ std::vector<Verb> whatif_verbs() {
              "Give advice for the cases of `--lose`, `--drain` or `--only` too, and search longer "
              "for changes that can be dropped"),
         option("--headroom", "SIZE", "Report how many more VMs with this much memory fit"),
-        option("--bandwidth", "RATE", "The migration bandwidth used to estimate drain times",
+        option("--bandwidth", "RATE",
+               "The migration bandwidth used to estimate drain times. It overrides "
+               "`MigrationLinkSpeed`",
                exact_rate(whatif::kUsualLinkBytesPerSecond)),
         option("--page", "FILE", "Also write the results to this HTML file")},
        "  failsim whatif\n"
        "  failsim whatif cluster.yaml --page whatif.html\n"
        "  failsim whatif vms.csv nodes.csv --node-memory 512GiB\n"
+       "  failsim whatif vms.csv --node-memory 512GiB --witness share --rolling --reboot-time "
+       "15min\n"
        "  failsim whatif cluster.yaml --lose HV01 --lose witness\n"
        "  failsim whatif cluster.yaml --drain HV01 --lose HV02 --bandwidth 10Gbit/s\n"
        "  failsim whatif cluster.yaml --require node --headroom 16GiB\n"
