@@ -24,7 +24,9 @@ inline std::string name_of(const whatif::RandomClusterShape& shape) {
 class RandomClusterFile {
  public:
   RandomClusterFile(std::uint64_t seed, const whatif::RandomClusterShape& shape)
-      : text_(whatif::drawn_cluster(seed, shape)),
+      : RandomClusterFile(whatif::drawn_cluster(seed, shape)) {}
+  explicit RandomClusterFile(std::string text)
+      : text_(std::move(text)),
         path_(cli::fs::temp_directory_path() / ("failsim-whatif-" + cli::random_hex(4) + ".yaml")),
         undo_([path = path_] { cli::remove_file(path); }) {
     std::ofstream(path_) << text_;
@@ -37,8 +39,9 @@ class RandomClusterFile {
     return std::move(*reading.cluster);
   }
   // Runs `failsim whatif` on the file.
-  CommandResult ask(std::vector<std::string> words) const {
-    words.insert(words.begin(), {beside("failsim"), "whatif", path_});
+  CommandResult ask(std::vector<std::string> words,
+                    const std::string& program = beside("failsim")) const {
+    words.insert(words.begin(), {program, "whatif", path_});
     CommandResult result = run_command(words);
     if (result.exit != 0) throw std::runtime_error(result.errors);
     return result;

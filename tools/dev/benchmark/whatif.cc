@@ -1,5 +1,6 @@
 // Measures how long `failsim whatif` takes, and whether a cluster behaves as it predicts: the
 // benchmarks whatif, played and foretold.
+#include <cstdlib>
 #include <deque>
 #include <stdexcept>
 #include <string>
@@ -17,6 +18,7 @@
 #include "tools/dev/benchmark/forked_work.h"
 #include "tools/dev/benchmark/pacemaker_peer.h"
 #include "tools/dev/benchmark/random_cluster_file.h"
+#include "tools/dev/benchmark/statistics.h"
 #include "tools/dev/benchmark/test_cluster.h"
 
 namespace failsim::bench {
@@ -105,9 +107,80 @@ whatif::Places places_at_rest(const TestCluster& cluster, const std::string& los
   return places;
 }
 
+constexpr char kNightCase[] = "8 nodes, 200 VMs of 16 GiB";
+
+// One node of this cluster can be drained, but its memory does not suffice for a further loss.
+std::string cluster_of_patch_night() {
+  constexpr int kNodes = 8;
+  constexpr int kVms = 200;
+  std::string text =
+      "failsim-cluster: 1\nprofile: 2022\nwitness: share\nnetworks: [LAN, Cluster]\nnodes:\n";
+  for (int node = 1; node <= kNodes; ++node)
+    text += "  HV" + std::to_string(node) + ": {memory: 512GiB}\n";
+  text += "vms:\n";
+  for (int vm = 0; vm < kVms; ++vm) {
+    text += "  vm" + std::to_string(vm) + ": {memory: 16GiB, owner: HV" +
+            std::to_string(1 + vm % kNodes) + "}\n";
+  }
+  return text;
+}
+
+void measure_patch_night(const RandomClusterFile& file, std::uint32_t rounds, Report& report) {
+  constexpr double kLeastSpeed = 300;
+  std::vector<double> speeds;
+  double night_seconds = 0;
+  for (std::uint32_t round = 0; round < rounds; ++round) {
+    const CommandResult result = file.ask({"--rolling", "--output", "json"});
+    night_seconds =
+        cli::parse_object(result.output).value().at("rolling").at("total_ms").to_number<double>() /
+        1000;
+    speeds.push_back(night_seconds / result.seconds);
+  }
+  const std::string of = std::string(kNightCase) + ", --rolling";
+  report.add(of, "night", night_seconds, "s");
+  report.add(of, "speed", speeds, "times", Peer{"target", kLeastSpeed});
+  report.expect(median(speeds) >= kLeastSpeed, "--rolling is 300 times faster than its night");
+}
+
+// The two programs take turns, so that a drift of the machine affects both.
+void measure_overview(const std::string& cluster, const RandomClusterFile& file,
+                      std::uint32_t rounds, Report& report) {
+  const char* const folder = std::getenv("FAILSIM_RELEASED");
+  std::vector<double> ours;
+  std::vector<double> released;
+  std::vector<double> cpu;
+  std::vector<double> released_cpu;
+  for (std::uint32_t round = 0; round < rounds; ++round) {
+    const CommandResult result = file.ask({});
+    ours.push_back(result.seconds);
+    cpu.push_back(result.cpu_seconds);
+    if (folder == nullptr) continue;
+    const CommandResult old = file.ask({}, std::string(folder) + "/failsim");
+    released.push_back(old.seconds);
+    released_cpu.push_back(old.cpu_seconds);
+  }
+  const auto peer = [](const std::vector<double>& runs) {
+    return runs.empty() ? std::nullopt : std::optional(peer_of("990375aa", runs));
+  };
+  const std::string of = cluster + ", all cases and advice";
+  report.add(of, "time", ours, "s", peer(released));
+  report.add(of, "cpu", cpu, "s", peer(released_cpu));
+  if (folder == nullptr)
+    return report.say(of + ": not compared, because FAILSIM_RELEASED is not set");
+  report.expect(median(ours) <= 1.25 * median(released),
+                of + " take at most 1.25 times as long as in the release");
+}
+
 }  // namespace
 
 void bench_whatif(const Options& options, Report& report) {
+  const std::uint32_t rounds = options.count.value_or(5);
+  const RandomClusterFile night(cluster_of_patch_night());
+  const RandomClusterFile middle(options.seed, kMiddle);
+  measure_patch_night(night, rounds, report);
+  measure_overview(kNightCase, night, rounds, report);
+  measure_overview(name_of(kMiddle), middle, rounds, report);
+  if (options.is_short) return;
   const RandomClusterFile largest(options.seed, kLargest);
   const std::map<CaseKind, double> most_seconds = {{CaseKind::kNode, 10}, {CaseKind::kPair, 60}};
   for (const CaseKind kind : whatif::kCaseKinds) {
@@ -120,15 +193,13 @@ void bench_whatif(const Options& options, Report& report) {
     report.add(of, "cpu", result.cpu_seconds, "s");
     if (has_limit) report.expect(result.seconds <= most->second, of + " is within its limit");
   }
-  const RandomClusterFile middle(options.seed, kMiddle);
   const std::optional<double> peer = pacemaker_loss_ms(kMiddle.nodes, kMiddle.vms, report);
   report.add(name_of(kMiddle) + ", one node", "cpu",
              middle.ask({"--lose", "HV1"}).cpu_seconds * 1000, "ms",
              peer ? std::optional(Peer{"crm_simulate", *peer}) : std::nullopt);
   report.add(name_of(kMiddle) + ", every node", "cpu",
              middle.ask({"--only", "node"}).cpu_seconds * 1000, "ms");
-  report.add(name_of(kMiddle) + ", all cases and advice", "cpu", middle.ask({}).cpu_seconds, "s");
-  report.add(name_of(kLargest) + ", all cases and advice", "cpu", largest.ask({}).cpu_seconds, "s");
+  measure_overview(name_of(kLargest), largest, 1, report);
 }
 
 void bench_played(const Options& options, Report& report) {
