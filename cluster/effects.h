@@ -153,6 +153,10 @@ struct GuestOrder {
   // The guest executes whatever the lease is, and outlives the Cluster service.
   bool is_unleased = false;
   TaskId lease_change = 0;  // Reports repeat it, which acknowledges `is_unleased`.
+  // The node has lost its Cluster Shared Volumes, so the guest pauses as it does without a lease.
+  bool lacks_storage = false;
+  // The node has lost quorum. A guest that has booted ends, and its image is reported as lost.
+  bool is_terminated = false;
 };
 
 enum class TransferRole { kSource, kTarget };

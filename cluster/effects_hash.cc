@@ -100,10 +100,11 @@ class EffectsHash {
 
   void add(const GuestOrder& order) {
     const auto& [vm, epoch, boot_id, want, origin, image_job, image_attempt, config, machine,
-                 is_deleted, is_unleased, lease_change] = order;
+                 is_deleted, is_unleased, lease_change, lacks_storage, is_terminated] = order;
     add_each(std::string_view(vm), epoch, boot_id, want, origin, image_job, image_attempt, config,
              machine.configuration_version, machine.processor_profile, is_deleted);
     if (is_unleased || lease_change != 0) add_each(is_unleased, lease_change);
+    if (lacks_storage || is_terminated) add_each(true, lacks_storage, is_terminated);
   }
   void add(const TransferOrder& order) {
     const auto& [vm, job, attempt, role, stage, peer, epoch, boot_id, config, parameters,

@@ -82,6 +82,8 @@ class Member {
   // Whether it is of its node's newest process, in a known version, and of no past recovery epoch.
   bool listens_to(const pb::PeerMessage& message) const;
   Time lease_until() const;  // guests here may execute before this time; 0 = never yet
+  // While this is false, the groups without a VM that this node owns are offline.
+  bool holds_role_lease(Time now) const;
   // It takes no part any more, as after a write that failed: the process ends when the lease is
   // over.
   bool is_failed() const;

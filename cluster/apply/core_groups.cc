@@ -69,6 +69,7 @@ void create_core_group(Change& change, const std::string& name) {
 
 // Returns why the group has to leave its node, if it has to.
 std::optional<pb::Trigger> reason_to_leave(const ClusterState& state, const pb::Vm& group) {
+  if (state.node(group.owner())->holds_core_groups()) return std::nullopt;
   if (!owner_lives(state, group)) return pb::TRIGGER_FAILOVER;
   if (group.moves_to() != kNoNode) return std::nullopt;
   if (group.gives_up()) return pb::TRIGGER_FAILURE;
@@ -130,7 +131,7 @@ void move_core_group(Change& change, pb::Vm group, const pb::Node& to, pb::Trigg
       .text("epoch", to_string(epoch_of(group.epoch())))
       .text("reason", trigger == pb::TRIGGER_DRAIN     ? std::string(kMovedWithoutVm)
                       : trigger == pb::TRIGGER_FAILURE ? std::string(kResourceFailedThere)
-                                                       : from + " is not Up");
+                                                       : from + std::string(kIsNotUp));
 }
 
 void settle_core_group(Change& change, const std::string& name) {

@@ -10,6 +10,7 @@
 #include "cluster/apply/homes.h"
 #include "cluster/apply/host_actions.h"
 #include "cluster/apply/intent.h"
+#include "cluster/apply/leases.h"
 #include "cluster/apply/snapshot_mark.h"
 #include "cluster/apply/unclustered.h"
 #include "cluster/apply/vm.h"
@@ -35,6 +36,7 @@ void set_node_state(Change& change, pb::Node& node, pb::NodeState to, std::strin
   const pb::NodeState from = node.state();
   node.set_state(to);
   node.clear_is_joining();
+  node.clear_holds_core_groups();
   if (change.version() >= ApplyVersion::kPlanner) node.set_changed_ns(change.state().policy_time());
   change.event("node-state", "node/" + node.name(), node.id())
       .named("from", from)
@@ -376,6 +378,7 @@ void note_failover(pb::Vm& group, Duration now) {
 void take_down(Change& change, pb::Node& node, std::string_view reason) {
   end_drain(change, node, DrainStatus::kFailed, node.name() + " went Down while it was drained.");
   end_isolation(change, node, reason);
+  node.clear_holds_core_groups();
   if (node.state() == pb::NODE_UP) set_node_state(change, node, pb::NODE_DOWN, reason);
 }
 
@@ -440,6 +443,7 @@ void apply_node_down(Change& change, const pb::Command::NodeDown& command) {
   } else {
     change.event("node-fenced", "node/" + node.name(), node.id()).text("reason", command.reason());
   }
+  hold_core_groups(change, command, node);
   change.put(std::move(node));
 }
 
@@ -507,21 +511,6 @@ void apply_failover(Change& change, const pb::Command::Failover& command) {
 
 void apply_out_of_room(Change& change, const pb::Command::OutOfRoom& command) {
   for (const pb::Command::OutOfRoom::Of& of : command.vms()) put_off(change, of);
-}
-
-Duration longest_lease(const Change& change) {
-  const ClusterState& state = change.state();
-  return change.version() >= ApplyVersion::kMembership ? state.lease_length()
-                                                       : state.detection_time();
-}
-
-void apply_set_lease_bound(Change& change, const pb::Command::SetLeaseBound& command) {
-  pb::Cluster cluster = change.state().cluster();
-  const bool stands =
-      cluster.lease_bound_ns() == command.from_ns() && longest_lease(change) == command.to_ns();
-  if (!stands) return change.too_late();
-  cluster.set_lease_bound_ns(command.to_ns());
-  change.state().put(std::move(cluster));
 }
 
 }  // namespace failsim

@@ -18,12 +18,8 @@ void apply_node_down(Change& change, const pb::Command::NodeDown& command);
 void apply_node_up(Change& change, const pb::Command::NodeUp& command);
 void apply_failover(Change& change, const pb::Command::Failover& command);
 void apply_out_of_room(Change& change, const pb::Command::OutOfRoom& command);
-void apply_set_lease_bound(Change& change, const pb::Command::SetLeaseBound& command);
 void apply_node_joining(Change& change, const pb::Command::NodeJoining& command);
 void apply_isolation_over(Change& change, const pb::Command::IsolationOver& command);
-// Returns the longest lease that the current properties allow.
-Duration longest_lease(const Change& change);
-
 void apply_clear_quarantine(Change& change, const pb::Request::ClearQuarantine& request);
 
 }  // namespace failsim

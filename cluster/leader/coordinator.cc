@@ -46,7 +46,8 @@ void Coordinator::elected(const ClusterState& state, Index applied) {
   for (const auto& [name, group] : state.core_groups()) look_at(state, name);
   nodes_due_ = true;
   next_look_ = 0;
-  bound_lowered_since_ = kNever;
+  vm_bound_.elected();
+  role_bound_.elected();
 }
 
 // Keeps the sets in step with one VM's row.
@@ -123,11 +124,12 @@ std::vector<Proposal> Coordinator::decide(const LeaderView& view) {
   resources_.decide(decision);
   turns_.decide(decision);
   decide_pauses(decision);
-  decide_lease_bound(decision);
+  vm_bound_.decide(decision);
+  role_bound_.decide(decision);
   next_look_ = std::min(next_look_, decision.next_look());
   // A cold start depends on heartbeats, and lowering the lease bound has no deadline of its own.
   is_idle_ = decision.proposed() == 0 && cold_start_.formation() == nullptr &&
-             bound_lowered_since_ == kNever;
+             !vm_bound_.is_waiting() && !role_bound_.is_waiting();
   return decision.take_proposals();
 }
 
@@ -169,25 +171,6 @@ void Coordinator::decide_pauses(Decision& decision) {
     if (command.has_record_pauses()) decision.propose(key, std::move(command));
     return true;
   });
-}
-
-// Longer leases are granted once the bound is theirs. A shorter one may be relied on by a new
-// leader only when no longer one can be in force: when this leader has itself waited the old bound
-// since it saw the shorter setting.
-void Coordinator::decide_lease_bound(Decision& decision) {
-  const LeaderView& view = decision.view();
-  const Duration bound = view.state.cluster().lease_bound_ns();
-  const Duration length = view.state.lease_length();
-  if (bound <= length) bound_lowered_since_ = kNever;
-  if (bound == length) return;
-  if (bound > length) {
-    if (bound_lowered_since_ == kNever) bound_lowered_since_ = view.now;
-    if (view.now < bound_lowered_since_ + lengthened(bound)) return;
-  }
-  pb::Command command;
-  command.mutable_set_lease_bound()->set_from_ns(bound);
-  command.mutable_set_lease_bound()->set_to_ns(length);
-  decision.propose("lease-bound", std::move(command));
 }
 
 }  // namespace failsim

@@ -25,6 +25,7 @@
 #include "cluster/leader/cold_start.h"
 #include "cluster/leader/decision.h"
 #include "cluster/leader/guest_watch.h"
+#include "cluster/leader/lease_bound_watch.h"
 #include "cluster/leader/migration_conductor.h"
 #include "cluster/leader/network_watch.h"
 #include "cluster/leader/node_watch.h"
@@ -72,7 +73,6 @@ class Coordinator {
   void look_at(const ClusterState& state, const std::string& vm);
   void make_all_due(const LeaderView& view);
   void decide_pauses(Decision& decision);
-  void decide_lease_bound(Decision& decision);
 
   NodeWatch nodes_;
   NetworkWatch networks_;
@@ -82,6 +82,8 @@ class Coordinator {
   Scheduler scheduler_;
   ResourceWatch resources_;
   TransitionWatch turns_;
+  LeaseBoundWatch vm_bound_{LeaseKind::kVms};
+  LeaseBoundWatch role_bound_{LeaseKind::kRoles};
 
   std::map<std::string, Index> on_their_way_;  // keys of proposals not applied yet
   std::multimap<Index, std::string> keys_by_entry_;  // the same
@@ -91,7 +93,6 @@ class Coordinator {
   bool is_idle_ = false;
   Time next_look_ = 0;
   std::map<NodeId, pb::Command::RecordPauses> pauses_;  // reported, and not proposed yet
-  Time bound_lowered_since_ = kNever;
 };
 
 }  // namespace failsim

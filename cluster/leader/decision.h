@@ -57,6 +57,10 @@ class Decision {
   // As policies count time (ClusterState::policy_time).
   Duration policy_now() const { return view_.cluster_now + view_.state.cluster().passed_ns(); }
   bool is_on_its_way(const std::string& key) const { return on_their_way_.contains(key); }
+  bool has_proposed(const std::string& key) const {
+    return std::ranges::any_of(
+        proposals_, [&key](const Proposal& one) { return std::ranges::count(one.keys, key) != 0; });
+  }
 
   // Nothing is proposed if something is on its way under the key.
   void propose(std::string key, pb::Command command) {

@@ -57,6 +57,7 @@ class NodeWatch {
   pb::ComputerFate fate_of(const LeaderView& view, const pb::Node& node) const;
   bool has_left(const pb::Node& node) const;
   static void end_isolation(Decision& decision, const pb::Node& node);
+  static void release_core_groups(Decision& decision, const pb::Node& node);
   Time last_leased(const LeaderView& view, const pb::Node& node) const;
   static bool calls_silent(const Decision& decision, NodeId member, NodeId node);
   bool is_silent(const Decision& decision, NodeId node) const;

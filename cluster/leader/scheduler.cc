@@ -1,7 +1,6 @@
 #include "cluster/leader/scheduler.h"
 
 #include <algorithm>
-#include <optional>
 #include <utility>
 
 #include "cluster/leader/plan_commands.h"
@@ -15,12 +14,12 @@ constexpr std::size_t kReviewsPerChange = 32;
 
 // If another node is going Down or its lease is about to end, the groups of both nodes are placed
 // in one plan, so that their priorities count. Returns when that plan can be made.
-Time common_plan_at(const Decision& decision) {
+Time common_plan_at(const Decision& decision, LeaseKind kind) {
   const LeaderView& view = decision.view();
   for (const auto& [id, node] : view.state.nodes()) {
     if (node->state() == pb::NODE_UP && decision.is_on_its_way("node/" + node->name()))
       return kNever;
-    const Time end = view.leases.ends(id);
+    const Time end = view.leases.ends(id, kind);
     const bool ends_soon = view.now < end && end <= view.now + view.state.heartbeat_interval();
     if (node->state() == pb::NODE_DOWN && !node->fenced() && ends_soon) return end;
   }
@@ -98,15 +97,16 @@ void Scheduler::decide(Decision& decision, const MigrationConductor& migrations,
 void Scheduler::plan(Decision& decision, const MigrationConductor& migrations,
                      const planner::Formation* formation) {
   const LeaderView& view = decision.view();
-  std::optional<Time> common_plan;
+  std::map<LeaseKind, Time> common_plans;
   // A group changes hands only when no guest of its owner can run: the owner's process is known to
   // be dead, or its lease has ended.
   const auto is_released = [&](const pb::Vm& group) {
     Time at = 0;
     if (!is_guest_dead(view.state, group) && !view.mistakes.has(Mistake::kSkipLeaseWait)) {
-      if (!common_plan) common_plan = common_plan_at(decision);
-      at = view.leases.ends(group.owner());
-      if (at <= view.now) at = *common_plan;
+      const LeaseKind kind = lease_kind_of(view.state, group);
+      if (!common_plans.contains(kind)) common_plans[kind] = common_plan_at(decision, kind);
+      at = view.leases.ends(group.owner(), kind);
+      if (at <= view.now) at = common_plans[kind];
     }
     if (const pb::Task* task = view.state.job_of(group)) {
       if (decision.is_on_its_way(migration_key(group.name()))) return false;

@@ -35,7 +35,7 @@ bool Leadership::begins(Time now, raft::Output& out) {
   if (!holds() || term_ == log_.term()) return false;
   term_ = log_.term();
   const bool waits = !config_.mistakes.has(Mistake::kNewLeaderReassignsAtOnce);
-  grantor_.elected(now, waits ? replica_.state().cluster().lease_bound_ns() : 0);
+  grantor_.elected(now, waits ? lease_bounds(replica_.state()) : LeaseTimes());
   coordinator_.elected(replica_.state(), replica_.applied());
   for (const auto& [node, early] : std::exchange(early_, {})) {
     grantor_.asked(node, early.incarnation, early.request, now);
@@ -51,7 +51,8 @@ void Leadership::report(NodeId from, Incarnation incarnation,
   if (holds()) coordinator_.report(from, incarnation, report);
 }
 
-void Leadership::applied(const Applied& applied, Index index) {
+void Leadership::applied(Time now, const pb::Command& command, const Applied& applied, Index index) {
+  grantor_.applied(replica_.state(), command, now);
   if (holds()) coordinator_.applied(replica_.state(), applied, index);
 }
 
@@ -125,18 +126,16 @@ std::optional<Leadership::Question> Leadership::take_question(std::uint64_t numb
 // applied whatever reassignment may be among them.
 std::optional<pb::PeerMessage> Leadership::answer(Time now, const LeaseAsked& asked) {
   if (!holds()) return std::nullopt;
-  if (!lives(replica_.state(), asked.node, asked.incarnation)) return std::nullopt;
-  // No longer than a new leader would wait for it to end.
-  const ClusterState& state = replica_.state();
-  const Duration length =
-      std::min<Duration>(state.lease_length(), state.cluster().lease_bound_ns());
-  grantor_.grant(asked.node, now, length);
+  const auto lengths = grantor_.grantable(replica_.state(), asked.node, asked.incarnation);
+  if (!lengths) return std::nullopt;
+  grantor_.grant(asked.node, now, *lengths);
   pb::PeerMessage message = peers_.envelope(asked.node);
   pb::PeerMessage::LeaseGrant& grant = *message.mutable_lease_grant();
   grant.set_nonce(asked.nonce);
   const bool by_commit = config_.mistakes.has(Mistake::kLeaseByCommitIndex);
   grant.set_index(by_commit ? log_.commit_index() : log_.last_index());
-  grant.set_length_ns(length);
+  grant.set_length_ns(lengths->vms);
+  if (lengths->roles != lengths->vms) grant.set_role_length_ns(lengths->roles);
   return message;
 }
 
@@ -218,9 +217,18 @@ std::optional<Index> Leadership::propose(Time now, pb::Command command, raft::Ou
       command.mutable_last_seen()->set_wall_ns(command.wall_time_ns());
     }
   }
-  if (!command.has_change_seat()) return log_.propose(now, command.SerializeAsString(), out);
-  return log_.reconfigure(now, step_of(replica_.state(), command.change_seat()),
-                          command.SerializeAsString(), out);
+  if (command.has_change_seat()) {
+    return log_.reconfigure(now, step_of(replica_.state(), command.change_seat()),
+                            command.SerializeAsString(), out);
+  }
+  const bool isolates = replica_.state().lease_length() > replica_.state().detection_time();
+  if (isolates && command.has_node_down() && !command.node_down().fenced()) {
+    pb::Command::NodeDown& down = *command.mutable_node_down();
+    *down.mutable_leases_left() = grantor_.left(down.node(), now);
+  }
+  const std::optional<Index> index = log_.propose(now, command.SerializeAsString(), out);
+  if (index) grantor_.proposed(command);
+  return index;
 }
 
 }  // namespace failsim

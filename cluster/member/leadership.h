@@ -44,9 +44,10 @@ class Leadership {
   bool is_dead(NodeId node, Incarnation process) const {
     return coordinator_.is_dead(node, process);
   }
+  void applied(Time now, const pb::Command& command, const Applied& applied, Index index);
+  void snapshot_installed() { grantor_.snapshot_installed(); }
   // The rest is ignored unless it holds.
   void report(NodeId from, Incarnation incarnation, const pb::PeerMessage::Report& report);
-  void applied(const Applied& applied, Index index);
   // Leases and reads that are asked for; returns what can be answered at once.
   std::vector<pb::PeerMessage> lease_asked(Time now, NodeId from, Incarnation incarnation,
                                            const pb::PeerMessage::LeaseRequest& request,

@@ -20,7 +20,8 @@ namespace {
 bool same(const GuestOrder& a, const GuestOrder& b) {
   return a.epoch == b.epoch && a.boot_id == b.boot_id && a.want == b.want && a.origin == b.origin &&
          a.image_job == b.image_job && a.image_attempt == b.image_attempt &&
-         a.is_unleased == b.is_unleased && a.lease_change == b.lease_change;
+         a.is_unleased == b.is_unleased && a.lease_change == b.lease_change &&
+         a.lacks_storage == b.lacks_storage;
 }
 
 std::uint32_t percent_sent(const TransferReport& said) {
@@ -127,8 +128,56 @@ void LocalWork::share_bandwidth(const ClusterState& state, Effects& out) {
 
 void LocalWork::lease_changed(const ClusterState& state, const LeaseHolder& lease, Time now,
                               Effects& out) {
+  follow_leases(state, lease, now, out);
   const std::set<std::string> waiting = waiting_for_lease_;
   for (const std::string& vm : waiting) reconcile(state, vm, lease, now, out);
+}
+
+void LocalWork::follow_leases(const ClusterState& state, const LeaseHolder& lease, Time now,
+                              Effects& out) {
+  const bool had_vm_lease =
+      !std::exchange(has_vm_lease_expired_, lease.has_expired(LeaseKind::kVms, now));
+  if (had_vm_lease && has_vm_lease_expired_) terminate_guests(state, out);
+  const bool has_expired = lease.has_expired(LeaseKind::kRoles, now);
+  if (std::exchange(has_role_lease_expired_, has_expired) != has_expired) {
+    order_storage_access(state, out);
+  }
+}
+
+Time LocalWork::next_deadline(const ClusterState& state, const LeaseHolder& lease,
+                              Time latest) const {
+  const auto consider = [&](LeaseKind kind, std::string_view property) {
+    const Time end = lease.until(kind);
+    if (end != 0 && end < latest && state.cluster_dword(property) != 0) latest = end;
+  };
+  if (!has_role_lease_expired_) consider(LeaseKind::kRoles, "PauseIsolatedVms");
+  if (!has_vm_lease_expired_) consider(LeaseKind::kVms, "EndVmsWithoutQuorum");
+  return latest;
+}
+
+void LocalWork::properties_changed(const ClusterState& state, Effects& out) {
+  if (has_role_lease_expired_) order_storage_access(state, out);
+}
+
+void LocalWork::order_storage_access(const ClusterState& state, Effects& out) {
+  for (auto& [name, last] : guests_) {
+    const pb::Vm* vm = state.vm_of_guest(name);
+    const bool lacks = has_role_lease_expired_ && vm != nullptr && pauses_when_isolated(state, *vm);
+    if (std::exchange(last.lacks_storage, lacks) != lacks && last.want == pb::GUEST_RUNNING) {
+      out.guests.push_back(last);
+    }
+  }
+}
+
+// The hypervisor remembers a lost boot, so later orders need not repeat this one.
+void LocalWork::terminate_guests(const ClusterState& state, Effects& out) const {
+  if (state.cluster_dword("EndVmsWithoutQuorum") == 0) return;
+  for (const auto& [name, last] : guests_) {
+    const pb::Vm* vm = state.vm_of_guest(name);
+    const bool has_guest = last.want == pb::GUEST_RUNNING || last.want == pb::GUEST_FROZEN;
+    if (!has_guest || vm == nullptr || vm->is_unclustered()) continue;
+    out.guests.emplace_back(last).is_terminated = true;
+  }
 }
 
 void LocalWork::reconcile_all(const ClusterState& state, const LeaseHolder& lease, Time now,
@@ -176,6 +225,7 @@ void LocalWork::order_guest(const ClusterState& state, const std::string& name, 
     order.config = vm->config();
     order.is_unleased = is_unleased(state, *vm);
     order.lease_change = vm->lease_change().task();
+    order.lacks_storage = has_role_lease_expired_ && pauses_when_isolated(state, *vm);
     if (order.want == pb::GUEST_SAVED || order.origin == pb::ORIGIN_SAVED_STATE) {
       order.machine = machine_of(state, *vm);
     }

@@ -35,6 +35,12 @@ class LocalWork {
                  Time now, Effects& out);
   // The lease changed: sources that wait for one granted after their Move entry may finish.
   void lease_changed(const ClusterState& state, const LeaseHolder& lease, Time now, Effects& out);
+  // Pauses, resumes or ends guests if a lease has expired or returned since the last call, as
+  // PauseIsolatedVms and EndVmsWithoutQuorum say. Safety does not depend on it.
+  void follow_leases(const ClusterState& state, const LeaseHolder& lease, Time now, Effects& out);
+  // Returns when follow_leases() has something to do, or `latest` if that is earlier.
+  Time next_deadline(const ClusterState& state, const LeaseHolder& lease, Time latest) const;
+  void properties_changed(const ClusterState& state, Effects& out);
   // The state was replaced by a snapshot: every VM anew.
   void reconcile_all(const ClusterState& state, const LeaseHolder& lease, Time now, Effects& out);
   // Orders the guests that this process owns when it starts. Only an imported state has such VMs.
@@ -75,6 +81,8 @@ class LocalWork {
                        Time now, Effects& out);
   void drop_others(const std::string& vm, TaskId job, TaskId image, Effects& out);
   void order(TransferKey key, TransferOrder order, Effects& out);
+  void order_storage_access(const ClusterState& state, Effects& out);
+  void terminate_guests(const ClusterState& state, Effects& out) const;
   void share_bandwidth(const ClusterState& state, Effects& out);
 
   NodeId self_;
@@ -92,6 +100,8 @@ class LocalWork {
   std::set<std::string> guest_news_;
   std::set<TransferKey> transfer_news_;
   std::set<TaskId> held_;
+  bool has_role_lease_expired_ = false;
+  bool has_vm_lease_expired_ = false;
   std::set<std::string> waiting_for_lease_;  // VMs whose source waits to finish
 };
 

@@ -64,6 +64,9 @@ std::uint64_t Member::recovery_epoch() const {
 Time Member::lease_until() const {
   return service_->lease().until();
 }
+bool Member::holds_role_lease(Time now) const {
+  return service_->holds_role_lease(now);
+}
 bool Member::is_failed() const {
   return service_->failed();
 }

@@ -30,7 +30,7 @@ pb::PeerMessage::Evidence evidence_of(const ProcessDied& event) {
 bool has_effect(const ClusterState& state, const pb::Reply& reply) {
   const pb::Task* task = state.task(reply.task());
   const bool is_of_vm = task != nullptr && task->object().starts_with("vm/");
-  return is_of_vm ? task->complete() : votes_are_settled(state);
+  return (task == nullptr || task->complete()) && (is_of_vm || votes_are_settled(state));
 }
 
 }  // namespace
@@ -75,6 +75,7 @@ void Member::Service::step(Time now, const Event& event, Effects& out) {
   const Duration missed = gap > state().heartbeat_interval() ? gap : 0;
   detector_.forgive(missed);
   if (std::exchange(is_first_step_, false)) local_.start_own_guests(state(), out);
+  local_.follow_leases(state(), lease_, now_, out);  // The event may renew what has just expired.
   const bool is_at_rest = only_hears(now, event);
   // Who leaves is no candidate.
   if (!is_at_rest && !failed_ && !leaving_) raft_.tick(now_, missed, log_);
@@ -133,7 +134,7 @@ Time Member::Service::earliest_deadline() const {
       std::min({raft_.next_deadline(), serves() ? bulletins_.next_deadline(now_) : kNever,
                 clients_.next_deadline(raft_.leader() != kNoNode), leadership_.next_deadline(),
                 pauses_.next_deadline()});
-  return std::max(next, now_);
+  return std::max(local_.next_deadline(state(), lease_, next), now_);
 }
 
 void Member::Service::fail(std::string kind, std::string text) {
@@ -273,7 +274,7 @@ void Member::Service::take_request(const pb::Request& request) {
 
 void Member::Service::receive_lease_grant(const pb::PeerMessage::LeaseGrant& grant) {
   const Time before = lease_.until();
-  lease_.granted(grant.nonce(), grant.index(), grant.length_ns(), replica_.applied());
+  lease_.granted(grant, replica_.applied());
   lease_changed(before);
 }
 
@@ -389,7 +390,7 @@ void Member::Service::apply_entry(const EntryPtr& entry) {
   out_->new_events.insert(out_->new_events.end(), applied.events.begin(), applied.events.end());
   if (command->has_request()) {
     const pb::Request& request = command->request();
-    const bool takes_time = changes_votes(request) || request.set_vm().has_clustered();
+    const bool takes_time = changes_votes(state(), request) || request.set_vm().has_clustered();
     if (applied.reply->code() == 0 && takes_time && !has_effect(state(), *applied.reply)) {
       clients_.hold(now_, request, *applied.reply);
     } else {
@@ -402,7 +403,8 @@ void Member::Service::apply_entry(const EntryPtr& entry) {
                     " is not that of the leader; this node stops: evict it and add a new one");
   }
   if (applied.nodes) bulletins_.ask_soon();  // this node may have become one that is granted leases
-  leadership_.applied(applied, entry->index());
+  leadership_.applied(now_, *command, applied, entry->index());
+  if (applied.cluster_properties) local_.properties_changed(state(), *out_);
   last_seen_.entry_applied(command->wall_time_ns());
   if (reports_pauses()) {
     for (const std::string& vm : applied.ended_outages) {
@@ -418,6 +420,7 @@ void Member::Service::apply_entry(const EntryPtr& entry) {
 
 void Member::Service::install(const raft::InstalledSnapshot& snapshot) {
   replica_.install(snapshot, now_, log_.durable);
+  leadership_.snapshot_installed();
   check_level();
   // Its guests, its clients and all it knows of the others rest on what is gone now.
   if (has_void_state_) {

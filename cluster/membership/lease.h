@@ -4,16 +4,19 @@
 // round begun after the request came; the grant names the leader's last log index and counts only
 // once the node has applied through it. So whatever reassignment the leader had appended before the
 // grant is known to the node before the grant helps it. A new leader treats every node as holding a
-// full lease from the moment of its election.
+// full lease from the moment of its election, unless the entry that marked the node Down names an
+// earlier end. Each grant renews the VM lease and the role lease (cluster/state/leases.h).
 #pragma once
 
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <set>
 
 #include "cluster/base/ids.h"
 #include "cluster/base/time.h"
 #include "cluster/proto/message.pb.h"
+#include "cluster/state/leases.h"
 
 namespace failsim {
 
@@ -34,24 +37,26 @@ class LeaseHolder {
  public:
   // A request to be sent now; its nonce.
   std::uint64_t ask(Time now);
-  void granted(std::uint64_t nonce, Index index, Duration length, Index applied);
+  void granted(const pb::PeerMessage::LeaseGrant& grant, Index applied);
   void applied(Index index);
   // It ends now, and nothing that was asked for renews it.
   void give_up(Time now);
 
   // Guests may execute before this time; 0 = never granted.
-  Time until() const { return until_; }
+  Time until(LeaseKind kind = LeaseKind::kVms) const { return until_.of(kind); }
   // Whether the lease in force was granted after the entry at `index`.
   bool covers(Index index, Time now) const { return newest_index_ >= index && now < newest_until_; }
-  bool in_force(Time now) const { return now < until_; }
+  // Returns true if both leases are in force. The role lease never ends later than the VM lease.
+  bool in_force(Time now) const { return now < until_.roles; }
+  bool has_expired(LeaseKind kind, Time now) const { return until(kind) != 0 && until(kind) <= now; }
   Time last_asked() const { return last_asked_; }
 
  private:
   std::uint64_t next_nonce_ = 1;
   Time last_asked_ = 0;
   std::map<std::uint64_t, Time> asked_;  // nonce -> when; a few, oldest dropped
-  std::map<Index, Time> waiting_;        // grants beyond the applied index -> until
-  Time until_ = 0;
+  std::map<Index, LeaseTimes> waiting_;  // grants beyond the applied index -> until
+  LeaseTimes until_;
   Index newest_index_ = 0;  // of the grant with the highest index, and its end
   Time newest_until_ = 0;
 };
@@ -59,14 +64,23 @@ class LeaseHolder {
 // The leader's side.
 class LeaseGrantor {
  public:
-  // This member was elected: everybody may hold a lease of `bound` from now.
-  void elected(Time now, Duration bound);
+  // This member was elected: everybody may hold leases of `bounds` from now.
+  void elected(Time now, const LeaseTimes& bounds);
   // A request of this process came, whatever becomes of it.
   void asked(NodeId node, Incarnation incarnation, const pb::PeerMessage::LeaseRequest& request,
              Time now);
-  void grant(NodeId node, Time now, Duration length);
-  // From this time on no lease of the node is in force.
-  Time ends(NodeId node) const;
+  // Returns the lengths that the process may be granted now, or nothing.
+  std::optional<LeaseTimes> grantable(const ClusterState& state, NodeId node,
+                                      Incarnation incarnation) const;
+  void grant(NodeId node, Time now, const LeaseTimes& lengths);
+  // From this time on no such lease of the node is in force.
+  Time ends(NodeId node, LeaseKind kind = LeaseKind::kVms) const;
+  pb::Command::LeasesLeft left(NodeId node, Time now) const;
+  // This leader has appended the command. No grant contradicts the command until it is applied.
+  void proposed(const pb::Command& command);
+  // Every member calls these two, because it may lead later. `state` includes the command.
+  void applied(const ClusterState& state, const pb::Command& command, Time now);
+  void snapshot_installed() { down_ends_.clear(); }
   Time elected_at() const { return elected_at_; }
   // When the process last said that it holds a lease; the election if it has not since.
   Time held_at(NodeId node, Incarnation incarnation) const;
@@ -83,8 +97,11 @@ class LeaseGrantor {
   };
 
   Time elected_at_ = 0;
-  Time all_end_ = 0;
-  std::map<NodeId, Time> ends_;
+  LeaseTimes all_end_;
+  std::map<NodeId, LeaseTimes> ends_;
+  std::map<NodeId, LeaseTimes> down_ends_;  // These are valid while the node stays Down.
+  std::multiset<NodeId> going_down_;
+  LeaseTimes proposed_bounds_ = {kNever, kNever};
   std::map<NodeId, Asked> asked_;  // since the election
 };
 

@@ -1,7 +1,7 @@
 // Nodes in trouble: isolated ones, and those in quarantine.
 //
 // A node that is not heard and is not proven dead is isolated while its leases may be in force: it
-// is Down, and its VMs run on and are left alone. Leases are longer than the detection time by
+// is Down, and its VMs are left alone. The VM lease is longer than the detection time by
 // ResiliencyDefaultPeriod. A node that fails QuarantineThreshold times within an hour may not join
 // for QuarantineDuration; no more than a quarter of the nodes, but always one, are kept out in this
 // way. In the profile `fast`, isolation and quarantine are off by default.

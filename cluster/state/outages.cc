@@ -37,6 +37,12 @@ bool correct_estimate(pb::Outage& estimate, const pb::GuestPauses& measured) {
   if (unended != nullptr) {
     estimate.set_start_ns(std::min(unended->start_ns(), estimate.end_ns()));
     estimate.set_is_estimate(false);
+    // The guest did not fail by itself: its node ended it during this pause.
+    const bool was_cut_off =
+        unended->cause() == pb::Outage::LEASE_EXPIRED || unended->cause() == pb::Outage::STORAGE;
+    if (was_cut_off && estimate.cause() == pb::Outage::GUEST_FAILURE) {
+      estimate.set_cause(unended->cause());
+    }
   }
   return false;
 }

@@ -1,6 +1,7 @@
 #include "cluster/state/unclustered.h"
 
 #include "cluster/state/functional_level.h"
+#include "cluster/state/leases.h"
 
 namespace failsim {
 
@@ -45,6 +46,8 @@ VmState shown_state(const ClusterState& state, const pb::Vm& vm) {
     const pb::Node& owner = *state.node(vm.owner());
     const bool is_on = owner.fenced() && owner.computer_fate() == pb::FATE_SURVIVED;
     if (!is_on || vm.was_left_leased()) return VmState::kInvalid;
+  } else if (holds_memory(vm) && is_owner_absent(state, vm) && !belongs_to_computer(state, vm)) {
+    return VmState::kInvalid;
   }
   return vm_state_of(vm.state()).value_or(VmState::kInvalid);
 }

@@ -54,6 +54,8 @@ class NodeService {
   // Returns the Unix time, for model::Snapshot::clock_ns.
   virtual std::int64_t wall_time() const { return 0; }
   virtual bool has_quorum() const = 0;
+  // See Member::holds_role_lease().
+  virtual bool holds_role_lease() const { return true; }
   virtual QuorumView quorum() const = 0;
   virtual const TransportCounters& transport_counters() const = 0;
   // Returns what the backend knows about the computers. Without a backend, the node's rows decide.

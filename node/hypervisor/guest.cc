@@ -23,6 +23,7 @@ Guest::Guest(GuestHost& host, GuestOrder order, std::shared_ptr<GuestView> view)
   ordered_at_ = boottime_now();
   view_->boot_id.store(order_.boot_id);
   view_->is_unleased.store(order_.is_unleased);
+  view_->lacks_storage.store(order_.lacks_storage);
 }
 
 Guest::~Guest() {
@@ -40,8 +41,15 @@ void Guest::order(const GuestOrder& order) {
   if (order.is_unleased != order_.is_unleased) note_stops();  // The next quantum is noted again.
   order_ = order;
   view_->is_unleased.store(order_.is_unleased);
-  if (waiting_for_lease_ && order_.is_unleased) lease_extended(boottime_now());
+  view_->lacks_storage.store(order_.lacks_storage);
+  if (waiting_for_lease_ && may_execute()) lease_extended(boottime_now());
   notice_freeze();
+  if (order.is_terminated && phase_ == Phase::kReady) {
+    begin_pause(pb::Outage::LEASE_EXPIRED, executed_ ? last_quantum_at_ : boottime_now());
+    return fail(VMTaskResult::kUnexpectedError,
+                "VM '" + order_.vm + "' on " + host_.node() + " ended because its node lost quorum",
+                pb::CONDITION_IMAGE_LOST);
+  }
   if (order.want != pb::GUEST_RUNNING && phase_ != Phase::kGone) end_pause(boottime_now());
   if (hold_ == Hold::kDropped) hold_ = Hold::kNone;
   // A save that failed left a whole guest: this order is a new attempt.
@@ -131,6 +139,10 @@ void Guest::shut_down() {
 bool Guest::should_execute() const {
   return phase_ == Phase::kReady && registered_ == order_.epoch &&
          order_.want == pb::GUEST_RUNNING && hold_ == Hold::kNone && !destroyed_;
+}
+
+bool Guest::may_execute() const {
+  return !order_.lacks_storage && host_.may_execute(order_.is_unleased);
 }
 
 void Guest::register_epoch() {

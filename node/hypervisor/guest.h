@@ -105,6 +105,7 @@ class Guest : public std::enable_shared_from_this<Guest> {
   void become_ready(DeviceState state);
 
   bool should_execute() const;
+  bool may_execute() const;
   void start_executing();
   // For those who watch; each change once.
   void note_executes();

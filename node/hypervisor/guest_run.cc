@@ -45,8 +45,9 @@ void Guest::lease_extended(Time now) {
 
 void Guest::quantum(Time now) {
   notice_freeze();
-  if (!host_.may_execute(order_.is_unleased)) {
-    begin_pause(pb::Outage::LEASE_EXPIRED, executed_ ? last_quantum_at_ : now);
+  if (!may_execute()) {
+    begin_pause(order_.lacks_storage ? pb::Outage::STORAGE : pb::Outage::LEASE_EXPIRED,
+                executed_ ? last_quantum_at_ : now);
     note_stops();
     waiting_for_lease_ = true;
     return;
@@ -160,7 +161,7 @@ void Guest::on_appended(std::uint64_t counter, const pb::VolumeReply& reply) {
     return;
   }
   if (!is(reply, Code::kOk)) {
-    retry(&Guest::append_counter);  // a guest waits for its disk
+    if (phase_ != Phase::kGone) retry(&Guest::append_counter);  // a guest waits for its disk
     return;
   }
   append_outstanding_ = false;

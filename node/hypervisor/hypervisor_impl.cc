@@ -254,7 +254,7 @@ pb::PeerMessage::LiveReply HypervisorImpl::live(const std::string& vm, NodeId ta
     reply.set_boot_id(view->boot_id.load());
     const auto habit = target == kNoNode ? std::nullopt : view->habit(boottime_now());
     if (habit) tell_habit(*habit, reply);
-    reply.set_executing(!stopped_.load() && view->runnable.load() &&
+    reply.set_executing(!stopped_.load() && view->runnable.load() && !view->lacks_storage.load() &&
                         scheduler_->may_execute(view->is_unleased.load()));
   }
   const std::lock_guard lock(mutex_);

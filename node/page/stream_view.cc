@@ -7,6 +7,7 @@
 
 #include <boost/json/serialize.hpp>
 
+#include "cluster/state/vm_files.h"
 #include "cluster/state/volumes.h"
 #include "node/api/model_json.h"
 #include "node/api/render.h"
@@ -182,9 +183,12 @@ void StreamView::note_events() {
     if (object.starts_with("volume/")) volumes.insert(name);
     if (state.group(name) != nullptr) stale_groups_.insert(name);
   }
-  if (!has_gap && nodes.empty() && volumes.empty()) return;
+  for (const std::string& volume : volumes) {
+    for (const std::string& vm : vms_on_volume(state, volume)) stale_groups_.insert(vm);
+  }
+  if (!has_gap && nodes.empty()) return;
   for (const pb::Vm* group : state.groups()) {
-    if (has_gap || nodes.contains(group->owner()) || volumes.contains(volume_of(*group))) {
+    if (has_gap || nodes.contains(group->owner())) {
       stale_groups_.insert(group->name());
     }
   }
@@ -199,7 +203,14 @@ void StreamView::refresh_groups() {
   catch_up(seen_resources_, state.resources(),
            [this](const pb::Resource& resource) { stale_groups_.insert(resource.group()); });
 
-  const model::Snapshot snapshot{state};
+  // Unlike a read, the stream is not confirmed by the leader, so its rows may be outdated.
+  const NodeId unleased = node_.holds_role_lease() ? kNoNode : node_.self();
+  const std::pair standing(unleased, state.cluster().cold_starts());
+  if (std::exchange(seen_standing_, standing) != standing) {
+    for (const pb::Vm* group : state.groups()) note_group(*group);
+  }
+
+  const model::Snapshot snapshot{.state = state, .without_role_lease = unleased};
   Table& vms = tables_["vms"];
   Table& groups = tables_["groups"];
   for (int i = 0; i < kGroupsAtOnce && !stale_groups_.empty(); ++i) {

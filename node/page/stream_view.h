@@ -7,6 +7,7 @@
 #include <map>
 #include <set>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "node/api/service.h"
@@ -68,6 +69,7 @@ class StreamView {
   std::map<TaskId, RowPtr<pb::Task>> seen_jobs_;
   std::set<std::string> stale_groups_;  // a name stands for a group and for its VM
   std::uint64_t seen_event_ = 0;
+  std::pair<NodeId, std::uint64_t> seen_standing_;  // the node without a role lease; cold starts
 };
 
 }  // namespace failsim::node

@@ -45,6 +45,9 @@ class Runtime final : public NodeService, private ControlledService {
   std::uint64_t process_id() const override { return static_cast<std::uint64_t>(::getpid()); }
   const std::string& subnet() const override { return config_.subnet; }
   NodeId leader() const override { return is_service_running() ? member().leader() : kNoNode; }
+  bool holds_role_lease() const override {
+    return is_service_running() && member().holds_role_lease(boottime_now());
+  }
   bool has_quorum() const override {
     return is_service_running() && member().has_quorum(boottime_now());
   }

@@ -83,6 +83,8 @@ std::vector<std::function<void(Effects&)>> changes() {
       [](E& e) { e.guests.emplace_back().boot_id = 1; },
       [](E& e) { e.guests.emplace_back().want = pb::GUEST_FROZEN; },
       [](E& e) { e.guests.emplace_back().origin = pb::ORIGIN_IMAGE; },
+      [](E& e) { e.guests.emplace_back().lacks_storage = true; },
+      [](E& e) { e.guests.emplace_back().is_terminated = true; },
       [](E& e) { e.guests.emplace_back().image_job = 1; },
       [](E& e) { e.guests.emplace_back().image_attempt = 1; },
       [](E& e) { e.guests.emplace_back().config.set_memory_bytes(1); },

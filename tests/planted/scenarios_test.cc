@@ -101,5 +101,20 @@ std::string test_name(const testing::TestParamInfo<std::string>& info) {
 
 INSTANTIATE_TEST_SUITE_P(Mistakes, PlantedScenario, testing::ValuesIn(names()), test_name);
 
+TEST(PlantedRoleFailover, BeforeTheEndOfTheRoleLeaseBreaksS39) {
+  // The node renews its leases for 5 s after its last heartbeat, so they outlast its removal.
+  Scenario scenario = read_yaml(
+                          "failsim: 2\nleader: node-2\nsteps:\n"
+                          "  - do: group create db --owner node-1\n"
+                          "  - fault: link-cut node-1->node-2,node-3 class=heartbeat for=30s\n"
+                          "  - pause: 5s\n"
+                          "  - fault: isolate node-1 for=20s\n"
+                          "  - expect: group(db).owner != node-1\n    within: 20s\n")
+                          .scenario.value();
+  EXPECT_TRUE(run(scenario).violations.empty());
+  scenario.plant = "skip-lease-wait";
+  EXPECT_TRUE(breaks(scenario, "S39"));
+}
+
 }  // namespace
 }  // namespace failsim::scenario

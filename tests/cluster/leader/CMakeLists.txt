@@ -2,6 +2,7 @@ failsim_test(failover_test
   SOURCES
     coordinator_test.cc
     guest_watch_test.cc
+    leases_test.cc
     migration_conductor_test.cc
     node_watch_test.cc
     scheduler_test.cc

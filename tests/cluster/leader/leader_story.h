@@ -30,7 +30,7 @@ class LeaderStory : public testing::Test {
       perform(command);
     }
     detection = state.detection_time();
-    leases.elected(now, detection);
+    leases.elected(now, {detection, detection});
     all_are_well();
   }
 

@@ -30,6 +30,7 @@ class AskedNode final : public NodeService {
   std::uint64_t process_id() const override { return 4; }
   const std::string& subnet() const override { return lives_in; }
   NodeId leader() const override { return leading; }
+  bool holds_role_lease() const override { return has_quorum(); }
   bool has_quorum() const override { return read_code == Code::kOk; }
   QuorumView quorum() const override {
     return quorum_view(state(), [](NodeId) { return true; });

@@ -77,6 +77,24 @@ TEST_F(DashboardTest, TellsASnapshotAndThenWhatChanges) {
   EXPECT_EQ(reader->heard[2].at_pointer("/events/0/number"), 2);
 }
 
+TEST_F(DashboardTest, ShowsItsOwnRoleAsOfflineWithoutTheRoleLease) {
+  pb::Vm group;
+  group.set_name("shop");
+  group.set_only_group(true);
+  group.set_owner(node_.self());
+  node_.cluster.put(group);
+  pb::Resource resource;
+  resource.set_name("engine");
+  resource.set_group("shop");
+  resource.set_state(pb::RESOURCE_ONLINE);
+  node_.cluster.put(resource);
+  const auto reader = listen();
+  node_.read_code = Code::kNoQuorum;
+  tell_round();
+  EXPECT_EQ(reader->heard.front().at_pointer("/groups/shop/state/name"), "Online");
+  EXPECT_EQ(reader->heard.back().at_pointer("/groups/shop/state/name"), "Offline");
+}
+
 TEST_F(DashboardTest, SendsAPartialSnapshotAtOnceAndAWholeOneLater) {
   add_vms(499);
   const auto patient = std::make_shared<Listener>();

@@ -133,6 +133,23 @@ TEST_F(Guests, TheEndOfTheLeaseFreezesAndTheNextThaws) {
   check_journal();
 }
 
+TEST_F(Guests, PausesWithoutStorageAndStaysLostOnceTerminated) {
+  start();
+  GuestOrder order = vm.want(pb::GUEST_RUNNING);
+  order.lacks_storage = true;
+  node.order(order);
+  node.await_that([&] { return !node.hypervisor().live(vm.name).executing(); });
+  node.order(vm.want(pb::GUEST_RUNNING));
+  await_counter(counter() + 3);
+  order.is_terminated = true;
+  node.order(order);
+  node.await(pb::CONDITION_IMAGE_LOST);
+  node.order(vm.want(pb::GUEST_RUNNING));
+  node.await(pb::CONDITION_IMAGE_LOST);
+  EXPECT_FALSE(node.hypervisor().live(vm.name).has_guest());
+  check_journal();
+}
+
 TEST_F(Guests, AnUnleasedGuestOutlivesTheLeaseAndTheService) {
   node.lease(0);
   GuestOrder order = vm.want(pb::GUEST_RUNNING);

@@ -46,6 +46,13 @@ TEST(Version2, CanAddAnEvictedNodeAgain) {
   EXPECT_EQ(result_of(1, steps + "    refused: ERROR_INVALID_PARAMETER\n"), "pass");
 }
 
+TEST(Version2, ARestartFailsIfTheNodeCannotComeUp) {
+  EXPECT_EQ(result_of(2,
+                      "steps:\n  - do: node kill node-2\n  - do: node kill node-3\n  - pause: 5s\n"
+                      "  - do: node restart node-1 --force\n    refused: ERROR_TIMEOUT\n"),
+            "pass");
+}
+
 TEST(Version2, ACommandMeansTheSameAsItsStep) {
   const auto written = [](const std::string& step) {
     return to_yaml(valid_scenario(2, kWeb + "steps:\n  - " + step + "\n"));

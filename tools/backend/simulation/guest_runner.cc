@@ -51,6 +51,11 @@ void GuestRunner::order(const GuestOrder& order) {
     is_executing_ = false;
   }
   order_ = order;
+  if (order.is_terminated && phase_ == Phase::kPresent) {
+    catch_up();
+    if (is_executing_) begin_pause(pb::Outage::LEASE_EXPIRED, progressed_to_);
+    return lose_image("it ended because its node lost quorum");
+  }
   // A guest that a transfer has paused runs again only by an order given after the transfer's end.
   if (held_by_ != 0 && !host_.has_sender(vm_, held_by_)) {
     held_by_ = 0;
@@ -308,7 +313,7 @@ void GuestRunner::settle() {
   const Time now = host_.now();
   const bool may_execute = phase_ == Phase::kPresent && order_.want == pb::GUEST_RUNNING &&
                            registered_epoch_ == order_.epoch && held_by_ == 0 &&
-                           !host_.is_suspended() && now < permitted_until();
+                           !order_.lacks_storage && !host_.is_suspended() && now < permitted_until();
   catch_up();
   const bool executed = is_executing();
   if (!may_execute || !executed) wake();
@@ -339,6 +344,7 @@ void GuestRunner::follow_pauses(bool may_execute) {
   if (should_execute && !may_execute && (has_begun_ || order_.origin == pb::ORIGIN_IMAGE)) {
     begin_pause(held_by_ != 0          ? pb::Outage::LIVE_MIGRATION
                 : host_.is_suspended() ? pb::Outage::HOST_FROZEN
+                : order_.lacks_storage ? pb::Outage::STORAGE
                                        : pb::Outage::LEASE_EXPIRED,
                 host_.now());
   } else if (pause_) {

@@ -228,6 +228,7 @@ void Process::step(const Event& event) {
   note(effects);
   if (is_heartbeat(event) && effects.empty()) return wake_at(due(member_->next_deadline()));
   world_.checker.after_step(*member_, effects);
+  for (const std::uint64_t applied : effects.new_events) world_.event_applied(*member_, applied);
   if (world_.listener != nullptr) world_.listener->stepped(*member_, effects);
   for (fault::Carried& one : fault::carried(*member_, effects.durable.append)) {
     (one.leads ? work.leading : work.following).push_back(std::move(one));

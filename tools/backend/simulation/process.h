@@ -49,6 +49,7 @@ struct ProcessWorld {
   std::function<void(pb::PeerMessage&&)> send;
   std::function<void(NodeId, NodeId)> reset;  // the connection between them, in this direction
   std::function<void(NodeId)> ended;          // the process ends by itself: its disk has failed
+  std::function<void(const Member&, std::uint64_t)> event_applied;  // takes the event's number
   ProcessListener* listener = nullptr;
 };
 

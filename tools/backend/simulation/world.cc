@@ -138,7 +138,7 @@ void World::check_plans() {
   }
 }
 
-// Checks S40 when the first node applies a failover, by asking the previous owner itself.
+// Checks S39 when the first node applies a failover, by asking the previous owner itself.
 void World::check_role_lease(const ClusterState& state, std::uint64_t event_number) {
   if (event_number <= last_checked_event_ || !state.events().contains(event_number)) return;
   last_checked_event_ = event_number;
@@ -149,15 +149,16 @@ void World::check_role_lease(const ClusterState& state, std::uint64_t event_numb
   const pb::Node* from = state.node_named(event_field(event, "from").text());
   if (from == nullptr || !is_running(from->id())) return;
   const Member& owner = member(from->id());
-  // Neither a forced quorum nor an older functional level lets the core groups wait.
+  // A forced quorum may have forked the history.
   if (owner.state().cluster().recovery_epoch() != state.cluster().recovery_epoch()) return;
   const pb::Vm* group = owner.state().group(event.object().substr(event.object().find('/') + 1));
   if (group == nullptr || lease_kind_of(state, *group) != LeaseKind::kRoles) return;
+  if (group->is_core() && !from->isolated()) return;
   const bool is_served = group->owner() == owner.self() &&
                          group->owner_incarnation() == owner.incarnation() &&
                          event.node() != owner.self() &&
                          owner.holds_role_lease(process(owner.self())->local_now());
-  checker_.expect("S40", !is_served,
+  checker_.expect("S39", !is_served,
                   is_served ? event.object() + " fails over while " + from->name() + " holds its lease" : "");
 }
 

@@ -60,6 +60,9 @@ bool World::create_process(NodeId node, const Process::Prepare& prepare) {
       [this](pb::PeerMessage&& message) { send(std::move(message)); },
       [this](NodeId from, NodeId to) { network_.reset(from, to, Traffic::kControl); },
       [this](NodeId gone) { ended_by_itself(gone); },
+      [this](const Member& member, std::uint64_t event) {
+        check_role_lease(member.state(), event);
+      },
       config_.listener};
   seat.process = Process::start(given, config, *seat.disk, seat.memory_bytes, instance, prepare,
                                 is_on(node) ? computer(node)->shared_host() : nullptr);

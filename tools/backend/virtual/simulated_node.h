@@ -58,6 +58,9 @@ class SimulatedNode final : private node::NodeService {
   node::Computers computers() const override { return backend_.computers(); }
   NodeId leader() const override { return is_service_running() ? member().leader() : kNoNode; }
   std::int64_t wall_time() const override { return files_.wall_time(); }
+  bool holds_role_lease() const override {
+    return is_service_running() && member().holds_role_lease(process().local_now());
+  }
   bool has_quorum() const override {
     return is_service_running() && member().has_quorum(process().local_now());
   }
