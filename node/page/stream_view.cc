@@ -108,7 +108,8 @@ void StreamView::follow_events(const LiveByVm& live) {
     const std::string& kind = row->second->kind();
     if (kind != "vm-state" && kind != "task") return refresh(live);
   }
-  if (first != events.end() || pending() != 0) refresh_groups();
+  const bool has_lease_changed = node_.holds_role_lease() != (seen_standing_.first == kNoNode);
+  if (first != events.end() || pending() != 0 || has_lease_changed) refresh_groups();
 }
 
 void StreamView::refresh_cluster() {

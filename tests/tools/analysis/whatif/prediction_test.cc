@@ -55,8 +55,10 @@ TEST(Whatif, AVmOfAHigherPriorityTakesTheRoomOfAnother) {
 TEST(Whatif, TheTimeHasDetectionIsolationAndResources) {
   const std::string text = three_nodes(
       "settings: {ResiliencyDefaultPeriod: 30}\n"
+      "vms: {web: {owner: A, memory: 1GiB}}\n"
       "groups: {store: {owner: A, resources: {disk: {OnlineTime: 20000}}}}");
-  EXPECT_EQ(when("A is lost", text), std::vector<std::string>{"store restarts B 60 s "});
+  EXPECT_EQ(when("A is lost", text),
+            (std::vector<std::string>{"store restarts B 30 s ", "web restarts C 40 s "}));
 }
 
 TEST(Whatif, AVmTakesItsBootTimeAndNeedsItsVolume) {
