@@ -35,6 +35,9 @@ TEST_F(OwnNames, EveryCommandAcceptsAndShowsThem) {
   EXPECT_EQ(text_in(object("node kill hv02"), "node"), "HV02");
   EXPECT_EQ(wait_for_restart_elsewhere("web", "HV02"), "HV03");
   EXPECT_NE(printed("node kill HV02").find("HV02 is not running"), std::string::npos);
+  const json::object explained = object("explain group web");
+  EXPECT_EQ(explained.at("needs").at(0).at("object"), "node/HV03");
+  EXPECT_EQ(explained.at("losses").at(0).at("fate"), "down");
   object("node start node-2");
   for (const char* words : {"status", "node list", "node show node-1", "quorum show", "events",
                             "network list", "migrate list", "task list", "volume list", "export",

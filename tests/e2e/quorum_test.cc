@@ -17,6 +17,7 @@ TEST_F(Quorum, OfTwoNodesNoneMayFail) {
   EXPECT_FALSE(flag_in(object("quorum show"), "quorum"));
   const Outcome why = run_text("explain quorum");
   EXPECT_NE(why.out.find("Not running: node-2."), std::string::npos) << why.out;
+  EXPECT_EQ(run_text("whatif --require volume").exit, 1);
   EXPECT_EQ(run("node start node-2").exit, 0);
 }
 

@@ -8,6 +8,7 @@ add_library(failsim_cli STATIC
   demo.cc
   exit_codes.cc
   group_history.cc
+  group_needs.cc
   import_option.cc
   inventory.cc
   launch_options.cc
@@ -69,6 +70,7 @@ add_library(failsim_cli STATIC
   pages/man_page.cc
   pages/model_page.cc
   pages/pages.cc
+  pages/dependencies_page.cc
   pages/placement_page.cc
   pages/vm_page.cc)
 # Looked up with every build, and written only when it is another one.

@@ -4,6 +4,7 @@
 #include <tuple>
 #include <utility>
 
+#include "cluster/member/replica.h"
 #include "tools/backend/operations/store_dump.h"
 #include "tools/base/errors.h"
 
@@ -36,6 +37,15 @@ Recording newest_store_content(const ClusterDirectory& directory) {
   }
   if (!newest) fail(problem);
   return *std::move(newest);
+}
+
+ClusterState newest_state(const ClusterDirectory& directory) {
+  const Recording content = newest_store_content(directory);
+  Replica replica(content.config(), content.recovered(), 0);
+  for (const EntryPtr& entry : content.recovered().entries) {
+    if (entry->index() > replica.applied()) replica.apply(entry, 0);
+  }
+  return replica.state();
 }
 
 }  // namespace failsim::cli

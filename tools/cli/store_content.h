@@ -1,6 +1,7 @@
 // Reads a node's copy of the cluster database, whether or not the node is running.
 #pragma once
 
+#include "cluster/state/cluster_state.h"
 #include "storage/recording.h"
 #include "tools/backend/client/directory.h"
 
@@ -11,5 +12,7 @@ Recording store_content(const ClusterDirectory& directory, NodeId node);
 
 // Reads the node whose Raft log would win an election, and so has every acknowledged change.
 Recording newest_store_content(const ClusterDirectory& directory);
+// Applies that node's whole Raft log, because its rows may lack the last acknowledged changes.
+ClusterState newest_state(const ClusterDirectory& directory);
 
 }  // namespace failsim::cli

@@ -7,12 +7,17 @@
 
 #include "cluster/base/unicode.h"
 #include "cluster/base/units.h"
+#include "cluster/hardware/hardware.h"
 #include "cluster/planner/explainer.h"
 #include "cluster/property/value_words.h"
 #include "cluster/request/typed.h"
 #include "cluster/request/words.h"
+#include "cluster/state/disks.h"
 #include "cluster/state/node_ids.h"
 #include "cluster/state/object_name.h"
+#include "cluster/state/vm_files.h"
+#include "cluster/state/vm_hardware.h"
+#include "cluster/state/volumes.h"
 #include "cluster/vm/vm_config.h"
 #include "tools/backend/cluster_file/keys.h"
 
@@ -67,6 +72,8 @@ class Alteration {
   Refused set_node_memory(NodeId id, const std::string& text);
   Refused set_node_state(NodeId id, const std::string& text);
   Refused set_vm_memory(pb::Vm vm, const std::string& text);
+  Refused set_compatibility(const pb::Vm& vm, const std::string& text);
+  Refused move_local_files(const pb::Vm& vm, const std::string& text);
   Refused set_clustered(const std::string& vm, const std::string& text);
   Refused move(const std::string& group, const std::string& text);
   Refused set_property(const ObjectName& object, const std::string& key, const std::string& text);
@@ -248,10 +255,11 @@ Refused Alteration::set(ObjectName object, const std::string& key, const std::st
     object.name = state().vm_name(object.name);
     if (word == "owner") return move(object.name, text);
     if (word == "clustered") return set_clustered(object.name, text);
-    if (word == "memory") {
+    if (word == "memory" || word == "local-files" || word == "processor-compatibility") {
       const pb::Vm* vm = state().vm(object.name);
       if (vm == nullptr) return Error{Code::kNotFound, no_such_vm(object.name).message, ""};
-      return set_vm_memory(*vm, text);
+      if (word == "memory") return set_vm_memory(*vm, text);
+      return word == "local-files" ? move_local_files(*vm, text) : set_compatibility(*vm, text);
     }
   }
   return set_property(object, key, text);
@@ -310,6 +318,47 @@ Refused Alteration::set_vm_memory(pb::Vm vm, const std::string& text) {
   return std::nullopt;
 }
 
+// The cluster accepts this request only for a VM that is off.
+Refused Alteration::set_compatibility(const pb::Vm& vm, const std::string& text) {
+  const Result<bool> is_on = truth_called(text);
+  if (!is_on) return is_on.error();
+  pb::Hardware hardware = hardware_row(state(), vm.name());
+  hardware.set_vm(vm.name());
+  hardware.mutable_settings()->mutable_options()->set_migration_compatibility(
+      is_on.value() ? pb::SETTING_ON : pb::SETTING_OFF);
+  cluster_.edit([&](ClusterState& rows) { rows.put(std::move(hardware)); });
+  return std::nullopt;
+}
+
+Refused Alteration::move_local_files(const pb::Vm& vm, const std::string& text) {
+  const std::string volume = volume_called(state(), text);
+  if (!state().has(ObjectKind::kVolume, volume))
+    return Error{Code::kNotFound, "There is no volume \"" + shortened(text) + "\".", ""};
+  if (!local_file(state(), vm)) return Error{Code::kNotFound, "The VM has no local file.", ""};
+  const std::vector<VmFile> files = files_of(state(), vm);
+  const std::string folder = as_folder(volume_folder(volume)) + vm.name() + "\\";
+  // The drive letter becomes a folder, so that no two files get the same path.
+  const auto moved = [&](const std::string& path) {
+    const auto file = std::ranges::find(files, path, &VmFile::path);
+    return file != files.end() && file->is_local ? folder + path.front() + path.substr(2) : path;
+  };
+  pb::Hardware hardware = hardware_row(state(), vm.name());
+  hardware.mutable_settings()->set_path(moved(hardware.settings().path()));
+  for (pb::Drive& drive : *hardware.mutable_settings()->mutable_drives())
+    drive.set_path(moved(drive.path()));
+  cluster_.edit([&](ClusterState& rows) {
+    for (const VmFile& file : files) {
+      if (!rows.disks().contains(folded(file.path))) continue;
+      pb::Disk disk = *rows.disks().at(folded(file.path));
+      disk.set_path(moved(file.path));
+      disk.set_parent(moved(disk.parent()));
+      rows.put(std::move(disk));
+    }
+    rows.put(std::move(hardware));
+  });
+  return std::nullopt;
+}
+
 Refused Alteration::set_clustered(const std::string& vm, const std::string& text) {
   const Result<bool> is_clustered = truth_called(text);
   if (!is_clustered) return is_clustered.error();
@@ -341,7 +390,7 @@ Refused Alteration::set_property(const ObjectName& object, const std::string& ke
   std::vector<std::string> other;
   if (object.kind == ObjectKind::kVm || object.kind == ObjectKind::kGroup) {
     kinds = {ObjectKind::kGroup, ObjectKind::kVm};
-    other = {"memory", "owner", "clustered"};
+    other = {"memory", "owner", "clustered", "local-files", "processor-compatibility"};
   } else if (object.kind == ObjectKind::kNode) {
     other = {"memory", "state"};
   } else if (object.kind == ObjectKind::kCluster) {

@@ -7,7 +7,10 @@
 #include <utility>
 #include <vector>
 
+#include <boost/json/object.hpp>
+
 #include "tools/analysis/whatif/advice.h"
+#include "tools/analysis/whatif/assumptions.h"
 #include "tools/analysis/whatif/headroom.h"
 #include "tools/analysis/whatif/prediction.h"
 #include "tools/base/table.h"
@@ -23,6 +26,14 @@ struct Scope {
 struct Requirement {
   Scope scope;
   std::vector<Case> failed;
+  bool fails_now = false;  // Otherwise, the cases fail only after VM load balancing.
+  std::size_t already_down = 0;
+
+  void check(const Outcome& outcome) {
+    if (!outcome.stays_survived()) failed.push_back(outcome.of);
+    fails_now = fails_now || !outcome.is_survived();
+    already_down = outcome.already_down;
+  }
 };
 
 // The requirement, the advice and the headroom are about the cluster with the changes.
@@ -34,12 +45,16 @@ struct Answer {
   std::optional<Requirement> requirement = {};
   std::optional<std::pair<Scope, Advice>> advice = {};
   std::optional<std::pair<Scope, Headroom>> headroom = {};
+  Assumptions assumptions = {};
+
+  const Prediction& latest() const { return changed ? *changed : as_it_is; }
 };
 
 // Lists every group for a single case. For several cases, prints one line each, then the problems.
 std::string as_text(const Answer& answer, const cli::Screen& screen = {});
 // Writes one line of JSON with the result of every group; it can be very long.
 void write_json(const Answer& answer, std::ostream& out);
+boost::json::object group_json(const GroupOutcome& affected, const Names& names);
 // HTML that needs no other file and no script.
 std::string as_page(const Answer& answer);
 

@@ -15,21 +15,9 @@ json::value text_or_null(const std::string& text) {
   return text.empty() ? json::value() : json::value(text);
 }
 
-json::object json_of(const GroupOutcome& affected, const Names& names) {
-  const bool has_arrived =
-      affected.kind == GroupOutcome::Kind::kRestarts || affected.kind == GroupOutcome::Kind::kMoves;
-  return {{"name", affected.group},
-          {"fate", name(affected.kind)},
-          {"from", names.nodes.at(affected.from)},
-          {"owner_node", names.nodes.at(affected.to)},
-          {"after_ms", has_arrived ? json::value(affected.after / kMillisecond) : json::value()},
-          {"rule", text_or_null(affected.rule)},
-          {"reason", text_or_null(affected.reason)}};
-}
-
 json::object json_of(const Outcome& outcome, const Names& names) {
   json::array groups;
-  for (const GroupOutcome& affected : outcome.groups) groups.push_back(json_of(affected, names));
+  for (const GroupOutcome& affected : outcome.groups) groups.push_back(group_json(affected, names));
   return {{"kind", name(outcome.of.kind)},
           {"of", json::array(outcome.of.of.begin(), outcome.of.of.end())},
           {"verdict", name(verdict_of(outcome))},
@@ -37,6 +25,10 @@ json::object json_of(const Outcome& outcome, const Names& names) {
           {"votes_left", outcome.votes_left},
           {"quorum", outcome.has_quorum},
           {"down", outcome.down()},
+          {"already_down", outcome.already_down},
+          {"refusal", text_or_null(outcome.refusal)},
+          {"after_balancing",
+           outcome.after_balancing ? json_of(*outcome.after_balancing, names) : json::value()},
           {"spare_bytes", outcome.spare_bytes},
           {"lacking_bytes", outcome.lacking_bytes},
           {"recovery_ms", outcome.recovery / kMillisecond},
@@ -57,10 +49,21 @@ json::array json_of(const Scope& scope) {
   return kinds;
 }
 
+json::array json_of(const std::vector<Remedy>& remedies) {
+  json::array changes;
+  for (const Remedy& remedy : remedies)
+    changes.push_back({{"change", remedy.change}, {"text", remedy.sentence}});
+  return changes;
+}
+
 json::object conclusions_json(const Answer& answer) {
   json::object all = {{"cluster", answer.as_it_is.state.cluster().name()},
                       {"changes", json::array(answer.changes.begin(), answer.changes.end())},
                       {"warnings", json::array(answer.warnings.begin(), answer.warnings.end())}};
+  add_assumptions(answer.assumptions, all);
+  const std::vector<std::string>& impairments = answer.latest().impairments;
+  all["impairments"] = json::array(impairments.begin(), impairments.end());
+  all["all_checked_after_balancing"] = !answer.latest().has_unchecked_cases;
   if (answer.requirement) {
     all["requirement"] = {{"kinds", json_of(answer.requirement->scope)},
                           {"met", answer.requirement->failed.empty()},
@@ -68,14 +71,18 @@ json::object conclusions_json(const Answer& answer) {
   }
   if (answer.advice) {
     const auto& [scope, advice] = *answer.advice;
-    json::array changes;
-    for (const Remedy& remedy : advice.remedies) {
-      changes.push_back({{"change", remedy.change}, {"text", remedy.sentence}});
+    json::array choices;
+    for (const Choice& choice : advice.choices) {
+      choices.push_back({{"means", name(choice.means())},
+                         {"changes", json_of(choice.remedies)},
+                         {"minimal", choice.is_minimal}});
     }
+    const Choice cheapest = advice.choices.empty() ? Choice() : advice.choices.front();
     all["advice"] = {{"kinds", json_of(scope)},
-                     {"changes", std::move(changes)},
+                     {"changes", json_of(cheapest.remedies)},
+                     {"choices", std::move(choices)},
                      {"sufficient", !advice.is_abandoned && advice.unsolved.empty()},
-                     {"minimal", advice.is_minimal},
+                     {"minimal", cheapest.is_minimal},
                      {"unsolved", json_of(advice.unsolved)}};
   }
   if (answer.headroom) {
@@ -90,6 +97,21 @@ json::object conclusions_json(const Answer& answer) {
 }
 
 }  // namespace
+
+json::object group_json(const GroupOutcome& affected, const Names& names) {
+  const bool has_arrived =
+      affected.kind == GroupOutcome::Kind::kRestarts || affected.kind == GroupOutcome::Kind::kMoves;
+  json::object all = {
+      {"name", affected.group},
+      {"fate", name(affected.kind)},
+      {"from", names.nodes.at(affected.from)},
+      {"owner_node", names.nodes.at(affected.to)},
+      {"after_ms", has_arrived ? json::value(affected.after / kMillisecond) : json::value()},
+      {"rule", text_or_null(affected.rule)},
+      {"reason", text_or_null(affected.reason)}};
+  if (affected.returns_later) all["returns_later"] = true;
+  return all;
+}
 
 // Case by case, so that no more than one is in memory twice.
 void write_json(const Answer& answer, std::ostream& out) {

@@ -1,10 +1,10 @@
 #include <algorithm>
-#include <cctype>
 
 #include "cluster/base/unicode.h"
 #include "cluster/base/units.h"
 #include "tools/analysis/whatif/answer.h"
 #include "tools/analysis/whatif/phrases.h"
+#include "tools/analysis/whatif/text_lines.h"
 #include "tools/check/wording.h"
 
 namespace failsim::whatif {
@@ -13,47 +13,8 @@ namespace {
 constexpr std::size_t kMostPairLines = 10;
 constexpr std::size_t kMostReasonLines = 12;
 constexpr std::size_t kMostDifferenceLines = 40;
-constexpr std::size_t kMostWarningLines = 20;
 constexpr std::size_t kMostAdviceLines = 40;
 
-std::string text_table(Cells headings, const std::vector<Cells>& rows, const cli::Screen& screen) {
-  for (std::string& heading : headings) {
-    for (char& c : heading) c = static_cast<char>(std::toupper(static_cast<unsigned char>(c)));
-  }
-  return "\n" + cli::format_table(headings, rows, screen);
-}
-
-// Keeps the first rows, and returns a line about the others.
-std::string cut_rows(std::vector<Cells>& rows, std::size_t most, std::string_view what) {
-  if (rows.size() <= most) return "";
-  const std::size_t more = rows.size() - most;
-  rows.resize(most);
-  return "... and " + history::counted(more, what) + "\n";
-}
-
-std::string tally_lines(const Prediction& prediction) {
-  const std::vector<Tally> tallies = tallies_of(prediction);
-  std::size_t width = 0;
-  for (const Tally& tally : tallies) width = std::max(width, tally.question.size());
-  std::string text;
-  for (const Tally& tally : tallies) {
-    text += "  " + cli::padded(tally.question + ":", width + 3) + tally.answer + "\n";
-  }
-  return text;
-}
-
-std::string one_case(const Prediction& prediction, const cli::Screen& screen) {
-  if (prediction.outcomes.empty()) return "\nThere is no such case.\n";
-  const Outcome& outcome = prediction.outcomes.front();
-  std::vector<Cells> rows;
-  rows.reserve(outcome.groups.size());
-  for (const GroupOutcome& affected : outcome.groups)
-    rows.push_back(cells_of(affected, prediction.names));
-  return text_table(outcome_headings(), {cells_of(outcome)}, screen) +
-         (rows.empty() ? "" : text_table(group_headings(), rows, {}));
-}
-
-// Of many pairs only the worst: there are 2,016 of 64 nodes.
 std::string case_lines(const Prediction& prediction, const cli::Screen& screen) {
   std::vector<const Outcome*> pairs;
   for (const Outcome& one : prediction.outcomes) {
@@ -79,12 +40,13 @@ std::string reason_lines(const Prediction& prediction) {
   for (const bool of_pairs : {false, true}) {
     for (const Outcome& one : prediction.outcomes) {
       if (is_numerous(one.of.kind) != of_pairs) continue;
-      for (const GroupOutcome& affected : one.groups) {
+      for (const GroupOutcome& affected :
+           (one.after_balancing ? *one.after_balancing : one).groups) {
         if (affected.rule.empty()) continue;
         ++all;
         if (all > kMostReasonLines) continue;
-        rows.push_back(
-            {title_of(one.of), affected.group, cells_of(affected, prediction.names).back()});
+        rows.push_back({title_of(one.of) + (one.after_balancing ? " after load balancing" : ""),
+                        affected.group, cells_of(affected, prediction.names).back()});
       }
     }
   }
@@ -94,36 +56,51 @@ std::string reason_lines(const Prediction& prediction) {
   return text_table({"If", "Group", "Why"}, rows, {}) + (all > rows.size() ? more : "");
 }
 
-std::string warning_lines(const std::vector<std::string>& warnings) {
+std::string one_case(const Prediction& prediction, const cli::Screen& screen) {
+  if (prediction.outcomes.empty()) return "\nThere is no such case.\n";
+  const Outcome& outcome = prediction.outcomes.front();
   std::vector<Cells> rows;
-  rows.reserve(warnings.size());
-  for (const std::string& warning : warnings) rows.push_back({as_one_line(warning)});
-  const std::string more = cut_rows(rows, kMostWarningLines, "more warning");
-  std::string text = rows.empty() ? "" : "\n";
-  for (const Cells& row : rows) text += "Warning: " + row.front() + "\n";
-  return text + more;
+  rows.reserve(outcome.groups.size());
+  for (const GroupOutcome& affected : outcome.groups)
+    rows.push_back(cells_of(affected, prediction.names));
+  return text_table(outcome_headings(), {cells_of(outcome)}, screen) +
+         (rows.empty() ? "" : text_table(group_headings(), rows, {})) +
+         (outcome.after_balancing ? reason_lines(prediction) : "");
 }
 
-std::string advice_lines(const Scope& scope, const Advice& advice) {
+// `option` stands before each change.
+std::string choice_lines(const Choice& choice, const char* option) {
   std::vector<Cells> rows;
   std::size_t width = 0;
-  for (const Remedy& remedy : advice.remedies) {
+  for (const Remedy& remedy : choice.remedies) {
     rows.push_back({as_one_line(remedy.sentence), as_one_line(shell_word(remedy.change))});
     width = std::max(width, columns_of(rows.back().front()));
   }
   const std::string more = cut_rows(rows, kMostAdviceLines, "more change");
+  std::string text;
+  for (const Cells& row : rows)
+    text += "  " + cli::padded(row.front(), width) + "  " + option + row.back() + "\n";
+  return more.empty() ? text : text + more + "--output json and --page list them all.\n";
+}
+
+// Scripts apply every `--change` that is printed, so only the first choice has that word.
+std::string advice_lines(const Scope& scope, const Advice& advice) {
   std::string text = "\n" + sentence_of(scope, advice) + "\n";
-  for (const Cells& row : rows) {
-    text += "  " + cli::padded(row.front(), width) + "  --change " + row.back() + "\n";
+  for (const Choice& choice : advice.choices) {
+    const bool is_first = &choice == &advice.choices.front();
+    if (!is_first) text.append(heading_of(choice)).append("\n");
+    text += choice_lines(choice, is_first ? "--change " : "");
   }
-  if (!more.empty()) text += more + "--output json and --page list them all.\n";
   for (const std::string& limit : limits_of(advice)) text += limit + "\n";
   return text;
 }
 
 // These lines follow the verdict directly.
 std::string conclusions(const Answer& answer) {
-  std::string text = warning_lines(answer.warnings);
+  std::string text;
+  for (const std::string& caveat : caveats_of(answer.latest()))
+    text += (text.empty() ? "\n" : "") + as_one_line(caveat) + "\n";
+  text += warning_lines(answer.warnings);
   if (answer.requirement) text += "\n" + sentence_of(*answer.requirement) + "\n";
   const bool is_met = answer.requirement && answer.requirement->failed.empty();
   if (answer.advice && !is_met) text += advice_lines(answer.advice->first, answer.advice->second);
@@ -139,25 +116,29 @@ std::string comparison(const Answer& answer, const Prediction& changed, const cl
     return "\nAs it is:\n" + one_case(answer.as_it_is, screen) + "\nWith " + changes + ":\n" +
            one_case(changed, screen) + conclusions(answer);
   }
-  std::string text = "\nAs it is:\n" + tally_lines(answer.as_it_is) + "\nWith " + changes + ":\n" +
-                     tally_lines(changed) + conclusions(answer);
+  std::string text = "\nAs it is:\n" + tally_lines(tallies_of(answer.as_it_is)) + "\nWith " +
+                     changes + ":\n" + tally_lines(tallies_of(changed)) + conclusions(answer);
   std::vector<Cells> rows = differences_of(answer.as_it_is, changed);
   if (rows.empty()) return text + "\nThe change makes no difference in any case.\n";
   const std::string more = cut_rows(rows, kMostDifferenceLines, "more case");
   return text + text_table(difference_headings(), rows, {}) + more;
 }
 
-}  // namespace
-
-std::string as_text(const Answer& answer, const cli::Screen& screen) {
+std::string verdict_lines(const Answer& answer, const cli::Screen& screen) {
   const Prediction& prediction = answer.as_it_is;
   const std::string head =
       prediction.state.cluster().name() + ": " + summary_of(prediction) + ".\n";
   if (answer.changed) return head + comparison(answer, *answer.changed, screen);
   if (prediction.outcomes.size() == 1)
     return head + one_case(prediction, screen) + conclusions(answer);
-  return head + "\n" + tally_lines(prediction) + conclusions(answer) +
+  return head + "\n" + tally_lines(tallies_of(prediction)) + conclusions(answer) +
          case_lines(prediction, screen) + reason_lines(prediction);
+}
+
+}  // namespace
+
+std::string as_text(const Answer& answer, const cli::Screen& screen) {
+  return verdict_lines(answer, screen) + assumption_lines(answer.assumptions);
 }
 
 }  // namespace failsim::whatif

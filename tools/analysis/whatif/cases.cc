@@ -4,12 +4,16 @@
 
 #include "cluster/base/unicode.h"
 #include "cluster/base/units.h"
+#include "cluster/membership/connected_set.h"
 #include "cluster/property/value_words.h"
 #include "cluster/raft/voters.h"
 #include "cluster/request/words.h"
 #include "cluster/state/functional_level.h"
+#include "cluster/state/networks.h"
 #include "cluster/state/volumes.h"
 #include "cluster/state/votes.h"
+#include "cluster/state/witness.h"
+#include "tools/backend/cluster_file/keys.h"
 
 namespace failsim::whatif {
 namespace {
@@ -32,19 +36,76 @@ void add_nodes(Case& one, const std::vector<NodeId>& nodes) {
   }
 }
 
-// Without a network for heartbeats each node is alone, and goes on if it is a quorum by itself.
-void lose_networks(const ClusterState& state, const Names& names,
-                   const std::vector<std::string>& lost, Case& one) {
-  for (NetworkId id = 1; id <= names.networks.size(); ++id) {
-    const bool is_left = std::ranges::count(lost, names.networks[id - 1]) == 0;
-    if (is_left && state.layout().carries_heartbeats(id)) return;
+// Adds the nodes that the lost interfaces cut off. The largest set of nodes that can exchange
+// heartbeats and has quorum remains.
+void add_cut_off_nodes(const ClusterState& state, std::vector<NodeId> up, Case& one) {
+  std::erase_if(up, [&one](NodeId node) { return std::ranges::count(one.nodes, node) != 0; });
+  std::vector<NodeSet> working;
+  NodeSet attached = 0;
+  for (NetworkId id = 1; id <= state.layout().networks; ++id) {
+    if (!state.layout().carries_heartbeats(id)) continue;
+    const NodeSet lost = one.interfaces.contains(id) ? one.interfaces.at(id) : 0;
+    attached |= working.emplace_back(~(lost | agreed_network(state, id).failed()));
   }
-  std::vector<NodeId> nodes = nodes_up(state, names);
-  std::erase_if(nodes, [voters = voters_of(state)](NodeId node) {
-    return raft::is_quorum(voters, [node](NodeId voter) { return voter == node; });
+  const BrokenLinks links(up, [&working](NodeId node) {
+    NodeSet reached = bit_of(node);
+    for (const NodeSet peers : working) reached |= (peers & bit_of(node)) == 0 ? 0 : peers;
+    return ~reached;
   });
-  add_nodes(one, nodes);
-  one.lacks_witness = one.lacks_witness || !nodes.empty();
+  if (std::ranges::all_of(up, [&links](NodeId node) { return links.apart_from(node) == 0; }))
+    return;
+  const std::set<NodeId> voters = voters_of(state);
+  const NodeSet remains = links.largest_connected([&](NodeSet set) {
+    return raft::is_quorum(voters, [&](NodeId voter) {
+      return is_witness(voter) ? !one.lacks_witness && (set & attached) != 0
+                               : (set & bit_of(voter)) != 0;
+    });
+  });
+  std::erase_if(up, [remains](NodeId node) { return (remains & bit_of(node)) != 0; });
+  add_nodes(one, up);
+  one.lacks_witness = one.lacks_witness || (remains & attached) == 0;
+}
+
+std::vector<Case> network_cases(const ClusterState& state, const Names& names, CaseKind kind) {
+  const std::vector<NodeId> up = nodes_up(state, names);
+  std::vector<Case> cases;
+  for (NetworkId id = 1; id <= names.networks.size(); ++id) {
+    const std::string& network = names.networks[id - 1];
+    if (kind == CaseKind::kNetwork) cases.push_back({kind, {network}});
+    for (const NodeId node : up) {
+      if (kind == CaseKind::kInterface)
+        cases.push_back({kind, {names.nodes.at(node) + "/" + network}});
+      cases.back().interfaces[id] |= bit_of(node);
+    }
+  }
+  for (Case& one : cases) add_cut_off_nodes(state, up, one);
+  return cases;
+}
+
+std::vector<Case> switch_cases(const ClusterState& state, const Names& names) {
+  std::vector<Case> cases;
+  for (const NodeId node : nodes_up(state, names)) {
+    const Value all =
+        state.property(ObjectKind::kNode, state.node(node)->name(), "VirtualSwitches");
+    for (const std::string& one : all.texts()) {
+      cases.push_back({.kind = CaseKind::kSwitch,
+                       .of = {names.nodes.at(node) + "/" + one},
+                       .switches = {{node, one}}});
+    }
+  }
+  return cases;
+}
+
+// Adds a case for each switch name, in which all nodes lose that switch.
+void add_whole_switches(std::vector<Case>& cases) {
+  std::map<std::string, Case> by_name;
+  for (const Case& one : cases) {
+    for (const auto& lost : one.switches) {
+      by_name.try_emplace(folded(lost.second), Case{CaseKind::kSwitch, {lost.second}})
+          .first->second.switches.insert(lost);
+    }
+  }
+  for (auto& [key, one] : by_name) cases.push_back(std::move(one));
 }
 
 // Returns the case in which one object is lost.
@@ -54,29 +115,37 @@ Result<Case> loss_of(const ClusterState& state, const Names& names, const std::s
   for (const CaseKind kind : kinds) {
     for (Case& one : cases_of(state, names, kind)) all.push_back(std::move(one));
   }
+  add_whole_switches(all);
   std::vector<std::string_view> known;
   for (const Case& one : all) {
     const std::string own = folded(one.of.front());
     if (folded(typed) == own || folded(typed) == std::string(name(one.kind)) + "/" + own)
       return one;
-    known.emplace_back(one.of.front());
+    if (own.find('/') == std::string::npos || typed.find('/') != std::string::npos)
+      known.emplace_back(one.of.front());
   }
   if (const Result<NodeId> node = names.node_called(typed)) {
     if (state.node(node.value())->state() == pb::NODE_UP) {
       return loss_of(state, names, names.nodes.at(node.value()), kinds);
     }
   }
+  if (const pb::Resource* disk = witness_disk(state); disk != nullptr && kinds.size() > 1) {
+    const std::string own = folded(disk->name());
+    if (folded(typed) == own || folded(typed) == "disk/" + own)
+      return cases_of(state, names, CaseKind::kWitness).at(0);
+  }
   if (folded(typed) == "witness") return Error{Code::kNotFound, "The cluster has no witness.", ""};
-  return Error{Code::kNotFound,
-               std::string(kinds.size() == 1 ? "No node" : "No node, site, network or volume") +
-                   " that is Up is called \"" + shortened(typed) + "\".",
-               did_you_mean(typed, known, "There are " + list_of(known) + ".")};
+  return Error{
+      Code::kNotFound,
+      std::string(kinds.size() == 1 ? "No node"
+                                    : "No node, site, network, volume, interface or switch") +
+          " that is Up is called \"" + shortened(typed) + "\".",
+      did_you_mean(typed, known, "There are " + list_of(known) + ".")};
 }
 
 Result<std::vector<Case>> losses_of(const ClusterState& state, const Names& names,
                                     const std::vector<std::string>& lost) {
-  const std::vector kinds = {CaseKind::kNode, CaseKind::kSite, CaseKind::kNetwork,
-                             CaseKind::kWitness, CaseKind::kVolume};
+  const std::vector kinds(std::begin(kSingleLosses), std::end(kSingleLosses));
   std::vector<Case> losses;
   for (const std::string& typed : lost) {
     const bool is_list = !loss_of(state, names, typed, kinds) && split_names(typed).size() > 1;
@@ -105,19 +174,19 @@ std::vector<CaseKind> all_case_kinds() {
 }
 
 std::string_view name(CaseKind kind) {
-  constexpr std::string_view kNames[] = {"node",    "pair",   "site",       "network", "drain",
-                                         "witness", "volume", "drain-loss", "set"};
+  constexpr std::string_view kNames[] = {"node",   "pair",       "site",   "network",
+                                         "drain",  "witness",    "volume", "interface",
+                                         "switch", "drain-loss", "set"};
   return kNames[static_cast<std::size_t>(kind)];
 }
 
 std::vector<Case> cases_of(const ClusterState& state, const Names& names, CaseKind kind) {
+  if (kind == CaseKind::kNetwork || kind == CaseKind::kInterface)
+    return network_cases(state, names, kind);
+  if (kind == CaseKind::kSwitch) return switch_cases(state, names);
   const std::vector<NodeId> up = nodes_up(state, names);
   std::vector<Case> cases;
-  if (kind == CaseKind::kNetwork) {
-    for (const std::string& network : names.networks) {
-      lose_networks(state, names, {network}, cases.emplace_back(Case{kind, {network}}));
-    }
-  } else if (kind == CaseKind::kSite) {
+  if (kind == CaseKind::kSite) {
     for (SiteId site = 1; state.layout().sites > 1 && site <= state.layout().sites; ++site) {
       cases.push_back({kind, {names.sites[site - 1]}, up});
       std::erase_if(cases.back().nodes,
@@ -156,18 +225,26 @@ Result<Case> named_case(const ClusterState& state, const Names& names,
   const Result<std::vector<Case>> losses = losses_of(state, names, lost);
   if (!losses) return losses.error();
   if (drained.empty() && losses.value().size() == 1) return losses.value().front();
-  std::vector<std::string> networks;
   for (const Case& loss : losses.value()) {
     all.of.push_back(loss.of.front());
-    add_nodes(all, loss.nodes);
-    all.lacks_witness = all.lacks_witness || loss.lacks_witness;
+    if (loss.interfaces.empty()) add_nodes(all, loss.nodes);
+    all.lacks_witness = all.lacks_witness || loss.kind == CaseKind::kWitness;
     all.volumes.insert(all.volumes.end(), loss.volumes.begin(), loss.volumes.end());
-    if (loss.kind == CaseKind::kNetwork) networks.push_back(loss.of.front());
+    all.switches.insert(loss.switches.begin(), loss.switches.end());
+    for (const auto& [network, nodes] : loss.interfaces) all.interfaces[network] |= nodes;
   }
-  if (!networks.empty()) lose_networks(state, names, networks, all);
+  if (!all.interfaces.empty()) add_cut_off_nodes(state, nodes_up(state, names), all);
   const bool is_pair = all.of.size() == 2 && losses.value().back().kind == CaseKind::kNode;
   if (drained.empty() && is_pair) all.kind = CaseKind::kPair;
   return all;
+}
+
+pb::Request switch_removal(const ClusterState& state, NodeId node, const std::string& lost) {
+  const PropertySpec& spec = *find(ObjectKind::kNode, "VirtualSwitches");
+  const std::string& owner = state.node(node)->name();
+  std::vector<std::string> others = state.property(spec.kind, owner, spec.name).texts();
+  std::erase(others, lost);
+  return property_request(spec, owner, Value::multi_sz(std::move(others)));
 }
 
 }  // namespace failsim::whatif

@@ -10,11 +10,7 @@ namespace failsim::whatif {
 
 Result<Headroom> headroom_of(const Forecast& cluster, const std::vector<Case>& cases,
                              std::uint64_t vm_bytes) {
-  const auto survives = [&cases](const Forecast& one) {
-    return std::ranges::all_of(cases,
-                               [&one](const Case& c) { return one.outcome_of(c).is_survived(); });
-  };
-  Headroom headroom{vm_bytes, 0, 0, survives(cluster)};
+  Headroom headroom{vm_bytes, 0, 0, cluster.survives(cases)};
   for (const auto& [id, node] : cluster.state().nodes()) {
     if (node->state() != pb::NODE_UP || node->paused()) continue;
     headroom.fitting += cluster.state().memory_free(*node) / vm_bytes;
@@ -28,7 +24,7 @@ Result<Headroom> headroom_of(const Forecast& cluster, const std::vector<Case>& c
                                          ")\" memory " + exact_size(vm_bytes));
       if (refused) return *refused;
     }
-    if (survives(fuller)) {
+    if (fuller.survives(cases)) {
       headroom.survived = count;
       survivor = std::move(fuller);
     } else {

@@ -4,6 +4,7 @@
 #include <array>
 #include <map>
 #include <set>
+#include <tuple>
 
 #include "cluster/request/words.h"
 #include "tools/check/wording.h"
@@ -12,15 +13,6 @@ namespace failsim::whatif {
 namespace {
 
 using history::counted;
-
-// In whole seconds: nothing is known more exactly.
-std::string about(Duration time) {
-  const Duration seconds = std::max<Duration>(1, (time + kSecond / 2) / kSecond);
-  if (time == 0) return "-";
-  if (seconds < 120) return std::to_string(seconds) + " s";
-  const std::string rest = seconds % 60 == 0 ? "" : " " + std::to_string(seconds % 60) + " s";
-  return std::to_string(seconds / 60) + " min" + rest;
-}
 
 bool is_nowhere(const GroupOutcome& affected) {
   return affected.kind == GroupOutcome::Kind::kDown || affected.kind == GroupOutcome::Kind::kStuck;
@@ -51,26 +43,33 @@ std::string answer_of(const std::map<Verdict, std::size_t>& counts, std::size_t 
   return answer;
 }
 
-// The groups that end otherwise: first those that run with the change and not without, or the other
-// way round.
-std::string ends_that_differ(const Outcome& before, const Outcome& after, const Names& names) {
-  if (before.has_quorum != after.has_quorum) return "-";
-  std::map<std::string, std::array<NodeId, 2>> ends;  // kNoNode: it is not where it should be
-  for (const std::size_t side : {0U, 1U}) {
-    for (const GroupOutcome& affected : (side == 0 ? before : after).groups) {
-      auto& end =
-          ends.try_emplace(affected.group, std::array{affected.from, affected.from}).first->second;
-      end[side] = is_nowhere(affected) ? kNoNode : affected.to;
-    }
-  }
-  const char* const nowhere = after.of.kind == CaseKind::kDrain ? " stuck" : " down";
+// Returns where or how a group ends, such as "on HV01" or "down". `affected` may be null.
+std::string end_of(const Prediction& prediction, const std::string& group,
+                   const GroupOutcome* affected) {
+  if (affected != nullptr && is_nowhere(*affected)) return std::string(name(affected->kind));
+  const pb::Vm* row = prediction.state.group(group);
+  if (row == nullptr) return "removed";
+  if (!runs(prediction.state, *row)) return is_wanted(prediction.state, *row) ? "down" : "off";
+  return "on " + prediction.names.nodes.at(affected == nullptr ? row->owner() : affected->to);
+}
+
+// Lists the groups that end differently. Those that run in only one of the clusters come first.
+std::string ends_that_differ(const Prediction& before, const Outcome& was, const Prediction& after,
+                             const Outcome& is) {
+  if (was.has_quorum != is.has_quorum) return "-";
+  std::map<std::string, std::array<const GroupOutcome*, 2>> affected;
+  for (const GroupOutcome& one : was.groups) affected[one.group][0] = &one;
+  for (const GroupOutcome& one : is.groups) affected[one.group][1] = &one;
   std::vector<std::string> told;
-  for (const bool is_grave : {true, false}) {
-    for (const auto& [group, end] : ends) {
-      if (end[0] == end[1] || is_grave != (end[0] == kNoNode || end[1] == kNoNode)) continue;
-      told.push_back(group + (end[1] == kNoNode ? nowhere : " on " + names.nodes.at(end[1])));
-    }
+  std::vector<std::string> elsewhere;
+  for (const auto& [group, sides] : affected) {
+    const std::string former = end_of(before, group, sides[0]);
+    const std::string end = end_of(after, group, sides[1]);
+    if (former == end) continue;
+    const bool runs_in_both = former.starts_with("on ") && end.starts_with("on ");
+    (runs_in_both ? elsewhere : told).emplace_back(group).append(" ").append(end);
   }
+  told.insert(told.end(), elsewhere.begin(), elsewhere.end());
   constexpr std::size_t kNamed = 3;
   const std::size_t more = told.size() - std::min(told.size(), kNamed);
   told.resize(told.size() - more);
@@ -92,10 +91,11 @@ std::string phrase_of(const Scope& scope) {
   if (scope.named) return "this case";
   if (std::ranges::equal(scope.kinds, kSingleFailures)) return "every single failure";
   constexpr const char* kPhrases[] = {
-      "the loss of any node",   "the loss of any two nodes",
-      "the loss of any site",   "the loss of any network",
-      "the drain of any node",  "the loss of the witness",
-      "the loss of any volume", "the loss of any node during a drain",
+      "the loss of any node",           "the loss of any two nodes",
+      "the loss of any site",           "the loss of any network",
+      "the drain of any node",          "the loss of the witness",
+      "the loss of any volume",         "the loss of any network interface",
+      "the loss of any virtual switch", "the loss of any node during a drain",
       "any named set of losses"};
   std::vector<std::string> phrases;
   phrases.reserve(scope.kinds.size());
@@ -115,10 +115,21 @@ std::string titles_of(const std::vector<Case>& cases) {
 
 }  // namespace
 
+std::string about(Duration time) {
+  const Duration seconds = std::max<Duration>(1, (time + kSecond / 2) / kSecond);
+  if (time == 0) return "-";
+  if (seconds < 120) return std::to_string(seconds) + " s";
+  if (const Duration minutes = (seconds + 30) / 60; minutes >= 120) {
+    return std::to_string(minutes / 60) + " h " + std::to_string(minutes % 60) + " min";
+  }
+  const std::string rest = seconds % 60 == 0 ? "" : " " + std::to_string(seconds % 60) + " s";
+  return std::to_string(seconds / 60) + " min" + rest;
+}
+
 Verdict verdict_of(const Outcome& outcome) {
   if (!outcome.has_quorum) return Verdict::kNoQuorum;
   if (outcome.down() > 0) return Verdict::kDown;
-  if (outcome.count(GroupOutcome::Kind::kStuck) > 0) return Verdict::kStuck;
+  if (!outcome.is_survived()) return Verdict::kStuck;
   const bool is_crowded =
       std::any_of(outcome.groups.begin(), outcome.groups.end(),
                   [](const GroupOutcome& affected) { return !affected.rule.empty(); });
@@ -126,7 +137,10 @@ Verdict verdict_of(const Outcome& outcome) {
 }
 
 bool is_worse(const Outcome* one, const Outcome* other) {
-  return std::pair(verdict_of(*one), one->down()) > std::pair(verdict_of(*other), other->down());
+  const auto rank = [](const Outcome& of) {
+    return std::tuple(!of.stays_survived(), verdict_of(of), of.down());
+  };
+  return rank(*one) > rank(*other);
 }
 
 std::string_view name(Verdict verdict) {
@@ -162,9 +176,10 @@ std::string summary_of(const Prediction& prediction) {
 
 std::string_view question_of(CaseKind kind) {
   constexpr std::string_view kQuestions[] = {
-      "One node is lost",  "Two nodes are lost at once",    "A site is lost",
-      "A network is lost", "A node is drained and stopped", "The witness is lost",
-      "A volume is lost",  "A loss during a drain",         "Several are lost at once"};
+      "One node is lost",      "Two nodes are lost at once",    "A site is lost",
+      "A network is lost",     "A node is drained and stopped", "The witness is lost",
+      "A volume is lost",      "A network interface is lost",   "A virtual switch is lost",
+      "A loss during a drain", "Several are lost at once"};
   return kQuestions[static_cast<std::size_t>(kind)];
 }
 
@@ -194,14 +209,20 @@ std::string result_of(const Outcome& outcome) {
       return std::to_string(outcome.down()) +
              " down: " + rules_of(outcome, GroupOutcome::Kind::kDown);
     case Verdict::kStuck:
+      if (!outcome.refusal.empty()) return "the drain is refused: " + outcome.refusal;
       return std::to_string(outcome.count(GroupOutcome::Kind::kStuck)) +
              " cannot leave: " + rules_of(outcome, GroupOutcome::Kind::kStuck);
     case Verdict::kCrowded:
-      return "everything runs, but anti-affinity is violated";
     case Verdict::kFine:
       break;
   }
-  return "everything runs";
+  if (outcome.after_balancing)
+    return "survived now; after load balancing, " + result_of(*outcome.after_balancing);
+  const std::string result = outcome.already_down == 0 ? "everything runs"
+                                                       : std::to_string(outcome.already_down) +
+                                                             " already down; the rest runs";
+  return verdict_of(outcome) == Verdict::kFine ? result
+                                               : result + ", but anti-affinity is violated";
 }
 
 std::vector<Tally> tallies_of(const Prediction& prediction) {
@@ -209,44 +230,87 @@ std::vector<Tally> tallies_of(const Prediction& prediction) {
   for (const CaseKind kind : all_case_kinds()) {
     std::map<Verdict, std::size_t> counts;
     std::size_t cases = 0;
+    std::size_t undone = 0;
     Duration longest = 0;
     for (const Outcome& outcome : prediction.outcomes) {
       if (outcome.of.kind != kind) continue;
       ++counts[verdict_of(outcome)];
       ++cases;
+      if (outcome.after_balancing) ++undone;
       longest = std::max(longest, outcome.recovery);
     }
     if (cases == 0) continue;
     Tally tally{std::string(question_of(kind)), answer_of(counts, cases), counts.rbegin()->first};
-    if (tally.worst == Verdict::kFine) {
-      const char* const after =
-          kind == CaseKind::kDrain ? "the drain completes" : "everything runs again";
-      tally.answer = longest == 0 ? "nothing stops" : after + (" within " + about(longest));
+    if (undone != 0) {
+      tally.answer += (tally.answer.empty() ? "survived now" : "") +
+                      ("; after load balancing, not survived in " +
+                       counted(undone, tally.worst > Verdict::kCrowded ? "more case" : "case"));
+      tally.worst = std::max(tally.worst, Verdict::kStuck);
+    } else if (tally.worst == Verdict::kFine) {
+      const bool is_healthy = prediction.outcomes.front().already_down == 0;
+      const char* const after = kind == CaseKind::kDrain ? "the drain completes"
+                                : is_healthy             ? "everything runs again"
+                                                         : "what runs now runs again";
+      tally.answer = longest != 0 ? after + (" within " + about(longest))
+                     : is_healthy ? "nothing stops"
+                                  : "nothing more stops";
     }
     tallies.push_back(std::move(tally));
   }
   return tallies;
 }
 
-bool is_numerous(CaseKind kind) {
-  return kind == CaseKind::kPair || kind == CaseKind::kDrainLoss;
+std::string_view name(Means means) {
+  constexpr std::string_view kNames[] = {"settings", "memory", "host"};
+  return kNames[static_cast<std::size_t>(means)];
+}
+
+std::string_view heading_of(const Choice& alternative) {
+  constexpr std::string_view kHeadings[] = {
+      "Or instead, with other settings:", "Or instead, with more memory:",
+      "Or instead, with more hosts:"};
+  return kHeadings[static_cast<std::size_t>(alternative.means())];
+}
+
+std::vector<std::string> caveats_of(const Prediction& prediction) {
+  constexpr std::size_t kListed = 10;
+  const std::vector<std::string>& all = prediction.impairments;
+  std::vector<std::string> caveats;
+  for (std::size_t i = 0; i < std::min(all.size(), kListed); ++i)
+    caveats.push_back("Already impaired: " + all[i]);
+  if (all.size() > kListed)
+    caveats.push_back("--output json lists " + counted(all.size() - kListed, "more impairment") +
+                      ".");
+  if (prediction.has_unchecked_cases) {
+    caveats.emplace_back(
+        "VM load balancing will move VMs. To check pairs and drains after that, too, use --only "
+        "pair,drain.");
+  }
+  return caveats;
 }
 
 std::string sentence_of(const Requirement& requirement) {
   const std::string goal = phrase_of(requirement.scope);
-  if (requirement.failed.empty()) return "PASS: the cluster survives " + goal + ".";
-  return "FAIL: the cluster has to survive " + goal + ", but does not " +
+  if (requirement.failed.empty()) {
+    const std::size_t down = requirement.already_down;
+    return "PASS: the cluster survives " + goal +
+           (down == 0 ? "." : ", but has " + counted(down, "group") + " down already.");
+  }
+  return "FAIL: the cluster has to survive " + goal +
+         (requirement.fails_now ? ", but does not "
+                                : ", but after VM load balancing it will not ") +
          titles_of(requirement.failed) + ".";
 }
 
 std::string sentence_of(const Scope& scope, const Advice& advice) {
   const std::string goal = phrase_of(scope);
-  if (!advice.remedies.empty()) {
+  if (!advice.choices.empty()) {
     return "To survive " + goal + (advice.unsolved.empty() ? ":" : ", where that is possible:");
   }
   if (advice.is_abandoned) {
     return "The search for advice on " + goal + " reached its limit, which --advise raises.";
   }
+  if (advice.unsolved.empty() && advice.awaits_repairs) return "To survive " + goal + ", wait.";
   if (advice.unsolved.empty()) return "No change is needed to survive " + goal + ".";
   return "There is no advice on how to survive " + goal + ".";
 }
@@ -268,7 +332,13 @@ std::vector<std::string> limits_of(const Advice& advice) {
   if (!advice.unsolved.empty()) {
     limits.push_back("No change was found that helps " + titles_of(advice.unsolved) + ".");
   }
-  if (!advice.is_minimal) {
+  if (std::ranges::count(advice.unsolved, CaseKind::kNetwork, &Case::kind) != 0) {
+    limits.emplace_back(
+        "No role survives the loss of its client network, so that network needs redundant "
+        "hardware.");
+  }
+  if (advice.awaits_repairs) limits.emplace_back("The storage repairs have to end first.");
+  if (!std::ranges::all_of(advice.choices, &Choice::is_minimal)) {
     limits.emplace_back(
         "These changes work, but some may be unnecessary: the search reached its limit, which "
         "--advise raises.");
@@ -300,14 +370,17 @@ Cells cells_of(const GroupOutcome& affected, const Names& names) {
           names.nodes.at(affected.from),
           is_nowhere(affected) ? "-" : names.nodes.at(affected.to),
           about(affected.after),
-          affected.rule.empty() ? "-" : affected.rule + ": " + affected.reason};
+          affected.rule.empty()
+              ? "-"
+              : affected.rule + ": " + affected.reason +
+                    (affected.returns_later ? "; it returns within an hour" : "")};
 }
 
 bool differ(const Outcome& one, const Outcome& other) {
   const auto is_same = [](const GroupOutcome& a, const GroupOutcome& b) {
     return a.group == b.group && a.kind == b.kind && a.to == b.to && a.rule == b.rule;
   };
-  return one.has_quorum != other.has_quorum || about(one.recovery) != about(other.recovery) ||
+  return result_of(one) != result_of(other) || about(one.recovery) != about(other.recovery) ||
          !std::equal(one.groups.begin(), one.groups.end(), other.groups.begin(), other.groups.end(),
                      is_same);
 }
@@ -321,14 +394,13 @@ std::vector<Cells> differences_of(const Prediction& before, const Prediction& af
     return result_of(one) + (one.recovery == 0 ? "" : " (" + about(one.recovery) + ")");
   };
   std::vector<Cells> rows;
-  Names names = after.names;
-  names.nodes.insert(before.names.nodes.begin(), before.names.nodes.end());
   for (const Outcome& is : after.outcomes) {
     const Outcome* was = before.outcome_like(is.of);
     if (was == nullptr) {
       rows.push_back({title_of(is.of), "-", told(is), "-"});
     } else if (differ(*was, is)) {
-      rows.push_back({title_of(is.of), told(*was), told(is), ends_that_differ(*was, is, names)});
+      rows.push_back(
+          {title_of(is.of), told(*was), told(is), ends_that_differ(before, *was, after, is)});
     }
   }
   return rows;

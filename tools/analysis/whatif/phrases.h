@@ -13,6 +13,9 @@ namespace failsim::whatif {
 
 using Cells = std::vector<std::string>;
 
+// Rounds a time to seconds, or to minutes from two hours on. Returns "-" for 0.
+std::string about(Duration time);
+
 // Ordered from best to worst.
 enum class Verdict : std::uint8_t { kFine, kCrowded, kStuck, kDown, kNoQuorum };
 Verdict verdict_of(const Outcome& outcome);
@@ -41,14 +44,18 @@ struct Tally {
 };
 std::vector<Tally> tallies_of(const Prediction& prediction);
 
-// Returns true if a cluster has too many cases of this kind to list them all.
-bool is_numerous(CaseKind kind);
+// Returns "settings", "memory" or "host".
+std::string_view name(Means means);
+// Returns the line that introduces a choice after the first one.
+std::string_view heading_of(const Choice& alternative);
+// Returns the sentences that qualify every verdict of the prediction.
+std::vector<std::string> caveats_of(const Prediction& prediction);
 
 // Each of these returns one sentence. That of advice is followed by its remedies, if it has any.
 std::string sentence_of(const Requirement& requirement);
 std::string sentence_of(const Scope& scope, const Advice& advice);
 std::string sentence_of(const Scope& scope, const Headroom& headroom);
-// Returns what the remedies do not achieve, in up to two sentences.
+// Returns what the remedies do not achieve.
 std::vector<std::string> limits_of(const Advice& advice);
 
 Cells outcome_headings();

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <bit>
-#include <functional>
 #include <optional>
 #include <tuple>
 #include <utility>
@@ -12,6 +11,8 @@
 #include "cluster/request/words.h"
 #include "cluster/state/group_rules.h"
 #include "cluster/state/resource_view.h"
+#include "cluster/state/storage_spaces.h"
+#include "cluster/state/vm_files.h"
 #include "cluster/state/volumes.h"
 #include "cluster/state/votes.h"
 #include "tools/analysis/whatif/outcomes.h"
@@ -28,10 +29,6 @@ constexpr int kCostOfMemory = 3;
 constexpr int kCostOfDoubleMemory = 7;
 constexpr int kCostOfWeakerAntiAffinity = 10;
 
-std::string change_of(const std::string& object, std::string_view key, const std::string& value) {
-  return quoted_word(object) + " " + std::string(key) + " " + quoted_word(value);
-}
-
 Remedy bring_up(const std::string& node, const pb::Node& row) {
   return {change_of("node/" + node, "state", "up"),
           (row.state() == pb::NODE_UP ? "Resume " : "Start ") + node + "."};
@@ -40,10 +37,6 @@ Remedy bring_up(const std::string& node, const pb::Node& row) {
 Remedy enable_migration(const std::string& node) {
   return {change_of("node/" + node, "EnableVirtualSystemMigration", "1"),
           "Enable live migration on " + node + "."};
-}
-
-bool is_lost(const Case& one, NodeId node) {
-  return node == one.drained || std::ranges::count(one.nodes, node) != 0;
 }
 
 // A group runs only where the group and each of its resources may.
@@ -69,11 +62,6 @@ std::vector<Remedy> allow_owner(const ClusterState& state, const pb::Vm& group, 
 std::vector<Remedy> equip_node(FilterId filter, const HostNeeds& needs, const HostOffer& offer,
                                const std::string& node) {
   const std::string object = "node/" + node;
-  if (filter == FilterId::kProcessor) {
-    const std::string level = std::to_string(needs.processor);
-    return {{change_of(object, "ProcessorProfile", level),
-             node + " needs processors of the level x86-64-v" + level + "."}};
-  }
   if (filter == FilterId::kVersion) {
     const std::string version = std::to_string(needs.configuration);
     const bool is_newer = needs.configuration > offer.newest_configuration;
@@ -117,6 +105,8 @@ std::vector<Remedy> remedies_for(FilterId filter, const planner::Demand& demand,
     case FilterId::kTargetMigrates:
       return {enable_migration(node)};
     case FilterId::kProcessor:
+      return {{change_of("vm/" + group, "processor-compatibility", "true"),
+               "Turn on processor compatibility mode for " + group + ", which needs a restart."}};
     case FilterId::kSwitch:
     case FilterId::kVersion:
     case FilterId::kStorage:
@@ -124,6 +114,11 @@ std::vector<Remedy> remedies_for(FilterId filter, const planner::Demand& demand,
     case FilterId::kClustered:
       return {
           {change_of("vm/" + group, "clustered", "true"), "Make " + group + " a clustered role."}};
+    case FilterId::kLocalFiles:
+      return {{change_of("vm/" + group, "local-files", volume_of(*demand.group)),
+               "Move the local files of " + group + " to the volume " + volume_of(*demand.group) +
+                   "."}};
+    case FilterId::kVolumes:
     case FilterId::kMemory:
     case FilterId::kAttempts:
       break;
@@ -132,8 +127,7 @@ std::vector<Remedy> remedies_for(FilterId filter, const planner::Demand& demand,
 }
 
 // Returns the remedy for a group that stays down although a node could take it.
-std::optional<Remedy> remedy_for_rule(const GroupOutcome& affected, const pb::Vm& row,
-                                      const Case& one) {
+std::optional<Remedy> remedy_for_rule(const GroupOutcome& affected, const pb::Vm& row) {
   const std::string object = "group/" + affected.group;
   if (affected.rule == kRuleOfNoAutoStart) {
     return Remedy{change_of(object, "Priority", "1000"),
@@ -144,10 +138,36 @@ std::optional<Remedy> remedy_for_rule(const GroupOutcome& affected, const pb::Vm
     return Remedy{change_of(object, "FailoverThreshold", limit),
                   "Allow " + affected.group + " " + limit + " failovers."};
   }
-  if (affected.rule != kRuleOfVolume || std::ranges::count(one.volumes, volume_of(row)) != 0)
-    return {};
-  return Remedy{change_of("volume/" + volume_of(row), "UnreachableFrom", ""),
-                "Connect every node to the volume " + volume_of(row) + "."};
+  return std::nullopt;
+}
+
+// Returns the changes that might keep the volume online. `before` is the cluster without the loss.
+std::vector<Remedy> remedies_for_volume(const Forecast& before, const ClusterState& after,
+                                        const std::string& name) {
+  const pb::SharedVolume volume = volume_named(after, name);
+  if (volume.is_offline()) return {};
+  const std::string object = "volume/" + name;
+  if (!has_pool(after) || !lacks_copies(after, volume)) {
+    return {{change_of(object, "UnreachableFrom", ""),
+             "Connect every node to the volume " + name + "."}};
+  }
+  std::vector<Remedy> remedies;
+  for (const auto& [id, node] : before.state().nodes()) {
+    const std::string& called = before.names().nodes.at(id);
+    const DiskService service = disk_service(before.state(), *node);
+    if (service == DiskService::kMaintenance) {
+      remedies.push_back({change_of("node/" + called, "StorageMaintenanceMode", "0"),
+                          "End the storage maintenance of " + called + "."});
+    } else if (service != DiskService::kInService) {
+      remedies.push_back(bring_up(called, *node));
+    }
+  }
+  const bool has_no_copy = resiliency_of(after, name).tolerated_losses == 0;
+  remedies.push_back(
+      {change_of(object, "Resiliency", has_no_copy ? "TwoWayMirror" : "ThreeWayMirror"),
+       "Create the volume " + name + " again as a " + (has_no_copy ? "two" : "three") +
+           "-way mirror."});
+  return remedies;
 }
 
 template <typename IsTaken>
@@ -159,6 +179,10 @@ std::string unused_name(const std::string& stem, IsTaken is_taken) {
 
 }  // namespace
 
+std::string change_of(const std::string& object, std::string_view key, const std::string& value) {
+  return quoted_word(object) + " " + std::string(key) + " " + quoted_word(value);
+}
+
 Remedy more_memory(const std::string& node, std::uint64_t bytes, const Case& culprit) {
   return {change_of("node/" + node, "memory", "+" + exact_size(bytes)),
           node + " needs " + show_size(bytes) + " more memory.", culprit, node, bytes};
@@ -166,40 +190,6 @@ Remedy more_memory(const std::string& node, std::uint64_t bytes, const Case& cul
 
 std::uint64_t memory_step(std::uint64_t node_bytes) {
   return std::max(kMebibyte, std::bit_floor(node_bytes / 32));
-}
-
-std::vector<Remedy> moves_for(const Forecast& cluster, const Outcome& outcome) {
-  const ClusterState& state = cluster.state();
-  if (outcome.lacking_bytes == 0 || outcome.lacking_bytes > outcome.spare_bytes) return {};
-  std::vector<const pb::Node*> targets;
-  for (const auto& [id, node] : state.nodes()) {
-    if (!is_lost(outcome.of, id)) targets.push_back(&*node);
-  }
-  std::ranges::stable_sort(targets, std::greater(),
-                           [&state](const pb::Node* node) { return state.memory_free(*node); });
-  // Either a VM is elsewhere before its node is lost, or it leaves the emptiest node to larger
-  // ones.
-  std::vector<const pb::Vm*> vms = state.groups_on(outcome.of.nodes.front());
-  std::ranges::stable_sort(vms, std::greater(), [](auto* vm) { return assigned_memory(*vm); });
-  if (!targets.empty()) {
-    for (const pb::Vm* vm : state.groups_on(targets.front()->id())) vms.push_back(vm);
-  }
-  std::vector<Remedy> moves;
-  for (const pb::Vm* vm : vms) {
-    if (vm->only_group() || !runs(state, *vm) || vm->is_unclustered()) continue;
-    const planner::Demand demand(state, vm, pb::TRIGGER_MOVE, planner::Way::kLiveMigration);
-    const auto target = std::ranges::find_if(targets, [&](const pb::Node* node) {
-      return node->id() != vm->owner() && !demand.conflicts.contains(node->id()) &&
-             planner::passes_filters(demand, {state, *node, reserved_on(state, *node)});
-    });
-    if (target == targets.end()) continue;
-    const std::string& to = cluster.names().nodes.at((*target)->id());
-    moves.push_back({change_of("vm/" + vm->name(), "owner", to),
-                     "Move " + vm->name() + " from " + cluster.names().nodes.at(vm->owner()) +
-                         " to " + to + ".",
-                     outcome.of});
-  }
-  return moves;
 }
 
 // What it takes to let one node run a VM.
@@ -217,9 +207,13 @@ void Proposals::add_for(const Outcome& outcome, const ClusterState& after) {
   for (const GroupOutcome& affected : outcome.groups) {
     if (affected.kind != GroupOutcome::Kind::kDown && affected.kind != GroupOutcome::Kind::kStuck)
       continue;
-    if (const auto remedy = remedy_for_rule(affected, *after.group(affected.group), outcome.of)) {
+    const pb::Vm& group = *after.group(affected.group);
+    if (const auto remedy = remedy_for_rule(affected, group)) {
       propose(*remedy, outcome.of);
-    } else if (affected.rule != kRuleOfVolume) {
+    } else if (const std::optional<VmFile> file = lost_file(after, group)) {
+      for (Remedy& one : remedies_for_volume(cluster_, after, file->volume))
+        propose(std::move(one), outcome.of);
+    } else if (affected.rule != kRuleOfNetwork || outcome.of.kind != CaseKind::kNetwork) {
       find_node_for(affected, outcome.of, after, claimed);
     }
   }
@@ -232,7 +226,7 @@ void Proposals::restore_quorum(const Case& one) {
   const auto take = [&](Remedy remedy) {
     has_changed_votes_ = has_changed_votes_ || propose(std::move(remedy), one);
   };
-  if (one.kind == CaseKind::kNetwork) {
+  if (one.kind == CaseKind::kNetwork || one.kind == CaseKind::kInterface) {
     const std::string network =
         unused_name("Cluster", [&](const auto& name) { return names.network_called(name).ok(); });
     return take({"add network/" + network, "Add a second network for cluster traffic."});
@@ -245,7 +239,7 @@ void Proposals::restore_quorum(const Case& one) {
   std::size_t other_voters = 0;
   for (const auto& [id, node] : state.nodes()) {
     const std::string& name = names.nodes.at(id);
-    if (is_lost(one, id)) {
+    if (one.removes(id)) {
       if (may_vote(state, *node)) lost_voters.push_back(id);
     } else if (node->state() != pb::NODE_UP) {
       take(bring_up(name, *node));
@@ -280,7 +274,7 @@ void Proposals::find_node_for(const GroupOutcome& affected, const Case& one,
   Option best;
   bool has_survivor = false;
   for (const auto& [id, node] : after.nodes()) {
-    if (is_lost(one, id)) continue;
+    if (one.removes(id) || (affected.rule == kRuleOfNetwork && id == group.owner())) continue;
     has_survivor = true;
     Option option = option_of(demand, {after, *node, reserved_on(after, *node)}, claimed[id]);
     if (option.node == nullptr) continue;
@@ -291,6 +285,10 @@ void Proposals::find_node_for(const GroupOutcome& affected, const Case& one,
   }
   if (!has_survivor) has_changed_votes_ = has_changed_votes_ || add_node(one);
   if (best.node == nullptr) return;
+  if (best.lacking_bytes != 0 && capacity_ == Means::kHost) {
+    has_changed_votes_ = has_changed_votes_ || add_node(one);
+    return;
+  }
   for (Remedy& remedy : best.remedies) propose(std::move(remedy), one);
   if (best.lacking_bytes != 0) grant_memory(*best.node, best.lacking_bytes, one);
   claimed[best.node->id()] += demand.memory_bytes;
@@ -336,7 +334,7 @@ void Proposals::grant_memory(const pb::Node& node, std::uint64_t bytes, const Ca
   if (earlier == nullptr) {
     // Memory is listed before the settings, but after a node that is added.
     const auto last = std::find_if(remedies_.rbegin(), remedies_.rend(), [](const Remedy& other) {
-      return other.more_bytes != 0 || other.change.starts_with("add node/");
+      return other.means() != Means::kSettings;
     });
     remedies_.insert(last.base(), std::move(remedy));
   } else {

@@ -3,9 +3,15 @@
 #include <algorithm>
 #include <utility>
 
+#include "cluster/membership/connected_set.h"
+#include "cluster/state/balancing.h"
 #include "cluster/state/functional_level.h"
+#include "cluster/state/links.h"
+#include "cluster/state/migration_check.h"
+#include "cluster/state/migration_costs.h"
+#include "cluster/state/needs.h"
+#include "cluster/state/networks.h"
 #include "cluster/state/resource_view.h"
-#include "cluster/state/volumes.h"
 #include "cluster/state/votes.h"
 
 namespace failsim::whatif {
@@ -24,10 +30,8 @@ constexpr Duration kStepTakes = 2 * kMillisecond;
 Duration time_of_migration(const ClusterState& state, const pb::Vm& vm,
                            std::uint64_t link_bytes_per_second) {
   constexpr std::uint64_t kLongestMilliseconds = 24 * kHour / kMillisecond;
-  const std::uint64_t limit =
-      state.property(ObjectKind::kNode, state.names().node(vm.owner()), "MigrationBandwidthLimit")
-          .number();
-  const std::uint64_t rate = std::min(link_bytes_per_second, limit == 0 ? UINT64_MAX : limit);
+  const std::uint64_t rate = smaller_bandwidth(
+      link_bytes_per_second, migration_bandwidth_of(state, *state.node(vm.owner())));
   const std::uint64_t milliseconds = assigned_memory(vm) * 1000 / rate;
   return static_cast<Duration>(std::min(milliseconds, kLongestMilliseconds)) * kMillisecond;
 }
@@ -62,15 +66,51 @@ std::vector<pb::Command> course_of_migration(const pb::Task& task) {
   return commands;
 }
 
+bool has_interface(const ClusterState& state, NetworkId network, NodeId node) {
+  return interface_state(state, network, node) != InterfaceState::kFailed;
+}
+
+// Returns why the migration cannot complete, or an empty string.
+std::string migration_failure(const ClusterState& state, const pb::MigrationJob& job) {
+  if (job.phase() == 0) return "";
+  if (!lives(state, job.source(), job.source_incarnation()) ||
+      !lives(state, job.target(), job.target_incarnation())) {
+    return "A node of the migration is Down.";
+  }
+  const bool has_route = std::ranges::any_of(state.layout().migration_networks, [&](NetworkId id) {
+    return id != 0 && has_interface(state, id, job.source()) &&
+           has_interface(state, id, job.target());
+  });
+  if (!has_route) return "No network for live migration connects the nodes.";
+  return new_obstacle(state, job).value_or(Error()).message;
+}
+
 }  // namespace
+
+bool has_client_link(const ClusterState& state, const pb::Vm& group) {
+  const pb::Node& owner = *state.node(group.owner());
+  return !adapter_links(state, group, owner).empty() || !address_links(state, group, owner).empty();
+}
+
+bool lacks_client_network(const ClusterState& state, const pb::Vm& group) {
+  if (has_interface(state, client_network(state), group.owner())) return false;
+  for (NetworkId id = 1; id <= state.layout().networks; ++id) {
+    const Value role = state.property(ObjectKind::kNetwork, state.names().network(id), "Role");
+    if (role.number() == kRoleClusterAndClient && has_interface(state, id, group.owner())) {
+      return false;
+    }
+  }
+  return !has_client_link(state, group);
+}
 
 bool runs(const ClusterState& state, const pb::Vm& group) {
   if (!owner_lives(state, group)) return false;
-  const bool has_no_files = !group.only_group() && state.volumes().contains(volume_of(group)) &&
-                            state.volumes().at(volume_of(group))->state() == pb::VOLUME_UNAVAILABLE;
-  if (has_no_files) return false;
   const GroupState found = group_state(state, group);
-  return found == GroupState::kOnline || found == GroupState::kPartialOnline;
+  if (found != GroupState::kOnline && found != GroupState::kPartialOnline) return false;
+  // The other resources of a role may stay online while its VM has no memory.
+  if (group.waits_for_room() || group.disconnected_ns() != 0 || interrupting_need(state, group))
+    return false;
+  return !has_failed_interface(state) || !lacks_client_network(state, group);
 }
 
 NodeId node_with_most_memory(const ClusterState& state) {
@@ -134,18 +174,106 @@ void DryRun::edit(const std::function<void(ClusterState&)>& change) {
 }
 
 void DryRun::lose(const std::vector<NodeId>& nodes) {
-  now_ += state_.lease_length();
-  for (const NodeId node : nodes) {
-    pb::Command command;
-    command.mutable_node_down()->set_node(node);
-    command.mutable_node_down()->set_incarnation(state_.node(node)->incarnation());
-    command.mutable_node_down()->set_fenced(true);
-    perform(std::move(command));
-    for (const pb::Vm* group : state_.groups_on(node)) note(group->name());
+  const auto mark_down = [&](bool is_fenced) {
+    for (const NodeId node : nodes) {
+      pb::Command command;
+      command.mutable_node_down()->set_node(node);
+      command.mutable_node_down()->set_incarnation(state_.node(node)->incarnation());
+      command.mutable_node_down()->set_fenced(is_fenced);
+      *command.mutable_node_down()->mutable_leases_left() = leases_.left(node, now_);
+      perform(std::move(command));
+      for (const pb::Vm* group : state_.groups_on(node)) note(group->name());
+    }
+    for (const TaskId migration : std::set(state_.jobs_in_flight())) abort_if_failed(migration);
+  };
+  const LeaseTimes lengths = lease_lengths(state_);
+  now_ += lengths.roles;
+  // While the nodes are isolated, everything but their VMs fails over.
+  const Duration isolation = lengths.vms - lengths.roles;
+  if (state_.groups_without_vm().empty() && state_.volumes().empty() && work_.empty()) {
+    now_ += isolation;
+  } else if (isolation > 0) {
+    for (const NodeId node : nodes) leases_.grant(node, now_, {.vms = isolation});
+    mark_down(false);
+    pass(isolation);
+    leases_ = {};
+  }
+  mark_down(true);
+}
+
+void DryRun::stop(NodeId node) {
+  pb::Command command;
+  command.mutable_node_down()->set_node(node);
+  command.mutable_node_down()->set_incarnation(state_.node(node)->incarnation());
+  command.mutable_node_down()->set_fenced(true);
+  command.mutable_node_down()->set_left(true);
+  perform(std::move(command));
+  for (const pb::Vm* group : state_.groups_on(node)) note(group->name());
+}
+
+void DryRun::fail_interfaces(const std::map<NetworkId, NodeSet>& interfaces) {
+  std::vector<NodeId> up;
+  for (const auto& [id, node] : state_.nodes()) {
+    if (node->state() == pb::NODE_UP) up.push_back(id);
+  }
+  pb::Command command;
+  NodeSet affected = 0;
+  for (NetworkId id = 1; id <= state_.layout().networks; ++id) {
+    pb::Network& seen = *command.mutable_networks_seen()->add_networks();
+    seen = agreed_network(state_, id);
+    if (!interfaces.contains(id)) continue;
+    const NodeSet failed = seen.failed() | interfaces.at(id);
+    // An interface that has no peer left looks failed, too.
+    const BrokenLinks links(up, [failed](NodeId node) { return failed & ~bit_of(node); });
+    seen.set_failed(failed | links.interfaces().failed());
+    affected |= seen.failed();
+  }
+  perform(std::move(command));
+  for (const NodeId node : up) {
+    if ((affected & bit_of(node)) == 0) continue;
+    for (const pb::Vm* group : state_.groups_on(node)) {
+      if (group->disconnected_ns() == 0 && lacks_client_network(state_, *group))
+        note(group->name());
+    }
   }
 }
 
-void DryRun::settle() {
+void DryRun::settle(Time limit) {
+  advance(limit, nullptr);
+}
+
+bool DryRun::run_until(const std::function<bool()>& is_done, Duration at_most) {
+  const Time limit = now_ + std::min(at_most, kNever - 1 - now_);
+  if (advance(limit, is_done)) return true;
+  now_ = limit;
+  return is_done();
+}
+
+void DryRun::pass(Duration time) {
+  run_until([] { return false; }, time);
+}
+
+void DryRun::include_balancer(bool is_included) {
+  scheduler_ = Scheduler(is_included);
+  scheduler_.elected(state_);
+}
+
+void DryRun::balance() {
+  const bool has_work =
+      std::any_of(state_.nodes().begin(), state_.nodes().end(), [this](const auto& one) {
+        return is_overloaded(state_, *one.second, state_.memory_in_use(one.first));
+      });
+  if (!has_work || !is_balancing(state_, next_balancing_at(state_.policy_time()))) return;
+  pb::Cluster cluster = state_.cluster();
+  cluster.set_is_balancing(true);
+  state_.put(std::move(cluster));
+  include_balancer(true);
+  advance(kNever - 1, [this] { return !state_.cluster().is_balancing(); });
+  include_balancer(false);
+  settle();
+}
+
+bool DryRun::advance(Time limit, const std::function<bool()>& is_done) {
   change_seats();
   const std::size_t groups = state_.vms().size() + state_.groups_without_vm().size();
   const std::size_t most = kRoundsAtLeast + kRoundsAGroup * (groups + state_.resources().size());
@@ -165,13 +293,17 @@ void DryRun::settle() {
     }
     const Time work_ends =
         std::min(decided.next_transition, work_.empty() ? kNever : work_.begin()->first);
-    if (work_ends == kNever && decided.next_look > worked_at + kLooksAhead) return;
-    now_ = std::max(now_, std::min(work_ends, decided.next_look));
+    const bool is_quiet = work_ends == kNever && decided.next_look > worked_at + kLooksAhead;
+    if (is_done ? is_done() : is_quiet) return true;
+    const Time next = std::min(work_ends, decided.next_look);
+    if (next > limit) return false;
+    now_ = std::max(now_, next);
     if (now_ < work_ends) continue;
     end_work();
     worked_at = now_;
     is_reviewed = false;
   }
+  return false;
 }
 
 void DryRun::forget_past() {
@@ -191,6 +323,10 @@ Applied DryRun::perform(pb::Command command) {
   ++index_;
   Applied applied = failsim::apply(state_, command, index_);
   for (const std::string& name : applied.vms) note(name);
+  for (const std::string& name : applied.replanned) {
+    const pb::Vm* vm = state_.vm(name);
+    if (vm != nullptr && vm->disconnected_ns() != 0) note(name);
+  }
   if (applied.nodes || applied.volumes) turns_.volumes_changed(state_);
   scheduler_.applied(state_, applied);
   return applied;
@@ -214,8 +350,9 @@ void DryRun::begin_work(const pb::Vm& vm) {
   const pb::Task* job = state_.job_of(vm);
   if (job == nullptr || !carried_.insert(job->id()).second) return;
   Time& free_at = link_free_at_[vm.owner()];
-  free_at = std::max(free_at, now_) + time_of_migration(state_, vm, link_bytes_per_second_);
-  work_.emplace(free_at, Work{vm.name(), course_of_migration(*job)});
+  free_at = std::max(free_at, now_ + migration_setup_time(state_)) +
+            time_of_migration(state_, vm, link_bytes_per_second_);
+  work_.emplace(free_at, Work{vm.name(), course_of_migration(*job), job->id()});
 }
 
 void DryRun::end_work() {
@@ -226,14 +363,27 @@ void DryRun::end_work() {
     const pb::Vm* vm = state_.vm(work.vm);
     if (work.commands.front().has_vm_step() && vm != nullptr && vm->operation().has_wait())
       continue;
+    if (work.migration != 0 && abort_if_failed(work.migration)) continue;
     for (pb::Command& command : work.commands) perform(std::move(command));
     note(work.vm);  // it may have come to another step meanwhile
   }
 }
 
+bool DryRun::abort_if_failed(TaskId migration) {
+  if (!state_.jobs_in_flight().contains(migration)) return false;
+  const pb::Task& task = *state_.task(migration);
+  const std::string failure = migration_failure(state_, task.job());
+  if (failure.empty()) return false;
+  pb::Command command = abort_without_owner(*state_.vm(task.job().vm()), task, state_.names());
+  command.mutable_abort_migration()->set_message(failure);
+  perform(std::move(command));
+  return true;
+}
+
 void DryRun::change_seats() {
   const auto contact = [this](NodeId member) {
-    const bool is_there = is_witness(member) || state_.node(member)->state() == pb::NODE_UP;
+    const bool is_there = is_witness(member) ? !state_.cluster().is_witness_missing()
+                                             : state_.node(member)->state() == pb::NODE_UP;
     return is_there ? raft::Contact::kCaughtUp : raft::Contact::kSilent;
   };
   while (const auto change = next_seat_change(state_, contact)) {
@@ -249,9 +399,8 @@ DryRun::Decided DryRun::decide() {
   });
   if (self == state_.nodes().end()) return {};
   const FailureDetector detector(self->first, {}, state_.detection_times(), now_);
-  const LeaseGrantor leases;  // none is in force
-  const LeaderView view{state_,  detector, leases, self->first, self->second->incarnation(),
-                        nullptr, true,     now_,   now_,        now_,
+  const LeaderView view{state_,  detector, leases_, self->first, self->second->incarnation(),
+                        nullptr, true,     now_,    now_,        now_,
                         {}};
   const std::map<std::string, Index> on_their_way;  // everything is applied at once
   Decision decision(view, on_their_way);

@@ -3,7 +3,7 @@
 //
 // It uses the cluster's own planner (cluster/planner/) and state machine (cluster/apply/apply.h).
 // There are no heartbeats and no Raft log, and the clock jumps to the next deadline. The balancer
-// is left out, because it runs only every 30 minutes.
+// runs only on request, so that callers can tell its effect from that of a failure.
 #pragma once
 
 #include <algorithm>
@@ -27,7 +27,12 @@ namespace failsim::whatif {
 // About what a link of 10 Gbit/s carries.
 inline constexpr std::uint64_t kUsualLinkBytesPerSecond = kGibibyte;
 
-// Whether the group serves: on a node that is Up, with its volume, and neither starting nor failed.
+// Returns true if the group has a virtual switch or an IP address.
+bool has_client_link(const ClusterState& state, const pb::Vm& group);
+// Returns true if the group has no such link, and its node has lost every network that
+// is open to clients. The cluster does not notice that, but no client can reach the group.
+bool lacks_client_network(const ClusterState& state, const pb::Vm& group);
+// Returns true if the group serves its clients: it is online and has everything that it needs.
 bool runs(const ClusterState& state, const pb::Vm& group);
 
 // Returns the node that takes VMs and has the most free memory, or kNoNode.
@@ -63,8 +68,21 @@ class DryRun {
   void edit(const std::function<void(ClusterState&)>& change);
   // They fall silent now, and the clock goes on until their leases are over.
   void lose(const std::vector<NodeId>& nodes);
-  // Until nothing more happens, or only what is far off or goes on for ever.
-  void settle();
+  // Shuts a node down cleanly, so that it is Down at once.
+  void stop(NodeId node);
+  // The interfaces of these nodes fail, and the cluster notices it at once.
+  void fail_interfaces(const std::map<NetworkId, NodeSet>& interfaces);
+  // Lets time pass until nothing more happens, or only what is far off, goes on for ever or comes
+  // after `limit`.
+  void settle(Time limit = kNever);
+  // Lets time pass until `is_done` returns true, and returns false if that takes longer than
+  // `at_most`. `is_done` is called at every moment at which something has happened.
+  bool run_until(const std::function<bool()>& is_done, Duration at_most);
+  void pass(Duration time);
+  // Turns VM load balancing on or off. While it is on, it follows AutoBalancerMode.
+  void include_balancer(bool is_included);
+  // Runs the next round of VM load balancing now, if the cluster is going to have one.
+  void balance();
   // Events, answers and ended tasks, which make a copy slow; and the traces.
   void forget_past();
 
@@ -73,13 +91,17 @@ class DryRun {
   struct Work {
     std::string vm;
     std::vector<pb::Command> commands;
+    TaskId migration = 0;
   };
 
   void become_leader();
+  // Performs everything that is due up to `limit`. Without `is_done`, it stops when all is quiet.
+  bool advance(Time limit, const std::function<bool()>& is_done);
   Applied perform(pb::Command command);
   void note(const std::string& name);
   void begin_work(const pb::Vm& vm);
   void end_work();
+  bool abort_if_failed(TaskId migration);
   void change_seats();
   // Whether that has changed anything; and when the next look may.
   struct Decided {
@@ -95,6 +117,7 @@ class DryRun {
   Index index_ = 0;
   std::int64_t wall_time_ns_ = 0;
   Scheduler scheduler_{false};
+  LeaseGrantor leases_;  // Leases are in force only during lose().
   ResourceWatch resources_;
   TransitionWatch turns_;
   std::multimap<Time, Work> work_;

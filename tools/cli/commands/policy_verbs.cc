@@ -6,6 +6,8 @@
 #include "tools/backend/client/tasks.h"
 #include "tools/base/readable.h"
 #include "tools/cli/group_history.h"
+#include "tools/cli/group_needs.h"
+#include "tools/cli/store_content.h"
 #include "tools/cli/verb.h"
 
 namespace failsim::cli {
@@ -70,16 +72,19 @@ int explain_group(Context& context, const Arguments& arguments) {
   const auto settings = settings_of(
       context.client().get("/v1/properties?object=" + percent_encoded("group/" + name)));
   const std::vector<GroupHistoryLine> story = group_history(name, all_events(context.client()));
+  const GroupNeeds needs(newest_state(context.directory()), name);
   if (context.json()) {
     json::array lines;
     for (const GroupHistoryLine& line : story) {
       lines.push_back(json::object{{"time", line.time}, {"text", line.text}});
     }
-    context.output().data(json::object{{"vm", name},
-                                       {"state", vm.at("state")},
-                                       {"owner_node", vm.at("owner_node")},
-                                       {"settings", json::value_from(settings)},
-                                       {"story", std::move(lines)}});
+    json::object explanation{{"vm", name},
+                             {"state", vm.at("state")},
+                             {"owner_node", vm.at("owner_node")},
+                             {"settings", json::value_from(settings)},
+                             {"story", std::move(lines)}};
+    needs.add_to(explanation);
+    context.output().data(explanation);
     return 0;
   }
   context.output().line(name + " is " + enum_name_in(vm, "state") + " on " +
@@ -91,6 +96,7 @@ int explain_group(Context& context, const Arguments& arguments) {
   rows.reserve(story.size());
   for (const GroupHistoryLine& line : story) rows.push_back({line.time, line.text});
   context.output().table({"TIME", "WHAT HAPPENED"}, rows);
+  needs.print(context.output());
   return 0;
 }
 
@@ -109,7 +115,8 @@ std::vector<Verb> policy_verbs() {
        "  failsim explain placement web\n",
        explain_placement},
       {"explain group",
-       "Show the history of a VM and its group, and the settings that apply to the VM",
+       "Show the history and the settings of a group, what it needs, and which single losses stop "
+       "it",
        {positional("VM", "The name of the VM, or of a group without a VM")},
        "  failsim explain group web\n",
        explain_group},

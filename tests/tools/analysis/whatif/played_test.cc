@@ -1,6 +1,9 @@
 // What is foretold is what a cluster does, with heartbeats, elections and guests.
 #include "tools/analysis/whatif/trial/played.h"
 
+#include <iostream>
+#include <set>
+
 #include <gtest/gtest.h>
 
 #include "cluster/base/random.h"
@@ -32,6 +35,52 @@ TEST(Whatif, ForetellsWhatDrawnClustersDoInVirtualTime) {
   EXPECT_TRUE(verdicts.contains(Verdict::kDown));
   EXPECT_TRUE(verdicts.contains(Verdict::kNoQuorum));
 }
+
+std::set<std::string> predicted_to_serve(const ClusterState& before, const Outcome& outcome) {
+  std::set<std::string> groups;
+  // A node whose drain fails is not stopped.
+  if (!outcome.has_quorum && outcome.count(GroupOutcome::Kind::kStuck) == 0) return groups;
+  for (const auto& [group, node] : places_predicted(before, outcome)) groups.insert(group);
+  for (const GroupOutcome& affected : outcome.groups) {
+    if (affected.returns_later) groups.insert(affected.group);
+  }
+  return groups;
+}
+
+// The kinds of cases take turns. In a third of the clusters, VM load balancing runs first.
+void expect_agreement_after_an_hour(std::uint64_t seed) {
+  RandomClusterShape shape = small_shape(seed);
+  shape.has_dependencies = true;
+  const std::string text = drawn_cluster(seed, shape);
+  const ClusterFile file = cluster_of(text);
+  Forecast forecast(file.state, file.names);
+  SimulatedCluster simulated(file, seed);
+  if (seed % 3 == 0) {
+    forecast = forecast.balanced().value_or(forecast);
+    simulated.await_balancing();
+  }
+  const std::vector<CaseKind> kinds = all_case_kinds();
+  std::vector<Case> cases = cases_of(file.state, file.names, kinds[seed % kinds.size()]);
+  if (cases.empty()) cases = cases_of(file.state, file.names, CaseKind::kNode);
+  const Case& one = cases[Random(seed).below(cases.size())];
+  const Outcome outcome = forecast.prediction({one}).outcomes.front();
+  std::set<std::string> serving;
+  for (const auto& [group, node] : simulated.play_for_an_hour(one)) serving.insert(group);
+  std::cout << "seed " << seed << ", " << name(one.kind) << ": " << result_of(outcome) << "\n";
+  EXPECT_EQ(predicted_to_serve(forecast.state(), outcome), serving) << title_of(one) << "\n"
+                                                                    << text;
+}
+
+class OneHourLater : public testing::TestWithParam<std::uint64_t> {};
+
+TEST_P(OneHourLater, ThePredictedGroupsServeTheirClients) {
+  expect_agreement_after_an_hour(GetParam());
+}
+
+INSTANTIATE_TEST_SUITE_P(Quick, OneHourLater, testing::Values(3, 6, 11, 172),
+                         testing::PrintToStringParamName());
+INSTANTIATE_TEST_SUITE_P(Deep, OneHourLater, testing::Range<std::uint64_t>(1, 201),
+                         testing::PrintToStringParamName());
 
 }  // namespace
 }  // namespace failsim::whatif

@@ -83,6 +83,15 @@ TEST(Question, ComparesClustersThatHaveDifferentNodes) {
   EXPECT_NE(as_page(answer).find("<td>E is lost</td>"), std::string::npos);
 }
 
+TEST(Question, TheDifferenceSaysWhereAGroupIsWithTheChange) {
+  const auto difference = [](const std::string& change) {
+    const Answer answer = answer_for(kFourNodes, {.only = {"node"}, .changes = {change}});
+    return differences_of(answer.as_it_is, answer.changed.value()).at(0).back();
+  };
+  EXPECT_EQ(difference("vm/a memory 1GiB owner C"), "a on C");
+  EXPECT_EQ(difference("remove vm/a"), "a removed");
+}
+
 TEST(Question, ARequirementIsAboutItsOwnCasesWithTheChanges) {
   const auto failed = [](const Question& question) {
     return answer_for(kFourNodes, question).requirement.value().failed.size();

@@ -12,6 +12,9 @@ struct RandomClusterShape {
   std::uint32_t percent_in_use = 60;  // of the memory of a node, about
   std::uint32_t sites = 1;
   bool has_equal_nodes = true;  // as those of the virtual world are
+  // This adds volumes, disks, switches, addresses, group sets and Storage Spaces Direct. Such a
+  // cluster has the default heartbeat settings.
+  bool has_dependencies = false;
 };
 
 // Generates VMs of four sizes. Some are off, and a third have a priority, owner lists or

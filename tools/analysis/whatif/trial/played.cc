@@ -20,6 +20,7 @@ sim::WorldConfig world_of(const ClusterFile& file, std::uint64_t seed) {
   config.nodes = static_cast<std::uint32_t>(file.node_memory_bytes.size());
   config.node_memory_bytes = file.node_memory_bytes.back();
   config.properties.clear();
+  config.properties.emplace_back("LocalFilesPinVms", 1);
   for (const auto& [name, value] : file.settings) {
     if (value.format() == Format::kSz) {
       config.text_properties.emplace_back(name, value.text());

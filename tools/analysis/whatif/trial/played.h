@@ -32,10 +32,21 @@ class SimulatedCluster {
   };
   // Powers off or drains the nodes of the case. Call it only once for each cluster.
   Played play(const Case& one);
+  // Causes a case of any kind, lets a further hour pass, and returns the groups that serve clients.
+  // Call it only once for each cluster.
+  Places play_for_an_hour(const Case& one);
+  // Lets time pass until the first round of VM load balancing has ended.
+  void await_balancing();
+  // Drains, reboots and resumes each of the nodes. The result has the time of the whole night.
+  Played play_night(const std::vector<NodeId>& nodes, Duration reboot_time);
+  // Returns the ended outages of each VM, except for live migrations and pauses of its volume.
+  std::map<std::string, std::vector<pb::Outage>> interruptions() const;
 
  private:
   const ClusterState& state() const { return world_.furthest()->state(); }
   void ask(pb::Request request);
+  void cause(const Case& one);
+  bool serves(const pb::Vm& group, NodeId node, const Case& lost) const;
   // Until no task is open and no event has come for so long. Returns the time of the last one.
   Time come_to_rest(Duration quiet);
 
