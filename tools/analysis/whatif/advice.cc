@@ -362,12 +362,17 @@ std::uint64_t hosts_needed(const ClusterState& state, const Choice& choice,
                            const Unsolved& unsolved) {
   std::uint64_t largest = 1;
   for (const auto& [id, node] : state.nodes()) largest = std::max(largest, node->memory_bytes());
-  std::uint64_t lack = 0;
+  std::uint64_t hosts = 0;
+  std::map<std::string, std::uint64_t> by_site;
   for (const Remedy& remedy : choice.remedies) {
     if (remedy.means() != Means::kMemory || unsolved.harm_in(remedy.culprit) != 0) continue;
-    lack = std::max(lack, total_lack(state, remedy.culprit));
+    const std::uint64_t needed = (total_lack(state, remedy.culprit) + largest - 1) / largest;
+    hosts = std::max(hosts, needed);
+    if (remedy.culprit.kind == CaseKind::kSite) by_site[remedy.culprit.of.front()] = needed;
   }
-  return (lack + largest - 1) / largest;
+  // Each of two sites needs hosts of its own for the loss of the other.
+  if (state.layout().sites != 2 || by_site.size() != 2) return hosts;
+  return std::max(hosts, by_site.begin()->second + by_site.rbegin()->second);
 }
 
 // Returns the advice if the prediction shows that there is nothing to search for.
