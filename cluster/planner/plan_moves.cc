@@ -1,5 +1,5 @@
 // Plans the moves of groups that have a living owner: after a resource failure, in a drain, for
-// failback, to keep a unit together, and to balance the load.
+// a protected network, for failback, to keep a unit together, and to balance the load.
 #include <algorithm>
 #include <utility>
 
@@ -10,6 +10,7 @@
 #include "cluster/state/functional_level.h"
 #include "cluster/state/group_rules.h"
 #include "cluster/state/homes.h"
+#include "cluster/state/links.h"
 #include "cluster/state/planned_migration.h"
 #include "cluster/state/resource_view.h"
 #include "cluster/state/vm_row.h"
@@ -97,7 +98,7 @@ void Planner::move(const pb::Vm& group, bool is_drained) {
   }
   if (group.gives_up()) return leave_after_failure(group);
   if (is_drained) return drain(group);
-  if (!fail_back(group)) follow_unit(group);
+  if (!reconnect(group) && !fail_back(group)) follow_unit(group);
 }
 
 Demand Planner::move_demand(const pb::Vm& group, pb::Trigger trigger, pb::MoveType type) {
@@ -188,7 +189,8 @@ void Planner::drain(const pb::Vm& group) {
       if (group_state(state_, group) == GroupState::kPartialOnline) {
         departures.stuck.push_back(sentence_of(group, obstacle));
       }
-      return wait({&group, pb::TRIGGER_DRAIN, obstacle.rule, std::move(obstacle.reason)});
+      return wait({&group, pb::TRIGGER_DRAIN, obstacle.rule, std::move(obstacle.reason),
+                   obstacle.retry_at});
     }
     placement().assign(demand, *target);
     ++departures.moving;
@@ -252,6 +254,26 @@ void Planner::report_drain(const pb::Node& node) {
   }
   plan_.drains.push_back({&node, reason.empty() ? DrainStatus::kCompleted : DrainStatus::kFailed,
                           static_cast<std::uint32_t>(departures.stuck.size()), reason});
+}
+
+// Returns true if the VM moves because one of its protected adapters is disconnected.
+bool Planner::reconnect(const pb::Vm& vm) {
+  if (vm.disconnected_ns() == 0) return false;
+  const std::vector<ClientLink> links = adapter_links(state_, vm, *state_.node(vm.owner()));
+  const auto lost = std::ranges::find_if(
+      links, [](const ClientLink& link) { return link.is_protected && !link.problem.empty(); });
+  if (lost == links.end() ||
+      waits_until(vm.disconnected_ns() + kProtectionDelay, vm, pb::TRIGGER_NETWORK, "network",
+                  "its protected network may still return")) {
+    return false;
+  }
+  std::optional<Obstacle> obstacle =
+      try_move(move_demand(vm, pb::TRIGGER_NETWORK, pb::MOVE_LIVE), pb::MOVE_LIVE,
+               [&lost](NodeId) { return lost->problem + " (protected network)"; });
+  if (!obstacle) return true;
+  wait({&vm, pb::TRIGGER_NETWORK, obstacle->rule, lost->problem + ", and " + obstacle->reason,
+        obstacle->retry_at});
+  return false;
 }
 
 // Returns true if the group moves.

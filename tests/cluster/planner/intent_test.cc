@@ -63,6 +63,21 @@ TEST_F(Planning, AUnitWaitsForAGroupThatIsOnItsWayElsewhere) {
   for (const char* name : {"a", "b", "c"}) EXPECT_EQ(owner(name), 3u) << name;
 }
 
+TEST_F(Planning, ADrainPlansAnOfflineGroupAgainWhenItsBackoffEnds) {
+  create("web", 1, 64, false);
+  set("group/web", "PossibleOwners", "node-1;node-2");
+  pause(1, true);
+  edit("web", [this](pb::Vm& row) {
+    pb::Vm::Attempt& failed = *row.add_attempts();
+    failed.set_node(2);
+    failed.set_incarnation(1);
+    failed.set_count(1);
+    failed.set_at_ns(now);
+  });
+  EXPECT_TRUE(plan().actions.empty());
+  EXPECT_EQ(plan().next_at, now + kSecond);
+}
+
 TEST_F(Planning, AUnitFailsBackWhenTheBackoffOfItsOtherGroupEnds) {
   for (const char* name : {"a", "b"}) {
     create(name, 1, 64);
