@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <cstdint>
 #include <optional>
+#include <set>
+#include <string>
 #include <utility>
 #include <variant>
 #include <vector>
@@ -60,6 +62,28 @@ bool prune_reactions(Scenario& scenario, const FaultCourse& course) {
   return has_changed;
 }
 
+// A scenario may not heal or wait for a fault that it lacks. Returns true if a part was removed.
+bool prune_references(Scenario& drawn) {
+  std::set<std::string> labels = {""};  // A heal without a label ends all faults.
+  const auto note_label = [&labels](const auto& part) {
+    if (const auto* inject = std::get_if<scenario::Inject>(&part.effect))
+      labels.insert(inject->label);
+  };
+  std::ranges::for_each(drawn.steps, note_label);
+  std::ranges::for_each(drawn.reactions, note_label);
+  const auto heals_nothing = [&labels](const auto& part) {
+    const auto* heal = std::get_if<scenario::Heal>(&part.effect);
+    return heal != nullptr && !labels.contains(heal->label);
+  };
+  const auto is_missing = [&labels](const scenario::Operand* operand) {
+    return operand->subject == "fault" && !labels.contains(operand->object);
+  };
+  const auto is_orphaned = [&](const scenario::Reaction& reaction) {
+    return heals_nothing(reaction) || std::ranges::any_of(operands_of(reaction.when), is_missing);
+  };
+  return std::erase_if(drawn.steps, heals_nothing) + std::erase_if(drawn.reactions, is_orphaned) != 0;
+}
+
 }  // namespace
 
 Scenario without_refused_faults(Scenario drawn) {
@@ -73,7 +97,7 @@ Scenario without_refused_faults(Scenario drawn) {
     scenario::run_virtual(drawn, options);
     const bool steps_changed = prune_steps(drawn, course);
     const bool reactions_changed = prune_reactions(drawn, course);
-    if (!steps_changed && !reactions_changed) return drawn;
+    if (!prune_references(drawn) && !steps_changed && !reactions_changed) return drawn;
   }
 }
 

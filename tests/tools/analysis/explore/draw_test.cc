@@ -10,6 +10,7 @@
 #include <gtest/gtest.h>
 
 #include "cluster/fault/kind.h"
+#include "tools/analysis/explore/hits.h"
 #include "tools/scenario/lint.h"
 #include "tools/scenario/yaml.h"
 
@@ -42,6 +43,23 @@ TEST(Draw, WhatIsDrawnReadsBackFromYaml) {
     }
     EXPECT_EQ(scenario::to_yaml(*reading.scenario), text) << "seed " << seed;
   }
+}
+
+TEST(Draw, TheReferencesToARefusedFaultAreRemovedWithIt) {
+  const scenario::Reading reading = scenario::read_yaml(R"(failsim: 1
+nodes: 3
+steps:
+  - fault: kill node-1 for=5s
+  - {fault: freeze node-1 for=1s, label: refused}
+  - heal: refused
+reactions:
+  - {when: fault(refused).active, fault: isolate node-2 for=1s, label: follows}
+  - {when: fault(follows).active, heal: all}
+)");
+  ASSERT_TRUE(reading.scenario);
+  const scenario::Scenario pruned = without_refused_faults(*reading.scenario);
+  EXPECT_EQ(pruned.steps.size(), 1u);
+  EXPECT_TRUE(pruned.reactions.empty());
 }
 
 TEST(Draw, TimesNeverFallAndEndWithTheSafetyPhase) {
