@@ -39,10 +39,10 @@ Scenario read(const std::string& name) {
 }
 
 // As the search runs it.
-Outcome run(const Scenario& scenario) {
+Outcome run(const Scenario& scenario, bool stops_at_violation = true) {
   VirtualRunOptions options;
   options.skips_refused_faults = true;
-  options.stops_at_violation = true;
+  options.stops_at_violation = stops_at_violation;
   return run_virtual(scenario, options);
 }
 
@@ -66,7 +66,8 @@ TEST_P(PlantedScenario, PassesWithoutTheMistake) {
 bool breaks(Scenario scenario, const std::string& label) {
   constexpr std::uint64_t kWorlds = 300;
   for (const std::uint64_t end = scenario.seed + kWorlds; scenario.seed < end; ++scenario.seed) {
-    const std::vector<invariants::Violation> violations = run(scenario).violations;
+    // The recovery is checked last, and a safety invariant may notice the same bug earlier.
+    const auto violations = run(scenario, !label.starts_with('L')).violations;
     if (std::any_of(violations.begin(), violations.end(),
                     [&](const auto& violation) { return violation.label == label; })) {
       return true;

@@ -100,7 +100,7 @@ const std::vector<PlantedMistake>& planted_mistakes() {
        "Restarts of a resource that fails are not counted.",
        "Resources: started again at most RestartThreshold times", "S30"},
       {Mistake::kForgetGroup, "forget-group", "Groups without a VM stay with a node that died.",
-       "Failover: every group of the node gets a new owner", "L10"},
+       "Failover: every group of the node gets a new owner", "S38 L10"},
       {Mistake::kForgetQuarantine, "forget-quarantine",
        "A node that is quarantined joins the cluster anyway.",
        "Quarantine: a quarantined node cannot join", "S32"},
@@ -109,7 +109,7 @@ const std::vector<PlantedMistake>& planted_mistakes() {
        "Retries: every node is tried once, and then the group is left Failed", "L13"},
       {Mistake::kShowDeadVmOnline, "show-dead-vm-online",
        "A VM that no node can take over stays Running on its dead node.",
-       "The state that is shown follows from the facts", "L14"},
+       "The state that is shown follows from the facts", "S38 L14"},
       {Mistake::kForgetColdStart, "forget-cold-start",
        "Only the first leader knows that the whole cluster was restarted.",
        "No decision depends on anything that a new leader could not read", "S36"},
@@ -136,7 +136,7 @@ const std::vector<PlantedMistake>& planted_mistakes() {
        "Unclustered VMs: clustering needs the owner's acknowledgement", "S2"},
       {Mistake::kForgetDataDisks, "forget-data-disks",
        "The loss of a volume reaches only the VMs whose first disk is on that volume.",
-       "Dependencies: a VM needs the volume of each of its disks", "S38"},
+       "Dependencies: a VM needs the volume of each of its disks", "S38 L2"},
   };
   return kTable;
 }

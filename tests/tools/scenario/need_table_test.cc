@@ -239,16 +239,22 @@ Cases provider_cases() {
                      set("group_set/back Groups role") + set("group_set/back StartupDelay 0") +
                      set("group_set/front Groups app") + set("group_set/front Providers back");
   const Loss offline = {run("group offline role"), run("group online role")};
-  const Losses losses = all_of({of_node("node-3"), {offline}});
+  const Losses losses = of_node("node-3");
   const Steps waits = soon("group(role).state != Online") + run("group online app") +
                       stays("not vm(app).executing");
   const Steps starts = soon("group(role).state == Online and vm(app).executing");
   return {{provider + set("group/app ProviderNames role"), losses, waits, starts, kSucceeds},
-          {provider + sets, losses, waits, starts, kSucceeds}};
+          {provider + sets, losses, waits, starts, kSucceeds},
+          // An operator's start also starts an offline provider, and waits for it.
+          {provider + sets + set("resource/address OnlineTime 3000"),
+           {offline},
+           waits,
+           starts,
+           kSucceeds}};
 }
 
 Cases operation_cases() {
-  Steps refusals = soon("not vm(web).executing");
+  Steps refusals = soon("volume(data).state == Unavailable");
   Steps successes = runs_without_reboot();
   for (const std::string command :
        {"checkpoint create web", R"(disk create 'C:\ClusterStorage\data\new.vhdx' --size 4MiB)",

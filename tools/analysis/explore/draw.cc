@@ -230,10 +230,12 @@ scenario::Scenario draw(std::uint64_t seed, std::optional<std::uint32_t> nodes) 
   for (Timed& step : draw_unclustered(plan, timed, of_unclustered)) timed.push_back(std::move(step));
   Dice of_dependencies = dice.split();
   Time faults_end = plan.safety;
-  for (Timed& step :
-       draw_dependencies(plan, changes_members(seed), drawn.topology, of_dependencies)) {
-    faults_end = std::max(faults_end, step.at);
-    timed.push_back(std::move(step));
+  if (may_have_dependencies(seed)) {
+    for (Timed& step :
+         draw_dependencies(plan, changes_members(seed), drawn.topology, of_dependencies)) {
+      faults_end = std::max(faults_end, step.at);
+      timed.push_back(std::move(step));
+    }
   }
   // What stays broken needs time: the lost are waited for before the work they had is ended.
   // So does a node that is emptied at the last moment: a large VM may take all its rounds.

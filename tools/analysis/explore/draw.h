@@ -33,6 +33,11 @@ constexpr bool has_windows_profile(std::uint64_t seed) {
   return seed % 5 < 2;
 }
 
+// A search can keep to these seeds with one of seven shards.
+constexpr bool may_have_dependencies(std::uint64_t seed) {
+  return seed % 7 < 3;
+}
+
 // The seed draws the number of nodes, too, unless one is given.
 scenario::Scenario draw(std::uint64_t seed, std::optional<std::uint32_t> nodes = std::nullopt);
 

@@ -253,7 +253,7 @@ void DependencySteps::witness() {
 
 std::vector<Timed> draw_dependencies(const Plan& plan, bool may_change_votes,
                                      scenario::Topology& topology, Dice& dice) {
-  if (plan.has_sequences || !dice.chance(40)) return {};
+  if (plan.has_sequences) return {};
   DependencySteps steps(plan, dice);
   if (dice.chance(50)) steps.volumes();
   if (plan.nodes > 1 && dice.chance(40)) steps.networks(topology);

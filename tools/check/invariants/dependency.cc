@@ -230,6 +230,9 @@ bool may_unpin_vms(const pb::EventRecord& event) {
 
 // A local disk is on the node on which its VM was first seen with it.
 void DependencyChecker::follow_local_files(const ClusterState& state) {
+  const std::uint64_t epoch = state.cluster().recovery_epoch();
+  if (std::exchange(recovery_epoch_, epoch) != epoch || state.cluster().last_event() < last_event_)
+    local_file_nodes_.clear();
   while (!local_file_nodes_.empty() && last_event_ < state.cluster().last_event()) {
     const auto event = state.events().find(++last_event_);
     if (event == state.events().end() || may_unpin_vms(*event->second)) local_file_nodes_.clear();
@@ -251,18 +254,19 @@ void DependencyChecker::follow_local_files(const ClusterState& state) {
 std::vector<std::string> DependencyChecker::sample(const ClusterState& state,
                                                    const HardwareLosses& losses,
                                                    const Executes& executes, Time now) {
-  LossSurvey::Found found = LossSurvey(state, losses).run(executes);
+  std::vector<std::string> overdue;
+  // Leaving a local disk behind is the cluster's own decision, so there is no time to react.
   follow_local_files(state);
   for (const auto& [name, vm] : state.vms()) {
     const auto home = local_file_nodes_.find(vm->vm_id());
     if (home == local_file_nodes_.end() || home->second == vm->owner() || !executes(*vm)) continue;
-    found["VM " + name + " runs although its local disk has stayed on " + node_name(home->second)] =
-        0;
+    overdue.push_back("VM " + name + " runs although its local disk has stayed on " +
+                      node_name(std::exchange(home->second, vm->owner())));
   }
+  const LossSurvey::Found found = LossSurvey(state, losses).run(executes);
   std::erase_if(suspicions_, [&found](const auto& one) { return !found.contains(one.first); });
   longest_detection_ = std::max(
       longest_detection_, state.detection_time() + (3 * state.heartbeat_intervals().longest()));
-  std::vector<std::string> overdue;
   for (const auto& [sentence, lease] : found) {
     Suspicion& suspicion = suspicions_.try_emplace(sentence, Suspicion{now}).first->second;
     const bool is_overdue = ++suspicion.samples >= kFewestSamples &&
@@ -270,11 +274,6 @@ std::vector<std::string> DependencyChecker::sample(const ClusterState& state,
     if (is_overdue && !std::exchange(suspicion.is_reported, true)) overdue.push_back(sentence);
   }
   return overdue;
-}
-
-void DependencyChecker::restart() {
-  suspicions_.clear();
-  local_file_nodes_.clear();
 }
 
 }  // namespace failsim::invariants

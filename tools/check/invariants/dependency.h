@@ -35,7 +35,7 @@ class DependencyChecker {
   std::vector<std::string> sample(const ClusterState& state, const HardwareLosses& losses,
                                   const Executes& executes, Time now);
   // Gives the cluster its full reaction time again, as after an election.
-  void restart();
+  void restart() { suspicions_.clear(); }
   bool has_suspicions() const { return !suspicions_.empty(); }
 
  private:
@@ -50,6 +50,7 @@ class DependencyChecker {
   std::map<std::string, Suspicion> suspicions_;     // The key is the sentence.
   std::map<std::string, NodeId> local_file_nodes_;  // The key is the GUID of the VM.
   std::uint64_t last_event_ = 0;
+  std::uint64_t recovery_epoch_ = 0;
   Duration longest_detection_ = 0;
 };
 

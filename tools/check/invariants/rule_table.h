@@ -106,7 +106,7 @@ inline constexpr Rule kRules[] = {
      "needs is gone. The cluster has the detection time, any lease and a few seconds to react, "
      "counted while it has quorum",
      "This invariant is checked only in simulations of up to 64 nodes"},
-    {"S40",
+    {"S39",
      "A group without a VM fails over from an unreachable node only after that node has stopped "
      "treating the group as online",
      "This invariant is checked only in the simulation"},

@@ -38,8 +38,9 @@ class Chaos : public testing::TestWithParam<std::uint64_t> {};
 TEST_P(Chaos, BreaksNoInvariantAndReplays) {
   const Report report = run_twice(GetParam() * kSeedsEach + 1, kSeedsEach);
   for (const std::string& label : gaps(report.coverage, report.evaluations).never_evaluated) {
-    const std::set<std::string> rare = {"S18", "S21", "S26", "S27", "S28", "S29", "S30",
-                                        "S31", "S32", "S35", "S37", "L5"};  // need more seeds
+    const std::set<std::string> rare = {
+        "S18", "S21", "S26", "S27", "S28", "S29", "S30",
+        "S31", "S32", "S35", "S37", "S39", "L5"};  // need more seeds
     EXPECT_TRUE(rare.contains(label)) << label;
   }
   for (const char* end :
