@@ -177,6 +177,19 @@ void move_paths(Change& change, const std::function<std::string(const std::strin
   }
 }
 
+void move_other_files(ClusterState& state, const pb::Vm& vm, const std::string& volume) {
+  const auto moved = [&](const std::string& path) {
+    const std::string from = volume_of_path(state, as_folder(path));
+    const bool stays = from.empty() || folded(path).ends_with(".iso") || find_disk(state, path);
+    return stays ? path : path_on(path, volume);
+  };
+  pb::Hardware hardware = hardware_row(state, vm.name());
+  bool has_changed = move_drives(*hardware.mutable_settings(), moved);
+  for (pb::Checkpoint& checkpoint : *hardware.mutable_checkpoints())
+    has_changed = move_drives(*checkpoint.mutable_settings(), moved) || has_changed;
+  if (has_changed) state.put(std::move(hardware));
+}
+
 void apply_create_disk(Change& change, const pb::Request::CreateDisk& request) {
   const Result<pb::Disk> disk = new_disk(change.state(), request);
   if (!disk) return change.refuse(disk.error());
@@ -230,6 +243,10 @@ void apply_set_disk(Change& change, const pb::Request::SetDisk& request) {
   if (!to) return change.refuse(to.error());
   const std::string key = folded(disk.path());
   disk.set_settings(settings.take());
+  if (change.version() >= ApplyVersion::kOutages) {  // The disk may leave or enter a Paused volume.
+    change.applied().vms.merge(state.file_index().vms_using(key));
+    if (file.value().owner != nullptr) change.applied().vms.insert(file.value().owner->name());
+  }
   disown(state, file.value());
   state.put(std::move(disk));
   if (!request.to().empty())

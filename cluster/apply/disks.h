@@ -17,6 +17,10 @@ void delete_disks_of(Change& change, const pb::Vm& vm);
 // Replaces each path in disks, drives and checkpoints with what `moved` returns for it.
 void move_paths(Change& change, const std::function<std::string(const std::string&)>& moved);
 
+// Moves those files of the VM to `volume` that are on another volume and have no row: its
+// configuration, and the disks that were attached without being created.
+void move_other_files(ClusterState& state, const pb::Vm& vm, const std::string& volume);
+
 void apply_create_disk(Change& change, const pb::Request::CreateDisk& request);
 void apply_resize_disk(Change& change, const pb::Request::ResizeDisk& request);
 void apply_set_disk(Change& change, const pb::Request::SetDisk& request);

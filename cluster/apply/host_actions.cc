@@ -8,6 +8,7 @@
 #include "cluster/hardware/hardware.h"
 #include "cluster/state/object_name.h"
 #include "cluster/state/unclustered.h"
+#include "cluster/state/vm_files.h"
 #include "cluster/state/vm_hardware.h"
 
 namespace failsim {
@@ -23,7 +24,7 @@ VmMethod stop_method_of(const ClusterState& state, const pb::Vm& vm) {
   if (action == pb::AT_STOP_TURN_OFF || vm.stopped_with_host()) return VmMethod::kTurnOff;
   const bool is_paused = state_of(vm) == VmState::kPaused;
   if (action == pb::AT_STOP_SHUT_DOWN && !is_paused) return VmMethod::kForceShutdown;
-  if (volume_unavailable(state, volume_of(vm)) || undo_action(state, vm) == UndoAction::kDiscard) {
+  if (lost_volume(state, vm) != nullptr || undo_action(state, vm) == UndoAction::kDiscard) {
     return VmMethod::kTurnOff;
   }
   return is_paused ? VmMethod::kSavePaused : VmMethod::kSave;

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "cluster/apply/needs.h"
 #include "cluster/state/networks.h"
 
 namespace failsim {
@@ -37,10 +38,17 @@ void tell_changes(Change& change, NetworkId id, const pb::Network& seen) {
 
 void apply_networks_seen(Change& change, const pb::Command::NetworksSeen& command) {
   NetworkId id = 0;
-  for (const pb::Network& seen : command.networks()) tell_changes(change, ++id, seen);
+  NodeSet changed = 0;
+  for (const pb::Network& seen : command.networks()) {
+    tell_changes(change, ++id, seen);
+    changed |= seen.failed() ^ agreed_network(change.state(), id).failed();
+  }
   pb::Cluster cluster = change.state().cluster();
   *cluster.mutable_networks() = command.networks();
   change.state().put(std::move(cluster));
+  for (const auto& [number, node] : change.state().nodes()) {
+    if ((changed & bit_of(number)) != 0) settle_links_on(change, number);
+  }
 }
 
 std::optional<Error> network_setting_refused(const ClusterState& state, ObjectKind kind,

@@ -6,6 +6,7 @@
 #include "cluster/apply/configuration.h"
 #include "cluster/apply/core_groups.h"
 #include "cluster/apply/group.h"
+#include "cluster/apply/leases.h"
 #include "cluster/apply/members.h"
 #include "cluster/apply/networks.h"
 #include "cluster/apply/node.h"
@@ -20,6 +21,7 @@
 #include "cluster/state/object_name.h"
 #include "cluster/state/post_copy_deadline.h"
 #include "cluster/state/providers.h"
+#include "cluster/state/storage_spaces.h"
 #include "cluster/state/vm_transition.h"
 
 namespace failsim {
@@ -146,6 +148,7 @@ std::optional<Error> change_refused(const ClusterState& state, ObjectKind kind,
   }
   if (auto error = missing_property(state, object, *find(kind, property))) return error;
   if (auto error = configuration_refused(state, {kind, object}, property, value)) return error;
+  if (property == "Resiliency") return resiliency_refused(state, value.number());
   if (property == "PreferredSite") return site_refused(state, value.text());
   if (property == "ClusSvcRegroupPruningTimeout" && state.ring()) {
     return Error{Code::kPropertyUnchangeable,
@@ -180,14 +183,6 @@ std::optional<Error> change_refused(const ClusterState& state, ObjectKind kind,
 }
 
 }  // namespace
-
-// Longer leases than before bind at once; shorter ones only when a leader has waited (coordinator).
-void raise_lease_bound(Change& change) {
-  pb::Cluster cluster = change.state().cluster();
-  cluster.set_lease_bound_ns(
-      std::max<std::int64_t>(cluster.lease_bound_ns(), longest_lease(change)));
-  change.state().put(std::move(cluster));
-}
 
 void apply_set_property(Change& change, const pb::Request::SetProperty& request) {
   ClusterState& state = change.state();

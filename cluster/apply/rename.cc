@@ -13,6 +13,7 @@
 #include "cluster/base/units.h"
 #include "cluster/state/dependencies.h"
 #include "cluster/state/disks.h"
+#include "cluster/state/links.h"
 #include "cluster/state/networks.h"
 #include "cluster/state/node_names.h"
 #include "cluster/state/object_name.h"
@@ -139,6 +140,20 @@ void rename_group(Change& change, pb::Vm group, const std::string& to) {
   report_rename(change, kind, from, to);
 }
 
+// The adapter's description replaces the network's former name, because it never changes.
+void rename_uplinks(ClusterState& state, const std::string& from, const std::string& to) {
+  const PropertySpec& property = *find(ObjectKind::kSwitch, "NetAdapters");
+  for (const std::string& key : state.objects_with(property.kind, property.name)) {
+    std::vector<std::string> uplinks = state.property(property.kind, key, property.name).texts();
+    if (std::erase_if(uplinks, [&from](const auto& one) { return folded(one) == folded(from); }) ==
+        0)
+      continue;
+    uplinks.push_back(adapter_description(find_network(state, to)));
+    const Value list = Value::multi_sz(std::move(uplinks));
+    if (!validate(property, list)) state.put_property(property.kind, key, property.name, list);
+  }
+}
+
 }  // namespace
 
 void apply_rename_vm(Change& change, const pb::Request::RenameVm& request) {
@@ -209,6 +224,7 @@ void apply_rename_network(Change& change, const pb::Request::RenameNetwork& requ
     if (network == nullptr || folded(network->text()) != folded(from)) continue;
     state.put_property(ObjectKind::kResource, name, "Network", Value::sz(to));
   }
+  if (change.version() >= ApplyVersion::kOutages) rename_uplinks(state, from, to);
   report_rename(change, "network", from, to);
 }
 
@@ -224,7 +240,10 @@ void apply_rename_volume(Change& change, const pb::Request::RenameVolume& reques
   }
   if (from == to) return report_rename(change, "volume", from, to);
   const auto moved = [&](const std::string& path) {
-    return volume_of_path(state, path) == from ? path_on(path, to) : path;
+    // The configuration folder of a VM may be the root of the volume.
+    const bool has_roots = change.version() >= ApplyVersion::kOutages;
+    return volume_of_path(state, has_roots ? as_folder(path) : path) == from ? path_on(path, to)
+                                                                             : path;
   };
   for (const auto& [key, disk] : state.disks()) {
     const std::string path = moved(disk->path());

@@ -30,6 +30,7 @@
 #include "cluster/state/providers.h"
 #include "cluster/state/seeded.h"
 #include "cluster/state/unclustered.h"
+#include "cluster/state/vm_files.h"
 #include "cluster/state/vm_transition.h"
 #include "cluster/vm/vm_config.h"
 
@@ -126,7 +127,11 @@ std::optional<Error> refused_by_files(const ClusterState& state, const pb::Vm& v
   }
   const bool needs_files = method == VmMethod::kStartUp || method == VmMethod::kSave ||
                            method == VmMethod::kMergeUndoDisks;
-  return needs_files ? volume_unavailable(state, volume_of(vm)) : std::nullopt;
+  if (!needs_files) return std::nullopt;
+  if (const pb::SharedVolume* lost = lost_volume(state, vm))
+    return volume_unavailable(state, lost->name());
+  const auto image = method == VmMethod::kStartUp ? lost_file(state, vm) : std::nullopt;
+  return image ? volume_unavailable(state, image->volume) : std::nullopt;
 }
 
 }  // namespace

@@ -6,11 +6,13 @@
 
 #include "cluster/apply/configuration.h"
 #include "cluster/apply/disks.h"
+#include "cluster/apply/needs.h"
 #include "cluster/apply/work.h"
 #include "cluster/base/unicode.h"
 #include "cluster/base/units.h"
 #include "cluster/state/disks.h"
 #include "cluster/state/object_name.h"
+#include "cluster/state/vm_files.h"
 #include "cluster/state/volumes.h"
 
 namespace failsim {
@@ -45,11 +47,7 @@ void enter_state(Change& change, pb::SharedVolume volume, const VolumeTransition
   volume.set_since_ns(state.policy_time());
   volume.set_coordinator(turn.coordinator);
   volume.set_coordinator_incarnation(coordinator.incarnation());
-  for (const auto& [name, vm] : state.vms()) {
-    const bool is_there =
-        volume_of(*vm) == volume.name() || vm->storage_move().to() == volume.name();
-    if (is_there) change.applied().vms.insert(name);
-  }
+  mark_vms_on_volume(change, volume.name());
   put_volume(change, std::move(volume));
 }
 
@@ -81,7 +79,9 @@ std::optional<Error> storage_move_refused(const ClusterState& state, const pb::V
     return Error{Code::kInvalidParameter, files + " lie on '" + to + "' already.",
                  "Choose another volume: 'failsim volume list'."};
   }
-  for (const std::string& volume : {volume_of(vm), to}) {
+  std::vector<std::string> needed = volumes_of(state, vm);
+  needed.push_back(to);
+  for (const std::string& volume : needed) {
     if (auto error = volume_unavailable(state, volume)) return error;
   }
   const pb::Node& owner = *state.node(vm.owner());
@@ -155,11 +155,11 @@ void apply_add_volume(Change& change, const pb::Request::AddVolume& request) {
 void apply_remove_volume(Change& change, const pb::Request::RemoveVolume& request) {
   const std::optional<pb::SharedVolume> volume = known_volume(change, request.volume());
   if (!volume) return;
-  for (const auto& [name, vm] : change.state().vms()) {
-    if (volume_of(*vm) != volume->name() && vm->storage_move().to() != volume->name()) continue;
-    return change.refuse({Code::kNotEmpty,
-                          of_volume_called(volume->name()) + " holds files of VM '" + name + "'.",
-                          "Move them with 'failsim vm move-storage', or delete the VM."});
+  if (const auto vms = vms_on_volume(change.state(), volume->name()); !vms.empty()) {
+    return change.refuse(
+        {Code::kNotEmpty,
+         of_volume_called(volume->name()) + " holds files of VM '" + vms.front() + "'.",
+         "Move them with 'failsim vm move-storage', or delete the VM."});
   }
   for (const auto& [key, disk] : change.state().disks()) {
     if (volume_of_path(change.state(), disk->path()) != volume->name()) continue;
@@ -251,6 +251,7 @@ void finish_storage_move(Change& change, pb::Vm& vm) {
       return moving.contains(folded(path)) ? path_on(path, to) : path;
     });
   }
+  if (change.version() >= ApplyVersion::kOutages) move_other_files(change.state(), vm, to);
   vm.set_volume(to);
   change.vm_event("storage-moved", vm).text("to", vm.volume());
   end_storage_move(change, vm, {});

@@ -7,6 +7,7 @@
 #include "cluster/apply/vm.h"
 #include "cluster/apply/volume.h"
 #include "cluster/base/units.h"
+#include "cluster/state/vm_files.h"
 #include "cluster/state/vm_transition.h"
 
 namespace failsim {
@@ -52,6 +53,13 @@ void fail_work(Change& change, pb::Vm& vm) {
 }
 
 void finish_work(Change& change, pb::Vm& vm) {
+  const pb::SharedVolume* lost = lost_volume(change.state(), vm);
+  if (lost != nullptr && work_under_way(vm) != Work::kShutdown && !vm.operation().has_failure()) {
+    *vm.mutable_operation()->mutable_failure() =
+        failure_of(VMTaskResult::kDiskRelatedError,
+                   "VM '" + vm.name() + "' has lost the volume '" + lost->name() + "'.",
+                   "'failsim volume show " + quoted_name(lost->name()) + "' says why.");
+  }
   if (vm.operation().has_failure()) return fail_work(change, vm);
   if (work_under_way(vm) != Work::kMerge) return end_work(vm);
   empty_undo_disks(change, vm, "merged");
@@ -66,7 +74,7 @@ void begin_work(Change& change, pb::Vm& vm) {
   end_work(vm);
   const ClusterState& state = change.state();
   const Course course = course_of(state, vm, work);
-  const bool is_done = course.takes == 0 && !course.failure && is_usable(state, volume_of(vm));
+  const bool is_done = course.takes == 0 && !course.failure && has_usable_volumes(state, vm);
   if (is_done && work != Work::kMerge) return;
   pb::Vm::Operation& operation = *vm.mutable_operation();
   operation.mutable_wait()->set_since_ns(state.policy_time());

@@ -14,4 +14,9 @@ inline std::string address_in(const std::string& subnet, const std::string& addr
   return subnet.empty() ? address : subnet + address.substr(address.rfind('.'));
 }
 
+// Returns the subnet that is shown for a network other than the first. Nothing listens there.
+inline std::string subnet_of_network(unsigned network) {
+  return "198.18." + std::to_string(network);
+}
+
 }  // namespace failsim

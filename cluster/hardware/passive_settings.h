@@ -4,6 +4,7 @@
 // becomes a property of the object model. A VM, an adapter, a drive and a disk each store those of
 // their settings that differ from the default, in one text such as "AllowTeaming=On|VmqWeight=0".
 // Apply checks that text against this table, so a new row needs a new functional level.
+// An adapter's ClusterMonitored is stored here too, although it acts (cluster/state/links.h).
 #pragma once
 
 #include <cstdint>

@@ -63,10 +63,8 @@ void NetworkWatch::note_networks(Decision& decision) {
   pb::Command command;
   bool is_news = false;
   for (NetworkId id = 1; id <= view.state.layout().networks; ++id) {
-    // Without heartbeats, the cluster does not notice that a network fails.
-    const bool is_watched = view.state.layout().carries_heartbeats(id);
     const auto lost = [&](NodeId node) {
-      return is_watched ? view.detector.lost_routes(node, id, view.now) : 0;
+      return is_watched(view.state, id) ? view.detector.lost_routes(node, id, view.now) : 0;
     };
     const pb::Network seen = BrokenLinks(up, lost).interfaces();
     const pb::Network& agreed = agreed_network(view.state, id);

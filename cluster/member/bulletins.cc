@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "cluster/state/functional_level.h"
+#include "cluster/state/networks.h"
 
 namespace failsim {
 namespace {
@@ -31,7 +32,7 @@ pb::PeerMessage::Heartbeat Bulletins::beat(Time now) const {
   beat.set_view(parts_.detector.view(now));
   const Layout& layout = parts_.replica.state().layout();
   for (NetworkId network = 1; layout.networks > 1 && network <= layout.networks; ++network) {
-    beat.add_lost_routes(layout.carries_heartbeats(network)
+    beat.add_lost_routes(is_watched(parts_.replica.state(), network)
                              ? parts_.detector.lost_routes(parts_.peers.self(), network, now)
                              : 0);
   }
@@ -69,7 +70,8 @@ std::vector<pb::PeerMessage> Bulletins::beats(Time now) {
       continue;
     }
     for (NetworkId network = 1; network <= layout.networks; ++network) {
-      if (!layout.carries_heartbeats(network)) continue;
+      said.set_is_probe(!layout.carries_heartbeats(network));
+      if (said.is_probe() && (is_witness(peer) || !is_watched(parts_.replica.state(), network))) continue;
       if (layout.networks > 1) said.set_network(network);
       parts_.peers.address(beats.emplace_back(), peer);
       *beats.back().mutable_heartbeat() = said;

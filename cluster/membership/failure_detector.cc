@@ -31,6 +31,7 @@ bool FailureDetector::heard(NodeId node, Incarnation incarnation,
   if (beat.network() >= 1 && beat.network() <= kLastNetwork) {
     routes_[node][beat.network() - 1].last_heard = now;
   }
+  if (beat.is_probe()) return false;
   // A witness echoes this member's own sequence, and counts its starts anew on an empty store.
   const bool by_sequence = is_witness(node) || incarnation == peer.incarnation;
   const bool newer = by_sequence ? beat.sequence() > peer.sequence : incarnation > peer.incarnation;

@@ -13,7 +13,7 @@ bool may_move_voluntarily(const ClusterState& state, const pb::Vm& group) {
   const auto setting = [&](std::string_view name) {
     return state.property(ObjectKind::kGroup, group.name(), name);
   };
-  return wants_to_return(group) ||
+  return wants_to_return(group) || group.disconnected_ns() != 0 ||
          (group.fails_back() && setting("AutoFailbackType").number() != 0) ||
          (!affinity_names(state, group.name(), kSameNode).empty() && is_active(state, group));
 }

@@ -272,7 +272,8 @@ Obstacle Placement::obstacle(const Demand& demand) const {
                    closest->node->name() + " has the most free: " + show_size(closest->memory_free);
   }
   const bool has_refusal = filter->id == FilterId::kLock || filter->id == FilterId::kAttempts ||
-                           filter->id == FilterId::kSourceMigrates;
+                           filter->id == FilterId::kSourceMigrates ||
+                           filter->id == FilterId::kLocalFiles || filter->id == FilterId::kVolumes;
   if (has_refusal) found.error = filter->error(demand, *closest);
   return found;
 }

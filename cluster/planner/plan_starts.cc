@@ -6,6 +6,7 @@
 #include "cluster/planner/planner.h"
 #include "cluster/state/functional_level.h"
 #include "cluster/state/group_rules.h"
+#include "cluster/state/leases.h"
 #include "cluster/state/resource_transition.h"
 #include "cluster/state/resource_view.h"
 #include "cluster/state/unclustered.h"
@@ -76,11 +77,12 @@ void Planner::start_or_stop(const pb::Vm& group) {
     if (is_busy(group)) return wait({&group, trigger, "busy", "an operation has to end first"});
     return act({Kind::kStop, &group, pb::TRIGGER_START});
   }
-  const bool is_released =
-      has_owner || (observed_.is_released ? observed_.is_released(group)
-                                          : !state_.node(group.owner())->isolated());
+  const bool is_released = has_owner || (observed_.is_released ? observed_.is_released(group)
+                                                               : !is_unmonitored(state_, group));
   if (!is_released) {
-    return wait({&group, trigger, "lease", "its guest may still be running on its node"});
+    return wait({&group, trigger, "lease",
+                 group.only_group() ? "its resources may still be online on its node"
+                                    : "its guest may still be running on its node"});
   }
   if (is_out_of_reach(state_, group)) {
     if (group.job() != 0) return act({Kind::kAbortMigration, &group, trigger});

@@ -75,6 +75,7 @@ class Planner {
   void drain(const pb::Vm& group);
   bool is_forced_off(const pb::Vm& vm, const std::string& cause);
   void report_drain(const pb::Node& node);
+  bool reconnect(const pb::Vm& vm);
   bool fail_back(const pb::Vm& group);
   void follow_unit(const pb::Vm& group);
 

@@ -2,8 +2,10 @@
 
 #include <algorithm>
 
+#include "cluster/hardware/hardware.h"
 #include "cluster/state/attempts.h"
 #include "cluster/state/balancing.h"
+#include "cluster/state/links.h"
 #include "cluster/state/placement_filters.h"
 
 namespace failsim::planner {
@@ -34,12 +36,23 @@ bool fits_unit(const Demand& demand, const Host& host) {
 }
 
 std::uint64_t distance_from_unit(const Demand& demand, const Host& host) {
-  // Failback and the balancer may lead the whole unit away, because the other groups follow.
-  const bool may_lead =
-      demand.trigger == pb::TRIGGER_FAILBACK || demand.trigger == pb::TRIGGER_BALANCER;
+  // An optional move may lead the whole unit away, because the other groups follow.
+  const bool may_lead = kVoluntary.has(demand.trigger) && demand.trigger != pb::TRIGGER_SAME_NODE;
   if (host.node->id() == demand.anchor) return 0;
   if (!fits_unit(demand, host)) return 2;
   return may_lead ? 0 : 1;
+}
+
+// One protected adapter or address outweighs all the adapters that are not protected.
+std::uint64_t lost_links(const Demand& demand, const Host& host) {
+  std::uint64_t lost = 0;
+  for (const ClientLink& link : adapter_links(*demand.state, *demand.group, *host.node)) {
+    if (!link.problem.empty()) lost += link.is_protected ? kMostAdapters : 1;
+  }
+  for (const ClientLink& link : address_links(*demand.state, *demand.group, *host.node)) {
+    if (!link.problem.empty()) lost += kMostAdapters;
+  }
+  return lost;
 }
 
 bool concerns_all(const Demand&) {
@@ -59,6 +72,14 @@ constexpr Score kScores[] = {
      [](const Demand& demand, const Host& host) -> std::uint64_t {
        return host.node->id() != demand.owner();
      }},
+    {{"client network",
+      "A node on which the group's network adapters and IP addresses would work comes first.",
+      {kNewGroup}},
+     [](const Demand& demand) {
+       return has_failed_interface(*demand.state) || demand.group->disconnected_ns() != 0;
+     },
+     lost_links,
+     {pb::TRIGGER_NETWORK}},
     {{"untried node",
       "A node on which the group has not failed recently comes first. Next comes the node with the "
       "oldest failure.",

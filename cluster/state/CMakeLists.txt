@@ -13,8 +13,13 @@ target_sources(cluster PRIVATE
   ${CMAKE_CURRENT_SOURCE_DIR}/homes.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/host_fit.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/job_row.cc
+  ${CMAKE_CURRENT_SOURCE_DIR}/leases.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/migration_check.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/migration_queue.cc
+  ${CMAKE_CURRENT_SOURCE_DIR}/file_index.cc
+  ${CMAKE_CURRENT_SOURCE_DIR}/links.cc
+  ${CMAKE_CURRENT_SOURCE_DIR}/needs.cc
+  ${CMAKE_CURRENT_SOURCE_DIR}/vm_files.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/networks.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/node_ids.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/node_names.cc
@@ -32,9 +37,11 @@ target_sources(cluster PRIVATE
   ${CMAKE_CURRENT_SOURCE_DIR}/resource_view.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/row_key.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/state_rows.cc
+  ${CMAKE_CURRENT_SOURCE_DIR}/storage_spaces.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/unclustered.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/vm_hardware.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/vm_row.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/vm_transition.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/volumes.cc
-  ${CMAKE_CURRENT_SOURCE_DIR}/votes.cc)
+  ${CMAKE_CURRENT_SOURCE_DIR}/votes.cc
+  ${CMAKE_CURRENT_SOURCE_DIR}/witness.cc)

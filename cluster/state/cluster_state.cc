@@ -397,6 +397,7 @@ void ClusterState::put(pb::Vm row) {
     return;
   }
   touched_[vm_key(name)] = {shared, nullptr};
+  file_index_.update_vm(former, shared.get());
   if (former == nullptr && !shared->guest_name().empty()) {
     renamed_vms_.put(shared->guest_name(), name);
   }
@@ -433,6 +434,7 @@ void ClusterState::put(pb::Hardware row) {
   const std::string vm = row.vm();
   RowPtr<pb::Hardware> shared = shared_row(std::move(row));
   touched_[hardware_key(vm)] = {shared, nullptr};
+  file_index_.update_hardware(find_row(hardware_, vm), shared.get());
   hardware_.put(vm, std::move(shared));
 }
 
@@ -440,6 +442,7 @@ void ClusterState::put(pb::Disk row) {
   const std::string path = folded(row.path());
   RowPtr<pb::Disk> shared = shared_row(std::move(row));
   touched_[disk_key(path)] = {shared, nullptr};
+  file_index_.update_disk(find_row(disks_, path), shared.get());
   disks_.put(path, std::move(shared));
 }
 
@@ -525,6 +528,8 @@ void ClusterState::erase_group(const std::string& name) {
     owners_.remove_memory(*erased, job_of(*erased));
     set_member(jobs_in_flight_, erased->job(), false);
     renamed_vms_.erase(erased->guest_name());
+    file_index_.update_vm(erased, nullptr);
+    file_index_.update_hardware(find_row(hardware_, name), nullptr);
     vms_.erase(name);
     if (hardware_.erase(name)) touched_[hardware_key(name)] = {};
   }
@@ -552,6 +557,7 @@ void ClusterState::erase_volume(const std::string& name) {
 
 void ClusterState::erase_disk(const std::string& path) {
   const std::string key = folded(path);
+  file_index_.update_disk(find_row(disks_, key), nullptr);
   if (disks_.erase(key)) touched_[disk_key(key)] = {};
 }
 

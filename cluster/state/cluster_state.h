@@ -29,6 +29,7 @@
 #include "cluster/property/realistic.h"
 #include "cluster/proto/hardware.pb.h"
 #include "cluster/proto/state.pb.h"
+#include "cluster/state/file_index.h"
 #include "cluster/state/held_row.h"
 #include "cluster/state/name_index.h"
 #include "cluster/state/owner_index.h"
@@ -85,6 +86,7 @@ class ClusterState {
   // These two are read through hardware_of() and disks.h, which also know the defaults.
   const Table<std::string, pb::Hardware>& hardware() const { return hardware_; }
   const Table<std::string, pb::Disk>& disks() const { return disks_; }  // by folded path
+  const FileIndex& file_index() const { return file_index_; }
   const Table<TaskId, pb::Task>& tasks() const { return tasks_; }
   const Table<std::uint64_t, pb::EventRecord>& events() const { return events_; }
 
@@ -231,6 +233,7 @@ class ClusterState {
   // Follow from the rows above, and change with them: asked for too often to be looked up.
   OwnerIndex owners_;
   PropertyIndex property_index_;
+  FileIndex file_index_;
   SharedMap<std::string, std::string> renamed_vms_;  // by the names of their guests
   bool has_ever_evicted_ = false;
   std::shared_ptr<ClusterNames> names_ = std::make_shared<ClusterNames>();

@@ -143,7 +143,7 @@ std::vector<const pb::Disk*> disks_to_move(const ClusterState& state, const pb::
 }
 
 std::string path_on(const std::string& path, const std::string& volume) {
-  return volume_folder(volume) + path.substr(end_of_volume(path));
+  return volume_folder(volume) + path.substr(std::min(end_of_volume(path), path.size()));
 }
 
 }  // namespace failsim

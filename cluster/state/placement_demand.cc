@@ -4,6 +4,7 @@
 
 #include "cluster/migration/post_copy.h"
 #include "cluster/state/affinity.h"
+#include "cluster/state/functional_level.h"
 #include "cluster/state/vm_row.h"
 
 namespace failsim::planner {
@@ -45,6 +46,11 @@ Demand::Demand(const ClusterState& cluster, const pb::Vm* row, pb::Trigger why, 
   if (way > Way::kStart) memory_bytes = assigned_memory(*group);
   settings = group_rules(cluster, group->name());
   if (!group->only_group()) needs = needs_of(cluster, group->name());
+  // An unclustered VM takes its files along, as in a shared-nothing migration.
+  if (!group->is_unclustered()) pinned_by = local_file(cluster, *group);
+  if (pinned_by && cluster.cluster_dword("LocalFilesPinVms") == 0) pinned_by.reset();
+  if (way > Way::kStart && version_in_force(cluster) >= ApplyVersion::kOutages)
+    unreadable = lost_file(cluster, *group);
   site = cluster.preferred_site(ObjectKind::kGroup, group->name());
   if (site == kNoSite) site = cluster.layout().site_of(group->owner());
   conflicts = conflicts_of(cluster, *group, settings, version);

@@ -14,6 +14,7 @@
 #include "cluster/state/group_rules.h"
 #include "cluster/state/host_fit.h"
 #include "cluster/state/placement_rule.h"
+#include "cluster/state/vm_files.h"
 
 namespace failsim::planner {
 
@@ -46,7 +47,9 @@ struct Demand {
   std::uint64_t memory_bytes = 0;
   bool ignores_lock = false;
   GroupRules settings;
-  std::optional<HostNeeds> needs;  // absent for a group without a VM
+  std::optional<HostNeeds> needs;    // absent for a group without a VM
+  std::optional<VmFile> pinned_by;   // A local file that keeps the VM on its node.
+  std::optional<VmFile> unreadable;  // A file that the move needs, on an Unavailable volume.
   SiteId site = kNoSite;
   // For each node, a group there that shares an anti-affinity class with this one.
   std::map<NodeId, const pb::Vm*> conflicts;

@@ -147,6 +147,25 @@ Error misfit(const Demand& demand, const Host& host) {
   return demand.needs ? kError(*demand.needs, host.offer()) : Error{};
 }
 
+bool has_local_files(const Demand& demand, const Host& host) {
+  return !demand.pinned_by || host.node->id() == demand.owner();
+}
+
+Error file_is_local(const Demand& demand, const Host&) {
+  return {Code::kNoPossibleOwner,
+          subject_of(demand) + " cannot leave " + demand.state->names().node(demand.owner()) +
+              ": its " + describe(demand.pinned_by.value_or(VmFile{})) + " is on a local drive.",
+          "Move the file to a Cluster Shared Volume, or detach it."};
+}
+
+Error file_is_unreadable(const Demand& demand, const Host&) {
+  const VmFile file = demand.unreadable.value_or(VmFile{});
+  return {Code::kInvalidState,
+          subject_of(demand) + " cannot be moved: its " + describe(file) + " is on the volume '" +
+              file.volume + "', which is Unavailable.",
+          "'failsim volume show " + quoted_name(file.volume) + "' says why."};
+}
+
 bool may_be_tried(const Demand& demand, const Host& host) {
   return demand.group == nullptr ||
          next_attempt(*demand.group, demand.trigger, *host.node).at <= demand.now;
@@ -265,6 +284,24 @@ constexpr Filter kFilters[] = {
      misfit<no_storage>,
      "its storage path does not fit the VM",
      "no eligible node has its storage path"},
+    {FilterId::kLocalFiles,
+     {"local files",
+      "With `LocalFilesPinVms`, a VM that has a file on a local drive runs only on its own node.",
+      {kNewGroup}},
+     "local file",
+     has_local_files,
+     file_is_local,
+     "the VM has a file on a local drive of another node",
+     "it has a file on a local drive of its node"},
+    {FilterId::kVolumes,
+     {"volumes",
+      "A running VM moves only while none of its volumes is Unavailable.",
+      {kNewGroup, {kStarts, "The VM gets its node, and waits there for the volume."}}},
+     "volume",
+     [](const Demand& demand, const Host&) { return !demand.unreadable; },
+     file_is_unreadable,
+     "a volume of the VM is Unavailable",
+     "one of its volumes is Unavailable"},
     {FilterId::kAttempts,
      {"retry limit",
       "A node is skipped while earlier attempts there rule it out (see Retries).",

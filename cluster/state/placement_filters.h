@@ -31,6 +31,8 @@ enum class FilterId : std::uint8_t {
   kSwitch,
   kVersion,
   kStorage,
+  kLocalFiles,
+  kVolumes,
   kAttempts,
   kClustered,
 };

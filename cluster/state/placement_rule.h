@@ -32,7 +32,8 @@ inline constexpr TriggerInfo kTriggers[] = {
     {pb::TRIGGER_FAILBACK, "failback",
      "A group returns to a node that was drained, or to a preferred owner."},
     {pb::TRIGGER_SAME_NODE, "same node", "A group follows another one with the same rule name."},
-    {pb::TRIGGER_BALANCER, "balancer", "VM load balancing relieves an overloaded node."}};
+    {pb::TRIGGER_BALANCER, "balancer", "VM load balancing relieves an overloaded node."},
+    {pb::TRIGGER_NETWORK, "network", "A protected network adapter of a VM is disconnected."}};
 
 class Triggers {
  public:
@@ -53,9 +54,9 @@ class Triggers {
   std::uint32_t bits_ = 0;
 };
 
-// These moves are optional: the group runs well where it is.
+// These moves are optional: the group stays where it is unless another node is better.
 inline constexpr Triggers kVoluntary = {pb::TRIGGER_FAILBACK, pb::TRIGGER_SAME_NODE,
-                                        pb::TRIGGER_BALANCER};
+                                        pb::TRIGGER_BALANCER, pb::TRIGGER_NETWORK};
 // These triggers move a group that keeps running.
 inline constexpr Triggers kMoves = kVoluntary | Triggers{pb::TRIGGER_MOVE, pb::TRIGGER_DRAIN};
 

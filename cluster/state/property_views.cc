@@ -10,6 +10,8 @@
 #include "cluster/state/functional_level.h"
 #include "cluster/state/group_status.h"
 #include "cluster/state/job_row.h"
+#include "cluster/state/leases.h"
+#include "cluster/state/links.h"
 #include "cluster/state/migration_queue.h"
 #include "cluster/state/networks.h"
 #include "cluster/state/node_trouble.h"
@@ -58,9 +60,11 @@ std::uint32_t status_information(const ClusterState& state, const pb::Vm& group)
   if (group.waits_for_room() && !group.waits_for_others()) bits |= kPhysicalResourcesLacking;
   const bool is_deferred = group.requested() == pb::REQUESTED_ONLINE && !group.has_operation();
   if (group.left_failed() || group.waits_for_others() || is_deferred) bits |= kWaitingToStart;
+  if (is_owner_absent(state, group) && is_wanted(state, group)) bits |= kWaitingToStart;
   if (has_embedded_failure(state, group)) bits |= kEmbeddedFailure;
   if (is_kept_off(state, group)) bits |= kOfflineForAntiAffinity;
-  if (state.node(group.owner())->isolated()) bits |= kUnmonitored;
+  if (group.disconnected_ns() != 0) bits |= kNetworkFailure;
+  if (is_unmonitored(state, group)) bits |= kUnmonitored;
   return bits;
 }
 
@@ -133,7 +137,7 @@ std::optional<Value> core_default(const ClusterState& state, const std::string& 
   if (resource == nullptr || !resource->is_core()) return std::nullopt;
   if (spec.name == "DnsName" || spec.name == "NetBiosName")
     return Value::sz(state.cluster().name());
-  if (spec.name == "Network") return Value::sz(state.names().network(1));
+  if (spec.name == "Network") return Value::sz(state.names().network(client_network(state)));
   if (spec.name == "SubnetMask") return Value::sz("255.255.255.0");
   if (spec.name != "Address") return std::nullopt;
   const std::string& first = state.node(1)->address();

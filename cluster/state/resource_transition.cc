@@ -4,6 +4,7 @@
 
 #include "cluster/property/resource_types.h"
 #include "cluster/state/dependencies.h"
+#include "cluster/state/links.h"
 #include "cluster/state/resource_view.h"
 
 namespace failsim {
@@ -73,7 +74,18 @@ bool is_needed(const ClusterState& state, const pb::Resource& resource) {
   });
 }
 
+// An IP address notices the loss of its interface at once, without a health check.
+std::optional<ResourceTransition> fail_with_interface(const ClusterState& state,
+                                                      const pb::Resource& resource) {
+  const pb::Node& node = *state.node(state.group(resource.group())->owner());
+  const std::string problem = address_problem(state, resource, node);
+  if (problem.empty()) return std::nullopt;
+  return ResourceTransition{pb::RESOURCE_FAILED, resource.since_ns(),
+                            "It has no network: " + problem + "."};
+}
+
 ResourceTransition come_online(const ClusterState& state, const pb::Resource& resource) {
+  if (auto failure = fail_with_interface(state, resource)) return *failure;
   const Settings settings(state, resource.name());
   const pb::Node& node = *state.node(state.group(resource.group())->owner());
   const Duration since = resource.since_ns();
@@ -101,6 +113,7 @@ Duration next_check(Duration online_since, Duration after, Duration interval) {
 // LooksAlive is asked often; if it does not say yes, IsAlive is asked at once.
 std::optional<ResourceTransition> fail_a_check(const ClusterState& state,
                                                const pb::Resource& resource) {
+  if (auto failure = fail_with_interface(state, resource)) return failure;
   constexpr Duration kUsualInterval = 5 * kSecond;
   const Settings settings(state, resource.name());
   if (resource.type() == kPhysicalDisk && settings.number("MaintenanceMode") != 0)

@@ -7,7 +7,9 @@
 #include "cluster/base/units.h"
 #include "cluster/migration/precopy.h"
 #include "cluster/state/functional_level.h"
+#include "cluster/state/leases.h"
 #include "cluster/state/unclustered.h"
+#include "cluster/state/vm_files.h"
 #include "cluster/state/vm_row.h"
 #include "cluster/state/volumes.h"
 #include "cluster/vm/guest_model.h"
@@ -31,10 +33,6 @@ Duration time_for(const ClusterState& state, const pb::Vm& vm, std::uint64_t byt
 
 Duration time_for_working_set(const ClusterState& state, const pb::Vm& vm) {
   return time_for(state, vm, working_set_pages_of(vm.config()) * kPageBytes);
-}
-
-bool is_unavailable(const ClusterState& state, const std::string& volume) {
-  return !is_usable(state, volume) && volume_named(state, volume).state() == pb::VOLUME_UNAVAILABLE;
 }
 
 // ---- Work ---------------------------------------------------------------------------------------
@@ -66,7 +64,7 @@ Course course_of_shutdown(const ClusterState& state, const pb::Vm& vm) {
   if (method == VmMethod::kRestart) return {takes, std::nullopt};
   const std::string force = "'failsim vm force-shutdown " + quoted_name(vm.name()) + "'";
   const Duration limit = time_of_vm(state, vm, "ShutdownTimeout");
-  if (vm.is_hung() || is_unavailable(state, volume_of(vm)) || takes > limit) {
+  if (vm.is_hung() || lost_volume(state, vm) != nullptr || takes > limit) {
     return {limit,
             failure_of(VMTaskResult::kTimeOutError,
                        "The guest of VM '" + vm.name() + "' has not shut down in " +
@@ -105,7 +103,13 @@ std::optional<VmTransition> transition_of_operation(const ClusterState& state, c
   if (work == Work::kNone) return std::nullopt;
   const pb::Vm::Operation& operation = vm.operation();
   const bool needs_volume = work != Work::kShutdown && !operation.has_failure();
-  if (needs_volume && !is_usable(state, volume_of(vm))) return std::nullopt;
+  // A start waits for a lost volume, whereas work that writes to it ends as a failure.
+  const bool writes = work == Work::kSave || work == Work::kMerge;
+  if (writes && lost_volume(state, vm) != nullptr &&
+      version_in_force(state) >= ApplyVersion::kOutages) {
+    return VmTransition{TransitionKind::kWorkIsDone};
+  }
+  if (needs_volume && !has_usable_volumes(state, vm)) return std::nullopt;
   // The other half is the start on another node.
   const std::uint32_t most = vm.moves_to() == kNoNode ? 100 : 50;
   return turn_of(state, operation.wait(), operation.task(), most, TransitionKind::kWorkIsDone);
@@ -114,10 +118,10 @@ std::optional<VmTransition> transition_of_operation(const ClusterState& state, c
 std::optional<VmTransition> transition_of_files(const ClusterState& state, const pb::Vm& vm) {
   if (!vm.has_storage_move()) return std::nullopt;
   const pb::Vm::StorageMove& move = vm.storage_move();
-  if (is_unavailable(state, volume_of(vm)) || is_unavailable(state, move.to())) {
+  if (lost_volume(state, vm) != nullptr || if_unavailable(state, move.to()) != nullptr) {
     return VmTransition{TransitionKind::kFilesAreStuck};
   }
-  if (!is_usable(state, volume_of(vm)) || !is_usable(state, move.to())) return std::nullopt;
+  if (!has_usable_volumes(state, vm) || !is_usable(state, move.to())) return std::nullopt;
   return turn_of(state, move.wait(), move.task(), 100, TransitionKind::kFilesAreMoved);
 }
 
@@ -126,10 +130,10 @@ std::optional<VmTransition> transition_of_guest(const ClusterState& state, const
   const auto fails = [](Duration at, std::string_view reason) {
     return VmTransition{.kind = TransitionKind::kFails, .at = at, .reason = reason};
   };
-  if (is_unavailable(state, volume_of(vm))) {
+  if (const pb::SharedVolume* lost = lost_volume(state, vm)) {
     const auto minutes =
         static_cast<Duration>(of_vm(state, vm, "AutomaticCriticalErrorActionTimeout"));
-    return fails(volume_named(state, volume_of(vm)).since_ns() + minutes * 60 * kSecond,
+    return fails(lost->since_ns() + minutes * 60 * kSecond,
                  "Its volume was Unavailable for too long (AutomaticCriticalErrorActionTimeout).");
   }
   if (!vm.is_hung() && !vm.has_failed_application()) return std::nullopt;
@@ -164,7 +168,8 @@ std::string_view name(Heartbeat heartbeat) {
 Heartbeat heartbeat_of(const ClusterState& state, const pb::Vm& vm) {
   if (!holds_memory(vm) || is_starting(vm)) return Heartbeat::kNoContact;
   if (shown_state(state, vm) == VmState::kInvalid) return Heartbeat::kNoContact;
-  if (vm.want() != pb::GUEST_RUNNING || !is_usable(state, volume_of(vm))) return Heartbeat::kPaused;
+  if (vm.want() != pb::GUEST_RUNNING || !has_usable_volumes(state, vm)) return Heartbeat::kPaused;
+  if (is_paused_by_isolation(state, vm)) return Heartbeat::kPaused;
   if (vm.is_hung()) return Heartbeat::kLostCommunication;
   return vm.has_failed_application() ? Heartbeat::kApplicationCritical : Heartbeat::kOk;
 }
@@ -182,7 +187,7 @@ bool is_held_still(const ClusterState& state, const pb::Vm& vm) {
   if (vm.want() != pb::GUEST_RUNNING) return false;
   const pb::Task* task = state.job_of(vm);
   if (task != nullptr && task->job().phase() == 0) return false;
-  return vm.is_hung() || (!state.volumes().empty() && !is_usable(state, volume_of(vm)));
+  return vm.is_hung() || !has_usable_volumes(state, vm);
 }
 
 Work work_under_way(const pb::Vm& vm) {

@@ -18,8 +18,10 @@ add_library(model STATIC
   cluster/group.cc
   cluster/network.cc
   cluster/node.cc
+  cluster/needs.cc
   cluster/outage.cc
   cluster/resource.cc
+  cluster/storage_job.cc
   cluster/storage_spaces.cc
   cluster/task.cc
   cluster/volume.cc

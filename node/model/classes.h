@@ -21,7 +21,7 @@ extern const Class kVmReplication, kSwitchPort, kPortVlan, kAssignedMemory, kAss
     kProcessPerformance;
 extern const Class kVmHost, kVolumeResource, kGuestShutdown, kShare, kHotFix, kStoragePartition,
     kDiskDrive, kDiskPartition;
-extern const Class kVm, kMigration, kJob, kOutage, kTask, kTaskError;
+extern const Class kVm, kMigration, kJob, kOutage, kDependencies, kTask, kTaskError;
 extern const Class kHardware, kVmProcessor, kVmMemory, kFirmware, kDrive, kAdapter, kCheckpoint,
     kIntegrationService, kGuestData, kDisk, kSwitch;
 extern const Class kHypervHost, kMigrationService, kMigrationServiceSettings, kMigrationSettings;
@@ -38,7 +38,7 @@ extern const Class kProcessorPerformance, kMemoryPerformance, kDiskPerformance, 
 extern const Class kRootNamespace, kVirtualizationNamespace, kPrimordialPool;
 extern const Class kManagementService, kManagementSettings, kSummary, kGuestHeartbeat,
     kStoragePhysicalDisk, kStorageVirtualDisk, kStoragePool, kStorageSubsystem, kScaleUnit,
-    kPooledDisk;
+    kPooledDisk, kStorageJob;
 
 extern const Enum kGroupStatus, kMigrationState, kJobState, kTaskResult;
 
@@ -66,6 +66,8 @@ Object node_object(const Snapshot& snapshot, const pb::Node& node);
 Object vm_object(const Snapshot& snapshot, const pb::Vm& vm);
 Object task_object(const Class& type, const Snapshot& snapshot, const pb::Task& task);
 
+// Returns true if no node keeps the group online, whatever its rows say. It is shown as Offline.
+bool is_orphaned(const Snapshot& snapshot, const pb::Vm& group);
 // Like resources_in(), but a disk that was chosen as the witness replaces the built-in resource.
 std::vector<ResourceView> shown_resources(const ClusterState& state, const pb::Vm& group);
 
@@ -114,7 +116,6 @@ std::string list_entry(const ClusterState& state, const ObjectName& object,
 
 // Returns the name of the adapter that every node has on this network.
 std::string adapter_name(NetworkId network);
-std::string adapter_description(NetworkId network);
 // Returns the name of a volume as a cluster resource.
 std::string volume_resource_name(const std::string& volume);
 

@@ -19,7 +19,7 @@ if(TARGET failsim-node)
                frozen-guest-goes-on network-one-of-two-fails last-votes-refuse-to-stop
                owners-and-locks-as-typed orderly-down-restores-the-vms
                eviction-and-weights-take-effect last-node-logs-the-loss-of-quorum
-               named-node-is-replaced cluster-group-follows-the-nodes
+               lost-volume-and-network-reach-a-vm cluster-group-follows-the-nodes
                settings-keep-vms-offline imported-cluster-is-patched)
     add_test(NAME scenario-on-processes.${name}
              COMMAND failsim scenario run --on processes ${CMAKE_CURRENT_SOURCE_DIR}/${name})

@@ -76,6 +76,12 @@ std::string strike_text(const Client& client, const Strike& strike) {
          (has_percent ? " at " + std::to_string(strike.at.percent) + " %" : "");
 }
 
+void warn_of_move(Output& output, const json::value& row) {
+  // A node of an older release does not send this field.
+  const std::string warning = text_in(row.as_object(), "move_warning");
+  if (!warning.empty()) output.message("Warning: " + as_one_line(warning));
+}
+
 StruckMigration follow_struck_migration(Client& client, AimedFault& aimed, const std::string& vm,
                                         std::uint64_t job, Progress& progress) {
   set_interrupt_note("The fault was not injected, and the migration continues.\n");

@@ -25,4 +25,7 @@ StruckMigration follow_struck_migration(Client& client, AimedFault& aimed, const
 // Returns a phrase such as "node-2 killed at 50 %".
 std::string strike_text(const Client& client, const Strike& strike);
 
+// Prints the `move_warning` of a VM or a group, if it has one.
+void warn_of_move(Output& output, const json::value& row);
+
 }  // namespace failsim::cli

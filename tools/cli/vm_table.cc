@@ -26,6 +26,7 @@ std::string doubt_about(const json::object& vm) {
   if (flag_in(vm, "waits_for_volume")) return "waiting for storage";
   if (enum_value_in(vm, "state") != static_cast<std::uint64_t>(VmState::kRunning)) return "";
   if (guest.empty()) return "not responding";
+  if (flag_in(vm, "is_disconnected")) return "disconnected";
   const auto heartbeat = static_cast<Heartbeat>(enum_value_in(vm, "heartbeat"));
   if (heartbeat == Heartbeat::kLostCommunication) return "hung";
   if (heartbeat == Heartbeat::kApplicationCritical) return "application failed";

@@ -102,13 +102,16 @@ constexpr PropertySpec kConfigurationRows[] = {
     script_switch(kSwitch, "EmbeddedTeamingEnabled", false, "If 1, the switch teams its adapters.",
                   kSwitchPage),
     script_switch(kSwitch, "IovEnabled", false, "If 1, the switch allows SR-IOV.", kSwitchPage),
-    script_list(kSwitch, "NetAdapters",
-                "The descriptions of the node's adapters that an external switch uses.",
+    member_list(kSwitch, "NetAdapters",
+                "The uplinks of an external switch, each as the description of an adapter or the "
+                "name of a network. One working uplink suffices. The default is the first network "
+                "that is open to clients.",
                 kSwitchPage),
     script_text(kSwitch, "Notes", "Free-form notes.", kSwitchPage),
     script_switch(kSwitch, "PacketDirectEnabled", false, "If 1, the switch uses PacketDirect.",
                   kSwitchPage),
-    for_scripts(number(kSwitch, "SwitchType", kRW, 0, 2, 2, "code",
+    since_level(11,
+                number(kSwitch, "SwitchType", kRW, 0, 2, 2, "code",
                        "The type of the switch: 0 private, 1 internal, 2 external.", kSwitchPage)),
 };
 

@@ -75,7 +75,10 @@ constexpr PropertySpec kResourceRows[] = {
             {kNetworkName}, "NetBiosName",
             "The NetBIOS name. WMI and `Get-ClusterParameter` call this property `Name`. The value "
             "in the resource `Cluster Name` is the name of the cluster in PowerShell and WMI.")),
-    private_text({kIpAddress}, "Network", "The cluster network that the address is on."),
+    in_force(private_text(
+        {kIpAddress}, "Network",
+        "The cluster network that the address is on. The resource fails with its node's interface "
+        "there. The default is the first network that is open to clients.")),
     number(kResource, "OfflineTime", kRW, 0, kMax, 0, "ms",
            "How long the resource takes to go offline.", kOwn, Effect::kInForce),
     number(kResource, "OnlineAnswer", kRW, 0, 2, 0, "code",

@@ -1,5 +1,6 @@
 // Cluster networks, and the interface of each node on them.
 #include "cluster/base/subnet.h"
+#include "cluster/state/links.h"
 #include "cluster/state/networks.h"
 #include "node/model/classes.h"
 
@@ -184,7 +185,7 @@ Objects list_interfaces(const Snapshot& snapshot) {
 Value interface_address(const Object& interface) {
   const std::string own = node_address(interface).text;
   if (interface.network == 1 || own.find('.') == std::string::npos) return own;
-  return address_in("198.18." + std::to_string(interface.network), own);
+  return address_in(subnet_of_network(interface.network), own);
 }
 
 const Class kNetwork = {

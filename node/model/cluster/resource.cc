@@ -11,6 +11,7 @@
 #include "cluster/state/core_groups.h"
 #include "cluster/state/dependencies.h"
 #include "cluster/state/object_name.h"
+#include "cluster/state/witness.h"
 #include "node/model/classes.h"
 
 namespace failsim::model {
@@ -22,15 +23,6 @@ constexpr std::uint32_t kResourceStates[] = {
     pb::RESOURCE_ONLINE_PENDING, pb::RESOURCE_OFFLINE_PENDING};
 constexpr Enum kResourceState{"ClusterResourceState", Kind::kUint32, kResourceStates,
                               word_of<pb::ResourceState>};
-
-// Returns the disk that Set-ClusterQuorum has moved into the Cluster Group as the witness, or null.
-const pb::Resource* witness_disk(const ClusterState& state) {
-  if (state.cluster().witness() != kDiskWitness) return nullptr;
-  for (const pb::Resource* row : state.resources_of(std::string(kClusterGroup))) {
-    if (row->type() == kPhysicalDisk) return row;
-  }
-  return nullptr;
-}
 
 bool is_witness_disk(const ClusterState& state, const std::string& resource) {
   const pb::Resource* disk = witness_disk(state);
@@ -91,7 +83,10 @@ constexpr Property kResourceProperties[] = {
     {{.json = "state", .wmi = "State", .cmdlet = "State", .scenario = "state"},
      one_of(kResourceState),
      "The state of the resource.",
-     [](const Object& resource) -> Value { return resource.resource.state; }},
+     [](const Object& resource) -> Value {
+       return is_orphaned(*resource.snapshot, *resource.group) ? pb::RESOURCE_OFFLINE
+                                                               : resource.resource.state;
+     }},
     {{.json = "owner_node", .wmi = "OwnerNode", .cmdlet = "OwnerNode"},
      or_null(reference_to(kNode)),
      "The node that owns the resource's group.",

@@ -8,6 +8,7 @@
 #include <algorithm>
 #include <sstream>
 
+#include "cluster/state/links.h"
 #include "cluster/state/networks.h"
 #include "node/model/classes.h"
 #include "node/model/computer/computer_view.h"
@@ -431,10 +432,6 @@ constexpr std::string_view kIndexKey[] = {"Index"};
 
 std::string adapter_name(NetworkId network) {
   return "Ethernet " + std::to_string(network);
-}
-
-std::string adapter_description(NetworkId network) {
-  return "failsim Ethernet Adapter #" + std::to_string(network);
 }
 
 const Class kHostAdapter = {

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "cluster/state/disks.h"
+#include "cluster/state/links.h"
 #include "cluster/state/unclustered.h"
 #include "cluster/state/vm_hardware.h"
 #include "cluster/state/vm_row.h"
@@ -136,6 +137,11 @@ const pb::Adapter& adapter_row(const Object& adapter) {
   return adapter.hardware->settings().adapters(adapter.part);
 }
 
+bool is_cut_off(const Object& adapter) {
+  return adapter.group->disconnected_ns() != 0 &&
+         !adapter_problem(adapter.state(), *adapter.group, adapter_row(adapter)).empty();
+}
+
 Value adapter_switch(const Object& adapter) {
   return switch_of(adapter.state(), adapter.group->name(), adapter_row(adapter));
 }
@@ -169,8 +175,10 @@ constexpr auto kAdapterProperties = with_passive<passive::Part::kAdapter, settin
      adapter_switch},
     {{.json = "is_connected", .cmdlet = "Connected"},
      kFlag,
-     "True if the adapter is connected to a switch.",
-     [](const Object& adapter) -> Value { return !adapter_switch(adapter).text.empty(); }},
+     "True if the adapter is connected to a switch, and has lost neither it nor its network.",
+     [](const Object& adapter) -> Value {
+       return !adapter_switch(adapter).text.empty() && !is_cut_off(adapter);
+     }},
     {{.json = "mac", .wmi = "Address", .cmdlet = "MacAddress"},
      kText,
      "The MAC address.",
@@ -229,8 +237,11 @@ constexpr auto kAdapterProperties = with_passive<passive::Part::kAdapter, settin
      }},
     {{.json = "status", .cmdlet = "Status"},
      kText,
-     "Ok while the VM runs, and otherwise empty.",
-     [](const Object& adapter) -> Value { return guest_runs(adapter) ? "Ok" : ""; }},
+     "Ok, or LostCommunication without the switch or its network. It is empty unless the VM runs.",
+     [](const Object& adapter) -> Value {
+       if (!guest_runs(adapter)) return "";
+       return is_cut_off(adapter) ? "LostCommunication" : "Ok";
+     }},
     constant({.json = "is_management_os", .cmdlet = "IsManagementOs"}, kFlag, "false"),
     constant({.json = "vmq_usage", .cmdlet = "VmqUsage"}, kSint32, "0"),
     constant({.json = "iov_usage", .cmdlet = "IovUsage"}, kSint32, "0"),

@@ -1,4 +1,5 @@
 // The virtual switches of the nodes.
+#include "cluster/state/links.h"
 #include "node/model/classes.h"
 
 namespace failsim::model {
@@ -15,16 +16,16 @@ constexpr std::string_view kBandwidthModeNames[] = {"Default", "Weight", "Absolu
 constexpr Enum kBandwidthMode{"VMSwitchBandwidthMode", Kind::kUint16, kRange<0, 3>,
                               word_from<0, kBandwidthModeNames>};
 
-std::uint64_t switch_type(const Object& one) {
-  return one.state().property(ObjectKind::kSwitch, one.key, "SwitchType").number();
-}
-
-// An external switch uses the first adapter of its node, unless others were chosen.
+// An external switch uses the adapter on the client network, unless others were chosen.
 Value switch_adapters(const Object& one) {
-  constexpr std::uint64_t kExternal = 2;
-  if (switch_type(one) != kExternal) return std::vector<std::string>();
-  const failsim::Value chosen = one.state().property(ObjectKind::kSwitch, one.key, "NetAdapters");
-  return chosen.texts().empty() ? std::vector{adapter_description(1)} : chosen.texts();
+  const std::vector<NetworkId> networks = networks_of_switch(one.state(), one.key);
+  if (networks.empty()) return std::vector<std::string>();
+  std::vector<std::string> chosen =
+      one.state().property(ObjectKind::kSwitch, one.key, "NetAdapters").texts();
+  for (std::string& entry : chosen) {
+    if (const NetworkId id = network_of_uplink(one.state(), entry)) entry = adapter_description(id);
+  }
+  return chosen.empty() ? std::vector{adapter_description(networks.front())} : chosen;
 }
 
 constexpr Property kSwitchProperties[] = {

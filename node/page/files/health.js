@@ -46,6 +46,7 @@ function vmHealth(vm) {
   if (vm.assigned_memory_bytes && !isHeard(vm.owner_node)) return UNREACHABLE;
   if (vm.waits_for_volume) return {look: 'bad', text: 'Paused on storage'};
   if (name !== 'Running') return {look: 'idle', text: name};
+  if (vm.is_disconnected) return {look: 'bad', text: 'Disconnected'};
   if (/lost|critical/i.test(vm.heartbeat.name)) return {look: 'warn', text: 'Not responding'};
   if (vm.migration_status === 'Suspended') return {look: 'warn', text: 'Running (migration suspended)'};
   return {look: 'good', text: vm.job_id ? 'Running (migrating)' : name};

@@ -9,7 +9,9 @@
 #include <map>
 #include <tuple>
 
+#include "cluster/hardware/hardware.h"
 #include "cluster/planner/order.h"
+#include "cluster/state/links.h"
 #include "tests/cluster/planner/planned_cluster.h"
 
 namespace failsim {
@@ -31,6 +33,10 @@ struct Fate {
 class Cell : public PlannedCluster {
  public:
   Cell(pb::Trigger why, bool restarts_vm) : trigger(why), restarts(restarts_vm) {
+    set("cluster", "NetworkCount", "2");
+    for (NodeId node = 1; node <= kNodes; ++node)
+      set("node/" + node_name(node), "VirtualSwitches", "lan");
+    if (trigger == pb::TRIGGER_NETWORK) fail_interface(1);
     for (NodeId node = 2; node <= kNodes; ++node) create(neighbour(node), node, 64);
     add_subject(kSubject);
   }
@@ -47,6 +53,12 @@ class Cell : public PlannedCluster {
       row.set_grown_bytes(mebibytes * kMebibyte - row.config().memory_bytes());
     });
   }
+  void fail_interface(NodeId node) {
+    pb::Cluster cluster = state.cluster();
+    while (cluster.networks_size() < 2) cluster.add_networks();
+    cluster.mutable_networks(0)->set_failed(cluster.networks(0).failed() | bit_of(node));
+    state.put(cluster);
+  }
   void add_attempt(NodeId node, std::uint32_t count) {
     edit(kSubject, [&](pb::Vm& row) {
       pb::Vm::Attempt& attempt = *row.add_attempts();
@@ -62,7 +74,9 @@ class Cell : public PlannedCluster {
     const bool is_off =
         trigger == pb::TRIGGER_START || (trigger == pb::TRIGGER_FAILURE && restarts);
     create(vm, 1, 256, !is_off);
+    set("vm/" + vm, "VirtualSwitch", "lan");
     edit(vm, [&](pb::Vm& row) {
+      if (trigger == pb::TRIGGER_NETWORK) row.set_disconnected_ns(now - kProtectionDelay);
       row.set_waits_since_ns(now);
       if (trigger == pb::TRIGGER_START) row.set_requested(pb::REQUESTED_ONLINE);
       row.set_gives_up(trigger == pb::TRIGGER_FAILURE);
@@ -212,6 +226,20 @@ std::map<std::string_view, RuleCase> filter_cases() {
           {"configuration version",
            host_case("ConfigurationVersion", "9", "ConfigurationVersionMaximum", "9", "8")},
           {"storage", host_case("VmStoreRootPath", "/a/vm", "StoragePaths", "/a", "/b")},
+          {"local files", {[](Cell& cell, NodeId) {
+             cell.set("cluster", "LocalFilesPinVms", "1");
+             pb::Hardware hardware;
+             hardware.set_vm(kSubject);
+             *hardware.mutable_settings() = default_settings();
+             hardware.mutable_settings()->set_path("D:\\VMs");
+             cell.state.put(hardware);
+           }}},
+          {"volumes", {[](Cell& cell, NodeId) {
+             cell.edit(kSubject, [](pb::Vm& row) { row.set_volume("data"); });
+             pb::SharedVolume volume = volume_named(cell.state, "data");
+             volume.set_state(pb::VOLUME_UNAVAILABLE);
+             cell.state.put(volume);
+           }}},
           {"retry limit",
            {[](Cell& cell, NodeId usual) { cell.add_attempt(usual, 3); }, allow_one_target}}};
 }
@@ -231,6 +259,7 @@ std::map<std::string_view, RuleCase> score_cases() {
               }
             },
             true}},
+          {"client network", {[](Cell& cell, NodeId usual) { cell.fail_interface(usual); }}},
           {"untried node", {[](Cell& cell, NodeId usual) { cell.add_attempt(usual, 1); }}},
           {"return after a drain", {[](Cell& cell, NodeId usual) {
              cell.edit(kSubject, [usual](pb::Vm& row) {

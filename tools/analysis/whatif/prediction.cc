@@ -32,6 +32,8 @@ ClusterState state_for_analysis(const ClusterState& state) {
   });
   ClusterState copy = ClusterState::from_rows(rows);
   copy.put_property(ObjectKind::kCluster, "", "LocalFilesPinVms", Value::dword(1));
+  if (!copy.is_set(ObjectKind::kCluster, "", "S2DStrictMaintenance"))
+    copy.put_property(ObjectKind::kCluster, "", "S2DStrictMaintenance", Value::dword(1));
   return copy;
 }
 
@@ -62,18 +64,34 @@ void count_votes(const ClusterState& state, Outcome& outcome) {
   outcome.has_quorum = raft::is_quorum(voters, is_present);
 }
 
+pb::Request drain_request(NodeId node) {
+  pb::Request request;
+  request.mutable_pause_node()->set_node(node);
+  request.mutable_pause_node()->set_drain(true);
+  return request;
+}
+
 // The worst moment to lose another node is when it has received the VMs of the drained node. The
 // worst moment to lose the drained node itself is when the drain begins.
 std::optional<Error> dry_run_drain(DryRun& dry_run, const Case& one) {
-  pb::Request request;
-  request.mutable_pause_node()->set_node(one.drained);
-  request.mutable_pause_node()->set_drain(true);
-  std::optional<Error> refused = dry_run.ask(request);
+  std::optional<Error> refused = dry_run.ask(drain_request(one.drained));
   if (refused && refused->code != Code::kDrainInProgress) return refused;
   if (one.kind == CaseKind::kDrain || std::ranges::count(one.nodes, one.drained) == 0) {
     dry_run.settle();
   }
   return std::nullopt;
+}
+
+// A file does not say why a node is paused. One without groups has most likely been drained, which
+// took its disks out of service. If the drain is refused, Windows would have refused it, too.
+void drain_empty_paused_nodes(DryRun& dry_run) {
+  for (const auto& [id, node] : SharedMap(dry_run.state().nodes())) {
+    if (!node->paused() || node->state() != pb::NODE_UP || node->has_drain() ||
+        dry_run.state().count_groups_on(id) != 0) {
+      continue;
+    }
+    if (dry_run.ask(drain_request(id))) return;
+  }
 }
 
 // A volume may need the disks or the storage connection of a node that owns nothing any more.
@@ -190,6 +208,7 @@ bool Prediction::is_final_for(const Case& one) const {
 
 Forecast::Forecast(const ClusterState& state, Names names, std::uint64_t link_bytes_per_second)
     : cluster_(state_for_analysis(state), link_bytes_per_second), names_(std::move(names)) {
+  if (has_pool(state)) drain_empty_paused_nodes(cluster_);
   cluster_.settle(last_moment_before_repairs_end(state));
   cluster_.forget_past();
 }

@@ -3,6 +3,7 @@
 #include "cluster/request/commands.h"
 #include "node/model/classes.h"
 #include "tools/cli/listing.h"
+#include "tools/cli/migration_account.h"
 #include "tools/cli/verb.h"
 
 namespace failsim::cli {
@@ -83,7 +84,10 @@ int move_group(Context& context, const Arguments& arguments) {
   }
   const int status = task_verb("group move", "", " has moved.", "").run(context, arguments);
   const bool is_there = status == 0 && !arguments.flag("--no-wait") && !context.json();
-  if (is_there) context.output().message("The group is on " + owner() + ".");
+  if (!is_there) return status;
+  const json::value group = context.client().get(group_target(name));
+  context.output().message("The group is on " + text_in(group.as_object(), "owner_node") + ".");
+  warn_of_move(context.output(), group);
   return status;
 }
 

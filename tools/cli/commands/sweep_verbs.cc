@@ -16,9 +16,9 @@ constexpr std::uint64_t kMostSweepJobs = 64;
 
 // The options of `up` that describe the cluster of a sweep.
 std::vector<Argument> sweep_cluster_arguments() {
-  constexpr std::string_view kShared[] = {
-      "--import",  "-n,--nodes",    "--sites",  "--networks",  "--name", "--set",
-      "--profile", "--node-memory", "--strict", "--realistic", "--s2d"};
+  constexpr std::string_view kShared[] = {"--import", "-n,--nodes",  "--sites",   "--networks",
+                                          "--name",   "--set",       "--profile", "--node-memory",
+                                          "--strict", "--realistic", "--s2d"};
   std::vector<Argument> arguments = up_arguments();
   std::erase_if(arguments,
                 [&](const Argument& one) { return std::ranges::count(kShared, one.name) == 0; });

@@ -16,6 +16,7 @@
 #include "tools/check/invariants/rule_table.h"
 #include "tools/cli/exit_codes.h"
 #include "tools/cli/pages/command_page.h"
+#include "tools/cli/pages/dependencies_page.h"
 #include "tools/cli/pages/http_page.h"
 #include "tools/cli/pages/limits.h"
 #include "tools/cli/pages/model_page.h"
@@ -288,11 +289,13 @@ std::string realistic_page() {
   return text;
 }
 
-constexpr Page kPages[] = {
-    {"commands", command_page},      {"errors", errors_page},       {"events", events_page},
-    {"faults", fault::markdown},     {"http", http_page},           {"invariants", invariants_page},
-    {"limits", limits_page},         {"objects", model_page},       {"placement", placement_page},
-    {"properties", properties_page}, {"realistic", realistic_page}, {"vm-states", vm_page}};
+constexpr Page kPages[] = {{"commands", command_page},      {"dependencies", dependencies_page},
+                           {"errors", errors_page},         {"events", events_page},
+                           {"faults", fault::markdown},     {"http", http_page},
+                           {"invariants", invariants_page}, {"limits", limits_page},
+                           {"objects", model_page},         {"placement", placement_page},
+                           {"properties", properties_page}, {"realistic", realistic_page},
+                           {"vm-states", vm_page}};
 
 }  // namespace
 

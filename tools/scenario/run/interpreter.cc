@@ -120,7 +120,9 @@ void Interpreter::notice_events() {
     if (is_ready_) view_.count(event);
     const bool may_be_of_writer = scenario_.writers != 0 && is_event(event.kind(), "property");
     if (may_be_of_writer || is_core_object(event.object())) continue;
-    transcript_.events.push_back(event_text(event, cluster_.names_in_events()));
+    const EventKind* kind = find_event_kind(event.kind());
+    if (kind == nullptr || kind->is_pinned)
+      transcript_.events.push_back(event_text(event, cluster_.names_in_events()));
     transcript_.lead_up.add(elapsed(), event, cluster_.names_in_events());
   }
 }

@@ -12,6 +12,7 @@
 #include "cluster/state/resource_transition.h"
 #include "cluster/state/resource_view.h"
 #include "cluster/state/unclustered.h"
+#include "cluster/state/vm_files.h"
 #include "cluster/state/vm_transition.h"
 #include "cluster/state/volumes.h"
 #include "cluster/state/votes.h"
@@ -42,7 +43,7 @@ bool is_stranded(const ClusterState& state, const pb::Vm* vm, Duration now) {
 bool takes_its_time(const ClusterState& state, const pb::Vm* vm, Duration policy_now) {
   if (vm == nullptr || (!vm->has_operation() && !vm->has_storage_move())) return false;
   const std::optional<VmTransition> turn = next_transition(state, *vm);
-  return turn ? turn->at + kTurnsTakenWithin > policy_now : !is_usable(state, volume_of(*vm));
+  return turn ? turn->at + kTurnsTakenWithin > policy_now : !has_usable_volumes(state, *vm);
 }
 
 // Of "vm/NAME", "group/NAME" or "resource/NAME"; else none.

@@ -25,13 +25,9 @@ constexpr Duration kLongestStall = kHour;
 constexpr Duration kLongestPhase = 365 * (24 * kHour);
 constexpr std::size_t kMomentsPerGroup = 100;
 
-// Windows refuses to drain a node while a volume is degraded. The edit also lets the repairs end
-// that are under way.
-DryRun with_strict_maintenance(DryRun run) {
-  run.edit([](ClusterState& state) {
-    if (state.is_set(ObjectKind::kCluster, "", "S2DStrictMaintenance")) return;
-    state.put_property(ObjectKind::kCluster, "", "S2DStrictMaintenance", Value::dword(1));
-  });
+// The night begins when the repairs that are under way have ended.
+DryRun after_repairs(DryRun run) {
+  run.settle();
   run.forget_past();
   return run;
 }
@@ -40,7 +36,7 @@ class NightPlayer {
  public:
   NightPlayer(const Forecast& cluster, const std::vector<CaseKind>& kinds)
       : cluster_(cluster),
-        run_(with_strict_maintenance(cluster.dry_run())),
+        run_(after_repairs(cluster.dry_run())),
         groups_(run_, cluster.names()),
         exposures_(run_, cluster.names(), kinds) {}
 

@@ -21,6 +21,7 @@ sim::WorldConfig world_of(const ClusterFile& file, std::uint64_t seed) {
   config.node_memory_bytes = file.node_memory_bytes.back();
   config.properties.clear();
   config.properties.emplace_back("LocalFilesPinVms", 1);
+  config.properties.emplace_back("S2DStrictMaintenance", 1);
   for (const auto& [name, value] : file.settings) {
     if (value.format() == Format::kSz) {
       config.text_properties.emplace_back(name, value.text());

@@ -125,7 +125,7 @@ void RecordedProcess::receive(const pb::PeerMessage& message, history::Checker& 
   if (const auto id = mail.received(message)) checker.message_received(*id);
   if (!message.has_heartbeat() || !member_->listens_to(message)) return;
   const std::optional<Time> sent = mail.beat_received(message);
-  if (sent) checker.heartbeat_heard(process_.node, message.from(), *sent);
+  if (sent && !message.heartbeat().is_probe()) checker.heartbeat_heard(process_.node, message.from(), *sent);
 }
 
 void RecordedProcess::look_at_event(const Event& event, history::Checker& checker,

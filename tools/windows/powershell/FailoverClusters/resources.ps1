@@ -124,7 +124,7 @@ foreach ($command in 'Add-ClusterResourceDependency', 'Remove-ClusterResourceDep
 
 function Get-ClusterResourceDependencyReport {
     # .SYNOPSIS
-    # Writes an HTML table of a group's resources and their dependencies to the temporary folder, and returns the file.
+    # Writes an HTML table of what a group and its resources depend on to the temporary folder, and returns the file.
     [CmdletBinding()]
     param([string] $Resource, [string] $Group, [Parameter(ValueFromPipeline)] [psobject] $InputObject,
         [string] $Cluster)
@@ -140,7 +140,15 @@ function Get-ClusterResourceDependencyReport {
                     Dependencies = (Get-Row $one).dependency_expression
                 }
             }
-            Write-Report $PSCmdlet "$(Get-ReportFolder)/$($role.Id).htm" "Dependencies in $role" @($rows)
+            $found = Invoke-Api (Get-Origin $role).Connection GET objects, dependencies, $role.Name
+            $needs = foreach ($need in $found.needs) {
+                [pscustomobject] @{
+                    Resource     = $need.purpose
+                    Type         = $need.kind
+                    Dependencies = $need.problem ? "$($need.name): $($need.problem)" : $need.name
+                }
+            }
+            Write-Report $PSCmdlet "$(Get-ReportFolder)/$($role.Id).htm" "Dependencies in $role" @($rows; $needs)
         }
     }
 }

@@ -98,6 +98,7 @@ function Move-VM {
             if ($PSCmdlet.MyInvocation.BoundParameters.Keys -match 'Path$|^Vhds$') {
                 Move-Storage $machine $PSCmdlet.MyInvocation.BoundParameters
             }
+            else { Write-MoveWarning $PSCmdlet $machine }
             if ($Passthru) { $machine }
         }
     }

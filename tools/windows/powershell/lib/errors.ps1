@@ -72,6 +72,11 @@ function Write-Caution([Management.Automation.PSCmdlet] $Cmdlet, [string] $Text)
     $Cmdlet.WriteWarning($Text)
 }
 
+# Warns if Windows would not have moved this VM or group.
+function Write-MoveWarning([Management.Automation.PSCmdlet] $Cmdlet, [object] $Moved) {
+    if ($warning = (Get-Origin $Moved).Row['move_warning']) { Write-Caution $Cmdlet $warning }
+}
+
 # -WhatIf and -Confirm; with -Ask also the question that -Force spares.
 function Confirm-Change([Management.Automation.PSCmdlet] $Cmdlet, [string] $Target, [switch] $Ask) {
     $WhatIfPreference = $Cmdlet.GetVariableValue('WhatIfPreference')

@@ -154,6 +154,7 @@ Add-Kind $HyperV VirtualMachine 'virtual machine' {
         }
         Status                  = {
             $row = Get-Row $this
+            if ($row.waits_for_volume) { return 'Disk(s) encountered critical IO errors' }
             if ($row.migration_status -eq 'Suspended') { return 'Migrating virtual machine (suspended)' }
             $row.migration_state.value -in 1..3 ? 'Migrating virtual machine' : 'Operating normally'
         }
