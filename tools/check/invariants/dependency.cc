@@ -20,6 +20,8 @@ namespace {
 
 // After a loss is detected, a few Raft log entries carry it to its dependents.
 constexpr Duration kReactionTime = 3 * kSecond;
+// A VM whose failover waits for other groups keeps its state for this long, by design.
+constexpr Duration kUnmarkedWait = 10 * kSecond;
 // Fewer samples could be of separate losses.
 constexpr int kFewestSamples = 5;
 constexpr std::string_view kCsvRoot = "c:\\clusterstorage\\";
@@ -125,7 +127,8 @@ class LossSurvey {
       if (group->is_unclustered() || is_owner_absent(state_, *group)) continue;
       if (group_state(state_, *group) != GroupState::kOnline) continue;
       add("group " + group->name() + " is Online", "its host " + node_name(node) + " is gone",
-          group->only_group() ? state_.detection_time() : state_.cluster().lease_bound_ns());
+          group->only_group() ? state_.detection_time()
+                              : state_.cluster().lease_bound_ns() + kUnmarkedWait);
     }
   }
 

@@ -1,6 +1,7 @@
 #include "tools/scenario/run/policy_checks.h"
 
 #include <algorithm>
+#include <set>
 
 #include "cluster/state/affinity.h"
 #include "cluster/state/group_rules.h"
@@ -17,10 +18,22 @@ std::vector<std::string> listed_in(const ClusterState& state, const pb::Vm& grou
   return state.property(ObjectKind::kGroup, group.name(), property).texts();
 }
 
+// A migration claims its target while it waits, for example for a slow boot. L3 limits that wait.
+std::vector<const pb::Vm*> groups_claiming(const ClusterState& state, NodeId node) {
+  std::vector<const pb::Vm*> groups = state.groups_on(node);
+  for (const std::set<TaskId>* jobs : {&state.waiting_jobs(), &state.jobs_in_flight()}) {
+    for (const TaskId id : *jobs) {
+      const pb::MigrationJob& job = state.task(id)->job();
+      if (job.target() == node) groups.push_back(state.vm(job.vm()));
+    }
+  }
+  return groups;
+}
+
 bool has_rival_on(const ClusterState& state, const pb::Vm& group, const pb::Node& node) {
   if (state.cluster_dword("ClusterEnforcedAntiAffinity") == 0) return false;
   const std::vector<std::string> classes = affinity_names(state, group.name(), kAntiAffinity);
-  return std::ranges::any_of(state.groups_on(node.id()), [&](const pb::Vm* other) {
+  return std::ranges::any_of(groups_claiming(state, node.id()), [&](const pb::Vm* other) {
     const std::vector<std::string> others = affinity_names(state, other->name(), kAntiAffinity);
     return other != &group && is_active(state, *other) && owner_lives(state, *other) &&
            std::ranges::find_first_of(classes, others) != classes.end();

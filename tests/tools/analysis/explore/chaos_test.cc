@@ -93,6 +93,10 @@ TEST(ChaosOfOneSeed, ADrainMayWaitForASuspendedMigration) {
   expect_no_violation(1000000072167, "event node-paused");
 }
 
+TEST(ChaosOfOneSeed, AQueuedMigrationMayKeepARivalFromItsTarget) {
+  expect_no_violation(101306, "event vm-waits-for-room");
+}
+
 class ChaosOfSizes : public testing::TestWithParam<std::uint32_t> {};
 
 TEST_P(ChaosOfSizes, BreaksNoInvariantAndReplays) {
