@@ -30,7 +30,8 @@ endfunction()
 
 # These files take minutes, so the deep run has them on both backends.
 set(long_client_tests
-  Clients.ansible Clients.computer_state Clients.model Clients.provisioning Clients.shell PowerShell.Scripts)
+  Clients.ansible Clients.computer_state Clients.documents Clients.model Clients.provisioning Clients.shell Clients.ssh
+  PowerShell.Computer PowerShell.Configuration PowerShell.Host PowerShell.HostNetwork PowerShell.Provisioning PowerShell.Scripts)
 
 # Adds one file of a suite of clients, which the script `run` of the current folder runs on a cluster of its own: a
 # virtual cluster in the quick run, and real processes in the deep run. `run` limits the time of each test in the file.

@@ -54,7 +54,7 @@ enum class ApplyVersion : std::uint32_t {
   // 13: The outages of each VM are recorded. A migration has a set-up time, and completes only if
   // its target still passes the checks of its start. The cluster can be reset, and marked for a
   // snapshot. The JSON of hardware may be longer, and a network may be called "Cluster".
-  // Unclustered VMs run without a lease, and have start and stop actions.
+  // Unclustered VMs run without a lease and have start and stop actions. needs.h takes effect.
   kOutages = 12,
 };
 inline constexpr ApplyVersion kNewestVersion = ApplyVersion::kOutages;

@@ -25,7 +25,7 @@ groups:
 
 constexpr const char* kMirrored = R"(failsim-cluster: 1
 witness: share
-settings: {S2DEnabled: 1, S2DStrictMaintenance: 1}
+settings: {S2DEnabled: 1}
 nodes: {A: {memory: 8GiB}, B: {memory: 8GiB}, C: {memory: 8GiB}, D: {memory: 8GiB}}
 volumes: {Two: {Resiliency: TwoWayMirror}}
 vms: {three: {owner: A, memory: 1GiB}, two: {owner: A, memory: 1GiB, volume: Two}}
@@ -75,11 +75,14 @@ TEST(Dependencies, AVolumeFailsBeyondItsResiliency) {
   EXPECT_EQ(fates_in(kMirrored, {.lose = {"C"}}), "");
   EXPECT_EQ(fates_in(kMirrored, {.lose = {"C,D"}}), "two down (volume)");
   EXPECT_EQ(fates_in(kMirrored, {.lose = {"C"}, .drain = "D"}), "two down (volume)");
+  EXPECT_EQ(fates_in(replaced(kMirrored, "D: {", "D: {state: paused, "), {.lose = {"C"}}),
+            "two down (volume)");
   const std::string degraded = replaced(kMirrored, "D: {", "D: {state: down, ");
   const Answer drain = answer_for(degraded, {.drain = "C"});
   EXPECT_EQ(verdict_of(drain.as_it_is.outcomes.at(0)), Verdict::kStuck);
   EXPECT_NE(as_text(drain).find("Already impaired: The volume Two is degraded"), std::string::npos);
-  EXPECT_EQ(fates_in(replaced(degraded, "Maintenance: 1", "Maintenance: 0"), {.drain = "C"}),
+  EXPECT_EQ(fates_in(replaced(degraded, "S2DEnabled", "S2DStrictMaintenance: 0, S2DEnabled"),
+                     {.drain = "C"}),
             "two down (volume)");
 }
 
