@@ -121,6 +121,7 @@ bool may_own(const Change& change, const pb::Vm& vm, const pb::Node& node) {
   const planner::Host host(change.state(), node, 0);
   return planner::filter_of(kPossibleOwners).passes(demand, host) &&
          planner::filter_of(kAntiAffinity).passes(demand, host) &&
+         planner::filter_of(kLocalFiles).passes(demand, host) &&
          planner::filter_of(kClustered).passes(demand, host);
 }
 

@@ -44,12 +44,12 @@ struct Need {
 
 struct NeedRule {
   NeedId id;
+  // This is true if a running group serves no clients while the need is not met.
+  bool interrupts;
   std::string_view label;  // the `rule` in JSON
   std::string_view object;
   std::string_view needs;
   std::string_view when_lost;
-  // This is true if a running group serves no clients while the need is not met.
-  bool interrupts;
   void (*find)(const ClusterState& state, const pb::Vm& group, std::vector<Need>& found);
 };
 

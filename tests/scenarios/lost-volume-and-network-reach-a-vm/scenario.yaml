@@ -17,9 +17,9 @@ steps:
     within: 30s
   # As on many clusters, the network of the VMs carries no cluster traffic.
   - do: property set network/network-2 Role 0
-  - do: switch add LAN
-  - do: property set switch/node-1/LAN NetAdapters network-2
-  - do: adapter set sql --switch LAN
+  - do: switch add Guests
+  - do: property set switch/node-1/Guests NetAdapters network-2
+  - do: adapter set sql --switch Guests
   - fault: isolate node-1 network=2 for=5m
   - expect: vm(sql).is_disconnected
     within: 60s

@@ -442,7 +442,7 @@ const std::vector<Row>& rows() {
        kTwoNetworks},
       {"network/network-1", "Role", "0", "3", kOverSlowNetwork, kAccepted, kRefused, kTwoNetworks},
       {"cluster", "LocalFilesPinVms", "0", "1",
-       "- do: drive add web --path 'D:\\data.vhdx'\n- fault: kill node-1\n- pause: 5s\n",
+       "- do: drive add web --path D:/data.vhdx\n- fault: kill node-1\n- pause: 5s\n",
        "vm(web).state == Running and vm(web).owner != node-1", "vm(web).state == TurnedOff"},
       {"switch/node-1/lan", "NetAdapters", "network-1", "network-1;network-2", kSwitchLosesNetwork,
        "vm(web).owner != node-1", "vm(web).owner == node-1", kTwoNetworks},
@@ -450,7 +450,7 @@ const std::vector<Row>& rows() {
        "vm(web).owner == node-1", kTwoNetworks},
       {"resource/address", "Network", "network-1", "network-2",
        "- do: group create shop --owner node-1\n"
-       "- do: resource add address --group shop --type 'IP Address'\n"
+       "- do: resource add address --group shop --type \"IP Address\"\n"
        "SET- do: group online shop\n- fault: isolate node-1 network=1 for=90s\n- pause: 60s\n",
        "group(shop).owner != node-1", "group(shop).owner == node-1", kTwoNetworks},
       {"resource/site", "PossibleOwners", "node-1;node-2", "node-1;node-3",

@@ -90,6 +90,9 @@ TEST(Dependencies, ARunningRepairDoesNotCountAsFinished) {
   const ClusterFile file = cluster_of(replaced(kMirrored, "D: {", "D: {state: down, "));
   DryRun cluster(file.state);
   cluster.join(file.names.node_called("D").value());
+  pb::Request resume;
+  resume.mutable_resume_node()->set_node(file.names.node_called("D").value());
+  ASSERT_FALSE(cluster.ask(resume));
   const auto survives = [&] {
     return Forecast(cluster.state(), file.names)
         .survives(cases_of(cluster.state(), file.names, CaseKind::kNode));
