@@ -43,7 +43,9 @@ void take_back(Change& change, pb::Vm& vm, const pb::Failure& failure) {
 void fail_work(Change& change, pb::Vm& vm) {
   const pb::Failure failure = vm.operation().failure();
   const VmMethod method = plan_under_way(vm).method;
-  if (method == VmMethod::kForceShutdown || vm.operation().task() == 0) {
+  // A VM that merges is off already, and turning it off again would begin the next merge.
+  const bool is_by_cluster = vm.operation().task() == 0 && work_under_way(vm) != Work::kMerge;
+  if (method == VmMethod::kForceShutdown || is_by_cluster) {
     return cut_short(change, vm, vm.operation().task());
   }
   change.vm_event("vm-operation-failed", vm)
