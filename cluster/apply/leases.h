@@ -11,7 +11,7 @@ Duration longest_lease(const Change& change);
 // only after the leader has waited (cluster/leader/lease_bound_watch.h).
 void raise_lease_bound(Change& change);
 void apply_set_lease_bound(Change& change, const pb::Command::SetLeaseBound& command);
-// Keeps the core groups on an isolated node while its role lease may be in force. The row is
+// Keeps the core groups on an isolated node while its role lease may be valid. The row is
 // not stored.
 void hold_core_groups(const Change& change, const pb::Command::NodeDown& command, pb::Node& node);
 void apply_role_lease_over(Change& change, const pb::Command::RoleLeaseOver& command);

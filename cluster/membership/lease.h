@@ -46,7 +46,7 @@ class LeaseHolder {
   Time until(LeaseKind kind = LeaseKind::kVms) const { return until_.of(kind); }
   // Whether the lease in force was granted after the entry at `index`.
   bool covers(Index index, Time now) const { return newest_index_ >= index && now < newest_until_; }
-  // Returns true if both leases are in force. The role lease never ends later than the VM lease.
+  // Returns true if both leases are valid. The role lease never ends later than the VM lease.
   bool in_force(Time now) const { return now < until_.roles; }
   bool has_expired(LeaseKind kind, Time now) const { return until(kind) != 0 && until(kind) <= now; }
   Time last_asked() const { return last_asked_; }
@@ -73,7 +73,7 @@ class LeaseGrantor {
   std::optional<LeaseTimes> grantable(const ClusterState& state, NodeId node,
                                       Incarnation incarnation) const;
   void grant(NodeId node, Time now, const LeaseTimes& lengths);
-  // From this time on no such lease of the node is in force.
+  // From this time on no such lease of the node is valid.
   Time ends(NodeId node, LeaseKind kind = LeaseKind::kVms) const;
   pb::Command::LeasesLeft left(NodeId node, Time now) const;
   // This leader has appended the command. No grant contradicts the command until it is applied.

@@ -27,7 +27,7 @@ struct LeaseTimes {
 LeaseKind lease_kind_of(const ClusterState& state, const pb::Vm& group);
 // Returns the lengths that the properties ask for.
 LeaseTimes lease_lengths(const ClusterState& state);
-// Returns the lengths that no lease in force exceeds. A new leader waits this long.
+// Returns the lengths that no valid lease exceeds. A new leader waits this long.
 LeaseTimes lease_bounds(const ClusterState& state);
 
 // Returns true if the group stays on an isolated node.

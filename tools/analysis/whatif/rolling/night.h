@@ -58,7 +58,7 @@ struct NightFailure {
 };
 
 struct Night {
-  std::string summary;    // of the cluster
+  std::string summary;    // This describes the cluster.
   std::size_t nodes = 0;  // including those that were not patched
   Duration total = 0;
   std::vector<NodePatch> patches;

@@ -13,7 +13,7 @@ namespace failsim::whatif {
 
 struct NightAnswer {
   Night night;                  // with the changes
-  std::vector<CaseKind> kinds;  // of the further failures that were tried
+  std::vector<CaseKind> kinds;  // These kinds of further failures were tried.
   std::vector<std::string> changes = {};
   std::optional<Night> without_changes = {};
   std::optional<Requirement> requirement = {};
