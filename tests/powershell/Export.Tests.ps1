@@ -35,6 +35,34 @@ Describe 'Export' {
         $verdicts | Should -Contain restarts
     }
 
+    It 'records the answers without changing the cluster, and compares records' {
+        $read = { failsim export; (Invoke-Failsim task list).ForEach({ $_.id }) }
+        $before = & $read
+        & $script "$TestDrive/lab.csv" -Record
+        & $read | Should -Be $before
+        $rows = Import-Csv "$TestDrive/lab.csv"
+        $rows.Value + $rows.Object -match '\blab\b|node-|site-|network-|\bweb|\bdb|shop|pair|failsim|127\.' |
+            Should -BeNullOrEmpty
+        $rows.Kind | Should -Contain 'event 1201 of Microsoft-Windows-FailoverClustering/Operational'
+        $rows.Kind | Should -Not -Contain warning
+        $rows.Where({ $_.Name -eq 'HostRecordTTL' })[0].Value = '300'
+        $rows.Where({ $_.Name -eq 'AddEvictDelay' })[0].Type = 'Int32'
+        $rows.Where({ $_.Name -eq 'DrainOnShutdown' })[0].Name = 'Novel'
+        $rows[-1].Kind, $rows[-1].Name = 'event 1 of System', 'Level'
+        $rows | Export-Csv "$TestDrive/other.csv"
+        $compare = "$(Split-Path $script)/Compare-FailsimRecord.ps1"
+        & $compare "$TestDrive/other.csv" "$TestDrive/lab.csv" |
+            ForEach-Object { "$($_.Name) $($_.Difference) $($_.Windows) $($_.Failsim)".Trim() } |
+            Should -Be 'AddEvictDelay Type Int32 UInt32', 'Novel Missing 1', 'HostRecordTTL Value 300 1200',
+                '* Not recorded'
+        'Name', 'web' | Set-Content "$TestDrive/vms.csv"
+        { & $compare "$TestDrive/vms.csv" "$TestDrive/lab.csv" } | Should -Throw '*not a record*'
+    }
+
+    It 'is what tools/windows/export/assemble prints' {
+        (Get-Content $script) -join "`n" | Should -BeExactly ((& "$(Split-Path $script)/../export/assemble") -join "`n")
+    }
+
     It 'only reads, and has no syntax that Windows PowerShell 5.1 lacks' {
         $tokens = $null
         $tree = [Parser]::ParseFile($script, [ref] $tokens, [ref] $null)
@@ -45,17 +73,18 @@ Describe 'Export' {
         $ofCluster = @((Get-Command -Module FailoverClusters, Hyper-V, Failsim).Name.Where({ $_ -in $called }))
         $ofCluster.Count | Should -BeGreaterThan 10
         $ofCluster -notlike 'Get-*' | Should -BeNullOrEmpty
+        [regex]::Matches($tree.Extent.Text, 'Read-Optional (?!Get-)\w+') | Should -BeNullOrEmpty
     }
 }
 
 Describe 'Export from Windows with Deserialized <_>' -ForEach $false, $true {
     BeforeAll {
         $deserialized = $_
-        function Export-Fake([string] $Path, [bool] $Anonymize) {
+        function Export-Fake([string] $Path, [bool] $Anonymize, [switch] $Record) {
             $shell = [powershell]::Create()
             try {
                 $null = $shell.AddCommand("$PSScriptRoot/windows_cluster.ps1").AddParameters(
-                    @{ Path = $Path; Deserialized = $deserialized; Anonymize = $Anonymize }).Invoke()
+                    @{ Path = $Path; Deserialized = $deserialized; Anonymize = $Anonymize; Record = $Record }).Invoke()
             }
             finally { $shell.Dispose() }
         }
@@ -97,6 +126,23 @@ Describe 'Export from Windows with Deserialized <_>' -ForEach $false, $true {
             "adapters: ['Lan', {switch: 'Dmz', protected: false}]", "'HV02/Lan': {NetAdapters: ['Front']}",
             'processor-compatibility: true', "{type: IP Address$($deserialized ? '' : ", Network: 'Front'")}"
         foreach ($part in $expected) { $text | Should -Match ([regex]::Escape($part)) }
+    }
+
+    It 'records types and events, and replaces all private text consistently' {
+        $null = Export-Fake "$TestDrive/windows.csv" -Record
+        $rows = Import-Csv "$TestDrive/windows.csv"
+        $private = 'HV0|Corp|contoso|alice|bob|555-|payroll|471147|211\W+212|192\.0|db8|elastic|gateway|shares'
+        (Get-Content "$TestDrive/windows.csv") -match "$private|Gold|Front|\w{8}-\w{4}-|[^ -~]" |
+            Should -BeNullOrEmpty
+        $rows.Where({ $_.Name -eq 'ResiliencyLevel' }).ForEach({ $_.Type, $_.Value }) |
+            Should -Be Resiliency, AlwaysIsolate
+        $entry = @{}
+        foreach ($row in $rows.Where({ $_.Kind -eq 'event 1069 of System' })) { $entry[$row.Name] = $row.Value }
+        $entry.Message | Should -Be "'Virtual Machine <vm1>' failed: 0x32"
+        $entry.MachineName | Should -Be '<host1>.<domain1>'
+        $entry['%7'] | Should -Be $rows.Where({ $_.Object -eq '<vm1>' -and $_.Name -eq 'Id' })[0].Value
+        $entry['%8'] | Should -BeLike '<text*> <vm2> <host2> 0x8007274C'
+        $rows.Value | Should -Contain 'The log System could not be read (-Verbose shows why): <host3>.'
     }
 
     It 'leaves no name in the warnings on request' {

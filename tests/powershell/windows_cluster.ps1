@@ -1,7 +1,7 @@
-# windows_cluster.ps1 PATH [-Deserialized] [-Anonymize]: runs Export-FailsimCluster.ps1 against stand-ins for the
+# windows_cluster.ps1 PATH [SWITCH...]: runs Export-FailsimCluster.ps1 against stand-ins for the
 # cmdlets of Windows, whose objects have the types that Microsoft documents. Run it in a runspace without failsim's
 # modules. With -Deserialized, FailoverClusters behaves as in PowerShell 7: it returns copies that no cmdlet takes back.
-param([string] $Path, [switch] $Deserialized, [switch] $Anonymize)
+param([string] $Path, [switch] $Deserialized, [switch] $Anonymize, [switch] $Record)
 
 enum NodeState { Up; Down; Paused }
 enum NetworkRole { None = 0; Cluster = 1; ClusterAndClient = 3 }
@@ -79,6 +79,7 @@ Add-Machine ([string] [char] 0x4EEE * 70) HV03 1TB @{ State = 'Off'; MemoryAssig
 function Get-Cluster {
     [pscustomobject] @{
         Name = 'Corp'; DynamicQuorum = 1; ResiliencyLevel = [Resiliency] 2; RootMemoryReserved = -1; S2DEnabled = 1
+        Domain = 'contoso.example'; Description = "Ask Alice,`n555-0100"
     } | Send-Object
 }
 function Get-ClusterNode { $fake.Nodes.Values | Send-Object }
@@ -98,6 +99,8 @@ function Get-ClusterParameter([Parameter(ValueFromPipeline)] [object] $InputObje
         if ($InputObject -isnot [ClusterObject]) { throw 'The input object cannot be bound.' }
         [pscustomobject] @{ Name = 'VmID'; Value = $fake.VmIds[$InputObject.Name] }
         [pscustomobject] @{ Name = 'Network'; Value = 'Front' }
+        [pscustomobject] @{ Name = 'PayrollPin'; Value = 471147 }
+        [pscustomobject] @{ Name = 'ResourceData'; Value = [byte[]] (211, 212) }
     }
 }
 function Get-ClusterResourceDependency([string] $Resource) {
@@ -156,7 +159,24 @@ function Get-VMHostSupportedVersion([string] $ComputerName) {
 function Get-VMSwitch([string] $ComputerName) {
     ($ComputerName -eq 'HV01' ? @('Lan', 'Dmz') : 'Lan') | ForEach-Object { [pscustomobject] @{ Name = $_ } }
 }
+function Get-WinEvent([string] $ComputerName, [hashtable] $FilterHashtable, [string] $ListProvider) {
+    if ($ListProvider) {
+        $template = [pscustomobject] @{ Id = 1069; Version = 0; Description = "'%1' failed: %2" }
+        return [pscustomobject] @{ Events = @($template) }
+    }
+    if ($ComputerName -eq 'HV03') { throw 'CONTOSO\alice may not read the logs of HV03.' }
+    if ($ComputerName -ne 'HV01' -or $FilterHashtable.LogName -ne 'System') { return }
+    $data = 'Virtual Machine ELASTIC', '0x32', 'payroll', 'CONTOSO\alice', '2001:db8::7', '\\nas\payroll\a.vhdx',
+        "{$($fake.Vms[0].Id)}".ToUpper(), "Alice's VM 'gateway' did not reach hv02 at 192.0.2.7 (0x8007274C)."
+    foreach ($id in 1069, 21502) {
+        [pscustomobject] @{
+            Id = $id; Version = 0; TimeCreated = Get-Date; MachineName = 'HV01.contoso.example'; Message = "Bob: $data"
+            Properties = $data | ForEach-Object { [pscustomobject] @{ Value = $_ } }
+        }
+    }
+}
 
 Import-Module Microsoft.PowerShell.Management, Microsoft.PowerShell.Utility
 $PSModuleAutoLoadingPreference = 'None'
-& "$PSScriptRoot/../../tools/windows/powershell/Export-FailsimCluster.ps1" -Path $Path -Anonymize:$Anonymize
+& "$PSScriptRoot/../../tools/windows/powershell/Export-FailsimCluster.ps1" -Path $Path -Anonymize:$Anonymize `
+    -Record:$Record

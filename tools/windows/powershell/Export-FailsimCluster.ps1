@@ -19,14 +19,30 @@ The name of the cluster, if it is not the local cluster.
 .PARAMETER Anonymize
 Replaces every name and path by a number: host1, vm1, switch1. -Verbose prints the mapping.
 
+.PARAMETER Record
+Writes what the cluster answers as CSV, instead of the cluster file: the properties of a few objects of each kind with
+their types, the parameters of resources, and recent events. Compare-FailsimRecord.ps1 compares two such records.
+Numbers, enumerations and Windows' own words are kept. Every other text is replaced, even without -Anonymize.
+
 .EXAMPLE
 .\Export-FailsimCluster.ps1 -Path cluster.yaml -Anonymize
+
+.EXAMPLE
+.\Export-FailsimCluster.ps1 -Path windows.csv -Record
 #>
 [CmdletBinding()]
-param([string] $Path, [string] $Cluster, [switch] $Anonymize)
+param([string] $Path, [string] $Cluster, [switch] $Anonymize, [switch] $Record)
 
+# tools/windows/export/assemble joins the files of its folder into this script. Make changes in those files.
 Set-StrictMode -Version 3
 $ErrorActionPreference = 'Stop'
+
+function Write-Result([string[]] $Lines) {
+    if (-not $Path) { return $Lines }
+    [IO.File]::WriteAllLines($PSCmdlet.GetUnresolvedProviderPathFromPSPath($Path), $Lines)
+}
+
+# ---- The limits and settings of a cluster file ----
 
 $MostOfEach = 4  # sites and networks
 $MostDrives = 32  # of one VM
@@ -64,6 +80,9 @@ $NumberOfWord = @{
     IsolateOnSpecialHeartbeat = 1; AlwaysIsolate = 2; None = 0; Cluster = 1; ClusterAndClient = 3
     SameFaultDomain = 1; SameNode = 2; DifferentFaultDomain = 3; DifferentNode = 4
 }
+
+# ---- Fields, names and warnings ----
+
 $Called = @{}  # kind -> name in the cluster -> name in the file
 $Taken = @{}   # kind -> the names in the file
 $Gaps = [ordered] @{}  # a warning -> the names of the objects that it concerns
@@ -158,6 +177,198 @@ function Format-Size([int64] $Bytes) {
 }
 
 function Format-Entry([string] $Name, [string[]] $Fields) { "${Name}: {" + ($Fields -join ', ') + '}' }
+
+# ---- Replacing private text in a record ----
+# Nothing here searches for secrets. A text is kept only if it is known to be public, and replaced as a whole otherwise.
+
+$WindowsTypes = 'Cloud Witness', 'Distributed Network Name', 'File Server', 'File Share Witness', 'Generic Application',
+    'Generic Script', 'Generic Service', 'IP Address', 'IPv6 Address', 'Network Name', 'Physical Disk',
+    'Scale Out File Server', 'Storage Pool', 'Storage QoS Policy Manager', 'Virtual Machine',
+    'Virtual Machine Cluster WMI', 'Virtual Machine Configuration'
+$PublicTexts = $WindowsTypes + @(
+    '', 'Available Storage', 'Cluster Group', 'Cluster IP Address', 'Cluster Name', 'Storage Qos Resource', '0.0.0.0',
+    '255.0.0.0', '255.255.255.0', '255.255.255.255', 'C:\ClusterStorage', 'CSVFS', 'NTFS', 'ReFS', 'NoFaults', 'OK',
+    'Operating normally', 'Enabled', 'Disabled', 'Online', 'Offline', 'Failed', 'Unknown', 'True', 'False')
+# Administrators can add parameters, so the name of one is kept only if it consists of these words.
+$ParameterWords = -split @'
+Account Action Address Aliases All Arb Arbitration BIOS Block Cache Check Chk Command Count Cpu Creating Csv Current
+Data DC Default Delay Dhcp Directory Disk Dns Dsk Enable Endpoint Enforce Expires Failure Filepath Guid Heartbeat Host
+Id Ids Info Interval IP Kerberos Last Lease Line Maintenance Mask Match Memory Migration Mode Move Name Names Net
+Network Numa Object Obtained Offline Override Parameters Path Pipe Pool Port Probe Progress Providers PTR Publish Reason
+Record Records Recovery Register Reload Remap Reservation Resource Root Run Script Server Service Share Shutdown
+Signature Size Start Startup State Status Store Subnet Suffix Threshold Through Time Timeout TTL Type Unique Update
+Usage Use Virtual Vm Volume Write
+'@
+$PublicParameter = "^($($ParameterWords -join '|'))+\z"
+$TextKinds = [ordered] @{
+    guid = '^[\da-f]{8}(-?[\da-f]{4}){4}[\da-f]{8}\z'; address = '^(\d+(\.\d+){3}|[\da-f]*(:[\da-f]*){2,7})\z'
+    path = '^(\w:|\\)\\'; account = '^(S-1-[\d-]+|[^\\ ]+[\\@][^\\ ]+)\z'; text = ''
+}
+$Placeholders = @{}  # It maps the name of each object to its replacement.
+
+function Register-Name([string] $Kind, [string[]] $Names) {
+    foreach ($name in $Names) {
+        if ($name -in $PublicTexts -or $Placeholders.ContainsKey($name)) { continue }
+        $Placeholders[$name] = "<$(Get-NameInFile $Kind $name)>"
+    }
+}
+
+# Equal texts get the same placeholder. A longer text is followed by the objects and the HRESULTs that it mentions.
+function Protect-Text([string] $Text) {
+    # The operator -in ignores characters that have no place in the sort order.
+    if ($Text -in $PublicTexts -and $Text -cnotmatch '[^ -~]') { return $Text }
+    if ($Text -match '^(Virtual Machine (?:Configuration )?)(.+)\z') { return $Matches[1] + (Protect-Text $Matches[2]) }
+    if ($Placeholders.ContainsKey($Text)) { return $Placeholders[$Text] }
+    $computer, $domain = $Text -split '\.', 2
+    if ($domain -and $Placeholders.ContainsKey($computer)) {
+        return "$(Protect-Text $computer).$(Protect-Text $domain)"
+    }
+    $bare = $Text.Trim('{}'.ToCharArray())
+    $kind = @($TextKinds.Keys | Where-Object { $bare -match $TextKinds[$_] })[0]
+    $mentioned = foreach ($part in [regex]::Matches($Text, "(?<=\B')[^']+(?=')|[\w-]+")) {
+        if ($kind -ne 'text') { break }
+        if ($Placeholders.ContainsKey($part.Value)) { $Placeholders[$part.Value] }
+        elseif ($part.Value -match '^0x800[\da-f]{5}\z') { $part.Value }
+    }
+    @("<$(Get-NameInFile $kind $bare)>") + @($mentioned) -join ' '
+}
+
+function Protect-Value([object] $Value) {
+    if ($null -eq $Value) { return '' }
+    if ($Value.PSObject.TypeNames -match 'System\.Enum\z') { return $Value.PSObject.ToString() }
+    if ($Value -is [string] -or $Value -is [char]) { return Protect-Text $Value }
+    if ($Value.GetType().IsPrimitive -or $Value -is [version] -or $Value -is [timespan]) { return "$Value" }
+    if ($Value -is [datetime]) { return '<time>' }
+    if ($Value -is [Collections.IEnumerable]) {
+        if (@($Value).Count -and @($Value)[0] -is [byte]) { return '<bytes>' }
+        if ($Value -is [Collections.IDictionary]) { return '<table>' }
+        return @(foreach ($item in $Value) { Protect-Value $item }) -join '; '
+    }
+    Protect-Text (Get-Name $Value)
+}
+
+# Events have error codes, small counts and seconds as text.
+function Protect-EventValue([object] $Value) {
+    $isNumber = $Value -is [string] -and $Value -match '^(0x[\da-f]{1,8}|\d{1,3}(\.\d{1,3})?)\z'
+    if ($isNumber -and -not $Placeholders.ContainsKey($Value)) { $Value } else { Protect-Value $Value }
+}
+
+# ---- Recording what the cluster answers ----
+
+$ObjectsPerKind = 3
+$EventsPerLog = 100
+$RecordedLogs = [ordered] @{
+    'System'                                            = 'Microsoft-Windows-FailoverClustering'
+    'Microsoft-Windows-FailoverClustering/Operational'  = 'Microsoft-Windows-FailoverClustering'
+    'Microsoft-Windows-Hyper-V-High-Availability-Admin' = 'Microsoft-Windows-Hyper-V-High-Availability'
+    'Microsoft-Windows-Hyper-V-VMMS-Admin'              = 'Microsoft-Windows-Hyper-V-VMMS'
+    'Microsoft-Windows-Hyper-V-Worker-Admin'            = 'Microsoft-Windows-Hyper-V-Worker'
+}
+
+# $Value supplies only the type, and $Text is what the record shows of it.
+function New-Row([string] $Kind, [string] $Object, [string] $Name, [object] $Value, [string] $Text) {
+    $type = if ($null -ne $Value) { $Value.PSObject.TypeNames[0] -replace '`.*' -replace '^.*[.+]' }
+    [pscustomobject] @{ Kind = $Kind; Object = $Object; Name = $Name; Type = "$type"; Value = $Text }
+}
+
+function Get-PropertyRow([string] $Kind, [object[]] $Objects) {
+    foreach ($object in $Objects | Select-Object -First $ObjectsPerKind) {
+        $name = Protect-Text "$(Get-Field $object Name)"
+        foreach ($property in $object.PSObject.Properties | Sort-Object Name) {
+            $value = $property.Value
+            New-Row $Kind $name $property.Name $value (Protect-Value $value)
+        }
+    }
+}
+
+function Get-ParameterRow([string] $Kind, [object[]] $Resources) {
+    foreach ($resource in $Resources | Select-Object -First $ObjectsPerKind) {
+        foreach ($parameter in Read-Optional Get-ClusterParameter @{ InputObject = $resource }) {
+            $name, $text = if ($parameter.Name -match $PublicParameter) {
+                $parameter.Name, (Protect-Value $parameter.Value)
+            }
+            else { "<$(Get-NameInFile parameter $parameter.Name)>", '<value>' }
+            New-Row $Kind (Protect-Text $resource.Name) $name $parameter.Value $text
+        }
+    }
+}
+
+# Returns the provider's messages by ID and version, with %1 and so on in the place of the data.
+function Get-MessageTemplate([string] $Provider) {
+    $templates = @{}
+    if ((Get-Command Get-WinEvent).Parameters.ContainsKey('ListProvider')) {
+        $found = Read-Optional Get-WinEvent @{ ListProvider = $Provider; ComputerName = $UpNames[0] }
+        foreach ($one in Get-Field $found Events) { $templates["$($one.Id)/$($one.Version)"] = $one.Description }
+    }
+    $templates
+}
+
+function Read-RecentEvent([string] $Node, [string] $Log) {
+    $filter = @{ LogName = $Log; ProviderName = $RecordedLogs[$Log] }
+    try { Get-WinEvent -ComputerName $Node -FilterHashtable $filter -MaxEvents $EventsPerLog -ErrorAction Stop }
+    catch {
+        if ($_.FullyQualifiedErrorId -like 'NoMatchingEventsFound*') { return }
+        Write-Verbose "Get-WinEvent: $_"
+        Add-Gap "The log $Log could not be read (-Verbose shows why)" (Protect-Text $Node)
+    }
+}
+
+# The message is rebuilt from the provider's template and the replaced data, so no word of the original is copied.
+function Get-EventRow([object] $Entry, [string] $Object, [string] $Log, [hashtable] $Templates) {
+    $kind = "event $($Entry.Id) of $Log"
+    foreach ($name in 'Level', 'Task', 'Opcode', 'Version', 'Keywords', 'MachineName') {
+        foreach ($value in Get-Field $Entry $name) { New-Row $kind $Object $name $value (Protect-Value $value) }
+    }
+    $data = @{}
+    foreach ($datum in $Entry.Properties) {
+        $place = "%$($data.Count + 1)"
+        $data[$place] = Protect-EventValue $datum.Value
+        New-Row $kind $Object $place $datum.Value $data[$place]
+    }
+    $template = $Templates["$($Entry.Id)/$(Get-Field $Entry Version)"]
+    $parts = if ($template) { $template -split '(%\d+)' } else { Protect-Text $Entry.Message }
+    $message = -join @(foreach ($part in $parts) { if ($data.ContainsKey($part)) { $data[$part] } else { $part } })
+    New-Row $kind $Object Message $message ($message -replace '\s+', ' ')
+}
+
+function Get-LogRow {
+    $now = Get-Date
+    foreach ($log in $RecordedLogs.Keys) {
+        $templates = Get-MessageTemplate $RecordedLogs[$log]
+        foreach ($node in $UpNames) {
+            foreach ($entry in Read-RecentEvent $node $log) {
+                $age = [int64] ($now.ToUniversalTime() - $entry.TimeCreated.ToUniversalTime()).TotalMilliseconds
+                Get-EventRow $entry "$(Protect-Text $node), $age ms ago" $log $templates
+            }
+        }
+    }
+}
+
+function Get-RecordRow {
+    $groups, $resources = @(Get-ClusterGroup @OfCluster), @(Get-ClusterResource @OfCluster)
+    $named = [ordered] @{
+        host = $Nodes; cluster = $TheCluster; vm = @(Read-Optional Get-VM @{ ComputerName = $UpNames }); role = $groups
+        resource = $resources; network = @(Get-ClusterNetwork @OfCluster)
+        interface = @(Read-Optional Get-ClusterNetworkInterface $OfCluster)
+        volume = @(Read-Optional Get-ClusterSharedVolume $OfCluster)
+    }
+    foreach ($kind in $named.Keys) { Register-Name $kind @($named[$kind] | ForEach-Object { $_.Name }) }
+    Register-Name domain @(Get-Field $TheCluster Domain)
+    foreach ($kind in 'cluster', 'host', 'vm', 'network', 'interface', 'volume') { Get-PropertyRow $kind $named[$kind] }
+    Get-PropertyRow quorum @(Get-ClusterQuorum @OfCluster)
+    foreach ($alike in $groups | Group-Object { Get-Word $_ GroupType }) {
+        Get-PropertyRow "role $($alike.Name)" $alike.Group
+    }
+    foreach ($alike in $resources | Group-Object { Get-Name $_.ResourceType }) {
+        Get-PropertyRow "resource $(Protect-Text $alike.Name)" $alike.Group
+        if ($alike.Name -in $WindowsTypes) { Get-ParameterRow "parameter of $($alike.Name)" $alike.Group }
+    }
+    Get-LogRow
+    foreach ($gap in Format-Gap) {
+        Write-Warning $gap
+        New-Row -Kind warning -Text $gap
+    }
+}
 
 # ---- The cluster and its nodes ----
 
@@ -623,6 +834,7 @@ function Format-Gap {
 
 # ---- Reading ----
 
+if ($Record) { $Anonymize = $true }
 $OfCluster = if ($Cluster) { @{ Cluster = $Cluster } } else { @{} }
 $TheCluster = if ($Cluster) { Get-Cluster -Name $Cluster } else { Get-Cluster }
 $Nodes = @(Get-ClusterNode @OfCluster | Sort-Object { [int] $_.Id })
@@ -630,6 +842,7 @@ $NodeNames = @($Nodes | ForEach-Object { $_.Name })
 $UpNodes = @($Nodes | Where-Object { (Get-Word $_ State) -in 'Up', 'Paused' })
 $UpNames = @($UpNodes | ForEach-Object { $_.Name })
 $NodeNames | ForEach-Object { $null = Get-NameInFile host $_ }
+if ($Record) { return Write-Result (Get-RecordRow | ConvertTo-Csv -NoTypeInformation) }
 $OfNode = if ($Cluster) { @{ CimSession = $UpNames[0] } } else { @{} }
 $SiteOf = Get-SiteOfNode
 $Sites = @($NodeNames | ForEach-Object { $SiteOf[$_] } | Where-Object { $_ } | Select-Object -Unique)
@@ -776,5 +989,4 @@ $lines = @(
     $warnings | ForEach-Object { "  - $(Format-Text $_)" }
     $body)
 
-if (-not $Path) { return $lines }
-[IO.File]::WriteAllLines($PSCmdlet.GetUnresolvedProviderPathFromPSPath($Path), [string[]] $lines)
+Write-Result $lines
