@@ -42,6 +42,7 @@ void Feed::add(std::shared_ptr<Outlet> outlet, std::optional<std::uint64_t> sinc
     tell_later();
   }
   look_at_ = {};
+  view_.expire_problems();
   readers_.push_back({std::move(outlet), since, accepts_partial});
 }
 

@@ -7,9 +7,11 @@
 
 #include <boost/json/serialize.hpp>
 
+#include "cluster/diagnosis/reasons.h"
 #include "cluster/state/vm_files.h"
 #include "cluster/state/volumes.h"
 #include "node/api/model_json.h"
+#include "node/api/problem_list.h"
 #include "node/api/render.h"
 #include "node/model/classes.h"
 
@@ -21,6 +23,9 @@ namespace json = boost::json;
 constexpr int kGroupsAtOnce = 200;
 constexpr std::size_t kRowsInPiece = 250;
 constexpr int kEndedMigrationsShown = 3;
+// A diagnosis examines every group, so the pause after it is a multiple of the time that it took.
+constexpr int kDiagnosisPauseFactor = 20;
+constexpr std::chrono::steady_clock::duration kLongestDiagnosisPause = std::chrono::seconds(3);
 
 using RowIterator = std::map<std::string, std::string>::const_iterator;
 
@@ -66,6 +71,22 @@ void catch_up(std::map<std::string, RowPtr<Row>>& seen,
   while (old != seen.end()) remove_old();
 }
 
+// Returns one sentence for each reason. The diagnosis sorts its problems by reason, worst first.
+json::array summary_by_reason(const json::array& problems) {
+  json::array summary;
+  std::size_t count = 0;
+  for (const json::value& problem : problems) {
+    const json::string& code = problem.at("reason").as_string();
+    if (summary.empty() || summary.back().at("reason").as_string() != code) {
+      summary.push_back(json::object{{"reason", code}, {"summary", problem.at("summary")}});
+      count = 1;
+    } else {
+      summary.back().at("summary") = summary_of_many(*diagnosis::find_reason(code), ++count) + ".";
+    }
+  }
+  return summary;
+}
+
 }  // namespace
 
 std::uint64_t last_event_of(const ClusterState& state) {
@@ -96,6 +117,7 @@ void StreamView::Table::replace(const json::object& all) {
 }
 
 void StreamView::refresh(const LiveByVm& live) {
+  refresh_problems(live);
   refresh_cluster();
   refresh_migrations(live);
   refresh_groups();
@@ -112,6 +134,21 @@ void StreamView::follow_events(const LiveByVm& live) {
   if (first != events.end() || pending() != 0 || has_lease_changed) refresh_groups();
 }
 
+void StreamView::refresh_problems(const LiveByVm& live) {
+  const auto start = std::chrono::steady_clock::now();
+  if (start < diagnose_at_) return;
+  json::array problems = problems_json(node_, live);
+  problem_summary_ = summary_by_reason(problems);
+  json::object by_id;
+  for (json::value& problem : problems) {
+    const std::string id(problem.at("id").as_string());
+    by_id[id] = std::move(problem);
+  }
+  tables_["problems"].replace(by_id);
+  const auto end = std::chrono::steady_clock::now();
+  diagnose_at_ = end + std::min((end - start) * kDiagnosisPauseFactor, kLongestDiagnosisPause);
+}
+
 void StreamView::refresh_cluster() {
   const ClusterState& state = node_.state();
   json::object cluster;
@@ -124,6 +161,7 @@ void StreamView::refresh_cluster() {
   for (const model::Object& network : model::kNetwork.list(snapshot)) {
     networks.push_back(json_of(network));
   }
+  cluster["problem_summary"] = problem_summary_;
   cluster["stage"] = backend_.describe();
   if (json::value faults = backend_.faults(); !faults.is_null())
     cluster["faults"] = std::move(faults);

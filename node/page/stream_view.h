@@ -2,6 +2,7 @@
 // JSON, so that only changed rows are rendered and sent.
 #pragma once
 
+#include <chrono>
 #include <cstddef>
 #include <cstdint>
 #include <map>
@@ -26,6 +27,8 @@ class StreamView {
   void refresh(const LiveByVm& live);
   // Like refresh(), but updates only the rows that new events may have changed.
   void follow_events(const LiveByVm& live);
+  // Makes the next refresh() diagnose the cluster, however recent the last diagnosis is.
+  void expire_problems() { diagnose_at_ = {}; }
   // Returns the number of VMs and groups whose rows were deferred.
   std::size_t pending() const { return stale_groups_.size(); }
   // Returns the total size of the rows.
@@ -55,6 +58,7 @@ class StreamView {
     std::size_t bytes = 0;  // the size of `rows`
   };
 
+  void refresh_problems(const LiveByVm& live);
   void refresh_cluster();
   void refresh_migrations(const LiveByVm& live);
   void refresh_groups();
@@ -63,6 +67,8 @@ class StreamView {
   NodeService& node_;
   DashboardBackend& backend_;
   std::map<std::string, Table> tables_;
+  boost::json::array problem_summary_;
+  std::chrono::steady_clock::time_point diagnose_at_;
   std::map<std::string, RowPtr<pb::Vm>> seen_vms_;
   std::map<std::string, RowPtr<pb::Vm>> seen_groups_without_vm_;
   std::map<std::string, RowPtr<pb::Resource>> seen_resources_;

@@ -4,12 +4,13 @@ import {ask} from './connection.js';
 import {explain, openDialog} from './dialog.js';
 import {button, byId, h, inputById, options, show, small} from './dom.js';
 import {faultsById, openFaultPicker} from './faults.js';
-import {exactTerm} from './filter.js';
-import {MARKS, healthOf, problems} from './health.js';
 import {openNewVm, openWitness} from './menus.js';
+import {LOOK_OF_SEVERITY, MARKS, healthOf, problemsOf, reasons} from './problems.js';
 import {isCurrent, state, tell} from './state.js';
-import {openTable} from './tables.js';
+import {TABLES, openTable} from './tables.js';
 import {counted, numberText} from './wording.js';
+
+/** @typedef {{look: import('./problems.js').Look, text: string, problem?: import('./state.js').Problem}} Pill */
 
 const SPEEDS = ['0.02', '0.1', '0.5', '1', '2', '5', '20', '100'], STEP_MS = 1000, PROBLEMS_SHOWN = 4;
 let speed = '1', isSeeking = false;
@@ -24,18 +25,29 @@ function quorumText() {
   return lacks ? ['No quorum', `${seen_by} has an outdated cluster database`] : ['No leader', `${present} reachable, waiting for an election`];
 }
 
-/** @param {import('./health.js').Problem} problem */
-function pillOf({look, text, type, state: condition = ''}) {
-  const parts = [h('i', {'aria-hidden': true}, MARKS[look]), text], traits = {key: type + condition, class: 'pill ' + look};
-  return type ? h('button', {...traits, title: 'Show in the table', onclick: () => openTable(type, {filter: exactTerm('state', condition)})}, ...parts)
-              : h('span', traits, ...parts);
+/** @param {Pill} pill */
+function pillOf({look, text, problem}) {
+  const parts = [h('i', {'aria-hidden': true}, MARKS[look]), text], traits = {key: problem?.reason, class: 'pill ' + look, title: problem?.cause};
+  if (!problem || !(problem.kind in TABLES)) return h('span', traits, ...parts);
+  return h('button', {...traits, title: 'Show in the table', onclick: () => openTable(problem.kind, {filter: `state:"${problem.label}"`})}, ...parts);
+}
+
+/** The quorum's button stands for the problem "no-quorum".
+ * @param {number} faults the number of active faults @returns {Pill[]} */
+function pills(faults) {
+  if (state.trouble) return [{look: 'bad', text: 'Not connected'}];
+  /** @type {Pill[]} */
+  const found = reasons().map(({summary, problems: [problem]}) => ({look: LOOK_OF_SEVERITY[problem.severity], text: summary.slice(0, -1), problem}));
+  if (state.loading) found.push({look: 'unknown', text: `Loading ${counted(state.loading, 'more role')}`});
+  if (faults) found.push({look: 'warn', text: counted(faults, 'active fault')});
+  return found.filter(({problem}) => problem?.reason !== 'no-quorum' || state.cluster.quorum.quorum);
 }
 
 export function showBar() {
   const {name, leader, quorum, stage} = state.cluster, {witness} = quorum, faults = faultsById().size;
-  const running = [...state.vms.values()].filter((vm) => healthOf('vm', vm).text.startsWith('Running')).length;
-  const found = problems(faults), [verdict, votes] = quorumText(), isLost = !quorum.quorum && !state.trouble;
-  const rest = found.slice(PROBLEMS_SHOWN);
+  const running = [...state.vms.values()].filter((vm) => vm.state.name === 'Running' && healthOf('vm', vm).look !== 'bad').length;
+  const found = pills(faults), [verdict, votes] = quorumText(), isLost = !quorum.quorum && !state.trouble;
+  const rest = found.slice(PROBLEMS_SHOWN), witnessProblem = witness && problemsOf('witness', witness.name)[0];
   const quorumButton = h('button', {key: 'quorum', id: 'quorum', class: isLost ? 'pill bad' : 'plain', title: 'Explain the quorum', onclick: () => explain('quorum')},
       isLost && h('i', {'aria-hidden': true}, MARKS.bad), h('b', {}, verdict), `${isLost ? ':' : ''} ${votes}`);
   const title = `${isLost ? verdict + ' · ' : found[0]?.look === 'bad' ? found[0].text + ' · ' : ''}${name} · failsim`;
@@ -46,7 +58,7 @@ export function showBar() {
           !isLost && found.length === 0 && pillOf({look: 'good', text: 'Healthy'})),
       isCurrent() && quorumButton,
       witness && h('button', {key: 'witness', id: 'witness', class: 'plain', onclick: () => openWitness(witness.name)}, witness.name + ' ',
-          h('b', {class: !witness.is_present && 'bad'}, !witness.is_present ? 'unreachable' : witness.votes ? 'has a vote' : 'has no vote')),
+          h('b', {class: witnessProblem ? 'bad' : ''}, witnessProblem ? witnessProblem.label : witness.votes ? 'has a vote' : 'has no vote')),
       isCurrent() && h('span', {}, 'Leader ', h('b', {}, leader ?? 'none')),
       isCurrent() && !state.loading && h('span', {}, `${numberText(running)} of ${counted(state.vms.size, 'VM')} running`),
       h('span', {class: 'small grow'}, `seen from ${quorum.seen_by}`),

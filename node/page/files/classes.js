@@ -1,7 +1,7 @@
 // The object model (GET /v1/model), which names and describes the properties that tables and the detail pane show.
 import {ask} from './connection.js';
 import {bytesText} from './lanes.js';
-import {clockText, plain, sentenceOf} from './wording.js';
+import {clockText, plain} from './wording.js';
 
 /**
  * @typedef {import('./state.js').Row} Row
@@ -17,7 +17,7 @@ const ownClass = (name, ...properties) => [name, {name, properties, columns: pro
 // Events and stored properties are not objects of the model.
 const classes = new Map([
   ownClass('event', {name: 'number'}, {name: 'time', get: ({atMs}) => clockText(atMs)}, {name: 'level'}, {name: 'event_id'},
-      {name: 'message', get: sentenceOf}, {name: 'kind'}, {name: 'object'}, {name: 'node'}),
+      {name: 'message'}, {name: 'kind'}, {name: 'object'}, {name: 'node'}),
   ownClass('property', {name: 'name'}, {name: 'value'}, {name: 'default'},
       {name: 'range', get: ({value, minimum, maximum}) => typeof value === 'number' ? `${minimum} to ${maximum}` : 'text'}, {name: 'access'}),
 ]);
@@ -57,6 +57,6 @@ export function textOf(name, value) {
     return value.slice(0, ITEMS_SHOWN).map((item) => textOf(name, item)).join(', ') + (rest > 0 ? ` and ${rest} more` : '');
   }
   if (value.name && value.state) return `${value.name}: ${value.state.name}`;
-  return value.message ?? value.name ??
+  return value.message ?? value.summary ?? value.name ??
       Object.keys(value).filter((field) => value[field] !== null).map((field) => `${labelOf(field)}: ${textOf(field, value[field])}`).join(', ');
 }

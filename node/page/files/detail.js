@@ -2,8 +2,8 @@
 import {classOf, labelOf, textOf, valueOf} from './classes.js';
 import {button, byId, h, show, small} from './dom.js';
 import {selectAll} from './grid.js';
-import {healthOf, tally} from './health.js';
 import {actionsOf} from './menus.js';
+import {healthOf, problemListOf, tally} from './problems.js';
 import {newQuery} from './query.js';
 import {changed, state, streamedRows} from './state.js';
 import {TABLES, columnsOf} from './tables.js';
@@ -14,7 +14,7 @@ import {counted, numberText} from './wording.js';
 const NAMES_SHOWN = 8, LONGEST_OPEN_LIST = 4;
 const pane = byId('detail'), query = newQuery(changed);
 
-/** @param {import('./health.js').Health} health */
+/** @param {import('./problems.js').Health} health */
 export const tagOf = ({look, text}) => text !== '' && h('span', {class: 'tag ' + look}, text);
 
 /** Lists the properties that have a value.
@@ -34,7 +34,7 @@ function describeOne(type, {key, row}) {
   const all = {...value, ...row, guest: value?.guest};
   const properties = classOf(type)?.properties.filter(({name, is_constant}) => name !== 'name' && !is_constant) ?? [];
   const vm = type === 'group' && state.vms.get(key);
-  return [...actionsOf(type, [all]), error && !streamedRows(type) && h('p', {class: 'bad'}, error), factsOf(properties, all),
+  return [problemListOf(type, key), ...actionsOf(type, [all]), error && !streamedRows(type) && h('p', {class: 'bad'}, error), factsOf(properties, all),
     ...vm ? [h('h3', {}, 'Virtual machine'), factsOf(columnsOf('vm').slice(1).filter(({name}) => name !== 'owner_node'), vm)] : []];
 }
 
@@ -42,7 +42,7 @@ function describeOne(type, {key, row}) {
 function describeMany(type, entries) {
   const rows = entries.map(({row}) => row), rest = entries.length - NAMES_SHOWN;
   return [
-    h('div', {key: 'tally', class: 'row'}, ...tally(type, rows).map(({look, text, rows}) => text && tagOf({look, text: `${numberText(rows.length)} ${text}`}))),
+    h('div', {key: 'tally', class: 'row'}, ...tally(type, rows).map(({look, text, count}) => text && tagOf({look, text: `${numberText(count)} ${text}`}))),
     ...actionsOf(type, rows),
     h('ul', {}, ...entries.slice(0, NAMES_SHOWN).map(({key}) => small(key, 'li')), rest > 0 && small(`and ${numberText(rest)} more`, 'li')),
   ];

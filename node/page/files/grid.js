@@ -2,7 +2,7 @@
 // keyboard.
 import {labelOf} from './classes.js';
 import {button, byId, h, show} from './dom.js';
-import {MARKS} from './health.js';
+import {MARKS} from './problems.js';
 
 /**
  * @typedef {import('./listing.js').Entry} Entry

@@ -1,13 +1,13 @@
 // The rows of one table as text, kept in order. An update formats only the rows that changed, and sorts an array that
 // is nearly sorted already, so that thousands of rows can follow the stream.
 import {textOf, valueOf} from './classes.js';
-import {LOOKS, healthOf} from './health.js';
+import {LOOKS, healthOf} from './problems.js';
 import {byName, counted} from './wording.js';
 
 /**
  * @typedef {import('./state.js').Row} Row
  * @typedef {import('./classes.js').Property} Property
- * @typedef {{key: string, row: Row, health: import('./health.js').Health, cells: string[], folded: string[], round: number}} Entry
+ * @typedef {{key: string, row: Row, health: import('./problems.js').Health, cells: string[], folded: string[], round: number}} Entry
  */
 
 const LONGEST_LIST = 30;
@@ -43,7 +43,7 @@ export class Listing {
         this.entries.push(entry);
       }
       entry.round = round;
-      if (entry.row === row && entry.health.text === health.text && entry.health.look === health.look) continue;
+      if (entry.row === row && entry.health.text === health.text && entry.health.look === health.look && entry.health.label === health.label) continue;
       this.#format(Object.assign(entry, {row, health}));
       hasChanged = true;
     }

@@ -5,12 +5,15 @@ import {loadClasses} from './classes.js';
 import {follow, logIn} from './connection.js';
 import {showDialog} from './dialog.js';
 import {byId} from './dom.js';
+import {showDrains} from './drains.js';
 import {showFaults} from './faults.js';
 import {noteHistory} from './history.js';
+import {showIncidents} from './incidents.js';
 import {showLinks} from './links.js';
 import {showMap} from './map.js';
 import {noteForecasts, showMigrations} from './migrations.js';
 import {showNews} from './news.js';
+import {showProblems} from './problems.js';
 import {changed, isLarge, state, take, tell} from './state.js';
 import {showTables} from './tables.js';
 import {showTimeline} from './timeline.js';
@@ -30,7 +33,7 @@ function drawFrame() {
   isPausing = stale.length > 0 && !document.hidden;
   if (!isPausing) return;
   setTimeout(drawFrame, FRAME_PAUSE_MS);
-  byId('board').hidden = false;
+  byId('board').hidden = byId('incidents').hidden = false;
   for (const group of stale.filter(({drawnAt, pauseMs}) => now >= drawnAt + pauseMs)) {
     Object.assign(group, {drawnAt: now, isStale: false});
     for (const part of group.parts) part();
@@ -65,7 +68,7 @@ function arrange() {
   if (document.body.classList.toggle('large')) {
     byId('board').prepend(byId('map'));
     byId('time').before(byId('lists'));
-    byId('faults').before(byId('detail'));
+    byId('problem-list').before(byId('detail'));
   } else {
     byId('time').before(byId('map'));
     byId('time').after(byId('lists'));
@@ -74,7 +77,7 @@ function arrange() {
 }
 
 drawOnChange(0, arrange, showNews, showMap);
-drawOnChange(200, showFooter, showNotices, showBar, showLinks, showFaults, showMigrations, showDialog);
+drawOnChange(200, showFooter, showNotices, showBar, showIncidents, showProblems, showDrains, showLinks, showFaults, showMigrations, showDialog);
 drawOnChange(500, inSight('time', showTimeline));
 drawOnChange(400, inSight('lists', showTables));
 addEventListener('resize', changed);

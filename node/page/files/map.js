@@ -3,10 +3,10 @@
 import {tagOf} from './detail.js';
 import {button, byId, h, show, small, unlessSame} from './dom.js';
 import {reachOf} from './faults.js';
-import {MARKS, healthOf} from './health.js';
 import {bytesText, nodeColour} from './lanes.js';
 import {move, openNode, openVm} from './menus.js';
-import {allNodes, changed, isCurrent, isHeard, isLarge, nodeNames, nodesBySite, openMigrations, seatOf, siteNames, state} from './state.js';
+import {MARKS, healthOf, problemsOf} from './problems.js';
+import {allNodes, changed, isCurrent, isLarge, nodeNames, nodesBySite, openMigrations, seatOf, siteNames, state} from './state.js';
 import {byName, counted} from './wording.js';
 
 /** @typedef {import('./state.js').Vm} Vm */
@@ -50,8 +50,8 @@ function drag(down, vm) {
 
 /** @param {Vm} vm */
 function chipOf(vm) {
-  const migration = state.migrations.get(String(vm.job_id)), {look, text} = healthOf('vm', vm);
-  const [mark, note] = look === 'good' ? ['►', bytesText(vm.memory_bytes)] : [MARKS[look], isCurrent() ? text : 'Unknown'];
+  const migration = state.migrations.get(String(vm.job_id)), {look, text, label = text} = healthOf('vm', vm);
+  const [mark, note] = look === 'good' ? ['►', bytesText(vm.memory_bytes)] : [MARKS[look], isCurrent() ? label : 'Unknown'];
   return h('button', {key: vm.name, class: migration ? 'vm moving' : 'vm', onclick: () => openVm(vm),
                       onpointerdown: (/** @type {PointerEvent} */ event) => drag(event, vm)},
       h('span', {'class': look, 'aria-hidden': true}, mark), h('span', {class: 'grow'}, vm.name),
@@ -59,18 +59,18 @@ function chipOf(vm) {
 }
 
 /** @param {string} name */
-const brokenInterfacesOf = (name) => state.cluster.networks.flatMap((network) => network.interfaces
-    .filter((one) => one.node === name && ['Failed', 'Unreachable'].includes(one.state.name)).map((one) => `${network.name}: ${one.state.name}`));
+const brokenInterfacesOf = (name) => state.cluster.networks.flatMap((network) =>
+  problemsOf('interface', `${name} - ${network.name}`).map(({label}) => `${network.name}: ${label}`));
 
 /** @param {import('./state.js').ClusterNode} node */
 const meterOf = (node) => h('span', {class: 'meter'}, h('i', {style: `width:${100 * node.memory_in_use_bytes / node.memory_bytes}%`}));
 
 /** @param {import('./state.js').ClusterNode} node @param {Vm[]} vms @param {string[]} faults */
 function tileOf(node, vms, faults) {
-  const {name} = node, {look, text} = healthOf('node', node), isLeader = isCurrent() && state.cluster.leader === name;
+  const {name} = node, {look, text, label = text} = healthOf('node', node), isLeader = isCurrent() && state.cluster.leader === name;
   const troubles = [...new Set(faults), ...brokenInterfacesOf(name)], shown = look === 'good' && troubles.length > 0 ? 'warn' : look;
   const memory = `${bytesText(node.memory_in_use_bytes)} of ${bytesText(node.memory_bytes)}`;
-  const note = shown === 'good' ? counted(vms.length, 'VM') : look === 'good' ? troubles[0] : look === 'unknown' ? 'Unknown' : text;
+  const note = shown === 'good' ? counted(vms.length, 'VM') : look === 'good' ? troubles[0] : look === 'unknown' ? 'Unknown' : label;
   return h('button', {'key': name, 'id': 'node-' + node.id, 'class': 'tile ' + shown, 'aria-haspopup': 'dialog', 'onclick': () => openNode(node),
                       'title': [text, counted(vms.length, 'VM'), memory, ...isLeader ? ['leader'] : [], ...troubles].join(', ')},
       h('b', {}, name), h('span', {class: 'note'}, h('i', {'aria-hidden': true}, MARKS[shown]), note, isLeader && h('span', {class: 'star', role: 'img', 'aria-label': 'leader'}, '★')),
@@ -88,11 +88,11 @@ function cardOf(node, vms, faults) {
   };
   vms.sort((one, other) => byName(one.name, other.name));
   const arriving = openMigrations().filter(({to, vm}) => to === name && state.vms.get(vm)?.owner_node !== name);
-  return h('article', {key: name, id: 'node-' + node.id, class: isHeard(name) ? 'node' : 'node out',
-                       style: `border-top-color:${isCurrent() && isHeard(name) ? nodeColour(node.id) : 'var(--faint)'}`},
+  return h('article', {key: name, id: 'node-' + node.id, class: health.look === 'bad' ? 'node out' : 'node',
+                       style: `border-top-color:${isCurrent() && health.look !== 'bad' ? nodeColour(node.id) : 'var(--faint)'}`},
       h('div', {class: 'row'}, h('h2', {}, button(name, () => openNode(node), {'class': 'plain', 'aria-haspopup': 'dialog'})),
           tagOf(health), isCurrent() && state.cluster.leader === name && tag('leader', 'leads'),
-          status.value !== 0 && status.name !== health.text && tag(status.name),
+          status.value !== 0 && !health.text.includes(status.name) && tag(status.name),
           ...[...new Set(faults), ...brokenInterfacesOf(name)].map((trouble) => tag(trouble)),
           siteNames().length > 0 && small(node.site), seatOf(name)?.votes === 0 && small('no vote')),
       meterOf(node),
@@ -111,7 +111,7 @@ export function showMap() {
   const faults = state.cluster.faults?.map(reachOf) ?? [];
   const owned = new Map(allNodes().map(({name}) => [name, /** @type {Vm[]} */ ([])]));
   for (const vm of state.vms.values()) owned.get(vm.owner_node)?.push(vm);
-  const common = [state.trouble, isLarge(), ...Object.values(state.cluster), ...isLarge() ? [] : state.migrations.values()];
+  const common = [state.trouble, state.problemsVersion, isLarge(), ...Object.values(state.cluster), ...isLarge() ? [] : state.migrations.values()];
   /** @param {import('./state.js').ClusterNode} node */
   const sketchOf = (node) => {
     const vms = owned.get(node.name) ?? [], kinds = faults.filter(({nodes}) => nodes.includes(node.name)).map(({kind}) => kind);
@@ -121,7 +121,7 @@ export function showMap() {
   const sites = nodesBySite(), longestName = Math.max(...nodeNames().map((name) => name.length));
   byId('nodes').classList.toggle('many', areMany());
   show(byId('nodes'), ...[...sites].map(([site, nodes]) => {
-    const up = nodes.filter((node) => node.state.name !== 'Down' && isHeard(node.name)).length;
+    const up = nodes.filter((node) => healthOf('node', node).look !== 'bad').length;
     const vms = nodes.reduce((sum, {name}) => sum + (owned.get(name)?.length ?? 0), 0);
     return h('div', {key: site, class: 'site', style: `--nodes:${nodes.length};--name:${longestName}`},
         sites.size > 1 && h('h2', {}, site, ' ', small(`${up} of ${counted(nodes.length, 'node')} ${isCurrent() ? 'up' : 'reachable'}, ${counted(vms, 'VM')}`)),

@@ -7,9 +7,9 @@ import {commandButton, dialog, explain, openDialog, openForm, openLiveDialog} fr
 import {button, h, small} from './dom.js';
 import {openFaultPicker} from './faults.js';
 import {exactTerm} from './filter.js';
-import {healthOf} from './health.js';
 import {bytesText} from './lanes.js';
 import {faultFields} from './migration_faults.js';
+import {healthOf, problemListOf} from './problems.js';
 import {nodeNames, seatOf, state} from './state.js';
 import {TABLES, columnsOf, objectOfProperties, openTable} from './tables.js';
 import {counted, numberText} from './wording.js';
@@ -157,6 +157,7 @@ function openObject(type, name, remarkOn) {
     const object = (type === 'vm' ? state.vms : state.nodes).get(name);
     if (!object) return [small(`${name} no longer exists.`)];
     return [row(tagOf(healthOf(type, object)), small(remarkOn(object)), button('All details', () => openTable(type, {select: name}), {class: 'plain link'})),
+      problemListOf(type, name),
       factsOf(columnsOf(type).filter((column) => !['name', 'state'].includes(column.name)), object), ...actionsOf(type, [object])];
   });
 }

@@ -1,6 +1,7 @@
 // Migrations in flight, and the last one that ended: phases, rounds, forecast and reality.
 import {run} from './actions.js';
 import {button, byId, h, show, small} from './dom.js';
+import {openMigrationAccount} from './incidents.js';
 import {PHASES, bytesText} from './lanes.js';
 import {openBreakForm, openRepeatForm} from './migration_faults.js';
 import {openMigrations, state} from './state.js';
@@ -52,7 +53,10 @@ function buttonsOf(migration) {
   /** @param {string} label */
   const command = (label) => may_ask &&
       button(label, () => run('migrate', label.toLowerCase(), vm), {'key': label, 'aria-label': `${label} the migration of ${vm}`});
-  if (is_complete) return [may_break && state.vms.get(vm)?.state.name === 'Running' && button('Migrate with a fault…', () => openRepeatForm(migration), {key: 'repeat'})];
+  if (is_complete) {
+    return [button('Explain', () => openMigrationAccount(migration.job_id), {key: 'explain'}),
+      may_break && state.vms.get(vm)?.state.name === 'Running' && button('Migrate with a fault…', () => openRepeatForm(migration), {key: 'repeat'})];
+  }
   return [status === 'Data Transfer' && command('Suspend'), status === 'Suspended' && command('Resume'), command('Cancel'),
           may_break && button('Break…', () => openBreakForm(migration), {'key': 'break', 'aria-label': `Break the migration of ${vm}`})];
 }

@@ -2,25 +2,25 @@
 import {ask} from './connection.js';
 import {state} from './state.js';
 
-const LEAST_PAUSE_MS = 500, PAUSE_PER_MS_OF_WORK = 4;
+const LONGEST_PAUSE_MS = 10000;
 
-/** Returns a function that returns the last answer for a path. The function asks again after an event or an error, and
- * rarely enough that a long list does not keep the node busy.
+/** Returns a function that returns the last answer for a path. The function asks again after an event, an error or a
+ * change of its second argument, and rarely enough that a long list does not keep the node busy.
  * @param {() => void} onAnswer */
-export function newQuery(onAnswer) {
-  /** @type {{path: string, value?: any, error?: string, number?: number, isWaiting?: boolean}} */
+export function newQuery(onAnswer, {leastPauseMs = 500, pausePerMsOfWork = 4} = {}) {
+  /** @type {{path: string, value?: any, error?: string, version?: string, isWaiting?: boolean}} */
   let last = {path: ''};
-  return (/** @type {string} */ path) => {
+  return (/** @type {string} */ path, trigger = '') => {
     if (path !== last.path) last = {path};
-    const mine = last, number = state.events.at(-1)?.number ?? 0, began = performance.now();
-    if (mine.number === number || mine.isWaiting) return mine;
+    const mine = last, version = `${state.events.at(-1)?.number} ${trigger}`, began = performance.now();
+    if (mine.version === version || mine.isWaiting) return mine;
     mine.isWaiting = true;
-    ask(path).then((value) => ({value, number, error: ''}), (error) => ({error: error.message})).then((news) => {
+    ask(path).then((value) => ({value, version, error: ''}), (error) => ({error: error.message})).then((news) => {
       Object.assign(mine, news);
       setTimeout(() => {
         mine.isWaiting = false;
         if (mine === last) onAnswer();
-      }, Math.max(LEAST_PAUSE_MS, mine.error ? 0 : PAUSE_PER_MS_OF_WORK * (performance.now() - began)));
+      }, Math.max(leastPauseMs, mine.error ? 0 : Math.min(LONGEST_PAUSE_MS, pausePerMsOfWork * (performance.now() - began))));
       onAnswer();
     });
     return mine;

@@ -4,7 +4,10 @@
  * @typedef {Record<string, any>} Row An object of the model (docs/reference/objects.md).
  * @typedef {{value: number, name: string}} Named
  * @typedef {{name: string, id: number, state: Named, status_information: Named, address: string, incarnation: number,
- *   site: string, memory_bytes: number, memory_in_use_bytes: number}} ClusterNode
+ *   site: string, memory_bytes: number, memory_in_use_bytes: number,
+ *   drain: ?{vms: number, moving: string[], queued: string[], summary: string, failure: ?string}}} ClusterNode
+ * @typedef {{severity: 'critical' | 'warning' | 'info', group: ?string} &
+ *   Record<'object' | 'kind' | 'name' | 'reason' | 'label' | 'summary' | 'cause' | 'next', string>} Problem
  * @typedef {{name: string, votes: number, is_present: boolean}} Seat
  * @typedef {{name: string, state: Named, owner_node: string, memory_bytes: number, dirty_bytes_per_second: number,
  *   job_id: ?number, migration_state: Named, migration_status: ?string, is_clustered: boolean}} Vm
@@ -16,15 +19,16 @@
  *   'expected_total_ms' | 'expected_downtime_ms' | 'total_ms' | 'downtime_ms', number>} Migration
  * @typedef {{id: number, order: string, hit?: string, remaining_ms?: number}} Fault
  * @typedef {{number: number, time: string, atMs: number, node: ?string, kind: string, object: string, level: Named,
- *   [field: string]: any}} ClusterEvent
+ *   message: string, [field: string]: any}} ClusterEvent
  * @typedef {{name: string, leader?: ?string, faults?: ?Fault[], site_latency_ms: number,
+ *   problem_summary: {reason: string, summary: string}[],
  *   networks: {name: string, interfaces: {node: string, state: Named}[]}[],
  *   quorum: {quorum: boolean, seen_by: string, votes: number, votes_present: number, votes_needed: number,
  *     may_fail: number, is_forced: boolean, is_prevented: boolean, lacks: ?object, nodes: Seat[], witness: ?Seat},
  *   stage: {world: 'processes' | 'virtual' | 'recording', may_ask: boolean, may_break: boolean, note: string,
  *     speed_percent?: number, at_ms?: number, length_ms?: number}}} Cluster
  * @typedef {{type: string, time: string, pending: number, cluster?: Cluster, nodes?: Record<string, ?ClusterNode>,
- *   groups?: Record<string, ?Row>, volumes?: Record<string, ?Row>,
+ *   groups?: Record<string, ?Row>, volumes?: Record<string, ?Row>, problems?: Record<string, ?Problem>,
  *   vms?: Record<string, ?Vm>, migrations?: Record<string, ?Migration>, events?: ClusterEvent[]}} Message
  */
 
@@ -39,6 +43,8 @@ export const state = {
   groups: /** @type {Map<string, Row>} */ (new Map()),
   volumes: /** @type {Map<string, Row>} */ (new Map()),
   migrations: /** @type {Map<string, Migration>} */ (new Map()),
+  problems: /** @type {Map<string, Problem>} */ (new Map()),
+  problemsVersion: 0,  // It grows whenever the problems change.
   events: /** @type {ClusterEvent[]} */ ([]),
   timeMs: 0,
   loading: 0,  // the number of VMs and groups that the snapshot still lacks
@@ -66,7 +72,7 @@ function merge(table, rows = {}) {
 /** @param {Message} message */
 export function take(message) {
   if (message.type === 'snapshot') {
-    Object.assign(state, {cluster: {}, nodes: new Map(), groups: new Map(), vms: new Map(), volumes: new Map(), migrations: new Map()});
+    Object.assign(state, {cluster: {}, nodes: new Map(), groups: new Map(), vms: new Map(), volumes: new Map(), migrations: new Map(), problems: new Map()});
   }
   if (message.type === 'snapshot' || state.loading) state.loading = message.pending;
   if (message.type === 'missed') state.events = [];  // the timeline is made of events without a gap
@@ -77,12 +83,15 @@ export function take(message) {
   merge(state.vms, message.vms);
   merge(state.volumes, message.volumes);
   merge(state.migrations, message.migrations);
+  merge(state.problems, message.problems);
+  if (message.problems) ++state.problemsVersion;
   for (const event of message.events ?? []) state.events.push({...event, atMs: Date.parse(event.time)});
   if (state.events.length > EVENTS_KEPT) state.events.splice(0, EVENTS_KEPT / 20);
 }
 
 /** Returns true if the state is known to be that of the cluster right now. */
-export const isCurrent = () => state.cluster.quorum.quorum && !state.trouble;
+export const isCurrent = () => state.cluster.quorum.quorum && !state.trouble &&
+    !state.cluster.problem_summary.some(({reason}) => reason === 'no-quorum' || reason === 'stale-state');
 export const isLarge = () => state.nodes.size > SMALL_NODES || Math.max(state.vms.size, state.loading) > SMALL_VMS;
 
 /** Returns nothing for a class that the stream does not carry.

@@ -6,9 +6,9 @@ import {dialog, openDialog} from './dialog.js';
 import {button, byId, h, inputById, options, show, small} from './dom.js';
 import {matches, parseFilter} from './filter.js';
 import {pick, selection, showGrid} from './grid.js';
-import {isProblem} from './health.js';
 import {Listing} from './listing.js';
 import {editProperty} from './menus.js';
+import {isProblem} from './problems.js';
 import {newQuery} from './query.js';
 import {isLarge, nodeNames, state, streamedRows, tell} from './state.js';
 import {counted, numberText} from './wording.js';
@@ -23,7 +23,7 @@ export const TABLES = {
   node: {title: 'Nodes', noun: 'node', more: ['status_information', 'memory_in_use_bytes', 'memory_bytes']},
   volume: {title: 'Volumes', noun: 'volume', more: ['capacity_bytes']},
   network: {title: 'Networks', noun: 'network'},
-  resource: {title: 'Resources', noun: 'resource'},
+  resource: {title: 'Resources', noun: 'resource', more: ['type']},
   task: {title: 'Tasks', noun: 'task', more: ['error']},
   event: {title: 'Events', noun: 'event'},
   property: {title: 'Properties', noun: 'value'},

@@ -1,10 +1,10 @@
 // The timeline, drawn by the run report's code. It follows the current time, or can be paused and scrolled.
 import {byId, inputById, show} from './dom.js';
-import {healthOf} from './health.js';
 import {runOf} from './history.js';
 import {LABELS, MS, SECOND, colours, drawLanes, drawNames, readColours, setRun, timeOf, tipAt, view, xOf} from './lanes.js';
+import {healthOf} from './problems.js';
 import {allNodes, isLarge, state} from './state.js';
-import {byName, counted, sentenceOf} from './wording.js';
+import {byName, counted} from './wording.js';
 
 const LEAST_SPAN = 7.5 * SECOND, USUAL_SPAN = 120 * SECOND;
 const LANES_MOST = 6, NODE_LANES_MOST = 8, MARKS_TOP = 20, MARKS_BOTTOM = 26;
@@ -82,7 +82,7 @@ canvas.onpointerleave = () => { tip.hidden = true; };
 canvas.addEventListener('pointermove', ({pointerId, movementX, offsetX: x, offsetY: y}) => {
   if (canvas.hasPointerCapture(pointerId)) holdAt(view.to - (timeOf(movementX) - timeOf(0)));
   const words = x > LABELS && (y > MARKS_BOTTOM ? tipAt(x, y)
-      : state.events.filter(({atMs}) => Math.abs(xOf(atMs * MS) - x) < 4).slice(0, 4).map(sentenceOf).join('\n'));
+      : state.events.filter(({atMs}) => Math.abs(xOf(atMs * MS) - x) < 4).slice(0, 4).map(({message}) => message).join('\n'));
   tip.hidden = !words;
   show(tip, words);
   tip.style.left = Math.max(0, Math.min(x + 28, canvas.clientWidth - 240)) + 'px';

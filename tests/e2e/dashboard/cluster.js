@@ -48,6 +48,11 @@ class Lab {
     return (await promisify(execFile)(process.env.FAILSIM, ['--dir', this.directory, ...words], this.options)).stdout;
   }
   async json(...words) { return JSON.parse(await this.run(...words, '--output', 'json')); }
+  // Returns the URL of the page that `failsim explain` writes.
+  async accountPage(...words) {
+    await this.run('explain', ...words, '--page', 'account.html');
+    return 'file://' + path.join(this.folder, 'account.html');
+  }
   async up(...words) {
     this.endings.push(() => this.run('down', '--purge'));
     await this.run('up', '--detach', ...words);

@@ -8,6 +8,7 @@ const path = require('node:path');
 const {Browser} = require('./browser');
 const {Lab, until} = require('./cluster');
 const {writeLargeScenario} = require('./large');
+const {losePower} = require('./power_failure');
 
 const SCENARIO = path.join(__dirname, '../../scenarios/owner-killed');
 const SMALL = ['--memory', '16MiB', '--start'];
@@ -81,17 +82,18 @@ const tests = {
     await page.audit('form', 360);
     await page.submit({'for=': '10m'});
     await page.see(`[aria-label="${other} to ${own}: cut"]`);
-    for (const node of [own, other]) await page.see('#news', `Injected: link-cut ${node}`);
+    for (const node of [own, other]) await page.see('#news', `(link-cut ${node}`);
     await page.audit('cut', 700, 'dark');
 
     // The node of the VM is that of the page, too.
     await leaveBy(page, own, 'Kill');
     await page.see('#notices', `${own} stopped answering`);
     await page.see(`.node:not(#${own}) .vm`, '32.0 MiB');
-    await page.see('#health > :first-child', `${own} is down`);
+    await page.see('#health > :first-child', `${own} is Down`);
+    await page.see('#headline', '1 VM');
     await page.audit('failover', 360, 'dark');
     await page.press('#bar button', 'Heal all');
-    await page.see('#news', 'Healed: link-cut');
+    await page.see('#news', ') was healed');
     await page.gone('#faults li');
 
     const {owner_node} = await lab.json('vm', 'show', 'web');
@@ -118,6 +120,10 @@ const tests = {
     await page.submit({'--fault': 'kill target'});
     await page.see('#migrations', 'web did not move to node-2');
     await page.gone('dialog[open]');
+    await page.press('#migrations button', 'Explain');
+    await page.see('dialog .incident h3', 'Cause: node-2');
+    await page.audit('explained');
+    await page.press('dialog button', 'Close');
     await page.press('#migrations button', 'Migrate with a fault');
     await page.submit({'--fault': 'freeze target for=1s', '--during': 'move'});
     await page.see('#migrations', 'web moved to node-3');
@@ -152,7 +158,7 @@ const tests = {
     await page.see('#node-4 .tag', 'Unreachable');
     await page.press('#witness', 'has a vote');
     await page.press('dialog button', 'Kill');
-    await page.see('#witness', 'unreachable');
+    await page.see('#witness', 'unavailable');
     await page.audit('sites');
     await lab.run('node', 'add');
     await page.see('#node-5', 'site-1');
@@ -215,10 +221,14 @@ const tests = {
     assert.ok(!fs.existsSync(scenario.directory));
     await page.see('#notices', 'does not answer');
 
-    // The report has the same timeline.
+    // The report opens on the same account, whose steps lead to the timeline.
     await lab.run('scenario', 'run', SCENARIO, '--report');
     const runs = path.join(lab.folder, 'runs');
     await page.visit('file://' + path.join(runs, fs.readdirSync(runs)[0], 'report.html'));
+    await page.see('#account .affected', 'restarted');
+    await page.gone('main:not([hidden])');
+    await page.press('#account .offset button');
+    await page.see('.row.now', 'Down');
     await page.see('#hint', 'messages');
     await page.pointer({type: 'pointerMove', x: 0, y: 0, origin: await page.see('#canvas')});
     await page.screenshot('report');
@@ -227,6 +237,9 @@ const tests = {
     await page.visit('file://' + path.join(runs, 'latest', 'report.html'));
     await page.see('#cause h2', 'CORP-PRD-WEBFRONT-0011');
     await page.see('#cause button', 'kill CORP-HV02');
+    await page.see('#account .affected', 'CORP-PRD-WEBFRONT-0011');
+    await page.screenshot('failed-report');
+    await page.press('#view-timeline');
     await page.see('#lanes-note', '1 of 12 VMs');
     assert.deepEqual(await page.errors(), []);
   },
@@ -264,11 +277,11 @@ const tests = {
     await page.type('#speed', '100');
     await page.see('#health > :first-child', 'No quorum: 2 of');
     await page.press('#playback button', 'Stop time');
-    await page.press('#health button', '4 nodes are unreachable');
-    await page.see('#count', '4 of 6 nodes');
+    await page.press('#health button', '3 nodes are not responding');
+    await page.see('#count', '3 of 6 nodes');
     await page.press('#tabs button', 'Roles');
     await page.see('#list td', 'Unknown (was Online)');
-    await page.see('#node-2', 'Unreachable');
+    await page.see('#node-2', 'not responding');
     await page.gone('.good');
     await page.audit('no-quorum', 360, 'dark');
     assert.match(await page.evaluate(async () => {
@@ -282,6 +295,7 @@ const tests = {
     lab.directory = run.directory;
     await page.visit((await lab.json('ui', '--print')).link);
     await page.see('#node-1', 'CORP-HV01');
+    await page.see('#account .incident', 'CORP-HV05');  // The page opens on the account, even without quorum.
   },
 
   async SeveralVmsAreSelectedAndActedOnByKeyboard(lab) {
@@ -315,9 +329,67 @@ const tests = {
         {'sql': 'Running on node-1', 'web-1': 'Running on node-2', 'web-2': 'Paused on node-1', 'web-10': 'Paused on node-2'});
 
     await lab.run('volume', 'offline', 'Volume1');
-    await page.see('#health > :first-child', 'roles are paused on storage');
+    await page.see('#health > :first-child', 'Volume1 is unavailable');
+    await page.see('#health', 'VMs are waiting for storage');
     await page.press('#tabs button', 'Volumes');
     await page.see('#list .bad', 'Unavailable');
+    assert.deepEqual(await page.errors(), []);
+  },
+
+  async AnAccountFoldsSimilarVmsAndKeepsTextAsText(lab) {
+    const name = "Tom's &amp; {{data}}";
+    await losePower(lab, 3, 36, name);
+    const page = await Browser.open(lab);
+    await page.visit(await lab.accountPage('incident'));
+    await page.see('#account > .top + .still-down b', name);
+    await page.see('.affected > :first-child b', name);
+    await page.see('.sequence li:has(.wait) .setting', 'ResiliencyDefaultPeriod');
+    await page.gone('.unfolded');
+    await page.press('.affected .fold', '11 VMs');
+    await page.see('.unfolded > :nth-child(11)', 'HV02 → HV0');
+    await page.audit('account', 360, 'dark');
+    await page.type('#account input', 'WEB-005');
+    await page.see('.affected > :only-child b', 'web-005');
+    await page.see('.still-down', name);  // A search never hides an outage that lasts.
+
+    await lab.run('migrate', 'web-001', '--to', 'HV03', '--no-wait');
+    await lab.run('time', 'run', '1m');
+    await page.visit(await lab.accountPage('migration', 'web-001'));
+    await page.see('.affected', 'HV01 → HV03');
+    await page.see('.copy-rounds', 'Round 1');
+    await page.screenshot('migration-account');
+    assert.deepEqual(await page.evaluate(() => performance.getEntriesByType('resource')), []);
+    assert.deepEqual(await page.errors(), []);
+  },
+
+  async ProblemsAndDrainsAreThoseOfTheCluster(lab) {
+    await losePower(lab, 3, 9);
+    const page = await pageOf(lab);
+    await page.see('#account .still-down', 'sql12');
+    await page.see('#node-2 .vm', 'waiting for memory');
+    await page.audit('incident');
+    await lab.run('node', 'pause', 'HV03', '--drain', '--no-wait');
+    await lab.run('time', 'run', '1s');
+    await page.see('#drains', 'Queued: web-');
+    await page.see('#drains', (await lab.json('node', 'show', 'HV03')).drain.summary);
+    await page.audit('drain', 1400, 'dark');
+    await lab.run('time', 'run', '10m');
+    await lab.run('node', 'pause', 'HV01', '--drain', '--no-wait');
+    await lab.run('time', 'run', '10m');
+    await page.see('#drains', (await lab.json('node', 'show', 'HV01')).drain.failure);
+    await page.see('#node-1 .tag', 'Paused (drain failed)');
+    const problems = await lab.json('object', 'list', 'problem');
+    for (const [i, {reason, summary, cause}] of problems.entries()) {
+      await page.see(`#problem-list li:nth-child(${i + 1})[data-reason=${reason}]`, `${summary} ${cause}`);
+    }
+    await page.gone(`#problem-list li:nth-child(${problems.length + 1})`);
+    await page.click('#incidents summary');
+    await page.audit('failed-drain');
+
+    await page.click('#incidents summary');
+    await lab.run('fault', 'heal', '--all');
+    await lab.run('time', 'run', '10m');
+    await page.gone('#account .still-down');
     assert.deepEqual(await page.errors(), []);
   },
 
@@ -332,10 +404,13 @@ const tests = {
     await page.press('#tabs button', 'Roles');
     await page.click('#list tr', 'web');
     await page.see('#detail', 'Virtual Machine web');
+    await page.click('#incidents summary');
+    await page.see('#account .incident', 'web');
     await page.audit('recording');
     await page.type('#moment', '\uE011');  // Home
     await page.gone('.vm');
     await page.see('#count', '0 roles');
+    await page.gone('#account .incident');
     await page.type('#moment', '\uE010');  // End
     await page.see('#migrations', 'web moved to node-2');
     assert.deepEqual(await page.errors(), []);
@@ -366,7 +441,7 @@ const tests = {
     const top = lab.start('script', '-qec', '"$FAILSIM" --dir cluster top', '/dev/null');
     await until('the first picture', () => top.output.includes('k kill'));
     top.child.stdin.write('\x1b[Bm');
-    await until('the migration', () => top.output.includes('$ failsim migrate web') && top.output.includes('migrated'));
+    await until('the migration', () => top.output.includes('$ failsim migrate web') && top.output.includes('succeeded'));
     assert.notEqual((await lab.json('vm', 'show', 'web')).owner_node, 'node-1');
     top.child.stdin.write('q');
     assert.equal((await top.ended)[0], 0);

@@ -1,5 +1,5 @@
 'use strict';
-// Makes the pictures of the manual: the dashboard during a live migration, and that of a large cluster.
+// Makes the pictures of the manual: the dashboard during a live migration, that of a large cluster, and an account.
 //
 //   tests/e2e/dashboard/run build/release/bin/failsim picture.js docs/images
 const assert = require('node:assert/strict');
@@ -8,6 +8,7 @@ const path = require('node:path');
 const {Browser} = require('./browser');
 const {Lab, until} = require('./cluster');
 const {writeLargeScenario} = require('./large');
+const {losePower} = require('./power_failure');
 
 const WIDTH = 1200, MAX_BYTES = 200000;
 const VMS = [['sql', '2GiB', 'node-1'], ['dc', '512MiB', 'node-1'], ['files', '1GiB', 'node-2'],
@@ -44,11 +45,19 @@ Lab.with(async (lab) => {
   await page.see('[aria-current=step]', 'Data Transfer');
 
   const run = await lab.serve('scenario', 'run', writeLargeScenario(lab.folder, 16, 300, ['fault: kill CORP-HV11 for=1h', 'pause: 1h']));
-  await page.resize(WIDTH, 860);
+  await page.resize(WIDTH, 900);
   await page.visit(run.link);
-  await page.see('#health', 'CORP-HV11 is down');
+  await page.see('#health', 'CORP-HV11 is Down');
   await page.see('#bar', '300 of 300 VMs running');
+  await page.see('#headline', 'VMs');
+  await page.evaluate(() => { document.querySelector('#incidents').open = false; });
   await page.click('#list td', '-0003');
   await page.see('#detail', 'Virtual machine');
   await save(page, 'dashboard-large.png', '#lists');
+
+  await Lab.with(async (virtual) => {
+    await losePower(virtual, 8, 200);
+    await page.visit(await virtual.accountPage('incident'));
+    await save(page, 'incident.png', '.incidents');
+  });
 });

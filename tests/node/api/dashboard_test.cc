@@ -1,6 +1,8 @@
 // The stream, the tickets and the commands of the page, without a socket.
 #include "node/page/dashboard.h"
 
+#include <algorithm>
+
 #include <boost/json/serialize.hpp>
 
 #include "node/page/files.h"
@@ -75,6 +77,24 @@ TEST_F(DashboardTest, TellsASnapshotAndThenWhatChanges) {
   EXPECT_EQ(reader->heard[1].at("vms"), json::parse(R"({"web": null})"));
   EXPECT_EQ(reader->heard[1].at("groups"), json::parse(R"({"web": null})"));
   EXPECT_EQ(reader->heard[2].at_pointer("/events/0/number"), 2);
+}
+
+TEST_F(DashboardTest, SendsTheCurrentProblemsToANewReaderAndTheirEndToAll) {
+  const auto early = listen();
+  pb::Vm vm = *node_.cluster.vm("web");
+  vm.set_disconnected_ns(1);
+  node_.cluster.put(vm);
+  add_vms(2);
+  const json::value snapshot = listen()->heard.at(0);
+  EXPECT_EQ(snapshot.at_pointer("/problems/vm-disconnected:web/object"), "vm/web");
+  const json::value folded = {{"reason", "vm-disconnected"},
+                              {"summary", "3 VMs are disconnected."}};
+  EXPECT_EQ(std::ranges::count(snapshot.at_pointer("/cluster/problem_summary").as_array(), folded),
+            1);
+
+  node_.cluster.erase_group("web");
+  listen();
+  EXPECT_TRUE(early->heard.back().at_pointer("/problems/vm-disconnected:web").is_null());
 }
 
 TEST_F(DashboardTest, ShowsItsOwnRoleAsOfflineWithoutTheRoleLease) {

@@ -18,4 +18,4 @@ add_library(report STATIC
   run_recorder.cc
   timeline.cc
   trace_file.cc)
-target_link_libraries(report PUBLIC history)
+target_link_libraries(report PUBLIC history incident_page)

@@ -19,6 +19,7 @@ struct Account {
   std::vector<invariants::Violation> violations;
   std::map<std::string, std::uint64_t> evaluations;
   Timeline timeline;  // closed
+  std::string incidents;  // This is the JSON of an incident::Account.
 };
 
 // One test case a rule: failed, or skipped when it was never put to the test.

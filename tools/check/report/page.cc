@@ -4,7 +4,7 @@
 #include <map>
 #include <string>
 
-#include "node/base/markup.h"
+#include "node/incident/page.h"
 #include "tools/check/judge.h"
 #include "tools/check/report/account.h"
 #include "tools/check/report/page_files.h"
@@ -99,6 +99,7 @@ class PageData {
     json_.field("world", json_string(account_.run.world));
     json_.field("options", account_.options.empty() ? "{}" : account_.options);
     json_.field("scenario", json_string(account_.scenario));
+    json_.field("account", account_.incidents.empty() ? "null" : account_.incidents);
     json_.field("end", std::to_string(timeline_.end()));
     std::string nodes = "[";
     for (const NodeId node : timeline_.nodes()) {
@@ -198,7 +199,7 @@ class PageData {
     json_.open("moments");
     for (const auto& moment : timeline_.moments()) {
       json_.row(moment.at, static_cast<int>(moment.type), moment.node, vms_.index(moment.vm),
-                moment.text);
+                moment.text, moment.event);
     }
     json_.close();
   }
@@ -210,34 +211,11 @@ class PageData {
   Names types_;
 };
 
-// Nothing in the data may end the element that holds it.
-std::string embeddable(std::string json) {
-  for (std::size_t at = json.find('<'); at != std::string::npos; at = json.find('<', at)) {
-    json.replace(at, 1, "\\u003c");
-  }
-  return json;
-}
-
-// The page with each "{{name}}" filled in. In one pass: what is put in may hold such a place, too.
-std::string filled(std::string_view page, const std::map<std::string_view, std::string>& places) {
-  std::string result;
-  while (true) {
-    const std::size_t at = page.find("{{");
-    result += page.substr(0, at);
-    if (at == std::string_view::npos) return result;
-    const std::size_t end = page.find("}}", at);
-    result += places.at(page.substr(at + 2, end - at - 2));
-    page.remove_prefix(end + 2);
-  }
-}
-
 }  // namespace
 
 std::string page_of(const Account& account) {
-  return filled(kPageHtml, {{"title", as_markup(account.run.title)},
-                            {"style", std::string(kPageStyle)},
-                            {"data", embeddable(PageData(account).text())},
-                            {"script", std::string(kPageScript)}});
+  return incident::fill_page(kPageHtml, account.run.title, PageData(account).text(),
+                             {{"style", kPageStyle}, {"script", kPageScript}});
 }
 
 }  // namespace failsim::history

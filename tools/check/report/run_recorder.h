@@ -36,6 +36,10 @@ class RunRecorder : public Sink {
 
   void take(Time now, const Fact& fact) override;
 
+  const std::filesystem::path& directory() const { return directory_; }
+  // The page opens on this account, which is the JSON of an incident::Account.
+  void set_incidents(std::string account) { account_.incidents = std::move(account); }
+
   // Writes everything that can only be written at the end: the path of the page.
   Result<std::filesystem::path> finish(const std::vector<invariants::Violation>& violations,
                                        const std::map<std::string, std::uint64_t>& evaluations);

@@ -4,51 +4,11 @@
 
 #include "cluster/base/units.h"
 #include "cluster/event/event_record.h"
+#include "cluster/event/sentence.h"
 #include "cluster/migration/migration_state.h"
 #include "tools/check/fact_names.h"
 
 namespace failsim::history {
-namespace {
-
-// What every kind of change is called when its object and its two ends are told.
-bool says_itself(const std::string& kind) {
-  return is_event(kind, "migration-state") || is_event(kind, "vm-state") ||
-         is_event(kind, "node-state") || is_event(kind, "owner");
-}
-
-std::string object_name(const pb::EventRecord& event) {
-  const std::size_t slash = event.object().find('/');
-  return slash == std::string::npos ? event.object() : event.object().substr(slash + 1);
-}
-
-// "web: Setup -> Data Transfer, job_id 5".
-std::string event_text(const pb::EventRecord& event) {
-  std::string change;
-  std::string rest;
-  for (const pb::EventRecord::Field& field : event.fields()) {
-    const std::string value = field_text(field);
-    if (field.name() == "from") {
-      change = value + change;
-    } else if (field.name() == "to") {
-      change += " \u2192 " + value;
-    } else if (field.name() == "job_id") {
-      if (field.number() != 0) rest += ", job " + value;
-    } else if (field.name() != "vm" && field.name() != "vm_id" && !value.empty()) {
-      rest += ", " +
-              (field.name() == "name" || field.name() == "value" || field.name() == "reason"
-                   ? ""
-                   : field.name() + " ") +
-              value;
-    }
-  }
-  std::string text = says_itself(event.kind()) ? "" : event.kind() + " ";
-  if (is_event(event.kind(), "owner")) text = "owner of ";
-  text += object_name(event);
-  if (!change.empty()) text += ": " + change;
-  return text + rest;
-}
-
-}  // namespace
 
 std::string phase_name(std::uint32_t phase) {
   if (phase >= kMigrationStateCount) return std::to_string(phase);
@@ -179,8 +139,9 @@ void Timeline::draw(const EventApplied& fact) {
   learn_names(event, names_);
   const std::string vm = vm_of(event);
   const bool is_setting = is_event(event.kind(), "property");
-  note(is_setting ? Moment::Class::kClient : Moment::Class::kEvent, event.node(), event_text(event),
-       vm);
+  note(is_setting ? Moment::Class::kClient : Moment::Class::kEvent, event.node(),
+       sentence_of(event, names_.node(event.node())), vm);
+  moments_.back().event = event.number();
   if (is_event(event.kind(), "vm-deleted")) {
     const auto open = open_owner_.extract(vm);
     if (!open.empty()) owners_[open.mapped()].span.to = now_;

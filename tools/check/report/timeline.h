@@ -73,6 +73,7 @@ class Timeline : public Sink {
     NodeId node = kNoNode;
     std::string vm;
     std::string text;
+    std::uint64_t event = 0;  // This is the number of the event, if the moment is one.
   };
 
   void take(Time now, const Fact& fact) override;

@@ -60,3 +60,12 @@ assert.deepEqual(large('lanesFor([])'), {nodes: [11, 15, 3], vms: [171]});
 assert.deepEqual(large('lanesFor(["hv7", "vm-299"])'), {nodes: [7, 11, 15, 3], vms: [299, 171]});
 assert.deepEqual(large('[171, 17].map((vm) => isRelatedToCause({kind: 2, node: 11, vm}))'), [true, false]);
 assert.equal(open({...run, violations: []})('cause'), undefined);
+
+// The account's clock was advanced by an hour after the incident, in which vm-17 stayed down.
+const incident = {
+  start_ms: 4000, cause: {faults: []}, steps: [{offset_ms: 1000, events: [9]}],
+  affected: [{name: 'vm-171', end: 'ended', duration_ms: 1000}, {name: 'vm-17', end: null, duration_ms: 10}],
+};
+const passed = open({...run, vms, violations: [], moments: [[5e9, 2, 2, -1, 'node-2 is Down.', 9]], account: {now_ms: 3610000, incidents: [incident]}});
+assert.equal(passed('startOfIncident(data.account.incidents[0])'), 4e9);
+assert.deepEqual(passed('lanesFor([]).vms.slice(0, 2)'), [17, 171]);

@@ -86,6 +86,7 @@ class Reported : public sim::Story {
     wait("the pages are checked", [this] { return !world().checker().violations().empty(); });
     pass(2 * kSecond);
     expect_violation("S10");
+    recorder_->set_incidents(R"({"headline": "<!-- </script>"})");
     const auto page = recorder_->finish(world().checker().violations(),
                                         world().checker().findings().evaluations());
     ASSERT_TRUE(page.ok()) << page.error().message;
@@ -128,7 +129,9 @@ TEST_F(Reported, ItsHistoryShowsTheViolationAgain) {
 
 TEST_F(Reported, ItsPageNeedsNothingElse) {
   lose_a_page();
-  const std::string page = file("report.html");
+  std::string page = file("report.html");
+  const std::string svg_namespace = "http://www.w3.org/2000/svg";  // A browser never fetches it.
+  page.erase(page.find(svg_namespace), svg_namespace.size());
   for (const char* outside : {"http://", "https://", "src=\"", "@import", "url(", "fetch("}) {
     EXPECT_EQ(page.find(outside), std::string::npos) << outside;
   }
@@ -149,6 +152,7 @@ TEST_F(Reported, NothingInItsDataEndsTheElementThatHoldsIt) {
   EXPECT_EQ(data.at("title").as_string(), "a page is lost </script>");
   EXPECT_EQ(data.at("scenario").as_string(), kScenario);
   EXPECT_EQ(data.at("violations").as_array().size(), 1u);
+  EXPECT_EQ(data.at("account").at("headline"), "<!-- </script>");
   for (const char* part : {"nodes", "processes", "leaders", "owners", "executions", "phases",
                            "rounds", "faults", "messages", "moments", "vms", "types"}) {
     EXPECT_FALSE(data.at(part).as_array().empty()) << part;

@@ -3,9 +3,9 @@
 const SHORTEST = 20e3;  // no closer than 20 us
 const longest = Math.max(data.end, SECOND);
 
-let drawn = false;
+let drawn = false, isTimelineShown = false;
 function redraw() {
-  if (drawn) return;
+  if (drawn || !isTimelineShown) return;
   drawn = true;
   requestAnimationFrame(() => {
     drawn = false;
@@ -64,6 +64,36 @@ function goToViolation() {
   if (view.to - view.from > 6 * SECOND) look(first - Math.max(3 * SECOND, since * 1.15), first + Math.max(2 * SECOND, since * .15));
   const place = shown.findIndex((moment) => moment.kind === 0);
   if (place >= 0) select(place); else goTo(first);
+}
+
+// ---- The two views -----------------------------------------------------------------------------
+
+function showView(name) {
+  isTimelineShown = name === 'timeline';
+  byId('account').hidden = isTimelineShown;
+  for (const part of document.querySelectorAll('nav, main')) part.hidden = !isTimelineShown;
+  for (const button of byId('views').children) button.ariaPressed = button.classList.toggle('on', button.id === 'view-' + name);
+  scrollToCurrent();
+  redraw();
+}
+
+function goToStep({events}) {
+  showView('timeline');
+  showTab('events');
+  byId('filter').value = '';
+  byId('related').checked = onlyRelated = false;
+  applyFilter();
+  select(shown.indexOf(momentOfEvent.get(events[0])));
+}
+
+function showIncidents() {
+  byId('views').hidden = !data.account;
+  showView(data.account ? 'account' : 'timeline');
+  if (!data.account) return;
+  showAccount(byId('account'), data.account, {
+    caption: 'Times count from the start of the run.', problemsTitle: 'Problems at the end of the run', onStep: goToStep,
+    startOf: (incident) => 'At ' + (startOfIncident(incident) / SECOND).toFixed(1) + ' s',
+  });
 }
 
 // ---- Mouse -------------------------------------------------------------------------------------
@@ -165,7 +195,7 @@ document.addEventListener('keydown', (event) => {
     if (event.key === 'Escape') { byId('filter').value = ''; applyFilter(); redraw(); byId('filter').blur(); }
     return;
   }
-  if (event.ctrlKey || event.metaKey || event.altKey) return;
+  if (!isTimelineShown || event.ctrlKey || event.metaKey || event.altKey) return;
   const does = {
     ArrowLeft: () => select(current - 1), ArrowRight: () => select(current + 1),
     ArrowUp: () => select(current - 1), ArrowDown: () => select(current + 1),
@@ -187,6 +217,7 @@ byId('fit').onclick = fit;
 byId('filter').oninput = () => { applyFilter(); setCursor(view.cursor); scrollToCurrent(); };
 byId('related').onchange = ({target}) => { onlyRelated = target.checked; byId('filter').oninput(); };
 byId('events').onscroll = showRows;
+for (const name of ['account', 'timeline']) byId('view-' + name).onclick = () => showView(name);
 for (const tab of ['events', 'rules', 'run']) byId('tab-' + tab).onclick = () => showTab(tab);
 
 // A page from a disk may not be allowed to use the clipboard: then the text is selected for it.
@@ -224,7 +255,7 @@ function showCause() {
   byId('cause').append(element('h2', cause.text), where);
   if (!cause.fault) return;
   const button = element('button', cause.fault.text + ', at ' + timeText(cause.fault.from));
-  button.onclick = () => goTo(cause.fault.from);
+  button.onclick = () => { showView('timeline'); goTo(cause.fault.from); };
   where.append('Earlier fault: ', button);
 }
 
@@ -268,6 +299,7 @@ showClasses();
 showLegend();
 showRules();
 showRun();
+showIncidents();
 applyFilter();
 fit();
 if (violations.length) goToViolation(); else select(0);

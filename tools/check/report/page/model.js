@@ -18,7 +18,7 @@ const rounds = data.rounds.map(([vm, job, round, at, sent, dirty]) => ({vm, job,
 const faults = data.faults.map(([id, text, nodes, from, to]) => ({id, text, nodes, from, to}));
 // What was found when the run was over has no time of its own: it stands at the end.
 const violations = data.violations.map(([at, rule, text]) => ({at: at || data.end, rule, text}));
-const moments = data.moments.map(([at, kind, node, vm, text]) => ({at, kind, node, vm, text, words: null}));
+const moments = data.moments.map(([at, kind, node, vm, text, event]) => ({at, kind, node, vm, text, event, words: null}));
 for (const {at, rule, text} of violations) {
   if (!moments.some((moment) => moment.kind === 0 && moment.at === at && moment.text.endsWith(text))) {
     moments.push({at, kind: 0, node: 0, vm: -1, text: rule + ': ' + text, words: null});
@@ -111,20 +111,38 @@ function isRelatedToCause({kind, node, vm}) {
   return ['violation', 'fault', 'leader'].includes(KINDS[kind]) || cause.nodes.includes(node);
 }
 
+// ---- The account of the incidents --------------------------------------------------------------
+
+const momentOfEvent = new Map(moments.filter(({event}) => event).map((moment) => [moment.event, moment]));
+
+// Returns the time of the run at which an incident began. The account's clock also counts `time advance`, so the
+// nearest point that both clocks have is used: the fault, an event, or the end of the run.
+function startOfIncident({cause, steps, start_ms}) {
+  const fault = cause.faults.length === 1 && faults.find(({id}) => id === cause.faults[0]);
+  const step = steps.find(({events}) => momentOfEvent.has(events[0]));
+  if (!step) return fault ? fault.from : Math.max(0, data.end - (data.account.now_ms - start_ms) * MS);
+  return Math.max(fault ? fault.from : 0, momentOfEvent.get(step.events[0]).at - step.offset_ms * MS);
+}
+
+// The VMs that are still down come first, and then those with the longest outages.
+const vmOfName = new Map(data.vms.map((name, vm) => [name, vm]));
+const affectedVms = (data.account?.incidents ?? []).flatMap(({affected}) => affected)
+    .sort((one, other) => !other.end - !one.end || other.duration_ms - one.duration_ms).flatMap(({name}) => vmOfName.get(name) ?? []);
+
 // ---- The lanes of a large run ------------------------------------------------------------------
 
 const NODE_LANES_MOST = 8, VM_LANES_MOST = 8;
 const isLarge = data.nodes.length > NODE_LANES_MOST || data.vms.length > VM_LANES_MOST;
 
 // Returns the nodes and VMs that get a lane. In a large run, those are the ones that the words of the filter name, and
-// the ones that the failure involves. Otherwise, they are the ones that faults hit or that moved.
+// the ones that the failure involves. Otherwise, they are the ones that faults hit, that were down or that moved.
 function lanesFor(words) {
-  if (!isLarge) return {nodes: data.nodes, vms: allVms};
+  if (!isLarge) return {nodes: data.nodes, vms: [...new Set([...affectedVms, ...allVms])]};
   const isNamed = (name) => words.some((word) => name.toLowerCase().includes(word));
   const firstOf = (most, ...lists) => [...new Set(lists.flat())].slice(0, most);
   const moved = owners.filter((owner) => owner.to < data.end).map((owner) => owner.vm);
   const wanted = [...allVms.filter((vm) => isNamed(data.vms[vm])), ...cause?.vms ?? []];
-  const vms = wanted.length ? firstOf(VM_LANES_MOST, wanted) : firstOf(VM_LANES_MOST / 2, moved, allVms);
+  const vms = wanted.length ? firstOf(VM_LANES_MOST, wanted) : firstOf(VM_LANES_MOST / 2, affectedVms, moved, allVms);
   const nodes = [data.nodes.filter((node) => isNamed(nodeName(node))), cause?.nodes ?? faults.flatMap((fault) => fault.nodes),
     owners.filter((owner) => vms.includes(owner.vm)).map((owner) => owner.node), at(leaders, cause?.at ?? data.end).map((leader) => leader.node)];
   const known = nodes.flat().filter((node) => data.nodes.includes(node));

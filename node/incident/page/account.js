@@ -1,0 +1,139 @@
+// Shows the account of a cluster's incidents, or of one migration (node/incident/render.h). The page of `failsim explain`,
+// the dashboard and the report of a run all call showAccount().
+import {chartOf, largest, lengthOf, namesOf, subjectOf, worstFirst} from './chart.js';
+import {h, show} from './dom.js';
+import {Folds, groupsOf} from './folding.js';
+import {clockText, durationText, fewNames, numberText} from './wording.js';
+
+/**
+ * @typedef {import('./dom.js').Part} Part
+ * @typedef {import('./chart.js').Cause} Cause
+ * @typedef {import('./chart.js').Course & {start_ms: number, end: ?string, summary: string[]}} Story
+ * @typedef {Story & {impact: keyof IMPACTS, cause: Cause}} Incident
+ * @typedef {{severity: string, reason: string, summary: string, cause: string, next: string}} Problem
+ * @typedef {{cluster: string, condition: keyof CONDITIONS, now_ms: number, since: ?string, headline: string,
+ *   incidents: Incident[], problems: Problem[], notes: string[]}} Account
+ * @typedef {Record<'number' | 'sent_bytes' | 'dirty_bytes' | 'duration_ms' | 'throttle_percent', number>} Round
+ * @typedef {Story & {job: number, outcome: string, headline: string, cause: ?Cause, rounds: Round[], notes: string[]}} MigrationAccount
+ *
+ * @typedef {object} Host What the surrounding page does differently.
+ * @property {string} [caption] It replaces the cluster's name and the date.
+ * @property {string} [problemsTitle]
+ * @property {(incident: Incident) => string} [startOf] It replaces the time of day.
+ * @property {(step: import('./chart.js').Step) => void} [onStep] It makes the time of a step a button.
+ */
+
+const INCIDENTS_SHOWN = 10, INCIDENTS_OPEN = 2, ITEMS_SHOWN = 5, ROUNDS_SHOWN = 12, SEARCH_FROM_NAMES = 10;
+const IMPACTS = {
+  ongoing: {rank: 0, look: 'critical', label: 'Ongoing'}, outage: {rank: 1, look: 'warning', label: 'Outage'},
+  degraded: {rank: 2, look: 'warning', label: 'Degraded'}, planned: {rank: 3, look: 'info', label: 'Planned'},
+  none: {rank: 3, look: 'info', label: 'No impact'},
+};
+const CONDITIONS = {'running': '', 'no-quorum': ' It has no quorum.', 'stopped': ' It is stopped.'};
+
+/** Each account on the page has a function here, under the ID of its element.
+ * @type {Map<string, () => void>} */
+const drawers = new Map();
+const redraw = () => drawers.forEach((draw) => draw());
+const folds = new Folds(redraw);
+let sought = '';
+
+/** @param {number} timeMs */
+const dayOf = (timeMs) => new Date(timeMs).toISOString().slice(0, 10);
+/** @param {number} timeMs */
+const dateOf = (timeMs) => `${dayOf(timeMs)} ${clockText(timeMs)} UTC`;
+/** @param {string} headline @param {string} detail */
+const headingOf = (headline, detail) => h('div', {}, headline && h('h2', {}, headline), h('p', {class: 'aside'}, detail));
+/** @param {string} look @param {string} title @param {Part[]} items */
+const cardOf = (look, title, items) => items.some(Boolean) && h('section', {key: look, class: 'card ' + look}, h('h3', {}, title), h('ul', {}, ...items));
+/** @param {string[]} notes */
+const notesOf = (notes) => notes.length > 0 && h('ul', {key: 'notes', class: 'notes'}, ...notes.map((note) => h('li', {}, note)));
+
+/** @param {import('./chart.js').Outage[]} outages */
+function stillDownOf(outages) {
+  const groups = groupsOf(worstFirst(outages.filter(({end}) => !end)), ({type, why_still_down}) => [type, why_still_down]);
+  return cardOf('still-down', 'Still down', folds.firstOf('down', groups, ITEMS_SHOWN, (group) =>
+    h('li', {}, h('b', {}, subjectOf(group)), `, for ${lengthOf(group)}. `, group[0].why_still_down,
+        group.length > 1 && h('p', {class: 'aside'}, fewNames(namesOf(group), 6)))));
+}
+
+/** The dashboard also lists the problems of its stream with this.
+ * @param {Problem} problem */
+export const problemItemOf = ({severity, reason, summary, cause, next}) =>
+  h('li', {'key': reason, 'class': 'problem', 'data-reason': reason}, h('b', {class: severity}, summary), ' ', cause, h('p', {class: 'aside'}, next));
+
+/** @param {Incident} incident @param {boolean} isOpenAtFirst @param {string} start @param {Host} host */
+function incidentOf(incident, isOpenAtFirst, start, {onStep}) {
+  const {cause, summary, start_ms, impact} = incident, {look, label} = IMPACTS[impact];
+  const key = `${start_ms} ${cause.text}`, isOpen = folds.isOpen(key, isOpenAtFirst);
+  return h('li', {key, class: 'card incident'},
+      h('h3', {}, folds.toggle(key, isOpen, h('span', {class: 'start'}, start), ' ', cause.text), ' ', h('span', {class: 'impact ' + look}, label)),
+      h('p', {class: 'summary'}, (isOpen ? summary : summary.slice(0, 2)).join(' ')),
+      isOpen && chartOf(incident, {key, folds, origin: cause, onStep}));
+}
+
+/** Returns the incidents that match the search. The most serious come first, and among those the latest.
+ * @param {Incident[]} incidents */
+function chosenIncidents(incidents) {
+  /** @param {Incident} incident */
+  const rankOf = ({impact, affected}) => affected.some(({end}) => !end) ? -1 : IMPACTS[impact].rank;
+  return incidents.map((one) => ({...one, rank: rankOf(one), affected: one.affected.filter(({name}) => name.toLowerCase().includes(sought))}))
+      .filter(({affected}) => !sought || affected.length > 0).sort((one, other) => one.rank - other.rank || other.start_ms - one.start_ms);
+}
+
+/** @param {Event} event */
+function search({target}) {
+  sought = /** @type {HTMLInputElement} */ (target).value.trim().toLowerCase();
+  redraw();
+}
+
+/** @param {Account} account @param {Host} host @returns {Part[]} */
+function clusterParts({cluster, condition, now_ms, since, headline, incidents, problems, notes}, host) {
+  const outages = incidents.flatMap(({affected}) => affected), chosen = chosenIncidents(incidents);
+  const period = since ? `from ${dateOf(Date.parse(since))} to` : 'as of';
+  const startOf = host.startOf ?? (({start_ms}) => dayOf(start_ms) === dayOf(now_ms) ? clockText(start_ms) : dateOf(start_ms));
+  return [
+    h('div', {key: 'top', class: 'top'}, headingOf(headline, host.caption ?? `Cluster ${cluster}, ${period} ${dateOf(now_ms)}.${CONDITIONS[condition]}`),
+        (sought || namesOf(outages).length >= SEARCH_FROM_NAMES) &&
+            h('input', {'type': 'search', 'value': sought, 'placeholder': 'Find an affected VM', 'aria-label': 'Find an affected VM', 'oninput': search})),
+    stillDownOf(outages), notesOf(notes),
+    chosen.length > 1 && h('p', {class: 'aside'}, 'The most serious incidents come first, and among those the latest.'),
+    sought && chosen.length === 0 && h('p', {}, 'No affected VM has such a name.'),
+    h('ul', {key: 'incidents', class: 'incidents'},
+        ...folds.firstOf('incidents', chosen, INCIDENTS_SHOWN, (one, i) => incidentOf(one, i < INCIDENTS_OPEN, startOf(one), host))),
+    cardOf('problems', host.problemsTitle ?? 'Problems now', folds.firstOf('problems', problems, ITEMS_SHOWN, problemItemOf)),
+  ];
+}
+
+/** @param {Round[]} rounds */
+function roundsOf(rounds) {
+  const most = largest([1, ...rounds.flatMap(({sent_bytes, dirty_bytes}) => [sent_bytes, dirty_bytes])]);
+  // All rounds have the same unit, so that the numbers show whether the migration converges.
+  const mebibytes = (/** @type {number} */ bytes) => `${numberText(Math.ceil(bytes / 2 ** 20 * 10) / 10)} MiB`;
+  /** @param {string} look @param {number} bytes */
+  const bar = (look, bytes) => bytes > 0 && h('span', {class: look, style: `width:${100 * bytes / most}%`});
+  return cardOf('copy-rounds', 'Memory copied in each round', folds.firstOf('rounds', rounds, ROUNDS_SHOWN, (round) => h('li', {class: 'lane'},
+      h('div', {class: 'label'}, h('span', {class: 'offset'}, `Round ${round.number + 1}`),
+          h('div', {}, h('span', {class: 'copied'}, `${mebibytes(round.sent_bytes)} sent`), ` in ${durationText(round.duration_ms)}, `,
+              h('span', {class: 'warning'}, `${mebibytes(round.dirty_bytes)} dirtied`), round.throttle_percent > 0 && `, throttled by ${round.throttle_percent} %`)),
+      h('div', {'class': 'track', 'aria-hidden': true}, bar('copied', round.sent_bytes), bar('warning', round.dirty_bytes)))));
+}
+
+/** @param {MigrationAccount} account @returns {Part[]} */
+function migrationParts(account) {
+  const {job, outcome, headline, start_ms, cause, summary, affected, rounds, notes} = account;
+  return [
+    headingOf(headline, `It was requested at ${dateOf(start_ms)}.`), stillDownOf(affected), notesOf(notes),
+    h('section', {class: 'card incident'},
+        h('h3', {}, cause ? `Cause: ${cause.text}` : `Job ${job}`, ' ', h('span', {class: 'impact ' + (outcome === 'failed' ? 'critical' : 'info')}, outcome)),
+        h('p', {class: 'summary'}, summary.join(' ')), chartOf(account, {key: 'migration', folds})),
+    roundsOf(rounds),
+  ];
+}
+
+/** It may be called again with a newer account. What the reader has opened or typed stays.
+ * @param {Element} parent It has an ID and the class "account". @param {Account | MigrationAccount} account @param {Host} host */
+export function showAccount(parent, account, host = {}) {
+  drawers.set(parent.id, () => show(parent, ...'incidents' in account ? clusterParts(account, host) : migrationParts(account)));
+  redraw();
+}

@@ -1,0 +1,21 @@
+// Formats names, times and numbers for display.
+
+export const byName = new Intl.Collator('en', {numeric: true}).compare;
+/** In UTC, as the command line has it.
+ * @param {number} timeMs */
+export const clockText = (timeMs) => new Date(timeMs).toISOString().slice(11, 19);
+/** @param {number} ms */
+export const durationText = (ms) => ms < 1000 ? `${Math.floor(ms)} ms` : ms < 120000 ? `${(ms / 1000).toFixed(1)} s` : `${Math.round(ms / 60000)} min`;
+export const numberText = new Intl.NumberFormat('en').format;
+/** @param {number} count @param {string} noun */
+export const counted = (count, noun) => `${numberText(count)} ${noun}${count === 1 ? '' : 's'}`;
+/** A field of an answer.
+ * @param {any} value @returns {string} */
+export const plain = (value) => Array.isArray(value) ? value.join(', ') : String(value?.message ?? value?.name ?? value ?? '');
+
+/** Returns a text such as "a, b, c and 7 more".
+ * @param {string[]} names */
+export function fewNames(names, most = 3) {
+  const rest = names.length - most;
+  return rest > 1 ? `${names.slice(0, most).join(', ')} and ${numberText(rest)} more` : names.join(', ');
+}
