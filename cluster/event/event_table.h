@@ -2,12 +2,15 @@
 //
 // Events are written when a command is applied (apply/change.h), and are read by invariant
 // checkers, reports, scenarios and clients. Using a kind or field that is not in this table is a
-// compile error. docs/reference/events.md is generated from the table.
+// compile error, and so is a kind without a row in sentence_table.cc. docs/reference/events.md is
+// generated from both tables.
 #pragma once
 
 #include <cstdint>
 #include <span>
 #include <string_view>
+
+#include "cluster/event/reasons.h"
 
 namespace failsim {
 
@@ -29,7 +32,7 @@ constexpr std::string_view name(EventLevel level) {
 }
 
 struct EventKind {
-  static constexpr std::size_t kMostFields = 5;
+  static constexpr std::size_t kMostFields = 9;
 
   std::string_view name;
   std::string_view meaning;
@@ -118,7 +121,7 @@ inline constexpr EventKind kKinds[] = {
     {"vm-waits-for-room",
      "The owner node of a VM failed, and no other node can take the VM. The VM stays off until a "
      "node can.",
-     {kVm, {"reason", kText, "how much memory the VM needs"}},
+     {kVm, {"reason", kText, "why no node can take the VM"}},
      EventLevel::kError,
      1205},
     {"vm-left-failed",
@@ -252,6 +255,20 @@ inline constexpr EventKind kKinds[] = {
      "The `MigrationState` of a VM changed. The field `job_id` is 0 if a client set "
      "`MigrationState` directly.",
      {kVm, kFromState, kToState, kJob}},
+    {"migration-failed",
+     "A live migration failed, was canceled, or was refused before it began.",
+     {kVm,
+      {"job_id", kNumber, "the task ID of the migration, or 0 if it was refused"},
+      {"outcome", kText, "`failed`, `canceled` or `refused`"},
+      {"source", kText, "the source node"},
+      {"target", kText, "the target node, or the node that came closest to being eligible"},
+      {"phase", kText, "`Queued`, `Setup`, `Data Transfer` or `Move`; empty if it was refused"},
+      {"check", kText, "the first failed check of `migrate --check` at its start, if any"},
+      {"reason", kText, "the cause"},
+      {"code", kNumber, "the number of the [error](errors.md)"}},
+     EventLevel::kError,
+     0,
+     false},
     {"job-state",
      "A migration job was suspended, was resumed, is being terminated, or left the queue.",
      {kVm, kJob, kFromState, kToState}},
@@ -328,6 +345,12 @@ inline constexpr EventKind kKinds[] = {
     {"witness",
      "A client configured the witness.",
      {{"name", kText, "share-witness (also for a cloud witness), disk-witness or none", true}}},
+    {"witness-unreachable",
+     "The cluster cannot reach its witness, so the witness resource is Failed.",
+     {},
+     EventLevel::kError,
+     1069,
+     false},
     {"vote",
      "A node or the witness gained or lost its vote.",
      {{"of", kText, "the name of the node or witness", true},
@@ -417,6 +440,7 @@ inline constexpr SeverityOverride kSeverityOverrides[] = {
     {"node-state", "to", "Down", EventLevel::kCritical, 1135},
     {"resource-state", "to", "Failed", EventLevel::kError, 1069},
     {"migration-state", "to", "Failure", EventLevel::kError, 21111},
+    {"migration-failed", "outcome", "canceled", EventLevel::kInformation, 0},
     {"drain-ended", "result", "Failed", EventLevel::kError, 1137},
     {"volume-state", "to", "Paused", EventLevel::kWarning, 5120},
     {"volume-state", "to", "ActiveVolumeRedirected", EventLevel::kInformation, 5121},
@@ -424,29 +448,6 @@ inline constexpr SeverityOverride kSeverityOverrides[] = {
     {"digest", "match", "false", EventLevel::kCritical, 0},
 };
 }  // namespace event_fields
-
-// The reasons of an "owner" event that is a planned move rather than a failover.
-inline constexpr std::string_view kLiveMigration = "live migration";
-inline constexpr std::string_view kQuickMigration = "quick migration";
-inline constexpr std::string_view kMovedWhileOff = "moved while it was off";
-inline constexpr std::string_view kMovedWithoutVm = "moved";
-// The reasons of an "owner" event after a node failure, and for a group that had to wait.
-inline constexpr std::string_view kOwnerGone = "its owner is gone";
-inline constexpr std::string_view kMayRunAgain = "it was off and may run again";
-// How the reason of a "vm-moves" or "group-moves" event ends if the group fails back.
-inline constexpr std::string_view kWasResumed = " was drained and takes VMs again";
-inline constexpr std::string_view kByFailbackPolicy = " (AutoFailbackType)";
-// The reason of a "node-state" event for a restarted node, whose previous guests are dead.
-inline constexpr std::string_view kProcessJoined = "a process joined";
-// The reason for the failover of a core group is the name of its node, followed by this.
-inline constexpr std::string_view kIsNotUp = " is not Up";
-// The reason of a "group-owner" event that is a failover.
-inline constexpr std::string_view kResourceFailedThere = "a resource failed too often there";
-
-constexpr bool is_failover(std::string_view reason) {
-  return reason != kLiveMigration && reason != kQuickMigration && reason != kMovedWhileOff &&
-         reason != kMovedWithoutVm;
-}
 
 constexpr std::span<const EventKind> event_kinds() {
   return event_fields::kKinds;

@@ -1,11 +1,9 @@
 #include "tools/scenario/lead_up.h"
 
 #include <algorithm>
-#include <utility>
 
-#include "cluster/event/event_record.h"
+#include "cluster/event/sentence.h"
 #include "tools/check/wording.h"
-#include "tools/scenario/event_text.h"
 
 namespace failsim::scenario {
 
@@ -20,10 +18,7 @@ void LeadUp::add(Duration at, const Effect& effect) {
 }
 
 void LeadUp::add(Duration at, const pb::EventRecord& event, const ClusterNames& names) {
-  std::string text = event_text(event, names);
-  const std::string reason = field_text(event_field(event, "reason"));
-  if (!reason.empty() && text.find(reason) == std::string::npos) text += " (" + reason + ")";
-  entries_.push_back({at, std::move(text)});
+  entries_.push_back({at, failsim::sentence_of(event, names.node(event.node()))});
 }
 
 std::vector<std::string> LeadUp::until(Duration failed_at) const {

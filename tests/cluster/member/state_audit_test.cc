@@ -2,6 +2,7 @@
 
 #include <gtest/gtest.h>
 
+#include "cluster/member/state_audit.h"
 #include "cluster/property/property_table.h"
 #include "tests/cluster/member/member_cluster.h"
 
@@ -39,6 +40,17 @@ TEST(StateAudit, AReplicaThatDiffersStopsAndSaysAtWhichEntry) {
   EXPECT_TRUE(cluster.member(odd).is_failed());
   // The others have a quorum without it.
   EXPECT_TRUE(cluster.set("cluster", "", "Description", Value::sz("after")).has_value());
+}
+
+TEST(StateAudit, HashesThatIncludeTheWordingOfErrorsAreNotCompared) {
+  const ClusterState of_first_release;
+  StateAudit audit(10);
+  pb::Command::CheckState command;
+  EXPECT_TRUE(audit.check(command, 10, of_first_release));
+  EXPECT_EQ(audit.due(20)->check_state().former_index(), 0U);
+  command.set_former_index(10);
+  command.set_former_hash(of_first_release.hash() + 1);
+  EXPECT_TRUE(audit.check(command, 20, of_first_release));
 }
 
 }  // namespace

@@ -9,7 +9,8 @@ namespace {
 
 TEST(GroupStory, TellsOfTheVmAndOfTheNodeItIsOn) {
   const json::array events = json::parse(R"([
-    {"kind":"vm-created","object":"vm/web","vm":"web","node":"node-1","time":"1"},
+    {"kind":"vm-created","object":"vm/web","vm":"web","node":"node-1","time":"1",
+     "memory_bytes":67108864},
     {"kind":"vm-created","object":"vm/db","vm":"db","node":"node-2","time":"2"},
     {"kind":"node-state","object":"node/node-2","node":"node-2","time":"3",
      "to":{"value":1,"name":"Down"},"reason":"its process is dead"},
@@ -26,10 +27,10 @@ TEST(GroupStory, TellsOfTheVmAndOfTheNodeItIsOn) {
   for (const GroupHistoryLine& line : group_history("web", events))
     told += line.time + " " + line.text + "\n";
   EXPECT_EQ(told,
-            "1 The group was created on node-1.\n"
-            "4 Owner node node-1 is Down: its process is dead.\n"
-            "5 The group was restarted from node-1 to node-3: its owner is gone.\n"
-            "7 The VM is running on node-3.\n");
+            "1 VM web was created on node-1 with 64 MiB of memory.\n"
+            "4 node-1 is Down: its Cluster service is no longer running.\n"
+            "5 VM web failed over from node-1 to node-3: its owner node went Down.\n"
+            "7 VM web is Running on node-3.\n");
 }
 
 }  // namespace

@@ -7,7 +7,10 @@
 
 namespace failsim::cli {
 
-// Number, time of day, node, kind, object and details.
+// Returns the event's number, time of day, kind and sentence. A level other than Information
+// precedes the sentence.
 std::string event_line(const json::object& event);
+// Returns only the time of day and the sentence, for a screen that cuts long lines.
+std::string short_event_line(const json::object& event);
 
 }  // namespace failsim::cli

@@ -1,0 +1,76 @@
+// Checks the table of sentences and the readable form of stored reasons.
+#include "cluster/event/sentence.h"
+
+#include <set>
+
+#include <gtest/gtest.h>
+
+#include "cluster/event/sentence_table.h"
+
+namespace failsim {
+namespace {
+
+std::string sentence_with(const std::string& kind, const std::string& object,
+                          const std::vector<std::pair<std::string, std::string>>& fields) {
+  pb::EventRecord event;
+  event.set_kind(kind);
+  event.set_object(object);
+  for (const auto& [name, text] : fields) {
+    pb::EventRecord::Field& field = *event.add_fields();
+    field.set_name(name);
+    field.set_text(text);
+  }
+  return sentence_of(event, "HV01");
+}
+
+TEST(EventSentence, EveryRowUsesOnlyTheFieldsOfItsKindInAFittingFormat) {
+  for (const SentenceRow& row : sentence_rows()) {
+    std::set<std::string, std::less<>> known = {"Object", "object", "node"};
+    for (const EventField& field : find_event_kind(row.kind.text)->fields()) {
+      const std::string name(field.name);
+      known.insert(name);
+      if (field.value == EventValue::kText) {
+        for (const char* format : {"|cause", "|name", "|brief"}) known.insert(name + format);
+      } else if (field.value == EventValue::kNumber) {
+        for (const char* format :
+             {"|size", "|s", "|ms", "|us", "|pages", "|rounds", "|roles", "|votes"}) {
+          known.insert(name + format);
+        }
+      }
+    }
+    EXPECT_TRUE(row.field.empty() || known.contains(row.field)) << row.pattern;
+    for (std::string_view rest = row.pattern; rest.find('{') < rest.size();) {
+      rest.remove_prefix(rest.find('{') + 1);
+      EXPECT_TRUE(known.contains(rest.substr(0, rest.find('}')))) << row.pattern;
+    }
+  }
+}
+
+// The stored texts are written out here, because old databases contain them.
+TEST(EventSentence, StoredReasonsAreReworded) {
+  EXPECT_EQ(sentence_with("node-state", "node/HV01",
+                          {{"to", "Down"}, {"reason", "heard, but without a lease for 10000 ms"}}),
+            "HV01 is Down: it did not renew its lease for 10 s.");
+  EXPECT_EQ(reason_clause("silent for 2500 ms"), "it missed its heartbeats for 2.5 s");
+  EXPECT_EQ(reason_clause("cut off from HV02"), "it cannot reach HV02");
+  EXPECT_EQ(reason_clause("its owner is gone, restarted in place"), "the node has rejoined the cluster");
+  EXPECT_EQ(reason_clause("HV02 is drained"), "HV02 is being drained");
+  EXPECT_EQ(reason_clause("VM 'a' waits for room: no node that is Up may own it and has 65536 MiB "
+                          "of memory free."),
+            "no eligible node has 64 GiB of free memory");
+}
+
+TEST(EventSentence, UsersTextStaysAsItIs) {
+  EXPECT_EQ(sentence_with("property", "vm/{node}", {{"name", "Notes"}, {"value", "heard again {"}}),
+            "The property Notes of VM {node} was set to 'heard again {'.");
+  EXPECT_EQ(sentence_with("node-added", "node/hv01", {}), "hv01 was added to the cluster.");
+  EXPECT_EQ(reason_clause("Athens went Down."), "Athens went Down");
+}
+
+TEST(EventSentence, AKindOfANewerReleaseIsNamed) {
+  EXPECT_EQ(sentence_with("vm-cloned", "vm/web", {}),
+            "An event of the unknown kind vm-cloned occurred for VM web.");
+}
+
+}  // namespace
+}  // namespace failsim
