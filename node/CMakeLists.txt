@@ -3,11 +3,15 @@
 add_library(asio STATIC base/asio.cc)
 target_link_libraries(asio PUBLIC Boost::headers OpenSSL::SSL Threads::Threads project_options)
 
-foreach(part power model journal guard hypervisor volume)
+foreach(part power model incident journal guard hypervisor volume)
   if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/${part}/CMakeLists.txt)
     add_subdirectory(${part})
   endif()
 endforeach()
+
+# The simulation and the clients collect evidence, and do not need the account.
+add_library(evidence STATIC incident/action_log.cc incident/evidence_json.cc)
+target_link_libraries(evidence PUBLIC cluster Boost::json)
 
 # What the interface offers, as data: for the nodes and for the page that tells of it.
 add_library(http_routes STATIC api/answer_faults.cc api/routes.cc)
@@ -15,9 +19,11 @@ target_link_libraries(http_routes PUBLIC model)
 
 add_library(node_lib STATIC
   api/api.cc
+  api/api_cluster_log.cc
   api/api_computers.cc
   api/api_event_log.cc
   api/api_faults.cc
+  api/api_incidents.cc
   api/api_jobs.cc
   api/api_objects.cc
   api/api_policies.cc
@@ -29,6 +35,10 @@ add_library(node_lib STATIC
   api/api_wmi.cc
   api/api_writes.cc
   api/arguments.cc
+  api/cluster_log/cluster_log.cc
+  api/cluster_log/log_writer.cc
+  api/cluster_log/tables.cc
+  api/cluster_log/trace.cc
   api/declared_request.cc
   api/exposition.cc
   api/fault_requests.cc
@@ -38,6 +48,7 @@ add_library(node_lib STATIC
   api/model_json.cc
   api/model_metrics.cc
   api/openapi.cc
+  api/problem_list.cc
   api/render.cc
   api/request_coalescer.cc
   api/scripted_answers.cc
@@ -55,6 +66,7 @@ add_library(node_lib STATIC
   loop/outbox.cc
   loop/pending_requests.cc
   loop/recorder.cc
+  loop/step_log.cc
   loop/storage_writer.cc
   loop/unite.cc
   runtime/forced_start.cc
@@ -72,13 +84,14 @@ add_library(node_lib STATIC
   transport/outgoing_link.cc
   transport/peer_links.cc)
 target_link_libraries(node_lib
-  PUBLIC cluster storage guard power record_journal http_routes asio Boost::json Threads::Threads project_options)
+  PUBLIC cluster storage guard power incident action_journal record_journal http_routes asio Boost::json Threads::Threads project_options)
 if(TARGET hypervisor)
   target_link_libraries(node_lib PUBLIC hypervisor)
 endif()
 
 add_subdirectory(faults)
 add_subdirectory(http)
+add_subdirectory(incident/page)
 add_subdirectory(page)
 
 # Beast's templates under UBSan take minutes; their bugs are lifetimes, which ASan sees.

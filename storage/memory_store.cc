@@ -108,14 +108,16 @@ void MemoryStore::flip_log_bit(Random& random) {
 }
 
 std::optional<Error> MemoryStore::damage() const {
-  if (image_.is_retired) return superseded_store("The store of " + node_name(identity_.node));
+  if (image_.is_retired)
+    return superseded_store("The cluster database of " + node_name(identity_.node));
   if (flipped_ == Flipped::kNothing) return std::nullopt;
   const std::optional<std::string> wrong = flipped_ == Flipped::kLog
                                                ? log_damage(read())
                                                : "a block of its rows does not have its checksum";
   if (!wrong) return std::nullopt;
-  return Error{Code::kInvalidData,
-               "The store of " + node_name(identity_.node) + " is damaged: " + *wrong + ".", ""};
+  return Error{
+      Code::kInvalidData,
+      "The cluster database of " + node_name(identity_.node) + " is damaged: " + *wrong + ".", ""};
 }
 
 std::optional<Error> MemoryStore::write(const DurableBatch& batch) {

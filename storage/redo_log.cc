@@ -42,7 +42,7 @@ Result<std::map<std::string, RedoLog::Tail>> RedoLog::read() const {
   if (scan.end == RecordsEnd::kDamaged) {
     return Error{Code::kInvalidData,
                  path_ + " is damaged: the record at byte " + std::to_string(scan.whole_bytes) +
-                     " makes no sense, but it is not the last one or was written so.",
+                     " is invalid, and an interrupted write does not explain it.",
                  "Restore a copy of the volume's directory, or create a new cluster."};
   }
   return tails;

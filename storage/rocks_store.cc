@@ -64,7 +64,8 @@ std::string log_key(Index index) {
 Error failed(const std::string& what, const std::string& path, const rocksdb::Status& status) {
   Error error;
   error.code = Code::kWriteFault;
-  error.message = "Cannot " + what + " the store in " + path + ": " + status.ToString() + ".";
+  error.message =
+      "Cannot " + what + " the cluster database in " + path + ": " + status.ToString() + ".";
   error.next = status.IsNoSpace() || status.ToString().find("No space") != std::string::npos
                    ? "Free space on that disk and start the node again."
                    : "Check the disk, then start the node again.";
@@ -72,7 +73,7 @@ Error failed(const std::string& what, const std::string& path, const rocksdb::St
 }
 
 Error damaged_store(const std::string& path, const std::string& what) {
-  return {Code::kInvalidData, "The store in " + path + " is damaged: " + what + ".",
+  return {Code::kInvalidData, "The cluster database in " + path + " is damaged: " + what + ".",
           "Leave this node stopped; the cluster continues without it. A newly formatted database "
           "or an older copy cannot rejoin in its place."};
 }
@@ -197,7 +198,7 @@ std::optional<Error> prepare_recovery(const std::string& path, rocksdb::Options*
 }
 
 Error not_formatted(const std::string& path) {
-  return {Code::kNotFound, "There is no formatted store in " + path + ".",
+  return {Code::kNotFound, "There is no formatted cluster database in " + path + ".",
           "Format it with 'failsim-node format', or check the path."};
 }
 
@@ -221,7 +222,8 @@ Result<std::unique_ptr<rocksdb::DB>> open_database(const std::string& path,
   const rocksdb::Status status = rocksdb::DB::Open(options, path, &db);
   if (status.ok()) return std::unique_ptr<rocksdb::DB>(db);
   if (is_locked(status)) {
-    return Error{Code::kAlreadyExists, "Another process has the store in " + path + " open.",
+    return Error{Code::kAlreadyExists,
+                 "Another process has the cluster database in " + path + " open.",
                  "Stop that process first."};
   }
   if (status.IsCorruption()) return damaged_store(path, status.ToString());
@@ -355,7 +357,7 @@ std::optional<Error> RocksStore::format(const std::string& path, const StoreIden
   std::string present;
   rocksdb::Status status = db->Get({}, kIdentityKey, &present);
   if (status.ok()) {
-    return Error{Code::kAlreadyExists, "The store in " + path + " is formatted already.",
+    return Error{Code::kAlreadyExists, "The cluster database in " + path + " is formatted already.",
                  "Use it as it is, or remove the directory first."};
   }
   if (!status.IsNotFound()) return failed("read", path, status);
@@ -448,7 +450,7 @@ std::optional<Error> RocksStore::load_identity() {
   if (!parse_message(bytes, &record)) return damaged_store(path_, "meta/identity does not parse");
   if (record.format() < kOldestFormat || record.format() > kFormat) {
     return Error{Code::kInvalidData,
-                 "The store in " + path_ + " has disk format " +
+                 "The cluster database in " + path_ + " has disk format " +
                      std::to_string(record.format() - 1) + "; this program knows format " +
                      std::to_string(kStoreFormat) + ".",
                  "Use the version of failsim-node that wrote it."};
@@ -494,7 +496,7 @@ Result<Recovered> RocksStore::recover() {
   if (failure_) return *failure_;
   std::string mark;
   const rocksdb::Status status = db_->Get({}, kRetiredKey, &mark);
-  if (status.ok()) return superseded_store("The store in " + path_);
+  if (status.ok()) return superseded_store("The cluster database in " + path_);
   if (!status.IsNotFound()) return failed("read", path_, status);
   return read();
 }
@@ -505,7 +507,7 @@ Result<Recovered> RocksStore::read() {
   for (rows->SeekToFirst(); rows->Valid(); rows->Next()) {
     const std::string_view key = rows->key().ToStringView();
     if (!take_key(key, rows->value(), &recovered)) {
-      return damaged_store(path_, "the key '" + std::string(key) + "' or its value makes no sense");
+      return damaged_store(path_, "the key '" + std::string(key) + "' or its value is invalid");
     }
   }
   if (rows->status().IsCorruption()) return damaged_store(path_, rows->status().ToString());

@@ -40,8 +40,8 @@ class Store {
 inline Error superseded_store(const std::string& which) {
   return {Code::kInvalidState,
           which +
-              " is superseded: the other nodes know of promises that its node has made and it does "
-              "not hold, so it is an older copy, or its disk has lost what it acknowledged.",
+              " is superseded: it lacks writes that its node has acknowledged, so it is an older "
+              "copy, or its disk has lost data.",
           "Restore the node's latest database, or replace the node: 'failsim node evict', "
           "then 'failsim node add'."};
 }

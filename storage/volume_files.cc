@@ -30,7 +30,7 @@ Error damaged(const std::string& path, const std::string& what) {
 }
 
 Error damaged_journal(const std::string& path, const RecordScan& scan) {
-  return damaged(path, "the record at byte " + std::to_string(scan.whole_bytes) + " is not whole");
+  return damaged(path, "the record at byte " + std::to_string(scan.whole_bytes) + " is incomplete");
 }
 
 // Shows every record up to the first that is not whole.

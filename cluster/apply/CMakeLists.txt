@@ -10,6 +10,7 @@ target_sources(cluster PRIVATE
   ${CMAKE_CURRENT_SOURCE_DIR}/disks.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/drain.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/drives.cc
+  ${CMAKE_CURRENT_SOURCE_DIR}/event_context.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/group.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/guest.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/hardware_edit.cc
@@ -20,6 +21,7 @@ target_sources(cluster PRIVATE
   ${CMAKE_CURRENT_SOURCE_DIR}/leases.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/members.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/migration.cc
+  ${CMAKE_CURRENT_SOURCE_DIR}/migration_failure.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/needs.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/operation_needs.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/networks.cc

@@ -220,8 +220,8 @@ void perform(Change& change, const pb::Request& request) {
     case pb::Request::kMarkSnapshot:
       return apply_mark_snapshot(change, request.mark_snapshot());
     case pb::Request::BODY_NOT_SET:
-      return change.refuse({Code::kInvalidParameter, "The request asks for nothing.",
-                            "Send a request with a body this version knows."});
+      return change.refuse({Code::kInvalidParameter, "The request is empty, or of an unknown kind.",
+                            "Send a request that this version of failsim supports."});
   }
 }
 

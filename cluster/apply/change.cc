@@ -5,8 +5,10 @@
 #include <utility>
 
 #include "cluster/apply/attempts.h"
+#include "cluster/apply/event_context.h"
 #include "cluster/apply/guest.h"
 #include "cluster/apply/homes.h"
+#include "cluster/apply/migration_failure.h"
 #include "cluster/apply/registration.h"
 #include "cluster/apply/resource.h"
 #include "cluster/apply/vm.h"
@@ -14,6 +16,7 @@
 #include "cluster/apply/work.h"
 #include "cluster/migration/progress.h"
 #include "cluster/state/job_row.h"
+#include "cluster/state/log_data.h"
 #include "cluster/state/resource_view.h"
 
 namespace failsim {
@@ -75,6 +78,11 @@ void Change::add(pb::EventRecord record) {
   cluster.set_last_event(cluster.last_event() + 1);
   record.set_number(cluster.last_event());
   record.set_wall_time_ns(wall_time());
+  complete_context(record, command_);
+  if (version() >= ApplyVersion::kOutages) {
+    pb::LogData data = log_data_of(state_, record, command_);
+    if (data.ByteSizeLong() != 0) *record.mutable_log_data() = std::move(data);
+  }
   applied_.events.push_back(record.number());
   state_.put(std::move(record));
   while (cluster.last_event() - cluster.first_event() >= kEventsKept) {
@@ -198,7 +206,7 @@ void Change::give(pb::Vm& vm, const pb::Node& to, std::string_view reason) {
   const bool is_same_process = from == to.id() && vm.owner_incarnation() == to.incarnation();
   if (!is_same_process) lose_resources(vm);
   if (!is_same_process && vm.has_storage_move()) {
-    abort_storage_move(*this, vm, "the VM has left the node that moved them");
+    abort_storage_move(*this, vm, "the VM has left the node that was moving them");
   }
   vm.clear_grown_bytes();
   if (from != to.id()) forget_failures(vm);
@@ -390,7 +398,7 @@ void Change::start_elsewhere(pb::Vm& vm, const pb::Node& node, TaskId task) {
   if (version() >= ApplyVersion::kOutages) movable.clear_is_unclustered();
   std::optional<Error> error = start_refused(*this, movable, node);
   if (node.state() != pb::NODE_UP) {
-    error = Error{Code::kNodeNotAvailable, node.name() + " is not Up any more.",
+    error = Error{Code::kNodeNotAvailable, node.name() + " is no longer Up.",
                   "Choose another node: 'failsim node list'."};
   }
   if (error) {
@@ -469,10 +477,12 @@ void Change::set_job_state(pb::Task& task, JobState to) {
 }
 
 void Change::end_migration(pb::Vm& vm, MigrationState outcome, JobState job_state,
-                           VMTaskResult result, const Error& error, bool restarted_elsewhere) {
+                           VMTaskResult result, const Error& error, bool restarted_elsewhere,
+                           std::string_view check) {
   const pb::Task* task = state_.job_of(vm);
   assert(task != nullptr);
-  pb::Task row = *task;
+  const pb::Task before = *task;
+  pb::Task row = before;
   pb::MigrationJob& job = *row.mutable_job();
   // What was accepted stays so, whatever ends it first.
   if (standing_of(job).state == JobState::kShuttingDown && outcome == MigrationState::kFailure) {
@@ -505,6 +515,7 @@ void Change::end_migration(pb::Vm& vm, MigrationState outcome, JobState job_stat
   state_.put(std::move(row));
   vm.set_job(0);
   set_migration_state(vm, outcome, id);
+  report_ended_migration(*this, before, outcome, error, check);
   set_failure_reason(vm.name(), failed ? MigrationFailure::kFailed : MigrationFailure::kNone);
   complete(id, result, error);
 }

@@ -34,6 +34,9 @@ class EventBuilder {
   EventBuilder& text(EventFieldName name, std::string_view value);
   EventBuilder& number(EventFieldName name, std::uint64_t value);
   EventBuilder& flag(EventFieldName name, bool value);
+  // These two add to the event's context, which clients do not see.
+  EventBuilder& replaces(const Value& previous);
+  EventBuilder& keeps_outages_of(const pb::Vm& vm);
   // A value of an enumeration, with the name that people know it by.
   template <typename Enumeration>
   EventBuilder& named(EventFieldName field, Enumeration value) {
@@ -123,7 +126,7 @@ class Change {
   // Ends the migration in flight of `vm` as canceled or failed, and as canceled in any case if it
   // was ShuttingDown. Call before changing the owner.
   void end_migration(pb::Vm& vm, MigrationState outcome, JobState job_state, VMTaskResult result,
-                     const Error& error, bool restarted_elsewhere);
+                     const Error& error, bool restarted_elsewhere, std::string_view check = "");
 
   pb::Reply& accept(TaskId task = 0);
   // Accepts a request that is finished at once, with a task that has already succeeded.

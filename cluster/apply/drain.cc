@@ -9,7 +9,9 @@
 #include "cluster/apply/homes.h"
 #include "cluster/apply/members.h"
 #include "cluster/apply/migration.h"
+#include "cluster/apply/migration_failure.h"
 #include "cluster/apply/node.h"
+#include "cluster/apply/volume.h"
 #include "cluster/state/attempts.h"
 #include "cluster/state/drain_status.h"
 #include "cluster/state/object_name.h"
@@ -49,21 +51,21 @@ std::optional<Error> pause_refused(const ClusterState& state,
   const pb::Node* node = state.node(request.node());
   if (node == nullptr || node->evicted()) return no_node(request.node());
   if (node->state() != pb::NODE_UP) {
-    return Error{Code::kNodeDown, node->name() + " is not Up: there is nothing to pause.",
+    return Error{Code::kNodeDown, node->name() + " is not Up, so it cannot be paused.",
                  "See 'failsim node list'."};
   }
   if (is_draining(*node)) {
-    return Error{Code::kDrainInProgress, node->name() + " is being drained already.",
+    return Error{Code::kDrainInProgress, node->name() + " is already being drained.",
                  "Wait for task " + std::to_string(node->drain().task()) +
-                     ", or 'failsim node resume " + node->name() + "'."};
+                     ", or run 'failsim node resume " + node->name() + "'."};
   }
   if (node->paused() && !request.drain()) {
     return Error{
-        Code::kNodePaused, node->name() + " is paused already.",
-        "Add --drain to move its VMs away, or 'failsim node resume " + node->name() + "'."};
+        Code::kNodePaused, node->name() + " is already paused.",
+        "Add --drain to move its VMs away, or run 'failsim node resume " + node->name() + "'."};
   }
   if (!request.drain() && (request.target() != kNoNode || request.force() || request.offline())) {
-    return Error{Code::kInvalidParameter, "Without --drain nothing is moved.", "Add --drain."};
+    return Error{Code::kInvalidParameter, "These options apply only to a drain.", "Add --drain."};
   }
   // A node that is shutting down leaves in any case, so its VMs are better moved first.
   if (request.drain() && !request.until_start()) {
@@ -77,7 +79,7 @@ std::optional<Error> pause_refused(const ClusterState& state,
   }
   return Error{Code::kHostNodeNotAvailable,
                "The VMs of " + node->name() + " cannot go to " + target->name() + ": it is " +
-                   (target->id() == node->id() ? "the node they have to leave."
+                   (target->id() == node->id() ? "the node that is being drained."
                     : target->paused()         ? "paused."
                                                : "not Up."),
                "Choose another node, or leave out --to."};
@@ -98,7 +100,7 @@ void end_drain(Change& change, pb::Node& node, DrainStatus status, const std::st
       drain.task(), is_done ? VMTaskResult::kSuccess : VMTaskResult::kUnexpectedError,
       is_done ? Error{}
               : Error{Code::kOperationAborted, reason,
-                      "What has moved stays where it is; " + node.name() +
+                      "Roles that have moved stay on their new nodes, and " + node.name() +
                           " stays paused until 'failsim node resume " + node.name() + "'."});
 }
 
@@ -140,7 +142,7 @@ void apply_resume_node(Change& change, const pb::Request::ResumeNode& request) {
   if (found->eviction() != 0) return change.refuse(being_evicted(*found));
   if (!found->paused()) {
     return change.refuse({Code::kNodeNotPaused, found->name() + " is not paused.",
-                          "'failsim node pause " + found->name() + "' would pause it."});
+                          "To pause it, run 'failsim node pause " + found->name() + "'."});
   }
   pb::Node node = *found;
   end_drain(change, node, DrainStatus::kFailed, node.name() + " was resumed while it was drained.");
@@ -153,6 +155,7 @@ void apply_resume_node(Change& change, const pb::Request::ResumeNode& request) {
   change.accept(task);
   change.complete(task, VMTaskResult::kSuccess);
   change.put(std::move(node));
+  balance_volumes(change, request.node());
 }
 
 void apply_drain_step(Change& change, const pb::Command::DrainStep& command) {
@@ -166,6 +169,11 @@ void apply_drain_step(Change& change, const pb::Command::DrainStep& command) {
   pb::Node node = *found;
   pb::Node::Drain& drain = *node.mutable_drain();
   drain.set_left(command.left());
+  if (status == DrainStatus::kFailed) {
+    for (const pb::Vm* group : change.state().groups_on(node.id())) {
+      report_undrained_vm(change, *group);
+    }
+  }
   if (status != DrainStatus::kInProgress) {
     end_drain(change, node, status, command.reason());
     return change.put(std::move(node));
@@ -185,6 +193,7 @@ void apply_move(Change& change, const pb::Command::Move& command) {
   if (is_called_off && change.version() >= ApplyVersion::kOutages) return change.too_late();
   if (found->only_group()) return move_by_itself(change, command);
   if (const auto error = migration_refused(change.state(), migrate, change.version())) {
+    report_refused_migration(change, migrate);
     pb::Vm vm = *found;
     // The VM may be busy with an operator's move, whose trigger has to be kept.
     const pb::Trigger before = vm.moved_by();
@@ -192,6 +201,10 @@ void apply_move(Change& change, const pb::Command::Move& command) {
     note_failed_move(change, vm, migrate.target(), error->message, false);
     change.set_trigger(vm, before);
     return change.put(std::move(vm));
+  }
+  // A forced drain turns off a VM that it cannot migrate.
+  if (command.trigger() == pb::TRIGGER_DRAIN && migrate.type() == pb::MOVE_TURN_OFF) {
+    report_undrained_vm(change, *found);
   }
   change.vm_event("vm-moves", *found)
       .text("target", change.state().names().node(migrate.target()))

@@ -32,8 +32,8 @@ std::optional<Error> move_refused(const Change& change, const pb::Vm& group, con
   const ClusterState& state = change.state();
   const std::string name = "Group '" + group.name() + "'";
   if (target == nullptr) {
-    return Error{Code::kNoPossibleOwner, "No other node will do for group '" + group.name() + "'.",
-                 "'failsim explain placement " + quoted_name(group.name()) + "' says why."};
+    return Error{Code::kNoPossibleOwner, "No other node can take group '" + group.name() + "'.",
+                 "'failsim explain placement " + quoted_name(group.name()) + "' shows the cause."};
   }
   if (target->id() == group.owner()) {
     return Error{Code::kInvalidParameter, name + " is on " + target->name() + " already.",
@@ -50,7 +50,7 @@ std::optional<Error> move_refused(const Change& change, const pb::Vm& group, con
                  "Wait until the group has failed over."};
   }
   if (group.moves_to() != kNoNode) {
-    return Error{Code::kGroupMoving, name + " is moving already.", "Wait for it."};
+    return Error{Code::kGroupMoving, name + " is already moving.", "Wait for it."};
   }
   return refusals.empty() ? std::nullopt : std::optional(refusals.front().error);
 }
@@ -120,11 +120,11 @@ Error outcome_of(const Change& change, const std::string& group, std::string_vie
   if (vm != nullptr && order == "offline" && holds_memory(*vm) &&
       change.version() >= ApplyVersion::kPlanner) {
     return {Code::kResourceFailed, "VM '" + group + "' could not be stopped.",
-            "'failsim explain group " + quoted_name(group) + "' tells what happened."};
+            "'failsim explain group " + quoted_name(group) + "' shows what happened."};
   }
   if (vm != nullptr && order == "online" && !holds_memory(*vm)) {
-    return {Code::kResourceFailed, "VM '" + group + "' does not run.",
-            "'failsim explain group " + quoted_name(group) + "' tells what happened."};
+    return {Code::kResourceFailed, "VM '" + group + "' is not running.",
+            "'failsim explain group " + quoted_name(group) + "' shows what happened."};
   }
   const std::set<std::string> held = held_offline(state, group);
   for (const pb::Resource* resource : state.resources_of(group)) {
@@ -132,7 +132,7 @@ Error outcome_of(const Change& change, const std::string& group, std::string_vie
     if (change.version() >= ApplyVersion::kOwnNames && held.contains(resource->name())) continue;
     return {Code::kResourceFailed,
             "Resource '" + resource->name() + "' is " + std::string(name(resource->state())) + ".",
-            "'failsim explain group " + quoted_name(group) + "' tells what happened."};
+            "'failsim explain group " + quoted_name(group) + "' shows what happened."};
   }
   return {};
 }
@@ -155,9 +155,9 @@ void want_resources(Change& change, const std::string& group, bool online) {
 }
 
 TaskId begin_group_task(Change& change, pb::Vm& group, std::string_view kind) {
-  change.complete(
-      group.group_task(), VMTaskResult::kCancelled,
-      {Code::kOperationAborted, "A later order for group '" + group.name() + "' came.", ""});
+  change.complete(group.group_task(), VMTaskResult::kCancelled,
+                  {Code::kOperationAborted,
+                   "A later request for group '" + group.name() + "' replaced this one.", ""});
   const TaskId task = change.create_task(kind, "group/" + group.name());
   group.set_group_task(task);
   change.begin_wait(group);
@@ -185,7 +185,7 @@ void settle_group(Change& change, const std::string& name) {
       change.give(group, target, group.gives_up() ? kResourceFailedThere : kMovedWithoutVm);
     } else {
       const std::string cause = is_held ? state.names().node(group.owner()) + " is isolated."
-                                        : target.name() + " takes no groups any more.";
+                                        : target.name() + " no longer accepts groups.";
       change.complete(group.group_task(), VMTaskResult::kUnexpectedError,
                       {Code::kNodeNotAvailable, "Group '" + name + "' stays where it is: " + cause,
                        "See 'failsim node list'."});
@@ -216,15 +216,15 @@ void apply_create_group(Change& change, const pb::Request::CreateGroup& request)
   if (const auto error = group_name_refused(request.name())) return change.refuse(*error);
   if (change.version() >= ApplyVersion::kMembership &&
       request.name().find(';') != std::string::npos) {
-    return change.refuse({Code::kInvalidParameter,
-                          "A group cannot be called '" + request.name() +
-                              "': ';' stands between the names of a list.",
-                          "Choose a name without it."});
+    return change.refuse(
+        {Code::kInvalidParameter,
+         "A group cannot be called '" + request.name() + "': ';' separates the names in a list.",
+         "Choose a name without it."});
   }
   const std::string known = state.vm_name(request.name());
   if (state.group(known) != nullptr) {
-    return change.refuse(
-        {Code::kAlreadyExists, "A group called '" + known + "' exists.", "Choose another name."});
+    return change.refuse({Code::kAlreadyExists, "A group called '" + known + "' already exists.",
+                          "Choose another name."});
   }
   const pb::Node* owner = state.node(request.owner());
   if (owner == nullptr || owner->state() != pb::NODE_UP || owner->paused()) {
@@ -258,14 +258,14 @@ void apply_delete_group(Change& change, const pb::Request::DeleteGroup& request)
                           "You can move it or take it offline."});
   }
   if (!group->only_group()) {
-    return change.refuse({Code::kNotEmpty, "Group '" + name + "' holds VM '" + name + "'.",
+    return change.refuse({Code::kNotEmpty, "Group '" + name + "' contains VM '" + name + "'.",
                           "Delete the VM: 'failsim vm delete " + quoted_name(name) + "'."});
   }
   if (resources > 0 && !request.resources()) {
     return change.refuse({Code::kNotEmpty,
                           "Group '" + name + "' has " + std::to_string(resources) +
                               (resources == 1 ? " resource." : " resources."),
-                          "Remove them first, or add --resources."});
+                          "Remove its resources first, or add --resources."});
   }
   const TaskId task = change.create_task("delete", "group/" + name);
   change.complete(group->group_task(), VMTaskResult::kCancelled,

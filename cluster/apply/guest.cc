@@ -22,12 +22,12 @@ std::optional<pb::Vm> able_guest(Change& change, const std::string& vm, bool may
   if (!error && state_of(*found) != VmState::kRunning) {
     error = Error{Code::kVmNotRunning,
                   "VM '" + vm + "' is " + std::string(name(state_of(*found))) +
-                      ", so its guest does nothing.",
+                      ", so its guest is not running.",
                   "Start or resume it first."};
   }
   if (!error && found->is_hung() && !may_hang) {
     error = Error{Code::kInvalidState, "The guest of VM '" + vm + "' hangs.",
-                  "'failsim guest recover " + quoted_name(vm) + "' lets it go on."};
+                  "'failsim guest recover " + quoted_name(vm) + "' recovers the guest."};
   }
   if (!error) return *found;
   change.refuse(*error);
@@ -56,15 +56,15 @@ std::optional<Error> growth_refused(const ClusterState& state, const pb::Vm& vm,
   const std::uint64_t most =
       state.property(ObjectKind::kVm, vm.name(), "MaximumMemory").number() * kMebibyte;
   if (to < least) {
-    return Error{
-        Code::kInvalidParameter,
-        "VM '" + vm.name() + "' keeps the " + show_mebibytes(least) + " that it starts with.",
-        "Give at least that with --to."};
+    return Error{Code::kInvalidParameter,
+                 "VM '" + vm.name() + "' cannot shrink below its startup memory of " +
+                     show_mebibytes(least) + ".",
+                 "Give at least that with --to."};
   }
   if (most == 0 || to <= most) return std::nullopt;
   return Error{Code::kInvalidParameter,
                "The MaximumMemory of VM '" + vm.name() + "' is " + show_mebibytes(most) + ".",
-               "Give less, or raise it."};
+               "Give a smaller size, or raise MaximumMemory."};
 }
 
 }  // namespace
@@ -128,11 +128,11 @@ void apply_grow_guest(Change& change, const pb::Request::GrowGuest& request) {
   const pb::Node& owner = *state.node(vm->owner());
   const std::uint64_t most = assigned_memory(*vm) + state.memory_free(owner);
   if (to > most) {
-    return change.complete(
-        task, VMTaskResult::kOutOfMemoryError,
-        {Code::kNoSystemResources,
-         owner.name() + " has " + show_mebibytes(most) + " for VM '" + vm->name() + "' at most.",
-         "Migrate it, or stop another VM there."});
+    return change.complete(task, VMTaskResult::kOutOfMemoryError,
+                           {Code::kNoSystemResources,
+                            owner.name() + " has at most " + show_mebibytes(most) +
+                                " of memory for VM '" + vm->name() + "'.",
+                            "Migrate it, or stop another VM there."});
   }
   vm->set_grown_bytes(to - vm->config().memory_bytes());
   tell_of_guest(change, *vm, "grow");

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "cluster/apply/group.h"
+#include "cluster/apply/migration_failure.h"
 #include "cluster/apply/vm.h"
 #include "cluster/state/group_rules.h"
 #include "cluster/state/providers.h"
@@ -112,6 +113,7 @@ void apply_stop_group(Change& change, const pb::Command::StopGroup& command) {
   pb::Vm group = *found;
   give_up_start(group);
   if (command.for_drain()) {
+    report_undrained_vm(change, group);
     change.event("group-cannot-leave", "group/" + group.name(), group.owner())
         .text("reason", command.reason());
     group.set_stopped_for_drain(true);

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "cluster/apply/attempts.h"
+#include "cluster/apply/migration_failure.h"
 #include "cluster/apply/work.h"
 #include "cluster/base/units.h"
 #include "cluster/migration/job_refusal.h"
@@ -22,8 +23,7 @@ Error was_canceled(const ClusterState& state, const pb::Vm& vm) {
 }
 
 Error has_not_begun(const std::string& vm) {
-  return {Code::kInvalidState,
-          "The migration of VM '" + vm + "' waits for its turn and has not begun.",
+  return {Code::kInvalidState, "The migration of VM '" + vm + "' is queued and has not begun.",
           "Take it out of the queue: 'failsim migrate cancel " + quoted_name(vm) + "'."};
 }
 
@@ -87,7 +87,8 @@ void perform(Change& change, pb::Task task, JobAction action) {
       if (stands_still(standing_of(job).state)) {
         change.set_job_state(task, JobState::kStarting);
       } else {
-        settle_requests(job, "Done: the transfer had not come to rest yet.", change.cluster_time());
+        settle_requests(job, "Done: the transfer had not been suspended yet.",
+                        change.cluster_time());
       }
       break;
     case JobAction::kCancelOrderly:
@@ -119,9 +120,11 @@ void cancel_once(Change& change, const pb::Task& task) {
 }  // namespace
 
 void end_waiting_migration(Change& change, const pb::Vm& vm, MigrationState outcome,
-                           JobState ends_in, VMTaskResult result, const Error& error) {
+                           JobState ends_in, VMTaskResult result, const Error& error,
+                           std::string_view check) {
   const pb::Task* found = change.state().open_migration(vm);
   if (found == nullptr || !waits_for_its_turn(found->job())) return;
+  report_ended_migration(change, *found, outcome, error, check);
   pb::Task task = *found;
   pb::MigrationJob& job = *task.mutable_job();
   job.set_phase(static_cast<std::uint32_t>(outcome));
@@ -201,13 +204,13 @@ void apply_cancel_task(Change& change, const pb::Request::CancelTask& request) {
   }
   const bool knows_work = change.version() >= ApplyVersion::kTimedOperations;
   if (knows_work && !task->complete() && cancel_work(change, *task)) return;
-  change.refuse(
-      {Code::kInvalidState,
-       "Task " + std::to_string(task->id()) + " (" + task->kind() + " of " + task->object() + ") " +
-           (task->complete() ? "has ended." : "cannot be canceled."),
-       knows_work ? "What can be canceled: a migration before Move, a move of files, and a "
-                    "boot, save, restore or merge while it takes its time."
-                  : "Only a migration that has not reached Move can be canceled."});
+  change.refuse({Code::kInvalidState,
+                 "Task " + std::to_string(task->id()) + " (" + task->kind() + " of " +
+                     task->object() + ") " +
+                     (task->complete() ? "has ended." : "cannot be canceled."),
+                 knows_work ? "You can cancel a migration before its Move phase, a storage move, "
+                              "and a boot, save, restore or merge that is still in progress."
+                            : "Only a migration that has not reached Move can be canceled."});
 }
 
 }  // namespace failsim

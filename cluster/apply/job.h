@@ -12,7 +12,8 @@ void apply_request_state_change(Change& change, const pb::Request::RequestStateC
 // Ends the VM's queued migration, if it has one. The VM's MigrationState does not change, because
 // the job has not begun.
 void end_waiting_migration(Change& change, const pb::Vm& vm, MigrationState outcome,
-                           JobState ends_in, VMTaskResult result, const Error& error);
+                           JobState ends_in, VMTaskResult result, const Error& error,
+                           std::string_view check = "");
 void apply_cancel_task(Change& change, const pb::Request::CancelTask& request);
 
 }  // namespace failsim

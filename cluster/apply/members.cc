@@ -27,13 +27,14 @@ std::optional<Error> addition_refused(const Change& change, const std::string& n
   const ClusterState& state = change.state();
   const bool has_own_names = change.version() >= ApplyVersion::kOwnNames;
   if (const pb::Node* known = has_own_names ? state.find_node(name) : state.node_named(name)) {
-    return Error{Code::kNodeExists, known->name() + " is a node of the cluster already.",
-                 "If it does not run: 'failsim node start " + known->name() + "'."};
+    return Error{Code::kNodeExists, known->name() + " is already a node of the cluster.",
+                 "If the node is stopped, run 'failsim node start " + known->name() + "'."};
   }
   if (state.ring()) {
-    return Error{Code::kNoSystemResources,
-                 "No node is added to a cluster of more than " + std::to_string(kLastNode) + ".",
-                 "Form a new cluster."};
+    return Error{
+        Code::kNoSystemResources,
+        "Nodes cannot be added to a cluster of more than " + std::to_string(kLastNode) + " nodes.",
+        "Form a new cluster."};
   }
   const bool reuses_ids = change.version() >= ApplyVersion::kHardware;
   const pb::Node* namesake = reuses_ids ? state.node(state.names().find_node(name)) : nullptr;
@@ -50,8 +51,8 @@ std::optional<Error> addition_refused(const Change& change, const std::string& n
   }
   if (!reuses_ids && state.last_node() == kLastNode) {
     return Error{Code::kNoSystemResources,
-                 "The cluster has given all its " + std::to_string(kLastNode) +
-                     " numbers to nodes, and none is used twice.",
+                 "The cluster has used all its " + std::to_string(kLastNode) +
+                     " node IDs, and its functional level does not reuse them.",
                  "Form a new cluster."};
   }
   const NodeId id = reuses_ids ? id_for_new_node(state, name) : state.last_node() + 1;
@@ -66,7 +67,8 @@ std::optional<Error> addition_refused(const Change& change, const std::string& n
                  "Choose another name."};
   }
   return Error{Code::kInvalidParameter,
-               "A new node cannot be called '" + shortened(name) + "': nodes are numbered in turn" +
+               "A new node cannot be called '" + shortened(name) +
+                   "': nodes are numbered consecutively" +
                    (reuses_ids ? "." : ", and no number is used twice."),
                "The next one is " + next + "."};
 }
@@ -117,11 +119,11 @@ std::optional<Error> eviction_refused(const ClusterState& state, const pb::Node&
   }
   return Error{
       Code::kNotEmpty,
-      "Group '" + group->name() + "' is on " + node.name() + ", or moves from or to there.",
+      "Group '" + group->name() + "' is on " + node.name() + ", or is moving to or from that node.",
       node.state() == pb::NODE_UP
-          ? "Empty it first: 'failsim node pause " + node.name() + " --drain'."
+          ? "Drain the node first: 'failsim node pause " + node.name() + " --drain'."
           : "Wait for its failover: 'failsim explain placement " + quoted_name(group->name()) +
-                "' tells where it can go."};
+                "' shows the eligible nodes."};
 }
 
 void evict(Change& change, pb::Node& node) {
@@ -182,7 +184,7 @@ std::optional<Error> vote_needed(const ClusterState& state, const pb::Node& node
   }
   if (rest.empty()) {
     return Error{Code::kInvalidState, node.name() + " is the last node that can vote.",
-                 "Start or add another one first, or give one the NodeWeight 1."};
+                 "Start or add another node first, or set the NodeWeight of another node to 1."};
   }
   const NodeId witness = is_witness_stopped(state) ? kNoNode : state.cluster().witness();
   if (witness != kNoNode && rest.size() % 2 == 0) rest.insert(witness);
@@ -190,9 +192,10 @@ std::optional<Error> vote_needed(const ClusterState& state, const pb::Node& node
     return id == witness || state.node(id)->state() == pb::NODE_UP;
   };
   if (node.seat() != pb::SEAT_VOTES || raft::is_quorum(rest, is_up)) return std::nullopt;
-  return Error{Code::kInvalidState,
-               "Without the vote of " + node.name() + " the nodes that are Up would be no quorum.",
-               "Start or evict those that are Down first: see 'failsim quorum show'."};
+  return Error{
+      Code::kInvalidState,
+      "Without the vote of " + node.name() + ", the nodes that are Up would have no quorum.",
+      "Start or evict the nodes that are Down first: see 'failsim quorum show'."};
 }
 
 void apply_add_node(Change& change, const pb::Request::AddNode& request) {
@@ -308,8 +311,13 @@ void apply_raise_level(Change& change, const pb::Command::RaiseLevel& command) {
 void apply_witness_seen(Change& change, const pb::Command::WitnessSeen& command) {
   pb::Cluster cluster = change.state().cluster();
   if (command.witness() != cluster.witness()) return change.too_late();
+  const std::optional<ResourceView> before = witness_resource(change.state());
   cluster.set_is_witness_missing(command.is_missing());
   change.state().put(std::move(cluster));
+  const bool fails = command.is_missing() && before && before->state == pb::RESOURCE_ONLINE;
+  if (!fails || change.version() < ApplyVersion::kOutages) return;
+  change.event("witness-unreachable", "resource/" + before->name,
+               change.state().group(before->group)->owner());
 }
 
 // It never comes too late: the configuration in its entry is in force, whatever the rows say.
@@ -351,7 +359,7 @@ void apply_force_quorum(Change& change, const pb::Command::ForceQuorum& command)
       .number("recovery_epoch", command.recovery_epoch());
   for (const auto& [id, row] : SharedMap(change.state().nodes())) {
     pb::Node node = *row;
-    take_down(change, node, "the quorum was forced");
+    take_down(change, node, kQuorumWasForced);
     if (node.seat() == pb::SEAT_VOTES) node.set_seat(pb::SEAT_LEARNS);
     if (id == forced) {
       node.set_seat(pb::SEAT_VOTES);

@@ -6,6 +6,7 @@
 
 #include "cluster/apply/homes.h"
 #include "cluster/apply/job.h"
+#include "cluster/apply/migration_failure.h"
 #include "cluster/migration/post_copy.h"
 #include "cluster/migration/progress.h"
 #include "cluster/migration/transfer_rate.h"
@@ -118,7 +119,7 @@ bool begin_migration(Change& change, TaskId id) {
   const std::vector<FailedCheck> failed = failed_at_its_turn(state, task, change.version());
   if (!failed.empty() && !fails_in_setup(state, failed)) {
     end_waiting_migration(change, vm, MigrationState::kFailure, JobState::kException,
-                          result_of_checks(failed), joined(failed));
+                          result_of_checks(failed), joined(failed), failed.front().check);
     return false;
   }
   job.set_source(vm.owner());
@@ -135,7 +136,7 @@ bool begin_migration(Change& change, TaskId id) {
     job.mutable_parameters()->set_compression(pb::COMPRESSION_OFF);
   }
   change.set_job_state(task, JobState::kStarting);
-  settle_requests(job, "Its turn has come.", change.cluster_time());
+  settle_requests(job, "The job has left the queue.", change.cluster_time());
   job.set_queued_index(0);
   state.put(std::move(task));
   vm.set_job(id);
@@ -144,7 +145,7 @@ bool begin_migration(Change& change, TaskId id) {
   // The job fails in the same log entry, so it never reserves memory that the target lacks.
   if (!failed.empty()) {
     change.end_migration(vm, MigrationState::kFailure, JobState::kException,
-                         result_of_checks(failed), joined(failed), false);
+                         result_of_checks(failed), joined(failed), false, failed.front().check);
   }
   change.put(std::move(vm));
   return failed.empty();
@@ -159,6 +160,7 @@ void apply_migrate(Change& change, const pb::Request::Migrate& request, pb::Trig
     if (error->code == Code::kClusterBusy) {
       change.set_failure_reason(request.vm(), MigrationFailure::kBusy);
     }
+    report_refused_migration(change, request);
     return change.refuse(*error);
   }
   pb::Vm vm = *state.vm(request.vm());
@@ -351,11 +353,11 @@ void apply_abort_migration(Change& change, const pb::Command::AbortMigration& co
   // Pages that are given up: the target stops the guest, which is then started from its disk.
   const bool is_memory_lost = pages_follow(job_of->vm, job_of->task);
   const auto result = task_result_of(command.task_result());
-  change.end_migration(
-      job_of->vm, MigrationState::kFailure, JobState::kException,
-      result.value_or(VMTaskResult::kUnexpectedError),
-      {static_cast<Code>(command.error()), command.message(), "See 'failsim events'."},
-      is_memory_lost);
+  change.end_migration(job_of->vm, MigrationState::kFailure, JobState::kException,
+                       result.value_or(VMTaskResult::kUnexpectedError),
+                       {static_cast<Code>(command.error()), command.message(),
+                        "See why: failsim explain migration " + std::to_string(job_of->task.id())},
+                       is_memory_lost);
   change.put(std::move(job_of->vm));
 }
 

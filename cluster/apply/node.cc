@@ -14,6 +14,7 @@
 #include "cluster/apply/snapshot_mark.h"
 #include "cluster/apply/unclustered.h"
 #include "cluster/apply/vm.h"
+#include "cluster/apply/volume.h"
 #include "cluster/apply/work.h"
 #include "cluster/base/incarnation.h"
 #include "cluster/base/units.h"
@@ -180,7 +181,7 @@ void stay_failed(Change& change, const pb::Vm& found, const std::string& reason)
 // The group has a new owner, but does not start by itself.
 void leave_off(Change& change, pb::Vm vm) {
   change.abandon(vm, VMTaskResult::kUnexpectedError,
-                 {Code::kOperationAborted, "The whole cluster was started anew.", "Try again."});
+                 {Code::kOperationAborted, "The whole cluster was restarted.", "Try again."});
   want_resources(change, vm.name(), false);
   take_off(change, vm);
   vm.set_waits_for_room(false);
@@ -242,9 +243,9 @@ void fail_over(Change& change, const pb::Command::Failover::Assignment& assignme
     change.end_migration(vm, MigrationState::kFailure, JobState::kException,
                          VMTaskResult::kUnexpectedError,
                          {Code::kOperationAborted,
-                          "The migration of VM '" + vm.name() + "' failed (" + reason +
-                              ") and the VM is restarted on " + to->name() + ".",
-                          "Its memory is lost; its disk is not."},
+                          "VM '" + vm.name() + "' is restarted on " + to->name() +
+                              " during its migration: " + reason_clause(reason) + ".",
+                          "The VM has lost its memory, but its disk is intact."},
                          true);
   }
   if (has_failed && moves) note_failure_on_owner(change, vm);
@@ -261,7 +262,7 @@ void fail_over(Change& change, const pb::Command::Failover::Assignment& assignme
     take_off(change, vm);
   }
   change.set_trigger(vm, assignment.is_off() ? pb::TRIGGER_DRAIN : pb::TRIGGER_FAILOVER);
-  change.give(vm, *to, moves ? reason : reason + ", restarted in place");
+  change.give(vm, *to, moves ? reason : reason + std::string(kRestartedInPlace));
   vm.set_fails_back(is_counted || (change.version() >= ApplyVersion::kPlanner && vm.fails_back()));
   if (goes_offline) {
     want_resources(change, vm.name(), false);
@@ -350,7 +351,7 @@ void put_off(Change& change, const pb::Command::OutOfRoom::Of& of) {
   if (!stands || (of.waits_for_others() && vm_busy(*found))) return change.too_late();
   pb::Vm vm = *found;
   vm.set_waits_for_others(of.waits_for_others());
-  const Error error = no_room_for(change, vm);
+  const Error error = no_room_for(change, vm, of.obstacle());
   if (vm.job() != 0) {
     change.end_migration(vm, MigrationState::kFailure, JobState::kException,
                          VMTaskResult::kOutOfMemoryError, error, false);
@@ -400,7 +401,7 @@ void apply_node_joined(Change& change, const pb::Command::NodeJoined& command) {
     end_drain(change, node, DrainStatus::kFailed, node.name() + " went Down while it was drained.");
     node.set_fenced(true);
     set_fate(change, node, has_rebooted ? pb::FATE_ENDED : pb::FATE_SURVIVED);
-    set_node_state(change, node, pb::NODE_DOWN, "its process is dead");
+    set_node_state(change, node, pb::NODE_DOWN, kProcessDead);
     return change.put(std::move(node));
   }
   if (!has_rebooted) adopt_unclustered_vms(change, node.id(), command.incarnation());
@@ -410,7 +411,7 @@ void apply_node_joined(Change& change, const pb::Command::NodeJoined& command) {
   node.set_fenced(false);
   node.clear_computer_fate();
   node.clear_quarantined_until_ns();
-  end_isolation(change, node, "its next process joined");
+  end_isolation(change, node, kNextProcessJoined);
   if (node.paused_until_start() && !is_restore) {
     node.set_paused(false);
     node.set_paused_until_start(false);
@@ -425,6 +426,7 @@ void apply_node_joined(Change& change, const pb::Command::NodeJoined& command) {
   change.put(std::move(node));
   if (is_restore) take_over_in_place(change, command.node(), former);
   if (!is_restore && has_rebooted) begin_start_actions(change, command.node());
+  if (!is_restore) balance_volumes(change, command.node());
 }
 
 void apply_node_down(Change& change, const pb::Command::NodeDown& command) {
@@ -436,7 +438,7 @@ void apply_node_down(Change& change, const pb::Command::NodeDown& command) {
   if (command.fenced()) set_fate(change, node, command.computer_fate());
   node.set_fenced(node.fenced() || command.fenced());
   end_drain(change, node, DrainStatus::kFailed, node.name() + " went Down while it was drained.");
-  if (command.fenced()) end_isolation(change, node, "its process is dead");
+  if (command.fenced()) end_isolation(change, node, kProcessDead);
   if (node.state() == pb::NODE_UP) {
     set_node_state(change, node, pb::NODE_DOWN, command.reason());
     if (!command.fenced()) begin_isolation(change, node);
@@ -462,9 +464,10 @@ void apply_node_up(Change& change, const pb::Command::NodeUp& command) {
   if (!stands || is_quarantined(*found, change.state().policy_time())) return change.too_late();
   pb::Node node = *found;
   node.clear_quarantined_until_ns();
-  end_isolation(change, node, "heard again");
-  set_node_state(change, node, pb::NODE_UP, "heard again");
+  end_isolation(change, node, kHeardAgain);
+  set_node_state(change, node, pb::NODE_UP, kHeardAgain);
   change.put(std::move(node));
+  balance_volumes(change, command.node());
 }
 
 void apply_node_joining(Change& change, const pb::Command::NodeJoining& command) {
@@ -483,7 +486,7 @@ void apply_isolation_over(Change& change, const pb::Command::IsolationOver& comm
       found != nullptr && found->incarnation() == command.incarnation() && found->isolated();
   if (!stands) return change.too_late();
   pb::Node node = *found;
-  end_isolation(change, node, "not heard for as long as it may be isolated");
+  end_isolation(change, node, kIsolationExpired);
   change.put(std::move(node));
 }
 
@@ -492,7 +495,7 @@ void apply_clear_quarantine(Change& change, const pb::Request::ClearQuarantine& 
   if (found == nullptr) return change.refuse(no_such_node(node_name(request.node())));
   if (!is_quarantined(*found, change.state().policy_time())) {
     return change.refuse({Code::kInvalidState, found->name() + " is not in quarantine.",
-                          "'failsim node show " + found->name() + "' tells what it is."});
+                          "'failsim node show " + found->name() + "' shows its state."});
   }
   pb::Node node = *found;
   node.clear_quarantined_until_ns();

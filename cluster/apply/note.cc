@@ -23,9 +23,10 @@ EventKindName event_kind(pb::Request::NoteFault::What what) {
 void apply_note_fault(Change& change, const pb::Request::NoteFault& request) {
   const pb::Node* const node = change.state().node(request.node());
   if (request.node() != kNoNode && node == nullptr) {
-    return change.refuse({Code::kNodeNotFound,
-                          "There is no " + node_name(request.node()) + " a fault could be on.",
-                          "See 'failsim node list'."});
+    return change.refuse(
+        {Code::kNodeNotFound,
+         "The fault targets " + node_name(request.node()) + ", which does not exist.",
+         "See 'failsim node list'."});
   }
   change
       .event(event_kind(request.what()), node == nullptr ? "cluster" : "node/" + node->name(),
@@ -41,7 +42,7 @@ void apply_advance_time(Change& change, const pb::Request::AdvanceTime& request)
   pb::Cluster cluster = change.state().cluster();
   if (request.by_ns() <= 0 || request.by_ns() > kMost - cluster.passed_ns()) {
     return change.refuse({Code::kInvalidParameter,
-                          "The clock goes forwards, and by ten years in all at most.",
+                          "Cluster time can only be advanced, and by at most ten years in total.",
                           "Give a time like 2h."});
   }
   cluster.set_passed_ns(cluster.passed_ns() + request.by_ns());

@@ -29,11 +29,11 @@ namespace {
 
 void write_migration_state(Change& change, const pb::Vm& vm, const Value& value) {
   if (vm.job() != 0) {
-    return change.refuse(
-        {Code::kInvalidState,
-         "MigrationState of VM '" + vm.name() + "' cannot be written while job " +
-             std::to_string(vm.job()) + " is in flight.",
-         "Wait for the migration, or 'failsim migrate cancel " + quoted_name(vm.name()) + "'."});
+    return change.refuse({Code::kInvalidState,
+                          "MigrationState of VM '" + vm.name() + "' cannot be written while job " +
+                              std::to_string(vm.job()) + " is in flight.",
+                          "Wait for the migration, or run 'failsim migrate cancel " +
+                              quoted_name(vm.name()) + "'."});
   }
   const auto to = migration_state_of(static_cast<std::uint32_t>(value.number()));
   change.set_migration_state(vm, *to, 0);
@@ -64,7 +64,7 @@ std::optional<Error> owners_refused(const ClusterState& state, const std::string
     if (rules.may_own(node)) continue;
     return Error{Code::kNoPossibleOwner,
                  "VM '" + vm + "' is on " + state.node(node)->name() +
-                     " or on its way there, and that would be no possible owner any more.",
+                     " or is moving there, so that node has to stay a possible owner.",
                  "Migrate it first, or leave the node in the list."};
   }
   return std::nullopt;
@@ -79,7 +79,7 @@ std::optional<Error> providers_refused(const ClusterState& state, const std::str
     if (name != group && !depends_on_group(state, name, group)) continue;
     return Error{Code::kCircularDependency,
                  "Group '" + group + "' cannot wait for '" + name + "', which waits for it.",
-                 "See ProviderNames of that one."};
+                 "Check the ProviderNames of the other group."};
   }
   return std::nullopt;
 }
@@ -96,9 +96,9 @@ std::optional<Error> behaviour_refused(const ClusterState& state, const std::str
                : std::optional(witness_is_fixed(resource));
   }
   return Error{Code::kPropertyUnchangeable,
-               "Resource '" + resource + "' is as its VM is: it has no " + std::string(property) +
-                   " of its own.",
-               "Restart..., RetryPeriodOnFailure and Description can be set."};
+               "Resource '" + resource + "' follows the state of its VM, so it has no " +
+                   std::string(property) + " of its own.",
+               "You can set the Restart* properties, RetryPeriodOnFailure and Description."};
 }
 
 // It is looked at anew: what it said before counts no more.
@@ -126,7 +126,8 @@ std::optional<Error> undoable_refused(const ClusterState& state, const pb::Vm& v
                                       const Value& value) {
   if (is_undoable(state, vm) == (value.number() != 0)) return std::nullopt;
   if (!is_off(vm) || vm.has_saved_state()) {
-    return Error{Code::kVmRunning, "Undoable changes only while VM '" + vm.name() + "' is off.",
+    return Error{Code::kVmRunning,
+                 "Undoable can be changed only while VM '" + vm.name() + "' is off.",
                  "Turn it off first."};
   }
   if (vm.undo_bytes() == 0) return std::nullopt;
@@ -151,10 +152,11 @@ std::optional<Error> change_refused(const ClusterState& state, ObjectKind kind,
   if (property == "Resiliency") return resiliency_refused(state, value.number());
   if (property == "PreferredSite") return site_refused(state, value.text());
   if (property == "ClusSvcRegroupPruningTimeout" && state.ring()) {
-    return Error{Code::kPropertyUnchangeable,
-                 "A cluster of more than " + std::to_string(kLastNode) +
-                     " nodes prunes nobody: its nodes do not know who reaches whom.",
-                 "Use a smaller cluster."};
+    return Error{
+        Code::kPropertyUnchangeable,
+        "A cluster of more than " + std::to_string(kLastNode) +
+            " nodes cannot prune nodes, because it does not track the connectivity of every pair.",
+        "Use a smaller cluster."};
   }
   if (property == "FailingNodes" || property == "UnreachableFrom") {
     for (const std::string& node : value.texts()) {
@@ -179,7 +181,7 @@ std::optional<Error> change_refused(const ClusterState& state, ObjectKind kind,
   return Error{Code::kPropertyUnchangeable,
                "The VmStoreRootPath of VM '" + object + "' is '" + before.text() +
                    "' and cannot be changed once it is set.",
-               "Delete the VM and create it anew."};
+               "Delete the VM and create it again."};
 }
 
 }  // namespace
@@ -232,6 +234,7 @@ void apply_set_property(Change& change, const pb::Request::SetProperty& request)
   if (*kind == ObjectKind::kVolume) settle_volume(change, request.object());  // as it was until now
   note_configuration(change, {*kind, request.object()});
   const PostCopyLimits limits = post_copy_limits(state);
+  const Value previous = state.property(*kind, request.object(), property);
   if (is_hardware_json(property) && version_in_force(state) >= ApplyVersion::kHardware) {
     const auto error = write_hardware_json(state, request.object(), property, value.value().text());
     if (error) return change.refuse(*error);
@@ -256,6 +259,7 @@ void apply_set_property(Change& change, const pb::Request::SetProperty& request)
   const std::string object =
       request.object().empty() ? request.kind() : request.kind() + "/" + request.object();
   change.event("property", object)
+      .replaces(previous)
       .text("name", property)
       .text("value", is_long ? shortened(value.value().text()) : to_text(value.value()));
   if (*kind == ObjectKind::kVolume) settle_volume(change, request.object());

@@ -17,12 +17,13 @@
 #include "cluster/state/networks.h"
 #include "cluster/state/node_names.h"
 #include "cluster/state/object_name.h"
+#include "cluster/state/resource_view.h"
 
 namespace failsim {
 namespace {
 
 Error name_is_taken(std::string_view kind, const std::string& name) {
-  return {Code::kAlreadyExists, "A " + std::string(kind) + " called '" + name + "' exists.",
+  return {Code::kAlreadyExists, "A " + std::string(kind) + " called '" + name + "' already exists.",
           "Choose another name."};
 }
 
@@ -75,6 +76,7 @@ std::optional<Error> group_rename_refused(const ClusterState& state, const pb::V
                                           const std::string& to) {
   if (group.is_core()) return core_object_keeps_name(group.name());
   if (auto error = group.only_group() ? group_name_refused(to) : vm_name_refused(to)) return error;
+  if (auto error = vm_resource_name_taken(state, to); error && !group.only_group()) return error;
   const pb::Vm* namesake = state.group(state.vm_name(to));
   if (namesake != nullptr && namesake != &group) return name_is_taken("group", namesake->name());
   if (auto error = vm_busy(group)) return error;

@@ -36,8 +36,8 @@ std::optional<Error> dependency_refused(const ClusterState& state, const pb::Res
                                         const std::string& on) {
   if (on.empty()) {
     return Error{Code::kInvalidParameter,
-                 "Nobody has said on which resource '" + resource.name() + "' depends.",
-                 "Say it with --on."};
+                 "The resource on which '" + resource.name() + "' should depend is missing.",
+                 "Give it with --on."};
   }
   if (!state.has(ObjectKind::kResource, on)) return no_such_resource(on);
   if (is_witness_resource(state, on)) return witness_is_fixed(on);
@@ -52,10 +52,10 @@ std::optional<Error> dependency_refused(const ClusterState& state, const pb::Res
                  quoted(resource.name()) + " depends on '" + on + "' already.", ""};
   }
   if (!waits_for(state, on, resource.name())) return std::nullopt;
-  return Error{Code::kCircularDependency,
-               quoted(resource.name()) + " cannot depend on '" + on +
-                   "': that one would have to wait for it.",
-               "See 'failsim resource list' for who depends on whom."};
+  return Error{
+      Code::kCircularDependency,
+      quoted(resource.name()) + " cannot depend on '" + on + "': the dependency would be circular.",
+      "See 'failsim resource list' for the dependencies."};
 }
 
 void tell_dependency(Change& change, const pb::Resource& resource, const std::string& on,
@@ -148,7 +148,7 @@ std::optional<Error> removal_refused(const ClusterState& state, const pb::Resour
     if (!depends(*other, resource.name())) continue;
     return Error{Code::kDependentResourceExists,
                  quoted(other->name()) + " depends on '" + resource.name() + "'.",
-                 "Remove that one first, or 'failsim resource depend " +
+                 "Remove the dependent resource first, or run 'failsim resource depend " +
                      quoted_name(other->name()) + " --on " + quoted_name(resource.name()) +
                      " --remove'."};
   }
@@ -168,7 +168,7 @@ const pb::Resource* resource_row(Change& change, const std::string& name,
   if (row != nullptr) return row;
   if (const pb::Vm* vm = vm_of_resource(change.state(), name)) {
     change.refuse({Code::kDependencyNotAllowed,
-                   quoted(name) + " goes with VM '" + vm->name() + "'.",
+                   quoted(name) + " belongs to VM '" + vm->name() + "'.",
                    "Use 'failsim " + instead + " " + quoted_name(vm->name()) + "'."});
   } else {
     change.refuse(is_witness_resource(change.state(), name) ? witness_is_fixed(name)
@@ -181,12 +181,12 @@ std::optional<Error> new_resource_name_refused(const ClusterState& state, const 
   if (auto error = resource_name_refused(name)) return error;
   if (folded(name).starts_with(folded("Virtual Machine "))) {
     return Error{Code::kInvalidParameter,
-                 "The resources of VMs alone have names that begin with 'Virtual Machine'.",
+                 "Only the resources of VMs can have names that begin with 'Virtual Machine'.",
                  "Choose another name."};
   }
   const std::string known = resource_called(state, name);
   if (!state.has(ObjectKind::kResource, known)) return std::nullopt;
-  return Error{Code::kAlreadyExists, "A resource called '" + known + "' exists.",
+  return Error{Code::kAlreadyExists, "A resource called '" + known + "' already exists.",
                "Choose another name."};
 }
 
@@ -212,8 +212,8 @@ void apply_add_resource(Change& change, const pb::Request::AddResource& request)
   if (const auto error = new_resource_name_refused(state, request.name()))
     return change.refuse(*error);
   if (request.group().empty()) {
-    return change.refuse({Code::kInvalidParameter, "A resource belongs to a group.",
-                          "Say which one (--group); 'failsim group list' shows those there are."});
+    return change.refuse({Code::kInvalidParameter, "The group of the resource is missing.",
+                          "Give it with --group; 'failsim group list' shows the groups."});
   }
   if (state.group(request.group()) == nullptr) return change.refuse(no_such_group(request.group()));
   const std::vector<std::string> addable = addable_resource_types(state);
@@ -329,7 +329,8 @@ void recover_vm(Change& change, pb::Vm& vm, pb::ResourceState from) {
       .named("from", from)
       .named("to", pb::RESOURCE_FAILED)
       .text("group", vm.name())
-      .text("reason", vm.fails_because().empty() ? "A client let it fail." : vm.fails_because());
+      .text("reason",
+            vm.fails_because().empty() ? std::string(kFailedByClient) : vm.fails_because());
   vm.clear_fails_because();
   vm.set_asked_to_fail(false);
   vm.set_left_failed(true);
@@ -375,7 +376,7 @@ void apply_fail_resource(Change& change, const pb::Request::FailResource& reques
   }
   change.complete(task, VMTaskResult::kSuccess);
   const std::string group = found->group();
-  fail(change, *found, "A client let it fail.");
+  fail(change, *found, std::string(kFailedByClient));
   settle_group(change, group);
 }
 

@@ -28,6 +28,7 @@
 #include "cluster/state/object_name.h"
 #include "cluster/state/placement_filters.h"
 #include "cluster/state/providers.h"
+#include "cluster/state/resource_view.h"
 #include "cluster/state/seeded.h"
 #include "cluster/state/unclustered.h"
 #include "cluster/state/vm_files.h"
@@ -56,12 +57,12 @@ std::optional<Error> name_refused_at_first(std::string_view name) {
              kLetters.find(name.front()) >= kLetters.find('-')) {
     message = "A VM cannot have a name with such characters.";
   } else if (std::find(std::begin(kVerbs), std::end(kVerbs), name) != std::end(kVerbs)) {
-    message = "A VM cannot be called '" + std::string(name) + "': that is a verb.";
+    message = "A VM cannot be called '" + std::string(name) + "': that is the name of a command.";
   }
   if (message.empty()) return std::nullopt;
   return Error{Code::kInvalidParameter, message,
                "Choose a name of 1 to 64 letters, digits, '-', '_' or '.' that begins with a "
-               "letter or digit and is not a verb."};
+               "letter or digit and is not the name of a command."};
 }
 
 std::optional<Error> no_room(const ClusterState& state, const pb::Node& node, std::uint64_t bytes) {
@@ -104,7 +105,10 @@ void ask_waiting(Change& change, pb::Vm vm, VmMethod method) {
     vm.clear_starts_at_ns();  // An operator does not have to wait for the start delay.
     return request_start(change, std::move(vm));
   }
-  if (method == VmMethod::kStartUp) return change.refuse(no_room_for(change, vm));
+  if (method == VmMethod::kStartUp) {
+    // Only the planner knows whether memory is the obstacle.
+    return change.refuse(no_room_for(change, vm, "placement rules exclude each node"));
+  }
   const TaskId task = change.create_task(verb(method), "vm/" + vm.name());
   vm.set_waits_for_room(false);
   vm.set_left_failed(false);
@@ -181,28 +185,27 @@ void use_up_next_offline_action(Change& change, const std::string& vm) {
                               default_value(*find(ObjectKind::kVm, kNext)));
 }
 
-Error no_room_for(const Change& change, const pb::Vm& vm) {
+Error no_room_for(const Change& change, const pb::Vm& vm, const std::string& obstacle) {
   const bool is_down = change.state().node(vm.owner())->state() != pb::NODE_UP;
   if (is_down && belongs_to_computer(change.state(), vm)) {
     Error error = owner_out_of_reach(change.state(), vm);
     error.code = Code::kNoPossibleOwner;
     return error;
   }
-  const std::string memory = show_mebibytes(vm.config().memory_bytes());
+  const std::uint64_t bytes = vm.config().memory_bytes();
+  const std::string memory = bytes < kMebibyte ? show_size(bytes) : show_mebibytes(bytes);
   const pb::Node& owner = *change.state().node(vm.owner());
   const bool has_owner = change.version() >= ApplyVersion::kResources &&
                          owner.state() == pb::NODE_UP &&
                          owner.incarnation() == vm.owner_incarnation();
-  const std::string gone =
-      has_owner ? "VM '" + vm.name() + "' waits for room: no node that is Up "
-                : "The node of VM '" + vm.name() + "' is gone, and no node that is Up ";
-  if (change.version() < ApplyVersion::kGroupPolicies) {
-    return {Code::kNoPossibleOwner, gone + "has " + memory + " of memory free.",
-            "Stop a VM or start a node: what ran starts by itself then."};
-  }
-  return {Code::kNoPossibleOwner, gone + "may own it and has " + memory + " of memory free.",
-          "'failsim explain placement " + quoted_name(vm.name()) +
-              "' says what speaks against each. It starts by itself when one will do."};
+  const std::string subject = has_owner ? "VM '" + vm.name() + "' cannot start, because "
+                                        : "The node of VM '" + vm.name() + "' is gone, and ";
+  const std::string cause = obstacle.empty()
+                                ? std::string(kNoNodeMayOwnIt).append(memory).append(kOfMemoryFree)
+                                : std::string(kNoNodeCanTakeIt) + obstacle + ".";
+  return {Code::kNoPossibleOwner, subject + cause,
+          "The VM starts when a node can take it. See why each node is rejected: 'failsim explain "
+          "placement " + quoted_name(vm.name()) + "'."};
 }
 
 std::optional<Error> start_refused(const Change& change, const pb::Vm& vm, const pb::Node& node) {
@@ -223,16 +226,18 @@ void apply_create_vm(Change& change, const pb::Request::CreateVm& request) {
   const auto refused =
       is_first ? name_refused_at_first(request.name()) : vm_name_refused(request.name());
   if (refused) return change.refuse(*refused);
+  if (auto error = vm_resource_name_taken(state, request.name())) return change.refuse(*error);
   const std::string known = is_first ? request.name() : state.vm_name(request.name());
   if (state.vm(known) != nullptr) {
     return change.refuse(
-        {Code::kAlreadyExists, "A VM called '" + known + "' exists.",
-         "Choose another name, or 'failsim vm delete " + quoted_name(known) + "'."});
+        {Code::kAlreadyExists, "A VM called '" + known + "' already exists.",
+         "Choose another name, or run 'failsim vm delete " + quoted_name(known) + "'."});
   }
   if (state.group(known) != nullptr) {
-    return change.refuse({Code::kAlreadyExists,
-                          "A group called '" + known + "' exists, and it was made without a VM.",
-                          "Choose another name."});
+    return change.refuse(
+        {Code::kAlreadyExists,
+         "A group called '" + known + "' already exists, and was created without a VM.",
+         "Choose another name."});
   }
   if (const auto error = vm_config_refused(request.config())) return change.refuse(*error);
 
@@ -257,7 +262,7 @@ void apply_create_vm(Change& change, const pb::Request::CreateVm& request) {
     return change.refuse(
         {Code::kNodePaused,
          "VM '" + request.name() + "' cannot be created on " + node->name() + ": it is paused.",
-         "Choose another node, or 'failsim node resume " + node->name() + "'."});
+         "Choose another node, or run 'failsim node resume " + node->name() + "'."});
   }
   if (request.start() || memory > node->memory_bytes()) {
     if (const auto error = no_room(state, *node, memory)) return change.refuse(*error);
@@ -327,11 +332,11 @@ void apply_delete_vm(Change& change, const pb::Request::DeleteVm& request) {
                           "Stop it first: 'failsim vm turn-off " + quoted_name(vm->name()) + "'."});
   }
   const TaskId task = change.create_task("delete", "vm/" + vm->name());
-  change.vm_event("vm-deleted", *vm);
-  end_waiting_migration(change, *vm, MigrationState::kCanceled, JobState::kTerminated,
-                        VMTaskResult::kCancelled,
-                        {Code::kOperationAborted,
-                         "VM '" + vm->name() + "' was deleted while its migration waited.", ""});
+  change.vm_event("vm-deleted", *vm).keeps_outages_of(*vm);
+  end_waiting_migration(
+      change, *vm, MigrationState::kCanceled, JobState::kTerminated, VMTaskResult::kCancelled,
+      {Code::kOperationAborted,
+       "VM '" + vm->name() + "' was deleted while its migration was queued.", ""});
   change.complete(vm->group_task(), VMTaskResult::kCancelled,
                   {Code::kOperationAborted, "VM '" + vm->name() + "' was deleted.", ""});
   change.applied().vms.insert({vm->name(), guest_name_of(*vm)});
@@ -377,8 +382,8 @@ void apply_vm_method(Change& change, const pb::Request::VmMethod& request) {
   // The cluster is going to start it, and would not wait for a merge.
   if (!holds_memory(*found) && *method != VmMethod::kStartUp && !is_off(*found)) {
     return change.refuse(
-        {Code::kInvalidState, "VM '" + found->name() + "' waits to be started.",
-         "'failsim vm turn-off " + quoted_name(found->name()) + "' lets it stay off."});
+        {Code::kInvalidState, "VM '" + found->name() + "' is waiting to be started.",
+         "'failsim vm turn-off " + quoted_name(found->name()) + "' keeps the VM off."});
   }
   const pb::Node* place = change.state().node(found->owner());
   if (*method == VmMethod::kStartUp) {
@@ -482,9 +487,10 @@ void apply_vm_step_failed(Change& change, const pb::Command::VmStepFailed& comma
   const bool saving = plan.method == VmMethod::kSave || plan.method == VmMethod::kSavePaused;
   const bool is_incompatible = result == VMTaskResult::kIncompatibleSavedStateError &&
                                change.version() >= ApplyVersion::kTimedOperations;
-  const std::string next = is_incompatible ? "'failsim vm discard-saved-state " +
-                                                 quoted_name(vm.name()) + "' lets it boot anew."
-                                           : "See 'failsim events'.";
+  const std::string next = is_incompatible
+                               ? "'failsim vm discard-saved-state " + quoted_name(vm.name()) +
+                                     "' lets the VM boot from its disk."
+                               : "See why: failsim explain incident";
   // The restart policy covers a start for `group online` and the start that ends a planned move. A
   // restart would discard a saved state, which only an operator may do.
   const pb::Task* task = change.state().task(vm.operation().task());

@@ -1,8 +1,10 @@
 #include "cluster/apply/volume.h"
 
 #include <algorithm>
+#include <map>
 #include <set>
 #include <utility>
+#include <vector>
 
 #include "cluster/apply/configuration.h"
 #include "cluster/apply/disks.h"
@@ -10,6 +12,7 @@
 #include "cluster/apply/work.h"
 #include "cluster/base/unicode.h"
 #include "cluster/base/units.h"
+#include "cluster/state/affinity.h"
 #include "cluster/state/disks.h"
 #include "cluster/state/object_name.h"
 #include "cluster/state/vm_files.h"
@@ -72,11 +75,11 @@ std::optional<Error> storage_move_refused(const ClusterState& state, const pb::V
   const std::string files = "The files of VM '" + vm.name() + "'";
   if (auto error = vm_busy(vm)) return error;
   if (state.open_migration(vm) != nullptr) {
-    return Error{Code::kInvalidState, "VM '" + vm.name() + "' waits for a migration.",
-                 "Wait for it, or 'failsim migrate cancel " + quoted_name(vm.name()) + "'."};
+    return Error{Code::kInvalidState, "VM '" + vm.name() + "' has a queued migration.",
+                 "Wait for it, or run 'failsim migrate cancel " + quoted_name(vm.name()) + "'."};
   }
   if (to == volume_of(vm)) {
-    return Error{Code::kInvalidParameter, files + " lie on '" + to + "' already.",
+    return Error{Code::kInvalidParameter, files + " are already on '" + to + "'.",
                  "Choose another volume: 'failsim volume list'."};
   }
   std::vector<std::string> needed = volumes_of(state, vm);
@@ -107,9 +110,9 @@ std::optional<Error> storage_move_refused(const ClusterState& state, const pb::V
     return std::nullopt;
   }
   return Error{Code::kClusterBusy,
-               owner.name() + " moves the files of as many VMs as its MaximumStorageMigrations, " +
-                   std::to_string(moving) + ", allows.",
-               "Ask again when one has ended: 'failsim task list'."};
+               owner.name() + " has reached its limit of " + std::to_string(moving) +
+                   " storage moves (MaximumStorageMigrations).",
+               "Try again when a storage move has ended: 'failsim task list'."};
 }
 
 }  // namespace
@@ -125,12 +128,40 @@ void settle_volume(Change& change, const std::string& name) {
   }
 }
 
+void balance_volumes(Change& change, NodeId to) {
+  const ClusterState& state = change.state();
+  if (!state.has_windows_values() || state.cluster_dword("CsvBalancer") == 0 ||
+      state.node(to)->paused())
+    return;
+  std::map<NodeId, std::size_t> coordinated;
+  std::vector<pb::SharedVolume> movable;
+  for (const auto& [name, volume] : state.volumes()) {
+    ++coordinated[volume->coordinator()];
+    if (is_usable(state, name) && reaches(state, to, name) &&
+        coordinator_by_rule(state, name) == kNoNode) {
+      movable.push_back(*volume);
+    }
+  }
+  const auto load = [&](const pb::SharedVolume& volume) {
+    return coordinated[volume.coordinator()];
+  };
+  while (!movable.empty()) {
+    const auto next = std::ranges::max_element(movable, {}, load);
+    if (load(*next) < coordinated[to] + 2) return;
+    --coordinated[next->coordinator()];
+    ++coordinated[to];
+    enter_state(change, *next, {pb::VOLUME_PAUSED, to, 0, "CsvBalancer spreads the coordinators"});
+    settle_volume(change, next->name());
+    movable.erase(next);
+  }
+}
+
 std::optional<Error> volume_unavailable(const ClusterState& state, const std::string& name) {
   if (is_usable(state, name) || volume_named(state, name).state() == pb::VOLUME_PAUSED) {
     return std::nullopt;
   }
   return Error{Code::kInvalidState, of_volume_called(name) + " is Unavailable.",
-               "'failsim volume show " + quoted_name(name) + "' says why."};
+               "'failsim volume show " + quoted_name(name) + "' shows the cause."};
 }
 
 void apply_add_volume(Change& change, const pb::Request::AddVolume& request) {
@@ -138,8 +169,8 @@ void apply_add_volume(Change& change, const pb::Request::AddVolume& request) {
   if (const auto error = volume_name_refused(request.name())) return change.refuse(*error);
   const std::string known = volume_called(state, request.name());
   if (state.has(ObjectKind::kVolume, known)) {
-    return change.refuse(
-        {Code::kAlreadyExists, "A volume called '" + known + "' exists.", "Choose another name."});
+    return change.refuse({Code::kAlreadyExists, "A volume called '" + known + "' already exists.",
+                          "Choose another name."});
   }
   if (state.volumes().size() >= kVolumesMax) {
     return change.refuse({Code::kNoSystemResources,
@@ -158,7 +189,7 @@ void apply_remove_volume(Change& change, const pb::Request::RemoveVolume& reques
   if (const auto vms = vms_on_volume(change.state(), volume->name()); !vms.empty()) {
     return change.refuse(
         {Code::kNotEmpty,
-         of_volume_called(volume->name()) + " holds files of VM '" + vms.front() + "'.",
+         of_volume_called(volume->name()) + " contains files of VM '" + vms.front() + "'.",
          "Move them with 'failsim vm move-storage', or delete the VM."});
   }
   for (const auto& [key, disk] : change.state().disks()) {
@@ -211,8 +242,8 @@ void apply_move_storage(Change& change, const pb::Request::MoveStorage& request)
   const pb::Vm* found = state.vm(request.vm());
   if (found == nullptr) return change.refuse(no_such_vm(request.vm()));
   if (request.volume().empty()) {
-    return change.refuse({Code::kInvalidParameter, "Nobody has said where the files move to.",
-                          "Say it with --to; 'failsim volume list' shows the volumes."});
+    return change.refuse({Code::kInvalidParameter, "The target volume is missing.",
+                          "Give it with --to; 'failsim volume list' shows the volumes."});
   }
   const std::optional<pb::SharedVolume> target = known_volume(change, request.volume());
   if (!target) return;

@@ -28,7 +28,7 @@ void turn_witness(Change& change, pb::ResourceState to) {
   } else if (change.command().has_request()) {
     row.clear_restarts_ns();
   }
-  change.turn(row, to, to == pb::RESOURCE_FAILED ? "A client let it fail." : "");
+  change.turn(row, to, to == pb::RESOURCE_FAILED ? kFailedByClient : "");
   pb::Cluster cluster = state.cluster();  // The event has changed this row.
   *cluster.mutable_witness_resource() = std::move(row);
   state.put(std::move(cluster));
@@ -46,8 +46,8 @@ std::optional<Error> witness_needed(const ClusterState& state) {
     return std::nullopt;
   return Error{Code::kInvalidState,
                "Without the vote of the " + node_name(cluster.seated_witness()) +
-                   " the nodes that are Up would be no quorum.",
-               "Start or evict those that are Down first: see 'failsim quorum show'."};
+                   ", the nodes that are Up would have no quorum.",
+               "Start or evict the nodes that are Down first: see 'failsim quorum show'."};
 }
 
 bool answer_for_witness(Change& change, const std::string& resource, pb::ResourceState to) {

@@ -60,7 +60,7 @@ void finish_work(Change& change, pb::Vm& vm) {
     *vm.mutable_operation()->mutable_failure() =
         failure_of(VMTaskResult::kDiskRelatedError,
                    "VM '" + vm.name() + "' has lost the volume '" + lost->name() + "'.",
-                   "'failsim volume show " + quoted_name(lost->name()) + "' says why.");
+                   "'failsim volume show " + quoted_name(lost->name()) + "' shows the cause.");
   }
   if (vm.operation().has_failure()) return fail_work(change, vm);
   if (work_under_way(vm) != Work::kMerge) return end_work(vm);
@@ -145,8 +145,9 @@ void take_turn(Change& change, const pb::Vm& found) {
   if (!turn || turn->at > change.state().policy_time()) return change.too_late();
   pb::Vm vm = found;
   if (is_storage_move_orphaned(change.state(), vm)) {
-    abort_storage_move(change, vm,
-                       change.state().names().node(vm.owner()) + ", which moved them, has failed");
+    abort_storage_move(
+        change, vm,
+        change.state().names().node(vm.owner()) + ", which was moving them, has failed");
     return change.put(std::move(vm));
   }
   switch (turn->kind) {

@@ -164,7 +164,7 @@ Result<std::uint64_t> parse_scaled(std::string_view text, std::string_view digit
     const Unit* unit = find_unit(quantity.units, name);
     const bool is_in_order = last_factor == 0 || (unit != nullptr && unit->factor < last_factor);
     if (unit == nullptr || !is_in_order || (!rest.empty() && !quantity.has_parts)) {
-      return refused(text, "is not a " + what + ": the number needs a unit we know", next);
+      return refused(text, "is not a " + what + ": its unit is missing or unknown", next);
     }
     // Nobody gives thousandths of a megabyte or of a millisecond.
     if (may_be_fraction && unit->factor > kMi) {

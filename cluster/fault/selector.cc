@@ -296,7 +296,7 @@ Result<std::vector<Link>> resolve_links(const Selector& selector, const Surround
   }
   if (!links.empty()) return links;
   return Error{Code::kInvalidParameter,
-               "\"" + to_text(selector) + "\" is no link between two ends.",
+               "\"" + to_text(selector) + "\" is not a link between two different nodes.",
                "Name different nodes."};
 }
 

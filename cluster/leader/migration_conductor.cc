@@ -112,7 +112,7 @@ pb::Command abort_without_target(const pb::Task& task, const ClusterNames& names
 pb::Command abort_too_late(const pb::Task& task, const ClusterNames& names) {
   const pb::MigrationJob& job = task.job();
   return abort_of(task, VMTaskResult::kTimeOutError, Code::kTimeout,
-                  "The migration of VM '" + job.vm() + "' exceeded its time in " +
+                  "The migration of VM '" + job.vm() + "' timed out in " +
                       std::string(name(phase_of(job))) + "; the VM stays on " +
                       names.node(job.source()) + ".");
 }
@@ -135,7 +135,7 @@ pb::Command pages_complete(const pb::Task& task, pb::MigrationStatistics statist
 }
 
 constexpr const char* kWhatIsLost =
-    "what the guest had in memory is lost, and it starts again from its disk.";
+    "the guest's memory is lost, and the VM restarts from its disk.";
 
 pb::Command give_up_without_source(const pb::Task& task, const ClusterNames& names) {
   const pb::MigrationJob& job = task.job();
@@ -165,7 +165,7 @@ pb::Command abort_without_owner(const pb::Vm& vm, const pb::Task& task, const Cl
   return abort_of(task, VMTaskResult::kUnexpectedError, Code::kNodeDown,
                   "The " + side + names.node(vm.owner()) +
                       (vm.is_unclustered() ? " is not Up, and the VM is not clustered."
-                                           : " died and no other node has room."));
+                                           : " died, and no other node can take the VM."));
 }
 
 // ---- What is said -------------------------------------------------------------------------------

@@ -6,6 +6,7 @@
 #include <utility>
 #include <vector>
 
+#include "cluster/event/reasons.h"
 #include "cluster/raft/voters.h"
 #include "cluster/state/networks.h"
 #include "cluster/state/node_trouble.h"

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "cluster/base/incarnation.h"
+#include "cluster/event/reasons.h"
 #include "cluster/leader/network_watch.h"
 #include "cluster/raft/voters.h"
 #include "cluster/state/functional_level.h"
@@ -183,7 +184,7 @@ void NodeWatch::decide(Decision& decision, const pb::Node& node) {
     const bool has_fate =
         node.computer_fate() == pb::FATE_ENDED || node.computer_fate() == fate_of(view, node);
     const bool is_told = node.state() == pb::NODE_DOWN ? node.fenced() && has_fate : is_self;
-    if (!is_told && node.state() != pb::NODE_JOINING) reason = "its process is dead";
+    if (!is_told && node.state() != pb::NODE_JOINING) reason = kProcessDead;
   } else if (node.state() == pb::NODE_UP && !is_self && view.now >= regroups_until_) {
     reason = why_down(decision, node);
   }
@@ -304,7 +305,8 @@ std::optional<std::string> NodeWatch::why_down(const Decision& decision,
   if (is_silent(decision, node.id())) {
     const bool is_heard = view.detector.hears(node.id(), view.now);
     const TimeByDistance& times = view.state.detection_times();
-    return "silent for " + in_ms(is_heard ? times.shortest() : times.between(view.self, node.id()));
+    return std::string(kSilentFor) +
+           in_ms(is_heard ? times.shortest() : times.between(view.self, node.id()));
   }
   const Duration overdue = view.now - last_leased(view, node) - decision.detection_time();
   if (overdue < 0) return std::nullopt;
@@ -312,7 +314,7 @@ std::optional<std::string> NodeWatch::why_down(const Decision& decision,
   const std::optional<Duration> pruning = pruning_timeout(view.state);
   if (pruning && overdue < *pruning + 4 * view.state.heartbeat_intervals().longest())
     return std::nullopt;
-  return "heard, but without a lease for " + in_ms(decision.detection_time());
+  return std::string(kWithoutLeaseFor) + in_ms(decision.detection_time());
 }
 
 // Whether a node that is Down, though its process lives, can do its part again.

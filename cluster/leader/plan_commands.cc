@@ -69,12 +69,14 @@ void propose_action(const Action& action, Batches& batches, Decision& decision) 
       }
       return add_assignment(state, action, kOwnerGone, batches.failovers.add(decision, group));
     case kMarkStranded:
-    case kMarkWaiting:
-      return about(batches.marked.add(decision, group).mutable_out_of_room()->add_vms(), group)
-          .set_waits_for_others(action.kind == kMarkWaiting);
+    case kMarkWaiting: {
+      auto& vm = about(batches.marked.add(decision, group).mutable_out_of_room()->add_vms(), group);
+      vm.set_obstacle(action.reason);
+      return vm.set_waits_for_others(action.kind == kMarkWaiting);
+    }
     case kMarkResource:
       return propose_transition(decision, *state.resource(action.reason), pb::RESOURCE_OFFLINE,
-                                "Its node is gone, and no other will do for its group.");
+                                std::string(kResourceStranded));
     case kAbortMigration:
       return decision.propose(migration_key(group.name()),
                               abort_without_owner(group, *state.job_of(group), state.names()));

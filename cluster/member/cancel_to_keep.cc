@@ -40,21 +40,20 @@ pb::Reply not_ordered(const pb::Request& request, const pb::Task& task, NodeId s
                       const ClusterNames& names) {
   const pb::MigrationJob& job = task.job();
   const std::string asked = names.node(self);
-  const std::string source =
-      waits_for_its_turn(job)
-          ? ""
-          : ", and the source " + names.node(job.source()) +
-                " sends nothing more of it from when it hears of the cancel until then";
+  const std::string source = waits_for_its_turn(job)
+                                 ? ""
+                                 : ", and the source " + names.node(job.source()) +
+                                       " suspends the transfer in the meantime";
   pb::Reply reply;
   reply.set_code(static_cast<std::uint32_t>(Code::kIoPending));
   reply.set_message("The cancel of the migration of VM '" + job.vm() + "' (job " +
-                    std::to_string(task.id()) + ") is accepted and not ordered yet, because " +
-                    asked + " finds no leader: " + asked + " looks for one for " +
+                    std::to_string(task.id()) + ") is accepted but not committed yet, because " +
+                    asked + " finds no leader: " + asked + " keeps trying for " +
                     std::to_string(kCancelKept / kSecond) + " s" + source + ".");
   reply.set_next("When there is a leader again ('failsim status'), see 'failsim migrate show " +
                  quoted_name(job.vm()) +
-                 "', and cancel again if the migration still goes on: what " + asked +
-                 " keeps ends with it.");
+                 "', and cancel again if the migration is still running. The request is lost if " +
+                 asked + " stops.");
   reply.set_task(task.id());
   reply.set_job_state(job.job_state());
   if (request.has_request_state_change()) {

@@ -23,16 +23,16 @@ std::optional<Error> force_refused(const MemberConfig& config, const Recovered& 
   if (has_database && !is_witness(config.self)) return std::nullopt;
   return Error{Code::kInvalidState,
                "The quorum cannot be forced on " + node_name(config.self) +
-                   ": its store is not that of a node that has joined the cluster.",
+                   ": its copy of the cluster database has never joined the cluster.",
                "Force it on the node that ran last."};
 }
 
 Error volume_not_raised(NodeId node) {
   return {Code::kWriteFault,
           "The quorum is not forced on " + node_name(node) +
-              ": the shared volume did not take the new recovery epoch, so others could still "
-              "write to its VMs.",
-          "Heal what keeps the volume from answering, and force it again."};
+              ": the shared volume did not accept the new recovery epoch, so other nodes could "
+              "still write to its VMs.",
+          "Make the volume reachable, and force quorum again."};
 }
 
 std::uint64_t next_recovery_epoch(const MemberConfig& config, const Recovered& recovered,

@@ -181,8 +181,8 @@ void Member::Service::take(const Persisted& event) {
   retiring_ = 0;
   if (ending_ != Ending::kRejoins) return fail_superseded();
   fail("rejoins",
-       "the quorum was forced on another node; this one has taken that node's state in "
-       "place of its own, and starts anew to join it");
+       "the quorum was forced on another node; this node has adopted that node's cluster database, "
+       "and restarts to join it");
 }
 
 void Member::Service::take(const StorageFailed& event) {
@@ -399,8 +399,9 @@ void Member::Service::apply_entry(const EntryPtr& entry) {
   }
   if (!replica_.agrees()) {
     return fail("state-diverged",
-                "the state at entry " + std::to_string(command->check_state().former_index()) +
-                    " is not that of the leader; this node stops: evict it and add a new one");
+                "the cluster database at entry " +
+                    std::to_string(command->check_state().former_index()) +
+                    " differs from the leader's, so this node stops: evict it and add a new node");
   }
   if (applied.nodes) bulletins_.ask_soon();  // this node may have become one that is granted leases
   leadership_.applied(now_, *command, applied, entry->index());
@@ -442,8 +443,8 @@ void Member::Service::check_level() {
   if (functional_level(state()) <= kProgramLevel) return;
   fail("program-too-old", "the cluster has functional level " +
                               std::to_string(functional_level(state())) +
-                              ", and this program knows " + std::to_string(kProgramLevel) +
-                              ": start the node with a newer one");
+                              ", but this program supports only " + std::to_string(kProgramLevel) +
+                              ": start the node with a newer failsim");
 }
 
 void Member::Service::notice_leader() {

@@ -47,10 +47,10 @@ bool Member::Service::listens_to(const pb::PeerMessage& message) const {
 void Member::Service::refuse_version(const pb::PeerMessage& message) {
   if (!refused_versions_.insert(message.from()).second) return;
   out_->trace.push_back(
-      {"version-refused", node_name(message.from()) + " speaks version " +
-                              std::to_string(message.version()) + " of the protocol, this node " +
-                              std::to_string(kWireVersion) +
-                              ": its messages are ignored; run the same version on all nodes"});
+      {"version-refused",
+       node_name(message.from()) + " speaks version " + std::to_string(message.version()) +
+           " of the protocol, but this node speaks " + std::to_string(kWireVersion) +
+           ": its messages are ignored; run the same version on all nodes"});
 }
 
 // The quorum was forced on another node: nothing that this one was granted holds.
@@ -113,13 +113,12 @@ void Member::Service::learn_superseded(bool is_agreed) {
 }
 
 void Member::Service::fail_superseded() {
-  fail(
-      "store-superseded",
-      "the others know promises of this node that its store does not hold: the store, opened " +
-          std::to_string(start_of(config_.incarnation)) +
-          " times, is an older copy, or its disk has lost what it acknowledged, or another process "
-          "uses a copy of it; this node stops: put its newest store back, or evict it and add "
-          "a new one");
+  fail("store-superseded",
+       "this node stops, because its cluster database (opened " +
+           std::to_string(start_of(config_.incarnation)) +
+           " times) lacks writes that it has acknowledged: the database is an older copy, the disk "
+           "has lost data, or another process uses a copy of it; restore the latest database, or "
+           "evict the node and add a new one");
 }
 
 }  // namespace failsim

@@ -163,7 +163,7 @@ std::string not_converging_sentence(const Standing& standing) {
                      (outlook.levels_off ? "" : " within its limits") + ", which is " +
                      in_ms(outlook.least_downtime) + " of downtime where " +
                      in_ms(standing.downtime_limit) + " are allowed";
-  if (!ways.empty()) text += "; what would do is " + or_list(ways);
+  if (!ways.empty()) text += "; it would converge with " + or_list(ways);
   return text;
 }
 

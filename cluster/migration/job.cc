@@ -267,7 +267,7 @@ bool stands_still(JobState state) {
 
 Result<Duration> parse_interval(std::string_view text) {
   if (text.empty() || text == "0") return Duration{0};
-  if (text.size() != kIntervalLength) return bad_interval(text, "it has not 25 characters");
+  if (text.size() != kIntervalLength) return bad_interval(text, "it does not have 25 characters");
   if (text[kDotAt] != '.') return bad_interval(text, "there is no point before the microseconds");
   if (text[kColonAt] == '+' || text[kColonAt] == '-') {
     return bad_interval(text, "it is a point in time");
@@ -275,9 +275,9 @@ Result<Duration> parse_interval(std::string_view text) {
   if (text.substr(kColonAt) != ":000") return bad_interval(text, "it does not end with :000");
   for (std::size_t i = 0; i < kColonAt; ++i) {
     if (i == kDotAt) continue;
-    if (text[i] == '*') return bad_interval(text, "it leaves digits open");
+    if (text[i] == '*') return bad_interval(text, "it contains wildcards");
     if (text[i] < '0' || text[i] > '9')
-      return bad_interval(text, "it has another sign than digits");
+      return bad_interval(text, "it contains a character that is not a digit");
   }
   const Duration days = digits(text, 0, 8);
   const Duration hours = digits(text, 8, 2);

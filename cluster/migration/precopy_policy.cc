@@ -126,7 +126,7 @@ PrecopyDecision PrecopyPolicy::throttle(const RoundEnd& end, const Outlook& outl
   }
   const std::uint32_t most = settings_.throttle.most_percent;
   not_converging_ = not_converging_sentence(now) + "; a guest throttled by " +
-                    std::to_string(most) + " %, the most that is allowed, would not do";
+                    std::to_string(most) + " %, the most that is allowed, would still be too fast";
   const PrecopyDecision decision = switch_if_permitted(end, outlook);
   if (decision != PrecopyDecision::kFail || throttle_percent_ >= most) return decision;
   if (!permits(look_ahead(throttled(now, most)).least_downtime)) return decision;

@@ -22,18 +22,4 @@ Duration providers_ready_at(const ClusterState& state, const pb::Vm& group, Dura
   return std::min(online_at, add(since, timeout));
 }
 
-pb::MoveType usual_move(const ClusterState& state, const pb::Vm& vm) {
-  // The values are those of VM_RESDLL_CONTEXT.
-  constexpr std::uint64_t kTurnOff = 0;
-  constexpr std::uint64_t kQuick = 1;
-  constexpr std::uint64_t kShutdown = 2;
-  constexpr std::uint64_t kShutdownForce = 3;
-  constexpr std::uint64_t kByPriority = 0xFFFFFFFF;
-  const std::uint64_t type = state.property(ObjectKind::kVm, vm.name(), "DefaultMoveType").number();
-  const bool is_low = priority_of(state, vm) < state.cluster_dword("MoveTypeThreshold");
-  if (type == kQuick || (type == kByPriority && is_low)) return pb::MOVE_QUICK;
-  if (type == kShutdown || type == kShutdownForce) return pb::MOVE_SHUTDOWN;
-  return type == kTurnOff ? pb::MOVE_TURN_OFF : pb::MOVE_LIVE;
-}
-
 }  // namespace failsim::planner

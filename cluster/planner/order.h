@@ -58,7 +58,4 @@ std::uint64_t priority_of(const ClusterState& state, const pb::Vm& group);
 // time at which it began to wait, as far as the caller knows.
 Duration providers_ready_at(const ClusterState& state, const pb::Vm& group, Duration since);
 
-// Returns the type of move that the cluster uses for the VM (DefaultMoveType, MoveTypeThreshold).
-pb::MoveType usual_move(const ClusterState& state, const pb::Vm& vm);
-
 }  // namespace failsim::planner

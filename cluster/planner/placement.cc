@@ -50,11 +50,11 @@ std::string describe(const Demand& demand, const Candidate& candidate) {
     if (filter.id != FilterId::kMemory) return std::string(filter.on_node);
     return "it has only " + show_mebibytes(host.memory_free) + " of memory free";
   }
-  std::string text = "it carries " + std::to_string(host.vms) + (host.vms == 1 ? " VM" : " VMs");
+  std::string text = "it owns " + std::to_string(host.vms) + (host.vms == 1 ? " VM" : " VMs");
   if (host.other_groups != 0) text += " and " + std::to_string(host.other_groups) + " without a VM";
-  if (demand.anchor == id_of(host)) text += ", one of which this one is kept with";
+  if (demand.anchor == id_of(host)) text += ", including one with the same affinity rule";
   if (demand.conflicts.contains(id_of(host))) {
-    text += ", one of which this one is kept apart from if possible";
+    text += ", including one of the same anti-affinity class";
   }
   if (demand.site != kNoSite && demand.site != demand.state->layout().site_of(id_of(host))) {
     text += ", and is in another site";

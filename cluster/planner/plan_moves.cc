@@ -196,7 +196,7 @@ void Planner::drain(const pb::Vm& group) {
     ++departures.moving;
     return act({Action::Kind::kMoveOffline, &group, pb::TRIGGER_DRAIN, *target});
   }
-  const std::string why = node.name() + " is drained";
+  const std::string why = node.name() + std::string(kIsDrained);
   const std::optional<Obstacle> obstacle =
       try_move(demand, type, [&why](NodeId) { return std::string(why); });
   if (!obstacle) return;
@@ -219,7 +219,7 @@ bool Planner::is_forced_off(const pb::Vm& vm, const std::string& cause) {
   const pb::Node& node = *state_.node(vm.owner());
   Demand demand = move_demand(vm, pb::TRIGGER_FAILOVER, pb::MOVE_TURN_OFF);
   if (node.drain().target() != kNoNode) demand.allowed = {node.drain().target()};
-  const auto reason = [&](NodeId) { return node.name() + " is drained, and: " + cause; };
+  const auto reason = [&](NodeId) { return node.name() + std::string(kIsDrainedByForce) + cause; };
   if (try_move(demand, pb::MOVE_TURN_OFF, reason)) return false;
   plan_.actions.back().trigger = pb::TRIGGER_DRAIN;
   return true;

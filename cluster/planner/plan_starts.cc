@@ -2,6 +2,7 @@
 // the requests of operators that could not be carried out at once.
 #include <algorithm>
 
+#include "cluster/event/reasons.h"
 #include "cluster/planner/order.h"
 #include "cluster/planner/planner.h"
 #include "cluster/state/functional_level.h"
@@ -225,11 +226,13 @@ void Planner::find_no_node(const Demand& demand) {
   if (group.is_preempted()) {
     obstacle = {"Priority", "it is stopped to free memory for a VM of a higher priority", {}};
   }
-  wait({&group, demand.trigger, obstacle.rule, std::move(obstacle.reason)});
+  wait({&group, demand.trigger, obstacle.rule, obstacle.reason});
   // Older apply versions need proof that the owner's process is dead.
   const bool can_mark = has_level_8() ? !observed_.mistakes.has(Mistake::kShowDeadVmOnline)
                                       : is_guest_dead(state_, group);
-  if (holds_memory(group) && can_mark) act({Kind::kMarkStranded, &group, demand.trigger});
+  if (!holds_memory(group) || !can_mark) return;
+  const bool lacks_memory = obstacle.rule == filter_of(FilterId::kMemory).label;
+  act({Kind::kMarkStranded, &group, demand.trigger, kNoNode, lacks_memory ? "" : obstacle.reason});
 }
 
 // RestartAction and RestartThreshold decide whether the guest restarts here, elsewhere or later.

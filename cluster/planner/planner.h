@@ -15,8 +15,6 @@
 
 namespace failsim::planner {
 
-inline constexpr std::string_view kNoOtherNode = "No other node will do for it.";
-
 class Planner {
  public:
   Planner(const ClusterState& state, const Observations& observed, Preemption& preemption)

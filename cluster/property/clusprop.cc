@@ -49,7 +49,7 @@ Result<Value> multi_sz_of(std::vector<std::string> texts) {
   if (!texts.back().empty()) return malformed("a MULTI_SZ does not end with an extra NUL");
   texts.pop_back();
   if (std::find(texts.begin(), texts.end(), "") != texts.end()) {
-    return malformed("a MULTI_SZ goes on after its end");
+    return malformed("a MULTI_SZ continues after its end");
   }
   return Value::multi_sz(std::move(texts));
 }
@@ -131,7 +131,7 @@ Result<Value> decode_value(std::string_view bytes) {
   const std::size_t size = load_u32(bytes.substr(4));
   bytes.remove_prefix(8);
   if (size > bytes.size() || bytes.size() - size != padding_of(size)) {
-    return malformed("it is not as long as it says");
+    return malformed("its length field is wrong");
   }
   const std::string_view data = bytes.substr(0, size);
   if (syntax == syntax_of(Format::kDword)) {
@@ -149,7 +149,7 @@ Result<Value> decode_value(std::string_view bytes) {
   Result<std::vector<std::string>> texts = texts_of(data);
   if (!texts) return texts.error();
   if (syntax == syntax_of(Format::kMultiSz)) return multi_sz_of(texts.take());
-  if (texts.value().size() > 1) return malformed("a text goes on after its NUL");
+  if (texts.value().size() > 1) return malformed("a text continues after its NUL");
   return Value::sz(texts.value().empty() ? "" : texts.value().front());
 }
 

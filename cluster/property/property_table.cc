@@ -131,7 +131,7 @@ Result<const PropertySpec*> lookup(ObjectKind kind, std::string_view property) {
   const std::string object =
       kind == ObjectKind::kCluster ? "cluster" : std::string(name(kind)) + "/NAME";
   return Error{Code::kNotFound, std::move(message),
-               near.empty() ? "See which there are with 'failsim property list " + object + "'."
+               near.empty() ? "List the properties with 'failsim property list " + object + "'."
                             : "Did you mean \"" + near + "\"?"};
 }
 

@@ -192,7 +192,7 @@ std::optional<RequestedState> requested_state_of_command(std::string_view verb) 
 
 Error no_migration_under_way(const std::string& vm) {
   return {Code::kInvalidState, "VM '" + vm + "' is not being migrated.",
-          "See which VMs are: 'failsim migrate list'."};
+          "List the migrations: 'failsim migrate list'."};
 }
 
 Error state_not_reached(const std::string& vm) {

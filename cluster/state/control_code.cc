@@ -62,8 +62,7 @@ std::optional<Error> control_refused(std::string_view code, std::string_view inp
                  "argument 'action'."};
   }
   if (known != ControlCode::kStartMigration || !input.empty()) return std::nullopt;
-  return Error{Code::kInvalidParameter,
-               "START_MIGRATION does not say which node it moves the VM to.",
+  return Error{Code::kInvalidParameter, "START_MIGRATION needs a target node.",
                "Name the node: --to NODE, or the argument 'to'."};
 }
 

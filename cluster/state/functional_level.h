@@ -77,8 +77,8 @@ inline std::optional<Error> level_too_low(const ClusterState& state, std::string
   if (level <= functional_level(state)) return std::nullopt;
   return Error{Code::kInvalidState,
                std::string(what) + " needs ClusterFunctionalLevel " + std::to_string(level) +
-                   ", and not every member has run a program that knows it.",
-               "Start or evict those that are Down, then: failsim upgrade"};
+                   ", which not every node supports yet.",
+               "Start or evict the nodes that are Down, then: failsim upgrade"};
 }
 
 inline std::optional<Error> level_too_low(const ClusterState& state, const PropertySpec& property) {

@@ -121,6 +121,21 @@ Duration retry_after_failover_limit(const ClusterState& state, const pb::Vm& gro
   return state.policy_time() + static_cast<Duration>(shortest) * kMillisecond;
 }
 
+pb::MoveType usual_move(const ClusterState& state, const pb::Vm& vm) {
+  // The values are those of VM_RESDLL_CONTEXT.
+  constexpr std::uint64_t kByTurnOff = 0;
+  constexpr std::uint64_t kQuick = 1;
+  constexpr std::uint64_t kByShutdown = 2;
+  constexpr std::uint64_t kShutdownForce = 3;
+  constexpr std::uint64_t kByPriority = 0xFFFFFFFF;
+  const std::uint64_t type = state.property(ObjectKind::kVm, vm.name(), "DefaultMoveType").number();
+  const std::uint64_t priority = of_group(state, vm.name(), "Priority").number();
+  const bool is_low = priority < state.cluster_dword("MoveTypeThreshold");
+  if (type == kQuick || (type == kByPriority && is_low)) return pb::MOVE_QUICK;
+  if (type == kByShutdown || type == kShutdownForce) return pb::MOVE_SHUTDOWN;
+  return type == kByTurnOff ? pb::MOVE_TURN_OFF : pb::MOVE_LIVE;
+}
+
 Error failed_over_too_often(const ClusterState& state, const pb::Vm& vm) {
   const std::uint64_t threshold = failover_threshold(state, vm);
   const std::uint64_t hours = of_group(state, vm.name(), "FailoverPeriod").number();

@@ -8,6 +8,7 @@
 
 #include "cluster/base/error.h"
 #include "cluster/base/ids.h"
+#include "cluster/proto/command.pb.h"
 #include "cluster/state/cluster_state.h"
 
 namespace failsim {
@@ -49,5 +50,8 @@ Error failed_over_too_often(const ClusterState& state, const pb::Vm& vm);
 Duration restarts_at(const ClusterState& state, const pb::Vm& group);
 // Returns when a group that reaches its failover limit now is retried (RetryPeriodOnFailure), or 0.
 Duration retry_after_failover_limit(const ClusterState& state, const pb::Vm& group);
+
+// Returns the type of move that the cluster uses for the VM (DefaultMoveType, MoveTypeThreshold).
+pb::MoveType usual_move(const ClusterState& state, const pb::Vm& vm);
 
 }  // namespace failsim

@@ -66,11 +66,12 @@ void Check::vm_state() {
   const bool is_over = task == state_.job_of(vm_) && task != nullptr && task->job().phase() == 0;
   if (task != nullptr && !(is_over && version_ >= ApplyVersion::kMemoryAndNames)) {
     const bool waits = task->job().queued_index() != 0;
-    fail("migrations", CheckReturn::kInvalidState, Code::kClusterBusy,
-         vm() +
-             (waits ? " waits for a migration already (job " : " is being migrated already (job ") +
-             std::to_string(task->id()) + ").",
-         "Wait for it, or 'failsim migrate cancel " + quoted_name(vm_.name()) + "'.");
+    fail(
+        "migrations", CheckReturn::kInvalidState, Code::kClusterBusy,
+        vm() +
+            (waits ? " already has a queued migration (job " : " is already being migrated (job ") +
+            std::to_string(task->id()) + ").",
+        "Wait for it, or run 'failsim migrate cancel " + quoted_name(vm_.name()) + "'.");
   }
   if (vm_.has_storage_move()) {
     const Error error = *vm_busy(vm_);
@@ -107,7 +108,7 @@ void Check::place() {
     fail("source", CheckReturn::kInvalidParameter, Code::kInvalidParameter,
          vm() + " is on " + source_.name() + " and not on " + state_.names().node(asked_.source()) +
              ".",
-         "Look where it is ('failsim vm show " + quoted_name(vm_.name()) +
+         "Check its owner node ('failsim vm show " + quoted_name(vm_.name()) +
              "'), or leave out --from.");
   }
   if (target_.id() == vm_.owner()) {
@@ -191,12 +192,11 @@ std::vector<FailedCheck> failed_checks(const ClusterState& state, const pb::Vm& 
   const pb::Node* node = state.node(asked.target());
   if (node != nullptr) return Check(state, vm, *node, asked, version).run();
   if (asked.target() == kNoNode && asked.target_name().empty()) {
-    return {
-        {"target",
-         CheckReturn::kFailed,
-         {Code::kNoPossibleOwner, "No other node that is Up will do for VM '" + vm.name() + "'.",
-          "'failsim explain placement " + quoted_name(vm.name()) +
-              "' says what speaks against each."}}};
+    return {{"target",
+             CheckReturn::kFailed,
+             {Code::kNoPossibleOwner, "No other node that is Up can take VM '" + vm.name() + "'.",
+              "'failsim explain placement " + quoted_name(vm.name()) +
+                  "' shows why each node is rejected."}}};
   }
   const std::string named =
       asked.target_name().empty() ? node_name(asked.target()) : asked.target_name();

@@ -16,9 +16,6 @@
 
 namespace failsim {
 
-// The reason for Down of a node outside the connected set; the name of one inside follows.
-inline constexpr std::string_view kCutOffFrom = "cut off from ";
-
 // StatusInformation of a node, beside the bits of its drain (clusapi.h).
 inline constexpr std::uint32_t kNodeIsolated = 0x1;
 inline constexpr std::uint32_t kNodeQuarantined = 0x2;

@@ -17,15 +17,15 @@ constexpr std::string_view kForbidden = "/\\:*?\"<>|$`,=";
 
 Error refused(std::string message) {
   return {Code::kInvalidParameter, std::move(message),
-          "Choose a name of 1 to 100 characters that begins with no '-', '.' or space and has none "
-          "of " +
+          "Choose a name of 1 to 100 characters that does not begin with '-', '.' or a space, and "
+          "contains none of " +
               std::string(kForbidden) + "."};
 }
 
 std::optional<Error> name_refused(std::string_view name, const std::string& what) {
   if (name.empty()) return refused("A " + what + " needs a name.");
   const std::optional<std::size_t> characters = characters_in(name);
-  if (!characters) return refused("The name of a " + what + " is no UTF-8.");
+  if (!characters) return refused("The name of a " + what + " is not valid UTF-8.");
   if (*characters > kVmNameMax || name.size() > kVmNameBytesMax) {
     return refused("A " + what + " name of " + std::to_string(*characters) + " characters and " +
                    std::to_string(name.size()) + " bytes is too long.");
@@ -51,7 +51,8 @@ std::optional<Error> vm_name_refused(std::string_view name) {
   const bool is_verb = std::find(std::begin(kVerbsOfMigrate), std::end(kVerbsOfMigrate), name) !=
                        std::end(kVerbsOfMigrate);
   if (!is_verb) return std::nullopt;
-  return refused("A VM cannot be called \"" + shortened(name) + "\": `migrate` has such a verb.");
+  return refused("A VM cannot be called \"" + shortened(name) +
+                 "\": that is a subcommand of `migrate`.");
 }
 
 std::optional<Error> group_name_refused(std::string_view name) {

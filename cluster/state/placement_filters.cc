@@ -65,7 +65,7 @@ Error paused(const Demand& demand, const Host& host) {
             "'failsim node resume " + node + "' lets it take VMs again."};
   }
   return {Code::kNodePaused, subject_of(demand) + " cannot be moved to " + node + ": it is paused.",
-          "Choose another node, or 'failsim node resume " + node + "'."};
+          "Choose another node, or run 'failsim node resume " + node + "'."};
 }
 
 bool is_unlocked(const Demand& demand, const Host&) {
@@ -90,9 +90,9 @@ Error not_possible(const Demand& demand, const Host& host) {
     owners += demand.state->names().node(node);
   }
   return {Code::kNoPossibleOwner,
-          host.node->name() + " is no possible owner of " + called(*demand.group) +
-              ": it may run on " + owners + ".",
-          "Choose one of them, or change PossibleOwners of its group."};
+          host.node->name() + " is not a possible owner of " + called(*demand.group) +
+              ": it may run only on " + owners + ".",
+          "Choose a possible owner, or change the PossibleOwners of its group."};
 }
 
 bool has_no_conflict(const Demand& demand, const Host& host) {
@@ -163,7 +163,7 @@ Error file_is_unreadable(const Demand& demand, const Host&) {
   return {Code::kInvalidState,
           subject_of(demand) + " cannot be moved: its " + describe(file) + " is on the volume '" +
               file.volume + "', which is Unavailable.",
-          "'failsim volume show " + quoted_name(file.volume) + "' says why."};
+          "'failsim volume show " + quoted_name(file.volume) + "' shows the cause."};
 }
 
 bool may_be_tried(const Demand& demand, const Host& host) {
@@ -213,7 +213,7 @@ constexpr Filter kFilters[] = {
      "PossibleOwners",
      is_possible_owner,
      not_possible,
-     "it is no possible owner (PossibleOwners)",
+     "it is not a possible owner (PossibleOwners)",
      "none of its possible owners is left"},
     {FilterId::kAntiAffinity,
      {"enforced anti-affinity",
@@ -223,7 +223,7 @@ constexpr Filter kFilters[] = {
      "AntiAffinityClassNames",
      has_no_conflict,
      conflict,
-     "it runs a VM that this one is kept apart from (AntiAffinityClassNames)",
+     "it runs a VM of the same anti-affinity class (AntiAffinityClassNames)",
      "every eligible node runs a group of the same anti-affinity class"},
     {FilterId::kSourceMigrates,
      {"source allows migration",

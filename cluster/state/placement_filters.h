@@ -42,7 +42,7 @@ struct Filter {
   Rule rule;
   std::string_view label;  // the `rule` in the output of `whatif`
   bool (*passes)(const Demand&, const Host&);
-  // The refusal of a command. It is stored in replies and tasks, so its text must not change.
+  // Returns the refusal of a command, which is stored in replies and tasks.
   Error (*error)(const Demand&, const Host&);
   std::string_view on_node;     // why one node is rejected
   std::string_view everywhere;  // why a group has no node, if this is the last obstacle

@@ -27,15 +27,16 @@ std::optional<Error> parameters_refused(const pb::MigrationParameters& parameter
   };
   if (parameters.downtime_limit_ns() < 0 || parameters.max_downtime_ns() < 0 ||
       parameters.timeout_ns() < 0) {
-    return bad("A migration cannot have a limit of less than no time.",
+    return bad("The time limits of a migration cannot be negative.",
                "Leave the limit out, or give a positive one.");
   }
   if (const std::uint64_t limit = parameters.bandwidth_bytes_per_second(); limit != 0) {
     if (auto error = bandwidth_refused(limit)) return error;
   }
   if (!pb::OnNoConvergence_IsValid(parameters.on_no_convergence())) {
-    return bad("There is no way number " + std::to_string(parameters.on_no_convergence()) +
-                   " to deal with a migration that does not converge.",
+    return bad("There is no action with the number " +
+                   std::to_string(parameters.on_no_convergence()) +
+                   " for a migration that does not converge.",
                "Give go-on, fail, switch, throttle or post-copy.");
   }
   if (parameters.streams() > kStreamsMax) {
@@ -97,8 +98,8 @@ std::optional<Error> migration_refused(const ClusterState& state,
   if (!begins) return joined(failed);
   if (request.no_queue() && would_wait(state, vm->owner(), request.target())) {
     return Error{Code::kClusterBusy,
-                 "The migration of VM '" + vm->name() + "' would have to wait for its turn.",
-                 "Ask again later, or leave out --no-queue and let it wait."};
+                 "The migration of VM '" + vm->name() + "' would have to be queued.",
+                 "Try again later, or leave out --no-queue and let it wait."};
   }
   return std::nullopt;
 }
@@ -127,9 +128,9 @@ Result<PlannedMigration> plan_migration(const ClusterState& state,
   }
   if (plan.link_bytes_per_second == 0) {
     return Error{Code::kNotFound,
-                 "Nobody knows yet how fast the link from " + state.names().node(vm.owner()) +
-                     " to " + state.names().node(request.target()) +
-                     " is: no migration without a bandwidth limit has used it.",
+                 "The speed of the link from " + state.names().node(vm.owner()) + " to " +
+                     state.names().node(request.target()) +
+                     " is not known yet: no migration without a bandwidth limit has used it.",
                  "Give a --bandwidth, set MigrationLinkSpeed, or migrate there once."};
   }
   const pb::VmConfig& config = vm.config();

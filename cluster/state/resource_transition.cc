@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "cluster/event/reasons.h"
 #include "cluster/property/resource_types.h"
 #include "cluster/state/dependencies.h"
 #include "cluster/state/links.h"
@@ -91,7 +92,7 @@ ResourceTransition come_online(const ClusterState& state, const pb::Resource& re
   const Duration since = resource.since_ns();
   if (settings.answer("OnlineAnswer") == Answer::kSilence) {
     return {pb::RESOURCE_FAILED, since + settings.milliseconds("DeadlockTimeout"),
-            "It did not answer when it was to come online (DeadlockTimeout)."};
+            std::string(kOnlineDeadlock)};
   }
   const Duration takes = settings.milliseconds("OnlineTime");
   const Duration most = settings.milliseconds("PendingTimeout");
@@ -108,6 +109,13 @@ ResourceTransition come_online(const ClusterState& state, const pb::Resource& re
 // The first check after this time: they come at whole intervals since it is online.
 Duration next_check(Duration online_since, Duration after, Duration interval) {
   return online_since + ((after - online_since) / interval + 1) * interval;
+}
+
+Duration is_alive_interval(const ClusterState& state, const Settings& settings) {
+  constexpr Duration kOfResourceType = 60 * kSecond;
+  const bool is_inherited =
+      state.has_windows_values() && settings.number("IsAlivePollInterval") == kNone;
+  return is_inherited ? kOfResourceType : settings.milliseconds("IsAlivePollInterval");
 }
 
 // LooksAlive is asked often; if it does not say yes, IsAlive is asked at once.
@@ -130,10 +138,10 @@ std::optional<ResourceTransition> fail_a_check(const ClusterState& state,
                                "It did not answer a check (DeadlockTimeout)."};
   if (looks == Answer::kSilence) return silent;
   if (is == Answer::kYes) return std::nullopt;
-  const Duration asked =
-      std::min(next_check(since, told, settings.milliseconds("IsAlivePollInterval")),
-               looks == Answer::kNo ? first_look : kNever);
-  if (is == Answer::kNo) return ResourceTransition{pb::RESOURCE_FAILED, asked, "IsAlive said no."};
+  const Duration asked = std::min(next_check(since, told, is_alive_interval(state, settings)),
+                                  looks == Answer::kNo ? first_look : kNever);
+  if (is == Answer::kNo)
+    return ResourceTransition{pb::RESOURCE_FAILED, asked, std::string(kIsAliveFailed)};
   return ResourceTransition{silent.to, asked + deadlock, silent.reason};
 }
 

@@ -97,13 +97,13 @@ std::optional<Error> vm_busy(const pb::Vm& vm) {
     return Error{
         Code::kInvalidState,
         "VM '" + vm.name() + "' is being migrated (job " + std::to_string(vm.job()) + ").",
-        "Wait for the migration, or 'failsim migrate cancel " + quoted_name(vm.name()) + "'."};
+        "Wait for the migration, or run 'failsim migrate cancel " + quoted_name(vm.name()) + "'."};
   }
   if (vm.has_storage_move()) {
     const std::string task = std::to_string(vm.storage_move().task());
     return Error{Code::kInvalidState,
                  "The files of VM '" + vm.name() + "' are being moved (task " + task + ").",
-                 "Wait for that, or 'failsim task cancel " + task + "'."};
+                 "Wait for that, or run 'failsim task cancel " + task + "'."};
   }
   return std::nullopt;
 }

@@ -78,7 +78,7 @@ Course course_of_shutdown(const ClusterState& state, const pb::Vm& vm) {
   return {0, failure_of(VMTaskResult::kShutdownAbort,
                         "An application in VM '" + vm.name() +
                             "' has refused the shutdown (ShutdownBlocked).",
-                        force + " does not ask it.")};
+                        force + " overrides the application.")};
 }
 
 // ---- Turns --------------------------------------------------------------------------------------

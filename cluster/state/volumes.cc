@@ -7,6 +7,7 @@
 #include "cluster/base/unicode.h"
 #include "cluster/base/units.h"
 #include "cluster/base/wide.h"
+#include "cluster/event/reasons.h"
 #include "cluster/state/affinity.h"
 #include "cluster/state/disks.h"
 #include "cluster/state/storage_spaces.h"
@@ -66,6 +67,11 @@ std::string_view name(pb::VolumeState state) {
   constexpr std::string_view kNames[] = {"Unavailable", "Paused", "Active", "ActiveRedirected",
                                          "ActiveVolumeRedirected"};
   return pb::VolumeState_IsValid(state) ? kNames[state] : "Unknown";
+}
+
+// The first disk of a cluster is usually its witness.
+std::string volume_resource_name(const std::string& volume) {
+  return volume == kFirstVolume ? "Cluster Disk 2" : volume;
 }
 
 std::string first_volume(const ClusterState& state) {
@@ -156,6 +162,20 @@ std::uint64_t bytes_used(const ClusterState& state, const std::string& volume) {
   return bytes;
 }
 
+std::map<std::string, std::uint64_t> bytes_used_by_volume(const ClusterState& state) {
+  std::map<std::string, std::uint64_t> bytes;
+  for (const auto& [name, vm] : state.vms()) {
+    bytes[volume_of(*vm)] += own_bytes(state, *vm);
+    const std::string& target = vm->storage_move().to();
+    if (!target.empty()) bytes[target] += bytes_to_move(state, *vm, target);
+  }
+  for (const auto& [key, disk] : state.disks()) {
+    const std::string volume = volume_of_path(state, disk->path());
+    if (!volume.empty()) bytes[volume] += file_bytes_of(*disk);
+  }
+  return bytes;
+}
+
 std::uint64_t capacity_of(const ClusterState& state, const std::string& volume) {
   const std::uint64_t size = of_volume(state, volume, "Size") << kMegabyteShift;
   return size == 0 ? 10'240 * kGibibyte : size;
@@ -217,11 +237,13 @@ std::optional<VolumeTransition> next_transition(const ClusterState& state,
   }
   const std::string lost = coordinator_lost(state, volume);
   const NodeId next = lost.empty() ? volume.coordinator() : best;
-  if (is_unavailable) return VolumeTransition{pb::VOLUME_PAUSED, next, 0, "it comes back"};
+  if (is_unavailable)
+    return VolumeTransition{pb::VOLUME_PAUSED, next, 0, std::string(kVolumeReturns)};
   if (!lost.empty()) return VolumeTransition{pb::VOLUME_PAUSED, next, 0, lost};
   const pb::Node& coordinator = *state.node(volume.coordinator());
   if (coordinator.paused() && coordinator.has_drain() && !state.node(best)->paused()) {
-    return VolumeTransition{pb::VOLUME_PAUSED, best, 0, coordinator.name() + " is drained"};
+    return VolumeTransition{pb::VOLUME_PAUSED, best, 0,
+                            coordinator.name() + std::string(kIsDrained)};
   }
   const NodeId wanted = coordinator_by_rule(state, volume.name());
   if (wanted != kNoNode && wanted != volume.coordinator() && !state.node(wanted)->paused() &&

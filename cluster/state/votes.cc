@@ -4,6 +4,7 @@
 #include <string>
 #include <tuple>
 
+#include "cluster/event/reasons.h"
 #include "cluster/raft/voters.h"
 #include "cluster/state/resource_view.h"
 #include "cluster/state/witness.h"
@@ -61,10 +62,9 @@ std::set<NodeId> wanted_voters(const ClusterState& state, const ContactWith& con
 
 std::string why_no_vote(const ClusterState& state, NodeId member, const ContactWith& contact) {
   if (is_witness(member)) {
-    if (member != state.cluster().witness()) return "it is the witness no more";
+    if (member != state.cluster().witness()) return std::string(kWitnessReplaced);
     if (is_witness_stopped(state)) return "its resource is not online";
-    return contact(member) == Contact::kSilent ? "it does not answer"
-                                               : "an odd number of nodes votes";
+    return contact(member) == Contact::kSilent ? "it does not answer" : std::string(kOddVoters);
   }
   const pb::Node& node = *state.node(member);
   if (node.eviction() != 0) return "it is evicted";
@@ -144,7 +144,7 @@ std::optional<pb::Command::ChangeSeat> next_seat_change(const ClusterState& stat
     if (voters.contains(member)) continue;
     return seat_change(
         member, pb::SEAT_VOTES,
-        is_witness(member) ? "an even number of nodes votes" : "it is Up and has caught up");
+        is_witness(member) ? std::string(kEvenVoters) : "it is Up and has caught up");
   }
   return loss(true);
 }

@@ -1,5 +1,6 @@
 #include "cluster/vm/lifecycle.h"
 
+#include <algorithm>
 #include <array>
 #include <cassert>
 #include <string>
@@ -147,7 +148,9 @@ bool is_about_files(VmMethod method) {
 
 Refusal refusal_about_files(VmState state) {
   if (state == kTurnedOff) return {Code::kVmNoSavedState, "Nothing has to be done."};
-  if (state == kSaved) return {Code::kInvalidState, "Its saved state rests on them: discard that."};
+  if (state == kSaved)
+    return {Code::kInvalidState,
+            "Discard the saved state first, because it depends on the undo disks."};
   return {Code::kVmRunning, "Turn it off first."};
 }
 
@@ -158,13 +161,13 @@ Refusal refusal_in(VmMethod method, VmState state) {
     case kSaved:
       return {Code::kVmNotRunning, "Start it first."};
     case kRunning:
-      return {Code::kVmRunning, "Nothing has to be done to have it running."};
+      return {Code::kVmRunning, "The VM is already running."};
     case kPaused:
       return {Code::kVmPaused, "Resume it first, or turn it off."};
     case kInvalid:
-      return {Code::kInvalidState, "Look at the events of the VM to see what became of it."};
+      return {Code::kInvalidState, "See what happened to the VM: failsim explain incident"};
     default:
-      return {Code::kInvalidState, "Wait until what is under way has ended, then try again."};
+      return {Code::kInvalidState, "Wait until the current operation has ended, then try again."};
   }
 }
 
@@ -181,6 +184,7 @@ Result<const Plan*> plan_of(VmMethod method, VmState state, std::string_view vm_
   const Refusal refusal = refusal_in(method, state);
   std::string message = "Cannot ";
   message += verb(method);
+  std::ranges::replace(message, '-', ' ');
   message += is_about_files(method) ? " of VM '" : " VM '";
   message += vm_name;
   message += "': it is ";

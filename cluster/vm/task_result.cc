@@ -25,10 +25,10 @@ constexpr std::array<ResultRow, kVMTaskResultCount> kResults = {{
      "The saved state does not fit this virtual machine, so it cannot be restored."},
     {VMTaskResult::kTimeOutError, "TimeOutError", "The task did not end within its time limit."},
     {VMTaskResult::kIllegalValueError, "IllegalValueError",
-     "The task came upon a setting whose value is not legal."},
-    {VMTaskResult::kThreadCrashError, "ThreadCrashError", "What was performing the task crashed."},
-    {VMTaskResult::kShutdownAbort, "ShutdownAbort",
-     "The shutdown that was asked for was called off."},
+     "The task found a setting with an invalid value."},
+    {VMTaskResult::kThreadCrashError, "ThreadCrashError",
+     "The thread that performed the task crashed."},
+    {VMTaskResult::kShutdownAbort, "ShutdownAbort", "The requested shutdown was aborted."},
 }};
 
 constexpr bool results_are_numbered() {

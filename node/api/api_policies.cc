@@ -6,6 +6,7 @@
 #include "cluster/planner/explainer.h"
 #include "cluster/planner/order.h"
 #include "cluster/planner/placement.h"
+#include "cluster/state/group_rules.h"
 #include "cluster/state/object_name.h"
 #include "node/api/api.h"
 #include "node/api/declared_request.h"
@@ -28,9 +29,8 @@ json::array rows_of(const ClusterState& state, const pb::Vm& group, const planne
   const pb::Trigger trigger =
       plan.waits.empty() ? pb::TRIGGER_FAILOVER : plan.waits.front().trigger;
   const planner::Way start = group.only_group() ? planner::Way::kOwnership : planner::Way::kStart;
-  const planner::Way way = planner::kMoves.has(trigger)
-                               ? planner::way_of(group, planner::usual_move(state, group))
-                               : start;
+  const planner::Way way =
+      planner::kMoves.has(trigger) ? planner::way_of(group, usual_move(state, group)) : start;
   const planner::Placement placement(state, state.policy_time(), now);
   planner::Demand demand = placement.demand(group, trigger, way);
   demand.leaves_owner = false;

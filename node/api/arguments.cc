@@ -245,7 +245,7 @@ void Arguments::refuse(Error error) {
 std::optional<Error> Arguments::finish() {
   for (const auto& item : values_) {
     const std::string_view name(item.key().data(), item.key().size());
-    if (known_.count(name) == 0) refuse("There is no argument " + shown(name) + " here.");
+    if (known_.count(name) == 0) refuse("The argument " + shown(name) + " is unknown.");
   }
   return error_;
 }

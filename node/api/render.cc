@@ -4,11 +4,12 @@
 #include "cluster/base/incarnation.h"
 #include "cluster/base/time.h"
 #include "cluster/event/event_record.h"
+#include "cluster/event/sentence.h"
 #include "cluster/migration/migration_state.h"
 #include "cluster/state/migration_check.h"
 #include "cluster/state/migration_queue.h"
 #include "cluster/state/node_ids.h"
-#include "cluster/windows_log.h"
+#include "cluster/windows_log/catalog.h"
 #include "node/api/json_words.h"
 #include "node/api/model_json.h"
 #include "node/base/time_text.h"
@@ -187,8 +188,7 @@ json::value job_error(const pb::Task& task) {
                       {"recommended_actions", std::move(actions)}};
 }
 
-// CLUSTER_RESOURCE_STATE_CHANGE_REASON, of an event that moves a group or fails to; else null.
-static json::value state_change_reason(const pb::EventRecord& event) {
+json::value state_change_reason(const pb::EventRecord& event) {
   if (is_event(event.kind(), "owner") || is_event(event.kind(), "group-owner")) {
     return is_failover(event_field(event, "reason").text()) ? named(2, "Failover")
                                                             : named(1, "Move");
@@ -216,8 +216,10 @@ json::object event(const pb::EventRecord& event, const ClusterState& state) {
   if (json::value reason = state_change_reason(event); !reason.is_null()) {
     rendered["state_change_reason"] = std::move(reason);
   }
-  if (event.node() != kNoNode) rendered["node"] = node_name_in_event(state, event);
+  const std::string node = event.node() == kNoNode ? "" : node_name_in_event(state, event);
+  if (!node.empty()) rendered["node"] = node;
   for (const auto& field : event.fields()) rendered[field.name()] = field_value(field);
+  rendered["message"] = sentence_of(event, node);
   return rendered;
 }
 
@@ -227,6 +229,7 @@ json::object property(const PropertySpec& spec, const Value& value, const Value&
           {"type", text(name(spec.format))},
           {"minimum", spec.minimum},
           {"maximum", spec.maximum},
+          {"unit", text(spec.unit)},
           {"default", number_or_text(by_default)},
           {"access", spec.access == Access::kReadOnly ? "read-only" : "read/write"},
           {"no_meaning", spec.no_meaning.empty() ? json::value(nullptr) : text(spec.no_meaning)},

@@ -23,6 +23,8 @@ constexpr HttpRoute kRoutes[] = {
      "/v1/networks"},
     {"getNetwork", "GET", "/v1/networks/{network}", "get one network", "", "", "Network",
      "/v1/networks/network-1"},
+    {"listProblems", "GET", "/v1/problems", "list what is wrong, even if the cluster has no quorum",
+     "", "", "Problem[]", "/v1/problems"},
     {"listNodes", "GET", "/v1/nodes", "list the nodes, even if the cluster has no quorum", "", "",
      "Node[]", "/v1/nodes"},
     {"getNode", "GET", "/v1/nodes/{node}", "get one node", "", "", "Node", "/v1/nodes/node-1"},
@@ -30,6 +32,10 @@ constexpr HttpRoute kRoutes[] = {
      "get the entries that Windows would write to the event logs of this node, even if the cluster "
      "has no quorum",
      "", "", "LogEntry[]", "/v1/nodes/node-1/event-log"},
+    {"getClusterLog", "GET", "/v1/nodes/{node}/cluster-log",
+     "get the cluster.log of this node, even if the cluster has no quorum",
+     "minutes: integer, tables: boolean, local_time: boolean, utc_offset_minutes: integer", "",
+     "ClusterLog", "/v1/nodes/node-1/cluster-log?minutes=5"},
     {"addNode", "POST", "/v1/nodes", "add a node; `failsim node start` starts its process", "",
      "as node add", "Begun", "", Role::kBreak},
     {"evictNode", "DELETE", "/v1/nodes/{node}", "evict a node that owns no groups", "",
@@ -57,6 +63,14 @@ constexpr HttpRoute kRoutes[] = {
      "Migration", "/v1/migrations/web"},
     {"cancelMigration", "POST", "/v1/vms/{vm}/cancel-migration", "cancel the migration of a VM", "",
      "as migrate cancel", "Begun", "/v1/vms/web/cancel-migration"},
+    {"explainMigration", "GET", "/v1/migrations/{vm}/explanation",
+     "explain the latest migration of a VM, or the job with this ID, even if the cluster has no "
+     "quorum",
+     "", "", "MigrationAccount", "/v1/migrations/web/explanation"},
+    {"getIncidents", "GET", "/v1/incidents",
+     "explain what happened and why, even if the cluster has no quorum; `since` is a duration or a "
+     "time",
+     "since: string", "", "Account", "/v1/incidents?since=10m"},
     {"listMigrations", "GET", "/v1/migrations", "list the current and recent migrations", "", "",
      "Migration[]", "/v1/migrations"},
     {"getMetrics", "GET", "/metrics",
@@ -351,6 +365,9 @@ constexpr HttpRoute kRoutes[] = {
     {"markSnapshot", "PUT", "/v1/database/snapshot-mark",
      "`failsim snapshot save` marks the cluster database while it is copied", "",
      "is_marked: boolean", "Nothing", "", std::nullopt},
+    {"getIncidentEvidence", "GET", "/v1/incidents/evidence",
+     "`failsim explain` reads what a node knows, in a format that may change", "", "", "any", "",
+     std::nullopt},
     {"getState", "GET", "/v1/state",
      "failsim's own tools read the replicated state, in a format that may change",
      "since: integer, known: string", "", "StateRows", "", std::nullopt},
@@ -372,6 +389,19 @@ constexpr HttpShape kShapes[] = {
      "name: string, id: integer, weight: integer, votes: integer, is_present: boolean, "
      "is_needed: boolean, may_stop: boolean, generation: integer, has_joined: boolean"},
     {"Entry", "term: integer, index: integer"},
+    {"Account",
+     "cluster: string, condition: string, now: string, now_ms: integer, since: string?, headline: "
+     "string, all_clear: boolean, incidents: Incident[], problems: any[], notes: string[]"},
+    {"Incident",
+     "id: integer, impact: string, start: string, start_ms: integer, end: string?, duration_ms: "
+     "integer, cause: Cause, steps: any[], affected: any[], failed_jobs: integer[], summary: "
+     "string[]"},
+    {"Cause", "kind: string, text: string, faults: integer[], line: string?, object: string?"},
+    {"MigrationAccount",
+     "job: integer, vm: string, source: string?, target: string?, outcome: string, headline: "
+     "string, start: string, start_ms: integer, end: string?, duration_ms: integer, downtime_ms: "
+     "integer, cause: Cause?, steps: any[], affected: any[], rounds: any[], summary: string[], "
+     "notes: string[]"},
     {"StateRows", "rows: StateRow[]"},
     {"StateRow", "key: string, value?: string"},
     {"NodeState",
@@ -400,13 +430,17 @@ constexpr HttpShape kShapes[] = {
     {"StateChange", "return_value: enumeration, job_state: enumeration, error?: Error"},
     {"Property",
      "name: string, value: any, type: string, minimum: any, maximum: any, default: any, "
-     "access: string, no_meaning: string?, private_name: string?"},
+     "unit: string, access: string, no_meaning: string?, private_name: string?"},
     {"Event",
      "number: integer, time: string, node: string?, kind: string, object: string, "
-     "level: enumeration, event_id: integer?, windows_event_ids: integer[]"},
+     "level: enumeration, event_id: integer?, windows_event_ids: integer[], message: string"},
+    {"ClusterLog", "text: string"},
     {"LogEntry",
      "time: string, event_id: integer, level: enumeration, provider: string, log: string, "
-     "meaning: string, event: Event?, properties: string[]"},
+     "meaning: string, event: Event?, properties: string[], message: string, record_id: integer, "
+     "computer: string, provider_guid: string, task: enumeration, keywords: integer, "
+     "data: LogDatum[], has_user_data: boolean, like_windows: boolean"},
+    {"LogDatum", "name: string, value: string"},
     {"Fault",
      "id: integer, node: string, order: string, kind: string, by: string, undo: string, "
      "remaining_ms: integer, hits?: integer, performed?: integer"},

@@ -80,7 +80,7 @@ HttpHandler with_scripted_answers(HttpHandler serve, ArmedPoints& board, NodeSer
     const HttpRoute* const route = governing_route(request.method, request.target, request.body);
     const ScriptedAnswer scripted = take_scripted_answer(route, board, armed && !is_live);
     for (const std::uint64_t fault : scripted.faults) {
-      log(Level::kInfo, "answer: fault " + std::to_string(fault) + " scripts that of " +
+      log(Level::kInfo, "answer: fault " + std::to_string(fault) + " changes the response to " +
                             std::string(route->operation));
     }
     if (scripted.delay > 0) {

@@ -78,8 +78,8 @@ HttpSession::HttpSession(tcp::socket socket, std::shared_ptr<HttpShared> shared)
 void HttpSession::turn_away() {
   if (stream_.is_encrypted()) return close();  // to say it would cost more than to serve it
   respond(refused(503, Code::kNotReady,
-                  "This node serves " + std::to_string(limits_.connections) +
-                      " connections, and no more at once.",
+                  "This node has reached its limit of " + std::to_string(limits_.connections) +
+                      " connections.",
                   "Close some, or ask another node."),
           false);
 }
@@ -185,7 +185,7 @@ void HttpSession::request_failed(error_code error) {
       error != http::error::end_of_stream && error != http::error::partial_message;
   if (!is_malformed) return close();
   respond(refused(400, Code::kInvalidParameter,
-                  "The request is not HTTP as it should be: " + error.message() + ".",
+                  "The request is not valid HTTP: " + error.message() + ".",
                   "Send a request of HTTP/1.1."),
           false);
 }
@@ -200,14 +200,14 @@ std::optional<HttpResponse> HttpSession::refusal() const {
   if (!stream_.is_encrypted() && !shared_->config.accepts_any_host && !is_loopback_host(host)) {
     return refused(403, Code::kAccessDenied,
                    "The header Host names no loopback address, so the request was refused.",
-                   "Ask by the address in endpoints.json, or by localhost.");
+                   "Use the address in endpoints.json, or localhost.");
   }
   const auto origin = request.find(http::field::origin);
   const std::string_view scheme = stream_.is_encrypted() ? "https" : "http";
   if (origin != request.end() && !is_own_origin(view(origin->value()), scheme, host)) {
     return refused(403, Code::kAccessDenied,
-                   "The header Origin names a page of somebody else, so the request was refused.",
-                   "Ask from a page of this very address, or without a browser.");
+                   "The header Origin names another site, so the request was refused.",
+                   "Send the request from a page at this address, or without a browser.");
   }
   const HttpServerConfig& config = shared_->config;
   const std::string_view authorization = view(request[http::field::authorization]);
@@ -275,11 +275,10 @@ void HttpSession::respond(HttpResponse answer, bool keep_alive) {
     return answer.take_over({shared_from_this(), &stream_});
   }
   if (!shared_->unsent.hold(answer.body)) {
-    answer =
-        refused(503, Code::kClusterBusy,
-                "Clients of this node have not taken the long answers they asked for, and there "
-                "is no room for another.",
-                "Ask again in a moment, or ask another node.");
+    answer = refused(503, Code::kClusterBusy,
+                     "The response buffers of this node are full, because clients have not read "
+                     "their large responses.",
+                     "Try again in a moment, or ask another node.");
     shared_->unsent.hold(answer.body);
   }
   if (answer.status == 401 && answer.challenges.empty()) answer.challenges = {"Bearer"};

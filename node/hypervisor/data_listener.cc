@@ -33,8 +33,8 @@ void refuse(const Fd& visitor, const std::string& why) {
 
 void refuse_corrupted(const Fd& visitor) {
   refuse(visitor,
-         "its first frame was corrupted on the way, as the checksum of it shows; see that the "
-         "network between the nodes is sound");
+         "its first frame was corrupted on the way, as its checksum shows; check the network "
+         "between the nodes");
 }
 
 }  // namespace
@@ -151,9 +151,9 @@ void DataListener::hand_on(Visitor& visitor, std::uint32_t checksum) {
     return refuse_corrupted(visitor.socket);
   }
   if (accept_(hello, visitor.socket)) return;
-  refuse(visitor.socket, "nobody expects VM '" + hello.vm() + "' from migration job " +
+  refuse(visitor.socket, "this node does not expect VM '" + hello.vm() + "' from migration job " +
                              std::to_string(hello.job()) + ", attempt " +
-                             std::to_string(hello.attempt()) + "; it may have been given up");
+                             std::to_string(hello.attempt()) + "; the job may have been aborted");
 }
 
 }  // namespace failsim::node

@@ -168,7 +168,7 @@ void Guest::report_check(const PageCheck& check) {
   report.statistics = resumed_->statistics;
   if (!check.match()) {
     report.error = "page " + std::to_string(*check.first_mismatch) + " of VM '" + order_.vm +
-                   "' on " + host_.node() + " is not as its write count says";
+                   "' on " + host_.node() + " does not match its write count";
   }
   host_.report(report);
   resumed_.reset();

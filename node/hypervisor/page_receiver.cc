@@ -52,7 +52,7 @@ bool PageReceiver::take(const FrameHeader& header) {
     case FrameType::kCopiedPages:
       return take_copies(header);
     default:
-      return refuse("contains a frame that is none of pages");
+      return refuse("contains a frame of an unexpected type");
   }
 }
 
@@ -232,8 +232,8 @@ bool PageReceiver::refuse(const std::string& what) {
 
 bool PageReceiver::refuse_corrupted() {
   fault_ = {Io::kClosed, true,
-            "was corrupted on the way, as the checksum of a frame shows; see that the network "
-            "between them is sound"};
+            "was corrupted on the way, as the checksum of a frame shows; check the network between "
+            "the nodes"};
   return false;
 }
 

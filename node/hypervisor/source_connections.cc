@@ -41,7 +41,7 @@ Io introduce(Fd& socket, const SourceRoute& route, Signal& signal, Duration limi
   if (outcome == Io::kDone) outcome = channel.receive(&heard, 1, limit);
   const auto proof = caller.answer(reply);
   if (outcome == Io::kDone && !proof) {
-    reason = "who answers there does not know the secret of this cluster";
+    reason = "the program at that address does not know the secret of this cluster";
     return Io::kClosed;
   }
   if (outcome == Io::kDone) outcome = say(*proof);
@@ -139,9 +139,8 @@ bool SourceConnections::hear_welcome(std::uint32_t stream) {
   std::vector<std::byte> counts(is_welcome ? header->bytes : 0);
   if (is_welcome && !hear(counts.data(), counts.size())) return false;
   if (!is_welcome || header->body_checksum != fast_crc32c(0, counts)) {
-    return reports_.fail(
-        VMTaskResult::kUnexpectedError,
-        asking + " was answered by something that is no frame of ours, or corrupted");
+    return reports_.fail(VMTaskResult::kUnexpectedError,
+                         asking + " got an invalid or corrupted response");
   }
   if ((header->runs & kAcceptsSplicedPages) != 0) sender(stream).allow_splicing();
   if (!counts.empty()) kept_counts_ = decode_write_counts(counts);
@@ -209,7 +208,7 @@ bool SourceConnections::check(Io outcome, std::uint32_t stream, const std::strin
     }
     case Io::kTimedOut:
       return reports_.fail(VMTaskResult::kTimeOutError,
-                           failed + route_.peer + " takes nothing any more");
+                           failed + route_.peer + " has stopped receiving");
   }
   return false;
 }

@@ -172,7 +172,7 @@ Failure TargetStreams::of_connection(Io outcome, const std::string& reason) cons
     case Io::kClosed:
       return {VMTaskResult::kUnexpectedError, what + reason};
     case Io::kTimedOut:
-      return {VMTaskResult::kTimeOutError, what + nodes_.source + " sends nothing any more"};
+      return {VMTaskResult::kTimeOutError, what + nodes_.source + " has stopped sending"};
   }
   return {};
 }

@@ -194,7 +194,7 @@ bool TransferSource::send_rounds() {
 bool TransferSource::send_round(std::uint32_t round) {
   return memory_->send_round() &&
          connections_.check(connections_.sender(0).send_header({FrameType::kRoundEnd, 0, round}),
-                            "sending a round");
+                            "sending a pre-copy round");
 }
 
 bool TransferSource::round_ended(std::uint32_t round, const RoundEnd& end) {
@@ -228,7 +228,7 @@ bool TransferSource::perform(PrecopyDecision decision) {
 
 bool TransferSource::await_finish(Time until) {
   while (boottime_now() < until && !is_finish_ordered()) {
-    if (!connections_.wait(until, "waiting for the order to finish")) return false;
+    if (!connections_.wait(until, "waiting for the switchover")) return false;
     if (!wait_while_suspended()) return false;
   }
   return true;

@@ -8,6 +8,7 @@
 #include "cluster/multicast.h"
 #include "node/base/boottime.h"
 #include "node/base/log.h"
+#include "node/loop/step_log.h"
 #include "node/loop/unite.h"
 
 namespace failsim::node {
@@ -134,7 +135,7 @@ void MemberLoop::perform(Effects& effects) {
   if (effects.lease_until) outside_.set_lease(*effects.lease_until);
   for (const TransferOrder& order : effects.transfers) outside_.transfer(order);
   for (const GuestOrder& order : effects.guests) outside_.guest(order);
-  for (const Fact& fact : effects.trace) log(Level::kInfo, fact.kind + ": " + fact.text);
+  for (const StepLogLine& line : log_lines_of_step(member_, effects)) log(line.level, line.text);
   if (effects.durable.applied || !effects.new_events.empty()) {
     has_applied_ = true;
     ++changes_;
@@ -220,7 +221,8 @@ void MemberLoop::ask(pb::Request request, std::function<void(pb::Reply)> answer)
   if (!is_overloaded()) return post(ClientAsks{token, std::move(request)});
   boost::asio::post(io_, [this, token] {
     const std::string self = member_.state().names().node(member_.self());
-    pending_.fail(token, {Code::kClusterBusy, self + " has more to write than its disk takes.",
+    pending_.fail(token, {Code::kClusterBusy,
+                          self + " is overloaded: its disk cannot keep up with the writes.",
                           "Try again in a moment."});
   });
 }

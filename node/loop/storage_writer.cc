@@ -16,7 +16,7 @@ std::optional<std::string> failure_of(Store& store, const DurableBatch& batch) {
   try {
     if (auto error = store.write(batch)) return error->message;
   } catch (const std::exception& exception) {
-    return std::string("The store could not write a batch: ") + exception.what() + ".";
+    return std::string("The cluster database could not write a batch: ") + exception.what() + ".";
   }
   return std::nullopt;
 }

@@ -50,7 +50,8 @@ std::optional<Error> force_quorum_on(const RuntimeConfig& config, Store& store,
   const std::uint64_t epoch = next_recovery_epoch(member, recovered, present);
   if (swap_epoch(volume, present, epoch).code() != 0) return volume_not_raised(member.self);
 
-  log(Level::kWarning, "quorum: forced, in recovery epoch " + std::to_string(epoch));
+  log(Level::kWarning,
+      "quorum: forced on this node, which begins recovery epoch " + std::to_string(epoch));
   const std::chrono::nanoseconds now = std::chrono::system_clock::now().time_since_epoch();
   return store.write(force_quorum(member, recovered, epoch, now.count(), std::move(first)));
 }

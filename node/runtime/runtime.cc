@@ -132,6 +132,9 @@ std::shared_ptr<const ClusterState> Runtime::snapshot() {
 std::unique_ptr<NodeFaults> Runtime::node_faults() {
   if (config_.faults == nullptr) return nullptr;
   NodeFaults::Config config;
+  config.note_action = [journal = ActionJournal(directory_above(config_.directory))](const incident::ActionNote& note) {
+    if (const auto error = journal.append(note)) log(Level::kError, error->message);
+  };
   config.self = self_;
   config.incarnation = config_.incarnation;
   config.bootstrap = addresses_;
@@ -195,20 +198,13 @@ void Runtime::follow_state() {
 void Runtime::watch_quorum() {
   call_after(state().heartbeat_interval(), [this] { watch_quorum(); });
   if (is_ending() || !is_service_running()) return;
-  if (has_quorum()) {
-    quorum_events_.has_quorum();
-  } else if (const auto id = quorum_events_.has_no_leader(quorum(), boottime_now() - start_->at(),
-                                                          state().detection_time())) {
-    write_local_event(*id);
-  }
+  write_local_events(quorum_events_.check(member(), boottime_now(), boottime_now() - start_->at()));
 }
 
-void Runtime::write_local_event(std::uint16_t id) {
-  const auto now = std::chrono::system_clock::now().time_since_epoch();
-  const std::int64_t time = std::chrono::nanoseconds(now).count() + state().cluster().passed_ns();
-  if (const auto error = add_local_event(config_.directory, {time, id})) {
-    log(Level::kError, error->message);
-  }
+void Runtime::write_local_events(const std::vector<LocalEvent>& events) {
+  const std::chrono::nanoseconds now = std::chrono::system_clock::now().time_since_epoch();
+  const auto error = add_local_events(config_.directory, stamped(events, state(), now.count()));
+  if (error) log(Level::kError, error->message);
 }
 
 // Where a VM that has left this node was deleted or started anew is for others to know: no order
@@ -224,7 +220,9 @@ LiveQueries::Config Runtime::live_config() {
   LiveQueries::Config config;
   config.cluster_id = identity_.bootstrap.cluster_id();
   config.own_guest = [this](const std::string& vm, NodeId target) {
-    return hypervisor_->live(guest_name_of(state(), vm), target);
+    pb::PeerMessage::LiveReply reply = hypervisor_->live(guest_name_of(state(), vm), target);
+    reply.set_downtime_ns(member().measured_downtime(vm, boottime_now()));
+    return reply;
   };
   config.send = [this](const pb::PeerMessage& message) { send(message); };
   config.call_after = [this](Duration delay, std::function<void()> call) {
@@ -260,7 +258,8 @@ std::optional<Error> Runtime::open_transport() {
   config.recovery_epoch = [this] { return member().recovery_epoch(); };
   config.receive = [this](pb::PeerMessage message) { receive(std::move(message)); };
   config.link_changed = [this](NodeId peer, bool is_up) {
-    log(Level::kInfo, "link: to " + state().names().node(peer) + (is_up ? " is up" : " is down"));
+    log(Level::kInfo,
+        "link: the connection to " + state().names().node(peer) + (is_up ? " is up" : " is down"));
     if (!is_up || !is_service_running()) return;
     for (const auto& [network, beat] : first_beats_.link_is_up(peer)) heartbeats_->send(beat);
   };
@@ -355,9 +354,9 @@ int Runtime::run() {
     return kExitRefused;
   }
   log(Level::kInfo, "start: " + name() + " of cluster '" + identity_.bootstrap.cluster_name() +
-                        "' serves on " + node_of(addresses_, self_).address() + ":" +
-                        std::to_string(kApiPort) + ", start " + std::to_string(identity_.starts) +
-                        " of its store");
+                        "' serves its HTTP API on " + node_of(addresses_, self_).address() + ":" +
+                        std::to_string(kApiPort) + " (start " + std::to_string(identity_.starts) +
+                        " of this node)");
   if (config_.waits_for_others) ::raise(SIGSTOP);
   if (config_.campaigns) loop_->campaign();
   if (!is_witness(self_)) watch_quorum();

@@ -77,7 +77,7 @@ std::optional<pb::PeerMessage> Admission::admit_datagram(std::string_view datagr
 void Admission::tell_version(NodeId node, std::uint32_t version) {
   if (!told_.insert(node).second) return;
   log(Level::kWarning, "version-refused: " + node_name(node) + " speaks version " +
-                           std::to_string(version) + " of the protocol, this node " +
+                           std::to_string(version) + " of the protocol, but this node speaks " +
                            std::to_string(kWireVersion) +
                            ": its messages are ignored; run the same version on all nodes");
 }

@@ -106,8 +106,8 @@ void OutgoingLink::introduce() {
 // Once: it is tried again and again.
 void OutgoingLink::tell_stranger() {
   if (std::exchange(has_told_, true)) return;
-  log(Level::kWarning, "stranger: who answers at " + text_of(config_.to) +
-                           " does not know the secret of this cluster: it is told nothing");
+  log(Level::kWarning, "stranger: the program at " + text_of(config_.to) +
+                           " does not know the secret of this cluster, so nothing is sent to it");
 }
 
 void OutgoingLink::connected() {

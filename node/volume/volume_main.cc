@@ -89,7 +89,7 @@ int volume_main(int argc, char** argv) {
       ->required();
   CLI::Option* const listen_option = app.add_option("--listen", listen, "ADDRESS:PORT to serve on");
   app.add_option("--record-limit", record_limit_bytes,
-                 "Write down what is written, up to so many bytes; 0 = do not [0]");
+                 "Record the writes in a file of up to this many bytes; 0 turns recording off [0]");
   app.add_flag("--check", only_check, "Only check the journals")->excludes(listen_option);
   try {
     app.parse(argc, argv);

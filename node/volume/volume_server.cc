@@ -105,7 +105,7 @@ class Connection : public std::enable_shared_from_this<Connection> {
     while (const auto frame = frames_.next()) {
       pb::VolumeRequest request;
       if (!request.ParseFromArray(frame->data(), static_cast<int>(frame->size()))) {
-        return give_up("sent a frame that is no request");
+        return give_up("sent a frame that is not a request");
       }
       desk_.ask(shared_from_this(), std::move(request));
       asked = true;

@@ -6,6 +6,7 @@ failsim_test(units_test
     member_map_test.cc
     names_test.cc
     ring_test.cc
+    sentence_test.cc
     text_fuzz_test.cc
     unicode_test.cc
     units_test.cc

@@ -72,7 +72,7 @@ TEST_F(Stores, ANodeThatIsFormattedAnewIsNotListenedToAndStops) {
   ASSERT_EQ(formatted.exit, 0) << formatted.err;
   run("node start node-3");
   EXPECT_TRUE(until(
-      [&] { return has_logged(3, "the others know promises of this node") && !runs("node-3"); }));
+      [&] { return has_logged(3, "times) lacks writes that it has") && !runs("node-3"); }));
   EXPECT_EQ(enum_name_in(object("node show node-3"), "state"), "Down");
 }
 
@@ -93,7 +93,7 @@ TEST_F(Stores, ANodeWhoseStoreWasPutBackStopsAndRefusesItFromThenOn) {
   fs::rename(backup, store);
   run("node start node-3");
   EXPECT_TRUE(until(
-      [&] { return has_logged(3, "the others know promises of this node") && !runs("node-3"); }));
+      [&] { return has_logged(3, "times) lacks writes that it has") && !runs("node-3"); }));
   run("node start node-3");
   EXPECT_TRUE(until([&] { return has_logged(3, "is superseded") && !runs("node-3"); }));
   fs::remove_all(store);

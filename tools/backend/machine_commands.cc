@@ -17,7 +17,7 @@ std::optional<Error> start_machine(Backend& backend, node::Power& power, NodeId 
   const RunningProcesses running{{}, backend.running()};
   if (status.state == node::ComputerState::kOn && status.service) {
     return Error{Code::kInvalidState,
-                 name + " runs already, as process " +
+                 name + " is already running as process " +
                      std::to_string(running.find(node_name(node))->process.pid) + ".",
                  "See it with: failsim node show " + name};
   }

@@ -15,6 +15,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "node/journal/action_journal.h"
 #include "tools/backend/birth.h"
 #include "tools/backend/children.h"
 #include "tools/backend/client/control.h"
@@ -88,6 +89,12 @@ class Supervisor final : public BackendHost {
   void write_ready_file(json::object content) const;
   void close_down();
   void say(const std::string& text) const override;
+  void note(const incident::ActionNote& note) const override {
+    const node::ActionJournal journal(options_.directory.path());
+    for (const auto& error : {journal.maintain(), journal.append(note)}) {
+      if (error) say(error->message);
+    }
+  }
 
   SupervisorOptions options_;
   int signals_ = -1;
@@ -238,7 +245,7 @@ void Supervisor::take_signals() {
     }
     if (info.ssi_signo == SIGINT) {
       interrupted_ = true;
-      say("stopping; another Control-C kills");
+      say("the cluster is stopping; press Control-C again to kill its processes");
     }
     if (!shutdown_.has_begun()) stop(SIGTERM);
   }

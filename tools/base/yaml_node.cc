@@ -112,7 +112,7 @@ void Mapping::finish(const std::vector<std::string_view>& known,
     const std::string& key = entry.first.Scalar();
     if (std::find(known.begin(), known.end(), key) != known.end()) continue;
     const bool follows_comma = entry.second.IsNull() && node_.Style() == YAML::EmitterStyle::Flow;
-    problems_.add(position_of(entry.first), what_ + " has no \"" + shortened(key) + "\".",
+    problems_.add(position_of(entry.first), "The key \"" + shortened(key) + "\" is unknown.",
                   follows_comma
                       ? std::string(kCommaAdvice)
                       : did_you_mean(key, known,

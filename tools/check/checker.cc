@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "cluster/base/incarnation.h"
+#include "cluster/event/reasons.h"
 #include "cluster/request/typed.h"
 #include "cluster/state/cluster_state.h"
 #include "cluster/state/node_trouble.h"

@@ -25,7 +25,7 @@ void Coverage::migration_state(const pb::EventRecord& event) {
 void Coverage::owner(const pb::EventRecord& event) {
   const std::string& reason = event_field(event, "reason").text();
   if (reason == kLiveMigration) return happened("owner changed by migration");
-  happened(reason.ends_with("restarted in place") ? "owner restarted in place"
+  happened(reason.ends_with(kRestartedInPlace) ? "owner restarted in place"
                                                   : "owner changed by failover");
 }
 

@@ -150,7 +150,7 @@ TEST_F(FailoverDecision, AMigrationDoesNotWaitForRoom) {
   const auto commands = decide();
   ASSERT_TRUE(commands.contains(migration_key("web")));
   EXPECT_EQ(commands.at(migration_key("web")).abort_migration().message(),
-            "The source node-2 died and no other node has room.");
+            "The source node-2 died, and no other node can take the VM.");
 }
 
 }  // namespace

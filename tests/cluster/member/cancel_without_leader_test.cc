@@ -73,7 +73,7 @@ TEST_F(CancelWithoutLeader, IsAcceptedNotOrderedAndTheSourceSendsNothing) {
   EXPECT_LE(cluster.now() - asked, kElectionPatience + 20 * kMillisecond);
   EXPECT_EQ(static_cast<Code>(reply->code()), Code::kIoPending);
   EXPECT_EQ(reply->task(), job);
-  EXPECT_NE(reply->message().find("not ordered yet, because node-1 finds no leader"),
+  EXPECT_NE(reply->message().find("not committed yet, because node-1 finds no leader"),
             std::string::npos)
       << reply->message();
   EXPECT_TRUE(is_held());

@@ -351,7 +351,7 @@ TEST_F(MigrationStory, ASourceThatDiesInPostCopyCostsTheMemoryAndTheVmStartsAnew
            phase() == MigrationState::kFailure;
   }));
   cluster.run_for(50 * kMillisecond);
-  EXPECT_NE(task().error_message().find("what the guest had in memory is lost"), std::string::npos)
+  EXPECT_NE(task().error_message().find("the guest's memory is lost"), std::string::npos)
       << task().error_message();
   EXPECT_TRUE(task().job().restarted_elsewhere());
   target_loses_guest();

@@ -57,9 +57,9 @@ TEST(Sentence, SaysWhatWasMeasuredAndWhatWouldDo) {
   EXPECT_EQ(
       not_converging_sentence(never_ending()),
       "the guest dirties 384 MiB/s in a working set of 64 MiB and the link carries 128 MiB/s, so "
-      "at best 43.1 MiB stay dirty, which is 336 ms of downtime where 300 ms are allowed; what "
-      "would do is a downtime limit of 380 ms, a bandwidth of 158.4 MiB/s or a guest throttled by "
-      "27 % to 280.3 MiB/s");
+      "at best 43.1 MiB stay dirty, which is 336 ms of downtime where 300 ms are allowed; it would "
+      "converge with a downtime limit of 380 ms, a bandwidth of 158.4 MiB/s or a guest throttled "
+      "by 27 % to 280.3 MiB/s");
 }
 
 TEST(Remedies, MoreRoundsWhereItOnlyTakesLong) {

@@ -25,7 +25,7 @@ class Request : public SmallCluster {
 TEST_F(Request, SuspendAndStartGoThroughTheirStates) {
   ASSERT_TRUE(begin_transfer(job));
   EXPECT_EQ(asked(RequestedState::kSuspend), 0u);
-  EXPECT_EQ(job_state(job), JobState::kRunning) << "the transfer has not come to rest yet";
+  EXPECT_EQ(job_state(job), JobState::kRunning) << "the transfer has not been suspended yet";
   EXPECT_EQ(outcomes(job), Texts{"Suspend: "});
   ASSERT_TRUE(source_followed(job));
   EXPECT_EQ(job_state(job), JobState::kSuspended);
@@ -63,8 +63,8 @@ TEST_F(Request, InMoveNothingIsTakenAndTheDeadlineStays) {
   EXPECT_EQ(of(job).phase_deadline_ns(), deadline);
   EXPECT_EQ(job_state(job), JobState::kRunning);
   EXPECT_EQ(outcomes(job).front(),
-            "Start: Refused: The migration is in Move, where it can neither stand still nor be "
-            "called off.");
+            "Start: Refused: The migration is in Move, where it can be neither suspended nor "
+            "canceled.");
 }
 
 TEST_F(Request, TerminateEndsInOrderAndAStartCannotUndoIt) {
@@ -96,15 +96,15 @@ TEST_F(Request, ARefusalSaysWhyAndWhatNext) {
     return reply.message() + " " + reply.next();
   };
   EXPECT_EQ(told(RequestedState::kSuspend),
-            "The migration is in Setup, and sends nothing yet that could stand still. Ask again in "
-            "Data Transfer, or call it off with Terminate.");
+            "The migration is in Setup, where it cannot be suspended. Try again in "
+            "Data Transfer, or cancel it with Terminate.");
   ASSERT_TRUE(begin_transfer(job));
   EXPECT_EQ(told(RequestedState::kService),
             "The job is Running, and only a Suspended one can be held in Service. Ask for Suspend "
             "first.");
   EXPECT_EQ(told(RequestedState::kKill), " ") << "it was not refused";
   EXPECT_EQ(told(RequestedState::kKill),
-            "The job has ended: it is Killed. Begin another migration if one is wanted: 'failsim "
+            "The job has ended: it is Killed. To migrate the VM again, run 'failsim "
             "migrate VM --to NODE'.");
 }
 
@@ -187,7 +187,7 @@ TEST_F(Request, ALaterOneOverwritesAnEarlierOne) {
   EXPECT_FALSE(source_followed(job)) << "it runs on";
   EXPECT_EQ(job_state(job), JobState::kRunning);
   EXPECT_EQ(outcomes(job), (Texts{"Suspend: Overwritten by Start.",
-                                  "Start: Done: the transfer had not come to rest yet."}));
+                                  "Start: Done: the transfer had not been suspended yet."}));
   ASSERT_EQ(asked(RequestedState::kSuspend), 0u);
   ASSERT_TRUE(source_followed(job));
   ASSERT_EQ(asked(RequestedState::kStart), 0u);

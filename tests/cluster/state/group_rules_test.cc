@@ -50,7 +50,7 @@ TEST_F(Groups, AVmGoesToNoNodeThatIsNoPossibleOwner) {
   const pb::Reply refused = migrate("web", 2);
   EXPECT_EQ(static_cast<Code>(refused.code()), Code::kNoPossibleOwner);
   EXPECT_EQ(refused.message(),
-            "node-2 is no possible owner of VM 'web': it may run on node-1 and node-4.");
+            "node-2 is not a possible owner of VM 'web': it may run only on node-1 and node-4.");
   fail_over(2);
   EXPECT_TRUE(runs_on(1)) << "the command was decided on something that is not so";
   fail_over(4);

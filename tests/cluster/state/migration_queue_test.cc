@@ -44,7 +44,7 @@ TEST_F(Queue, TheSecondMigrationOfANodeWaitsAndBeginsWhenTheFirstHasEnded) {
   EXPECT_EQ(phase("b"), MigrationState::kSetup);
   EXPECT_EQ(status_information("b"), 0u);
   EXPECT_EQ(steps(second), std::vector<std::string>{"New -> Starting"});
-  EXPECT_EQ(outcomes(second), std::vector<std::string>{"Start: Its turn has come."});
+  EXPECT_EQ(outcomes(second), std::vector<std::string>{"Start: The job has left the queue."});
   EXPECT_TRUE(steps(first).empty()) << "who begins at once has never waited";
 }
 
@@ -56,7 +56,7 @@ TEST_F(Queue, AControlCodeCancelsOnlyWhatHasBegun) {
   };
   const pb::Reply reply = ask(code("b"));
   EXPECT_EQ(static_cast<Code>(reply.code()), Code::kInvalidState);
-  EXPECT_EQ(reply.message(), "The migration of VM 'b' waits for its turn and has not begun.");
+  EXPECT_EQ(reply.message(), "The migration of VM 'b' is queued and has not begun.");
   EXPECT_TRUE(waits(second));
   EXPECT_EQ(ask(code("a")).code(), 0u);
   EXPECT_EQ(job_state(first), JobState::kTerminated);
@@ -71,7 +71,7 @@ TEST_F(Queue, WhoWillNotWaitIsRefused) {
   const TaskId first = send("a", 1, 2);
   const pb::Reply reply = ask(request);
   EXPECT_EQ(static_cast<Code>(reply.code()), Code::kClusterBusy);
-  EXPECT_EQ(reply.message(), "The migration of VM 'b' would have to wait for its turn.");
+  EXPECT_EQ(reply.message(), "The migration of VM 'b' would have to be queued.");
   EXPECT_TRUE(state.waiting_jobs().empty());
   ASSERT_TRUE(abort(first));
   EXPECT_EQ(ask(request).code(), 0u);

@@ -185,7 +185,7 @@ TEST(Lifecycle, ARefusalSaysWhatWhereWhyAndWhatNext) {
   const Error busy = plan_of(VmMethod::kTurnOff, VmState::kSaving, "db").error();
   EXPECT_EQ(busy.code, Code::kInvalidState);
   EXPECT_EQ(busy.message,
-            "Cannot turn-off VM 'db': it is Saving, and this is possible only when it is Running "
+            "Cannot turn off VM 'db': it is Saving, and this is possible only when it is Running "
             "or Paused.");
   EXPECT_FALSE(busy.next.empty());
 }

@@ -257,6 +257,7 @@ TEST_F(Render, AnEventCarriesItsOwnFields) {
             json::parse(R"({"number":3,"time":"2023-11-14T22:13:20.007Z","node":null,
                 "kind":"vm-state","object":"vm/web",
                 "level":{"value":4,"name":"Information"},"event_id":null,
+                "message":"VM web is Running on an unknown node.",
                 "windows_event_ids":[],"vm":"web","count":5,"forced":true,
                 "to":{"value":5,"name":"Running"}})"));
   event.set_node(2);
@@ -268,7 +269,7 @@ TEST_F(Render, ADwordPropertyIsANumber) {
   EXPECT_EQ(json::value(render::property(spec, Value::dword(2), default_value(spec))),
             json::parse(R"({"name":"MigrationState","value":2,"type":"DWORD","minimum":0,
                 "maximum":5,"default":0,"access":"read/write","no_meaning":null,
-                "private_name":null})"));
+                "unit":"code","private_name":null})"));
 }
 
 TEST_F(Render, EveryPropertyCanBeShown) {

@@ -86,7 +86,7 @@ TEST_F(FullSpeedDirtier, ThatMustConvergeIsGivenUpAndRunsOn) {
   stream();
   const TransferReport failed = one.await(pb::TRANSFER_FAILED);
   EXPECT_EQ(failed.task_result, static_cast<std::uint32_t>(VMTaskResult::kTimeOutError));
-  EXPECT_NE(failed.error.find("what would do is"), std::string::npos) << failed.error;
+  EXPECT_NE(failed.error.find("would converge"), std::string::npos) << failed.error;
   EXPECT_EQ(failed.statistics.rounds(), 3u);
   EXPECT_TRUE(one.hypervisor().live(vm.name).executing());
 }

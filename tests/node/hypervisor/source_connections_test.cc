@@ -60,7 +60,7 @@ TEST(SourceConnections, KeptCountsOfAnotherSizeAreNoWelcome) {
   TargetPort target([&](const pb::TransferHello&) { return welcome_frame({1, 2, 3}); });
   SourceParts source;
   EXPECT_FALSE(source.connections.connect());
-  EXPECT_NE(source.failure().find("no frame of ours"), std::string::npos) << source.failure();
+  EXPECT_NE(source.failure().find("got an invalid"), std::string::npos) << source.failure();
 }
 
 TEST(SourceConnections, AWelcomeThatIsNotAsItWasSentFailsTheTransfer) {
@@ -117,7 +117,7 @@ TEST(SourceConnections, ATargetThatDoesNotExpectTheTransferSaysSo) {
   TargetPort target([](const pb::TransferHello&) { return std::vector<std::byte>(); });
   SourceParts source;
   EXPECT_FALSE(source.connections.connect());
-  EXPECT_NE(source.failure().find("nobody expects VM '" + source.order.vm + "'"), std::string::npos)
+  EXPECT_NE(source.failure().find("not expect VM '" + source.order.vm + "'"), std::string::npos)
       << source.told.back().error;
 }
 

@@ -18,8 +18,8 @@ namespace {
 constexpr std::uint32_t kStreams = 2;
 constexpr std::uint64_t kArrivingPages = 4 * kStripePages;  // of each stream two stripes
 constexpr const char* kCorrupted =
-    "was corrupted on the way, as the checksum of a frame shows; see that the network between them "
-    "is sound";
+    "was corrupted on the way, as the checksum of a frame shows; check the network between the "
+    "nodes";
 
 std::vector<std::byte> flipped(std::vector<std::byte> frame) {
   frame.back() ^= std::byte{4};

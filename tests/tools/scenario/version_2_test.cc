@@ -205,7 +205,8 @@ TEST(Version2, ShowsTheStepsAndEventsBeforeAFailure) {
   EXPECT_EQ(cause_of(outcome), "a condition that had to hold became false");
   ASSERT_GE(outcome.lead_up.size(), 3u);
   EXPECT_EQ(outcome.lead_up[0], "0.000 s  fault: kill node-2");
-  EXPECT_TRUE(outcome.lead_up[1].ends_with("node-2 Up -> Down @node-2 (its process is dead)"))
+  EXPECT_TRUE(
+      outcome.lead_up[1].ends_with("node-2 is Down: its Cluster service is no longer running."))
       << outcome.lead_up[1];
 }
 

@@ -146,7 +146,7 @@ TEST(ScenarioFile, TellsWhereItIsWrong) {
   expect_yaml_problem("nodes: 3\n", "s.yaml:1:1: The version of the language is missing.");
   expect_yaml_problem("failsim: 3\n", "s.yaml:1:10: The scenario is for version 3");
   expect_yaml_problem("failsim: 1\nnode: 3\n",
-                      "s.yaml:2:1: A scenario has no \"node\". Did you mean");
+                      "s.yaml:2:1: The key \"node\" is unknown. Did you mean");
   expect_yaml_problem("failsim: 1\nnodes: 0\n", "s.yaml:2:8: nodes: ");
   expect_yaml_problem("failsim: 1\nnodes: 3\nnodes: 4\n",
                       "s.yaml:3:1: The key \"nodes\" is given twice");
@@ -158,7 +158,7 @@ TEST(ScenarioFile, TellsWhereItIsWrong) {
   expect_yaml_problem("failsim: 1\nnetwork: {loss: 200%}\n", "s.yaml:2:17: loss: ");
   expect_yaml_problem("failsim: 1\nnetwork: {delay: 5ms..1ms}\n", "s.yaml:2:18: delay: ");
   expect_yaml_problem("failsim: 1\nvms:\n  web: {memry: 64MiB}\n",
-                      "s.yaml:3:9: A VM has no \"memry\". Did you mean \"memory\"?");
+                      "s.yaml:3:9: The key \"memry\" is unknown. Did you mean \"memory\"?");
   expect_yaml_problem("failsim: 1\nvms:\n  web: {memory: 5KiB}\n", "s.yaml:3:3: ");
   expect_yaml_problem("failsim: 1\nsteps: 5\n", "s.yaml:2:8: The steps have to be a list.");
 }
@@ -187,8 +187,9 @@ TEST(ScenarioFile, IsTheSameHoweverItWasSaved) {
     ASSERT_TRUE(reading.scenario.has_value()) << to_line("", reading.problems.front());
     EXPECT_EQ(to_yaml(*reading.scenario), to_yaml(read_yaml(text).scenario.value()));
   }
-  expect_yaml_problem("failsim: 2\nvms: {web: {memory: 1,5GiB}}\n",
-                      "s.yaml:2:23: A VM has no \"5GiB\". Between braces a comma ends a value");
+  expect_yaml_problem(
+      "failsim: 2\nvms: {web: {memory: 1,5GiB}}\n",
+      "s.yaml:2:23: The key \"5GiB\" is unknown. Between braces a comma ends a value");
 }
 
 TEST(ScenarioFile, NamesWhatNobodySees) {
@@ -214,7 +215,7 @@ TEST(ScenarioFile, TellsWhichStepIsWrong) {
   expect_step_problem("{pause: 1s, do: vm start web}", "s.yaml:3:");
   expect_step_problem("{at: 1s}", "s.yaml:3:5: A step does nothing.");
   expect_step_problem("{pause: 1s, whem: vm(web).executing}",
-                      "s.yaml:3:17: A step has no \"whem\". Did you mean \"when\"?");
+                      "s.yaml:3:17: The key \"whem\" is unknown. Did you mean \"when\"?");
 }
 
 // yaml-cpp never leaves a comma where a document begins.

@@ -89,17 +89,14 @@ class Top {
     if (!events || !events->is_array()) return;
     last_event_ = last;
     events_.clear();
-    for (const auto& event : events->get_array()) events_.push_back(event_line(event.as_object()));
+    for (const auto& event : events->get_array())
+      events_.push_back(short_event_line(event.as_object()));
   }
 
   void draw() const {
     const std::size_t height = std::max<std::size_t>(Terminal::height(), 8);
-    std::vector<std::string> lines = top_head(snapshot_);
+    std::vector<std::string> lines = top_head(snapshot_, height / 3);
     if (is_lost_) lines[0] = "No node is reachable. This is the last known state.";
-    if (lines.size() > height / 4) {
-      lines.resize(height / 4);
-      lines.back() = "For all faults: failsim fault list";
-    }
     lines.emplace_back();
     std::vector<std::string> foot = {""};
     if (height >= 20) foot.insert(foot.end(), events_.begin(), events_.end());

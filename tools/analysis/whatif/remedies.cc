@@ -267,8 +267,8 @@ void Proposals::find_node_for(const GroupOutcome& affected, const Case& one,
   const pb::Vm& group = *after.group(affected.group);
   const bool moves = affected.kind == GroupOutcome::Kind::kStuck;
   const planner::Way way = group.only_group() ? planner::Way::kOwnership
-                           : moves ? planner::way_of(group, planner::usual_move(after, group))
-                                   : planner::Way::kStart;
+                           : moves            ? planner::way_of(group, usual_move(after, group))
+                                              : planner::Way::kStart;
   const planner::Demand demand(after, &group, moves ? pb::TRIGGER_DRAIN : pb::TRIGGER_FAILOVER,
                                way);
   Option best;

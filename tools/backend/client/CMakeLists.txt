@@ -6,16 +6,18 @@ add_library(cluster_client STATIC
   computers.cc
   control.cc
   directory.cc
+  event_message.cc
   http.cc
   migration_control.cc
   node_process.cc
   nodes.cc
   output.cc
+  problem_list.cc
   registry.cc
   request_call.cc
   silence.cc
   tasks.cc)
-target_link_libraries(cluster_client PUBLIC tools_base guard power)
+target_link_libraries(cluster_client PUBLIC tools_base action_journal guard power)
 
 # As in node/: Beast's templates take minutes under UBSan.
 if(SANITIZE MATCHES "undefined")

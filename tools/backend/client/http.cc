@@ -72,7 +72,7 @@ class Exchange : public std::enable_shared_from_this<Exchange> {
   void met(beast::error_code error) {
     if (error == boost::system::errc::protocol_not_supported) {
       fail(Code::kInvalidState,
-           "The cluster runs with an older failsim, which this one cannot ask.",
+           "The cluster runs with an older failsim, which this failsim cannot connect to.",
            "Stop it with: failsim down; then start it again with: failsim up");
     }
     if (error == beast::error::timeout) return ended(error, Transport::kTimeout);

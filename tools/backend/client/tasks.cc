@@ -7,6 +7,7 @@
 #include "cluster/base/units.h"
 #include "cluster/event/event_table.h"
 #include "cluster/migration/outcome_words.h"
+#include "tools/backend/client/event_message.h"
 
 namespace failsim::cli {
 namespace {
@@ -222,15 +223,10 @@ void PhaseLines::print(const json::object& event) {
   if (number_in(event, "job_id") != job_) return;
   const std::string kind = text_in(event, "kind");
   const std::string vm = text_in(event, "vm");
-  if (is_event(kind, "not-converging")) {
-    progress_.phase(vm + ": Not converging: " + text_in(event, "detail"));
+  if (is_event(kind, "not-converging") || is_event(kind, "post-copy") || is_event(kind, "queued") ||
+      is_event(kind, "job-state")) {
+    progress_.phase(event_message(event));
   }
-  if (is_event(kind, "post-copy")) {
-    progress_.phase(vm + ": Post-copy: the VM is running on the target, with " +
-                    show_size(number_in(event, "missing_bytes")) + " still to copy");
-  }
-  if (is_event(kind, "queued")) progress_.phase(text_in(event, "detail"));
-  if (is_event(kind, "job-state")) progress_.phase(vm + ": job " + enum_name_in(event, "to"));
   if (!is_event(kind, "migration-state")) return;
   const std::uint64_t state = enum_value_in(event, "to");
   if (state != kNoMigration && state < kCanceled) {
@@ -377,9 +373,9 @@ Error migration_error(const json::object& migration) {
   // That it was canceled is said already.
   const bool adds = migration_exit(migration) != kExitCanceled;
   if (adds && !reason.empty()) error.message += " " + reason;
-  if (error.next.empty()) {
-    error.next = "See: failsim migrate show " + shell_word(text_in(migration, "vm"));
-  }
+  const std::string explain = "See why: failsim explain migration ";
+  if (error.next.empty() || (adds && !error.next.starts_with(explain)))
+    error.next += (error.next.empty() ? "" : " ") + explain + plain_in(migration, "job_id");
   return error;
 }
 

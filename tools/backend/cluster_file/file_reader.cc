@@ -11,6 +11,7 @@
 #include "cluster/request/typed.h"
 #include "cluster/request/words.h"
 #include "cluster/state/object_name.h"
+#include "cluster/state/resource_defaults.h"
 #include "cluster/state/volumes.h"
 #include "tools/backend/cluster_file/group_reader.h"
 #include "tools/backend/cluster_file/keys.h"
@@ -69,7 +70,7 @@ std::vector<scenario::Problem> FileReader::read() {
 }
 
 void FileReader::read_cluster(const YAML::Node& node) {
-  Entries root(node, "The file of a cluster", problems_);
+  Entries root(node, "A cluster file", problems_);
   const Entry* version = root.take("failsim-cluster");
   if (version == nullptr) {
     if (!problems_.empty()) return;
@@ -112,6 +113,10 @@ void FileReader::read_cluster(const YAML::Node& node) {
   read_profile(root.take("profile"));
   if (builder_.parsed(root.take("realistic"), truth_called).value_or(false))
     file_.settings.emplace_back("Realistic", Value::dword(1));
+  ClusterState configured;
+  for (const auto& [name, value] : file_.settings)
+    configured.put_property(ObjectKind::kCluster, "", name, value);
+  groups_.set_services(service_resources(configured));
   builder_.each_in(root.take("network-settings"), [this](const Entry& one) { read_network(one); });
   const Entry* first = root.take("first-volume");
   first_volume_ = builder_.parsed(first, as_written).value_or(first_volume_);

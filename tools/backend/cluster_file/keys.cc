@@ -59,7 +59,7 @@ Result<const PropertySpec*> property_called(const std::string& key,
     for (const PropertySpec& spec : properties_of(kind)) known.push_back(spec.name);
   }
   next += "docs/reference/properties.md lists the properties.";
-  return Error{Code::kNotFound, "There is no \"" + shortened(key) + "\" here.",
+  return Error{Code::kNotFound, "The key \"" + shortened(key) + "\" is unknown.",
                did_you_mean(key, known, next)};
 }
 

@@ -64,7 +64,7 @@ class Resetting {
 
   bool try_to_finish() {
     if (!client_.directory().supervised()) {
-      fail(Code::kConnectionRefused, "Cluster " + client_.description().name + " does not run.",
+      fail(Code::kConnectionRefused, "Cluster " + client_.description().name + " is not running.",
            "Create a new cluster with: failsim up --fresh --detach");
     }
     try {

@@ -7,7 +7,9 @@
 
 #include "cluster/request/typed.h"
 #include "node/base/endings.h"
+#include "node/journal/action_journal.h"
 #include "tools/backend/initial_state.h"
+#include "tools/backend/operations/cluster_evidence.h"
 #include "tools/backend/processes/cluster_network.h"
 #include "tools/backend/processes/evidence.h"
 #include "tools/backend/processes/fault_commands.h"
@@ -35,9 +37,7 @@ class ProcessesBackend final : public Backend {
   node::Computers computers() const override { return computers_.statuses(); }
   std::vector<RunningChild> running() const override { return children_.running().children; }
   void child_ended(const Child& ended, int status) override;
-  json::object fault_command(const std::string& name, const json::object& command) override {
-    return faults_.value().obey(name, command);
-  }
+  json::object fault_command(const std::string& name, const json::object& command) override;
   void save_snapshot(const std::string& name) override {
     children_.while_frozen([&] { copy_to_snapshot_draft(options_.directory, name); });
   }
@@ -47,10 +47,12 @@ class ProcessesBackend final : public Backend {
  private:
   void open_network();
   void open_faults();
+  void note_fault(const json::object& note) const;
   void start_process(NodeId node, Start how);
   void service_ended(const ProcessComputers::ServiceEnd& end);
   void start_volume() {
     host_.say(start_sentence(children_.start_volume()));
+    host_.note({incident::ActionNote::What::kStarted, fault::kVolumeEnd});
     host_.publish();
   }
   void restart_volume_when_due();
@@ -63,6 +65,7 @@ class ProcessesBackend final : public Backend {
   EvidenceReports evidence_;
   ProcessComputers computers_;
   RestartBackoff volume_revival_;
+  std::int64_t fault_command_began_ns_ = 0;
   std::map<NodeId, LogFollower> logs_;
   std::optional<LauncherNotes> notes_;     // only with --record
   std::optional<ClusterNetwork> network_;  // only with --netns
@@ -81,6 +84,7 @@ ProcessesBackend::ProcessesBackend(BackendHost& host)
     notes_.emplace(options_.directory.path(), options_.description.record_limit_bytes);
   }
   if (options_.intercepts) children_.intercept_requests();
+  if (const auto lost = unnoted_end(options_.directory)) host_.note(*lost);
   disks_.recover();
   if (options_.netns) open_network();
   if (options_.faults) open_faults();
@@ -110,6 +114,7 @@ void ProcessesBackend::open_faults() {
   };
   outside.note = [this](const json::object& note) {
     if (notes_) notes_->fault(note);
+    note_fault(note);
     host_.say("fault " + std::to_string(number_in(note, "fault")) + " " + text_in(note, "what") +
               ": " + text_in(note, "order"));
   };
@@ -126,6 +131,26 @@ void ProcessesBackend::open_faults() {
   }
   faults_.emplace(options_.directory, options_.description, options_.directory.secret(),
                   std::move(outside));
+}
+
+json::object ProcessesBackend::fault_command(const std::string& name, const json::object& command) {
+  fault_command_began_ns_ = system_time_ns();
+  // The nodes and the client note many faults without the supervisor.
+  if (const auto error = node::ActionJournal(options_.directory.path()).maintain())
+    host_.say(error->message);
+  return faults_.value().obey(name, command);
+}
+
+// An injection is dated back to its command, because its first effects precede this call.
+void ProcessesBackend::note_fault(const json::object& note) const {
+  const auto id = note.at("fault").to_number<std::uint64_t>();
+  if (note.at("what") == kTurned) return;
+  if (note.at("what") != "injected")
+    return host_.note(fault_note(incident::ActionNote::What::kHealed, id));
+  incident::ActionNote began =
+      incident::injection_note(id, fault::parse_order(plain(note.at("order"))).value());
+  if (note.at("by") != "failpoint") began.action.start_ns = fault_command_began_ns_;
+  host_.note(began);
 }
 
 void ProcessesBackend::start_all(const std::vector<NodeId>& members) {
@@ -170,6 +195,10 @@ void ProcessesBackend::child_ended(const Child& ended, int status) {
   if (notes_ && child.node != 0) notes_->node_ended(child, status);
   if (host_.is_stopping()) return;
   const int exit_status = WIFEXITED(status) ? WEXITSTATUS(status) : -1;
+  if (exit_status != node::kExitRejoins && !options_.directory.is_evicted(child.node)) {
+    host_.note(action_note(incident::Action::Kind::kExit,
+                           child.node == 0 ? fault::kVolumeEnd : child.node, describe_end(status)));
+  }
   const bool is_silent =
       faults_ && faults_->faults().child_ended(child.name, child.pid, exit_status);
   if (child.node != 0 && exit_status == node::kExitRejoins)
@@ -183,7 +212,8 @@ void ProcessesBackend::child_ended(const Child& ended, int status) {
           name + " " + describe_end(status) + " while the cluster started" +
               (last.empty() ? "." : ": " + last),
           "Its log is " + child.log.string() + "." +
-              (child.node == 0 ? "" : " The others start with: failsim up --without " + name)},
+              (child.node == 0 ? ""
+                               : " To start the other nodes, run: failsim up --without " + name)},
          kExitFailed});
   } else if (child.node == 0) {
     if (volume_revival_.ended(child.started, Clock::now())) host_.say(crash_loop_sentence(child));
@@ -220,6 +250,7 @@ Backend::Clock::time_point ProcessesBackend::advance() {
 
 void ProcessesBackend::stop() {
   if (faults_) faults_->faults().heal(std::nullopt);  // A frozen node would not notice a signal.
+  host_.note(action_note(incident::Action::Kind::kStopCluster));
   evidence_.request_stop();
 }
 

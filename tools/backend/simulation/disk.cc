@@ -97,7 +97,7 @@ bool Disk::lose_power() {
 std::optional<Error> Disk::refused() const {
   if (store_->identity().node != node_) {
     return Error{Code::kInvalidData,
-                 "The store on the disk of " + node_name(node_) + " is the one of " +
+                 "The cluster database on the disk of " + node_name(node_) + " belongs to " +
                      node_name(store_->identity().node) + ".",
                  ""};
   }
@@ -165,7 +165,7 @@ void Disk::flip_back() {
 }
 
 void Disk::fail_writes(const std::string& error) {
-  store_->fail_writes(Error{Code::kWriteFault, "The disk says " + error + ".", ""});
+  store_->fail_writes(Error{Code::kWriteFault, "The disk returned " + error + ".", ""});
 }
 
 void Disk::write_at_once(const DurableBatch& batch) {
@@ -235,7 +235,7 @@ void Disk::finish() {
   if (done < asked) {
     waiting_.clear();
     if (sequence != 0) user_.written(sequence);
-    user_.failed("a write failed: the disk does not take any more");
+    user_.failed("a write failed: the disk accepts no more writes");
     return;
   }
   waiting_.erase(waiting_.begin(), waiting_.begin() + static_cast<std::ptrdiff_t>(done));

@@ -42,8 +42,8 @@ std::optional<Error> link_refused(const Order& order, const Hit& hit) {
   if (!hits_volume || (!heartbeats_only && !only)) return std::nullopt;
   return Error{Code::kInvalidParameter,
                "The fault " + name +
-                   " hits nothing on the links of the shared volume: its "
-                   "traffic is a stream of no class.",
+                   " has no effect on the links of the shared volume, which carry only a stream "
+                   "without a traffic class.",
                heartbeats_only ? "Use link-delay or link-loss." : "Use class=all."};
 }
 

@@ -45,7 +45,11 @@ Injector::Injector(World& world, std::uint64_t seed)
         if (!injected) {
           world_.trace().note(world_.now(), kNoNode, "refused", {}, injected.error().message);
         }
-      }) {}
+      }) {
+  world.failpoints().on_first_firing([&world](FaultId id, NodeId node) {
+    world.note(fault_note(incident::ActionNote::What::kFired, id, node));
+  });
+}
 
 // ---- Surroundings -------------------------------------------------------------------------------
 
@@ -102,12 +106,12 @@ Result<std::vector<NodeId>> Injector::resolve_running(const fault::Order& order)
                std::ranges::count(on.names, world_.names().canonical(node_name(node))) > 0) {
       return Error{Code::kNodeDown,
                    world_.names().node(node) + " is down, so the fault " +
-                       std::string(order.kind->name) + " has nothing to hit there.",
+                       std::string(order.kind->name) + " has no target there.",
                    "Start the node first, or name another one."};
     }
   }
   if (!running.empty()) return running;
-  return Error{Code::kNodeDown, "Of \"" + to_text(order.on) + "\" no node is up.",
+  return Error{Code::kNodeDown, "No node that matches \"" + to_text(order.on) + "\" is running.",
                "Start a node first."};
 }
 
@@ -178,8 +182,8 @@ std::optional<Error> Injector::weaken(const fault::Order& order, Hit& hit,
                  "Heal a fault first, or leave survivable out."};
   }
   if (left.size() < hit.nodes.size()) {
-    weakened = "Hits " + std::to_string(left.size()) + " instead of " +
-               std::to_string(hit.nodes.size()) + " nodes: the quorum survives no more.";
+    weakened = "The fault affects " + std::to_string(left.size()) + " instead of " +
+               std::to_string(hit.nodes.size()) + " nodes, to preserve quorum.";
     hit.nodes = left;
   }
   return std::nullopt;
@@ -211,6 +215,8 @@ Result<FaultId> Injector::inject(const fault::Order& order) {
     keep(id, order, hit, weakened, undo.take());
     in_force_.at(id).told = told;
   }
+  world_.note({.action = {.fault = id, .line = to_text(order), .nodes = hit.nodes, .links = hit.links}});
+  if (!is_in_force(id)) world_.note(fault_note(incident::ActionNote::What::kHealed, id));
   if (listener_.injected) listener_.injected(id, order, hit, weakened);
   return id;
 }
@@ -238,6 +244,7 @@ std::optional<Error> Injector::heal(FaultId id) {
                  "List the active faults; this one may have expired."};
   }
   world_.trace().note(world_.now(), kNoNode, "healed", {id});
+  world_.note(fault_note(incident::ActionNote::What::kHealed, id));
   found.mapped().undo();
   world_.checker().fault_healed(found.mapped().told);
   if (listener_.ended) listener_.ended(found.mapped().shown);

@@ -74,7 +74,7 @@ std::optional<Error> FaultActions::already_changed(const Hit& hit) const {
     const Disk& disk = world_.disk(node);
     if (!disk.is_replaced() && !disk.is_flipped() && !disk.is_lying()) continue;
     return Error{Code::kInvalidState,
-                 "The disk of " + node_name(node) + " is replaced, damaged or lying already.",
+                 "The disk of " + node_name(node) + " already has a disk fault.",
                  "Heal that fault first, or name another node."};
   }
   return std::nullopt;
@@ -92,8 +92,7 @@ Result<FaultActions::Undo> FaultActions::lie_about_syncs(const Hit& hit) {
   if (lying >= nodes.size() / 2 + 1) {
     return Error{Code::kInvalidState,
                  "The disks of " + std::to_string(lying) +
-                     " nodes would lie, which is a quorum: what was acknowledged may be lost, and "
-                     "no protocol could prevent it.",
+                     " nodes would lie, which is a quorum: acknowledged writes could be lost.",
                  "Name fewer nodes."};
   }
   for (const NodeId node : hit.nodes) world_.disk(node).lie();
@@ -139,8 +138,8 @@ std::optional<Error> FaultActions::restore_refused(NodeId node, std::size_t age,
   return Error{Code::kInvalidState,
                "Only " + std::to_string(knowing) + " of the other nodes know that " +
                    node_name(node) +
-                   " has started since the copy was made, so the rest of them would take its word: "
-                   "what was acknowledged may be lost, and no protocol could prevent it.",
+                   " has started since the copy was made, so the others would trust the copy: "
+                   "acknowledged writes could be lost.",
                "Wait until the others have caught up, or name fewer nodes."};
 }
 
@@ -149,7 +148,7 @@ std::optional<Error> FaultActions::change_refused(const Order& order, const Hit&
   if (order.kind->effect == Effect::kSwapStores && hit.nodes.size() < 2) {
     return Error{Code::kInvalidParameter,
                  "The fault " + std::string(order.kind->name) +
-                     " needs two nodes: a store has no other place to go.",
+                     " needs two nodes, whose disks it exchanges.",
                  "Name them, as in: disk-swap node-1,node-2"};
   }
   if (order.kind->effect != Effect::kRestoreStore) return std::nullopt;

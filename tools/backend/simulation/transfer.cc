@@ -142,7 +142,7 @@ void Sender::fail(VMTaskResult result, const std::string& message) {
 }
 
 void Sender::connect() {
-  if (!has_guest()) return fail("the guest is not here");
+  if (!has_guest()) return fail("the source has no guest");
   status_ = pb::TRANSFER_STREAMING;
   started_at_ = host_.now();
   connection_ = host_.connection_to(order_.peer);
@@ -247,7 +247,7 @@ void Sender::send_chunk() {
   const std::uint32_t percent = percent_of(bytes_sent_, first_round_bytes_);
   if (breaks_at({MigrationState::kDataTransfer, percent}, &Sender::send_chunk)) return;
   if (is_cut_off()) return fail("the connection broke");
-  if (!has_guest()) return fail("the guest is not here any more");
+  if (!has_guest()) return fail("the guest has left the source node");
   Guest& guest = *host_.runner(order_.vm)->guest();
   const bool is_modelled = guest.dirty_pieces() != nullptr;
   const std::uint64_t bytes = is_modelled ? send_modelled(guest) : send_some_pages();
@@ -287,7 +287,7 @@ std::uint64_t Sender::send_modelled(Guest& guest) {
 void Sender::end_round() {
   if (is_paused_) return;
   if (breaks_at({MigrationState::kDataTransfer, 100}, &Sender::end_round)) return;
-  if (!has_guest()) return fail("the guest is not here any more");
+  if (!has_guest()) return fail("the guest has left the source node");
   // A round that stood still in between says nothing of the link and the guest: it does not count.
   if (std::exchange(was_suspended_, false)) return begin_round();
   GuestRunner* runner = host_.runner(order_.vm);
@@ -325,13 +325,13 @@ void Sender::begin_round() {
 void Sender::pause() {
   is_paused_ = true;
   if (status_ == pb::TRANSFER_FAILED) return fail("it had failed before");
-  if (!has_guest()) return fail("the guest is not here any more");
+  if (!has_guest()) return fail("the guest has left the source node");
   host_.runner(order_.vm)->hold(order_.job, guarded(&Sender::send_rest));
 }
 
 void Sender::send_rest() {
   if (breaks_at({MigrationState::kMove, 0}, &Sender::send_rest)) return;
-  if (!has_guest()) return fail("the guest is not here any more");
+  if (!has_guest()) return fail("the guest has left the source node");
   Guest& guest = *host_.runner(order_.vm)->guest();
   PageCounts rest;
   std::uint64_t bytes = 0;
@@ -363,7 +363,7 @@ void Sender::send_rest() {
 void Sender::send_release(PageCounts rest) {
   if (status_ == pb::TRANSFER_FAILED) return;
   if (is_cut_off()) return fail("the connection broke");
-  if (!has_guest()) return fail("the guest is not here any more");
+  if (!has_guest()) return fail("the guest has left the source node");
   GuestRunner* runner = host_.runner(order_.vm);
   auto release = std::make_shared<Release>();
   release->device = runner->guest()->device();
@@ -426,14 +426,14 @@ void Receiver::prepare() {
     });
   }
   if (host_.faults().strikes(HostStep::kFindMemory)) {
-    return fail(number(VMTaskResult::kOutOfMemoryError), "it finds no memory for the guest");
+    return fail(number(VMTaskResult::kOutOfMemoryError), "it cannot allocate the guest's memory");
   }
   if (host_.faults().strikes(HostStep::kPrepare)) {
     return fail(number(VMTaskResult::kUnexpectedError), "the node refuses it");
   }
   const std::uint64_t memory = order_.config.memory_bytes();
   if (!host_.reserve(memory)) {
-    return fail(number(VMTaskResult::kOutOfMemoryError), "the node has not enough memory");
+    return fail(number(VMTaskResult::kOutOfMemoryError), "it has insufficient memory");
   }
   reserved_bytes_ = memory;
   if (!order_.config.modelled()) counts_.assign(memory / kPageBytes, 0);
@@ -501,7 +501,7 @@ void Receiver::resumed() {
   if (limit > 0 && downtime > limit) {
     const bool is_sending = release_.sent_at - release_.paused_at > downtime / 2;
     statistics_.set_downtime_cause(is_sending ? "the last pages took longer than the limit"
-                                              : "the agreement took longer than the limit");
+                                              : "the commit took longer than the limit");
   }
   say(pb::TRANSFER_RESUMED);
   if (following_) return note_pages_here();

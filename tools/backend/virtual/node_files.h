@@ -5,7 +5,10 @@
 
 #include <cstdint>
 #include <string>
+#include <vector>
 
+#include "cluster/windows_log/local_event.h"
+#include "node/base/log.h"
 #include "tools/backend/backend.h"
 #include "tools/backend/simulation/process.h"
 
@@ -18,8 +21,9 @@ class NodeFiles {
       : host_(host), wall_time_(std::move(wall_time)) {}
 
   std::int64_t wall_time() const { return wall_time_(); }
-  void log(const Member& member, const std::string& text) const;
-  void add_event(const Member& member, std::uint16_t id) const;
+  void log(const Member& member, const std::string& text,
+           node::Level level = node::Level::kInfo) const;
+  void add_events(const Member& member, const std::vector<LocalEvent>& events) const;
   void note_end(const sim::Process& process) const;
 
  private:

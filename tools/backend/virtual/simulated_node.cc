@@ -9,6 +9,7 @@
 #include "node/base/timer.h"
 #include "node/faults/node_faults.h"
 #include "node/guard/certificate.h"
+#include "node/journal/action_journal.h"
 #include "node/runtime/local_events.h"
 #include "tools/backend/supervisor.h"
 
@@ -60,8 +61,8 @@ SimulatedNode::SimulatedNode(const Surroundings& around, NodeId self)
   const SupervisorOptions& options = host_.options();
   const node::Endpoint address{options.description.node_address(self), kApiPort};
   listen(address, false);
-  files_.log(member(), "api: " + world_.names().node(self) + " is simulated, and serves on " +
-                           address.text());
+  files_.log(member(), "api: " + world_.names().node(self) +
+                           " is simulated, and serves its HTTP API on " + address.text());
   if (is_witness(self)) return;
   if (options.outside) listen(outside_of(*options.outside, self), true);
   watch_quorum();
@@ -238,7 +239,13 @@ SimulatedNode::Live SimulatedNode::report_on(const std::string& vm, NodeId targe
                          network.is_cut(self_, owner) || network.is_cut(owner, self_))) {
     return std::nullopt;
   }
-  return world_.computer(owner)->host().live(guest_name_of(state(), vm), target);
+  pb::PeerMessage::LiveReply reply =
+      world_.computer(owner)->host().live(guest_name_of(state(), vm), target);
+  if (world_.is_running(owner)) {
+    const Time local = world_.machine(owner).clock.local(world_.now());
+    reply.set_downtime_ns(world_.member(owner).measured_downtime(vm, local));
+  }
+  return reply;
 }
 
 void SimulatedNode::live_all(const std::vector<std::string>& vms,
@@ -253,12 +260,8 @@ void SimulatedNode::live_all(const std::vector<std::string>& vms,
 void SimulatedNode::watch_quorum() {
   call_after(state().heartbeat_interval(), [this] { watch_quorum(); });
   if (!is_service_running() || process().was_asked_to_leave() || member().is_failed()) return;
-  if (has_quorum()) {
-    quorum_events_.has_quorum();
-  } else if (const auto id = quorum_events_.has_no_leader(quorum(), world_.now() - started_at_,
-                                                          state().detection_time())) {
-    files_.add_event(member(), *id);
-  }
+  files_.add_events(
+      member(), quorum_events_.check(member(), process().local_now(), world_.now() - started_at_));
 }
 
 std::optional<std::size_t> SimulatedNode::active_fault_count() const {
@@ -276,6 +279,11 @@ const std::string& SimulatedNode::subnet() const {
 std::optional<node::LogFigures> SimulatedNode::log_figures() const {
   const raft::Raft& log = member().log();
   return node::LogFigures{log.term(), log.commit_index(), log.last_index() + 1 - log.first_index()};
+}
+
+std::function<void(incident::Evidence&)> SimulatedNode::action_reader() const {
+  return std::bind_front(&node::ActionJournal::add_to,
+                         node::ActionJournal(host_.options().directory.path()));
 }
 
 std::vector<LocalEvent> SimulatedNode::local_events(NodeId node) const {

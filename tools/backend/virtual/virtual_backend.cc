@@ -5,12 +5,15 @@
 #include <unistd.h>
 
 #include "node/base/time_text.h"
+#include "node/loop/step_log.h"
 #include "storage/recording.h"
 #include "tools/backend/birth.h"
 #include "tools/backend/machine_commands.h"
+#include "tools/backend/simulation/world_evidence.h"
 #include "tools/backend/snapshot_files.h"
 #include "tools/backend/supervisor.h"
 #include "tools/backend/virtual/cluster_image.h"
+#include "tools/backend/virtual/evidence_saver.h"
 #include "tools/backend/virtual/simulated_faults.h"
 #include "tools/backend/virtual/simulated_node.h"
 
@@ -51,6 +54,7 @@ class VirtualBackend final : public Backend, private sim::ProcessListener {
   void stepped(const Member& member, const Effects& effects) override;
   void ending(const sim::Process& process) override;
   void changed() override;
+  void noted(const incident::ActionNote& note) override { host_.note(note); }
   bool has_automatic_service(NodeId node) const override {
     return starts_service_at_boot(host_, node);
   }
@@ -77,8 +81,10 @@ class VirtualBackend final : public Backend, private sim::ProcessListener {
   VirtualClock clock_;
   NodeFiles files_;
   SimulatedFaults faults_;
+  EvidenceSaver evidence_{host_, world_};
   std::map<NodeId, std::unique_ptr<SimulatedNode>> nodes_;
   bool have_processes_changed_ = false;
+  bool is_restoring_ = false;
 };
 
 VirtualBackend::VirtualBackend(BackendHost& host, std::shared_ptr<AcrossResets> kept)
@@ -198,6 +204,7 @@ bool VirtualBackend::signal(const json::object& command) {
   const NodeId member = member_in(command);
   if (!world_.is_on(member) || command.at("instance") != world_.boot_of(member)) return false;
   const int number = command.at("signal").to_number<int>();
+  world_.note(incident::signal_note(number, member));
   if (number == SIGKILL) {
     world_.kill(member, sim::World::Evidence::kReported);
   } else if (number == SIGTERM) {
@@ -227,13 +234,16 @@ std::vector<RunningChild> VirtualBackend::running() const {
 
 void VirtualBackend::stop() {
   kept_->is_paused = clock_.is_paused();
+  world_.note(action_note(incident::Action::Kind::kStopCluster));
+  if (const auto error = is_restoring_ ? std::nullopt : evidence_.save()) host_.say(error->message);
   nodes_.clear();
 }
 
 // ---- Following the simulation -------------------------------------------------------------------
 
 void VirtualBackend::stepped(const Member& member, const Effects& effects) {
-  for (const Fact& fact : effects.trace) files_.log(member, fact.kind + ": " + fact.text);
+  for (const node::StepLogLine& line : node::log_lines_of_step(member, effects))
+    files_.log(member, line.text, line.level);
   if (effects.durable.applied || !effects.new_events.empty() || !effects.trace.empty())
     clock_.notify();
 }
@@ -272,11 +282,12 @@ void VirtualBackend::follow() {
 
 Backend::Clock::time_point VirtualBackend::advance() {
   if (host_.is_stopping()) return Clock::time_point::max();
-  return clock_.advance([this] {
+  const Clock::time_point due = clock_.advance([this] {
     TimeNeed need = host_.is_ready() ? TimeNeed::kNone : TimeNeed::kRealTime;
     for (const auto& [member, node] : nodes_) need = std::max(need, node->time_need());
     return need;
   });
+  return std::min(due, evidence_.advance());
 }
 
 // ---- Commands -----------------------------------------------------------------------------------
@@ -295,6 +306,10 @@ std::optional<json::object> VirtualBackend::own_command(const std::string& name,
   if (name == "time-run") return run_time(command);
   if (name == "wall-time") return json::object{{"ns", files_.wall_time()}};
   if (name == "guests") return json::object{{"executing", executing_guests()}};
+  if (name == "save-evidence") {
+    if (const auto error = evidence_.save()) fail(*error);
+    return json::object();
+  }
   if (name == "dump") {
     dump(member_in(command), std::string(command.at("file").as_string()));
     return json::object();
@@ -312,6 +327,7 @@ std::optional<json::object> VirtualBackend::own_command(const std::string& name,
     fail(Code::kNotFound, "This virtual cluster has not saved that snapshot.",
          "A virtual cluster keeps its snapshots in memory, so they cannot be copied.");
   }
+  is_restoring_ = name == "snapshot-reset";
   return std::nullopt;
 }
 
@@ -366,7 +382,7 @@ void VirtualBackend::save_snapshot(const std::string& name) {
   // Nodes that have stored the same entries share their state after a reset.
   constexpr Duration kReplicationTime = 50 * kMillisecond;
   clock_.skip(kReplicationTime, [] { return false; });
-  copy_to_snapshot_draft(directory_, name);
+  copy_to_snapshot_draft(directory_, name, files_.wall_time());
   kept_->images.insert_or_assign(name, take_image(world_, files_.wall_time()));
 }
 

@@ -308,7 +308,7 @@ void Rounds::ended(const Round& round, Findings& findings) {
   }
   if (round.goes_on && round.most > 0 && round.number + 1 >= round.most) {
     findings.add("L9", "job " + std::to_string(round.job) + " of VM " + round.vm +
-                           " goes on after round " + std::to_string(round.number + 1) + " of " +
+                           " continues after round " + std::to_string(round.number + 1) + " of " +
                            std::to_string(round.most));
   }
 }

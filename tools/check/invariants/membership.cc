@@ -139,7 +139,7 @@ void Successions::node_row(const pb::Node& node, Findings& findings) {
   if (generation != 0) findings.evaluated("S37");
   if (known->second == generation) return;
   findings.add("S37",
-               node_name(node.id()) + " has the store ID of the evicted node that it replaces");
+               node_name(node.id()) + " has the database ID of the evicted node that it replaces");
 }
 
 // ---- S34 ----------------------------------------------------------------------------------------

@@ -99,7 +99,7 @@ inline constexpr Rule kRules[] = {
     {"S36", "A new leader would make the same plan as the current leader",
      "This invariant is checked only in the simulation"},
     {"S37",
-     "A node that takes over the ID of an evicted node has a new store ID, so it cannot vote in "
+     "A node that takes over the ID of an evicted node has a new database ID, so it cannot vote in "
      "place of the evicted node"},
     {"S38",
      "Nothing stays healthy while a host, volume, local disk, switch, network or witness that it "

@@ -38,9 +38,9 @@ void MigrationRules::event_first_seen(const pb::EventRecord& event) {
 
 void MigrationRules::state_changed(const pb::EventRecord& event, bool is_of_job) {
   if (!has_fields(event, {"vm", "from", "to", "job_id"})) {
-    return standing_.findings.add(
-        "S22", "event " + std::to_string(event.number()) +
-                   " tells of a migration and does not say which or how it changed");
+    return standing_.findings.add("S22",
+                                  "event " + std::to_string(event.number()) +
+                                      " is about a migration, but lacks its job or its states");
   }
   const std::uint64_t job = event_field(event, "job_id").number();
   const std::uint32_t from = event_field(event, "from").named().value();

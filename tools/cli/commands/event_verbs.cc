@@ -1,6 +1,5 @@
 // events: what happened, one line each.
 #include <algorithm>
-#include <chrono>
 #include <deque>
 #include <limits>
 
@@ -14,14 +13,13 @@
 #include "tools/analysis/watch/event_line.h"
 #include "tools/backend/client/tasks.h"
 #include "tools/base/csv.h"
+#include "tools/cli/event_source.h"
 #include "tools/cli/listing.h"
 #include "tools/cli/row_filter.h"
 #include "tools/cli/verb.h"
 
 namespace failsim::cli {
 namespace {
-
-constexpr std::chrono::milliseconds kFollowWait{2'000};  // Then it looks for a restore.
 
 // What is asked for; everything else is left out.
 struct Wanted {
@@ -60,6 +58,7 @@ std::vector<std::string> event_field_names() {
                                     "level",
                                     "event_id",
                                     "windows_event_ids",
+                                    "message",
                                     "state_change_reason"};
   for (const EventKind& kind : event_kinds()) {
     for (const EventField& field : kind.fields()) {
@@ -124,11 +123,11 @@ struct EventPosition {
 
 // Reads the events after `last` and advances it. Returns the newest `most` of those that are
 // wanted.
-std::deque<json::object> read_events(Client& client, const Wanted& wanted, std::uint64_t most,
+std::deque<json::object> read_events(EventSource& source, const Wanted& wanted, std::uint64_t most,
                                      EventPosition& last) {
   std::deque<json::object> found;
   for (std::size_t read = kEventPage; read >= kEventPage;) {
-    const json::array events = events_after(client, last.number);
+    const json::array events = source.page_after(last.number);
     read = events.size();
     for (const json::value& value : events) {
       last = {number_in(value.as_object(), "number"), text_in(value.as_object(), "time")};
@@ -140,20 +139,12 @@ std::deque<json::object> read_events(Client& client, const Wanted& wanted, std::
 }
 
 // After a restore or a forced quorum, the numbers of the lost events are used again.
-bool is_lost(Context& context, const EventPosition& seen) {
+bool is_lost(EventSource& source, const EventPosition& seen) {
   if (seen.time.empty()) return false;
-  const json::array again = events_after(context.client(), seen.number - 1);
+  const json::array again = source.page_after(seen.number - 1);
   if (again.empty()) return true;
   const json::object& event = again.front().as_object();
   return number_in(event, "number") == seen.number && text_in(event, "time") != seen.time;
-}
-
-// How long ago that was, by the clock that the events have.
-std::string time_before(Context& context, Duration duration) {
-  const json::value clock = context.client().get("/v1/time");
-  const auto advanced =
-      static_cast<Duration>(number_in(clock.as_object(), "advanced_ms")) * kMillisecond;
-  return node::rfc3339_utc(context.client().clock().wall_time().count() + advanced - duration);
 }
 
 std::uint64_t level_in(const Arguments& arguments) {
@@ -204,9 +195,11 @@ int print_event_log(Context& context, const Arguments& arguments, const Wanted& 
   for (json::value& entry : entries) {
     const std::string object = plain_in(object_in(entry.as_object(), "event"), "object");
     entry.as_object()["object"] = object;
+    // A node of an older release sends no message.
+    entry.as_object().emplace("message", plain(entry.at("meaning")));
   }
   print_list(context, {},
-             {.columns = {"time", {"event_id", "id"}, "level", "object", "meaning"},
+             {.columns = {"time", {"event_id", "id"}, "level", "object", "message"},
               .if_none = "There are no such events."},
              entries);
   return 0;
@@ -222,21 +215,22 @@ int events(Context& context, const Arguments& arguments) {
   wanted.condition.check_fields(event_field_names());
   std::uint64_t most = tail_count(arguments);
   std::uint64_t since = 0;
+  EventSource source(context);
   const std::string from = arguments.text("--since");
   if (from.find_first_not_of("0123456789") == std::string::npos) {
     since = arguments.count("--since", 0, std::numeric_limits<std::uint64_t>::max());
   } else {
-    wanted.not_before = time_before(context, arguments.duration("--since"));
+    since_time(arguments, 0);  // A malformed time is reported before the cluster is asked.
+    wanted.not_before = node::rfc3339_utc(since_time(arguments, source.present_ns()));
   }
   if (arguments.given("--node")) return print_event_log(context, arguments, wanted, since);
   EventPrinter printer(context, arguments);
   for (EventPosition last = {since};; most = std::numeric_limits<std::uint64_t>::max()) {
-    for (const json::object& event : read_events(context.client(), wanted, most, last)) {
+    for (const json::object& event : read_events(source, wanted, most, last)) {
       printer.print(event);
     }
     if (!follow) return 0;
-    events_after(context.client(), last.number, kFollowWait);
-    if (is_lost(context, last)) {
+    if (source.wait_after(last.number) && is_lost(source, last)) {
       context.output().message(
           "The cluster has returned to an earlier state. Its new events follow.");
       wanted.not_before = last.time + "+";  // This sorts after that time and before any later one.
@@ -250,9 +244,9 @@ int events(Context& context, const Arguments& arguments) {
 std::vector<Verb> event_verbs() {
   return {
       {"events",
-       "Print the cluster events, one per line",
+       "Print the cluster events, one per line, even without quorum",
        {option("--since", "NUMBER",
-               "Print only the events after this event number, or the events of a recent period "
+               "Print only the events after this event number or this time in UTC, or those of a recent period "
                "such as 10m or 2h",
                "0"),
         option(

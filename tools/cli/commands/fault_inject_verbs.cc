@@ -81,6 +81,14 @@ std::string time_text(std::time_t at) {
   return text;
 }
 
+// The JSON calls the supervisor "launcher".
+Column performer_column() {
+  return {"node", "performed by", [](const json::object& row) {
+            const std::string node = text_in(row, "node");
+            return node == "launcher" ? "supervisor" : node;
+          }};
+}
+
 void show_fault(Context& context, const InjectedFault& fault, const std::string& by) {
   const ClusterNames names = context.names();
   json::array hits;
@@ -108,7 +116,10 @@ void show_fault(Context& context, const InjectedFault& fault, const std::string&
                               : ", until " + time_text(until);
   context.output().line("fault " + std::to_string(fault.id) + ": " + line +
                         (is_over ? ", done" : end));
-  context.output().table_of(hits, {"node", "order"});
+  for (const json::value& hit : hits) {
+    context.output().line("  " + performer_column().text(hit.as_object()) +
+                          " performs: " + text_in(hit.as_object(), "order"));
+  }
   if (!fault.weakened.empty()) context.output().message(fault.weakened);
   if (is_over)
     return context.output().message("This was a one-time fault; there is nothing to heal.");
@@ -143,7 +154,8 @@ int inject(Context& context, const Arguments& arguments) {
 
 // Only failpoints and scripted answers count how often they were reached.
 Listing fault_listing(const json::array& rows, const std::string& if_none) {
-  Columns columns = {"id", "node", {"order", "fault"}, {"remaining_ms", "left"}, "by"};
+  Columns columns = {"id", performer_column(), {"order", "fault"}, {"remaining_ms", "left"},
+                     {"by", "injected by"}};
   const auto has_hits = [](const json::value& row) { return row.as_object().contains("hits"); };
   if (std::ranges::any_of(rows, has_hits))
     columns.insert(columns.end(), {Column("hits"), Column("performed")});

@@ -36,7 +36,7 @@ std::vector<Verb> hardware_verbs() {
       task_verb("drive set", "Put another disk or ISO file into a drive", " was changed.",
                 "web --location 1 --path setup.iso"),
       task_verb("drive remove", "Remove a drive from a VM, but keep its disk",
-                " has lost the drive.", "web --location 1"),
+                " no longer has the drive.", "web --location 1"),
 
       hardware_family("adapter", "Manage the network adapters of VMs", "set web --switch Public"),
       class_list_verb("adapter", "List the network adapters of all VMs"),
@@ -45,7 +45,7 @@ std::vector<Verb> hardware_verbs() {
       task_verb("adapter set", "Change a network adapter", " was changed.",
                 "web --switch Public --vlan 20"),
       task_verb("adapter remove", "Remove a network adapter from a VM",
-                " has lost the network adapter.", "web --slot 1"),
+                " no longer has the network adapter.", "web --slot 1"),
 
       hardware_family("switch", "Manage the virtual switches of nodes", "add Public"),
       class_list_verb("switch", "List the virtual switches of all nodes"),
@@ -66,7 +66,7 @@ std::vector<Verb> hardware_verbs() {
                 " was restored.", "web --name before"),
       task_verb("checkpoint rename", "Rename a checkpoint", " has a renamed checkpoint.",
                 "web --name before --to tested"),
-      task_verb("checkpoint delete", "Delete a checkpoint", " has lost the checkpoint.",
+      task_verb("checkpoint delete", "Delete a checkpoint", " no longer has the checkpoint.",
                 "web --name before"),
   };
 }

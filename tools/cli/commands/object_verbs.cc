@@ -134,8 +134,8 @@ std::vector<Verb> object_verbs() {
        "  failsim object query \"SELECT Name, State FROM MSCluster_Node\"\n",
        query_objects},
       task_verb("object create",
-                "Create an affinity rule, a group set or another configuration object. Its "
-                "properties say the rest",
+                "Create an affinity rule, a group set or another configuration object. Configure "
+                "it with its properties",
                 " was created.", "affinity_rule/apart"),
       task_verb("object rename", "Rename a configuration object", " was renamed.",
                 "affinity_rule/apart --to databases"),

@@ -308,7 +308,7 @@ std::vector<Verb> scenario_verbs() {
        "Run scenarios in simulation or on real processes, and check the results. In simulation, "
        "each scenario runs twice",
        {paths,
-        option("--on", "WORLD", "Where to run: virtual (simulation) or processes", "virtual"),
+        option("--on", "BACKEND", "Where to run: virtual (simulation) or processes", "virtual"),
 imports, node_memory,
         option("--jobs", "COUNT", "The number of scenarios to run in parallel", "1"),
         option("--timeout", "DURATION", "The wall-clock time limit for each scenario", "10m"),

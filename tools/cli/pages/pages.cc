@@ -7,11 +7,12 @@
 #include "cluster/base/error.h"
 #include "cluster/base/units.h"
 #include "cluster/event/event_table.h"
+#include "cluster/event/sentence_table.h"
 #include "cluster/fault/describe.h"
 #include "cluster/property/property_table.h"
 #include "cluster/property/realistic.h"
 #include "cluster/request/words.h"
-#include "cluster/windows_log.h"
+#include "cluster/windows_log/catalog.h"
 #include "tools/base/errors.h"
 #include "tools/check/invariants/rule_table.h"
 #include "tools/cli/exit_codes.h"
@@ -21,6 +22,7 @@
 #include "tools/cli/pages/limits.h"
 #include "tools/cli/pages/model_page.h"
 #include "tools/cli/pages/placement_page.h"
+#include "tools/cli/pages/problems_page.h"
 #include "tools/cli/pages/vm_page.h"
 
 namespace failsim::cli {
@@ -85,6 +87,8 @@ Every event has these fields:
 - `object`: the object that the event is about, such as `vm/web`, `node/node-1` or `cluster`
 - `node`: the node on which the event happened, or null for a cluster-wide event
 - `level`: the severity
+- `message`: a sentence that describes the event. Every view shows this sentence. Its wording may change, so
+  programs should read the other fields.
 - `event_id`: the ID of the corresponding Windows event, or null if there is none
 - `windows_event_ids`: the IDs of all entries that the event adds to the nodes' Windows event logs
 
@@ -95,6 +99,9 @@ The other fields depend on the kind of event. A state has the form `{"value":5,"
 The parentheses after a kind of event give its level and its Windows event ID. The level Information is
 omitted. An asterisk marks a field that has the same value in every run of a scenario. A scenario's expected
 events include the marked fields.
+
+In a message, braces stand for a field, and the word after `|` is its format. The format `cause` appends the
+field as a readable clause.
 
 )";
 
@@ -129,21 +136,42 @@ std::string severity_text(const EventKind& kind) {
 constexpr std::string_view kWindowsLogHead = R"(
 ## Windows event logs
 
-`failsim events --node NODE` and `Get-WinEvent` show the entries that Windows would write on one node. One cluster
-event can stand for several entries. If an entry concerns a node that is Down, the surviving nodes write it. The local
-entries need no quorum, and exist only on real processes.
+`failsim events --node NODE` and `Get-WinEvent` show the entries that Windows would write on one node, also without
+quorum. One cluster event can stand for several entries. The messages are failsim's own, with the phrases that scripts
+search for.
+
+* A dead node writes nothing, and the survivors write the cluster's entries about it. Until the cluster notices the
+  failure, the dead node's log may still show such entries.
+* A node that loses quorum writes 1135 for each lost peer, then 1177 and 1146. In a scenario, `event(1135)` counts the
+  loss of a node once, and ignores a minority while the other nodes have quorum.
+* A failed drain writes 1137 for each role that stays. An unclustered VM has only entries of VMMS and Worker.
+* Record IDs increase within each log, with gaps.
+* With `WindowsEventData=1`, which `--realistic` sets, `Properties` has the data below. Otherwise, the message and most
+  data begin with the name of the object.
+* The XML of Hyper-V's events has the data in `UserData/VmlEventLog`, and that of the others in `EventData`.
+
+The order of the cluster's data follows Windows' manifests. The names of the data, the numbers of the task categories
+and the data of VMMS and Worker have not been compared with a real cluster, except for 20415. The error codes of 1069,
+1073, 1137, 5120 and 5142 are general ones. Each log but System has the prefix `Microsoft-Windows-`.
 
 )";
 
 std::string windows_log_section() {
   constexpr std::string_view kWriters[] = {"the node concerned", "the node that the group was on",
-                                           "the other nodes", "all nodes",
-                                           "the node itself (local)"};
-  std::string text =
-      std::string(kWindowsLogHead) + page_head({"ID", "level", "written by", "meaning"});
+                                           "the target node",    "the other nodes",
+                                           "all nodes",          "the node itself (local)"};
+  constexpr std::string_view kPrefix = "Microsoft-Windows-";
+  std::string text = std::string(kWindowsLogHead) +
+                     page_head({"ID", "level", "log", "written by", "meaning", "data"});
   for (const WindowsEvent& event : windows_events()) {
-    text += page_row({std::to_string(event.id), name(event.level),
-                      kWriters[static_cast<std::size_t>(event.writer)], event.meaning});
+    std::string_view log = event.origin.log;
+    if (log.starts_with(kPrefix)) log.remove_prefix(kPrefix.size());
+    std::string data;
+    for (const WindowsEvent::Value& value : event.values) {
+      if (!value.name.empty()) data += (data.empty() ? "" : ", ") + in_code(value.name);
+    }
+    text += page_row({std::to_string(event.id), name(event.level), log,
+                      kWriters[static_cast<std::size_t>(event.writer)], event.meaning, data});
   }
   return text;
 }
@@ -156,6 +184,9 @@ std::string events_page() {
     for (const EventField& field : kind.fields()) {
       text += "  - " + in_code(field.name) + (field.is_pinned ? "\\*" : "") + " (" +
               std::string(value_word(field.value)) + "): " + std::string(field.meaning) + "\n";
+    }
+    for (const SentenceRow& row : sentence_rows()) {
+      if (row.kind.text == kind.name) text += "  - Message: " + in_code(row.pattern) + "\n";
     }
   }
   return text + windows_log_section();
@@ -294,8 +325,8 @@ constexpr Page kPages[] = {{"commands", command_page},      {"dependencies", dep
                            {"faults", fault::markdown},     {"http", http_page},
                            {"invariants", invariants_page}, {"limits", limits_page},
                            {"objects", model_page},         {"placement", placement_page},
-                           {"properties", properties_page}, {"realistic", realistic_page},
-                           {"vm-states", vm_page}};
+                           {"problems", problems_page},     {"properties", properties_page},
+                           {"realistic", realistic_page},   {"vm-states", vm_page}};
 
 }  // namespace
 

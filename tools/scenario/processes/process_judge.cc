@@ -19,9 +19,9 @@ void judge_recorded(const RecordedCluster& cluster, const ProcessStory& story, h
   outcome.add_findings(retelling.checker(), story.lead_up, story.ready_at - cluster.began_at);
   if (is_known) return;
   const Time known = cluster.known_until - cluster.began_at;
-  outcome.add("facts", "What happened is known up to " +
+  outcome.add("facts", "The history is known only up to " +
                            show_duration_ms(static_cast<std::uint64_t>(known / kMillisecond)) +
-                           " only: " + cluster.known_until_why);
+                           ": " + cluster.known_until_why);
 }
 
 // Without recordings: what was asked and did not come is known still.
@@ -44,7 +44,7 @@ scenario::Outcome judge_process_run(const ClusterDirectory& directory, const Pro
     judge_recorded(read_recorded_cluster(directory), story, sink, outcome);
   } catch (const Failure& failure) {
     judge_seen(story, outcome);
-    outcome.add("facts", "The recordings cannot be judged: " + failure.error.message);
+    outcome.add("facts", "The recordings cannot be checked: " + failure.error.message);
   }
   if (const auto description = directory.description()) {
     check_journals(directory, outcome);
@@ -62,7 +62,7 @@ void check_journals(const ClusterDirectory& directory, scenario::Outcome& outcom
   for (const auto& [vm, records] : journals.value()) {
     ++outcome.evaluations["S11"];
     if (const auto wrong = check_journal(records)) {
-      outcome.add("S11", "The journal of " + vm + " is not sound: " + *wrong);
+      outcome.add("S11", "The journal of " + vm + " is damaged: " + *wrong);
     }
   }
 }

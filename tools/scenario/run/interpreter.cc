@@ -21,7 +21,7 @@ constexpr Duration kStatusInterval = 250 * kMillisecond;
 
 bool reads_quorum_event(const Condition* condition) {
   return std::ranges::any_of(operands_of(*condition), [](const Operand* operand) {
-    return operand->subject == "event" && is_quorum_event(operand->object);
+    return operand->subject == "event" && may_be_local_event(operand->object);
   });
 }
 
@@ -320,8 +320,9 @@ void Interpreter::recover() {
   transcript_.has_recovered = recovery_->check();
   for (const auto& writer : writers_) {
     const std::string request = writer->unanswered();
-    machines_.record("L4", request.empty(),
-                     request.empty() ? "" : "not answered although all is healed: " + request);
+    machines_.record(
+        "L4", request.empty(),
+        request.empty() ? "" : "not answered although all faults are healed: " + request);
     if (const ClusterState* state = recovery_->leader_state()) writer->check_final_value(*state);
     transcript_.coverage["acknowledged write"] += writer->acknowledged();
   }

@@ -131,7 +131,8 @@ const ClusterState* Recovery::leader_state() const {
 
 Recovery::Problems Recovery::problems() const {
   const ClusterState* state = leader_state();
-  if (state == nullptr) return {{"L1", "there is not exactly one leader although all is healed"}};
+  if (state == nullptr)
+    return {{"L1", "there is not exactly one leader although all faults are healed"}};
   Problems found;
   look_at_members(*state, found);
   look_at_work(*state, found);
@@ -166,10 +167,11 @@ void Recovery::look_at_members(const ClusterState& state, Problems& found) const
                           !no_members_.contains(member);
     return is_whole ? raft::Contact::kCaughtUp : raft::Contact::kSilent;
   });
-  if (due) found.push_back({"L11", "the seat of " + node_name(due->member()) + " has not changed"});
+  if (due)
+    found.push_back({"L11", "the vote of " + node_name(due->member()) + " has not been adjusted"});
   for (const pb::Network& network : state.cluster().networks()) {
     if (!left_broken_.empty() || (network.failed() | network.unreachable()) == 0) continue;
-    found.push_back({"L12", "an interface is not taken for Up although all is healed"});
+    found.push_back({"L12", "an interface is not Up although all faults are healed"});
   }
   const NodeId leading = leader();
   for (const NodeId node : healthy_nodes()) {
@@ -185,7 +187,7 @@ void Recovery::look_at_members(const ClusterState& state, Problems& found) const
     if (row != nullptr && is_quarantined(*row, state.policy_time())) continue;
     if (row == nullptr || row->state() != pb::NODE_UP ||
         row->incarnation() != status.incarnation.value_or(row->incarnation())) {
-      found.push_back({"L1", node_name(node) + " is not taken for Up although all is healed"});
+      found.push_back({"L1", node_name(node) + " is not Up although all faults are healed"});
     }
   }
 }
@@ -217,7 +219,7 @@ void Recovery::look_at_work(const ClusterState& state, Problems& found) const {
     }
     const std::optional<VmState> at = vm_state_of(vm->state());
     if (!at || !is_settled(*at)) {
-      found.push_back({"L2", "VM " + name + " rests in state " + std::to_string(vm->state())});
+      found.push_back({"L2", "VM " + name + " is stuck in state " + std::to_string(vm->state())});
     }
   }
 }
@@ -274,7 +276,7 @@ void Recovery::look_at_guests(const ClusterState& state, Problems& found) const 
     const bool runs = cluster_.owner_reports_executing(*vm).value_or(false);
     const std::string where = " on " + node_name(vm->owner());
     const bool is_still = is_held_still(state, *vm);
-    if (is_still && runs) found.push_back({"L2", "VM " + name + " does not stand still" + where});
+    if (is_still && runs) found.push_back({"L2", "VM " + name + " is not paused" + where});
     const bool is_to_run = should_run(*vm) || vm->requested() == pb::REQUESTED_ONLINE;
     const bool is_excused = is_still || is_stranded(state, vm.get(), policy_now(state)) ||
                             takes_its_time(state, vm.get(), policy_now(state));
@@ -298,7 +300,7 @@ void Recovery::look_at_transfers(const ClusterState& state, Problems& found) con
       const pb::Task* task = state.task(job);
       if (task != nullptr && !task->complete()) continue;
       found.push_back({"L3", "migration " + std::to_string(job) +
-                                 " has ended and is not forgotten on " + node_name(node)});
+                                 " has ended but was not cleaned up on " + node_name(node)});
     }
   }
 }

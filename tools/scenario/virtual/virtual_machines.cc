@@ -68,7 +68,8 @@ void VirtualMachines::check_internals(NodeId leader, const std::vector<NodeId>& 
       world_.checker().compare_state(member);
       // S9 does not hold across a forced quorum, so this is checked separately.
       if (member.state().hash() != state.hash())
-        record("L8", false, node_name(node) + " has another state than its leader");
+        record("L8", false,
+               node_name(node) + " has a cluster database that differs from the leader's");
     }
     world_.checker().check_leaks(world_.process(node)->host().holdings(), state);
   }

@@ -9,7 +9,7 @@ failsim_test(explore_test
   LABELS sim)
 
 failsim_test(chaos_test
-  SOURCES chaos_test.cc
+  SOURCES chaos_test.cc event_sentences_test.cc
   LIBS explore
   LABELS sim)
 

@@ -175,7 +175,7 @@ TEST(ClusterFile, ANodeThatIsDownKeepsItsVoteWithoutDynamicQuorum) {
 TEST(ClusterFile, TellsWhatIsWrongAndWhere) {
   const std::vector<std::array<std::string, 3>> mistakes = {
       {"Priority:", "Prioritty:",
-       "f:36:5: There is no \"Prioritty\" here. Did you mean \"Priority\"?"},
+       "f:36:5: The key \"Prioritty\" is unknown. Did you mean \"Priority\"?"},
       {"owner: HV01", "owner: HV1",
        "f:34:5: owner: There is no node \"HV1\". Did you mean \"HV01\"?"},
       {"    memory: 16GiB\n", "", "f:33:3: db: Its memory is missing."},

@@ -143,7 +143,7 @@ TEST_F(Migration, ThatMustConvergeAndDoesNotFailsInThreeRounds) {
   wait_for_task(job);
   EXPECT_EQ(migration_state("web"), MigrationState::kFailure);
   EXPECT_EQ(state().task(job)->result(), static_cast<std::uint32_t>(VMTaskResult::kTimeOutError));
-  EXPECT_NE(state().task(job)->error_message().find("what would do is"), std::string::npos);
+  EXPECT_NE(state().task(job)->error_message().find("would converge"), std::string::npos);
   EXPECT_EQ(last_job("web").statistics().rounds(), 3u);
   expect_alive("web", source);
 }

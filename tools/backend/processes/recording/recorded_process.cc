@@ -95,9 +95,9 @@ std::optional<std::string> RecordedProcess::step(history::Checker& checker, Reco
   member_->step(step.now, step.event, effects);
   hash_ = hash_effects(effects, hash_);
   if (step.effects_hash && *step.effects_hash != hash_) {
-    return node_name(process_.node) + " did something else in step " + std::to_string(taken_) +
+    return node_name(process_.node) + " behaved differently in step " + std::to_string(taken_) +
            " of its start " + std::to_string(start_of(process_.incarnation)) +
-           " than its member does here: another build, or a damaged process";
+           " than in the replay, so it ran another build or was damaged";
   }
   look_at_effects(effects, step.clock_ahead, checker, guests, mail);
   return std::nullopt;
@@ -117,8 +117,9 @@ void RecordedProcess::receive(const pb::PeerMessage& message, history::Checker& 
                               RecordedMail& mail) {
   if (!mail.is_genuine(message)) {
     checker.expect("S21", false,
-                   node_name(process_.node) + " takes a message of " + node_name(message.from()) +
-                       " that was never sent so: it was damaged on the way");
+                   node_name(process_.node) + " received a message that " +
+                       node_name(message.from()) +
+                       " did not send in that form, so it was damaged on the way");
   } else if (mail.take_damage()) {
     checker.expect("S21", true);
   }

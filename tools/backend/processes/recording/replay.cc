@@ -3,9 +3,12 @@
 #include <algorithm>
 #include <ostream>
 
+#include "cluster/base/unicode.h"
 #include "cluster/effects_hash.h"
+#include "cluster/event/sentence.h"
 #include "cluster/member.h"
 #include "cluster/state/field_hash.h"
+#include "cluster/state/node_ids.h"
 #include "cluster/vm/vm_state.h"
 #include "tools/backend/processes/recording/replay_text.h"
 #include "tools/check/wording.h"
@@ -51,6 +54,19 @@ json::object state_of(const Member& member) {
           {"vms", std::move(vms)}};
 }
 
+// Returns the sentences of the cluster events that a step has applied, as the rest of its line.
+std::string sentences_of(const Member& member, const Effects& effects) {
+  const ClusterState& state = member.state();
+  std::string text;
+  for (const std::uint64_t number : effects.new_events) {
+    const auto event = state.events().find(number);
+    if (event == state.events().end()) continue;  // The same step has trimmed it.
+    text.append("  ").append(
+        sentence_of(*event->second, node_name_in_event(state, *event->second)));
+  }
+  return as_one_line(text);
+}
+
 json::array lines_of(const Effects& effects) {
   json::array lines;
   for (const std::string& line : effects_lines(effects)) lines.push_back(json::string(line));
@@ -83,7 +99,10 @@ json::object replay(const Recording& recording, const ReplayOptions& options,
     ++taken;
     hash = hash_effects(effects, hash);
     applied = effects.durable.applied.value_or(applied);
-    if (options.lines != nullptr) *options.lines << "  => " << effects_summary(effects) << "\n";
+    if (options.lines != nullptr) {
+      *options.lines << "  => " << effects_summary(effects) << sentences_of(member, effects)
+                     << "\n";
+    }
     if (!step.effects_hash || *step.effects_hash == hash) continue;
     divergence = json::object{{"step", taken},
                               {"now_ns", now},

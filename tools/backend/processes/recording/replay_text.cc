@@ -110,18 +110,18 @@ std::string order_text(const TransferOrder& order) {
 }
 
 void add_durable(const DurableBatch& durable, std::vector<std::string>& lines) {
-  if (durable.hard_state) lines.push_back("store: hard state " + braced(*durable.hard_state));
+  if (durable.hard_state) lines.push_back("database: hard state " + braced(*durable.hard_state));
   if (durable.truncate_from != 0) {
-    lines.push_back("store: no entries from " + std::to_string(durable.truncate_from) + " on");
+    lines.push_back("database: no entries from " + std::to_string(durable.truncate_from) + " on");
   }
-  for (const EntryPtr& entry : durable.append) lines.push_back("store: " + entry_text(*entry));
-  if (durable.log_start) lines.push_back("store: log start " + braced(*durable.log_start));
-  if (durable.replace_rows) lines.push_back("store: rows of a snapshot replace all others");
+  for (const EntryPtr& entry : durable.append) lines.push_back("database: " + entry_text(*entry));
+  if (durable.log_start) lines.push_back("database: log start " + braced(*durable.log_start));
+  if (durable.replace_rows) lines.push_back("database: rows of a snapshot replace all others");
   for (const RowChange& row : durable.rows) {
-    lines.push_back("store: row " + row.key +
+    lines.push_back("database: row " + row.key +
                     (row.value ? ", " + std::to_string(row.value->size()) + " bytes" : " is gone"));
   }
-  if (durable.applied) lines.push_back("store: applied " + std::to_string(*durable.applied));
+  if (durable.applied) lines.push_back("database: applied " + std::to_string(*durable.applied));
 }
 
 // "2 messages" with what came before it, unless there are none.
@@ -142,9 +142,9 @@ std::string effects_summary(const Effects& effects) {
   count(text, effects.durable.append.size(), "entry", "entries");
   count(text, effects.durable.rows.size(), "row", "rows");
   count(text, effects.after.size(), "answer", "answers");
-  count(text, effects.guests.size(), "guest order", "guest orders");
-  count(text, effects.transfers.size(), "transfer order", "transfer orders");
-  count(text, effects.new_events.size(), "event of record", "events of record");
+  count(text, effects.guests.size(), "guest instruction", "guest instructions");
+  count(text, effects.transfers.size(), "transfer instruction", "transfer instructions");
+  count(text, effects.new_events.size(), "cluster event", "cluster events");
   if (effects.durable.applied) {
     text += (text.empty() ? "" : ", ") + ("applied " + std::to_string(*effects.durable.applied));
   }
@@ -170,7 +170,7 @@ std::vector<std::string> effects_lines(const Effects& effects) {
     lines.push_back("then " + std::visit(AfterText{}, after));
   }
   for (const std::uint64_t number : effects.new_events) {
-    lines.push_back("event of record " + std::to_string(number));
+    lines.push_back("cluster event " + std::to_string(number));
   }
   for (const Fact& fact : effects.trace) lines.push_back("fact " + fact.kind + ": " + fact.text);
   return lines;
