@@ -1,5 +1,5 @@
 # The pure core: no clock, thread, socket, disk or random device below this line.
-add_library(cluster STATIC effects_hash.cc windows_log.cc)
+add_library(cluster STATIC effects_hash.cc)
 target_link_libraries(cluster PUBLIC project_options PRIVATE ${ISAL} ${UTF8PROC} Boost::json)
 failsim_proto(cluster
   cluster/proto/argument_options.proto
@@ -11,7 +11,7 @@ failsim_proto(cluster
   cluster/proto/message.proto)
 
 foreach(part base event request vm property hardware state apply planner raft membership migration leader fault
-    member wire)
+    diagnosis member windows_log wire)
   add_subdirectory(${part})
 endforeach()
 

@@ -15,6 +15,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -33,6 +34,8 @@ std::string_view name(pb::VolumeState state);
 
 // Returns the name of the volume that new VMs are on: kFirstVolume, unless it was renamed.
 std::string first_volume(const ClusterState& state);
+// Returns the name of a volume as a cluster resource.
+std::string volume_resource_name(const std::string& volume);
 // The first one first.
 std::vector<std::string> volume_names(const ClusterState& state);
 // The name that is meant: letters may be typed in another case. As typed if none is.
@@ -56,6 +59,8 @@ std::uint64_t undo_bytes(const ClusterState& state, const pb::Vm& vm);
 std::uint64_t bytes_to_move(const ClusterState& state, const pb::Vm& vm, const std::string& volume);
 // With the files that are on their way there.
 std::uint64_t bytes_used(const ClusterState& state, const std::string& volume);
+// Returns the same for all volumes that have files, in one pass over the VMs and disks.
+std::map<std::string, std::uint64_t> bytes_used_by_volume(const ClusterState& state);
 // A volume without a Size limits only fixed disks. It is shown with a capacity of 10 TiB.
 std::uint64_t capacity_of(const ClusterState& state, const std::string& volume);
 std::uint64_t bytes_free(const ClusterState& state, const std::string& volume);

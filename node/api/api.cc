@@ -70,10 +70,12 @@ std::string client_of(const ClusterState& state, const RequestId& id) {
 
 // These routes need no quorum, but only a node that takes part in the cluster can serve them.
 bool reports_own_view(const HttpRoute& route, const std::vector<std::string>& names) {
-  return route.operation == "getStatus" || route.operation == "getQuorum" ||
+  return route.path.starts_with("/v1/incidents") || route.operation == "explainMigration" ||
+         route.operation == "getStatus" || route.operation == "getQuorum" ||
          route.operation == "getState" || route.operation == "reportEvidence" ||
-         route.path.starts_with("/v1/nodes") ||
-         (route.path.starts_with("/v1/objects/") && names.front() == "node");
+         route.operation == "listProblems" || route.path.starts_with("/v1/nodes") ||
+         (route.path.starts_with("/v1/objects/") &&
+          (names.front() == "node" || names.front() == "problem"));
 }
 
 Error not_now(Code code, const std::string& self) {
@@ -103,7 +105,11 @@ Api::Handler Api::handler_of(std::string_view operation) {
       {"announceShutdown", &Api::announce_shutdown},
       {"getQuorum", &Api::get_quorum},
       {"getEventLog", &Api::get_event_log},
+      {"getClusterLog", &Api::get_cluster_log},
       {"getState", &Api::get_state},
+      {"getIncidents", &Api::get_incidents},
+      {"explainMigration", &Api::explain_migration},
+      {"getIncidentEvidence", &Api::get_incident_evidence},
       {"listVms", &Api::get_vms},
       {"forecastMigration", &Api::forecast_migration},
       {"checkMigration", &Api::check_migration},

@@ -101,6 +101,8 @@ class Api {
   void list_at_own_path(const CallPtr& call, const model::Class& type);
   void list_objects(const CallPtr& call, const model::Class& type, model::Query query);
   void get_object(const CallPtr& call, const model::Class& type);
+  void answer_with_diagnosis(const CallPtr& call,
+                             const std::function<HttpResponse(const model::Snapshot&)>& write);
 
   // The records of computers (api_records.cc).
   using ViewPtr = std::shared_ptr<model::ComputerView>;
@@ -151,7 +153,14 @@ class Api {
   void get_events(const CallPtr& call);
   void get_repairs(const CallPtr& call);
   void get_event_log(const CallPtr& call);
+  void get_cluster_log(const CallPtr& call);
   void get_state(const CallPtr& call);  // api_state.cc
+
+  // The accounts of incidents and migrations (api_incidents.cc).
+  void get_incidents(const CallPtr& call);
+  void explain_migration(const CallPtr& call);
+  void get_incident_evidence(const CallPtr& call);
+  void answer_from_evidence(const CallPtr& call, const std::function<HttpResponse(const incident::Evidence&)>& write);
 
   // Writes (api_writes.cc).
   void vm_method(const CallPtr& call);

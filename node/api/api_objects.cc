@@ -1,11 +1,15 @@
 // Serves every class of the object model: below /v1/objects, and at the path that a class declares.
 #include <utility>
 
+#include <boost/json/serialize.hpp>
+
 #include "cluster/base/units.h"
 #include "cluster/request/words.h"
 #include "node/api/api.h"
 #include "node/api/model_json.h"
+#include "node/api/problem_list.h"
 #include "node/api/render.h"
+#include "node/http/error_json.h"
 #include "node/model/classes.h"
 #include "node/model/condition.h"
 
@@ -91,8 +95,28 @@ void Api::list_at_own_path(const CallPtr& call, const model::Class& type) {
                lists_all ? model::Query() : selection_of(type, "*", "is_core = FALSE").take());
 }
 
+void Api::answer_with_diagnosis(const CallPtr& call,
+                                const std::function<HttpResponse(const model::Snapshot&)>& write) {
+  const auto make = [this, call, write](Respond respond) {
+    const auto common =
+        std::make_shared<const Call>(Call{call->request, {}, {}, std::move(respond)});
+    observe_cluster(node_, [this, common, write](const diagnosis::NodeView& view, LiveByVm live) {
+      answer_aside(common, [write, view, live = std::move(live),
+                            now = node_.wall_time()](const ClusterState& state) {
+        return write({.state = state, .live = &live, .clock_ns = now, .view = &view});
+      });
+    });
+  };
+  common_answers_.ask(call->request.target, make, call->respond);
+}
+
 // A list may be long, so another thread writes it.
 void Api::list_objects(const CallPtr& call, const model::Class& type, model::Query query) {
+  if (&type == &model::kProblem) {
+    return answer_with_diagnosis(call, [&type, query](const model::Snapshot& snapshot) {
+      return HttpResponse{200, json::serialize(selected_objects(type, snapshot, query))};
+    });
+  }
   const auto serve = [this, &type, query = std::move(query)](const CallPtr& common, LiveByVm live) {
     answer_aside(
         common, [&type, query, live = std::move(live), now = node_.wall_time(),
@@ -107,6 +131,14 @@ void Api::list_objects(const CallPtr& call, const model::Class& type, model::Que
 void Api::get_object(const CallPtr& call, const model::Class& type) {
   Arguments none = Arguments::of_query(call->query);
   if (!accepts(call, none)) return;
+  if (&type == &model::kProblem) {
+    return answer_with_diagnosis(
+        call, [&type, key = call->names.back()](const model::Snapshot& snapshot) {
+          const Result<model::Object> found = model::find_object(type, snapshot, key);
+          return found ? HttpResponse{200, json::serialize(json_of(found.value()))}
+                       : HttpResponse{http_status(found.error().code), error_body(found.error())};
+        });
+  }
   // The object is looked up twice, because it may change while its owner is asked.
   const auto serve = [this, call, &type](const LiveByVm& live) {
     const model::Snapshot snapshot{node_.state(),     &live,          node_.subnet(), kNoNode,

@@ -14,6 +14,7 @@
 #include "node/api/metrics.h"
 #include "node/api/model_json.h"
 #include "node/api/model_metrics.h"
+#include "node/api/problem_list.h"
 #include "node/api/render.h"
 #include "node/api/vm_list.h"
 #include "node/api/windows_metrics.h"
@@ -99,23 +100,19 @@ void Api::get_metrics(const CallPtr& call) {
   const auto make = [this, call](Respond respond) {
     const auto common =
         std::make_shared<const Call>(Call{call->request, {}, {}, std::move(respond)});
-    const auto serve = [this, common](const std::optional<LiveByVm>& live) {
-      answer_aside(common, [live, own = metrics_.read(node_), now = node_.wall_time(),
-                            self = node_.self()](const ClusterState& state) {
+    observe_cluster(node_, [this, common](const diagnosis::NodeView& view, LiveByVm live) {
+      answer_aside(common, [view, live = std::move(live), own = metrics_.read(node_),
+                            now = node_.wall_time()](const ClusterState& state) {
         Exposition out = own;
-        if (live) {
-          add_model_metrics({.state = state, .live = &*live, .clock_ns = now}, out);
+        if (view.is_current) {
+          add_model_metrics({.state = state, .live = &live, .clock_ns = now}, out);
           add_vm_counts(state, out);
         }
-        add_windows_metrics(state, self, live.has_value(), now, out);
+        if (!is_witness(view.self))
+          add_problem_metrics(diagnosis::diagnose(state, {now, &view, &live}), out);
+        add_windows_metrics(state, view.self, view.is_current, now, out);
         return HttpResponse{200, out.text(), kMetricsContentType};
       });
-    };
-    if (!node_.has_quorum() || is_witness(node_.self())) return serve(std::nullopt);
-    node_.read([this, serve](Code code) {
-      code == Code::kOk
-          ? node_.live_all(model::live_vms(model::LiveData::kMigratingVms, node_.state()), serve)
-          : serve(std::nullopt);
     });
   };
   common_answers_.ask(call->request.target, make, call->respond);

@@ -82,4 +82,22 @@ void add_vm_counts(const ClusterState& state, Exposition& out) {
   }
 }
 
+void add_problem_metrics(const std::vector<diagnosis::Problem>& problems, Exposition& out) {
+  std::map<std::string_view, std::uint64_t> by_severity;
+  for (const diagnosis::Problem& problem : problems) {
+    const diagnosis::Reason& reason = reason_of(problem.reason);
+    ++by_severity[name(reason.severity)];
+    out.add("failsim_problem", "1 for each problem that this node reports.",
+            labels({{"kind", name(reason.subject)},
+                    {"name", problem.name},
+                    {"reason", reason.code},
+                    {"severity", name(reason.severity)}}),
+            1);
+  }
+  for (const std::string_view severity : diagnosis::kSeverityNames) {
+    out.add("failsim_problems", "Problems of this severity.", labels({{"severity", severity}}),
+            by_severity[severity]);
+  }
+}
+
 }  // namespace failsim::node

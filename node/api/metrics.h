@@ -4,7 +4,9 @@
 #include <cstdint>
 #include <map>
 #include <string>
+#include <vector>
 
+#include "cluster/diagnosis/diagnosis.h"
 #include "cluster/state/cluster_state.h"
 #include "node/api/exposition.h"
 #include "node/api/service.h"
@@ -26,5 +28,7 @@ class NodeMetrics {
 
 // Adds the number of VMs in each state and in each migration phase.
 void add_vm_counts(const ClusterState& state, Exposition& out);
+// Adds a series for each problem, and the number of problems of each severity.
+void add_problem_metrics(const std::vector<diagnosis::Problem>& problems, Exposition& out);
 
 }  // namespace failsim::node

@@ -18,7 +18,8 @@
 #include "cluster/proto/command.pb.h"
 #include "cluster/proto/message.pb.h"
 #include "cluster/state/cluster_state.h"
-#include "cluster/windows_log.h"
+#include "cluster/windows_log/local_event.h"
+#include "node/incident/evidence.h"
 #include "node/model/model.h"
 #include "node/power/computer_status.h"
 #include "node/transport/admission.h"
@@ -70,6 +71,10 @@ class NodeService {
   virtual std::optional<std::size_t> guest_count() const { return std::nullopt; }
   // The events that any node of the cluster has written by itself.
   virtual std::vector<LocalEvent> local_events(NodeId) const { return {}; }
+  // Returns a function, for any thread, that adds the faults and the actions of operators.
+  virtual std::function<void(incident::Evidence&)> action_reader() const {
+    return [](incident::Evidence&) {};
+  }
   // The records of all computers, for any thread. Null if the cluster has no directory.
   virtual RecordJournal* record_journal() { return nullptr; }
 
@@ -91,6 +96,8 @@ class NodeService {
                     std::function<void(std::optional<pb::PeerMessage::LiveReply>)> answer) = 0;
   virtual void live_all(const std::vector<std::string>& vms,
                         std::function<void(LiveByVm)> answer) = 0;
+  // Returns false if the owners report only transfers, as in a recording.
+  virtual bool reports_guests() const { return true; }
 
   virtual void process_died(const ProcessDied& event) = 0;
   virtual void call_after(Duration delay, std::function<void()> call) = 0;

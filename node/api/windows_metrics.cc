@@ -8,6 +8,7 @@
 #include "cluster/state/resource_view.h"
 #include "cluster/state/vm_hardware.h"
 #include "node/model/classes.h"
+#include "node/model/hyperv/vm_status.h"
 
 namespace failsim::node {
 namespace {
@@ -17,7 +18,7 @@ void collect_hyperv(const ClusterState& state, const pb::Node& host, Exposition&
   std::map<std::string_view, std::uint64_t> health = {{"ok", 0}, {"critical", 0}};
   for (const auto& [name, vm] : state.vms()) {
     if (vm->owner() != host.id() || !is_registered(state, *vm)) continue;
-    ++health[vm->left_failed() ? "critical" : "ok"];
+    ++health[vm->left_failed() || model::is_health_critical(state, *vm) ? "critical" : "ok"];
     if (!holds_memory(*vm)) continue;
     const std::string of_vm = labels({{"vm", name}});
     const std::uint64_t bytes = assigned_memory(*vm);
@@ -30,7 +31,7 @@ void collect_hyperv(const ClusterState& state, const pb::Node& host, Exposition&
   }
   for (const auto& [word, vms] : health) {
     out.add("windows_hyperv_virtual_machine_health_total_count",
-            "VMs of this node; a VM that was left Failed counts as critical.",
+            "VMs of this node; a VM that is Failed or has lost its storage counts as critical.",
             labels({{"state", word}}), vms);
   }
   out.add("windows_hyperv_dynamic_memory_balancer_available_memory_bytes",
@@ -40,7 +41,7 @@ void collect_hyperv(const ClusterState& state, const pb::Node& host, Exposition&
 
 void collect_shared_volumes(const ClusterState& state, Exposition& out) {
   for (const std::string& volume : volume_names(state)) {
-    const std::string name = model::volume_resource_name(volume);
+    const std::string name = volume_resource_name(volume);
     const std::string guid = model::derived_guid(state, "ClusterSharedVolume", volume);
     const std::string of_volume = labels({{"name", name}, {"volume_guid", guid}});
     out.add("windows_mscluster_shared_volumes_info", "A Cluster Shared Volume and its mount point.",

@@ -20,6 +20,7 @@ add_library(model STATIC
   cluster/node.cc
   cluster/needs.cc
   cluster/outage.cc
+  cluster/problem.cc
   cluster/resource.cc
   cluster/storage_job.cc
   cluster/storage_spaces.cc
@@ -50,5 +51,6 @@ add_library(model STATIC
   hyperv/replication.cc
   hyperv/switch.cc
   hyperv/vm.cc
-  hyperv/vm_host.cc)
+  hyperv/vm_host.cc
+  hyperv/vm_status.cc)
 target_link_libraries(model PUBLIC cluster records PRIVATE OpenSSL::Crypto)

@@ -21,7 +21,7 @@ extern const Class kVmReplication, kSwitchPort, kPortVlan, kAssignedMemory, kAss
     kProcessPerformance;
 extern const Class kVmHost, kVolumeResource, kGuestShutdown, kShare, kHotFix, kStoragePartition,
     kDiskDrive, kDiskPartition;
-extern const Class kVm, kMigration, kJob, kOutage, kDependencies, kTask, kTaskError;
+extern const Class kVm, kMigration, kJob, kOutage, kProblem, kDependencies, kTask, kTaskError;
 extern const Class kHardware, kVmProcessor, kVmMemory, kFirmware, kDrive, kAdapter, kCheckpoint,
     kIntegrationService, kGuestData, kDisk, kSwitch;
 extern const Class kHypervHost, kMigrationService, kMigrationServiceSettings, kMigrationSettings;
@@ -65,6 +65,7 @@ inline constexpr std::string_view kPart = "PartComponent";
 Object node_object(const Snapshot& snapshot, const pb::Node& node);
 Object vm_object(const Snapshot& snapshot, const pb::Vm& vm);
 Object task_object(const Class& type, const Snapshot& snapshot, const pb::Task& task);
+Object problem_object(diagnosis::Problem problem);
 
 // Returns true if no node keeps the group online, whatever its rows say. It is shown as Offline.
 bool is_orphaned(const Snapshot& snapshot, const pb::Vm& group);
@@ -116,8 +117,6 @@ std::string list_entry(const ClusterState& state, const ObjectName& object,
 
 // Returns the name of the adapter that every node has on this network.
 std::string adapter_name(NetworkId network);
-// Returns the name of a volume as a cluster resource.
-std::string volume_resource_name(const std::string& volume);
 
 // Returns null for kNoNode.
 Value node_key(const ClusterState& state, NodeId node);
@@ -144,6 +143,10 @@ struct WindowsRelease {
   std::uint32_t minor;
   std::uint32_t build;
   std::uint64_t vm_version;  // its highest configuration version
+  // These are the cluster's version numbers in the Windows SDK's clusapi.h.
+  std::uint32_t functional_level;
+  std::uint32_t upgrade_version;
+  std::uint32_t year;
 };
 const WindowsRelease& windows_release(const ClusterState& state);
 

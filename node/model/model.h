@@ -21,6 +21,11 @@
 #include "cluster/state/resource_view.h"
 #include "node/model/value.h"
 
+namespace failsim::diagnosis {
+struct NodeView;
+struct Problem;
+}  // namespace failsim::diagnosis
+
 namespace failsim::records {
 struct Change;
 struct Record;
@@ -50,6 +55,8 @@ struct Snapshot {
   std::shared_ptr<ComputerView> computers = {};
   // This is the reading node if its role lease has ended, which `state` may not show yet.
   NodeId without_role_lease = kNoNode;
+  // If it is null, the problems are only those that the replicated state shows.
+  const diagnosis::NodeView* view = nullptr;
 
   std::int64_t now() const { return std::max(clock_ns, state.cluster().wall_ns()); }
   Duration policy_now() const { return state.policy_time() + (now() - state.cluster().wall_ns()); }
@@ -75,6 +82,7 @@ struct Object {
   int part = 0;  // the position of a drive, an adapter or another part in `hardware`
   std::shared_ptr<const DiskEntry> disk = {};
   std::shared_ptr<const records::Record> record = {};
+  std::shared_ptr<const diagnosis::Problem> problem = {};
 };
 using Objects = std::vector<Object>;
 using Getter = Value (*)(const Object& object);

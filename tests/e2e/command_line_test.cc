@@ -116,8 +116,8 @@ TEST_F(EverydayCommands, MessagesSayWhatHappened) {
   EXPECT_EQ(run_text("node drain HV03").out, "HV03 is paused and drained: 1 group moved away.\n");
   EXPECT_EQ(run({"fault", "inject", "link-delay HV01->HV02 min=1ms", "max=2ms for=60s"}).exit, 0);
   const std::string status = run_text("status").out;
-  EXPECT_TRUE(says(status, "1 node is Paused: HV03.\n  ! 1 fault is active: link-delay."))
-      << status;
+  EXPECT_TRUE(says(status, "! Node HV03 is paused and drained.")) << status;
+  EXPECT_TRUE(says(status, "! 1 fault is active: link-delay.")) << status;
 }
 
 }  // namespace

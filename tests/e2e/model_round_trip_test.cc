@@ -36,7 +36,7 @@ TEST_F(ChangedCluster, IsImportedFromItsExport) {
   client() = cli::Client(cluster(), description(), client().limit());  // It has a new secret.
   EXPECT_EQ(differences(changed_, read_model(),
                         after_restart({"task", "hardware.created", "vm.MigrationState",
-                                       "vm.migration_state"})),
+                                       "vm.migration_state", "problem.since"})),
             "");
   EXPECT_EQ(run_text("export").out, exported.out);
 }

@@ -62,6 +62,7 @@ TEST_F(Prometheus, SeesAMigrationAFailoverAndTheEndOfTheQuorum) {
 
   ASSERT_EQ(run("node kill node-2").exit, 0);
   ASSERT_TRUE(finds(R"(ALERTS{alertname="ClusterNodeDown",name="node-2",alertstate="firing"})"));
+  ASSERT_TRUE(finds(R"(ALERTS{alertname="ClusterProblem",name="node-2",reason="node-down"})"));
   ASSERT_TRUE(finds("failsim_failovers_total == 1"));
   ASSERT_EQ(run("node kill node-3").exit, 0);
   EXPECT_TRUE(finds(R"(ALERTS{alertname="ClusterServiceStopped"})"));

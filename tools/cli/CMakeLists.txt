@@ -6,6 +6,8 @@ add_library(failsim_cli STATIC
   complete.cc
   context.cc
   demo.cc
+  event_source.cc
+  evidence_source.cc
   exit_codes.cc
   group_history.cc
   group_needs.cc
@@ -13,16 +15,17 @@ add_library(failsim_cli STATIC
   inventory.cc
   launch_options.cc
   listing.cc
+  merged_logs.cc
   migration_account.cc
   named_verb.cc
   plant.cc
+  problem_source.cc
   row_filter.cc
   run_result.cc
   scenario_record.cc
   scenario_runs.cc
   side_by_side.cc
   status_text.cc
-  store_content.cc
   targets.cc
   verb.cc
   vm_table.cc
@@ -37,6 +40,7 @@ add_library(failsim_cli STATIC
   commands/group_verbs.cc
   commands/guest_verbs.cc
   commands/hardware_verbs.cc
+  commands/incident_verbs.cc
   commands/job_verbs.cc
   commands/log_verbs.cc
   commands/matrix_verbs.cc
@@ -72,6 +76,7 @@ add_library(failsim_cli STATIC
   pages/pages.cc
   pages/dependencies_page.cc
   pages/placement_page.cc
+  pages/problems_page.cc
   pages/vm_page.cc)
 # Looked up with every build, and written only when it is another one.
 set(commit ${CMAKE_CURRENT_BINARY_DIR}/build_commit.cc)
@@ -82,7 +87,7 @@ add_custom_target(build_commit
 target_sources(failsim_cli PRIVATE ${commit})
 set_source_files_properties(${commit} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)  # it changes with every commit
 target_link_libraries(failsim_cli
-  PUBLIC process_stage report matrix explore whatif watch sweep virtual_backend http_routes CLI11::CLI11)
+  PUBLIC process_stage incident_page report matrix explore whatif watch sweep virtual_backend http_routes CLI11::CLI11)
 
 add_executable(failsim main.cc)
 target_link_libraries(failsim PRIVATE allocator failsim_cli)

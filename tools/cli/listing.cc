@@ -12,6 +12,7 @@
 #include "tools/backend/client/nodes.h"
 #include "tools/base/csv.h"
 #include "tools/base/readable.h"
+#include "tools/cli/problem_source.h"
 #include "tools/cli/row_filter.h"
 
 namespace failsim::cli {
@@ -125,6 +126,14 @@ void print_csv(const Listing& listing, const Columns& columns, const json::array
   std::cout << std::flush;
 }
 
+// The causes go to standard error, so that each line of standard output remains a row.
+void print_causes(Context& context, const ProblemList& problems, const std::string& kind,
+                  const json::array& rows) {
+  std::vector<std::string> names;
+  for (const json::value& row : rows) names.push_back(plain(row.at("name")));
+  for (const std::string& line : problems.of(kind, names).lines()) context.output().message(line);
+}
+
 }  // namespace
 
 Column count_column(const std::string& key) {
@@ -139,6 +148,16 @@ Column names_column(const std::string& key, const std::string& label) {
             for (const json::value& name : array_in(row, key)) names.push_back(plain(name));
             return names.empty() ? "-" : first_names(names, kMostNamesInALine);
           }};
+}
+
+Columns with_problem_labels(Columns columns, const ProblemList& problems, const std::string& kind) {
+  for (Column& column : columns) {
+    if (column.key != "state") continue;
+    column.text = [unlabelled = column, &problems, kind](const json::object& row) {
+      return problems.with_labels(text_of_cell(unlabelled, row), kind, plain(row.at("name")));
+    };
+  }
+  return columns;
 }
 
 RowSource rows_at(const std::string& path) {
@@ -196,8 +215,13 @@ std::vector<std::string> fields_of(const model::Class* type, const json::array& 
   return fields;
 }
 
-void print_list(Context& context, const Arguments& arguments, const Listing& listing,
+void print_list(Context& context, const Arguments& arguments, Listing listing,
                 const json::array& rows) {
+  const bool needs_problems =
+      listing.shows_problems && !rows.empty() && (!context.json() || arguments.given("--state"));
+  const ProblemList problems = needs_problems ? read_problems(context.client()) : ProblemList();
+  const std::string kind(needs_problems ? listing.type->name : "");
+  if (needs_problems) listing.columns = with_problem_labels(listing.columns, problems, kind);
   const RowCondition condition(arguments.text("--where"));
   const std::vector<std::string> fields = fields_of(listing.type, rows);
   if (!fields.empty()) condition.check_fields(fields);
@@ -220,6 +244,7 @@ void print_list(Context& context, const Arguments& arguments, const Listing& lis
                                           : nothing_matches(arguments, listing, rows));
   } else {
     std::cout << table_text(columns, matching, screen_of(STDOUT_FILENO)) << std::flush;
+    if (needs_problems && selected.empty()) print_causes(context, problems, kind, matching);
   }
 }
 
@@ -239,6 +264,17 @@ std::string table_text(const Columns& columns, const json::array& rows, const Sc
 void print_details(Context& context, const Columns& columns, const json::object& object) {
   if (context.json()) return context.output().data(object);
   context.output().lines(detail_lines(columns, object));
+}
+
+void print_with_problems(Context& context, const Columns& columns, const std::string& kind,
+                         const json::object& object) {
+  if (context.json()) return context.output().data(object);
+  const ProblemList problems = read_problems(context.client()).of(kind, {plain(object.at("name"))});
+  std::vector<Row> lines = detail_lines(with_problem_labels(columns, problems, kind), object);
+  for (const json::value& problem : problems.rows()) {
+    lines.push_back({"problem", plain(problem.at("summary")) + " " + plain(problem.at("cause"))});
+  }
+  context.output().lines(lines);
 }
 
 std::vector<Row> detail_lines(const Columns& columns, const json::object& object) {

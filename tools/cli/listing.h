@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "tools/backend/client/problem_list.h"
 #include "tools/base/json.h"
 #include "tools/base/table.h"
 #include "tools/cli/verb.h"
@@ -36,6 +37,9 @@ Column count_column(const std::string& key);
 // Returns a column that shows only the first names of a long list.
 Column names_column(const std::string& key, const std::string& label = "");
 
+// Adds the labels of each row's problems to the column "state". `problems` must outlive the result.
+Columns with_problem_labels(Columns columns, const ProblemList& problems, const std::string& kind);
+
 struct Listing {
   Columns columns;
   std::string if_none;                      // the message for an empty list
@@ -43,6 +47,7 @@ struct Listing {
   std::string name_key = "name";            // Patterns match this field. It may be empty.
   std::string state_key = {};               // If set, --state matches the text of this column.
   std::vector<std::string> node_keys = {};  // If set, --node matches any of these fields.
+  bool shows_problems = false;  // The name of `type` is then a kind of object in the diagnosis.
 };
 
 using RowSource = std::function<json::array(Context&, const Arguments&)>;
@@ -61,12 +66,15 @@ Argument select_option();
 std::vector<std::string> fields_of(const model::Class* type, const json::array& rows);
 
 // Filters the rows as the arguments ask, and prints them in the chosen format.
-void print_list(Context& context, const Arguments& arguments, const Listing& listing,
+void print_list(Context& context, const Arguments& arguments, Listing listing,
                 const json::array& rows);
 std::string table_text(const Columns& columns, const json::array& rows, const Screen& screen);
 
 // Prints the whole object as JSON, or one line for each column.
 void print_details(Context& context, const Columns& columns, const json::object& object);
+// The same, with a line for each problem of the object.
+void print_with_problems(Context& context, const Columns& columns, const std::string& kind,
+                         const json::object& object);
 std::vector<Row> detail_lines(const Columns& columns, const json::object& object);
 
 }  // namespace failsim::cli

@@ -3,18 +3,16 @@
 
 #include <string>
 #include <string_view>
-#include <vector>
 
 #include "tools/base/json.h"
 #include "tools/base/table.h"
 
 namespace failsim::cli {
 
-// In these functions, `status` is the JSON that the command prints. It may also have the arrays
-// "groups", "volumes", "networks" and "faults", and the object "witness".
+// In these functions, `status` is the JSON that the command prints. It may also have "faults".
 
-// Returns one sentence for each thing that is wrong, the most serious first.
-std::vector<std::string> status_problems(const json::object& status);
+// The diagnosis may know of the loss before the leader has stepped down.
+bool lacks_quorum(const json::object& status);
 // Unless `shows_all` is set, a table that would be long has only the rows that need attention.
 std::string status_text(const json::object& status, bool shows_all, const Screen& screen);
 // Returns a single line, for a log.

@@ -3,7 +3,6 @@
 #include "cluster/base/units.h"
 #include "cluster/migration/migration_state.h"
 #include "cluster/state/group_status.h"
-#include "cluster/state/vm_transition.h"
 #include "cluster/vm/vm_state.h"
 
 namespace failsim::cli {
@@ -19,20 +18,6 @@ std::string migration_of(const json::object& vm) {
   return plain_in(vm, key) + (is_under_way ? ", " + plain_in(vm, "migration_progress") + " %" : "");
 }
 
-// What its node says of a guest that is to run: it stands still while the node has no lease or the
-// disk does not answer, and nobody knows while the node is silent.
-std::string doubt_about(const json::object& vm) {
-  const json::object& guest = object_in(vm, "guest");
-  if (flag_in(vm, "waits_for_volume")) return "waiting for storage";
-  if (enum_value_in(vm, "state") != static_cast<std::uint64_t>(VmState::kRunning)) return "";
-  if (guest.empty()) return "not responding";
-  if (flag_in(vm, "is_disconnected")) return "disconnected";
-  const auto heartbeat = static_cast<Heartbeat>(enum_value_in(vm, "heartbeat"));
-  if (heartbeat == Heartbeat::kLostCommunication) return "hung";
-  if (heartbeat == Heartbeat::kApplicationCritical) return "application failed";
-  return flag_in(guest, "executing") ? "" : "frozen";
-}
-
 // How far what takes its time has come.
 std::string work_of(const json::object& vm) {
   const json::object& task = object_in(vm, "task");
@@ -42,8 +27,7 @@ std::string work_of(const json::object& vm) {
 }
 
 std::string state_of(const json::object& vm) {
-  const std::string trouble = vm_trouble(vm);
-  return plain_in(vm, "state") + work_of(vm) + (trouble.empty() ? "" : ", " + trouble);
+  return plain_in(vm, "state") + work_of(vm);
 }
 
 std::string memory_of(const json::object& vm) {
@@ -88,16 +72,11 @@ Columns vm_details() {
           {"vm_id", "id"}};
 }
 
-std::string vm_trouble(const json::object& vm) {
-  if (flag_in(vm, "waits_for_room")) return "waiting for memory";
-  if (flag_in(vm, "left_failed")) return "left off after too many failovers";
-  return doubt_about(vm);
-}
-
-std::string vm_phrase(const json::object& vm) {
+std::string vm_phrase(const json::object& vm, const ProblemList& problems) {
+  const std::string name = plain_in(vm, "name");
   const std::string migration = migration_of(vm);
-  return plain_in(vm, "name") + " " + state_of(vm) + " on " + plain_in(vm, "owner_node") +
-         (migration == "-" ? "" : " (" + migration + ")");
+  return name + " " + problems.with_labels(state_of(vm), "vm", name) + " on " +
+         plain_in(vm, "owner_node") + (migration == "-" ? "" : " (" + migration + ")");
 }
 
 }  // namespace failsim::cli

@@ -13,10 +13,7 @@ Columns vm_columns();
 // The lines of `vm show`.
 Columns vm_details();
 
-// Returns what is wrong with the VM, such as "frozen", or "" if nothing is.
-std::string vm_trouble(const json::object& vm);
-
 // "web Running on node-1 (Data Transfer, 43 %)"
-std::string vm_phrase(const json::object& vm);
+std::string vm_phrase(const json::object& vm, const ProblemList& problems);
 
 }  // namespace failsim::cli

@@ -3,6 +3,7 @@
 
 #include "cluster/base/incarnation.h"
 #include "cluster/base/subnet.h"
+#include "cluster/diagnosis/drain_report.h"
 #include "cluster/state/drain_status.h"
 #include "cluster/state/functional_level.h"
 #include "cluster/state/node_ids.h"
@@ -44,6 +45,31 @@ constexpr Property kDrainProperties[] = {
      kUint64,
      "The task of the drain.",
      [](const Object& drain) -> Value { return drain.node->drain().task(); }},
+    {{.json = "moving"},
+     many(kText),
+     "The groups that are leaving the node now.",
+     [](const Object& drain) -> Value {
+       return diagnosis::moving_roles(drain.state(), *drain.node);
+     }},
+    {{.json = "queued"},
+     many(kText),
+     "The groups that have yet to leave, the highest priority first.",
+     [](const Object& drain) -> Value {
+       return diagnosis::queued_roles(drain.state(), *drain.node);
+     }},
+    {{.json = "summary"},
+     kText,
+     "The progress in words.",
+     [](const Object& drain) -> Value {
+       return diagnosis::drain_progress(drain.state(), *drain.node);
+     }},
+    {{.json = "failure"},
+     or_null(kText),
+     "Why the drain failed, as long as its task is kept.",
+     [](const Object& drain) {
+       const pb::Task* task = drain.state().task(drain.node->drain().task());
+       return task == nullptr || task->error() == 0 ? Value() : Value(task->error_message());
+     }},
 };
 constexpr Class kDrain = {
     .schema = "Drain", .help = "The latest drain of a node.", .properties = kDrainProperties};
@@ -62,6 +88,16 @@ Value node_instance_id(const Object& node) {
   auto digit = guid.rbegin();
   for (NodeId id = node.node->id(); id != 0; id /= 16) *digit++ = "0123456789abcdef"[id % 16];
   return guid;
+}
+
+Value own_node_version(const Object& node) {
+  return (functional_level(node.state()) << 16) | windows_release(node.state()).build;
+}
+
+Value windows_node_version(const Object& node) {
+  if (!node.state().has_windows_values()) return own_node_version(node);
+  const WindowsRelease& release = windows_release(node.state());
+  return (release.functional_level << 16) | release.upgrade_version;
 }
 
 constexpr Property kNodeProperties[] = {
@@ -127,23 +163,25 @@ constexpr Property kNodeProperties[] = {
      kUint32,
      "The build of the operating system.",
      [](const Object& node) -> Value { return windows_release(node.state()).build; }},
-    {{.json = "highest_version",
-      .wmi = "NodeHighestVersion",
-      .cmdlet = "NodeHighestVersion",
-      .metric = "highest_version"},
+    {{.json = "highest_version", .metric = "highest_version"},
      kUint32,
      "The functional level of the cluster in the upper 16 bits, and the build in the lower 16.",
-     [](const Object& node) -> Value {
-       return (functional_level(node.state()) << 16) | windows_release(node.state()).build;
-     }},
+     own_node_version},
+    {{.json = "windows_highest_version",
+      .wmi = "NodeHighestVersion",
+      .cmdlet = "NodeHighestVersion"},
+     kUint32,
+     "With `ValuesLikeWindows`, the functional level of the Windows release in the upper 16 bits, "
+     "and its upgrade version in the lower 16. Otherwise, it is `highest_version`.",
+     windows_node_version},
     kClusterOfObject,
     stored({.wmi = "NodeDrainTarget"}, kText, "NodeDrainTarget"),
-    {{.json = "lowest_version", .wmi = "NodeLowestVersion", .cmdlet = "NodeLowestVersion"},
+    stored({.json = "drain_target", .cmdlet = "DrainTarget"}, kUint32, "NodeDrainTarget"),
+    {{.json = "lowest_version"}, kUint32, "The same as the highest version.", own_node_version},
+    {{.json = "windows_lowest_version", .wmi = "NodeLowestVersion", .cmdlet = "NodeLowestVersion"},
      kUint32,
-     "The same as the highest version.",
-     [](const Object& node) -> Value {
-       return (functional_level(node.state()) << 16) | windows_release(node.state()).build;
-     }},
+     "The same as `windows_highest_version`.",
+     windows_node_version},
     {{.json = "booted"},
      or_null(kTime),
      "When the latest process of the node joined the cluster.",

@@ -7,6 +7,7 @@
 #include "cluster/state/vm_hardware.h"
 #include "cluster/state/vm_row.h"
 #include "node/model/hyperv/replication.h"
+#include "node/model/hyperv/vm_status.h"
 
 namespace failsim::model {
 namespace {
@@ -452,16 +453,12 @@ constexpr auto kHardwareProperties = with_passive<passive::Part::kVm, settings_o
      [](const Object& hardware) {
        return is_replicated(hardware) ? embed(kVmReplication, hardware) : Value();
      }},
-    constant({.json = "operational_status", .cmdlet = "OperationalStatus"}, many(kText), "Ok"),
-    constant({.json = "primary_status", .cmdlet = "PrimaryOperationalStatus"}, kText, "Ok"),
-    constant({.json = "primary_status_text", .cmdlet = "PrimaryStatusDescription"}, kText,
-             "Operating normally"),
-    constant({.json = "status_texts", .cmdlet = "StatusDescriptions"}, many(kText),
-             "Operating normally"),
-    constant({.json = "secondary_status", .cmdlet = "SecondaryOperationalStatus"}, or_null(kText),
-             ""),
-    constant({.json = "secondary_status_text", .cmdlet = "SecondaryStatusDescription"},
-             or_null(kText), ""),
+    kVmStatusNames,
+    kVmPrimaryStatus,
+    kVmPrimaryStatusText,
+    kVmStatusTexts,
+    kVmSecondaryStatus,
+    kVmSecondaryStatusText,
     constant({.json = "fibre_channel_adapters", .cmdlet = "FibreChannelHostBusAdapters"},
              many(kText), ""),
     constant({.json = "is_deleted", .cmdlet = "IsDeleted"}, kFlag, "false"),

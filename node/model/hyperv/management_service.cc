@@ -8,6 +8,7 @@
 #include "cluster/state/unclustered.h"
 #include "cluster/state/vm_row.h"
 #include "node/model/hyperv/hardware.h"
+#include "node/model/hyperv/vm_status.h"
 #include "node/model/method.h"
 #include "node/model/put.h"
 #include "node/model/wmi.h"
@@ -75,9 +76,9 @@ constexpr Property kSummaryProperties[] = {
      or_null(kText),
      "The item `OSName` of a running guest.",
      [](const Object& vm) { return summary_of_guest(vm, guest_items_of(vm).at("OSName")); }},
-    constant({.wmi = "HealthState"}, kUint16, "5"),
-    constant({.wmi = "OperationalStatus"}, many(kUint16), "2"),
-    constant({.wmi = "StatusDescriptions"}, many(kText), "Operating normally"),
+    kVmHealthState,
+    kVmOperationalStatus,
+    kVmStatusDescriptions,
     constant({.wmi = "MemoryAvailable"}, kSint32, kNoPercentage),
     constant({.wmi = "AvailableMemoryBuffer"}, kSint32, kNoPercentage),
 };

@@ -1,10 +1,10 @@
 // Virtual machines and their guests.
 #include <algorithm>
 
+#include "cluster/diagnosis/diagnosis.h"
 #include "cluster/migration/job.h"
 #include "cluster/request/form.h"
 #include "cluster/state/job_row.h"
-#include "cluster/state/leases.h"
 #include "cluster/state/object_name.h"
 #include "cluster/state/resource_view.h"
 #include "cluster/state/unclustered.h"
@@ -14,6 +14,7 @@
 #include "cluster/vm/lifecycle.h"
 #include "cluster/vm/vm_state.h"
 #include "node/model/classes.h"
+#include "node/model/hyperv/vm_status.h"
 
 namespace failsim::model {
 namespace {
@@ -55,8 +56,8 @@ constexpr std::uint32_t kHeartbeats[] = {2, 12, 13, 15, 32782};
 constexpr Enum kHeartbeat{"HeartbeatStatus", Kind::kUint16, kHeartbeats, word_of<Heartbeat>};
 
 bool waits_for_volume(const Object& vm) {
-  if (is_paused_by_isolation(vm.state(), *vm.group)) return true;
-  return holds_memory(*vm.group) && !has_usable_volumes(vm.state(), *vm.group);
+  return diagnosis::storage_reason(vm.state(), *vm.group) ==
+         diagnosis::ReasonId::kVmPausedOnStorage;
 }
 
 // A node that is Down, as in quarantine, may still answer for its unclustered VMs.
@@ -262,10 +263,13 @@ constexpr Property kVmProperties[] = {
     constant({.wmi = "CreationClassName"}, kText, "Msvm_ComputerSystem"),
     constant({.wmi = "Caption"}, kText, "Virtual Machine"),
     constant({.wmi = "Description"}, kText, "Microsoft Virtual Machine"),
-    {{.wmi = "HealthState"},
-     kUint16,
-     "5 OK, or 25 Critical Failure while the VM is paused on storage.",
-     [](const Object& vm) -> Value { return waits_for_volume(vm) ? 25U : 5U; }},
+    kVmHealthState,
+    kVmOperationalStatus,
+    kVmStatusDescriptions,
+    {{.json = "status_text", .cmdlet = "Status"},
+     kText,
+     "The most specific of the status descriptions of Hyper-V.",
+     [](const Object& vm) -> Value { return vm_status_texts(vm).items.back(); }},
     {{.wmi = "OnTimeInMilliseconds"},
      kUint64,
      "How long the guest had run at the latest change of the cluster.",

@@ -5,6 +5,10 @@
 #include <gtest/gtest.h>
 
 #include "cluster/base/unicode.h"
+#include "cluster/diagnosis/diagnosis.h"
+#include "node/api/model_json.h"
+#include "node/model/classes.h"
+#include "tools/analysis/watch/top_screen.h"
 
 namespace failsim::cli {
 namespace {
@@ -22,15 +26,23 @@ json::object healthy_status(int node_count, int vm_count) {
                                {"owner_node", node_called(i % node_count)},
                                {"guest", json::object{{"executing", true}}}});
   }
-  return {{"cluster", "lab"}, {"quorum", true}, {"leader", "CORP-HV-10"},
-          {"volume_pid", 1},  {"nodes", nodes}, {"vms", vms}};
+  return {{"cluster", "lab"}, {"quorum", true}, {"leader", "CORP-HV-10"},   {"volume_pid", 1},
+          {"nodes", nodes},   {"vms", vms},     {"problems", json::array()}};
+}
+
+void add_problem(json::object& status, diagnosis::Problem problem) {
+  status.at("problems")
+      .as_array()
+      .push_back(node::json_of(model::problem_object(std::move(problem))));
 }
 
 void kill_first_node(json::object& status) {
   status["nodes"].as_array()[0].as_object()["state"] = enumeration(1, "Down");
   for (json::value& vm : status["vms"].as_array()) {
-    if (vm.at("owner_node") == "CORP-HV-10") vm.as_object()["guest"] = nullptr;
+    if (vm.at("owner_node") == "CORP-HV-10")
+      add_problem(status, {diagnosis::ReasonId::kVmStranded, plain(vm.at("name")), "No node."});
   }
+  add_problem(status, {diagnosis::ReasonId::kNodeDown, "CORP-HV-10", "It is off."});
 }
 
 std::size_t lines_within_80_columns(const std::string& text) {
@@ -60,38 +72,56 @@ TEST(StatusText, BeginsWithWhatIsWrong) {
   kill_first_node(status);
   const std::string text = status_text(status, false, 80);
   EXPECT_TRUE(
-      text.starts_with("cluster lab has 2 problems: quorum true, leader CORP-HV-10\n"
-                       "  ! 1 node is Down: CORP-HV-10.\n"
-                       "  ! 20 VMs are not responding: CORP-PRD-APP-100, "))
+      text.starts_with("cluster lab has 21 problems: quorum true, leader CORP-HV-10\n"
+                       "  ! Node CORP-HV-10 is Down. It is off. See: failsim explain incident\n"
+                       "  ! 20 VMs are stranded: CORP-PRD-APP-100, "))
       << text;
   EXPECT_LE(lines_within_80_columns(text), 24U);
-  EXPECT_NE(text.find("1280 VMs: 1260 Running, 20 not responding"), std::string::npos) << text;
-  EXPECT_LT(status_line(status).size(), 300U);
+  EXPECT_NE(text.find("1280 VMs: 1260 Running, 20 stranded"), std::string::npos) << text;
+  EXPECT_LT(status_line(status).size(), 400U);
 }
 
 TEST(StatusText, TheLossOfQuorumComesFirst) {
   json::object status = healthy_status(3, 0);
   kill_first_node(status);
-  status["quorum"] = false;
   status["vms"] = nullptr;
-  EXPECT_TRUE(status_problems(status).front().starts_with("The cluster has no quorum."));
+  add_problem(status, {diagnosis::ReasonId::kNoQuorum, "lab", "It lacks votes."});
+  const std::string text = status_text(status, false, 80);
+  EXPECT_TRUE(text.starts_with("cluster lab has 2 problems: quorum false")) << text;
+  EXPECT_EQ(text.find("\n  ! The cluster has no quorum."), text.find('\n')) << text;
 }
 
-TEST(StatusText, ReportsObjectsOtherThanNodesAndVms) {
+TEST(StatusText, ManyDifferentCausesTakeFewLines) {
   json::object status = healthy_status(3, 0);
-  const auto one = [](const char* name, const char* state) {
-    return json::array(1, json::object{{"name", name}, {"state", enumeration(0, state)}});
-  };
-  status["volumes"] = one("Volume1", "Paused");
-  status["groups"] = one("shop", "Failed");
-  status["networks"] = one("Storage", "Partitioned");
-  status["witness"] = json::object{{"name", "share-witness"}, {"is_present", false}};
+  for (int i = 0; i < 1000; ++i) {
+    const std::string number = std::to_string(i);
+    add_problem(status, {diagnosis::ReasonId::kVmFailed, "vm" + number, "Cause " + number + "."});
+  }
+  const std::string text = status_text(status, false, 80);
+  EXPECT_NE(text.find("! VM vm1 has failed. Cause 1."), std::string::npos) << text;
+  EXPECT_NE(text.find("! 998 VMs have failed: vm2, vm3, vm4 and 995 more."), std::string::npos)
+      << text;
+  EXPECT_EQ(text.find("Cause 2."), std::string::npos) << text;
+}
+
+TEST(StatusText, AFaultOnTwoNodesCountsOnce) {
+  json::object status = healthy_status(3, 0);
   status["faults"] = json::array(2, json::object{{"id", 1}, {"kind", "link-cut"}});
-  EXPECT_EQ(status_problems(status),
-            (std::vector<std::string>{"1 volume is Paused: Volume1.", "1 group is Failed: shop.",
-                                      "1 network is Partitioned: Storage.",
-                                      "The witness share-witness is unreachable.",
-                                      "1 fault is active: link-cut. See: failsim fault list"}));
+  const std::string text = status_text(status, false, 80);
+  EXPECT_TRUE(text.starts_with("cluster lab has 1 problem")) << text;
+  EXPECT_NE(text.find("! 1 fault is active: link-cut."), std::string::npos) << text;
+}
+
+TEST(Top, ADeadNodeIsOnTheSmallestScreenHoweverManyVmsHaveProblems) {
+  json::object status = healthy_status(1, 500);
+  kill_first_node(status);
+  json::object problems;
+  for (const json::value& row : status.at("problems").as_array())
+    problems[row.at("id").as_string()] = row;
+  const std::vector<std::string> head = watch::top_head({{"problems", problems}}, 2);
+  ASSERT_EQ(head.size(), 2U);
+  EXPECT_TRUE(head[0].ends_with("501 problems")) << head[0];
+  EXPECT_TRUE(head[1].starts_with("! Node CORP-HV-10 is Down.")) << head[1];
 }
 
 }  // namespace

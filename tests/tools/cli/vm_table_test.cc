@@ -19,31 +19,15 @@ TEST(VmTable, TellsHowFarAMigrationIs) {
   EXPECT_EQ(table_text(vm_columns(), json::array(1, vm(2, "Data Transfer")), {}),
             "NAME  STATE    OWNER NODE  MEMORY   MIGRATION\n"
             "web   Running  node-1      256 MiB  Data Transfer, 43 %\n");
-  EXPECT_EQ(vm_phrase(vm(2, "Data Transfer")), "web Running on node-1 (Data Transfer, 43 %)");
-}
-
-TEST(VmTable, TellsThatAGuestStandsStill) {
-  json::object frozen = vm(0, "No Migration");
-  frozen["guest"] = {{"counter", 7}, {"executing", false}};
-  EXPECT_EQ(vm_phrase(frozen), "web Running, frozen on node-1");
-}
-
-TEST(VmTable, TellsThatItsNodeIsSilent) {
-  json::object silent = vm(0, "No Migration");
-  silent["guest"] = nullptr;
-  EXPECT_EQ(vm_phrase(silent), "web Running, not responding on node-1");
-}
-
-TEST(VmTable, TellsWhyAVmIsOff) {
-  json::object off = vm(0, "No Migration");
-  off["state"] = {{"value", 1}, {"name", "Turned Off"}};
-  off["waits_for_room"] = true;
-  EXPECT_EQ(vm_phrase(off), "web Turned Off, waiting for memory on node-1");
+  EXPECT_EQ(vm_phrase(vm(2, "Data Transfer"), ProblemList()),
+            "web Running on node-1 (Data Transfer, 43 %)");
 }
 
 TEST(VmTable, TellsHowTheNewestEndedIfNotWell) {
-  EXPECT_EQ(vm_phrase(vm(4, "Canceled")), "web Running on node-1 (Canceled)");
-  EXPECT_EQ(vm_phrase(vm(0, "No Migration")), "web Running on node-1");
+  EXPECT_EQ(vm_phrase(vm(4, "Canceled"), ProblemList()),
+            "web Running on node-1 (Canceled)");
+  EXPECT_EQ(vm_phrase(vm(0, "No Migration"), ProblemList()),
+            "web Running on node-1");
 }
 
 }  // namespace

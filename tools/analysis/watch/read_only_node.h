@@ -7,6 +7,7 @@
 
 #include "cluster/member.h"
 #include "node/api/service.h"
+#include "node/incident/action_log.h"
 
 namespace failsim::watch {
 
@@ -25,6 +26,7 @@ class ReadOnlyNode final : public node::NodeService {
   // called.
   void look(const std::vector<Viewpoint>& running);
   void forget() { reached_.reset(); }
+  void show_actions(incident::ActionLog actions) { actions_ = std::move(actions); }
   void show_transfers(node::LiveByVm live, std::int64_t wall_time) {
     live_ = std::move(live);
     wall_time_ = wall_time;
@@ -39,6 +41,9 @@ class ReadOnlyNode final : public node::NodeService {
   bool has_quorum() const override { return leader_ != kNoNode; }
   QuorumView quorum() const override { return quorum_; }
   const node::TransportCounters& transport_counters() const override { return counters_; }
+  std::function<void(incident::Evidence&)> action_reader() const override {
+    return std::bind_front(&incident::ActionLog::add_to, actions_);
+  }
   const ClusterState& state() const override { return *state_; }
   std::shared_ptr<const ClusterState> snapshot() override { return state_; }
   void work_aside(std::function<std::function<void()>()> work) override { call_after(0, work()); }
@@ -51,6 +56,7 @@ class ReadOnlyNode final : public node::NodeService {
                 std::function<void(node::LiveByVm)> answer) override {
     answer(live_);
   }
+  bool reports_guests() const override { return false; }
   void process_died(const ProcessDied&) override {}  // there is no launcher to tell it
   void call_after(Duration delay, std::function<void()> call) override;
   node::FaultDesk* fault_desk() override { return nullptr; }
@@ -62,6 +68,7 @@ class ReadOnlyNode final : public node::NodeService {
   NodeId self_ = 1;
   NodeId leader_ = kNoNode;
   QuorumView quorum_;
+  incident::ActionLog actions_;
   node::LiveByVm live_;
   std::int64_t wall_time_ = 0;
   const std::string subnet_;

@@ -5,6 +5,9 @@
 
 #include "cluster/base/units.h"
 #include "cluster/request/words.h"
+#include "tools/backend/client/cluster_view.h"
+#include "tools/backend/client/output.h"
+#include "tools/backend/client/problem_list.h"
 #include "tools/base/table.h"
 
 namespace failsim::watch {
@@ -41,48 +44,66 @@ std::string migration_text(const json::object& migration) {
          text_in(migration, "not_converging");
 }
 
-TopRow vm_row(const json::object& vm, const json::object& migrations) {
+ProblemList problems_in(const json::object& snapshot) {
+  json::array rows;
+  for (const auto& row : object_in(snapshot, "problems")) rows.push_back(row.value());
+  return ProblemList(std::move(rows));
+}
+
+TopRow vm_row(const json::object& vm, const json::object& migrations, const ProblemList& problems) {
   const json::object& migration = object_in(migrations, plain_in(vm, "job_id"));
   const std::string name = text_in(vm, "name");
+  const std::string state = problems.with_labels(enum_name_in(vm, "state"), "vm", name);
   return {true, name,
-          padded("  " + name + " ", 18) + padded(enum_name_in(vm, "state") + " ", 11) +
+          padded("  " + name + " ", 18) + padded(state + " ", 11) +
               (migration.empty() ? show_size(number_in(vm, "memory_bytes"))
                                  : migration_text(migration))};
 }
 
 }  // namespace
 
-std::vector<std::string> top_head(const json::object& snapshot) {
+std::vector<std::string> top_head(const json::object& snapshot, std::size_t most_lines) {
   const json::object& cluster = object_in(snapshot, "cluster");
   const json::object& quorum = object_in(cluster, "quorum");
   std::vector<std::string> lines = {
       text_in(cluster, "name") + (flag_in(quorum, "quorum") ? ": quorum, " : ": NO QUORUM, ") +
       plain_in(quorum, "votes_present") + " of " + plain_in(quorum, "votes") + " votes, leader " +
       plain_in(cluster, "leader") + ", seen by " + text_in(quorum, "seen_by")};
+  const ProblemList problems = problems_in(snapshot);
+  if (!problems.rows().empty()) lines.front() += ", " + counted(problems.rows().size(), "problem");
+  if (!snapshot.contains("problems"))
+    lines.emplace_back("This node runs an older release. For problems, see: failsim status");
+  for (const std::string& line : problems.lines(1)) lines.push_back("! " + line);
   const std::string note = text_in(object_in(cluster, "stage"), "note");
   if (!note.empty()) lines.push_back(note);
   for (const json::value& fault : array_in(cluster, "faults")) {
     lines.push_back("fault " + plain_in(fault.as_object(), "id") + ": " +
                     text_in(fault.as_object(), "order"));
   }
+  if (lines.size() > most_lines) {
+    lines.resize(most_lines);
+    if (most_lines > 2) lines.back() = "For all problems and faults, see: failsim status";
+  }
   return lines;
 }
 
 std::vector<TopRow> top_rows(const json::object& snapshot) {
+  const ProblemList problems = problems_in(snapshot);
   std::map<std::string, std::vector<TopRow>> vms;
   for (const auto& row : object_in(snapshot, "vms")) {
     const json::object& vm = row.value().as_object();
-    vms[text_in(vm, "owner_node")].push_back(vm_row(vm, object_in(snapshot, "migrations")));
+    vms[text_in(vm, "owner_node")].push_back(
+        vm_row(vm, object_in(snapshot, "migrations"), problems));
   }
   std::vector<TopRow> rows;
   for (const auto& seat : array_in(object_in(object_in(snapshot, "cluster"), "quorum"), "nodes")) {
     const std::string name = text_in(seat.as_object(), "name");
     const json::object& node = object_in(object_in(snapshot, "nodes"), name);
+    const std::string state = problems.with_labels(displayed_node_state(node), "node", name);
     rows.push_back({false, name,
-                    padded(name, 18) + padded(enum_name_in(node, "state"), 11) +
+                    padded(name, 18) + padded(state + " ", 11) +
                         show_size(number_in(node, "memory_in_use_bytes")) + " of " +
-                        show_size(number_in(node, "memory_bytes")) +
-                        (flag_in(seat.as_object(), "is_present") ? "" : ", unreachable")});
+                        show_size(number_in(node, "memory_bytes"))});
     rows.insert(rows.end(), vms[name].begin(), vms[name].end());
   }
   return rows;

@@ -1,6 +1,7 @@
 // Renders a stream snapshot as the lines of `failsim top`, and maps its keys to commands.
 #pragma once
 
+#include <cstdint>
 #include <string>
 #include <vector>
 
@@ -15,8 +16,10 @@ struct TopRow {
   std::string text;
 };
 
-// The quorum, the leader, and a line for each fault.
-std::vector<std::string> top_head(const boost::json::object& snapshot);
+// Returns the lines that never scroll: the quorum, the problems with the worst first, and the
+// faults.
+std::vector<std::string> top_head(const boost::json::object& snapshot,
+                                  std::size_t most_lines = SIZE_MAX);
 std::vector<TopRow> top_rows(const boost::json::object& snapshot);
 
 std::string keys_for(const TopRow& row);

@@ -30,7 +30,8 @@ Listing group_listing() {
               "creates one without a VM.",
           .type = &model::kGroup,
           .state_key = "state",
-          .node_keys = {"owner_node"}};
+          .node_keys = {"owner_node"},
+          .shows_problems = true};
 }
 
 Listing resource_listing() {
@@ -38,36 +39,38 @@ Listing resource_listing() {
           .if_none = "There are no resources. Add one with: failsim resource add disk --group NAME",
           .type = &model::kResource,
           .state_key = "state",
-          .node_keys = {"owner_node"}};
+          .node_keys = {"owner_node"},
+          .shows_problems = true};
 }
 
 int show_group(Context& context, const Arguments& arguments) {
-  print_details(context,
-                {"name",
-                 "state",
-                 {"status_information", "status"},
-                 "owner_node",
-                 "priority",
-                 {"group_type", "type"},
-                 names_column("resources"),
-                 "id"},
-                context.client().get(group_target(arguments.text("NAME"))).as_object());
+  print_with_problems(context,
+                      {"name",
+                       "state",
+                       {"status_information", "status"},
+                       "owner_node",
+                       "priority",
+                       {"group_type", "type"},
+                       names_column("resources"),
+                       "id"},
+                      "group",
+                      context.client().get(group_target(arguments.text("NAME"))).as_object());
   return 0;
 }
 
 int show_resource(Context& context, const Arguments& arguments) {
   const std::string target = "/v1/resources/" + percent_encoded(arguments.text("NAME"));
-  print_details(context,
-                {"name",
-                 "state",
-                 "owner_node",
-                 "group",
-                 "type",
-                 {"dependency_expression", "depends on"},
-                 names_column("possible_owners"),
-                 {"is_in_maintenance", "in maintenance"},
-                 "id"},
-                context.client().get(target).as_object());
+  print_with_problems(context,
+                      {"name",
+                       "state",
+                       "owner_node",
+                       "group",
+                       "type",
+                       {"dependency_expression", "depends on"},
+                       names_column("possible_owners"),
+                       {"is_in_maintenance", "in maintenance"},
+                       "id"},
+                      "resource", context.client().get(target).as_object());
   return 0;
 }
 

@@ -14,6 +14,7 @@
 #include "tools/backend/operations/node_commands.h"
 #include "tools/backend/operations/node_stop.h"
 #include "tools/cli/listing.h"
+#include "tools/cli/problem_source.h"
 #include "tools/cli/verb.h"
 
 namespace failsim::cli {
@@ -64,22 +65,23 @@ json::array list_of_nodes(Context& context, const Arguments&) {
   return nodes.get_array();
 }
 
-std::string state_and_drain(const json::object& node) {
+std::string state_and_power(const json::object& node) {
   const std::string state = displayed_node_state(node);
-  const std::string drain = enum_name_in(node, "drain_status");
   const std::string computer = text_in(node, "computer");
   if (computer == "Booting") return state + ", booting";
   if (computer == "ShuttingDown") return state + ", shutting down";
   if (computer == "On" && text_in(node, "service") == "Stopped") return state + ", service stopped";
-  if (state != "Paused") return state;
-  if (drain == "In Progress") return state + ", draining";
-  if (drain == "Failed") return state + ", drain failed";
-  return drain == "Completed" ? state + ", drained" : state;
+  return state;
+}
+
+// The nodes of older releases report no summary.
+std::string drain_summary(const json::object& node) {
+  return plain_in(object_in(node, "drain"), "summary");
 }
 
 Listing node_listing() {
   return {.columns = {"name",
-                      {"state", "", state_and_drain},
+                      {"state", "", state_and_power},
                       "site",
                       count_column("vms"),
                       "memory_bytes",
@@ -88,20 +90,41 @@ Listing node_listing() {
                       "pid"},
           .if_none = "There are no nodes.",
           .type = &model::kNode,
-          .state_key = "state"};
+          .state_key = "state",
+          .shows_problems = true};
 }
 
 Columns node_details() {
-  return {"name",         {"state", "", state_and_drain}, "site",
+  return {"name",         {"state", "", state_and_power}, "site",
           "memory_bytes", "memory_in_use_bytes",          names_column("vms", "VMs"),
           "address",      {"pid", "process ID"},          "booted"};
+}
+
+Columns drain_details(const json::object& drain) {
+  if (drain.empty()) return {};
+  Columns columns = {Column("drain", "", drain_summary)};
+  for (const char* key : {"moving", "queued"}) {
+    if (array_in(drain, key).empty()) continue;
+    columns.emplace_back(key, "", [key](const json::object& node) {
+      return names_column(key).text(node.at("drain").as_object());
+    });
+  }
+  if (!is_null_in(drain, "failure")) {
+    columns.emplace_back("drain_failure", "", [](const json::object& node) {
+      return plain(node.at("drain").at("failure"));
+    });
+  }
+  return columns;
 }
 
 int show_node(Context& context, const Arguments& arguments) {
   const std::string name = member_in(context, arguments);
   for (const json::value& node : list_of_nodes(context, arguments)) {
     if (text_in(node.as_object(), "name") != name) continue;
-    print_details(context, node_details(), node.as_object());
+    Columns columns = node_details();
+    for (Column& column : drain_details(object_in(node.as_object(), "drain")))
+      columns.push_back(std::move(column));
+    print_with_problems(context, columns, "node", node.as_object());
     return 0;
   }
   fail(Code::kNodeNotFound, "The cluster does not list " + name + ".", "See: failsim node list");
@@ -238,7 +261,16 @@ std::string drain_sentence(const json::object& node) {
                       : " and drained: " + counted(groups, "group") + " moved away.");
 }
 
-// Shows how many are left while they move.
+// "Paused" alone would read as safe to restart.
+void warn_if_in_use(Context& context, const std::string& node) {
+  const ProblemList problems = read_problems(context.client()).of("node", {node});
+  for (const json::value& problem : problems.rows()) {
+    if (problem.at("severity") != "warning") continue;
+    context.output().message(plain(problem.at("summary")) + " " + plain(problem.at("cause")));
+  }
+}
+
+// Waits for the drain, and shows its progress on a terminal.
 void follow_drain(Context& context, const std::string& node, std::uint64_t task) {
   Progress progress(!context.json());
   const std::string target = "/v1/tasks/" + std::to_string(task);
@@ -247,12 +279,12 @@ void follow_drain(Context& context, const std::string& node, std::uint64_t task)
         patient_poll(context.client(), target, std::chrono::milliseconds(200));
     if (flag_in(found.as_object(), "is_complete")) break;
     const json::value row = context.client().get("/v1/nodes/" + node);
-    progress.draw(node + ": " +
-                  counted(number_in(object_in(row.as_object(), "drain"), "left"), "group") +
-                  " left");
+    progress.draw(node + ": " + drain_summary(row.as_object()));
   }
   progress.clear();
-  require_success(wait_for_task(context.client(), task));
+  const json::object ended = wait_for_task(context.client(), task);
+  if (!context.json()) warn_if_in_use(context, node);
+  require_success(ended);
 }
 
 int pause(Context& context, const Arguments& arguments) {

@@ -4,10 +4,11 @@
 #include "cluster/base/units.h"
 #include "tools/backend/client/request_call.h"
 #include "tools/backend/client/tasks.h"
+#include "tools/backend/operations/store_content.h"
 #include "tools/base/readable.h"
 #include "tools/cli/group_history.h"
 #include "tools/cli/group_needs.h"
-#include "tools/cli/store_content.h"
+#include "tools/cli/problem_source.h"
 #include "tools/cli/verb.h"
 
 namespace failsim::cli {
@@ -73,6 +74,7 @@ int explain_group(Context& context, const Arguments& arguments) {
       context.client().get("/v1/properties?object=" + percent_encoded("group/" + name)));
   const std::vector<GroupHistoryLine> story = group_history(name, all_events(context.client()));
   const GroupNeeds needs(newest_state(context.directory()), name);
+  const ProblemList problems = read_problems(context.client()).of("group", {name});
   if (context.json()) {
     json::array lines;
     for (const GroupHistoryLine& line : story) {
@@ -83,11 +85,16 @@ int explain_group(Context& context, const Arguments& arguments) {
                              {"owner_node", vm.at("owner_node")},
                              {"settings", json::value_from(settings)},
                              {"story", std::move(lines)}};
+    explanation["problems"] = problems.rows();
     needs.add_to(explanation);
     context.output().data(explanation);
     return 0;
   }
-  context.output().line(name + " is " + enum_name_in(vm, "state") + " on " +
+  for (const json::value& problem : problems.rows()) {
+    context.output().line(plain(problem.at("summary")) + " " + plain(problem.at("cause")));
+  }
+  const char* state = flag_in(vm, "waits_for_volume") ? "power_state" : "state";
+  context.output().line(name + " is " + enum_name_in(vm, state) + " on " +
                         plain_in(vm, "owner_node") + ".");
   std::string list;
   for (const std::string& setting : settings) list += (list.empty() ? "" : ", ") + setting;
@@ -105,9 +112,9 @@ int explain_group(Context& context, const Arguments& arguments) {
 std::vector<Verb> policy_verbs() {
   return {
       {"explain",
-       "Explain placement decisions, the history of a group, or the state of quorum",
+       "Explain an incident, a migration, a placement, a group or the state of quorum",
        {},
-       "  failsim explain placement web\n",
+       "  failsim explain incident\n  failsim explain placement web\n",
        nullptr},
       {"explain placement",
        "Show which node a VM would be placed on, and why the other nodes rank lower",

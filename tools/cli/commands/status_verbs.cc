@@ -9,6 +9,7 @@
 #include "tools/backend/client/cluster_view.h"
 #include "tools/backend/operations/fault_injector.h"
 #include "tools/backend/operations/node_commands.h"
+#include "tools/cli/problem_source.h"
 #include "tools/cli/status_text.h"
 #include "tools/cli/verb.h"
 
@@ -16,14 +17,6 @@ namespace failsim::cli {
 namespace {
 
 constexpr std::chrono::milliseconds kWatchPause{500};
-
-// The text also reports problems with these objects. The JSON leaves them to their own commands.
-void add_other_objects(Client& client, const json::object& quorum, json::object& status) {
-  status["witness"] = object_in(quorum, "witness");
-  status["groups"] = client.get("/v1/groups?all=true");
-  status["volumes"] = client.get("/v1/volumes");
-  status["networks"] = client.get("/v1/networks");
-}
 
 void add_active_faults(Client& client, json::object& status) {
   try {
@@ -35,22 +28,27 @@ void add_active_faults(Client& client, json::object& status) {
   }
 }
 
-json::object read_status(Context& context) {
-  Client& client = context.client();
-  json::object status = cluster_view(client);
-  if (!context.json()) add_active_faults(client, status);
+void add_vms(Client& client, json::object& status) {
   // Only a leader vouches for them; whoever asks for the status may want to know why there is none.
   status["vms"] = nullptr;
-  if (!flag_in(status, "quorum") || is_null_in(status, "leader")) return status;
+  if (lacks_quorum(status) || is_null_in(status, "leader")) return;
   try {
     status["vms"] = client.get("/v1/vms");
     const json::object quorum = client.get("/v1/quorum").as_object();
     status["copies"] = number_in(quorum, "copies");
-    if (!context.json()) add_other_objects(client, quorum, status);
   } catch (const Failure& failure) {  // it was lost this moment
     const Code code = failure.error.code;
     if (code != Code::kNotReady && code != Code::kNoQuorum) throw;
   }
+}
+
+json::object read_status(Context& context) {
+  Client& client = context.client();
+  json::object status = cluster_view(client);
+  json::array problems = read_problems(client, status).rows();
+  status["problems"] = std::move(problems);
+  if (!context.json()) add_active_faults(client, status);
+  add_vms(client, status);
   return status;
 }
 

@@ -68,8 +68,8 @@ int create(Context& context, const Arguments& arguments) {
 }
 
 int show_vm(Context& context, const Arguments& arguments) {
-  print_details(context, vm_details(),
-                context.client().get(vm_target(arguments.text("NAME"))).as_object());
+  print_with_problems(context, vm_details(), "vm",
+                      context.client().get(vm_target(arguments.text("NAME"))).as_object());
   return 0;
 }
 
@@ -136,7 +136,8 @@ std::vector<Verb> vm_verbs() {
                  .if_none = "There are no VMs. Create one with: failsim vm create web --start",
                  .type = &model::kVm,
                  .state_key = "state",
-                 .node_keys = {"owner_node"}},
+                 .node_keys = {"owner_node"},
+                 .shows_problems = true},
                 rows_at("/v1/vms"),
                 "  failsim vm list\n"
                 "  failsim vm list 'web-*' --node node-1 --state running\n"

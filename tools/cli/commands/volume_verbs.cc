@@ -47,7 +47,7 @@ int show_volume(Context& context, const Arguments& arguments) {
   Columns columns = volume_columns(names_column("vms", "VMs"));
   if (is_pooled(volume))
     columns.insert(columns.end(), {Column("resiliency"), Column("missing_copies")});
-  print_details(context, columns, volume);
+  print_with_problems(context, columns, "volume", volume);
   if (context.json()) return 0;
   context.output().line("");
   context.output().table_of(array_in(volume, "nodes"), {"name", "state", "reaches_disk"});
@@ -68,7 +68,8 @@ std::vector<Verb> volume_verbs() {
                  .if_none = "There are no volumes.",
                  .type = &model::kVolume,
                  .state_key = "state",
-                 .node_keys = {"owner_node"}},
+                 .node_keys = {"owner_node"},
+                 .shows_problems = true},
                 rows_at("/v1/volumes")),
       {"volume show",
        "Show a volume and its state on each node",

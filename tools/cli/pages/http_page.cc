@@ -109,8 +109,8 @@ that was started with `--no-faults` rejects fault requests with status 409.
 
 * The field `guest` contains live data from the VM's owner node. The field `guest` is null if the owner node
   does not respond.
-* `waits_for_room` is true if the VM is off because its node failed and no other node has enough free
-  memory. A VM that is waiting for memory starts automatically when a node has enough free memory.
+* `waits_for_room` is true if the VM is off until a node can take it. `GET /v1/problems` has
+  [the reason](problems.md).
 * VM names in paths and bodies are case-insensitive.
 
 ### Migrations
@@ -179,7 +179,7 @@ receives a small snapshot at once, and the other entries follow as changes.
 
 | type | content | when it is sent |
 |---|---|---|
-| `snapshot` | The message contains the tables `cluster`, `nodes`, `groups`, `vms`, `volumes` and `migrations`. | The message is sent when the stream starts, and when a slow client resumes reading. |
+| `snapshot` | The message contains the tables `cluster`, `nodes`, `groups`, `vms`, `volumes`, `migrations` and `problems`. | The message is sent when the stream starts, and when a slow client resumes reading. |
 | `changes` | The message contains the table entries that have changed. A deleted entry is null. | The message is sent within 100 ms of the change. |
 | `events` | The field `events` contains up to 200 events, in the same format as `/v1/events`. | Events are sent in order and without gaps. |
 | `missed` | The fields `first` and `last` give the range of event numbers that the cluster has already discarded. | The message is sent when events that the client needs have been discarded. |
@@ -196,7 +196,10 @@ Each table in a stream message is a JSON object:
   node, and the fields `vms`, `nodes` and `used_bytes` of a volume. The field `guest` of a VM is null.
 * `migrations` is keyed by job ID. The table `migrations` contains the active migrations and the three most
   recently finished migrations.
-* `cluster` has `name`, `networks`, `site_latency_ms`, `leader` (if known), `quorum`,
+* `problems` is keyed by ID, and has the objects of `/v1/problems` that the serving node finds without asking other
+  nodes. In a large cluster, its changes can be three seconds late. `cluster.problem_summary` has a `summary` for each
+  `reason` among them, worst first.
+* `cluster` also has `name`, `networks`, `site_latency_ms`, `leader` (if known), `quorum`,
   `stage{world, may_ask, may_break, note}` and `faults`.
 
 The field `faults` lists the faults of the whole cluster. The serving node collects the faults from the other

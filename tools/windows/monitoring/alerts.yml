@@ -26,6 +26,13 @@ groups:
         annotations: {summary: "{{ $labels.name }} could not be drained."}
   - name: failsim
     rules:
+      # The alert keeps the severity of the problem. The list of a node without quorum may be out of date.
+      - alert: ClusterProblem
+        expr: >-
+          max by (job, kind, name, reason, severity)
+          (failsim_problem{severity!="info"} and on (job, instance) failsim_quorum == 1)
+        for: 30s
+        annotations: {summary: "{{ $labels.name }} has the problem {{ $labels.reason }}. See 'failsim status'."}
       - alert: ClusterHasNoVoteToSpare
         expr: max by (job) (failsim_quorum_votes_present - failsim_quorum_votes_needed) == 0
         for: 1m

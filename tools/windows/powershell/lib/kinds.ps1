@@ -114,7 +114,7 @@ Add-Kind $Clustering ClusterSharedVolume 'shared volume' {
                 Name = "\\?\Volume{$($this.Id)}\"; FileSystem = 'CSVFS'; Size = $size
                 UsedSpace = $used; FreeSpace = [uint64] $free; PercentFree = [float] (100 * $free / $size)
                 DriveLetter = ''; HasDriveLetter = $false; IsFormatted = $true; IsNtfs = $false; IsCompressed = $false
-                IsDirty = 'Unknown'; PartitionNumber = [uint32] 1
+                IsDirty = 'Unknown'; PartitionNumber = [uint32] 1; DriveLetterMask = [uint32] 0
             }
             $faultStates = @{ Unavailable = 'NoAccess'; ActiveVolumeRedirected = 'NoDirectIO' }
             , @([pscustomobject] @{
@@ -151,12 +151,6 @@ Add-Kind $HyperV VirtualMachine 'virtual machine' {
         Heartbeat               = {
             $row = Get-Row $this
             if ($row.assigned_memory_bytes) { $Heartbeats[$row.heartbeat.name] ?? $row.heartbeat.name }
-        }
-        Status                  = {
-            $row = Get-Row $this
-            if ($row.waits_for_volume) { return 'Disk(s) encountered critical IO errors' }
-            if ($row.migration_status -eq 'Suspended') { return 'Migrating virtual machine (suspended)' }
-            $row.migration_state.value -in 1..3 ? 'Migrating virtual machine' : 'Operating normally'
         }
         Uptime                  = {
             "$($this.State)" -in 'Running', 'Paused' ? (Get-TimeRunning $this) : [timespan]::Zero

@@ -106,6 +106,9 @@ Add-Enum $Clustering ClusterNetworkRole @{ None = 0; Cluster = 1; ClusterAndClie
 Add-Enum $Clustering ClusterNetworkInterfaceState @{
     Unknown = -1; Unavailable = 0; Failed = 1; Unreachable = 2; Up = 3
 }
+Add-Enum $Clustering ClusterParameterType @{
+    Unknown = 0; ByteArray = 1; UInt32 = 2; String = 3; StringCollection = 5; UInt64 = 6; DateTime = 12
+}
 Add-Enum $Clustering ClusterQuorumType @{ Unknown = 0; Majority = 1; DiskOnly = 2 }
 Add-Enum $HyperV VMState @{
     Other = 1; Running = 2; Off = 3; Stopping = 4; Saved = 6; Paused = 9; Starting = 10; Reset = 11
@@ -135,7 +138,7 @@ Add-Enum $HyperV VMHeartbeatStatus @{
 Add-Enum $HyperV VMOperationalStatus @{
     Ok = 2; Degraded = 3; PredictiveFailure = 5; InService = 11; CreatingSnapshot = 32768; DeletingSnapshot = 32770
     MergingDisks = 32772; ExportingVirtualMachine = 32773; MigratingVirtualMachine = 32774
-    BackingUpVirtualMachine = 32776
+    WaitingToStart = 32771; BackingUpVirtualMachine = 32776; CriticalIoError = 32795
 }
 Add-Enum $HyperV BootDevice @{ Floppy = 0; CD = 1; IDE = 2; LegacyNetworkAdapter = 3; NetworkAdapter = 4; VHD = 5 }
 Add-Enum $HyperV VMSwitchLoadBalancingAlgorithm @{ HyperVPort = 4; Dynamic = 5 }

@@ -1,0 +1,71 @@
+// The health of a VM as Hyper-V reports it. WMI, the cmdlets and the metrics share these getters.
+//
+// Hyper-V knows nothing of the cluster's problems. A VM that is stranded or hung is therefore
+// "Operating normally", as it is on Windows.
+#pragma once
+
+#include "node/model/model.h"
+
+namespace failsim::model {
+
+bool is_health_critical(const ClusterState& state, const pb::Vm& vm);
+Value vm_health_state(const Object& vm);
+
+// These lists have the primary status, followed by the secondary status if there is one.
+Value vm_status_codes(const Object& vm);
+Value vm_status_names(const Object& vm);
+Value vm_status_texts(const Object& vm);
+
+template <Getter kList, std::size_t kIndex>
+Value vm_status_item(const Object& vm) {
+  const Value list = kList(vm);
+  return kIndex < list.items.size() ? list.items[kIndex] : Value();
+}
+
+inline constexpr Property kVmHealthState = {
+    {.wmi = "HealthState"},
+    kUint16,
+    "5 OK, or 25 Critical Failure while the VM is paused on storage or has lost its configuration.",
+    vm_health_state};
+inline constexpr Property kVmOperationalStatus = {
+    {.wmi = "OperationalStatus"},
+    many(kUint16),
+    "2 OK, or 3 Degraded without storage. A second value names an I/O error or an operation.",
+    vm_status_codes};
+inline constexpr Property kVmStatusDescriptions = {{.wmi = "StatusDescriptions"},
+                                                   many(kText),
+                                                   "The operational status in words.",
+                                                   vm_status_texts};
+
+inline constexpr Property kVmStatusNames = {
+    {.json = "operational_status", .cmdlet = "OperationalStatus"},
+    many(kText),
+    "The primary status, and the secondary status if there is one.",
+    vm_status_names};
+inline constexpr Property kVmPrimaryStatus = {
+    {.json = "primary_status", .cmdlet = "PrimaryOperationalStatus"},
+    kText,
+    "Ok, or Degraded without storage.",
+    vm_status_item<vm_status_names, 0>};
+inline constexpr Property kVmPrimaryStatusText = {
+    {.json = "primary_status_text", .cmdlet = "PrimaryStatusDescription"},
+    kText,
+    "The primary status in words.",
+    vm_status_item<vm_status_texts, 0>};
+inline constexpr Property kVmStatusTexts = {
+    {.json = "status_texts", .cmdlet = "StatusDescriptions"},
+    many(kText),
+    "The operational status in words.",
+    vm_status_texts};
+inline constexpr Property kVmSecondaryStatus = {
+    {.json = "secondary_status", .cmdlet = "SecondaryOperationalStatus"},
+    or_null(kText),
+    "CriticalIoError, MigratingVirtualMachine, MergingDisks or WaitingToStart.",
+    vm_status_item<vm_status_names, 1>};
+inline constexpr Property kVmSecondaryStatusText = {
+    {.json = "secondary_status_text", .cmdlet = "SecondaryStatusDescription"},
+    or_null(kText),
+    "The secondary status in words.",
+    vm_status_item<vm_status_texts, 1>};
+
+}  // namespace failsim::model

@@ -1,0 +1,89 @@
+#include "tools/cli/problem_source.h"
+
+#include <set>
+#include <utility>
+
+#include "cluster/diagnosis/diagnosis.h"
+#include "node/api/model_json.h"
+#include "node/model/classes.h"
+#include "tools/backend/operations/node_commands.h"
+#include "tools/backend/operations/store_content.h"
+
+namespace failsim::cli {
+namespace {
+
+void append_problem(json::array& rows, diagnosis::Problem problem) {
+  rows.push_back(node::json_of(model::problem_object(std::move(problem))));
+}
+
+// An older release has no such route, but its database can be diagnosed here.
+json::array problems_of_older_release(Client& client) {
+  json::array rows;
+  std::string cause = "The node runs an older release, so only its database was checked.";
+  try {
+    for (diagnosis::Problem& problem : diagnosis::diagnose(newest_state(client.directory())))
+      append_problem(rows, std::move(problem));
+  } catch (const Failure& failure) {
+    cause = "The node runs an older release. " + failure.error.message;
+  }
+  append_problem(rows,
+                 {diagnosis::ReasonId::kIncompleteDiagnosis, client.description().name, cause});
+  return rows;
+}
+
+json::array problem_rows(Client& client) {
+  try {
+    return client.get("/v1/problems").as_array();
+  } catch (const Failure& failure) {
+    if (failure.error.code == Code::kNotFound) return problems_of_older_release(client);
+    if (!is_absence(failure)) throw;
+    json::array rows;
+    append_problem(rows, {diagnosis::ReasonId::kIncompleteDiagnosis, client.description().name,
+                          failure.error.message});
+    return rows;
+  }
+}
+
+}  // namespace
+
+ProblemList read_problems(Client& client) {
+  return ProblemList(problem_rows(client));
+}
+
+ProblemList read_problems(Client& client, const json::object& view) {
+  using diagnosis::ReasonId;
+  json::array rows = problem_rows(client);
+  std::set<std::string> explained;
+  for (const json::value& row : rows) {
+    if (row.at("severity") == "critical" || row.at("reason") == "node-joining")
+      explained.insert(plain(row.at("object")));
+  }
+  const auto add_node = [&](ReasonId reason, const json::value& node, std::string cause) {
+    if (explained.insert("node/" + plain(node)).second)
+      append_problem(rows, {reason, plain(node), std::move(cause)});
+  };
+  const std::string cluster = plain(view.at("cluster"));
+  if (!view.at("quorum").as_bool() && !explained.contains("cluster"))
+    append_problem(rows, {ReasonId::kNoQuorum, cluster, "No node is in contact with a leader."});
+  for (const json::value& node : view.at("nodes").as_array()) {
+    if (plain(node.at("state")) == "Down")
+      add_node(ReasonId::kNodeDown, node.at("name"), "Its Cluster service is not running.");
+  }
+  // The remaining fields are absent if no node answered at the first attempt.
+  for (const json::value& node : array_in(view, "silent"))
+    add_node(ReasonId::kNodeUnreachable, node, "Its process does not answer this command.");
+  for (const json::value& other : array_in(view, "disagree")) {
+    add_node(ReasonId::kNodeCutOff, other.at("node"),
+             other.at("quorum").as_bool() ? "It does not follow the same leader as the other nodes."
+                                          : "It is not in contact with the quorum.");
+  }
+  if (view.contains("volume_pid") && view.at("volume_pid").is_null()) {
+    append_problem(
+        rows,
+        {ReasonId::kVolumeProcessStopped, cluster,
+         "The Cluster Shared Volume process is not running: VMs that write to disk wait for it."});
+  }
+  return ProblemList(std::move(rows));
+}
+
+}  // namespace failsim::cli
