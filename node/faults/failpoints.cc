@@ -139,6 +139,7 @@ class Failpoints final : public StepPoints {
     using Does = fault::Term::Action;
     const fault::Term& term = drawn.term;
     if (term.action == Does::kOff) return false;
+    outside_.fired(drawn.id);
     log(Level::kWarning, "failpoint: " + std::to_string(drawn.id) + " at " +
                              fault::point_names()[passage.point] + " of VM '" + passage.vm +
                              "': " + fault::to_text(std::vector{term}));

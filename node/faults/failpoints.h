@@ -19,6 +19,7 @@ struct FailpointsOutside {
   std::function<void(NodeId from, NodeId to)> reset;  // the connection of one direction breaks
   std::function<void(Duration)> isolate;              // this node, for so long
   std::function<void(const std::string& vm)> cancel;  // the migration of this VM
+  std::function<void(std::uint64_t fault)> fired = [](std::uint64_t) {};
 };
 
 // `board` and `switchboard` outlive it.

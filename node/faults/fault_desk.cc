@@ -98,6 +98,8 @@ void FaultDesk::note(pb::Request::NoteFault::What what, const FaultInForce& faul
   const std::string order = fault::to_text(fault.order);
   log(Level::kWarning, "fault: " + std::to_string(fault.id) + " " + text_of(what) + ": " + order);
   observe(what, fault);
+  outside_.note_action(what == pb::Request::NoteFault::INJECTED ? incident::injection_note(fault.id, fault.order, self_)
+       : fault_note(incident::ActionNote::What::kHealed, fault.id, self_));
   if (is_witness(self_)) return;  // it serves no client
   pb::Request request;
   request.set_client(client_);

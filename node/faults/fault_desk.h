@@ -14,6 +14,7 @@
 #include "cluster/base/error.h"
 #include "cluster/proto/command.pb.h"
 #include "node/faults/switchboard.h"
+#include "node/incident/action_log.h"
 #include "storage/observations.h"
 
 namespace failsim::node {
@@ -25,6 +26,7 @@ class FaultDesk {
     std::function<void(Duration, std::function<void()>)> call_after;
     std::function<void()> changed;           // a fault has begun or ended
     ObservationLog* observations = nullptr;  // null: nobody watches
+    std::function<void(const incident::ActionNote&)> note_action = [](const incident::ActionNote&) {};
   };
 
   FaultDesk(NodeId self, Incarnation incarnation, Switchboard& switchboard, Outside outside);

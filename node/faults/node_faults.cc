@@ -1,5 +1,6 @@
 #include "node/faults/node_faults.h"
 
+#include <set>
 #include <utility>
 
 #include <boost/asio/post.hpp>
@@ -32,11 +33,15 @@ FaultDesk::Outside NodeFaults::outside_of_desk() {
   outside.call_after = config_.call_after;
   outside.changed = [this] { faults_changed(); };
   outside.observations = config_.observations;
+  outside.note_action = config_.note_action;
   return outside;
 }
 
 FailpointsOutside NodeFaults::outside_of_points() {
   FailpointsOutside outside;
+  outside.fired = [this, noted = std::set<std::uint64_t>()](std::uint64_t fault) mutable {
+    if (noted.insert(fault).second) config_.note_action(fault_note(incident::ActionNote::What::kFired, fault, config_.self));
+  };
   outside.reset = [this](NodeId from, NodeId to) { links_->reset(from, to); };
   outside.isolate = [this](Duration duration) { isolate(duration); };
   // Behind the step that passes the point.

@@ -26,6 +26,7 @@
 #include "node/http/server.h"
 #include "node/hypervisor/fault_seam.h"
 #include "node/hypervisor/hypervisor.h"
+#include "node/incident/action_log.h"
 #include "node/loop/member_loop.h"
 #include "node/loop/step_points.h"
 #include "storage/failpoint_board.h"
@@ -46,6 +47,7 @@ class NodeFaults {
     Incarnation incarnation = 0;
     pb::Bootstrap bootstrap;
     ObservationLog* observations = nullptr;  // null: nobody watches
+    std::function<void(const incident::ActionNote&)> note_action = [](const incident::ActionNote&) {};
     std::function<void(pb::Request, std::function<void(pb::Reply)>)> ask;
     std::function<void(Duration, std::function<void()>)> call_after;
     std::function<void(std::uint64_t bytes)> set_memory_pressure;

@@ -3,6 +3,7 @@ add_library(guard STATIC
   ../base/address.cc
   ../base/boottime.cc
   ../base/log.cc
+  ../base/past_time.cc
   ../base/time_text.cc
   certificate.cc
   handshake.cc

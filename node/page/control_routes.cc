@@ -38,7 +38,7 @@ json::value first_row(const json::value& printed) {
 }
 
 struct ControlCommand {
-  enum class Does : std::uint8_t { kAct, kBreak, kWait };
+  enum class Does : std::uint8_t { kAct, kBreak, kWait, kExplain };
 
   // The name in the path, or the required field of the body, follows these words.
   Words words;
@@ -59,6 +59,8 @@ const ControlCommand* find_control_command(const HttpRoute* route) {
       {"cancelShutdown", {{"node", "cancel-shutdown"}, kBreak}},
       {"startNode", {{"node", "start"}, kBreak}},
       {"waitFor", {{"wait"}, kWait}},
+      {"getIncidents", {{"explain", "incident"}, kExplain}},
+      {"explainMigration", {{"explain", "migration"}, kExplain}},
       {"reset", {{"reset"}}},
       {"saveSnapshot", {{"snapshot", "save"}}},
       {"listSnapshots", {{"snapshot", "list"}}},
@@ -111,7 +113,11 @@ Result<Words> words_for(const ControlCommand& command, const HttpRoute& route, c
     add_value(target.path.size() > 2 ? target.path[2] : "", arguments, words);
   for (const HttpField& field : fields_of(route.body)) add_field(field, arguments, words);
   if (auto error = arguments.finish()) return *error;
-  if (auto error = Arguments::of_query(target.query).finish()) return *error;
+  Arguments query = Arguments::of_query(target.query);
+  if (command.does == ControlCommand::Does::kExplain) {
+    for (const HttpField& field : fields_of(route.query)) add_field(field, query, words);
+  }
+  if (auto error = query.finish()) return *error;
   words.insert(words.end(), {"--output", "json"});
   return words;
 }
@@ -171,6 +177,7 @@ class ControlRoutes {
   ControlRoutes(HttpHandler serve, const ControlConfig& config)
       : serve_(std::move(serve)),
         may_break_(config.may_break),
+        explains_(config.explains),
         actions_(config.commands),
         waits_(for_waits(config.commands)) {}
 
@@ -178,7 +185,9 @@ class ControlRoutes {
     const HttpRoute* const route = find_route(request.method, request.target);
     const ControlCommand* const command = find_control_command(route);
     const auto target = command == nullptr ? std::nullopt : parse_target(request.target);
-    if (command == nullptr || !target) return serve_(request, std::move(respond));
+    if (command == nullptr || !target ||
+        (command->does == ControlCommand::Does::kExplain && !explains_))
+      return serve_(request, std::move(respond));
     if (command->does == ControlCommand::Does::kBreak && !may_break_) {
       return respond(response_of(
           {Code::kInvalidState,
@@ -207,6 +216,7 @@ class ControlRoutes {
 
   const HttpHandler serve_;
   const bool may_break_;
+  const bool explains_;
   Commands actions_;
   Commands waits_;  // They have a limit of their own, so that they cannot block what they wait for.
   FirstResponses responses_;

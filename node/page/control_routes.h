@@ -16,6 +16,9 @@ struct ControlConfig {
   Commands::Config commands;
   bool may_break = false;  // This is false after `up --no-faults`.
   bool is_virtual = false;
+  // A node explains incidents by itself. The control endpoint runs the command, which needs no
+  // node.
+  bool explains = false;
 };
 
 // Returns a handler that leaves all other requests to `serve`.

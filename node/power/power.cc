@@ -180,6 +180,7 @@ void Power::advance() {
     if (current(node).scheduled_at <= machines_.now()) {
       computer.scheduled_at = kNever;
       read_times(node, computer);
+      machines_.shutdown_began(node, computer.shutdown.restarts);
       go_to(computer, Step::kPrepare, computer.shutdown.delay ? computer.reboot_time / 20 : 0);
     }
     while (computer.due <= machines_.now() && !computer.is_stuck() && take_step(node, computer)) {

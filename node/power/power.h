@@ -45,6 +45,7 @@ class PoweredMachines {
   // Begins or continues the node's ShutdownWork, and returns true when it is done.
   virtual bool prepare_shutdown(NodeId node, bool drains) = 0;
 
+  virtual void shutdown_began(NodeId node, bool restarts) = 0;
   // A status may have changed. Power::advance() is due at `next`, unless that is kNever.
   virtual void power_changed(Time next) = 0;
 };

@@ -10,6 +10,7 @@
 #include <unistd.h>
 
 #include "cluster/fault/order.h"
+#include "cluster/windows_log/local_watch.h"
 #include "node/api/api.h"
 #include "node/api/service.h"
 #include "node/base/boottime.h"
@@ -17,6 +18,7 @@
 #include "node/http/server.h"
 #include "node/hypervisor/hypervisor.h"
 #include "node/hypervisor/threads.h"
+#include "node/journal/action_journal.h"
 #include "node/journal/record_journal.h"
 #include "node/loop/member_loop.h"
 #include "node/page/dashboard.h"
@@ -63,6 +65,10 @@ class Runtime final : public NodeService, private ControlledService {
   // The directories of all nodes are in one folder.
   std::vector<LocalEvent> local_events(NodeId node) const override {
     return read_local_events(config_.directory + "/../" + node_name(node));
+  }
+  std::function<void(incident::Evidence&)> action_reader() const override {
+    return std::bind_front(&ActionJournal::add_to,
+                           ActionJournal(directory_above(config_.directory)));
   }
   RecordJournal* record_journal() override { return &record_journal_; }
   const ClusterState& state() const override { return member().state(); }
@@ -124,7 +130,7 @@ class Runtime final : public NodeService, private ControlledService {
   void drop_pages_of_the_gone();
   void follow_state();
   void watch_quorum();
-  void write_local_event(std::uint16_t id);
+  void write_local_events(const std::vector<LocalEvent>& events);
   void member_failed(const std::string& reason);
   void await_lease_end();
   void end(int exit_code);

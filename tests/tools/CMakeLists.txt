@@ -26,6 +26,7 @@ failsim_test(failsim_cli_test
     cli/command_line_test.cc
     cli/complete_test.cc
     cli/group_history_test.cc
+    cli/merged_logs_test.cc
     cli/named_verb_test.cc
     cli/pages_test.cc
     cli/promises_test.cc

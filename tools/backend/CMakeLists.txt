@@ -20,6 +20,7 @@ add_library(launcher STATIC
   snapshot_manifest.cc
   supervisor.cc
   operations/aimed_fault.cc
+  operations/cluster_evidence.cc
   operations/fault_injector.cc
   operations/members.cc
   operations/node_commands.cc
@@ -28,6 +29,7 @@ add_library(launcher STATIC
   operations/reset.cc
   operations/rest.cc
   operations/snapshot.cc
+  operations/store_content.cc
   operations/store_dump.cc
   processes/cluster_network.cc
   processes/evidence.cc
@@ -42,4 +44,4 @@ add_library(launcher STATIC
   processes/process_faults.cc
   processes/processes_backend.cc
   processes/store_damage.cc)
-target_link_libraries(launcher PUBLIC cluster_client control_endpoint http_routes prepared_state record_journal Threads::Threads)
+target_link_libraries(launcher PUBLIC cluster_client control_endpoint http_routes node_lib prepared_state record_journal Threads::Threads)

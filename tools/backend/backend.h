@@ -13,6 +13,7 @@
 #include <string>
 #include <vector>
 
+#include "node/incident/action_log.h"
 #include "node/power/power.h"
 #include "tools/backend/children.h"
 #include "tools/backend/client/http.h"
@@ -39,6 +40,8 @@ class BackendHost {
   virtual void give_up(Failure failure) = 0;
   // Writes a line to the supervisor's log.
   virtual void say(const std::string& text) const = 0;
+  // Appends to the journal of faults and actions. A failure is only logged.
+  virtual void note(const incident::ActionNote& note) const = 0;
 };
 
 class Backend {

@@ -20,7 +20,8 @@ class ControlEndpoint::Server {
       : config_{{node::command_line_program(), directory.path(), "",
                  std::bind_front(node::call_after, std::ref(io_))},
                 may_break,
-                description.is_virtual},
+                description.is_virtual,
+                /*explains=*/true},
         commands_(config_.commands),
         proxy_(io_, directory, description) {
     node::HttpServerConfig config;

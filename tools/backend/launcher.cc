@@ -14,6 +14,8 @@
 
 #include "cluster/base/units.h"
 #include "cluster/state/seeded.h"
+#include "node/incident/evidence_json.h"
+#include "node/journal/action_journal.h"
 #include "storage/breakpoint_file.h"
 #include "tools/backend/client/control.h"
 #include "tools/backend/client/nodes.h"
@@ -167,6 +169,8 @@ void remove_content(const ClusterDirectory& directory) {
                                 directory.remote(),
                                 directory.path() / "control.sock",
                                 directory.path() / "failpoints",
+directory.path() / node::ActionJournal::kFolder,
+directory.path() / incident::kEvidenceFile,
                                 directory.path() / kBreakpointsFolder,
                                 disks_folder(directory),
                                 directory.path() / kLinkFile,

@@ -33,11 +33,6 @@ class NodeProxy::Call : public std::enable_shared_from_this<Call> {
   static constexpr Duration kRetryPause = 50 * kMillisecond;
   static constexpr int kMostRetries = 200;
 
-  bool is_responsive(NodeId node) const {
-    const auto process = process_of_node(proxy_.directory_, node_name(node));
-    return process && !is_stopped(*process);
-  }
-
   HttpRequest addressed(NodeId node, const node::HttpRequest& request,
                         std::chrono::milliseconds limit) const {
     return {request.method, proxy_.description_.node_address(node),
@@ -47,7 +42,8 @@ class NodeProxy::Call : public std::enable_shared_from_this<Call> {
   }
 
   void probe_next() {
-    while (!untried_.empty() && !is_responsive(untried_.back())) untried_.pop_back();
+    while (!untried_.empty() && !is_responsive(proxy_.directory_, untried_.back()))
+      untried_.pop_back();
     if (untried_.empty()) return without_quorum_ != kNoNode ? send(without_quorum_) : give_up();
     begin_exchange(proxy_.io_,
                    addressed(untried_.back(), {"GET", "/v1/health", "", ""}, kProbeLimit),
@@ -74,7 +70,8 @@ class NodeProxy::Call : public std::enable_shared_from_this<Call> {
     node::call_after(proxy_.io_, kSecond, [weak = weak_from_this(), node, attempt] {
       const std::shared_ptr<Call> call = weak.lock();
       if (call == nullptr || call->retries_ != attempt) return;
-      if (call->request_.asker->is_gone || !call->is_responsive(node)) return call->cancel_();
+      if (call->request_.asker->is_gone || !is_responsive(call->proxy_.directory_, node))
+        return call->cancel_();
       call->watch(node, attempt);
     });
   }

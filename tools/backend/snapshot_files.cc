@@ -6,6 +6,7 @@
 #include <fcntl.h>
 #include <unistd.h>
 
+#include "node/journal/action_journal.h"
 #include "storage/observations.h"
 #include "storage/posix_file.h"
 #include "storage/recording.h"
@@ -34,7 +35,7 @@ fs::path restore_marker(const ClusterDirectory& directory) {
 
 // The names of the folders that contain the state of the cluster.
 std::vector<std::string> state_folders() {
-  std::vector<std::string> names = {"volume"};
+  std::vector<std::string> names = {"volume", node::ActionJournal::kFolder};
   for (NodeId member = 1; member <= kLastMember; ++member) names.push_back(node_name(member));
   return names;
 }
@@ -126,13 +127,17 @@ OperationLock lock_snapshots(const ClusterDirectory& directory) {
   return lock;
 }
 
-void copy_to_snapshot_draft(const ClusterDirectory& directory, const std::string& name) {
+void copy_to_snapshot_draft(const ClusterDirectory& directory, const std::string& name,
+                            std::int64_t now_ns) {
   const fs::path draft = draft_of(directory, name);
   with_file_errors([&] {
     fs::remove_all(draft);
     make_directories(draft);
     copy_state(directory.path(), draft);
   });
+  const incident::Action restore{
+      .kind = incident::Action::Kind::kRestore, .line = name, .start_ns = now_ns};
+  if (const auto error = node::ActionJournal(draft).append({.action = restore})) fail(*error);
 }
 
 void commit_snapshot_draft(const ClusterDirectory& directory, const std::string& name,

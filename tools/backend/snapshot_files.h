@@ -22,7 +22,9 @@ fs::path snapshots_folder(const ClusterDirectory& directory);
 
 // Saving takes two steps, so that the cluster is frozen only for the first. No process may write
 // during it. The second syncs the draft, and then replaces any snapshot of that name.
-void copy_to_snapshot_draft(const ClusterDirectory& directory, const std::string& name);
+// `now_ns` is the Unix time of a virtual cluster.
+void copy_to_snapshot_draft(const ClusterDirectory& directory, const std::string& name,
+                            std::int64_t now_ns = 0);
 void commit_snapshot_draft(const ClusterDirectory& directory, const std::string& name,
                            const json::object& manifest);
 

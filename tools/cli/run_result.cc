@@ -7,7 +7,10 @@
 
 #include <boost/json/serialize.hpp>
 
+#include "node/incident/evidence_json.h"
+#include "node/incident/render.h"
 #include "tools/base/files.h"
+#include "tools/check/report/run_directory.h"
 #include "tools/check/report/run_recorder.h"
 #include "tools/scenario/yaml.h"
 
@@ -43,10 +46,10 @@ std::string report_place(const Arguments& arguments, const scenario::Outcome& ou
   return chosen.empty() ? "runs" : chosen;
 }
 
-std::optional<Error> write_report(const scenario::Scenario& run, const scenario::Outcome& outcome,
-                                  const char* world, const std::string& replay,
-                                  const std::string& runs,
-                                  const std::function<void(history::Sink&)>& tell) {
+std::optional<Error> write_report(
+    const scenario::Scenario& run, const scenario::Outcome& outcome, const char* world,
+    const std::string& replay, const std::string& runs,
+    const std::function<Result<incident::Evidence>(history::Sink&)>& tell) {
   history::RunRecorder::About about;
   about.run.title = run.name;
   about.run.world = world;
@@ -58,12 +61,26 @@ std::optional<Error> write_report(const scenario::Scenario& run, const scenario:
       history::RunRecorder::create(runs, std::chrono::system_clock::now(), std::move(about));
   if (!created) return created.error();
   const std::unique_ptr<history::RunRecorder> recorder = created.take();
-  tell(*recorder);
+  const Result<incident::Evidence> evidence = tell(*recorder);
+  std::optional<Error> error =
+      evidence ? add_evidence(*recorder, evidence.value()) : evidence.error();
   const auto page = recorder->finish(outcome.violations, outcome.evaluations);
   if (!page) return page.error();
   std::cerr << "The report of " << run.name << " is " << page.value().string()
             << ": open it in a browser.\n";
-  return std::nullopt;
+  if (!error && outcome.verdict != scenario::Verdict::kPass) {
+    std::cerr << "See what happened and why: failsim explain incident "
+              << shell_word(recorder->directory().string()) << "\n";
+  }
+  return error;
+}
+
+std::optional<Error> add_evidence(history::RunRecorder& recorder,
+                                  const incident::Evidence& evidence) {
+  recorder.set_incidents(json::serialize(incident::to_json(incident::account_of(evidence))));
+  const auto written = history::write_run_file(recorder.directory() / incident::kEvidenceFile,
+                                               encode_evidence(evidence));
+  return written ? std::nullopt : std::optional(written.error());
 }
 
 }  // namespace failsim::cli

@@ -78,7 +78,10 @@ json::object run_virtual(const Scenario& run, const Arguments& arguments) {
                                      [&run](auto& sink) {
                                        scenario::VirtualRunOptions recorded;
                                        recorded.sink = &sink;
-                                       scenario::run_virtual(run, recorded);
+                                       incident::Evidence evidence;
+recorded.evidence = &evidence;
+scenario::run_virtual(run, recorded);
+return evidence;
                                      });
     if (failed) error = failed;
   }
@@ -117,6 +120,7 @@ json::object run_in_directory(const Scenario& run, const Arguments& arguments) {
                                (arguments.flag("--netns") ? " --netns" : "");
     add_error(result, write_report(run, outcome, "processes", replay, runs, [&](auto& sink) {
                 judge_process_run(directory, story, &sink);
+return story.evidence;
               }));
   }
   if (const std::vector<std::string>& keys = run.simulation_keys; !keys.empty()) {

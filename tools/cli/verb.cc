@@ -4,6 +4,7 @@
 
 #include "cluster/base/units.h"
 #include "cluster/request/commands.h"
+#include "node/base/past_time.h"
 #include "tools/analysis/explore/campaign.h"
 #include "tools/backend/client/nodes.h"
 #include "tools/backend/client/request_call.h"
@@ -101,6 +102,13 @@ std::pair<std::uint64_t, std::uint64_t> shard_in(const Arguments& arguments) {
   fail_usage("--shard \"" + text + "\" is not a valid shard; the number of shards can be at most " +
                  std::to_string(explore::kShardsMost) + ".",
              "Write it like: --shard 2/8");
+}
+
+std::int64_t since_time(const Arguments& arguments, std::int64_t now_ns) {
+  if (!arguments.given("--since")) return 0;
+  const Result<std::int64_t> time = node::parse_past_time(arguments.text("--since"), now_ns);
+  if (!time) fail_usage("--since: " + time.error().message, time.error().next);
+  return time.value();
 }
 
 std::uint64_t tail_count(const Arguments& arguments) {
@@ -258,6 +266,7 @@ const std::vector<Verb>& all_verbs() {
     append(verbs, group_verbs());
     append(verbs, time_verbs());
     append(verbs, policy_verbs());
+    append(verbs, incident_verbs());
     append(verbs, quorum_verbs());
     append(verbs, network_verbs());
     append(verbs, upgrade_verbs());

@@ -86,6 +86,8 @@ inline constexpr const char* kCommandArgument = "COMMAND";
 // Returns I and N of --shard I/N.
 std::pair<std::uint64_t, std::uint64_t> shard_in(const Arguments& arguments);
 
+// Returns the Unix time of --since, or 0 if it was not given. A duration counts back from `now_ns`.
+std::int64_t since_time(const Arguments& arguments, std::int64_t now_ns);
 // Returns the value of --tail, or the largest number if it was not given.
 std::uint64_t tail_count(const Arguments& arguments);
 
@@ -140,6 +142,7 @@ std::vector<Verb> volume_verbs();
 std::vector<Verb> migrate_verbs();
 std::vector<Verb> property_verbs();
 std::vector<Verb> policy_verbs();
+std::vector<Verb> incident_verbs();
 std::vector<Verb> time_verbs();
 std::vector<Verb> quorum_verbs();
 std::vector<Verb> network_verbs();

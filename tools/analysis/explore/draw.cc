@@ -259,10 +259,11 @@ scenario::Scenario draw(std::uint64_t seed, std::optional<std::uint32_t> nodes) 
 }
 
 scenario::Outcome run_drawn(const scenario::Scenario& drawn, std::ostream* trace,
-                            history::Sink* sink) {
+                            history::Sink* sink, incident::Evidence* evidence) {
   scenario::VirtualRunOptions options;
   options.trace_lines = trace;
   options.sink = sink;
+  options.evidence = evidence;
   options.skips_refused_faults = true;
   options.stops_at_violation = true;
   options.encodes_messages = drawn.seed % 8 == 0;

@@ -16,6 +16,7 @@
 #include <optional>
 #include <ostream>
 
+#include "node/incident/evidence.h"
 #include "tools/check/fact.h"
 #include "tools/scenario/outcome.h"
 #include "tools/scenario/scenario.h"
@@ -44,6 +45,6 @@ scenario::Scenario draw(std::uint64_t seed, std::optional<std::uint32_t> nodes =
 // Runs what was drawn. A fault that cannot be injected is passed over, since its node may be dead;
 // the first violation ends the run. `trace` gets each line of the trace, `sink` each fact.
 scenario::Outcome run_drawn(const scenario::Scenario& drawn, std::ostream* trace = nullptr,
-                            history::Sink* sink = nullptr);
+                            history::Sink* sink = nullptr, incident::Evidence* evidence = nullptr);
 
 }  // namespace failsim::explore

@@ -118,6 +118,9 @@ std::vector<std::string> summary_lines(const json::object& result) {
     lines.push_back(label_of(first) + "  " + first_problem(first));
     lines.push_back(indent + as_one_line(text_in(first, "when")));
     lines.push_back(indent + "again: " + as_lines(text_in(first, "replay")));
+    if (first.contains("evidence"))
+      lines.push_back(indent + "why: failsim explain incident " +
+                      as_one_line(shell_word(text_in(first, "evidence"))));
     if (group.size() == 1) continue;
     std::string others = indent + "likewise:";
     const std::size_t named = std::min(group.size() - 1, kOtherCasesNamed);
@@ -163,9 +166,12 @@ json::object write_report(json::object result, const fs::path& runs, const fs::p
   if (!created) fail(created.error());
   const fs::path folder = fs::absolute(created.value()).lexically_normal();
   const auto move_page = [&](json::value& row) {
-    const std::string name = text_in(row.as_object(), "page");
-    write_report_file(folder / name, read_file(pages / name).value());
-    row.as_object()["page"] = (folder / name).string();
+    for (const char* key : {"page", "evidence"}) {
+      if (!row.as_object().contains(key)) continue;
+      const std::string name = text_in(row.as_object(), key);
+      write_report_file(folder / name, read_file(pages / name).value());
+      row.as_object()[key] = (folder / name).string();
+    }
   };
   if (!pages.empty()) {
     move_page(result["baseline"]);

@@ -23,6 +23,7 @@ class Runner {
   // Runs the command again without faults, on the cluster as the last run has left it.
   Run run_again(const Run& baseline);
 
+  const ClusterDirectory& directory() const { return client_.directory(); }
   bool has_cluster() const { return client_.directory().supervised().has_value(); }
 
  private:

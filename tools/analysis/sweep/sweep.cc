@@ -13,12 +13,14 @@
 
 #include "cluster/base/units.h"
 #include "node/api/interception.h"
+#include "node/incident/evidence_json.h"
 #include "tools/analysis/sweep/checks.h"
 #include "tools/analysis/sweep/host_protection.h"
 #include "tools/analysis/sweep/report.h"
 #include "tools/analysis/sweep/runner.h"
 #include "tools/backend/client/output.h"
 #include "tools/backend/client/registry.h"
+#include "tools/backend/operations/cluster_evidence.h"
 
 namespace failsim::cli::sweep {
 namespace {
@@ -197,12 +199,24 @@ class Sweep {
       set_verdict(row, "inconclusive",
                   {{"error", "the run could not be observed: " + failure.error.message}});
     }
+    if (row.at("verdict") != "pass" || !options_.only.empty()) keep_evidence(runner, number, row);
     std::vector<const Run*> shown;
     for (const Run& run : runs) shown.push_back(&run);
     replace_file(pages() / text_in(row, "page"), run_page(row, shown));
     const std::lock_guard lock(mutex_);
     progress_(progress_line(row, ++finished_, results_.size()));
     return row;
+  }
+
+  void keep_evidence(const Runner& runner, std::size_t number, json::object& row) {
+    const std::string name = "run-" + std::to_string(number) + "." + incident::kEvidenceFile;
+    try {
+      replace_file(pages() / name, encode_evidence(cluster_evidence(runner.directory())));
+      row["evidence"] = name;
+    } catch (const Failure& failure) {
+      const std::lock_guard lock(mutex_);
+      progress_("The evidence of a run was not kept: " + failure.error.message);
+    }
   }
 
   void evaluate(Runner& runner, const Case& faults, std::list<Run>& runs, json::object& row) {

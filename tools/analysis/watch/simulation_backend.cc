@@ -65,6 +65,7 @@ class SimulationBackend final : public node::DashboardBackend, public scenario::
     }
     ReadOnlyNode& shown = server_.node();
     shown.look(running);
+    shown.show_actions(world_->actions());
     shown.show_transfers(scenario::transfers_in(*world_, shown.state()),
                          sim::kWallTimeOrigin + world_->now());
     due_ = server_.serve(world_->now());

@@ -184,6 +184,11 @@ void Client::ask_every_node(HttpRequest& request, Round& round) {
   for (const std::uint32_t node : nodes_to_ask()) {
     const auto left = duration_cast<milliseconds>(round.deadline - clock_.now());
     if (round.any_connected && left.count() <= 0) return;
+    // A frozen node could only delay the answer that there is no quorum.
+    if (round.no_quorum && request.method == "GET") {
+      const auto process = process_of_node(directory_, node_name(node));
+      if (process && is_stopped(*process)) continue;
+    }
     request.address = description_.node_address(node);
     const milliseconds most = round.pending ? kSecondOpinion : kAttemptLimit + round.wait;
     request.timeout = std::max(milliseconds(1), std::min(most, left));

@@ -13,6 +13,8 @@
 //   strict           there while the cluster refuses loudly what remote clients miss
 //   coverage.json    what remote clients have asked for; remote/ is their disk
 //   observed-*.fsobs what the supervisor noted, if the cluster is recorded; the same in volume/
+//   actions/         the journal of faults and actions (node/journal/action_journal.h)
+//   evidence.json    the last state of a virtual cluster, for `failsim explain`
 //   node-K/          store, node.log, run.json and recordings (*.fsrec, *.fsobs) of a node
 //   share-witness/   the same of a witness, as disk-witness/
 //   volume/          the shared volume

@@ -1,5 +1,8 @@
 #include "tools/backend/client/node_process.h"
 
+#include <iostream>
+
+#include "node/journal/action_journal.h"
 #include "tools/backend/client/cluster_clock.h"
 #include "tools/backend/client/control.h"
 
@@ -31,6 +34,11 @@ std::optional<NodeProcess> process_among(const ClusterDirectory& directory,
                      directory.path(),   child_name,     child->instance};
 }
 
+bool is_responsive(const ClusterDirectory& directory, NodeId node) {
+  const auto process = process_of_node(directory, node_name(node));
+  return process && !is_stopped(*process);
+}
+
 bool is_alive(const NodeProcess& process) {
   return process.is_simulated ? published_child(process).has_value() : is_alive(process.mark);
 }
@@ -45,7 +53,12 @@ bool is_ending(const NodeProcess& process) {
 }
 
 bool send_signal(const NodeProcess& process, int signal) {
-  if (!process.is_simulated) return send_signal(process.mark, signal);
+  if (!process.is_simulated) {
+    const NodeId node = ClusterNames().find_node(process.child_name);
+    if (node != kNoNode && is_alive(process.mark))
+      note_action(ClusterDirectory(process.directory), incident::signal_note(signal, node));
+    return send_signal(process.mark, signal);
+  }
   const json::object command = {{"command", "signal"},
                                 {"node", process.child_name},
                                 {"instance", process.instance},
@@ -62,6 +75,11 @@ bool wait_until_gone(const NodeProcess& process, std::chrono::milliseconds limit
     clock.wait_for_change(limit, deadline);
   }
   return true;
+}
+
+void note_action(const ClusterDirectory& directory, const incident::ActionNote& note) {
+  if (const auto error = node::ActionJournal(directory.path()).append(note))
+    std::cerr << "Warning: " << error->message << "\n";
 }
 
 }  // namespace failsim::cli

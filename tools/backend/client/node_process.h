@@ -9,6 +9,10 @@
 
 #include "tools/backend/client/directory.h"
 
+namespace failsim::incident {
+struct ActionNote;
+}  // namespace failsim::incident
+
 namespace failsim::cli {
 
 struct NodeProcess {
@@ -30,11 +34,17 @@ std::optional<NodeProcess> process_among(const ClusterDirectory& directory,
                                          const RunningProcesses& running,
                                          const std::string& child_name);
 
+// Returns true if the node has a process that is not frozen.
+bool is_responsive(const ClusterDirectory& directory, NodeId node);
+
 bool is_alive(const NodeProcess& process);
 bool is_stopped(const NodeProcess& process);
 bool is_ending(const NodeProcess& process);
 // A simulated node takes SIGKILL, SIGTERM, SIGSTOP and SIGCONT.
 bool send_signal(const NodeProcess& process, int signal);
 bool wait_until_gone(const NodeProcess& process, std::chrono::milliseconds limit);
+
+// Appends to the journal of a cluster of real processes. A failure is only a warning.
+void note_action(const ClusterDirectory& directory, const incident::ActionNote& note);
 
 }  // namespace failsim::cli

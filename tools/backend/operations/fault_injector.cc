@@ -9,6 +9,7 @@
 
 #include "cluster/fault/named_hit.h"
 #include "cluster/state/cluster_state.h"
+#include "node/incident/action_log.h"
 #include "tools/backend/birth.h"
 #include "tools/backend/client/cluster_view.h"
 #include "tools/backend/client/control.h"
@@ -150,6 +151,9 @@ InjectedFault FaultInjector::inject(const fault::Order& order) {
       // Nothing of it was in force, or its lease ends it.
     }
     throw;
+  }
+  if (parts.size() > 1) {
+    note_action(client_.directory(), {.what = incident::ActionNote::What::kDescribed, .action = {.fault = fault.id, .line = fault::to_text(order)}});
   }
   return fault;
 }

@@ -14,8 +14,6 @@ class LogFollower {
  public:
   // Begins after what the file holds now; it need not exist yet.
   explicit LogFollower(fs::path path);
-  // Begins at this byte.
-  LogFollower(fs::path path, std::uint64_t offset) : path_(std::move(path)), offset_(offset) {}
 
   std::vector<std::string> new_lines();
 

@@ -21,6 +21,7 @@ void ProcessComputers::process_started(const Child& child, Start how) {
   const bool has_service = how != Start::kWithoutService;
   const std::chrono::nanoseconds wall_time = std::chrono::system_clock::now().time_since_epoch();
   newest_[child.node] = child.pid;
+  if (has_service) host_.note({incident::ActionNote::What::kStarted, child.node});
   processes_[child.pid] = {{child.instance, child.instance, has_service ? Want::kRun : Want::kStop},
                            wall_time.count(),
                            has_service};
@@ -129,10 +130,12 @@ void ProcessComputers::start_service(NodeId node, Start how) {
                     how == Start::kForcingQuorum, how == Start::kPreventingQuorum};
   send_orders(node);
   process.has_service = process.reports_end = true;
+  host_.note({incident::ActionNote::What::kStarted, node});
 }
 
 void ProcessComputers::stop_service(NodeId node) {
   if (process_of(node).orders.want != Want::kRun) return;
+  host_.note(action_note(incident::Action::Kind::kStopService, node));
   process_of(node).orders.want = Want::kStop;
   send_orders(node);
 }
@@ -150,6 +153,11 @@ bool ProcessComputers::prepare_shutdown(NodeId node, bool drains) {
     send_orders(node);
   }
   return process.is_prepared;
+}
+
+void ProcessComputers::shutdown_began(NodeId node, bool restarts) {
+  using enum incident::Action::Kind;
+  host_.note(incident::action_note(restarts ? kRestart : kStop, node));
 }
 
 void ProcessComputers::power_changed(Time next) {

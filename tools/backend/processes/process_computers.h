@@ -63,6 +63,7 @@ class ProcessComputers final : private node::PoweredMachines {
   void stop_service(NodeId node) override;
   void crash_service(NodeId node, bool is_reported) override;
   bool prepare_shutdown(NodeId node, bool drains) override;
+  void shutdown_began(NodeId node, bool restarts) override;
   void power_changed(Time next) override;
 
   Process& process_of(NodeId node) { return processes_.at(newest_.at(node)); }

@@ -249,8 +249,8 @@ Backend::Clock::time_point ProcessesBackend::advance() {
 }
 
 void ProcessesBackend::stop() {
-  if (faults_) faults_->faults().heal(std::nullopt);  // A frozen node would not notice a signal.
   host_.note(action_note(incident::Action::Kind::kStopCluster));
+  if (faults_) faults_->faults().heal(std::nullopt);  // A frozen node would not notice a signal.
   evidence_.request_stop();
 }
 

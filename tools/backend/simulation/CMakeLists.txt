@@ -20,6 +20,7 @@ add_library(sim STATIC
   transfer.cc
   wire.cc
   world.cc
+  world_evidence.cc
   world_processes.cc
   writer.cc)
-target_link_libraries(sim PUBLIC cluster history http_routes power prepared_state)
+target_link_libraries(sim PUBLIC cluster evidence history http_routes power prepared_state)

@@ -37,6 +37,7 @@ Passing Failpoints::pass(NodeId node, const std::vector<fault::Passage>& passage
         if (const fault::Term* term = draw(next->second)) {
           const fault::Term performed = *term;
           const Perform perform = next->second.perform;
+          if (term->action != fault::Term::Action::kOff && next->second.fired_at.insert(node).second) fired_(id, node);
           perform(performed, passage.point, node, passage.vm, passing);
         }
       }

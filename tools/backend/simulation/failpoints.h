@@ -5,6 +5,7 @@
 #include <functional>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -37,6 +38,8 @@ class Failpoints final : public ArmedPoints {
   // `id` is the number of the fault.
   void arm(Id id, fault::PointId point, const fault::Order& order, Perform perform);
   void disarm(Id id);
+  // `fired` is called once for each fault and each node at which it fires.
+  void on_first_firing(std::function<void(Id, NodeId)> fired) { fired_ = std::move(fired); }
 
   // A node passes these points. The node may be dead afterwards.
   Passing pass(NodeId node, const std::vector<fault::Passage>& passages);
@@ -56,6 +59,7 @@ class Failpoints final : public ArmedPoints {
     Perform perform;
     Duration lease = 0;
     Counts counts = {};
+    std::set<NodeId> fired_at = {};
   };
   // The term that applies now; null if none does.
   const fault::Term* draw(Armed& armed);
@@ -63,6 +67,7 @@ class Failpoints final : public ArmedPoints {
   Random random_;
   std::vector<std::uint64_t> hits_;
   std::map<Id, Armed> armed_;
+  std::function<void(Id, NodeId)> fired_ = [](Id, NodeId) {};
 };
 
 }  // namespace failsim::sim

@@ -8,6 +8,7 @@
 #include <functional>
 #include <map>
 #include <memory>
+#include <set>
 #include <vector>
 
 #include "cluster/base/ids.h"
@@ -15,6 +16,7 @@
 #include "cluster/effects.h"
 #include "cluster/fault/failpoint.h"
 #include "cluster/member.h"
+#include "node/incident/action_log.h"
 #include "tools/backend/simulation/disk.h"
 #include "tools/backend/simulation/event_queue.h"
 #include "tools/backend/simulation/failpoints.h"
@@ -32,6 +34,7 @@ class ProcessListener {
   virtual ~ProcessListener() = default;
   virtual void stepped(const Member& member, const Effects& effects) = 0;
   virtual void ending(const Process& process) = 0;
+  virtual void noted(const incident::ActionNote& note) = 0;
   // A computer or its Cluster service has started or ended, was frozen or continues.
   virtual void changed() = 0;
   // Returns true if the start mode of the computer's Cluster service is Automatic.
@@ -96,6 +99,9 @@ class Process : public std::enable_shared_from_this<Process> {
   std::shared_ptr<Host> shared_host() const { return host_; }
   Incarnation incarnation() const { return member_->incarnation(); }
 
+  // Returns true while a GuestPause of this guest is on its way to the member.
+  bool has_posted_pause(const std::string& guest) const { return posted_pauses_.contains(guest); }
+
  private:
   explicit Process(const ProcessWorld& world) : world_(world) {}
 
@@ -142,6 +148,7 @@ class Process : public std::enable_shared_from_this<Process> {
   Disk* disk_ = nullptr;
   std::shared_ptr<Member> member_;
   std::shared_ptr<Host> host_;
+  std::multiset<std::string> posted_pauses_;
   bool is_stopped_ = false;
   bool is_hung_ = false;  // at a point
   bool is_ending_ = false;

@@ -72,6 +72,11 @@ bool SimulatedPower::prepare_shutdown(NodeId node, bool drains) {
   return shutdowns_.at(node).second.advance(process->member(), process->local_now(), ask);
 }
 
+void SimulatedPower::shutdown_began(NodeId node, bool restarts) {
+  using enum incident::Action::Kind;
+  world_.note(incident::action_note(restarts ? kRestart : kStop, node));
+}
+
 void SimulatedPower::power_changed(Time next) {
   if (next < timer_at_) {
     timer_at_ = next;

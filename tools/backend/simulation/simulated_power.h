@@ -32,6 +32,7 @@ class SimulatedPower final : private node::PoweredMachines {
   void stop_service(NodeId node) override;
   void crash_service(NodeId node, bool is_reported) override;
   bool prepare_shutdown(NodeId node, bool drains) override;
+  void shutdown_began(NodeId node, bool restarts) override;
   void power_changed(Time next) override;
 
   std::uint32_t setting(std::string_view name) const;

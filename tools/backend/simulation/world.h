@@ -21,6 +21,7 @@
 #include "cluster/base/random.h"
 #include "cluster/base/time.h"
 #include "cluster/member/apply_cache.h"
+#include "node/incident/action_log.h"
 #include "tools/backend/prepared_state.h"
 #include "tools/backend/simulation/dependency_audit.h"
 #include "tools/backend/simulation/disk.h"
@@ -158,6 +159,12 @@ class World {
   enum class Leads { kAtAll, kReady };
   NodeId leader(Leads leads) const;
 
+  // ---- evidence (world_evidence.h) ----
+  // Whoever kills, freezes or stops a node as an operator would has to note that here.
+  void note(incident::ActionNote note);
+  const incident::ActionLog& actions() const { return actions_; }
+  std::int64_t wall_time() const { return config_.wall_time_origin + now(); }
+
   // ---- clients ----
   bool is_reachable(NodeId node) const { return seats_.at(node).client_cuts == 0; }
   // False if nobody listens there or no client reaches it. The answer may never come.
@@ -257,6 +264,7 @@ class World {
   std::vector<std::unique_ptr<Disk>> former_disks_;  // Events and faults may still refer to them.
   std::pair<std::uint64_t, std::uint64_t> networks_as_of_;  // a recovery epoch and an event
   Memory memory_;
+  incident::ActionLog actions_;
   DependencyAudit dependency_audit_{*this};
   SimulatedPower power_{*this, config_.listener};
 };

@@ -73,6 +73,7 @@ bool World::create_process(NodeId node, const Process::Prepare& prepare) {
 void World::start(NodeId node, const Process::Prepare& prepare) {
   const bool is_frozen = is_stopped(node);
   if (!create_process(node, prepare)) return;
+  note({incident::ActionNote::What::kStarted, node});
   if (is_frozen) stop(node);
   process(node)->begin();
   tell_listener();
@@ -80,6 +81,12 @@ void World::start(NodeId node, const Process::Prepare& prepare) {
 
 void World::power_on(NodeId node) {
   if (!is_on(node) && create_process(node, {})) ended(node, Ends::kService, Evidence::kNone);
+}
+
+void World::note(incident::ActionNote note) {
+  note.action.start_ns = wall_time();
+  actions_.add(note);
+  if (config_.listener != nullptr) config_.listener->noted(note);
 }
 
 void World::tell_listener() const {
@@ -125,6 +132,8 @@ void World::ended_by_itself(NodeId node) {
   const bool has_failed = is_running(node) && member(node).is_failed();
   const Ending ending = has_failed ? member(node).ending() : Ending::kFailure;
   const bool stays_on = !has_failed && !computer(node)->is_shutting_down();
+  if (has_failed && ending == Ending::kFailure)
+    note(action_note(incident::Action::Kind::kExit, node, "exited with an error"));
   ended(node, stays_on ? Ends::kService : Ends::kComputer, Evidence::kReported);
   if (ending == Ending::kEvicted) retire(node);
   // Its successor has been waiting for the machine. A listener admits new members itself.
@@ -206,6 +215,7 @@ void World::stop(NodeId node) {
 void World::cont(NodeId node) {
   if (!is_on(node)) return;
   trace_.note(now(), node, "cont", {});
+  note({incident::ActionNote::What::kThawed, node});
   checker_.tell(history::ProcessContinued{node});
   computer(node)->cont();
   tell_listener();
@@ -220,6 +230,7 @@ void World::leave(NodeId node) {
 void World::stop_service(NodeId node) {
   if (!is_running(node)) return;
   trace_.note(now(), node, "service-stop", {});
+  note(action_note(incident::Action::Kind::kStopService, node));
   process(node)->leave({.computer_stays_on = true});
 }
 

@@ -1,6 +1,7 @@
 # `up --on virtual`: a simulation behind the addresses and the supervisor of a cluster.
 add_library(virtual_backend STATIC
   cluster_image.cc
+  evidence_saver.cc
   node_files.cc
   simulated_faults.cc
   simulated_node.cc

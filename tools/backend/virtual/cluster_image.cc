@@ -1,13 +1,8 @@
 #include "tools/backend/virtual/cluster_image.h"
 
-namespace failsim::cli {
+#include "tools/backend/simulation/world_evidence.h"
 
-const ClusterState& newest_state(const sim::World& world) {
-  const Member* const furthest = world.furthest();
-  const bool is_newest =
-      furthest != nullptr && sim::World::how_far(*furthest) >= world.memory().committed;
-  return is_newest ? furthest->state() : world.memory().state;
-}
+namespace failsim::cli {
 
 ClusterImage take_image(sim::World& world, std::int64_t wall_time_ns) {
   ClusterImage image{{}, world.volume().content(), newest_state(world), wall_time_ns};

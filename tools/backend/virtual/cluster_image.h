@@ -17,9 +17,6 @@ struct ClusterImage {
   std::int64_t wall_time_ns = 0;
 };
 
-// Returns the newest state that any member has had.
-const ClusterState& newest_state(const sim::World& world);
-
 ClusterImage take_image(sim::World& world, std::int64_t wall_time_ns);
 // No process of `world` may have started. The directory must have been restored already.
 void restore_image(const ClusterImage& image, const ClusterDirectory& directory, sim::World& world);

@@ -7,6 +7,7 @@
 #include <memory>
 #include <vector>
 
+#include "cluster/windows_log/local_watch.h"
 #include "node/journal/record_journal.h"
 #include "node/loop/pending_requests.h"
 #include "node/page/dashboard.h"
@@ -69,6 +70,7 @@ class SimulatedNode final : private node::NodeService {
   std::optional<node::LogFigures> log_figures() const override;
   std::optional<std::size_t> guest_count() const override { return process().host().guest_count(); }
   std::vector<LocalEvent> local_events(NodeId node) const override;
+  std::function<void(incident::Evidence&)> action_reader() const override;
   node::RecordJournal* record_journal() override { return &record_journal_; }
   const ClusterState& state() const override { return member().state(); }
   std::shared_ptr<const ClusterState> snapshot() override {

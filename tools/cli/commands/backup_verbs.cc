@@ -4,8 +4,8 @@
 #include "tools/backend/client/nodes.h"
 #include "tools/backend/computer_records.h"
 #include "tools/backend/operations/members.h"
+#include "tools/backend/operations/store_content.h"
 #include "tools/backend/snapshot_files.h"
-#include "tools/cli/store_content.h"
 #include "tools/cli/verb.h"
 
 namespace failsim::cli {

@@ -11,12 +11,14 @@
 #include <boost/json/serialize.hpp>
 
 #include "cluster/base/units.h"
+#include "tools/backend/operations/cluster_evidence.h"
 #include "tools/backend/processes/recording/retelling.h"
 #include "tools/check/history.h"
 #include "tools/check/judge.h"
 #include "tools/check/report/run_recorder.h"
 #include "tools/check/verdict.h"
 #include "tools/check/wording.h"
+#include "tools/cli/run_result.h"
 #include "tools/cli/verb.h"
 
 namespace failsim::cli {
@@ -120,6 +122,11 @@ void write_cluster_report(Context& context, const ClusterDirectory& directory,
   if (!created) fail(created.error());
   const std::unique_ptr<history::RunRecorder> recorder = created.take();
   look_at_cluster(directory, cluster, recorder.get());
+  try {
+    if (const auto error = add_evidence(*recorder, cluster_evidence(directory))) fail(*error);
+  } catch (const Failure& failure) {
+    context.output().message("Warning: The report does not explain incidents. " + failure.error.message);
+  }
   const auto page = recorder->finish(looked.violations, looked.evaluations);
   if (!page) fail(page.error());
   context.output().message("The report is " + page.value().string() + ": open it in a browser.");

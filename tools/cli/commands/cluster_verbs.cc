@@ -123,7 +123,7 @@ int down(Context& context, const Arguments& arguments) {
   const bool is_purged = arguments.flag("--purge");
   if (is_purged) purge(directory);
   context.output().message("Cluster " + description.name + (ran ? " is down" : " was not running") +
-                           (description.is_virtual ? "; a virtual cluster keeps nothing."
+                           (description.is_virtual ? "; a virtual cluster keeps nothing but its logs and events."
                             : is_purged            ? ", and its data has been removed."
                             : ran ? "; " + directory.path().string() + " keeps its state."
                                   : "."));

@@ -55,7 +55,10 @@ std::optional<Error> report_seed(std::uint64_t seed, const explore::Worlds& worl
                                  const scenario::Outcome& outcome, const std::string& runs) {
   const scenario::Scenario drawn = worlds.draw(seed);
   return write_report(drawn, outcome, "virtual", worlds.replay(seed), runs,
-                      [&](auto& sink) { explore::run_drawn(drawn, nullptr, &sink); });
+                      [&](auto& sink) {
+incident::Evidence evidence;
+explore::run_drawn(drawn, nullptr, &sink, &evidence);
+return evidence; });
 }
 
 double seconds(Duration duration) {

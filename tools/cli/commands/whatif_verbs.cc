@@ -12,9 +12,9 @@
 #include "tools/backend/cluster_file/import.h"
 #include "tools/backend/cluster_file/keys.h"
 #include "tools/backend/cluster_file/record_section.h"
+#include "tools/backend/operations/store_content.h"
 #include "tools/cli/import_option.h"
 #include "tools/cli/launch_options.h"
-#include "tools/cli/store_content.h"
 #include "tools/cli/verb.h"
 
 namespace failsim::cli {

@@ -4,6 +4,7 @@
 #include <csignal>
 #include <utility>
 
+#include "node/incident/action_log.h"
 #include "tools/backend/client/computers.h"
 #include "tools/backend/client/nodes.h"
 #include "tools/scenario/processes/process_actions.h"
@@ -41,6 +42,9 @@ void ProcessMachines::call_after(Duration delay, std::function<void()> call) {
 
 void ProcessMachines::freeze(NodeId node) {
   const auto process = process_of_node(client_.directory(), node_name(node));
+  if (process)
+    note_action(client_.directory(),
+                action_note(incident::Action::Kind::kFreeze, node, kFreezePurpose));
   if (process && send_signal(*process, SIGSTOP)) facts_.tell(history::ProcessStopped{node});
 }
 

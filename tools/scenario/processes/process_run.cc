@@ -8,6 +8,7 @@
 
 #include "cluster/base/units.h"
 #include "tools/backend/launcher.h"
+#include "tools/backend/operations/cluster_evidence.h"
 #include "tools/scenario/cluster_import.h"
 #include "tools/scenario/processes/process_actions.h"
 #include "tools/scenario/processes/process_machines.h"
@@ -205,6 +206,11 @@ ProcessStory run_on_processes(const Scenario& scenario, const ClusterDirectory& 
   } catch (const Failure& failure) {
     facts.tell(history::Expectation{"L1", false,
                                     "The scenario could not continue: " + failure.error.message});
+  }
+  try {
+    story.evidence = cluster_evidence(directory);
+  } catch (const Failure& failure) {
+    story.evidence = failure.error;
   }
   story.ended_at = observation_clock();
   try {

@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "node/incident/evidence.h"
 #include "tools/backend/client/directory.h"
 #include "tools/backend/processes/recording/retelling.h"
 #include "tools/scenario/lead_up.h"
@@ -25,6 +26,7 @@ struct ProcessStory {
   Time ended_at = 0;               // by the kernel's clock: then the cluster was taken down
   bool is_whole = false;           // and was whole and at rest
   Duration duration = 0;           // how long the steps and the recovery took
+  Result<incident::Evidence> evidence = incident::Evidence{};  // It is collected before the cluster goes down.
 };
 
 // The scenario has passed lint; the directory is empty or missing and stays behind with the logs

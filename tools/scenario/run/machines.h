@@ -24,6 +24,7 @@ class Machines {
   // The call is made during a later wait().
   virtual void call_after(Duration delay, std::function<void()> call) = 0;
 
+  static constexpr const char* kFreezePurpose = "to elect its leader";
   virtual void freeze(NodeId node) = 0;
   virtual void thaw(NodeId node) = 0;
   // Ends the disturbances that are not injected faults, such as the message loss of a topology.

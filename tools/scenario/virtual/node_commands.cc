@@ -89,6 +89,7 @@ void NodeCommands::run(const Action& action, const Operator::Done& done) {
   if (action.verb == "node cancel-shutdown")
     return answer_with(done, world_.power().cancel_shutdown(node));
   if (action.verb != "node kill") return stop(node, action, done);
+  world_.note(action_note(incident::Action::Kind::kKill, node));
   world_.power().cut(node);
   world_.kill(node, sim::World::Evidence::kReported);
   answer(done, Code::kOk);
@@ -337,6 +338,7 @@ void NodeCommands::ask_all(std::vector<pb::Request> requests, const Operator::Do
 void NodeCommands::take_down(const Operator::Done& done) {
   is_cluster_down_ = true;
   faults_.heal_all();
+  world_.note(action_note(incident::Action::Kind::kStopCluster));
   end_processes(world_.members(), [this, done] {
     world_.volume().restart();
     answer(done, Code::kOk);
@@ -358,6 +360,7 @@ void NodeCommands::end_processes(const std::vector<NodeId>& members,
   world_.power().reset();
   for (const NodeId member : members) {
     world_.cont(member);
+    if (world_.is_on(member)) world_.note(action_note(incident::Action::Kind::kStop, member));
     world_.leave(member);
   }
   const auto have_ended = [this, members] {

@@ -25,7 +25,11 @@ class VirtualMachines final : public Machines {
   void call_after(Duration delay, std::function<void()> call) override {
     world_.queue().after(delay, std::move(call));
   }
-  void freeze(NodeId node) override { world_.stop(node); }
+  void freeze(NodeId node) override {
+    if (world_.is_on(node))
+      world_.note(action_note(incident::Action::Kind::kFreeze, node, kFreezePurpose));
+    world_.stop(node);
+  }
   void thaw(NodeId node) override { world_.cont(node); }
   void begin_recovery(const std::set<NodeId>& left_broken) override;
   const ClusterState* start_members(const std::set<NodeId>& left_broken) override;

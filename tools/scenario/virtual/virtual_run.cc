@@ -5,6 +5,7 @@
 
 #include "cluster/base/mistakes.h"
 #include "tools/backend/cluster_file/cluster_file.h"
+#include "tools/backend/simulation/world_evidence.h"
 #include "tools/backend/simulation/writer.h"
 #include "tools/scenario/cluster_import.h"
 #include "tools/scenario/run/interpreter.h"
@@ -158,6 +159,7 @@ Outcome run_virtual(const Scenario& scenario, const VirtualRunOptions& options) 
     spectator->seated(world, backend.faults().injector(), backend.actions());
   world.start_all();
   Outcome outcome = simulated_outcome(interpreter.run(), world, backend.faults());
+  if (options.evidence != nullptr) *options.evidence = sim::evidence_of(world);
   if (spectator != nullptr) spectator->ended(outcome);
   return outcome;
 }

@@ -5,6 +5,7 @@
 #include <ostream>
 #include <vector>
 
+#include "node/incident/evidence.h"
 #include "tools/check/fact.h"
 #include "tools/scenario/outcome.h"
 #include "tools/scenario/scenario.h"
@@ -43,6 +44,7 @@ struct VirtualRunOptions {
   bool encodes_messages = false;    // each travels as bytes, which changes nothing of the run
   FaultCourse* faults = nullptr;    // is told, if somebody asks
   Spectator* spectator = nullptr;
+  incident::Evidence* evidence = nullptr;  // It is filled in at the end of the run.
 };
 
 // The scenario has passed lint. The invariants are checked at every step; the same scenario gives

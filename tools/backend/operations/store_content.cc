@@ -1,4 +1,4 @@
-#include "tools/cli/store_content.h"
+#include "tools/backend/operations/store_content.h"
 
 #include <optional>
 #include <tuple>
@@ -24,7 +24,7 @@ Recording store_content(const ClusterDirectory& directory, std::uint32_t node) {
   return dump_store(directory, node, directory.node(node));
 }
 
-Recording newest_store_content(const ClusterDirectory& directory) {
+Recording newest_store_content(const ClusterDirectory& directory, std::vector<NodeId>* unread) {
   std::optional<Recording> newest;
   Error problem{Code::kNodeNotFound, "The cluster has no node.", ""};
   for (const NodeId node : directory.nodes()) {
@@ -33,14 +33,15 @@ Recording newest_store_content(const ClusterDirectory& directory) {
       if (!newest || end_of_log(content) > end_of_log(*newest)) newest = std::move(content);
     } catch (const Failure& failure) {  // another node may still have it
       problem = failure.error;
+      if (unread != nullptr) unread->push_back(node);
     }
   }
   if (!newest) fail(problem);
   return *std::move(newest);
 }
 
-ClusterState newest_state(const ClusterDirectory& directory) {
-  const Recording content = newest_store_content(directory);
+ClusterState newest_state(const ClusterDirectory& directory, std::vector<NodeId>* unread) {
+  const Recording content = newest_store_content(directory, unread);
   Replica replica(content.config(), content.recovered(), 0);
   for (const EntryPtr& entry : content.recovered().entries) {
     if (entry->index() > replica.applied()) replica.apply(entry, 0);

@@ -11,8 +11,10 @@ namespace failsim::cli {
 Recording store_content(const ClusterDirectory& directory, NodeId node);
 
 // Reads the node whose Raft log would win an election, and so has every acknowledged change.
-Recording newest_store_content(const ClusterDirectory& directory);
+// The nodes whose database cannot be read are added to `unread`.
+Recording newest_store_content(const ClusterDirectory& directory,
+                               std::vector<NodeId>* unread = nullptr);
 // Applies that node's whole Raft log, because its rows may lack the last acknowledged changes.
-ClusterState newest_state(const ClusterDirectory& directory);
+ClusterState newest_state(const ClusterDirectory& directory, std::vector<NodeId>* unread = nullptr);
 
 }  // namespace failsim::cli

@@ -1,0 +1,418 @@
+#include "node/incident/suspects.h"
+
+#include <algorithm>
+#include <iterator>
+#include <utility>
+
+#include "cluster/fault/describe.h"
+#include "cluster/fault/named_hit.h"
+#include "cluster/fault/order.h"
+#include "node/incident/phrases.h"
+
+namespace failsim::incident {
+namespace {
+
+struct Nature {
+  Harm harm;
+  std::string_view sentence;  // "@" stands for the target.
+};
+
+Nature nature_of(fault::Effect effect) {
+  using enum fault::Effect;
+  switch (effect) {
+    case kKill:
+      return {Harm::kEndsProcess, "@ crashed"};
+    case kPowerOff:
+      return {Harm::kEndsProcess, "@ lost power"};
+    case kTerminate:
+      return {Harm::kEndsProcess, "@ stopped without a drain"};
+    case kFreeze:
+      return {Harm::kFreezes, "@ froze"};
+    case kGrey:
+      return {Harm::kDisconnects, "@ hung, but kept sending heartbeats"};
+    case kStopSlowly:
+      return {Harm::kDelaysReturn, "@ became slow to stop"};
+    case kOpenNothing:
+      return {Harm::kSlows, "@ ran out of file descriptors"};
+    case kOtherVersion:
+      return {Harm::kDisconnects, "@ changed to an incompatible protocol version"};
+    case kCutClients:
+      return {Harm::kNone, "Clients could not reach @"};
+    case kBootSlowly:
+      return {Harm::kDelaysReturn, "@ became slow to boot"};
+    case kHangBoot:
+      return {Harm::kDelaysReturn, "@ became unable to boot"};
+    case kHangShutdown:
+      return {Harm::kDelaysReturn, "@ became unable to finish a shutdown"};
+    case kCrashService:
+      return {Harm::kEndsProcess, "The Cluster service crashed on @"};
+    case kBlockService:
+      return {Harm::kDelaysReturn, "The Cluster service became unable to start on @"};
+    case kCut:
+      return {Harm::kDisconnects, "Traffic @ was cut"};
+    case kHold:
+      return {Harm::kDisconnects, "Traffic @ was held back"};
+    case kDelay:
+      return {Harm::kSlows, "Traffic @ was delayed"};
+    case kLoss:
+      return {Harm::kSlows, "Packets @ were lost"};
+    case kDuplicate:
+      return {Harm::kNone, "Heartbeats @ were duplicated"};
+    case kReorder:
+      return {Harm::kSlows, "Heartbeats @ were reordered"};
+    case kCorrupt:
+      return {Harm::kSlows, "Messages @ were corrupted"};
+    case kRate:
+      return {Harm::kSlows, "The bandwidth @ was limited"};
+    case kReset:
+      return {Harm::kSlows, "The connections @ were reset"};
+    case kJumpClock:
+      return {Harm::kNone, "The wall clock of @ jumped"};
+    case kDriftClock:
+      return {Harm::kSlows, "The clock of @ began to drift"};
+    case kDelayTimers:
+      return {Harm::kSlows, "The timers of @ began to fire late"};
+    case kStall:
+      return {Harm::kDisconnects, "The disk of @ stalled"};
+    case kSlowSyncs:
+      return {Harm::kSlows, "The disk of @ became slow"};
+    case kFailWrites:
+      return {Harm::kDisconnects, "Writes to the disk of @ began to fail"};
+    case kLieAboutSyncs:
+      return {Harm::kDelaysReturn, "The disk of @ began to skip syncs"};
+    case kReplaceStore:
+      return {Harm::kEndsProcess, "@ lost power and got an empty disk"};
+    case kTearStore:
+      return {Harm::kEndsProcess, "@ crashed in the middle of a write"};
+    case kFlipBit:
+      return {Harm::kEndsProcess, "@ crashed with a corrupt cluster database"};
+    case kRestoreStore:
+      return {Harm::kEndsProcess, "@ lost power and got an outdated cluster database"};
+    case kSwapStores:
+      return {Harm::kEndsProcess, "@ crashed and got each other's disks"};
+    case kFailStep:
+      return {Harm::kFailsOperation, "A VM operation on @ was set to fail"};
+    case kCrashGuest:
+      return {Harm::kCrashesGuest, "The guest of @ crashed"};
+    case kDirtyRate:
+      return {Harm::kDirtiesMemory, "The dirty rate of @ changed"};
+    case kForgetPage:
+      return {Harm::kLosesPage, "The next migration from @ was set to skip a page"};
+    case kTakeMemory:
+      return {Harm::kTakesMemory, "Another process took memory on @"};
+    case kArm:
+      break;
+  }
+  return {Harm::kNone, "A fault was set at @"};
+}
+
+Nature nature_of(Action::Kind kind) {
+  using enum Action::Kind;
+  switch (kind) {
+    case kKill:
+      return {Harm::kEndsProcess, "An operator killed @"};
+    case kPowerOff:
+      return {Harm::kEndsProcess, "An operator turned off @"};
+    case kFreeze:
+      return {Harm::kFreezes, "An operator froze @"};
+    case kStop:
+      return {Harm::kEndsProcess, "An operator stopped @"};
+    case kRestart:
+      return {Harm::kEndsProcess, "An operator restarted @"};
+    case kStopService:
+      return {Harm::kEndsProcess, "An operator stopped the Cluster service on @"};
+    case kStopCluster:
+      return {Harm::kEndsProcess, "An operator stopped the cluster"};
+    case kExit:
+      return {Harm::kEndsProcess, "The process of @"};
+    case kClusterLost:
+      return {Harm::kEndsProcess, "All processes of the cluster ended unexpectedly"};
+    case kRestore:
+      return {Harm::kEndsProcess,
+              "An operator restored the snapshot @, which was saved at this time"};
+    case kFault:
+      break;
+  }
+  return {Harm::kNone, "A fault of an unknown kind was injected"};
+}
+
+// A delay far below the failure detection time, or a rare loss, cannot make a timer expire.
+bool is_negligible(const fault::Order& order, Duration detection_time) {
+  constexpr std::int64_t kRarePerMille = 20;
+  constexpr std::int64_t kToleratedPpm = 1000;
+  const Duration delay = std::max({order.value_or("min", -1), order.value_or("max", -1),
+                                   order.value_or("by", -1), order.value_or("window", -1)});
+  return (delay >= 0 && delay < detection_time / 8) ||
+         order.value_or("share", 1000) < kRarePerMille ||
+         order.value_or("ppm", kToleratedPpm + 1) <= kToleratedPpm;
+}
+
+class SuspectBuilder {
+ public:
+  SuspectBuilder(const History& history, Action action)
+      : history_(history),
+        names_(history.state().names()),
+        action_(std::move(action)),
+        detection_time_(history.detection_time(history.event_time(action_.start_ns))),
+        nature_(nature_of(action_.kind)) {
+    for (const auto& [id, node] : history.state().nodes()) members_.push_back(id);
+  }
+
+  Suspect build(bool is_late) {
+    suspect_.start = action_.start_ns;
+    suspect_.earliest = suspect_.start - (is_late ? 2 * detection_time_ : 0);
+    if (action_.end_ns != 0) suspect_.end = suspect_.healed = action_.end_ns;
+    if (action_.kind != Action::Kind::kFault) {
+      read_operator();
+    } else if (const auto order = fault::parse_order(action_.line, names_)) {
+      read_fault(order.value());
+    }
+    suspect_.harm = nature_.harm;
+    describe();
+    add_victims();
+    return std::move(suspect_);
+  }
+
+ private:
+  void read_operator() {
+    using enum Action::Kind;
+    const Action::Kind kind = action_.kind;
+    suspect_.stops_cluster = kind == kStopCluster || kind == kClusterLost || kind == kRestore;
+    suspect_.is_graceful = (kind >= kStop && kind <= kStopCluster) || kind == kRestore;
+    suspect_.spares_computer = kind == kStopService;
+    suspect_.cause.kind =
+        kind == kExit || kind == kClusterLost ? Cause::Kind::kUnknown : Cause::Kind::kOperator;
+    target_ = kind == kRestore ? action_.line : listed(action_.nodes);
+    if (suspect_.stops_cluster) action_.nodes = members_;
+    if (std::erase(action_.nodes, fault::kVolumeEnd) != 0) {
+      target_ = "the Cluster Shared Volume";
+      nature_.harm = Harm::kStallsVolume;
+    }
+    // Only a scenario's preparation states the purpose of a freeze.
+    const bool is_preparation = kind == kFreeze && !action_.line.empty();
+    if (is_preparation) {
+      nature_.sentence = "The scenario froze @";
+      suspect_.is_graceful = true;
+    }
+    if (kind == kExit || is_preparation) target_ += " " + action_.line;
+  }
+
+  void read_fault(const fault::Order& order) {
+    using enum fault::Effect;
+    const fault::Effect effect = order.kind->effect;
+    nature_ = nature_of(effect);
+    suspect_.repeats = order.value_or("every", 0) != 0;
+    suspect_.may_exit = effect == kFailWrites || effect == kOpenNothing;
+    suspect_.spares_computer = effect == kCrashService;
+    suspect_.network = order.only_network();
+    if (fault::is_over_at_once(*order.kind)) suspect_.end = suspect_.healed = suspect_.start;
+    if (const Duration stall = order.value_or("stall", 0); stall != 0) {
+      suspect_.end = std::min(suspect_.end, suspect_.start + stall);
+    }
+    read_targets(order);
+    const std::optional<fault::Traffic> only = order.only_traffic();
+    const bool is_slight = nature_.harm == Harm::kSlows && is_negligible(order, detection_time_);
+    if (only.value_or(fault::Traffic::kData) == fault::Traffic::kData) {
+      suspect_.breaks_transfers = effect == kCut || effect == kCorrupt || effect == kReset ||
+                                  effect == kOpenNothing || effect == kOtherVersion;
+      suspect_.slows_transfers = effect == kHold || effect == kRate ||
+                                 ((effect == kDelay || effect == kLoss) && !is_slight);
+    }
+    if (is_slight || only == fault::Traffic::kData) nature_.harm = Harm::kNone;
+    const bool is_of_volume =
+        !action_.links.empty() && std::ranges::all_of(action_.links, fault::is_of_volume);
+    if (is_of_volume || order.kind->place == fault::Place::kVolume)
+      nature_.harm = Harm::kStallsVolume;
+    for (const fault::Term& term : order.terms) read_term(term);
+  }
+
+  void read_targets(const fault::Order& order) {
+    const bool is_named = order.on.from.role == fault::Members::Role::kNames ||
+                          order.on.from.role == fault::Members::Role::kAll;
+    target_ = to_text(order.on);
+    switch (order.kind->place) {
+      case fault::Place::kNode:
+        if (const auto nodes = fault::named_nodes(order, members_);
+            nodes && is_named && action_.nodes.empty()) {
+          action_.nodes = nodes.value();
+        }
+        if (!action_.nodes.empty()) target_ = listed(action_.nodes);
+        if (order.kind->effect == fault::Effect::kCut) {
+          target_ = "between " + target_ + " and the other nodes";
+          std::vector<NodeId> others = fault::others_than(action_.nodes, members_);
+          others.insert(others.end(), std::begin(kWitnesses), std::end(kWitnesses));
+          action_.links = fault::links_between(action_.nodes, others);
+        }
+        break;
+      case fault::Place::kLink:
+        read_links(order);
+        break;
+      case fault::Place::kVolume:
+        target_ = "the Cluster Shared Volume";
+        if (order.kind->effect == fault::Effect::kDelay) target_ = "to " + target_;
+        if (order.kind->effect == fault::Effect::kKill)
+          nature_.sentence = "The process that serves @ restarted";
+        action_.nodes.clear();
+        break;
+      case fault::Place::kGuest:
+        for (const std::string& vm : order.on.from.names) {
+          const std::int64_t time = history_.event_time(suspect_.start);
+          const Role* role = history_.role_named(vm, time);
+          suspect_.vms.insert(
+              role != nullptr ? role : history_.role_named(history_.state().vm_name(vm), time));
+          suspect_.cause.object = "vm/" + vm;
+        }
+        action_.nodes.clear();
+        break;
+      case fault::Place::kPoint:
+      case fault::Place::kCluster:
+        break;
+    }
+  }
+
+  void read_links(const fault::Order& order) {
+    const auto is_random = [](const fault::Members& side) {
+      return side.role >= fault::Members::Role::kOne && side.role < fault::Members::Role::kAll;
+    };
+    if (action_.links.empty() && !is_random(order.on.from) && !is_random(order.on.to)) {
+      if (const auto links = fault::named_links(order, members_)) action_.links = links.value();
+    }
+    const auto side = [](const fault::Members& members) -> std::string {
+      if (members.role == fault::Members::Role::kAll) return "all nodes";
+      if (members.role == fault::Members::Role::kVolume) return "the Cluster Shared Volume";
+      return to_text(fault::Selector{members, false, false, {}});
+    };
+    target_ = order.on.both_ways ? "between " + side(order.on.from) + " and " + side(order.on.to)
+                                 : "from " + side(order.on.from) + " to " + side(order.on.to);
+    action_.nodes.clear();
+  }
+
+  // A failpoint has nodes only after it has fired. A kill, a freeze or a cut that it performs is a
+  // fault of its own.
+  void read_term(const fault::Term& term) {
+    using enum fault::Term::Action;
+    if (action_.nodes.empty()) return;
+    suspect_.is_failpoint = true;
+    suspect_.cancels = suspect_.cancels || term.action == kCancel;
+    suspect_.may_exit = suspect_.may_exit || term.action == kKill || term.action == kPowerOff ||
+                        term.word == "EIO" || term.word == "ENOSPC";
+    nature_.sentence = "The failpoint @ fired";
+    if (term.action != kOff && term.action != kCancel) nature_.harm = Harm::kSlows;
+  }
+
+  void add_victims() {
+    for (const auto& [from, to] : action_.links) suspect_.links.insert({{from, to}, {to, from}});
+    // A node is a victim of a fault of links if its other links do not reach a majority.
+    std::map<NodeId, std::size_t> lost_peers;
+    for (const auto& [from, to] : suspect_.links) {
+      if (history_.state().nodes().contains(to)) ++lost_peers[from];
+    }
+    for (const NodeId node : members_) {
+      if (2 * lost_peers[node] >= members_.size()) action_.nodes.push_back(node);
+    }
+    const bool lasts_until_join = suspect_.harm == Harm::kEndsProcess && !suspect_.repeats;
+    const std::int64_t own_end = suspect_.end;
+    if (lasts_until_join && !action_.nodes.empty()) suspect_.end = suspect_.start;
+    for (const NodeId node : action_.nodes) {
+      const std::int64_t end =
+          lasts_until_join && !is_witness(node)
+              ? history_.plain_time(history_.next_join(node, history_.event_time(suspect_.start)))
+              : own_end;
+      suspect_.victims[node] = end;
+      suspect_.end = std::max(suspect_.end, end);
+    }
+    if (lasts_until_join) suspect_.healed = std::min(suspect_.healed, suspect_.end);
+  }
+
+  void describe() {
+    Cause& cause = suspect_.cause;
+    cause.text = nature_.sentence;
+    if (const std::size_t at = cause.text.find('@'); at != std::string::npos)
+      cause.text.replace(at, 1, target_);
+    if (suspect_.network != 0) cause.text += " on " + names_.network(suspect_.network);
+    if (suspect_.repeats) cause.text += " repeatedly";
+    if (action_.nodes.size() == 1) cause.object = "node/" + names_.node(action_.nodes.front());
+    if (action_.kind == Action::Kind::kFault) {
+      cause.kind = Cause::Kind::kFault;
+      cause.line = fault::with_own_names(action_.line, names_);
+      cause.text += action_.fault == 0 ? " (an injected fault)"
+                                       : " (fault " + std::to_string(action_.fault) + ")";
+      if (action_.fault != 0) cause.faults = {action_.fault};
+    }
+    cause.text += cause.kind == Cause::Kind::kUnknown ? ". The cause is unknown." : ".";
+  }
+
+  std::string listed(const std::vector<NodeId>& nodes) const {
+    std::vector<std::string> names;
+    names.reserve(nodes.size());
+    for (const NodeId node : nodes) names.push_back(names_.node(node));
+    return first_few(names);
+  }
+
+  const History& history_;
+  const ClusterNames& names_;
+  Action action_;
+  const Duration detection_time_;
+  Nature nature_;
+  std::vector<NodeId> members_;
+  std::string target_;
+  Suspect suspect_;
+};
+
+// Returns the faults that only the events report. IDs begin again when the cluster is restarted.
+std::vector<Action> faults_in_events(const Evidence& evidence, const History& history) {
+  std::map<std::string, std::set<std::pair<std::uint64_t, std::int64_t>>> known;
+  const auto kind_in = [](const std::string& line) { return line.substr(0, line.find(' ')); };
+  for (const Action& action : evidence.actions)
+    known[kind_in(action.line)].emplace(action.fault, action.start_ns);
+  std::vector<Action> found;
+  std::map<std::uint64_t, std::size_t> active;
+  for (const Record* event : history.events()) {
+    if (!event->kind().starts_with("fault-")) continue;
+    const std::uint64_t id = event_field(*event, "fault").number();
+    const std::int64_t time = history.plain_time(event->wall_time_ns());
+    if (const auto ended = active.extract(id)) found[ended.mapped()].end_ns = time;
+    if (!is(*event, "fault-injected")) continue;
+    const std::string line = field(*event, "order");
+    const auto& alike = known[kind_in(line)];
+    if (alike.lower_bound({id, 0}) != alike.upper_bound({id, time + kSecond})) continue;
+    active[id] = found.size();
+    Action& action = found.emplace_back(Action{.fault = id, .line = line, .start_ns = time});
+    const auto order = fault::parse_order(line, history.state().names());
+    if (order && time + order.value().lease < evidence.now_ns)
+      action.end_ns = time + order.value().lease;
+  }
+  return found;
+}
+
+}  // namespace
+
+bool Suspect::affects(NodeId node, std::int64_t since) const {
+  const auto victim = victims.find(node);
+  return victim != victims.end() && victim->second >= since;
+}
+
+bool Suspect::has_link_of(NodeId node) const {
+  const auto link = links.lower_bound({node, kNoNode});
+  return link != links.end() && link->first == node;
+}
+
+bool Suspect::stops_guests() const {
+  return (harm == Harm::kEndsProcess || harm == Harm::kFreezes) && !repeats && !is_graceful &&
+         !stops_cluster && earliest == start;
+}
+
+std::vector<Suspect> suspects_of(const Evidence& evidence, const History& history) {
+  std::vector<Suspect> suspects;
+  for (const Action& action : evidence.actions) {
+    if (action.start_ns <= evidence.now_ns)
+      suspects.push_back(SuspectBuilder(history, action).build(false));
+  }
+  for (Action& action : faults_in_events(evidence, history)) {
+    suspects.push_back(SuspectBuilder(history, std::move(action)).build(true));
+  }
+  std::ranges::stable_sort(suspects, {}, &Suspect::earliest);
+  return suspects;
+}
+
+}  // namespace failsim::incident
