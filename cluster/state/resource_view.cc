@@ -18,27 +18,9 @@ std::string called(std::string_view type, const std::string& vm) {
   return std::string(type) + " " + vm;
 }
 
-// "Virtual Machine" in the documents says which state of a VM makes which of its resource.
 pb::ResourceState state_of_vm(const pb::Vm& vm) {
   if (vm.left_failed()) return pb::RESOURCE_FAILED;
-  switch (vm_state_of(vm.state()).value_or(VmState::kInvalid)) {
-    case VmState::kRunning:
-    case VmState::kPaused:
-      return pb::RESOURCE_ONLINE;
-    case VmState::kTurningOn:
-    case VmState::kRestoring:
-      return pb::RESOURCE_ONLINE_PENDING;
-    case VmState::kSaving:
-    case VmState::kTurningOff:
-    case VmState::kMergingDrives:
-    case VmState::kDeleteMachine:
-      return pb::RESOURCE_OFFLINE_PENDING;
-    case VmState::kInvalid:
-    case VmState::kTurnedOff:
-    case VmState::kSaved:
-      break;
-  }
-  return pb::RESOURCE_OFFLINE;
+  return vm_resource_state(vm.state());
 }
 
 GroupState combined_state(const std::vector<pb::ResourceState>& states) {
@@ -105,6 +87,37 @@ std::string_view name(GroupState state) {
 
 std::string vm_resource(const std::string& vm) {
   return called(kVmType, vm);
+}
+
+std::optional<Error> vm_resource_name_taken(const ClusterState& state, const std::string& vm) {
+  const pb::Resource* taken = state.resource(state.resource_name(vm_resource(vm)));
+  if (taken == nullptr || !taken->is_core()) return std::nullopt;
+  return Error{
+      Code::kAlreadyExists,
+      "The VM's resource would have the name of the core resource '" + taken->name() + "'.",
+      "Choose another name."};
+}
+
+// Microsoft documents this mapping on the page "Virtual Machine".
+pb::ResourceState vm_resource_state(std::uint32_t vm_state) {
+  switch (vm_state_of(vm_state).value_or(VmState::kInvalid)) {
+    case VmState::kRunning:
+    case VmState::kPaused:
+      return pb::RESOURCE_ONLINE;
+    case VmState::kTurningOn:
+    case VmState::kRestoring:
+      return pb::RESOURCE_ONLINE_PENDING;
+    case VmState::kSaving:
+    case VmState::kTurningOff:
+    case VmState::kMergingDrives:
+    case VmState::kDeleteMachine:
+      return pb::RESOURCE_OFFLINE_PENDING;
+    case VmState::kInvalid:
+    case VmState::kTurnedOff:
+    case VmState::kSaved:
+      break;
+  }
+  return pb::RESOURCE_OFFLINE;
 }
 
 std::string configuration_resource(const std::string& vm) {

@@ -35,6 +35,9 @@ std::string_view name(GroupState state);
 // The name of the resource that is meant: letters may be typed in another case.
 std::string resource_called(const ClusterState& state, const std::string& typed);
 std::string vm_resource(const std::string& vm);  // "Virtual Machine web"
+// Returns an error if the resource of a VM with this name would have the name of a core resource.
+std::optional<Error> vm_resource_name_taken(const ClusterState& state, const std::string& vm);
+pb::ResourceState vm_resource_state(std::uint32_t vm_state);
 std::string configuration_resource(const std::string& vm);
 bool has_separate_configurations(const ClusterState& state);
 // Returns false while the VM's configuration resource is offline. Hyper-V then does not know the

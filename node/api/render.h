@@ -41,6 +41,8 @@ boost::json::object forecast(const ClusterState& state, const pb::Request::Migra
 // The result of Msvm_MigrationJob.GetError. It is null if the job has not failed.
 boost::json::value job_error(const pb::Task& task);
 boost::json::object event(const pb::EventRecord& event, const ClusterState& state);
+// Returns the CLUSTER_RESOURCE_STATE_CHANGE_REASON of a move or a failed move, and otherwise null.
+boost::json::value state_change_reason(const pb::EventRecord& event);
 boost::json::object property(const PropertySpec& spec, const Value& value, const Value& by_default);
 
 }  // namespace failsim::node::render

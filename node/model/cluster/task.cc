@@ -5,6 +5,7 @@
 #include "cluster/state/job_row.h"
 #include "cluster/state/object_name.h"
 #include "cluster/vm/task_result.h"
+#include "cluster/windows_log/migration_code.h"
 #include "node/model/classes.h"
 
 namespace failsim::model {
@@ -58,6 +59,13 @@ constexpr Property kTaskProperties[] = {
      "True if the task has ended.",
      task_is_complete},
     {{.json = "error"}, or_null(embedded(kTaskError)), "Why the task failed.", task_error},
+    {{.json = "migration_hresult"},
+     or_null(kUint32),
+     "The HRESULT that Windows would report, if the task is a migration that failed.",
+     [](const Object& task) {
+       if (!task.task->has_job() || task.task->error() == 0) return Value();
+       return Value(migration_hresult(task.task->error(), task.task->error_message()));
+     }},
 };
 constexpr std::string_view kTaskColumns[] = {"id",       "kind",   "object",
                                              "progress", "result", "migration_status"};

@@ -2,6 +2,7 @@ failsim_test(api_test
   SOURCES
     api_test.cc
     arguments_test.cc
+    cluster_log_test.cc
     request_coalescer_test.cc
     dashboard_test.cc
     declared_request_test.cc

@@ -1,48 +1,53 @@
-# The events of the cluster in the line format of Cluster.log.
+# Saves the cluster.log that the cluster writes for each node (docs/reference/cluster-log.md).
 
-function Format-LogLine([hashtable] $Row, [int] $NodeId, [bool] $IsLocalTime) {
-    $time = $IsLocalTime ? $Row.time : $Row.time.ToUniversalTime()
-    $level = @{ Critical = 'ERR'; Error = 'ERR'; Warning = 'WARN' }[$Row.level.name] ?? 'INFO'
-    $component = switch -Regex ($Row.object) {
-        '^(vm|group|resource)/' { 'RCM' }
-        '^node/' { 'NODE' }
-        '^network/' { 'IM' }
-        default { 'CORE' }
+# The log matters most after a failure, so this needs neither quorum nor the Cluster service.
+function Get-LoggingNode([object] $Source, [string] $Cluster, [string] $Name) {
+    $connection = Get-ConnectionOf $Source $Cluster
+    if ((Invoke-UnlessUnserved { Test-Formed $connection }) -eq $false) { throw (New-UnformedRefusal) }
+    $nodes = foreach ($row in (Get-ComputerTable $connection).get_Values()) {
+        New-ClusterObject $connection ClusterNode $row.node -AsComputer
     }
-    [string]::Format([cultureinfo]::InvariantCulture, '{0:x8}.{1:x8}::{2:yyyy/MM/dd-HH:mm:ss.fff} {3,-5} [{4}] {5}',
-        @($NodeId, $Row.number, $time, $level, $component, $Row.text))
+    $kind = (Get-Origin $Source)?['Kind']
+    if ($kind -notin $null, 'Cluster', 'ClusterNode') { $nodes = Get-Related $Source ClusterNode }
+    foreach ($wanted in @(if ($Source -and $kind -in $null, 'ClusterNode') { "$Source" }) + $Name) {
+        $own = (Find-ComputerRow $connection $wanted)?.name ?? $wanted
+        $nodes = Select-Named $nodes $own (New-MissingRefusal ClusterNode $wanted)
+    }
+    $nodes
 }
 
 function Get-ClusterLog {
     # .SYNOPSIS
-    # Writes the cluster's events in the format of Cluster.log to one file for each node, by default in the current
-    # folder. There is no health log, so -Health adds nothing.
+    # Writes NODE_cluster.log for each node, by default in the current folder. It also works without quorum, and for a
+    # node that is Down. There is no health log, so -Health adds nothing.
     [CmdletBinding()]
     param([string[]] $Node, [string] $Destination = '.', [Alias('Span')] [uint32] $TimeSpan,
         [Alias('lt')] [switch] $UseLocalTime, [Alias('scs')] [switch] $SkipClusterState, [switch] $Health,
         [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster)
     process {
-        $read = @{ Events = $null }
-        Invoke-OnCluster $PSCmdlet ClusterNode -By Node -Unnamed All {
+        $members = foreach ($source in @($InputObject)) {
+            foreach ($name in $Node ?? '*') { Invoke-Step $PSCmdlet { Get-LoggingNode $source $Cluster $name } $name }
+        }
+        $query = @{
+            minutes            = $TimeSpan
+            tables             = $SkipClusterState ? 'false' : 'true'
+            local_time         = $UseLocalTime ? 'true' : 'false'
+            utc_offset_minutes = [DateTimeOffset]::Now.TotalOffsetMinutes
+        }
+        Invoke-OnNamed $PSCmdlet ClusterNode None $members {
             param([object] $member)
             $folder = $PSCmdlet.GetUnresolvedProviderPathFromPSPath($Destination)
             if (-not [IO.Directory]::Exists($folder)) {
                 throw (New-Refusal PSArgument ObjectNotFound "There is no folder '$Destination'.")
             }
-            $connection, $id = (Get-Origin $member).Connection, $member.Id
-            $now = (Get-NodeTime $member -ForEvents).LocalDateTime
-            $read.Events ??= @(Get-ClusterEvent $connection).Where({
-                    -not $TimeSpan -or ($now - $_.time).TotalMinutes -le $TimeSpan })
-            $lines = @(
-                foreach ($noun in $SkipClusterState ? @() : ('Node', 'Group', 'Resource')) {
-                    "[=== ${noun}s ===]"
-                    Get-ClusterObject $connection "Cluster$noun" | Select-Object Name, State, Owner* |
-                        ConvertTo-Csv -UseQuotes AsNeeded
-                }
-                '[=== Cluster Logs ===]'
-                foreach ($row in $read.Events) { Format-LogLine $row $id $UseLocalTime })
+            $connection = (Get-Origin $member).Connection
+            $log = Invoke-Api $connection GET nodes, $member.Name, cluster-log -Query $query -MayBeMissing
+            if (-not $log) {
+                $message = "The node that answers has no log of $member. Finish the upgrade of the cluster."
+                throw (New-Refusal ClusterObjectNotFound ObjectNotFound $message)
+            }
             $path = Join-Path $folder ([IO.Path]::GetFileName("${member}_cluster.log"))
-            [IO.File]::WriteAllText($path, ($lines -join "`r`n") + "`r`n", [Text.Encoding]::Unicode)
+            [IO.File]::WriteAllText($path, $log.text, [Text.Encoding]::Unicode)
             Get-Item -LiteralPath $path
         }
     }

@@ -1,24 +1,4 @@
-# The events of the cluster (docs/reference/events.md), oldest first, each with its fields as one line of text.
-
-function Format-ClusterEvent([hashtable] $Row) {
-    $details = foreach ($key in $Row.Keys) {
-        if ($key -in 'number', 'time', 'node', 'kind', 'object', 'level', 'event_id', 'windows_event_ids') { continue }
-        "$key=$($Row[$key] -is [hashtable] ? $Row[$key].name : $Row[$key])"
-    }
-    "$($Row.object) $($Row.kind) $($details -join ', ')".TrimEnd() -replace '\p{Cc}', '?'
-}
-
-function Get-ClusterEvent([hashtable] $Connection) {
-    $since = 0
-    while ($page = @(Invoke-Api $Connection GET events -Query @{ since = $since })) {
-        foreach ($row in $page) {
-            $row.text = Format-ClusterEvent $row
-            $row.time = [datetime] $row.time
-            $row
-        }
-        $since = $page[-1].number
-    }
-}
+# Reads the cluster's clock, and derives the uptime of VMs from its events.
 
 # Returns the time of the nodes, which is ahead of this computer's after a virtual cluster has skipped. $Object is any
 # object of the cluster. The times of events also include what `failsim time advance` has added.
