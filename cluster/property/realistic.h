@@ -67,8 +67,22 @@ inline constexpr RealisticSetting kRealisticSettings[] = {
     {"SeparateVmConfiguration", 1, 1, "A VM's configuration resource is always Online.",
      "`Stop-ClusterGroup` and `Stop-ClusterResource` take it offline. Hyper-V then does not know "
      "the VM until the role or that resource is started."},
+    {"WindowsEventData", 1, 1,
+     "The message and the data of an event log entry begin with the name of its object, and the "
+     "computer has its short name.",
+     "The data has Windows' order, and the computer has its full DNS name."},
     {"StartFindsMemory", 0, 0, "`Start-VM` on a full node moves the VM, or preempts others.",
      "`Start-VM` fails. `Start-ClusterGroup` still finds a node."},
+    {"ValuesLikeWindows", 1, 1,
+     "Cmdlets and WMI show failsim's functional level. `ResiliencyLevel` and `SeparateMonitor` are "
+     "numbers. `CsvBalancer` has no effect.",
+     "Versions, types, default tables, core resources and "
+     "[further defaults](properties.md#profiles) are "
+     "[those of the profile's release](windows-differences.md#the-values-of-a-release)."},
+    {"WindowsErrorRecords", 1, 1,
+     "A cmdlet's error has the name of the cause as its ID, and explains the cause in its message.",
+     "The error has Windows' ID, class, category and phrases. The cause is in "
+     "`ErrorDetails.RecommendedAction`."},
 };
 
 }  // namespace failsim

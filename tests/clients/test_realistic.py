@@ -13,12 +13,14 @@ def realistic(tmp_path_factory):
 def test_a_script_restarts_the_service_of_its_own_computer(realistic, powershell):
     script = """Stop-Service ClusSvc
         try { Get-ClusterNode -ErrorAction Stop } catch { $_.FullyQualifiedErrorId.Split(',')[0] }
+        try { Get-Cluster elsewhere -ErrorAction Stop } catch { $_.FullyQualifiedErrorId.Split(',')[0] }
         $node = Start-ClusterNode
         while ($node.State -eq 'Joining') { $node = Get-ClusterNode $node.Name }
         "$($node.State)"
         """
     answer = realistic.session(endpoint=realistic.endpoint_of("node-2")).run_ps(script)
-    assert answer.std_out.decode().split() == ["ClusterEndpointNotRegistered", "Up"], answer.std_err
+    words = answer.std_out.decode().split()
+    assert words == ["ClusterEndpointNotRegistered", "ClusterRpcConnection", "Up"], answer.std_err
 
 
 def test_a_script_at_the_address_of_the_gateway_ends_with_its_computer(realistic, powershell):

@@ -72,7 +72,7 @@ Describe 'Computer' {
         (Get-NetIPConfiguration 'Live=1' @ofNode).IPv4DefaultGateway.NextHop | Should -Be '10.1.4.1'
         Get-NetIPAddress 10.1.6.7 @ofNode | Remove-NetIPAddress
         { Remove-NetIPAddress 10.1.6.7 @ofNode } | Should -Throw '*No address*'
-        { Remove-NetIPAddress -InterfaceIndex 2 @ofNode } | Should -Throw '*cannot do without*'
+        { Remove-NetIPAddress -InterfaceIndex 2 @ofNode } | Should -Throw '*needs its address*'
         Disable-NetAdapterBinding 'Live=1' -ComponentID ms_tcpip6, ms_server @ofNode
         Get-NetAdapterBinding 'Live=1' -ComponentID ms_server @ofNode | Enable-NetAdapterBinding
         Get-NetAdapterBinding -ComponentID ms_tcp* @ofNode | Where-Object Enabled -EQ $false |
@@ -158,7 +158,7 @@ Describe 'Computer' {
         (Get-WindowsFeature FS-FileServer -ComputerName node-2).Installed | Should -Be $true
         (Get-WindowsFeature FS-FileServer).Installed | Should -Be $false
         (Get-CimInstance Win32_ServerFeature -Filter 'ID = 255' -ComputerName node-2).Name | Should -Be 'File Server'
-        { Uninstall-WindowsFeature Hyper-V } | Should -Throw '*cannot do without*'
+        { Uninstall-WindowsFeature Hyper-V } | Should -Throw '*node requires*'
         (Uninstall-WindowsFeature File-Services -ComputerName node-2).FeatureResult.Count | Should -Be 2
         Get-CimInstance Win32_ServerFeature -Filter 'ID = 255' -ComputerName node-2 | Should -BeNullOrEmpty
     }

@@ -10,6 +10,15 @@ constexpr std::string_view kMigrationNetworksPage =
     "Get-ClusterResourceType \"Virtual Machine\" (FailoverClusters). On Windows, the property "
     "belongs to the resource type Virtual Machine and lists the IDs of networks.";
 
+// These settings tune parts of the Windows Cluster service that failsim does not have.
+constexpr PropertySpec service_tuning(std::string_view name, std::int64_t minimum,
+                                      std::int64_t maximum, std::int64_t default_number,
+                                      std::string_view unit, std::string_view description) {
+  return for_scripts(number(kCluster, name, kRW, minimum, maximum, default_number, unit,
+                            description, "Get-Cluster (FailoverClusters)"),
+                     13);
+}
+
 constexpr PropertySpec kClusterRows[] = {
     script_list(kCluster, "AccessList",
                 "The rights of further accounts, each as the account, `=` and `Full`, `Read` or "
@@ -40,12 +49,19 @@ constexpr PropertySpec kClusterRows[] = {
     for_scripts(number(kCluster, "ClusSvcHangTimeout", kRW, 6, kMax, 135, "s",
                        "How long the cluster service may hang before `HangRecoveryAction` applies.",
                        kClusterPage)),
+    service_tuning("ClusSvcRegroupOpeningTimeout", 1, 20, 5, "s",
+                   "How long a node waits for the other nodes when a membership change begins."),
     since_level(6, number(kCluster, "ClusSvcRegroupPruningTimeout", kRW, 0, 30, 0, "s",
                           "How long a partial network partition may last before the cluster prunes "
                           "its membership. "
                           "Pruning keeps one fully connected set of nodes and removes the other "
                           "nodes. The value 0 turns pruning off.",
                           "Cluster common properties (MsCS). The value 0 is specific to failsim.")),
+    service_tuning(
+        "ClusSvcRegroupStageTimeout", 2, 30, 5, "s",
+        "How long a node waits for the other nodes in each stage of a membership change."),
+    service_tuning("ClusSvcRegroupTickInMilliseconds", 50, 1000, 300, "ms",
+                   "The interval between the messages of a membership change."),
     number(kCluster, "ClusterEnforcedAntiAffinity", kRW, 0, 1, 0, "switch",
            "If 1, a group stays offline rather than violate the anti-affinity rules in its "
            "`AntiAffinityClassNames`.",
@@ -91,8 +107,11 @@ constexpr PropertySpec kClusterRows[] = {
                "Cluster common properties (MsCS). The documentation gives 5 as the default, but "
                "failsim uses the actual default of Windows Server."),
         "all nodes are in one subnet"),
-    script_switch(kCluster, "CsvBalancer", false,
-                  "If 1, the coordinators of the CSVs are spread over the nodes.", kClusterPage),
+    in_force(script_switch(
+        kCluster, "CsvBalancer", false,
+        "If this property and `ValuesLikeWindows` are 1, a node that joins or resumes "
+        "becomes the coordinator of its share of the CSVs.",
+        kClusterPage)),
     ignored_because(
         number(kCluster, "DatabaseReadWriteMode", kRW, 0, 2, 0, "code",
                "How the cluster database is accessed: 0 write to all nodes and read locally, 1 "
@@ -150,6 +169,8 @@ constexpr PropertySpec kClusterRows[] = {
            "The Raft election timeout. Before starting an election, a follower waits for a random "
            "time between one and two election timeouts. A node reads this property when it starts.",
            kOwn, Effect::kInForce),
+    service_tuning("LogResourceControls", 0, 1, 0, "switch",
+                   "If 1, Windows logs the control codes that resources receive."),
     number(kCluster, "LowerQuorumPriorityNodeId", kRW, 0, 64, 0, "node",
            "The node that loses its vote when dynamic quorum has to prevent a tie. The value 0 "
            "selects the node with the highest ID.",
@@ -161,6 +182,8 @@ constexpr PropertySpec kClusterRows[] = {
            "observed on Windows clusters. Windows versions that lack this property allow two "
            "simultaneous migrations.",
            Effect::kInForce),
+    service_tuning("MessageBufferLength", 0, kMax, 50, "messages",
+                   "How many unacknowledged updates of the cluster database Windows buffers."),
     since_level(13, number(kCluster, "MigrateLikeWindows", kRW, 0, 1, 0, "switch",
                            "If 1, a live migration needs a running VM, fails in Setup on an "
                            "incompatible or full node, shows its group as Pending, and restarts "
@@ -338,9 +361,22 @@ constexpr PropertySpec kClusterRows[] = {
                        "Whether CSV traffic may use client networks: 0 no, 1 yes, 2 if no other "
                        "network is available.",
                        "Get-Cluster (FailoverClusters)")),
+    since_level(13,
+                creation_only(number(kCluster, "ValuesLikeWindows", kRW, 0, 1, 0, "switch",
+                                     "If 1, the cluster has [the values of its profile's "
+                                     "release](windows-differences.md#the-values-of-a-release).",
+                                     kOwn))),
     of_cmdlets(kCluster, "VirtualHardDisks", kJsonLength,
                "The virtual hard disks that clients created, as JSON. To change one disk, use "
                "`failsim disk`."),
+    since_level(13, number(kCluster, "WindowsErrorRecords", kRW, 0, 1, 0, "switch",
+                           "If 1, the errors of the cluster and Hyper-V cmdlets have the IDs, "
+                           "categories and phrases of Windows. If 0, they name the cause.",
+                           kOwn)),
+    since_level(13, number(kCluster, "WindowsEventData", kRW, 0, 1, 0, "switch",
+                           "If 1, event log entries have their data in Windows' order, and the "
+                           "computer's full DNS name. If 0, they begin with the object's name.",
+                           kOwn)),
     number(kCluster, "WitnessDatabaseWriteTimeout", kRW, 1, 86'400, 300, "s",
            "The time limit for a write to the witness.", kClusterPage),
     number(kCluster, "WitnessDynamicWeight", kRO, 0, 1, 0, "votes", "The witness's current vote.",

@@ -59,7 +59,8 @@ Context 'C05 A VM that is off is live-migrated' {
     It 'is an error' -Tag Behaviour {
         Start-Case --profile 2016
         Invoke-Step vm create web --modelled --owner node-1
-        { Move-ClusterVirtualMachineRole web -Node node-2 -MigrationType Live } | Should -Throw '*only a Running VM*'
+        (Get-ErrorPart { Move-ClusterVirtualMachineRole web -Node node-2 -MigrationType Live }).Cause |
+            Should -BeLike '*only a Running VM*'
         Assert-Condition 'vm(web).owner == node-1'
     }
 }
@@ -84,7 +85,7 @@ Context 'C07 Every live migration of a drain fails' {
         Invoke-Step fault inject link-cut 'node-1<->all' class=data --for 1h
     }
     It 'fails the drain' -Tag Behaviour {
-        { Suspend-ClusterNode node-1 -Drain -Wait } | Should -Throw '*web*'
+        (Get-ErrorPart { Suspend-ClusterNode node-1 -Drain -Wait }).Cause | Should -BeLike '*web*'
         Assert-Condition 'node(node-1).status has DrainFailed and vm(web).executes_on == node-1'
     }
     It 'drains by quick migration with DefaultMoveType 1' -Tag Behaviour {
@@ -114,7 +115,7 @@ Context 'C10 A live migration succeeds' {
 }
 
 # Source: openstack/os-win, clusterutils.py and the commits d4ad19d and e09f672.
-Context 'C11 One role migrates, and another is queued' {
+Context 'C11 One role migrates, and another is queued' -Tag Quick {
     BeforeAll {
         Start-Case --profile 2016 --set MaximumParallelMigrations=1
         foreach ($name in 'web', 'db') {
@@ -145,7 +146,7 @@ Context 'C13 A drain cannot move a VM' {
         Start-Case --profile 2025
         Add-RunningVM web node-1
         Invoke-Step property set group/web PossibleOwners node-1
-        { Suspend-ClusterNode node-1 -Drain -Wait } | Should -Throw '*web*'
+        (Get-ErrorPart { Suspend-ClusterNode node-1 -Drain -Wait }).Cause | Should -BeLike '*web*'
         Assert-Condition 'node(node-1).status has DrainFailed and vm(web).executes_on == node-1'
     }
 }

@@ -35,8 +35,29 @@ function Add-RunningVM([string] $Name, [string] $Node, [string] $Size = '64MiB')
 # Returns the default columns of a role as one text.
 filter Format-Role { "$($_.Name) $($_.OwnerNode) $($_.State)" }
 
-# Fails unless a live migration to node-2 ends with such a message, and the guest keeps running on node-1.
-function Assert-FailedMigration([string] $Name, [string] $Message) {
-    { Move-ClusterVirtualMachineRole $Name -Node node-2 -ErrorAction Stop } | Should -Throw $Message
+# Returns the parts of an error record that scripts read. Cause is failsim's own explanation.
+function Get-ErrorPart([scriptblock] $Block) {
+    $record = $Block | Should -Throw -PassThru
+    $id, $class = $record.FullyQualifiedErrorId.Split(',')
+    @{
+        Exception = $record.Exception.GetType().Name; Category = "$($record.CategoryInfo.Category)"
+        ID = $id; Class = $class; Code = '0x{0:X8}' -f $record.Exception.HResult
+        Message = "$record"; Cause = $record.ErrorDetails?.RecommendedAction
+    }
+}
+
+# Fails unless a live migration to node-2 ends with such a cause, and the guest keeps running on node-1.
+function Assert-FailedMigration([string] $Name, [string] $Cause) {
+    (Get-ErrorPart { Move-ClusterVirtualMachineRole $Name node-2 -ErrorAction Stop }).Cause | Should -BeLike $Cause
     Assert-Condition "vm($Name).executes_on == node-1 and vm($Name).boots == 1 and group($Name).state == Online"
 }
+
+# Fails unless the object has a property that prints as $Text. A number must be a UInt32, and a truth value a Boolean.
+function Assert-Value([object] $Object, [string] $Name, [string] $Text) {
+    $value = $Object.$Name
+    "$value" | Should -BeExactly $Text
+    if ($Text -match '^(\d+|True|False)$') { $value | Should -BeOfType ($Text -match '\d' ? [uint32] : [bool]) }
+}
+
+# Returns the headings of the objects' default table, separated by commas.
+function Get-Heading([object[]] $Objects) { -split (($Objects | Out-String -Stream -Width 200) -ne '')[0] -join ',' }

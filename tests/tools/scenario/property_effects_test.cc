@@ -197,6 +197,12 @@ const std::vector<Row>& rows() {
                  first("resource/data", "IsAlivePollInterval 1000",
                        first("resource/data", "IsAliveAnswer 1", "- pause: 3s\n"))),
        "resource(data).state == Online", "resource(data).state == Failed"},
+      {"cluster", "CsvBalancer", "0", "1",
+       "- do: volume add fast\n- do: volume move fast --to node-1\n- pause: 2s\n"
+       "- do: node pause node-2\n- do: node resume node-2\n- pause: 2s\n",
+       "property(volume/Volume1/OwnerNode).value == node-1",
+       "property(volume/Volume1/OwnerNode).value == node-2",
+       std::string("settings: {ValuesLikeWindows: 1}\n") + kVms},
       {"volume/Volume1", "MaintenanceMode", "0", "1", "- pause: 3s\n", "vm(web).executing",
        "not vm(web).executing"},
       {"volume/Volume1", "PauseTime", "0", "9000", "- do: volume move Volume1\n- pause: 3s\n",
@@ -477,6 +483,8 @@ const std::set<std::string_view> kElsewhere = {
     "RestartAlwaysWaits",       // the same
     "SeparateClusterService",   // the same
     "ShutdownProtectsQuorum",   // the same
+    "WindowsErrorRecords",      // tests/powershell/observed/errors.ps1
+    "WindowsEventData",         // tests/cluster/planner/windows_log_test.cc
     "ScriptsOutliveComputer",   // tests/clients/test_realistic.py
     "RebootTime",               // tests/e2e/reboot_test.cc
     "ShutdownTimeoutInMinutes"  // tests/e2e/maintenance_test.cc

@@ -122,7 +122,7 @@ function Update-ClusterFunctionalLevel {
         Invoke-OnCluster $PSCmdlet Cluster -Unnamed All {
             param([object] $whole)
             if ($down = @(Get-Related $whole ClusterNode).Where({ $_.State -eq 'Down' })) {
-                $message = "The functional level cannot rise while $($down[0]) is Down."
+                $message = "The functional level cannot be raised while $($down[0]) is Down."
                 throw (New-Refusal ERROR_CLUSTER_NODE_DOWN InvalidOperation $message)
             }
             if (Confirm-Change $PSCmdlet $whole -Ask) { $whole }

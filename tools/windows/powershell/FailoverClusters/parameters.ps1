@@ -3,7 +3,7 @@
 # Returns the Name of each, with its Owner and its Property in /v1/properties, or else with its Value.
 function Get-ParameterOwner([object] $Object) {
     $origin = Get-Origin $Object
-    if (-not $origin) { throw (New-Refusal PSArgument InvalidArgument 'Pipe in a cluster object.') }
+    if (-not $origin) { throw (New-Refusal PSArgument InvalidArgument 'No cluster object was specified.') }
     if ($origin.Kind -eq 'ClusterResourceType' -and $Object -eq 'Virtual Machine') {
         foreach ($name in 'MigrationExcludeNetworks', 'MigrationNetworkOrder', 'MoveTypeThreshold') {
             @{ Name = $name; Owner = 'cluster'; Property = $name; ListsNetworks = $name -like '*Network*' }
@@ -20,7 +20,7 @@ function Get-ParameterOwner([object] $Object) {
         }
     }
     if ($origin.Kind -ne 'ClusterResource') { return }
-    if ($origin.Row.type -notlike 'Virtual Machine*') {
+    if ($origin.Row.type -notin $Constants.VmResourceTypes) {
         $owner = "resource/$($origin.Row.name)"
         foreach ($row in (Get-PropertyTable $origin.Connection $owner).get_Values()) {
             if ($row['private_name']) { @{ Name = $row.private_name; Owner = $owner; Property = $row.name } }
@@ -60,6 +60,8 @@ function New-Parameter([object] $Object, [hashtable] $Connection, [hashtable] $F
         Name          = $Found.Name
         Value         = $value
         Type          = $value.GetType().Name
+        ParameterType = [Microsoft.FailoverClusters.PowerShell.ClusterParameterType] (
+            $value -is [array] ? 'StringCollection' : $value.GetType().Name)
         IsReadOnly    = -not $Found['Owner'] -or
             (Get-PropertyTable $Connection $Found.Owner)[$Found.Property].access -eq 'read-only'
     }

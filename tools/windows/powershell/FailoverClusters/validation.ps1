@@ -84,7 +84,7 @@ $ValidationTests = [ordered] @{
             foreach ($volume in Get-Related $whole ClusterSharedVolume) {
                 $row = Get-Row $volume
                 foreach ($node in $row.nodes.Where({ -not $_.reaches_disk })) {
-                    "Failed: $($node.name) does not reach the disk of '$volume'."
+                    "Failed: $($node.name) cannot access the disk of '$volume'."
                 }
                 if ($row.used_bytes -gt 0.9 * $row.capacity_bytes) { "Warning: '$volume' is more than 90 % full." }
             }

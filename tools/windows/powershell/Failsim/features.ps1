@@ -44,7 +44,7 @@ function Set-Feature([Management.Automation.PSCmdlet] $Cmdlet, [object] $Node, [
     if ($IsInstalled) { $named = @(Expand-Feature $rows $named -Upwards) }
     $changed = $rows.Where({ $_ -in $named -and $_.is_installed -ne $IsInstalled })
     if ($needed = $changed.Where({ $_.is_built_in })) {
-        throw (New-Lack feature "removing $($needed[0].name)" "A node cannot do without '$($needed[0].name)'.")
+        throw (New-Lack feature "removing $($needed[0].name)" "A cluster node requires '$($needed[0].name)'.")
     }
     if (-not $changed -or -not (Confirm-Change $Cmdlet $Node)) { return }
     Submit-Record $Node $changed.ForEach({ @{ class = 'AddedFeature'; key = $_.name; remove = -not $IsInstalled } })

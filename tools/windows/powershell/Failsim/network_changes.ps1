@@ -108,7 +108,7 @@ function Remove-NetIPAddress {
                 $matching.Add($address)
                 $entry = "$($address.IPAddress)/$($address.PrefixLength)"
                 if ($entry -notin $added) {
-                    $reason = "$node cannot do without its address $($address.IPAddress)."
+                    $reason = "$node needs its address $($address.IPAddress)."
                     throw (New-Lack feature "removing a node's address" $reason)
                 }
                 Set-AdapterSetting $node $adapter.DeviceID @{

@@ -12,7 +12,7 @@ function Select-Volume([Management.Automation.PSCmdlet] $Cmdlet, [object] $Node,
         $mounted = @(Invoke-Wql $Node root/cimv2 'SELECT * FROM Win32_Volume').Where({
                 $folder.StartsWith($_.Name, 'OrdinalIgnoreCase')
             })
-        if (-not $mounted) { throw (New-Refusal PathNotFound ObjectNotFound "No volume holds '$FilePath'.") }
+        if (-not $mounted) { throw (New-Refusal PathNotFound ObjectNotFound "No volume contains '$FilePath'.") }
         $volumes = $volumes.Where({ $_.Path -eq $mounted[-1].DeviceID })
     }
     Select-Matching $Cmdlet $volumes @{

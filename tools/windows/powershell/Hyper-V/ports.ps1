@@ -152,7 +152,7 @@ function Set-VMFloppyDiskDrive {
         Invoke-OnVm $PSCmdlet {
             param([object] $machine)
             if (-not $machine.FloppyDrive) {
-                $message = "'$machine' is of generation 2, which has no floppy drive."
+                $message = "'$machine' is a generation 2 VM, which has no floppy drive."
                 throw (New-Refusal InvalidParameter InvalidArgument $message)
             }
             if ($Path) { throw (New-Lack feature 'floppy images' 'Floppy images are not simulated.') }

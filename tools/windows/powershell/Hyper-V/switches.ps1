@@ -43,7 +43,7 @@ function Get-UplinkAdapter([Management.Automation.PSCmdlet] $Cmdlet, [object] $N
     foreach ($name in $bound.NetAdapterName) {
         $found = $adapters.Where({ $_.Name -eq $name }) + $adapters.Where({ $_.Name -eq (Get-Synonym $name) })
         if (-not $found) {
-            Write-Caution $Cmdlet "$Node has no adapter '$name'. The switch records the name all the same."
+            Write-Caution $Cmdlet "$Node has no adapter '$name'. The switch stores the name anyway."
         }
         $found ? $found[0].InterfaceDescription : $name
     }

@@ -129,7 +129,7 @@ function Open-LocalConnection([hashtable] $Row) {
 # A cluster without quorum cannot say what a script has named it.
 function Test-Renamed([hashtable] $Row, [string] $Name) {
     try { Test-ClusterName (Open-LocalConnection $Row) $Name }
-    catch [ApplicationException] { $global:Error.RemoveAt(0); $false }
+    catch [ApplicationException] { Clear-Refusal $_.Exception; $false }
 }
 
 function Get-LocalConnection([string] $Name) {

@@ -8,7 +8,7 @@ Import-Module "$PSHOME/Modules/Microsoft.PowerShell.Utility" -Global
 
 foreach ($part in 'types', 'asked', 'errors', 'commands', 'channel', 'connection', 'requests', 'properties',
     'configuration', 'model', 'objects', 'paths', 'hardware', 'virtual_disks', 'switch_extensions', 'kinds', 'parts',
-    'views', 'targets', 'nodes', 'power', 'events', 'records', 'vm_groups') {
+    'views', 'release', 'targets', 'nodes', 'power', 'events', 'records', 'vm_groups', 'windows_errors') {
     . "$PSScriptRoot/$part.ps1"
 }
 

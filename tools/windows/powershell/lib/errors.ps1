@@ -36,6 +36,10 @@ function New-ServiceRefusal([string] $Cause) {
     $refusal
 }
 
+function New-UnformedRefusal {
+    New-ServiceRefusal 'The computer has not joined a cluster. Create one with New-Cluster.'
+}
+
 function Write-Refusal([Management.Automation.PSCmdlet] $Cmdlet, [Exception] $Refusal, [object] $Target) {
     $command = $Cmdlet.MyInvocation.MyCommand
     Add-Asked cmdlet $command.Name
@@ -49,15 +53,22 @@ function Write-Refusal([Management.Automation.PSCmdlet] $Cmdlet, [Exception] $Re
         Hyper-V { $Types.VirtualizationException, "$HyperV.Commands.$word" }
         default { [InvalidOperationException], "Microsoft.PowerShell.Commands.${word}Command" }
     }
-    $exception = $type::new($Refusal.Message)
-    $exception.HResult = $Refusal.HResult
-    $record = [Management.Automation.ErrorRecord]::new(
-        $exception, $Refusal.Data['Id'], $Refusal.Data['Category'], $Target)
-    $record.ErrorDetails = $Refusal.Message
-    $record.ErrorDetails.RecommendedAction = $Refusal.Data['Next']
+    $form = @{
+        Id = $Refusal.Data['Id']; Class = $class; Category = $Refusal.Data['Category']; HResult = $Refusal.HResult
+        Message = $Refusal.Message; Detail = ''; Next = $Refusal.Data['Next']
+    }
+    $ErrorLogs = Get-ErrorLog $Cmdlet
+    if ($command.ModuleName -in 'FailoverClusters', 'Hyper-V' -and (Test-WindowsErrorRecord $Cmdlet $Refusal $Target)) {
+        Set-WindowsErrorForm $form $command $Refusal $Target
+    }
+    $exception = $type::new($form.Message)
+    $exception.HResult = $form.HResult
+    $record = [Management.Automation.ErrorRecord]::new($exception, $form.Id, $form.Category, $Target)
+    $record.ErrorDetails = $form.Detail ? "$($form.Message)`r`n    $($form.Detail)" : $form.Message
+    $record.ErrorDetails.RecommendedAction = $form.Next
     # The id of a function's error ends in the function's name, and nothing public changes that.
     $record.GetType().GetField('_serializedFullyQualifiedErrorId', 'NonPublic, Instance').SetValue(
-        $record, "$($Refusal.Data['Id']),$class")
+        $record, "$($form.Id),$($form.Class)")
     Write-Record $Cmdlet $record
 }
 
@@ -88,7 +99,7 @@ function Confirm-Change([Management.Automation.PSCmdlet] $Cmdlet, [string] $Targ
     catch {
         if ($_.Exception.GetBaseException() -isnot [Management.Automation.PSInvalidOperationException]) { throw }
         $global:Error.RemoveAt(0)  # the refusal takes its place
-        $message = "Nobody can be asked to confirm '$Target' in this session: add -Force."
+        $message = "This session cannot prompt to confirm the change to '$Target': add -Force."
         throw (New-Refusal NotConfirmed InvalidOperation $message)
     }
 }
@@ -96,6 +107,13 @@ function Confirm-Change([Management.Automation.PSCmdlet] $Cmdlet, [string] $Targ
 # PowerShell records even an error that is caught, but scripts count one error for one failure. During a step, the logs
 # include the cmdlet's -ErrorVariable.
 $ErrorLogs = , $global:Error
+function Get-ErrorLog([Management.Automation.PSCmdlet] $Cmdlet) {
+    $variable = $Cmdlet.MyInvocation.BoundParameters['ErrorVariable']
+    $logs = , $global:Error
+    if ($variable) { $logs += , $Cmdlet.SessionState.PSVariable.GetValue($variable.TrimStart('+')) }
+    , $logs
+}
+
 function Clear-Refusal([Exception] $Refusal) {
     foreach ($log in $ErrorLogs) {
         foreach ($noted in @($log)) {
@@ -108,9 +126,7 @@ function Clear-Refusal([Exception] $Refusal) {
 # Runs a step of a cmdlet. Its output is held back, so that no error of a later command is caught here.
 function Invoke-Step([Management.Automation.PSCmdlet] $Cmdlet, [scriptblock] $Step, [object] $Target) {
     Add-Asked cmdlet $Cmdlet.MyInvocation.MyCommand.Name
-    $variable = $Cmdlet.MyInvocation.BoundParameters['ErrorVariable']
-    $ErrorLogs = , $global:Error
-    if ($variable) { $ErrorLogs += , $Cmdlet.SessionState.PSVariable.GetValue($variable.TrimStart('+')) }
+    $ErrorLogs = Get-ErrorLog $Cmdlet
     try { $output = & $Step $Target }
     catch [ApplicationException] {
         $refusal = $_.Exception

@@ -24,7 +24,8 @@ function Resolve-ComputerName([hashtable] $Connection, [psobject] $Computer) {
 
 # Returns the answer of GET /v1/computers, which needs no quorum. During a rolling upgrade, a node may lack the route.
 function Read-Computer([hashtable] $Connection, [switch] $WithNodes) {
-    (Invoke-Api $Connection GET computers -Query ($WithNodes ? @{ nodes = 'true' } : @{}) -MayBeMissing) ?? @{
+    $answer = Invoke-Api $Connection GET computers -Query ($WithNodes ? @{ nodes = 'true' } : @{}) -MayBeMissing
+    $answer ??= @{
         cluster   = (Invoke-Api $Connection GET status).cluster
         settings  = @{ RestartAlwaysWaits = 1; ShutdownProtectsQuorum = 1; ClusterNewVms = 1 }
         computers = @(foreach ($node in Invoke-Api $Connection GET nodes) {
@@ -36,14 +37,12 @@ function Read-Computer([hashtable] $Connection, [switch] $WithNodes) {
                 }
             })
     }
+    $Connection.Settings = $answer.settings
+    $answer
 }
 
 function Get-ComputerTable([hashtable] $Connection) {
-    Read-Table $Connection computers {
-        $answer = Read-Computer $Connection -WithNodes
-        $Connection.Settings = $answer.settings
-        $answer.computers
-    }
+    Read-Table $Connection computers { (Read-Computer $Connection -WithNodes).computers }
 }
 
 # Returns whether a switch of the preset --realistic is 1. While no node answers, its last known value counts.

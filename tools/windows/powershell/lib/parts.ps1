@@ -115,7 +115,7 @@ Add-Part VMIntegrationComponent 'integration service' {
 Add-Part VMFirmware firmware {
     param([hashtable] $hardware)
     if ($null -ne $hardware.firmware) { return $hardware.firmware }
-    $message = "'$($hardware.name)' is of generation 1, which has no firmware."
+    $message = "'$($hardware.name)' is a generation 1 VM, which has no firmware."
     throw (New-Refusal InvalidParameter InvalidArgument $message)
 } -Members ([ordered] @{
         SecureBootTemplateId = { [Nullable[guid]] $Constants.BootTemplates[$this.SecureBootTemplate] }
@@ -130,7 +130,7 @@ Add-Part VMFirmware firmware {
 Add-Part VMBios BIOS {
     param([hashtable] $hardware)
     if ($null -ne $hardware.bios) { return $hardware.bios }
-    throw (New-Refusal InvalidParameter InvalidArgument "'$($hardware.name)' is of generation 2, which has no BIOS.")
+    throw (New-Refusal InvalidParameter InvalidArgument "'$($hardware.name)' is a generation 2 VM, which has no BIOS.")
 } -Members ([ordered] @{ StartupOrder = { , (Get-Origin $this).Entry.startup_order.Split(',') } })
 Add-Part VMFloppyDiskDrive 'floppy drive' {
     param([hashtable] $hardware)

@@ -34,7 +34,7 @@ function Send-Request([hashtable] $Connection, [string] $Method, [string] $Url, 
     if ($failure -is [Net.Http.HttpRequestException]) {
         $cause = "$($request.RequestUri.Authority): $($failure.GetBaseException().Message)"
         if ($failure.InnerException -is [Security.Authentication.AuthenticationException]) {
-            throw (New-Refusal UntrustedCertificate SecurityError "FAILSIM_CERTIFICATE does not vouch for $cause")
+            throw (New-Refusal UntrustedCertificate SecurityError "FAILSIM_CERTIFICATE is not valid for $cause")
         }
         if ($failure.HttpRequestError -in 'ConnectionError', 'NameResolutionError') {
             return @{ Error = @{ name = 'ERROR_CONNECTION_REFUSED'; message = $cause } }
@@ -102,7 +102,11 @@ function Invoke-Task([hashtable] $Connection, [string] $Method, [string[]] $Path
         if (-not $task.is_complete) { continue }
         if ($task.result.name -eq 'Success') { return }
         if ($task.result.name -like 'Cancel*' -and $Path[-1] -eq 'cancel-migration') { return }
-        if ($task.error) { throw (ConvertTo-Refusal $task.error) }
+        if ($task.error) {
+            $refusal = ConvertTo-Refusal $task.error
+            $refusal.Data['MigrationHResult'] = $task['migration_hresult']
+            throw $refusal
+        }
         throw (New-Refusal TaskEnded OperationStopped "The task for $($task.object) ended as $($task.result.name).")
     }
 }

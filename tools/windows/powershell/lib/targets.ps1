@@ -73,9 +73,7 @@ function Get-ConnectionOf([object] $Object, [psobject] $Cluster) {
 # The same for a cmdlet of FailoverClusters, which fails on a computer that has not joined a cluster.
 function Get-ClusterConnection([object] $Object, [psobject] $Cluster) {
     $connection = Get-ConnectionOf $Object $Cluster
-    if (-not (Test-Formed $connection)) {
-        throw (New-ServiceRefusal 'The computer has not joined a cluster. Create one with New-Cluster.')
-    }
+    if (-not (Test-Formed $connection)) { throw (New-UnformedRefusal) }
     if ($connection.WithoutService -and -not (Get-Origin $Object)) { Assert-ClusterService $connection "$Cluster" }
     $connection
 }
