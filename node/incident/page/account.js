@@ -12,13 +12,13 @@ import {clockText, durationText, fewNames, numberText} from './wording.js';
  * @typedef {Story & {impact: keyof IMPACTS, cause: Cause}} Incident
  * @typedef {{severity: string, reason: string, summary: string, cause: string, next: string}} Problem
  * @typedef {{cluster: string, condition: keyof CONDITIONS, now_ms: number, since: ?string, headline: string,
- *   incidents: Incident[], problems: Problem[], notes: string[]}} Account
+ *   incidents: Incident[], problems: (Problem & {names: string[]})[], notes: string[]}} Account
  * @typedef {Record<'number' | 'sent_bytes' | 'dirty_bytes' | 'duration_ms' | 'throttle_percent', number>} Round
  * @typedef {Story & {job: number, outcome: string, headline: string, cause: ?Cause, rounds: Round[], notes: string[]}} MigrationAccount
  *
  * @typedef {object} Host What the surrounding page does differently.
  * @property {string} [caption] It replaces the cluster's name and the date.
- * @property {string} [problemsTitle]
+ * @property {boolean} [isRun] The cluster existed only during a run, which is over.
  * @property {(incident: Incident) => string} [startOf] It replaces the time of day.
  * @property {(step: import('./chart.js').Step) => void} [onStep] It makes the time of a step a button.
  */
@@ -46,14 +46,17 @@ const dateOf = (timeMs) => `${dayOf(timeMs)} ${clockText(timeMs)} UTC`;
 const headingOf = (headline, detail) => h('div', {}, headline && h('h2', {}, headline), h('p', {class: 'aside'}, detail));
 /** @param {string} look @param {string} title @param {Part[]} items */
 const cardOf = (look, title, items) => items.some(Boolean) && h('section', {key: look, class: 'card ' + look}, h('h3', {}, title), h('ul', {}, ...items));
+/** A cause may call its object "it".
+ * @param {unknown[]} objects @param {string} cause */
+const causeFor = (objects, cause) => objects.length > 1 && /\bits?\b/i.test(cause) ? `For each of them: ${cause}` : cause;
 /** @param {string[]} notes */
 const notesOf = (notes) => notes.length > 0 && h('ul', {key: 'notes', class: 'notes'}, ...notes.map((note) => h('li', {}, note)));
 
 /** @param {import('./chart.js').Outage[]} outages */
-function stillDownOf(outages) {
+function stillDownOf(outages, title = 'Still down') {
   const groups = groupsOf(worstFirst(outages.filter(({end}) => !end)), ({type, why_still_down}) => [type, why_still_down]);
-  return cardOf('still-down', 'Still down', folds.firstOf('down', groups, ITEMS_SHOWN, (group) =>
-    h('li', {}, h('b', {}, subjectOf(group)), `, for ${lengthOf(group)}. `, group[0].why_still_down,
+  return cardOf('still-down', title, folds.firstOf('down', groups, ITEMS_SHOWN, (group) =>
+    h('li', {}, h('b', {}, subjectOf(group)), `, for ${lengthOf(group)}. `, causeFor(group, group[0].why_still_down ?? ''),
         group.length > 1 && h('p', {class: 'aside'}, fewNames(namesOf(group), 6)))));
 }
 
@@ -96,12 +99,16 @@ function clusterParts({cluster, condition, now_ms, since, headline, incidents, p
     h('div', {key: 'top', class: 'top'}, headingOf(headline, host.caption ?? `Cluster ${cluster}, ${period} ${dateOf(now_ms)}.${CONDITIONS[condition]}`),
         (sought || namesOf(outages).length >= SEARCH_FROM_NAMES) &&
             h('input', {'type': 'search', 'value': sought, 'placeholder': 'Find an affected VM', 'aria-label': 'Find an affected VM', 'oninput': search})),
-    stillDownOf(outages), notesOf(notes),
+    stillDownOf(outages, host.isRun ? 'Still down at the end of the run' : undefined), notesOf(notes),
     chosen.length > 1 && h('p', {class: 'aside'}, 'The most serious incidents come first, and among those the latest.'),
     sought && chosen.length === 0 && h('p', {}, 'No affected VM has such a name.'),
     h('ul', {key: 'incidents', class: 'incidents'},
-        ...folds.firstOf('incidents', chosen, INCIDENTS_SHOWN, (one, i) => incidentOf(one, i < INCIDENTS_OPEN, startOf(one), host))),
-    cardOf('problems', host.problemsTitle ?? 'Problems now', folds.firstOf('problems', problems, ITEMS_SHOWN, problemItemOf)),
+        ...folds.firstOf('incidents', chosen, INCIDENTS_SHOWN, (one, i) =>
+          incidentOf(one, i === 0 || (i < INCIDENTS_OPEN && one.rank <= IMPACTS.outage.rank), startOf(one), host))),
+    cardOf('problems', host.isRun ? 'Problems at the end of the run' : 'Problems now', folds.firstOf('problems', problems, ITEMS_SHOWN, (one) => {
+      const isNextUseful = !host.isRun && !one.next.endsWith('explain incident');
+      return problemItemOf({...one, cause: causeFor(one.names, one.cause), next: isNextUseful ? one.next : ''});
+    })),
   ];
 }
 

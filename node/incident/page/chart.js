@@ -2,7 +2,7 @@
 // text beside them, so screen readers skip them.
 import {button, h} from './dom.js';
 import {groupsOf} from './folding.js';
-import {counted, fewNames} from './wording.js';
+import {byName, counted, fewNames} from './wording.js';
 
 /**
  * @typedef {import('./dom.js').Part} Part
@@ -44,9 +44,10 @@ export function lengthOf(outages) {
   return longest === shortest ? longest : `${shortest} to ${longest}`;
 }
 
-/** Outages that have not ended come first, and then the longest.
+/** Outages that have not ended come first, and then the longest. Those whose lengths read the same are sorted by name.
  * @param {Outage[]} outages */
-export const worstFirst = (outages) => [...outages].sort((one, other) => +!other.end - +!one.end || other.duration_ms - one.duration_ms);
+export const worstFirst = (outages) => [...outages].sort((one, other) => +!other.end - +!one.end ||
+    (one.duration === other.duration ? byName(one.name, other.name) : other.duration_ms - one.duration_ms));
 
 /** Groups the outages that ended in the same way. One that took twice as long as the others is never hidden among them.
  * @param {Outage[]} outages */
@@ -64,10 +65,11 @@ function alikeOutages(outages) {
 /** Returns the length of the axis. A step long after the last outage, such as a repair, would make the outages invisible.
  * @param {Course} course */
 function spanOf({steps, affected, duration_ms}) {
-  const recovery = largest(affected.map((one) => one.offset_ms + (one.end ? one.duration_ms : 0)));
+  const recovery = largest(affected.map((one) => one.offset_ms + (one.end ? one.duration_ms : Math.min(one.duration_ms, one.offset_ms))));
   const horizon = affected.some(({end}) => end) ? 4 * recovery : Infinity;
   const times = steps.map((step) => step.last_offset_ms).filter((time) => time <= horizon);
-  return 1.12 * Math.max(MOST_TICKS, largest([recovery, ...times]) || duration_ms);
+  const hasIntervals = horizon < Infinity || steps.some(({settings}) => settings.length > 0);
+  return 1.12 * largest([MOST_TICKS, recovery, ...times, hasIntervals ? 0 : duration_ms]);
 }
 
 /** @param {number} spanMs */
@@ -104,7 +106,7 @@ function fateOf(outages) {
     const names = distinct(nodes).sort();
     return names.length > 2 ? counted(names.length, 'node') : names.join(' and ');
   });
-  const place = from && to && outages.some((one) => one.from !== one.to) ? `${from} → ${to}` : from && `on ${from}`;
+  const place = from && to && outages.some((one) => one.from !== one.to) ? `${from} → ${to}` : from && `${to ? 'on' : 'was on'} ${from}`;
   return [kind, place, end && restarted && 'restarted', is_deleted && 'deleted'].filter(Boolean).join(' · ');
 }
 
@@ -149,7 +151,7 @@ function stepLane(chart, step, waitStartMs) {
   const {offset, offset_ms, last_offset_ms, text, settings, events} = step, {onStep, spanMs} = chart;
   const time = onStep && events.length > 0 ? button(offset, () => onStep(step), {title: 'Show this event on the full timeline'}) : offset;
   const chips = settings.flatMap(({name, value}) => [' ', h('code', {class: 'setting'}, value ? `${name} = ${value}` : name)]);
-  return h('li', {}, laneOf([h('span', {class: 'offset'}, time), h('div', {}, text, ...chips)],
+  return h('li', {}, laneOf([h('span', {class: 'offset'}, time), h('div', {}, text, h('p', {}, ...chips))],
       settings.length > 0 && waitStartMs < spanMs && markOf(chart, 'wait', waitStartMs, offset_ms),
       offset_ms > spanMs ? h('span', {class: 'later'}, 'later →') : markOf(chart, 'moment', offset_ms, last_offset_ms)));
 }

@@ -45,7 +45,8 @@ export class Folds {
    * @template Item @param {string} key @param {Item[]} items @param {number} most
    * @param {(item: Item, place: number) => Part} itemOf @returns {Part[]} */
   firstOf(key, items, most, itemOf) {
-    const length = this.#lengths.get(key) ?? most, rest = items.length - length;
+    // A button would take as much space as the only item that it hides.
+    const limit = this.#lengths.get(key) ?? most, length = items.length === limit + 1 ? items.length : limit, rest = items.length - length;
     const extend = () => {
       this.#lengths.set(key, length + MORE_AT_ONCE);
       this.redraw();

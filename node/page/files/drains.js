@@ -16,7 +16,8 @@ function cardOf({name, drain}) {
   const lineOf = (label, names) => names.length > 0 && small(`${label}: ${fewNames(names, NAMES_SHOWN)}`, 'p');
   return h('article', {key: name}, h('h2', {class: hasFailed && 'bad'}, problem.summary),
       !hasFailed && h('progress', {'max': vms, 'value': Math.max(0, vms - moving.length - queued.length), 'aria-label': `Drain of ${name}`}),
-      h('p', {}, summary + '.'), lineOf('Moving', moving), lineOf('Queued', queued), hasFailed && h('p', {}, failure ?? problem.cause),
+      h('p', {}, summary + '.'), lineOf('Moving', moving), lineOf('Queued', queued), hasFailed && h('p', {}, problem.cause),
+      hasFailed && failure && h('details', {}, h('summary', {}, 'Full error'), small(failure, 'p')),
       hasFailed && state.cluster.stage.may_ask && h('p', {class: 'row'},
           commandButton('Drain again', 'node', 'pause', name, '--drain', '--no-wait'), commandButton('Resume', 'node', 'resume', name)));
 }

@@ -68,7 +68,7 @@ function arrange() {
   if (document.body.classList.toggle('large')) {
     byId('board').prepend(byId('map'));
     byId('time').before(byId('lists'));
-    byId('problem-list').before(byId('detail'));
+    byId('drains').before(byId('detail'));
   } else {
     byId('time').before(byId('map'));
     byId('time').after(byId('lists'));

@@ -92,7 +92,7 @@ function cardOf(node, vms, faults) {
                        style: `border-top-color:${isCurrent() && health.look !== 'bad' ? nodeColour(node.id) : 'var(--faint)'}`},
       h('div', {class: 'row'}, h('h2', {}, button(name, () => openNode(node), {'class': 'plain', 'aria-haspopup': 'dialog'})),
           tagOf(health), isCurrent() && state.cluster.leader === name && tag('leader', 'leads'),
-          status.value !== 0 && !health.text.includes(status.name) && tag(status.name),
+          status.value !== 0 && health.look === 'good' && tag(status.name, 'idle'),
           ...[...new Set(faults), ...brokenInterfacesOf(name)].map((trouble) => tag(trouble)),
           siteNames().length > 0 && small(node.site), seatOf(name)?.votes === 0 && small('no vote')),
       meterOf(node),

@@ -66,7 +66,9 @@ export function healthOf(type, row) {
   if (!isKnown) return {look: 'unknown', text: `Unknown (was ${[name, ...remarks].join(', ')})`};
   const text = remarks.length > 0 ? `${name} (${remarks.join(', ')})` : name;
   if (worst) return {look: LOOK_OF_SEVERITY[worst.severity], text, label: worst.label};
-  return {look: SERVING_STATES.includes(name) && !stopped ? 'good' : 'idle', text};
+  if (stopped || !SERVING_STATES.includes(name)) return {look: 'idle', text};
+  const [ofOwner] = problemsOf('node', row.owner_node);
+  return ofOwner?.reason === 'node-unreachable' ? {look: 'unknown', text: `Unknown (was ${name})`} : {look: 'good', text};
 }
 
 /** Counts the rows by the text of their health, with the worst health first.

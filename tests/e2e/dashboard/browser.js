@@ -51,7 +51,11 @@ class Browser {
   async act(selector, text, command, body = {}) {
     await this.send(`/element/${Object.values(await this.see(selector, text))[0]}/${command}`, body);
   }
-  click(selector, text) { return this.act(selector, text, 'click'); }
+  async click(selector, text) {
+    // ChromeDriver does not scroll to an element that is behind the footer.
+    await this.evaluate((element) => element.scrollIntoView({block: 'nearest'}), await this.see(selector, text));
+    await this.act(selector, text, 'click');
+  }
   // By the keyboard, which also hits a button that is just being moved by news above it.
   press(selector, text) { return this.act(selector, text, 'value', {text: '\uE007'}); }
   type(selector, text) { return this.act(selector, '', 'value', {text}); }

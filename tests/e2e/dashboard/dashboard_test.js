@@ -229,7 +229,8 @@ const tests = {
     await page.gone('main:not([hidden])');
     await page.press('#account .offset button');
     await page.see('.row.now', 'Down');
-    await page.see('#hint', 'messages');
+    await page.press('#classes button', 'elections');
+    await page.see('#hint', 'messages in view');
     await page.pointer({type: 'pointerMove', x: 0, y: 0, origin: await page.see('#canvas')});
     await page.screenshot('report');
     await assert.rejects(lab.run('scenario', 'run', writeLargeScenario(lab.folder, 3, 12,
@@ -277,8 +278,8 @@ const tests = {
     await page.type('#speed', '100');
     await page.see('#health > :first-child', 'No quorum: 2 of');
     await page.press('#playback button', 'Stop time');
-    await page.press('#health button', '3 nodes are not responding');
-    await page.see('#count', '3 of 6 nodes');
+    await page.press('#health button', '4 nodes are not responding');
+    await page.see('#count', '4 of 6 nodes');
     await page.press('#tabs button', 'Roles');
     await page.see('#list td', 'Unknown (was Online)');
     await page.see('#node-2', 'not responding');
@@ -296,6 +297,7 @@ const tests = {
     await page.visit((await lab.json('ui', '--print')).link);
     await page.see('#node-1', 'CORP-HV01');
     await page.see('#account .incident', 'CORP-HV05');  // The page opens on the account, even without quorum.
+    await page.screenshot('no-quorum-account');
   },
 
   async SeveralVmsAreSelectedAndActedOnByKeyboard(lab) {
@@ -347,7 +349,7 @@ const tests = {
     await page.gone('.unfolded');
     await page.press('.affected .fold', '11 VMs');
     await page.see('.unfolded > :nth-child(11)', 'HV02 → HV0');
-    await page.audit('account', 360, 'dark');
+    await page.screenshot('account');
     await page.type('#account input', 'WEB-005');
     await page.see('.affected > :only-child b', 'web-005');
     await page.see('.still-down', name);  // A search never hides an outage that lasts.
@@ -368,6 +370,8 @@ const tests = {
     await page.see('#account .still-down', 'sql12');
     await page.see('#node-2 .vm', 'waiting for memory');
     await page.audit('incident');
+    await page.audit('incident', 360, 'dark');
+    await page.click('#incidents summary');
     await lab.run('node', 'pause', 'HV03', '--drain', '--no-wait');
     await lab.run('time', 'run', '1s');
     await page.see('#drains', 'Queued: web-');
@@ -383,7 +387,6 @@ const tests = {
       await page.see(`#problem-list li:nth-child(${i + 1})[data-reason=${reason}]`, `${summary} ${cause}`);
     }
     await page.gone(`#problem-list li:nth-child(${problems.length + 1})`);
-    await page.click('#incidents summary');
     await page.audit('failed-drain');
 
     await page.click('#incidents summary');
@@ -404,13 +407,14 @@ const tests = {
     await page.press('#tabs button', 'Roles');
     await page.click('#list tr', 'web');
     await page.see('#detail', 'Virtual Machine web');
-    await page.click('#incidents summary');
+    await page.evaluate(() => { document.querySelector('#incidents').open = true; });
     await page.see('#account .incident', 'web');
     await page.audit('recording');
     await page.type('#moment', '\uE011');  // Home
     await page.gone('.vm');
-    await page.see('#count', '0 roles');
     await page.gone('#account .incident');
+    await page.press('#tabs button', 'Roles');
+    await page.see('#count', '0 roles');
     await page.type('#moment', '\uE010');  // End
     await page.see('#migrations', 'web moved to node-2');
     assert.deepEqual(await page.errors(), []);
@@ -441,7 +445,7 @@ const tests = {
     const top = lab.start('script', '-qec', '"$FAILSIM" --dir cluster top', '/dev/null');
     await until('the first picture', () => top.output.includes('k kill'));
     top.child.stdin.write('\x1b[Bm');
-    await until('the migration', () => top.output.includes('$ failsim migrate web') && top.output.includes('succeeded'));
+    await until('the migration', () => top.output.includes('$ failsim migrate web') && /to node-\d succeeded/.test(top.output));
     assert.notEqual((await lab.json('vm', 'show', 'web')).owner_node, 'node-1');
     top.child.stdin.write('q');
     assert.equal((await top.ended)[0], 0);

@@ -223,9 +223,9 @@ void Timeline::draw(const WriteAcknowledged& fact) {
 }
 
 void Timeline::draw(const Expectation& fact) {
-  if (!fact.held) return;
-  note(Moment::Class::kClient, kNoNode,
-       fact.rule + " holds" + (fact.text.empty() ? "" : ": ") + fact.text);
+  // The periodic checks of invariants have no text. The list of invariants counts them.
+  if (!fact.held || fact.text.empty()) return;
+  note(Moment::Class::kClient, kNoNode, fact.rule + " holds: " + fact.text);
 }
 
 void Timeline::draw(const Violated& fact) {

@@ -91,7 +91,7 @@ function showIncidents() {
   showView(data.account ? 'account' : 'timeline');
   if (!data.account) return;
   showAccount(byId('account'), data.account, {
-    caption: 'Times count from the start of the run.', problemsTitle: 'Problems at the end of the run', onStep: goToStep,
+    caption: 'Times count from the start of the run.', isRun: true, onStep: goToStep,
     startOf: (incident) => 'At ' + (startOfIncident(incident) / SECOND).toFixed(1) + ' s',
   });
 }
@@ -185,6 +185,7 @@ function showTip(event) {
 function showHint() {
   const hint = byId('hint');
   hint.textContent = !data.messages.length ? 'no messages recorded'
+      : !CLASSES.some((one) => one.on) ? 'click a kind to see its messages'
       : messagesShown ? messagesInView.toLocaleString('en') + ' messages in view' : 'zoom in to see messages';
 }
 

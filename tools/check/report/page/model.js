@@ -32,13 +32,14 @@ const M = {TYPE: 0, FROM: 1, TO: 2, SENT: 3, GOT: 4, TERM: 5, INDEX: 6};
 const longestFlight = data.messages.reduce(
     (most, m) => m[M.GOT] < 0 ? most : Math.max(most, m[M.GOT] - m[M.SENT]), 50 * MS);
 
+// A class of messages is drawn once the reader has turned it `on`.
 const CLASSES = [
-  {name: 'log', colour: '--log', on: true, has: (type) => /^(append|append-reply|snapshot.*)$/.test(type)},
-  {name: 'log, empty', colour: '--other', on: false, has: (type) => type === 'append-empty'},
-  {name: 'elections', colour: '--election', on: true, has: (type) => /vote/.test(type)},
-  {name: 'leases', colour: '--lease', on: false, has: (type) => /^lease/.test(type)},
-  {name: 'requests', colour: '--client', on: true, has: (type) => /^(forward|read|live|evidence)/.test(type)},
-  {name: 'others', colour: '--other', on: true, has: () => true},
+  {name: 'log', colour: '--log', has: (type) => /^(append|append-reply|snapshot.*)$/.test(type)},
+  {name: 'log, empty', colour: '--other', has: (type) => type === 'append-empty'},
+  {name: 'elections', colour: '--election', has: (type) => /vote/.test(type)},
+  {name: 'leases', colour: '--lease', has: (type) => /^lease/.test(type)},
+  {name: 'requests', colour: '--client', has: (type) => /^(forward|read|live|evidence)/.test(type)},
+  {name: 'others', colour: '--other', has: () => true},
 ];
 const classOfType = data.types.map((type) => CLASSES.findIndex((one) => one.has(type)));
 
