@@ -6,6 +6,7 @@
 
 #include "cluster/state/outages.h"
 #include "cluster/state/unclustered.h"
+#include "cluster/state/vm_files.h"
 
 namespace failsim {
 namespace {
@@ -22,6 +23,11 @@ void put_outages(Change& change, const pb::Vm& vm, Outages outages) {
     change.state().put(std::move(task));
   }
   pb::Vm row = vm;
+  row.set_downtime_ns(vm.downtime_ns() + added_downtime(vm, outages));
+  if (open_outage(vm) != nullptr && std::ssize(outages) >= vm.outages_size() &&
+      outages.back().restarted()) {
+    row.set_restarts(vm.restarts() + 1);
+  }
   const auto kept = std::min<std::ptrdiff_t>(std::ssize(outages), kOutagesKept);
   row.mutable_outages()->Assign(outages.end() - kept, outages.end());
   if (open_outage(row) == nullptr) change.applied().ended_outages.push_back(row.name());
@@ -47,6 +53,11 @@ pb::Outage new_outage(const Change& change, const pb::Vm& before, pb::Outage::Ca
     // The owner is Up, so the guest itself has failed, and the owner knows when.
     outage.set_cause(pb::Outage::GUEST_FAILURE);
     outage.set_is_estimate(true);
+  }
+  if (outage.cause() == pb::Outage::STORAGE) {
+    for (const std::string& volume : volumes_of(change.state(), before)) {
+      if (!is_usable(change.state(), volume)) outage.set_volume(volume);
+    }
   }
   outage.set_job(migration_between(change.state(), before, outage.start_ns(), kNever));
   return outage;

@@ -180,6 +180,7 @@ class ResetStep {
     const Value after = state_.property(spec.kind, object, spec.name);
     if (after == before) return;
     change_.event("property", path_of(spec.kind, object))
+        .replaces(before)
         .text("name", spec.name)
         .text("value", to_text(after));
     count_setting();

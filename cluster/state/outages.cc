@@ -39,7 +39,8 @@ bool correct_estimate(pb::Outage& estimate, const pb::GuestPauses& measured) {
     estimate.set_is_estimate(false);
     // The guest did not fail by itself: its node ended it during this pause.
     const bool was_cut_off =
-        unended->cause() == pb::Outage::LEASE_EXPIRED || unended->cause() == pb::Outage::STORAGE;
+        unended->cause() == pb::Outage::LEASE_EXPIRED || unended->cause() == pb::Outage::STORAGE ||
+        unended->cause() == pb::Outage::HOST_FROZEN;
     if (was_cut_off && estimate.cause() == pb::Outage::GUEST_FAILURE) {
       estimate.set_cause(unended->cause());
     }
@@ -114,6 +115,18 @@ Duration length_of(const pb::Outage& outage, std::int64_t now) {
   return std::max<Duration>(0, (outage.end_ns() != 0 ? outage.end_ns() : now) - outage.start_ns());
 }
 
+Duration downtime_of(const pb::Vm& vm, std::int64_t now) {
+  const pb::Outage* open = open_outage(vm);
+  return vm.downtime_ns() + (open == nullptr ? 0 : length_of(*open, now));
+}
+
+Duration added_downtime(const pb::Vm& vm, const Outages& outages) {
+  Duration added = 0;
+  for (const pb::Outage& outage : outages) added += length_of(outage, 0);
+  for (const pb::Outage& outage : vm.outages()) added -= length_of(outage, 0);
+  return added;
+}
+
 TaskId migration_between(const ClusterState& state, const pb::Vm& vm, std::int64_t start,
                          std::int64_t end) {
   const pb::Task* task = vm.job() != 0 ? state.job_of(vm) : state.last_migration(vm.name());
@@ -134,6 +147,7 @@ void insert_outage(Outages& outages, pb::Outage added) {
     pb::Outage both = known.end_ns() >= added.end_ns() ? known : added;
     both.set_start_ns(first.start_ns());
     both.set_cause(first.cause());
+    both.set_volume(first.volume());
     both.set_is_estimate(first.is_estimate());
     both.set_restarted(known.restarted() || added.restarted());
     both.set_job(known.job() != 0 ? known.job() : added.job());

@@ -11,6 +11,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <string_view>
 #include <vector>
 
 #include "cluster/state/cluster_state.h"
@@ -20,6 +21,9 @@ namespace failsim {
 using Outages = std::vector<pb::Outage>;
 
 inline constexpr int kOutagesKept = 16;  // for each VM
+inline constexpr std::string_view kOutageCauseNames[pb::Outage::Cause_ARRAYSIZE] = {
+    "Host Lost",  "Host Frozen",   "Lease Expired", "Live Migration", "Offline Move",
+    "Preemption", "Guest Failure", "Restart",       "Storage"};
 
 pb::GuestId guest_id_of(const pb::Vm& vm);
 bool is_same_guest(const pb::GuestId& one, const pb::GuestId& other);
@@ -31,6 +35,10 @@ std::optional<pb::Outage::Cause> interruption_of(const ClusterState& state, cons
 const pb::Outage* open_outage(const pb::Vm& vm);
 // An open outage is counted until `now`.
 Duration length_of(const pb::Outage& outage, std::int64_t now);
+// Returns the length of all outages since the VM was created.
+Duration downtime_of(const pb::Vm& vm, std::int64_t now);
+// Returns by how much the VM's ended outages grow if `outages` replace those that it keeps.
+Duration added_downtime(const pb::Vm& vm, const Outages& outages);
 
 // Returns the VM's latest migration if it was under way between these times, and otherwise 0.
 TaskId migration_between(const ClusterState& state, const pb::Vm& vm, std::int64_t start,

@@ -12,130 +12,6 @@
 namespace failsim::incident {
 namespace {
 
-struct Nature {
-  Harm harm;
-  std::string_view sentence;  // "@" stands for the target.
-};
-
-Nature nature_of(fault::Effect effect) {
-  using enum fault::Effect;
-  switch (effect) {
-    case kKill:
-      return {Harm::kEndsProcess, "@ crashed"};
-    case kPowerOff:
-      return {Harm::kEndsProcess, "@ lost power"};
-    case kTerminate:
-      return {Harm::kEndsProcess, "@ stopped without a drain"};
-    case kFreeze:
-      return {Harm::kFreezes, "@ froze"};
-    case kGrey:
-      return {Harm::kDisconnects, "@ hung, but kept sending heartbeats"};
-    case kStopSlowly:
-      return {Harm::kDelaysReturn, "@ became slow to stop"};
-    case kOpenNothing:
-      return {Harm::kSlows, "@ ran out of file descriptors"};
-    case kOtherVersion:
-      return {Harm::kDisconnects, "@ changed to an incompatible protocol version"};
-    case kCutClients:
-      return {Harm::kNone, "Clients could not reach @"};
-    case kBootSlowly:
-      return {Harm::kDelaysReturn, "@ became slow to boot"};
-    case kHangBoot:
-      return {Harm::kDelaysReturn, "@ became unable to boot"};
-    case kHangShutdown:
-      return {Harm::kDelaysReturn, "@ became unable to finish a shutdown"};
-    case kCrashService:
-      return {Harm::kEndsProcess, "The Cluster service crashed on @"};
-    case kBlockService:
-      return {Harm::kDelaysReturn, "The Cluster service became unable to start on @"};
-    case kCut:
-      return {Harm::kDisconnects, "Traffic @ was cut"};
-    case kHold:
-      return {Harm::kDisconnects, "Traffic @ was held back"};
-    case kDelay:
-      return {Harm::kSlows, "Traffic @ was delayed"};
-    case kLoss:
-      return {Harm::kSlows, "Packets @ were lost"};
-    case kDuplicate:
-      return {Harm::kNone, "Heartbeats @ were duplicated"};
-    case kReorder:
-      return {Harm::kSlows, "Heartbeats @ were reordered"};
-    case kCorrupt:
-      return {Harm::kSlows, "Messages @ were corrupted"};
-    case kRate:
-      return {Harm::kSlows, "The bandwidth @ was limited"};
-    case kReset:
-      return {Harm::kSlows, "The connections @ were reset"};
-    case kJumpClock:
-      return {Harm::kNone, "The wall clock of @ jumped"};
-    case kDriftClock:
-      return {Harm::kSlows, "The clock of @ began to drift"};
-    case kDelayTimers:
-      return {Harm::kSlows, "The timers of @ began to fire late"};
-    case kStall:
-      return {Harm::kDisconnects, "The disk of @ stalled"};
-    case kSlowSyncs:
-      return {Harm::kSlows, "The disk of @ became slow"};
-    case kFailWrites:
-      return {Harm::kDisconnects, "Writes to the disk of @ began to fail"};
-    case kLieAboutSyncs:
-      return {Harm::kDelaysReturn, "The disk of @ began to skip syncs"};
-    case kReplaceStore:
-      return {Harm::kEndsProcess, "@ lost power and got an empty disk"};
-    case kTearStore:
-      return {Harm::kEndsProcess, "@ crashed in the middle of a write"};
-    case kFlipBit:
-      return {Harm::kEndsProcess, "@ crashed with a corrupt cluster database"};
-    case kRestoreStore:
-      return {Harm::kEndsProcess, "@ lost power and got an outdated cluster database"};
-    case kSwapStores:
-      return {Harm::kEndsProcess, "@ crashed and got each other's disks"};
-    case kFailStep:
-      return {Harm::kFailsOperation, "A VM operation on @ was set to fail"};
-    case kCrashGuest:
-      return {Harm::kCrashesGuest, "The guest of @ crashed"};
-    case kDirtyRate:
-      return {Harm::kDirtiesMemory, "The dirty rate of @ changed"};
-    case kForgetPage:
-      return {Harm::kLosesPage, "The next migration from @ was set to skip a page"};
-    case kTakeMemory:
-      return {Harm::kTakesMemory, "Another process took memory on @"};
-    case kArm:
-      break;
-  }
-  return {Harm::kNone, "A fault was set at @"};
-}
-
-Nature nature_of(Action::Kind kind) {
-  using enum Action::Kind;
-  switch (kind) {
-    case kKill:
-      return {Harm::kEndsProcess, "An operator killed @"};
-    case kPowerOff:
-      return {Harm::kEndsProcess, "An operator turned off @"};
-    case kFreeze:
-      return {Harm::kFreezes, "An operator froze @"};
-    case kStop:
-      return {Harm::kEndsProcess, "An operator stopped @"};
-    case kRestart:
-      return {Harm::kEndsProcess, "An operator restarted @"};
-    case kStopService:
-      return {Harm::kEndsProcess, "An operator stopped the Cluster service on @"};
-    case kStopCluster:
-      return {Harm::kEndsProcess, "An operator stopped the cluster"};
-    case kExit:
-      return {Harm::kEndsProcess, "The process of @"};
-    case kClusterLost:
-      return {Harm::kEndsProcess, "All processes of the cluster ended unexpectedly"};
-    case kRestore:
-      return {Harm::kEndsProcess,
-              "An operator restored the snapshot @, which was saved at this time"};
-    case kFault:
-      break;
-  }
-  return {Harm::kNone, "A fault of an unknown kind was injected"};
-}
-
 // A delay far below the failure detection time, or a rare loss, cannot make a timer expire.
 bool is_negligible(const fault::Order& order, Duration detection_time) {
   constexpr std::int64_t kRarePerMille = 20;
@@ -194,6 +70,7 @@ class SuspectBuilder {
       nature_.sentence = "The scenario froze @";
       suspect_.is_graceful = true;
     }
+    suspect_.is_own_exit = kind == kExit && action_.line.starts_with("exited");
     if (kind == kExit || is_preparation) target_ += " " + action_.line;
   }
 
@@ -239,6 +116,9 @@ class SuspectBuilder {
         if (!action_.nodes.empty()) target_ = listed(action_.nodes);
         if (order.kind->effect == fault::Effect::kCut) {
           target_ = "between " + target_ + " and the other nodes";
+        }
+        if (order.kind->effect == fault::Effect::kCut ||
+            order.kind->effect == fault::Effect::kOtherVersion) {
           std::vector<NodeId> others = fault::others_than(action_.nodes, members_);
           others.insert(others.end(), std::begin(kWitnesses), std::end(kWitnesses));
           action_.links = fault::links_between(action_.nodes, others);
@@ -282,8 +162,15 @@ class SuspectBuilder {
       if (members.role == fault::Members::Role::kVolume) return "the Cluster Shared Volume";
       return to_text(fault::Selector{members, false, false, {}});
     };
-    target_ = order.on.both_ways ? "between " + side(order.on.from) + " and " + side(order.on.to)
-                                 : "from " + side(order.on.from) + " to " + side(order.on.to);
+    std::string from = side(order.on.from);
+    std::string to = side(order.on.to);
+    // A single link is named by its nodes, also if the fault gives their roles.
+    if (action_.links.size() == (order.on.both_ways ? 2U : 1U) &&
+        !fault::is_of_volume(action_.links.front())) {
+      from = names_.node(action_.links.front().first);
+      to = names_.node(action_.links.front().second);
+    }
+    target_ = order.on.both_ways ? "between " + from + " and " + to : "from " + from + " to " + to;
     action_.nodes.clear();
   }
 
@@ -385,6 +272,30 @@ std::vector<Action> faults_in_events(const Evidence& evidence, const History& hi
   return found;
 }
 
+// A node whose disk has failed exits only when its lease ends, which may be after the fault.
+std::vector<Suspect> without_explained_exits(std::vector<Suspect> all, const History& history) {
+  std::vector<Suspect> kept;
+  std::map<NodeId, std::size_t> endangered_by;
+  for (Suspect& suspect : all) {
+    const NodeId node = suspect.victims.empty() ? kNoNode : suspect.victims.begin()->first;
+    if (suspect.is_own_exit && endangered_by.contains(node)) {
+      Suspect& cause = kept[endangered_by.at(node)];
+      const std::int64_t exit = history.event_time(suspect.start);
+      if (suspect.start - 2 * history.lease_length(exit) <= cause.healed &&
+          history.next_join(node, history.event_time(cause.start)) > exit) {
+        cause.victims[node] = suspect.end;
+        cause.end = std::max(cause.end, suspect.end);
+        continue;
+      }
+    }
+    for (const auto& [victim, end] : suspect.victims) {
+      if (suspect.may_exit) endangered_by[victim] = kept.size();
+    }
+    kept.push_back(std::move(suspect));
+  }
+  return kept;
+}
+
 }  // namespace
 
 bool Suspect::affects(NodeId node, std::int64_t since) const {
@@ -412,7 +323,7 @@ std::vector<Suspect> suspects_of(const Evidence& evidence, const History& histor
     suspects.push_back(SuspectBuilder(history, std::move(action)).build(true));
   }
   std::ranges::stable_sort(suspects, {}, &Suspect::earliest);
-  return suspects;
+  return without_explained_exits(std::move(suspects), history);
 }
 
 }  // namespace failsim::incident

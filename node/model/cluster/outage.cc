@@ -5,9 +5,6 @@
 namespace failsim::model {
 namespace {
 
-constexpr std::string_view kOutageCauseNames[pb::Outage::Cause_ARRAYSIZE] = {
-    "Host Lost",  "Host Frozen",   "Lease Expired", "Live Migration", "Offline Move",
-    "Preemption", "Guest Failure", "Restart",       "Storage"};
 constexpr Enum kOutageCause{
     "OutageCause", Kind::kUint32, kRange<0, pb::Outage::Cause_MAX>,
     [](std::uint32_t cause) { return std::string(kOutageCauseNames[cause]); }};

@@ -32,6 +32,7 @@ add_library(benchmarks STATIC EXCLUDE_FROM_ALL
   http_load.cc
   idle.cc
   import.cc
+  incidents.cc
   journals.cc
   kills.cc
   log.cc

@@ -31,6 +31,7 @@ void bench_downtime(const Options& options, Report& report);
 void bench_writes(const Options& options, Report& report);
 void bench_reads(const Options& options, Report& report);
 void bench_failover(const Options& options, Report& report);
+void bench_incidents(const Options& options, Report& report);
 void bench_placement(const Options& options, Report& report);
 void bench_whatif(const Options& options, Report& report);
 void bench_played(const Options& options, Report& report);
@@ -67,6 +68,8 @@ inline std::vector<Bench> all_benches() {
       {"failover", "from kill -9 to the VM running elsewhere", Chosen::kUsually, bench_failover},
       {"placement", "how long it takes to say where VMs go, beside Pacemaker's scheduler",
        Chosen::kUsually, bench_placement},
+      {"incidents", "the cost of `explain incident` by the number of events", Chosen::kUsually,
+       bench_incidents},
       {"virtual", "virtual seconds per wall second", Chosen::kUsually, bench_virtual},
       {"startup", "start-up time and memory of a node process", Chosen::kUsually, bench_startup},
       {"shaped", "memory over links of 1 and 10 Gbit/s, beside iperf3", Chosen::kByAll,

@@ -1,0 +1,102 @@
+#include "node/incident/account.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "node/incident/phrases.h"
+#include "node/incident/summary.h"
+
+namespace failsim::incident {
+namespace {
+
+std::string vms_and_roles(const std::set<std::pair<bool, std::string>>& roles) {
+  const auto vms = static_cast<std::size_t>(
+      std::ranges::count_if(roles, [](const auto& role) { return role.first; }));
+  if (vms == roles.size()) return counted(vms, "VM");
+  return vms == 0 ? counted(roles.size(), "role")
+                  : counted(vms, "VM") + " and " + counted(roles.size() - vms, "other role");
+}
+
+void conclude(Account& account, const Evidence& evidence) {
+  std::size_t harmful = 0;
+  std::size_t others = 0;
+  std::size_t open = 0;
+  std::set<std::pair<bool, std::string>> interrupted;
+  std::set<std::pair<bool, std::string>> down;
+  for (const Incident& incident : account.incidents) {
+    if (incident.end_ns == 0) ++open;
+    if (incident.impact == Incident::Impact::kPlanned) continue;
+    const bool has_outages =
+        incident.impact >= Incident::Impact::kOutage && !incident.affected.empty();
+    ++(has_outages ? harmful : others);
+    if (!has_outages) continue;
+    for (const Interruption& one : incident.affected) {
+      interrupted.emplace(one.is_vm, one.name);
+      if (one.end_ns == 0) down.emplace(one.is_vm, one.name);
+    }
+  }
+  const auto problems = static_cast<std::size_t>(
+      std::ranges::count_if(account.problems, [](const diagnosis::Problem& problem) {
+        return reason_of(problem.reason).severity != diagnosis::Severity::kInfo;
+      }));
+  account.is_all_clear = evidence.condition == Condition::kRunning && !evidence.may_be_stale &&
+                         open == 0 && problems == 0;
+  std::string& text = account.headline;
+  if (evidence.condition == Condition::kNoQuorum) text = "The cluster has no quorum. ";
+  if (evidence.condition == Condition::kStopped) text = "The cluster is stopped. ";
+  if (harmful != 0) {
+    text += counted(harmful, "incident") + " interrupted " + vms_and_roles(interrupted) + ".";
+  } else {
+    text += others != 0
+                ? counted(others, "incident") + " occurred, and no unplanned outage is recorded."
+            : account.since_ns != 0 ? "No incident is recorded in this period."
+                                    : "No incident is recorded.";
+  }
+  if (!down.empty()) {
+    text += " " + vms_and_roles(down) + (down.size() == 1 ? " has" : " have") + " not recovered.";
+  } else if (problems != 0) {
+    text += " " + counted(problems, "problem") + (problems == 1 ? " remains." : " remain.");
+  } else if (account.is_all_clear) {
+    text += " Nothing is wrong now.";
+  } else if (open != 0 && evidence.condition == Condition::kRunning) {
+    text += " A fault or an operation is still active.";
+  }
+}
+
+}  // namespace
+
+std::int64_t present_of(const Evidence& evidence) {
+  const pb::Cluster& cluster = evidence.state.cluster();
+  return std::max(evidence.now_ns, cluster.wall_ns()) + cluster.passed_ns();
+}
+
+Account account_of(const Evidence& evidence, std::int64_t since_ns) {
+  Account account;
+  account.cluster = evidence.state.cluster().name();
+  account.condition = evidence.condition;
+  account.now_ns = present_of(evidence);
+  account.since_ns = since_ns;
+  account.problems = diagnosis::diagnose(
+      evidence.state,
+      {.clock_ns = evidence.now_ns, .view = evidence.view ? &*evidence.view : nullptr});
+  std::map<std::string, std::string> worst_causes;
+  for (const diagnosis::Problem& problem : account.problems)
+    worst_causes.emplace(problem.group, problem.cause);
+
+  Inquiry inquiry(evidence);
+  for (Draft& draft : inquiry.drafts()) {
+    for (Interruption& one : draft.incident.affected) {
+      if (one.end_ns == 0 && one.why_still_down.empty())
+        one.why_still_down = worst_causes[one.name];
+    }
+    Incident incident = finish(std::move(draft), inquiry.history(), account.now_ns);
+    if (incident.end_ns == 0 || incident.end_ns >= since_ns)
+      account.incidents.push_back(std::move(incident));
+  }
+  std::ranges::stable_sort(account.incidents, {}, &Incident::start_ns);
+  account.notes = limits_of(evidence, inquiry.history(), since_ns);
+  conclude(account, evidence);
+  return account;
+}
+
+}  // namespace failsim::incident

@@ -1,0 +1,198 @@
+// The working state from which one account is written. This header is private to node/incident/.
+//
+// An inquiry follows causes from the bottom up. It first gives each departure of a node, each drain
+// and each loss of a network or volume to an incident. A migration, an outage or a failed role then
+// joins the incident of the object that it depended on. Only what is left is matched against the
+// faults (blame.h).
+#pragma once
+
+#include <deque>
+#include <map>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "node/incident/blame.h"
+
+namespace failsim::incident {
+
+inline constexpr std::string_view kDisconnected = "Disconnected";
+
+// One occurrence of a step. Those of an incident that have the same pattern share a line.
+struct Remark {
+  // "@" stands for the objects, "#" for the details, and "[was|were]" agrees with the objects.
+  std::string pattern;
+  std::string object;
+  std::vector<Setting> settings = {};
+  std::string detail = {};
+};
+
+struct FoldedStep {
+  Step step;  // Its text is already set if it quotes an event.
+  std::string pattern;
+  std::set<std::string> objects;
+  std::set<std::string> details;
+  std::size_t count = 0;
+};
+
+// An incident while it is being put together.
+struct Draft {
+  Incident incident;
+  const Suspect* suspect = nullptr;
+  std::int64_t last_ns = 0;
+  bool is_planned = false;
+  bool has_failure = false;
+  bool may_have_contributed = false;  // Its suspect plays a part in another incident.
+  bool is_unresolved = false;         // A node, network or volume has not recovered.
+  std::map<std::string, FoldedStep> steps;
+};
+
+// The intervals in which objects were out of service, each with the incident that explains it.
+class Episodes {
+ public:
+  struct Episode {
+    std::int64_t from = 0;
+    std::int64_t to = kNever;
+    Draft* draft = nullptr;
+  };
+
+  // An episode of the object that is still open ends here.
+  void begin(const std::string& object, std::int64_t time, Draft& draft);
+  // These return null if there is no such episode.
+  Draft* end(const std::string& object, std::int64_t time);
+  const Episode* first_within(const std::string& object, std::int64_t from, std::int64_t to) const;
+  const Episode* latest(const std::string& object, std::int64_t time) const;
+  Draft* at(const std::string& object, std::int64_t time) const;
+  void mark_unresolved() const;
+
+ private:
+  std::map<std::string, std::vector<Episode>> episodes_;
+};
+
+struct Job {
+  const Role* vm = nullptr;
+  Records events;
+  const Record* move = nullptr;  // This event says why the cluster began the job, if it did.
+  fault::Link link;
+  Draft* origin = nullptr;
+  Draft* failure = nullptr;
+};
+
+class Inquiry {
+ public:
+  explicit Inquiry(const Evidence& evidence);
+
+  const History& history() const { return history_; }
+  std::deque<Draft>& drafts() { return drafts_; }
+  const std::map<TaskId, Job>& jobs() const { return jobs_; }
+  std::string sentence(const Record& event) const;
+
+ private:
+  // ---- inquiry.cc ----
+  // Returns the latest incident with this cause if it is recent, and otherwise a new one.
+  Draft& draft_for(Cause cause, std::int64_t time);
+  Draft& planned(Cause::Kind kind, std::string text, std::int64_t time);
+  Draft& requested(const Record& event, std::string text);
+  // `symptom` is the sentence that heads the incident if its cause is unknown.
+  Draft& draft_for(const Verdict& verdict, const std::string& symptom, std::int64_t time);
+  Draft& draft_of(const Suspect& suspect);
+  FoldedStep& remark(Draft& draft, std::int64_t time, const Remark& remark);
+  void remark(Draft& draft, const Record& event, const Remark& remark);
+  // Adds the event's own sentence as a step.
+  void quote(Draft& draft, const Record& event, std::vector<Setting> settings = {});
+  void add_interruption(Draft& draft, const Role& role, Interruption interruption);
+  void add_suspect_steps(const Suspect& suspect);
+  std::string name_of(NodeId node) const { return state_.names().node(node); }
+  std::string object_of(NodeId node) const { return "node/" + name_of(node); }
+
+  // ---- node_causes.cc ----
+  void follow_infrastructure(const Record& event);
+  Draft& follow_departure(const Record& event);
+  void describe_departure(Draft& draft, const Record& event);
+  void follow_return(const Record& event);
+  void follow_absent_node(const Record& event);
+  void add_hindrances(Draft& draft, NodeId node, std::int64_t time);
+  Draft& drain_of(NodeId node, std::int64_t time);
+  void follow_network(const Record& event);
+  Draft* broken_network_of(NodeId node, std::int64_t time) const;
+  void follow_volume(const Record& event);
+  Draft* incident_of_nodes_in(const std::string& text, std::int64_t time);
+  void follow_local_events();
+  Draft& cause_of_lost_lease(NodeId node, std::int64_t time);
+  std::vector<Setting> heartbeat_settings(const std::string& distance, std::int64_t time) const;
+  std::vector<Setting> lease_settings(std::int64_t time) const;
+
+  // ---- move_causes.cc ----
+  void follow_jobs(const Role& vm);
+  Draft& origin_of_move(const Role& role, const Record& event);
+  void follow_job(TaskId id, Job& job);
+  Draft& cause_of_failed_job(const Job& job, const Record& end);
+
+  // ---- outage_causes.cc ----
+  Draft* outage_at(const Role* vm, std::int64_t time);
+  void follow_outage(const Role& vm, pb::Outage outage, std::int64_t not_before);
+  Draft& cause_of(const Role& vm, pb::Outage& outage);
+  Draft& cause_of_lost_host(const Role& vm, pb::Outage& outage);
+  Draft& cause_of_blackout(const Role& vm, const pb::Outage& outage);
+  Draft& cause_of_guest_failure(const Role& vm, pb::Outage& outage);
+  Draft& cause_of_stop(const Role& vm, const pb::Outage& outage);
+  std::int64_t end_of(const pb::Outage& outage) const {
+    return outage.end_ns() != 0 ? outage.end_ns() : now_;
+  }
+  // Returns the earliest time at which guests stop after a node has lost quorum at this time.
+  std::int64_t end_of_lease(std::int64_t time) const;
+
+  // ---- vm_steps.cc ----
+  void add_vm_steps(const Role& vm);
+  void add_recovery_step(Draft& draft, const Role& vm, const Record& event);
+  void add_owner_step(Draft& draft, const Role& role, const Record& event);
+  void follow_failed_operation(const Role& vm, const Record& event);
+  void follow_adapters(const Role& vm);
+  Setting setting_of(const Role& role, ObjectKind kind, std::string_view property,
+                     std::int64_t time) const;
+
+  // ---- role_causes.cc ----
+  void follow_resources(const Role& role);
+  Draft* cause_of_lost_resource(const Role& role, const Record& event, const Record* move);
+
+  // ---- unrecorded.cc ----
+  struct Stoppage {
+    Draft* draft = nullptr;
+    std::int64_t since = 0;
+    pb::Outage::Cause cause = pb::Outage::HOST_LOST;
+    bool is_estimate = true;
+    bool spares_computer = false;
+    std::string why = {};
+  };
+  void add_unrecorded_outages();
+  std::int64_t last_moment() const;
+  Stoppage stoppage_of(const pb::Node& node);
+  Stoppage stoppage_without_quorum(NodeId node);
+  Stoppage crash_of(const Role& vm);
+
+  const Evidence& evidence_;
+  const ClusterState& state_;
+  const History history_;
+  const Blame blame_;
+  const std::int64_t now_;
+  std::deque<Draft> drafts_;  // The first ones are those of the suspects, in order.
+  // The other ones are indexed by the text of their cause, and then by time.
+  std::map<std::string, std::map<std::int64_t, Draft*>> recent_;
+  Episodes absences_;
+  Episodes drains_;
+  Episodes networks_;  // The objects are networks, interfaces and disconnected VMs.
+  Episodes volumes_;
+  Episodes failed_resources_;  // The objects are their roles.
+  // The outages of each VM are indexed by their start.
+  std::map<const Role*, std::map<std::int64_t, Episodes::Episode>> outages_;
+  std::map<NodeId, std::int64_t> up_since_;
+  std::map<NodeId, std::int64_t> quarantined_at_;
+  std::map<std::string, Records> resource_settings_;
+  std::map<TaskId, Job> jobs_;
+  std::set<const Role*> still_down_;
+  std::map<const Role*, const Suspect*> last_crashes_;
+  Records cold_starts_;
+  const Suspect* cluster_stop_ = nullptr;
+};
+
+}  // namespace failsim::incident

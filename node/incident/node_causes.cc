@@ -1,0 +1,327 @@
+// Follows what happened to nodes, networks and volumes, in the order of the events.
+#include <algorithm>
+
+#include "node/incident/inquiry.h"
+
+namespace failsim::incident {
+
+void Inquiry::follow_infrastructure(const Record& event) {
+  const std::string& kind = event.kind();
+  const std::int64_t time = event.wall_time_ns();
+  if (event.context().is_reset()) requested(event, "").last_ns = time;
+  if (event.context().is_cold_start()) cold_starts_.push_back(&event);
+  if (is(event, "node-state")) {
+    if (field(event, "from") == "Up") describe_departure(follow_departure(event), event);
+    if (field(event, "to") == "Up") follow_return(event);
+  } else if (is(event, "node-paused")) {
+    if (event_field(event, "drain").flag()) drain_of(event.node(), time);
+  } else if (is(event, "drain-ended")) {
+    quote(drain_of(event.node(), time), event);
+    drains_.end(object_of(event.node()), time);
+  } else if (is(event, "node-resumed")) {
+    const Episodes::Episode* drain = drains_.latest(object_of(event.node()), time);
+    if (drain != nullptr && !drain->draft->steps.contains("node" + kind))
+      quote(*drain->draft, event);
+  } else if (event.context().trigger() == pb::TRIGGER_DRAIN && kind.ends_with("-moves")) {
+    drain_of(event.node(), time);  // The drain of a node that was paused has no event of its own.
+  } else if (kind.starts_with("node-")) {
+    follow_absent_node(event);
+  } else if (kind.starts_with("interface-") || kind.starts_with("network-")) {
+    follow_network(event);
+  } else if (event.object().starts_with("volume/")) {
+    follow_volume(event);
+  } else if (is(event, "quorum-forced")) {
+    quote(requested(event, "An operator forced quorum."), event);
+  } else if (is(event, "witness-unreachable")) {
+    Verdict verdict;
+    for (const NodeId witness : kWitnesses) {
+      if (verdict.is_empty())
+        verdict = blame_.for_silence(witness,
+                                     blame_.before(time, 2 * history_.detection_time(time)), time);
+    }
+    quote(draft_for(verdict, "The witness became unreachable.", time), event);
+  } else if (is(event, "property") && event.object().starts_with("resource/")) {
+    const std::string property = field(event, "name");
+    if (property.ends_with("Answer") || property == "FailingNodes")
+      resource_settings_[event.object()].push_back(&event);
+  }
+}
+
+Draft& Inquiry::follow_departure(const Record& event) {
+  const Record::Context& context = event.context();
+  const NodeId node = event.node();
+  const std::int64_t time = event.wall_time_ns();
+  const Duration detection = history_.detection_time(time);
+  const std::string reason = field(event, "reason");
+  const bool is_dead = context.is_dead() || reason == kProcessJoined || reason == kProcessDead;
+  const std::int64_t seen = context.last_seen_ns() == 0
+                                ? time
+                                : std::min(history_.event_time(context.last_seen_ns()), time);
+  const std::int64_t since =
+      std::max(is_dead ? seen : std::min(seen, blame_.before(time, detection)),
+               std::min(up_since_[node] + 1, time));
+  const std::int64_t from =
+      std::max(blame_.before(since, detection / 2), std::min(up_since_[node] + 1, time));
+
+  Verdict verdict =
+      is_dead ? blame_.for_exit(node, from, time) : blame_.for_silence(node, from, time);
+  if (verdict.is_empty() && !is_dead) {
+    verdict = reason.starts_with(kSilentFor) ? blame_.for_lost_quorum(from)
+                                             : blame_.for_lost_lease(node, time);
+  }
+  const std::string name = subject_of(event);
+  Draft* draft = nullptr;
+  if (reason == "it is evicted") {
+    draft = &planned(Cause::Kind::kOperator, "An operator evicted " + name + ".", time);
+  } else if (verdict.is_empty() && reason == kQuorumWasForced) {
+    draft = &requested(event, "An operator forced quorum.");
+  } else if (verdict.is_empty() && context.has_left()) {
+    draft = &planned(Cause::Kind::kOperator, name + " was asked to stop.", since);
+  } else {
+    draft = &draft_for(verdict,
+                       context.is_cold_start() ? "Every node stopped."
+                       : is_dead               ? "The process of " + name + " ended."
+                                               : name + " became unreachable.",
+                       since);
+  }
+  absences_.begin(object_of(node), since, *draft);
+  return *draft;
+}
+
+std::vector<Setting> Inquiry::heartbeat_settings(const std::string& distance,
+                                                 std::int64_t time) const {
+  return {history_.setting(distance + "Threshold", time),
+          history_.setting(distance + "Delay", time)};
+}
+
+std::vector<Setting> Inquiry::lease_settings(std::int64_t time) const {
+  const Duration detection = history_.detection_time(time);
+  std::vector<Setting> settings = heartbeat_settings(
+      history_.detection_time("SameSubnet", time) == detection ? "SameSubnet" : "CrossSite", time);
+  if (history_.lease_length(time) > detection)
+    settings.push_back(history_.setting("ResiliencyDefaultPeriod", time));
+  return settings;
+}
+
+void Inquiry::describe_departure(Draft& draft, const Record& event) {
+  if (field(event, "to") == "Up") return;
+  const std::int64_t time = event.wall_time_ns();
+  const std::string reason = field(event, "reason");
+  if (event.context().has_left())
+    return remark(draft, event, {"@ left the cluster.", event.object()});
+  if (event.context().is_dead()) {
+    return remark(draft, event,
+                  {"@ [was|were] marked Down, because [its process|their processes] had ended.",
+                   event.object()});
+  }
+  // The reason has the time that applied, which depends on the site of the leader.
+  for (const std::string distance : {"SameSubnet", "CrossSite"}) {
+    const bool is_across = state_.layout().are_apart(event.context().leader(), event.node());
+    const Duration limit = history_.detection_time(distance, time);
+    if (distance == "SameSubnet" && is_across &&
+        limit == history_.detection_time("CrossSite", time))
+      continue;
+    if (!reason.ends_with(" " + std::to_string(limit / kMillisecond) + " ms")) continue;
+    std::vector<Setting> settings = heartbeat_settings(distance, time);
+    if (!reason.starts_with(kSilentFor)) return quote(draft, event, std::move(settings));
+    const pb::EventRecord* next = state_.events().contains(event.number() + 1)
+                                      ? state_.events().find(event.number() + 1)->second.get()
+                                      : &event;
+    const std::string outcome = is(*next, "node-isolated") ? "isolated." : "marked Down.";
+    return remark(
+        draft, event,
+        {"@ missed # heartbeats and [was|were] " + outcome, event.object(), std::move(settings),
+         std::to_string(history_.cluster_value(distance + "Threshold", time))});
+  }
+  if (!reason.starts_with(kCutOffFrom)) return quote(draft, event);
+  quote(draft, event, {history_.setting("ClusSvcRegroupPruningTimeout", time)});
+}
+
+void Inquiry::follow_return(const Record& event) {
+  const NodeId node = event.node();
+  const std::int64_t time = event.wall_time_ns();
+  up_since_[node] = time;
+  Draft* draft = absences_.end(object_of(node), time);
+  if (draft == nullptr) return;
+  add_hindrances(*draft, node, time);
+  const bool has_restarted = field(event, "reason") == kProcessJoined;
+  Remark back{has_restarted ? "@ started again and joined the cluster."
+                            : "@ [was|were] reachable again and rejoined the cluster.",
+              event.object()};
+  const bool has_booted = has_restarted && draft->suspect != nullptr &&
+                          draft->suspect->is_graceful && !draft->suspect->spares_computer;
+  if (const auto quarantine = quarantined_at_.extract(node)) {
+    back = {"@ rejoined the cluster after the quarantine.",
+            event.object(),
+            {history_.setting("QuarantineDuration", quarantine.mapped())}};
+  } else if (const Duration reboot = history_.cluster_value("RebootTime", time) * kMillisecond;
+             has_booted && reboot != 0 && time - draft->incident.start_ns >= reboot) {
+    back.settings = {history_.setting("RebootTime", time)};
+  }
+  remark(*draft, event, back);
+}
+
+// Names the other faults and actions that kept the node away.
+void Inquiry::add_hindrances(Draft& draft, NodeId node, std::int64_t time) {
+  const std::int64_t since = absences_.latest(object_of(node), kNever)->from;
+  for (const Suspect* other : blame_.active(since, time)) {
+    const bool hinders = other->harm == Harm::kDelaysReturn || other->harm == Harm::kEndsProcess ||
+                         other->harm == Harm::kFreezes || other->harm == Harm::kDisconnects;
+    const std::int64_t start = history_.event_time(other->start);
+    if (!hinders || start >= time || !other->affects(node, history_.plain_time(since) + 1) ||
+        draft.incident.cause.text.find(other->cause.text) != std::string::npos) {
+      continue;
+    }
+    draft_of(*other).may_have_contributed = true;
+    remark(draft, std::max(start, draft.incident.start_ns), {other->cause.text, object_of(node)})
+        .step.text = "In addition: " + other->cause.text;
+  }
+}
+
+void Inquiry::follow_absent_node(const Record& event) {
+  const std::int64_t time = event.wall_time_ns();
+  const std::string node = object_of(event.node());
+  if (is(event, "node-quarantined")) quarantined_at_[event.node()] = time;
+  if (is(event, "node-quarantine-cleared")) quarantined_at_.erase(event.node());
+  Draft* draft = absences_.at(node, kNever);
+  if (is(event, "node-quarantined")) {
+    // If the node has restarted unnoticed, the event of its departure comes after this one.
+    if (draft == nullptr) {
+      draft = &draft_for(blame_.for_exit(event.node(), time, time),
+                         "The process of " + subject_of(event) + " ended.", time);
+    }
+    remark(*draft, event,
+           {"@ [was|were] quarantined for failing too often within an hour.",
+            node,
+            {history_.setting("QuarantineThreshold", time),
+             history_.setting("QuarantineDuration", time)}});
+  }
+  if (draft == nullptr) return;
+  if (is(event, "node-not-isolated") && field(event, "reason") == kIsolationExpired) {
+    remark(*draft, event,
+           {"@ did not return in time, so the isolation ended.",
+            node,
+            {history_.setting("ResiliencyDefaultPeriod", absences_.latest(node, kNever)->from)}});
+  } else if (is(event, "node-fenced") || is(event, "node-quarantine-cleared") ||
+             is(event, "node-evicted")) {
+    quote(*draft, event);
+  }
+  if (is(event, "node-evicted")) absences_.end(node, time);
+}
+
+Draft& Inquiry::drain_of(NodeId node, std::int64_t time) {
+  if (Draft* known = drains_.at(object_of(node), time)) return *known;
+  // A node that is stopped as soon as its drain ends was drained for that stop.
+  const std::int64_t end = std::min(history_.next_drain_end(node, time), now_);
+  const Verdict stop = blame_.for_exit(node, time, end + kSecond);
+  Draft& draft =
+      !stop.causes.empty() && stop.causes.front()->is_graceful
+          ? draft_of(*stop.causes.front())
+          : planned(Cause::Kind::kOperator, "An operator drained " + name_of(node) + ".", time);
+  drains_.begin(object_of(node), time, draft);
+  return draft;
+}
+
+void Inquiry::follow_network(const Record& event) {
+  const std::int64_t time = event.wall_time_ns();
+  const std::string network = field(event, "network");
+  const std::string interface = event.object() + "/" + network;
+  if (event.kind().ends_with("-up")) {
+    if (Draft* draft = networks_.end(interface, time)) quote(*draft, event);
+    return;
+  }
+  Verdict verdict = blame_.for_interface(event.node(), state_.names().find_network(network), time);
+  if (verdict.is_empty()) verdict = blame_.for_lost_lease(event.node(), time);
+  Draft& draft = draft_for(verdict, "Heartbeats were lost on " + network + ".", time);
+  networks_.begin(interface, time, draft);
+  quote(draft, event, heartbeat_settings("SameSubnet", time));
+}
+
+Draft* Inquiry::broken_network_of(NodeId node, std::int64_t time) const {
+  for (const std::string& object : {object_of(node), std::string("cluster")}) {
+    const Episodes::Episode* latest = nullptr;
+    for (NetworkId id = 1; id <= state_.layout().networks; ++id) {
+      const auto* episode =
+          networks_.first_within(object + "/" + state_.names().network(id), time, time);
+      if (episode != nullptr && (latest == nullptr || episode->from > latest->from))
+        latest = episode;
+    }
+    if (latest != nullptr) return latest->draft;
+  }
+  return nullptr;
+}
+
+// Returns the latest departure or drain of the nodes that a reason names.
+Draft* Inquiry::incident_of_nodes_in(const std::string& text, std::int64_t time) {
+  const Episodes::Episode* latest = nullptr;
+  for (std::size_t begin = 0; begin < text.size();) {
+    const std::size_t end = std::min(text.find_first_of(" ,", begin), text.size());
+    for (const Episodes* episodes : {&drains_, &absences_}) {
+      const Episodes::Episode* episode =
+          episodes->latest("node/" + text.substr(begin, end - begin), time);
+      if (episode != nullptr && (latest == nullptr || episode->from > latest->from))
+        latest = episode;
+    }
+    begin = end + 1;
+  }
+  return latest == nullptr ? nullptr : latest->draft;
+}
+
+void Inquiry::follow_volume(const Record& event) {
+  const std::int64_t time = event.wall_time_ns();
+  const std::string name = subject_of(event);
+  if (is(event, "volume-removed")) volumes_.end(name, time);
+  if (is(event, "renamed")) {
+    if (Draft* draft = volumes_.end(field(event, "from"), time)) volumes_.begin(name, time, *draft);
+  }
+  if (has_fields(event, {"of"})) {
+    if (Draft* draft = incident_of_nodes_in(field(event, "of"), time)) quote(*draft, event);
+  }
+  if (!is(event, "volume-state")) return;
+  if (field(event, "to").starts_with("Active")) {
+    if (Draft* draft = volumes_.end(name, time)) {
+      remark(*draft, event,
+             {"@ [was|were] usable again.",
+              event.object(),
+              {history_.setting({ObjectKind::kVolume, name}, "PauseTime", time)}});
+    }
+    return;
+  }
+  Draft* draft = volumes_.at(name, kNever);
+  if (draft == nullptr) {
+    const std::string reason = field(event, "reason");
+    if (reason.find("reach") == std::string::npos) draft = incident_of_nodes_in(reason, time);
+    if (reason.starts_with("CsvBalancer") || reason.ends_with("affinity rule")) {
+      draft =
+          &planned(Cause::Kind::kCluster, "The cluster moved the coordinators of volumes.", time);
+    }
+    if (draft == nullptr && event.context().is_requested()) {
+      draft = field(event, "to") == "Paused"
+                  ? &planned(Cause::Kind::kOperator,
+                             "An operator made " + name + " change its coordinator node.", time)
+                  : &requested(event, "An operator made " + name + " unavailable.");
+    }
+    if (draft == nullptr) draft = &draft_for(Verdict(), name + " became unusable.", time);
+    volumes_.begin(name, time, *draft);
+  }
+  quote(*draft, event);
+}
+
+Draft& Inquiry::cause_of_lost_lease(NodeId node, std::int64_t time) {
+  const Verdict verdict = blame_.for_lost_lease(node, time);
+  Draft* absent = absences_.at(object_of(node), time);
+  if (absent != nullptr && !verdict.is_quorum_loss) return *absent;
+  return draft_for(verdict, "Nodes lost contact with a majority of the votes.", time);
+}
+
+void Inquiry::follow_local_events() {
+  for (const auto& [node, events] : evidence_.local_events) {
+    for (const LocalEvent& event : events) {
+      if (event.id != kQuorumLost || event.wall_time_ns > now_) continue;
+      remark(cause_of_lost_lease(node, event.wall_time_ns), event.wall_time_ns,
+             {"@ reported the loss of quorum.", object_of(node)});
+    }
+  }
+}
+
+}  // namespace failsim::incident

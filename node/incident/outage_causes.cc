@@ -1,0 +1,247 @@
+// Gives each stored outage to an incident, and corrects an estimated start where the evidence can.
+#include <algorithm>
+#include <iterator>
+
+#include "cluster/migration/precopy_policy.h"
+#include "cluster/state/outages.h"
+#include "cluster/state/resource_view.h"
+#include "node/incident/inquiry.h"
+
+namespace failsim::incident {
+
+void Inquiry::follow_outage(const Role& vm, pb::Outage outage, std::int64_t not_before) {
+  Draft& draft = cause_of(vm, outage);
+  const std::int64_t start = std::min(std::max(outage.start_ns(), not_before), end_of(outage));
+  outages_[&vm][start] = {start, outage.end_ns() != 0 ? outage.end_ns() : kNever, &draft};
+  Interruption interruption{vm.name,
+                            true,
+                            std::string(kOutageCauseNames[outage.cause()]),
+                            start,
+                            outage.end_ns(),
+                            outage.restarted(),
+                            outage.is_estimate()};
+  interruption.job = outage.job();
+  interruption.from = name_of(outage.guest().node());
+  if (outage.resumed_in_place()) interruption.to = interruption.from;
+  for (const Record* event : between(vm.events, start, outage.end_ns())) {
+    if (is(*event, "owner") || (is(*event, "vm-state") && field(*event, "to") == "Running"))
+      interruption.to = name_of(event->node());
+  }
+  if (const auto job = jobs_.find(outage.job()); job != jobs_.end() && interruption.to.empty() &&
+                                                 outage.end_ns() != 0 &&
+                                                 job->second.failure == nullptr) {
+    interruption.to = name_of(job->second.link.second);
+  }
+  if (outage.cause() == pb::Outage::LEASE_EXPIRED) {
+    remark(draft, start,
+           {"@ stopped running, because the lease of # expired.", vm.object(),
+            lease_settings(start), interruption.from});
+  } else if (outage.cause() == pb::Outage::STORAGE && outage.volume().empty()) {
+    remark(draft, start,
+           {"@ [was|were] paused, because # lost access to shared storage.",
+            vm.object(),
+            {history_.setting("PauseIsolatedVms", start)},
+            interruption.from});
+  } else if (outage.cause() == pb::Outage::STORAGE) {
+    remark(draft, start, {"@ [was|were] paused to wait for #.", vm.object(), {}, outage.volume()});
+  }
+  add_interruption(draft, vm, std::move(interruption));
+}
+
+Draft* Inquiry::outage_at(const Role* vm, std::int64_t time) {
+  const auto& outages = outages_[vm];
+  const auto later = outages.upper_bound(time);
+  return later != outages.begin() && time <= std::prev(later)->second.to
+             ? std::prev(later)->second.draft
+             : nullptr;
+}
+
+Draft& Inquiry::cause_of(const Role& vm, pb::Outage& outage) {
+  const NodeId node = outage.guest().node();
+  const std::int64_t start = outage.start_ns();
+  switch (outage.cause()) {
+    case pb::Outage::HOST_LOST:
+      return cause_of_lost_host(vm, outage);
+    case pb::Outage::HOST_FROZEN:
+      return draft_for(blame_.for_freeze(node, start, end_of(outage)),
+                       name_of(node) + " did not run its guests for a while.", start);
+    case pb::Outage::STORAGE:
+      if (outage.volume().empty()) return cause_of_lost_lease(node, start);
+      if (Draft* draft = volumes_.at(outage.volume(), start)) return *draft;
+      return draft_for(Verdict(), outage.volume() + " became unusable.", start);
+    case pb::Outage::LEASE_EXPIRED:
+      return cause_of_lost_lease(node, start);
+    case pb::Outage::LIVE_MIGRATION:
+      return cause_of_blackout(vm, outage);
+    case pb::Outage::GUEST_FAILURE:
+      return cause_of_guest_failure(vm, outage);
+    default:
+      return cause_of_stop(vm, outage);
+  }
+}
+
+std::int64_t Inquiry::end_of_lease(std::int64_t time) const {
+  const bool pauses = history_.cluster_value("PauseIsolatedVms", time) != 0;
+  const Duration length = pauses ? history_.detection_time(time) : history_.lease_length(time);
+  // The last renewal may be one heartbeat old, and a node shortens its lease to allow for clock
+  // drift.
+  const Duration margin =
+      history_.cluster_value("SameSubnetDelay", time) * kMillisecond + length / 1000;
+  return history_.event_time(history_.plain_time(time) + length - margin);
+}
+
+Draft& Inquiry::cause_of_lost_host(const Role& vm, pb::Outage& outage) {
+  const NodeId node = outage.guest().node();
+  const std::int64_t start = outage.start_ns();
+  const Episodes::Episode* absence =
+      absences_.first_within(object_of(node), start - 1, end_of(outage));
+  // The guest ran until it was migrated, which was just after its node had returned.
+  if (absence == nullptr && !outage.restarted()) {
+    for (const Record* event : between(vm.events, start, end_of(outage))) {
+      if (!is(*event, "migrated")) continue;
+      outage.set_cause(pb::Outage::LIVE_MIGRATION);
+      outage.set_job(event_field(*event, "job_id").number());
+      return cause_of_blackout(vm, outage);
+    }
+  }
+  Draft& draft = absence != nullptr ? *absence->draft
+                                    : draft_for(blame_.for_silence(node, start, end_of(outage)),
+                                                name_of(node) + " became unreachable.", start);
+  const Suspect* suspect = draft.suspect;
+  const bool is_unclustered = vm.row != nullptr && vm.row->is_unclustered();
+  if (suspect == nullptr || (suspect->spares_computer && is_unclustered)) return draft;
+  const std::int64_t struck = history_.event_time(suspect->start);
+  // The guest may have stopped earlier, and its node's measurement of that died with the node.
+  if (const Verdict quorum = blame_.for_lost_quorum(struck - 1);
+      !quorum.causes.empty() && !is_unclustered) {
+    const std::int64_t stopped = end_of_lease(history_.event_time(quorum.causes.back()->start));
+    if (stopped < struck) {
+      outage.set_start_ns(stopped);
+      outage.set_is_estimate(true);
+      return draft_for(quorum, "", stopped);
+    }
+  }
+  for (const Suspect* other : blame_.active(struck, struck)) {
+    if (other->start >= suspect->start || !other->affects(node, suspect->start)) continue;
+    if (other->harm == Harm::kDisconnects) return draft;
+    if (other->harm == Harm::kFreezes && other->stops_guests()) {
+      outage.set_start_ns(history_.event_time(other->start));
+      return draft_of(*other);
+    }
+  }
+  if (struck > end_of(outage) || (!outage.is_estimate() && start < struck)) return draft;
+  if (suspect->stops_guests() && suspect->victims.contains(node)) {
+    outage.set_start_ns(struck);
+    outage.set_is_estimate(false);
+  } else {
+    outage.set_start_ns(std::max(start, history_.event_time(suspect->earliest)));
+  }
+  return draft;
+}
+
+Draft& Inquiry::cause_of_blackout(const Role& vm, const pb::Outage& outage) {
+  const std::int64_t start = outage.start_ns();
+  const auto found = jobs_.find(outage.job());
+  if (found == jobs_.end())
+    return planned(Cause::Kind::kUnknown, "VMs were migrated. The events that say why are gone.",
+                   start);
+  const Job& job = found->second;
+  if (job.failure != nullptr) return *job.failure;
+  // A blackout within the job's limit is the normal cost of the move, whatever else went on.
+  const pb::Task* task = state_.task(outage.job());
+  const Duration length = history_.plain_time(end_of(outage)) - history_.plain_time(start);
+  const bool is_normal =
+      task == nullptr || length <= settings_of(task->job().parameters()).downtime_limit;
+  if (is_normal && !outage.restarted()) return *job.origin;
+  for (const NodeId node : {job.link.second, job.link.first}) {
+    if (const auto* absence = absences_.first_within(object_of(node), start, end_of(outage)))
+      return *absence->draft;
+  }
+  const bool was_forced = task != nullptr && task->job().statistics().forced_switch();
+  Verdict verdict = blame_.for_transfer(job.link, vm, true, start, end_of(outage));
+  if (verdict.is_empty() && !was_forced)
+    verdict = blame_.for_lost_lease(job.link.second, start + (end_of(outage) - start) / 2);
+  return verdict.is_empty()
+             ? *job.origin
+             : draft_for(verdict, "The blackout of a live migration exceeded its limit.", start);
+}
+
+Draft& Inquiry::cause_of_guest_failure(const Role& vm, pb::Outage& outage) {
+  const NodeId node = outage.guest().node();
+  const std::int64_t start = outage.start_ns();
+  const Duration detection = history_.detection_time(start);
+  const auto during = between(vm.events, start, end_of(outage));
+  const auto reports = [&during](std::string_view phrase) {
+    return std::ranges::any_of(during, [phrase](const Record* event) {
+      return field(*event, "reason").find(phrase) != std::string::npos;
+    });
+  };
+  if (!during.empty() && during.front()->wall_time_ns() == start &&
+      during.front()->context().is_requested()) {
+    const Record& event = *during.front();
+    return requested(
+        event, is(event, "guest") ? sentence(event) : "An operator made " + vm.name + " fail.");
+  }
+  if (reports("(CheckApplicationHealth)")) {
+    const auto earlier = between(vm.events, 0, start);
+    const auto failed = std::find_if(earlier.rbegin(), earlier.rend(), [](const Record* event) {
+      return field(*event, "does") == "fail-application";
+    });
+    if (failed != earlier.rend()) return requested(**failed, sentence(**failed));
+  }
+  if (outage.is_estimate() && reports("lost quorum")) {
+    // The cluster learns of this only when quorum returns, and the node measures it even later.
+    outage.set_cause(pb::Outage::LEASE_EXPIRED);
+    const std::int64_t without_quorum =
+        blame_.before(start, history_.lease_length(start) / 2 + detection / 2);
+    Draft& draft = cause_of_lost_lease(node, without_quorum);
+    outage.set_start_ns(std::min(start, end_of_lease(draft.incident.start_ns)));
+    return draft;
+  }
+  // An estimate begins when the cluster reacts, which is after the restart delay.
+  const auto delay =
+      static_cast<Duration>(
+          history_.value({ObjectKind::kResource, vm_resource(vm.name)}, "RestartDelay", start)
+              .value_or(0)) *
+      kMillisecond;
+  const std::int64_t from =
+      outage.is_estimate() ? blame_.before(start, delay + 2 * detection + kSecond) : start;
+  const Verdict crash = blame_.for_harm(Harm::kCrashesGuest, kNoNode, &vm, from,
+                                        std::min(start + kSecond, end_of(outage)));
+  if (!crash.causes.empty()) {
+    outage.set_start_ns(std::min(start, history_.event_time(crash.causes.front()->start)));
+    return draft_of(*crash.causes.front());
+  }
+  if (const auto job = jobs_.find(outage.job());
+      job != jobs_.end() && job->second.failure != nullptr)
+    return *job->second.failure;
+  if (Draft* draft = failed_resources_.at(vm.object(), start)) return *draft;
+  return draft_for(Verdict(), "The guest of " + vm.name + " failed.", start);
+}
+
+// The cluster itself stopped the guest, so the events of that moment say why.
+Draft& Inquiry::cause_of_stop(const Role& vm, const pb::Outage& outage) {
+  const NodeId node = outage.guest().node();
+  const std::int64_t start = outage.start_ns();
+  for (const Record* event : between(vm.events, start, start)) {
+    if (is(*event, "vm-moves")) return origin_of_move(vm, *event);
+    if (is(*event, "vm-preempted")) {
+      if (Draft* draft = outage_at(history_.role_named(field(*event, "by"), start), start))
+        return *draft;
+      return draft_for({Cause::Kind::kCluster,
+                        field(*event, "by") + " needed the memory of VMs with a lower priority."},
+                       start);
+    }
+    if (is(*event, "group-cannot-leave")) {
+      if (Draft* draft = drains_.at(object_of(node), start)) return *draft;
+    }
+    if (!event->context().is_requested()) continue;
+    if (outage.cause() == pb::Outage::OFFLINE_MOVE) return origin_of_move(vm, *event);
+    if (blame_.for_exit(node, start, start).causes.empty()) {
+      return planned(Cause::Kind::kOperator, "An operator restarted " + vm.name + ".", start);
+    }
+  }
+  return draft_for(blame_.for_exit(node, start, start), "VMs were stopped.", start);
+}
+
+}  // namespace failsim::incident

@@ -1,0 +1,21 @@
+// The small phrases from which an account's sentences are made.
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "cluster/base/time.h"
+
+namespace failsim::incident {
+
+// Returns a text such as "35 ms", "20.1 s" or "4 min 21 s".
+std::string span_text(Duration span);
+// Returns "1 VM" or "25 VMs".
+std::string counted(std::size_t count, std::string_view noun);
+// Returns "a, b and c", or a count such as "25 VMs" if there are more than three names.
+std::string named_or_counted(const std::vector<std::string>& names, std::string_view noun);
+// Returns "a, b, c and 22 more".
+std::string first_few(const std::vector<std::string>& names);
+
+}  // namespace failsim::incident

@@ -1,0 +1,202 @@
+// Turns the events of a VM into the steps of the incidents that interrupted it.
+#include <algorithm>
+#include <cstdlib>
+#include <utility>
+
+#include "cluster/state/resource_view.h"
+#include "cluster/state/volumes.h"
+#include "node/incident/inquiry.h"
+
+namespace failsim::incident {
+namespace {
+
+// If a reason names the first property, the wait before it came from the second.
+struct Governor {
+  std::string_view named;
+  ObjectKind kind;
+  std::string_view property;
+};
+constexpr Governor kGovernors[] = {
+    {"AutomaticCriticalErrorActionTimeout", ObjectKind::kVm, "AutomaticCriticalErrorActionTimeout"},
+    {"CheckHeartbeat", ObjectKind::kVm, "HeartbeatTimeout"},
+    {"CheckApplicationHealth", ObjectKind::kVm, "HeartbeatTimeout"},
+    {"RestartThreshold", ObjectKind::kResource, "RestartThreshold"},
+    {"RestartThreshold", ObjectKind::kResource, "RetryPeriodOnFailure"},
+    {"FailoverThreshold", ObjectKind::kGroup, "FailoverThreshold"},
+    {"FailoverThreshold", ObjectKind::kGroup, "FailoverPeriod"},
+};
+
+bool is_zero(const Setting& setting) {
+  return setting.value.empty() || setting.value.starts_with("0 ");
+}
+
+}  // namespace
+
+Setting Inquiry::setting_of(const Role& role, ObjectKind kind, std::string_view property,
+                            std::int64_t time) const {
+  if (role.row == nullptr) return {std::string(property), ""};
+  const std::string object = kind == ObjectKind::kResource ? vm_resource(role.name)
+                             : kind == ObjectKind::kVolume ? volume_of(*role.row)
+                                                           : role.name;
+  return history_.setting({kind, object}, property, time);
+}
+
+void Inquiry::add_vm_steps(const Role& vm) {
+  std::int64_t started = 0;
+  bool is_restore = false;
+  for (const Record* event : vm.events) {
+    const std::int64_t time = event->wall_time_ns();
+    Draft* draft = outage_at(&vm, time);
+    // A second failure may strike during an outage, and the oldest outages are not kept.
+    if (is(*event, "owner") && field(*event, "reason").starts_with(kOwnerGone)) {
+      if (const auto* absence = absences_.latest("node/" + field(*event, "from"), time))
+        draft = absence->draft;
+    }
+    if (is(*event, "vm-operation-failed") && (draft == nullptr || draft->is_planned)) {
+      follow_failed_operation(vm, *event);
+    } else if (draft != nullptr && !is(*event, "vm-state")) {
+      add_recovery_step(*draft, vm, *event);
+    }
+    if (draft == nullptr || !is(*event, "vm-state")) continue;
+    const std::string to = field(*event, "to");
+    if (to == "TurningOn" || to == "Restoring") {
+      started = time;
+      is_restore = to == "Restoring";
+    } else if (to == "Running" && started != 0) {
+      std::vector<Setting> settings = {setting_of(vm, ObjectKind::kVolume, "Speed", started)};
+      if (!is_restore)
+        settings.insert(settings.begin(), setting_of(vm, ObjectKind::kVm, "BootTime", started));
+      std::erase_if(settings, is_zero);
+      remark(*draft, *event,
+             {is_restore ? "@ [was|were] restored from the saved state." : "@ finished booting.",
+              vm.object(), settings});
+      started = 0;
+    }
+  }
+}
+
+void Inquiry::add_recovery_step(Draft& draft, const Role& vm, const Record& event) {
+  const std::int64_t time = event.wall_time_ns();
+  if (is(event, "owner") || is(event, "group-owner")) return add_owner_step(draft, vm, event);
+  if (is(event, "vm-preempted")) {
+    return remark(draft, event,
+                  {"@ [was|were] stopped to free memory for #.",
+                   vm.object(),
+                   {setting_of(vm, ObjectKind::kGroup, "Priority", time)},
+                   field(event, "by")});
+  }
+  if (is(event, "vm-waits-for-room")) {
+    draft.has_failure = true;
+    return remark(draft, event, {"No node could take @.", vm.object()});
+  }
+  const bool is_vm_resource =
+      is(event, "resource-state") && subject_of(event) == vm_resource(field(event, "group"));
+  if (!event.kind().ends_with("-left-failed") && !is(event, "vm-operation-failed") &&
+      !is(event, "group-cannot-leave") && !is_vm_resource)
+    return;
+  std::vector<Setting> settings;
+  const std::string reason = field(event, "reason");
+  for (const Governor& governor : kGovernors) {
+    if (reason.find(governor.named) != std::string::npos)
+      settings.push_back(setting_of(vm, governor.kind, governor.property, time));
+  }
+  quote(draft, event, std::move(settings));
+}
+
+void Inquiry::add_owner_step(Draft& draft, const Role& role, const Record& event) {
+  const std::int64_t time = event.wall_time_ns();
+  const std::string reason = field(event, "reason");
+  if (reason == kLiveMigration) return;
+  const bool stays = field(event, "from") == field(event, "to");
+  Remark step{stays ? "@ [was|were] restarted on #." : "@ failed over to #.",
+              role.object(),
+              {},
+              field(event, "to")};
+  if (!is_failover(reason)) {
+    step.pattern = "@ [was|were] moved to #.";
+  } else if (reason.starts_with(kOwnerGone)) {
+    const Duration delay = history_.cluster_value("ClusterGroupWaitDelay", time) * kSecond;
+    if (!stays && delay != 0 &&
+        !between(cold_starts_, time - delay - kSecond, time - delay + kSecond).empty()) {
+      step.settings = {history_.setting("ClusterGroupWaitDelay", time)};
+    }
+    if (role.is_vm && outage_at(&role, time) == nullptr)
+      step.pattern = "@ [was|were] assigned to #.";
+  } else if (role.is_vm && reason.starts_with(kMayRunAgain)) {
+    // The VM has waited for one of these, unless it has waited for memory or for an operator.
+    const auto earlier = between(role.events, 0, time - 1);
+    for (const std::string_view wait : {"RestartDelay", "RetryPeriodOnFailure"}) {
+      const auto length =
+          static_cast<Duration>(
+              history_.value({ObjectKind::kResource, vm_resource(role.name)}, wait, time)
+                  .value_or(0)) *
+          kMillisecond;
+      if (length != 0 && !earlier.empty() &&
+          std::abs(time - earlier.back()->wall_time_ns() - length) < length / 2) {
+        step.settings = {setting_of(role, ObjectKind::kResource, wait, time)};
+      }
+    }
+  } else if (role.is_vm && reason != kRestoredFromSnapshot) {
+    const bool lacked_quorum = reason.find("lost quorum") != std::string::npos;
+    step.settings = {lacked_quorum ? history_.setting("EndVmsWithoutQuorum", time)
+                                   : setting_of(role, ObjectKind::kResource,
+                                                stays ? "RestartDelay" : "RestartThreshold", time)};
+    // A start that a fault has refused makes the outage longer.
+    for (const Harm harm : {Harm::kFailsOperation, Harm::kTakesMemory}) {
+      const NodeId node = state_.names().find_node(field(event, "from"));
+      for (const Suspect* suspect : blame_.for_harm(harm, node, nullptr, time, time).causes)
+        draft_of(*suspect).may_have_contributed = true;
+    }
+  }
+  remark(draft, event, step);
+}
+
+void Inquiry::follow_failed_operation(const Role& vm, const Record& event) {
+  const std::int64_t time = event.wall_time_ns();
+  const std::string reason = field(event, "reason");
+  // Only an error that a hypervisor reports can come from a fault. Such an error names the node.
+  if (reason.find("' on ") != std::string::npos) {
+    const Harm harm =
+        reason.find("memory") != std::string::npos ? Harm::kTakesMemory : Harm::kFailsOperation;
+    const std::int64_t from = blame_.before(time, kSecond);
+    Verdict verdict = blame_.for_harm(Harm::kCrashesGuest, kNoNode, &vm, from, time);
+    if (verdict.is_empty()) verdict = blame_.for_harm(harm, event.node(), nullptr, from, time);
+    return quote(draft_for(verdict, "An operation on " + vm.name + " failed.", time), event);
+  }
+  quote(draft_for({Cause::Kind::kCluster, "An operation on " + vm.name + " failed."}, time), event);
+}
+
+void Inquiry::follow_adapters(const Role& vm) {
+  Draft* draft = nullptr;
+  Interruption open;
+  for (const Record* event : vm.events) {
+    const std::int64_t time = event->wall_time_ns();
+    if (is(*event, "vm-disconnected") && draft == nullptr) {
+      draft = event->context().is_requested()
+                  ? &draft_for({Cause::Kind::kOperator,
+                                "An operator's request left VMs without their network."},
+                               time)
+                  : broken_network_of(event->node(), time);
+      if (draft == nullptr) draft = &draft_for(Verdict(), "VMs lost their network.", time);
+      networks_.begin(vm.object(), time, *draft);
+      open = {.name = vm.name,
+              .kind = std::string(kDisconnected),
+              .start_ns = time,
+              .from = name_of(event->node())};
+      quote(*draft, *event);
+    } else if (draft != nullptr &&
+               (is(*event, "vm-reconnected") ||
+                (is(*event, "vm-state") &&
+                 (field(*event, "to") == "TurnedOff" || field(*event, "to") == "Saved")))) {
+      open.end_ns = time;
+      open.to = name_of(event->node());
+      add_interruption(*std::exchange(draft, nullptr), vm, open);
+    }
+  }
+  if (draft == nullptr) return;
+  if (vm.row == nullptr || vm.row->disconnected_ns() == 0)
+    open.end_ns = vm.events.back()->wall_time_ns();
+  add_interruption(*draft, vm, open);
+}
+
+}  // namespace failsim::incident

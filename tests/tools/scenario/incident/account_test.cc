@@ -1,0 +1,250 @@
+// The account of simulated runs whose causes are known.
+#include "node/incident/account.h"
+
+#include <algorithm>
+#include <stdexcept>
+
+#include <gmock/gmock.h>
+
+#include "node/incident/render.h"
+#include "tools/scenario/folder.h"
+#include "tools/scenario/virtual/virtual_run.h"
+
+namespace failsim::incident {
+namespace {
+
+using testing::AllOf;
+using testing::ElementsAre;
+using testing::HasSubstr;
+using testing::Not;
+
+constexpr const char* kTwoVms = R"(vms:
+  web: {memory: 64MiB, dirty-rate: 1MiB/s, modelled: true, owner: HV02}
+  db: {memory: 64MiB, dirty-rate: 1MiB/s, modelled: true, owner: HV01}
+)";
+
+Evidence after(const std::vector<std::string>& steps, const std::string& keys = "",
+               const std::string& vms = kTwoVms) {
+  std::string text =
+      "failsim: 2\nnodes: [HV01, HV02, HV03]\nleader: HV01\nrecovery: 0s\nguest-quantum: 1s\n" +
+      keys + "\n" + vms + "steps:\n  - pause: 2s\n";
+  for (const std::string& step : steps) text += "  - " + step + "\n";
+  const scenario::Loaded loaded = scenario::read_scenario("s.yaml", text, "");
+  if (!loaded.problems.empty()) throw std::invalid_argument(loaded.problems.front());
+  Evidence evidence;
+  for (const auto& violation : run_virtual(*loaded.scenario, {.evidence = &evidence}).violations)
+    ADD_FAILURE() << violation.text;
+  return evidence;
+}
+
+std::string text_of(const Evidence& evidence, std::int64_t since = 0) {
+  return account_text(to_json(account_of(evidence, since)));
+}
+
+std::string migration_of(const Evidence& evidence, const std::string& which) {
+  const Result<MigrationAccount> account = migration_account_of(evidence, which);
+  return account ? migration_text(to_json(account.value())) : account.error().message;
+}
+
+// Returns the cause of each incident that interrupted the role.
+std::vector<std::string> causes_for(const Evidence& evidence, const std::string& role) {
+  std::vector<std::string> causes;
+  for (const Incident& incident : account_of(evidence).incidents) {
+    if (std::ranges::count(incident.affected, role, &Interruption::name) != 0)
+      causes.push_back(incident.cause.text);
+  }
+  return causes;
+}
+
+template <typename... Texts>
+auto has(const Texts&... texts) {
+  return AllOf(HasSubstr(texts)...);
+}
+
+TEST(Account, OfAHealthyClusterIsAnAllClear) {
+  EXPECT_EQ(account_of(after({})).headline, "No incident is recorded. Nothing is wrong now.");
+}
+
+TEST(Account, FoldsVmsAndNamesTheSettingsAsTheyWereThen) {
+  std::string vms =
+      "vms:\n  sql: {memory: 64MiB, modelled: true, owner: HV02, PossibleOwners: [HV02]}\n";
+  for (int i = 0; i < 24; ++i)
+    vms += "  vm" + std::to_string(i) +
+           ": {memory: 64MiB, modelled: true, owner: HV02, BootTime: 5000}\n";
+  const std::string text = text_of(after({"fault: power-off HV02 for=1h", "pause: 5min",
+                                          "do: property set cluster SameSubnetThreshold 5",
+                                          "do: property set cluster ResiliencyDefaultPeriod 9"},
+                                         "profile: 2022", vms));
+  EXPECT_THAT(text, has("1 incident interrupted 25 VMs. 1 VM has not recovered.",
+                        "HV02 lost power (fault 1).", "HV02 missed 20 heartbeats and was isolated",
+                        "SameSubnetThreshold = 20", "ResiliencyDefaultPeriod = 4 min",
+                        "24 VMs failed over to HV01 and HV03.", "BootTime = 5 s",
+                        "24 VMs restarted after 4 min 2", "sql is still down after 5 min"));
+  EXPECT_LE(std::ranges::count(text, '\n'), 24);
+}
+
+TEST(Account, NamesTheThresholdBetweenSites) {
+  EXPECT_THAT(text_of(after({"fault: power-off HV02", "pause: 30s"},
+                            "sites: 2\nsettings: {CrossSiteThreshold: 7}")),
+              has("missed 7 heartbeats", "CrossSiteThreshold = 7"));
+}
+
+TEST(Account, DoesNotBlameOverlappingFaults) {
+  const Evidence evidence = after({"fault: link-delay HV02->all min=5ms", "fault: api-cut HV02",
+                                   "fault: link-cut HV02<->HV03", "pause: 3s",
+                                   "fault: power-off HV02", "fault: guest-crash db", "pause: 70s"});
+  EXPECT_THAT(causes_for(evidence, "web"), ElementsAre("HV02 lost power (fault 4)."));
+  EXPECT_THAT(causes_for(evidence, "db"), ElementsAre("The guest of db crashed (fault 5)."));
+  EXPECT_THAT(text_of(evidence),
+              has("Clients could not reach HV02 (fault 2).\n  No outage was traced to it."));
+
+  Evidence partial = evidence;
+  std::erase_if(partial.actions, [](const Action& action) { return action.fault > 2; });
+  EXPECT_THAT(causes_for(partial, "web"),
+              ElementsAre("HV02 became unreachable. The cause is unknown."));
+}
+
+TEST(Account, KeepsConsecutiveFaultsOfOneNodeApart) {
+  const Evidence evidence = after(
+      {"fault: freeze HV02 for=300ms", "pause: 400ms", "fault: power-off HV02 for=3s", "pause: 5s",
+       "do: migrate web --to HV02", "pause: 2s", "do: node kill HV02", "pause: 3s"});
+  EXPECT_THAT(causes_for(evidence, "web"),
+              ElementsAre("HV02 froze (fault 1).", "HV02 lost power (fault 2).",
+                          "An operator requested a move.", "An operator killed HV02."));
+  EXPECT_THAT(text_of(evidence, present_of(evidence) - kSecond),
+              AllOf(has("killed HV02"), Not(has("fault 2"))));
+}
+
+TEST(Account, ShowsADeadNodeBeforeTheClusterNotices) {
+  EXPECT_THAT(text_of(after({"fault: power-off HV02", "pause: 5s"}, "profile: 2022")),
+              has("web is still down after 5 s. The cluster has not noticed",
+                  "20 s (SameSubnetThreshold)"));
+}
+
+TEST(Account, InfersOutagesWithoutQuorumAndAfterAStop) {
+  std::vector<std::string> steps = {"fault: power-off HV02", "fault: power-off HV03", "pause: 10s"};
+  const auto both = ElementsAre(has("Too many votes", "(fault 1)", "(fault 2)"));
+  const Evidence evidence = after(steps);
+  EXPECT_THAT(text_of(evidence), has("The cluster has no quorum.", "2 VMs have not recovered."));
+  EXPECT_THAT(causes_for(evidence, "db"), both);
+  EXPECT_THAT(causes_for(evidence, "web"), ElementsAre("HV02 lost power (fault 1)."));
+  steps.emplace_back("do: down");
+  EXPECT_THAT(causes_for(after(steps), "db"), both);
+  steps.insert(steps.end(), {"do: up", "pause: 5s"});
+  EXPECT_THAT(causes_for(after(steps), "db"), both);
+}
+
+TEST(Account, CountsAVmThatEndedWithoutQuorumFromTheEndOfItsLease) {
+  const Evidence evidence = after(
+      {"do: property set vm/db BootTime 60000", "fault: freeze HV02,HV03 for=20s", "pause: 30s"},
+      "settings: {EndVmsWithoutQuorum: 1}");
+  EXPECT_THAT(causes_for(evidence, "db"), ElementsAre("HV02 and HV03 froze (fault 1)."));
+  EXPECT_EQ(causes_for(evidence, "web"), causes_for(evidence, "db"));
+  EXPECT_THAT(text_of(evidence),
+              has("db is still down after up to 29.", "EndVmsWithoutQuorum = 1"));
+}
+
+TEST(Account, FollowsAVmThroughItsRenameAndDeletion) {
+  const Evidence evidence = after({"fault: guest-crash web", "pause: 3s",
+                                   "do: vm rename web --to shop", "do: vm turn-off shop",
+                                   "pause: 1s", "do: vm delete shop", "do: vm rename db --to web"});
+  EXPECT_THAT(causes_for(evidence, "shop"), ElementsAre("The guest of web crashed (fault 1)."));
+  EXPECT_THAT(causes_for(evidence, "web"), ElementsAre());
+}
+
+TEST(Account, JoinsFaultsAcrossAnAdvanceOfTheClock) {
+  const Evidence evidence = after({"do: time advance 5h", "fault: power-off HV02", "pause: 100ms",
+                                   "do: time advance 2h", "pause: 5s", "do: time advance 1h"});
+  EXPECT_THAT(causes_for(evidence, "web"), ElementsAre("HV02 lost power (fault 1)."));
+  EXPECT_THAT(text_of(evidence), has("web restarted after 2 h.", "advanced the clock"));
+}
+
+TEST(Account, SaysWhenOlderOutagesAndEventsAreGone) {
+  Evidence evidence = after({"fault: stutter HV02 every=400ms for=8s", "pause: 10s"});
+  evidence.state.erase_event(1);
+  evidence.state.erase_event(2);
+  EXPECT_THAT(text_of(evidence), has("Older outages of web are gone", "The 2 events before"));
+  EXPECT_THAT(text_of(evidence, present_of(evidence) - kSecond), Not(has("gone")));
+}
+
+TEST(Account, NamesTheLimitsOfRecovery) {
+  EXPECT_THAT(text_of(after({"fault: crash-loop HV02 every=4s for=7s", "pause: 40s"},
+                            "settings: {QuarantineThreshold: 2, QuarantineDuration: 20}")),
+              has("after the quarantine", "QuarantineDuration = 20 s"));
+  EXPECT_THAT(text_of(after({"do: property set group/web FailoverThreshold 0", "fault: kill HV02",
+                             "pause: 3s"})),
+              has("FailoverThreshold = 0", "web is still down"));
+  EXPECT_THAT(text_of(after({"do: property set vm/web CheckHeartbeat 1", "do: guest hang web",
+                             "pause: 3min"})),
+              has("HeartbeatTimeout = ", "RestartDelay = 500 ms"));
+  EXPECT_THAT(text_of(after({"do: property set vm/web AutomaticCriticalErrorActionTimeout 1",
+                             "do: volume offline Volume1", "pause: 70s",
+                             "do: volume online Volume1", "pause: 5s"})),
+              has("1 incident interrupted 2 VMs.", "made Volume1 unavailable",
+                  "AutomaticCriticalErrorActionTimeout = 1 min"));
+}
+
+TEST(Account, CoversRolesWithoutAVm) {
+  const Evidence evidence =
+      after({"do: group create app --owner HV03", "do: resource add engine --group app",
+             "do: group online app", "pause: 1s", "do: resource fail engine", "pause: 2s",
+             "fault: power-off HV03 for=3s", "pause: 5s", "do: group move app --to HV03",
+             "pause: 1s", "do: group offline app", "pause: 1s"});
+  EXPECT_THAT(causes_for(evidence, "app"),
+              ElementsAre("An operator made the resource engine fail.",
+                          "HV03 lost power (fault 1).", "An operator requested a move."));
+  EXPECT_TRUE(account_of(evidence).is_all_clear);
+}
+
+TEST(Account, CoversDisconnectedVms) {
+  const Evidence evidence =
+      after({"do: switch add Guests", "do: property set switch/HV02/Guests NetAdapters network-2",
+             "do: adapter set web --switch Guests", "fault: isolate HV02 network=2", "pause: 20s"},
+            "networks: 2");
+  EXPECT_THAT(causes_for(evidence, "web"), ElementsAre(has("was cut on network-2 (fault 1).")));
+  EXPECT_THAT(text_of(evidence), has("web was disconnected for 10"));
+}
+
+TEST(Account, TellsAFailedDrainFromAPlannedRestart) {
+  const Account failed = account_of(
+      after({"do: group owners web --possible HV02", "do: node drain HV02", "pause: 5s"}));
+  ASSERT_FALSE(failed.incidents.empty());
+  EXPECT_EQ(failed.incidents.back().impact, Incident::Impact::kDegraded);
+  EXPECT_FALSE(failed.is_all_clear);
+  const Evidence restart =
+      after({"fault: reboot-slow HV02 by=5s for=10s", "do: node restart HV02", "pause: 5s"},
+            "settings: {RebootTime: 10000}");
+  EXPECT_THAT(causes_for(restart, "web"), ElementsAre("An operator restarted HV02."));
+  EXPECT_THAT(text_of(restart), has("An operator restarted HV02.", "RebootTime = 10 s",
+                                    "In addition: HV02 became slow to boot (fault 1)."));
+}
+
+TEST(MigrationAccount, HasWaitsPhasesRoundsAndDowntime) {
+  const Evidence evidence = after(
+      {"do: migrate web --to HV03 --bandwidth 32MiB/s", "do: migrate db --to HV03", "pause: 5s"});
+  EXPECT_THAT(migration_of(evidence, "WEB"),
+              has("from HV02 to HV03", "succeeded after 2", "--bandwidth = 32 MiB/s",
+                  "web was paused for", "ROUND"));
+  EXPECT_THAT(migration_of(evidence, ""), has("of db", "MaximumParallelMigrations = 1"));
+  EXPECT_FALSE(migration_account_of(evidence, "99").ok());
+  EXPECT_FALSE(migration_account_of(evidence, "mail").ok());
+}
+
+TEST(MigrationAccount, NamesWhatEndedTheJob) {
+  const auto ended_by = [](const std::string& step) {
+    return migration_of(
+        after({"do: migrate web --to HV03 --bandwidth 4MiB/s --timeout 8s",
+               "fault: link-cut HV01<->HV03 class=data", "pause: 1s", step, "pause: 10s"}),
+        "web");
+  };
+  EXPECT_THAT(ended_by("fault: kill HV03"), has("Cause: HV03 crashed (fault 2).", "no downtime"));
+  EXPECT_THAT(ended_by("fault: power-off HV02"),
+              has("Cause: HV02 lost power (fault 2).", "web restarted after"));
+  EXPECT_THAT(ended_by("fault: link-cut HV02->HV03 class=data"),
+              has("Cause: Traffic from HV02 to HV03 was cut (fault 2)."));
+  EXPECT_THAT(ended_by("do: migrate cancel web"), has("Cause: An operator canceled"));
+  EXPECT_THAT(ended_by("pause: 1s"), AllOf(has("--timeout = 8 s"), Not(has("fault"))));
+}
+
+}  // namespace
+}  // namespace failsim::incident

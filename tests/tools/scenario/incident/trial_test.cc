@@ -1,0 +1,152 @@
+// Compares the accounts of generated runs with what the simulation itself saw.
+//
+// A run has one fault, a reset of a VM before it, and live migrations. Every interruption after the
+// fault therefore comes from that fault, unless it is the normal blackout of a migration.
+// FAILSIM_TRIAL_SEED sets the first seed, and FAILSIM_TRIAL_RUNS the number of runs.
+#include <cstdlib>
+#include <iostream>
+
+#include <gtest/gtest.h>
+
+#include "node/incident/render.h"
+#include "tests/tools/scenario/incident/trial_run.h"
+
+namespace failsim::incident {
+namespace {
+
+constexpr Duration kTolerance = 100 * kMillisecond;
+constexpr Duration kLongestBlackout = 300 * kMillisecond;
+
+struct Tally {
+  int runs = 0;
+  int runs_with_outages = 0;
+  int caused = 0;
+  int unrelated = 0;
+  int unnamed = 0;
+  int wrong = 0;
+  int gaps = 0;
+  int missed = 0;
+  int estimates = 0;
+  int overstated = 0;
+};
+
+Duration overlap(const std::vector<Gap>& intervals, const Gap& with) {
+  Duration sum = 0;
+  for (const Gap& one : intervals)
+    sum += std::max<Duration>(0, std::min(one.to, with.to) - std::max(one.from, with.from));
+  return sum;
+}
+
+class Comparison {
+ public:
+  Comparison(const TrialRun& run, Tally& tally) : run_(run), tally_(tally) {}
+
+  // Returns a line for each disagreement.
+  std::string objections_to(const Account& account) {
+    const int caused_before = tally_.caused;
+    for (const Incident& incident : account.incidents) {
+      if (incident.cause.kind == Cause::Kind::kUnknown && incident.affected.empty())
+        objections_ += "Unexplained: " + incident.cause.text + "\n";
+      for (const Interruption& one : incident.affected) {
+        if (one.kind == "Disconnected") continue;
+        const Gap interval{one.start_ns, one.end_ns != 0 ? one.end_ns : account.now_ns};
+        reported_[one.name].push_back(interval);
+        check_cause(incident.cause, one, interval);
+        check_length(one, interval);
+      }
+    }
+    for (const auto& [vm, gaps] : run_.gaps) {
+      for (const Gap& gap : gaps) {
+        ++tally_.gaps;
+        if (gap.to - gap.from - overlap(reported_[vm], gap) > kTolerance)
+          object(tally_.missed, "missed", vm, gap);
+        if (gap.to == account.now_ns && account.is_all_clear) objections_ += "A false all-clear.\n";
+      }
+    }
+    ++tally_.runs;
+    if (tally_.caused > caused_before) ++tally_.runs_with_outages;
+    return objections_;
+  }
+
+ private:
+  void check_cause(const Cause& cause, const Interruption& one, const Gap& interval) {
+    const pb::Task* job = run_.evidence.state.task(one.job);
+    const bool is_blackout = one.kind == "Live Migration" && job != nullptr && job->result() == 0 &&
+                             interval.to - interval.from <= kLongestBlackout;
+    const bool is_caused = interval.to > run_.fault_ns && !is_blackout;
+    ++(is_caused ? tally_.caused : tally_.unrelated);
+    if (cause.kind == Cause::Kind::kUnknown)
+      return object(tally_.unnamed, "no cause", one.name, interval);
+    // The fault may also have made the cluster migrate a VM.
+    const bool is_evacuation =
+        is_blackout && job->job().parameters().bandwidth_bytes_per_second() == 0;
+    if (is_caused != (cause.kind == Cause::Kind::kFault) && !is_evacuation)
+      object(tally_.wrong, "wrong cause", one.name, interval);
+  }
+
+  // An estimate is an upper bound. A guest executes while it boots, which is part of its outage.
+  void check_length(const Interruption& one, const Gap& interval) {
+    if (one.is_estimate) {
+      ++tally_.estimates;
+      return;
+    }
+    const auto boot =
+        static_cast<Duration>(
+            run_.evidence.state.property(ObjectKind::kVm, one.name, "BootTime").number()) *
+        kMillisecond;
+    const Duration excess = interval.to - interval.from - overlap(run_.gaps.at(one.name), interval);
+    if (excess > kTolerance + (one.restarted || one.end_ns == 0 ? boot : 0))
+      object(tally_.overstated, "too long by " + std::to_string(excess / kMillisecond) + " ms",
+             one.name, interval);
+  }
+
+  void object(int& count, const std::string& what, const std::string& vm, const Gap& interval) {
+    ++count;
+    objections_ += vm + " from " + std::to_string((interval.from - run_.fault_ns) / kMillisecond) +
+                   " to " + std::to_string((interval.to - run_.fault_ns) / kMillisecond) +
+                   " ms: " + what + "\n";
+  }
+
+  const TrialRun& run_;
+  Tally& tally_;
+  std::map<std::string, std::vector<Gap>> reported_;
+  std::string objections_;
+};
+
+std::uint64_t from_environment(const char* name, std::uint64_t otherwise) {
+  const char* const text = std::getenv(name);
+  return text == nullptr ? otherwise : std::stoull(text);
+}
+
+void run_trial(std::uint64_t first, std::uint64_t runs, std::uint64_t stride) {
+  Tally tally;
+  for (std::uint64_t seed = first; seed < first + runs * stride; seed += stride) {
+    const TrialRun run = trial_run(seed);
+    const Account account = run.error.empty() ? account_of(run.evidence) : Account();
+    const std::string objections =
+        run.error.empty() ? Comparison(run, tally).objections_to(account) : run.error + "\n";
+    if (!objections.empty())
+      ADD_FAILURE() << objections << run.scenario << account_text(to_json(account));
+  }
+  std::cout << tally.runs << " runs, " << tally.runs_with_outages
+            << " with outages from their fault\n"
+            << tally.caused << " outages from the fault, " << tally.unrelated
+            << " from operations; " << tally.unnamed << " without a cause, " << tally.wrong
+            << " with a wrong cause\n"
+            << tally.gaps << " gaps in execution, " << tally.missed << " missed; "
+            << tally.estimates << " outages are upper bounds, " << tally.overstated
+            << " others are too long\n";
+  EXPECT_GT(tally.caused, 0);
+}
+
+TEST(IncidentTrial, NamesTheFaultInFifteenRuns) {
+  run_trial(1, 15, 3);
+}
+
+TEST(DeepIncidentTrial, NamesTheFaultInFiveHundredRuns) {
+  run_trial(from_environment("FAILSIM_TRIAL_SEED", 1), from_environment("FAILSIM_TRIAL_RUNS", 500),
+            1);
+}
+
+}  // namespace
+}  // namespace failsim::incident
