@@ -18,6 +18,7 @@ target_sources(cluster PRIVATE
   ${CMAKE_CURRENT_SOURCE_DIR}/migration_queue.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/file_index.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/links.cc
+  ${CMAKE_CURRENT_SOURCE_DIR}/log_data.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/needs.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/vm_files.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/networks.cc
@@ -33,6 +34,7 @@ target_sources(cluster PRIVATE
   ${CMAKE_CURRENT_SOURCE_DIR}/post_copy_deadline.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/property_index.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/property_views.cc
+  ${CMAKE_CURRENT_SOURCE_DIR}/resource_defaults.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/resource_transition.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/resource_view.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/row_key.cc

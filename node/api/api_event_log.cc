@@ -3,8 +3,9 @@
 #include <boost/json/object.hpp>
 #include <boost/json/serialize.hpp>
 
+#include "cluster/base/subnet.h"
 #include "cluster/state/object_name.h"
-#include "cluster/windows_log.h"
+#include "cluster/windows_log/node_log.h"
 #include "node/api/api.h"
 #include "node/api/json_words.h"
 #include "node/api/render.h"
@@ -16,17 +17,33 @@ namespace {
 boost::json::array log_entries(const ClusterState& state, NodeId node,
                                const std::vector<LocalEvent>& local) {
   boost::json::array entries;
+  const bool is_like_windows = has_windows_event_data(state);
+  const std::string computer =
+      state.names().node(node) + (is_like_windows ? "." + std::string(kDomain) : "");
   for (const WindowsLogEntry& entry : windows_log(state, node, local)) {
     const WindowsEvent& event = *entry.event;
-    const std::vector<std::string> properties = properties_of(entry, state);
+    boost::json::array data;
+    for (const std::string& value : entry.data) {
+      data.push_back(
+          boost::json::object{{"name", text(event.values[data.size()].name)}, {"value", value}});
+    }
     entries.push_back(boost::json::object{
         {"time", rfc3339_utc(entry.wall_time_ns)},
         {"event_id", event.id},
         {"level", named(static_cast<std::uint32_t>(event.level), name(event.level))},
-        {"provider", text(event.provider())},
-        {"log", text(event.log_name())},
+        {"record_id", entry.record_id},
+        {"computer", computer},
+        {"provider", text(event.origin.provider)},
+        {"provider_guid", text(event.origin.provider_guid)},
+        {"log", text(event.origin.log)},
+        {"task", named(event.task.value, event.task.name)},
+        {"keywords", static_cast<std::int64_t>(event.keywords())},
         {"meaning", text(event.meaning)},
-        {"properties", boost::json::array(properties.begin(), properties.end())},
+        {"message", entry.message},
+        {"data", std::move(data)},
+        {"has_user_data", event.origin.has_user_data},
+        {"like_windows", is_like_windows},
+        {"properties", boost::json::array(entry.properties.begin(), entry.properties.end())},
         {"event",
          entry.source == nullptr ? boost::json::value() : render::event(*entry.source, state)}});
   }

@@ -1,6 +1,8 @@
 #include "node/runtime/local_events.h"
 
+#include <algorithm>
 #include <fstream>
+#include <span>
 
 #include "node/runtime/node_files.h"
 
@@ -18,17 +20,20 @@ std::string local_events_file(const std::string& directory) {
 std::vector<LocalEvent> read_local_events(const std::string& directory) {
   std::vector<LocalEvent> events;
   std::ifstream file(local_events_file(directory));
-  for (LocalEvent event; file >> event.wall_time_ns >> event.id;) events.push_back(event);
+  for (std::string line; std::getline(file, line);) {
+    if (auto event = parse_local_event(line)) events.push_back(std::move(*event));
+  }
   return events;
 }
 
-std::optional<Error> add_local_event(const std::string& directory, const LocalEvent& event) {
+std::optional<Error> add_local_events(const std::string& directory,
+                                      const std::vector<LocalEvent>& added) {
+  if (added.empty()) return std::nullopt;
   std::vector<LocalEvent> events = read_local_events(directory);
-  if (events.size() >= kLocalEventsKept) events.erase(events.begin());
-  events.push_back(event);
+  events.insert(events.end(), added.begin(), added.end());
   std::string text;
-  for (const LocalEvent& one : events) {
-    text += std::to_string(one.wall_time_ns) + " " + std::to_string(one.id) + "\n";
+  for (const LocalEvent& one : std::span(events).last(std::min(events.size(), kLocalEventsKept))) {
+    text += local_event_line(one) + "\n";
   }
   return write_file_atomically(local_events_file(directory), text);
 }

@@ -29,7 +29,7 @@ void Runtime::leave() {
   log(Level::kInfo, "leave: " + name() + " was asked to stop");
   hypervisor_->stop_guests();
   if (!is_service_running() || is_service_stopping_) return end_in_time(boottime_now());
-  write_local_event(kServiceStopped);
+  write_local_events({service_end_event(kServiceStopped)});
   if (member().is_failed()) return end(kExitStorageFailed);
   // Behind the last reports of the stopped guests, which are posted already.
   boost::asio::post(io_, [this] {
@@ -42,7 +42,7 @@ void Runtime::stop_service() {
   is_service_stopping_ = true;
   log(Level::kInfo, "service: the Cluster service of " + name() + " was asked to stop");
   hypervisor_->stop_service();
-  write_local_event(kServiceStopped);
+  write_local_events({service_end_event(kServiceStopped)});
   boost::asio::post(io_, [this] {
     loop_->post(Leaving{.computer_stays_on = true});
     await_farewell(boottime_now() + kFarewellLimit, [this] {
@@ -101,7 +101,7 @@ void Runtime::member_failed(const std::string& reason) {
     log(Level::kWarning, name() + " ends: " + reason);
     hypervisor_->stop_guests();
     if (member().ending() == Ending::kRejoins) {
-      write_local_event(kOverruled);
+      write_local_events({service_end_event(kOverruled)});
       return end(kExitRejoins);
     }
     const auto error = write_file_atomically(config_.directory + "/" + kEvictedFile, "");
@@ -109,7 +109,7 @@ void Runtime::member_failed(const std::string& reason) {
     return end(error ? kExitStorageFailed : kExitDone);
   }
   log(Level::kError, name() + " has left the cluster and exits when its lease expires: " + reason);
-  write_local_event(kServiceHalted);
+  write_local_events({service_end_event(kServiceHalted)});
   await_lease_end();
 }
 

@@ -8,7 +8,7 @@
 #include "cluster/event/event_table.h"
 #include "cluster/request/words.h"
 #include "cluster/state/core_groups.h"
-#include "cluster/windows_log.h"
+#include "cluster/windows_log/catalog.h"
 
 namespace failsim::scenario {
 namespace {
@@ -22,7 +22,8 @@ std::string_view without_padding(std::string_view text) {
 }
 
 bool is_quorum_id(std::uint64_t id) {
-  return id == kQuorumLost || id == kDatabaseOutdated || id == kCannotForm;
+  return id == kQuorumLost || id == kDatabaseOutdated || id == kCannotForm ||
+         id == kResourceHostEnded || id == kSelfQuarantined;
 }
 
 }  // namespace
@@ -58,6 +59,10 @@ bool is_quorum_event(const std::string& selector) {
   return is_quorum_id(parse_event_selector(selector).value().id);
 }
 
+bool may_be_local_event(const std::string& selector) {
+  return is_quorum_event(selector) || parse_event_selector(selector).value().id == kNodeRemoved;
+}
+
 bool EventTally::Event::matches(const EventSelector& selector) const {
   const bool is_of_kind =
       selector.id == 0 ? selector.kind == kind : std::ranges::count(ids, selector.id) != 0;
@@ -65,8 +70,36 @@ bool EventTally::Event::matches(const EventSelector& selector) const {
   return is_of_kind && (selector.object == object || object.ends_with("/" + selector.object));
 }
 
-void EventTally::add(std::string kind, std::vector<std::uint64_t> ids, std::string object) {
+void EventTally::add(std::string kind, std::vector<std::uint64_t> ids, std::string object,
+                     bool is_late_removal) {
+  if (is_event(kind, "node-state")) {
+    const auto lost = lost_without_quorum_.extract(object.substr(object.find('/') + 1));
+    if (!lost.empty() && (!lost.mapped() || is_late_removal)) std::erase(ids, kNodeRemoved);
+  }
   events_.push_back({std::move(kind), std::move(ids), std::move(object)});
+}
+
+void EventTally::add_local(std::uint64_t id, const std::string& node,
+                           const std::vector<std::string>& data) {
+  if (id == kNodeRemoved) {
+    lost_peers_.emplace(node, data.at(0));
+  } else {
+    add("", {id}, "node/" + node);
+  }
+}
+
+void EventTally::count_lost_nodes(bool has_quorum, const NodeTest& is_up,
+                                  const NodeTest& has_leader) {
+  for (auto& [node, has_returned] : lost_without_quorum_)
+    has_returned = has_returned || has_leader(node);
+  std::erase_if(lost_peers_,
+                [&](const auto& lost) { return !is_up(lost.first) || has_leader(lost.first); });
+  if (has_quorum) return;
+  for (const auto& [node, peer] : std::exchange(lost_peers_, {})) {
+    if (!is_up(peer)) continue;
+    bool& has_returned = lost_without_quorum_.try_emplace(peer, true).first->second;
+    if (std::exchange(has_returned, false)) add("", {kNodeRemoved}, "node/" + peer);
+  }
 }
 
 std::string EventTally::look(const std::string& selector, std::string_view field) const {

@@ -6,6 +6,8 @@
 #include "cluster/base/units.h"
 #include "cluster/property/property_table.h"
 #include "cluster/property/resource_types.h"
+#include "cluster/state/resource_defaults.h"
+#include "cluster/state/volumes.h"
 #include "node/model/computer/host_disks.h"
 
 namespace failsim::model {
@@ -85,8 +87,10 @@ constexpr std::string_view kResourcePolicies[] = {
     "RestartPeriod",   "RestartThreshold",    "RetryPeriodOnFailure"};
 
 template <std::size_t kRow>
-Value default_policy(const Object&) {
-  return default_value(*find(ObjectKind::kResource, kResourcePolicies[kRow])).number();
+Value default_policy(const Object& volume) {
+  return default_in_release(volume.state(), *find(ObjectKind::kResource, kResourcePolicies[kRow]),
+                            kPhysicalDisk)
+      .number();
 }
 
 constexpr auto kDefaultPolicies = []<std::size_t... kRows>(std::index_sequence<kRows...>) {

@@ -158,11 +158,6 @@ Result<Object> find_volume(const Snapshot& snapshot, const std::string& typed) {
 
 }  // namespace
 
-// The first disk of a cluster is usually its witness.
-std::string volume_resource_name(const std::string& volume) {
-  return volume == kFirstVolume ? "Cluster Disk 2" : volume;
-}
-
 const Class kVolume = {
     .name = "volume",
     .schema = "Volume",

@@ -7,6 +7,7 @@
 #include "cluster/property/resource_types.h"
 #include "cluster/state/configuration.h"
 #include "cluster/state/disks.h"
+#include "cluster/state/volumes.h"
 #include "node/model/computer/computer_view.h"
 
 namespace failsim::model {

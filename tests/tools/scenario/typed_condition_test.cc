@@ -146,6 +146,21 @@ TEST(TypedConditions, ReadBackAsTheyAreWritten) {
   EXPECT_GT(accepted, 300);
 }
 
+TEST(EventTally, CountsTheLossOfANodeOnce) {
+  EventTally events;
+  const auto is_up = [](const std::string& node) { return node != "node-4"; };
+  const auto has_leader = [](const std::string&) { return false; };
+  events.add_local(1135, "node-4", {"node-1"});
+  events.add_local(1135, "node-1", {"node-3"});
+  events.add_local(1135, "node-2", {"node-3"});
+  events.count_lost_nodes(true, is_up, has_leader);
+  EXPECT_EQ(events.look("1135", "count"), "0");
+  events.count_lost_nodes(false, is_up, has_leader);
+  EXPECT_EQ(events.look("1135, node-3", "count"), "1");
+  events.add("node-state", {1135}, "node/node-3");
+  EXPECT_EQ(events.look("1135", "count"), "1");
+}
+
 TEST(EventTally, CountsByKindIdAndObject) {
   EventTally events;
   EXPECT_EQ(events.look("1135", "occurred"), "false");

@@ -2,6 +2,8 @@
 
 #include <chrono>
 
+#include <boost/json/value_to.hpp>
+
 #include "tools/backend/client/computers.h"
 #include "tools/backend/client/nodes.h"
 #include "tools/scenario/run/status.h"
@@ -71,8 +73,8 @@ void ProcessObserver::count_quorum_events(scenario::EventTally& tally) {
       const bool is_local = entry.at("event").is_null();
       has_joined = has_joined || !is_local;
       if (!is_local || !has_joined || ++found <= counted) continue;
-      tally.add("", {entry.at("event_id").to_number<std::uint64_t>()},
-                "node/" + names().node(node));
+      tally.add_local(entry.at("event_id").to_number<std::uint64_t>(), names().node(node),
+                      json::value_to<std::vector<std::string>>(entry.at("properties")));
       counted = found;
     }
   }
@@ -117,6 +119,10 @@ std::optional<bool> ProcessObserver::owner_reports_executing(const pb::Vm& vm) c
   const pb::PeerMessage::LiveReply* report = sample_.report_on(vm.name());
   if (!sample_.is_state_current || report == nullptr) return std::nullopt;
   return report->executing();
+}
+
+std::optional<Duration> ProcessObserver::measured_downtime(const pb::Vm& vm) const {
+  return sample_.measured_downtime(vm, assumption_);
 }
 
 std::uint64_t ProcessObserver::counter_of(const pb::Vm& vm) const {

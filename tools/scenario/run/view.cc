@@ -3,10 +3,14 @@
 #include <algorithm>
 #include <utility>
 
+#include "cluster/base/units.h"
 #include "cluster/migration/job.h"
 #include "cluster/state/core_groups.h"
+#include "cluster/state/outages.h"
 #include "cluster/state/resource_view.h"
-#include "cluster/windows_log.h"
+#include "cluster/vm/vm_state.h"
+#include "cluster/windows_log/catalog.h"
+#include "cluster/windows_log/event_match.h"
 #include "tools/scenario/model_field.h"
 
 namespace failsim::scenario {
@@ -53,12 +57,19 @@ void View::update(Time now) {
   quorum_.update(now, has_leader,
                  has_leader || (quorum_.has_quorum() &&
                                 std::ranges::any_of(cluster_.nodes(), reaches_majority)));
+  const auto is_up = [this](const std::string& name) {
+    const pb::Node* node = state() == nullptr ? nullptr : state()->find_node(name);
+    return node != nullptr && node->state() == pb::NODE_UP;
+  };
+  events_.count_lost_nodes(quorum_.has_quorum(), is_up, [this](const std::string& name) {
+    return cluster_.has_quorum(cluster_.names().find_node(name));
+  });
 }
 
 void View::count(const pb::EventRecord& event) {
   std::vector<std::uint64_t> ids;
   for (const WindowsEvent* written : windows_events_of(event)) ids.push_back(written->id);
-  events_.add(event.kind(), std::move(ids), event.object());
+  events_.add(event.kind(), std::move(ids), event.object(), event_match::is_late_removal(event));
 }
 
 std::string View::names_of(std::string_view subject) const {
@@ -116,11 +127,28 @@ View::Text View::look_at_vm(const std::string& vm, std::string_view field) const
   const pb::Vm* row = state()->vm(vm);
   if (row == nullptr) return std::nullopt;
   if (field == "boot") return std::to_string(row->boots());
+  if (field == "restarts") return std::to_string(row->restarts());
+  if (field == "downtime") return look_at_downtime(*row);
   const NodeId where = cluster_.executes_on(*row);
   if (field == "executing") return flag(where != kNoNode);
   if (field == "executes_on") return node_or_none(where);
   if (field != "counter") return std::nullopt;
   return std::to_string(where == kNoNode ? 0 : cluster_.counter_of(*row));
+}
+
+// The replicated state learns of an outage late, and not at all without quorum. While it shows a
+// running VM, only the owner node can confirm that no downtime is missing.
+View::Text View::look_at_downtime(const pb::Vm& vm) const {
+  const std::int64_t now = cluster_.snapshot_for(*find_field("vm", "downtime")).now();
+  Duration downtime = downtime_of(vm, now + state()->cluster().passed_ns());
+  if (open_outage(vm) == nullptr && vm_state_of(vm.state()) == VmState::kRunning &&
+      vm.want() == pb::GUEST_RUNNING) {
+    const std::optional<Duration> measured = cluster_.measured_downtime(vm);
+    if (!measured) return std::nullopt;
+    downtime = std::max(downtime, *measured);
+  }
+  // Rounding up keeps the shortest blackout from reading as no downtime.
+  return exact_duration((downtime + kMillisecond - 1) / kMillisecond * kMillisecond);
 }
 
 // The replicated state learns the number of rounds only at the end of a phase.

@@ -83,12 +83,10 @@ void VirtualObserver::count_quorum_events(EventTally& tally) {
     const Incarnation incarnation = world_.process(node)->incarnation();
     NodeProcess& process = processes_[node];
     if (process.incarnation != incarnation) process = {incarnation, world_.now(), {}};
-    if (world_.has_quorum(node)) {
-      process.events.has_quorum();
-    } else if (const auto id = process.events.has_no_leader(votes_seen_by(node),
-                                                            world_.now() - process.started_at,
-                                                            state()->detection_time())) {
-      tally.add("", {*id}, "node/" + world_.names().node(node));
+    const Time now = world_.machine(node).clock.local(world_.now());
+    for (const LocalEvent& event :
+         process.events.check(world_.member(node), now, world_.now() - process.started_at)) {
+      tally.add_local(event.id, world_.names().node(node), event.data);
     }
   }
 }
@@ -148,6 +146,19 @@ NodeId VirtualObserver::executes_on(const pb::Vm& vm) const {
 std::optional<bool> VirtualObserver::owner_reports_executing(const pb::Vm& vm) const {
   const sim::Process* owner = world_.computer(vm.owner());
   return owner != nullptr && owner->host().is_executing(guest_name_of(vm));
+}
+
+std::optional<Duration> VirtualObserver::measured_downtime(const pb::Vm& vm) const {
+  const NodeId owner = vm.owner();
+  const bool executes = executes_on(vm) != kNoNode;
+  if (!status_of(owner).is_running) return executes ? std::optional<Duration>(0) : std::nullopt;
+  const Member& member = world_.member(owner);
+  const Time now = world_.machine(owner).clock.local(world_.now());
+  const Duration measured = member.measured_downtime(vm.name(), now);
+  // The figure grows for as long as the owner knows of a pause.
+  const bool is_counting = member.measured_downtime(vm.name(), now + 1) > measured;
+  const bool is_complete = executes && !world_.process(owner)->has_posted_pause(guest_name_of(vm));
+  return is_complete || is_counting ? std::optional(measured) : std::nullopt;
 }
 
 std::uint64_t VirtualObserver::counter_of(const pb::Vm& vm) const {

@@ -11,7 +11,7 @@
 
 #include "cluster/member.h"
 #include "cluster/membership/quorum_view.h"
-#include "cluster/windows_log.h"
+#include "cluster/windows_log/local_watch.h"
 #include "tools/backend/simulation/world.h"
 #include "tools/scenario/run/observer.h"
 #include "tools/scenario/version.h"
@@ -45,6 +45,7 @@ class VirtualObserver final : public Observer {
   bool are_votes_settled(NodeId leader) const override;
   NodeId executes_on(const pb::Vm& vm) const override;
   std::optional<bool> owner_reports_executing(const pb::Vm& vm) const override;
+  std::optional<Duration> measured_downtime(const pb::Vm& vm) const override;
   std::uint64_t counter_of(const pb::Vm& vm) const override;
   std::uint32_t rounds_sent(const pb::Task& migration) const override;
   std::optional<std::string> internal_field(const std::string& object,

@@ -1,41 +1,75 @@
 # Events as XML, and the XPath queries of Get-WinEvent.
 
 $EventXmlns = 'http://schemas.microsoft.com/win/2004/08/events/event'
+$VmlXmlns = 'http://www.microsoft.com/Windows/Virtualization/Events'
 
-# Returns the content of the element Event. $Time is the text of its time.
-function Format-EventXml([psobject] $Record, [string] $Time) {
-    $escape = {
-        param([object] $value)
-        [Security.SecurityElement]::Escape("$value") -replace '[\p{Cc}-[\t\r\n]]', '?'
-    }
-    $data = foreach ($property in $Record.Properties) { "<Data>$(& $escape $property.Value)</Data>" }
-    "<System><Provider Name='$(& $escape $Record.ProviderName)'/><EventID>$($Record.Id)</EventID>" +
-    "<Level>$($Record.Level)</Level><TimeCreated SystemTime='$Time'/>" +
-    "<EventRecordID>$($Record.RecordId)</EventRecordID><Channel>$(& $escape $Record.LogName)</Channel>" +
-    "<Computer>$(& $escape $Record.MachineName)</Computer></System><EventData>$(-join $data)</EventData>"
+# Maps each record to its entry, because Windows' records have no member for the names of the data.
+$EntryOfRecord = [Runtime.CompilerServices.ConditionalWeakTable[object, hashtable]]::new()
+
+function Get-RecordEntry([psobject] $Record) { $EntryOfRecord.GetOrCreateValue($Record) }
+
+function ConvertTo-EventText([string] $Text) {
+    [Security.SecurityElement]::Escape($Text) -replace '[\p{Cc}-[\t\r\n]]', '?'
 }
 
-$EventToXml = [psscriptmethod]::new('ToXml', {
-        "<Event xmlns='$EventXmlns'>$(Format-EventXml $this $this.TimeCreated.ToUniversalTime().ToString('o'))</Event>"
-    })
-
-# Windows compares times, but plain XPath only numbers. Each time therefore becomes its milliseconds since 1970.
-function Select-EventByXPath([object] $Node, [object[]] $Records, [string] $XPath) {
-    if (($XPath -replace '"[^"]*"|''[^'']*''') -match 'Data\s*\[\s*@Name|\b(UserData|Keywords|Task|Security)\b') {
-        $reason = "The events have nothing that '$($Matches[0])' could select."
-        throw (New-Lack parameter 'Get-WinEvent -FilterXPath' $reason)
+# The element EventData always has the values of Properties. They have names if they are Windows' data.
+function Format-EventData([hashtable] $Entry, [string] $Attribute) {
+    if (-not ($Entry.has_user_data -and $Entry.like_windows)) {
+        $isNamed = -not $Entry.has_user_data -and "$($Entry.data.ForEach({ $_.value }))" -ceq "$($Entry.properties)"
+        $data = $isNamed ? $Entry.data.ForEach({ "<Data Name='$($_.name)'>$(ConvertTo-EventText $_.value)</Data>" }) :
+            $Entry.properties.ForEach({ "<Data>$(ConvertTo-EventText $_)</Data>" })
+        "<EventData>$(-join $data)</EventData>"
     }
+    if (-not $Entry.has_user_data) { return }
+    $data = $Entry.data.ForEach({ "<$($_.name)>$(ConvertTo-EventText $_.value)</$($_.name)>" })
+    "<UserData><VmlEventLog$Attribute>$(-join $data)</VmlEventLog></UserData>"
+}
+
+# Windows' queries ignore namespaces and compare times, but plain XPath does neither. With -ForQuery, the XML therefore
+# has no namespaces, and its time is in milliseconds since 1970.
+function Format-EventXml([psobject] $Record, [switch] $ForQuery) {
+    $moment = [DateTimeOffset] $Record.TimeCreated
+    $time = $ForQuery ? $moment.ToUnixTimeMilliseconds() : $moment.UtcDateTime.ToString('o')
+    $guid = $Record.ProviderId ? " Guid='$($Record.ProviderId.ToString('B').ToUpperInvariant())'" : ''
+    -join @(
+        $ForQuery ? '<Event>' : "<Event xmlns='$EventXmlns'>"
+        "<System><Provider Name='$(ConvertTo-EventText $Record.ProviderName)'$guid/><EventID>$($Record.Id)</EventID>"
+        "<Version>$($Record.Version)</Version><Level>$($Record.Level)</Level><Task>$($Record.Task)</Task>"
+        "<Opcode>$($Record.Opcode)</Opcode><Keywords>0x$($Record.Keywords.ToString('x'))</Keywords>"
+        "<TimeCreated SystemTime='$time'/><EventRecordID>$($Record.RecordId)</EventRecordID><Correlation/>"
+        "<Channel>$(ConvertTo-EventText $Record.LogName)</Channel>"
+        "<Computer>$(ConvertTo-EventText $Record.MachineName)</Computer>"
+        $Record.UserId ? "<Security UserID='$($Record.UserId)'/>" : '<Security/>'
+        '</System>'
+        Format-EventData (Get-RecordEntry $Record) ($ForQuery ? '' : " xmlns='$VmlXmlns'")
+        '</Event>'
+    )
+}
+
+$EventToXml = [psscriptmethod]::new('ToXml', { Format-EventXml $this })
+
+# XPath has no bit operations, so band() becomes a list of the keywords that have one of the bits.
+function Format-KeywordTest([object[]] $Records, [string] $Mask) {
+    $bits = $Mask -like '0x*' ? [bigint] [long] $Mask : [bigint]::Parse($Mask)
+    $tests = foreach ($keywords in $Records.ForEach({ $_.Keywords }) | Sort-Object -Unique) {
+        if (-not ($bits -band [bigint] $keywords).IsZero) { " or Keywords = '0x$($keywords.ToString('x'))'" }
+    }
+    "(false()$tests)"
+}
+
+function Select-EventByXPath([object] $Node, [object[]] $Records, [string] $XPath) {
     try {
         $numeric = $XPath -replace 'timediff\(\s*@SystemTime\s*\)', {
             "($((Get-NodeTime $Node -ForEvents).ToUnixTimeMilliseconds()) - @SystemTime)"
         } -replace '(?<=@SystemTime\s*[<>=!]+\s*)(["''])(.*?)\1', {
             $moment = [DateTimeOffset]::Parse($_.Groups[2].Value, [cultureinfo]::InvariantCulture, 'AssumeUniversal')
             $moment.ToUnixTimeMilliseconds()
-        }
+        } -replace 'band\(\s*Keywords\s*,\s*(0x[0-9a-f]{1,16}|-?[0-9]+)\s*\)', {
+            Format-KeywordTest $Records $_.Groups[1].Value
+        } -replace '(?<=@Guid\s*!?=\s*["''])[-{}0-9a-f]+', { $_.Value.ToUpperInvariant() }
         $query = [Xml.XPath.XPathExpression]::Compile("boolean($numeric)")
         foreach ($record in $Records) {
-            $milliseconds = ([DateTimeOffset] $record.TimeCreated).ToUnixTimeMilliseconds()
-            $xml = [xml] "<Event>$(Format-EventXml $record $milliseconds)</Event>"
+            $xml = [xml] (Format-EventXml $record -ForQuery)
             if ($xml.CreateNavigator().Evaluate($query)) { $record }
         }
     }

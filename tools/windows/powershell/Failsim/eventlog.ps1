@@ -1,33 +1,92 @@
 # Presents the Windows event logs of a node (docs/reference/events.md).
 
-function Get-EventRecord([object] $Node) {
-    $number = 0L
-    $nodeEntries = @(Invoke-Api (Get-ConnectionOf $Node) GET nodes, $Node.Name, event-log)
-    $records = foreach ($entry in $nodeEntries + @(Get-OwnEvent $Node)) {
-        # A local entry has no cluster event, and keeps the number of the entry before it.
-        if ($entry['event']) { $number = $entry.event.number }
-        [pscustomobject] @{
-            PSTypeName       = 'Failsim.Event'
-            TimeCreated      = [datetime] $entry.time
-            Id               = [int] $entry.event_id
-            RecordId         = $number
-            Level            = $entry.level.value
-            LevelDisplayName = $entry.level.name
-            ProviderName     = $entry.provider
-            LogName          = $entry.log
-            MachineName      = $Node.Name
-            Properties       = @(foreach ($value in $entry.properties) { [pscustomobject] @{ Value = $value } })
-            Message          = $entry['message'] ??
-                ($entry.event ? (Format-ClusterEvent $entry.event) : "node/$($Node.Name) $($entry.meaning)")
-        }
+# These logs exist even while they are empty.
+$BuiltInLogs = @('Application', 'System') + @('FailoverClustering/Operational', 'Hyper-V-High-Availability-Admin',
+    'Hyper-V-VMMS-Admin', 'Hyper-V-VMMS-Operational', 'Hyper-V-Worker-Admin').ForEach({ "Microsoft-Windows-$_" })
+
+# The class SecurityIdentifier works only on Windows.
+$LocalSystem = [pscustomobject] @{ Value = 'S-1-5-18' } |
+    Add-Member -MemberType ScriptMethod -Name ToString -Value { $this.Value } -Force -PassThru
+
+function ConvertTo-EventRecord([hashtable] $Entry, [object] $Node) {
+    $isOwn = -not $Entry['provider_guid']
+    $prefix = $isOwn -or $Entry.like_windows ? '' : "$($Entry.event ? $Entry.event.object : "node/$($Node.Name)") "
+    $record = [pscustomobject] @{
+        PSTypeName           = 'Failsim.Event'
+        TimeCreated          = [datetime] $Entry.time
+        Id                   = [int] $Entry.event_id
+        RecordId             = [long] $Entry.record_id
+        Level                = $Entry.level.value
+        LevelDisplayName     = $Entry.level.name
+        ProviderName         = $Entry.provider
+        ProviderId           = $isOwn ? $null : [guid] $Entry.provider_guid
+        LogName              = $Entry.log
+        ContainerLog         = $Entry.log
+        MachineName          = $Entry.computer
+        UserId               = $isOwn ? $null : $LocalSystem
+        Version              = [byte] 0
+        Task                 = [int] $Entry.task.value
+        TaskDisplayName      = $Entry.task.name ? $Entry.task.name : $null
+        Opcode               = [int16] 0
+        OpcodeDisplayName    = 'Info'
+        Keywords             = [long] $Entry.keywords
+        KeywordsDisplayNames = @(if ($isOwn) { 'Classic' })
+        Properties           = @(foreach ($value in $Entry.properties) { [pscustomobject] @{ Value = $value } })
+        Message              = $prefix + $Entry.message
     }
-    foreach ($record in $records) { $record.PSObject.Methods.Add($EventToXml) }
-    $records | Sort-Object TimeCreated -Stable
+    $record.PSObject.Methods.Add($EventToXml)
+    $EntryOfRecord.Add($record, $Entry)
+    $record
+}
+
+# A node of an older release answers with fewer fields.
+function Add-MissingEntryField([hashtable] $Entry, [object] $Node) {
+    $Entry + @{
+        message = $Entry.meaning; computer = $Node.Name; provider_guid = [guid]::Empty; keywords = [long]::MinValue
+        data = @(); has_user_data = $false; like_windows = $false; task = @{ value = 0; name = '' }
+    }
+}
+
+function Get-EventRecord([object] $Node) {
+    $entries = @(foreach ($entry in @(Invoke-Api (Get-ConnectionOf $Node) GET nodes, $Node.Name, event-log)) {
+            $entry.ContainsKey('record_id') ? $entry : (Add-MissingEntryField $entry $Node)
+        })
+    $computer = $entries ? $entries[0].computer : $Node.Name
+    # The entries of scripts are numbered in the gaps between the record IDs of the cluster's entries.
+    $halfGap = 50
+    $lastIds = @{}
+    foreach ($entry in $entries + @(Get-OwnEvent $Node) | Sort-Object { [datetime] $_.time } -Stable) {
+        $last = [long] $lastIds[$entry.log]
+        if ($entry['record_id']) { $lastIds[$entry.log] = [math]::Max($entry.record_id + $halfGap, $last) }
+        else { $entry.record_id = $lastIds[$entry.log] = $last + 1 }
+        $entry.computer = $computer
+        ConvertTo-EventRecord $entry $Node
+    }
+}
+
+# Returns the records that match every key of the filter. An unknown key is the name of a value of the data.
+function Select-EventByTable([object[]] $Records, [hashtable] $Filter) {
+    foreach ($key in $Filter.PSBase.Keys) {
+        $wanted = $Filter[$key]
+        $test = switch -Regex ($key) {
+            '^StartTime$' { { $_.TimeCreated -ge $wanted } }
+            '^EndTime$' { { $_.TimeCreated -le $wanted } }
+            '^(LogName|ProviderName|Id|Level)$' { { foreach ($one in $wanted) { if ($_.$key -like $one) { $true } } } }
+            '^Keywords$' { { foreach ($one in $wanted) { if ($_.Keywords -band $one) { $true } } } }
+            '^UserID$' { { "$($_.UserId)" -in ($wanted -replace '^(NT AUTHORITY\\)?SYSTEM$', $LocalSystem.Value) } }
+            '^Data$' { { $_.Properties.Where({ $_.Value -in $wanted }).Count } }
+            '^SuppressHashFilter$' { { -not (Select-EventByTable $_ $wanted) } }
+            '^Path$' { throw (New-Lack parameter "Get-WinEvent -FilterHashtable $_" 'There are no log files.') }
+            default { { (Get-RecordEntry $_).data.Where({ $_.name -eq $key -and $_.value -in $wanted }).Count } }
+        }
+        $Records = $Records.Where($test)
+    }
+    $Records
 }
 
 function Get-LogSummary([object] $Node, [string[]] $Patterns) {
     $records = @(Get-EventRecord $Node)
-    $names = @('Application', 'System') + $records.ForEach({ $_.LogName }) +
+    $names = $BuiltInLogs + $records.ForEach({ $_.LogName }) +
         @(Invoke-UnlessOff { Get-Record $Node EventSource }).ForEach({ $_.fields.Log }) | Sort-Object -Unique
     foreach ($pattern in $Patterns) {
         if (-not ($names -like $pattern)) {
@@ -51,7 +110,7 @@ function Get-WinEvent {
         [Parameter(ParameterSetName = 'Names')] [string[]] $ProviderName = '*',
         [Parameter(ParameterSetName = 'Names')] [string] $FilterXPath,
         [Parameter(Mandatory, ParameterSetName = 'Xml')] [xml] $FilterXml,
-        [Parameter(Mandatory, ParameterSetName = 'Table', Position = 0)] [hashtable] $FilterHashtable,
+        [Parameter(Mandatory, ParameterSetName = 'Table', Position = 0)] [hashtable[]] $FilterHashtable,
         [Parameter(Mandatory, ParameterSetName = 'List')] [string[]] $ListLog, [switch] $Force,
         [ValidateRange('Positive')] [int] $MaxEvents = [int]::MaxValue, [switch] $Oldest, [psobject] $ComputerName,
         [pscredential] $Credential)
@@ -61,19 +120,9 @@ function Get-WinEvent {
         $records = @(Get-EventRecord $node)
         if (-not $Oldest) { [array]::Reverse($records) }
         $filters = $FilterHashtable ?? @{ LogName = $LogName; ProviderName = $ProviderName }
-        foreach ($entry in $filters.GetEnumerator()) {
-            $test = switch -Regex ($entry.Key) {
-                '^StartTime$' { { $_.TimeCreated -ge $entry.Value } }
-                '^EndTime$' { { $_.TimeCreated -le $entry.Value } }
-                '^(LogName|ProviderName|Id|Level)$' {
-                    { foreach ($one in $entry.Value) { if ($_.($entry.Key) -like $one) { $true } } }
-                }
-                default {
-                    throw (New-Lack parameter "Get-WinEvent -FilterHashtable $_" "The filter '$_' is not simulated.")
-                }
-            }
-            $records = $records.Where($test)
-        }
+        $selected = [Collections.Generic.HashSet[object]]::new()
+        foreach ($filter in $filters) { $selected.UnionWith(@(Select-EventByTable $records $filter)) }
+        $records = $records.Where({ $selected.Contains($_) })
         if ($FilterXPath) { $records = @(Select-EventByXPath $node $records $FilterXPath) }
         if ($FilterXml) { $records = @(Select-EventByQueryList $node $records $FilterXml) }
         if (-not $records) {
@@ -97,7 +146,7 @@ function Get-EventLog {
     Invoke-OnComputer $PSCmdlet -EvenDown {
         param([object] $node)
         $logs = Get-LogSummary $node ($List ? '*' : $LogName)
-        if ($List) { return $logs | Where-Object Log -NotLike '*/*' }
+        if ($List) { return $logs | Where-Object Log -NotMatch '/|^Microsoft-Windows-' }
         $records = @(Get-EventRecord $node).Where({
                 $_.LogName -eq $LogName -and $_.TimeCreated -gt $After -and $_.TimeCreated -lt $Before -and
                     $_.Message -like $Message
@@ -111,6 +160,8 @@ function Get-EventLog {
                     Index = $record.RecordId; TimeGenerated = $record.TimeCreated; TimeWritten = $record.TimeCreated
                     EntryType = $type; Source = $record.ProviderName; InstanceId = [long] $record.Id
                     EventID = $record.Id; MachineName = $record.MachineName; Message = $record.Message
+                    Category = $record.TaskDisplayName ?? '(0)'; CategoryNumber = [int16] $record.Task
+                    UserName = $record.UserId ? 'NT AUTHORITY\SYSTEM' : $null
                     ReplacementStrings = [string[]] $record.Properties.ForEach({ $_.Value })
                 }
             })

@@ -1,6 +1,7 @@
 # The event sources and the entries that scripts write themselves. They are records of the computer.
 
 $OwnEventLevels = @{ Error = 2; Warning = 3; Information = 4 }
+$ClassicKeyword = 0x80000000000000
 
 # Returns the entries in the form of the node's other entries.
 function Get-OwnEvent([object] $Node) {
@@ -10,6 +11,7 @@ function Get-OwnEvent([object] $Node) {
             time = [DateTimeOffset]::FromUnixTimeMilliseconds($entry.Time).LocalDateTime; log = $entry.Log
             provider = $entry.Source; event_id = $entry.EventId; properties = @($entry.Message)
             level = @{ value = $OwnEventLevels[$entry.Level]; name = $entry.Level }; message = $entry.Message
+            data = @(); has_user_data = $false; task = @{ value = 0; name = '' }; keywords = $ClassicKeyword
         }
     }
 }
