@@ -84,6 +84,8 @@ class Member {
   Time lease_until() const;  // guests here may execute before this time; 0 = never yet
   // While this is false, the groups without a VM that this node owns are offline.
   bool holds_role_lease(Time now) const;
+  // Returns the downtime of a VM, including the pauses that this node has yet to report.
+  Duration measured_downtime(const std::string& vm, Time now) const;
   // It takes no part any more, as after a write that failed: the process ends when the lease is
   // over.
   bool is_failed() const;

@@ -67,6 +67,12 @@ Time Member::lease_until() const {
 bool Member::holds_role_lease(Time now) const {
   return service_->holds_role_lease(now);
 }
+Duration Member::measured_downtime(const std::string& vm, Time now) const {
+  const pb::Vm* row = state().vm(vm);
+  if (row == nullptr) return 0;
+  const std::int64_t origin = service_->config().wall_time_origin_ns;
+  return service_->pauses().downtime(state(), *row, origin + state().cluster().passed_ns() + now);
+}
 bool Member::is_failed() const {
   return service_->failed();
 }

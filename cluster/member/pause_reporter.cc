@@ -62,6 +62,19 @@ void PauseReporter::outages_changed(const pb::Vm& vm, Time now) {
   if (!guests_.empty()) report_soon(now);
 }
 
+Duration PauseReporter::downtime(const ClusterState& state, const pb::Vm& vm,
+                                 std::int64_t wall_ns) const {
+  const auto found = guests_.find({guest_name_of(vm), vm.epoch().counter(), vm.boot_id()});
+  if (found == guests_.end()) return downtime_of(vm, wall_ns);
+  pb::GuestPauses measured = found->second;
+  measured.set_vm(vm.name());
+  for (pb::Outage& pause : *measured.mutable_pauses()) {
+    if (pause.end_ns() == 0) pause.set_end_ns(wall_ns);
+  }
+  const std::optional<Outages> corrected = with_pauses(state, measured);
+  return downtime_of(vm, wall_ns) + (corrected ? added_downtime(vm, *corrected) : 0);
+}
+
 pb::PeerMessage::Report PauseReporter::report(const ClusterState& state, Time now) {
   pb::PeerMessage::Report report;
   auto guest = guests_.begin();

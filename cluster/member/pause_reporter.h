@@ -24,6 +24,10 @@ class PauseReporter {
   // An outage of the VM has ended or was corrected.
   void outages_changed(const pb::Vm& vm, Time now);
 
+  // Returns the VM's downtime, corrected by the pauses of its current guest that the state still
+  // lacks. `wall_ns` is the present, on the clock of outages.
+  Duration downtime(const ClusterState& state, const pb::Vm& vm, std::int64_t wall_ns) const;
+
   Time next_deadline() const { return due_; }
   // Returns the measurements that the state still lacks, and forgets the others.
   pb::PeerMessage::Report report(const ClusterState& state, Time now);

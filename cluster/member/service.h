@@ -47,6 +47,7 @@ class Member::Service {
   }
   const Leadership& leadership() const { return leadership_; }
   const LeaseHolder& lease() const { return lease_; }
+  const PauseReporter& pauses() const { return pauses_; }
   bool holds_role_lease(Time now) const { return !leaving_ && lease_.in_force(now); }
   bool has_quorum(Time now) const { return raft_.has_quorum(now); }
   bool listens_to(const pb::PeerMessage& message) const;

@@ -21,6 +21,7 @@ add_library(scenario STATIC
   lead_up.cc
   lint.cc
   model_field.cc
+  name_lint.cc
   new_folder.cc
   outcome.cc
   own_names.cc

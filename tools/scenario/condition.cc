@@ -4,6 +4,7 @@
 #include <map>
 #include <set>
 
+#include "cluster/base/units.h"
 #include "cluster/migration/outcome_words.h"
 #include "tools/scenario/condition_count.h"
 #include "tools/scenario/condition_types.h"
@@ -47,8 +48,11 @@ std::string to_text(const Comparison& comparison) {
 
 // ---- Judging ------------------------------------------------------------------------------------
 
+// A duration counts as its nanoseconds.
 std::uint64_t number_or_zero(const std::string& text) {
-  return parse_unsigned(text).value_or(0);
+  if (const auto number = parse_unsigned(text)) return *number;
+  const Result<Duration> duration = parse_duration(text);
+  return duration ? static_cast<std::uint64_t>(duration.value()) : 0;
 }
 
 // Returns true if the value stands for any of the field's values that have this outcome.

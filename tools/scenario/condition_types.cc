@@ -54,7 +54,7 @@ Result<OperandType> OperandType::of(const Operand& operand, Version version) {
 }
 
 std::optional<Error> OperandType::operator_refused(std::string_view op) const {
-  if ((op[0] == '<' || op[0] == '>') && !is_numeric()) {
+  if ((op[0] == '<' || op[0] == '>') && !is_numeric() && type_ != FieldType::kDuration) {
     const std::string name(property_ == nullptr ? field_->name : property_->name);
     const bool is_untyped = field_->subject == "property" && version_ == Version::k1;
     return Error{Code::kInvalidParameter,
@@ -123,6 +123,7 @@ Result<std::string> OperandType::canonical_value(const std::string& typed,
   }
   std::string range = "Give true or false.";
   if (type_ == FieldType::kChoice) range = "It is one of: " + list_of(known) + ".";
+  if (type_ == FieldType::kDuration) range = "Give a duration with its unit, such as 500ms.";
   if (type_ == FieldType::kNode) range = "Give the name of a node, or none.";
   return impossible(typed, did_you_mean(typed, known, range));
 }

@@ -36,6 +36,8 @@ std::vector<Field> observed_fields() {
       {"vm", "executes_on", kNode, {}, false, "The node on which the guest is running."},
       {"vm", "counter", kNumber, {}, false, "The counter of the running guest."},
       {"vm", "boot", kNumber, {}, false, "How often the guest has booted."},
+      {"vm", "downtime", kDuration, {}, false, "The total length of its outages.", Version::k2},
+      {"vm", "restarts", kNumber, {}, false, "How many outages ended in a boot.", Version::k2},
       field_of("migration", "state", model::kVm, "migration_state"),
       field_of("migration", "reason", model::kVm, "migration_failure_reason"),
       {"migration", "round", kNumber, {}, false, "The number of completed pre-copy rounds."},
@@ -163,6 +165,10 @@ std::optional<std::string> canonical(const Field& field, std::string_view typed)
       const auto number = parse_unsigned(typed);
       if (!number) return std::nullopt;
       return std::to_string(number.value());
+    }
+    case FieldType::kDuration: {
+      const Result<Duration> duration = parse_duration(typed);
+      return duration ? std::optional(exact_duration(duration.value())) : std::nullopt;
     }
     case FieldType::kNode:
       if (typed == "none" || is_node_name(typed)) return std::string(typed);

@@ -19,7 +19,8 @@ namespace failsim::scenario {
 
 enum class FieldType {
   kFlag,    // true, false
-  kNumber,  // a whole number, not negative; the only type that is ordered
+  kNumber,  // a whole number, not negative
+  kDuration,  // a length of time with its unit: 500ms
   kStatus,  // the bits of StatusInformation
   kNode,    // a node's name, or none
   kChoice,  // one of `choices`

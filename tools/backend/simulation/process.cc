@@ -61,8 +61,14 @@ std::shared_ptr<Process> Process::start(const ProcessWorld& world, MemberConfig 
   process->member_ = std::make_shared<Member>(config, recovered, process->local_now());
   const auto report = [weak, &queue = world.queue](Event event) {
     // A report is posted to the loop, as hypervisor threads do.
+    if (const auto* pause = std::get_if<GuestPause>(&event); pause != nullptr && !weak.expired())
+      weak.lock()->posted_pauses_.insert(pause->vm);
     queue.after(0, [weak, event = std::move(event)] {
-      if (const std::shared_ptr<Process> alive = weak.lock()) alive->deliver(event);
+      const std::shared_ptr<Process> alive = weak.lock();
+      if (alive == nullptr) return;
+      if (const auto* pause = std::get_if<GuestPause>(&event))
+        alive->posted_pauses_.erase(alive->posted_pauses_.find(pause->vm));
+      alive->deliver(event);
     });
   };
   if (host == nullptr) {

@@ -182,6 +182,7 @@ bool ConditionWait::is_known(const scenario::Operand& operand) const {
   const scenario::Field* field = scenario::find_field(operand.subject, operand.field);
   const bool is_observed = field != nullptr && field->of == nullptr;
   if (is_observed && (operand.subject == "cluster" || operand.subject == "node")) return true;
+  if (is_observed && operand.field == "restarts") return cluster_.sample().is_state_current;
   // Once a VM has been seen, its disk shows whether it executes.
   if (is_observed && operand.subject == "vm") return cluster_.state() != nullptr;
   return cluster_.sample().is_state_current;

@@ -149,18 +149,26 @@ void Poller::poll_state() {
   const NodeId node = node_to_read();
   lock.unlock();
   const bool is_read = node != kNoNode && reader_.read_from(node);
-  failed_node_ = is_read ? kNoNode : node;
+  const bool follows_failure = std::exchange(failed_node_, is_read ? kNoNode : node) != kNoNode;
   std::vector<NodeId> members = directory_.nodes();
   lock.lock();
   sample_.members = std::move(members);
-  if (is_read) take_state();
+  if (is_read) take_state(follows_failure);
   // One failure proves nothing. If the reads keep failing, the last state is all there is to know.
   if (is_read || now() - state_read_at_ > kStateIsCurrentFor) state_asked_at_ = asked_at;
   state_polled_.notify_all();
 }
 
-void Poller::take_state() {
+void Poller::take_state(bool follows_failure) {
   const auto before = std::exchange(sample_.state, reader_.state());
+  sample_.just_resumed.clear();
+  if (before && !description_.is_virtual) {
+    for (const auto& [name, vm] : before->vms()) {
+      const pb::PeerMessage::LiveReply* report = sample_.report_on(name);
+      if (follows_failure || report == nullptr || !report->executing())
+        sample_.just_resumed.insert(name);
+    }
+  }
   sample_.live = reader_.live();
   state_read_at_ = now();
   const auto is_running = [](const pb::Vm* vm) {

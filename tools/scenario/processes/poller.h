@@ -41,7 +41,7 @@ class Poller {
   void poll_simulation();
   // These two need the mutex.
   NodeId node_to_read() const;
-  void take_state();
+  void take_state(bool follows_failure);
 
   const ClusterDirectory directory_;
   const ClusterDescription description_;

@@ -37,4 +37,15 @@ bool Sample::executes(const pb::Vm& vm, const GuestAssumption& assumption) const
   return quiet_for < kWritesWithin || (assumption.executes && quiet_for < assumption.stopped_after);
 }
 
+std::optional<Duration> Sample::measured_downtime(const pb::Vm& vm,
+                                                  const GuestAssumption& assumption) const {
+  const pb::PeerMessage::LiveReply* report = is_state_current ? report_on(vm.name()) : nullptr;
+  if (report != nullptr && report->has_guest()) {
+    const bool is_certain = report->executing() && !just_resumed.contains(vm.name());
+    return is_certain || assumption.executes ? std::optional(report->downtime_ns()) : std::nullopt;
+  }
+  const bool trusts_journal = assumption.executes || vm.is_unclustered();
+  return trusts_journal && executes(vm, assumption) ? std::optional<Duration>(0) : std::nullopt;
+}
+
 }  // namespace failsim::cli

@@ -3,6 +3,7 @@
 
 #include <map>
 #include <memory>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -31,6 +32,9 @@ struct Sample {
   // Returns the owner node's last report, or null.
   const pb::PeerMessage::LiveReply* report_on(const std::string& vm) const;
   bool executes(const pb::Vm& vm, const GuestAssumption& assumption) const;
+  // This implements Observer::measured_downtime().
+  std::optional<Duration> measured_downtime(const pb::Vm& vm,
+                                            const GuestAssumption& assumption) const;
 
   Time taken_at = 0;
   Time as_of = 0;               // Every source was asked after this time.
@@ -40,6 +44,9 @@ struct Sample {
   std::shared_ptr<const ClusterState> state;
   model::LiveReports live;
   bool is_state_current = false;
+  // The read before that did not show these VMs executing. A process that has just been thawed may
+  // answer before it has measured the pause.
+  std::set<std::string> just_resumed;
   // These two are keyed by the name of the guest.
   std::map<std::string, Time> last_executed_at;
   std::map<std::string, std::uint64_t> last_counter;

@@ -65,6 +65,9 @@ class Observer {
   virtual NodeId executes_on(const pb::Vm& vm) const = 0;
   // Returns whether the guest is executing according to its owner node, if that is known.
   virtual std::optional<bool> owner_reports_executing(const pb::Vm& vm) const = 0;
+  // Returns Member::measured_downtime() of the owner node, or 0 if it has nothing to add. Returns
+  // nothing if the guest may have stopped without the owner knowing.
+  virtual std::optional<Duration> measured_downtime(const pb::Vm& vm) const = 0;
   // The guest must be executing.
   virtual std::uint64_t counter_of(const pb::Vm& vm) const = 0;
   // Returns the pre-copy rounds that the source of a migration has completed, or 0 without a

@@ -42,6 +42,7 @@ class View {
   std::string node_or_none(NodeId node) const;
   std::string names_of(std::string_view subject) const;
   Text look_at_vm(const std::string& vm, std::string_view field) const;
+  Text look_at_downtime(const pb::Vm& vm) const;
   Text look_at_migration(const std::string& vm, std::string_view field) const;
   Text look_at_node(const std::string& name, std::string_view field) const;
   Text look_at_answer(std::string_view field) const;
