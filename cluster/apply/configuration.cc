@@ -15,6 +15,7 @@
 #include "cluster/state/configuration.h"
 #include "cluster/state/object_name.h"
 #include "cluster/state/providers.h"
+#include "cluster/state/resource_defaults.h"
 
 namespace failsim {
 namespace {
@@ -154,6 +155,7 @@ std::optional<Error> new_name_refused(const ClusterState& state, const ObjectNam
   if (object.kind == ObjectKind::kResourceType) {
     taken = addable_resource_types(state);
     for (const std::string_view type : kReservedTypes) taken.emplace_back(type);
+    for (const ServiceResource& one : service_resources(state)) taken.emplace_back(one.type);
   }
   const bool is_node_or_site =
       state.find_node(object.name) != nullptr || existing_site(state, object.name) != kNoSite;

@@ -13,6 +13,7 @@
 #include "cluster/state/core_groups.h"
 #include "cluster/state/functional_level.h"
 #include "cluster/state/placement_filters.h"
+#include "cluster/state/resource_defaults.h"
 #include "cluster/state/resource_transition.h"
 
 namespace failsim {
@@ -65,6 +66,8 @@ void create_core_group(Change& change, const std::string& name) {
   if (name != kClusterGroup) return;
   add_core_resource(change, kClusterIpAddress, kIpAddress);
   add_core_resource(change, kClusterName, kNetworkName);
+  for (const ServiceResource& one : service_resources(state))
+    add_core_resource(change, one.name, one.type);
 }
 
 // Returns why the group has to leave its node, if it has to.

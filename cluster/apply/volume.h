@@ -15,6 +15,9 @@ void apply_offline_volume(Change& change, const pb::Request::OfflineVolume& requ
 void apply_move_volume(Change& change, const pb::Request::MoveVolume& request);
 // Gives the volume a row if it has none, and applies its state changes that are due.
 void settle_volume(Change& change, const std::string& name);
+// Applies `CsvBalancer`: a node that has joined or resumed takes volumes from the busiest
+// coordinators. A volume that a client moves stays there until the next such occasion.
+void balance_volumes(Change& change, NodeId to);
 std::optional<Error> volume_unavailable(const ClusterState& state, const std::string& name);
 void apply_move_storage(Change& change, const pb::Request::MoveStorage& request);
 void finish_storage_move(Change& change, pb::Vm& vm);

@@ -27,12 +27,12 @@ constexpr auto windows_defaults(std::uint32_t year) {
 template <std::uint32_t kYear>
 constexpr auto kWindowsDefaults = windows_defaults(kYear);
 
-constexpr Profile kProfiles[] = {{kFastProfile, {}},
-                                 {"2012R2", kWindowsDefaults<2012>},
-                                 {"2016", kWindowsDefaults<2016>},
-                                 {"2019", kWindowsDefaults<2019>},
-                                 {"2022", kWindowsDefaults<2022>},
-                                 {"2025", kWindowsDefaults<2025>}};
+constexpr Profile kProfiles[] = {{kFastProfile, {}, 2022},
+                                 {"2012R2", kWindowsDefaults<2012>, 2012},
+                                 {"2016", kWindowsDefaults<2016>, 2016},
+                                 {"2019", kWindowsDefaults<2019>, 2019},
+                                 {"2022", kWindowsDefaults<2022>, 2022},
+                                 {"2025", kWindowsDefaults<2025>, 2025}};
 
 }  // namespace
 

@@ -25,6 +25,7 @@ struct Profile {
 
   std::string_view name;
   std::span<const Default> defaults;  // those that differ from the property table
+  std::uint32_t year;                 // The nodes report the release of this year.
 };
 
 std::span<const Profile> profiles();

@@ -59,6 +59,9 @@ enum class Effect : std::uint8_t {
   kInForce  // the cluster acts on the stored value
 };
 
+// A number with this unit counts seconds since 1970. Cmdlets and WMI show it as a time.
+inline constexpr std::string_view kUnixTime = "Unix time";
+
 struct PropertySpec {
   std::string_view name;  // as documented; looked up without regard to letter case
   ObjectKind kind;

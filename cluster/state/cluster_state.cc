@@ -307,6 +307,7 @@ void ClusterState::read_settings() {
   realism_ = realism == nullptr ? Realism::kOff : static_cast<Realism>(realism->number());
   const Profile* unnamed = realism_ == Realism::kOff ? &profiles().front() : &profiles().back();
   profile_ = profile == nullptr ? unnamed : find_profile(profile->text());
+  has_windows_values_ = cluster_dword("ValuesLikeWindows") != 0;
   Layout layout{cluster_dword("SiteCount"), cluster_dword("NetworkCount"),
                 cluster_dword("SiteLatency") * kMillisecond};
   for (const auto* table : {&nodes_, &evicted_}) {

@@ -141,6 +141,8 @@ class ClusterState {
   }
   std::vector<std::string> objects_with(ObjectKind kind, std::string_view property) const;
   const Profile& profile() const { return *profile_; }
+  // Returns true if the cluster property `ValuesLikeWindows` is 1.
+  bool has_windows_values() const { return has_windows_values_; }
   Realism realism() const { return realism_; }
   // The value of a DWORD property of the cluster that the table declares.
   std::uint32_t cluster_dword(std::string_view name) const;
@@ -239,6 +241,7 @@ class ClusterState {
   std::shared_ptr<ClusterNames> names_ = std::make_shared<ClusterNames>();
   const Profile* profile_ = nullptr;
   Realism realism_ = Realism::kOff;
+  bool has_windows_values_ = false;
   TimeByDistance heartbeat_intervals_;
   TimeByDistance detection_times_;
   Duration lease_length_ = 0;

@@ -21,11 +21,22 @@ inline constexpr std::string_view kWitnessDisk = "Cluster Disk 1";
 inline constexpr std::string_view kCoreGroups[] = {kAvailableStorage, kClusterGroup};
 inline constexpr std::string_view kCoreResources[] = {kClusterIpAddress, kClusterName};
 
+// With `ValuesLikeWindows`, the Cluster Group also has these resources from Windows Server 2016 on.
+struct ServiceResource {
+  std::string_view name;
+  std::string_view type;
+};
+inline constexpr ServiceResource kServiceResources[] = {
+    {"Storage Qos Resource", "Storage QoS Policy Manager"},
+    {"Virtual Machine Cluster WMI", "Virtual Machine Cluster WMI"}};
+
 // Returns true for the object of an event, such as "group/Cluster Group", if it is a core object.
 inline bool is_core_object(std::string_view object) {
   const std::string_view name = object.substr(object.find('/') + 1);
   return (object.starts_with("group/") && std::ranges::count(kCoreGroups, name) != 0) ||
-         (object.starts_with("resource/") && std::ranges::count(kCoreResources, name) != 0);
+         (object.starts_with("resource/") &&
+          (std::ranges::count(kCoreResources, name) != 0 ||
+           std::ranges::count(kServiceResources, name, &ServiceResource::name) != 0));
 }
 
 }  // namespace failsim

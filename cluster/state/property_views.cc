@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "cluster/base/subnet.h"
 #include "cluster/base/units.h"
 #include "cluster/hardware/stored_json.h"
 #include "cluster/property/resource_types.h"
@@ -16,6 +15,7 @@
 #include "cluster/state/networks.h"
 #include "cluster/state/node_trouble.h"
 #include "cluster/state/placement_filters.h"
+#include "cluster/state/resource_defaults.h"
 #include "cluster/state/resource_view.h"
 #include "cluster/state/unclustered.h"
 #include "cluster/state/vm_hardware.h"
@@ -130,22 +130,6 @@ Value status_of(const ClusterState& state, const pb::Node& node) {
   return Value::dword(bits);
 }
 
-// The private properties that a core resource is created with. Nothing listens at the address.
-std::optional<Value> core_default(const ClusterState& state, const std::string& object,
-                                  const PropertySpec& spec) {
-  const pb::Resource* resource = spec.is_private() ? state.resource(object) : nullptr;
-  if (resource == nullptr || !resource->is_core()) return std::nullopt;
-  if (spec.name == "DnsName" || spec.name == "NetBiosName")
-    return Value::sz(state.cluster().name());
-  if (spec.name == "Network") return Value::sz(state.names().network(client_network(state)));
-  if (spec.name == "SubnetMask") return Value::sz("255.255.255.0");
-  if (spec.name != "Address") return std::nullopt;
-  const std::string& first = state.node(1)->address();
-  const std::size_t dot = first.rfind('.');
-  // Simulated nodes have no addresses, so a simulation uses a subnet for documentation (RFC 5737).
-  return Value::sz((dot == std::string::npos ? "192.0.2" : first.substr(0, dot)) + ".250");
-}
-
 }  // namespace
 
 Value usual_value(const ClusterState& state, const std::string& object, const PropertySpec& spec) {
@@ -159,29 +143,25 @@ Value usual_value(const ClusterState& state, const std::string& object, const Pr
 
 Value default_in_profile(const ClusterState& state, const std::string& object,
                          const PropertySpec& spec) {
-  if (auto value = core_default(state, object, spec)) return *value;
+  if (spec.kind == ObjectKind::kResource) return resource_default(state, object, spec);
   if (spec.kind == ObjectKind::kNetwork && spec.name == "Metric") {
     return Value::dword(automatic_metric(state, object));
   }
-  if (spec.name == "SharePath") return Value::sz(R"(\\share-witness\)" + state.cluster().name());
-  if (spec.name == "DnsSuffix") return Value::sz(std::string(kDomain));
   // No real update has these numbers.
   if (spec.name == "HotFixes") return Value::multi_sz({"KB9000000 2025-01-01"});
   if (spec.name == "AvailableUpdates") return Value::multi_sz({"KB9000001"});
-  const Profile& profile = state.profile();
-  if (spec.kind == ObjectKind::kResource && spec.name == "RetryPeriodOnFailure") {
-    if (!profile.is_windows() && state.resource(object) == nullptr) return Value::dword(0);
-  } else if (spec.kind == ObjectKind::kCluster) {
+  if (spec.kind == ObjectKind::kCluster) {
     for (const RealisticSetting& one : kRealisticSettings) {
       if (state.realism() == Realism::kOff || one.property != spec.name) continue;
       return Value::dword(state.realism() == Realism::kOnProcesses ? one.on_processes : one.in_virtual_time);
     }
-    for (const Profile::Default& one : profile.defaults) {
+    for (const Profile::Default& one : state.profile().defaults) {
       if (one.property != spec.name) continue;
       // The nodes of a ring do not know which of them can reach each other.
       const bool is_supported = spec.name != "ClusSvcRegroupPruningTimeout" || !state.ring();
       if (is_supported) return Value::dword(one.value);
     }
+    return default_in_release(state, spec);
   }
   return default_value(spec);
 }

@@ -22,8 +22,13 @@ Value private_properties(const Object& object) {
   if (!name) return {};
   Fields fields;
   for (const auto& [private_name, spec] : private_specs(object, name->kind)) {
-    fields.push_back({private_name, type_of(*spec),
-                      convert(read_stored(*object.snapshot, *name, *spec), type_of(*spec))});
+    Type type = type_of(*spec);
+    Value value = convert(read_stored(*object.snapshot, *name, *spec), type);
+    if (spec->unit == kUnixTime) {
+      type = or_null(kTime);
+      value = value.number == 0 ? Value() : Value(value.signed_number() * kSecond);
+    }
+    fields.push_back({private_name, type, std::move(value)});
   }
   return fields;
 }

@@ -13,11 +13,24 @@ constexpr PropertySpec probe_setting(std::string_view name, std::int64_t maximum
   return for_scripts(spec);
 }
 
+// A resource reports these private properties (cluster/state/resource_defaults.h).
+constexpr PropertySpec reported_text(std::string_view type, std::string_view name,
+                                     std::string_view description) {
+  return read_only(private_text({type}, name, description));
+}
+
+constexpr PropertySpec reported_number(std::string_view type, std::string_view name,
+                                       std::string_view unit, std::string_view description) {
+  return read_only(private_number({type}, name, kMax, 0, unit, description));
+}
+
 constexpr PropertySpec kResourceRows[] = {
     private_text({kCloudWitness}, "AccountName", "The name of the storage account."),
     private_text({kIpAddress}, "Address", "The IPv4 address."),
     for_scripts(private_text({kNetworkName}, "Aliases", "Further names, separated by commas.")),
     private_text({kGenericApplication}, "CommandLine", "The command that starts the application."),
+    reported_text(kNetworkName, "CreatingDC",
+                  "The domain controller that is shown as the creator of the name's account."),
     script_list(kResource, "CryptoCheckpoints",
                 "The cryptographic key checkpoints, each as its type, provider and key with "
                 "backslashes between them.",
@@ -31,6 +44,12 @@ constexpr PropertySpec kResourceRows[] = {
         "Resource common properties (MsCS). The default matches Windows Server.", Effect::kInForce),
     text(kResource, "Description", Format::kSz, kRW, kTextLength,
          "A free-form description of the resource.", kResourcePage, Effect::kInForce),
+    reported_text(kIpAddress, "DhcpAddress",
+                  "The leased address. It is 0.0.0.0, because there is no DHCP server."),
+    reported_text(kIpAddress, "DhcpServer",
+                  "The DHCP server. The value 255.255.255.255 means none."),
+    reported_text(kIpAddress, "DhcpSubnetMask",
+                  "The leased subnet mask. Without a lease, it is 255.0.0.0."),
     private_text({kPhysicalDisk}, "DiskIdGuid", "The GUID of the disk."),
     disk_layout(kResource),
     private_number({kPhysicalDisk}, "DiskRunChkDsk", 6, 0, "code",
@@ -55,8 +74,16 @@ constexpr PropertySpec kResourceRows[] = {
            "The simulated result of the IsAlive check: 0 healthy, 1 failed, 2 no response.", kOwn,
            Effect::kInForce),
     number(kResource, "IsAlivePollInterval", kRW, 10, kMax, 60'000, "ms",
-           "The interval between IsAlive (thorough) health checks.", kResourcePage,
-           Effect::kInForce),
+           "The interval between IsAlive (thorough) health checks. With `ValuesLikeWindows`, the "
+           "value 4294967295 selects the resource type's default of 60000 ms.",
+           kResourcePage, Effect::kInForce),
+    reported_number(
+        kNetworkName, "LastDNSUpdateTime", kUnixTime,
+        "The latest daily DNS registration, at midnight UTC, or 0 unless the name is online."),
+    reported_number(kIpAddress, "LeaseExpiresTime", kUnixTime,
+                    "The end of the DHCP lease. The value 0 means that there is no lease."),
+    reported_number(kIpAddress, "LeaseObtainedTime", kUnixTime,
+                    "The start of the DHCP lease. The value 0 means that there is no lease."),
     number(kResource, "LooksAliveAnswer", kRW, 0, 2, 0, "code",
            "The simulated result of the LooksAlive check: 0 healthy, 1 suspect (IsAlive runs "
            "immediately), 2 no response.",
@@ -79,6 +106,8 @@ constexpr PropertySpec kResourceRows[] = {
         {kIpAddress}, "Network",
         "The cluster network that the address is on. The resource fails with its node's interface "
         "there. The default is the first network that is open to clients.")),
+    reported_text(kNetworkName, "ObjectGUID",
+                  "The GUID of the name's account, which is derived from `DnsName`."),
     number(kResource, "OfflineTime", kRW, 0, kMax, 0, "ms",
            "How long the resource takes to go offline.", kOwn, Effect::kInForce),
     number(kResource, "OnlineAnswer", kRW, 0, 2, 0, "code",
@@ -146,6 +175,12 @@ constexpr PropertySpec kResourceRows[] = {
         "The UNC path of the file share. By default, the share has the name of the cluster."),
     private_text({kGenericService}, "StartupParameters",
                  "The arguments that the service is started with."),
+    reported_number(kNetworkName, "StatusDNS", "code",
+                    "The error code of the name's registration with DNS, which never fails."),
+    reported_number(kNetworkName, "StatusKerberos", "code",
+                    "The error code of the name's registration with Kerberos, which never fails."),
+    reported_number(kNetworkName, "StatusNetBIOS", "code",
+                    "The error code of the name's registration with NetBIOS, which never fails."),
     private_text({kIpAddress}, "SubnetMask", "The subnet mask of the address."),
     text(kResource, "Type", Format::kSz, kRO, kNameLength, "The type of the resource.",
          kResourcePage),

@@ -1,6 +1,7 @@
 // The cluster itself.
 #include "cluster/property/resource_types.h"
 #include "cluster/state/core_groups.h"
+#include "cluster/state/functional_level.h"
 #include "cluster/state/votes.h"
 #include "node/model/classes.h"
 
@@ -70,10 +71,25 @@ constexpr Property kClusterProperties[] = {
     constant(
         {.json = "backup_in_progress", .wmi = "BackupInProgress", .cmdlet = "BackupInProgress"},
         kUint32, "0"),
-    constant({.json = "upgrade_version",
-              .wmi = "ClusterUpgradeVersion",
-              .cmdlet = "ClusterUpgradeVersion"},
-             kUint32, "1"),
+    {{.json = "windows_functional_level",
+      .wmi = "ClusterFunctionalLevel",
+      .cmdlet = "ClusterFunctionalLevel"},
+     kUint32,
+     "The functional level of the Windows release with `ValuesLikeWindows`, and otherwise "
+     "failsim's.",
+     [](const Object& cluster) -> Value {
+       const ClusterState& state = cluster.state();
+       return state.has_windows_values() ? windows_release(state).functional_level
+                                         : functional_level(state);
+     },
+     "ClusterFunctionalLevel"},
+    {{.json = "upgrade_version", .wmi = "ClusterUpgradeVersion", .cmdlet = "ClusterUpgradeVersion"},
+     kUint32,
+     "The upgrade version of the Windows release with `ValuesLikeWindows`, and otherwise 1.",
+     [](const Object& cluster) -> Value {
+       const ClusterState& state = cluster.state();
+       return state.has_windows_values() ? windows_release(state).upgrade_version : 1;
+     }},
     {{.wmi = "QuorumPath"}, kText, "The `SharePath` of a file share witness.", quorum_path},
     constant({.json = "access_point", .cmdlet = "AdministrativeAccessPoint"}, kText,
              "ActiveDirectoryAndDns"),

@@ -10,7 +10,9 @@
 #include "cluster/state/control_code.h"
 #include "cluster/state/core_groups.h"
 #include "cluster/state/dependencies.h"
+#include "cluster/state/field_hash.h"
 #include "cluster/state/object_name.h"
+#include "cluster/state/resource_defaults.h"
 #include "cluster/state/witness.h"
 #include "node/model/classes.h"
 
@@ -78,6 +80,16 @@ Value dependency_expression(const Object& resource) {
   return expression_of(dependencies);
 }
 
+// The number is above every process ID of Linux, so a script that stops the monitor hits nothing.
+Value monitor_process_id(const Object& resource) {
+  constexpr std::uint64_t kFirstId = 1 << 22;
+  const ClusterState& state = resource.state();
+  std::string monitor = std::to_string(resource.group->owner());
+  if (state.property(ObjectKind::kResource, resource.key, "SeparateMonitor").number() != 0)
+    monitor += "/" + resource.key;
+  return kFirstId + 4 * (hash_bytes(monitor, kHashSeed) % kFirstId);
+}
+
 constexpr Property kResourceProperties[] = {
     {{.json = "name", .wmi = "Name"}, kText, "The name of the resource.", key_of},
     {{.json = "state", .wmi = "State", .cmdlet = "State", .scenario = "state"},
@@ -117,7 +129,7 @@ constexpr Property kResourceProperties[] = {
      derived_id},
     {{.json = "is_core", .wmi = "CoreResource", .cmdlet = "IsCoreResource"},
      kFlag,
-     "True for the name and the IP address of the cluster, and for the witness.",
+     "True for the resources that the Cluster Group is created with, and for the witness.",
      [](const Object& resource) -> Value { return resource.resource.is_core; }},
     {{.json = "is_chosen_witness"},
      kFlag,
@@ -128,6 +140,11 @@ constexpr Property kResourceProperties[] = {
     kClusterOfObject,
     stored({.wmi = "PersistentState"}, kFlag, "PersistentState"),
     stored({.wmi = "SeparateMonitor"}, kFlag, "SeparateMonitor"),
+    {{.json = "monitor_process_id", .wmi = "MonitorProcessId", .cmdlet = "MonitorProcessId"},
+     kUint32,
+     "A number that a node's resources share unless they have `SeparateMonitor`. No process has "
+     "it.",
+     monitor_process_id},
     {{.json = "is_in_maintenance", .cmdlet = "MaintenanceMode"},
      kFlag,
      "True for a disk whose health checks are suspended.",
@@ -351,6 +368,7 @@ Objects list_resource_types(const Snapshot& snapshot) {
   };
   std::ranges::for_each(addable_resource_types(snapshot.state), add);
   std::ranges::for_each(kReservedTypes, add);
+  std::ranges::for_each(service_resources(snapshot.state), add, &ServiceResource::type);
   return types;
 }
 

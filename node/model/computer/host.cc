@@ -216,15 +216,14 @@ constexpr std::string_view kHotFixKey[] = {"HotFixID"};
 }  // namespace
 
 const WindowsRelease& windows_release(const ClusterState& state) {
-  static constexpr WindowsRelease kReleases[] = {{"2012R2", "2012 R2", 6, 3, 9600, 5},
-                                                 {"2016", "2016", 10, 0, 14393, 8},
-                                                 {"2019", "2019", 10, 0, 17763, 9},
-                                                 {"2025", "2025", 10, 0, 26100, 12},
-                                                 {"2022", "2022", 10, 0, 20348, 10}};
-  // The profile `fast` imitates no release, and reports the last one in the table.
-  return *std::find_if(std::begin(kReleases), std::end(kReleases) - 1, [&](const auto& release) {
-    return release.profile == state.profile().name;
-  });
+  // Before 2016, the build stood in the place of the upgrade version.
+  static constexpr WindowsRelease kReleases[] = {
+      {"2012R2", "2012 R2", 6, 3, 9600, 5, 8, 9600, 2012},
+      {"2016", "2016", 10, 0, 14393, 8, 9, 8, 2016},
+      {"2019", "2019", 10, 0, 17763, 9, 10, 3, 2019},
+      {"2022", "2022", 10, 0, 20348, 10, 11, 4, 2022},
+      {"2025", "2025", 10, 0, 26100, 12, 12, 6, 2025}};
+  return *std::ranges::find(kReleases, state.profile().year, &WindowsRelease::year);
 }
 
 std::uint64_t free_host_memory(const Object& host) {

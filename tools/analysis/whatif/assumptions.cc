@@ -136,9 +136,11 @@ std::vector<Assumption> assumptions_about(const ClusterState& state,
 std::vector<std::string> ignored_settings_of(const std::vector<const ClusterState*>& states) {
   std::set<std::string> names;
   for (const PropertySpec& spec : all_properties()) {
-    if (spec.effect != Effect::kStored || spec.access == Access::kReadOnly) continue;
+    if (spec.access == Access::kReadOnly) continue;
     if (spec.name == "VmId" || spec.name == "StartMemory") continue;  // The cluster sets these.
     for (const ClusterState* state : states) {
+      const bool is_dormant = spec.name == "CsvBalancer" && !state->has_windows_values();
+      if (spec.effect != Effect::kStored && !is_dormant) continue;
       if (!state->objects_with(spec.kind, spec.name).empty()) names.emplace(spec.name);
     }
   }

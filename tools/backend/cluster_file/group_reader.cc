@@ -145,7 +145,9 @@ void GroupReader::read_resource(const Entry& entry, const std::string& group) {
   if (is_in_core ? is_this(witness_resource_)
                  : std::ranges::any_of(resources_of_vm(group), is_this))
     return builder_.read_properties(fields, {ObjectKind::kResource}, entry.key);
-  const bool is_core = is_in_core && std::ranges::any_of(kCoreResources, is_this);
+  const bool is_core =
+      is_in_core && (std::ranges::any_of(kCoreResources, is_this) ||
+                     std::ranges::any_of(services_, is_this, &ServiceResource::name));
   if (!is_core) {
     builder_.count_object(entry);
     auto& resource = *builder_.add(Stage::kResources, entry.position).mutable_add_resource();

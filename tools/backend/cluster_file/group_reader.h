@@ -2,8 +2,10 @@
 #pragma once
 
 #include <map>
+#include <span>
 #include <string>
 
+#include "cluster/state/core_groups.h"
 #include "tools/backend/cluster_file/hardware_reader.h"
 #include "tools/backend/cluster_file/step_builder.h"
 #include "tools/backend/cluster_file/vm_memory.h"
@@ -18,6 +20,8 @@ class GroupReader {
 
   // The witness adds a resource to the cluster group, so this precedes read_core_group().
   void set_witness(pb::Witness kind);
+  // The settings can add resources, too.
+  void set_services(std::span<const ServiceResource> services) { services_ = services; }
   void read_group(const Entry& entry, bool has_vm);
   void read_core_group(const Entry& entry);
 
@@ -35,6 +39,7 @@ class GroupReader {
   const Names& names_;
   scenario::Problems& problems_;
   std::string witness_resource_;
+  std::span<const ServiceResource> services_;
   std::map<std::string, VmMemory> vm_memory_;
 };
 

@@ -5,6 +5,7 @@
 
 #include "cluster/planner/rule_table.h"
 #include "cluster/property/profile.h"
+#include "cluster/property/release_defaults.h"
 #include "tools/cli/pages/pages.h"
 
 namespace failsim::cli {
@@ -110,6 +111,21 @@ std::string profiles_section() {
       row.push_back(own != profile.defaults.end()
                         ? std::to_string(own->value)
                         : to_text(default_value(*find(ObjectKind::kCluster, differing.property))));
+    }
+    text += row_of(row);
+  }
+  columns.front() = "property";
+  text += "\nWith `ValuesLikeWindows`, which `--realistic` sets, these defaults apply too:\n\n" +
+          head_of(columns);
+  for (const PropertySpec& spec : all_properties()) {
+    const auto* first = std::ranges::find(kReleaseDefaults, spec.name, &ReleaseDefault::property);
+    if (first == std::end(kReleaseDefaults)) continue;
+    std::vector<std::string> row = {in_code(spec.name)};
+    if (!first->resource_type.empty()) row.front().append(" of a ").append(first->resource_type);
+    for (const Profile& profile : profiles()) {
+      const ReleaseDefault* own =
+          find_release_default(spec.name, profile.year, first->resource_type);
+      row.push_back(std::to_string(own != nullptr ? own->value : spec.default_number));
     }
     text += row_of(row);
   }

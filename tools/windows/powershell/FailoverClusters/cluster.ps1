@@ -29,7 +29,7 @@ function Get-Cluster {
 
 function Get-Witness([object] $Cluster) {
     foreach ($resource in Get-ClusterObject (Get-Origin $Cluster).Connection ClusterResource is_core $true) {
-        if ((Get-Origin $resource).Row.type -notin 'IP Address', 'Network Name') { $resource }
+        if ((Get-Origin $resource).Row.type -in 'Physical Disk', 'File Share Witness', 'Cloud Witness') { $resource }
     }
 }
 
@@ -49,12 +49,14 @@ function Set-Witness([object] $Cluster, [string] $Kind, [object] $Disk) {
 }
 
 function New-QuorumSetting([object] $Cluster) {
-    [pscustomobject] @{
+    $setting = [pscustomobject] @{
         PSTypeName     = 'Microsoft.FailoverClusters.PowerShell.ClusterQuorumSettings'
         Cluster        = $Cluster
         QuorumResource = (Get-Witness $Cluster) ?? $null
         QuorumType     = [Microsoft.FailoverClusters.PowerShell.ClusterQuorumType]::Majority
     }
+    Add-ReleaseView (Get-Origin $Cluster).Connection $setting ClusterQuorumSettings
+    $setting
 }
 
 function Get-ClusterQuorum {

@@ -8,7 +8,7 @@ function Invoke-OnOwned([Management.Automation.PSCmdlet] $Cmdlet, [scriptblock] 
     $noun, $property = $isResource ? ('Resource', 'PossibleOwners') : ('Group', 'PreferredOwners')
     Invoke-OnCluster $Cmdlet "Cluster$noun" -By $noun {
         param([object] $object)
-        $isOfVm = $isResource -and (Get-Origin $object).Row.type -like 'Virtual Machine*'
+        $isOfVm = $isResource -and (Get-Origin $object).Row.type -in $Constants.VmResourceTypes
         & $Each $object ($isOfVm ? (Get-Related $object ClusterGroup) : $object) $property
     }
 }

@@ -7,6 +7,7 @@ $StoredProperties = 'Hardware', 'Checkpoints', 'VirtualHardDisks', 'SharedVolume
     'MacAddressMaximum', 'VirtualHardDiskPath', 'VirtualMachinePath'
 
 $Constants = @{
+    VmResourceTypes = 'Virtual Machine', 'Virtual Machine Configuration'
     Domain        = 'failsim.test'; VolumesRoot = 'C:\ClusterStorage'
     BootTemplates = @{
         MicrosoftWindows = '1734c6e8-3154-4dda-ba5f-a874cc483422'

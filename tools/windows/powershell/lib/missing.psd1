@@ -60,8 +60,6 @@
     Properties = @{
         'Microsoft.FailoverClusters.PowerShell.Cluster' = @(
             'DumpPolicy', 'SharedVolumeSecurityDescriptor')
-        'Microsoft.FailoverClusters.PowerShell.ClusterResource' = @(
-            'MonitorProcessId')
         'Microsoft.FailoverClusters.PowerShell.ClusterNetworkInterface' = @(
             'AdapterId')
         'Microsoft.HyperV.PowerShell.VirtualMachine' = @(

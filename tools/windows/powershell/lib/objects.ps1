@@ -32,6 +32,7 @@ function New-Member([hashtable] $Connection, [string] $KindName, [string] $Key) 
     foreach ($member in (Get-ModelMember $Connection $KindName).GetEnumerator()) {
         if ($member.Key -in $taken) { continue }
         $taken += $member.Key
+        $member.Value[0] = Format-WindowsGetter $Connection "$KindName.$($member.Key)" $member.Value[0]
         $getter, $setter = $member.Value.ForEach({ $module.NewBoundScriptBlock([scriptblock]::Create($_)) })
         [psscriptproperty]::new($member.Key, $getter, $setter)
     }
@@ -42,8 +43,8 @@ function New-Member([hashtable] $Connection, [string] $KindName, [string] $Key) 
         if ($name -notmatch '^\w+\z' -or $name -in $taken + $StoredProperties -or $table[$name]['private_name']) {
             continue
         }
-        [psscriptproperty]::new($name,
-            $module.NewBoundScriptBlock([scriptblock]::Create("Get-Setting `$this '$name'")),
+        $getter = Format-WindowsGetter $Connection "$KindName.$name" "Get-Setting `$this '$name'"
+        [psscriptproperty]::new($name, $module.NewBoundScriptBlock([scriptblock]::Create($getter)),
             $module.NewBoundScriptBlock(
                 [scriptblock]::Create("param([object] `$value) Set-Setting `$this '$name' `$value")))
     }
@@ -86,6 +87,7 @@ function New-ClusterObject([hashtable] $Connection, [string] $Kind, [hashtable] 
         $properties.Add([Management.Automation.PSVariableProperty]::new($variable), $true)
     }
     $Origins.Add($object, @{ Connection = $Connection; Kind = $Kind; Row = $Row; Entry = $Entry })
+    if ($Views["Failsim.View.$Kind"]) { Add-ReleaseView $Connection $object $Kind $Row }
     if ($Kind -eq 'VirtualMachine') {
         $Connection.VmObjects[$Row.vm_id] ??= $Origins.GetType()::new()
         $Connection.VmObjects[$Row.vm_id].Add($object, $null)
@@ -136,6 +138,7 @@ function Get-Snapshot([object] $Object) {
         $fields[$property.Name] = $value -is [enum] ? "$value" : $value
     }
     $copy = [pscustomobject] $fields
+    foreach ($view in $Object.PSObject.TypeNames -like 'Failsim.*View.*') { $copy.PSObject.TypeNames.Add($view) }
     $copy.PSObject.Methods.Add([psscriptmethod]::new('ToString', { $this.Name }))
     $Origins.Add($copy, (Get-Origin $Object).Clone())
     $copy

@@ -1,16 +1,14 @@
 # The default columns of tables. An object with up to four properties needs them, too, or PowerShell would print all
 # later objects in its columns. A name may end in its unit, and (M) shows bytes as MB.
+# LABEL=PROPERTY gives a column another heading.
 
 $Views = @{
     "$Clustering.Cluster"                 = , 'Name'
-    "$Clustering.ClusterNode"             = 'Name', 'ID', 'State'
     "$Clustering.ClusterGroup"            = 'Name', 'OwnerNode', 'State'
     "$Clustering.ClusterResource"         = 'Name', 'State', 'OwnerGroup', 'ResourceType'
     "$Clustering.ClusterNetwork"          = 'Name', 'State', 'Metric', 'Role'
     "$Clustering.ClusterNetworkInterface" = 'Name', 'Node', 'Network', 'State'
     "$Clustering.ClusterParameter"        = 'Object', 'Name', 'Value', 'Type'
-    "$Clustering.ClusterQuorumSettings"   = 'Cluster', 'QuorumResource', 'QuorumType'
-    "$Clustering.ClusterSharedVolume"     = 'Name', 'State', 'OwnerNode'
     "$Clustering.ClusterAffinityRule"     = 'Name', 'RuleType', 'Groups', 'Enabled'
     "$Clustering.ClusterFaultDomain"      = 'Name', 'Type', 'ParentName', 'ChildrenNames'
     "$HyperV.HardDiskDrive"               = 'VMName', 'ControllerType', 'ControllerNumber', 'ControllerLocation', 'Path'
@@ -59,6 +57,14 @@ $Views = @{
     'Failsim.Feature'                     = 'DisplayName', 'Name', 'InstallState'
     'Failsim.Service'                     = 'Status', 'Name', 'DisplayName'
     'Failsim.Event'                       = 'TimeCreated', 'Id', 'LevelDisplayName', 'Message'
+
+    # Add-ReleaseView chooses one of each pair.
+    'Failsim.View.ClusterNode'                  = 'Name', 'ID', 'State'
+    'Failsim.WindowsView.ClusterNode'           = 'Name', 'State', 'Type'
+    'Failsim.View.ClusterQuorumSettings'        = 'Cluster', 'QuorumResource', 'QuorumType'
+    'Failsim.WindowsView.ClusterQuorumSettings' = 'Cluster', 'QuorumResource'
+    'Failsim.View.ClusterSharedVolume'          = 'Name', 'State', 'OwnerNode'
+    'Failsim.WindowsView.ClusterSharedVolume'   = 'Name', 'State', 'Node=OwnerNode'
 }
 
 # Without the fraction of a second, a table of VMs can fit in 80 columns.
@@ -83,7 +89,8 @@ function Add-View([string] $Type, [string[]] $Columns) {
     $table = [Management.Automation.TableControl]::Create($false, [bool] $env:FAILSIM_CHANNEL, $false)
     $row = $table.StartRowDefinition()
     foreach ($column in $Columns) {
-        $null = $table.AddHeader('Left', 0, $column)
+        $label, $column = $column.Split('=')[0, -1]
+        $null = $table.AddHeader('Left', 0, $label)
         $null = $row.AddScriptBlockColumn('$_.' + ($ColumnTexts[$column] ?? $column.Replace('(M)', ' / 1MB')))
     }
     $definition = [Management.Automation.ExtendedTypeDefinition]::new($Type)
@@ -92,7 +99,7 @@ function Add-View([string] $Type, [string[]] $Columns) {
     [runspace]::DefaultRunspace.InitialSessionState.Formats.Add(
         [Management.Automation.Runspaces.SessionStateFormatEntry]::new($definition))
     $data = [Management.Automation.Runspaces.TypeData]::new($Type)
-    $listed = [string[]] ($Columns + ($ListedToo[$Type] ?? @()) -replace '\(.\)')
+    $listed = [string[]] ($Columns + ($ListedToo[$Type] ?? @()) -replace '\(.\)|.*=')
     $data.DefaultDisplayPropertySet = [Management.Automation.Runspaces.PropertySetData]::new($listed)
     $data
 }
