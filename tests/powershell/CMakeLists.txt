@@ -1,5 +1,14 @@
 file(GLOB files CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} *.Tests.ps1)
+list(REMOVE_ITEM files Observed.Tests.ps1)
 foreach(file ${files})
   string(REPLACE .Tests.ps1 "" name ${file})
   failsim_client_test(PowerShell.${name} ${file})
 endforeach()
+
+# The observed cases always use virtual clusters. The quick run has only those with the tag Quick.
+foreach(test PowerShell.Observed Deep/PowerShell.Observed)
+  add_test(NAME ${test} COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/run $<TARGET_FILE:failsim>
+    ${CMAKE_CURRENT_BINARY_DIR}/installed Observed.Tests.ps1)
+  set_tests_properties(${test} PROPERTIES LABELS e2e COST 100 TIMEOUT 1800 SKIP_RETURN_CODE 77)
+endforeach()
+set_tests_properties(PowerShell.Observed PROPERTIES ENVIRONMENT TEST_TAG=Quick)

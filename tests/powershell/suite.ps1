@@ -6,10 +6,11 @@ Import-Module $Pester, FailoverClusters, Hyper-V, ClusterAwareUpdating, "$PSScri
 if ((Get-Command Restart-Computer, Stop-Computer).CommandType -ne 'Function') {
     throw 'A test would stop this machine.'
 }
-Start-Lab
+$isObserved = $File -eq 'Observed.Tests.ps1'  # Each of its cases starts a cluster of its own.
+if (-not $isObserved) { Start-Lab }
 $result = Invoke-Pester -Configuration @{
     Run    = @{ Path = "$PSScriptRoot/$File"; PassThru = $true }
-    Filter = @{ FullName = $Pattern }
+    Filter = $env:TEST_TAG ? @{ Tag = $env:TEST_TAG } : @{ FullName = $Pattern }
     Output = @{ Verbosity = 'Detailed' }
 }
 # Once more at the end, which is all that a report of a long run keeps.
@@ -17,9 +18,5 @@ foreach ($test in $result.Failed.Where({ $_.ErrorRecord }) + $result.FailedBlock
     $frames = "$($test.ErrorRecord.ScriptStackTrace)" -split "`n" -notmatch 'Pester\.(psm1|ScriptScope)'
     $frames, "[-] $($test.ExpandedPath)", "$($test.ErrorRecord)"
 }
-# The tests of observed/ have the kind of their fact as the first tag.
-foreach ($kind in $result.Tests.Where({ $_.Executed -and $_.Tag }) | Group-Object { $_.Tag[0] }) {
-    $equal = $kind.Group.Where({ $_.Passed -and 'Different' -notin $_.Tag })
-    "$($kind.Name): $($equal.Count) of $($kind.Count) facts are equal."
-}
+if ($isObserved) { & "$PSScriptRoot/count_facts.ps1" $result.Tests -IsPartial:([bool] $env:OBSERVED) }
 exit [int] ($result.Result -ne 'Passed' -or $result.PassedCount -eq 0)

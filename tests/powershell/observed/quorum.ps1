@@ -27,7 +27,7 @@ Context 'C27 Quorum loss' {
 }
 
 # Source: blog.workinghardinit.work, tag vm-compute-resiliency.
-Context 'C28 A node with a VM on a CSV is isolated' {
+Context 'C28 A node with a VM on a CSV is isolated' -Tag Quick {
     BeforeAll {
         Start-Case --profile 2016 --nodes 3
         Add-RunningVM web node-2
