@@ -15,6 +15,7 @@ std::int64_t Inquiry::last_moment() const {
 }
 
 Inquiry::Stoppage Inquiry::stoppage_without_quorum(NodeId node) {
+  if (state_.events().empty()) return {};  // A cluster that has never formed has lost nothing.
   const std::int64_t last_entry = history_.event_time(state_.cluster().wall_ns());
   Verdict verdict = blame_.for_lost_quorum(last_moment());
   std::int64_t lost = std::min(last_entry, now_);
@@ -94,9 +95,7 @@ Inquiry::Stoppage Inquiry::crash_of(const Role& vm) {
   if (crash == last_crashes_.end()) return {};
   const auto later = between(vm.events, history_.event_time(crash->second->earliest), kNever);
   const std::int64_t time = history_.event_time(crash->second->start);
-  const bool is_kept =
-      !history_.events().empty() && history_.events().front()->wall_time_ns() <= time;
-  if ((!is_kept && state_.cluster().first_event() > 1) ||
+  if (time < history_.horizon() ||
       std::ranges::any_of(later, [](const Record* event) { return is(*event, "vm-state"); }))
     return {};
   return {&draft_of(*crash->second),

@@ -11,7 +11,7 @@ import {clockText, durationText, fewNames, numberText} from './wording.js';
  * @typedef {import('./chart.js').Course & {start_ms: number, end: ?string, summary: string[]}} Story
  * @typedef {Story & {impact: keyof IMPACTS, cause: Cause}} Incident
  * @typedef {{severity: string, reason: string, summary: string, cause: string, next: string}} Problem
- * @typedef {{cluster: string, condition: keyof CONDITIONS, now_ms: number, since: ?string, headline: string,
+ * @typedef {{cluster: string, condition: keyof CONDITIONS, now_ms: number, since: ?string, headline: string, all_clear: boolean,
  *   incidents: Incident[], problems: (Problem & {names: string[]})[], notes: string[]}} Account
  * @typedef {Record<'number' | 'sent_bytes' | 'dirty_bytes' | 'duration_ms' | 'throttle_percent', number>} Round
  * @typedef {Story & {job: number, outcome: string, headline: string, cause: ?Cause, rounds: Round[], notes: string[]}} MigrationAccount

@@ -4,11 +4,13 @@ import {commandText} from './actions.js';
 import {ask} from './connection.js';
 import {openDialog} from './dialog.js';
 import {byId, h, show} from './dom.js';
+import {reasons} from './problems.js';
 import {newQuery} from './query.js';
 import {changed, state, tell} from './state.js';
 
-// The node reads all its events for each answer, so it spends at most a twentieth of its time on this panel.
-const query = newQuery(changed, {leastPauseMs: 1000, pausePerMsOfWork: 20});
+// The node reads all its events for each answer, so this panel asks less often than a table.
+const LEAST_PAUSE_MS = 1500;
+const query = newQuery(changed, LEAST_PAUSE_MS);
 // Outages grow, and measurements replace estimates, without an event.
 const OPEN_REFRESH_MS = 3000, CLOSED_REFRESH_MS = 30000;
 
@@ -29,7 +31,10 @@ export function showIncidents() {
     isFirstAnswer = false;
   }
   const doubt = error || state.trouble && 'The node does not answer.';
-  show(byId('headline'), doubt ? h('span', {class: 'bad'}, `This account is not up to date. ${doubt}`) : account?.headline ?? 'Loading…');
+  // The stream is newer than the account, whose all-clear must not outlast the first problem.
+  const isOvertaken = account?.all_clear && reasons().some(({problems}) => problems[0].severity !== 'info');
+  const headline = account && !isOvertaken ? account.headline : 'Loading…';
+  show(byId('headline'), doubt ? h('span', {class: 'bad'}, `This account is not up to date. ${doubt}`) : headline);
   if (!account || !panel.open || account === drawn) return;
   drawn = account;
   // The panel "Problems" has the list of the stream, which is newer.

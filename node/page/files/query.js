@@ -2,12 +2,12 @@
 import {ask} from './connection.js';
 import {state} from './state.js';
 
-const LONGEST_PAUSE_MS = 10000;
+const PAUSE_PER_MS_OF_WORK = 4;
 
 /** Returns a function that returns the last answer for a path. The function asks again after an event, an error or a
  * change of its second argument, and rarely enough that a long list does not keep the node busy.
  * @param {() => void} onAnswer */
-export function newQuery(onAnswer, {leastPauseMs = 500, pausePerMsOfWork = 4} = {}) {
+export function newQuery(onAnswer, leastPauseMs = 500) {
   /** @type {{path: string, value?: any, error?: string, version?: string, isWaiting?: boolean}} */
   let last = {path: ''};
   return (/** @type {string} */ path, trigger = '') => {
@@ -20,7 +20,7 @@ export function newQuery(onAnswer, {leastPauseMs = 500, pausePerMsOfWork = 4} = 
       setTimeout(() => {
         mine.isWaiting = false;
         if (mine === last) onAnswer();
-      }, Math.max(leastPauseMs, mine.error ? 0 : Math.min(LONGEST_PAUSE_MS, pausePerMsOfWork * (performance.now() - began))));
+      }, Math.max(leastPauseMs, mine.error ? 0 : PAUSE_PER_MS_OF_WORK * (performance.now() - began)));
       onAnswer();
     });
     return mine;

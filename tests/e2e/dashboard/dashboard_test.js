@@ -403,16 +403,17 @@ const tests = {
     await lab.run('down');
     const page = await pageOf(lab, (await lab.serve('replay', lab.directory)).link);
     await page.see('#playback button', 'Play');  // it has come to its end
-    await page.see('#migrations', 'web moved to node-2');
-    await page.press('#tabs button', 'Roles');
-    await page.click('#list tr', 'web');
-    await page.see('#detail', 'Virtual Machine web');
     await page.evaluate(() => { document.querySelector('#incidents').open = true; });
     await page.see('#account .incident', 'web');
+    await page.see('#migrations', 'web moved to node-2');
+    await page.press('#tabs button', 'Roles');
+    await page.see('#list tr', 'web');
+    await page.type('#list', END);
+    await page.see('#detail', 'Virtual Machine web');
     await page.audit('recording');
     await page.type('#moment', '\uE011');  // Home
     await page.gone('.vm');
-    await page.gone('#account .incident');
+    await page.gone('#account .affected li');
     await page.press('#tabs button', 'Roles');
     await page.see('#count', '0 roles');
     await page.type('#moment', '\uE010');  // End
