@@ -38,9 +38,9 @@ bool correct_estimate(pb::Outage& estimate, const pb::GuestPauses& measured) {
     estimate.set_start_ns(std::min(unended->start_ns(), estimate.end_ns()));
     estimate.set_is_estimate(false);
     // The guest did not fail by itself: its node ended it during this pause.
-    const bool was_cut_off =
-        unended->cause() == pb::Outage::LEASE_EXPIRED || unended->cause() == pb::Outage::STORAGE ||
-        unended->cause() == pb::Outage::HOST_FROZEN;
+    const bool was_cut_off = unended->cause() == pb::Outage::LEASE_EXPIRED ||
+                             unended->cause() == pb::Outage::STORAGE ||
+                             unended->cause() == pb::Outage::HOST_FROZEN;
     if (was_cut_off && estimate.cause() == pb::Outage::GUEST_FAILURE) {
       estimate.set_cause(unended->cause());
     }
@@ -148,7 +148,9 @@ void insert_outage(Outages& outages, pb::Outage added) {
     both.set_start_ns(first.start_ns());
     both.set_cause(first.cause());
     both.set_volume(first.volume());
-    both.set_is_estimate(first.is_estimate());
+    // An estimated end stays an estimate, so that a later measurement of the guest can replace it.
+    both.set_is_estimate(first.is_estimate() || (both.is_estimate() && both.resumed_in_place() &&
+                                                 is_same_guest(both.guest(), first.guest())));
     both.set_restarted(known.restarted() || added.restarted());
     both.set_job(known.job() != 0 ? known.job() : added.job());
     added = std::move(both);

@@ -23,6 +23,7 @@ void conclude(Account& account, const Evidence& evidence) {
   std::size_t open = 0;
   std::set<std::pair<bool, std::string>> interrupted;
   std::set<std::pair<bool, std::string>> down;
+  std::size_t unmonitored = 0;
   for (const Incident& incident : account.incidents) {
     if (incident.end_ns == 0) ++open;
     if (incident.impact == Incident::Impact::kPlanned) continue;
@@ -32,7 +33,11 @@ void conclude(Account& account, const Evidence& evidence) {
     if (!has_outages) continue;
     for (const Interruption& one : incident.affected) {
       interrupted.emplace(one.is_vm, one.name);
-      if (one.end_ns == 0) down.emplace(one.is_vm, one.name);
+      if (one.why_still_down == kMayStillRun) {
+        ++unmonitored;
+      } else if (one.end_ns == 0) {
+        down.emplace(one.is_vm, one.name);
+      }
     }
   }
   const auto problems = static_cast<std::size_t>(
@@ -45,7 +50,9 @@ void conclude(Account& account, const Evidence& evidence) {
   if (evidence.condition == Condition::kNoQuorum) text = "The cluster has no quorum. ";
   if (evidence.condition == Condition::kStopped) text = "The cluster is stopped. ";
   if (harmful != 0) {
-    text += counted(harmful, "incident") + " interrupted " + vms_and_roles(interrupted) + ".";
+    text += counted(harmful, "incident") +
+            (unmonitored == 0 ? " interrupted " : " may have interrupted ") +
+            vms_and_roles(interrupted) + ".";
   } else {
     text += others != 0
                 ? counted(others, "incident") + " occurred, and no unplanned outage is recorded."

@@ -99,11 +99,12 @@ Verdict Blame::for_silence(NodeId node, std::int64_t from, std::int64_t to) cons
       return is_victim && !suspect.is_failpoint ? Rank::kPossible : Rank::kRemote;
     if (!takes_node_out(suspect)) return Rank::kInnocent;
     const bool is_total = cover_all_networks({&suspect});
+    if (!is_victim && is_witness(node)) return Rank::kPartial;
     if (!is_victim && !suspect.victims.empty()) return Rank::kInnocent;
     if (!is_victim || !is_total) return Rank::kPartial;
     const bool is_brief = std::min(suspect.end, until) - std::max(suspect.earliest, since) < half;
-    return is_brief || (suspect.repeats && suspect.harm != Harm::kEndsProcess) ? Rank::kPossible
-                                                                               : Rank::kCertain;
+    return is_brief || (suspect.repeats() && suspect.harm != Harm::kEndsProcess) ? Rank::kPossible
+                                                                                 : Rank::kCertain;
   });
 }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <iterator>
 
+#include "cluster/state/outages.h"
 #include "cluster/state/resource_view.h"
 #include "cluster/state/votes.h"
 #include "node/incident/phrases.h"
@@ -46,6 +47,11 @@ std::span<const Record* const> between(const Records& events, std::int64_t from,
   return {first, std::ranges::upper_bound(first, events.end(), to, {}, &Record::wall_time_ns)};
 }
 
+bool Role::has_lost_outages() const {
+  return std::ssize(outages) >= kOutagesKept &&
+         (row == nullptr || row->downtime_ns() + added_downtime(*row, {}) > 0);
+}
+
 History::History(const ClusterState& state) : state_(state) {
   for (const auto& [number, row] : state.events()) {
     const Record& event = *events_.emplace_back(row.get());
@@ -58,7 +64,9 @@ History::History(const ClusterState& state) : state_(state) {
       }
       votes_[member].push_back(&event);
     }
-    if (is(event, "node-state") && field(event, "reason") == kProcessJoined) {
+    if (is(event, "node-state")) first_states_.emplace(event.node(), &event);
+    if (is(event, "node-evicted") ||
+        (is(event, "node-state") && field(event, "reason") == kProcessJoined)) {
       joins_[event.node()].push_back(&event);
     }
     add_to_role(event);
@@ -200,6 +208,17 @@ std::set<NodeId> History::voters(std::int64_t time) const {
     }
   }
   return voting;
+}
+
+std::int64_t History::horizon() const {
+  return events_.empty() || events_.front()->number() <= 1 ? 0 : events_.front()->wall_time_ns();
+}
+
+bool History::was_up_at_horizon(NodeId node) const {
+  if (const auto first = first_states_.find(node); first != first_states_.end())
+    return field(*first->second, "from") == "Up";
+  const pb::Node* row = state_.node(node);
+  return row != nullptr && row->state() == pb::NODE_UP;
 }
 
 std::int64_t History::next_join(NodeId node, std::int64_t time) const {

@@ -43,6 +43,8 @@ struct Role {
   std::vector<pb::Outage> outages = {};
 
   std::string object() const { return (is_vm ? "vm/" : "group/") + name; }
+  // Returns true if the VM may have had more outages than it keeps.
+  bool has_lost_outages() const;
 };
 
 class History {
@@ -73,7 +75,10 @@ class History {
   Duration lease_length(std::int64_t time) const;
 
   std::set<NodeId> voters(std::int64_t time) const;
-  // These return kNever if no such event follows.
+  // Events before this time are gone. It is 0 if all are kept.
+  std::int64_t horizon() const;
+  bool was_up_at_horizon(NodeId node) const;
+  // These return kNever if no such event follows. An eviction ends an absence as a join does.
   std::int64_t next_join(NodeId node, std::int64_t time) const;
   std::int64_t next_drain_end(NodeId node, std::int64_t time) const;
 
@@ -92,6 +97,7 @@ class History {
   std::map<std::tuple<ObjectKind, std::string, std::string>, Records> changes_;
   std::map<NodeId, Records> votes_;
   std::map<NodeId, Records> joins_;
+  std::map<NodeId, const Record*> first_states_;
   std::map<NodeId, Records> drain_ends_;
 };
 

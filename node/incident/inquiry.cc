@@ -199,7 +199,7 @@ void Inquiry::add_suspect_steps(const Suspect& suspect) {
   const Duration detection = history_.detection_time(start);
   const std::int64_t noticed =
       history_.event_time(std::min(suspect.start + detection, evidence_.now_ns));
-  const Verdict quorum = suspect.is_graceful || suspect.stops_cluster || suspect.repeats
+  const Verdict quorum = suspect.is_graceful || suspect.stops_cluster || suspect.repeats()
                              ? Verdict()
                              : blame_.for_lost_quorum(noticed);
   if (!quorum.causes.empty() && quorum.causes.back() == &suspect) {

@@ -17,6 +17,9 @@
 namespace failsim::incident {
 
 inline constexpr std::string_view kDisconnected = "Disconnected";
+// An open outage with this reason may turn out to be none.
+inline constexpr std::string_view kMayStillRun =
+    "Guests may keep running on an isolated node until its lease expires.";
 
 // One occurrence of a step. Those of an incident that have the same pattern share a line.
 struct Remark {
@@ -131,6 +134,7 @@ class Inquiry {
   // ---- outage_causes.cc ----
   Draft* outage_at(const Role* vm, std::int64_t time);
   void follow_outage(const Role& vm, pb::Outage outage, std::int64_t not_before);
+  bool may_still_run(const Role& vm, const pb::Outage& outage) const;
   Draft& cause_of(const Role& vm, pb::Outage& outage);
   Draft& cause_of_lost_host(const Role& vm, pb::Outage& outage);
   Draft& cause_of_blackout(const Role& vm, const pb::Outage& outage);

@@ -172,6 +172,11 @@ Result<MigrationAccount> migration_account_of(const Evidence& evidence, const st
     account.downtime = std::max(row.outages_ns(), row.statistics().downtime_ns());
   add_summary(account, task, row.started_wall_ns() != 0);
   account.notes = limits_of(evidence, inquiry.history(), account.start_ns);
+  if (!account.rounds.empty() && account.rounds.size() < row.statistics().rounds()) {
+    account.notes.push_back("The cluster has the details of only " +
+                            std::to_string(account.rounds.size()) + " of the " +
+                            counted(row.statistics().rounds(), "round") + ".");
+  }
   return account;
 }
 

@@ -159,6 +159,21 @@ Draft& Inquiry::cause_of_failed_job(const Job& job, const Record& end) {
   }
   if (verdict.is_empty()) verdict = blame_.for_transfer(job.link, *job.vm, is_slow, lately, time);
   if (verdict.is_empty()) verdict = blame_.for_lost_quorum(lately);
+  // The Setup and Move phases also wait for messages between each node and the leader.
+  const bool waited_for_leader =
+      is_slow && std::ranges::any_of(job.events, [](const Record* event) {
+        return is(*event, "migration-failed") &&
+               (field(*event, "phase") == "Setup" || field(*event, "phase") == "Move");
+      });
+  for (const NodeId node : {job.link.first, job.link.second}) {
+    if (verdict.is_empty() && waited_for_leader) verdict = blame_.for_silence(node, lately, time);
+  }
+  // The job may have ended because its guest was already lost.
+  for (pb::Outage outage : job.vm->outages) {
+    if (verdict.is_empty() && outage.cause() != pb::Outage::LIVE_MIGRATION &&
+        !outage.resumed_in_place() && outage.start_ns() <= time && time <= end_of(outage))
+      return cause_of(*job.vm, outage);
+  }
   const bool is_diverging = std::ranges::any_of(
       job.events, [](const Record* event) { return is(*event, "not-converging"); });
   if (verdict.is_empty() && (is_slow || is_diverging)) {

@@ -319,7 +319,7 @@ void Inquiry::follow_local_events() {
     for (const LocalEvent& event : events) {
       if (event.id != kQuorumLost || event.wall_time_ns > now_) continue;
       remark(cause_of_lost_lease(node, event.wall_time_ns), event.wall_time_ns,
-             {"@ reported the loss of quorum.", object_of(node)});
+             {"@ reported that [it|they] could not reach a quorum.", object_of(node)});
     }
   }
 }

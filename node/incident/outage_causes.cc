@@ -45,7 +45,32 @@ void Inquiry::follow_outage(const Role& vm, pb::Outage outage, std::int64_t not_
   } else if (outage.cause() == pb::Outage::STORAGE) {
     remark(draft, start, {"@ [was|were] paused to wait for #.", vm.object(), {}, outage.volume()});
   }
+  // A lasting fault may also have caused the outages that are gone. One upper bound stands for
+  // them.
+  const Suspect* suspect = draft.suspect;
+  if (not_before == 0 && vm.has_lost_outages() && suspect != nullptr &&
+      (suspect->repeats() || suspect->harm == Harm::kSlows) &&
+      history_.event_time(suspect->start) < start) {
+    Interruption earlier = interruption;
+    earlier.start_ns = history_.event_time(suspect->start);
+    earlier.end_ns = start;
+    earlier.is_estimate = true;
+    earlier.job = 0;
+    add_interruption(draft, vm, std::move(earlier));
+  }
+  if (may_still_run(vm, outage)) interruption.why_still_down = kMayStillRun;
   add_interruption(draft, vm, std::move(interruption));
+}
+
+bool Inquiry::may_still_run(const Role& vm, const pb::Outage& outage) const {
+  if (outage.end_ns() != 0 || !outage.is_estimate() || outage.cause() != pb::Outage::HOST_LOST)
+    return false;
+  const pb::Node* node = state_.node(outage.guest().node());
+  return node != nullptr && node->isolated() && vm.row != nullptr &&
+         vm.row->owner() == node->id() && evidence_.condition != Condition::kStopped &&
+         now_ < end_of_lease(outage.start_ns()) &&
+         std::ranges::count(evidence_.dead_nodes, node->id()) == 0 &&
+         blame_.for_exit(node->id(), outage.start_ns(), now_).is_empty();
 }
 
 Draft* Inquiry::outage_at(const Role* vm, std::int64_t time) {
@@ -177,7 +202,8 @@ Draft& Inquiry::cause_of_guest_failure(const Role& vm, pb::Outage& outage) {
     });
   };
   if (!during.empty() && during.front()->wall_time_ns() == start &&
-      during.front()->context().is_requested()) {
+      during.front()->context().is_requested() &&
+      blame_.for_harm(Harm::kCrashesGuest, kNoNode, &vm, start, start).is_empty()) {
     const Record& event = *during.front();
     return requested(
         event, is(event, "guest") ? sentence(event) : "An operator made " + vm.name + " fail.");

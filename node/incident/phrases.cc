@@ -47,4 +47,9 @@ std::string first_few(const std::vector<std::string>& names) {
   return text;
 }
 
+std::string said_of(std::size_t count, const std::string& sentence) {
+  return count > 1 && sentence.starts_with("It") ? "For each one, i" + sentence.substr(1)
+                                                 : sentence;
+}
+
 }  // namespace failsim::incident

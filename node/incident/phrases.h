@@ -17,5 +17,7 @@ std::string counted(std::size_t count, std::string_view noun);
 std::string named_or_counted(const std::vector<std::string>& names, std::string_view noun);
 // Returns "a, b, c and 22 more".
 std::string first_few(const std::vector<std::string>& names);
+// Makes a sentence such as "It needs 4 GiB." fit this number of objects.
+std::string said_of(std::size_t count, const std::string& sentence);
 
 }  // namespace failsim::incident

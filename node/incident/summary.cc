@@ -63,10 +63,13 @@ std::string_view outcome_of(const Interruption& one) {
   if (one.kind == kDisconnected)
     return one.end_ns == 0 ? "@ [is|are] still disconnected after #."
                            : "@ [was|were] disconnected for #.";
+  if (one.why_still_down == kMayStillRun) return "@ [has|have] been unmonitored for #.";
   if (one.end_ns == 0) return "@ [is|are] still down after #.";
   if (one.restarted) return "@ restarted after #.";
-  if (one.to.empty()) return "@ [was|were] down for #, and then left off.";
-  return one.is_vm ? "@ [was|were] paused for #, and did not restart."
+  if (one.to.empty())
+    return one.is_deleted ? "@ [was|were] down for #, and [has|have] since been deleted."
+                          : "@ [was|were] down for #.";
+  return one.is_vm ? "@ [was|were] paused for #, and resumed without a restart."
                    : "@ [was|were] offline for #.";
 }
 
@@ -128,9 +131,7 @@ std::vector<std::string> outcomes_of(const std::vector<Interruption>& affected, 
     if (alike.count > names.size()) span += " (the sum of several outages)";
     sentences.push_back(
         expand(pattern, named_or_counted(names, is_role ? "role" : "VM"), names.size() > 1, span));
-    if (!why.empty())
-      sentences.back() +=
-          (names.size() > 1 && why.starts_with("It") ? " For each of them: " : " ") + why;
+    if (!why.empty()) sentences.back() += " " + said_of(names.size(), why);
   }
   return sentences;
 }
@@ -151,17 +152,14 @@ std::vector<std::string> limits_of(const Evidence& evidence, const History& hist
     notes.emplace_back(
         "This cluster records no outages below functional level 13. Run: failsim upgrade");
   }
-  const Records& events = history.events();
-  if (!events.empty() && events.front()->number() > 1 &&
-      events.front()->wall_time_ns() >= since_ns) {
-    notes.push_back("The " + counted(events.front()->number() - 1, "event") + " before " +
-                    node::rfc3339_utc(events.front()->wall_time_ns()) +
+  if (history.horizon() != 0 && history.horizon() >= since_ns) {
+    notes.push_back("The " + counted(history.events().front()->number() - 1, "event") + " before " +
+                    node::rfc3339_utc(history.horizon()) +
                     " are gone, so older incidents are missing or incomplete.");
   }
   std::vector<std::string> truncated;
   for (const Role& vm : history.roles()) {
-    if (std::ssize(vm.outages) < kOutagesKept || vm.outages.front().start_ns() < since_ns) continue;
-    if (vm.row == nullptr || vm.row->downtime_ns() + added_downtime(*vm.row, {}) > 0)
+    if (vm.has_lost_outages() && vm.outages.front().start_ns() >= since_ns)
       truncated.push_back(vm.name);
   }
   if (!truncated.empty()) {
@@ -212,6 +210,9 @@ Incident finish(Draft draft, const History& history, std::int64_t now) {
   }
   if (is_active && incident.cause.kind == Cause::Kind::kFault)
     incident.summary.emplace_back("The fault is still active.");
+  if (is_active && draft.suspect->harm == Harm::kSlows)
+    incident.summary.emplace_back(
+        "It can delay the nodes' reports, so the latest outages may be missing.");
   return incident;
 }
 

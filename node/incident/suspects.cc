@@ -78,7 +78,7 @@ class SuspectBuilder {
     using enum fault::Effect;
     const fault::Effect effect = order.kind->effect;
     nature_ = nature_of(effect);
-    suspect_.repeats = order.value_or("every", 0) != 0;
+    suspect_.period = order.value_or("every", 0);
     suspect_.may_exit = effect == kFailWrites || effect == kOpenNothing;
     suspect_.spares_computer = effect == kCrashService;
     suspect_.network = order.only_network();
@@ -171,6 +171,8 @@ class SuspectBuilder {
       to = names_.node(action_.links.front().second);
     }
     target_ = order.on.both_ways ? "between " + from + " and " + to : "from " + from + " to " + to;
+    if (from == to && order.on.from.role == fault::Members::Role::kAll)
+      target_ = "between all nodes";
     action_.nodes.clear();
   }
 
@@ -187,6 +189,18 @@ class SuspectBuilder {
     if (term.action != kOff && term.action != kCancel) nature_.harm = Harm::kSlows;
   }
 
+  // If the event of the node's return is gone, the end of the action takes its place.
+  std::int64_t end_of_absence(NodeId node, std::int64_t own_end) const {
+    const std::int64_t horizon = history_.plain_time(history_.horizon());
+    const bool is_member = history_.state().nodes().contains(node);
+    if (own_end < horizon) return own_end;
+    if (suspect_.start + 2 * detection_time_ < horizon &&
+        (!is_member || history_.was_up_at_horizon(node)))
+      return horizon;
+    const std::int64_t join = history_.next_join(node, history_.event_time(suspect_.start));
+    return join == kNever && !is_member ? suspect_.start : history_.plain_time(join);
+  }
+
   void add_victims() {
     for (const auto& [from, to] : action_.links) suspect_.links.insert({{from, to}, {to, from}});
     // A node is a victim of a fault of links if its other links do not reach a majority.
@@ -197,14 +211,12 @@ class SuspectBuilder {
     for (const NodeId node : members_) {
       if (2 * lost_peers[node] >= members_.size()) action_.nodes.push_back(node);
     }
-    const bool lasts_until_join = suspect_.harm == Harm::kEndsProcess && !suspect_.repeats;
+    const bool lasts_until_join = suspect_.harm == Harm::kEndsProcess && !suspect_.repeats();
     const std::int64_t own_end = suspect_.end;
     if (lasts_until_join && !action_.nodes.empty()) suspect_.end = suspect_.start;
     for (const NodeId node : action_.nodes) {
       const std::int64_t end =
-          lasts_until_join && !is_witness(node)
-              ? history_.plain_time(history_.next_join(node, history_.event_time(suspect_.start)))
-              : own_end;
+          lasts_until_join && !is_witness(node) ? end_of_absence(node, own_end) : own_end;
       suspect_.victims[node] = end;
       suspect_.end = std::max(suspect_.end, end);
     }
@@ -217,7 +229,7 @@ class SuspectBuilder {
     if (const std::size_t at = cause.text.find('@'); at != std::string::npos)
       cause.text.replace(at, 1, target_);
     if (suspect_.network != 0) cause.text += " on " + names_.network(suspect_.network);
-    if (suspect_.repeats) cause.text += " repeatedly";
+    if (suspect_.repeats()) cause.text += " repeatedly";
     if (action_.nodes.size() == 1) cause.object = "node/" + names_.node(action_.nodes.front());
     if (action_.kind == Action::Kind::kFault) {
       cause.kind = Cause::Kind::kFault;
@@ -309,7 +321,7 @@ bool Suspect::has_link_of(NodeId node) const {
 }
 
 bool Suspect::stops_guests() const {
-  return (harm == Harm::kEndsProcess || harm == Harm::kFreezes) && !repeats && !is_graceful &&
+  return (harm == Harm::kEndsProcess || harm == Harm::kFreezes) && !repeats() && !is_graceful &&
          !stops_cluster && earliest == start;
 }
 

@@ -25,7 +25,7 @@ struct Suspect {
   std::set<fault::Link> links;  // Each is listed in both directions.
   std::set<const Role*> vms;
   NetworkId network = 0;  // With 0, all networks are affected.
-  bool repeats = false;
+  Duration period = 0;    // It is 0 unless the fault repeats.
   bool is_graceful = false;
   bool stops_cluster = false;
   bool is_own_exit = false;
@@ -36,6 +36,7 @@ struct Suspect {
   bool is_failpoint = false;
   bool cancels = false;
 
+  bool repeats() const { return period != 0; }
   bool affects(NodeId node, std::int64_t since) const;
   bool has_link_of(NodeId node) const;
   // Returns true if the guests of its victims stopped exactly at `start`.

@@ -84,7 +84,9 @@ std::string problems_text(const boost::json::array& problems) {
   constexpr std::size_t kProblemsShown = 6;
   std::string text;
   for (std::size_t i = 0; i < std::min(problems.size(), kProblemsShown); ++i) {
-    text += "  " + text_at(problems[i], "summary") + " " + text_at(problems[i], "cause") + "\n";
+    text += "  " + text_at(problems[i], "summary") + " " +
+            said_of(problems[i].at("names").as_array().size(), text_at(problems[i], "cause")) +
+            "\n";
   }
   if (problems.size() > kProblemsShown)
     text +=

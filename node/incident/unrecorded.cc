@@ -28,6 +28,10 @@ Inquiry::Stoppage Inquiry::stoppage_without_quorum(NodeId node) {
     if (evidence_.view && std::ranges::any_of(evidence_.view->votes.seats, is_out_of_view))
       return {};
     verdict = blame_.for_lost_lease(node, now_);
+    // A fault that is over may have left nodes dead.
+    for (const NodeId dead : evidence_.dead_nodes) {
+      if (verdict.is_empty()) verdict = blame_.for_exit(dead, lost, now_);
+    }
   } else if (evidence_.condition == Condition::kRunning) {
     return {};
   }
@@ -56,10 +60,14 @@ Inquiry::Stoppage Inquiry::stoppage_of(const pb::Node& node) {
   Stoppage own;
   for (const Suspect* suspect : blame_.active(last_moment(), last_moment())) {
     const bool is_frozen = suspect->harm == Harm::kFreezes;
-    const bool stops = (is_frozen || suspect->harm == Harm::kEndsProcess) && !suspect->repeats &&
+    // A repeated freeze takes the first half of each period.
+    const Duration elapsed = history_.plain_time(last_moment()) - suspect->start;
+    const Duration phase = suspect->repeats() ? elapsed % suspect->period : elapsed;
+    if (suspect->repeats() && (!is_frozen || phase >= suspect->period / 2)) continue;
+    const bool stops = (is_frozen || suspect->harm == Harm::kEndsProcess) &&
                        !suspect->is_graceful && !suspect->stops_cluster;
     if (!stops || !suspect->affects(node.id(), history_.plain_time(last_moment()) + 1)) continue;
-    own = {&draft_of(*suspect), history_.event_time(suspect->start),
+    own = {&draft_of(*suspect), history_.event_time(suspect->start + elapsed - phase),
            is_frozen ? pb::Outage::HOST_FROZEN : pb::Outage::HOST_LOST, !suspect->stops_guests(),
            suspect->spares_computer};
     break;
@@ -70,7 +78,7 @@ Inquiry::Stoppage Inquiry::stoppage_of(const pb::Node& node) {
     // With quorum, the cluster would have noticed an earlier failure.
     if (evidence_.condition == Condition::kRunning)
       own.since = std::max(own.since, blame_.before(now_, history_.detection_time(now_)));
-    own.draft = &draft_for(blame_.for_exit(node.id(), now_, now_),
+    own.draft = &draft_for(blame_.for_exit(node.id(), own.since, now_),
                            "The process of " + node.name() + " ended.", own.since);
     own.since = std::max(own.since, own.draft->incident.start_ns);
   }

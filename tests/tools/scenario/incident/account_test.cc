@@ -6,6 +6,7 @@
 
 #include <gmock/gmock.h>
 
+#include "cluster/state/outages.h"
 #include "node/incident/render.h"
 #include "tools/scenario/folder.h"
 #include "tools/scenario/virtual/virtual_run.h"
@@ -167,6 +168,30 @@ TEST(Account, SaysWhenOlderOutagesAndEventsAreGone) {
   EXPECT_THAT(text_of(evidence, present_of(evidence) - kSecond), Not(has("gone")));
 }
 
+TEST(Account, KnowsThatANodeReturnedAfterTheEventIsGone) {
+  Evidence evidence =
+      after({"do: node kill HV02", "pause: 2s", "do: node start HV02", "pause: 5s",
+             "do: migrate web --to HV02", "pause: 5s", "do: property set vm/db BootTime 1"});
+  for (std::uint64_t number = 1; evidence.state.events().size() > 1; ++number)
+    evidence.state.erase_event(number);
+  EXPECT_THAT(text_of(evidence),
+              has("Nothing is wrong now.", "killed HV02.\n  web restarted after"));
+}
+
+TEST(Account, EndsTheIncidentOfAnEvictedNode) {
+  const Account account =
+      account_of(after({"do: node kill HV02", "pause: 3s", "do: node evict HV02", "pause: 3s"}));
+  ASSERT_FALSE(account.incidents.empty());
+  for (const Incident& incident : account.incidents)
+    EXPECT_NE(incident.end_ns, 0) << incident.cause.text;
+}
+
+TEST(Account, DoesNotCallTheGuestsOfAnIsolatedNodeDown) {
+  EXPECT_THAT(
+      text_of(after({"fault: isolate HV02", "pause: 40s"}, "profile: 2022")),
+      AllOf(has("may have interrupted 1 VM.", "web has been unmonitored"), Not(has("still down"))));
+}
+
 TEST(Account, NamesTheLimitsOfRecovery) {
   EXPECT_THAT(text_of(after({"fault: crash-loop HV02 every=4s for=7s", "pause: 40s"},
                             "settings: {QuarantineThreshold: 2, QuarantineDuration: 20}")),
@@ -217,6 +242,29 @@ TEST(Account, TellsAFailedDrainFromAPlannedRestart) {
   EXPECT_THAT(causes_for(restart, "web"), ElementsAre("An operator restarted HV02."));
   EXPECT_THAT(text_of(restart), has("An operator restarted HV02.", "RebootTime = 10 s",
                                     "In addition: HV02 became slow to boot (fault 1)."));
+}
+
+TEST(EstimatedOutage, IsStillCorrectedAfterADelayedReport) {
+  ClusterState state = after({}).state;
+  pb::Vm vm = *state.vm("web");
+  pb::Outage& estimate = *vm.add_outages();
+  estimate.set_start_ns(20);
+  estimate.set_end_ns(90);
+  estimate.set_is_estimate(true);
+  estimate.set_resumed_in_place(true);
+  pb::GuestPauses measured;
+  measured.set_vm("web");
+  measured.add_pauses()->set_start_ns(10);
+  measured.mutable_pauses(0)->set_end_ns(30);
+  for (const std::int64_t complete_until : {0, 90}) {
+    state.put(vm);
+    measured.set_complete_until_ns(complete_until);
+    const Outages outages = with_pauses(state, measured).value_or(Outages());
+    ASSERT_EQ(outages.size(), 1U);
+    *vm.mutable_outages(0) = outages.front();
+  }
+  EXPECT_EQ(length_of(vm.outages(0), 0), 20);
+  EXPECT_FALSE(vm.outages(0).is_estimate());
 }
 
 TEST(MigrationAccount, HasWaitsPhasesRoundsAndDowntime) {

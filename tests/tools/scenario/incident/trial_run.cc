@@ -13,6 +13,13 @@ namespace {
 
 using explore::in_text;
 
+bool is_refused(fault::Effect effect, const std::string& parameter) {
+  if (parameter == "evidence=reported") return fault::cuts_power(effect);
+  if (parameter == "class=heartbeat") return effect == fault::Effect::kReset;
+  return parameter.starts_with("class=") &&
+         (effect == fault::Effect::kDuplicate || effect == fault::Effect::kReorder);
+}
+
 class ScenarioGenerator {
  public:
   explicit ScenarioGenerator(std::uint64_t seed) : seed_(seed), dice_(seed) {}
@@ -68,7 +75,8 @@ class ScenarioGenerator {
     for (const fault::Parameter& parameter : kind.parameters) {
       const bool varies = parameter.unit == fault::Unit::kChoice || parameter.name == "every";
       if (parameter.fallback && (!varies || dice_.chance(50))) continue;
-      line += " " + std::string(parameter.name) + "=" + value(parameter);
+      const std::string word = std::string(parameter.name) + "=" + value(parameter);
+      if (!is_refused(kind.effect, word)) line += " " + word;
     }
     return line;
   }

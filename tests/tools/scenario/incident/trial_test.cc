@@ -118,9 +118,16 @@ std::uint64_t from_environment(const char* name, std::uint64_t otherwise) {
   return text == nullptr ? otherwise : std::stoull(text);
 }
 
-void run_trial(std::uint64_t first, std::uint64_t runs, std::uint64_t stride) {
+std::vector<std::uint64_t> seeds_from(std::uint64_t first, std::uint64_t runs,
+                                      std::uint64_t stride) {
+  std::vector<std::uint64_t> seeds(runs);
+  for (std::uint64_t i = 0; i < runs; ++i) seeds[i] = first + i * stride;
+  return seeds;
+}
+
+void run_trial(const std::vector<std::uint64_t>& seeds) {
   Tally tally;
-  for (std::uint64_t seed = first; seed < first + runs * stride; seed += stride) {
+  for (const std::uint64_t seed : seeds) {
     const TrialRun run = trial_run(seed);
     const Account account = run.error.empty() ? account_of(run.evidence) : Account();
     const std::string objections =
@@ -140,12 +147,19 @@ void run_trial(std::uint64_t first, std::uint64_t runs, std::uint64_t stride) {
 }
 
 TEST(IncidentTrial, NamesTheFaultInFifteenRuns) {
-  run_trial(1, 15, 3);
+  run_trial(seeds_from(1, 15, 3));
+}
+
+// These runs have a migration of a lost guest, more outages than a VM keeps, a request at the
+// moment of a crash, a cut-off witness, an unfinished stutter, nodes that stay dead after their
+// fault, and a slow link between the leader and a migration's target.
+TEST(IncidentTrial, NamesTheFaultInRareSituations) {
+  run_trial({259, 260, 402, 833, 515, 747, 1328, 3079});
 }
 
 TEST(DeepIncidentTrial, NamesTheFaultInFiveHundredRuns) {
-  run_trial(from_environment("FAILSIM_TRIAL_SEED", 1), from_environment("FAILSIM_TRIAL_RUNS", 500),
-            1);
+  run_trial(seeds_from(from_environment("FAILSIM_TRIAL_SEED", 1),
+                       from_environment("FAILSIM_TRIAL_RUNS", 500), 1));
 }
 
 }  // namespace
