@@ -413,7 +413,7 @@ const tests = {
     await page.audit('recording');
     await page.type('#moment', '\uE011');  // Home
     await page.gone('.vm');
-    await page.gone('#account .affected li');
+    await page.gone('#account .incident');
     await page.press('#tabs button', 'Roles');
     await page.see('#count', '0 roles');
     await page.type('#moment', '\uE010');  // End
