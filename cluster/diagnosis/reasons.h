@@ -80,6 +80,7 @@ enum class ReasonId : std::uint8_t {
   kVmStorageLost,
   kMigrationNotConverging,
   kMigrationSuspended,
+  kGroupNotResponding,
   kGroupStranded,
   kGroupFailed,
   kGroupWaiting,

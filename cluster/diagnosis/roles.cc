@@ -54,7 +54,12 @@ void Examination::check_group(const pb::Vm& group) {
   const bool has_host = !lacks_host(group);
   check_resources(group, has_host);
   if (group.only_group()) {
-    if (!has_host) explain_stopped_group(group);
+    if (!has_host) return explain_stopped_group(group);
+    if (unreachable_.contains(group.owner()) && observed_.view->is_current && !group.is_core() &&
+        group_state(state_, group) != GroupState::kOffline) {
+      add(ReasonId::kGroupNotResponding, group,
+          "Its node " + state_.names().node(group.owner()) + " does not answer.");
+    }
     return;
   }
   const bool has_storage = check_storage(group);

@@ -113,6 +113,24 @@ TEST_F(Diagnosis, ADrainShowsItsQueueAndThenWhatBlockedIt) {
   EXPECT_EQ(last_cause(), "It still runs a. VM 'a' cannot leave: its group is locked.");
 }
 
+TEST_F(Diagnosis, ARoleWithoutAVmIsNotHealthyOnAnUnreachableNode) {
+  ask([](pb::Request& request) {
+    request.mutable_create_group()->set_name("shop");
+    request.mutable_create_group()->set_owner(5);
+  });
+  ask([](pb::Request& request) {
+    request.mutable_add_resource()->set_name("disk");
+    request.mutable_add_resource()->set_group("shop");
+  });
+  const diagnosis::NodeView view = view_up_to(4);
+  EXPECT_EQ(found({.view = &view}), "node-unreachable:node-5");
+  pb::Resource disk = *state.resources_of("shop").front();
+  disk.set_wanted(true);
+  disk.set_state(pb::RESOURCE_ONLINE);
+  state.put(disk);
+  EXPECT_EQ(found({.view = &view}), "node-unreachable:node-5 group-not-responding:shop");
+}
+
 TEST_F(Diagnosis, TheAnsweringNodeAddsWhatOnlyItKnows) {
   create("web", 5, 64);
   diagnosis::NodeView view = view_up_to(4);

@@ -151,7 +151,8 @@ search for.
 * The XML of Hyper-V's events has the data in `UserData/VmlEventLog`, and that of the others in `EventData`.
 
 The order of the cluster's data follows Windows' manifests. The names of the data, the numbers of the task categories
-and the data of VMMS and Worker have not been compared with a real cluster, except for 20415. The error codes of 1069,
+and the data of VMMS and Worker have not been compared with a real cluster, except for 20415. Neither have most levels,
+the IDs 3050 and 21026, and the log of 21502. The error codes of 1069,
 1073, 1137, 5120 and 5142 are general ones. Each log but System has the prefix `Microsoft-Windows-`.
 
 )";
