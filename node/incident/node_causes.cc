@@ -22,7 +22,8 @@ void Inquiry::follow_infrastructure(const Record& event) {
     const Episodes::Episode* drain = drains_.latest(object_of(event.node()), time);
     if (drain != nullptr && !drain->draft->steps.contains("node" + kind))
       quote(*drain->draft, event);
-  } else if (event.context().trigger() == pb::TRIGGER_DRAIN && kind.ends_with("-moves")) {
+  } else if ((event.context().trigger() == pb::TRIGGER_DRAIN && kind.ends_with("-moves")) ||
+             is(event, "group-cannot-leave")) {
     drain_of(event.node(), time);  // The drain of a node that was paused has no event of its own.
   } else if (kind.starts_with("node-")) {
     follow_absent_node(event);

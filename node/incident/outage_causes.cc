@@ -166,7 +166,12 @@ Draft& Inquiry::cause_of_lost_host(const Role& vm, pb::Outage& outage) {
 
 Draft& Inquiry::cause_of_blackout(const Role& vm, const pb::Outage& outage) {
   const std::int64_t start = outage.start_ns();
-  const auto found = jobs_.find(outage.job());
+  TaskId id = outage.job();
+  // A source node may pause the guest before it learns that the job has ended.
+  for (const Record* event : between(vm.events, 0, id == 0 ? start : 0)) {
+    if (is(*event, "migration-state")) id = event_field(*event, "job_id").number();
+  }
+  const auto found = jobs_.find(id);
   if (found == jobs_.end())
     return planned(Cause::Kind::kUnknown, "VMs were migrated. The events that say why are gone.",
                    start);

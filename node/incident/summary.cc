@@ -210,7 +210,8 @@ Incident finish(Draft draft, const History& history, std::int64_t now) {
   }
   if (is_active && incident.cause.kind == Cause::Kind::kFault)
     incident.summary.emplace_back("The fault is still active.");
-  if (is_active && draft.suspect->harm == Harm::kSlows)
+  if (is_active && (draft.suspect->harm == Harm::kSlows || draft.suspect->repeats() ||
+                    (draft.suspect->harm == Harm::kDisconnects && incident.affected.empty())))
     incident.summary.emplace_back(
         "It can delay the nodes' reports, so the latest outages may be missing.");
   return incident;

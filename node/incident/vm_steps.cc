@@ -120,7 +120,7 @@ void Inquiry::add_owner_step(Draft& draft, const Role& role, const Record& event
         !between(cold_starts_, time - delay - kSecond, time - delay + kSecond).empty()) {
       step.settings = {history_.setting("ClusterGroupWaitDelay", time)};
     }
-    if (role.is_vm && outage_at(&role, time) == nullptr)
+    if (role.is_vm && (outage_at(&role, time) == nullptr || (stays && draft.is_planned)))
       step.pattern = "@ [was|were] assigned to #.";
   } else if (role.is_vm && reason.starts_with(kMayRunAgain)) {
     // The VM has waited for one of these, unless it has waited for memory or for an operator.

@@ -244,6 +244,14 @@ TEST(Account, TellsAFailedDrainFromAPlannedRestart) {
                                     "In addition: HV02 became slow to boot (fault 1)."));
 }
 
+TEST(Account, BlamesAStopForTheVmsThatCannotLeaveAPausedNode) {
+  const Evidence evidence =
+      after({"do: group owners web --possible HV02", "do: node pause HV02", "do: node stop HV02",
+             "pause: 3s", "do: node start HV02", "pause: 5s"});
+  EXPECT_THAT(causes_for(evidence, "web"), ElementsAre("An operator stopped HV02."));
+  EXPECT_THAT(text_of(evidence), Not(has("was restarted")));
+}
+
 TEST(EstimatedOutage, IsStillCorrectedAfterADelayedReport) {
   ClusterState state = after({}).state;
   pb::Vm vm = *state.vm("web");

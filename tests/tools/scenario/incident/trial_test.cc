@@ -152,9 +152,9 @@ TEST(IncidentTrial, NamesTheFaultInFifteenRuns) {
 
 // These runs have a migration of a lost guest, more outages than a VM keeps, a request at the
 // moment of a crash, a cut-off witness, an unfinished stutter, nodes that stay dead after their
-// fault, and a slow link between the leader and a migration's target.
+// fault, a slow link between the leader and a migration's target, and a pause after a job's end.
 TEST(IncidentTrial, NamesTheFaultInRareSituations) {
-  run_trial({259, 260, 402, 833, 515, 747, 1328, 3079});
+  run_trial({259, 260, 402, 833, 515, 747, 1328, 3079, 1969});
 }
 
 TEST(DeepIncidentTrial, NamesTheFaultInFiveHundredRuns) {
