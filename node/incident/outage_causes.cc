@@ -58,7 +58,8 @@ void Inquiry::follow_outage(const Role& vm, pb::Outage outage, std::int64_t not_
     earlier.job = 0;
     add_interruption(draft, vm, std::move(earlier));
   }
-  if (may_still_run(vm, outage)) interruption.why_still_down = kMayStillRun;
+  if (now_ < end_of_lease(draft.incident.start_ns) && may_still_run(vm, outage))
+    interruption.why_still_down = kMayStillRun;
   add_interruption(draft, vm, std::move(interruption));
 }
 
@@ -68,7 +69,7 @@ bool Inquiry::may_still_run(const Role& vm, const pb::Outage& outage) const {
   const pb::Node* node = state_.node(outage.guest().node());
   return node != nullptr && node->isolated() && vm.row != nullptr &&
          vm.row->owner() == node->id() && evidence_.condition != Condition::kStopped &&
-         now_ < end_of_lease(outage.start_ns()) &&
+
          std::ranges::count(evidence_.dead_nodes, node->id()) == 0 &&
          blame_.for_exit(node->id(), outage.start_ns(), now_).is_empty();
 }
@@ -158,6 +159,11 @@ Draft& Inquiry::cause_of_lost_host(const Role& vm, pb::Outage& outage) {
   if (suspect->stops_guests() && suspect->victims.contains(node)) {
     outage.set_start_ns(struck);
     outage.set_is_estimate(false);
+  } else if (outage.is_estimate() &&
+             (suspect->harm == Harm::kSlows || suspect->harm == Harm::kDisconnects) &&
+             end_of_lease(struck) < start) {
+    // A node may still be heard after its lease has ended.
+    outage.set_start_ns(end_of_lease(struck));
   } else {
     outage.set_start_ns(std::max(start, history_.event_time(suspect->earliest)));
   }

@@ -103,8 +103,9 @@ Inquiry::Stoppage Inquiry::crash_of(const Role& vm) {
   if (crash == last_crashes_.end()) return {};
   const auto later = between(vm.events, history_.event_time(crash->second->earliest), kNever);
   const std::int64_t time = history_.event_time(crash->second->start);
-  if (time < history_.horizon() ||
-      std::ranges::any_of(later, [](const Record* event) { return is(*event, "vm-state"); }))
+  if (time < history_.horizon() || std::ranges::any_of(later, [](const Record* event) {
+        return is(*event, "vm-state") || is(*event, "migrated");
+      }))
     return {};
   return {&draft_of(*crash->second),
           time,

@@ -157,6 +157,11 @@ TEST(IncidentTrial, NamesTheFaultInRareSituations) {
   run_trial({259, 260, 402, 833, 515, 747, 1328, 3079, 1969});
 }
 
+// These runs end after a crash during a blackout, and while a node is heard but has no lease.
+TEST(IncidentTrial, BoundsOutagesThatNoNodeHasMeasured) {
+  run_trial({100260, 100436, 100489});
+}
+
 TEST(DeepIncidentTrial, NamesTheFaultInFiveHundredRuns) {
   run_trial(seeds_from(from_environment("FAILSIM_TRIAL_SEED", 1),
                        from_environment("FAILSIM_TRIAL_RUNS", 500), 1));
