@@ -16,6 +16,7 @@ namespace {
 
 constexpr Duration kTolerance = 100 * kMillisecond;
 constexpr Duration kLongestBlackout = 300 * kMillisecond;
+constexpr Duration kLongestUnreported = 2 * kSecond;
 
 struct Tally {
   int runs = 0;
@@ -26,6 +27,7 @@ struct Tally {
   int wrong = 0;
   int gaps = 0;
   int missed = 0;
+  int unreported = 0;
   int estimates = 0;
   int overstated = 0;
 };
@@ -58,8 +60,7 @@ class Comparison {
     for (const auto& [vm, gaps] : run_.gaps) {
       for (const Gap& gap : gaps) {
         ++tally_.gaps;
-        if (gap.to - gap.from - overlap(reported_[vm], gap) > kTolerance)
-          object(tally_.missed, "missed", vm, gap);
+        check_gap(account, vm, gap);
         if (gap.to == account.now_ns && account.is_all_clear) objections_ += "A false all-clear.\n";
       }
     }
@@ -69,6 +70,20 @@ class Comparison {
   }
 
  private:
+  // An active fault can keep a node from reporting the latest pause of a guest. The account must
+  // then warn of that, and such pauses are counted apart.
+  void check_gap(const Account& account, const std::string& vm, const Gap& gap) {
+    if (gap.to - gap.from - overlap(reported_[vm], gap) <= kTolerance) return;
+    const bool warns =
+        account_text(to_json(account)).find("latest outages may be missing") != std::string::npos;
+    if (warns && !account.is_all_clear && gap.to == run_.gaps.at(vm).back().to &&
+        gap.to < account.now_ns && gap.to > account.now_ns - kLongestUnreported) {
+      ++tally_.unreported;
+    } else {
+      object(tally_.missed, "missed", vm, gap);
+    }
+  }
+
   void check_cause(const Cause& cause, const Interruption& one, const Gap& interval) {
     const pb::Task* job = run_.evidence.state.task(one.job);
     const bool is_blackout = one.kind == "Live Migration" && job != nullptr && job->result() == 0 &&
@@ -140,9 +155,9 @@ void run_trial(const std::vector<std::uint64_t>& seeds) {
             << tally.caused << " outages from the fault, " << tally.unrelated
             << " from operations; " << tally.unnamed << " without a cause, " << tally.wrong
             << " with a wrong cause\n"
-            << tally.gaps << " gaps in execution, " << tally.missed << " missed; "
-            << tally.estimates << " outages are upper bounds, " << tally.overstated
-            << " others are too long\n";
+            << tally.gaps << " gaps in execution, " << tally.missed << " missed, "
+            << tally.unreported << " not yet reported; " << tally.estimates
+            << " outages are upper bounds, " << tally.overstated << " others are too long\n";
   EXPECT_GT(tally.caused, 0);
 }
 
