@@ -19,6 +19,7 @@
 #include "cluster/apply/volume.h"
 #include "cluster/apply/work.h"
 #include "cluster/base/units.h"
+#include "cluster/event/event_record.h"
 #include "cluster/migration/precopy.h"
 #include "cluster/state/attempts.h"
 #include "cluster/state/field_hash.h"
@@ -98,6 +99,22 @@ NodeId emptiest_node(const ClusterState& state, std::uint64_t bytes) {
   return best;
 }
 
+// Only the planner knows the obstacle. The event that began the wait has its explanation.
+Error why_vm_waits(const Change& change, const pb::Vm& vm) {
+  Error error = no_room_for(change, vm, "no node meets its needs");
+  if (belongs_to_computer(change.state(), vm)) return error;
+  const auto& events = change.state().events();
+  for (auto row = events.rbegin(); row != events.rend(); ++row) {
+    const pb::EventRecord& event = *row->second;
+    if (vm_of(event) != vm.name()) continue;
+    if (is_event(event.kind(), "owner")) break;
+    if (!is_event(event.kind(), "vm-waits-for-room")) continue;
+    error.message = event_field(event, "reason").text();
+    break;
+  }
+  return error;
+}
+
 // The VM is off although the cluster would run it: it can be told to stay off. Where there is no
 // room there is nothing to start.
 void ask_waiting(Change& change, pb::Vm vm, VmMethod method) {
@@ -105,10 +122,7 @@ void ask_waiting(Change& change, pb::Vm vm, VmMethod method) {
     vm.clear_starts_at_ns();  // An operator does not have to wait for the start delay.
     return request_start(change, std::move(vm));
   }
-  if (method == VmMethod::kStartUp) {
-    // Only the planner knows whether memory is the obstacle.
-    return change.refuse(no_room_for(change, vm, "placement rules exclude each node"));
-  }
+  if (method == VmMethod::kStartUp) return change.refuse(why_vm_waits(change, vm));
   const TaskId task = change.create_task(verb(method), "vm/" + vm.name());
   vm.set_waits_for_room(false);
   vm.set_left_failed(false);

@@ -20,7 +20,7 @@ constexpr SentenceRow kSentenceRows[] = {
     {"configuration", "{Object} was created", "change", "create"},
     {"configuration", "{Object} was deleted"},
     {"renamed", "{Object} was renamed from {from|name}"},
-    {"vm-state", "{Object} is being deleted", "to", "DeleteMachine"},
+    {"vm-state", "{Object} is releasing its memory on {node}", "to", "DeleteMachine"},
     {"vm-state", "{Object} is starting on {node}", "to", "TurningOn"},
     {"vm-state", "{Object} is stopping on {node}", "to", "TurningOff"},
     {"vm-state", "{Object} on {node} is off", "to", "TurnedOff"},

@@ -20,7 +20,7 @@ namespace {
 
 std::string sentence_of(const pb::Vm& group, const Obstacle& obstacle) {
   if (!obstacle.error) {
-    return "No other node will do for " + called(group) + ": " + obstacle.reason + ".";
+    return "No other node can take " + called(group) + ": " + obstacle.reason + ".";
   }
   const Error& error = *obstacle.error;
   return error.code == Code::kResourceLocked ? error.message + " " + error.next : error.message;
@@ -239,7 +239,7 @@ void Planner::report_drain(const pb::Node& node) {
       } else if (has_level_8()) {
         ++departures.moving;  // It is going offline.
       } else {
-        departures.stuck.push_back("No other node will do for " + called(*group) + ".");
+        departures.stuck.push_back("No other node can take " + called(*group) + ".");
       }
     }
   }

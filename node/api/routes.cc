@@ -446,7 +446,7 @@ constexpr HttpShape kShapes[] = {
      "remaining_ms: integer, hits?: integer, performed?: integer"},
     {"Snapshot",
      "type: string, number: integer, pending: integer, time: string, cluster: any, nodes: any, "
-     "groups: any, vms: any, volumes: any, migrations: any"},
+     "groups: any, vms: any, volumes: any, migrations: any, problems: any"},
     {"Record", "key: string, revision: integer, fields: any"},
     {"RecordChange",
      "class: string, key: string, revision?: integer, fields?: any, remove?: boolean"},

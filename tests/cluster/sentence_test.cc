@@ -53,7 +53,8 @@ TEST(EventSentence, StoredReasonsAreReworded) {
             "HV01 is Down: it did not renew its lease for 10 s.");
   EXPECT_EQ(reason_clause("silent for 2500 ms"), "it missed its heartbeats for 2.5 s");
   EXPECT_EQ(reason_clause("cut off from HV02"), "it cannot reach HV02");
-  EXPECT_EQ(reason_clause("its owner is gone, restarted in place"), "the node has rejoined the cluster");
+  EXPECT_EQ(reason_clause("its owner is gone, restarted in place"),
+            "the node has rejoined the cluster");
   EXPECT_EQ(reason_clause("HV02 is drained"), "HV02 is being drained");
   EXPECT_EQ(reason_clause("VM 'a' waits for room: no node that is Up may own it and has 65536 MiB "
                           "of memory free."),

@@ -207,7 +207,7 @@ std::vector<Argument> up_arguments() {
       option(
           "--on", "BACKEND",
           "`processes` runs real processes. `virtual` simulates the whole cluster in one process, "
-          "skips time while a client waits, and keeps nothing after `down`",
+          "skips time while a client waits, and keeps only its logs and events after `down`",
           "processes"),
       flag("--detach",
            "Run in the background; return when every node is Up and a leader is elected"),

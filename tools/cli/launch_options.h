@@ -9,7 +9,8 @@
 namespace failsim::cli {
 
 inline constexpr const char* kVirtualClusterNote =
-    "This cluster is virtual: time skips ahead while a client waits, and it keeps nothing after "
+    "This cluster is virtual: time skips ahead while a client waits, and it keeps nothing but "
+    "its logs and events after "
     "'failsim down'.";
 
 std::vector<Argument> up_arguments();

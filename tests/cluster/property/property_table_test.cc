@@ -294,6 +294,17 @@ TEST(PropertyTable, AClientCannotWriteWhatIsReadOnly) {
                                                 "OwnerNode",
                                                 "State",
                                                 "DnsSuffix",
+                                                "CreatingDC",
+                                                "DhcpAddress",
+                                                "DhcpServer",
+                                                "DhcpSubnetMask",
+                                                "LastDNSUpdateTime",
+                                                "LeaseExpiresTime",
+                                                "LeaseObtainedTime",
+                                                "ObjectGUID",
+                                                "StatusDNS",
+                                                "StatusKerberos",
+                                                "StatusNetBIOS",
                                                 "Type"};
   for (const PropertySpec& row : all_properties()) {
     SCOPED_TRACE(row.name);

@@ -34,7 +34,7 @@ TEST(DowntimeCondition, IsTheBlackoutOfALiveMigration) {
 
 TEST(DowntimeCondition, CoversAFailoverFromTheLossOfPower) {
   EXPECT_EQ(objection_to(R"(
-  - fault: power-off node-2
+  - fault: power-off node-2 for=10min
   - hold: not vm(web).downtime < 15s
     for: 5min
   - expect: vm(web).downtime > 260s and vm(web).downtime < 275s and vm(web).restarts == 1
@@ -46,11 +46,11 @@ TEST(DowntimeCondition, CoversAFailoverFromTheLossOfPower) {
 
 TEST(DowntimeCondition, HasNoGapBeforeAPauseIsReported) {
   for (const std::string fault : {"freeze node-2", "freeze node-1,node-3", "freeze all"}) {
-    EXPECT_EQ(objection_to("  - fault: " + fault + R"( for=10s
-  - pause: 9s
+    EXPECT_EQ(objection_to("  - fault: " + fault + R"( for=20s
+  - pause: 19s
   - hold: not vm(web).downtime < 500ms
     for: 10s
-  - expect: vm(web).executing and vm(web).downtime >= 500ms and vm(web).downtime < 15s
+  - expect: vm(web).executing and vm(web).downtime > 8s and vm(web).downtime < 25s
 )"),
               "")
         << fault;
@@ -71,9 +71,11 @@ TEST(DowntimeCondition, IgnoresAVmThatWasStoppedOnPurpose) {
   - do: vm turn-off web
   - pause: 5s
   - do: vm start web
+  - pause: 5s
   - expect: vm(web).executing and vm(web).downtime == 0s and vm(web).restarts == 0
   - do: vm reset web
   - expect: vm(web).restarts == 1
+    within: 5s
 )"),
             "");
 }

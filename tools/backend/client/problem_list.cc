@@ -37,7 +37,7 @@ std::string folded_problem_line(const AlikeProblems& problems) {
   const diagnosis::Reason* reason = diagnosis::find_reason(code);
   return (reason != nullptr ? summary_of_many(*reason, names.size()) : code) + ": " +
          first_names(names, kMostNames) + ". " +
-         (has_one_cause ? "For each: " + details
+         (has_one_cause ? "Each has the same cause. " + details
                         : "For their causes, see: failsim object list problem");
 }
 

@@ -16,7 +16,7 @@ function ConvertTo-EventRecord([hashtable] $Entry, [object] $Node) {
         TimeCreated          = [datetime] $Entry.time
         Id                   = [int] $Entry.event_id
         RecordId             = [long] $Entry.record_id
-        Level                = $Entry.level.value
+        Level                = [byte] $Entry.level.value
         LevelDisplayName     = $Entry.level.name
         ProviderName         = $Entry.provider
         ProviderId           = $isOwn ? $null : [guid] $Entry.provider_guid
