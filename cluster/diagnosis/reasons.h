@@ -88,6 +88,7 @@ enum class ReasonId : std::uint8_t {
   kResourceFailed,
 };
 
+// NOLINTNEXTLINE(clang-analyzer-optin.performance.Padding): The order keeps the table readable.
 struct Reason {
   ReasonId id;
   std::string_view code;

@@ -4,6 +4,7 @@
 // Events and local events include `time advance`. All other times here are plain Unix times.
 #pragma once
 
+#include <array>
 #include <cstdint>
 #include <map>
 #include <optional>
@@ -47,6 +48,7 @@ struct Action {
 };
 
 enum class Condition : std::uint8_t { kRunning, kNoQuorum, kStopped };
+inline constexpr std::array kConditionNames = {"running", "no-quorum", "stopped"};
 
 struct Evidence {
   ClusterState state;

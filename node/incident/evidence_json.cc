@@ -24,7 +24,6 @@ constexpr std::array kNoteNames = {"began",  "described", "fired",    "healed",
 constexpr std::array kActionNames = {"fault", "kill",         "power-off",    "freeze",
                                      "stop",  "restart",      "stop-service", "stop-cluster",
                                      "exit",  "cluster-lost", "restore"};
-constexpr std::array kConditionNames = {"running", "no-quorum", "stopped"};
 
 template <typename Enumeration>
 Enumeration enumerator_named(const auto& names, const json::value& name) {

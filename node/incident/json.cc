@@ -12,7 +12,6 @@ namespace {
 
 namespace json = boost::json;
 
-constexpr std::string_view kConditionNames[] = {"running", "no-quorum", "stopped"};
 constexpr std::string_view kCauseNames[] = {"fault", "operator", "cluster", "unknown"};
 constexpr std::string_view kImpactNames[] = {"none", "planned", "degraded", "outage", "ongoing"};
 constexpr std::string_view kOutcomeNames[] = {"queued", "running", "succeeded", "failed",

@@ -56,7 +56,7 @@ Inquiry::Stoppage Inquiry::stoppage_without_quorum(NodeId node) {
 }
 
 Inquiry::Stoppage Inquiry::stoppage_of(const pb::Node& node) {
-  const Stoppage without_quorum = stoppage_without_quorum(node.id());
+  Stoppage without_quorum = stoppage_without_quorum(node.id());
   Stoppage own;
   for (const Suspect* suspect : blame_.active(last_moment(), last_moment())) {
     const bool is_frozen = suspect->harm == Harm::kFreezes;

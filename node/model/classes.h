@@ -142,7 +142,7 @@ struct WindowsRelease {
   std::uint32_t major;
   std::uint32_t minor;
   std::uint32_t build;
-  std::uint64_t vm_version;  // its highest configuration version
+  std::uint32_t vm_version;  // its highest configuration version
   // These are the cluster's version numbers in the Windows SDK's clusapi.h.
   std::uint32_t functional_level;
   std::uint32_t upgrade_version;

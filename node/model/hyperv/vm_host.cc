@@ -39,8 +39,9 @@ bool imitates_release(const Object& host) {
 std::uint64_t newest_version(const Object& host) {
   const std::uint64_t highest = setting_of_host(host, "ConfigurationVersionMaximum").number();
   if (!imitates_release(host)) return highest;
-  return std::min(highest, std::max(windows_release(host.state()).vm_version,
-                                    setting_of_host(host, "ConfigurationVersionMinimum").number()));
+  return std::min(highest, std::max<std::uint64_t>(
+                               windows_release(host.state()).vm_version,
+                               setting_of_host(host, "ConfigurationVersionMinimum").number()));
 }
 
 Value default_version(const Object& host) {

@@ -14,11 +14,11 @@
 namespace failsim::bench {
 namespace {
 
-constexpr std::uint32_t kNodes = 8;
-constexpr int kVms = 200;
+constexpr std::uint32_t kIncidentNodes = 8;
+constexpr int kIncidentVms = 200;
 
 void create_vms(sim::World& world, sim::Client& client) {
-  for (int i = 0; i < kVms; ++i) {
+  for (int i = 0; i < kIncidentVms; ++i) {
     pb::Request request;
     pb::Request::CreateVm& create = *request.mutable_create_vm();
     create.set_name("vm-" + std::to_string(i));
@@ -44,7 +44,7 @@ double median_account_ms(const incident::Evidence& evidence) {
 
 void bench_incidents(const Options&, Report& report) {
   sim::WorldConfig config;
-  config.nodes = kNodes;
+  config.nodes = kIncidentNodes;
   config.pace = Pace::kQuick;
   config.apply_cache_from_nodes = 2;
   config.host.quantum = kSecond;
@@ -53,13 +53,13 @@ void bench_incidents(const Options&, Report& report) {
   sim::Client client(world, "bench", config.seed);
   world.start_all();
   create_vms(world, client);
-  report.expect(sim::newest_state(world).vms().size() == kVms, "all VMs are created");
+  report.expect(sim::newest_state(world).vms().size() == kIncidentVms, "all VMs are created");
 
   std::vector<double> per_event;
   NodeId victim = kNoNode;
   for (std::uint64_t events = 1250; events <= 10'000; events *= 2) {
     while (sim::newest_state(world).cluster().last_event() < events) {
-      victim = victim % kNodes + 1;
+      victim = victim % kIncidentNodes + 1;
       faults.inject(fault::parse_order("kill " + node_name(victim) + " for=1s").value()).value();
       world.run_for(3 * kSecond);
     }

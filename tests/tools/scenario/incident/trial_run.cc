@@ -82,7 +82,7 @@ class ScenarioGenerator {
   }
 
   std::string target(const fault::Kind& kind) {
-    const std::string one = "node-" + std::to_string(dice_.between(2, nodes_));
+    std::string one = "node-" + std::to_string(dice_.between(2, nodes_));
     switch (kind.place) {
       case fault::Place::kNode:
         if (kind.effect == fault::Effect::kSwapStores) return "node-1," + one;
