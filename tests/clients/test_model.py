@@ -50,6 +50,11 @@ function Format-Value($value) {
     if ($value -is [timespan]) { return $value.ToString('ddddddddhhmmss\\.ffffff') + ':000' }
     if ($value -is [guid]) { return "$value" }
     if ($value -is [Failsim.NamedObject]) { return $value.Name }
+    if ($value -is [Management.Automation.PSCustomObject]) {
+        $embedded = @{}
+        foreach ($one in $value.PSObject.Properties) { $embedded[$one.Name] = Format-Value $one.Value }
+        return $embedded
+    }
     $value
 }
 function Write-Object($objects, $names) {

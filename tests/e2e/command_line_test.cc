@@ -65,6 +65,8 @@ TEST_F(EverydayCommands, ListsAreFilteredInEveryFormat) {
   object("property set group/db Description =1+1");
   EXPECT_EQ(run_text("property ls group/db description --select value -o csv").out,
             "value\n'=1+1\n");
+  EXPECT_NE(run_text("events").out.find("vm-created          vm/web-2      VM web-2 was created"),
+            std::string::npos);
   EXPECT_EQ(run_text("events --kind vm-state --object web-2 --tail 1 --select vm,to -o csv").out,
             "vm,to\nweb-2,Running\n");
   EXPECT_TRUE(says(run_text("node show HV01").out, "memory in use  8 MiB\n"));

@@ -77,7 +77,7 @@ class Comparison {
     const bool warns =
         account_text(to_json(account)).find("latest outages may be missing") != std::string::npos;
     if (warns && !account.is_all_clear && gap.to == run_.gaps.at(vm).back().to &&
-        gap.to < account.now_ns && gap.to > account.now_ns - kLongestUnreported) {
+        gap.from > account.now_ns - kLongestUnreported) {
       ++tally_.unreported;
     } else {
       object(tally_.missed, "missed", vm, gap);
