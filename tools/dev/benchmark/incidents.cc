@@ -55,6 +55,8 @@ void bench_incidents(const Options&, Report& report) {
   create_vms(world, client);
   report.expect(sim::newest_state(world).vms().size() == kIncidentVms, "all VMs are created");
 
+  // The events that created the VMs belong to no incident, and cost almost nothing.
+  const std::uint64_t setup_events = sim::newest_state(world).cluster().last_event();
   std::vector<double> per_event;
   NodeId victim = kNoNode;
   for (std::uint64_t events = 1250; events <= 10'000; events *= 2) {
@@ -66,7 +68,9 @@ void bench_incidents(const Options&, Report& report) {
     const incident::Evidence evidence = sim::evidence_of(world);
     const double took = median_account_ms(evidence);
     report.add(std::to_string(events) + " events", "account_p50", took, "ms");
-    per_event.push_back(took / static_cast<double>(evidence.state.events().size()));
+    const std::uint64_t failure_events = evidence.state.cluster().last_event() - setup_events;
+    per_event.push_back(1000 * took / static_cast<double>(failure_events));
+    report.add(std::to_string(events) + " events", "per_failure_event", per_event.back(), "us");
   }
   report.expect(per_event.back() <= 2 * per_event.front(),
                 "an event costs at most twice as much among 10,000 as among 1,250");
